@@ -32,7 +32,7 @@ headers = ev.h zmq.h store/sqlite/sql.h curl/curl.h microhttpd.h yaml.h yajl/yaj
 src = $(foreach d,$(1),$(wildcard daemon/$(d)/*.c))
 obj = $(patsubst %.c,$(B)/%.o,$(1))
 pure_obj := $(call obj,$(call src,$(pure)))
-# The sources that interpret and evaluate facts. sw_program (version.h) is their fingerprint.
+# The sources that interpret and evaluate facts. sw_code_fingerprint (version.h) is their fingerprint.
 evaluator_sources := $(sort $(foreach d,$(pure),$(wildcard daemon/$(d)/*.[ch] include/shouwang/$(d)/*.h)))
 edge_obj := $(call obj,$(call src,$(edge)))
 cli_obj := $(call obj,$(call src,cli))
@@ -64,7 +64,7 @@ all: $(programs) $(mo) $(B)/libshouwang.a
 VERSION := $(shell systemd/package/version)
 $(B)/version.c: FORCE
 	@mkdir -p $(@D)
-	@printf '#include <shouwang/base/version.h>\nconst char sw_version[] = "%s";\nconst char sw_program[] = "%.16s";\n' \
+	@printf '#include <shouwang/base/version.h>\nconst char sw_version[] = "%s";\nconst char sw_code_fingerprint[] = "%.16s";\n' \
 	    '$(VERSION)' "$$(cat $(evaluator_sources) | sha256sum)" >$@.new
 	@if cmp -s $@.new $@; then rm $@.new; else mv $@.new $@; fi
 $(B)/version.o: $(B)/version.c | $(B)/libraries
@@ -92,13 +92,13 @@ $(B)/tests/unit/%: $(B)/tests/unit/%.o $(B)/libedge.a $(B)/libshouwang.a
 
 $(B)/tests/unit/base_memory: $(wipe)
 
-# The scenario runner and the simulation share one player, which defines its own sw_program so that
+# The scenario runner and the simulation share one player, which defines its own sw_code_fingerprint so that
 # it can simulate upgrades.
 scenario := $(B)/tests/scenario/run
 simulation := $(B)/tests/simulation/simulate
 player := $(call obj,$(addprefix tests/scenario/,play.c operations.c program.c compiled.c) tests/crash/fault_vfs.c) \
           $(B)/libedge.a $(B)/libshouwang.a
-$(scenario) $(simulation): ALL_LDFLAGS += -Wl,--wrap=sw_ruleset_build,--wrap=sw_rules_print,--wrap=nanosleep
+$(scenario) $(simulation): ALL_LDFLAGS += -Wl,--wrap=sw_ruleset_build,--wrap=sw_rules_fingerprint,--wrap=nanosleep
 $(scenario): $(call obj,tests/scenario/main.c tests/scenario/golden.c) $(player)
 	$(link) $(LIBS)
 $(simulation): ALL_LDFLAGS += -Wl,--wrap=sw_random
@@ -124,7 +124,7 @@ $(other)/level.c $(other)/ticks.c:
 	@! cmp -s $< $@ || { rm $@; exit 1; }
 $(other)/version.c: $(B)/version.c
 	@mkdir -p $(@D)
-	$(call q,GEN,$@) sed 's/sw_version.* = "/&9./; s/\(sw_program.* = "\)...../\1other/' $< >$@
+	$(call q,GEN,$@) sed 's/sw_version.* = "/&9./; s/\(sw_code_fingerprint.* = "\)...../\1other/' $< >$@
 $(other)/%.o: $(other)/%.c
 	$(call q,CC,$<) $(CC) $(ALL_CFLAGS) -Idaemon/engine -MMD -MP -c -o $@ $<
 $(other)/shouwangd: $(addprefix $(other)/,version.o level.o ticks.o) $(B)/daemon/main.o \

@@ -177,8 +177,8 @@ static void use_gateways(struct daemon *d)
     char secret[65];
 
     sw_service_secret(d->service, "gateways", secret);
-    sw_gateways_seal(d->gateways, sw_str(secret));
-    sw_gateways_link(d->gateways, d->config->pages.address);
+    sw_gateways_derive_path_tokens(d->gateways, sw_str(secret));
+    sw_gateways_set_base_url(d->gateways, d->config->pages.address);
     d->api.gateways = d->gateways;
 }
 
@@ -539,14 +539,14 @@ static bool open_pages(struct daemon *d)
 static bool admit(const struct daemon *d, const char *bound, const char *doing, struct sw_err *err)
 {
     sw_log(SW_LOG_INFO, "intake", doing, "endpoint=%s", bound);
-    return sw_door_admit(bound, d->config->group, err) == SW_OK;
+    return sw_endpoint_admit(bound, d->config->group, err) == SW_OK;
 }
 
 static bool open_endpoints(struct daemon *d)
 {
     struct sw_config *c = d->config;
-    struct sw_door_conf conf = {
-        d->loop, sw_doors_context(), d->service, (size_t)c->memory << 20, (uint32_t)c->credit,
+    struct sw_endpoint_conf conf = {
+        d->loop, sw_endpoints_context(), d->service, (size_t)c->memory << 20, (uint32_t)c->credit,
         NULL};
     char at[SW_ENDPOINT_SIZE];
     struct sw_err err;
@@ -597,7 +597,7 @@ static void shut_down(struct daemon *d)
     for (size_t i = 0; i < d->n_subs; i++)
         sw_sub_close(d->sub[i]);
     if (d->zmq != NULL)
-        sw_doors_context_free(d->zmq);
+        sw_endpoints_context_free(d->zmq);
     sw_outbox_free(d->outbox);
     if (d->http != NULL)
         sw_http_free(d->http);

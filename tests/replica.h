@@ -17,12 +17,12 @@ struct replica {
 static inline void replica_apply(struct replica *l, const struct sw_input *in,
                                  const struct sw_effects *fx)
 {
-    l->unread += !sw_engine_learn(l->e, in);
+    l->unread += !sw_engine_replay(l->e, in);
     for (size_t i = 0; i < fx->persisted.n; i++) {
-        const struct sw_kept_row *row = &fx->persisted.at[i];
+        const struct sw_persisted_row *row = &fx->persisted.at[i];
 
-        if (row->table == SW_KEPT_EVENTS && row->cell[0].i == in->seq)
-            sw_engine_recall(l->e, row->table, row->cell);
+        if (row->table == SW_PERSISTED_EVENTS && row->cell[0].i == in->seq)
+            sw_engine_load_row(l->e, row->table, row->cell);
     }
 }
 
@@ -63,7 +63,7 @@ static inline void replica_end(struct replica *l)
                  sw_timer_at(e, 0) == NULL && sw_engine_due(e) == SW_DAY_NEVER &&
                  !replica_has_hits(e),
              "and has evaluated no household");
-    is_read = sw_engine_learn(
+    is_read = sw_engine_replay(
         l->e, &(struct sw_input){e->ctx.seq + 1, e->ctx.received, SW_IN_EVENT, SW_STR("{}")});
     ok_named(!is_read && sw_engine_facts(e) == facts,
              "what cannot be read any more is reported and changes nothing");

@@ -41,30 +41,30 @@ void sw_audit_add(struct sw_call *call, const char *kind, struct sw_str subject,
 
 struct record_reader {
     struct sw_arena *arena;
-    struct sw_trace_row *next;
+    struct sw_audit_row *next;
 };
 
-static void copy_record(void *ctx, const struct sw_trace_row *record)
+static void copy_record(void *ctx, const struct sw_audit_row *record)
 {
     struct record_reader *reader = ctx;
 
-    *reader->next++ = (struct sw_trace_row){.seq = record->seq,
+    *reader->next++ = (struct sw_audit_row){.seq = record->seq,
                                             .at = record->at,
                                             .subject = sw_arena_str(reader->arena, record->subject),
                                             .by = sw_arena_str(reader->arena, record->by),
                                             .data = sw_arena_str(reader->arena, record->data)};
 }
 
-const struct sw_trace_row *sw_audit_find(struct sw_call *call, const char *kind,
+const struct sw_audit_row *sw_audit_find(struct sw_call *call, const char *kind,
                                          struct sw_str subject, int64_t before, uint32_t limit)
 {
-    const struct sw_trace_row like = {.kind = sw_str(kind), .subject = subject, .seq = before};
-    struct sw_trace_row *rows = SW_ARENA_ARRAY(&call->arena, struct sw_trace_row, limit + 1);
+    const struct sw_audit_row like = {.kind = sw_str(kind), .subject = subject, .seq = before};
+    struct sw_audit_row *rows = SW_ARENA_ARRAY(&call->arena, struct sw_audit_row, limit + 1);
     struct record_reader reader = {&call->arena, rows};
     struct sw_query *query = sw_call_database(call);
     struct sw_err err;
 
-    if (query == NULL || sw_query_traces(query, &like, limit, copy_record, &reader, &err) != SW_OK)
+    if (query == NULL || sw_query_audit(query, &like, limit, copy_record, &reader, &err) != SW_OK)
         call->has_store_failed = true;
     return rows;
 }
@@ -73,7 +73,7 @@ void sw_audit_view(struct sw_call *call, struct sw_str subject)
 {
     const struct sw_viewer *viewer = sw_call_viewer(call);
 
-    for (const struct sw_trace_row *t = sw_audit_find(call, "viewed", subject, 0, VIEWS_SEARCHED);
+    for (const struct sw_audit_row *t = sw_audit_find(call, "viewed", subject, 0, VIEWS_SEARCHED);
          t->at > viewer->now - VIEW_INTERVAL; t++) {
         if (sw_str_eq(t->by, viewer->id))
             return;

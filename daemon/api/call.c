@@ -172,7 +172,7 @@ bool sw_call_may(struct sw_call *call, unsigned int permissions, const char *kin
         sw_arena_printf(&call->arena, "%s/%s", kind, sw_arena_str(&call->arena, id).p);
 
     return call->caller == SW_CALLER_LOCAL ||
-           (sw_viewer_can(sw_call_engine(call), call->viewer, subject) & permissions) != 0;
+           (sw_viewer_permissions(sw_call_engine(call), call->viewer, subject) & permissions) != 0;
 }
 
 /* ---- the result -------------------------------------------------------------------------------
@@ -402,7 +402,8 @@ static enum sw_status authorize(struct sw_call *call)
             subject = sw_arena_printf(&call->arena, "%s/%s", arg->kind, sw_arg(call, arg->name).p);
     }
     if ((op->filters_by_area && subject.n == 0) ||
-        (sw_viewer_can(sw_call_engine(call), call->viewer, subject) & op->permission) != 0) {
+        (sw_viewer_permissions(sw_call_engine(call), call->viewer, subject) & op->permission) !=
+            0) {
         if (op->audit != NULL)
             audit(call, subject);
         else if (call->caller == SW_CALLER_TOKEN)

@@ -184,7 +184,7 @@ static bool spawn(struct sw_child *c)
         return false;
     c->pid = fork();
     if (c->pid == 0) {
-        sw_leave_parent(&ends[1], parent);
+        sw_child_prepare(&ends[1], parent);
         _exit(run_child(c, ends[1]));
     }
     close(ends[1]);

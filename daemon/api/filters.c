@@ -78,14 +78,14 @@ bool sw_filter_level(struct sw_call *c, struct sw_str *word)
 
 bool sw_filter_delivery_status(struct sw_call *c, struct sw_str *word)
 {
-    struct sw_str names[SW_FATE_OTHER];
-    struct sw_str labels[SW_FATE_OTHER];
+    struct sw_str names[SW_DELIVERY_OTHER];
+    struct sw_str labels[SW_DELIVERY_OTHER];
 
-    for (size_t i = 0; i < SW_FATE_OTHER; i++) {
-        names[i] = sw_str(sw_fate_words[i]);
+    for (size_t i = 0; i < SW_DELIVERY_OTHER; i++) {
+        names[i] = sw_str(sw_delivery_status_names[i]);
         labels[i] = sw_str(sw_label(names[i]));
     }
-    return is_one_of(c, "--status", word, names, labels, SW_FATE_OTHER);
+    return is_one_of(c, "--status", word, names, labels, SW_DELIVERY_OTHER);
 }
 
 bool sw_filter_area(struct sw_call *c, struct sw_str code)
@@ -135,9 +135,9 @@ bool sw_filter_causes(struct sw_call *c, const char *typed, struct sw_buf *out)
 
     sw_jw_array(&w);
     for (size_t i = 0; rs != NULL && i < sw_ruleset_rules(rs); i++) {
-        struct sw_rule_line line;
+        struct sw_rule_summary line;
 
-        sw_rule_line(rs, i, &line);
+        sw_rule_summary(rs, i, &line);
         if (!sw_str_is(line.name, typed) && !sw_str_is(line.label, typed) &&
             !sw_str_is(sw_ruleset_category(rs, line.name), typed))
             continue;

@@ -115,13 +115,13 @@ static struct sw_named_id without_words(struct sw_call *c, const char *typed)
 {
     struct sw_named_id out = {.kind = ""};
     char buffer[SW_NUMBER_SIZE];
-    struct sw_str id = sw_number_plain(bare(sw_str(typed)), buffer);
+    struct sw_str id = sw_number_normalise(bare(sw_str(typed)), buffer);
     const char *kind = drop_word(&id);
     char other[SW_NUMBER_SIZE];
 
     if (kind != NULL)
         out.kind = kind;
-    id = sw_number_plain(id, other);
+    id = sw_number_normalise(id, other);
     out.id = sw_arena_str(&c->arena, id.n > 0 ? id : sw_str(typed)).p;
     return out;
 }
@@ -143,7 +143,7 @@ static const struct sw_json *find_by_name(struct sw_call *c, struct sw_str name)
         sw_call_daemon(c, sw_operation_find(SW_STR("register find")), &args, &found, &err);
         return sw_json_first(found, "items");
     }
-    sw_engine_called(sw_call_engine(c), name, &text);
+    sw_engine_find_by_name(sw_call_engine(c), name, &text);
     return sw_json_parse(&c->arena, sw_buf_move(&text, &c->arena), &found, &err) == SW_OK
                ? found->first
                : NULL;
@@ -248,9 +248,9 @@ const char *sw_call_rule(struct sw_call *c, const struct sw_ruleset *rs, const c
     if (name == NULL || rs == NULL || sw_rule_find(rs, sw_str(name)) != SW_NONE)
         return name;
     for (size_t i = 0; i < sw_ruleset_rules(rs); i++) {
-        struct sw_rule_line line;
+        struct sw_rule_summary line;
 
-        sw_rule_line(rs, i, &line);
+        sw_rule_summary(rs, i, &line);
         if (sw_str_is(line.label, name))
             return sw_arena_str(&c->arena, line.name).p;
     }

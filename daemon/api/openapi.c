@@ -230,9 +230,9 @@ static void put_operation(struct sw_jw *w, const struct sw_operation *op)
     sw_jw_str(w, (struct sw_str){op->name, strcspn(op->name, " ")});
     sw_jw_end(w);
     sw_jw_list(w, "x-permission");
-    for (size_t i = 0; sw_can_words[i] != NULL; i++) {
+    for (size_t i = 0; sw_permission_names[i] != NULL; i++) {
         if ((op->permission >> i & 1) != 0)
-            sw_jw_cstr(w, sw_can_words[i]);
+            sw_jw_cstr(w, sw_permission_names[i]);
     }
     sw_jw_end(w);
     if (op->scope != NULL)

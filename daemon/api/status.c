@@ -79,7 +79,7 @@ static void put_rules(struct sw_jw *w, const struct sw_api *api)
     put_bool(w, "last_reload_good", api->last_reload_good);
     sw_jw_member(w, "held", api->held);
     sw_jw_member_int(w, "activation", sw_ruleset_activation(rs));
-    sw_jw_member_int(w, "params", sw_ruleset_params(rs));
+    sw_jw_member_int(w, "params", sw_ruleset_params_version(rs));
     sw_jw_list(w, "rulesets");
     for (size_t i = 0; i < n; i++) {
         if (files[i].ruleset.n == 0 && files[i].version.n == 0)
@@ -93,7 +93,7 @@ static void put_rules(struct sw_jw *w, const struct sw_api *api)
     sw_jw_end(w);
     sw_engine_check_areas(e, rs, &diag);
     sw_jw_list(w, "warnings");
-    for (const struct sw_finding *f = diag.first; f != NULL; f = f->next)
+    for (const struct sw_diagnostic *f = diag.first; f != NULL; f = f->next)
         sw_jw_str(w, f->message);
     sw_jw_end(w);
     sw_diag_free(&diag);
@@ -154,7 +154,7 @@ static void put_county(struct sw_jw *w, const struct sw_api *api)
     sw_jw_end(w);
     if (sw_engine_day(e) != SW_DAY_NEVER)
         sw_jw_member(w, "day", sw_str(sw_date_format(sw_engine_day(e), day)));
-    put_bool(w, "in_history", sw_engine_in_history(e));
+    put_bool(w, "in_history", sw_engine_in_backfill(e));
     sw_jw_end(w);
 }
 

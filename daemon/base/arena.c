@@ -86,7 +86,7 @@ struct sw_str sw_arena_printf(struct sw_arena *a, const char *fmt, ...)
     return (struct sw_str){p, (size_t)n};
 }
 
-void sw_arena_back(struct sw_arena *a, const struct sw_arena *was)
+void sw_arena_rewind(struct sw_arena *a, const struct sw_arena *was)
 {
     while (a->first != was->first) {
         struct sw_chunk *newest = a->first;

@@ -38,7 +38,7 @@ static bool is_digit(char c)
     return c >= '0' && c <= '9';
 }
 
-bool sw_cell_is_spoilt(struct sw_str cell)
+bool sw_cell_is_scientific(struct sw_str cell)
 {
     size_t n = 0;
     size_t digits = 0;

@@ -173,7 +173,7 @@ static void repair_utf8(struct sw_str in, struct sw_buf *out)
         sw_buf_put(out, in.p, good);
         if (good == in.n)
             return;
-        sw_buf_cstr(out, SW_SPOILT);
+        sw_buf_cstr(out, SW_REPLACEMENT_CHAR);
         in = sw_str_sub(in, good + 1, in.n);
     }
 }
@@ -199,7 +199,7 @@ const char *sw_charset_table(struct sw_str in, struct sw_buf *out, struct sw_err
 
         if (good == in.n)
             break;
-        sw_buf_cstr(out, SW_SPOILT);
+        sw_buf_cstr(out, SW_REPLACEMENT_CHAR);
         iconv(cd, NULL, NULL, NULL, NULL);
         in = sw_str_sub(in, good + (strncmp(name, "UTF-16", 6) == 0 ? 2 : 1), in.n);
     }

@@ -25,7 +25,7 @@ void sw_diag_add(struct sw_diag *d, enum sw_severity severity, struct sw_place a
                  ...)
 {
     size_t count = d->errors + d->warnings;
-    struct sw_finding *f;
+    struct sw_diagnostic *f;
     struct sw_buf text = {0};
     va_list ap;
 
@@ -38,7 +38,7 @@ void sw_diag_add(struct sw_diag *d, enum sw_severity severity, struct sw_place a
     va_start(ap, fmt);
     sw_buf_vprintf(&text, fmt, ap);
     va_end(ap);
-    f = SW_ARENA_NEW(&d->arena, struct sw_finding);
+    f = SW_ARENA_NEW(&d->arena, struct sw_diagnostic);
     f->at = at;
     f->at.file = sw_arena_str(&d->arena, at.file);
     f->at.text = sw_arena_str(&d->arena, line_of(at.text, at.line));
@@ -73,7 +73,7 @@ static void put_caret_line(const struct sw_place *at, struct sw_buf *out)
                   "");
 }
 
-static void put_diagnostic(const struct sw_finding *f, struct sw_buf *out)
+static void put_diagnostic(const struct sw_diagnostic *f, struct sw_buf *out)
 {
     sw_buf_str(out, f->at.file);
     if (f->at.line > 0)
@@ -86,8 +86,8 @@ static void put_diagnostic(const struct sw_finding *f, struct sw_buf *out)
 
 static int by_place(const void *a, const void *b)
 {
-    const struct sw_finding *x = *(const struct sw_finding *const *)a;
-    const struct sw_finding *y = *(const struct sw_finding *const *)b;
+    const struct sw_diagnostic *x = *(const struct sw_diagnostic *const *)a;
+    const struct sw_diagnostic *y = *(const struct sw_diagnostic *const *)b;
     int order = sw_str_cmp(x->at.file, y->at.file);
 
     if (order != 0)
@@ -99,10 +99,10 @@ static int by_place(const void *a, const void *b)
 
 void sw_diag_format(const struct sw_diag *d, struct sw_buf *out)
 {
-    const struct sw_finding *sorted[STORED_MAX];
+    const struct sw_diagnostic *sorted[STORED_MAX];
     size_t n = 0;
 
-    for (const struct sw_finding *f = d->first; f != NULL; f = f->next)
+    for (const struct sw_diagnostic *f = d->first; f != NULL; f = f->next)
         sorted[n++] = f;
     if (n > 1)
         qsort(sorted, n, sizeof(sorted[0]), by_place);

@@ -88,7 +88,7 @@ enum sw_code sw_file_secret(const char *path, struct sw_buf *out, struct sw_err 
     return out->n > 0 ? SW_OK : sw_fail(err, SW_EINVALID, _("%s: the first line is empty"), path);
 }
 
-void sw_file_beside(const char *from, struct sw_str path, struct sw_buf *out)
+void sw_file_resolve(const char *from, struct sw_str path, struct sw_buf *out)
 {
     const char *slash = strrchr(from, '/');
 
@@ -120,7 +120,7 @@ enum sw_code sw_file_sync_folder(const char *path, struct sw_err *err)
     enum sw_code rc = SW_OK;
     int fd;
 
-    sw_file_beside(path, SW_STR("."), &folder);
+    sw_file_resolve(path, SW_STR("."), &folder);
     fd = open(folder.p, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (fd < 0 || fsync(fd) != 0)
         rc = fail_errno(err, folder.p);
@@ -164,14 +164,15 @@ enum sw_code sw_file_replace(const char *path, struct sw_str text, struct sw_err
     return rc;
 }
 
-enum sw_code sw_file_give(const char *path, mode_t mode, const char *like, struct sw_err *err)
+enum sw_code sw_file_inherit_owner(const char *path, mode_t mode, const char *like,
+                                   struct sw_err *err)
 {
     struct sw_buf folder = {0};
     struct stat owner;
     struct stat st;
     enum sw_code rc = SW_OK;
 
-    sw_file_beside(like, SW_STR("."), &folder);
+    sw_file_resolve(like, SW_STR("."), &folder);
     if (stat(folder.p, &owner) != 0)
         rc = fail_errno(err, folder.p);
     else if (stat(path, &st) != 0 || chmod(path, mode & owner.st_mode) != 0 ||

@@ -67,7 +67,7 @@ static void bind_texts(void)
         size_t dir;
 
         sw_buf_clear(&path);
-        sw_file_beside(self, sw_str(places[i]), &path);
+        sw_file_resolve(self, sw_str(places[i]), &path);
         dir = path.n;
         sw_buf_cstr(&path, "/zh_CN/LC_MESSAGES/" SW_TEXT_DOMAIN ".mo");
         found = access(path.p, R_OK) == 0;

@@ -99,7 +99,7 @@ uint32_t sw_intern_add(struct sw_intern *t, struct sw_str s)
 
 /* ---- prefetching -------------------------------------------------------------------------- */
 
-uint64_t sw_intern_ahead(const struct sw_intern *t, struct sw_str s)
+uint64_t sw_intern_prefetch(const struct sw_intern *t, struct sw_str s)
 {
     uint64_t hash = sw_siphash(t->key, s.p, s.n);
 
@@ -125,7 +125,7 @@ uint32_t sw_intern_likely(const struct sw_intern *t, uint64_t hash)
     return number_in(slot);
 }
 
-void sw_intern_ahead_text(const struct sw_intern *t, uint32_t id)
+void sw_intern_prefetch_text(const struct sw_intern *t, uint32_t id)
 {
     __builtin_prefetch(t->text + t->end[id] - 1);
 }

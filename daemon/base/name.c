@@ -49,7 +49,7 @@ static int32_t normalise(int32_t c)
     return c >= 'a' && c <= 'z' ? c - 'a' + 'A' : c;
 }
 
-void sw_name_plain(struct sw_str name, struct sw_buf *out)
+void sw_name_normalise(struct sw_str name, struct sw_buf *out)
 {
     char bytes[4];
 

@@ -140,7 +140,7 @@ char *sw_double_format(double d, char out[SW_DOUBLE_SIZE])
 
 /* ---- numbers typed by people -------------------------------------------------------------- */
 
-struct sw_str sw_number_plain(struct sw_str text, char scratch[SW_NUMBER_SIZE])
+struct sw_str sw_number_normalise(struct sw_str text, char scratch[SW_NUMBER_SIZE])
 {
     enum { FULL_WIDTH = 0xff01 - '!' }; /* distance from ASCII to the full-width forms */
     size_t n = 0;
@@ -163,7 +163,7 @@ const char *sw_number_hint(struct sw_str text, bool is_money)
     char scratch[SW_NUMBER_SIZE];
     double d;
 
-    text = sw_number_plain(text, scratch);
+    text = sw_number_normalise(text, scratch);
     if (text.n == 0 || text.p[0] < '0' || text.p[0] > '9')
         return "";
     if (text.p[text.n - 1] == '%')

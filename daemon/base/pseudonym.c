@@ -231,7 +231,7 @@ static bool is_fraction(const struct scan *s)
 
 static bool is_exempt(const struct scan *s, const struct run *r, const char *phone)
 {
-    struct sw_veil_found f = {.key = s->key, .phone = {phone, PHONE}};
+    struct sw_phone_candidate f = {.key = s->key, .phone = {phone, PHONE}};
 
     f.is_bare = r->n == PHONE && r->end == s->at + PHONE;
     if (s->in_string)
@@ -275,7 +275,7 @@ static void take_idno(struct scan *s, size_t begin, size_t end)
     enum sw_idno_fault known;
     size_t length;
 
-    if (raw.n == 0 || sw_veil_idno(raw, &known)) {
+    if (raw.n == 0 || sw_pseudonym_is_idno(raw, &known)) {
         s->at = end;
         return;
     }
@@ -307,12 +307,12 @@ static void take_name(struct scan *s, size_t begin, size_t end)
     struct sw_buf plain = {0};
     struct sw_str first;
 
-    if (raw.n == 0 || sw_veil_is_token(raw)) {
+    if (raw.n == 0 || sw_is_pseudonym(raw)) {
         s->at = end;
         return;
     }
     sw_json_unescape(raw, &text);
-    sw_name_plain(sw_buf_view(&text), &plain);
+    sw_name_normalise(sw_buf_view(&text), &plain);
     cut(s, begin, end);
     sw_buf_cstr(s->out, "name");
     put_hash(s, "name", sw_buf_view(&plain));
@@ -487,7 +487,7 @@ static bool may_hold(struct sw_str text)
                           holds_wide(text) || holds_word(text) || holds_run(text));
 }
 
-bool sw_veil(const struct sw_pseudonymiser *v, struct sw_str text, struct sw_buf *out)
+bool sw_pseudonymise(const struct sw_pseudonymiser *v, struct sw_str text, struct sw_buf *out)
 {
     struct scan s = {.v = v, .in = text, .out = out};
     size_t length;
@@ -534,7 +534,7 @@ static bool is_tail(struct sw_str s)
     return s.n == 5 && s.p[0] == '~';
 }
 
-bool sw_veil_idno(struct sw_str s, enum sw_idno_fault *fault)
+bool sw_pseudonym_is_idno(struct sw_str s, enum sw_idno_fault *fault)
 {
     struct sw_str rest;
 
@@ -547,7 +547,7 @@ bool sw_veil_idno(struct sw_str s, enum sw_idno_fault *fault)
     return false;
 }
 
-bool sw_veil_name(struct sw_str s, struct sw_str *shown)
+bool sw_pseudonym_is_name(struct sw_str s, struct sw_str *shown)
 {
     struct sw_str rest;
     size_t at = 0;
@@ -559,16 +559,16 @@ bool sw_veil_name(struct sw_str s, struct sw_str *shown)
     return shown->n == 1 || (sw_utf8_next(*shown, &at) > 0x7f && at + 1 == shown->n);
 }
 
-struct sw_str sw_veil_tail(struct sw_str token)
+struct sw_str sw_pseudonym_last_digits(struct sw_str token)
 {
     return sw_str_sub(token, token.n - 4, 4);
 }
 
-bool sw_veil_is_token(struct sw_str s)
+bool sw_is_pseudonym(struct sw_str s)
 {
     enum sw_idno_fault fault;
     struct sw_str rest;
 
-    return sw_veil_name(s, &rest) || sw_veil_idno(s, &fault) ||
+    return sw_pseudonym_is_name(s, &rest) || sw_pseudonym_is_idno(s, &fault) ||
            (strip_hash(s, "tel", &rest) && is_tail(rest));
 }

@@ -128,7 +128,7 @@ static bool read_integer(const struct sw_key *k, struct sw_str text, void *into)
     char scratch[SW_NUMBER_SIZE];
     int64_t i;
 
-    if (!sw_str_int(sw_number_plain(text, scratch), &i) ||
+    if (!sw_str_int(sw_number_normalise(text, scratch), &i) ||
         (has_bounds(k) && ((double)i < k->lo || (double)i > k->hi)))
         return false;
     store_integer(k, i, into);
@@ -165,7 +165,7 @@ static bool read_number(const struct sw_key *k, struct sw_str text, void *into)
     char scratch[SW_NUMBER_SIZE];
     double d;
 
-    if (!sw_double_parse(sw_number_plain(text, scratch), &d) ||
+    if (!sw_double_parse(sw_number_normalise(text, scratch), &d) ||
         (has_bounds(k) && (d < k->lo || d > k->hi)))
         return false;
     if (into != NULL)

@@ -135,7 +135,7 @@ static const char *beside(struct loader *l, struct sw_str path)
     struct sw_buf full = {0};
     const char *copy;
 
-    sw_file_beside(l->c->path, path, &full);
+    sw_file_resolve(l->c->path, path, &full);
     copy = sw_arena_str(&l->c->arena, sw_buf_view(&full)).p;
     sw_buf_free(&full);
     return copy;
@@ -200,12 +200,12 @@ static void check_bound(struct loader *l, const struct sw_yaml *list, const char
                         _("%.*s can be reached from other machines and nothing is encrypted or "
                           "checked there; if that is wanted, set intake: allow_remote: true"),
                         SW_STR_ARG(y->text));
-        else if (!sw_door_is_guarded(y->text) && !l->c->allow_plain && !l->c->allow_remote)
+        else if (!sw_endpoint_is_socket_file(y->text) && !l->c->allow_plain && !l->c->allow_remote)
             sw_diag_add(l->diag, SW_ERROR, y->at,
                         _("at %.*s any account of this machine can %s; use ipc:// or keys, or set "
                           "intake: allow_plain: true"),
                         SW_STR_ARG(y->text), _(risk));
-        else if (!sw_door_is_guarded(y->text))
+        else if (!sw_endpoint_is_socket_file(y->text))
             sw_diag_add(l->diag, SW_WARNING, y->at,
                         _("anyone who can reach %.*s can %s; ipc:// admits one group only"),
                         SW_STR_ARG(y->text), _(risk));
@@ -214,7 +214,7 @@ static void check_bound(struct loader *l, const struct sw_yaml *list, const char
 
 static void check_sub(struct loader *l, const struct sw_yaml *y, const struct sw_subscription *s)
 {
-    bool is_guarded = sw_door_is_guarded(sw_str(s->connect));
+    bool is_guarded = sw_endpoint_is_socket_file(sw_str(s->connect));
     bool may_be_plain =
         is_guarded || l->c->allow_remote || (l->c->allow_plain && is_local(sw_str(s->connect)));
 

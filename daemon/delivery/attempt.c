@@ -11,7 +11,7 @@
 /* ---- final statuses and retries ---- */
 
 /* Reports the final status of a message to the sink and frees the item. */
-static void finish(struct sw_outbox *o, struct sw_item *it, enum sw_fate status,
+static void finish(struct sw_outbox *o, struct sw_item *it, enum sw_delivery_status status,
                    struct sw_str detail, struct sw_str ref)
 {
     struct sw_buf body = {0};
@@ -20,13 +20,13 @@ static void finish(struct sw_outbox *o, struct sw_item *it, enum sw_fate status,
         .message = it->m.id, .state = SW_OUT_FINAL, .attempts = it->attempts, .detail = detail};
 
     it->queue->counts.ended[status]++;
-    if (sw_fate_kinds[status].is_lost)
+    if (sw_delivery_statuses[status].is_lost)
         sw_log(SW_LOG_WARN, "outbox", "message not sent",
                "message=%.*s gateway=%s status=%s detail=\"%.*s\"", SW_STR_ARG(it->m.id),
-               it->queue->name, sw_fate_words[status], SW_STR_ARG(detail));
+               it->queue->name, sw_delivery_status_names[status], SW_STR_ARG(detail));
     sw_jw_object(&w);
     sw_jw_member(&w, "message", it->m.id);
-    sw_jw_member(&w, "state", sw_str(sw_fate_words[status]));
+    sw_jw_member(&w, "state", sw_str(sw_delivery_status_names[status]));
     sw_jw_member(&w, "detail", detail);
     if (ref.n > 0)
         sw_jw_member(&w, "ref", ref);
@@ -50,11 +50,11 @@ bool sw_item_expire_if_due(struct sw_outbox *o, struct sw_item *it, sw_time now)
     snprintf(detail, sizeof(detail), _("not accepted by the gateway in time (%u attempts)"),
              it->attempts);
     if (it->m.created <= o->dropped)
-        finish(o, it, SW_FATE_DROPPED, sw_str(_("it may have gone before the restore")),
+        finish(o, it, SW_DELIVERY_DROPPED, sw_str(_("it may have gone before the restore")),
                SW_STR(""));
     else
-        finish(o, it, it->may_have_arrived ? SW_FATE_UNKNOWN : SW_FATE_EXPIRED, sw_str(detail),
-               SW_STR(""));
+        finish(o, it, it->may_have_arrived ? SW_DELIVERY_UNKNOWN : SW_DELIVERY_EXPIRED,
+               sw_str(detail), SW_STR(""));
     return true;
 }
 
@@ -93,7 +93,7 @@ static struct sw_item *item_of(const struct sw_outbox_attempt *attempt, size_t i
     return SW_CONTAINER((uintptr_t)attempt->m[i], struct sw_item, m);
 }
 
-static void count_class(struct sw_lane_counts *counts, const char *class)
+static void count_class(struct sw_gateway_counts *counts, const char *class)
 {
     for (size_t i = 0; i < SW_COUNTOF(counts->answers); i++) {
         if (counts->answers[i].class == NULL || strcmp(counts->answers[i].class, class) == 0) {
@@ -118,13 +118,13 @@ static void apply_outcome(struct sw_outbox *o, struct sw_item *it, const struct 
     sw_recipient_end(it, is_its_own ? outcome : NULL, now.steady);
     if (outcome->answer == SW_ANSWER_ACCEPTED) {
         sw_hist_add(&it->queue->taken, now.log - it->m.created);
-        finish(o, it, SW_FATE_ACCEPTED, outcome->detail, outcome->ref);
+        finish(o, it, SW_DELIVERY_ACCEPTED, outcome->detail, outcome->ref);
     } else if (!is_its_own) {
         retry(o, it, outcome->answer == SW_ANSWER_RETRY ? wait : 0, outcome->detail, now);
     } else if (outcome->answer == SW_ANSWER_PERMANENT && !it->is_ended) {
-        finish(o, it, SW_FATE_REJECTED, outcome->detail, SW_STR(""));
+        finish(o, it, SW_DELIVERY_REJECTED, outcome->detail, SW_STR(""));
     } else if (outcome->answer == SW_ANSWER_UNFIT) {
-        finish(o, it, SW_FATE_UNFIT, outcome->detail, SW_STR(""));
+        finish(o, it, SW_DELIVERY_UNFIT, outcome->detail, SW_STR(""));
     } else {
         if (outcome->answer == SW_ANSWER_RETRY && backoff(o, it) > wait)
             wait = backoff(o, it);
@@ -209,7 +209,7 @@ void sw_outbox_attempt_send(struct sw_outbox_attempt *attempt)
     attempt->n = n;
     attempt->uses = o->uses;
     if (n > 0) {
-        sw_courier_send(o->sender, attempt->queue->gw, attempt->m, n, on_done, attempt);
+        sw_sender_send(o->sender, attempt->queue->gw, attempt->m, n, on_done, attempt);
     } else {
         sw_gateway_queue_end(attempt->queue);
         free(attempt);

@@ -227,7 +227,7 @@ void exchange_begin(struct exchange *t)
 
 /* ---- creating and freeing ---- */
 
-struct exchange *exchange_new(struct sw_courier *c, const struct sw_gateway *gw,
+struct exchange *exchange_new(struct sw_sender *c, const struct sw_gateway *gw,
                               const struct request *request)
 {
     struct exchange *t = sw_malloc(sizeof(*t));
@@ -238,7 +238,7 @@ struct exchange *exchange_new(struct sw_courier *c, const struct sw_gateway *gw,
     return t;
 }
 
-void sw_tokens_forget(struct sw_courier *c)
+void sw_tokens_forget(struct sw_sender *c)
 {
     for (struct token *token = LIST_FIRST(&c->tokens), *next; token != NULL; token = next) {
         next = LIST_NEXT(token, all);
@@ -251,7 +251,7 @@ void sw_tokens_forget(struct sw_courier *c)
     }
 }
 
-void exchanges_free(struct sw_courier *c)
+void exchanges_free(struct sw_sender *c)
 {
     for (struct exchange *t = LIST_FIRST(&c->exchanges), *next; t != NULL; t = next) {
         next = LIST_NEXT(t, all);

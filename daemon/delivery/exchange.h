@@ -8,11 +8,11 @@
 #include <shouwang/delivery/sender.h>
 #include <sys/queue.h>
 
-struct sw_courier {
+struct sw_sender {
     struct ev_loop *loop;
     struct sw_http *http;
     struct sw_gateways *gateways;
-    sw_courier_heard on_polled;
+    sw_sender_polled on_polled;
     void *ctx;
     LIST_HEAD(exchanges, exchange) exchanges;
     LIST_HEAD(tokens, token) tokens;
@@ -34,7 +34,7 @@ struct exchange {
     void *ctx;
 
     /* NULL if the sender was freed while libcurl still had the request */
-    struct sw_courier *sender;
+    struct sw_sender *sender;
     struct sw_gateways *held;
     LIST_ENTRY(exchange) all;
     /* link in the queue of exchanges that wait for an access token */
@@ -47,25 +47,25 @@ struct exchange {
 
 /* Creates an exchange. The caller fills in `attempt`, `end` and `ctx`, and then calls
  * exchange_begin(). */
-struct exchange *exchange_new(struct sw_courier *c, const struct sw_gateway *gw,
+struct exchange *exchange_new(struct sw_sender *c, const struct sw_gateway *gw,
                               const struct request *request);
 /* Sends the request, after fetching an access token if it needs one and none is valid. */
 void exchange_begin(struct exchange *t);
 /* Returns the outcome of a message that the gateway cannot carry. `why` is borrowed. */
 struct sw_outcome sw_unfit(struct sw_str why);
 /* Discards the cached access tokens, except those that are being fetched. */
-void sw_tokens_forget(struct sw_courier *c);
+void sw_tokens_forget(struct sw_sender *c);
 /* Frees all exchanges and tokens without calling `end`. An exchange that libcurl still has is freed
  * when its request ends. */
-void exchanges_free(struct sw_courier *c);
+void exchanges_free(struct sw_sender *c);
 
 /* Starts polling each gateway in c->gateways whose profile polls at an interval. */
-void sw_polls_begin(struct sw_courier *c);
+void sw_polls_begin(struct sw_sender *c);
 /* Schedules polls for the delivery status of `m`, which was accepted under `gateway_id`. Does
  * nothing unless the profile polls each message individually. */
-void sw_polls_add_message(struct sw_courier *c, const struct sw_gateway *gw,
+void sw_polls_add_message(struct sw_sender *c, const struct sw_gateway *gw,
                           const struct sw_message_row *m, struct sw_str gateway_id);
 /* Stops and frees all pollers. */
-void sw_polls_free(struct sw_courier *c);
+void sw_polls_free(struct sw_sender *c);
 
 #endif

@@ -270,7 +270,7 @@ struct sw_gateways *sw_gateways_load(const struct sw_yaml *config, const char *p
     return NULL;
 }
 
-void sw_gateways_seal(struct sw_gateways *g, struct sw_str key)
+void sw_gateways_derive_path_tokens(struct sw_gateways *g, struct sw_str key)
 {
     unsigned char mac[SW_DIGEST_MAX];
 
@@ -280,7 +280,7 @@ void sw_gateways_seal(struct sw_gateways *g, struct sw_str key)
     }
 }
 
-void sw_gateways_link(struct sw_gateways *g, struct sw_str pages)
+void sw_gateways_set_base_url(struct sw_gateways *g, struct sw_str pages)
 {
     pages = sw_arena_str(&g->arena, pages);
     for (size_t i = 0; i < g->n; i++)

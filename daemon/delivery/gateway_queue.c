@@ -203,7 +203,7 @@ void sw_gateway_queue_record_outcome(struct sw_gateway_queue *queue,
 }
 
 void sw_gateway_queue_count(const struct sw_gateway_queue *queue, sw_time ahead,
-                            struct sw_lane_counts *out)
+                            struct sw_gateway_counts *out)
 {
     *out = queue->counts;
     out->gateway = sw_str(queue->name);

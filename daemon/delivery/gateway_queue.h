@@ -64,7 +64,7 @@ struct sw_gateway_queue {
     struct sw_gateway_queue *account;
 
     struct sw_hist taken;
-    struct sw_lane_counts counts;
+    struct sw_gateway_counts counts;
 };
 
 /* ---- gateway_queue.c ---- */
@@ -92,7 +92,7 @@ void sw_gateway_queue_record_outcome(struct sw_gateway_queue *queue,
 /* Fills *out with the queue's statistics, except the ages of its messages. `ahead` is the wall
  * clock minus the monotonic clock. */
 void sw_gateway_queue_count(const struct sw_gateway_queue *queue, sw_time ahead,
-                            struct sw_lane_counts *out);
+                            struct sw_gateway_counts *out);
 
 /* Returns the pause after this many consecutive failures: none for the first two, then 1 s,
  * doubling up to a minute. */

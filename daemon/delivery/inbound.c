@@ -252,8 +252,8 @@ static void begin_inputs(struct call *c, size_t n)
     const struct inbound_endpoint *d = c->endpoint;
 
     *c->out = (struct sw_inbound){
-        .kind =
-            d == &c->gw->profile->endpoint[ENDPOINT_REPLIES] ? SW_INBOUND_REPLY : SW_INBOUND_FATE,
+        .kind = d == &c->gw->profile->endpoint[ENDPOINT_REPLIES] ? SW_INBOUND_REPLY
+                                                                 : SW_INBOUND_DELIVERY,
         .input = SW_ARENA_ARRAY(c->arena, struct sw_str, n + 1),
         .status = d->status,
         .body = d->reply,

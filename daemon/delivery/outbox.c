@@ -281,19 +281,19 @@ void sw_outbox_drop(struct sw_outbox *o, sw_time until)
 void sw_outbox_drain(struct sw_outbox *o)
 {
     o->is_draining = true;
-    sw_courier_drain(o->sender);
+    sw_sender_drain(o->sender);
 }
 
 size_t sw_outbox_in_flight(const struct sw_outbox *o)
 {
-    size_t n = sw_courier_is_fetching(o->sender);
+    size_t n = sw_sender_is_fetching(o->sender);
 
     for (uint32_t i = 0; i < o->queues.n; i++)
         n += o->queues.at[i]->in_flight;
     return n;
 }
 
-static void count_age(struct sw_lane_counts *c, sw_time created, sw_time now)
+static void count_age(struct sw_gateway_counts *c, sw_time created, sw_time now)
 {
     size_t age = 0;
 
@@ -304,9 +304,9 @@ static void count_age(struct sw_lane_counts *c, sw_time created, sw_time now)
         c->oldest = now - created;
 }
 
-struct sw_lane_counts *sw_outbox_count(const struct sw_outbox *o, size_t *n)
+struct sw_gateway_counts *sw_outbox_count(const struct sw_outbox *o, size_t *n)
 {
-    struct sw_lane_counts *out = sw_calloc((size_t)o->queues.n + 1, sizeof(*out));
+    struct sw_gateway_counts *out = sw_calloc((size_t)o->queues.n + 1, sizeof(*out));
     struct sw_outbox_time now = sw_outbox_clocks(o);
 
     for (uint32_t i = 0; i < o->queues.n; i++)
@@ -319,7 +319,7 @@ struct sw_lane_counts *sw_outbox_count(const struct sw_outbox *o, size_t *n)
     }
     *n = 0;
     for (uint32_t i = 0; i < o->queues.n; i++) {
-        if (out[i].is_configured || out[i].waiting + out[i].ended[SW_FATE_EXPIRED] > 0)
+        if (out[i].is_configured || out[i].waiting + out[i].ended[SW_DELIVERY_EXPIRED] > 0)
             out[(*n)++] = out[i];
     }
     return out;
@@ -349,7 +349,7 @@ void sw_outbox_use(struct sw_outbox *o, const struct sw_gateways *gateways)
     sw_time now = sw_outbox_clocks(o).steady;
 
     o->uses++;
-    sw_courier_use(o->sender, gateways);
+    sw_sender_use(o->sender, gateways);
     for (size_t i = 0; i < sw_gateways_count(gateways); i++)
         queue_of(o, sw_gateway_name(sw_gateway_at(gateways, i)));
     for (uint32_t i = 0; i < o->queues.n; i++) {
@@ -368,7 +368,7 @@ struct sw_outbox *sw_outbox_new(struct ev_loop *loop, struct sw_http *http,
     struct sw_outbox *o = sw_calloc(1, sizeof(*o));
 
     o->loop = loop;
-    o->sender = sw_courier_new(loop, http, sink.on_polled, sink.ctx);
+    o->sender = sw_sender_new(loop, http, sink.on_polled, sink.ctx);
     o->sink = sink;
     o->seed = seed;
     o->last_run = sw_outbox_clocks(o).steady;
@@ -381,7 +381,7 @@ void sw_outbox_free(struct sw_outbox *o)
 {
     if (o == NULL)
         return;
-    sw_courier_free(o->sender);
+    sw_sender_free(o->sender);
     for (uint32_t i = 0; i < o->items.slot.n; i++) {
         struct sw_outbox_attempt *attempt =
             o->items.slot.at[i] == NULL ? NULL : o->items.slot.at[i]->attempt;

@@ -16,7 +16,7 @@ struct sw_outbox_attempt {
 
 struct sw_outbox {
     struct ev_loop *loop;
-    struct sw_courier *sender;
+    struct sw_sender *sender;
     struct sw_outbox_sink sink;
     uint64_t seed;
     uint32_t uses; /* number of calls to sw_outbox_use(), to detect a reload during a request */

@@ -21,7 +21,7 @@ struct polled_message {
 
 struct poller {
     struct poller *next;
-    struct sw_courier *sender;
+    struct sw_sender *sender;
     char *gateway;
     size_t endpoint;
     ev_timer timer;
@@ -90,7 +90,7 @@ static void put_polled(struct exchange *t, const struct polled_message *q)
  * them. */
 static bool hand_over(struct poller *p)
 {
-    enum sw_input_kind kind = p->endpoint == ENDPOINT_REPLIES ? SW_IN_REPLY : SW_IN_FATE;
+    enum sw_input_kind kind = p->endpoint == ENDPOINT_REPLIES ? SW_IN_REPLY : SW_IN_DELIVERY_REPORT;
 
     for (; p->fetched.n > 0; p->fetched.n--, p->fetched.input++) {
         if (!p->sender->on_polled(p->sender->ctx, kind, p->fetched.input[0]))
@@ -193,7 +193,7 @@ static void on_timer(struct ev_loop *loop, ev_timer *timer, int events)
 
 /* ---- functions for the sender ---- */
 
-static struct poller *poller_of(struct sw_courier *c, const struct sw_gateway *gw, size_t endpoint)
+static struct poller *poller_of(struct sw_sender *c, const struct sw_gateway *gw, size_t endpoint)
 {
     struct poller *p = c->pollers;
 
@@ -208,7 +208,7 @@ static struct poller *poller_of(struct sw_courier *c, const struct sw_gateway *g
     return p;
 }
 
-void sw_polls_begin(struct sw_courier *c)
+void sw_polls_begin(struct sw_sender *c)
 {
     for (size_t i = 0; c->on_polled != NULL && i < sw_gateways_count(c->gateways); i++) {
         const struct sw_gateway *gw = sw_gateway_at(c->gateways, i);
@@ -220,7 +220,7 @@ void sw_polls_begin(struct sw_courier *c)
     }
 }
 
-void sw_polls_add_message(struct sw_courier *c, const struct sw_gateway *gw,
+void sw_polls_add_message(struct sw_sender *c, const struct sw_gateway *gw,
                           const struct sw_message_row *m, struct sw_str gateway_id)
 {
     const struct inbound_endpoint *d = &gw->profile->endpoint[ENDPOINT_RECEIPTS];
@@ -238,12 +238,12 @@ void sw_polls_add_message(struct sw_courier *c, const struct sw_gateway *gw,
     wake_at(p, 0);
 }
 
-void sw_courier_drain(struct sw_courier *c)
+void sw_sender_drain(struct sw_sender *c)
 {
     c->is_draining = true;
 }
 
-bool sw_courier_is_fetching(const struct sw_courier *c)
+bool sw_sender_is_fetching(const struct sw_sender *c)
 {
     const struct poller *p = c->pollers;
 
@@ -252,7 +252,7 @@ bool sw_courier_is_fetching(const struct sw_courier *c)
     return p != NULL;
 }
 
-void sw_polls_free(struct sw_courier *c)
+void sw_polls_free(struct sw_sender *c)
 {
     for (struct poller *p = c->pollers, *next; p != NULL; p = next) {
         next = p->next;

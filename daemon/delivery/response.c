@@ -365,9 +365,9 @@ static struct sw_outcome classify_one(struct answer a, struct sw_str phone, bool
     return o;
 }
 
-void sw_gateway_judge(const struct sw_gateway *gw, const struct sw_attempt *attempt,
-                      const struct sw_http_result *result, struct sw_arena *arena,
-                      struct sw_outcome *each)
+void sw_gateway_classify(const struct sw_gateway *gw, const struct sw_attempt *attempt,
+                         const struct sw_http_result *result, struct sw_arena *arena,
+                         struct sw_outcome *each)
 {
     struct answer a = read_answer(gw, result, arena);
 

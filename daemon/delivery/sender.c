@@ -3,9 +3,9 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-/* The state of one sw_courier_send() call, allocated in the arena of its exchange. */
+/* The state of one sw_sender_send() call, allocated in the arena of its exchange. */
 struct send_job {
-    sw_courier_done done;
+    sw_sender_done done;
     void *ctx;
     struct sw_outcome *each; /* an entry whose class is set early was left out of the request */
     size_t n;
@@ -18,7 +18,7 @@ static void on_end(struct exchange *t, const struct sw_http_result *result,
     struct sw_outcome *sent = SW_ARENA_ARRAY(&t->arena, struct sw_outcome, t->attempt.n);
 
     if (result != NULL)
-        sw_gateway_judge(t->gw, &t->attempt, result, &t->arena, sent);
+        sw_gateway_classify(t->gw, &t->attempt, result, &t->arena, sent);
     for (size_t i = 0, k = 0; i < send_job->n; i++) {
         struct sw_outcome *o = &send_job->each[i];
 
@@ -32,9 +32,8 @@ static void on_end(struct exchange *t, const struct sw_http_result *result,
     send_job->done(send_job->ctx, send_job->each);
 }
 
-void sw_courier_send(struct sw_courier *c, const struct sw_gateway *gw,
-                     const struct sw_message_row *const *m, size_t n, sw_courier_done done,
-                     void *ctx)
+void sw_sender_send(struct sw_sender *c, const struct sw_gateway *gw,
+                    const struct sw_message_row *const *m, size_t n, sw_sender_done done, void *ctx)
 {
     struct exchange *t = exchange_new(c, gw, &gw->profile->request);
     struct send_job *send_job = SW_ARENA_NEW(&t->arena, struct send_job);
@@ -60,7 +59,7 @@ void sw_courier_send(struct sw_courier *c, const struct sw_gateway *gw,
         ev_timer_start(c->loop, &t->soon);
 }
 
-void sw_courier_use(struct sw_courier *c, const struct sw_gateways *g)
+void sw_sender_use(struct sw_sender *c, const struct sw_gateways *g)
 {
     struct sw_gateways *before = c->gateways;
 
@@ -72,16 +71,16 @@ void sw_courier_use(struct sw_courier *c, const struct sw_gateways *g)
     sw_polls_begin(c);
 }
 
-struct sw_courier *sw_courier_new(struct ev_loop *loop, struct sw_http *http,
-                                  sw_courier_heard on_polled, void *ctx)
+struct sw_sender *sw_sender_new(struct ev_loop *loop, struct sw_http *http,
+                                sw_sender_polled on_polled, void *ctx)
 {
-    struct sw_courier *c = sw_malloc(sizeof(*c));
+    struct sw_sender *c = sw_malloc(sizeof(*c));
 
-    *c = (struct sw_courier){.loop = loop, .http = http, .on_polled = on_polled, .ctx = ctx};
+    *c = (struct sw_sender){.loop = loop, .http = http, .on_polled = on_polled, .ctx = ctx};
     return c;
 }
 
-void sw_courier_free(struct sw_courier *c)
+void sw_sender_free(struct sw_sender *c)
 {
     if (c == NULL)
         return;

@@ -44,7 +44,7 @@ static struct sw_str read_secret_file(struct profile_loader *l, const struct sw_
 
     if (!sw_yaml_text(y, &path, l->diag))
         return value;
-    sw_file_beside(y->at.file.p, path, &full); /* yaml.c terminates file names with NUL */
+    sw_file_resolve(y->at.file.p, path, &full); /* yaml.c terminates file names with NUL */
     rc = sw_file_secret(full.p, &text, &err);
     if (rc == SW_OK) {
         value = sw_arena_str(l->keep, sw_buf_view(&text));
@@ -99,8 +99,8 @@ void sw_make_path_token(struct sw_gateway *gw, struct sw_str bytes)
 
 enum { TOKEN_MIN = 16 };
 
-/* Checks the configured path secret. If there is none, sets a random one, which sw_gateways_seal()
- * later replaces. */
+/* Checks the configured path secret. If there is none, sets a random one, which
+ * sw_gateways_derive_path_tokens() later replaces. */
 static void begin_token(struct profile_loader *l, const struct sw_yaml *map, struct sw_gateway *gw)
 {
     const struct symbol *s = gw->profile->path_token;
@@ -157,7 +157,7 @@ static void read_users(struct profile_loader *l, const struct sw_yaml *y, struct
 
     if (y == NULL)
         return;
-    sw_file_beside(y->at.file.p, y->text, &path);
+    sw_file_resolve(y->at.file.p, y->text, &path);
     if (sw_file_read(path.p, 16 << 20, &bytes, &err) != SW_OK ||
         sw_charset_utf8(sw_buf_view(&bytes), &text, &err) != SW_OK)
         LOAD_ERROR(l, y->at, "%s", err.text);

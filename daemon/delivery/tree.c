@@ -19,7 +19,7 @@ int64_t sw_tree_int(const struct sw_yaml *map, const char *key, int64_t otherwis
     char buffer[SW_NUMBER_SIZE];
 
     if (y != NULL)
-        sw_str_int(sw_number_plain(y->text, buffer), &otherwise);
+        sw_str_int(sw_number_normalise(y->text, buffer), &otherwise);
     return otherwise;
 }
 

@@ -41,15 +41,15 @@ static uint32_t idno_of(const struct sw_engine *e, const struct sw_envelope *env
 static void evaluate_areas_after_retraction(struct sw_engine *e, const struct sw_changed *c)
 {
     const struct sw_household *h = &e->registry.household[c->household];
-    const struct sw_stream *st = sw_stream_taken(e, &h->history, c->reverses, SW_FACTS);
+    const struct sw_stream *st = sw_stream_retracted(e, &h->history, c->reverses, SW_FACTS);
 
     if (st != NULL && !sw_rules_is_empty(&e->rules->area_by_stream[st->id]))
-        sw_review_around(e, c->household, st->id, GONE_TAKEN_BACK);
+        sw_review_around(e, c->household, st->id, REMOVAL_RETRACTED);
 }
 
 static enum sw_verdict apply_registry(struct sw_engine *e, const struct sw_envelope *env)
 {
-    struct sw_occasion occasion = {.removal = NOT_GONE};
+    struct sw_occasion occasion = {.removal = REMOVAL_NONE};
     uint32_t areas = e->registry.area_code.count;
     uint32_t households = e->registry.household_id.count;
     uint32_t idno = idno_of(e, env);
@@ -62,7 +62,7 @@ static enum sw_verdict apply_registry(struct sw_engine *e, const struct sw_envel
     if (changed.repeat)
         return SW_VERDICT_DUPLICATE;
     if (changed.match != 0) {
-        sw_unpark_match(e, &changed);
+        sw_pending_retry_match(e, &changed);
         return SW_VERDICT_ACCEPTED;
     }
     grow_subjects(e);
@@ -72,26 +72,26 @@ static enum sw_verdict apply_registry(struct sw_engine *e, const struct sw_envel
         sw_follow_recode(e, changed.recoded);
     sw_follow_moves(e, &changed);
     if (changed.reverses != 0) {
-        occasion.removal = GONE_TAKEN_BACK;
-        sw_parked_withdraw(e, env, changed.reverses);
+        occasion.removal = REMOVAL_RETRACTED;
+        sw_pending_withdraw(e, env, changed.reverses);
     }
     if (changed.household != SW_NONE) {
-        sw_monitored_look(e, changed.household, changed.household >= households);
+        sw_check_missed(e, changed.household, changed.household >= households);
         sw_review(e, changed.household, &occasion);
     }
     if (changed.left != SW_NONE && !changed.merged) {
         sw_review(e, changed.left, &occasion);
-        sw_judge_lists(e, changed.left);
+        sw_evaluate_lists(e, changed.left);
     }
     if (changed.household != SW_NONE) {
         evaluate_areas_after_retraction(e, &changed);
-        sw_judge_lists(e, changed.household);
+        sw_evaluate_lists(e, changed.household);
     }
     if (sw_people_follow(e, &changed))
         sw_owners_mark_changed(e);
     if (sw_str_is(env->type, "registry.cadre"))
-        sw_phones_follow(e);
-    sw_unpark(e, env, idno);
+        sw_phones_prune(e);
+    sw_pending_retry(e, env, idno);
     return SW_VERDICT_ACCEPTED;
 }
 
@@ -122,7 +122,7 @@ static bool evaluate(struct sw_engine *e, const struct sw_unevaluated *u)
         if (!sw_rules_is_empty(&e->rules->area_by_stream[u->stream[i]]))
             sw_review_around(e, u->household, u->stream[i], u->removal);
     }
-    sw_judge_lists(e, u->household);
+    sw_evaluate_lists(e, u->household);
     return is_read;
 }
 
@@ -138,7 +138,7 @@ static void add_stream(struct sw_unevaluated *u, const struct sw_stream *st)
 /* Evaluates the household of an event that was just recorded, or notes the event for the end of the
  * batch if the household is deferred. `also` is the stream of what it retracted, if another. */
 static void follow_event(struct sw_engine *e, const struct sw_event *ev,
-                         const struct sw_stream *also, enum sw_gone gone)
+                         const struct sw_stream *also, enum sw_removal gone)
 {
     struct sw_unevaluated alone = {.household = ev->subject};
     struct sw_unevaluated *u = &alone;
@@ -149,9 +149,9 @@ static void follow_event(struct sw_engine *e, const struct sw_event *ev,
     }
     u->happened = e->ctx.event_day;
     u->is_statement = e->ctx.is_statement;
-    u->removal = gone != NOT_GONE ? gone : u->removal;
+    u->removal = gone != REMOVAL_NONE ? gone : u->removal;
     u->all_rules |= also != NULL && also->facts;
-    if (gone == NOT_GONE)
+    if (gone == REMOVAL_NONE)
         sw_rules_add_all(&u->read_new, &e->rules->by_stream[ev->stream->id]);
     add_stream(u, ev->stream);
     if (also != NULL)
@@ -175,7 +175,7 @@ enum sw_verdict sw_deferral_apply(struct sw_engine *e, const struct sw_input *in
         if (e->pipeline->deferred.at[i].n_streams == 0)
             continue;
         evaluate(e, &e->pipeline->deferred.at[i]);
-        sw_tell_all(e);
+        sw_notify_take_requests(e);
         sw_arena_reset(&e->arena);
     }
     e->pipeline->deferred.n = 0;
@@ -192,7 +192,7 @@ static void spread(struct sw_engine *e)
 
 static void follow_area_event(struct sw_engine *e, const struct sw_envelope *env,
                               const struct sw_event *ev, const struct sw_stream *also,
-                              enum sw_gone gone)
+                              enum sw_removal gone)
 {
     if (also != NULL)
         sw_area_due(e, ev->subject, also->id, gone);
@@ -208,7 +208,7 @@ static void follow_area_event(struct sw_engine *e, const struct sw_envelope *env
 static bool is_too_old(const struct sw_engine *e, const struct sw_event *ev)
 {
     return ev->stream->keep > 0 && !e->ctx.replaying && !e->registry.lenient &&
-           ev->day <= sw_kept_since(e->today, ev->stream->keep);
+           ev->day <= sw_retention_start(e->today, ev->stream->keep);
 }
 
 /* Credits the event to the feed that sent it. A clinic's bills, for example, do not show that the
@@ -216,10 +216,10 @@ static bool is_too_old(const struct sw_engine *e, const struct sw_event *ev)
 static void credit_feed(struct sw_engine *e, const struct sw_envelope *env,
                         const struct sw_event *ev)
 {
-    uint32_t feed = sw_feed_behind(e->rules->schema, ev->stream, env->source);
+    uint32_t feed = sw_feed_of_event(e->rules->schema, ev->stream, env->source);
 
     sw_feed_heard(e, feed);
-    sw_feed_tells_again(e, feed, env);
+    sw_feed_note_resent(e, feed, env);
     if (feed == ev->stream->feed_number)
         sw_batch_count(e, ev);
 }
@@ -231,7 +231,7 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
     const struct sw_stream *also;
     struct sw_history *history;
     struct sw_event ev;
-    enum sw_gone gone;
+    enum sw_removal gone;
     bool is_new = true;
 
     e->ctx.why = sw_event_read(&e->arena, e->rules->schema, r, env, e->now, &ev, e->ctx.err);
@@ -241,7 +241,7 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
                            "one is older"),
                          SW_STR_ARG(env->type), ev.stream->keep);
     if (e->ctx.why == SW_REFUSED_UNKNOWN_SUBJECT && may_wait(e, &ev))
-        return sw_park(e, body, env, &ev);
+        return sw_pending_add(e, body, env, &ev);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     if (!ev.is_area)
@@ -260,14 +260,14 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
     }
     sw_import_count(e, env);
     sw_import_record(e, env, &ev);
-    also = sw_also_taken(e, &ev, history);
-    gone = ev.reverses != 0 ? GONE_TAKEN_BACK : NOT_GONE;
+    also = sw_other_stream_retracted(e, &ev, history);
+    gone = ev.reverses != 0 ? REMOVAL_RETRACTED : REMOVAL_NONE;
     credit_feed(e, env, &ev);
     if (sw_may_replace(e->rules->schema, &ev)) {
         is_new = sw_replace(e, &ev, history, &gone);
         sw_full_list_row(e, &ev);
     }
-    e->ctx.event_day = sw_said_on(e, &ev);
+    e->ctx.event_day = sw_event_case_day(e, &ev);
     e->ctx.is_statement = ev.stream->replaces != SW_REPLACES_NONE;
     if (ev.is_area) {
         if (is_new)
@@ -276,9 +276,9 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
         return SW_VERDICT_ACCEPTED;
     }
     if (ev.reverses != 0)
-        sw_parked_withdraw(e, env, ev.reverses);
+        sw_pending_withdraw(e, env, ev.reverses);
     sw_seen_add(e, ev.stream->id, ev.subject);
-    sw_follow_taken(e, ev.subject, also);
+    sw_follow_retraction(e, ev.subject, also);
     if (is_new)
         follow_event(e, &ev, also, gone);
     return SW_VERDICT_ACCEPTED;
@@ -296,7 +296,7 @@ static enum sw_verdict apply_heartbeat(struct sw_engine *e, const struct sw_enve
         return SW_VERDICT_REJECTED;
     }
     was_missed = sw_feed_get(e, feed)->again != 0;
-    if (sw_feed_tells_again(e, feed, env))
+    if (sw_feed_note_resent(e, feed, env))
         return was_missed ? SW_VERDICT_ACCEPTED : SW_VERDICT_DUPLICATE;
     if (sw_feed_last_heard(e, feed) >= e->today)
         return SW_VERDICT_DUPLICATE;
@@ -307,7 +307,7 @@ static enum sw_verdict apply_heartbeat(struct sw_engine *e, const struct sw_enve
 /* Applies "feed.batch.closed", which declares that all rows of a batch have been sent. */
 static enum sw_verdict apply_batch(struct sw_engine *e, const struct sw_envelope *env)
 {
-    struct sw_batch_told report;
+    struct sw_batch_report report;
     struct sw_full_list before;
 
     e->ctx.why =
@@ -319,8 +319,8 @@ static enum sw_verdict apply_batch(struct sw_engine *e, const struct sw_envelope
         return SW_VERDICT_DUPLICATE;
     sw_import_record_batch(e, env, &report, &before);
     sw_feed_heard(e, report.feed);
-    sw_feed_tells_again(e, report.feed, env);
-    sw_feeds_tell(e);
+    sw_feed_note_resent(e, report.feed, env);
+    sw_feeds_notify(e);
     return SW_VERDICT_ACCEPTED;
 }
 
@@ -346,7 +346,7 @@ static enum sw_verdict apply_audit(struct sw_engine *e, const struct sw_envelope
         return sw_refuse(e, SW_REFUSED_MISSING_FIELD, _("%.*s: the field %s is missing"),
                          SW_STR_ARG(env->type), "by");
     sw_jw_value(&(struct sw_jw){.out = &data}, env->data);
-    *SW_ADD(e->ctx.fx->audit) = (struct sw_trace_row){
+    *SW_ADD(e->ctx.fx->audit) = (struct sw_audit_row){
         .seq = e->ctx.seq,
         .at = e->now,
         .kind =
@@ -371,7 +371,7 @@ static bool handle_erased(struct sw_engine *e, const struct sw_envelope *env,
         *verdict = SW_VERDICT_ACCEPTED;
         return erases;
     }
-    if (erases && !sw_came_before(e, &e->registry.keys, env, verdict))
+    if (erases && !sw_is_repeated_event(e, &e->registry.keys, env, verdict))
         *verdict = SW_VERDICT_ERASES; /* the store logs the request once it is carried out */
     if (erases || !sw_is_about_erased(e, env))
         return erases;
@@ -404,11 +404,11 @@ static const struct handler {
     {TYPE(SW_PAGE), apply_audit, IS_PREFIX},
     {TYPE(SW_HEARTBEAT), apply_heartbeat, 0},
     {TYPE(SW_BATCH_CLOSED), apply_batch, 0},
-    {TYPE(SW_PARKED_DROP), sw_parked_drop, 0},
+    {TYPE(SW_PENDING_DROP), sw_pending_drop, 0},
     {TYPE(SW_WARNING_UNMATCHED), sw_warning_apply, 0},
     {TYPE(SW_WARNING_DONE), sw_warning_apply, 0},
     {TYPE(SW_IMPORT_RETRACT), sw_import_retract, 0},
-    {TYPE(SW_SETTLE), sw_difference_settle, 0},
+    {TYPE(SW_DIFFERENCE_RESOLVE), sw_difference_resolve, 0},
     {TYPE(SW_CASE_ACT), sw_case_act_apply, IS_DECISION},
     {TYPE(SW_STORM_RELEASE), sw_storm_apply, IS_COMMAND},
     {TYPE(SW_STORM_DISCARD), sw_storm_apply, IS_COMMAND},
@@ -419,7 +419,7 @@ static const struct handler {
     {TYPE("message.drop"), sw_message_apply, IS_COMMAND},
     {TYPE("gateway.pause"), sw_pause_apply, IS_COMMAND},
     {TYPE("gateway.resume"), sw_pause_apply, IS_COMMAND},
-    {TYPE(SW_REPLY_DONE), sw_letter_apply, IS_COMMAND},
+    {TYPE(SW_REPLY_DONE), sw_reply_done, IS_COMMAND},
     {TYPE(SW_REPLY_PLACE), sw_reply_place, IS_COMMAND},
 #undef TYPE
 };
@@ -443,9 +443,9 @@ static enum sw_verdict apply_command(struct sw_engine *e, const struct handler *
     struct sw_str by;
     struct sw_str reason;
 
-    if (sw_came_before(e, &e->registry.keys, env, &verdict))
+    if (sw_is_repeated_event(e, &e->registry.keys, env, &verdict))
         return verdict;
-    e->ctx.why = sw_act_who(env, &by, &reason, e->ctx.err);
+    e->ctx.why = sw_command_read_author(env, &by, &reason, e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     verdict = h->apply(e, env);

@@ -55,11 +55,16 @@ void sw_engine_free(struct sw_engine *e)
 /* ---- inputs ------------------------------------------------------------------------------- */
 
 static enum sw_verdict (*const apply[SW_INPUTS])(struct sw_engine *e, const struct sw_input *in) = {
-    [SW_IN_EVENT] = sw_cloudevent_apply, [SW_IN_REPLY] = sw_reply_apply,
-    [SW_IN_FATE] = sw_fate_apply,        [SW_IN_TICK] = sw_tick_apply,
-    [SW_IN_RULES] = sw_rules_apply,      [SW_IN_HISTORY] = sw_mode_apply,
-    [SW_IN_OUTAGE] = sw_mode_apply,      [SW_IN_RESTORED] = sw_restored_apply,
-    [SW_IN_PROGRAM] = sw_upgrade_apply,  [SW_IN_REFUSALS] = sw_refusals_apply,
+    [SW_IN_EVENT] = sw_cloudevent_apply,
+    [SW_IN_REPLY] = sw_reply_apply,
+    [SW_IN_DELIVERY_REPORT] = sw_delivery_report_apply,
+    [SW_IN_TICK] = sw_tick_apply,
+    [SW_IN_RULES] = sw_rules_apply,
+    [SW_IN_BACKFILL] = sw_mode_apply,
+    [SW_IN_OUTAGE] = sw_mode_apply,
+    [SW_IN_RESTORED] = sw_restored_apply,
+    [SW_IN_UPGRADE] = sw_upgrade_apply,
+    [SW_IN_REFUSALS] = sw_refusals_apply,
     [SW_IN_BATCH] = sw_deferral_apply,
 };
 
@@ -105,7 +110,7 @@ enum sw_verdict sw_engine_apply(struct sw_engine *e, const struct sw_input *in,
  * with `replaying` set. The few functions that evaluate, schedule or notify then return early, and
  * without hits, cases and notices the others have no work. Of commands and replies only the id is
  * recorded, so that a repeat is still recognised. */
-bool sw_engine_learn(struct sw_engine *e, const struct sw_input *in)
+bool sw_engine_replay(struct sw_engine *e, const struct sw_input *in)
 {
     struct sw_effects none = {0};
     struct sw_err err;
@@ -155,7 +160,7 @@ void sw_engine_check_areas(const struct sw_engine *e, const struct sw_ruleset *r
     sw_check_areas(rules, &e->registry, diag);
 }
 
-bool sw_engine_in_history(const struct sw_engine *e)
+bool sw_engine_in_backfill(const struct sw_engine *e)
 {
     return e->ctx.backfill;
 }
@@ -209,7 +214,7 @@ void sw_engine_count(const struct sw_engine *e, struct sw_engine_counts *out)
         out->storms += sw_storm_get(e, i)->state == STORM_HELD;
     for (uint32_t i = 0; i < sw_n_pending(e); i++)
         out->doubtful += sw_pending_get(e, i)->doubt > SW_DOUBT_UNKNOWN &&
-                         sw_parked_is_open(e, sw_pending_get(e, i));
+                         sw_pending_is_undecided(e, sw_pending_get(e, i));
     for (uint32_t i = 0; i < sw_open_count(e); i++) {
         const struct sw_case *c = sw_case_at(e, sw_open_index(e, i));
 

@@ -27,7 +27,7 @@ struct sw_context {
     bool is_statement; /* the event replaces earlier ones, and `event_day` is when it was stated */
     bool by_time;      /* the last evaluation was caused by a new day or new rules */
 
-    bool replaying; /* only facts are applied, and nothing is decided: sw_engine_learn() */
+    bool replaying; /* only facts are applied, and nothing is decided: sw_engine_replay() */
     bool backfill;  /* past events are being loaded, and no message is sent */
     bool outage;    /* missed time is being caught up, and messages wait for its end */
     bool is_legacy; /* the input was decided before 0.3.0: see sw_engine_set_legacy() */

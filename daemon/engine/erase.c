@@ -125,7 +125,7 @@ static void put_hash(struct sw_jw *w, uint64_t key)
 {
     char letters[SW_MATCH_SIZE];
 
-    sw_match_letters(key, letters);
+    sw_match_id_format(key, letters);
     sw_jw_cstr(w, letters);
 }
 
@@ -244,7 +244,7 @@ struct sw_erasure *sw_erasure_new(const struct sw_engine *e, const struct sw_inp
 
     *why = sw_envelope_read(&x->text, in->body, &env, err);
     if (*why == SW_ACCEPTED)
-        *why = sw_act_who(&env, &by, &reason, err);
+        *why = sw_command_read_author(&env, &by, &reason, err);
     if (*why == SW_ACCEPTED)
         *why = refuse(x, &env, err);
     if (*why == SW_ACCEPTED) {
@@ -357,14 +357,14 @@ struct sw_str sw_erasure_mark(const struct sw_erasure *x)
 static bool is_decided(const struct sw_erasure *x, const struct sw_envelope *env,
                        struct sw_str kind, struct sw_str id)
 {
-    struct sw_who who = env->who;
+    struct sw_person_details who = env->who;
     uint64_t identity;
 
     if (x->matched.n == 0 || !sw_str_starts(kind, SW_STR("person")))
         return false;
     if (sw_str_is(kind, SW_NAME_SUBJECT))
         who.name = id;
-    identity = sw_told_of(&x->e->registry, env->subject, &who);
+    identity = sw_identity_hash(&x->e->registry, env->subject, &who);
     for (uint32_t i = 0; i < x->matched.n; i++) {
         if (x->matched.at[i] == identity)
             return true;
@@ -626,7 +626,7 @@ static void put_statistics(const struct sw_json *v, struct sw_jw *w)
     }
 }
 
-void sw_erased_rest(int64_t seq, struct sw_str json, struct sw_buf *out)
+void sw_erased_remainder(int64_t seq, struct sw_str json, struct sw_buf *out)
 {
     struct sw_arena arena = {0};
     struct sw_jw w = {.out = out};

@@ -64,7 +64,7 @@ static void record_erased_ids(struct sw_engine *e, const struct sw_envelope *env
 
     (void)sw_history_note(&e->registry.keys, sw_event_key(&e->registry, env->source, env->id), 0);
     for (const struct sw_json *m = sw_json_first(env->data, "who"); m != NULL; m = m->next) {
-        if (sw_match_number(m->text, &key))
+        if (sw_match_id_parse(m->text, &key))
             sw_registry_erase(&e->registry, key, env->time);
     }
 }
@@ -81,7 +81,7 @@ void sw_erased_replay(struct sw_engine *e, const struct sw_envelope *env)
                                : named[i];
 
         if (sw_is_erased_name(id))
-            sw_registry_nobody(&e->registry, id);
+            sw_registry_placeholder(&e->registry, id);
     }
     if (sw_str_is(env->type, SW_PERSON_ERASE))
         record_erased_ids(e, env);

@@ -10,11 +10,11 @@ bool sw_flush_cases(struct sw_engine *e)
     bool all;
 
     do {
-        sw_tell_all(e);
+        sw_notify_take_requests(e);
         all = sw_notices_flush(e);
     } while (sw_notice_request_at(e, 0) != NULL &&
              all); /* sending can end a case, which adds requests */
-    sw_tell_all(e);
+    sw_notify_take_requests(e);
     sw_cases_write(e);
     return all;
 }

@@ -11,7 +11,7 @@ struct sw_unevaluated {
     sw_day happened; /* this and `is_statement` are of the last event; see struct sw_context */
     bool is_statement;
     bool all_rules; /* registered facts were retracted, which concerns every rule */
-    enum sw_gone removal;
+    enum sw_removal removal;
     struct sw_rule_set read_new; /* the rules that read an event which retracts nothing */
     uint16_t n_streams;
     uint16_t stream[SW_STREAMS_MAX + 1];
@@ -48,7 +48,7 @@ void sw_input_begin(struct sw_engine *e, const struct sw_input *in);
 void sw_input_remember(struct sw_engine *e, const struct sw_input *in);
 /* Applies an SW_IN_TICK input. Rejects a malformed tick and one for a past day. */
 enum sw_verdict sw_tick_apply(struct sw_engine *e, const struct sw_input *in);
-/* Applies an SW_IN_HISTORY or SW_IN_OUTAGE input, which begins or ends backfill or an outage. */
+/* Applies an SW_IN_BACKFILL or SW_IN_OUTAGE input, which begins or ends backfill or an outage. */
 enum sw_verdict sw_mode_apply(struct sw_engine *e, const struct sw_input *in);
 
 /* ---- flush.c -------------------------------------------------------------------------------- */
@@ -94,7 +94,7 @@ void sw_upgrade_reevaluate(struct sw_engine *e);
 /* Cancels all due days if the re-evaluation after an upgrade is pending, so that no subject is
  * evaluated for the days on which the machine was off. */
 void sw_upgrade_hold(struct sw_engine *e);
-/* Applies an SW_IN_PROGRAM input. Schedules a re-evaluation if the program's fingerprint has
+/* Applies an SW_IN_UPGRADE input. Schedules a re-evaluation if the program's fingerprint has
  * changed. */
 enum sw_verdict sw_upgrade_apply(struct sw_engine *e, const struct sw_input *in);
 /* Applies an SW_IN_RESTORED input, which records a restore or releases the messages held since. */

@@ -20,10 +20,10 @@ static void carry_hits(struct sw_engine *e, const struct sw_ruleset *old, const 
 
         if (rule == SW_NONE) {
             if (sw_hit_counts(&hits[i]) && !e->ctx.replaying)
-                st->removal = GONE_RULES;
+                st->removal = REMOVAL_RULES;
             if (hits[i].task != TASK_NONE)
                 sw_task_end(e, subject, old->rule[hits[i].rule].name);
-            sw_keep_rule_gone(e, subject, old->rule[hits[i].rule].name);
+            sw_persist_rule_deleted(e, subject, old->rule[hits[i].rule].name);
             continue;
         }
         hits[n_left] = hits[i];
@@ -41,7 +41,7 @@ static void carry_subject(struct sw_engine *e, const struct sw_ruleset *old, con
         sw_history_convert(history, old->schema, e->rules->schema);
     carry_hits(e, old, now, subject);
     if (sw_level_carry(e, old, &st->level))
-        sw_keep_level(e, subject);
+        sw_persist_level(e, subject);
     sw_set_due(e, subject, e->today);
 }
 
@@ -72,7 +72,7 @@ enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in)
     if (e->pipeline->next_rules == NULL ||
         !sw_str_is(in->body, sw_ruleset_digest(e->pipeline->next_rules)))
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("this ruleset was not prepared for activation"));
-    was = e->ctx.replaying ? NULL : sw_before_of(e);
+    was = e->ctx.replaying ? NULL : sw_shadow_new(e);
     sw_forget_params(e);
     sw_frames_free(e->frames);
     e->rules = e->pipeline->next_rules;
@@ -81,14 +81,14 @@ enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in)
     sw_rules_begin_today(e);
     carry_over(e, old);
     if (was != NULL)
-        sw_before_follow(e, was, sw_case_opened_at);
+        sw_shadow_change_rules(e, was, sw_case_opened_at);
     sw_upgrade_hold(e);
     sw_clocks_rules(e, old->calendar);
     sw_people_carry(e, old);
     sw_owners_mark_changed(e);
     sw_expiries_plan(e);
     sw_feeds_pass_day(e); /* changed periods can make a feed late or healthy */
-    sw_feeds_tell(e);
+    sw_feeds_notify(e);
     sw_ruleset_free(old);
     return SW_VERDICT_ACCEPTED;
 }

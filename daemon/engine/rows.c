@@ -66,36 +66,36 @@ static bool load_county(struct sw_engine *e, void *object, uint64_t which)
 }
 
 static const struct sw_table county_table = {
-    TABLE("county", KEPT_COUNTY, county_columns, 1, sizeof(struct sw_county_row)), persist_county,
+    TABLE("county", TABLE_COUNTY, county_columns, 1, sizeof(struct sw_county_row)), persist_county,
     load_county};
 
-static const struct sw_table *const tables[KEPT_TABLES] = {
-    [KEPT_EVENT] = &sw_event_table,
-    [KEPT_COUNTY] = &county_table,
-    [KEPT_CASE] = &sw_case_table,
-    [KEPT_PARKED] = &sw_parked_table,
-    [KEPT_SUBJECT] = &sw_subject_table,
-    [KEPT_HIT] = &sw_hit_table,
-    [KEPT_SUBJECT_BEFORE] = &sw_subject_before_table,
-    [KEPT_HIT_BEFORE] = &sw_hit_before_table,
-    [KEPT_NOTICE] = &sw_notice_table,
-    [KEPT_SENT] = &sw_sent_table,
-    [KEPT_UNSETTLED] = &sw_unsettled_table,
-    [KEPT_REF] = &sw_ref_table,
-    [KEPT_PAUSE] = &sw_pause_table,
-    [KEPT_RECEIVER] = &sw_receiver_table,
-    [KEPT_ALERTS] = &sw_alerts_table,
-    [KEPT_STORM] = &sw_storm_table,
-    [KEPT_SILENCE] = &sw_silence_table,
-    [KEPT_PHONE] = &sw_phone_table,
-    [KEPT_LETTER] = &sw_letter_table,
-    [KEPT_FEED] = &sw_feed_table,
-    [KEPT_VISITS] = &sw_visit_count_table,
+static const struct sw_table *const tables[PERSISTED_TABLES] = {
+    [TABLE_OWN_EVENT] = &sw_event_table,
+    [TABLE_COUNTY] = &county_table,
+    [TABLE_CASE] = &sw_case_table,
+    [TABLE_PENDING] = &sw_pending_table,
+    [TABLE_SUBJECT] = &sw_subject_table,
+    [TABLE_HIT] = &sw_hit_table,
+    [TABLE_SHADOW_SUBJECT] = &sw_shadow_subject_table,
+    [TABLE_SHADOW_HIT] = &sw_shadow_hit_table,
+    [TABLE_NOTICE] = &sw_notice_table,
+    [TABLE_SENT] = &sw_sent_table,
+    [TABLE_UNCONFIRMED] = &sw_unconfirmed_table,
+    [TABLE_REF] = &sw_ref_table,
+    [TABLE_PAUSE] = &sw_pause_table,
+    [TABLE_RECEIVER] = &sw_receiver_table,
+    [TABLE_ALERTS] = &sw_alerts_table,
+    [TABLE_STORM] = &sw_storm_table,
+    [TABLE_SILENCE] = &sw_silence_table,
+    [TABLE_PHONE] = &sw_phone_table,
+    [TABLE_UNHANDLED_REPLY] = &sw_unhandled_reply_table,
+    [TABLE_FEED] = &sw_feed_table,
+    [TABLE_VISITS] = &sw_visit_count_table,
 };
 
 /* Returns a hash of the row. Columns that only record ordering, or that the store writes itself,
  * are skipped. */
-static uint64_t fingerprint_of(const struct sw_kept_row *row)
+static uint64_t fingerprint_of(const struct sw_persisted_row *row)
 {
     struct sw_hash_key key = {row->table, row->n};
 
@@ -119,7 +119,7 @@ static void persist_county(struct sw_engine *e, uint64_t which)
     struct sw_county_row row;
 
     sw_county_row_copy(e, &row, false);
-    if (sw_keeps(e) && sw_county_row_changed(e, &row))
+    if (sw_is_persisting(e) && sw_county_row_changed(e, &row))
         sw_put_row(e, &county_table, &row, which, false);
 }
 
@@ -127,7 +127,7 @@ static void persist_county(struct sw_engine *e, uint64_t which)
 
 void sw_persist_dirty(struct sw_engine *e)
 {
-    sw_dirty_flush(e, sw_keep_subject, tables);
+    sw_dirty_flush(e, sw_persist_subject, tables);
 }
 
 void sw_persist_input(struct sw_engine *e)
@@ -141,8 +141,8 @@ void sw_persist_input(struct sw_engine *e)
 static void write_all(struct sw_engine *e)
 {
     for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE; s = sw_subject_next(e, s))
-        sw_keep_subject(e, &(struct sw_was){.subject = s, .is = sw_subject_new});
-    sw_keep_before(e);
+        sw_persist_subject(e, &(struct sw_subject_copy){.subject = s, .is = sw_subject_blank});
+    sw_shadow_persist_all(e);
     for (uint32_t i = 0; i < sw_case_count(e); i++)
         sw_case_table.persist(e, i);
     sw_notify_persist_all(e);
@@ -151,7 +151,7 @@ static void write_all(struct sw_engine *e)
     sw_persist_input(e);
 }
 
-void sw_engine_keep_all(const struct sw_engine *e, struct sw_effects *fx)
+void sw_engine_persist_all(const struct sw_engine *e, struct sw_effects *fx)
 {
     struct sw_engine copy = *e; /* shares all state, but has a context of its own */
 
@@ -166,7 +166,7 @@ uint64_t sw_engine_digest(const struct sw_engine *e)
     struct sw_effects fx = {0};
     uint64_t digest = sw_engine_facts(e);
 
-    sw_engine_keep_all(e, &fx);
+    sw_engine_persist_all(e, &fx);
     for (size_t i = 0; i < fx.persisted.n; i++)
         digest += fx.persisted.at[i].deleted
                       ? 0
@@ -175,20 +175,20 @@ uint64_t sw_engine_digest(const struct sw_engine *e)
     return digest;
 }
 
-size_t sw_kept_shape(size_t table, struct sw_kept_shape *out)
+size_t sw_persisted_shape(size_t table, struct sw_persisted_shape *out)
 {
     static const enum sw_cell_kind kinds[MEMBER_KINDS] = {[IS_REAL] = SW_CELL_REAL,
                                                           [IS_STR] = SW_CELL_TEXT,
                                                           [IS_CHARS] = SW_CELL_TEXT,
                                                           [IS_TEXT_OF] = SW_CELL_TEXT};
-    const struct sw_table *t = table < KEPT_TABLES ? tables[table] : NULL;
+    const struct sw_table *t = table < PERSISTED_TABLES ? tables[table] : NULL;
 
     if (t == NULL)
         return 0;
-    SW_ASSERT(t->n <= SW_KEPT_COLUMNS);
-    *out = (struct sw_kept_shape){.name = t->name, .keys = t->keys};
+    SW_ASSERT(t->n <= SW_PERSISTED_COLUMNS);
+    *out = (struct sw_persisted_shape){.name = t->name, .keys = t->keys};
     for (size_t i = 0; i < t->n; i++) {
-        enum sw_member_is is = t->column[i].is;
+        enum sw_member_type is = t->column[i].is;
 
         out->column[i].name = t->column[i].name;
         out->column[i].is_there = t->column[i].is_there;
@@ -204,10 +204,10 @@ size_t sw_kept_shape(size_t table, struct sw_kept_shape *out)
 
 /* ---- loading -------------------------------------------------------------------------------- */
 
-void sw_engine_forget(struct sw_engine *e)
+void sw_engine_clear_decisions(struct sw_engine *e)
 {
     sw_subjects_reset(e);
-    sw_before_end(e);
+    sw_shadow_drop(e);
     sw_feeds_clear(e);
     sw_replies_clear(e);
     sw_notify_clear(e);
@@ -215,10 +215,10 @@ void sw_engine_forget(struct sw_engine *e)
     sw_schedule_clear(e->schedule);
 }
 
-bool sw_engine_recall(struct sw_engine *e, size_t table, const struct sw_cell *cell)
+bool sw_engine_load_row(struct sw_engine *e, size_t table, const struct sw_cell *cell)
 {
     const struct sw_table *t = tables[table];
-    bool is_shadow = t->id == KEPT_SUBJECT_BEFORE || t->id == KEPT_HIT_BEFORE;
+    bool is_shadow = t->id == TABLE_SHADOW_SUBJECT || t->id == TABLE_SHADOW_HIT;
     void *object = sw_arena_zalloc(&e->arena, t->size);
     uint64_t which = 0;
     bool good;
@@ -226,10 +226,10 @@ bool sw_engine_recall(struct sw_engine *e, size_t table, const struct sw_cell *c
     if (is_shadow && sw_shadow_engine(e) == NULL)
         return true; /* the shadow ruleset was not loaded, so its rows are skipped */
     e = is_shadow ? sw_shadow_engine(e) : e;
-    if (t->id == KEPT_COUNTY) /* a text column that is NULL keeps its present value */
+    if (t->id == TABLE_COUNTY) /* a text column that is NULL keeps its present value */
         sw_county_row_copy(e, object, false);
     for (size_t i = 0; i < t->n; i++)
-        sw_cell_take(e, &t->column[i], object, &which, &cell[i]);
+        sw_cell_load(e, &t->column[i], object, &which, &cell[i]);
     good = t->load(e, object, which);
     sw_arena_reset(&e->arena);
     return good;
@@ -250,10 +250,11 @@ static void rebuild_schedule(struct sw_engine *e)
     }
 }
 
-void sw_engine_recalled(struct sw_engine *e)
+void sw_engine_load_done(struct sw_engine *e)
 {
     for (uint32_t i = 0; i < sw_open_count(e); i++)
-        sw_wake_at(e, sw_case_at(e, sw_open_index(e, i))->wake, SW_WAKE_CASE, sw_open_index(e, i));
+        sw_timer_set(e, sw_case_at(e, sw_open_index(e, i))->wake, SW_TIMER_CASE,
+                     sw_open_index(e, i));
     sw_expiries_plan(e);
     sw_notify_loaded(e);
     rebuild_schedule(e);

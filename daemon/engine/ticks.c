@@ -23,15 +23,15 @@ static void fire_case(struct sw_engine *e, uint32_t index)
 static const struct {
     sw_time (*wanted)(const struct sw_engine *e, uint32_t index); /* SW_TIME_NEVER if none */
     void (*fire)(struct sw_engine *e, uint32_t index);
-} timers[SW_WAKES] = {
-    [SW_WAKE_CASE] = {sw_clock_wanted, fire_case},
-    [SW_WAKE_PEOPLE] = {sw_people_wanted, sw_people_fire},
-    [SW_WAKE_NOTICE] = {sw_notice_wanted, sw_notice_fire},
-    [SW_WAKE_PHONES] = {sw_phones_wanted, sw_phones_fire},
-    [SW_WAKE_STORMS] = {sw_storm_review_wanted, sw_storm_review_fire},
-    [SW_WAKE_CHANNEL] = {sw_unsettled_wanted, sw_channel_fire},
-    [SW_WAKE_DRILL] = {sw_drill_wanted, sw_drill_fire},
-    [SW_WAKE_EXPIRY] = {sw_expiry_wanted, sw_expiry_fire},
+} timers[SW_TIMER_KINDS] = {
+    [SW_TIMER_CASE] = {sw_clock_wanted, fire_case},
+    [SW_TIMER_PEOPLE] = {sw_people_wanted, sw_people_fire},
+    [SW_TIMER_NOTICE] = {sw_notice_wanted, sw_notice_fire},
+    [SW_TIMER_PHONES] = {sw_phones_wanted, sw_phones_fire},
+    [SW_TIMER_STORMS] = {sw_storm_review_wanted, sw_storm_review_fire},
+    [SW_TIMER_CHANNEL] = {sw_channel_wanted, sw_channel_fire},
+    [SW_TIMER_DRILL] = {sw_drill_wanted, sw_drill_fire},
+    [SW_TIMER_EXPIRY] = {sw_expiry_wanted, sw_expiry_fire},
 };
 
 /* Drops stale entries from the front of the queue, and returns the first valid timer or NULL. */
@@ -82,14 +82,14 @@ static bool fire_before(struct sw_engine *e, sw_time end)
         if (top == NULL || top->when != due.when || top->who != due.who)
             continue; /* sending messages has added an earlier timer or cancelled this one */
         sw_timer_pop(e);
-        n += due.who >> 32 != SW_WAKE_NOTICE; /* these only queue a notice */
-        if (day > e->today)                   /* no tick was needed for the start of that day */
+        n += due.who >> 32 != SW_TIMER_NOTICE; /* these only queue a notice */
+        if (day > e->today)                    /* no tick was needed for the start of that day */
             e->today = day;
         e->ctx.by_time = false; /* left over from an evaluation earlier in this tick */
         timers[due.who >> 32].fire(e, (uint32_t)due.who);
-        sw_tell_all(e);
+        sw_notify_take_requests(e);
         sw_arena_reset(&e->arena);
-        if (due.who >> 32 == SW_WAKE_EXPIRY && sw_engine_due(e) <= e->today)
+        if (due.who >> 32 == SW_TIMER_EXPIRY && sw_engine_due(e) <= e->today)
             return false; /* evaluate the affected subjects before time advances */
     }
     return true;
@@ -113,10 +113,10 @@ static bool begin_day(struct sw_engine *e, sw_day day)
     sw_alerts_pass_day(e);
     sw_storm_review_plan(e);
     sw_feeds_pass_day(e);
-    sw_feeds_tell(e);
-    sw_record_pass_day(e);
+    sw_feeds_notify(e);
+    sw_messages_pass_day(e);
     sw_drill_pass_day(e);
-    sw_letters_pass_day(e);
+    sw_unhandled_pass_day(e);
     return true;
 }
 
@@ -129,7 +129,7 @@ static bool evaluate_due(struct sw_engine *e)
     for (int n = 0; n < DUE_PER_TICK && (subject = sw_take_due(e)) != SW_NONE;
          n += sw_is_area(subject) ? AREA_WEIGHS : 1) {
         sw_review_due(e, subject);
-        sw_tell_all(e);
+        sw_notify_take_requests(e);
         sw_arena_reset(&e->arena);
     }
     return sw_engine_due(e) > e->today;
@@ -158,7 +158,7 @@ bool sw_engine_ends_with(const struct sw_engine *e, const struct sw_input *in)
  * arrive before the ticks for missed time, and must not move the time past those ticks. */
 void sw_input_begin(struct sw_engine *e, const struct sw_input *in)
 {
-    bool any_time = in->kind == SW_IN_FATE || in->kind >= SW_IN_OUTAGE;
+    bool any_time = in->kind == SW_IN_DELIVERY_REPORT || in->kind >= SW_IN_OUTAGE;
 
     e->ctx.seq = in->seq;
     e->ctx.received = in->now;
@@ -191,7 +191,7 @@ static enum sw_verdict replay_tick(struct sw_engine *e, sw_day day, sw_time when
         while ((area = sw_registry_recode(&e->registry, day)) != SW_NONE)
             sw_follow_recode(e, area);
         sw_feeds_pass_day(e);
-        sw_feeds_tell(e);
+        sw_feeds_notify(e);
     }
     when = when < e->ctx.received ? when : e->ctx.received;
     e->now = when > e->now ? when : e->now;
@@ -249,9 +249,9 @@ enum sw_verdict sw_mode_apply(struct sw_engine *e, const struct sw_input *in)
     }
     e->ctx.backfill = begins;
     if (!begins)
-        sw_clocks_live(e);
+        sw_clocks_end_backfill(e);
     sw_feeds_pass_day(e);
-    sw_feeds_tell(e);
+    sw_feeds_notify(e);
     return SW_VERDICT_ACCEPTED;
 }
 
@@ -288,11 +288,11 @@ static sw_time notice_by(const struct sw_engine *e, const struct sw_due *timer, 
 
     if (timers[timer->who >> 32].wanted(e, which) != timer->when)
         return SW_TIME_NEVER;
-    if (timer->who >> 32 == SW_WAKE_CASE && which == index && !sw_is_withheld(e, index))
+    if (timer->who >> 32 == SW_TIMER_CASE && which == index && !sw_is_withheld(e, index))
         return sw_clock_next_notice(e, index);
-    if (timer->who >> 32 == SW_WAKE_STORMS && sw_is_held(e, index))
+    if (timer->who >> 32 == SW_TIMER_STORMS && sw_is_held(e, index))
         return timer->when; /* the county is reminded of held storms */
-    n = timer->who >> 32 == SW_WAKE_NOTICE ? sw_notice_get(e, which) : NULL;
+    n = timer->who >> 32 == SW_TIMER_NOTICE ? sw_notice_get(e, which) : NULL;
     if (n == NULL || n->index != index ||
         (n->waits == WAIT_MORNING && !sw_question_is_pressing(e, n)))
         return SW_TIME_NEVER;

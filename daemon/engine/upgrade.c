@@ -12,7 +12,8 @@
 
 void sw_upgrade_init(struct sw_engine *e)
 {
-    snprintf(e->pipeline->program, sizeof(e->pipeline->program), "%s %s", sw_program, sw_version);
+    snprintf(e->pipeline->program, sizeof(e->pipeline->program), "%s %s", sw_code_fingerprint,
+             sw_version);
     e->ctx.upgrade_day = SW_DAY_NEVER;
 }
 
@@ -36,13 +37,13 @@ void sw_upgrade_reevaluate(struct sw_engine *e)
     sw_all_due(e);
 }
 
-bool sw_engine_is_own(const struct sw_engine *e, const char **version)
+bool sw_engine_is_same_version(const struct sw_engine *e, const char **version)
 {
     const char *space = strchr(e->pipeline->program, ' ');
 
     *version = space == NULL ? "" : space + 1;
     return strcmp(*version, sw_version) == 0 &&
-           strncmp(e->pipeline->program, sw_program, strlen(sw_program)) == 0;
+           strncmp(e->pipeline->program, sw_code_fingerprint, strlen(sw_code_fingerprint)) == 0;
 }
 
 enum sw_verdict sw_upgrade_apply(struct sw_engine *e, const struct sw_input *in)

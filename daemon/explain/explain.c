@@ -311,7 +311,7 @@ static bool find_subject(const struct sw_engine *e, struct sw_str id, uint32_t *
 }
 
 enum sw_code sw_engine_explain(const struct sw_engine *e, struct sw_ruleset *explained,
-                               const struct sw_explain_ask *ask, struct sw_buf *out,
+                               const struct sw_explain_request *ask, struct sw_buf *out,
                                struct sw_err *err)
 {
     struct sw_page p = {.w = {.out = out}};

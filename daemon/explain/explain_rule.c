@@ -38,10 +38,10 @@ static void put_rule_label(void *ctx, uint32_t index, struct sw_buf *out)
  * own JSON members. */
 static void put_words(struct sw_page *p, const struct sw_prog *prog)
 {
-    struct sw_reader names = {.rule = put_rule_label, .ctx = p->view->rules};
+    struct sw_readback_hooks names = {.rule = put_rule_label, .ctx = p->view->rules};
     struct sw_buf words = {0};
 
-    sw_prog_read(prog, &names, &words);
+    sw_prog_describe(prog, &names, &words);
     sw_jw_member(&p->w, "words", sw_buf_view(&words));
     sw_buf_free(&words);
 }
@@ -70,11 +70,11 @@ struct subexpr_result {
     struct sw_value left, right; /* the operands, if the subexpression is a comparison */
 };
 
-static struct subexpr_result evaluate_subexpr(struct sw_page *p, const struct sw_prog_part *part)
+static struct subexpr_result evaluate_subexpr(struct sw_page *p, const struct sw_subexpr *part)
 {
     struct subexpr_result s = {.truth = sw_condition_of(part->truth, &p->frame, NULL)};
 
-    if (part->kind == SW_PART_RELATION) {
+    if (part->kind == SW_SUBEXPR_RELATION) {
         s.left = sw_eval(part->left.value, &p->frame);
         s.right = sw_eval(part->right.value, &p->frame);
     }
@@ -112,13 +112,13 @@ static double relation_near(const struct subexpr_result *s)
     return most == 0 ? 0 : fmin(fmax(1 - fabs(gap) / most, 0), 0.99);
 }
 
-static double near_of(const struct sw_prog_part *part, const struct subexpr_result *result,
+static double near_of(const struct sw_subexpr *part, const struct subexpr_result *result,
                       uint32_t i, bool want);
 
-static double near_of_terms(const struct sw_prog_part *part, const struct subexpr_result *result,
+static double near_of_terms(const struct sw_subexpr *part, const struct subexpr_result *result,
                             uint32_t i, bool want)
 {
-    bool all = (part[i].kind == SW_PART_ALL) == want;
+    bool all = (part[i].kind == SW_SUBEXPR_ALL) == want;
     double best = all ? 1 : 0;
 
     for (uint32_t k = i + 1; k < part[i].next; k = part[k].next) {
@@ -129,7 +129,7 @@ static double near_of_terms(const struct sw_prog_part *part, const struct subexp
     return best;
 }
 
-static double near_of(const struct sw_prog_part *part, const struct subexpr_result *result,
+static double near_of(const struct sw_subexpr *part, const struct subexpr_result *result,
                       uint32_t i, bool want)
 {
     uint32_t then;
@@ -137,21 +137,21 @@ static double near_of(const struct sw_prog_part *part, const struct subexpr_resu
     if (result[i].truth == (want ? OF_TRUE : OF_FALSE))
         return 1;
     switch (part[i].kind) {
-    case SW_PART_ALL:
-    case SW_PART_ANY: return near_of_terms(part, result, i, want);
-    case SW_PART_NOT: return near_of(part, result, i + 1, !want);
-    case SW_PART_CHOICE:
+    case SW_SUBEXPR_ALL:
+    case SW_SUBEXPR_ANY: return near_of_terms(part, result, i, want);
+    case SW_SUBEXPR_NOT: return near_of(part, result, i + 1, !want);
+    case SW_SUBEXPR_CHOICE:
         then = part[i + 1].next;
         if (result[i + 1].truth > OF_TRUE)
             return 0;
         return near_of(part, result, result[i + 1].truth == OF_TRUE ? then : part[then].next, want);
-    case SW_PART_RELATION: return relation_near(&result[i]);
-    case SW_PART_FACT: break;
+    case SW_SUBEXPR_RELATION: return relation_near(&result[i]);
+    case SW_SUBEXPR_FACT: break;
     }
     return 0;
 }
 
-static void put_side(struct sw_page *p, const char *key, const struct sw_part_side *side,
+static void put_side(struct sw_page *p, const char *key, const struct sw_subexpr_operand *side,
                      struct sw_value v)
 {
     sw_jw_key(&p->w, key);
@@ -162,12 +162,13 @@ static void put_side(struct sw_page *p, const char *key, const struct sw_part_si
     sw_jw_end(&p->w);
 }
 
-static void put_part(struct sw_page *p, const struct sw_prog_part *part,
+static void put_part(struct sw_page *p, const struct sw_subexpr *part,
                      const struct subexpr_result *s)
 {
     static const char *const kinds[] = {
-        [SW_PART_ALL] = "all",       [SW_PART_ANY] = "any",           [SW_PART_NOT] = "not",
-        [SW_PART_CHOICE] = "choice", [SW_PART_RELATION] = "relation", [SW_PART_FACT] = "fact",
+        [SW_SUBEXPR_ALL] = "all",           [SW_SUBEXPR_ANY] = "any",
+        [SW_SUBEXPR_NOT] = "not",           [SW_SUBEXPR_CHOICE] = "choice",
+        [SW_SUBEXPR_RELATION] = "relation", [SW_SUBEXPR_FACT] = "fact",
     };
     struct sw_jw *w = &p->w;
     double gap;
@@ -178,14 +179,14 @@ static void put_part(struct sw_page *p, const struct sw_prog_part *part,
     put_words(p, part->truth);
     sw_jw_member(w, "source", part->source);
     sw_jw_member(w, "holds", sw_str(sw_verdict_name(s->truth)));
-    if (part->kind == SW_PART_RELATION) {
+    if (part->kind == SW_SUBEXPR_RELATION) {
         sw_jw_member(w, "sign", sw_str(part->sign));
         put_side(p, "left", &part->left, s->left);
         put_side(p, "right", &part->right, s->right);
         if (part->unit.n > 0)
             sw_jw_member(w, "unit", part->unit);
     }
-    if (part->kind == SW_PART_RELATION && gap_of(s, &gap))
+    if (part->kind == SW_SUBEXPR_RELATION && gap_of(s, &gap))
         sw_put_number(w, "gap", gap);
     sw_jw_end(w);
 }
@@ -194,8 +195,8 @@ static void put_part(struct sw_page *p, const struct sw_prog_part *part,
  * being true, from 0 to 1. */
 static double put_parts(struct sw_page *p, const char *key, const struct sw_prog *condition)
 {
-    const struct sw_prog_part *part;
-    size_t n = sw_prog_parts(condition, &part);
+    const struct sw_subexpr *part;
+    size_t n = sw_prog_subexprs(condition, &part);
     struct subexpr_result *result = sw_calloc(n + 1, sizeof(*result));
     double near;
 

@@ -444,7 +444,7 @@ static void put_storms(struct comparison *c)
     sw_jw_list(c->w, "storms");
     for (uint32_t i = sw_n_storms(c->from); i < sw_n_storms(e); i++) {
         const struct sw_storm *s = sw_storm_get(e, i);
-        uint32_t rule = sw_rule_called(e, s->rule);
+        uint32_t rule = sw_rule_by_text(e, s->rule);
 
         sw_jw_object(c->w);
         sw_jw_member(c->w, "rule", rule == SW_NONE ? SW_STR("") : e->rules->rule[rule].name);

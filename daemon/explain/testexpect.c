@@ -177,7 +177,7 @@ static void compare_number(struct target *l, const struct sw_yaml *want, const c
     char text[SW_DOUBLE_SIZE];
     char plain[SW_NUMBER_SIZE];
 
-    if (!sw_double_parse(sw_number_plain(want->text, plain), &d) || fabs(d - got) >= 0.005)
+    if (!sw_double_parse(sw_number_normalise(want->text, plain), &d) || fabs(d - got) >= 0.005)
         unmet(l, want, _("%s should be %s, not %s"), what, want->text.p, points_text(got, text));
 }
 

@@ -22,7 +22,7 @@ struct layout_loader {
 
 /* ---- texts -------------------------------------------------------------------------------- */
 
-struct sw_str sw_layout_plain(struct sw_arena *arena, struct sw_str text)
+struct sw_str sw_layout_normalise(struct sw_arena *arena, struct sw_str text)
 {
     char *out = sw_arena_alloc(arena, text.n + 4);
     size_t n = 0;
@@ -54,7 +54,7 @@ static struct sw_str *texts_of(struct layout_loader *r, const struct sw_yaml *y,
         return NULL;
     out = SW_ARENA_ARRAY(&r->l->arena, struct sw_str, y->kind == SW_YLIST ? y->count : 1);
     for (; v != NULL; v = y->kind == SW_YLIST ? v->next : NULL)
-        out[(*n)++] = plain ? sw_layout_plain(&r->l->arena, v->text) : v->text;
+        out[(*n)++] = plain ? sw_layout_normalise(&r->l->arena, v->text) : v->text;
     return out;
 }
 
@@ -132,7 +132,7 @@ static void read_key(struct layout_loader *r, const struct sw_yaml *list)
 {
     for (const struct sw_yaml *y = list == NULL ? NULL : list->first; y != NULL; y = y->next) {
         struct sw_str title =
-            y->kind == SW_YSCALAR ? sw_layout_plain(&r->l->arena, y->text) : SW_STR("");
+            y->kind == SW_YSCALAR ? sw_layout_normalise(&r->l->arena, y->text) : SW_STR("");
         size_t found = SIZE_MAX;
 
         for (size_t i = 0; i < r->l->n_columns && title.n > 0; i++) {
@@ -177,7 +177,7 @@ static void read_words(struct layout_loader *r, struct sw_layout_column *c,
             sw_diag_add(r->diag, SW_ERROR, y->at, _("%.*s has no value \"%.*s\" in schema.yaml"),
                         SW_STR_ARG(f->name), SW_STR_ARG(y->text));
         w[c->n_words++] = (struct sw_layout_word){
-            .word = sw_layout_plain(&r->l->arena, y->key),
+            .word = sw_layout_normalise(&r->l->arena, y->key),
             .item = y->text,
         };
     }

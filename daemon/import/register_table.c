@@ -127,16 +127,17 @@ static enum sw_code read_head(struct sw_register_table *t, struct sw_err *err)
     for (size_t i = 0; i < t->head.n; i++)
         t->head.field[i] = sw_cell_clean(t->head.field[i]);
     t->csv.fields = t->head.n;
-    return sw_table_check_cut(&t->csv, &t->head, err);
+    return sw_table_check_rounding(&t->csv, &t->head, err);
 }
 
 /* Returns why a row cannot be read, in the current language, or NULL if it can. */
 static const char *row_fault(const struct sw_csv_row *row)
 {
     for (size_t i = 0; row->fault == NULL && i < row->n; i++) {
-        if (memmem(row->field[i].p, row->field[i].n, SW_SPOILT, strlen(SW_SPOILT)) != NULL)
+        if (memmem(row->field[i].p, row->field[i].n, SW_REPLACEMENT_CHAR,
+                   strlen(SW_REPLACEMENT_CHAR)) != NULL)
             return _("bytes that do not fit the file's encoding");
-        if (sw_cell_is_spoilt(sw_cell_clean(row->field[i])))
+        if (sw_cell_is_scientific(sw_cell_clean(row->field[i])))
             return _(
                 "Excel has turned a long number into something like 1.1E+17 and its digits are "
                 "lost; set the column to text (文本) and export it again");

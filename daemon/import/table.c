@@ -71,7 +71,7 @@ static enum sw_code open_sheets(struct sw_table **out, const struct sw_layout *l
 enum sw_code sw_table_open(struct sw_table **out, const struct sw_layout *layout,
                            struct sw_str bytes, struct sw_err *err)
 {
-    const char *other = sw_table_not_a_text(bytes);
+    const char *other = sw_table_unsupported_type(bytes);
     struct sw_workbook *w;
     enum sw_code rc;
 
@@ -149,7 +149,7 @@ static bool is_footer_word(struct sw_table *t, struct sw_str cell)
     static const char *const words[] = {
         "合计",   "总计",       "小计",     "制表",     "填表",       "审核",  "复核",  "经办",
         "负责人", "单位负责人", "填报单位", "填报日期", "单位(盖章)", "备注:", "说明:", "注:"};
-    struct sw_str plain = sw_layout_plain(&t->row_arena, cell);
+    struct sw_str plain = sw_layout_normalise(&t->row_arena, cell);
 
     for (size_t i = 0; i < SW_COUNTOF(words); i++) {
         if (sw_str_starts(plain, sw_str(words[i])))
@@ -193,13 +193,13 @@ static const char *shape_fault(const struct sw_table *t)
             return _("more cells than the header has titles");
     }
     for (size_t i = 0; i < t->row.n; i++) {
-        if (memmem(t->row.field[i].p, t->row.field[i].n, SW_SPOILT, 3) != NULL)
+        if (memmem(t->row.field[i].p, t->row.field[i].n, SW_REPLACEMENT_CHAR, 3) != NULL)
             return _("bytes that do not fit the file's encoding");
     }
     return NULL;
 }
 
-void sw_table_state(struct sw_table *t, sw_time as_of)
+void sw_table_set_as_of(struct sw_table *t, sw_time as_of)
 {
     t->has_as_of = true;
     t->as_of = as_of;
@@ -263,7 +263,7 @@ static void put_cell(struct sw_buf *out, struct sw_str cell, bool first)
 
 static bool is_own_column(const struct sw_table *t, struct sw_arena *arena, size_t i)
 {
-    return i < t->head.n && table_is_own_title(sw_layout_plain(arena, t->head.field[i]));
+    return i < t->head.n && table_is_own_title(sw_layout_normalise(arena, t->head.field[i]));
 }
 
 /* Appends a row, padded to the width of the header. Omits the line and reason columns that an

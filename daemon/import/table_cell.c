@@ -38,7 +38,7 @@ bool table_is_blank(const struct sw_layout *l, struct sw_arena *arena, struct sw
         return true;
     if (cell.n > 40)
         return false;
-    plain = sw_layout_plain(arena, cell);
+    plain = sw_layout_normalise(arena, cell);
     for (size_t i = 0; i < SW_COUNTOF(words); i++) {
         if (sw_str_is(plain, words[i]))
             return true;
@@ -143,7 +143,7 @@ bool table_code(struct sw_arena *arena, enum sw_field_type type, struct sw_str c
         return fail_formula_error(why, s);
     if (is_decimal(s)) /* a code that was exported as a float, such as 610999101201.0 */
         s.n -= 2;
-    if (sw_cell_is_spoilt(s) || (type == SW_FPERSON && is_rounded_id(s)))
+    if (sw_cell_is_scientific(s) || (type == SW_FPERSON && is_rounded_id(s)))
         return fail_rounded(why, s);
     if (s.n > 200)
         return fail(why, _("a number or code is expected"), cell);
@@ -306,7 +306,7 @@ static bool read_money(struct sw_arena *arena, const struct sw_layout_column *c,
     char text[SW_FEN_SIZE];
     int64_t fen;
 
-    if (sw_cell_is_spoilt(cell))
+    if (sw_cell_is_scientific(cell))
         return fail_rounded(why, cell);
     if (is_share(cell) || !read_amount(cell, c->shift, &a) ||
         !sw_fen_parse((struct sw_str){a.text, a.n}, &fen))
@@ -351,8 +351,8 @@ static struct sw_str find_word(const struct sw_layout_word *w, size_t n, struct 
 static struct sw_str find_item(struct sw_arena *arena, const struct sw_enum *e, struct sw_str plain)
 {
     for (size_t i = 0; i < e->n; i++) {
-        if (sw_str_eq(sw_layout_plain(arena, e->items[i].name), plain) ||
-            sw_str_eq(sw_layout_plain(arena, e->items[i].label), plain))
+        if (sw_str_eq(sw_layout_normalise(arena, e->items[i].name), plain) ||
+            sw_str_eq(sw_layout_normalise(arena, e->items[i].label), plain))
             return e->items[i].name;
     }
     return (struct sw_str){NULL, 0};
@@ -361,7 +361,7 @@ static struct sw_str find_item(struct sw_arena *arena, const struct sw_enum *e, 
 static struct sw_str word_of(struct sw_arena *arena, const struct sw_layout_column *c,
                              struct sw_str cell)
 {
-    struct sw_str plain = sw_layout_plain(arena, cell);
+    struct sw_str plain = sw_layout_normalise(arena, cell);
     struct sw_str item = find_word(c->word, c->n_words, plain);
 
     if (item.n == 0 && c->field->type == SW_FENUM)
@@ -428,7 +428,7 @@ static bool convert(struct sw_arena *arena, const struct sw_layout *l,
     if (is_error(cell))
         return fail_formula_error(why, cell);
     out->text = cell;
-    return !sw_cell_is_spoilt(cell) || fail_rounded(why, cell);
+    return !sw_cell_is_scientific(cell) || fail_rounded(why, cell);
 }
 
 bool table_value(struct sw_arena *arena, const struct sw_layout *l,

@@ -5,7 +5,7 @@
 static enum sw_code fail_no_layout(const struct sw_layouts *layouts, const char *feed,
                                    struct sw_str bytes, struct sw_err *err)
 {
-    const char *other_type = sw_table_not_a_text(bytes);
+    const char *other_type = sw_table_unsupported_type(bytes);
     struct sw_buf names = {0};
 
     for (size_t i = 0; i < layouts->n; i++)

@@ -56,8 +56,8 @@ static enum sw_code fail_cut(struct sw_str title, struct sw_err *err)
                    SW_STR_ARG(title));
 }
 
-enum sw_code sw_table_check_cut(const struct sw_csv *rest, const struct sw_csv_row *head,
-                                struct sw_err *err)
+enum sw_code sw_table_check_rounding(const struct sw_csv *rest, const struct sw_csv_row *head,
+                                     struct sw_err *err)
 {
     bool cut[SW_CSV_FIELDS];
 

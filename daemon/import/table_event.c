@@ -241,7 +241,7 @@ static void put_person(const struct row *r, struct sw_buf *out)
         sw_buf_str(out, r->subject);
         return;
     }
-    sw_name_plain(r->subject, out);
+    sw_name_normalise(r->subject, out);
     for (size_t i = SW_WHO_BIRTH; i < SW_WHO_COLUMNS; i++) {
         sw_buf_char(out, '\n');
         sw_buf_str(out, r->who[i]);
@@ -276,7 +276,7 @@ static void put_key_cell(struct row *r, size_t column, struct sw_buf *key)
                sw_cell_date(cell, r->l->schema->zone, &day, &of_day)) {
         sw_buf_cstr(key, r->time);
     } else if (table_code(&r->t->row_arena, SW_FSTRING, cell, &plain, &why)) {
-        sw_buf_str(key, sw_layout_plain(&r->t->row_arena, plain));
+        sw_buf_str(key, sw_layout_normalise(&r->t->row_arena, plain));
     } else {
         refuse(r, &r->l->column[column], why.text);
     }
@@ -312,12 +312,12 @@ static void read_takes_back(struct row *r)
 
     if (table_is_blank(r->l, &r->t->row_arena, cell))
         return;
-    if (sw_cell_is_spoilt(cell)) {
+    if (sw_cell_is_scientific(cell)) {
         refuse(r, &r->l->column[r->l->takes_back_column],
                _("Excel has spoilt this long number; set the column to text (文本)"));
         return;
     }
-    sw_buf_str(&key, sw_layout_plain(&r->t->row_arena, cell));
+    sw_buf_str(&key, sw_layout_normalise(&r->t->row_arena, cell));
     sw_buf_char(&key, '\0');
     put_id(r, sw_buf_view(&key), r->takes_back);
     sw_buf_free(&key);

@@ -33,8 +33,9 @@ static struct sw_str cell_of(const struct sw_csv_row *row, size_t i)
 static size_t names_of(struct sw_arena *arena, const struct found *f, size_t i,
                        struct sw_str *upper, struct sw_str name[2])
 {
-    struct sw_str lower = sw_layout_plain(arena, cell_of(&f->head, i));
-    struct sw_str above = f->upper.n == 0 ? lower : sw_layout_plain(arena, cell_of(&f->upper, i));
+    struct sw_str lower = sw_layout_normalise(arena, cell_of(&f->head, i));
+    struct sw_str above =
+        f->upper.n == 0 ? lower : sw_layout_normalise(arena, cell_of(&f->upper, i));
 
     if (above.n > 0)
         *upper = above;

@@ -49,7 +49,7 @@ struct sw_table {
     const char *unit; /* the unit from a note above or below the table, such as 万元, or NULL */
     struct sw_buf data, unused;
     bool has_as_of;
-    sw_time as_of; /* the time given to sw_table_state() */
+    sw_time as_of; /* the time given to sw_table_set_as_of() */
     struct table_seen *seen;
     size_t n_seen, seen_size;
 };

@@ -150,7 +150,7 @@ static enum sw_code read_note(struct sw_table *t, const struct sw_csv_row *row, 
     bool is_announced = false; /* the previous word was "单位", possibly in the previous cell */
 
     for (size_t i = 0; i < row->n; i++) {
-        struct sw_str rest = sw_layout_plain(&t->head_arena, row->field[i]);
+        struct sw_str rest = sw_layout_normalise(&t->head_arena, row->field[i]);
 
         while (rest.n > 0) {
             struct sw_str word = next_word(&rest);
@@ -205,7 +205,7 @@ static bool is_line_of_units(struct sw_table *t, const struct sw_csv_row *row)
     bool any = false;
 
     for (size_t i = 0; i < row->n; i++) {
-        struct sw_str plain = sw_layout_plain(&t->head_arena, row->field[i]);
+        struct sw_str plain = sw_layout_normalise(&t->head_arena, row->field[i]);
 
         any |= plain.n > 0 && take_unit(&plain) != NULL && plain.n == 0;
         for (size_t k = 0; k < plain.n; k++) {
@@ -219,7 +219,7 @@ static bool is_line_of_units(struct sw_table *t, const struct sw_csv_row *row)
 static const struct unit *unit_in(struct sw_table *t, const struct sw_csv_row *row, size_t i)
 {
     struct sw_str plain =
-        i < row->n ? sw_layout_plain(&t->head_arena, row->field[i]) : (struct sw_str){NULL, 0};
+        i < row->n ? sw_layout_normalise(&t->head_arena, row->field[i]) : (struct sw_str){NULL, 0};
 
     return take_unit(&plain);
 }

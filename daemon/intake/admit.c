@@ -9,12 +9,12 @@
 
 enum { MODE = 0660 };
 
-bool sw_door_is_guarded(struct sw_str endpoint)
+bool sw_endpoint_is_socket_file(struct sw_str endpoint)
 {
     return sw_str_starts(endpoint, SW_STR("ipc://")) && !sw_str_starts(endpoint, SW_STR("ipc://@"));
 }
 
-enum sw_code sw_door_group(const char *name, gid_t *gid, struct sw_err *err)
+enum sw_code sw_endpoint_group(const char *name, gid_t *gid, struct sw_err *err)
 {
     const struct group *g = name == NULL ? NULL : getgrnam(name);
 
@@ -28,15 +28,15 @@ enum sw_code sw_door_group(const char *name, gid_t *gid, struct sw_err *err)
         name, name);
 }
 
-enum sw_code sw_door_admit(const char *endpoint, const char *group, struct sw_err *err)
+enum sw_code sw_endpoint_admit(const char *endpoint, const char *group, struct sw_err *err)
 {
     const char *path = endpoint + strlen("ipc://");
     enum sw_code rc;
     gid_t gid;
 
-    if (!sw_door_is_guarded(sw_str(endpoint)))
+    if (!sw_endpoint_is_socket_file(sw_str(endpoint)))
         return SW_OK;
-    rc = sw_door_group(group, &gid, err);
+    rc = sw_endpoint_group(group, &gid, err);
     if (rc != SW_OK)
         return rc;
     if (chown(path, (uid_t)-1, gid) != 0)

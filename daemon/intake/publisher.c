@@ -333,8 +333,8 @@ static enum sw_code turn(struct sw_publisher *p, int fd, sw_time wait, struct sw
  * missing socket is no error, because the daemon may still be starting. */
 static enum sw_code check_admission(const char *endpoint, struct sw_err *err)
 {
-    if (!sw_door_is_guarded(sw_str(endpoint)) || access(endpoint + strlen("ipc://"), W_OK) == 0 ||
-        errno != EACCES)
+    if (!sw_endpoint_is_socket_file(sw_str(endpoint)) ||
+        access(endpoint + strlen("ipc://"), W_OK) == 0 || errno != EACCES)
         return SW_OK;
     return sw_fail(
         err, SW_EINVALID,
@@ -356,7 +356,7 @@ enum sw_code sw_publisher_open(struct sw_publisher **out, const struct sw_publis
         p->conf.patience = 60 * SW_SECOND;
     if (p->conf.silence == 0)
         p->conf.silence = SW_SECOND;
-    p->ctx = sw_doors_context();
+    p->ctx = sw_endpoints_context();
     p->socket = zframe_socket(p->ctx, ZMQ_DEALER, ZFRAME_MAX);
     zframe_option(p->socket, ZMQ_IMMEDIATE, 1);
     /* milliseconds */
@@ -406,7 +406,7 @@ enum sw_code sw_publisher_greet(struct sw_publisher *p, struct sw_err *err)
     return rc;
 }
 
-bool sw_publisher_has_room(const struct sw_publisher *p)
+bool sw_publisher_has_credit(const struct sw_publisher *p)
 {
     return p->greeted && p->outstanding_bytes < UNANSWERED_BYTES &&
            (p->outstanding == 0 || p->outstanding + p->conf.batch <= p->credit);
@@ -427,7 +427,7 @@ enum sw_code sw_publish(struct sw_publisher *p, struct sw_str event, uint64_t ma
               mark);
     if (p->filling->n < p->conf.batch && p->filling->bytes < BATCH_BYTES)
         return SW_OK;
-    while (rc == SW_OK && !sw_publisher_has_room(p))
+    while (rc == SW_OK && !sw_publisher_has_credit(p))
         rc = turn(p, -1, SW_SECOND / 50, err);
     if (rc != SW_OK)
         return rc;
@@ -462,7 +462,7 @@ enum sw_code sw_publisher_flush(struct sw_publisher *p, struct sw_err *err)
     return rc;
 }
 
-enum sw_code sw_publisher_end_history(struct sw_publisher *p, struct sw_err *err)
+enum sw_code sw_publisher_end_backfill(struct sw_publisher *p, struct sw_err *err)
 {
     enum sw_code rc = sw_publisher_flush(p, err);
     sw_time asked = 0;

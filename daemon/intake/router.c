@@ -28,7 +28,7 @@ enum { AT_IDENTITY, AT_VERSION, AT_COMMAND, AT_TAG, AT_EVENTS };
 enum { AT_MODE = AT_TAG, AT_PUBLISHER, AT_OLDEST };
 
 struct sw_router {
-    struct sw_door_conf conf;
+    struct sw_endpoint_conf conf;
     void *socket, *zap; /* `zap` is the ZAP handler of a secured router, and otherwise NULL */
     struct zwatch watch, zap_watch;
     struct connections connections;
@@ -37,7 +37,7 @@ struct sw_router {
     struct zframes message; /* the message being handled */
     SW_ROWS(struct sw_str) reply;
     struct sw_arena texts; /* holds the frames of `reply` */
-    struct sw_door_counts counts;
+    struct sw_endpoint_counts counts;
 };
 
 /* ---- replies ------------------------------------------------------------------------------ */
@@ -135,11 +135,11 @@ static void send_credit(struct sw_router *r, struct sw_str feed, const struct zf
     int64_t oldest;
 
     begin_reply(r, "CREDIT");
-    name = sw_service_veil(r->conf.service, zframes_at(hello, AT_PUBLISHER), &r->texts);
+    name = sw_service_pseudonymise(r->conf.service, zframes_at(hello, AT_PUBLISHER), &r->texts);
     put_number(r, r->conf.credit);
     if (restored != 0 || name.n > 0) {
         put_time(r, restored);
-        put_time(r, restored == 0 ? 0 : sw_engine_send_again(e));
+        put_time(r, restored == 0 ? 0 : sw_engine_resend_from(e));
     }
     if (sw_str_int(zframes_at(hello, AT_OLDEST), &oldest))
         sw_service_give_up(r->conf.service, feed, name, oldest);
@@ -166,7 +166,7 @@ static bool is_live(const struct sw_router *r)
 {
     const struct sw_engine *e = sw_service_engine(r->conf.service);
 
-    return sw_engine_day(e) != SW_DAY_NEVER && !sw_engine_in_history(e);
+    return sw_engine_day(e) != SW_DAY_NEVER && !sw_engine_in_backfill(e);
 }
 
 /* Returns the error for a feed that tries to start or end a backfill. Only the county may do so,
@@ -211,7 +211,7 @@ static const char *on_end(struct sw_router *r, struct sw_str feed, const struct 
         return not_for_feeds();
     if (peer != NULL && peer->outstanding > 0)
         return "END before every batch was answered";
-    sw_service_end_history(r->conf.service);
+    sw_service_end_backfill(r->conf.service);
     begin_reply(r, "LIVE");
     send_reply(r, m);
     return NULL;
@@ -304,7 +304,7 @@ static void on_zap_request(void *ctx)
 
 /* ---- opening and closing ---- */
 
-struct sw_router *sw_router_open(const struct sw_door_conf *conf)
+struct sw_router *sw_router_open(const struct sw_endpoint_conf *conf)
 {
     struct sw_router *r = sw_calloc(1, sizeof(*r));
     bool is_secured = conf->credentials != NULL;
@@ -348,7 +348,7 @@ enum sw_code sw_router_listen(struct sw_router *r, const char *endpoint, const c
     return zframe_bind(r->socket, endpoint, bound, err);
 }
 
-void sw_router_count(const struct sw_router *r, struct sw_door_counts *out)
+void sw_router_count(const struct sw_router *r, struct sw_endpoint_counts *out)
 {
     *out = r->counts;
     out->events = r->queue.events;
@@ -385,7 +385,7 @@ void sw_router_close(struct sw_router *r)
     free(r);
 }
 
-void *sw_doors_context(void)
+void *sw_endpoints_context(void)
 {
     void *ctx = zmq_ctx_new();
 
@@ -393,7 +393,7 @@ void *sw_doors_context(void)
     return ctx;
 }
 
-void sw_doors_context_free(void *ctx)
+void sw_endpoints_context_free(void *ctx)
 {
     zmq_ctx_shutdown(ctx);
     zmq_ctx_term(ctx);

@@ -20,7 +20,7 @@ struct sw_sub {
     struct peer publisher;
     struct fair_queue queue;
     struct zframes message; /* the message being handled */
-    struct sw_door_counts counts;
+    struct sw_endpoint_counts counts;
 };
 
 /* Queues the waiting messages. The event is the last frame of a message, and may follow a topic
@@ -86,7 +86,7 @@ static enum sw_code subscribe(struct sw_sub *s, const struct sw_subscription *to
     return zframe_connect(s->socket, to->connect, err);
 }
 
-enum sw_code sw_sub_open(struct sw_sub **out, const struct sw_door_conf *conf,
+enum sw_code sw_sub_open(struct sw_sub **out, const struct sw_endpoint_conf *conf,
                          const struct sw_subscription *to, struct sw_err *err)
 {
     struct sw_sub *s = sw_calloc(1, sizeof(*s));
@@ -121,7 +121,7 @@ enum sw_code sw_sub_open(struct sw_sub **out, const struct sw_door_conf *conf,
     return rc;
 }
 
-void sw_sub_count(const struct sw_sub *s, struct sw_door_counts *sum)
+void sw_sub_count(const struct sw_sub *s, struct sw_endpoint_counts *sum)
 {
     sum->messages += s->counts.messages;
     sum->bad_frames += s->counts.bad_frames;

@@ -372,7 +372,7 @@ const struct sw_type *sw_check_definition(struct sw_lang *l, struct tree *tree,
 }
 
 bool sw_check_tree(struct sw_lang *l, struct tree *tree, const struct sw_type *want,
-                   const struct sw_how *how, struct sw_diag *diag)
+                   const struct sw_compile_options *how, struct sw_diag *diag)
 {
     struct checker ck = start(l, tree, diag);
 

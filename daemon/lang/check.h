@@ -58,7 +58,7 @@ const struct sw_type *sw_check_definition(struct sw_lang *l, struct tree *tree,
 /* Type-checks a complete expression. `want` is the required type, or NULL for any type; `how` may
  * be NULL. Returns false if the expression has errors, which are reported to `diag`. */
 bool sw_check_tree(struct sw_lang *l, struct tree *tree, const struct sw_type *want,
-                   const struct sw_how *how, struct sw_diag *diag);
+                   const struct sw_compile_options *how, struct sw_diag *diag);
 
 /* ---- check.c --------------------------------------------------------------------------------- */
 

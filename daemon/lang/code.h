@@ -121,7 +121,7 @@ struct read {
 struct uses {
     uint16_t *stream;
     uint16_t *absence;
-    uint32_t *wait; /* Absences with their preconditions; see sw_prog_waits(). */
+    uint32_t *wait; /* Absences with their preconditions; see sw_prog_absence_pairs(). */
     uint32_t *slot[SW_BANKS];
     uint32_t *rule;
     uint32_t *read;
@@ -136,7 +136,7 @@ struct sw_prog {
     struct uses uses;
     bool is_daily;
     /* Subexpressions of a condition; see sw_lang_explain(). */
-    const struct sw_prog_part *subexpr;
+    const struct sw_subexpr *subexpr;
     size_t n_subexprs;
 };
 

@@ -5,7 +5,7 @@
 #include <shouwang/base/mem.h>
 
 static struct sw_prog *compile(struct sw_lang *l, struct sw_text text, const struct sw_type *want,
-                               const struct sw_how *how, struct sw_diag *diag)
+                               const struct sw_compile_options *how, struct sw_diag *diag)
 {
     struct parse_options rules = sw_session_syntax(l, how);
     struct parse_job job = {.text = text,
@@ -33,8 +33,8 @@ struct sw_prog *sw_lang_compile(struct sw_lang *l, struct sw_text text, const st
     return compile(l, text, want, NULL, diag);
 }
 
-struct sw_prog *sw_lang_compile_as(struct sw_lang *l, struct sw_text text, const struct sw_how *how,
-                                   struct sw_diag *diag)
+struct sw_prog *sw_lang_compile_as(struct sw_lang *l, struct sw_text text,
+                                   const struct sw_compile_options *how, struct sw_diag *diag)
 {
     return compile(l, text, NULL, how, diag);
 }

@@ -148,7 +148,7 @@ size_t sw_prog_absences(const struct sw_prog *p, const uint16_t **ids)
     return p->uses.n_absences;
 }
 
-size_t sw_prog_waits(const struct sw_prog *p, const uint32_t **pairs)
+size_t sw_prog_absence_pairs(const struct sw_prog *p, const uint32_t **pairs)
 {
     *pairs = p->uses.wait;
     return p->uses.n_waits;

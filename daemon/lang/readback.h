@@ -41,7 +41,7 @@ enum { SW_ABBREVS_MAX = 32 };
 /* The state of the read-back of one expression. */
 struct readback {
     const struct sw_lang *l;
-    const struct sw_reader *names;
+    const struct sw_readback_hooks *names;
     struct sw_buf *out;
     /* The stream whose event fields are being described. */
     const struct sw_stream_decl *stream;
@@ -166,8 +166,8 @@ void sw_readback_group_value(struct readback *t, const struct node *n);
 void sw_source_put(const struct node *n, struct sw_buf *out);
 
 /* Appends the description of a checked tree to `out`, followed by the definitions of its
- * placeholders. Returns the same as sw_prog_read(). */
-bool sw_readback_tree(const struct sw_lang *l, const struct node *n, const struct sw_reader *names,
-                      struct sw_buf *out);
+ * placeholders. Returns the same as sw_prog_describe(). */
+bool sw_readback_tree(const struct sw_lang *l, const struct node *n,
+                      const struct sw_readback_hooks *names, struct sw_buf *out);
 
 #endif

@@ -49,7 +49,7 @@ static size_t count_aliases(struct abbrev *list, size_t n_list, const struct nod
 
 static bool is_long(const struct readback *t, const struct node *n)
 {
-    const struct sw_reader names = {
+    const struct sw_readback_hooks names = {
         .value = t->names->value, .rule = t->names->rule, .ctx = t->names->ctx};
     struct sw_buf text = {0};
     struct readback trial = {.l = t->l, .names = &names, .out = &text};
@@ -141,8 +141,8 @@ static void describe_abbrevs(struct readback *t)
 
 /* ---- whole expressions ----------------------------------------------------------------------- */
 
-bool sw_readback_tree(const struct sw_lang *l, const struct node *n, const struct sw_reader *names,
-                      struct sw_buf *out)
+bool sw_readback_tree(const struct sw_lang *l, const struct node *n,
+                      const struct sw_readback_hooks *names, struct sw_buf *out)
 {
     struct readback t = {.l = l, .names = names, .out = out};
 
@@ -152,7 +152,8 @@ bool sw_readback_tree(const struct sw_lang *l, const struct node *n, const struc
     return !t.failed;
 }
 
-bool sw_prog_read(const struct sw_prog *p, const struct sw_reader *names, struct sw_buf *out)
+bool sw_prog_describe(const struct sw_prog *p, const struct sw_readback_hooks *names,
+                      struct sw_buf *out)
 {
     SW_ASSERT(p->root != NULL);
     return sw_readback_tree(p->l, p->root, names, out);
@@ -193,7 +194,8 @@ static void describe_points(struct readback *t, const struct node *n)
     }
 }
 
-bool sw_prog_read_points(const struct sw_prog *p, const struct sw_reader *names, struct sw_buf *out)
+bool sw_prog_describe_points(const struct sw_prog *p, const struct sw_readback_hooks *names,
+                             struct sw_buf *out)
 {
     struct readback t = {.l = p->l, .names = names, .out = out};
 

@@ -198,7 +198,7 @@ void sw_lang_var(struct sw_lang *l, struct sw_str name, const struct sw_type *ty
     set_slot_source(l, s);
 }
 
-void sw_lang_most(struct sw_lang *l, struct sw_str name, double max_value)
+void sw_lang_var_max(struct sw_lang *l, struct sw_str name, double max_value)
 {
     struct symbol *s = sw_session_find(l, name);
 
@@ -301,7 +301,8 @@ const struct named *sw_session_period(const struct sw_lang *l, struct sw_str nam
 
 /* ---- macros and lets ------------------------------------------------------------------------- */
 
-struct parse_options sw_session_syntax(const struct sw_lang *l, const struct sw_how *how)
+struct parse_options sw_session_syntax(const struct sw_lang *l,
+                                       const struct sw_compile_options *how)
 {
     return (struct parse_options){
         .rules_mode = l->mode == SW_LANG_RULES,
@@ -363,7 +364,7 @@ void sw_lang_macro(struct sw_lang *l, struct sw_str name, struct sw_text text, s
     }
 }
 
-void sw_lang_call(struct sw_lang *l, struct sw_str name, struct sw_str words)
+void sw_lang_macro_label(struct sw_lang *l, struct sw_str name, struct sw_str words)
 {
     struct symbol *s = sw_session_find(l, name);
 
@@ -371,7 +372,7 @@ void sw_lang_call(struct sw_lang *l, struct sw_str name, struct sw_str words)
         s->label = words;
 }
 
-void sw_lang_begin(struct sw_lang *l)
+void sw_lang_begin_rule(struct sw_lang *l)
 {
     SW_ASSERT(!l->is_sealed && !l->has_lets);
     l->has_lets = true;
@@ -395,7 +396,7 @@ void sw_lang_let(struct sw_lang *l, struct sw_str name, struct sw_text text, str
     l->let[l->n_lets++] = s;
 }
 
-void sw_lang_end(struct sw_lang *l, struct sw_diag *diag)
+void sw_lang_end_rule(struct sw_lang *l, struct sw_diag *diag)
 {
     SW_ASSERT(l->has_lets);
     for (size_t i = 0; i < l->n_lets; i++) {

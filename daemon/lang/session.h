@@ -73,7 +73,7 @@ struct sw_lang {
     size_t cap_symbols;
     struct symbol *let[SW_LETS_MAX];
     size_t n_lets;
-    bool has_lets; /* True between sw_lang_begin() and sw_lang_end(). */
+    bool has_lets; /* True between sw_lang_begin_rule() and sw_lang_end_rule(). */
     struct named *rule, *period;
     size_t n_rules, cap_rules, n_periods, cap_periods;
     struct tag *tag;
@@ -105,6 +105,7 @@ const struct named *sw_session_period(const struct sw_lang *l, struct sw_str nam
 /* Returns the index of a tag in l->tag, or SW_NONE if no rule carries it. */
 uint32_t sw_session_tag(const struct sw_lang *l, struct sw_str name);
 /* Returns the parser options and size limits for the session's mode. `how` may be NULL. */
-struct parse_options sw_session_syntax(const struct sw_lang *l, const struct sw_how *how);
+struct parse_options sw_session_syntax(const struct sw_lang *l,
+                                       const struct sw_compile_options *how);
 
 #endif

@@ -12,7 +12,7 @@
 struct splitter {
     struct sw_lang *l;
     struct sw_diag *diag;
-    struct sw_prog_part *at;
+    struct sw_subexpr *at;
     size_t n, cap;
 };
 
@@ -22,7 +22,7 @@ void sw_lang_explain(struct sw_lang *l)
     l->explains = true;
 }
 
-size_t sw_prog_parts(const struct sw_prog *p, const struct sw_prog_part **subexprs)
+size_t sw_prog_subexprs(const struct sw_prog *p, const struct sw_subexpr **subexprs)
 {
     *subexprs = p->subexpr;
     return p->n_subexprs;
@@ -63,9 +63,9 @@ static const struct sw_prog *program(struct splitter *c, struct piece p)
     return sw_emit_program(c->l, tree, c->diag);
 }
 
-static struct sw_part_side side_of(struct splitter *c, struct piece p)
+static struct sw_subexpr_operand side_of(struct splitter *c, struct piece p)
 {
-    return (struct sw_part_side){program(c, p), source_of(p)};
+    return (struct sw_subexpr_operand){program(c, p), source_of(p)};
 }
 
 static struct sw_str unit_of(const struct node *n)
@@ -91,24 +91,24 @@ static bool is_relation(const struct node *n)
     return n->kind == N_CALL && sw_op_precedence(n->op) == 3;
 }
 
-static enum sw_part_kind kind_of(const struct node *n)
+static enum sw_subexpr_kind kind_of(const struct node *n)
 {
     if (n->kind != N_CALL)
-        return SW_PART_FACT;
+        return SW_SUBEXPR_FACT;
     switch ((int)n->op) {
-    case OP_AND: return SW_PART_ALL;
-    case OP_OR: return SW_PART_ANY;
-    case OP_NOT: return SW_PART_NOT;
-    case OP_COND: return SW_PART_CHOICE;
-    default: return is_relation(n) ? SW_PART_RELATION : SW_PART_FACT;
+    case OP_AND: return SW_SUBEXPR_ALL;
+    case OP_OR: return SW_SUBEXPR_ANY;
+    case OP_NOT: return SW_SUBEXPR_NOT;
+    case OP_COND: return SW_SUBEXPR_CHOICE;
+    default: return is_relation(n) ? SW_SUBEXPR_RELATION : SW_SUBEXPR_FACT;
     }
 }
 
-static struct sw_prog_part relation(struct splitter *c, struct piece p)
+static struct sw_subexpr relation(struct splitter *c, struct piece p)
 {
-    struct sw_prog_part subexpr = {.sign = sw_op_sign((enum op)p.node->op),
-                                   .left = side_of(c, argument(p, 0)),
-                                   .right = side_of(c, argument(p, 1))};
+    struct sw_subexpr subexpr = {.sign = sw_op_sign((enum op)p.node->op),
+                                 .left = side_of(c, argument(p, 0)),
+                                 .right = side_of(c, argument(p, 1))};
 
     subexpr.unit = unit_of(p.node->arg[0]);
     if (subexpr.unit.n == 0)
@@ -132,13 +132,13 @@ static void split_terms(struct splitter *c, struct piece p, uint8_t op, uint32_t
 
 static void split(struct splitter *c, struct piece p, uint32_t depth)
 {
-    struct sw_prog_part subexpr = {.kind = SW_PART_FACT};
+    struct sw_subexpr subexpr = {.kind = SW_SUBEXPR_FACT};
     size_t own = c->n;
-    enum sw_part_kind kind;
+    enum sw_subexpr_kind kind;
 
     p = unfold(p);
     kind = kind_of(p.node);
-    if (kind == SW_PART_RELATION)
+    if (kind == SW_SUBEXPR_RELATION)
         subexpr = relation(c, p);
     subexpr.kind = kind;
     subexpr.depth = depth;
@@ -146,8 +146,8 @@ static void split(struct splitter *c, struct piece p, uint32_t depth)
     subexpr.source = source_of(p);
     c->at = sw_grow(c->at, &c->cap, c->n + 1, sizeof(*c->at));
     c->at[c->n++] = subexpr;
-    for (uint32_t i = 0; kind < SW_PART_RELATION && i < p.node->n_args; i++) {
-        if (kind == SW_PART_ALL || kind == SW_PART_ANY)
+    for (uint32_t i = 0; kind < SW_SUBEXPR_RELATION && i < p.node->n_args; i++) {
+        if (kind == SW_SUBEXPR_ALL || kind == SW_SUBEXPR_ANY)
             split_terms(c, argument(p, i), p.node->op, depth + 1);
         else
             split(c, argument(p, i), depth + 1);
@@ -159,10 +159,10 @@ void sw_subexprs_build(struct sw_lang *l, const struct tree *tree, struct sw_pro
                        struct sw_diag *diag)
 {
     struct splitter c = {.l = l, .diag = diag};
-    struct sw_prog_part *copy;
+    struct sw_subexpr *copy;
 
     split(&c, (struct piece){tree, tree->root}, 0);
-    copy = SW_ARENA_ARRAY(&l->arena, struct sw_prog_part, c.n);
+    copy = SW_ARENA_ARRAY(&l->arena, struct sw_subexpr, c.n);
     memcpy(copy, c.at, c.n * sizeof(*copy));
     free(c.at);
     p->subexpr = copy;

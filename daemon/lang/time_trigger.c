@@ -8,17 +8,17 @@ void sw_prog_read_put(const struct sw_prog *p, uint32_t number, struct sw_buf *o
     sw_source_put(p->l->read[number]->fold, out);
 }
 
-static bool trigger_of_step(enum step step, enum sw_turn *trigger)
+static bool trigger_of_step(enum step step, enum sw_time_trigger *trigger)
 {
     static const struct {
         enum step step;
-        enum sw_turn trigger;
+        enum sw_time_trigger trigger;
     } triggers[] = {
-        {STEP_WITHIN, SW_TURN_OUT},       {STEP_OLDER, SW_TURN_IN},
-        {STEP_OPEN, SW_TURN_END},         {STEP_ENDS, SW_TURN_END},
-        {STEP_BETWEEN, SW_TURN_IN_OUT},   {STEP_YEAR, SW_TURN_YEAR},
-        {STEP_PERIOD, SW_TURN_PERIOD},    {STEP_BY_MONTH, SW_TURN_MONTH},
-        {FOLD_DAYS_SINCE, SW_TURN_SINCE},
+        {STEP_WITHIN, SW_TRIGGER_OUT},       {STEP_OLDER, SW_TRIGGER_IN},
+        {STEP_OPEN, SW_TRIGGER_END},         {STEP_ENDS, SW_TRIGGER_END},
+        {STEP_BETWEEN, SW_TRIGGER_IN_OUT},   {STEP_YEAR, SW_TRIGGER_YEAR},
+        {STEP_PERIOD, SW_TRIGGER_PERIOD},    {STEP_BY_MONTH, SW_TRIGGER_MONTH},
+        {FOLD_DAYS_SINCE, SW_TRIGGER_SINCE},
     };
 
     for (size_t i = 0; i < SW_COUNTOF(triggers); i++) {
@@ -30,28 +30,28 @@ static bool trigger_of_step(enum step step, enum sw_turn *trigger)
     return false;
 }
 
-static bool trigger_of(const struct node *n, enum sw_turn *trigger)
+static bool trigger_of(const struct node *n, enum sw_time_trigger *trigger)
 {
     if (n->kind == N_IDENT && n->bind == BIND_TODAY) {
-        *trigger = SW_TURN_TODAY;
+        *trigger = SW_TRIGGER_TODAY;
         return true;
     }
     if (sw_is_call(n, "years_since")) {
-        *trigger = SW_TURN_BIRTHDAY;
+        *trigger = SW_TRIGGER_BIRTHDAY;
         return true;
     }
     return sw_is_on_stream(n) && n->kind == N_CALL && trigger_of_step((enum step)n->index, trigger);
 }
 
 struct walk {
-    void (*trigger)(void *ctx, enum sw_turn trigger, struct sw_str source);
+    void (*trigger)(void *ctx, enum sw_time_trigger trigger, struct sw_str source);
     void *ctx;
 };
 
 static void walk(const struct walk *w, const struct node *n)
 {
     struct sw_buf source = {0};
-    enum sw_turn trigger;
+    enum sw_time_trigger trigger;
 
     if (trigger_of(n, &trigger)) {
         sw_source_put(n, &source);
@@ -62,9 +62,10 @@ static void walk(const struct walk *w, const struct node *n)
         walk(w, n->arg[i]);
 }
 
-void sw_prog_turns(const struct sw_prog *p,
-                   void (*trigger)(void *ctx, enum sw_turn trigger, struct sw_str source),
-                   void *ctx)
+void sw_prog_time_triggers(const struct sw_prog *p,
+                           void (*trigger)(void *ctx, enum sw_time_trigger trigger,
+                                           struct sw_str source),
+                           void *ctx)
 {
     const struct walk w = {trigger, ctx};
 

@@ -47,7 +47,7 @@ static enum sw_refusal missing(const struct sw_envelope *in, const char *field, 
 }
 
 enum sw_refusal sw_case_act_read(struct sw_arena *arena, const struct sw_registry *registry,
-                                 const struct sw_envelope *in, struct sw_act_told *out,
+                                 const struct sw_envelope *in, struct sw_case_act_event *out,
                                  struct sw_err *err)
 {
     struct sw_field fields[SW_ACT_FIELDS];
@@ -73,7 +73,7 @@ enum sw_refusal sw_case_act_read(struct sw_arena *arena, const struct sw_registr
         return missing(in, "act", err);
     if (text_of(&value[ACT_BY]).n == 0)
         return missing(in, "by", err);
-    *out = (struct sw_act_told){
+    *out = (struct sw_case_act_event){
         .number = out->number,
         .key = sw_event_key(registry, in->source, in->id),
         .act = text_of(&value[ACT_NAME]),

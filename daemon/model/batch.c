@@ -40,7 +40,7 @@ uint32_t sw_feed_find(const struct sw_schema *s, const struct sw_envelope *in, s
  * `list`, or else the only replacing stream of a cumulative feed. For an ordinary batch it is
  * NULL. */
 static enum sw_refusal find_list_stream(const struct sw_schema *s, struct sw_value list,
-                                        struct sw_batch_told *out, struct sw_err *err)
+                                        struct sw_batch_report *out, struct sw_err *err)
 {
     bool named = list.kind != SW_KUNKNOWN && list.n > 0;
     uint32_t n = 0;
@@ -73,7 +73,7 @@ static enum sw_refusal find_list_stream(const struct sw_schema *s, struct sw_val
 /* Reads the day that a full list is about and the time at which it was drawn up. The list's rows
  * are recognised by having the same period and time. */
 static enum sw_refusal read_drawn_up(const struct sw_schema *s, const struct sw_envelope *in,
-                                     sw_time now, struct sw_batch_told *out, struct sw_err *err)
+                                     sw_time now, struct sw_batch_report *out, struct sw_err *err)
 {
     struct sw_event when;
     enum sw_refusal r = sw_event_when(s, in, now, &when, err);
@@ -84,7 +84,7 @@ static enum sw_refusal read_drawn_up(const struct sw_schema *s, const struct sw_
 
 enum sw_refusal sw_batch_read(struct sw_arena *arena, const struct sw_schema *schema,
                               const struct sw_registry *registry, const struct sw_envelope *in,
-                              sw_time now, struct sw_batch_told *out, struct sw_err *err)
+                              sw_time now, struct sw_batch_report *out, struct sw_err *err)
 {
     struct sw_field fields[SW_BATCH_FIELDS];
     const struct sw_stream st = {.name = in->type, .fields = fields, .n_fields = SW_BATCH_FIELDS};
@@ -92,7 +92,7 @@ enum sw_refusal sw_batch_read(struct sw_arena *arena, const struct sw_schema *sc
     enum sw_refusal r;
 
     memcpy(fields, sw_batch_fields, sizeof(fields));
-    *out = (struct sw_batch_told){.feed = sw_feed_find(schema, in, err)};
+    *out = (struct sw_batch_report){.feed = sw_feed_find(schema, in, err)};
     if (out->feed == SW_NONE)
         return SW_REFUSED_UNKNOWN_SUBJECT;
     if (in->reverses.n > 0) {

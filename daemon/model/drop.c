@@ -19,11 +19,11 @@ enum sw_refusal sw_drop_read(struct sw_arena *arena, const struct sw_registry *r
     struct sw_stream st = {.name = in->type, .fields = fields, .n_fields = SW_DROP_FIELDS};
     struct sw_value value[SW_DROP_FIELDS];
     struct sw_str id = {NULL, 0};
-    const char *kind = sw_str_is(in->type, SW_SETTLE) ? "difference" : "parked";
+    const char *kind = sw_str_is(in->type, SW_DIFFERENCE_RESOLVE) ? "difference" : "parked";
     enum sw_refusal rc;
 
     memcpy(fields, sw_drop_fields, sizeof(fields));
-    if (!sw_subject_split(in->subject, kind, &id) || !sw_match_number(id, which)) {
+    if (!sw_subject_split(in->subject, kind, &id) || !sw_match_id_parse(id, which)) {
         sw_fail(err, SW_EINVALID,
                 _("the subject of %.*s must be %s/ID with the 12 letters that its list shows"),
                 SW_STR_ARG(in->type), kind);

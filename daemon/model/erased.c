@@ -42,7 +42,7 @@ bool sw_is_erased_name(struct sw_str id)
     return id.n > 1 && id.p[0] == '~';
 }
 
-uint32_t sw_registry_nobody(struct sw_registry *r, struct sw_str id)
+uint32_t sw_registry_placeholder(struct sw_registry *r, struct sw_str id)
 {
     uint32_t h = sw_registry_household(r, id);
 

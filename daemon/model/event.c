@@ -75,7 +75,7 @@ static bool read_instant(const struct sw_json *event, const char *name, sw_time 
     return true;
 }
 
-static bool read_who(const struct sw_json *event, struct sw_who *out, struct sw_err *err)
+static bool read_who(const struct sw_json *event, struct sw_person_details *out, struct sw_err *err)
 {
     struct sw_str birth;
 
@@ -152,7 +152,7 @@ enum sw_refusal sw_envelope_read(struct sw_arena *arena, struct sw_str text,
 static enum sw_refusal bad(const struct sw_field *f, const char *wanted, struct sw_str got,
                            struct sw_err *err)
 {
-    if (sw_veil_is_token(got))
+    if (sw_is_pseudonym(got))
         sw_fail(err, SW_EINVALID,
                 _("%.*s must be %s: numbers as long as a phone's or an identity number are not "
                   "kept, and an amount has ten digits at most"),
@@ -478,7 +478,7 @@ static enum sw_refusal check_persons(const struct sw_registry *r, struct sw_even
 static void follow_moved(const struct sw_registry *r, struct sw_event *e)
 {
     const struct sw_history *h = &r->household[e->subject].history;
-    uint32_t person = sw_history_has(h, e->key) ? SW_NONE : sw_history_went(h, e->reverses);
+    uint32_t person = sw_history_has(h, e->key) ? SW_NONE : sw_history_moved_with(h, e->reverses);
 
     if (person != SW_NONE)
         e->subject = r->person[person].household;

@@ -486,7 +486,7 @@ static void each_type(struct sw_jw *w, const struct sw_schema *s,
     put(w, SW_STR(SW_HEARTBEAT), sw_str(_(heartbeat_title)));
     put(w, SW_STR(SW_BATCH_CLOSED), sw_str(_(batch_title)));
     put(w, SW_STR(SW_CASE_ACT), sw_str(_(act_title)));
-    put(w, SW_STR(SW_PARKED_DROP), sw_str(_(drop_title)));
+    put(w, SW_STR(SW_PENDING_DROP), sw_str(_(drop_title)));
     for (size_t e = 0; e < SW_ENTITIES; e++) {
         sw_buf_clear(&text);
         sw_buf_printf(&text, "registry.%s", sw_entity_name((enum sw_entity)e));
@@ -584,7 +584,7 @@ void sw_events_schema(const struct sw_schema *schema, struct sw_buf *out)
     }
     put_own(w, schema, SW_HEARTBEAT, heartbeat_title, NULL, NULL, 0);
     put_own(w, schema, SW_BATCH_CLOSED, batch_title, NULL, sw_batch_fields, SW_BATCH_FIELDS);
-    put_own(w, schema, SW_PARKED_DROP, drop_title, "^parked/[a-p]{12}$", sw_drop_fields,
+    put_own(w, schema, SW_PENDING_DROP, drop_title, "^parked/[a-p]{12}$", sw_drop_fields,
             SW_DROP_FIELDS);
     put_own(w, schema, SW_CASE_ACT, act_title, "^case/[0-9]+$", sw_act_fields, SW_ACT_FIELDS);
     for (size_t e = 0; e < SW_ENTITIES; e++)

@@ -3,7 +3,7 @@
 #include "event_internal.h"
 #include <shouwang/base/i18n.h>
 
-sw_day sw_kept_since(sw_day today, int32_t keep)
+sw_day sw_retention_start(sw_day today, int32_t keep)
 {
     struct sw_civil c = sw_civil_of(today);
 

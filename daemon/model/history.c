@@ -369,7 +369,7 @@ static bool has_same_content(const unsigned char *old, const unsigned char *now,
            (!dated || sw_get16(old + AT_DAY) == sw_get16(now + AT_DAY));
 }
 
-enum sw_recorded sw_history_ask(const struct sw_history *h, uint64_t key, uint32_t content)
+enum sw_recorded sw_history_check_key(const struct sw_history *h, uint64_t key, uint32_t content)
 {
     const unsigned char *old = sw_history_find(h, key);
     unsigned char record[HEADER];
@@ -382,7 +382,7 @@ enum sw_recorded sw_history_ask(const struct sw_history *h, uint64_t key, uint32
 
 enum sw_recorded sw_history_note(struct sw_history *h, uint64_t key, uint32_t content)
 {
-    enum sw_recorded was = sw_history_ask(h, key, content);
+    enum sw_recorded was = sw_history_check_key(h, key, content);
     unsigned char record[HEADER];
 
     if (was != SW_RECORDED)

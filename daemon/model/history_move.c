@@ -128,7 +128,7 @@ bool sw_history_move(struct sw_history *from, struct sw_history *to, const struc
     return true;
 }
 
-uint32_t sw_history_went(const struct sw_history *h, uint64_t key)
+uint32_t sw_history_moved_with(const struct sw_history *h, uint64_t key)
 {
     const unsigned char *record = sw_history_find(h, key);
     uint32_t person = SW_NONE;

@@ -54,8 +54,8 @@ static void update_area(struct sw_registry *r, const struct sw_schema *schema, u
     join_area(r, household, area);
 }
 
-void sw_registry_resettle(struct sw_registry *r, const struct sw_schema *schema, uint32_t household,
-                          sw_time now, struct sw_changed *changed)
+void sw_registry_update_area(struct sw_registry *r, const struct sw_schema *schema,
+                             uint32_t household, sw_time now, struct sw_changed *changed)
 {
     *changed = sw_no_change;
     changed->household = household;
@@ -214,7 +214,7 @@ static enum sw_refusal merge(struct sw_change *c, uint32_t h)
     if (h == SW_NONE)
         return sw_change_unknown_id(c, "household", c->id);
     if (sw_change_repeats(
-            c, sw_history_ask(&r->household[into].history, c->event.key, c->event.content)))
+            c, sw_history_check_key(&r->household[into].history, c->event.key, c->event.content)))
         return SW_ACCEPTED;
     if (into == h)
         return sw_change_conflict(c, _("a household cannot become part of itself"));
@@ -281,7 +281,7 @@ enum sw_refusal sw_apply_household(struct sw_change *c)
         r->household[h].split_day = c->event.day;
     }
     if (sw_may_replace(c->schema, &c->event))
-        sw_settle(r, c->schema, &r->household[h].history, &c->event);
+        sw_replace_resolve(r, c->schema, &r->household[h].history, &c->event);
     update_area(r, c->schema, h, c->now, &c->changed);
     c->changed.household = h;
     c->changed.reverses = c->event.reverses;

@@ -8,7 +8,7 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/base/pseudonym.h>
 
-const char *sw_idno_wrong(struct sw_str token)
+const char *sw_idno_fault_text(struct sw_str token)
 {
     static const char *const wrong[SW_IDNO_FAULTS] = {
         [SW_IDNO_LENGTH] = N_("it has 15 digits, or 17 and a digit or X"),
@@ -19,7 +19,7 @@ const char *sw_idno_wrong(struct sw_str token)
     };
     enum sw_idno_fault fault;
 
-    if (!sw_veil_idno(token, &fault))
+    if (!sw_pseudonym_is_idno(token, &fault))
         fault = SW_IDNO_LENGTH;
     return fault == SW_IDNO_GOOD ? NULL : _(wrong[fault]);
 }
@@ -34,7 +34,7 @@ enum sw_refusal sw_change_idno(struct sw_change *c, struct sw_str *token)
         !sw_change_given(c, field))
         return SW_ACCEPTED;
     *token = sw_change_text(c, field);
-    wrong = sw_idno_wrong(*token);
+    wrong = sw_idno_fault_text(*token);
     if (wrong == NULL)
         return SW_ACCEPTED;
     sw_fail(c->err, SW_EINVALID, _("idno is no identity number: %s"), wrong);

@@ -6,8 +6,8 @@
 
 void sw_import_id(struct sw_str file, char id[SW_MATCH_SIZE])
 {
-    sw_match_letters((sw_siphash((struct sw_hash_key){1, 2}, file.p, file.n) & SW_KEY_MASK) | 1,
-                     id);
+    sw_match_id_format((sw_siphash((struct sw_hash_key){1, 2}, file.p, file.n) & SW_KEY_MASK) | 1,
+                       id);
 }
 
 struct sw_str sw_import_mark(struct sw_str event, const char *id, struct sw_buf *out)

@@ -26,11 +26,12 @@ static uint64_t short_hash(const struct sw_registry *r, const struct sw_buf *tex
     return hash == 0 ? 1 : hash;
 }
 
-uint64_t sw_told_of(const struct sw_registry *r, struct sw_str subject, const struct sw_who *who)
+uint64_t sw_identity_hash(const struct sw_registry *r, struct sw_str subject,
+                          const struct sw_person_details *who)
 {
     struct sw_str token;
     bool numbered =
-        sw_subject_split(subject, SW_IDNO_SUBJECT, &token) && sw_idno_wrong(token) == NULL;
+        sw_subject_split(subject, SW_IDNO_SUBJECT, &token) && sw_idno_fault_text(token) == NULL;
     struct sw_buf text = {0};
     uint64_t hash;
 
@@ -63,20 +64,20 @@ uint64_t sw_name_hash(const struct sw_registry *r, struct sw_str token)
     struct sw_str shown;
     uint64_t hash;
 
-    if (!sw_veil_name(token, &shown))
+    if (!sw_pseudonym_is_name(token, &shown))
         return 0;
     hash = sw_siphash(r->key, token.p, token.n);
     return hash == 0 ? 1 : hash;
 }
 
-void sw_match_letters(uint64_t hash, char out[SW_MATCH_SIZE])
+void sw_match_id_format(uint64_t hash, char out[SW_MATCH_SIZE])
 {
     for (size_t i = 0; i < LETTERS; i++)
         out[i] = (char)('a' + (hash >> (MATCH_BITS - 4 - 4 * i) & 15));
     out[LETTERS] = '\0';
 }
 
-bool sw_match_number(struct sw_str letters, uint64_t *hash)
+bool sw_match_id_parse(struct sw_str letters, uint64_t *hash)
 {
     *hash = 0;
     if (letters.n != LETTERS)
@@ -150,7 +151,7 @@ enum sw_refusal sw_apply_match(struct sw_change *c)
     struct sw_str idno;
     enum sw_refusal rc;
 
-    if (!sw_match_number(c->id, &m.identity_hash)) {
+    if (!sw_match_id_parse(c->id, &m.identity_hash)) {
         sw_fail(c->err, SW_EINVALID,
                 _("the subject of registry.match must be match/ID with the 12 letters that the "
                   "list of mismatches shows"));
@@ -192,7 +193,7 @@ void sw_person_update_details(struct sw_change *c, uint32_t person)
 
     if (sw_stream_field(c->event.stream, SW_STR("name"), &name) != NULL &&
         c->event.stream->fields[name].type == SW_FSTRING &&
-        sw_veil_name(sw_change_text(c, name), &shown) &&
+        sw_pseudonym_is_name(sw_change_text(c, name), &shown) &&
         (p->name == 0 || !is_older(c, p->name_since, p->name_moment))) {
         p->name = sw_name_hash(c->r, sw_change_text(c, name));
         p->shown = sw_intern_add(&c->r->texts, shown);
@@ -208,7 +209,8 @@ void sw_person_update_details(struct sw_change *c, uint32_t person)
     }
 }
 
-enum sw_fit sw_name_fits(const struct sw_registry *r, uint32_t person, const struct sw_who *who)
+enum sw_fit sw_name_fits(const struct sw_registry *r, uint32_t person,
+                         const struct sw_person_details *who)
 {
     uint64_t name = sw_name_hash(r, who->name);
 
@@ -217,7 +219,8 @@ enum sw_fit sw_name_fits(const struct sw_registry *r, uint32_t person, const str
     return name == r->person[person].name ? SW_FITS : SW_FIT_NOT;
 }
 
-enum sw_fit sw_birth_fits(const struct sw_registry *r, uint32_t person, const struct sw_who *who)
+enum sw_fit sw_birth_fits(const struct sw_registry *r, uint32_t person,
+                          const struct sw_person_details *who)
 {
     if (!who->has_birth || r->person[person].birth == SW_DAY_NEVER)
         return SW_FIT_UNKNOWN;
@@ -231,7 +234,8 @@ static bool ends_with(struct sw_str text, struct sw_str end)
 
 /* The village may be given as its code, as its name, or as its name preceded by that of its
  * town. */
-enum sw_fit sw_area_fits(const struct sw_registry *r, uint32_t person, const struct sw_who *who)
+enum sw_fit sw_area_fits(const struct sw_registry *r, uint32_t person,
+                         const struct sw_person_details *who)
 {
     uint32_t area = r->household[r->person[person].household].area;
 
@@ -267,10 +271,10 @@ static enum sw_refusal doubt(struct sw_event *e, enum sw_doubt what, const char 
 /* Finds the person for a subject person-idno/TOKEN. Succeeds if exactly one person is registered
  * with the number, or if a match decision links the number to a registered person. */
 static enum sw_refusal find_by_idno(const struct sw_registry *r, struct sw_str token,
-                                    const struct sw_who *who, struct sw_event *e, uint32_t *person,
-                                    struct sw_err *err)
+                                    const struct sw_person_details *who, struct sw_event *e,
+                                    uint32_t *person, struct sw_err *err)
 {
-    const char *wrong = sw_idno_wrong(token);
+    const char *wrong = sw_idno_fault_text(token);
     const struct sw_match *decided;
     uint32_t n;
 
@@ -293,7 +297,7 @@ static enum sw_refusal find_by_idno(const struct sw_registry *r, struct sw_str t
     sw_fail(err, SW_ENOTFOUND,
             n == 0 ? _("nobody is registered with the identity number ending in %.*s")
                    : _("several persons are registered with the identity number ending in %.*s"),
-            SW_STR_ARG(sw_veil_tail(token)));
+            SW_STR_ARG(sw_pseudonym_last_digits(token)));
     return doubt(e, n == 0 ? SW_DOUBT_UNKNOWN : SW_DOUBT_SHARED, SW_IDNO_SUBJECT, token);
 }
 
@@ -303,7 +307,7 @@ static enum sw_refusal find_by_name(struct sw_str token, struct sw_event *e, str
 {
     struct sw_str shown;
 
-    if (!sw_veil_name(token, &shown)) {
+    if (!sw_pseudonym_is_name(token, &shown)) {
         sw_fail(err, SW_EINVALID, _("the subject is person-name/ with no name behind it"));
         return SW_REFUSED_BAD_FIELD;
     }
@@ -330,7 +334,7 @@ static bool find_decided(const struct sw_registry *r, struct sw_event *e, uint32
 bool sw_find_person(const struct sw_registry *r, const struct sw_envelope *in, struct sw_event *e,
                     uint32_t *person, enum sw_refusal *rc, struct sw_err *err)
 {
-    struct sw_who who = in->who;
+    struct sw_person_details who = in->who;
     struct sw_str id;
     bool by_idno = sw_subject_split(in->subject, SW_IDNO_SUBJECT, &id);
     bool by_name = !by_idno && sw_subject_split(in->subject, SW_NAME_SUBJECT, &id);
@@ -341,7 +345,7 @@ bool sw_find_person(const struct sw_registry *r, const struct sw_envelope *in, s
     if (by_name)
         who.name = id;
     if (by_idno || by_name || who.name.n > 0 || who.has_birth)
-        e->identity_hash = sw_told_of(r, in->subject, &who);
+        e->identity_hash = sw_identity_hash(r, in->subject, &who);
     if (e->identity_hash != 0 && find_decided(r, e, person, rc, err))
         return true;
     if (by_idno) {

@@ -275,7 +275,7 @@ static void insert_list(struct sw_registry *r, uint32_t i, struct sw_full_list f
 }
 
 uint32_t sw_full_list_close(struct sw_registry *r, const struct sw_schema *s,
-                            const struct sw_batch_told *batch, uint32_t needed, uint32_t pending,
+                            const struct sw_batch_report *batch, uint32_t needed, uint32_t pending,
                             bool *news)
 {
     const struct sw_stream *st = batch->full_list;
@@ -321,7 +321,7 @@ uint32_t sw_full_list_arrived(struct sw_registry *r, const struct sw_schema *s,
 }
 
 uint32_t sw_full_list_rows(const struct sw_registry *r, const struct sw_schema *s,
-                           const struct sw_batch_told *batch)
+                           const struct sw_batch_report *batch)
 {
     uint32_t i = find_list(r, batch->full_list->id,
                            sw_period_start(s, batch->full_list, batch->day), batch->stated);
@@ -330,7 +330,7 @@ uint32_t sw_full_list_rows(const struct sw_registry *r, const struct sw_schema *
 }
 
 struct sw_full_list sw_full_list_in_force(const struct sw_registry *r, const struct sw_schema *s,
-                                          const struct sw_batch_told *batch)
+                                          const struct sw_batch_report *batch)
 {
     const struct sw_stream *st = batch->full_list;
     sw_day period = st == NULL ? 0 : sw_period_start(s, st, batch->day);
@@ -356,7 +356,7 @@ bool sw_full_list_retract(struct sw_registry *r, const struct sw_stream *st, sw_
     return true;
 }
 
-bool sw_full_list_sweep(const struct sw_schema *s, const struct sw_full_list *full_list,
+bool sw_full_list_apply(const struct sw_schema *s, const struct sw_full_list *full_list,
                         struct sw_history *h)
 {
     const struct sw_stream *st = &s->streams[full_list->stream];
@@ -391,11 +391,11 @@ const struct sw_full_list *sw_full_list_pending(const struct sw_registry *r,
 
 /* ---- updating a history after a change ------------------------------------------------------ */
 
-struct sw_settled sw_settle(const struct sw_registry *r, const struct sw_schema *s,
-                            struct sw_history *h, const struct sw_event *e)
+struct sw_replace_result sw_replace_resolve(const struct sw_registry *r, const struct sw_schema *s,
+                                            struct sw_history *h, const struct sw_event *e)
 {
     const uint64_t keys[] = {e->has_data ? e->key : 0, e->reverses};
-    struct sw_settled out = {.silent = e->reverses == 0};
+    struct sw_replace_result out = {.silent = e->reverses == 0};
 
     for (size_t i = 0; i < SW_COUNTOF(keys); i++) {
         unsigned char *record = keys[i] == 0 ? NULL : sw_history_find(h, keys[i]);
@@ -416,8 +416,8 @@ struct sw_settled sw_settle(const struct sw_registry *r, const struct sw_schema 
     return out;
 }
 
-bool sw_settle_stream(const struct sw_registry *r, const struct sw_schema *s,
-                      const struct sw_stream *st, struct sw_history *h)
+bool sw_replace_resolve_stream(const struct sw_registry *r, const struct sw_schema *s,
+                               const struct sw_stream *st, struct sw_history *h)
 {
     struct statement one;
     bool changed = false;

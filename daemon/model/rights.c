@@ -138,7 +138,8 @@ static bool reports_warnings(const struct sw_schema *s, const struct sw_feed *f)
     return false;
 }
 
-uint32_t sw_feed_behind(const struct sw_schema *s, const struct sw_stream *st, struct sw_str source)
+uint32_t sw_feed_of_event(const struct sw_schema *s, const struct sw_stream *st,
+                          struct sw_str source)
 {
     for (uint32_t i = 0; i < s->n_feeds; i++) {
         const struct sw_feed *f = &s->feeds[i];
@@ -216,9 +217,9 @@ static enum sw_refusal check_feed_event(const struct sw_feed *f, const struct sw
     return SW_REFUSED_FOREIGN_AREA;
 }
 
-enum sw_refusal sw_feed_may(const struct sw_schema *s, const struct sw_registry *r,
-                            const struct sw_feed *f, const struct sw_envelope *in,
-                            struct sw_err *err)
+enum sw_refusal sw_feed_authorise(const struct sw_schema *s, const struct sw_registry *r,
+                                  const struct sw_feed *f, const struct sw_envelope *in,
+                                  struct sw_err *err)
 {
     const struct sw_stream *st = sw_schema_stream(s, in->type);
 
@@ -258,8 +259,8 @@ static void put_all_but(struct sw_jw *w, const struct sw_json *object, const cha
     sw_jw_key(w, key);
 }
 
-struct sw_str sw_feed_signs(struct sw_arena *arena, const struct sw_feed *f,
-                            const struct sw_envelope *in, struct sw_str text)
+struct sw_str sw_feed_set_actor(struct sw_arena *arena, const struct sw_feed *f,
+                                const struct sw_envelope *in, struct sw_str text)
 {
     const struct built_in *b = f->types == NULL ? NULL : find_built_in(in->type);
     struct sw_buf out = {0};

@@ -72,9 +72,11 @@ static void take_step(void *ctx, void *state, const struct sw_scanned_step *s)
         c->reached &= ~BIT(SW_MILESTONE_ALERT);
     if (s->kind == STEP_MEASURE || s->kind == STEP_HELPED)
         c->reached |= BIT(SW_MILESTONE_HELPED);
-    if (s->response >= SAYS_TRUE) { /* a visit's finding replaces an earlier one of the month */
+    if (s->response >=
+        RESPONSE_CONFIRMED) { /* a visit's finding replaces an earlier one of the month */
         c->reached &= ~(BIT(SW_MILESTONE_TRUE) | BIT(SW_MILESTONE_NOT_TRUE));
-        c->reached |= BIT(s->response == SAYS_TRUE ? SW_MILESTONE_TRUE : SW_MILESTONE_NOT_TRUE);
+        c->reached |=
+            BIT(s->response == RESPONSE_CONFIRMED ? SW_MILESTONE_TRUE : SW_MILESTONE_NOT_TRUE);
     }
     if (sw_json_get(s->data, "outcome") != NULL && is_cleared != c->is_cleared) {
         c->reached |= BIT(is_cleared ? SW_MILESTONE_CLEARED : SW_MILESTONE_RELAPSED);

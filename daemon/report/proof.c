@@ -95,7 +95,7 @@ static void on_step(void *ctx, const struct sw_sealed_step *s)
         m->salt = sw_arena_str(&m->arena, s->salt);
     if (!sw_step_is_blank(&s->step) && s->step.data.n > 0 &&
         sw_json_parse(&arena, s->step.data, &data, &err) == SW_OK) {
-        if (sw_step_called(s->step.kind) == STEP_MESSAGE)
+        if (sw_step_by_name(s->step.kind) == STEP_MESSAGE)
             *SW_ADD(m->messages) = sw_arena_str(&m->arena, sw_json_text(data, "message"));
         for (const struct sw_json *c = sw_json_first(data, "causes"); c != NULL; c = c->next)
             note_cause(m, sw_json_text(data, "rules"), sw_json_text(c, "rule"));

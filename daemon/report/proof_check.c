@@ -19,7 +19,7 @@ static void report(const struct sw_proof_check *check, int64_t position, int64_t
     va_start(ap, fmt);
     sw_buf_vprintf(&text, fmt, ap);
     va_end(ap);
-    check->report(check->ctx, &(struct sw_wrong){position, number, sw_buf_view(&text)});
+    check->report(check->ctx, &(struct sw_discrepancy){position, number, sw_buf_view(&text)});
     sw_buf_free(&text);
 }
 
@@ -58,7 +58,7 @@ static void check_data(const struct sw_proof_check *check, const struct sw_json 
 
         if (digest.n == 64)
             memcpy(row, digest.p, 64);
-        if (sw_step_called(sw_json_text(step, "kind")) == STEP_MESSAGE &&
+        if (sw_step_by_name(sw_json_text(step, "kind")) == STEP_MESSAGE &&
             (m == NULL || !has_digest(sw_json_text(m, "body"), sw_json_text(data, "sha256")) ||
              !sw_str_eq(sw_json_text(m, "to"), sw_json_text(data, "to"))))
             report(check, position, 0, _("message %.*s is not the one that was sent"),

@@ -18,12 +18,12 @@ static const struct {
 /* Returns the Chinese label of a step kind, delivery status or actor, or else the word itself. */
 static struct sw_str label_of(struct sw_str word)
 {
-    enum sw_step step = sw_step_called(word);
+    enum sw_step step = sw_step_by_name(word);
 
     if (step < SW_STEP_KINDS)
         return sw_str(sw_step_kinds[step].chinese);
-    if (sw_fate_called(word) < SW_FATE_OTHER)
-        return sw_str(sw_fate_kinds[sw_fate_called(word)].chinese);
+    if (sw_delivery_status_parse(word) < SW_DELIVERY_OTHER)
+        return sw_str(sw_delivery_statuses[sw_delivery_status_parse(word)].chinese);
     for (size_t i = 0; i < SW_COUNTOF(labels); i++) {
         if (sw_str_is(word, labels[i].word))
             return sw_str(labels[i].label);

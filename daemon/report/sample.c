@@ -48,7 +48,7 @@ static void take_step(void *ctx, void *state, const struct sw_scanned_step *s)
 
     if (s->row->at >= ((const struct drawing *)ctx)->until)
         return;
-    c->visited |= s->response >= SAYS_TRUE;
+    c->visited |= s->response >= RESPONSE_CONFIRMED;
     if (sw_json_get(s->data, "state") == NULL)
         return;
     if (!sw_str_is(sw_json_text(s->data, "state"), "closed"))
@@ -130,11 +130,11 @@ static enum sw_code output_all(struct sw_query *q, struct drawing *d, struct sw_
 /* Takes the hash key from the database's id, which is random and is the same in its backups. */
 static enum sw_code read_key(struct sw_query *q, struct sw_hash_key *key, struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, QUERY_META);
+    struct sw_store_cursor u = sw_query_cursor(q, QUERY_META);
     unsigned char bytes[sizeof(*key)] = {0};
     char id[2 * sizeof(bytes)];
     bool found;
-    enum sw_code rc = sw_use_meta(&u, "id", id, sizeof(id), &found, err);
+    enum sw_code rc = sw_cursor_read_meta(&u, "id", id, sizeof(id), &found, err);
 
     if (rc == SW_OK && found && sw_hex_read((struct sw_str){id, sizeof(id)}, bytes, sizeof(bytes)))
         memcpy(key, bytes, sizeof(*key));

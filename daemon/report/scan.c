@@ -26,13 +26,13 @@ static void take_step(void *ctx, const struct sw_sealed_step *sealed)
 {
     struct scanner *s = ctx;
     const struct sw_step_row *row = &sealed->step;
-    struct sw_scanned_step step = {.row = row, .kind = sw_step_called(row->kind)};
+    struct sw_scanned_step step = {.row = row, .kind = sw_step_by_name(row->kind)};
     bool is_message = step.kind == STEP_MESSAGE || step.kind == STEP_RECEIPT;
     struct sw_json *data;
 
     if (row->number < 0 || row->number >= s->states.n || s->states.at[row->number] == NULL)
         return;
-    step.response = step.kind < SW_STEP_KINDS ? sw_step_kinds[step.kind].says : SAYS_NOTHING;
+    step.response = step.kind < SW_STEP_KINDS ? sw_step_kinds[step.kind].says : RESPONSE_NONE;
     sw_arena_reset(&s->step_arena);
     if (row->data.n > 0 && (s->scan->reads_messages || !is_message) &&
         sw_json_parse(&s->step_arena, row->data, &data, NULL) == SW_OK)

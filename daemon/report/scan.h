@@ -10,9 +10,9 @@
 /* A step, decoded. Its strings are valid during the callback. */
 struct sw_scanned_step {
     const struct sw_step_row *row;
-    enum sw_step kind;          /* SW_STEP_KINDS if this version does not know the kind */
-    enum sw_step_says response; /* the kind of human response that the step records */
-    const struct sw_json *data; /* NULL if it is absent, unreadable or was not requested */
+    enum sw_step kind;              /* SW_STEP_KINDS if this version does not know the kind */
+    enum sw_step_response response; /* the kind of human response that the step records */
+    const struct sw_json *data;     /* NULL if it is absent, unreadable or was not requested */
 };
 
 /* The callbacks of a scan. `state` is a block of `state_size` bytes per case, initially zero. */

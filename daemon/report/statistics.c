@@ -156,12 +156,12 @@ static void take_answer(struct counting *c, struct case_tally *t, const struct s
     if (t->answered == 0)
         t->answered = s->row->at;
     t->passed_up |= s->kind == STEP_PASSED_UP;
-    if (s->response == SAYS_ANSWER)
+    if (s->response == RESPONSE_ANSWERED)
         return;
     t->visits += !is_repeated(c, t, s);
-    t->verified |= s->response >= SAYS_TRUE;
-    if (s->response >= SAYS_TRUE)
-        t->is_true = s->response == SAYS_TRUE;
+    t->verified |= s->response >= RESPONSE_CONFIRMED;
+    if (s->response >= RESPONSE_CONFIRMED)
+        t->is_true = s->response == RESPONSE_CONFIRMED;
 }
 
 /* Records a vote. Each informant's last vote before the first finding counts. */
@@ -202,9 +202,9 @@ static void take_step(void *ctx, void *state, const struct sw_scanned_step *s)
         return;
     }
     if (s->kind == STEP_RECEIPT) {
-        enum sw_fate status = sw_fate_called(sw_json_text(s->data, "state"));
+        enum sw_delivery_status status = sw_delivery_status_parse(sw_json_text(s->data, "state"));
 
-        t->undelivered += sw_fate_kinds[status].is_lost && status != SW_FATE_UNKNOWN;
+        t->undelivered += sw_delivery_statuses[status].is_lost && status != SW_DELIVERY_UNKNOWN;
         return;
     }
     t->overdue |= s->kind == STEP_OVERDUE;
@@ -215,7 +215,7 @@ static void take_step(void *ctx, void *state, const struct sw_scanned_step *s)
         t->due = sw_json_int(s->data, "due_us");
     if (s->kind == STEP_RAISED && s->data != NULL)
         take_opening(ctx, t, s->data);
-    if (s->response != SAYS_NOTHING)
+    if (s->response != RESPONSE_NONE)
         take_answer(ctx, t, s);
     if (!t->verified && sw_json_get(s->data, "state") != NULL)
         t->copes = sw_str_is(sw_json_text(s->data, "outcome"), "copes");

@@ -315,7 +315,7 @@ static const struct {
 
 const char *sw_step_label(struct sw_str word)
 {
-    enum sw_step step = sw_step_called(word);
+    enum sw_step step = sw_step_by_name(word);
 
     return step == SW_STEP_KINDS ? sw_label(word)
            : sw_speaks_chinese() ? sw_step_kinds[step].chinese

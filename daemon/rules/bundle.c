@@ -144,8 +144,8 @@ static bool has_file(const struct sw_bundle *b, struct sw_str name)
     return false;
 }
 
-bool sw_bundle_keep(struct sw_bundle *b, const struct sw_str *names, size_t n,
-                    struct sw_str *missing)
+bool sw_bundle_select(struct sw_bundle *b, const struct sw_str *names, size_t n,
+                      struct sw_str *missing)
 {
     size_t kept = 0;
 

@@ -323,8 +323,8 @@ static void put_overrides(const struct sw_ruleset *rs, struct sw_buf *out)
             sw_buf_printf(out, "，%s起", sw_date_format(o->from, day));
         if (o->until != SW_DAY_NEVER)
             sw_buf_printf(out, "，%s止", sw_date_format(o->until, day));
-        sw_buf_printf(out, "（%.*s；%.*s）\n", SW_STR_ARG(sw_override_says(o, "reason")),
-                      SW_STR_ARG(sw_override_says(o, "by")));
+        sw_buf_printf(out, "（%.*s；%.*s）\n", SW_STR_ARG(sw_override_text(o, "reason")),
+                      SW_STR_ARG(sw_override_text(o, "by")));
     }
 }
 
@@ -365,7 +365,7 @@ static struct sw_str read_rule(const struct sw_ruleset *rs, size_t rule, struct 
 {
     struct sw_str all;
 
-    sw_rule_read(rs, rule, text);
+    sw_rule_describe(rs, rule, text);
     all = sw_buf_view(text);
     all.n = (size_t)((const char *)memmem(all.p, all.n, "  测试：", strlen("  测试：")) - all.p);
     return all;
@@ -532,8 +532,8 @@ static const struct sw_rule_file *versioned(const struct sw_ruleset *rs)
     return NULL;
 }
 
-void sw_ruleset_stale(const struct sw_ruleset *old, const struct sw_ruleset *now,
-                      unsigned int changed, struct sw_buf *out)
+void sw_ruleset_stale_versions(const struct sw_ruleset *old, const struct sw_ruleset *now,
+                               unsigned int changed, struct sw_buf *out)
 {
     const struct sw_rule_file *was = versioned(old);
     const struct sw_rule_file *is = versioned(now);

@@ -112,9 +112,9 @@ void sw_rule_default_deadline_text(struct sw_ruleset *rs, struct sw_rule *r)
 
 /* ---- deadlines of workflow states --------------------------------------------------------- */
 
-sw_time sw_life_recheck(const struct sw_ruleset *rs, sw_day cleared, uint8_t passed)
+sw_time sw_workflow_recheck(const struct sw_ruleset *rs, sw_day cleared, uint8_t passed)
 {
-    const struct sw_life *l = rs->workflow;
+    const struct sw_workflow *l = rs->workflow;
 
     return cleared == SW_DAY_NEVER || passed >= l->n_checks
                ? 0
@@ -122,10 +122,10 @@ sw_time sw_life_recheck(const struct sw_ruleset *rs, sw_day cleared, uint8_t pas
                      9 * 3600 * SW_SECOND;
 }
 
-struct sw_until sw_life_deadline(const struct sw_ruleset *rs, uint8_t state, uint8_t level,
-                                 sw_time from)
+struct sw_until sw_workflow_deadline(const struct sw_ruleset *rs, uint8_t state, uint8_t level,
+                                     sw_time from)
 {
-    const struct sw_life_state *s = &rs->workflow->state[state];
+    const struct sw_workflow_state *s = &rs->workflow->state[state];
 
     return s->clock == CLOCK_ALERT     ? sw_term_end(rs, &rs->wording.deadline[level], from)
            : s->clock == CLOCK_COUNTED ? sw_term_end(rs, &s->time[level], from)

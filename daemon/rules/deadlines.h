@@ -24,7 +24,7 @@ struct sw_until {
 };
 
 /* The action taken when a given percentage of the allowed time has passed. */
-enum sw_stage_does { STAGE_REMINDS, STAGE_ESCALATES };
+enum sw_stage_action { STAGE_REMINDS, STAGE_ESCALATES };
 enum sw_stage_vacant { VACANT_NEXT, VACANT_HOLD };
 struct sw_stage {
     /* Percentages of the allowed time: when the stage is due, and its repeat interval (0 for no

@@ -107,30 +107,30 @@ static void on_named(void *ctx, struct sw_str text)
 
 static void put_condition(struct description *r, const char *title, const struct sw_prog *p)
 {
-    const struct sw_reader names = {on_value, on_rule, on_default, on_named, r};
+    const struct sw_readback_hooks names = {on_value, on_rule, on_default, on_named, r};
 
     if (p == NULL)
         return;
     sw_buf_printf(r->out, "  %s：", title);
-    r->complete &= sw_prog_read(p, &names, r->out);
+    r->complete &= sw_prog_describe(p, &names, r->out);
     sw_buf_char(r->out, '\n');
 }
 
 static void put_points(struct description *r)
 {
-    const struct sw_reader names = {on_value, on_rule, on_default, on_named, r};
+    const struct sw_readback_hooks names = {on_value, on_rule, on_default, on_named, r};
 
     if (r->rule->score == NULL)
         return;
     sw_buf_cstr(r->out, "  加分：");
-    r->complete &= sw_prog_read_points(r->rule->score, &names, r->out);
+    r->complete &= sw_prog_describe_points(r->rule->score, &names, r->out);
     sw_buf_char(r->out, '\n');
 }
 
 /* Describes how many informants are asked before a visit, and when their answer expires. */
 static void put_asking(struct description *r)
 {
-    const struct sw_reader names = {on_value, on_rule, on_default, on_named, r};
+    const struct sw_readback_hooks names = {on_value, on_rule, on_default, on_named, r};
 
     if (r->rule->question.n > 0)
         sw_buf_printf(r->out, "  问当地的%d个人：%.*s指出的户各自入户\n", r->rule->ask,
@@ -143,7 +143,7 @@ static void put_asking(struct description *r)
     sw_buf_cstr(r->out, "  说过扛得住的：");
     if (r->rule->again != NULL) {
         sw_buf_cstr(r->out, "分数又多了");
-        r->complete &= sw_prog_read(r->rule->again, &names, r->out);
+        r->complete &= sw_prog_describe(r->rule->again, &names, r->out);
         sw_buf_cstr(r->out, "，或者");
     }
     sw_buf_printf(r->out, "满%d天，再问\n", r->rule->again_after);
@@ -285,7 +285,7 @@ void sw_rule_streams(const struct sw_rule *rule, sw_ids_of *of, bool has[SW_STRE
 bool sw_rule_uses_param(const struct sw_rule *rule, uint32_t param)
 {
     for (size_t p = 0; p < RULE_PROGS; p++) {
-        if (sw_prog_looks_at(sw_rule_prog(rule, p), BANK_PARAMS, param))
+        if (sw_prog_reads_var(sw_rule_prog(rule, p), BANK_PARAMS, param))
             return true;
     }
     return false;
@@ -354,7 +354,7 @@ static void put_overrides(struct description *r)
     for (size_t i = 0; i < r->rs->n_overrides; i++) {
         const struct sw_override *o = &r->rs->override[i];
         const struct sw_param *p = &r->rs->param[o->param];
-        struct sw_str by = sw_override_says(o, "by");
+        struct sw_str by = sw_override_text(o, "by");
 
         if (!sw_rule_uses_param(r->rule, o->param))
             continue;
@@ -411,7 +411,7 @@ static void put_data(struct description *r)
     put_overrides(r);
 }
 
-bool sw_rule_read(const struct sw_ruleset *rs, size_t rule, struct sw_buf *out)
+bool sw_rule_describe(const struct sw_ruleset *rs, size_t rule, struct sw_buf *out)
 {
     struct description r = {.rs = rs, .rule = &rs->rule[rule], .out = out, .complete = true};
     const struct sw_yaml *source = sw_yaml_get(r.rule->source, "source");
@@ -457,7 +457,7 @@ static uint64_t fingerprint_of(const struct sw_ruleset *rs, size_t rule, struct 
 
 /* A fingerprint includes those of the rules referred to with fired(), so it changes when they
  * do. */
-void sw_rules_print(const struct sw_ruleset *rs, uint64_t *fingerprint)
+void sw_rules_fingerprint(const struct sw_ruleset *rs, uint64_t *fingerprint)
 {
     uint64_t own[RULES_MAX];
     struct sw_buf text = {0};
@@ -476,19 +476,19 @@ void sw_rules_print(const struct sw_ruleset *rs, uint64_t *fingerprint)
 
 /* ---- summaries and lookups ---------------------------------------------------------------- */
 
-void sw_rule_line(const struct sw_ruleset *rs, size_t rule, struct sw_rule_line *out)
+void sw_rule_summary(const struct sw_ruleset *rs, size_t rule, struct sw_rule_summary *out)
 {
     const struct sw_rule *r = &rs->rule[rule];
     bool has[SW_STREAMS_MAX] = {false};
 
-    *out = (struct sw_rule_line){.at = sw_rule_at(r),
-                                 .name = r->name,
-                                 .label = r->label,
-                                 .enabled = r->enabled,
-                                 .task = r->task,
-                                 .from = r->from,
-                                 .until = r->until,
-                                 .tests = count_tests(rs, rule)};
+    *out = (struct sw_rule_summary){.at = sw_rule_at(r),
+                                    .name = r->name,
+                                    .label = r->label,
+                                    .enabled = r->enabled,
+                                    .task = r->task,
+                                    .from = r->from,
+                                    .until = r->until,
+                                    .tests = count_tests(rs, rule)};
     out->subject = sw_str(sw_subject_names[r->subject]);
     if (!r->task)
         out->category = rs->category[r->category].label;

@@ -153,7 +153,7 @@ static bool reads_variable(const struct detail *d, bool household, uint32_t slot
 {
     for (size_t p = 0; p < RULE_PROGS; p++) {
         if ((sw_rule_prog_lang(d->rs, d->rule, p) == d->rs->lang) == household &&
-            sw_prog_looks_at(sw_rule_prog(d->rule, p), BANK_HOUSEHOLD, slot))
+            sw_prog_reads_var(sw_rule_prog(d->rule, p), BANK_HOUSEHOLD, slot))
             return true;
     }
     return false;
@@ -207,7 +207,7 @@ static void put_rules(struct detail *d, bool asked, const char *what)
 
 static void put_override(struct detail *d, const struct sw_override *o)
 {
-    struct sw_str by = sw_override_says(o, "by");
+    struct sw_str by = sw_override_text(o, "by");
 
     sw_buf_printf(d->out, "      %.*s ", SW_STR_ARG(o->area));
     sw_param_put(&d->rs->param[o->param], o->value, d->out);
@@ -260,19 +260,19 @@ static void put_params(struct detail *d)
 
 /* ---- changes without a new event ---------------------------------------------------------- */
 
-static void on_turn(void *ctx, enum sw_turn turn, struct sw_str source)
+static void on_turn(void *ctx, enum sw_time_trigger turn, struct sw_str source)
 {
     static const char *const words[] = {
-        [SW_TURN_OUT] = N_("the day an event drops out of it"),
-        [SW_TURN_IN] = N_("the day an event is old enough for it"),
-        [SW_TURN_IN_OUT] = N_("the days an event comes in and drops out"),
-        [SW_TURN_END] = N_("the days on which events end, or their end comes near"),
-        [SW_TURN_YEAR] = N_("1 January"),
-        [SW_TURN_PERIOD] = N_("the first day of each period"),
-        [SW_TURN_MONTH] = N_("the first of a month"),
-        [SW_TURN_TODAY] = N_("the day the comparison changes; for any other use, every day"),
-        [SW_TURN_BIRTHDAY] = N_("the day on which one more year is complete"),
-        [SW_TURN_SINCE] = N_("the day the comparison changes; for any other use, every day"),
+        [SW_TRIGGER_OUT] = N_("the day an event drops out of it"),
+        [SW_TRIGGER_IN] = N_("the day an event is old enough for it"),
+        [SW_TRIGGER_IN_OUT] = N_("the days an event comes in and drops out"),
+        [SW_TRIGGER_END] = N_("the days on which events end, or their end comes near"),
+        [SW_TRIGGER_YEAR] = N_("1 January"),
+        [SW_TRIGGER_PERIOD] = N_("the first day of each period"),
+        [SW_TRIGGER_MONTH] = N_("the first of a month"),
+        [SW_TRIGGER_TODAY] = N_("the day the comparison changes; for any other use, every day"),
+        [SW_TRIGGER_BIRTHDAY] = N_("the day on which one more year is complete"),
+        [SW_TRIGGER_SINCE] = N_("the day the comparison changes; for any other use, every day"),
     };
     struct detail *d = ctx;
     struct sw_buf line = {0};
@@ -318,7 +318,7 @@ static void put_turns(struct detail *d)
 
         if (prog == NULL)
             continue;
-        sw_prog_turns(prog, on_turn, d);
+        sw_prog_time_triggers(prog, on_turn, d);
         is_daily |= sw_prog_daily(prog);
     }
     for (uint32_t i = 0; i < d->rs->n_params; i++) {
@@ -341,7 +341,7 @@ void sw_rule_explain(const struct sw_ruleset *rs, size_t rule, sw_day today, str
     struct detail d = {.rs = rs, .rule = &rs->rule[rule], .today = today, .out = out};
 
     sw_buf_printf(out, "%.*s  %.*s:%u\n", SW_STR_ARG(d.rule->name), SW_STR_ARG(at.file), at.line);
-    if (!sw_rule_read(rs, rule, out))
+    if (!sw_rule_describe(rs, rule, out))
         sw_buf_cstr(out, _("Text in backquotes has no Chinese description or label.\n"));
     put_texts(&d);
     put_reads(&d);

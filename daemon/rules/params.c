@@ -21,7 +21,7 @@ bool sw_param_read(const struct sw_param *p, const struct sw_yaml *y, struct sw_
 
     if (!sw_yaml_text(y, &text, diag))
         return false;
-    text = sw_number_plain(text, plain);
+    text = sw_number_normalise(text, plain);
     if (p->kind == SW_KMONEY && sw_fen_parse(text, &i))
         *out = sw_value_money(i);
     else if (p->kind == SW_KINT && sw_str_int(text, &i))
@@ -75,7 +75,8 @@ static bool is_fraction(const struct sw_yaml *y)
     char plain[SW_NUMBER_SIZE];
     int64_t i;
 
-    return y != NULL && y->kind == SW_YSCALAR && !sw_str_int(sw_number_plain(y->text, plain), &i);
+    return y != NULL && y->kind == SW_YSCALAR &&
+           !sw_str_int(sw_number_normalise(y->text, plain), &i);
 }
 
 /* Returns true if any value or limit of the parameter has a fraction. */
@@ -270,7 +271,7 @@ static void load_override(struct sw_ruleset *rs, const struct sw_yaml *y, struct
         sw_diag_add(diag, SW_WARNING, at,
                     _("%.*s: this never ends; write its last day, until: 2026-12-31"),
                     SW_STR_ARG(o.area));
-    if (sw_str_trim(sw_override_says(&o, "by")).n == 0)
+    if (sw_str_trim(sw_override_text(&o, "by")).n == 0)
         sw_diag_add(diag, SW_WARNING, at,
                     _("%.*s: no approval is recorded; name the meeting or document under by:"),
                     SW_STR_ARG(o.area));

@@ -11,7 +11,8 @@
 
 /* ---- key tables --------------------------------------------------------------------------- */
 
-const char *const sw_can_words[] = {"desk", "steer", "export", "settle", "tune", "audit", NULL};
+const char *const sw_permission_names[] = {"desk", "steer", "export", "settle",
+                                           "tune", "audit", NULL};
 
 static const struct sw_key role[] = {
     {"label", N_("the name shown to users"), SW_TEXT, SW_INTO(sw_role, label), SW_MUST},
@@ -20,7 +21,7 @@ static const struct sw_key role[] = {
         "county for teams"),
      SW_WORD(sw_subject_names), SW_INTO(sw_role, of), SW_MUST},
     {"can", N_("the role's permissions on the web pages, beyond answering its own cases"),
-     SW_LIST(SW_WORD(sw_can_words))},
+     SW_LIST(SW_WORD(sw_permission_names))},
 };
 static const struct sw_keys role_keys = {SW_TABLE("role", role)};
 static const struct sw_keys roles_map = {SW_EACH("roles", SW_MAP(role_keys), SW_LATER),
@@ -86,7 +87,7 @@ static const struct sw_role default_roles[] = {
     {.name = {"county", 6}, .label = {"县专干", 9}, .of = OF_COUNTY},
 };
 
-bool sw_role_is_usual(const struct sw_routing *w, const struct sw_role *r)
+bool sw_role_is_default(const struct sw_routing *w, const struct sw_role *r)
 {
     const struct sw_role *first = w->role;
 
@@ -109,17 +110,20 @@ static bool has_county(const struct sw_routing *w)
 static void load_permissions(const struct sw_routing *w, struct sw_role *r,
                              const struct sw_yaml *list, struct sw_diag *diag)
 {
-    enum { OF_A_PLACE = SW_CAN_DESK | SW_CAN_STEER | SW_CAN_EXPORT };
-    static const unsigned int usual[] = {0, SW_CAN_DESK, SW_CAN_DESK | SW_CAN_STEER, SW_CAN_ALL};
-    static const unsigned int most[] = {0, OF_A_PLACE, OF_A_PLACE, SW_CAN_ALL};
+    enum { OF_A_PLACE = SW_PERMISSION_WORKBENCH | SW_PERMISSION_MANAGE | SW_PERMISSION_EXPORT };
+    static const unsigned int usual[] = {0, SW_PERMISSION_WORKBENCH,
+                                         SW_PERMISSION_WORKBENCH | SW_PERMISSION_MANAGE,
+                                         SW_PERMISSION_ALL};
+    static const unsigned int most[] = {0, OF_A_PLACE, OF_A_PLACE, SW_PERMISSION_ALL};
 
-    r->can = list == NULL && sw_role_is_usual(w, r) ? usual[r->of] : 0;
+    r->can = list == NULL && sw_role_is_default(w, r) ? usual[r->of] : 0;
     for (const struct sw_yaml *y = list == NULL ? NULL : list->first; y != NULL; y = y->next) {
         unsigned int bit = 0;
 
-        while (sw_can_words[bit] != NULL && !sw_str_is(y->text, sw_can_words[bit]))
+        while (sw_permission_names[bit] != NULL && !sw_str_is(y->text, sw_permission_names[bit]))
             bit++;
-        r->can |= 1U << bit | SW_CAN_DESK; /* all permissions are used through the workbench */
+        r->can |= 1U << bit |
+                  SW_PERMISSION_WORKBENCH; /* all permissions are used through the workbench */
         if ((most[r->of] >> bit & 1) == 0)
             sw_diag_add(diag, SW_ERROR, y->at, _("can: %s is for roles of a larger place"),
                         y->text.p);
@@ -261,18 +265,18 @@ static void complete(const struct sw_routing *w, struct sw_route *r, bool has_ow
     bool county = false;
 
     for (size_t i = 0; i < w->n_roles && !has_owner; i++) {
-        if (sw_role_is_usual(w, &w->role[i]) && r->owner.n < ROLE_LIST_MAX)
+        if (sw_role_is_default(w, &w->role[i]) && r->owner.n < ROLE_LIST_MAX)
             r->owner.role[r->owner.n++] = (uint8_t)i;
     }
     for (size_t i = 0; i < w->n_roles && !has_notify; i++) {
-        if (sw_role_is_usual(w, &w->role[i]) && w->role[i].of <= OF_VILLAGE &&
+        if (sw_role_is_default(w, &w->role[i]) && w->role[i].of <= OF_VILLAGE &&
             r->notify.n < ROLE_LIST_MAX)
             r->notify.role[r->notify.n++] = (uint8_t)i;
     }
     for (size_t i = 0; i < r->owner.n; i++)
         county |= w->role[r->owner.role[i]].of == OF_COUNTY;
     for (size_t i = 0; i < w->n_roles && !county; i++) {
-        if (sw_role_is_usual(w, &w->role[i]) && w->role[i].of == OF_COUNTY)
+        if (sw_role_is_default(w, &w->role[i]) && w->role[i].of == OF_COUNTY)
             r->owner.role[r->owner.n++] = (uint8_t)i;
     }
 }

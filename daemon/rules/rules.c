@@ -207,7 +207,7 @@ static void read_expressions(struct sw_ruleset *rs, const struct sw_yaml *y, str
     const struct sw_yaml *again = map_of(y, "again");
     size_t errors = r->subject == OF_HOUSEHOLD ? SIZE_MAX : diag->errors;
 
-    sw_lang_begin(lang);
+    sw_lang_begin_rule(lang);
     for (const struct sw_yaml *v = let == NULL ? NULL : let->first; v != NULL; v = v->next)
         sw_lang_let(lang, v->key, sw_text_of(v), diag);
     r->when = compile(lang, sw_yaml_get(y, "when"), SW_KBOOL, errors, diag);
@@ -216,7 +216,7 @@ static void read_expressions(struct sw_ruleset *rs, const struct sw_yaml *y, str
     r->again =
         compile(lang, again == NULL ? NULL : sw_yaml_get(again, "more"), SW_KDOUBLE, errors, diag);
     r->message = compile(lang, sw_yaml_get(y, "message"), SW_KSTRING, errors, diag);
-    sw_lang_end(lang, diag);
+    sw_lang_end_rule(lang, diag);
     if (r->daily && r->subject == OF_HOUSEHOLD)
         sw_diag_add(diag, SW_ERROR, sw_yaml_get(y, "daily")->key_at,
                     _("daily: is for rules about an area (subject: village, township or county)"));
@@ -224,8 +224,8 @@ static void read_expressions(struct sw_ruleset *rs, const struct sw_yaml *y, str
         sw_diag_add(diag, SW_ERROR, sw_yaml_get(y, r->ask > 0 ? "ask" : "question")->key_at,
                     _("an area rule needs both ask and question, or neither; a household rule "
                       "cannot have a question"));
-    if (r->question.n > 0 && rs->workflow->asking != LIFE_REFUSED &&
-        rs->workflow->move[rs->workflow->asking][ON_HELPED].next == LIFE_REFUSED)
+    if (r->question.n > 0 && rs->workflow->asking != WORKFLOW_REFUSED &&
+        rs->workflow->move[rs->workflow->asking][ON_HELPED].next == WORKFLOW_REFUSED)
         sw_diag_add(diag, SW_ERROR, sw_yaml_get(y, "question")->key_at,
                     _("cases.yaml has to say where helped leads when households were named"));
     if (list != NULL && r->subject == OF_HOUSEHOLD)

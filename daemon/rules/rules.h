@@ -91,7 +91,7 @@ struct sw_override {
 
 /* Returns the text of `key` ("reason" or "by") in the override's entry, or an empty string if the
  * key is absent. */
-static inline struct sw_str sw_override_says(const struct sw_override *o, const char *key)
+static inline struct sw_str sw_override_text(const struct sw_override *o, const char *key)
 {
     const struct sw_yaml *y = sw_yaml_get(o->source, key);
 
@@ -185,7 +185,7 @@ enum { ROLES_MAX = 16, ROUTES_MAX = 64, ROLE_LIST_MAX = 8 };
 struct sw_role {
     struct sw_str name, label;
     enum sw_subject_kind of;
-    unsigned int can; /* permissions: bits of enum sw_can */
+    unsigned int can; /* permissions: bits of enum sw_permission */
 };
 
 struct sw_role_list {
@@ -239,7 +239,7 @@ struct sw_ruleset {
     struct sw_rule_file *file; /* the rule files, sorted by name */
     size_t n_files;
     int64_t params_version; /* version of the parameter file; 0 if not given */
-    int64_t activation;     /* activation number, set by sw_ruleset_number() */
+    int64_t activation;     /* activation number, set by sw_ruleset_set_activation() */
     struct sw_param *param;
     struct sw_override *override;
     struct sw_category *category;
@@ -253,7 +253,7 @@ struct sw_ruleset {
     struct sw_routing routing;
     struct sw_sending sending;
     const struct sw_calendar *calendar; /* NULL if the folder has no calendar.yaml */
-    struct sw_life *workflow;           /* the case workflow from cases.yaml */
+    struct sw_workflow *workflow;       /* the case workflow from cases.yaml */
 
     /* By stream: the household rules to evaluate again after a new event. */
     struct sw_rule_set *by_stream;
@@ -336,7 +336,7 @@ uint8_t sw_route_named(const struct sw_ruleset *rs, struct sw_str name);
 uint8_t sw_role_named(const struct sw_ruleset *rs, struct sw_str name);
 /* Returns true if `r` is the first role for its kind of subject. That role is the default for teams
  * registered without a role. */
-bool sw_role_is_usual(const struct sw_routing *w, const struct sw_role *r);
+bool sw_role_is_default(const struct sw_routing *w, const struct sw_role *r);
 /* Returns the number of the named level. If it does not exist, reports an error at `at` and returns
  * 0. */
 uint32_t sw_level_named(const struct sw_ruleset *rs, struct sw_str name, struct sw_place at,
@@ -364,7 +364,7 @@ void sw_clamp_rule_period(const struct sw_ruleset *rs, const struct sw_yaml *roo
                           struct sw_rule *r, struct sw_diag *diag);
 /* Returns true if the program reads the variable at `slot` of `bank`. Returns false if `p` is
  * NULL. */
-bool sw_prog_looks_at(const struct sw_prog *p, unsigned bank, uint32_t slot);
+bool sw_prog_reads_var(const struct sw_prog *p, unsigned bank, uint32_t slot);
 /* Warns about each parameter and each event type that no rule reads. */
 void sw_check_unused(const struct sw_ruleset *rs, struct sw_diag *diag);
 /* Returns true if any of the rule's expressions, including its message, reads the parameter. */

@@ -129,8 +129,8 @@ static void load_names(struct sw_ruleset *rs, const struct sw_yaml *root, struct
 
     (void)diag;
     for (const struct sw_yaml *y = map == NULL ? NULL : map->first; y != NULL; y = y->next) {
-        sw_lang_call(rs->lang, y->key, y->text);
-        sw_lang_call(rs->area_lang, y->key, y->text);
+        sw_lang_macro_label(rs->lang, y->key, y->text);
+        sw_lang_macro_label(rs->area_lang, y->key, y->text);
     }
 }
 
@@ -307,7 +307,7 @@ static void declare_params(struct sw_ruleset *rs, struct sw_lang *l)
         struct sw_str name = sw_arena_printf(&rs->arena, "p.%.*s", SW_STR_ARG(p->name));
 
         sw_lang_var(l, name, sw_type_of(l, p->kind), BANK_PARAMS, i, false, p->label, p->unit);
-        sw_lang_most(l, name, max_value_of(rs, i));
+        sw_lang_var_max(l, name, max_value_of(rs, i));
     }
 }
 
@@ -373,7 +373,7 @@ static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
     sw_check_decisions(rs, diag);
     sw_load_wording(rs, tree_of(rs, "messages.yaml"), diag);
     sw_load_calendar(rs, tree_of(rs, "calendar.yaml"), diag);
-    sw_load_life(rs, tree_of(rs, "cases.yaml"), diag);
+    sw_load_workflow(rs, tree_of(rs, "cases.yaml"), diag);
     declare_rules(rs, diag);
     if (diag->errors > 0)
         return;
@@ -456,7 +456,7 @@ const struct sw_schema *sw_ruleset_schema(const struct sw_ruleset *rs)
     return rs->schema;
 }
 
-int32_t sw_ruleset_keeps_cases(const struct sw_ruleset *rs)
+int32_t sw_ruleset_case_retention(const struct sw_ruleset *rs)
 {
     return rs->workflow->keep;
 }

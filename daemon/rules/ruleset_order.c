@@ -7,7 +7,7 @@ enum mark { UNSEEN, UNDER_WAY, PLACED };
 
 /* Adds the rules that `r` refers to with fired(). `again.more` is left out: it is evaluated after
  * all rules, so it needs no order, and a rule that it merely consults must not become a summand
- * (see sw_is_part()). */
+ * (see sw_is_summand()). */
 static void referenced_rules(const struct sw_rule *r, struct sw_rule_set *out)
 {
     const struct sw_prog *progs[] = {r->when, r->clear, r->score, r->message};
@@ -100,7 +100,7 @@ static void add_streams(struct sw_rule_set *by_stream, const struct sw_rule *r,
     }
 }
 
-bool sw_prog_looks_at(const struct sw_prog *p, unsigned bank, uint32_t slot)
+bool sw_prog_reads_var(const struct sw_prog *p, unsigned bank, uint32_t slot)
 {
     const uint32_t *slots = NULL;
     size_t n = p == NULL ? 0 : sw_prog_vars(p, bank, &slots);
@@ -119,7 +119,7 @@ static bool reads_members(const struct sw_rule *r)
     size_t n_progs = r->subject == OF_HOUSEHOLD ? SW_COUNTOF(progs) : 1;
 
     for (size_t p = 0; p < n_progs; p++) {
-        if (sw_prog_looks_at(progs[p], BANK_HOUSEHOLD, SW_FIELDS_MAX))
+        if (sw_prog_reads_var(progs[p], BANK_HOUSEHOLD, SW_FIELDS_MAX))
             return true;
     }
     return false;
@@ -130,7 +130,7 @@ static bool reads_members(const struct sw_rule *r)
 static void find_feeds(struct sw_ruleset *rs, struct sw_rule *r)
 {
     const uint32_t *pairs = NULL;
-    size_t n = sw_prog_waits(r->when, &pairs);
+    size_t n = sw_prog_absence_pairs(r->when, &pairs);
     struct sw_awaited *wait = SW_ARENA_ARRAY(&rs->arena, struct sw_awaited, n + 1);
     size_t n_waits = 0;
 

@@ -12,7 +12,7 @@ struct sw_quiet_hours {
 };
 
 /* The replies that get a confirmation message: all, all except "received", or none. */
-enum sw_receipts { RECEIPTS_ALL, RECEIPTS_ANSWERS, RECEIPTS_NONE };
+enum sw_confirmations { CONFIRMATIONS_ALL, CONFIRMATIONS_ANSWERS, CONFIRMATIONS_NONE };
 
 enum sw_visit_period { VISITS_PER_DAY, VISITS_PER_WEEK };
 
@@ -30,7 +30,7 @@ struct sw_sending {
     int32_t bundle;        /* maximum households in one question; 0 means BUNDLE_MAX */
     int32_t group_minutes; /* window for grouping new cases into one message; 0 disables it */
     bool group_first_waits;
-    uint8_t receipts; /* enum sw_receipts */
+    uint8_t receipts; /* enum sw_confirmations */
     /* Multiple of a rule's usual daily alerts that starts a storm. 0 disables storm detection. */
     double storm_factor;
     int32_t storm_least, storm_days;

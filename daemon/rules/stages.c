@@ -5,7 +5,7 @@
 
 enum { AT_MAX = 1000 };
 
-/* in the order of enum sw_stage_does */
+/* in the order of enum sw_stage_action */
 static const char *const doings[] = {"remind", "escalate", NULL};
 /* in the order of enum sw_stage_vacant */
 static const char *const vacant[] = {"next", "hold", NULL};

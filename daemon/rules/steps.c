@@ -7,7 +7,7 @@ const struct sw_step_kind sw_step_kinds[SW_STEP_KINDS] = {
 #undef STEP
 };
 
-enum sw_step sw_step_called(struct sw_str word)
+enum sw_step sw_step_by_name(struct sw_str word)
 {
     enum sw_step s = 0;
 

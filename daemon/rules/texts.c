@@ -50,18 +50,18 @@ static void keep_longer(struct sw_str *longest, struct sw_str text)
 /* The longest value of each placeholder that the county's own files can supply. */
 struct longest {
     struct sw_str level, deadline, cause, question, rule, measure, how;
-    const struct sw_life_state *state; /* the state with the longest label plus reply menu */
+    const struct sw_workflow_state *state; /* the state with the longest label plus reply menu */
 };
 
 /* Returns the state with the longest label plus reply menu. If `asks`, considers only states that
  * ask the owner to act. */
-static const struct sw_life_state *longest_state(const struct sw_life *l, bool asks)
+static const struct sw_workflow_state *longest_state(const struct sw_workflow *l, bool asks)
 {
-    const struct sw_life_state *longest = &l->state[l->start];
+    const struct sw_workflow_state *longest = &l->state[l->start];
     size_t most = 0;
 
     for (size_t i = 0; i < l->n_states; i++) {
-        const struct sw_life_state *s = &l->state[i];
+        const struct sw_workflow_state *s = &l->state[i];
         size_t n = sw_utf8_length(s->label) + sw_utf8_length(s->reply);
 
         if (s->reply.n > 0 && n > most && (s->asks || !asks)) {
@@ -74,7 +74,7 @@ static const struct sw_life_state *longest_state(const struct sw_life *l, bool a
 
 static void find_longest(const struct sw_ruleset *rs, enum sw_template text, struct longest *l)
 {
-    const struct sw_life *workflow = rs->workflow;
+    const struct sw_workflow *workflow = rs->workflow;
     bool of_area = (text >= TEXT_AREA_ALERT && text <= TEXT_AREA_ASK) || text == TEXT_AREA_WHO ||
                    text == TEXT_AREA_QUESTION || text == TEXT_AREA_OVER;
 
@@ -84,7 +84,7 @@ static void find_longest(const struct sw_ruleset *rs, enum sw_template text, str
         keep_longer(&l->deadline, rs->wording.deadline[i].text);
     }
     for (size_t i = 0; i < workflow->n_measures; i++) {
-        const struct sw_life_measure *m = &workflow->measure[i];
+        const struct sw_workflow_measure *m = &workflow->measure[i];
 
         if (sw_utf8_length(m->label) + sw_utf8_length(m->how) >
             sw_utf8_length(l->measure) + sw_utf8_length(l->how)) {
@@ -122,13 +122,13 @@ static void put_sample(const struct sw_ruleset *rs, enum sw_template text, struc
     static const char *const place[] = {TOWN VILLAGE, VILLAGE};
     struct longest l = {.level = SW_STR("")};
     bool shows_state = memmem(rs->wording.text[text].p, rs->wording.text[text].n, "{{state}}", 9);
-    const struct sw_life_move *not_true = &rs->workflow->move[rs->workflow->start][ON_NOT_TRUE];
+    const struct sw_workflow_move *not_true = &rs->workflow->move[rs->workflow->start][ON_NOT_TRUE];
     size_t before = out->n;
     struct sw_buf reasons = {0};
     bool fits = false;
 
     find_longest(rs, text, &l);
-    sw_life_reasons_put(rs->workflow, sw_life_digit(rs->workflow, ON_NOT_TRUE), &reasons);
+    sw_workflow_reasons_put(rs->workflow, sw_workflow_digit(rs->workflow, ON_NOT_TRUE), &reasons);
     for (size_t i = 0; i < SW_COUNTOF(place) && !fits; i++) {
         const struct sw_pair pairs[] = {
             {"level", l.level},

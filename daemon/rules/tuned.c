@@ -273,7 +273,7 @@ static void put_rule(const struct sw_ruleset *rs, size_t i, struct sw_jw *w)
     const struct sw_rule *r = &rs->rule[i];
     struct sw_buf words = {0};
 
-    sw_rule_read(rs, i, &words);
+    sw_rule_describe(rs, i, &words);
     sw_jw_object(w);
     sw_jw_member(w, "name", r->name);
     sw_jw_member(w, "label", r->label);

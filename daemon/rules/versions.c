@@ -54,12 +54,12 @@ size_t sw_ruleset_files(const struct sw_ruleset *rs, const struct sw_rule_file *
     return rs->n_files;
 }
 
-int64_t sw_ruleset_params(const struct sw_ruleset *rs)
+int64_t sw_ruleset_params_version(const struct sw_ruleset *rs)
 {
     return rs->params_version;
 }
 
-void sw_ruleset_number(struct sw_ruleset *rs, int64_t activation)
+void sw_ruleset_set_activation(struct sw_ruleset *rs, int64_t activation)
 {
     rs->activation = activation;
 }
@@ -94,7 +94,7 @@ void sw_ruleset_version_put(const struct sw_ruleset *rs, struct sw_buf *out)
 
 bool sw_rule_reads(const struct sw_rule *r, uint32_t param)
 {
-    return sw_rule_uses_param(r, param) || sw_prog_looks_at(r->message, BANK_PARAMS, param);
+    return sw_rule_uses_param(r, param) || sw_prog_reads_var(r->message, BANK_PARAMS, param);
 }
 
 static void mark_streams(const struct sw_prog *p, bool read[SW_STREAMS_MAX])

@@ -10,8 +10,10 @@
 #define TEXT(which, words)                                                                         \
     SW_TEXT, SW_INTO(sw_ruleset, wording.text[TEXT_##which]), .usual = (words)
 
-static const char *const receipts[] = {
-    [RECEIPTS_ALL] = "all", [RECEIPTS_ANSWERS] = "answers", [RECEIPTS_NONE] = "none", NULL};
+static const char *const receipts[] = {[CONFIRMATIONS_ALL] = "all",
+                                       [CONFIRMATIONS_ANSWERS] = "answers",
+                                       [CONFIRMATIONS_NONE] = "none",
+                                       NULL};
 
 static const struct sw_key messages_file[] = {
     {"signature", N_("the sender's name, placed in front of every SMS"),

@@ -17,7 +17,7 @@ static const char *const shipped[] = {
 
 const char *sw_case_event_name(enum sw_case_event event)
 {
-    return sw_life_events[event];
+    return sw_workflow_events[event];
 }
 
 const char *sw_case_event_label(enum sw_case_event event)
@@ -25,32 +25,32 @@ const char *sw_case_event_label(enum sw_case_event event)
     return sw_step_kinds[event].chinese;
 }
 
-const char *sw_life_role_label(enum sw_life_role role)
+const char *sw_workflow_role_label(enum sw_workflow_role role)
 {
-    return sw_life_role_labels[role];
+    return sw_workflow_role_labels[role];
 }
 
 /* ---- names -------------------------------------------------------------------------------- */
 
-uint8_t sw_life_state(const struct sw_life *l, struct sw_str name)
+uint8_t sw_workflow_state(const struct sw_workflow *l, struct sw_str name)
 {
     uint8_t i = 0;
 
     while (i < l->n_states && !sw_str_eq(l->state[i].name, name))
         i++;
-    return i < l->n_states ? i : LIFE_REFUSED;
+    return i < l->n_states ? i : WORKFLOW_REFUSED;
 }
 
-/* Returns the state named by `y`, or reports an error and returns LIFE_REFUSED. */
+/* Returns the state named by `y`, or reports an error and returns WORKFLOW_REFUSED. */
 static uint8_t state_named(const struct sw_ruleset *rs, const struct sw_yaml *y,
                            struct sw_diag *diag)
 {
-    const struct sw_life *l = rs->workflow;
-    struct sw_str known[LIFE_STATES];
+    const struct sw_workflow *l = rs->workflow;
+    struct sw_str known[WORKFLOW_STATES];
     struct sw_str near;
-    uint8_t state = sw_life_state(l, y->text);
+    uint8_t state = sw_workflow_state(l, y->text);
 
-    if (state != LIFE_REFUSED)
+    if (state != WORKFLOW_REFUSED)
         return state;
     for (size_t i = 0; i < l->n_states; i++)
         known[i] = l->state[i].name;
@@ -60,28 +60,28 @@ static uint8_t state_named(const struct sw_ruleset *rs, const struct sw_yaml *y,
                     SW_STR_ARG(y->text), SW_STR_ARG(near));
     else
         sw_diag_add(diag, SW_ERROR, y->at, _("no state %.*s"), SW_STR_ARG(y->text));
-    return LIFE_REFUSED;
+    return WORKFLOW_REFUSED;
 }
 
-uint8_t sw_life_outcome(const struct sw_life *l, struct sw_str name)
+uint8_t sw_workflow_outcome(const struct sw_workflow *l, struct sw_str name)
 {
     uint8_t i = 0;
 
     while (i < l->n_outcomes && !sw_str_eq(l->outcome[i].name, name))
         i++;
-    return i < l->n_outcomes ? i : LIFE_OUTCOMES;
+    return i < l->n_outcomes ? i : WORKFLOW_OUTCOMES;
 }
 
-uint8_t sw_life_event(struct sw_str name)
+uint8_t sw_workflow_event(struct sw_str name)
 {
     uint8_t i = 0;
 
-    while (i < CASE_EVENTS && !sw_str_is(name, sw_life_events[i]))
+    while (i < CASE_EVENTS && !sw_str_is(name, sw_workflow_events[i]))
         i++;
     return i;
 }
 
-uint8_t sw_life_digit(const struct sw_life *l, uint8_t event)
+uint8_t sw_workflow_digit(const struct sw_workflow *l, uint8_t event)
 {
     uint8_t digit = 0;
 
@@ -90,7 +90,7 @@ uint8_t sw_life_digit(const struct sw_life *l, uint8_t event)
     return digit;
 }
 
-uint32_t sw_life_measure(const struct sw_life *l, struct sw_str name_or_label)
+uint32_t sw_workflow_measure(const struct sw_workflow *l, struct sw_str name_or_label)
 {
     for (uint32_t i = 0; i < l->n_measures; i++) {
         if (sw_str_eq(l->measure[i].name, name_or_label) ||
@@ -102,13 +102,13 @@ uint32_t sw_life_measure(const struct sw_life *l, struct sw_str name_or_label)
 
 /* ---- states ------------------------------------------------------------------------------- */
 
-static void load_times(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_life_state *s,
-                       struct sw_diag *diag)
+static void load_times(struct sw_ruleset *rs, const struct sw_yaml *map,
+                       struct sw_workflow_state *s, struct sw_diag *diag)
 {
     const struct sw_yaml *levels = sw_yaml_get(map, "levels");
     struct sw_term usual = {0};
 
-    if (!sw_keys_read(&sw_life_deadline_keys, map, &usual, diag))
+    if (!sw_keys_read(&sw_workflow_deadline_keys, map, &usual, diag))
         return;
     s->clock = CLOCK_COUNTED;
     for (size_t l = 0; l <= LEVELS_MAX; l++)
@@ -117,7 +117,7 @@ static void load_times(struct sw_ruleset *rs, const struct sw_yaml *map, struct 
         struct sw_term time = {0};
         uint32_t level = sw_level_named(rs, y->key, y->key_at, diag);
 
-        if (sw_keys_read(&sw_life_time_keys, y, &time, diag) && level > 0)
+        if (sw_keys_read(&sw_workflow_time_keys, y, &time, diag) && level > 0)
             s->time[level] = time;
     }
 }
@@ -126,18 +126,18 @@ static void load_states(struct sw_ruleset *rs, const struct sw_yaml *map, struct
 {
     for (const struct sw_yaml *y = map->first; y != NULL; y = y->next) {
         const struct sw_yaml *deadline = sw_yaml_get(y, "deadline");
-        struct sw_life_state *s = &rs->workflow->state[rs->workflow->n_states];
+        struct sw_workflow_state *s = &rs->workflow->state[rs->workflow->n_states];
 
-        if (rs->workflow->n_states == LIFE_FILED_STATES) {
-            sw_diag_add(diag, SW_ERROR, y->key_at, _("more than %d states"), LIFE_FILED_STATES);
+        if (rs->workflow->n_states == WORKFLOW_FILE_STATES) {
+            sw_diag_add(diag, SW_ERROR, y->key_at, _("more than %d states"), WORKFLOW_FILE_STATES);
             return;
         }
         if (sw_str_is(y->key, CONFIRMING))
             sw_diag_add(diag, SW_ERROR, y->key_at,
                         _("the state %s is built in: give this state another name"), CONFIRMING);
-        *s = (struct sw_life_state){.name = y->key};
+        *s = (struct sw_workflow_state){.name = y->key};
         rs->workflow->n_states++;
-        sw_keys_read(&sw_life_state_keys, y, s, diag);
+        sw_keys_read(&sw_workflow_state_keys, y, s, diag);
         if (deadline != NULL && deadline->kind == SW_YMAP)
             load_times(rs, deadline, s, diag);
     }
@@ -145,12 +145,13 @@ static void load_states(struct sw_ruleset *rs, const struct sw_yaml *map, struct
 
 static void load_outcomes(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_diag *diag)
 {
-    struct sw_life *l = rs->workflow;
+    struct sw_workflow *l = rs->workflow;
 
     l->outcome[l->n_outcomes++].name = SW_STR("");
     for (const struct sw_yaml *y = map->first; y != NULL; y = y->next) {
-        if (l->n_outcomes == LIFE_OUTCOMES) {
-            sw_diag_add(diag, SW_ERROR, y->key_at, _("more than %d outcomes"), LIFE_OUTCOMES - 1);
+        if (l->n_outcomes == WORKFLOW_OUTCOMES) {
+            sw_diag_add(diag, SW_ERROR, y->key_at, _("more than %d outcomes"),
+                        WORKFLOW_OUTCOMES - 1);
             return;
         }
         l->outcome[l->n_outcomes].name = y->key;
@@ -161,7 +162,7 @@ static void load_outcomes(struct sw_ruleset *rs, const struct sw_yaml *map, stru
 static void load_answers(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_diag *diag)
 {
     for (const struct sw_yaml *y = map->first; y != NULL; y = y->next) {
-        uint8_t event = sw_life_event(y->text);
+        uint8_t event = sw_workflow_event(y->text);
 
         if (y->key.n != 1 || y->key.p[0] < '0' || y->key.p[0] > '9')
             sw_diag_add(diag, SW_ERROR, y->key_at, _("%.*s: an answer is one digit"),
@@ -179,15 +180,15 @@ static void load_answers(struct sw_ruleset *rs, const struct sw_yaml *map, struc
 static void find_voting_state(struct sw_ruleset *rs, const struct sw_yaml *states,
                               struct sw_diag *diag)
 {
-    struct sw_life *l = rs->workflow;
+    struct sw_workflow *l = rs->workflow;
     uint8_t s = 0;
 
     for (const struct sw_yaml *y = states->first; y != NULL && s < l->n_states; y = y->next, s++) {
         if (!l->state[s].votes)
             continue;
-        if (l->asking != LIFE_REFUSED || l->move[s][ON_DUE].action != DO_ASK_NEXT ||
-            l->move[s][ON_NEEDS_HELP].next == LIFE_REFUSED ||
-            l->move[s][ON_NOT_TRUE].next == LIFE_REFUSED || l->state[s].clock != CLOCK_COUNTED)
+        if (l->asking != WORKFLOW_REFUSED || l->move[s][ON_DUE].action != DO_ASK_NEXT ||
+            l->move[s][ON_NEEDS_HELP].next == WORKFLOW_REFUSED ||
+            l->move[s][ON_NOT_TRUE].next == WORKFLOW_REFUSED || l->state[s].clock != CLOCK_COUNTED)
             sw_diag_add(
                 diag, SW_ERROR, y->key_at,
                 _("voices: only one state may have it; that state needs a deadline in days or "
@@ -209,15 +210,15 @@ static void load_reasons(struct sw_ruleset *rs, const struct sw_yaml *map, struc
     }
 }
 
-/* Returns the meaning for a key of `words:`, or LIFE_MEANINGS if the key is invalid. */
+/* Returns the meaning for a key of `words:`, or WORKFLOW_MEANINGS if the key is invalid. */
 static uint8_t meaning_named(struct sw_str name)
 {
-    uint8_t event = sw_life_event(name);
+    uint8_t event = sw_workflow_event(name);
     uint8_t i = CASE_EVENTS;
 
     if (event < ON_BY_ENGINE)
         return event;
-    while (i < LIFE_MEANINGS && !sw_str_is(name, sw_life_meanings[i - CASE_EVENTS]))
+    while (i < WORKFLOW_MEANINGS && !sw_str_is(name, sw_workflow_meanings[i - CASE_EVENTS]))
         i++;
     return i;
 }
@@ -249,18 +250,18 @@ static size_t question_mark(struct sw_str word)
 
 static void load_words(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_diag *diag)
 {
-    struct sw_life *l = rs->workflow;
+    struct sw_workflow *l = rs->workflow;
 
-    l->word = sw_arena_alloc(&rs->arena, (words_in(map) + LIFE_REASONS) * sizeof(*l->word));
-    for (size_t i = 1; i < LIFE_REASONS; i++) {
+    l->word = sw_arena_alloc(&rs->arena, (words_in(map) + WORKFLOW_REASONS) * sizeof(*l->word));
+    for (size_t i = 1; i < WORKFLOW_REASONS; i++) {
         if (l->reason[i].n > 0)
             l->word[l->n_words++] =
-                (struct sw_life_word){l->reason[i], ON_NOT_TRUE, (uint8_t)i, false};
+                (struct sw_workflow_keyword){l->reason[i], ON_NOT_TRUE, (uint8_t)i, false};
     }
     for (const struct sw_yaml *y = map->first; y != NULL; y = y->next) {
         uint8_t means = meaning_named(y->key);
 
-        if (means == LIFE_MEANINGS)
+        if (means == WORKFLOW_MEANINGS)
             sw_diag_add(diag, SW_ERROR, y->key_at, _("%.*s is no answer that people give"),
                         SW_STR_ARG(y->key));
         for (const struct sw_yaml *w = y->first; w != NULL; w = w->next) {
@@ -268,14 +269,14 @@ static void load_words(struct sw_ruleset *rs, const struct sw_yaml *map, struct 
             size_t mark = question_mark(text);
 
             text.n -= mark;
-            l->word[l->n_words++] = (struct sw_life_word){text, means, 0, mark > 0};
+            l->word[l->n_words++] = (struct sw_workflow_keyword){text, means, 0, mark > 0};
         }
     }
 }
 
 static void load_checks(struct sw_ruleset *rs, const struct sw_yaml *list, struct sw_diag *diag)
 {
-    struct sw_life *l = rs->workflow;
+    struct sw_workflow *l = rs->workflow;
 
     for (const struct sw_yaml *y = list == NULL ? NULL : list->first; y != NULL; y = y->next) {
         struct sw_str digits = y->text;
@@ -292,10 +293,10 @@ static void load_checks(struct sw_ruleset *rs, const struct sw_yaml *list, struc
 
 static void load_measure(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw_diag *diag)
 {
-    struct sw_life_measure *m = &rs->workflow->measure[rs->workflow->n_measures++];
+    struct sw_workflow_measure *m = &rs->workflow->measure[rs->workflow->n_measures++];
     const struct sw_yaml *of = sw_yaml_get(y, "for");
 
-    if (!sw_keys_read(&sw_life_measure_keys, y, m, diag))
+    if (!sw_keys_read(&sw_workflow_measure_keys, y, m, diag))
         return;
     m->name = y->key;
     m->categories = of == NULL ? UINT64_MAX : 0;
@@ -314,8 +315,8 @@ static void load_measure(struct sw_ruleset *rs, const struct sw_yaml *y, struct 
 static void load_measures(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_diag *diag)
 {
     for (const struct sw_yaml *y = map == NULL ? NULL : map->first; y != NULL; y = y->next) {
-        if (rs->workflow->n_measures == LIFE_MEASURES) {
-            sw_diag_add(diag, SW_ERROR, y->key_at, _("more than %d measures"), LIFE_MEASURES);
+        if (rs->workflow->n_measures == WORKFLOW_MEASURES) {
+            sw_diag_add(diag, SW_ERROR, y->key_at, _("more than %d measures"), WORKFLOW_MEASURES);
             return;
         }
         load_measure(rs, y, diag);
@@ -326,7 +327,7 @@ static void load_measures(struct sw_ruleset *rs, const struct sw_yaml *map, stru
 
 /* Reports an error if a person can close a case through `next` without giving a reason. Closing by
  * vote (`asked`) or through `last`, after the final recheck, needs none. */
-static void check_reason(struct sw_ruleset *rs, uint8_t event, const struct sw_life_move *m,
+static void check_reason(struct sw_ruleset *rs, uint8_t event, const struct sw_workflow_move *m,
                          bool asked, struct sw_diag *diag)
 {
     if (event < ON_BY_ENGINE && rs->workflow->state[m->next].end && !m->reason && !asked)
@@ -334,18 +335,18 @@ static void check_reason(struct sw_ruleset *rs, uint8_t event, const struct sw_l
 }
 
 static void put_move(struct sw_ruleset *rs, uint8_t state, uint8_t event,
-                     const struct sw_life_move *m, bool any, struct sw_diag *diag)
+                     const struct sw_workflow_move *m, bool any, struct sw_diag *diag)
 {
-    struct sw_life_move *to = &rs->workflow->move[state][event];
+    struct sw_workflow_move *to = &rs->workflow->move[state][event];
 
-    if (to->next == LIFE_REFUSED) {
+    if (to->next == WORKFLOW_REFUSED) {
         *to = *m;
-        if (m->next == LIFE_REFUSED)
+        if (m->next == WORKFLOW_REFUSED)
             to->next = state;
         check_reason(rs, event, to, rs->workflow->state[state].votes, diag);
     } else if (!any)
         sw_diag_add(diag, SW_ERROR, m->at, _("%s in the state %.*s: line %u says it already"),
-                    sw_life_events[event], SW_STR_ARG(rs->workflow->state[state].name),
+                    sw_workflow_events[event], SW_STR_ARG(rs->workflow->state[state].name),
                     to->at.line);
 }
 
@@ -363,56 +364,57 @@ static const struct sw_yaml *after(const struct sw_yaml *words, const struct sw_
 /* Adds transition `m` from `state` for each event in row `y`. `any` is true if the row has `state:
  * any`. */
 static void put_events(struct sw_ruleset *rs, uint8_t state, const struct sw_yaml *y,
-                       const struct sw_life_move *m, bool any, struct sw_diag *diag)
+                       const struct sw_workflow_move *m, bool any, struct sw_diag *diag)
 {
     const struct sw_yaml *events = sw_yaml_get(y, "event");
 
     for (const struct sw_yaml *v = first_of(events); v != NULL; v = after(events, v))
-        put_move(rs, state, sw_life_event(v->text), m, any, diag);
+        put_move(rs, state, sw_workflow_event(v->text), m, any, diag);
 }
 
-static void load_persons(struct sw_life_move *m, const struct sw_yaml *list)
+static void load_persons(struct sw_workflow_move *m, const struct sw_yaml *list)
 {
     for (const struct sw_yaml *y = list == NULL ? NULL : list->first; y != NULL; y = y->next) {
         for (int role = ROLE_CADRE; role <= ROLE_COUNTY; role++) {
-            if (sw_str_is(y->text, sw_life_roles[role]))
+            if (sw_str_is(y->text, sw_workflow_roles[role]))
                 m->by |= (uint8_t)SW_IS(role);
         }
     }
 }
 
-static void check_outcome(const struct sw_ruleset *rs, const struct sw_life_move *m,
+static void check_outcome(const struct sw_ruleset *rs, const struct sw_workflow_move *m,
                           struct sw_diag *diag)
 {
-    bool ends = (m->next != LIFE_REFUSED && rs->workflow->state[m->next].end) ||
-                (m->last != LIFE_REFUSED && rs->workflow->state[m->last].end);
+    bool ends = (m->next != WORKFLOW_REFUSED && rs->workflow->state[m->next].end) ||
+                (m->last != WORKFLOW_REFUSED && rs->workflow->state[m->last].end);
 
-    if (ends && (m->outcome == 0 || m->outcome == LIFE_OUTCOMES))
+    if (ends && (m->outcome == 0 || m->outcome == WORKFLOW_OUTCOMES))
         sw_diag_add(diag, SW_ERROR, m->at, _("no case ends without an outcome: name one"));
-    if ((m->last != LIFE_REFUSED) != (m->action == DO_NEXT_CHECK || m->action == DO_ASK_NEXT))
+    if ((m->last != WORKFLOW_REFUSED) != (m->action == DO_NEXT_CHECK || m->action == DO_ASK_NEXT))
         sw_diag_add(diag, SW_ERROR, m->at,
                     _("last goes together with action: next_check or ask_next"));
 }
 
 /* Resolves the states, outcome and roles named in row `y` into `m`. Returns false if a name is
- * unknown. For `next: same`, m->next stays LIFE_REFUSED until put_move() knows the state. */
-static bool find_names(const struct sw_ruleset *rs, const struct sw_yaml *y, struct sw_life_move *m,
-                       struct sw_diag *diag)
+ * unknown. For `next: same`, m->next stays WORKFLOW_REFUSED until put_move() knows the state. */
+static bool find_names(const struct sw_ruleset *rs, const struct sw_yaml *y,
+                       struct sw_workflow_move *m, struct sw_diag *diag)
 {
     const struct sw_yaml *next = sw_yaml_get(y, "next");
     const struct sw_yaml *last = sw_yaml_get(y, "last");
     const struct sw_yaml *outcome = sw_yaml_get(y, "outcome");
 
     load_persons(m, sw_yaml_get(y, "by"));
-    if (!sw_str_is(next->text, "same") && (m->next = state_named(rs, next, diag)) == LIFE_REFUSED)
+    if (!sw_str_is(next->text, "same") &&
+        (m->next = state_named(rs, next, diag)) == WORKFLOW_REFUSED)
         return false;
-    if (last != NULL && (m->last = state_named(rs, last, diag)) == LIFE_REFUSED)
+    if (last != NULL && (m->last = state_named(rs, last, diag)) == WORKFLOW_REFUSED)
         return false;
     if (outcome != NULL && sw_str_is(outcome->text, "none")) {
         m->outcome = 0;
     } else if (outcome != NULL) {
-        m->outcome = sw_life_outcome(rs->workflow, outcome->text);
-        if (m->outcome == LIFE_OUTCOMES) {
+        m->outcome = sw_workflow_outcome(rs->workflow, outcome->text);
+        if (m->outcome == WORKFLOW_OUTCOMES) {
             sw_diag_add(diag, SW_ERROR, outcome->at, _("no outcome %.*s"),
                         SW_STR_ARG(outcome->text));
             return false;
@@ -429,9 +431,11 @@ static void load_move(struct sw_ruleset *rs, const struct sw_yaml *y, bool any,
 {
     const struct sw_yaml *states = sw_yaml_get(y, "state");
     struct sw_diag silent = {0};
-    struct sw_life_move m = {
-        .at = y->at, .next = LIFE_REFUSED, .last = LIFE_REFUSED, .outcome = LIFE_OUTCOMES};
-    bool good = sw_keys_read(&sw_life_move_keys, y, &m, any ? &silent : diag);
+    struct sw_workflow_move m = {.at = y->at,
+                                 .next = WORKFLOW_REFUSED,
+                                 .last = WORKFLOW_REFUSED,
+                                 .outcome = WORKFLOW_OUTCOMES};
+    bool good = sw_keys_read(&sw_workflow_move_keys, y, &m, any ? &silent : diag);
 
     sw_diag_free(&silent);
     if (!good || sw_str_is(states->text, "any") != any || !find_names(rs, y, &m, diag))
@@ -443,16 +447,16 @@ static void load_move(struct sw_ruleset *rs, const struct sw_yaml *y, bool any,
     for (const struct sw_yaml *s = any ? NULL : first_of(states); s != NULL; s = after(states, s)) {
         uint8_t state = state_named(rs, s, diag);
 
-        if (state != LIFE_REFUSED)
+        if (state != WORKFLOW_REFUSED)
             put_events(rs, state, y, &m, false, diag);
     }
 }
 
 static void load_moves(struct sw_ruleset *rs, const struct sw_yaml *list, struct sw_diag *diag)
 {
-    for (size_t s = 0; s < LIFE_STATES; s++) {
+    for (size_t s = 0; s < WORKFLOW_STATES; s++) {
         for (size_t v = 0; v < CASE_EVENTS; v++)
-            rs->workflow->move[s][v].next = LIFE_REFUSED;
+            rs->workflow->move[s][v].next = WORKFLOW_REFUSED;
     }
     for (int any = 0; any <= 1; any++) {
         for (const struct sw_yaml *y = list->first; y != NULL; y = y->next)
@@ -462,13 +466,13 @@ static void load_moves(struct sw_ruleset *rs, const struct sw_yaml *list, struct
 
 /* Supports cases.yaml files that predate the `withdrawn` event, by giving it the same transition as
  * `discarded`. */
-static void add_withdrawn(struct sw_life *l)
+static void add_withdrawn(struct sw_workflow *l)
 {
-    const struct sw_life_move *discard = &l->move[l->start][ON_DISCARDED];
-    bool skip = discard->next == LIFE_REFUSED;
+    const struct sw_workflow_move *discard = &l->move[l->start][ON_DISCARDED];
+    bool skip = discard->next == WORKFLOW_REFUSED;
 
     for (size_t s = 0; s < l->n_states; s++)
-        skip = skip || l->move[s][ON_WITHDRAWN].next != LIFE_REFUSED;
+        skip = skip || l->move[s][ON_WITHDRAWN].next != WORKFLOW_REFUSED;
     for (size_t s = 0; s < l->n_states && !skip; s++) {
         if (l->state[s].waits && !l->state[s].asks)
             l->move[s][ON_WITHDRAWN] = *discard;
@@ -476,13 +480,13 @@ static void add_withdrawn(struct sw_life *l)
 }
 
 /* Returns the first move by which a visitor's "not true" ends a case, or NULL. */
-static const struct sw_life_move *find_denial(const struct sw_life *l)
+static const struct sw_workflow_move *find_denial(const struct sw_workflow *l)
 {
     for (size_t i = 0; i < l->n_states; i++) {
         size_t s = (l->start + i) % l->n_states;
-        const struct sw_life_move *m = &l->move[s][ON_NOT_TRUE];
+        const struct sw_workflow_move *m = &l->move[s][ON_NOT_TRUE];
 
-        if (s != l->asking && m->next != LIFE_REFUSED &&
+        if (s != l->asking && m->next != WORKFLOW_REFUSED &&
             (l->state[m->next].end || l->state[m->next].cleared))
             return m;
     }
@@ -495,23 +499,25 @@ static void add_confirming(struct sw_ruleset *rs)
 {
     static const enum sw_case_event as_at_start[] = {
         ON_NEEDS_HELP, ON_HELPED, ON_GREEN, ON_APPLIED, ON_MERGED, ON_WITHDRAWN, ON_PAST, ON_OVER};
-    struct sw_life *l = rs->workflow;
-    const struct sw_life_move *denial = find_denial(l);
+    struct sw_workflow *l = rs->workflow;
+    const struct sw_workflow_move *denial = find_denial(l);
     const uint8_t s = (uint8_t)l->n_states;
-    const struct sw_life_move stay = {.next = s, .last = LIFE_REFUSED, .outcome = LIFE_OUTCOMES};
+    const struct sw_workflow_move stay = {
+        .next = s, .last = WORKFLOW_REFUSED, .outcome = WORKFLOW_OUTCOMES};
 
     if (denial == NULL)
         return;
     l->confirming = s;
-    l->state[l->n_states++] = (struct sw_life_state){
-        .name = SW_STR(CONFIRMING),
-        .label = SW_STR("不属实待复核"),
-        .reply = sw_arena_printf(&rs->arena, "属实回%u,不实回%u加原因",
-                                 sw_life_digit(l, ON_NEEDS_HELP), sw_life_digit(l, ON_NOT_TRUE)),
-        .clock = CLOCK_COUNTED,
-        .role = ROLE_OTHER,
-        .waits = true,
-        .asks = true};
+    l->state[l->n_states++] =
+        (struct sw_workflow_state){.name = SW_STR(CONFIRMING),
+                                   .label = SW_STR("不属实待复核"),
+                                   .reply = sw_arena_printf(&rs->arena, "属实回%u,不实回%u加原因",
+                                                            sw_workflow_digit(l, ON_NEEDS_HELP),
+                                                            sw_workflow_digit(l, ON_NOT_TRUE)),
+                                   .clock = CLOCK_COUNTED,
+                                   .role = ROLE_OTHER,
+                                   .waits = true,
+                                   .asks = true};
     for (size_t level = 0; level <= LEVELS_MAX; level++)
         l->state[s].time[level] =
             level == rs->n_levels ? (struct sw_term){.hours = 24} : (struct sw_term){.days = 5};
@@ -529,16 +535,16 @@ static void load_kinds(struct sw_ruleset *rs, const struct sw_yaml *map, struct 
 {
     const struct sw_field *f =
         sw_stream_field(&rs->schema->streams[SW_FACTS], SW_STR("kind"), NULL);
-    struct sw_life *l = rs->workflow;
+    struct sw_workflow *l = rs->workflow;
 
     for (const struct sw_yaml *y = map == NULL ? NULL : map->first; y != NULL; y = y->next) {
         if (f == NULL || f->type != SW_FENUM || sw_enum_find(f->of, y->key) < 0 ||
-            sw_enum_find(f->of, y->text) < 0 || l->n_kinds == LIFE_KINDS)
+            sw_enum_find(f->of, y->text) < 0 || l->n_kinds == WORKFLOW_KINDS)
             sw_diag_add(diag, SW_ERROR, y->key_at,
                         _("%.*s and %.*s must be kinds of households in schema.yaml, at most %d"),
-                        SW_STR_ARG(y->key), SW_STR_ARG(y->text), LIFE_KINDS);
+                        SW_STR_ARG(y->key), SW_STR_ARG(y->text), WORKFLOW_KINDS);
         else
-            l->kind[l->n_kinds++] = (struct sw_life_kind){y->key, y->text};
+            l->kind[l->n_kinds++] = (struct sw_workflow_kind){y->key, y->text};
     }
 }
 
@@ -560,7 +566,7 @@ static void load(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_di
 {
     const struct sw_yaml *start = sw_yaml_get(root, "start");
     const struct sw_yaml *words = sw_yaml_get(root, "words");
-    struct sw_life *l = rs->workflow;
+    struct sw_workflow *l = rs->workflow;
     size_t errors = diag->errors;
 
     memset(l->answer, CASE_EVENTS, sizeof(l->answer));
@@ -576,27 +582,27 @@ static void load(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_di
     load_kinds(rs, sw_yaml_get(root, "kinds"), diag);
     load_moves(rs, sw_yaml_get(root, "moves"), diag);
     l->start = state_named(rs, start, diag);
-    l->asking = l->confirming = LIFE_REFUSED;
+    l->asking = l->confirming = WORKFLOW_REFUSED;
     find_voting_state(rs, sw_yaml_get(root, "states"), diag);
     if (diag->errors > errors)
         return;
     if (l->state[l->start].end)
         sw_diag_add(diag, SW_ERROR, start->at, _("no case begins at an end"));
-    if (l->asking != LIFE_REFUSED && l->start == l->asking) /* not every rule has `ask` */
+    if (l->asking != WORKFLOW_REFUSED && l->start == l->asking) /* not every rule has `ask` */
         sw_diag_add(diag, SW_ERROR, start->at,
                     _("start must not be the state with voices: only rules with ask begin there"));
-    sw_life_check(l, sw_yaml_get(root, "states"), diag);
+    sw_workflow_check(l, sw_yaml_get(root, "states"), diag);
     add_withdrawn(l);
 }
 
-void sw_load_life(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
+void sw_load_workflow(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
 {
     /* The built-in file's errors are ignored, since the county may name its levels and categories
      * differently. */
     struct sw_diag silent = {0};
     size_t errors = diag->errors;
 
-    rs->workflow = SW_ARENA_NEW(&rs->arena, struct sw_life);
+    rs->workflow = SW_ARENA_NEW(&rs->arena, struct sw_workflow);
     load(rs, root == NULL ? parse_shipped(rs, diag) : root, root == NULL ? &silent : diag);
     sw_diag_free(&silent);
     if (diag->errors == errors)

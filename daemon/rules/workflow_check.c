@@ -5,22 +5,22 @@
 
 /* Returns true if an action by a person, a relapse or a deadline leads from `state` to a state
  * marked in `good`. Merging, discarding and other automatic endings do not count. */
-static bool leads_on(const struct sw_life *l, size_t state, const bool *good)
+static bool leads_on(const struct sw_workflow *l, size_t state, const bool *good)
 {
     for (size_t v = 0; v < CASE_EVENTS; v++) {
-        const struct sw_life_move *m = &l->move[state][v];
+        const struct sw_workflow_move *m = &l->move[state][v];
 
         if (v == ON_MERGED || v == ON_DISCARDED || v == ON_WITHDRAWN || v == ON_PAST ||
-            v == ON_OVER || m->next == LIFE_REFUSED)
+            v == ON_OVER || m->next == WORKFLOW_REFUSED)
             continue;
-        if (good[m->next] || (m->last != LIFE_REFUSED && good[m->last]))
+        if (good[m->next] || (m->last != WORKFLOW_REFUSED && good[m->last]))
             return true;
     }
     return false;
 }
 
 /* Sets good[s] for each state from which a final state can be reached. */
-static void mark_can_finish(const struct sw_life *l, bool good[LIFE_STATES])
+static void mark_can_finish(const struct sw_workflow *l, bool good[WORKFLOW_STATES])
 {
     bool more = true;
 
@@ -36,34 +36,36 @@ static void mark_can_finish(const struct sw_life *l, bool good[LIFE_STATES])
 
 /* Checks that a state that waits for rechecks is left on `due`, and that a cleared state handles
  * `relapsed`. */
-static void check_time(const struct sw_life *l, size_t s, struct sw_place at, struct sw_diag *diag)
+static void check_time(const struct sw_workflow *l, size_t s, struct sw_place at,
+                       struct sw_diag *diag)
 {
-    const struct sw_life_state *st = &l->state[s];
+    const struct sw_workflow_state *st = &l->state[s];
 
     if (st->clock == CLOCK_CHECKS && (l->n_checks == 0 || l->move[s][ON_DUE].next == s ||
-                                      l->move[s][ON_DUE].next == LIFE_REFUSED))
+                                      l->move[s][ON_DUE].next == WORKFLOW_REFUSED))
         sw_diag_add(diag, SW_ERROR, at,
                     _("%.*s waits for re-checks: list rechecks, and say where due leads"),
                     SW_STR_ARG(st->name));
-    if (st->cleared && l->move[s][ON_RELAPSED].next == LIFE_REFUSED)
+    if (st->cleared && l->move[s][ON_RELAPSED].next == WORKFLOW_REFUSED)
         sw_diag_add(diag, SW_ERROR, at,
                     _("the event relapsed must lead on from the settled state %.*s"),
                     SW_STR_ARG(st->name));
 }
 
-static void check_always(const struct sw_life *l, size_t s, enum sw_case_event event,
+static void check_always(const struct sw_workflow *l, size_t s, enum sw_case_event event,
                          struct sw_place at, struct sw_diag *diag)
 {
     uint8_t next = l->move[s][event].next;
 
-    if (!l->state[s].end && (next == LIFE_REFUSED || !l->state[next].end))
+    if (!l->state[s].end && (next == WORKFLOW_REFUSED || !l->state[next].end))
         sw_diag_add(diag, SW_ERROR, at, _("the event %s must lead from the state %.*s to an end"),
-                    sw_life_events[event], SW_STR_ARG(l->state[s].name));
+                    sw_workflow_events[event], SW_STR_ARG(l->state[s].name));
 }
 
-void sw_life_check(const struct sw_life *l, const struct sw_yaml *states, struct sw_diag *diag)
+void sw_workflow_check(const struct sw_workflow *l, const struct sw_yaml *states,
+                       struct sw_diag *diag)
 {
-    bool good[LIFE_STATES] = {false};
+    bool good[WORKFLOW_STATES] = {false};
     size_t s = 0;
 
     mark_can_finish(l, good);

@@ -6,21 +6,21 @@
 
 enum { LABEL_MAX = 12, HOW_MAX = 30 };
 
-const char *const sw_life_events[CASE_EVENTS + 1] = {
+const char *const sw_workflow_events[CASE_EVENTS + 1] = {
 #define STEP(name, word, ...) word,
     SW_STEPS_OF_EVENTS(STEP)
 #undef STEP
 };
 
-const char *const sw_life_meanings[] = {"who", "yes", "all", "doubt", "polite"};
+const char *const sw_workflow_meanings[] = {"who", "yes", "all", "doubt", "polite"};
 
-const char *const sw_life_roles[] = {
+const char *const sw_workflow_roles[] = {
     [ROLE_KEEP] = "keep",         [ROLE_CADRE] = "cadre",   [ROLE_TEAM] = "team",
     [ROLE_TOWNSHIP] = "township", [ROLE_COUNTY] = "county", [ROLE_ABOVE] = "above",
-    [ROLE_OTHER] = "other",       [LIFE_ROLES] = NULL,
+    [ROLE_OTHER] = "other",       [WORKFLOW_ROLES] = NULL,
 };
 
-const char *const sw_life_role_labels[] = {
+const char *const sw_workflow_role_labels[] = {
     [ROLE_KEEP] = "不变",
     [ROLE_CADRE] = "帮扶责任人",
     [ROLE_TEAM] = "驻村工作队",
@@ -33,7 +33,7 @@ const char *const sw_life_role_labels[] = {
 static const char *const actions[] = {
     [DO_NOTHING] = "none",    [DO_HAND_UP] = "hand_up",   [DO_MEASURE] = "measure",
     [DO_PROPOSE] = "propose", [DO_RETURN] = "return",     [DO_NEXT_CHECK] = "next_check",
-    [DO_MONITOR] = "monitor", [DO_ASK_NEXT] = "ask_next", [LIFE_ACTIONS] = NULL,
+    [DO_MONITOR] = "monitor", [DO_ASK_NEXT] = "ask_next", [WORKFLOW_ACTIONS] = NULL,
 };
 static const char *const clocks[] = {
     [CLOCK_KEEP] = "keep", [CLOCK_ALERT] = "alert", [CLOCK_CHECKS] = "rechecks", NULL};
@@ -41,9 +41,9 @@ static const char *const persons[] = {"cadre", "team", "township", "county", NUL
 
 /* A deadline for one level has the same keys as the general deadline, except `levels`. */
 static const struct sw_key deadline_keys[4];
-const struct sw_keys sw_life_time_keys = {.name = "time", .key = deadline_keys, .n = 3};
+const struct sw_keys sw_workflow_time_keys = {.name = "time", .key = deadline_keys, .n = 3};
 static const struct sw_keys times_by_level = {
-    SW_EACH("times", SW_MAP(sw_life_time_keys), SW_LATER)};
+    SW_EACH("times", SW_MAP(sw_workflow_time_keys), SW_LATER)};
 
 static const struct sw_key deadline_keys[4] = {
     {"days", N_("working days after the day on which the state was entered, by calendar.yaml"),
@@ -54,77 +54,77 @@ static const struct sw_key deadline_keys[4] = {
      SW_INT(1, HOURS_MAX), SW_INTO(sw_term, work_hours), SW_ONE_OF},
     {"levels", N_("different deadlines for particular levels"), SW_MAP(times_by_level)},
 };
-const struct sw_keys sw_life_deadline_keys = {SW_TABLE("deadline", deadline_keys)};
+const struct sw_keys sw_workflow_deadline_keys = {SW_TABLE("deadline", deadline_keys)};
 
 static const struct sw_key state_keys[] = {
-    {"label", N_("the name shown to users"), SW_FILLED_TO(LABEL_MAX), SW_INTO(sw_life_state, label),
-     SW_MUST},
+    {"label", N_("the name shown to users"), SW_FILLED_TO(LABEL_MAX),
+     SW_INTO(sw_workflow_state, label), SW_MUST},
     {"role",
      N_("the role that acts next; keep (the default): the current owner; above: the next higher "
         "area's team; other: a person other than the proposer"),
-     SW_WORD(sw_life_roles), SW_INTO(sw_life_state, role)},
+     SW_WORD(sw_workflow_roles), SW_INTO(sw_workflow_state, role)},
     {"deadline",
      N_("the deadline on entering the state: keep (the default), alert as in messages.yaml, "
         "rechecks, or a number of days or hours"),
-     SW_WORD(clocks), SW_OR(SW_MAP(sw_life_deadline_keys), SW_LATER),
-     SW_INTO(sw_life_state, clock)},
+     SW_WORD(clocks), SW_OR(SW_MAP(sw_workflow_deadline_keys), SW_LATER),
+     SW_INTO(sw_workflow_state, clock)},
     {"reply", N_("the menu of reply digits in this state; by default `reply` of messages.yaml"),
-     SW_TEXT, SW_INTO(sw_life_state, reply)},
+     SW_TEXT, SW_INTO(sw_workflow_state, reply)},
     {"waits", N_("true: the alert has been neither confirmed nor denied yet"), SW_BOOL,
-     SW_INTO(sw_life_state, waits)},
+     SW_INTO(sw_workflow_state, waits)},
     {"voices",
      N_("true: informants are asked in turn, and enough votes trigger needs_help or not_true; used "
         "for rules with `ask`"),
-     SW_BOOL, SW_INTO(sw_life_state, votes)},
+     SW_BOOL, SW_INTO(sw_workflow_state, votes)},
     {"asks", N_("true: the person who acts next is notified and asked to answer"), SW_BOOL,
-     SW_INTO(sw_life_state, asks)},
+     SW_INTO(sw_workflow_state, asks)},
     {"settled", N_("true: the risk is cleared, so a new alert is a relapse"), SW_BOOL,
-     SW_INTO(sw_life_state, cleared)},
-    {"end", N_("true: this is the final state"), SW_BOOL, SW_INTO(sw_life_state, end)},
+     SW_INTO(sw_workflow_state, cleared)},
+    {"end", N_("true: this is the final state"), SW_BOOL, SW_INTO(sw_workflow_state, end)},
 };
-const struct sw_keys sw_life_state_keys = {SW_TABLE("state", state_keys)};
-static const struct sw_keys states = {SW_EACH("states", SW_MAP(sw_life_state_keys), SW_LATER),
+const struct sw_keys sw_workflow_state_keys = {SW_TABLE("state", state_keys)};
+static const struct sw_keys states = {SW_EACH("states", SW_MAP(sw_workflow_state_keys), SW_LATER),
                                       .names = SW_NAMES_WORDS};
 static const struct sw_keys outcomes = {SW_EACH("outcomes", SW_FILLED_TO(LABEL_MAX)),
                                         .names = SW_NAMES_WORDS};
 static const struct sw_keys reasons = {SW_EACH("reasons", SW_FILLED_TO(LABEL_MAX))};
 static const struct sw_keys words = {SW_EACH("words", SW_LIST(SW_FILLED_TO(LABEL_MAX)))};
-static const struct sw_keys digits = {SW_EACH("answers", SW_WORD(sw_life_events))};
+static const struct sw_keys digits = {SW_EACH("answers", SW_WORD(sw_workflow_events))};
 
 static const struct sw_keys kinds = {SW_EACH("kinds", SW_TEXT), .names = SW_NAMES_WORDS};
 
 static const struct sw_key measure_keys[] = {
     {"label", N_("the name shown to users, also accepted in SMS replies"), SW_FILLED_TO(LABEL_MAX),
-     SW_INTO(sw_life_measure, label), SW_MUST},
+     SW_INTO(sw_workflow_measure, label), SW_MUST},
     {"how", N_("eligibility, where to apply and the documents needed"), SW_FILLED_TO(HOW_MAX),
-     SW_INTO(sw_life_measure, how)},
+     SW_INTO(sw_workflow_measure, how)},
     {"for", N_("the categories of causes that the measure addresses; by default all"),
      SW_LIST(SW_TEXT)},
 };
-const struct sw_keys sw_life_measure_keys = {SW_TABLE("measure", measure_keys)};
-static const struct sw_keys measures = {SW_EACH("measures", SW_MAP(sw_life_measure_keys), SW_LATER),
-                                        .names = SW_NAMES_WORDS};
+const struct sw_keys sw_workflow_measure_keys = {SW_TABLE("measure", measure_keys)};
+static const struct sw_keys measures = {
+    SW_EACH("measures", SW_MAP(sw_workflow_measure_keys), SW_LATER), .names = SW_NAMES_WORDS};
 
 static const struct sw_key move_keys[] = {
     {"state", N_("the current state, a list of states, or any for every non-final state"), SW_TEXT,
      SW_OR(SW_LIST(SW_TEXT)), SW_MUST},
     {"event", N_("the event that triggers the transition, or a list of events"),
-     SW_WORD(sw_life_events), SW_OR(SW_LIST(SW_WORD(sw_life_events))), SW_MUST},
+     SW_WORD(sw_workflow_events), SW_OR(SW_LIST(SW_WORD(sw_workflow_events))), SW_MUST},
     {"next", N_("the next state, or same"), SW_TEXT, SW_MUST},
     {"last", N_("with next_check or ask_next: the next state if no recheck or informant is left"),
      SW_TEXT},
     {"action", N_("an additional action that the engine performs"), SW_WORD(actions),
-     SW_INTO(sw_life_move, action)},
+     SW_INTO(sw_workflow_move, action)},
     {"outcome", N_("the case's new outcome; none removes it; by default it is unchanged"), SW_TEXT},
     {"by", N_("the roles that may make this transition; by default everyone who was notified"),
      SW_LIST(SW_WORD(persons))},
-    {"reason", N_("true: a reason is required"), SW_BOOL, SW_INTO(sw_life_move, reason)},
+    {"reason", N_("true: a reason is required"), SW_BOOL, SW_INTO(sw_workflow_move, reason)},
     {"other", N_("true: the proposer may not make this transition"), SW_BOOL,
-     SW_INTO(sw_life_move, other)},
+     SW_INTO(sw_workflow_move, other)},
     {"calm", N_("true: allowed only if the subject no longer has a level"), SW_BOOL,
-     SW_INTO(sw_life_move, calm)},
+     SW_INTO(sw_workflow_move, calm)},
 };
-const struct sw_keys sw_life_move_keys = {SW_TABLE("move", move_keys)};
+const struct sw_keys sw_workflow_move_keys = {SW_TABLE("move", move_keys)};
 
 static const struct sw_key file_keys[] = {
     {"start", N_("the state in which a case begins"), SW_TEXT, SW_MUST},
@@ -141,15 +141,15 @@ static const struct sw_key file_keys[] = {
         "confirmation"),
      SW_MAP(words)},
     {"rechecks", N_("recheck dates in days after clearance, ascending"),
-     SW_LIST_TO(LIFE_CHECKS, SW_DAYS)},
+     SW_LIST_TO(WORKFLOW_RECHECKS, SW_DAYS)},
     {"measures", N_("the assistance measures and the causes that they address"), SW_MAP(measures)},
     {"kinds",
      N_("for the action monitor: the new household.kind (see schema.yaml) for each old one"),
      SW_MAP(kinds)},
     {"keep",
      N_("how long the free text of a closed case is retained, such as 10y; by default forever"),
-     SW_DAYS, SW_INTO(sw_life, keep)},
+     SW_DAYS, SW_INTO(sw_workflow, keep)},
     {"moves", N_("the transitions: the next state for each state and event"),
-     SW_LIST(SW_MAP(sw_life_move_keys), SW_LATER), SW_LATER, SW_MUST},
+     SW_LIST(SW_MAP(sw_workflow_move_keys), SW_LATER), SW_LATER, SW_MUST},
 };
 const struct sw_keys sw_cases_keys = {SW_TABLE("cases", file_keys)};

@@ -2,7 +2,8 @@
  * cases.yaml can be reviewed. */
 #include "workflow.h"
 
-static void put_time(struct sw_buf *out, const struct sw_ruleset *rs, const struct sw_life_state *s)
+static void put_time(struct sw_buf *out, const struct sw_ruleset *rs,
+                     const struct sw_workflow_state *s)
 {
     static const char *const words[] = {[CLOCK_KEEP] = "时限照旧",
                                         [CLOCK_ALERT] = "照预警的时限",
@@ -18,18 +19,18 @@ static void put_time(struct sw_buf *out, const struct sw_ruleset *rs, const stru
     }
 }
 
-static void put_move(struct sw_buf *out, const struct sw_life *l, enum sw_case_event event,
-                     const struct sw_life_move *m)
+static void put_move(struct sw_buf *out, const struct sw_workflow *l, enum sw_case_event event,
+                     const struct sw_workflow_move *m)
 {
     sw_buf_printf(out, "    %-12s → %.*s %.*s", sw_case_event_name(event),
                   SW_STR_ARG(l->state[m->next].name), SW_STR_ARG(l->state[m->next].label));
-    if (m->last != LIFE_REFUSED)
+    if (m->last != WORKFLOW_REFUSED)
         sw_buf_printf(out, "，最后一次 → %.*s", SW_STR_ARG(l->state[m->last].name));
-    if (m->outcome != LIFE_OUTCOMES && m->outcome > 0)
+    if (m->outcome != WORKFLOW_OUTCOMES && m->outcome > 0)
         sw_buf_printf(out, "，结果：%.*s", SW_STR_ARG(l->outcome[m->outcome].label));
     for (size_t r = ROLE_CADRE; r <= ROLE_COUNTY; r++) {
         if ((m->by & SW_IS(r)) != 0)
-            sw_buf_printf(out, "，%s", sw_life_role_label((enum sw_life_role)r));
+            sw_buf_printf(out, "，%s", sw_workflow_role_label((enum sw_workflow_role)r));
     }
     sw_buf_printf(out, "%s%s%s%s\n", m->reason ? "，要有原因" : "",
                   m->other ? "，不能是提出的人" : "", m->calm ? "，没有等级才行" : "",
@@ -76,13 +77,13 @@ static void put_causes(struct sw_buf *out, const struct sw_ruleset *rs, uint64_t
 
 void sw_ruleset_measures_put(const struct sw_ruleset *rs, struct sw_buf *out)
 {
-    const struct sw_life *l = rs->workflow;
+    const struct sw_workflow *l = rs->workflow;
 
     sw_buf_printf(out, "帮扶措施手册。落实以后回%u加措施，如：%u %.*s\n\n",
-                  sw_life_digit(l, ON_MEASURE), sw_life_digit(l, ON_MEASURE),
+                  sw_workflow_digit(l, ON_MEASURE), sw_workflow_digit(l, ON_MEASURE),
                   SW_STR_ARG(l->n_measures == 0 ? SW_STR("") : l->measure[0].label));
     for (size_t i = 0; i < l->n_measures; i++) {
-        const struct sw_life_measure *m = &l->measure[i];
+        const struct sw_workflow_measure *m = &l->measure[i];
 
         sw_buf_str(out, m->label);
         put_causes(out, rs, m->categories);
@@ -93,28 +94,28 @@ void sw_ruleset_measures_put(const struct sw_ruleset *rs, struct sw_buf *out)
 
 void sw_ruleset_cases_put(const struct sw_ruleset *rs, struct sw_buf *out)
 {
-    const struct sw_life *l = rs->workflow;
+    const struct sw_workflow *l = rs->workflow;
 
     for (size_t s = 0; s < l->n_states; s++) {
-        const struct sw_life_state *st = &l->state[s];
+        const struct sw_workflow_state *st = &l->state[s];
 
         sw_buf_printf(out, "%.*s %.*s（%s", SW_STR_ARG(st->name), SW_STR_ARG(st->label),
-                      st->end ? "办结" : sw_life_role_label((enum sw_life_role)st->role));
+                      st->end ? "办结" : sw_workflow_role_label((enum sw_workflow_role)st->role));
         if (!st->end)
             put_time(out, rs, st);
         sw_buf_cstr(out, "）\n");
         for (size_t v = 0; v < CASE_EVENTS; v++) {
-            if (l->move[s][v].next != LIFE_REFUSED)
+            if (l->move[s][v].next != WORKFLOW_REFUSED)
                 put_move(out, l, (enum sw_case_event)v, &l->move[s][v]);
         }
     }
 }
 
-void sw_life_reasons_put(const struct sw_life *l, uint8_t digit, struct sw_buf *out)
+void sw_workflow_reasons_put(const struct sw_workflow *l, uint8_t digit, struct sw_buf *out)
 {
     const char *before = "";
 
-    for (size_t i = 1; i < LIFE_REASONS; i++) {
+    for (size_t i = 1; i < WORKFLOW_REASONS; i++) {
         if (l->reason[i].n == 0)
             continue;
         sw_buf_printf(out, "%s%u%zu%.*s", before, digit, i, SW_STR_ARG(l->reason[i]));

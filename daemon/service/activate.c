@@ -80,7 +80,7 @@ static void warn_of_areas(struct sw_activator *a, const struct sw_ruleset *rules
 
     sw_engine_check_areas(sw_service_engine(a->conf.service), rules, &diag);
     sw_diag_format(&diag, &a->text);
-    for (const struct sw_finding *f = diag.first; f != NULL; f = f->next)
+    for (const struct sw_diagnostic *f = diag.first; f != NULL; f = f->next)
         sw_log(SW_LOG_WARN, "rules", "areas.yaml", "line=%u warning=\"%.*s\"", f->at.line,
                SW_STR_ARG(f->message));
     sw_diag_free(&diag);
@@ -169,7 +169,7 @@ static void warn_of_versions(struct sw_activator *a, const struct sw_ruleset *ru
     struct sw_buf stale = {0};
     unsigned int found = sw_ruleset_compare(active_rules(a), rules, &changes);
 
-    sw_ruleset_stale(active_rules(a), rules, found, &stale);
+    sw_ruleset_stale_versions(active_rules(a), rules, found, &stale);
     if (stale.n > 0)
         sw_buf_printf(&a->text,
                       _("%s: the content changed but the version number did not; each case also "
@@ -468,7 +468,7 @@ static void try_rules(struct sw_activator *a)
     }
     child = fork();
     if (child == 0) {
-        sw_leave_parent(&ends[1], parent);
+        sw_child_prepare(&ends[1], parent);
         write_preview(a, ends[1], now);
     }
     close(ends[1]);
@@ -496,7 +496,7 @@ static struct sw_ruleset *load(struct sw_activator *a)
 
     sw_diag_format(&diag, &a->text);
     sw_diag_free(&diag);
-    if (rs != NULL && sw_rules_fail(a->conf.folder, rs, &a->text) > 0 && !was_active) {
+    if (rs != NULL && sw_rules_run_tests(a->conf.folder, rs, &a->text) > 0 && !was_active) {
         sw_ruleset_free(rs);
         rs = NULL;
     }
@@ -522,7 +522,7 @@ static void load_folder(struct sw_activator *a)
         sw_buf_printf(&a->text, _("the rules in %s are as they were\n"), a->conf.folder);
     /* No preview is needed for unchanged rules, or while no alert can be sent because the county is
      * empty or in backfill. */
-    if (is_active(a, a->rs) || sw_engine_day(e) == SW_DAY_NEVER || sw_engine_in_history(e))
+    if (is_active(a, a->rs) || sw_engine_day(e) == SW_DAY_NEVER || sw_engine_in_backfill(e))
         activate(a, false);
     else
         try_rules(a);

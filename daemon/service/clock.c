@@ -38,7 +38,7 @@ sw_time sw_service_clock(const struct sw_service *p, sw_time *off)
     sw_time log = is_new ? p->conf.earliest : p->now;
 
     *off = 0;
-    if (sw_engine_in_history(p->engine) || log == 0)
+    if (sw_engine_in_backfill(p->engine) || log == 0)
         return wall > log ? wall : log;
     if (wall < log - (is_new ? 0 : BEHIND) || wall > log + (is_new ? AT_FIRST : AHEAD))
         *off = wall - log;
@@ -115,7 +115,7 @@ static void tick(struct sw_service *p, sw_time at, sw_time now)
  * outage. Returns true if the state changed. */
 static bool follow_outage(struct sw_service *p, sw_time now, bool is_out)
 {
-    if (is_out == sw_engine_in_outage(p->engine) || sw_engine_in_history(p->engine) ||
+    if (is_out == sw_engine_in_outage(p->engine) || sw_engine_in_backfill(p->engine) ||
         sw_engine_day(p->engine) == SW_DAY_NEVER)
         return false;
     sw_service_apply_own(p, SW_IN_OUTAGE, now, is_out ? SW_STR("begin") : SW_STR("end"));
@@ -160,7 +160,7 @@ bool sw_service_pass_time(struct sw_service *p)
     if (p->conf.loop == NULL)
         sw_service_run_exclusive(p);
     if (p->closing || p->dead || p->erase_order != NULL || p->must_reload ||
-        sw_engine_in_history(p->engine))
+        sw_engine_in_backfill(p->engine))
         return false;
     now = sw_service_clock(p, &off);
     log_clock_state(p, off);
@@ -174,11 +174,11 @@ bool sw_service_pass_time(struct sw_service *p)
     return sw_service_purge(p);
 }
 
-void sw_service_end_history(struct sw_service *p)
+void sw_service_end_backfill(struct sw_service *p)
 {
-    if (!sw_engine_in_history(p->engine))
+    if (!sw_engine_in_backfill(p->engine))
         return;
-    sw_service_apply_own(p, SW_IN_HISTORY, sw_service_now(p), SW_STR("end"));
+    sw_service_apply_own(p, SW_IN_BACKFILL, sw_service_now(p), SW_STR("end"));
     while (sw_service_pass_time(p)) {}
     sw_service_flush_if_sync(p);
 }
@@ -224,7 +224,7 @@ bool sw_service_time_of(struct sw_service *p, const struct sw_offer *o, sw_time 
     struct sw_arena *arena = &p->open->arena;
     struct sw_envelope env;
 
-    if (!o->backfill && sw_engine_in_history(p->engine)) {
+    if (!o->backfill && sw_engine_in_backfill(p->engine)) {
         sw_service_later(p, o,
                          _("backfill is in progress; live inputs are accepted when it has ended"));
         return false;
@@ -233,7 +233,7 @@ bool sw_service_time_of(struct sw_service *p, const struct sw_offer *o, sw_time 
         return false;
     if (!o->backfill)
         return true;
-    if (!sw_engine_in_history(p->engine) && sw_engine_day(p->engine) != SW_DAY_NEVER) {
+    if (!sw_engine_in_backfill(p->engine) && sw_engine_day(p->engine) != SW_DAY_NEVER) {
         sw_service_later(p, o, _("backfill is possible only before the county has gone live"));
         return false;
     }

@@ -48,7 +48,7 @@ static void redact_json(void *ctx, struct sw_str json, struct sw_buf *out)
 {
     const struct erasing *g = ctx;
 
-    sw_erased_rest(sw_erasure_seq(g->erasure), json, out);
+    sw_erased_remainder(sw_erasure_seq(g->erasure), json, out);
 }
 
 static enum sw_code load_result(void *ctx, void *reader, struct sw_err *err)
@@ -166,7 +166,7 @@ static enum sw_code carry_out_erasure(struct sw_service *p, struct sw_erasure *x
     if (rc != SW_OK)
         return rc;
     if (!is_registered)
-        SW_ASSERT(sw_engine_learn(p->engine, &in));
+        SW_ASSERT(sw_engine_replay(p->engine, &in));
     p->pos = p->handed_pos = p->applied_pos = in.seq;
     sw_log(SW_LOG_INFO, "store", "an erasure was carried out", "input=%lld", (long long)in.seq);
     return rc;
@@ -262,13 +262,13 @@ void sw_service_erase_soon(struct sw_service *p, const struct sw_offer *o)
 static enum sw_code collect_households(struct sw_query *q, struct sw_intern *ids,
                                        struct sw_err *err)
 {
-    struct sw_kept_shape s;
+    struct sw_persisted_shape s;
     enum sw_code rc = SW_OK;
 
-    for (size_t t = 0; rc == SW_OK && sw_kept_shape(t, &s) > 0; t++) {
-        struct sw_use u = sw_query_scan(q, (enum sw_query_id)(QUERY_KEPT + t));
+    for (size_t t = 0; rc == SW_OK && sw_persisted_shape(t, &s) > 0; t++) {
+        struct sw_store_cursor u = sw_query_scan(q, (enum sw_query_id)(QUERY_PERSISTED + t));
 
-        while (sw_use_row(&u)) {
+        while (sw_cursor_next(&u)) {
             for (size_t i = 0; i < s.n; i++) {
                 const char *prefix = s.column[i].household_prefix;
                 struct sw_str text = sw_get_str(&u);
@@ -277,7 +277,7 @@ static enum sw_code collect_households(struct sw_query *q, struct sw_intern *ids
                     sw_intern_add(ids, sw_str_sub(text, strlen(prefix), text.n));
             }
         }
-        rc = sw_use_end(&u, err);
+        rc = sw_cursor_end(&u, err);
     }
     return rc;
 }
@@ -339,7 +339,7 @@ enum sw_code sw_service_erase_again(struct sw_service *p, struct sw_str marked, 
     while (rc == SW_OK && sw_str_split(&marked, '\n', &line)) {
         struct sw_erasure *x;
 
-        if (!sw_str_split(&line, ' ', &letters) || !sw_match_number(letters, &key) ||
+        if (!sw_str_split(&line, ' ', &letters) || !sw_match_id_parse(letters, &key) ||
             !sw_str_int(line, &at) || is_known(p, key, at * SW_SECOND))
             continue;
         x = sw_erasure_again(p->engine, p->pos + 1, key, at * SW_SECOND);

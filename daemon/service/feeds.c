@@ -25,7 +25,7 @@ const struct sw_feed_counts *sw_service_feeds(const struct sw_service *p, size_t
     return p->feeds.at;
 }
 
-void sw_service_put_off(struct sw_service *p, struct sw_str feed)
+void sw_service_count_wait(struct sw_service *p, struct sw_str feed)
 {
     sw_service_feed(p, feed)->waits++;
 }
@@ -75,9 +75,9 @@ bool sw_service_admits(struct sw_service *p, struct sw_offer *o, struct sw_envel
         return false;
     }
     if (why == SW_ACCEPTED)
-        why = sw_feed_may(schema, sw_engine_registry(p->engine), feed, env, &err);
+        why = sw_feed_authorise(schema, sw_engine_registry(p->engine), feed, env, &err);
     if (why == SW_ACCEPTED) {
-        o->body = sw_feed_signs(arena, feed, env, o->body);
+        o->body = sw_feed_set_actor(arena, feed, env, o->body);
         return true;
     }
     sw_log(SW_LOG_WARN, "intake", "an event is not admitted", "feed=%.*s reason=%s",

@@ -46,7 +46,7 @@ static void put_erased(const struct sw_service *p, struct sw_buf *text)
     sw_time when;
 
     while (sw_engine_erased(p->engine, &at, &key, &when)) {
-        sw_match_letters(key, letters);
+        sw_match_id_format(key, letters);
         sw_buf_printf(text, "%s %lld\n", letters, (long long)(when / SW_SECOND));
     }
 }

@@ -43,8 +43,8 @@ static size_t put_name(const struct naming *n, struct sw_str rest, struct sw_buf
         struct sw_str name = sw_utf8_prefix(rest, length);
         size_t before = out->n;
 
-        if (sw_engine_put_called(sw_service_engine(n->service), &n->asked, name,
-                                 sw_service_name_pseudonym(n->service, name, n->arena), out) == 0)
+        if (sw_engine_replace_name(sw_service_engine(n->service), &n->asked, name,
+                                   sw_service_name_pseudonym(n->service, name, n->arena), out) == 0)
             continue;
         if (sw_str_eq(sw_str_sub(sw_buf_view(out), before, out->n), name))
             return name.n; /* a head's name stays as it is */

@@ -74,11 +74,11 @@ static void log_upgrade(struct sw_service *p)
     struct sw_buf body = {0};
     const char *last;
 
-    if (sw_engine_is_own(p->engine, &last) || p->pos == 0)
+    if (sw_engine_is_same_version(p->engine, &last) || p->pos == 0)
         return;
-    sw_buf_printf(&body, "%s %s", sw_program, sw_version);
+    sw_buf_printf(&body, "%s %s", sw_code_fingerprint, sw_version);
     sw_log(SW_LOG_INFO, "store", "the program was upgraded", "before=%s now=%s", last, sw_version);
-    sw_service_apply_own(p, SW_IN_PROGRAM, sw_service_now(p), sw_buf_view(&body));
+    sw_service_apply_own(p, SW_IN_UPGRADE, sw_service_now(p), sw_buf_view(&body));
     sw_buf_free(&body);
 }
 
@@ -329,7 +329,7 @@ enum sw_code sw_service_open(struct sw_service **out, const struct sw_service_co
     p->open = sw_service_new_batch(p);
     p->writer = sw_writer_start(conf->loop, conf->backend, p->handle, sw_service_writer_events(p));
     if (redecided)
-        sw_engine_keep_all(p->engine, &p->open->fx);
+        sw_engine_persist_all(p->engine, &p->open->fx);
     /* only a snapshot records which households are still due today */
     else if (p->snapshot_pos < p->applied_pos)
         sw_service_apply_own(p, SW_IN_OUTAGE, p->now, SW_STR("restart"));

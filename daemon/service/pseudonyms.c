@@ -21,7 +21,7 @@ static bool registers(struct sw_str text, const char *type)
 /* Returns true if an apparent phone number is really a household id. An id of 11 digits begins with
  * the county's code, so it looks like a mobile number where that code begins with 13 to 19, as in
  * Hebei or Shanxi. It counts as an id only in the fields where a household id is expected. */
-static bool is_household_id(const struct exceptions *s, const struct sw_veil_found *f)
+static bool is_household_id(const struct exceptions *s, const struct sw_phone_candidate *f)
 {
     static const char *const keys[] = {"household", "from", "into"};
     bool is_id_field = s->what == SW_TEXT_HOUSEHOLD_ID && f->before.p == NULL && f->key.n == 0;
@@ -34,7 +34,7 @@ static bool is_household_id(const struct exceptions *s, const struct sw_veil_fou
            sw_engine_is_own_code(s->service->engine, sw_str_sub(f->phone, 0, 6));
 }
 
-static bool may_stay(void *ctx, const struct sw_veil_found *f)
+static bool may_stay(void *ctx, const struct sw_phone_candidate *f)
 {
     const struct exceptions *s = ctx;
 
@@ -69,19 +69,20 @@ struct sw_str sw_service_pseudonymise_as(struct sw_service *p, enum sw_text_kind
     /* The local date may be a day ahead of UTC, and clocks can be wrong. An extra day does no
      * harm. */
     options.today = (sw_day)sw_floor_div(now, 86400 * SW_SECOND) + 1;
-    if (sw_veil(&options, text, &out))
+    if (sw_pseudonymise(&options, text, &out))
         text = sw_arena_str(arena, sw_buf_view(&out));
     sw_buf_free(&out);
     return text;
 }
 
-struct sw_str sw_service_veil(struct sw_service *p, struct sw_str text, struct sw_arena *arena)
+struct sw_str sw_service_pseudonymise(struct sw_service *p, struct sw_str text,
+                                      struct sw_arena *arena)
 {
     return sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, text, arena);
 }
 
-struct sw_str sw_service_veil_household(struct sw_service *p, struct sw_str id,
-                                        struct sw_arena *arena)
+struct sw_str sw_service_pseudonymise_household(struct sw_service *p, struct sw_str id,
+                                                struct sw_arena *arena)
 {
     return sw_service_pseudonymise_as(p, SW_TEXT_HOUSEHOLD_ID, id, arena);
 }

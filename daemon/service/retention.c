@@ -121,7 +121,7 @@ static struct sw_str month_text(sw_day today, struct sw_arena *arena)
 
 static void redact_json(struct sw_str json, struct sw_buf *out)
 {
-    sw_erased_rest(0, json, out);
+    sw_erased_remainder(0, json, out);
 }
 
 /* Adds the next purge slice to the batch. Inputs about cases and messages, such as replies, actions
@@ -133,7 +133,7 @@ static void add_purge(struct sw_service *p, struct batch *b)
     const struct sw_ruleset *rules = sw_engine_rules(p->engine);
     const struct sw_schema *s = sw_ruleset_schema(rules);
     sw_day today = sw_engine_day(p->engine);
-    int32_t keep = sw_ruleset_keeps_cases(rules);
+    int32_t keep = sw_ruleset_case_retention(rules);
     struct sw_retention_limit *types =
         SW_ARENA_ARRAY(&b->arena, struct sw_retention_limit, s->n_streams + SW_COUNTOF(of_cases));
     size_t n = 0;
@@ -141,14 +141,14 @@ static void add_purge(struct sw_service *p, struct batch *b)
     b->purge = (struct sw_purge){
         .month = month_text(today, &b->arena), .after = p->purged_to, .redact = redact_json};
     if (keep > 0)
-        b->purge.cases = sw_zone_midnight(s->zone, sw_kept_since(today, keep));
+        b->purge.cases = sw_zone_midnight(s->zone, sw_retention_start(today, keep));
     for (size_t i = 0; i < SW_COUNTOF(of_cases) && keep > 0; i++)
         types[n++] = (struct sw_retention_limit){sw_str(of_cases[i]), b->purge.cases};
     for (size_t i = 1; i < s->n_streams; i++) {
         if (s->streams[i].keep > 0)
             types[n++] = (struct sw_retention_limit){
                 sw_arena_str(&b->arena, s->streams[i].name),
-                sw_zone_midnight(s->zone, sw_kept_since(today, s->streams[i].keep))};
+                sw_zone_midnight(s->zone, sw_retention_start(today, s->streams[i].keep))};
     }
     b->purge.types.at = types;
     b->purge.types.n = n;
@@ -161,12 +161,12 @@ bool sw_service_purge(struct sw_service *p)
 
     if (p->rebuild != NULL && atomic_load(&p->rebuild->finished))
         p->must_reload = true; /* swap the engines once no batch is outstanding */
-    if (today == SW_DAY_NEVER || sw_engine_in_history(p->engine) || p->must_reload ||
-        p->rebuild != NULL || sw_kept_since(today, 0) == p->purged_month || p->with_writer > 0)
+    if (today == SW_DAY_NEVER || sw_engine_in_backfill(p->engine) || p->must_reload ||
+        p->rebuild != NULL || sw_retention_start(today, 0) == p->purged_month || p->with_writer > 0)
         return false; /* the end of a commit triggers another call */
     add_purge(p, p->open);
     if (!p->open->purges) {
-        p->purged_month = sw_kept_since(today, 0);
+        p->purged_month = sw_retention_start(today, 0);
         return false;
     }
     sw_service_flush(p);
@@ -179,7 +179,7 @@ void sw_service_purge_committed(struct sw_service *p, const struct sw_purge *w)
     p->purged_rows += w->deleted;
     if (!w->done)
         return;
-    p->purged_month = sw_kept_since(sw_engine_day(p->engine), 0);
+    p->purged_month = sw_retention_start(sw_engine_day(p->engine), 0);
     p->purged_to = 0;
     if (p->purged_rows > 0 && p->conf.loop != NULL)
         begin_rebuild(p);

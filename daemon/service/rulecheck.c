@@ -86,7 +86,7 @@ static bool named_paths(const struct sw_test_file *tests, glob_t *found, struct 
     for (size_t i = 0; (entry = sw_test_file_rules(tests, i)) != NULL && good; i++) {
         struct sw_buf path = {0};
 
-        sw_file_beside(sw_test_file_path(tests), sw_str(entry), &path);
+        sw_file_resolve(sw_test_file_path(tests), sw_str(entry), &path);
         good = glob(path.p, i == 0 ? 0 : GLOB_APPEND, NULL, found) == 0;
         if (!good)
             sw_diag_add(diag, SW_ERROR, (struct sw_place){.file = sw_str(sw_test_file_path(tests))},
@@ -109,7 +109,7 @@ static struct sw_ruleset *compile_some(const struct sw_test_file *tests, const c
         complain(diag, dir, err.text);
         return NULL;
     }
-    if (!sw_bundle_keep(bundle, names, n, &missing)) {
+    if (!sw_bundle_select(bundle, names, n, &missing)) {
         sw_diag_add(diag, SW_ERROR, (struct sw_place){.file = sw_str(sw_test_file_path(tests))},
                     _("rule_files: %.*s is no rule file (*.yaml)"), SW_STR_ARG(missing));
         sw_bundle_free(bundle);
@@ -216,7 +216,7 @@ static void run_files(const char *dir, struct sw_ruleset *rs, struct sw_test_rep
     free(paths);
 }
 
-size_t sw_rules_fail(const char *dir, struct sw_ruleset *rs, struct sw_buf *text)
+size_t sw_rules_run_tests(const char *dir, struct sw_ruleset *rs, struct sw_buf *text)
 {
     struct sw_test_report report = {.ctx = text, .done = on_test};
     struct sw_diag diag = {0};
@@ -237,7 +237,7 @@ struct sw_ruleset *sw_rules_load(const char *dir, struct sw_buf *text)
 
     sw_diag_format(&diag, text);
     sw_diag_free(&diag);
-    if (rs != NULL && sw_rules_fail(dir, rs, text) > 0) {
+    if (rs != NULL && sw_rules_run_tests(dir, rs, text) > 0) {
         sw_ruleset_free(rs);
         rs = NULL;
     }

@@ -22,7 +22,7 @@ struct sw_ruleset *sw_rules_compile_for(const struct sw_test_file *tests, struct
 bool sw_rules_test_files(const char *dir, char ***paths, size_t *n, struct sw_diag *diag);
 /* Runs the tests inside `rs` and the test files of `dir`. Returns the number of tests that fail or
  * cannot be run, and appends a report for people to `text`. */
-size_t sw_rules_fail(const char *dir, struct sw_ruleset *rs, struct sw_buf *text);
+size_t sw_rules_run_tests(const char *dir, struct sw_ruleset *rs, struct sw_buf *text);
 /* Compiles the rules in `dir` and runs their tests. Returns NULL if there is an error or a test
  * fails. Appends the diagnostics and failures to `text`. */
 struct sw_ruleset *sw_rules_load(const char *dir, struct sw_buf *text);

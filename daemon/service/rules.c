@@ -43,7 +43,7 @@ static void add_activation(struct sw_service *p, struct sw_str digest, sw_time n
     a->seq = p->applied_pos + 1;
     a->at = now;
     a->digest = digest;
-    sw_ruleset_number(p->next_rules, a->number);
+    sw_ruleset_set_activation(p->next_rules, a->number);
     sw_ruleset_version_put(p->next_rules, &version);
     a->version = sw_buf_move(&version, &b->arena);
     a->origin = sw_arena_str(&b->arena, a->origin);

@@ -286,7 +286,7 @@ static void defer_if_repeated(struct sw_service *p)
     struct batch *b = p->open;
     uint32_t household = sw_engine_evaluated(p->engine);
 
-    if (household == SW_NONE || sw_engine_in_history(p->engine))
+    if (household == SW_NONE || sw_engine_in_backfill(p->engine))
         return;
     for (size_t i = 0; i < b->evaluated.n; i++) {
         if (b->evaluated.at[i] == household) {
@@ -335,7 +335,7 @@ static bool answer_if_ineffective(struct sw_service *p, const struct sw_offer *o
 
     if (o->kind == SW_IN_EVENT)
         return false;
-    switch (sw_engine_expects(p->engine, o->kind, o->body, &refused.why, &refused.err)) {
+    switch (sw_engine_precheck(p->engine, o->kind, o->body, &refused.why, &refused.err)) {
     case SW_VERDICT_ERASES:
     case SW_VERDICT_ACCEPTED: return false;
     case SW_VERDICT_DUPLICATE: p->counts.duplicates++; break;
@@ -383,7 +383,7 @@ static struct sw_str action_refusal(const struct sw_service *p)
     const struct sw_effects *fx = &p->open->fx;
 
     for (size_t i = fx->steps.n; i > 0 && fx->steps.at[i - 1].seq == p->applied_pos; i--) {
-        if (sw_step_called(fx->steps.at[i - 1].kind) == STEP_ANSWER_REFUSED)
+        if (sw_step_by_name(fx->steps.at[i - 1].kind) == STEP_ANSWER_REFUSED)
             return fx->steps.at[i - 1].text;
     }
     return SW_STR("");
@@ -402,8 +402,8 @@ static bool take(struct sw_service *p, const struct sw_offer *o)
         return true;
     if (sw_engine_day(p->engine) == SW_DAY_NEVER)
         sw_service_activate_waiting(p, now); /* a log begins with its first ruleset */
-    if (o->backfill && !sw_engine_in_history(p->engine))
-        sw_service_apply_own(p, SW_IN_HISTORY, now, SW_STR("begin"));
+    if (o->backfill && !sw_engine_in_backfill(p->engine))
+        sw_service_apply_own(p, SW_IN_BACKFILL, now, SW_STR("begin"));
     if (!sw_service_catch_up(p, now)) {
         turn_away(p, o->source);
         sw_service_more_to_do(p);
@@ -552,7 +552,7 @@ void sw_service_outbox(struct sw_service *p, const struct sw_outbox_change *c, u
     struct sw_refused refused;
 
     if (status.n > 0 && !p->dead) {
-        sw_service_apply(p, SW_IN_FATE, sw_service_now(p),
+        sw_service_apply(p, SW_IN_DELIVERY_REPORT, sw_service_now(p),
                          sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, status, &p->open->arena),
                          &refused);
         b = p->open;

@@ -143,8 +143,8 @@ bool sw_service_has_share(const struct sw_feed_counts *f);
 /* Resets every feed's share. Called when a new batch is opened. */
 void sw_service_reset_shares(struct sw_service *p);
 /* Checks that the offer's feed is permitted to send this event. Returns false, after answering the
- * offer, if it is not. The offer's body may be replaced by a copy in `arena` (see sw_feed_signs()).
- * *env is filled in if the event has a feed or a sequence number. */
+ * offer, if it is not. The offer's body may be replaced by a copy in `arena` (see
+ * sw_feed_set_actor()). *env is filled in if the event has a feed or a sequence number. */
 bool sw_service_admits(struct sw_service *p, struct sw_offer *o, struct sw_envelope *env,
                        struct sw_arena *arena);
 

@@ -6,45 +6,45 @@
 
 /* ---- parameters ----------------------------------------------------------------------------- */
 
-void sw_put_cell(struct sw_use *u, struct sw_cell v)
+void sw_put_cell(struct sw_store_cursor *u, struct sw_cell v)
 {
     SW_ASSERT(u->n < SW_CELLS);
     u->cell[u->n++] = v;
 }
 
-void sw_put_int(struct sw_use *u, int64_t i)
+void sw_put_int(struct sw_store_cursor *u, int64_t i)
 {
     sw_put_cell(u, (struct sw_cell){.kind = SW_CELL_INT, .i = i});
 }
 
-void sw_put_real(struct sw_use *u, double d)
+void sw_put_real(struct sw_store_cursor *u, double d)
 {
     sw_put_cell(u, (struct sw_cell){.kind = SW_CELL_REAL, .d = d});
 }
 
-void sw_put_str(struct sw_use *u, struct sw_str s)
+void sw_put_str(struct sw_store_cursor *u, struct sw_str s)
 {
     sw_put_cell(u, (struct sw_cell){.kind = SW_CELL_TEXT, .s = s});
 }
 
-void sw_put_blob(struct sw_use *u, struct sw_str s)
+void sw_put_blob(struct sw_store_cursor *u, struct sw_str s)
 {
     sw_put_cell(u, (struct sw_cell){.kind = SW_CELL_BYTES, .s = s});
 }
 
-void sw_put_int_or_null(struct sw_use *u, int64_t i)
+void sw_put_int_or_null(struct sw_store_cursor *u, int64_t i)
 {
     sw_put_cell(u, (struct sw_cell){.kind = i != 0 ? SW_CELL_INT : SW_CELL_NULL, .i = i});
 }
 
-void sw_put_str_or_null(struct sw_use *u, struct sw_str s)
+void sw_put_str_or_null(struct sw_store_cursor *u, struct sw_str s)
 {
     sw_put_cell(u, (struct sw_cell){.kind = s.n != 0 ? SW_CELL_TEXT : SW_CELL_NULL, .s = s});
 }
 
 /* ---- rows ----------------------------------------------------------------------------------- */
 
-bool sw_use_row(struct sw_use *u)
+bool sw_cursor_next(struct sw_store_cursor *u)
 {
     u->next = 0;
     if (u->active_deadline != NULL)
@@ -52,48 +52,48 @@ bool sw_use_row(struct sw_use *u)
     return u->backend->row(u);
 }
 
-enum sw_code sw_use_end(struct sw_use *u, struct sw_err *err)
+enum sw_code sw_cursor_end(struct sw_store_cursor *u, struct sw_err *err)
 {
     if (u->active_deadline != NULL)
         *u->active_deadline = 0; /* a later backup on this connection must not time out */
     return u->backend->end(u, err);
 }
 
-enum sw_code sw_cursor_finish(struct sw_use *u, enum sw_code rc, struct sw_err *err)
+enum sw_code sw_cursor_finish(struct sw_store_cursor *u, enum sw_code rc, struct sw_err *err)
 {
-    enum sw_code end = sw_use_end(u, rc == SW_OK ? err : NULL);
+    enum sw_code end = sw_cursor_end(u, rc == SW_OK ? err : NULL);
 
     return rc == SW_OK ? end : rc;
 }
 
-enum sw_code sw_cursor_run(struct sw_use *u, struct sw_err *err)
+enum sw_code sw_cursor_run(struct sw_store_cursor *u, struct sw_err *err)
 {
-    while (sw_use_row(u)) {}
-    return sw_use_end(u, err);
+    while (sw_cursor_next(u)) {}
+    return sw_cursor_end(u, err);
 }
 
-static const struct sw_cell *get(struct sw_use *u)
+static const struct sw_cell *get(struct sw_store_cursor *u)
 {
     static const struct sw_cell none = {.kind = SW_CELL_NULL};
 
     return u->next < u->n ? &u->cell[u->next++] : &none;
 }
 
-int64_t sw_get_int(struct sw_use *u)
+int64_t sw_get_int(struct sw_store_cursor *u)
 {
     const struct sw_cell *v = get(u);
 
     return v->kind == SW_CELL_INT ? v->i : 0;
 }
 
-double sw_get_real(struct sw_use *u)
+double sw_get_real(struct sw_store_cursor *u)
 {
     const struct sw_cell *v = get(u);
 
     return v->kind == SW_CELL_REAL ? v->d : 0;
 }
 
-struct sw_str sw_get_str(struct sw_use *u)
+struct sw_str sw_get_str(struct sw_store_cursor *u)
 {
     const struct sw_cell *v = get(u);
 
@@ -126,7 +126,7 @@ struct sw_str sw_message_id(int64_t rowid, char out[MESSAGE_ID_SIZE])
     return (struct sw_str){out, (size_t)n};
 }
 
-struct sw_input sw_get_input(struct sw_use *u)
+struct sw_input sw_get_input(struct sw_store_cursor *u)
 {
     struct sw_input in;
 
@@ -137,7 +137,7 @@ struct sw_input sw_get_input(struct sw_use *u)
     return in;
 }
 
-struct sw_step_row sw_get_step(struct sw_use *u)
+struct sw_step_row sw_get_step(struct sw_store_cursor *u)
 {
     struct sw_step_row s;
 
@@ -151,7 +151,7 @@ struct sw_step_row sw_get_step(struct sw_use *u)
     return s;
 }
 
-struct sw_outbox_row sw_get_outbox(struct sw_use *u, char id[MESSAGE_ID_SIZE])
+struct sw_outbox_row sw_get_outbox(struct sw_store_cursor *u, char id[MESSAGE_ID_SIZE])
 {
     struct sw_outbox_row r = {.attempts = 0};
     struct sw_message_row *m = &r.message;
@@ -170,34 +170,34 @@ struct sw_outbox_row sw_get_outbox(struct sw_use *u, char id[MESSAGE_ID_SIZE])
     return r;
 }
 
-enum sw_code sw_cursor_read_bundle(struct sw_use *u, struct sw_str digest, struct sw_buf *out,
-                                   struct sw_err *err)
+enum sw_code sw_cursor_read_bundle(struct sw_store_cursor *u, struct sw_str digest,
+                                   struct sw_buf *out, struct sw_err *err)
 {
     bool found;
     enum sw_code rc;
 
     sw_put_str(u, digest);
-    found = sw_use_row(u);
+    found = sw_cursor_next(u);
     if (found)
         sw_buf_str(out, sw_get_str(u));
-    rc = sw_use_end(u, err);
+    rc = sw_cursor_end(u, err);
     if (rc == SW_OK && !found)
         rc = sw_fail(err, SW_ENOTFOUND, _("the log has no rules with digest %.*s"),
                      SW_STR_ARG(digest));
     return rc;
 }
 
-enum sw_code sw_use_meta(struct sw_use *u, const char *name, void *out, size_t size, bool *found,
-                         struct sw_err *err)
+enum sw_code sw_cursor_read_meta(struct sw_store_cursor *u, const char *name, void *out,
+                                 size_t size, bool *found, struct sw_err *err)
 {
     *found = false;
     sw_put_str(u, sw_str(name));
-    if (sw_use_row(u)) {
+    if (sw_cursor_next(u)) {
         struct sw_str value = sw_get_str(u);
 
         *found = value.n == size;
         if (*found)
             memcpy(out, value.p, size);
     }
-    return sw_use_end(u, err);
+    return sw_cursor_end(u, err);
 }

@@ -29,20 +29,20 @@ enum sw_code sw_query_erased(struct sw_query *q, int64_t after,
                              void (*row)(void *ctx, const struct sw_erased_row *r), void *ctx,
                              struct sw_err *err)
 {
-    struct sw_use u = sw_query_scan(q, QUERY_ERASURES);
+    struct sw_store_cursor u = sw_query_scan(q, QUERY_ERASURES);
     struct sw_arena arena = {0};
     struct sw_erased_row r;
     enum sw_code rc;
 
     sw_put_int(&u, after);
-    while (sw_use_row(&u)) {
+    while (sw_cursor_next(&u)) {
         struct sw_input in = sw_get_input(&u);
 
         if (read_row(&arena, &in, &r))
             row(ctx, &r);
         sw_arena_reset(&arena);
     }
-    rc = sw_use_end(&u, err);
+    rc = sw_cursor_end(&u, err);
     sw_arena_free(&arena);
     return rc;
 }

@@ -52,14 +52,14 @@ void sw_query_close(struct sw_query *q)
 
 enum sw_code sw_query_begin(struct sw_query *q, struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, QUERY_HOLD);
+    struct sw_store_cursor u = sw_query_cursor(q, QUERY_HOLD);
 
     return sw_cursor_run(&u, err);
 }
 
 void sw_query_end(struct sw_query *q)
 {
-    struct sw_use u = sw_query_use(q, QUERY_RELEASE);
+    struct sw_store_cursor u = sw_query_cursor(q, QUERY_RELEASE);
 
     (void)sw_cursor_run(&u, NULL);
 }
@@ -74,17 +74,17 @@ void sw_query_limit(struct sw_query *q, sw_time limit)
     q->limit = limit;
 }
 
-struct sw_use sw_query_scan(struct sw_query *q, enum sw_query_id query)
+struct sw_store_cursor sw_query_scan(struct sw_query *q, enum sw_query_id query)
 {
-    return (struct sw_use){.backend = q->backend,
-                           .reader = q->reader,
-                           .query = (int)query,
-                           .active_deadline = &q->deadline};
+    return (struct sw_store_cursor){.backend = q->backend,
+                                    .reader = q->reader,
+                                    .query = (int)query,
+                                    .active_deadline = &q->deadline};
 }
 
-struct sw_use sw_query_use(struct sw_query *q, enum sw_query_id query)
+struct sw_store_cursor sw_query_cursor(struct sw_query *q, enum sw_query_id query)
 {
-    struct sw_use u = sw_query_scan(q, query);
+    struct sw_store_cursor u = sw_query_scan(q, query);
 
     u.deadline = sw_monotonic() + q->limit;
     return u;
@@ -97,7 +97,7 @@ static int64_t rows_of(uint32_t limit)
 
 /* ---- cases and their steps ------------------------------------------------------------------ */
 
-struct sw_case_row sw_query_get_case(struct sw_use *u)
+struct sw_case_row sw_query_get_case(struct sw_store_cursor *u)
 {
     struct sw_case_row c = {.number = sw_get_int(u)};
     struct sw_str *const text[] = {&c.household, &c.area,    &c.place, &c.name,   &c.state,
@@ -116,7 +116,7 @@ enum sw_code sw_query_cases(struct sw_query *q, const struct sw_case_filter *f,
                             void (*row)(void *ctx, const struct sw_case_row *c), void *ctx,
                             struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, f->open_only ? QUERY_CASES_OPEN : QUERY_CASES);
+    struct sw_store_cursor u = sw_query_cursor(q, f->open_only ? QUERY_CASES_OPEN : QUERY_CASES);
 
     sw_put_int(&u, f->before == 0 ? INT64_MAX : f->before);
     sw_put_str(&u, f->state);
@@ -132,60 +132,60 @@ enum sw_code sw_query_cases(struct sw_query *q, const struct sw_case_filter *f,
     sw_put_str(&u, f->name);
     sw_put_str(&u, f->rules);
     sw_put_str(&u, f->outcome);
-    while (sw_use_row(&u)) {
+    while (sw_cursor_next(&u)) {
         struct sw_case_row c = sw_query_get_case(&u);
 
         c.owner_name = sw_get_str(&u);
         c.is_held = sw_get_int(&u) != 0;
         row(ctx, &c);
     }
-    return sw_use_end(&u, err);
+    return sw_cursor_end(&u, err);
 }
 
 enum sw_code sw_query_all_cases(struct sw_query *q,
                                 void (*row)(void *ctx, const struct sw_case_row *c), void *ctx,
                                 struct sw_err *err)
 {
-    struct sw_use u = sw_query_scan(q, QUERY_ROWS);
+    struct sw_store_cursor u = sw_query_scan(q, QUERY_ALL_CASES);
 
-    while (sw_use_row(&u)) {
+    while (sw_cursor_next(&u)) {
         struct sw_case_row c = sw_query_get_case(&u);
 
         row(ctx, &c);
     }
-    return sw_use_end(&u, err);
+    return sw_cursor_end(&u, err);
 }
 
 enum sw_code sw_query_all_missed(struct sw_query *q,
                                  void (*row)(void *ctx, const struct sw_task_row *m), void *ctx,
                                  struct sw_err *err)
 {
-    struct sw_use u = sw_query_scan(q, QUERY_MISSED);
+    struct sw_store_cursor u = sw_query_scan(q, QUERY_MISSED);
 
-    while (sw_use_row(&u)) {
+    while (sw_cursor_next(&u)) {
         struct sw_task_row m = sw_query_get_task(&u);
 
         row(ctx, &m);
     }
-    return sw_use_end(&u, err);
+    return sw_cursor_end(&u, err);
 }
 
 enum sw_code sw_query_case(struct sw_query *q, int64_t number,
                            void (*row)(void *ctx, const struct sw_case_row *c), void *ctx,
                            struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, QUERY_CASE);
+    struct sw_store_cursor u = sw_query_cursor(q, QUERY_CASE);
     bool found = false;
     enum sw_code rc;
 
     sw_put_int(&u, number);
-    while (sw_use_row(&u)) {
+    while (sw_cursor_next(&u)) {
         struct sw_case_row c = sw_query_get_case(&u);
 
         found = true;
         row(ctx, &c);
     }
-    rc = sw_use_end(&u, err);
+    rc = sw_cursor_end(&u, err);
     return rc == SW_OK && !found
                ? sw_fail(err, SW_ENOTFOUND, _("there is no case %lld"), (long long)number)
                : rc;
@@ -195,31 +195,31 @@ enum sw_code sw_query_steps(struct sw_query *q, int64_t number,
                             void (*row)(void *ctx, const struct sw_step_row *s), void *ctx,
                             struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, QUERY_STEPS);
+    struct sw_store_cursor u = sw_query_cursor(q, QUERY_STEPS);
 
     sw_put_int(&u, number);
-    while (sw_use_row(&u)) {
+    while (sw_cursor_next(&u)) {
         struct sw_step_row s = sw_get_step(&u);
 
         row(ctx, &s);
     }
-    return sw_use_end(&u, err);
+    return sw_cursor_end(&u, err);
 }
 
 enum sw_code sw_query_newest_steps(struct sw_query *q, int64_t number, uint32_t most,
                                    void (*row)(void *ctx, const struct sw_step_row *s), void *ctx,
                                    struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, QUERY_STEPS_NEWEST);
+    struct sw_store_cursor u = sw_query_cursor(q, QUERY_STEPS_NEWEST);
 
     sw_put_int(&u, number);
     sw_put_int(&u, most);
-    while (sw_use_row(&u)) {
+    while (sw_cursor_next(&u)) {
         struct sw_step_row s = sw_get_step(&u);
 
         row(ctx, &s);
     }
-    return sw_use_end(&u, err);
+    return sw_cursor_end(&u, err);
 }
 
 /* ---- messages ------------------------------------------------------------------------------- */
@@ -233,7 +233,8 @@ static enum sw_query_id queue_text(const struct sw_queue_filter *f)
     return f->status.n > 0 ? QUERY_QUEUE_STATUS : QUERY_QUEUE;
 }
 
-void sw_query_get_message(struct sw_use *u, char id[MESSAGE_ID_SIZE], struct sw_queue_row *r)
+void sw_query_get_message(struct sw_store_cursor *u, char id[MESSAGE_ID_SIZE],
+                          struct sw_queue_row *r)
 {
     r->out = sw_get_outbox(u, id);
     r->status = sw_get_str(u);
@@ -248,12 +249,12 @@ enum sw_code sw_query_queue(struct sw_query *q, const struct sw_queue_filter *f,
     int64_t before = f->before.n == 0 ? INT64_MAX : sw_message_rowid(f->before);
     char id[MESSAGE_ID_SIZE];
     struct sw_queue_row r;
-    struct sw_use u;
+    struct sw_store_cursor u;
 
     if (before == 0)
         return sw_fail(err, SW_EINVALID, _("\"%.*s\" is no message id (input-number)"),
                        SW_STR_ARG(f->before));
-    u = sw_query_use(q, queue_text(f));
+    u = sw_query_cursor(q, queue_text(f));
     sw_put_int(&u, before);
     sw_put_str(&u, f->gateway);
     sw_put_str(&u, f->status);
@@ -261,30 +262,30 @@ enum sw_code sw_query_queue(struct sw_query *q, const struct sw_queue_filter *f,
     sw_put_int(&u, f->waiting_only);
     sw_put_int(&u, rows_of(f->limit));
     sw_put_str(&u, f->to);
-    while (sw_use_row(&u)) {
+    while (sw_cursor_next(&u)) {
         sw_query_get_message(&u, id, &r);
         row(ctx, &r);
     }
-    return sw_use_end(&u, err);
+    return sw_cursor_end(&u, err);
 }
 
 enum sw_code sw_query_message(struct sw_query *q, struct sw_str id,
                               void (*row)(void *ctx, const struct sw_queue_row *m), void *ctx,
                               struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, QUERY_MESSAGE);
+    struct sw_store_cursor u = sw_query_cursor(q, QUERY_MESSAGE);
     char id_buffer[MESSAGE_ID_SIZE];
     struct sw_queue_row r;
     bool found = false;
     enum sw_code rc;
 
     sw_put_int(&u, sw_message_rowid(id));
-    while (sw_use_row(&u)) {
+    while (sw_cursor_next(&u)) {
         sw_query_get_message(&u, id_buffer, &r);
         found = true;
         row(ctx, &r);
     }
-    rc = sw_use_end(&u, err);
+    rc = sw_cursor_end(&u, err);
     return rc == SW_OK && !found
                ? sw_fail(err, SW_ENOTFOUND, _("there is no message %.*s"), SW_STR_ARG(id))
                : rc;
@@ -296,18 +297,18 @@ enum sw_code sw_query_input(struct sw_query *q, int64_t seq,
                             void (*row)(void *ctx, const struct sw_input *in), void *ctx,
                             struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, QUERY_INPUT);
+    struct sw_store_cursor u = sw_query_cursor(q, QUERY_INPUT);
     bool found = false;
     struct sw_input in;
     enum sw_code rc;
 
     sw_put_int(&u, seq);
-    while (sw_use_row(&u)) {
+    while (sw_cursor_next(&u)) {
         in = sw_get_input(&u);
         found = true;
         row(ctx, &in);
     }
-    rc = sw_use_end(&u, err);
+    rc = sw_cursor_end(&u, err);
     return rc == SW_OK && !found
                ? sw_fail(err, SW_ENOTFOUND, _("there is no input %lld"), (long long)seq)
                : rc;
@@ -317,29 +318,29 @@ enum sw_code sw_query_log(struct sw_query *q, int64_t after,
                           void (*row)(void *ctx, const struct sw_input *in), void *ctx,
                           struct sw_err *err)
 {
-    struct sw_use u = sw_query_scan(q, QUERY_LOG);
+    struct sw_store_cursor u = sw_query_scan(q, QUERY_LOG);
 
     sw_put_int(&u, after);
-    while (sw_use_row(&u)) {
+    while (sw_cursor_next(&u)) {
         struct sw_input in = sw_get_input(&u);
 
         row(ctx, &in);
     }
-    return sw_use_end(&u, err);
+    return sw_cursor_end(&u, err);
 }
 
 enum sw_code sw_query_pos(struct sw_query *q, int64_t *pos, struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, QUERY_END);
+    struct sw_store_cursor u = sw_query_cursor(q, QUERY_END);
 
-    *pos = sw_use_row(&u) ? sw_get_int(&u) : 0;
-    return sw_use_end(&u, err);
+    *pos = sw_cursor_next(&u) ? sw_get_int(&u) : 0;
+    return sw_cursor_end(&u, err);
 }
 
 enum sw_code sw_query_bundle(struct sw_query *q, struct sw_str digest, struct sw_buf *out,
                              struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, QUERY_BUNDLE);
+    struct sw_store_cursor u = sw_query_cursor(q, QUERY_BUNDLE);
 
     return sw_cursor_read_bundle(&u, digest, out, err);
 }
@@ -348,13 +349,13 @@ enum sw_code sw_query_activations(struct sw_query *q, int64_t before, uint32_t l
                                   void (*row)(void *ctx, const struct sw_activation *a), void *ctx,
                                   struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, QUERY_ACTIVATIONS);
+    struct sw_store_cursor u = sw_query_cursor(q, QUERY_ACTIVATIONS);
     struct sw_activation a;
     struct sw_str *const text[] = {&a.digest, &a.version, &a.origin, &a.by, &a.reason, &a.preview};
 
     sw_put_int(&u, before == 0 ? INT64_MAX : before);
     sw_put_int(&u, rows_of(limit));
-    while (sw_use_row(&u)) {
+    while (sw_cursor_next(&u)) {
         a.number = sw_get_int(&u);
         a.seq = sw_get_int(&u);
         a.at = sw_get_int(&u);
@@ -362,29 +363,30 @@ enum sw_code sw_query_activations(struct sw_query *q, int64_t before, uint32_t l
             *text[i] = sw_get_str(&u);
         row(ctx, &a);
     }
-    return sw_use_end(&u, err);
+    return sw_cursor_end(&u, err);
 }
 
-enum sw_code sw_query_traces(struct sw_query *q, const struct sw_trace_row *like, uint32_t limit,
-                             void (*row)(void *ctx, const struct sw_trace_row *t), void *ctx,
-                             struct sw_err *err)
+enum sw_code sw_query_audit(struct sw_query *q, const struct sw_audit_row *like, uint32_t limit,
+                            void (*row)(void *ctx, const struct sw_audit_row *t), void *ctx,
+                            struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, like->subject.n == 0 ? QUERY_AUDIT : QUERY_AUDIT_OF);
-    struct sw_trace_row t;
+    struct sw_store_cursor u =
+        sw_query_cursor(q, like->subject.n == 0 ? QUERY_AUDIT : QUERY_AUDIT_OF);
+    struct sw_audit_row t;
     struct sw_str *const text[] = {&t.kind, &t.subject, &t.by, &t.data};
 
     sw_put_str(&u, like->kind);
     sw_put_str(&u, like->subject);
     sw_put_int(&u, like->seq == 0 ? INT64_MAX : like->seq);
     sw_put_int(&u, rows_of(limit));
-    while (sw_use_row(&u)) {
+    while (sw_cursor_next(&u)) {
         t.seq = sw_get_int(&u);
         t.at = sw_get_int(&u);
         for (size_t i = 0; i < SW_COUNTOF(text); i++)
             *text[i] = sw_get_str(&u);
         row(ctx, &t);
     }
-    return sw_use_end(&u, err);
+    return sw_cursor_end(&u, err);
 }
 
 /* ---- rejected inputs, tasks and totals ------------------------------------------------------ */
@@ -393,7 +395,7 @@ enum sw_code sw_query_rejected(struct sw_query *q, const struct sw_rejected_filt
                                void (*row)(void *ctx, const struct sw_rejected_row *r), void *ctx,
                                struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, QUERY_REJECTED);
+    struct sw_store_cursor u = sw_query_cursor(q, QUERY_REJECTED);
     struct sw_rejected_row r;
 
     sw_put_int(&u, rows_of(f->limit));
@@ -403,7 +405,7 @@ enum sw_code sw_query_rejected(struct sw_query *q, const struct sw_rejected_filt
     sw_put_str(&u, f->reason);
     sw_put_int(&u, f->since);
     sw_put_int(&u, f->open_only);
-    while (sw_use_row(&u)) {
+    while (sw_cursor_next(&u)) {
         r.at = sw_get_int(&u);
         r.endpoint = sw_get_str(&u);
         r.reason = sw_get_str(&u);
@@ -417,10 +419,10 @@ enum sw_code sw_query_rejected(struct sw_query *q, const struct sw_rejected_filt
         r.note = sw_get_str(&u);
         row(ctx, &r);
     }
-    return sw_use_end(&u, err);
+    return sw_cursor_end(&u, err);
 }
 
-struct sw_task_row sw_query_get_task(struct sw_use *u)
+struct sw_task_row sw_query_get_task(struct sw_store_cursor *u)
 {
     struct sw_task_row t = {0};
 
@@ -437,16 +439,16 @@ enum sw_code sw_query_tasks(struct sw_query *q, bool all, uint32_t limit,
                             void (*row)(void *ctx, const struct sw_task_row *t), void *ctx,
                             struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, QUERY_TASKS);
+    struct sw_store_cursor u = sw_query_cursor(q, QUERY_TASKS);
 
     sw_put_int(&u, rows_of(limit));
     sw_put_int(&u, all);
-    while (sw_use_row(&u)) {
+    while (sw_cursor_next(&u)) {
         struct sw_task_row t = sw_query_get_task(&u);
 
         row(ctx, &t);
     }
-    return sw_use_end(&u, err);
+    return sw_cursor_end(&u, err);
 }
 
 enum sw_code sw_query_counts(struct sw_query *q,
@@ -458,14 +460,14 @@ enum sw_code sw_query_counts(struct sw_query *q,
     enum sw_code rc = SW_OK;
 
     for (size_t i = 0; rc == SW_OK && i < SW_COUNTOF(counts); i++) {
-        struct sw_use u = sw_query_use(q, counts[i]);
+        struct sw_store_cursor u = sw_query_cursor(q, counts[i]);
 
-        while (sw_use_row(&u)) {
+        while (sw_cursor_next(&u)) {
             struct sw_str name = sw_get_str(&u);
 
             row(ctx, name, sw_get_int(&u));
         }
-        rc = sw_use_end(&u, err);
+        rc = sw_cursor_end(&u, err);
     }
     return rc;
 }
@@ -475,11 +477,12 @@ enum sw_code sw_query_counts(struct sw_query *q,
 enum sw_code sw_query_check(struct sw_query *q, void (*row)(void *ctx, struct sw_str finding),
                             void *ctx, struct sw_err *err)
 {
-    struct sw_use u = sw_query_scan(q, q->is_earlier ? QUERY_INTEGRITY_EARLIER : QUERY_INTEGRITY);
+    struct sw_store_cursor u =
+        sw_query_scan(q, q->is_earlier ? QUERY_INTEGRITY_EARLIER : QUERY_INTEGRITY);
 
-    while (sw_use_row(&u))
+    while (sw_cursor_next(&u))
         row(ctx, sw_get_str(&u));
-    return sw_use_end(&u, err);
+    return sw_cursor_end(&u, err);
 }
 
 enum sw_code sw_query_backup(struct sw_query *q, const char *to, struct sw_err *err)

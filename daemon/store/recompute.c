@@ -6,15 +6,15 @@
 #include <shouwang/store/record.h>
 
 struct recompute {
-    void (*row)(void *ctx, const struct sw_wrong *w);
+    void (*row)(void *ctx, const struct sw_discrepancy *w);
     void *ctx;
-    struct sw_use stored; /* cursor over the stored steps, advanced along with the log */
+    struct sw_store_cursor stored; /* cursor over the stored steps, advanced along with the log */
     bool stop;
 };
 
 static void wrong(struct recompute *r, int64_t position, int64_t number, const char *what)
 {
-    r->row(r->ctx, &(struct sw_wrong){position, number, sw_str(what)});
+    r->row(r->ctx, &(struct sw_discrepancy){position, number, sw_str(what)});
     r->stop = true;
 }
 
@@ -22,7 +22,7 @@ static void wrong(struct recompute *r, int64_t position, int64_t number, const c
 
 static bool next_stored(struct recompute *r, int64_t *position, struct sw_step_row *s)
 {
-    if (!sw_use_row(&r->stored))
+    if (!sw_cursor_next(&r->stored))
         return false;
     *position = sw_get_int(&r->stored);
     *s = sw_get_step(&r->stored);
@@ -50,19 +50,20 @@ static void compare(struct recompute *r, const struct sw_step_row *made)
  * valid, but this version might decide differently. */
 static enum sw_code check_programs(struct sw_query *q, struct sw_err *err)
 {
-    struct sw_use u = sw_query_scan(q, QUERY_INPUTS);
+    struct sw_store_cursor u = sw_query_scan(q, QUERY_INPUTS);
     struct sw_buf last = {0};
     int64_t changes = 0;
     enum sw_code rc;
 
-    while (sw_use_row(&u)) {
+    while (sw_cursor_next(&u)) {
         if (sw_str_is(sw_get_str(&u), "inputs.program"))
             changes = sw_get_int(&u);
     }
-    rc = sw_use_end(&u, err);
+    rc = sw_cursor_end(&u, err);
     if (rc == SW_OK)
         rc = sw_query_program(q, &last, err);
-    if (rc == SW_OK && (changes > 0 || !sw_str_starts(sw_buf_view(&last), sw_str(sw_program))))
+    if (rc == SW_OK &&
+        (changes > 0 || !sw_str_starts(sw_buf_view(&last), sw_str(sw_code_fingerprint))))
         rc = sw_fail(err, SW_ENOTFOUND,
                      _("the steps were not compared with the log: other versions of the program "
                        "decided some of them; the record proves those"));
@@ -78,13 +79,13 @@ static void count_erased(void *ctx, const struct sw_erased_row *r)
 
 static enum sw_code check_whole(struct sw_query *q, struct sw_err *err)
 {
-    struct sw_use u = sw_query_scan(q, QUERY_FORGOTTEN);
+    struct sw_store_cursor u = sw_query_scan(q, QUERY_LAST_PURGE);
     size_t n = 0;
     enum sw_code rc;
 
-    while (sw_use_row(&u))
+    while (sw_cursor_next(&u))
         n += sw_get_int(&u) > 0;
-    rc = sw_use_end(&u, err);
+    rc = sw_cursor_end(&u, err);
     if (rc == SW_OK)
         rc = sw_query_erased(q, 0, count_erased, &n, err);
     if (rc == SW_OK && n > 0)
@@ -110,7 +111,7 @@ static bool on_input(void *ctx, bool accepted, const struct sw_effects *fx)
 }
 
 enum sw_code sw_query_recompute(struct sw_query *q,
-                                void (*row)(void *ctx, const struct sw_wrong *w), void *ctx,
+                                void (*row)(void *ctx, const struct sw_discrepancy *w), void *ctx,
                                 struct sw_err *err)
 {
     struct recompute r = {.row = row, .ctx = ctx};

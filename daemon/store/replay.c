@@ -20,9 +20,9 @@ enum {
 static enum sw_code read_meta(struct sw_query *q, const char *name, void *out, size_t size,
                               bool *found, struct sw_err *err)
 {
-    struct sw_use u = sw_query_scan(q, QUERY_META);
+    struct sw_store_cursor u = sw_query_scan(q, QUERY_META);
 
-    return sw_use_meta(&u, name, out, size, found, err);
+    return sw_cursor_read_meta(&u, name, out, size, found, err);
 }
 
 static enum sw_code fail_meta(const struct sw_query *q, const char *name, struct sw_err *err)
@@ -81,12 +81,12 @@ static enum sw_code read_rules(struct sw_query *q, struct sw_str digest, struct 
 static enum sw_code number_rules(struct sw_query *q, struct sw_ruleset *rules, int64_t seq,
                                  struct sw_err *err)
 {
-    struct sw_use u = sw_query_scan(q, QUERY_ACTIVATION);
+    struct sw_store_cursor u = sw_query_scan(q, QUERY_ACTIVATION);
 
     sw_put_int(&u, seq);
-    while (sw_use_row(&u))
-        sw_ruleset_number(rules, sw_get_int(&u));
-    return sw_use_end(&u, err);
+    while (sw_cursor_next(&u))
+        sw_ruleset_set_activation(rules, sw_get_int(&u));
+    return sw_cursor_end(&u, err);
 }
 
 /* ---- the log -------------------------------------------------------------------------------- */
@@ -117,8 +117,8 @@ static void load_own_events(struct sw_replay *r, int64_t seq)
 {
     while (r->has_event && r->events.cell[0].i <= seq) {
         if (r->events.cell[0].i == seq)
-            sw_engine_recall(r->engine, SW_KEPT_EVENTS, r->events.cell);
-        r->has_event = sw_use_row(&r->events);
+            sw_engine_load_row(r->engine, SW_PERSISTED_EVENTS, r->events.cell);
+        r->has_event = sw_cursor_next(&r->events);
     }
 }
 
@@ -134,7 +134,7 @@ static enum sw_code apply(struct sw_replay *r, const struct sw_input *in, bool *
     if (r->engine == NULL)
         return sw_fail(r->err, SW_EBAD, _("the log does not begin with a ruleset"));
     if (r->facts_only) {
-        accepted = sw_engine_learn(r->engine, in);
+        accepted = sw_engine_replay(r->engine, in);
         load_own_events(r, in->seq);
     } else {
         sw_engine_set_legacy(r->engine, r->is_legacy);
@@ -149,17 +149,17 @@ static enum sw_code apply(struct sw_replay *r, const struct sw_input *in, bool *
 
 enum sw_code sw_replay_run(struct sw_replay *r)
 {
-    struct sw_use u = sw_query_scan(r->q, QUERY_LOG);
+    struct sw_store_cursor u = sw_query_scan(r->q, QUERY_LOG);
     enum sw_code rc = SW_OK;
     bool more = true;
     struct sw_input in;
 
     sw_put_int(&u, r->pos);
     if (r->facts_only) {
-        r->events = sw_query_scan(r->q, (enum sw_query_id)(QUERY_KEPT + SW_KEPT_EVENTS));
-        r->has_event = sw_use_row(&r->events);
+        r->events = sw_query_scan(r->q, (enum sw_query_id)(QUERY_PERSISTED + SW_PERSISTED_EVENTS));
+        r->has_event = sw_cursor_next(&r->events);
     }
-    while (rc == SW_OK && more && sw_use_row(&u)) {
+    while (rc == SW_OK && more && sw_cursor_next(&u)) {
         in = sw_get_input(&u);
         rc = apply(r, &in, &more);
     }
@@ -174,13 +174,13 @@ enum sw_code sw_replay_run(struct sw_replay *r)
 
 static enum sw_code load_table(struct sw_replay *r, size_t table, const char *name)
 {
-    struct sw_use u = sw_query_scan(r->q, (enum sw_query_id)(QUERY_KEPT + table));
+    struct sw_store_cursor u = sw_query_scan(r->q, (enum sw_query_id)(QUERY_PERSISTED + table));
     int64_t unknown = 0;
     enum sw_code rc;
 
-    while (sw_use_row(&u))
-        unknown += !sw_engine_recall(r->engine, table, u.cell);
-    rc = sw_use_end(&u, r->err);
+    while (sw_cursor_next(&u))
+        unknown += !sw_engine_load_row(r->engine, table, u.cell);
+    rc = sw_cursor_end(&u, r->err);
     if (rc == SW_OK && unknown > 0)
         rc = sw_fail(r->err, SW_EBAD,
                      _("database %s is damaged: %lld rows of the table %s name somebody "
@@ -193,26 +193,27 @@ static enum sw_code load_table(struct sw_replay *r, size_t table, const char *na
  * compile it. */
 static void load_shadow_rules(struct sw_replay *r)
 {
-    struct sw_str digest = sw_str(sw_engine_rules_before(r->engine));
+    struct sw_str digest = sw_str(sw_engine_shadow_digest(r->engine));
     struct sw_ruleset *rules = NULL;
     struct sw_err err;
 
     if (digest.n > 0 && read_rules(r->q, digest, &rules, &err) == SW_OK)
-        sw_engine_set_before(r->engine, rules);
+        sw_engine_set_shadow(r->engine, rules);
 }
 
 static enum sw_code load_decisions(struct sw_replay *r)
 {
-    struct sw_kept_shape shape;
+    struct sw_persisted_shape shape;
     enum sw_code rc = SW_OK;
 
-    for (size_t t = SW_KEPT_EVENTS + 1; rc == SW_OK && sw_kept_shape(t, &shape) > 0; t++) {
+    for (size_t t = SW_PERSISTED_EVENTS + 1; rc == SW_OK && sw_persisted_shape(t, &shape) > 0;
+         t++) {
         rc = load_table(r, t, shape.name);
-        if (rc == SW_OK && t == SW_KEPT_COUNTY)
+        if (rc == SW_OK && t == SW_PERSISTED_COUNTY)
             load_shadow_rules(r);
     }
     if (rc == SW_OK)
-        sw_engine_recalled(r->engine);
+        sw_engine_load_done(r->engine);
     return rc;
 }
 
@@ -220,24 +221,26 @@ static enum sw_code load_decisions(struct sw_replay *r)
  * row. */
 static enum sw_code has_stored_decisions(struct sw_replay *r, bool *is)
 {
-    struct sw_use u = sw_query_scan(r->q, (enum sw_query_id)(QUERY_KEPT + SW_KEPT_COUNTY));
+    struct sw_store_cursor u =
+        sw_query_scan(r->q, (enum sw_query_id)(QUERY_PERSISTED + SW_PERSISTED_COUNTY));
 
-    *is = sw_use_row(&u);
-    return sw_use_end(&u, r->err);
+    *is = sw_cursor_next(&u);
+    return sw_cursor_end(&u, r->err);
 }
 
 enum sw_code sw_query_program(struct sw_query *q, struct sw_buf *out, struct sw_err *err)
 {
-    struct sw_use u = sw_query_scan(q, (enum sw_query_id)(QUERY_KEPT + SW_KEPT_COUNTY));
-    struct sw_kept_shape s;
-    size_t n = sw_kept_shape(SW_KEPT_COUNTY, &s);
+    struct sw_store_cursor u =
+        sw_query_scan(q, (enum sw_query_id)(QUERY_PERSISTED + SW_PERSISTED_COUNTY));
+    struct sw_persisted_shape s;
+    size_t n = sw_persisted_shape(SW_PERSISTED_COUNTY, &s);
     size_t column = 0;
 
     for (size_t i = 0; i < n; i++)
         column = strcmp(s.column[i].name, "program") == 0 ? i : column;
-    while (sw_use_row(&u))
+    while (sw_cursor_next(&u))
         sw_buf_str(out, u.cell[column].s);
-    return sw_use_end(&u, err);
+    return sw_cursor_end(&u, err);
 }
 
 /* ---- loading the county --------------------------------------------------------------------- */
@@ -280,13 +283,13 @@ static enum sw_code load_snapshot(struct sw_replay *r, const char *path)
  * snapshot still holds their data. */
 static enum sw_code check_not_purged(struct sw_replay *r, bool *is_ours)
 {
-    struct sw_use u = sw_query_scan(r->q, QUERY_FORGOTTEN);
+    struct sw_store_cursor u = sw_query_scan(r->q, QUERY_LAST_PURGE);
     int64_t pos = 0;
 
-    while (sw_use_row(&u))
+    while (sw_cursor_next(&u))
         pos = sw_get_int(&u);
     *is_ours = *is_ours && (pos == 0 || r->pos > pos);
-    return sw_use_end(&u, r->err);
+    return sw_cursor_end(&u, r->err);
 }
 
 static void on_erased(void *ctx, const struct sw_erased_row *r)
@@ -300,24 +303,24 @@ static void on_erased(void *ctx, const struct sw_erased_row *r)
  * inputs, or if it predates a purge or an erasure. */
 static enum sw_code check_snapshot(struct sw_replay *r, int64_t *end)
 {
-    struct sw_use u = sw_query_scan(r->q, QUERY_END);
+    struct sw_store_cursor u = sw_query_scan(r->q, QUERY_END);
     bool is_ours = false;
     enum sw_code rc;
 
     *end = 0;
-    while (sw_use_row(&u))
+    while (sw_cursor_next(&u))
         *end = sw_get_int(&u);
-    rc = sw_use_end(&u, r->err);
+    rc = sw_cursor_end(&u, r->err);
     if (rc != SW_OK || r->engine == NULL)
         return rc;
     u = sw_query_scan(r->q, QUERY_INPUT);
     sw_put_int(&u, r->pos);
-    while (sw_use_row(&u)) {
+    while (sw_cursor_next(&u)) {
         struct sw_input in = sw_get_input(&u);
 
         is_ours = sw_engine_ends_with(r->engine, &in);
     }
-    rc = sw_use_end(&u, r->err);
+    rc = sw_cursor_end(&u, r->err);
     if (rc == SW_OK)
         rc = check_not_purged(r, &is_ours);
     if (rc == SW_OK && is_ours)
@@ -341,7 +344,7 @@ static enum sw_code replay_to_end(struct sw_replay *r)
     if (rc != SW_OK || (r->engine != NULL && r->pos == end))
         return rc; /* a snapshot at the end of the log is complete */
     if (r->engine != NULL && r->facts_only)
-        sw_engine_forget(r->engine);
+        sw_engine_clear_decisions(r->engine);
     r->is_legacy = !r->facts_only;
     rc = sw_replay_run(r);
     return rc == SW_OK && r->facts_only && r->engine != NULL ? load_decisions(r) : rc;

@@ -21,7 +21,7 @@ static void keep_first(void *ctx, struct sw_str problem)
         sw_buf_str(first, problem);
 }
 
-static void keep_first_wrong(void *ctx, const struct sw_wrong *wrong)
+static void keep_first_wrong(void *ctx, const struct sw_discrepancy *wrong)
 {
     keep_first(ctx, wrong->what);
 }
@@ -77,16 +77,17 @@ enum sw_code sw_backup_check(const char *path, sw_time *until, struct sw_err *er
 static enum sw_code read_fingerprint(struct sw_query *q, char fingerprint[SW_FINGERPRINT_SIZE],
                                      bool *holds_key, struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, QUERY_META);
+    struct sw_store_cursor u = sw_query_cursor(q, QUERY_META);
     struct sw_hash_key key;
     bool found = false;
-    enum sw_code rc = sw_use_meta(&u, "key", &key, sizeof(key), holds_key, err);
+    enum sw_code rc = sw_cursor_read_meta(&u, "key", &key, sizeof(key), holds_key, err);
 
     if (rc == SW_OK && *holds_key) {
         sw_key_fingerprint(&key, fingerprint);
     } else if (rc == SW_OK) {
-        u = sw_query_use(q, QUERY_META);
-        rc = sw_use_meta(&u, SW_FINGERPRINT_NAME, fingerprint, SW_FINGERPRINT_SIZE, &found, err);
+        u = sw_query_cursor(q, QUERY_META);
+        rc = sw_cursor_read_meta(&u, SW_FINGERPRINT_NAME, fingerprint, SW_FINGERPRINT_SIZE, &found,
+                                 err);
         if (rc == SW_OK && !found)
             rc = sw_fail(err, SW_EBAD, _("database %s is damaged: meta has no proper %s"), q->path,
                          "key");
@@ -141,7 +142,7 @@ static enum sw_code put_key(struct restoring *s, struct sw_err *err)
     sw_buf_free(&aside);
     if (rc == SW_OK)
         rc = sw_key_store(r->key_file, s->fingerprint, &s->key, err);
-    return rc == SW_OK ? sw_file_give(r->key_file, 0600, r->database, err) : rc;
+    return rc == SW_OK ? sw_file_inherit_owner(r->key_file, 0600, r->database, err) : rc;
 }
 
 /* Checks the backup, copies it to `copy`, deletes the snapshot and installs the key. The key comes

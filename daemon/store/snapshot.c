@@ -197,7 +197,7 @@ static void close_from(int first)
         close(fd);
 }
 
-void sw_leave_parent(int *fd, pid_t parent)
+void sw_child_prepare(int *fd, pid_t parent)
 {
     sigset_t none;
 
@@ -232,7 +232,7 @@ pid_t sw_snapshot_fork(const char *path, const struct sw_engine *e, int64_t seq,
     child = fork();
     if (child == 0) {
         s.err = NULL;
-        sw_leave_parent(&s.fd, parent);
+        sw_child_prepare(&s.fd, parent);
         _exit((int)write_to(&s, &h, e));
     }
     if (child < 0)

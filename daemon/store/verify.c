@@ -28,7 +28,7 @@ struct case_state {
 struct verify {
     struct sw_query *q;
     const struct sw_record_head *noted;
-    void (*row)(void *ctx, const struct sw_wrong *w);
+    void (*row)(void *ctx, const struct sw_discrepancy *w);
     void *ctx;
     struct case_state *case_state; /* indexed by case number */
     size_t cases, cap;
@@ -56,7 +56,7 @@ static void wrong(struct verify *v, int64_t position, int64_t number, const char
     va_start(ap, fmt);
     sw_buf_vprintf(&text, fmt, ap);
     va_end(ap);
-    v->row(v->ctx, &(struct sw_wrong){position, number, sw_buf_view(&text)});
+    v->row(v->ctx, &(struct sw_discrepancy){position, number, sw_buf_view(&text)});
     sw_buf_free(&text);
 }
 
@@ -66,13 +66,13 @@ enum sw_code sw_query_record(struct sw_query *q, int64_t number,
                              void (*row)(void *ctx, const struct sw_sealed_step *s), void *ctx,
                              struct sw_err *err)
 {
-    struct sw_use u =
-        number == 0 ? sw_query_scan(q, QUERY_RECORD) : sw_query_use(q, QUERY_RECORD_CASE);
+    struct sw_store_cursor u =
+        number == 0 ? sw_query_scan(q, QUERY_RECORD) : sw_query_cursor(q, QUERY_RECORD_CASE);
     struct sw_sealed_step s;
 
     if (number != 0)
         sw_put_int(&u, number);
-    while (sw_use_row(&u)) {
+    while (sw_cursor_next(&u)) {
         s.position = sw_get_int(&u);
         s.step = sw_get_step(&u);
         s.hash = sw_get_str(&u);
@@ -81,7 +81,7 @@ enum sw_code sw_query_record(struct sw_query *q, int64_t number,
         s.salt = sw_get_str(&u);
         row(ctx, &s);
     }
-    return sw_use_end(&u, err);
+    return sw_cursor_end(&u, err);
 }
 
 static struct sw_seal seal_of(struct sw_str bytes)
@@ -101,14 +101,14 @@ static bool is_seal(struct sw_str bytes, const struct sw_seal *seal)
 enum sw_code sw_query_record_head(struct sw_query *q, struct sw_record_head *out,
                                   struct sw_err *err)
 {
-    struct sw_use u = sw_query_scan(q, QUERY_RECORD_HEAD);
+    struct sw_store_cursor u = sw_query_scan(q, QUERY_RECORD_HEAD);
 
     *out = (struct sw_record_head){0};
-    if (sw_use_row(&u)) {
+    if (sw_cursor_next(&u)) {
         out->steps = sw_get_int(&u);
         out->link = seal_of(sw_get_str(&u));
     }
-    return sw_use_end(&u, err);
+    return sw_cursor_end(&u, err);
 }
 
 /* ---- messages ------------------------------------------------------------------------------- */
@@ -134,13 +134,13 @@ static bool was_erased(const struct verify *v, int64_t seq)
 
 static enum sw_code note_purges(struct verify *v)
 {
-    struct sw_use u = sw_query_scan(v->q, QUERY_FORGOTTEN);
+    struct sw_store_cursor u = sw_query_scan(v->q, QUERY_LAST_PURGE);
 
-    while (sw_use_row(&u)) {
+    while (sw_cursor_next(&u)) {
         if (sw_get_int(&u) > 0)
             *SW_ADD(v->erased) = 0;
     }
-    return sw_use_end(&u, v->err);
+    return sw_cursor_end(&u, v->err);
 }
 
 static void on_erased(void *ctx, const struct sw_erased_row *r)
@@ -178,13 +178,13 @@ static void check_message(struct verify *v, const struct sw_sealed_step *s,
                           const struct sw_json *data)
 {
     struct sw_str id = sw_json_text(data, "message");
-    struct sw_use u = sw_query_scan(v->q, QUERY_MESSAGE);
+    struct sw_store_cursor u = sw_query_scan(v->q, QUERY_MESSAGE);
     char id_buffer[MESSAGE_ID_SIZE];
     struct sw_queue_row r;
     const char *fault = N_("is gone");
 
     sw_put_int(&u, sw_message_rowid(id));
-    if (sw_use_row(&u)) {
+    if (sw_cursor_next(&u)) {
         struct sw_str left;
         int64_t seq = 0;
 
@@ -195,7 +195,7 @@ static void check_message(struct verify *v, const struct sw_sealed_step *s,
                     ? NULL
                     : message_fault(&r, data);
     }
-    if (sw_use_end(&u, v->err) != SW_OK)
+    if (sw_cursor_end(&u, v->err) != SW_OK)
         v->rc = v->err->code;
     else if (fault != NULL)
         wrong(v, s->position, s->step.number, _("message %.*s %s"), SW_STR_ARG(id), _(fault));
@@ -297,7 +297,7 @@ static void check_data(struct verify *v, const struct sw_sealed_step *s, struct 
     row = sw_json_text(data, "row");
     if (row.n == sizeof(k->row) - 1)
         memcpy(k->row, row.p, row.n);
-    if (sw_step_called(s->step.kind) == STEP_MESSAGE)
+    if (sw_step_by_name(s->step.kind) == STEP_MESSAGE)
         check_message(v, s, data);
     check_rules(v, s, data);
 }
@@ -306,12 +306,12 @@ static void check_data(struct verify *v, const struct sw_sealed_step *s, struct 
 
 static enum sw_code read_before(struct verify *v)
 {
-    struct sw_use u = sw_query_scan(v->q, QUERY_META);
+    struct sw_store_cursor u = sw_query_scan(v->q, QUERY_META);
 
     sw_put_str(&u, SW_STR(SW_RECORD_BEFORE));
-    if (sw_use_row(&u) && !sw_record_head_read(sw_get_str(&u), &v->before))
+    if (sw_cursor_next(&u) && !sw_record_head_read(sw_get_str(&u), &v->before))
         v->before = (struct sw_record_head){0};
-    return sw_use_end(&u, v->err);
+    return sw_cursor_end(&u, v->err);
 }
 
 /* Extends the chain in the format before version 8 by one step. Only the head of that chain is
@@ -419,9 +419,9 @@ static void check_case(struct verify *v, const struct sw_case_row *c)
 
 static void check_cases(struct verify *v)
 {
-    struct sw_use u = sw_query_scan(v->q, QUERY_ROWS);
+    struct sw_store_cursor u = sw_query_scan(v->q, QUERY_ALL_CASES);
 
-    while (v->rc == SW_OK && sw_use_row(&u)) {
+    while (v->rc == SW_OK && sw_cursor_next(&u)) {
         struct sw_case_row c = sw_query_get_case(&u);
 
         check_case(v, &c);
@@ -436,7 +436,7 @@ static void check_cases(struct verify *v)
 /* ---- entry point ---------------------------------------------------------------------------- */
 
 enum sw_code sw_query_verify(struct sw_query *q, const struct sw_record_head *noted,
-                             void (*row)(void *ctx, const struct sw_wrong *w), void *ctx,
+                             void (*row)(void *ctx, const struct sw_discrepancy *w), void *ctx,
                              struct sw_err *err)
 {
     struct verify v = {.q = q, .noted = noted, .row = row, .ctx = ctx, .err = err};

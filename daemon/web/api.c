@@ -225,7 +225,7 @@ static void push(struct sw_api_state *s, struct sw_exchange *x, const struct sw_
     *p = (struct callback){
         .number = p->number,
         .exchange = x,
-        .kind = inbound->kind == SW_INBOUND_REPLY ? SW_IN_REPLY : SW_IN_FATE,
+        .kind = inbound->kind == SW_INBOUND_REPLY ? SW_IN_REPLY : SW_IN_DELIVERY_REPORT,
         .awaited = inbound->n,
         .taken = inbound->n == 0,
         .status = inbound->status,
@@ -264,7 +264,7 @@ static void on_inbound(void *ctx, struct sw_exchange *x, const struct sw_http_in
         sw_exchange_answer(x, inbound.status, "text/plain; charset=utf-8", inbound.body);
         break;
     case SW_INBOUND_REPLY:
-    case SW_INBOUND_FATE: push(s, x, &inbound); break;
+    case SW_INBOUND_DELIVERY: push(s, x, &inbound); break;
     }
     sw_arena_free(&arena);
 }

@@ -406,7 +406,7 @@ static void on_events(void *ctx, struct sw_exchange *x, const struct sw_http_inc
     if (feed == NULL)
         return;
     if (!has_capacity(endpoint, feed->name, in->body.n)) {
-        sw_service_put_off(endpoint->conf.service, feed->name);
+        sw_service_count_wait(endpoint->conf.service, feed->name);
         send_problem(x, 429, _(overloaded));
         return;
     }
@@ -455,7 +455,7 @@ static void on_last(void *ctx, struct sw_exchange *x, const struct sw_http_incom
         sw_jw_member(&w, "feed", feed->name);
         sw_jw_member(&w, "source", feed->source);
         put_time(&w, "restored", restored, restored != 0);
-        put_time(&w, "send_again_from", sw_engine_send_again(e), restored != 0);
+        put_time(&w, "send_again_from", sw_engine_resend_from(e), restored != 0);
         sw_jw_member(&w, "missing",
                      sw_service_missing(endpoint->conf.service, feed->name, sw_buf_view(&source)));
         send_object(x, 200, &w);

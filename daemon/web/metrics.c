@@ -102,7 +102,7 @@ static uint64_t value_of(const struct member *m, const void *counts)
     return n;
 }
 
-#define ENDPOINT(m) offsetof(struct sw_door_counts, m)
+#define ENDPOINT(m) offsetof(struct sw_endpoint_counts, m)
 #define FEED(m)     offsetof(struct sw_feed_counts, m)
 #define GAPS(m)     offsetof(struct sw_gaps_row, m)
 #define COUNTY(m)   offsetof(struct sw_engine_counts, m)
@@ -248,9 +248,9 @@ static void put_latency(struct page *p, struct sw_str gateway, const struct sw_h
 
 /* Merges the queues of all gateways that are not configured into one named "", and returns the new
  * number of queues. Such names come from imported tables, so they could be any text. */
-static size_t merge_unconfigured(struct sw_lane_counts *queue, size_t n)
+static size_t merge_unconfigured(struct sw_gateway_counts *queue, size_t n)
 {
-    struct sw_lane_counts merged = {.gateway = SW_STR("")};
+    struct sw_gateway_counts merged = {.gateway = SW_STR("")};
     size_t count = 0;
 
     for (size_t i = 0; i < n; i++) {
@@ -259,7 +259,7 @@ static size_t merge_unconfigured(struct sw_lane_counts *queue, size_t n)
             continue;
         }
         merged.waiting += queue[i].waiting;
-        merged.ended[SW_FATE_EXPIRED] += queue[i].ended[SW_FATE_EXPIRED];
+        merged.ended[SW_DELIVERY_EXPIRED] += queue[i].ended[SW_DELIVERY_EXPIRED];
         merged.oldest = queue[i].oldest > merged.oldest ? queue[i].oldest : merged.oldest;
         merged.taken = queue[i].taken;
     }
@@ -270,25 +270,26 @@ static size_t merge_unconfigured(struct sw_lane_counts *queue, size_t n)
 
 static void put_gateways(struct page *p, const struct sw_api *api)
 {
-    static const enum sw_fate outcomes[] = {SW_FATE_ACCEPTED, SW_FATE_REJECTED, SW_FATE_UNFIT,
-                                            SW_FATE_EXPIRED,  SW_FATE_UNKNOWN,  SW_FATE_DROPPED};
+    static const enum sw_delivery_status outcomes[] = {SW_DELIVERY_ACCEPTED, SW_DELIVERY_REJECTED,
+                                                       SW_DELIVERY_UNFIT,    SW_DELIVERY_EXPIRED,
+                                                       SW_DELIVERY_UNKNOWN,  SW_DELIVERY_DROPPED};
     size_t n;
-    struct sw_lane_counts *queues = sw_outbox_count(api->outbox, &n);
-    const struct sw_lane_counts *end = queues + merge_unconfigured(queues, n);
+    struct sw_gateway_counts *queues = sw_outbox_count(api->outbox, &n);
+    const struct sw_gateway_counts *end = queues + merge_unconfigured(queues, n);
 
 #define PER_GATEWAY(name, type, help, value)                                                       \
     family(p, name, type, help);                                                                   \
-    for (const struct sw_lane_counts *q = queues; q < end; q++)                                    \
+    for (const struct sw_gateway_counts *q = queues; q < end; q++)                                 \
     sample(p, "gateway", q->gateway, (uint64_t)(value))
 
     family(p, "shouwang_messages", COUNTER, "Messages that left the outbox, by outcome.");
-    for (const struct sw_lane_counts *q = queues; q < end; q++) {
+    for (const struct sw_gateway_counts *q = queues; q < end; q++) {
         for (size_t k = 0; k < SW_COUNTOF(outcomes); k++)
-            sample2(p, "gateway", q->gateway, "outcome", sw_fate_words[outcomes[k]],
+            sample2(p, "gateway", q->gateway, "outcome", sw_delivery_status_names[outcomes[k]],
                     q->ended[outcomes[k]]);
     }
     family(p, "shouwang_message_attempts", COUNTER, "Attempts, by the class of the response.");
-    for (const struct sw_lane_counts *q = queues; q < end; q++) {
+    for (const struct sw_gateway_counts *q = queues; q < end; q++) {
         for (size_t k = 0; k < SW_ANSWER_CLASSES && q->answers[k].class != NULL; k++)
             sample2(p, "gateway", q->gateway, "class", q->answers[k].class, q->answers[k].n);
     }
@@ -303,7 +304,7 @@ static void put_gateways(struct page *p, const struct sw_api *api)
     PER_GATEWAY("shouwang_messages_oldest_seconds", GAUGE, "Age of the oldest waiting message.",
                 q->oldest > 0 ? q->oldest / SW_SECOND : 0);
     family(p, "shouwang_message_seconds", SUMMARY, "Time from an event's arrival to acceptance.");
-    for (const struct sw_lane_counts *q = queues; q < end; q++)
+    for (const struct sw_gateway_counts *q = queues; q < end; q++)
         put_latency(p, q->gateway, q->taken);
     free(queues);
 }

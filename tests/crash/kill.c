@@ -603,7 +603,7 @@ static void make_county(const char *build, const char *folder)
         die("rules");
 }
 
-static void on_wrong(void *ctx, const struct sw_wrong *w)
+static void on_wrong(void *ctx, const struct sw_discrepancy *w)
 {
     if (++*(size_t *)ctx <= 5)
         note("step %lld, case %lld: %.*s", (long long)w->position, (long long)w->number,

@@ -116,7 +116,7 @@ int main(int argc, char **argv)
     } kinds[] = {{"endless", endless}, {"deaf", deaf}, {"flood", flood},
                  {"lossy", lossy},     {"say", say},   {"hear", hear}};
 
-    context = sw_doors_context();
+    context = sw_endpoints_context();
     memset(bytes, 'x', sizeof(bytes));
     for (size_t i = 0; argc > 2 && i < SW_COUNTOF(kinds); i++) {
         if (strcmp(argv[1], kinds[i].name) == 0) {

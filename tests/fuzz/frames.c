@@ -22,7 +22,7 @@ static const char rules[] =
     "rules: [{rule: r, label: r, category: health, score: 10, message: m,\n"
     "         when: 'bill.paid.this_year().count() >= 1'}]\n";
 
-static struct sw_door_conf endpoint_conf = {.memory = 64 << 20, .credit = 100};
+static struct sw_endpoint_conf endpoint_conf = {.memory = 64 << 20, .credit = 100};
 static struct sw_router *router;
 static void *dealer[2];
 
@@ -58,7 +58,7 @@ static void open_endpoint(void)
 
     sw_log_level = SW_LOG_ERROR;
     endpoint_conf.loop = ev_default_loop(0);
-    endpoint_conf.zmq = sw_doors_context();
+    endpoint_conf.zmq = sw_endpoints_context();
     endpoint_conf.credentials = &all;
     open_service();
     router = sw_router_open(&endpoint_conf);
@@ -79,7 +79,7 @@ static void open_endpoint(void)
 static void talk(void *socket, struct sw_str text)
 {
     struct zframes answer = {0};
-    struct sw_door_counts counts;
+    struct sw_endpoint_counts counts;
     struct sw_str line;
     struct sw_str frame;
     uint64_t sent;

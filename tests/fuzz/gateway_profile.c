@@ -62,7 +62,7 @@ static void use_gateway(const struct sw_gateways *g, const struct sw_gateway *gw
     if (sw_gateway_request(gw, &attempt, &arena, &request, NULL, NULL) == SW_OK)
         SW_ASSERT(sw_str_starts(request.url, SW_STR("http")) || request.url.p[0] == '/');
     for (size_t i = 0; i < SW_COUNTOF(results); i++) {
-        sw_gateway_judge(gw, &attempt, &results[i], &arena, &o);
+        sw_gateway_classify(gw, &attempt, &results[i], &arena, &o);
         SW_ASSERT(o.answer != SW_ANSWER_ACCEPTED || results[i].end == SW_HTTP_ANSWERED);
         SW_ASSERT(o.wait >= 0 && (o.wait > 0 || o.answer != SW_ANSWER_RATE_LIMITED));
     }

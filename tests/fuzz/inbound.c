@@ -74,11 +74,11 @@ static void check_input(const struct sw_inbound *in, struct sw_arena *arena)
     struct sw_str detail;
 
     SW_ASSERT(sw_json_parse(arena, in->input[0], &v, NULL) == SW_OK);
-    id = sw_json_text(v, in->kind == SW_INBOUND_FATE ? "message" : "id");
+    id = sw_json_text(v, in->kind == SW_INBOUND_DELIVERY ? "message" : "id");
     SW_ASSERT(id.n > 0 && id.n <= 128 && memchr(id.p, '\n', id.n) == NULL);
     detail = sw_json_text(v, "detail");
     SW_ASSERT(detail.n == 0 || memmem(detail.p, detail.n, "hunter2", 7) == NULL);
-    if (in->kind == SW_INBOUND_FATE)
+    if (in->kind == SW_INBOUND_DELIVERY)
         SW_ASSERT(sw_json_text(v, "state").n > 0);
     else
         SW_ASSERT(sw_utf8_length(sw_json_text(v, "text")) <= 1000);
@@ -102,7 +102,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     r.body = rest;
     sw_gateways_inbound(gateways, &r, &arena, &in);
     SW_ASSERT(in.status >= 200 && in.status < 500);
-    if (in.kind == SW_INBOUND_REPLY || in.kind == SW_INBOUND_FATE)
+    if (in.kind == SW_INBOUND_REPLY || in.kind == SW_INBOUND_DELIVERY)
         check_input(&in, &arena);
     else
         SW_ASSERT(in.n == 0 && in.status >= 400);

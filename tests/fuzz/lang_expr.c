@@ -187,7 +187,7 @@ static bool no_value(void *ctx, unsigned bank, uint32_t slot, struct sw_buf *out
     return bank == COUNTY_P;
 }
 
-static void on_turn(void *ctx, enum sw_turn turn, struct sw_str source)
+static void on_turn(void *ctx, enum sw_time_trigger turn, struct sw_str source)
 {
     (void)ctx;
     (void)turn;
@@ -197,13 +197,13 @@ static void on_turn(void *ctx, enum sw_turn turn, struct sw_str source)
 /* Any program that compiles must have a read-back. */
 static void check_words(const struct sw_prog *p, bool is_points)
 {
-    const struct sw_reader names = {.value = no_value};
+    const struct sw_readback_hooks names = {.value = no_value};
     struct sw_buf out = {0};
 
-    (is_points ? sw_prog_read_points : sw_prog_read)(p, &names, &out);
+    (is_points ? sw_prog_describe_points : sw_prog_describe)(p, &names, &out);
     SW_ASSERT(out.n > 0 && sw_utf8_check(sw_buf_view(&out)) == out.n);
     sw_buf_free(&out);
-    sw_prog_turns(p, on_turn, NULL);
+    sw_prog_time_triggers(p, on_turn, NULL);
 }
 
 /* ---- texts ----------------------------------------------------------------------------------- */
@@ -221,7 +221,7 @@ static void try_rule(char how, struct sw_str text)
     uint32_t errors;
 
     begin_rules(&diag);
-    sw_lang_begin(c.l);
+    sw_lang_begin_rule(c.l);
     for (const char *name = "abcdefgh"; *name != '\0' && memchr(text.p, '\n', text.n) != NULL;
          name++) {
         sw_str_split(&text, '\n', &line);
@@ -235,7 +235,7 @@ static void try_rule(char how, struct sw_str text)
                             &diag);
     SW_ASSERT(p == NULL || diag.errors == errors);
     SW_ASSERT(p != NULL || diag.errors > 0);
-    sw_lang_end(c.l, &diag);
+    sw_lang_end_rule(c.l, &diag);
     sw_lang_seal(c.l);
     if (p != NULL)
         check_days(p);
@@ -260,7 +260,7 @@ static void run_cel(struct cel *e, struct sw_str text, bool unchecked)
                                            {.kind = SW_KDOUBLE, .d = -0.0}};
     static const char *const names[] = {"x", "a.s", "a.b.c"};
     struct sw_diag diag = {0};
-    struct sw_how how = {.unchecked = unchecked, .container = SW_STR("a.b")};
+    struct sw_compile_options how = {.unchecked = unchecked, .container = SW_STR("a.b")};
     struct sw_frame f = {.bank = {bank}, .budget = 100000, .arena = &e->arena};
 
     *e = (struct cel){.l = sw_lang_new(SW_LANG_CEL)};

@@ -83,7 +83,7 @@ static void describe(const struct sw_ruleset *rs)
     for (size_t i = 0; i < sw_ruleset_rules(rs); i++) {
         size_t before = out.n;
 
-        sw_rule_read(rs, i, &out);
+        sw_rule_describe(rs, i, &out);
         SW_ASSERT(out.n > before);
         sw_rule_explain(rs, i, TODAY, &out);
     }

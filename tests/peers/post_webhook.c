@@ -42,7 +42,7 @@ static void on_done(void *ctx, const struct sw_http_result *result)
     struct sw_arena arena = {0};
     struct sw_outcome o;
 
-    sw_gateway_judge(ctx, &attempt, result, &arena, &o);
+    sw_gateway_classify(ctx, &attempt, result, &arena, &o);
     puts(answers[o.answer]);
     sw_arena_free(&arena);
     ev_break(EV_DEFAULT, EVBREAK_ALL);

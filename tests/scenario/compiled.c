@@ -10,8 +10,8 @@ struct sw_ruleset *__real_sw_ruleset_build(struct sw_bundle *b, const char *dir,
                                            struct sw_diag *diag);
 struct sw_ruleset *__wrap_sw_ruleset_build(struct sw_bundle *b, const char *dir,
                                            struct sw_diag *diag);
-void __real_sw_rules_print(const struct sw_ruleset *rs, uint64_t *print);
-void __wrap_sw_rules_print(const struct sw_ruleset *rs, uint64_t *print);
+void __real_sw_rules_fingerprint(const struct sw_ruleset *rs, uint64_t *print);
+void __wrap_sw_rules_fingerprint(const struct sw_ruleset *rs, uint64_t *print);
 
 struct compiled {
     struct sw_buf packed;
@@ -39,12 +39,12 @@ struct sw_ruleset *__wrap_sw_ruleset_build(struct sw_bundle *b, const char *dir,
         sw_buf_free(&made.packed);
         return NULL;
     }
-    __real_sw_rules_print(made.rules, made.print);
+    __real_sw_rules_fingerprint(made.rules, made.print);
     *SW_ADD(known) = made;
     return sw_ruleset_ref(made.rules);
 }
 
-void __wrap_sw_rules_print(const struct sw_ruleset *rs, uint64_t *print)
+void __wrap_sw_rules_fingerprint(const struct sw_ruleset *rs, uint64_t *print)
 {
     for (size_t i = 0; i < known.n; i++) {
         if (known.at[i].rules == rs) {
@@ -52,5 +52,5 @@ void __wrap_sw_rules_print(const struct sw_ruleset *rs, uint64_t *print)
             return;
         }
     }
-    __real_sw_rules_print(rs, print);
+    __real_sw_rules_fingerprint(rs, print);
 }

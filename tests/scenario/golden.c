@@ -58,7 +58,7 @@ static void put_step(void *ctx, const struct sw_sealed_step *s)
 {
     struct record *r = ctx;
 
-    if (sw_step_called(s->step.kind) == STEP_MESSAGE)
+    if (sw_step_by_name(s->step.kind) == STEP_MESSAGE)
         return;
     sw_buf_printf(&r->text, "step %lld", (long long)s->step.number);
     put_time(r, s->step.at);

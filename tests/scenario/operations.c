@@ -41,7 +41,7 @@ void report_deliveries(struct play *p)
 
         snprintf(body, sizeof(body), "{\"message\":\"%s\",\"state\":\"%s\"}",
                  p->sent[p->n_reported].id, fails ? "failed" : "delivered");
-        offer(p, SW_IN_FATE, sw_str(body));
+        offer(p, SW_IN_DELIVERY_REPORT, sw_str(body));
     }
     p->ack = ack; /* `expect stored` is about the line's own input */
     memcpy(p->ack_text, text, sizeof(text));

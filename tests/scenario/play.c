@@ -545,12 +545,12 @@ static void do_import(struct play *p, struct sw_str *word, size_t n)
     sw_buf_printf(&path, "%s/%.*s", p->folder, SW_STR_ARG(word[1])); /* from a `table` line */
     if (access(path.p, F_OK) != 0) {
         sw_buf_clear(&path);
-        sw_file_beside(p->file, word[1], &path);
+        sw_file_resolve(p->file, word[1], &path);
     }
     if (sw_file_read(path.p, BYTES_MAX, &bytes, &err) != SW_OK)
         bail(p, err.text);
     if (n > 2)
-        sw_file_beside(p->file, word[2], &dir);
+        sw_file_resolve(p->file, word[2], &dir);
     if (!sw_layouts_load(n > 2 ? dir.p : p->rules, sw_ruleset_schema(p->ruleset), &all, &diag))
         bail(p, "the layouts of tables do not load");
     for (size_t i = 0; i < all.n && t == NULL; i++) {
@@ -613,7 +613,7 @@ static void do_delivery_status(struct play *p, struct sw_str *word, size_t n)
         sw_jw_member(&w, name, word[k]);
     }
     sw_jw_end(&w);
-    offer(p, SW_IN_FATE, sw_buf_view(&out));
+    offer(p, SW_IN_DELIVERY_REPORT, sw_buf_view(&out));
     sw_buf_free(&out);
 }
 
@@ -1072,7 +1072,7 @@ static bool expect_pending(struct play *p, struct sw_str *word, size_t n)
     sw_engine_count(sw_service_engine(p->service), &c);
     good = (int64_t)c.pending == want && (n <= 3 || (int64_t)c.pending_red == red);
     if (!good) {
-        put_list(p, &sw_list_parked, &list);
+        put_list(p, &sw_list_pending, &list);
         note("%.*s", SW_STR_ARG(sw_buf_view(&list)));
     }
     sw_buf_free(&list);
@@ -1821,7 +1821,7 @@ void run_line(struct play *p, char *line)
     report_deliveries(p);
 }
 
-static void on_wrong(void *ctx, const struct sw_wrong *w)
+static void on_wrong(void *ctx, const struct sw_discrepancy *w)
 {
     size_t *n = ctx;
 
@@ -1839,13 +1839,13 @@ static void on_finding(void *ctx, struct sw_str finding)
 /* Checks whether any data was removed by erasure or retention. */
 static bool has_forgotten(struct sw_query *q, struct sw_err *err)
 {
-    struct sw_use u = sw_query_use(q, QUERY_FORGOTTEN);
+    struct sw_store_cursor u = sw_query_cursor(q, QUERY_LAST_PURGE);
     struct sw_buf erased = {0};
     bool has = false;
 
-    while (sw_use_row(&u))
+    while (sw_cursor_next(&u))
         has = sw_get_int(&u) > 0;
-    if (sw_use_end(&u, err) == SW_OK && sw_query_erased(q, 0, on_erased, &erased, err) == SW_OK)
+    if (sw_cursor_end(&u, err) == SW_OK && sw_query_erased(q, 0, on_erased, &erased, err) == SW_OK)
         has |= erased.n > 0;
     sw_buf_free(&erased);
     return has;

@@ -5,7 +5,7 @@
 void play_next_program(void);
 
 char sw_version[16] = "0.0.0";
-char sw_program[17] = "0000000000000000";
+char sw_code_fingerprint[17] = "0000000000000000";
 
 void play_next_program(void)
 {
@@ -13,5 +13,5 @@ void play_next_program(void)
 
     upgrades++;
     snprintf(sw_version, sizeof(sw_version), "0.0.%u", upgrades);
-    snprintf(sw_program, sizeof(sw_program), "%016x", upgrades);
+    snprintf(sw_code_fingerprint, sizeof(sw_code_fingerprint), "%016x", upgrades);
 }

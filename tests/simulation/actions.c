@@ -508,7 +508,7 @@ static void act_on_case(struct generator *g)
         emit(g, "\n");
         return;
     }
-    while (e->rules->workflow->move[c->state][acts[act].event].next == LIFE_REFUSED &&
+    while (e->rules->workflow->move[c->state][acts[act].event].next == WORKFLOW_REFUSED &&
            !one_in(g, 12))
         act = below(g, SW_COUNTOF(acts));
     if (c->acting == SW_NONE || one_in(g, 4))

@@ -75,7 +75,7 @@ static bool is_about(const struct sent *s, uint32_t number)
 
 static bool has_human_finding(const struct sw_case *c)
 {
-    return c->verdict_by != SW_NONE || sw_voices(c, VOICE_COPES) > 0;
+    return c->verdict_by != SW_NONE || sw_vote_count(c, VOTE_COPES) > 0;
 }
 
 /* Returns true if the rule only adds a cost to sums, none of which has reached its line. Costs are
@@ -90,7 +90,7 @@ static bool is_below_every_line(const struct sw_engine *e, uint32_t household, u
             sw_rules_has(&e->rules->askers[rule], hits[i].rule))
             return false;
     }
-    return sw_is_part(e->rules, rule) && e->rules->rule[rule].hard == 0;
+    return sw_is_summand(e->rules, rule) && e->rules->rule[rule].hard == 0;
 }
 
 /* Returns the day of the household's latest cause. A rule on the sum of costs is not a new cause
@@ -103,7 +103,7 @@ static sw_day latest_cause(const struct sw_engine *e, uint32_t household)
 
     for (size_t i = 0; i < n; i++) {
         bool is_sum =
-            e->rules->rule[hits[i].rule].again != NULL || sw_is_part(e->rules, hits[i].rule);
+            e->rules->rule[hits[i].rule].again != NULL || sw_is_summand(e->rules, hits[i].rule);
 
         if (sw_is_cause(e, &hits[i]) && hits[i].since > latest &&
             !(is_sum && sw_answer_holds(e, household)) &&
@@ -197,7 +197,7 @@ static bool was_asked_since(const struct play *p, struct sw_str phone, sw_time s
  * NULL. The monthly budget does not hold such a question back. */
 static const struct sw_notice *urgent_question(const struct sw_engine *e, const struct sw_case *c)
 {
-    if (c->level < ORANGE || !sw_case_is_asking(e, c) || sw_voices(c, VOICE_COPES) > 0)
+    if (c->level < ORANGE || !sw_case_is_asking(e, c) || sw_vote_count(c, VOTE_COPES) > 0)
         return NULL;
     for (uint32_t i = c->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
         if (sw_notice_get(e, i)->waits == WAIT_MORNING)
@@ -378,15 +378,15 @@ static void describe_state(const struct sw_engine *e, struct sw_buf *out)
 {
     struct sw_effects fx = {0};
 
-    sw_engine_keep_all(e, &fx);
+    sw_engine_persist_all(e, &fx);
     sw_buf_printf(out, "\nfacts %" PRIx64 "\n", sw_engine_facts(e));
-    for (const struct sw_kept_row *row = fx.persisted.at; row < fx.persisted.at + fx.persisted.n;
-         row++) {
-        struct sw_kept_shape shape;
+    for (const struct sw_persisted_row *row = fx.persisted.at;
+         row < fx.persisted.at + fx.persisted.n; row++) {
+        struct sw_persisted_shape shape;
 
         if (row->deleted)
             continue;
-        sw_kept_shape(row->table, &shape);
+        sw_persisted_shape(row->table, &shape);
         sw_buf_cstr(out, shape.name);
         for (size_t i = 0; i < row->n; i++) {
             const struct sw_cell *cell = &row->cell[i];

@@ -146,10 +146,10 @@ static void slip(struct county *c)
  * now, and the cadre answered "needs help". */
 static void past(struct county *c)
 {
-    feed(c, SW_IN_HISTORY, SW_STR("begin"));
+    feed(c, SW_IN_BACKFILL, SW_STR("begin"));
     bill(c, 0);
     bill(c, 1);
-    feed(c, SW_IN_HISTORY, SW_STR("end"));
+    feed(c, SW_IN_BACKFILL, SW_STR("end"));
     bill(c, 2);
     reply(c, SW_STR("1"));
 }
@@ -182,7 +182,7 @@ static struct sw_str outcome(const struct county *c, struct sw_buf *out)
     for (uint32_t i = 0; i < c->fx.steps.n; i++) {
         const struct sw_step_row *s = &c->fx.steps.at[i];
 
-        if (sw_life_event(s->kind) < ON_BY_ENGINE && !sw_str_is(s->actor, "engine"))
+        if (sw_workflow_event(s->kind) < ON_BY_ENGINE && !sw_str_is(s->actor, "engine"))
             sw_buf_printf(out, "%s%lld %.*s", out->n == 0 ? "" : ", ", (long long)s->number,
                           SW_STR_ARG(s->kind));
     }

@@ -28,7 +28,7 @@ struct arrays {
 
 enum { NOT_KNOWN = -1 };
 
-static inline bool arrays_row(struct sw_use *u)
+static inline bool arrays_row(struct sw_store_cursor *u)
 {
     const struct arrays *all = u->reader;
     const struct answer *a = all->answer;
@@ -50,7 +50,7 @@ static inline bool arrays_row(struct sw_use *u)
     return true;
 }
 
-static inline enum sw_code arrays_end(struct sw_use *u, struct sw_err *err)
+static inline enum sw_code arrays_end(struct sw_store_cursor *u, struct sw_err *err)
 {
     return u->result == NOT_KNOWN ? sw_fail(err, SW_EBAD, "question %d", u->query) : SW_OK;
 }

@@ -96,7 +96,7 @@ static void test_mistypes(struct tap_random *r)
 /* ---- texts -------------------------------------------------------------------------------- */
 
 /* Exempts one phone number, and a number that is the whole id after "household/" in a subject. */
-static bool spare_phone(void *ctx, const struct sw_veil_found *f)
+static bool spare_phone(void *ctx, const struct sw_phone_candidate *f)
 {
     return (sw_str_is(f->key, "phone") && sw_str_is(f->phone, ctx)) ||
            (sw_str_is(f->key, "subject") && sw_str_is(f->before, "household/") && f->is_bare &&
@@ -116,7 +116,7 @@ static const char *pseudonymised(const char *text)
     struct sw_pseudonymiser v = {{1, 2}, sw_day_of(2026, 11, 21), spare_phone, is_person, own};
     struct sw_buf out = {0};
 
-    if (!sw_veil(&v, sw_str(text), &out))
+    if (!sw_pseudonymise(&v, sw_str(text), &out))
         return text;
     snprintf(buffer, sizeof(buffer), "%.*s", SW_STR_ARG(sw_buf_view(&out)));
     sw_buf_free(&out);
@@ -224,14 +224,14 @@ static void test_tokens(void)
     ok(strcmp(first, pseudonymised("{\"idno\":\"１１０１０５１９４９１２３１００２Ｘ\"}")) == 0);
     ok(strcmp(first, pseudonymised("{\"idno\":\"440524188001010014\"}")) != 0);
     ok_named(strcmp(first, pseudonymised(first)) == 0, "a token stays");
-    ok(sw_veil_idno((struct sw_str){first + 9, strlen(first) - 11}, &fault));
+    ok(sw_pseudonym_is_idno((struct sw_str){first + 9, strlen(first) - 11}, &fault));
     is_int(fault, SW_IDNO_GOOD);
-    is_str(sw_veil_tail((struct sw_str){first + 9, strlen(first) - 11}), "002X");
-    ok(!sw_veil_idno(SW_STR("11010519491231002X"), &fault));
-    ok(!sw_veil_idno(SW_STR("id~kfojmhcbaadpnglmebkiohcd"), &fault));
+    is_str(sw_pseudonym_last_digits((struct sw_str){first + 9, strlen(first) - 11}), "002X");
+    ok(!sw_pseudonym_is_idno(SW_STR("11010519491231002X"), &fault));
+    ok(!sw_pseudonym_is_idno(SW_STR("id~kfojmhcbaadpnglmebkiohcd"), &fault));
     snprintf(first, sizeof(first), "%s", pseudonymised("\"13800138000\""));
-    ok_named(sw_veil_is_token((struct sw_str){first + 1, strlen(first) - 2}), "a phone's is one");
-    ok(!sw_veil_is_token(SW_STR("13800138000")));
+    ok_named(sw_is_pseudonym((struct sw_str){first + 1, strlen(first) - 2}), "a phone's is one");
+    ok(!sw_is_pseudonym(SW_STR("13800138000")));
 }
 
 /* All the spellings of a name that departments use give the same pseudonym; another name gives
@@ -275,10 +275,10 @@ static void test_names(void)
         ok_named((strcmp(first, pseudonymised(a)) == 0) == is_alike, pair[1]);
     }
     ok_named(strcmp(first, pseudonymised(first)) == 0, "a token stays");
-    ok(sw_veil_name((struct sw_str){first + 9, strlen(first) - 11}, &shown));
+    ok(sw_pseudonym_is_name((struct sw_str){first + 9, strlen(first) - 11}, &shown));
     is_str(shown, "王*");
-    ok(!sw_veil_name(SW_STR("张三"), &shown));
-    ok(!sw_veil_name(SW_STR("name~kfojmhcbaadpnglmebkiohcd~张三*"), &shown));
+    ok(!sw_pseudonym_is_name(SW_STR("张三"), &shown));
+    ok(!sw_pseudonym_is_name(SW_STR("name~kfojmhcbaadpnglmebkiohcd~张三*"), &shown));
 }
 
 /* Embeds numbers in random text. None may survive, and pseudonymising twice must change nothing. */

@@ -86,7 +86,7 @@ static inline struct sw_outcome help_classify(const struct sw_gateway *gw,
     const struct sw_message_row *m = &(struct sw_message_row){.to = SW_STR("13800138000")};
     struct sw_outcome o;
 
-    sw_gateway_judge(gw, &(struct sw_attempt){&m, .n = 1}, r, arena, &o);
+    sw_gateway_classify(gw, &(struct sw_attempt){&m, .n = 1}, r, arena, &o);
     return o;
 }
 

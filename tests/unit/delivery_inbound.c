@@ -28,7 +28,7 @@ static const char *const cloud =
     "  reply: {status: 204}\n";
 
 enum { NONE = SW_INBOUND_NONE, REFUSED = SW_INBOUND_REFUSED };
-enum { REPLY = SW_INBOUND_REPLY, STATUS = SW_INBOUND_FATE };
+enum { REPLY = SW_INBOUND_REPLY, STATUS = SW_INBOUND_DELIVERY };
 
 struct row {
     const char *method, *path, *query, *body;
@@ -52,7 +52,7 @@ static void knock(const struct sw_gateways *g, const struct row *row)
         is_str_named(out.n == 0 ? SW_STR("") : out.input[0], row->input, "input");
     if (row->answer != NULL)
         is_str_named(out.body, row->answer, "answer");
-    if (out.kind == SW_INBOUND_REPLY || out.kind == SW_INBOUND_FATE) {
+    if (out.kind == SW_INBOUND_REPLY || out.kind == SW_INBOUND_DELIVERY) {
         struct sw_json *tree;
 
         ok(sw_json_parse(&arena, out.input[0], &tree, NULL) == SW_OK);

@@ -107,11 +107,11 @@ static bool wait_statuses(size_t n, double seconds)
     return n_statuses >= n;
 }
 
-static struct sw_lane_counts counts_of(const char *gateway)
+static struct sw_gateway_counts counts_of(const char *gateway)
 {
     size_t n;
-    struct sw_lane_counts *all = sw_outbox_count(outbox, &n);
-    struct sw_lane_counts found = {.waiting = SIZE_MAX};
+    struct sw_gateway_counts *all = sw_outbox_count(outbox, &n);
+    struct sw_gateway_counts found = {.waiting = SIZE_MAX};
 
     for (size_t i = 0; i < n; i++) {
         if (sw_str_is(all[i].gateway, gateway))
@@ -149,7 +149,7 @@ static void on_beat(struct ev_loop *l, ev_timer *w, int events)
 static void test_isolation(void)
 {
     static const char *const bad[] = {"dead", "never", "e500", "e410", "late"};
-    struct sw_lane_counts never;
+    struct sw_gateway_counts never;
     ev_timer beat;
     double began = ev_time();
     size_t good = 0;
@@ -163,14 +163,14 @@ static void test_isolation(void)
     add("ok", 60);
     while (good < 60 && ev_time() < began + 5.) {
         help_rest(loop, 0.005);
-        good = counts_of("ok").ended[SW_FATE_ACCEPTED];
+        good = counts_of("ok").ended[SW_DELIVERY_ACCEPTED];
     }
     note("60 good messages in %.0f ms, longest gap of the loop %.0f ms",
          (ev_time() - began) * 1000., longest_gap * 1000.);
     ok(good == 60 && ev_time() - began < 1.);
     ok_named(longest_gap < 0.2, "the loop never stood still");
     never = counts_of("never");
-    ok(never.in_flight > 0 && never.waiting > 40 && never.ended[SW_FATE_ACCEPTED] == 0);
+    ok(never.in_flight > 0 && never.waiting > 40 && never.ended[SW_DELIVERY_ACCEPTED] == 0);
     is_int(never.by_age[SW_AGES - 1], never.waiting);
     ok_named(counts_of("dead").retried <= 8 && counts_of("dead").retried >= 3,
              "a dead gateway costs few attempts");
@@ -180,7 +180,7 @@ static void test_isolation(void)
     ok(!sent_without_lease);
     help_rest(loop, 1.3); /* lets the hanging requests time out */
     ok(counts_of("never").retried > 0);
-    is_int(counts_of("late").ended[SW_FATE_ACCEPTED], 60);
+    is_int(counts_of("late").ended[SW_DELIVERY_ACCEPTED], 60);
     ev_timer_stop(loop, &beat);
     end();
 }
@@ -275,7 +275,7 @@ static void test_final_words(void)
            "not accepted by the gateway in time (1 attempts)");
     is_str(sw_str(record_of(SW_STR("nobody"))->state), "unfit");
     is_str(sw_str(record_of(SW_STR("nobody"))->detail), "the event is not JSON");
-    is_int(counts_of("e400").ended[SW_FATE_REJECTED], 3);
+    is_int(counts_of("e400").ended[SW_DELIVERY_REJECTED], 3);
     is_int_named(counts_of("nosuch").waiting, 2, "those of no gateway wait until there is one");
     for (size_t i = 0; i < n_records; i++) {
         ok(records[i].statuses == 1 && records[i].state[0] != '\0');

@@ -143,7 +143,7 @@ static void test_twins(void)
 
 static sw_time down_since(void)
 {
-    struct sw_lane_counts counts;
+    struct sw_gateway_counts counts;
 
     sw_gateway_queue_count(&queue, 0, &counts);
     return counts.down_since;

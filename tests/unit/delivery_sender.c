@@ -28,7 +28,7 @@ static const struct sw_message_row bad = {{"1-1", 3}, .to = {"110", 3}};
 static struct ev_loop *loop;
 static struct sw_httpd *httpd;
 static struct sw_http *http;
-static struct sw_courier *sender;
+static struct sw_sender *sender;
 static const struct sw_gateway *gw;
 static struct {
     int tokens, oldest_good, ttl, sends, polls;
@@ -94,7 +94,7 @@ static void use(const char *variants)
              sw_httpd_port(httpd));
     g = help_gateways(config, help_folder, NULL);
     gw = sw_gateway_at(g, 0);
-    sw_courier_use(sender, g);
+    sw_sender_use(sender, g);
     sw_gateways_free(g);
 }
 
@@ -103,7 +103,7 @@ static void send_times(const struct sw_message_row *m, int n)
     static size_t one = 1;
 
     while (n-- > 0)
-        sw_courier_send(sender, gw, &m, 1, on_done, &one);
+        sw_sender_send(sender, gw, &m, 1, on_done, &one);
 }
 
 static void expect(int calls, const char *what, const char *name)
@@ -146,8 +146,8 @@ static void test_batch(void)
 {
     size_t three = 3;
 
-    sw_courier_send(sender, gw, (const struct sw_message_row *[]){&bad, &good, &bad}, 3, on_done,
-                    &three);
+    sw_sender_send(sender, gw, (const struct sw_message_row *[]){&bad, &good, &bad}, 3, on_done,
+                   &three);
     expect(1, "unfit accepted unfit", "bad numbers keep nobody back");
     is_str(sw_str(server.sent), "[\"13800138000\"]");
     send_times(&bad, 1);
@@ -218,11 +218,11 @@ static void test_polls(void)
            "what was fetched waits for space, good or bad");
     is_int_named(server.polls, 1, "and no more is fetched meanwhile");
     server.polls = 0;
-    for (int i = 0; i < 1000 && !sw_courier_is_fetching(sender); i++)
+    for (int i = 0; i < 1000 && !sw_sender_is_fetching(sender); i++)
         ev_run(loop, EVRUN_ONCE);
-    sw_courier_drain(sender);
+    sw_sender_drain(sender);
     times_full = 2;
-    while (sw_courier_is_fetching(sender))
+    while (sw_sender_is_fetching(sender))
         ev_run(loop, EVRUN_ONCE);
     ok_named(reported.n > 0 && strstr(reported.p, "unread") != NULL,
              "a stop waits for what is handed out only once");
@@ -237,7 +237,7 @@ int main(void)
     ok(sw_httpd_start(&httpd, loop, SW_STR("127.0.0.1:0"), 20, NULL) == SW_OK);
     sw_httpd_route(httpd, "/", serve, NULL);
     http = sw_http_new(loop, NULL);
-    sender = sw_courier_new(loop, http, on_heard, NULL);
+    sender = sw_sender_new(loop, http, on_heard, NULL);
     test_tokens();
     test_batch();
     test_nonce();
@@ -245,7 +245,7 @@ int main(void)
     test_polls();
     send_times(&good, 2);
     send_times(&bad, 1);
-    sw_courier_free(sender);
+    sw_sender_free(sender);
     help_rest(loop, 0.05);
     sw_http_free(http);
     is_int_named(reported.n, 0, "nothing is reported after it is freed");

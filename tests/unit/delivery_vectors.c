@@ -127,7 +127,7 @@ static struct sw_str classify(struct run *r, int64_t status, struct sw_str body,
     const struct sw_http_result result = {SW_HTTP_ANSWERED, (int)status, .body = body};
     struct sw_buf out = {0};
 
-    sw_gateway_judge(sw_gateway_at(r->g, 0), &r->attempt, &result, &arena, each);
+    sw_gateway_classify(sw_gateway_at(r->g, 0), &r->attempt, &result, &arena, each);
     for (size_t i = 0; i < r->attempt.n; i++) {
         sw_buf_printf(&out, " %s", each[i].class);
         if (each[i].wait > 0)
@@ -223,7 +223,7 @@ static void check_profile(const char *path)
         ok_named(r.g != NULL, sw_tree_text(vector, "name").p);
         if (r.g == NULL)
             continue;
-        sw_gateways_link(r.g, SW_STR("https://sw.example"));
+        sw_gateways_set_base_url(r.g, SW_STR("https://sw.example"));
         make_attempt(&r);
         check_request(&r);
         check_answers(&r);

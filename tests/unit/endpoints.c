@@ -293,18 +293,18 @@ int main(void)
     };
     const char *any = "ipc://*"; /* the kernel buffers less for IPC than for TCP */
     struct sw_router *router;
-    struct sw_door_counts counts;
+    struct sw_endpoint_counts counts;
     struct sw_service *part;
     struct sw_err err;
     ev_async done;
     pthread_t thread;
     void *deaf;
 
-    context = sw_doors_context();
+    context = sw_endpoints_context();
     if (sw_service_open(&part, &conf, &err) != SW_OK)
         bail_out(NULL, err.text);
-    router =
-        sw_router_open(&(struct sw_door_conf){conf.loop, context, part, 64 << 20, CREDIT, NULL});
+    router = sw_router_open(
+        &(struct sw_endpoint_conf){conf.loop, context, part, 64 << 20, CREDIT, NULL});
     if (sw_router_listen(router, any, NULL, endpoint, &err) != SW_OK)
         bail_out(NULL, err.text);
     ev_async_init(&done, on_done);
@@ -354,6 +354,6 @@ int main(void)
     sw_router_drain(router);
     sw_service_close(part);
     sw_router_close(router);
-    sw_doors_context_free(context);
+    sw_endpoints_context_free(context);
     return done_testing();
 }

@@ -135,7 +135,7 @@ static void pass_late(struct county *c, sw_time to, struct tap_random *dice)
 static void pass_after_word(struct county *c, sw_time to, struct tap_random *dice)
 {
     c->now = to;
-    feed(c, SW_IN_FATE, SW_STR("{\"message\":\"999999999-0\",\"state\":\"delivered\"}"));
+    feed(c, SW_IN_DELIVERY_REPORT, SW_STR("{\"message\":\"999999999-0\",\"state\":\"delivered\"}"));
     pass_late(c, to, dice);
 }
 
@@ -342,9 +342,9 @@ static void test_upgrade_sets_last_day(struct sw_ruleset *rules, sw_time begin)
     open_county(&c, rules, begin);
     happen(&c, &bill);
     sw_clock_pause(c.e, 0, SW_TIME_NEVER);
-    sw_touch_case(c.e, 0)->wake = SW_TIME_NEVER;
+    sw_case_edit(c.e, 0)->wake = SW_TIME_NEVER;
     ok(sw_engine_case_next_notice(c.e, FIRST_CASE) == SW_TIME_NEVER);
-    feed(&c, SW_IN_PROGRAM, SW_STR("other 9.9.9"));
+    feed(&c, SW_IN_UPGRADE, SW_STR("other 9.9.9"));
     pass_exactly(&c, begin + SW_SECOND, NULL);
     sw_rfc3339_parse(SW_STR("2024-10-23T08:30:00+08:00"), &last);
     is_int_named(sw_engine_case_next_notice(c.e, FIRST_CASE), last,

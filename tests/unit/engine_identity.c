@@ -42,7 +42,7 @@ static struct sw_str pseudonymised(const char *text, struct sw_buf *out)
     if (strstr(text, "registry.person") == NULL)
         v.of_person = NULL;
     sw_buf_clear(out);
-    if (!sw_veil(&v, sw_str(text), out))
+    if (!sw_pseudonymise(&v, sw_str(text), out))
         sw_buf_cstr(out, text);
     return sw_buf_view(out);
 }
@@ -112,7 +112,7 @@ static void put_event(struct story *c, int i, const char *subject, const char *m
 
 /* Checks that nothing in `who` contradicts the registered data of person `p`. */
 static bool fits(const struct story *c, int p, const struct sw_registry *key,
-                 const struct sw_who *who)
+                 const struct sw_person_details *who)
 {
     static const char front[] = "{\"personname\":\"";
     struct sw_buf text = {0};
@@ -142,14 +142,14 @@ static void put_decision(struct story *c, struct tap_random *r, const struct sw_
     char letters[SW_MATCH_SIZE];
     char with[200] = "";
     int person = (int)tap_below(r, PERSONS);
-    struct sw_who who;
+    struct sw_person_details who;
     uint64_t input;
 
     SW_ASSERT(sw_envelope_read(&arena, pseudonymised(event, &text), &env, &err) == SW_ACCEPTED);
     who = env.who;
     if (sw_str_starts(env.subject, SW_STR("person-name/")))
         who.name = sw_str_sub(env.subject, strlen("person-name/"), SIZE_MAX);
-    input = sw_told_of(key, env.subject, &who);
+    input = sw_identity_hash(key, env.subject, &who);
     for (size_t i = 0; i < c->n_decided; i++)
         input = c->decided[i] == input ? 0 : input;
     for (int i = 0; i < NUMBERS && input != 0; i++) {
@@ -174,7 +174,7 @@ static void put_decision(struct story *c, struct tap_random *r, const struct sw_
     if (input != 0) {
         char *at;
 
-        sw_match_letters(input, letters);
+        sw_match_id_format(input, letters);
         snprintf(
             c->input[c->n], TEXT,
             "{\"specversion\":\"1.0\",\"id\":\"d%zu\",\"source\":\"t\",\"type\":\"registry.match\","

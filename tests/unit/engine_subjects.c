@@ -367,7 +367,7 @@ static void withdrawn_are(const struct county *c, const char *want)
     struct sw_json *all;
     struct sw_err err;
 
-    sw_list_put(c->e, &sw_list_parked, &(struct sw_jw){.out = &list});
+    sw_list_put(c->e, &sw_list_pending, &(struct sw_jw){.out = &list});
     SW_ASSERT(sw_json_parse(&arena, sw_buf_view(&list), &all, &err) == SW_OK);
     for (const struct sw_json *p = all->first; p != NULL; p = p->next) {
         struct sw_str id = sw_json_text(p, "id");
@@ -651,7 +651,7 @@ static void finding(const char *rule, const char *want)
     rs = build_rules((struct rule_file[]){{"rules.yaml", sw_buf_view(&text)},
                                           {"schema.yaml", sw_str(schema_text)}},
                      2, &diag);
-    for (const struct sw_finding *f = diag.first; f != NULL; f = f->next)
+    for (const struct sw_diagnostic *f = diag.first; f != NULL; f = f->next)
         found |= f->severity == SW_ERROR && sw_str_is(f->message, want);
     if (!ok_named(found && diag.errors == 1 && rs == NULL, want))
         sw_diag_print(&diag, stdout);
@@ -671,7 +671,7 @@ static void schema_finding(const char *more, const char *want)
     rs = build_rules((struct rule_file[]){{"rules.yaml", sw_str(rules_text)},
                                           {"schema.yaml", sw_buf_view(&text)}},
                      2, &diag);
-    for (const struct sw_finding *f = diag.first; f != NULL; f = f->next)
+    for (const struct sw_diagnostic *f = diag.first; f != NULL; f = f->next)
         found |= f->severity == SW_ERROR && sw_str_is(f->message, want);
     if (!ok_named(found && rs == NULL, want))
         sw_diag_print(&diag, stdout);

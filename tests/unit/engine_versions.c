@@ -186,7 +186,7 @@ static void test_unread(void)
     struct sw_buf out = {0};
 
     sw_ruleset_free(build_rules(files, SW_COUNTOF(files), &diag));
-    for (const struct sw_finding *f = diag.first; f != NULL; f = f->next) {
+    for (const struct sw_diagnostic *f = diag.first; f != NULL; f = f->next) {
         if (!sw_str_is(f->at.file, "rules.yaml"))
             sw_buf_printf(&out, "%.*s:%u %.*s\n", SW_STR_ARG(f->at.file), f->at.line,
                           SW_STR_ARG(f->message));
@@ -248,7 +248,7 @@ static void test_effective(void)
     is_str(file->file, "rules.yaml");
     is_str(file->ruleset, "医疗");
     is_str(file->version, "1");
-    is_int(sw_ruleset_params(rs), 7);
+    is_int(sw_ruleset_params_version(rs), 7);
     sw_ruleset_free(rs);
     sw_diag_free(&diag);
 }
@@ -318,7 +318,7 @@ static void check_areas(const struct world *w, const char *want, const char *nam
     struct sw_buf out = {0};
 
     sw_engine_check_areas(w->e, sw_engine_rules(w->e), &diag);
-    for (const struct sw_finding *f = diag.first; f != NULL; f = f->next)
+    for (const struct sw_diagnostic *f = diag.first; f != NULL; f = f->next)
         sw_buf_printf(&out, "%u:%u %.*s\n", f->at.line, f->at.column, SW_STR_ARG(f->message));
     is_str_named(out.p == NULL ? SW_STR("") : sw_buf_view(&out), want, name);
     is_int(diag.errors, 0);

@@ -198,11 +198,11 @@ static void stand_at(struct county *c, uint8_t state)
     assign(c, "C0", all);
     feed_event_now(c, "medical.bill", "household/H1", "\"person\":\"P1\",\"paid\":900", "");
     sw_subject_of(c->e, 0)->level = 0;
-    sw_touch_case(c->e, 0)->state = state;
-    sw_touch_case(c->e, 0)->proposer = 1;
-    sw_touch_case(c->e, 0)->outcome = 1;
+    sw_case_edit(c->e, 0)->state = state;
+    sw_case_edit(c->e, 0)->proposer = 1;
+    sw_case_edit(c->e, 0)->outcome = 1;
     if (c->rules->workflow->state[state].cleared || c->rules->workflow->state[state].end)
-        sw_touch_case(c->e, 0)->cleared = c->e->today;
+        sw_case_edit(c->e, 0)->cleared = c->e->today;
     if (c->rules->workflow->state[state].end)
         sw_case_close(c->e, 0);
 }
@@ -238,8 +238,8 @@ static void check_engine(const char *state, uint8_t s, uint8_t event, const char
     next = c.rules->workflow->move[s][event].next;
     snprintf(name, sizeof(name), "%s, %s: %s", state, sw_case_event_name((enum sw_case_event)event),
              want == NULL ? "refused" : want);
-    if (want == NULL || next == LIFE_REFUSED) {
-        ok_named(next == LIFE_REFUSED && want == NULL, name);
+    if (want == NULL || next == WORKFLOW_REFUSED) {
+        ok_named(next == WORKFLOW_REFUSED && want == NULL, name);
     } else {
         c.e->ctx.fx = &c.fx;
         sw_case_by_engine(c.e, 0, (enum sw_case_event)event);
@@ -368,7 +368,7 @@ static void load(const char *from, const char *to, const char *says)
     sw_buf_cstr(&text, at + (from == NULL ? 0 : strlen(from)));
     files[3].text = sw_buf_view(&text);
     rs = build_rules(files, SW_COUNTOF(files), &diag);
-    for (const struct sw_finding *f = diag.first; says != NULL && f != NULL; f = f->next)
+    for (const struct sw_diagnostic *f = diag.first; says != NULL && f != NULL; f = f->next)
         has_message |= strstr(f->message.p, says) != NULL && f->at.line > 0;
     ok_named(has_message && (rs == NULL) == (says != NULL),
              says == NULL ? "a small table loads" : says);
@@ -527,13 +527,13 @@ static void happen_at_random(struct county *c, struct tap_random *r)
 static const char *flaw(const struct county *c, uint32_t index)
 {
     const struct sw_case *x = sw_case_at(c->e, index);
-    const struct sw_life *l = c->rules->workflow;
-    const struct sw_life_state *st = &l->state[x->state];
+    const struct sw_workflow *l = c->rules->workflow;
+    const struct sw_workflow_state *st = &l->state[x->state];
     bool moves = false;
 
     for (size_t v = 0; v < CASE_EVENTS; v++)
         moves |= v != ON_MERGED && v != ON_DISCARDED && v != ON_PAST &&
-                 l->move[x->state][v].next != LIFE_REFUSED;
+                 l->move[x->state][v].next != WORKFLOW_REFUSED;
     if (st->end)
         return x->outcome == 0             ? "an end without outcome"
                : x->reason == 0            ? "an end without reason"

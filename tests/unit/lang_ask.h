@@ -82,10 +82,10 @@ static inline void ask_begin(struct county *c)
 
 /* ---- evaluating ------------------------------------------------------------------------------ */
 
-static inline const struct sw_finding *ask_finding(const struct sw_diag *diag,
-                                                   enum sw_severity severity)
+static inline const struct sw_diagnostic *ask_finding(const struct sw_diag *diag,
+                                                      enum sw_severity severity)
 {
-    for (const struct sw_finding *f = diag->first; f != NULL; f = f->next) {
+    for (const struct sw_diagnostic *f = diag->first; f != NULL; f = f->next) {
         if (f->severity == severity)
             return f;
     }
@@ -94,7 +94,7 @@ static inline const struct sw_finding *ask_finding(const struct sw_diag *diag,
 
 static inline void ask_finding_put(const struct sw_diag *diag, struct sw_buf *out)
 {
-    const struct sw_finding *f = ask_finding(diag, SW_ERROR);
+    const struct sw_diagnostic *f = ask_finding(diag, SW_ERROR);
 
     if (f == NULL)
         sw_buf_cstr(out, "refused without a finding");

@@ -437,7 +437,7 @@ static void run(struct sw_str text, bool unchecked, struct sw_buf *out)
     struct sw_lang *l = sw_lang_new(SW_LANG_CEL);
     struct sw_arena arena = {.first = NULL};
     struct sw_diag diag = {0};
-    struct sw_how how = {.unchecked = unchecked};
+    struct sw_compile_options how = {.unchecked = unchecked};
     struct sw_frame f = {.budget = 100000, .arena = &arena};
     struct sw_prog *p;
 

@@ -289,8 +289,8 @@ static void declare(struct run *r, const struct sw_json *types, const struct sw_
     }
 }
 
-static struct sw_value run_text(struct run *r, struct sw_text text, const struct sw_how *how,
-                                struct sw_prog **program)
+static struct sw_value run_text(struct run *r, struct sw_text text,
+                                const struct sw_compile_options *how, struct sw_prog **program)
 {
     struct sw_frame f = {.arena = &r->arena, .budget = BUDGET, .bank = {r->var}};
     struct sw_prog *p = sw_lang_compile_as(r->l, text, how, &r->diag);
@@ -403,9 +403,9 @@ static struct sw_str left_out(const struct sw_json *c)
 static void run_case(struct tally *t, const struct sw_json *c)
 {
     struct run r;
-    struct sw_how how = {.container = sw_json_text(c, "container"),
-                         .unchecked = is_false(c, "check"),
-                         .no_macros = is_false(c, "macros")};
+    struct sw_compile_options how = {.container = sw_json_text(c, "container"),
+                                     .unchecked = is_false(c, "check"),
+                                     .no_macros = is_false(c, "macros")};
     struct sw_text text = {.text = sw_json_text(c, "expr"), .file = sw_json_text(c, "id")};
     struct sw_str need = left_out(c);
     struct sw_prog *p;

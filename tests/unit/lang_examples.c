@@ -262,7 +262,7 @@ static void compile(struct county *c, const struct example_rule *r, struct compi
     const struct sw_type *truth = sw_type_of(c->l, SW_KBOOL);
     const struct sw_type *points = sw_type_of(c->l, SW_KDOUBLE);
 
-    sw_lang_begin(c->l);
+    sw_lang_begin_rule(c->l);
     for (size_t i = 0; i < SW_COUNTOF(r->let) && r->let[i].name != NULL; i++)
         sw_lang_let(c->l, sw_str(r->let[i].name), county_text(r->let[i].text), diag);
     out->when = sw_lang_compile(c->l, county_text(r->when), truth, diag);
@@ -271,7 +271,7 @@ static void compile(struct county *c, const struct example_rule *r, struct compi
     out->score =
         r->score == NULL ? NULL : sw_lang_compile(c->l, county_text(r->score), points, diag);
     out->message = sw_lang_template(c->l, county_text(r->message), diag);
-    sw_lang_end(c->l, diag);
+    sw_lang_end_rule(c->l, diag);
 }
 
 static bool compile_all(struct county *c, struct compiled *out)

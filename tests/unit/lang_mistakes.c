@@ -42,18 +42,18 @@ static const struct {
     {"bad5", 14, 8, "there is no parameter outpatient_lin; did you mean outpatient_line?"},
 };
 
-static const struct sw_finding *compile_entry(struct county *c, const struct sw_yaml *y,
-                                              struct sw_diag *diag)
+static const struct sw_diagnostic *compile_entry(struct county *c, const struct sw_yaml *y,
+                                                 struct sw_diag *diag)
 {
     const struct sw_yaml *scalar = y->kind == SW_YMAP ? y->first : y;
 
-    sw_lang_begin(c->l);
+    sw_lang_begin_rule(c->l);
     sw_lang_let(c->l, SW_STR("lost"), county_text("disaster.loss.within(days(90)).sum(loss)"),
                 diag);
     sw_lang_let(c->l, SW_STR("bad"), county_text("house.inspect.count()"), diag);
     sw_lang_compile(c->l, sw_text_of(scalar), NULL, diag);
-    sw_lang_end(c->l, diag);
-    for (const struct sw_finding *f = diag->first; f != NULL; f = f->next) {
+    sw_lang_end_rule(c->l, diag);
+    for (const struct sw_diagnostic *f = diag->first; f != NULL; f = f->next) {
         if (f->severity == SW_ERROR)
             return f;
     }
@@ -70,7 +70,7 @@ static void test_places(void)
         static struct county c;
         const struct sw_yaml *at = sw_yaml_get(root, "macros");
         struct sw_diag diag = {0};
-        const struct sw_finding *f;
+        const struct sw_diagnostic *f;
 
         county_begin(&c);
         county_declare_rules(&c, &diag);

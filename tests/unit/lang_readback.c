@@ -151,14 +151,14 @@ static void rule(void *ctx, uint32_t index, struct sw_buf *out)
 static void check(struct county *c, const char *text, const char *words, bool is_points)
 {
     struct sw_diag diag = {0};
-    struct sw_reader names = {.value = value, .rule = rule, .ctx = c};
+    struct sw_readback_hooks names = {.value = value, .rule = rule, .ctx = c};
     struct sw_buf out = {0};
     const struct sw_type *want = is_points ? sw_type_of(c->l, SW_KDOUBLE) : NULL;
     struct sw_prog *p = sw_lang_compile(c->l, county_text(text), want, &diag);
     bool said = false;
 
     if (p != NULL)
-        said = (is_points ? sw_prog_read_points : sw_prog_read)(p, &names, &out);
+        said = (is_points ? sw_prog_describe_points : sw_prog_describe)(p, &names, &out);
     tap_str(sw_buf_view(&out), sw_str(words), __FILE__, __LINE__, text);
     if (said != (strchr(words, '`') == NULL))
         ok_named(false, "what has no words is reported");
@@ -179,12 +179,12 @@ static void check_defaults(struct county *c)
     struct sw_diag diag = {0};
     struct sw_buf reported = {0};
     struct sw_buf out = {0};
-    struct sw_reader names = {.value = NULL, .defaulted = keep, .ctx = &reported};
+    struct sw_readback_hooks names = {.value = NULL, .defaulted = keep, .ctx = &reported};
     struct sw_prog *p = sw_lang_compile(
         c->l, county_text("disaster.hail.max(severity).orValue(0) >= 3 && hh.dibao.orValue(false)"),
         NULL, &diag);
 
-    sw_prog_read(p, &names, &out);
+    sw_prog_describe(p, &names, &out);
     is_str(sw_buf_view(&reported), "〔冰雹预警(按村)〕最高强度(1-5)不详时取0;享受低保不详时按否;");
     sw_diag_free(&diag);
     sw_buf_free(&reported);

@@ -12,7 +12,7 @@ static struct sw_prog *compile(const char *text, struct sw_diag *diag)
 /* Returns the message of the n-th diagnostic (error or warning), or "" if there are fewer. */
 static struct sw_str finding(const struct sw_diag *diag, int n)
 {
-    const struct sw_finding *f = diag->first;
+    const struct sw_diagnostic *f = diag->first;
 
     while (f != NULL && n-- > 0)
         f = f->next;
@@ -33,12 +33,12 @@ static void test_lets(void)
     struct sw_prog *p;
 
     ask_begin(&c);
-    sw_lang_begin(c.l);
+    sw_lang_begin_rule(c.l);
     sw_lang_let(c.l, SW_STR("paid"), county_text("medical.bill.sum(self_paid)"), &diag);
     sw_lang_let(c.l, SW_STR("rest"), county_text("p.med_full - paid"), &diag);
     sw_lang_let(c.l, SW_STR("idle"), county_text("1"), &diag);
     p = compile("rest > 30000", &diag);
-    sw_lang_end(c.l, &diag);
+    sw_lang_end_rule(c.l, &diag);
     ok(p != NULL);
     is_str(ask_program(&c, p, county_day("2024-03-10")), "true");
     is_int(diag.errors, 0);
@@ -48,7 +48,7 @@ static void test_lets(void)
     is_str(finding(&diag, 0), "there is no name rest");
     forget(&diag);
 
-    sw_lang_begin(c.l);
+    sw_lang_begin_rule(c.l);
     sw_lang_let(c.l, SW_STR("med_paid_12m"), county_text("1"), &diag);
     is_str(finding(&diag, 0), "the name med_paid_12m is taken already");
     forget(&diag);
@@ -57,7 +57,7 @@ static void test_lets(void)
     forget(&diag);
     ok_named(compile("own > 1", &diag) == NULL, "a broken let breaks what uses it");
     is_int_named(diag.errors, 0, "which is not reported twice");
-    sw_lang_end(c.l, &diag);
+    sw_lang_end_rule(c.l, &diag);
     is_int_named(diag.warnings, 0, "nor called unused");
     sw_diag_free(&diag);
     county_end(&c);

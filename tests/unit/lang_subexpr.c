@@ -14,15 +14,15 @@ static struct county c;
 
 static const char *const kind_words[] = {"all", "any", "not", "choice", "relation", "fact"};
 
-static void put_line(const struct sw_prog_part *part, struct sw_buf *out)
+static void put_line(const struct sw_subexpr *part, struct sw_buf *out)
 {
     for (uint32_t i = 0; i < part->depth; i++)
         sw_buf_cstr(out, "  ");
     sw_buf_printf(out, "%s", kind_words[part->kind]);
-    if (part->kind == SW_PART_RELATION)
+    if (part->kind == SW_SUBEXPR_RELATION)
         sw_buf_printf(out, " [%.*s] %s [%.*s] %.*s", SW_STR_ARG(part->left.source), part->sign,
                       SW_STR_ARG(part->right.source), SW_STR_ARG(part->unit));
-    else if (part->kind == SW_PART_FACT)
+    else if (part->kind == SW_SUBEXPR_FACT)
         sw_buf_printf(out, " [%.*s]", SW_STR_ARG(part->source));
     sw_buf_char(out, '\n');
 }
@@ -31,8 +31,8 @@ static void check_parts(const char *text, const char *want)
 {
     struct sw_diag diag = {0};
     struct sw_prog *p = sw_lang_compile(c.l, county_text(text), sw_type_of(c.l, SW_KBOOL), &diag);
-    const struct sw_prog_part *part = NULL;
-    size_t n = p == NULL ? 0 : sw_prog_parts(p, &part);
+    const struct sw_subexpr *part = NULL;
+    size_t n = p == NULL ? 0 : sw_prog_subexprs(p, &part);
     struct sw_buf out = {0};
     bool nested = n > 0 && part[0].next == n;
 
@@ -58,7 +58,7 @@ static void test_which(void)
     sw_lang_explain(c.l);
     sw_lang_list(c.l, SW_STR("poor"), entries, SW_COUNTOF(entries));
     sw_lang_macro(c.l, SW_STR("ill"), county_text(" (med_paid_12m + 10)*2 >= p.med_floor "), &diag);
-    sw_lang_begin(c.l);
+    sw_lang_begin_rule(c.l);
     sw_lang_let(c.l, SW_STR("line"), county_text("hh.kind == \"out\" ? p.med_line_poor : 9000"),
                 &diag);
 
@@ -88,7 +88,7 @@ static void test_which(void)
     check_parts("(hh.dibao) || (hh.dibao || (fired(\"lit\")))",
                 "any\n  fact [(hh.dibao)]\n  fact [hh.dibao]\n  fact [(fired(\"lit\"))]\n");
     check_parts("-1 < hh.members_n", "relation [-1] < [hh.members_n] \n");
-    sw_lang_end(c.l, &diag);
+    sw_lang_end_rule(c.l, &diag);
     is_int(diag.errors, 0);
     sw_diag_free(&diag);
     county_end(&c);
@@ -97,19 +97,19 @@ static void test_which(void)
 static void test_not_asked_for(void)
 {
     struct sw_diag diag = {0};
-    const struct sw_prog_part *part;
+    const struct sw_subexpr *part;
     struct sw_prog *p;
 
     ask_begin(&c);
     p = sw_lang_compile(c.l, county_text("hh.dibao"), NULL, &diag);
-    is_int_named(sw_prog_parts(p, &part), 0, "a session that was not asked keeps no parts");
+    is_int_named(sw_prog_subexprs(p, &part), 0, "a session that was not asked keeps no parts");
     sw_diag_free(&diag);
     county_end(&c);
 
     ask_begin(&c);
     sw_lang_explain(c.l);
     p = sw_lang_compile(c.l, county_text("1 + 1"), NULL, &diag);
-    is_int_named(sw_prog_parts(p, &part), 0, "what is no condition has none");
+    is_int_named(sw_prog_subexprs(p, &part), 0, "what is no condition has none");
     sw_diag_free(&diag);
     county_end(&c);
 }
@@ -128,11 +128,11 @@ static struct val val_of(struct sw_value v)
     }
 }
 
-static struct val term_of(const struct sw_prog_part *part, uint32_t i);
+static struct val term_of(const struct sw_subexpr *part, uint32_t i);
 
-static struct val all_of(const struct sw_prog_part *part, uint32_t i)
+static struct val all_of(const struct sw_subexpr *part, uint32_t i)
 {
-    int64_t deciding = part[i].kind == SW_PART_ANY;
+    int64_t deciding = part[i].kind == SW_SUBEXPR_ANY;
     struct val sum = val(VAL_BOOL, !deciding);
 
     for (uint32_t k = i + 1; k < part[i].next; k = part[k].next) {
@@ -146,7 +146,7 @@ static struct val all_of(const struct sw_prog_part *part, uint32_t i)
     return sum;
 }
 
-static struct val relation_of(const struct sw_prog_part *part)
+static struct val relation_of(const struct sw_subexpr *part)
 {
     static const char *const signs[] = {"<", "<=", ">", ">=", "==", "!="};
     struct val a = val_of(sw_eval(part->left.value, &w.frame));
@@ -161,29 +161,29 @@ static struct val relation_of(const struct sw_prog_part *part)
 }
 
 /* Computes the value of subexpression `i` from its leaves. */
-static struct val term_of(const struct sw_prog_part *part, uint32_t i)
+static struct val term_of(const struct sw_subexpr *part, uint32_t i)
 {
     struct val v;
 
     switch (part[i].kind) {
-    case SW_PART_ALL:
-    case SW_PART_ANY: return all_of(part, i);
-    case SW_PART_NOT: v = term_of(part, i + 1); return is_trouble(v) ? v : val(VAL_BOOL, !v.i);
-    case SW_PART_CHOICE:
+    case SW_SUBEXPR_ALL:
+    case SW_SUBEXPR_ANY: return all_of(part, i);
+    case SW_SUBEXPR_NOT: v = term_of(part, i + 1); return is_trouble(v) ? v : val(VAL_BOOL, !v.i);
+    case SW_SUBEXPR_CHOICE:
         v = term_of(part, i + 1);
         if (is_trouble(v))
             return v;
         return term_of(part, v.i ? part[i + 1].next : part[part[i + 1].next].next);
-    case SW_PART_RELATION: return relation_of(&part[i]);
-    case SW_PART_FACT: break;
+    case SW_SUBEXPR_RELATION: return relation_of(&part[i]);
+    case SW_SUBEXPR_FACT: break;
     }
     return val_of(sw_eval(part[i].truth, &w.frame));
 }
 
 static bool adds_up(const struct sw_prog *p, size_t *relations)
 {
-    const struct sw_prog_part *part;
-    size_t n = sw_prog_parts(p, &part);
+    const struct sw_subexpr *part;
+    size_t n = sw_prog_subexprs(p, &part);
     struct val whole = val_of(sw_eval(p, &w.frame));
     bool good = n > 0;
 
@@ -191,7 +191,7 @@ static bool adds_up(const struct sw_prog *p, size_t *relations)
         struct val put_together = term_of(part, i);
         struct val own = val_of(sw_eval(part[i].truth, &w.frame));
 
-        *relations += part[i].kind == SW_PART_RELATION;
+        *relations += part[i].kind == SW_SUBEXPR_RELATION;
         good &= own.kind == put_together.kind && (is_trouble(own) || own.i == put_together.i);
         good &= i > 0 || (own.kind == whole.kind && (is_trouble(own) || own.i == whole.i));
     }

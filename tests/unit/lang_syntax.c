@@ -63,8 +63,8 @@ static void declare(struct sw_lang *l, const struct sw_json *types)
         sw_lang_var(l, t->key, type_of(l, t->text), 0, slot++, false, none, none);
 }
 
-static struct tree *parse(struct sw_lang *l, struct sw_str text, const struct sw_how *how,
-                          struct sw_diag *diag)
+static struct tree *parse(struct sw_lang *l, struct sw_str text,
+                          const struct sw_compile_options *how, struct sw_diag *diag)
 {
     struct parse_options rules = sw_session_syntax(l, how);
     struct parse_job job = {.text = {.text = text, .file = SW_STR("case")},
@@ -104,7 +104,7 @@ static void put_places(const struct sw_diag *diag, const struct sw_json *errors,
     uint32_t at[128];
     size_t n = 0;
 
-    for (const struct sw_finding *f = diag == NULL ? NULL : diag->first; f != NULL && n < 128;
+    for (const struct sw_diagnostic *f = diag == NULL ? NULL : diag->first; f != NULL && n < 128;
          f = f->next)
         at[n++] = f->at.line << 16 | f->at.column;
     for (const struct sw_json *e = errors == NULL ? NULL : errors->first; e != NULL && n < 128;
@@ -174,7 +174,7 @@ static bool lacks_environment(const struct sw_diag *diag, const struct sw_json *
         sw_buf_char(&want, '\n');
     }
     sw_buf_cstr(&want, "");
-    for (const struct sw_finding *f = diag->first; f != NULL; f = f->next) {
+    for (const struct sw_diagnostic *f = diag->first; f != NULL; f = f->next) {
         lacks |= sw_str_starts(f->message, SW_STR("undeclared reference")) &&
                  memmem(want.p, want.n, f->message.p, f->message.n) == NULL;
     }
@@ -187,7 +187,7 @@ static bool uses_extension(const struct sw_diag *diag)
 {
     static const char *const libraries[] = {"strings", "lists", "cel.bind", "encoders"};
 
-    for (const struct sw_finding *f = diag->first; f != NULL; f = f->next) {
+    for (const struct sw_diagnostic *f = diag->first; f != NULL; f = f->next) {
         for (size_t i = 0; i < SW_COUNTOF(libraries); i++) {
             if (sw_str_starts(f->message, SW_STR("undeclared")))
                 break;
@@ -202,9 +202,10 @@ static void run_case(struct tally *t, const struct sw_json *c, const struct sw_j
 {
     struct sw_lang *l = sw_lang_new(SW_LANG_CEL);
     const char *refused = NULL;
-    struct sw_how how = {.no_optionals = !sw_str_is(sw_json_text(c, "suite"), "conformance"),
-                         .container = sw_json_text(conformance, "container"),
-                         .refused = &refused};
+    struct sw_compile_options how = {.no_optionals =
+                                         !sw_str_is(sw_json_text(c, "suite"), "conformance"),
+                                     .container = sw_json_text(conformance, "container"),
+                                     .refused = &refused};
     struct sw_diag diag = {0};
     struct tree *tree;
     bool good;

@@ -50,7 +50,7 @@ static inline struct sw_schema *load_small(const char *text)
 }
 
 /* Exempts cadres' phone numbers from pseudonymisation. */
-static inline bool spare_cadre(void *ctx, const struct sw_veil_found *f)
+static inline bool spare_cadre(void *ctx, const struct sw_phone_candidate *f)
 {
     const char *const *type = ctx;
 
@@ -81,7 +81,7 @@ static inline enum sw_refusal offer(struct county *c, const char *type, const ch
         sw_buf_printf(&text, ",\"data\":%s", data);
     sw_buf_cstr(&text, "}");
     s = sw_arena_str(&c->arena,
-                     sw_buf_view(sw_veil(&pseudonymiser, sw_buf_view(&text), &pseudonymised)
+                     sw_buf_view(sw_pseudonymise(&pseudonymiser, sw_buf_view(&text), &pseudonymised)
                                      ? &pseudonymised
                                      : &text));
     sw_buf_free(&text);

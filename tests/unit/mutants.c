@@ -109,11 +109,11 @@ static void open_world(struct world *w)
     char endpoint[SW_ENDPOINT_SIZE];
     struct sw_err err;
 
-    *w = (struct world){.loop = conf.loop, .zmq = sw_doors_context()};
+    *w = (struct world){.loop = conf.loop, .zmq = sw_endpoints_context()};
     if (sw_service_open(&w->service, &conf, &err) != SW_OK)
         bail_out(NULL, err.text);
-    w->router =
-        sw_router_open(&(struct sw_door_conf){w->loop, w->zmq, w->service, 64 << 20, 4000, NULL});
+    w->router = sw_router_open(
+        &(struct sw_endpoint_conf){w->loop, w->zmq, w->service, 64 << 20, 4000, NULL});
     if (sw_router_listen(w->router, "tcp://127.0.0.1:*", NULL, endpoint, &err) != SW_OK)
         bail_out(NULL, err.text);
     w->socket = zmq_socket(w->zmq, ZMQ_DEALER);
@@ -268,7 +268,7 @@ static void test_frames(struct tap_random *r, uint32_t mutants)
     sw_router_drain(w.router);
     sw_service_close(w.service);
     sw_router_close(w.router);
-    sw_doors_context_free(w.zmq);
+    sw_endpoints_context_free(w.zmq);
 }
 
 /* ---- rule files --------------------------------------------------------------------------- */

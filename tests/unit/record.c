@@ -40,7 +40,7 @@ static char *first_message(void)
     int64_t rowid = 0;
 
     if (sw_db_open(&db, db_path, SQLITE_OPEN_READONLY, NULL, 0, &err) == SW_OK) {
-        (void)sw_db_ask(&db, "SELECT min(id) FROM message", &rowid, &err);
+        (void)sw_db_query_int(&db, "SELECT min(id) FROM message", &rowid, &err);
         sw_db_close(&db);
     }
     snprintf(id, sizeof(id), "%lld-%lld", (long long)(rowid >> 20),
@@ -54,7 +54,7 @@ static void report_status(struct sw_service *p, const char *state)
 
     snprintf(body, sizeof(body), "{\"message\":\"%s\",\"state\":\"%s\",\"detail\":\"x\"}",
              first_message(), state);
-    push(p, SW_IN_FATE, body);
+    push(p, SW_IN_DELIVERY_REPORT, body);
 }
 
 static void make_database(void)
@@ -102,7 +102,7 @@ struct found {
     char what[200];
 };
 
-static void on_wrong(void *ctx, const struct sw_wrong *w)
+static void on_wrong(void *ctx, const struct sw_discrepancy *w)
 {
     struct found *f = ctx;
 

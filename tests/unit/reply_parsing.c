@@ -54,7 +54,7 @@ static void put(const struct sw_reply_answer *s, struct sw_buf *out)
     if (s->to > s->from)
         sw_buf_printf(out, "-%lld", (long long)s->to);
     sw_buf_printf(out, "%s%s", s->from > 0 ? " " : "",
-                  s->means < CASE_EVENTS ? sw_life_events[s->means] : other);
+                  s->means < CASE_EVENTS ? sw_workflow_events[s->means] : other);
     if (s->reason > 0)
         sw_buf_printf(out, "(%u)", s->reason);
     else if (s->means == ON_NOT_TRUE && s->words.n > 0)
@@ -93,8 +93,8 @@ static void test_anything(const struct sw_ruleset *rules, struct sw_arena *arena
         n = sw_reply_parse(arena, rules, sw_buf_view(&text), is_own_case, NULL, said);
         bad += n == 0 || n > ANSWERS_MAX;
         for (size_t k = 0; k < n; k++)
-            bad += said[k].from > said[k].to || said[k].means > LIFE_MEANINGS ||
-                   said[k].digit > NO_DIGIT || said[k].reason >= LIFE_REASONS ||
+            bad += said[k].from > said[k].to || said[k].means > WORKFLOW_MEANINGS ||
+                   said[k].digit > NO_DIGIT || said[k].reason >= WORKFLOW_REASONS ||
                    (said[k].sure && said[k].means == ON_NOT_TRUE && said[k].doubt);
         sw_arena_reset(arena);
     }

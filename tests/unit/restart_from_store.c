@@ -282,7 +282,7 @@ static void report_status(struct simulation *l)
         return;
     snprintf(body, sizeof(body), "{\"message\":\"%s\",\"state\":\"%s\",\"detail\":\"空号\"}",
              l->sent[below(l, n)], states[below(l, SW_COUNTOF(states))]);
-    give(l, SW_IN_FATE, body);
+    give(l, SW_IN_DELIVERY_REPORT, body);
 }
 
 static void add_silence(struct simulation *l)
@@ -326,8 +326,8 @@ static void change_rules(struct simulation *l)
 
 static void stand_still(struct simulation *l)
 {
-    enum sw_input_kind kind = below(l, 3) == 0 ? SW_IN_HISTORY : SW_IN_OUTAGE;
-    bool is = kind == SW_IN_HISTORY ? l->e->ctx.backfill : l->e->ctx.outage;
+    enum sw_input_kind kind = below(l, 3) == 0 ? SW_IN_BACKFILL : SW_IN_OUTAGE;
+    bool is = kind == SW_IN_BACKFILL ? l->e->ctx.backfill : l->e->ctx.outage;
 
     give(l, kind, is ? "end" : "begin");
 }

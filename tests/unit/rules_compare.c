@@ -172,7 +172,7 @@ static void test_page(void)
                                "  线（line）：5000元 → 3000元；依据没有改：甲\n"
                                "  线（line）：2027-01-01起 （没有） → 4000元；依据：乙\n"
                                "  线（line）；允许的范围：1元至100000元 → 1元至90000元\n");
-    sw_ruleset_stale(old, now, found, &stale);
+    sw_ruleset_stale_versions(old, now, found, &stale);
     is_str(sw_buf_view(&stale), "参数第1版");
     sw_buf_free(&page);
     sw_buf_free(&stale);

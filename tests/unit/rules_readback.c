@@ -24,10 +24,10 @@ static void all_in_words(const struct sw_ruleset *rs)
 {
     for (size_t i = 0; rs != NULL && i < sw_ruleset_rules(rs); i++) {
         struct sw_buf text = {0};
-        struct sw_rule_line line;
-        bool complete = sw_rule_read(rs, i, &text);
+        struct sw_rule_summary line;
+        bool complete = sw_rule_describe(rs, i, &text);
 
-        sw_rule_line(rs, i, &line);
+        sw_rule_summary(rs, i, &line);
         ok_named(complete && strchr(text.p, '`') == NULL, line.name.p);
         if (!complete)
             printf("# no words or no label: %s\n", text.p);
@@ -136,7 +136,7 @@ static void settings(void)
     for (size_t i = 0; rs != NULL && i < SW_COUNTOF(expected); i++) {
         struct sw_buf text = {0};
 
-        sw_rule_read(rs, i, &text);
+        sw_rule_describe(rs, i, &text);
         is_str(sw_buf_view(&text), expected[i]);
         sw_buf_clear(&text);
         sw_rule_explain(rs, i, 20000, &text);
@@ -196,7 +196,7 @@ static bool read_by_heading(const struct sw_ruleset *rs, struct sw_str heading, 
 {
     for (size_t i = 0; i < sw_ruleset_rules(rs); i++) {
         sw_buf_clear(out);
-        sw_rule_read(rs, i, out);
+        sw_rule_describe(rs, i, out);
         if (sw_str_starts(sw_buf_view(out), heading) && out->p[heading.n] == '\n')
             return true;
     }

@@ -43,7 +43,7 @@ static const struct answer record[] = {
     {QUERY_HOLD, NULL, 0, false},
     {QUERY_RELEASE, NULL, 0, false},
     {QUERY_MISSED, NULL, 0, false},
-    {QUERY_ROWS, cases, SW_COUNTOF(cases), false},
+    {QUERY_ALL_CASES, cases, SW_COUNTOF(cases), false},
     {QUERY_RECORD, steps, SW_COUNTOF(steps), false},
 };
 
@@ -149,7 +149,7 @@ static struct drawn draw(struct month *m, const char *id)
         {QUERY_HOLD, NULL, 0, false},
         {QUERY_RELEASE, NULL, 0, false},
         {QUERY_META, ROWS(m->id), 1, false},
-        {QUERY_ROWS, ROWS(m->cases), ENDED, false},
+        {QUERY_ALL_CASES, ROWS(m->cases), ENDED, false},
         {QUERY_CASE, ROWS(m->cases), ENDED, true},
         {QUERY_RECORD, ROWS(m->steps), m->n, false},
     };

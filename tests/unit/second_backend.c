@@ -27,7 +27,7 @@ static const struct answer answers[] = {
     {QUERY_HOLD, NULL, 0, false},
     {QUERY_RELEASE, NULL, 0, false},
     {QUERY_MISSED, NULL, 0, false},
-    {QUERY_ROWS, cases, SW_COUNTOF(cases), false},
+    {QUERY_ALL_CASES, cases, SW_COUNTOF(cases), false},
     {QUERY_CASE, cases, SW_COUNTOF(cases), true},
     {QUERY_RECORD, steps, SW_COUNTOF(steps), false},
 };

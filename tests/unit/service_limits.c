@@ -313,7 +313,7 @@ static int64_t receipt(struct sw_service *p, const char *id, const char *state)
 
     snprintf(body, sizeof(body), "{\"message\":\"%s\",\"state\":\"%s\",\"detail\":\"\"}", id,
              state);
-    return grows_by(p, SW_IN_FATE, body);
+    return grows_by(p, SW_IN_DELIVERY_REPORT, body);
 }
 
 static void inspect_refused(void *ctx, const struct sw_rejected_row *r)

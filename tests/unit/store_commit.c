@@ -23,7 +23,7 @@ static int64_t ask(const char *sql)
     int64_t answer = -1;
 
     if (sw_db_open(&db, db_path, SQLITE_OPEN_READWRITE, NULL, 0, &err) == SW_OK) {
-        (void)sw_db_ask(&db, sql, &answer, &err);
+        (void)sw_db_query_int(&db, sql, &answer, &err);
         sw_db_close(&db);
     }
     return answer;

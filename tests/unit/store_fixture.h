@@ -57,20 +57,20 @@ static inline void remove_database(void)
 
 /* A stub for the engine's persisted tables. In the first table, each batch adds a row and deletes
  * the previous batch's row. The second stays empty; it exists because the case query reads it. */
-__attribute__((weak)) size_t sw_kept_shape(size_t table, struct sw_kept_shape *out)
+__attribute__((weak)) size_t sw_persisted_shape(size_t table, struct sw_persisted_shape *out)
 {
-    static const struct sw_kept_shape shapes[] = {{"thing",
-                                                   3,
-                                                   1,
-                                                   {{"id", SW_CELL_INT, false, NULL},
-                                                    {"word", SW_CELL_TEXT, false, NULL},
-                                                    {"share", SW_CELL_REAL, false, NULL}}},
-                                                  {"notice",
-                                                   3,
-                                                   1,
-                                                   {{"id", SW_CELL_INT, false, NULL},
-                                                    {"number", SW_CELL_INT, false, NULL},
-                                                    {"waits", SW_CELL_TEXT, false, NULL}}}};
+    static const struct sw_persisted_shape shapes[] = {{"thing",
+                                                        3,
+                                                        1,
+                                                        {{"id", SW_CELL_INT, false, NULL},
+                                                         {"word", SW_CELL_TEXT, false, NULL},
+                                                         {"share", SW_CELL_REAL, false, NULL}}},
+                                                       {"notice",
+                                                        3,
+                                                        1,
+                                                        {{"id", SW_CELL_INT, false, NULL},
+                                                         {"number", SW_CELL_INT, false, NULL},
+                                                         {"waits", SW_CELL_TEXT, false, NULL}}}};
 
     if (table >= SW_COUNTOF(shapes))
         return 0;
@@ -93,12 +93,12 @@ struct batch {
     struct sw_step_row s;
     struct sw_message_row m;
     struct sw_task_row t;
-    struct sw_fate_row f;
+    struct sw_delivery_status_row f;
     struct sw_outbox_change o;
     struct sw_rejected_row r;
     struct sw_bundle_row bundle;
     struct sw_cell cell[4];
-    struct sw_kept_row kept[2];
+    struct sw_persisted_row kept[2];
     char *filler; /* pads the first body; the caller frees it */
 };
 
@@ -162,7 +162,8 @@ static inline void batch_rows(struct batch *b, int64_t k)
                                 .rule = SW_STR("R1"),
                                 .text = SW_STR("查明收入"),
                                 .opened = now};
-    b->f = (struct sw_fate_row){sw_str(b->id_before), SW_STR("delivered"), SW_STR("ok"), now};
+    b->f = (struct sw_delivery_status_row){sw_str(b->id_before), SW_STR("delivered"), SW_STR("ok"),
+                                           now};
     b->o = (struct sw_outbox_change){sw_str(b->id_before), SW_OUT_FINAL, 1, now, {0}};
     b->r = (struct sw_rejected_row){now, SW_STR("http"), SW_STR("bad_field"), SW_STR("why"),
                                     .body = SW_STR("\xff\x00{")};
@@ -170,9 +171,9 @@ static inline void batch_rows(struct batch *b, int64_t k)
 
 static inline bool has_thing(void)
 {
-    struct sw_kept_shape s;
+    struct sw_persisted_shape s;
 
-    return sw_kept_shape(0, &s) > 0 && strcmp(s.name, "thing") == 0;
+    return sw_persisted_shape(0, &s) > 0 && strcmp(s.name, "thing") == 0;
 }
 
 static inline void batch_kept(struct batch *b, int64_t k)
@@ -181,8 +182,9 @@ static inline void batch_kept(struct batch *b, int64_t k)
     b->cell[1] = (struct sw_cell){.kind = SW_CELL_TEXT, .s = sw_str(b->id)};
     b->cell[2] = (struct sw_cell){.kind = SW_CELL_NULL};
     b->cell[3] = (struct sw_cell){.kind = SW_CELL_INT, .i = k - 1};
-    b->kept[0] = (struct sw_kept_row){.table = 0, .n = 3, .cell = b->cell};
-    b->kept[1] = (struct sw_kept_row){.table = 0, .n = 1, .deleted = true, .cell = b->cell + 3};
+    b->kept[0] = (struct sw_persisted_row){.table = 0, .n = 3, .cell = b->cell};
+    b->kept[1] =
+        (struct sw_persisted_row){.table = 0, .n = 1, .deleted = true, .cell = b->cell + 3};
 }
 
 #define SET_ROWS(rows, row, count) ((rows).at = (row), (rows).n = (count))
@@ -298,18 +300,18 @@ static inline void census_finding(void *ctx, struct sw_str finding)
 /* Checks that the stub table holds only the last batch's row. */
 static inline void census_kept(struct census *n, struct sw_query *q, int64_t batches)
 {
-    struct sw_use u = sw_query_use(q, QUERY_KEPT);
+    struct sw_store_cursor u = sw_query_cursor(q, QUERY_PERSISTED);
     int64_t rows = 0;
     struct sw_err err;
     char id[32];
 
     snprintf(id, sizeof(id), "%" PRId64 "-0", PER_BATCH * (batches - 1) + 1);
-    while (sw_use_row(&u)) {
+    while (sw_cursor_next(&u)) {
         n->wrong |= sw_get_int(&u) != batches - 1 || !sw_str_is(sw_get_str(&u), id) ||
                     u.cell[2].kind != SW_CELL_NULL;
         rows++;
     }
-    n->wrong |= sw_use_end(&u, &err) != SW_OK || rows != (batches > 0);
+    n->wrong |= sw_cursor_end(&u, &err) != SW_OK || rows != (batches > 0);
 }
 
 static inline void census_query(struct census *n, int64_t batches)

@@ -754,7 +754,7 @@ static void test_lists(void)
     ok_named(!sw_table_facts(t)->one_list, "another year is another list");
     sw_table_close(t);
     t = open_text(sw_str(table), &err);
-    sw_table_state(t, INT64_C(1777600000) * SW_SECOND);
+    sw_table_set_as_of(t, INT64_C(1777600000) * SW_SECOND);
     is_int(sw_table_next(t, &line, &text), SW_ROW_EVENT);
     sw_buf_char(&text, '\0');
     ok(strstr(text.p, "\"recordedtime\":\"2026-05-01T09:46:40+08:00\"") != NULL);

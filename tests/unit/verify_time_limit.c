@@ -31,7 +31,7 @@ static void make_county(void)
     sw_diag_free(&diag);
 }
 
-static void count_wrong(void *ctx, const struct sw_wrong *wrong)
+static void count_wrong(void *ctx, const struct sw_discrepancy *wrong)
 {
     (void)wrong;
     ++*(int *)ctx;

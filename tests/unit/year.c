@@ -112,14 +112,14 @@ static void inspect_ends(struct year *y)
 {
     struct sw_arena arena = {0};
 
-    const struct sw_life *life = y->e->rules->workflow;
+    const struct sw_workflow *life = y->e->rules->workflow;
 
     for (size_t i = 0; i < y->fx.cases.n; i++) {
         const struct sw_case_row *r = &y->fx.cases.at[i];
         const struct sw_case *c = sw_case_at(y->e, (uint32_t)(r->number - FIRST_CASE));
         bool said = false;
 
-        if (!life->state[sw_life_state(life, r->state)].end)
+        if (!life->state[sw_workflow_state(life, r->state)].end)
             continue;
         for (size_t k = 0; k < y->fx.steps.n; k++)
             said |= is_end_of(&y->fx.steps.at[k], r, &arena);

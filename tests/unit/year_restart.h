@@ -34,13 +34,13 @@ static inline uint64_t again_output_hash(const struct sw_effects *fx)
 static inline struct sw_buf again_rows(struct sw_engine *e)
 {
     struct sw_effects fx = {0};
-    struct sw_kept_shape s;
+    struct sw_persisted_shape s;
     struct sw_buf out = {0};
 
-    sw_engine_keep_all(e, &fx);
+    sw_engine_persist_all(e, &fx);
     for (size_t i = 0; i < fx.persisted.n; i++) {
-        const struct sw_kept_row *row = &fx.persisted.at[i];
-        size_t n = sw_kept_shape(row->table, &s);
+        const struct sw_persisted_row *row = &fx.persisted.at[i];
+        size_t n = sw_persisted_shape(row->table, &s);
 
         sw_buf_printf(&out, "%s", s.name);
         for (size_t k = 0; k < (row->deleted ? s.keys : n); k++) {

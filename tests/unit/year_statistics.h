@@ -61,7 +61,7 @@ static inline int month_of(const struct sw_zone *zone, sw_time at)
 static inline void book_step(struct book_case *c, const struct sw_step_row *s)
 {
     c->overdue |= sw_str_is(s->kind, "overdue");
-    if (sw_str_is(s->actor, "engine") || sw_life_event(s->kind) >= ON_BY_ENGINE)
+    if (sw_str_is(s->actor, "engine") || sw_workflow_event(s->kind) >= ON_BY_ENGINE)
         return;
     c->answered = true;
     if (sw_str_is(s->kind, "needs_help") || sw_str_is(s->kind, "helped"))
@@ -75,14 +75,14 @@ static inline void book_step(struct book_case *c, const struct sw_step_row *s)
 static inline void book_effects(struct books *b, const struct sw_engine *e,
                                 const struct sw_effects *fx)
 {
-    const struct sw_life *life = e->rules->workflow;
+    const struct sw_workflow *life = e->rules->workflow;
 
     for (size_t i = 0; i < fx->cases.n; i++) {
         const struct sw_case_row *r = &fx->cases.at[i];
         struct book_case *c = book_of(b, r->number);
 
         c->month = month_of(e->rules->schema->zone, r->opened);
-        c->open = !life->state[sw_life_state(life, r->state)].end;
+        c->open = !life->state[sw_workflow_state(life, r->state)].end;
     }
     for (size_t i = 0; i < fx->steps.n; i++)
         book_step(book_of(b, fx->steps.at[i].number), &fx->steps.at[i]);
@@ -155,7 +155,7 @@ static inline void books_compare(void *ctx, const struct sw_stats_row *r)
     }
 }
 
-static inline void books_wrong(void *ctx, const struct sw_wrong *w)
+static inline void books_wrong(void *ctx, const struct sw_discrepancy *w)
 {
     if ((*(size_t *)ctx)++ == 0)
         note("step %lld of case %lld: %.*s", (long long)w->position, (long long)w->number,

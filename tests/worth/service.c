@@ -72,7 +72,7 @@ static void open_publisher(bool history)
 void service_go_live(void)
 {
     must(sw_publisher_flush(s.publisher, &s.err) == SW_OK &&
-             sw_publisher_end_history(s.publisher, &s.err) == SW_OK,
+             sw_publisher_end_backfill(s.publisher, &s.err) == SW_OK,
          "going live");
     sw_publisher_close(s.publisher);
     open_publisher(false);

@@ -36,7 +36,7 @@ static struct sw_str first_refusal(struct sw_call *call, struct sw_str subject,
          s++) {
         enum sw_code rc;
 
-        if (sw_step_called(s->kind) != STEP_ANSWER_REFUSED)
+        if (sw_step_by_name(s->kind) != STEP_ANSWER_REFUSED)
             continue;
         rc = sw_query_input(sw_call_database(call), s->seq, match_input, &search, &err);
         call->has_store_failed |= rc != SW_OK && rc != SW_ENOTFOUND;
@@ -50,7 +50,7 @@ static bool was_reminded_on(struct sw_call *call, int64_t number, struct sw_str 
 {
     for (const struct sw_step_row *s = sw_case_steps(call, number, STEPS_SEARCHED); s->number != 0;
          s++) {
-        if (sw_step_called(s->kind) == STEP_REMINDED &&
+        if (sw_step_by_name(s->kind) == STEP_REMINDED &&
             sw_str_eq(sw_call_local_date(call, s->at), date))
             return true;
     }
@@ -66,8 +66,9 @@ enum sw_status sw_case_answer(struct sw_call *call, int64_t number, const struct
     struct sw_json *event;
     struct sw_str author;
 
-    if (sw_viewer_sight(engine, call->viewer, number, &author) < SW_SEES_BRIEF ||
-        (reminds && (sw_viewer_can(engine, call->viewer, subject) & SW_CAN_STEER) == 0))
+    if (sw_viewer_visibility(engine, call->viewer, number, &author) < SW_SEES_BRIEF ||
+        (reminds &&
+         (sw_viewer_permissions(engine, call->viewer, subject) & SW_PERMISSION_MANAGE) == 0))
         return sw_call_fail(call, SW_STATUS_NOT_FOUND,
                             _("this case does not exist or is not yours"));
     if (reminds && was_reminded_on(call, number, today))
@@ -118,7 +119,7 @@ enum sw_status sw_workbench_assign(struct sw_call *call)
 
     if (is_case == (row.household.n > 0))
         return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("name either a household or a case"));
-    if (!sw_call_may(call, SW_CAN_STEER, is_case ? "case" : "household",
+    if (!sw_call_may(call, SW_PERMISSION_MANAGE, is_case ? "case" : "household",
                      is_case ? sw_arg(call, "case") : row.household) ||
         (is_case && !sw_engine_case(sw_call_engine(call), sw_arg_number(call, "case", 0), &row)))
         return sw_call_fail(call, SW_STATUS_NOT_FOUND,

@@ -100,7 +100,7 @@ static void put_causes(struct sw_call *call, int64_t number, struct sw_str leadi
 
 static void put_step(struct sw_call *call, const struct sw_step_row *step)
 {
-    enum sw_step kind = sw_step_called(step->kind);
+    enum sw_step kind = sw_step_by_name(step->kind);
     struct sw_jw *w = &call->w;
 
     sw_jw_object(w);
@@ -121,7 +121,7 @@ static void put_timeline(struct sw_call *call, int64_t number, struct sw_str sub
         put_step(call, s);
     sw_jw_end(&call->w);
     sw_jw_list(&call->w, "looks");
-    for (const struct sw_trace_row *t = sw_audit_find(call, "viewed", subject, 0, VIEWS_SHOWN);
+    for (const struct sw_audit_row *t = sw_audit_find(call, "viewed", subject, 0, VIEWS_SHOWN);
          t->seq != 0; t++)
         sw_audit_put(call, t, &call->w);
     sw_jw_end(&call->w);
@@ -133,7 +133,8 @@ enum sw_status sw_case_page_put(struct sw_call *call, int64_t number, bool with_
     struct sw_str subject = sw_arena_printf(&call->arena, "case/%lld", (long long)number);
     struct sw_str owner;
     struct sw_str leading_rule;
-    enum sw_sight visibility = sw_viewer_sight(engine, sw_call_viewer(call), number, &owner);
+    enum sw_visibility visibility =
+        sw_viewer_visibility(engine, sw_call_viewer(call), number, &owner);
 
     if (visibility == SW_SEES_OWNER)
         return sw_call_fail(call, SW_STATUS_FORBIDDEN, _("%.*s is now responsible for this case"),

@@ -36,7 +36,7 @@ static void check_endpoints(struct sw_config *c, struct sw_place at, struct sw_d
     struct sw_err err;
     gid_t gid;
 
-    if (sw_door_group(c->group, &gid, &err) != SW_OK)
+    if (sw_endpoint_group(c->group, &gid, &err) != SW_OK)
         sw_diag_add(diag, SW_ERROR, at, "%s", err.text);
     for (size_t i = 0; i < c->n_secure; i++)
         check_key(c->secure[i].key_file, at, diag);

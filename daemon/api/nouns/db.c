@@ -18,7 +18,7 @@ struct verification {
     struct sw_buf erased; /* if is_json: the elements of the array "erased" */
 };
 
-static void put_discrepancy(void *ctx, const struct sw_wrong *d)
+static void put_discrepancy(void *ctx, const struct sw_discrepancy *d)
 {
     struct verification *v = ctx;
     struct sw_jw *w = &v->call->w;
@@ -47,7 +47,7 @@ static void put_discrepancy(void *ctx, const struct sw_wrong *d)
 
 static void on_damage(void *ctx, struct sw_str description)
 {
-    put_discrepancy(ctx, &(struct sw_wrong){.what = description});
+    put_discrepancy(ctx, &(struct sw_discrepancy){.what = description});
 }
 
 static enum sw_code check_proof(struct verification *v, const char *path, struct sw_err *err)

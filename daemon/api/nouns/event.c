@@ -16,7 +16,7 @@ static enum sw_status drop_pending(struct sw_call *call)
             return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("%.*s: no such event waits"),
                                 SW_STR_ARG(id->text));
         sw_call_submit(
-            call, SW_PARKED_DROP, subject,
+            call, SW_PENDING_DROP, subject,
             SW_OBJECT(call, {"by", sw_arg(call, "by")}, {"reason", sw_arg(call, "reason")}));
         sw_call_note(call, _("%s is dropped"), id->text.p);
     }
@@ -39,7 +39,7 @@ static enum sw_status retract_file(struct sw_call *call)
         sw_arg_set(call, "import", sw_str(id));
     }
     sw_buf_free(&bytes);
-    if (!is_file && !sw_match_number(typed, &number))
+    if (!is_file && !sw_match_id_parse(typed, &number))
         return sw_call_fail(
             call, SW_STATUS_NOT_FOUND,
             _("%s; name the file as it was imported, or its id in `shouwang event imported`"),
@@ -81,8 +81,8 @@ static enum sw_status retract(struct sw_call *call)
     char id[SW_MATCH_SIZE];
     uint64_t number;
 
-    if (sw_match_number(sw_arg(call, "import"), &number)) {
-        sw_match_letters(number, id);
+    if (sw_match_id_parse(sw_arg(call, "import"), &number)) {
+        sw_match_id_format(number, id);
         sw_arg_set(call, "import", sw_str(id));
     }
     sw_call_submit(call, SW_IMPORT_RETRACT,
@@ -178,7 +178,7 @@ const struct sw_operation sw_event_operations[] = {
         .summary = N_("List the recently imported files that can be retracted"),
         .example = "",
         .place = SW_RUNS_ON_ENGINE,
-        .permission = SW_CAN_SETTLE,
+        .permission = SW_PERMISSION_RESOLVE,
         .audit = "list/imports",
         .handler = sw_call_county_list,
         .list = &sw_list_imports,
@@ -195,7 +195,7 @@ const struct sw_operation sw_event_operations[] = {
                     SW_ARGS_SIGNED),
         .example = "医保局3月.csv --by 王芳 --reason 金额单位是分",
         .kind = SW_OP_COMMAND,
-        .permission = SW_CAN_SETTLE,
+        .permission = SW_PERMISSION_RESOLVE,
         .needs_fresh_login = true,
         .handler = retract,
         .cli_handler = retract_file,
@@ -208,10 +208,10 @@ const struct sw_operation sw_event_operations[] = {
                       "registered, or is identified with `match accept`."),
         .example = "",
         .place = SW_RUNS_ON_ENGINE,
-        .permission = SW_CAN_SETTLE,
+        .permission = SW_PERMISSION_RESOLVE,
         .audit = "list/parked",
         .handler = sw_call_county_list,
-        .list = &sw_list_parked,
+        .list = &sw_list_pending,
         .old_names = "parked list",
         .old_path = "/api/v1/parked",
     },
@@ -226,7 +226,7 @@ const struct sw_operation sw_event_operations[] = {
                         SW_ARG_BY(false), SW_ARG_REASON(true)),
         .example = "kfhcbdnemoap --reason 重复报送",
         .kind = SW_OP_COMMAND,
-        .permission = SW_CAN_SETTLE,
+        .permission = SW_PERMISSION_RESOLVE,
         .handler = drop_pending,
         .old_names = "parked drop",
     },
@@ -238,7 +238,7 @@ const struct sw_operation sw_event_operations[] = {
                          .type = SW_ARG_FLAG}),
         .example = "--feed 医保局 --format csv",
         .place = SW_RUNS_ON_DATABASE,
-        .permission = SW_CAN_SETTLE,
+        .permission = SW_PERMISSION_RESOLVE,
         .needs_fresh_login = true,
         .audit = "export/rejected",
         .handler = sw_event_list_rejected,

@@ -230,7 +230,7 @@ static void on_restored(void *ctx, sw_time at, sw_time from)
 {
     sw_time **out = ctx;
 
-    if (sw_realtime() - at < SW_REMINDED) {
+    if (sw_realtime() - at < SW_RESTORE_REMINDER_PERIOD) {
         *out[0] = at;
         *out[1] = from;
     }

@@ -167,7 +167,7 @@ enum sw_status sw_event_end_backfill(struct sw_call *call)
 
     if (!sw_upload_open(&u, call, (struct sw_publisher_conf){.backfill = false}))
         return SW_STATUS_FAILED;
-    rc = sw_publisher_end_history(u.publisher, &err);
+    rc = sw_publisher_end_backfill(u.publisher, &err);
     sw_publisher_close(u.publisher);
     return rc == SW_OK ? SW_STATUS_OK : sw_call_error(call, &err);
 }

@@ -135,7 +135,7 @@ static enum sw_code send_missing(struct spooling *s, struct sw_err *err)
     int64_t until = s->pub == NULL ? sw_spool_last(s->spool) : s->asked;
     enum sw_code rc = SW_OK;
 
-    for (; rc == SW_OK && s->next <= until && sw_publisher_has_room(s->upload->publisher);
+    for (; rc == SW_OK && s->next <= until && sw_publisher_has_credit(s->upload->publisher);
          s->next++) {
         struct sw_str event;
 
@@ -190,15 +190,15 @@ static enum sw_code run(struct spooling *s, struct sw_line_reader *in, sw_time w
 static enum sw_code open_pub(struct spooling *s, const struct sw_publisher_conf *conf,
                              const char *address, struct sw_err *err)
 {
-    bool is_guarded = sw_door_is_guarded(sw_str(address));
+    bool is_guarded = sw_endpoint_is_socket_file(sw_str(address));
     char bound[SW_ENDPOINT_SIZE];
 
     if (conf->key == NULL && !is_guarded)
         return sw_fail(err, SW_EINVALID,
                        _("anybody could listen at %s; give --key and --server-key"), address);
-    s->zmq = sw_doors_context();
+    s->zmq = sw_endpoints_context();
     s->pub = sw_pub_open(s->zmq, is_guarded ? NULL : conf->key, conf->server_key);
-    return sw_pub_listen(s->pub, address, bound, err) == SW_OK ? sw_door_admit(bound, NULL, err)
+    return sw_pub_listen(s->pub, address, bound, err) == SW_OK ? sw_endpoint_admit(bound, NULL, err)
                                                                : err->code;
 }
 
@@ -227,7 +227,7 @@ bool sw_upload_spooled(struct sw_upload *u, const struct sw_publisher_conf *conf
                      (long long)left);
     sw_pub_close(s.pub);
     if (s.zmq != NULL)
-        sw_doors_context_free(s.zmq);
+        sw_endpoints_context_free(s.zmq);
     sw_buf_free(&s.router_reader.text);
     sw_buf_free(&s.pub_reader.text);
     sw_buf_free(&s.refusal_reader.text);

@@ -287,7 +287,7 @@ static bool open_table(struct table_run *r, const struct sw_schema *schema,
     if (sw_table_choose(&r->table, layouts, job->name, job->feed, job->bytes, err) != SW_OK)
         return false;
     if (job->as_of != 0)
-        sw_table_state(r->table, job->as_of);
+        sw_table_set_as_of(r->table, job->as_of);
     report_layout(r);
     return true;
 }

@@ -113,7 +113,7 @@ static void on_restored(void *ctx, sw_time at, sw_time from)
     struct sw_upload *u = ctx;
     char text[2][32];
 
-    if (!u->resends_lost && sw_realtime() - at < SW_REMINDED)
+    if (!u->resends_lost && sw_realtime() - at < SW_RESTORE_REMINDER_PERIOD)
         print_warning(u,
                       _("a backup was restored there on %s: what was sent after %s has to be "
                         "sent again; what is known already counts once"),

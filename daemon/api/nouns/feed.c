@@ -77,7 +77,7 @@ static enum sw_status feed_resolve(struct sw_call *call)
                                 _("no difference %s is open; see `shouwang feed compare %s`"),
                                 id->text.p, sw_arg(call, "feed").p);
         sw_call_submit(
-            call, SW_SETTLE, sw_arena_printf(&call->arena, "difference/%s", id->text.p),
+            call, SW_DIFFERENCE_RESOLVE, sw_arena_printf(&call->arena, "difference/%s", id->text.p),
             SW_OBJECT(call, {"by", sw_arg(call, "by")}, {"reason", sw_arg(call, "reason")}));
         sw_call_note(call, _("%s is resolved"), id->text.p);
     }
@@ -179,7 +179,7 @@ const struct sw_operation sw_feed_operations[] = {
         .name = "feed list",
         .summary = N_("List the feeds, and which are silent, late or sending bad data"),
         .example = "",
-        .permission = SW_CAN_SETTLE,
+        .permission = SW_PERMISSION_RESOLVE,
         .audit = "list/feeds",
         .handler = sw_call_county_list,
         .list = &sw_list_feeds,

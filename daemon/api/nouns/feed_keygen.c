@@ -21,7 +21,7 @@ static enum sw_code write_new(const char *path, const char *secret, struct sw_er
     if (fd >= 0 && rc != SW_OK)
         unlink(path);
     /* If root creates the file for a service, the folder's group must be able to read it. */
-    return rc == SW_OK && geteuid() == 0 ? sw_file_give(path, 0640, path, err) : rc;
+    return rc == SW_OK && geteuid() == 0 ? sw_file_inherit_owner(path, 0640, path, err) : rc;
 }
 
 static enum sw_code print_key(const char *path, bool is_new, FILE *out, struct sw_err *err)

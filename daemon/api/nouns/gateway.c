@@ -42,7 +42,8 @@ const struct sw_column sw_gateway_columns[SW_GATEWAY_COLUMNS] = {
     {.key = "down_since", "状态", "STATE", .formatter = sw_gateway_format_state},
 };
 
-static void put_queue(struct sw_jw *w, const struct sw_api *api, const struct sw_lane_counts *queue)
+static void put_queue(struct sw_jw *w, const struct sw_api *api,
+                      const struct sw_gateway_counts *queue)
 {
     sw_time paused = sw_engine_paused(sw_service_engine(api->service), queue->gateway);
     char text[SW_RFC3339_SIZE];
@@ -60,11 +61,11 @@ static void put_queue(struct sw_jw *w, const struct sw_api *api, const struct sw
     if (paused > 0)
         sw_jw_member(w, "paused_since", sw_str(sw_rfc3339_format(paused, 0, text)));
     sw_jw_member_int(w, "in_flight", (int64_t)queue->in_flight);
-    sw_jw_member_int(w, "accepted", (int64_t)queue->ended[SW_FATE_ACCEPTED]);
+    sw_jw_member_int(w, "accepted", (int64_t)queue->ended[SW_DELIVERY_ACCEPTED]);
     sw_jw_member_int(w, "retried", (int64_t)queue->retried);
     sw_jw_member_int(w, "repeated", (int64_t)queue->repeated);
-    sw_jw_member_int(w, "rejected", (int64_t)queue->ended[SW_FATE_REJECTED]);
-    sw_jw_member_int(w, "expired", (int64_t)queue->ended[SW_FATE_EXPIRED]);
+    sw_jw_member_int(w, "rejected", (int64_t)queue->ended[SW_DELIVERY_REJECTED]);
+    sw_jw_member_int(w, "expired", (int64_t)queue->ended[SW_DELIVERY_EXPIRED]);
     sw_jw_member_int(w, "taken_p50_us", sw_hist_quantile(queue->taken, 0.5));
     sw_jw_member_int(w, "taken_p99_us", sw_hist_quantile(queue->taken, 0.99));
     if (queue->down_since > 0) {
@@ -77,7 +78,7 @@ static void put_queue(struct sw_jw *w, const struct sw_api *api, const struct sw
 void sw_gateway_rows_put(const struct sw_api *api, struct sw_call *page, struct sw_jw *w)
 {
     size_t n;
-    struct sw_lane_counts *queues = sw_outbox_count(api->outbox, &n);
+    struct sw_gateway_counts *queues = sw_outbox_count(api->outbox, &n);
 
     for (size_t i = 0; i < n; i++) {
         if (page == NULL || sw_call_next_row(page))
@@ -113,7 +114,7 @@ struct sw_gateways *sw_call_load_gateways(struct sw_call *call)
     sw_diag_print(&diag, stderr);
     sw_diag_free(&diag);
     if (all != NULL)
-        sw_gateways_link(all, config->pages.address);
+        sw_gateways_set_base_url(all, config->pages.address);
     return all;
 }
 
@@ -194,13 +195,13 @@ static void send_test(struct trial *trial, const struct sw_gateways *all, struct
         .expires = now + SW_SECOND};
     struct ev_loop *loop = ev_loop_new(EVFLAG_AUTO);
     struct sw_http *http = sw_http_new(loop, call->config->ca_file);
-    struct sw_courier *sender = sw_courier_new(loop, http, NULL, NULL);
+    struct sw_sender *sender = sw_sender_new(loop, http, NULL, NULL);
 
-    sw_courier_use(sender, all);
-    sw_courier_send(sender, trial->gateway, &message, 1, on_test_done, trial);
+    sw_sender_use(sender, all);
+    sw_sender_send(sender, trial->gateway, &message, 1, on_test_done, trial);
     while (!trial->is_done)
         ev_run(loop, EVRUN_ONCE);
-    sw_courier_free(sender);
+    sw_sender_free(sender);
     sw_http_free(http);
     ev_loop_destroy(loop);
 }

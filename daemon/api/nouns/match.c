@@ -10,7 +10,7 @@ static const struct sw_json *find_person(struct sw_call *call, struct sw_str id)
     struct sw_json *person;
 
     if (sw_engine_person(sw_call_engine(call),
-                         sw_service_veil(call->api->service, id, &call->arena), &text) &&
+                         sw_service_pseudonymise(call->api->service, id, &call->arena), &text) &&
         sw_json_parse(&call->arena, sw_buf_move(&text, &call->arena), &person, NULL) == SW_OK)
         return person;
     sw_call_fail(call, SW_STATUS_NOT_FOUND, _("no person %s is registered"), id.p);
@@ -90,7 +90,7 @@ const struct sw_operation sw_match_operations[] = {
         .args = SW_ARGS({"all", NULL, N_("include declined entries"), .type = SW_ARG_FLAG}),
         .example = "",
         .place = SW_RUNS_ON_ENGINE,
-        .permission = SW_CAN_SETTLE,
+        .permission = SW_PERMISSION_RESOLVE,
         .audit = "list/mismatches",
         .handler = sw_call_county_list,
         .list = &sw_list_mismatches,
@@ -114,7 +114,7 @@ const struct sw_operation sw_match_operations[] = {
                         SW_ARG_BY(false), SW_ARG_REASON(false)),
         .example = "kfhcbdnemoap --person P1 --by 王芳",
         .kind = SW_OP_COMMAND,
-        .permission = SW_CAN_SETTLE,
+        .permission = SW_PERMISSION_RESOLVE,
         .handler = match_accept,
         .old_names = "mismatch accept",
     },
@@ -124,7 +124,7 @@ const struct sw_operation sw_match_operations[] = {
         .args = SW_ARGS(MATCH, SW_ARG_BY(false), SW_ARG_REASON(true)),
         .example = "kfhcbdnemoap --reason 外县人员",
         .kind = SW_OP_COMMAND,
-        .permission = SW_CAN_SETTLE,
+        .permission = SW_PERMISSION_RESOLVE,
         .handler = match_decline,
         .old_names = "mismatch decline",
     },

@@ -22,7 +22,7 @@ static enum sw_status list_matches(struct sw_call *call, const char *argument,
 
 static enum sw_status register_find(struct sw_call *call)
 {
-    return list_matches(call, "name", sw_engine_called);
+    return list_matches(call, "name", sw_engine_find_by_name);
 }
 
 static enum sw_status register_codes(struct sw_call *call)
@@ -42,7 +42,7 @@ const struct sw_operation sw_register_operations[] = {
         .args = SW_ARGS({"name", "NAME", N_("a name, or a cadre's phone number"),
                          .is_required = true, .is_positional = true}),
         .example = "石桥村",
-        .permission = SW_CAN_SETTLE,
+        .permission = SW_PERMISSION_RESOLVE,
         .handler = register_find,
         SW_COLUMNS(match_columns),
         .old_path = "/api/v1/called",
@@ -53,7 +53,7 @@ const struct sw_operation sw_register_operations[] = {
         .args = SW_ARGS({"code", "CODE", N_("an area code, or the beginning of one"),
                          .is_required = true, .is_positional = true}),
         .example = "522327101",
-        .permission = SW_CAN_SETTLE,
+        .permission = SW_PERMISSION_RESOLVE,
         .handler = register_codes,
         .old_path = "/api/v1/areas",
     },

@@ -77,11 +77,11 @@ static void put_line(struct sw_call *call, const struct sw_ruleset *rs, size_t i
 {
     struct sw_buf streams = {0};
     struct sw_jw w = {.out = &streams};
-    struct sw_rule_line line;
+    struct sw_rule_summary line;
     char from[SW_DATE_SIZE];
     char until[SW_DATE_SIZE];
 
-    sw_rule_line(rs, i, &line);
+    sw_rule_summary(rs, i, &line);
     sw_jw_array(&w);
     for (size_t k = 0; k < line.n_streams; k++)
         sw_jw_str(&w, line.stream[k]);
@@ -140,7 +140,7 @@ static enum sw_status rules_show(struct sw_call *call)
         sw_rule_explain(rs, only, sw_zone_day(sw_ruleset_schema(rs)->zone, sw_realtime()), &text);
     for (size_t i = 0; !is_technical && i < sw_ruleset_rules(rs); i++) {
         if (name == NULL || i == only)
-            is_complete &= sw_rule_read(rs, i, &text);
+            is_complete &= sw_rule_describe(rs, i, &text);
     }
     if (!is_complete)
         sw_call_note(call, _("Text in backquotes has no Chinese wording, or no label in "
@@ -224,7 +224,7 @@ static enum sw_status rules_eval(struct sw_call *call)
     enum sw_status status;
 
     sw_lang_zones(l, find_zone, &zones);
-    p = sw_lang_compile_as(l, source, &(struct sw_how){.unchecked = false}, &diag);
+    p = sw_lang_compile_as(l, source, &(struct sw_compile_options){.unchecked = false}, &diag);
     sw_diag_print(&diag, stderr);
     if (p != NULL)
         status = evaluate(call, l, p);

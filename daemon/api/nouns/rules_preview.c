@@ -336,7 +336,7 @@ static enum sw_status preview(struct sw_call *call, const struct sw_preview *set
 static void run_tests(struct sw_call *call, struct sw_ruleset *rules, const char *folder)
 {
     struct sw_buf text = {0};
-    size_t failed = sw_rules_fail(folder, rules, &text);
+    size_t failed = sw_rules_run_tests(folder, rules, &text);
 
     if (failed > 0) {
         fprintf(stderr, "%.*s", SW_STR_ARG(sw_buf_view(&text)));

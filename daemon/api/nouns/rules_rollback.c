@@ -117,7 +117,7 @@ static enum sw_code write_files(const struct rollback *r, struct sw_err *err)
         if (sw_bundle_reads(path.p) && access(path.p, F_OK) != 0) {
             rc = sw_file_replace(path.p, f->text, err);
             if (rc == SW_OK)
-                rc = sw_file_give(path.p, 0644, path.p, err);
+                rc = sw_file_inherit_owner(path.p, 0644, path.p, err);
         }
         sw_buf_free(&path);
     }
@@ -185,7 +185,7 @@ static enum sw_code lock(struct rollback *r, struct sw_err *err)
     struct sw_buf parent = {0};
     enum sw_code rc = SW_OK;
 
-    sw_file_beside(r->folder, SW_STR("."), &parent);
+    sw_file_resolve(r->folder, SW_STR("."), &parent);
     r->lock = open(parent.p, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (r->lock < 0 || flock(r->lock, LOCK_EX | LOCK_NB) != 0)
         rc = errno == EWOULDBLOCK ? sw_fail(err, SW_EBUSY, _("another rollback is under way"))

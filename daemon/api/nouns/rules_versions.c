@@ -142,7 +142,7 @@ void sw_stored_version_put(struct sw_query *q, struct sw_str digest, int64_t num
     struct sw_ruleset *rs = b == NULL ? NULL : sw_ruleset_build(b, "", &diag);
 
     if (rs != NULL) {
-        sw_ruleset_number(rs, number);
+        sw_ruleset_set_activation(rs, number);
         sw_ruleset_version_put(rs, out);
     }
     sw_ruleset_free(rs);
@@ -169,7 +169,7 @@ static void put_page(struct sw_ruleset *const rs[2], const char *const title[2],
     sw_buf_cstr(out, "规则变更单\n\n");
     put_version("原来", title[0], rs[0], out);
     put_version("改为", title[1], rs[1], out);
-    sw_ruleset_stale(rs[0], rs[1], found, &stale);
+    sw_ruleset_stale_versions(rs[0], rs[1], found, &stale);
     if (stale.n > 0)
         sw_buf_printf(out, "注意：%s 的内容变了，版本号没有改\n", stale.p);
     sw_buf_printf(out, "\n%.*s\n",

@@ -10,7 +10,7 @@
 
 enum { PASSES_PER_DAY = 50, LABEL_CHARACTERS = 30, RECORDS_PER_PAGE_MAX = 1000 };
 
-void sw_audit_put(struct sw_call *call, const struct sw_trace_row *record, struct sw_jw *w)
+void sw_audit_put(struct sw_call *call, const struct sw_audit_row *record, struct sw_jw *w)
 {
     struct sw_str name = sw_cadre_name(sw_call_engine(call), record->by);
 
@@ -30,7 +30,7 @@ void sw_audit_put(struct sw_call *call, const struct sw_trace_row *record, struc
 static enum sw_status audit_list(struct sw_call *call)
 {
     uint32_t limit = call->limit < RECORDS_PER_PAGE_MAX ? call->limit : RECORDS_PER_PAGE_MAX;
-    const struct sw_trace_row *records =
+    const struct sw_audit_row *records =
         sw_audit_find(call, sw_arg(call, "kind").p, sw_arg(call, "subject"),
                       sw_arg_number(call, "cursor", 0), limit + 1);
 
@@ -45,15 +45,15 @@ static enum sw_status audit_list(struct sw_call *call)
 /* ---- passes -----------------------------------------------------------------------------------
  */
 
-static struct sw_str area_of(struct sw_call *call, const struct sw_trace_row *pass)
+static struct sw_str area_of(struct sw_call *call, const struct sw_audit_row *pass)
 {
     return sw_json_text(sw_call_parse(call, pass->data), "area");
 }
 
 /* Returns the record that issued a pass, or NULL if the pass was never issued or is revoked. */
-static const struct sw_trace_row *find_pass(struct sw_call *call, struct sw_str subject)
+static const struct sw_audit_row *find_pass(struct sw_call *call, struct sw_str subject)
 {
-    const struct sw_trace_row *pass = sw_audit_find(call, "pass", subject, 0, 1);
+    const struct sw_audit_row *pass = sw_audit_find(call, "pass", subject, 0, 1);
     bool is_revoked = sw_audit_find(call, "pass_ended", subject, 0, 1)->seq != 0;
 
     return subject.n > 0 && pass->seq != 0 && !is_revoked ? pass : NULL;
@@ -61,7 +61,7 @@ static const struct sw_trace_row *find_pass(struct sw_call *call, struct sw_str 
 
 bool sw_screen_authenticate(struct sw_call *call, struct sw_str pass)
 {
-    const struct sw_trace_row *record = NULL;
+    const struct sw_audit_row *record = NULL;
     struct sw_viewer screen;
     struct sw_str subject;
 
@@ -77,9 +77,9 @@ bool sw_screen_authenticate(struct sw_call *call, struct sw_str pass)
 
 static enum sw_status screen_list(struct sw_call *call)
 {
-    for (const struct sw_trace_row *t = sw_audit_find(call, "pass", SW_STR(""), 0, 1); t->seq != 0;
+    for (const struct sw_audit_row *t = sw_audit_find(call, "pass", SW_STR(""), 0, 1); t->seq != 0;
          t = sw_audit_find(call, "pass", SW_STR(""), t->seq, 1)) {
-        if (sw_call_may(call, SW_CAN_STEER, "area", area_of(call, t)) &&
+        if (sw_call_may(call, SW_PERMISSION_MANAGE, "area", area_of(call, t)) &&
             find_pass(call, t->subject) != NULL && sw_call_next_row(call))
             sw_audit_put(call, t, &call->rows);
     }
@@ -121,9 +121,9 @@ static void print_link(const struct sw_json *result, FILE *out)
 
 static enum sw_status screen_revoke(struct sw_call *call)
 {
-    const struct sw_trace_row *pass = find_pass(call, sw_arg(call, "pass"));
+    const struct sw_audit_row *pass = find_pass(call, sw_arg(call, "pass"));
 
-    if (pass == NULL || !sw_call_may(call, SW_CAN_STEER, "area", area_of(call, pass)))
+    if (pass == NULL || !sw_call_may(call, SW_PERMISSION_MANAGE, "area", area_of(call, pass)))
         return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("there is no %.*s"),
                             SW_STR_ARG(sw_arg(call, "pass")));
     sw_audit_add(call, "pass_ended", pass->subject, NULL);
@@ -150,7 +150,7 @@ const struct sw_operation sw_screen_operations[] = {
         .name = "screen list",
         .summary = N_("List the valid passes of wall screens"),
         .example = "",
-        .permission = SW_CAN_STEER,
+        .permission = SW_PERMISSION_MANAGE,
         .filters_by_area = true,
         .handler = screen_list,
         SW_COLUMNS(record_columns),
@@ -164,7 +164,7 @@ const struct sw_operation sw_screen_operations[] = {
                         {"label", "TEXT", N_("the location of the screen"), .type = SW_ARG_TEXT}),
         .example = "522327101000 --label 三楼会议室",
         .kind = SW_OP_COMMAND,
-        .permission = SW_CAN_STEER,
+        .permission = SW_PERMISSION_MANAGE,
         .scope = "area",
         .refuses_tokens = true,
         .handler = screen_add,
@@ -177,7 +177,7 @@ const struct sw_operation sw_screen_operations[] = {
                          .is_required = true, .is_positional = true}),
         .example = "pass/abcdefghijkl",
         .kind = SW_OP_COMMAND,
-        .permission = SW_CAN_STEER,
+        .permission = SW_PERMISSION_MANAGE,
         .filters_by_area = true,
         .handler = screen_revoke,
     },
@@ -192,7 +192,7 @@ const struct sw_operation sw_screen_operations[] = {
             {"subject", "SUBJECT", N_("only records about this object, such as case/107"),
              .type = SW_ARG_TEXT}),
         .example = "viewed --subject case/1",
-        .permission = SW_CAN_AUDIT,
+        .permission = SW_PERMISSION_AUDIT,
         .handler = audit_list,
         SW_COLUMNS(record_columns),
     },

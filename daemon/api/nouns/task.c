@@ -111,10 +111,10 @@ static void list_villages(const struct task_search *s, const struct sw_ruleset *
     for (size_t i = 0; i < s->counted.n; i += n) {
         const struct counted_task *t = &s->counted.at[i];
         uint32_t rule = sw_rule_find(rules, t->rule);
-        struct sw_rule_line line = {.label = t->rule};
+        struct sw_rule_summary line = {.label = t->rule};
 
         if (rule != SW_NONE)
-            sw_rule_line(rules, rule, &line);
+            sw_rule_summary(rules, rule, &line);
         for (n = 1; i + n < s->counted.n && by_village(t, t + n) == 0; n++) {}
         SW_CALL_ROW(s->call, village_columns, VILLAGE);
     }

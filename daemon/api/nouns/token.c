@@ -28,9 +28,10 @@ enum {
 enum sw_token_access sw_token_access(const struct sw_operation *op)
 {
     if (op->permission == 0 || op->place == SW_RUNS_LOCALLY || op->refuses_tokens ||
-        op->needs_person || (op->kind == SW_OP_COMMAND && (op->permission & SW_CAN_TUNE) != 0))
+        op->needs_person ||
+        (op->kind == SW_OP_COMMAND && (op->permission & SW_PERMISSION_TUNE) != 0))
         return SW_TOKEN_NEVER;
-    if ((op->permission & (SW_CAN_EXPORT | SW_CAN_TUNE | SW_CAN_AUDIT)) != 0 ||
+    if ((op->permission & (SW_PERMISSION_EXPORT | SW_PERMISSION_TUNE | SW_PERMISSION_AUDIT)) != 0 ||
         op->needs_fresh_login)
         return SW_TOKEN_IF_NAMED;
     return SW_TOKEN_IF_MATCHED;
@@ -82,7 +83,7 @@ static struct sw_str hash_of(struct sw_call *call, const struct token *t, struct
 
 static struct token find_token(struct sw_call *call, struct sw_str name)
 {
-    const struct sw_trace_row *record = sw_audit_find(call, "token", subject_of(call, name), 0, 1);
+    const struct sw_audit_row *record = sw_audit_find(call, "token", subject_of(call, name), 0, 1);
     bool is_revoked = sw_audit_find(call, "token_revoked", subject_of(call, name), 0, 1)->seq != 0;
     struct token t = {.name = name};
     const struct sw_json *data = sw_call_parse(call, record->data);
@@ -110,9 +111,9 @@ static bool set_viewer(struct sw_call *call, const struct token *t)
 
     if (!sw_viewer_screen(sw_call_engine(call), t->area, sw_call_viewer(call)->now, &viewer))
         return false;
-    viewer.can = SW_CAN_DESK | call->op->permission;
-    if (sw_viewer_can(sw_call_engine(call), &viewer, SW_STR("")) == 0)
-        viewer.can &= SW_CAN_DESK | SW_CAN_STEER | SW_CAN_EXPORT;
+    viewer.can = SW_PERMISSION_WORKBENCH | call->op->permission;
+    if (sw_viewer_permissions(sw_call_engine(call), &viewer, SW_STR("")) == 0)
+        viewer.can &= SW_PERMISSION_WORKBENCH | SW_PERMISSION_MANAGE | SW_PERMISSION_EXPORT;
     viewer.place[0].can = viewer.can;
     viewer.id = viewer.name = subject_of(call, t->name);
     viewer.number = SW_NONE;
@@ -172,7 +173,7 @@ static const struct sw_column token_columns[] = {TOKEN(SW_COLUMN)};
 
 static enum sw_status token_list(struct sw_call *call)
 {
-    for (const struct sw_trace_row *r = sw_audit_find(call, "token", SW_STR(""), 0, 1); r->seq != 0;
+    for (const struct sw_audit_row *r = sw_audit_find(call, "token", SW_STR(""), 0, 1); r->seq != 0;
          r = sw_audit_find(call, "token", SW_STR(""), r->seq, 1)) {
         struct token t = find_token(call, sw_str_sub(r->subject, strlen("token/"), r->subject.n));
 

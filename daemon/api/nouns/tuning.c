@@ -159,13 +159,13 @@ static enum sw_status run_preview(struct sw_call *call)
 
     if (diag.errors == 0)
         rules = sw_ruleset_tune(active, tuned, "", &diag);
-    for (const struct sw_finding *f = diag.first; f != NULL; f = f->next) {
+    for (const struct sw_diagnostic *f = diag.first; f != NULL; f = f->next) {
         if (f->severity == SW_ERROR)
             return sw_call_fail(call, SW_STATUS_INVALID, "%.*s", SW_STR_ARG(f->message));
     }
     if (rules == NULL || sw_str_eq(tuned, sw_bundle_tuned(active)))
         return sw_call_fail(call, SW_STATUS_INVALID, _("these values are already in force"));
-    if (!reverts && sw_rules_fail(call->api->config->rules, rules, &text) > 0)
+    if (!reverts && sw_rules_run_tests(call->api->config->rules, rules, &text) > 0)
         return sw_call_fail(
             call, SW_STATUS_INVALID,
             _("the rules' own tests fail with this change; ask the technical staff:\n%s"), text.p);
@@ -205,18 +205,18 @@ static enum sw_status tuning_propose(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-static struct sw_str subject_of(struct sw_call *call, const struct sw_trace_row *proposal)
+static struct sw_str subject_of(struct sw_call *call, const struct sw_audit_row *proposal)
 {
     return sw_arena_printf(&call->arena, "proposal/%lld", (long long)proposal->seq);
 }
 
-static bool is_open(struct sw_call *call, const struct sw_trace_row *proposal)
+static bool is_open(struct sw_call *call, const struct sw_audit_row *proposal)
 {
     return proposal->at > sw_call_viewer(call)->now - WEEK &&
            sw_audit_find(call, "declined", subject_of(call, proposal), 0, 1)->seq == 0;
 }
 
-static const struct sw_trace_row *recent_proposals(struct sw_call *call)
+static const struct sw_audit_row *recent_proposals(struct sw_call *call)
 {
     return sw_audit_find(call, "proposed", current_activation(call), 0, PROPOSALS_MAX);
 }
@@ -225,7 +225,7 @@ int64_t sw_tuning_awaiting_approval(struct sw_call *call)
 {
     int64_t n = 0;
 
-    for (const struct sw_trace_row *t = recent_proposals(call); t->seq != 0; t++)
+    for (const struct sw_audit_row *t = recent_proposals(call); t->seq != 0; t++)
         n += is_open(call, t) && !sw_str_eq(t->by, call->viewer->id);
     return n;
 }
@@ -241,7 +241,7 @@ static enum sw_status tuning_show(struct sw_call *call)
     sw_jw_end(&call->w);
     sw_jw_flag(&call->w, "can_revert", history.can_revert);
     sw_jw_list(&call->w, "proposals");
-    for (const struct sw_trace_row *t = recent_proposals(call); t->seq != 0; t++) {
+    for (const struct sw_audit_row *t = recent_proposals(call); t->seq != 0; t++) {
         if (is_open(call, t))
             sw_audit_put(call, t, &call->w);
     }
@@ -250,10 +250,10 @@ static enum sw_status tuning_show(struct sw_call *call)
 }
 
 /* Returns the open proposal that the call names, or NULL after recording the error. */
-static const struct sw_trace_row *named_proposal(struct sw_call *call)
+static const struct sw_audit_row *named_proposal(struct sw_call *call)
 {
     int64_t seq = sw_arg_number(call, "proposal", 0);
-    const struct sw_trace_row *t =
+    const struct sw_audit_row *t =
         sw_audit_find(call, "proposed", current_activation(call), seq < INT64_MAX ? seq + 1 : 0, 1);
 
     if (t->seq == seq && is_open(call, t) && !call->has_store_failed)
@@ -266,7 +266,7 @@ static const struct sw_trace_row *named_proposal(struct sw_call *call)
 
 static enum sw_status tuning_decline(struct sw_call *call)
 {
-    const struct sw_trace_row *proposal = named_proposal(call);
+    const struct sw_audit_row *proposal = named_proposal(call);
 
     if (proposal == NULL)
         return SW_STATUS_CONFLICT;
@@ -277,7 +277,7 @@ static enum sw_status tuning_decline(struct sw_call *call)
 /* The changes are appended to the reason, so that the history shows what a revert would undo. */
 static enum sw_status tuning_approve(struct sw_call *call)
 {
-    const struct sw_trace_row *proposal = named_proposal(call);
+    const struct sw_audit_row *proposal = named_proposal(call);
     struct sw_activation_request request = {.origin = SW_STR("pages"),
                                             .after = sw_ruleset_activation(sw_call_rules(call)),
                                             .concerned = -1};
@@ -290,7 +290,7 @@ static enum sw_status tuning_approve(struct sw_call *call)
         return SW_STATUS_CONFLICT;
     if (!sw_viewer_find(sw_call_engine(call), proposal->by, call->viewer->now, &call->arena,
                         &proposer) ||
-        (proposer.can & SW_CAN_TUNE) == 0)
+        (proposer.can & SW_PERMISSION_TUNE) == 0)
         return sw_call_fail(
             call, SW_STATUS_CONFLICT,
             _("the proposer no longer has this permission; propose the change again"));
@@ -351,7 +351,7 @@ const struct sw_operation sw_tuning_operations[] = {
         .summary = N_("Show the tunable parameters, open proposals and recent changes"),
         .example = "",
         .kind = SW_OP_DOCUMENT,
-        .permission = SW_CAN_TUNE,
+        .permission = SW_PERMISSION_TUNE,
         .handler = tuning_show,
     },
     {
@@ -362,7 +362,7 @@ const struct sw_operation sw_tuning_operations[] = {
                          .type = SW_ARG_TEXT}),
         .example = "--changes '{\"params\":{\"ask_line\":\"20\"}}'",
         .kind = SW_OP_DOCUMENT,
-        .permission = SW_CAN_TUNE,
+        .permission = SW_PERMISSION_TUNE,
         .audit = "list/preview",
         .handler = tuning_preview,
     },
@@ -376,7 +376,7 @@ const struct sw_operation sw_tuning_operations[] = {
                         ENDING, SEEN),
         .example = "",
         .kind = SW_OP_COMMAND,
-        .permission = SW_CAN_TUNE,
+        .permission = SW_PERMISSION_TUNE,
         .needs_person = true,
         .handler = tuning_propose,
     },
@@ -386,7 +386,7 @@ const struct sw_operation sw_tuning_operations[] = {
         .args = SW_ARGS(PROPOSAL, SEEN),
         .example = "",
         .kind = SW_OP_COMMAND,
-        .permission = SW_CAN_TUNE,
+        .permission = SW_PERMISSION_TUNE,
         .needs_person = true,
         .needs_fresh_login = true,
         .handler = tuning_approve,
@@ -397,7 +397,7 @@ const struct sw_operation sw_tuning_operations[] = {
         .args = SW_ARGS(PROPOSAL),
         .example = "",
         .kind = SW_OP_COMMAND,
-        .permission = SW_CAN_TUNE,
+        .permission = SW_PERMISSION_TUNE,
         .needs_person = true,
         .handler = tuning_decline,
     },
@@ -411,7 +411,7 @@ const struct sw_operation sw_tuning_operations[] = {
             SW_ARG_REASON(true), ENDING, SEEN),
         .example = "",
         .kind = SW_OP_COMMAND,
-        .permission = SW_CAN_TUNE,
+        .permission = SW_PERMISSION_TUNE,
         .needs_person = true,
         .needs_fresh_login = true,
         .handler = tuning_revert,

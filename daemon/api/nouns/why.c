@@ -40,8 +40,9 @@ static enum sw_code explain(struct sw_call *call, struct sw_named_id named, stru
 {
     const struct sw_engine *e = sw_call_engine(call);
     struct sw_ruleset *rules = explained_rules(call);
-    struct sw_explain_ask ask = {
-        .household = sw_service_veil_household(call->api->service, sw_str(named.id), &call->arena),
+    struct sw_explain_request ask = {
+        .household =
+            sw_service_pseudonymise_household(call->api->service, sw_str(named.id), &call->arena),
         .rule = sw_str(sw_call_rule(call, rules, sw_arg(call, "rule").p))};
     bool is_case = strcmp(named.kind, "case") == 0;
     struct sw_case_row row;
@@ -123,13 +124,13 @@ static void on_input(void *ctx, const struct sw_input *in)
     static const char *const kinds[] = {
         [SW_IN_EVENT] = "收到 ",
         [SW_IN_REPLY] = "短信答复",
-        [SW_IN_FATE] = "网关的话",
+        [SW_IN_DELIVERY_REPORT] = "网关的话",
         [SW_IN_TICK] = "时间推进到 ",
         [SW_IN_RULES] = "规则集 ",
-        [SW_IN_HISTORY] = "补录历史 ",
+        [SW_IN_BACKFILL] = "补录历史 ",
         [SW_IN_OUTAGE] = "停机（开始、结束或重新启动）",
         [SW_IN_RESTORED] = "恢复备份 ",
-        [SW_IN_PROGRAM] = "换用程序 ",
+        [SW_IN_UPGRADE] = "换用程序 ",
         [SW_IN_REFUSALS] = "部门数据被拒收 ",
         [SW_IN_BATCH] = "同一批里这一户的多条数据，合在一起判断",
     };
@@ -142,7 +143,8 @@ static void on_input(void *ctx, const struct sw_input *in)
         put_event(y, in->body);
     else if (in->kind == SW_IN_RULES)
         sw_buf_printf(&y->page, "%.12s 生效", in->body.p);
-    else if (in->kind != SW_IN_REPLY && in->kind != SW_IN_FATE && in->kind != SW_IN_BATCH)
+    else if (in->kind != SW_IN_REPLY && in->kind != SW_IN_DELIVERY_REPORT &&
+             in->kind != SW_IN_BATCH)
         sw_buf_str(&y->page, in->body);
 }
 

@@ -75,14 +75,15 @@ static enum sw_status put_totals(struct sw_call *call)
 {
     sw_jw_member(&call->w, "at", sw_call_local_minute(call, call->viewer->now));
     sw_viewer_map(sw_call_engine(call), call->viewer, &call->w);
-    if (sw_call_may(call, SW_CAN_SETTLE, "area", SW_STR("")))
+    if (sw_call_may(call, SW_PERMISSION_RESOLVE, "area", SW_STR("")))
         put_backlog(call);
     return SW_STATUS_OK;
 }
 
 enum sw_status sw_area_totals_put(struct sw_call *call)
 {
-    if ((sw_call_viewer(call)->can & SW_CAN_TUNE) != 0) /* the child cannot read the database */
+    if ((sw_call_viewer(call)->can & SW_PERMISSION_TUNE) !=
+        0) /* the child cannot read the database */
         sw_jw_member_int(&call->w, "proposals", sw_tuning_awaiting_approval(call));
     return sw_call_in_child(call, put_totals);
 }
@@ -126,7 +127,7 @@ static enum sw_status workbench_export(struct sw_call *call)
         return SW_STATUS_FAILED;
     viewer = *sw_call_viewer(call);
     for (size_t i = 0; i < viewer.n_places; i++) {
-        if ((viewer.place[i].can & SW_CAN_EXPORT) == 0)
+        if ((viewer.place[i].can & SW_PERMISSION_EXPORT) == 0)
             viewer.place[i].can = 0;
     }
     return list_cases(call, &viewer);
@@ -181,7 +182,7 @@ const struct sw_operation sw_workbench_operations[] = {
                       "X-CSRF-Token of every command."),
         .example = "",
         .kind = SW_OP_DOCUMENT,
-        .permission = SW_CAN_DESK,
+        .permission = SW_PERMISSION_WORKBENCH,
         .filters_by_area = true,
         .handler = workbench_session,
     },
@@ -190,7 +191,7 @@ const struct sw_operation sw_workbench_operations[] = {
         .summary = N_("Count households and open cases per area, and waiting decisions"),
         .example = "",
         .kind = SW_OP_DOCUMENT,
-        .permission = SW_CAN_DESK,
+        .permission = SW_PERMISSION_WORKBENCH,
         .filters_by_area = true,
         .handler = sw_area_totals_put,
     },
@@ -199,7 +200,7 @@ const struct sw_operation sw_workbench_operations[] = {
         .summary = N_("List cases with their owners and deadlines, at most 100 at a time"),
         .args = case_filters,
         .example = "--only late --sort due",
-        .permission = SW_CAN_DESK,
+        .permission = SW_PERMISSION_WORKBENCH,
         .scope = "area",
         .filters_by_area = true,
         .audit = "list/cases",
@@ -212,7 +213,7 @@ const struct sw_operation sw_workbench_operations[] = {
         .args = case_filters,
         .example = "--level red --format csv",
         .place = SW_RUNS_ON_ENGINE,
-        .permission = SW_CAN_EXPORT,
+        .permission = SW_PERMISSION_EXPORT,
         .filters_by_area = true,
         .needs_fresh_login = true,
         .audit = "export/cases",
@@ -225,7 +226,7 @@ const struct sw_operation sw_workbench_operations[] = {
         .args = SW_ARGS(SW_ARG_ID("case", "CASE", N_("the number of the case"))),
         .example = "1",
         .kind = SW_OP_DOCUMENT,
-        .permission = SW_CAN_DESK,
+        .permission = SW_PERMISSION_WORKBENCH,
         .scope = "case",
         .audit = "case",
         .handler = workbench_case,
@@ -239,7 +240,7 @@ const struct sw_operation sw_workbench_operations[] = {
         .example = "张德福",
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_ON_ENGINE,
-        .permission = SW_CAN_SETTLE,
+        .permission = SW_PERMISSION_RESOLVE,
         .audit = "list/households",
         .handler = workbench_search,
     },
@@ -252,7 +253,7 @@ const struct sw_operation sw_workbench_operations[] = {
                     {"case", "CASE", N_("assign the household of this case"), .kind = "case"}),
         .example = "C1 --household H1",
         .kind = SW_OP_COMMAND,
-        .permission = SW_CAN_STEER,
+        .permission = SW_PERMISSION_MANAGE,
         .filters_by_area = true,
         .handler = sw_workbench_assign,
     },

@@ -24,7 +24,7 @@ static void record_visit(struct sw_engine *e, uint32_t index)
     sw_record_case_event(e, c->subject, e->rules->visit, SW_STR(""), c->number, e->today);
 }
 
-static enum sw_verdict_said verdict_of(enum sw_case_event event)
+static enum sw_visit_finding verdict_of(enum sw_case_event event)
 {
     return event == ON_NEEDS_HELP || event == ON_HELPED ? VERDICT_TRUE
            : event == ON_NOT_TRUE                       ? VERDICT_FALSE
@@ -33,7 +33,7 @@ static enum sw_verdict_said verdict_of(enum sw_case_event event)
 
 /* Checks whether the event approves an application in a state of the team, township or county. That
  * implies the alert was true. */
-static bool grants(const struct sw_life_state *st, enum sw_case_event event)
+static bool grants(const struct sw_workflow_state *st, enum sw_case_event event)
 {
     return event == ON_AGREED && st->role >= ROLE_TEAM && st->role <= ROLE_COUNTY;
 }
@@ -44,8 +44,8 @@ static bool grants(const struct sw_life_state *st, enum sw_case_event event)
  * the state says so. */
 static void hand_over(struct sw_engine *e, uint32_t index)
 {
-    struct sw_case *c = sw_touch_case(e, index);
-    const struct sw_life_state *st = &e->rules->workflow->state[c->state];
+    struct sw_case *c = sw_case_edit(e, index);
+    const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
 
     if (st->role == ROLE_ABOVE) {
         if (!sw_case_rise(e, index))
@@ -55,7 +55,7 @@ static void hand_over(struct sw_engine *e, uint32_t index)
     } else if (st->role != ROLE_KEEP) {
         c->nearest = (uint8_t)(OF_HOUSEHOLD + st->role - ROLE_CADRE);
     }
-    sw_settle_owner(e, index);
+    sw_assign_owner(e, index);
     if (st->cleared && c->acting == c->proposer)
         c->notified = c->acting; /* back with the proposer, who needs no handover message */
     if (!st->asks || c->acting == SW_NONE)
@@ -64,7 +64,7 @@ static void hand_over(struct sw_engine *e, uint32_t index)
         sw_step(e, index, STEP_NO_OWNER, "除了提出的人没有别人可以同意，待县里指定");
         return;
     }
-    sw_case_tells(e, index, NOTICE_ASK, TELL_CADRE, c->acting);
+    sw_case_request_notice(e, index, NOTICE_ASK, NOTIFY_CADRE, c->acting);
     c->notified = c->acting;
 }
 
@@ -72,13 +72,13 @@ static void hand_over(struct sw_engine *e, uint32_t index)
  * role. */
 static bool hand_up(struct sw_engine *e, uint32_t index)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
 
     if (!sw_case_rise(e, index))
         return false;
-    sw_settle_owner(e, index);
+    sw_assign_owner(e, index);
     c->notified = c->acting;
-    sw_case_tells(e, index, NOTICE_ALERT, TELL_ROLE, c->acting);
+    sw_case_request_notice(e, index, NOTICE_ALERT, NOTIFY_ROLE, c->acting);
     return true;
 }
 
@@ -100,17 +100,18 @@ static void mark_cleared(struct sw_engine *e, struct sw_case *c, bool said)
     c->cleared = e->today;
     c->checks = 0;
     if (said) {
-        sw_touch_subject(e, c->subject);
+        sw_subject_mark_dirty(e, c->subject);
         st->coping_since = e->today;
         st->spent = 0;
         if (sw_answer_holds(e, c->subject))
             sw_set_due(e, c->subject, e->today); /* the evaluation schedules its expiry */
     }
-    sw_decide(e, c->subject, CASE_CLEARED, 0, e->rules->workflow->outcome[c->outcome].name);
+    sw_record_decision(e, c->subject, CASE_CLEARED, 0,
+                       e->rules->workflow->outcome[c->outcome].name);
 }
 
 static uint8_t next_state(const struct sw_engine *e, struct sw_case *c,
-                          const struct sw_life_move *m)
+                          const struct sw_workflow_move *m)
 {
     if (m->action != DO_NEXT_CHECK || ++c->checks < e->rules->workflow->n_checks)
         return m->next;
@@ -122,10 +123,10 @@ static uint8_t next_state(const struct sw_engine *e, struct sw_case *c,
 static void enter(struct sw_engine *e, uint32_t index, enum sw_case_event event, uint8_t next,
                   uint32_t who)
 {
-    const struct sw_life_state *states = e->rules->workflow->state;
-    struct sw_case *c = sw_touch_case(e, index);
-    const struct sw_life_state *was = &states[c->state];
-    const struct sw_life_state *now = &states[next];
+    const struct sw_workflow_state *states = e->rules->workflow->state;
+    struct sw_case *c = sw_case_edit(e, index);
+    const struct sw_workflow_state *was = &states[c->state];
+    const struct sw_workflow_state *now = &states[next];
     uint8_t before = c->state;
 
     c->state = next;
@@ -137,7 +138,7 @@ static void enter(struct sw_engine *e, uint32_t index, enum sw_case_event event,
         sw_case_reopen(e, index);
     sw_case_task_end(e, index);
     if (now->end || (now->cleared && !was->cleared))
-        sw_case_tells(e, index, NOTICE_ENDED, TELL_ALERTED, who);
+        sw_case_request_notice(e, index, NOTICE_ENDED, NOTIFY_ALERTED, who);
     if (now->end) {
         sw_case_close(e, index);
         return;
@@ -150,11 +151,11 @@ static void enter(struct sw_engine *e, uint32_t index, enum sw_case_event event,
 /* Carries out the workflow's transition for the event, which the case's state must allow. */
 static void move(struct sw_engine *e, uint32_t index, enum sw_case_event event, uint32_t who)
 {
-    struct sw_case *c = sw_touch_case(e, index);
-    const struct sw_life_move *m = &e->rules->workflow->move[c->state][event];
+    struct sw_case *c = sw_case_edit(e, index);
+    const struct sw_workflow_move *m = &e->rules->workflow->move[c->state][event];
     uint8_t next = next_state(e, c, m);
 
-    if (m->outcome != LIFE_OUTCOMES && m->action != DO_ASK_NEXT) /* see sw_case_to_last() */
+    if (m->outcome != WORKFLOW_OUTCOMES && m->action != DO_ASK_NEXT) /* see sw_case_to_last() */
         c->outcome = m->outcome;
     if (m->action == DO_PROPOSE)
         c->proposer = who;
@@ -179,28 +180,28 @@ static void move(struct sw_engine *e, uint32_t index, enum sw_case_event event, 
 
 void sw_case_by_engine(struct sw_engine *e, uint32_t index, enum sw_case_event event)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
 
     if (e->rules->workflow->state[e->rules->workflow->move[c->state][event].next].end)
-        c->reason = OWN_WORDS; /* the preceding step gives the reason */
+        c->reason = REASON_FREE_TEXT; /* the preceding step gives the reason */
     move(e, index, event, SW_NONE);
 }
 
 void sw_case_to_last(struct sw_engine *e, uint32_t index, enum sw_case_event event)
 {
-    struct sw_case *c = sw_touch_case(e, index);
-    const struct sw_life_move *m = &e->rules->workflow->move[c->state][event];
+    struct sw_case *c = sw_case_edit(e, index);
+    const struct sw_workflow_move *m = &e->rules->workflow->move[c->state][event];
 
     c->outcome = m->outcome;
-    c->reason = OWN_WORDS;
+    c->reason = REASON_FREE_TEXT;
     enter(e, index, event, m->last, SW_NONE);
 }
 
 bool sw_case_due(struct sw_engine *e, uint32_t index)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
 
-    if (e->rules->workflow->move[c->state][ON_DUE].next == LIFE_REFUSED)
+    if (e->rules->workflow->move[c->state][ON_DUE].next == WORKFLOW_REFUSED)
         return false;
     sw_step(e, index, STEP_DUE, "“%.*s”时间到",
             SW_STR_ARG(e->rules->workflow->state[c->state].label));
@@ -211,7 +212,7 @@ bool sw_case_due(struct sw_engine *e, uint32_t index)
 
 /* ---- measures ------------------------------------------------------------------------------- */
 
-bool sw_measure_fits(struct sw_engine *e, uint32_t subject, const struct sw_life_measure *m)
+bool sw_measure_fits(struct sw_engine *e, uint32_t subject, const struct sw_workflow_measure *m)
 {
     size_t n;
     const struct sw_hit *hits = sw_hits(e, subject, &n);
@@ -231,8 +232,8 @@ bool sw_measure_fits(struct sw_engine *e, uint32_t subject, const struct sw_life
 
 static void log_measure(struct sw_engine *e, uint32_t index, struct sw_str named)
 {
-    const struct sw_life *l = e->rules->workflow;
-    uint32_t i = sw_life_measure(l, named);
+    const struct sw_workflow *l = e->rules->workflow;
+    uint32_t i = sw_workflow_measure(l, named);
 
     if (i == SW_NONE)
         sw_step(e, index, STEP_MEASURE_UNLISTED, "“%.*s”不在措施目录里", SW_STR_ARG(named));
@@ -254,12 +255,12 @@ static bool is_newest(const struct sw_engine *e, const struct sw_case *c)
 static enum sw_case_event effective_event(const struct sw_engine *e, const struct sw_case *c,
                                           const struct sw_act *a, uint8_t roles)
 {
-    const struct sw_life *l = e->rules->workflow;
-    enum sw_verdict_said said = verdict_of(a->event);
+    const struct sw_workflow *l = e->rules->workflow;
+    enum sw_visit_finding said = verdict_of(a->event);
 
     if (said == VERDICT_NONE || c->verdict == VERDICT_NONE || c->verdict == said ||
         c->verdict_by == a->by || sw_is_above_village(roles) ||
-        l->move[c->state][ON_CONTRADICTED].next == LIFE_REFUSED)
+        l->move[c->state][ON_CONTRADICTED].next == WORKFLOW_REFUSED)
         return a->event;
     if (l->state[c->state].end && (c->verdict != VERDICT_FALSE || !is_newest(e, c)))
         return a->event; /* a case that was true, or has a successor, stays closed */
@@ -273,7 +274,7 @@ static struct sw_str persons_text(struct sw_engine *e, uint8_t by)
     for (size_t r = ROLE_CADRE; r <= ROLE_COUNTY; r++) {
         if ((by & SW_IS(r)) != 0)
             sw_buf_printf(&out, "%s%s", out.n == 0 ? "" : "、",
-                          sw_life_role_label((enum sw_life_role)r));
+                          sw_workflow_role_label((enum sw_workflow_role)r));
     }
     return sw_buf_move(&out, &e->arena);
 }
@@ -291,7 +292,7 @@ static bool is_among(struct sw_str name, struct sw_str names)
 static struct sw_str has_changed(struct sw_engine *e, const struct sw_case *c,
                                  const struct sw_act *a)
 {
-    const struct sw_life_state *st = &e->rules->workflow->state[c->state];
+    const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
 
     if (a->if_state.n > 0 && !is_among(st->name, a->if_state))
         return sw_arena_printf(&e->arena, "个案已经是“%.*s”", SW_STR_ARG(st->label));
@@ -302,7 +303,7 @@ static struct sw_str has_changed(struct sw_engine *e, const struct sw_case *c,
 
 static struct sw_str not_in_this_state(struct sw_engine *e, const struct sw_case *c)
 {
-    const struct sw_life_state *st = &e->rules->workflow->state[c->state];
+    const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
 
     return st->end ? SW_STR("已办结")
                    : sw_arena_printf(&e->arena, "现在是“%.*s”，不能这样办", SW_STR_ARG(st->label));
@@ -313,10 +314,10 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
                              enum sw_case_event event, uint8_t roles)
 {
     const struct sw_case *c = &e->cases->at[index];
-    const struct sw_life_move *m = &e->rules->workflow->move[c->state][event];
+    const struct sw_workflow_move *m = &e->rules->workflow->move[c->state][event];
     const struct sw_subject *st = sw_subject_of(e, c->subject);
 
-    if (m->next == LIFE_REFUSED)
+    if (m->next == WORKFLOW_REFUSED)
         return not_in_this_state(e, c);
     if (m->by != 0 && (m->by & roles) == 0)
         return sw_arena_printf(&e->arena, "要由%.*s来办", SW_STR_ARG(persons_text(e, m->by)));
@@ -345,17 +346,17 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
  * being asked, or their votes have closed the case. */
 static bool is_unsent(const struct sw_engine *e, const struct sw_case *c, const struct sw_act *a)
 {
-    return !a->is_voice && verdict_of(a->event) != VERDICT_NONE &&
+    return !a->is_vote && verdict_of(a->event) != VERDICT_NONE &&
            (sw_case_is_asking(e, c) || sw_case_ended_asking(e, c));
 }
 
-bool sw_case_wants_words(const struct sw_engine *e, uint32_t index, const struct sw_act *a)
+bool sw_case_needs_detail(const struct sw_engine *e, uint32_t index, const struct sw_act *a)
 {
     const struct sw_case *c = &e->cases->at[index];
-    const struct sw_life *l = e->rules->workflow;
-    const struct sw_life_move *m = &l->move[is_unsent(e, c, a) ? l->start : c->state][a->event];
+    const struct sw_workflow *l = e->rules->workflow;
+    const struct sw_workflow_move *m = &l->move[is_unsent(e, c, a) ? l->start : c->state][a->event];
 
-    if (m->next == LIFE_REFUSED || a->is_voice)
+    if (m->next == WORKFLOW_REFUSED || a->is_vote)
         return false;
     return (m->reason && a->reason.n == 0 && a->reason_digit == 0) ||
            (m->action == DO_MEASURE && a->measure.n == 0);
@@ -364,7 +365,7 @@ bool sw_case_wants_words(const struct sw_engine *e, uint32_t index, const struct
 bool sw_case_offers(struct sw_engine *e, uint32_t index, uint32_t cadre, enum sw_case_event event)
 {
     const struct sw_case *c = &e->cases->at[index];
-    const struct sw_life_move *m = &e->rules->workflow->move[c->state][event];
+    const struct sw_workflow_move *m = &e->rules->workflow->move[c->state][event];
     const struct sw_act a = {.event = event, .by = cadre, .reason_digit = 1};
     uint8_t roles = sw_case_roles(e, index, cadre);
 
@@ -388,9 +389,9 @@ static struct sw_str words_of(struct sw_engine *e, const struct sw_act *a)
 static void note(struct sw_engine *e, uint32_t index, const struct sw_act *a,
                  enum sw_case_event event)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
     const struct sw_intern *ids = &e->registry.cadre_id;
-    enum sw_verdict_said said =
+    enum sw_visit_finding said =
         grants(&e->rules->workflow->state[c->state], event) ? VERDICT_TRUE : verdict_of(a->event);
 
     sw_step_by(e, index, (enum sw_step)a->event, sw_intern_text(ids, a->by), words_of(e, a));
@@ -398,7 +399,7 @@ static void note(struct sw_engine *e, uint32_t index, const struct sw_act *a,
         sw_step(e, index, STEP_CONTRADICTED, "和 %.*s 说的不一致，由上一级裁定",
                 SW_STR_ARG(sw_intern_text(ids, c->verdict_by)));
     if (e->rules->workflow->move[c->state][event].reason)
-        c->reason = a->reason_digit > 0 ? a->reason_digit : OWN_WORDS;
+        c->reason = a->reason_digit > 0 ? a->reason_digit : REASON_FREE_TEXT;
     if (said != VERDICT_NONE) {
         c->verdict = (uint8_t)said;
         c->verdict_by = a->by;
@@ -415,7 +416,7 @@ bool sw_case_is_fresh(const struct sw_engine *e, const struct sw_case *c)
  * since the first was probably a typing error. */
 static void undo_slip(struct sw_engine *e, uint32_t index, const struct sw_act *a)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
 
     if (!sw_case_is_fresh(e, c) || c->verdict_by != a->by ||
         (verdict_of(a->event) != VERDICT_TRUE && a->event != ON_UNREACHED) ||
@@ -424,7 +425,7 @@ static void undo_slip(struct sw_engine *e, uint32_t index, const struct sw_act *
     sw_case_revive(e, index);
     c->cleared = SW_DAY_NEVER;
     c->verdict = VERDICT_NONE;
-    sw_clock_anew(e, index);
+    sw_clock_restart(e, index);
 }
 
 /* Records why the act was not accepted, and returns that reason. */
@@ -439,7 +440,7 @@ static struct sw_str refuse(struct sw_engine *e, uint32_t index, const struct sw
 
 static struct sw_str vote(struct sw_engine *e, uint32_t index, const struct sw_act *a)
 {
-    if (!sw_case_hear(e, index, a))
+    if (!sw_case_vote(e, index, a))
         return refuse(e, index, a,
                       sw_str(sw_is_area(e->cases->at[index].subject) ? "请回户主姓名"
                                                                      : "请答扛得住还是扛不住"));
@@ -452,13 +453,13 @@ static void ask_to_confirm(struct sw_engine *e, uint32_t index, const struct sw_
 {
     sw_step_by(e, index, STEP_NOT_TRUE, sw_intern_text(&e->registry.cadre_id, a->by),
                words_of(e, a));
-    sw_touch_case(e, index)->proposer = a->by;
+    sw_case_edit(e, index)->proposer = a->by;
     enter(e, index, ON_NOT_TRUE, e->rules->workflow->confirming, a->by);
 }
 
 struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_act *a)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
     uint8_t roles = sw_case_roles(e, index, a->by);
     /* the votes count as the second person */
     bool was_voted_closed = sw_case_ended_asking(e, c);
@@ -467,7 +468,7 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
 
     if (why.n > 0)
         return refuse(e, index, a, why);
-    if (a->is_voice || roles == SW_IS_INFORMANT)
+    if (a->is_vote || roles == SW_IS_INFORMANT)
         return vote(e, index, a);
     if (sw_is_bulk_denial(e, index, a))
         return refuse(e, index, a,
@@ -475,7 +476,7 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
                                       SW_STR_ARG(e->rules->level[e->rules->n_levels].label)));
     if (is_unsent(e, c, a)) {
         sw_case_resume(e, index, e->rules->workflow->start);
-        sw_clock_anew(e, index);
+        sw_clock_restart(e, index);
     }
     if (sw_case_is_withdrawn(c) && verdict_of(a->event) == VERDICT_TRUE &&
         sw_open_case(e, c->subject) == SW_NONE)
@@ -505,15 +506,15 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
 
 /* Checks whether the action is "pause", "resume" or "remind". These affect the clock and not the
  * case's state. */
-static bool is_of_clock(const struct sw_act_told *request)
+static bool is_of_clock(const struct sw_case_act_event *request)
 {
     return sw_str_is(request->act, "pause") || sw_str_is(request->act, "resume") ||
            sw_str_is(request->act, "remind");
 }
 
-static bool read_act(struct sw_engine *e, const struct sw_act_told *request, struct sw_act *a)
+static bool read_act(struct sw_engine *e, const struct sw_case_act_event *request, struct sw_act *a)
 {
-    uint8_t event = sw_life_event(request->act);
+    uint8_t event = sw_workflow_event(request->act);
     uint32_t index = sw_case_find(e, request->number);
 
     e->ctx.why = SW_REFUSED_UNKNOWN_SUBJECT;
@@ -545,9 +546,9 @@ static bool read_act(struct sw_engine *e, const struct sw_act_told *request, str
 }
 
 /* Returns the digit of the listed reason whose label equals the text, or 0 if there is none. */
-static uint8_t reason_digit(const struct sw_life *l, struct sw_str reason)
+static uint8_t reason_digit(const struct sw_workflow *l, struct sw_str reason)
 {
-    for (size_t i = 1; i < LIFE_REASONS; i++) {
+    for (size_t i = 1; i < WORKFLOW_REASONS; i++) {
         if (l->reason[i].n > 0 && sw_str_eq(l->reason[i], reason))
             return (uint8_t)i;
     }
@@ -562,14 +563,14 @@ static enum sw_refusal name_household(struct sw_engine *e, uint32_t index, const
     const struct sw_case *c = &e->cases->at[index];
     uint32_t household = sw_registry_household(&e->registry, id);
 
-    if (a->event != ON_NEEDS_HELP || !sw_is_area(c->subject) || sw_voice_of(c, a->by) == NULL ||
-        c->closed < e->today - VOICE_DAYS || household == SW_NONE ||
+    if (a->event != ON_NEEDS_HELP || !sw_is_area(c->subject) || sw_vote_of(c, a->by) == NULL ||
+        c->closed < e->today - VOTE_DAYS || household == SW_NONE ||
         !sw_area_within(&e->registry, sw_place_of(e, household), sw_area_of(c->subject))) {
         sw_fail(e->ctx.err, SW_EINVALID,
                 _("only a person who was asked about an area can name its households"));
         return SW_REFUSED_CONFLICT;
     }
-    sw_decide(e, household, FAMILY_NAMED, 0, SW_STR(""));
+    sw_record_decision(e, household, FAMILY_NAMED, 0, SW_STR(""));
     sw_case_named(e, index, a->by, 1);
     sw_case_changed(e, index);
     return SW_ACCEPTED;
@@ -582,22 +583,22 @@ static enum sw_refusal name_household(struct sw_engine *e, uint32_t index, const
 static void read_if_state(const struct sw_engine *e, uint32_t index, struct sw_str if_state,
                           struct sw_act *a)
 {
-    const struct sw_life *l = e->rules->workflow;
+    const struct sw_workflow *l = e->rules->workflow;
     const struct sw_case *c = &e->cases->at[index];
-    bool was_asking = l->asking != LIFE_REFUSED && sw_life_state(l, if_state) == l->asking;
+    bool was_asking = l->asking != WORKFLOW_REFUSED && sw_workflow_state(l, if_state) == l->asking;
     bool ended_amiss =
         l->state[c->state].end && verdict_of(a->event) == VERDICT_TRUE &&
         (sw_case_is_withdrawn(c) || (c->verdict == VERDICT_FALSE && c->verdict_by != a->by));
     bool confirms = c->state == l->confirming && verdict_of(a->event) != VERDICT_NONE;
 
-    a->is_voice = sw_case_roles(e, index, a->by) == SW_IS_INFORMANT ||
-                  (sw_voice_of(c, a->by) != NULL && (was_asking || sw_case_is_asking(e, c)));
-    a->if_state = (a->is_voice ? was_asking : ended_amiss || confirms) ? SW_STR("") : if_state;
+    a->is_vote = sw_case_roles(e, index, a->by) == SW_IS_INFORMANT ||
+                 (sw_vote_of(c, a->by) != NULL && (was_asking || sw_case_is_asking(e, c)));
+    a->if_state = (a->is_vote ? was_asking : ended_amiss || confirms) ? SW_STR("") : if_state;
 }
 
 enum sw_verdict sw_case_act_apply(struct sw_engine *e, const struct sw_envelope *env)
 {
-    struct sw_act_told request = {.number = 0};
+    struct sw_case_act_event request = {.number = 0};
     struct sw_act a = {.by = SW_NONE};
     enum sw_verdict verdict;
     uint32_t index;
@@ -607,7 +608,7 @@ enum sw_verdict sw_case_act_apply(struct sw_engine *e, const struct sw_envelope 
         return SW_VERDICT_REJECTED;
     /* Check for a repeat first: since the original, the case may have moved on and its sender may
      * have left. */
-    if (sw_came_before(e, &e->registry.keys, env, &verdict))
+    if (sw_is_repeated_event(e, &e->registry.keys, env, &verdict))
         return verdict;
     if (!read_act(e, &request, &a))
         return SW_VERDICT_REJECTED;
@@ -629,7 +630,7 @@ enum sw_verdict sw_case_act_apply(struct sw_engine *e, const struct sw_envelope 
     a.measure = request.measure;
     read_if_state(e, index, request.if_state, &a);
     a.if_step = request.if_step;
-    if (sw_case_wants_words(e, index, &a))
+    if (sw_case_needs_detail(e, index, &a))
         return sw_refuse(e, SW_REFUSED_MISSING_FIELD, _("%.*s: the field %s is missing"),
                          SW_STR_ARG(env->type), a.event == ON_MEASURE ? "measure" : "reason");
     sw_history_note(&e->registry.keys, request.key, sw_event_content(&e->registry, env));

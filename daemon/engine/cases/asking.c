@@ -25,10 +25,10 @@ bool sw_case_is_asking(const struct sw_engine *e, const struct sw_case *c)
 
 bool sw_case_ended_asking(const struct sw_engine *e, const struct sw_case *c)
 {
-    const struct sw_life *l = e->rules->workflow;
+    const struct sw_workflow *l = e->rules->workflow;
 
-    return l->asking != LIFE_REFUSED && c->closed != SW_DAY_NEVER && c->verdict == VERDICT_NONE &&
-           !sw_is_area(c->subject) &&
+    return l->asking != WORKFLOW_REFUSED && c->closed != SW_DAY_NEVER &&
+           c->verdict == VERDICT_NONE && !sw_is_area(c->subject) &&
            sw_subject_of(e, c->subject)->newest_case == (uint32_t)(c - e->cases->at) &&
            (c->outcome == l->move[l->asking][ON_NOT_TRUE].outcome ||
             c->outcome == l->move[l->asking][ON_DUE].outcome);
@@ -36,12 +36,12 @@ bool sw_case_ended_asking(const struct sw_engine *e, const struct sw_case *c)
 
 void sw_case_resume(struct sw_engine *e, uint32_t index, uint8_t state)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
     struct sw_subject *st = sw_subject_of(e, c->subject);
 
     if (c->closed != SW_DAY_NEVER)
         sw_case_revive(e, index);
-    sw_touch_subject(e, c->subject);
+    sw_subject_mark_dirty(e, c->subject);
     st->coping_since = c->cleared = SW_DAY_NEVER;
     st->spent = 0;
     c->level = st->level;
@@ -56,7 +56,7 @@ static const struct sw_case *earlier(const struct sw_engine *e, const struct sw_
 /* Checks whether the previous case found that the household can cope, by a visit or by votes. */
 static bool has_coped(const struct sw_case *was)
 {
-    return was != NULL && (was->verdict == VERDICT_NONE ? sw_voices(was, VOICE_COPES) > 0
+    return was != NULL && (was->verdict == VERDICT_NONE ? sw_vote_count(was, VOTE_COPES) > 0
                                                         : was->verdict == VERDICT_FALSE);
 }
 
@@ -95,12 +95,12 @@ int32_t sw_ask_of(const struct sw_engine *e, const struct sw_case *c)
     return needed == INT32_MAX ? otherwise : needed;
 }
 
-int32_t sw_voices_needed(const struct sw_engine *e, uint32_t index)
+int32_t sw_votes_needed(const struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases->at[index];
     int32_t ask = sw_ask_of(e, c);
 
-    return ask + (ask == 1 && (has_coped(earlier(e, c)) || sw_voices(c, VOICE_COPES) > 0));
+    return ask + (ask == 1 && (has_coped(earlier(e, c)) || sw_vote_count(c, VOTE_COPES) > 0));
 }
 
 uint32_t sw_open_question(const struct sw_engine *e, uint32_t subject)
@@ -117,7 +117,7 @@ uint32_t sw_open_question(const struct sw_engine *e, uint32_t subject)
     return newest == NULL ? SW_NONE : newest->rule;
 }
 
-int32_t sw_voices(const struct sw_case *c, enum sw_voice said)
+int32_t sw_vote_count(const struct sw_case *c, enum sw_vote said)
 {
     int32_t n = 0;
 
@@ -126,7 +126,7 @@ int32_t sw_voices(const struct sw_case *c, enum sw_voice said)
     return n;
 }
 
-const struct sw_asked *sw_voice_of(const struct sw_case *c, uint32_t cadre)
+const struct sw_asked *sw_vote_of(const struct sw_case *c, uint32_t cadre)
 {
     for (size_t i = 0; i < ASKED_MAX && cadre != SW_NONE; i++) {
         if (c->vote[i].cadre == cadre)
@@ -135,12 +135,12 @@ const struct sw_asked *sw_voice_of(const struct sw_case *c, uint32_t cadre)
     return NULL;
 }
 
-void sw_voices_forget(struct sw_engine *e, uint32_t index, bool keeps_answers)
+void sw_votes_clear(struct sw_engine *e, uint32_t index, bool keeps_answers)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
 
     for (size_t i = 0; i < ASKED_MAX; i++) {
-        if (!keeps_answers || c->vote[i].answer == VOICE_NONE)
+        if (!keeps_answers || c->vote[i].answer == VOTE_NONE)
             c->vote[i] = (struct sw_asked){.cadre = SW_NONE};
     }
 }
@@ -165,10 +165,10 @@ static bool was_asked(const struct sw_engine *e, const struct sw_case *c, uint32
 static bool was_wrong(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre)
 {
     while ((c = earlier(e, c)) != NULL) {
-        const struct sw_asked *v = sw_voice_of(c, cadre);
+        const struct sw_asked *v = sw_vote_of(c, cadre);
 
         if (v != NULL && c->verdict != VERDICT_NONE)
-            return v->answer == (c->verdict == VERDICT_TRUE ? VOICE_COPES : VOICE_NEEDY);
+            return v->answer == (c->verdict == VERDICT_TRUE ? VOTE_COPES : VOTE_NEEDY);
     }
     return false;
 }
@@ -190,7 +190,7 @@ static uint32_t next_of(const struct sw_engine *e, const struct sw_case *c)
             if (who == SW_NONE || was_asked(e, c, who) ||
                 (!sw_is_area(c->subject) && was_wrong(e, c, who)))
                 continue;
-            if (was == NULL || sw_voice_of(was, who) == NULL)
+            if (was == NULL || sw_vote_of(was, who) == NULL)
                 return who;
             next = next == SW_NONE ? who : next;
         }
@@ -204,9 +204,9 @@ static uint32_t next_of(const struct sw_engine *e, const struct sw_case *c)
 static void send_there(struct sw_engine *e, uint32_t index)
 {
     sw_case_by_engine(e, index, ON_NEEDS_HELP);
-    sw_clock_anew(e, index);
-    sw_case_tells(e, index, NOTICE_ALERT, TELL_ALL, SW_NONE);
-    sw_case_mark_told(e, index, true);
+    sw_clock_restart(e, index);
+    sw_case_request_notice(e, index, NOTICE_ALERT, NOTIFY_ALL, SW_NONE);
+    sw_case_mark_notified(e, index, true);
 }
 
 /* Backdates the "can cope" answer so that it expires after SILENT_DAYS, because the case ended
@@ -230,7 +230,7 @@ static void forget_soon(struct sw_engine *e, uint32_t subject)
 
 static void end_unanswered(struct sw_engine *e, uint32_t index)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
 
     sw_step(e, index, STEP_CLOSED, "问过的人都没有答复，%d天后再问", SILENT_DAYS);
     sw_case_to_last(e, index, ON_DUE);
@@ -257,9 +257,9 @@ static bool is_checked(struct sw_engine *e, uint32_t index)
 static int32_t copes_lacking(const struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases->at[index];
-    bool is_doubtful = sw_ask_of(e, c) < 2 || sw_voices(c, VOICE_NEEDY) > 0;
+    bool is_doubtful = sw_ask_of(e, c) < 2 || sw_vote_count(c, VOTE_NEEDY) > 0;
 
-    return COPES_ENOUGH + is_doubtful - sw_voices(c, VOICE_COPES);
+    return COPES_ENOUGH + is_doubtful - sw_vote_count(c, VOTE_COPES);
 }
 
 /* Returns the least number of further answers that could decide the case. For a question about an
@@ -269,12 +269,12 @@ static int32_t lacking(const struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases->at[index];
     uint32_t question = sw_open_question(e, c->subject);
-    int32_t needed = sw_voices_needed(e, index);
-    int32_t needy = sw_voices(c, VOICE_NEEDY);
+    int32_t needed = sw_votes_needed(e, index);
+    int32_t needy = sw_vote_count(c, VOTE_NEEDY);
     int32_t copes = copes_lacking(e, index);
 
     if (question != SW_NONE)
-        return e->rules->rule[question].ask - needy - sw_voices(c, VOICE_COPES);
+        return e->rules->rule[question].ask - needy - sw_vote_count(c, VOTE_COPES);
     return needed - needy < copes ? needed - needy : copes;
 }
 
@@ -282,9 +282,9 @@ static int32_t lacking(const struct sw_engine *e, uint32_t index)
 static void decide(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases->at[index];
-    int32_t needed = sw_voices_needed(e, index);
-    int32_t needy = sw_voices(c, VOICE_NEEDY);
-    int32_t copes = sw_voices(c, VOICE_COPES);
+    int32_t needed = sw_votes_needed(e, index);
+    int32_t needy = sw_vote_count(c, VOTE_NEEDY);
+    int32_t copes = sw_vote_count(c, VOTE_COPES);
     bool of_place = sw_is_area(c->subject);
 
     if (of_place && needed > 0 && needy + copes > 0) {
@@ -313,7 +313,7 @@ static void decide(struct sw_engine *e, uint32_t index)
 
 static bool ask_one(struct sw_engine *e, uint32_t index)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
     uint32_t who = next_of(e, c);
     size_t i = 0;
 
@@ -323,33 +323,34 @@ static bool ask_one(struct sw_engine *e, uint32_t index)
         return false;
     c->vote[i] = (struct sw_asked){.cadre = who};
     if (sw_case_is_asking(e, c))
-        sw_clock_start(e, index, sw_life_deadline(e->rules, c->state, sw_case_level(c), e->now));
+        sw_clock_start(e, index,
+                       sw_workflow_deadline(e->rules, c->state, sw_case_level(c), e->now));
     if (sw_case_is_asking(e, c) && e->ctx.outage) /* it cannot be sent during the outage */
         sw_clock_pause(e, index, SW_TIME_NEVER);
     sw_step(e, index, STEP_QUESTION, "问%.*s",
             SW_STR_ARG(sw_registry_text(&e->registry, e->registry.cadre[who].name)));
-    sw_case_tells(e, index, NOTICE_QUESTION, TELL_CADRE, who);
+    sw_case_request_notice(e, index, NOTICE_QUESTION, NOTIFY_CADRE, who);
     return true;
 }
 
 void sw_case_ask(struct sw_engine *e, uint32_t index)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
 
     c->route = sw_route_for(e, c);
-    while (sw_voices(c, VOICE_NONE) < lacking(e, index) && ask_one(e, index)) {}
-    if (sw_case_is_asking(e, c) && (lacking(e, index) <= 0 || sw_voices(c, VOICE_NONE) == 0 ||
-                                    sw_voices_needed(e, index) == 0))
+    while (sw_vote_count(c, VOTE_NONE) < lacking(e, index) && ask_one(e, index)) {}
+    if (sw_case_is_asking(e, c) && (lacking(e, index) <= 0 || sw_vote_count(c, VOTE_NONE) == 0 ||
+                                    sw_votes_needed(e, index) == 0))
         decide(e, index);
 }
 
 void sw_case_ask_others(struct sw_engine *e, uint32_t index)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
 
     for (size_t i = 0; i < ASKED_MAX; i++) {
-        if (c->vote[i].cadre != SW_NONE && c->vote[i].answer == VOICE_NONE)
-            c->vote[i].answer = VOICE_LATE;
+        if (c->vote[i].cadre != SW_NONE && c->vote[i].answer == VOTE_NONE)
+            c->vote[i].answer = VOTE_LATE;
     }
     sw_case_ask(e, index);
 }
@@ -357,11 +358,11 @@ void sw_case_ask_others(struct sw_engine *e, uint32_t index)
 void sw_case_pass_over(struct sw_engine *e, uint32_t index, uint32_t cadre)
 {
     struct sw_case *c = &e->cases->at[index];
-    const struct sw_asked *who = sw_voice_of(c, cadre);
+    const struct sw_asked *who = sw_vote_of(c, cadre);
 
-    if (who == NULL || who->answer != VOICE_NONE || !sw_case_is_asking(e, c))
+    if (who == NULL || who->answer != VOTE_NONE || !sw_case_is_asking(e, c))
         return;
-    sw_touch_case(e, index)->vote[who - c->vote].answer = VOICE_LATE;
+    sw_case_edit(e, index)->vote[who - c->vote].answer = VOTE_LATE;
     sw_clock_resume(e, index);
     sw_case_ask(e, index);
     sw_case_changed(e, index);
@@ -371,21 +372,22 @@ void sw_case_pass_over(struct sw_engine *e, uint32_t index, uint32_t cadre)
 
 /* Records a vote. A late "needs help" can reopen a case that the other votes have closed, since it
  * may be the deciding one. */
-static void record_vote(struct sw_engine *e, uint32_t index, uint32_t by, enum sw_voice said,
+static void record_vote(struct sw_engine *e, uint32_t index, uint32_t by, enum sw_vote said,
                         struct sw_str text)
 {
-    static const enum sw_step steps[] = {[VOICE_NEEDY] = STEP_SAID_NEEDY,
-                                         [VOICE_COPES] = STEP_SAID_COPES,
-                                         [VOICE_UNSURE] = STEP_SAID_UNSURE};
-    struct sw_case *c = sw_touch_case(e, index);
-    const struct sw_asked *who = sw_voice_of(c, by);
+    static const enum sw_step steps[] = {[VOTE_NEEDY] = STEP_SAID_NEEDY,
+                                         [VOTE_COPES] = STEP_SAID_COPES,
+                                         [VOTE_UNSURE] = STEP_SAID_UNSURE};
+    struct sw_case *c = sw_case_edit(e, index);
+    const struct sw_asked *who = sw_vote_of(c, by);
 
     if (who != NULL)
         c->vote[who - c->vote].answer = (uint8_t)said;
     sw_step_by(e, index, steps[said], sw_intern_text(&e->registry.cadre_id, by), text);
-    if (said == VOICE_NEEDY && sw_case_ended_asking(e, c) && e->today - c->closed <= VOICE_DAYS &&
+    if (said == VOTE_NEEDY && sw_case_ended_asking(e, c) && e->today - c->closed <= VOTE_DAYS &&
         sw_subject_of(e, c->subject)->level > 0 &&
-        (copes_lacking(e, index) > 0 || sw_voices(c, VOICE_NEEDY) >= sw_voices(c, VOICE_COPES))) {
+        (copes_lacking(e, index) > 0 ||
+         sw_vote_count(c, VOTE_NEEDY) >= sw_vote_count(c, VOTE_COPES))) {
         sw_case_resume(e, index, e->rules->workflow->asking);
         sw_case_ask_others(e, index);
     } else if (sw_case_is_asking(e, c)) {
@@ -395,13 +397,13 @@ static void record_vote(struct sw_engine *e, uint32_t index, uint32_t by, enum s
 
 void sw_case_named(struct sw_engine *e, uint32_t index, uint32_t by, uint32_t n)
 {
-    record_vote(e, index, by, VOICE_NEEDY, sw_arena_printf(&e->arena, "指出%u户，逐户入户", n));
+    record_vote(e, index, by, VOTE_NEEDY, sw_arena_printf(&e->arena, "指出%u户，逐户入户", n));
 }
 
 /* Lets the vote of an informant who was not asked count too, if the case has a free slot. */
 static void admit_voter(struct sw_engine *e, uint32_t index, uint32_t cadre)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
     size_t i = 0;
 
     while (i < ASKED_MAX && c->vote[i].cadre != SW_NONE)
@@ -411,15 +413,15 @@ static void admit_voter(struct sw_engine *e, uint32_t index, uint32_t cadre)
         c->vote[i] = (struct sw_asked){.cadre = cadre};
 }
 
-bool sw_case_hear(struct sw_engine *e, uint32_t index, const struct sw_act *a)
+bool sw_case_vote(struct sw_engine *e, uint32_t index, const struct sw_act *a)
 {
-    static const enum sw_voice says[CASE_EVENTS] = {[ON_NEEDS_HELP] = VOICE_NEEDY,
-                                                    [ON_NOT_TRUE] = VOICE_COPES,
-                                                    [ON_ACKNOWLEDGED] = VOICE_UNSURE,
-                                                    [ON_UNREACHED] = VOICE_UNSURE};
-    enum sw_voice said = says[a->event];
+    static const enum sw_vote says[CASE_EVENTS] = {[ON_NEEDS_HELP] = VOTE_NEEDY,
+                                                   [ON_NOT_TRUE] = VOTE_COPES,
+                                                   [ON_ACKNOWLEDGED] = VOTE_UNSURE,
+                                                   [ON_UNREACHED] = VOTE_UNSURE};
+    enum sw_vote said = says[a->event];
 
-    if (said == VOICE_NONE || (said == VOICE_NEEDY && sw_is_area(e->cases->at[index].subject)))
+    if (said == VOTE_NONE || (said == VOTE_NEEDY && sw_is_area(e->cases->at[index].subject)))
         return false; /* for an area, "needs help" must name the households */
     admit_voter(e, index, a->by);
     record_vote(e, index, a->by, said, a->text);

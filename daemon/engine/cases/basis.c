@@ -26,7 +26,7 @@ static void put_override(const struct sw_ruleset *rs, const struct sw_override *
                          struct sw_buf *out)
 {
     const struct sw_param *p = &rs->param[o->param];
-    struct sw_str by = sw_override_says(o, "by");
+    struct sw_str by = sw_override_text(o, "by");
     char day[SW_DATE_SIZE];
 
     put_between(out);
@@ -38,7 +38,7 @@ static void put_override(const struct sw_ruleset *rs, const struct sw_override *
         sw_buf_printf(out, "%s起，", sw_date_format(o->from, day));
     if (o->until != SW_DAY_NEVER)
         sw_buf_printf(out, "%s止，", sw_date_format(o->until, day));
-    sw_buf_str(out, sw_override_says(o, "reason"));
+    sw_buf_str(out, sw_override_text(o, "reason"));
     if (by.n > 0)
         sw_buf_printf(out, "，%.*s", SW_STR_ARG(by));
     sw_buf_cstr(out, "）");

@@ -139,15 +139,15 @@ static uint32_t closed_before(const struct sw_engine *e, uint32_t subject)
  * otherwise as an alert. */
 static void begin(struct sw_engine *e, uint32_t index, bool keeps_answers)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
 
-    sw_voices_forget(e, index, keeps_answers);
+    sw_votes_clear(e, index, keeps_answers);
     c->level = sw_subject_of(e, c->subject)->level;
-    if (e->rules->workflow->asking != LIFE_REFUSED && sw_voices_needed(e, index) > 0)
+    if (e->rules->workflow->asking != WORKFLOW_REFUSED && sw_votes_needed(e, index) > 0)
         c->state = e->rules->workflow->asking;
 }
 
-static uint32_t open_case(struct sw_engine *e, uint32_t subject, const struct sw_judged *f)
+static uint32_t open_case(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f)
 {
     uint32_t earlier = closed_before(e, subject);
     uint32_t number = (uint32_t)sw_engine_next_case(e);
@@ -157,7 +157,7 @@ static uint32_t open_case(struct sw_engine *e, uint32_t subject, const struct sw
         /* If a threshold has only moved and moved back, the votes given before the withdrawal still
          * apply. */
         bool is_same = (f->is_rollback || f->by_standard) &&
-                       e->today - e->cases->at[index].closed <= VOICE_DAYS;
+                       e->today - e->cases->at[index].closed <= VOTE_DAYS;
 
         sw_case_revive(e, index);
         begin(e, index, is_same);
@@ -192,17 +192,17 @@ void sw_case_close(struct sw_engine *e, uint32_t index)
 
     memmove(at + i, at + i + 1, (--e->cases->open.n - i) * sizeof(*at));
     sw_clock_stop(e, index);
-    sw_touch_case(e, index)->closed = e->today;
+    sw_case_edit(e, index)->closed = e->today;
     if (st->newest_case == index)
         st->has_open_case = false;
 }
 
 void sw_case_reopen(struct sw_engine *e, uint32_t index)
 {
-    sw_touch_case(e, index)->closed = SW_DAY_NEVER;
+    sw_case_edit(e, index)->closed = SW_DAY_NEVER;
     sw_case_list(e, index);
     sw_clock_bound(e, index);
-    sw_case_tells(e, index, NOTICE_RECEIPT, TELL_NOBODY, SW_NONE);
+    sw_case_request_notice(e, index, NOTICE_CONFIRMATION, NOTIFY_NONE, SW_NONE);
 }
 
 /* Links a new case and the subject's previous case with a step in each, so that the earlier outcome
@@ -219,14 +219,14 @@ static void link_earlier(struct sw_engine *e, uint32_t index)
     sw_step(e, c->earlier, STEP_CAME_BACK, "又成为个案%u", sw_case_number(e, index));
 }
 
-void sw_case_mark_told(struct sw_engine *e, uint32_t index, bool alert)
+void sw_case_mark_notified(struct sw_engine *e, uint32_t index, bool alert)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
     uint32_t subject = c->subject;
     size_t n;
     struct sw_hit *hits = sw_hits(e, subject, &n);
 
-    sw_touch_subject(e, subject);
+    sw_subject_mark_dirty(e, subject);
     for (size_t i = 0; i < n; i++) {
         if (sw_hit_counts(&hits[i]))
             hits[i].noted = e->today;
@@ -305,7 +305,7 @@ static bool relapses(struct sw_engine *e, uint32_t index, bool risen)
 
 void sw_case_task(struct sw_engine *e, uint32_t index, const char *what)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
 
     if (c->has_task || sw_is_area(c->subject))
         return;
@@ -316,7 +316,7 @@ void sw_case_task(struct sw_engine *e, uint32_t index, const char *what)
 
 void sw_case_task_end(struct sw_engine *e, uint32_t index)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
 
     if (c->has_task)
         sw_task_end(e, c->subject, SW_STR("clearance"));
@@ -327,22 +327,22 @@ void sw_case_task_end(struct sw_engine *e, uint32_t index)
  * alone never clears a case. */
 static void propose_clearance(struct sw_engine *e, uint32_t index)
 {
-    if (e->rules->workflow->move[e->cases->at[index].state][ON_PROPOSED].next != LIFE_REFUSED)
+    if (e->rules->workflow->move[e->cases->at[index].state][ON_PROPOSED].next != WORKFLOW_REFUSED)
         sw_case_task(e, index, "风险已消除，请核实后提出解除");
 }
 
 /* Asks the informants, starting over if `is_new` is set. During backfill the asking is left to
- * sw_clocks_live(). */
+ * sw_clocks_end_backfill(). */
 static void follow_question(struct sw_engine *e, uint32_t index, bool is_new)
 {
     if (is_new)
-        sw_voices_forget(e, index, false);
+        sw_votes_clear(e, index, false);
     if (!e->ctx.backfill)
         sw_case_ask(e, index);
 }
 
 /* The kinds of new cause: a rule with a question for residents, a sum or one of its summands (see
- * sw_is_part()), and any other rule. */
+ * sw_is_summand()), and any other rule. */
 enum { NEW_QUESTION = 1, NEW_SUM = 2, NEW_OTHER = 4 };
 
 static int news_of(const struct sw_engine *e, uint32_t subject)
@@ -355,9 +355,9 @@ static int news_of(const struct sw_engine *e, uint32_t subject)
         const struct sw_rule *r = &e->rules->rule[hits[i].rule];
 
         if (sw_is_cause(e, &hits[i]) && hits[i].since > hits[i].noted)
-            news |= r->question.n > 0                                        ? NEW_QUESTION
-                    : r->again != NULL || sw_is_part(e->rules, hits[i].rule) ? NEW_SUM
-                                                                             : NEW_OTHER;
+            news |= r->question.n > 0                                           ? NEW_QUESTION
+                    : r->again != NULL || sw_is_summand(e->rules, hits[i].rule) ? NEW_SUM
+                                                                                : NEW_OTHER;
     }
     return news;
 }
@@ -371,7 +371,7 @@ static bool is_helped(const struct sw_engine *e, const struct sw_case *c)
 
 /* Returns the reason why a new cause in an open case is not notified, or NULL if it is. */
 static const char *why_quiet(const struct sw_engine *e, const struct sw_case *c,
-                             const struct sw_judged *f, bool is_known)
+                             const struct sw_evaluation *f, bool is_known)
 {
     uint8_t level = sw_subject_of(e, c->subject)->level;
     bool is_more = level > f->level_before || sw_answer_holds(e, c->subject);
@@ -383,7 +383,7 @@ static const char *why_quiet(const struct sw_engine *e, const struct sw_case *c,
     return !is_more && f->by_standard ? "标准或规则调整带来的原因，等级没有变，不另发消息" : NULL;
 }
 
-static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_judged *f)
+static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f)
 {
     struct sw_subject *st = sw_subject_of(e, subject);
     bool risen = st->level > f->level_before;
@@ -401,7 +401,7 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_j
 
     st->coping_since = SW_DAY_NEVER; /* the evaluation has marked it dirty */
     st->spent = 0;
-    sw_touch_case(e, index)->level = st->level;
+    sw_case_edit(e, index)->level = st->level;
     again = relapses(e, index, !asks && (risen || had_coped)) || (is_new && !is_first);
     if (asks || is_known || quiet != NULL)
         ; /* the clock starts when an informant is asked, or keeps running */
@@ -410,7 +410,7 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_j
     else if (f->new_cause)
         rule = hasten(e, index);
     if (risen) {
-        sw_decide(e, subject, ALERT_RAISED, st->level, SW_STR(""));
+        sw_record_decision(e, subject, ALERT_RAISED, st->level, SW_STR(""));
         sw_case_task_end(e, index); /* a task to propose clearance is obsolete */
     }
     sw_step_by(e, index,
@@ -421,17 +421,17 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_j
     if (is_first && e->cases->at[index].earlier != SW_NONE)
         link_earlier(e, index);
     if (asks) {
-        sw_case_mark_told(e, index, false);
+        sw_case_mark_notified(e, index, false);
     } else if (quiet != NULL) {
         sw_step(e, index, STEP_NOT_SENT, "%s", quiet);
-        sw_case_mark_told(e, index, false);
+        sw_case_mark_notified(e, index, false);
     } else if (loud || f->new_cause || again) {
-        sw_case_tells(e, index,
-                      is_new || again     ? NOTICE_ALERT
-                      : loud && !is_known ? NOTICE_RISE
-                                          : NOTICE_CAUSE,
-                      TELL_ALL, SW_NONE);
-        sw_case_mark_told(e, index, loud || is_new || e->cases->at[index].alerted_level == 0);
+        sw_case_request_notice(e, index,
+                               is_new || again     ? NOTICE_ALERT
+                               : loud && !is_known ? NOTICE_RISE
+                                                   : NOTICE_CAUSE,
+                               NOTIFY_ALL, SW_NONE);
+        sw_case_mark_notified(e, index, loud || is_new || e->cases->at[index].alerted_level == 0);
     } else {
         sw_step(e, index, STEP_NOT_SENT, "已经通知过，不再重复发送");
     }
@@ -455,7 +455,7 @@ bool sw_has_causes(const struct sw_engine *e, uint32_t subject)
 /* Checks whether an orange or red household lost its level through a dated change of the rules. No
  * person has approved the end of its case, so it still has to be examined. */
 static bool awaits_person(const struct sw_engine *e, const struct sw_case *c,
-                          const struct sw_judged *f)
+                          const struct sw_evaluation *f)
 {
     return !e->ctx.is_legacy && !sw_is_area(c->subject) &&
            sw_level_is_serious(e, f->level_before) &&
@@ -465,32 +465,33 @@ static bool awaits_person(const struct sw_engine *e, const struct sw_case *c,
 /* Checks whether the engine may end an unanswered case because its risk is gone. That normally
  * takes an event; time alone suffices only while informants are being asked. A retraction is
  * handled by sw_case_correct() instead. */
-static bool is_over(const struct sw_engine *e, const struct sw_case *c, const struct sw_judged *f)
+static bool is_over(const struct sw_engine *e, const struct sw_case *c,
+                    const struct sw_evaluation *f)
 {
-    bool came = !sw_never_was(f) && (!e->ctx.by_time || e->ctx.event_day != SW_DAY_NEVER);
+    bool came = !sw_cause_was_retracted(f) && (!e->ctx.by_time || e->ctx.event_day != SW_DAY_NEVER);
     bool is_gone = sw_case_is_asking(e, c)
                        ? c->level == 0 ||
                              (sw_is_area(c->subject) && sw_open_question(e, c->subject) == SW_NONE)
                        : c->level == 0 && came;
 
     return !e->ctx.backfill && is_gone && sw_case_waits(e, c) && c->verdict_by == SW_NONE &&
-           e->rules->workflow->move[c->state][ON_OVER].next != LIFE_REFUSED &&
+           e->rules->workflow->move[c->state][ON_OVER].next != WORKFLOW_REFUSED &&
            !awaits_person(e, c, f);
 }
 
 /* Updates an open case after its score or level has fallen, a cause was lost, or the points changed
  * without a new cause. */
-static void follow_fall(struct sw_engine *e, uint32_t subject, const struct sw_judged *f)
+static void follow_fall(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f)
 {
     struct sw_subject *st = sw_subject_of(e, subject);
     uint32_t index = sw_open_case(e, subject);
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
 
     c->level = st->level;
-    if (sw_never_was(f))
+    if (sw_cause_was_retracted(f))
         sw_case_correct(e, index, f->removal);
     else if (st->level < f->level_before)
-        sw_decide(e, subject, ALERT_EASED, st->level, SW_STR(""));
+        sw_record_decision(e, subject, ALERT_EASED, st->level, SW_STR(""));
     if (st->level < f->level_before || f->lost_cause)
         sw_step_by(e, index,
                    st->level == f->level_before ? STEP_CAUSE_GONE
@@ -499,7 +500,7 @@ static void follow_fall(struct sw_engine *e, uint32_t subject, const struct sw_j
                    SW_STR("engine"), describe(e, subject));
     if (c->closed == SW_DAY_NEVER && f->level_before > 0 && is_over(e, c, f)) {
         sw_step(e, index, STEP_OVER, "还没有人入户，原因已消除，不用再去");
-        sw_case_tells(e, index, NOTICE_WITHDRAWN, TELL_TOLD, SW_NONE);
+        sw_case_request_notice(e, index, NOTICE_WITHDRAWN, NOTIFY_PREVIOUS, SW_NONE);
         sw_case_by_engine(e, index, ON_OVER);
     } else if (c->closed == SW_DAY_NEVER && st->level == 0 && f->level_before > 0)
         propose_clearance(e, index);
@@ -511,12 +512,12 @@ static void follow_fall(struct sw_engine *e, uint32_t subject, const struct sw_j
     sw_case_changed(e, index);
 }
 
-void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_judged *f)
+void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f)
 {
     const struct sw_subject *st = sw_subject_of(e, subject);
 
-    if (st->level < f->level_before && sw_never_was(f))
-        sw_decide_back(e, subject, st->level);
+    if (st->level < f->level_before && sw_cause_was_retracted(f))
+        sw_retract_alerts(e, subject, st->level);
     if ((st->level > f->level_before && !sw_answer_holds(e, subject)) || f->new_cause)
         follow_rise(e, subject, f);
     else if (sw_open_case(e, subject) == SW_NONE)
@@ -530,7 +531,7 @@ void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_judge
 
 /* Returns the replacement for a state that no longer exists: the first end state for a closed case,
  * and the start state otherwise. */
-static uint8_t state_instead(const struct sw_life *l, bool end)
+static uint8_t state_instead(const struct sw_workflow *l, bool end)
 {
     uint8_t s = 0;
 
@@ -546,21 +547,21 @@ static uint8_t state_instead(const struct sw_life *l, bool end)
 static void restart_case(struct sw_engine *e, uint32_t index)
 {
     sw_case_task_end(e, index);
-    sw_touch_case(e, index)->nearest = OF_HOUSEHOLD;
-    sw_clock_anew(e, index);
+    sw_case_edit(e, index)->nearest = OF_HOUSEHOLD;
+    sw_clock_restart(e, index);
 }
 
-static void carry_case(struct sw_engine *e, const struct sw_life *old, uint32_t index)
+static void carry_case(struct sw_engine *e, const struct sw_workflow *old, uint32_t index)
 {
-    const struct sw_life *now = e->rules->workflow;
+    const struct sw_workflow *now = e->rules->workflow;
     struct sw_case *c = &e->cases->at[index]; /* not marked dirty: its row stores names */
-    const struct sw_life_state *was = &old->state[c->state];
-    uint8_t state = sw_life_state(now, was->name);
-    uint8_t outcome = sw_life_outcome(now, old->outcome[c->outcome].name);
-    bool is_gone = state == LIFE_REFUSED || now->state[state].end != was->end;
+    const struct sw_workflow_state *was = &old->state[c->state];
+    uint8_t state = sw_workflow_state(now, was->name);
+    uint8_t outcome = sw_workflow_outcome(now, old->outcome[c->outcome].name);
+    bool is_gone = state == WORKFLOW_REFUSED || now->state[state].end != was->end;
 
-    if (is_gone || outcome == LIFE_OUTCOMES)
-        sw_touch_case(e, index);
+    if (is_gone || outcome == WORKFLOW_OUTCOMES)
+        sw_case_edit(e, index);
     if (is_gone) {
         state = state_instead(now, was->end);
         sw_step(e, index, STEP_STATE_GONE, "流程调整：“%.*s”已取消，现为“%.*s”",
@@ -569,7 +570,7 @@ static void carry_case(struct sw_engine *e, const struct sw_life *old, uint32_t 
     if (is_gone && c->state == old->asking)
         c->notified = SW_NONE; /* the owner has not been alerted yet */
     c->state = state;
-    c->outcome = outcome == LIFE_OUTCOMES ? 0 : outcome;
+    c->outcome = outcome == WORKFLOW_OUTCOMES ? 0 : outcome;
     if (is_gone && !was->end)
         restart_case(e, index);
     if (is_gone)
@@ -586,7 +587,7 @@ void sw_case_carry(struct sw_engine *e, const struct sw_ruleset *old)
         else if (sw_open_case(e, c->subject) == i)
             c->level = sw_subject_of(e, c->subject)->level;
         if (sw_level_carry(e, old, &c->alerted_level))
-            sw_touch_case(e, i);
+            sw_case_edit(e, i);
     }
     for (uint32_t i = 0; i < e->cases->n; i++)
         carry_case(e, old->workflow, i);

@@ -24,18 +24,18 @@ struct sw_clock {
 };
 
 /* The finding of a visit: whether the alert was true. */
-enum sw_verdict_said { VERDICT_NONE, VERDICT_TRUE, VERDICT_FALSE };
+enum sw_visit_finding { VERDICT_NONE, VERDICT_TRUE, VERDICT_FALSE };
 
 /* An informant's answer to the question whether a household can cope. VOTE_NONE means that the
  * answer is still awaited. VOTE_LATE means that others were asked in the meantime, but the
  * informant may still answer. */
-enum sw_voice { VOICE_NONE, VOICE_LATE, VOICE_NEEDY, VOICE_COPES, VOICE_UNSURE };
+enum sw_vote { VOTE_NONE, VOTE_LATE, VOTE_NEEDY, VOTE_COPES, VOTE_UNSURE };
 
-enum { VOICE_DAYS = 14 }; /* days after closing during which a vote still counts */
+enum { VOTE_DAYS = 14 }; /* days after closing during which a vote still counts */
 
 struct sw_asked {
     uint32_t cadre; /* SW_NONE if the slot is empty */
-    uint8_t answer; /* enum sw_voice */
+    uint8_t answer; /* enum sw_vote */
     uint8_t pad[3];
 };
 
@@ -112,16 +112,24 @@ struct sw_change {
  *     NOTIFY_NONE     no message: the case has reopened, and earlier recipients may answer again
  *     NOTIFY_ALERTED  the people who were alerted, except the person `to`
  */
-enum sw_whom { TELL_ALL, TELL_CADRE, TELL_ROLE, TELL_AREA, TELL_TOLD, TELL_NOBODY, TELL_ALERTED };
+enum sw_audience {
+    NOTIFY_ALL,
+    NOTIFY_CADRE,
+    NOTIFY_ROLE,
+    NOTIFY_AREA,
+    NOTIFY_PREVIOUS,
+    NOTIFY_NONE,
+    NOTIFY_ALERTED
+};
 
 /* A request to notify people of a case. This stage queues it, and notify/ handles it. See
  * requests.c. */
-struct sw_telling {
+struct sw_notice_request {
     uint32_t index;
     uint32_t rule; /* the cause to name in the message, or SW_NONE */
     uint32_t to;
     uint8_t kind;     /* enum sw_notice_kind */
-    uint8_t whom;     /* enum sw_whom */
+    uint8_t whom;     /* enum sw_audience */
     bool by_time;     /* the cause was a new day or new rules, not an event */
     bool by_standard; /* the cause was a change of rules or parameter values */
     bool is_wrong;    /* a cause that an earlier message named has been retracted */
@@ -134,7 +142,7 @@ struct sw_act {
     struct sw_str reason;     /* a reason in free text */
     uint8_t reason_digit;     /* a reason from the workflow's list; 0 for none */
     struct sw_str measure;    /* the name or label of a measure */
-    bool is_voice;            /* an informant's opinion, as opposed to a finding or an action */
+    bool is_vote;             /* an informant's opinion, as opposed to a finding or an action */
     bool is_bulk;             /* the answer was given for a range of cases, or for "all" */
     /* Compare-and-set: the action is refused unless the case matches these two. */
     struct sw_str if_state; /* comma-separated state names; empty for any state */
@@ -160,8 +168,8 @@ enum sw_notice_kind {
     NOTICE_OWNERS,
     NOTICE_PHONES,
     NOTICE_FEED,
-    NOTICE_WARNING, /* is sent in quiet hours, too */
-    NOTICE_RECEIPT  /* confirms a reply to its sender: notify/confirmations.c */
+    NOTICE_WARNING,     /* is sent in quiet hours, too */
+    NOTICE_CONFIRMATION /* confirms a reply to its sender: notify/confirmations.c */
 };
 
 /* ---- dry_run.c ------------------------------------------------------------------------------ */
@@ -201,7 +209,7 @@ uint32_t sw_case_count(const struct sw_engine *e);
 const struct sw_case *sw_case_at(const struct sw_engine *e, uint32_t index);
 /* Returns a case for changing and marks it dirty, so that its row is written when the input ends.
  * The pointer is valid until the next case is opened. */
-struct sw_case *sw_touch_case(struct sw_engine *e, uint32_t index);
+struct sw_case *sw_case_edit(struct sw_engine *e, uint32_t index);
 /* Returns the head of the case's list of notices, for notify/ to link to. The list is not
  * persisted, so the case is not marked dirty. */
 uint32_t *sw_case_notice_list(struct sw_engine *e, uint32_t index);
@@ -224,16 +232,17 @@ void sw_review(struct sw_engine *e, uint32_t subject, const struct sw_occasion *
 void sw_review_due(struct sw_engine *e, uint32_t subject);
 /* Evaluates the areas that contain the household, for the rules that read `stream`. Rules with
  * `daily: true` are not evaluated now; their area becomes due tomorrow. */
-void sw_review_around(struct sw_engine *e, uint32_t household, uint32_t stream, enum sw_gone gone);
+void sw_review_around(struct sw_engine *e, uint32_t household, uint32_t stream,
+                      enum sw_removal gone);
 
 /* ---- cases.c -------------------------------------------------------------------------------- */
 
 /* Opens, updates or ends the subject's case after an evaluation with the result `f`, and requests
  * the notices. */
-void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_judged *f);
+void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f);
 /* Records that the case has taken all counting hits into account, so that they are no longer new
  * causes. If `alert` is set, also records that people were alerted now, on the case's level. */
-void sw_case_mark_told(struct sw_engine *e, uint32_t index, bool alert);
+void sw_case_mark_notified(struct sw_engine *e, uint32_t index, bool alert);
 /* Opens a task for the case's household, with the text "个案NUMBER的" followed by `what`. Does
  * nothing if the case has such a task already or is about an area. */
 void sw_case_task(struct sw_engine *e, uint32_t index, const char *what);
@@ -266,13 +275,13 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
  * closed it may still correct that answer. */
 bool sw_case_is_fresh(const struct sw_engine *e, const struct sw_case *c);
 /* Checks whether the action lacks a reason or a measure that the workflow requires. */
-bool sw_case_wants_words(const struct sw_engine *e, uint32_t index, const struct sw_act *a);
+bool sw_case_needs_detail(const struct sw_engine *e, uint32_t index, const struct sw_act *a);
 /* Checks whether the cadre may trigger this event now, and whether that would have any effect. The
  * pages use it to choose their buttons. */
 bool sw_case_offers(struct sw_engine *e, uint32_t index, uint32_t cadre, enum sw_case_event event);
 /* Checks whether the measure addresses the category of one of the subject's causes. Returns true if
  * the subject has no cause. */
-bool sw_measure_fits(struct sw_engine *e, uint32_t subject, const struct sw_life_measure *m);
+bool sw_measure_fits(struct sw_engine *e, uint32_t subject, const struct sw_workflow_measure *m);
 /* Triggers a workflow event on the engine's behalf. The caller must know that the case's state
  * allows the event. */
 void sw_case_by_engine(struct sw_engine *e, uint32_t index, enum sw_case_event event);
@@ -321,7 +330,7 @@ bool sw_is_dealt_with(const struct sw_engine *e, const struct sw_case *c, const 
 int32_t sw_ask_of(const struct sw_engine *e, const struct sw_case *c);
 /* Like sw_ask_of(), but one required vote becomes two if an informant, or the previous case, has
  * found that the household can cope. */
-int32_t sw_voices_needed(const struct sw_engine *e, uint32_t index);
+int32_t sw_votes_needed(const struct sw_engine *e, uint32_t index);
 /* Asks as many further informants as could decide the case. Decides it if the votes suffice or no
  * answer is awaited. */
 void sw_case_ask(struct sw_engine *e, uint32_t index);
@@ -332,19 +341,19 @@ void sw_case_ask_others(struct sw_engine *e, uint32_t index);
 void sw_case_pass_over(struct sw_engine *e, uint32_t index, uint32_t cadre);
 /* Records a vote, which may decide or reopen the case. Returns false if the action is not a valid
  * vote. */
-bool sw_case_hear(struct sw_engine *e, uint32_t index, const struct sw_act *a);
+bool sw_case_vote(struct sw_engine *e, uint32_t index, const struct sw_act *a);
 /* Records that an informant who was asked about an area has named `n` households that need help.
  * The caller records an event for each of them. */
 void sw_case_named(struct sw_engine *e, uint32_t index, uint32_t by, uint32_t n);
 /* Returns the cadre's vote on the case, or NULL if the cadre was not asked. */
-const struct sw_asked *sw_voice_of(const struct sw_case *c, uint32_t cadre);
+const struct sw_asked *sw_vote_of(const struct sw_case *c, uint32_t cadre);
 /* Returns the subject's newest counting rule that has a `question` for residents, or SW_NONE. */
 uint32_t sw_open_question(const struct sw_engine *e, uint32_t subject);
 /* Clears the list of informants. With `keeps_answers`, removes only those whose answer is still
  * awaited. */
-void sw_voices_forget(struct sw_engine *e, uint32_t index, bool keeps_answers);
+void sw_votes_clear(struct sw_engine *e, uint32_t index, bool keeps_answers);
 /* Returns the number of informants with this vote. */
-int32_t sw_voices(const struct sw_case *c, enum sw_voice said);
+int32_t sw_vote_count(const struct sw_case *c, enum sw_vote said);
 
 /* ---- clocks.c ------------------------------------------------------------------------------- */
 
@@ -362,13 +371,13 @@ void sw_clock_met(struct sw_engine *e, uint32_t index, enum sw_case_event event)
 /* Stops the clock and cancels the case's timer. */
 void sw_clock_stop(struct sw_engine *e, uint32_t index);
 /* Restarts the clock with the deadline that a new alert on the case's level would get now. */
-void sw_clock_anew(struct sw_engine *e, uint32_t index);
+void sw_clock_restart(struct sw_engine *e, uint32_t index);
 /* Reschedules all running clocks after a change of rules. Deadlines move if the calendar differs
  * from `was`. */
 void sw_clocks_rules(struct sw_engine *e, const struct sw_calendar *was);
 /* Called when backfill ends. Starts the deadline of every open case, or its questions to
  * informants, since no messages were sent during backfill. */
-void sw_clocks_live(struct sw_engine *e);
+void sw_clocks_end_backfill(struct sw_engine *e);
 /* Pauses the clock until an instant, or with SW_TIME_NEVER until sw_clock_resume(). Returns false
  * if the clock is not running, is paused already, or `until` is not in the future. */
 bool sw_clock_pause(struct sw_engine *e, uint32_t index, sw_time until);
@@ -376,12 +385,12 @@ bool sw_clock_pause(struct sw_engine *e, uint32_t index, sw_time until);
 bool sw_clock_resume(struct sw_engine *e, uint32_t index);
 /* Reports that a notice which states the deadline (an enum sw_notice_kind) was sent, or never will
  * be. Restarts the clock if it was waiting for that notice, and returns true if so. */
-bool sw_clock_told(struct sw_engine *e, uint32_t index, uint8_t notice, bool sent);
+bool sw_clock_notice_sent(struct sw_engine *e, uint32_t index, uint8_t notice, bool sent);
 /* Applies a "case.act" event that pauses or resumes the clock, or reminds the owner. `roles` is the
  * result of sw_case_roles() for the sender. Returns SW_ACCEPTED, or a refusal with its text in the
  * context. */
-enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index, const struct sw_act_told *request,
-                             uint8_t roles);
+enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index,
+                             const struct sw_case_act_event *request, uint8_t roles);
 /* Returns the case's deadline, or 0 if its clock is stopped or paused. */
 sw_time sw_clock_due(const struct sw_case *c);
 /* Checks whether the clock is running and has passed its deadline. */
@@ -421,17 +430,17 @@ struct sw_until sw_case_deadline(const struct sw_engine *e, uint32_t subject, ui
 struct sw_until sw_news_deadline(const struct sw_engine *e, uint32_t subject, uint32_t *rule);
 /* Returns the wording of the deadline for an alert on `level`: the level's, or that of a cause with
  * a shorter deadline. */
-struct sw_str sw_deadline_words(const struct sw_engine *e, uint32_t subject, uint8_t level);
+struct sw_str sw_deadline_text(const struct sw_engine *e, uint32_t subject, uint8_t level);
 
 /* ---- corrections.c -------------------------------------------------------------------------- */
 
 /* Updates a case after one of its causes was retracted. Withdraws the case if no other cause
  * supports it and its state allows that. Otherwise corrects its level and deadline. Requests the
  * notices in either case. */
-void sw_case_correct(struct sw_engine *e, uint32_t index, enum sw_gone gone);
+void sw_case_correct(struct sw_engine *e, uint32_t index, enum sw_removal gone);
 /* Forgets that people were alerted, after they have been notified of a withdrawal. If the risk
  * returns, it is then a new alert rather than a repeat. */
-void sw_case_forget_told(struct sw_engine *e, uint32_t index);
+void sw_case_forget_notified(struct sw_engine *e, uint32_t index);
 /* Checks whether the case was closed as withdrawn, because its causes were retracted. */
 bool sw_case_is_withdrawn(const struct sw_case *c);
 /* Returns the subject's newest case if it was withdrawn and should be reopened instead of opening a
@@ -463,15 +472,15 @@ void sw_cases_publish(struct sw_engine *e, sw_case_publish_fn *publish);
 
 /* Queues a request to notify people of the case as it is now. `to` is a cadre, an area or SW_NONE,
  * depending on `whom`. */
-void sw_case_tells(struct sw_engine *e, uint32_t index, enum sw_notice_kind kind, enum sw_whom whom,
-                   uint32_t to);
+void sw_case_request_notice(struct sw_engine *e, uint32_t index, enum sw_notice_kind kind,
+                            enum sw_audience whom, uint32_t to);
 /* Returns a notice request for the case, with its main cause and the default recipients, without
  * queueing it. */
-struct sw_telling sw_telling_of(const struct sw_engine *e, uint32_t index,
-                                enum sw_notice_kind kind);
+struct sw_notice_request sw_notice_request_for(const struct sw_engine *e, uint32_t index,
+                                               enum sw_notice_kind kind);
 /* Returns the i-th queued notice request, or NULL if there are not that many. The pointer is valid
  * until the next request is queued. */
-const struct sw_telling *sw_notice_request_at(const struct sw_engine *e, uint32_t i);
+const struct sw_notice_request *sw_notice_request_at(const struct sw_engine *e, uint32_t i);
 /* Empties the queue of notice requests, after notify/ has handled them. */
 void sw_notice_requests_clear(struct sw_engine *e);
 
@@ -487,7 +496,7 @@ struct sw_str sw_versions_of(struct sw_engine *e, uint32_t subject);
 /* Checks the fact `monitored` after a household's facts have changed. Records a missed household if
  * the fact has become true without a case in the last year. `is_new` means that the household was
  * just registered, which is never a miss. */
-void sw_monitored_look(struct sw_engine *e, uint32_t household, bool is_new);
+void sw_check_missed(struct sw_engine *e, uint32_t household, bool is_new);
 
 /* ---- moves.c -------------------------------------------------------------------------------- */
 
@@ -496,7 +505,7 @@ void sw_monitored_look(struct sw_engine *e, uint32_t household, bool is_new);
 void sw_follow_moves(struct sw_engine *e, const struct sw_changed *c);
 /* Follows a retraction in the stream `also`, which may be NULL. If registered facts were retracted,
  * the household's area and owner may change. Call it before the household is evaluated. */
-void sw_follow_taken(struct sw_engine *e, uint32_t household, const struct sw_stream *also);
+void sw_follow_retraction(struct sw_engine *e, uint32_t household, const struct sw_stream *also);
 /* Updates parameters, due days and open cases after an area's code, name or parent has changed. */
 void sw_follow_recode(struct sw_engine *e, uint32_t area);
 

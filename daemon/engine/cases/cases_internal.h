@@ -13,8 +13,8 @@ struct sw_cases {
     sw_time handover_at;    /* when new owners are notified of their cases, or SW_TIME_NEVER */
 
     /* These two are empty between inputs. */
-    SW_ROWS(struct sw_change) changes;   /* the cases that the current input has changed */
-    SW_ROWS(struct sw_telling) requests; /* notifications that notify/ has not taken yet */
+    SW_ROWS(struct sw_change) changes;          /* the cases that the current input has changed */
+    SW_ROWS(struct sw_notice_request) requests; /* notifications that notify/ has not taken yet */
 };
 
 #endif

@@ -83,7 +83,7 @@ static sw_time moment_of(const struct sw_engine *e, const struct sw_case *c, int
  * reminded. */
 static bool passes_by_itself(const struct sw_engine *e, const struct sw_case *c)
 {
-    return e->rules->workflow->move[c->state][ON_DUE].next != LIFE_REFUSED;
+    return e->rules->workflow->move[c->state][ON_DUE].next != WORKFLOW_REFUSED;
 }
 
 /* Returns the first last day after `after`, as the instant at which work begins on it. */
@@ -112,8 +112,8 @@ void sw_clock_bound(struct sw_engine *e, uint32_t index)
 
     if (c->wake != SW_TIME_NEVER || c->closed != SW_DAY_NEVER || e->ctx.backfill)
         return;
-    sw_touch_case(e, index)->wake = last_day(e, c, e->now);
-    sw_wake_at(e, c->wake, SW_WAKE_CASE, index);
+    sw_case_edit(e, index)->wake = last_day(e, c, e->now);
+    sw_timer_set(e, c->wake, SW_TIMER_CASE, index);
 }
 
 void sw_clocks_bound(struct sw_engine *e)
@@ -124,7 +124,7 @@ void sw_clocks_bound(struct sw_engine *e)
 
 static void arm(struct sw_engine *e, uint32_t index)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
     int32_t percent = sw_stages_next(stages_of(e, c), c->clock.done);
 
     c->wake = c->clock.late ? SW_TIME_NEVER : c->due;
@@ -133,13 +133,13 @@ static void arm(struct sw_engine *e, uint32_t index)
 
         c->wake = at < c->wake ? at : c->wake;
     }
-    sw_wake_at(e, c->wake, SW_WAKE_CASE, index);
+    sw_timer_set(e, c->wake, SW_TIMER_CASE, index);
     sw_clock_bound(e, index);
 }
 
 void sw_clock_start(struct sw_engine *e, uint32_t index, struct sw_until due)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
 
     c->due = due.at;
     c->wake = SW_TIME_NEVER;
@@ -152,14 +152,14 @@ void sw_clock_start(struct sw_engine *e, uint32_t index, struct sw_until due)
 
 void sw_clock_stop(struct sw_engine *e, uint32_t index)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
 
     c->wake = SW_TIME_NEVER;
     c->clock.runs = false;
     c->clock.paused = 0;
 }
 
-void sw_clock_anew(struct sw_engine *e, uint32_t index)
+void sw_clock_restart(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases->at[index];
 
@@ -170,12 +170,12 @@ void sw_clock_anew(struct sw_engine *e, uint32_t index)
 
 void sw_clock_follow(struct sw_engine *e, uint32_t index, uint8_t state_before)
 {
-    struct sw_case *c = sw_touch_case(e, index);
-    const struct sw_life_state *s = &e->rules->workflow->state[c->state];
+    struct sw_case *c = sw_case_edit(e, index);
+    const struct sw_workflow_state *s = &e->rules->workflow->state[c->state];
     struct sw_until due = sw_case_deadline(e, c->subject, c->state, c->level, e->now, NULL);
 
     if (s->clock == CLOCK_CHECKS)
-        due = (struct sw_until){sw_life_recheck(e->rules, c->cleared, c->checks), PACE_WALL};
+        due = (struct sw_until){sw_workflow_recheck(e->rules, c->cleared, c->checks), PACE_WALL};
     if (s->clock != CLOCK_KEEP)
         c->due = due.at;
     if (s->end || (!s->waits && s->clock < CLOCK_CHECKS)) {
@@ -190,11 +190,11 @@ void sw_clock_follow(struct sw_engine *e, uint32_t index, uint8_t state_before)
      * for helping. */
     if (!c->clock.runs ||
         (s->clock == CLOCK_KEEP && !e->rules->workflow->state[state_before].waits))
-        sw_clock_anew(e, index);
+        sw_clock_restart(e, index);
 }
 
 /* Checks whether the event leads into this state from another state. */
-static bool is_reached_by(const struct sw_life *l, uint8_t state, enum sw_case_event event)
+static bool is_reached_by(const struct sw_workflow *l, uint8_t state, enum sw_case_event event)
 {
     for (size_t from = 0; from < l->n_states; from++) {
         if (from != state && l->move[from][event].next == state)
@@ -207,13 +207,13 @@ static bool is_reached_by(const struct sw_life *l, uint8_t state, enum sw_case_e
 void sw_clock_met(struct sw_engine *e, uint32_t index, enum sw_case_event event)
 {
     const struct sw_case *c = &e->cases->at[index];
-    const struct sw_life *l = e->rules->workflow;
+    const struct sw_workflow *l = e->rules->workflow;
 
     if (sw_case_waits(e, c) || l->state[c->state].clock <= CLOCK_CHECKS || c->clock.paused > 0)
         return;
     if ((event == ON_MEASURE && is_reached_by(l, c->state, event)) ||
         (c->clock.spent == 0 &&
-         c->due < sw_life_deadline(e->rules, c->state, c->level, c->clock.began).at))
+         c->due < sw_workflow_deadline(e->rules, c->state, c->level, c->clock.began).at))
         sw_clock_follow(e, index, l->start);
 }
 
@@ -260,8 +260,8 @@ static void recount(struct sw_engine *e, uint32_t index, const struct sw_calenda
 
     if (due == c->due || due <= e->now)
         return;
-    sw_touch_case(e, index)->due = due;
-    sw_touch_case(e, index)->clock.late = false;
+    sw_case_edit(e, index)->due = due;
+    sw_case_edit(e, index)->clock.late = false;
     sw_step(e, index, STEP_DUE_MOVED, "节假日安排有变，时限改为%s",
             sw_date_format(sw_zone_day(e->rules->schema->zone, due), day));
     sw_case_changed(e, index);
@@ -304,7 +304,7 @@ bool sw_clock_is_held(const struct sw_case *c)
 
 static void pause_clock(struct sw_engine *e, uint32_t index, sw_time until)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
     struct sw_clock *k = &c->clock;
 
     if (k->paused == 0) {
@@ -312,11 +312,11 @@ static void pause_clock(struct sw_engine *e, uint32_t index, sw_time until)
         k->paused = e->now;
     }
     c->wake = k->until = until;
-    sw_wake_at(e, c->wake, SW_WAKE_CASE, index);
+    sw_timer_set(e, c->wake, SW_TIMER_CASE, index);
     sw_clock_bound(e, index);
 }
 
-void sw_clocks_live(struct sw_engine *e)
+void sw_clocks_end_backfill(struct sw_engine *e)
 {
     for (uint32_t i = 0; i < e->cases->open.n; i++) {
         uint32_t index = e->cases->open.at[i];
@@ -329,10 +329,10 @@ void sw_clocks_live(struct sw_engine *e)
         }
         if (!e->cases->at[index].clock.runs)
             continue;
-        sw_clock_anew(e, index);
+        sw_clock_restart(e, index);
         if (e->cases->at[index].acting != SW_NONE) { /* not alerted yet */
             pause_clock(e, index, SW_TIME_NEVER);
-            sw_touch_case(e, index)->notified = SW_NONE;
+            sw_case_edit(e, index)->notified = SW_NONE;
             sw_handover_at(e, e->now);
         }
         sw_case_changed(e, index);
@@ -387,7 +387,7 @@ sw_time sw_clock_end(const struct sw_engine *e, const struct sw_case *c)
 
 bool sw_clock_resume(struct sw_engine *e, uint32_t index)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
     struct sw_clock *k = &c->clock;
 
     if (k->paused == 0)
@@ -403,7 +403,7 @@ bool sw_clock_resume(struct sw_engine *e, uint32_t index)
  * counted from that alert. Stages that had passed when the clock was paused are not repeated. */
 static void go_back(struct sw_engine *e, uint32_t index)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
     sw_time paused_at = c->clock.paused;
     int32_t percent;
 
@@ -418,7 +418,7 @@ static void go_back(struct sw_engine *e, uint32_t index)
         arm(e, index);
 }
 
-bool sw_clock_told(struct sw_engine *e, uint32_t index, uint8_t notice, bool sent)
+bool sw_clock_notice_sent(struct sw_engine *e, uint32_t index, uint8_t notice, bool sent)
 {
     const struct sw_case *c = &e->cases->at[index];
     bool is_held = sw_clock_is_held(c);
@@ -428,7 +428,7 @@ bool sw_clock_told(struct sw_engine *e, uint32_t index, uint8_t notice, bool sen
                                     : notice != NOTICE_RISE || !is_held)
         return false;
     if (sent)
-        sw_clock_anew(e, index);
+        sw_clock_restart(e, index);
     else if (c->alerted_level > 0)
         go_back(e, index);
     else
@@ -446,13 +446,13 @@ static enum sw_refusal remind_by_hand(struct sw_engine *e, uint32_t index, struc
         sw_fail(e->ctx.err, SW_EINVALID, _("this case waits for no owner who could be reminded"));
         return SW_REFUSED_CONFLICT;
     }
-    sw_case_tells(e, index, NOTICE_REMIND, TELL_CADRE, c->acting);
+    sw_case_request_notice(e, index, NOTICE_REMIND, NOTIFY_CADRE, c->acting);
     sw_step_by(e, index, STEP_REMINDED, by, SW_STR("提醒责任人"));
     return SW_ACCEPTED;
 }
 
-enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index, const struct sw_act_told *request,
-                             uint8_t roles)
+enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index,
+                             const struct sw_case_act_event *request, uint8_t roles)
 {
     bool pauses = sw_str_is(request->act, "pause");
     char day[SW_DATE_SIZE];
@@ -497,7 +497,7 @@ static void remind(struct sw_engine *e, uint32_t index, int32_t percent)
     bool has_owner = who != SW_NONE;
 
     if (has_owner)
-        sw_case_tells(e, index, NOTICE_REMIND, TELL_CADRE, who);
+        sw_case_request_notice(e, index, NOTICE_REMIND, NOTIFY_CADRE, who);
     sw_step(e, index, has_owner ? STEP_REMINDED : STEP_NOBODY_TO_REMIND, "时限已过%d%%，%s",
             percent, has_owner ? "提醒责任人" : "没有责任人可提醒");
 }
@@ -529,7 +529,7 @@ static bool has_other_team(const struct sw_engine *e, const struct sw_case *c, u
 /* Notifies the next higher area that has another team. Returns false if there is none. */
 static bool escalate(struct sw_engine *e, uint32_t index, const struct sw_stage *s)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
     const struct sw_registry *r = &e->registry;
     uint32_t first = next_area(e, c);
     uint32_t area = first;
@@ -537,7 +537,7 @@ static bool escalate(struct sw_engine *e, uint32_t index, const struct sw_stage 
     while (area != SW_NONE && !has_other_team(e, c, area))
         area = s->vacant == VACANT_HOLD ? SW_NONE : r->area[area].parent;
     if (area != SW_NONE) {
-        sw_case_tells(e, index, NOTICE_ESCALATE, TELL_AREA, area);
+        sw_case_request_notice(e, index, NOTICE_ESCALATE, NOTIFY_AREA, area);
         c->clock.escalated_to = area;
         sw_step(e, index, STEP_ESCALATED, "超时尚未办理，报%.*s",
                 SW_STR_ARG(sw_area_name(r, area)));
@@ -565,7 +565,7 @@ static void run_stages(struct sw_engine *e, uint32_t index, int32_t percent)
     }
     if (!notified && e->cases->at[index].acting != SW_NONE)
         remind(e, index, percent);
-    sw_touch_case(e, index)->clock.done = percent;
+    sw_case_edit(e, index)->clock.done = percent;
 }
 
 /* Returns the nearest area, of the given kind or larger, that has a team which the case's owner
@@ -600,12 +600,13 @@ static void report_wait(struct sw_engine *e, uint32_t index)
     uint32_t area = area_with_team(e, c, c->acting == SW_NONE ? OF_VILLAGE : OF_TOWNSHIP);
 
     if (area != SW_NONE && (c->clock.runs || c->acting == SW_NONE)) {
-        sw_case_tells(e, index, c->clock.runs ? NOTICE_ESCALATE : NOTICE_ASK, TELL_AREA, area);
+        sw_case_request_notice(e, index, c->clock.runs ? NOTICE_ESCALATE : NOTICE_ASK, NOTIFY_AREA,
+                               area);
         sw_step(e, index, STEP_ESCALATED, "久等没有进展，报%.*s",
                 SW_STR_ARG(sw_area_name(&e->registry, area)));
     } else if (c->acting != SW_NONE) {
-        sw_case_tells(e, index, sw_clock_is_late(c) ? NOTICE_REMIND : NOTICE_ASK, TELL_CADRE,
-                      c->acting);
+        sw_case_request_notice(e, index, sw_clock_is_late(c) ? NOTICE_REMIND : NOTICE_ASK,
+                               NOTIFY_CADRE, c->acting);
         sw_step(e, index, STEP_REMINDED, "久等没有进展，提醒责任人");
     } else {
         sw_step(e, index, STEP_NOBODY_TO_REMIND, "久等没有进展，没有责任人可提醒");
@@ -620,7 +621,7 @@ static void end_pause(struct sw_engine *e, uint32_t index, bool is_withheld)
     sw_clock_resume(e, index);
     sw_step_by(e, index, STEP_RESUMED, SW_STR("engine"), SW_STR("暂停期满，继续计时"));
     if (!is_withheld && c->acting != SW_NONE && !sw_case_is_asking(e, c))
-        sw_case_tells(e, index, NOTICE_ASK, TELL_CADRE, c->acting);
+        sw_case_request_notice(e, index, NOTICE_ASK, NOTIFY_CADRE, c->acting);
     sw_case_changed(e, index);
 }
 
@@ -640,7 +641,7 @@ sw_time sw_clock_next_notice(const struct sw_engine *e, uint32_t index)
 
 void sw_clock_fire(struct sw_engine *e, uint32_t index, bool is_withheld)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
     int32_t percent;
 
     if (waits_for_last_day(e, c)) {

@@ -16,13 +16,13 @@ static uint8_t true_level(const struct sw_engine *e, const struct sw_case *c)
     return level > c->level && !sw_case_is_asking(e, c) ? level : c->level;
 }
 
-void sw_case_forget_told(struct sw_engine *e, uint32_t index)
+void sw_case_forget_notified(struct sw_engine *e, uint32_t index)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
     size_t n;
     struct sw_hit *hits = sw_hits(e, c->subject, &n);
 
-    sw_touch_subject(e, c->subject);
+    sw_subject_mark_dirty(e, c->subject);
     for (size_t i = 0; i < n && sw_subject_of(e, c->subject)->newest_case == index; i++)
         hits[i].noted = 0; /* skipped if the hits belong to a later case */
     c->alerted_level = 0;
@@ -36,7 +36,7 @@ static bool was_named(struct sw_engine *e, uint32_t subject)
     struct sw_hit *hits = sw_hits(e, subject, &n);
     bool any = false;
 
-    sw_touch_subject(e, subject);
+    sw_subject_mark_dirty(e, subject);
     for (size_t i = 0; i < n; i++) {
         bool is_wrong = hits[i].is_named && hits[i].state == HIT_OFF && hits[i].ended == 0;
 
@@ -51,34 +51,34 @@ static const struct {
     enum sw_step step;
     const char *text;
 } steps[] = {
-    [GONE_TAKEN_BACK] = {STEP_WITHDRAWN, "触发的记录已被撤销"},
-    [GONE_REPLACED] = {STEP_REPLACED, "部门新报的数替换了触发的记录"},
-    [GONE_UNLISTED] = {STEP_UNLISTED, "部门新报的名单里已没有触发的记录"},
-    [GONE_RULES] = {STEP_WITHDRAWN, "规则或标准改了，按现在的不成立"},
+    [REMOVAL_RETRACTED] = {STEP_WITHDRAWN, "触发的记录已被撤销"},
+    [REMOVAL_REPLACED] = {STEP_REPLACED, "部门新报的数替换了触发的记录"},
+    [REMOVAL_UNLISTED] = {STEP_UNLISTED, "部门新报的名单里已没有触发的记录"},
+    [REMOVAL_RULES] = {STEP_WITHDRAWN, "规则或标准改了，按现在的不成立"},
 };
 
 /* If people were alerted about a higher level than the true one, restarts the clock with the time
  * that the true level, or the answer already given, allows. Returns true if it did. */
 static bool calm(struct sw_engine *e, uint32_t index, uint8_t level)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
 
     if (c->alerted_level <= level || level == 0 || c->clock.paused > 0 ||
         e->rules->workflow->state[c->state].cleared)
         return false;
     c->alerted_level = level;
     if (sw_case_waits(e, c))
-        sw_clock_anew(e, index);
+        sw_clock_restart(e, index);
     else
         sw_clock_follow(e, index, e->rules->workflow->start);
     return true;
 }
 
-void sw_case_correct(struct sw_engine *e, uint32_t index, enum sw_gone gone)
+void sw_case_correct(struct sw_engine *e, uint32_t index, enum sw_removal gone)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
     uint8_t level = true_level(e, c);
-    bool ends = e->rules->workflow->move[c->state][ON_WITHDRAWN].next != LIFE_REFUSED;
+    bool ends = e->rules->workflow->move[c->state][ON_WITHDRAWN].next != WORKFLOW_REFUSED;
 
     bool was_wrong = was_named(e, c->subject);
 
@@ -88,11 +88,11 @@ void sw_case_correct(struct sw_engine *e, uint32_t index, enum sw_gone gone)
             return;
         if (c->level == 0) /* the remaining risk has passed, but was never examined */
             c->alerted_level = level;
-        sw_case_tells(e, index, NOTICE_CORRECTED, TELL_TOLD, SW_NONE);
+        sw_case_request_notice(e, index, NOTICE_CORRECTED, NOTIFY_PREVIOUS, SW_NONE);
         e->cases->requests.at[e->cases->requests.n - 1].is_wrong = was_wrong;
         return;
     }
-    sw_case_tells(e, index, NOTICE_WITHDRAWN, TELL_TOLD, SW_NONE);
+    sw_case_request_notice(e, index, NOTICE_WITHDRAWN, NOTIFY_PREVIOUS, SW_NONE);
     sw_case_by_engine(e, index, ON_WITHDRAWN);
 }
 
@@ -121,7 +121,7 @@ uint32_t sw_case_withdrawn(const struct sw_engine *e, uint32_t subject)
 
 void sw_case_revive(struct sw_engine *e, uint32_t index)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
 
     sw_case_reopen(e, index);
     c->state = e->rules->workflow->start;

@@ -38,7 +38,7 @@ static struct sw_until nearest(const struct sw_engine *e, uint32_t subject, bool
 struct sw_until sw_case_deadline(const struct sw_engine *e, uint32_t subject, uint8_t state,
                                  uint8_t level, sw_time from, uint32_t *rule)
 {
-    struct sw_until due = sw_life_deadline(e->rules, state, level, from);
+    struct sw_until due = sw_workflow_deadline(e->rules, state, level, from);
     uint32_t whose = SW_NONE;
 
     if (e->rules->workflow->state[state].clock == CLOCK_ALERT)
@@ -53,7 +53,7 @@ struct sw_until sw_news_deadline(const struct sw_engine *e, uint32_t subject, ui
     return nearest(e, subject, true, e->now, (struct sw_until){0}, rule);
 }
 
-struct sw_str sw_deadline_words(const struct sw_engine *e, uint32_t subject, uint8_t level)
+struct sw_str sw_deadline_text(const struct sw_engine *e, uint32_t subject, uint8_t level)
 {
     const struct sw_term *d = &e->rules->wording.deadline[level];
     uint32_t rule;

@@ -11,7 +11,7 @@ struct sw_engine *sw_dry_run_open(const struct sw_engine *e, uint32_t household)
     const struct sw_history *history = &r->household[household].history;
     const uint32_t length = sw_history_length(history);
     const size_t size = r->household_id.count * sizeof(*r->household);
-    struct sw_engine *copy = sw_before_of(e);
+    struct sw_engine *copy = sw_shadow_new(e);
     struct sw_history *own;
 
     copy->ctx.is_shadow = false;
@@ -28,10 +28,11 @@ struct sw_engine *sw_dry_run_open(const struct sw_engine *e, uint32_t household)
 
 bool sw_dry_run_opens_case(struct sw_engine *copy, uint32_t household)
 {
-    struct sw_judged found;
+    struct sw_evaluation found;
     bool risen, copes;
 
-    if (!sw_judge(copy, household, &(struct sw_occasion){.removal = NOT_GONE}, &found))
+    if (!sw_evaluate_subject(copy, household, &(struct sw_occasion){.removal = REMOVAL_NONE},
+                             &found))
         return false;
     /* These are the conditions of sw_case_follow(), and of a relapse if a case is open. */
     copes = sw_answer_holds(copy, household);
@@ -48,5 +49,5 @@ void sw_dry_run_close(struct sw_engine *copy, uint32_t household)
     free(copy->ctx.fx);
     sw_dirty_free(copy->ctx.dirty);
     sw_schedule_free(copy->schedule);
-    sw_before_free(copy);
+    sw_shadow_free(copy);
 }

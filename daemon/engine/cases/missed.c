@@ -71,12 +71,12 @@ static struct sw_str reason_for(struct sw_engine *e, uint32_t household)
     return SW_STR("有部门数据，没有规则成立");
 }
 
-void sw_monitored_look(struct sw_engine *e, uint32_t household, bool is_new)
+void sw_check_missed(struct sw_engine *e, uint32_t household, bool is_new)
 {
     struct sw_subject *st = sw_subject_of(e, household);
     bool was = st->monitored;
 
-    sw_touch_subject(e, household);
+    sw_subject_mark_dirty(e, household);
     st->monitored = sw_is_monitored(e, household);
     if (e->ctx.replaying || is_new || was || !st->monitored || had_case(e, household))
         return;

@@ -30,7 +30,7 @@ static void merge_cases(struct sw_engine *e, uint32_t from, uint32_t into)
 
     if (index == SW_NONE)
         return;
-    sw_touch_subject(e, into);
+    sw_subject_mark_dirty(e, into);
     if (there != SW_NONE && !sw_case_is_asking(e, &e->cases->at[there])) {
         join(e, index, there, id);
         return;
@@ -40,7 +40,7 @@ static void merge_cases(struct sw_engine *e, uint32_t from, uint32_t into)
     sw_step(e, index, STEP_MOVED, "并户：个案随户转到 %.*s", SW_STR_ARG(id));
     sw_subject_of(e, from)->newest_case = SW_NONE;
     sw_subject_of(e, from)->has_open_case = false;
-    sw_touch_case(e, index)->subject = into;
+    sw_case_edit(e, index)->subject = into;
     sw_subject_of(e, into)->newest_case = index;
     sw_subject_of(e, into)->has_open_case = true;
     sw_case_changed(e, index);
@@ -110,14 +110,14 @@ void sw_follow_moves(struct sw_engine *e, const struct sw_changed *c)
 
     /* Area rules count the households that live in the area. */
     if (c->area_changed)
-        sw_around_due(e, c->area, NULL, NOT_GONE);
+        sw_around_due(e, c->area, NULL, REMOVAL_NONE);
     if (c->area_changed || c->left != SW_NONE)
-        sw_around_due(e, household[c->household].area, NULL, NOT_GONE);
+        sw_around_due(e, household[c->household].area, NULL, REMOVAL_NONE);
     if (c->area_changed && !c->merged)
         note_move(e, c->household);
     if (c->left == SW_NONE)
         return;
-    sw_around_due(e, household[c->left].area, NULL, NOT_GONE);
+    sw_around_due(e, household[c->left].area, NULL, REMOVAL_NONE);
     sw_seen_all(e, c->household);
     if (!c->merged) {
         note_member_moved(e, c->left, c->household);
@@ -127,15 +127,15 @@ void sw_follow_moves(struct sw_engine *e, const struct sw_changed *c)
     drop_subject(e, c->left);
 }
 
-void sw_follow_taken(struct sw_engine *e, uint32_t household, const struct sw_stream *also)
+void sw_follow_retraction(struct sw_engine *e, uint32_t household, const struct sw_stream *also)
 {
     struct sw_changed changed;
 
     if (also == NULL || !also->facts)
         return;
-    sw_registry_resettle(&e->registry, e->rules->schema, household, e->now, &changed);
+    sw_registry_update_area(&e->registry, e->rules->schema, household, e->now, &changed);
     sw_follow_moves(e, &changed);
-    sw_monitored_look(e, household, false);
+    sw_check_missed(e, household, false);
     sw_people_follow(e, &changed);
 }
 
@@ -149,6 +149,6 @@ void sw_follow_recode(struct sw_engine *e, uint32_t area)
          h = sw_area_next(&e->registry, area, h))
         sw_set_due(e, h, e->today);
     for (uint32_t a = 0; a < sw_area_count(e); a++)
-        sw_around_due(e, a, NULL, NOT_GONE);
+        sw_around_due(e, a, NULL, REMOVAL_NONE);
     note_recode(e, area);
 }

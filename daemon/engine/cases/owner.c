@@ -26,7 +26,7 @@ static bool has_role(const struct sw_engine *e, uint32_t team, const struct sw_r
 {
     struct sw_str named = sw_registry_text(&e->registry, e->registry.team[team].role);
 
-    return named.n == 0 ? sw_role_is_usual(&e->rules->routing, r)
+    return named.n == 0 ? sw_role_is_default(&e->rules->routing, r)
                         : sw_str_eq(named, r->name) || sw_str_eq(named, r->label);
 }
 
@@ -35,7 +35,7 @@ bool sw_is_usual(const struct sw_engine *e, uint32_t area, uint32_t team)
     const struct sw_routing *w = &e->rules->routing;
 
     for (size_t i = 0; i < w->n_roles; i++) {
-        if (sw_role_is_usual(w, &w->role[i]) && w->role[i].of == kind_of(e, area) &&
+        if (sw_role_is_default(w, &w->role[i]) && w->role[i].of == kind_of(e, area) &&
             has_role(e, team, &w->role[i]))
             return true;
     }
@@ -173,7 +173,7 @@ static bool is_informant_role(const struct sw_engine *e, const struct sw_case *c
     const struct sw_role *r = sw_role_at(e, role);
     const struct sw_route *route = sw_route_of(e, c);
 
-    return !e->ctx.is_legacy && !sw_role_is_usual(&e->rules->routing, r) && r->can == 0 &&
+    return !e->ctx.is_legacy && !sw_role_is_default(&e->rules->routing, r) && r->can == 0 &&
            !is_listed(&route->owner, role) && !is_listed(&route->notify, role);
 }
 
@@ -224,7 +224,7 @@ bool sw_is_leader(const struct sw_engine *e, uint32_t cadre, uint32_t area)
 
 bool sw_case_rise(struct sw_engine *e, uint32_t index)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
     uint32_t area = sw_place_of(e, c->subject);
     struct sw_case higher = *c;
 

@@ -53,7 +53,7 @@ uint32_t sw_other_team(const struct sw_engine *e, const struct sw_case *c, uint3
 /* Whether a cadre leads a team of this area today. */
 bool sw_is_leader(const struct sw_engine *e, uint32_t cadre, uint32_t area);
 /* Passes the case up: from now on only roles above both its area and its present owner can own it.
- * Returns false, and changes nothing, if there is no such person. sw_settle_owner() then assigns
+ * Returns false, and changes nothing, if there is no such person. sw_assign_owner() then assigns
  * the new owner. */
 bool sw_case_rise(struct sw_engine *e, uint32_t index);
 
@@ -67,7 +67,7 @@ uint8_t sw_route_for(const struct sw_engine *e, const struct sw_case *c);
 
 /* Recomputes the owner and the acting person of an open case, and records any change as a step.
  * Returns true if either has changed, or was assigned for the first time. */
-bool sw_settle_owner(struct sw_engine *e, uint32_t index);
+bool sw_assign_owner(struct sw_engine *e, uint32_t index);
 /* Schedules the messages to new owners about their cases for `at`, unless they are already
  * scheduled earlier. */
 void sw_handover_at(struct sw_engine *e, sw_time at);

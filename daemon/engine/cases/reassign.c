@@ -84,7 +84,7 @@ void sw_handover_at(struct sw_engine *e, sw_time at)
     if (e->cases->handover_at <= at)
         return;
     e->cases->handover_at = at;
-    sw_wake_at(e, at, SW_WAKE_PEOPLE, PEOPLE_HANDOVER);
+    sw_timer_set(e, at, SW_TIMER_PEOPLE, PEOPLE_HANDOVER);
 }
 
 sw_time sw_handover_due(const struct sw_engine *e)
@@ -113,7 +113,7 @@ static void note_change(struct sw_engine *e, uint32_t index, const struct sw_cas
         note_stand_in(e, index, now);
 }
 
-bool sw_settle_owner(struct sw_engine *e, uint32_t index)
+bool sw_assign_owner(struct sw_engine *e, uint32_t index)
 {
     /* not marked dirty yet: most cases stay as they are */
     struct sw_case *c = &e->cases->at[index];
@@ -125,14 +125,14 @@ bool sw_settle_owner(struct sw_engine *e, uint32_t index)
         c->route = sw_route_for(e, c);
     now = sw_charge_of(e, c);
     if (c->role != now.role)
-        sw_touch_case(e, index)->role = now.role;
+        sw_case_edit(e, index)->role = now.role;
     if (c->is_assigned && now.owner == c->owner && now.acting == c->acting) {
         if (c->acting != SW_NONE && c->acting != c->notified)
             sw_handover_at(e, e->now + HANDOVER_DELAY);
         return false;
     }
     note_change(e, index, &now);
-    sw_touch_case(e, index);
+    sw_case_edit(e, index);
     if (!c->is_assigned)
         c->notified = now.acting;
     c->is_assigned = true;
@@ -147,7 +147,7 @@ bool sw_settle_owner(struct sw_engine *e, uint32_t index)
 
 static void reassign_one(struct sw_engine *e, uint32_t index)
 {
-    if (index != SW_NONE && sw_settle_owner(e, index))
+    if (index != SW_NONE && sw_assign_owner(e, index))
         sw_case_changed(e, index);
 }
 
@@ -210,7 +210,7 @@ void sw_people_carry(struct sw_engine *e, const struct sw_ruleset *old)
         c->route = route == now->n_routes ? sw_route_for(e, c) : route;
         c->role = role == now->n_roles ? sw_charge_of(e, c).role : role;
         if (route == now->n_routes || role == now->n_roles)
-            sw_touch_case(e, i);
+            sw_case_edit(e, i);
     }
     reassign_all(e);
 }

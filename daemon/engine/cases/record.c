@@ -116,7 +116,7 @@ static void put_name(const struct sw_engine *e, const char *key, uint32_t cadre,
 static void put_row(const struct sw_engine *e, const struct sw_case *c,
                     const struct sw_case_row *row, struct sw_jw *w)
 {
-    const struct sw_life *life = e->rules->workflow;
+    const struct sw_workflow *life = e->rules->workflow;
     char digest[65];
 
     sw_case_row_digest(row, digest);
@@ -218,7 +218,7 @@ static struct sw_case_row row_of(struct sw_engine *e, uint32_t index)
 
 struct sw_change *sw_change_of(struct sw_engine *e, uint32_t index)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
 
     if (c->change == 0) {
         *SW_ADD(e->cases->changes) = (struct sw_change){
@@ -271,7 +271,7 @@ void sw_case_write(struct sw_engine *e, struct sw_change *c)
     struct sw_case_row row;
     struct sw_step_row *step;
 
-    sw_settle_owner(e, c->index);
+    sw_assign_owner(e, c->index);
     e->cases->at[c->index].score = sw_score(e, e->cases->at[c->index].subject);
     row = row_of(e, c->index);
     step = evidence_step(e, c);

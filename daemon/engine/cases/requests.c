@@ -3,12 +3,13 @@
  * recipients, the time and the wording. */
 #include "engine/cases/cases_internal.h"
 
-struct sw_telling sw_telling_of(const struct sw_engine *e, uint32_t index, enum sw_notice_kind kind)
+struct sw_notice_request sw_notice_request_for(const struct sw_engine *e, uint32_t index,
+                                               enum sw_notice_kind kind)
 {
     uint32_t subject = e->cases->at[index].subject;
     uint32_t rule = sw_main_cause(e, subject);
 
-    return (struct sw_telling){
+    return (struct sw_notice_request){
         .index = index,
         .rule = rule,
         .to = SW_NONE,
@@ -18,17 +19,17 @@ struct sw_telling sw_telling_of(const struct sw_engine *e, uint32_t index, enum 
     };
 }
 
-void sw_case_tells(struct sw_engine *e, uint32_t index, enum sw_notice_kind kind, enum sw_whom whom,
-                   uint32_t to)
+void sw_case_request_notice(struct sw_engine *e, uint32_t index, enum sw_notice_kind kind,
+                            enum sw_audience whom, uint32_t to)
 {
-    struct sw_telling t = sw_telling_of(e, index, kind);
+    struct sw_notice_request t = sw_notice_request_for(e, index, kind);
 
     t.whom = (uint8_t)whom;
     t.to = to;
     *SW_ADD(e->cases->requests) = t;
 }
 
-const struct sw_telling *sw_notice_request_at(const struct sw_engine *e, uint32_t i)
+const struct sw_notice_request *sw_notice_request_at(const struct sw_engine *e, uint32_t i)
 {
     return i < e->cases->requests.n ? &e->cases->requests.at[i] : NULL;
 }

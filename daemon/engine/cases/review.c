@@ -3,28 +3,30 @@
 
 void sw_review(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why)
 {
-    struct sw_judged now;
+    struct sw_evaluation now;
 
-    if (sw_judge(e, subject, why, &now))
+    if (sw_evaluate_subject(e, subject, why, &now))
         sw_case_follow(e, subject, &now);
 }
 
 void sw_review_due(struct sw_engine *e, uint32_t subject)
 {
     struct sw_subject *st = sw_subject_of(e, subject);
-    const struct sw_occasion why = {.by_time = st->removal == NOT_GONE || st->removal == GONE_RULES,
-                                    .removal = (enum sw_gone)st->removal};
+    const struct sw_occasion why = {.by_time =
+                                        st->removal == REMOVAL_NONE || st->removal == REMOVAL_RULES,
+                                    .removal = (enum sw_removal)st->removal};
 
-    sw_touch_subject(e, subject);
-    st->removal = NOT_GONE;
+    sw_subject_mark_dirty(e, subject);
+    st->removal = REMOVAL_NONE;
     sw_review(e, subject, &why);
-    if (why.removal != NOT_GONE && !sw_is_area(subject))
-        sw_judge_lists(e, subject);
+    if (why.removal != REMOVAL_NONE && !sw_is_area(subject))
+        sw_evaluate_lists(e, subject);
 }
 
 /* Daily rules wait for tomorrow because bills arrive by the thousand, and such a rule reads a whole
  * year of them. */
-void sw_review_around(struct sw_engine *e, uint32_t household, uint32_t stream, enum sw_gone gone)
+void sw_review_around(struct sw_engine *e, uint32_t household, uint32_t stream,
+                      enum sw_removal gone)
 {
     const struct sw_rule_set *all = &e->rules->area_by_stream[stream];
     uint32_t area = e->registry.household[household].area;

@@ -82,4 +82,4 @@ static bool load_case(struct sw_engine *e, void *object, uint64_t which)
 }
 
 const struct sw_table sw_case_table = {
-    TABLE("cases", KEPT_CASE, case_columns, 1, sizeof(struct sw_case)), persist_case, load_case};
+    TABLE("cases", TABLE_CASE, case_columns, 1, sizeof(struct sw_case)), persist_case, load_case};

@@ -32,17 +32,17 @@ static bool is_serious_household(const struct sw_engine *e, const struct sw_case
 
 /* Returns true if the event takes a case that is still being worked on to a settled or end state.
  */
-static bool would_end(const struct sw_life *l, uint8_t state, enum sw_case_event event)
+static bool would_end(const struct sw_workflow *l, uint8_t state, enum sw_case_event event)
 {
     uint8_t next = l->move[state][event].next;
 
-    return next != LIFE_REFUSED && !l->state[state].cleared && !l->state[state].end &&
+    return next != WORKFLOW_REFUSED && !l->state[state].cleared && !l->state[state].end &&
            (l->state[next].cleared || l->state[next].end);
 }
 
 /* Returns true if the state is where contradictions go. A ruling of "not true" there already agrees
  * with one of the two who disagreed. */
-static bool is_disputed(const struct sw_life *l, uint8_t state)
+static bool is_disputed(const struct sw_workflow *l, uint8_t state)
 {
     for (size_t from = 0; from < l->n_states; from++) {
         if (from != state && l->move[from][ON_CONTRADICTED].next == state)
@@ -55,7 +55,7 @@ bool sw_is_bulk_denial(const struct sw_engine *e, uint32_t index, const struct s
 {
     const struct sw_case *c = &e->cases->at[index];
 
-    return a->is_bulk && !a->is_voice && a->event == ON_NOT_TRUE && c->closed == SW_DAY_NEVER &&
+    return a->is_bulk && !a->is_vote && a->event == ON_NOT_TRUE && c->closed == SW_DAY_NEVER &&
            is_red(e, c);
 }
 
@@ -82,19 +82,20 @@ static bool has_measure(const struct sw_engine *e, const struct sw_case *c)
  */
 static bool has_help_begun(const struct sw_engine *e, const struct sw_case *c)
 {
-    const struct sw_life *l = e->rules->workflow;
+    const struct sw_workflow *l = e->rules->workflow;
 
-    return c->verdict == VERDICT_TRUE && (c->proposer != SW_NONE || has_measure(e, c) ||
-                                          (l->move[c->state][ON_PROPOSED].next != LIFE_REFUSED &&
-                                           c->state != l->move[l->start][ON_HELPED].next));
+    return c->verdict == VERDICT_TRUE &&
+           (c->proposer != SW_NONE || has_measure(e, c) ||
+            (l->move[c->state][ON_PROPOSED].next != WORKFLOW_REFUSED &&
+             c->state != l->move[l->start][ON_HELPED].next));
 }
 
 bool sw_needs_confirmation(const struct sw_engine *e, const struct sw_case *c, uint32_t by,
                            uint8_t roles)
 {
-    const struct sw_life *l = e->rules->workflow;
+    const struct sw_workflow *l = e->rules->workflow;
 
-    if (l->confirming == LIFE_REFUSED || c->state == l->confirming ||
+    if (l->confirming == WORKFLOW_REFUSED || c->state == l->confirming ||
         !would_end(l, c->state, ON_NOT_TRUE))
         return false;
     if (is_disputed(l, c->state)) /* needed only if the same person denied it before */
@@ -106,7 +107,7 @@ bool sw_needs_confirmation(const struct sw_engine *e, const struct sw_case *c, u
 
 bool sw_needs_township(const struct sw_engine *e, const struct sw_case *c, enum sw_case_event event)
 {
-    const struct sw_life *l = e->rules->workflow;
+    const struct sw_workflow *l = e->rules->workflow;
 
     if (!is_serious_household(e, c) || !would_end(l, c->state, event))
         return false;

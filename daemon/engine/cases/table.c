@@ -53,9 +53,9 @@ const struct sw_case *sw_case_at(const struct sw_engine *e, uint32_t index)
     return &e->cases->at[index];
 }
 
-struct sw_case *sw_touch_case(struct sw_engine *e, uint32_t index)
+struct sw_case *sw_case_edit(struct sw_engine *e, uint32_t index)
 {
-    sw_touch(e, KEPT_CASE, index);
+    sw_mark_dirty(e, TABLE_CASE, index);
     return &e->cases->at[index];
 }
 

@@ -12,17 +12,17 @@ bool sw_has_rules(const struct sw_engine *e, uint32_t area, const struct sw_rule
     return any != 0;
 }
 
-void sw_due_today(struct sw_engine *e, uint32_t subject, enum sw_gone gone)
+void sw_due_today(struct sw_engine *e, uint32_t subject, enum sw_removal gone)
 {
-    if (gone != NOT_GONE && !e->ctx.replaying) {
-        sw_touch_subject(e, subject);
+    if (gone != REMOVAL_NONE && !e->ctx.replaying) {
+        sw_subject_mark_dirty(e, subject);
         sw_subject_of(e, subject)->removal = (uint8_t)gone;
     }
     sw_set_due(e, subject, e->today);
 }
 
 void sw_around_due(struct sw_engine *e, uint32_t area, const struct sw_rule_set *rules,
-                   enum sw_gone gone)
+                   enum sw_removal gone)
 {
     for (; area != SW_NONE; area = e->registry.area[area].parent) {
         if (sw_has_rules(e, area, rules))
@@ -30,7 +30,7 @@ void sw_around_due(struct sw_engine *e, uint32_t area, const struct sw_rule_set 
     }
 }
 
-static void due_inside(struct sw_engine *e, uint32_t area, uint32_t stream, enum sw_gone gone)
+static void due_inside(struct sw_engine *e, uint32_t area, uint32_t stream, enum sw_removal gone)
 {
     if (sw_has_rules(e, area, &e->rules->area_by_stream[stream]))
         sw_due_today(e, AREA_BIT | area, gone);
@@ -39,7 +39,7 @@ static void due_inside(struct sw_engine *e, uint32_t area, uint32_t stream, enum
         due_inside(e, a, stream, gone);
 }
 
-void sw_area_due(struct sw_engine *e, uint32_t area, uint32_t stream, enum sw_gone gone)
+void sw_area_due(struct sw_engine *e, uint32_t area, uint32_t stream, enum sw_removal gone)
 {
     bool is_read = !sw_rules_is_empty(&e->rules->by_stream[stream]);
 
@@ -54,7 +54,7 @@ static void due_if_expired(struct sw_engine *e, uint32_t area, const struct sw_s
                            const struct sw_value *field)
 {
     if (sw_expiry_of(e, st, field) == e->now)
-        sw_area_due(e, area, st->id, NOT_GONE);
+        sw_area_due(e, area, st->id, REMOVAL_NONE);
 }
 
 void sw_expiry_fire(struct sw_engine *e, uint32_t minute)
@@ -63,7 +63,7 @@ void sw_expiry_fire(struct sw_engine *e, uint32_t minute)
 
     /* A warning for several areas has set the same timer once for each area. */
     while ((top = sw_timer_at(e, 0)) != NULL &&
-           top->who == ((uint64_t)SW_WAKE_EXPIRY << 32 | minute))
+           top->who == ((uint64_t)SW_TIMER_EXPIRY << 32 | minute))
         sw_timer_pop(e);
     sw_expiries_each(e, due_if_expired);
 }

@@ -15,10 +15,10 @@ struct evaluation {
     struct sw_engine *e;
     uint32_t subject;
     struct sw_frame frame;
-    struct sw_judged found;
+    struct sw_evaluation found;
     const struct sw_rule_set *read_new; /* as in struct sw_occasion */
     struct sw_rule_set begun;           /* the rules that began to count in this evaluation */
-    enum sw_gone removal;               /* why hits of unchanged rules end, if not naturally */
+    enum sw_removal removal;            /* why hits of unchanged rules end, if not naturally */
     bool by_time;                       /* the cause is time or new rules, and not an area event */
     sw_day due;
 };
@@ -71,7 +71,7 @@ static void add_task(struct evaluation *j, uint32_t subject, uint32_t rule, stru
 /* Closes the hit's task, because the missing fact is known or the work is no longer needed. */
 static void end_task(struct evaluation *j, uint32_t subject, struct sw_hit *hit)
 {
-    sw_touch_subject(j->e, subject);
+    sw_subject_mark_dirty(j->e, subject);
     j->e->evaluator->tasks_changed |= hit->task == TASK_HELD;
     hit->task = TASK_NONE;
     sw_task_end(j->e, subject, j->e->rules->rule[hit->rule].name);
@@ -211,14 +211,14 @@ static void turn_off(struct evaluation *j, uint32_t rule, struct sw_hit *hit)
 {
     const struct sw_rule *r = &j->e->rules->rule[rule];
     bool counted = sw_hit_counts(hit);
-    enum sw_gone gone = hit->state == HIT_CARRIED ? GONE_RULES : j->removal;
+    enum sw_removal gone = hit->state == HIT_CARRIED ? REMOVAL_RULES : j->removal;
 
     if (hit->state == HIT_ON && r->clear != NULL && in_force(j, r) &&
         sw_eval_truth(r->clear, &j->frame, NULL) != SW_TRUE) {
         set_score(j, rule);
         return;
     }
-    if (hit->state == HIT_ON && r->keep > 0 && gone != GONE_TAKEN_BACK) {
+    if (hit->state == HIT_ON && r->keep > 0 && gone != REMOVAL_RETRACTED) {
         hit->state = HIT_KEPT;
         hit->ended = j->e->today;
     }
@@ -226,17 +226,17 @@ static void turn_off(struct evaluation *j, uint32_t rule, struct sw_hit *hit)
         due_by(j, hit->ended + r->keep);
         return;
     }
-    if (counted && gone != NOT_GONE) {
+    if (counted && gone != REMOVAL_NONE) {
         j->found.removal = gone;
         j->found.lost_alike |= j->e->evaluator->shadow.engine != NULL &&
                                j->e->evaluator->shadow.there[rule] != SW_NONE;
     }
     j->found.lost_cause |= counted;
     hit->state = HIT_OFF;
-    hit->ended = counted && gone == NOT_GONE ? j->e->today : 0;
+    hit->ended = counted && gone == REMOVAL_NONE ? j->e->today : 0;
     if (hit->ended == 0)
         hit->score = 0;
-    if (gone != NOT_GONE || hit->noted == SW_DAY_NEVER)
+    if (gone != REMOVAL_NONE || hit->noted == SW_DAY_NEVER)
         hit->noted = 0; /* retracted or discarded, so a recurrence is a new cause */
     sw_frame_set_fired(j->e, rule, false);
 }
@@ -327,7 +327,7 @@ static bool is_more(struct evaluation *j, const struct sw_subject *st, const str
  * rules is ignored, because it changes the measure and not the costs. */
 static void note_spent(struct evaluation *j, const struct sw_occasion *why, int32_t before)
 {
-    /* sw_judge() has marked it dirty */
+    /* sw_evaluate_subject() has marked it dirty */
     struct sw_subject *st = sw_subject_of(j->e, j->subject);
     double more;
 
@@ -335,7 +335,7 @@ static void note_spent(struct evaluation *j, const struct sw_occasion *why, int3
         (j->by_time && j->e->evaluator->rules_since == j->e->today))
         return;
     more = hundredths(j->e, j->subject) - before;
-    if (more > 0 || why->removal != NOT_GONE)
+    if (more > 0 || why->removal != REMOVAL_NONE)
         st->spent = (int32_t)fmin(fmax(0, st->spent + more), 1e8);
 }
 
@@ -349,7 +349,7 @@ static bool is_news(struct evaluation *j, const struct sw_subject *st, const str
 
     if (!sw_is_cause(j->e, h))
         return false;
-    if (r->hard == 0 && sw_is_part(j->e->rules, h->rule))
+    if (r->hard == 0 && sw_is_summand(j->e->rules, h->rule))
         return false; /* the rule that adds it up is the cause */
     if (r->each_time && sw_rules_has(&j->begun, h->rule))
         return true;
@@ -429,7 +429,7 @@ static void ask_all(struct evaluation *j, uint32_t rule, bool counts, struct sw_
 
 /* Updates the tasks from the area's list rules: each listed household has a task while the rule
  * counts. If `of_household` is set, one household's event caused the evaluation. Rules that counted
- * already are then skipped, since sw_judge_lists() checks that one household. */
+ * already are then skipped, since sw_evaluate_lists() checks that one household. */
 static void ask_lists(struct evaluation *j, bool of_household)
 {
     size_t n;
@@ -468,7 +468,7 @@ static void ask_if_listed(struct evaluation *j, uint32_t rule, uint32_t househol
     }
 }
 
-void sw_judge_lists(struct sw_engine *e, uint32_t household)
+void sw_evaluate_lists(struct sw_engine *e, uint32_t household)
 {
     const struct sw_area *areas = e->registry.area;
 
@@ -499,8 +499,8 @@ static struct sw_rule_set rules_to_ask(const struct sw_engine *e, enum sw_subjec
     return ask;
 }
 
-bool sw_judge(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why,
-              struct sw_judged *now)
+bool sw_evaluate_subject(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why,
+                         struct sw_evaluation *now)
 {
     struct evaluation j = {
         .e = e, .subject = subject, .read_new = why->read_new, .due = SW_DAY_NEVER};
@@ -516,17 +516,17 @@ bool sw_judge(struct sw_engine *e, uint32_t subject, const struct sw_occasion *w
     if (!sw_is_area(subject) && e->registry.household[subject].merged_into != SW_NONE)
         return false; /* it was merged into another household */
     e->evaluator->evaluations++;
-    sw_touch_subject(e, subject);
+    sw_subject_mark_dirty(e, subject);
     j.found.level_before = st->level;
     j.found.removal = why->removal;
     j.by_time = why->by_time && e->ctx.event_day == SW_DAY_NEVER;
-    j.removal = why->removal == GONE_RULES ? NOT_GONE : why->removal;
+    j.removal = why->removal == REMOVAL_RULES ? REMOVAL_NONE : why->removal;
     j.found.is_rollback = st->rollback_level > 0;
     if (j.found.is_rollback)
-        sw_level_back(e, subject);
+        sw_level_roll_back(e, subject);
     /* only the rolled-back rules supported the higher level */
     if (st->level < j.found.level_before) {
-        j.found.removal = GONE_RULES;
+        j.found.removal = REMOVAL_RULES;
         j.found.lost_cause = true;
     }
     sw_frame_for(e, subject, &j.frame);
@@ -536,8 +536,8 @@ bool sw_judge(struct sw_engine *e, uint32_t subject, const struct sw_occasion *w
             step_rule(&j, e->rules->order[k]);
     }
     due_by(&j, sw_level_step(e, subject));
-    j.found.lost_cause |= why->removal == GONE_RULES || why->lost;
-    if (sw_never_was(&j.found) && !j.found.is_rollback)
+    j.found.lost_cause |= why->removal == REMOVAL_RULES || why->lost;
+    if (sw_cause_was_retracted(&j.found) && !j.found.is_rollback)
         due_by(&j, sw_level_fall(e, subject));
     due_by(&j, j.frame.horizon);
     if (e->ctx.is_shadow) {
@@ -553,7 +553,7 @@ bool sw_judge(struct sw_engine *e, uint32_t subject, const struct sw_occasion *w
      * nearer. */
     if (why->rules == NULL || j.due < st->due)
         sw_set_due(e, subject, j.due);
-    sw_judge_before(e, subject, why, &j.found);
+    sw_shadow_evaluate(e, subject, why, &j.found);
     e->ctx.by_time = why->by_time;
     *now = j.found;
     return true;

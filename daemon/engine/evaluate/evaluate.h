@@ -7,30 +7,30 @@
 
 /* The reason why data or a rule was removed. A hit that ends for such a reason is treated as if it
  * had never been true, unlike a hit that ends naturally, through time or a new event. */
-enum sw_gone {
-    NOT_GONE,
-    GONE_TAKEN_BACK, /* an event was retracted */
-    GONE_REPLACED,   /* a newer statement has replaced the event */
-    GONE_UNLISTED,   /* a newer full list no longer contains the row */
-    GONE_RULES       /* the rule was changed or deleted */
+enum sw_removal {
+    REMOVAL_NONE,
+    REMOVAL_RETRACTED, /* an event was retracted */
+    REMOVAL_REPLACED,  /* a newer statement has replaced the event */
+    REMOVAL_UNLISTED,  /* a newer full list no longer contains the row */
+    REMOVAL_RULES      /* the rule was changed or deleted */
 };
 
 /* The result of evaluating a subject, from which its case is updated. */
-struct sw_judged {
+struct sw_evaluation {
     uint8_t level_before;
     bool new_cause;   /* a rule counts that people have not been notified of */
     bool by_standard; /* all new causes stem from changed parameters or rules */
     bool lost_cause;  /* a rule that counted has stopped counting */
     bool lost_alike;  /* a retraction ended a rule that the shadow ruleset shares */
     bool is_rollback; /* a rollback has restored the level of the earlier rules */
-    enum sw_gone removal;
+    enum sw_removal removal;
 };
 
 /* Checks whether a cause was lost through a retraction or a change of rules, rather than
  * naturally. */
-static inline bool sw_never_was(const struct sw_judged *f)
+static inline bool sw_cause_was_retracted(const struct sw_evaluation *f)
 {
-    return f->removal != NOT_GONE && f->lost_cause;
+    return f->removal != REMOVAL_NONE && f->lost_cause;
 }
 
 /* The reason for an evaluation, and the rules to evaluate. */
@@ -38,7 +38,7 @@ struct sw_occasion {
     /* The rules to evaluate, or NULL for all. For an area, it is set only if the cause is an event
      * of one of its households. */
     const struct sw_rule_set *rules;
-    enum sw_gone removal;
+    enum sw_removal removal;
     bool by_time; /* the cause is a new day or new rules, not an event */
     bool lost;    /* a rule that is not evaluated now has lost its hit by retraction */
     /* the rules that read a newly received event; may be NULL */
@@ -75,7 +75,7 @@ static inline struct sw_lang *sw_page_lang(const struct sw_page *p)
 /* An event that the engine itself has added to a household's history, so that rules can read it. It
  * is persisted under the key (`seq`, `n`): the input that caused it, and its position within that
  * input. */
-struct kept_event {
+struct sw_own_event {
     int64_t seq;
     sw_time at;
     /* For a decision, the household's score at the time. For a change of monitoring, 1 if the
@@ -122,15 +122,15 @@ void sw_forget_params(struct sw_engine *e);
 /* Evaluates the rules for a subject and updates its hits, tasks, level and due day, and those of
  * the shadow ruleset. Stores the result in *now and does not touch the case. Returns false, without
  * evaluating, during replay, for a merged household, and for an area that no rules apply to. */
-bool sw_judge(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why,
-              struct sw_judged *now);
+bool sw_evaluate_subject(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why,
+                         struct sw_evaluation *now);
 /* Checks whether people have answered that the household can cope, and a counting rule has
  * `again.after` to say how long such an answer lasts. While that is so, a higher level alone does
  * not raise a new alert. */
 bool sw_answer_holds(const struct sw_engine *e, uint32_t subject);
 /* Opens or closes the household's tasks from the `list` of each counting rule of the areas that
  * contain it. Call it after the household's data has changed. */
-void sw_judge_lists(struct sw_engine *e, uint32_t household);
+void sw_evaluate_lists(struct sw_engine *e, uint32_t household);
 /* Adds a task row for a household and a rule name to the input's effects. `closed` is 0 to open the
  * task, or the instant at which its open task is closed. Does nothing for an area. */
 void sw_task_put(struct sw_engine *e, uint32_t subject, struct sw_str rule, struct sw_str text,
@@ -149,7 +149,7 @@ sw_day sw_level_step(struct sw_engine *e, uint32_t subject);
 sw_day sw_level_fall(struct sw_engine *e, uint32_t subject);
 /* After a rollback of rules, sets the subject's level to the one that the restored rules had
  * computed in the shadow. */
-void sw_level_back(struct sw_engine *e, uint32_t subject);
+void sw_level_roll_back(struct sw_engine *e, uint32_t subject);
 /* Converts *level from the ruleset `old` to the level of the same name in the active ruleset.
  * Returns true, and sets *level to 0, if that name no longer exists. */
 bool sw_level_carry(const struct sw_engine *e, const struct sw_ruleset *old, uint8_t *level);
@@ -160,38 +160,38 @@ uint8_t sw_level_since(const struct sw_engine *e, uint32_t subject, sw_day day);
 /* ---- shadow.c ------------------------------------------------------------------------------- */
 
 /* Returns a shadow engine for the active ruleset, with its own copy of all hits and levels. Free it
- * with sw_before_free(), or pass it to sw_before_follow(). */
-struct sw_engine *sw_before_of(const struct sw_engine *e);
+ * with sw_shadow_free(), or pass it to sw_shadow_change_rules(). */
+struct sw_engine *sw_shadow_new(const struct sw_engine *e);
 /* Frees a shadow engine and releases its ruleset. `v` may be NULL. */
-void sw_before_free(struct sw_engine *v);
-/* Completes a change of rules. `was` is the result of sw_before_of() from before the change, and is
- * taken over. Rules that have been changed back to their shadow version get the shadow's hits.
+void sw_shadow_free(struct sw_engine *v);
+/* Completes a change of rules. `was` is the result of sw_shadow_new() from before the change, and
+ * is taken over. Rules that have been changed back to their shadow version get the shadow's hits.
  * `was` normally becomes the new shadow. `opened_at` returns when a case was opened. */
-void sw_before_follow(struct sw_engine *e, struct sw_engine *was, sw_case_time_fn *opened_at);
+void sw_shadow_change_rules(struct sw_engine *e, struct sw_engine *was, sw_case_time_fn *opened_at);
 /* Drops the shadow ruleset, and deletes its rows if an input is being applied. */
-void sw_before_end(struct sw_engine *e);
+void sw_shadow_drop(struct sw_engine *e);
 /* Writes all rows of the shadow ruleset's subjects and hits. */
-void sw_keep_before(struct sw_engine *e);
+void sw_shadow_persist_all(struct sw_engine *e);
 /* Evaluates the subject under the shadow ruleset, if there is one. `now` is the result under the
  * active ruleset. */
-void sw_judge_before(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why,
-                     const struct sw_judged *now);
+void sw_shadow_evaluate(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why,
+                        const struct sw_evaluation *now);
 
 /* ---- affected.c ----------------------------------------------------------------------------- */
 
 /* Checks whether any of these rules applies to areas of this area's kind. `rules` may be NULL for
  * all rules. */
 bool sw_has_rules(const struct sw_engine *e, uint32_t area, const struct sw_rule_set *rules);
-/* Makes a subject due today. Unless `gone` is NOT_GONE, records it as the reason for any hit that
- * the evaluation will end. */
-void sw_due_today(struct sw_engine *e, uint32_t subject, enum sw_gone gone);
+/* Makes a subject due today. Unless `gone` is REMOVAL_NONE, records it as the reason for any hit
+ * that the evaluation will end. */
+void sw_due_today(struct sw_engine *e, uint32_t subject, enum sw_removal gone);
 /* Calls sw_due_today() for the area and for each area that contains it, if any of `rules` (NULL for
  * all) applies to that area. */
 void sw_around_due(struct sw_engine *e, uint32_t area, const struct sw_rule_set *rules,
-                   enum sw_gone gone);
+                   enum sw_removal gone);
 /* Calls sw_due_today() for the subjects whose rules read an event of `stream` in this area: its
  * households, the area itself, and the areas inside and around it. */
-void sw_area_due(struct sw_engine *e, uint32_t area, uint32_t stream, enum sw_gone gone);
+void sw_area_due(struct sw_engine *e, uint32_t area, uint32_t stream, enum sw_removal gone);
 /* Handles an expiry timer: makes the subjects due that are affected by the area events which end
  * now. See state/expiry.c. */
 void sw_expiry_fire(struct sw_engine *e, uint32_t minute);
@@ -210,19 +210,19 @@ bool sw_lost_cause_by_date(const struct sw_engine *e, uint32_t subject, sw_day s
 /* Records a decision, such as a raised alert, as an event in the household's history. The event
  * carries the name of `level` for an alert and `outcome` otherwise. Does nothing for an area, or if
  * the schema declares no stream for this decision. */
-void sw_decide(struct sw_engine *e, uint32_t subject, enum sw_decision what, uint8_t level,
-               struct sw_str outcome);
+void sw_record_decision(struct sw_engine *e, uint32_t subject, enum sw_decision what, uint8_t level,
+                        struct sw_str outcome);
 /* Retracts the household's alert.raised events above `level` since its last alert.eased. Call it
  * when the level has fallen because a cause was retracted. */
-void sw_decide_back(struct sw_engine *e, uint32_t subject, uint8_t level);
+void sw_retract_alerts(struct sw_engine *e, uint32_t subject, uint8_t level);
 /* Records a measure or a visit on the case `number` as an event of `stream` in the household's
  * history. `kind` fills the field of that name. A second call with the same `number` and `serial`
  * has no effect, and neither has a call for an area or for stream 0 (not declared). */
 void sw_record_case_event(struct sw_engine *e, uint32_t subject, uint16_t stream,
                           struct sw_str kind, uint32_t number, int32_t serial);
 /* Records a self-report of this kind, which a clerk made of a listed reply, as an event. */
-void sw_keep_report(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
-                    struct sw_str kind);
+void sw_record_self_report(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
+                           struct sw_str kind);
 /* Records the county's decision to start or stop monitoring the household, as a fact dated today.
  * The fact holds until the register reports another value. Returns false if the fact has that value
  * already or is not in the schema. */
@@ -231,7 +231,7 @@ bool sw_monitor(struct sw_engine *e, uint32_t household, bool on);
 bool sw_is_monitored(const struct sw_engine *e, uint32_t household);
 /* Puts a persisted event of the engine back into the household's history during replay. Ignores the
  * row if its household or stream no longer exists. */
-void sw_decision_back(struct sw_engine *e, const struct kept_event *row);
+void sw_own_event_load(struct sw_engine *e, const struct sw_own_event *row);
 
 /* ---- feeds.c -------------------------------------------------------------------------------- */
 
@@ -270,15 +270,15 @@ void sw_put_number(struct sw_jw *w, const char *key, double d);
 /* ---- rows.c --------------------------------------------------------------------------------- */
 
 extern const struct sw_table sw_event_table, sw_subject_table, sw_hit_table,
-    sw_subject_before_table, sw_hit_before_table;
+    sw_shadow_subject_table, sw_shadow_hit_table;
 
 /* Writes the rows of the subject and its hits that differ from the copy `was`, and clears the
  * subject's dirty mark. */
-void sw_keep_subject(struct sw_engine *e, const struct sw_was *was);
+void sw_persist_subject(struct sw_engine *e, const struct sw_subject_copy *was);
 /* Writes the subject's own row at once, or deletes it if the subject is blank. A change of rules
  * needs this when the subject's level no longer exists. */
-void sw_keep_level(struct sw_engine *e, uint32_t subject);
+void sw_persist_level(struct sw_engine *e, uint32_t subject);
 /* Deletes the row of the subject's hit for a rule that the active ruleset no longer contains. */
-void sw_keep_rule_gone(struct sw_engine *e, uint32_t subject, struct sw_str rule);
+void sw_persist_rule_deleted(struct sw_engine *e, uint32_t subject, struct sw_str rule);
 
 #endif

@@ -5,7 +5,7 @@
 #include "engine/evaluate/evaluate.h"
 
 /* The shadow ruleset: the rules that were active before the last change. See shadow.c. */
-struct sw_before {
+struct sw_shadow {
     /* Evaluates the shadow rules, with its own hits and levels. It is NULL if there is no shadow
      * ruleset. */
     struct sw_engine *engine;
@@ -18,7 +18,7 @@ struct sw_before {
 };
 
 struct sw_evaluator {
-    struct sw_before shadow;
+    struct sw_shadow shadow;
     /* By feed, the last day on which it sent data. A shadow engine only borrows the array. */
     SW_ROWS(sw_day) heard;
     sw_day rules_since; /* when the ruleset became active; SW_DAY_NEVER for the first one */

@@ -12,7 +12,7 @@ struct sw_evaluator *sw_evaluator_new(void)
 
 void sw_evaluator_free(struct sw_evaluator *ev)
 {
-    sw_before_free(ev->shadow.engine);
+    sw_shadow_free(ev->shadow.engine);
     sw_buf_free(&ev->shadow.texts);
     free(ev->heard.at);
     free(ev);

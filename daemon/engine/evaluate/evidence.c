@@ -138,8 +138,8 @@ static void put_params(struct sw_page *p, const struct sw_rule *r)
         sw_put_value(p, p->frame.bank[BANK_PARAMS][slot[i]]);
         if (o != NULL) {
             sw_jw_member(&p->w, "area", place_named(registry, o->area));
-            sw_jw_member(&p->w, "reason", sw_override_says(o, "reason"));
-            sw_jw_member(&p->w, "decided_by", sw_override_says(o, "by"));
+            sw_jw_member(&p->w, "reason", sw_override_text(o, "reason"));
+            sw_jw_member(&p->w, "decided_by", sw_override_text(o, "by"));
         } else if (source.n > 0) {
             sw_jw_member(&p->w, "rests_on", source);
         }

@@ -96,7 +96,7 @@ sw_day sw_level_fall(struct sw_engine *e, uint32_t subject)
     return sw_level_step(e, subject);
 }
 
-void sw_level_back(struct sw_engine *e, uint32_t subject)
+void sw_level_roll_back(struct sw_engine *e, uint32_t subject)
 {
     struct sw_subject *st = sw_subject_of(e, subject);
     sw_day low_since = st->low_since;

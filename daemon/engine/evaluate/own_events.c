@@ -20,7 +20,8 @@ static struct sw_value word_of(const struct sw_field *f, struct sw_str word)
 
 /* Fills an event of the facts stream with the values that starting or stopping monitoring sets. All
  * other facts are unknown. */
-static void read_facts(const struct sw_engine *e, const struct kept_event *row, struct sw_event *ev)
+static void read_facts(const struct sw_engine *e, const struct sw_own_event *row,
+                       struct sw_event *ev)
 {
     const uint32_t *fact = e->rules->fact;
     bool on = row->score > 0;
@@ -36,8 +37,8 @@ static void read_facts(const struct sw_engine *e, const struct kept_event *row, 
 }
 
 /* Converts a row to an event of the active schema. The event's values are in the engine's arena. */
-static void read_row(struct sw_engine *e, const struct sw_stream *st, const struct kept_event *row,
-                     struct sw_event *ev)
+static void read_row(struct sw_engine *e, const struct sw_stream *st,
+                     const struct sw_own_event *row, struct sw_event *ev)
 {
     const struct sw_zone *zone = e->rules->schema->zone;
     struct sw_str id =
@@ -69,7 +70,7 @@ static void read_row(struct sw_engine *e, const struct sw_stream *st, const stru
  * Returns false if the history did not change: the event was a repeat, did not fit, or was not
  * there to remove. */
 static bool record(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
-                   const struct kept_event *row)
+                   const struct sw_own_event *row)
 {
     struct sw_event ev;
 
@@ -99,7 +100,7 @@ static sw_time moment_of(const struct sw_engine *e)
 }
 
 static void record_and_persist(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
-                               struct kept_event *row)
+                               struct sw_own_event *row)
 {
     row->household = household;
     row->type = st->name;
@@ -110,14 +111,15 @@ static void record_and_persist(struct sw_engine *e, uint32_t household, const st
     row->n = e->ctx.n_own_events++;
     sw_put_row(e, &sw_event_table, row, 0, false);
     sw_set_due(e, household, e->today); /* rules may read the new event */
-    sw_around_due(e, sw_place_of(e, household), &e->rules->area_by_stream[st->id], NOT_GONE);
+    sw_around_due(e, sw_place_of(e, household), &e->rules->area_by_stream[st->id], REMOVAL_NONE);
 }
 
-void sw_decide(struct sw_engine *e, uint32_t subject, enum sw_decision what, uint8_t level,
-               struct sw_str outcome)
+void sw_record_decision(struct sw_engine *e, uint32_t subject, enum sw_decision what, uint8_t level,
+                        struct sw_str outcome)
 {
     uint32_t stream = e->rules->decision[what];
-    struct kept_event row = {.word = what >= CASE_CLEARED ? outcome : e->rules->level[level].name};
+    struct sw_own_event row = {.word =
+                                   what >= CASE_CLEARED ? outcome : e->rules->level[level].name};
 
     if (stream == 0 || sw_is_area(subject))
         return;
@@ -162,7 +164,7 @@ static size_t read_levels(struct sw_engine *e, uint32_t household, enum sw_decis
     return n;
 }
 
-void sw_decide_back(struct sw_engine *e, uint32_t subject, uint8_t level)
+void sw_retract_alerts(struct sw_engine *e, uint32_t subject, uint8_t level)
 {
     struct raised *raised;
     struct raised *eased;
@@ -176,8 +178,8 @@ void sw_decide_back(struct sw_engine *e, uint32_t subject, uint8_t level)
         since = eased[n - 1].day;
     n = read_levels(e, subject, ALERT_RAISED, &raised);
     for (size_t i = 0; i < n; i++) {
-        struct kept_event row = {.is_retraction = true,
-                                 .word = e->rules->level[raised[i].level].name};
+        struct sw_own_event row = {.is_retraction = true,
+                                   .word = e->rules->level[raised[i].level].name};
 
         if (raised[i].day < since || raised[i].level <= level)
             continue;
@@ -190,7 +192,7 @@ void sw_decide_back(struct sw_engine *e, uint32_t subject, uint8_t level)
 void sw_record_case_event(struct sw_engine *e, uint32_t subject, uint16_t stream,
                           struct sw_str kind, uint32_t number, int32_t serial)
 {
-    struct kept_event row = {.word = kind};
+    struct sw_own_event row = {.word = kind};
 
     if (stream == 0 || sw_is_area(subject))
         return;
@@ -198,10 +200,10 @@ void sw_record_case_event(struct sw_engine *e, uint32_t subject, uint16_t stream
     record_and_persist(e, subject, &e->rules->schema->streams[stream], &row);
 }
 
-void sw_keep_report(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
-                    struct sw_str kind)
+void sw_record_self_report(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
+                           struct sw_str kind)
 {
-    struct kept_event row = {.word = kind};
+    struct sw_own_event row = {.word = kind};
 
     row.id = sw_arena_printf(&e->arena, "%lld", (long long)e->ctx.seq);
     record_and_persist(e, household, st, &row);
@@ -233,7 +235,7 @@ bool sw_is_monitored(const struct sw_engine *e, uint32_t household)
  * empty string if its kind stays. */
 static struct sw_str kind_then(const struct sw_engine *e, uint32_t household)
 {
-    const struct sw_life *l = e->rules->workflow;
+    const struct sw_workflow *l = e->rules->workflow;
     const struct sw_field *fields = e->rules->schema->streams[SW_FACTS].fields;
     struct sw_value v = fact_of(e, household, FACT_KIND);
 
@@ -247,7 +249,7 @@ static struct sw_str kind_then(const struct sw_engine *e, uint32_t household)
 bool sw_monitor(struct sw_engine *e, uint32_t household, bool on)
 {
     const struct sw_stream *facts = &e->rules->schema->streams[SW_FACTS];
-    struct kept_event row = {.score = on, .word = on ? kind_then(e, household) : SW_STR("")};
+    struct sw_own_event row = {.score = on, .word = on ? kind_then(e, household) : SW_STR("")};
 
     if (e->rules->fact[FACT_MONITORED] == SW_NONE || sw_is_monitored(e, household) == on)
         return false;
@@ -258,7 +260,7 @@ bool sw_monitor(struct sw_engine *e, uint32_t household, bool on)
 
 /* ---- replay --------------------------------------------------------------------------------- */
 
-void sw_decision_back(struct sw_engine *e, const struct kept_event *row)
+void sw_own_event_load(struct sw_engine *e, const struct sw_own_event *row)
 {
     const struct sw_stream *facts = &e->rules->schema->streams[SW_FACTS];
     const struct sw_stream *st =

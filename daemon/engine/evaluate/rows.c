@@ -5,26 +5,27 @@ static const char *const hit_states[] = {"off", "waiting", "on", "kept", "held",
 static const char *const removals[] = {"", "taken_back", "replaced", "unlisted", "rules", NULL};
 
 static const struct sw_member event_columns[] = {
-    COLUMN("seq", struct kept_event, seq, IS_INT),
-    COLUMN("n", struct kept_event, n, IS_INT),
-    COLUMN("household", struct kept_event, household, IS_HOUSEHOLD),
-    COLUMN("type", struct kept_event, type, IS_STR),
-    COLUMN("id", struct kept_event, id, IS_STR),
-    COLUMN("word", struct kept_event, word, IS_STR),
-    COLUMN("score", struct kept_event, score, IS_REAL),
-    COLUMN("at", struct kept_event, at, IS_TIME),
-    COLUMN("taken_back", struct kept_event, is_retraction, IS_INT),
+    COLUMN("seq", struct sw_own_event, seq, IS_INT),
+    COLUMN("n", struct sw_own_event, n, IS_INT),
+    COLUMN("household", struct sw_own_event, household, IS_HOUSEHOLD),
+    COLUMN("type", struct sw_own_event, type, IS_STR),
+    COLUMN("id", struct sw_own_event, id, IS_STR),
+    COLUMN("word", struct sw_own_event, word, IS_STR),
+    COLUMN("score", struct sw_own_event, score, IS_REAL),
+    COLUMN("at", struct sw_own_event, at, IS_TIME),
+    COLUMN("taken_back", struct sw_own_event, is_retraction, IS_INT),
 };
 
 static bool load_event(struct sw_engine *e, void *object, uint64_t which)
 {
     (void)which;
-    sw_decision_back(e, object);
+    sw_own_event_load(e, object);
     return true;
 }
 
 const struct sw_table sw_event_table = {
-    TABLE("own_event", KEPT_EVENT, event_columns, 2, sizeof(struct kept_event)), NULL, load_event};
+    TABLE("own_event", TABLE_OWN_EVENT, event_columns, 2, sizeof(struct sw_own_event)), NULL,
+    load_event};
 
 /* ---- subjects ----------------------------------------------------------------------------- */
 
@@ -86,25 +87,25 @@ static bool load_hit(struct sw_engine *e, void *object, uint64_t which)
 }
 
 const struct sw_table sw_subject_table = {
-    TABLE("subject", KEPT_SUBJECT, subject_columns, 1, sizeof(struct sw_subject)), NULL,
+    TABLE("subject", TABLE_SUBJECT, subject_columns, 1, sizeof(struct sw_subject)), NULL,
     load_subject};
-const struct sw_table sw_hit_table = {TABLE("hit", KEPT_HIT, hit_columns, 2, sizeof(struct sw_hit)),
-                                      NULL, load_hit};
+const struct sw_table sw_hit_table = {
+    TABLE("hit", TABLE_HIT, hit_columns, 2, sizeof(struct sw_hit)), NULL, load_hit};
 /* The shadow ruleset has two tables with the same columns. */
-const struct sw_table sw_subject_before_table = {
-    TABLE("subject_before", KEPT_SUBJECT_BEFORE, subject_columns, 1, sizeof(struct sw_subject)),
+const struct sw_table sw_shadow_subject_table = {
+    TABLE("subject_before", TABLE_SHADOW_SUBJECT, subject_columns, 1, sizeof(struct sw_subject)),
     NULL, load_subject};
-const struct sw_table sw_hit_before_table = {
-    TABLE("hit_before", KEPT_HIT_BEFORE, hit_columns, 2, sizeof(struct sw_hit)), NULL, load_hit};
+const struct sw_table sw_shadow_hit_table = {
+    TABLE("hit_before", TABLE_SHADOW_HIT, hit_columns, 2, sizeof(struct sw_hit)), NULL, load_hit};
 
 static const struct sw_table *subjects(const struct sw_engine *e)
 {
-    return e->ctx.is_shadow ? &sw_subject_before_table : &sw_subject_table;
+    return e->ctx.is_shadow ? &sw_shadow_subject_table : &sw_subject_table;
 }
 
 static const struct sw_table *hits_of(const struct sw_engine *e)
 {
-    return e->ctx.is_shadow ? &sw_hit_before_table : &sw_hit_table;
+    return e->ctx.is_shadow ? &sw_shadow_hit_table : &sw_hit_table;
 }
 
 /* Returns the subject as it is persisted. A reason for removal matters only if there are hits. The
@@ -127,23 +128,24 @@ static bool is_same(const struct sw_subject *a, const struct sw_subject *b)
            a->coping_since == b->coping_since && a->spent == b->spent;
 }
 
-void sw_keep_level(struct sw_engine *e, uint32_t subject)
+void sw_persist_level(struct sw_engine *e, uint32_t subject)
 {
     const struct sw_subject row = row_of(e, sw_subject_of(e, subject), subject);
 
-    sw_put_row(e, subjects(e), &row, subject, is_same(&row, &sw_subject_new));
+    sw_put_row(e, subjects(e), &row, subject, is_same(&row, &sw_subject_blank));
 }
 
-void sw_keep_rule_gone(struct sw_engine *e, uint32_t subject, struct sw_str rule)
+void sw_persist_rule_deleted(struct sw_engine *e, uint32_t subject, struct sw_str rule)
 {
     struct sw_cell *cell;
 
-    if (!sw_keeps(e))
+    if (!sw_is_persisting(e))
         return;
     cell = SW_ARENA_ARRAY(&e->ctx.fx->arena, struct sw_cell, 2);
     cell[0] = sw_cell_of(e, &hit_columns[0], NULL, subject, &e->ctx.fx->arena);
     cell[1] = (struct sw_cell){.kind = SW_CELL_TEXT, .s = sw_arena_str(&e->ctx.fx->arena, rule)};
-    sw_fx_kept(e, &(struct sw_kept_row){.table = KEPT_HIT, .n = 2, .deleted = true, .cell = cell});
+    sw_fx_persisted(
+        e, &(struct sw_persisted_row){.table = TABLE_HIT, .n = 2, .deleted = true, .cell = cell});
 }
 
 static bool is_same_hit(const struct sw_hit *a, const struct sw_hit *b)
@@ -153,7 +155,7 @@ static bool is_same_hit(const struct sw_hit *a, const struct sw_hit *b)
            a->state == b->state && a->task == b->task && a->is_named == b->is_named;
 }
 
-void sw_keep_subject(struct sw_engine *e, const struct sw_was *was)
+void sw_persist_subject(struct sw_engine *e, const struct sw_subject_copy *was)
 {
     struct sw_subject *st = sw_subject_of(e, was->subject);
     const struct sw_subject before = row_of(e, &was->is, was->subject);
@@ -163,7 +165,7 @@ void sw_keep_subject(struct sw_engine *e, const struct sw_was *was)
 
     st->is_touched = false;
     if (!is_same(&before, &now))
-        sw_keep_level(e, was->subject);
+        sw_persist_level(e, was->subject);
     /* Hits are only appended or dropped all at once, so they can be compared by position. */
     for (size_t i = 0; i < n; i++) {
         if (i >= was->is.n_hits || !is_same_hit(&hits[i], &was->is.hits[i]))

@@ -23,7 +23,7 @@ static struct sw_engine *begin(const struct sw_engine *e, struct sw_ruleset *rul
     v->ctx.is_shadow = true;
     v->ctx.no_pruning = false;
     v->ctx.fx = NULL;
-    v->ctx.dirty = NULL; /* sw_judge_before() writes the shadow's rows itself */
+    v->ctx.dirty = NULL; /* sw_shadow_evaluate() writes the shadow's rows itself */
     v->subjects = sw_subjects_new();
     v->evaluator = sw_evaluator_new();
     v->evaluator->heard = e->evaluator->heard;
@@ -31,7 +31,7 @@ static struct sw_engine *begin(const struct sw_engine *e, struct sw_ruleset *rul
     return v;
 }
 
-struct sw_engine *sw_before_of(const struct sw_engine *e)
+struct sw_engine *sw_shadow_new(const struct sw_engine *e)
 {
     struct sw_engine *v = begin(e, sw_ruleset_ref(e->rules));
 
@@ -42,7 +42,7 @@ struct sw_engine *sw_before_of(const struct sw_engine *e)
 
         *to = *from;
         to->is_touched = false;
-        to->removal = NOT_GONE;
+        to->removal = REMOVAL_NONE;
         if (from->hits != NULL) {
             to->hits = sw_calloc(from->n_hits, sizeof(*to->hits));
             memcpy(to->hits, from->hits, from->n_hits * sizeof(*to->hits));
@@ -51,7 +51,7 @@ struct sw_engine *sw_before_of(const struct sw_engine *e)
     return v;
 }
 
-void sw_before_free(struct sw_engine *v)
+void sw_shadow_free(struct sw_engine *v)
 {
     if (v == NULL)
         return;
@@ -89,8 +89,8 @@ static void compare(const struct sw_ruleset *a, const struct sw_ruleset *b, stru
     uint64_t fingerprint_a[RULES_MAX];
     uint64_t fingerprint_b[RULES_MAX];
 
-    sw_rules_print(a, fingerprint_a);
-    sw_rules_print(b, fingerprint_b);
+    sw_rules_fingerprint(a, fingerprint_a);
+    sw_rules_fingerprint(b, fingerprint_b);
     out->is_same = are_levels_alike(a, b);
     out->others = (struct sw_rule_set){{0}};
     for (uint32_t i = 0; i < b->n_rules; i++)
@@ -149,7 +149,7 @@ static void copy_hits(const struct sw_engine *e, struct sw_engine *v, const uint
 
 /* Drops the hits that were copied from the active ruleset, and keeps those of the rules that
  * differ. */
-static void drop_copied_hits(const struct sw_before *b, uint32_t subject)
+static void drop_copied_hits(const struct sw_shadow *b, uint32_t subject)
 {
     struct sw_subject *st = sw_subject_of(b->engine, subject);
     uint16_t n_left = 0;
@@ -160,28 +160,28 @@ static void drop_copied_hits(const struct sw_before *b, uint32_t subject)
     }
     st->n_hits = n_left;
     if (n_left == 0) /* not persisted without hits, so a restart would clear it too */
-        st->removal = NOT_GONE;
+        st->removal = REMOVAL_NONE;
 }
 
 /* Remembers that the shadow rules would have withdrawn the case while the active rules had no
  * correction to make. That correction is made if the shadow rules return. */
-static void note_correction(struct sw_subject *st, const struct sw_judged *in_shadow,
-                            const struct sw_judged *now)
+static void note_correction(struct sw_subject *st, const struct sw_evaluation *in_shadow,
+                            const struct sw_evaluation *now)
 {
-    if (st->level > 0 || sw_never_was(now))
-        st->removal = NOT_GONE;
-    else if (sw_never_was(in_shadow))
-        st->removal = GONE_RULES;
+    if (st->level > 0 || sw_cause_was_retracted(now))
+        st->removal = REMOVAL_NONE;
+    else if (sw_cause_was_retracted(in_shadow))
+        st->removal = REMOVAL_RULES;
 }
 
-static void persist(struct sw_engine *e, const struct sw_was *was)
+static void persist(struct sw_engine *e, const struct sw_subject_copy *was)
 {
     struct sw_engine *v = e->evaluator->shadow.engine;
 
-    if (!sw_keeps(e))
+    if (!sw_is_persisting(e))
         return;
     v->ctx.fx = e->ctx.fx;
-    sw_keep_subject(v, was);
+    sw_persist_subject(v, was);
     v->ctx.fx = NULL;
 }
 
@@ -190,7 +190,7 @@ static void persist(struct sw_engine *e, const struct sw_was *was)
  * evaluation. */
 static struct sw_rule_set own_rules(const struct sw_engine *e, const struct sw_rule_set *asked)
 {
-    const struct sw_before *b = &e->evaluator->shadow;
+    const struct sw_shadow *b = &e->evaluator->shadow;
     struct sw_rule_set own = b->own;
 
     for (uint32_t i = 0; asked != NULL && i < b->engine->rules->n_rules; i++) {
@@ -202,14 +202,14 @@ static struct sw_rule_set own_rules(const struct sw_engine *e, const struct sw_r
     return own;
 }
 
-void sw_judge_before(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why,
-                     const struct sw_judged *now)
+void sw_shadow_evaluate(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why,
+                        const struct sw_evaluation *now)
 {
-    struct sw_before *b = &e->evaluator->shadow;
+    struct sw_shadow *b = &e->evaluator->shadow;
     struct sw_engine *v = b->engine;
     struct sw_rule_set rules;
-    struct sw_judged in_shadow = {.removal = NOT_GONE};
-    struct sw_was was = {.subject = subject};
+    struct sw_evaluation in_shadow = {.removal = REMOVAL_NONE};
+    struct sw_subject_copy was = {.subject = subject};
 
     if (v == NULL)
         return;
@@ -222,9 +222,10 @@ void sw_judge_before(struct sw_engine *e, uint32_t subject, const struct sw_occa
     copy_hits(e, v, b->there, subject);
     if (!sw_is_area(subject) || why->rules == NULL)
         sw_subject_of(v, subject)->due = SW_DAY_NEVER;
-    sw_judge(v, subject,
-             &(struct sw_occasion){&rules, why->removal, why->by_time, now->lost_alike, NULL},
-             &in_shadow);
+    sw_evaluate_subject(
+        v, subject,
+        &(struct sw_occasion){&rules, why->removal, why->by_time, now->lost_alike, NULL},
+        &in_shadow);
     note_correction(sw_subject_of(v, subject), &in_shadow, now);
     drop_copied_hits(b, subject);
     persist(e, &was);
@@ -345,10 +346,10 @@ static void restore_subject(const struct change *c, uint32_t subject)
     struct sw_subject *st = sw_subject_of(c->e, subject);
     const struct sw_subject *then = c->is_back ? sw_subject_of(c->then, subject) : NULL;
 
-    sw_touch_subject(c->e, subject);
+    sw_subject_mark_dirty(c->e, subject);
     if (restore_hits(c, subject) ||
-        (then != NULL && (then->removal != NOT_GONE || has_stray_case(c, subject))))
-        st->removal = GONE_RULES;
+        (then != NULL && (then->removal != REMOVAL_NONE || has_stray_case(c, subject))))
+        st->removal = REMOVAL_RULES;
     if (then != NULL && (then->level > 0 || st->level > 0)) {
         st->rollback_level = (uint8_t)(then->level + 1);
         st->low_since = then->low_since;
@@ -367,19 +368,19 @@ static void each_subject(struct sw_engine *e, void (*one)(struct sw_engine *e, u
 static void drop_rows(struct sw_engine *e, uint32_t subject)
 {
     struct sw_subject *st = sw_subject_of(e->evaluator->shadow.engine, subject);
-    const struct sw_was was = {.subject = subject, .is = *st};
+    const struct sw_subject_copy was = {.subject = subject, .is = *st};
 
-    *st = sw_subject_new;
+    *st = sw_subject_blank;
     persist(e, &was);
     *st = was.is;
 }
 
 static void write_rows(struct sw_engine *e, uint32_t subject)
 {
-    persist(e, &(struct sw_was){.subject = subject, .is = sw_subject_new});
+    persist(e, &(struct sw_subject_copy){.subject = subject, .is = sw_subject_blank});
 }
 
-void sw_keep_before(struct sw_engine *e)
+void sw_shadow_persist_all(struct sw_engine *e)
 {
     if (e->evaluator->shadow.engine != NULL)
         each_subject(e, write_rows);
@@ -393,7 +394,7 @@ static void trim_and_write(struct sw_engine *e, uint32_t subject)
 
 /* Compares the shadow ruleset with the active one, and stores which rules differ. Returns false if
  * the two are equivalent. */
-static bool find_differing(struct sw_before *b, const struct sw_ruleset *now)
+static bool find_differing(struct sw_shadow *b, const struct sw_ruleset *now)
 {
     const struct sw_ruleset *then = b->engine->rules;
     struct comparison l;
@@ -409,9 +410,9 @@ static bool find_differing(struct sw_before *b, const struct sw_ruleset *now)
     return !l.is_same;
 }
 
-static void forget(struct sw_before *b)
+static void forget(struct sw_shadow *b)
 {
-    sw_before_free(b->engine);
+    sw_shadow_free(b->engine);
     b->engine = NULL;
     sw_buf_free(&b->texts);
     memset(b->rules, 0, sizeof(b->rules));
@@ -422,10 +423,10 @@ static void forget(struct sw_before *b)
  * before both. */
 static void choose(struct change *c)
 {
-    struct sw_before *b = &c->e->evaluator->shadow;
+    struct sw_shadow *b = &c->e->evaluator->shadow;
     bool stays = c->to_was.is_same || (c->then != NULL && b->since == c->e->today);
 
-    sw_before_free(stays ? c->was : c->then);
+    sw_shadow_free(stays ? c->was : c->then);
     if (!stays)
         b->since = c->e->today;
     b->engine = stays ? c->then : c->was;
@@ -435,15 +436,15 @@ static void choose(struct change *c)
         snprintf(b->rules, sizeof(b->rules), "%s", sw_ruleset_digest(b->engine->rules));
 }
 
-void sw_before_follow(struct sw_engine *e, struct sw_engine *was, sw_case_time_fn *opened_at)
+void sw_shadow_change_rules(struct sw_engine *e, struct sw_engine *was, sw_case_time_fn *opened_at)
 {
     struct change c = {
         .e = e, .was = was, .then = e->evaluator->shadow.engine, .opened_at = opened_at};
 
     /* the old rules cannot read the converted histories */
     if (was->rules->schema->digest != e->rules->schema->digest) {
-        sw_before_end(e);
-        sw_before_free(was);
+        sw_shadow_drop(e);
+        sw_shadow_free(was);
         return;
     }
     compare(e->rules, was->rules, &c.to_was);
@@ -461,21 +462,21 @@ void sw_before_follow(struct sw_engine *e, struct sw_engine *was, sw_case_time_f
         each_subject(e, trim_and_write);
 }
 
-void sw_before_end(struct sw_engine *e)
+void sw_shadow_drop(struct sw_engine *e)
 {
-    if (e->evaluator->shadow.engine != NULL && sw_keeps(e))
+    if (e->evaluator->shadow.engine != NULL && sw_is_persisting(e))
         each_subject(e, drop_rows);
     forget(&e->evaluator->shadow);
 }
 
 /* ---- loading -------------------------------------------------------------------------------- */
 
-const char *sw_engine_rules_before(const struct sw_engine *e)
+const char *sw_engine_shadow_digest(const struct sw_engine *e)
 {
     return e->evaluator->shadow.engine == NULL ? e->evaluator->shadow.rules : "";
 }
 
-void sw_engine_set_before(struct sw_engine *e, struct sw_ruleset *rules)
+void sw_engine_set_shadow(struct sw_engine *e, struct sw_ruleset *rules)
 {
     e->evaluator->shadow.engine = begin(e, rules);
     catch_up(e);
@@ -492,7 +493,7 @@ static void load_rules(struct sw_walk *w, struct sw_engine *e, struct sw_str pac
     sw_diag_free(&diag);
     w->good = rules != NULL;
     if (w->good)
-        sw_engine_set_before(e, rules);
+        sw_engine_set_shadow(e, rules);
 }
 
 void sw_shadow_walk(struct sw_walk *w, struct sw_engine *e)

@@ -32,7 +32,7 @@ const char *sw_feed_trouble_name(enum sw_feed_trouble t)
 static void set(struct sw_engine *e, struct sw_feed_watch *w, enum sw_feed_trouble trouble, bool is)
 {
     if (is != (w->trouble[trouble] != 0))
-        sw_touch(e, KEPT_FEED, (uint64_t)(w - e->feeds->watch));
+        sw_mark_dirty(e, TABLE_FEED, (uint64_t)(w - e->feeds->watch));
     if (is && w->trouble[trouble] == 0) {
         w->trouble[trouble] = e->today;
         w->fresh |= (uint16_t)(1 << trouble);
@@ -58,7 +58,7 @@ enum sw_verdict sw_refusals_apply(struct sw_engine *e, const struct sw_input *in
     if (f != NULL)
         set(e, &e->feeds->watch[f - e->rules->schema->feeds], SW_FEED_REFUSED,
             sw_str_is(word, "many"));
-    sw_feeds_tell(e);
+    sw_feeds_notify(e);
     return SW_VERDICT_ACCEPTED;
 }
 
@@ -202,7 +202,7 @@ static void check_amounts(struct sw_engine *e, uint32_t feed)
         if (abs(by) > abs(most))
             most = by;
     }
-    sw_touch(e, KEPT_FEED, feed);
+    sw_mark_dirty(e, TABLE_FEED, feed);
     w->is_less = most < 0;
     w->times = 1;
     for (int32_t i = AMOUNTS_PER_DECADE; i <= abs(most) + 1; i += AMOUNTS_PER_DECADE)
@@ -247,7 +247,7 @@ static void check_batch(struct sw_engine *e, uint32_t feed)
 /* Sets a batch's row count from its full list. The rows of a full list identify their list
  * themselves, whenever they arrive. A list that is older than a complete one counts as complete.
  * The sum is compared only if no other rows arrived with the batch. */
-static void count_by_list(const struct sw_engine *e, const struct sw_batch_told *declared,
+static void count_by_list(const struct sw_engine *e, const struct sw_batch_report *declared,
                           struct sw_batch *b)
 {
     uint32_t arrived = sw_full_list_rows(&e->registry, e->rules->schema, declared);
@@ -256,7 +256,7 @@ static void count_by_list(const struct sw_engine *e, const struct sw_batch_told 
     b->rows = arrived == SW_NONE ? b->declared : arrived;
 }
 
-bool sw_batch_close(struct sw_engine *e, const struct sw_batch_told *declared)
+bool sw_batch_close(struct sw_engine *e, const struct sw_batch_report *declared)
 {
     struct sw_feed_watch *w = &e->feeds->watch[declared->feed];
     struct sw_batch b = {.period = declared->period,
@@ -313,7 +313,7 @@ void sw_feed_heard(struct sw_engine *e, uint32_t feed)
 
     if (!sw_feed_mark_heard(e, feed) || w->trouble[SW_FEED_SILENT] == 0)
         return;
-    sw_touch(e, KEPT_FEED, feed);
+    sw_mark_dirty(e, TABLE_FEED, feed);
     w->trouble[SW_FEED_SILENT] = 0;
 }
 
@@ -456,7 +456,7 @@ static struct sw_str phone_text(struct sw_engine *e, uint32_t first, uint32_t n)
     return text;
 }
 
-void sw_feeds_tell(struct sw_engine *e)
+void sw_feeds_notify(struct sw_engine *e)
 {
     uint32_t first = SW_NONE;
     uint32_t n = 0;
@@ -471,7 +471,7 @@ void sw_feeds_tell(struct sw_engine *e)
         sw_notify_county(e, NOTICE_FEED, phone_text(e, first, n), group_text(e));
     for (uint32_t i = 0; i < e->rules->schema->n_feeds; i++) {
         if (e->feeds->watch[i].fresh != 0)
-            sw_touch(e, KEPT_FEED, i);
+            sw_mark_dirty(e, TABLE_FEED, i);
         e->feeds->watch[i].fresh = 0;
     }
 }

@@ -58,13 +58,13 @@ void sw_feed_heard(struct sw_engine *e, uint32_t feed);
 void sw_batch_count(struct sw_engine *e, const struct sw_event *ev);
 /* Closes a batch and compares it with the rows that arrived and with earlier batches. If it has the
  * period of the previous batch, the two are merged. Returns false if the event is a repeat. */
-bool sw_batch_close(struct sw_engine *e, const struct sw_batch_told *declared);
+bool sw_batch_close(struct sw_engine *e, const struct sw_batch_report *declared);
 /* Applies SW_IN_REFUSALS, which starts or ends the trouble SW_FEED_REFUSED of one feed. */
 enum sw_verdict sw_refusals_apply(struct sw_engine *e, const struct sw_input *in);
 /* Updates which feeds are silent or late. Call it on a new day and after a change of rules. */
 void sw_feeds_pass_day(struct sw_engine *e);
 /* Notifies the county, in one message, of the troubles that have begun since the last call. */
-void sw_feeds_tell(struct sw_engine *e);
+void sw_feeds_notify(struct sw_engine *e);
 /* Returns a Chinese description of one trouble of a feed, allocated in `arena`. */
 struct sw_str sw_feed_trouble_text(const struct sw_engine *e, uint32_t feed,
                                    enum sw_feed_trouble trouble, struct sw_arena *arena);
@@ -72,28 +72,30 @@ struct sw_str sw_feed_trouble_text(const struct sw_engine *e, uint32_t feed,
 /* Marks every feed that has ever sent data as having to send its events again. Call it for a new
  * restore before sw_notify_set_restored(), because it reads the previous restore. */
 void sw_feeds_restored(struct sw_engine *e, const struct sw_restored *now);
-/* Checks whether the last restore is recent enough (SW_REMINDED) to remind people of it. */
-bool sw_is_reminded(const struct sw_engine *e, sw_time now);
+/* Checks whether the last restore is recent enough (SW_RESTORE_REMINDER_PERIOD) to remind people of
+ * it. */
+bool sw_restore_is_recent(const struct sw_engine *e, sw_time now);
 /* Checks whether an event dates from the period that a restore lost. If it does, the feed is taken
  * to be sending its events again, and its `again` mark is cleared. */
-bool sw_feed_tells_again(struct sw_engine *e, uint32_t feed, const struct sw_envelope *env);
+bool sw_feed_note_resent(struct sw_engine *e, uint32_t feed, const struct sw_envelope *env);
 
 /* ---- full_lists.c --------------------------------------------------------------------------- */
 
 /* Returns the day that a case should give for an event: the day on which it happened or, for a
  * statement that replaces earlier ones, the day on which the statement was made. */
-sw_day sw_said_on(const struct sw_engine *e, const struct sw_event *ev);
+sw_day sw_event_case_day(const struct sw_engine *e, const struct sw_event *ev);
 /* Supersedes the records that a new event in history `h` replaces. If there are any, and *removal
- * is NOT_GONE, sets it to GONE_REPLACED. Returns false if no data that rules can read has changed.
+ * is REMOVAL_NONE, sets it to REMOVAL_REPLACED. Returns false if no data that rules can read has
+ * changed.
  */
 bool sw_replace(struct sw_engine *e, const struct sw_event *ev, struct sw_history *h,
-                enum sw_gone *removal);
+                enum sw_removal *removal);
 /* Counts a new event, stored or pending, as a row of its full list. If that completes the list, the
  * list takes effect. */
 void sw_full_list_row(struct sw_engine *e, const struct sw_event *ev);
 /* Applies "difference.settle", which takes an entry off the list of differences between feeds
  * (lists/differences.c). Returns SW_VERDICT_DUPLICATE if the entry was resolved before. */
-enum sw_verdict sw_difference_settle(struct sw_engine *e, const struct sw_envelope *env);
+enum sw_verdict sw_difference_resolve(struct sw_engine *e, const struct sw_envelope *env);
 /* Checks whether the difference with this key has been resolved by "difference.settle". */
 bool sw_difference_is_resolved(const struct sw_engine *e, uint64_t key);
 
@@ -101,14 +103,15 @@ bool sw_difference_is_resolved(const struct sw_engine *e, uint64_t key);
 
 /* A pending event: one that is valid, but whose household or person is not registered or is in
  * doubt. The bytes from `key` on are hashed, so all padding is explicit. */
-struct sw_parked {
+struct sw_pending_event {
     char *body;        /* the event as it arrived; owned by this entry */
     uint64_t key;      /* the hash of its source and id; with `subject`, it identifies a repeat */
     uint64_t subject;  /* the hash of the subject, as the event spells it */
     uint64_t waits;    /* the hash of the household, person or identity number that is missing */
     uint64_t person;   /* for SW_DOUBT_DIFFERS, the hash of the registered person; otherwise 0 */
     uint64_t task;     /* the hash of subject and type while a task about it is open; otherwise 0 */
-    uint64_t identity; /* the hash of the identity that it claims (sw_told_of()); 0 for no person */
+    uint64_t identity; /* the hash of the identity that it claims (sw_identity_hash()); 0 for no
+                          person */
     sw_time arrived;
     uint32_t n;      /* the length of `body` in bytes */
     uint8_t refused; /* the enum sw_refusal it met once its subject was registered; otherwise 0 */
@@ -120,34 +123,35 @@ struct sw_parked {
 /* Returns the number of pending events. */
 uint32_t sw_n_pending(const struct sw_engine *e);
 /* Returns pending event `i`, in order of arrival. The pointer is valid until the next input. */
-const struct sw_parked *sw_pending_get(const struct sw_engine *e, uint32_t i);
+const struct sw_pending_event *sw_pending_get(const struct sw_engine *e, uint32_t i);
 /* Returns the number of pending events that could make a household red and have an open task. */
 uint32_t sw_n_pending_red(const struct sw_engine *e);
 /* Stores an event that is valid except that `ev->missing` is not registered; `body` is copied.
  * Returns SW_VERDICT_DUPLICATE for a repeat or an event that was dropped. Refuses an id that is
  * reused with other content, and any event once 10 000 events or 16 MiB are pending. */
-enum sw_verdict sw_park(struct sw_engine *e, struct sw_str body, const struct sw_envelope *env,
-                        const struct sw_event *ev);
+enum sw_verdict sw_pending_add(struct sw_engine *e, struct sw_str body,
+                               const struct sw_envelope *env, const struct sw_event *ev);
 /* Marks the pending event with the key `reverses` and the subject of `env` as retracted, if there
  * is one. */
-void sw_parked_withdraw(struct sw_engine *e, const struct sw_envelope *env, uint64_t reverses);
+void sw_pending_withdraw(struct sw_engine *e, const struct sw_envelope *env, uint64_t reverses);
 /* Applies the events that were waiting for the household or person that `env` has just registered
  * or changed, in order of arrival, and evaluates each household once. `old_idno` is the person's
  * previous identity number, or SW_NONE. */
-void sw_unpark(struct sw_engine *e, const struct sw_envelope *env, uint32_t old_idno);
+void sw_pending_retry(struct sw_engine *e, const struct sw_envelope *env, uint32_t old_idno);
 /* Retries the pending events with the identity `changed->match`, after the county has accepted or
  * declined a match for it, and closes their tasks. */
-void sw_unpark_match(struct sw_engine *e, const struct sw_changed *changed);
+void sw_pending_retry_match(struct sw_engine *e, const struct sw_changed *changed);
 /* Applies "parked.drop", which discards one pending event or all that claim one identity. Refuses
  * the command if no such event is pending. */
-enum sw_verdict sw_parked_drop(struct sw_engine *e, const struct sw_envelope *env);
+enum sw_verdict sw_pending_drop(struct sw_engine *e, const struct sw_envelope *env);
 /* Parses a pending event into *env, which is valid as long as the engine's arena. Returns false if
  * the body cannot be parsed, which would be a bug. */
-bool sw_parked_read(struct sw_engine *e, const struct sw_parked *p, struct sw_envelope *env);
+bool sw_pending_read(struct sw_engine *e, const struct sw_pending_event *p,
+                     struct sw_envelope *env);
 /* Returns the number by which lists and "parked.drop" refer to a pending event. It is never 0. */
-uint64_t sw_parked_number(const struct sw_engine *e, const struct sw_parked *p);
+uint64_t sw_pending_number(const struct sw_engine *e, const struct sw_pending_event *p);
 /* Checks whether the event claims an identity on which the county has not decided yet. */
-bool sw_parked_is_open(const struct sw_engine *e, const struct sw_parked *p);
+bool sw_pending_is_undecided(const struct sw_engine *e, const struct sw_pending_event *p);
 
 /* ---- imports.c ------------------------------------------------------------------------------ */
 
@@ -176,7 +180,7 @@ void sw_import_record(struct sw_engine *e, const struct sw_envelope *env,
 /* Records that a file closed a batch. `previous` is the result of sw_full_list_in_force() from
  * before the batch was closed. */
 void sw_import_record_batch(struct sw_engine *e, const struct sw_envelope *env,
-                            const struct sw_batch_told *declared,
+                            const struct sw_batch_report *declared,
                             const struct sw_full_list *previous);
 /* Applies "import.retract" to import/ID. The subjects are evaluated by the ticks that follow.
  * Refuses a file that is not on record or has been retracted already. */
@@ -222,7 +226,7 @@ bool sw_warning_is_listed(const struct sw_engine *e, const struct sw_warning *w)
 /* ---- the module's state, for the engine root (module.c) ------------------------------------- */
 
 /* The persisted tables: the troubles of feeds, and the open tasks about pending events. */
-extern const struct sw_table sw_feed_table, sw_parked_table;
+extern const struct sw_table sw_feed_table, sw_pending_table;
 
 /* Returns an empty module for the feeds of `schema`. Free it with sw_feeds_free(). */
 struct sw_feeds *sw_feeds_new(const struct sw_schema *schema);

@@ -47,9 +47,9 @@ struct sw_feeds {
     struct sw_feed_watch *watch; /* indexed by feed */
     struct sw_amounts *amounts;  /* indexed by stream (event type) */
 
-    SW_ROWS(struct sw_parked) pending; /* in order of arrival */
-    uint64_t pending_bytes;            /* the total length of the bodies in `pending` */
-    uint32_t pending_red;              /* the pending events that have an open task */
+    SW_ROWS(struct sw_pending_event) pending; /* in order of arrival */
+    uint64_t pending_bytes;                   /* the total length of the bodies in `pending` */
+    uint32_t pending_red;                     /* the pending events that have an open task */
     /* The keys of dropped pending events, of the commands that dropped them, and of resolved
      * differences. They stop a dropped entry from coming back. */
     struct sw_history dropped;
@@ -69,7 +69,7 @@ void sw_feed_check_short(struct sw_engine *e, uint32_t feed);
 
 /* Closes a full list, which takes effect at once if all its rows have arrived. Returns false if the
  * declaration adds nothing new. */
-bool sw_full_list_declare(struct sw_engine *e, const struct sw_batch_told *declared);
+bool sw_full_list_declare(struct sw_engine *e, const struct sw_batch_report *declared);
 /* Returns how many of a batch's `declared` rows must arrive, given the share that the feed's
  * `missing` key tolerates. */
 uint32_t sw_rows_needed(const struct sw_feed *f, uint32_t declared);
@@ -82,6 +82,6 @@ void sw_pending_retract(struct sw_engine *e, struct sw_str import);
 /* ---- rows.c --------------------------------------------------------------------------------- */
 
 /* Writes the row that records the open task of a pending event, or deletes it if `deleted`. */
-void sw_persist_pending(struct sw_engine *e, const struct sw_parked *p, bool deleted);
+void sw_persist_pending(struct sw_engine *e, const struct sw_pending_event *p, bool deleted);
 
 #endif

@@ -7,7 +7,7 @@
 #include "engine/feeds/feeds_internal.h"
 #include <shouwang/base/i18n.h>
 
-sw_day sw_said_on(const struct sw_engine *e, const struct sw_event *ev)
+sw_day sw_event_case_day(const struct sw_engine *e, const struct sw_event *ev)
 {
     return ev->stream->replaces == SW_REPLACES_NONE
                ? ev->day
@@ -20,9 +20,9 @@ static void household_lost(struct sw_engine *e, uint32_t household, uint32_t str
 {
     uint32_t place = sw_place_of(e, household);
 
-    sw_due_today(e, household, GONE_UNLISTED);
+    sw_due_today(e, household, REMOVAL_UNLISTED);
     if (place != SW_NONE)
-        sw_around_due(e, place, &e->rules->area_by_stream[stream], GONE_UNLISTED);
+        sw_around_due(e, place, &e->rules->area_by_stream[stream], REMOVAL_UNLISTED);
 }
 
 static void take_effect(struct sw_engine *e, uint32_t number)
@@ -34,12 +34,12 @@ static void take_effect(struct sw_engine *e, uint32_t number)
 
     if (st->scope == SW_AREA) {
         for (uint32_t a = 0; a < r->area_code.count; a++) {
-            if (sw_full_list_sweep(s, full_list, &r->area[a].history))
-                sw_area_due(e, a, st->id, GONE_UNLISTED);
+            if (sw_full_list_apply(s, full_list, &r->area[a].history))
+                sw_area_due(e, a, st->id, REMOVAL_UNLISTED);
         }
     } else {
         for (uint32_t h = 0; h < r->household_id.count; h++) {
-            if (sw_full_list_sweep(s, full_list, &r->household[h].history))
+            if (sw_full_list_apply(s, full_list, &r->household[h].history))
                 household_lost(e, h, st->id);
         }
     }
@@ -58,14 +58,14 @@ void sw_full_list_row(struct sw_engine *e, const struct sw_event *ev)
 }
 
 /* Returns how many rows of the declared list are pending events. */
-static uint32_t count_pending(struct sw_engine *e, const struct sw_batch_told *declared)
+static uint32_t count_pending(struct sw_engine *e, const struct sw_batch_report *declared)
 {
     const struct sw_schema *s = e->rules->schema;
     sw_day period = sw_period_start(s, declared->full_list, declared->day);
     uint32_t n = 0;
 
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
-        const struct sw_parked *p = &e->feeds->pending.at[i];
+        const struct sw_pending_event *p = &e->feeds->pending.at[i];
         struct sw_envelope env;
         struct sw_event ev;
         struct sw_err err;
@@ -97,7 +97,7 @@ static uint32_t rows_of_list(const struct sw_feed *f, uint32_t declared)
     return f->cumulative && needed < (uint32_t)f->rows_min ? (uint32_t)f->rows_min : needed;
 }
 
-bool sw_full_list_declare(struct sw_engine *e, const struct sw_batch_told *declared)
+bool sw_full_list_declare(struct sw_engine *e, const struct sw_batch_report *declared)
 {
     const struct sw_schema *s = e->rules->schema;
     uint32_t needed = rows_of_list(&s->feeds[declared->feed], declared->rows);
@@ -112,7 +112,7 @@ bool sw_full_list_declare(struct sw_engine *e, const struct sw_batch_told *decla
     return news;
 }
 
-enum sw_verdict sw_difference_settle(struct sw_engine *e, const struct sw_envelope *env)
+enum sw_verdict sw_difference_resolve(struct sw_engine *e, const struct sw_envelope *env)
 {
     enum sw_recorded noted;
     uint64_t which;
@@ -130,11 +130,11 @@ enum sw_verdict sw_difference_settle(struct sw_engine *e, const struct sw_envelo
 /* ---- rows that replace older ones ------------------------------------------------------------ */
 
 bool sw_replace(struct sw_engine *e, const struct sw_event *ev, struct sw_history *h,
-                enum sw_gone *removal)
+                enum sw_removal *removal)
 {
-    struct sw_settled settled = sw_settle(&e->registry, e->rules->schema, h, ev);
+    struct sw_replace_result settled = sw_replace_resolve(&e->registry, e->rules->schema, h, ev);
 
-    if (settled.replaced && *removal == NOT_GONE)
-        *removal = GONE_REPLACED;
+    if (settled.replaced && *removal == REMOVAL_NONE)
+        *removal = REMOVAL_REPLACED;
     return !settled.silent;
 }

@@ -20,7 +20,7 @@ static uint64_t import_id(const struct sw_envelope *env)
 {
     uint64_t id;
 
-    return sw_match_number(sw_json_text(env->whole, SW_IMPORT_ID), &id) ? id : 0;
+    return sw_match_id_parse(sw_json_text(env->whole, SW_IMPORT_ID), &id) ? id : 0;
 }
 
 /* Returns the index of the newest import with this id, retracted or not, or SW_NONE. */
@@ -119,7 +119,8 @@ void sw_import_record(struct sw_engine *e, const struct sw_envelope *env, const 
 }
 
 void sw_import_record_batch(struct sw_engine *e, const struct sw_envelope *env,
-                            const struct sw_batch_told *declared, const struct sw_full_list *before)
+                            const struct sw_batch_report *declared,
+                            const struct sw_full_list *before)
 {
     struct sw_imports *m = &e->feeds->imports;
     const struct sw_stream *st = declared->full_list;
@@ -145,12 +146,12 @@ void sw_import_record_batch(struct sw_engine *e, const struct sw_envelope *env,
 static void mark_changed(struct sw_engine *e, uint32_t subject, const struct sw_stream *st)
 {
     if (sw_is_area(subject)) {
-        sw_area_due(e, sw_area_of(subject), st->id, GONE_TAKEN_BACK);
+        sw_area_due(e, sw_area_of(subject), st->id, REMOVAL_RETRACTED);
         return;
     }
-    sw_follow_taken(e, subject, st);
-    sw_due_today(e, subject, GONE_TAKEN_BACK);
-    sw_around_due(e, sw_place_of(e, subject), &e->rules->area_by_stream[st->id], GONE_TAKEN_BACK);
+    sw_follow_retraction(e, subject, st);
+    sw_due_today(e, subject, REMOVAL_RETRACTED);
+    sw_around_due(e, sw_place_of(e, subject), &e->rules->area_by_stream[st->id], REMOVAL_RETRACTED);
 }
 
 static struct sw_history *history_of(struct sw_engine *e, uint32_t subject)
@@ -169,7 +170,7 @@ static uint32_t holder_of(struct sw_engine *e, const struct sw_import_row *row)
     if (sw_is_area(row->subject))
         return row->subject;
     household = sw_registry_household(r, sw_intern_text(&r->household_id, row->subject));
-    person = sw_history_went(history_of(e, household), row->key);
+    person = sw_history_moved_with(history_of(e, household), row->key);
     if (person == SW_NONE)
         return household;
     /* The old household's forwarding record would make a new import of the row look like a
@@ -192,7 +193,7 @@ static void undo_row(struct sw_engine *e, const struct sw_import_row *row)
         sw_history_unreverse(h, row->key);
     if (stream == SW_NONE)
         return;
-    sw_settle_stream(&e->registry, s, &s->streams[stream], h);
+    sw_replace_resolve_stream(&e->registry, s, &s->streams[stream], h);
     mark_changed(e, subject, &s->streams[stream]);
 }
 
@@ -216,7 +217,7 @@ static void undo_list(struct sw_engine *e, const struct sw_import_list *list)
         !sw_full_list_retract(&e->registry, st, list->period, list->stated, &list->before))
         return;
     for (uint32_t i = 0; i < (kind == 0 ? sw_household_count(e) : sw_area_count(e)); i++) {
-        if (sw_settle_stream(&e->registry, s, st, history_of(e, kind | i)))
+        if (sw_replace_resolve_stream(&e->registry, s, st, history_of(e, kind | i)))
             mark_changed(e, kind | i, st);
     }
     if (!e->ctx.backfill)
@@ -260,13 +261,13 @@ enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope 
     uint32_t i = SW_NONE;
     uint64_t id;
 
-    if (sw_came_before(e, &e->registry.keys, env, &verdict))
+    if (sw_is_repeated_event(e, &e->registry.keys, env, &verdict))
         return verdict;
-    e->ctx.why = sw_act_who(env, &by, &reason, e->ctx.err);
+    e->ctx.why = sw_command_read_author(env, &by, &reason, e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     if (sw_str_split(&digits, '/', &kind) && sw_str_is(kind, "import") &&
-        sw_match_number(digits, &id))
+        sw_match_id_parse(digits, &id))
         i = find(&e->feeds->imports, id);
     file = i == SW_NONE ? NULL : &e->feeds->imports.file.at[i];
     if (file == NULL && !e->ctx.replaying)

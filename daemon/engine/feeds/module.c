@@ -42,7 +42,7 @@ void sw_feeds_carry(struct sw_engine *e, const struct sw_schema *old, const stru
         if (previous != NULL)
             watch[i] = m->watch[previous - old->feeds];
         else /* An earlier feed of this name may have left a row, which must be overwritten. */
-            sw_touch(e, KEPT_FEED, i);
+            sw_mark_dirty(e, TABLE_FEED, i);
     }
     for (size_t i = 1; i < now->n_streams; i++) {
         const struct sw_stream *previous = sw_schema_stream(old, now->streams[i].name);
@@ -65,7 +65,7 @@ void sw_feeds_walk(struct sw_walk *w, struct sw_feeds *m, const struct sw_schema
     sw_walk_bytes(w, m->amounts, schema->n_streams * sizeof(*m->amounts));
     WALK_ROWS(w, m->pending);
     for (uint32_t i = 0; i < m->pending.n && m->pending.at != NULL; i++) {
-        struct sw_parked *p = &m->pending.at[i];
+        struct sw_pending_event *p = &m->pending.at[i];
 
         if (w->put == NULL)
             p->body = w->good ? sw_calloc(1, (size_t)p->n + 1) : NULL;
@@ -103,11 +103,11 @@ void sw_feeds_fold(uint64_t *digest, const struct sw_engine *e)
     FOLD(digest, m->watch, e->rules->schema->n_feeds);
     FOLD(digest, m->amounts, e->rules->schema->n_streams);
     for (uint32_t i = 0; i < m->pending.n; i++) {
-        struct sw_parked p = m->pending.at[i];
+        struct sw_pending_event p = m->pending.at[i];
 
         sw_fold(digest, p.body, p.n);
         p.task = 0; /* A task is a decision, and is covered by the persisted rows. */
-        sw_fold(digest, &p.key, sizeof(p) - offsetof(struct sw_parked, key));
+        sw_fold(digest, &p.key, sizeof(p) - offsetof(struct sw_pending_event, key));
     }
     sw_fold_history(digest, &m->dropped);
     fold_imports(digest, &e->registry, &m->imports);
@@ -162,7 +162,7 @@ uint32_t sw_n_pending(const struct sw_engine *e)
     return e->feeds->pending.n;
 }
 
-const struct sw_parked *sw_pending_get(const struct sw_engine *e, uint32_t i)
+const struct sw_pending_event *sw_pending_get(const struct sw_engine *e, uint32_t i)
 {
     return &e->feeds->pending.at[i];
 }

@@ -29,21 +29,21 @@ static uint64_t hash_of(struct sw_engine *e, struct sw_str a, struct sw_str b)
     return hash == 0 ? 1 : hash;
 }
 
-bool sw_parked_read(struct sw_engine *e, const struct sw_parked *p, struct sw_envelope *env)
+bool sw_pending_read(struct sw_engine *e, const struct sw_pending_event *p, struct sw_envelope *env)
 {
     struct sw_err err;
 
     return sw_envelope_read(&e->arena, (struct sw_str){p->body, p->n}, env, &err) == SW_ACCEPTED;
 }
 
-uint64_t sw_parked_number(const struct sw_engine *e, const struct sw_parked *p)
+uint64_t sw_pending_number(const struct sw_engine *e, const struct sw_pending_event *p)
 {
     const uint64_t both[] = {p->key, p->subject};
 
     return (sw_siphash(e->registry.key, both, sizeof(both)) & SW_KEY_MASK) | 1;
 }
 
-bool sw_parked_is_open(const struct sw_engine *e, const struct sw_parked *p)
+bool sw_pending_is_undecided(const struct sw_engine *e, const struct sw_pending_event *p)
 {
     return p->identity != 0 && sw_match_find(&e->registry, p->identity) == NULL;
 }
@@ -76,7 +76,7 @@ static void put_task(struct sw_engine *e, const struct sw_envelope *env, struct 
 
 /* Detaches a pending event from its task. All events of one type and subject share a task, which is
  * closed with the last of them. */
-static void detach_task(struct sw_engine *e, struct sw_parked *p)
+static void detach_task(struct sw_engine *e, struct sw_pending_event *p)
 {
     uint64_t task = p->task;
     struct sw_envelope env;
@@ -90,7 +90,7 @@ static void detach_task(struct sw_engine *e, struct sw_parked *p)
         if (e->feeds->pending.at[i].task == task)
             return;
     }
-    if (sw_parked_read(e, p, &env))
+    if (sw_pending_read(e, p, &env))
         put_task(e, &env, SW_STR(""), e->now);
 }
 
@@ -103,14 +103,14 @@ static const char *const doubts[SW_DOUBTS] = {
     [SW_DOUBT_UNNUMBERED] = "没有身份证号",
 };
 
-static void ask_the_county(struct sw_engine *e, struct sw_parked *p, const struct sw_envelope *env,
-                           const struct sw_event *ev)
+static void ask_the_county(struct sw_engine *e, struct sw_pending_event *p,
+                           const struct sw_envelope *env, const struct sw_event *ev)
 {
     const struct sw_stream *st = ev->stream;
     const struct sw_str name = st->label.n > 0 ? st->label : st->name;
 
     if (e->ctx.replaying || e->ctx.backfill || ev->has_data == false || !is_red(e, st->id) ||
-        (p->identity != 0 && !sw_parked_is_open(e, p)))
+        (p->identity != 0 && !sw_pending_is_undecided(e, p)))
         return;
     p->task = hash_of(e, env->subject, env->type);
     e->feeds->pending_red++;
@@ -124,7 +124,7 @@ static void ask_the_county(struct sw_engine *e, struct sw_parked *p, const struc
 
 /* ---- adding events --------------------------------------------------------------------------- */
 
-static struct sw_parked *find(struct sw_engine *e, uint64_t key, uint64_t subject)
+static struct sw_pending_event *find(struct sw_engine *e, uint64_t key, uint64_t subject)
 {
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
         if (e->feeds->pending.at[i].key == key && e->feeds->pending.at[i].subject == subject)
@@ -135,7 +135,7 @@ static struct sw_parked *find(struct sw_engine *e, uint64_t key, uint64_t subjec
 
 static void withdraw(struct sw_engine *e, uint64_t key, uint64_t subject)
 {
-    struct sw_parked *p = key == 0 ? NULL : find(e, key, subject);
+    struct sw_pending_event *p = key == 0 ? NULL : find(e, key, subject);
 
     if (p == NULL)
         return;
@@ -143,14 +143,14 @@ static void withdraw(struct sw_engine *e, uint64_t key, uint64_t subject)
     detach_task(e, p);
 }
 
-void sw_parked_withdraw(struct sw_engine *e, const struct sw_envelope *env, uint64_t reverses)
+void sw_pending_withdraw(struct sw_engine *e, const struct sw_envelope *env, uint64_t reverses)
 {
     if (e->feeds->pending.n > 0)
         withdraw(e, reverses, hash_of(e, env->subject, SW_STR("")));
 }
 
 /* Records which household or person the event is waiting for, and the kind of doubt. */
-static void note_missing(struct sw_engine *e, struct sw_parked *p, const struct sw_event *ev)
+static void note_missing(struct sw_engine *e, struct sw_pending_event *p, const struct sw_event *ev)
 {
     p->waits = hash_of(e, sw_str(ev->missing_kind), ev->missing);
     p->person = 0;
@@ -162,24 +162,25 @@ static void note_missing(struct sw_engine *e, struct sw_parked *p, const struct 
 
 static bool was_dropped(const struct sw_engine *e, uint64_t key, uint64_t subject)
 {
-    const struct sw_parked p = {.key = key, .subject = subject};
+    const struct sw_pending_event p = {.key = key, .subject = subject};
 
-    return sw_history_has(&e->feeds->dropped, sw_parked_number(e, &p));
+    return sw_history_has(&e->feeds->dropped, sw_pending_number(e, &p));
 }
 
-static bool says_same(struct sw_engine *e, const struct sw_parked *p, const struct sw_envelope *env)
+static bool says_same(struct sw_engine *e, const struct sw_pending_event *p,
+                      const struct sw_envelope *env)
 {
     struct sw_envelope was;
 
-    return !sw_parked_read(e, p, &was) ||
+    return !sw_pending_read(e, p, &was) ||
            sw_event_content(&e->registry, &was) == sw_event_content(&e->registry, env);
 }
 
-enum sw_verdict sw_park(struct sw_engine *e, struct sw_str body, const struct sw_envelope *env,
-                        const struct sw_event *ev)
+enum sw_verdict sw_pending_add(struct sw_engine *e, struct sw_str body,
+                               const struct sw_envelope *env, const struct sw_event *ev)
 {
     uint64_t subject = hash_of(e, env->subject, SW_STR(""));
-    struct sw_parked *p;
+    struct sw_pending_event *p;
     uint32_t feed;
 
     p = find(e, ev->key, subject);
@@ -197,7 +198,7 @@ enum sw_verdict sw_park(struct sw_engine *e, struct sw_str body, const struct sw
               "them first"),
             e->feeds->pending.n);
     p = SW_ADD(e->feeds->pending);
-    *p = (struct sw_parked){
+    *p = (struct sw_pending_event){
         .body = sw_str_dup(body),
         .key = ev->key,
         .subject = subject,
@@ -208,9 +209,9 @@ enum sw_verdict sw_park(struct sw_engine *e, struct sw_str body, const struct sw
     note_missing(e, p, ev);
     e->feeds->pending_bytes += body.n;
     sw_import_count(e, env);
-    feed = sw_feed_behind(e->rules->schema, ev->stream, env->source);
+    feed = sw_feed_of_event(e->rules->schema, ev->stream, env->source);
     sw_feed_heard(e, feed);
-    sw_feed_tells_again(e, feed, env);
+    sw_feed_note_resent(e, feed, env);
     if (feed == ev->stream->feed_number)
         sw_batch_count(e, ev);
     sw_full_list_row(e, ev);
@@ -225,7 +226,7 @@ enum sw_verdict sw_park(struct sw_engine *e, struct sw_str body, const struct sw
 struct late {
     uint32_t household;
     /* The event's stream, and that of the event it retracted if that is another
-     * (sw_also_taken()). */
+     * (sw_other_stream_retracted()). */
     const struct sw_stream *stream, *also;
     sw_time arrived;
     sw_day day; /* the day on which the event happened or was stated */
@@ -237,10 +238,10 @@ struct retry {
     struct sw_str by;  /* the author of that decision */
     struct late *late;
     size_t n;
-    enum sw_gone gone;
+    enum sw_removal gone;
 };
 
-static bool is_awaited(const struct retry *u, const struct sw_parked *p)
+static bool is_awaited(const struct retry *u, const struct sw_pending_event *p)
 {
     for (size_t i = 0; u->name[i] != 0; i++) {
         if (u->name[i] == p->waits || u->name[i] == p->person)
@@ -251,7 +252,7 @@ static bool is_awaited(const struct retry *u, const struct sw_parked *p)
 
 /* Tries to add a pending event to its household's history. Returns true if the event can leave the
  * list. Otherwise it stays pending, possibly for another person or household. */
-static bool take_effect(struct sw_engine *e, struct retry *u, struct sw_parked *p)
+static bool take_effect(struct sw_engine *e, struct retry *u, struct sw_pending_event *p)
 {
     struct sw_registry *r = &e->registry;
     const struct sw_stream *also;
@@ -260,7 +261,7 @@ static bool take_effect(struct sw_engine *e, struct retry *u, struct sw_parked *
     struct sw_err err;
     enum sw_refusal why;
 
-    if (!sw_parked_read(e, p, &env))
+    if (!sw_pending_read(e, p, &env))
         return false;
     why = sw_event_read(&e->arena, e->rules->schema, r, &env, p->arrived, &ev, &err);
     p->refused = (uint8_t)(ev.missing.n > 0 ? SW_ACCEPTED : why);
@@ -277,16 +278,17 @@ static bool take_effect(struct sw_engine *e, struct retry *u, struct sw_parked *
     sw_import_record(e, &env, &ev);
     sw_seen_add(e, ev.stream->id, ev.subject);
     if (ev.reverses != 0)
-        u->gone = GONE_TAKEN_BACK;
+        u->gone = REMOVAL_RETRACTED;
     if (sw_may_replace(e->rules->schema, &ev))
         sw_replace(e, &ev, &r->household[ev.subject].history, &u->gone);
-    also = sw_also_taken(e, &ev, &r->household[ev.subject].history);
-    sw_follow_taken(e, ev.subject, also);
-    u->late[u->n++] = (struct late){ev.subject, ev.stream, also, p->arrived, sw_said_on(e, &ev)};
+    also = sw_other_stream_retracted(e, &ev, &r->household[ev.subject].history);
+    sw_follow_retraction(e, ev.subject, also);
+    u->late[u->n++] =
+        (struct late){ev.subject, ev.stream, also, p->arrived, sw_event_case_day(e, &ev)};
     return true;
 }
 
-static void discard(struct sw_engine *e, struct sw_parked *p)
+static void discard(struct sw_engine *e, struct sw_pending_event *p)
 {
     detach_task(e, p);
     e->feeds->pending_bytes -= p->n;
@@ -297,7 +299,7 @@ static void discard(struct sw_engine *e, struct sw_parked *p)
 /* Removes the discarded entries from the list, keeping the others in order. */
 static void close_gaps(struct sw_engine *e)
 {
-    struct sw_parked *at = e->feeds->pending.at;
+    struct sw_pending_event *at = e->feeds->pending.at;
     uint32_t n = 0;
 
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
@@ -311,7 +313,7 @@ static void retry_matching(struct sw_engine *e, struct retry *u)
 {
     u->late = SW_ARENA_ARRAY(&e->arena, struct late, e->feeds->pending.n);
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
-        struct sw_parked *p = &e->feeds->pending.at[i];
+        struct sw_pending_event *p = &e->feeds->pending.at[i];
 
         if (is_awaited(u, p) && take_effect(e, u, p))
             discard(e, p);
@@ -365,12 +367,12 @@ static void evaluate_late(struct sw_engine *e, const struct retry *u)
         if (u->late[i].also != NULL)
             sw_review_around(e, u->late[i].household, u->late[i].also->id, u->gone);
         if (is_first(u, i, false))
-            sw_judge_lists(e, u->late[i].household);
+            sw_evaluate_lists(e, u->late[i].household);
         add_late_step(e, u, &u->late[i]);
     }
 }
 
-void sw_unpark(struct sw_engine *e, const struct sw_envelope *env, uint32_t before)
+void sw_pending_retry(struct sw_engine *e, const struct sw_envelope *env, uint32_t before)
 {
     const struct sw_registry *r = &e->registry;
     struct retry u = {.n = 0};
@@ -393,7 +395,7 @@ void sw_unpark(struct sw_engine *e, const struct sw_envelope *env, uint32_t befo
     evaluate_late(e, &u);
 }
 
-void sw_unpark_match(struct sw_engine *e, const struct sw_changed *changed)
+void sw_pending_retry_match(struct sw_engine *e, const struct sw_changed *changed)
 {
     const struct sw_match *m = sw_match_find(&e->registry, changed->match);
     struct retry u = {.identity = changed->match, .by = sw_registry_text(&e->registry, m->by)};
@@ -414,14 +416,14 @@ void sw_pending_retract(struct sw_engine *e, struct sw_str import)
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
         struct sw_envelope env;
 
-        if (sw_parked_read(e, &e->feeds->pending.at[i], &env) &&
+        if (sw_pending_read(e, &e->feeds->pending.at[i], &env) &&
             sw_str_eq(sw_json_text(env.whole, SW_IMPORT_ID), import))
             discard(e, &e->feeds->pending.at[i]);
     }
     close_gaps(e);
 }
 
-enum sw_verdict sw_parked_drop(struct sw_engine *e, const struct sw_envelope *env)
+enum sw_verdict sw_pending_drop(struct sw_engine *e, const struct sw_envelope *env)
 {
     uint64_t act = sw_event_key(&e->registry, env->source, env->id);
     uint64_t which;
@@ -431,15 +433,15 @@ enum sw_verdict sw_parked_drop(struct sw_engine *e, const struct sw_envelope *en
     e->ctx.why = sw_drop_read(&e->arena, &e->registry, env, &which, e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
-    if (sw_came_before(e, &e->feeds->dropped, env, &verdict))
+    if (sw_is_repeated_event(e, &e->feeds->dropped, env, &verdict))
         return verdict;
     for (uint32_t i = 0; i < before; i++) {
-        struct sw_parked *p = &e->feeds->pending.at[i];
+        struct sw_pending_event *p = &e->feeds->pending.at[i];
 
-        if (sw_parked_number(e, p) != which && (which == 0 || p->identity != which))
+        if (sw_pending_number(e, p) != which && (which == 0 || p->identity != which))
             /* An identity of 0 must not match, because every event about no person has it. */
             continue;
-        if (sw_history_note(&e->feeds->dropped, sw_parked_number(e, p), 0) == SW_RECORDED_FULL) {
+        if (sw_history_note(&e->feeds->dropped, sw_pending_number(e, p), 0) == SW_RECORDED_FULL) {
             e->ctx.why = SW_REFUSED_TOO_MANY;
             break;
         }

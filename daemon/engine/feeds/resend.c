@@ -4,11 +4,11 @@
  * data is marked, and stays marked until it sends an event or a heartbeat from the lost period. */
 #include "engine/feeds/feeds_internal.h"
 
-bool sw_is_reminded(const struct sw_engine *e, sw_time now)
+bool sw_restore_is_recent(const struct sw_engine *e, sw_time now)
 {
     sw_time at = sw_engine_restored(e).at;
 
-    return at != 0 && now - at < SW_REMINDED;
+    return at != 0 && now - at < SW_RESTORE_REMINDER_PERIOD;
 }
 
 /* A feed that still owes events from a recent earlier restore keeps its earlier starting time. */
@@ -17,12 +17,12 @@ void sw_feeds_restored(struct sw_engine *e, const struct sw_restored *now)
     for (uint32_t i = 0; i < e->rules->schema->n_feeds; i++) {
         struct sw_feed_watch *w = &e->feeds->watch[i];
 
-        if (sw_feed_last_heard(e, i) != 0 && (w->again == 0 || !sw_is_reminded(e, now->at)))
+        if (sw_feed_last_heard(e, i) != 0 && (w->again == 0 || !sw_restore_is_recent(e, now->at)))
             w->again = now->from;
     }
 }
 
-bool sw_feed_tells_again(struct sw_engine *e, uint32_t feed, const struct sw_envelope *env)
+bool sw_feed_note_resent(struct sw_engine *e, uint32_t feed, const struct sw_envelope *env)
 {
     const struct sw_restored restored = sw_engine_restored(e);
     struct sw_feed_watch *w = &e->feeds->watch[feed];
@@ -35,7 +35,7 @@ bool sw_feed_tells_again(struct sw_engine *e, uint32_t feed, const struct sw_env
     return is_lost;
 }
 
-sw_time sw_engine_send_again(const struct sw_engine *e)
+sw_time sw_engine_resend_from(const struct sw_engine *e)
 {
     const struct sw_feed_watch *watch = e->feeds->watch;
     sw_time from = sw_engine_restored(e).from;

@@ -40,31 +40,32 @@ static bool load_feed(struct sw_engine *e, void *object, uint64_t which)
 }
 
 const struct sw_table sw_feed_table = {
-    TABLE("feed", KEPT_FEED, feed_columns, 1, sizeof(struct sw_feed_watch)), persist_feed,
+    TABLE("feed", TABLE_FEED, feed_columns, 1, sizeof(struct sw_feed_watch)), persist_feed,
     load_feed};
 
 static const struct sw_member pending_columns[] = {
     WHICH("event", IS_INT),
-    COLUMN("task", struct sw_parked, task, IS_INT),
+    COLUMN("task", struct sw_pending_event, task, IS_INT),
 };
 
-void sw_persist_pending(struct sw_engine *e, const struct sw_parked *p, bool deleted)
+void sw_persist_pending(struct sw_engine *e, const struct sw_pending_event *p, bool deleted)
 {
-    sw_put_row(e, &sw_parked_table, p, sw_parked_number(e, p), deleted);
+    sw_put_row(e, &sw_pending_table, p, sw_pending_number(e, p), deleted);
 }
 
 static bool load_pending(struct sw_engine *e, void *object, uint64_t which)
 {
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
-        struct sw_parked *p = &e->feeds->pending.at[i];
+        struct sw_pending_event *p = &e->feeds->pending.at[i];
 
-        if (sw_parked_number(e, p) != which)
+        if (sw_pending_number(e, p) != which)
             continue;
-        p->task = ((const struct sw_parked *)object)->task;
+        p->task = ((const struct sw_pending_event *)object)->task;
         e->feeds->pending_red++;
     }
     return true;
 }
 
-const struct sw_table sw_parked_table = {
-    TABLE("asked", KEPT_PARKED, pending_columns, 1, sizeof(struct sw_parked)), NULL, load_pending};
+const struct sw_table sw_pending_table = {
+    TABLE("asked", TABLE_PENDING, pending_columns, 1, sizeof(struct sw_pending_event)), NULL,
+    load_pending};

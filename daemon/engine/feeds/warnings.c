@@ -142,7 +142,7 @@ void sw_warning_arrived(struct sw_engine *e, const struct sw_envelope *env,
         return;
     w->area = ev->subject;
     title = title.n > 0 ? title : ev->stream->label;
-    add_to_list(e, w, WARNING_REVIEW, sw_feed_behind(e->rules->schema, ev->stream, env->source),
+    add_to_list(e, w, WARNING_REVIEW, sw_feed_of_event(e->rules->schema, ev->stream, env->source),
                 sw_arena_printf(&e->arena, "%.*s(%s)", SW_STR_ARG(title), labels.p));
     notify_county(e, w, NOTICE_WARNING,
                   sw_arena_printf(&e->arena, "发来%.*s(%s),要不要转移须人工判断",
@@ -189,8 +189,8 @@ static enum sw_verdict apply_done(struct sw_engine *e, const struct sw_envelope 
     struct sw_str reason;
     uint32_t index;
 
-    e->ctx.why =
-        sw_act_read(env, "warning", e->feeds->last_warning, &index, &by, &reason, e->ctx.err);
+    e->ctx.why = sw_command_read_numbered(env, "warning", e->feeds->last_warning, &index, &by,
+                                          &reason, e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     for (uint32_t i = 0; i < e->feeds->warnings.n; i++) {
@@ -209,7 +209,7 @@ enum sw_verdict sw_warning_apply(struct sw_engine *e, const struct sw_envelope *
 {
     enum sw_verdict verdict;
 
-    if (sw_came_before(e, &e->registry.keys, env, &verdict))
+    if (sw_is_repeated_event(e, &e->registry.keys, env, &verdict))
         return verdict;
     verdict = sw_str_is(env->type, SW_WARNING_DONE) ? apply_done(e, env) : apply_unmatched(e, env);
     /* The content is not recorded, because a resent alert may match other warnings and still be a

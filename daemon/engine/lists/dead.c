@@ -7,7 +7,7 @@
     COLUMN("made", sw_cell_time(e, u->made), "生成时间", "MADE", SW_FORMAT_MINUTE)                 \
     COLUMN("kind", sw_cell_name(sw_message_names(e), u->kind), "类型", "KIND", SW_FORMAT_WORD)     \
     COLUMN("gateway", sw_cell_name(sw_message_names(e), u->gateway), "网关", "GATEWAY")            \
-    COLUMN("fate", sw_cell_text(sw_str(sw_fate_words[u->status])), "结果", "STATUS",               \
+    COLUMN("fate", sw_cell_text(sw_str(sw_delivery_status_names[u->status])), "结果", "STATUS",    \
            SW_FORMAT_WORD)                                                                         \
     COLUMN("name", name_of(r, sw_number_cadre(e, s->phone)), "收件人", "TO")                       \
     COLUMN("phone", sw_cell_text(sw_masked_phone(e, sw_registry_text(r, s->phone))), "手机号",     \
@@ -41,7 +41,7 @@ static void put(struct sw_engine *e, struct sw_jw *w)
     const struct sw_registry *r = &e->registry;
 
     for (uint32_t i = sw_n_unconfirmed(e); i-- > 0;) {
-        const struct sw_unsettled *u = sw_unconfirmed_get(e, i);
+        const struct sw_unconfirmed *u = sw_unconfirmed_get(e, i);
         const struct sw_sent *s = sw_is_dead_letter(e, u) ? sw_sent_at(e, u->id, 0) : NULL;
         uint32_t owner = s == NULL ? SW_NONE : sw_county_cadre(e, s->index);
 

@@ -156,7 +156,7 @@ static void put_unresolved(const struct comparison *c, struct side theirs, struc
     uint64_t key = key_of(c, f, theirs, ours);
     char letters[SW_MATCH_SIZE];
 
-    sw_match_letters(key, letters);
+    sw_match_id_format(key, letters);
     if (!sw_difference_is_resolved(e, key))
         SW_PUT_ROW(c->w, sw_difference_columns, ROW);
     sw_arena_reset(&e->arena);

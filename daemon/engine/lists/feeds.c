@@ -101,7 +101,7 @@ static void put(struct sw_engine *e, struct sw_jw *w)
         const struct sw_feed_watch *watch = sw_feed_get(e, i);
         const struct sw_batch *b =
             &watch->batch[(watch->n + BATCH_RING_SIZE - 1) % BATCH_RING_SIZE];
-        sw_time again = sw_is_reminded(e, e->now) ? watch->again : 0;
+        sw_time again = sw_restore_is_recent(e, e->now) ? watch->again : 0;
 
         if (f->period > 0 || watch->n > 0 || again != 0 || watch->trouble[SW_FEED_REFUSED] != 0)
             SW_PUT_ROW(w, columns, ROW);

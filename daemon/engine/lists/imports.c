@@ -5,7 +5,7 @@ static struct sw_cell id_of(struct sw_engine *e, const struct sw_import *f)
 {
     char letters[SW_MATCH_SIZE];
 
-    sw_match_letters(f->id, letters);
+    sw_match_id_format(f->id, letters);
     return sw_cell_text(sw_arena_str(&e->arena, sw_str(letters)));
 }
 

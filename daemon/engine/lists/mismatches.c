@@ -14,10 +14,10 @@ enum { CANDIDATES_SHOWN = 5 };
 /* One reported person, and the pending events about that person. */
 struct entry {
     uint64_t identity;
-    const struct sw_parked *const *event; /* the pending events, in order of arrival */
+    const struct sw_pending_event *const *event; /* the pending events, in order of arrival */
     uint32_t events, red;
     struct sw_str subject; /* the subject as the sender wrote it */
-    struct sw_who who;
+    struct sw_person_details who;
     /* the identity number's pseudonym; empty if the number is missing or invalid */
     struct sw_str number;
     uint32_t candidates;
@@ -42,8 +42,8 @@ struct list {
 
 static int by_identity(const void *a, const void *b)
 {
-    const struct sw_parked *const *x = a;
-    const struct sw_parked *const *y = b;
+    const struct sw_pending_event *const *x = a;
+    const struct sw_pending_event *const *y = b;
 
     if ((*x)->identity != (*y)->identity)
         return (*x)->identity < (*y)->identity ? -1 : 1;
@@ -65,7 +65,7 @@ static void read_entry(struct list *l, struct entry *t)
     struct sw_envelope env;
     struct sw_str id;
 
-    if (!sw_parked_read(l->e, t->event[0], &env))
+    if (!sw_pending_read(l->e, t->event[0], &env))
         return;
     t->subject = env.subject;
     t->who = env.who;
@@ -73,7 +73,7 @@ static void read_entry(struct list *l, struct entry *t)
     sw_str_split(&id, '/', &env.type);
     if (sw_str_is(env.type, SW_NAME_SUBJECT))
         t->who.name = id;
-    else if (sw_str_is(env.type, SW_IDNO_SUBJECT) && sw_veil_idno(id, &fault) &&
+    else if (sw_str_is(env.type, SW_IDNO_SUBJECT) && sw_pseudonym_is_idno(id, &fault) &&
              fault == SW_IDNO_GOOD)
         t->number = id;
 }
@@ -93,8 +93,8 @@ static void gather(struct list *l)
 {
     const struct sw_registry *r = &l->e->registry;
     const struct sw_engine *e = l->e;
-    const struct sw_parked **p =
-        SW_ARENA_ARRAY(&l->e->arena, const struct sw_parked *, sw_n_pending(e) + 1);
+    const struct sw_pending_event **p =
+        SW_ARENA_ARRAY(&l->e->arena, const struct sw_pending_event *, sw_n_pending(e) + 1);
     size_t n = 0;
     size_t shared = 0;
 
@@ -102,7 +102,7 @@ static void gather(struct list *l)
         if (sw_pending_get(e, i)->identity != 0)
             p[n++] = sw_pending_get(e, i);
     }
-    qsort(p, n, sizeof(const struct sw_parked *), by_identity);
+    qsort(p, n, sizeof(const struct sw_pending_event *), by_identity);
     for (uint32_t i = 0; i < r->idno.count; i++)
         shared += is_shared(r, i);
     l->at = SW_ARENA_ARRAY(&l->e->arena, struct entry, n + shared + 1);
@@ -135,7 +135,7 @@ static void gather_shared(struct list *l)
         if (waits)
             continue;
         t.subject = sw_arena_printf(&l->e->arena, SW_IDNO_SUBJECT "/%.*s", SW_STR_ARG(t.number));
-        t.identity = sw_told_of(r, t.subject, &t.who);
+        t.identity = sw_identity_hash(r, t.subject, &t.who);
         l->at[l->n++] = t;
     }
 }
@@ -250,7 +250,7 @@ static void put_person(struct sw_engine *e, struct sw_jw *w, uint32_t person)
     put_year(w, p->birth);
     sw_jw_member(w, "area", sw_place_name(e, p->household, true));
     if (p->idno != SW_NONE)
-        sw_jw_member(w, "last_four", sw_veil_tail(sw_intern_text(&r->idno, p->idno)));
+        sw_jw_member(w, "last_four", sw_pseudonym_last_digits(sw_intern_text(&r->idno, p->idno)));
 }
 
 static void put_fits(struct list *l, struct sw_jw *w, const struct entry *t, uint32_t person)
@@ -294,7 +294,7 @@ static struct sw_cell sources(struct sw_engine *e, const struct entry *t)
         struct sw_str text;
         bool is_new = true;
 
-        if (!sw_parked_read(e, t->event[i], &env))
+        if (!sw_pending_read(e, t->event[i], &env))
             continue;
         st = sw_schema_stream(e->rules->schema, env.type);
         text = sw_arena_printf(&e->arena, "%.*s %.*s", SW_STR_ARG(env.source),
@@ -416,7 +416,8 @@ static void format_person(const struct sw_json *row, struct sw_buf *out)
     COLUMN("reason", SW_CELL_IF(m != NULL, sw_cell_name(&r->texts, m->reason)), NULL)              \
     COLUMN("name", sw_cell_text(shown), "报来的人，可能是谁", "WHO, AND WHO IT COULD BE",          \
            .order = 4, .formatter = format_person)                                                 \
-    COLUMN("last_four", SW_CELL_IF(t->number.n > 0, sw_cell_text(sw_veil_tail(t->number))), NULL)  \
+    COLUMN("last_four",                                                                            \
+           SW_CELL_IF(t->number.n > 0, sw_cell_text(sw_pseudonym_last_digits(t->number))), NULL)   \
     COLUMN("idno", SW_CELL_IF(t->number.n > 0, sw_cell_text(t->number)), NULL)                     \
     COLUMN("birth_year", SW_CELL_IF(birth != SW_DAY_NEVER, sw_cell_int(sw_civil_of(birth).year)),  \
            NULL)                                                                                   \
@@ -446,8 +447,8 @@ static void put_entry(struct list *l, struct sw_jw *w, const struct entry *t)
     struct sw_str shown = {NULL, 0};
     char id[SW_MATCH_SIZE];
 
-    sw_match_letters(t->identity, id);
-    sw_veil_name(t->who.name, &shown);
+    sw_match_id_format(t->identity, id);
+    sw_pseudonym_is_name(t->who.name, &shown);
     SW_PUT_ROW(w, columns, ROW);
 }
 

@@ -49,7 +49,7 @@ static const struct sw_column columns[] = {ROW(SW_COLUMN)};
 
 /* Returns why the event's person is uncertain, or "declined" if the county has declined the match.
  * Returns an empty string if the person is certain or simply not registered. */
-static const char *doubt_of(const struct sw_engine *e, const struct sw_parked *p)
+static const char *doubt_of(const struct sw_engine *e, const struct sw_pending_event *p)
 {
     static const char *const names[SW_DOUBTS] = {
         [SW_DOUBT_NONE] = "",         [SW_DOUBT_UNKNOWN] = "",    [SW_DOUBT_DIFFERS] = "differs",
@@ -60,7 +60,7 @@ static const char *doubt_of(const struct sw_engine *e, const struct sw_parked *p
     return m != NULL && m->person == SW_NONE ? "declined" : names[p->doubt];
 }
 
-static void put_event(struct sw_engine *e, struct sw_jw *w, const struct sw_parked *p)
+static void put_event(struct sw_engine *e, struct sw_jw *w, const struct sw_pending_event *p)
 {
     const struct sw_schema *s = e->rules->schema;
     struct sw_str missing = {NULL, 0};
@@ -70,14 +70,14 @@ static void put_event(struct sw_engine *e, struct sw_jw *w, const struct sw_park
     struct sw_event ev;
     struct sw_err err;
 
-    if (!sw_parked_read(e, p, &env))
+    if (!sw_pending_read(e, p, &env))
         return;
     st = sw_schema_stream(s, env.type);
     if (sw_event_read(&e->arena, s, &e->registry, &env, p->arrived, &ev, &err) ==
             SW_REFUSED_UNKNOWN_SUBJECT &&
         ev.missing.n > 0)
         missing = sw_arena_printf(&e->arena, "%s/%.*s", ev.missing_kind, SW_STR_ARG(ev.missing));
-    sw_match_letters(sw_parked_number(e, p), handle);
+    sw_match_id_format(sw_pending_number(e, p), handle);
     SW_PUT_ROW(w, columns, ROW);
 }
 
@@ -89,18 +89,18 @@ static void put(struct sw_engine *e, struct sw_jw *w)
     }
 }
 
-const struct sw_county_list sw_list_parked = {columns, SW_COUNTOF(columns), .put = put};
+const struct sw_county_list sw_list_pending = {columns, SW_COUNTOF(columns), .put = put};
 
 bool sw_engine_has_pending(const struct sw_engine *e, struct sw_str id)
 {
     uint64_t number;
 
-    if (!sw_match_number(id, &number))
+    if (!sw_match_id_parse(id, &number))
         return false;
     for (uint32_t i = 0; i < sw_n_pending(e); i++) {
-        const struct sw_parked *p = sw_pending_get(e, i);
+        const struct sw_pending_event *p = sw_pending_get(e, i);
 
-        if (sw_parked_number(e, p) == number || (number != 0 && p->identity == number))
+        if (sw_pending_number(e, p) == number || (number != 0 && p->identity == number))
             return true;
     }
     return false;

@@ -68,12 +68,12 @@ static void put_preview(const struct sw_engine *e, const struct sw_silence *s, u
         uint32_t place = sw_place_of(e, h);
         uint8_t level = sw_subject_of(e, h)->level;
 
-        if (sw_silence_hushes(e, s, rule, h) && n++ < SHOWN)
+        if (sw_silence_matches(e, s, rule, h) && n++ < SHOWN)
             SW_PUT_ROW(w, sw_silence_preview_columns, COVERED);
     }
     sw_jw_end(w);
     sw_jw_member_int(w, "households", n);
-    sw_jw_member_int(w, "of", sw_silence_of_all(e, rule));
+    sw_jw_member_int(w, "of", sw_silence_population(e, rule));
 }
 
 bool sw_silence_preview(const struct sw_engine *e, const struct sw_json *data, struct sw_jw *w)

@@ -89,7 +89,9 @@ bool sw_viewer_screen(const struct sw_engine *e, struct sw_str area, sw_time now
                       struct sw_viewer *out)
 {
     *out = (struct sw_viewer){
-        .place = {{sw_registry_area(&e->registry, area), SW_CAN_DESK}}, .n_places = 1, .now = now};
+        .place = {{sw_registry_area(&e->registry, area), SW_PERMISSION_WORKBENCH}},
+        .n_places = 1,
+        .now = now};
     return out->place[0].area != SW_NONE;
 }
 
@@ -100,18 +102,19 @@ void sw_viewer_administrator(const struct sw_engine *e, sw_time now, struct sw_v
                               .phone = SW_STR(""),
                               .role = SW_STR(""),
                               .number = SW_NONE,
-                              .can = SW_CAN_ALL,
+                              .can = SW_PERMISSION_ALL,
                               .now = now};
     for (uint32_t a = 0; a < sw_area_count(e) && out->n_places < SW_VIEWER_PLACES; a++) {
         out->place[out->n_places].area = a;
-        out->place[out->n_places].can = SW_CAN_ALL;
+        out->place[out->n_places].can = SW_PERMISSION_ALL;
         out->n_places += e->registry.area[a].parent == SW_NONE;
     }
 }
 
 /* ---- permissions ---- */
 
-unsigned int sw_viewer_can_in(const struct sw_engine *e, const struct sw_viewer *v, uint32_t area)
+unsigned int sw_viewer_permissions_in(const struct sw_engine *e, const struct sw_viewer *v,
+                                      uint32_t area)
 {
     unsigned int can = 0;
 
@@ -142,10 +145,10 @@ static uint32_t area_of_subject(const struct sw_engine *e, struct sw_str id)
     return subject == SW_NONE ? SW_NONE : sw_place_of(e, subject);
 }
 
-unsigned int sw_viewer_can(const struct sw_engine *e, const struct sw_viewer *v,
-                           struct sw_str subject)
+unsigned int sw_viewer_permissions(const struct sw_engine *e, const struct sw_viewer *v,
+                                   struct sw_str subject)
 {
-    return sw_viewer_can_in(e, v, area_of_subject(e, subject));
+    return sw_viewer_permissions_in(e, v, area_of_subject(e, subject));
 }
 
 uint32_t sw_viewer_asked(const struct sw_engine *e, const struct sw_viewer *v,
@@ -168,8 +171,8 @@ const struct sw_notice *sw_viewer_notice(const struct sw_engine *e, const struct
     return NULL;
 }
 
-enum sw_sight sw_viewer_sight(const struct sw_engine *e, const struct sw_viewer *v, int64_t number,
-                              struct sw_str *as)
+enum sw_visibility sw_viewer_visibility(const struct sw_engine *e, const struct sw_viewer *v,
+                                        int64_t number, struct sw_str *as)
 {
     const struct sw_registry *r = &e->registry;
     uint32_t index = sw_case_find(e, number);
@@ -195,7 +198,8 @@ enum sw_sight sw_viewer_sight(const struct sw_engine *e, const struct sw_viewer 
         /* a person who is registered twice must not approve their own proposal */
         cadre = c->proposer;
     *as = cadre == SW_NONE ? v->id : sw_intern_text(&r->cadre_id, cadre);
-    if ((sw_viewer_can_in(e, v, sw_place_of(e, c->subject)) & SW_CAN_DESK) != 0 ||
+    if ((sw_viewer_permissions_in(e, v, sw_place_of(e, c->subject)) & SW_PERMISSION_WORKBENCH) !=
+            0 ||
         (roles & SW_IS(ROLE_CADRE)) != 0 || (roles != 0 && sw_viewer_is(e, v, c->acting)))
         return SW_SEES_ALL;
     if (!knows && sw_viewer_notice(e, v, c) == NULL)
@@ -222,9 +226,9 @@ void sw_viewer_put(const struct sw_engine *e, const struct sw_viewer *v, struct 
 
     sw_jw_member_int(w, "provisional_year", sw_ruleset_missing_year(rs, e->today));
     sw_jw_list(w, "can");
-    for (size_t i = 0; sw_can_words[i] != NULL; i++) {
+    for (size_t i = 0; sw_permission_names[i] != NULL; i++) {
         if ((v->can >> i & 1) != 0)
-            sw_jw_cstr(w, sw_can_words[i]);
+            sw_jw_cstr(w, sw_permission_names[i]);
     }
     sw_jw_end(w);
     sw_jw_list(w, "places");

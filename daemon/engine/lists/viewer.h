@@ -13,9 +13,10 @@ static inline bool sw_viewer_is(const struct sw_engine *e, const struct sw_viewe
     return cadre < e->registry.cadre_id.count && e->registry.cadre[cadre].phone == v->number;
 }
 
-/* Returns the viewer's permissions (enum sw_can) in an area, or in the whole county if `area` is
- * SW_NONE. */
-unsigned int sw_viewer_can_in(const struct sw_engine *e, const struct sw_viewer *v, uint32_t area);
+/* Returns the viewer's permissions (enum sw_permission) in an area, or in the whole county if
+ * `area` is SW_NONE. */
+unsigned int sw_viewer_permissions_in(const struct sw_engine *e, const struct sw_viewer *v,
+                                      uint32_t area);
 /* Returns the index of the cadre under which the viewer was asked to vote on the case, or
  * SW_NONE. */
 uint32_t sw_viewer_asked(const struct sw_engine *e, const struct sw_viewer *v,

@@ -67,35 +67,35 @@ static void put_choice(struct sw_jw *w, struct sw_str label)
 
 /* Writes one button. If the answer needs a reason or a measure, "field" names that argument and
  * "choices" suggests values for it. */
-static void put_button(const struct page *p, const struct button *b, bool is_voice)
+static void put_button(const struct page *p, const struct button *b, bool is_vote)
 {
-    const struct sw_life *l = p->e->rules->workflow;
-    const struct sw_act act = {.event = b->event, .is_voice = is_voice};
-    uint8_t digit = sw_life_digit(l, (uint8_t)b->event);
+    const struct sw_workflow *l = p->e->rules->workflow;
+    const struct sw_act act = {.event = b->event, .is_vote = is_vote};
+    uint8_t digit = sw_workflow_digit(l, (uint8_t)b->event);
 
     sw_jw_object(p->w);
     sw_jw_member(p->w, "act", sw_str(sw_case_event_name(b->event)));
     sw_jw_member(p->w, "label", sw_str(b->label));
     if (digit < SW_COUNTOF(l->answer))
         sw_jw_member(p->w, "sms", sw_arena_printf(&p->e->arena, "%u %u", p->c->number, digit));
-    if (sw_case_wants_words(p->e, p->index, &act)) {
+    if (sw_case_needs_detail(p->e, p->index, &act)) {
         sw_jw_member(p->w, "field", sw_str(b->event == ON_MEASURE ? "measure" : "reason"));
         sw_jw_list(p->w, "choices");
         for (size_t i = 0; b->event == ON_MEASURE && i < l->n_measures; i++)
             put_choice(p->w, l->measure[i].label);
-        for (size_t i = 1; b->event == ON_NOT_TRUE && i < LIFE_REASONS; i++)
+        for (size_t i = 1; b->event == ON_NOT_TRUE && i < WORKFLOW_REASONS; i++)
             put_choice(p->w, l->reason[i]);
         sw_jw_end(p->w);
     }
     sw_jw_end(p->w);
 }
 
-static void put_acts(const struct page *p, const struct button *b, bool is_voice)
+static void put_acts(const struct page *p, const struct button *b, bool is_vote)
 {
     sw_jw_list(p->w, "acts");
     for (; b->label != NULL; b++) {
-        if (is_voice || sw_case_offers(p->e, p->index, p->cadre, b->event))
-            put_button(p, b, is_voice);
+        if (is_vote || sw_case_offers(p->e, p->index, p->cadre, b->event))
+            put_button(p, b, is_vote);
     }
     sw_jw_end(p->w);
 }
@@ -127,7 +127,7 @@ static void put_question(const struct page *p, const struct sw_asked *vote)
     sw_jw_member(p->w, "asks",
                  rule != SW_NONE ? p->e->rules->rule[rule].question
                                  : sw_str(of_place ? "哪些户扛不住？" : "这家扛得住吗？"));
-    sw_jw_flag(p->w, "has_voted", vote->answer > VOICE_LATE);
+    sw_jw_flag(p->w, "has_voted", vote->answer > VOTE_LATE);
     sw_jw_flag(p->w, "ticks", of_place);
     /* side by side, so that the layout favours no answer */
     sw_jw_flag(p->w, "in_a_row", !of_place);
@@ -138,7 +138,7 @@ static void put_question(const struct page *p, const struct sw_asked *vote)
 
 /* Returns the sentence that says what the user is asked to do. States are recognised by their
  * properties, because a county may rename them. */
-static const char *request_text(const struct page *p, const struct sw_life_state *st)
+static const char *request_text(const struct page *p, const struct sw_workflow_state *st)
 {
     if (st->end)
         return sw_case_is_withdrawn(p->c) ? "原因已撤回，不用去了" : "这件事办完了";
@@ -154,7 +154,7 @@ static const char *request_text(const struct page *p, const struct sw_life_state
     return st->asks ? "请看看同不同意" : "请落实帮扶";
 }
 
-static bool waits_for_visit(const struct sw_life_state *st)
+static bool waits_for_visit(const struct sw_workflow_state *st)
 {
     return st->waits && !st->votes && !st->asks;
 }
@@ -162,12 +162,12 @@ static bool waits_for_visit(const struct sw_life_state *st)
 /* Writes the comma-separated states in which this page's answers remain valid. A visit's result may
  * wait in an offline phone for hours, and must not be refused because a colleague has acknowledged
  * the case meanwhile. */
-static void put_if_state(const struct page *p, const struct sw_life_state *st)
+static void put_if_state(const struct page *p, const struct sw_workflow_state *st)
 {
-    const struct sw_life *l = p->e->rules->workflow;
+    const struct sw_workflow *l = p->e->rules->workflow;
     struct sw_buf names = {0};
 
-    for (const struct sw_life_state *s = l->state; s < l->state + l->n_states; s++) {
+    for (const struct sw_workflow_state *s = l->state; s < l->state + l->n_states; s++) {
         if (s == st || (waits_for_visit(s) && waits_for_visit(st)))
             sw_buf_printf(&names, "%s%.*s", names.n == 0 ? "" : ",", SW_STR_ARG(s->name));
     }
@@ -176,10 +176,10 @@ static void put_if_state(const struct page *p, const struct sw_life_state *st)
 
 static void put_helps(const struct page *p)
 {
-    const struct sw_life *l = p->e->rules->workflow;
+    const struct sw_workflow *l = p->e->rules->workflow;
 
     sw_jw_list(p->w, "helps");
-    for (const struct sw_life_measure *m = l->measure; m < l->measure + l->n_measures; m++) {
+    for (const struct sw_workflow_measure *m = l->measure; m < l->measure + l->n_measures; m++) {
         if (m->how.n == 0 || !sw_measure_fits(p->e, p->c->subject, m))
             continue;
         sw_jw_object(p->w);
@@ -217,14 +217,14 @@ struct sw_str sw_viewer_case(const struct sw_engine *e, const struct sw_viewer *
 {
     uint32_t index = sw_case_find(e, number);
     struct page p = {sw_viewer_view(e, v), sw_case_at(e, index), index, SW_NONE, w};
-    const struct sw_life_state *st = &e->rules->workflow->state[p.c->state];
+    const struct sw_workflow_state *st = &e->rules->workflow->state[p.c->state];
     uint32_t leading = sw_leading_cause(e, index);
     struct sw_str as = v->id;
-    bool sees_all = sw_viewer_sight(e, v, number, &as) == SW_SEES_ALL;
+    bool sees_all = sw_viewer_visibility(e, v, number, &as) == SW_SEES_ALL;
     const struct sw_asked *vote;
 
     p.cadre = sw_intern_find(&e->registry.cadre_id, as);
-    vote = sw_voice_of(p.c, p.cadre);
+    vote = sw_vote_of(p.c, p.cadre);
     sw_viewer_row(p.e, index, w);
     put_if_state(&p, st);
     if (!st->end && (vote != NULL || sw_viewer_is(e, v, p.c->acting)))

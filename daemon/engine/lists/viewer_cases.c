@@ -86,14 +86,14 @@ static bool is_only(const struct sw_engine *e, const struct sw_case *c, struct s
  * again once the need has been confirmed. */
 static bool is_mine(const struct sw_engine *e, const struct sw_viewer *v, const struct sw_case *c)
 {
-    const struct sw_asked *vote = sw_voice_of(c, sw_viewer_asked(e, v, c));
+    const struct sw_asked *vote = sw_vote_of(c, sw_viewer_asked(e, v, c));
     const struct sw_notice *notice = sw_viewer_notice(e, v, c);
 
     if (notice != NULL && notice->sent == 0 && sw_case_waits(e, c) &&
         (notice->waits == WAIT_STORM || notice->waits == WAIT_SILENCE))
         return false;
     if (sw_case_is_asking(e, c))
-        return vote != NULL && vote->answer <= VOICE_LATE && sw_has_charge(e, c, vote->cadre);
+        return vote != NULL && vote->answer <= VOTE_LATE && sw_has_charge(e, c, vote->cadre);
     return sw_viewer_is(e, v, c->acting) ||
            (notice != NULL && notice->answers && notice->kind != NOTICE_QUESTION &&
             sw_case_waits(e, c) && sw_has_charge(e, c, notice->to));
@@ -132,8 +132,8 @@ static int sooner(const void *a, const void *b)
 static uint32_t find(const struct sw_engine *e, const struct sw_viewer *v,
                      const struct sw_viewer_filter *a, struct found *found)
 {
-    uint8_t state = sw_life_state(e->rules->workflow, a->state);
-    bool closed = state != LIFE_REFUSED && e->rules->workflow->state[state].end;
+    uint8_t state = sw_workflow_state(e->rules->workflow, a->state);
+    bool closed = state != WORKFLOW_REFUSED && e->rules->workflow->state[state].end;
     uint32_t area = sw_registry_area(&e->registry, a->area);
     uint32_t rule = sw_rule_find(e->rules, a->rule);
     uint32_t n = 0;
@@ -146,7 +146,8 @@ static uint32_t find(const struct sw_engine *e, const struct sw_viewer *v,
         if (a->area.n > 0 && (area == SW_NONE || !sw_area_within(&e->registry, place, area)))
             continue;
         if (fits(e, a, rule, c) &&
-            (a->mine ? is_mine(e, v, c) : (sw_viewer_can_in(e, v, place) & SW_CAN_DESK) != 0))
+            (a->mine ? is_mine(e, v, c)
+                     : (sw_viewer_permissions_in(e, v, place) & SW_PERMISSION_WORKBENCH) != 0))
             found[n++] = (struct found){sw_clock_due(c) == 0 ? SW_TIME_NEVER : c->due, index};
     }
     return n;
@@ -214,7 +215,7 @@ void sw_viewer_map(const struct sw_engine *e, const struct sw_viewer *v, struct 
     sw_jw_list(w, "areas");
     for (uint32_t a = 0; a < sw_area_count(e); a++) {
         if (r->area[a].is != a || r->area[a].is_part ||
-            (sw_viewer_can_in(e, v, a) & SW_CAN_DESK) == 0)
+            (sw_viewer_permissions_in(e, v, a) & SW_PERMISSION_WORKBENCH) == 0)
             continue;
         sw_jw_object(w);
         sw_jw_member(w, "code", sw_area_code(r, a));

@@ -69,7 +69,7 @@ static struct sw_alerts *make(struct sw_notify *m, const struct sw_alerts *like)
 
 static void mark_dirty(struct sw_engine *e, uint32_t rule, uint32_t place)
 {
-    sw_touch(e, KEPT_ALERTS, (uint64_t)rule << 32 | place);
+    sw_mark_dirty(e, TABLE_ALERTS, (uint64_t)rule << 32 | place);
 }
 
 struct sw_alerts *sw_alerts_of(struct sw_engine *e, uint32_t rule)
@@ -87,7 +87,7 @@ struct sw_alerts *sw_alerts_edit(struct sw_engine *e, uint32_t rule)
     return a;
 }
 
-void sw_alerts_count(struct sw_engine *e, const struct sw_telling *t)
+void sw_alerts_count(struct sw_engine *e, const struct sw_notice_request *t)
 {
     uint32_t place = sw_place_of(e, sw_case_at(e, t->index)->subject);
     struct sw_alerts here = {.day = e->notify->alerts_day};
@@ -233,5 +233,5 @@ static bool load_row(struct sw_engine *e, void *object, uint64_t which)
 }
 
 const struct sw_table sw_alerts_table = {
-    TABLE("alert_count", KEPT_ALERTS, alerts_columns, 3, sizeof(struct sw_alerts)), persist_row,
+    TABLE("alert_count", TABLE_ALERTS, alerts_columns, 3, sizeof(struct sw_alerts)), persist_row,
     load_row};

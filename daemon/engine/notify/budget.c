@@ -90,7 +90,7 @@ struct sw_receiver *sw_receiver_today(struct sw_engine *e, uint32_t cadre)
     int32_t month = c.year * 12 + c.month;
 
     if (r->day != day || r->month != month)
-        sw_touch(e, KEPT_RECEIVER, cadre);
+        sw_mark_dirty(e, TABLE_RECEIVER, cadre);
     if (r->month != month)
         r->in_month = 0;
     if (r->day != day) {
@@ -137,7 +137,7 @@ void sw_budget_spend(struct sw_engine *e, uint32_t cadre, bool digest)
 {
     struct sw_receiver *r = sw_receiver_today(e, cadre);
 
-    sw_touch(e, KEPT_RECEIVER, cadre);
+    sw_mark_dirty(e, TABLE_RECEIVER, cadre);
     r->in_day++;
     if (digest)
         /* Digests exist because of the monthly limit, so they do not count against it. */

@@ -13,19 +13,20 @@
  * arrive. */
 #define GRACE (5 * MINUTE)
 
-static struct sw_str gateway_of(const struct sw_engine *e, const struct sw_unsettled *u)
+static struct sw_str gateway_of(const struct sw_engine *e, const struct sw_unconfirmed *u)
 {
     return sw_intern_text(&e->notify->names, u->gateway);
 }
 
-static bool is_drill(const struct sw_engine *e, const struct sw_unsettled *u)
+static bool is_drill(const struct sw_engine *e, const struct sw_unconfirmed *u)
 {
     return sw_str_is(sw_intern_text(&e->notify->names, u->kind), SW_DRILL);
 }
 
 /* Returns the channel that the message uses, or NULL if it goes to a chat group or its gateway is
  * no longer a channel. */
-static const struct sw_channel *channel_of(const struct sw_engine *e, const struct sw_unsettled *u)
+static const struct sw_channel *channel_of(const struct sw_engine *e,
+                                           const struct sw_unconfirmed *u)
 {
     const struct sw_routing *r = &e->rules->routing;
 
@@ -38,7 +39,7 @@ static const struct sw_channel *channel_of(const struct sw_engine *e, const stru
 
 /* Returns the channel to try next, or NULL. A test message has no next channel, because a drill is
  * meant to reveal a failing channel. */
-static const struct sw_channel *next_of(const struct sw_engine *e, const struct sw_unsettled *u)
+static const struct sw_channel *next_of(const struct sw_engine *e, const struct sw_unconfirmed *u)
 {
     const struct sw_routing *r = &e->rules->routing;
     const struct sw_channel *c = channel_of(e, u);
@@ -57,7 +58,7 @@ static sw_time due_by(const struct sw_engine *e, const struct sw_channel *c)
  * expires. */
 void sw_channel_begin(struct sw_engine *e, const struct sw_message_row *m)
 {
-    struct sw_unsettled *u = sw_unconfirmed_add(e, m);
+    struct sw_unconfirmed *u = sw_unconfirmed_add(e, m);
 
     sw_unconfirmed_set(e, u, COURSE_UNDER_WAY,
                        next_of(e, u) == NULL ? SW_TIME_NEVER : due_by(e, channel_of(e, u)));
@@ -67,21 +68,21 @@ void sw_channel_begin(struct sw_engine *e, const struct sw_message_row *m)
 
 /* Stops following a message and records the reason on its cases. Its delivery status is set only if
  * that raises the rank, so a known failure is not overwritten. */
-static void give_up(struct sw_engine *e, struct sw_unsettled *u, enum sw_fate status,
+static void give_up(struct sw_engine *e, struct sw_unconfirmed *u, enum sw_delivery_status status,
                     struct sw_str by, struct sw_str why)
 {
     const struct sw_sent *s = sw_sent_at(e, u->id, 0);
 
     sw_unconfirmed_set(e, u, COURSE_FINISHED, SW_TIME_NEVER);
-    if (s->rank < sw_fate_kinds[status].rank) {
-        sw_record_delivery_status(e, u->id, sw_str(sw_fate_words[status]), why, by);
+    if (s->rank < sw_delivery_statuses[status].rank) {
+        sw_record_delivery_status(e, u->id, sw_str(sw_delivery_status_names[status]), why, by);
         return;
     }
     for (uint32_t i = 0; (s = sw_sent_at(e, u->id, i)) != NULL && s->index != SW_NONE; i++)
-        sw_step_by(e, s->index, status == SW_FATE_DROPPED ? STEP_NOT_SENT : STEP_SENT, by, why);
+        sw_step_by(e, s->index, status == SW_DELIVERY_DROPPED ? STEP_NOT_SENT : STEP_SENT, by, why);
 }
 
-static void send_again(struct sw_engine *e, struct sw_unsettled *u, struct sw_str gateway,
+static void send_again(struct sw_engine *e, struct sw_unconfirmed *u, struct sw_str gateway,
                        struct sw_str by, struct sw_str why)
 {
     const int64_t id = u->id;
@@ -94,15 +95,15 @@ static void send_again(struct sw_engine *e, struct sw_unsettled *u, struct sw_st
         .body = sw_arena_str(&e->arena, sw_str(u->body)),
         .rank = u->rank};
 
-    give_up(e, u, SW_FATE_SUPERSEDED, by, why);
+    give_up(e, u, SW_DELIVERY_SUPERSEDED, by, why);
     sw_send(e, m, ALERT_LIFETIME);
     for (uint32_t i = 1; (s = sw_sent_at(e, id, i)) != NULL; i++)
-        sw_record_also(e, s->index);
+        sw_message_add_case(e, s->index);
 }
 
 /* Returns the time before which no copy may be sent, or 0 if one may go now. A failure that is
  * reported at night must not wake the receiver. */
-static sw_time held_until(const struct sw_engine *e, const struct sw_unsettled *u)
+static sw_time held_until(const struct sw_engine *e, const struct sw_unconfirmed *u)
 {
     struct sw_notice like = {.index = sw_sent_at(e, u->id, 0)->index, .place = SW_NONE};
 
@@ -115,14 +116,14 @@ static sw_time held_until(const struct sw_engine *e, const struct sw_unsettled *
 
 /* Tries the next channel after the current one has failed or timed out. Returns false if no other
  * channel will be tried. */
-static bool fall_back(struct sw_engine *e, struct sw_unsettled *u)
+static bool fall_back(struct sw_engine *e, struct sw_unconfirmed *u)
 {
     const struct sw_channel *next = next_of(e, u);
-    bool is_lost = sw_fate_kinds[u->status].is_lost;
+    bool is_lost = sw_delivery_statuses[u->status].is_lost;
 
     if (sw_sent_at(e, u->id, 0)->rank == 0 && sw_unconfirmed_is_stale(e, u)) {
         /* The message is still in the outbox, and would arrive after the news that overtook it. */
-        give_up(e, u, SW_FATE_DROPPED, SW_STR("engine"), SW_STR("发出前个案已有进展或已换人"));
+        give_up(e, u, SW_DELIVERY_DROPPED, SW_STR("engine"), SW_STR("发出前个案已有进展或已换人"));
         return false;
     }
     if (next == NULL || sw_unconfirmed_is_stale(e, u)) {
@@ -141,18 +142,18 @@ static bool fall_back(struct sw_engine *e, struct sw_unsettled *u)
     return true;
 }
 
-bool sw_channel_on_status(struct sw_engine *e, int64_t id, enum sw_fate status)
+bool sw_channel_on_status(struct sw_engine *e, int64_t id, enum sw_delivery_status status)
 {
-    struct sw_unsettled *u = sw_unconfirmed_find(e, id);
+    struct sw_unconfirmed *u = sw_unconfirmed_find(e, id);
     const struct sw_channel *c = u == NULL ? NULL : channel_of(e, u);
 
     if (u == NULL)
         return true;
-    if (sw_fate_kinds[status].is_lost) {
+    if (sw_delivery_statuses[status].is_lost) {
         u->status = (uint8_t)status;
         return !fall_back(e, u);
     }
-    if (status > SW_FATE_BUFFERED)
+    if (status > SW_DELIVERY_BUFFERED)
         sw_unconfirmed_set(e, u, COURSE_FINISHED, SW_TIME_NEVER);
     else if (c != NULL && c->minutes > 0 && (!c->has_receipts || u->due == SW_TIME_NEVER))
         sw_unconfirmed_set(e, u, COURSE_UNDER_WAY, c->has_receipts ? due_by(e, c) : SW_TIME_NEVER);
@@ -161,34 +162,34 @@ bool sw_channel_on_status(struct sw_engine *e, int64_t id, enum sw_fate status)
 
 void sw_channel_fire(struct sw_engine *e, uint32_t index)
 {
-    struct sw_unsettled *u =
+    struct sw_unconfirmed *u =
         sw_unconfirmed_find(e, (int64_t)sw_heap_top(&e->notify->channel_due)->who);
 
     if (e->ctx.outage || e->notify->restored.holds) {
         sw_unconfirmed_set(e, u, COURSE_UNDER_WAY, held_until(e, u));
     } else {
-        if (next_of(e, u) == NULL && !sw_fate_kinds[u->status].is_lost &&
+        if (next_of(e, u) == NULL && !sw_delivery_statuses[u->status].is_lost &&
             sw_sent_at(e, u->id, 0)->rank > 0 && !sw_unconfirmed_is_stale(e, u)) {
-            u->status = SW_FATE_UNKNOWN;
-            sw_record_delivery_status(e, u->id, sw_str(sw_fate_words[u->status]),
+            u->status = SW_DELIVERY_UNKNOWN;
+            sw_record_delivery_status(e, u->id, sw_str(sw_delivery_status_names[u->status]),
                                       SW_STR("到时没有回执"), SW_STR("engine"));
         }
         fall_back(e, u);
     }
     /* Another message may be due at the same instant. */
-    sw_wake_at(e, sw_unsettled_wanted(e, index), SW_WAKE_CHANNEL, index);
+    sw_timer_set(e, sw_channel_wanted(e, index), SW_TIMER_CHANNEL, index);
 }
 
 /* ---- the commands message.retry and message.drop --------------------------------------------- */
 
-static void decide(struct sw_engine *e, struct sw_unsettled *u, const struct sw_envelope *env)
+static void decide(struct sw_engine *e, struct sw_unconfirmed *u, const struct sw_envelope *env)
 {
     struct sw_str by = sw_json_text(env->data, "by");
     struct sw_str reason = sw_json_text(env->data, "reason");
     bool has_channels = sw_sent_at(e, u->id, 0)->phone != SW_NONE && !is_drill(e, u);
 
     if (sw_str_is(env->type, "message.drop"))
-        give_up(e, u, SW_FATE_DROPPED, by, reason);
+        give_up(e, u, SW_DELIVERY_DROPPED, by, reason);
     else
         send_again(e, u, has_channels ? e->rules->routing.channel[0].gateway : gateway_of(e, u), by,
                    sw_arena_printf(&e->arena, "重发：%.*s", SW_STR_ARG(reason)));
@@ -200,7 +201,7 @@ static enum sw_verdict decide_all(struct sw_engine *e, const struct sw_envelope 
     bool any = false;
 
     for (uint32_t i = 0; i < e->notify->unconfirmed.n; i++) {
-        struct sw_unsettled *u = &e->notify->unconfirmed.at[i];
+        struct sw_unconfirmed *u = &e->notify->unconfirmed.at[i];
 
         if (!sw_is_dead_letter(e, u) || (gateway.n > 0 && !sw_str_eq(gateway, gateway_of(e, u))))
             continue;
@@ -214,7 +215,7 @@ static enum sw_verdict decide_all(struct sw_engine *e, const struct sw_envelope 
 enum sw_verdict sw_message_apply(struct sw_engine *e, const struct sw_envelope *env)
 {
     struct sw_str id = env->subject;
-    struct sw_unsettled *u;
+    struct sw_unconfirmed *u;
     struct sw_str kind;
 
     if (sw_str_is(id, "message/dead"))
@@ -232,7 +233,7 @@ enum sw_verdict sw_message_apply(struct sw_engine *e, const struct sw_envelope *
             e, SW_REFUSED_CONFLICT,
             _("the message is out of date: its case has moved on or has passed to another person"));
     if (sw_str_is(env->type, "message.drop") && sw_sent_at(e, u->id, 0)->rank > 0 &&
-        !sw_fate_kinds[u->status].is_lost)
+        !sw_delivery_statuses[u->status].is_lost)
         return sw_refuse(e, SW_REFUSED_CONFLICT,
                          _("the gateway has accepted the message, so it cannot be called back"));
     decide(e, u, env);

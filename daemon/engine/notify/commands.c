@@ -6,8 +6,8 @@
 
 enum { WHO_MAX = 64, REASON_MAX = 400 };
 
-enum sw_refusal sw_act_who(const struct sw_envelope *env, struct sw_str *by, struct sw_str *reason,
-                           struct sw_err *err)
+enum sw_refusal sw_command_read_author(const struct sw_envelope *env, struct sw_str *by,
+                                       struct sw_str *reason, struct sw_err *err)
 {
     *by = sw_str_trim(sw_json_text(env->data, "by"));
     *reason = sw_str_trim(sw_json_text(env->data, "reason"));
@@ -24,9 +24,9 @@ enum sw_refusal sw_act_who(const struct sw_envelope *env, struct sw_str *by, str
     return SW_ACCEPTED;
 }
 
-enum sw_refusal sw_act_read(const struct sw_envelope *env, const char *kind, uint32_t n,
-                            uint32_t *number, struct sw_str *by, struct sw_str *reason,
-                            struct sw_err *err)
+enum sw_refusal sw_command_read_numbered(const struct sw_envelope *env, const char *kind,
+                                         uint32_t n, uint32_t *number, struct sw_str *by,
+                                         struct sw_str *reason, struct sw_err *err)
 {
     struct sw_str rest = env->subject;
     struct sw_str word;
@@ -38,7 +38,7 @@ enum sw_refusal sw_act_read(const struct sw_envelope *env, const char *kind, uin
         return SW_REFUSED_UNKNOWN_SUBJECT;
     }
     *number = (uint32_t)(i - 1);
-    return sw_act_who(env, by, reason, err);
+    return sw_command_read_author(env, by, reason, err);
 }
 
 /* Initialises *s from the rule, area and household that a silence names. Refuses unknown names; the

@@ -9,11 +9,11 @@
 
 enum { CONFIRMED_CASES_MAX = 64 }; /* the most cases that one confirmation covers */
 
-void sw_receipt_owe(struct sw_engine *e, uint32_t cadre, uint32_t index)
+void sw_confirmation_owe(struct sw_engine *e, uint32_t cadre, uint32_t index)
 {
     struct sw_notice *n = sw_notice_of(e, cadre, index);
 
-    if (n == NULL || e->rules->sending.receipts == RECEIPTS_NONE)
+    if (n == NULL || e->rules->sending.receipts == CONFIRMATIONS_NONE)
         return;
     sw_notices_relink(e, index); /* The answer may have reopened an old case. */
     if (!n->replied)
@@ -53,25 +53,25 @@ static void mark_confirmed(struct sw_engine *e, uint32_t cadre, uint32_t index)
     n->replied = false;
 }
 
-void sw_receipts_ask(struct sw_engine *e, uint32_t cadre)
+void sw_confirmation_queue(struct sw_engine *e, uint32_t cadre)
 {
     uint32_t index;
 
     if (collect_unconfirmed(e, cadre, &index, 1) > 0)
-        sw_notice_queue_text(e, cadre, NOTICE_RECEIPT, SW_STR("回执"));
+        sw_notice_queue_text(e, cadre, NOTICE_CONFIRMATION, SW_STR("回执"));
 }
 
 /* Returns the measure to suggest: the first one meant for the category of the case's cause, or else
  * the first general one. Only measures with instructions (`how`) qualify. Returns NULL if there is
  * none. */
-static const struct sw_life_measure *advice(const struct sw_engine *e, uint32_t index)
+static const struct sw_workflow_measure *advice(const struct sw_engine *e, uint32_t index)
 {
-    const struct sw_life *l = e->rules->workflow;
+    const struct sw_workflow *l = e->rules->workflow;
     uint32_t rule = sw_leading_cause(e, index);
-    const struct sw_life_measure *any = NULL;
+    const struct sw_workflow_measure *any = NULL;
 
     for (size_t i = 0; i < l->n_measures; i++) {
-        const struct sw_life_measure *m = &l->measure[i];
+        const struct sw_workflow_measure *m = &l->measure[i];
 
         if (m->how.n == 0)
             continue;
@@ -89,7 +89,7 @@ static bool wants_measure(const struct sw_engine *e, const struct sw_case *c)
 {
     uint8_t next = e->rules->workflow->move[c->state][ON_MEASURE].next;
 
-    return c->closed == SW_DAY_NEVER && next != LIFE_REFUSED && next != c->state;
+    return c->closed == SW_DAY_NEVER && next != WORKFLOW_REFUSED && next != c->state;
 }
 
 /* Returns the confirmation for one case. The template depends on whether the case has ended, and on
@@ -105,7 +105,7 @@ static struct sw_str text_of_one(struct sw_engine *e, uint32_t cadre, uint32_t i
                                         : TEXT_RECEIPT_OTHER;
     const struct sw_pair actor = {"who", is_theirs ? SW_STR("")
                                                    : sw_registry_text(r, r->cadre[c->acting].name)};
-    const struct sw_life_measure *m =
+    const struct sw_workflow_measure *m =
         text == TEXT_RECEIPT && wants_measure(e, c) ? advice(e, index) : NULL;
 
     if (m != NULL)
@@ -118,13 +118,13 @@ static struct sw_str text_of_one(struct sw_engine *e, uint32_t cadre, uint32_t i
  * the outcome. Any other sender gets the state of the case. */
 static struct sw_str result_text(const struct sw_engine *e, uint32_t phone, uint32_t index)
 {
-    static const char *const labels[][2] = {[VOICE_NEEDY] = {"扛不住", "您说的户会有人去看"},
-                                            [VOICE_COPES] = {"扛得住", "没有要帮的户"},
-                                            [VOICE_UNSURE] = {"说不准", "说不准"}};
+    static const char *const labels[][2] = {[VOTE_NEEDY] = {"扛不住", "您说的户会有人去看"},
+                                            [VOTE_COPES] = {"扛得住", "没有要帮的户"},
+                                            [VOTE_UNSURE] = {"说不准", "说不准"}};
     const struct sw_case *c = sw_case_at(e, index);
-    const struct sw_asked *vote = sw_voice_by_phone(e, index, phone);
+    const struct sw_asked *vote = sw_vote_of_phone(e, index, phone);
 
-    return vote == NULL || vote->answer <= VOICE_LATE
+    return vote == NULL || vote->answer <= VOTE_LATE
                ? e->rules->workflow->state[c->state].label
                : sw_str(labels[vote->answer][sw_is_area(c->subject)]);
 }
@@ -135,8 +135,8 @@ static struct sw_str text_of_many(struct sw_engine *e, uint32_t phone, const uin
                                   uint32_t n, uint32_t all)
 {
     struct sw_str wording =
-        e->rules->wording.text[sw_voice_by_phone(e, index[0], phone) != NULL ? TEXT_RECEIPT_ASKED
-                                                                             : TEXT_RECEIPT_MANY];
+        e->rules->wording.text[sw_vote_of_phone(e, index[0], phone) != NULL ? TEXT_RECEIPT_ASKED
+                                                                            : TEXT_RECEIPT_MANY];
     struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%u", all)},
                               {"cases", SW_STR("")}};
     size_t capacity =
@@ -174,12 +174,12 @@ void sw_confirmation_send(struct sw_engine *e, uint32_t cadre)
     if (n == 0)
         return; /* An earlier confirmation has covered these answers. */
     sw_send_text(e, cadre, index[0], "receipt",
-                 n == 1 && sw_voice_by_phone(e, index[0], phone) == NULL
+                 n == 1 && sw_vote_of_phone(e, index[0], phone) == NULL
                      ? text_of_one(e, cadre, index[0])
                      : text_of_many(e, phone, index, n, all));
     mark_confirmed(e, cadre, index[0]);
     for (uint32_t i = 1; i < n; i++) {
-        sw_record_also(e, index[i]);
+        sw_message_add_case(e, index[i]);
         mark_confirmed(e, cadre, index[i]);
     }
 }

@@ -11,17 +11,18 @@
 enum { EARLY_MAX = 10000 };
 
 #define STATUS(name, word, ...) word,
-const char *const sw_fate_words[] = {SW_FATES(STATUS) NULL};
+const char *const sw_delivery_status_names[] = {SW_DELIVERY_STATUSES(STATUS) NULL};
 #undef STATUS
 #define STATUS(name, word, ...) {__VA_ARGS__},
-const struct sw_fate_kind sw_fate_kinds[] = {SW_FATES(STATUS){NULL, 3, false}};
+const struct sw_delivery_status_info sw_delivery_statuses[] = {
+    SW_DELIVERY_STATUSES(STATUS){NULL, 3, false}};
 #undef STATUS
 
-enum sw_fate sw_fate_called(struct sw_str name)
+enum sw_delivery_status sw_delivery_status_parse(struct sw_str name)
 {
-    enum sw_fate status = 0;
+    enum sw_delivery_status status = 0;
 
-    while (status < SW_FATE_OTHER && !sw_str_is(name, sw_fate_words[status]))
+    while (status < SW_DELIVERY_OTHER && !sw_str_is(name, sw_delivery_status_names[status]))
         status++;
     return status;
 }
@@ -33,7 +34,7 @@ struct report {
     int64_t id;       /* the message, or 0 if the report matches none */
     uint16_t arrived; /* the bit of the segment that is reported as delivered, or 0 */
     uint16_t all;     /* the bits of all segments of the message */
-    enum sw_fate status;
+    enum sw_delivery_status status;
 };
 
 static bool read_report(const struct sw_engine *e, const struct sw_json *body, struct report *r)
@@ -50,8 +51,8 @@ static bool read_report(const struct sw_engine *e, const struct sw_json *body, s
         return false;
     ref = r->message.n > 0 ? NULL : sw_ref_find(e, r->ref);
     r->id = ref == NULL ? sw_sent_id(r->message) : ref->message;
-    r->status = sw_fate_called(r->state);
-    if (r->status == SW_FATE_DELIVERED && sw_str_int(sw_json_word(body, "part"), &part) &&
+    r->status = sw_delivery_status_parse(r->state);
+    if (r->status == SW_DELIVERY_DELIVERED && sw_str_int(sw_json_word(body, "part"), &part) &&
         sw_str_int(sw_json_word(body, "parts"), &parts) && parts > 1) {
         if (part < 1 || part > parts || parts > SEGMENTS_MAX)
             return false;
@@ -63,14 +64,14 @@ static bool read_report(const struct sw_engine *e, const struct sw_json *body, s
 
 /* Returns the status of the whole message, given this report and the `segments` that were delivered
  * before. A partly delivered message counts as accepted. */
-static enum sw_fate whole_status(const struct report *r, uint16_t segments)
+static enum sw_delivery_status whole_status(const struct report *r, uint16_t segments)
 {
-    return ((segments | r->arrived) & r->all) == r->all ? r->status : SW_FATE_ACCEPTED;
+    return ((segments | r->arrived) & r->all) == r->all ? r->status : SW_DELIVERY_ACCEPTED;
 }
 
 static bool adds_to(const struct report *r, uint8_t rank, uint16_t segments)
 {
-    return sw_fate_kinds[r->status].rank > rank && (r->arrived & segments) == 0;
+    return sw_delivery_statuses[r->status].rank > rank && (r->arrived & segments) == 0;
 }
 
 static bool is_early(const struct report *r)
@@ -86,9 +87,9 @@ static bool is_new(const struct sw_engine *e, const struct report *r)
     if (!is_early(r))
         return s != NULL && adds_to(r, s->rank, s->segments);
     ref = sw_ref_find(e, r->ref);
-    return r->status != SW_FATE_OTHER &&
+    return r->status != SW_DELIVERY_OTHER &&
            (ref == NULL ? e->notify->early_refs < EARLY_MAX
-                        : adds_to(r, sw_fate_kinds[ref->status].rank, ref->segments));
+                        : adds_to(r, sw_delivery_statuses[ref->status].rank, ref->segments));
 }
 
 /* ---- applying a report ----------------------------------------------------------------------- */
@@ -97,13 +98,13 @@ static bool is_new(const struct sw_engine *e, const struct report *r)
  * to the acting cadre is passed to the next person, since the gateway may keep failing. A single
  * message that the phone did not get is left to the case's reminders. If the cadre was asked a
  * question, another informant is asked. */
-static void reach_others(struct sw_engine *e, struct sw_sent s, enum sw_fate status)
+static void reach_others(struct sw_engine *e, struct sw_sent s, enum sw_delivery_status status)
 {
     const struct sw_case *c = sw_case_at(e, s.index);
-    uint32_t cadre = sw_told_by_phone(e, c, s.phone);
+    uint32_t cadre = sw_respondent_of_phone(e, c, s.phone);
     const struct sw_phone *p = sw_phone_find(e, s.phone);
 
-    if (status != SW_FATE_FAILED && status != SW_FATE_REJECTED && cadre != SW_NONE &&
+    if (status != SW_DELIVERY_FAILED && status != SW_DELIVERY_REJECTED && cadre != SW_NONE &&
         cadre == c->acting && c->closed == SW_DAY_NEVER && sw_case_waits(e, c) &&
         !sw_case_is_asking(e, c) && !sw_number_is_bad(e, p))
         sw_pass_alert_on(e, s.index, cadre);
@@ -113,22 +114,23 @@ static void reach_others(struct sw_engine *e, struct sw_sent s, enum sw_fate sta
 static void advance_status(struct sw_engine *e, int64_t id, struct sw_str state,
                            struct sw_str detail)
 {
-    enum sw_fate status = sw_fate_called(state);
+    enum sw_delivery_status status = sw_delivery_status_parse(state);
     const struct sw_sent *s = sw_sent_at(e, id, 0);
     uint32_t phone = s->phone;
     bool is_last;
 
-    if (sw_fate_kinds[status].rank <= s->rank)
+    if (sw_delivery_statuses[status].rank <= s->rank)
         return;
     sw_record_delivery_status(e, id, state, detail, SW_STR("gateway"));
     is_last = sw_channel_on_status(e, id, status);
     /* A carrier's failure report counts against the phone even if another channel is tried, because
      * that channel may never report a result. */
-    if (phone == SW_NONE || (!is_last && status != SW_FATE_FAILED))
+    if (phone == SW_NONE || (!is_last && status != SW_DELIVERY_FAILED))
         return;
     sw_phone_on_status(e, phone, status, detail.n > 0 ? detail : state);
     for (uint32_t i = 0;
-         is_last && sw_fate_kinds[status].is_lost && (s = sw_sent_at(e, id, i)) != NULL; i++) {
+         is_last && sw_delivery_statuses[status].is_lost && (s = sw_sent_at(e, id, i)) != NULL;
+         i++) {
         if (s->index != SW_NONE)
             reach_others(e, *s, status);
     }
@@ -137,10 +139,10 @@ static void advance_status(struct sw_engine *e, int64_t id, struct sw_str state,
 static void store_early(struct sw_engine *e, const struct report *r)
 {
     struct sw_ref *ref = sw_ref_of(e, r->ref);
-    enum sw_fate status = whole_status(r, ref->segments);
+    enum sw_delivery_status status = whole_status(r, ref->segments);
 
     ref->segments |= r->arrived;
-    if (sw_fate_kinds[status].rank <= sw_fate_kinds[ref->status].rank)
+    if (sw_delivery_statuses[status].rank <= sw_delivery_statuses[ref->status].rank)
         return;
     ref->status = (uint8_t)status;
     snprintf(ref->detail, sizeof(ref->detail), "%.*s",
@@ -160,14 +162,14 @@ static void link_ref(struct sw_engine *e, const struct report *r)
         return;
     e->notify->early_refs--;
     sw_sent_of(e, r->id, 0)->segments |= ref->segments;
-    advance_status(e, r->id, sw_str(sw_fate_words[ref->status]), sw_str(ref->detail));
+    advance_status(e, r->id, sw_str(sw_delivery_status_names[ref->status]), sw_str(ref->detail));
 }
 
 static void apply_report(struct sw_engine *e, const struct report *r)
 {
     struct sw_sent *s = sw_sent_of(e, r->id, 0);
 
-    sw_touch(e, KEPT_SENT, (uint64_t)r->id);
+    sw_mark_dirty(e, TABLE_SENT, (uint64_t)r->id);
     s->segments |= r->arrived;
     advance_status(e, r->id,
                    whole_status(r, s->segments) == r->status ? r->state : SW_STR("accepted"),
@@ -176,7 +178,7 @@ static void apply_report(struct sw_engine *e, const struct report *r)
         link_ref(e, r);
 }
 
-enum sw_verdict sw_fate_apply(struct sw_engine *e, const struct sw_input *in)
+enum sw_verdict sw_delivery_report_apply(struct sw_engine *e, const struct sw_input *in)
 {
     struct sw_json *body;
     struct report r;

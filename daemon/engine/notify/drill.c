@@ -23,7 +23,7 @@ void sw_drill_pass_day(struct sw_engine *e)
     if (sw_civil_of(e->today).day != e->rules->routing.drill_day)
         return;
     e->notify->drill_at = sw_zone_midnight(e->rules->schema->zone, e->today) + DRILL_AT;
-    sw_wake_at(e, e->notify->drill_at, SW_WAKE_DRILL, 0);
+    sw_timer_set(e, e->notify->drill_at, SW_TIMER_DRILL, 0);
 }
 
 sw_time sw_drill_wanted(const struct sw_engine *e, uint32_t index)
@@ -91,7 +91,7 @@ void sw_drill_fire(struct sw_engine *e, uint32_t index)
         return;
     if (postponed_until(e) != 0) {
         e->notify->drill_at = postponed_until(e);
-        sw_wake_at(e, e->notify->drill_at, SW_WAKE_DRILL, 0);
+        sw_timer_set(e, e->notify->drill_at, SW_TIMER_DRILL, 0);
         return;
     }
     tried = sw_calloc((size_t)r->phones + 1, sizeof(*tried));

@@ -81,7 +81,7 @@ static bool will_be_notified(const struct sw_engine *e, uint32_t index, uint32_t
     return false;
 }
 
-void sw_endings_queue(struct sw_engine *e, const struct sw_telling *t)
+void sw_endings_queue(struct sw_engine *e, const struct sw_notice_request *t)
 {
     struct sw_notice *at = e->notify->notices.at;
     const bool is_closed = sw_case_at(e, t->index)->closed != SW_DAY_NEVER;
@@ -110,7 +110,7 @@ static const struct sw_case *case_at(const struct sw_engine *e, const struct sw_
 
 static bool has_ended(const struct sw_engine *e, const struct sw_notice *n)
 {
-    const struct sw_life_state *st = &e->rules->workflow->state[sw_case_at(e, n->index)->state];
+    const struct sw_workflow_state *st = &e->rules->workflow->state[sw_case_at(e, n->index)->state];
 
     return st->end || st->cleared;
 }
@@ -132,7 +132,7 @@ static void put_case(struct sw_engine *e, const struct sw_notice_bundle *b, size
 {
     const struct sw_case *c = case_at(e, b, i);
     const struct sw_case *before = case_at(e, b, i == 0 ? 0 : i - 1);
-    const struct sw_life *l = e->rules->workflow;
+    const struct sw_workflow *l = e->rules->workflow;
 
     if (i > 0 && before->outcome == c->outcome)
         sw_buf_cstr(out, "、");
@@ -194,7 +194,7 @@ static void send_bundle(struct sw_engine *e, uint32_t cadre, bool is_digest)
                      text);
         for (size_t i = 0; i < listed; i++) {
             if (i > 0)
-                sw_record_also(e, sw_bundled_notice(e, &b, i)->index);
+                sw_message_add_case(e, sw_bundled_notice(e, &b, i)->index);
             sw_notice_finish(e, sw_bundled_notice(e, &b, i), STEP_SENT, SW_STR(""));
         }
         b.at += listed;

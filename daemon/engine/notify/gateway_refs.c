@@ -38,7 +38,7 @@ struct sw_ref *sw_ref_of(struct sw_engine *e, struct sw_str name)
         i = e->notify->refs.n;
         load_row(e, &ref, 0);
     }
-    sw_touch(e, KEPT_REF, i);
+    sw_mark_dirty(e, TABLE_REF, i);
     return &e->notify->refs.at[i];
 }
 
@@ -66,7 +66,7 @@ static const struct sw_member columns[] = {
     REF("message", message, IS_ORDER),
     REF("day", day, IS_DAY),
     REF("segments", segments, IS_INT),
-    WORDS("fate", struct sw_ref, status, sw_fate_words),
+    WORDS("fate", struct sw_ref, status, sw_delivery_status_names),
     REF("detail", detail, IS_CHARS),
 };
 
@@ -76,4 +76,4 @@ static void persist_row(struct sw_engine *e, uint64_t i)
 }
 
 const struct sw_table sw_ref_table = {
-    TABLE("message_ref", KEPT_REF, columns, 1, sizeof(struct sw_ref)), persist_row, load_row};
+    TABLE("message_ref", TABLE_REF, columns, 1, sizeof(struct sw_ref)), persist_row, load_row};

@@ -225,7 +225,7 @@ static struct sw_str deadline_of(const struct sw_engine *e, const struct group *
         if (c->level == g->level && (first->level < g->level || c->due < first->due))
             first = c;
     }
-    return sw_deadline_words(e, first->subject, g->level);
+    return sw_deadline_text(e, first->subject, g->level);
 }
 
 /* Returns the indexes of a group's cases in the group's order, in the engine's arena. */
@@ -316,7 +316,7 @@ static void send(struct sw_engine *e, const struct group *g, size_t listed, cons
 
     sw_send_text(e, first->to, first->index, kind, text);
     for (size_t i = 1; i < listed; i++)
-        sw_record_also(e, member(e, g, i)->index);
+        sw_message_add_case(e, member(e, g, i)->index);
     for (size_t i = 0; i < listed; i++)
         sw_notice_finish(e, member(e, g, i), STEP_SENT, why);
 }

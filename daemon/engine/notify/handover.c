@@ -44,12 +44,13 @@ static void queue_handover(struct sw_engine *e, struct sw_due *t, size_t n)
     n = choose(e, t, n);
     for (size_t i = 0; i < n; i++) {
         sw_notice_allow_answer(e, cadre, (uint32_t)t[i].who);
-        sw_touch_case(e, (uint32_t)t[i].who)->notified = cadre;
+        sw_case_edit(e, (uint32_t)t[i].who)->notified = cadre;
         if (sw_phone_is_bad(e, cadre))
             sw_pass_on(e, (uint32_t)t[i].who, NOTICE_HANDOVER, cadre);
     }
     for (size_t i = 0; i < n; i++) {
-        const struct sw_telling request = sw_telling_of(e, (uint32_t)t[i].who, NOTICE_HANDOVER);
+        const struct sw_notice_request request =
+            sw_notice_request_for(e, (uint32_t)t[i].who, NOTICE_HANDOVER);
 
         sw_notice_queue(e, cadre, &request);
     }

@@ -94,7 +94,7 @@ void sw_notify_persist_all(struct sw_engine *e)
         sw_persist_sent(e, i, false);
     for (uint32_t i = 0; i < m->unconfirmed.n; i++) {
         if (m->unconfirmed.at[i].course != COURSE_FINISHED)
-            sw_unsettled_table.persist(e, (uint64_t)m->unconfirmed.at[i].id);
+            sw_unconfirmed_table.persist(e, (uint64_t)m->unconfirmed.at[i].id);
     }
     for (uint32_t i = 0; i < m->phones.n; i++)
         sw_phone_table.persist(e, m->phones.at[i].phone);
@@ -136,12 +136,12 @@ void sw_notify_loaded(struct sw_engine *e)
 {
     const struct sw_notify *m = e->notify;
 
-    sw_wake_at(e, sw_handover_due(e), SW_WAKE_PEOPLE, PEOPLE_HANDOVER);
-    sw_wake_at(e, m->count_at, SW_WAKE_PEOPLE, PEOPLE_COUNT);
-    sw_wake_at(e, m->phones_at, SW_WAKE_PHONES, 0);
-    sw_wake_at(e, sw_unsettled_wanted(e, 0), SW_WAKE_CHANNEL, 0);
-    sw_wake_at(e, m->drill_at, SW_WAKE_DRILL, 0);
-    sw_wake_at(e, m->review_at, SW_WAKE_STORMS, 0);
+    sw_timer_set(e, sw_handover_due(e), SW_TIMER_PEOPLE, PEOPLE_HANDOVER);
+    sw_timer_set(e, m->count_at, SW_TIMER_PEOPLE, PEOPLE_COUNT);
+    sw_timer_set(e, m->phones_at, SW_TIMER_PHONES, 0);
+    sw_timer_set(e, sw_channel_wanted(e, 0), SW_TIMER_CHANNEL, 0);
+    sw_timer_set(e, m->drill_at, SW_TIMER_DRILL, 0);
+    sw_timer_set(e, m->review_at, SW_TIMER_STORMS, 0);
     sw_storms_loaded(e);
 }
 
@@ -213,7 +213,7 @@ uint32_t sw_n_unconfirmed(const struct sw_engine *e)
     return e->notify->unconfirmed.n;
 }
 
-const struct sw_unsettled *sw_unconfirmed_get(const struct sw_engine *e, uint32_t i)
+const struct sw_unconfirmed *sw_unconfirmed_get(const struct sw_engine *e, uint32_t i)
 {
     return &e->notify->unconfirmed.at[i];
 }

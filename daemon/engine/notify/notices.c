@@ -12,7 +12,7 @@ enum { REMEMBERED_DAYS = 183 };
 
 void sw_notice_mark_dirty(struct sw_engine *e, const struct sw_notice *n)
 {
-    sw_touch(e, KEPT_NOTICE, (uint64_t)(n - e->notify->notices.at));
+    sw_mark_dirty(e, TABLE_NOTICE, (uint64_t)(n - e->notify->notices.at));
 }
 
 uint32_t sw_notices_waiting(const struct sw_engine *e)
@@ -208,7 +208,7 @@ void sw_notice_wait(struct sw_engine *e, struct sw_notice *n, enum sw_wait waits
     n->waits = (uint8_t)waits;
     n->until = until;
     n->waited = true;
-    sw_wake_at(e, until, SW_WAKE_NOTICE, (uint32_t)(n - e->notify->notices.at));
+    sw_timer_set(e, until, SW_TIMER_NOTICE, (uint32_t)(n - e->notify->notices.at));
     if (n->index != SW_NONE && why.n > 0 && !has_step)
         sw_step_by(e, n->index, step, SW_STR("engine"), why);
 }
@@ -217,7 +217,7 @@ void sw_notice_wait(struct sw_engine *e, struct sw_notice *n, enum sw_wait waits
  * is called when an alert is dropped, so that the same risk is alerted if it comes back. */
 static void recompute_last_alert(struct sw_engine *e, uint32_t index)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
     const struct sw_notice *at = e->notify->notices.at;
 
     c->alerted_level = 0;
@@ -232,11 +232,11 @@ static void recompute_last_alert(struct sw_engine *e, uint32_t index)
 
 static void note_sent(struct sw_engine *e, struct sw_notice *n)
 {
-    struct sw_case *c = sw_touch_case(e, n->index);
+    struct sw_case *c = sw_case_edit(e, n->index);
     struct sw_hit *named = n->rule == SW_NONE ? NULL : sw_hit_find(e, c->subject, n->rule);
 
     if (named != NULL && !named->is_named) {
-        sw_touch_subject(e, c->subject);
+        sw_subject_mark_dirty(e, c->subject);
         named->is_named = true;
     }
     if (n->kind == NOTICE_ALERT || n->kind == NOTICE_CORRECTED)
@@ -269,14 +269,14 @@ void sw_notice_finish(struct sw_engine *e, struct sw_notice *n, enum sw_step ste
                    !(n->kind == NOTICE_ENDED && sw_case_is_withdrawn(sw_case_at(e, n->index)));
     }
     if (step == STEP_SENT && !n->knows && sw_case_is_withdrawn(sw_case_at(e, n->index)))
-        sw_case_forget_told(e, n->index);
+        sw_case_forget_notified(e, n->index);
     else if (step == STEP_SENT && n->knows)
         note_sent(e, n);
     else if (sw_is_alert(n->kind))
         recompute_last_alert(e, n->index);
     if (why.n > 0)
         sw_step_by(e, n->index, step, SW_STR("engine"), why);
-    if (sw_clock_told(e, n->index, n->kind, step == STEP_SENT))
+    if (sw_clock_notice_sent(e, n->index, n->kind, step == STEP_SENT))
         sw_case_changed(e, n->index);
     /* A withdrawal that is discarded with its storm must not leave the end unreported. */
     if (step != STEP_SENT && n->kind == NOTICE_WITHDRAWN &&
@@ -357,7 +357,7 @@ void sw_notice_allow_answer(struct sw_engine *e, uint32_t cadre, uint32_t index)
 }
 
 /* Sets the kind, cause and place of a notice from the request `t`. */
-static void set_content(struct sw_engine *e, struct sw_notice *n, const struct sw_telling *t)
+static void set_content(struct sw_engine *e, struct sw_notice *n, const struct sw_notice_request *t)
 {
     uint32_t subject = sw_case_at(e, n->index)->subject;
 
@@ -388,7 +388,7 @@ static bool replaces_kind(enum sw_notice_kind old, enum sw_notice_kind now)
 /* Checks whether the last alert that the receiver got needs a correction: its cause was wrong or no
  * longer exists, or its level was higher than the case's is now. */
 static bool is_wrong(const struct sw_engine *e, const struct sw_notice *n,
-                     const struct sw_telling *t)
+                     const struct sw_notice_request *t)
 {
     return n->sent != 0 &&
            (t->is_wrong || n->alerted == SW_NONE || n->level > sw_case_at(e, n->index)->level);
@@ -411,7 +411,7 @@ static void cancel_out(struct sw_engine *e, struct sw_notice *n, const char *why
 
 /* Merges the request `t` into a notice that has not been sent yet. Returns true if that has dealt
  * with the request, and false if the caller still has to queue it. */
-static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_telling *t)
+static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_notice_request *t)
 {
     enum sw_notice_kind old = n->kind;
     uint32_t place = n->place;
@@ -459,7 +459,7 @@ static bool is_alert_withheld(struct sw_engine *e, uint32_t to, uint32_t index)
     return true;
 }
 
-void sw_notice_queue(struct sw_engine *e, uint32_t to, const struct sw_telling *t)
+void sw_notice_queue(struct sw_engine *e, uint32_t to, const struct sw_notice_request *t)
 {
     struct sw_notice *n = notice_for(e, to, t->index);
 
@@ -508,7 +508,7 @@ void sw_notice_loaded(struct sw_engine *e, uint32_t i)
     if (n->waits == WAIT_NOTHING || n->waits == WAIT_TURN)
         sw_notice_renew(e, n);
     else if (n->waits != WAIT_FINISHED)
-        sw_wake_at(e, n->until, SW_WAKE_NOTICE, i);
+        sw_timer_set(e, n->until, SW_TIMER_NOTICE, i);
 }
 
 /* ---- new rules ------------------------------------------------------------------------------ */
@@ -535,7 +535,7 @@ void sw_notices_carry(struct sw_engine *e, const struct sw_ruleset *old, const u
         if (!sw_level_carry(e, old, &s->level))
             continue;
         s->level = was < e->rules->n_levels ? was : (uint8_t)e->rules->n_levels;
-        sw_touch(e, KEPT_SILENCE, i);
+        sw_mark_dirty(e, TABLE_SILENCE, i);
     }
     m->recheck = true;
     /* Storms must stop holding the tasks of rules that have gone. */

@@ -97,7 +97,7 @@ bool sw_level_is_urgent(const struct sw_engine *e, uint8_t level);
 bool sw_question_is_pressing(const struct sw_engine *e, const struct sw_notice *n);
 
 /* Turns the notification requests that cases/ has queued into notices, and empties that queue. */
-void sw_tell_all(struct sw_engine *e);
+void sw_notify_take_requests(struct sw_engine *e);
 /* Sends or delays the notices that are new or have finished waiting, the most urgent first. Returns
  * false if more are ready than one input may handle; the next tick continues with the rest. Does
  * nothing during an outage. */
@@ -120,15 +120,15 @@ void sw_publish_case(struct sw_engine *e, uint32_t index, const struct sw_step_r
 
 /* Returns the cadre with this phone that may answer for the case, or SW_NONE. The cadre must have
  * been asked to act on the case and must still be responsible for it. */
-uint32_t sw_told_by_phone(const struct sw_engine *e, const struct sw_case *c, uint32_t phone);
+uint32_t sw_respondent_of_phone(const struct sw_engine *e, const struct sw_case *c, uint32_t phone);
 /* Returns the vote, cast or outstanding, of the informant with this phone. Returns NULL if the
  * phone was not asked about the case, or has since been sent to visit the household. */
-const struct sw_asked *sw_voice_by_phone(const struct sw_engine *e, uint32_t index, uint32_t phone);
+const struct sw_asked *sw_vote_of_phone(const struct sw_engine *e, uint32_t index, uint32_t phone);
 /* Notes that the cadre's answer on the case was accepted and must be confirmed. Does nothing if
  * confirmations are switched off. */
-void sw_receipt_owe(struct sw_engine *e, uint32_t cadre, uint32_t index);
+void sw_confirmation_owe(struct sw_engine *e, uint32_t cadre, uint32_t index);
 /* Queues one confirmation for all of the cadre's unconfirmed answers, if there are any. */
-void sw_receipts_ask(struct sw_engine *e, uint32_t cadre);
+void sw_confirmation_queue(struct sw_engine *e, uint32_t cadre);
 /* Returns the stage that replies/ has stored for its dialogue with the cadre; initially 0. */
 uint8_t sw_dialogue_stage(struct sw_engine *e, uint32_t cadre);
 /* Stores the stage of the dialogue with the cadre. It is persisted in the cadre's receiver row. */
@@ -172,7 +172,7 @@ struct sw_sent {
 
 /* A message that is not known to have arrived, and so may have to be sent again. Its cases and its
  * phone are in the sw_sent entries with the same id. */
-struct sw_unsettled {
+struct sw_unconfirmed {
     int64_t id;
     sw_time made;
     sw_time due; /* when the current channel is given up; SW_TIME_NEVER: only if it fails */
@@ -181,15 +181,15 @@ struct sw_unsettled {
     uint8_t rank;           /* enum sw_rank: its priority in the outbox */
     uint8_t course;         /* enum sw_course */
     uint8_t stage;          /* enum sw_case_stage of its case when the message was created */
-    uint8_t status;         /* the delivery status that lost it; SW_FATE_ACCEPTED if not lost */
+    uint8_t status;         /* the delivery status that lost it; SW_DELIVERY_ACCEPTED if not lost */
 };
 
 /* Sends `body` to a phone number at once, by the first channel, regardless of quiet hours and
  * budgets. It is meant for answers to a reply, and expires after a day. `index` may be SW_NONE. */
-void sw_text_phone(struct sw_engine *e, struct sw_str phone, uint32_t index, const char *kind,
-                   struct sw_str body);
+void sw_send_to_phone(struct sw_engine *e, struct sw_str phone, uint32_t index, const char *kind,
+                      struct sw_str body);
 /* Records that the message created last is also about this case. */
-void sw_record_also(struct sw_engine *e, uint32_t index);
+void sw_message_add_case(struct sw_engine *e, uint32_t index);
 /* Returns all entries in ascending order of id and stores their number in *n. The array is valid
  * until the next message is created. */
 const struct sw_sent *sw_sent_list(const struct sw_engine *e, uint32_t *n);
@@ -201,13 +201,13 @@ struct sw_str sw_sent_name(struct sw_arena *arena, int64_t id);
 /* Returns the number of entries in the table of unconfirmed messages. */
 uint32_t sw_n_unconfirmed(const struct sw_engine *e);
 /* Returns entry `i` of the table of unconfirmed messages, which is in ascending order of id. */
-const struct sw_unsettled *sw_unconfirmed_get(const struct sw_engine *e, uint32_t i);
+const struct sw_unconfirmed *sw_unconfirmed_get(const struct sw_engine *e, uint32_t i);
 /* Returns the string table for the `kind` and `gateway` of unconfirmed messages. */
 const struct sw_intern *sw_message_names(const struct sw_engine *e);
 /* Checks whether every channel has failed for a message that is still worth sending. */
-bool sw_is_dead_letter(const struct sw_engine *e, const struct sw_unsettled *u);
-/* Applies a delivery report (SW_IN_FATE). Refuses a report that is malformed. */
-enum sw_verdict sw_fate_apply(struct sw_engine *e, const struct sw_input *in);
+bool sw_is_dead_letter(const struct sw_engine *e, const struct sw_unconfirmed *u);
+/* Applies a delivery report (SW_IN_DELIVERY_REPORT). Refuses a report that is malformed. */
+enum sw_verdict sw_delivery_report_apply(struct sw_engine *e, const struct sw_input *in);
 /* Checks whether a delivery report is well formed but would change nothing. */
 bool sw_delivery_report_is_repeat(const struct sw_engine *e, const struct sw_json *report);
 
@@ -242,7 +242,7 @@ uint32_t sw_number_cadre(const struct sw_engine *e, uint32_t phone);
 /* Records a reply from the phone, which clears its failures. */
 void sw_phone_answered(struct sw_engine *e, uint32_t phone);
 /* Deletes the records of numbers that no cadre has any more. Call it after a cadre has changed. */
-void sw_phones_follow(struct sw_engine *e);
+void sw_phones_prune(struct sw_engine *e);
 
 /* ---- households without an owner ------------------------------------------------------------ */
 
@@ -323,11 +323,11 @@ enum sw_refusal sw_silence_check(const struct sw_engine *e, const struct sw_sile
                                  uint32_t rule, struct sw_err *err);
 /* Checks whether a silence matches the household. Unless `rule` is SW_NONE, that rule must also
  * hold for the household now. */
-bool sw_silence_hushes(const struct sw_engine *e, const struct sw_silence *s, uint32_t rule,
-                       uint32_t household);
+bool sw_silence_matches(const struct sw_engine *e, const struct sw_silence *s, uint32_t rule,
+                        uint32_t household);
 /* Returns the total against which the breadth of a silence is measured: the households that have a
  * level if the silence names a rule, and all households if `rule` is SW_NONE. */
-uint32_t sw_silence_of_all(const struct sw_engine *e, uint32_t rule);
+uint32_t sw_silence_population(const struct sw_engine *e, uint32_t rule);
 /* Returns the highest level that a new silence will hold back. The default is the household's
  * level, or else the rule's `hard` level, or else the lowest; the top level is lowered by one. */
 uint8_t sw_silence_level(const struct sw_engine *e, const struct sw_silence *s, uint32_t rule);
@@ -343,13 +343,13 @@ uint8_t sw_silence_level(const struct sw_engine *e, const struct sw_silence *s, 
 
 /* Reads the `by` and `reason` of a command, trimmed and borrowed from `env`. Returns SW_ACCEPTED,
  * or a refusal with *err set if either is missing or too long (64 and 400 bytes). */
-enum sw_refusal sw_act_who(const struct sw_envelope *env, struct sw_str *by, struct sw_str *reason,
-                           struct sw_err *err);
+enum sw_refusal sw_command_read_author(const struct sw_envelope *env, struct sw_str *by,
+                                       struct sw_str *reason, struct sw_err *err);
 /* Reads a command whose subject is "KIND/N", with N from 1 to `n`, and stores N - 1 in *number.
- * Refuses any other subject; otherwise works like sw_act_who(). */
-enum sw_refusal sw_act_read(const struct sw_envelope *env, const char *kind, uint32_t n,
-                            uint32_t *number, struct sw_str *by, struct sw_str *reason,
-                            struct sw_err *err);
+ * Refuses any other subject; otherwise works like sw_command_read_author(). */
+enum sw_refusal sw_command_read_numbered(const struct sw_envelope *env, const char *kind,
+                                         uint32_t n, uint32_t *number, struct sw_str *by,
+                                         struct sw_str *reason, struct sw_err *err);
 /* Applies "storm.release", "storm.discard" or "storm.undo". Refuses to end a storm that is not
  * held, and to undo one that has discarded nothing. */
 enum sw_verdict sw_storm_apply(struct sw_engine *e, const struct sw_envelope *env);
@@ -367,7 +367,7 @@ enum sw_verdict sw_pause_apply(struct sw_engine *e, const struct sw_envelope *en
 /* Starts a new day of alert counts, and deletes the counts that are no longer needed. */
 void sw_alerts_pass_day(struct sw_engine *e);
 /* Deletes the records of old messages. Call it at the start of each day. */
-void sw_record_pass_day(struct sw_engine *e);
+void sw_messages_pass_day(struct sw_engine *e);
 /* Starts the timer for the monthly drill if today is `drill_day` of people.yaml. */
 void sw_drill_pass_day(struct sw_engine *e);
 /* Sets the timer for the next storm review. Call it when a storm begins to hold, and once a day. */
@@ -397,7 +397,7 @@ sw_time sw_storm_review_wanted(const struct sw_engine *e, uint32_t index);
 /* Reviews the storms held for over a working day: releases red cases and reminds the county. */
 void sw_storm_review_fire(struct sw_engine *e, uint32_t index);
 /* Returns the earliest time at which the channel of an unconfirmed message is given up. */
-sw_time sw_unsettled_wanted(const struct sw_engine *e, uint32_t index);
+sw_time sw_channel_wanted(const struct sw_engine *e, uint32_t index);
 /* Gives up the channel of the unconfirmed message that is due first, and tries the next one. */
 void sw_channel_fire(struct sw_engine *e, uint32_t index);
 /* Returns when today's drill is due. */
@@ -408,7 +408,7 @@ void sw_drill_fire(struct sw_engine *e, uint32_t index);
 /* ---- the module's state, for the engine root (module.c) ------------------------------------- */
 
 /* The persisted tables of the module. */
-extern const struct sw_table sw_notice_table, sw_sent_table, sw_unsettled_table, sw_ref_table,
+extern const struct sw_table sw_notice_table, sw_sent_table, sw_unconfirmed_table, sw_ref_table,
     sw_pause_table, sw_receiver_table, sw_alerts_table, sw_storm_table, sw_silence_table,
     sw_phone_table, sw_visit_count_table;
 

@@ -96,7 +96,7 @@ struct sw_notify {
 
     SW_ROWS(struct sw_sent) sent; /* in ascending order of id */
     /* In ascending order of id. Finished entries are removed at the start of the next day. */
-    SW_ROWS(struct sw_unsettled) unconfirmed;
+    SW_ROWS(struct sw_unconfirmed) unconfirmed;
     struct sw_heap channel_due; /* (due, id) of `unconfirmed`; the top entry is never outdated */
     struct sw_intern names;     /* the kinds and gateways of `unconfirmed` */
     SW_ROWS(struct sw_ref) refs;
@@ -141,7 +141,7 @@ struct sw_notice *sw_notice_of(const struct sw_engine *e, uint32_t to, uint32_t 
 /* Queues the news in request `t` for one receiver. If the receiver's previous notice about the case
  * has not been sent yet, the two are merged or cancel each other. Adding a notice may move the
  * others. Nothing is queued during backfill. */
-void sw_notice_queue(struct sw_engine *e, uint32_t to, const struct sw_telling *t);
+void sw_notice_queue(struct sw_engine *e, uint32_t to, const struct sw_notice_request *t);
 /* Allows the cadre to answer for the case, even if the message is addressed to another cadre with
  * the same phone. */
 void sw_notice_allow_answer(struct sw_engine *e, uint32_t cadre, uint32_t index);
@@ -223,7 +223,7 @@ bool sw_notice_drop_if_obsolete(struct sw_engine *e, struct sw_notice *n);
 /* ---- endings.c ------------------------------------------------------------------------------ */
 
 /* Queues an end notice for every receiver that was alerted about the case, except `t->to`. */
-void sw_endings_queue(struct sw_engine *e, const struct sw_telling *t);
+void sw_endings_queue(struct sw_engine *e, const struct sw_notice_request *t);
 /* Turns a notice into an end notice, if its receiver was alerted. */
 void sw_ending_queue(struct sw_engine *e, struct sw_notice *n);
 /* Sends an end notice together with the receiver's other end notices, or delays it. */
@@ -321,7 +321,7 @@ uint32_t sw_alerts_usual(struct sw_engine *e, uint32_t rule);
 /* Checks whether nearly all of today's alerts of the rule lie in one village or township. */
 bool sw_alerts_are_local(struct sw_engine *e, uint32_t rule);
 /* Counts the alert in a request, unless an event that covers the whole area caused it. */
-void sw_alerts_count(struct sw_engine *e, const struct sw_telling *t);
+void sw_alerts_count(struct sw_engine *e, const struct sw_notice_request *t);
 /* Removes a case from today's counts, if its alert is withdrawn before it has been sent. */
 void sw_alerts_uncount(struct sw_engine *e, uint32_t index);
 
@@ -421,18 +421,18 @@ void sw_refs_pass_day(struct sw_engine *e);
 /* ---- unconfirmed.c -------------------------------------------------------------------------- */
 
 /* Adds an entry for a new message. The pointer is valid until the next message is created. */
-struct sw_unsettled *sw_unconfirmed_add(struct sw_engine *e, const struct sw_message_row *m);
+struct sw_unconfirmed *sw_unconfirmed_add(struct sw_engine *e, const struct sw_message_row *m);
 /* Returns the entry of a message, or NULL if the message is unknown or needs no more attention. The
  * pointer is valid until the next message is created. */
-struct sw_unsettled *sw_unconfirmed_find(const struct sw_engine *e, int64_t id);
+struct sw_unconfirmed *sw_unconfirmed_find(const struct sw_engine *e, int64_t id);
 /* Sets the progress of a message and the time at which its channel is given up, and updates the
  * timer. COURSE_FINISHED frees the body. */
-void sw_unconfirmed_set(struct sw_engine *e, struct sw_unsettled *u, enum sw_course course,
+void sw_unconfirmed_set(struct sw_engine *e, struct sw_unconfirmed *u, enum sw_course course,
                         sw_time due);
 /* Checks whether another copy of the message would only confuse its reader. That is so if all its
  * cases have moved on or passed to other people, or if only the delivery report is missing for a
  * message that needs no answer and the phone has replied since. */
-bool sw_unconfirmed_is_stale(const struct sw_engine *e, const struct sw_unsettled *u);
+bool sw_unconfirmed_is_stale(const struct sw_engine *e, const struct sw_unconfirmed *u);
 /* Removes finished entries, and gives up stale dead letters, messages from before the day `oldest`
  * and messages for which no delivery report can be expected any more. */
 void sw_unconfirmed_pass_day(struct sw_engine *e, sw_day oldest);
@@ -446,13 +446,13 @@ void sw_unconfirmed_pass_day(struct sw_engine *e, sw_day oldest);
 void sw_channel_begin(struct sw_engine *e, const struct sw_message_row *m);
 /* Reacts to a new delivery status of a message. Returns false if the message was lost but another
  * channel will be tried, so that its receiver may still be reached. */
-bool sw_channel_on_status(struct sw_engine *e, int64_t id, enum sw_fate status);
+bool sw_channel_on_status(struct sw_engine *e, int64_t id, enum sw_delivery_status status);
 
 /* ---- phones.c, owners.c --------------------------------------------------------------------- */
 
 /* Counts a new delivery status for a cadre's phone; `detail` is the carrier's explanation. If the
  * number turns bad, the unanswered alerts of its owner are passed on. */
-void sw_phone_on_status(struct sw_engine *e, uint32_t phone, enum sw_fate status,
+void sw_phone_on_status(struct sw_engine *e, uint32_t phone, enum sw_delivery_status status,
                         struct sw_str detail);
 /* Returns the delivery record of a phone, creating it if needed, which may move the others. */
 struct sw_phone *sw_phone_of(struct sw_engine *e, uint32_t phone);

@@ -63,7 +63,7 @@ bool sw_notice_drop_if_obsolete(struct sw_engine *e, struct sw_notice *n)
         return false;
     if (sw_case_at(e, n->index)->notified == n->to && n->waits != WAIT_OVERDUE)
         /* The cadre was not notified after all. */
-        sw_touch_case(e, n->index)->notified = SW_NONE;
+        sw_case_edit(e, n->index)->notified = SW_NONE;
     sw_notice_finish(e, n, STEP_NOT_SENT, why);
     sw_case_pass_over(e, n->index, n->to);
     return true;

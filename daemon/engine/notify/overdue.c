@@ -117,7 +117,7 @@ static void send_digest(struct sw_engine *e, uint32_t cadre, const struct sw_not
         /* Only named cases are linked to the message, so that a reply without a number cannot reach
          * a case that was merely counted. */
         if (i > 0 && i < named)
-            sw_record_also(e, n->index);
+            sw_message_add_case(e, n->index);
         if (n->waits == WAIT_OVERDUE)
             sw_notice_finish(e, n, STEP_SENT, SW_STR(""));
         /* The supervisor does not know of a case that was merely counted, so it will need no

@@ -88,7 +88,7 @@ void sw_owners_pass_day(struct sw_engine *e)
     if (!e->notify->owners_changed || e->ctx.backfill)
         return;
     e->notify->count_at = sw_zone_midnight(e->rules->schema->zone, e->today) + COUNTED_AT;
-    sw_wake_at(e, e->notify->count_at, SW_WAKE_PEOPLE, PEOPLE_COUNT);
+    sw_timer_set(e, e->notify->count_at, SW_TIMER_PEOPLE, PEOPLE_COUNT);
 }
 
 uint32_t sw_n_ownerless(const struct sw_engine *e)

@@ -70,4 +70,5 @@ static bool load_row(struct sw_engine *e, void *object, uint64_t which)
 }
 
 const struct sw_table sw_pause_table = {
-    TABLE("gateway_pause", KEPT_PAUSE, columns, 1, sizeof(struct sw_pause)), persist_row, load_row};
+    TABLE("gateway_pause", TABLE_PAUSE, columns, 1, sizeof(struct sw_pause)), persist_row,
+    load_row};

@@ -82,7 +82,7 @@ void sw_phones_plan(struct sw_engine *e)
         at = sw_zone_midnight(e->rules->schema->zone, day++) + LISTED_AT;
     } while (at <= e->now);
     e->notify->phones_at = at;
-    sw_wake_at(e, at, SW_WAKE_PHONES, 0);
+    sw_timer_set(e, at, SW_TIMER_PHONES, 0);
 }
 
 /* Passes on the unanswered alerts of every cadre with this phone, which has just turned bad. */
@@ -118,24 +118,24 @@ static void clear_failures(struct sw_phone *p)
         .phone = p->phone, .delivered = p->delivered, .answered = p->answered, .reached = true};
 }
 
-void sw_phone_on_status(struct sw_engine *e, uint32_t phone, enum sw_fate status,
+void sw_phone_on_status(struct sw_engine *e, uint32_t phone, enum sw_delivery_status status,
                         struct sw_str detail)
 {
     struct sw_phone *p;
-    bool arrived = status == SW_FATE_DELIVERED || status == SW_FATE_READ;
-    bool failed =
-        status == SW_FATE_FAILED || status == SW_FATE_REJECTED || status == SW_FATE_EXPIRED;
+    bool arrived = status == SW_DELIVERY_DELIVERED || status == SW_DELIVERY_READ;
+    bool failed = status == SW_DELIVERY_FAILED || status == SW_DELIVERY_REJECTED ||
+                  status == SW_DELIVERY_EXPIRED;
 
     if (!(arrived || failed) || sw_number_cadre(e, phone) == SW_NONE)
         return;
     p = sw_phone_of(e, phone);
-    sw_touch(e, KEPT_PHONE, phone);
+    sw_mark_dirty(e, TABLE_PHONE, phone);
     if (arrived) {
         p->delivered = e->now;
         clear_failures(p);
         return;
     }
-    if (status == SW_FATE_EXPIRED && p->reached)
+    if (status == SW_DELIVERY_EXPIRED && p->reached)
         /* An expired message counts against the number only if it has never been reached. */
         return;
     if (p->failures++ == 0)
@@ -154,11 +154,11 @@ void sw_phone_answered(struct sw_engine *e, uint32_t phone)
     struct sw_phone *p = sw_phone_of(e, phone);
 
     p->answered = e->now;
-    sw_touch(e, KEPT_PHONE, phone);
+    sw_mark_dirty(e, TABLE_PHONE, phone);
     clear_failures(p);
 }
 
-void sw_phones_follow(struct sw_engine *e)
+void sw_phones_prune(struct sw_engine *e)
 {
     struct sw_phone *at = e->notify->phones.at;
     uint32_t n = 0;
@@ -167,7 +167,7 @@ void sw_phones_follow(struct sw_engine *e)
         if (sw_number_cadre(e, at[i].phone) != SW_NONE)
             at[n++] = at[i];
         else
-            sw_touch(e, KEPT_PHONE, at[i].phone);
+            sw_mark_dirty(e, TABLE_PHONE, at[i].phone);
     }
     e->notify->phones.n = n;
 }
@@ -221,7 +221,7 @@ static bool report_dead_letters(struct sw_engine *e)
     uint32_t n = 0;
 
     for (uint32_t i = 0; i < e->notify->unconfirmed.n; i++) {
-        const struct sw_unsettled *u = &e->notify->unconfirmed.at[i];
+        const struct sw_unconfirmed *u = &e->notify->unconfirmed.at[i];
 
         n += sw_is_dead_letter(e, u) &&
              !sw_number_is_bad(e, sw_phone_find(e, sw_sent_at(e, u->id, 0)->phone));

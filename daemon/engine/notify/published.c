@@ -14,9 +14,9 @@
 /* Checks whether a step of this kind records the result of a visit. */
 static bool is_visit(struct sw_str kind)
 {
-    enum sw_step step = sw_step_called(kind);
+    enum sw_step step = sw_step_by_name(kind);
 
-    return step < SW_STEP_KINDS && sw_step_kinds[step].says >= SAYS_TRUE;
+    return step < SW_STEP_KINDS && sw_step_kinds[step].says >= RESPONSE_CONFIRMED;
 }
 
 static void put_rules(const struct sw_engine *e, uint32_t subject, struct sw_jw *w)

@@ -13,7 +13,7 @@
 /* Checks whether a "needs help" vote from this receiver would be enough to order a visit. */
 static bool vote_may_order_visit(const struct sw_engine *e, const struct sw_notice *n)
 {
-    return sw_voices_needed(e, n->index) - sw_voices(sw_case_at(e, n->index), VOICE_NEEDY) < 2;
+    return sw_votes_needed(e, n->index) - sw_vote_count(sw_case_at(e, n->index), VOTE_NEEDY) < 2;
 }
 
 /* At first a question is pressing only if its case is above the lowest level and has no "copes"
@@ -24,7 +24,7 @@ bool sw_question_is_pressing(const struct sw_engine *e, const struct sw_notice *
     const struct sw_case *c = sw_case_at(e, n->index);
 
     if (e->now - n->since < PATIENCE)
-        return c->level > 1 && sw_voices(c, VOICE_COPES) == 0;
+        return c->level > 1 && sw_vote_count(c, VOTE_COPES) == 0;
     return c->level > 1 || sw_is_area(c->subject) || vote_may_order_visit(e, n);
 }
 
@@ -140,7 +140,7 @@ static void ask(struct sw_engine *e, uint32_t cadre, struct sw_notice_bundle *q)
                  sw_question_text(e, index, n));
     for (size_t i = 0; i < n; i++) {
         if (i > 0)
-            sw_record_also(e, index[i]);
+            sw_message_add_case(e, index[i]);
         sw_notice_mark_dirty(e, chosen[i]);
         chosen[i]->rest_copes = n > 1 && says_rest_copes(e);
         sw_notice_finish(e, chosen[i], STEP_SENT, SW_STR(""));

@@ -12,7 +12,7 @@ enum { RECEIVERS_MAX = 48 };
  * same news twice. */
 struct fanout {
     struct sw_engine *e;
-    struct sw_telling is;
+    struct sw_notice_request is;
     /* The phones (as text ids) and chat groups (as TEAM_BIT | team) that have been notified. */
     uint32_t notified[RECEIVERS_MAX];
     size_t n;
@@ -123,7 +123,7 @@ void sw_pass_alert_on(struct sw_engine *e, uint32_t index, uint32_t cadre)
 
 void sw_pass_on(struct sw_engine *e, uint32_t index, enum sw_notice_kind kind, uint32_t cadre)
 {
-    struct fanout t = {.e = e, .is = sw_telling_of(e, index, kind)};
+    struct fanout t = {.e = e, .is = sw_notice_request_for(e, index, kind)};
 
     pass_on(&t, cadre);
 }
@@ -195,12 +195,12 @@ static void notify_route(struct fanout *t)
 {
     struct sw_engine *e = t->e;
     uint32_t index = t->is.index;
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
     const struct sw_route *r;
 
     c->route = sw_route_for(e, c);
     r = sw_route_of(e, c);
-    sw_settle_owner(e, index);
+    sw_assign_owner(e, index);
     if (e->ctx.backfill && c->owner != SW_NONE)
         sw_step(e, index, STEP_NOT_SENT, "补录历史数据，未发送");
     notify_cadre(t, c->acting);
@@ -253,10 +253,10 @@ static void notify_again(struct fanout *t)
         sw_alerts_uncount(e, t->is.index);
     for (uint32_t i = sw_case_at(e, t->is.index)->notices; i != SW_NONE; i = next) {
         uint32_t to = e->notify->notices.at[i].to;
-        const struct sw_asked *vote = sw_voice_of(sw_case_at(e, t->is.index), to);
+        const struct sw_asked *vote = sw_vote_of(sw_case_at(e, t->is.index), to);
 
         next = e->notify->notices.at[i].next;
-        if (vote != NULL && vote->answer > VOICE_LATE &&
+        if (vote != NULL && vote->answer > VOTE_LATE &&
             e->notify->notices.at[i].kind == NOTICE_QUESTION)
             continue; /* This informant has voted and was not sent on a visit. */
         if ((to & TEAM_BIT) != 0 || (sw_has_charge(e, sw_case_at(e, t->is.index), to) &&
@@ -279,19 +279,19 @@ static void relink_only(struct fanout *t)
  * Asking several people about one household counts as one alert. */
 static bool asks_again(const struct sw_engine *e, uint32_t i)
 {
-    const struct sw_telling *t = sw_notice_request_at(e, i);
+    const struct sw_notice_request *t = sw_notice_request_at(e, i);
 
     return i > 0 && t->kind == NOTICE_QUESTION && t[-1].kind == NOTICE_QUESTION &&
            t[-1].index == t->index;
 }
 
-void sw_tell_all(struct sw_engine *e)
+void sw_notify_take_requests(struct sw_engine *e)
 {
     static void (*const handlers[])(struct fanout * t) = {
-        [TELL_ALL] = notify_route,       [TELL_CADRE] = notify_one,
-        [TELL_ROLE] = notify_owner_role, [TELL_AREA] = notify_area,
-        [TELL_TOLD] = notify_again,      [TELL_NOBODY] = relink_only,
-        [TELL_ALERTED] = notify_alerted,
+        [NOTIFY_ALL] = notify_route,       [NOTIFY_CADRE] = notify_one,
+        [NOTIFY_ROLE] = notify_owner_role, [NOTIFY_AREA] = notify_area,
+        [NOTIFY_PREVIOUS] = notify_again,  [NOTIFY_NONE] = relink_only,
+        [NOTIFY_ALERTED] = notify_alerted,
     };
 
     for (uint32_t i = 0; sw_notice_request_at(e, i) != NULL; i++) {

@@ -4,7 +4,7 @@
  * case. The notices record which messages each of them was sent, and that decides. */
 #include "engine/notify/notify_internal.h"
 
-uint32_t sw_told_by_phone(const struct sw_engine *e, const struct sw_case *c, uint32_t phone)
+uint32_t sw_respondent_of_phone(const struct sw_engine *e, const struct sw_case *c, uint32_t phone)
 {
     const struct sw_notice *at = e->notify->notices.at;
     uint32_t first = SW_NONE;
@@ -22,15 +22,15 @@ uint32_t sw_told_by_phone(const struct sw_engine *e, const struct sw_case *c, ui
     return first;
 }
 
-const struct sw_asked *sw_voice_by_phone(const struct sw_engine *e, uint32_t index, uint32_t phone)
+const struct sw_asked *sw_vote_of_phone(const struct sw_engine *e, uint32_t index, uint32_t phone)
 {
     const struct sw_case *c = sw_case_at(e, index);
-    uint32_t cadre = c->vote[0].cadre == SW_NONE ? SW_NONE : sw_told_by_phone(e, c, phone);
-    const struct sw_asked *vote = sw_voice_of(c, cadre);
+    uint32_t cadre = c->vote[0].cadre == SW_NONE ? SW_NONE : sw_respondent_of_phone(e, c, phone);
+    const struct sw_asked *vote = sw_vote_of(c, cadre);
     const struct sw_notice *n = vote == NULL ? NULL : sw_notice_of(e, cadre, index);
 
     if (n == NULL || sw_case_is_asking(e, c) ||
-        (n->kind == NOTICE_QUESTION && vote->answer <= VOICE_LATE))
+        (n->kind == NOTICE_QUESTION && vote->answer <= VOTE_LATE))
         return vote;
     return n->sent == 0 && (n->kind == NOTICE_QUESTION || n->kind == NOTICE_WITHDRAWN ||
                             (n->kind == NOTICE_ALERT && n->waits != WAIT_FINISHED))
@@ -45,6 +45,6 @@ uint8_t sw_dialogue_stage(struct sw_engine *e, uint32_t cadre)
 
 void sw_dialogue_set_stage(struct sw_engine *e, uint32_t cadre, uint8_t stage)
 {
-    sw_touch(e, KEPT_RECEIVER, cadre);
+    sw_mark_dirty(e, TABLE_RECEIVER, cadre);
     sw_receiver_of(e, cadre)->dialogue_stage = stage;
 }

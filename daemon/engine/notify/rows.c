@@ -63,7 +63,7 @@ static bool load_notice(struct sw_engine *e, void *object, uint64_t which)
 }
 
 const struct sw_table sw_notice_table = {
-    TABLE("notice", KEPT_NOTICE, notice_columns, 1, sizeof(struct sw_notice)), persist_notice,
+    TABLE("notice", TABLE_NOTICE, notice_columns, 1, sizeof(struct sw_notice)), persist_notice,
     load_notice};
 
 /* ---- messages ------------------------------------------------------------------------------ */
@@ -96,7 +96,7 @@ static bool load_sent(struct sw_engine *e, void *object, uint64_t which)
 }
 
 const struct sw_table sw_sent_table = {
-    TABLE("sent", KEPT_SENT, sent_columns, 2, sizeof(struct sw_sent)), persist_sent, load_sent};
+    TABLE("sent", TABLE_SENT, sent_columns, 2, sizeof(struct sw_sent)), persist_sent, load_sent};
 
 /* ---- receivers and phones -------------------------------------------------------------------- */
 
@@ -134,7 +134,7 @@ static bool load_receiver(struct sw_engine *e, void *object, uint64_t which)
 }
 
 const struct sw_table sw_receiver_table = {
-    TABLE("receiver", KEPT_RECEIVER, receiver_columns, 1, sizeof(struct sw_receiver)),
+    TABLE("receiver", TABLE_RECEIVER, receiver_columns, 1, sizeof(struct sw_receiver)),
     persist_receiver, load_receiver};
 
 #define PHONE(name, m, is_) COLUMN(name, struct sw_phone, m, is_)
@@ -163,7 +163,7 @@ static bool load_phone(struct sw_engine *e, void *object, uint64_t which)
 }
 
 const struct sw_table sw_phone_table = {
-    TABLE("phone", KEPT_PHONE, phone_columns, 1, sizeof(struct sw_phone)), persist_phone,
+    TABLE("phone", TABLE_PHONE, phone_columns, 1, sizeof(struct sw_phone)), persist_phone,
     load_phone};
 
 /* ---- storms and silences ------------------------------------------------------------------- */
@@ -201,7 +201,7 @@ static bool load_storm(struct sw_engine *e, void *object, uint64_t which)
 }
 
 const struct sw_table sw_storm_table = {
-    TABLE("storm", KEPT_STORM, storm_columns, 1, sizeof(struct sw_storm)), persist_storm,
+    TABLE("storm", TABLE_STORM, storm_columns, 1, sizeof(struct sw_storm)), persist_storm,
     load_storm};
 
 #define SILENCE(name, m, is_) COLUMN(name, struct sw_silence, m, is_)
@@ -235,5 +235,5 @@ static bool load_silence(struct sw_engine *e, void *object, uint64_t which)
 }
 
 const struct sw_table sw_silence_table = {
-    TABLE("silence", KEPT_SILENCE, silence_columns, 1, sizeof(struct sw_silence)), persist_silence,
+    TABLE("silence", TABLE_SILENCE, silence_columns, 1, sizeof(struct sw_silence)), persist_silence,
     load_silence};

@@ -68,7 +68,7 @@ static bool hold_if_silenced(struct sw_engine *e, struct sw_notice *n)
     n->holder = silence;
     if (!sw_notice_has_held_sibling(e, n, WAIT_SILENCE))
         s->silenced++;
-    sw_touch(e, KEPT_SILENCE, silence);
+    sw_mark_dirty(e, TABLE_SILENCE, silence);
     sw_notice_wait(e, n, WAIT_SILENCE, sw_zone_midnight(e->rules->schema->zone, s->until + 1),
                    sw_arena_printf(&e->arena, "静默%u期内不发，到%s为止（%.*s：%.*s）", silence + 1,
                                    sw_date_format(s->until, day),
@@ -298,7 +298,7 @@ void sw_notice_fire(struct sw_engine *e, uint32_t i)
 
 void sw_notices_after_outage(struct sw_engine *e)
 {
-    sw_wake_at(e, e->notify->review_at, SW_WAKE_STORMS, 0);
+    sw_timer_set(e, e->notify->review_at, SW_TIMER_STORMS, 0);
     for (uint32_t i = 0; i < e->notify->fresh.n; i++) {
         struct sw_notice *n = &e->notify->notices.at[e->notify->fresh.at[i]];
 

@@ -86,10 +86,10 @@ void sw_record_message(struct sw_engine *e, uint32_t index, const struct sw_mess
         message_step(e, index, m);
     *SW_ADD(e->notify->sent) =
         (struct sw_sent){.id = sw_sent_id(m->id), .index = index, .phone = phone, .day = e->today};
-    sw_touch(e, KEPT_SENT, (uint64_t)sw_sent_id(m->id));
+    sw_mark_dirty(e, TABLE_SENT, (uint64_t)sw_sent_id(m->id));
 }
 
-void sw_record_also(struct sw_engine *e, uint32_t index)
+void sw_message_add_case(struct sw_engine *e, uint32_t index)
 {
     if (!e->ctx.backfill && e->ctx.fx->messages.n > 0)
         sw_record_message(e, index, &e->ctx.fx->messages.at[e->ctx.fx->messages.n - 1]);
@@ -112,7 +112,7 @@ const struct sw_sent *sw_sent_at(const struct sw_engine *e, int64_t id, uint32_t
     return sw_sent_of(e, id, i);
 }
 
-static void status_step(struct sw_engine *e, uint32_t index, const struct sw_fate_row *f,
+static void status_step(struct sw_engine *e, uint32_t index, const struct sw_delivery_status_row *f,
                         const char *label, struct sw_str by)
 {
     struct sw_buf out = {0};
@@ -133,22 +133,23 @@ static void status_step(struct sw_engine *e, uint32_t index, const struct sw_fat
 void sw_record_delivery_status(struct sw_engine *e, int64_t id, struct sw_str state,
                                struct sw_str detail, struct sw_str by)
 {
-    const struct sw_fate_kind *kind = &sw_fate_kinds[sw_fate_called(state)];
+    const struct sw_delivery_status_info *kind =
+        &sw_delivery_statuses[sw_delivery_status_parse(state)];
     struct sw_arena *a = &e->ctx.fx->arena;
-    const struct sw_fate_row f = {sw_sent_name(a, id), sw_arena_str(a, state),
-                                  sw_arena_str(a, detail), e->now};
+    const struct sw_delivery_status_row f = {sw_sent_name(a, id), sw_arena_str(a, state),
+                                             sw_arena_str(a, detail), e->now};
     struct sw_sent *s;
 
-    sw_touch(e, KEPT_SENT, (uint64_t)id);
+    sw_mark_dirty(e, TABLE_SENT, (uint64_t)id);
     for (uint32_t i = 0; (s = sw_sent_of(e, id, i)) != NULL; i++) {
         s->rank = kind->rank;
         if (s->index != SW_NONE)
             status_step(e, s->index, &f, kind->chinese, by);
     }
-    sw_fx_fate(e, &f);
+    sw_fx_delivery_status(e, &f);
 }
 
-void sw_record_pass_day(struct sw_engine *e)
+void sw_messages_pass_day(struct sw_engine *e)
 {
     uint32_t old = 0;
 

@@ -28,7 +28,7 @@ uint32_t sw_silence_of(const struct sw_engine *e, const struct sw_notice *n)
 
         if (s->ended != 0 || e->today > s->until || sw_notice_level(e, n) > s->level ||
             sw_level_is_urgent(e, sw_notice_level(e, n)) || n->kind == NOTICE_WITHDRAWN ||
-            (s->rule != SW_NONE && (n->rule == SW_NONE || sw_rule_called(e, s->rule) != n->rule)))
+            (s->rule != SW_NONE && (n->rule == SW_NONE || sw_rule_by_text(e, s->rule) != n->rule)))
             continue;
         if (concerns(e, s, sw_case_at(e, n->index)->subject))
             return i;
@@ -38,8 +38,8 @@ uint32_t sw_silence_of(const struct sw_engine *e, const struct sw_notice *n)
 
 /* ---- the breadth of a silence ---------------------------------------------------------------- */
 
-bool sw_silence_hushes(const struct sw_engine *e, const struct sw_silence *s, uint32_t rule,
-                       uint32_t household)
+bool sw_silence_matches(const struct sw_engine *e, const struct sw_silence *s, uint32_t rule,
+                        uint32_t household)
 {
     const struct sw_hit *hit;
 
@@ -51,7 +51,7 @@ bool sw_silence_hushes(const struct sw_engine *e, const struct sw_silence *s, ui
     return hit != NULL && sw_hit_counts(hit);
 }
 
-uint32_t sw_silence_of_all(const struct sw_engine *e, uint32_t rule)
+uint32_t sw_silence_population(const struct sw_engine *e, uint32_t rule)
 {
     uint32_t n = 0;
 
@@ -77,11 +77,11 @@ enum sw_refusal sw_silence_check(const struct sw_engine *e, const struct sw_sile
         return SW_REFUSED_CONFLICT;
     }
     for (uint32_t h = 0; h < sw_household_count(e); h++)
-        n += sw_silence_hushes(e, s, rule, h);
-    if (s->household == SW_NONE && share > 0 && n > share * sw_silence_of_all(e, rule)) {
+        n += sw_silence_matches(e, s, rule, h);
+    if (s->household == SW_NONE && share > 0 && n > share * sw_silence_population(e, rule)) {
         sw_fail(err, SW_EINVALID,
                 _("too broad: %u of %u households, and messages.yaml allows a share of %g"), n,
-                sw_silence_of_all(e, rule), share);
+                sw_silence_population(e, rule), share);
         return SW_REFUSED_CONFLICT;
     }
     return SW_ACCEPTED;
@@ -118,7 +118,7 @@ static enum sw_verdict add(struct sw_engine *e, const struct sw_envelope *env)
         s.rule = sw_intern_add(&e->registry.texts, e->rules->rule[rule].name);
     s.by = sw_intern_add(&e->registry.texts, sw_str_trim(sw_json_text(env->data, "by")));
     s.reason = sw_intern_add(&e->registry.texts, sw_str_trim(sw_json_text(env->data, "reason")));
-    sw_touch(e, KEPT_SILENCE, m->silences.n);
+    sw_mark_dirty(e, TABLE_SILENCE, m->silences.n);
     *SW_ADD(m->silences) = s;
     return SW_VERDICT_ACCEPTED;
 }
@@ -130,7 +130,7 @@ static void end(struct sw_engine *e, uint32_t number, struct sw_str by, struct s
     struct sw_silence *s = &m->silences.at[number];
     uint32_t last_case = SW_NONE;
 
-    sw_touch(e, KEPT_SILENCE, number);
+    sw_mark_dirty(e, TABLE_SILENCE, number);
     s->ended = e->now;
     s->ended_by = sw_intern_add(&e->registry.texts, by);
     for (uint32_t i = 0; i < m->notices.n; i++) {
@@ -155,8 +155,8 @@ enum sw_verdict sw_silence_apply(struct sw_engine *e, const struct sw_envelope *
 
     if (sw_str_is(env->type, SW_SILENCE_ADD))
         return add(e, env);
-    e->ctx.why =
-        sw_act_read(env, "silence", e->notify->silences.n, &number, &by, &reason, e->ctx.err);
+    e->ctx.why = sw_command_read_numbered(env, "silence", e->notify->silences.n, &number, &by,
+                                          &reason, e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     if (e->notify->silences.at[number].ended != 0 ||

@@ -74,7 +74,7 @@ bool sw_is_disaster(const struct sw_engine *e, uint32_t place, uint32_t rule)
 
 struct sw_str sw_storm_label(struct sw_engine *e, const struct sw_storm *s)
 {
-    uint32_t rule = sw_rule_called(e, s->rule);
+    uint32_t rule = sw_rule_by_text(e, s->rule);
     uint32_t of_tasks = sw_tasks_rule(e, s);
 
     if (of_tasks != SW_NONE)
@@ -114,7 +114,7 @@ static void hold(struct sw_engine *e, struct sw_notice *n, uint32_t rule)
     struct sw_storm *s = &e->notify->storms.at[number];
 
     n->holder = number;
-    sw_touch(e, KEPT_STORM, number);
+    sw_mark_dirty(e, TABLE_STORM, number);
     if (!sw_notice_has_held_sibling(e, n, WAIT_STORM)) {
         s->left++;
         s->held++;
@@ -256,7 +256,7 @@ static void dismiss(struct sw_engine *e, uint32_t index)
     size_t n;
     struct sw_hit *hits = sw_hits(e, c->subject, &n);
 
-    sw_touch_subject(e, c->subject);
+    sw_subject_mark_dirty(e, c->subject);
     for (size_t i = 0; i < n; i++) {
         if (sw_hit_counts(&hits[i]) && hits[i].since > last)
             hits[i].noted = SW_DAY_NEVER;
@@ -269,8 +269,8 @@ static void dismiss(struct sw_engine *e, uint32_t index)
  * closed, if the workflow allows that; otherwise its clock starts. */
 static void end_case(struct sw_engine *e, uint32_t index, bool discard)
 {
-    if (discard &&
-        e->rules->workflow->move[sw_case_at(e, index)->state][ON_DISCARDED].next != LIFE_REFUSED)
+    if (discard && e->rules->workflow->move[sw_case_at(e, index)->state][ON_DISCARDED].next !=
+                       WORKFLOW_REFUSED)
         sw_case_by_engine(e, index, ON_DISCARDED);
     else
         sw_clock_resume(e, index);
@@ -306,7 +306,7 @@ void sw_storm_leave(struct sw_engine *e, const struct sw_notice *n)
 
 static void hold_again(struct sw_engine *e, uint32_t number)
 {
-    sw_touch(e, KEPT_STORM, number);
+    sw_mark_dirty(e, TABLE_STORM, number);
     e->notify->storms.at[number].state = STORM_HELD;
     e->notify->storms.at[number].ended = 0;
     sw_storm_review_plan(e);
@@ -325,7 +325,7 @@ void sw_storms_end(struct sw_engine *e)
             continue;
         s->state = STORM_OVER;
         s->ended = e->now;
-        sw_touch(e, KEPT_STORM, i);
+        sw_mark_dirty(e, TABLE_STORM, i);
     }
     m->storm_shrank = false;
 }
@@ -402,7 +402,7 @@ static void discard_case(struct sw_engine *e, uint32_t index, uint32_t number)
         sw_notice_finish(e, &at[i], STEP_NOT_SENT, SW_STR(""));
         at[i].discarded = true;
     }
-    sw_touch(e, KEPT_STORM, number);
+    sw_mark_dirty(e, TABLE_STORM, number);
     e->notify->storms.at[number].discarded++;
     if (sw_case_at(e, index)->closed == SW_DAY_NEVER)
         dismiss(e, index);
@@ -469,9 +469,9 @@ void sw_storms_loaded(struct sw_engine *e)
 static void end_storm(struct sw_engine *e, uint32_t number, bool release)
 {
     struct sw_storm *s = &e->notify->storms.at[number];
-    uint32_t rule = sw_rule_called(e, s->rule);
+    uint32_t rule = sw_rule_by_text(e, s->rule);
 
-    sw_touch(e, KEPT_STORM, number);
+    sw_mark_dirty(e, TABLE_STORM, number);
     s->state = release ? STORM_RELEASED : STORM_DISCARDED;
     s->ended = e->now;
     if (release && (rule != SW_NONE || s->rule == SW_NONE) &&
@@ -492,10 +492,10 @@ static bool was_discarded(const struct sw_notice *n, uint32_t number)
  * more, or if the subject has had another case since. */
 static bool reopen(struct sw_engine *e, const struct sw_notice *first)
 {
-    const struct sw_life *l = e->rules->workflow;
+    const struct sw_workflow *l = e->rules->workflow;
     const struct sw_case *c = sw_case_at(e, first->index);
     const struct sw_subject *st = sw_subject_of(e, c->subject);
-    bool asks = first->kind == NOTICE_QUESTION && l->asking != LIFE_REFUSED;
+    bool asks = first->kind == NOTICE_QUESTION && l->asking != WORKFLOW_REFUSED;
     uint8_t state = asks ? l->asking : l->start;
 
     if (!sw_is_first(first->kind) || c->outcome != l->move[state][ON_DISCARDED].outcome ||
@@ -530,7 +530,7 @@ static void restore_case(struct sw_engine *e, const struct sw_notice *first, uin
         return;
     sw_notices_relink(e, index);
     if (sw_is_alert(first->kind))
-        sw_case_mark_told(e, index, first->kind == NOTICE_ALERT || first->kind == NOTICE_RISE);
+        sw_case_mark_notified(e, index, first->kind == NOTICE_ALERT || first->kind == NOTICE_RISE);
     note_decision(e, index, number, STEP_HELD, "撤回作废，重新扣住");
     sw_case_changed(e, index);
 }
@@ -559,7 +559,8 @@ enum sw_verdict sw_storm_apply(struct sw_engine *e, const struct sw_envelope *en
     struct sw_str reason;
     uint32_t number;
 
-    e->ctx.why = sw_act_read(env, "storm", e->notify->storms.n, &number, &by, &reason, e->ctx.err);
+    e->ctx.why = sw_command_read_numbered(env, "storm", e->notify->storms.n, &number, &by, &reason,
+                                          e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     s = &e->notify->storms.at[number];

@@ -42,7 +42,7 @@ void sw_storm_review_plan(struct sw_engine *e)
         at = next < at ? next : at;
     }
     m->review_at = at;
-    sw_wake_at(e, at, SW_WAKE_STORMS, 0);
+    sw_timer_set(e, at, SW_TIMER_STORMS, 0);
 }
 
 sw_time sw_storm_review_wanted(const struct sw_engine *e, uint32_t index)

@@ -52,7 +52,7 @@ static void set_new_state(struct sw_engine *e, struct sw_hit *hit, uint32_t subj
 {
     if (hit->task != TASK_NEW)
         return;
-    sw_touch_subject(e, subject);
+    sw_subject_mark_dirty(e, subject);
     hit->task = (uint8_t)to[hit->rule];
 }
 
@@ -75,7 +75,7 @@ static void hold(struct sw_engine *e, uint32_t rule, uint32_t n)
     uint32_t number = sw_storm_of(e, OF_TASKS + rule);
     struct sw_storm *s = &e->notify->storms.at[number];
 
-    sw_touch(e, KEPT_STORM, number);
+    sw_mark_dirty(e, TABLE_STORM, number);
     sw_alerts_edit(e, OF_TASKS + rule)->held += n;
     s->held += n;
     s->left += n;
@@ -141,7 +141,7 @@ static void end(struct sw_engine *e, struct sw_hit *hit, uint32_t subject, uint3
 {
     if (hit->rule != to[0] || hit->task != TASK_HELD)
         return;
-    sw_touch_subject(e, subject);
+    sw_subject_mark_dirty(e, subject);
     hit->task = (uint8_t)to[1];
 }
 
@@ -163,7 +163,7 @@ static void ask_again(struct sw_engine *e, struct sw_hit *hit, uint32_t subject,
 {
     if (hit->rule != of[0] || hit->task != TASK_NONE || hit->asked < (sw_day)of[1])
         return;
-    sw_touch_subject(e, subject);
+    sw_subject_mark_dirty(e, subject);
     hit->asked = 0;
 }
 

@@ -60,7 +60,7 @@ struct sw_str sw_rule_cause(struct sw_engine *e, uint32_t rule)
 static size_t count_of(struct sw_engine *e, const struct sw_case *c)
 {
     return sw_is_area(c->subject) ? sw_area_listed(e, sw_area_of(c->subject))
-                                  : (size_t)sw_voices(c, VOICE_NEEDY);
+                                  : (size_t)sw_vote_count(c, VOTE_NEEDY);
 }
 
 struct sw_str sw_until_words(struct sw_engine *e, sw_time due)
@@ -136,10 +136,10 @@ static uint32_t cause_of(const struct sw_engine *e, const struct sw_notice *n)
  * used, if the state still accepts the answer "needs help". */
 static struct sw_str menu(const struct sw_engine *e, const struct sw_case *c, bool is_news)
 {
-    const struct sw_life *l = e->rules->workflow;
+    const struct sw_workflow *l = e->rules->workflow;
     struct sw_str reply = l->state[c->state].reply;
 
-    return reply.n == 0 || (is_news && l->move[c->state][ON_NEEDS_HELP].next != LIFE_REFUSED)
+    return reply.n == 0 || (is_news && l->move[c->state][ON_NEEDS_HELP].next != WORKFLOW_REFUSED)
                ? e->rules->wording.text[TEXT_REPLY]
                : reply;
 }
@@ -170,7 +170,7 @@ static struct sw_str case_text(struct sw_engine *e, uint32_t index, const struct
         {"name", sw_masked_name(e, c->subject)},
         {"tail", tail_of(e, c->subject)},
         {"cause", a->cause == SW_NONE ? SW_STR("") : sw_rule_cause(e, a->cause)},
-        {"deadline", sw_deadline_words(e, c->subject, c->level)},
+        {"deadline", sw_deadline_text(e, c->subject, c->level)},
         {"case", sw_arena_printf(&e->arena, "%u", sw_case_number(e, index))},
         {"reply", menu(e, c, a->is_news)},
         {"left", sw_clock_left(e, index)},
@@ -227,7 +227,7 @@ struct sw_str sw_notice_sms(struct sw_engine *e, const struct sw_notice *n)
     if (n->kind == NOTICE_WITHDRAWN && c->cleared != SW_DAY_NEVER)
         /* The risk was real and has ended, so the message must not call it a mistake. */
         text = of_area ? TEXT_AREA_OVER : TEXT_OVER;
-    if (text == TEXT_ALERT && c->verdict_by == SW_NONE && sw_voices(c, VOICE_NEEDY) > 0)
+    if (text == TEXT_ALERT && c->verdict_by == SW_NONE && sw_vote_count(c, VOTE_NEEDY) > 0)
         text = TEXT_VISIT;
     return fitting(e, n->index, &a, e->rules->wording.text[text], NULL, 0);
 }
@@ -301,7 +301,7 @@ static struct sw_str event_text(struct sw_engine *e, const struct sw_notice *n)
     if (sw_is_area(c->subject))
         sw_jw_member_int(w, "households", (int64_t)count_of(e, c));
     put_causes(e, c->subject, w);
-    sw_jw_member(w, "deadline", sw_deadline_words(e, c->subject, c->level));
+    sw_jw_member(w, "deadline", sw_deadline_text(e, c->subject, c->level));
     if (c->due > 0)
         sw_put_time(e, w, "due", c->due);
     sw_jw_member(w, "text", sw_team_text(e, n, 1, sw_case_level(c)));
@@ -384,7 +384,7 @@ void sw_send_notice(struct sw_engine *e, const struct sw_notice *n)
 {
     const char *kind = sw_notice_kinds[n->kind];
 
-    if (n->kind == NOTICE_RECEIPT)
+    if (n->kind == NOTICE_CONFIRMATION)
         sw_confirmation_send(e, n->to);
     else if (n->index == SW_NONE)
         send_to(e, n->to, 0, kind, sw_str(n->text));
@@ -408,11 +408,11 @@ void sw_notify_team(struct sw_engine *e, uint32_t team, enum sw_notice_kind kind
     if (t->leader != SW_NONE)
         sw_notice_queue_text(e, t->leader, kind, text);
     if (t->gateway != SW_NONE)
-        sw_notice_queue_text(e, TEAM_BIT | team, kind, sw_webhook_worded(e, event, text));
+        sw_notice_queue_text(e, TEAM_BIT | team, kind, sw_webhook_add_text(e, event, text));
 }
 
-void sw_text_phone(struct sw_engine *e, struct sw_str phone, uint32_t index, const char *kind,
-                   struct sw_str body)
+void sw_send_to_phone(struct sw_engine *e, struct sw_str phone, uint32_t index, const char *kind,
+                      struct sw_str body)
 {
     send(e, index == SW_NONE ? 0 : sw_case_number(e, index), kind,
          e->rules->routing.channel[0].gateway, phone, sw_utf8_prefix(body, SMS_TWO),

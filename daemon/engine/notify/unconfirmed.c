@@ -11,17 +11,18 @@
  * the carrier. */
 enum { REPORT_WAIT_DAYS = 6 };
 
-static struct sw_unsettled *entry_of(const struct sw_engine *e, int64_t id)
+static struct sw_unconfirmed *entry_of(const struct sw_engine *e, int64_t id)
 {
     const struct sw_notify *m = e->notify;
-    size_t i = SW_FIRST(struct sw_unsettled, id, m->unconfirmed.at, m->unconfirmed.n, (uint64_t)id);
+    size_t i =
+        SW_FIRST(struct sw_unconfirmed, id, m->unconfirmed.at, m->unconfirmed.n, (uint64_t)id);
 
     return i < m->unconfirmed.n && m->unconfirmed.at[i].id == id ? &m->unconfirmed.at[i] : NULL;
 }
 
-struct sw_unsettled *sw_unconfirmed_find(const struct sw_engine *e, int64_t id)
+struct sw_unconfirmed *sw_unconfirmed_find(const struct sw_engine *e, int64_t id)
 {
-    struct sw_unsettled *u = entry_of(e, id);
+    struct sw_unconfirmed *u = entry_of(e, id);
 
     return u != NULL && u->course != COURSE_FINISHED ? u : NULL;
 }
@@ -33,16 +34,16 @@ static enum sw_case_stage stage_of(const struct sw_engine *e, uint32_t index)
     return sw_case_waits(e, sw_case_at(e, index)) ? CASE_UNANSWERED : CASE_ANSWERED;
 }
 
-struct sw_unsettled *sw_unconfirmed_add(struct sw_engine *e, const struct sw_message_row *m)
+struct sw_unconfirmed *sw_unconfirmed_add(struct sw_engine *e, const struct sw_message_row *m)
 {
-    struct sw_unsettled *u = SW_ADD(e->notify->unconfirmed);
+    struct sw_unconfirmed *u = SW_ADD(e->notify->unconfirmed);
 
-    *u = (struct sw_unsettled){.id = sw_sent_id(m->id),
-                               .made = m->created,
-                               .due = SW_TIME_NEVER,
-                               .body = sw_str_dup(m->body),
-                               .rank = m->rank,
-                               .stage = (uint8_t)stage_of(e, sw_case_find(e, m->number))};
+    *u = (struct sw_unconfirmed){.id = sw_sent_id(m->id),
+                                 .made = m->created,
+                                 .due = SW_TIME_NEVER,
+                                 .body = sw_str_dup(m->body),
+                                 .rank = m->rank,
+                                 .stage = (uint8_t)stage_of(e, sw_case_find(e, m->number))};
     u->kind = sw_intern_add(&e->notify->names, m->kind);
     u->gateway = sw_intern_add(&e->notify->names, m->gateway);
     return u;
@@ -58,13 +59,13 @@ static bool is_in_charge(const struct sw_engine *e, const struct sw_sent *s)
     return cadre != SW_NONE;
 }
 
-bool sw_unconfirmed_is_stale(const struct sw_engine *e, const struct sw_unsettled *u)
+bool sw_unconfirmed_is_stale(const struct sw_engine *e, const struct sw_unconfirmed *u)
 {
     const struct sw_sent *s = sw_sent_at(e, u->id, 0);
     const struct sw_phone *p = sw_phone_find(e, s->phone);
 
-    if (u->stage != CASE_UNANSWERED && s->rank > 0 && u->status <= SW_FATE_UNKNOWN && p != NULL &&
-        p->answered > u->made)
+    if (u->stage != CASE_UNANSWERED && s->rank > 0 && u->status <= SW_DELIVERY_UNKNOWN &&
+        p != NULL && p->answered > u->made)
         /* The phone has replied since, so only the report is missing. An unanswered alert is
          * excluded, because it needs an answer of its own. */
         return true;
@@ -77,7 +78,7 @@ bool sw_unconfirmed_is_stale(const struct sw_engine *e, const struct sw_unsettle
 
 /* ---- the timer ------------------------------------------------------------------------------- */
 
-sw_time sw_unsettled_wanted(const struct sw_engine *e, uint32_t index)
+sw_time sw_channel_wanted(const struct sw_engine *e, uint32_t index)
 {
     const struct sw_due *top = sw_heap_top(&e->notify->channel_due);
 
@@ -87,14 +88,14 @@ sw_time sw_unsettled_wanted(const struct sw_engine *e, uint32_t index)
 
 /* Adds a message's due time to the heap, and removes outdated entries from its top. One engine
  * timer serves the whole heap, because the messages change position in their array. */
-static void plan(struct sw_engine *e, const struct sw_unsettled *u)
+static void plan(struct sw_engine *e, const struct sw_unconfirmed *u)
 {
     const struct sw_due *top;
 
     if (u->due != SW_TIME_NEVER)
         sw_heap_push(&e->notify->channel_due, u->due, (uint64_t)u->id);
     while ((top = sw_heap_top(&e->notify->channel_due)) != NULL) {
-        const struct sw_unsettled *first = sw_unconfirmed_find(e, (int64_t)top->who);
+        const struct sw_unconfirmed *first = sw_unconfirmed_find(e, (int64_t)top->who);
 
         if (first != NULL && first->due == top->when)
             break;
@@ -102,12 +103,12 @@ static void plan(struct sw_engine *e, const struct sw_unsettled *u)
     }
 }
 
-void sw_unconfirmed_set(struct sw_engine *e, struct sw_unsettled *u, enum sw_course course,
+void sw_unconfirmed_set(struct sw_engine *e, struct sw_unconfirmed *u, enum sw_course course,
                         sw_time due)
 {
-    sw_time first = sw_unsettled_wanted(e, 0);
+    sw_time first = sw_channel_wanted(e, 0);
 
-    sw_touch(e, KEPT_UNSETTLED, (uint64_t)u->id);
+    sw_mark_dirty(e, TABLE_UNCONFIRMED, (uint64_t)u->id);
     u->course = (uint8_t)course;
     u->due = due;
     if (course == COURSE_FINISHED) {
@@ -117,11 +118,11 @@ void sw_unconfirmed_set(struct sw_engine *e, struct sw_unsettled *u, enum sw_cou
     if (course == COURSE_DEAD && e->notify->phones_at == SW_TIME_NEVER)
         sw_phones_plan(e);
     plan(e, u);
-    if (sw_unsettled_wanted(e, 0) != first)
-        sw_wake_at(e, sw_unsettled_wanted(e, 0), SW_WAKE_CHANNEL, 0);
+    if (sw_channel_wanted(e, 0) != first)
+        sw_timer_set(e, sw_channel_wanted(e, 0), SW_TIMER_CHANNEL, 0);
 }
 
-static bool is_over(const struct sw_engine *e, const struct sw_unsettled *u, sw_day oldest)
+static bool is_over(const struct sw_engine *e, const struct sw_unconfirmed *u, sw_day oldest)
 {
     const struct sw_sent *s = sw_sent_at(e, u->id, 0);
 
@@ -134,7 +135,7 @@ static bool is_over(const struct sw_engine *e, const struct sw_unsettled *u, sw_
 
 void sw_unconfirmed_pass_day(struct sw_engine *e, sw_day oldest)
 {
-    struct sw_unsettled *at = e->notify->unconfirmed.at;
+    struct sw_unconfirmed *at = e->notify->unconfirmed.at;
     uint32_t n = 0;
 
     /* Entries finished on earlier days have had their rows written and can go. Those that the
@@ -159,7 +160,7 @@ size_t sw_engine_dead_letters(const struct sw_engine *e)
     return n;
 }
 
-bool sw_is_dead_letter(const struct sw_engine *e, const struct sw_unsettled *u)
+bool sw_is_dead_letter(const struct sw_engine *e, const struct sw_unconfirmed *u)
 {
     return u->course == COURSE_DEAD && !sw_unconfirmed_is_stale(e, u);
 }
@@ -167,7 +168,7 @@ bool sw_is_dead_letter(const struct sw_engine *e, const struct sw_unsettled *u)
 /* ---- persisted rows -------------------------------------------------------------------------- */
 
 struct row {
-    struct sw_unsettled u;
+    struct sw_unconfirmed u;
     struct sw_str kind, gateway, body;
 };
 
@@ -183,16 +184,16 @@ static const struct sw_member columns[] = {
     THERE("created", struct row, u.made, IS_TIME),
     WORDS("course", struct row, u.course, courses),
     WORDS("case_stage", struct row, u.stage, stages),
-    WORDS("lost", struct row, u.status, sw_fate_words),
+    WORDS("lost", struct row, u.status, sw_delivery_status_names),
     COLUMN("channel_until", struct row, u.due, IS_TIME),
 };
 
 static void persist_row(struct sw_engine *e, uint64_t id)
 {
-    const struct sw_unsettled *u = entry_of(e, (int64_t)id);
+    const struct sw_unconfirmed *u = entry_of(e, (int64_t)id);
 
     SW_ASSERT(u != NULL);
-    sw_put_row(e, &sw_unsettled_table, &(struct row){.u = *u}, 0, false);
+    sw_put_row(e, &sw_unconfirmed_table, &(struct row){.u = *u}, 0, false);
 }
 
 static bool load_row(struct sw_engine *e, void *object, uint64_t which)
@@ -212,5 +213,5 @@ static bool load_row(struct sw_engine *e, void *object, uint64_t which)
     return true;
 }
 
-const struct sw_table sw_unsettled_table = {
-    TABLE("message", KEPT_UNSETTLED, columns, 1, sizeof(struct row)), persist_row, load_row};
+const struct sw_table sw_unconfirmed_table = {
+    TABLE("message", TABLE_UNCONFIRMED, columns, 1, sizeof(struct row)), persist_row, load_row};

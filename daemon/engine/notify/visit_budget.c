@@ -47,7 +47,7 @@ bool sw_visit_budget_take(struct sw_engine *e, uint32_t subject)
     if (used >= (uint32_t)e->rules->sending.visits_per_township)
         return false;
     *count = (struct sw_visit_count){.day = e->today, .n = used + 1};
-    sw_touch(e, KEPT_VISITS, township);
+    sw_mark_dirty(e, TABLE_VISITS, township);
     return true;
 }
 
@@ -81,5 +81,5 @@ static bool load_row(struct sw_engine *e, void *object, uint64_t township)
 }
 
 const struct sw_table sw_visit_count_table = {
-    TABLE("visit_count", KEPT_VISITS, columns, 1, sizeof(struct sw_visit_count)), persist_row,
+    TABLE("visit_count", TABLE_VISITS, columns, 1, sizeof(struct sw_visit_count)), persist_row,
     load_row};

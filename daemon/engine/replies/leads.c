@@ -30,8 +30,8 @@ static struct sw_str phone_of(const struct sw_engine *e, uint32_t cadre)
 static void respond(struct sw_engine *e, uint32_t cadre, enum sw_template wording,
                     const struct sw_pair *pairs, size_t n)
 {
-    sw_text_phone(e, phone_of(e, cadre), SW_NONE, "clarify",
-                  sw_fill(e, e->rules->wording.text[wording], pairs, n));
+    sw_send_to_phone(e, phone_of(e, cadre), SW_NONE, "clarify",
+                     sw_fill(e, e->rules->wording.text[wording], pairs, n));
 }
 
 static void respond_about(struct sw_engine *e, uint32_t cadre, enum sw_template wording,
@@ -98,7 +98,7 @@ static bool follow_report(struct sw_engine *e, uint32_t household, struct sw_str
 {
     uint32_t index;
 
-    sw_review(e, household, &(struct sw_occasion){.removal = NOT_GONE});
+    sw_review(e, household, &(struct sw_occasion){.removal = REMOVAL_NONE});
     index = sw_open_case(e, household);
     if (index != SW_NONE)
         sw_step_by(e, index, STEP_REPORTED, by, text);
@@ -144,7 +144,7 @@ bool sw_lead_confirm(struct sw_engine *e, uint32_t cadre, struct sw_str text, en
 {
     int explicit = count_confirmations(e, text);
     uint32_t i = explicit < 0 ? SW_NONE : newest_report(e, phone_of(e, cadre));
-    const struct sw_letter *u = i == SW_NONE ? NULL : &e->replies->unhandled.at[i];
+    const struct sw_unhandled_reply *u = i == SW_NONE ? NULL : &e->replies->unhandled.at[i];
     struct sw_mentions m = {.households = 0};
     struct sw_str report;
 
@@ -159,7 +159,7 @@ bool sw_lead_confirm(struct sw_engine *e, uint32_t cadre, struct sw_str text, en
         return true;
     }
     if (m.households == 1)
-        sw_decide(e, m.household, FAMILY_NAMED, 0, SW_STR(""));
+        sw_record_decision(e, m.household, FAMILY_NAMED, 0, SW_STR(""));
     if (m.households == 1 &&
         follow_report(e, m.household, sw_intern_text(&e->registry.cadre_id, cadre), report)) {
         sw_unhandled_remove(e, i);
@@ -205,9 +205,9 @@ struct report {
 static void record_report(struct sw_engine *e, const struct report *r)
 {
     if (r->is_lead && e->rules->decision[FAMILY_NAMED] != 0)
-        sw_decide(e, r->household, FAMILY_NAMED, 0, SW_STR(""));
+        sw_record_decision(e, r->household, FAMILY_NAMED, 0, SW_STR(""));
     else
-        sw_keep_report(e, r->household, r->stream, r->kind);
+        sw_record_self_report(e, r->household, r->stream, r->kind);
 }
 
 /* Checks whether the report would open a case, or restart a released one. The report is recorded
@@ -230,7 +230,7 @@ enum sw_verdict sw_reply_place(struct sw_engine *e, const struct sw_envelope *en
     struct sw_str kind = sw_json_text(env->data, "kind");
     uint32_t household = sw_registry_household(&e->registry, id);
     uint32_t i = sw_unhandled_of_command(e, env);
-    const struct sw_letter *u;
+    const struct sw_unhandled_reply *u;
     struct report report;
 
     if (i == SW_NONE)

@@ -397,7 +397,7 @@ static size_t take_count(struct scan *c, size_t at)
  * farmer cannot cope) or "卖菜的 1". */
 static bool ends_description(const struct scan *c, size_t at)
 {
-    const struct sw_life *workflow = c->e->rules->workflow;
+    const struct sw_workflow *workflow = c->e->rules->workflow;
 
     if (at == c->own_end || at < HAN || match(c, at - HAN, "他 她 家 户 真 是 好") > 0)
         return false;

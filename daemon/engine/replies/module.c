@@ -31,7 +31,7 @@ void sw_replies_fold(uint64_t *digest, const struct sw_engine *e)
 void sw_replies_persist_all(struct sw_engine *e)
 {
     for (uint32_t i = 0; i < e->replies->unhandled.n; i++)
-        sw_put_row(e, &sw_letter_table, &e->replies->unhandled.at[i], 0, false);
+        sw_put_row(e, &sw_unhandled_reply_table, &e->replies->unhandled.at[i], 0, false);
 }
 
 void sw_replies_clear(struct sw_engine *e)
@@ -49,7 +49,7 @@ uint32_t sw_n_unhandled(const struct sw_engine *e)
     return e->replies->unhandled.n;
 }
 
-const struct sw_letter *sw_unhandled_get(const struct sw_engine *e, uint32_t i)
+const struct sw_unhandled_reply *sw_unhandled_get(const struct sw_engine *e, uint32_t i)
 {
     return &e->replies->unhandled.at[i];
 }

@@ -29,14 +29,14 @@ static bool is_open_question(const struct sw_engine *e, uint32_t index)
            sw_case_at(e, index)->vote[0].cadre != SW_NONE;
 }
 
-/* Returns the case of the last open question that the phone was sent within VOICE_DAYS, or
+/* Returns the case of the last open question that the phone was sent within VOTE_DAYS, or
  * SW_NONE. */
 static uint32_t asked_lately(const struct sw_engine *e, uint32_t phone)
 {
     uint32_t n_sent;
     const struct sw_sent *sent = sw_sent_list(e, &n_sent);
 
-    for (uint32_t i = n_sent; i-- > 0 && e->today - sent[i].day <= VOICE_DAYS;) {
+    for (uint32_t i = n_sent; i-- > 0 && e->today - sent[i].day <= VOTE_DAYS;) {
         if (sent[i].phone == phone && is_open_question(e, sent[i].index))
             return sent[i].index;
     }
@@ -80,7 +80,7 @@ static uint32_t case_of(const struct sw_engine *e, uint32_t phone, uint32_t hous
         return SW_NONE;
     while (n > 0 && last[n - 1] != index)
         n--;
-    return n > 0 || (c->closed == SW_DAY_NEVER && sw_told_by_phone(e, c, phone) != SW_NONE)
+    return n > 0 || (c->closed == SW_DAY_NEVER && sw_respondent_of_phone(e, c, phone) != SW_NONE)
                ? index
                : SW_NONE;
 }
@@ -99,7 +99,7 @@ bool sw_engine_asks_for_names(const struct sw_engine *e, struct sw_str phone, st
     out->is_open = index[0] != SW_NONE;
     if (!out->is_open && sw_sent_last(e, out->phone, CASE_EVENTS, index) == 0)
         return false;
-    out->is_question = out->is_open || sw_voice_by_phone(e, index[0], out->phone) != NULL;
+    out->is_question = out->is_open || sw_vote_of_phone(e, index[0], out->phone) != NULL;
     if (!out->is_question && sw_is_area(sw_case_at(e, index[0])->subject))
         return false; /* The area may be a whole county, which has too many people to search. */
     number = sw_number_at(text, 0, sw_digits_at(text, 0));
@@ -161,8 +161,8 @@ static uint32_t count_called(const struct sw_engine *e, const struct sw_names_as
     return own > 0 ? own : n;
 }
 
-uint32_t sw_engine_put_called(const struct sw_engine *e, const struct sw_names_asked *asked,
-                              struct sw_str name, struct sw_str token, struct sw_buf *out)
+uint32_t sw_engine_replace_name(const struct sw_engine *e, const struct sw_names_asked *asked,
+                                struct sw_str name, struct sw_str token, struct sw_buf *out)
 {
     const struct sw_registry *r = &e->registry;
     uint32_t household = SW_NONE, index;
@@ -216,7 +216,7 @@ static uint32_t record_named(struct sw_engine *e, uint32_t area, struct sw_str t
         if (sw_has_word(rest, "没事 没问题 扛得住 不用") && !sw_has_word(rest, "其 别"))
             continue;
         if (household != SW_NONE)
-            sw_decide(e, household, FAMILY_NAMED, 0, SW_STR(""));
+            sw_record_decision(e, household, FAMILY_NAMED, 0, SW_STR(""));
         n += household != SW_NONE;
         *is_unclear |= household == SW_NONE;
     }
@@ -248,7 +248,8 @@ static bool has_stranger(struct sw_engine *e, struct sw_str text)
 bool sw_reply_names(struct sw_engine *e, uint32_t phone, struct sw_str text)
 {
     uint32_t index = text.n == 0 ? SW_NONE : question_to(e, phone, text);
-    uint32_t by = index == SW_NONE ? SW_NONE : sw_told_by_phone(e, sw_case_at(e, index), phone);
+    uint32_t by =
+        index == SW_NONE ? SW_NONE : sw_respondent_of_phone(e, sw_case_at(e, index), phone);
     struct sw_str number = sw_registry_text(&e->registry, phone);
     struct sw_pair count = {.name = "count"};
     uint32_t last[ANSWER_CASES_MAX];
@@ -270,12 +271,12 @@ bool sw_reply_names(struct sw_engine *e, uint32_t phone, struct sw_str text)
         sw_case_changed(e, index);
     }
     if (!is_unclear && !has_stranger(e, text)) {
-        sw_receipt_owe(e, by, index);
-        sw_receipts_ask(e, by);
+        sw_confirmation_owe(e, by, index);
+        sw_confirmation_queue(e, by);
     } else if (sw_unhandled_add(e, number, text, UNHANDLED_UNCLEAR) || n > 0) {
         count.value = sw_arena_printf(&e->arena, "%u", n);
-        sw_text_phone(e, number, index, "clarify",
-                      sw_case_text(e, index, e->rules->wording.text[TEXT_NAMES], &count, 1));
+        sw_send_to_phone(e, number, index, "clarify",
+                         sw_case_text(e, index, e->rules->wording.text[TEXT_NAMES], &count, 1));
     }
     return true;
 }

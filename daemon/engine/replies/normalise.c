@@ -154,7 +154,7 @@ static struct sw_str quoted_case(struct sw_str quoted)
 
 struct sw_str sw_unquoted(struct sw_arena *arena, const struct sw_ruleset *rs, struct sw_str s)
 {
-    const struct sw_life *l = rs->workflow;
+    const struct sw_workflow *l = rs->workflow;
     struct sw_str mark = sw_reply_normalise(arena, rs->wording.text[TEXT_SIGNATURE]);
 
     for (size_t i = 0; i <= l->n_states; i++) {

@@ -21,7 +21,7 @@ struct weighed {
     const struct sw_reply_token *digit; /* the first answer digit, or NULL */
     uint32_t words;                     /* a bit for each case event that the words clearly state */
     uint8_t last; /* the last of those events, other than an acknowledgement */
-    uint8_t hint; /* the event that weaker words suggest, or LIFE_MEANINGS */
+    uint8_t hint; /* the event that weaker words suggest, or WORKFLOW_MEANINGS */
     uint8_t reason;
     size_t rest;    /* the number of characters that belong to no known word */
     size_t between; /* the number of such characters since the first digit */
@@ -76,7 +76,7 @@ static void weigh_word(struct weighed *w, const struct sw_reply_token *p)
     if (p->means >= CASE_EVENTS)
         return;
     if (p->hint) {
-        w->hint = w->hint == LIFE_MEANINGS || p->means == ON_NOT_TRUE ? p->means : w->hint;
+        w->hint = w->hint == WORKFLOW_MEANINGS || p->means == ON_NOT_TRUE ? p->means : w->hint;
         return;
     }
     w->words |= BIT(p->means);
@@ -118,7 +118,7 @@ static bool is_name(const struct sw_reply_text *r, const struct sw_reply_token *
 static struct weighed weigh(const struct sw_reply_text *r, const struct sw_reply_token *from,
                             const struct sw_reply_token *end)
 {
-    struct weighed w = {.last = LIFE_MEANINGS, .hint = LIFE_MEANINGS};
+    struct weighed w = {.last = WORKFLOW_MEANINGS, .hint = WORKFLOW_MEANINGS};
     /* Set after the first line that has an answer. Unknown text on later lines is taken as a
      * signature. */
     bool below = false;
@@ -191,7 +191,7 @@ static void decide_words(const struct weighed *w, struct sw_reply_answer *answer
         answer->sure = true;
     } else if (w->words != 0) {
         answer->means = ON_ACKNOWLEDGED;
-    } else if (w->hint != LIFE_MEANINGS) {
+    } else if (w->hint != WORKFLOW_MEANINGS) {
         answer->means = w->hint;
         answer->sure = false;
     } else if (w->polite && !w->named && w->rest == 0 && !w->asked && !w->doubt) {
@@ -295,7 +295,7 @@ static void take_texts(const struct sw_reply_text *r, const struct sw_reply_toke
     if (!sw_has_content(answer->words) || (w->digit == NULL && w->rest < REASON_MIN) ||
         (answer->means == ON_NOT_TRUE && w->rest < REASON_MIN / 2 &&
          /* A short remark, as in "3 已核实" (3, checked), is no reason. */
-         (w->hint == LIFE_MEANINGS || w->hint == ON_NEEDS_HELP)))
+         (w->hint == WORKFLOW_MEANINGS || w->hint == ON_NEEDS_HELP)))
         answer->words = SW_STR("");
 }
 
@@ -303,7 +303,7 @@ static struct sw_reply_answer read_answer_of(const struct sw_reply_text *r,
                                              const struct sw_reply_token *from,
                                              const struct sw_reply_token *end)
 {
-    struct sw_reply_answer answer = {.means = LIFE_MEANINGS, .digit = NO_DIGIT};
+    struct sw_reply_answer answer = {.means = WORKFLOW_MEANINGS, .digit = NO_DIGIT};
     struct weighed w = weigh(r, from, end);
 
     if (w.digit != NULL)
@@ -311,7 +311,7 @@ static struct sw_reply_answer read_answer_of(const struct sw_reply_text *r,
     else
         decide_words(&w, &answer);
     /* A case number alone, as in "4699" or "4699 ?", asks which family the case is about. */
-    if (w.named && answer.means == LIFE_MEANINGS && w.rest == 0 && !w.doubt) {
+    if (w.named && answer.means == WORKFLOW_MEANINGS && w.rest == 0 && !w.doubt) {
         answer.means = WORDS_WHO;
         answer.bare = !w.asked;
     }
@@ -357,11 +357,11 @@ size_t sw_reply_parse(struct sw_arena *arena, const struct sw_ruleset *rs, struc
     sw_reply_tokenize(arena, &r);
     n = read_answers(&r, answer);
     if (n == 0)
-        answer[n++] = (struct sw_reply_answer){.means = LIFE_MEANINGS, .digit = NO_DIGIT};
+        answer[n++] = (struct sw_reply_answer){.means = WORKFLOW_MEANINGS, .digit = NO_DIGIT};
     return n;
 }
 
-struct sw_str sw_measure_named(const struct sw_life *workflow, struct sw_str words)
+struct sw_str sw_measure_named(const struct sw_workflow *workflow, struct sw_str words)
 {
     struct sw_str found = {NULL, 0};
 

@@ -13,7 +13,7 @@ struct sw_reply_answer {
     struct sw_str text; /* the piece of the normalised reply that holds this answer */
     /* the free text after the digit, or a reason in the sender's own words */
     struct sw_str words;
-    /* An enum sw_case_event, or WORDS_WHO for "which family is that?", or LIFE_MEANINGS if the
+    /* An enum sw_case_event, or WORDS_WHO for "which family is that?", or WORKFLOW_MEANINGS if the
      * answer was not understood. */
     uint8_t means;
     uint8_t digit;  /* the answer digit, or NO_DIGIT if the answer was given in words */
@@ -41,7 +41,7 @@ size_t sw_reply_parse(struct sw_arena *arena, const struct sw_ruleset *rs, struc
 bool sw_has_content(struct sw_str words);
 /* Returns the label of the one measure of the workflow that occurs in `words`. Returns `words`
  * itself if there is none or there are several. */
-struct sw_str sw_measure_named(const struct sw_life *workflow, struct sw_str words);
+struct sw_str sw_measure_named(const struct sw_workflow *workflow, struct sw_str words);
 
 /* ---- tokens.c -------------------------------------------------------------------------------- */
 
@@ -57,7 +57,7 @@ struct sw_reply_token {
 };
 
 struct sw_reply_text {
-    const struct sw_life *workflow;
+    const struct sw_workflow *workflow;
     sw_is_own_case_fn *is_own_case;
     const void *ctx;
     struct sw_str s;

@@ -16,7 +16,7 @@ static enum sw_verdict expects_reply(const struct sw_engine *e, struct sw_arena 
 
     if (sw_phone_read(from, phone) && sw_registry_phone(&e->registry, sw_str(phone)) != SW_NONE)
         return SW_VERDICT_ACCEPTED;
-    if (sw_veil_is_token(from) &&
+    if (sw_is_pseudonym(from) &&
         sw_unhandled_has_capacity(
             e, from, sw_classify_stranger(arena, e->rules, sw_json_text(reply, "text"))))
         return SW_VERDICT_ACCEPTED;
@@ -38,8 +38,8 @@ static enum sw_verdict refuse_unread(const struct sw_json *input, enum sw_refusa
     return SW_VERDICT_REJECTED;
 }
 
-enum sw_verdict sw_engine_expects(const struct sw_engine *e, enum sw_input_kind kind,
-                                  struct sw_str body, enum sw_refusal *why, struct sw_err *err)
+enum sw_verdict sw_engine_precheck(const struct sw_engine *e, enum sw_input_kind kind,
+                                   struct sw_str body, enum sw_refusal *why, struct sw_err *err)
 {
     enum sw_verdict verdict = SW_VERDICT_ACCEPTED;
     struct sw_arena arena = {0};
@@ -51,7 +51,7 @@ enum sw_verdict sw_engine_expects(const struct sw_engine *e, enum sw_input_kind 
         verdict = refuse_unread(v, why, err);
     else if (kind == SW_IN_REPLY)
         verdict = expects_reply(e, &arena, v, why, err);
-    else if (kind == SW_IN_FATE && sw_delivery_report_is_repeat(e, v))
+    else if (kind == SW_IN_DELIVERY_REPORT && sw_delivery_report_is_repeat(e, v))
         verdict = SW_VERDICT_DUPLICATE;
     sw_arena_free(&arena);
     return verdict;

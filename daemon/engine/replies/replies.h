@@ -25,12 +25,12 @@ enum sw_unhandled_reason {
 };
 
 /* The names of enum sw_unhandled_reason in rows and lists, ending with NULL. */
-extern const char *const sw_letter_words[];
+extern const char *const sw_unhandled_reason_names[];
 
 enum { UNHANDLED_CHARACTERS = 100 };
 
 /* An unhandled reply: a text message that a person has to read. */
-struct sw_letter {
+struct sw_unhandled_reply {
     sw_time at;
     uint32_t number; /* the N of reply/N in commands; increases with each listed reply */
     uint8_t why;     /* enum sw_unhandled_reason */
@@ -43,23 +43,23 @@ struct sw_letter {
  * has delivered the same message id recently, and refuses a body that is not JSON. */
 enum sw_verdict sw_reply_apply(struct sw_engine *e, const struct sw_input *in);
 /* Applies "reply.done", which takes a reply off the list. Refuses a reply that is not listed. */
-enum sw_verdict sw_letter_apply(struct sw_engine *e, const struct sw_envelope *env);
+enum sw_verdict sw_reply_done(struct sw_engine *e, const struct sw_envelope *env);
 /* Applies "reply.place": a listed reply becomes a report about the household that a clerk names,
  * and leaves the list. The command is refused, and changes nothing, if the reply, household or kind
  * is unknown, or if the report would leave the household without an active case. */
 enum sw_verdict sw_reply_place(struct sw_engine *e, const struct sw_envelope *env);
 /* Deletes unhandled replies after 30 days, except reports and calls for help. Call it daily. */
-void sw_letters_pass_day(struct sw_engine *e);
+void sw_unhandled_pass_day(struct sw_engine *e);
 /* Returns the number of unhandled replies. */
 uint32_t sw_n_unhandled(const struct sw_engine *e);
 /* Returns unhandled reply `i`, counting from the oldest. The pointer is valid until the list
  * changes. */
-const struct sw_letter *sw_unhandled_get(const struct sw_engine *e, uint32_t i);
+const struct sw_unhandled_reply *sw_unhandled_get(const struct sw_engine *e, uint32_t i);
 
 /* ---- the module's state, for the engine root (module.c) ------------------------------------- */
 
 /* The persisted table of unhandled replies. */
-extern const struct sw_table sw_letter_table;
+extern const struct sw_table sw_unhandled_reply_table;
 
 /* Returns an empty module. Free it with sw_replies_free(). */
 struct sw_replies *sw_replies_new(void);

@@ -11,9 +11,9 @@
 enum { REPLIES_REMEMBERED = 4096 };
 
 struct sw_replies {
-    SW_ROWS(struct sw_letter) unhandled; /* the oldest first */
-    uint32_t last_number;                /* the highest number given to an unhandled reply */
-    uint64_t dropped; /* replies lost to a full list since the daemon started; not persisted */
+    SW_ROWS(struct sw_unhandled_reply) unhandled; /* the oldest first */
+    uint32_t last_number; /* the highest number given to an unhandled reply */
+    uint64_t dropped;     /* replies lost to a full list since the daemon started; not persisted */
     uint64_t recent[REPLIES_REMEMBERED]; /* a ring of the keys of recent replies, to find repeats */
     uint32_t n_recent;                   /* the number of keys ever put into the ring */
 };
@@ -21,7 +21,7 @@ struct sw_replies {
 /* ---- unhandled.c ---------------------------------------------------------------------------- */
 
 /* Checks whether an unhandled reply is a cadre's report about another family. */
-static inline bool sw_unhandled_is_report(const struct sw_letter *u)
+static inline bool sw_unhandled_is_report(const struct sw_unhandled_reply *u)
 {
     return u->why == UNHANDLED_OTHER || u->why == UNHANDLED_LEAD;
 }

@@ -39,7 +39,7 @@ struct dialogue {
 
 static void respond(const struct dialogue *t, uint32_t index, struct sw_str text)
 {
-    sw_text_phone(t->e, sw_registry_text(&t->e->registry, t->phone), index, "clarify", text);
+    sw_send_to_phone(t->e, sw_registry_text(&t->e->registry, t->phone), index, "clarify", text);
 }
 
 static void note_stage(const struct dialogue *t, uint8_t stage)
@@ -81,11 +81,11 @@ static bool ask_again(const struct dialogue *t, uint32_t about)
     uint32_t n = about != SW_NONE ? 1 : sw_sent_last(t->e, t->phone, CASE_EVENTS, index);
 
     if (n == 0 || (about == SW_NONE ? !sw_owes_vote(t->e, index[0], t->phone)
-                                    : sw_voice_by_phone(t->e, about, t->phone) == NULL))
+                                    : sw_vote_of_phone(t->e, about, t->phone) == NULL))
         return false;
     respond(t, index[0], sw_question_text(t->e, index, n));
     for (uint32_t i = 1; i < n; i++)
-        sw_record_also(t->e, index[i]);
+        sw_message_add_case(t->e, index[i]);
     return true;
 }
 
@@ -117,7 +117,7 @@ static void ask_back(const struct dialogue *t, const struct sw_answerable *found
  * `event`. */
 static void note_asked(struct sw_engine *e, uint32_t index, uint32_t by, uint8_t event)
 {
-    struct sw_case *c = sw_touch_case(e, index);
+    struct sw_case *c = sw_case_edit(e, index);
 
     c->asked_of = by;
     c->asked = event;
@@ -131,7 +131,7 @@ static void ask_words(const struct dialogue *t, uint32_t index,
     struct sw_engine *e = t->e;
     const struct sw_case *c = sw_case_at(e, index);
     bool asked = c->asked_of == a->by && c->asked == a->event;
-    uint8_t digit = sw_life_digit(e->rules->workflow, (uint8_t)a->event);
+    uint8_t digit = sw_workflow_digit(e->rules->workflow, (uint8_t)a->event);
     struct sw_buf reasons = {0};
 
     sw_step_by(e, index, STEP_WORDS_MISSING, sw_intern_text(&e->registry.cadre_id, a->by), a->text);
@@ -141,7 +141,7 @@ static void ask_words(const struct dialogue *t, uint32_t index,
     if (asked)
         return;
     if (a->event == ON_NOT_TRUE)
-        sw_life_reasons_put(e->rules->workflow, digit, &reasons);
+        sw_workflow_reasons_put(e->rules->workflow, digit, &reasons);
     if (reasons.n > 0)
         text_about(t, TEXT_WHY, index, "reasons", sw_buf_move(&reasons, &e->arena));
     else
@@ -183,7 +183,7 @@ static bool fill_in(const struct dialogue *t, uint32_t owed, struct sw_reply_ans
     if (answer->digit < NO_DIGIT)
         return answer->means == c->asked && (answer->reason > 0 || answer->words.n > 0);
     bare.event = (enum sw_case_event)c->asked;
-    if (!sw_case_wants_words(t->e, owed, &bare)) {
+    if (!sw_case_needs_detail(t->e, owed, &bare)) {
         if (answer->means != ON_ACKNOWLEDGED || !answer->yes || stage_of(t) != DIALOGUE_OFFERED)
             return false;
     } else if (answer->doubt || answer->means == WORDS_WHO || !sw_has_content(answer->text) ||
@@ -204,17 +204,17 @@ static bool fill_in(const struct dialogue *t, uint32_t owed, struct sw_reply_ans
 static bool offer(const struct dialogue *t, uint32_t index, const struct sw_reply_answer *answer)
 {
     struct sw_engine *e = t->e;
-    const struct sw_life *l = e->rules->workflow;
-    uint32_t by = sw_told_by_phone(e, sw_case_at(e, index), t->phone);
+    const struct sw_workflow *l = e->rules->workflow;
+    uint32_t by = sw_respondent_of_phone(e, sw_case_at(e, index), t->phone);
     struct sw_act bare = {
         .event = (enum sw_case_event)answer->means, .by = by, .text = answer->text};
-    uint8_t digit = sw_life_digit(l, answer->means);
+    uint8_t digit = sw_workflow_digit(l, answer->means);
 
     if (answer->means >= CASE_EVENTS || digit == NO_DIGIT || stage_of(t) >= DIALOGUE_OFFERED ||
-        sw_voice_by_phone(e, index, t->phone) != NULL ||
-        l->move[sw_case_at(e, index)->state][answer->means].next == LIFE_REFUSED)
+        sw_vote_of_phone(e, index, t->phone) != NULL ||
+        l->move[sw_case_at(e, index)->state][answer->means].next == WORKFLOW_REFUSED)
         return false;
-    if (sw_case_wants_words(e, index, &bare)) {
+    if (sw_case_needs_detail(e, index, &bare)) {
         ask_words(t, index, &(struct sw_reply_answer){.sure = false}, &bare);
     } else {
         sw_step_by(e, index, STEP_UNCLEAR, sw_intern_text(&e->registry.cadre_id, by), answer->text);
@@ -232,28 +232,28 @@ static void apply_answer(const struct dialogue *t, uint32_t index,
 {
     struct sw_engine *e = t->e;
     struct sw_act a = {.event = (enum sw_case_event)answer->means,
-                       .by = sw_told_by_phone(e, sw_case_at(e, index), t->phone),
+                       .by = sw_respondent_of_phone(e, sw_case_at(e, index), t->phone),
                        .text = answer->text,
                        .reason = answer->words,
                        .reason_digit = answer->reason,
-                       .is_voice = sw_reply_is_vote(e, index, t->phone, answer->text),
+                       .is_vote = sw_reply_is_vote(e, index, t->phone, answer->text),
                        .measure = sw_measure_named(e->rules->workflow, answer->words)};
     struct sw_str why;
     uint8_t state;
 
     if (answer->means == ON_ACKNOWLEDGED && answer->digit == NO_DIGIT &&
-        (a.is_voice || !e->rules->workflow->state[sw_case_at(e, index)->state].waits))
+        (a.is_vote || !e->rules->workflow->state[sw_case_at(e, index)->state].waits))
         return; /* The reply is only a thank-you. */
-    if (sw_case_wants_words(e, index, &a)) {
+    if (sw_case_needs_detail(e, index, &a)) {
         ask_words(t, index, answer, &a);
         return;
     }
     state = sw_case_at(e, index)->state;
     why = sw_case_act(e, index, &a);
     if (why.n == 0 &&
-        (answer->means != ON_ACKNOWLEDGED || a.is_voice ||
-         (sw_case_at(e, index)->state != state && e->rules->sending.receipts == RECEIPTS_ALL)))
-        sw_receipt_owe(e, a.by, index);
+        (answer->means != ON_ACKNOWLEDGED || a.is_vote ||
+         (sw_case_at(e, index)->state != state && e->rules->sending.receipts == CONFIRMATIONS_ALL)))
+        sw_confirmation_owe(e, a.by, index);
     if (why.n > 0 && stage_of(t) < DIALOGUE_PASSED_ON)
         text_about(t, TEXT_REFUSED, index, "why", why);
     if (why.n > 0)
@@ -277,8 +277,8 @@ static void apply_to_all(const struct dialogue *t, const uint32_t *index, uint32
 
     for (uint32_t i = 0; i < n; i++) {
         const struct sw_act a = {.event = (enum sw_case_event)answer->means,
-                                 .by = sw_told_by_phone(e, sw_case_at(e, index[i]), t->phone),
-                                 .is_voice = sw_reply_is_vote(e, index[i], t->phone, answer->text),
+                                 .by = sw_respondent_of_phone(e, sw_case_at(e, index[i]), t->phone),
+                                 .is_vote = sw_reply_is_vote(e, index[i], t->phone, answer->text),
                                  .is_bulk = n > 1 || answer->to > answer->from};
 
         if (!sw_is_bulk_denial(e, index[i], &a)) {
@@ -392,7 +392,7 @@ static struct sw_str with_numbers(const struct dialogue *t, const struct sw_ment
     for (uint32_t i = 0; i < n; i++)
         index[i] = found.index[i];
     for (uint32_t i = sw_sent_last(e, t->phone, CASE_EVENTS, last); i-- > 0;) {
-        if (sw_voice_by_phone(e, last[i], t->phone) != NULL &&
+        if (sw_vote_of_phone(e, last[i], t->phone) != NULL &&
             !sw_case_is_asking(e, sw_case_at(e, last[i])))
             /* The informant does not know that the case has been decided. */
             index[n++] = last[i];
@@ -512,7 +512,7 @@ static void handle(const struct dialogue *t)
         handle_answer(t, &answer[i]);
     }
     for (uint32_t i = t->cadre; i != SW_NONE; i = t->e->registry.cadre[i].next_same_phone)
-        sw_receipts_ask(t->e, i);
+        sw_confirmation_queue(t->e, i);
 }
 
 /* Checks whether the gateway has delivered a reply with this id recently, and remembers the id. A

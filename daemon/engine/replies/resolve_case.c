@@ -23,10 +23,10 @@ static bool was_notified(const struct sw_engine *e, const struct sw_case *c, uin
 /* Checks whether the case is waiting for an answer from this phone. */
 static bool is_waiting(const struct sw_engine *e, const struct sw_case *c, uint32_t phone)
 {
-    const struct sw_life_state *st = &e->rules->workflow->state[c->state];
+    const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
     uint32_t index = sw_case_find(e, c->number);
 
-    if (sw_voice_by_phone(e, index, phone) != NULL)
+    if (sw_vote_of_phone(e, index, phone) != NULL)
         return sw_owes_vote(e, index, phone);
     return (st->waits && c->state != e->rules->workflow->confirming) ||
            (st->asks && c->acting != SW_NONE && e->registry.cadre[c->acting].phone == phone);
@@ -45,11 +45,11 @@ struct sw_answerable sw_find_answerable(struct sw_engine *e, uint32_t phone)
             const struct sw_case *c = index == SW_NONE ? NULL : sw_case_at(e, index);
             bool waits;
 
-            if (c == NULL || c->closed != SW_DAY_NEVER || sw_told_by_phone(e, c, phone) != cadre ||
-                !was_notified(e, c, phone))
+            if (c == NULL || c->closed != SW_DAY_NEVER ||
+                sw_respondent_of_phone(e, c, phone) != cadre || !was_notified(e, c, phone))
                 continue;
             waits = is_waiting(e, c, phone);
-            if (!sw_case_is_asking(e, c) && sw_voice_by_phone(e, index, phone) != NULL)
+            if (!sw_case_is_asking(e, c) && sw_vote_of_phone(e, index, phone) != NULL)
                 /* The questions are over, and the case is now another person's job. */
                 continue;
             sw_heap_push(&order, !waits, UINT32_MAX - index);
@@ -70,7 +70,7 @@ uint32_t sw_case_of_phone(const struct sw_engine *e, int64_t number, uint32_t ph
 
     if (index == SW_NONE)
         return SW_NONE;
-    return sw_told_by_phone(e, sw_case_at(e, index), phone) == SW_NONE ? SW_NONE : index;
+    return sw_respondent_of_phone(e, sw_case_at(e, index), phone) == SW_NONE ? SW_NONE : index;
 }
 
 /* Checks whether an answer reports the result of a first visit, which ends the wait for one. */
@@ -87,9 +87,9 @@ static bool may_answer(const struct sw_engine *e, uint32_t index, uint32_t phone
 {
     const struct sw_case *c = sw_case_at(e, index);
 
-    return sw_told_by_phone(e, c, phone) != SW_NONE &&
+    return sw_respondent_of_phone(e, c, phone) != SW_NONE &&
            (c->closed == SW_DAY_NEVER ||
-            (e->today - c->closed <= VOICE_DAYS && sw_voice_by_phone(e, index, phone) != NULL) ||
+            (e->today - c->closed <= VOTE_DAYS && sw_vote_of_phone(e, index, phone) != NULL) ||
             (is_visit_result(event) && sw_case_is_fresh(e, c) &&
              e->registry.cadre[c->verdict_by].phone == phone));
 }
@@ -132,7 +132,7 @@ static bool are_asked(const struct sw_engine *e, uint32_t phone, const uint32_t 
 {
     uint32_t i = 0;
 
-    while (i < n && sw_voice_by_phone(e, index[i], phone) != NULL)
+    while (i < n && sw_vote_of_phone(e, index[i], phone) != NULL)
         i++;
     return i == n;
 }

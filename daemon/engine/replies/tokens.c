@@ -63,7 +63,7 @@ static bool stands_alone(struct sw_str s, size_t at, size_t end)
 
 /* Checks whether a match at `at` counts as the word `w`. A word of one character usually counts
  * only if it stands alone: "好" (good) does, but not in "好多" (many). */
-static bool is_whole(struct sw_str s, size_t at, const struct sw_life_word *w)
+static bool is_whole(struct sw_str s, size_t at, const struct sw_workflow_keyword *w)
 {
     size_t end = at + w->text.n;
 
@@ -74,13 +74,13 @@ static bool is_whole(struct sw_str s, size_t at, const struct sw_life_word *w)
 }
 
 /* Returns the longest word of the table that begins at `at`, or NULL. */
-static const struct sw_life_word *word_at(const struct sw_reply_text *r, size_t at)
+static const struct sw_workflow_keyword *word_at(const struct sw_reply_text *r, size_t at)
 {
     struct sw_str rest = sw_str_sub(r->s, at, r->s.n);
-    const struct sw_life_word *best = NULL;
+    const struct sw_workflow_keyword *best = NULL;
 
     for (size_t i = 0; i < r->workflow->n_words; i++) {
-        const struct sw_life_word *w = &r->workflow->word[i];
+        const struct sw_workflow_keyword *w = &r->workflow->word[i];
 
         if ((best == NULL || w->text.n > best->text.n) && sw_str_starts(rest, w->text) &&
             is_whole(r->s, at, w))
@@ -115,7 +115,7 @@ static bool is_denied(struct sw_str s, size_t at)
     return false;
 }
 
-static void add_word(struct sw_reply_text *r, size_t at, const struct sw_life_word *w)
+static void add_word(struct sw_reply_text *r, size_t at, const struct sw_workflow_keyword *w)
 {
     struct sw_reply_token p = {.kind = WORD,
                                .means = w->means,
@@ -140,7 +140,7 @@ static bool is_counted(const struct sw_reply_text *r, size_t end)
 {
     static const char units[] = "个人口户家天日月年号元块万千百亿斤亩次回点岁名位间头只季周星小时分"
                                 "秒组队楼社度届级层床套辆期米平多几来余类种项条%";
-    const struct sw_life_word *w = end < r->s.n ? word_at(r, end) : NULL;
+    const struct sw_workflow_keyword *w = end < r->s.n ? word_at(r, end) : NULL;
     struct sw_str rest = sw_str_sub(r->s, end, r->s.n);
 
     if (w != NULL && w->means != WORDS_POLITE && sw_utf8_length(w->text) > 1)
@@ -172,7 +172,7 @@ static size_t figure_at(const struct sw_reply_text *r, size_t at)
 
 /* Fills *p if the number is an answer digit such as "1", or "not true" with a listed reason such as
  * "31". Returns false otherwise. */
-static bool read_answer(const struct sw_life *l, int64_t number, size_t digits,
+static bool read_answer(const struct sw_workflow *l, int64_t number, size_t digits,
                         struct sw_reply_token *p)
 {
     int64_t digit = digits == 2 ? number / 10 : number;
@@ -335,7 +335,7 @@ static bool add_numeral(struct sw_reply_text *r, size_t at)
 static size_t add_token(struct sw_reply_text *r, size_t at)
 {
     size_t n = sw_digits_at(r->s, at);
-    const struct sw_life_word *w = n > 0 ? NULL : word_at(r, at);
+    const struct sw_workflow_keyword *w = n > 0 ? NULL : word_at(r, at);
     size_t end = at;
 
     if (n > 2)

@@ -12,8 +12,8 @@
 
 enum { UNHANDLED_DAYS = 30 };
 
-const char *const sw_letter_words[] = {"unclear", "refused", "other_family", "lead", "stranger",
-                                       "help",    NULL};
+const char *const sw_unhandled_reason_names[] = {
+    "unclear", "refused", "other_family", "lead", "stranger", "help", NULL};
 
 /* The limits for one kind of reply, in total and per phone. At a limit the oldest reply is dropped
  * if the matching `replaces` flag is set; otherwise the new one is refused. */
@@ -30,9 +30,9 @@ static const struct quota *const quota_of[] = {
 
 void sw_unhandled_remove(struct sw_engine *e, uint32_t position)
 {
-    struct sw_letter *u = &e->replies->unhandled.at[position];
+    struct sw_unhandled_reply *u = &e->replies->unhandled.at[position];
 
-    sw_put_row(e, &sw_letter_table, u, 0, true);
+    sw_put_row(e, &sw_unhandled_reply_table, u, 0, true);
     memmove(u, u + 1, (--e->replies->unhandled.n - position) * sizeof(*u));
 }
 
@@ -79,7 +79,7 @@ bool sw_unhandled_has_capacity(const struct sw_engine *e, struct sw_str phone,
 bool sw_unhandled_add(struct sw_engine *e, struct sw_str phone, struct sw_str text,
                       enum sw_unhandled_reason why)
 {
-    struct sw_letter u = {.at = e->now, .why = (uint8_t)why};
+    struct sw_unhandled_reply u = {.at = e->now, .why = (uint8_t)why};
     struct sw_str begin = sw_utf8_prefix(text, UNHANDLED_CHARACTERS);
     uint32_t replaced;
     bool fits = fits_quota(e, phone, quota_of[why], &replaced);
@@ -93,7 +93,7 @@ bool sw_unhandled_add(struct sw_engine *e, struct sw_str phone, struct sw_str te
     sw_utf8_copy(u.phone, sizeof(u.phone), phone);
     snprintf(u.text, sizeof(u.text), "%.*s", SW_STR_ARG(begin));
     *SW_ADD(e->replies->unhandled) = u;
-    sw_touch(e, KEPT_LETTER, u.number);
+    sw_mark_dirty(e, TABLE_UNHANDLED_REPLY, u.number);
     return true;
 }
 
@@ -116,7 +116,7 @@ void sw_unhandled_resolve(struct sw_engine *e, struct sw_str phone)
     }
 }
 
-void sw_letters_pass_day(struct sw_engine *e)
+void sw_unhandled_pass_day(struct sw_engine *e)
 {
     for (uint32_t i = e->replies->unhandled.n; i-- > 0;) {
         if (quota_of[e->replies->unhandled.at[i].why]->expires &&
@@ -132,7 +132,8 @@ uint32_t sw_unhandled_of_command(struct sw_engine *e, const struct sw_envelope *
     struct sw_str reason;
     uint32_t number;
 
-    e->ctx.why = sw_act_read(env, "reply", UINT32_MAX, &number, &by, &reason, e->ctx.err);
+    e->ctx.why =
+        sw_command_read_numbered(env, "reply", UINT32_MAX, &number, &by, &reason, e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_NONE;
     for (uint32_t i = 0; i < e->replies->unhandled.n; i++) {
@@ -144,7 +145,7 @@ uint32_t sw_unhandled_of_command(struct sw_engine *e, const struct sw_envelope *
     return SW_NONE;
 }
 
-enum sw_verdict sw_letter_apply(struct sw_engine *e, const struct sw_envelope *env)
+enum sw_verdict sw_reply_done(struct sw_engine *e, const struct sw_envelope *env)
 {
     uint32_t i = sw_unhandled_of_command(e, env);
 
@@ -161,29 +162,30 @@ struct sw_reply_counts sw_engine_replies(const struct sw_engine *e)
 
 /* ---- persisted rows -------------------------------------------------------------------------- */
 
-#define REPLY(name, m, is_) COLUMN(name, struct sw_letter, m, is_)
+#define REPLY(name, m, is_) COLUMN(name, struct sw_unhandled_reply, m, is_)
 static const struct sw_member columns[] = {
     REPLY("number", number, IS_INT),
     REPLY("at", at, IS_TIME),
     REPLY("phone", phone, IS_CHARS),
     REPLY("text", text, IS_CHARS),
-    WORDS("why", struct sw_letter, why, sw_letter_words),
+    WORDS("why", struct sw_unhandled_reply, why, sw_unhandled_reason_names),
 };
 
 static void persist_row(struct sw_engine *e, uint64_t number)
 {
     for (uint32_t i = 0; i < e->replies->unhandled.n; i++) {
         if (e->replies->unhandled.at[i].number == number)
-            sw_put_row(e, &sw_letter_table, &e->replies->unhandled.at[i], 0, false);
+            sw_put_row(e, &sw_unhandled_reply_table, &e->replies->unhandled.at[i], 0, false);
     }
 }
 
 static bool load_row(struct sw_engine *e, void *object, uint64_t which)
 {
     (void)which;
-    *SW_ADD(e->replies->unhandled) = *(const struct sw_letter *)object;
+    *SW_ADD(e->replies->unhandled) = *(const struct sw_unhandled_reply *)object;
     return true;
 }
 
-const struct sw_table sw_letter_table = {
-    TABLE("letter", KEPT_LETTER, columns, 1, sizeof(struct sw_letter)), persist_row, load_row};
+const struct sw_table sw_unhandled_reply_table = {
+    TABLE("letter", TABLE_UNHANDLED_REPLY, columns, 1, sizeof(struct sw_unhandled_reply)),
+    persist_row, load_row};

@@ -15,18 +15,18 @@
 
 bool sw_owes_vote(const struct sw_engine *e, uint32_t index, uint32_t phone)
 {
-    const struct sw_asked *vote = sw_voice_by_phone(e, index, phone);
+    const struct sw_asked *vote = sw_vote_of_phone(e, index, phone);
 
-    return vote != NULL && vote->answer <= VOICE_LATE;
+    return vote != NULL && vote->answer <= VOTE_LATE;
 }
 
 bool sw_reply_is_vote(const struct sw_engine *e, uint32_t index, uint32_t phone, struct sw_str text)
 {
     const struct sw_case *c = sw_case_at(e, index);
 
-    return sw_voice_by_phone(e, index, phone) != NULL ||
-           (sw_voice_of(c, sw_told_by_phone(e, c, phone)) != NULL && c->verdict == VERDICT_NONE &&
-            e->now - c->alerted_at < 86400 * SW_SECOND &&
+    return sw_vote_of_phone(e, index, phone) != NULL ||
+           (sw_vote_of(c, sw_respondent_of_phone(e, c, phone)) != NULL &&
+            c->verdict == VERDICT_NONE && e->now - c->alerted_at < 86400 * SW_SECOND &&
             sw_has_word(text, "扛得住 扛不住 抗得住 抗不住") &&
             !sw_has_word(text, "去过 去了 看过 看了 入户"));
 }
@@ -46,7 +46,7 @@ uint32_t sw_question_owed(const struct sw_engine *e, uint32_t phone, uint32_t *i
 {
     uint32_t n_sent;
     const struct sw_sent *sent = sw_sent_list(e, &n_sent);
-    for (uint32_t i = n_sent; i-- > 0 && e->today - sent[i].day <= VOICE_DAYS;) {
+    for (uint32_t i = n_sent; i-- > 0 && e->today - sent[i].day <= VOTE_DAYS;) {
         const struct sw_sent *m = &sent[i];
 
         if (m->phone == phone && m->index != SW_NONE && sw_owes_vote(e, m->index, phone))
@@ -66,7 +66,7 @@ static uint32_t asked_with(const struct sw_engine *e, uint32_t phone, int64_t nu
     uint32_t first = SW_NONE;
     sw_day opened;
 
-    if (about == SW_NONE || sw_voice_by_phone(e, about, phone) == NULL)
+    if (about == SW_NONE || sw_vote_of_phone(e, about, phone) == NULL)
         return 0;
     opened = sw_zone_day(e->rules->schema->zone, sw_case_at(e, about)->opened);
     for (uint32_t i = n_sent; i-- > 0 && sent[i].day >= opened;) {
@@ -103,7 +103,7 @@ static struct sw_reply_answer unnamed(struct sw_engine *e, uint32_t index, struc
 static bool was_warned(const struct sw_engine *e, uint32_t index, uint32_t phone)
 {
     const struct sw_notice *n =
-        sw_notice_find(e, sw_told_by_phone(e, sw_case_at(e, index), phone), index);
+        sw_notice_find(e, sw_respondent_of_phone(e, sw_case_at(e, index), phone), index);
 
     return n != NULL && n->rest_copes;
 }
@@ -183,7 +183,7 @@ struct sw_str sw_vote_to_digits(struct sw_engine *e, uint32_t phone, struct sw_s
     struct sw_str rest = text;
     uint8_t event = ON_NOT_TRUE;
 
-    if (n == 0 || sw_voice_by_phone(e, index[0], phone) == NULL)
+    if (n == 0 || sw_vote_of_phone(e, index[0], phone) == NULL)
         return text;
     take_end(&rest, "谢谢");
     if (take_end(&rest, "说不准 说不清 说不好 不好说 不清楚 不太清楚 不知道 不了解 不晓得 不认识"))
@@ -199,7 +199,8 @@ struct sw_str sw_vote_to_digits(struct sw_engine *e, uint32_t phone, struct sw_s
         *rest_copes = event == ON_NOT_TRUE && rest.n > 0;
         return *rest_copes ? rest : text;
     }
-    return is_address(e, phone, rest) ? sw_arena_printf(&e->arena, "%.*s %u", SW_STR_ARG(rest),
-                                                        sw_life_digit(e->rules->workflow, event))
-                                      : text;
+    return is_address(e, phone, rest)
+               ? sw_arena_printf(&e->arena, "%.*s %u", SW_STR_ARG(rest),
+                                 sw_workflow_digit(e->rules->workflow, event))
+               : text;
 }

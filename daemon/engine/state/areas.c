@@ -227,7 +227,7 @@ bool sw_area_chooses(struct sw_engine *e, uint32_t rule, uint32_t household, sw_
     chosen = sw_eval_truth(e->rules->rule[rule].list, &f, NULL) == SW_TRUE;
     if (f.horizon < *until)
         *until = f.horizon;
-    sw_arena_back(&e->arena, &was);
+    sw_arena_rewind(&e->arena, &was);
     return chosen;
 }
 

@@ -62,12 +62,12 @@ void sw_fx_task(struct sw_engine *e, const struct sw_task_row *row)
     task->text = repaired(e, row->text);
 }
 
-void sw_fx_fate(struct sw_engine *e, const struct sw_fate_row *row)
+void sw_fx_delivery_status(struct sw_engine *e, const struct sw_delivery_status_row *row)
 {
     *SW_ADD(e->ctx.fx->statuses) = *row;
 }
 
-void sw_fx_kept(struct sw_engine *e, const struct sw_kept_row *row)
+void sw_fx_persisted(struct sw_engine *e, const struct sw_persisted_row *row)
 {
     *SW_ADD(e->ctx.fx->persisted) = *row;
 }

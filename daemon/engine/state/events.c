@@ -2,11 +2,12 @@
  * retracts from. */
 #include "engine/state/state.h"
 
-bool sw_came_before(struct sw_engine *e, const struct sw_history *keys,
-                    const struct sw_envelope *env, enum sw_verdict *verdict)
+bool sw_is_repeated_event(struct sw_engine *e, const struct sw_history *keys,
+                          const struct sw_envelope *env, enum sw_verdict *verdict)
 {
-    enum sw_recorded was = sw_history_ask(keys, sw_event_key(&e->registry, env->source, env->id),
-                                          sw_event_content(&e->registry, env));
+    enum sw_recorded was =
+        sw_history_check_key(keys, sw_event_key(&e->registry, env->source, env->id),
+                             sw_event_content(&e->registry, env));
 
     *verdict = was == SW_RECORDED_REUSED ? SW_VERDICT_REJECTED : SW_VERDICT_DUPLICATE;
     if (was == SW_RECORDED_REUSED)
@@ -14,16 +15,17 @@ bool sw_came_before(struct sw_engine *e, const struct sw_history *keys,
     return was != SW_RECORDED;
 }
 
-const struct sw_stream *sw_stream_taken(const struct sw_engine *e, const struct sw_history *h,
-                                        uint64_t reverses, uint32_t own)
+const struct sw_stream *sw_stream_retracted(const struct sw_engine *e, const struct sw_history *h,
+                                            uint64_t reverses, uint32_t own)
 {
     uint32_t taken = reverses == 0 ? SW_NONE : sw_history_stream_of(h, reverses);
 
     return taken == SW_NONE || taken == own ? NULL : &e->rules->schema->streams[taken];
 }
 
-const struct sw_stream *sw_also_taken(const struct sw_engine *e, const struct sw_event *ev,
-                                      const struct sw_history *h)
+const struct sw_stream *sw_other_stream_retracted(const struct sw_engine *e,
+                                                  const struct sw_event *ev,
+                                                  const struct sw_history *h)
 {
-    return sw_stream_taken(e, h, ev->reverses, ev->stream->id);
+    return sw_stream_retracted(e, h, ev->reverses, ev->stream->id);
 }

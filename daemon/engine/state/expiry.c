@@ -33,7 +33,7 @@ void sw_expiry_plan(struct sw_engine *e, const struct sw_stream *st, const struc
     sw_time at = sw_expiry_of(e, st, field);
 
     if (at > e->now && at / MINUTE <= UINT32_MAX && !e->ctx.replaying)
-        sw_wake_at(e, at, SW_WAKE_EXPIRY, (uint32_t)(at / MINUTE));
+        sw_timer_set(e, at, SW_TIMER_EXPIRY, (uint32_t)(at / MINUTE));
 }
 
 sw_time sw_expiry_wanted(const struct sw_engine *e, uint32_t minute)

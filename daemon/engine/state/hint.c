@@ -31,7 +31,7 @@ static void find_history(const struct sw_registry *r, struct sw_hint *h)
 {
     if (h->household == SW_NONE)
         return;
-    sw_intern_ahead_text(&r->household_id, h->household);
+    sw_intern_prefetch_text(&r->household_id, h->household);
     sw_history_prefetch(&r->household[h->household].history);
     h->person = r->household[h->household].first_person;
     if (h->person != SW_NONE) {
@@ -43,13 +43,13 @@ static void find_history(const struct sw_registry *r, struct sw_hint *h)
 static void find_person(const struct sw_registry *r, struct sw_hint *h)
 {
     if (h->person != SW_NONE)
-        sw_intern_ahead_text(&r->person_id, h->person);
+        sw_intern_prefetch_text(&r->person_id, h->person);
 }
 
 static void find_slot(const struct sw_registry *r, struct sw_hint *h)
 {
     if (h->person != SW_NONE)
-        sw_intern_ahead(&r->person_id, sw_intern_text(&r->person_id, h->person));
+        sw_intern_prefetch(&r->person_id, sw_intern_text(&r->person_id, h->person));
 }
 
 void sw_hint_begin(const struct sw_engine *e, struct sw_hint *h, struct sw_str event)
@@ -59,7 +59,7 @@ void sw_hint_begin(const struct sw_engine *e, struct sw_hint *h, struct sw_str e
     *h = (struct sw_hint){.household = SW_NONE, .person = SW_NONE, .step = SW_HINT_STEPS};
     if (id.n == 0)
         return;
-    h->hash = sw_intern_ahead(&e->registry.household_id, id);
+    h->hash = sw_intern_prefetch(&e->registry.household_id, id);
     h->step = 0;
 }
 

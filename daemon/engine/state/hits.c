@@ -30,7 +30,7 @@ struct sw_hit *sw_hit_of(struct sw_engine *e, uint32_t subject, uint32_t rule)
     struct sw_hit *found = sw_hit_find(e, subject, rule);
     uint16_t n = st->n_hits;
 
-    sw_touch_subject(e, subject);
+    sw_subject_mark_dirty(e, subject);
     if (found != NULL)
         return found;
     st->hits = sw_realloc(st->hits, (n + 1U) * sizeof(*st->hits));
@@ -63,7 +63,7 @@ double sw_score(const struct sw_engine *e, uint32_t subject)
     return sw_score_since(e, subject, SW_DAY_NEVER);
 }
 
-bool sw_is_part(const struct sw_ruleset *rs, uint32_t rule)
+bool sw_is_summand(const struct sw_ruleset *rs, uint32_t rule)
 {
     for (uint32_t k = 0; k < rs->n_rules; k++) {
         if (k != rule && rs->rule[k].again != NULL && sw_rules_has(&rs->askers[rule], k))
@@ -81,7 +81,7 @@ uint32_t sw_main_cause_since(const struct sw_engine *e, uint32_t subject, sw_day
     const struct sw_hit *hits = sw_hits(e, subject, &n);
 
     for (size_t i = 0; i < n; i++) {
-        bool is_news = hits[i].noted == 0 && !sw_is_part(rs, hits[i].rule);
+        bool is_news = hits[i].noted == 0 && !sw_is_summand(rs, hits[i].rule);
         double worth =
             (sw_hit_counts(&hits[i]) ? 2e9 : 0) +
             (rs->rule[hits[i].rule].again != NULL ? -1e9 : hits[i].score + (is_news ? 1e6 : 0));

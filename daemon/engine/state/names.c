@@ -69,7 +69,7 @@ static void put_called(struct sw_jw *w, const char *kind, struct sw_str id)
     sw_jw_end(w);
 }
 
-void sw_engine_called(const struct sw_engine *e, struct sw_str name, struct sw_buf *out)
+void sw_engine_find_by_name(const struct sw_engine *e, struct sw_str name, struct sw_buf *out)
 {
     const struct sw_registry *r = &e->registry;
     struct sw_jw w = {.out = out};

@@ -11,8 +11,8 @@
 
 struct sw_dirty {
     const struct sw_case_lookup *cases;
-    struct sw_arena arena;       /* holds the hits in `was` */
-    SW_ROWS(struct sw_was) was;  /* the dirty subjects, as they were before the input */
+    struct sw_arena arena;               /* holds the hits in `was` */
+    SW_ROWS(struct sw_subject_copy) was; /* the dirty subjects, as they were before the input */
     struct sw_heap marks;        /* all other dirty rows, as (table, key); may hold repeats */
     struct sw_county_row county; /* as last written */
 };
@@ -35,18 +35,18 @@ void sw_dirty_free(struct sw_dirty *d)
     free(d);
 }
 
-bool sw_keeps(const struct sw_engine *e)
+bool sw_is_persisting(const struct sw_engine *e)
 {
     return e->ctx.fx != NULL && !e->ctx.replaying;
 }
 
-void sw_touch_subject(struct sw_engine *e, uint32_t subject)
+void sw_subject_mark_dirty(struct sw_engine *e, uint32_t subject)
 {
     struct sw_dirty *d = e->ctx.dirty;
     struct sw_subject *st = sw_subject_of(e, subject);
-    struct sw_was was = {.subject = subject, .is = *st};
+    struct sw_subject_copy was = {.subject = subject, .is = *st};
 
-    if (st->is_touched || !sw_keeps(e))
+    if (st->is_touched || !sw_is_persisting(e))
         return;
     if (st->hits != NULL) {
         was.is.hits = SW_ARENA_ARRAY(&d->arena, struct sw_hit, st->n_hits);
@@ -56,15 +56,15 @@ void sw_touch_subject(struct sw_engine *e, uint32_t subject)
     *SW_ADD(d->was) = was;
 }
 
-void sw_touch(struct sw_engine *e, enum sw_kept table, uint64_t which)
+void sw_mark_dirty(struct sw_engine *e, enum sw_table_id table, uint64_t which)
 {
-    if (sw_keeps(e))
+    if (sw_is_persisting(e))
         sw_heap_push(&e->ctx.dirty->marks, table, which);
 }
 
 void sw_dirty_flush(struct sw_engine *e,
-                    void (*write_subject)(struct sw_engine *e, const struct sw_was *was),
-                    const struct sw_table *const tables[KEPT_TABLES])
+                    void (*write_subject)(struct sw_engine *e, const struct sw_subject_copy *was),
+                    const struct sw_table *const tables[PERSISTED_TABLES])
 {
     struct sw_dirty *d = e->ctx.dirty;
     struct sw_due last = {-1, 0};
@@ -77,7 +77,7 @@ void sw_dirty_flush(struct sw_engine *e,
         struct sw_due t = *top;
 
         sw_heap_pop(&d->marks);
-        SW_ASSERT(t.when >= 0 && t.when < KEPT_TABLES);
+        SW_ASSERT(t.when >= 0 && t.when < PERSISTED_TABLES);
         if (t.when != last.when || t.who != last.who)
             tables[t.when]->persist(e, t.who);
         last = t;
@@ -97,7 +97,7 @@ bool sw_county_row_changed(struct sw_engine *e, const struct sw_county_row *row)
 
 /* ---- names -------------------------------------------------------------------------------- */
 
-static const struct sw_intern *registered(const struct sw_engine *e, enum sw_member_is is)
+static const struct sw_intern *registered(const struct sw_engine *e, enum sw_member_type is)
 {
     const struct sw_registry *r = &e->registry;
 
@@ -110,7 +110,7 @@ static const struct sw_intern *registered(const struct sw_engine *e, enum sw_mem
 
 /* Returns the name of the i-th rule, level, state or other item of the ruleset, or an empty string
  * if there are not that many. Sets *n to the number of such items. */
-static struct sw_str ruleset_name(const struct sw_engine *e, enum sw_member_is is, size_t i,
+static struct sw_str ruleset_name(const struct sw_engine *e, enum sw_member_type is, size_t i,
                                   size_t *n)
 {
     const struct sw_ruleset *rs = e->rules;
@@ -131,7 +131,7 @@ static struct sw_str ruleset_name(const struct sw_engine *e, enum sw_member_is i
 /* Member types that hold an index of one of two kinds. The highest bit (AREA_BIT, TEAM_BIT) marks
  * the second kind. */
 static const struct {
-    enum sw_member_is is[2];
+    enum sw_member_type is[2];
     const char *word[2];
 } pairs[MEMBER_KINDS] = {
     [IS_SUBJECT] = {{IS_HOUSEHOLD, IS_AREA}, {"household", "area"}},
@@ -268,7 +268,7 @@ struct sw_cell sw_cell_of(const struct sw_engine *e, const struct sw_member *c, 
     return text_cell(name_of(e, c, (uint32_t)i, arena));
 }
 
-void sw_cell_take(struct sw_engine *e, const struct sw_member *c, void *object, uint64_t *which,
+void sw_cell_load(struct sw_engine *e, const struct sw_member *c, void *object, uint64_t *which,
                   const struct sw_cell *cell)
 {
     void *p = (char *)object + c->at;
@@ -306,12 +306,13 @@ void sw_put_row(struct sw_engine *e, const struct sw_table *t, const void *objec
     size_t n = gone ? t->keys : t->n;
     struct sw_cell *cell;
 
-    if (!sw_keeps(e))
+    if (!sw_is_persisting(e))
         return;
     cell = SW_ARENA_ARRAY(&e->ctx.fx->arena, struct sw_cell, n);
     for (size_t i = 0; i < n; i++) {
         if (!t->column[i].is_there)
             cell[i] = sw_cell_of(e, &t->column[i], object, which, &e->ctx.fx->arena);
     }
-    sw_fx_kept(e, &(struct sw_kept_row){.table = t->id, .n = n, .deleted = gone, .cell = cell});
+    sw_fx_persisted(
+        e, &(struct sw_persisted_row){.table = t->id, .n = n, .deleted = gone, .cell = cell});
 }

@@ -12,34 +12,34 @@
 
 /* The persisted tables, in the order in which they are loaded. A row may refer only to rows of
  * earlier tables. */
-enum sw_kept {
-    KEPT_EVENT = SW_KEPT_EVENTS,
-    KEPT_COUNTY,
-    KEPT_CASE,
-    KEPT_PARKED,
-    KEPT_SUBJECT,
-    KEPT_HIT,
-    KEPT_SUBJECT_BEFORE,
-    KEPT_HIT_BEFORE,
-    KEPT_NOTICE,
-    KEPT_SENT,
-    KEPT_UNSETTLED,
-    KEPT_REF,
-    KEPT_PAUSE,
-    KEPT_RECEIVER,
-    KEPT_ALERTS,
-    KEPT_STORM,
-    KEPT_SILENCE,
-    KEPT_PHONE,
-    KEPT_LETTER,
-    KEPT_FEED,
-    KEPT_VISITS,
-    KEPT_TABLES
+enum sw_table_id {
+    TABLE_OWN_EVENT = SW_PERSISTED_EVENTS,
+    TABLE_COUNTY,
+    TABLE_CASE,
+    TABLE_PENDING,
+    TABLE_SUBJECT,
+    TABLE_HIT,
+    TABLE_SHADOW_SUBJECT,
+    TABLE_SHADOW_HIT,
+    TABLE_NOTICE,
+    TABLE_SENT,
+    TABLE_UNCONFIRMED,
+    TABLE_REF,
+    TABLE_PAUSE,
+    TABLE_RECEIVER,
+    TABLE_ALERTS,
+    TABLE_STORM,
+    TABLE_SILENCE,
+    TABLE_PHONE,
+    TABLE_UNHANDLED_REPLY,
+    TABLE_FEED,
+    TABLE_VISITS,
+    PERSISTED_TABLES
 };
 
 /* The type of a persisted member, which determines how it is stored. Indexes in memory depend on
  * the order in which the log was read, so an index is stored as the name that it stands for. */
-enum sw_member_is {
+enum sw_member_type {
     IS_INT,   /* an integer of any size, or a bool */
     IS_ORDER, /* an integer sort key, which the digest ignores */
     IS_REAL,
@@ -76,7 +76,7 @@ struct sw_member {
     /* The member's offset and size. An offset of OF_WHICH means that the column holds the object's
      * key (`which`) rather than a member. */
     uint16_t at, size;
-    uint8_t is; /* enum sw_member_is */
+    uint8_t is; /* enum sw_member_type */
     /* The store writes this column from struct sw_case_row, so it is only loaded here. */
     bool is_there;
 };
@@ -103,12 +103,12 @@ enum { OF_WHICH = UINT16_MAX, SW_PROGRAM_MAX = 96 };
 /* Describes how one kind of object is persisted. */
 struct sw_table {
     const char *name;
-    enum sw_kept id;
+    enum sw_table_id id;
     const struct sw_member *column;
     uint16_t n, keys; /* the number of columns; the first `keys` are the primary key */
     uint32_t size;    /* the size of the object in bytes */
     /* Writes the row of the dirty object with the key `which`. It is NULL if the table's rows are
-     * written without sw_touch(). */
+     * written without sw_mark_dirty(). */
     void (*persist)(struct sw_engine *e, uint64_t which);
     /* Hands a loaded row to its module. Returns false if the row is unusable, for example because
      * it names an unregistered household. */
@@ -118,7 +118,7 @@ struct sw_table {
     name, kept, columns, SW_COUNTOF(columns), keys, object
 
 /* A copy of a subject from before the current input, to find out which rows have changed. */
-struct sw_was {
+struct sw_subject_copy {
     struct sw_subject is; /* its `hits` point to a copy as well */
     uint32_t subject;
 };
@@ -157,23 +157,23 @@ void sw_dirty_free(struct sw_dirty *d);
 /* Writes the rows of everything that is marked dirty and clears the marks. Subjects come first and
  * go to `write_subject`; other rows follow once each, ordered by table and key. */
 void sw_dirty_flush(struct sw_engine *e,
-                    void (*write_subject)(struct sw_engine *e, const struct sw_was *was),
-                    const struct sw_table *const tables[KEPT_TABLES]);
+                    void (*write_subject)(struct sw_engine *e, const struct sw_subject_copy *was),
+                    const struct sw_table *const tables[PERSISTED_TABLES]);
 /* Checks whether `row` differs from the row of the previous call, and remembers it. The comparison
  * is by bytes, so the caller must zero the padding. */
 bool sw_county_row_changed(struct sw_engine *e, const struct sw_county_row *row);
 
 /* Checks whether changes are being persisted, which is the case while an input is applied but not
  * replayed. */
-bool sw_keeps(const struct sw_engine *e);
+bool sw_is_persisting(const struct sw_engine *e);
 /* Marks a subject dirty. Call it before changing the subject's level, hits or other persisted
  * members, because it takes the copy that the changes are compared with. */
-void sw_touch_subject(struct sw_engine *e, uint32_t subject);
+void sw_subject_mark_dirty(struct sw_engine *e, uint32_t subject);
 /* Marks the object with the key `which` in a table as changed or deleted. Its row is written once,
  * when the input ends. */
-void sw_touch(struct sw_engine *e, enum sw_kept table, uint64_t which);
-/* Appends the object's row to the input's effects, unless sw_keeps() is false. If `gone` is set,
- * only the key columns are filled in and the store deletes the row. */
+void sw_mark_dirty(struct sw_engine *e, enum sw_table_id table, uint64_t which);
+/* Appends the object's row to the input's effects, unless sw_is_persisting() is false. If `gone` is
+ * set, only the key columns are filled in and the store deletes the row. */
 void sw_put_row(struct sw_engine *e, const struct sw_table *t, const void *object, uint64_t which,
                 bool gone);
 
@@ -182,7 +182,7 @@ struct sw_cell sw_cell_of(const struct sw_engine *e, const struct sw_member *c, 
                           uint64_t which, struct sw_arena *arena);
 /* Stores a database cell in a member of the object, or in *which for a key column. A name that no
  * longer exists becomes SW_NONE, or 0 in a one-byte member other than a workflow state. */
-void sw_cell_take(struct sw_engine *e, const struct sw_member *c, void *object, uint64_t *which,
+void sw_cell_load(struct sw_engine *e, const struct sw_member *c, void *object, uint64_t *which,
                   const struct sw_cell *cell);
 
 #endif

@@ -10,7 +10,7 @@
 struct sw_schedule {
     struct sw_heap
         due; /* (day, subject); an entry is valid while it equals the subject's `queued` */
-    struct sw_heap timers; /* (instant, enum sw_wake << 32 | index) */
+    struct sw_heap timers; /* (instant, enum sw_timer_kind << 32 | index) */
 };
 
 struct sw_schedule *sw_schedule_new(void)
@@ -45,7 +45,7 @@ void sw_set_due(struct sw_engine *e, uint32_t subject, sw_day day)
     if (st->due == day || e->ctx.replaying)
         return;
     if (sw_is_area(subject))
-        sw_touch_subject(e, subject);
+        sw_subject_mark_dirty(e, subject);
     st->due = day;
     if (day >= st->queued) /* sw_take_due() requeues it when the earlier entry comes up */
         return;
@@ -86,7 +86,7 @@ uint32_t sw_take_due(struct sw_engine *e)
         if (st->queued != queued)
             continue; /* stale: an earlier entry has replaced this one */
         if (sw_is_area(subject))
-            sw_touch_subject(e, subject);
+            sw_subject_mark_dirty(e, subject);
         st->queued = st->due = SW_DAY_NEVER;
         if (due <= e->today)
             return subject;
@@ -99,7 +99,7 @@ void sw_nothing_due(struct sw_engine *e)
 {
     for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE; s = sw_subject_next(e, s)) {
         if (sw_is_area(s))
-            sw_touch_subject(e, s);
+            sw_subject_mark_dirty(e, s);
         sw_subject_of(e, s)->due = sw_subject_of(e, s)->queued = SW_DAY_NEVER;
     }
     e->schedule->due.n = 0;
@@ -107,9 +107,9 @@ void sw_nothing_due(struct sw_engine *e)
 
 /* ---- timers --------------------------------------------------------------------------------- */
 
-void sw_wake_at(struct sw_engine *e, sw_time when, enum sw_wake what, uint32_t index)
+void sw_timer_set(struct sw_engine *e, sw_time when, enum sw_timer_kind what, uint32_t index)
 {
-    SW_ASSERT(what < SW_WAKES);
+    SW_ASSERT(what < SW_TIMER_KINDS);
     if (when != SW_TIME_NEVER)
         sw_heap_push(&e->schedule->timers, when, (uint64_t)what << 32 | index);
 }

@@ -5,20 +5,20 @@
 #include "engine/state/subjects.h"
 
 /* The kinds of timer. Each has a row in the table `timers` of ticks.c. */
-enum sw_wake {
-    SW_WAKE_CASE,
-    SW_WAKE_PEOPLE,
-    SW_WAKE_NOTICE,
-    SW_WAKE_PHONES,
-    SW_WAKE_STORMS,
-    SW_WAKE_CHANNEL,
-    SW_WAKE_DRILL,
-    SW_WAKE_EXPIRY,
-    SW_WAKES
+enum sw_timer_kind {
+    SW_TIMER_CASE,
+    SW_TIMER_PEOPLE,
+    SW_TIMER_NOTICE,
+    SW_TIMER_PHONES,
+    SW_TIMER_STORMS,
+    SW_TIMER_CHANNEL,
+    SW_TIMER_DRILL,
+    SW_TIMER_EXPIRY,
+    SW_TIMER_KINDS
 };
 
-/* The two timers of SW_WAKE_PEOPLE: notify new owners of their cases, and count the households that
- * have no owner. */
+/* The two timers of SW_TIMER_PEOPLE: notify new owners of their cases, and count the households
+ * that have no owner. */
 enum { PEOPLE_HANDOVER, PEOPLE_COUNT };
 
 /* ---- schedule.c ----------------------------------------------------------------------------- */
@@ -37,15 +37,15 @@ uint32_t sw_take_due(struct sw_engine *e);
 /* Cancels the due day of every subject. */
 void sw_nothing_due(struct sw_engine *e);
 /* Returns the i-th entry of the timer queue, or NULL past the end. Entry 0 is the earliest; the
- * others are unordered. `who` is the enum sw_wake shifted left by 32 bits, plus the index. An entry
- * may be stale: see sw_wake_at(). */
+ * others are unordered. `who` is the enum sw_timer_kind shifted left by 32 bits, plus the index. An
+ * entry may be stale: see sw_timer_set(). */
 const struct sw_due *sw_timer_at(const struct sw_engine *e, size_t i);
 /* Removes the earliest entry of the timer queue, which must not be empty. */
 void sw_timer_pop(struct sw_engine *e);
 /* Sets a timer of the given kind for the instant `when`; does nothing for SW_TIME_NEVER. The module
  * that owns the timer must store the instant too. An entry fires only if it still equals the stored
  * instant, so a timer is moved or cancelled by changing that value. */
-void sw_wake_at(struct sw_engine *e, sw_time when, enum sw_wake what, uint32_t index);
+void sw_timer_set(struct sw_engine *e, sw_time when, enum sw_timer_kind what, uint32_t index);
 /* Makes every household due for evaluation today. */
 void sw_households_due(struct sw_engine *e);
 /* Makes every household and every area due for evaluation today. */

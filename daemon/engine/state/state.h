@@ -19,16 +19,17 @@ struct sw_webhook {
 /* Checks whether the event's source and id are already in `keys`. If so, returns true and sets
  * *verdict: SW_VERDICT_DUPLICATE if the content is the same, or SW_VERDICT_REJECTED, with the
  * reason in the context, if the id was reused for other content. */
-bool sw_came_before(struct sw_engine *e, const struct sw_history *keys,
-                    const struct sw_envelope *env, enum sw_verdict *verdict);
+bool sw_is_repeated_event(struct sw_engine *e, const struct sw_history *keys,
+                          const struct sw_envelope *env, enum sw_verdict *verdict);
 /* Returns the stream of the record in `h` that has the key `reverses`. Returns NULL if `reverses`
  * is 0, if there is no such record, or if the stream is `own`. */
-const struct sw_stream *sw_stream_taken(const struct sw_engine *e, const struct sw_history *h,
-                                        uint64_t reverses, uint32_t own);
+const struct sw_stream *sw_stream_retracted(const struct sw_engine *e, const struct sw_history *h,
+                                            uint64_t reverses, uint32_t own);
 /* Returns the stream of the record that `ev` retracts, if that differs from the event's own stream,
  * and else NULL. The rules that read that stream have to be evaluated too. */
-const struct sw_stream *sw_also_taken(const struct sw_engine *e, const struct sw_event *ev,
-                                      const struct sw_history *h);
+const struct sw_stream *sw_other_stream_retracted(const struct sw_engine *e,
+                                                  const struct sw_event *ev,
+                                                  const struct sw_history *h);
 
 /* ---- names.c -------------------------------------------------------------------------------- */
 
@@ -45,7 +46,7 @@ struct sw_str sw_masked_name(struct sw_engine *e, uint32_t subject);
 
 /* Returns the active rule whose name is the register's interned text `text`. Returns SW_NONE if
  * `text` is SW_NONE or no rule has that name. */
-static inline uint32_t sw_rule_called(const struct sw_engine *e, uint32_t text)
+static inline uint32_t sw_rule_by_text(const struct sw_engine *e, uint32_t text)
 {
     return text == SW_NONE ? SW_NONE : sw_rule_find(e->rules, sw_registry_text(&e->registry, text));
 }
@@ -73,9 +74,9 @@ void sw_fx_published(struct sw_engine *e, const struct sw_published_row *row);
 /* Appends a task to the input's effects, repairing invalid UTF-8 in its text. */
 void sw_fx_task(struct sw_engine *e, const struct sw_task_row *row);
 /* Appends a message's new delivery status to the input's effects. */
-void sw_fx_fate(struct sw_engine *e, const struct sw_fate_row *row);
+void sw_fx_delivery_status(struct sw_engine *e, const struct sw_delivery_status_row *row);
 /* Appends a persisted row to the input's effects. */
-void sw_fx_kept(struct sw_engine *e, const struct sw_kept_row *row);
+void sw_fx_persisted(struct sw_engine *e, const struct sw_persisted_row *row);
 
 /* ---- webhook.c ------------------------------------------------------------------------------ */
 
@@ -87,7 +88,7 @@ struct sw_jw *sw_webhook_begin(const struct sw_engine *e, struct sw_webhook *hoo
 struct sw_str sw_webhook_end(struct sw_engine *e, struct sw_webhook *hook);
 /* Returns a webhook body with `text` added as data.text, which is the only member that a group chat
  * robot displays. Returns `body` unchanged if it has that member already or is not JSON. */
-struct sw_str sw_webhook_worded(struct sw_engine *e, struct sw_str body, struct sw_str text);
+struct sw_str sw_webhook_add_text(struct sw_engine *e, struct sw_str body, struct sw_str text);
 /* Writes a JSON member with the instant in RFC 3339 form, in the county's time zone. */
 void sw_put_time(const struct sw_engine *e, struct sw_jw *w, const char *key, sw_time at);
 

@@ -8,7 +8,7 @@ struct sw_subjects {
     uint32_t level_count[LEVELS_MAX + 1]; /* households on each level */
 };
 
-const struct sw_subject sw_subject_new = {
+const struct sw_subject sw_subject_blank = {
     .due = SW_DAY_NEVER,
     .queued = SW_DAY_NEVER,
     .low_since = SW_DAY_NEVER,
@@ -58,11 +58,11 @@ void sw_subjects_grow(struct sw_engine *e, uint32_t households, uint32_t areas)
     struct sw_subjects *all = e->subjects;
 
     while (all->of[0].n < households) {
-        *SW_ADD(all->of[0]) = sw_subject_new;
+        *SW_ADD(all->of[0]) = sw_subject_blank;
         all->level_count[0]++;
     }
     while (all->of[1].n < areas)
-        *SW_ADD(all->of[1]) = sw_subject_new;
+        *SW_ADD(all->of[1]) = sw_subject_blank;
 }
 
 void sw_subjects_reset(struct sw_engine *e)
@@ -72,7 +72,7 @@ void sw_subjects_reset(struct sw_engine *e)
         bool monitored = st->monitored;
 
         free(st->hits);
-        *st = sw_subject_new;
+        *st = sw_subject_blank;
         st->monitored = monitored;
     }
 }
@@ -114,7 +114,7 @@ void sw_level_set(struct sw_engine *e, uint32_t subject, uint8_t level)
 {
     struct sw_subject *st = sw_subject_of(e, subject);
 
-    sw_touch_subject(e, subject);
+    sw_subject_mark_dirty(e, subject);
     if (!sw_is_area(subject)) { /* only households are counted */
         e->subjects->level_count[st->level]--;
         e->subjects->level_count[level]++;

@@ -81,7 +81,7 @@ struct sw_subject {
     int32_t spent; /* hundredths of points gained since that answer */
     uint16_t n_hits;
     uint8_t level;
-    /* An enum sw_gone: why data was removed since the last evaluation, if it was. */
+    /* An enum sw_removal: why data was removed since the last evaluation, if it was. */
     uint8_t removal;
     /* After a rollback of rules, 1 plus the level that the restored rules had computed. It is 0
      * otherwise, and after the next evaluation. */
@@ -92,7 +92,7 @@ struct sw_subject {
 };
 
 /* The state of a subject that has never been evaluated. */
-extern const struct sw_subject sw_subject_new;
+extern const struct sw_subject sw_subject_blank;
 
 /* Checks whether the hit contributes to the subject's score and level. */
 static inline bool sw_hit_counts(const struct sw_hit *h)
@@ -122,7 +122,8 @@ void sw_subjects_reset(struct sw_engine *e);
 uint32_t sw_household_count(const struct sw_engine *e);
 /* Returns the number of area codes, including additional codes of a recoded area. */
 uint32_t sw_area_count(const struct sw_engine *e);
-/* Returns the state of a subject. Call sw_touch_subject() before changing a persisted member. */
+/* Returns the state of a subject. Call sw_subject_mark_dirty() before changing a persisted member.
+ */
 struct sw_subject *sw_subject_of(const struct sw_engine *e, uint32_t subject);
 /* Iterates over all households and then all areas. Returns the subject after `subject`, the first
  * one if `subject` is SW_NONE, and SW_NONE at the end. */
@@ -147,7 +148,7 @@ uint32_t sw_main_cause(const struct sw_engine *e, uint32_t subject);
 uint32_t sw_main_cause_since(const struct sw_engine *e, uint32_t subject, sw_day day);
 /* Checks whether the rule is a summand: another rule, which has `again`, refers to it. A summand
  * does not raise a new alert by itself; the rule that adds it up does. */
-bool sw_is_part(const struct sw_ruleset *rs, uint32_t rule);
+bool sw_is_summand(const struct sw_ruleset *rs, uint32_t rule);
 /* Returns the subject's hits in order of creation and sets *n to their number. The array is valid
  * until a hit is added to the subject. */
 struct sw_hit *sw_hits(const struct sw_engine *e, uint32_t subject, size_t *n);

@@ -33,7 +33,7 @@ struct sw_str sw_webhook_end(struct sw_engine *e, struct sw_webhook *hook)
     return body;
 }
 
-struct sw_str sw_webhook_worded(struct sw_engine *e, struct sw_str body, struct sw_str text)
+struct sw_str sw_webhook_add_text(struct sw_engine *e, struct sw_str body, struct sw_str text)
 {
     struct sw_json words = {.kind = SW_JSTRING, .key = SW_STR("text"), .text = text};
     struct sw_buf out = {0};

@@ -59,7 +59,7 @@ static enum sw_code check_newest(struct sw_store *s, struct sw_err *err)
 {
     int64_t pos = 0;
     int64_t last;
-    enum sw_code rc = sw_db_ask(&s->db, "SELECT pos FROM part WHERE part = 0", &pos, err);
+    enum sw_code rc = sw_db_query_int(&s->db, "SELECT pos FROM part WHERE part = 0", &pos, err);
 
     last = pos > NEWEST ? pos - NEWEST : 0;
     if (rc == SW_OK)
@@ -78,9 +78,9 @@ enum sw_code sw_store_check(struct sw_store *s, struct sw_err *err)
                                         "PRAGMA quick_check('bundle')",
                                         "PRAGMA quick_check('refusal')"};
     int64_t bytes = 0;
-    enum sw_code rc =
-        sw_db_ask(&s->db, "SELECT page_count * page_size FROM pragma_page_count, pragma_page_size",
-                  &bytes, err);
+    enum sw_code rc = sw_db_query_int(
+        &s->db, "SELECT page_count * page_size FROM pragma_page_count, pragma_page_size", &bytes,
+        err);
 
     if (rc == SW_OK && bytes <= CHECK_ALL)
         rc = quick_check(&s->db, "PRAGMA quick_check(3)", err);

@@ -29,7 +29,7 @@ static enum sw_code find_rowid(struct sw_str id, int64_t *rowid, struct sw_err *
 
 static enum sw_code add_event(struct sw_db *db, const struct sw_input *in, struct sw_err *err)
 {
-    struct sw_use u = sw_db_cursor(db, TEXT_EVENT);
+    struct sw_store_cursor u = sw_db_cursor(db, TEXT_EVENT);
 
     sw_put_int(&u, in->seq);
     sw_put_int(&u, in->now);
@@ -43,7 +43,7 @@ static enum sw_code add_case(struct sw_db *db, const struct sw_case_row *c, stru
     const struct sw_str *const text[] = {&c->household, &c->area,  &c->place,   &c->name,
                                          &c->state,     &c->level, &c->outcome, &c->owner,
                                          &c->causes,    &c->rules};
-    struct sw_use u = sw_db_cursor(db, TEXT_CASE);
+    struct sw_store_cursor u = sw_db_cursor(db, TEXT_CASE);
 
     sw_put_int(&u, c->number);
     for (size_t i = 0; i < SW_COUNTOF(text); i++)
@@ -58,7 +58,7 @@ static enum sw_code add_case(struct sw_db *db, const struct sw_case_row *c, stru
 static enum sw_code add_message(struct sw_db *db, const struct sw_message_row *m,
                                 struct sw_err *err)
 {
-    struct sw_use u;
+    struct sw_store_cursor u;
     int64_t rowid;
     enum sw_code rc = find_rowid(m->id, &rowid, err);
 
@@ -79,7 +79,7 @@ static enum sw_code add_message(struct sw_db *db, const struct sw_message_row *m
 
 static enum sw_code end_task(struct sw_db *db, const struct sw_task_row *t, struct sw_err *err)
 {
-    struct sw_use u = sw_db_cursor(db, TEXT_TASK_END);
+    struct sw_store_cursor u = sw_db_cursor(db, TEXT_TASK_END);
 
     sw_put_str(&u, t->household);
     sw_put_str(&u, t->rule);
@@ -90,7 +90,7 @@ static enum sw_code end_task(struct sw_db *db, const struct sw_task_row *t, stru
 static enum sw_code update_unseen_tasks(struct sw_db *db, const struct sw_task_row *t,
                                         struct sw_err *err)
 {
-    struct sw_use u = sw_db_cursor(db, TEXT_TASKS_SEEN);
+    struct sw_store_cursor u = sw_db_cursor(db, TEXT_TASKS_SEEN);
 
     sw_put_str(&u, t->rule);
     sw_put_int(&u, t->opened);
@@ -100,7 +100,7 @@ static enum sw_code update_unseen_tasks(struct sw_db *db, const struct sw_task_r
 
 static enum sw_code add_task(struct sw_db *db, const struct sw_task_row *t, struct sw_err *err)
 {
-    struct sw_use u;
+    struct sw_store_cursor u;
 
     if (t->household.n == 0)
         return update_unseen_tasks(db, t, err);
@@ -118,9 +118,10 @@ static enum sw_code add_task(struct sw_db *db, const struct sw_task_row *t, stru
 
 /* Stores a message's delivery status. A status for an unknown message changes nothing and is not an
  * error, because it comes from outside and must not stop the service. */
-static enum sw_code add_status(struct sw_db *db, const struct sw_fate_row *f, struct sw_err *err)
+static enum sw_code add_status(struct sw_db *db, const struct sw_delivery_status_row *f,
+                               struct sw_err *err)
 {
-    struct sw_use u = sw_db_cursor(db, TEXT_STATUS);
+    struct sw_store_cursor u = sw_db_cursor(db, TEXT_STATUS);
 
     sw_put_int(&u, sw_message_rowid(f->message));
     sw_put_str_or_null(&u, f->state);
@@ -132,7 +133,7 @@ static enum sw_code add_status(struct sw_db *db, const struct sw_fate_row *f, st
 static enum sw_code change_outbox(struct sw_db *db, const struct sw_outbox_change *c,
                                   struct sw_err *err)
 {
-    struct sw_use u;
+    struct sw_store_cursor u;
     int64_t rowid;
     enum sw_code rc = find_rowid(c->message, &rowid, err);
 
@@ -154,7 +155,7 @@ static enum sw_code change_outbox(struct sw_db *db, const struct sw_outbox_chang
 static enum sw_code add_rejected(struct sw_db *db, const struct sw_rejected_row *r,
                                  struct sw_err *err)
 {
-    struct sw_use u = sw_db_cursor(db, TEXT_REJECTED);
+    struct sw_store_cursor u = sw_db_cursor(db, TEXT_REJECTED);
     enum sw_code rc;
 
     sw_put_int(&u, r->at);
@@ -176,7 +177,7 @@ static enum sw_code add_rejected(struct sw_db *db, const struct sw_rejected_row 
 static enum sw_code put_rejected(struct sw_db *db, const struct sw_rejected_row *r,
                                  struct sw_err *err)
 {
-    struct sw_use u;
+    struct sw_store_cursor u;
 
     if (r->id == 0)
         return add_rejected(db, r, err);
@@ -191,7 +192,7 @@ static enum sw_code put_rejected(struct sw_db *db, const struct sw_rejected_row 
 
 static enum sw_code add_bundle(struct sw_db *db, const struct sw_bundle_row *b, struct sw_err *err)
 {
-    struct sw_use u = sw_db_cursor(db, TEXT_BUNDLE);
+    struct sw_store_cursor u = sw_db_cursor(db, TEXT_BUNDLE);
 
     sw_put_str(&u, b->digest);
     sw_put_str(&u, b->packed);
@@ -200,7 +201,7 @@ static enum sw_code add_bundle(struct sw_db *db, const struct sw_bundle_row *b, 
 
 static enum sw_code put_gaps(struct sw_db *db, const struct sw_gaps_row *g, struct sw_err *err)
 {
-    struct sw_use u = sw_db_cursor(db, TEXT_GAPS);
+    struct sw_store_cursor u = sw_db_cursor(db, TEXT_GAPS);
 
     sw_put_str(&u, g->feed);
     sw_put_str(&u, g->publisher);
@@ -215,7 +216,7 @@ static enum sw_code add_activation(struct sw_db *db, const struct sw_activation 
 {
     const struct sw_str *const text[] = {&a->digest, &a->version, &a->origin,
                                          &a->by,     &a->reason,  &a->preview};
-    struct sw_use u = sw_db_cursor(db, TEXT_ACTIVATION);
+    struct sw_store_cursor u = sw_db_cursor(db, TEXT_ACTIVATION);
 
     sw_put_int(&u, a->number);
     sw_put_int(&u, a->seq);
@@ -225,11 +226,11 @@ static enum sw_code add_activation(struct sw_db *db, const struct sw_activation 
     return sw_cursor_run(&u, err);
 }
 
-static enum sw_code add_audit_record(struct sw_db *db, const struct sw_trace_row *t,
+static enum sw_code add_audit_record(struct sw_db *db, const struct sw_audit_row *t,
                                      struct sw_err *err)
 {
     const struct sw_str *const text[] = {&t->kind, &t->subject, &t->by, &t->data};
-    struct sw_use u = sw_db_cursor(db, TEXT_AUDIT);
+    struct sw_store_cursor u = sw_db_cursor(db, TEXT_AUDIT);
 
     sw_put_int(&u, t->seq);
     sw_put_int(&u, t->at);
@@ -242,7 +243,7 @@ static enum sw_code add_audit_record(struct sw_db *db, const struct sw_trace_row
 
 static enum sw_code simple(struct sw_db *db, int text, struct sw_err *err)
 {
-    struct sw_use u = sw_db_cursor(db, text);
+    struct sw_store_cursor u = sw_db_cursor(db, text);
 
     return sw_cursor_run(&u, err);
 }
@@ -262,15 +263,15 @@ static enum sw_code check_commit(const struct sw_commit *c, struct sw_err *err)
 
 static enum sw_code fail_fenced(struct sw_db *db, const struct sw_commit *c, struct sw_err *err)
 {
-    struct sw_use u = sw_db_cursor(db, TEXT_OWNER);
+    struct sw_store_cursor u = sw_db_cursor(db, TEXT_OWNER);
     int64_t epoch = 0;
     int64_t pos = 0;
 
-    if (sw_use_row(&u)) {
+    if (sw_cursor_next(&u)) {
         epoch = sw_get_int(&u);
         pos = sw_get_int(&u);
     }
-    (void)sw_use_end(&u, NULL);
+    (void)sw_cursor_end(&u, NULL);
     return sw_fail(err, SW_EFENCED,
                    _("database %s has another owner: epoch %lld at %lld, here epoch %lld at %lld"),
                    db->path, (long long)epoch, (long long)pos, (long long)c->epoch,
@@ -279,7 +280,7 @@ static enum sw_code fail_fenced(struct sw_db *db, const struct sw_commit *c, str
 
 static enum sw_code pass_fence(struct sw_db *db, const struct sw_commit *c, struct sw_err *err)
 {
-    struct sw_use u = sw_db_cursor(db, TEXT_FENCE);
+    struct sw_store_cursor u = sw_db_cursor(db, TEXT_FENCE);
     int64_t count[SW_INPUTS] = {0};
     enum sw_code rc;
 
@@ -321,11 +322,11 @@ static enum sw_code put_effects(struct sw_db *db, const struct sw_effects *fx, s
 /* Runs a statement that deletes old rejected inputs, and subtracts their size from the total. */
 static enum sw_code drop_rejected(struct sw_store *s, int text, struct sw_err *err)
 {
-    struct sw_use u = sw_db_cursor(&s->db, text);
+    struct sw_store_cursor u = sw_db_cursor(&s->db, text);
 
-    while (sw_use_row(&u))
+    while (sw_cursor_next(&u))
         s->rejected -= sw_get_int(&u);
-    return sw_use_end(&u, err);
+    return sw_cursor_end(&u, err);
 }
 
 /* Limits the number and total size of rejected inputs, so that a sender of garbage cannot fill the
@@ -335,8 +336,8 @@ static enum sw_code trim_rejected(struct sw_store *s, size_t added, struct sw_er
     enum sw_code rc = SW_OK;
 
     if (s->rejected < 0)
-        rc = sw_db_ask(&s->db, "SELECT coalesce(sum(length(body)), 0) FROM rejected", &s->rejected,
-                       err);
+        rc = sw_db_query_int(&s->db, "SELECT coalesce(sum(length(body)), 0) FROM rejected",
+                             &s->rejected, err);
     if (rc == SW_OK)
         rc = drop_rejected(s, TEXT_TRIM_REJECTED, err);
     for (size_t i = 0; rc == SW_OK && s->rejected > REJECTED_BYTES && i < added + DROPS_MORE; i++)

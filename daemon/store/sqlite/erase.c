@@ -72,7 +72,7 @@ struct eraser {
 /* Runs the statement `text` on the row `id`, with `redacted` as the row's redacted text. */
 static enum sw_code set(struct eraser *g, enum statements text, int64_t id, struct sw_str redacted)
 {
-    struct sw_use u = sw_db_cursor(&g->db, (int)text);
+    struct sw_store_cursor u = sw_db_cursor(&g->db, (int)text);
 
     sw_put_int(&u, id);
     if (text != REFUSED_DROP)
@@ -90,7 +90,7 @@ static enum sw_code set_redacted(struct eraser *g, enum statements text, int64_t
 
 /* ---- redacting single rows ------------------------------------------------------------------ */
 
-static enum sw_code redact_input(struct eraser *g, struct sw_use *u)
+static enum sw_code redact_input(struct eraser *g, struct sw_store_cursor *u)
 {
     struct sw_input in = sw_get_input(u);
     bool has_step = sw_get_int(u) != 0;
@@ -104,7 +104,7 @@ static enum sw_code redact_input(struct eraser *g, struct sw_use *u)
 /* Redacts a step, and the message it records, if the step belongs to or mentions the erased
  * subject. The message is found through the step, because the row of a message about several
  * households refers to only one of their cases. */
-static enum sw_code redact_step(struct eraser *g, struct sw_use *u)
+static enum sw_code redact_step(struct eraser *g, struct sw_store_cursor *u)
 {
     int64_t id = sw_get_int(u);
     struct sw_str text = sw_get_str(u);
@@ -120,7 +120,7 @@ static enum sw_code redact_step(struct eraser *g, struct sw_use *u)
     return rc == SW_OK ? set_redacted(g, STEP_SET, id, data) : rc;
 }
 
-static enum sw_code redact_message(struct eraser *g, struct sw_use *u)
+static enum sw_code redact_message(struct eraser *g, struct sw_store_cursor *u)
 {
     int64_t id = sw_get_int(u);
     struct sw_str body = sw_get_str(u);
@@ -134,11 +134,11 @@ static enum sw_code redact_message(struct eraser *g, struct sw_use *u)
  * redacted, so the digest would no longer match. */
 static enum sw_code redact_row_digest(struct eraser *g, int64_t number)
 {
-    struct sw_use u = sw_db_cursor(&g->db, CASE_LAST);
+    struct sw_store_cursor u = sw_db_cursor(&g->db, CASE_LAST);
     enum sw_code rc = SW_OK;
 
     sw_put_int(&u, number);
-    if (sw_use_row(&u)) {
+    if (sw_cursor_next(&u)) {
         int64_t id = sw_get_int(&u);
 
         rc = set_redacted(g, STEP_SET, id, sw_get_str(&u));
@@ -146,7 +146,7 @@ static enum sw_code redact_row_digest(struct eraser *g, int64_t number)
     return sw_cursor_finish(&u, rc, g->err);
 }
 
-static enum sw_code redact_case(struct eraser *g, struct sw_use *u)
+static enum sw_code redact_case(struct eraser *g, struct sw_store_cursor *u)
 {
     int64_t number = sw_get_int(u);
     struct sw_str causes = sw_get_str(u);
@@ -159,7 +159,7 @@ static enum sw_code redact_case(struct eraser *g, struct sw_use *u)
     return rc == SW_OK ? redact_row_digest(g, number) : rc;
 }
 
-static enum sw_code redact_task(struct eraser *g, struct sw_use *u)
+static enum sw_code redact_task(struct eraser *g, struct sw_store_cursor *u)
 {
     int64_t id = sw_get_int(u);
     struct sw_str household = sw_get_str(u);
@@ -169,7 +169,7 @@ static enum sw_code redact_task(struct eraser *g, struct sw_use *u)
                : SW_OK;
 }
 
-static enum sw_code drop_rejected(struct eraser *g, struct sw_use *u)
+static enum sw_code drop_rejected(struct eraser *g, struct sw_store_cursor *u)
 {
     int64_t id = sw_get_int(u);
     struct sw_str text = sw_get_str(u);
@@ -180,7 +180,7 @@ static enum sw_code drop_rejected(struct eraser *g, struct sw_use *u)
 }
 
 /* Redacts an unhandled reply exactly when the same reply is redacted in the log. */
-static enum sw_code redact_reply(struct eraser *g, struct sw_use *u)
+static enum sw_code redact_reply(struct eraser *g, struct sw_store_cursor *u)
 {
     int64_t number = sw_get_int(u);
     const struct sw_input in = {.kind = SW_IN_REPLY, .body = sw_get_str(u)};
@@ -194,7 +194,7 @@ static enum sw_code redact_reply(struct eraser *g, struct sw_use *u)
  * household's rows. */
 static const struct {
     enum statements rows;
-    enum sw_code (*redact)(struct eraser *g, struct sw_use *u);
+    enum sw_code (*redact)(struct eraser *g, struct sw_store_cursor *u);
 } tables[] = {
     {LOG, redact_input},  {STEPS, redact_step},     {MESSAGES, redact_message},
     {TASKS, redact_task}, {REFUSED, drop_rejected}, {REPLIES, redact_reply},
@@ -203,13 +203,13 @@ static const struct {
 
 static enum sw_code scan_table(struct eraser *g, size_t table)
 {
-    struct sw_use u = sw_db_cursor(&g->db, (int)tables[table].rows);
+    struct sw_store_cursor u = sw_db_cursor(&g->db, (int)tables[table].rows);
     enum sw_code rc = SW_OK;
 
     if (tables[table].rows != TASKS && tables[table].rows != REFUSED &&
         tables[table].rows != REPLIES)
         sw_put_str(&u, g->f->households);
-    while (rc == SW_OK && sw_use_row(&u))
+    while (rc == SW_OK && sw_cursor_next(&u))
         rc = tables[table].redact(g, &u);
     return sw_cursor_finish(&u, rc, g->err);
 }
@@ -238,7 +238,7 @@ static enum sw_code run_on_households(struct eraser *g, const char *sql, const c
 
 /* Deletes the rows whose column `i` names an erased household if that column is part of the key,
  * and otherwise renames the household in them. */
-static enum sw_code erase_in_column(struct eraser *g, const struct sw_kept_shape *s, size_t i)
+static enum sw_code erase_in_column(struct eraser *g, const struct sw_persisted_shape *s, size_t i)
 {
     const char *column = s->column[i].name;
     struct sw_buf sql = {0};
@@ -258,10 +258,10 @@ static enum sw_code erase_in_column(struct eraser *g, const struct sw_kept_shape
  * description says which columns name households, so a new table needs no change here. */
 static enum sw_code erase_ids(struct eraser *g)
 {
-    struct sw_kept_shape s;
+    struct sw_persisted_shape s;
     enum sw_code rc = SW_OK;
 
-    for (size_t t = 0; sw_kept_shape(t, &s) > 0; t++) {
+    for (size_t t = 0; sw_persisted_shape(t, &s) > 0; t++) {
         for (size_t i = 0; rc == SW_OK && i < s.n; i++) {
             if (s.column[i].household_prefix != NULL)
                 rc = erase_in_column(g, &s, i);
@@ -307,7 +307,7 @@ enum sw_code sw_store_erase(struct sw_db *db, const struct sw_store_erasure *f, 
     enum sw_code rc = SW_OK;
 
     for (int text = NOTICES; rc == SW_OK && text <= SALTS; text++) {
-        struct sw_use u = sw_db_cursor(&g.db, text);
+        struct sw_store_cursor u = sw_db_cursor(&g.db, text);
 
         sw_put_str(&u, f->households);
         rc = sw_cursor_run(&u, err);

@@ -126,7 +126,7 @@ static enum sw_code make_identity(struct sw_db *db, struct sw_err *err)
 static const char *const votes_14[] = {"-- informants and their votes: persisted.c\n", NULL};
 
 static const char *const live_15[] = {
-    "CREATE TABLE IF NOT EXISTS trace (\n", /* audit records of the pages: sw_trace_row */
+    "CREATE TABLE IF NOT EXISTS trace (\n", /* audit records of the pages: sw_audit_row */
     "    seq INTEGER PRIMARY KEY, at INTEGER NOT NULL, kind TEXT NOT NULL,\n",
     "    subject TEXT NOT NULL, person TEXT NOT NULL, data TEXT NOT NULL) STRICT;\n",
     "CREATE INDEX IF NOT EXISTS trace_kind ON trace(kind);\n",
@@ -143,7 +143,7 @@ static const char *const live_15[] = {
 static enum sw_code add_columns_15(struct sw_db *db, struct sw_err *err)
 {
     int64_t has = 0;
-    enum sw_code rc = sw_db_ask(
+    enum sw_code rc = sw_db_query_int(
         db, "SELECT count(*) FROM pragma_table_info('rejected') WHERE name = 'feed'", &has, err);
 
     if (rc == SW_OK && has == 0)
@@ -159,9 +159,9 @@ static enum sw_code add_columns_15(struct sw_db *db, struct sw_err *err)
     if (rc == SW_OK)
         rc = sw_store_create_persisted(db, err);
     if (rc == SW_OK)
-        rc =
-            sw_db_ask(db, "SELECT count(*) FROM pragma_table_info('message') WHERE name = 'course'",
-                      &has, err);
+        rc = sw_db_query_int(
+            db, "SELECT count(*) FROM pragma_table_info('message') WHERE name = 'course'", &has,
+            err);
     if (rc == SW_OK && has > 0) /* follow waiting messages in the same way as new ones */
         rc = sw_db_exec(db,
                         "UPDATE message SET course = 'under_way', case_stage = iif(number IS NULL, "
@@ -232,12 +232,12 @@ static enum sw_code read_version(struct sw_db *db, int64_t *version, size_t n, s
 {
     int64_t application = 0;
     int64_t tables = 0;
-    enum sw_code rc = sw_db_ask(db, "PRAGMA user_version", version, err);
+    enum sw_code rc = sw_db_query_int(db, "PRAGMA user_version", version, err);
 
     if (rc == SW_OK)
-        rc = sw_db_ask(db, "PRAGMA application_id", &application, err);
+        rc = sw_db_query_int(db, "PRAGMA application_id", &application, err);
     if (rc == SW_OK)
-        rc = sw_db_ask(db, "SELECT count(*) FROM sqlite_schema", &tables, err);
+        rc = sw_db_query_int(db, "SELECT count(*) FROM sqlite_schema", &tables, err);
     if (rc != SW_OK)
         return rc;
     if (application != SW_APPLICATION_ID && (application != 0 || *version != 0 || tables != 0))

@@ -1,5 +1,5 @@
 /* persisted.c - the tables that hold the engine's decisions. Their SQL is generated from the
- * engine's description (sw_kept_shape()), so each column is declared only once. */
+ * engine's description (sw_persisted_shape()), so each column is declared only once. */
 #include "sqlite.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
@@ -10,7 +10,7 @@
 /* Appends the template `one` for each column in [from, n), separated by `between`. In the template,
  * '@' becomes the column's name and '?' its numbered parameter. Columns that other code writes
  * (`is_there`) are skipped unless `there` is true. */
-static void each(struct sw_buf *out, const struct sw_kept_shape *s, size_t from, size_t n,
+static void each(struct sw_buf *out, const struct sw_persisted_shape *s, size_t from, size_t n,
                  bool there, const char *one, const char *between)
 {
     bool any = false;
@@ -34,7 +34,7 @@ static void each(struct sw_buf *out, const struct sw_kept_shape *s, size_t from,
 
 /* Returns true if the description only adds columns to a table whose rows other code inserts, as
  * for `cases` and `message`. */
-static bool extends_table(const struct sw_kept_shape *s)
+static bool extends_table(const struct sw_persisted_shape *s)
 {
     bool there = false;
 
@@ -43,7 +43,7 @@ static bool extends_table(const struct sw_kept_shape *s)
     return there;
 }
 
-static void put_text(struct sw_buf *out, const struct sw_kept_shape *s)
+static void put_text(struct sw_buf *out, const struct sw_persisted_shape *s)
 {
     if (extends_table(s)) {
         sw_buf_printf(out, "UPDATE %s SET ", s->name);
@@ -60,13 +60,13 @@ static void put_text(struct sw_buf *out, const struct sw_kept_shape *s)
     each(out, s, s->keys, s->n, false, "@ = ?", ", ");
 }
 
-static void drop_text(struct sw_buf *out, const struct sw_kept_shape *s)
+static void drop_text(struct sw_buf *out, const struct sw_persisted_shape *s)
 {
     sw_buf_printf(out, "DELETE FROM %s WHERE ", s->name);
     each(out, s, 0, s->keys, false, "@ = ?", " AND ");
 }
 
-static void read_text(struct sw_buf *out, const struct sw_kept_shape *s)
+static void read_text(struct sw_buf *out, const struct sw_persisted_shape *s)
 {
     sw_buf_cstr(out, "SELECT ");
     each(out, s, 0, s->n, true, "@", ", ");
@@ -76,22 +76,22 @@ static void read_text(struct sw_buf *out, const struct sw_kept_shape *s)
 
 char **sw_persisted_statements(const char *const *texts, size_t n, bool to_write, size_t *out_n)
 {
-    static void (*const kinds[])(struct sw_buf *,
-                                 const struct sw_kept_shape *) = {put_text, drop_text, read_text};
+    static void (*const kinds[])(struct sw_buf *, const struct sw_persisted_shape *) = {
+        put_text, drop_text, read_text};
     size_t first = to_write ? 0 : 2;
     size_t end = to_write ? 2 : 3;
-    struct sw_kept_shape s;
+    struct sw_persisted_shape s;
     size_t tables = 0;
     char **all;
 
-    while (sw_kept_shape(tables, &s) > 0)
+    while (sw_persisted_shape(tables, &s) > 0)
         tables++;
     *out_n = n + tables * (end - first);
     all = sw_calloc(*out_n, sizeof(*all));
     for (size_t i = 0; i < n; i++)
         all[i] = sw_strdup(texts[i]);
     for (size_t t = 0; t < tables; t++) {
-        sw_kept_shape(t, &s);
+        sw_persisted_shape(t, &s);
         for (size_t k = first; k < end; k++) {
             struct sw_buf sql = {0};
 
@@ -114,7 +114,7 @@ static enum sw_code has_column(struct sw_db *db, const char *table, const char *
 
     sw_buf_printf(&sql, "SELECT count(*) FROM pragma_table_info('%s') WHERE name = '%s'", table,
                   column);
-    rc = sw_db_ask(db, sql.p, &n, err);
+    rc = sw_db_query_int(db, sql.p, &n, err);
     sw_buf_free(&sql);
     *has = n > 0;
     return rc;
@@ -122,7 +122,8 @@ static enum sw_code has_column(struct sw_db *db, const char *table, const char *
 
 /* Adds the described columns that the table lacks. Existing rows get NULL in them, meaning
  * unknown. */
-static enum sw_code add_columns(struct sw_db *db, const struct sw_kept_shape *s, struct sw_err *err)
+static enum sw_code add_columns(struct sw_db *db, const struct sw_persisted_shape *s,
+                                struct sw_err *err)
 {
     static const char *const types[] = {"ANY", "INTEGER", "REAL", "TEXT"};
     enum sw_code rc = SW_OK;
@@ -142,7 +143,8 @@ static enum sw_code add_columns(struct sw_db *db, const struct sw_kept_shape *s,
     return rc;
 }
 
-static enum sw_code make_table(struct sw_db *db, const struct sw_kept_shape *s, struct sw_err *err)
+static enum sw_code make_table(struct sw_db *db, const struct sw_persisted_shape *s,
+                               struct sw_err *err)
 {
     struct sw_buf sql = {0};
     enum sw_code rc;
@@ -161,10 +163,10 @@ static enum sw_code make_table(struct sw_db *db, const struct sw_kept_shape *s, 
 
 enum sw_code sw_store_create_persisted(struct sw_db *db, struct sw_err *err)
 {
-    struct sw_kept_shape s;
+    struct sw_persisted_shape s;
     enum sw_code rc = SW_OK;
 
-    for (size_t t = 0; rc == SW_OK && sw_kept_shape(t, &s) > 0; t++) {
+    for (size_t t = 0; rc == SW_OK && sw_persisted_shape(t, &s) > 0; t++) {
         if (!extends_table(&s))
             rc = make_table(db, &s, err);
         if (rc == SW_OK)
@@ -224,10 +226,10 @@ enum sw_code sw_store_migrate_knows(struct sw_db *db, struct sw_err *err)
 
 /* ---- writing rows --------------------------------------------------------------------------- */
 
-enum sw_code sw_store_put_persisted(struct sw_db *db, const struct sw_kept_row *row,
+enum sw_code sw_store_put_persisted(struct sw_db *db, const struct sw_persisted_row *row,
                                     struct sw_err *err)
 {
-    struct sw_use u = sw_db_cursor(db, STORE_TEXTS + (int)row->table * 2 + row->deleted);
+    struct sw_store_cursor u = sw_db_cursor(db, STORE_TEXTS + (int)row->table * 2 + row->deleted);
 
     for (size_t i = 0; i < row->n; i++)
         sw_put_cell(&u, row->cell[i]);

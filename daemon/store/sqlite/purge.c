@@ -64,7 +64,7 @@ static sw_time cutoff_of(const struct sw_purge *w, struct sw_str type)
 
 static enum sw_code drop(struct sw_db *db, int64_t seq, struct sw_err *err)
 {
-    struct sw_use u = sw_db_cursor(db, DROP);
+    struct sw_store_cursor u = sw_db_cursor(db, DROP);
 
     sw_put_int(&u, seq);
     return sw_cursor_run(&u, err);
@@ -82,7 +82,7 @@ static sw_time newest_of(const struct sw_purge *w)
 
 static enum sw_code purge_log(struct sw_db *db, struct sw_purge *w, struct sw_err *err)
 {
-    struct sw_use u = sw_db_cursor(db, OLD);
+    struct sw_store_cursor u = sw_db_cursor(db, OLD);
     sw_time newest = newest_of(w);
     enum sw_code rc = SW_OK;
     int n = 0;
@@ -90,7 +90,7 @@ static enum sw_code purge_log(struct sw_db *db, struct sw_purge *w, struct sw_er
     sw_put_int(&u, w->after);
     sw_put_int(&u, SLICE);
     w->done = true;
-    while (rc == SW_OK && sw_use_row(&u)) {
+    while (rc == SW_OK && sw_cursor_next(&u)) {
         int64_t seq = sw_get_int(&u);
         sw_time now = sw_get_int(&u);
 
@@ -114,7 +114,7 @@ static enum sw_code purge_log(struct sw_db *db, struct sw_purge *w, struct sw_er
 static enum sw_code set_redacted(struct sw_db *db, const struct sw_purge *w, enum statements text,
                                  int64_t id, struct sw_str json, struct sw_err *err)
 {
-    struct sw_use u = sw_db_cursor(db, (int)text);
+    struct sw_store_cursor u = sw_db_cursor(db, (int)text);
     struct sw_buf rest = {0};
     enum sw_code rc;
 
@@ -131,14 +131,14 @@ static enum sw_code set_redacted(struct sw_db *db, const struct sw_purge *w, enu
 static enum sw_code blank_case(struct sw_db *db, const struct sw_purge *w, int64_t number,
                                struct sw_err *err)
 {
-    struct sw_use u = sw_db_cursor(db, MESSAGES_SET);
+    struct sw_store_cursor u = sw_db_cursor(db, MESSAGES_SET);
     enum sw_code rc;
 
     sw_put_int(&u, number);
     rc = sw_cursor_run(&u, err);
     u = sw_db_cursor(db, STEPS);
     sw_put_int(&u, number);
-    while (rc == SW_OK && sw_use_row(&u)) {
+    while (rc == SW_OK && sw_cursor_next(&u)) {
         int64_t id = sw_get_int(&u);
 
         rc = set_redacted(db, w, STEP_SET, id, sw_get_str(&u), err);
@@ -148,13 +148,13 @@ static enum sw_code blank_case(struct sw_db *db, const struct sw_purge *w, int64
 
 static enum sw_code redact_cases(struct sw_db *db, struct sw_purge *w, struct sw_err *err)
 {
-    struct sw_use u = sw_db_cursor(db, CASES);
+    struct sw_store_cursor u = sw_db_cursor(db, CASES);
     enum sw_code rc = SW_OK;
     int n = 0;
 
     sw_put_int(&u, w->cases);
     sw_put_int(&u, SLICE_CASES);
-    while (rc == SW_OK && sw_use_row(&u)) {
+    while (rc == SW_OK && sw_cursor_next(&u)) {
         int64_t number = sw_get_int(&u);
 
         n++;
@@ -172,7 +172,7 @@ static enum sw_code redact_cases(struct sw_db *db, struct sw_purge *w, struct sw
  * of page views. */
 static enum sw_code drop_others(struct sw_db *db, struct sw_purge *w, struct sw_err *err)
 {
-    struct sw_use u = sw_db_cursor(db, DROP_REFUSED);
+    struct sw_store_cursor u = sw_db_cursor(db, DROP_REFUSED);
     enum sw_code rc;
 
     sw_put_int(&u, newest_of(w));
@@ -203,7 +203,7 @@ enum sw_code sw_store_purge(struct sw_db *db, struct sw_purge *w, struct sw_err 
     if (rc == SW_OK && w->done)
         rc = drop_others(&own, w, err);
     if (rc == SW_OK && w->deleted > 0) {
-        struct sw_use u = sw_db_cursor(&own, COUNT);
+        struct sw_store_cursor u = sw_db_cursor(&own, COUNT);
 
         sw_put_str(&u, w->month);
         sw_put_int(&u, w->after);

@@ -17,24 +17,24 @@ enum sw_code sw_store_read_log(void *handle, int64_t after,
                                struct sw_err *err)
 {
     struct sw_store *s = handle;
-    struct sw_use u = sw_db_cursor(&s->db, TEXT_READ_LOG);
+    struct sw_store_cursor u = sw_db_cursor(&s->db, TEXT_READ_LOG);
     int64_t next = after + 1;
     int64_t until = 0; /* purges may have left gaps up to this position */
     struct sw_input in;
     bool dense = true;
-    enum sw_code rc = sw_db_ask(&s->db, "SELECT max(until) FROM forgotten", &until, err);
+    enum sw_code rc = sw_db_query_int(&s->db, "SELECT max(until) FROM forgotten", &until, err);
 
     if (rc != SW_OK)
         return rc;
     sw_put_int(&u, after);
-    while (dense && sw_use_row(&u)) {
+    while (dense && sw_cursor_next(&u)) {
         in = sw_get_input(&u);
         dense = in.seq == next || in.seq <= until + 1;
         next = in.seq + 1;
         if (dense && !row(ctx, &in))
             break;
     }
-    rc = sw_use_end(&u, err);
+    rc = sw_cursor_end(&u, err);
     return rc == SW_OK && !dense ? fail_gap(&s->db, in.seq, next - 1, err) : rc;
 }
 
@@ -42,10 +42,10 @@ enum sw_code sw_store_read_cases(void *handle, bool (*row)(void *ctx, const stru
                                  void *ctx, struct sw_err *err)
 {
     struct sw_store *s = handle;
-    struct sw_use u = sw_db_cursor(&s->db, TEXT_READ_CASES);
+    struct sw_store_cursor u = sw_db_cursor(&s->db, TEXT_READ_CASES);
     bool more = true;
 
-    while (more && sw_use_row(&u)) {
+    while (more && sw_cursor_next(&u)) {
         struct sw_case_row c = {.number = sw_get_int(&u)};
 
         c.household = sw_get_str(&u);
@@ -53,7 +53,7 @@ enum sw_code sw_store_read_cases(void *handle, bool (*row)(void *ctx, const stru
         c.state = sw_get_str(&u);
         more = row(ctx, &c);
     }
-    return sw_use_end(&u, err);
+    return sw_cursor_end(&u, err);
 }
 
 enum sw_code sw_store_read_outbox(void *handle,
@@ -61,11 +61,11 @@ enum sw_code sw_store_read_outbox(void *handle,
                                   struct sw_err *err)
 {
     struct sw_store *s = handle;
-    struct sw_use u = sw_db_cursor(&s->db, TEXT_READ_OUTBOX);
+    struct sw_store_cursor u = sw_db_cursor(&s->db, TEXT_READ_OUTBOX);
     char id[MESSAGE_ID_SIZE];
     struct sw_outbox_row m;
 
-    while (sw_use_row(&u)) {
+    while (sw_cursor_next(&u)) {
         int64_t rank;
 
         m = sw_get_outbox(&u, id);
@@ -74,16 +74,16 @@ enum sw_code sw_store_read_outbox(void *handle,
         if (!row(ctx, &m))
             break;
     }
-    return sw_use_end(&u, err);
+    return sw_cursor_end(&u, err);
 }
 
 enum sw_code sw_store_read_gaps(void *handle, void (*row)(void *ctx, const struct sw_gaps_row *g),
                                 void *ctx, struct sw_err *err)
 {
     struct sw_store *s = handle;
-    struct sw_use u = sw_db_cursor(&s->db, TEXT_READ_GAPS);
+    struct sw_store_cursor u = sw_db_cursor(&s->db, TEXT_READ_GAPS);
 
-    while (sw_use_row(&u)) {
+    while (sw_cursor_next(&u)) {
         struct sw_gaps_row g = {.feed = sw_get_str(&u)};
 
         g.publisher = sw_get_str(&u);
@@ -92,14 +92,14 @@ enum sw_code sw_store_read_gaps(void *handle, void (*row)(void *ctx, const struc
         g.lost = sw_get_int(&u);
         row(ctx, &g);
     }
-    return sw_use_end(&u, err);
+    return sw_cursor_end(&u, err);
 }
 
 enum sw_code sw_store_read_bundle(void *handle, struct sw_str digest, struct sw_buf *out,
                                   struct sw_err *err)
 {
     struct sw_store *s = handle;
-    struct sw_use u = sw_db_cursor(&s->db, TEXT_READ_BUNDLE);
+    struct sw_store_cursor u = sw_db_cursor(&s->db, TEXT_READ_BUNDLE);
 
     return sw_cursor_read_bundle(&u, digest, out, err);
 }

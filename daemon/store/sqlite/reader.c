@@ -79,7 +79,7 @@ struct reader {
     " HAVING count(*) + gone <> pos OR coalesce(max(seq), 0) <> pos"                               \
     " OR count(*) FILTER (WHERE seq <= until) + gone <> until"
 
-static const char *const texts[QUERY_KEPT] = {
+static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_CASES] = CASES("1"),
     [QUERY_CASES_OPEN] = CASES("state <> 'closed'"),
     [QUERY_CASE] = CASE_COLUMNS "number = ?1",
@@ -118,13 +118,13 @@ static const char *const texts[QUERY_KEPT] = {
     [QUERY_RECORD] = RECORD("1"),
     [QUERY_RECORD_CASE] = RECORD("number = ?1"),
     [QUERY_RECORD_HEAD] = "SELECT n_step, head FROM part WHERE part = 0",
-    [QUERY_ROWS] = CASE_COLUMNS "1 ORDER BY number",
+    [QUERY_ALL_CASES] = CASE_COLUMNS "1 ORDER BY number",
     [QUERY_MESSAGE] = MESSAGE_COLUMNS "id = ?1",
     [QUERY_LOG] = "SELECT seq, now, kind, body FROM event WHERE seq > ?1 ORDER BY seq",
     [QUERY_INPUT] = "SELECT seq, now, kind, body FROM event WHERE seq = ?1",
     [QUERY_ERASURES] = "SELECT seq, now, kind, body FROM event WHERE seq > ?1"
                        " AND kind = 1 AND instr(body, '\"person.erase\"') > 0 ORDER BY seq",
-    [QUERY_FORGOTTEN] = "SELECT coalesce(max(pos), 0) FROM forgotten",
+    [QUERY_LAST_PURGE] = "SELECT coalesce(max(pos), 0) FROM forgotten",
     [QUERY_BUNDLE] = "SELECT body FROM bundle WHERE digest = ?1",
     [QUERY_ACTIVATIONS] = "SELECT number, seq, at, digest, version, origin, person, reason, preview"
                           " FROM activation WHERE number < ?1 ORDER BY number DESC LIMIT ?2",
@@ -155,7 +155,7 @@ static enum sw_code check_version(struct sw_db *db, bool *earlier, struct sw_err
 
     if (rc != SW_OK || earlier == NULL)
         return rc;
-    rc = sw_db_ask(db, "PRAGMA user_version", &version, err);
+    rc = sw_db_query_int(db, "PRAGMA user_version", &version, err);
     if (rc == SW_OK && version == 0)
         rc = sw_fail(err, SW_EBAD, _("%s is empty"), db->path);
     *earlier = (size_t)version < sw_schema_version;
@@ -185,7 +185,7 @@ enum sw_code sw_store_open_reader(void **reader, const char *where, const sw_tim
                        where);
     r = sw_calloc(1, sizeof(*r));
     r->deadline = deadline;
-    text = sw_persisted_statements(texts, QUERY_KEPT, false, &n);
+    text = sw_persisted_statements(texts, QUERY_PERSISTED, false, &n);
     rc = sw_db_open(&r->db, where, SQLITE_OPEN_READONLY, text, n, err);
     if (rc == SW_OK)
         rc = sw_db_exec(&r->db, "PRAGMA busy_timeout = 2000; PRAGMA trusted_schema = OFF;", err);
@@ -206,7 +206,7 @@ enum sw_code sw_store_check_erasure(struct sw_db *db, const struct sw_store_eras
     struct sw_db view = {.handle = db->handle, .path = sw_strdup(db->path)};
     enum sw_code rc;
 
-    view.own = sw_persisted_statements(texts, QUERY_KEPT, false, &view.n);
+    view.own = sw_persisted_statements(texts, QUERY_PERSISTED, false, &view.n);
     view.text = (const char *const *)view.own;
     view.stmt = sw_calloc(view.n, sizeof(*view.stmt));
     rc = f->check(f->ctx, &view, err);

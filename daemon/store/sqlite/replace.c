@@ -20,7 +20,7 @@ static enum sw_code take_place(const char *where, int *lock, struct sw_err *err)
     if (rc == SW_OK)
         rc = sw_directory_lock(where, lock, err);
     if (rc == SW_OK)
-        rc = sw_file_give(path.p, 0640, where, err);
+        rc = sw_file_inherit_owner(path.p, 0640, where, err);
     sw_buf_free(&path);
     return rc;
 }
@@ -71,7 +71,7 @@ enum sw_code sw_store_replace(const char *where, const char *suffix,
         unlink(copy.p); /* left by an interrupted restore */
         rc = make(ctx, copy.p, err);
         if (rc == SW_OK)
-            rc = sw_file_give(copy.p, 0640, where, err);
+            rc = sw_file_inherit_owner(copy.p, 0640, where, err);
         if (rc == SW_OK)
             rc = put(copy.p, where, suffix, kept, err);
         if (rc != SW_OK)

@@ -51,15 +51,15 @@ static struct sw_str salt_view(const struct salted *c)
 
 static enum sw_code salt_cases(struct salter *s)
 {
-    struct sw_use u = sw_db_cursor(&s->db, SALT_CASES);
+    struct sw_store_cursor u = sw_db_cursor(&s->db, SALT_CASES);
     enum sw_code rc;
 
-    while (sw_use_row(&u)) {
+    while (sw_cursor_next(&u)) {
         s->cases = sw_grow(s->cases, &s->cap, s->n + 1, sizeof(*s->cases));
         s->cases[s->n] = (struct salted){.number = sw_get_int(&u)};
         sw_random(s->cases[s->n++].salt, SW_SALT_SIZE);
     }
-    rc = sw_use_end(&u, s->err);
+    rc = sw_cursor_end(&u, s->err);
     for (size_t i = 0; rc == SW_OK && i < s->n; i++) {
         u = sw_db_cursor(&s->db, SALT_SET);
         sw_put_int(&u, s->cases[i].number);
@@ -106,7 +106,7 @@ static void chain_step(struct salter *s, struct salted *c, const struct sw_step_
 /* Rewrites the hashes of the next step. Sets *more to false if no step was left. */
 static enum sw_code salt_next(struct salter *s, bool *more)
 {
-    struct sw_use u = sw_db_cursor(&s->db, SALT_NEXT);
+    struct sw_store_cursor u = sw_db_cursor(&s->db, SALT_NEXT);
     struct salted no_case = {0}; /* used for a step whose case is missing */
     struct salted *c = &no_case;
     struct sw_seal content = {{0}};
@@ -115,7 +115,7 @@ static enum sw_code salt_next(struct salter *s, bool *more)
     enum sw_code rc;
 
     sw_put_int(&u, s->id);
-    *more = sw_use_row(&u);
+    *more = sw_cursor_next(&u);
     if (*more) {
         s->id = sw_get_int(&u);
         step = sw_get_step(&u);
@@ -127,7 +127,7 @@ static enum sw_code salt_next(struct salter *s, bool *more)
         content = sw_step_content(salt_view(c), &step);
         chain_step(s, c, &step, &content, stored);
     }
-    rc = sw_use_end(&u, s->err);
+    rc = sw_cursor_end(&u, s->err);
     if (rc != SW_OK || !*more)
         return rc;
     u = sw_db_cursor(&s->db, SALT_SEAL);
@@ -142,18 +142,18 @@ static enum sw_code salt_next(struct salter *s, bool *more)
  * migration can still be verified. */
 static enum sw_code salt_end(struct salter *s)
 {
-    struct sw_use u = sw_db_cursor(&s->db, SALT_END);
+    struct sw_store_cursor u = sw_db_cursor(&s->db, SALT_END);
     struct sw_record_head head = {0};
     struct hash_pair end = s->link;
     char link[2 * SW_SEAL_SIZE + 1];
     struct sw_buf sql = {0};
     enum sw_code rc;
 
-    if (sw_use_row(&u)) {
+    if (sw_cursor_next(&u)) {
         head.steps = sw_get_int(&u);
         sw_get_seal(&u, &head.link);
     }
-    rc = sw_use_end(&u, s->err);
+    rc = sw_cursor_end(&u, s->err);
     if (rc != SW_OK || head.steps == 0)
         return rc;
     advance_chain(s, &end, &head.link, &s->link.old, &s->link.now);

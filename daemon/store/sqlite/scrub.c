@@ -11,7 +11,7 @@
 #include <stdio.h>
 
 /* Returns true if all text columns of the current row are valid UTF-8. */
-static bool makes_sense(const struct sw_use *u)
+static bool makes_sense(const struct sw_store_cursor *u)
 {
     bool good = true;
 
@@ -26,17 +26,17 @@ static bool makes_sense(const struct sw_use *u)
 /* Moves on to the next table of the database, or from the last back to the first. */
 static enum sw_code next_table(struct sw_store *s, struct sw_err *err)
 {
-    struct sw_use u = sw_db_cursor(&s->db, TEXT_SCRUB_NEXT);
+    struct sw_store_cursor u = sw_db_cursor(&s->db, TEXT_SCRUB_NEXT);
     char name[sizeof(s->scrub.table)] = "";
     enum sw_code rc;
 
     sw_put_str(&u, sw_str(s->scrub.table));
-    if (sw_use_row(&u)) {
+    if (sw_cursor_next(&u)) {
         struct sw_str found = sw_get_str(&u);
 
         snprintf(name, sizeof(name), "%.*s", SW_STR_ARG(found));
     }
-    rc = sw_use_end(&u, err);
+    rc = sw_cursor_end(&u, err);
     memcpy(s->scrub.table, name, sizeof(name));
     s->scrub.row = 0;
     return rc;
@@ -51,22 +51,22 @@ static enum sw_code read_some(struct sw_store *s, int *n, struct sw_err *err)
                                 s->scrub.table, SCRUB_ROWS);
     const char *text = sql;
     struct sw_db db = sw_db_view(&s->db, &text, 1);
-    struct sw_use u = sw_db_cursor(&db, 0);
+    struct sw_store_cursor u = sw_db_cursor(&db, 0);
     int64_t gaps_until = INT64_MAX;
     bool good = true;
     enum sw_code rc = SW_OK;
 
     if (strcmp(s->scrub.table, "event") == 0)
-        rc = sw_db_ask(&db, "SELECT max(until) FROM forgotten", &gaps_until, err);
+        rc = sw_db_query_int(&db, "SELECT max(until) FROM forgotten", &gaps_until, err);
     sw_put_int(&u, s->scrub.row);
-    for (*n = 0; rc == SW_OK && good && sw_use_row(&u); ++*n) {
+    for (*n = 0; rc == SW_OK && good && sw_cursor_next(&u); ++*n) {
         int64_t row = sw_get_int(&u);
 
         good = makes_sense(&u) && (row - 1 == s->scrub.row || row - 1 <= gaps_until);
         s->scrub.row = row;
     }
     if (rc == SW_OK)
-        rc = sw_use_end(&u, err);
+        rc = sw_cursor_end(&u, err);
     sw_db_end_view(&db);
     sqlite3_free(sql);
     return good ? rc : SW_EBAD;

@@ -110,7 +110,7 @@ enum sw_code sw_db_exec(struct sw_db *db, const char *sql, struct sw_err *err)
     return rc == SQLITE_OK ? SW_OK : sw_db_fail(db, rc, err);
 }
 
-enum sw_code sw_db_ask(struct sw_db *db, const char *sql, int64_t *out, struct sw_err *err)
+enum sw_code sw_db_query_int(struct sw_db *db, const char *sql, int64_t *out, struct sw_err *err)
 {
     sqlite3_stmt *stmt = NULL;
     int rc = sqlite3_prepare_v2(db->handle, sql, -1, &stmt, NULL);
@@ -127,9 +127,9 @@ enum sw_code sw_db_ask(struct sw_db *db, const char *sql, int64_t *out, struct s
 
 /* ---- cursors -------------------------------------------------------------------------------- */
 
-struct sw_use sw_db_cursor(struct sw_db *db, int id)
+struct sw_store_cursor sw_db_cursor(struct sw_db *db, int id)
 {
-    return (struct sw_use){.backend = &sw_backend_sqlite, .reader = db, .query = id};
+    return (struct sw_store_cursor){.backend = &sw_backend_sqlite, .reader = db, .query = id};
 }
 
 /* Returns a non-NULL pointer to the text, because a NULL pointer would bind SQL NULL instead of an
@@ -152,7 +152,7 @@ static int bind(sqlite3_stmt *stmt, int at, const struct sw_cell *v)
     return sqlite3_bind_null(stmt, at);
 }
 
-static int begin(struct sw_use *u)
+static int begin(struct sw_store_cursor *u)
 {
     struct sw_db *db = u->reader;
     sqlite3_stmt **stmt = &db->stmt[u->query];
@@ -183,7 +183,7 @@ static struct sw_cell column(sqlite3_stmt *stmt, int at)
     return v;
 }
 
-bool sw_db_row(struct sw_use *u)
+bool sw_db_row(struct sw_store_cursor *u)
 {
     if (u->answer == NULL && u->result == SQLITE_OK)
         u->result = begin(u);
@@ -196,7 +196,7 @@ bool sw_db_row(struct sw_use *u)
     return u->result == SQLITE_ROW;
 }
 
-enum sw_code sw_db_end(struct sw_use *u, struct sw_err *err)
+enum sw_code sw_db_end(struct sw_store_cursor *u, struct sw_err *err)
 {
     enum sw_code code = SW_OK;
 

@@ -42,17 +42,17 @@ void sw_db_end_view(struct sw_db *view);
 enum sw_code sw_db_exec(struct sw_db *db, const char *sql, struct sw_err *err);
 /* Runs a query once, and sets *out to the integer in the first column of its first row. A query
  * without rows is an error. */
-enum sw_code sw_db_ask(struct sw_db *db, const char *sql, int64_t *out, struct sw_err *err);
+enum sw_code sw_db_query_int(struct sw_db *db, const char *sql, int64_t *out, struct sw_err *err);
 /* Converts the result `rc` of the connection's last SQLite call into a message in *err, and returns
  * its code: SW_EFULL for a full disk or quota, SW_EBUSY for a lock or timeout, SW_EIO for an I/O,
  * permission or memory error, and SW_EBAD otherwise. */
 enum sw_code sw_db_fail(const struct sw_db *db, int rc, struct sw_err *err);
 
 /* Returns a cursor (store/cursor.h) for the statement with this id. */
-struct sw_use sw_db_cursor(struct sw_db *db, int id);
+struct sw_store_cursor sw_db_cursor(struct sw_db *db, int id);
 /* Implements sw_backend.row. */
-bool sw_db_row(struct sw_use *u);
+bool sw_db_row(struct sw_store_cursor *u);
 /* Implements sw_backend.end: resets the statement and returns the cursor's error, if any. */
-enum sw_code sw_db_end(struct sw_use *u, struct sw_err *err);
+enum sw_code sw_db_end(struct sw_store_cursor *u, struct sw_err *err);
 
 #endif

@@ -229,8 +229,8 @@ static enum sw_code begin_wal(struct sw_store *s, const char *where, struct sw_e
     enum sw_code rc = sw_db_exec(&s->db, PAGE_SIZE_PRAGMA "PRAGMA journal_mode = WAL;", err);
 
     if (rc == SW_OK)
-        rc =
-            sw_db_ask(&s->db, "SELECT journal_mode = 'wal' FROM pragma_journal_mode", &is_wal, err);
+        rc = sw_db_query_int(&s->db, "SELECT journal_mode = 'wal' FROM pragma_journal_mode",
+                             &is_wal, err);
     if (rc == SW_OK && is_wal == 0 && !s->in_memory)
         rc = sw_fail(err, SW_EIO,
                      _("database %s cannot keep a write-ahead log here; use a local disk"), where);
@@ -258,7 +258,7 @@ static enum sw_code bring_up_to_date(struct sw_store *s, const char *where, stru
 {
     const int64_t wipes = 12;
     int64_t before = 0;
-    enum sw_code rc = sw_db_ask(&s->db, "PRAGMA user_version", &before, err);
+    enum sw_code rc = sw_db_query_int(&s->db, "PRAGMA user_version", &before, err);
 
     (void)where;
     if (rc == SW_OK)
@@ -294,9 +294,9 @@ static enum sw_code (*const opening[])(struct sw_store *s, const char *where,
 static enum sw_code read_meta(struct sw_store *s, const char *name, void *out, size_t size,
                               bool *found, struct sw_err *err)
 {
-    struct sw_use u = sw_db_cursor(&s->db, TEXT_META);
+    struct sw_store_cursor u = sw_db_cursor(&s->db, TEXT_META);
 
-    return sw_use_meta(&u, name, out, size, found, err);
+    return sw_cursor_read_meta(&u, name, out, size, found, err);
 }
 
 static enum sw_code read_identity(struct sw_store *s, struct sw_lease *lease, struct sw_err *err)
@@ -368,17 +368,17 @@ static enum sw_code move_key(void *handle, const char *file, struct sw_lease *le
 static enum sw_code take_over(struct sw_store *s, struct sw_lease *out, struct sw_err *err)
 {
     struct sw_lease lease = {0};
-    struct sw_use u;
+    struct sw_store_cursor u;
     enum sw_code rc = read_identity(s, &lease, err);
 
     if (rc != SW_OK)
         return rc;
     u = sw_db_cursor(&s->db, TEXT_TAKE_OVER);
-    while (sw_use_row(&u)) {
+    while (sw_cursor_next(&u)) {
         lease.epoch = sw_get_int(&u);
         lease.pos = sw_get_int(&u);
     }
-    rc = sw_use_end(&u, err);
+    rc = sw_cursor_end(&u, err);
     if (rc == SW_OK && lease.epoch == 0)
         rc = sw_fail(err, SW_EBAD, _("database %s is damaged: nothing is in part"), s->db.path);
     *out = lease;

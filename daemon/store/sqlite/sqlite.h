@@ -159,9 +159,9 @@ enum sw_code sw_store_add_steps(struct sw_db *db, const struct sw_step_row *at, 
                                 struct sw_err *err);
 /* Reads the next column as a hash. A value of the wrong length has been tampered with, and reads as
  * all zeros. */
-void sw_get_seal(struct sw_use *u, struct sw_seal *out);
+void sw_get_seal(struct sw_store_cursor *u, struct sw_seal *out);
 /* Binds a hash as the next parameter. `seal` is borrowed until the cursor ends. */
-void sw_put_seal(struct sw_use *u, const struct sw_seal *seal);
+void sw_put_seal(struct sw_store_cursor *u, const struct sw_seal *seal);
 /* Chains the existing steps in the unsalted format. Part of the migration to version 4. */
 enum sw_code sw_store_seal_steps(struct sw_db *db, struct sw_err *err);
 /* Gives each case a salt and chains its steps again with it, wherever the old chain is intact. Part
@@ -171,7 +171,7 @@ enum sw_code sw_store_salt_steps(struct sw_db *db, struct sw_err *err);
  * persisted table: an upsert and a delete if `to_write` is true, otherwise a select. Sets *out_n to
  * the total. The caller frees each string and the array. */
 char **sw_persisted_statements(const char *const *texts, size_t n, bool to_write, size_t *out_n);
-/* Creates the persisted tables and columns that sw_kept_shape() describes and the database
+/* Creates the persisted tables and columns that sw_persisted_shape() describes and the database
  * lacks. */
 enum sw_code sw_store_create_persisted(struct sw_db *db, struct sw_err *err);
 /* Converts each case's list of notified cadres into notices. Part of the migration to version
@@ -180,7 +180,7 @@ enum sw_code sw_store_migrate_notices(struct sw_db *db, struct sw_err *err);
 /* Fills in the column `knows` of existing notices. Part of the migration to version 11. */
 enum sw_code sw_store_migrate_knows(struct sw_db *db, struct sw_err *err);
 /* Writes or deletes one row of a persisted table. */
-enum sw_code sw_store_put_persisted(struct sw_db *db, const struct sw_kept_row *row,
+enum sw_code sw_store_put_persisted(struct sw_db *db, const struct sw_persisted_row *row,
                                     struct sw_err *err);
 /* Redacts all rows that mention the erased subject, inside the open transaction, and deletes the
  * copies made before upgrades. Returns SW_EINVALID if f->check fails. */

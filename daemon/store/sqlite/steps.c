@@ -8,7 +8,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/store/record.h>
 
-void sw_get_seal(struct sw_use *u, struct sw_seal *out)
+void sw_get_seal(struct sw_store_cursor *u, struct sw_seal *out)
 {
     struct sw_str bytes = sw_get_str(u);
 
@@ -17,21 +17,21 @@ void sw_get_seal(struct sw_use *u, struct sw_seal *out)
         memcpy(out->byte, bytes.p, SW_SEAL_SIZE);
 }
 
-void sw_put_seal(struct sw_use *u, const struct sw_seal *seal)
+void sw_put_seal(struct sw_store_cursor *u, const struct sw_seal *seal)
 {
     sw_put_blob(u, (struct sw_str){(const char *)seal->byte, SW_SEAL_SIZE});
 }
 
 static enum sw_code read_head(struct sw_db *db, struct sw_record_head *head, struct sw_err *err)
 {
-    struct sw_use u = sw_db_cursor(db, TEXT_HEAD);
+    struct sw_store_cursor u = sw_db_cursor(db, TEXT_HEAD);
 
     *head = (struct sw_record_head){0};
-    if (sw_use_row(&u)) {
+    if (sw_cursor_next(&u)) {
         head->steps = sw_get_int(&u);
         sw_get_seal(&u, &head->link);
     }
-    return sw_use_end(&u, err);
+    return sw_cursor_end(&u, err);
 }
 
 /* The data that a new step's hash needs from its case: the previous step's hash, and the salt. */
@@ -44,26 +44,26 @@ struct chained {
 static enum sw_code read_chained(struct sw_db *db, int64_t number, struct chained *c,
                                  struct sw_err *err)
 {
-    struct sw_use u = sw_db_cursor(db, TEXT_STEP_BEFORE);
+    struct sw_store_cursor u = sw_db_cursor(db, TEXT_STEP_BEFORE);
     struct sw_str salt;
 
     *c = (struct chained){.has_salt = false};
     sw_put_int(&u, number);
-    if (sw_use_row(&u)) {
+    if (sw_cursor_next(&u)) {
         salt = sw_get_str(&u);
         c->has_salt = salt.n == SW_SALT_SIZE;
         if (c->has_salt)
             memcpy(c->salt, salt.p, SW_SALT_SIZE);
         sw_get_seal(&u, &c->before);
     }
-    return sw_use_end(&u, err);
+    return sw_cursor_end(&u, err);
 }
 
 /* Generates and stores a random salt for a case that has none, normally with its first step. */
 static enum sw_code make_salt(struct sw_db *db, int64_t number, unsigned char salt[SW_SALT_SIZE],
                               struct sw_err *err)
 {
-    struct sw_use u = sw_db_cursor(db, TEXT_SALT);
+    struct sw_store_cursor u = sw_db_cursor(db, TEXT_SALT);
 
     sw_random(salt, SW_SALT_SIZE);
     sw_put_int(&u, number);
@@ -77,7 +77,7 @@ static enum sw_code add_step(struct sw_db *db, const struct sw_step_row *s,
     struct sw_seal content;
     struct sw_seal hash;
     struct chained c;
-    struct sw_use u;
+    struct sw_store_cursor u;
     enum sw_code rc = read_chained(db, s->number, &c, err);
 
     if (rc == SW_OK && !c.has_salt)
@@ -104,7 +104,7 @@ static enum sw_code add_step(struct sw_db *db, const struct sw_step_row *s,
 static enum sw_code put_head(struct sw_db *db, const struct sw_record_head *head,
                              struct sw_err *err)
 {
-    struct sw_use u = sw_db_cursor(db, TEXT_HEAD_SET);
+    struct sw_store_cursor u = sw_db_cursor(db, TEXT_HEAD_SET);
 
     sw_put_int(&u, head->steps);
     sw_put_seal(&u, &head->link);
@@ -137,38 +137,38 @@ static const char *const sealing[SEALING_TEXTS] = {
 static enum sw_code hash_before(struct sw_db *db, int64_t number, int64_t id,
                                 struct sw_seal *before, struct sw_err *err)
 {
-    struct sw_use u = sw_db_cursor(db, SEAL_BEFORE);
+    struct sw_store_cursor u = sw_db_cursor(db, SEAL_BEFORE);
 
     *before = (struct sw_seal){{0}};
     sw_put_int(&u, number);
     sw_put_int(&u, id);
-    if (sw_use_row(&u))
+    if (sw_cursor_next(&u))
         sw_get_seal(&u, before);
-    return sw_use_end(&u, err);
+    return sw_cursor_end(&u, err);
 }
 
 /* Chains the step after `*id` and sets *id to that step's id, or to 0 if no step was left. */
 static enum sw_code seal_next(struct sw_db *db, int64_t *id, struct sw_record_head *head,
                               struct sw_err *err)
 {
-    struct sw_use u = sw_db_cursor(db, SEAL_NEXT);
+    struct sw_store_cursor u = sw_db_cursor(db, SEAL_NEXT);
     struct sw_seal hash = {{0}};
     struct sw_step_row s;
     enum sw_code rc;
 
     sw_put_int(&u, *id);
     *id = 0;
-    if (sw_use_row(&u)) {
+    if (sw_cursor_next(&u)) {
         *id = sw_get_int(&u);
         s = sw_get_step(&u);
         rc = hash_before(db, s.number, *id, &hash, err);
         if (rc != SW_OK) {
-            (void)sw_use_end(&u, NULL);
+            (void)sw_cursor_end(&u, NULL);
             return rc;
         }
         hash = sw_step_hash_1(&hash, &s);
     }
-    rc = sw_use_end(&u, err);
+    rc = sw_cursor_end(&u, err);
     if (rc != SW_OK || *id == 0)
         return rc;
     head->link = sw_step_link(&head->link, ++head->steps, &hash);
@@ -183,7 +183,7 @@ enum sw_code sw_store_seal_steps(struct sw_db *db, struct sw_err *err)
 {
     struct sw_db own = sw_db_view(db, sealing, SEALING_TEXTS);
     struct sw_record_head head = {0};
-    struct sw_use u;
+    struct sw_store_cursor u;
     int64_t id = 0;
     enum sw_code rc;
 

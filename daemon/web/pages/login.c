@@ -120,15 +120,15 @@ static void send_code(struct sw_request *r, struct sw_login *l)
                                          .body = sw_buf_view(&l->text),
                                          .created = r->now,
                                          .expires = r->now + CODE_LIFETIME};
-    sw_courier_use(r->pages->sender, r->pages->api->gateways); /* a reload replaces the gateways */
-    sw_courier_send(r->pages->sender, gw, &message, 1, on_sent, l);
+    sw_sender_use(r->pages->sender, r->pages->api->gateways); /* a reload replaces the gateways */
+    sw_sender_send(r->pages->sender, gw, &message, 1, on_sent, l);
 }
 
 static bool check_code(struct sw_login *l, struct sw_str typed, sw_time now)
 {
     char digits[SW_NUMBER_SIZE];
-    bool is_right =
-        is_code_valid(l, now) && sw_is_same_secret(sw_number_plain(typed, digits), sw_str(l->code));
+    bool is_right = is_code_valid(l, now) &&
+                    sw_is_same_secret(sw_number_normalise(typed, digits), sw_str(l->code));
 
     if (!is_right && l->tries == 1)
         sw_log(SW_LOG_WARN, "pages", "a code was guessed at until it was void", NULL);

@@ -11,7 +11,8 @@ enum sw_status sw_get_home(struct sw_request *r)
 
     if (number > 0)
         return sw_redirect(r, sw_arena_printf(&r->call->arena, "/c/%lld", (long long)number).p);
-    return sw_redirect(r, (r->viewer.can & ~(unsigned int)SW_CAN_DESK) != 0 ? "/desk" : "/my");
+    return sw_redirect(r, (r->viewer.can & ~(unsigned int)SW_PERMISSION_WORKBENCH) != 0 ? "/desk"
+                                                                                        : "/my");
 }
 
 enum sw_status sw_get_my(struct sw_request *r)

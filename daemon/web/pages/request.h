@@ -51,9 +51,9 @@ struct sw_pages {
     struct sw_api *api;
     struct sw_http *http;
     bool is_stopping;
-    struct sw_buf policy;      /* the Content-Security-Policy header */
-    struct sw_buf platform;    /* the secret that is shared with a login platform; may be empty */
-    struct sw_courier *sender; /* sends login codes */
+    struct sw_buf policy;     /* the Content-Security-Policy header */
+    struct sw_buf platform;   /* the secret that is shared with a login platform; may be empty */
+    struct sw_sender *sender; /* sends login codes */
     struct sw_login *logins;
     struct sw_county *counties;
 };

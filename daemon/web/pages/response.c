@@ -104,7 +104,7 @@ static void fill_template(struct sw_request *r, struct sw_call *call)
     const struct sw_section common = {
         SW_OBJECT(call, {"me", r->viewer.name}, {"token", sw_call_csrf_token(call)},
                   {"today", sw_call_local_date(call, r->now)},
-                  {"desk", sw_str((r->viewer.can & SW_CAN_DESK) != 0 ? "/desk" : "")},
+                  {"desk", sw_str((r->viewer.can & SW_PERMISSION_WORKBENCH) != 0 ? "/desk" : "")},
                   {"reply_to", r->pages->conf.reply_to}),
         NULL};
     const struct sw_section own = {sw_call_parse(call, sw_buf_view(&call->out)), &common};

@@ -28,7 +28,7 @@ static enum sw_status get_file(struct sw_request *r)
 static const struct route {
     const char *method, *path; /* a '*' at the end of the path matches any text */
     sw_time login_age;         /* the oldest login that is accepted */
-    unsigned int permission;   /* enum sw_can, which the user must have in at least one area */
+    unsigned int permission; /* enum sw_permission, which the user must have in at least one area */
     sw_page_handler *handler;
 } routes[] = {
     {"GET", "/login", PUBLIC, 0, sw_get_login},
@@ -48,7 +48,7 @@ static const struct route {
     {"POST", "/opinion", ANY_LOGIN, 0, sw_post_opinion},
     {"POST", "/logout", ANY_LOGIN, 0, sw_post_logout},
 
-    {"GET", "/desk", WORKBENCH_SESSION, SW_CAN_DESK, get_workbench},
+    {"GET", "/desk", WORKBENCH_SESSION, SW_PERMISSION_WORKBENCH, get_workbench},
 };
 
 static const struct route *find_route(const struct sw_http_incoming *in)
@@ -81,7 +81,7 @@ static enum sw_status check_server(struct sw_request *r)
     if (sw_engine_day(sw_call_engine(r->call)) == SW_DAY_NEVER)
         return sw_call_fail(r->call, SW_STATUS_UNAVAILABLE,
                             _("the register is empty; ask the administrator to import it"));
-    if (sw_engine_in_history(sw_call_engine(r->call)))
+    if (sw_engine_in_backfill(sw_call_engine(r->call)))
         return sw_call_fail(r->call, SW_STATUS_UNAVAILABLE,
                             _("past data is being loaded; try again when that is done"));
     r->is_not_ready = false;
@@ -172,7 +172,7 @@ struct sw_pages *sw_pages_install(struct sw_httpd *own, struct sw_api *api, stru
         return NULL;
     }
     sw_policy_put(&p->policy);
-    p->sender = sw_courier_new(api->loop, http, NULL, NULL);
+    p->sender = sw_sender_new(api->loop, http, NULL, NULL);
     sw_httpd_names(own, p->conf.host);
     sw_httpd_route(own, "/", on_request, p);
     api->pages = p;
@@ -186,7 +186,7 @@ void sw_pages_stop(struct sw_pages *p)
     if (p == NULL)
         return;
     p->is_stopping = true;
-    sw_courier_free(p->sender);
+    sw_sender_free(p->sender);
 }
 
 void sw_pages_free(struct sw_pages *p)

@@ -110,7 +110,8 @@ enum sw_status sw_get_summary(struct sw_request *r)
     if (!sw_str_split(&credentials, ' ', &scheme) || !sw_screen_authenticate(call, credentials))
         return sw_call_fail(call, SW_STATUS_FORBIDDEN,
                             "这块屏的通行证不对，或者已经收回。请在工作台的“大屏”里再发一张。");
-    if (sw_call_may(call, SW_CAN_DESK, "area", SW_STR("")) && sw_field(r, "alone").n == 0)
+    if (sw_call_may(call, SW_PERMISSION_WORKBENCH, "area", SW_STR("")) &&
+        sw_field(r, "alone").n == 0)
         put_counties(r->pages, &call->w);
     return sw_area_totals_put(call);
 }

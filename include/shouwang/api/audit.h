@@ -18,7 +18,7 @@ void sw_audit_view(struct sw_call *call, struct sw_str subject);
 /* Returns at most `limit` records of one kind, newest first, followed by a row whose seq is 0. An
  * empty `subject` matches any. If `before` is not 0, only records with a lower seq are returned. If
  * the store does not answer, this returns no rows and sets call->has_store_failed. */
-const struct sw_trace_row *sw_audit_find(struct sw_call *call, const char *kind,
+const struct sw_audit_row *sw_audit_find(struct sw_call *call, const char *kind,
                                          struct sw_str subject, int64_t before, uint32_t limit);
 /* Returns the subject of the records about a phone's logins. It does not reveal the number. */
 struct sw_str sw_audit_phone(struct sw_call *call, struct sw_str phone);

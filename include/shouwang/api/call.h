@@ -130,8 +130,8 @@ const struct sw_engine *sw_call_engine(struct sw_call *call);
 /* Returns call->viewer. For a local caller it is first set to a viewer with every permission in the
  * whole county. sw_call_engine() must be able to return an engine. */
 const struct sw_viewer *sw_call_viewer(struct sw_call *call);
-/* Returns whether the caller has one of the `permissions` (enum sw_can) for an object, such as kind
- * "area" and its code. An empty or unknown id stands for the whole county. */
+/* Returns whether the caller has one of the `permissions` (enum sw_permission) for an object, such
+ * as kind "area" and its code. An empty or unknown id stands for the whole county. */
 bool sw_call_may(struct sw_call *call, unsigned int permissions, const char *kind,
                  struct sw_str id);
 /* Continues a handler on the daemon's loop with `work` in a forked child, which has the engine and

@@ -103,7 +103,7 @@ struct sw_operation {
     enum sw_operation_kind kind;
     enum sw_operation_place place;
 
-    /* The enum sw_can bit that a caller needs. With 0, only the control socket is served. */
+    /* The enum sw_permission bit that a caller needs. With 0, only the control socket is served. */
     unsigned int permission;
     /* The argument that names the case, area, household or silence where the caller needs that
      * permission. If it is NULL or not given, the permission must hold for the whole county. */

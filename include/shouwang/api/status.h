@@ -13,7 +13,7 @@ void sw_status_put(const struct sw_api *api, struct sw_jw *w);
 enum { SW_STATUS_ENDPOINTS = 3 };
 struct sw_named_endpoint {
     const char *name; /* "router", "secure" or "sub" */
-    struct sw_door_counts counts;
+    struct sw_endpoint_counts counts;
 };
 /* Stores the counts of the configured ZeroMQ endpoints in `out`, and returns how many there are.
  * All subscriptions together count as one endpoint. */

@@ -28,7 +28,7 @@ struct sw_str sw_arena_str(struct sw_arena *a, struct sw_str s);
 struct sw_str sw_arena_printf(struct sw_arena *a, const char *fmt, ...) SW_PRINTF(2, 3);
 /* Releases everything allocated after a checkpoint. `was` is a copy of the arena struct taken at
  * that checkpoint; the arena must not have been reset since. */
-void sw_arena_back(struct sw_arena *a, const struct sw_arena *was);
+void sw_arena_rewind(struct sw_arena *a, const struct sw_arena *was);
 /* Releases all objects but retains the newest chunk, so that an arena reused in a loop soon stops
  * calling malloc(). */
 void sw_arena_reset(struct sw_arena *a);

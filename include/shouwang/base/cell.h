@@ -14,7 +14,7 @@ struct sw_str sw_cell_trim(struct sw_str cell);
 struct sw_str sw_cell_clean(struct sw_str cell);
 /* Checks whether a spreadsheet has damaged a long number or code by converting it to scientific
  * notation, such as 1.1E+17. */
-bool sw_cell_is_spoilt(struct sw_str cell);
+bool sw_cell_is_scientific(struct sw_str cell);
 
 /* Parses a date with an optional time. Stores the local day in `zone` and the microseconds since
  * midnight (0 if there is no time). Returns false if the cell is not a valid date.

@@ -15,9 +15,10 @@ enum sw_code sw_charset_utf8(struct sw_str in, struct sw_buf *out, struct sw_err
 
 /* Converts a table like sw_charset_utf8(), but tolerates damaged bytes. The encoding is chosen for
  * the file as a whole, so one bad byte does not turn UTF-8 into GB18030. Each invalid byte becomes
- * U+FFFD (SW_SPOILT), which lets the caller reject only the affected rows. Returns the name of the
- * encoding as a static string, or NULL with *err set if the system lacks a converter. */
+ * U+FFFD (SW_REPLACEMENT_CHAR), which lets the caller reject only the affected rows. Returns the
+ * name of the encoding as a static string, or NULL with *err set if the system lacks a converter.
+ */
 const char *sw_charset_table(struct sw_str in, struct sw_buf *out, struct sw_err *err) SW_MUST_USE;
-#define SW_SPOILT "\xef\xbf\xbd"
+#define SW_REPLACEMENT_CHAR "\xef\xbf\xbd"
 
 #endif

@@ -22,8 +22,8 @@ struct sw_place {
     uint32_t column;    /* counted from 1, in code points */
 };
 
-struct sw_finding {
-    struct sw_finding *next;
+struct sw_diagnostic {
+    struct sw_diagnostic *next;
     struct sw_place at; /* copied; at.text holds only the offending line */
     enum sw_severity severity;
     struct sw_str message; /* already translated */
@@ -33,7 +33,7 @@ struct sw_finding {
  * 100 diagnostics are stored; later ones are just counted. */
 struct sw_diag {
     struct sw_arena arena;
-    struct sw_finding *first, *last;
+    struct sw_diagnostic *first, *last;
     size_t errors, warnings;
 };
 

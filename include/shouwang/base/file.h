@@ -25,7 +25,7 @@ bool sw_file_remove_tree(const char *path);
 enum sw_code sw_file_secret(const char *path, struct sw_buf *out, struct sw_err *err) SW_MUST_USE;
 /* Resolves a path that is written in the file `from` and appends the result to `out`. A relative
  * path is relative to the directory of `from`. */
-void sw_file_beside(const char *from, struct sw_str path, struct sw_buf *out);
+void sw_file_resolve(const char *from, struct sw_str path, struct sw_buf *out);
 /* Calls write(2) until all `n` bytes are written. Returns SW_EFULL if the disk is full. */
 enum sw_code sw_file_write_all(int fd, const void *bytes, size_t n, struct sw_err *err) SW_MUST_USE;
 /* Replaces the contents of `path` atomically: writes a temporary file in the same directory, syncs
@@ -37,8 +37,8 @@ enum sw_code sw_file_replace(const char *path, struct sw_str text, struct sw_err
 enum sw_code sw_file_sync_folder(const char *path, struct sw_err *err) SW_MUST_USE;
 /* Gives `path` the owner and group of the directory that contains `like`, and those bits of `mode`
  * that this directory also has. Used when root creates a file for the service. */
-enum sw_code sw_file_give(const char *path, mode_t mode, const char *like,
-                          struct sw_err *err) SW_MUST_USE;
+enum sw_code sw_file_inherit_owner(const char *path, mode_t mode, const char *like,
+                                   struct sw_err *err) SW_MUST_USE;
 /* Renames `path` to `to` if `path` exists, and sets *was to whether it did. A missing `path` is not
  * an error. Returns SW_EINVALID if `to` already exists. */
 enum sw_code sw_file_set_aside(const char *path, const char *to, bool *was,

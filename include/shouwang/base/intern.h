@@ -35,11 +35,11 @@ struct sw_str sw_intern_text(const struct sw_intern *t, uint32_t id);
 
 /* Step 1 of prefetching for a later sw_intern_find(): prefetches the hash slot of `s` and returns
  * the hash. Call the three steps about 100 ns apart, so that each finds its memory in the cache. */
-uint64_t sw_intern_ahead(const struct sw_intern *t, struct sw_str s);
+uint64_t sw_intern_prefetch(const struct sw_intern *t, struct sw_str s);
 /* Step 2 of prefetching: returns the id that the string with this hash probably has, without
  * comparing text. Returns SW_NONE if the string is certainly absent. */
 uint32_t sw_intern_likely(const struct sw_intern *t, uint64_t hash);
 /* Step 3 of prefetching: prefetches the text of the id returned by sw_intern_likely(). */
-void sw_intern_ahead_text(const struct sw_intern *t, uint32_t id);
+void sw_intern_prefetch_text(const struct sw_intern *t, uint32_t id);
 
 #endif

@@ -9,6 +9,6 @@
  * separator dots in ethnic minority names (· • ‧ ． and similar), which systems write in many ways
  * or omit. Converts Latin letters, including full-width ones, to upper-case ASCII. Maps rare
  * characters that GB18030 once placed in the Private Use Area to their standard code points. */
-void sw_name_plain(struct sw_str name, struct sw_buf *out);
+void sw_name_normalise(struct sw_str name, struct sw_buf *out);
 
 #endif

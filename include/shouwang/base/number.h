@@ -19,7 +19,7 @@ char *sw_fen_format(int64_t fen, char out[SW_FEN_SIZE]);
 /* Normalises a typed number: trims white space and converts full-width digits and signs to ASCII.
  * The result points into `scratch`. A text that is too long or has other non-ASCII characters is
  * only trimmed. */
-struct sw_str sw_number_plain(struct sw_str text, char scratch[SW_NUMBER_SIZE]);
+struct sw_str sw_number_normalise(struct sw_str text, char scratch[SW_NUMBER_SIZE]);
 /* Returns a translated hint to append to an error about a malformed number, such as advice to leave
  * out thousands separators. Returns "" if no hint applies. The string is static. */
 const char *sw_number_hint(struct sw_str text, bool is_money);

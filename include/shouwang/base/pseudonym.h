@@ -22,7 +22,7 @@
 #define SW_NAME_KEY     "personname"  /* event attribute that holds the person's name */
 
 /* A possible 11-digit phone number found in the text, with its context. */
-struct sw_veil_found {
+struct sw_phone_candidate {
     struct sw_str key; /* the JSON key under which the number appears */
     /* text before the number in its JSON string; p is NULL outside strings */
     struct sw_str before;
@@ -36,7 +36,7 @@ struct sw_pseudonymiser {
     struct sw_hash_key key;
     sw_day today; /* a date of birth after this day makes an identity number invalid */
     /* Returns true to leave a possible phone number unchanged. If NULL, all are replaced. */
-    bool (*spare)(void *ctx, const struct sw_veil_found *found);
+    bool (*spare)(void *ctx, const struct sw_phone_candidate *found);
     /* Returns true if values of the JSON key `name` in this text are personal names. If NULL, they
      * are left unchanged. */
     bool (*of_person)(void *ctx);
@@ -45,18 +45,18 @@ struct sw_pseudonymiser {
 
 /* Appends the pseudonymised text to `out` and returns true. Returns false and appends nothing if
  * the text contains nothing to replace. */
-bool sw_veil(const struct sw_pseudonymiser *v, struct sw_str text, struct sw_buf *out);
+bool sw_pseudonymise(const struct sw_pseudonymiser *v, struct sw_str text, struct sw_buf *out);
 
 /* Checks whether `s` is the token of an identity number, a phone number or a name. */
-bool sw_veil_is_token(struct sw_str s);
+bool sw_is_pseudonym(struct sw_str s);
 /* Checks whether `s` is the token of an identity number, valid or not. If it is, *fault receives
  * the result of validating the original number. */
-bool sw_veil_idno(struct sw_str s, enum sw_idno_fault *fault);
+bool sw_pseudonym_is_idno(struct sw_str s, enum sw_idno_fault *fault);
 /* Returns the last four characters of the original number, given the token of a valid number. */
-struct sw_str sw_veil_tail(struct sw_str token);
+struct sw_str sw_pseudonym_last_digits(struct sw_str token);
 
 /* Checks whether `s` is the token of a name. If it is, *shown receives the masked name, such as
  * "张*", which points into `s`. */
-bool sw_veil_name(struct sw_str s, struct sw_str *shown);
+bool sw_pseudonym_is_name(struct sw_str s, struct sw_str *shown);
 
 #endif

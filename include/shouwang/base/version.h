@@ -10,6 +10,6 @@ extern const char sw_version[];
 
 /* A fingerprint, in 16 hex digits, of the source files that read events and evaluate rules. Two
  * builds with the same fingerprint compute the same results from the same input. */
-extern const char sw_program[];
+extern const char sw_code_fingerprint[];
 
 #endif

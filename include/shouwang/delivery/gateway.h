@@ -47,10 +47,10 @@ bool sw_gateways_lack_credentials(const struct sw_gateways *g);
 /* Derives the secret that ends each gateway's callback path from `key` and the gateway's name. A
  * `path_token` in the configuration takes precedence. Until this call the derived secrets are
  * random, so no callback to such a gateway is accepted. */
-void sw_gateways_seal(struct sw_gateways *g, struct sw_str key);
+void sw_gateways_derive_path_tokens(struct sw_gateways *g, struct sw_str key);
 /* Sets the base URL of the web pages, without a trailing slash (copied). Until this call, messages
  * carry no link. */
-void sw_gateways_link(struct sw_gateways *g, struct sw_str pages);
+void sw_gateways_set_base_url(struct sw_gateways *g, struct sw_str pages);
 /* Returns the gateway with this name, or NULL. The gateway lives as long as `g`. */
 const struct sw_gateway *sw_gateway_find(const struct sw_gateways *g, struct sw_str name);
 /* Returns the number of gateways. */
@@ -159,9 +159,9 @@ struct sw_outcome {
  *
  * If a batch is rejected as a whole for a reason that may concern only one recipient, every message
  * gets SW_ANSWER_RETRY with the class "batch" and should be retried alone. */
-void sw_gateway_judge(const struct sw_gateway *gw, const struct sw_attempt *attempt,
-                      const struct sw_http_result *result, struct sw_arena *arena,
-                      struct sw_outcome *each);
+void sw_gateway_classify(const struct sw_gateway *gw, const struct sw_attempt *attempt,
+                         const struct sw_http_result *result, struct sw_arena *arena,
+                         struct sw_outcome *each);
 /* Returns a copy, in `arena`, of a text from a gateway that is safe to show or log. Secrets of `gw`
  * and runs of 11 or more digits are masked, control characters become spaces, and the result has at
  * most `max` characters. */
@@ -188,9 +188,9 @@ enum sw_inbound_kind {
     SW_INBOUND_NONE,    /* no gateway listens on this path; respond with 404 */
     SW_INBOUND_REFUSED, /* wrong secret, signature or format; respond with `status` */
     SW_INBOUND_REPLY,   /* the inputs are replies (SW_IN_REPLY): {gateway, id, from, text} */
-    /* The inputs are delivery reports (SW_IN_FATE): {message or ref, state, detail, part,
-     * parts}. */
-    SW_INBOUND_FATE
+    /* The inputs are delivery reports (SW_IN_DELIVERY_REPORT): {message or ref, state, detail,
+     * part, parts}. */
+    SW_INBOUND_DELIVERY
 };
 
 struct sw_inbound {

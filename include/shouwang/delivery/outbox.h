@@ -29,7 +29,7 @@ struct sw_outbox_sink {
     /* Commits `c`, copying its strings. Unless `token` is 0, the owner must call
      * sw_outbox_committed(o, token) once the change is on disk. */
     void (*change)(void *ctx, const struct sw_outbox_change *c, uint64_t token);
-    /* Reports the final status of a message. `body` is an SW_IN_FATE input
+    /* Reports the final status of a message. `body` is an SW_IN_DELIVERY_REPORT input
      * {"message","state","detail"}, to be committed together with `c`, which marks the row
      * final. */
     void (*finish)(void *ctx, struct sw_str body, const struct sw_outbox_change *c);
@@ -40,7 +40,7 @@ struct sw_outbox_sink {
      * NULL. */
     bool (*is_paused)(void *ctx, struct sw_str gateway);
     /* receives polled delivery reports and replies; NULL disables polling */
-    sw_courier_heard on_polled;
+    sw_sender_polled on_polled;
 };
 
 /* Creates an empty outbox. `http` is borrowed and must outlive it. `gateways` is treated as by
@@ -89,13 +89,13 @@ enum { SW_AGES = 7, SW_ANSWER_CLASSES = 24 };
 /* Upper bounds, in minutes, of the buckets of `by_age`. The last bucket has none. */
 extern const int32_t sw_age_minutes[SW_AGES - 1];
 
-struct sw_lane_counts { /* statistics of one gateway since start-up */
+struct sw_gateway_counts { /* statistics of one gateway since start-up */
     struct sw_str gateway;
     bool is_configured;
     size_t waiting, by_age[SW_AGES];
-    sw_time oldest;                /* age of the oldest waiting message in microseconds */
-    size_t in_flight;              /* requests that are leased or in flight */
-    uint64_t ended[SW_FATE_OTHER]; /* finished messages, by final delivery status */
+    sw_time oldest;                    /* age of the oldest waiting message in microseconds */
+    size_t in_flight;                  /* requests that are leased or in flight */
+    uint64_t ended[SW_DELIVERY_OTHER]; /* finished messages, by final delivery status */
     uint64_t retried;
     uint64_t repeated; /* attempts for messages that may have arrived already */
     struct {
@@ -111,7 +111,7 @@ struct sw_lane_counts { /* statistics of one gateway since start-up */
 /* Returns an array of *n statistics, which the caller must free(). It has an entry for each
  * configured gateway, and for each unconfigured name with waiting or expired messages. Takes time
  * linear in the number of messages. */
-struct sw_lane_counts *sw_outbox_count(const struct sw_outbox *o, size_t *n);
+struct sw_gateway_counts *sw_outbox_count(const struct sw_outbox *o, size_t *n);
 /* Returns the CLOCK_MONOTONIC time, in microseconds, at which the scheduler last ran. It runs at
  * least once a second while the event loop is healthy, which the watchdog checks. */
 sw_time sw_outbox_last_run(const struct sw_outbox *o);

@@ -8,11 +8,11 @@
  * Gateways repeat their delivery reports and send them in any order, so a status only ever moves to
  * the right. No status stops the clock of a case; only a person's answer does.
  *
- * A delivery report is an input of kind SW_IN_FATE: {"message": ID, "state": STATUS, "detail":
- * TEXT}. The optional "ref" (at most 31 bytes) is the gateway's own id for the message. Together
- * with "message" it is remembered; alone, it identifies the message. With "part": i and "parts": n
- * (1 ≤ i ≤ n ≤ 16) the report is about one SMS segment. A message is delivered when all its
- * segments are, and has failed when any one has. */
+ * A delivery report is an input of kind SW_IN_DELIVERY_REPORT: {"message": ID, "state": STATUS,
+ * "detail": TEXT}. The optional "ref" (at most 31 bytes) is the gateway's own id for the message.
+ * Together with "message" it is remembered; alone, it identifies the message. With "part": i and
+ * "parts": n (1 ≤ i ≤ n ≤ 16) the report is about one SMS segment. A message is delivered when all
+ * its segments are, and has failed when any one has. */
 #ifndef SHOUWANG_ENGINE_DELIVERY_STATUS_H
 #define SHOUWANG_ENGINE_DELIVERY_STATUS_H
 
@@ -21,7 +21,7 @@
 /* The table of delivery statuses. The columns are the name of the constant, the name in rows and
  * reports, the Chinese label, the rank (which is persisted), and whether the message counts as
  * lost. */
-#define SW_FATES(STATUS)                                                                           \
+#define SW_DELIVERY_STATUSES(STATUS)                                                               \
     STATUS(ACCEPTED, "accepted", "网关已受理", 1, false)                                           \
     STATUS(BUFFERED, "buffered", "运营商待投", 2, false)                                           \
     STATUS(UNKNOWN, "unknown", "不知是否送达", 2, true)                                            \
@@ -34,24 +34,24 @@
     STATUS(DELIVERED, "delivered", "已送达", 4, false)                                             \
     STATUS(READ, "read", "已读", 5, false)
 
-enum sw_fate {
-#define STATUS(name, ...) SW_FATE_##name,
-    SW_FATES(STATUS)
+enum sw_delivery_status {
+#define STATUS(name, ...) SW_DELIVERY_##name,
+    SW_DELIVERY_STATUSES(STATUS)
 #undef STATUS
-        SW_FATE_OTHER /* an unknown status, which is stored as it was reported */
+        SW_DELIVERY_OTHER /* an unknown status, which is stored as it was reported */
 };
 
-struct sw_fate_kind {
+struct sw_delivery_status_info {
     const char *chinese;
     uint8_t rank;
     bool is_lost;
 };
-extern const struct sw_fate_kind sw_fate_kinds[SW_FATE_OTHER + 1];
+extern const struct sw_delivery_status_info sw_delivery_statuses[SW_DELIVERY_OTHER + 1];
 /* The name of each status in rows and reports, ending with NULL. */
-extern const char *const sw_fate_words[SW_FATE_OTHER + 1];
+extern const char *const sw_delivery_status_names[SW_DELIVERY_OTHER + 1];
 
-/* Returns the status with this name, or SW_FATE_OTHER if there is none. */
-enum sw_fate sw_fate_called(struct sw_str word);
+/* Returns the status with this name, or SW_DELIVERY_OTHER if there is none. */
+enum sw_delivery_status sw_delivery_status_parse(struct sw_str word);
 
 struct sw_engine;
 

@@ -70,7 +70,7 @@ struct sw_task_row {
 #define SW_TASK_MISSED "missed"
 
 /* A change of a message's delivery status. The status only ever moves forward. */
-struct sw_fate_row {
+struct sw_delivery_status_row {
     struct sw_str message;
     struct sw_str state; /* such as "accepted", "buffered", "delivered" or "failed" */
     struct sw_str detail;
@@ -88,7 +88,7 @@ struct sw_published_row {
 /* An audit record of an action on the pages that changes no state, such as viewing a case,
  * proposing a parameter value or authorising a display screen. It comes from an event "page.KIND"
  * that has `by` in its data. */
-struct sw_trace_row {
+struct sw_audit_row {
     int64_t seq;
     sw_time at;
     struct sw_str kind, subject, by;
@@ -106,9 +106,9 @@ struct sw_cell {
     };
 };
 
-/* A persisted decision. The store inserts or replaces it by its key, or deletes it. sw_kept_shape()
- * describes the tables and their columns. */
-struct sw_kept_row {
+/* A persisted decision. The store inserts or replaces it by its key, or deletes it.
+ * sw_persisted_shape() describes the tables and their columns. */
+struct sw_persisted_row {
     size_t table, n; /* `n` is the number of cells */
     bool deleted;    /* delete the row; the cells are only its key */
     const struct sw_cell *cell;
@@ -120,10 +120,10 @@ struct sw_effects {
     SW_ROWS(struct sw_step_row) steps;
     SW_ROWS(struct sw_message_row) messages;
     SW_ROWS(struct sw_task_row) tasks;
-    SW_ROWS(struct sw_fate_row) statuses;
+    SW_ROWS(struct sw_delivery_status_row) statuses;
     SW_ROWS(struct sw_published_row) published;
-    SW_ROWS(struct sw_kept_row) persisted;
-    SW_ROWS(struct sw_trace_row) audit;
+    SW_ROWS(struct sw_persisted_row) persisted;
+    SW_ROWS(struct sw_audit_row) audit;
 };
 
 /* Writes to `out` the SHA-256, in hex, of the stored members of a case's row. The step that records

@@ -20,13 +20,13 @@ enum sw_input_kind {
     SW_IN_REPLY,     /* A text message from a phone. The body is {"gateway","id","from","text"}. */
     /* A gateway's delivery report, or the outbox's final result for a message. The body is
      * {"message","state","detail"}. */
-    SW_IN_FATE,
+    SW_IN_DELIVERY_REPORT,
     /* Time has advanced. The body is a day to process, such as "2026-11-21", or an instant, such as
      * "2026-11-21T15:30:00+08:00". */
     SW_IN_TICK,
     /* A ruleset becomes active. The body is its digest; see sw_engine_set_rules(). */
     SW_IN_RULES,
-    SW_IN_HISTORY, /* The body is "begin" or "end" of backfill; see sw_engine_in_history(). */
+    SW_IN_BACKFILL, /* The body is "begin" or "end" of backfill; see sw_engine_in_backfill(). */
     /* The body is "begin" or "end" of an outage; see sw_engine_in_outage(). The body "restart"
      * makes every household due today, because the due days were lost. */
     SW_IN_OUTAGE,
@@ -34,9 +34,9 @@ enum sw_input_kind {
      * instant FROM was restored (both in µs since 1970), and case numbers continue at NUMBER.
      * Messages are then held until an input with the body "release". */
     SW_IN_RESTORED,
-    /* Another version of the program takes over. The body is sw_program and sw_version, separated
-     * by a space. */
-    SW_IN_PROGRAM,
+    /* Another version of the program takes over. The body is sw_code_fingerprint and sw_version,
+     * separated by a space. */
+    SW_IN_UPGRADE,
     /* The body is "many FEED" or "few FEED": whether many of that feed's recent events were
      * refused. */
     SW_IN_REFUSALS,
@@ -83,7 +83,7 @@ enum sw_verdict sw_engine_apply(struct sw_engine *e, const struct sw_input *in,
  * reply, message, task or timer is created. Inputs must come in the order of the log, and
  * sw_engine_set_rules() must precede an SW_IN_RULES. Returns false, without changing any fact, if
  * the input can no longer be read. Takes a few microseconds. */
-bool sw_engine_learn(struct sw_engine *e, const struct sw_input *in);
+bool sw_engine_replay(struct sw_engine *e, const struct sw_input *in);
 /* Switches legacy mode on or off. In legacy mode, the safeguards on ending a case and the end
  * notices are disabled. It is used to replay the log of a database that stored no decisions,
  * because those cases ended without them. */
@@ -93,8 +93,8 @@ void sw_engine_set_legacy(struct sw_engine *e, bool is_legacy);
  * if a report would change nothing, or is about no message of the last two months. Returns
  * SW_VERDICT_REJECTED, with *why and *err, for a reply from an unknown phone or a request that
  * could not be read. Otherwise returns SW_VERDICT_ACCEPTED. */
-enum sw_verdict sw_engine_expects(const struct sw_engine *e, enum sw_input_kind kind,
-                                  struct sw_str body, enum sw_refusal *why, struct sw_err *err);
+enum sw_verdict sw_engine_precheck(const struct sw_engine *e, enum sw_input_kind kind,
+                                   struct sw_str body, enum sw_refusal *why, struct sw_err *err);
 
 /* Returns the day that the engine has reached, or SW_DAY_NEVER before the first tick. */
 sw_day sw_engine_day(const struct sw_engine *e);
@@ -139,7 +139,7 @@ void sw_engine_check_areas(const struct sw_engine *e, const struct sw_ruleset *r
                            struct sw_diag *diag);
 /* Checks whether backfill is in progress. During backfill a county's past events are loaded: cases
  * open and move as they would have at the time, but no message is sent. */
-bool sw_engine_in_history(const struct sw_engine *e);
+bool sw_engine_in_backfill(const struct sw_engine *e);
 
 /* The last restore of a backup. */
 struct sw_restored {
@@ -152,13 +152,13 @@ struct sw_restored {
 struct sw_restored sw_engine_restored(const struct sw_engine *e);
 /* Returns the instant from which sources have to resend their events after a restore. It is earlier
  * than the restore's `from` while a feed still owes data that an earlier restore lost. */
-sw_time sw_engine_send_again(const struct sw_engine *e);
+sw_time sw_engine_resend_from(const struct sw_engine *e);
 /* For how long after a restore people are reminded of it. */
-#define SW_REMINDED (31 * 86400 * SW_SECOND)
+#define SW_RESTORE_REMINDER_PERIOD (31 * 86400 * SW_SECOND)
 /* Checks whether the program that last ran this county has the same version and fingerprint as this
  * one. Sets *version to that program's version, borrowed from the engine. If they differ, the
- * caller must apply an SW_IN_PROGRAM first. */
-bool sw_engine_is_own(const struct sw_engine *e, const char **version);
+ * caller must apply an SW_IN_UPGRADE first. */
+bool sw_engine_is_same_version(const struct sw_engine *e, const char **version);
 /* Returns the number that the next new case will get. */
 int64_t sw_engine_next_case(const struct sw_engine *e);
 
@@ -180,15 +180,15 @@ struct sw_names_asked {
     bool is_numbered; /* the reply to such a question begins with the case number */
 };
 /* Checks whether a reply from this phone (11 digits) may name people, because the phone was sent a
- * message about a case. If so, fills in *out for sw_engine_put_called(). */
+ * message about a case. If so, fills in *out for sw_engine_replace_name(). */
 bool sw_engine_asks_for_names(const struct sw_engine *e, struct sw_str phone, struct sw_str text,
                               struct sw_names_asked *out);
 /* Returns how many households in the area of `asked` have a member with this name, whose pseudonym
  * is `token`. If there are any, appends a replacement for the name to `out`: the case number, the
  * end of the household's id, the head's name, or a masked name for namesakes. Scans all persons of
  * the area. */
-uint32_t sw_engine_put_called(const struct sw_engine *e, const struct sw_names_asked *asked,
-                              struct sw_str name, struct sw_str token, struct sw_buf *out);
+uint32_t sw_engine_replace_name(const struct sw_engine *e, const struct sw_names_asked *asked,
+                                struct sw_str name, struct sw_str token, struct sw_buf *out);
 
 /* Checks whether the phone (11 digits) belongs to a registered cadre. */
 bool sw_engine_is_cadre(const struct sw_engine *e, struct sw_str phone);
@@ -222,7 +222,7 @@ struct sw_json;
 bool sw_engine_person(const struct sw_engine *e, struct sw_str id, struct sw_buf *out);
 /* Looks up the areas, cadres and teams that have this name, and the cadres that have it as their
  * phone. Appends them to `out` as a JSON array of {"kind","id"}. */
-void sw_engine_called(const struct sw_engine *e, struct sw_str name, struct sw_buf *out);
+void sw_engine_find_by_name(const struct sw_engine *e, struct sw_str name, struct sw_buf *out);
 /* Appends to `out` a JSON array of the other codes that a filter on the code prefix `begin` must
  * also match. These belong to areas that have, or once had, a code with that prefix, or that lie
  * inside such an area. */
@@ -254,10 +254,10 @@ uint32_t sw_engine_evaluated(const struct sw_engine *e);
 
 /* ---- persisted decisions --------------------------------------------------------------------- */
 
-enum { SW_KEPT_COLUMNS = 64 };
+enum { SW_PERSISTED_COLUMNS = 64 };
 
 /* The name and columns of a table in which decisions are persisted. */
-struct sw_kept_shape {
+struct sw_persisted_shape {
     const char *name;
     size_t n, keys; /* the number of columns; the first `keys` are the primary key */
     struct {
@@ -267,37 +267,37 @@ struct sw_kept_shape {
         /* If the column can name a household, the text before the id: "" or "household/". Otherwise
          * NULL. Erasure uses it to find a household's rows. */
         const char *household_prefix;
-    } column[SW_KEPT_COLUMNS];
+    } column[SW_PERSISTED_COLUMNS];
 };
 /* Describes the persisted table with this index in *out, and returns its number of columns. Tables
  * are numbered from 0. Returns 0 past the last table. */
-size_t sw_kept_shape(size_t table, struct sw_kept_shape *out);
+size_t sw_persisted_shape(size_t table, struct sw_persisted_shape *out);
 
 /* Appends all persisted rows of the engine's present state to `fx`, except those of
- * SW_KEPT_EVENTS. */
-void sw_engine_keep_all(const struct sw_engine *e, struct sw_effects *fx);
+ * SW_PERSISTED_EVENTS. */
+void sw_engine_persist_all(const struct sw_engine *e, struct sw_effects *fx);
 enum {
     /* The table of events that the engine itself recorded, keyed by `seq` (the first column) and
      * `n`. During replay, each row is loaded right after the input with that `seq`. */
-    SW_KEPT_EVENTS,
-    SW_KEPT_COUNTY /* the table with one row of county-wide state */
+    SW_PERSISTED_EVENTS,
+    SW_PERSISTED_COUNTY /* the table with one row of county-wide state */
 };
 /* Discards all decisions, such as those loaded from a snapshot, and keeps the facts. To load
- * decisions after replaying the log, call this function, then sw_engine_recall() for every row of
- * the tables from 1 on, in order of table and key, and then sw_engine_recalled(). */
-void sw_engine_forget(struct sw_engine *e);
-/* Loads one persisted row, whose cells are in the order of sw_kept_shape(). Returns false if the
- * row is unusable, for example because it names an unregistered household. */
-bool sw_engine_recall(struct sw_engine *e, size_t table, const struct sw_cell *cell);
+ * decisions after replaying the log, call this function, then sw_engine_load_row() for every row of
+ * the tables from 1 on, in order of table and key, and then sw_engine_load_done(). */
+void sw_engine_clear_decisions(struct sw_engine *e);
+/* Loads one persisted row, whose cells are in the order of sw_persisted_shape(). Returns false if
+ * the row is unusable, for example because it names an unregistered household. */
+bool sw_engine_load_row(struct sw_engine *e, size_t table, const struct sw_cell *cell);
 /* Finishes loading decisions and rebuilds the timers. Makes every household due today; that
  * evaluation changes nothing as long as the program and the rules are the same. */
-void sw_engine_recalled(struct sw_engine *e);
+void sw_engine_load_done(struct sw_engine *e);
 /* Returns the digest of the shadow ruleset that the county row names, if it still has to be set
- * with sw_engine_set_before(), and else "". Call it after loading the county row. */
-const char *sw_engine_rules_before(const struct sw_engine *e);
+ * with sw_engine_set_shadow(), and else "". Call it after loading the county row. */
+const char *sw_engine_shadow_digest(const struct sw_engine *e);
 /* Sets the shadow ruleset, before the rows of its subjects and hits are loaded. Takes over the
  * reference to `rules`. */
-void sw_engine_set_before(struct sw_engine *e, struct sw_ruleset *rules);
+void sw_engine_set_shadow(struct sw_engine *e, struct sw_ruleset *rules);
 
 /* ---- snapshots, which save a restart from reading the whole log
  * ------------------------------- */

@@ -65,7 +65,7 @@ bool sw_erasure_input(struct sw_erasure *x, const struct sw_input *in, bool in_c
 bool sw_erasure_names(const struct sw_erasure *x, struct sw_str text);
 /* Appends to `out` the part of a step's data, or of a case's causes, that the statistics need.
  * `seq` is the input that erased the rest, or 0 if its retention period has ended. */
-void sw_erased_rest(int64_t seq, struct sw_str json, struct sw_buf *out);
+void sw_erased_remainder(int64_t seq, struct sw_str json, struct sw_buf *out);
 /* Returns the number of the input that ordered the erasure. */
 int64_t sw_erasure_seq(const struct sw_erasure *x);
 

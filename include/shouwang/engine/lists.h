@@ -100,7 +100,7 @@ struct sw_county_list {
 
 /* Each list is defined in a file of daemon/engine/lists/, whose first comment describes it. */
 extern const struct sw_county_list sw_list_dead, sw_list_feeds, sw_list_imports, sw_list_mismatches,
-    sw_list_owners, sw_list_parked, sw_list_phones, sw_list_reach, sw_list_replies,
+    sw_list_owners, sw_list_pending, sw_list_phones, sw_list_reach, sw_list_replies,
     sw_list_silences, sw_list_storms, sw_list_warnings;
 
 enum { SW_SILENCE_PREVIEW_COLUMNS = 5 };

@@ -20,7 +20,7 @@ struct sw_viewer {
     /* the cadre's id, name and phone, and the label of the highest role */
     struct sw_str id, name, phone, role;
     uint32_t number;  /* index of the phone number among the register's strings */
-    unsigned int can; /* union of the permissions (enum sw_can) in all of `place` */
+    unsigned int can; /* union of the permissions (enum sw_permission) in all of `place` */
     struct {
         uint32_t area;
         unsigned int can;
@@ -40,10 +40,10 @@ bool sw_viewer_screen(const struct sw_engine *e, struct sw_str area, sw_time now
                       struct sw_viewer *out);
 /* Makes a viewer with every permission in the whole county, for callers on the control socket. */
 void sw_viewer_administrator(const struct sw_engine *e, sw_time now, struct sw_viewer *out);
-/* Returns the viewer's permissions (enum sw_can) for "area/CODE", "household/ID", "case/N" or
- * "silence/N". For any other or unknown subject, returns the permissions in the whole county. */
-unsigned int sw_viewer_can(const struct sw_engine *e, const struct sw_viewer *v,
-                           struct sw_str subject);
+/* Returns the viewer's permissions (enum sw_permission) for "area/CODE", "household/ID", "case/N"
+ * or "silence/N". For any other or unknown subject, returns the permissions in the whole county. */
+unsigned int sw_viewer_permissions(const struct sw_engine *e, const struct sw_viewer *v,
+                                   struct sw_str subject);
 /* Writes the viewer's permissions ("can") and areas ("places"), the names and labels of all levels,
  * states, roles and rules, and the year whose holidays are missing ("provisional_year"). */
 void sw_viewer_put(const struct sw_engine *e, const struct sw_viewer *v, struct sw_jw *w);
@@ -54,7 +54,7 @@ void sw_login_text(const struct sw_engine *e, struct sw_str code, struct sw_buf 
 
 /* ---- one case ---- */
 
-enum sw_sight {
+enum sw_visibility {
     SW_SEES_NOTHING, /* the user must not learn that the case exists */
     /* the user was notified but has since left, and sees only the current owner's name */
     SW_SEES_OWNER,
@@ -64,8 +64,8 @@ enum sw_sight {
 };
 /* Returns how much of a case the viewer may see. Stores in *as the borrowed cadre id under which
  * the viewer acts on it or, for SW_SEES_OWNER, the name of its owner. */
-enum sw_sight sw_viewer_sight(const struct sw_engine *e, const struct sw_viewer *v, int64_t number,
-                              struct sw_str *as);
+enum sw_visibility sw_viewer_visibility(const struct sw_engine *e, const struct sw_viewer *v,
+                                        int64_t number, struct sw_str *as);
 /* Writes a case that the viewer may see at least in brief: its list row, the request to the viewer
  * ("asks"), the possible answers ("acts"), the "households" to choose from, suggested measures
  * ("helps") and "contacts". Returns the name of the rule that set the level, or an empty string. */

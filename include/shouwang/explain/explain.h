@@ -7,7 +7,7 @@
 
 #include <shouwang/engine/engine.h>
 
-struct sw_explain_ask {
+struct sw_explain_request {
     /* A household id, the id of a household member, or the code or unique name of an area. */
     struct sw_str household;
     sw_day day;         /* the day to explain; SW_DAY_NEVER for the engine's current day */
@@ -24,7 +24,7 @@ struct sw_explain_ask {
  * Returns SW_ENOTFOUND if the household, area or rule does not exist or the rule has another kind
  * of subject, and SW_EINVALID if the engine has had no input yet. */
 enum sw_code sw_engine_explain(const struct sw_engine *e, struct sw_ruleset *explained,
-                               const struct sw_explain_ask *ask, struct sw_buf *out,
+                               const struct sw_explain_request *ask, struct sw_buf *out,
                                struct sw_err *err) SW_MUST_USE;
 
 #endif

@@ -17,7 +17,7 @@ struct sw_layout_word {
 
 /* A column that the layout reads. Two columns may read the same cell. */
 struct sw_layout_column {
-    struct sw_str *header; /* the accepted titles, normalised by sw_layout_plain() */
+    struct sw_str *header; /* the accepted titles, normalised by sw_layout_normalise() */
     size_t n_headers;      /* 0 if the value is `constant` instead of a cell */
     struct sw_str label;   /* the first title as written, for error messages */
     struct sw_str constant;
@@ -85,6 +85,6 @@ void sw_layouts_free(struct sw_layouts *all);
 bool sw_layout_is_for(const struct sw_layout *l, const char *file);
 /* Normalises a title or word for comparison: removes blanks, and maps full-width characters to
  * ASCII and ASCII letters to lower case. The result is in `arena`. */
-struct sw_str sw_layout_plain(struct sw_arena *arena, struct sw_str text);
+struct sw_str sw_layout_normalise(struct sw_arena *arena, struct sw_str text);
 
 #endif

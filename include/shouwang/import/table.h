@@ -14,7 +14,7 @@ struct sw_table;
 
 /* Returns NULL if the bytes may be a text file or an XLSX workbook. Otherwise returns a static
  * message that names the file type and gives advice; translate it with _(). */
-const char *sw_table_not_a_text(struct sw_str bytes);
+const char *sw_table_unsupported_type(struct sw_str bytes);
 
 /* Appends the text of a table to `out` in UTF-8, without using a layout. A workbook must have
  * exactly one sheet with content, which is converted to CSV. Returns the name of the original
@@ -24,8 +24,8 @@ const char *sw_table_text(struct sw_str bytes, struct sw_buf *out, struct sw_err
 /* Checks for a column in which a spreadsheet has rounded all long numbers to 15 digits. `rest` is
  * positioned after the header `head`, and is not advanced. Returns SW_EINVALID with the column's
  * title in *err if there is one. */
-enum sw_code sw_table_check_cut(const struct sw_csv *rest, const struct sw_csv_row *head,
-                                struct sw_err *err) SW_MUST_USE;
+enum sw_code sw_table_check_rounding(const struct sw_csv *rest, const struct sw_csv_row *head,
+                                     struct sw_err *err) SW_MUST_USE;
 
 /* Converts a cell to the JSON value of field `f`, for tables that have no layout file. Only the
  * schema and the `blank:` words of `l` are used. A blank cell of an optional field yields SW_JNULL.
@@ -51,7 +51,7 @@ enum sw_code sw_table_choose(struct sw_table **out, const struct sw_layouts *lay
 void sw_table_close(struct sw_table *t);
 /* Sets the time at which the list was drawn up, overriding the table's own column. Affects only
  * event types with `replaces:` in the schema. Call it before the first row. */
-void sw_table_state(struct sw_table *t, sw_time as_of);
+void sw_table_set_as_of(struct sw_table *t, sw_time as_of);
 
 enum sw_row { SW_ROW_END, SW_ROW_EVENT, SW_ROW_REFUSED };
 

@@ -64,7 +64,7 @@ enum sw_code sw_publish(struct sw_publisher *p, struct sw_str event, uint64_t ma
 enum sw_code sw_publisher_flush(struct sw_publisher *p, struct sw_err *err) SW_MUST_USE;
 /* Flushes, then ends the backfill and waits until the daemon confirms that it is live. Fails like
  * sw_publish(). */
-enum sw_code sw_publisher_end_history(struct sw_publisher *p, struct sw_err *err) SW_MUST_USE;
+enum sw_code sw_publisher_end_backfill(struct sw_publisher *p, struct sw_err *err) SW_MUST_USE;
 /* Stores the publisher's counters in *out. */
 void sw_publisher_count(const struct sw_publisher *p, struct sw_publisher_counts *out);
 /* Closes the connection and frees the publisher, discarding unanswered events. Accepts NULL. */
@@ -73,7 +73,7 @@ void sw_publisher_close(struct sw_publisher *p);
 /* ---- for callers that must not block on the daemon ---- */
 
 /* Checks whether the next sw_publish() can return without waiting for credit. */
-bool sw_publisher_has_room(const struct sw_publisher *p);
+bool sw_publisher_has_credit(const struct sw_publisher *p);
 /* Sends the queued events, then waits at most `most` microseconds for a response or for input on
  * `fd` (-1 for none). Fails like sw_publish(). */
 enum sw_code sw_publisher_wait(struct sw_publisher *p, int fd, sw_time most,

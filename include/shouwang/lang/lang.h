@@ -121,7 +121,7 @@ void sw_lang_var(struct sw_lang *l, struct sw_str name, const struct sw_type *ty
                  uint32_t slot, bool optional, struct sw_str label, struct sw_str unit);
 /* Sets the largest value that a declared variable can have. If the variable is used as the length
  * of a window, this bound is checked against the stream's retention period. */
-void sw_lang_most(struct sw_lang *l, struct sw_str name, double max_value);
+void sw_lang_var_max(struct sw_lang *l, struct sw_str name, double max_value);
 /* Declares an event stream. `decl` is borrowed until sw_lang_free(). */
 void sw_lang_stream(struct sw_lang *l, const struct sw_stream_decl *decl);
 /* Declares a named list, such as poor_kinds. Each entry is the text of an enum item or a literal,
@@ -133,7 +133,7 @@ void sw_lang_macro(struct sw_lang *l, struct sw_str name, struct sw_text text,
                    struct sw_diag *diag);
 /* Sets the label under which a macro appears in the Chinese read-back; macros without a label are
  * expanded there. Does nothing if there is no such macro. `label` is borrowed. */
-void sw_lang_call(struct sw_lang *l, struct sw_str name, struct sw_str label);
+void sw_lang_macro_label(struct sw_lang *l, struct sw_str name, struct sw_str label);
 /* Declares a rule name for use in fired("name"). At run time the answer is read from
  * frame->fired[index]. */
 void sw_lang_rule(struct sw_lang *l, struct sw_str name, uint32_t index);
@@ -145,13 +145,13 @@ void sw_lang_tag(struct sw_lang *l, struct sw_str tag, uint32_t rule, uint32_t g
 void sw_lang_period(struct sw_lang *l, struct sw_str name, int32_t month, int32_t day);
 
 /* Opens the scope of one rule. Add its lets with sw_lang_let(), compile its expressions, then call
- * sw_lang_end(). Scopes cannot be nested. */
-void sw_lang_begin(struct sw_lang *l);
+ * sw_lang_end_rule(). Scopes cannot be nested. */
+void sw_lang_begin_rule(struct sw_lang *l);
 /* Defines a let: a macro that is local to the current rule and may use the lets defined before it.
  * Errors are reported to `diag`. */
 void sw_lang_let(struct sw_lang *l, struct sw_str name, struct sw_text text, struct sw_diag *diag);
 /* Closes the scope of a rule, and adds a warning to `diag` for each let that was never used. */
-void sw_lang_end(struct sw_lang *l, struct sw_diag *diag);
+void sw_lang_end_rule(struct sw_lang *l, struct sw_diag *diag);
 
 /* ---- compiling ------------------------------------------------------------------------------- */
 
@@ -166,7 +166,7 @@ struct sw_prog; /* A compiled expression; owned by its session. */
 struct sw_prog *sw_lang_compile(struct sw_lang *l, struct sw_text text, const struct sw_type *want,
                                 struct sw_diag *diag);
 /* Options for compiling plain CEL, as needed by the conformance suite. All zero is the default. */
-struct sw_how {
+struct sw_compile_options {
     /* CEL namespace. Names are looked up in it first, then in the namespaces that enclose it. */
     struct sw_str container;
     bool unchecked; /* Skip type checking; type errors appear at run time. */
@@ -178,8 +178,8 @@ struct sw_how {
 };
 /* Compiles an expression of any type with the given options. Returns the same as
  * sw_lang_compile(). */
-struct sw_prog *sw_lang_compile_as(struct sw_lang *l, struct sw_text text, const struct sw_how *how,
-                                   struct sw_diag *diag);
+struct sw_prog *sw_lang_compile_as(struct sw_lang *l, struct sw_text text,
+                                   const struct sw_compile_options *how, struct sw_diag *diag);
 /* Compiles a text with {{expression}} placeholders into a program that yields a string. Returns the
  * program, which the session owns, or NULL if there are errors (reported to `diag`). */
 struct sw_prog *sw_lang_template(struct sw_lang *l, struct sw_text text, struct sw_diag *diag);
@@ -206,7 +206,7 @@ size_t sw_prog_absences(const struct sw_prog *p, const uint16_t **ids);
  * the id of a stream in which the subject must have events for the absence to matter, or 0 if there
  * is none. For example, "lost a job and was not hired again" does not apply to people who never
  * lost a job. */
-size_t sw_prog_waits(const struct sw_prog *p, const uint32_t **pairs);
+size_t sw_prog_absence_pairs(const struct sw_prog *p, const uint32_t **pairs);
 /* Returns true if the program uses today or days_since() in a way that may change the result every
  * day. */
 bool sw_prog_daily(const struct sw_prog *p);
@@ -217,7 +217,7 @@ void sw_prog_put(const struct sw_prog *p, struct sw_buf *out);
 
 /* Callbacks through which the read-back gets parameter values and rule labels, and reports
  * footnotes. Each callback may be NULL. */
-struct sw_reader {
+struct sw_readback_hooks {
     /* If the variable has the same value for all subjects, as a parameter does, appends the value
      * with its unit (e.g. "5000元") and returns true. Returns false for per-subject variables. */
     bool (*value)(void *ctx, unsigned bank, uint32_t slot, struct sw_buf *out);
@@ -236,10 +236,11 @@ struct sw_reader {
  * Macros and lets without a label are expanded. Returns false if some part has no Chinese wording
  * or no label; that part appears as source text in backquotes. The program must not be a
  * template. */
-bool sw_prog_read(const struct sw_prog *p, const struct sw_reader *names, struct sw_buf *out);
-/* Like sw_prog_read(), but words the program as a number of points, such as "10分". */
-bool sw_prog_read_points(const struct sw_prog *p, const struct sw_reader *names,
-                         struct sw_buf *out);
+bool sw_prog_describe(const struct sw_prog *p, const struct sw_readback_hooks *names,
+                      struct sw_buf *out);
+/* Like sw_prog_describe(), but words the program as a number of points, such as "10分". */
+bool sw_prog_describe_points(const struct sw_prog *p, const struct sw_readback_hooks *names,
+                             struct sw_buf *out);
 
 /* Points *numbers at the numbers of the shared stream reads that the program uses, and returns
  * their count. The numbers are sorted, unique and owned by the session. */
@@ -248,23 +249,24 @@ size_t sw_prog_reads(const struct sw_prog *p, const uint32_t **numbers);
 void sw_prog_read_put(const struct sw_prog *p, uint32_t number, struct sw_buf *out);
 /* Reasons why a program's value can change through the passage of time alone, with no new events
  * and no change of parameters. */
-enum sw_turn {
-    SW_TURN_OUT,      /* An event becomes too old for a within() window. */
-    SW_TURN_IN,       /* An event becomes old enough for older_than(). */
-    SW_TURN_IN_OUT,   /* An event enters or leaves a between() window. */
-    SW_TURN_END,      /* An event's last day passes or comes near: open(), ends_within(). */
-    SW_TURN_YEAR,     /* A new year begins on 1 January: this_year(). */
-    SW_TURN_PERIOD,   /* A declared period starts again: this("name"). */
-    SW_TURN_MONTH,    /* A new month begins: by_month(). */
-    SW_TURN_TODAY,    /* The expression uses `today`. */
-    SW_TURN_BIRTHDAY, /* The anniversary of a date is reached: years_since(). */
-    SW_TURN_SINCE     /* The days since the latest event increase: days_since(). */
+enum sw_time_trigger {
+    SW_TRIGGER_OUT,      /* An event becomes too old for a within() window. */
+    SW_TRIGGER_IN,       /* An event becomes old enough for older_than(). */
+    SW_TRIGGER_IN_OUT,   /* An event enters or leaves a between() window. */
+    SW_TRIGGER_END,      /* An event's last day passes or comes near: open(), ends_within(). */
+    SW_TRIGGER_YEAR,     /* A new year begins on 1 January: this_year(). */
+    SW_TRIGGER_PERIOD,   /* A declared period starts again: this("name"). */
+    SW_TRIGGER_MONTH,    /* A new month begins: by_month(). */
+    SW_TRIGGER_TODAY,    /* The expression uses `today`. */
+    SW_TRIGGER_BIRTHDAY, /* The anniversary of a date is reached: years_since(). */
+    SW_TRIGGER_SINCE     /* The days since the latest event increase: days_since(). */
 };
 /* Calls `trigger` for each subexpression that can change through the passage of time alone.
  * `source` is the text of the subexpression and is valid only during the call. */
-void sw_prog_turns(const struct sw_prog *p,
-                   void (*trigger)(void *ctx, enum sw_turn trigger, struct sw_str source),
-                   void *ctx);
+void sw_prog_time_triggers(const struct sw_prog *p,
+                           void (*trigger)(void *ctx, enum sw_time_trigger trigger,
+                                           struct sw_str source),
+                           void *ctx);
 
 /* ---- evaluating ------------------------------------------------------------------------------ */
 

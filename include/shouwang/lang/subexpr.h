@@ -22,36 +22,36 @@
  * after this call. */
 void sw_lang_explain(struct sw_lang *l);
 
-enum sw_part_kind {
-    SW_PART_ALL,      /* Logical AND of the child entries, which end at `next`. */
-    SW_PART_ANY,      /* Logical OR of the child entries. */
-    SW_PART_NOT,      /* Negation of the single child entry. */
-    SW_PART_CHOICE,   /* The ?: operator; the children are condition, then-branch, else-branch. */
-    SW_PART_RELATION, /* A comparison of `left` with `right`. */
-    SW_PART_FACT      /* Any other boolean expression; it has no children. */
+enum sw_subexpr_kind {
+    SW_SUBEXPR_ALL,    /* Logical AND of the child entries, which end at `next`. */
+    SW_SUBEXPR_ANY,    /* Logical OR of the child entries. */
+    SW_SUBEXPR_NOT,    /* Negation of the single child entry. */
+    SW_SUBEXPR_CHOICE, /* The ?: operator; the children are condition, then-branch, else-branch. */
+    SW_SUBEXPR_RELATION, /* A comparison of `left` with `right`. */
+    SW_SUBEXPR_FACT      /* Any other boolean expression; it has no children. */
 };
 
 /* One operand of a comparison. */
-struct sw_part_side {
-    const struct sw_prog *value; /* Computes the operand; can be passed to sw_prog_read(). */
+struct sw_subexpr_operand {
+    const struct sw_prog *value; /* Computes the operand; can be passed to sw_prog_describe(). */
     struct sw_str source;        /* The operand's text in the rule file. */
 };
 
 /* One subexpression of a condition. */
-struct sw_prog_part {
-    enum sw_part_kind kind;
+struct sw_subexpr {
+    enum sw_subexpr_kind kind;
     uint32_t depth;              /* Nesting depth; 0 for the whole condition. */
     uint32_t next;               /* Index of the first entry after this one and its descendants. */
     const struct sw_prog *truth; /* Boolean program that evaluates this subexpression. */
     struct sw_str source;
-    /* The remaining members are set only for SW_PART_RELATION. */
+    /* The remaining members are set only for SW_SUBEXPR_RELATION. */
     const char *sign; /* The operator: "<", "<=", ">=", ">", "==", "!=" or "in". */
-    struct sw_part_side left, right;
+    struct sw_subexpr_operand left, right;
     struct sw_str unit; /* Unit of both operands, e.g. 元, 天 or 次; empty if not known. */
 };
 
 /* Points *subexprs at the subexpressions of a condition, outermost first, and returns their count.
  * The session owns them. Returns 0 unless sw_lang_explain() was called before compiling. */
-size_t sw_prog_parts(const struct sw_prog *p, const struct sw_prog_part **subexprs);
+size_t sw_prog_subexprs(const struct sw_prog *p, const struct sw_subexpr **subexprs);
 
 #endif

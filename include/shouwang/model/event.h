@@ -21,14 +21,14 @@ struct sw_registry;
 #define SW_TABLE_SOURCE "table/"   /* prefix of the source of rows imported from a table */
 #define SW_CASE_ACT     "case.act" /* event type: a person acts on a case */
 /* prefix of the event types of audit records (engine/effects.h) */
-#define SW_PAGE        "page."
-#define SW_PARKED_DROP "parked.drop" /* event type: discard a pending event */
+#define SW_PAGE         "page."
+#define SW_PENDING_DROP "parked.drop" /* event type: discard a pending event */
 /* attribute that identifies the file an event came from */
 #define SW_IMPORT_ID "importid"
 /* event type: remove all events of one imported file */
 #define SW_IMPORT_RETRACT "import.retract"
 /* event type: accept a difference between a list and the registry */
-#define SW_SETTLE "difference.settle"
+#define SW_DIFFERENCE_RESOLVE "difference.settle"
 
 /* event type: an update or cancellation did not match exactly one warning */
 #define SW_WARNING_UNMATCHED "warning.unmatched"
@@ -84,7 +84,7 @@ const struct sw_field *sw_entity_fields(const struct sw_schema *s, enum sw_entit
 
 /* The personal details that a source attaches to an event, for comparison with the registry. They
  * are stored only in the event's own text. */
-struct sw_who {
+struct sw_person_details {
     struct sw_str name; /* token of `personname` (base/pseudonym.h); empty if absent */
     struct sw_str area; /* `personarea`: the village's code or name; empty if absent */
     sw_day birth;       /* `personbirth`; valid only if has_birth is set */
@@ -99,7 +99,7 @@ struct sw_envelope {
     sw_time time;           /* when the event happened; 0 if absent */
     sw_time known;          /* `recordedtime`: when the source recorded it; 0 if absent */
     bool has_time, has_known;
-    struct sw_who who;
+    struct sw_person_details who;
     const struct sw_json *data; /* the `data` object, or NULL */
     /* The complete event, including extension attributes. Also set for a refused event, provided
      * that it is a JSON object. */
@@ -144,7 +144,8 @@ struct sw_event {
      * id or token. Otherwise `missing` is empty. */
     const char *missing_kind;
     struct sw_str missing;
-    /* sw_told_of() of the personal details, the key of a match decision; 0 if there are none */
+    /* sw_identity_hash() of the personal details, the key of a match decision; 0 if there are none
+     */
     uint64_t identity_hash;
     enum sw_doubt doubt;
     uint32_t differs_from; /* for SW_DOUBT_DIFFERS, the index of the registered person */
@@ -163,7 +164,7 @@ enum sw_refusal sw_event_read(struct sw_arena *arena, const struct sw_schema *sc
 uint32_t sw_feed_find(const struct sw_schema *s, const struct sw_envelope *in, struct sw_err *err);
 
 /* The contents of a feed.batch.closed event. */
-struct sw_batch_told {
+struct sw_batch_report {
     uint32_t feed;
     uint32_t rows;
     uint32_t known;  /* how many of the rows were acknowledged as repeats of earlier rows */
@@ -179,10 +180,10 @@ struct sw_batch_told {
 /* Validates a feed.batch.closed event and fills *out. Such an event cannot reverse another. */
 enum sw_refusal sw_batch_read(struct sw_arena *arena, const struct sw_schema *schema,
                               const struct sw_registry *registry, const struct sw_envelope *in,
-                              sw_time now, struct sw_batch_told *out, struct sw_err *err);
+                              sw_time now, struct sw_batch_report *out, struct sw_err *err);
 
 /* The contents of a case.act event. Absent texts are empty, and an absent if_step is 0. */
-struct sw_act_told {
+struct sw_case_act_event {
     int64_t number;
     uint64_t key;
     struct sw_str act, by, reason, measure, if_state;
@@ -193,12 +194,13 @@ struct sw_act_told {
 /* Validates the form of a case.act event and fills *out with strings allocated in `arena`. Does not
  * check that the case exists or that the action is allowed. */
 enum sw_refusal sw_case_act_read(struct sw_arena *arena, const struct sw_registry *registry,
-                                 const struct sw_envelope *in, struct sw_act_told *out,
+                                 const struct sw_envelope *in, struct sw_case_act_event *out,
                                  struct sw_err *err);
 
 /* Validates a `parked.drop` or difference.settle event and stores the id from its subject in
  * *which. For `parked.drop` the id identifies one pending event, or all pending events with the
- * same personal details (sw_told_of()). For difference.settle it identifies the difference. */
+ * same personal details (sw_identity_hash()). For difference.settle it identifies the difference.
+ */
 enum sw_refusal sw_drop_read(struct sw_arena *arena, const struct sw_registry *registry,
                              const struct sw_envelope *in, uint64_t *which, struct sw_err *err);
 

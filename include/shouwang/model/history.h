@@ -42,7 +42,7 @@ enum sw_recorded sw_history_add(struct sw_history *h, const struct sw_event *e);
 enum sw_recorded sw_history_note(struct sw_history *h, uint64_t key, uint32_t content);
 /* Checks a key as sw_history_note() would, without changing the history. Returns SW_RECORDED if the
  * key is new. */
-enum sw_recorded sw_history_ask(const struct sw_history *h, uint64_t key, uint32_t content);
+enum sw_recorded sw_history_check_key(const struct sw_history *h, uint64_t key, uint32_t content);
 /* Checks whether an input with this key was recorded, even if it has been reversed since. */
 bool sw_history_has(const struct sw_history *h, uint64_t key);
 /* Deletes the record with this key, if there is one. */
@@ -95,7 +95,7 @@ bool sw_history_move(struct sw_history *from, struct sw_history *to, const struc
                      uint32_t person);
 /* If the record with this key moved to another household with a person, returns that person.
  * Otherwise returns SW_NONE. */
-uint32_t sw_history_went(const struct sw_history *h, uint64_t key);
+uint32_t sw_history_moved_with(const struct sw_history *h, uint64_t key);
 
 /* Rewrites a history for a new schema. Streams and fields are matched by name. Values that the new
  * schema cannot hold are dropped; events of a removed stream become notes. */

@@ -46,12 +46,12 @@ struct sw_person {
 /* A match decision: the county's ruling on which person some personal details refer to.
  * sw_registry.match is sorted by identity_hash. */
 struct sw_match {
-    uint64_t
-        identity_hash;   /* sw_told_of() of the details, or the hash of an identity number alone */
-    uint64_t key;        /* key of the event that made the decision */
-    uint32_t person;     /* text id of the person's id; SW_NONE if the match was declined */
-    uint32_t by, reason; /* text ids; `reason` is SW_NONE if none was given */
-    sw_day day;          /* day of the decision */
+    uint64_t identity_hash; /* sw_identity_hash() of the details, or the hash of an identity number
+                               alone */
+    uint64_t key;           /* key of the event that made the decision */
+    uint32_t person;        /* text id of the person's id; SW_NONE if the match was declined */
+    uint32_t by, reason;    /* text ids; `reason` is SW_NONE if none was given */
+    sw_day day;             /* day of the decision */
     uint16_t moment;
     uint8_t pad[6];
 };
@@ -195,7 +195,7 @@ struct sw_changed {
     uint64_t reverses;  /* key of the event that a registry.household event reversed, or 0 */
     uint32_t assigned;  /* a household with changed cadre assignments, or SW_NONE */
     bool people;        /* teams, leaders or absences changed, which may affect any household */
-    uint64_t match;     /* identity hash (sw_told_of()) that a match decision covered, or 0 */
+    uint64_t match;     /* identity hash (sw_identity_hash()) that a match decision covered, or 0 */
     /* token of the identity number that the decision linked to a person, or empty */
     struct sw_str idno;
 };
@@ -209,8 +209,8 @@ enum sw_refusal sw_registry_apply(struct sw_registry *r, struct sw_arena *arena,
 
 /* Recomputes a household's area from its facts, after a reversal that may have cancelled a change
  * of address. Describes the effects in *changed. */
-void sw_registry_resettle(struct sw_registry *r, const struct sw_schema *schema, uint32_t household,
-                          sw_time now, struct sw_changed *changed);
+void sw_registry_update_area(struct sw_registry *r, const struct sw_schema *schema,
+                             uint32_t household, sw_time now, struct sw_changed *changed);
 
 /* Returns the index of the household with this id, following merges, or SW_NONE. */
 uint32_t sw_registry_household(const struct sw_registry *r, struct sw_str id);
@@ -228,7 +228,7 @@ void sw_area_other_codes(const struct sw_registry *r, struct sw_str begin,
 uint32_t sw_registry_idno(const struct sw_registry *r, struct sw_str token, uint32_t *n);
 /* Returns a translated explanation of why the identity number behind `token` is invalid, or NULL if
  * it is valid. The string is static. */
-const char *sw_idno_wrong(struct sw_str token);
+const char *sw_idno_fault_text(struct sw_str token);
 
 /* ---- erasure on request (erased.c) ---------------------------------------------------------- */
 
@@ -246,25 +246,26 @@ bool sw_registry_erased_next(const struct sw_registry *r, uint32_t *at, uint64_t
 bool sw_is_erased_name(struct sw_str id);
 /* Returns the index of the placeholder household with this id, creating it if necessary. A
  * placeholder has no members and no area. */
-uint32_t sw_registry_nobody(struct sw_registry *r, struct sw_str id);
+uint32_t sw_registry_placeholder(struct sw_registry *r, struct sw_str id);
 
 /* ---- matching events to persons (match.c) --------------------------------------------------- */
 
 /* Returns the identity hash of an event: a non-zero 48-bit hash of its subject and personal
  * details. Match decisions are stored under this hash. The village is left out if the subject has a
  * valid identity number. */
-uint64_t sw_told_of(const struct sw_registry *r, struct sw_str subject, const struct sw_who *who);
+uint64_t sw_identity_hash(const struct sw_registry *r, struct sw_str subject,
+                          const struct sw_person_details *who);
 /* Buffer size for a 48-bit hash written as 12 letters and a NUL. */
 #define SW_MATCH_SIZE 13
 /* Writes a 48-bit hash as the 12 letters from a to p that users see as an id. */
-void sw_match_letters(uint64_t hash, char out[SW_MATCH_SIZE]);
+void sw_match_id_format(uint64_t hash, char out[SW_MATCH_SIZE]);
 /* Computes the import id of a file from its contents, as 12 letters. */
 void sw_import_id(struct sw_str file, char id[SW_MATCH_SIZE]);
 /* Returns the event's JSON text with the attribute SW_IMPORT_ID added, built in `out`. Returns the
  * event unchanged if it is not an object, already has the attribute, or would become too large. */
 struct sw_str sw_import_mark(struct sw_str event, const char *id, struct sw_buf *out);
-/* Parses an id written by sw_match_letters(). Returns false if it is malformed. */
-bool sw_match_number(struct sw_str letters, uint64_t *hash);
+/* Parses an id written by sw_match_id_format(). Returns false if it is malformed. */
+bool sw_match_id_parse(struct sw_str letters, uint64_t *hash);
 /* Returns the match decision for an identity hash, or NULL. The pointer is valid until the next
  * decision is added. */
 const struct sw_match *sw_match_find(const struct sw_registry *r, uint64_t identity_hash);
@@ -277,12 +278,15 @@ uint64_t sw_name_hash(const struct sw_registry *r, struct sw_str token);
  * lacks the detail. */
 enum sw_fit { SW_FIT_UNKNOWN, SW_FITS, SW_FIT_NOT };
 /* Compares the name in an event with the person's registered name. */
-enum sw_fit sw_name_fits(const struct sw_registry *r, uint32_t person, const struct sw_who *who);
+enum sw_fit sw_name_fits(const struct sw_registry *r, uint32_t person,
+                         const struct sw_person_details *who);
 /* Compares the date of birth in an event with the person's registered date of birth. */
-enum sw_fit sw_birth_fits(const struct sw_registry *r, uint32_t person, const struct sw_who *who);
+enum sw_fit sw_birth_fits(const struct sw_registry *r, uint32_t person,
+                          const struct sw_person_details *who);
 /* Compares the village in an event with the person's area and the enclosing areas below the
  * county. */
-enum sw_fit sw_area_fits(const struct sw_registry *r, uint32_t person, const struct sw_who *who);
+enum sw_fit sw_area_fits(const struct sw_registry *r, uint32_t person,
+                         const struct sw_person_details *who);
 
 /* Returns the text with this text id, or an empty string for SW_NONE. It is valid until the next
  * text is added. */

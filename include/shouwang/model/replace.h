@@ -22,13 +22,13 @@
 sw_day sw_period_start(const struct sw_schema *s, const struct sw_stream *st, sw_day day);
 
 /* The effect of a newly recorded event on competing statements. */
-struct sw_settled {
+struct sw_replace_result {
     bool silent;   /* readers see no change, because a newer statement remains in effect */
     bool replaced; /* the event replaced a statement that was in effect */
 };
 
-/* Checks whether sw_settle() must be called after recording the event. It is not needed for events
- * that only add to a history. */
+/* Checks whether sw_replace_resolve() must be called after recording the event. It is not needed
+ * for events that only add to a history. */
 static inline bool sw_may_replace(const struct sw_schema *s, const struct sw_event *e)
 {
     return e->stream->replaces != SW_REPLACES_NONE || (e->reverses != 0 && s->any_replaces);
@@ -36,13 +36,13 @@ static inline bool sw_may_replace(const struct sw_schema *s, const struct sw_eve
 
 /* Updates which statements are in effect after event `e` was recorded in `h`. Considers those that
  * compete with the event or with the event it reverses. */
-struct sw_settled sw_settle(const struct sw_registry *r, const struct sw_schema *s,
-                            struct sw_history *h, const struct sw_event *e);
+struct sw_replace_result sw_replace_resolve(const struct sw_registry *r, const struct sw_schema *s,
+                                            struct sw_history *h, const struct sw_event *e);
 
 /* Recomputes which of a stream's statements are in effect, after records or lists were removed.
  * Returns true if any changed. Does nothing for a stream without `replaces:`. */
-bool sw_settle_stream(const struct sw_registry *r, const struct sw_schema *s,
-                      const struct sw_stream *st, struct sw_history *h);
+bool sw_replace_resolve_stream(const struct sw_registry *r, const struct sw_schema *s,
+                               const struct sw_stream *st, struct sw_history *h);
 
 /* ---- full lists --------------------------------------------------------------------------- */
 
@@ -51,7 +51,7 @@ bool sw_settle_stream(const struct sw_registry *r, const struct sw_schema *s,
  * the list is new or now needs fewer rows. Returns the list's index if it has just become complete,
  * and SW_NONE otherwise. The index is valid until the lists next change. */
 uint32_t sw_full_list_close(struct sw_registry *r, const struct sw_schema *s,
-                            const struct sw_batch_told *batch, uint32_t needed, uint32_t pending,
+                            const struct sw_batch_report *batch, uint32_t needed, uint32_t pending,
                             bool *news);
 /* Counts a recorded or pending row towards the closed list it belongs to, if any. Returns the
  * list's index if it has just become complete, and SW_NONE otherwise. */
@@ -60,19 +60,19 @@ uint32_t sw_full_list_arrived(struct sw_registry *r, const struct sw_schema *s,
 /* Returns how many rows of a closed list have arrived, or SW_NONE if a newer list has superseded
  * it. */
 uint32_t sw_full_list_rows(const struct sw_registry *r, const struct sw_schema *s,
-                           const struct sw_batch_told *batch);
+                           const struct sw_batch_report *batch);
 /* Returns a copy of the complete list that is in force for the period of a batch. The result is all
  * zero if there is none, or if the batch is not a full list. */
 struct sw_full_list sw_full_list_in_force(const struct sw_registry *r, const struct sw_schema *s,
-                                          const struct sw_batch_told *batch);
+                                          const struct sw_batch_report *batch);
 /* Removes a list. If it was complete, `before` (from sw_full_list_in_force()) takes its place.
- * Returns false if the list is unknown. The caller must then call sw_settle_stream() on every
- * history. */
+ * Returns false if the list is unknown. The caller must then call sw_replace_resolve_stream() on
+ * every history. */
 bool sw_full_list_retract(struct sw_registry *r, const struct sw_stream *st, sw_day period,
                           uint32_t stated, const struct sw_full_list *before);
 /* Marks as replaced the older statements in `h` that a complete list omits. Returns true if it
  * marked any. */
-bool sw_full_list_sweep(const struct sw_schema *s, const struct sw_full_list *full_list,
+bool sw_full_list_apply(const struct sw_schema *s, const struct sw_full_list *full_list,
                         struct sw_history *h);
 /* Returns the feed's newest list that is not yet complete, or NULL. */
 const struct sw_full_list *sw_full_list_pending(const struct sw_registry *r,

@@ -17,17 +17,17 @@ bool sw_feed_has_source(const struct sw_feed *f, struct sw_str source);
 /* Returns the index of the feed to which an event is attributed. This is a feed with `types:` that
  * owns `source` and may send the stream, or else the stream's own feed. Also used during replay,
  * with the schema that was active at the time. */
-uint32_t sw_feed_behind(const struct sw_schema *s, const struct sw_stream *st,
-                        struct sw_str source);
+uint32_t sw_feed_of_event(const struct sw_schema *s, const struct sw_stream *st,
+                          struct sw_str source);
 /* Checks whether feed `f` is permitted to send the event. Returns SW_ACCEPTED, or one of the
  * SW_REFUSED_FOREIGN_* reasons with a message in *err. Does not validate the event's data. */
-enum sw_refusal sw_feed_may(const struct sw_schema *s, const struct sw_registry *r,
-                            const struct sw_feed *f, const struct sw_envelope *in,
-                            struct sw_err *err);
+enum sw_refusal sw_feed_authorise(const struct sw_schema *s, const struct sw_registry *r,
+                                  const struct sw_feed *f, const struct sw_envelope *in,
+                                  struct sw_err *err);
 /* Makes a feed act under its own name. For case.act and registry.match from a feed with `types:`,
  * returns a copy of the event in `arena` with data.by set to the feed's `by:` (or its name).
  * Otherwise returns `text`, from which `in` was parsed. */
-struct sw_str sw_feed_signs(struct sw_arena *arena, const struct sw_feed *f,
-                            const struct sw_envelope *in, struct sw_str text);
+struct sw_str sw_feed_set_actor(struct sw_arena *arena, const struct sw_feed *f,
+                                const struct sw_envelope *in, struct sw_str text);
 
 #endif

@@ -173,7 +173,7 @@ const struct sw_field *sw_stream_field(const struct sw_stream *st, struct sw_str
 /* Returns the first day that is still retained with a retention period of `keep` days. The period
  * is counted back from the first of the current month. The cutoff is thus constant for a month, so
  * results do not depend on when the purge ran, and at least `keep` days are always available. */
-sw_day sw_kept_since(sw_day today, int32_t keep);
+sw_day sw_retention_start(sw_day today, int32_t keep);
 /* Returns the index of the stream's first field of type person, or SW_NONE. */
 uint32_t sw_stream_person(const struct sw_stream *st);
 /* Returns the index of the enum value with this name, or -1 if there is none. */

@@ -37,7 +37,8 @@ void sw_proof_step(const struct sw_json *step, int32_t offset, bool in_brief,
                    struct sw_arena *arena, struct sw_buf *out);
 
 struct sw_proof_check {
-    void (*report)(void *ctx, const struct sw_wrong *discrepancy); /* called for each mismatch */
+    void (*report)(void *ctx,
+                   const struct sw_discrepancy *discrepancy); /* called for each mismatch */
     void *ctx;
     /* Results. */
     const struct sw_json *proof;

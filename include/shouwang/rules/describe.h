@@ -8,7 +8,7 @@
 #include <shouwang/rules/ruleset.h>
 
 /* The summary of one rule for `shouwang rules list`. The strings belong to the ruleset. */
-struct sw_rule_line {
+struct sw_rule_summary {
     struct sw_place at;
     struct sw_str name, label;
     struct sw_str category; /* the category's label; empty for a task rule */
@@ -22,7 +22,7 @@ struct sw_rule_line {
 };
 
 /* Fills `out` with the summary of the rule with index `rule`. */
-void sw_rule_line(const struct sw_ruleset *rs, size_t rule, struct sw_rule_line *out);
+void sw_rule_summary(const struct sw_ruleset *rs, size_t rule, struct sw_rule_summary *out);
 /* Returns true if the rule is enabled and reads the stream. Sets *fields to the fields that it
  * reads, one bit per field index. */
 bool sw_rule_fields(const struct sw_ruleset *rs, size_t rule, uint16_t stream, uint64_t *fields);
@@ -33,12 +33,12 @@ struct sw_str sw_rule_nearest(const struct sw_ruleset *rs, struct sw_str name);
 /* Appends a complete Chinese description of the rule to `out`, in several lines, for approval.
  * Returns false if a name or function has no Chinese label; its source text then appears in
  * backquotes. */
-bool sw_rule_read(const struct sw_ruleset *rs, size_t rule, struct sw_buf *out);
+bool sw_rule_describe(const struct sw_ruleset *rs, size_t rule, struct sw_buf *out);
 /* Stores a fingerprint of each rule in the array, which needs sw_ruleset_rules() elements. Rules
  * with equal fingerprints evaluate identically, even in different rulesets. A rule's name and
  * message do not affect its fingerprint. */
-void sw_rules_print(const struct sw_ruleset *rs, uint64_t *fingerprint);
-/* Appends a technical description of the rule to `out`: the text of sw_rule_read(), the source
+void sw_rules_fingerprint(const struct sw_ruleset *rs, uint64_t *fingerprint);
+/* Appends a technical description of the rule to `out`: the text of sw_rule_describe(), the source
  * expressions and bytecode, the data it reads and shares with other rules, its parameter values on
  * `today`, and the days on which its result can change without a new event. */
 void sw_rule_explain(const struct sw_ruleset *rs, size_t rule, sw_day today, struct sw_buf *out);
@@ -53,7 +53,7 @@ unsigned int sw_ruleset_compare(const struct sw_ruleset *old, const struct sw_ru
 
 /* Appends to `out` the version labels that stayed the same although the content changed, such as
  * "参数第2版". `changed` is the result of sw_ruleset_compare(). */
-void sw_ruleset_stale(const struct sw_ruleset *old, const struct sw_ruleset *now,
-                      unsigned int changed, struct sw_buf *out);
+void sw_ruleset_stale_versions(const struct sw_ruleset *old, const struct sw_ruleset *now,
+                               unsigned int changed, struct sw_buf *out);
 
 #endif

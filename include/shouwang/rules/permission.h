@@ -4,20 +4,20 @@
 #ifndef SHOUWANG_RULES_PERMISSION_H
 #define SHOUWANG_RULES_PERMISSION_H
 
-enum sw_can {
+enum sw_permission {
     /* These permissions apply within the area that the role is assigned to. */
-    SW_CAN_DESK = 1, /* use the workbench: view all cases, the map and statistics */
+    SW_PERMISSION_WORKBENCH = 1, /* use the workbench: view all cases, the map and statistics */
     /* send reminders, assign cadres, add silences, issue passes for wall screens */
-    SW_CAN_STEER = 2,
-    SW_CAN_EXPORT = 4, /* export lists of households */
+    SW_PERMISSION_MANAGE = 2,
+    SW_PERMISSION_EXPORT = 4, /* export lists of households */
     /* These permissions can be granted to county roles only. */
     /* resolve storms, identity mismatches, feed problems and unhandled replies */
-    SW_CAN_SETTLE = 8,
-    SW_CAN_TUNE = 16,  /* propose parameter changes and approve those of other people */
-    SW_CAN_AUDIT = 32, /* read the audit log of access to household data */
-    SW_CAN_ALL = 63
+    SW_PERMISSION_RESOLVE = 8,
+    SW_PERMISSION_TUNE = 16,  /* propose parameter changes and approve those of other people */
+    SW_PERMISSION_AUDIT = 32, /* read the audit log of access to household data */
+    SW_PERMISSION_ALL = 63
 };
 /* The permissions' names in people.yaml, indexed by bit number and terminated by NULL. */
-extern const char *const sw_can_words[];
+extern const char *const sw_permission_names[];
 
 #endif

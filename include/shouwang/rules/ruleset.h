@@ -47,8 +47,8 @@ bool sw_bundle_special(struct sw_str name);
 /* Removes the rule files that are not listed in `names` and recomputes the digest. Special files
  * always stay. If a name is not in the bundle, stores it in *missing and returns false without
  * changing the bundle. */
-bool sw_bundle_keep(struct sw_bundle *b, const struct sw_str *names, size_t n,
-                    struct sw_str *missing);
+bool sw_bundle_select(struct sw_bundle *b, const struct sw_str *names, size_t n,
+                      struct sw_str *missing);
 /* Rebuilds a bundle from the output of sw_bundle_pack(). Returns NULL with SW_EBAD if the text is
  * damaged. The caller owns the result. */
 struct sw_bundle *sw_bundle_unpack(struct sw_str packed, struct sw_err *err);
@@ -76,7 +76,7 @@ void sw_ruleset_free(struct sw_ruleset *rs);
 
 /* Returns the number of days for which the free text of a closed case is retained, or 0 for no
  * limit. */
-int32_t sw_ruleset_keeps_cases(const struct sw_ruleset *rs);
+int32_t sw_ruleset_case_retention(const struct sw_ruleset *rs);
 /* Returns the compiled schema.yaml, which belongs to the ruleset. */
 const struct sw_schema *sw_ruleset_schema(const struct sw_ruleset *rs);
 /* Returns the bundle's SHA-256 digest in hex. The string belongs to the ruleset. */
@@ -133,15 +133,15 @@ struct sw_rule_file {
 /* Sets *files to the ruleset's array of rule files, sorted by name, and returns its length. */
 size_t sw_ruleset_files(const struct sw_ruleset *rs, const struct sw_rule_file **files);
 /* Returns the version number of the parameter file, or 0 if it has none. */
-int64_t sw_ruleset_params(const struct sw_ruleset *rs);
+int64_t sw_ruleset_params_version(const struct sw_ruleset *rs);
 /* Appends the names and versions of the rule files and parameters to `out`, such as
  * "防止返贫监测预警规则 2026.2，参数第7版". Authors can forget to raise a version, so from the
  * second activation onwards the activation number is appended to make the text unique. */
 void sw_ruleset_version_put(const struct sw_ruleset *rs, struct sw_buf *out);
 /* Sets the sequence number of the activation that makes this ruleset active. Must be called before
  * the engine uses the ruleset. 0 means no activation. */
-void sw_ruleset_number(struct sw_ruleset *rs, int64_t activation);
-/* Returns the number set by sw_ruleset_number(), or 0. */
+void sw_ruleset_set_activation(struct sw_ruleset *rs, int64_t activation);
+/* Returns the number set by sw_ruleset_set_activation(), or 0. */
 int64_t sw_ruleset_activation(const struct sw_ruleset *rs);
 
 /* Appends a Chinese description of the case workflow to `out`: each state with its transitions. */

@@ -59,7 +59,7 @@ struct sw_source {
 struct sw_offer {
     const struct sw_source *source; /* must outlive the acknowledgement; may be NULL */
     uint64_t token;
-    enum sw_input_kind kind; /* SW_IN_EVENT, SW_IN_REPLY or SW_IN_FATE */
+    enum sw_input_kind kind; /* SW_IN_EVENT, SW_IN_REPLY or SW_IN_DELIVERY_REPORT */
     struct sw_str body;      /* the text of the input; the service copies it */
     bool backfill; /* a backfill event, applied at its own time instead of the current time */
     bool more;     /* in synchronous mode, leave the batch open for the next offer */
@@ -134,8 +134,8 @@ bool sw_service_refuse(struct sw_service *p, const struct sw_offer *offer, enum 
  * person who decided this and the reason. Returns false as sw_service_push() does. */
 bool sw_service_drop(struct sw_service *p, const struct sw_offer *offer);
 /* Adds an outbox update from delivery to the open batch. hooks.changed() is called after the commit
- * unless `token` is 0. If `status` is not empty, it is applied as the body of an SW_IN_FATE input
- * in the same commit. */
+ * unless `token` is 0. If `status` is not empty, it is applied as the body of an
+ * SW_IN_DELIVERY_REPORT input in the same commit. */
 void sw_service_outbox(struct sw_service *p, const struct sw_outbox_change *c, uint64_t token,
                        struct sw_str status);
 /* Makes `rules` the active ruleset before the next input, and takes ownership of it. The members
@@ -161,7 +161,7 @@ void sw_service_confirm_clock(struct sw_service *p);
 void sw_service_release(struct sw_service *p);
 /* Ends backfill, so that the county follows the system clock from now on. Does nothing outside
  * backfill. */
-void sw_service_end_history(struct sw_service *p);
+void sw_service_end_backfill(struct sw_service *p);
 /* Advances the county's time, and processes a bounded share of the days and households that have
  * become due. Call it every few seconds and after the system has resumed from sleep. Returns true
  * if more work is due now. */
@@ -176,11 +176,12 @@ void sw_service_close(struct sw_service *p);
 /* Returns `text` with identity numbers and phone numbers replaced by pseudonyms, as the service
  * would store it. Use it before looking up an id that came from outside, since registered ids may
  * be pseudonyms. The result is `text` itself or is allocated in `arena`. */
-struct sw_str sw_service_veil(struct sw_service *p, struct sw_str text, struct sw_arena *arena);
-/* Pseudonymises a household id from a request like sw_service_veil(), but leaves unchanged an id
- * that merely looks like a phone number. */
-struct sw_str sw_service_veil_household(struct sw_service *p, struct sw_str id,
-                                        struct sw_arena *arena);
+struct sw_str sw_service_pseudonymise(struct sw_service *p, struct sw_str text,
+                                      struct sw_arena *arena);
+/* Pseudonymises a household id from a request like sw_service_pseudonymise(), but leaves unchanged
+ * an id that merely looks like a phone number. */
+struct sw_str sw_service_pseudonymise_household(struct sw_service *p, struct sw_str id,
+                                                struct sw_arena *arena);
 /* Derives a secret for `purpose` from the database's key with HMAC-SHA-256, and writes it to `out`
  * as 64 hex digits and a NUL. */
 void sw_service_secret(const struct sw_service *p, const char *purpose, char out[65]);
@@ -218,7 +219,7 @@ struct sw_feed_counts {
 };
 /* Counts a wait for `feed`. An endpoint calls this when it has no capacity for the feed's
  * events. */
-void sw_service_put_off(struct sw_service *p, struct sw_str feed);
+void sw_service_count_wait(struct sw_service *p, struct sw_str feed);
 /* Returns the counters of all feeds seen so far, and sets *n to their number. The array is valid
  * until the next offer. */
 const struct sw_feed_counts *sw_service_feeds(const struct sw_service *p, size_t *n);

@@ -15,8 +15,8 @@
 #include <shouwang/engine/engine.h>
 
 /* The state of a message in the outbox. Only delivery moves a message between pending and sending.
- * Delivery reports and final results arrive as inputs (SW_IN_FATE), and the engine turns them into
- * delivery status rows. */
+ * Delivery reports and final results arrive as inputs (SW_IN_DELIVERY_REPORT), and the engine turns
+ * them into delivery status rows. */
 enum sw_outbox_state {
     SW_OUT_PENDING, /* due to be sent at `next_at` */
     SW_OUT_SENDING, /* leased to a sender until `next_at`; a request may be in progress */
@@ -170,7 +170,7 @@ struct sw_lease {
     sw_time restored;       /* time at which this file was restored from a backup; 0 if never */
 };
 
-struct sw_use;
+struct sw_store_cursor;
 
 /* The functions of one database backend. `handle` is the owner's connection. */
 struct sw_backend {
@@ -231,10 +231,10 @@ struct sw_backend {
      * *deadline (CLOCK_MONOTONIC; 0 for no limit) ends with SW_EBUSY. */
     enum sw_code (*open_reader)(void **reader, const char *where, const sw_time *deadline,
                                 bool *earlier, struct sw_err *err);
-    /* Implement sw_use_row() and sw_use_end() of store/cursor.h. The first call of `row` starts the
-     * query. */
-    bool (*row)(struct sw_use *u);
-    enum sw_code (*end)(struct sw_use *u, struct sw_err *err);
+    /* Implement sw_cursor_next() and sw_cursor_end() of store/cursor.h. The first call of `row`
+     * starts the query. */
+    bool (*row)(struct sw_store_cursor *u);
+    enum sw_code (*end)(struct sw_store_cursor *u, struct sw_err *err);
     /* Writes a complete, durable copy of the database to `to`. A nonzero `restored` is recorded in
      * the copy (see sw_lease). Returns SW_EINVALID if `to` exists. */
     enum sw_code (*copy)(void *reader, const char *to, sw_time restored, struct sw_err *err);

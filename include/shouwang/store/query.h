@@ -133,9 +133,9 @@ enum sw_code sw_query_activations(struct sw_query *q, int64_t before, uint32_t l
 /* Lists at most `limit` audit records (0 means 100), newest first. They have the kind of `like`,
  * its subject unless that is empty, and a seq below that of `like` unless that is 0. The query uses
  * an index and is fast enough for the event loop. */
-enum sw_code sw_query_traces(struct sw_query *q, const struct sw_trace_row *like, uint32_t limit,
-                             void (*row)(void *ctx, const struct sw_trace_row *t), void *ctx,
-                             struct sw_err *err);
+enum sw_code sw_query_audit(struct sw_query *q, const struct sw_audit_row *like, uint32_t limit,
+                            void (*row)(void *ctx, const struct sw_audit_row *t), void *ctx,
+                            struct sw_err *err);
 /* Reads the input at log position `seq`. Returns SW_ENOTFOUND if there is none. */
 enum sw_code sw_query_input(struct sw_query *q, int64_t seq,
                             void (*row)(void *ctx, const struct sw_input *in), void *ctx,

@@ -106,7 +106,7 @@ enum sw_code sw_query_record_head(struct sw_query *q, struct sw_record_head *out
                                   struct sw_err *err);
 
 /* A discrepancy found by sw_query_verify() or sw_query_recompute(). */
-struct sw_wrong {
+struct sw_discrepancy {
     int64_t position; /* position of the step concerned; 0 if there is none */
     int64_t number;   /* number of the case concerned; 0 if there is none */
     struct sw_str what;
@@ -119,14 +119,14 @@ struct sw_wrong {
  * Passes each discrepancy to `row`, earliest first. Returns SW_OK even if there are
  * discrepancies. */
 enum sw_code sw_query_verify(struct sw_query *q, const struct sw_record_head *noted,
-                             void (*row)(void *ctx, const struct sw_wrong *w), void *ctx,
+                             void (*row)(void *ctx, const struct sw_discrepancy *w), void *ctx,
                              struct sw_err *err);
 /* Replays the whole log through this program's engine, and checks that it produces exactly the
  * stored steps. Passes the first difference to `row` and stops. Returns SW_ENOTFOUND without
  * comparing if another version of the program made some of the decisions, or if erasure or
  * retention has removed data from the log. */
 enum sw_code sw_query_recompute(struct sw_query *q,
-                                void (*row)(void *ctx, const struct sw_wrong *w), void *ctx,
+                                void (*row)(void *ctx, const struct sw_discrepancy *w), void *ctx,
                                 struct sw_err *err);
 
 #endif

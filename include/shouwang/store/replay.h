@@ -22,7 +22,7 @@ struct sw_replay {
     bool is_legacy;       /* the log dates from before decisions were stored */
     int64_t from;         /* position of the snapshot that was used; 0 if none was */
     struct sw_effects fx; /* effects of the current input */
-    struct sw_use events;
+    struct sw_store_cursor events;
     bool has_event;
 };
 /* Replays the inputs after `r->pos` through the engine. Returns SW_EBAD if the log does not begin

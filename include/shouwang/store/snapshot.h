@@ -44,6 +44,6 @@ struct sw_engine *sw_snapshot_load(const char *path, const struct sw_lease *leas
  * dies. It closes all descriptors except the standard ones and *fd, which gets a new number;
  * otherwise the child could hold the database's lock after the owner has exited. The child must not
  * wait for any lock that a thread of the parent may have held, such as gettext's. */
-void sw_leave_parent(int *fd, pid_t parent);
+void sw_child_prepare(int *fd, pid_t parent);
 
 #endif
