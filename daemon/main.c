@@ -85,7 +85,7 @@ static bool county_clock(void *ctx, sw_time *at)
            (d->service == NULL || !sw_engine_restored(sw_service_engine(d->service)).holds);
 }
 
-/* ---- callbacks between the service and the outbox ------------------------------------------ */
+/* ---- callbacks between the service and the outbox ----------------------------------------- */
 
 static bool on_claim(void *ctx, const struct sw_message_row *m, struct sw_outbox_change *lease)
 {
@@ -351,7 +351,7 @@ static void start_signals(struct daemon *d)
         ev_timer_start(d->loop, &d->watchdog);
 }
 
-/* ---- start-up ------------------------------------------------------------------------------ */
+/* ---- start-up ----------------------------------------------------------------------------- */
 
 static bool load_config(struct daemon *d, const char *path)
 {

@@ -90,8 +90,7 @@ bool sw_call_add_json(struct sw_call *call, struct sw_str text)
     return good;
 }
 
-/* ---- reading ----------------------------------------------------------------------------------
- */
+/* ---- reading ------------------------------------------------------------------------------ */
 
 static const struct sw_json *value_of(const struct sw_call *call, const char *name)
 {
@@ -138,8 +137,7 @@ void sw_arg_set(struct sw_call *call, const char *name, struct sw_str value)
         sw_call_add_arg(call, sw_str(name), value);
 }
 
-/* ---- checking ---------------------------------------------------------------------------------
- */
+/* ---- checking ----------------------------------------------------------------------------- */
 
 /* Returns an argument's name as its client writes it: "--if-state" or "CASE" on a command line. */
 static const char *spelling(struct sw_call *call, const struct sw_arg *arg)

@@ -61,8 +61,7 @@ void sw_call_free(struct sw_call *call)
     free(call);
 }
 
-/* ---- the environment --------------------------------------------------------------------------
- */
+/* ---- the environment ---------------------------------------------------------------------- */
 
 const struct sw_config *sw_call_config(struct sw_call *call)
 {
@@ -175,8 +174,7 @@ bool sw_call_may(struct sw_call *call, unsigned int permissions, const char *kin
            (sw_viewer_permissions(sw_call_engine(call), call->viewer, subject) & permissions) != 0;
 }
 
-/* ---- the result -------------------------------------------------------------------------------
- */
+/* ---- the result --------------------------------------------------------------------------- */
 
 enum sw_status sw_call_fail(struct sw_call *call, enum sw_status status, const char *fmt, ...)
 {
@@ -343,8 +341,7 @@ void sw_call_finish(struct sw_call *call, enum sw_status status)
     sw_call_free(call);
 }
 
-/* ---- running ----------------------------------------------------------------------------------
- */
+/* ---- running ------------------------------------------------------------------------------ */
 
 enum sw_status sw_call_handle(struct sw_call *call)
 {
@@ -479,8 +476,7 @@ void sw_call_run(struct sw_call *call)
         sw_call_finish(call, status);
 }
 
-/* ---- a handler that several rows share --------------------------------------------------------
- */
+/* ---- a handler that several rows share ---------------------------------------------------- */
 
 static bool is_in_callers_area(struct sw_call *call, const struct sw_json *row)
 {

@@ -39,8 +39,7 @@ struct sw_child {
     ev_timer timer;
 };
 
-/* ---- in the child -----------------------------------------------------------------------------
- */
+/* ---- in the child ------------------------------------------------------------------------- */
 
 static int handle_and_write(struct sw_call *call, enum sw_status status, int fd)
 {
@@ -94,8 +93,7 @@ static int run_child(struct sw_child *c, int fd)
     return 127;
 }
 
-/* ---- in the parent ----------------------------------------------------------------------------
- */
+/* ---- in the parent ------------------------------------------------------------------------ */
 
 static void start_queued(struct sw_calls *calls);
 

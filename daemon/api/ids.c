@@ -20,7 +20,7 @@ static const struct {
     {"match", "mismatch"},
 };
 
-/* ---- surrounding punctuation and words ----------------------------------------------------- */
+/* ---- surrounding punctuation and words ---------------------------------------------------- */
 
 static bool drop_front(struct sw_str *s, const char *sign)
 {

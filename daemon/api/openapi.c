@@ -20,7 +20,7 @@ static void close_to_depth(struct sw_jw *w, uint32_t depth)
         sw_jw_end(w);
 }
 
-/* ---- arguments ---- */
+/* ---- arguments ---------------------------------------------------------------------------- */
 
 /* Returns the argument that an option such as "--if-state" names or, for any other word, the
  * positional argument that comes next. Returns NULL if there is none. */
@@ -156,7 +156,7 @@ static void put_request_body(struct sw_jw *w, const struct sw_call *example)
     close_to_depth(w, depth);
 }
 
-/* ---- results ---- */
+/* ---- results ------------------------------------------------------------------------------ */
 
 /* A column has a type only if its format implies one. A text column may also hold an array. */
 static void put_columns(struct sw_jw *w, const struct sw_operation *op)
@@ -200,7 +200,7 @@ static void put_responses(struct sw_jw *w, const struct sw_operation *op)
     put_columns(w, op);
 }
 
-/* ---- the document ---- */
+/* ---- the document ------------------------------------------------------------------------- */
 
 /* Returns the name in camel case: "cadre login-code" becomes "cadreLoginCode". */
 static struct sw_str operation_id(struct sw_arena *arena, const char *name)

@@ -120,8 +120,7 @@ enum sw_status sw_call_event_command(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-/* ---- waiting for the commit -------------------------------------------------------------------
- */
+/* ---- waiting for the commit --------------------------------------------------------------- */
 
 enum sw_status sw_call_fail_unavailable(struct sw_call *call)
 {

@@ -79,7 +79,7 @@ static const char *strip_bom(struct sw_str *in)
     return NULL;
 }
 
-/* ---- choosing between UTF-8 and GB18030 ----------------------------------------------------- */
+/* ---- choosing between UTF-8 and GB18030 --------------------------------------------------- */
 
 static bool is_letter(struct sw_str in, size_t at)
 {

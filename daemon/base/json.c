@@ -546,7 +546,7 @@ void sw_jw_member_int(struct sw_jw *w, const char *key, int64_t i)
     sw_jw_int(w, i);
 }
 
-/* ---- decoding strings from malformed JSON --------------------------------------------------- */
+/* ---- decoding strings from malformed JSON ------------------------------------------------- */
 
 /* Decodes the \uXXXX escape or surrogate pair at *at, advances *at and returns the code point.
  * Returns -1 if the escape is malformed. */

@@ -403,7 +403,7 @@ static bool is_plain(unsigned char c)
     return !other[c];
 }
 
-/* ---- fast check for texts with nothing to replace ------------------------------------------- */
+/* ---- fast check for texts with nothing to replace ----------------------------------------- */
 
 /* Checks whether a byte can occur in a phone or identity number written in ASCII. */
 static bool is_numeric(char c)

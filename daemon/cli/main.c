@@ -81,8 +81,7 @@ static const char *take_config(struct words *w)
     return path == NULL ? SW_CONFIG_PATH : path;
 }
 
-/* ---- finding the command ----------------------------------------------------------------------
- */
+/* ---- finding the command ------------------------------------------------------------------ */
 
 /* Compares two words, ignoring a plural "s". */
 static bool is_same_word(struct sw_str a, struct sw_str b)
@@ -196,8 +195,7 @@ static int report_unknown(const struct words *w)
     return EXIT_USAGE;
 }
 
-/* ---- parsing the arguments --------------------------------------------------------------------
- */
+/* ---- parsing the arguments ---------------------------------------------------------------- */
 
 /* Fills in getopt_long()'s tables. An operation's own options come first, so they take precedence.
  * --json, --csv and --endpoint are spellings of version 0.2. */
@@ -337,8 +335,7 @@ static void add_defaults(struct sw_call *call)
         sw_arg_set(call, "all", SW_STR("true")); /* as in version 0.2 */
 }
 
-/* ---- printing the outcome ---------------------------------------------------------------------
- */
+/* ---- printing the outcome ----------------------------------------------------------------- */
 
 static void print_result(struct sw_call *call, const struct sw_json *result)
 {

@@ -8,7 +8,7 @@
 #include <shouwang/base/log.h>
 #include <stdlib.h>
 
-/* ---- final statuses and retries ---- */
+/* ---- final statuses and retries ----------------------------------------------------------- */
 
 /* Reports the final status of a message to the sink and frees the item. */
 static void finish(struct sw_outbox *o, struct sw_item *it, enum sw_delivery_status status,
@@ -86,7 +86,7 @@ static void retry(struct sw_outbox *o, struct sw_item *it, sw_time wait, struct 
     }
 }
 
-/* ---- responses ---- */
+/* ---- responses ---------------------------------------------------------------------------- */
 
 static struct sw_item *item_of(const struct sw_outbox_attempt *attempt, size_t i)
 {
@@ -159,7 +159,7 @@ static void on_done(void *ctx, const struct sw_outcome *each)
     sw_outbox_wake(o);
 }
 
-/* ---- sending ---- */
+/* ---- sending ------------------------------------------------------------------------------ */
 
 struct sw_outbox_attempt *sw_outbox_attempt_new(struct sw_outbox *o, struct sw_item *first,
                                                 uint32_t most)

@@ -52,7 +52,7 @@ static struct token *token_of(const struct exchange *t)
     return token;
 }
 
-/* ---- the request ---- */
+/* ---- the request -------------------------------------------------------------------------- */
 
 static void free_exchange(struct exchange *t)
 {
@@ -142,7 +142,7 @@ static void send_request(struct exchange *t, struct sw_str token)
     ev_timer_start(t->sender->loop, &t->soon);
 }
 
-/* ---- the token ---- */
+/* ---- the token ---------------------------------------------------------------------------- */
 
 /* Reads the access token from a response and caches it. Returns ABSENT if the response has none. */
 static struct sw_str read_token(struct exchange *t, const struct sw_http_result *result,
@@ -225,7 +225,7 @@ void exchange_begin(struct exchange *t)
     STAILQ_INSERT_TAIL(&token->waiting, t, waiting);
 }
 
-/* ---- creating and freeing ---- */
+/* ---- creating and freeing ----------------------------------------------------------------- */
 
 struct exchange *exchange_new(struct sw_sender *c, const struct sw_gateway *gw,
                               const struct request *request)

@@ -30,7 +30,7 @@ struct gateways_loader {
     const char *folder;
 };
 
-/* ---- profiles ---- */
+/* ---- profiles ----------------------------------------------------------------------------- */
 
 static struct sw_yaml *with_variants(struct gateways_loader *b, struct sw_yaml *root,
                                      const struct sw_yaml *chosen)
@@ -89,7 +89,7 @@ static const struct profile *find_profile(struct gateways_loader *b, const struc
     return p->is_broken ? NULL : p;
 }
 
-/* ---- one gateway ---- */
+/* ---- one gateway -------------------------------------------------------------------------- */
 
 /* Checks that a gateway's name is safe to use in URL paths, metrics and logs. */
 static bool check_gateway_name(struct gateways_loader *b, const struct sw_yaml *entry)
@@ -239,7 +239,7 @@ static void load_gateway(struct gateways_loader *b, const struct sw_yaml *entry)
         try_requests(b, entry, gw);
 }
 
-/* ---- the set of gateways ---- */
+/* ---- the set of gateways ------------------------------------------------------------------ */
 
 struct sw_gateways *sw_gateways_load(const struct sw_yaml *config, const char *profiles,
                                      struct sw_diag *diag)
@@ -312,7 +312,7 @@ void sw_gateways_free(struct sw_gateways *g)
     free(g);
 }
 
-/* ---- accessors ---- */
+/* ---- accessors ---------------------------------------------------------------------------- */
 
 const struct sw_gateway *sw_gateway_find(const struct sw_gateways *g, struct sw_str name)
 {

@@ -47,7 +47,7 @@ void sw_gateway_queue_use(struct sw_gateway_queue *queue, const struct sw_gatewa
     sw_gateway_queue_cancel_delays(queue, now);
 }
 
-/* ---- rate limits ---- */
+/* ---- rate limits -------------------------------------------------------------------------- */
 
 sw_time sw_rates_allow(const struct sw_gateway *gw, enum sw_rate_scope scope,
                        const struct sw_rate_log *b)
@@ -110,7 +110,7 @@ void sw_gateway_queue_end(struct sw_gateway_queue *queue)
     queue->in_flight--;
 }
 
-/* ---- outcomes ---- */
+/* ---- outcomes ----------------------------------------------------------------------------- */
 
 sw_time sw_pause_after(uint32_t failures)
 {

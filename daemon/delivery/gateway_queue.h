@@ -67,7 +67,7 @@ struct sw_gateway_queue {
     struct sw_gateway_counts counts;
 };
 
-/* ---- gateway_queue.c ---- */
+/* ---- gateway_queue.c ---------------------------------------------------------------------- */
 
 /* Initialises an empty queue that has no gateway yet. `name` is copied and `items` is borrowed. */
 void sw_gateway_queue_init(struct sw_gateway_queue *queue, struct sw_str name,
@@ -105,7 +105,7 @@ sw_time sw_rates_allow(const struct sw_gateway *gw, enum sw_rate_scope scope,
 void sw_rates_record(const struct sw_gateway *gw, enum sw_rate_scope scope, struct sw_rate_log *b,
                      sw_time now);
 
-/* ---- recipient_queue.c ---- */
+/* ---- recipient_queue.c -------------------------------------------------------------------- */
 
 /* Returns the index of the queue for `receiver`, creating the queue if necessary. */
 uint32_t sw_recipient_index(struct sw_gateway_queue *queue, struct sw_str receiver);

@@ -12,7 +12,7 @@
 #define SECONDS          SW_INT(1, 86400)
 #define TABLE(name)      static const struct sw_keys name = {SW_TABLE(#name, name##_rows)}
 
-/* ---- secrets, parameters and inputs ---- */
+/* ---- secrets, parameters and inputs ------------------------------------------------------- */
 
 static const struct sw_keys needs = {SW_EACH("needs", WORDS("required", "optional"))};
 static const struct sw_keys phrases = {SW_EACH("phrases", SW_SCALAR)};
@@ -24,7 +24,7 @@ static const struct sw_key param_rows[] = {
 TABLE(param);
 static const struct sw_keys params = {SW_EACH("params", SW_SCALAR, SW_OR(SW_MAP(param)))};
 
-/* ---- signing steps ---- */
+/* ---- signing steps ------------------------------------------------------------------------ */
 
 static const struct sw_keys operand;
 static const struct sw_key operand_rows[] = {
@@ -79,7 +79,7 @@ static const struct sw_key step_rows[] = {
 TABLE(step);
 static const struct sw_keys named_step = {SW_EACH("named_step", SW_MAP(step))};
 
-/* ---- request ---- */
+/* ---- request ------------------------------------------------------------------------------ */
 
 static const struct sw_key body_rows[] = {
     {"json", N_("a JSON body with this structure"), ANYTHING, SW_ONE_OF},
@@ -113,7 +113,7 @@ static const struct sw_key token_rows[] = {
 };
 TABLE(token);
 
-/* ---- response ---- */
+/* ---- response ----------------------------------------------------------------------------- */
 
 #define STATUS                                                                                     \
     SW_INT(100, 599), SW_OR(SW_PATTERN("^[1-5](xx|[0-9][0-9])$", N_("a class such as 2xx")))
@@ -185,7 +185,7 @@ static const struct sw_key response_rows[] = {
 };
 TABLE(response);
 
-/* ---- limits, retry ---- */
+/* ---- limits, retry ------------------------------------------------------------------------ */
 
 const char *const sw_rate_scopes[] = {"endpoint", "account", "recipient", NULL};
 static const struct sw_key rate_rows[] = {
@@ -228,7 +228,7 @@ static const struct sw_key retry_rows[] = {
 };
 TABLE(retry);
 
-/* ---- delivery reports and replies ---- */
+/* ---- delivery reports and replies --------------------------------------------------------- */
 
 static const struct sw_key poll_rows[] = {
     {"request", N_("the HTTP request"), SW_MAP(request), SW_MUST},
@@ -307,7 +307,7 @@ static const struct sw_keys receipts = {"receipts", endpoint_rows,
 static const struct sw_keys inbound = {"inbound", endpoint_rows + RECEIPT_ROWS,
                                        .n = ENDPOINT_ROWS + REPLY_ROWS};
 
-/* ---- top-level keys ---- */
+/* ---- top-level keys ----------------------------------------------------------------------- */
 
 static const struct sw_keys variants = {SW_EACH("variants", .kind = SW_KEY_MAP)};
 

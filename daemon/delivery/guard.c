@@ -33,7 +33,7 @@ static bool is_signed(struct eval *e, const struct inbound_endpoint *d)
            (d->signed_at.at == NULL || is_recent(sw_eval_string(e, &d->signed_at), e->call->now));
 }
 
-/* ---- WeCom's encrypted envelope ---- */
+/* ---- WeCom's encrypted envelope ----------------------------------------------------------- */
 
 /* Returns the text before the first `end` in *rest, and advances *rest past `end`. If `end` does
  * not occur, both become absent. */

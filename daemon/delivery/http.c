@@ -70,7 +70,7 @@ struct sw_http {
     size_t n_idle;
 };
 
-/* ---- finishing a transfer ---- */
+/* ---- finishing a transfer ----------------------------------------------------------------- */
 
 static void cache_handle(struct sw_http *h, CURL *easy)
 {
@@ -164,7 +164,7 @@ static void drain(struct sw_http *h)
     }
 }
 
-/* ---- watchers for curl ---- */
+/* ---- watchers for curl -------------------------------------------------------------------- */
 
 static void rebuild(struct sw_http *h);
 
@@ -259,7 +259,7 @@ static int on_timeout(CURLM *multi, long ms, void *ctx)
     return 0;
 }
 
-/* ---- the multi handle ---- */
+/* ---- the multi handle --------------------------------------------------------------------- */
 
 static CURLM *new_multi(struct sw_http *h)
 {
@@ -307,7 +307,7 @@ static void rebuild(struct sw_http *h)
     curl_multi_cleanup(old);
 }
 
-/* ---- requests ---- */
+/* ---- requests ----------------------------------------------------------------------------- */
 
 static size_t on_body(char *bytes, size_t size, size_t n, void *ctx)
 {
@@ -504,7 +504,7 @@ size_t sw_http_active(const struct sw_http *h)
     return h->n_active;
 }
 
-/* ---- creating and freeing ---- */
+/* ---- creating and freeing ----------------------------------------------------------------- */
 
 struct sw_http *sw_http_new(struct ev_loop *loop, const char *ca_file)
 {

@@ -62,7 +62,7 @@ static bool is_plain(struct sw_str s, size_t max)
     return s.n > 0 && s.n <= max && !sw_has_control(s);
 }
 
-/* ---- replies ---- */
+/* ---- replies ------------------------------------------------------------------------------ */
 
 /* Returns a reply's text, limited to REPLY_CHARS characters, with all control characters except
  * newlines replaced by spaces. */
@@ -120,7 +120,7 @@ static bool put_reply(struct call *c, struct sw_jw *w)
     return true;
 }
 
-/* ---- delivery reports ---- */
+/* ---- delivery reports --------------------------------------------------------------------- */
 
 static bool is_listed(const struct call *c, const struct paths *lists)
 {
@@ -189,7 +189,7 @@ static bool put_receipt(struct call *c, struct sw_jw *w)
     return true;
 }
 
-/* ---- entries ---- */
+/* ---- entries ------------------------------------------------------------------------------ */
 
 static bool is_wanted(struct call *c)
 {
@@ -349,7 +349,7 @@ bool sw_read_polled(const struct sw_gateway *gw, const struct inbound_endpoint *
     return c.is_final;
 }
 
-/* ---- callbacks ---- */
+/* ---- callbacks ---------------------------------------------------------------------------- */
 
 static void take_call(struct call *c, const struct sw_inbound_request *r)
 {

@@ -4,7 +4,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
 
-/* ---- recipients ---- */
+/* ---- recipients --------------------------------------------------------------------------- */
 
 static bool has_users(const struct sw_gateway *gw)
 {
@@ -57,7 +57,7 @@ static void give_receivers(struct eval *e)
     e->input[INPUT_USER] = sw_user_of_phone(e->gw, a->m[0]->to);
 }
 
-/* ---- the text ---- */
+/* ---- the text ----------------------------------------------------------------------------- */
 
 /* Returns the number of SMS segments of a text in UCS-2: one for up to 70 code units, otherwise 67
  * units each. A surrogate pair is never split. */

@@ -41,7 +41,7 @@ static struct sw_gateway_queue *queue_of(struct sw_outbox *o, struct sw_str gate
     return o->queues.at[i];
 }
 
-/* ---- timing ---- */
+/* ---- timing ------------------------------------------------------------------------------- */
 
 static sw_time open_at(const struct sw_outbox *o, const struct sw_gateway_queue *queue,
                        struct sw_outbox_time now)
@@ -88,7 +88,7 @@ static sw_time time_to_sleep(const struct sw_outbox *o, struct sw_outbox_time no
     return wait;
 }
 
-/* ---- one run of the scheduler ---- */
+/* ---- one run of the scheduler ------------------------------------------------------------- */
 
 /* Returns the lease for an attempt. It lasts as long as the request can take, and is read only
  * after a restart, to avoid resending while the gateway may still be processing the request. */
@@ -204,7 +204,7 @@ static void on_timer(struct ev_loop *loop, ev_timer *timer, int events)
     sleep_for(o, time_to_sleep(o, now));
 }
 
-/* ---- public functions ---- */
+/* ---- public functions --------------------------------------------------------------------- */
 
 /* Gateways that send batches are never claimed, because the messages for the other recipients are
  * created a moment later and should share the request. */
@@ -330,7 +330,7 @@ sw_time sw_outbox_last_run(const struct sw_outbox *o)
     return o->last_run;
 }
 
-/* ---- creating, reloading and freeing ---- */
+/* ---- creating, reloading and freeing ------------------------------------------------------ */
 
 static struct sw_gateway_queue *first_of_account(const struct sw_outbox *o,
                                                  struct sw_gateway_queue *queue)

@@ -44,7 +44,7 @@ static void wake_at(struct poller *p, sw_time when)
     ev_timer_start(p->sender->loop, &p->timer);
 }
 
-/* ---- per-message polls ---- */
+/* ---- per-message polls -------------------------------------------------------------------- */
 
 static void free_polled(struct polled_message *q)
 {
@@ -84,7 +84,7 @@ static void put_polled(struct exchange *t, const struct polled_message *q)
     t->attempt.n = 1;
 }
 
-/* ---- polling ---- */
+/* ---- polling ------------------------------------------------------------------------------ */
 
 /* Passes the fetched inputs to the sender's callback. Returns false if it did not take all of
  * them. */
@@ -191,7 +191,7 @@ static void on_timer(struct ev_loop *loop, ev_timer *timer, int events)
         poll_when_due(p, gw, d);
 }
 
-/* ---- functions for the sender ---- */
+/* ---- functions for the sender ------------------------------------------------------------- */
 
 static struct poller *poller_of(struct sw_sender *c, const struct sw_gateway *gw, size_t endpoint)
 {

@@ -27,7 +27,7 @@ static const struct {
     [INPUT_GATEWAY_ID] = {"gateway_id", SHAPE_TEXT, 0},
 };
 
-/* ---- helpers for all blocks ---- */
+/* ---- helpers for all blocks --------------------------------------------------------------- */
 
 void sw_load_keys(struct profile_loader *l, const struct sw_yaml *map, const char *const *names,
                   size_t n)
@@ -60,7 +60,7 @@ const struct sw_yaml *sw_load_needed(struct profile_loader *l, const struct sw_y
     return y;
 }
 
-/* ---- names ---- */
+/* ---- names -------------------------------------------------------------------------------- */
 
 struct symbol *sw_profile_symbol(struct profile *p, struct sw_str name)
 {
@@ -172,7 +172,7 @@ static void load_names(struct profile_loader *l, const struct sw_yaml *root)
     sw_load_sign(l, sw_yaml_get(root, "sign"));
 }
 
-/* ---- limits, retry, token ---- */
+/* ---- limits, retry, token ----------------------------------------------------------------- */
 
 void sw_load_rates(const struct sw_yaml *list, struct limits *out)
 {
@@ -257,7 +257,7 @@ static void load_token(struct profile_loader *l, const struct sw_yaml *y)
     sw_load_path(l, sw_yaml_get(y, "ttl"), &l->p->token_ttl);
 }
 
-/* ---- the whole profile ---- */
+/* ---- the whole profile -------------------------------------------------------------------- */
 
 static void load_blocks(struct profile_loader *l, const struct sw_yaml *root)
 {

@@ -18,7 +18,7 @@ enum { STEPS_MAX = 32, SYMBOLS_MAX = 96, CLASSES = 9, PATH_MAX_PARTS = 8 };
 
 #define ABSENT ((struct sw_str){NULL, 0})
 
-/* ---- symbols and template strings ---- */
+/* ---- symbols and template strings --------------------------------------------------------- */
 
 enum origin { FROM_GATEWAY, FROM_SECRET, FROM_PARAM, FROM_INPUT, FROM_STEP };
 /* SHAPE_RAW is binary data, which may not appear in a template string. */
@@ -97,7 +97,7 @@ struct paths {
     size_t n;
 };
 
-/* ---- signing steps ---- */
+/* ---- signing steps ------------------------------------------------------------------------ */
 
 enum encoding { OUT_RAW, OUT_HEX, OUT_HEX_UPPER, OUT_BASE64 };
 
@@ -122,7 +122,7 @@ struct step {
     bool is_plain, is_lower;
 };
 
-/* ---- request ---- */
+/* ---- request ------------------------------------------------------------------------------ */
 
 /* A node of a JSON body. The body is built as a tree and serialised, so message text is always
  * escaped. */
@@ -153,7 +153,7 @@ struct request {
     sw_time connect_timeout, timeout;
 };
 
-/* ---- response ---- */
+/* ---- response ----------------------------------------------------------------------------- */
 
 enum parse { PARSE_JSON, PARSE_TEXT, PARSE_NONE, PARSE_QUERY, PARSE_FORM, PARSE_XML };
 
@@ -206,7 +206,7 @@ struct response {
     unsigned int otherwise; /* class of a failure that no entry matches */
 };
 
-/* ---- limits, retries, delivery reports and replies ---- */
+/* ---- limits, retries, delivery reports and replies ---------------------------------------- */
 
 struct limits {
     struct sw_rate rates[SW_RATES_MAX];

@@ -76,7 +76,7 @@ void sw_recipient_end(const struct sw_item *it, const struct sw_outcome *outcome
     schedule_recipient(it->queue, it->recipient, now);
 }
 
-/* ---- queueing ---- */
+/* ---- queueing ----------------------------------------------------------------------------- */
 
 static void make_ready(struct sw_item *it, sw_time now)
 {
@@ -151,7 +151,7 @@ sw_time sw_gateway_queue_due(const struct sw_gateway_queue *queue)
     return recipient != NULL && recipient->when < at ? recipient->when : at;
 }
 
-/* ---- dequeueing ---- */
+/* ---- dequeueing --------------------------------------------------------------------------- */
 
 static struct sw_item *take(struct sw_item *it, const struct sw_item *first)
 {

@@ -11,7 +11,7 @@
 #include <shouwang/base/url.h>
 #include <shouwang/base/utf8.h>
 
-/* ---- loading ---- */
+/* ---- loading ------------------------------------------------------------------------------ */
 
 static void check_header_name(struct profile_loader *l, const struct sw_yaml *y)
 {
@@ -154,7 +154,7 @@ void sw_load_request(struct profile_loader *l, const struct sw_yaml *y, struct r
                    _("redirects are never followed: a signed request belongs to one address"));
 }
 
-/* ---- the body ---- */
+/* ---- the body ----------------------------------------------------------------------------- */
 
 static void put_key(struct sw_jw *w, const struct node *node)
 {
@@ -250,7 +250,7 @@ struct sw_str sw_eval_body(struct eval *e)
     return e->body.value;
 }
 
-/* ---- address and headers ---- */
+/* ---- address and headers ------------------------------------------------------------------ */
 
 struct sw_str sw_eval_address(struct eval *e)
 {
@@ -319,7 +319,7 @@ static void eval_headers(struct eval *e, const struct pairs *pairs, struct sw_ht
     out->headers = headers;
 }
 
-/* ---- the whole request ---- */
+/* ---- the whole request -------------------------------------------------------------------- */
 
 bool sw_eval_request(struct eval *e, struct sw_http_request *out)
 {

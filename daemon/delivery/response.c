@@ -46,7 +46,7 @@ static const enum sw_answer answers[CLASSES] = {
     [PERMANENT] = SW_ANSWER_PERMANENT,
 };
 
-/* ---- loading ---- */
+/* ---- loading ------------------------------------------------------------------------------ */
 
 static void load_success(struct profile_loader *l, const struct sw_yaml *y, struct response *r)
 {
@@ -129,7 +129,7 @@ void sw_load_response(struct profile_loader *l, const struct sw_yaml *y)
     sw_load_scalars(l, sw_yaml_get(each, "ok"), &r->each.ok);
 }
 
-/* ---- parsing a response ---- */
+/* ---- parsing a response ------------------------------------------------------------------- */
 
 struct answer {
     const struct sw_gateway *gw;
@@ -214,7 +214,7 @@ static bool is_success(const struct response *r, const struct answer *a)
             count_holding(&r->none, a) == 0 && (r->any.n == 0 || count_holding(&r->any, a) > 0));
 }
 
-/* ---- outcomes ---- */
+/* ---- outcomes ----------------------------------------------------------------------------- */
 
 static bool is_entry(const struct class_entry *entry, const struct answer *a)
 {

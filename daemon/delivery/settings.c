@@ -8,7 +8,7 @@
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
 
-/* ---- parameters and secrets ---- */
+/* ---- parameters and secrets --------------------------------------------------------------- */
 
 static void read_param(struct profile_loader *l, const struct sw_yaml *map, const struct symbol *s,
                        struct sw_gateway *gw)
@@ -122,7 +122,7 @@ static void begin_token(struct profile_loader *l, const struct sw_yaml *map, str
     gw->secrets[s->index] = sw_str(gw->made_token);
 }
 
-/* ---- user ids ---- */
+/* ---- user ids ----------------------------------------------------------------------------- */
 
 static void add_user(struct profile_loader *l, struct sw_place at, const struct sw_csv_row *row,
                      struct sw_gateway *gw)
@@ -168,7 +168,7 @@ static void read_users(struct profile_loader *l, const struct sw_yaml *y, struct
     sw_buf_free(&text);
 }
 
-/* ---- all settings ---- */
+/* ---- all settings ------------------------------------------------------------------------- */
 
 /* Reports the keys of `map` that are not the name of a symbol with origin `from`. */
 static void check_names(struct profile_loader *l, const struct sw_yaml *map,

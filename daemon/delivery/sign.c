@@ -38,7 +38,7 @@ static struct sw_str encode(struct eval *e, enum encoding how, const void *bytes
     return sw_buf_move(&out, e->arena);
 }
 
-/* ---- text, concat, map, field, header ---- */
+/* ---- text, concat, map, field, header ----------------------------------------------------- */
 
 static void load_data(struct profile_loader *l, struct step *s, const struct sw_yaml *y)
 {
@@ -77,7 +77,7 @@ static struct sw_str run_header(struct eval *e, const struct step *s)
                                                       : e->call->header(e->call->ctx, s->word.p);
 }
 
-/* ---- now, random_hex ---- */
+/* ---- now, random_hex ---------------------------------------------------------------------- */
 
 static void load_now(struct profile_loader *l, struct step *s, const struct sw_yaml *y)
 {
@@ -140,7 +140,7 @@ static struct sw_str run_random(struct eval *e, const struct step *s)
     return encode(e, s->out, e->attempt->random, (size_t)s->count);
 }
 
-/* ---- join, json ---- */
+/* ---- join, json --------------------------------------------------------------------------- */
 
 static void load_join(struct profile_loader *l, struct step *s, const struct sw_yaml *y)
 {
@@ -199,7 +199,7 @@ static struct sw_str run_json(struct eval *e, const struct step *s)
     return sw_buf_move(&out, e->arena);
 }
 
-/* ---- digest, hmac ---- */
+/* ---- digest, hmac ------------------------------------------------------------------------- */
 
 #define NO_SUCH_DIGEST _("no such digest; there are md5, sha1, sha256 and sm3")
 
@@ -235,7 +235,7 @@ static struct sw_str run_digest(struct eval *e, const struct step *s)
     return n == 0 ? sw_eval_fail(e, NO_SUCH_DIGEST) : encode(e, s->out, out, n);
 }
 
-/* ---- base64, url_encode ---- */
+/* ---- base64, url_encode ------------------------------------------------------------------- */
 
 static struct sw_str run_base64(struct eval *e, const struct step *s)
 {
@@ -275,7 +275,7 @@ static struct sw_str run_decode(struct eval *e, const struct step *s)
     return text;
 }
 
-/* ---- the table of primitives ---- */
+/* ---- the table of primitives -------------------------------------------------------------- */
 
 static const struct primitive primitives[] = {
     {"text", load_data, .run = run_text},

@@ -54,7 +54,7 @@ static struct sw_str text_of(struct sw_arena *arena, struct chars c)
     return (struct sw_str){text, n};
 }
 
-/* ---- loading ---- */
+/* ---- loading ------------------------------------------------------------------------------ */
 
 static bool is_named_before(const struct approved *t)
 {
@@ -120,7 +120,7 @@ void sw_load_templates(struct profile_loader *l, const struct sw_yaml *entry, st
                       "this gateway"));
 }
 
-/* ---- fitting ---- */
+/* ---- fitting ------------------------------------------------------------------------------ */
 
 struct fit {
     const struct approved *t;
@@ -270,7 +270,7 @@ static size_t try_template(struct fit *f, struct sw_arena *arena)
     return rank + f->t->n_fixed;
 }
 
-/* ---- links ---- */
+/* ---- links -------------------------------------------------------------------------------- */
 
 static bool is_in_address(int32_t c)
 {
@@ -322,7 +322,7 @@ static bool drop_links(struct chars *text)
     return text->n < before;
 }
 
-/* ---- choosing a template ---- */
+/* ---- choosing a template ------------------------------------------------------------------ */
 
 static struct sw_str fill(struct eval *e, const struct fit *f)
 {

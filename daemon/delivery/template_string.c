@@ -6,7 +6,7 @@
 #include "load.h"
 #include <shouwang/base/i18n.h>
 
-/* ---- loading ---- */
+/* ---- loading ------------------------------------------------------------------------------ */
 
 static void report_unknown(struct profile_loader *l, struct sw_place at, struct sw_str name)
 {
@@ -171,7 +171,7 @@ void sw_load_operand(struct profile_loader *l, const struct sw_yaml *y, struct o
     }
 }
 
-/* ---- evaluation ---- */
+/* ---- evaluation --------------------------------------------------------------------------- */
 
 struct sw_str sw_eval_fail(struct eval *e, const char *fmt, ...)
 {

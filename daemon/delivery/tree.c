@@ -45,7 +45,7 @@ const struct sw_yaml *sw_tree_entries(const struct sw_yaml *y, size_t *n)
     return is_list ? y->first : y;
 }
 
-/* ---- copies ---- */
+/* ---- copies ------------------------------------------------------------------------------- */
 
 /* Returns a shallow copy of a node without its siblings. The copy shares the node's children if
  * `is_whole` is set, and otherwise has none. */
@@ -75,7 +75,7 @@ struct sw_yaml *sw_tree_copy_secret(struct sw_arena *arena, const struct sw_yaml
     return copy;
 }
 
-/* ---- variants ---- */
+/* ---- variants ----------------------------------------------------------------------------- */
 
 /* Returns the node whose key names an entry: the entry itself in a map, or the inner node of a step
  * written as `- name: …`. */

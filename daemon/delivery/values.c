@@ -9,7 +9,7 @@
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
 
-/* ---- paths ---- */
+/* ---- paths -------------------------------------------------------------------------------- */
 
 static bool is_name_end(char c)
 {
@@ -116,7 +116,7 @@ struct sw_str sw_query_text(struct sw_str query, const char *name, struct sw_are
     return is_there ? value : ABSENT;
 }
 
-/* ---- scalars in a profile ---- */
+/* ---- scalars in a profile ----------------------------------------------------------------- */
 
 static enum sw_json_kind kind_of(const struct sw_yaml *y)
 {
@@ -157,7 +157,7 @@ bool sw_scalars_have_text(const struct scalars *list, struct sw_str text)
     return false;
 }
 
-/* ---- conditions ---- */
+/* ---- conditions --------------------------------------------------------------------------- */
 
 /* Counted repetition is rejected, because "(a{1,999}){1,999}" compiles to more memory than a
  * machine has. */
@@ -230,7 +230,7 @@ bool sw_condition_holds(const struct condition *c, const struct sw_json *v, cons
            (c->match == NULL || regexec(c->match, body, 0, NULL, 0) == 0);
 }
 
-/* ---- phone numbers and masking ---- */
+/* ---- phone numbers and masking ------------------------------------------------------------ */
 
 bool sw_has_control(struct sw_str s)
 {

@@ -381,7 +381,7 @@ static bool handle_erased(struct sw_engine *e, const struct sw_envelope *env,
     return true;
 }
 
-/* ---- dispatch by event type ----------------------------------------------------------------- */
+/* ---- dispatch by event type --------------------------------------------------------------- */
 
 enum handler_flag {
     IS_PREFIX = 1,   /* the row matches every type that begins with `type` */

@@ -132,7 +132,7 @@ bool sw_engine_replay(struct sw_engine *e, const struct sw_input *in)
     return good;
 }
 
-/* ---- queries -------------------------------------------------------------------------------- */
+/* ---- queries ------------------------------------------------------------------------------ */
 
 sw_time sw_engine_now(const struct sw_engine *e)
 {

@@ -40,7 +40,7 @@ struct sw_erasure {
     void *token_ctx;
 };
 
-/* ---- the subject's identifiers -------------------------------------------------------------- */
+/* ---- the subject's identifiers ------------------------------------------------------------ */
 
 static void add_id(struct sw_erasure *x, struct sw_str kind, struct sw_str id)
 {
@@ -119,7 +119,7 @@ static void describe_household(struct sw_erasure *x)
     x->code = sw_arena_printf(&x->arena, "户号%.*s", SW_STR_ARG(sw_utf8_suffix(id, TAIL_DIGITS)));
 }
 
-/* ---- the request ---------------------------------------------------------------------------- */
+/* ---- the request -------------------------------------------------------------------------- */
 
 static void put_hash(struct sw_jw *w, uint64_t key)
 {

@@ -29,14 +29,14 @@ struct sw_pipeline {
     uint32_t evaluated;                      /* the result of sw_engine_evaluated() */
 };
 
-/* ---- apply.c -------------------------------------------------------------------------------- */
+/* ---- apply.c ------------------------------------------------------------------------------ */
 
 /* Applies an SW_IN_EVENT input: parses the CloudEvent and calls the handler for its type. */
 enum sw_verdict sw_cloudevent_apply(struct sw_engine *e, const struct sw_input *in);
 /* Applies an SW_IN_BATCH input: defers a household, or evaluates the deferred ones. */
 enum sw_verdict sw_deferral_apply(struct sw_engine *e, const struct sw_input *in);
 
-/* ---- ticks.c -------------------------------------------------------------------------------- */
+/* ---- ticks.c ------------------------------------------------------------------------------ */
 
 /* Drops stale entries from the front of the timer queue. Called after each input, so that
  * sw_engine_next() sees a valid timer. */
@@ -51,14 +51,14 @@ enum sw_verdict sw_tick_apply(struct sw_engine *e, const struct sw_input *in);
 /* Applies an SW_IN_BACKFILL or SW_IN_OUTAGE input, which begins or ends backfill or an outage. */
 enum sw_verdict sw_mode_apply(struct sw_engine *e, const struct sw_input *in);
 
-/* ---- flush.c -------------------------------------------------------------------------------- */
+/* ---- flush.c ------------------------------------------------------------------------------ */
 
 /* Turns the queued notice requests into messages, and writes the rows of changed cases. Called
  * before time advances within a tick, and when an input ends. Returns false if there were too many
  * messages for one input; the next tick then continues. */
 bool sw_flush_cases(struct sw_engine *e);
 
-/* ---- rows.c --------------------------------------------------------------------------------- */
+/* ---- rows.c ------------------------------------------------------------------------------- */
 
 /* Copies the scalar state of all modules from the county row if `is_load`, and else into the row.
  */
@@ -68,13 +68,13 @@ void sw_persist_input(struct sw_engine *e);
 /* Writes the rows that are dirty so far. Call it before the meaning of their keys changes. */
 void sw_persist_dirty(struct sw_engine *e);
 
-/* ---- reload.c ------------------------------------------------------------------------------- */
+/* ---- reload.c ----------------------------------------------------------------------------- */
 
 /* Applies an SW_IN_RULES input. Rejects it unless sw_engine_set_rules() has set the ruleset with
  * that digest. */
 enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in);
 
-/* ---- erased.c ------------------------------------------------------------------------------- */
+/* ---- erased.c ----------------------------------------------------------------------------- */
 
 /* Checks whether an event must be refused because it names an erased household or person: it dates
  * from before the erasure, or the id has not been registered again. */
@@ -83,7 +83,7 @@ bool sw_is_about_erased(const struct sw_engine *e, const struct sw_envelope *env
  * it names. If the event is an erasure, records the erased hashes. */
 void sw_erased_replay(struct sw_engine *e, const struct sw_envelope *env);
 
-/* ---- upgrade.c ------------------------------------------------------------------------------ */
+/* ---- upgrade.c ---------------------------------------------------------------------------- */
 
 /* Records this program as the one that runs a new engine. */
 void sw_upgrade_init(struct sw_engine *e);

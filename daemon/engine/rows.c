@@ -7,7 +7,7 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-/* ---- the county row ------------------------------------------------------------------------- */
+/* ---- the county row ----------------------------------------------------------------------- */
 
 #define COUNTY(name, m, is_) COLUMN(name, struct sw_county_row, m, is_)
 static const struct sw_member county_columns[] = {
@@ -123,7 +123,7 @@ static void persist_county(struct sw_engine *e, uint64_t which)
         sw_put_row(e, &county_table, &row, which, false);
 }
 
-/* ---- the rows of one input ------------------------------------------------------------------ */
+/* ---- the rows of one input ---------------------------------------------------------------- */
 
 void sw_persist_dirty(struct sw_engine *e)
 {
@@ -136,7 +136,7 @@ void sw_persist_input(struct sw_engine *e)
     persist_county(e, 1);
 }
 
-/* ---- all rows ------------------------------------------------------------------------------- */
+/* ---- all rows ----------------------------------------------------------------------------- */
 
 static void write_all(struct sw_engine *e)
 {
@@ -202,7 +202,7 @@ size_t sw_persisted_shape(size_t table, struct sw_persisted_shape *out)
     return out->n = t->n;
 }
 
-/* ---- loading -------------------------------------------------------------------------------- */
+/* ---- loading ------------------------------------------------------------------------------ */
 
 void sw_engine_clear_decisions(struct sw_engine *e)
 {

@@ -136,7 +136,7 @@ struct sw_engine *sw_engine_load(struct sw_hash_key key, struct sw_ruleset *rule
     return NULL;
 }
 
-/* ---- the digest of facts -------------------------------------------------------------------- */
+/* ---- the digest of facts ------------------------------------------------------------------ */
 
 /* Hashes the ids of the register in the order of their indexes. */
 static void fold_ids(uint64_t *digest, const struct sw_registry *r)

@@ -227,7 +227,7 @@ enum sw_verdict sw_tick_apply(struct sw_engine *e, const struct sw_input *in)
     return SW_VERDICT_ACCEPTED;
 }
 
-/* ---- backfill and outages ------------------------------------------------------------------- */
+/* ---- backfill and outages ----------------------------------------------------------------- */
 
 enum sw_verdict sw_mode_apply(struct sw_engine *e, const struct sw_input *in)
 {
@@ -255,7 +255,7 @@ enum sw_verdict sw_mode_apply(struct sw_engine *e, const struct sw_input *in)
     return SW_VERDICT_ACCEPTED;
 }
 
-/* ---- the next tick -------------------------------------------------------------------------- */
+/* ---- the next tick ------------------------------------------------------------------------ */
 
 sw_time sw_engine_next(const struct sw_engine *e)
 {

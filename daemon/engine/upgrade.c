@@ -65,7 +65,7 @@ enum sw_verdict sw_upgrade_apply(struct sw_engine *e, const struct sw_input *in)
     return SW_VERDICT_ACCEPTED;
 }
 
-/* ---- restoring a backup --------------------------------------------------------------------- */
+/* ---- restoring a backup ------------------------------------------------------------------- */
 
 enum sw_verdict sw_restored_apply(struct sw_engine *e, const struct sw_input *in)
 {

@@ -82,7 +82,7 @@ static void path_in(const struct inbox *in, const char *folder, const char *name
     sw_buf_printf(out, "%s/%s%s%s", in->conf.dir, folder, folder[0] == '\0' ? "" : "/", name);
 }
 
-/* ---- finding complete files ------------------------------------------------------------- */
+/* ---- finding complete files --------------------------------------------------------------- */
 
 /* Returns whether this is a name that programs give to a file while they are writing it. */
 static bool is_unfinished(const char *name)

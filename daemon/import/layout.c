@@ -272,7 +272,7 @@ static void check_fields(struct layout_loader *r, const struct sw_yaml *at)
     }
 }
 
-/* ---- the whole layout ---- */
+/* ---- the whole layout --------------------------------------------------------------------- */
 
 static bool find_stream(struct layout_loader *r, const struct sw_yaml *root, struct sw_str event)
 {
@@ -428,7 +428,7 @@ void sw_layout_free(struct sw_layout *l)
     free(l);
 }
 
-/* ---- a folder of layouts ---- */
+/* ---- a folder of layouts ------------------------------------------------------------------ */
 
 bool sw_layouts_load(const char *folder, const struct sw_schema *schema, struct sw_layouts *out,
                      struct sw_diag *diag)

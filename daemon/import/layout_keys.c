@@ -35,7 +35,7 @@ static const struct sw_key subject[] = {
 };
 static const struct sw_keys subject_map = {SW_TABLE("feed_subject", subject)};
 
-/* ---- identifying a person ---- */
+/* ---- identifying a person ----------------------------------------------------------------- */
 
 static const struct sw_key who[] = {
     {"name", N_("the column with the person's name; it is compared with the registered one"),
@@ -45,7 +45,7 @@ static const struct sw_key who[] = {
 };
 static const struct sw_keys who_map = {SW_TABLE("feed_who", who)};
 
-/* ---- top-level keys ---- */
+/* ---- top-level keys ----------------------------------------------------------------------- */
 
 static const struct sw_key file[] = {
     {"feed", N_("the department, as schema.yaml calls it"), SW_FILLED_TO(60),

@@ -51,7 +51,7 @@ int sw_register_kind(const char *name)
     return kind;
 }
 
-/* ---- rows ---- */
+/* ---- rows --------------------------------------------------------------------------------- */
 
 /* Writes a cell as a member of the event's data. Dates, booleans and numbers may have the forms
  * that Excel gives them. A cell that cannot be converted is sent as text, so that the daemon
@@ -304,7 +304,7 @@ void sw_register_table_close(struct sw_register_table *t)
     free(t);
 }
 
-/* ---- refused rows ---- */
+/* ---- refused rows ------------------------------------------------------------------------- */
 
 static int by_line(const void *a, const void *b)
 {

@@ -133,7 +133,7 @@ const struct sw_table_facts *sw_table_facts(const struct sw_table *t)
     return &t->facts;
 }
 
-/* ---- data rows ---- */
+/* ---- data rows ---------------------------------------------------------------------------- */
 
 static bool is_blank_row(const struct sw_csv_row *row)
 {

@@ -26,7 +26,7 @@ static bool fail(struct sw_err *why, const char *wanted, struct sw_str got)
     return false;
 }
 
-/* ---- all cell types ---- */
+/* ---- all cell types ----------------------------------------------------------------------- */
 
 bool table_is_blank(const struct sw_layout *l, struct sw_arena *arena, struct sw_str cell)
 {
@@ -329,7 +329,7 @@ static bool read_number(struct sw_arena *arena, const struct sw_layout_column *c
     return true;
 }
 
-/* ---- enums and booleans ---- */
+/* ---- enums and booleans ------------------------------------------------------------------- */
 
 static const struct sw_layout_word truths[] = {
     {{"是", 3}, {"true", 4}},     {{"否", 3}, {"false", 5}}, {{"true", 4}, {"true", 4}},

@@ -117,7 +117,7 @@ static void place_columns(struct sw_arena *arena, const struct sw_layout *l, str
     }
 }
 
-/* ---- searching for the header ---- */
+/* ---- searching for the header ------------------------------------------------------------- */
 
 static bool is_better(const struct found *a, const struct found *b)
 {

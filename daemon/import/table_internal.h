@@ -7,7 +7,7 @@
 #include <shouwang/base/json.h>
 #include <shouwang/import/table.h>
 
-/* ---- cells (table_cell.c) ---- */
+/* ---- cells (table_cell.c) ----------------------------------------------------------------- */
 
 /* Checks whether a cell is empty or holds a word for "no value", such as "-", "无" or one of the
  * layout's `blank:` words. */
@@ -23,7 +23,7 @@ bool table_value(struct sw_arena *arena, const struct sw_layout *l,
                  const struct sw_layout_column *c, struct sw_str cell, struct sw_json *out,
                  struct sw_err *why);
 
-/* ---- tables ---- */
+/* ---- tables ------------------------------------------------------------------------------- */
 
 /* An entry of the hash table that detects rows with the same key but different content. The table
  * uses open addressing and its size is a power of two. `line` is 0 in a free slot. */

@@ -143,7 +143,7 @@ struct sw_str table_without_unit(struct sw_str title)
     return title;
 }
 
-/* ---- notes and lines of units ---- */
+/* ---- notes and lines of units ------------------------------------------------------------- */
 
 static enum sw_code read_note(struct sw_table *t, const struct sw_csv_row *row, struct sw_err *err)
 {

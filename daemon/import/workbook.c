@@ -30,7 +30,7 @@ struct sw_workbook {
     SW_ROWS(struct numbered) codes;      /* the custom number formats that the workbook defines */
 };
 
-/* ---- the ZIP archive ---- */
+/* ---- the ZIP archive ---------------------------------------------------------------------- */
 
 /* Most bytes that one file may unpack to. The limit applies to the bytes actually produced, because
  * a zip bomb can declare any size. */
@@ -180,7 +180,7 @@ static enum sw_code parse_file(struct xml_stream *r, struct sw_str file,
     return rc;
 }
 
-/* ---- sheet names, styles and shared strings ---- */
+/* ---- sheet names, styles and shared strings ----------------------------------------------- */
 
 static void XMLCALL on_relation(void *ctx, const XML_Char *name, const XML_Char **attributes)
 {

@@ -128,7 +128,7 @@ static enum sw_refusal put_event(struct cap_reader *r, uint32_t area, struct sw_
     return end_event(r, &w);
 }
 
-/* ---- event data ---- */
+/* ---- event data --------------------------------------------------------------------------- */
 
 /* Writes the day of a time element into a date field, or its hour into the field of `end_hour:`. */
 static enum sw_refusal put_time(struct cap_reader *r, const struct xml *info, const char *element,
@@ -205,7 +205,7 @@ static enum sw_refusal read_data(struct cap_reader *r, const struct xml *info, s
     return why;
 }
 
-/* ---- areas ---- */
+/* ---- areas -------------------------------------------------------------------------------- */
 
 /* Returns a GB/T 2260 area code without the trailing levels that are all zeros. The result ends at
  * the province, city, county or township level, or is the whole code. */
@@ -352,7 +352,7 @@ static enum sw_refusal read_infos(struct cap_reader *r, bool cancels)
     return why;
 }
 
-/* ---- retractions ---- */
+/* ---- retractions -------------------------------------------------------------------------- */
 
 static bool is_known(const struct cap_reader *r, uint32_t area, struct sw_str id)
 {

@@ -104,7 +104,7 @@ static void cut(struct connections *c, int fd, const char *why)
         close(copy);
 }
 
-/* ---- limit on connections ---- */
+/* ---- limit on connections ----------------------------------------------------------------- */
 
 /* If more than `most` connections have this value of `has_spoken`, returns the descriptor of the
  * oldest one of the client that has the most. Otherwise returns -1. */
@@ -145,7 +145,7 @@ static void on_monitor(void *ctx)
     }
 }
 
-/* ---- limit on memory ---- */
+/* ---- limit on memory ---------------------------------------------------------------------- */
 
 /* Returns the bytes that ZeroMQ holds for a connection, or -1 if it is not TCP. The counts
  * overestimate frame headers and ignore heartbeats, so they are clamped to the kernel's; otherwise

@@ -31,7 +31,7 @@ static void append_peer(struct feed_queue *feed_queue, struct peer *peer)
     feed_queue->last = peer;
 }
 
-/* ---- messages ---- */
+/* ---- messages ----------------------------------------------------------------------------- */
 
 static size_t size_of(const struct queued_message *msg)
 {
@@ -98,7 +98,7 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *a)
     answer_if_done(q, msg);
 }
 
-/* ---- submitting events ---- */
+/* ---- submitting events -------------------------------------------------------------------- */
 
 static struct sw_str event_at(const struct queued_message *msg, uint32_t index)
 {
@@ -198,7 +198,7 @@ static void wake(void *ctx)
         ev_idle_start(q->loop, &q->keep_running);
 }
 
-/* ---- functions for endpoints ---- */
+/* ---- functions for endpoints -------------------------------------------------------------- */
 
 void fair_queue_start(struct fair_queue *q, const char *endpoint)
 {

@@ -140,7 +140,7 @@ static enum sw_refusal read_binary(const struct sw_post *in, struct sw_posted *o
     return sw_posted_add(out, sw_buf_move(&event, &out->arena), err);
 }
 
-/* ---- choosing the mode ---- */
+/* ---- choosing the mode -------------------------------------------------------------------- */
 
 /* Reads application/json: binary mode if the CloudEvents headers are present, and otherwise an
  * event or a batch, because HTTP libraries use this type for any JSON. */

@@ -158,7 +158,7 @@ static void on_answer(void *ctx, const struct queued_message *msg)
         send_answer(ctx, msg);
 }
 
-/* ---- command handlers: each returns an error message, or NULL ---- */
+/* ---- command handlers: each returns an error message, or NULL ----------------------------- */
 
 /* Checks whether the county has started live operation, after which a backfill is no longer
  * possible. */
@@ -285,7 +285,7 @@ static void on_ready(void *ctx)
     zframes_clear(m);
 }
 
-/* ---- authentication ---- */
+/* ---- authentication ----------------------------------------------------------------------- */
 
 static bool admits(void *ctx, struct sw_str key, struct sw_str from)
 {
@@ -302,7 +302,7 @@ static void on_zap_request(void *ctx)
     curve_zap_answer(r->zap, admits, r);
 }
 
-/* ---- opening and closing ---- */
+/* ---- opening and closing ------------------------------------------------------------------ */
 
 struct sw_router *sw_router_open(const struct sw_endpoint_conf *conf)
 {

@@ -183,7 +183,7 @@ int64_t sw_spool_last(const struct sw_spool *s)
     return s->last;
 }
 
-/* ---- writing and reading ---- */
+/* ---- writing and reading ------------------------------------------------------------------ */
 
 bool sw_spool_add(struct sw_spool *s, struct sw_str event, sw_time now, struct sw_err *err)
 {

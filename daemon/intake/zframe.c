@@ -122,7 +122,7 @@ void zframes_free(struct zframes *m)
     *m = (struct zframes){0};
 }
 
-/* ---- sockets -------------------------------------------------------------------------------- */
+/* ---- sockets ------------------------------------------------------------------------------ */
 
 /* Dead peers are detected by TCP keep-alive instead of ZeroMQ's heartbeat. Heartbeats are not read
  * while the queue is full, so libzmq 4.3 would drop a connection that is only waiting for the

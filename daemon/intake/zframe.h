@@ -42,7 +42,7 @@ void zframes_clear(struct zframes *m);
 /* Frees a message's memory and leaves it empty. */
 void zframes_free(struct zframes *m);
 
-/* ---- sockets -------------------------------------------------------------------------------- */
+/* ---- sockets ------------------------------------------------------------------------------ */
 
 /* Maximum frame sizes; a larger frame closes its connection. ZeroMQ allocates a frame as soon as
  * its size is announced, even by an unauthenticated client during the handshake. */

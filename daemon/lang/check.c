@@ -10,7 +10,7 @@
 #include "lang/check.h"
 #include <shouwang/base/i18n.h>
 
-/* ---- diagnostics ----------------------------------------------------------------------------- */
+/* ---- diagnostics -------------------------------------------------------------------------- */
 
 static void add_diagnostic(struct checker *ck, enum sw_severity severity, uint32_t at,
                            struct sw_buf *text)
@@ -65,7 +65,7 @@ const struct sw_type *sw_check_type(struct checker *ck, const struct node *n)
     return sw_unify_apply(&ck->u, n->type, false);
 }
 
-/* ---- lists and maps -------------------------------------------------------------------------- */
+/* ---- lists and maps ----------------------------------------------------------------------- */
 
 /* Merges the type of the next element into the element type found so far. Mixed types give dyn in
  * CEL mode and an error in rule mode. */
@@ -152,7 +152,7 @@ static const struct sw_type *check_struct(struct checker *ck, struct node *n)
     return sw_check_set(n, &sw_error_type);
 }
 
-/* ---- loops ----------------------------------------------------------------------------------- */
+/* ---- loops -------------------------------------------------------------------------------- */
 
 /* Returns the type of the variable of a loop over `range`. Reports an error and returns the error
  * type if `range` cannot be iterated. */
@@ -278,7 +278,7 @@ const struct sw_type *sw_check_in(struct checker *ck, struct scope *scope, struc
     return t;
 }
 
-/* ---- nodes ----------------------------------------------------------------------------------- */
+/* ---- nodes -------------------------------------------------------------------------------- */
 
 const struct sw_type *sw_check_node(struct checker *ck, struct node **slot)
 {

@@ -60,7 +60,7 @@ const struct sw_type *sw_check_definition(struct sw_lang *l, struct tree *tree,
 bool sw_check_tree(struct sw_lang *l, struct tree *tree, const struct sw_type *want,
                    const struct sw_compile_options *how, struct sw_diag *diag);
 
-/* ---- check.c --------------------------------------------------------------------------------- */
+/* ---- check.c ------------------------------------------------------------------------------ */
 
 /* Checks a node of any kind, including its children. */
 const struct sw_type *sw_check_node(struct checker *ck, struct node **slot);
@@ -80,7 +80,7 @@ bool sw_check_bool(struct checker *ck, const struct node *n);
 /* Sets the node's type to `t` and returns `t`. */
 const struct sw_type *sw_check_set(struct node *n, const struct sw_type *t);
 
-/* ---- check_name.c ---------------------------------------------------------------------------- */
+/* ---- check_name.c ------------------------------------------------------------------------- */
 
 /* Resolves an identifier and checks it. */
 const struct sw_type *sw_check_ident(struct checker *ck, struct node **slot);
@@ -98,7 +98,7 @@ const struct sw_type *sw_record_of(struct checker *ck, const struct sw_stream_de
  * if there is none. */
 const struct scope *sw_event_scope(const struct checker *ck);
 
-/* ---- check_call.c ---------------------------------------------------------------------------- */
+/* ---- check_call.c ------------------------------------------------------------------------- */
 
 /* Checks an operator or a function call. */
 const struct sw_type *sw_check_call(struct checker *ck, struct node **slot);
@@ -106,7 +106,7 @@ const struct sw_type *sw_check_call(struct checker *ck, struct node **slot);
  * n->overloads and returns the result type. */
 const struct sw_type *sw_check_overloads(struct checker *ck, struct node *n, bool is_member);
 
-/* ---- check_rules.c and check_function.c: rule mode only -------------------------------------- */
+/* ---- check_rules.c and check_function.c: rule mode only ----------------------------------- */
 
 /* Applies the implicit conversions of rule mode to an operator's operands: literals become money,
  * enum items or dates, and ints become doubles. Returns false after reporting an error. */
@@ -139,7 +139,7 @@ const struct node *sw_literal_of(const struct node *n);
 struct node *sw_rules_list(struct checker *ck, const struct node *n, struct symbol *s,
                            const struct sw_type *t);
 
-/* ---- check_stream.c -------------------------------------------------------------------------- */
+/* ---- check_stream.c ----------------------------------------------------------------------- */
 
 /* Checks a method call on a stream or on groups, such as .within(…) or .sum(…). */
 const struct sw_type *sw_stream_call(struct checker *ck, struct node *n);
@@ -149,7 +149,7 @@ const struct sw_type *sw_stream_loop(struct checker *ck, struct node **slot);
  * node calls any other function. */
 const struct sw_type *sw_group_value(struct checker *ck, struct node *n, struct scope *scope);
 
-/* ---- check_message.c: errors that suggest a similar name ------------------------------------- */
+/* ---- check_message.c: errors that suggest a similar name ---------------------------------- */
 
 /* Reports an undeclared identifier or dotted name. */
 void sw_unknown_name(struct checker *ck, const struct node *n, struct sw_str name);

@@ -27,7 +27,7 @@ static const struct node *first_name(const struct node *n)
     return n;
 }
 
-/* ---- local names ----------------------------------------------------------------------------- */
+/* ---- local names -------------------------------------------------------------------------- */
 
 const struct sw_type *sw_record_of(struct checker *ck, const struct sw_stream_decl *stream)
 {
@@ -106,7 +106,7 @@ const struct scope *sw_event_scope(const struct checker *ck)
     return s;
 }
 
-/* ---- declared names -------------------------------------------------------------------------- */
+/* ---- declared names ----------------------------------------------------------------------- */
 
 /* Turns `n` into a literal that denotes a type, such as the `int` in type(x) == int. */
 static const struct sw_type *as_type(struct checker *ck, struct node *n, enum sw_kind kind)
@@ -251,7 +251,7 @@ const struct sw_type *sw_check_ident(struct checker *ck, struct node **slot)
     return t != NULL ? t : missing(ck, *slot);
 }
 
-/* ---- selection ------------------------------------------------------------------------------- */
+/* ---- selection ---------------------------------------------------------------------------- */
 
 /* Returns true if the first component of a dotted name is a loop variable, an event variable or an
  * event field. */

@@ -12,7 +12,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/number.h>
 
-/* ---- type names for diagnostics -------------------------------------------------------------- */
+/* ---- type names for diagnostics ----------------------------------------------------------- */
 
 static bool is_days_unit(struct sw_str unit)
 {
@@ -76,7 +76,7 @@ void sw_rules_no_operator(struct checker *ck, const struct node *n)
                        SW_STR_ARG(a), SW_STR_ARG(b));
 }
 
-/* ---- literals -------------------------------------------------------------------------------- */
+/* ---- literals ----------------------------------------------------------------------------- */
 
 const struct node *sw_literal_of(const struct node *n)
 {
@@ -233,7 +233,7 @@ bool sw_rules_convert(struct checker *ck, struct node **slot, const struct sw_ty
     return convert_for(ck, slot, t, NULL);
 }
 
-/* ---- the common type of several operands ----------------------------------------------------- */
+/* ---- the common type of several operands -------------------------------------------------- */
 
 /* Ranks a type for implicit conversion. Operands are converted to the highest-ranking type. */
 static int strength(const struct sw_type *t)
@@ -269,7 +269,7 @@ const struct sw_type *sw_rules_common(struct checker *ck, struct node **slots, u
     return t;
 }
 
-/* ---- operators ------------------------------------------------------------------------------- */
+/* ---- operators ---------------------------------------------------------------------------- */
 
 static void inherit_unit(struct node *n, const struct node *a, const struct node *b)
 {
@@ -449,7 +449,7 @@ bool sw_rules_promote(struct checker *ck, struct node *n)
     return done;
 }
 
-/* ---- named lists ----------------------------------------------------------------------------- */
+/* ---- named lists -------------------------------------------------------------------------- */
 
 /* Infers the element type of a named list: int or double if all entries are numbers, otherwise
  * string. */

@@ -23,7 +23,7 @@ static const struct sw_type *stream_of(const struct node *n)
     return n->arg[0]->type;
 }
 
-/* ---- windows --------------------------------------------------------------------------------- */
+/* ---- windows ------------------------------------------------------------------------------ */
 
 /* Checks that a number is a variable, or a whole-number literal from `least` to `most`. Reports an
  * error and returns false otherwise. */
@@ -124,7 +124,7 @@ static const struct sw_type *this_period(struct checker *ck, struct node *n)
     return stream_of(n);
 }
 
-/* ---- conditions and keys --------------------------------------------------------------------- */
+/* ---- conditions and keys ------------------------------------------------------------------ */
 
 static bool condition(struct checker *ck, struct node **slot, struct scope *scope)
 {
@@ -257,7 +257,7 @@ static const struct sw_type *by_month(struct checker *ck, struct node *n)
     return groups(ck, stream_of(n)->stream);
 }
 
-/* ---- folds ----------------------------------------------------------------------------------- */
+/* ---- folds -------------------------------------------------------------------------------- */
 
 /* Returns the result type of aggregating values of type `of`, or NULL if this aggregate does not
  * accept that type. */
@@ -429,7 +429,7 @@ const struct sw_type *sw_stream_call(struct checker *ck, struct node *n)
     return sw_check_set(n, rule->check(ck, n));
 }
 
-/* ---- CEL's list macros applied to streams ---------------------------------------------------- */
+/* ---- CEL's list macros applied to streams ------------------------------------------------- */
 
 static const struct sw_type *projection(struct checker *ck, struct node *n, struct scope *scope)
 {
@@ -465,7 +465,7 @@ const struct sw_type *sw_stream_loop(struct checker *ck, struct node **slot)
     return sw_check_set(n, condition(ck, &n->arg[1], &scope) ? t : &sw_error_type);
 }
 
-/* ---- inside groups --------------------------------------------------------------------------- */
+/* ---- inside groups ------------------------------------------------------------------------ */
 
 const struct sw_type *sw_group_value(struct checker *ck, struct node *n, struct scope *scope)
 {

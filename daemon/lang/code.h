@@ -149,7 +149,7 @@ const char *sw_code_verify(const struct code *code, size_t n_reads, uint32_t *wh
 /* Returns the four letters that describe an instruction's operands; see ops.h. */
 const char *sw_op_operands(enum op_code op);
 
-/* ---- evaluation: vm.c, read.c ---------------------------------------------------------------- */
+/* ---- evaluation: vm.c, read.c ------------------------------------------------------------- */
 
 /* Executes verified code and returns its result. Returns an error value if the frame's budget runs
  * out. */

@@ -39,7 +39,7 @@ struct sw_prog *sw_lang_compile_as(struct sw_lang *l, struct sw_text text,
     return compile(l, text, NULL, how, diag);
 }
 
-/* ---- templates ------------------------------------------------------------------------------- */
+/* ---- templates ---------------------------------------------------------------------------- */
 
 enum { PARTS_MAX = 64 };
 

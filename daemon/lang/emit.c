@@ -11,7 +11,7 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-/* ---- instructions ---------------------------------------------------------------------------- */
+/* ---- instructions ------------------------------------------------------------------------- */
 
 static void too_large(struct emitter *e, const char *why)
 {
@@ -115,7 +115,7 @@ void sw_set_add(struct number_set *set, uint32_t number)
     set->n++;
 }
 
-/* ---- constants ------------------------------------------------------------------------------- */
+/* ---- constants ---------------------------------------------------------------------------- */
 
 static bool fold_list(struct emitter *e, const struct node *n, struct sw_value *out)
 {
@@ -188,7 +188,7 @@ bool sw_emit_folds(struct emitter *e, const struct node *n, struct sw_value *out
     return false;
 }
 
-/* ---- nodes ----------------------------------------------------------------------------------- */
+/* ---- nodes -------------------------------------------------------------------------------- */
 
 enum sw_kind sw_kind_of(const struct node *n)
 {
@@ -369,7 +369,7 @@ void sw_emit_into(struct emitter *e, const struct node *n, uint8_t r)
     e->top = top;
 }
 
-/* ---- complete code objects ------------------------------------------------------------------- */
+/* ---- complete code objects ---------------------------------------------------------------- */
 
 static const void *arena_copy(struct sw_arena *arena, const void *p, size_t n, size_t size)
 {
@@ -491,7 +491,7 @@ bool sw_code_equal(const struct code *a, const struct code *b)
     return true;
 }
 
-/* ---- programs -------------------------------------------------------------------------------- */
+/* ---- programs ----------------------------------------------------------------------------- */
 
 static uint16_t *narrow(struct sw_arena *arena, const struct number_set *set)
 {

@@ -46,7 +46,7 @@ struct emitter {
     bool failed;
 };
 
-/* ---- instructions ---------------------------------------------------------------------------- */
+/* ---- instructions ------------------------------------------------------------------------- */
 
 /* Appends an instruction and returns it, so that the caller can set operand d. The pointer is valid
  * until the next instruction is appended. */
@@ -67,7 +67,7 @@ uint16_t sw_emit_native(struct emitter *e, sw_native *f);
  * applies only to subjects that have events in the stream with id `of`. */
 void sw_emit_absence(struct emitter *e, uint32_t stream, uint32_t of);
 
-/* ---- nodes ----------------------------------------------------------------------------------- */
+/* ---- nodes -------------------------------------------------------------------------------- */
 
 /* Emits code that computes a node into register `r`. The value retains its slope (its change per
  * day; see vm_day.c). */
@@ -101,7 +101,7 @@ uint32_t sw_emit_source(const struct node *n);
 /* Returns the kind of a node's values if its type is a scalar or an enum, otherwise SW_KERROR. */
 enum sw_kind sw_kind_of(const struct node *n);
 
-/* ---- complete code objects and programs ------------------------------------------------------ */
+/* ---- complete code objects and programs --------------------------------------------------- */
 
 /* Compiles a condition or value inside a stream read into separate code, which the session owns.
  * `groups` is the read if `n` is a condition on groups, otherwise NULL. Returns NULL after an

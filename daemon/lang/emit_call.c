@@ -2,7 +2,7 @@
 #include "lang/emit.h"
 #include <shouwang/base/i18n.h>
 
-/* ---- arithmetic ------------------------------------------------------------------------------ */
+/* ---- arithmetic --------------------------------------------------------------------------- */
 
 static const struct {
     enum op op;
@@ -61,7 +61,7 @@ static bool emit_daily(struct emitter *e, const struct node *n, uint8_t r)
     return true;
 }
 
-/* ---- calls ----------------------------------------------------------------------------------- */
+/* ---- calls -------------------------------------------------------------------------------- */
 
 static void emit_native(struct emitter *e, const struct node *n, sw_native *f, uint8_t r)
 {

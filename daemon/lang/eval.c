@@ -57,7 +57,7 @@ enum sw_truth sw_eval_truth(const struct sw_prog *p, struct sw_frame *f, const c
     return SW_TRUTH_UNKNOWN;
 }
 
-/* ---- the next change ------------------------------------------------------------------------- */
+/* ---- the next change ---------------------------------------------------------------------- */
 
 /* Returns true if two results of a program differ. All unknown values count as equal, as do all
  * errors and all NaNs. */
@@ -117,7 +117,7 @@ sw_day sw_next_change(const struct sw_prog *p, struct sw_frame *f, sw_day limit,
     return found;
 }
 
-/* ---- a program's dependencies ---------------------------------------------------------------- */
+/* ---- a program's dependencies ------------------------------------------------------------- */
 
 const struct sw_type *sw_prog_type(const struct sw_prog *p)
 {

@@ -12,7 +12,7 @@
 #include <shouwang/base/date.h>
 #include <shouwang/base/i18n.h>
 
-/* ---- parsing --------------------------------------------------------------------------------- */
+/* ---- parsing ------------------------------------------------------------------------------ */
 
 /* Parses exactly `n` decimal digits at *at and advances *at. Returns -1 if there are fewer. */
 static int64_t digits(struct sw_str s, size_t *at, size_t n)
@@ -198,7 +198,7 @@ struct sw_value sw_fn_duration(struct native *c, const struct sw_value *arg, uin
     }
 }
 
-/* ---- formatting ------------------------------------------------------------------------------ */
+/* ---- formatting --------------------------------------------------------------------------- */
 
 static void put_fraction(uint32_t nanos, struct sw_buf *out)
 {
@@ -244,7 +244,7 @@ void sw_time_put(struct sw_value v, struct sw_buf *out)
     sw_buf_char(out, 'Z');
 }
 
-/* ---- arithmetic ------------------------------------------------------------------------------ */
+/* ---- arithmetic --------------------------------------------------------------------------- */
 
 /* Adds (sign 1) or subtracts (sign -1) a duration to a date. Returns an error if the duration is
  * not a whole number of days or the result is out of range. */
@@ -290,7 +290,7 @@ struct sw_value sw_time_sub(struct sw_value a, struct sw_value b)
     }
 }
 
-/* ---- accessors ------------------------------------------------------------------------------- */
+/* ---- accessors ---------------------------------------------------------------------------- */
 
 /* Parses a fixed time zone such as "02:00", "+08:00" or "-09:30" into seconds east of UTC. Returns
  * false if it is malformed. */

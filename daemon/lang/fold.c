@@ -19,7 +19,7 @@ struct group {
     struct gather *of;
 };
 
-/* ---- accumulating ---------------------------------------------------------------------------- */
+/* ---- accumulating ------------------------------------------------------------------------- */
 
 static struct sw_value zero(enum sw_kind kind)
 {
@@ -94,7 +94,7 @@ static void gather(struct reading *g, const struct folding *f, struct gather *a,
     a->n++;
 }
 
-/* ---- results --------------------------------------------------------------------------------- */
+/* ---- results ------------------------------------------------------------------------------ */
 
 static struct sw_value average(const struct gather *a)
 {
@@ -147,7 +147,7 @@ static struct sw_value result(const struct reading *g, const struct folding *f,
     }
 }
 
-/* ---- groups ---------------------------------------------------------------------------------- */
+/* ---- groups ------------------------------------------------------------------------------- */
 
 static struct group *add_group(struct reading *g, struct sw_value key)
 {

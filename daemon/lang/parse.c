@@ -12,7 +12,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
 
-/* ---- members: .name .name(…) [index] {fields} ------------------------------------------------ */
+/* ---- members: .name .name(…) [index] {fields} --------------------------------------------- */
 
 static struct node *parse_select(struct parser *p, struct node *target)
 {
@@ -98,7 +98,7 @@ static struct node *parse_member(struct parser *p, const struct token *after_op)
     }
 }
 
-/* ---- operators ------------------------------------------------------------------------------- */
+/* ---- operators ---------------------------------------------------------------------------- */
 
 static bool at_minus(const struct parser *p)
 {
@@ -257,7 +257,7 @@ struct node *sw_parse_expr(struct parser *p)
     return n;
 }
 
-/* ---- entry point ----------------------------------------------------------------------------- */
+/* ---- entry point -------------------------------------------------------------------------- */
 
 /* Checks that the text is valid UTF-8 and not too long. Otherwise stops the parser and returns
  * false. */

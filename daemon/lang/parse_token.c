@@ -5,7 +5,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
 
-/* ---- nodes and errors ------------------------------------------------------------------------ */
+/* ---- nodes and errors --------------------------------------------------------------------- */
 
 void sw_parse_error(struct parser *p, uint32_t at, const char *why)
 {
@@ -69,7 +69,7 @@ struct node *sw_parse_bad(struct parser *p)
     return sw_node_new(p, N_BAD, p->now.at);
 }
 
-/* ---- tokens ---------------------------------------------------------------------------------- */
+/* ---- tokens ------------------------------------------------------------------------------- */
 
 void sw_parse_skip(struct parser *p)
 {

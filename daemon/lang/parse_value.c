@@ -5,7 +5,7 @@
 #include "lang/parser.h"
 #include <shouwang/base/i18n.h>
 
-/* ---- names ----------------------------------------------------------------------------------- */
+/* ---- names -------------------------------------------------------------------------------- */
 
 static struct node *parse_ident(struct parser *p, bool is_root, uint32_t start)
 {
@@ -26,7 +26,7 @@ static struct node *parse_ident(struct parser *p, bool is_root, uint32_t start)
     return n;
 }
 
-/* ---- brackets -------------------------------------------------------------------------------- */
+/* ---- brackets ----------------------------------------------------------------------------- */
 
 /* Consumes the comma after an element and returns true if there was one. If neither a comma nor
  * `close` follows, first reports an error and skips ahead. */
@@ -178,7 +178,7 @@ struct node *sw_parse_struct(struct parser *p, struct sw_str name, uint32_t star
     return n;
 }
 
-/* ---- primary --------------------------------------------------------------------------------- */
+/* ---- primary ------------------------------------------------------------------------------ */
 
 struct node *sw_parse_literal(struct parser *p, bool negative, uint32_t start)
 {

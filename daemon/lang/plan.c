@@ -41,7 +41,7 @@ static struct amount days_of(struct emitter *e, const struct node *n)
     return amount_of(e, sw_skip_alias(n)->arg[0]);
 }
 
-/* ---- conditions and per-event values --------------------------------------------------------- */
+/* ---- conditions and per-event values ------------------------------------------------------ */
 
 /* Returns a mask of the event fields that the code reads; 0 if `code` is NULL. */
 static uint64_t fields_of(const struct code *code)
@@ -93,7 +93,7 @@ static struct folding folding_of(struct emitter *e, enum step fold, const struct
     return f;
 }
 
-/* ---- steps ----------------------------------------------------------------------------------- */
+/* ---- steps -------------------------------------------------------------------------------- */
 
 /* Lowers the read's retention period to that of `stream` if the stream's is shorter. */
 static void note_retention(struct read *r, const struct sw_stream_decl *stream)
@@ -275,7 +275,7 @@ static void note_absences(struct emitter *e, const struct read *r)
         sw_emit_absence(e, r->ending[i].stream, r->stream);
 }
 
-/* ---- groups ---------------------------------------------------------------------------------- */
+/* ---- groups ------------------------------------------------------------------------------- */
 
 static bool foldings_equal(const struct folding *a, const struct folding *b)
 {
@@ -300,7 +300,7 @@ uint32_t sw_plan_group_value(struct emitter *e, const struct node *n)
     return r->n_group;
 }
 
-/* ---- sharing --------------------------------------------------------------------------------- */
+/* ---- sharing ------------------------------------------------------------------------------ */
 
 static bool amounts_equal(const struct amount *a, const struct amount *b)
 {

@@ -21,7 +21,7 @@
 #define SW_DROPS_OUT_ON(day) (day)
 #endif
 
-/* ---- spans of days --------------------------------------------------------------------------- */
+/* ---- spans of days ------------------------------------------------------------------------ */
 
 struct limits {
     /* For each window, its bounds in days. For a yearly period, the first days of the current and
@@ -168,7 +168,7 @@ static struct span span_of(struct reading *g, const struct limits *l, const stru
     return s;
 }
 
-/* ---- conditions ------------------------------------------------------------------------------ */
+/* ---- conditions --------------------------------------------------------------------------- */
 
 static struct sw_value run_on_event(struct reading *g, const struct code *code,
                                     const struct sw_cursor *c, uint32_t source)
@@ -196,7 +196,7 @@ static struct sw_value holds(struct reading *g, struct code *const *where, uint3
     return all;
 }
 
-/* ---- unless() -------------------------------------------------------------------------------- */
+/* ---- unless() ----------------------------------------------------------------------------- */
 
 /* An event of the stream in unless(), which ends earlier events that have the same key. */
 struct end {
@@ -280,7 +280,7 @@ static void apply_ends(struct reading *g, const struct ending *e, const struct e
     }
 }
 
-/* ---- the pass over the events ---------------------------------------------------------------- */
+/* ---- the pass over the events ------------------------------------------------------------- */
 
 void sw_reading_changes_on(struct reading *g, int64_t day)
 {
@@ -411,7 +411,7 @@ struct sw_value sw_vm_read(struct sw_frame *f, uint32_t number)
     return reads->at[number].value;
 }
 
-/* ---- storage --------------------------------------------------------------------------------- */
+/* ---- storage ------------------------------------------------------------------------------ */
 
 struct sw_reads *sw_reads_new(const struct sw_lang *l)
 {

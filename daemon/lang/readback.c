@@ -16,7 +16,7 @@ void sw_readback_source(struct readback *t, const struct node *n)
     t->failed = true;
 }
 
-/* ---- names ----------------------------------------------------------------------------------- */
+/* ---- names -------------------------------------------------------------------------------- */
 
 /* Returns a generic label such as 金额 (amount) for an unlabelled field, if it is the only field of
  * its kind. Returns NULL otherwise, or if the kind has no generic label. */
@@ -110,7 +110,7 @@ static void describe_select(struct readback *t, const struct node *n)
     sw_readback_field(t, record->fields, record->n, n->index);
 }
 
-/* ---- literals -------------------------------------------------------------------------------- */
+/* ---- literals ----------------------------------------------------------------------------- */
 
 static void describe_literal(struct readback *t, const struct node *n)
 {
@@ -172,7 +172,7 @@ void sw_readback_days(struct readback *t, const struct node *n)
         sw_readback_text(t, "天");
 }
 
-/* ---- nodes ----------------------------------------------------------------------------------- */
+/* ---- nodes -------------------------------------------------------------------------------- */
 
 static enum tightness tightness_of(const struct node *n)
 {

@@ -3,7 +3,7 @@
 
 enum { TAGGED_RULES_SHOWN = 10 };
 
-/* ---- functions ------------------------------------------------------------------------------- */
+/* ---- functions ---------------------------------------------------------------------------- */
 
 /* Wordings of simple functions. "$0" and "$1" stand for the arguments. */
 static const struct wording {
@@ -173,7 +173,7 @@ static void describe_size(struct readback *t, const struct node *n)
     sw_readback_text(t, is_records ? "人数" : sw_type_is(of->type, SW_KSTRING) ? "字数" : "个数");
 }
 
-/* ---- ages ------------------------------------------------------------------------------------ */
+/* ---- ages --------------------------------------------------------------------------------- */
 
 /* Returns true if the node is a date of birth, going by its label. Years since such a date are
  * worded as an age. */
@@ -262,7 +262,7 @@ void sw_readback_call(struct readback *t, const struct node *n)
         sw_readback_source(t, n);
 }
 
-/* ---- lists ----------------------------------------------------------------------------------- */
+/* ---- lists -------------------------------------------------------------------------------- */
 
 void sw_readback_loop(struct readback *t, const struct node *n, bool yes)
 {

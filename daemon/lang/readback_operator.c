@@ -1,7 +1,7 @@
 /* readback_operator.c - the Chinese read-back of comparisons, logical operators and arithmetic. */
 #include "lang/readback.h"
 
-/* ---- relations ------------------------------------------------------------------------------- */
+/* ---- relations ---------------------------------------------------------------------------- */
 
 enum style { STYLE_NUMBER, STYLE_DATE, STYLE_KIND, STYLES };
 
@@ -105,7 +105,7 @@ static void describe_in(struct readback *t, const struct node *n, bool yes)
     sw_readback_text(t, "中");
 }
 
-/* ---- and, or, not, ?: ------------------------------------------------------------------------ */
+/* ---- and, or, not, ?: --------------------------------------------------------------------- */
 
 static void describe_terms(struct readback *t, const struct node *n, enum op op, bool *is_first)
 {
@@ -142,7 +142,7 @@ static void describe_choice(struct readback *t, const struct node *n)
     sw_readback_node(t, n, clause ? TIGHT_CLAUSE : TIGHT_SUM);
 }
 
-/* ---- arithmetic ------------------------------------------------------------------------------ */
+/* ---- arithmetic --------------------------------------------------------------------------- */
 
 /* Describes a product as A的B倍 (B times A). If only one factor is a literal or only one is money,
  * the operands are ordered to read naturally. */

@@ -17,7 +17,7 @@ enum { ABBREV_MIN_LENGTH = 30 /* in characters */ };
 
 static const char *const placeholders[] = {"甲", "乙", "丙", "丁", "戊", "己", "庚", "辛"};
 
-/* ---- abbreviations --------------------------------------------------------------------------- */
+/* ---- abbreviations ------------------------------------------------------------------------ */
 
 static struct abbrev *find_abbrev(struct abbrev *list, size_t n, const struct symbol *s)
 {
@@ -139,7 +139,7 @@ static void describe_abbrevs(struct readback *t)
     }
 }
 
-/* ---- whole expressions ----------------------------------------------------------------------- */
+/* ---- whole expressions -------------------------------------------------------------------- */
 
 bool sw_readback_tree(const struct sw_lang *l, const struct node *n,
                       const struct sw_readback_hooks *names, struct sw_buf *out)

@@ -8,7 +8,7 @@
 #include "lang/readback.h"
 #include "lang/stream.h"
 
-/* ---- windows --------------------------------------------------------------------------------- */
+/* ---- windows ------------------------------------------------------------------------------ */
 
 /* Describes this("period"), followed by the period's start date. Periods have no labels, so common
  * names have fixed wordings and all others are called 本期 (this period). */
@@ -62,7 +62,7 @@ static void describe_windows(struct readback *t, const struct node *n)
     }
 }
 
-/* ---- filters and grouping -------------------------------------------------------------------- */
+/* ---- filters and grouping ----------------------------------------------------------------- */
 
 static const struct node *first_of(const struct node *n)
 {
@@ -171,7 +171,7 @@ static void describe_chosen(struct readback *t, const struct node *n)
     }
 }
 
-/* ---- folds ----------------------------------------------------------------------------------- */
+/* ---- folds -------------------------------------------------------------------------------- */
 
 static bool is_date(const struct node *n)
 {

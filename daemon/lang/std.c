@@ -177,7 +177,7 @@ uint32_t sw_overload_args(const struct overload *o)
     return n - 1; /* The first type is the result, not an argument. */
 }
 
-/* ---- unsupported extensions ------------------------------------------------------------------ */
+/* ---- unsupported extensions --------------------------------------------------------------- */
 
 static const struct {
     const char *name; /* Function name; a trailing '.' matches a whole namespace. */

@@ -103,7 +103,7 @@ bool sw_type_same(const struct sw_type *a, const struct sw_type *b)
     return true;
 }
 
-/* ---- type variables -------------------------------------------------------------------------- */
+/* ---- type variables ----------------------------------------------------------------------- */
 
 const struct sw_type *sw_unify_var(struct unify *u)
 {
@@ -298,7 +298,7 @@ const struct sw_type *sw_unify_apply(struct unify *u, const struct sw_type *t, b
     return a == t->param[0] && b == t->param[1] ? t : sw_type_make(u->arena, t->form, a, b);
 }
 
-/* ---- types as values ------------------------------------------------------------------------- */
+/* ---- types as values ---------------------------------------------------------------------- */
 
 static const struct {
     const char *name;
@@ -339,7 +339,7 @@ const char *sw_type_denotation(enum sw_kind kind)
     return "?";
 }
 
-/* ---- parsing and printing -------------------------------------------------------------------- */
+/* ---- parsing and printing ----------------------------------------------------------------- */
 
 static const struct {
     char letter;

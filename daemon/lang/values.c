@@ -7,7 +7,7 @@
 const char *const sw_no_overload = N_("no such overload");
 const char *const sw_overflow = N_("the result is too large");
 
-/* ---- order ----------------------------------------------------------------------------------- */
+/* ---- order -------------------------------------------------------------------------------- */
 
 static enum order order_of(int sign)
 {
@@ -119,7 +119,7 @@ enum order sw_value_order(struct sw_value a, struct sw_value b)
     }
 }
 
-/* ---- equality -------------------------------------------------------------------------------- */
+/* ---- equality ----------------------------------------------------------------------------- */
 
 static bool equal_within(struct sw_value a, struct sw_value b, uint32_t *steps);
 
@@ -181,7 +181,7 @@ bool sw_value_equal(struct sw_value a, struct sw_value b)
     return equal_within(a, b, &steps);
 }
 
-/* ---- lists and maps -------------------------------------------------------------------------- */
+/* ---- lists and maps ----------------------------------------------------------------------- */
 
 void *sw_arena_extend(struct sw_arena *arena, void *array, size_t n, size_t *cap, size_t size)
 {
@@ -247,7 +247,7 @@ bool sw_map_put(struct sw_map *m, struct sw_value key, struct sw_value value)
     return true;
 }
 
-/* ---- ranges ---------------------------------------------------------------------------------- */
+/* ---- ranges ------------------------------------------------------------------------------- */
 
 /* Carries whole seconds from *nanos into *seconds, leaving *nanos between 0 and 999 999 999. *nanos
  * may have either sign and must be below 2e18. Returns false if *seconds overflows. */

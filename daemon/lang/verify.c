@@ -211,7 +211,7 @@ const char *sw_code_verify(const struct code *code, size_t n_reads, uint32_t *wh
     return k.fault;
 }
 
-/* ---- disassembler ---------------------------------------------------------------------------- */
+/* ---- disassembler ------------------------------------------------------------------------- */
 
 static void put_value(const struct code *code, uint16_t o, struct sw_buf *out)
 {

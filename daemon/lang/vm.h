@@ -11,7 +11,7 @@
 #define NO_SOURCE       UINT32_MAX
 #define IS_UNDEFINED(v) ((v)->kind >= SW_KUNKNOWN)
 
-/* ---- vm_slow.c ------------------------------------------------------------------------------- */
+/* ---- vm_slow.c ---------------------------------------------------------------------------- */
 /* Returns `v`, which was read from operand `o`. If it is unknown, the result carries the source
  * number of the variable or stream that it came from. */
 struct sw_value sw_vm_with_source(const struct sw_frame *f, struct sw_value v, uint16_t o);
@@ -57,7 +57,7 @@ extern const struct sw_value sw_all_unknown[FIELDS_BOUND_MAX];
  * NULL. */
 struct sw_value sw_vm_fired(const struct sw_frame *f, uint32_t rule);
 
-/* ---- vm_day.c -------------------------------------------------------------------------------- */
+/* ---- vm_day.c ----------------------------------------------------------------------------- */
 
 /* Implements DAILY: returns `x`, read from operand `o`, without its slope. If it had a slope,
  * lowers the frame's horizon to tomorrow. */

@@ -3,7 +3,7 @@
 #include "lang/vm.h"
 #include <shouwang/base/i18n.h>
 
-/* ---- tracking missing values ----------------------------------------------------------------- */
+/* ---- tracking missing values -------------------------------------------------------------- */
 
 void sw_vm_missing(struct sw_frame *f, int64_t source)
 {
@@ -51,7 +51,7 @@ static struct sw_value propagate(struct sw_frame *f, const struct sw_value *x, u
     return v;
 }
 
-/* ---- slow paths ------------------------------------------------------------------------------ */
+/* ---- slow paths --------------------------------------------------------------------------- */
 
 struct sw_value sw_vm_binary(struct sw_frame *f, const struct sw_value *x, const struct sw_value *y,
                              const struct ins *i, sw_native *native)
@@ -146,7 +146,7 @@ const struct sw_value sw_all_unknown[FIELDS_BOUND_MAX] = {
     EIGHT_UNKNOWN, EIGHT_UNKNOWN, EIGHT_UNKNOWN, EIGHT_UNKNOWN,
 };
 
-/* ---- lists, maps, loops ---------------------------------------------------------------------- */
+/* ---- lists, maps, loops ------------------------------------------------------------------- */
 
 static struct sw_list *own_list(const struct sw_value *v)
 {

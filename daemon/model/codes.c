@@ -28,7 +28,7 @@ const struct sw_field sw_area_fields[SW_AREA_FIELDS] = {
     [AREA_FROM] = {.name = {"from", 4}, .type = SW_FDATE, .optional = true},
 };
 
-/* ---- the tree ------------------------------------------------------------------------------- */
+/* ---- the tree ----------------------------------------------------------------------------- */
 
 /* Returns the parent area that a 12-digit code implies, or SW_NONE. The code has 6 digits for the
  * county, 3 for the town and 3 for the village. */
@@ -112,7 +112,7 @@ static uint32_t add_entry(struct sw_registry *r, struct sw_str code)
     return n;
 }
 
-/* ---- codes ---------------------------------------------------------------------------------- */
+/* ---- codes -------------------------------------------------------------------------------- */
 
 /* Returns the entry of the code that an area has on `day`: the newest one that has taken effect. */
 static uint32_t code_on(const struct sw_registry *r, uint32_t place, sw_day day)
@@ -173,7 +173,7 @@ uint32_t sw_registry_recode(struct sw_registry *r, sw_day day)
     return SW_NONE;
 }
 
-/* ---- registry.area -------------------------------------------------------------------------- */
+/* ---- registry.area ------------------------------------------------------------------------ */
 
 static uint32_t parent_of(const struct sw_change *c)
 {
@@ -332,7 +332,7 @@ enum sw_refusal sw_apply_area(struct sw_change *c)
     return SW_ACCEPTED;
 }
 
-/* ---- searching by code prefix --------------------------------------------------------------- */
+/* ---- searching by code prefix ------------------------------------------------------------- */
 
 static struct sw_str code_of(const struct sw_registry *r, uint32_t entry)
 {

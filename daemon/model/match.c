@@ -177,7 +177,7 @@ enum sw_refusal sw_apply_match(struct sw_change *c)
     return SW_ACCEPTED;
 }
 
-/* ---- registered names and dates of birth ---------------------------------------------------- */
+/* ---- registered names and dates of birth -------------------------------------------------- */
 
 static bool is_older(const struct sw_change *c, sw_day day, uint16_t moment)
 {
@@ -248,7 +248,7 @@ enum sw_fit sw_area_fits(const struct sw_registry *r, uint32_t person,
     return SW_FIT_NOT;
 }
 
-/* ---- finding an event's person -------------------------------------------------------------- */
+/* ---- finding an event's person ------------------------------------------------------------ */
 
 static enum sw_refusal not_registered(struct sw_event *e, const char *kind, struct sw_str id,
                                       struct sw_err *err)

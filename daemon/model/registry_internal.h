@@ -46,7 +46,7 @@ static inline struct sw_str sw_change_text(const struct sw_change *c, uint32_t f
                                      : (struct sw_str){NULL, 0};
 }
 
-/* ---- identity.c ----------------------------------------------------------------------------- */
+/* ---- identity.c --------------------------------------------------------------------------- */
 
 /* Stores the token from the event's `idno` field in *token, or an empty string if the field is
  * absent. Returns SW_REFUSED_BAD_FIELD if the identity number is invalid. */
@@ -54,7 +54,7 @@ enum sw_refusal sw_change_idno(struct sw_change *c, struct sw_str *token);
 /* Sets a person's identity number to `token`, unless a more recent event has already set one. */
 void sw_person_update_idno(struct sw_change *c, uint32_t person, struct sw_str token);
 
-/* ---- match.c -------------------------------------------------------------------------------- */
+/* ---- match.c ------------------------------------------------------------------------------ */
 
 enum { SW_MATCH_FIELDS = 4 };
 extern const struct sw_field sw_match_fields[SW_MATCH_FIELDS];
@@ -69,7 +69,7 @@ void sw_person_update_details(struct sw_change *c, uint32_t person);
  * absent. */
 uint32_t sw_change_text_number(struct sw_change *c, uint32_t field);
 
-/* ---- codes.c -------------------------------------------------------------------------------- */
+/* ---- codes.c ------------------------------------------------------------------------------ */
 
 enum { SW_AREA_FIELDS = 4 };
 extern const struct sw_field sw_area_fields[SW_AREA_FIELDS];
@@ -77,7 +77,7 @@ extern const struct sw_field sw_area_fields[SW_AREA_FIELDS];
  * SW_ACCEPTED or the reason for refusal. */
 enum sw_refusal sw_apply_area(struct sw_change *c);
 
-/* ---- households.c --------------------------------------------------------------------------- */
+/* ---- households.c ------------------------------------------------------------------------- */
 
 /* Adds a household without an area or members and returns its index. The id must be new. */
 uint32_t sw_add_household(struct sw_registry *r, struct sw_str id);

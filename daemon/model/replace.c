@@ -389,7 +389,7 @@ const struct sw_full_list *sw_full_list_pending(const struct sw_registry *r,
     return newest;
 }
 
-/* ---- updating a history after a change ------------------------------------------------------ */
+/* ---- updating a history after a change ---------------------------------------------------- */
 
 struct sw_replace_result sw_replace_resolve(const struct sw_registry *r, const struct sw_schema *s,
                                             struct sw_history *h, const struct sw_event *e)

@@ -54,7 +54,7 @@ const struct sw_feed *sw_schema_feed(const struct sw_schema *s, struct sw_str na
     return NULL;
 }
 
-/* ---- validating the schema ----------------------------------------------------------------- */
+/* ---- validating the schema ---------------------------------------------------------------- */
 
 /* Returns the name of another feed that owns this feed's source, or "shouwang" if the source is
  * reserved. Returns an empty string if there is no conflict. */
@@ -118,7 +118,7 @@ void sw_schema_check_rights(const struct sw_schema *s, const struct sw_yaml *fee
     }
 }
 
-/* ---- checking incoming events -------------------------------------------------------------- */
+/* ---- checking incoming events ------------------------------------------------------------- */
 
 static bool has_type(const struct sw_feed *f, const struct sw_stream *st, struct sw_str type)
 {

@@ -170,7 +170,7 @@ void sw_junit_error(struct sw_junit *j, struct sw_str file, struct sw_str diagno
     sw_buf_cstr(out, "    </testcase>\n");
 }
 
-/* ---- the document -------------------------------------------------------------------------- */
+/* ---- the document ------------------------------------------------------------------------- */
 
 static void put_counts(struct sw_buf *out, const struct suite *s)
 {

@@ -89,7 +89,7 @@ const char *sw_grouping_name(enum sw_grouping by)
     return by_names[by];
 }
 
-/* ---- the rows in which a case counts ------------------------------------------------------- */
+/* ---- the rows in which a case counts ------------------------------------------------------ */
 
 /* Returns the index of the row with this key. A new row takes `label`; an existing one does not. */
 static uint32_t row_named(struct counting *c, struct sw_str key, struct sw_str label)
@@ -135,7 +135,7 @@ static uint32_t row_of(struct counting *c, sw_time at, struct sw_str area, struc
     return SW_NONE;
 }
 
-/* ---- steps --------------------------------------------------------------------------------- */
+/* ---- steps -------------------------------------------------------------------------------- */
 
 /* Checks whether a person repeated their answer within an hour while the case stayed in the same
  * state. That is a message sent twice, not a second visit. */
@@ -221,7 +221,7 @@ static void take_step(void *ctx, void *state, const struct sw_scanned_step *s)
         t->copes = sw_str_is(sw_json_text(s->data, "outcome"), "copes");
 }
 
-/* ---- cases --------------------------------------------------------------------------------- */
+/* ---- cases -------------------------------------------------------------------------------- */
 
 /* Checks an area code against the filter. Codes contain no quotes, so a text search in the JSON
  * array is exact. */
@@ -317,7 +317,7 @@ static void add_up(void *ctx, void *state, int64_t number)
     }
 }
 
-/* ---- the query ----------------------------------------------------------------------------- */
+/* ---- the query ---------------------------------------------------------------------------- */
 
 static int by_key(const void *a, const void *b)
 {

@@ -68,7 +68,7 @@ bool sw_param_in_range(const struct sw_param *p, struct sw_value v, const struct
     return false;
 }
 
-/* ---- params.yaml, and params.csv as a tree (params_table.c) --------------------------------- */
+/* ---- params.yaml, and params.csv as a tree (params_table.c) ------------------------------- */
 
 static bool is_fraction(const struct sw_yaml *y)
 {

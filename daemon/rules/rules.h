@@ -177,7 +177,7 @@ struct sw_wording {
     struct sw_stage stage[LEVELS_MAX + 1][STAGES_MAX + 1];
 };
 
-/* ---- roles and routes from people.yaml (routes.c) ---- */
+/* ---- roles and routes from people.yaml (routes.c) ----------------------------------------- */
 
 enum { ROLES_MAX = 16, ROUTES_MAX = 64, ROLE_LIST_MAX = 8 };
 

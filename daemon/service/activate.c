@@ -58,7 +58,7 @@ struct sw_activator {
     int32_t year_missed; /* the year last logged as missing from calendar.yaml, or 0 */
 };
 
-/* ---- warnings about rules ------------------------------------------------------------------ */
+/* ---- warnings about rules ----------------------------------------------------------------- */
 
 static void log_lines(const char *msg, struct sw_str text)
 {
@@ -114,7 +114,7 @@ static void on_calendar(struct ev_loop *loop, ev_timer *w, int revents)
     sw_buf_free(&text);
 }
 
-/* ---- finishing a request ------------------------------------------------------------------- */
+/* ---- finishing a request ------------------------------------------------------------------ */
 
 /* Reports the outcome to the current requests, removes them and schedules the next. */
 static void answer(struct sw_activator *a, enum sw_activation_result result)
@@ -204,7 +204,7 @@ static void activate(struct sw_activator *a, bool waits)
         end(a, true);
 }
 
-/* ---- deciding from the preview ------------------------------------------------------------- */
+/* ---- deciding from the preview ------------------------------------------------------------ */
 
 /* The totals that are stored with an activation: the stored key, the object and member in the
  * preview's JSON, and the label. */
@@ -412,7 +412,7 @@ static void decide(struct sw_activator *a)
     sw_arena_free(&arena);
 }
 
-/* ---- the preview in a child process -------------------------------------------------------- */
+/* ---- the preview in a child process ------------------------------------------------------- */
 
 static void try_rules(struct sw_activator *a);
 
@@ -477,7 +477,7 @@ static void try_rules(struct sw_activator *a)
     ev_io_start(a->conf.loop, &a->reads);
 }
 
-/* ---- loading the rules --------------------------------------------------------------------- */
+/* ---- loading the rules -------------------------------------------------------------------- */
 
 static bool is_active(const struct sw_activator *a, const struct sw_ruleset *rs)
 {
@@ -546,7 +546,7 @@ static void apply_tuned(struct sw_activator *a)
     end(a, false);
 }
 
-/* ---- the queue of requests ----------------------------------------------------------------- */
+/* ---- the queue of requests ---------------------------------------------------------------- */
 
 static bool is_same_request(const struct sw_activation_request *a,
                             const struct sw_activation_request *b)
@@ -602,7 +602,7 @@ void sw_activator_begin(struct sw_activator *a)
         ev_run(a->conf.loop, EVRUN_ONCE);
 }
 
-/* ---- creating and stopping ----------------------------------------------------------------- */
+/* ---- creating and stopping ---------------------------------------------------------------- */
 
 struct sw_activator *sw_activator_new(const struct sw_activator_conf *conf)
 {

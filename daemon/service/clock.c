@@ -29,7 +29,7 @@
  * as many villages. */
 #define TURN 0.02
 
-/* ---- the clock ------------------------------------------------------------------------------ */
+/* ---- the clock ---------------------------------------------------------------------------- */
 
 sw_time sw_service_clock(const struct sw_service *p, sw_time *off)
 {
@@ -101,7 +101,7 @@ static void log_clock_state(struct sw_service *p, sw_time off)
            (long long)(off / SW_SECOND));
 }
 
-/* ---- catching up ---------------------------------------------------------------------------- */
+/* ---- catching up -------------------------------------------------------------------------- */
 
 static void tick(struct sw_service *p, sw_time at, sw_time now)
 {
@@ -183,7 +183,7 @@ void sw_service_end_backfill(struct sw_service *p)
     sw_service_flush_if_sync(p);
 }
 
-/* ---- the time of an offer ------------------------------------------------------------------- */
+/* ---- the time of an offer ----------------------------------------------------------------- */
 
 /* Sets *now to the county's time, after giving the event a chance to confirm the clock. Returns
  * false, after answering the offer, if a new county would begin on an implausible date. */

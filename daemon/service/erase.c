@@ -21,8 +21,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-/* ---- callbacks for struct sw_store_erasure ------------------------------------------------------
- */
+/* ---- callbacks for struct sw_store_erasure ------------------------------------------------ */
 
 struct erasing {
     struct sw_service *service;
@@ -64,7 +63,7 @@ static enum sw_code load_result(void *ctx, void *reader, struct sw_err *err)
                      "service goes on as before; please report this with the service's log"));
 }
 
-/* ---- withdrawing unsent messages ------------------------------------------------------------ */
+/* ---- withdrawing unsent messages ---------------------------------------------------------- */
 
 void sw_service_withdraw(struct sw_service *p, struct sw_str message)
 {
@@ -103,7 +102,7 @@ static enum sw_code commit_and_withdraw(struct sw_service *p, const struct sw_co
     return rc;
 }
 
-/* ---- carrying out an order ------------------------------------------------------------------ */
+/* ---- carrying out an order ---------------------------------------------------------------- */
 
 /* Commits the erasure and switches to the engine loaded from it. The writer must be stopped. `in`
  * is the order, or NULL if the log already contains it. */
@@ -256,7 +255,7 @@ void sw_service_erase_soon(struct sw_service *p, const struct sw_offer *o)
     p->erase_order = sw_str_dup(o->body);
 }
 
-/* ---- repairing an older database ------------------------------------------------------------ */
+/* ---- repairing an older database ---------------------------------------------------------- */
 
 /* Adds the id of every household that a row of a persisted table names. */
 static enum sw_code collect_households(struct sw_query *q, struct sw_intern *ids,

@@ -18,7 +18,7 @@ struct opening {
     uint64_t refused;
 };
 
-/* ---- loading the engine --------------------------------------------------------------------- */
+/* ---- loading the engine ------------------------------------------------------------------- */
 
 static bool on_input(void *ctx, bool accepted, const struct sw_effects *fx)
 {
@@ -82,7 +82,7 @@ static void log_upgrade(struct sw_service *p)
     sw_buf_free(&body);
 }
 
-/* ---- databases from before decisions were stored -------------------------------------------- */
+/* ---- databases from before decisions were stored ------------------------------------------ */
 
 /* State for comparing the stored cases, which an earlier version may have decided, with the cases
  * that this version derives from the log. */
@@ -159,7 +159,7 @@ static bool hand_over(void *ctx, const struct sw_outbox_row *m)
     return true;
 }
 
-/* ---- watchers ------------------------------------------------------------------------------- */
+/* ---- watchers ----------------------------------------------------------------------------- */
 
 static void on_prepare(struct ev_loop *loop, ev_prepare *w, int revents)
 {
@@ -217,7 +217,7 @@ static void stop_watchers(struct sw_service *p)
     ev_idle_stop(p->conf.loop, &p->busy);
 }
 
-/* ---- open and close ------------------------------------------------------------------------- */
+/* ---- open and close ----------------------------------------------------------------------- */
 
 static void free_service(struct sw_service *p)
 {

@@ -46,7 +46,7 @@ static struct sw_str feed_of(const struct sw_service *p, const struct sw_offer *
     return st == NULL || st->of_engine ? o->feed : st->feed;
 }
 
-/* ---- rows ----------------------------------------------------------------------------------- */
+/* ---- rows --------------------------------------------------------------------------------- */
 
 /* Copies `text` into `arena`. A long text is cut at a character boundary, and its original length
  * is appended. */
@@ -94,7 +94,7 @@ struct sw_str sw_service_store_rejected(struct sw_service *p, const struct sw_of
     return row->text;
 }
 
-/* ---- rejection rates ------------------------------------------------------------------------ */
+/* ---- rejection rates ---------------------------------------------------------------------- */
 
 static struct reject_rate *reject_rate_of(struct sw_service *p, struct sw_str feed)
 {

@@ -16,7 +16,7 @@
 #include <stdlib.h>
 #include <sys/resource.h>
 
-/* ---- rebuilding the engine ------------------------------------------------------------------ */
+/* ---- rebuilding the engine ---------------------------------------------------------------- */
 
 /* A rebuild of the engine in the background. A thread replays the log, which takes seconds. The
  * inputs that arrived meanwhile and the stored decisions are loaded on the loop's thread, at the
@@ -110,7 +110,7 @@ enum sw_code sw_service_finish_rebuild(struct sw_service *p, struct sw_err *err)
     return rc;
 }
 
-/* ---- purging old rows ----------------------------------------------------------------------- */
+/* ---- purging old rows --------------------------------------------------------------------- */
 
 static struct sw_str month_text(sw_day today, struct sw_arena *arena)
 {

@@ -74,7 +74,7 @@ struct sw_ruleset *sw_rules_compile(const char *dir, struct sw_diag *diag)
     return sw_rules_tuned(dir, SW_STR(""), diag);
 }
 
-/* ---- the rules that a test file names ------------------------------------------------------- */
+/* ---- the rules that a test file names ----------------------------------------------------- */
 
 /* Expands the glob patterns under `rule_files:`, relative to the test file, into `found`. Returns
  * false if a pattern matches nothing. */
@@ -172,7 +172,7 @@ struct sw_ruleset *sw_rules_compile_for(const struct sw_test_file *tests, struct
     return rs;
 }
 
-/* ---- a folder with its tests ---------------------------------------------------------------- */
+/* ---- a folder with its tests -------------------------------------------------------------- */
 
 bool sw_rules_test_files(const char *dir, char ***paths, size_t *n, struct sw_diag *diag)
 {

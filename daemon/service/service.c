@@ -15,7 +15,7 @@
 #include <shouwang/rules/steps.h>
 #include <stdlib.h>
 
-/* ---- batches -------------------------------------------------------------------------------- */
+/* ---- batches ------------------------------------------------------------------------------ */
 
 struct batch *sw_service_new_batch(struct sw_service *p)
 {
@@ -148,7 +148,7 @@ void sw_service_flush_in_turn(struct sw_service *p)
         sw_service_flush(p);
 }
 
-/* ---- after the commit ----------------------------------------------------------------------- */
+/* ---- after the commit --------------------------------------------------------------------- */
 
 static void hand_over_messages(struct sw_service *p, struct batch *b)
 {
@@ -227,7 +227,7 @@ static void on_trouble(void *ctx, enum sw_code code, const char *text)
     }
 }
 
-/* ---- applying ------------------------------------------------------------------------------- */
+/* ---- applying ----------------------------------------------------------------------------- */
 
 /* Lets delivery lease the batch's messages from index `from` on, so that the leases go into the
  * same commit as the messages. */
@@ -276,7 +276,7 @@ void sw_service_apply_own(struct sw_service *p, enum sw_input_kind kind, sw_time
     SW_ASSERT(sw_service_apply(p, kind, now, body, &refused) == SW_VERDICT_ACCEPTED);
 }
 
-/* ---- many events of one household ----------------------------------------------------------- */
+/* ---- many events of one household --------------------------------------------------------- */
 
 /* Defers a household when it has been evaluated for the second time in the open batch. Waiting for
  * the second time keeps ordinary traffic free of extra log rows. A backfill is never deferred,
@@ -306,7 +306,7 @@ void sw_service_evaluate_deferred(struct sw_service *p)
     sw_service_apply_own(p, SW_IN_BATCH, p->now, SW_STR("evaluate"));
 }
 
-/* ---- offers --------------------------------------------------------------------------------- */
+/* ---- offers ------------------------------------------------------------------------------- */
 
 static void wait_for_commit(struct sw_service *p, const struct sw_offer *o, enum sw_ack_kind kind,
                             const char *reason, struct sw_str text)
@@ -567,7 +567,7 @@ void sw_service_outbox(struct sw_service *p, const struct sw_outbox_change *c, u
     sw_service_flush_if_sync(p);
 }
 
-/* ---- set-up and accessors ------------------------------------------------------------------- */
+/* ---- set-up and accessors ----------------------------------------------------------------- */
 
 struct sw_writer_events sw_service_writer_events(struct sw_service *p)
 {

@@ -117,7 +117,7 @@ struct sw_refused {
     struct sw_err err;
 };
 
-/* ---- clock.c -------------------------------------------------------------------------------- */
+/* ---- clock.c ------------------------------------------------------------------------------ */
 
 /* Returns the county's time, as sw_service_clock() does. */
 sw_time sw_service_now(const struct sw_service *p);
@@ -133,7 +133,7 @@ bool sw_service_is_ahead(struct sw_service *p, const struct sw_offer *o, enum sw
  * loop has served its sockets. */
 bool sw_service_catch_up(struct sw_service *p, sw_time now);
 
-/* ---- feeds.c -------------------------------------------------------------------------------- */
+/* ---- feeds.c ------------------------------------------------------------------------------ */
 
 /* Returns the counters of the feed `name`, adding them if needed. The pointer is valid until
  * another feed is added. */
@@ -148,7 +148,7 @@ void sw_service_reset_shares(struct sw_service *p);
 bool sw_service_admits(struct sw_service *p, struct sw_offer *o, struct sw_envelope *env,
                        struct sw_arena *arena);
 
-/* ---- gaps.c --------------------------------------------------------------------------------- */
+/* ---- gaps.c ------------------------------------------------------------------------------- */
 
 /* Marks the event's sequence number, if it has one, as received. Call it once the open batch holds
  * the final outcome of the offer. `event` is the parsed, pseudonymised body. */
@@ -165,7 +165,7 @@ void sw_service_gaps_load(void *service, const struct sw_gaps_row *row);
 /* Frees the gaps of all publishers. */
 void sw_service_gaps_free(struct sw_service *p);
 
-/* ---- rejected.c ----------------------------------------------------------------------------- */
+/* ---- rejected.c --------------------------------------------------------------------------- */
 
 /* Counts a rejected offer and adds its row to the open batch. Returns the pseudonymised
  * explanation, which belongs to the batch. */
@@ -178,7 +178,7 @@ void sw_service_note_verdict(struct sw_service *p, const struct sw_offer *o, enu
  * to normal. The engine must have caught up with `now`. */
 void sw_service_report_reject_rates(struct sw_service *p, sw_time now);
 
-/* ---- marks.c -------------------------------------------------------------------------------- */
+/* ---- marks.c ------------------------------------------------------------------------------ */
 
 /* Compares the database with the marks file after loading, notifies the engine if an older database
  * has been restored, and rewrites the file. */
@@ -197,7 +197,7 @@ void sw_service_before_commit(void *ctx, void *job);
  * backup has been restored. Returns the backend's error if a commit fails. */
 enum sw_code sw_service_check_erased(struct sw_service *p, struct sw_err *err);
 
-/* ---- erase.c -------------------------------------------------------------------------------- */
+/* ---- erase.c ------------------------------------------------------------------------------ */
 
 /* Queues a valid erasure order. sw_service_run_exclusive() carries it out once all earlier inputs
  * are on disk. */
@@ -216,7 +216,7 @@ enum sw_code sw_service_finish_erasure(struct sw_service *p, struct sw_err *err)
  * started. Returns the backend's error if a commit fails. */
 enum sw_code sw_service_erase_again(struct sw_service *p, struct sw_str marked, struct sw_err *err);
 
-/* ---- retention.c ---------------------------------------------------------------------------- */
+/* ---- retention.c -------------------------------------------------------------------------- */
 
 /* Submits the next slice of the monthly purge, if one is due. Returns true if the caller should
  * call again at once. */
@@ -230,7 +230,7 @@ enum sw_code sw_service_finish_rebuild(struct sw_service *p, struct sw_err *err)
 /* Cancels the background rebuild, if there is one, and waits for its thread. */
 void sw_service_cancel_rebuild(struct sw_service *p);
 
-/* ---- open.c --------------------------------------------------------------------------------- */
+/* ---- open.c ------------------------------------------------------------------------------- */
 
 /* Loads p->engine from the snapshot and the database. Sets *redecided if the database predates
  * stored decisions, so that they had to be made again from the log. After a failure, p->engine may
@@ -241,7 +241,7 @@ enum sw_code sw_service_read_county(struct sw_service *p, bool *redecided, struc
 enum sw_code sw_service_load(struct sw_service *p, void *reader, struct sw_engine **out,
                              struct sw_err *err);
 
-/* ---- service.c ------------------------------------------------------------------------------ */
+/* ---- service.c ---------------------------------------------------------------------------- */
 
 /* Flushes the open batch in synchronous mode, where there is no event loop to do so. */
 void sw_service_flush_if_sync(struct sw_service *p);

@@ -4,7 +4,7 @@
 #include <shouwang/store/cursor.h>
 #include <stdio.h>
 
-/* ---- parameters ----------------------------------------------------------------------------- */
+/* ---- parameters --------------------------------------------------------------------------- */
 
 void sw_put_cell(struct sw_store_cursor *u, struct sw_cell v)
 {
@@ -42,7 +42,7 @@ void sw_put_str_or_null(struct sw_store_cursor *u, struct sw_str s)
     sw_put_cell(u, (struct sw_cell){.kind = s.n != 0 ? SW_CELL_TEXT : SW_CELL_NULL, .s = s});
 }
 
-/* ---- rows ----------------------------------------------------------------------------------- */
+/* ---- rows --------------------------------------------------------------------------------- */
 
 bool sw_cursor_next(struct sw_store_cursor *u)
 {
@@ -100,7 +100,7 @@ struct sw_str sw_get_str(struct sw_store_cursor *u)
     return v->kind == SW_CELL_TEXT || v->kind == SW_CELL_BYTES ? v->s : SW_STR("");
 }
 
-/* ---- common rows ---------------------------------------------------------------------------- */
+/* ---- common rows -------------------------------------------------------------------------- */
 
 int64_t sw_message_rowid(struct sw_str id)
 {

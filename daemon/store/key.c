@@ -33,7 +33,7 @@ void sw_key_fingerprint(const struct sw_hash_key *key, char fingerprint[SW_FINGE
     sw_buf_free(&hex);
 }
 
-/* ---- the file ------------------------------------------------------------------------------- */
+/* ---- the file ----------------------------------------------------------------------------- */
 
 /* Reads the key and checks it against the fingerprint. Returns SW_ENOTFOUND if the file does not
  * exist, and SW_EBAD if it is malformed or holds another key. */

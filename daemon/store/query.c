@@ -11,7 +11,7 @@
 
 enum { DEFAULT_LIMIT = 100 };
 
-/* ---- connection ----------------------------------------------------------------------------- */
+/* ---- connection --------------------------------------------------------------------------- */
 
 static enum sw_code open_at(struct sw_query **out, const char *path, bool any, struct sw_err *err)
 {
@@ -95,7 +95,7 @@ static int64_t rows_of(uint32_t limit)
     return limit == 0 ? DEFAULT_LIMIT : limit;
 }
 
-/* ---- cases and their steps ------------------------------------------------------------------ */
+/* ---- cases and their steps ---------------------------------------------------------------- */
 
 struct sw_case_row sw_query_get_case(struct sw_store_cursor *u)
 {
@@ -222,7 +222,7 @@ enum sw_code sw_query_newest_steps(struct sw_query *q, int64_t number, uint32_t 
     return sw_cursor_end(&u, err);
 }
 
-/* ---- messages ------------------------------------------------------------------------------- */
+/* ---- messages ----------------------------------------------------------------------------- */
 
 static enum sw_query_id queue_text(const struct sw_queue_filter *f)
 {
@@ -291,7 +291,7 @@ enum sw_code sw_query_message(struct sw_query *q, struct sw_str id,
                : rc;
 }
 
-/* ---- the log -------------------------------------------------------------------------------- */
+/* ---- the log ------------------------------------------------------------------------------ */
 
 enum sw_code sw_query_input(struct sw_query *q, int64_t seq,
                             void (*row)(void *ctx, const struct sw_input *in), void *ctx,
@@ -389,7 +389,7 @@ enum sw_code sw_query_audit(struct sw_query *q, const struct sw_audit_row *like,
     return sw_cursor_end(&u, err);
 }
 
-/* ---- rejected inputs, tasks and totals ------------------------------------------------------ */
+/* ---- rejected inputs, tasks and totals ---------------------------------------------------- */
 
 enum sw_code sw_query_rejected(struct sw_query *q, const struct sw_rejected_filter *f,
                                void (*row)(void *ctx, const struct sw_rejected_row *r), void *ctx,
@@ -472,7 +472,7 @@ enum sw_code sw_query_counts(struct sw_query *q,
     return rc;
 }
 
-/* ---- the whole file ------------------------------------------------------------------------- */
+/* ---- the whole file ----------------------------------------------------------------------- */
 
 enum sw_code sw_query_check(struct sw_query *q, void (*row)(void *ctx, struct sw_str finding),
                             void *ctx, struct sw_err *err)

@@ -18,7 +18,7 @@ static void wrong(struct recompute *r, int64_t position, int64_t number, const c
     r->stop = true;
 }
 
-/* ---- the stored steps ----------------------------------------------------------------------- */
+/* ---- the stored steps --------------------------------------------------------------------- */
 
 static bool next_stored(struct recompute *r, int64_t *position, struct sw_step_row *s)
 {
@@ -44,7 +44,7 @@ static void compare(struct recompute *r, const struct sw_step_row *made)
         wrong(r, position, s.number, _("the log brings about another step here"));
 }
 
-/* ---- whether a comparison is possible ------------------------------------------------------- */
+/* ---- whether a comparison is possible ----------------------------------------------------- */
 
 /* Returns SW_ENOTFOUND if another version of the program has run this county. Its decisions remain
  * valid, but this version might decide differently. */
@@ -95,7 +95,7 @@ static enum sw_code check_whole(struct sw_query *q, struct sw_err *err)
     return rc;
 }
 
-/* ---- the log -------------------------------------------------------------------------------- */
+/* ---- the log ------------------------------------------------------------------------------ */
 
 /* Compares the steps that one input produced with the stored ones. Returns false to stop the replay
  * at the first difference. */

@@ -15,7 +15,7 @@ enum {
     SNAPSHOT_ATTEMPTS = 3
 }; /* attempts to load a snapshot that keeps being replaced meanwhile */
 
-/* ---- metadata, key and rules ---------------------------------------------------------------- */
+/* ---- metadata, key and rules -------------------------------------------------------------- */
 
 static enum sw_code read_meta(struct sw_query *q, const char *name, void *out, size_t size,
                               bool *found, struct sw_err *err)
@@ -89,7 +89,7 @@ static enum sw_code number_rules(struct sw_query *q, struct sw_ruleset *rules, i
     return sw_cursor_end(&u, err);
 }
 
-/* ---- the log -------------------------------------------------------------------------------- */
+/* ---- the log ------------------------------------------------------------------------------ */
 
 static enum sw_code take_rules(struct sw_replay *r, const struct sw_input *in)
 {
@@ -170,7 +170,7 @@ enum sw_code sw_replay_run(struct sw_replay *r)
     return rc;
 }
 
-/* ---- stored decisions ----------------------------------------------------------------------- */
+/* ---- stored decisions --------------------------------------------------------------------- */
 
 static enum sw_code load_table(struct sw_replay *r, size_t table, const char *name)
 {
@@ -243,7 +243,7 @@ enum sw_code sw_query_program(struct sw_query *q, struct sw_buf *out, struct sw_
     return sw_cursor_end(&u, err);
 }
 
-/* ---- loading the county --------------------------------------------------------------------- */
+/* ---- loading the county ------------------------------------------------------------------- */
 
 /* Loads the snapshot into r->engine and sets r->pos. The snapshot's position is checked against the
  * log only later, so the lease used here has no upper bound. Returns SW_EBUSY if loading fails

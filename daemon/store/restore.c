@@ -11,7 +11,7 @@
 #include <string.h>
 #include <unistd.h>
 
-/* ---- checking a backup ---------------------------------------------------------------------- */
+/* ---- checking a backup -------------------------------------------------------------------- */
 
 static void keep_first(void *ctx, struct sw_str problem)
 {
@@ -70,7 +70,7 @@ enum sw_code sw_backup_check(const char *path, sw_time *until, struct sw_err *er
     return rc;
 }
 
-/* ---- the backup's key ----------------------------------------------------------------------- */
+/* ---- the backup's key --------------------------------------------------------------------- */
 
 /* Reads the fingerprint of the backup's key. A database before version 6 holds the key itself; then
  * *holds_key is set and the fingerprint is computed. */
@@ -124,7 +124,7 @@ static enum sw_code find_key(struct restoring *s, struct sw_query *q, struct sw_
                        : sw_fail(err, rc, _("%s; name the backup's own with --key FILE"), why.text);
 }
 
-/* ---- replacing the files -------------------------------------------------------------------- */
+/* ---- replacing the files ------------------------------------------------------------------ */
 
 static enum sw_code put_key(struct restoring *s, struct sw_err *err)
 {

@@ -73,7 +73,7 @@ static enum sw_code fail_errno(const char *path, struct sw_err *err)
     return sw_fail(err, code, _("snapshot %s: %s"), path, strerror(errno));
 }
 
-/* ---- writing -------------------------------------------------------------------------------- */
+/* ---- writing ------------------------------------------------------------------------------ */
 
 struct sink {
     int fd;
@@ -253,7 +253,7 @@ enum sw_code sw_snapshot_publish(const char *path, struct sw_err *err)
     return rc;
 }
 
-/* ---- reading -------------------------------------------------------------------------------- */
+/* ---- reading ------------------------------------------------------------------------------ */
 
 struct source {
     int fd;

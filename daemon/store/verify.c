@@ -60,7 +60,7 @@ static void wrong(struct verify *v, int64_t position, int64_t number, const char
     sw_buf_free(&text);
 }
 
-/* ---- reading the record --------------------------------------------------------------------- */
+/* ---- reading the record ------------------------------------------------------------------- */
 
 enum sw_code sw_query_record(struct sw_query *q, int64_t number,
                              void (*row)(void *ctx, const struct sw_sealed_step *s), void *ctx,
@@ -111,7 +111,7 @@ enum sw_code sw_query_record_head(struct sw_query *q, struct sw_record_head *out
     return sw_cursor_end(&u, err);
 }
 
-/* ---- messages ------------------------------------------------------------------------------- */
+/* ---- messages ----------------------------------------------------------------------------- */
 
 static bool is_masked(struct sw_str to, struct sw_str masked)
 {
@@ -201,7 +201,7 @@ static void check_message(struct verify *v, const struct sw_sealed_step *s,
         wrong(v, s->position, s->step.number, _("message %.*s %s"), SW_STR_ARG(id), _(fault));
 }
 
-/* ---- rules ---------------------------------------------------------------------------------- */
+/* ---- rules -------------------------------------------------------------------------------- */
 
 /* Returns true if the ruleset with this digest is stored and its files still match the digest. */
 static bool is_ruleset_intact(struct verify *v, struct sw_str digest)
@@ -236,7 +236,7 @@ static void check_rules(struct verify *v, const struct sw_sealed_step *s,
               SW_STR_ARG(sw_str_sub(digest, 0, 12)));
 }
 
-/* ---- steps ---------------------------------------------------------------------------------- */
+/* ---- steps -------------------------------------------------------------------------------- */
 
 static struct case_state *case_state_of(struct verify *v, int64_t number, int64_t position)
 {
@@ -302,7 +302,7 @@ static void check_data(struct verify *v, const struct sw_sealed_step *s, struct 
     check_rules(v, s, data);
 }
 
-/* ---- a head that was noted earlier ---------------------------------------------------------- */
+/* ---- a head that was noted earlier -------------------------------------------------------- */
 
 static enum sw_code read_before(struct verify *v)
 {
@@ -341,7 +341,7 @@ static const char *noted_fault(const struct verify *v, const struct sw_sealed_st
     return N_("up to here the record is another than when its end was noted");
 }
 
-/* ---- checking each step --------------------------------------------------------------------- */
+/* ---- checking each step ------------------------------------------------------------------- */
 
 static void check_step(struct verify *v, const struct sw_sealed_step *s)
 {
@@ -398,7 +398,7 @@ static void check_head(struct verify *v)
               (long long)v->noted->steps);
 }
 
-/* ---- rows of cases -------------------------------------------------------------------------- */
+/* ---- rows of cases ------------------------------------------------------------------------ */
 
 static void check_case(struct verify *v, const struct sw_case_row *c)
 {
@@ -433,7 +433,7 @@ static void check_cases(struct verify *v)
     }
 }
 
-/* ---- entry point ---------------------------------------------------------------------------- */
+/* ---- entry point -------------------------------------------------------------------------- */
 
 enum sw_code sw_query_verify(struct sw_query *q, const struct sw_record_head *noted,
                              void (*row)(void *ctx, const struct sw_discrepancy *w), void *ctx,

@@ -57,7 +57,7 @@ static bool has_work(const struct sw_writer *w)
     return !w->stopped && w->committed < w->submitted;
 }
 
-/* ---- on the writer thread, with the lock held ----------------------------------------------- */
+/* ---- on the writer thread, with the lock held --------------------------------------------- */
 
 static void wake_loop(struct sw_writer *w)
 {
@@ -174,7 +174,7 @@ static void *run(void *arg)
     return NULL;
 }
 
-/* ---- on the loop's thread ------------------------------------------------------------------- */
+/* ---- on the loop's thread ----------------------------------------------------------------- */
 
 static void report_state(struct sw_writer *w)
 {

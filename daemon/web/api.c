@@ -136,7 +136,7 @@ static void on_metrics(void *ctx, struct sw_exchange *x, const struct sw_http_in
     sw_buf_free(&out);
 }
 
-/* ---- delivery reports and replies ---------------------------------------------------------- */
+/* ---- delivery reports and replies --------------------------------------------------------- */
 
 static struct callback *new_callback(struct sw_api_state *s)
 {

@@ -54,7 +54,7 @@ struct sw_events {
     ev_timer turn;
 };
 
-/* ---- responses and RFC 9457 problems ---- */
+/* ---- responses and RFC 9457 problems ------------------------------------------------------ */
 
 /* The title and extra header of each error status. A problem without a `type` must use the status
  * phrase as its title. */
@@ -147,7 +147,7 @@ static void add_error(struct request *r, size_t index, const struct sw_ack *a)
     sw_jw_end(&w);
 }
 
-/* ---- the request queue ---- */
+/* ---- the request queue -------------------------------------------------------------------- */
 
 static void turn_soon(void *ctx)
 {
@@ -323,7 +323,7 @@ static bool has_capacity(const struct sw_events *endpoint, struct sw_str feed, s
                         all < endpoint->conf.connections / 2 && bytes <= endpoint->conf.memory);
 }
 
-/* ---- authentication ---- */
+/* ---- authentication ----------------------------------------------------------------------- */
 
 /* Returns the subject of the client certificate that the proxy has verified, or an empty string.
  * The header is trusted only together with the proxy's token. Requests with an Origin are refused,
@@ -376,7 +376,7 @@ static const struct sw_feed *admit(struct sw_events *endpoint, struct sw_exchang
     return NULL;
 }
 
-/* ---- handlers ---- */
+/* ---- handlers ----------------------------------------------------------------------------- */
 
 static struct sw_str header_of(const void *x, const char *name)
 {

@@ -91,7 +91,7 @@ struct sw_httpd {
     bool is_stopping;
 };
 
-/* ---- connection queues ---- */
+/* ---- connection queues -------------------------------------------------------------------- */
 
 /* Returns monotonic time in seconds. ev_now() would jump when the system clock is set. */
 static ev_tstamp monotonic_seconds(void)
@@ -166,7 +166,7 @@ static void on_connection(void *ctx, struct MHD_Connection *connection, void **s
     free(c);
 }
 
-/* ---- exchanges ---- */
+/* ---- exchanges ---------------------------------------------------------------------------- */
 
 static void release(struct sw_exchange *x)
 {
@@ -279,7 +279,7 @@ void sw_exchange_answer(struct sw_exchange *x, int status, const char *type, str
         resume(x);
 }
 
-/* ---- callbacks of libmicrohttpd ---- */
+/* ---- callbacks of libmicrohttpd ----------------------------------------------------------- */
 
 /* Creates the exchange. This is the first callback of a request, and the only one that gets the raw
  * query string. */
@@ -447,7 +447,7 @@ static void on_log(void *ctx, const char *fmt, va_list ap)
     sw_log(SW_LOG_DEBUG, "httpd", "libmicrohttpd says", "text=\"%s\"", text);
 }
 
-/* ---- event loop ---- */
+/* ---- event loop --------------------------------------------------------------------------- */
 
 /* Returns the seconds until the first connection in a queue times out, 0 if it is overdue, or NEVER
  * if the queue is empty. */
@@ -509,7 +509,7 @@ static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
     run(h);
 }
 
-/* ---- start and stop ---- */
+/* ---- start and stop ----------------------------------------------------------------------- */
 
 static struct MHD_Daemon *start_daemon(struct sw_httpd *h, int fd, unsigned int connections)
 {

@@ -60,8 +60,7 @@ static void sample2(struct page *p, const char *label, struct sw_str text, const
                   SW_STR_ARG(text), label2, text2, (unsigned long long)value);
 }
 
-/* ---- intake and store -------------------------------------------------------------------------
- */
+/* ---- intake and store --------------------------------------------------------------------- */
 
 static void put_service(struct page *p, const struct sw_api *api)
 {
@@ -174,8 +173,7 @@ static void put_intake(struct page *p, const struct sw_api *api)
            (int64_t)api->credentials->expired);
 }
 
-/* ---- the engine -------------------------------------------------------------------------------
- */
+/* ---- the engine --------------------------------------------------------------------------- */
 
 static void put_county(struct page *p, const struct sw_engine *e)
 {
@@ -230,8 +228,7 @@ static void put_feeds(struct page *p, const struct sw_engine *e)
     sw_arena_free(&arena);
 }
 
-/* ---- delivery ---------------------------------------------------------------------------------
- */
+/* ---- delivery ----------------------------------------------------------------------------- */
 
 static void put_latency(struct page *p, struct sw_str gateway, const struct sw_hist *h)
 {
@@ -309,8 +306,7 @@ static void put_gateways(struct page *p, const struct sw_api *api)
     free(queues);
 }
 
-/* ---- the whole page ---------------------------------------------------------------------------
- */
+/* ---- the whole page ----------------------------------------------------------------------- */
 
 /* Writes the use of disk and memory. A value that cannot be read is left out. */
 static void put_machine(struct page *p, const struct sw_api *api)

@@ -59,7 +59,7 @@ struct bench bench_begin(int argc, char **argv)
     return b;
 }
 
-/* ---- clocks and machine load ----------------------------------------------------------------- */
+/* ---- clocks and machine load -------------------------------------------------------------- */
 
 static double read_clock(clockid_t clock)
 {

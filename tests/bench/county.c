@@ -53,7 +53,7 @@ void county_run_due(struct county *c)
     }
 }
 
-/* ---- places ---------------------------------------------------------------------------------- */
+/* ---- places ------------------------------------------------------------------------------- */
 
 void county_village_code(char code[24], uint32_t village)
 {
@@ -99,7 +99,7 @@ void county_villages(struct county *c, uint32_t households)
         put_village(c, v);
 }
 
-/* ---- opening and closing --------------------------------------------------------------------- */
+/* ---- opening and closing ------------------------------------------------------------------ */
 
 void county_open(struct county *c, struct sw_ruleset *rules)
 {

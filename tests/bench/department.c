@@ -128,7 +128,7 @@ void department_close(struct department *d)
     free(d);
 }
 
-/* ---- a slow feed ----------------------------------------------------------------------------- */
+/* ---- a slow feed -------------------------------------------------------------------------- */
 
 static struct waited trickle(struct slow *slow, uint32_t most)
 {

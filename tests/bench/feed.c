@@ -40,7 +40,7 @@ struct feed {
     size_t words;
 };
 
-/* ---- sending --------------------------------------------------------------------------------- */
+/* ---- sending ------------------------------------------------------------------------------ */
 
 static void write_all(struct feed *f, const void *bytes, size_t n)
 {
@@ -105,7 +105,7 @@ static void greet(struct feed *f)
     write_all(f, ready, sizeof(ready) - 1);
 }
 
-/* ---- receiving ------------------------------------------------------------------------------- */
+/* ---- receiving ---------------------------------------------------------------------------- */
 
 static uint64_t number(const struct feed *f, size_t i)
 {

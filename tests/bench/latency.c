@@ -40,7 +40,7 @@ struct latency {
     struct curl_slist *headers;
 };
 
-/* ---- the components -------------------------------------------------------------------------- */
+/* ---- the components ----------------------------------------------------------------------- */
 
 /* Runs a ROUTER that echoes every message. */
 static void run_echo(const char *endpoint, pid_t parent)
@@ -152,7 +152,7 @@ static double post(struct latency *l)
     return bench_now() - began;
 }
 
-/* ---- the whole path -------------------------------------------------------------------------- */
+/* ---- the whole path ----------------------------------------------------------------------- */
 
 static void register_households(struct latency *l, uint32_t n)
 {

@@ -27,7 +27,7 @@ static struct variant variant_of(int v, int edition)
     return (struct variant){.v = v, .w = w, .s = 1 << v % 3, .m = w / 30 + 3, .e = edition};
 }
 
-/* ---- expressions of a template --------------------------------------------------------------- */
+/* ---- expressions of a template ------------------------------------------------------------ */
 
 static int factor(const struct variant *x, const char **at)
 {
@@ -112,7 +112,7 @@ static const char *put_template(const struct variant *x, const char *at, struct 
     return at;
 }
 
-/* ---- files ----------------------------------------------------------------------------------- */
+/* ---- files -------------------------------------------------------------------------------- */
 
 static void write_file(const char *folder, const char *name, struct sw_str text)
 {

@@ -21,7 +21,7 @@
 enum { HOUSEHOLDS = 1000, RULES = 30, FIELDS = 32, PARAMS = 12, MEMBERS = 6 };
 enum { AMOUNTS = 14, COUNTS = 10, FLAGS = 6, KINDS = 2 }; /* fields of each type, in this order */
 
-/* ---- data ------------------------------------------------------------------------------------ */
+/* ---- data --------------------------------------------------------------------------------- */
 
 struct member {
     struct sw_value field[2]; /* ill, age */
@@ -196,7 +196,7 @@ static void translate(const char *rule, const struct syntax *s, struct sw_buf *o
     sw_buf_free(&field);
 }
 
-/* ---- timing ---------------------------------------------------------------------------------- */
+/* ---- timing ------------------------------------------------------------------------------- */
 
 /* One engine under test. `once` evaluates all households, which takes `parts` evaluations. */
 struct runner {
@@ -221,7 +221,7 @@ static void run_once(struct runner *r, size_t round)
     r->took[round] = (bench_cpu() - begun) * 1e9 / n / r->parts;
 }
 
-/* ---- ours ------------------------------------------------------------------------------------ */
+/* ---- ours --------------------------------------------------------------------------------- */
 
 struct engine {
     struct sw_lang *l;
@@ -333,7 +333,7 @@ static int64_t run_e2(void *ctx)
     return run_one(e, e->e2);
 }
 
-/* ---- LuaJIT ---------------------------------------------------------------------------------- */
+/* ---- LuaJIT ------------------------------------------------------------------------------- */
 
 enum { LUA_HOUSEHOLD = 1000, LUA_RULE = 100000 };
 
@@ -454,7 +454,7 @@ static int64_t run_lua_e2(void *ctx)
     return n;
 }
 
-/* ---- SQLite ---------------------------------------------------------------------------------- */
+/* ---- SQLite ------------------------------------------------------------------------------- */
 
 struct database {
     sqlite3 *db;
@@ -525,7 +525,7 @@ static int64_t run_sqlite(void *ctx)
     return sum;
 }
 
-/* ---- results ------------------------------------------------------------------------------- */
+/* ---- results ------------------------------------------------------------------------------ */
 
 enum { OURS, LUAJIT, SQLITE, E1, E1_LUAJIT, E2, E2_LUAJIT, RUNNERS };
 

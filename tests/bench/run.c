@@ -74,7 +74,7 @@ static size_t n_notes;
 static char folder[4096];
 static volatile sig_atomic_t interrupted;
 
-/* ---- reading the programs' output ------------------------------------------------------------ */
+/* ---- reading the programs' output --------------------------------------------------------- */
 
 static void add_note(int row, const char *text)
 {
@@ -319,7 +319,7 @@ static void print_table(void)
     }
 }
 
-/* ---- start-up and cleanup -------------------------------------------------------------------- */
+/* ---- start-up and cleanup ----------------------------------------------------------------- */
 
 static void on_signal(int number)
 {

@@ -89,7 +89,7 @@ void service_configure(struct service *s, const struct bench *b, const char *nam
     write_config(s, hook_port);
 }
 
-/* ---- starting and stopping ------------------------------------------------------------------- */
+/* ---- starting and stopping ---------------------------------------------------------------- */
 
 /* Opens an abstract socket, which needs no file, and writes its name for NOTIFY_SOCKET. */
 static void listen_for_ready(struct service *s, char name[64])
@@ -193,7 +193,7 @@ void service_stop(struct service *s)
     }
 }
 
-/* ---- measuring ------------------------------------------------------------------------------- */
+/* ---- measuring ---------------------------------------------------------------------------- */
 
 double service_stored(const struct service *s)
 {

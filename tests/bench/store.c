@@ -58,7 +58,7 @@ static double file_size(void)
     return (double)st.st_size;
 }
 
-/* ---- appending ------------------------------------------------------------------------------ */
+/* ---- appending ---------------------------------------------------------------------------- */
 
 static void bare_batch(sqlite3 *db, sqlite3_stmt *insert, int64_t from, int batch)
 {
@@ -138,7 +138,7 @@ static double run_store(int64_t n, int batch, double *bytes)
     return (double)n / start;
 }
 
-/* ---- reading -------------------------------------------------------------------------------- */
+/* ---- reading ------------------------------------------------------------------------------ */
 
 static bool count_bytes(void *ctx, const struct sw_input *in)
 {
@@ -165,7 +165,7 @@ static double run_open(double *read_log)
     return opened;
 }
 
-/* ---- snapshot: an engine that is one array -------------------------------------------------- */
+/* ---- snapshot: an engine that is one array ------------------------------------------------ */
 
 static unsigned char *memory;
 

@@ -34,7 +34,7 @@ static double seconds(void)
     return (double)ts.tv_sec + (double)ts.tv_nsec / 1e9;
 }
 
-/* ---- nginx ---- */
+/* ---- nginx -------------------------------------------------------------------------------- */
 
 static char folder[] = "/tmp/shouwang-bench-XXXXXX";
 static pid_t nginx = -1;
@@ -118,7 +118,7 @@ static void stop_nginx(void)
         fprintf(stderr, "left behind: %s\n", folder);
 }
 
-/* ---- the reference: sixteen reused easy handles ---------------------------------------------- */
+/* ---- the reference: sixteen reused easy handles ------------------------------------------- */
 
 static size_t drop(char *bytes, size_t size, size_t n, void *ctx)
 {
@@ -206,7 +206,7 @@ static double run_bare(void)
     return (double)messages / began;
 }
 
-/* ---- ours ---- */
+/* ---- ours --------------------------------------------------------------------------------- */
 
 static struct sw_outbox *outbox;
 static size_t finished_messages;

@@ -27,7 +27,7 @@ static void path_of(const struct bench *b, const char *name, char path[400])
     snprintf(path, 400, "%s/%s", b->folder, name);
 }
 
-/* ---- row 12 ---------------------------------------------------------------------------------- */
+/* ---- row 12 ------------------------------------------------------------------------------- */
 
 static void on_test(void *ctx, const struct sw_test_case *test, struct sw_str failures)
 {
@@ -116,7 +116,7 @@ static void print_loading(const struct bench *b, const char *folder, uint32_t ru
                bench_median(testing, b->rounds), bench_median(ratio, b->rounds));
 }
 
-/* ---- a county -------------------------------------------------------------------------------- */
+/* ---- a county ----------------------------------------------------------------------------- */
 
 static void put_hail(struct county *c, uint32_t village)
 {
@@ -233,7 +233,7 @@ static void fill(struct county *c, uint32_t households)
         put_event(c, (uint32_t)(i * stride % households));
 }
 
-/* ---- row 13 ---------------------------------------------------------------------------------- */
+/* ---- row 13 ------------------------------------------------------------------------------- */
 
 /* Activates the rules, evaluates every household, and returns the CPU seconds. */
 static double activate(struct county *c, struct sw_ruleset *rules)
@@ -311,7 +311,7 @@ static void print_what_if(const struct bench *b, struct county *c,
                (double)(allocs() - memory) / (double)(b->rounds * households));
 }
 
-/* ---- row 14 ---------------------------------------------------------------------------------- */
+/* ---- row 14 ------------------------------------------------------------------------------- */
 
 /* Activates rules that open a case for every third household, then changes a parameter while those
  * are open. Returns the CPU seconds per household. */

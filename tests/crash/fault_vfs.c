@@ -53,7 +53,7 @@ static struct disk *disks;
 
 static sqlite3_vfs *below;
 
-/* ---- the disk ------------------------------------------------------------------------------- */
+/* ---- the disk ----------------------------------------------------------------------------- */
 
 static void image_resize(struct disk *d, size_t size)
 {
@@ -170,7 +170,7 @@ static void forget_disks(void)
     }
 }
 
-/* ---- power ---------------------------------------------------------------------------------- */
+/* ---- power -------------------------------------------------------------------------------- */
 
 static uint64_t random_next(uint64_t *state)
 {
@@ -290,7 +290,7 @@ uint64_t sw_fault_changes(void)
     return result;
 }
 
-/* ---- files ---------------------------------------------------------------------------------- */
+/* ---- files -------------------------------------------------------------------------------- */
 
 static struct file *file_of(sqlite3_file *f)
 {
@@ -511,7 +511,7 @@ static const sqlite3_io_methods methods = {
     .xShmUnmap = shm_unmap,
 };
 
-/* ---- the file system ------------------------------------------------------------------------ */
+/* ---- the file system ---------------------------------------------------------------------- */
 
 static int vfs_open(sqlite3_vfs *vfs, sqlite3_filename name, sqlite3_file *base, int flags,
                     int *out_flags)

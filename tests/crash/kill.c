@@ -297,7 +297,7 @@ static void forget_answers(void)
         acknowledged[i] = refused[i] = false;
 }
 
-/* ---- checking the results -------------------------------------------------------------------- */
+/* ---- checking the results ----------------------------------------------------------------- */
 
 static sqlite3 *open_database(const struct trial *t)
 {

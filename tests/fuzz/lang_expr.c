@@ -18,7 +18,7 @@
 
 enum { DAYS = 45, TEXT_MAX = 5000 };
 
-/* ---- the world ------------------------------------------------------------------------------- */
+/* ---- the world ---------------------------------------------------------------------------- */
 
 static const char events[] =
     "2024-01-10 medical.bill person=张三 kind=inpatient total=9000 self_paid=4000;"
@@ -99,7 +99,7 @@ static void at_day(void *ctx, struct sw_frame *f, sw_day day)
     be_on(f, day);
 }
 
-/* ---- checks ---------------------------------------------------------------------------------- */
+/* ---- checks ------------------------------------------------------------------------------- */
 
 static bool is_same(struct sw_value a, struct sw_value b)
 {
@@ -206,7 +206,7 @@ static void check_words(const struct sw_prog *p, bool is_points)
     sw_prog_time_triggers(p, on_turn, NULL);
 }
 
-/* ---- texts ----------------------------------------------------------------------------------- */
+/* ---- texts -------------------------------------------------------------------------------- */
 
 static struct sw_text text_of(struct sw_str text)
 {

@@ -10,7 +10,7 @@
 #include <time.h>
 #include <unistd.h>
 
-/* ---- the fake gateway ----------------------------------------------------------------------- */
+/* ---- the fake gateway --------------------------------------------------------------------- */
 
 void do_gateway(struct play *p, struct sw_str *word, size_t n)
 {
@@ -47,7 +47,7 @@ void report_deliveries(struct play *p)
     memcpy(p->ack_text, text, sizeof(text));
 }
 
-/* ---- backup, restore, upgrade, rollback ----------------------------------------------------- */
+/* ---- backup, restore, upgrade, rollback --------------------------------------------------- */
 
 const char *play_path(const struct play *p, const char *name, char out[PATH_SIZE])
 {
@@ -128,7 +128,7 @@ void do_rollback(struct play *p, struct sw_str *word, size_t n)
     activate(p);
 }
 
-/* ---- disk faults ---------------------------------------------------------------------------- */
+/* ---- disk faults -------------------------------------------------------------------------- */
 
 enum { EXIT_STORED = 10, EXIT_UNANSWERED };
 

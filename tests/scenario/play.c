@@ -23,7 +23,7 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
-/* ---- the service's hooks --------------------------------------------------------------------- */
+/* ---- the service's hooks ------------------------------------------------------------------ */
 
 static sw_time on_now(void *ctx)
 {
@@ -71,7 +71,7 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *a)
     snprintf(p->ack_text, sizeof(p->ack_text), "%.*s", SW_STR_ARG(a->text));
 }
 
-/* ---- starting and stopping ------------------------------------------------------------------- */
+/* ---- starting and stopping ---------------------------------------------------------------- */
 
 void bail(struct play *p, const char *why)
 {
@@ -112,7 +112,7 @@ static void load_rules(struct play *p, const char *dir)
     sw_buf_free(&text);
 }
 
-/* ---- sending inputs -------------------------------------------------------------------------- */
+/* ---- sending inputs ----------------------------------------------------------------------- */
 
 void offer(struct play *p, enum sw_input_kind kind, struct sw_str body)
 {
@@ -969,7 +969,7 @@ static bool expect_reached(struct play *p, struct sw_str *word, size_t n)
     return got == want && clues == of;
 }
 
-/* ---- steps ---- */
+/* ---- steps -------------------------------------------------------------------------------- */
 
 struct step_wanted {
     const struct sw_zone *zone;

@@ -86,7 +86,7 @@ bool has_proof(struct play *p);
 /* Removes a folder and everything in it. */
 void remove_folder(const char *path);
 
-/* ---- operations.c ---- */
+/* ---- operations.c ------------------------------------------------------------------------- */
 
 /* Each of these plays the scenario line of the same name. */
 void do_gateway(struct play *p, struct sw_str *word, size_t n);
@@ -103,7 +103,7 @@ _Noreturn void end_by_power_cut(struct play *p);
 /* Writes the path of a file in the temporary folder to `out`, and returns it. */
 const char *play_path(const struct play *p, const char *name, char out[PATH_SIZE]);
 
-/* ---- program.c ---- */
+/* ---- program.c ---------------------------------------------------------------------------- */
 
 /* Changes the version and the program fingerprint, as installing a newer package does. */
 void play_next_program(void);

@@ -74,7 +74,7 @@ static void emit_identity_number(struct generator *g, unsigned person)
     emit(g, "%s%c", digits, "10X98765432"[sum % 11]);
 }
 
-/* ---- the register --------------------------------------------------------------------------- */
+/* ---- the register ------------------------------------------------------------------------- */
 
 static void emit_team(struct generator *g, const char *leader, const char *area, const char *role)
 {
@@ -225,7 +225,7 @@ static void erase(struct generator *g)
     emit_erasure(g, "");
 }
 
-/* ---- events --------------------------------------------------------------------------------- */
+/* ---- events ------------------------------------------------------------------------------- */
 
 /* With means of 20 000 yuan, 2 400 in costs is yellow, 14 000 orange and 40 000 red. */
 static unsigned any_amount(struct generator *g)
@@ -349,7 +349,7 @@ static void retract_table(struct generator *g)
              g->tables - below(g, g->tables > 1 ? 2 : 1));
 }
 
-/* ---- storms and silences -------------------------------------------------------------------- */
+/* ---- storms and silences ------------------------------------------------------------------ */
 
 static void raise_storm(struct generator *g)
 {
@@ -391,7 +391,7 @@ static void silence(struct generator *g)
     emit(g, "\n");
 }
 
-/* ---- people's answers ----------------------------------------------------------------------- */
+/* ---- people's answers --------------------------------------------------------------------- */
 
 /* Returns one of the latest messages to a phone, or NULL. */
 static const struct sent *recent_message(struct generator *g)
@@ -518,7 +518,7 @@ static void act_on_case(struct generator *g)
              SW_STR_ARG(sw_intern_text(&e->registry.cadre_id, c->acting)));
 }
 
-/* ---- rules ---------------------------------------------------------------------------------- */
+/* ---- rules -------------------------------------------------------------------------------- */
 
 /* Returns the active text of a rule file from `passage` to the end of that line. */
 static struct sw_str active_line(const struct generator *g, const char *file, const char *passage)
@@ -573,7 +573,7 @@ static void roll_back(struct generator *g)
     emit(g, "rollback\n");
 }
 
-/* ---- time ----------------------------------------------------------------------------------- */
+/* ---- time --------------------------------------------------------------------------------- */
 
 static void pass_time(struct generator *g)
 {
@@ -615,7 +615,7 @@ static void pass_years(struct generator *g)
     emit(g, "down %ud\nconfirm\npass 32d\n", one_in(g, 2) ? 370 : 1110);
 }
 
-/* ---- the machine and its gateway ------------------------------------------------------------ */
+/* ---- the machine and its gateway ---------------------------------------------------------- */
 
 static void crash(struct generator *g)
 {
@@ -669,7 +669,7 @@ static void handle_dead_letters(struct generator *g)
              one_in(g, 2) ? "retry" : "drop");
 }
 
-/* ---- the mix -------------------------------------------------------------------------------- */
+/* ---- the mix ------------------------------------------------------------------------------ */
 
 /* An action may emit nothing when it does not apply; another is chosen then. */
 static const struct {

@@ -71,7 +71,7 @@ static bool is_about(const struct sent *s, uint32_t number)
     return s->number == number || has_number(s->body, number);
 }
 
-/* ---- 1. A household at orange or red has an open case or a newer human finding -------------- */
+/* ---- 1. A household at orange or red has an open case or a newer human finding ------------ */
 
 static bool has_human_finding(const struct sw_case *c)
 {
@@ -163,7 +163,7 @@ static void check_heavy_event(const struct view *v)
     }
 }
 
-/* ---- 2. Every open case has an owner and a date; no wait is unbounded ----------------------- */
+/* ---- 2. Every open case has an owner and a date; no wait is unbounded --------------------- */
 
 static void check_open_cases(const struct view *v)
 {
@@ -227,7 +227,7 @@ static void check_question(const struct view *v, struct case_memory *m, const st
     }
 }
 
-/* ---- 3. Everybody who was alerted about a case is notified when it ends --------------------- */
+/* ---- 3. Everybody who was alerted about a case is notified when it ends ------------------- */
 
 static bool is_alert(const struct sent *s)
 {
@@ -303,7 +303,7 @@ static void check_ending(const struct view *v, uint32_t index, const struct case
     }
 }
 
-/* ---- 4. A reply changes only a case that it refers to --------------------------------------- */
+/* ---- 4. A reply changes only a case that it refers to ------------------------------------- */
 
 static bool has_changed(const struct case_memory *m, const struct sw_case *c)
 {
@@ -348,7 +348,7 @@ static void check_reply(const struct view *v, const struct case_memory *m, const
                  "case %u changed, of which %s never heard", c->number, phone);
 }
 
-/* ---- 5. Every row of a file is stored, a repeat, or listed with a reason -------------------- */
+/* ---- 5. Every row of a file is stored, a repeat, or listed with a reason ------------------ */
 
 static void check_rows(const struct view *v)
 {
@@ -366,7 +366,7 @@ static void check_rows(const struct view *v)
         violated(v->checker, "every row is accounted for", "%zu of %zu are", counted, rows - 2);
 }
 
-/* ---- a restart gives the same state --------------------------------------------------------- */
+/* ---- a restart gives the same state ------------------------------------------------------- */
 
 static sw_time on_now(void *ctx)
 {
@@ -476,7 +476,7 @@ static void check_restart(const struct view *v)
     checkpoint(p);
 }
 
-/* ---- all together --------------------------------------------------------------------------- */
+/* ---- all together ------------------------------------------------------------------------- */
 
 static struct case_memory *memory_of(struct checker *c, uint32_t number)
 {

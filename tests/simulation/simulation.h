@@ -10,7 +10,7 @@
 /* Ends a reply line whose text is about a family that has no open case with the sender. */
 #define OTHER_FAMILY "# another family"
 
-/* ---- actions.c ---- */
+/* ---- actions.c ---------------------------------------------------------------------------- */
 
 /* Chooses the lines of one run. It looks at the service's state, so that most lines make sense. */
 struct generator {
@@ -32,7 +32,7 @@ void generate_county(struct generator *g, uint64_t seed);
 /* Sets `g->lines` to the next step. `steps_left` includes this one. */
 void generate_step(struct generator *g, unsigned steps_left);
 
-/* ---- invariants.c ---- */
+/* ---- invariants.c ------------------------------------------------------------------------- */
 
 /* The state of a case that the checks remember between steps. */
 struct case_memory {

@@ -94,7 +94,7 @@ static void bill(struct county *c, int household)
     send_event(c, "medical.bill", subject, data);
 }
 
-/* ---- situations ---------------------------------------------------------------------------- */
+/* ---- situations --------------------------------------------------------------------------- */
 
 /* Cases 5155 and 5156 were notified on earlier days and 5157 just now. None has been answered. */
 static void alert(struct county *c)
@@ -160,7 +160,7 @@ static const struct {
 } situations[] = {{"alert", alert}, {"one", one},   {"group", group}, {"why", why},
                   {"said", said},   {"slip", slip}, {"past", past}};
 
-/* ---- outcomes -------------------------------------------------------------------------------- */
+/* ---- outcomes ----------------------------------------------------------------------------- */
 
 static bool is_asked(struct sw_str body)
 {
@@ -300,7 +300,7 @@ static struct tally try_file(struct sw_ruleset *rules, const char *path)
     return t;
 }
 
-/* ---- replies about other families, on the shipped rules ------------------------------------- */
+/* ---- replies about other families, on the shipped rules ----------------------------------- */
 
 /* Registers a village of six households, whose only informant and cadre is the sender. */
 static void begin_village(struct county *c, struct sw_ruleset *rules)

@@ -125,7 +125,7 @@ static void test_texts(const struct county *c)
     ok(memmem(households.p, households.n, ",sudden,", 8) != NULL);
 }
 
-/* ---- applying the events --------------------------------------------------------------------- */
+/* ---- applying the events ------------------------------------------------------------------ */
 
 struct fold {
     struct sw_schema *schema;
@@ -295,7 +295,7 @@ static void test_counts(const struct county *c, const struct fold *f, const char
     }
 }
 
-/* ---- statistics of the year ------------------------------------------------------------------ */
+/* ---- statistics of the year --------------------------------------------------------------- */
 
 static const int64_t *months_of(const struct fold *f, const char *type)
 {

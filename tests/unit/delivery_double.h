@@ -15,7 +15,7 @@ static struct ev_loop *loop;
 static struct sw_http *http;
 static struct sw_httpd *httpd;
 
-/* ---- the store: records calls and delays commits --------------------------------------------- */
+/* ---- the store: records calls and delays commits ------------------------------------------ */
 
 static struct record {
     char id[24], state[16], detail[200];
@@ -126,7 +126,7 @@ static void sink_status(void *ctx, struct sw_str body, const struct sw_outbox_ch
     sw_arena_free(&arena);
 }
 
-/* ---- the server ---- */
+/* ---- the server --------------------------------------------------------------------------- */
 
 static struct double_ {
     size_t requests, open, most_open;

@@ -10,7 +10,7 @@
 static struct ev_loop *loop;
 static struct sw_http *http;
 
-/* ---- a server with a scripted response and ending -------------------------------------------- */
+/* ---- a server with a scripted response and ending ----------------------------------------- */
 
 enum rogue_end { ROGUE_CLOSE, ROGUE_RESET, ROGUE_HANG };
 

@@ -4,7 +4,7 @@
 #include "virtual_time.h"
 #include <shouwang/base/log.h>
 
-/* ---- gateways and messages ---- */
+/* ---- gateways and messages ---------------------------------------------------------------- */
 
 static const char *const hook =
     "profile: hook\nversion: 1\nkind: webhook\nsecrets: [key]\nparams: {url: {required: true}}\n"
@@ -130,7 +130,7 @@ static bool all_once(const char *state)
     return true;
 }
 
-/* ---- tests ---- */
+/* ---- tests -------------------------------------------------------------------------------- */
 
 static double last_beat, longest_gap;
 

@@ -40,7 +40,7 @@ static const struct sw_message_row event = {
 static const struct sw_attempt attempt = {.now = INT64_C(1700000000123456),
                                           .random = {0x0f, 1, 2, 3, 4, 5, 6, 7, 8}};
 
-/* ---- signing steps --------------------------------------------------------------------------- */
+/* ---- signing steps ------------------------------------------------------------------------ */
 
 static void test_primitives(void)
 {
@@ -123,7 +123,7 @@ static void test_chain(void)
     sw_gateways_free(g);
 }
 
-/* ---- diagnostics ----------------------------------------------------------------------------- */
+/* ---- diagnostics -------------------------------------------------------------------------- */
 
 static void test_findings(void)
 {
@@ -279,7 +279,7 @@ static void test_findings(void)
     }
 }
 
-/* ---- the configuration ---- */
+/* ---- the configuration -------------------------------------------------------------------- */
 
 static void test_config(void)
 {
@@ -399,7 +399,7 @@ static void test_several(void)
     sw_buf_free(&out);
 }
 
-/* ---- messages a gateway cannot carry ---- */
+/* ---- messages a gateway cannot carry ------------------------------------------------------ */
 
 static void test_messages(void)
 {

@@ -37,7 +37,7 @@ static void storm(long us)
     setitimer(ITIMER_REAL, &every, NULL);
 }
 
-/* ---- the publisher, on a thread that blocks signals ------------------------------------------ */
+/* ---- the publisher, on a thread that blocks signals --------------------------------------- */
 
 static size_t receive(void *socket, char part[8][64])
 {
@@ -267,7 +267,7 @@ static pthread_t start_publisher(ev_async *done, void *(*run)(void *done))
     return thread;
 }
 
-/* ---- the endpoint ---------------------------------------------------------------------------- */
+/* ---- the endpoint ------------------------------------------------------------------------- */
 
 static sw_time on_now(void *ctx)
 {

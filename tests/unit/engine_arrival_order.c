@@ -101,7 +101,7 @@ struct run {
     enum fault loses;
 };
 
-/* ---- rules ----------------------------------------------------------------------------------- */
+/* ---- rules -------------------------------------------------------------------------------- */
 
 static void put_rule(struct county *c, struct tap_random *r, int number, struct sw_buf *out)
 {
@@ -213,7 +213,7 @@ static void make_rules(struct county *c, struct tap_random *r)
     sw_buf_free(&rules);
 }
 
-/* ---- generating inputs ----------------------------------------------------------------------- */
+/* ---- generating inputs -------------------------------------------------------------------- */
 
 /* Noon of the day on which the department draws up one of its lists. */
 static sw_time list_time(const struct county *c, uint32_t list)
@@ -316,7 +316,7 @@ static void make_input(struct county *c, struct tap_random *r)
         make_list(c, r);
 }
 
-/* ---- surviving events ------------------------------------------------------------------------ */
+/* ---- surviving events --------------------------------------------------------------------- */
 
 static bool is_dead(const struct county *c, int i)
 {
@@ -446,7 +446,7 @@ static bool make_world(struct county *c, int household)
     return true;
 }
 
-/* ---- feeding the engine ---------------------------------------------------------------------- */
+/* ---- feeding the engine ------------------------------------------------------------------- */
 
 static void apply(struct run *r, enum sw_input_kind kind, struct sw_str body)
 {
@@ -620,7 +620,7 @@ static void close_run(struct run *r)
     sw_effects_free(&r->fx);
 }
 
-/* ---- orders of arrival ----------------------------------------------------------------------- */
+/* ---- orders of arrival -------------------------------------------------------------------- */
 
 static int by_arrival(const void *a, const void *b)
 {
@@ -683,7 +683,7 @@ static bool is_early_reversal(const struct county *c, int arrival)
     return original >= 0;
 }
 
-/* ---- the state as bytes ---------------------------------------------------------------------- */
+/* ---- the state as bytes ------------------------------------------------------------------- */
 
 static void save_and_load(struct run *r)
 {
@@ -720,7 +720,7 @@ static void run(struct run *r, int saves)
     pass_to(r, c->last);
 }
 
-/* ---- comparing ------------------------------------------------------------------------------- */
+/* ---- comparing ---------------------------------------------------------------------------- */
 
 /* Converts a score to the engine's representation: yuan, or a plain number. */
 static double points_of(struct val v)
@@ -808,7 +808,7 @@ static bool same_histories(const struct sw_engine *a, const struct sw_engine *b)
     return same;
 }
 
-/* ---- counties -------------------------------------------------------------------------------- */
+/* ---- counties ----------------------------------------------------------------------------- */
 
 static void make_county(struct county *c, struct tap_random *r)
 {

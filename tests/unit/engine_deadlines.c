@@ -51,7 +51,7 @@ static const struct rule_file files[] = {
     {"messages.yaml", {messages_text, sizeof(messages_text) - 1}},
     {"calendar.yaml", {calendar_text, sizeof(calendar_text) - 1}}};
 
-/* ---- inputs ---------------------------------------------------------------------------------- */
+/* ---- inputs ------------------------------------------------------------------------------- */
 
 struct happening {
     sw_time at;
@@ -109,7 +109,7 @@ static void tick(struct county *c, sw_time at)
     feed(c, SW_IN_TICK, sw_engine_tick(c->e, at, text));
 }
 
-/* ---- five ways of passing time --------------------------------------------------------------- */
+/* ---- five ways of passing time ------------------------------------------------------------ */
 
 /* Runs every tick exactly when it is due, like a running daemon. */
 static void pass_exactly(struct county *c, sw_time to, struct tap_random *dice)
@@ -177,7 +177,7 @@ static void pass_finely(struct county *c, sw_time to, struct tap_random *dice)
 static void (*const clocks[])(struct county *c, sw_time to, struct tap_random *dice) = {
     pass_exactly, pass_late, pass_days, pass_finely, pass_after_word};
 
-/* ---- one run --------------------------------------------------------------------------------- */
+/* ---- one run ------------------------------------------------------------------------------ */
 
 static void event(struct county *c, const char *rest)
 {

@@ -95,7 +95,7 @@ static uint64_t on_level(const struct county *c, size_t level)
     return counts.by_level[level];
 }
 
-/* ---- tests ----------------------------------------------------------------------------------- */
+/* ---- tests -------------------------------------------------------------------------------- */
 
 static void test_new_year(void)
 {

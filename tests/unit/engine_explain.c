@@ -9,7 +9,7 @@
 
 enum { HOUSEHOLDS = 6, ROUNDS = 10, AHEAD = 260, PERSONS_PER = 2 };
 
-/* ---- a county -------------------------------------------------------------------------------- */
+/* ---- a county ----------------------------------------------------------------------------- */
 
 struct seen {
     struct sw_ruleset *explained;
@@ -105,7 +105,7 @@ static sw_day day_of(const char *text)
     return day;
 }
 
-/* ---- explanations ---------------------------------------------------------------------------- */
+/* ---- explanations ------------------------------------------------------------------------- */
 
 /* Returns a household's explanation, allocated in c->seen.arena, or NULL if there is none or it is
  * not JSON. */
@@ -168,7 +168,7 @@ static const struct sw_json *rule_of(const struct sw_json *page, const char *nam
     return NULL;
 }
 
-/* ---- one county in detail -------------------------------------------------------------------- */
+/* ---- one county in detail ----------------------------------------------------------------- */
 
 static const char plain_params[] =
     "line: {label: 预警线, unit: 元, values: [{from: 2020-01-01, value: 5000}, "
@@ -402,7 +402,7 @@ static void test_plain(void)
     close_county(&c);
 }
 
-/* ---- areas, and feeds that are silent -------------------------------------------------------- */
+/* ---- areas, and feeds that are silent ----------------------------------------------------- */
 
 static const char feeding_schema[] =
     "schema: 1\ntimezone: Asia/Shanghai\n"
@@ -484,7 +484,7 @@ static void test_areas(void)
     close_county(&c);
 }
 
-/* ---- random counties: forecast against reality ----------------------------------------------- */
+/* ---- random counties: forecast against reality -------------------------------------------- */
 
 static int64_t between(struct tap_random *r, int64_t lo, int64_t hi)
 {

@@ -54,8 +54,7 @@ static void number(int i, char out[SW_IDNO_SIZE])
     out[18] = '\0';
 }
 
-/* ---- a county ---------------------------------------------------------------------------------
- */
+/* ---- a county ----------------------------------------------------------------------------- */
 
 /* Writes a person's registration. Registrations with an identity number may arrive at any time.
  * `bare` ones have no number and come first, so that internal indices are the same in any order. */
@@ -218,7 +217,7 @@ static void make_county(struct story *c, struct tap_random *r, const struct sw_r
     }
 }
 
-/* ---- feeding the engine ---------------------------------------------------------------------- */
+/* ---- feeding the engine ------------------------------------------------------------------- */
 
 static void observe(struct county *c)
 {

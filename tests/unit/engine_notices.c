@@ -81,7 +81,7 @@ struct seen {
 };
 #include "county_fixture.h"
 
-/* ---- observing effects ----------------------------------------------------------------------- */
+/* ---- observing effects -------------------------------------------------------------------- */
 
 static uint32_t cadre_of(struct sw_str phone)
 {
@@ -177,7 +177,7 @@ static void observe(struct county *c)
         county_restart(c);
 }
 
-/* ---- feeding the engine ---------------------------------------------------------------------- */
+/* ---- feeding the engine ------------------------------------------------------------------- */
 
 static void send_event(struct county *c, const char *type, const char *subject, const char *data,
                        const char *more)
@@ -242,7 +242,7 @@ static void close_county(struct county *c)
         sw_ruleset_free(c->seen.both[i]);
 }
 
-/* ---- generating inputs ----------------------------------------------------------------------- */
+/* ---- generating inputs -------------------------------------------------------------------- */
 
 static void some_event(struct county *c)
 {
@@ -397,7 +397,7 @@ static void live(struct county *c)
     }
 }
 
-/* ---- the properties ------------------------------------------------------------------------- */
+/* ---- the properties ----------------------------------------------------------------------- */
 
 static size_t lost(const struct county *c)
 {
@@ -453,7 +453,7 @@ static void play(struct tap_random *random, size_t happened[HAPPENINGS])
     close_county(&c);
 }
 
-/* ---- hand-written situations ----------------------------------------------------------------- */
+/* ---- hand-written situations -------------------------------------------------------------- */
 
 /* Activates `rules` and stores them in seen.both[which]. */
 static void use_rules(struct county *c, size_t which, struct sw_ruleset *rules)
@@ -464,7 +464,7 @@ static void use_rules(struct county *c, size_t which, struct sw_ruleset *rules)
     feed(c, SW_IN_RULES, sw_str(sw_ruleset_digest(rules)));
 }
 
-/* ---- more cases than fit into one text ------------------------------------------------------- */
+/* ---- more cases than fit into one text ---------------------------------------------------- */
 
 /* Parameters for one cause with two levels. */
 static const char *const graded_params[] = {
@@ -553,7 +553,7 @@ static void test_held_once(void)
     close_county(&c);
 }
 
-/* ---- many at once ---------------------------------------------------------------------------- */
+/* ---- many at once ------------------------------------------------------------------------- */
 
 /* No storm is held, and the second of two villages' alerts must wait for the digest. */
 static const char tight_text[] = "quiet: {from: \"21:00\", until: \"07:00\"}\n"

@@ -69,7 +69,7 @@ static struct list of_households, of_areas, absences;
 static int leader[TEAMS], role_of[TEAMS]; /* -1: no leader, or the default role */
 static int village_of[HOUSEHOLDS];
 
-/* ---- a county ------------------------------------------------------------------------------ */
+/* ---- a county ----------------------------------------------------------------------------- */
 
 static int tail(struct sw_str phone)
 {
@@ -162,7 +162,7 @@ static void restart(struct county *c)
         exit(printf("Bail out! the snapshot is another state\n"));
 }
 
-/* ---- the expected owner ---------------------------------------------------------------------- */
+/* ---- the expected owner ------------------------------------------------------------------- */
 
 static bool holds(const struct entry *x, sw_day day)
 {
@@ -292,7 +292,7 @@ static bool is_right(const struct county *c)
     return good;
 }
 
-/* ---- random changes ------------------------------------------------------------------------ */
+/* ---- random changes ----------------------------------------------------------------------- */
 
 static struct tap_random dice;
 
@@ -484,7 +484,7 @@ static void test_any_changes(void)
     county_close(&c);
 }
 
-/* ---- a rotation ---------------------------------------------------------------------------- */
+/* ---- a rotation --------------------------------------------------------------------------- */
 
 enum { ROTATED = 317, WITH_CASES = 200, NEWCOMERS = 400 };
 
@@ -612,7 +612,7 @@ static void test_many_to_one(void)
     county_close(&c);
 }
 
-/* ---- copies, routes, lists ----------------------------------------------------------------- */
+/* ---- copies, routes, lists ---------------------------------------------------------------- */
 
 static void test_routes(void)
 {

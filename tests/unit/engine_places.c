@@ -77,7 +77,7 @@ static void open_county(struct county *c)
     send_event(c, "registry.household", "household/H1", "\"area\":\"610999101201\",\"poor\":true");
 }
 
-/* ---- a new code ------------------------------------------------------------------------------ */
+/* ---- a new code --------------------------------------------------------------------------- */
 
 static double line_of(struct county *c, const char *code, const char *date)
 {
@@ -164,7 +164,7 @@ static void test_chain(void)
     }
 }
 
-/* ---- a village without events ---------------------------------------------------------------- */
+/* ---- a village without events ------------------------------------------------------------- */
 
 static bool is_quiet(const struct county *c, uint32_t place)
 {
@@ -201,7 +201,7 @@ static void test_daily(void)
     county_close(&c);
 }
 
-/* ---- a storm --------------------------------------------------------------------------------- */
+/* ---- a storm ------------------------------------------------------------------------------ */
 
 enum { VILLAGES = 40, HOUSEHOLDS = 500, POOR_EVERY = 25 };
 

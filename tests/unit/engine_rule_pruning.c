@@ -108,8 +108,7 @@ struct twins {
     bool same;
 };
 
-/* ---- rules ------------------------------------------------------------------------------------
- */
+/* ---- rules -------------------------------------------------------------------------------- */
 
 static void put_condition(struct tap_random *dice, int rule, int depth, struct sw_buf *out)
 {
@@ -192,7 +191,7 @@ static struct sw_ruleset *random_rules(struct tap_random *dice)
     return rs;
 }
 
-/* ---- feeding all engines --------------------------------------------------------------------- */
+/* ---- feeding all engines ------------------------------------------------------------------ */
 
 static bool same_effects(const struct sw_effects *a, const struct sw_effects *b)
 {
@@ -309,7 +308,7 @@ static void send_event(struct twins *t, const char *type, const char *subject, i
     sw_buf_free(&text);
 }
 
-/* ---- generating inputs ----------------------------------------------------------------------- */
+/* ---- generating inputs -------------------------------------------------------------------- */
 
 static void change_household(struct twins *t, uint32_t h)
 {

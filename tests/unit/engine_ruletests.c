@@ -116,7 +116,7 @@ static bool contains(const struct sw_buf *text, const char *part)
     return text->n > 0 && strstr(text->p, part) != NULL;
 }
 
-/* ---- tests that pass ----------------------------------------------------------------------- */
+/* ---- tests that pass ---------------------------------------------------------------------- */
 
 static const struct {
     const char *what, *tests;
@@ -278,7 +278,7 @@ static void test_passing(void)
     }
 }
 
-/* ---- malformed tests ------------------------------------------------------------------------- */
+/* ---- malformed tests ---------------------------------------------------------------------- */
 
 #define ONE(parts) "tests: [{rule: bills, " parts ", expect: {2024-03-01: off}}]"
 
@@ -354,7 +354,7 @@ static void test_mistakes(void)
     }
 }
 
-/* ---- expectations that are not met ---------------------------------------------------------- */
+/* ---- expectations that are not met -------------------------------------------------------- */
 
 static void test_unmet(void)
 {
@@ -430,7 +430,7 @@ static void test_untested(void)
     sw_buf_free(&text);
 }
 
-/* ---- selecting tests, and separate test files ------------------------------------------------ */
+/* ---- selecting tests, and separate test files --------------------------------------------- */
 
 static bool only_bills(void *ctx, const struct sw_test_case *test)
 {
@@ -525,7 +525,7 @@ static void test_files(void)
     is_refused("tests: [\n", "error");
 }
 
-/* ---- mutants -------------------------------------------------------------------------------- */
+/* ---- mutants ------------------------------------------------------------------------------ */
 
 /* Applies one or two mutations: changes a byte, doubles or removes a range, or inserts a token. */
 static void mutate(struct tap_random *r, struct sw_buf *b)

@@ -81,7 +81,7 @@ struct seen {
 };
 #include "county_fixture.h"
 
-/* ---- feeding the engine ---------------------------------------------------------------------- */
+/* ---- feeding the engine ------------------------------------------------------------------- */
 
 static void observe(struct county *c)
 {
@@ -148,7 +148,7 @@ static void reply(struct county *c, const char *text)
     pass_to_day(c, sw_engine_day(c->e));
 }
 
-/* ---- inspecting the state -------------------------------------------------------------------- */
+/* ---- inspecting the state ----------------------------------------------------------------- */
 
 static enum sw_hit_state state_of(const struct county *c, const char *rule, uint32_t subject)
 {
@@ -211,7 +211,7 @@ static void close_county(struct county *c)
     county_close(c);
 }
 
-/* ---- tests ----------------------------------------------------------------------------------- */
+/* ---- tests -------------------------------------------------------------------------------- */
 
 static void test_members(void)
 {
@@ -637,7 +637,7 @@ static void test_cut(void)
     close_county(&c);
 }
 
-/* ---- load-time diagnostics ------------------------------------------------------------------- */
+/* ---- load-time diagnostics ---------------------------------------------------------------- */
 
 static void finding(const char *rule, const char *want)
 {

@@ -52,7 +52,7 @@ static struct sw_str first_finding(const char *params, const char *areas, const 
     return sw_str(text);
 }
 
-/* ---- diagnostics about a folder -------------------------------------------------------------- */
+/* ---- diagnostics about a folder ----------------------------------------------------------- */
 
 static const struct {
     const char *rules, *finding;
@@ -253,7 +253,7 @@ static void test_effective(void)
     sw_diag_free(&diag);
 }
 
-/* ---- the version that a case records --------------------------------------------------------- */
+/* ---- the version that a case records ------------------------------------------------------ */
 
 struct world {
     struct sw_engine *e;

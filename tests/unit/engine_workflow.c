@@ -83,7 +83,7 @@ static const struct {
       [ON_PASSED_UP] = "confirming"}},
 };
 
-/* ---- a county ------------------------------------------------------------------------------- */
+/* ---- a county ----------------------------------------------------------------------------- */
 
 struct seen {
     char text[400]; /* text of the newest step */
@@ -187,7 +187,7 @@ static enum sw_verdict act(struct county *c, const char *act, const char *by, co
     return feed_event_now(c, SW_CASE_ACT, "case/100", text, "");
 }
 
-/* ---- every pair ------------------------------------------------------------------------------ */
+/* ---- every pair --------------------------------------------------------------------------- */
 
 /* Sets up a county with one case that is in `state` and no longer has a level. */
 static void stand_at(struct county *c, uint8_t state)
@@ -265,7 +265,7 @@ static void test_every_pair(void)
     county_close(&c);
 }
 
-/* ---- permissions, races and refusals --------------------------------------------------------- */
+/* ---- permissions, races and refusals ------------------------------------------------------ */
 
 /* An action that is resent because its answer was lost is reported as a duplicate, even if the case
  * has moved on or the sender is no longer responsible. */
@@ -336,7 +336,7 @@ static void test_races(void)
     county_close(&c);
 }
 
-/* ---- invalid workflow files ------------------------------------------------------------------ */
+/* ---- invalid workflow files --------------------------------------------------------------- */
 
 static const char good_table[] = "start: open\n"
                                  "states:\n"
@@ -401,7 +401,7 @@ static void test_files(void)
     load("deadline: alert", "role: mayor", "expected one of");
 }
 
-/* ---- changing the workflow ------------------------------------------------------------------- */
+/* ---- changing the workflow ---------------------------------------------------------------- */
 
 /* Builds rules with the small workflow, plus extra states before the final one and extra
  * transitions. */
@@ -468,8 +468,7 @@ static void test_state_gone(void)
     county_close(&c);
 }
 
-/* ---- at random --------------------------------------------------------------------------------
- */
+/* ---- at random ---------------------------------------------------------------------------- */
 
 /* Picks a random case, usually an open one if there is any. */
 static uint32_t case_at_random(const struct county *c, struct tap_random *r)

@@ -45,7 +45,7 @@ static inline struct sw_json *yaml_as_json(struct sw_arena *arena, const struct 
     return j;
 }
 
-/* ---- keywords that constrain one value ------------------------------------------------------- */
+/* ---- keywords that constrain one value ---------------------------------------------------- */
 
 static inline double as_number(const struct sw_json *j)
 {
@@ -134,7 +134,7 @@ static inline bool check_required(const struct sw_json *names, const struct sw_j
     return true;
 }
 
-/* ---- keywords that apply subschemas ---------------------------------------------------------- */
+/* ---- keywords that apply subschemas ------------------------------------------------------- */
 
 static inline bool validate(const struct sw_json *root, const struct sw_json *s,
                             const struct sw_json *v);

@@ -8,7 +8,7 @@
 #include <shouwang/base/buf.h>
 #include <shouwang/base/i18n.h>
 
-/* ---- one household --------------------------------------------------------------------------- */
+/* ---- one household ------------------------------------------------------------------------ */
 
 static const char ask_household[] = "name=张三 kind=out dibao=false monitored=true "
                                     "monitored_since=2024-02-01 members_n=4 land_mu=3.5";
@@ -80,7 +80,7 @@ static inline void ask_begin(struct county *c)
     c->frame.bank[2] = bank;
 }
 
-/* ---- evaluating ------------------------------------------------------------------------------ */
+/* ---- evaluating --------------------------------------------------------------------------- */
 
 static inline const struct sw_diagnostic *ask_finding(const struct sw_diag *diag,
                                                       enum sw_severity severity)

@@ -18,7 +18,7 @@
 
 enum { BUDGET = 100000, VARS_MAX = 64, ZONES_MAX = 64, FEATURES_MAX = 32 };
 
-/* ---- time zones, loaded once ----------------------------------------------------------------- */
+/* ---- time zones, loaded once -------------------------------------------------------------- */
 
 struct zones {
     struct sw_zone *at[ZONES_MAX];
@@ -45,7 +45,7 @@ static void free_zones(struct zones *z)
         sw_zone_free(z->at[i]);
 }
 
-/* ---- from JSON ------------------------------------------------------------------------------- */
+/* ---- from JSON ---------------------------------------------------------------------------- */
 
 /* The state of the case that is being run. */
 struct run {
@@ -207,7 +207,7 @@ static struct sw_value value_of(struct run *r, const struct sw_json *j)
     return evaluated(r, NULL, v->text); /* {"type":"int"} */
 }
 
-/* ---- comparing ------------------------------------------------------------------------------- */
+/* ---- comparing ---------------------------------------------------------------------------- */
 
 static bool same(struct sw_value a, struct sw_value b);
 
@@ -251,7 +251,7 @@ static bool same(struct sw_value a, struct sw_value b)
     return sw_value_equal(a, b);
 }
 
-/* ---- running --------------------------------------------------------------------------------- */
+/* ---- running ------------------------------------------------------------------------------ */
 
 static void begin(struct run *r)
 {
@@ -356,7 +356,7 @@ static void print_failure(struct run *r, const struct sw_json *c, struct sw_valu
     sw_buf_free(&text);
 }
 
-/* ---- counting the results ------------------------------------------------------------------ */
+/* ---- counting the results ----------------------------------------------------------------- */
 
 struct tally {
     size_t passed, failed, skipped;

@@ -25,7 +25,7 @@ static void forget(struct sw_diag *diag)
     *diag = (struct sw_diag){0};
 }
 
-/* ---- lets, macros, lists --------------------------------------------------------------------- */
+/* ---- lets, macros, lists ------------------------------------------------------------------ */
 
 static void test_lets(void)
 {
@@ -122,7 +122,7 @@ static void test_warnings(void)
     county_end(&c);
 }
 
-/* ---- parameters in yuan ---------------------------------------------------------------------- */
+/* ---- parameters in yuan ------------------------------------------------------------------- */
 
 static void test_yuan(void)
 {
@@ -154,7 +154,7 @@ static void test_yuan(void)
     county_end(&c);
 }
 
-/* ---- templates ------------------------------------------------------------------------------- */
+/* ---- templates ---------------------------------------------------------------------------- */
 
 static void test_templates(void)
 {
@@ -196,7 +196,7 @@ static void test_templates(void)
     county_end(&c);
 }
 
-/* ---- dependencies of programs ---------------------------------------------------------------- */
+/* ---- dependencies of programs ------------------------------------------------------------- */
 
 static void put_numbers(struct sw_buf *out, const char *what, const uint32_t *at, size_t n)
 {
@@ -268,7 +268,7 @@ static void test_uses(void)
     county_end(&c);
 }
 
-/* ---- limits ---------------------------------------------------------------------------------- */
+/* ---- limits ------------------------------------------------------------------------------- */
 
 static void repeat(struct sw_buf *out, const char *text, int n)
 {

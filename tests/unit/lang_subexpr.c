@@ -10,7 +10,7 @@ enum { CONDITIONS = 6000 };
 
 static struct county c;
 
-/* ---- listing subexpressions ------------------------------------------------------------------ */
+/* ---- listing subexpressions --------------------------------------------------------------- */
 
 static const char *const kind_words[] = {"all", "any", "not", "choice", "relation", "fact"};
 
@@ -114,7 +114,7 @@ static void test_not_asked_for(void)
     county_end(&c);
 }
 
-/* ---- recombining them ------------------------------------------------------------------------ */
+/* ---- recombining them --------------------------------------------------------------------- */
 
 static struct world w;
 

@@ -209,7 +209,7 @@ static void test_provisional_years(const struct shipped *s)
     sw_buf_free(&text);
 }
 
-/* ---- diagnostics ----------------------------------------------------------------------------- */
+/* ---- diagnostics -------------------------------------------------------------------------- */
 
 #define DAY "{name: 元旦, from: 2026-01-01}"
 

@@ -93,7 +93,7 @@ static void make_database(void)
     sw_service_close(p);
 }
 
-/* ---- verifying ------------------------------------------------------------------------------- */
+/* ---- verifying ---------------------------------------------------------------------------- */
 
 struct found {
     size_t n;
@@ -395,7 +395,7 @@ static void test_rows(void)
                  "a case that is gone, and with it the salt of its steps");
 }
 
-/* ---- a forged chain -------------------------------------------------------------------------- */
+/* ---- a forged chain ----------------------------------------------------------------------- */
 
 /* Simulates an attacker with write access who knows the format and recomputes the chain. */
 static void test_forged_chain(void)
@@ -507,7 +507,7 @@ static void test_one_batch(void)
     free(r.at);
 }
 
-/* ---- the documented format ------------------------------------------------------------------- */
+/* ---- the documented format ---------------------------------------------------------------- */
 
 /* Returns the output of sha256sum for `bytes`, which is a printf(1) format. */
 static const char *sha256sum(const char *bytes)
@@ -702,7 +702,7 @@ static void test_no_laundering(void)
     }
 }
 
-/* ---- erasure --------------------------------------------------------------------------------- */
+/* ---- erasure ------------------------------------------------------------------------------ */
 
 #define FORGET                                                                                     \
     "UPDATE step SET actor = '', text = '', data = '' WHERE number = 100;"                         \

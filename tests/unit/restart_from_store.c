@@ -104,7 +104,7 @@ static const char *village(uint32_t i)
     return codes[i % SW_COUNTOF(codes)];
 }
 
-/* ---- events ---------------------------------------------------------------------------------- */
+/* ---- events ------------------------------------------------------------------------------- */
 
 static void bill(struct simulation *l)
 {
@@ -233,7 +233,7 @@ static void recode(struct simulation *l)
         village(n), sw_date_format(l->e->today + (sw_day)below(l, 9), from));
 }
 
-/* ---- actions and replies --------------------------------------------------------------------- */
+/* ---- actions and replies ------------------------------------------------------------------ */
 
 static uint32_t some_case(struct simulation *l)
 {

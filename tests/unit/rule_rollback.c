@@ -90,7 +90,7 @@ struct run {
     const char *what;
 };
 
-/* ---- one county ----------------------------------------------------------------------------- */
+/* ---- one county --------------------------------------------------------------------------- */
 
 static void hear(struct county *c, const struct sw_message_row *m)
 {
@@ -154,7 +154,7 @@ static void send_text(struct run *r, const char *text)
     pass_both(r, r->now);
 }
 
-/* ---- both counties --------------------------------------------------------------------------- */
+/* ---- both counties ------------------------------------------------------------------------ */
 
 static struct sw_ruleset *build(size_t change)
 {
@@ -271,7 +271,7 @@ static void change(struct run *r, struct sw_ruleset *rules)
     feed_one(r, &r->tried, SW_IN_RULES, sw_str(sw_ruleset_digest(rules)));
 }
 
-/* ---- comparing the counties ------------------------------------------------------------------ */
+/* ---- comparing the counties --------------------------------------------------------------- */
 
 static bool differ(const struct run *r, uint32_t h, const char *what, int64_t lived, int64_t tried)
 {

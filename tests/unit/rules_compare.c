@@ -25,7 +25,7 @@ static struct sw_ruleset *build_with(const struct sw_bundle *b, struct sw_str fi
     return rs;
 }
 
-/* ---- each word of each file ----------------------------------------------------------------- */
+/* ---- each word of each file --------------------------------------------------------------- */
 
 struct walk {
     const struct sw_ruleset *rs;
@@ -109,7 +109,7 @@ static void test_words(const struct sw_ruleset *rs)
     is_int_named(w.missed, 0, "each is reported");
 }
 
-/* ---- changes that must not be reported ------------------------------------------------------- */
+/* ---- changes that must not be reported ---------------------------------------------------- */
 
 static void test_remarks(const struct sw_ruleset *rs)
 {
@@ -132,7 +132,7 @@ static void test_remarks(const struct sw_ruleset *rs)
     is_int_named(reported, 0, "remarks and empty lines are no change");
 }
 
-/* ---- wording --------------------------------------------------------------------------------- */
+/* ---- wording ------------------------------------------------------------------------------ */
 
 static struct sw_ruleset *small(const char *params, const char *rules)
 {

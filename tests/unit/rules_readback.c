@@ -44,7 +44,7 @@ static void shipped_rules(void)
     sw_ruleset_free(rs);
 }
 
-/* ---- details other than the condition -------------------------------------------------------- */
+/* ---- details other than the condition ----------------------------------------------------- */
 
 static const char schema[] =
     "schema: 1\ntimezone: Asia/Shanghai\n"

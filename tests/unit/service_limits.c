@@ -77,7 +77,7 @@ static void empty_pipeline(struct sw_service *p, struct ev_loop *loop)
     is_int_named(counts.waiting, 0, "the disk has taken all");
 }
 
-/* ---- rules --------------------------------------------------------------------------------- */
+/* ---- rules -------------------------------------------------------------------------------- */
 
 /* Builds a ruleset whose only rule counts bills of at least `line` yuan. */
 static struct sw_ruleset *rules_with(int line)
@@ -184,14 +184,14 @@ static void test_damaged(struct ev_loop *loop)
     remove_database();
 }
 
-/* ---- refused input --------------------------------------------------------------------------- */
+/* ---- refused input ------------------------------------------------------------------------ */
 
 static void on_resume(void *ctx)
 {
     ++*(size_t *)ctx;
 }
 
-/* ---- the clock ------------------------------------------------------------------------------ */
+/* ---- the clock ---------------------------------------------------------------------------- */
 
 static sw_time machine;
 
@@ -281,7 +281,7 @@ static void test_refused(struct ev_loop *loop)
     remove_database();
 }
 
-/* ---- input from strangers -------------------------------------------------------------------- */
+/* ---- input from strangers ----------------------------------------------------------------- */
 
 static char message[64]; /* id of the newest message */
 

@@ -358,7 +358,7 @@ static void test_lock_dies_with_its_owner(void)
     remove_database();
 }
 
-/* ---- versions ------------------------------------------------------------------------------- */
+/* ---- versions ----------------------------------------------------------------------------- */
 
 static const char *const to_next[] = {
     "ALTER TABLE cases ADD COLUMN village TEXT NOT NULL DEFAULT '';\n",
@@ -501,7 +501,7 @@ static void test_version_1(void)
     remove_database();
 }
 
-/* ---- the key -------------------------------------------------------------------------------- */
+/* ---- the key ------------------------------------------------------------------------------ */
 
 static bool same_key(const struct sw_lease *a, const struct sw_lease *b)
 {
@@ -584,7 +584,7 @@ static void test_strangers(void)
     ok_named(strstr(err.text, "cannot be synced") != NULL, err.text);
 }
 
-/* ---- damage --------------------------------------------------------------------------------- */
+/* ---- damage ------------------------------------------------------------------------------- */
 
 /* If any page is overwritten, the start either rejects the file or finds all the data it needs. */
 static void test_corrupt(void)

@@ -12,7 +12,7 @@
 
 enum { PER_BATCH = 3, T0 = 1700000000 };
 
-/* ---- the test's temporary folder ------------------------------------------------------------- */
+/* ---- the test's temporary folder ---------------------------------------------------------- */
 
 static char folder[512];
 static char db_path[600];
@@ -78,7 +78,7 @@ __attribute__((weak)) size_t sw_persisted_shape(size_t table, struct sw_persiste
     return out->n;
 }
 
-/* ---- batches -------------------------------------------------------------------------------- */
+/* ---- batches ------------------------------------------------------------------------------ */
 
 /* Batch k holds inputs 3k + 1 … 3k + 3, case 100 + k / 2 (so each case is written twice), a step, a
  * message, and the final delivery status of the previous batch's message. Every fourth batch adds a
@@ -225,7 +225,7 @@ static inline enum sw_code batch_commit(void *handle, int64_t epoch, int64_t k, 
     return rc;
 }
 
-/* ---- checking the contents ------------------------------------------------------------------- */
+/* ---- checking the contents ---------------------------------------------------------------- */
 
 struct census {
     int64_t cases, orange, steps, messages, waiting, rejected, tasks, findings, count;

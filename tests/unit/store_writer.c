@@ -7,7 +7,7 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/store/writer.h>
 
-/* ---- a scripted backend ---------------------------------------------------------------------- */
+/* ---- a scripted backend ------------------------------------------------------------------- */
 
 struct fake {
     pthread_mutex_t lock; /* guards all members, since both threads use them */
@@ -62,7 +62,7 @@ static size_t fake_get(struct fake *f, const size_t *what)
     return n;
 }
 
-/* ---- callbacks on the loop ------------------------------------------------------------------- */
+/* ---- callbacks on the loop ---------------------------------------------------------------- */
 
 struct observer {
     struct sw_writer *writer;
@@ -150,7 +150,7 @@ static void run_until(struct ev_loop *loop, struct observer *t, size_t troubles)
     }
 }
 
-/* ---- tests ---------------------------------------------------------------------------------- */
+/* ---- tests -------------------------------------------------------------------------------- */
 
 static void test_order(struct ev_loop *loop)
 {
@@ -328,7 +328,7 @@ static void test_synchronous(void)
     is_int(sw_writer_stop(t.writer), 2);
 }
 
-/* ---- with the real backend ------------------------------------------------------------------ */
+/* ---- with the real backend ---------------------------------------------------------------- */
 
 enum { REAL = 200 };
 

@@ -616,7 +616,7 @@ static void test_encodings(void)
     sw_buf_free(&marked);
 }
 
-/* ---- identifying the person ------------------------------------------------------------------ */
+/* ---- identifying the person --------------------------------------------------------------- */
 
 #define WHO_LAYOUT                                                                                 \
     "feed: 人社局\nevent: cut\nsubject: {idno: 号码}\ntime: 日期\n"                         \

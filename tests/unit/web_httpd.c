@@ -148,7 +148,7 @@ static void test_body_limit(void)
     free(bytes);
 }
 
-/* ---- a raw socket client --------------------------------------------------------------------- */
+/* ---- a raw socket client ------------------------------------------------------------------ */
 
 static int dial(void)
 {

@@ -4,7 +4,7 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/import/workbook.h>
 
-/* ---- building uncompressed zip archives ------------------------------------------------------ */
+/* ---- building uncompressed zip archives --------------------------------------------------- */
 
 struct archive {
     struct sw_buf files, list;
@@ -123,8 +123,7 @@ static void read(struct sw_str bytes, struct sw_buf *out)
     }
 }
 
-/* ---- cells --------------------------------------------------------------------------------------
- */
+/* ---- cells -------------------------------------------------------------------------------- */
 
 static void test_cells(void)
 {
@@ -179,7 +178,7 @@ static void test_since_1904(void)
     sw_buf_free(&out);
 }
 
-/* ---- hostile files --------------------------------------------------------------------------- */
+/* ---- hostile files ------------------------------------------------------------------------ */
 
 static void test_checksum(void)
 {

@@ -51,7 +51,7 @@ struct year {
     uint32_t unowned, unclocked, nameless, overrun, changed;
 };
 
-/* ---- invariants ------------------------------------------------------------------------------ */
+/* ---- invariants --------------------------------------------------------------------------- */
 
 /* Checks that a case has a future timer or is waiting for a person to release it. */
 static bool has_clock(const struct sw_engine *e, uint32_t index)
@@ -176,8 +176,7 @@ static void count_budget(struct year *y, const struct sw_message_row *m)
         note("%s: %d alerts on day %d, %d in its month", p->phone, p->in_day, p->day, p->in_month);
 }
 
-/* ---- cadres --------------------------------------------------------------------------------
- */
+/* ---- cadres ------------------------------------------------------------------------------- */
 
 /* A suitable reply for each state, used half of the time. */
 static const struct {
@@ -241,8 +240,7 @@ static void react(struct year *y, const struct sw_message_row *m)
         plan_answer(y, at + SW_SECOND, m);
 }
 
-/* ---- the clock -----------------------------------------------------------------------------
- */
+/* ---- the clock ---------------------------------------------------------------------------- */
 
 static void take_effects(struct year *y)
 {
@@ -372,8 +370,7 @@ static void hear_answers(struct year *y, sw_time now)
     }
 }
 
-/* ---- the county ----------------------------------------------------------------------------
- */
+/* ---- the county --------------------------------------------------------------------------- */
 
 static char tables_at[] = "/tmp/year-XXXXXX";
 

@@ -41,7 +41,7 @@ static inline void books_open(struct books *b)
         books_fail(&err);
 }
 
-/* ---- counting effects ------------------------------------------------------------------------ */
+/* ---- counting effects --------------------------------------------------------------------- */
 
 static inline struct book_case *book_of(struct books *b, int64_t number)
 {
@@ -112,7 +112,7 @@ static inline void books_write(struct books *b, const struct sw_engine *e,
     book_effects(b, e, fx);
 }
 
-/* ---- comparing with the store's statistics --------------------------------------------------- */
+/* ---- comparing with the store's statistics ------------------------------------------------ */
 
 static inline void books_sum(const struct books *b, const char *month, uint64_t sum[SW_STATS])
 {

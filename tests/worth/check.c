@@ -16,7 +16,7 @@ struct tally {
     uint32_t needy, in_time, late, never;
 };
 
-/* ---- in time --------------------------------------------------------------------------------- */
+/* ---- in time ------------------------------------------------------------------------------ */
 
 /* Returns the household's first need in the year, or NULL if there is none that counts. */
 static const struct need *need_of(const struct home *h)
@@ -108,7 +108,7 @@ static void print_tally(const struct tally *t)
            t->needy == 0 ? 0 : 100.0 * t->in_time / t->needy, t->late, t->never);
 }
 
-/* ---- cost ------------------------------------------------------------------------------------ */
+/* ---- cost --------------------------------------------------------------------------------- */
 
 struct cost {
     uint32_t visits, vain, again; /* again: a needless visit within half a year of another */

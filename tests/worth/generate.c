@@ -87,7 +87,7 @@ struct gen *gen_open(const char *dir)
     return t;
 }
 
-/* ---- the register ---------------------------------------------------------------------------- */
+/* ---- the register ------------------------------------------------------------------------- */
 
 static char *village_code(const struct gen *t, uint32_t village, char out[ID_SIZE])
 {
@@ -235,7 +235,7 @@ uint32_t gen_person(struct gen *t, uint32_t household, const struct gen_person *
     return n;
 }
 
-/* ---- events ---------------------------------------------------------------------------------- */
+/* ---- events ------------------------------------------------------------------------------- */
 
 static void subject(const struct gen *t, struct sw_buf *b, enum gen_of of, uint32_t who)
 {
@@ -388,7 +388,7 @@ void gen_close(struct gen *t)
     free(t);
 }
 
-/* ---- random numbers -------------------------------------------------------------------------- */
+/* ---- random numbers ----------------------------------------------------------------------- */
 
 /* splitmix64: S. Vigna, prng.di.unimi.it */
 static uint64_t next(struct gen_dice *d)

@@ -101,7 +101,7 @@ struct gen_need {
 /* Adds a row to truth.csv. */
 void gen_need(struct gen *t, const struct gen_need *n);
 
-/* ---- random numbers: the same for a seed on every machine ----------------------------------- */
+/* ---- random numbers: the same for a seed on every machine --------------------------------- */
 
 struct gen_dice {
     uint64_t state;

@@ -49,7 +49,7 @@ void simulation_event(struct simulation *l, const char *type, const char *subjec
     sw_buf_free(&b);
 }
 
-/* ---- the county's files ---------------------------------------------------------------------- */
+/* ---- the county's files ------------------------------------------------------------------- */
 
 /* Converts a CSV row to event data. Numbers and booleans are written bare, and the rest as
  * strings. */
@@ -113,7 +113,7 @@ static void publish_day(struct simulation *l, struct sw_str *left, const char da
     }
 }
 
-/* ---- the year -------------------------------------------------------------------------------- */
+/* ---- the year ----------------------------------------------------------------------------- */
 
 /* People read new texts and carry out the plans that are due. */
 static void live_hour(struct simulation *l)

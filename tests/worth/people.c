@@ -12,7 +12,7 @@ enum {
     LISTED_MAX = 64,  /* maximum cases in one text */
 };
 
-/* ---- the staff ------------------------------------------------------------------------------- */
+/* ---- the staff ---------------------------------------------------------------------------- */
 
 static uint64_t phone_of(enum post post, uint32_t n)
 {
@@ -102,7 +102,7 @@ void people_register(struct simulation *l)
     post_cadres(l);
 }
 
-/* ---- chance ---------------------------------------------------------------------------------- */
+/* ---- chance ------------------------------------------------------------------------------- */
 
 /* Returns a number in [0, 1) that is fixed for the seed and these three values. */
 static double lot(const struct simulation *l, uint64_t a, uint64_t b, uint64_t c)
@@ -151,7 +151,7 @@ static void say(struct simulation *l, sw_time wait, uint64_t phone, const char *
     sw_buf_free(&b);
 }
 
-/* ---- people's knowledge ---------------------------------------------------------------------- */
+/* ---- people's knowledge ------------------------------------------------------------------- */
 
 /* Returns whether this person votes that the family cannot cope. Errors are likelier near the
  * edge. */
@@ -178,7 +178,7 @@ static bool is_needy(const struct simulation *l, const struct home *h)
     return n != NULL && n->strain >= 1;
 }
 
-/* ---- texts ----------------------------------------------------------------------------------- */
+/* ---- texts -------------------------------------------------------------------------------- */
 
 static bool has(struct sw_str text, const char *words)
 {
@@ -220,7 +220,7 @@ static uint32_t listed(const struct sw_message_row *m, int64_t number[LISTED_MAX
     return n;
 }
 
-/* ---- questions ------------------------------------------------------------------------------- */
+/* ---- questions ---------------------------------------------------------------------------- */
 
 /* Records a question and returns the digit that this person answers. */
 static int vote(struct simulation *l, uint64_t phone, int64_t number)
@@ -302,7 +302,7 @@ static void read_question(struct simulation *l, const struct sw_message_row *m, 
         say(l, wait, phone, "%lld %d", (long long)m->number, vote(l, phone, m->number));
 }
 
-/* ---- visits ---------------------------------------------------------------------------------- */
+/* ---- visits ------------------------------------------------------------------------------- */
 
 /* Returns the case's outstanding visit, or NULL. */
 static struct visit *visit_of(const struct simulation *l, int64_t number)
@@ -430,7 +430,7 @@ void people_act(struct simulation *l, uint32_t i)
     l->plans.at[i].text = NULL;
 }
 
-/* ---- reading --------------------------------------------------------------------------------- */
+/* ---- reading ------------------------------------------------------------------------------ */
 
 static int32_t month_of(sw_day day)
 {

@@ -46,7 +46,7 @@ static const char *path_of(const char *name)
     return sw_arena_printf(&s.arena, "%s/%s", s.folder, name).p;
 }
 
-/* ---- input ----------------------------------------------------------------------------------- */
+/* ---- input -------------------------------------------------------------------------------- */
 
 void service_clock(sw_time now)
 {
@@ -112,7 +112,7 @@ void service_reply(uint64_t phone, const char *text)
     sw_buf_free(&url);
 }
 
-/* ---- output ---------------------------------------------------------------------------------- */
+/* ---- output ------------------------------------------------------------------------------- */
 
 static void on_text(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
 {
@@ -185,7 +185,7 @@ int64_t service_count(const char *rows)
     return n;
 }
 
-/* ---- starting and stopping ------------------------------------------------------------------- */
+/* ---- starting and stopping ---------------------------------------------------------------- */
 
 static void configure(const char *rules)
 {

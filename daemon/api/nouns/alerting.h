@@ -6,7 +6,7 @@
 #include <shouwang/api/call.h>
 #include <shouwang/api/daemon.h>
 
-/* ---- gateway.c ---- */
+/* ---- gateway.c ---------------------------------------------------------------------------- */
 
 enum { SW_GATEWAY_COLUMNS = 9 };
 extern const struct sw_column sw_gateway_columns[SW_GATEWAY_COLUMNS];
@@ -22,7 +22,7 @@ enum sw_status sw_call_gateway_rows(struct sw_call *call);
 /* Appends the state of such a row in words: working, paused, down or not configured. */
 void sw_gateway_format_state(const struct sw_json *row, struct sw_buf *out);
 
-/* ---- message_render.c ---- */
+/* ---- message_render.c --------------------------------------------------------------------- */
 
 enum { SW_RENDERED_COLUMNS = 11 };
 extern const struct sw_column sw_rendered_columns[SW_RENDERED_COLUMNS];
@@ -32,7 +32,7 @@ enum sw_status sw_call_render_messages(struct sw_call *call);
 /* Prints the result of `message render` as a table, followed by its totals. */
 void sw_rendered_print(const struct sw_json *result, FILE *out);
 
-/* ---- status_text.c ---- */
+/* ---- status_text.c ------------------------------------------------------------------------ */
 
 /* Handles `status`. The daemon writes the status document. The CLI asks the daemon for it and adds
  * to the text what only the database knows; if the daemon is down, the exit code is 1. */

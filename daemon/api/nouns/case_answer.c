@@ -7,8 +7,7 @@
 
 enum { STEPS_SEARCHED = 100 }; /* the newest steps of a case, which bounds the time on the loop */
 
-/* ---- answers ----------------------------------------------------------------------------------
- */
+/* ---- answers ------------------------------------------------------------------------------ */
 
 struct search {
     struct sw_str event_id;
@@ -82,8 +81,7 @@ enum sw_status sw_case_answer(struct sw_call *call, int64_t number, const struct
     return SW_STATUS_OK;
 }
 
-/* ---- assignment -------------------------------------------------------------------------------
- */
+/* ---- assignment --------------------------------------------------------------------------- */
 
 /* Returns the id of the household's assignment that is in force today, and stores its last day if
  * it has one. Returns a new id if there is no such assignment. */

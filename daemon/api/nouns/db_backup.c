@@ -63,7 +63,7 @@ static const char *format_until(sw_time until, char out[STAMP])
     return until == 0 ? "-" : sw_local_time(until, out);
 }
 
-/* ---- backups in a folder -------------------------------------------------------------------- */
+/* ---- backups in a folder ------------------------------------------------------------------ */
 
 struct path_list {
     char **path; /* sorted by name, so the oldest backup is first */
@@ -129,7 +129,7 @@ static enum sw_code remove_backup(const char *path, struct sw_err *err)
     return rc;
 }
 
-/* ---- settings ------------------------------------------------------------------------------- */
+/* ---- settings ----------------------------------------------------------------------------- */
 
 static bool is_secret(const struct sw_call *call, const char *path, const struct stat *st)
 {
@@ -215,7 +215,7 @@ static enum sw_code copy_settings(struct sw_call *call, const char *folder, stru
     return rc;
 }
 
-/* ---- backup --------------------------------------------------------------------------------- */
+/* ---- backup ------------------------------------------------------------------------------- */
 
 struct backup {
     struct sw_call *call;
@@ -357,7 +357,7 @@ enum sw_status sw_db_backup_command(struct sw_call *call)
     return status;
 }
 
-/* ---- restore -------------------------------------------------------------------------------- */
+/* ---- restore ------------------------------------------------------------------------------ */
 
 /* Stores the path of the database to restore. `named` is a database file, the folder of one
  * backup, or a folder of backups, of which the newest is chosen. Returns false if there is no

@@ -11,7 +11,7 @@ enum sw_status sw_event_import(struct sw_call *call);
 /* Handles `event end-backfill`. */
 enum sw_status sw_event_end_backfill(struct sw_call *call);
 
-/* ---- event_rejected.c ---- */
+/* ---- event_rejected.c --------------------------------------------------------------------- */
 
 enum { SW_REJECTED_COLUMNS = 11 };
 extern const struct sw_column sw_rejected_columns[SW_REJECTED_COLUMNS];

@@ -80,7 +80,7 @@ static bool is_clock_trusted(struct sw_call *call)
     return offset == 0;
 }
 
-/* ---- files and folders that are named ---- */
+/* ---- files and folders that are named ----------------------------------------------------- */
 
 /* Imports one file. Returns false if the remaining files should not be tried. */
 static bool import_file(struct importer *im, const char *path)
@@ -204,7 +204,7 @@ static enum sw_status import_paths(struct sw_call *call, const struct sw_json *p
     return good ? SW_STATUS_OK : SW_STATUS_FAILED;
 }
 
-/* ---- the inbox ---- */
+/* ---- the inbox ---------------------------------------------------------------------------- */
 
 /* Loads the schema and layouts for each file, so that changes to them need no restart. */
 static enum sw_import_outcome import_from_inbox(void *call, struct sw_import_job *job)

@@ -22,7 +22,7 @@ enum {
     PAUSES_MAX = 300
 };
 
-/* ---- listing ---- */
+/* ---- listing ------------------------------------------------------------------------------ */
 
 static void format_end(const struct sw_json *row, struct sw_buf *out)
 {
@@ -160,7 +160,7 @@ enum sw_status sw_event_show_rejected(struct sw_call *call)
     return status == SW_STATUS_OK && call->n_rows == 0 ? fail_no_number(call, filter.id) : status;
 }
 
-/* ---- one batch, in the daemon ---- */
+/* ---- one batch, in the daemon ------------------------------------------------------------- */
 
 struct totals {
     int64_t done;    /* numbers that were processed; the others must be sent again */
@@ -298,7 +298,7 @@ enum sw_status sw_event_submit_rejected(struct sw_call *call)
     return SW_STATUS_PENDING;
 }
 
-/* ---- selecting, in the CLI ---- */
+/* ---- selecting, in the CLI ---------------------------------------------------------------- */
 
 struct selected {
     int64_t number;

@@ -32,7 +32,7 @@ bool sw_job_is_register(const struct sw_import_job *job)
     return job->feed == NULL && sw_register_kind(job->name) != SW_REGISTER_KINDS;
 }
 
-/* ---- rows ---- */
+/* ---- rows --------------------------------------------------------------------------------- */
 
 static void add_refused(struct table_run *r, uint32_t line, struct sw_str why)
 {
@@ -104,7 +104,7 @@ static bool send_rows(struct table_run *r)
     return r->are_rows_answered;
 }
 
-/* ---- generated events about the table's feed ---- */
+/* ---- generated events about the table's feed ---------------------------------------------- */
 
 static void begin_feed_event(struct table_run *r, struct sw_jw *w, struct sw_str id,
                              const char *type)
@@ -186,7 +186,7 @@ static bool confirm_resent(struct table_run *r)
     return send_feed_event(r, &w);
 }
 
-/* ---- the report ---- */
+/* ---- the report --------------------------------------------------------------------------- */
 
 static void report_layout(struct table_run *r)
 {

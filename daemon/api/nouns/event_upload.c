@@ -12,7 +12,7 @@ enum {
     REFUSALS_PRINTED = 20 /* the daemon stores the others for `event rejected` */
 };
 
-/* ---- the progress bar ---- */
+/* ---- the progress bar --------------------------------------------------------------------- */
 
 static uint64_t bar_done(const struct sw_upload *u)
 {
@@ -74,7 +74,7 @@ static void SW_PRINTF(2, 3) print_warning(const struct sw_upload *u, const char 
     fputc('\n', stderr);
 }
 
-/* ---- the publisher's callbacks ---- */
+/* ---- the publisher's callbacks ------------------------------------------------------------ */
 
 static void on_refused(void *ctx, uint64_t mark, struct sw_str reason, struct sw_str text)
 {
@@ -120,7 +120,7 @@ static void on_restored(void *ctx, sw_time at, sw_time from)
                       sw_local_time(at, text[0]), sw_local_time(from, text[1]));
 }
 
-/* ---- sending ---- */
+/* ---- sending ------------------------------------------------------------------------------ */
 
 const char *sw_upload_endpoint(struct sw_call *call)
 {

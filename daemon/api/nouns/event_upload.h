@@ -56,7 +56,7 @@ void sw_upload_begin_bar(struct sw_upload *u, const char *title, struct sw_str t
 /* Ends the progress bar, and shows it as full if `is_complete`. Returns whether there was one. */
 bool sw_upload_end_bar(struct sw_upload *u, bool is_complete);
 
-/* ---- event_publish.c and event_spool.c ---- */
+/* ---- event_publish.c and event_spool.c ---------------------------------------------------- */
 
 /* Reads a file or a pipe line by line. */
 struct sw_line_reader {
@@ -80,7 +80,7 @@ bool sw_lines_next(struct sw_line_reader *in, struct sw_str *line);
 bool sw_upload_spooled(struct sw_upload *u, const struct sw_publisher_conf *conf,
                        struct sw_line_reader *in, const char *pub, sw_time wait);
 
-/* ---- event_table.c ---- */
+/* ---- event_table.c ------------------------------------------------------------------------ */
 
 /* Returns whether a job's file is one of the county's own tables rather than a department's. */
 bool sw_job_is_register(const struct sw_import_job *job);

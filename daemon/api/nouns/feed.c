@@ -19,7 +19,7 @@ int32_t sw_feed_days_arg(struct sw_call *call)
     return 0;
 }
 
-/* ---- differences between a feed's lists and the register ---- */
+/* ---- differences between a feed's lists and the register ---------------------------------- */
 
 /* Stores the first unresolved difference of the feed that the argument names, or NULL. */
 static enum sw_status read_differences(struct sw_call *call, const struct sw_json **first)
@@ -84,7 +84,7 @@ static enum sw_status feed_resolve(struct sw_call *call)
     return status;
 }
 
-/* ---- gaps in sequence numbers ---- */
+/* ---- gaps in sequence numbers ------------------------------------------------------------- */
 
 #define GAP(COLUMN)                                                                                \
     COLUMN("feed", sw_cell_text(g->feed), "部门", "FEED", .none = "-")                             \
@@ -127,7 +127,7 @@ static enum sw_status feed_drop_gaps(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-/* ---- villages without data ---- */
+/* ---- villages without data ---------------------------------------------------------------- */
 
 static void format_last_heard(const struct sw_json *row, struct sw_buf *out)
 {

@@ -27,7 +27,7 @@ struct tap {
     size_t written, left_out;
 };
 
-/* ---- substitutes--------------------------------------------------------------------------- */
+/* ---- substitutes -------------------------------------------------------------------------- */
 
 /* Returns the substitute id of a real object. *is_new is set on its first appearance. */
 static const char *substitute(struct tap *t, enum kind kind, uint64_t real, bool *is_new)
@@ -182,7 +182,7 @@ static void on_input(void *ctx, const struct sw_input *in)
         t->left_out++;
 }
 
-/* ---- the command ---- */
+/* ---- the command -------------------------------------------------------------------------- */
 
 /* Prints the events after a position in the log. The daemon does no extra work for a tap. */
 static enum sw_status print_since(struct sw_call *call, int64_t position, const char *feed)

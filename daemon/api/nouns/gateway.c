@@ -10,8 +10,7 @@
 
 enum { PHONE_DIGITS = 11, RESPONSE_SHOWN = 200 };
 
-/* ---- the list ---------------------------------------------------------------------------------
- */
+/* ---- the list ----------------------------------------------------------------------------- */
 
 void sw_gateway_format_state(const struct sw_json *row, struct sw_buf *out)
 {
@@ -93,8 +92,7 @@ enum sw_status sw_call_gateway_rows(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-/* ---- a test message ---------------------------------------------------------------------------
- */
+/* ---- a test message ----------------------------------------------------------------------- */
 
 struct trial {
     struct sw_call *call;
@@ -225,8 +223,7 @@ static enum sw_status gateway_test(struct sw_call *call)
     return status;
 }
 
-/* ---- setup and pauses -------------------------------------------------------------------------
- */
+/* ---- setup and pauses --------------------------------------------------------------------- */
 
 #define SETUP(COLUMN)                                                                              \
     COLUMN("name", sw_cell_text(sw_gateway_name(gateway)), "网关", "GATEWAY")                      \

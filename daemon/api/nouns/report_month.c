@@ -108,7 +108,7 @@ static void take_fact(void *ctx, const struct sw_milestone *h)
                                       .what = (uint8_t)h->kind};
 }
 
-/* ---- counting ------------------------------------------------------------------------------ */
+/* ---- counting ----------------------------------------------------------------------------- */
 
 /* The milestones that one line of the report counts. ANY matches every value. */
 struct selection {
@@ -155,7 +155,7 @@ static struct sum count(struct month_report *r, const struct selection *c,
     return sum;
 }
 
-/* ---- lines --------------------------------------------------------------------------------- */
+/* ---- lines -------------------------------------------------------------------------------- */
 
 static void put_line(struct month_report *r, const char *section, struct sw_str name,
                      const struct selection *c)

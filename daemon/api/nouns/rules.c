@@ -36,7 +36,7 @@ static enum sw_status put_text(struct sw_call *call, struct sw_buf *text)
     return SW_STATUS_OK;
 }
 
-/* ---- rules list ----------------------------------------------------------------------------- */
+/* ---- rules list --------------------------------------------------------------------------- */
 
 #define LINE(COLUMN)                                                                               \
     COLUMN("rule", sw_cell_text(line.name), "规则", "RULE")                                        \
@@ -99,7 +99,7 @@ static enum sw_status rules_list(struct sw_call *call)
     return rs == NULL ? SW_STATUS_INVALID : SW_STATUS_OK;
 }
 
-/* ---- rules show and rules export ------------------------------------------------------------ */
+/* ---- rules show and rules export ---------------------------------------------------------- */
 
 static enum sw_status fail_unknown_rule(struct sw_call *call, const struct sw_ruleset *rs,
                                         const char *name)
@@ -168,7 +168,7 @@ static enum sw_status rules_export(struct sw_call *call)
     return put_text(call, &text);
 }
 
-/* ---- rules eval ----------------------------------------------------------------------------- */
+/* ---- rules eval --------------------------------------------------------------------------- */
 
 enum { EVAL_BUDGET = 100000, ZONES_MAX = 64 };
 
@@ -240,7 +240,7 @@ static enum sw_status rules_eval(struct sw_call *call)
     return status;
 }
 
-/* ---- rules history -------------------------------------------------------------------------- */
+/* ---- rules history ------------------------------------------------------------------------ */
 
 #define ACTIVATION(COLUMN)                                                                         \
     COLUMN("number", sw_cell_int(a->number), "次", "NO.", SW_FORMAT_NUMBER)                        \
@@ -306,7 +306,7 @@ static enum sw_status rules_history(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-/* ---- rules reload --------------------------------------------------------------------------- */
+/* ---- rules reload ------------------------------------------------------------------------- */
 
 static enum sw_status rules_reload(struct sw_call *call)
 {
@@ -334,7 +334,7 @@ static enum sw_status rules_reload(struct sw_call *call)
     return sw_call_activate(call, request);
 }
 
-/* ---- the table ------------------------------------------------------------------------------ */
+/* ---- the table ---------------------------------------------------------------------------- */
 
 #define APPROVALS                                                                                  \
     {"release", NULL, N_("activate the rules even if they exceed the limits in messages.yaml"),    \

@@ -15,7 +15,7 @@
 
 enum { EXIT_LINT = 3 }; /* for warnings under --lint-fatal */
 
-/* ---- rules check ---------------------------------------------------------------------------- */
+/* ---- rules check -------------------------------------------------------------------------- */
 
 bool sw_call_put_diagnostics(struct sw_call *call, const struct sw_diag *diag)
 {
@@ -98,7 +98,7 @@ enum sw_status sw_rules_check(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-/* ---- rules test ----------------------------------------------------------------------------- */
+/* ---- rules test --------------------------------------------------------------------------- */
 
 struct session {
     struct sw_call *call;

@@ -17,7 +17,7 @@ enum {
     AHEAD_DAYS = 366 /* how far ahead --date may be */
 };
 
-/* ---- printing the preview ------------------------------------------------------------------ */
+/* ---- printing the preview ----------------------------------------------------------------- */
 
 static void print_total(FILE *out, const struct sw_json *t, bool of_areas)
 {
@@ -297,7 +297,7 @@ static void print_preview(FILE *out, const struct sw_json *root, const char *fol
                 SW_STR_ARG(ahead), SW_STR_ARG(ahead));
 }
 
-/* ---- the command ---------------------------------------------------------------------------- */
+/* ---- the command -------------------------------------------------------------------------- */
 
 static void on_day(void *ctx, uint64_t days, uint64_t all)
 {

@@ -33,7 +33,7 @@ static enum sw_code fail_errno(const char *path, struct sw_err *err)
                : sw_fail(err, SW_EIO, "%s: %s", path, strerror(errno));
 }
 
-/* ---- the staging folder -------------------------------------------------------------------- */
+/* ---- the staging folder ------------------------------------------------------------------- */
 
 static const struct sw_bundle_file *file_of(const struct sw_bundle *b, struct sw_str name)
 {
@@ -146,7 +146,7 @@ static enum sw_code swap(const struct rollback *r, struct sw_err *err)
                    r->folder, r->staging.p, strerror(errno));
 }
 
-/* ---- checks before replacing the folder ---------------------------------------------------- */
+/* ---- checks before replacing the folder --------------------------------------------------- */
 
 /* Chooses the staging folder's name, and returns whether the rule folder may be replaced. Files
  * that were never active have no copy in the database, so replacing them needs --force, and
@@ -194,7 +194,7 @@ static enum sw_code lock(struct rollback *r, struct sw_err *err)
     return rc;
 }
 
-/* ---- the command ---------------------------------------------------------------------------- */
+/* ---- the command -------------------------------------------------------------------------- */
 
 /* Asks the daemon to activate the restored files, and passes its report on. */
 static enum sw_status activate(struct sw_call *call, int64_t number)

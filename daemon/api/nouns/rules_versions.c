@@ -149,7 +149,7 @@ void sw_stored_version_put(struct sw_query *q, struct sw_str digest, int64_t num
     sw_diag_free(&diag);
 }
 
-/* ---- rules diff ----------------------------------------------------------------------------- */
+/* ---- rules diff --------------------------------------------------------------------------- */
 
 static void put_version(const char *title, const char *name, const struct sw_ruleset *rs,
                         struct sw_buf *out)

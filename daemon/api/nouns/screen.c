@@ -42,8 +42,7 @@ static enum sw_status audit_list(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-/* ---- passes -----------------------------------------------------------------------------------
- */
+/* ---- passes ------------------------------------------------------------------------------- */
 
 static struct sw_str area_of(struct sw_call *call, const struct sw_audit_row *pass)
 {

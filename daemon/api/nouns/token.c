@@ -23,7 +23,7 @@ enum {
     REQUESTS_PER_MINUTE = 600
 };
 
-/* ---- which operations a token may call ---- */
+/* ---- which operations a token may call ---------------------------------------------------- */
 
 enum sw_token_access sw_token_access(const struct sw_operation *op)
 {
@@ -56,7 +56,7 @@ static bool allows_call(struct sw_call *call, struct sw_str patterns)
     return is_allowed;
 }
 
-/* ---- stored tokens ---- */
+/* ---- stored tokens ------------------------------------------------------------------------ */
 
 struct token {
     struct sw_str name, area, allow, last_day, hash;
@@ -101,7 +101,7 @@ static struct token find_token(struct sw_call *call, struct sw_str name)
     return t;
 }
 
-/* ---- authentication ---- */
+/* ---- authentication ----------------------------------------------------------------------- */
 
 /* Gives the caller, in the token's area, only the permission that this one operation needs. The
  * permissions of county roles require a token for the whole county. */
@@ -151,7 +151,7 @@ enum sw_status sw_token_authenticate(struct sw_call *call, struct sw_str text)
     return SW_STATUS_OK;
 }
 
-/* ---- operations ---- */
+/* ---- operations --------------------------------------------------------------------------- */
 
 #define TOKEN(COLUMN)                                                                              \
     COLUMN("token", sw_cell_text(t.name), "名称", "NAME")                                          \

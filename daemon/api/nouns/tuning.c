@@ -43,8 +43,7 @@ static struct sw_str tuned_after(struct sw_call *call, struct sw_str changes, st
     return sw_buf_move(&text, &call->arena);
 }
 
-/* ---- past activations -------------------------------------------------------------------------
- */
+/* ---- past activations --------------------------------------------------------------------- */
 
 struct history {
     struct sw_call *call;
@@ -96,8 +95,7 @@ static enum sw_status find_previous_tuned(struct sw_call *call, struct sw_str ac
     return rc == SW_OK ? SW_STATUS_OK : sw_call_error(call, &err);
 }
 
-/* ---- previews ---------------------------------------------------------------------------------
- */
+/* ---- previews ----------------------------------------------------------------------------- */
 
 /* Returns the signature that proves that these changes were previewed with this result. */
 static struct sw_str preview_seal(struct sw_call *call, int64_t concerned, struct sw_str ending)
@@ -181,8 +179,7 @@ static enum sw_status tuning_preview(struct sw_call *call)
     return status == SW_STATUS_OK ? sw_call_in_child(call, run_preview) : status;
 }
 
-/* ---- proposals --------------------------------------------------------------------------------
- */
+/* ---- proposals ---------------------------------------------------------------------------- */
 
 static struct sw_str reason_of(struct sw_call *call)
 {

@@ -37,8 +37,7 @@ static enum sw_status workbench_session(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-/* ---- the map ----------------------------------------------------------------------------------
- */
+/* ---- the map ------------------------------------------------------------------------------ */
 
 static int64_t count_unfinished(struct sw_call *call, const struct sw_county_list *list)
 {
@@ -88,8 +87,7 @@ enum sw_status sw_area_totals_put(struct sw_call *call)
     return sw_call_in_child(call, put_totals);
 }
 
-/* ---- cases and households ---------------------------------------------------------------------
- */
+/* ---- cases and households ----------------------------------------------------------------- */
 
 static enum sw_status list_cases(struct sw_call *call, const struct sw_viewer *viewer)
 {

@@ -210,7 +210,7 @@ bool sw_case_due(struct sw_engine *e, uint32_t index)
     return true;
 }
 
-/* ---- measures ------------------------------------------------------------------------------- */
+/* ---- measures ----------------------------------------------------------------------------- */
 
 bool sw_measure_fits(struct sw_engine *e, uint32_t subject, const struct sw_workflow_measure *m)
 {
@@ -243,7 +243,7 @@ static void log_measure(struct sw_engine *e, uint32_t index, struct sw_str named
     record_measure(e, index, i == SW_NONE ? SW_STR("") : l->measure[i].name);
 }
 
-/* ---- checking an action --------------------------------------------------------------------- */
+/* ---- checking an action ------------------------------------------------------------------- */
 
 static bool is_newest(const struct sw_engine *e, const struct sw_case *c)
 {
@@ -502,7 +502,7 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
     return SW_STR("");
 }
 
-/* ---- the event "case.act" ------------------------------------------------------------------- */
+/* ---- the event "case.act" ----------------------------------------------------------------- */
 
 /* Checks whether the action is "pause", "resume" or "remind". These affect the clock and not the
  * case's state. */

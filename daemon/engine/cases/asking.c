@@ -145,7 +145,7 @@ void sw_votes_clear(struct sw_engine *e, uint32_t index, bool keeps_answers)
     }
 }
 
-/* ---- choosing informants -------------------------------------------------------------------- */
+/* ---- choosing informants ------------------------------------------------------------------ */
 
 /* Checks whether the cadre's phone was asked already. Two registrations with one phone count as one
  * informant. */
@@ -198,7 +198,7 @@ static uint32_t next_of(const struct sw_engine *e, const struct sw_case *c)
     return next;
 }
 
-/* ---- counting votes ------------------------------------------------------------------------- */
+/* ---- counting votes ----------------------------------------------------------------------- */
 
 /* Turns the question into an ordinary alert, which asks for a visit. */
 static void send_there(struct sw_engine *e, uint32_t index)
@@ -368,7 +368,7 @@ void sw_case_pass_over(struct sw_engine *e, uint32_t index, uint32_t cadre)
     sw_case_changed(e, index);
 }
 
-/* ---- answers --------------------------------------------------------------------------------- */
+/* ---- answers ------------------------------------------------------------------------------ */
 
 /* Records a vote. A late "needs help" can reopen a case that the other votes have closed, since it
  * may be the deciding one. */

@@ -11,7 +11,7 @@
 
 enum { SPLIT_NOTE_DAYS = 183, RELAPSE_DAYS = 365 };
 
-/* ---- steps ---------------------------------------------------------------------------------- */
+/* ---- steps -------------------------------------------------------------------------------- */
 
 void sw_step_by(struct sw_engine *e, uint32_t index, enum sw_step kind, struct sw_str actor,
                 struct sw_str text)
@@ -527,7 +527,7 @@ void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_evalu
         follow_fall(e, subject, f);
 }
 
-/* ---- a change of rules ---------------------------------------------------------------------- */
+/* ---- a change of rules -------------------------------------------------------------------- */
 
 /* Returns the replacement for a state that no longer exists: the first end state for a closed case,
  * and the start state otherwise. */

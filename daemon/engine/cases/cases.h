@@ -172,7 +172,7 @@ enum sw_notice_kind {
     NOTICE_CONFIRMATION /* confirms a reply to its sender: notify/confirmations.c */
 };
 
-/* ---- dry_run.c ------------------------------------------------------------------------------ */
+/* ---- dry_run.c ---------------------------------------------------------------------------- */
 
 /* Returns a copy of the engine on which events can be recorded for one household without changing
  * `e`. It copies the state of every subject, so it is meant for commands, not for each event. */
@@ -183,7 +183,7 @@ bool sw_dry_run_opens_case(struct sw_engine *copy, uint32_t household);
 /* Frees the copy. `household` is the one that was given to sw_dry_run_open(). */
 void sw_dry_run_close(struct sw_engine *copy, uint32_t household);
 
-/* ---- table.c -------------------------------------------------------------------------------- */
+/* ---- table.c ------------------------------------------------------------------------------ */
 
 /* In memory a case is identified by its index, which never changes while the engine lives. People
  * and persisted rows identify it by its number. */
@@ -224,7 +224,7 @@ uint32_t sw_open_count(const struct sw_engine *e);
 /* Returns the index of the i-th open case, oldest first. `i` must be below sw_open_count(). */
 uint32_t sw_open_index(const struct sw_engine *e, uint32_t i);
 
-/* ---- review.c ------------------------------------------------------------------------------- */
+/* ---- review.c ----------------------------------------------------------------------------- */
 
 /* Evaluates a subject, and opens or updates its case according to the result. */
 void sw_review(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why);
@@ -235,7 +235,7 @@ void sw_review_due(struct sw_engine *e, uint32_t subject);
 void sw_review_around(struct sw_engine *e, uint32_t household, uint32_t stream,
                       enum sw_removal gone);
 
-/* ---- cases.c -------------------------------------------------------------------------------- */
+/* ---- cases.c ------------------------------------------------------------------------------ */
 
 /* Opens, updates or ends the subject's case after an evaluation with the result `f`, and requests
  * the notices. */
@@ -266,7 +266,7 @@ void sw_step(struct sw_engine *e, uint32_t index, enum sw_step kind, const char 
 void sw_step_by(struct sw_engine *e, uint32_t index, enum sw_step kind, struct sw_str actor,
                 struct sw_str text);
 
-/* ---- actions.c ------------------------------------------------------------------------------ */
+/* ---- actions.c ---------------------------------------------------------------------------- */
 
 /* Applies a person's action or vote to a case. Returns an empty string on success. Otherwise
  * returns the reason for the refusal, in Chinese, and records it as a step. */
@@ -296,7 +296,7 @@ bool sw_case_due(struct sw_engine *e, uint32_t index);
  * rejected. */
 enum sw_verdict sw_case_act_apply(struct sw_engine *e, const struct sw_envelope *env);
 
-/* ---- safeguards.c --------------------------------------------------------------------------- */
+/* ---- safeguards.c ------------------------------------------------------------------------- */
 
 /* Returns true for orange and red: the highest level, and the next unless it is the lowest. */
 bool sw_level_is_serious(const struct sw_engine *e, uint8_t level);
@@ -312,7 +312,7 @@ bool sw_needs_township(const struct sw_engine *e, const struct sw_case *c,
 /* Returns true if the case waits for a decision that only the township or county may take. */
 bool sw_waits_for_township(const struct sw_engine *e, const struct sw_case *c);
 
-/* ---- asking.c ------------------------------------------------------------------------------- */
+/* ---- asking.c ----------------------------------------------------------------------------- */
 
 /* Checks whether the case is in the state in which informants are asked before any visit. */
 bool sw_case_is_asking(const struct sw_engine *e, const struct sw_case *c);
@@ -355,7 +355,7 @@ void sw_votes_clear(struct sw_engine *e, uint32_t index, bool keeps_answers);
 /* Returns the number of informants with this vote. */
 int32_t sw_vote_count(const struct sw_case *c, enum sw_vote said);
 
-/* ---- clocks.c ------------------------------------------------------------------------------- */
+/* ---- clocks.c ----------------------------------------------------------------------------- */
 
 /* Restarts the case's clock with a new deadline. If `due.at` is 0, the case has no deadline. */
 void sw_clock_start(struct sw_engine *e, uint32_t index, struct sw_until due);
@@ -418,7 +418,7 @@ void sw_clock_fire(struct sw_engine *e, uint32_t index, bool is_withheld);
  * notify. */
 sw_time sw_clock_next_notice(const struct sw_engine *e, uint32_t index);
 
-/* ---- deadline.c ----------------------------------------------------------------------------- */
+/* ---- deadline.c --------------------------------------------------------------------------- */
 
 /* Returns the deadline of a case about the subject that enters `state` on `level` at the instant
  * `from`. In a state that has the alert's deadline, a cause with a shorter deadline of its own
@@ -432,7 +432,7 @@ struct sw_until sw_news_deadline(const struct sw_engine *e, uint32_t subject, ui
  * a shorter deadline. */
 struct sw_str sw_deadline_text(const struct sw_engine *e, uint32_t subject, uint8_t level);
 
-/* ---- corrections.c -------------------------------------------------------------------------- */
+/* ---- corrections.c ------------------------------------------------------------------------ */
 
 /* Updates a case after one of its causes was retracted. Withdraws the case if no other cause
  * supports it and its state allows that. Otherwise corrects its level and deadline. Requests the
@@ -449,7 +449,7 @@ uint32_t sw_case_withdrawn(const struct sw_engine *e, uint32_t subject);
 /* Reopens a closed case in the workflow's first state, without outcome or deadline. */
 void sw_case_revive(struct sw_engine *e, uint32_t index);
 
-/* ---- record.c ------------------------------------------------------------------------------- */
+/* ---- record.c ----------------------------------------------------------------------------- */
 
 /* Marks the case as changed, so that its row is written once the current piece of work is done. */
 void sw_case_changed(struct sw_engine *e, uint32_t index);
@@ -468,7 +468,7 @@ typedef void sw_case_publish_fn(struct sw_engine *e, uint32_t index, const struc
  * changed cases. */
 void sw_cases_publish(struct sw_engine *e, sw_case_publish_fn *publish);
 
-/* ---- requests.c ----------------------------------------------------------------------------- */
+/* ---- requests.c --------------------------------------------------------------------------- */
 
 /* Queues a request to notify people of the case as it is now. `to` is a cadre, an area or SW_NONE,
  * depending on `whom`. */
@@ -484,21 +484,21 @@ const struct sw_notice_request *sw_notice_request_at(const struct sw_engine *e, 
 /* Empties the queue of notice requests, after notify/ has handled them. */
 void sw_notice_requests_clear(struct sw_engine *e);
 
-/* ---- basis.c -------------------------------------------------------------------------------- */
+/* ---- basis.c ------------------------------------------------------------------------------ */
 
 /* Returns the versions of the rules and parameters, and the area's overrides that the subject's
  * causes read, such as "规则集 2026.1，参数第7版，青山镇 灾损线=1（…）". The text is in the
  * engine's arena. */
 struct sw_str sw_versions_of(struct sw_engine *e, uint32_t subject);
 
-/* ---- missed.c ------------------------------------------------------------------------------- */
+/* ---- missed.c ----------------------------------------------------------------------------- */
 
 /* Checks the fact `monitored` after a household's facts have changed. Records a missed household if
  * the fact has become true without a case in the last year. `is_new` means that the household was
  * just registered, which is never a miss. */
 void sw_check_missed(struct sw_engine *e, uint32_t household, bool is_new);
 
-/* ---- moves.c -------------------------------------------------------------------------------- */
+/* ---- moves.c ------------------------------------------------------------------------------ */
 
 /* Updates subjects, cases and the surrounding areas after a person or household has moved, or two
  * households have merged. */

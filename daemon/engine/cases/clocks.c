@@ -28,7 +28,7 @@ enum { WAIT_DAYS_LOWEST = 20, WAIT_DAYS = 10, WAIT_DAYS_HIGHEST = 2 };
  * is not urged. */
 #define NEAR (45 * 86400 * SW_SECOND)
 
-/* ---- measuring time ------------------------------------------------------------------------- */
+/* ---- measuring time ----------------------------------------------------------------------- */
 
 uint8_t sw_case_level(const struct sw_case *c)
 {
@@ -489,7 +489,7 @@ enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index,
     return SW_ACCEPTED;
 }
 
-/* ---- reminding and escalating --------------------------------------------------------------- */
+/* ---- reminding and escalating ------------------------------------------------------------- */
 
 static void remind(struct sw_engine *e, uint32_t index, int32_t percent)
 {
@@ -669,7 +669,7 @@ void sw_clock_fire(struct sw_engine *e, uint32_t index, bool is_withheld)
     sw_case_changed(e, index);
 }
 
-/* ---- texts ---------------------------------------------------------------------------------- */
+/* ---- texts -------------------------------------------------------------------------------- */
 
 static struct sw_str left_words(struct sw_engine *e, bool late, int64_t n, const char *unit)
 {

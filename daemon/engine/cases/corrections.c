@@ -96,7 +96,7 @@ void sw_case_correct(struct sw_engine *e, uint32_t index, enum sw_removal gone)
     sw_case_by_engine(e, index, ON_WITHDRAWN);
 }
 
-/* ---- reopening ------------------------------------------------------------------------------ */
+/* ---- reopening ---------------------------------------------------------------------------- */
 
 bool sw_case_is_withdrawn(const struct sw_case *c)
 {

@@ -8,7 +8,7 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-/* ---- merged households ---------------------------------------------------------------------- */
+/* ---- merged households -------------------------------------------------------------------- */
 
 /* Closes the case `index` as merged into the case `other`. */
 static void join(struct sw_engine *e, uint32_t index, uint32_t other, struct sw_str household)
@@ -46,7 +46,7 @@ static void merge_cases(struct sw_engine *e, uint32_t from, uint32_t into)
     sw_case_changed(e, index);
 }
 
-/* ---- moved and recoded areas ---------------------------------------------------------------- */
+/* ---- moved and recoded areas -------------------------------------------------------------- */
 
 static void note_place(struct sw_engine *e, uint32_t index, enum sw_step step, const char *why)
 {
@@ -76,7 +76,7 @@ static void note_move(struct sw_engine *e, uint32_t household)
         note_place(e, sw_open_case(e, household), STEP_MOVED, "户迁移");
 }
 
-/* ---- following the register ----------------------------------------------------------------- */
+/* ---- following the register --------------------------------------------------------------- */
 
 static void drop_subject(struct sw_engine *e, uint32_t household)
 {

@@ -10,7 +10,7 @@
 
 enum { STAND_INS_MAX = 4 }; /* the longest chain; a stand-in may be absent too */
 
-/* ---- finding people by role ----------------------------------------------------------------- */
+/* ---- finding people by role --------------------------------------------------------------- */
 
 /* Returns the kind of an area. An area below village level counts as a village. */
 static enum sw_subject_kind kind_of(const struct sw_engine *e, uint32_t area)

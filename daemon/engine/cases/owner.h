@@ -16,7 +16,7 @@ struct sw_search {
     uint32_t cadre; /* the person found last; SW_NONE if the team has no leader */
 };
 
-/* ---- owner.c -------------------------------------------------------------------------------- */
+/* ---- owner.c ------------------------------------------------------------------------------ */
 
 /* Returns the cadre's roles in the case, as a set of SW_IS(role) and SW_IS_INFORMANT bits. Returns
  * 0 if the cadre has no role in it. */
@@ -57,13 +57,13 @@ bool sw_is_leader(const struct sw_engine *e, uint32_t cadre, uint32_t area);
  * the new owner. */
 bool sw_case_rise(struct sw_engine *e, uint32_t index);
 
-/* ---- route.c -------------------------------------------------------------------------------- */
+/* ---- route.c ------------------------------------------------------------------------------ */
 
 /* Returns the index of the first route in people.yaml that matches the case's level, area and
  * causes. The last route matches every case. */
 uint8_t sw_route_for(const struct sw_engine *e, const struct sw_case *c);
 
-/* ---- reassign.c ----------------------------------------------------------------------------- */
+/* ---- reassign.c --------------------------------------------------------------------------- */
 
 /* Recomputes the owner and the acting person of an open case, and records any change as a step.
  * Returns true if either has changed, or was assigned for the first time. */

@@ -143,7 +143,7 @@ bool sw_assign_owner(struct sw_engine *e, uint32_t index)
     return true;
 }
 
-/* ---- changes that affect many cases --------------------------------------------------------- */
+/* ---- changes that affect many cases ------------------------------------------------------- */
 
 static void reassign_one(struct sw_engine *e, uint32_t index)
 {

@@ -9,7 +9,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 
-/* ---- numbers ------------------------------------------------------------------------------- */
+/* ---- numbers ------------------------------------------------------------------------------ */
 
 int64_t sw_engine_next_case(const struct sw_engine *e)
 {
@@ -40,7 +40,7 @@ bool sw_engine_case(const struct sw_engine *e, int64_t number, struct sw_case_ro
     return true;
 }
 
-/* ---- the evidence in a step ----------------------------------------------------------------- */
+/* ---- the evidence in a step --------------------------------------------------------------- */
 
 /* Writes the evidence for one cause: the parameter values, facts and newest events that its rule
  * reads. */
@@ -136,7 +136,7 @@ static void put_row(const struct sw_engine *e, const struct sw_case *c,
     sw_jw_member(w, "rules", row->rules);
 }
 
-/* ---- the row -------------------------------------------------------------------------------- */
+/* ---- the row ------------------------------------------------------------------------------ */
 
 /* Writes the ids of the households that an area rule lists, if it has a `list`. */
 static void put_listed(struct sw_engine *e, uint32_t subject, uint32_t rule, struct sw_jw *w)
@@ -214,7 +214,7 @@ static struct sw_case_row row_of(struct sw_engine *e, uint32_t index)
     };
 }
 
-/* ---- writing each case once ----------------------------------------------------------------- */
+/* ---- writing each case once --------------------------------------------------------------- */
 
 struct sw_change *sw_change_of(struct sw_engine *e, uint32_t index)
 {

@@ -284,7 +284,7 @@ static void step_rule(struct evaluation *j, uint32_t rule)
         close_task_if_done(j, rule, t);
 }
 
-/* ---- new causes ----------------------------------------------------------------------------- */
+/* ---- new causes --------------------------------------------------------------------------- */
 
 bool sw_answer_holds(const struct sw_engine *e, uint32_t subject)
 {
@@ -385,7 +385,7 @@ static void find_news(struct evaluation *j, bool by_time)
     j->found.by_standard = !real;
 }
 
-/* ---- households that an area rule lists ----------------------------------------------------- */
+/* ---- households that an area rule lists --------------------------------------------------- */
 
 /* Opens or closes a household's task for an area rule, depending on whether the rule's list has
  * `chosen` it. The task is recorded in a hit of the household that never counts. */

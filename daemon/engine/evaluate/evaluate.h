@@ -91,7 +91,7 @@ struct sw_own_event {
 /* Returns an instant of the case with this index. */
 typedef sw_time sw_case_time_fn(const struct sw_engine *e, uint32_t index);
 
-/* ---- evaluator.c ---------------------------------------------------------------------------- */
+/* ---- evaluator.c -------------------------------------------------------------------------- */
 
 /* Creates the state of this stage, without a shadow ruleset. */
 struct sw_evaluator *sw_evaluator_new(void);
@@ -117,7 +117,7 @@ struct sw_engine *sw_shadow_engine(const struct sw_engine *e);
  * added, renamed or moved, since overrides are looked up by area. */
 void sw_forget_params(struct sw_engine *e);
 
-/* ---- evaluate.c ----------------------------------------------------------------------------- */
+/* ---- evaluate.c --------------------------------------------------------------------------- */
 
 /* Evaluates the rules for a subject and updates its hits, tasks, level and due day, and those of
  * the shadow ruleset. Stores the result in *now and does not touch the case. Returns false, without
@@ -138,7 +138,7 @@ void sw_task_put(struct sw_engine *e, uint32_t subject, struct sw_str rule, stru
 /* Closes the household's open task for this rule name. Does nothing for an area. */
 void sw_task_end(struct sw_engine *e, uint32_t subject, struct sw_str rule);
 
-/* ---- level.c -------------------------------------------------------------------------------- */
+/* ---- level.c ------------------------------------------------------------------------------ */
 
 /* Updates the subject's level from its current hits. Returns the day on which the level will fall
  * if the score stays as it is, or SW_DAY_NEVER. */
@@ -157,7 +157,7 @@ bool sw_level_carry(const struct sw_engine *e, const struct sw_ruleset *old, uin
  * `day` or later. */
 uint8_t sw_level_since(const struct sw_engine *e, uint32_t subject, sw_day day);
 
-/* ---- shadow.c ------------------------------------------------------------------------------- */
+/* ---- shadow.c ----------------------------------------------------------------------------- */
 
 /* Returns a shadow engine for the active ruleset, with its own copy of all hits and levels. Free it
  * with sw_shadow_free(), or pass it to sw_shadow_change_rules(). */
@@ -177,7 +177,7 @@ void sw_shadow_persist_all(struct sw_engine *e);
 void sw_shadow_evaluate(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why,
                         const struct sw_evaluation *now);
 
-/* ---- affected.c ----------------------------------------------------------------------------- */
+/* ---- affected.c --------------------------------------------------------------------------- */
 
 /* Checks whether any of these rules applies to areas of this area's kind. `rules` may be NULL for
  * all rules. */
@@ -196,7 +196,7 @@ void sw_area_due(struct sw_engine *e, uint32_t area, uint32_t stream, enum sw_re
  * now. See state/expiry.c. */
 void sw_expiry_fire(struct sw_engine *e, uint32_t minute);
 
-/* ---- standards.c ---------------------------------------------------------------------------- */
+/* ---- standards.c -------------------------------------------------------------------------- */
 
 /* Checks whether a change of standards can explain why the rule begins to count today: new rules, a
  * rule's start date, or a parameter's new dated value. */
@@ -205,7 +205,7 @@ bool sw_by_standard(const struct sw_engine *e, uint32_t subject, uint32_t rule);
  * expired or one of its parameters took a new dated value. */
 bool sw_lost_cause_by_date(const struct sw_engine *e, uint32_t subject, sw_day since);
 
-/* ---- own_events.c --------------------------------------------------------------------------- */
+/* ---- own_events.c ------------------------------------------------------------------------- */
 
 /* Records a decision, such as a raised alert, as an event in the household's history. The event
  * carries the name of `level` for an alert and `outcome` otherwise. Does nothing for an area, or if
@@ -233,7 +233,7 @@ bool sw_is_monitored(const struct sw_engine *e, uint32_t household);
  * row if its household or stream no longer exists. */
 void sw_own_event_load(struct sw_engine *e, const struct sw_own_event *row);
 
-/* ---- feeds.c -------------------------------------------------------------------------------- */
+/* ---- feeds.c ------------------------------------------------------------------------------ */
 
 /* Returns the last day on which the feed sent data, or 0 if it never has. */
 sw_day sw_feed_last_heard(const struct sw_engine *e, uint32_t feed);
@@ -251,7 +251,7 @@ uint32_t sw_rule_held_by(const struct sw_engine *e, uint32_t subject, const stru
 void sw_feeds_heard_carry(struct sw_engine *e, const struct sw_schema *old,
                           const struct sw_schema *now);
 
-/* ---- evidence.c ----------------------------------------------------------------------------- */
+/* ---- evidence.c --------------------------------------------------------------------------- */
 
 /* Writes the JSON members "params" and, for a household, "facts": the values that the rule
  * reads. */
@@ -267,7 +267,7 @@ void sw_put_day(struct sw_jw *w, const char *key, sw_day day);
 /* Writes a JSON member with a number rounded to hundredths, or null if it is not finite. */
 void sw_put_number(struct sw_jw *w, const char *key, double d);
 
-/* ---- rows.c --------------------------------------------------------------------------------- */
+/* ---- rows.c ------------------------------------------------------------------------------- */
 
 extern const struct sw_table sw_event_table, sw_subject_table, sw_hit_table,
     sw_shadow_subject_table, sw_shadow_hit_table;

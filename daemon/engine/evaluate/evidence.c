@@ -69,7 +69,7 @@ void sw_put_value(struct sw_page *p, struct sw_value v)
     sw_buf_free(&text);
 }
 
-/* ---- parameters and facts ------------------------------------------------------------------ */
+/* ---- parameters and facts ----------------------------------------------------------------- */
 
 /* Stores in `out` the distinct variables of one bank that the rule's expressions read, up to
  * `most`, and returns their number. */
@@ -200,7 +200,7 @@ void sw_explain_reads(struct sw_page *p, const struct sw_rule *r)
     put_facts(p, r);
 }
 
-/* ---- the newest events ---------------------------------------------------------------------- */
+/* ---- the newest events -------------------------------------------------------------------- */
 
 enum { NEWEST = 6 };
 

@@ -9,7 +9,7 @@
 #include "engine/evaluate/evaluate.h"
 #include "rules/workflow.h"
 
-/* ---- recording ------------------------------------------------------------------------------ */
+/* ---- recording ---------------------------------------------------------------------------- */
 
 static struct sw_value word_of(const struct sw_field *f, struct sw_str word)
 {
@@ -209,7 +209,7 @@ void sw_record_self_report(struct sw_engine *e, uint32_t household, const struct
     record_and_persist(e, household, st, &row);
 }
 
-/* ---- monitoring ----------------------------------------------------------------------------- */
+/* ---- monitoring --------------------------------------------------------------------------- */
 
 /* Returns today's value of a well-known fact, such as FACT_KIND. */
 static struct sw_value fact_of(const struct sw_engine *e, uint32_t household, uint32_t which)
@@ -258,7 +258,7 @@ bool sw_monitor(struct sw_engine *e, uint32_t household, bool on)
     return true;
 }
 
-/* ---- replay --------------------------------------------------------------------------------- */
+/* ---- replay ------------------------------------------------------------------------------- */
 
 void sw_own_event_load(struct sw_engine *e, const struct sw_own_event *row)
 {

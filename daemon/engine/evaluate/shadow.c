@@ -14,7 +14,7 @@
 #include <shouwang/rules/describe.h>
 #include <stdlib.h>
 
-/* ---- creating and freeing ------------------------------------------------------------------- */
+/* ---- creating and freeing ----------------------------------------------------------------- */
 
 static struct sw_engine *begin(const struct sw_engine *e, struct sw_ruleset *rules)
 {
@@ -62,7 +62,7 @@ void sw_shadow_free(struct sw_engine *v)
     sw_view_close(v);
 }
 
-/* ---- comparing rulesets --------------------------------------------------------------------- */
+/* ---- comparing rulesets ------------------------------------------------------------------- */
 
 /* The comparison of two rulesets. Two rules are equivalent if they have the same name and
  * fingerprint. */
@@ -107,7 +107,7 @@ static void compare(const struct sw_ruleset *a, const struct sw_ruleset *b, stru
     out->is_same = out->is_same && sw_rules_is_empty(&out->others);
 }
 
-/* ---- evaluating the shadow ------------------------------------------------------------------ */
+/* ---- evaluating the shadow ---------------------------------------------------------------- */
 
 /* Gives the shadow engine the current register, feeds and time, and a subject for every household
  * and area. Returns the shadow engine. */
@@ -234,7 +234,7 @@ void sw_shadow_evaluate(struct sw_engine *e, uint32_t subject, const struct sw_o
         sw_set_due(e, subject, sw_subject_of(v, subject)->due);
 }
 
-/* ---- a change of rules ---------------------------------------------------------------------- */
+/* ---- a change of rules -------------------------------------------------------------------- */
 
 /* A change of rules. `e` has the new ruleset, `was` the one being replaced, and `then` the previous
  * shadow, which may be NULL. */
@@ -469,7 +469,7 @@ void sw_shadow_drop(struct sw_engine *e)
     forget(&e->evaluator->shadow);
 }
 
-/* ---- loading -------------------------------------------------------------------------------- */
+/* ---- loading ------------------------------------------------------------------------------ */
 
 const char *sw_engine_shadow_digest(const struct sw_engine *e)
 {

@@ -62,7 +62,7 @@ enum sw_verdict sw_refusals_apply(struct sw_engine *e, const struct sw_input *in
     return SW_VERDICT_ACCEPTED;
 }
 
-/* ---- counting ------------------------------------------------------------------------------- */
+/* ---- counting ----------------------------------------------------------------------------- */
 
 /* Returns the step of an amount on a logarithmic scale with AMOUNTS_PER_DECADE steps per factor of
  * ten. `bound` holds the steps of the first decade in thousandths of a fen. */
@@ -121,7 +121,7 @@ void sw_batch_count(struct sw_engine *e, const struct sw_event *ev)
         e->feeds->amounts[ev->stream->id].seen[step_of(fen)]++;
 }
 
-/* ---- comparing a batch with earlier ones ----------------------------------------------------- */
+/* ---- comparing a batch with earlier ones -------------------------------------------------- */
 
 static int by_number(const void *a, const void *b)
 {
@@ -293,7 +293,7 @@ bool sw_batch_close(struct sw_engine *e, const struct sw_batch_report *declared)
     return true;
 }
 
-/* ---- silent and late feeds ------------------------------------------------------------------- */
+/* ---- silent and late feeds ---------------------------------------------------------------- */
 
 static sw_day last_batch(const struct sw_feed_watch *w)
 {
@@ -337,7 +337,7 @@ void sw_feeds_pass_day(struct sw_engine *e)
     }
 }
 
-/* ---- notifying the county -------------------------------------------------------------------- */
+/* ---- notifying the county ----------------------------------------------------------------- */
 
 static struct sw_str since_text(const struct sw_engine *e, sw_day last, int32_t period,
                                 const char *trouble, struct sw_arena *arena)

@@ -17,7 +17,7 @@
 
 struct sw_feeds;
 
-/* ---- the health of a feed (batches.c, resend.c) --------------------------------------------- */
+/* ---- the health of a feed (batches.c, resend.c) ------------------------------------------- */
 
 enum { BATCH_RING_SIZE = 12 };
 
@@ -79,7 +79,7 @@ bool sw_restore_is_recent(const struct sw_engine *e, sw_time now);
  * to be sending its events again, and its `again` mark is cleared. */
 bool sw_feed_note_resent(struct sw_engine *e, uint32_t feed, const struct sw_envelope *env);
 
-/* ---- full_lists.c --------------------------------------------------------------------------- */
+/* ---- full_lists.c ------------------------------------------------------------------------- */
 
 /* Returns the day that a case should give for an event: the day on which it happened or, for a
  * statement that replaces earlier ones, the day on which the statement was made. */
@@ -99,7 +99,7 @@ enum sw_verdict sw_difference_resolve(struct sw_engine *e, const struct sw_envel
 /* Checks whether the difference with this key has been resolved by "difference.settle". */
 bool sw_difference_is_resolved(const struct sw_engine *e, uint64_t key);
 
-/* ---- pending.c ------------------------------------------------------------------------------ */
+/* ---- pending.c ---------------------------------------------------------------------------- */
 
 /* A pending event: one that is valid, but whose household or person is not registered or is in
  * doubt. The bytes from `key` on are hashed, so all padding is explicit. */
@@ -153,7 +153,7 @@ uint64_t sw_pending_number(const struct sw_engine *e, const struct sw_pending_ev
 /* Checks whether the event claims an identity on which the county has not decided yet. */
 bool sw_pending_is_undecided(const struct sw_engine *e, const struct sw_pending_event *p);
 
-/* ---- imports.c ------------------------------------------------------------------------------ */
+/* ---- imports.c ---------------------------------------------------------------------------- */
 
 enum { IMPORT_DAYS = 90 }; /* a file can be retracted for this many days */
 
@@ -186,7 +186,7 @@ void sw_import_record_batch(struct sw_engine *e, const struct sw_envelope *env,
  * Refuses a file that is not on record or has been retracted already. */
 enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope *env);
 
-/* ---- warnings.c ----------------------------------------------------------------------------- */
+/* ---- warnings.c --------------------------------------------------------------------------- */
 
 /* The reason why a person has to review a hazard warning. */
 enum sw_warning_why {
@@ -223,7 +223,7 @@ enum sw_verdict sw_warning_apply(struct sw_engine *e, const struct sw_envelope *
 /* Checks whether the warning still waits for a review. Warnings leave the list after 90 days. */
 bool sw_warning_is_listed(const struct sw_engine *e, const struct sw_warning *w);
 
-/* ---- the module's state, for the engine root (module.c) ------------------------------------- */
+/* ---- the module's state, for the engine root (module.c) ----------------------------------- */
 
 /* The persisted tables: the troubles of feeds, and the open tasks about pending events. */
 extern const struct sw_table sw_feed_table, sw_pending_table;

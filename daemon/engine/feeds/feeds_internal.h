@@ -60,12 +60,12 @@ struct sw_feeds {
     uint32_t last_warning;               /* the highest number given to a listed warning */
 };
 
-/* ---- batches.c ------------------------------------------------------------------------------ */
+/* ---- batches.c ---------------------------------------------------------------------------- */
 
 /* Updates the trouble SW_FEED_SHORT: rows of the feed's last batch or full list are missing. */
 void sw_feed_check_short(struct sw_engine *e, uint32_t feed);
 
-/* ---- full_lists.c --------------------------------------------------------------------------- */
+/* ---- full_lists.c ------------------------------------------------------------------------- */
 
 /* Closes a full list, which takes effect at once if all its rows have arrived. Returns false if the
  * declaration adds nothing new. */
@@ -74,12 +74,12 @@ bool sw_full_list_declare(struct sw_engine *e, const struct sw_batch_report *dec
  * `missing` key tolerates. */
 uint32_t sw_rows_needed(const struct sw_feed *f, uint32_t declared);
 
-/* ---- pending.c ------------------------------------------------------------------------------ */
+/* ---- pending.c ---------------------------------------------------------------------------- */
 
 /* Removes the pending events that came in the file with this import id. */
 void sw_pending_retract(struct sw_engine *e, struct sw_str import);
 
-/* ---- rows.c --------------------------------------------------------------------------------- */
+/* ---- rows.c ------------------------------------------------------------------------------- */
 
 /* Writes the row that records the open task of a pending event, or deletes it if `deleted`. */
 void sw_persist_pending(struct sw_engine *e, const struct sw_pending_event *p, bool deleted);

@@ -14,7 +14,7 @@ sw_day sw_event_case_day(const struct sw_engine *e, const struct sw_event *ev)
                : sw_zone_day(e->rules->schema->zone, ev->stated * SW_SECOND);
 }
 
-/* ---- full lists ------------------------------------------------------------------------------ */
+/* ---- full lists --------------------------------------------------------------------------- */
 
 static void household_lost(struct sw_engine *e, uint32_t household, uint32_t stream)
 {
@@ -127,7 +127,7 @@ enum sw_verdict sw_difference_resolve(struct sw_engine *e, const struct sw_envel
     return noted == SW_RECORDED ? SW_VERDICT_ACCEPTED : SW_VERDICT_DUPLICATE;
 }
 
-/* ---- rows that replace older ones ------------------------------------------------------------ */
+/* ---- rows that replace older ones --------------------------------------------------------- */
 
 bool sw_replace(struct sw_engine *e, const struct sw_event *ev, struct sw_history *h,
                 enum sw_removal *removal)

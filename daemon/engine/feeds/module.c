@@ -57,7 +57,7 @@ void sw_feeds_carry(struct sw_engine *e, const struct sw_schema *old, const stru
     sw_feeds_heard_carry(e, old, now);
 }
 
-/* ---- snapshots and digests ------------------------------------------------------------------ */
+/* ---- snapshots and digests ---------------------------------------------------------------- */
 
 void sw_feeds_walk(struct sw_walk *w, struct sw_feeds *m, const struct sw_schema *schema)
 {
@@ -115,7 +115,7 @@ void sw_feeds_fold(uint64_t *digest, const struct sw_engine *e)
         FOLD(digest, m->warnings.at, m->warnings.n);
 }
 
-/* ---- persisted rows ------------------------------------------------------------------------- */
+/* ---- persisted rows ----------------------------------------------------------------------- */
 
 void sw_feeds_persist_all(struct sw_engine *e)
 {
@@ -140,7 +140,7 @@ void sw_feeds_clear(struct sw_engine *e)
     m->pending_red = 0;
 }
 
-/* ---- access for other modules --------------------------------------------------------------- */
+/* ---- access for other modules ------------------------------------------------------------- */
 
 const struct sw_feed_watch *sw_feed_get(const struct sw_engine *e, uint32_t feed)
 {

@@ -48,7 +48,7 @@ bool sw_pending_is_undecided(const struct sw_engine *e, const struct sw_pending_
     return p->identity != 0 && sw_match_find(&e->registry, p->identity) == NULL;
 }
 
-/* ---- tasks about serious pending events ------------------------------------------------------ */
+/* ---- tasks about serious pending events --------------------------------------------------- */
 
 /* Checks whether the stream is read by a rule that puts a household on the highest level by
  * itself. */
@@ -122,7 +122,7 @@ static void ask_the_county(struct sw_engine *e, struct sw_pending_event *p,
              0);
 }
 
-/* ---- adding events --------------------------------------------------------------------------- */
+/* ---- adding events ------------------------------------------------------------------------ */
 
 static struct sw_pending_event *find(struct sw_engine *e, uint64_t key, uint64_t subject)
 {
@@ -220,7 +220,7 @@ enum sw_verdict sw_pending_add(struct sw_engine *e, struct sw_str body,
     return SW_VERDICT_ACCEPTED;
 }
 
-/* ---- applying and dropping events ------------------------------------------------------------ */
+/* ---- applying and dropping events --------------------------------------------------------- */
 
 /* A pending event that has now been added to a household's history. */
 struct late {

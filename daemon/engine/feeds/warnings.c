@@ -64,7 +64,7 @@ size_t sw_engine_find_warning(const struct sw_engine *e, struct sw_str source, s
     return n;
 }
 
-/* ---- the review list ------------------------------------------------------------------------- */
+/* ---- the review list ---------------------------------------------------------------------- */
 
 static void add_to_list(struct sw_engine *e, struct sw_warning *w, enum sw_warning_why why,
                         uint32_t feed, struct sw_str text)

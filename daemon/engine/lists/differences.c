@@ -44,7 +44,7 @@ struct comparison {
 
 const struct sw_column sw_difference_columns[] = {ROW(SW_COLUMN)};
 
-/* ---- reading and comparing the values ---- */
+/* ---- reading and comparing the values ----------------------------------------------------- */
 
 /* Returns whether a record of this day is relevant. A record of the list's event type must lie in
  * the list's period, and any other record must not lie in the future. */
@@ -107,7 +107,7 @@ static bool contradict(const struct comparison *c, struct side theirs, struct si
                          : number_of(theirs.value) != number_of(ours.value);
 }
 
-/* ---- rows ---- */
+/* ---- rows --------------------------------------------------------------------------------- */
 
 /* Returns a value as events spell it. Unlike a label or an enum's index, that spelling is
  * stable. */

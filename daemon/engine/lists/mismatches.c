@@ -38,7 +38,7 @@ struct list {
     size_t named;
 };
 
-/* ---- collecting the entries ---- */
+/* ---- collecting the entries --------------------------------------------------------------- */
 
 static int by_identity(const void *a, const void *b)
 {
@@ -140,7 +140,7 @@ static void gather_shared(struct list *l)
     }
 }
 
-/* ---- finding candidates ---- */
+/* ---- finding candidates ------------------------------------------------------------------- */
 
 /* Returns whether a person with the entry's name is a candidate. The birth date or the area must
  * agree, and neither may contradict the entry. */
@@ -231,7 +231,7 @@ static void find_candidates(struct list *l)
     }
 }
 
-/* ---- cell values ---- */
+/* ---- cell values -------------------------------------------------------------------------- */
 
 static void put_year(struct sw_jw *w, sw_day day)
 {
@@ -338,7 +338,7 @@ static const char *number_of(const struct list *l, const struct entry *t)
     return n == 0 ? "unknown" : n == 1 ? "known" : "shared";
 }
 
-/* ---- formatting for people ---- */
+/* ---- formatting for people ---------------------------------------------------------------- */
 
 static void format_state(const struct sw_json *row, struct sw_buf *out)
 {
@@ -401,7 +401,7 @@ static void format_person(const struct sw_json *row, struct sw_buf *out)
     }
 }
 
-/* ---- the list ---- */
+/* ---- the list ----------------------------------------------------------------------------- */
 
 #define ROW(COLUMN)                                                                                \
     COLUMN("id", sw_cell_text(sw_str(id)), "编号", "ID")                                           \

@@ -111,7 +111,7 @@ void sw_viewer_administrator(const struct sw_engine *e, sw_time now, struct sw_v
     }
 }
 
-/* ---- permissions ---- */
+/* ---- permissions -------------------------------------------------------------------------- */
 
 unsigned int sw_viewer_permissions_in(const struct sw_engine *e, const struct sw_viewer *v,
                                       uint32_t area)
@@ -210,7 +210,7 @@ enum sw_visibility sw_viewer_visibility(const struct sw_engine *e, const struct 
     return SW_SEES_OWNER;
 }
 
-/* ---- names and labels ---- */
+/* ---- names and labels --------------------------------------------------------------------- */
 
 static void put_label(struct sw_jw *w, struct sw_str name, struct sw_str label)
 {

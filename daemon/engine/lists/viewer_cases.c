@@ -4,7 +4,7 @@
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
 
-/* ---- one row ---- */
+/* ---- one row ------------------------------------------------------------------------------ */
 
 struct sw_str sw_viewer_tail(struct sw_str id)
 {
@@ -71,7 +71,7 @@ void sw_viewer_row(struct sw_engine *view, uint32_t index, struct sw_jw *w)
     put_due(view, index, w);
 }
 
-/* ---- filters ---- */
+/* ---- filters ------------------------------------------------------------------------------ */
 
 static bool is_only(const struct sw_engine *e, const struct sw_case *c, struct sw_str only)
 {
@@ -172,7 +172,7 @@ uint32_t sw_viewer_cases(const struct sw_engine *e, const struct sw_viewer *v,
     return n;
 }
 
-/* ---- totals per area ---- */
+/* ---- totals per area ---------------------------------------------------------------------- */
 
 enum { HOUSEHOLDS, OWNERLESS, OPEN, HIGHEST, HIGHEST_HELD, LATE, SUMS };
 static const char *const sum_keys[SUMS] = {"households", "ownerless",    "open",

@@ -132,7 +132,7 @@ void sw_alerts_uncount(struct sw_engine *e, uint32_t index)
     }
 }
 
-/* ---- the usual number of alerts -------------------------------------------------------------- */
+/* ---- the usual number of alerts ----------------------------------------------------------- */
 
 static int by_size(const void *a, const void *b)
 {
@@ -184,7 +184,7 @@ bool sw_alerts_are_local(struct sw_engine *e, uint32_t rule)
     return false;
 }
 
-/* ---- a new day ------------------------------------------------------------------------------- */
+/* ---- a new day ---------------------------------------------------------------------------- */
 
 void sw_alerts_pass_day(struct sw_engine *e)
 {
@@ -206,7 +206,7 @@ void sw_alerts_pass_day(struct sw_engine *e)
     m->alerts_day = e->today;
 }
 
-/* ---- persisted rows -------------------------------------------------------------------------- */
+/* ---- persisted rows ----------------------------------------------------------------------- */
 
 #define ALERTS(name, m, is_) COLUMN(name, struct sw_alerts, m, is_)
 static const struct sw_member alerts_columns[] = {

@@ -64,7 +64,7 @@ void sw_channel_begin(struct sw_engine *e, const struct sw_message_row *m)
                        next_of(e, u) == NULL ? SW_TIME_NEVER : due_by(e, channel_of(e, u)));
 }
 
-/* ---- sending again --------------------------------------------------------------------------- */
+/* ---- sending again ------------------------------------------------------------------------ */
 
 /* Stops following a message and records the reason on its cases. Its delivery status is set only if
  * that raises the rank, so a known failure is not overwritten. */
@@ -180,7 +180,7 @@ void sw_channel_fire(struct sw_engine *e, uint32_t index)
     sw_timer_set(e, sw_channel_wanted(e, index), SW_TIMER_CHANNEL, index);
 }
 
-/* ---- the commands message.retry and message.drop --------------------------------------------- */
+/* ---- the commands message.retry and message.drop ------------------------------------------ */
 
 static void decide(struct sw_engine *e, struct sw_unconfirmed *u, const struct sw_envelope *env)
 {

@@ -27,7 +27,7 @@ enum sw_delivery_status sw_delivery_status_parse(struct sw_str name)
     return status;
 }
 
-/* ---- parsing a report ------------------------------------------------------------------------ */
+/* ---- parsing a report --------------------------------------------------------------------- */
 
 struct report {
     struct sw_str message, ref, state, detail;
@@ -92,7 +92,7 @@ static bool is_new(const struct sw_engine *e, const struct report *r)
                         : adds_to(r, sw_delivery_statuses[ref->status].rank, ref->segments));
 }
 
-/* ---- applying a report ----------------------------------------------------------------------- */
+/* ---- applying a report -------------------------------------------------------------------- */
 
 /* Reacts to a lost message about one case. If the fault lies with the gateway, an unanswered alert
  * to the acting cadre is passed to the next person, since the gateway may keep failing. A single

@@ -13,7 +13,7 @@
  * digit answers the questions. */
 #define BEFORE_QUESTIONS (60 * SW_SECOND)
 
-/* ---- choosing the receivers ------------------------------------------------------------------ */
+/* ---- choosing the receivers --------------------------------------------------------------- */
 
 /* Checks whether the cadre holds any post today, or stands in for a person that does. */
 static bool is_on_duty(const struct sw_engine *e, uint32_t cadre)
@@ -100,7 +100,7 @@ void sw_endings_queue(struct sw_engine *e, const struct sw_notice_request *t)
     }
 }
 
-/* ---- the text -------------------------------------------------------------------------------- */
+/* ---- the text ----------------------------------------------------------------------------- */
 
 static const struct sw_case *case_at(const struct sw_engine *e, const struct sw_notice_bundle *b,
                                      size_t i)
@@ -202,7 +202,7 @@ static void send_bundle(struct sw_engine *e, uint32_t cadre, bool is_digest)
     }
 }
 
-/* ---- when an end notice is sent -------------------------------------------------------------- */
+/* ---- when an end notice is sent ----------------------------------------------------------- */
 
 static bool may_save_visit(struct sw_engine *e, const struct sw_notice *n)
 {

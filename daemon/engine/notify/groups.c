@@ -18,7 +18,7 @@ struct naming {
     bool causes;
 };
 
-/* ---- choosing the notices of one message ----------------------------------------------------- */
+/* ---- choosing the notices of one message -------------------------------------------------- */
 
 /* The notices of one message and the highest level among their cases. In `at`, `when` is the sort
  * key and `who` is the index of the notice. */
@@ -94,7 +94,7 @@ static struct group collect_group(struct sw_engine *e, uint32_t to, const struct
     return g;
 }
 
-/* ---- lists of cases -------------------------------------------------------------------------- */
+/* ---- lists of cases ----------------------------------------------------------------------- */
 
 /* Appends one case as village, masked name, cause and number: "石桥村张*因病102". The village is
  * left out if it is the same as that of the `previous` case, and the cause unless `how` asks for
@@ -211,7 +211,7 @@ static size_t capacity_beside(struct sw_engine *e, enum sw_template text,
     return used < SMS_TWO ? SMS_TWO - used : 0;
 }
 
-/* ---- alerts with the same cause and place ---------------------------------------------------- */
+/* ---- alerts with the same cause and place ------------------------------------------------- */
 
 /* Returns the wording of the deadline for a group. It is taken from the case that is due first
  * among those on the group's level. */
@@ -305,7 +305,7 @@ static struct sw_str many_event(struct sw_engine *e, const struct sw_notice *fir
     return sw_webhook_end(e, &hook);
 }
 
-/* ---- sending ------------------------------------------------------------------------------- */
+/* ---- sending ------------------------------------------------------------------------------ */
 
 /* Sends one message about the first `listed` notices of the group and finishes them. Unless `why`
  * is empty, each case gets it as a step. */
@@ -397,7 +397,7 @@ void sw_send_group(struct sw_engine *e, struct sw_notice *first)
         send_many(e, first, &g);
 }
 
-/* ---- the morning digest ---------------------------------------------------------------------- */
+/* ---- the morning digest ------------------------------------------------------------------- */
 
 static bool is_same_section(const struct sw_engine *e, const struct sw_notice *a,
                             const struct sw_notice *b)

@@ -70,7 +70,7 @@ void sw_notify_walk(struct sw_walk *w, struct sw_notify *m)
     WALK_ROWS(w, m->phones);
 }
 
-/* ---- persisted rows ------------------------------------------------------------------------- */
+/* ---- persisted rows ----------------------------------------------------------------------- */
 
 /* Writes the rows 0 to n - 1 of a table whose rows are identified by their position. */
 static void persist_rows(struct sw_engine *e, const struct sw_table *table, uint32_t n)
@@ -145,7 +145,7 @@ void sw_notify_loaded(struct sw_engine *e)
     sw_storms_loaded(e);
 }
 
-/* ---- access for other modules --------------------------------------------------------------- */
+/* ---- access for other modules ------------------------------------------------------------- */
 
 struct sw_restored sw_engine_restored(const struct sw_engine *e)
 {

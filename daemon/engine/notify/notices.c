@@ -37,7 +37,7 @@ uint8_t sw_notice_level(const struct sw_engine *e, const struct sw_notice *n)
     return n->index == SW_NONE ? 0 : sw_case_at(e, n->index)->level;
 }
 
-/* ---- the lists by receiver and by case ------------------------------------------------------- */
+/* ---- the lists by receiver and by case ---------------------------------------------------- */
 
 struct sw_receiver *sw_receiver_of(struct sw_engine *e, uint32_t to)
 {
@@ -182,7 +182,7 @@ bool sw_notice_has_held_sibling(const struct sw_engine *e, const struct sw_notic
     return i != SW_NONE;
 }
 
-/* ---- changes of state ------------------------------------------------------------------------ */
+/* ---- changes of state --------------------------------------------------------------------- */
 
 void sw_notice_renew(struct sw_engine *e, struct sw_notice *n)
 {
@@ -287,7 +287,7 @@ void sw_notice_finish(struct sw_engine *e, struct sw_notice *n, enum sw_step ste
         sw_notice_make_due(e, n);
 }
 
-/* ---- adding notices -------------------------------------------------------------------------- */
+/* ---- adding notices ----------------------------------------------------------------------- */
 
 static bool looks_after(const struct sw_engine *e, uint32_t cadre, uint32_t subject)
 {
@@ -498,7 +498,7 @@ void sw_notice_queue_text(struct sw_engine *e, uint32_t to, enum sw_notice_kind 
     sw_notice_renew(e, &e->notify->notices.at[i]);
 }
 
-/* ---- loading --------------------------------------------------------------------------------- */
+/* ---- loading ------------------------------------------------------------------------------ */
 
 void sw_notice_loaded(struct sw_engine *e, uint32_t i)
 {
@@ -511,7 +511,7 @@ void sw_notice_loaded(struct sw_engine *e, uint32_t i)
         sw_timer_set(e, n->until, SW_TIMER_NOTICE, i);
 }
 
-/* ---- new rules ------------------------------------------------------------------------------ */
+/* ---- new rules ---------------------------------------------------------------------------- */
 
 /* Rows refer to rules and levels by name, so a row is rewritten only if one of its names has
  * gone. */

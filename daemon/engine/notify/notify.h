@@ -19,7 +19,7 @@
 
 struct sw_notify;
 
-/* ---- notices -------------------------------------------------------------------------------- */
+/* ---- notices ------------------------------------------------------------------------------ */
 
 /* Marks a receiver as the chat group of a team. The other bits are the index of the team. */
 #define TEAM_BIT UINT32_C(0x80000000)
@@ -116,7 +116,7 @@ uint32_t sw_county_cadre(const struct sw_engine *e, uint32_t index);
 void sw_publish_case(struct sw_engine *e, uint32_t index, const struct sw_step_row *step,
                      const struct sw_case_row *row);
 
-/* ---- the people behind a phone, and their answers ------------------------------------------- */
+/* ---- the people behind a phone, and their answers ----------------------------------------- */
 
 /* Returns the cadre with this phone that may answer for the case, or SW_NONE. The cadre must have
  * been asked to act on the case and must still be responsible for it. */
@@ -134,7 +134,7 @@ uint8_t sw_dialogue_stage(struct sw_engine *e, uint32_t cadre);
 /* Stores the stage of the dialogue with the cadre. It is persisted in the cadre's receiver row. */
 void sw_dialogue_set_stage(struct sw_engine *e, uint32_t cadre, uint8_t stage);
 
-/* ---- wording -------------------------------------------------------------------------------- */
+/* ---- wording ------------------------------------------------------------------------------ */
 
 /* Returns the template `wording` with its placeholders replaced by the `n` pairs. */
 struct sw_str sw_fill(struct sw_engine *e, struct sw_str wording, const struct sw_pair *pairs,
@@ -157,7 +157,7 @@ struct sw_str sw_rule_cause(struct sw_engine *e, uint32_t rule);
 /* Returns a phone number with its middle masked, as in "138****8001". */
 struct sw_str sw_masked_phone(struct sw_engine *e, struct sw_str phone);
 
-/* ---- messages ------------------------------------------------------------------------------- */
+/* ---- messages ----------------------------------------------------------------------------- */
 
 /* Links a message to one of its cases. A message about several cases has one entry for each, in
  * adjacent positions. Entries are deleted after 60 days. */
@@ -211,7 +211,7 @@ enum sw_verdict sw_delivery_report_apply(struct sw_engine *e, const struct sw_in
 /* Checks whether a delivery report is well formed but would change nothing. */
 bool sw_delivery_report_is_repeat(const struct sw_engine *e, const struct sw_json *report);
 
-/* ---- phones --------------------------------------------------------------------------------- */
+/* ---- phones ------------------------------------------------------------------------------- */
 
 enum { FAILURE_DETAIL_MAX = 47 };
 
@@ -244,7 +244,7 @@ void sw_phone_answered(struct sw_engine *e, uint32_t phone);
 /* Deletes the records of numbers that no cadre has any more. Call it after a cadre has changed. */
 void sw_phones_prune(struct sw_engine *e);
 
-/* ---- households without an owner ------------------------------------------------------------ */
+/* ---- households without an owner ---------------------------------------------------------- */
 
 /* Checks whether the subject has an open case without an owner. */
 bool sw_is_ownerless(const struct sw_engine *e, uint32_t subject);
@@ -258,7 +258,7 @@ void sw_owners_pass_day(struct sw_engine *e);
 /* Returns the number of unowned households at the last count. */
 uint32_t sw_n_ownerless(const struct sw_engine *e);
 
-/* ---- storms and silences -------------------------------------------------------------------- */
+/* ---- storms and silences ------------------------------------------------------------------ */
 
 enum sw_storm_state { STORM_HELD, STORM_RELEASED, STORM_DISCARDED, STORM_OVER, STORM_STATES };
 
@@ -332,7 +332,7 @@ uint32_t sw_silence_population(const struct sw_engine *e, uint32_t rule);
  * level, or else the rule's `hard` level, or else the lowest; the top level is lowered by one. */
 uint8_t sw_silence_level(const struct sw_engine *e, const struct sw_silence *s, uint32_t rule);
 
-/* ---- commands ------------------------------------------------------------------------------- */
+/* ---- commands ----------------------------------------------------------------------------- */
 
 /* The event types of the commands about storms and silences. */
 #define SW_STORM_RELEASE "storm.release"
@@ -362,7 +362,7 @@ enum sw_verdict sw_message_apply(struct sw_engine *e, const struct sw_envelope *
 /* Applies "gateway.pause" or "gateway.resume". Refuses a command that would change nothing. */
 enum sw_verdict sw_pause_apply(struct sw_engine *e, const struct sw_envelope *env);
 
-/* ---- days and timers ------------------------------------------------------------------------ */
+/* ---- days and timers ---------------------------------------------------------------------- */
 
 /* Starts a new day of alert counts, and deletes the counts that are no longer needed. */
 void sw_alerts_pass_day(struct sw_engine *e);
@@ -405,7 +405,7 @@ sw_time sw_drill_wanted(const struct sw_engine *e, uint32_t index);
 /* Sends the test messages of the monthly drill, or postpones them during an outage. */
 void sw_drill_fire(struct sw_engine *e, uint32_t index);
 
-/* ---- the module's state, for the engine root (module.c) ------------------------------------- */
+/* ---- the module's state, for the engine root (module.c) ----------------------------------- */
 
 /* The persisted tables of the module. */
 extern const struct sw_table sw_notice_table, sw_sent_table, sw_unconfirmed_table, sw_ref_table,

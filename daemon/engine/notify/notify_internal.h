@@ -134,7 +134,7 @@ static inline bool sw_is_prompt(uint8_t notice)
     return notice == NOTICE_REMIND || notice == NOTICE_ESCALATE;
 }
 
-/* ---- notices.c ------------------------------------------------------------------------------ */
+/* ---- notices.c ---------------------------------------------------------------------------- */
 
 /* Works like sw_notice_find(), but the notice may be changed after sw_notice_mark_dirty(). */
 struct sw_notice *sw_notice_of(const struct sw_engine *e, uint32_t to, uint32_t index);
@@ -193,7 +193,7 @@ struct sw_notice_bundle sw_notices_collect(struct sw_engine *e, uint32_t to,
 struct sw_notice *sw_bundled_notice(const struct sw_engine *e, const struct sw_notice_bundle *b,
                                     size_t i);
 
-/* ---- recipients.c --------------------------------------------------------------------------- */
+/* ---- recipients.c ------------------------------------------------------------------------- */
 
 /* Sends a notice of this kind to the next person or chat group on the case's route, in place of a
  * cadre that messages do not reach. The case gets a step that says so. */
@@ -202,7 +202,7 @@ void sw_pass_on(struct sw_engine *e, uint32_t index, enum sw_notice_kind kind, u
  * asked to act on the case. */
 void sw_pass_alert_on(struct sw_engine *e, uint32_t index, uint32_t cadre);
 
-/* ---- schedule.c ----------------------------------------------------------------------------- */
+/* ---- schedule.c --------------------------------------------------------------------------- */
 
 /* Puts a notice into the send queue without changing its state. The queue is ordered by level and
  * then by deadline; notices that a storm holds come before all others. */
@@ -212,7 +212,7 @@ void sw_notice_make_due(struct sw_engine *e, struct sw_notice *n);
 /* Checks whether a notice is in the send queue, or is new and may be put there now. */
 bool sw_notice_is_ready(const struct sw_engine *e, const struct sw_notice *n);
 
-/* ---- obsolete.c ----------------------------------------------------------------------------- */
+/* ---- obsolete.c --------------------------------------------------------------------------- */
 
 /* Checks whether the notice's case is past its deadline, or past the last day of a wait. */
 bool sw_notice_is_overdue(const struct sw_engine *e, const struct sw_notice *n);
@@ -220,7 +220,7 @@ bool sw_notice_is_overdue(const struct sw_engine *e, const struct sw_notice *n);
  * true if the notice was dropped. */
 bool sw_notice_drop_if_obsolete(struct sw_engine *e, struct sw_notice *n);
 
-/* ---- endings.c ------------------------------------------------------------------------------ */
+/* ---- endings.c ---------------------------------------------------------------------------- */
 
 /* Queues an end notice for every receiver that was alerted about the case, except `t->to`. */
 void sw_endings_queue(struct sw_engine *e, const struct sw_notice_request *t);
@@ -229,7 +229,7 @@ void sw_ending_queue(struct sw_engine *e, struct sw_notice *n);
 /* Sends an end notice together with the receiver's other end notices, or delays it. */
 void sw_ending_schedule(struct sw_engine *e, struct sw_notice *n);
 
-/* ---- budget.c ------------------------------------------------------------------------------- */
+/* ---- budget.c ----------------------------------------------------------------------------- */
 
 /* Returns the end of the quiet hours that apply to the notice now, or 0 if none apply. */
 sw_time sw_quiet_until(const struct sw_engine *e, const struct sw_notice *n);
@@ -252,7 +252,7 @@ bool sw_budget_has_questions(struct sw_engine *e, uint32_t cadre, bool is_old);
 /* Counts one message against the cadre's budgets. A digest counts only against the daily one. */
 void sw_budget_spend(struct sw_engine *e, uint32_t cadre, bool digest);
 
-/* ---- questions.c, overdue.c, confirmations.c ------------------------------------------------ */
+/* ---- questions.c, overdue.c, confirmations.c ---------------------------------------------- */
 
 /* Delays a question until the next morning. The case's clock is paused until it is sent. */
 void sw_question_wait(struct sw_engine *e, struct sw_notice *n);
@@ -266,7 +266,7 @@ void sw_overdue_send(struct sw_engine *e, uint32_t cadre);
 /* Sends the cadre one confirmation of the answers that have not been confirmed yet. */
 void sw_confirmation_send(struct sw_engine *e, uint32_t cadre);
 
-/* ---- groups.c ------------------------------------------------------------------------------- */
+/* ---- groups.c ----------------------------------------------------------------------------- */
 
 /* Sends a notice in one message with the similar notices of the same receiver. */
 void sw_send_group(struct sw_engine *e, struct sw_notice *first);
@@ -276,7 +276,7 @@ void sw_send_digest(struct sw_engine *e, uint32_t cadre);
 /* Returns a full list of `n` cases in one village, such as "张*因病142、李*因学145". */
 struct sw_str sw_list_households(struct sw_engine *e, const uint32_t *index, size_t n);
 
-/* ---- texts.c -------------------------------------------------------------------------------- */
+/* ---- texts.c ------------------------------------------------------------------------------ */
 
 /* How long a message may stay in the outbox, unless it answers a reply or belongs to a drill. */
 #define ALERT_LIFETIME (3 * 86400 * SW_SECOND)
@@ -304,7 +304,7 @@ struct sw_str sw_team_text(struct sw_engine *e, const struct sw_notice *n, size_
 /* Returns a deadline in words, such as "3月9日前" ("by 9 March"), or "尽快" ("soon") for 0. */
 struct sw_str sw_until_words(struct sw_engine *e, sw_time due);
 
-/* ---- alert_counts.c ------------------------------------------------------------------------- */
+/* ---- alert_counts.c ----------------------------------------------------------------------- */
 
 /* In this section and the next, `rule` is the index of a rule, OF_CORRECTIONS, OF_TASKS plus the
  * index of a rule, or SW_NONE for all alerts of the county. */
@@ -325,7 +325,7 @@ void sw_alerts_count(struct sw_engine *e, const struct sw_notice_request *t);
 /* Removes a case from today's counts, if its alert is withdrawn before it has been sent. */
 void sw_alerts_uncount(struct sw_engine *e, uint32_t index);
 
-/* ---- storm.c -------------------------------------------------------------------------------- */
+/* ---- storm.c ------------------------------------------------------------------------------ */
 
 /* Holds the new notices that exceed the daily bounds, and notifies the county of new storms. */
 void sw_storm_guard(struct sw_engine *e);
@@ -361,13 +361,13 @@ bool sw_rules_share(const struct sw_ruleset *rs, uint32_t a, uint32_t b);
  * the rule reads. */
 bool sw_is_disaster(const struct sw_engine *e, uint32_t place, uint32_t rule);
 
-/* ---- visit_budget.c ------------------------------------------------------------------------- */
+/* ---- visit_budget.c ----------------------------------------------------------------------- */
 
 /* Takes one visit from the budget of the subject's township. Returns false, and changes nothing, if
  * the budget of this day or week is used up. */
 bool sw_visit_budget_take(struct sw_engine *e, uint32_t subject);
 
-/* ---- tasks.c -------------------------------------------------------------------------------- */
+/* ---- tasks.c ------------------------------------------------------------------------------ */
 
 /* Shows the tasks that a new day or new rules have raised, or holds them as a storm if a rule has
  * raised too many. Does nothing until every subject that is due today has been evaluated. */
@@ -385,12 +385,12 @@ uint32_t sw_tasks_rule(const struct sw_engine *e, const struct sw_storm *s);
 /* Returns "task/RULE", the name under which a rule's tasks are counted. */
 struct sw_str sw_tasks_name(struct sw_engine *e, uint32_t rule);
 
-/* ---- silences.c ----------------------------------------------------------------------------- */
+/* ---- silences.c --------------------------------------------------------------------------- */
 
 /* Returns the index of the first silence that applies to a notice about a case, or SW_NONE. */
 uint32_t sw_silence_of(const struct sw_engine *e, const struct sw_notice *n);
 
-/* ---- sent.c --------------------------------------------------------------------------------- */
+/* ---- sent.c ------------------------------------------------------------------------------- */
 
 /* Adds an entry for a new message and, unless `index` is SW_NONE, a step to that case. */
 void sw_record_message(struct sw_engine *e, uint32_t index, const struct sw_message_row *m);
@@ -408,7 +408,7 @@ int64_t sw_sent_id(struct sw_str id);
 /* Returns the "seq" in the ids of the messages that the current input creates. */
 int64_t sw_message_number(const struct sw_engine *e);
 
-/* ---- gateway_refs.c ------------------------------------------------------------------------- */
+/* ---- gateway_refs.c ----------------------------------------------------------------------- */
 
 /* Returns the entry for a gateway's message id, or NULL if the id is unknown. */
 struct sw_ref *sw_ref_find(const struct sw_engine *e, struct sw_str name);
@@ -418,7 +418,7 @@ struct sw_ref *sw_ref_of(struct sw_engine *e, struct sw_str name);
 /* Deletes the gateway ids that have expired. */
 void sw_refs_pass_day(struct sw_engine *e);
 
-/* ---- unconfirmed.c -------------------------------------------------------------------------- */
+/* ---- unconfirmed.c ------------------------------------------------------------------------ */
 
 /* Adds an entry for a new message. The pointer is valid until the next message is created. */
 struct sw_unconfirmed *sw_unconfirmed_add(struct sw_engine *e, const struct sw_message_row *m);
@@ -437,7 +437,7 @@ bool sw_unconfirmed_is_stale(const struct sw_engine *e, const struct sw_unconfir
  * and messages for which no delivery report can be expected any more. */
 void sw_unconfirmed_pass_day(struct sw_engine *e, sw_day oldest);
 
-/* ---- channels.c ----------------------------------------------------------------------------- */
+/* ---- channels.c --------------------------------------------------------------------------- */
 
 /* The kind of the test messages of the monthly drill. */
 #define SW_DRILL "drill"
@@ -448,7 +448,7 @@ void sw_channel_begin(struct sw_engine *e, const struct sw_message_row *m);
  * channel will be tried, so that its receiver may still be reached. */
 bool sw_channel_on_status(struct sw_engine *e, int64_t id, enum sw_delivery_status status);
 
-/* ---- phones.c, owners.c --------------------------------------------------------------------- */
+/* ---- phones.c, owners.c ------------------------------------------------------------------- */
 
 /* Counts a new delivery status for a cadre's phone; `detail` is the carrier's explanation. If the
  * number turns bad, the unanswered alerts of its owner are passed on. */
@@ -463,7 +463,7 @@ void sw_phones_plan(struct sw_engine *e);
 /* Counts the unowned households, and notifies the county if the number has changed and is not 0. */
 void sw_owners_count(struct sw_engine *e);
 
-/* ---- rows.c --------------------------------------------------------------------------------- */
+/* ---- rows.c ------------------------------------------------------------------------------- */
 
 /* Writes the row of the sw_sent entry at position `i`, or deletes the row if `deleted` is set. */
 void sw_persist_sent(struct sw_engine *e, uint32_t i, bool deleted);

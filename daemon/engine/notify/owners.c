@@ -36,7 +36,7 @@ bool sw_owner_is_missing(struct sw_engine *e, uint32_t household)
     return sw_eval_truth(e->rules->routing.needs_owner, &f, NULL) == SW_TRUE;
 }
 
-/* ---- the daily count ------------------------------------------------------------------------- */
+/* ---- the daily count ---------------------------------------------------------------------- */
 
 static struct sw_str event_text(struct sw_engine *e, uint32_t households, uint32_t cases)
 {

@@ -16,7 +16,7 @@
 
 enum { MONDAY = 1, NAMES_MAX = 3 };
 
-/* ---- the record of a number ------------------------------------------------------------------ */
+/* ---- the record of a number --------------------------------------------------------------- */
 
 static uint32_t position_of(const struct sw_engine *e, uint32_t phone)
 {
@@ -69,7 +69,7 @@ bool sw_phone_is_bad(const struct sw_engine *e, uint32_t cadre)
     return sw_number_is_bad(e, sw_phone_find(e, e->registry.cadre[cadre].phone));
 }
 
-/* ---- deliveries, failures and replies -------------------------------------------------------- */
+/* ---- deliveries, failures and replies ----------------------------------------------------- */
 
 void sw_phones_plan(struct sw_engine *e)
 {
@@ -172,7 +172,7 @@ void sw_phones_prune(struct sw_engine *e)
     e->notify->phones.n = n;
 }
 
-/* ---- the county's weekly report -------------------------------------------------------------- */
+/* ---- the county's weekly report ----------------------------------------------------------- */
 
 /* Returns the names of the first few cadres with a bad number, such as
  * "王干部、李干部、赵干部等". */

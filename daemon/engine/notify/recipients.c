@@ -4,7 +4,7 @@
  * supplies the wording. */
 #include "engine/notify/notify_internal.h"
 
-/* ---- handling one request -------------------------------------------------------------------- */
+/* ---- handling one request ----------------------------------------------------------------- */
 
 enum { RECEIVERS_MAX = 48 };
 

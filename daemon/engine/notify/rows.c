@@ -66,7 +66,7 @@ const struct sw_table sw_notice_table = {
     TABLE("notice", TABLE_NOTICE, notice_columns, 1, sizeof(struct sw_notice)), persist_notice,
     load_notice};
 
-/* ---- messages ------------------------------------------------------------------------------ */
+/* ---- messages ----------------------------------------------------------------------------- */
 
 #define SENT(name, m, is_) COLUMN(name, struct sw_sent, m, is_)
 static const struct sw_member sent_columns[] = {
@@ -98,7 +98,7 @@ static bool load_sent(struct sw_engine *e, void *object, uint64_t which)
 const struct sw_table sw_sent_table = {
     TABLE("sent", TABLE_SENT, sent_columns, 2, sizeof(struct sw_sent)), persist_sent, load_sent};
 
-/* ---- receivers and phones -------------------------------------------------------------------- */
+/* ---- receivers and phones ----------------------------------------------------------------- */
 
 #define RECEIVER(name, m, is_) COLUMN(name, struct sw_receiver, m, is_)
 static const struct sw_member receiver_columns[] = {
@@ -166,7 +166,7 @@ const struct sw_table sw_phone_table = {
     TABLE("phone", TABLE_PHONE, phone_columns, 1, sizeof(struct sw_phone)), persist_phone,
     load_phone};
 
-/* ---- storms and silences ------------------------------------------------------------------- */
+/* ---- storms and silences ------------------------------------------------------------------ */
 
 const char *const sw_storm_states[] = {"held", "released", "discarded", "over", NULL};
 

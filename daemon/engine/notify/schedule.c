@@ -23,7 +23,7 @@ bool sw_notice_is_ready(const struct sw_engine *e, const struct sw_notice *n)
            (n->waits == WAIT_NOTHING && !(n->by_time && sw_engine_due(e) <= e->today));
 }
 
-/* ---- scheduling one notice ------------------------------------------------------------------- */
+/* ---- scheduling one notice ---------------------------------------------------------------- */
 
 /* Returns when the receiver was last sent an alert with the same cause and place that has not been
  * withdrawn, or 0 if there was none. */
@@ -160,7 +160,7 @@ static bool drop_if_covered_by_area(struct sw_engine *e, struct sw_notice *n)
     return true;
 }
 
-/* ---- the send queue -------------------------------------------------------------------------- */
+/* ---- the send queue ----------------------------------------------------------------------- */
 
 /* Returns the notice's key in the send queue: the highest level first, then the earliest deadline.
  * Notices that a storm holds get a negative key and come before all others, so that a storm's
@@ -267,7 +267,7 @@ bool sw_notices_flush(struct sw_engine *e)
     return m->queue.n == 0;
 }
 
-/* ---- timers ---------------------------------------------------------------------------------- */
+/* ---- timers ------------------------------------------------------------------------------- */
 
 sw_time sw_notice_wanted(const struct sw_engine *e, uint32_t i)
 {

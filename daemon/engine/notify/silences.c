@@ -10,7 +10,7 @@
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 
-/* ---- matching -------------------------------------------------------------------------------- */
+/* ---- matching ----------------------------------------------------------------------------- */
 
 static bool concerns(const struct sw_engine *e, const struct sw_silence *s, uint32_t subject)
 {
@@ -36,7 +36,7 @@ uint32_t sw_silence_of(const struct sw_engine *e, const struct sw_notice *n)
     return SW_NONE;
 }
 
-/* ---- the breadth of a silence ---------------------------------------------------------------- */
+/* ---- the breadth of a silence ------------------------------------------------------------- */
 
 bool sw_silence_matches(const struct sw_engine *e, const struct sw_silence *s, uint32_t rule,
                         uint32_t household)
@@ -99,7 +99,7 @@ uint8_t sw_silence_level(const struct sw_engine *e, const struct sw_silence *s, 
     return sw_level_is_urgent(e, level) && level > 1 ? (uint8_t)(level - 1) : level;
 }
 
-/* ---- the commands silence.add and silence.end ------------------------------------------------ */
+/* ---- the commands silence.add and silence.end --------------------------------------------- */
 
 static enum sw_verdict add(struct sw_engine *e, const struct sw_envelope *env)
 {

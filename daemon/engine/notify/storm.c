@@ -28,7 +28,7 @@ static uint32_t bound_of(const struct sw_engine *e, uint32_t rule, uint32_t usua
     return (uint32_t)(bound > least ? bound : least);
 }
 
-/* ---- local disasters ------------------------------------------------------------------------- */
+/* ---- local disasters ---------------------------------------------------------------------- */
 
 bool sw_rules_share(const struct sw_ruleset *rs, uint32_t a, uint32_t b)
 {
@@ -244,7 +244,7 @@ void sw_storm_guard(struct sw_engine *e)
     sw_storms_notify(e, storms);
 }
 
-/* ---- releasing and discarding ---------------------------------------------------------------- */
+/* ---- releasing and discarding ------------------------------------------------------------- */
 
 /* Marks the causes that arose since the case's last alert as discarded, so that they raise no alert
  * while they last. If the subject has no cause left, its level is cleared at once. */

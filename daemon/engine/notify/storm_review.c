@@ -51,7 +51,7 @@ sw_time sw_storm_review_wanted(const struct sw_engine *e, uint32_t index)
     return e->notify->review_at;
 }
 
-/* ---- releasing red cases --------------------------------------------------------------------- */
+/* ---- releasing red cases ------------------------------------------------------------------ */
 
 struct candidate {
     sw_time due; /* the case's deadline if it were released now */

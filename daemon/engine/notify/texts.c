@@ -34,7 +34,7 @@ struct sw_str sw_fill(struct sw_engine *e, struct sw_str wording, const struct s
     return sw_buf_move(&out, &e->arena);
 }
 
-/* ---- wording --------------------------------------------------------------------------------- */
+/* ---- wording ------------------------------------------------------------------------------ */
 
 static struct sw_str tail_of(struct sw_engine *e, uint32_t subject)
 {

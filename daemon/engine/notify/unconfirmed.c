@@ -76,7 +76,7 @@ bool sw_unconfirmed_is_stale(const struct sw_engine *e, const struct sw_unconfir
     return true;
 }
 
-/* ---- the timer ------------------------------------------------------------------------------- */
+/* ---- the timer ---------------------------------------------------------------------------- */
 
 sw_time sw_channel_wanted(const struct sw_engine *e, uint32_t index)
 {
@@ -165,7 +165,7 @@ bool sw_is_dead_letter(const struct sw_engine *e, const struct sw_unconfirmed *u
     return u->course == COURSE_DEAD && !sw_unconfirmed_is_stale(e, u);
 }
 
-/* ---- persisted rows -------------------------------------------------------------------------- */
+/* ---- persisted rows ----------------------------------------------------------------------- */
 
 struct row {
     struct sw_unconfirmed u;

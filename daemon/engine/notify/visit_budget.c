@@ -51,7 +51,7 @@ bool sw_visit_budget_take(struct sw_engine *e, uint32_t subject)
     return true;
 }
 
-/* ---- persisted rows -------------------------------------------------------------------------- */
+/* ---- persisted rows ----------------------------------------------------------------------- */
 
 static const struct sw_member columns[] = {
     WHICH("township", IS_AREA),

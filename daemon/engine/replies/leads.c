@@ -170,7 +170,7 @@ bool sw_lead_confirm(struct sw_engine *e, uint32_t cadre, struct sw_str text, en
     return true;
 }
 
-/* ---- a clerk assigns a listed reply to a household ------------------------------------------- */
+/* ---- a clerk assigns a listed reply to a household ---------------------------------------- */
 
 /* Checks that the schema has the event type of a self-report, and this kind of it. */
 static enum sw_refusal check_kind(struct sw_engine *e, const struct sw_stream *st,

@@ -34,7 +34,7 @@ struct word {
     enum sw_word_class is;
 };
 
-/* ---- matching ------------------------------------------------------------------------------- */
+/* ---- matching ----------------------------------------------------------------------------- */
 
 static struct sw_str rest_at(const struct scan *c, size_t at)
 {
@@ -104,7 +104,7 @@ static struct word word_at(const struct scan *c, size_t at)
     return best;
 }
 
-/* ---- the sender's own cases ----------------------------------------------------------------- */
+/* ---- the sender's own cases --------------------------------------------------------------- */
 
 static uint32_t subject_of(const struct scan *c, uint32_t i)
 {
@@ -222,7 +222,7 @@ static size_t place_at(const struct scan *c, size_t at)
     return best;
 }
 
-/* ---- household numbers ---------------------------------------------------------------------- */
+/* ---- household numbers -------------------------------------------------------------------- */
 
 static size_t code_length(const struct scan *c, size_t at)
 {
@@ -323,7 +323,7 @@ static size_t take_code(struct scan *c, size_t at)
     return digits > 0 ? digits : letters;
 }
 
-/* ---- accounting for the text ---------------------------------------------------------------- */
+/* ---- accounting for the text -------------------------------------------------------------- */
 
 static bool is_unknown(const struct scan *c, size_t at)
 {
@@ -478,7 +478,7 @@ static bool is_accounted_for(struct scan *c)
     return true;
 }
 
-/* ---- registered households ------------------------------------------------------------------ */
+/* ---- registered households ---------------------------------------------------------------- */
 
 /* Marks an area in `works`. For a group within a village, marks the village. */
 static void mark_area(const struct sw_engine *e, uint32_t area, bool *works)

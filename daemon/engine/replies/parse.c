@@ -14,7 +14,7 @@
  * 2), is a conflict. */
 enum { REASON_MIN = 4, BETWEEN_MAX = 2 };
 
-/* ---- one answer ------------------------------------------------------------------------------ */
+/* ---- one answer --------------------------------------------------------------------------- */
 
 /* A summary of the tokens that make up one answer. */
 struct weighed {
@@ -199,7 +199,7 @@ static void decide_words(const struct weighed *w, struct sw_reply_answer *answer
     }
 }
 
-/* ---- the whole reply ------------------------------------------------------------------------- */
+/* ---- the whole reply ---------------------------------------------------------------------- */
 
 bool sw_no_own_cases(const void *ctx, int64_t number)
 {

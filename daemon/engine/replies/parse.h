@@ -43,7 +43,7 @@ bool sw_has_content(struct sw_str words);
  * itself if there is none or there are several. */
 struct sw_str sw_measure_named(const struct sw_workflow *workflow, struct sw_str words);
 
-/* ---- tokens.c -------------------------------------------------------------------------------- */
+/* ---- tokens.c ----------------------------------------------------------------------------- */
 
 enum sw_reply_token_kind { SEPARATOR, OTHER, CASES, DIGIT, WORD };
 
@@ -78,7 +78,7 @@ bool sw_is_one_of(struct sw_str character, const char *characters);
 /* Checks whether the text contains any of the blank-separated `words`. */
 bool sw_has_word(struct sw_str text, const char *words);
 
-/* ---- normalise.c ----------------------------------------------------------------------------- */
+/* ---- normalise.c -------------------------------------------------------------------------- */
 
 /* Returns the text with full-width characters as ASCII, letters in lower case, every kind of digit
  * as an ASCII digit, and without invisible characters. The result is allocated in `arena`. */

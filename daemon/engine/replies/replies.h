@@ -56,7 +56,7 @@ uint32_t sw_n_unhandled(const struct sw_engine *e);
  * changes. */
 const struct sw_unhandled_reply *sw_unhandled_get(const struct sw_engine *e, uint32_t i);
 
-/* ---- the module's state, for the engine root (module.c) ------------------------------------- */
+/* ---- the module's state, for the engine root (module.c) ----------------------------------- */
 
 /* The persisted table of unhandled replies. */
 extern const struct sw_table sw_unhandled_reply_table;

@@ -18,7 +18,7 @@ struct sw_replies {
     uint32_t n_recent;                   /* the number of keys ever put into the ring */
 };
 
-/* ---- unhandled.c ---------------------------------------------------------------------------- */
+/* ---- unhandled.c -------------------------------------------------------------------------- */
 
 /* Checks whether an unhandled reply is a cadre's report about another family. */
 static inline bool sw_unhandled_is_report(const struct sw_unhandled_reply *u)
@@ -47,7 +47,7 @@ uint32_t sw_unhandled_of_command(struct sw_engine *e, const struct sw_envelope *
 /* Removes the phone's unclear and refused replies after a clear answer. Reports stay listed. */
 void sw_unhandled_resolve(struct sw_engine *e, struct sw_str phone);
 
-/* ---- resolve_case.c ------------------------------------------------------------------------- */
+/* ---- resolve_case.c ----------------------------------------------------------------------- */
 
 /* The most cases that one answer can refer to. Every `index` array below must have this size. */
 enum { ANSWER_CASES_MAX = 64 };
@@ -82,7 +82,7 @@ uint32_t sw_resolve_numbered(const struct sw_engine *e, const struct sw_reply_an
 uint32_t sw_guess_case(const struct sw_engine *e, const struct sw_reply_answer *answer,
                        const struct sw_answerable *found);
 
-/* ---- family_names.c ------------------------------------------------------------------------- */
+/* ---- family_names.c ----------------------------------------------------------------------- */
 
 /* The `n` cases that a sender was notified of. The first `waiting` of them wait for an answer. */
 struct sw_families {
@@ -96,7 +96,7 @@ struct sw_families {
 struct sw_str sw_number_families(struct sw_engine *e, struct sw_str text,
                                  const struct sw_families *known, bool *unsure);
 
-/* ---- votes.c -------------------------------------------------------------------------------- */
+/* ---- votes.c ------------------------------------------------------------------------------ */
 
 /* Checks whether the phone was asked a question about the case and has not answered it. */
 bool sw_owes_vote(const struct sw_engine *e, uint32_t index, uint32_t phone);
@@ -121,14 +121,14 @@ bool sw_picks_families(const struct sw_reply_answer *answer, size_t n);
 size_t sw_complete_votes(struct sw_engine *e, uint32_t phone, struct sw_str text, bool rest_copes,
                          struct sw_reply_answer *answer, size_t n);
 
-/* ---- name_list.c ---------------------------------------------------------------------------- */
+/* ---- name_list.c -------------------------------------------------------------------------- */
 
 /* Handles a reply that answers an open question to a village with a list of households. Each gets a
  * family.named event, and the sender is asked about unknown or ambiguous names. Returns false if
  * the reply is not such a list. */
 bool sw_reply_names(struct sw_engine *e, uint32_t phone, struct sw_str text);
 
-/* ---- vocabulary.c --------------------------------------------------------------------------- */
+/* ---- vocabulary.c ------------------------------------------------------------------------- */
 
 /* The classes of known words. Where two words of the same length match, the later class wins. */
 enum sw_word_class {
@@ -146,7 +146,7 @@ extern const char *const *const sw_vocabulary[WORD_CLASSES];
 /* Characters that suggest a person or another household when they are not part of a known word. */
 extern const char sw_name_characters[];
 
-/* ---- mentions.c ----------------------------------------------------------------------------- */
+/* ---- mentions.c --------------------------------------------------------------------------- */
 
 /* The families that a reply mentions. */
 struct sw_mentions {
@@ -164,7 +164,7 @@ struct sw_mentions {
  * for only where the sender works. Costs one pass over the households. */
 struct sw_mentions sw_mentions_find(struct sw_engine *e, uint32_t phone, struct sw_str text);
 
-/* ---- leads.c -------------------------------------------------------------------------------- */
+/* ---- leads.c ------------------------------------------------------------------------------ */
 
 /* Whether the sender's previous reply was set aside because it may be about another family. */
 enum sw_aside {

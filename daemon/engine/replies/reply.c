@@ -35,7 +35,7 @@ struct dialogue {
     struct sw_str text; /* the reply as it arrived, not normalised */
 };
 
-/* ---- responding to the sender ---------------------------------------------------------------- */
+/* ---- responding to the sender ------------------------------------------------------------- */
 
 static void respond(const struct dialogue *t, uint32_t index, struct sw_str text)
 {

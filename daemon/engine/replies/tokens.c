@@ -312,7 +312,7 @@ static size_t add_cases(struct sw_reply_text *r, size_t at, size_t n)
     return p.end;
 }
 
-/* ---- the tokenizer --------------------------------------------------------------------------- */
+/* ---- the tokenizer ------------------------------------------------------------------------ */
 
 /* Adds an answer digit that is written as a Chinese numeral, as in "一" or "回二". Returns false
  * unless the numeral stands alone or ends the text after a polite word. */

@@ -160,7 +160,7 @@ struct sw_reply_counts sw_engine_replies(const struct sw_engine *e)
     return (struct sw_reply_counts){e->replies->unhandled.n, e->replies->dropped};
 }
 
-/* ---- persisted rows -------------------------------------------------------------------------- */
+/* ---- persisted rows ----------------------------------------------------------------------- */
 
 #define REPLY(name, m, is_) COLUMN(name, struct sw_unhandled_reply, m, is_)
 static const struct sw_member columns[] = {

@@ -145,7 +145,7 @@ size_t sw_complete_votes(struct sw_engine *e, uint32_t phone, struct sw_str text
     return all;
 }
 
-/* ---- words that only answer a question ------------------------------------------------------- */
+/* ---- words that only answer a question ---------------------------------------------------- */
 
 /* Removes trailing separators, and then the longest of the blank-separated `words`, from the end of
  * *text. Returns false if no word matched. */

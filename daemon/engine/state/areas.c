@@ -11,7 +11,7 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-/* ---- the index of households by stream ------------------------------------------------------ */
+/* ---- the index of households by stream ---------------------------------------------------- */
 
 static void note(struct sw_seen *s, uint32_t household)
 {
@@ -86,7 +86,7 @@ void sw_seen_borrow(struct sw_engine *view, const struct sw_engine *e)
  * households. */
 enum { SEEN_FEW = 500 };
 
-/* ---- streams -------------------------------------------------------------------------------- */
+/* ---- streams ------------------------------------------------------------------------------ */
 
 struct row {
     sw_day day;
@@ -215,7 +215,7 @@ const struct sw_host *sw_area_host(void)
     return &host;
 }
 
-/* ---- the households a rule lists ------------------------------------------------------------ */
+/* ---- the households a rule lists ---------------------------------------------------------- */
 
 bool sw_area_chooses(struct sw_engine *e, uint32_t rule, uint32_t household, sw_day *until)
 {
@@ -279,7 +279,7 @@ uint32_t sw_area_listed(struct sw_engine *e, uint32_t area)
     return has_list ? most : sw_area_households(&e->registry, area);
 }
 
-/* ---- codes ---------------------------------------------------------------------------------- */
+/* ---- codes -------------------------------------------------------------------------------- */
 
 static void put_code(void *ctx, struct sw_str code)
 {

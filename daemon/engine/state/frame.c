@@ -462,7 +462,7 @@ const struct sw_rule_set *sw_frame_candidates(const struct sw_engine *e)
     return &e->frames->candidates;
 }
 
-/* ---- storage -------------------------------------------------------------------------------- */
+/* ---- storage ------------------------------------------------------------------------------ */
 
 struct sw_frames *sw_frames_new(const struct sw_ruleset *rules)
 {

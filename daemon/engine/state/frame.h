@@ -4,7 +4,7 @@
 
 #include "engine/state/subjects.h"
 
-/* ---- frame.c -------------------------------------------------------------------------------- */
+/* ---- frame.c ------------------------------------------------------------------------------ */
 
 /* Prepares *f for evaluating rules about the subject as of today. An engine has storage for one
  * frame only, so this call invalidates the previous frame. The frame also uses the engine's
@@ -28,7 +28,7 @@ enum sw_subject_kind sw_subject_kind(const struct sw_engine *e, uint32_t subject
  * household has no area. */
 uint32_t sw_place_of(const struct sw_engine *e, uint32_t subject);
 
-/* ---- areas.c -------------------------------------------------------------------------------- */
+/* ---- areas.c ------------------------------------------------------------------------------ */
 
 /* Builds the index of which households have events in the streams that area rules read. Scans every
  * history. Call it after loading a snapshot and after a change of rules. */

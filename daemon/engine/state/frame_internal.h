@@ -41,7 +41,7 @@ struct sw_frames {
     size_t n_seen;                              /* 0 if `seen` is borrowed from another engine */
 };
 
-/* ---- prune.c -------------------------------------------------------------------------------- */
+/* ---- prune.c ------------------------------------------------------------------------------ */
 
 /* Finds the rules that, with these parameter values, are false for every household that has none of
  * the events they read. Stores them in the cache. Invalidates the current frame. */

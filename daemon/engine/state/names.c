@@ -39,7 +39,7 @@ struct sw_str sw_masked_name(struct sw_engine *e, uint32_t subject)
                        : sw_arena_printf(&e->arena, "%.*s*", SW_STR_ARG(sw_utf8_prefix(name, 1)));
 }
 
-/* ---- from names to ids ---------------------------------------------------------------------- */
+/* ---- from names to ids -------------------------------------------------------------------- */
 
 static bool drop_end(struct sw_str *s, struct sw_str end)
 {

@@ -17,7 +17,7 @@ struct sw_dirty {
     struct sw_county_row county; /* as last written */
 };
 
-/* ---- dirty marks ---------------------------------------------------------------------------- */
+/* ---- dirty marks -------------------------------------------------------------------------- */
 
 struct sw_dirty *sw_dirty_new(const struct sw_case_lookup *cases)
 {

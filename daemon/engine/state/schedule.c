@@ -36,7 +36,7 @@ void sw_schedule_walk(struct sw_walk *w, struct sw_schedule *s)
     sw_walk_heap(w, &s->timers);
 }
 
-/* ---- subjects that are due ------------------------------------------------------------------ */
+/* ---- subjects that are due ---------------------------------------------------------------- */
 
 void sw_set_due(struct sw_engine *e, uint32_t subject, sw_day day)
 {
@@ -105,7 +105,7 @@ void sw_nothing_due(struct sw_engine *e)
     e->schedule->due.n = 0;
 }
 
-/* ---- timers --------------------------------------------------------------------------------- */
+/* ---- timers ------------------------------------------------------------------------------- */
 
 void sw_timer_set(struct sw_engine *e, sw_time when, enum sw_timer_kind what, uint32_t index)
 {

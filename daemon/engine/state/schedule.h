@@ -21,7 +21,7 @@ enum sw_timer_kind {
  * that have no owner. */
 enum { PEOPLE_HANDOVER, PEOPLE_COUNT };
 
-/* ---- schedule.c ----------------------------------------------------------------------------- */
+/* ---- schedule.c --------------------------------------------------------------------------- */
 
 /* Creates an empty schedule: no subject is due and no timer is set. */
 struct sw_schedule *sw_schedule_new(void);
@@ -54,7 +54,7 @@ void sw_all_due(struct sw_engine *e);
  * cancels it. Does nothing during replay. */
 void sw_set_due(struct sw_engine *e, uint32_t subject, sw_day day);
 
-/* ---- expiry.c ------------------------------------------------------------------------------- */
+/* ---- expiry.c ----------------------------------------------------------------------------- */
 
 /* Returns the instant at which an event with these field values ends, or SW_TIME_NEVER if it has no
  * end hour within its last day. */

@@ -14,7 +14,7 @@ struct sw_webhook {
     struct sw_jw w;
 };
 
-/* ---- events.c ------------------------------------------------------------------------------- */
+/* ---- events.c ----------------------------------------------------------------------------- */
 
 /* Checks whether the event's source and id are already in `keys`. If so, returns true and sets
  * *verdict: SW_VERDICT_DUPLICATE if the content is the same, or SW_VERDICT_REJECTED, with the
@@ -31,7 +31,7 @@ const struct sw_stream *sw_other_stream_retracted(const struct sw_engine *e,
                                                   const struct sw_event *ev,
                                                   const struct sw_history *h);
 
-/* ---- names.c -------------------------------------------------------------------------------- */
+/* ---- names.c ------------------------------------------------------------------------------ */
 
 /* Returns the name of the subject's area, in the engine's arena. If `with_town` is set, a village's
  * name is preceded by its township's. */
@@ -51,7 +51,7 @@ static inline uint32_t sw_rule_by_text(const struct sw_engine *e, uint32_t text)
     return text == SW_NONE ? SW_NONE : sw_rule_find(e->rules, sw_registry_text(&e->registry, text));
 }
 
-/* ---- view.c --------------------------------------------------------------------------------- */
+/* ---- view.c ------------------------------------------------------------------------------- */
 
 /* Returns a view: a shallow copy of the engine with its own arena and frames, for queries that
  * evaluate rules but change no state. `day` may differ from today. `rules` is borrowed, and must be
@@ -61,7 +61,7 @@ struct sw_engine *sw_view_open(const struct sw_engine *e, struct sw_ruleset *rul
 /* Frees a view. The state that it shared with the engine is not affected. */
 void sw_view_close(struct sw_engine *v);
 
-/* ---- effects.c ------------------------------------------------------------------------------ */
+/* ---- effects.c ---------------------------------------------------------------------------- */
 
 /* Appends a step to the input's effects, repairing invalid UTF-8 in its actor and text. Like the
  * functions below, it does not copy strings, so they must be static or in the arena of the
@@ -78,7 +78,7 @@ void sw_fx_delivery_status(struct sw_engine *e, const struct sw_delivery_status_
 /* Appends a persisted row to the input's effects. */
 void sw_fx_persisted(struct sw_engine *e, const struct sw_persisted_row *row);
 
-/* ---- webhook.c ------------------------------------------------------------------------------ */
+/* ---- webhook.c ---------------------------------------------------------------------------- */
 
 /* Starts a webhook body of this type, with the engine's present time. Returns the writer for the
  * members of `data`. The caller must finish with sw_webhook_end(). */

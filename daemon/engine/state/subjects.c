@@ -108,7 +108,7 @@ uint32_t sw_open_case(const struct sw_engine *e, uint32_t subject)
     return st->has_open_case ? st->newest_case : SW_NONE;
 }
 
-/* ---- levels --------------------------------------------------------------------------------- */
+/* ---- levels ------------------------------------------------------------------------------- */
 
 void sw_level_set(struct sw_engine *e, uint32_t subject, uint8_t level)
 {

@@ -106,7 +106,7 @@ static inline bool sw_is_cause(const struct sw_engine *e, const struct sw_hit *h
     return sw_hit_counts(h) && !e->rules->rule[h->rule].task;
 }
 
-/* ---- subjects.c ----------------------------------------------------------------------------- */
+/* ---- subjects.c --------------------------------------------------------------------------- */
 
 /* Creates an empty table of subjects. */
 struct sw_subjects *sw_subjects_new(void);
@@ -137,7 +137,7 @@ uint32_t sw_level_count(const struct sw_engine *e, size_t level);
 /* Recounts the households on each level, after levels were set without sw_level_set(). */
 void sw_levels_recount(struct sw_engine *e);
 
-/* ---- hits.c --------------------------------------------------------------------------------- */
+/* ---- hits.c ------------------------------------------------------------------------------- */
 
 /* Returns the rule to name in a message: the new cause with the most points, or else the counting
  * cause with the most points. A rule with `again`, which adds up other rules, comes last. Returns

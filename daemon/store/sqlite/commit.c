@@ -15,7 +15,7 @@ enum {
     DROPS_MORE = 1000,
 };
 
-/* ---- message ids ---------------------------------------------------------------------------- */
+/* ---- message ids -------------------------------------------------------------------------- */
 
 static enum sw_code find_rowid(struct sw_str id, int64_t *rowid, struct sw_err *err)
 {
@@ -25,7 +25,7 @@ static enum sw_code find_rowid(struct sw_str id, int64_t *rowid, struct sw_err *
                                  SW_STR_ARG(id));
 }
 
-/* ---- writing single rows -------------------------------------------------------------------- */
+/* ---- writing single rows ------------------------------------------------------------------ */
 
 static enum sw_code add_event(struct sw_db *db, const struct sw_input *in, struct sw_err *err)
 {
@@ -239,7 +239,7 @@ static enum sw_code add_audit_record(struct sw_db *db, const struct sw_audit_row
     return sw_cursor_run(&u, err);
 }
 
-/* ---- the transaction ------------------------------------------------------------------------ */
+/* ---- the transaction ---------------------------------------------------------------------- */
 
 static enum sw_code simple(struct sw_db *db, int text, struct sw_err *err)
 {

@@ -88,7 +88,7 @@ static enum sw_code set_redacted(struct eraser *g, enum statements text, int64_t
     return set(g, text, id, sw_buf_view(&g->rest));
 }
 
-/* ---- redacting single rows ------------------------------------------------------------------ */
+/* ---- redacting single rows ---------------------------------------------------------------- */
 
 static enum sw_code redact_input(struct eraser *g, struct sw_store_cursor *u)
 {
@@ -214,7 +214,7 @@ static enum sw_code scan_table(struct eraser *g, size_t table)
     return sw_cursor_finish(&u, rc, g->err);
 }
 
-/* ---- persisted decisions -------------------------------------------------------------------- */
+/* ---- persisted decisions ------------------------------------------------------------------ */
 
 /* Runs one statement, binding the erased ids to ?1, their new name to ?2, and the prefix of both to
  * ?3. */

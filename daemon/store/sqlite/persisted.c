@@ -5,7 +5,7 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-/* ---- generating SQL ------------------------------------------------------------------------- */
+/* ---- generating SQL ----------------------------------------------------------------------- */
 
 /* Appends the template `one` for each column in [from, n), separated by `between`. In the template,
  * '@' becomes the column's name and '?' its numbered parameter. Columns that other code writes
@@ -103,7 +103,7 @@ char **sw_persisted_statements(const char *const *texts, size_t n, bool to_write
     return all;
 }
 
-/* ---- creating and migrating tables ---------------------------------------------------------- */
+/* ---- creating and migrating tables -------------------------------------------------------- */
 
 static enum sw_code has_column(struct sw_db *db, const char *table, const char *column, bool *has,
                                struct sw_err *err)
@@ -224,7 +224,7 @@ enum sw_code sw_store_migrate_knows(struct sw_db *db, struct sw_err *err)
                : rc;
 }
 
-/* ---- writing rows --------------------------------------------------------------------------- */
+/* ---- writing rows ------------------------------------------------------------------------- */
 
 enum sw_code sw_store_put_persisted(struct sw_db *db, const struct sw_persisted_row *row,
                                     struct sw_err *err)

@@ -109,7 +109,7 @@ static enum sw_code purge_log(struct sw_db *db, struct sw_purge *w, struct sw_er
     return sw_cursor_finish(&u, rc, err);
 }
 
-/* ---- cases ---------------------------------------------------------------------------------- */
+/* ---- cases -------------------------------------------------------------------------------- */
 
 static enum sw_code set_redacted(struct sw_db *db, const struct sw_purge *w, enum statements text,
                                  int64_t id, struct sw_str json, struct sw_err *err)
@@ -166,7 +166,7 @@ static enum sw_code redact_cases(struct sw_db *db, struct sw_purge *w, struct sw
     return sw_cursor_finish(&u, rc, err);
 }
 
-/* ---- one slice ------------------------------------------------------------------------------ */
+/* ---- one slice ---------------------------------------------------------------------------- */
 
 /* Deletes expired rows outside the log: rejected inputs, the engine's own events, and audit records
  * of page views. */

@@ -6,7 +6,7 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-/* ---- results as codes ----------------------------------------------------------------------- */
+/* ---- results as codes --------------------------------------------------------------------- */
 
 /* Maps SQLite's results to error codes and messages. Any other result means a bug or a damaged
  * file, and gives SW_EBAD. */
@@ -52,7 +52,7 @@ enum sw_code sw_db_fail(const struct sw_db *db, int rc, struct sw_err *err)
                    db->handle != NULL ? sqlite3_errmsg(db->handle) : sqlite3_errstr(rc));
 }
 
-/* ---- connection ----------------------------------------------------------------------------- */
+/* ---- connection --------------------------------------------------------------------------- */
 
 enum sw_code sw_db_open(struct sw_db *db, const char *path, int flags, char **text, size_t n,
                         struct sw_err *err)
@@ -125,7 +125,7 @@ enum sw_code sw_db_query_int(struct sw_db *db, const char *sql, int64_t *out, st
     return rc == SQLITE_OK ? SW_OK : sw_db_fail(db, rc, err);
 }
 
-/* ---- cursors -------------------------------------------------------------------------------- */
+/* ---- cursors ------------------------------------------------------------------------------ */
 
 struct sw_store_cursor sw_db_cursor(struct sw_db *db, int id)
 {

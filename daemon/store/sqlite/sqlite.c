@@ -110,7 +110,7 @@ static const char *const texts[STORE_TEXTS] = {
     [TEXT_READ_GAPS] = "SELECT feed, publisher, missing, open, lost FROM gaps",
 };
 
-/* ---- checkpoints ---------------------------------------------------------------------------- */
+/* ---- checkpoints -------------------------------------------------------------------------- */
 
 static int note_wal(void *ctx, sqlite3 *handle, const char *schema, int pages)
 {
@@ -180,7 +180,7 @@ static enum sw_code idle(void *handle, struct sw_err *err)
     return rc == SW_OK ? sw_store_scrub(s, err) : sw_store_stop_on_error(s, rc);
 }
 
-/* ---- the steps of opening, in order --------------------------------------------------------- */
+/* ---- the steps of opening, in order ------------------------------------------------------- */
 
 static enum sw_code lock_directory(struct sw_store *s, const char *where, struct sw_err *err)
 {

@@ -122,7 +122,7 @@ enum sw_code sw_store_add_steps(struct sw_db *db, const struct sw_step_row *at, 
     return rc == SW_OK && n > 0 ? put_head(db, &head, err) : rc;
 }
 
-/* ---- migrating databases that have no chain ------------------------------------------------- */
+/* ---- migrating databases that have no chain ----------------------------------------------- */
 
 enum sealing { SEAL_NEXT, SEAL_BEFORE, SEAL_SET, SEAL_HEAD, SEALING_TEXTS };
 

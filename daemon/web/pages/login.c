@@ -136,8 +136,7 @@ static bool check_code(struct sw_login *l, struct sw_str typed, sw_time now)
     return is_right;
 }
 
-/* ---- the page ---------------------------------------------------------------------------------
- */
+/* ---- the page ----------------------------------------------------------------------------- */
 
 /* Returns `to` if it is a path on this server, and otherwise "/". This prevents open redirects. */
 static struct sw_str safe_return_path(struct sw_str to)

@@ -55,8 +55,7 @@ enum sw_status sw_get_story(struct sw_request *r)
     return sw_case_page_put(r->call, sw_number(r->rest), true);
 }
 
-/* ---- answers ----------------------------------------------------------------------------------
- */
+/* ---- answers ------------------------------------------------------------------------------ */
 
 /* The answers of one form. Each is accepted or refused on its own. */
 struct answers {
@@ -155,8 +154,7 @@ enum sw_status sw_post_my(struct sw_request *r)
     return confirm(&a);
 }
 
-/* ---- feedback ---------------------------------------------------------------------------------
- */
+/* ---- feedback ----------------------------------------------------------------------------- */
 
 enum sw_status sw_get_opinion(struct sw_request *r)
 {

@@ -58,8 +58,7 @@ struct sw_pages {
     struct sw_county *counties;
 };
 
-/* ---- request.c --------------------------------------------------------------------------------
- */
+/* ---- request.c ---------------------------------------------------------------------------- */
 
 /* Creates the request for `call`, and makes r->viewer the call's viewer. */
 struct sw_request *sw_request_new(struct sw_pages *p, struct sw_call *call, struct sw_exchange *x,
@@ -72,8 +71,7 @@ struct sw_str sw_field_next(struct sw_request *r, struct sw_str *rest, const cha
 /* Parses a number from 1 to INT32_MAX. Returns 0 for any other text. */
 int64_t sw_number(struct sw_str text);
 
-/* ---- response.c -------------------------------------------------------------------------------
- */
+/* ---- response.c --------------------------------------------------------------------------- */
 
 /* Appends the Content-Security-Policy of all pages to `out`. */
 void sw_policy_put(struct sw_buf *out);
@@ -84,8 +82,7 @@ enum sw_status sw_send_file(struct sw_request *r, struct sw_str name);
 /* Sends a finished call as a page or as JSON. It is the `respond` function of the pages' calls. */
 void sw_page_respond(void *request, struct sw_call *call);
 
-/* ---- session.c --------------------------------------------------------------------------------
- */
+/* ---- session.c ---------------------------------------------------------------------------- */
 
 /* Sets r->viewer and r->login_age from the session cookie or a platform's headers. */
 void sw_session_read(struct sw_request *r);
@@ -102,15 +99,13 @@ bool sw_phone_is_lost(struct sw_call *call, const struct sw_viewer *user);
  * fails the call with 429 if that caller has made too many requests lately. */
 enum sw_status sw_rate_limit(struct sw_request *r, bool is_form);
 
-/* ---- api.c ------------------------------------------------------------------------------------
- */
+/* ---- api.c -------------------------------------------------------------------------------- */
 
 /* Authenticates the caller of an operation and applies the rate limit. If this returns
  * SW_STATUS_OK, the call may be run. */
 enum sw_status sw_api_admit(struct sw_request *r);
 
-/* ---- login.c ----------------------------------------------------------------------------------
- */
+/* ---- login.c ------------------------------------------------------------------------------ */
 
 /* Handle GET /login, POST /login and POST /logout. */
 sw_page_handler sw_get_login, sw_post_login, sw_post_logout;
@@ -123,16 +118,14 @@ enum sw_status sw_require_login(struct sw_request *r);
 /* Frees the login codes. */
 void sw_logins_free(struct sw_pages *p);
 
-/* ---- phone.c ----------------------------------------------------------------------------------
- */
+/* ---- phone.c ------------------------------------------------------------------------------ */
 
 /* Handle GET of /, /my, /c/NUMBER, /story/NUMBER and /opinion. */
 sw_page_handler sw_get_home, sw_get_my, sw_get_case, sw_get_story, sw_get_opinion;
 /* Handle POST of /my, /c/NUMBER and /opinion. */
 sw_page_handler sw_post_my, sw_post_case, sw_post_opinion;
 
-/* ---- screen.c ---------------------------------------------------------------------------------
- */
+/* ---- screen.c ----------------------------------------------------------------------------- */
 
 /* Handles GET /api/v1/summary, which a wall screen or another county requests with a pass. */
 sw_page_handler sw_get_summary;

@@ -27,8 +27,7 @@ bool sw_phone_is_lost(struct sw_call *call, const struct sw_viewer *user)
     return newest(call, user, "logout") > newest(call, user, "code");
 }
 
-/* ---- the cookie -------------------------------------------------------------------------------
- */
+/* ---- the cookie --------------------------------------------------------------------------- */
 
 static bool has_tls(const struct sw_request *r)
 {

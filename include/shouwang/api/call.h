@@ -67,8 +67,7 @@ struct sw_call {
     enum sw_status (*continuation)(struct sw_call *call); /* see sw_call_in_child() */
 };
 
-/* ---- for clients ------------------------------------------------------------------------------
- */
+/* ---- for clients -------------------------------------------------------------------------- */
 
 /* Creates a call of a local caller. `api` is the daemon, or NULL outside it, where `config_path`
  * (borrowed) is read when it is first needed. */
@@ -96,8 +95,7 @@ enum sw_status sw_call_rate_limit(struct sw_call *call, struct sw_str caller, in
 /* Frees a call that was never run. */
 void sw_call_free(struct sw_call *call);
 
-/* ---- for handlers: arguments ------------------------------------------------------------------
- */
+/* ---- for handlers: arguments -------------------------------------------------------------- */
 
 /* Returns an argument's value, NUL-terminated, or {NULL, 0} if it was not given. The operation must
  * declare the name. */
@@ -111,8 +109,7 @@ bool sw_arg_flag(const struct sw_call *call, const char *name);
 /* Replaces an argument's value by a copy of `value`, or removes it if `value` is empty. */
 void sw_arg_set(struct sw_call *call, const char *name, struct sw_str value);
 
-/* ---- for handlers: the environment ------------------------------------------------------------
- */
+/* ---- for handlers: the environment -------------------------------------------------------- */
 
 /* Returns the configuration, or NULL after recording the errors in it. */
 const struct sw_config *sw_call_config(struct sw_call *call);
@@ -150,8 +147,7 @@ enum sw_status sw_call_daemon(struct sw_call *call, const struct sw_operation *o
  * problem becomes the call's own, and its status is returned. */
 enum sw_status sw_call_forward(struct sw_call *call);
 
-/* ---- for handlers: the result -----------------------------------------------------------------
- */
+/* ---- for handlers: the result ------------------------------------------------------------- */
 
 /* Records an error message as one line of the problem's detail, and returns `status`. */
 enum sw_status sw_call_fail(struct sw_call *call, enum sw_status status, const char *fmt, ...)
@@ -172,8 +168,7 @@ uint32_t sw_call_rows_needed(const struct sw_call *call);
 #define SW_CALL_ROW(call, columns, ROW)                                                            \
     (sw_call_next_row(call) ? SW_PUT_ROW(&(call)->rows, columns, ROW) : (void)0)
 
-/* ---- for handlers: commands -------------------------------------------------------------------
- */
+/* ---- for handlers: commands --------------------------------------------------------------- */
 
 struct sw_member_text {
     const char *key;
@@ -213,8 +208,7 @@ enum sw_status sw_call_event_command(struct sw_call *call);
  * "area" or one of its "cases" lies in the caller's areas. */
 enum sw_status sw_call_county_list(struct sw_call *call);
 
-/* ---- for the daemon ---------------------------------------------------------------------------
- */
+/* ---- for the daemon ----------------------------------------------------------------------- */
 
 /* Prepares `api` for running calls. */
 void sw_calls_start(struct sw_api *api);

@@ -252,7 +252,7 @@ sw_day sw_engine_trouble(const struct sw_engine *e, const struct sw_feed *f,
  * event, if its history is long enough to be worth deferring; else SW_NONE. See SW_IN_BATCH. */
 uint32_t sw_engine_evaluated(const struct sw_engine *e);
 
-/* ---- persisted decisions --------------------------------------------------------------------- */
+/* ---- persisted decisions ------------------------------------------------------------------ */
 
 enum { SW_PERSISTED_COLUMNS = 64 };
 

@@ -52,7 +52,7 @@ struct sw_str sw_cadre_name(const struct sw_engine *e, struct sw_str id);
 /* Appends the text of the SMS that carries a login code to `out`. */
 void sw_login_text(const struct sw_engine *e, struct sw_str code, struct sw_buf *out);
 
-/* ---- one case ---- */
+/* ---- one case ----------------------------------------------------------------------------- */
 
 enum sw_visibility {
     SW_SEES_NOTHING, /* the user must not learn that the case exists */
@@ -72,7 +72,7 @@ enum sw_visibility sw_viewer_visibility(const struct sw_engine *e, const struct 
 struct sw_str sw_viewer_case(const struct sw_engine *e, const struct sw_viewer *v, int64_t number,
                              struct sw_jw *w);
 
-/* ---- many cases ---- */
+/* ---- many cases --------------------------------------------------------------------------- */
 
 struct sw_viewer_filter {
     /* an area code, and names from the rules; an empty string matches any */

@@ -46,7 +46,7 @@ struct sw_str sw_credentials_feed(struct sw_credentials *all, const struct sw_se
                                   enum sw_credential_kind kind, struct sw_str shown,
                                   struct sw_str from, struct sw_err *err);
 
-/* ---- CURVE keys, written as 40 characters of Z85 ---- */
+/* ---- CURVE keys, written as 40 characters of Z85 ------------------------------------------ */
 
 #define SW_CURVE_SIZE 41
 

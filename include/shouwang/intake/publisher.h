@@ -70,7 +70,7 @@ void sw_publisher_count(const struct sw_publisher *p, struct sw_publisher_counts
 /* Closes the connection and frees the publisher, discarding unanswered events. Accepts NULL. */
 void sw_publisher_close(struct sw_publisher *p);
 
-/* ---- for callers that must not block on the daemon ---- */
+/* ---- for callers that must not block on the daemon ---------------------------------------- */
 
 /* Checks whether the next sw_publish() can return without waiting for credit. */
 bool sw_publisher_has_credit(const struct sw_publisher *p);

@@ -22,7 +22,7 @@
 #include <shouwang/base/zone.h>
 #include <shouwang/lang/value.h>
 
-/* ---- declarations ---------------------------------------------------------------------------- */
+/* ---- declarations ------------------------------------------------------------------------- */
 
 struct sw_lang;
 struct sw_type; /* Opaque; lives as long as its session. */
@@ -153,7 +153,7 @@ void sw_lang_let(struct sw_lang *l, struct sw_str name, struct sw_text text, str
 /* Closes the scope of a rule, and adds a warning to `diag` for each let that was never used. */
 void sw_lang_end_rule(struct sw_lang *l, struct sw_diag *diag);
 
-/* ---- compiling ------------------------------------------------------------------------------- */
+/* ---- compiling ---------------------------------------------------------------------------- */
 
 struct sw_prog; /* A compiled expression; owned by its session. */
 
@@ -213,7 +213,7 @@ bool sw_prog_daily(const struct sw_prog *p);
 /* Appends a disassembly of the program to `out`, one instruction per line. */
 void sw_prog_put(const struct sw_prog *p, struct sw_buf *out);
 
-/* ---- read-back: programs described in Chinese ------------------------------------------------ */
+/* ---- read-back: programs described in Chinese --------------------------------------------- */
 
 /* Callbacks through which the read-back gets parameter values and rule labels, and reports
  * footnotes. Each callback may be NULL. */
@@ -268,7 +268,7 @@ void sw_prog_time_triggers(const struct sw_prog *p,
                                            struct sw_str source),
                            void *ctx);
 
-/* ---- evaluating ------------------------------------------------------------------------------ */
+/* ---- evaluating --------------------------------------------------------------------------- */
 
 /* Iterates over the events of one stream for one subject, in ascending order of day. */
 struct sw_cursor {

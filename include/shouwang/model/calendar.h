@@ -56,7 +56,7 @@ sw_time sw_work_add(const struct sw_calendar *c, const struct sw_zone *zone, sw_
 /* Returns the last second of a local day, which is the deadline for work that is due that day. */
 sw_time sw_day_end(const struct sw_zone *zone, sw_day day);
 
-/* ---- statutory.c ---------------------------------------------------------------------------- */
+/* ---- statutory.c -------------------------------------------------------------------------- */
 
 /* Checks whether the day is a Saturday or a Sunday. */
 bool sw_is_weekend(sw_day day);

@@ -230,7 +230,7 @@ uint32_t sw_registry_idno(const struct sw_registry *r, struct sw_str token, uint
  * it is valid. The string is static. */
 const char *sw_idno_fault_text(struct sw_str token);
 
-/* ---- erasure on request (erased.c) ---------------------------------------------------------- */
+/* ---- erasure on request (erased.c) -------------------------------------------------------- */
 
 /* Returns the time at which a household or person was erased, or 0 if it was not. `key` is the
  * sw_event_key() of its kind and id, such as "household" and "H1", so the id itself is not
@@ -248,7 +248,7 @@ bool sw_is_erased_name(struct sw_str id);
  * placeholder has no members and no area. */
 uint32_t sw_registry_placeholder(struct sw_registry *r, struct sw_str id);
 
-/* ---- matching events to persons (match.c) --------------------------------------------------- */
+/* ---- matching events to persons (match.c) ------------------------------------------------- */
 
 /* Returns the identity hash of an event: a non-zero 48-bit hash of its subject and personal
  * details. Match decisions are stored under this hash. The village is left out if the subject has a

@@ -207,7 +207,7 @@ struct sw_service_counts {
 /* Fills in *out with the service's counters and current condition. */
 void sw_service_count(const struct sw_service *p, struct sw_service_counts *out);
 
-/* ---- feeds and their publishers ------------------------------------------------------------- */
+/* ---- feeds and their publishers ----------------------------------------------------------- */
 
 /* The counters of one feed (sw_offer.feed) since the service started. */
 struct sw_feed_counts {

@@ -306,7 +306,7 @@ static void play_villages(struct live *l)
     }
 }
 
-/* ---- retractions and corrections ------------------------------------------------------------- */
+/* ---- retractions and corrections ---------------------------------------------------------- */
 
 enum change { AFTERWARDS, TO_LITTLE, IN_FRONT };
 

@@ -126,7 +126,7 @@ static void repeat_list(struct year *y)
     }
 }
 
-/* ---- faulty lines ---------------------------------------------------------------------------- */
+/* ---- faulty lines ------------------------------------------------------------------------- */
 
 /* Adds a faulty copy of a random valid line to which this fault applies. */
 static void spoil(struct year *y, uint8_t fault, uint32_t n)

@@ -197,7 +197,7 @@ static void add_members(struct county *c, struct dice *d, uint32_t household)
         name_person(d, &c->person[p], of_minority, family);
 }
 
-/* ---- registered facts ------------------------------------------------------------------------ */
+/* ---- registered facts --------------------------------------------------------------------- */
 
 static int8_t count_labor(const struct county *c, struct dice *d, const struct household *h)
 {

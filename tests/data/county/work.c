@@ -81,7 +81,7 @@ static void generate_jobs(struct year *y)
     }
 }
 
-/* ---- income and expense records -------------------------------------------------------------- */
+/* ---- income and expense records ----------------------------------------------------------- */
 
 /* Returns the days between a household's records, depending on whether it is monitored or poor, or
  * 0 if it has none. */

@@ -33,7 +33,7 @@ void care_generate(struct year *y);
 /* Adds retractions, repeats and faulty lines to the generated events. */
 void noise_generate(struct year *y);
 
-/* ---- shared helpers -------------------------------------------------------------------------- */
+/* ---- shared helpers ----------------------------------------------------------------------- */
 
 /* Adds an event for a household (`person` is a member or NOBODY), a village or a cadre on `day`, at
  * a time that suits its type. The caller fills in the rest. The pointer is valid until the next

@@ -192,7 +192,7 @@ void live_health(struct county *c)
     }
 }
 
-/* ---- care ------------------------------------------------------------------------------------ */
+/* ---- care --------------------------------------------------------------------------------- */
 
 /* Returns the care available for a dependent member. 1 equals one strong person at home. */
 static double hands(const struct family *f, const struct member *whom, sw_day day,

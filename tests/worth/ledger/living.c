@@ -87,7 +87,7 @@ void live_work(struct county *c)
     business(c);
 }
 
-/* ---- school ---------------------------------------------------------------------------------- */
+/* ---- school ------------------------------------------------------------------------------- */
 
 /* A pupil stays away from school. Distant parents and poverty make it likelier; most return
  * soon. */
@@ -157,7 +157,7 @@ void live_school(struct county *c)
     }
 }
 
-/* ---- house ----------------------------------------------------------------------------------- */
+/* ---- house -------------------------------------------------------------------------------- */
 
 /* Makes the house unsafe to degree `harm` (1: uninhabitable). The family repairs it, moves in with
  * relatives or rents. The state pays part of the cost for the poor. */
@@ -207,7 +207,7 @@ void live_house(struct county *c)
         unsafe(c, day, harm, reported);
 }
 
-/* ---- support --------------------------------------------------------------------------------- */
+/* ---- support ------------------------------------------------------------------------------ */
 
 void live_support(struct county *c)
 {

@@ -120,7 +120,7 @@ static double heads(const struct family *f)
     return n;
 }
 
-/* ---- strain, day by day ---------------------------------------------------------------------- */
+/* ---- strain, day by day ------------------------------------------------------------------- */
 
 static void flows(const struct county *c, bool official, double day[DAYS])
 {
@@ -182,7 +182,7 @@ static const struct lack *hardest(const struct county *c, bool official, sw_day 
     return best;
 }
 
-/* ---- when the need could be known ------------------------------------------------------------ */
+/* ---- when the need could be known --------------------------------------------------------- */
 
 /* Returns the first day on which the reports showed both the last shock before the need (if it was
  * ever reported) and most of the money lost by then, at least a month's living. */
@@ -291,7 +291,7 @@ static bool find(const struct county *c, bool official, struct gen_need *n, enum
     return true;
 }
 
-/* ---- self-reports ---------------------------------------------------------------------------- */
+/* ---- self-reports ------------------------------------------------------------------------- */
 
 static sw_day report(struct county *c, sw_day day, enum cause cause)
 {

@@ -44,7 +44,7 @@ void live_town(struct county *c, uint32_t town)
     c->town_hazards = c->hazards_n;
 }
 
-/* ---- a village ------------------------------------------------------------------------------- */
+/* ---- a village ---------------------------------------------------------------------------- */
 
 static const struct {
     const char *kind;
@@ -143,7 +143,7 @@ void live_village(struct county *c, uint32_t village, double size)
     trade(c, village, size);
 }
 
-/* ---- a family in it -------------------------------------------------------------------------- */
+/* ---- a family in it ----------------------------------------------------------------------- */
 
 static void harvest(struct county *c, const struct hazard *h)
 {
