@@ -65,11 +65,11 @@ static bool load_county(struct sw_engine *e, void *object, uint64_t which)
     return true;
 }
 
-static const struct sw_table county_table = {
+static const struct sw_persisted_table county_table = {
     TABLE("county", TABLE_COUNTY, county_columns, 1, sizeof(struct sw_county_row)), persist_county,
     load_county};
 
-static const struct sw_table *const tables[PERSISTED_TABLES] = {
+static const struct sw_persisted_table *const tables[PERSISTED_TABLES] = {
     [TABLE_OWN_EVENT] = &sw_event_table,
     [TABLE_COUNTY] = &county_table,
     [TABLE_CASE] = &sw_case_table,
@@ -181,7 +181,7 @@ size_t sw_persisted_shape(size_t table, struct sw_persisted_shape *out)
                                                           [IS_STR] = SW_CELL_TEXT,
                                                           [IS_CHARS] = SW_CELL_TEXT,
                                                           [IS_TEXT_OF] = SW_CELL_TEXT};
-    const struct sw_table *t = table < PERSISTED_TABLES ? tables[table] : NULL;
+    const struct sw_persisted_table *t = table < PERSISTED_TABLES ? tables[table] : NULL;
 
     if (t == NULL)
         return 0;
@@ -217,7 +217,7 @@ void sw_engine_clear_decisions(struct sw_engine *e)
 
 bool sw_engine_load_row(struct sw_engine *e, size_t table, const struct sw_cell *cell)
 {
-    const struct sw_table *t = tables[table];
+    const struct sw_persisted_table *t = tables[table];
     bool is_shadow = t->id == TABLE_SHADOW_SUBJECT || t->id == TABLE_SHADOW_HIT;
     void *object = sw_arena_zalloc(&e->arena, t->size);
     uint64_t which = 0;

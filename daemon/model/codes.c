@@ -175,18 +175,18 @@ uint32_t sw_registry_recode(struct sw_registry *r, sw_day day)
 
 /* ---- registry.area ------------------------------------------------------------------------ */
 
-static uint32_t parent_of(const struct sw_change *c)
+static uint32_t parent_of(const struct sw_registry_change *c)
 {
     return sw_change_given(c, AREA_PARENT) ? (uint32_t)c->event.value[AREA_PARENT].i
                                            : parent_by_code(c->r, c->id);
 }
 
-static sw_day from_of(const struct sw_change *c)
+static sw_day from_of(const struct sw_registry_change *c)
 {
     return sw_change_given(c, AREA_FROM) ? (sw_day)c->event.value[AREA_FROM].i : c->event.day;
 }
 
-static enum sw_refusal check_place(struct sw_change *c, uint32_t place, uint32_t parent)
+static enum sw_refusal check_place(struct sw_registry_change *c, uint32_t place, uint32_t parent)
 {
     if (parent != SW_NONE && sw_area_within(c->r, parent, place))
         return sw_change_conflict(c, _("an area cannot lie inside itself"));
@@ -197,7 +197,7 @@ static enum sw_refusal check_place(struct sw_change *c, uint32_t place, uint32_t
 
 /* Registers the event's code as an additional code of the area `place`, effective from the event's
  * `from` date. */
-static enum sw_refusal add_code(struct sw_change *c, uint32_t place)
+static enum sw_refusal add_code(struct sw_registry_change *c, uint32_t place)
 {
     struct sw_registry *r = c->r;
     uint32_t parent = parent_of(c);
@@ -236,7 +236,7 @@ static bool will_lie_in(const struct sw_registry *r, uint32_t area, uint32_t pla
 }
 
 /* Schedules the area `place` to be merged into `whole` on the event's `from` date. */
-static enum sw_refusal join(struct sw_change *c, uint32_t place, uint32_t whole)
+static enum sw_refusal join(struct sw_registry_change *c, uint32_t place, uint32_t whole)
 {
     struct sw_area *a = &c->r->area[place];
     enum sw_refusal rc = check_place(c, place, whole);
@@ -270,7 +270,7 @@ static bool is_replaced(const struct sw_registry *r, uint32_t old)
     return false;
 }
 
-static enum sw_refusal apply_replacing(struct sw_change *c, uint32_t entry)
+static enum sw_refusal apply_replacing(struct sw_registry_change *c, uint32_t entry)
 {
     struct sw_registry *r = c->r;
     uint32_t old = sw_intern_find(&r->area_code, sw_change_text(c, AREA_REPLACES));
@@ -305,7 +305,7 @@ static enum sw_refusal apply_replacing(struct sw_change *c, uint32_t entry)
     return SW_ACCEPTED;
 }
 
-enum sw_refusal sw_apply_area(struct sw_change *c)
+enum sw_refusal sw_apply_area(struct sw_registry_change *c)
 {
     struct sw_registry *r = c->r;
     uint32_t entry = sw_intern_find(&r->area_code, c->id);

@@ -103,7 +103,8 @@ enum { PERSON_HOUSEHOLD };
 
 /* Stores the event's person facts as a record in the household's history. If the schema declares no
  * person facts, stores only a note. */
-static enum sw_recorded record_person(struct sw_change *c, uint32_t household, uint32_t person)
+static enum sw_recorded record_person(struct sw_registry_change *c, uint32_t household,
+                                      uint32_t person)
 {
     struct sw_history *h = &c->r->household[household].history;
     const struct sw_stream *facts = c->schema->persons;
@@ -120,18 +121,18 @@ static enum sw_recorded record_person(struct sw_change *c, uint32_t household, u
 }
 
 /* Checks whether the event is at least as recent as the one that set the person's household. */
-static bool is_newer(const struct sw_change *c, const struct sw_person *p)
+static bool is_newer(const struct sw_registry_change *c, const struct sw_person *p)
 {
     return c->event.day > p->since || (c->event.day == p->since && c->event.moment >= p->moment);
 }
 
-static enum sw_refusal full(struct sw_change *c)
+static enum sw_refusal full(struct sw_registry_change *c)
 {
     sw_fail(c->err, SW_EFULL, _("the history of this household is full"));
     return SW_REFUSED_TOO_MANY;
 }
 
-static uint32_t add_person(struct sw_change *c, uint32_t household)
+static uint32_t add_person(struct sw_registry_change *c, uint32_t household)
 {
     struct sw_registry *r = c->r;
     uint32_t person = sw_intern_add(&r->person_id, c->id);
@@ -147,7 +148,7 @@ static uint32_t add_person(struct sw_change *c, uint32_t household)
     return person;
 }
 
-enum sw_refusal sw_apply_person(struct sw_change *c)
+enum sw_refusal sw_apply_person(struct sw_registry_change *c)
 {
     struct sw_registry *r = c->r;
     uint32_t household = sw_registry_household(r, sw_change_text(c, PERSON_HOUSEHOLD));
@@ -192,19 +193,19 @@ enum sw_refusal sw_apply_person(struct sw_change *c)
 
 /* Returns the index of the field `into`. schema.c puts `into` and `from` after the declared
  * facts. */
-static uint32_t field_into(const struct sw_change *c)
+static uint32_t field_into(const struct sw_registry_change *c)
 {
     return c->schema->streams[SW_FACTS].n_fields;
 }
 
-static uint32_t field_from(const struct sw_change *c)
+static uint32_t field_from(const struct sw_registry_change *c)
 {
     return field_into(c) + 1;
 }
 
 /* Merges household `h` into the one named by `into`. Moves its members and all its records except
  * its own facts. */
-static enum sw_refusal merge(struct sw_change *c, uint32_t h)
+static enum sw_refusal merge(struct sw_registry_change *c, uint32_t h)
 {
     struct sw_registry *r = c->r;
     uint32_t into = sw_registry_household(r, sw_change_text(c, field_into(c)));
@@ -251,7 +252,7 @@ uint32_t sw_add_household(struct sw_registry *r, struct sw_str id)
     return h;
 }
 
-enum sw_refusal sw_apply_household(struct sw_change *c)
+enum sw_refusal sw_apply_household(struct sw_registry_change *c)
 {
     struct sw_registry *r = c->r;
     uint32_t h = sw_registry_household(r, c->id);

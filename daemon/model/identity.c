@@ -24,7 +24,7 @@ const char *sw_idno_fault_text(struct sw_str token)
     return fault == SW_IDNO_GOOD ? NULL : _(wrong[fault]);
 }
 
-enum sw_refusal sw_change_idno(struct sw_change *c, struct sw_str *token)
+enum sw_refusal sw_change_idno(struct sw_registry_change *c, struct sw_str *token)
 {
     const char *wrong;
     uint32_t field;
@@ -66,7 +66,7 @@ static uint32_t number_of(struct sw_registry *r, struct sw_str token)
     return idno;
 }
 
-void sw_person_update_idno(struct sw_change *c, uint32_t person, struct sw_str token)
+void sw_person_update_idno(struct sw_registry_change *c, uint32_t person, struct sw_str token)
 {
     struct sw_registry *r = c->r;
     struct sw_person *p = &r->person[person];

@@ -144,7 +144,7 @@ const struct sw_field sw_match_fields[SW_MATCH_FIELDS] = {
     {.name = {"reason", 6}, .type = SW_FSTRING, .optional = true, .min = SW_NOT_BLANK},
 };
 
-enum sw_refusal sw_apply_match(struct sw_change *c)
+enum sw_refusal sw_apply_match(struct sw_registry_change *c)
 {
     bool accepts = sw_change_given(c, MATCH_PERSON);
     struct sw_match m = {.key = c->event.key, .day = c->event.day, .moment = c->event.moment};
@@ -179,12 +179,12 @@ enum sw_refusal sw_apply_match(struct sw_change *c)
 
 /* ---- registered names and dates of birth -------------------------------------------------- */
 
-static bool is_older(const struct sw_change *c, sw_day day, uint16_t moment)
+static bool is_older(const struct sw_registry_change *c, sw_day day, uint16_t moment)
 {
     return c->event.day < day || (c->event.day == day && c->event.moment < moment);
 }
 
-void sw_person_update_details(struct sw_change *c, uint32_t person)
+void sw_person_update_details(struct sw_registry_change *c, uint32_t person)
 {
     struct sw_person *p = &c->r->person[person];
     struct sw_str shown;

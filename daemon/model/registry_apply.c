@@ -10,37 +10,38 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/model/registry.h>
 
-enum sw_refusal sw_change_conflict(struct sw_change *c, const char *why)
+enum sw_refusal sw_change_conflict(struct sw_registry_change *c, const char *why)
 {
     sw_fail(c->err, SW_EINVALID, "%s", why);
     return SW_REFUSED_CONFLICT;
 }
 
-enum sw_refusal sw_change_missing(struct sw_change *c, const char *what)
+enum sw_refusal sw_change_missing(struct sw_registry_change *c, const char *what)
 {
     sw_fail(c->err, SW_EINVALID, _("%.*s: the field %s is missing"), SW_STR_ARG(c->in->type), what);
     return SW_REFUSED_MISSING_FIELD;
 }
 
-enum sw_refusal sw_change_unknown_id(struct sw_change *c, const char *field, struct sw_str id)
+enum sw_refusal sw_change_unknown_id(struct sw_registry_change *c, const char *field,
+                                     struct sw_str id)
 {
     sw_fail(c->err, SW_ENOTFOUND, _("%s: \"%.*s\" is not registered"), field, SW_STR_ARG(id));
     return SW_REFUSED_UNKNOWN_SUBJECT;
 }
 
-bool sw_change_repeats(struct sw_change *c, enum sw_recorded was)
+bool sw_change_repeats(struct sw_registry_change *c, enum sw_recorded was)
 {
     c->changed.reused = was == SW_RECORDED_REUSED;
     c->changed.repeat = was == SW_RECORDED_REPEAT || c->changed.reused;
     return c->changed.repeat;
 }
 
-bool sw_change_seen(struct sw_change *c, struct sw_history *h)
+bool sw_change_seen(struct sw_registry_change *c, struct sw_history *h)
 {
     return sw_change_repeats(c, sw_history_note(h, c->event.key, c->event.content));
 }
 
-uint32_t sw_change_text_number(struct sw_change *c, uint32_t field)
+uint32_t sw_change_text_number(struct sw_registry_change *c, uint32_t field)
 {
     return sw_change_given(c, field) ? sw_intern_add(&c->r->texts, sw_change_text(c, field))
                                      : SW_NONE;
@@ -75,7 +76,7 @@ static void take_phone(struct sw_registry *r, uint32_t cadre, uint32_t phone)
     r->cadre_of_phone[phone] = cadre;
 }
 
-static enum sw_refusal apply_cadre(struct sw_change *c)
+static enum sw_refusal apply_cadre(struct sw_registry_change *c)
 {
     struct sw_registry *r = c->r;
     uint32_t cadre = sw_intern_find(&r->cadre_id, c->id);
@@ -112,7 +113,7 @@ static const struct sw_field team_fields[] = {
     {.name = {"role", 4}, .type = SW_FSTRING, .optional = true},
 };
 
-static enum sw_refusal apply_team(struct sw_change *c)
+static enum sw_refusal apply_team(struct sw_registry_change *c)
 {
     struct sw_registry *r = c->r;
     uint32_t leader = sw_intern_find(&r->cadre_id, sw_change_text(c, TEAM_LEADER));
@@ -146,7 +147,7 @@ static const struct sw_field assignment_fields[] = {
 
 /* Appends a new version of an assignment and marks the previous version as ended. `newest` points
  * to the head of the subject's list of assignments. */
-static void add_assignment(struct sw_change *c, struct sw_assignment a, uint32_t *newest)
+static void add_assignment(struct sw_registry_change *c, struct sw_assignment a, uint32_t *newest)
 {
     struct sw_registry *r = c->r;
     uint32_t id = sw_intern_find(&r->assignment_id, c->id);
@@ -170,7 +171,7 @@ static void add_assignment(struct sw_change *c, struct sw_assignment a, uint32_t
     r->current_assignment[id] = n;
 }
 
-static enum sw_refusal apply_assignment(struct sw_change *c)
+static enum sw_refusal apply_assignment(struct sw_registry_change *c)
 {
     struct sw_registry *r = c->r;
     struct sw_assignment a = {
@@ -213,7 +214,7 @@ static const struct sw_field absence_fields[] = {
 };
 
 /* Appends a new version of an absence and marks the previous version as ended. */
-static void add_absence(struct sw_change *c, struct sw_absence a)
+static void add_absence(struct sw_registry_change *c, struct sw_absence a)
 {
     struct sw_registry *r = c->r;
     uint32_t id = sw_intern_find(&r->absence_id, c->id);
@@ -231,7 +232,7 @@ static void add_absence(struct sw_change *c, struct sw_absence a)
     r->current_absence[id] = n;
 }
 
-static enum sw_refusal apply_absence(struct sw_change *c)
+static enum sw_refusal apply_absence(struct sw_registry_change *c)
 {
     struct sw_registry *r = c->r;
     struct sw_str stand_in = sw_change_text(c, AWAY_STAND_IN);
@@ -268,7 +269,7 @@ static enum sw_refusal apply_absence(struct sw_change *c)
 static const struct {
     const struct sw_field *fields; /* NULL if the fields come from the schema */
     uint32_t n_fields;
-    enum sw_refusal (*apply)(struct sw_change *c);
+    enum sw_refusal (*apply)(struct sw_registry_change *c);
 } entities[SW_ENTITIES] = {
     [SW_EAREA] = {sw_area_fields, SW_AREA_FIELDS, sw_apply_area},
     [SW_EHOUSEHOLD] = {NULL, 0, sw_apply_household},
@@ -292,7 +293,8 @@ const struct sw_field *sw_entity_fields(const struct sw_schema *s, enum sw_entit
                                       : s->household_fields;
 }
 
-static enum sw_refusal read_change(struct sw_change *c, size_t entity, struct sw_stream *st)
+static enum sw_refusal read_change(struct sw_registry_change *c, size_t entity,
+                                   struct sw_stream *st)
 {
     uint32_t n;
     const struct sw_field *field = sw_entity_fields(c->schema, (enum sw_entity)entity, &n);
@@ -328,13 +330,13 @@ enum sw_refusal sw_registry_apply(struct sw_registry *r, struct sw_arena *arena,
                                   const struct sw_schema *schema, const struct sw_envelope *in,
                                   sw_time now, struct sw_changed *changed, struct sw_err *err)
 {
-    struct sw_change c = {.r = r,
-                          .arena = arena,
-                          .schema = schema,
-                          .in = in,
-                          .now = now,
-                          .changed = sw_no_change,
-                          .err = err};
+    struct sw_registry_change c = {.r = r,
+                                   .arena = arena,
+                                   .schema = schema,
+                                   .in = in,
+                                   .now = now,
+                                   .changed = sw_no_change,
+                                   .err = err};
     struct sw_stream st;
     enum sw_refusal rc = SW_REFUSED_UNKNOWN_TYPE;
 

@@ -6,7 +6,7 @@
 #include <shouwang/model/registry.h>
 
 /* The context in which one registry event is applied. */
-struct sw_change {
+struct sw_registry_change {
     struct sw_registry *r;
     struct sw_arena *arena;
     const struct sw_schema *schema;
@@ -21,26 +21,27 @@ struct sw_change {
 extern const struct sw_changed sw_no_change;
 
 /* Sets the error message to `why` and returns SW_REFUSED_CONFLICT. */
-enum sw_refusal sw_change_conflict(struct sw_change *c, const char *why);
+enum sw_refusal sw_change_conflict(struct sw_registry_change *c, const char *why);
 /* Reports that a required field is absent and returns SW_REFUSED_MISSING_FIELD. */
-enum sw_refusal sw_change_missing(struct sw_change *c, const char *what);
+enum sw_refusal sw_change_missing(struct sw_registry_change *c, const char *what);
 /* Reports that `field` names an unregistered id and returns SW_REFUSED_UNKNOWN_SUBJECT. */
-enum sw_refusal sw_change_unknown_id(struct sw_change *c, const char *field, struct sw_str id);
+enum sw_refusal sw_change_unknown_id(struct sw_registry_change *c, const char *field,
+                                     struct sw_str id);
 /* Sets c->changed.repeat and c->changed.reused from the result of recording the event. Returns true
  * if the event's key was already known. */
-bool sw_change_repeats(struct sw_change *c, enum sw_recorded was);
+bool sw_change_repeats(struct sw_registry_change *c, enum sw_recorded was);
 /* Records the event's key as a note in `h`. Returns true if the key was already known, in which
  * case the handler must change nothing. */
-bool sw_change_seen(struct sw_change *c, struct sw_history *h);
+bool sw_change_seen(struct sw_registry_change *c, struct sw_history *h);
 
 /* Checks whether the event has a value for the field with this index. */
-static inline bool sw_change_given(const struct sw_change *c, uint32_t field)
+static inline bool sw_change_given(const struct sw_registry_change *c, uint32_t field)
 {
     return c->event.value[field].kind != SW_KUNKNOWN;
 }
 
 /* Returns the value of a string field, or an empty string if the field is absent. */
-static inline struct sw_str sw_change_text(const struct sw_change *c, uint32_t field)
+static inline struct sw_str sw_change_text(const struct sw_registry_change *c, uint32_t field)
 {
     return sw_change_given(c, field) ? sw_value_text(c->event.value[field])
                                      : (struct sw_str){NULL, 0};
@@ -50,9 +51,9 @@ static inline struct sw_str sw_change_text(const struct sw_change *c, uint32_t f
 
 /* Stores the token from the event's `idno` field in *token, or an empty string if the field is
  * absent. Returns SW_REFUSED_BAD_FIELD if the identity number is invalid. */
-enum sw_refusal sw_change_idno(struct sw_change *c, struct sw_str *token);
+enum sw_refusal sw_change_idno(struct sw_registry_change *c, struct sw_str *token);
 /* Sets a person's identity number to `token`, unless a more recent event has already set one. */
-void sw_person_update_idno(struct sw_change *c, uint32_t person, struct sw_str token);
+void sw_person_update_idno(struct sw_registry_change *c, uint32_t person, struct sw_str token);
 
 /* ---- match.c ------------------------------------------------------------------------------ */
 
@@ -60,14 +61,14 @@ enum { SW_MATCH_FIELDS = 4 };
 extern const struct sw_field sw_match_fields[SW_MATCH_FIELDS];
 /* Applies a registry.match event, which records a match decision. Returns SW_ACCEPTED or the reason
  * for refusal. */
-enum sw_refusal sw_apply_match(struct sw_change *c);
+enum sw_refusal sw_apply_match(struct sw_registry_change *c);
 /* Sets a person's name and date of birth from the event, unless a more recent event has already set
  * them. */
-void sw_person_update_details(struct sw_change *c, uint32_t person);
+void sw_person_update_details(struct sw_registry_change *c, uint32_t person);
 
 /* Interns the value of a string field and returns its text id, or SW_NONE if the field is
  * absent. */
-uint32_t sw_change_text_number(struct sw_change *c, uint32_t field);
+uint32_t sw_change_text_number(struct sw_registry_change *c, uint32_t field);
 
 /* ---- codes.c ------------------------------------------------------------------------------ */
 
@@ -75,7 +76,7 @@ enum { SW_AREA_FIELDS = 4 };
 extern const struct sw_field sw_area_fields[SW_AREA_FIELDS];
 /* Applies a registry.area event, which adds, renames, recodes or merges an area. Returns
  * SW_ACCEPTED or the reason for refusal. */
-enum sw_refusal sw_apply_area(struct sw_change *c);
+enum sw_refusal sw_apply_area(struct sw_registry_change *c);
 
 /* ---- households.c ------------------------------------------------------------------------- */
 
@@ -83,9 +84,9 @@ enum sw_refusal sw_apply_area(struct sw_change *c);
 uint32_t sw_add_household(struct sw_registry *r, struct sw_str id);
 /* Applies a registry.household event, which adds a household, changes its facts or merges it.
  * Returns SW_ACCEPTED or the reason for refusal. */
-enum sw_refusal sw_apply_household(struct sw_change *c);
+enum sw_refusal sw_apply_household(struct sw_registry_change *c);
 /* Applies a registry.person event, which adds, updates or moves a person. Returns SW_ACCEPTED or
  * the reason for refusal. */
-enum sw_refusal sw_apply_person(struct sw_change *c);
+enum sw_refusal sw_apply_person(struct sw_registry_change *c);
 
 #endif

@@ -308,7 +308,7 @@ static void check_ending(const struct view *v, uint32_t index, const struct case
 static bool has_changed(const struct case_memory *m, const struct sw_case *c)
 {
     return m->state != c->state || m->outcome != c->outcome || m->verdict != c->verdict ||
-           memcmp(m->voice, c->vote, sizeof(m->voice)) != 0;
+           memcmp(m->vote, c->vote, sizeof(m->vote)) != 0;
 }
 
 /* Copies the sender of a `reply` line, or the phone behind the by= of an `act` line. */
@@ -511,7 +511,7 @@ static void check_cases(const struct view *v)
         m->state = c->state;
         m->outcome = c->outcome;
         m->verdict = c->verdict;
-        memcpy(m->voice, c->vote, sizeof(m->voice));
+        memcpy(m->vote, c->vote, sizeof(m->vote));
         if (!m->is_open && !v->engine->ctx.outage)
             check_ending(v, i, m);
     }

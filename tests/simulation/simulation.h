@@ -38,7 +38,7 @@ void generate_step(struct generator *g, unsigned steps_left);
 struct case_memory {
     uint32_t number;
     uint8_t state, outcome, verdict;
-    struct sw_asked voice[ASKED_MAX];
+    struct sw_asked vote[ASKED_MAX];
     bool is_open;
     uint32_t question;   /* id of the notice of an urgent question that waits; 0: none */
     sw_day question_day; /* when it was first seen waiting */

@@ -308,7 +308,7 @@ int main(void)
     struct sw_diag diag = {0};
     size_t differ = 0;
     size_t refused = 0;
-    size_t parked = 0;
+    size_t pending = 0;
     size_t decided = 0;
 
     c.rules = build_rules(files, SW_COUNTOF(files), &diag);
@@ -335,15 +335,15 @@ int main(void)
             differ += b.restarts_differed;
             county_close(&b);
         }
-        parked += sw_n_pending(a.e);
+        pending += sw_n_pending(a.e);
         decided += a.e->registry.matches;
         differ += a.restarts_differed;
         county_close(&a);
     }
     is_int_named((int64_t)differ, 0, "any order gives the same histories");
     is_int_named((int64_t)refused, 0, "nothing is refused");
-    ok_named(parked > COUNTIES && decided > COUNTIES, "much waits and much is decided");
-    note("%zu events wait, %zu decisions", parked, decided);
+    ok_named(pending > COUNTIES && decided > COUNTIES, "much waits and much is decided");
+    note("%zu events wait, %zu decisions", pending, decided);
     sw_ruleset_free(c.rules);
     sw_diag_free(&diag);
     return done_testing();

@@ -189,7 +189,7 @@ void sw_dry_run_close(struct sw_engine *copy, uint32_t household);
  * and persisted rows identify it by its number. */
 
 extern const struct sw_case_lookup sw_case_lookup;
-extern const struct sw_table sw_case_table;
+extern const struct sw_persisted_table sw_case_table;
 
 /* Creates an empty table of cases. */
 struct sw_cases *sw_cases_new(void);

@@ -81,5 +81,5 @@ static bool load_case(struct sw_engine *e, void *object, uint64_t which)
     return true;
 }
 
-const struct sw_table sw_case_table = {
+const struct sw_persisted_table sw_case_table = {
     TABLE("cases", TABLE_CASE, case_columns, 1, sizeof(struct sw_case)), persist_case, load_case};

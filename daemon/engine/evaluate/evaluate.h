@@ -269,7 +269,7 @@ void sw_put_number(struct sw_jw *w, const char *key, double d);
 
 /* ---- rows.c ------------------------------------------------------------------------------- */
 
-extern const struct sw_table sw_event_table, sw_subject_table, sw_hit_table,
+extern const struct sw_persisted_table sw_event_table, sw_subject_table, sw_hit_table,
     sw_shadow_subject_table, sw_shadow_hit_table;
 
 /* Writes the rows of the subject and its hits that differ from the copy `was`, and clears the

@@ -23,7 +23,7 @@ static bool load_event(struct sw_engine *e, void *object, uint64_t which)
     return true;
 }
 
-const struct sw_table sw_event_table = {
+const struct sw_persisted_table sw_event_table = {
     TABLE("own_event", TABLE_OWN_EVENT, event_columns, 2, sizeof(struct sw_own_event)), NULL,
     load_event};
 
@@ -86,24 +86,24 @@ static bool load_hit(struct sw_engine *e, void *object, uint64_t which)
     return true;
 }
 
-const struct sw_table sw_subject_table = {
+const struct sw_persisted_table sw_subject_table = {
     TABLE("subject", TABLE_SUBJECT, subject_columns, 1, sizeof(struct sw_subject)), NULL,
     load_subject};
-const struct sw_table sw_hit_table = {
+const struct sw_persisted_table sw_hit_table = {
     TABLE("hit", TABLE_HIT, hit_columns, 2, sizeof(struct sw_hit)), NULL, load_hit};
 /* The shadow ruleset has two tables with the same columns. */
-const struct sw_table sw_shadow_subject_table = {
+const struct sw_persisted_table sw_shadow_subject_table = {
     TABLE("subject_before", TABLE_SHADOW_SUBJECT, subject_columns, 1, sizeof(struct sw_subject)),
     NULL, load_subject};
-const struct sw_table sw_shadow_hit_table = {
+const struct sw_persisted_table sw_shadow_hit_table = {
     TABLE("hit_before", TABLE_SHADOW_HIT, hit_columns, 2, sizeof(struct sw_hit)), NULL, load_hit};
 
-static const struct sw_table *subjects(const struct sw_engine *e)
+static const struct sw_persisted_table *subjects(const struct sw_engine *e)
 {
     return e->ctx.is_shadow ? &sw_shadow_subject_table : &sw_subject_table;
 }
 
-static const struct sw_table *hits_of(const struct sw_engine *e)
+static const struct sw_persisted_table *hits_of(const struct sw_engine *e)
 {
     return e->ctx.is_shadow ? &sw_shadow_hit_table : &sw_hit_table;
 }

@@ -226,7 +226,7 @@ bool sw_warning_is_listed(const struct sw_engine *e, const struct sw_warning *w)
 /* ---- the module's state, for the engine root (module.c) ----------------------------------- */
 
 /* The persisted tables: the troubles of feeds, and the open tasks about pending events. */
-extern const struct sw_table sw_feed_table, sw_pending_table;
+extern const struct sw_persisted_table sw_feed_table, sw_pending_table;
 
 /* Returns an empty module for the feeds of `schema`. Free it with sw_feeds_free(). */
 struct sw_feeds *sw_feeds_new(const struct sw_schema *schema);

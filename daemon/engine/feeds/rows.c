@@ -39,7 +39,7 @@ static bool load_feed(struct sw_engine *e, void *object, uint64_t which)
     return true;
 }
 
-const struct sw_table sw_feed_table = {
+const struct sw_persisted_table sw_feed_table = {
     TABLE("feed", TABLE_FEED, feed_columns, 1, sizeof(struct sw_feed_watch)), persist_feed,
     load_feed};
 
@@ -66,6 +66,6 @@ static bool load_pending(struct sw_engine *e, void *object, uint64_t which)
     return true;
 }
 
-const struct sw_table sw_pending_table = {
+const struct sw_persisted_table sw_pending_table = {
     TABLE("asked", TABLE_PENDING, pending_columns, 1, sizeof(struct sw_pending_event)), NULL,
     load_pending};

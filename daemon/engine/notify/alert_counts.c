@@ -232,6 +232,6 @@ static bool load_row(struct sw_engine *e, void *object, uint64_t which)
     return true;
 }
 
-const struct sw_table sw_alerts_table = {
+const struct sw_persisted_table sw_alerts_table = {
     TABLE("alert_count", TABLE_ALERTS, alerts_columns, 3, sizeof(struct sw_alerts)), persist_row,
     load_row};

@@ -75,5 +75,5 @@ static void persist_row(struct sw_engine *e, uint64_t i)
     sw_put_row(e, &sw_ref_table, &e->notify->refs.at[i], 0, false);
 }
 
-const struct sw_table sw_ref_table = {
+const struct sw_persisted_table sw_ref_table = {
     TABLE("message_ref", TABLE_REF, columns, 1, sizeof(struct sw_ref)), persist_row, load_row};

@@ -73,7 +73,7 @@ void sw_notify_walk(struct sw_walk *w, struct sw_notify *m)
 /* ---- persisted rows ----------------------------------------------------------------------- */
 
 /* Writes the rows 0 to n - 1 of a table whose rows are identified by their position. */
-static void persist_rows(struct sw_engine *e, const struct sw_table *table, uint32_t n)
+static void persist_rows(struct sw_engine *e, const struct sw_persisted_table *table, uint32_t n)
 {
     for (uint32_t i = 0; i < n; i++)
         table->persist(e, i);

@@ -408,9 +408,9 @@ void sw_drill_fire(struct sw_engine *e, uint32_t index);
 /* ---- the module's state, for the engine root (module.c) ----------------------------------- */
 
 /* The persisted tables of the module. */
-extern const struct sw_table sw_notice_table, sw_sent_table, sw_unconfirmed_table, sw_ref_table,
-    sw_pause_table, sw_receiver_table, sw_alerts_table, sw_storm_table, sw_silence_table,
-    sw_phone_table, sw_visit_count_table;
+extern const struct sw_persisted_table sw_notice_table, sw_sent_table, sw_unconfirmed_table,
+    sw_ref_table, sw_pause_table, sw_receiver_table, sw_alerts_table, sw_storm_table,
+    sw_silence_table, sw_phone_table, sw_visit_count_table;
 
 /* Returns an empty module. Free it with sw_notify_free(). */
 struct sw_notify *sw_notify_new(void);

@@ -69,6 +69,6 @@ static bool load_row(struct sw_engine *e, void *object, uint64_t which)
     return true;
 }
 
-const struct sw_table sw_pause_table = {
+const struct sw_persisted_table sw_pause_table = {
     TABLE("gateway_pause", TABLE_PAUSE, columns, 1, sizeof(struct sw_pause)), persist_row,
     load_row};

@@ -62,7 +62,7 @@ static bool load_notice(struct sw_engine *e, void *object, uint64_t which)
     return true;
 }
 
-const struct sw_table sw_notice_table = {
+const struct sw_persisted_table sw_notice_table = {
     TABLE("notice", TABLE_NOTICE, notice_columns, 1, sizeof(struct sw_notice)), persist_notice,
     load_notice};
 
@@ -95,7 +95,7 @@ static bool load_sent(struct sw_engine *e, void *object, uint64_t which)
     return true;
 }
 
-const struct sw_table sw_sent_table = {
+const struct sw_persisted_table sw_sent_table = {
     TABLE("sent", TABLE_SENT, sent_columns, 2, sizeof(struct sw_sent)), persist_sent, load_sent};
 
 /* ---- receivers and phones ----------------------------------------------------------------- */
@@ -133,7 +133,7 @@ static bool load_receiver(struct sw_engine *e, void *object, uint64_t which)
     return true;
 }
 
-const struct sw_table sw_receiver_table = {
+const struct sw_persisted_table sw_receiver_table = {
     TABLE("receiver", TABLE_RECEIVER, receiver_columns, 1, sizeof(struct sw_receiver)),
     persist_receiver, load_receiver};
 
@@ -162,7 +162,7 @@ static bool load_phone(struct sw_engine *e, void *object, uint64_t which)
     return true;
 }
 
-const struct sw_table sw_phone_table = {
+const struct sw_persisted_table sw_phone_table = {
     TABLE("phone", TABLE_PHONE, phone_columns, 1, sizeof(struct sw_phone)), persist_phone,
     load_phone};
 
@@ -200,7 +200,7 @@ static bool load_storm(struct sw_engine *e, void *object, uint64_t which)
     return true;
 }
 
-const struct sw_table sw_storm_table = {
+const struct sw_persisted_table sw_storm_table = {
     TABLE("storm", TABLE_STORM, storm_columns, 1, sizeof(struct sw_storm)), persist_storm,
     load_storm};
 
@@ -234,6 +234,6 @@ static bool load_silence(struct sw_engine *e, void *object, uint64_t which)
     return true;
 }
 
-const struct sw_table sw_silence_table = {
+const struct sw_persisted_table sw_silence_table = {
     TABLE("silence", TABLE_SILENCE, silence_columns, 1, sizeof(struct sw_silence)), persist_silence,
     load_silence};

@@ -213,5 +213,5 @@ static bool load_row(struct sw_engine *e, void *object, uint64_t which)
     return true;
 }
 
-const struct sw_table sw_unconfirmed_table = {
+const struct sw_persisted_table sw_unconfirmed_table = {
     TABLE("message", TABLE_UNCONFIRMED, columns, 1, sizeof(struct row)), persist_row, load_row};

@@ -80,6 +80,6 @@ static bool load_row(struct sw_engine *e, void *object, uint64_t township)
     return true;
 }
 
-const struct sw_table sw_visit_count_table = {
+const struct sw_persisted_table sw_visit_count_table = {
     TABLE("visit_count", TABLE_VISITS, columns, 1, sizeof(struct sw_visit_count)), persist_row,
     load_row};

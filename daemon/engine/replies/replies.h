@@ -59,7 +59,7 @@ const struct sw_unhandled_reply *sw_unhandled_get(const struct sw_engine *e, uin
 /* ---- the module's state, for the engine root (module.c) ----------------------------------- */
 
 /* The persisted table of unhandled replies. */
-extern const struct sw_table sw_unhandled_reply_table;
+extern const struct sw_persisted_table sw_unhandled_reply_table;
 
 /* Returns an empty module. Free it with sw_replies_free(). */
 struct sw_replies *sw_replies_new(void);

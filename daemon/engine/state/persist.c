@@ -64,7 +64,7 @@ void sw_mark_dirty(struct sw_engine *e, enum sw_table_id table, uint64_t which)
 
 void sw_dirty_flush(struct sw_engine *e,
                     void (*write_subject)(struct sw_engine *e, const struct sw_subject_copy *was),
-                    const struct sw_table *const tables[PERSISTED_TABLES])
+                    const struct sw_persisted_table *const tables[PERSISTED_TABLES])
 {
     struct sw_dirty *d = e->ctx.dirty;
     struct sw_due last = {-1, 0};
@@ -300,8 +300,8 @@ void sw_cell_load(struct sw_engine *e, const struct sw_member *c, void *object, 
 
 /* ---- rows --------------------------------------------------------------------------------- */
 
-void sw_put_row(struct sw_engine *e, const struct sw_table *t, const void *object, uint64_t which,
-                bool gone)
+void sw_put_row(struct sw_engine *e, const struct sw_persisted_table *t, const void *object,
+                uint64_t which, bool gone)
 {
     size_t n = gone ? t->keys : t->n;
     struct sw_cell *cell;

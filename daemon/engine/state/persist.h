@@ -101,7 +101,7 @@ enum { OF_WHICH = UINT16_MAX, SW_PROGRAM_MAX = 96 };
     }
 
 /* Describes how one kind of object is persisted. */
-struct sw_table {
+struct sw_persisted_table {
     const char *name;
     enum sw_table_id id;
     const struct sw_member *column;
@@ -158,7 +158,7 @@ void sw_dirty_free(struct sw_dirty *d);
  * go to `write_subject`; other rows follow once each, ordered by table and key. */
 void sw_dirty_flush(struct sw_engine *e,
                     void (*write_subject)(struct sw_engine *e, const struct sw_subject_copy *was),
-                    const struct sw_table *const tables[PERSISTED_TABLES]);
+                    const struct sw_persisted_table *const tables[PERSISTED_TABLES]);
 /* Checks whether `row` differs from the row of the previous call, and remembers it. The comparison
  * is by bytes, so the caller must zero the padding. */
 bool sw_county_row_changed(struct sw_engine *e, const struct sw_county_row *row);
@@ -174,8 +174,8 @@ void sw_subject_mark_dirty(struct sw_engine *e, uint32_t subject);
 void sw_mark_dirty(struct sw_engine *e, enum sw_table_id table, uint64_t which);
 /* Appends the object's row to the input's effects, unless sw_is_persisting() is false. If `gone` is
  * set, only the key columns are filled in and the store deletes the row. */
-void sw_put_row(struct sw_engine *e, const struct sw_table *t, const void *object, uint64_t which,
-                bool gone);
+void sw_put_row(struct sw_engine *e, const struct sw_persisted_table *t, const void *object,
+                uint64_t which, bool gone);
 
 /* Returns one member of the object as a database cell. Text is allocated in `arena`. */
 struct sw_cell sw_cell_of(const struct sw_engine *e, const struct sw_member *c, const void *object,
