@@ -108,11 +108,11 @@ static const struct {
     {HEADS "rules:\n" RULE("a", "when: medical.bill.within(days(p.days)).max(paid) >= p.line * "
                                 "p.share"),
      "rules.yaml:4:105: warning: max() is unknown when there are no events; write .orValue(...) "
-     "behind it"},
+     "after it"},
     {HEADS "rules:\n" RULE("a", "when: medical.bill.within(days(p.days)).latest().paid >= p.line * "
                                 "p.share"),
      "rules.yaml:4:105: warning: latest() is unknown when there are no events; write .orValue(...) "
-     "behind it"},
+     "after it"},
     {HEADS "rules:\n" RULE("a", "when: medical.bill.within(days(p.days)).avg(paid).orValue(0) >= "
                                 "p.line * p.share"),
      ""},
