@@ -91,7 +91,8 @@ static void put_nouns(const struct sw_operation *first, struct sw_buf *out)
     for (const struct sw_operation *op = first; op->name != NULL; op++) {
         struct sw_str noun = cli_noun(op);
 
-        if (op != first && op->name[noun.n] != '\0' && sw_str_eq(noun, cli_noun(op - 1)))
+        if (op != first && strchr(op[-1].name, ' ') != NULL && op->name[noun.n] != '\0' &&
+            sw_str_eq(noun, cli_noun(op - 1)))
             sw_buf_printf(out, "|%s", op->name + noun.n + 1);
         else
             sw_buf_printf(out, "%s%s", out->n > 0 ? ", " : "", op->name);
