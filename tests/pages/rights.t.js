@@ -33,12 +33,12 @@ const table = [
   [DESK, '/desk'],
   ...Object.entries({
     [DESK]: ['workbench/session', 'workbench/map', 'workbench/cases', 'household/unowned', 'cadre/unreachable', 'silence/list'],
-    [HERE]: [`workbench/case?case=${N}`, `workbench/cases?area=${VILLAGE}`, `explain?case=${N}`, `case/proof?case=${N}`, `report/month?month=2026-11&area=${VILLAGE}`],
+    [HERE]: [`workbench/timeline?case=${N}`, `workbench/cases?area=${VILLAGE}`, `explain?case=${N}`, `case/proof?case=${N}`, `report/month?month=2026-11&area=${VILLAGE}`],
     [STEER]: [`report/stats?group_by=rule&from=2026-01&area=${TOWN}`, `silence/preview?area=${VILLAGE}&until=2026-11-20`],
     'town stranger county': ['screen/list'],
     county: ['storm/list', 'event/imported', 'match/list', 'event/pending', 'feed/list', 'warning/list', 'reply/list', 'message/dead', 'workbench/search?text=张德福',
       'audit/list?kind=viewed', 'tuning/show', 'tuning/preview', 'workbench/export', 'event/rejected', 'report/month?month=2026-11', 'report/stats?from=2026-01&area=6109'],
-    '': ['why?id=H1000', 'case/show?case=100', 'household/list', 'nothing', 'workbench/case?case=99999'],
+    '': ['why?id=H1000', 'case/show?case=100', 'household/list', 'nothing', 'workbench/timeline?case=99999'],
   }).flatMap(([who, paths]) => paths.map(path => [who, api(path)])),
   command(HERE, 'case/act', { case: N, act: 'acknowledged' }),
   command(STEER, 'case/act', { case: N, act: 'remind' }),
@@ -168,7 +168,7 @@ await test('who has handed over a household, or a duty phone, has it no more', a
 
 await test('garbage in any field of any path harms nothing', async () => {
   const fields = 'skip case act household phone code to text number seen'.split(' ');
-  const operations = [['workbench/cases', 'area level state rule role only storm cursor'], ['workbench/case', 'case'], ['workbench/search', 'text'],
+  const operations = [['workbench/cases', 'area level state rule role only storm cursor'], ['workbench/timeline', 'case'], ['workbench/search', 'text'],
     ['audit/list?kind=viewed', 'subject cursor limit'], ['tuning/preview', 'changes revert'],
     ['case/act', 'case act measure if_state until', { case: N, act: 'papers' }], ['workbench/assign', 'case cadre', { case: N, cadre: '没有此人' }],
     ['screen/add', 'area', {}], ['screen/revoke', 'pass', {}], ['tuning/approve', 'proposal', {}], ['tuning/revert', 'active', { reason: '试' }],

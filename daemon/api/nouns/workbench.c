@@ -131,7 +131,7 @@ static enum sw_status workbench_export(struct sw_call *call)
     return list_cases(call, &viewer);
 }
 
-static enum sw_status workbench_case(struct sw_call *call)
+static enum sw_status workbench_timeline(struct sw_call *call)
 {
     return sw_case_page_put(call, sw_arg_number(call, "case", 0), true);
 }
@@ -219,7 +219,7 @@ const struct sw_operation sw_workbench_operations[] = {
         SW_COLUMNS(case_columns),
     },
     {
-        .name = "workbench case",
+        .name = "workbench timeline",
         .summary = N_("Show a case with the possible answers, its timeline and its viewers"),
         .args = SW_ARGS(SW_ARG_ID("case", "CASE", N_("the number of the case"))),
         .example = "1",
@@ -227,7 +227,7 @@ const struct sw_operation sw_workbench_operations[] = {
         .permission = SW_PERMISSION_WORKBENCH,
         .scope = "case",
         .audit = "case",
-        .handler = workbench_case,
+        .handler = workbench_timeline,
     },
     {
         .name = "workbench search",

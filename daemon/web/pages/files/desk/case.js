@@ -34,7 +34,7 @@ const Head = ({ c }) => html`
 
 export function Case({ id, at, go }) {
   const number = Number(id), show = at.show || 'story';
-  return html`<${Loaded} from=${useData(`workbench/case?case=${number}`)} show=${c => html`<div class="beside">
+  return html`<${Loaded} from=${useData(`workbench/timeline?case=${number}`)} show=${c => html`<div class="beside">
     <div class="unprinted">
       <${Head} c=${c} />
       <${Card} title="谁看过">
