@@ -4,6 +4,14 @@
 
 enum { WIDTH = 80, SECTION_WIDTH = 12, OPTION_WIDTH = 26 };
 
+const struct sw_operation *cli_command_at(size_t i)
+{
+    const struct sw_operation *op;
+
+    for (size_t k = 0; (op = sw_operation_at(k)) != NULL && (op->needs_person || i-- > 0); k++) {}
+    return op;
+}
+
 struct sw_str cli_noun(const struct sw_operation *op)
 {
     return (struct sw_str){op->name, strcspn(op->name, " ")};
@@ -85,35 +93,54 @@ static void print_entry(struct sw_str label, size_t indent, struct sw_str text, 
     sw_buf_free(&line);
 }
 
-/* Appends the nouns of the array, each followed by its verbs: "storm list|release, why". */
-static void put_nouns(const struct sw_operation *first, struct sw_buf *out)
+/* Appends the command `op` with the verbs of the commands that follow it under the same noun, as in
+ * "storm list|release". Returns the row after them. */
+static const struct sw_operation *put_verbs(const struct sw_operation *op, struct sw_buf *out)
 {
-    for (const struct sw_operation *op = first; op->name != NULL; op++) {
-        struct sw_str noun = cli_noun(op);
+    struct sw_str prefix = {op->name, cli_noun(op).n + 1}; /* the noun and a space, if any */
 
-        if (op != first && strchr(op[-1].name, ' ') != NULL && op->name[noun.n] != '\0' &&
-            sw_str_eq(noun, cli_noun(op - 1)))
-            sw_buf_printf(out, "|%s", op->name + noun.n + 1);
-        else
-            sw_buf_printf(out, "%s%s", out->n > 0 ? ", " : "", op->name);
+    sw_buf_cstr(out, op->name);
+    for (op++; op->name != NULL && sw_str_starts(sw_str(op->name), prefix); op++) {
+        if (!op->needs_person)
+            sw_buf_printf(out, "|%s", op->name + prefix.n);
     }
+    return op;
+}
+
+/* Prints the section that begins with the i-th noun, and returns the index of the next section. A
+ * noun starts a new line unless all its verbs fit on the current one. */
+static size_t print_section(size_t i, FILE *to)
+{
+    const char *section = sw_noun_at(i)->section;
+    struct sw_str label = sw_str(_(section));
+    struct sw_buf line = {0};
+    struct sw_buf verbs = {0};
+
+    for (; sw_noun_at(i) != NULL && strcmp(sw_noun_at(i)->section, section) == 0; i++) {
+        for (const struct sw_operation *op = sw_noun_at(i)->operations; op->name != NULL;) {
+            sw_buf_clear(&verbs);
+            op = put_verbs(op, &verbs);
+            if (line.n > 0 && SECTION_WIDTH + line.n + strlen(", ") + verbs.n > WIDTH) {
+                print_entry(label, SECTION_WIDTH, sw_buf_view(&line), to);
+                sw_buf_clear(&line);
+                label = SW_STR("");
+            }
+            sw_buf_printf(&line, "%s%s", line.n > 0 ? ", " : "", verbs.p);
+        }
+    }
+    print_entry(label, SECTION_WIDTH, sw_buf_view(&line), to);
+    sw_buf_free(&line);
+    sw_buf_free(&verbs);
+    return i;
 }
 
 void cli_print_overview(FILE *to)
 {
-    const struct sw_noun *noun;
-    struct sw_buf text = {0};
-
     fprintf(to, "%s\n", _("usage: shouwang [--config FILE] COMMAND [--format table|json|csv]"));
-    for (size_t i = 0; (noun = sw_noun_at(i)) != NULL; i++) {
-        put_nouns(noun->operations, &text);
-        if (sw_noun_at(i + 1) != NULL && strcmp(noun->section, sw_noun_at(i + 1)->section) == 0)
-            continue;
-        print_entry(sw_str(_(noun->section)), SECTION_WIDTH, sw_buf_view(&text), to);
-        sw_buf_clear(&text);
-    }
-    sw_buf_free(&text);
-    fprintf(to, "%s\n",
+    for (size_t i = 0; sw_noun_at(i) != NULL;)
+        i = print_section(i, to);
+    fprintf(to, "%s\n%s\n",
+            _("Most commands are a noun and one of its verbs, as in `shouwang case list`."),
             _("More help: `shouwang case`, `shouwang case list --help`, `man shouwang`"));
 }
 
@@ -168,7 +195,9 @@ void cli_print_help(const struct sw_operation *op, FILE *to)
         print_arg(arg, to);
     for (arg = cli_common_options; arg->name != NULL; arg++)
         print_arg(arg, to);
-    if (!op->needs_person)
+    if (op->needs_person)
+        fprintf(to, "\n%s\n", _("This is done in the workbench, not on the command line."));
+    else
         fprintf(to, "\n%s\n  shouwang %s%s%s\n", _("Example:"), op->name,
                 op->example[0] == '\0' ? "" : " ", op->example);
 }

@@ -7,6 +7,9 @@
 /* The options that every command accepts. The array ends with an entry whose name is NULL. */
 extern const struct sw_arg cli_common_options[];
 
+/* Returns the i-th operation that the command line offers, or NULL after the last. Operations that
+ * need a logged-in person are skipped, because they can only be used in the workbench. */
+const struct sw_operation *cli_command_at(size_t i);
 /* Returns the first word of a command's name. */
 struct sw_str cli_noun(const struct sw_operation *op);
 /* Appends an option's name, such as "--if-state". */

@@ -16,7 +16,8 @@ enum { EXIT_USAGE = 2 };
 
 enum {
     OPTIONS_MAX = 64,
-    COMMANDS_MAX = 160,
+    SPELLINGS_MAX = 320,
+    WORD_SCORE = 10, /* for each word of a command that matches */
     /* Values that getopt_long() returns. An operation's i-th argument is OPTION_OWN + i. */
     OPTION_POSITIONAL = 1,
     OPTION_FORMAT = 256,
@@ -91,37 +92,40 @@ static bool is_same_word(struct sw_str a, struct sw_str b)
     return sw_str_eq(a, b);
 }
 
-/* Returns the number of words in `spelling` if the command line begins with them, and 0 otherwise.
- * A word that is an option, as in "storm discard --preview", may stand anywhere. */
+/* Returns how well the start of the command line matches `spelling`, or 0 if it does not. More
+ * words score higher, and among equally many the exact ones do, so that "workbench case" and
+ * "workbench cases" stay distinct. A word that is an option, as in "storm discard --preview", may
+ * stand anywhere. */
 static int match(struct sw_str spelling, const struct words *w)
 {
     struct sw_str word;
-    int n = 0;
+    int score = 0;
 
     sw_str_split(&(struct sw_str){spelling.p, spelling.n}, '=', &spelling);
-    for (; sw_str_split(&spelling, ' ', &word); n++) {
+    for (int n = 0; sw_str_split(&spelling, ' ', &word); n++) {
         if (word.p[0] == '-' ? find_word(w, word) < 0
                              : n >= w->argc || !is_same_word(word, sw_str(w->argv[n])))
             return 0;
+        score += WORD_SCORE + (n < w->argc && sw_str_is(word, w->argv[n]));
     }
-    return n;
+    return score;
 }
 
-/* Returns the operation with the longest matching name or old name, or NULL. *spelling is set to
+/* Returns the operation with the best matching name or old name, or NULL. *spelling is set to
  * the name that matched. */
 static const struct sw_operation *find_command(const struct words *w, struct sw_str *spelling)
 {
     const struct sw_operation *best = NULL;
     const struct sw_operation *op;
-    int longest = 0;
+    int best_score = 0;
 
     for (size_t i = 0; (op = sw_operation_at(i)) != NULL; i++) {
         struct sw_str old_names = sw_str(op->old_names);
         struct sw_str name = sw_str(op->name);
 
         do {
-            if (match(name, w) > longest) {
-                longest = match(name, w);
+            if (match(name, w) > best_score) {
+                best_score = match(name, w);
                 best = op;
                 *spelling = name;
             }
@@ -153,7 +157,7 @@ static bool print_noun(const char *noun, FILE *to)
     const struct sw_operation *op;
     bool any = false;
 
-    for (size_t i = 0; (op = sw_operation_at(i)) != NULL; i++) {
+    for (size_t i = 0; (op = cli_command_at(i)) != NULL; i++) {
         if (is_same_word(cli_noun(op), sw_str(noun))) {
             cli_print_summary(op, to);
             any = true;
@@ -162,34 +166,81 @@ static bool print_noun(const char *noun, FILE *to)
     return any;
 }
 
+/* The spellings that an unknown command is compared with. */
+struct candidates {
+    struct sw_str spelling[SPELLINGS_MAX];    /* a name or an old name */
+    struct sw_str replacement[SPELLINGS_MAX]; /* the current way to write that spelling */
+    size_t n;
+    struct sw_arena arena;
+};
+
+/* Collects the names and old names that begin with `noun`, or all of them if it is NULL. */
+static void collect_candidates(struct candidates *c, const char *noun)
+{
+    const struct sw_operation *op;
+
+    for (size_t i = 0; (op = cli_command_at(i)) != NULL; i++) {
+        struct sw_str old_names = sw_str(op->old_names);
+        struct sw_str rest = sw_str(op->name);
+        struct sw_str name;
+        struct sw_str first;
+
+        do {
+            sw_str_split(&rest, '=', &name); /* leaves the implied argument in `rest` */
+            sw_str_split(&(struct sw_str){name.p, name.n}, ' ', &first);
+            if ((noun != NULL && !is_same_word(first, sw_str(noun))) ||
+                memmem(name.p, name.n, " --", strlen(" --")) != NULL)
+                continue;
+            SW_ASSERT(c->n < SPELLINGS_MAX);
+            c->spelling[c->n] = name;
+            c->replacement[c->n++] =
+                rest.n == 0 ? sw_str(op->name)
+                            : sw_arena_printf(&c->arena, "%s %.*s", op->name, SW_STR_ARG(rest));
+        } while (sw_str_split(&old_names, '|', &rest));
+    }
+}
+
+/* Suggests the replacement of the candidate that is nearest to `typed`, if one is near enough. */
+static void put_nearest(const struct candidates *c, struct sw_str typed, struct sw_buf *hint)
+{
+    struct sw_str nearest = sw_str_nearest(typed, c->spelling, c->n);
+
+    for (size_t i = 0; i < c->n && hint->n == 0; i++) {
+        if (sw_str_eq(c->spelling[i], nearest))
+            sw_buf_printf(hint, _("; did you mean %.*s?"), SW_STR_ARG(c->replacement[i]));
+    }
+}
+
 /* Reports an unknown command. It suggests the two words in reverse order if that is a command, else
- * a similar verb of the same noun, else a similar command. */
+ * a similar verb of the same noun or all its verbs, else a similar command. Old names are compared
+ * too, but the suggestion is always a current name. */
 static int report_unknown(const struct words *w)
 {
     bool has_verb = w->argc > 1 && w->argv[1][0] != '-';
     struct words reversed = {2, (char *[]){w->argv[1], w->argv[0], NULL}};
-    struct sw_str names[COMMANDS_MAX];
-    const struct sw_operation *op = has_verb ? find_command(&reversed, names) : NULL;
+    struct sw_str spelling;
+    const struct sw_operation *op = has_verb ? find_command(&reversed, &spelling) : NULL;
+    struct candidates c = {0};
     struct sw_buf typed = {0};
     struct sw_buf hint = {0};
-    size_t n = 0;
+    bool is_noun;
 
-    if (op != NULL)
-        names[n++] = sw_str(op->name);
-    for (int pass = 0; pass < 2 && n == 0; pass++) {
-        for (size_t i = 0; (op = sw_operation_at(i)) != NULL && n < COMMANDS_MAX; i++) {
-            if (pass == 1 || is_same_word(cli_noun(op), sw_str(w->argv[0])))
-                names[n++] = sw_str(op->name);
-        }
-    }
+    collect_candidates(&c, w->argv[0]);
+    is_noun = c.n > 0;
     sw_buf_cstr(&typed, w->argv[0]);
-    if (n == COMMANDS_MAX || sw_operation_at(n) == NULL) /* a one-word command and its argument */
-        sw_put_choices(&hint, sw_buf_view(&typed), names, NULL, n);
-    if (hint.n == 0 && has_verb)
+    if (op != NULL)
+        sw_buf_printf(&hint, _("; did you mean %.*s?"), SW_STR_ARG(sw_str(op->name)));
+    if (!is_noun) { /* it may be a one-word command with an argument */
+        collect_candidates(&c, NULL);
+        put_nearest(&c, sw_buf_view(&typed), &hint);
+    }
+    if (has_verb && (hint.n == 0 || op != NULL))
         sw_buf_printf(&typed, " %s", w->argv[1]);
+    put_nearest(&c, sw_buf_view(&typed), &hint);
     if (hint.n == 0)
-        sw_put_choices(&hint, sw_buf_view(&typed), names, NULL, n);
+        sw_put_choices(&hint, SW_STR(""), c.replacement, NULL, is_noun ? c.n : 0);
     fprintf(stderr, _("shouwang: there is no command %s%s (see shouwang help)\n"), typed.p, hint.p);
+    sw_arena_free(&c.arena);
     sw_buf_free(&typed);
     sw_buf_free(&hint);
     return EXIT_USAGE;
@@ -413,7 +464,7 @@ static int run_help(struct words *w)
         cli_print_completions(op, w->argc, w->argv, stdout);
     else if (w->argc == 0)
         cli_print_overview(stdout);
-    else if (w->argc == 1 && sw_operation_find(sw_str(w->argv[0])) == NULL &&
+    else if (w->argc == 1 && (op == NULL || strchr(op->name, ' ') != NULL) &&
              print_noun(w->argv[0], stdout))
         return EXIT_SUCCESS;
     else if (op != NULL)

@@ -41,8 +41,7 @@ static void print_manual_command(const struct sw_operation *op, FILE *to)
         print_manual_arg(arg, to);
     sw_buf_clear(&line);
     sw_buf_printf(&line, "%s shouwang %s %s", _("Example:"), op->name, op->example);
-    if (!op->needs_person)
-        print_roff(".PP\n", line.p, to);
+    print_roff(".PP\n", line.p, to);
     sw_buf_free(&line);
 }
 
@@ -56,7 +55,7 @@ void cli_print_manual(FILE *to)
     for (const struct sw_arg *arg = cli_common_options; arg->name != NULL; arg++)
         print_manual_arg(arg, to);
     fprintf(to, ".SH %s\n", _("COMMANDS"));
-    for (size_t i = 0; (op = sw_operation_at(i)) != NULL; i++)
+    for (size_t i = 0; (op = cli_command_at(i)) != NULL; i++)
         print_manual_command(op, to);
     fprintf(to, ".SH %s\n", _("EXIT STATUS"));
     print_roff("",
@@ -92,7 +91,7 @@ void cli_print_completions(const struct sw_operation *command, int argc, char **
     struct sw_buf words = {0};
     bool is_done = command == NULL;
 
-    for (size_t i = 0; argc <= 1 && (op = sw_operation_at(i)) != NULL; i++) {
+    for (size_t i = 0; argc <= 1 && (op = cli_command_at(i)) != NULL; i++) {
         struct sw_str noun = cli_noun(op);
 
         if (argc == 0)

@@ -9,7 +9,7 @@ etc=$root/etc/shouwang
 # A copy of the files that the installer reads, so that the test can change the defaults.
 mkdir -p "$work/tree/daemon"
 cp -r "$top/systemd" "$top/rules" "$top/README.md" "$top/LICENSE" "$work/tree"
-cp -r "$top/daemon/intake" "$top/daemon/web" "$work/tree/daemon"
+cp -r "$top/daemon/api" "$top/daemon/intake" "$top/daemon/web" "$work/tree/daemon"
 install_tree() { DESTDIR=$root "$work/tree/systemd/package/install" "$build" 2>&1; }
 
 # ---- an empty machine ----------------------------------------------------------------------------
@@ -74,11 +74,11 @@ is "$(cd "$root/usr/share/doc/shouwang" && grep -o -r -h --include=README.md '](
     tr -d '()]' | while read -r link; do [ -e "$link" ] || echo "$link"; done)" "" \
     "and the documents' links lead somewhere"
 
-verbs() { sed -n 's/^  \([a-z][a-z ]*[a-z]\)  .*/\1/p'; }
-is "$(gzip -dc "$root/usr/share/man/zh_CN/man1/shouwang.1.gz" | sed -n 's/^\.B //p')" "$(shouwang help | verbs)" \
-    "the manual has every verb"
-is "$(PATH=$build:$PATH bash -c '. "$0" && COMP_WORDS=(shouwang cases "") COMP_CWORD=2 && _shouwang && echo ${COMPREPLY[*]}' \
-    "$root/usr/share/bash-completion/completions/shouwang")" "list show sample" "the shell completes them"
+manual=$(gzip -dc "$root/usr/share/man/zh_CN/man1/shouwang.1.gz")
+is "$(printf '%s\n' "$manual" | grep '^\.SS ')" "$(shouwang help --man | grep '^\.SS ')" "the manual has every command"
+like "$manual" ".SH 名称" "in Chinese"
+is "$(PATH=$build:$PATH bash -c '. "$0" && COMP_WORDS=(shouwang case "") COMP_CWORD=2 && _shouwang && echo ${COMPREPLY[*]}' \
+    "$root/usr/share/bash-completion/completions/shouwang")" "list show act proof sample" "the shell completes them"
 
 DESTDIR=$root "$top/systemd/package/uninstall" >/dev/null
 is "$(find "$root/usr" -type f)" "" "uninstall takes away all that was installed"

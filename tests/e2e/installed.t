@@ -14,7 +14,7 @@ first_line() { # first_line PROGRAM VARIABLE=VALUE…
     shift
     env -u LC_ALL "$@" "$work/usr/bin/$program" --help | head -1
 }
-is "$(first_line shouwang LANG=zh_CN.UTF-8)" "用法：shouwang [--config 文件] 命令 …" \
+is "$(first_line shouwang LANG=zh_CN.UTF-8)" "用法：shouwang [--config 文件] 命令 [--format table|json|csv]" \
     "an installed tool speaks Chinese beside a program named locale"
 like "$(first_line shouwangd LANG=zh_CN.UTF-8)" "用法：" "and so does the daemon"
 for asked in LC_ALL=zh_CN.UTF-8 LC_MESSAGES=zh_CN.utf8 LANG=zh_CN LANGUAGE=zh_CN LANGUAGE=zh_CN:en \
@@ -41,36 +41,32 @@ for asked in --help -h help; do
 done
 like "$("$build/shouwangd" -h)" "usage: shouwangd" "shouwangd -h"
 bad=
-verbs=$(shouwang help | sed -n 's/^  \([a-z]\+\( [a-z]\+\)\?\)  .*/\1/p')
-while read -r verb; do
-    while read -r form; do
-        for flag in --help -h; do
-            # shellcheck disable=SC2086
-            case $(shouwang $form $flag 2>&1) in "usage: shouwang $verb"*) ;; *) bad="$bad, $form $flag" ;; esac
-        done
+commands=$(shouwang help --man | sed -n 's/\\-/-/g; s/^\.SS //p')
+while read -r noun verb; do
+    for form in "$noun $verb -h" "help $noun $verb" "${noun%s} $verb --help" "${noun%s}s $verb --help"; do
         # shellcheck disable=SC2086
-        case $(shouwang help $form 2>&1) in "  $verb "*) ;; *) bad="$bad, help $form" ;; esac
-    done <<END
-$(echo "$verb" | sed 'p; s/^\([a-z]*[^s ]\)s\? /\1 /; p; s/^\([a-z]*[^s ]\)s\? /\1s /' | sort -u)
-END
+        case $(shouwang $form 2>&1) in "usage: shouwang $noun $verb"*) ;; *) bad="$bad, $form" ;; esac
+    done
 done <<END
-$verbs
+$commands
 END
-is "$bad" "" "each of $(echo "$verbs" | wc -l) verbs prints its usage, in the singular and the plural"
+is "$bad" "" "each of $(echo "$commands" | wc -l) commands prints its usage, in the singular and the plural"
 while IFS='|' read -r typed expected; do
     # shellcheck disable=SC2086
     out=$(shouwang $typed 2>&1)
-    is "$?$(echo "$out" | head -1)" "2shouwang: there is no verb $expected (see shouwang help)" "shouwang $typed"
+    is "$?$(echo "$out" | head -1)" "2shouwang: there is no command $expected (see shouwang help)" "shouwang $typed"
 done <<END
-casse list|casse list; did you mean cases list?
+casse list|casse list; did you mean case list?
 statsu --json|statsu; did you mean status?
 explian H100421|explian; did you mean explain?
-cases shwo 100|cases shwo; did you mean cases show?
-show case 100|show case; there is cases show
-queue list|queue list; there is queue dead, queue show, queue shape, queue pause, queue resume, queue retry, queue release, queue drop
-silences|silences; there is silence list, silence add, silence end
+cases shwo 100|cases shwo; did you mean case show?
+show case 100|show case; did you mean case show?
+params cvs|params cvs; did you mean rules export params.csv?
+queue list|queue list; there is message list, message dead, message summary, message retry, message drop, message release, gateway pause, gateway resume
 sing|sing
 END
+out=$(shouwang silences 2>&1)
+like "$? $out" "2   silence list" "a noun alone lists its commands"
 
 # ---- the journal (a file as stderr, announced in JOURNAL_STREAM) ---------------------------------
 as_service() { # as_service COMMAND…: prints the log lines that lack priority <3> or <4>

@@ -108,13 +108,14 @@ like "$out" "clearance 拟解除（提出人以外的人，" "who it is not, too
 
 # ---- unknown commands ----------------------------------------------------------------------------
 out=$(shouwang verfy x 2>&1)
-is $? 2 "no verb"
-is "$out" "shouwang: there is no verb verfy; did you mean verify? (see shouwang help)" "what was meant"
-is "$(shouwang cases lsit 2>&1)" "shouwang: there is no verb cases lsit; did you mean cases list? (see shouwang help)" \
+is $? 2 "an unknown command"
+is "$out" "shouwang: there is no command verfy; did you mean db verify? (see shouwang help)" \
+    "a mistyped old spelling leads to the new command"
+is "$(shouwang cases lsit 2>&1)" "shouwang: there is no command cases lsit; did you mean case list? (see shouwang help)" \
     "of two words"
-is "$(shouwang parked 2>&1)" "shouwang: there is no verb parked; there is parked list, parked drop (see shouwang help)" \
-    "half a verb"
-is "$(shouwang frobnicate 2>&1)" "shouwang: there is no verb frobnicate (see shouwang help)" "and nothing like it"
+is "$(shouwang parked 2>&1)" "shouwang: there is no command parked; there is event pending, event drop-pending (see shouwang help)" \
+    "an old noun without its verb"
+is "$(shouwang frobnicate 2>&1)" "shouwang: there is no command frobnicate (see shouwang help)" "and nothing like it"
 
 # ---- a truncated proof ---------------------------------------------------------------------------
 shouwang case proof 100 >"$work/proof.txt"
