@@ -152,12 +152,13 @@ const struct sw_operation sw_event_operations[] = {
              .kind = "feed"},
             {"as_of", "DATE", N_("the date of register rows and full lists"), .type = SW_ARG_TEXT},
             UPLOAD_OPTIONS,
-            {"watch", NULL, N_("keep importing what is put into the folder; by default inbox:"),
+            {"watch", NULL,
+             N_("keep importing what is put into the folder; by default the configured inbox"),
              .type = SW_ARG_FLAG},
             {"wait", "SECONDS",
              N_("with --watch, how long a file must be unchanged; by default 10"), SW_ARG_NUMBER,
              .old_name = "settle"}),
-        .example = "医保局3月.csv",
+        .example = "医保局10月.csv",
         .kind = SW_OP_COMMAND,
         .place = SW_RUNS_LOCALLY,
         .handler = sw_event_import,
@@ -166,6 +167,8 @@ const struct sw_operation sw_event_operations[] = {
     {
         .name = "event end-backfill",
         .summary = N_("End the backfill, and start sending alerts"),
+        .details = N_("A new county first loads its past data with --backfill, during which "
+                      "nothing is sent. Run this once when all past data is loaded."),
         .args = SW_ARGS(ENDPOINT),
         .example = "",
         .kind = SW_OP_COMMAND,
@@ -193,7 +196,7 @@ const struct sw_operation sw_event_operations[] = {
                      N_("the id in `event imported` or, on the command line, the unchanged file"),
                      .is_required = true, .is_positional = true},
                     SW_ARGS_SIGNED),
-        .example = "医保局3月.csv --by 王芳 --reason 金额单位是分",
+        .example = "医保局10月.csv --by 王芳 --reason 金额单位是分",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .needs_fresh_login = true,
@@ -219,7 +222,8 @@ const struct sw_operation sw_event_operations[] = {
         .name = "event drop-pending",
         .summary = N_("Discard pending events"),
         .args = SW_ARGS({"ids", "ID",
-                         N_("an id in `event pending`, or one in `match list` for all events about "
+                         N_("an id in `event pending` (\"handle\" in JSON), or one in `match list` "
+                            "for all events about "
                             "that person"),
                          .kind = "parked", .is_required = true, .is_positional = true,
                          .is_repeated = true},
@@ -265,7 +269,7 @@ const struct sw_operation sw_event_operations[] = {
                       "retried only by its number. The HTTP API takes numbers only, at most 200 "
                       "per call, and returns how many of them are done."),
         .args = SW_ARGS(REJECTED_SELECTION),
-        .example = "--feed 医保局 --for unknown_type",
+        .example = "--feed 医保局 --for bad_field",
         .kind = SW_OP_COMMAND,
         .handler = sw_event_submit_rejected,
         .cli_handler = sw_event_select_rejected,
@@ -275,7 +279,7 @@ const struct sw_operation sw_event_operations[] = {
         .name = "event drop",
         .summary = N_("Close rejected inputs without retrying them"),
         .args = SW_ARGS(REJECTED_SELECTION, SW_ARG_BY(false), SW_ARG_REASON(true)),
-        .example = "1 --reason 已退回部门",
+        .example = "2 --reason 已退回部门",
         .kind = SW_OP_COMMAND,
         .handler = sw_event_submit_rejected,
         .cli_handler = sw_event_select_rejected,

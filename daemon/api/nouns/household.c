@@ -245,7 +245,7 @@ const struct sw_operation sw_household_operations[] = {
         .args = SW_ARGS({"household", "HOUSEHOLD", N_("the household's id"), .is_required = true,
                          .is_positional = true},
                         SW_ARGS_SIGNED),
-        .example = "H9 --by 王芳 --reason 户主书面申请",
+        .example = "H100429 --by 王芳 --reason 户主书面申请",
         .kind = SW_OP_COMMAND,
         .handler = erase,
     },

@@ -49,10 +49,10 @@ const struct sw_operation sw_register_operations[] = {
     },
     {
         .name = "register codes",
-        .summary = N_("List the other codes that renumbered areas had or have"),
+        .summary = N_("List the former and current codes of renumbered areas"),
         .args = SW_ARGS({"code", "CODE", N_("an area code, or the beginning of one"),
                          .is_required = true, .is_positional = true}),
-        .example = "522327101",
+        .example = "610999101",
         .permission = SW_PERMISSION_RESOLVE,
         .handler = register_codes,
         .old_path = "/api/v1/areas",

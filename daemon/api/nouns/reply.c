@@ -45,7 +45,7 @@ const struct sw_operation sw_reply_operations[] = {
                         {"kind", "KIND",
                          .help = N_("the kind of hardship, as in self.report; by default other")},
                         SW_ARG_BY(true), SW_ARG_REASON(false)),
-        .example = "2 H1 --by 王芳",
+        .example = "2 H100421 --by 王芳",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = reply_assign,

@@ -105,7 +105,7 @@ const struct sw_operation sw_silence_operations[] = {
         .details = N_("Takes the same options as `silence add` and changes nothing. Lists at most "
                       "200 households. Exits with 1 if the silence would be refused."),
         .args = SW_ARGS(MATCHERS(false), SW_ARG_BY(false), SW_ARG_REASON(false)),
-        .example = "--household H1 --until 2027-01-10",
+        .example = "--household H100421 --until 2026-12-10",
         .kind = SW_OP_DOCUMENT,
         .permission = SW_PERMISSION_MANAGE,
         .scope = "area",
@@ -121,7 +121,7 @@ const struct sw_operation sw_silence_operations[] = {
         .details = N_("Cases are still opened and recorded. A silence that covers too many "
                       "households is refused; `silence preview` shows which it would cover."),
         .args = SW_ARGS(MATCHERS(true), SW_ARGS_SIGNED),
-        .example = "--household H1 --until 2027-01-10 --by 王芳 --reason 昨天刚走访过",
+        .example = "--household H100421 --until 2026-12-10 --by 王芳 --reason 昨天刚走访过",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_MANAGE,
         .scope = "area",

@@ -168,7 +168,7 @@ const struct sw_operation sw_task_operations[] = {
         .name = "task list",
         .summary = N_("List the open tasks, such as visits that are due"),
         .args = SW_ARGS(FILTERS, {"all", NULL, N_("include closed tasks"), .type = SW_ARG_FLAG}),
-        .example = "--area 522327101",
+        .example = "--area 610999101",
         .place = SW_RUNS_ON_DATABASE,
         .handler = task_list,
         SW_COLUMNS(task_columns),

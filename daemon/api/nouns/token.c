@@ -298,7 +298,7 @@ const struct sw_operation sw_token_operations[] = {
                             "\"queries\", which allows reading only"),
                          .is_repeated = true},
                         SW_ARG_BY(false)),
-        .example = "minzheng-2027 --area 522327101000 --days 365 --allow 'case list'",
+        .example = "minzheng-2027 --area 610999101000 --days 365 --allow 'case list'",
         .kind = SW_OP_COMMAND,
         .handler = token_create,
         .render = print_token,

@@ -346,6 +346,8 @@ const struct sw_operation sw_tuning_operations[] = {
     {
         .name = "tuning show",
         .summary = N_("Show the tunable parameters, open proposals and recent changes"),
+        .details = N_("One person proposes a change in the workbench, and a second approves it. On "
+                      "the command line, edit params.yaml and run `rules reload` instead."),
         .example = "",
         .kind = SW_OP_DOCUMENT,
         .permission = SW_PERMISSION_TUNE,

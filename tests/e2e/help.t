@@ -1,0 +1,194 @@
+#!/bin/bash
+# Tests the generated help, manual page and completion, and runs the example of every command
+# against a daemon with a small county on the shipped rules.
+#
+# The commands and their examples are read from the program's own help, so a new row of the
+# operation table is tested without a change here. If its example needs an object that the county
+# lacks, add a function before_NOUN_VERB that creates it.
+. "$(dirname "$0")/lib.sh"
+
+# ---- the help, the manual page and completion ----------------------------------------------------
+
+for language in en zh_CN; do
+    LANGUAGE=$language shouwang help >"$work/overview.$language"
+    read -r lines columns < <(wc -lL <"$work/overview.$language")
+    ok $((lines > 24 || columns > 80)) "the overview fits one screen: $language, $lines lines of $columns columns"
+done
+like "$(cat "$work/overview.zh_CN")" "用法" "the Chinese overview is in Chinese"
+
+# Expands the overview's "case list|show, why" to one command per line.
+mapfile -t commands < <(perl -0777 -ne '
+    for (map { split /, |\n/ } join("\n", /^(?:\w+ {2,}| +)(.*)/mg) =~ s/\|\n/|/gr) {
+        my ($noun, $verbs) = split / /;
+        print $verbs ? map("$noun $_\n", split /\|/, $verbs) : "$noun\n";
+    }' "$work/overview.en")
+ok $((${#commands[@]} < 100)) "the overview lists ${#commands[@]} commands"
+is "$(shouwang help --man | sed -n 's/\\-/-/g; s/^\.SS //p')" "$(printf '%s\n' "${commands[@]}")" \
+    "the manual page has the same commands"
+
+completions() { # completions WORD…: prints what bash offers for the last word
+    local COMP_WORDS=(shouwang "$@") COMP_CWORD=$# COMPREPLY=()
+    _shouwang
+    echo "${COMPREPLY[*]}"
+}
+. "$top/systemd/package/completion"
+is "$(for noun in $(completions ""); do
+    for verb in $(completions "$noun" ""); do [[ $verb == -* ]] || echo "$noun $verb"; done
+done | grep -cxFf <(printf '%s\n' "${commands[@]}"))" "$(printf '%s\n' "${commands[@]}" | grep -c ' ')" \
+    "completion offers every verb of every noun"
+is "$(completions sto)" storm "it completes a noun"
+is "$(completions case list --ov)" --overdue "an option"
+is "$(completions case list --format "")" "table json csv" "and an option's values"
+
+is "$(completions tuning "")" "show preview" "operations that need a logged-in person are not offered"
+like "$(shouwang tuning approve --help)" "in the workbench" "and their help says where to go"
+
+declare -A help
+undescribed=
+for command in "${commands[@]}"; do
+    help[$command]=$(shouwang $command --help)
+    # A description begins in column 27, beside its option or on the next line.
+    undescribed+=$(command=$command perl -CSD -0777 -ne '
+        my ($list) = /^Arguments and options:\n(.*?)\n\n/ms or print "$ENV{command}; ";
+        /^(?:.{24}  |.*\n {26})[^\s(]/ or print "$ENV{command}$_; " for split /\n(?=  \S)/, $list
+        ' <<<"${help[$command]}")
+done
+is "$undescribed" "" "every argument and option has a description"
+
+# ---- the county that the examples name -----------------------------------------------------------
+
+start_sink
+(umask 077 && echo pw >"$work/password")
+gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\"}, secrets: {password_file: password}}"
+write_config
+use_shipped_rules
+pages_port=$(free_ports 1)
+echo "pages: {listen: \"127.0.0.1:$pages_port\", address: \"http://127.0.0.1:$pages_port\"}" >>"$SHOUWANG_CONFIG"
+sed -i '/rule: line_medical/{n; s/enabled: false/enabled: true/}' "$work/rules/lines.yaml" # a yellow rule for the storm
+small_county
+cd "$work" || exit 1
+printf 'id,name,leader,role\nT1,石桥村工作队,C2,\n' >county/teams.csv
+printf 'id,area,name,kind,members_n,income_12m,cushion\nH100421,610999101201,张三,unstable,4,40000,1\n' >county/households.csv
+printf 'id,household,name,birth,idno,disabled\nP1,H100421,张三,1949-12-31,11010519491231002X,2\n' >county/persons.csv
+for n in $(seq 2 45); do
+    echo "H$((100420 + n)),610999101201,李四,none,3,600000,2" >>county/households.csv
+    echo "P$n,H$((100420 + n)),李四,,," >>county/persons.csv
+done
+clock_at "2026-11-23 09:00"
+start_daemon && shouwang event import --as-of 2026-10-01 county 2>>setup.log
+ok $? "the daemon runs with a small county"
+
+publish() { shouwang event publish - 2>>setup.log; }
+bill() { event "$1" medical.bill "$2" "{\"kind\":\"inpatient\",\"self_paid\":$3}" "${4:-}"; } # bill ID SUBJECT YUAN [MORE]
+rows() { shouwang "$@" --format json | jq '.items | length'; }
+has_rows() { [ "$(rows "${@:2}")" -ge "$1" ]; } # has_rows N COMMAND…
+is_sent() { ! has_rows 1 message list --waiting; }
+# Puts the first id that COMMAND lists in place of the example's made-up one.
+use_id_from() { example=${example/kfhcbdnemoap/$(shouwang "$@" --format json | jq -r '.items[0] | .handle // .id')}; }
+
+event fire house.lost household/H100421 '{"cause":"flood","damage":"collapsed"}' | publish # opens case 100
+wait_for has_rows 1 message list --case 100
+
+# ---- what single examples need -------------------------------------------------------------------
+
+before_household_erase_member() { # P9 is not the only member of H100429, which is erased next
+    event member registry.person person/P99 '{"household":"H100429"}' | publish
+}
+before_reply_list() {
+    call_in mo "id=r1&from=13900139001&text=$(jq -rn '"请问低保怎么办" | @uri')"
+    call_in mo "id=r2&from=13900139002&text=$(jq -rn '"家里没钱看病，求助" | @uri')"
+    wait_for has_rows 2 reply list
+}
+before_storm_list() { # a threshold of 20000 is mistyped
+    for n in $(seq 10 45); do bill "storm$n" "person/P$n" 6000; done | publish
+    sed -i '/^med_line_other/s/value: 20000/value: 5000/' rules/params.yaml
+    shouwang rules reload >>setup.log 2>&1
+    wait_for has_rows 1 storm list
+}
+before_warning_list() {
+    event warning hazard.warning area/610999101201 '{"kind":"other","level":"red","until":"2026-11-24"}' | publish
+}
+make_dead_letter() { # the gateway reports that the newest message has failed
+    wait_for is_sent
+    call_in dlr "id=$(shouwang message list --case 100 --format json | jq -r '.items[0].id')&type=2"
+    wait_for has_rows 1 message dead
+}
+before_message_dead() { make_dead_letter; }
+before_message_drop() { make_dead_letter; }
+before_event_publish() { bill b1 person/P3 300 >events.jsonl; }
+before_event_import() {
+    printf '结算单号,身份证号,结算日期,医疗类别,医疗费总额,个人负担\nJS1,11010519491231002X,2026-10-20,普通住院,900,300\n' \
+        >医保局10月.csv
+}
+before_event_pending() { bill b2 person/P404 300 | publish; }
+before_event_drop_pending() { use_id_from event pending; }
+before_event_rejected() { bill b3 person/P3 6000000 | publish; } # above the schema's limit
+before_event_retry() {
+    sed -i '/self_paid: /s/max: 5000000/max: 9000000/' rules/schema.yaml
+    shouwang rules reload >>setup.log 2>&1
+}
+after_event_retry() { bill b4 person/P3 -1 | publish; }
+before_feed_compare() {
+    {
+        event l1 disability.listed person/P1 '{"grade":3}'
+        event l2 feed.batch.closed feed/残联 '{"rows":1,"list":"disability.listed"}'
+    } | publish
+}
+before_feed_resolve() { use_id_from feed compare 残联; }
+before_feed_gaps() {
+    for n in 1 3; do bill "s$n" person/P4 100 ",\"sequence\":\"$(printf %020d $n)\""; done | sed s,e2e,/yibao, | publish
+}
+before_match_list() {
+    {
+        bill m1 person-idno/11010519491231002X 100 ',"personname":"章三"'
+        bill m2 person-name/孙七妹 100 ',"personarea":"石桥村"'
+    } | publish
+}
+before_match_accept() { use_id_from match list; }
+before_match_decline() { use_id_from match list; }
+before_screen_revoke() { example=$(shouwang screen list --format json | jq -r '.items[0].subject'); }
+before_db_backup() { mkdir backups; }
+before_db_restore() { stop_daemon; }
+after_db_restore() { up=/-/healthy start_daemon; }
+
+# ---- the examples --------------------------------------------------------------------------------
+
+# Queries are run again in the other formats. Commands are the POST operations of the HTTP API, and
+# the following, which have no route.
+changes=$(
+    shouwang schema openapi | jq -r '.paths | to_entries[] | select(.value.post) | .key | sub("^(/api/v1)?/"; "") | gsub("/"; " ")'
+    printf '%s\n' "event publish" "event import" "event end-backfill" "event retract" "gateway test" \
+        "feed keygen" "rules rollback" "db backup" "db restore"
+)
+
+call_hook() { ! declare -F "$1" >/dev/null || "$1"; }
+succeeds() { # succeeds WORDS: runs shouwang with the words as a shell would split them
+    eval "shouwang $1" >output 2>errors </dev/null && return
+    echo "# shouwang $1: exit status $?"
+    tail -n 5 output errors | sed 's/^/#   /'
+    return 1
+}
+try_example() { # try_example COMMAND
+    local hook=${1//[ -]/_} example=${help[$1]##*$'Example:\n'"  shouwang $1"}
+
+    example=${example# }
+    call_hook "before_$hook"
+    succeeds "$1 $example"
+    ok $? "shouwang $1 $example"
+    if ! grep -qxF "$1" <<<"$changes"; then
+        example=${example/--format csv/}
+        succeeds "$1 $example --format csv" && succeeds "$1 $example --format json" &&
+            jq -es 'length == 1' output >/dev/null
+        ok $? "  also as CSV, and as one JSON document"
+    fi
+    call_hook "after_$hook"
+}
+
+# A released storm cannot be discarded, so its release waits until the discard is undone.
+for command in "${commands[@]}"; do
+    [ "$command" = "storm release" ] || try_example "$command"
+    [ "$command" != "storm undo" ] || try_example "storm release"
+done
+stop_daemon
+is "$daemon_status" 0 "the daemon stops cleanly"
+done_testing
