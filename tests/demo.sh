@@ -167,7 +167,7 @@ one_family() {
     say "       The neighbour says that they cannot cope, so the family's cadre is alerted." \
         "       邻居说扛不住，于是通知帮扶责任人。"
     await 13800138001 预警
-    gloss "orange alert: visit within 5 working days. Reply 1 needs help, 2 helped, 3 not true, 4 not met"
+    gloss "orange alert: visit within 5 working days. Reply 1 needs help, 2 helped, 3 not true, 4 not at home"
     reply 1 || die "the answer did not count" "回复没有算数"
     say "       The case stays open, with a deadline, until the family has been helped." \
         "       个案带着期限继续跟踪，直到帮扶到位。"
@@ -239,7 +239,7 @@ show_pages() { # registers two supervisors, because changing a rule's number tak
     printf '%s\n' id,area,team X1,610999000000,X1 X2,610999000000,X2 >"$work/office/assignments.csv"
     shouwang event import "$work/office" >"$work/office.out" 2>&1 || die "the supervisors were not loaded" "县专班没有装进去"
     say "Login codes for two supervisors, and for a cadre who has a case:" "两位县专干和一位手里有事的干部的验证码："
-    cadre=$(shouwang case list --limit 1000 --json |
+    cadre=$(shouwang case list --limit 100000 --json |
         jq -rs 'map(select(.state != "closed" and .owner != "")) | min_by(.state != "open").owner // empty')
     for who in X1 X2 $cadre; do
         shouwang cadre login-code "$who" || die "no code for $who" "没有 $who 的验证码"
