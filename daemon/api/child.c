@@ -235,12 +235,13 @@ static void on_timeout(struct ev_loop *loop, ev_timer *w, int events)
     }
 }
 
-/* Wall screens have no id and are distinguished by their area. */
+/* All local callers count as one, and only some of them have a viewer. Wall screens have no id and
+ * are distinguished by their area. */
 static bool is_same_caller(const struct sw_call *a, const struct sw_call *b)
 {
     return a->caller == b->caller &&
-           (a->viewer == NULL || (sw_str_eq(a->viewer->id, b->viewer->id) &&
-                                  a->viewer->place[0].area == b->viewer->place[0].area));
+           (a->caller == SW_CALLER_LOCAL || (sw_str_eq(a->viewer->id, b->viewer->id) &&
+                                             a->viewer->place[0].area == b->viewer->place[0].area));
 }
 
 static struct sw_str describe(struct sw_call *call)
