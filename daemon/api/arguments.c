@@ -14,7 +14,7 @@ enum {
 static struct sw_json *append(struct sw_call *call, struct sw_json *parent, enum sw_json_kind kind,
                               struct sw_str key)
 {
-    struct sw_json **end = &parent->first;
+    struct sw_json **end = parent == call->last_parent ? &call->last_value->next : &parent->first;
 
     while (*end != NULL)
         end = &(*end)->next;
@@ -22,6 +22,10 @@ static struct sw_json *append(struct sw_call *call, struct sw_json *parent, enum
     (*end)->kind = kind;
     (*end)->key = key;
     parent->count++;
+    if (parent->kind == SW_JARRAY) {
+        call->last_parent = parent;
+        call->last_value = *end;
+    }
     return *end;
 }
 

@@ -8,6 +8,10 @@
 #include <shouwang/base/utf8.h>
 #include <shouwang/rules/describe.h>
 
+/* A longer text is no pasted id. It is left unchanged, because removing nested brackets takes
+ * quadratic time. */
+enum { PASTED_BYTES_MAX = 256 };
+
 /* Words that name an id's kind, in event subjects ("household/H1") and in printed text. */
 static const struct {
     const char *kind, *word;
@@ -115,10 +119,14 @@ static struct sw_named_id without_words(struct sw_call *c, const char *typed)
 {
     struct sw_named_id out = {.kind = ""};
     char buffer[SW_NUMBER_SIZE];
-    struct sw_str id = sw_number_normalise(bare(sw_str(typed)), buffer);
-    const char *kind = drop_word(&id);
     char other[SW_NUMBER_SIZE];
+    struct sw_str id;
+    const char *kind;
 
+    if (strlen(typed) > PASTED_BYTES_MAX)
+        return (struct sw_named_id){"", sw_arena_str(&c->arena, sw_str(typed)).p};
+    id = sw_number_normalise(bare(sw_str(typed)), buffer);
+    kind = drop_word(&id);
     if (kind != NULL)
         out.kind = kind;
     id = sw_number_normalise(id, other);

@@ -60,6 +60,8 @@ struct sw_call {
 
     /* Private to api/. */
     struct sw_buf row_text, detail, notes;
+    struct sw_json *last_parent,
+        *last_value; /* the repeated argument that grew last, and its end */
     char *captured;
     size_t captured_size;
     uint32_t offset, limit, n_rows;
