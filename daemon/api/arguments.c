@@ -193,12 +193,16 @@ static enum sw_status check_value(struct sw_call *call, const struct sw_arg *arg
 {
     bool is_sent = call->op->place != SW_RUNS_LOCALLY; /* local file names may be in any encoding */
     const char *expected;
+    int64_t n;
 
     if (strlen(v->text.p) != v->text.n || (is_sent && sw_utf8_check(v->text) != v->text.n))
         return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("%s is not UTF-8 text"),
                             spelling(call, arg));
     if (arg->kind != NULL && v->text.n > 0)
         v->text = sw_str(sw_call_id(call, arg->kind, v->text.p));
+    /* Audit records are found by their subject, so case 0107 must be recorded as "case/107". */
+    if (arg->kind != NULL && strcmp(arg->kind, "case") == 0 && sw_str_int(v->text, &n))
+        v->text = sw_arena_printf(&call->arena, "%lld", (long long)n);
     expected = expected_form(call, arg->type, v->text);
     if (expected != NULL)
         return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("%s: expected %s, not \"%s\""),
