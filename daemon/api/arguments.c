@@ -259,9 +259,12 @@ enum sw_status sw_call_check_args(struct sw_call *call)
             return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("\"%s\" has no argument \"%s\""),
                                 call->op->name, sw_utf8_check(m->key) == m->key.n ? m->key.p : "?");
     }
-    if (call->caller != SW_CALLER_LOCAL && find_arg(call->op, "by") != NULL)
-        sw_arg_set(call, "by", call->viewer->name);
-    for (size_t i = 0; status == SW_STATUS_OK && (arg = sw_operation_arg(call->op, i)) != NULL; i++)
-        status = check_arg(call, arg);
+    for (size_t i = 0; status == SW_STATUS_OK && (arg = sw_operation_arg(call->op, i)) != NULL;
+         i++) {
+        if (call->caller != SW_CALLER_LOCAL && call->api != NULL && strcmp(arg->name, "by") == 0)
+            sw_arg_set(call, "by", call->viewer->name);
+        else
+            status = check_arg(call, arg);
+    }
     return status == SW_STATUS_OK && call->op->kind == SW_OP_LIST ? read_page(call) : status;
 }

@@ -297,6 +297,12 @@ void sw_call_seal(struct sw_call *call, enum sw_status status)
 
     call->status = status;
     close_text(call);
+    /* The details of an internal error can quote paths and lines of the configuration. */
+    if (status == SW_STATUS_FAILED && call->caller != SW_CALLER_LOCAL) {
+        sw_log_text(SW_LOG_ERROR, sw_str_trim(sw_buf_view(&call->detail)));
+        sw_buf_clear(&call->detail);
+        sw_call_fail(call, status, _("the query failed; the reason is in the service's log"));
+    }
     if (status == SW_STATUS_OK)
         put_result(call);
     else

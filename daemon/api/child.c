@@ -66,11 +66,14 @@ int sw_worker_main(void)
         struct sw_call *call =
             sw_call_new(op, NULL, sw_arena_str(&arena, sw_json_text(request, "config")).p);
 
+        call->caller = (enum sw_caller_kind)sw_json_int(request, "caller");
         call->output = (enum sw_output)sw_json_int(request, "output");
         sw_language_use((enum sw_language)sw_json_int(request, "language"));
         sw_local_time_configure(call->config_path);
         sw_call_add_json(call, sw_json_text(request, "args"));
-        code = handle_and_write(call, sw_call_check_args(call), STDOUT_FILENO);
+        code = handle_and_write(
+            call, sw_call_config(call) == NULL ? SW_STATUS_FAILED : sw_call_check_args(call),
+            STDOUT_FILENO);
         sw_call_free(call);
     }
     sw_buf_free(&text);
@@ -255,6 +258,7 @@ static struct sw_str describe(struct sw_call *call)
     sw_jw_member(&w, "operation", sw_str(call->op->name));
     sw_jw_member(&w, "config", sw_str(call->config_path));
     sw_jw_member(&w, "args", sw_buf_move(&args, &call->arena));
+    sw_jw_member_int(&w, "caller", call->caller);
     sw_jw_member_int(&w, "output", call->output);
     sw_jw_member_int(&w, "language",
                      sw_speaks_chinese() ? SW_LANGUAGE_CHINESE : SW_LANGUAGE_ENGLISH);

@@ -27,11 +27,12 @@ struct sw_call {
     struct sw_arena arena;
     struct sw_json args; /* an object of strings, and of arrays of strings */
     enum sw_caller_kind caller;
-    const struct sw_viewer *viewer; /* name, areas and permissions; NULL for a local caller */
-    bool has_fresh_login;           /* see needs_fresh_login in struct sw_operation */
-    struct sw_str idempotency_key;  /* if set, repeating a command with it changes nothing */
-    enum sw_output output;          /* the format in which the client will show the result */
-    enum sw_language language;      /* of messages */
+    const struct sw_viewer
+        *viewer;          /* name, areas and permissions; NULL for a local caller and in a worker */
+    bool has_fresh_login; /* see needs_fresh_login in struct sw_operation */
+    struct sw_str idempotency_key; /* if set, repeating a command with it changes nothing */
+    enum sw_output output;         /* the format in which the client will show the result */
+    enum sw_language language;     /* of messages */
 
     /* The environment. Handlers use sw_call_config(), sw_call_engine() and their relatives. */
     struct sw_api *api; /* the running daemon; NULL in any other process */
