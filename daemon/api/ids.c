@@ -157,6 +157,18 @@ static const struct sw_json *find_by_name(struct sw_call *c, struct sw_str name)
                : NULL;
 }
 
+/* Returns whether the caller may look up a name of this kind. Otherwise a note or an error would
+ * reveal which names and phone numbers belong to the county's staff. A worker looks up nothing for
+ * a person or token, because the daemon has done that already. */
+static bool may_resolve(const struct sw_call *c, const char *kind)
+{
+    if (c->caller == SW_CALLER_LOCAL)
+        return true;
+    return c->api != NULL &&
+           (strcmp(kind, "area") == 0 ||
+            (c->viewer->can & (SW_PERMISSION_MANAGE | SW_PERMISSION_RESOLVE)) != 0);
+}
+
 /* Resolves a name to the id of the one object of that kind, or of any kind if the kind is "". An
  * unknown name is returned unchanged, and so is an ambiguous one after recording an error. */
 static struct sw_named_id resolve_name(struct sw_call *c, struct sw_named_id as)
@@ -165,6 +177,8 @@ static struct sw_named_id resolve_name(struct sw_call *c, struct sw_named_id as)
     struct sw_named_id found = as;
     size_t n = 0;
 
+    if (!may_resolve(c, as.kind))
+        return as;
     for (const struct sw_json *v = find_by_name(c, sw_str(as.id)); v != NULL; v = v->next) {
         struct sw_str kind = sw_json_text(v, "kind");
 
