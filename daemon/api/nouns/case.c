@@ -16,14 +16,34 @@ enum { MESSAGES_SHOWN = 1000 };
 
 /* ---- case list ---------------------------------------------------------------------------- */
 
+/* Returns a JSON array of causes with only the rule and label of each. */
+static struct sw_str without_details(struct sw_call *call, struct sw_str causes)
+{
+    const struct sw_json *all = sw_call_parse(call, causes);
+    struct sw_buf text = {0};
+    struct sw_jw w = {.out = &text};
+
+    sw_jw_array(&w);
+    for (const struct sw_json *c = all == NULL ? NULL : all->first; c != NULL; c = c->next)
+        sw_jw_value(&w, SW_OBJECT(call, {"rule", sw_json_text(c, "rule")},
+                                  {"label", sw_json_text(c, "label")}));
+    sw_jw_end(&w);
+    return sw_buf_move(&text, &call->arena);
+}
+
+/* The text of a cause names illnesses and amounts. A person or token gets it only with a single
+ * case, where the view is audited under that case. */
 static void add_case(void *ctx, const struct sw_case_row *r)
 {
     struct sw_call *call = ctx;
+    struct sw_case_row row = *r;
 
     if (!sw_call_next_row(call))
         return;
+    if (call->caller != SW_CALLER_LOCAL)
+        row.causes = without_details(call, r->causes);
     sw_jw_object(&call->rows);
-    sw_case_put_members(&call->rows, r, false);
+    sw_case_put_members(&call->rows, &row, false);
     sw_jw_end(&call->rows);
 }
 
