@@ -149,7 +149,7 @@ static void finish_if_done(struct sw_submission *s)
         *link = s->next;
     call->submission = NULL;
     before = sw_language_use(call->language);
-    if (status == SW_STATUS_UNAVAILABLE)
+    if (status == SW_STATUS_UNAVAILABLE && call->detail.n == 0)
         sw_call_fail_unavailable(call);
     else if (status == SW_STATUS_OK && s->then != NULL && call->client != NULL)
         status = s->then(call);
@@ -179,7 +179,9 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *ack)
     if (ack->kind == SW_ACK_REPEATED && s->first_refusal != NULL)
         reason = s->first_refusal(s->call, event->subject, event->id);
     if (ack->kind == SW_ACK_LATER)
-        s->status = SW_STATUS_UNAVAILABLE;
+        s->status = s->call->detail.n > 0
+                        ? SW_STATUS_UNAVAILABLE
+                        : sw_call_fail(s->call, SW_STATUS_UNAVAILABLE, "%.*s", SW_STR_ARG(reason));
     else if (ack->kind == SW_ACK_REFUSED || reason.n > 0)
         s->status = sw_call_fail(s->call, status_of_refusal(ack), "%.*s", SW_STR_ARG(reason));
     s->unacknowledged--;
