@@ -6,12 +6,18 @@
 #include <shouwang/model/event.h>
 #include <shouwang/model/registry.h>
 
-/* Checks all ids first, so that one wrong id discards nothing. */
+/* Checks all ids first, so that one wrong id discards nothing. A repeated id is skipped, because
+ * the engine would refuse it after the events were discarded. */
 static enum sw_status drop_pending(struct sw_call *call)
 {
     for (const struct sw_json *id = sw_arg_values(call, "ids"); id != NULL; id = id->next) {
         struct sw_str subject = sw_arena_printf(&call->arena, "parked/%s", id->text.p);
+        const struct sw_json *first = sw_arg_values(call, "ids");
 
+        while (!sw_str_eq(first->text, id->text))
+            first = first->next;
+        if (first != id)
+            continue;
         if (!sw_engine_has_pending(sw_call_engine(call), id->text))
             return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("%.*s: no such event waits"),
                                 SW_STR_ARG(id->text));
