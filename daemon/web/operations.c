@@ -62,13 +62,14 @@ void sw_http_call_respond(void *exchange, struct sw_call *call)
     }
 }
 
-/* Answers a request to a path of version 0.2, where a list was a bare array. */
+/* Answers a request to a path of version 0.2, where a list in JSON was a bare array. */
 static void respond_as_before(void *exchange, struct sw_call *call)
 {
     struct sw_json *result;
 
     sw_exchange_set(exchange, "Deprecation", "@1798761600"); /* RFC 9745: 1 January 2027 */
     if (call->status == SW_STATUS_OK && call->op->kind == SW_OP_LIST &&
+        call->output == SW_OUTPUT_JSON &&
         sw_json_parse(&call->arena, sw_arena_str(&call->arena, sw_buf_view(&call->out)), &result,
                       NULL) == SW_OK) {
         sw_buf_clear(&call->out);
