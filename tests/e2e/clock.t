@@ -93,6 +93,6 @@ like "$out" "this machine's clock says 1970-01-01" "the clock is named"
 is "$(echo "$out" | grep -c csv)" 0 "and no row is refused for it"
 clock 0
 as_installed import "$work/county" >"$work/output"
-is "$?$(grep -c ' 0 refused' "$work/output")" 01 "once it is set, all of them go in"
+is "$?$(grep -c '^[1-9][0-9]* stored.* 0 refused' "$work/output")" 01 "once it is set, all of them go in"
 stop_daemon
 done_testing

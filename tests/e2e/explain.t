@@ -97,8 +97,8 @@ code() { control -o /dev/null -w '%{http_code}' "$@"; }
 is "$(code "$url?household=H999")" 404 "404"
 is "$(code "$url?household=H100421&at=tomorrow")" 400 "400"
 is "$(code "$url")" 400 "no household: 400"
-is "$(curl -s -o /dev/null -w '%{http_code}' "http://127.0.0.1:$http_port/api/v1/explain?household=H100421")" 404 \
-    "not on the port that others reach"
+is "$(curl -s -o /dev/null -w '%{http_code}' "http://127.0.0.1:$http_port/api/v1/explain?household=H100421")" 401 \
+    "the public port asks for a token"
 is "$(code -X POST "$url?household=H100421")" 405 "only GET"
 
 # ---- new rules -----------------------------------------------------------------------------------

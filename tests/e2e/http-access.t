@@ -40,7 +40,7 @@ for path in /-/healthy /-/ready /metrics /api/v1/status; do
     is "$(code "$base$path")" 200 "$path"
 done
 for path in explain?household=H100421 owners parked phones mismatches storms silences areas gateways; do
-    is "$(code "$base/api/v1/$path")" 404 "not on the port: $path"
+    is "$(code "$base/api/v1/$path")" 401 "not on the port without a token: $path"
 done
 is "$(code -X POST "$base/-/reload")" 404 "nor reload"
 ! curl -s "$base/api/v1/status" | grep -q -E '张|王干部|13800138|H10042'
@@ -63,7 +63,7 @@ END
     proxy="http://127.0.0.1:$proxy_port"
     wait_for curl -fs "$proxy/-/healthy"
     ok $? "nginx forwards"
-    is "$(code "$proxy/api/v1/explain?household=H100421")" 404 "no household's page through it"
+    is "$(code "$proxy/api/v1/explain?household=H100421")" 401 "no household's page through it"
     is "$(code -X POST "$proxy/-/reload")" 404 "no reload"
     is "$(code "$proxy/in/sms/mo?$reply")" 403 "no reply without the secret"
 else
