@@ -233,6 +233,11 @@ live_day() {
 # ---- the end ------------------------------------------------------------------------------------
 
 show_pages() { # registers two supervisors, because changing a rule's number takes two
+    if [ -z "${KEEP:-}" ]; then
+        say "Cadres have a page for their phone, and supervisors a workbench. To open them: KEEP=1 make demo" \
+            "干部有手机页面，县专班有工作台。要打开看：KEEP=1 make demo"
+        return
+    fi
     mkdir "$work/office"
     printf '%s\n' id,name,phone X1,周正,13800138011 X2,吴晓岚,13800138012 >"$work/office/cadres.csv"
     printf '%s\n' id,name,leader X1,县专班一组,X1 X2,县专班二组,X2 >"$work/office/teams.csv"
@@ -244,10 +249,6 @@ show_pages() { # registers two supervisors, because changing a rule's number tak
     for who in X1 X2 $cadre; do
         shouwang cadre login-code "$who" || die "no code for $who" "没有 $who 的验证码"
     done
-    if [ -z "${KEEP:-}" ]; then
-        say "To open them, leave it running: KEEP=1 make demo" "要打开看，让它一直运行：KEEP=1 make demo"
-        return
-    fi
     again="$build/shouwang --config $SHOUWANG_CONFIG cadre login-code X1"
     say "It runs until Ctrl-C. Another code: $again" "按 Ctrl-C 停下。再要一个验证码：$again"
     wait "$daemon"

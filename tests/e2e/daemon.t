@@ -96,7 +96,7 @@ done)" "" "and there is every metric that the shipped alert rules ask for"
 # ---- acting --------------------------------------------------------------------------------------
 out=$(shouwang case act 100 needs_help --by C1 2>&1)
 ok $? "a notified cadre acts on a case"
-like "$out" "case 100: true, to be helped" "and hears where it led"
+like "$out" "case 100: verified, to be helped" "and hears where it led"
 is "$(shouwang cases list --json | jq -r 'select(.case == 100) | .state')" visited "and it moves"
 out=$(LANGUAGE=C shouwang case act 100 papers --by C1 2>&1)
 is $? 1 "what its state does not allow"

@@ -272,7 +272,9 @@ static void put_current_state(struct why *y)
     const struct sw_json *next = sw_json_get(h, "next_level");
 
     if (h == NULL) {
-        sw_buf_cstr(&y->page, "\n== 现在：服务没有运行，或没有登记过这个编号，无法说明\n");
+        sw_buf_cstr(&y->page, sw_daemon_is_up(y->call->config, NULL)
+                                  ? "\n== 现在：没有登记过这个编号\n"
+                                  : "\n== 现在：服务没有运行，所以没有列出当前的等级\n");
         return;
     }
     sw_jw_key(y->w, "standing");
