@@ -2,7 +2,7 @@
  *
  * Both copies are made by saving and loading a snapshot, as in a restart. They then receive the
  * same ticks as the service would send, in the same order. The second copy therefore reaches
- * exactly the state that the real engine has after the activation. tests/scenario/run.c compares
+ * exactly the state that the real engine has after the activation. tests/scenario/play.c compares
  * the two at every change of rules. */
 #include "preview.h"
 #include <shouwang/base/i18n.h>

@@ -1,6 +1,6 @@
 /* lex.c - the lexer, which splits an expression into tokens.
  *
- * It follows CEL's lexical grammar (langdef.md, "Syntax") and always takes the longest token. An
+ * It follows CEL's lexical grammar (cel-spec, "Syntax") and always takes the longest token. An
  * invalid run of bytes is reported once, up to and including the character that made it invalid,
  * and lexing continues after that character. CEL's reference parser does the same, so error
  * positions can be compared with it. String tokens are only checked for syntax here; literal.c

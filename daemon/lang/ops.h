@@ -17,8 +17,7 @@
  *      once". SW_AT_LAST also returns a if the term does not decide, provided that a is a bool
  *   -  not used
  *
- * Unknown and error values need no instructions of their own: every instruction propagates them as
- * specified in rule-language.md 3.5. */
+ * Unknown and error values need no instructions of their own: every instruction propagates them. */
 #ifndef LANG_OPS_H
 #define LANG_OPS_H
 

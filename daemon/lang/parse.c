@@ -1,12 +1,12 @@
 /* parse.c - the parser's entry point, and operators parsed by precedence climbing.
  *
- * The grammar is CEL's (langdef.md, "Syntax"). The parser recovers from errors in order to report
+ * The grammar is CEL's (cel-spec, "Syntax"). The parser recovers from errors in order to report
  * several in one run: follow-on errors are suppressed until a token is accepted again (`panic`), an
  * unexpected token is skipped if the next one fits, and inside brackets parsing resumes at the next
  * comma.
  *
- * The parser enforces the limits on text length, node count, depth and list length
- * (rule-language.md 2.2), so later stages can recurse over the tree safely. */
+ * The parser enforces the limits on text length, node count, depth and list length,
+ * so later stages can recurse over the tree safely. */
 #include "lang/parser.h"
 #include "lang/values.h"
 #include <shouwang/base/i18n.h>

@@ -1,6 +1,6 @@
 /* type.c - static types, type variables and unification.
  *
- * The rules are those of CEL's gradual type checking (langdef.md). dyn is compatible with every
+ * The rules are those of CEL's gradual type checking (cel-spec). dyn is compatible with every
  * type. A type variable is bound to the first type it meets and may later be widened to a more
  * general one. Lists and maps are compatible if their parameters are. null is compatible with
  * timestamps, durations and wrappers. */

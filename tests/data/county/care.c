@@ -84,8 +84,7 @@ static void generate_visits(struct year *y, uint32_t household)
 
 /* ---- the register ------------------------------------------------------------------------- */
 
-/* Puts 990 of 100 000 households a year on the monitoring list (domain.md 2.7), most for a sudden
- * event. */
+/* Puts 990 of 100 000 households a year on the monitoring list, most for a sudden event. */
 static void generate_listed(struct year *y)
 {
     uint32_t n = year_count(y, y->c->households, 990);

@@ -1,6 +1,6 @@
 /* health.c - hospital stays, monthly medicine, and refunds months later.
  *
- * Admissions are 20 % of the population a year (domain.md E01). Ordinary outpatient visits, the
+ * Admissions are 20 % of the population a year. Ordinary outpatient visits, the
  * bulk of a real feed, are deliberately left out. Bills are heavy-tailed, and a large one leads to
  * further stays, job loss or a request for help. */
 #include "year.h"

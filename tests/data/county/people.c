@@ -12,7 +12,7 @@ const char *const relation_names[] = {"户主", "配偶", "儿子", "女儿", "�
 
 /* Quotas per 100 000 households. In county D2, 4 030 of 18 490 were lifted out of poverty,
  * including the unstable ones. 2.6 % are on the monitoring lists, a third of them for a sudden
- * event (domain.md 2.7). */
+ * event. */
 static const uint32_t quota[HH_KINDS] = {0, 20876, 920, 1028, 681};
 
 /* Frequency per thousand of sizes 1 to 8, for other households and for poor ones (2.9 on
