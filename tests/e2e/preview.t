@@ -86,8 +86,9 @@ soon=$(county_date -d '+30 days' +%F)
 sed -i "s/^    - {from: 2026-01-01, value: 9000.*/&\n    - {from: $soon, value: 20000, source: 试算}/" "$work/other/params.yaml"
 like "$(preview "$work/other")" "Numbers or rules change on $soon, too: --date $soon shows that day" \
     "what changes later is reported"
-SHOUWANG_PROGRESS=1 preview --json --on "$soon" "$work/other" >"$work/preview.json" 2>"$work/progress"
-is "$(grep -c 'days 60/60$' "$work/progress")" 1 "with both copies' days counted while they pass"
+script -qec "$(printf '%q ' "$build/shouwang" rules preview --json --on "$soon" "$work/other") \
+    >$work/preview.json" /dev/null </dev/null >"$work/progress"
+is "$(grep -c 'days 60/60' "$work/progress")" 1 "a terminal shows the days of both copies as they pass"
 is "$(shown '"\(.day) \(.by_rule[] | select(.rule == "income_low") | "\(.before) \(.begins)")"')" "$soon 0 1" \
     "and can be looked at"
 sed -i '/rule: med_ytd_poor/,/tests:/s/28, 35)/20, 35)/' "$work/other/health.yaml"

@@ -353,10 +353,9 @@ enum sw_status sw_rules_preview(struct sw_call *call)
 {
     const char *typed = sw_arg(call, "rules").p;
     int64_t limit = sw_arg_number(call, "limit", LISTED);
-    bool shows_progress = isatty(STDERR_FILENO) != 0 || getenv("SHOUWANG_PROGRESS") != NULL;
     struct sw_preview settings = {.now = sw_realtime(),
                                   .listed = limit < UINT32_MAX ? (uint32_t)limit : UINT32_MAX,
-                                  .passed = shows_progress ? on_day : NULL};
+                                  .passed = isatty(STDERR_FILENO) != 0 ? on_day : NULL};
     bool has_date = sw_date_parse(sw_arg(call, "date"), &settings.until);
     const char *title;
     enum sw_status status;
