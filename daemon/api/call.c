@@ -217,14 +217,6 @@ void sw_call_note(struct sw_call *call, const char *fmt, ...)
     sw_buf_char(&call->notes, '\n');
 }
 
-void sw_call_put_members(struct sw_call *call, const struct sw_json *object)
-{
-    for (const struct sw_json *m = object->first; m != NULL; m = m->next) {
-        sw_jw_key_str(&call->w, m->key);
-        sw_jw_value(&call->w, m);
-    }
-}
-
 bool sw_call_next_row(struct sw_call *call)
 {
     uint32_t index = call->n_rows++;
@@ -500,13 +492,9 @@ static void put_list_row(struct sw_call *call, const struct sw_json *row)
     const struct sw_county_list *list = call->op->list;
 
     sw_jw_object(&call->rows);
-    for (const struct sw_json *m = row->first; m != NULL; m = m->next) {
-        sw_jw_key_str(&call->rows, m->key);
-        sw_jw_value(&call->rows, m);
-    }
+    sw_jw_members(&call->rows, row);
     if (call->caller == SW_CALLER_PERSON) {
-        sw_jw_key(&call->rows, "display");
-        sw_jw_object(&call->rows);
+        sw_jw_map(&call->rows, "display");
         for (const struct sw_column *c = list->column; c < list->column + list->n; c++) {
             struct sw_buf text = {0};
 

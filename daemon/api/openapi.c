@@ -8,12 +8,6 @@
 /* Writes a member whose value is the JSON text that follows the key in the source code. */
 #define PUT_JSON(w, key, ...) (sw_jw_key(w, key), sw_jw_raw(w, SW_STR(#__VA_ARGS__)))
 
-static void open_object(struct sw_jw *w, const char *key)
-{
-    sw_jw_key(w, key);
-    sw_jw_object(w);
-}
-
 static void close_to_depth(struct sw_jw *w, uint32_t depth)
 {
     while (w->depth > depth)
@@ -81,7 +75,7 @@ static void put_argument_schema(struct sw_jw *w, const struct sw_arg *arg,
         sw_jw_member(w, "x-kind", sw_str(arg->kind));
     if (arg->is_repeated) {
         sw_jw_member(w, "type", SW_STR("array"));
-        open_object(w, "items");
+        sw_jw_map(w, "items");
     }
     sw_jw_member(w, "type", sw_str(type));
     if (arg->type == SW_ARG_DATE)
@@ -128,11 +122,11 @@ static void put_query_parameters(struct sw_jw *w, const struct sw_call *example)
 /* Opens the objects down to the properties of the schema of a JSON request or response. */
 static void open_json_schema(struct sw_jw *w)
 {
-    open_object(w, "content");
-    open_object(w, "application/json");
-    open_object(w, "schema");
+    sw_jw_map(w, "content");
+    sw_jw_map(w, "application/json");
+    sw_jw_map(w, "schema");
     sw_jw_member(w, "type", SW_STR("object"));
-    open_object(w, "properties");
+    sw_jw_map(w, "properties");
 }
 
 static void put_request_body(struct sw_jw *w, const struct sw_call *example)
@@ -141,7 +135,7 @@ static void put_request_body(struct sw_jw *w, const struct sw_call *example)
     const struct sw_arg *arg;
 
     PUT_JSON(w, "parameters", [ {"$ref" : "#/components/parameters/IdempotencyKey"} ]);
-    open_object(w, "requestBody");
+    sw_jw_map(w, "requestBody");
     open_json_schema(w);
     for (size_t i = 0; (arg = sw_operation_arg(example->op, i)) != NULL; i++) {
         sw_jw_key(w, arg->name);
@@ -168,7 +162,7 @@ static void put_columns(struct sw_jw *w, const struct sw_operation *op)
     const struct sw_column *columns = sw_operation_columns(op, &n);
 
     for (const struct sw_column *c = columns; n > 0; c++, n--) {
-        open_object(w, c->key);
+        sw_jw_map(w, c->key);
         if (c->chinese != NULL)
             sw_jw_member(w, "description", sw_str(sw_speaks_chinese() ? c->chinese : c->english));
         if (types[c->format] != NULL && c->formatter == NULL)
@@ -179,23 +173,23 @@ static void put_columns(struct sw_jw *w, const struct sw_operation *op)
 
 static void put_responses(struct sw_jw *w, const struct sw_operation *op)
 {
-    open_object(w, "responses");
+    sw_jw_map(w, "responses");
     PUT_JSON(w, "default", {"$ref" : "#/components/responses/Problem"});
     if (op->kind != SW_OP_COMMAND)
         PUT_JSON(w, "202", {"$ref" : "#/components/responses/StillRunning"});
-    open_object(w, "200");
+    sw_jw_map(w, "200");
     sw_jw_member(w, "description", SW_STR("OK"));
     open_json_schema(w);
     if (op->kind == SW_OP_COMMAND)
         PUT_JSON(w, "outcome", {"$ref" : "#/components/schemas/Outcome"});
     if (op->kind == SW_OP_LIST) {
         PUT_JSON(w, "next_cursor", {"$ref" : "#/components/schemas/NextCursor"});
-        open_object(w, "items");
+        sw_jw_map(w, "items");
         sw_jw_member(w, "type", SW_STR("array"));
-        open_object(w, "items");
+        sw_jw_map(w, "items");
         if (op->list != NULL || op->columns != NULL)
             sw_jw_member(w, "type", SW_STR("object"));
-        open_object(w, "properties");
+        sw_jw_map(w, "properties");
     }
     put_columns(w, op);
 }
@@ -220,8 +214,8 @@ static void put_operation(struct sw_jw *w, const struct sw_operation *op)
     uint32_t depth = w->depth;
 
     sw_operation_path(op, &path);
-    open_object(w, sw_buf_move(&path, &example->arena).p);
-    open_object(w, op->kind == SW_OP_COMMAND ? "post" : "get");
+    sw_jw_map(w, sw_buf_move(&path, &example->arena).p);
+    sw_jw_map(w, op->kind == SW_OP_COMMAND ? "post" : "get");
     sw_jw_member(w, "operationId", operation_id(&example->arena, op->name));
     sw_jw_member(w, "summary", sw_str(_(op->summary)));
     if (op->details != NULL)
@@ -281,7 +275,7 @@ enum sw_status sw_call_openapi(struct sw_call *call)
     const struct sw_operation *op;
 
     sw_jw_member(w, "openapi", SW_STR("3.1.0"));
-    open_object(w, "info");
+    sw_jw_map(w, "info");
     sw_jw_member(w, "title", SW_STR("Shouwang"));
     sw_jw_member(w, "version", sw_str(sw_version));
     sw_jw_member(w, "description",
@@ -290,7 +284,7 @@ enum sw_status sw_call_openapi(struct sw_call *call)
                         "an operation by a wildcard, only by its name, or never."));
     sw_jw_end(w);
     PUT_JSON(w, "security", [ {"token" : []} ]);
-    open_object(w, "paths");
+    sw_jw_map(w, "paths");
     for (size_t i = 0; (op = sw_operation_at(i)) != NULL; i++) {
         if (op->place != SW_RUNS_LOCALLY)
             put_operation(w, op);

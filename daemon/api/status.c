@@ -5,18 +5,6 @@
 #include <shouwang/base/version.h>
 #include <time.h>
 
-static void put_bool(struct sw_jw *w, const char *key, bool value)
-{
-    sw_jw_key(w, key);
-    sw_jw_bool(w, value);
-}
-
-static void open_object(struct sw_jw *w, const char *key)
-{
-    sw_jw_key(w, key);
-    sw_jw_object(w);
-}
-
 /* If a backup was restored, writes when that happened, from which time departments must resend
  * their events, and whether messages are still held. */
 static void put_restored(struct sw_jw *w, const struct sw_api *api)
@@ -25,10 +13,10 @@ static void put_restored(struct sw_jw *w, const struct sw_api *api)
 
     if (r.at == 0)
         return;
-    open_object(w, "restored");
+    sw_jw_map(w, "restored");
     sw_jw_member_int(w, "at_us", r.at);
     sw_jw_member_int(w, "from_us", r.from);
-    put_bool(w, "holds", r.holds);
+    sw_jw_member_bool(w, "holds", r.holds);
     sw_jw_end(w);
 }
 
@@ -37,29 +25,29 @@ static void put_service(struct sw_jw *w, const struct sw_api *api)
     struct sw_service_counts c;
 
     sw_service_count(api->service, &c);
-    open_object(w, "inputs");
+    sw_jw_map(w, "inputs");
     sw_jw_member_int(w, "accepted", (int64_t)c.accepted);
     sw_jw_member_int(w, "duplicates", (int64_t)c.duplicates);
     sw_jw_member_int(w, "rejected", (int64_t)c.rejected);
     sw_jw_member_int(w, "later", (int64_t)c.later);
-    open_object(w, "rejected_by_reason");
+    sw_jw_map(w, "rejected_by_reason");
     for (size_t i = 1; i < SW_REFUSALS; i++) {
         if (c.by_reason[i] > 0)
             sw_jw_member_int(w, sw_refusal_name((enum sw_refusal)i), (int64_t)c.by_reason[i]);
     }
     sw_jw_end(w);
     sw_jw_end(w);
-    open_object(w, "store");
+    sw_jw_map(w, "store");
     sw_jw_member_int(w, "position", c.pos);
     sw_jw_member_int(w, "snapshot_position", c.snapshot_pos);
     sw_jw_member_int(w, "commits", (int64_t)c.commits);
     sw_jw_member_int(w, "commit_last_us", c.commit_last);
     sw_jw_member_int(w, "commit_max_us", c.commit_max);
     sw_jw_member_int(w, "batches_waiting", (int64_t)c.waiting);
-    put_bool(w, "full", c.store_full);
+    sw_jw_member_bool(w, "full", c.store_full);
     sw_jw_member_int(w, "clock_off_s", c.clock_off / SW_SECOND);
     put_restored(w, api);
-    put_bool(w, "damaged", c.store_damaged);
+    sw_jw_member_bool(w, "damaged", c.store_damaged);
     sw_jw_end(w);
 }
 
@@ -73,10 +61,10 @@ static void put_rules(struct sw_jw *w, const struct sw_api *api)
     size_t n = sw_ruleset_files(rs, &files);
     struct sw_diag diag = {0};
 
-    open_object(w, "rules");
+    sw_jw_map(w, "rules");
     sw_jw_member(w, "digest", sw_str(sw_ruleset_digest(rs)));
     sw_jw_member_int(w, "count", (int64_t)sw_ruleset_rules(rs));
-    put_bool(w, "last_reload_good", api->last_reload_good);
+    sw_jw_member_bool(w, "last_reload_good", api->last_reload_good);
     sw_jw_member(w, "held", api->held);
     sw_jw_member_int(w, "activation", sw_ruleset_activation(rs));
     sw_jw_member_int(w, "params", sw_ruleset_params_version(rs));
@@ -109,7 +97,7 @@ static void put_calendar(struct sw_jw *w, const struct sw_api *api)
     const int32_t *years;
     size_t n = sw_calendar_years(sw_ruleset_calendar(rs), &years);
 
-    open_object(w, "calendar");
+    sw_jw_map(w, "calendar");
     sw_jw_list(w, "years");
     for (size_t i = 0; i < n; i++)
         sw_jw_int(w, years[i]);
@@ -127,14 +115,14 @@ static void put_county(struct sw_jw *w, const struct sw_api *api)
     char day[SW_DATE_SIZE];
 
     sw_engine_count(e, &c);
-    open_object(w, "county");
+    sw_jw_map(w, "county");
     sw_jw_member_int(w, "areas", (int64_t)c.areas);
     sw_jw_member_int(w, "households", (int64_t)c.households);
     sw_jw_member_int(w, "persons", (int64_t)c.persons);
     sw_jw_member_int(w, "cadres", (int64_t)c.cadres);
     sw_jw_member_int(w, "teams", (int64_t)c.teams);
     sw_jw_member_int(w, "judged", (int64_t)c.evaluations);
-    put_bool(w, "judging", c.evaluating);
+    sw_jw_member_bool(w, "judging", c.evaluating);
     sw_jw_member_int(w, "rule_errors", (int64_t)c.rule_errors);
     sw_jw_member_int(w, "cases", (int64_t)c.cases);
     sw_jw_member_int(w, "open_cases", (int64_t)c.open_cases);
@@ -148,13 +136,13 @@ static void put_county(struct sw_jw *w, const struct sw_api *api)
     sw_jw_member_int(w, "notices", (int64_t)c.notices);
     sw_jw_member_int(w, "storms", (int64_t)c.storms);
     sw_jw_member_int(w, "dead_letters", (int64_t)sw_engine_dead_letters(e));
-    open_object(w, "by_level");
+    sw_jw_map(w, "by_level");
     for (size_t l = 0; l <= sw_ruleset_levels(rs); l++)
         sw_jw_member_int(w, sw_ruleset_level(rs, l).p, (int64_t)c.by_level[l]);
     sw_jw_end(w);
     if (sw_engine_day(e) != SW_DAY_NEVER)
         sw_jw_member(w, "day", sw_str(sw_date_format(sw_engine_day(e), day)));
-    put_bool(w, "in_history", sw_engine_in_backfill(e));
+    sw_jw_member_bool(w, "in_history", sw_engine_in_backfill(e));
     sw_jw_end(w);
 }
 
@@ -197,9 +185,9 @@ static void put_endpoints(struct sw_jw *w, const struct sw_api *api)
     struct sw_named_endpoint endpoints[SW_STATUS_ENDPOINTS];
     size_t n = sw_status_endpoints(api, endpoints);
 
-    open_object(w, "doors");
+    sw_jw_map(w, "doors");
     for (const struct sw_named_endpoint *p = endpoints; p < endpoints + n; p++) {
-        open_object(w, p->name);
+        sw_jw_map(w, p->name);
         sw_jw_member_int(w, "messages", (int64_t)p->counts.messages);
         sw_jw_member_int(w, "events", (int64_t)p->counts.events);
         sw_jw_member_int(w, "bad_frames", (int64_t)p->counts.bad_frames);
@@ -208,7 +196,7 @@ static void put_endpoints(struct sw_jw *w, const struct sw_api *api)
         sw_jw_end(w);
     }
     sw_jw_end(w);
-    open_object(w, "gaps");
+    sw_jw_map(w, "gaps");
     sw_jw_member_int(w, "open", gaps.open);
     sw_jw_member_int(w, "lost", gaps.lost);
     sw_jw_end(w);

@@ -384,6 +384,13 @@ const struct sw_json *sw_json_first(const struct sw_json *object, const char *ke
     return list == NULL ? NULL : list->first;
 }
 
+const struct sw_json *sw_json_find(const struct sw_json *row, const char *key, struct sw_str text)
+{
+    while (row != NULL && !sw_str_eq(sw_json_word(row, key), text))
+        row = row->next;
+    return row;
+}
+
 bool sw_json_is_true(const struct sw_json *object, const char *key)
 {
     const struct sw_json *m = sw_json_get(object, key);
@@ -526,18 +533,36 @@ void sw_jw_member(struct sw_jw *w, const char *key, struct sw_str s)
     sw_jw_str(w, s);
 }
 
+void sw_jw_member_bool(struct sw_jw *w, const char *key, bool b)
+{
+    sw_jw_key(w, key);
+    sw_jw_bool(w, b);
+}
+
+void sw_jw_members(struct sw_jw *w, const struct sw_json *object)
+{
+    for (const struct sw_json *m = object->first; m != NULL; m = m->next) {
+        sw_jw_key_str(w, m->key);
+        sw_jw_value(w, m);
+    }
+}
+
 void sw_jw_flag(struct sw_jw *w, const char *key, bool is_set)
 {
-    if (!is_set)
-        return;
-    sw_jw_key(w, key);
-    sw_jw_bool(w, true);
+    if (is_set)
+        sw_jw_member_bool(w, key, true);
 }
 
 void sw_jw_list(struct sw_jw *w, const char *key)
 {
     sw_jw_key(w, key);
     sw_jw_array(w);
+}
+
+void sw_jw_map(struct sw_jw *w, const char *key)
+{
+    sw_jw_key(w, key);
+    sw_jw_object(w);
 }
 
 void sw_jw_member_int(struct sw_jw *w, const char *key, int64_t i)

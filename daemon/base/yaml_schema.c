@@ -201,19 +201,15 @@ static void put_choice(struct printer *p, const struct sw_keys *keys)
 static void put_conditional(struct printer *p, const struct sw_key *k)
 {
     sw_jw_object(&p->w);
-    sw_jw_key(&p->w, "if");
-    sw_jw_object(&p->w);
-    sw_jw_key(&p->w, "properties");
-    sw_jw_object(&p->w);
-    sw_jw_key(&p->w, k->unless_key);
-    sw_jw_object(&p->w);
+    sw_jw_map(&p->w, "if");
+    sw_jw_map(&p->w, "properties");
+    sw_jw_map(&p->w, k->unless_key);
     put_string(p, "const", k->unless_word);
     sw_jw_end(&p->w);
     sw_jw_end(&p->w);
     put_only(p, "required", k->unless_key);
     sw_jw_end(&p->w);
-    sw_jw_key(&p->w, "else");
-    sw_jw_object(&p->w);
+    sw_jw_map(&p->w, "else");
     put_only(p, "required", k->name);
     sw_jw_end(&p->w);
     sw_jw_end(&p->w);
@@ -282,11 +278,9 @@ static void put_others(struct printer *p, const struct sw_keys *keys)
 
 static void put_definition(struct printer *p, const struct sw_keys *keys)
 {
-    sw_jw_key(&p->w, keys->name);
-    sw_jw_object(&p->w);
+    sw_jw_map(&p->w, keys->name);
     put_string(p, "type", "object");
-    sw_jw_key(&p->w, "properties");
-    sw_jw_object(&p->w);
+    sw_jw_map(&p->w, "properties");
     for (size_t i = 0; i < keys->n; i++) {
         if (keys->key[i].refused != NULL)
             continue;
@@ -309,8 +303,7 @@ void sw_keys_schema(const struct sw_keys *keys, const char *title, struct sw_buf
     put_string(&p, "$schema", SW_JSON_SCHEMA);
     put_string(&p, "title", title);
     put_table(&p, keys);
-    sw_jw_key(&p.w, "$defs");
-    sw_jw_object(&p.w);
+    sw_jw_map(&p.w, "$defs");
     for (size_t i = 0; i < p.n_seen; i++) /* n_seen grows as nested tables are found */
         put_definition(&p, p.seen[i]);
     sw_jw_end(&p.w);

@@ -143,8 +143,7 @@ static void put_body(struct sw_erasure *x, const struct sw_envelope *env, sw_tim
     sw_jw_member(&w, "by", sw_json_text(env->data, "by"));
     sw_jw_member(&w, "reason", sw_json_text(env->data, "reason"));
     sw_jw_member(&w, "of", x->person == SW_NONE ? SW_STR("household") : SW_STR("person"));
-    sw_jw_key(&w, "who");
-    sw_jw_array(&w);
+    sw_jw_list(&w, "who");
     for (uint32_t i = 0; i < x->ids.n; i++)
         put_hash(&w, sw_event_key(&x->e->registry, x->ids.at[i].kind, x->ids.at[i].id));
     if (key != 0)

@@ -97,8 +97,7 @@ static void put_score_and_level(struct sw_page *p)
         sw_put_day(w, "level_falls", st->low_since + l->hold);
     if (level == p->view->rules->n_levels || isinf(l[1].enter))
         return;
-    sw_jw_key(w, "next_level");
-    sw_jw_object(w);
+    sw_jw_map(w, "next_level");
     sw_jw_member(w, "level", l[1].name);
     sw_jw_member(w, "label", l[1].label);
     sw_put_number(w, "enter", l[1].enter);
@@ -113,8 +112,7 @@ static void put_cadre(struct sw_page *p, const char *key, uint32_t cadre)
 
     if (cadre == SW_NONE)
         return;
-    sw_jw_key(&p->w, key);
-    sw_jw_object(&p->w);
+    sw_jw_map(&p->w, key);
     sw_jw_member(&p->w, "cadre", sw_intern_text(&r->cadre_id, cadre));
     sw_jw_member(&p->w, "name", sw_registry_text(r, r->cadre[cadre].name));
     sw_jw_end(&p->w);
@@ -129,8 +127,7 @@ static void put_case(struct sw_page *p)
     if (index == SW_NONE)
         return;
     c = sw_case_at(p->view, index);
-    sw_jw_key(w, "case");
-    sw_jw_object(w);
+    sw_jw_map(w, "case");
     sw_jw_member_int(w, "number", c->number);
     sw_jw_member(w, "state", p->view->rules->workflow->state[c->state].name);
     sw_put_time(p->view, w, "opened", c->opened);
@@ -144,8 +141,7 @@ static void put_subject(struct sw_page *p)
     uint32_t area = sw_place_of(p->view, p->subject);
     struct sw_jw *w = &p->w;
 
-    sw_jw_key(w, "household");
-    sw_jw_object(w);
+    sw_jw_map(w, "household");
     sw_jw_member(w, "kind", sw_str(p->kind == SUBJECT_KINDS ? "area" : sw_subject_names[p->kind]));
     sw_jw_member(w, "id",
                  sw_is_area(p->subject) ? sw_area_code(r, area)

@@ -154,8 +154,7 @@ static double near_of(const struct sw_subexpr *part, const struct subexpr_result
 static void put_side(struct sw_page *p, const char *key, const struct sw_subexpr_operand *side,
                      struct sw_value v)
 {
-    sw_jw_key(&p->w, key);
-    sw_jw_object(&p->w);
+    sw_jw_map(&p->w, key);
     put_words(p, side->value);
     sw_jw_member(&p->w, "source", side->source);
     sw_put_value(p, v);
@@ -242,8 +241,7 @@ static void put_head(struct sw_page *p, const struct sw_rule *r)
     }
     if (r->hard > 0)
         sw_jw_member(w, "holds_level", p->view->rules->level[r->hard].name);
-    sw_jw_key(w, "in_force");
-    sw_jw_bool(w, sw_rule_in_force(r, p->day));
+    sw_jw_member_bool(w, "in_force", sw_rule_in_force(r, p->day));
     sw_put_day(w, "from", r->from);
     sw_put_day(w, "until", r->until);
 }
@@ -266,8 +264,7 @@ static void put_hit(struct sw_page *p, uint32_t rule)
         if (hits[i].rule == rule)
             hit = &hits[i];
     }
-    sw_jw_key(w, "hit");
-    sw_jw_object(w);
+    sw_jw_map(w, "hit");
     sw_jw_member(w, "state", sw_str(states[hit->state]));
     if (hit->state != HIT_OFF)
         sw_put_day(w, "since", hit->since);
@@ -314,8 +311,7 @@ static void put_change(struct sw_jw *w, const char *key, sw_day day, const char 
 {
     if (day == SW_DAY_NEVER)
         return;
-    sw_jw_key(w, key);
-    sw_jw_object(w);
+    sw_jw_map(w, key);
     sw_put_day(w, "day", day);
     sw_jw_member(w, "to", sw_str(to));
     sw_jw_end(w);

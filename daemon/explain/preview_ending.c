@@ -47,8 +47,7 @@ void sw_preview_put_ending(const struct sw_preview_runs *runs, struct sw_jw *w)
     char code[65];
     int64_t n = 0;
 
-    sw_jw_key(w, "ending");
-    sw_jw_object(w);
+    sw_jw_map(w, "ending");
     sw_jw_list(w, "list");
     for (uint8_t level = (uint8_t)from->rules->n_levels;
          level > 0 && sw_level_is_serious(from, level); level--) {

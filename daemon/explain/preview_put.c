@@ -219,8 +219,7 @@ static void put_total(struct comparison *c, const char *key, const struct total 
         for (size_t a = 0; a <= LEVELS_MAX; a++)
             n[a == b ? STAYS : b == 0 ? NEW : a == 0 ? OUT : a > b ? UP : DOWN] += t->went[b][a];
     }
-    sw_jw_key(c->w, key);
-    sw_jw_object(c->w);
+    sw_jw_map(c->w, key);
     sw_jw_member_int(c->w, "of", n[STAYS] + n[NEW] + n[UP] + n[DOWN] + n[OUT]);
     sw_jw_member_int(c->w, "changed", t->changed);
     sw_jw_member_int(c->w, "new", n[NEW]);
@@ -400,8 +399,7 @@ static void put_messages(struct comparison *c, const struct sw_preview_runs *run
     }
     count_notices(c->from, -1, waiting);
     count_notices(c->to, 1, waiting);
-    sw_jw_key(c->w, "messages");
-    sw_jw_object(c->w);
+    sw_jw_map(c->w, "messages");
     sw_jw_member_int(c->w, "more", more);
     sw_jw_member_int(c->w, "fewer", fewer);
     sw_jw_member_int(c->w, "receivers", receivers);
@@ -429,8 +427,7 @@ static void put_votes_needed(struct sw_jw *w, const char *key, const struct sw_e
 
         n[ask < 2 ? ask : 2] += c.level > 0;
     }
-    sw_jw_key(w, key);
-    sw_jw_object(w);
+    sw_jw_map(w, key);
     for (size_t i = 0; i < SW_COUNTOF(names); i++)
         sw_jw_member_int(w, names[i], n[i]);
     sw_jw_end(w);
@@ -463,14 +460,12 @@ static void put_work(struct comparison *c, const struct sw_preview_runs *runs)
     int64_t opened = (int64_t)sw_case_count(c->to) - sw_case_count(c->from);
     int64_t open = (int64_t)sw_open_count(c->to) - sw_open_count(c->from);
 
-    sw_jw_key(c->w, "cases");
-    sw_jw_object(c->w);
+    sw_jw_map(c->w, "cases");
     sw_jw_member_int(c->w, "opened", opened);
     sw_jw_member_int(c->w, "closed", opened > open ? opened - open : 0);
     sw_jw_member_int(c->w, "reopened", open > opened ? open - opened : 0);
     sw_jw_end(c->w);
-    sw_jw_key(c->w, "tasks");
-    sw_jw_object(c->w);
+    sw_jw_map(c->w, "tasks");
     sw_jw_member_int(c->w, "opened", runs->tasks);
     sw_jw_member_int(c->w, "closed", runs->tasks_ended);
     sw_jw_member_int(c->w, "listed", runs->tasks_listed);

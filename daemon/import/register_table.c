@@ -69,12 +69,7 @@ static void put_cell(struct sw_register_table *t, struct sw_jw *w, const struct 
     if (v.kind == SW_JNULL)
         return;
     sw_jw_key_str(w, name);
-    if (v.kind == SW_JSTRING)
-        sw_jw_str(w, v.text);
-    else if (v.kind == SW_JNUMBER)
-        sw_jw_raw(w, v.text);
-    else
-        sw_jw_bool(w, v.kind == SW_JTRUE);
+    sw_jw_value(w, &v);
 }
 
 /* Converts a spreadsheet's date or time to RFC 3339. Returns any other cell unchanged. */

@@ -428,10 +428,8 @@ static enum sw_refusal put_unmatched(struct cap_reader *r, bool is_ambiguous)
     sw_jw_member(&w, "text", sw_str_trim(text));
     sw_jw_member(&w, "references",
                  sw_utf8_prefix(xml_text(r->alert, "references"), REFERENCES_STORED));
-    sw_jw_key(&w, "cancels");
-    sw_jw_bool(&w, sw_str_is(xml_text(r->alert, "msgType"), "Cancel"));
-    sw_jw_key(&w, "ambiguous");
-    sw_jw_bool(&w, is_ambiguous);
+    sw_jw_member_bool(&w, "cancels", sw_str_is(xml_text(r->alert, "msgType"), "Cancel"));
+    sw_jw_member_bool(&w, "ambiguous", is_ambiguous);
     return end_event(r, &w);
 }
 

@@ -21,8 +21,7 @@ void sw_cloudevent_time(struct sw_jw *w, const char *attribute, sw_time at, int3
 
 void sw_cloudevent_data(struct sw_jw *w)
 {
-    sw_jw_key(w, "data");
-    sw_jw_object(w);
+    sw_jw_map(w, "data");
 }
 
 void sw_cloudevent_end(struct sw_jw *w)

@@ -21,12 +21,6 @@ static void put_string(struct sw_jw *w, const char *key, const char *text)
     sw_jw_member(w, key, sw_str(text));
 }
 
-static void open_object(struct sw_jw *w, const char *key)
-{
-    sw_jw_key(w, key);
-    sw_jw_object(w);
-}
-
 static void put_required(struct sw_jw *w, const char *const *names)
 {
     sw_jw_list(w, "required");
@@ -154,9 +148,9 @@ static bool is_in_subject(const struct sw_field *f)
 
 static void put_data(struct sw_jw *w, const struct sw_field *field, uint32_t n)
 {
-    open_object(w, "data");
+    sw_jw_map(w, "data");
     put_string(w, "type", "object");
-    open_object(w, "properties");
+    sw_jw_map(w, "properties");
     for (uint32_t i = 0; i < n; i++) {
         sw_jw_key_str(w, field[i].name);
         sw_jw_object(w);
@@ -171,8 +165,7 @@ static void put_data(struct sw_jw *w, const struct sw_field *field, uint32_t n)
             sw_jw_str(w, field[i].name);
     }
     sw_jw_end(w);
-    sw_jw_key(w, "additionalProperties");
-    sw_jw_bool(w, false);
+    sw_jw_member_bool(w, "additionalProperties", false);
     sw_jw_end(w);
 }
 
@@ -189,14 +182,14 @@ static bool needs_data(const struct sw_field *field, uint32_t n)
 
 static void put_subject(struct sw_jw *w, const char *pattern)
 {
-    open_object(w, "subject");
+    sw_jw_map(w, "subject");
     put_string(w, "pattern", pattern);
     sw_jw_end(w);
 }
 
 static void put_typed(struct sw_jw *w, const char *name, const char *type)
 {
-    open_object(w, name);
+    sw_jw_map(w, name);
     put_string(w, "type", type);
     sw_jw_end(w);
 }
@@ -210,7 +203,7 @@ static void put_data_needed(struct sw_jw *w)
     for (size_t i = 0; i < SW_COUNTOF(either); i++) {
         sw_jw_object(w);
         put_required(w, either[i]);
-        open_object(w, "properties");
+        sw_jw_map(w, "properties");
         put_typed(w, either[i][0], i == 0 ? "object" : "string");
         sw_jw_end(w);
         sw_jw_end(w);
@@ -223,14 +216,14 @@ static void put_person_needed(struct sw_jw *w)
 {
     static const char *const person[] = {"person", NULL};
 
-    open_object(w, "if");
-    open_object(w, "properties");
+    sw_jw_map(w, "if");
+    sw_jw_map(w, "properties");
     put_subject(w, "^household/");
     sw_jw_end(w);
     sw_jw_end(w);
-    open_object(w, "then");
-    open_object(w, "properties");
-    open_object(w, "data");
+    sw_jw_map(w, "then");
+    sw_jw_map(w, "properties");
+    sw_jw_map(w, "data");
     put_required(w, person);
     sw_jw_end(w);
     sw_jw_end(w);
@@ -254,7 +247,7 @@ static void put_stream(struct sw_jw *w, const struct sw_stream *st)
         sw_jw_member(w, "title", st->label);
     if (st->feed.n > 0)
         sw_jw_member(w, "description", st->feed);
-    open_object(w, "properties");
+    sw_jw_map(w, "properties");
     put_subject(w, subjects[st->scope]);
     put_data(w, st->fields, st->n_fields);
     sw_jw_end(w);
@@ -285,8 +278,8 @@ static void open_data_rule(struct sw_jw *w)
 {
     sw_jw_list(w, "allOf");
     sw_jw_object(w);
-    open_object(w, "properties");
-    open_object(w, "data");
+    sw_jw_map(w, "properties");
+    sw_jw_map(w, "data");
 }
 
 static void close_data_rule(struct sw_jw *w)
@@ -305,7 +298,7 @@ static void put_pairs(struct sw_jw *w)
     for (size_t i = 0; i < 2; i++) {
         sw_jw_object(w);
         put_required(w, pairs[i]);
-        open_object(w, "properties");
+        sw_jw_map(w, "properties");
         for (size_t k = 0; k < 2; k++) {
             put_typed(w, pairs[i][k], "string");
             put_typed(w, pairs[1 - i][k], "null");
@@ -319,7 +312,7 @@ static void put_pairs(struct sw_jw *w)
 static void put_text_fields(struct sw_jw *w, const char *const *names)
 {
     put_required(w, names);
-    open_object(w, "properties");
+    sw_jw_map(w, "properties");
     for (size_t i = 0; names[i] != NULL; i++)
         put_typed(w, names[i], "string");
     sw_jw_end(w);
@@ -332,10 +325,10 @@ static void put_recoding(struct sw_jw *w)
     static const char *const needed[] = {"replaces", NULL};
 
     open_data_rule(w);
-    open_object(w, "if");
+    sw_jw_map(w, "if");
     put_text_fields(w, given);
     sw_jw_end(w);
-    open_object(w, "then");
+    sw_jw_map(w, "then");
     put_text_fields(w, needed);
     sw_jw_end(w);
     close_data_rule(w);
@@ -370,7 +363,7 @@ static void put_entity(struct sw_jw *w, const struct sw_schema *s, enum sw_entit
     put_string(w, "title", _(entity_titles[e]));
     sw_buf_clear(&text);
     sw_buf_printf(&text, e == SW_EMATCH ? "^%s/[a-p]{12}$" : "^%s/.", sw_entity_name(e));
-    open_object(w, "properties");
+    sw_jw_map(w, "properties");
     put_subject(w, text.p);
     put_data(w, field, n);
     if (e != SW_EHOUSEHOLD) { /* only household facts can be reversed */
@@ -402,7 +395,7 @@ static void put_attribute(struct sw_jw *w, const char *name, const char *help, c
 
     for (size_t i = 0; required[i] != NULL; i++)
         optional &= strcmp(name, required[i]) != 0;
-    open_object(w, name);
+    sw_jw_map(w, name);
     put_types(w, "string", NULL, optional); /* null counts as absent */
     put_string(w, "description", _(help));
     sw_jw_member_int(w, "minLength", 1);
@@ -426,7 +419,7 @@ static void put_feed_names(struct sw_jw *w, const struct sw_schema *s)
 {
     struct sw_buf text = {0};
 
-    open_object(w, "subject");
+    sw_jw_map(w, "subject");
     sw_jw_list(w, "enum");
     for (size_t i = 0; i < s->n_feeds; i++) {
         sw_buf_clear(&text);
@@ -449,9 +442,9 @@ static void put_own(struct sw_jw *w, const struct sw_schema *s, const char *type
 {
     static const char *const data[] = {"data", NULL};
 
-    open_object(w, type);
+    sw_jw_map(w, type);
     put_string(w, "title", _(title));
-    open_object(w, "properties");
+    sw_jw_map(w, "properties");
     if (subject != NULL)
         put_subject(w, subject);
     else
@@ -511,14 +504,14 @@ static void put_case(struct sw_jw *w, struct sw_str name, struct sw_str label)
     (void)label;
     sw_buf_printf(&ref, "#/$defs/%.*s", SW_STR_ARG(name));
     sw_jw_object(w);
-    open_object(w, "if");
-    open_object(w, "properties");
-    open_object(w, "type");
+    sw_jw_map(w, "if");
+    sw_jw_map(w, "properties");
+    sw_jw_map(w, "type");
     sw_jw_member(w, "const", name);
     sw_jw_end(w);
     sw_jw_end(w);
     sw_jw_end(w);
-    open_object(w, "then");
+    sw_jw_map(w, "then");
     sw_jw_member(w, "$ref", sw_buf_view(&ref));
     sw_jw_end(w);
     sw_jw_end(w);
@@ -529,15 +522,15 @@ static void put_envelope(struct sw_jw *w, const struct sw_schema *s)
 {
     put_string(w, "type", "object");
     put_required(w, required);
-    open_object(w, "properties");
-    open_object(w, "specversion");
+    sw_jw_map(w, "properties");
+    sw_jw_map(w, "specversion");
     put_string(w, "const", "1.0");
     sw_jw_end(w);
     put_attribute(w, "id",
                   N_("together with source, identifies the event so that repeats are detected"),
                   NULL);
     put_attribute(w, "source", N_("who reports"), NULL);
-    open_object(w, "type");
+    sw_jw_map(w, "type");
     sw_jw_list(w, "oneOf");
     each_type(w, s, put_choice);
     sw_jw_end(w);
@@ -558,7 +551,7 @@ static void put_envelope(struct sw_jw *w, const struct sw_schema *s)
     put_attribute(w, "personarea", N_("the person's village, by code or name, to be compared"),
                   NULL);
     put_attribute(w, "datacontenttype", N_("application/json"), "^application/json");
-    open_object(w, "data");
+    sw_jw_map(w, "data");
     put_types(w, "object", NULL, true);
     sw_jw_end(w);
     put_typed(w, "data_base64", "null");
@@ -577,7 +570,7 @@ void sw_events_schema(const struct sw_schema *schema, struct sw_buf *out)
     sw_jw_list(w, "allOf");
     each_type(w, schema, put_case);
     sw_jw_end(w);
-    open_object(w, "$defs");
+    sw_jw_map(w, "$defs");
     for (size_t i = 1; i < schema->n_streams; i++) {
         if (is_sent(schema, &schema->streams[i]))
             put_stream(w, &schema->streams[i]);

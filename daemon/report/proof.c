@@ -34,8 +34,7 @@ static void on_case(void *ctx, const struct sw_case_row *r)
 {
     struct sw_jw *w = ((struct proof_writer *)ctx)->w;
 
-    sw_jw_key(w, "case");
-    sw_jw_object(w);
+    sw_jw_map(w, "case");
     sw_jw_member_int(w, "number", r->number);
     sw_case_put_members(w, r, true);
     /* as a string, because the row's digest covers these exact bytes */
@@ -223,8 +222,7 @@ static enum sw_code put_record(struct proof_writer *m, struct sw_err *err)
     enum sw_code rc = sw_query_record_head(m->q, &head, err);
 
     sw_seal_hex(&head.link, link);
-    sw_jw_key(m->w, "record");
-    sw_jw_object(m->w);
+    sw_jw_map(m->w, "record");
     sw_jw_member_int(m->w, "steps", head.steps);
     sw_jw_member(m->w, "link", sw_str(link));
     sw_jw_end(m->w);

@@ -32,15 +32,6 @@ static bool has_digest(struct sw_str text, struct sw_str hex)
     return sw_seal_read(hex, &want) && memcmp(hash, want.byte, SW_SEAL_SIZE) == 0;
 }
 
-static const struct sw_json *message_of(const struct sw_json *proof, struct sw_str id)
-{
-    const struct sw_json *m = sw_json_first(proof, "messages");
-
-    while (m != NULL && !sw_str_eq(sw_json_text(m, "id"), id))
-        m = m->next;
-    return m;
-}
-
 /* Checks that a message step matches its message. If the step recorded a digest of the case's
  * row, copies it to `row`. */
 static void check_data(const struct sw_proof_check *check, const struct sw_json *proof,
@@ -54,7 +45,8 @@ static void check_data(const struct sw_proof_check *check, const struct sw_json 
 
     if (text.n > 0 && sw_json_parse(&arena, text, &data, &err) == SW_OK) {
         struct sw_str digest = sw_json_text(data, "row");
-        const struct sw_json *m = message_of(proof, sw_json_text(data, "message"));
+        const struct sw_json *m =
+            sw_json_find(sw_json_first(proof, "messages"), "id", sw_json_text(data, "message"));
 
         if (digest.n == 64)
             memcpy(row, digest.p, 64);

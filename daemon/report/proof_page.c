@@ -88,14 +88,13 @@ static void put_ground(struct sw_buf *out, const struct sw_json *ground, bool in
 static void put_causes(struct sw_buf *out, const struct sw_json *data, bool in_brief)
 {
     for (const struct sw_json *c = sw_json_first(data, "causes"); c != NULL; c = c->next) {
-        const struct sw_json *g = sw_json_first(data, "grounds");
+        const struct sw_json *g =
+            sw_json_find(sw_json_first(data, "grounds"), "rule", sw_json_word(c, "rule"));
 
         sw_buf_printf(out, "     原因：%.*s（规则 %.*s，", SW_STR_ARG(sw_json_word(c, "label")),
                       SW_STR_ARG(sw_json_word(c, "rule")));
         put_points(out, c, "points");
         sw_buf_printf(out, "）%.*s\n", SW_STR_ARG(sw_json_word(c, "text")));
-        while (g != NULL && !sw_str_eq(sw_json_word(g, "rule"), sw_json_word(c, "rule")))
-            g = g->next;
         put_ground(out, g, in_brief);
     }
 }

@@ -193,8 +193,7 @@ void sw_tuned_put(const struct sw_ruleset *rs, const struct sw_json *changes, sw
     bool any = false;
 
     sw_jw_object(&w);
-    sw_jw_key(&w, "params");
-    sw_jw_object(&w);
+    sw_jw_map(&w, "params");
     for (size_t i = 0; i < rs->n_params; i++) {
         const struct sw_param *p = &rs->param[i];
         const struct sw_json *c = change_of(changes, "params", p->name);

@@ -203,9 +203,7 @@ static bool has_trouble(const struct sw_json *feed, enum sw_feed_trouble which)
 {
     const struct sw_json *t = sw_json_first(feed, "troubles");
 
-    while (t != NULL && !sw_str_is(sw_json_text(t, "trouble"), sw_feed_trouble_name(which)))
-        t = t->next;
-    return t != NULL;
+    return sw_json_find(t, "trouble", sw_str(sw_feed_trouble_name(which))) != NULL;
 }
 
 static void put_feeds(struct page *p, const struct sw_engine *e)

@@ -172,8 +172,7 @@ static void finish(struct verification *v, bool is_good)
             sw_jw_raw(w, sw_buf_view(&v->erased));
             sw_jw_end(w);
         }
-        sw_jw_key(w, "good");
-        sw_jw_bool(w, is_good);
+        sw_jw_member_bool(w, "good", is_good);
     } else if (v->n > SHOWN_MAX) {
         fprintf(v->call->text, _("… and %zu more\n"), v->n - SHOWN_MAX);
     }

@@ -57,14 +57,12 @@ static enum sw_status retract_file(struct sw_call *call)
 static enum sw_status report_retraction(struct sw_call *call)
 {
     const struct sw_json *rows = sw_list_read(sw_call_engine(call), &sw_list_imports, &call->arena);
-    const struct sw_json *file = rows->first;
     struct sw_str id = sw_arg(call, "import");
+    const struct sw_json *file = sw_json_find(rows->first, "import", id);
 
-    while (file != NULL && !sw_str_eq(sw_json_text(file, "import"), id))
-        file = file->next;
     if (file == NULL)
         return SW_STATUS_OK;
-    sw_call_put_members(call, file);
+    sw_jw_members(&call->w, file);
     sw_call_note(call,
                  _("import %s is retracted: %.*s events (%.*s) no longer count\n"
                    "Alerts that depended on them are withdrawn. The corrected file can be imported "

@@ -235,10 +235,7 @@ static struct sw_str event_to_retry(struct sw_call *call, const struct sw_reject
         !is_fact(call, r, env.type))
         return SW_STR("");
     sw_jw_object(&w);
-    for (const struct sw_json *m = env.whole->first; m != NULL; m = m->next) {
-        sw_jw_key_str(&w, m->key);
-        sw_jw_value(&w, m);
-    }
+    sw_jw_members(&w, env.whole);
     if (!env.has_time)
         sw_cloudevent_time(&w, "time", r->at, 0);
     sw_jw_end(&w);

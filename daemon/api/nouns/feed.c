@@ -68,11 +68,7 @@ static enum sw_status feed_resolve(struct sw_call *call)
 
     for (const struct sw_json *id = sw_arg_values(call, "ids");
          id != NULL && status == SW_STATUS_OK; id = id->next) {
-        const struct sw_json *row = first;
-
-        while (row != NULL && !sw_str_eq(sw_json_text(row, "id"), id->text))
-            row = row->next;
-        if (row == NULL)
+        if (sw_json_find(first, "id", id->text) == NULL)
             return sw_call_fail(call, SW_STATUS_NOT_FOUND,
                                 _("no difference %s is open; see `shouwang feed compare %s`"),
                                 id->text.p, sw_arg(call, "feed").p);

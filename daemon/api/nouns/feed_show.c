@@ -179,8 +179,7 @@ static void put_type(struct feed_stats *stats, const struct sw_stream *st, struc
 
 static void put_refused(const struct feed_stats *stats, struct sw_jw *w)
 {
-    sw_jw_key(w, "refused");
-    sw_jw_array(w);
+    sw_jw_list(w, "refused");
     for (enum sw_refusal why = 0; why < SW_REFUSALS; why++) {
         if (stats->refused[why] == 0)
             continue;
@@ -214,8 +213,7 @@ static void put_live(struct sw_call *call, const struct feed_stats *stats, struc
         sw_jw_key(w, "troubles");
         sw_jw_value(w, sw_json_get(f, "troubles"));
     }
-    sw_jw_key(w, "gaps");
-    sw_jw_array(w);
+    sw_jw_list(w, "gaps");
     for (const struct sw_json *g = sw_json_first(gaps, "items"); g != NULL; g = g->next) {
         if (sw_str_eq(sw_json_text(g, "feed"), stats->feed->name))
             sw_jw_value(w, g);
@@ -239,8 +237,7 @@ static void put_stats(struct sw_call *call, struct feed_stats *stats, struct sw_
     sw_jw_member_int(w, "late_hours_max", lateness(stats, 100));
     put_refused(stats, w);
     put_live(call, stats, w);
-    sw_jw_key(w, "types");
-    sw_jw_array(w);
+    sw_jw_list(w, "types");
     for (size_t i = 1; i < stats->schema->n_streams; i++) {
         if (stats->type[i].events > 0 ||
             sw_str_eq(stats->schema->streams[i].feed, stats->feed->name))

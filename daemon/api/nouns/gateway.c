@@ -55,8 +55,7 @@ static void put_queue(struct sw_jw *w, const struct sw_api *api,
         sw_jw_member_int(w, text, (int64_t)queue->by_age[i]);
     }
     sw_jw_member_int(w, "older", (int64_t)queue->by_age[SW_AGES - 1]);
-    sw_jw_key(w, "configured");
-    sw_jw_bool(w, queue->is_configured);
+    sw_jw_member_bool(w, "configured", queue->is_configured);
     if (paused > 0)
         sw_jw_member(w, "paused_since", sw_str(sw_rfc3339_format(paused, 0, text)));
     sw_jw_member_int(w, "in_flight", (int64_t)queue->in_flight);
@@ -173,8 +172,7 @@ static void on_test_done(void *ctx, const struct sw_outcome *outcome)
 
     fprintf(call->text, "%.*s%s%.*s\n%s\n", SW_STR_ARG(outcome->detail), response.n > 0 ? ": " : "",
             SW_STR_ARG(response), _(meanings[outcome->answer]));
-    sw_jw_key(&call->w, "accepted");
-    sw_jw_bool(&call->w, outcome->answer == SW_ANSWER_ACCEPTED);
+    sw_jw_member_bool(&call->w, "accepted", outcome->answer == SW_ANSWER_ACCEPTED);
     call->exit_code = outcome->answer != SW_ANSWER_ACCEPTED;
     trial->is_done = true;
 }

@@ -20,11 +20,10 @@ static const struct sw_json *find_person(struct sw_call *call, struct sw_str id)
 /* Returns the row of `match list` that the argument names, or NULL after recording the error. */
 static const struct sw_json *find_mismatch(struct sw_call *call)
 {
-    const struct sw_json *row =
-        sw_list_read(sw_call_engine(call), &sw_list_mismatches, &call->arena)->first;
+    const struct sw_json *rows =
+        sw_list_read(sw_call_engine(call), &sw_list_mismatches, &call->arena);
+    const struct sw_json *row = sw_json_find(rows->first, "id", sw_arg(call, "match"));
 
-    while (row != NULL && !sw_str_eq(sw_json_text(row, "id"), sw_arg(call, "match")))
-        row = row->next;
     if (row == NULL)
         sw_call_fail(call, SW_STATUS_NOT_FOUND, _("no mismatch %s; see `shouwang match list`"),
                      sw_arg(call, "match").p);
@@ -75,7 +74,7 @@ static enum sw_status match_person(struct sw_call *call)
 
     if (person == NULL)
         return SW_STATUS_NOT_FOUND;
-    sw_call_put_members(call, person);
+    sw_jw_members(&call->w, person);
     return SW_STATUS_OK;
 }
 

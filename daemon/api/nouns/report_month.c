@@ -179,8 +179,7 @@ static void put_line(struct month_report *r, const char *section, struct sw_str 
         snprintf(text, sizeof(text), "%u户%u人", s.homes, s.persons);
         sw_text_table_add(r->table, sw_str(s.homes > 0 ? text : ""));
         sw_buf_printf(&r->csv, ",%u,%u", s.homes, s.persons);
-        sw_jw_key(r->w, columns[i].key);
-        sw_jw_object(r->w);
+        sw_jw_map(r->w, columns[i].key);
         sw_jw_member_int(r->w, "households", s.homes);
         sw_jw_member_int(r->w, "persons", s.persons);
         sw_jw_end(r->w);
@@ -357,8 +356,7 @@ static void put_report(struct month_report *r, sw_day today)
                 r->month / YEAR, r->month % YEAR + 1,
                 day.year * YEAR + day.month - 1 == r->month ? "（还没有过完）" : "",
                 sw_date_format(today, text));
-    sw_jw_key(r->w, "titles");
-    sw_jw_object(r->w);
+    sw_jw_map(r->w, "titles");
     for (int i = 0; i < SW_MILESTONE_KINDS; i++)
         sw_jw_member(r->w, columns[i].key, sw_str(columns[i].title));
     sw_jw_end(r->w);

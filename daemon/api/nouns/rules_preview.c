@@ -328,7 +328,7 @@ static enum sw_status preview(struct sw_call *call, const struct sw_preview *set
     if (call->output == SW_OUTPUT_TABLE)
         print_preview(call->text, root, title, settings->until > 0);
     else
-        sw_call_put_members(call, root);
+        sw_jw_members(&call->w, root);
     return SW_STATUS_OK;
 }
 

@@ -37,7 +37,7 @@ static enum sw_status put_schema(struct sw_call *call, struct sw_buf *text)
     if (call->output == SW_OUTPUT_TABLE)
         fprintf(call->text, "%s\n", json.p);
     else if (sw_json_parse(&call->arena, json, &schema, &err) == SW_OK)
-        sw_call_put_members(call, schema);
+        sw_jw_members(&call->w, schema);
     else
         return sw_call_error(call, &err);
     return SW_STATUS_OK;

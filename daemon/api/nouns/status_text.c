@@ -220,6 +220,6 @@ enum sw_status sw_call_status(struct sw_call *call)
     if (call->output == SW_OUTPUT_TABLE)
         print_status(result, call->config->database, call->text);
     else
-        sw_call_put_members(call, result);
+        sw_jw_members(&call->w, result);
     return SW_STATUS_OK;
 }

@@ -12,19 +12,17 @@ static const struct sw_column level_columns[] = {
 /* Writes the storm's row of `storm list`, whose "levels" say how a discard would affect it. */
 static enum sw_status storm_preview(struct sw_call *call)
 {
-    const struct sw_json *row =
-        sw_list_read(sw_call_engine(call), &sw_list_storms, &call->arena)->first;
+    const struct sw_json *rows = sw_list_read(sw_call_engine(call), &sw_list_storms, &call->arena);
     struct sw_str number = sw_arg(call, "storm");
+    const struct sw_json *row = sw_json_find(rows->first, "storm", number);
 
-    while (row != NULL && !sw_str_eq(sw_json_word(row, "storm"), number))
-        row = row->next;
     if (row == NULL)
         return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("there is no %.*s"),
                             SW_STR_ARG(sw_arena_printf(&call->arena, "storm/%s", number.p)));
     if (!sw_str_is(sw_json_text(row, "state"), "held"))
         return sw_call_fail(call, SW_STATUS_CONFLICT, _("storm %.*s holds nothing"),
                             SW_STR_ARG(number));
-    sw_call_put_members(call, row);
+    sw_jw_members(&call->w, row);
     return SW_STATUS_OK;
 }
 

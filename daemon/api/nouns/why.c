@@ -85,7 +85,7 @@ enum sw_status sw_call_explain(struct sw_call *call)
     sw_buf_free(&text);
     if (rc != SW_OK)
         return sw_call_error(call, &err);
-    sw_call_put_members(call, result);
+    sw_jw_members(&call->w, result);
     return SW_STATUS_OK;
 }
 

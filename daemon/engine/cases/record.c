@@ -66,8 +66,7 @@ static void put_all_evidence(struct sw_engine *e, uint32_t subject, struct sw_jw
     const struct sw_hit *hits = sw_hits(e, subject, &n);
 
     sw_frame_for(e, subject, &p.frame);
-    sw_jw_key(&p.w, "grounds");
-    sw_jw_array(&p.w);
+    sw_jw_list(&p.w, "grounds");
     for (size_t i = 0; i < n; i++) {
         if (sw_is_cause(e, &hits[i]))
             put_evidence(&p, hits[i].rule);
@@ -148,8 +147,7 @@ static void put_listed(struct sw_engine *e, uint32_t subject, uint32_t rule, str
     if (e->rules->rule[rule].list == NULL)
         return;
     list = sw_area_list(e, sw_area_of(subject), rule, &n, &until);
-    sw_jw_key(w, "households");
-    sw_jw_array(w);
+    sw_jw_list(w, "households");
     for (uint32_t i = 0; i < n; i++)
         sw_jw_str(w, sw_intern_text(&e->registry.household_id, list[i]));
     sw_jw_end(w);

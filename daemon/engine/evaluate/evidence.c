@@ -121,8 +121,7 @@ static void put_params(struct sw_page *p, const struct sw_rule *r)
     uint32_t slot[PARAMS_MAX];
     size_t n = slots_of(r, BANK_PARAMS, slot, SW_COUNTOF(slot));
 
-    sw_jw_key(&p->w, "params");
-    sw_jw_array(&p->w);
+    sw_jw_list(&p->w, "params");
     for (size_t i = 0; i < n; i++) {
         const struct sw_param *param = &p->view->rules->param[slot[i]];
         /* NULL if no value changes on a later day */
@@ -176,8 +175,7 @@ static void put_facts(struct sw_page *p, const struct sw_rule *r)
 
     if (sw_is_area(p->subject))
         return; /* an area has no reported facts */
-    sw_jw_key(&p->w, "facts");
-    sw_jw_array(&p->w);
+    sw_jw_list(&p->w, "facts");
     for (size_t i = 0; i < n; i++) {
         const struct sw_field *f = &facts->fields[slot[i]];
 
@@ -272,8 +270,7 @@ static void put_stream(struct sw_page *p, const struct sw_stream *st)
     sw_jw_member(w, "stream", st->name);
     sw_jw_member(w, "label", st->label.n > 0 ? st->label : st->name);
     sw_jw_member_int(w, "count", (int64_t)l.n);
-    sw_jw_key(w, "newest");
-    sw_jw_array(w);
+    sw_jw_list(w, "newest");
     for (size_t k = 0; k < NEWEST && k < l.n; k++) {
         size_t i = (l.n - 1 - k) % NEWEST;
 
@@ -309,8 +306,7 @@ void sw_explain_events(struct sw_page *p)
     }
     if (sw_is_area(p->subject))
         return; /* an area would list the events of hundreds of households */
-    sw_jw_key(&p->w, "events");
-    sw_jw_array(&p->w);
+    sw_jw_list(&p->w, "events");
     for (size_t s = 1; s < p->view->rules->schema->n_streams; s++) {
         if (seen[s])
             put_stream(p, &p->view->rules->schema->streams[s]);

@@ -402,8 +402,7 @@ static void put_fresh(struct sw_engine *e, uint32_t feed, struct sw_jw *w)
 {
     sw_jw_object(w);
     sw_jw_member(w, "feed", e->rules->schema->feeds[feed].name);
-    sw_jw_key(w, "troubles");
-    sw_jw_array(w);
+    sw_jw_list(w, "troubles");
     for (enum sw_feed_trouble t = 0; t < SW_FEED_TROUBLES; t++) {
         if ((e->feeds->watch[feed].fresh >> t & 1) != 0)
             sw_jw_cstr(w, names[t]);
@@ -418,8 +417,7 @@ static struct sw_str group_text(struct sw_engine *e)
     struct sw_webhook hook;
     struct sw_jw *w = sw_webhook_begin(e, &hook, "feed.alert");
 
-    sw_jw_key(w, "feeds");
-    sw_jw_array(w);
+    sw_jw_list(w, "feeds");
     for (uint32_t i = 0; i < e->rules->schema->n_feeds; i++) {
         if (e->feeds->watch[i].fresh != 0)
             put_fresh(e, i, w);

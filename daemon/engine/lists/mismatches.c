@@ -262,8 +262,7 @@ static void put_fits(struct list *l, struct sw_jw *w, const struct entry *t, uin
                                 sw_area_fits(r, person, &t->who)};
 
     for (size_t k = SW_FITS; k <= SW_FIT_NOT; k++) {
-        sw_jw_key(w, keys[k]);
-        sw_jw_array(w);
+        sw_jw_list(w, keys[k]);
         for (size_t i = 0; i < SW_COUNTOF(fits); i++) {
             if (fits[i] == (enum sw_fit)k)
                 sw_jw_cstr(w, aspects[i]);

@@ -62,8 +62,7 @@ static void put_preview(const struct sw_engine *e, const struct sw_silence *s, u
     const struct sw_registry *r = &e->registry;
     uint32_t n = 0;
 
-    sw_jw_key(w, "list");
-    sw_jw_array(w);
+    sw_jw_list(w, "list");
     for (uint32_t h = 0; h < sw_household_count(e); h++) {
         uint32_t place = sw_place_of(e, h);
         uint8_t level = sw_subject_of(e, h)->level;

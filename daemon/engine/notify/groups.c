@@ -295,8 +295,7 @@ static struct sw_str many_event(struct sw_engine *e, const struct sw_notice *fir
     sw_jw_member(w, "level", e->rules->level[g->level].name);
     sw_jw_member(w, "place", sw_area_name(&e->registry, first->place));
     sw_jw_member(w, "cause", sw_rule_cause(e, first->rule));
-    sw_jw_key(w, "cases");
-    sw_jw_array(w);
+    sw_jw_list(w, "cases");
     for (size_t i = 0; i < g->n; i++)
         sw_jw_int(w, number(e, &g->at[i]));
     sw_jw_end(w);

@@ -24,8 +24,7 @@ static void put_rules(const struct sw_engine *e, uint32_t subject, struct sw_jw 
     size_t n;
     const struct sw_hit *hits = sw_hits(e, subject, &n);
 
-    sw_jw_key(w, "rules");
-    sw_jw_array(w);
+    sw_jw_list(w, "rules");
     for (size_t i = 0; i < n; i++) {
         if (sw_is_cause(e, &hits[i]))
             sw_jw_str(w, e->rules->rule[hits[i].rule].name);

@@ -248,8 +248,7 @@ static void put_causes(struct sw_engine *e, uint32_t subject, struct sw_jw *w)
     size_t n;
     const struct sw_hit *hits = sw_hits(e, subject, &n);
 
-    sw_jw_key(w, "causes");
-    sw_jw_array(w);
+    sw_jw_list(w, "causes");
     for (size_t i = 0; i < n; i++) {
         if (sw_is_cause(e, &hits[i]) && !repeats_wording(e, hits, i))
             sw_jw_str(w, sw_rule_cause(e, hits[i].rule));

@@ -17,8 +17,7 @@ struct sw_jw *sw_webhook_begin(const struct sw_engine *e, struct sw_webhook *hoo
     sw_jw_object(w);
     sw_jw_member(w, "type", sw_str(type));
     sw_put_time(e, w, "timestamp", e->now);
-    sw_jw_key(w, "data");
-    sw_jw_object(w);
+    sw_jw_map(w, "data");
     return w;
 }
 

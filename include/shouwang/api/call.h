@@ -160,8 +160,6 @@ enum sw_status sw_call_error(struct sw_call *call, const struct sw_err *err);
 /* Records a confirmation or hint. It becomes an entry of "notes", which the CLI prints to stderr.
  */
 void sw_call_note(struct sw_call *call, const char *fmt, ...) SW_PRINTF(2, 3);
-/* Copies the members of a JSON object into the result. */
-void sw_call_put_members(struct sw_call *call, const struct sw_json *object);
 /* Counts one row of a list. Returns true if it is on the requested page, and the handler is then to
  * write it to call->rows. */
 bool sw_call_next_row(struct sw_call *call);

@@ -48,6 +48,9 @@ int64_t sw_json_int(const struct sw_json *object, const char *key);
 uint64_t sw_json_digest(struct sw_hash_key key, const struct sw_json *v);
 /* Returns the first child of the array or object member `key`, or NULL if there is none. */
 const struct sw_json *sw_json_first(const struct sw_json *object, const char *key);
+/* Returns the first of `row` and its later siblings whose string or number member `key` has this
+ * text, or NULL if there is none. `row` may be NULL. */
+const struct sw_json *sw_json_find(const struct sw_json *row, const char *key, struct sw_str text);
 /* Checks whether the member `key` is present and is the literal true. */
 bool sw_json_is_true(const struct sw_json *object, const char *key);
 
@@ -94,10 +97,16 @@ void sw_jw_value(struct sw_jw *w, const struct sw_json *v);
 void sw_jw_member(struct sw_jw *w, const char *key, struct sw_str s);
 /* Writes a member with an integer value. */
 void sw_jw_member_int(struct sw_jw *w, const char *key, int64_t i);
+/* Writes a member with the value true or false. */
+void sw_jw_member_bool(struct sw_jw *w, const char *key, bool b);
+/* Copies all members of a parsed object into the open object. */
+void sw_jw_members(struct sw_jw *w, const struct sw_json *object);
 /* Writes the member "key":true if `is_set`, and nothing otherwise. */
 void sw_jw_flag(struct sw_jw *w, const char *key, bool is_set);
 /* Writes a member's name and opens an array as its value. Close it with sw_jw_end(). */
 void sw_jw_list(struct sw_jw *w, const char *key);
+/* Writes a member's name and opens an object as its value. Close it with sw_jw_end(). */
+void sw_jw_map(struct sw_jw *w, const char *key);
 
 /* Decodes the text between the quotes of a JSON string and appends it to `out`. Never fails, so it
  * can be used on malformed JSON: invalid Unicode escapes are skipped. Escaped newlines and tabs
