@@ -26,30 +26,6 @@ static const struct {
 
 /* ---- surrounding punctuation and words ---------------------------------------------------- */
 
-static bool drop_front(struct sw_str *s, const char *sign)
-{
-    bool is_there = sw_str_starts(*s, sw_str(sign));
-
-    if (is_there)
-        *s = sw_str_sub(*s, strlen(sign), s->n);
-    return is_there;
-}
-
-static bool drop_end(struct sw_str *s, const char *sign)
-{
-    size_t n = strlen(sign);
-    bool is_there = s->n >= n && memcmp(s->p + s->n - n, sign, n) == 0;
-
-    if (is_there)
-        s->n -= n;
-    return is_there;
-}
-
-static bool has(struct sw_str s, const char *sign)
-{
-    return s.n > 0 && memmem(s.p, s.n, sign, strlen(sign)) != NULL;
-}
-
 /* Removes one pair of enclosing brackets, or a single bracket that was copied without its partner.
  * "Li(2)" is left unchanged. Returns whether anything was removed. */
 static bool drop_brackets(struct sw_str *s)
@@ -65,12 +41,13 @@ static bool drop_brackets(struct sw_str *s)
         const char *close = pairs[i][1];
         struct sw_str inner = *s;
 
-        if (drop_front(&inner, open) && (!has(inner, close) || drop_end(&inner, close))) {
+        if (sw_str_drop_front(&inner, open) &&
+            (!sw_str_has(inner, close) || sw_str_drop_end(&inner, close))) {
             *s = inner;
             return true;
         }
         inner = *s;
-        if (drop_end(&inner, close) && !has(inner, open)) {
+        if (sw_str_drop_end(&inner, close) && !sw_str_has(inner, open)) {
             *s = inner;
             return true;
         }
@@ -85,7 +62,7 @@ static bool drop_punctuation(struct sw_str *s)
     bool any = false;
 
     for (size_t i = 0; i < SW_COUNTOF(signs); i++)
-        any |= drop_front(s, signs[i]) || drop_end(s, signs[i]);
+        any |= sw_str_drop_front(s, signs[i]) || sw_str_drop_end(s, signs[i]);
     return any;
 }
 
@@ -105,7 +82,7 @@ static const char *drop_word(struct sw_str *s)
         struct sw_str rest = *s;
         bool is_chinese = (unsigned char)words[i].word[0] >= 0x80;
 
-        if (drop_front(&rest, words[i].word) && rest.n > 0 &&
+        if (sw_str_drop_front(&rest, words[i].word) && rest.n > 0 &&
             (rest.p[0] == '/' || rest.p[0] == ' ' || (is_chinese && (rest.p[0] & 0x80) == 0) ||
              sw_str_starts(rest, SW_STR("\xef")))) {
             *s = bare(rest.p[0] == '/' ? sw_str_sub(rest, 1, rest.n) : rest);

@@ -147,8 +147,7 @@ static enum sw_code write_new(const char *path, struct sw_str text, struct sw_er
 
 enum sw_code sw_file_replace(const char *path, struct sw_str text, struct sw_err *err)
 {
-    const char *slash = strrchr(path, '/');
-    const char *name = slash == NULL ? path : slash + 1;
+    const char *name = sw_file_name(path);
     struct sw_buf tmp = {0};
     enum sw_code rc;
 
@@ -225,6 +224,20 @@ enum sw_code sw_file_list(const char *dir, const char *suffix, char ***paths, si
     if (*n > 1)
         qsort(*paths, *n, sizeof(**paths), by_bytes);
     return SW_OK;
+}
+
+void sw_file_list_free(char **paths, size_t n)
+{
+    for (size_t i = 0; i < n; i++)
+        free(paths[i]);
+    free(paths);
+}
+
+const char *sw_file_name(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+
+    return slash == NULL ? path : slash + 1;
 }
 
 bool sw_file_is_folder(const char *path)

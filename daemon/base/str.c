@@ -18,6 +18,34 @@ bool sw_str_starts(struct sw_str s, struct sw_str prefix)
     return s.n >= prefix.n && (prefix.n == 0 || memcmp(s.p, prefix.p, prefix.n) == 0);
 }
 
+bool sw_str_ends(struct sw_str s, struct sw_str suffix)
+{
+    return s.n >= suffix.n && sw_str_eq(sw_str_sub(s, s.n - suffix.n, suffix.n), suffix);
+}
+
+bool sw_str_has(struct sw_str s, const char *text)
+{
+    return text[0] == '\0' || (s.n > 0 && memmem(s.p, s.n, text, strlen(text)) != NULL);
+}
+
+bool sw_str_drop_front(struct sw_str *s, const char *prefix)
+{
+    bool is_there = sw_str_starts(*s, sw_str(prefix));
+
+    if (is_there)
+        *s = sw_str_sub(*s, strlen(prefix), s->n);
+    return is_there;
+}
+
+bool sw_str_drop_end(struct sw_str *s, const char *suffix)
+{
+    bool is_there = sw_str_ends(*s, sw_str(suffix));
+
+    if (is_there)
+        s->n -= strlen(suffix);
+    return is_there;
+}
+
 struct sw_str sw_str_sub(struct sw_str s, size_t from, size_t n)
 {
     if (from > s.n)

@@ -68,13 +68,6 @@ static void print_error(const struct sw_err *err)
     fprintf(stderr, "%sshouwang: %s\n", sw_log_priority(SW_LOG_ERROR), err->text);
 }
 
-const char *sw_import_file_name(const char *path)
-{
-    const char *slash = strrchr(path, '/');
-
-    return slash == NULL ? path : slash + 1;
-}
-
 static void path_in(const struct inbox *in, const char *folder, const char *name,
                     struct sw_buf *out)
 {
@@ -355,7 +348,7 @@ static bool list_lost(const struct inbox *in, struct lost **out, size_t *n)
  */
 static struct sw_str original_name(const char *path)
 {
-    const char *name = sw_import_file_name(path);
+    const char *name = sw_file_name(path);
     const char *dot = strrchr(name, '.');
     struct sw_buf other = {0};
     int64_t number;
@@ -374,7 +367,7 @@ static bool import_again(struct inbox *in, const struct lost *lost)
     struct sw_buf report = {0};
     struct sw_buf rejected = {0};
     struct sw_buf name = {0};
-    struct waiting w = {.name = (char *)(uintptr_t)sw_import_file_name(lost->path)};
+    struct waiting w = {.name = (char *)(uintptr_t)sw_file_name(lost->path)};
     struct sw_import_job job = {.path = w.name, .stop = &stopped, .first_imported = lost->imported};
     enum sw_import_outcome outcome = SW_IMPORT_INTERRUPTED;
     struct sw_err err;

@@ -366,20 +366,6 @@ static void read_all(struct layout_loader *r, const struct sw_yaml *root)
     check_fields(r, root);
 }
 
-/* Returns a file's name without folder and extension: "医保局-结算" for
- * "rules/feeds/医保局-结算.yaml". */
-static struct sw_str base_name(struct sw_str path)
-{
-    size_t from = path.n;
-    size_t to = path.n;
-
-    while (from > 0 && path.p[from - 1] != '/')
-        from--;
-    if (to - from > 5 && memcmp(path.p + to - 5, ".yaml", 5) == 0)
-        to -= 5;
-    return sw_str_sub(path, from, to - from);
-}
-
 static struct sw_layout *finish(struct layout_loader *r, const struct sw_yaml *root, size_t errors)
 {
     if (root != NULL)
@@ -397,7 +383,9 @@ static struct layout_loader begin(struct sw_str path, const struct sw_schema *sc
 
     l->schema = schema;
     l->path = sw_arena_str(&l->arena, path);
-    l->name = base_name(l->path);
+    l->name = sw_str(sw_file_name(l->path.p));
+    if (l->name.n > strlen(".yaml"))
+        sw_str_drop_end(&l->name, ".yaml");
     l->subject_column = l->time_column = l->takes_back_column = l->stated_column = SIZE_MAX;
     return (struct layout_loader){l, diag};
 }
@@ -451,10 +439,8 @@ bool sw_layouts_load(const char *folder, const struct sw_schema *schema, struct 
 
         if (l != NULL)
             out->layout[out->n++] = l;
-        free(paths[i]);
     }
-    if (n > 0)
-        free(paths);
+    sw_file_list_free(paths, n);
     sw_buf_free(&dir);
     return diag->errors == errors;
 }

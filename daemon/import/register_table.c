@@ -129,8 +129,7 @@ static enum sw_code read_head(struct sw_register_table *t, struct sw_err *err)
 static const char *row_fault(const struct sw_csv_row *row)
 {
     for (size_t i = 0; row->fault == NULL && i < row->n; i++) {
-        if (memmem(row->field[i].p, row->field[i].n, SW_REPLACEMENT_CHAR,
-                   strlen(SW_REPLACEMENT_CHAR)) != NULL)
+        if (sw_str_has(row->field[i], SW_REPLACEMENT_CHAR))
             return _("bytes that do not fit the file's encoding");
         if (sw_cell_is_scientific(sw_cell_clean(row->field[i])))
             return _(

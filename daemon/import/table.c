@@ -193,7 +193,7 @@ static const char *shape_fault(const struct sw_table *t)
             return _("more cells than the header has titles");
     }
     for (size_t i = 0; i < t->row.n; i++) {
-        if (memmem(t->row.field[i].p, t->row.field[i].n, SW_REPLACEMENT_CHAR, 3) != NULL)
+        if (sw_str_has(t->row.field[i], SW_REPLACEMENT_CHAR))
             return _("bytes that do not fit the file's encoding");
     }
     return NULL;

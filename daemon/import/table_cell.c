@@ -8,11 +8,6 @@
 #include <shouwang/base/utf8.h>
 #include <shouwang/model/event.h>
 
-static bool ends(struct sw_str s, struct sw_str tail)
-{
-    return s.n >= tail.n && memcmp(s.p + s.n - tail.n, tail.p, tail.n) == 0;
-}
-
 static bool is_digit(char c)
 {
     return c >= '0' && c <= '9';
@@ -92,7 +87,7 @@ static bool is_rounded_id(struct sw_str s)
 
 static bool is_decimal(struct sw_str s)
 {
-    bool good = s.n > 2 && ends(s, SW_STR(".0"));
+    bool good = s.n > 2 && sw_str_ends(s, SW_STR(".0"));
 
     for (size_t i = 0; good && i + 2 < s.n; i++)
         good = is_digit(s.p[i]);
@@ -163,24 +158,24 @@ struct amount {
 
 static bool is_share(struct sw_str s)
 {
-    return ends(s, SW_STR("%")) || ends(s, SW_STR("\xef\xbc\x85"));
+    return sw_str_ends(s, SW_STR("%")) || sw_str_ends(s, SW_STR("\xef\xbc\x85"));
 }
 
 static bool take_front(struct sw_str *s, const char *what)
 {
-    bool there = sw_str_starts(*s, sw_str(what));
+    bool there = sw_str_drop_front(s, what);
 
     if (there)
-        *s = sw_cell_trim(sw_str_sub(*s, strlen(what), s->n));
+        *s = sw_cell_trim(*s);
     return there;
 }
 
 static bool take_end(struct sw_str *s, const char *what)
 {
-    bool there = ends(*s, sw_str(what));
+    bool there = sw_str_drop_end(s, what);
 
     if (there)
-        *s = sw_cell_trim(sw_str_sub(*s, 0, s->n - strlen(what)));
+        *s = sw_cell_trim(*s);
     return there;
 }
 

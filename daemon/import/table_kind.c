@@ -4,20 +4,15 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/import/workbook.h>
 
-static bool has(struct sw_str s, const char *what)
-{
-    return memmem(s.p, s.n, what, strlen(what)) != NULL;
-}
-
 static const char *in_zip(struct sw_str s)
 {
-    if (has(s, "xl/workbook") || has(s, "xl/worksheets"))
+    if (sw_str_has(s, "xl/workbook") || sw_str_has(s, "xl/worksheets"))
         return N_(
             "it is an Excel workbook of a kind that is not read (.xlsb), or a part of one; save "
             "it as .xlsx or CSV");
-    if (has(s, "word/document"))
+    if (sw_str_has(s, "word/document"))
         return N_("it is a Word document; put the table into WPS or Excel and save it as CSV");
-    if (has(s, "opendocument.spreadsheet"))
+    if (sw_str_has(s, "opendocument.spreadsheet"))
         return N_("it is an OpenDocument table; open it and save it as CSV");
     return N_("it is a ZIP archive; unpack it and hand in the CSV files");
 }
@@ -31,10 +26,10 @@ static bool begins_as_page(struct sw_str s)
     for (size_t i = 0; i < n; i++)
         start[i] = (char)(s.p[i] >= 'A' && s.p[i] <= 'Z' ? s.p[i] + ('a' - 'A') : s.p[i]);
     s = sw_str_trim((struct sw_str){start, n});
-    if (sw_str_starts(s, SW_STR("\xef\xbb\xbf")))
-        s = sw_str_sub(s, 3, s.n);
+    sw_str_drop_front(&s, "\xef\xbb\xbf");
     return s.n > 0 && s.p[0] == '<' &&
-           (has(s, "<html") || has(s, "<table") || has(s, "<?xml") || has(s, "<!doctype"));
+           (sw_str_has(s, "<html") || sw_str_has(s, "<table") || sw_str_has(s, "<?xml") ||
+            sw_str_has(s, "<!doctype"));
 }
 
 const char *sw_table_unsupported_type(struct sw_str bytes)

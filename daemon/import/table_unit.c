@@ -15,25 +15,6 @@ static const struct unit {
 
 /* ---- words -------------------------------------------------------------------------------- */
 
-static bool drop_front(struct sw_str *s, const char *word)
-{
-    bool there = sw_str_starts(*s, sw_str(word));
-
-    if (there)
-        *s = sw_str_sub(*s, strlen(word), s->n);
-    return there;
-}
-
-static bool drop_end(struct sw_str *s, const char *word)
-{
-    size_t n = strlen(word);
-    bool there = s->n >= n && memcmp(s->p + s->n - n, word, n) == 0;
-
-    if (there)
-        s->n -= n;
-    return there;
-}
-
 /* Removes everything up to and including the last `word`. Returns false if `word` does not
  * occur. */
 static bool drop_to(struct sw_str *s, const char *word)
@@ -59,7 +40,7 @@ static struct sw_str next_word(struct sw_str *rest)
     for (size_t i = 0; i < all.n; i++) {
         *rest = sw_str_sub(all, i, all.n);
         for (size_t k = 0; k < SW_COUNTOF(signs); k++) {
-            if (drop_front(rest, signs[k]))
+            if (sw_str_drop_front(rest, signs[k]))
                 return sw_str_sub(all, 0, i);
         }
     }
@@ -78,14 +59,14 @@ static bool strip_words(struct sw_str *s)
     for (size_t i = 0; i < SW_COUNTOF(ends) && !any; i++) {
         struct sw_str inner = *s;
 
-        any = drop_end(&inner, ends[i]) && drop_to(&inner, "以");
+        any = sw_str_drop_end(&inner, ends[i]) && drop_to(&inner, "以");
         if (any)
             *s = inner;
     }
     any |= drop_to(s, "单位");
     for (size_t i = 0; i < SW_COUNTOF(fronts); i++)
-        drop_front(s, fronts[i]);
-    drop_end(s, "人民币");
+        sw_str_drop_front(s, fronts[i]);
+    sw_str_drop_end(s, "人民币");
     return any;
 }
 
@@ -105,7 +86,7 @@ static bool is_foreign(struct sw_str word)
 
     strip_words(&word);
     for (size_t i = 0; i < SW_COUNTOF(currency); i++) {
-        if (drop_end(&word, currency[i]))
+        if (sw_str_drop_end(&word, currency[i]))
             return word.n == 0 || unit_of(word, true) != NULL;
     }
     return false;
@@ -130,9 +111,10 @@ static const struct unit *take_unit(struct sw_str *title)
     if (unit == NULL)
         return NULL;
     title->n = (size_t)(last.p - title->p);
-    while (drop_end(title, ":") || drop_end(title, "单位") || drop_end(title, "(") ||
-           drop_end(title, "[") || drop_end(title, "/") || drop_end(title, ",") ||
-           drop_end(title, "-") || drop_end(title, "_"))
+    while (sw_str_drop_end(title, ":") || sw_str_drop_end(title, "单位") ||
+           sw_str_drop_end(title, "(") || sw_str_drop_end(title, "[") ||
+           sw_str_drop_end(title, "/") || sw_str_drop_end(title, ",") ||
+           sw_str_drop_end(title, "-") || sw_str_drop_end(title, "_"))
         continue;
     return unit;
 }

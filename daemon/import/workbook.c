@@ -358,8 +358,7 @@ static void XMLCALL on_cell_end(void *ctx, const XML_Char *name)
 
 bool sw_workbook_is(struct sw_str bytes)
 {
-    return sw_str_starts(bytes, SW_STR("PK\x03\x04")) &&
-           memmem(bytes.p, bytes.n, "xl/workbook.xml", 15) != NULL;
+    return sw_str_starts(bytes, SW_STR("PK\x03\x04")) && sw_str_has(bytes, "xl/workbook.xml");
 }
 
 /* Accepts a missing file as well as success, because a workbook of only numbers may have no shared

@@ -77,9 +77,8 @@ static enum sw_code list_files(struct sw_spool *s, struct sw_err *err)
         if (name.n == DIGITS + strlen(".jsonl") &&
             sw_str_int(sw_str_sub(name, 0, DIGITS), &first) && first > 0)
             *SW_ADD(s->files) = first;
-        free(paths[i]);
     }
-    free(paths);
+    sw_file_list_free(paths, n);
     return rc;
 }
 

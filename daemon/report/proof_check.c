@@ -196,8 +196,7 @@ static struct sw_str json_of(struct sw_str text, struct sw_str *page)
     size_t at;
 
     *page = (struct sw_str){NULL, 0};
-    if (sw_str_starts(text, SW_STR("\xef\xbb\xbf")))
-        text = sw_str_sub(text, 3, text.n);
+    sw_str_drop_front(&text, "\xef\xbb\xbf");
     if (mark == NULL)
         return sw_str_trim(text);
     *page = (struct sw_str){text.p, (size_t)(mark - text.p)};
@@ -210,9 +209,7 @@ static struct sw_str json_of(struct sw_str text, struct sw_str *page)
 static enum sw_code fail_unreadable(struct sw_str text, struct sw_str json, bool has_mark,
                                     const char *syntax_error, struct sw_err *err)
 {
-    bool is_proof =
-        has_mark || sw_str_starts(json, SW_STR("{")) ||
-        (text.n > 0 && memmem(text.p, text.n, PROOF_TITLE, strlen(PROOF_TITLE)) != NULL);
+    bool is_proof = has_mark || sw_str_starts(json, SW_STR("{")) || sw_str_has(text, PROOF_TITLE);
 
     if (!is_proof)
         return sw_fail(err, SW_EINVALID, _("this is neither a database nor a proof"));

@@ -231,8 +231,7 @@ static bool is_within(const struct sw_stats_filter *f, struct sw_str area)
     int n = snprintf(quoted, sizeof(quoted), "\"%.*s\"", SW_STR_ARG(area));
 
     return sw_str_starts(area, f->area) ||
-           (n < (int)sizeof(quoted) && f->codes.n > 0 &&
-            memmem(f->codes.p, f->codes.n, quoted, (size_t)n) != NULL);
+           (n < (int)sizeof(quoted) && sw_str_has(f->codes, quoted));
 }
 
 static bool take_case(void *ctx, void *state, const struct sw_case_row *r)

@@ -52,7 +52,7 @@ static enum sw_code check_text(struct sw_str text, struct sw_err *err)
  * various encodings. */
 static enum sw_code load_file(struct sw_bundle *b, const char *path, struct sw_err *err)
 {
-    struct sw_str name = sw_str(strrchr(path, '/') + 1);
+    struct sw_str name = sw_str(sw_file_name(path));
     struct sw_buf raw = {0};
     struct sw_buf text = {0};
     enum sw_code rc;
@@ -90,9 +90,9 @@ static enum sw_code load_files(struct sw_bundle *b, char **paths, size_t n, stru
 
 bool sw_bundle_reads(const char *path)
 {
-    struct sw_str name = sw_str(strrchr(path, '/') + 1);
+    struct sw_str name = sw_str(sw_file_name(path));
 
-    return sw_str_is(name, TABLE) || sw_str_is(sw_str_sub(name, name.n - 5, 5), ".yaml");
+    return sw_str_is(name, TABLE) || sw_str_ends(name, SW_STR(".yaml"));
 }
 
 /* Removes and frees the paths that do not belong in a bundle, preserving the order. Returns the
@@ -124,9 +124,7 @@ struct sw_bundle *sw_bundle_load(const char *dir, struct sw_err *err)
         rc = sw_fail(err, SW_EFULL, _("%s: more than %d rule files"), dir, FILES_MAX);
     if (rc == SW_OK)
         rc = load_files(b, paths, n, err);
-    for (size_t i = 0; i < n; i++)
-        free(paths[i]);
-    free(paths);
+    sw_file_list_free(paths, n);
     if (rc != SW_OK) {
         sw_bundle_free(b);
         return NULL;

@@ -121,7 +121,7 @@ static void put_sample(const struct sw_ruleset *rs, enum sw_template text, struc
 {
     static const char *const place[] = {TOWN VILLAGE, VILLAGE};
     struct longest l = {.level = SW_STR("")};
-    bool shows_state = memmem(rs->wording.text[text].p, rs->wording.text[text].n, "{{state}}", 9);
+    bool shows_state = sw_str_has(rs->wording.text[text], "{{state}}");
     const struct sw_workflow_move *not_true = &rs->workflow->move[rs->workflow->start][ON_NOT_TRUE];
     size_t before = out->n;
     struct sw_buf reasons = {0};

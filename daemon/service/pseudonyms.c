@@ -13,11 +13,6 @@ struct exceptions {
     struct sw_str text;
 };
 
-static bool registers(struct sw_str text, const char *type)
-{
-    return memmem(text.p, text.n, type, strlen(type)) != NULL;
-}
-
 /* Returns true if an apparent phone number is really a household id. An id of 11 digits begins with
  * the county's code, so it looks like a mobile number where that code begins with 13 to 19, as in
  * Hebei or Shanxi. It counts as an id only in the fields where a household id is expected. */
@@ -40,7 +35,7 @@ static bool may_stay(void *ctx, const struct sw_phone_candidate *f)
 
     switch (s->what) {
     case SW_TEXT_EVENT:
-        return (sw_str_is(f->key, "phone") && registers(s->text, "\"registry.cadre\"")) ||
+        return (sw_str_is(f->key, "phone") && sw_str_has(s->text, "\"registry.cadre\"")) ||
                is_household_id(s, f);
     case SW_TEXT_HOUSEHOLD_ID: return is_household_id(s, f);
     case SW_TEXT_REPLY:
@@ -54,7 +49,7 @@ static bool is_of_person(void *ctx)
 {
     const struct exceptions *s = ctx;
 
-    return s->what == SW_TEXT_EVENT && registers(s->text, "\"registry.person\"");
+    return s->what == SW_TEXT_EVENT && sw_str_has(s->text, "\"registry.person\"");
 }
 
 struct sw_str sw_service_pseudonymise_as(struct sw_service *p, enum sw_text_kind what,

@@ -11,11 +11,6 @@ static void complain(struct sw_diag *diag, const char *path, const char *text)
     sw_diag_add(diag, SW_ERROR, (struct sw_place){.file = sw_str(path)}, "%s", text);
 }
 
-static bool ends(const char *path, const char *end)
-{
-    return strlen(path) > strlen(end) && strcmp(path + strlen(path) - strlen(end), end) == 0;
-}
-
 /* Warns about files that the daemon does not read, because a rule in local.yml or 新规则.yaml.txt
  * would otherwise be ignored silently. `within` names the subfolder of `dir` to check; NULL checks
  * `dir` and its known subfolders. */
@@ -31,22 +26,22 @@ static void warn_unread(const char *dir, const char *within, struct sw_diag *dia
     if (sw_file_list(folder.p, "", &paths, &n, &err) != SW_OK)
         n = 0;
     for (size_t i = 0; i < n; i++) {
-        bool is_read = ends(paths[i], ".md") || ends(paths[i], "/roll.csv") ||
-                       (within == NULL ? sw_bundle_reads(paths[i]) : ends(paths[i], ".yaml"));
+        struct sw_str path = sw_str(paths[i]);
+        bool is_read =
+            sw_str_ends(path, SW_STR(".md")) || sw_str_ends(path, SW_STR("/roll.csv")) ||
+            (within == NULL ? sw_bundle_reads(paths[i]) : sw_str_ends(path, SW_STR(".yaml")));
 
         for (size_t k = 0; k < SW_COUNTOF(folders) && within == NULL; k++)
-            is_read |= strcmp(strrchr(paths[i], '/') + 1, folders[k]) == 0;
+            is_read |= strcmp(sw_file_name(paths[i]), folders[k]) == 0;
         if (!is_read)
             sw_diag_add(
-                diag, SW_WARNING, (struct sw_place){.file = sw_str(paths[i])}, "%s",
+                diag, SW_WARNING, (struct sw_place){.file = path}, "%s",
                 sw_file_is_folder(paths[i])
                     ? _("this folder is not read")
                     : _("this file is not read: names of rule files end in .yaml, the table "
                         "of numbers is params.csv"));
-        free(paths[i]);
     }
-    if (n > 0)
-        free(paths);
+    sw_file_list_free(paths, n);
     sw_buf_free(&folder);
     for (size_t k = 0; k < SW_COUNTOF(folders) && within == NULL; k++)
         warn_unread(dir, folders[k], diag);
@@ -141,13 +136,12 @@ static struct sw_ruleset *compile_named(const struct sw_test_file *tests, const 
     folder_of(found->gl_pathv[0], &dir);
     for (size_t i = 0; i < found->gl_pathc; i++) {
         const char *path = found->gl_pathv[i];
-        const char *slash = strrchr(path, '/');
         struct sw_buf own = {0};
 
         folder_of(path, &own);
         together &= !sw_file_is_folder(path) && sw_str_eq(sw_buf_view(&own), sw_buf_view(&dir));
         sw_buf_free(&own);
-        names[i] = sw_str(slash == NULL ? path : slash + 1);
+        names[i] = sw_str(sw_file_name(path));
     }
     if (together)
         rs = compile_some(tests, dir.p, names, found->gl_pathc, diag);
@@ -211,9 +205,8 @@ static void run_files(const char *dir, struct sw_ruleset *rs, struct sw_test_rep
         if (f != NULL)
             sw_test_file_run(f, rs, report, diag);
         sw_test_file_free(f);
-        free(paths[i]);
     }
-    free(paths);
+    sw_file_list_free(paths, n);
 }
 
 size_t sw_rules_run_tests(const char *dir, struct sw_ruleset *rs, struct sw_buf *text)

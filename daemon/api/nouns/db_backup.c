@@ -30,13 +30,6 @@ static enum sw_code fail_errno(const char *path, struct sw_err *err)
                    strerror(errno));
 }
 
-static const char *name_of(const char *path)
-{
-    const char *slash = strrchr(path, '/');
-
-    return slash == NULL ? path : slash + 1;
-}
-
 /* Formats a time as "2026-12-18T201507", in the county's time zone. */
 static void stamp(sw_time at, char out[STAMP])
 {
@@ -73,7 +66,7 @@ struct path_list {
 static bool is_backup(const char *path)
 {
     static const char pattern[] = "dddd-dd-ddTdddd";
-    const char *name = name_of(path);
+    const char *name = sw_file_name(path);
     struct sw_buf database = {0};
     bool is = strlen(name) >= strlen(pattern) && strstr(name, UNFINISHED) == NULL;
 
@@ -83,14 +76,6 @@ static bool is_backup(const char *path)
     is = is && access(database.p, F_OK) == 0;
     sw_buf_free(&database);
     return is;
-}
-
-static void free_paths(struct path_list *b)
-{
-    for (size_t i = 0; i < b->n; i++)
-        free(b->path[i]);
-    free(b->path);
-    *b = (struct path_list){0};
 }
 
 static enum sw_code list_backups(const char *folder, struct path_list *out, struct sw_err *err)
@@ -118,7 +103,7 @@ static enum sw_code remove_backup(const char *path, struct sw_err *err)
     enum sw_code rc = SW_OK;
 
     sw_buf_cstr(&name, path);
-    if (strstr(name_of(path), UNFINISHED) == NULL) {
+    if (strstr(sw_file_name(path), UNFINISHED) == NULL) {
         sw_buf_cstr(&name, UNFINISHED);
         if (rename(path, name.p) != 0)
             rc = fail_errno(path, err);
@@ -135,7 +120,7 @@ static bool is_secret(const struct sw_call *call, const char *path, const struct
 {
     struct stat key;
 
-    return (S_ISDIR(st->st_mode) && strcmp(name_of(path), "secrets") == 0) ||
+    return (S_ISDIR(st->st_mode) && strcmp(sw_file_name(path), "secrets") == 0) ||
            (stat(call->config->key_file, &key) == 0 && key.st_dev == st->st_dev &&
             key.st_ino == st->st_ino);
 }
@@ -154,7 +139,7 @@ static enum sw_code copy_folder(struct sw_call *call, const char *from, const ch
     rc = sw_file_list(from, "", &in.path, &in.n, err);
     for (size_t i = 0; rc == SW_OK && i < in.n; i++)
         rc = copy_into(call, in.path[i], to, err);
-    free_paths(&in);
+    sw_file_list_free(in.path, in.n);
     return rc;
 }
 
@@ -178,7 +163,7 @@ static enum sw_code copy_into(struct sw_call *call, const char *from, const char
     enum sw_code rc = SW_OK;
     struct stat st;
 
-    sw_buf_printf(&to, "%s/%s", folder, name_of(from));
+    sw_buf_printf(&to, "%s/%s", folder, sw_file_name(from));
     if (stat(from, &st) != 0)
         rc = fail_errno(from, err);
     else if (is_secret(call, from, &st))
@@ -244,7 +229,7 @@ static enum sw_code lock_folder(struct backup *b, struct sw_err *err)
     rc = sw_file_list(b->folder, UNFINISHED, &left.path, &left.n, err);
     for (size_t i = 0; rc == SW_OK && i < left.n; i++)
         rc = remove_backup(left.path[i], err);
-    free_paths(&left);
+    sw_file_list_free(left.path, left.n);
     return rc;
 }
 
@@ -300,12 +285,12 @@ static enum sw_code drop_older(const struct backup *b, int64_t keep, struct sw_e
     int64_t surplus = (int64_t)all.n - keep;
 
     for (size_t i = 0; rc == SW_OK && surplus > 0 && i < all.n; i++) {
-        if (strcmp(name_of(all.path[i]), name_of(b->path.p)) == 0)
+        if (strcmp(sw_file_name(all.path[i]), sw_file_name(b->path.p)) == 0)
             continue;
         rc = remove_backup(all.path[i], err);
         surplus--;
     }
-    free_paths(&all);
+    sw_file_list_free(all.path, all.n);
     return rc;
 }
 
@@ -376,7 +361,7 @@ static bool find_backup(const char *named, struct sw_buf *out)
         sw_buf_clear(out);
         sw_buf_printf(out, "%s/" DATABASE, all.path[all.n - 1]);
     }
-    free_paths(&all);
+    sw_file_list_free(all.path, all.n);
     return access(out->p, F_OK) == 0;
 }
 

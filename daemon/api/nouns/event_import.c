@@ -87,7 +87,7 @@ static bool import_file(struct importer *im, const char *path)
 {
     struct sw_call *call = im->call;
     struct sw_import_job job = {.path = path,
-                                .name = sw_import_file_name(path),
+                                .name = sw_file_name(path),
                                 .feed = sw_arg(call, "feed").p,
                                 .as_of = im->as_of,
                                 .backfill = sw_arg_flag(call, "backfill")};
@@ -148,16 +148,13 @@ static bool import_folder(struct importer *im, const char *dir)
     }
     for (int kind = 0; kind < SW_REGISTER_KINDS; kind++) {
         for (size_t i = 0; i < n && good; i++) {
-            if (sw_register_kind(sw_import_file_name(paths[i])) == kind &&
-                has_table_extension(paths[i])) {
+            if (sw_register_kind(sw_file_name(paths[i])) == kind && has_table_extension(paths[i])) {
                 any = true;
                 good = import_file(im, paths[i]);
             }
         }
     }
-    for (size_t i = 0; i < n; i++)
-        free(paths[i]);
-    free(paths);
+    sw_file_list_free(paths, n);
     if (!any)
         sw_call_fail(im->call, SW_STATUS_NOT_FOUND, _("%s: no tables here"), dir);
     return good && any;

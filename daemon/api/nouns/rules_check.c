@@ -111,17 +111,12 @@ struct session {
     size_t unusable; /* number of folders and files that had errors */
 };
 
-static bool contains(struct sw_str s, const char *wanted)
-{
-    return wanted[0] == '\0' || (s.n > 0 && memmem(s.p, s.n, wanted, strlen(wanted)) != NULL);
-}
-
 static bool on_wanted(void *ctx, const struct sw_test_case *test)
 {
     const struct session *s = ctx;
 
-    return s->run == NULL || contains(test->rule, s->run) || contains(test->label, s->run) ||
-           contains(test->name, s->run);
+    return s->run == NULL || sw_str_has(test->rule, s->run) || sw_str_has(test->label, s->run) ||
+           sw_str_has(test->name, s->run);
 }
 
 static void on_done(void *ctx, const struct sw_test_case *test, struct sw_str failures)
@@ -225,9 +220,7 @@ static void test_folder(struct session *s, const char *dir, const struct sw_json
                 test_file(s, v->text.p, rs);
         }
     }
-    for (size_t i = 0; i < n; i++)
-        free(own[i]);
-    free(own);
+    sw_file_list_free(own, n);
     sw_ruleset_free(rs);
 }
 

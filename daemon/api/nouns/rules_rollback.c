@@ -50,10 +50,9 @@ static bool is_unchanged(const struct rollback *r, const char *name)
 {
     const struct sw_bundle_file *wanted = file_of(r->wanted, sw_str(name));
     const struct sw_bundle_file *now = file_of(r->present, sw_str(name));
-    struct sw_str suffix = sw_str_sub(sw_str(name), strlen(name) < 5 ? 0 : strlen(name) - 5, 99);
 
     if (now == NULL || wanted == NULL)
-        return now == NULL && wanted == NULL && !sw_str_is(suffix, ".yaml") &&
+        return now == NULL && wanted == NULL && !sw_str_ends(sw_str(name), SW_STR(".yaml")) &&
                strcmp(name, "params.csv") != 0;
     return sw_str_eq(now->text, wanted->text);
 }

@@ -123,9 +123,7 @@ struct sw_str sw_question_text(struct sw_engine *e, const uint32_t *index, size_
  * out count as coping. */
 static bool says_rest_copes(const struct sw_engine *e)
 {
-    const struct sw_str wording = e->rules->wording.text[TEXT_QUESTIONS];
-
-    return wording.n > 0 && memmem(wording.p, wording.n, "算扛得住", strlen("算扛得住")) != NULL;
+    return sw_str_has(e->rules->wording.text[TEXT_QUESTIONS], "算扛得住");
 }
 
 static void ask(struct sw_engine *e, uint32_t cadre, struct sw_notice_bundle *q)

@@ -44,8 +44,12 @@ enum sw_code sw_file_inherit_owner(const char *path, mode_t mode, const char *li
 enum sw_code sw_file_set_aside(const char *path, const char *to, bool *was,
                                struct sw_err *err) SW_MUST_USE;
 /* Lists the paths in `dir` that end in `suffix`, sorted bytewise, skipping hidden files. The caller
- * frees each path and the array. A missing directory gives an empty list. */
+ * frees them with sw_file_list_free(). A missing directory gives an empty list. */
 enum sw_code sw_file_list(const char *dir, const char *suffix, char ***paths, size_t *n,
                           struct sw_err *err) SW_MUST_USE;
+/* Frees the first `n` paths of a list, and the array. `paths` may be NULL if `n` is 0. */
+void sw_file_list_free(char **paths, size_t n);
+/* Returns the last component of a path, as a pointer into it. */
+const char *sw_file_name(const char *path);
 
 #endif

@@ -38,6 +38,14 @@ static inline bool sw_str_is(struct sw_str a, const char *cstr)
 int sw_str_cmp(struct sw_str a, struct sw_str b);
 /* Checks whether `s` starts with `prefix`. */
 bool sw_str_starts(struct sw_str s, struct sw_str prefix);
+/* Checks whether `s` ends with `suffix`. */
+bool sw_str_ends(struct sw_str s, struct sw_str suffix);
+/* Checks whether `s` contains the NUL-terminated `text`. Every string contains an empty text. */
+bool sw_str_has(struct sw_str s, const char *text);
+/* Removes `prefix` from the start of *s. Returns false, changing nothing, if it is not there. */
+bool sw_str_drop_front(struct sw_str *s, const char *prefix);
+/* Removes `suffix` from the end of *s. Returns false, changing nothing, if it is not there. */
+bool sw_str_drop_end(struct sw_str *s, const char *suffix);
 /* Returns the `n` bytes of `s` that start at offset `from`, clamped to the end of `s`. */
 struct sw_str sw_str_sub(struct sw_str s, size_t from, size_t n);
 /* Returns `s` without leading and trailing ASCII white space. */

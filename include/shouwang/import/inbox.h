@@ -51,7 +51,4 @@ struct sw_inbox_conf {
  * SW_OK. Returns SW_EIO if the folder cannot be used or another process is watching it. */
 enum sw_code sw_inbox_watch(const struct sw_inbox_conf *conf, struct sw_err *err) SW_MUST_USE;
 
-/* Returns the last component of a path, as a pointer into it. */
-const char *sw_import_file_name(const char *path);
-
 #endif
