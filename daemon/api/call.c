@@ -438,7 +438,7 @@ enum sw_status sw_call_forward(struct sw_call *call)
 {
     struct sw_json *result;
     struct sw_err err;
-    enum sw_status status = sw_call_daemon(call, call->op, &call->args, &result, &err);
+    enum sw_status status = sw_call_daemon(call, call->op->name, &call->args, &result, &err);
 
     if (result == NULL)
         return sw_call_fail(call, status, _("the daemon does not answer: %s"), err.text);
@@ -455,7 +455,7 @@ static enum sw_status run_outside_daemon(struct sw_call *call)
 
     if (status != SW_STATUS_OK)
         return status;
-    if ((place != SW_RUNS_IN_DAEMON && place != SW_RUNS_ON_ENGINE) || call->op->wraps_daemon_call)
+    if (place == SW_RUNS_ON_DATABASE || place == SW_RUNS_LOCALLY)
         return sw_call_handle(call);
     if (sw_call_config(call) == NULL)
         return SW_STATUS_FAILED;

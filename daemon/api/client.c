@@ -80,10 +80,10 @@ static void exchange(const struct sw_http_request *request, struct response *r)
     ev_loop_destroy(r->loop);
 }
 
-enum sw_status sw_call_daemon(struct sw_call *call, const struct sw_operation *op,
-                              const struct sw_json *args, struct sw_json **result,
-                              struct sw_err *err)
+enum sw_status sw_call_daemon(struct sw_call *call, const char *name, const struct sw_json *args,
+                              struct sw_json **result, struct sw_err *err)
 {
+    const struct sw_operation *op = sw_operation_find(sw_str(name));
     const struct sw_config *config = sw_call_config(call);
     const struct sw_http_header headers[] = {
         {SW_STR("Accept-Language"), sw_speaks_chinese() ? SW_STR("zh-CN") : SW_STR("en")},

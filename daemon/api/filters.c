@@ -176,33 +176,32 @@ uint32_t sw_filter_feed(struct sw_call *c, const struct sw_ruleset *rs, const ch
     return SW_NONE;
 }
 
-bool sw_filter_month(struct sw_call *c, const char *text, bool after, sw_time *out)
+/* Returns the first instant of a month such as "2026-11" or, if `after`, of the following month. */
+static sw_time month_start(struct sw_call *c, const char *month, bool after)
 {
-    struct sw_buf day = {0};
-    sw_day first;
-    bool good;
+    sw_day first = 0;
+    sw_time at;
 
-    sw_buf_printf(&day, "%s-01", text);
-    good = sw_date_parse(sw_buf_view(&day), &first);
-    sw_buf_free(&day);
-    if (!good)
-        return sw_call_fail(c, SW_STATUS_INVALID, _("%s is no month; written like 2026-11"),
-                            text) == SW_STATUS_OK;
-    if (after) {
+    if (sw_date_parse(sw_arena_printf(&c->arena, "%s-01", month), &first) && after) {
         struct sw_civil next = sw_civil_of(first + 31);
 
         first = sw_day_of(next.year, next.month, 1);
     }
-    *out = (sw_time)first * 86400 * SW_SECOND;
-    *out -= sw_local_utc_offset(*out) * SW_SECOND;
-    return true;
+    at = (sw_time)first * 86400 * SW_SECOND;
+    return at - sw_local_utc_offset(at) * SW_SECOND;
+}
+
+void sw_filter_months(struct sw_call *c, const char *first, const char *last, sw_time *from,
+                      sw_time *until)
+{
+    if (first != NULL)
+        *from = month_start(c, first, false);
+    if (last != NULL)
+        *until = month_start(c, last, true);
 }
 
 void sw_filter_area_codes(struct sw_call *c, struct sw_str code, struct sw_buf *out)
 {
-    struct sw_json args = {.kind = SW_JOBJECT,
-                           .first =
-                               &(struct sw_json){SW_JSTRING, .key = SW_STR("code"), .text = code}};
     struct sw_json *result;
     struct sw_err err;
 
@@ -210,7 +209,7 @@ void sw_filter_area_codes(struct sw_call *c, struct sw_str code, struct sw_buf *
         return;
     if (c->api != NULL)
         sw_engine_area_codes(sw_call_engine(c), code, out);
-    else if (sw_call_daemon(c, sw_operation_find(SW_STR("register codes")), &args, &result, &err) ==
+    else if (sw_call_daemon(c, "register codes", SW_OBJECT(c, {"code", code}), &result, &err) ==
              SW_STATUS_OK)
         sw_jw_value(&(struct sw_jw){.out = out}, sw_json_get(result, "items"));
     else

@@ -117,15 +117,12 @@ static struct sw_named_id without_words(struct sw_call *c, const char *typed)
  * the daemon and the daemon does not answer. */
 static const struct sw_json *find_by_name(struct sw_call *c, struct sw_str name)
 {
-    struct sw_json args = {.kind = SW_JOBJECT,
-                           .first =
-                               &(struct sw_json){SW_JSTRING, .key = SW_STR("name"), .text = name}};
     struct sw_buf text = {0};
     struct sw_json *found;
     struct sw_err err;
 
     if (c->api == NULL) {
-        sw_call_daemon(c, sw_operation_find(SW_STR("register find")), &args, &found, &err);
+        sw_call_daemon(c, "register find", SW_OBJECT(c, {"name", name}), &found, &err);
         return sw_json_first(found, "items");
     }
     sw_engine_find_by_name(sw_call_engine(c), name, &text);
@@ -215,11 +212,6 @@ const char *sw_call_id(struct sw_call *c, const char *kind, const char *typed)
     if (named.kind[0] == '\0' && is_name(kind, named.id))
         named.kind = kind;
     return id_of(c, kind, is_name(named.kind, named.id) ? resolve_name(c, named) : named);
-}
-
-bool sw_call_number(struct sw_call *c, const char *kind, const char *typed, int64_t *out)
-{
-    return sw_str_int(sw_str(sw_call_id(c, kind, typed)), out) && *out >= 1;
 }
 
 const char *sw_call_phone(struct sw_call *c, const char *typed)

@@ -18,8 +18,6 @@ struct sw_named_id {
 const char *sw_call_id(struct sw_call *c, const char *kind, const char *typed);
 /* Returns the kind and id, for an argument that accepts several kinds. */
 struct sw_named_id sw_call_named(struct sw_call *c, const char *typed);
-/* Reads an id that is a number from 1, such as a case number. Returns false if it is not one. */
-bool sw_call_number(struct sw_call *c, const char *kind, const char *typed, int64_t *out);
 /* Returns a phone number as it is stored. A name or a cadre's id is returned unchanged. */
 const char *sw_call_phone(struct sw_call *c, const char *typed);
 /* Returns the name of a rule that is given by its name or, if `rs` is not NULL, by its label. */
@@ -54,8 +52,10 @@ void sw_filter_area_codes(struct sw_call *c, struct sw_str code, struct sw_buf *
 /* Checks the argument "area" and stores the prefix that all codes inside that area have. Unless
  * `codes` is NULL, it receives the result of sw_filter_area_codes(). */
 bool sw_filter_area_arg(struct sw_call *c, struct sw_str *prefix, struct sw_str *codes);
-/* Stores the first instant of a month such as "2026-11" or, if `after`, of the following month. */
-bool sw_filter_month(struct sw_call *c, const char *text, bool after, sw_time *out);
+/* Stores the start of the month `first` in *from, and the end of the month `last` in *until. Both
+ * are values of SW_ARG_MONTH arguments. If one is NULL, its output is left unchanged. */
+void sw_filter_months(struct sw_call *c, const char *first, const char *last, sw_time *from,
+                      sw_time *until);
 /* Appends, as a JSON array, the rules that have this name, label or category (such as 因病). */
 bool sw_filter_causes(struct sw_call *c, const char *typed, struct sw_buf *out);
 /* Returns the number of the feed with this name, or SW_NONE after recording the error. */

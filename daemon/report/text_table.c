@@ -297,7 +297,6 @@ static const struct {
     {"discarded", N_("discarded")},
     {"over", N_("over by itself")},
     {"active", N_("active")},
-    {"ended", N_("ended")},
     {"many", N_("several cases")},
     {"digest", N_("digest")},
     {"storm", N_("storm")},

@@ -34,8 +34,8 @@ void sw_rendered_print(const struct sw_json *result, FILE *out);
 
 /* ---- status_text.c ------------------------------------------------------------------------ */
 
-/* Handles `status`. The daemon writes the status document. The CLI asks the daemon for it and adds
- * to the text what only the database knows; if the daemon is down, the exit code is 1. */
+/* Handles `status` in the CLI. It asks the daemon for the status document, and adds to the text
+ * what only the database knows. If the daemon is down, the exit code is 1. */
 enum sw_status sw_call_status(struct sw_call *call);
 
 #endif

@@ -61,8 +61,8 @@ static bool read_filter(struct sw_call *call, struct sw_case_filter *f)
         !sw_filter_level(call, &f->level))
         return false;
     f->open_only = !sw_arg_flag(call, "all") && month == NULL && f->state.n + f->outcome.n == 0;
-    return month == NULL || (sw_filter_month(call, month, false, &f->from) &&
-                             sw_filter_month(call, month, true, &f->until));
+    sw_filter_months(call, month, month, &f->from, &f->until);
+    return true;
 }
 
 static enum sw_status case_list(struct sw_call *call)
@@ -121,9 +121,7 @@ static const struct sw_column step_columns[] = {STEP(SW_COLUMN)};
 static void put_step(void *ctx, const struct sw_step_row *s)
 {
     struct sw_call *call = ctx;
-    struct sw_json *data;
-    bool has_data = call->output == SW_OUTPUT_TABLE && s->data.n > 0 &&
-                    sw_json_parse(&call->arena, s->data, &data, NULL) == SW_OK;
+    bool has_data = call->output == SW_OUTPUT_TABLE && sw_call_parse(call, s->data) != NULL;
 
     SW_PUT_ROW(&call->w, step_columns, STEP);
 }
@@ -291,8 +289,8 @@ static enum sw_status case_sample(struct sw_call *call)
     struct sw_err err;
     sw_time from, until;
 
-    if (!sw_filter_month(call, month, false, &from) ||
-        !sw_filter_month(call, month, true, &until) || sw_call_database(call) == NULL)
+    sw_filter_months(call, month, month, &from, &until);
+    if (sw_call_database(call) == NULL)
         return SW_STATUS_FAILED;
     if (until > sw_realtime())
         sw_call_note(call, _("%s is not over, so the sample may still change"), month);

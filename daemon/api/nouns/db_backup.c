@@ -159,21 +159,16 @@ static enum sw_code copy_file(const char *from, const char *to, struct sw_err *e
 static enum sw_code copy_into(struct sw_call *call, const char *from, const char *folder,
                               struct sw_err *err)
 {
-    struct sw_buf to = {0};
-    enum sw_code rc = SW_OK;
+    const char *to = sw_arena_printf(&call->arena, "%s/%s", folder, sw_file_name(from)).p;
     struct stat st;
 
-    sw_buf_printf(&to, "%s/%s", folder, sw_file_name(from));
     if (stat(from, &st) != 0)
-        rc = fail_errno(from, err);
-    else if (is_secret(call, from, &st))
-        rc = SW_OK;
-    else if (S_ISDIR(st.st_mode))
-        rc = copy_folder(call, from, to.p, err);
-    else if (S_ISREG(st.st_mode))
-        rc = copy_file(from, to.p, err);
-    sw_buf_free(&to);
-    return rc;
+        return fail_errno(from, err);
+    if (is_secret(call, from, &st))
+        return SW_OK;
+    if (S_ISDIR(st.st_mode))
+        return copy_folder(call, from, to, err);
+    return S_ISREG(st.st_mode) ? copy_file(from, to, err) : SW_OK;
 }
 
 static bool is_below(const char *path, const char *folder)
@@ -252,27 +247,25 @@ static void name_backup(struct backup *b)
 
 static enum sw_code write_backup(struct backup *b, struct sw_query *q, struct sw_err *err)
 {
-    struct sw_buf database = {0};
+    const char *database = sw_arena_printf(&b->call->arena, "%s/" DATABASE, b->unfinished.p).p;
     enum sw_code rc = SW_OK;
 
-    sw_buf_printf(&database, "%s/" DATABASE, b->unfinished.p);
     if (mkdir(b->unfinished.p, 0700) != 0)
         rc = fail_errno(b->unfinished.p, err);
     if (rc == SW_OK)
-        rc = sw_query_backup(q, database.p, err);
+        rc = sw_query_backup(q, database, err);
     if (rc == SW_OK)
         rc = copy_settings(b->call, b->unfinished.p, err);
     if (rc == SW_OK)
-        rc = sw_file_sync_folder(database.p, err);
+        rc = sw_file_sync_folder(database, err);
     if (rc == SW_OK)
-        rc = sw_backup_check(database.p, &b->until, err);
+        rc = sw_backup_check(database, &b->until, err);
     if (rc == SW_OK && rename(b->unfinished.p, b->path.p) != 0)
         rc = fail_errno(b->path.p, err);
     if (rc == SW_OK)
         rc = sw_file_sync_folder(b->path.p, err);
     else if (access(b->unfinished.p, F_OK) == 0)
         (void)remove_backup(b->unfinished.p, NULL);
-    sw_buf_free(&database);
     return rc;
 }
 

@@ -67,8 +67,7 @@ static bool is_clock_trusted(struct sw_call *call)
     char now[32];
 
     call->arena = (struct sw_arena){0};
-    if (call->config != NULL && sw_call_daemon(call, sw_operation_find(SW_STR("status")), NULL,
-                                               &status, &err) == SW_STATUS_OK)
+    if (call->config != NULL && sw_call_daemon(call, "status", NULL, &status, &err) == SW_STATUS_OK)
         sw_str_int(sw_json_word(sw_json_get(status, "store"), "clock_off_s"), &offset);
     sw_arena_free(&call->arena);
     call->arena = saved;

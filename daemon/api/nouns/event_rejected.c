@@ -421,7 +421,7 @@ static enum sw_status send_batch(struct sw_call *call, struct selection *s, stru
         sw_call_add_arg(
             call, SW_STR("numbers"),
             sw_arena_printf(&call->arena, "%lld", (long long)s->row[s->n - 1 - i].number));
-    status = sw_call_daemon(call, call->op, &call->args, &result, &err);
+    status = sw_call_daemon(call, call->op->name, &call->args, &result, &err);
     if (result == NULL)
         return sw_call_fail(call, status, _("the daemon does not answer: %s"), err.text);
     if (status != SW_STATUS_OK)

@@ -196,22 +196,20 @@ static void put_refused(const struct feed_stats *stats, struct sw_jw *w)
  * on the daemon's loop; a worker must not wait for another child process. */
 static void put_live(struct sw_call *call, const struct feed_stats *stats, struct sw_jw *w)
 {
+    const struct sw_json *feed;
     struct sw_json *feeds;
     struct sw_json *gaps;
     struct sw_err err = {.code = SW_OK};
 
-    if (sw_call_daemon(call, sw_operation_find(SW_STR("feed list")), NULL, &feeds, &err) !=
-            SW_STATUS_OK ||
-        sw_call_daemon(call, sw_operation_find(SW_STR("feed gaps")), NULL, &gaps, &err) !=
-            SW_STATUS_OK) {
+    if (sw_call_daemon(call, "feed list", NULL, &feeds, &err) != SW_STATUS_OK ||
+        sw_call_daemon(call, "feed gaps", NULL, &gaps, &err) != SW_STATUS_OK) {
         sw_call_note(call, _("the daemon does not answer: %s"), err.text);
         return;
     }
-    for (const struct sw_json *f = sw_json_first(feeds, "items"); f != NULL; f = f->next) {
-        if (!sw_str_eq(sw_json_text(f, "name"), stats->feed->name))
-            continue;
+    feed = sw_json_find(sw_json_first(feeds, "items"), "name", stats->feed->name);
+    if (feed != NULL) {
         sw_jw_key(w, "troubles");
-        sw_jw_value(w, sw_json_get(f, "troubles"));
+        sw_jw_value(w, sw_json_get(feed, "troubles"));
     }
     sw_jw_list(w, "gaps");
     for (const struct sw_json *g = sw_json_first(gaps, "items"); g != NULL; g = g->next) {

@@ -82,11 +82,10 @@ static void render(struct rendering *r, const struct sw_message_row *m)
 static void on_step(void *ctx, const struct sw_step_row *step)
 {
     struct rendering *r = ctx;
-    struct sw_arena *arena = &r->call->arena;
-    struct sw_json *data;
+    const struct sw_json *data =
+        sw_str_is(step->kind, "message") ? sw_call_parse(r->call, step->data) : NULL;
 
-    if (sw_str_is(step->kind, "message") &&
-        sw_json_parse(arena, sw_arena_str(arena, step->data), &data, NULL) == SW_OK)
+    if (data != NULL)
         *SW_ADD(r->ids) = sw_json_text(data, "message");
 }
 
@@ -144,7 +143,8 @@ enum sw_status sw_call_render_messages(struct sw_call *call)
     enum sw_status status;
     int64_t number = 0;
 
-    if (strcmp(typed, "-") != 0 && !sw_call_number(call, "case", typed, &number))
+    if (strcmp(typed, "-") != 0 &&
+        (!sw_str_int(sw_str(sw_call_id(call, "case", typed)), &number) || number < 1))
         return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("%s: expected %s, not \"%s\""), "CASE",
                             _("a whole number"), typed);
     r.gateways = sw_call_load_gateways(call);

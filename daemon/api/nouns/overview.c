@@ -1,7 +1,14 @@
-/* overview.c - operations of the noun "overview". */
+/* overview.c - the one-word operations `status`, `explain` and `why`. */
 #include "alerting.h"
 #include "why.h"
+#include <shouwang/api/status.h>
 #include <shouwang/report/explanation.h>
+
+static enum sw_status put_status(struct sw_call *call)
+{
+    sw_status_put(call->api, &call->w);
+    return SW_STATUS_OK;
+}
 
 const struct sw_operation sw_overview_operations[] = {
     {
@@ -11,8 +18,8 @@ const struct sw_operation sw_overview_operations[] = {
                       "prints the counts in the database and exits with 1."),
         .example = "",
         .kind = SW_OP_DOCUMENT,
-        .wraps_daemon_call = true,
-        .handler = sw_call_status,
+        .handler = put_status,
+        .cli_handler = sw_call_status,
     },
     {
         .name = "explain",

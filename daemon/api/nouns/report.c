@@ -260,10 +260,9 @@ static enum sw_status read_filter(struct sw_call *call, struct sw_stats_filter *
     if (rules == NULL)
         return SW_STATUS_FAILED;
     f->zone = sw_ruleset_schema(rules)->zone;
-    if (!sw_filter_area_arg(call, &f->area, &f->codes) ||
-        (from != NULL && !sw_filter_month(call, from, false, &f->from)) ||
-        (until != NULL && !sw_filter_month(call, until, true, &f->until)))
+    if (!sw_filter_area_arg(call, &f->area, &f->codes))
         return SW_STATUS_INVALID;
+    sw_filter_months(call, from, until, &f->from, &f->until);
     if (from != NULL && until != NULL && f->from >= f->until)
         return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("--from %s is after --until %s"), from,
                             until);

@@ -206,8 +206,7 @@ static enum sw_status activate(struct sw_call *call, int64_t number)
     sw_arg_set(call, "force", SW_STR(""));
     sw_call_add_arg(call, SW_STR("restored"),
                     sw_arena_printf(&call->arena, "%lld", (long long)number));
-    status =
-        sw_call_daemon(call, sw_operation_find(SW_STR("rules reload")), &call->args, &result, &err);
+    status = sw_call_daemon(call, "rules reload", &call->args, &result, &err);
     if (result == NULL)
         return sw_call_fail(call, status, _("the daemon does not answer: %s"), err.text);
     if (status != SW_STATUS_OK)

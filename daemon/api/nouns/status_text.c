@@ -203,13 +203,7 @@ enum sw_status sw_call_status(struct sw_call *call)
     struct sw_err err;
     enum sw_status status;
 
-    if (call->api != NULL) {
-        sw_status_put(call->api, &call->w);
-        return SW_STATUS_OK;
-    }
-    if (sw_call_config(call) == NULL)
-        return SW_STATUS_FAILED;
-    status = sw_call_daemon(call, call->op, NULL, &result, &err);
+    status = sw_call_daemon(call, call->op->name, NULL, &result, &err);
     if (result == NULL && call->output == SW_OUTPUT_TABLE)
         return print_offline(call, err.text);
     if (status != SW_STATUS_OK)

@@ -252,17 +252,12 @@ static void put_hit(struct why *y, const struct sw_json *rule)
 /* Returns the daemon's explanation of a subject, or NULL if it is down or does not know the id. */
 static const struct sw_json *ask_explain(struct why *y, struct sw_str id)
 {
-    struct sw_json arg = {SW_JSTRING, .key = SW_STR("household"),
-                          .text =
-                              sw_arena_printf(&y->call->arena, "household/%.*s", SW_STR_ARG(id))};
+    struct sw_str subject = sw_arena_printf(&y->call->arena, "household/%.*s", SW_STR_ARG(id));
+    const struct sw_json *args = SW_OBJECT(y->call, {"household", subject});
     struct sw_json *result;
     struct sw_err err;
 
-    return sw_call_daemon(y->call, sw_operation_find(SW_STR("explain")),
-                          &(struct sw_json){SW_JOBJECT, .first = &arg}, &result,
-                          &err) == SW_STATUS_OK
-               ? result
-               : NULL;
+    return sw_call_daemon(y->call, "explain", args, &result, &err) == SW_STATUS_OK ? result : NULL;
 }
 
 static void put_current_state(struct why *y)
@@ -334,7 +329,7 @@ static void put_pending(struct why *y)
     struct sw_json *list;
     struct sw_err err;
 
-    sw_call_daemon(y->call, sw_operation_find(SW_STR("event pending")), NULL, &list, &err);
+    sw_call_daemon(y->call, "event pending", NULL, &list, &err);
     for (const struct sw_json *p = sw_json_first(list, "items"); p != NULL; p = p->next) {
         if (!names_subject(sw_json_word(p, "subject"), y->subject) &&
             !names_subject(sw_json_word(p, "waits_for"), y->subject))

@@ -139,13 +139,12 @@ bool sw_call_may(struct sw_call *call, unsigned int permissions, const char *kin
 enum sw_status sw_call_in_child(struct sw_call *call, enum sw_status (*work)(struct sw_call *call));
 /* Parses a copy of a JSON text. Returns NULL if the text is malformed. */
 const struct sw_json *sw_call_parse(struct sw_call *call, struct sw_str text);
-/* Runs another operation in the daemon, from outside it, and waits for the result. `args` is a JSON
- * object or NULL. Returns the status and stores the result or problem in *result. Returns
+/* Runs the operation `name` in the daemon, from outside it, and waits for the result. `args` is a
+ * JSON object or NULL. Returns the status and stores the result or problem in *result. Returns
  * SW_STATUS_UNAVAILABLE, with *result NULL and the reason in *err, if the daemon does not answer.
  */
-enum sw_status sw_call_daemon(struct sw_call *call, const struct sw_operation *op,
-                              const struct sw_json *args, struct sw_json **result,
-                              struct sw_err *err);
+enum sw_status sw_call_daemon(struct sw_call *call, const char *name, const struct sw_json *args,
+                              struct sw_json **result, struct sw_err *err);
 /* Sends the call with its current arguments to the daemon, from outside it. The daemon's result or
  * problem becomes the call's own, and its status is returned. */
 enum sw_status sw_call_forward(struct sw_call *call);

@@ -124,9 +124,6 @@ struct sw_operation {
     /* No token may call it, because it speaks for a cadre or hands out a credential. */
     bool refuses_tokens;
     bool may_be_anonymous; /* the CLI does not fill in the login name for a missing --by */
-    /* The CLI runs the handler of this SW_RUNS_IN_DAEMON operation too, instead of forwarding the
-     * call. There the handler asks the daemon with sw_call_daemon(). */
-    bool wraps_daemon_call;
 
     /* Reads the arguments, writes the result and returns the outcome. See call.h. */
     enum sw_status (*handler)(struct sw_call *call);
