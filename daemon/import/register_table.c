@@ -3,6 +3,7 @@
  * A row of areas.csv becomes a registry.area event, and so on; events.csv names the type in a
  * column. An event's id is a hash of its row, so importing a table twice changes nothing, whereas a
  * corrected row is a new event. */
+#include "table_internal.h"
 #include <assert.h>
 #include <shouwang/base/cell.h>
 #include <shouwang/base/charset.h>
@@ -13,10 +14,6 @@
 #include <shouwang/model/cloudevent.h>
 #include <shouwang/model/registry.h>
 #include <stdlib.h>
-
-/* The titles of the two columns that are added to a table of refused rows. */
-#define LINE_TITLE   "原行号"
-#define REASON_TITLE "拒收原因"
 
 static const struct register_kind {
     const char *name;
@@ -32,7 +29,7 @@ static_assert(SW_COUNTOF(kinds) == SW_REGISTER_KINDS, "one entry for each kind")
 
 struct sw_register_table {
     const struct register_kind *kind;
-    struct sw_layout cells;     /* an empty layout that passes the schema to sw_table_value() */
+    struct sw_layout cells;     /* an empty layout that passes the schema to table_value() */
     char time[SW_RFC3339_SIZE]; /* the time of register rows that have none */
     bool backfill;
     const char *encoding;
@@ -64,7 +61,7 @@ static void put_cell(struct sw_register_table *t, struct sw_jw *w, const struct 
     struct sw_err why;
 
     if (f != NULL && f->type != SW_FSTRING && f->type != SW_FPERSON &&
-        !sw_table_value(&t->arena, &t->cells, f, cell, &v, &why))
+        !table_value(&t->arena, &t->cells, &(struct sw_layout_column){.field = f}, cell, &v, &why))
         v = text;
     if (v.kind == SW_JNULL)
         return;
@@ -144,7 +141,7 @@ static bool is_attribute(const struct sw_register_table *t, struct sw_str name)
     static const char *const words[] = {"type",   "subject",      "time",    "id",
                                         "source", "recordedtime", "reverses"};
 
-    if (sw_str_is(name, LINE_TITLE) || sw_str_is(name, REASON_TITLE))
+    if (table_is_own_title(name))
         return true; /* the file is a corrected table of refused rows */
     if (t->kind->entity != SW_ENTITIES)
         return sw_str_is(name, t->kind->id) || sw_str_is(name, "time");
@@ -300,14 +297,6 @@ void sw_register_table_close(struct sw_register_table *t)
 
 /* ---- refused rows ------------------------------------------------------------------------- */
 
-static int by_line(const void *a, const void *b)
-{
-    const struct sw_refused_row *x = a;
-    const struct sw_refused_row *y = b;
-
-    return x->line < y->line ? -1 : x->line > y->line;
-}
-
 /* Writes a row's original cells. If the row is not valid CSV, its whole line becomes the first
  * cell. */
 static void put_cells(const struct sw_register_table *t, const struct sw_csv_row *row,
@@ -322,7 +311,7 @@ static void put_cells(const struct sw_register_table *t, const struct sw_csv_row
     for (size_t i = 0; i < t->head.n; i++) {
         struct sw_str title = t->head.field[i];
 
-        if (sw_str_is(title, LINE_TITLE) || sw_str_is(title, REASON_TITLE))
+        if (table_is_own_title(title))
             continue;
         if (row->fault == NULL && i < row->n)
             sw_csv_put(out, row->field[i], first);
@@ -339,10 +328,10 @@ void sw_register_table_rejected(const struct sw_register_table *t, struct sw_ref
     struct sw_csv_row *row = sw_malloc(sizeof(*row));
     struct sw_arena arena = {0};
 
-    qsort(rows, n, sizeof(*rows), by_line);
+    table_sort_refused(rows, n);
     sw_buf_cstr(out, "\xef\xbb\xbf"); /* Excel needs the byte order mark to recognise UTF-8. */
     put_cells(t, &t->head, out);
-    sw_buf_cstr(out, "," LINE_TITLE "," REASON_TITLE "\r\n");
+    sw_buf_cstr(out, "," TABLE_LINE_TITLE "," TABLE_REASON_TITLE "\r\n");
     for (size_t i = 0; i < n && sw_csv_next(&csv, &arena, row);) {
         if (row->line == rows[i].line) {
             put_cells(t, row, out);

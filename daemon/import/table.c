@@ -241,6 +241,12 @@ static int by_line(const void *a, const void *b)
     return (x > y) - (x < y);
 }
 
+void table_sort_refused(struct sw_refused_row *rows, size_t n)
+{
+    if (n > 1)
+        qsort(rows, n, sizeof(*rows), by_line);
+}
+
 /* Appends a CSV cell. A long number gets a leading tab, which stops a spreadsheet from turning it
  * into 1.1E+17. */
 static void put_cell(struct sw_buf *out, struct sw_str cell, bool first)
@@ -320,8 +326,7 @@ void sw_table_rejected(const struct sw_table *t, struct sw_refused_row *rows, si
     struct sw_arena arena = {0};
     size_t i = 0;
 
-    if (n > 1)
-        qsort(rows, n, sizeof(*rows), by_line);
+    table_sort_refused(rows, n);
     put_header(t, &arena, out);
     while (i < n && sw_csv_next(&csv, &arena, row)) {
         if (row->line == rows[i].line) {

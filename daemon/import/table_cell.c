@@ -450,9 +450,3 @@ bool table_value(struct sw_arena *arena, const struct sw_layout *l,
     return c->field->type == SW_FPERSON || c->field->type == SW_FAREA ||
            sw_field_read(arena, c->field, NULL, out, &typed, why) == SW_ACCEPTED;
 }
-
-bool sw_table_value(struct sw_arena *arena, const struct sw_layout *l, const struct sw_field *f,
-                    struct sw_str cell, struct sw_json *out, struct sw_err *why)
-{
-    return table_value(arena, l, &(struct sw_layout_column){.field = f}, cell, out, why);
-}

@@ -72,6 +72,9 @@ enum sw_code table_check_codes(struct sw_table *t, struct sw_err *err);
  * returned unchanged. */
 struct sw_str table_without_unit(struct sw_str title);
 
+/* Sorts refused rows by line number. */
+void table_sort_refused(struct sw_refused_row *rows, size_t n);
+
 /* Titles of the columns that sw_table_rejected() adds: original line number and reason. */
 #define TABLE_LINE_TITLE   "原行号"
 #define TABLE_REASON_TITLE "拒收原因"

@@ -27,12 +27,6 @@ const char *sw_table_text(struct sw_str bytes, struct sw_buf *out, struct sw_err
 enum sw_code sw_table_check_rounding(const struct sw_csv *rest, const struct sw_csv_row *head,
                                      struct sw_err *err) SW_MUST_USE;
 
-/* Converts a cell to the JSON value of field `f`, for tables that have no layout file. Only the
- * schema and the `blank:` words of `l` are used. A blank cell of an optional field yields SW_JNULL.
- * Returns false with the reason in *why. The result points into `arena` or `cell`. */
-bool sw_table_value(struct sw_arena *arena, const struct sw_layout *l, const struct sw_field *f,
-                    struct sw_str cell, struct sw_json *out, struct sw_err *why);
-
 /* Opens a table: detects its encoding, separator, header and units. `layout` must outlive the
  * table, but `bytes` may be freed after the call.
  *
