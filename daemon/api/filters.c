@@ -88,7 +88,8 @@ bool sw_filter_delivery_status(struct sw_call *c, struct sw_str *word)
     return is_one_of(c, "--status", word, names, labels, SW_DELIVERY_OTHER);
 }
 
-bool sw_filter_area(struct sw_call *c, struct sw_str code)
+/* Checks that `code` is a 12-digit area code or the beginning of one. */
+static bool is_area_code(struct sw_call *c, struct sw_str code)
 {
     bool good = code.n <= AREA_DIGITS && code.n != 1;
 
@@ -200,7 +201,9 @@ void sw_filter_months(struct sw_call *c, const char *first, const char *last, sw
         *until = month_start(c, last, true);
 }
 
-void sw_filter_area_codes(struct sw_call *c, struct sw_str code, struct sw_buf *out)
+/* Appends, as a JSON array, the other codes that the areas under this code had or have. If the
+ * daemon is down, it appends nothing and records a note. */
+static void put_area_codes(struct sw_call *c, struct sw_str code, struct sw_buf *out)
 {
     struct sw_json *result;
     struct sw_err err;
@@ -223,14 +226,14 @@ bool sw_filter_area_arg(struct sw_call *c, struct sw_str *prefix, struct sw_str 
     struct sw_buf list = {0};
 
     *prefix = sw_arg(c, "area");
-    if (!sw_filter_area(c, *prefix))
+    if (!is_area_code(c, *prefix))
         return false;
     /* A township's full code ends in three zeros, and a county's in six (GB/T 10114). */
     while ((prefix->n == 12 || prefix->n == 9) &&
            sw_str_is(sw_str_sub(*prefix, prefix->n - 3, 3), "000"))
         prefix->n -= 3;
     if (codes != NULL) {
-        sw_filter_area_codes(c, *prefix, &list);
+        put_area_codes(c, *prefix, &list);
         *codes = sw_buf_move(&list, &c->arena);
     }
     return true;

@@ -38,11 +38,6 @@ bool sw_filter_level(struct sw_call *c, struct sw_str *word);
 bool sw_filter_delivery_status(struct sw_call *c, struct sw_str *word);
 /* Checks the name of a reason for rejecting an event. */
 bool sw_filter_refusal(struct sw_call *c, struct sw_str *word);
-/* Checks that `code` is a 12-digit area code or the beginning of one. */
-bool sw_filter_area(struct sw_call *c, struct sw_str code);
-/* Appends, as a JSON array, the other codes that the areas under this code had or have. If the
- * daemon is down, it appends nothing and records a note. */
-void sw_filter_area_codes(struct sw_call *c, struct sw_str code, struct sw_buf *out);
 /* Declares the argument that sw_filter_area_arg() reads. */
 #define SW_ARG_AREA                                                                                \
     {                                                                                              \
@@ -50,7 +45,8 @@ void sw_filter_area_codes(struct sw_call *c, struct sw_str code, struct sw_buf *
             .kind = "area"                                                                         \
     }
 /* Checks the argument "area" and stores the prefix that all codes inside that area have. Unless
- * `codes` is NULL, it receives the result of sw_filter_area_codes(). */
+ * `codes` is NULL, it receives a JSON array of the other codes that these areas had or have. That
+ * is empty, and a note is recorded, if the daemon is down. */
 bool sw_filter_area_arg(struct sw_call *c, struct sw_str *prefix, struct sw_str *codes);
 /* Stores the start of the month `first` in *from, and the end of the month `last` in *until. Both
  * are values of SW_ARG_MONTH arguments. If one is NULL, its output is left unchanged. */

@@ -53,9 +53,6 @@ bool sw_list_next(struct sw_str *rest, struct sw_str *item);
 void sw_eval_inputs(struct eval *e);
 /* Returns the reason why the gateway cannot address the recipient of `m`, or NULL if it can. */
 const char *sw_recipient_error(const struct sw_gateway *gw, const struct sw_message_row *m);
-/* Returns the gateway's user id for a phone number, or ABSENT if `users_file` has none. For a
- * gateway without user ids, returns the phone number. */
-struct sw_str sw_user_of_phone(const struct sw_gateway *gw, struct sw_str phone);
 /* Returns the phone number for a gateway's user id, or ABSENT if `users_file` has none. For a
  * gateway without user ids, returns the normalised number. */
 struct sw_str sw_phone_of_user(const struct sw_gateway *gw, struct sw_str receiver);

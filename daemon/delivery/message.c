@@ -19,7 +19,9 @@ static struct sw_str look_up(const struct sw_intern *from, const struct sw_inter
     return i == SW_NONE ? ABSENT : sw_intern_text(to, i);
 }
 
-struct sw_str sw_user_of_phone(const struct sw_gateway *gw, struct sw_str phone)
+/* Returns the gateway's user id for a phone number, or ABSENT if `users_file` has none. For a
+ * gateway without user ids, returns the phone number. */
+static struct sw_str user_of_phone(const struct sw_gateway *gw, struct sw_str phone)
 {
     return has_users(gw) ? look_up(&gw->phones, &gw->users, phone) : phone;
 }
@@ -35,7 +37,7 @@ const char *sw_recipient_error(const struct sw_gateway *gw, const struct sw_mess
         return NULL;
     if (!sw_is_mobile(m->to))
         return _("the receiver is no mobile number of 11 digits");
-    if (sw_user_of_phone(gw, m->to).p == NULL)
+    if (user_of_phone(gw, m->to).p == NULL)
         return _("the receiver's phone is not in this gateway's users_file");
     return NULL;
 }
@@ -54,7 +56,7 @@ static void give_receivers(struct eval *e)
     }
     e->input[INPUT_MOBILES] = sw_buf_move(&all, e->arena);
     e->input[INPUT_MOBILE] = a->m[0]->to;
-    e->input[INPUT_USER] = sw_user_of_phone(e->gw, a->m[0]->to);
+    e->input[INPUT_USER] = user_of_phone(e->gw, a->m[0]->to);
 }
 
 /* ---- the text ----------------------------------------------------------------------------- */

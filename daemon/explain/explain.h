@@ -33,8 +33,6 @@ bool sw_rule_in_force(const struct sw_rule *r, sw_day day);
  * when the result is OF_ERROR, and NULL otherwise. */
 enum sw_verdict_of sw_condition_of(const struct sw_prog *condition, struct sw_frame *f,
                                    const char **error);
-/* Returns "false", "true", "unknown" or "error". */
-const char *sw_verdict_name(enum sw_verdict_of v);
 /* Appends to `out` the indexes (uint32_t) of the households that an area rule selects with its
  * `list:` condition, and returns their number. Invalidates the view's current evaluation frame. */
 size_t sw_listed_households(struct sw_engine *view, uint32_t area, uint32_t rule,

@@ -13,7 +13,8 @@
 
 enum { NEAR_DAYS = 365 };
 
-const char *sw_verdict_name(enum sw_verdict_of v)
+/* Returns "false", "true", "unknown" or "error". */
+static const char *verdict_name(enum sw_verdict_of v)
 {
     static const char *const names[] = {
         [OF_FALSE] = "false",
@@ -177,7 +178,7 @@ static void put_part(struct sw_page *p, const struct sw_subexpr *part,
     sw_jw_member(w, "kind", sw_str(kinds[part->kind]));
     put_words(p, part->truth);
     sw_jw_member(w, "source", part->source);
-    sw_jw_member(w, "holds", sw_str(sw_verdict_name(s->truth)));
+    sw_jw_member(w, "holds", sw_str(verdict_name(s->truth)));
     if (part->kind == SW_SUBEXPR_RELATION) {
         sw_jw_member(w, "sign", sw_str(part->sign));
         put_side(p, "left", &part->left, s->left);
@@ -287,7 +288,7 @@ static void put_verdict(struct sw_page *p, const struct sw_rule *r)
 
     p->frame.n_missing = 0;
     v = sw_condition_of(r->when, &p->frame, &error);
-    sw_jw_member(&p->w, "truth", sw_str(sw_verdict_name(v)));
+    sw_jw_member(&p->w, "truth", sw_str(verdict_name(v)));
     if (error != NULL)
         sw_jw_member(&p->w, "error", sw_str(_(error)));
     if (v == OF_UNKNOWN && r->unknown != SW_UNKNOWN_TASK)
@@ -339,7 +340,7 @@ void sw_explain_rule(struct sw_page *p, uint32_t rule)
     sw_explain_reads(p, r);
     if (p->is_today)
         put_hit(p, rule);
-    put_change(w, "when_changes", a->when_day, sw_verdict_name(a->when_to));
+    put_change(w, "when_changes", a->when_day, verdict_name(a->when_to));
     put_change(w, "hit_changes", p->is_today ? a->hit_day : SW_DAY_NEVER,
                a->counted ? "off" : "on");
     sw_jw_end(w);

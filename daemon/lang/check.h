@@ -102,9 +102,6 @@ const struct scope *sw_event_scope(const struct checker *ck);
 
 /* Checks an operator or a function call. */
 const struct sw_type *sw_check_call(struct checker *ck, struct node **slot);
-/* Finds the overloads of n->fn that match the already checked arguments, records them in
- * n->overloads and returns the result type. */
-const struct sw_type *sw_check_overloads(struct checker *ck, struct node *n, bool is_member);
 
 /* ---- check_rules.c and check_function.c: rule mode only ----------------------------------- */
 

@@ -46,7 +46,9 @@ static void no_overload(struct checker *ck, const struct node *n, bool is_member
     sw_buf_free(&words);
 }
 
-const struct sw_type *sw_check_overloads(struct checker *ck, struct node *n, bool is_member)
+/* Finds the overloads of n->fn that match the already checked arguments, records them in
+ * n->overloads and returns the result type. */
+static const struct sw_type *check_overloads(struct checker *ck, struct node *n, bool is_member)
 {
     const struct sw_type *args[8];
     const struct sw_type *result = NULL;
@@ -142,7 +144,7 @@ static const struct sw_type *check_operator(struct checker *ck, struct node *n)
      * would match every overload. */
     if (ck->is_rules && (has_error(n) || !sw_rules_promote(ck, n)))
         return sw_check_set(n, is_relation(n) ? sw_type_simple(SW_KBOOL) : &sw_error_type);
-    return sw_check_overloads(ck, n, false);
+    return check_overloads(ck, n, false);
 }
 
 /* ---- functions ---------------------------------------------------------------------------- */
@@ -204,7 +206,7 @@ static const struct sw_type *call_function(struct checker *ck, struct node *n)
         n->bind = BIND_MISSING;
         return sw_check_set(n, &sw_dyn);
     }
-    return sw_check_overloads(ck, n, n->is_member);
+    return check_overloads(ck, n, n->is_member);
 }
 
 /* Checks math.least() and math.greatest(). In CEL mode the arguments are not converted: the result

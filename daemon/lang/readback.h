@@ -145,9 +145,6 @@ bool sw_readback_opposite_call(struct readback *t, const struct node *n);
 enum tightness sw_tightness_of_call(const struct node *n);
 /* Describes a macro such as exists() or map() over a list or a stream. */
 void sw_readback_loop(struct readback *t, const struct node *n, bool yes);
-/* Describes years_since(date): as 年龄 (age) for a date of birth, otherwise as whole years since
- * the date. */
-void sw_readback_years(struct readback *t, const struct node *n);
 /* Describes the comparison `years op n`, where `years` is a years_since() call, e.g. "年满60周岁"
  * (aged 60 or over). Returns false, appending nothing, if the ordinary wording for numbers must be
  * used. */
@@ -164,10 +161,5 @@ void sw_readback_group_value(struct readback *t, const struct node *n);
 /* Appends source text for a checked node to `out`. The text is generated from the tree, so it may
  * differ from the original spelling. */
 void sw_source_put(const struct node *n, struct sw_buf *out);
-
-/* Appends the description of a checked tree to `out`, followed by the definitions of its
- * placeholders. Returns the same as sw_prog_describe(). */
-bool sw_readback_tree(const struct sw_lang *l, const struct node *n,
-                      const struct sw_readback_hooks *names, struct sw_buf *out);
 
 #endif

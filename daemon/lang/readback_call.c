@@ -189,7 +189,9 @@ static bool is_birth(const struct node *n)
     return sw_str_is(label, "出生日期") || sw_str_is(label, "出生年月") || sw_str_is(label, "生日");
 }
 
-void sw_readback_years(struct readback *t, const struct node *n)
+/* Describes years_since(date): as 年龄 (age) for a date of birth, otherwise as whole years since
+ * the date. */
+static void readback_years(struct readback *t, const struct node *n)
 {
     if (is_birth(n->arg[0])) {
         sw_readback_text(t, "年龄");
@@ -212,7 +214,7 @@ bool sw_readback_years_relation(struct readback *t, const struct node *years, en
     if (!sw_type_is(number->type, SW_KINT) || (is_next && number->kind != N_LITERAL))
         return false;
     if (op == OP_EQ || op == OP_NE) {
-        sw_readback_years(t, years);
+        readback_years(t, years);
         sw_readback_text(t, op == OP_EQ ? "等于" : "不等于");
         sw_readback_side(t, number, is_age ? SW_STR("周岁") : SW_STR(""));
         return true;
@@ -247,7 +249,7 @@ void sw_readback_call(struct readback *t, const struct node *n)
     else if (sw_is_call(n, "fired"))
         describe_fired(t, n, true);
     else if (sw_is_call(n, "years_since"))
-        sw_readback_years(t, n);
+        readback_years(t, n);
     else if (sw_is_call(n, "count_fired"))
         describe_count_fired(t, n);
     else if (sw_is_call(n, "ramp"))

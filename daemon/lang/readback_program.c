@@ -141,8 +141,10 @@ static void describe_abbrevs(struct readback *t)
 
 /* ---- whole expressions -------------------------------------------------------------------- */
 
-bool sw_readback_tree(const struct sw_lang *l, const struct node *n,
-                      const struct sw_readback_hooks *names, struct sw_buf *out)
+/* Appends the description of a checked tree to `out`, followed by the definitions of its
+ * placeholders. Returns the same as sw_prog_describe(). */
+static bool readback_tree(const struct sw_lang *l, const struct node *n,
+                          const struct sw_readback_hooks *names, struct sw_buf *out)
 {
     struct readback t = {.l = l, .names = names, .out = out};
 
@@ -156,7 +158,7 @@ bool sw_prog_describe(const struct sw_prog *p, const struct sw_readback_hooks *n
                       struct sw_buf *out)
 {
     SW_ASSERT(p->root != NULL);
-    return sw_readback_tree(p->l, p->root, names, out);
+    return readback_tree(p->l, p->root, names, out);
 }
 
 /* Describes an expression that yields points, e.g. 10分 (10 points), …，最多20分 (at most 20

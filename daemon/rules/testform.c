@@ -12,8 +12,10 @@ enum { ENTRIES_MAX = 500, SPAN_MAX_YEARS = 20 };
 
 /* ---- names -------------------------------------------------------------------------------- */
 
-void sw_test_unknown_name(struct sw_diag *diag, struct sw_place at, const char *what,
-                          struct sw_str word, const struct sw_str *names, size_t n)
+/* Reports an unknown name with a suggestion from `names`, such as "no rule med_oop; did you mean
+ * med_oop_12m?". `what` is the kind of name. */
+static void test_unknown_name(struct sw_diag *diag, struct sw_place at, const char *what,
+                              struct sw_str word, const struct sw_str *names, size_t n)
 {
     struct sw_buf there = {0};
 
@@ -63,7 +65,7 @@ static void no_field(const struct sw_stream *st, uint32_t first, const struct sw
     for (uint32_t i = first; i < st->n_fields; i++)
         names[i - first] = st->fields[i].name;
     sw_buf_printf(&what, _("field of %.*s"), SW_STR_ARG(st->name));
-    sw_test_unknown_name(diag, v->key_at, what.p, v->key, names, st->n_fields - first);
+    test_unknown_name(diag, v->key_at, what.p, v->key, names, st->n_fields - first);
     sw_buf_free(&what);
 }
 
@@ -137,7 +139,7 @@ static void no_person_field(struct sw_ruleset *rs, const struct sw_yaml *v, stru
         names[n++] = persons->fields[i].name;
     for (size_t i = 0; i < SW_COUNTOF(common_facts); i++)
         names[n++] = common_facts[i].name;
-    sw_test_unknown_name(diag, v->key_at, _("fact of a person"), v->key, names, n);
+    test_unknown_name(diag, v->key_at, _("fact of a person"), v->key, names, n);
 }
 
 static void check_members(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_diag *diag)
@@ -167,7 +169,7 @@ static void check_stale(struct sw_ruleset *rs, const struct sw_yaml *map, struct
         while (i < s->n_feeds && !sw_str_eq(names[i], y->key))
             i++;
         if (i == s->n_feeds)
-            sw_test_unknown_name(diag, y->key_at, _("feed"), y->key, names, s->n_feeds);
+            test_unknown_name(diag, y->key_at, _("feed"), y->key, names, s->n_feeds);
         else if (s->feeds[i].period == 0)
             sw_diag_add(diag, SW_ERROR, y->key_at,
                         _("%.*s has no period in the schema's feeds:, so it is never stale"),
@@ -214,7 +216,7 @@ static void no_stream(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw_
         names[n++] = s->streams[i].name;
     for (size_t i = 0; i < sw_event_keys.n; i++)
         names[n++] = sw_str(sw_event_keys.key[i].name);
-    sw_test_unknown_name(diag, y->key_at, _("event type or key"), y->key, names, n);
+    test_unknown_name(diag, y->key_at, _("event type or key"), y->key, names, n);
 }
 
 static void read_payload(struct sw_ruleset *rs, struct sw_test_entry *m, const struct sw_yaml *v,
@@ -311,7 +313,7 @@ static void check_level(struct sw_ruleset *rs, const struct sw_yaml *y, struct s
         if (sw_str_eq(y->text, names[i]))
             return;
     }
-    sw_test_unknown_name(diag, y->at, _("level"), y->text, names, rs->n_levels + 1);
+    test_unknown_name(diag, y->at, _("level"), y->text, names, rs->n_levels + 1);
 }
 
 static void check_entry(struct sw_ruleset *rs, const struct sw_yaml *y, uint32_t rule,
@@ -438,7 +440,7 @@ static uint32_t rule_of(struct sw_ruleset *rs, const struct sw_yaml *test, uint3
         names = SW_ARENA_ARRAY(&rs->arena, struct sw_str, rs->n_rules + 1);
         for (size_t i = 0; i < rs->n_rules; i++)
             names[i] = rs->rule[i].name;
-        sw_test_unknown_name(diag, named->at, _("rule"), named->text, names, rs->n_rules);
+        test_unknown_name(diag, named->at, _("rule"), named->text, names, rs->n_rules);
     } else if (rule != SW_NONE && found != rule) {
         sw_diag_add(diag, SW_ERROR, named->at, _("this test is inside the rule %.*s"),
                     SW_STR_ARG(rs->rule[rule].name));
@@ -481,7 +483,7 @@ void sw_test_check_params(const struct sw_ruleset *rs, const struct sw_yaml *map
         int64_t i = sw_param_find(rs, y->key);
 
         if (i < 0)
-            sw_test_unknown_name(diag, y->key_at, _("parameter"), y->key, names, rs->n_params);
+            test_unknown_name(diag, y->key_at, _("parameter"), y->key, names, rs->n_params);
         else
             sw_param_read(&rs->param[i], y, &value, diag);
     }

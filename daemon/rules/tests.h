@@ -88,10 +88,6 @@ void sw_test_check_params(const struct sw_ruleset *rs, const struct sw_yaml *map
 /* Returns the field for a fact about a person, or NULL if there is none. The facts name, sex, birth
  * and relation exist in every schema. */
 const struct sw_field *sw_test_person_field(const struct sw_schema *s, struct sw_str name);
-/* Reports an unknown name with a suggestion from `names`, such as "no rule med_oop; did you mean
- * med_oop_12m?". `what` is the kind of name. */
-void sw_test_unknown_name(struct sw_diag *diag, struct sw_place at, const char *what,
-                          struct sw_str word, const struct sw_str *names, size_t n);
 /* Converts a YAML scalar to the JSON value that an event would carry in field `f`: a number or
  * boolean if the field's type and the text allow it, and otherwise a string. `f` may be NULL. */
 struct sw_json sw_test_json(struct sw_arena *arena, const struct sw_field *f,

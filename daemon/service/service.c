@@ -245,8 +245,10 @@ static void claim_messages(struct sw_service *p, size_t from)
     }
 }
 
-enum sw_verdict sw_service_apply(struct sw_service *p, enum sw_input_kind kind, sw_time now,
-                                 struct sw_str body, struct sw_refused *refused)
+/* Applies an input to the engine at time `now` and returns the engine's verdict. An accepted input
+ * and its effects join the open batch. For a rejected input, *refused gives the reason. */
+static enum sw_verdict apply_input(struct sw_service *p, enum sw_input_kind kind, sw_time now,
+                                   struct sw_str body, struct sw_refused *refused)
 {
     struct batch *b = p->open;
     struct sw_input in = {.now = now, .kind = kind, .body = body};
@@ -273,7 +275,7 @@ void sw_service_apply_own(struct sw_service *p, enum sw_input_kind kind, sw_time
 {
     struct sw_refused refused;
 
-    SW_ASSERT(sw_service_apply(p, kind, now, body, &refused) == SW_VERDICT_ACCEPTED);
+    SW_ASSERT(apply_input(p, kind, now, body, &refused) == SW_VERDICT_ACCEPTED);
 }
 
 /* ---- many events of one household --------------------------------------------------------- */
@@ -410,7 +412,7 @@ static bool take(struct sw_service *p, const struct sw_offer *o)
         return false;
     }
     dropped = sw_engine_replies(p->engine).dropped;
-    verdict = sw_service_apply(p, o->kind, now, o->body, &refused);
+    verdict = apply_input(p, o->kind, now, o->body, &refused);
     if (dropped % 100 == 0 && sw_engine_replies(p->engine).dropped > dropped)
         sw_log(SW_LOG_WARN, "store", "the list of replies to read is full, one was dropped",
                "dropped=%llu", (unsigned long long)dropped + 1);
@@ -552,9 +554,9 @@ void sw_service_outbox(struct sw_service *p, const struct sw_outbox_change *c, u
     struct sw_refused refused;
 
     if (status.n > 0 && !p->dead) {
-        sw_service_apply(p, SW_IN_DELIVERY_REPORT, sw_service_now(p),
-                         sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, status, &p->open->arena),
-                         &refused);
+        apply_input(p, SW_IN_DELIVERY_REPORT, sw_service_now(p),
+                    sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, status, &p->open->arena),
+                    &refused);
         b = p->open;
     }
     row = SW_ADD(b->outbox);

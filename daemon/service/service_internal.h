@@ -259,10 +259,6 @@ void sw_service_reject(struct sw_service *p, const struct sw_offer *o,
 void sw_service_later(struct sw_service *p, const struct sw_offer *o, const char *why);
 /* Calls resume() on every source whose offer was turned away. */
 void sw_service_resume_sources(struct sw_service *p);
-/* Applies an input to the engine at time `now` and returns the engine's verdict. An accepted input
- * and its effects join the open batch. For a rejected input, *refused gives the reason. */
-enum sw_verdict sw_service_apply(struct sw_service *p, enum sw_input_kind kind, sw_time now,
-                                 struct sw_str body, struct sw_refused *refused);
 /* Applies an input that the service itself has generated. Aborts if the engine does not accept
  * it. */
 void sw_service_apply_own(struct sw_service *p, enum sw_input_kind kind, sw_time now,

@@ -117,7 +117,8 @@ int64_t sw_message_rowid(struct sw_str id)
     return seq << MESSAGE_ID_BITS | n;
 }
 
-struct sw_str sw_message_id(int64_t rowid, char out[MESSAGE_ID_SIZE])
+/* Formats a row id as the message id "seq-n" in `out`, and returns that text. */
+static struct sw_str message_id(int64_t rowid, char out[MESSAGE_ID_SIZE])
 {
     int64_t mask = (INT64_C(1) << MESSAGE_ID_BITS) - 1;
     int n = snprintf(out, MESSAGE_ID_SIZE, "%lld-%lld", (long long)(rowid >> MESSAGE_ID_BITS),
@@ -156,7 +157,7 @@ struct sw_outbox_row sw_get_outbox(struct sw_store_cursor *u, char id[MESSAGE_ID
     struct sw_outbox_row r = {.attempts = 0};
     struct sw_message_row *m = &r.message;
 
-    m->id = sw_message_id(sw_get_int(u), id);
+    m->id = message_id(sw_get_int(u), id);
     m->number = sw_get_int(u); /* NULL reads as 0 */
     m->kind = sw_get_str(u);
     m->gateway = sw_get_str(u);

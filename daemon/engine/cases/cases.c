@@ -303,7 +303,9 @@ static bool relapses(struct sw_engine *e, uint32_t index, bool risen)
     return true;
 }
 
-void sw_case_task(struct sw_engine *e, uint32_t index, const char *what)
+/* Opens a task for the case's household, with the text "个案NUMBER的" followed by `what`. Does
+ * nothing if the case has such a task already or is about an area. */
+static void open_case_task(struct sw_engine *e, uint32_t index, const char *what)
 {
     struct sw_case *c = sw_case_edit(e, index);
 
@@ -328,7 +330,7 @@ void sw_case_task_end(struct sw_engine *e, uint32_t index)
 static void propose_clearance(struct sw_engine *e, uint32_t index)
 {
     if (e->rules->workflow->move[e->cases->at[index].state][ON_PROPOSED].next != WORKFLOW_REFUSED)
-        sw_case_task(e, index, "风险已消除，请核实后提出解除");
+        open_case_task(e, index, "风险已消除，请核实后提出解除");
 }
 
 /* Asks the informants, starting over if `is_new` is set. During backfill the asking is left to

@@ -243,9 +243,6 @@ void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_evalu
 /* Records that the case has taken all counting hits into account, so that they are no longer new
  * causes. If `alert` is set, also records that people were alerted now, on the case's level. */
 void sw_case_mark_notified(struct sw_engine *e, uint32_t index, bool alert);
-/* Opens a task for the case's household, with the text "个案NUMBER的" followed by `what`. Does
- * nothing if the case has such a task already or is about an area. */
-void sw_case_task(struct sw_engine *e, uint32_t index, const char *what);
 /* Closes the case's task, if it has one. */
 void sw_case_task_end(struct sw_engine *e, uint32_t index);
 /* Checks whether any rule counts for the subject, other than rules that only create tasks. */

@@ -133,8 +133,6 @@ enum sw_code sw_cursor_run(struct sw_store_cursor *u, struct sw_err *err);
 enum { MESSAGE_ID_BITS = 20, MESSAGE_ID_SIZE = 40 };
 /* Returns the row id of the message id "seq-n", or 0 if the id is malformed. */
 int64_t sw_message_rowid(struct sw_str id);
-/* Formats a row id as the message id "seq-n" in `out`, and returns that text. */
-struct sw_str sw_message_id(int64_t rowid, char out[MESSAGE_ID_SIZE]);
 
 /* Reads the next four columns as an input: seq, time, kind and body. */
 struct sw_input sw_get_input(struct sw_store_cursor *u);
