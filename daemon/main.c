@@ -15,7 +15,6 @@
 #include <shouwang/base/clock.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/i18n.h>
-#include <shouwang/base/mem.h>
 #include <shouwang/base/notify.h>
 #include <shouwang/base/version.h>
 #include <shouwang/report/local_time.h>
@@ -25,7 +24,6 @@
 #include <shouwang/web/pages.h>
 #include <signal.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <sys/resource.h>
 #include <unistd.h>
 

@@ -11,7 +11,6 @@
 #include <fcntl.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/log.h>
-#include <shouwang/base/mem.h>
 #include <shouwang/report/local_time.h>
 #include <shouwang/store/snapshot.h>
 #include <sys/mman.h>

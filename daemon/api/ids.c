@@ -5,7 +5,6 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/number.h>
-#include <shouwang/base/utf8.h>
 #include <shouwang/rules/describe.h>
 
 /* A longer text is no pasted id. It is left unchanged, because removing nested brackets takes

@@ -2,7 +2,6 @@
 #include <shouwang/base/diag.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
-#include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
 

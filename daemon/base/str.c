@@ -1,7 +1,6 @@
 /* str.c - operations on borrowed strings (struct sw_str). */
 #include <shouwang/base/mem.h>
 #include <shouwang/base/str.h>
-#include <stdlib.h>
 
 int sw_str_cmp(struct sw_str a, struct sw_str b)
 {

@@ -1,6 +1,5 @@
 /* yaml.c - builds a tree with source positions from libyaml's events. */
 #include "yaml_problem.h"
-#include <shouwang/base/date.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>

@@ -6,7 +6,6 @@
  * mistakes, and otherwise rewords libyaml's message. */
 #include "yaml_problem.h"
 #include <shouwang/base/i18n.h>
-#include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
 
 static const struct {

@@ -5,7 +5,6 @@
 #include <getopt.h>
 #include <pwd.h>
 #include <shouwang/api/call.h>
-#include <shouwang/base/log.h>
 #include <shouwang/base/version.h>
 #include <shouwang/report/local_time.h>
 #include <stdlib.h>

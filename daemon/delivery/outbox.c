@@ -10,7 +10,6 @@
 #include "outbox_internal.h"
 #include <shouwang/base/clock.h>
 #include <stdlib.h>
-#include <time.h>
 
 #define TICK SW_SECOND
 /* Caps the delay of a message loaded at start-up. No retry delay or lease is longer. */

@@ -1,8 +1,6 @@
 /* engine.c - creates and frees the engine, applies or replays one input, and answers simple
  * queries. */
 #include "engine/pipeline.h"
-#include <shouwang/base/i18n.h>
-#include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 

@@ -2,8 +2,6 @@
  * role is converted by name, and every subject then becomes due. */
 #include "engine/pipeline.h"
 #include <shouwang/base/i18n.h>
-#include <shouwang/base/mem.h>
-#include <stdlib.h>
 
 /* Renumbers a subject's hits, and drops those of deleted rules. `now` maps each old rule's index to
  * the new one, or to SW_NONE. */

@@ -5,7 +5,6 @@
  * of households on each level, and the schedule. */
 #include "engine/pipeline.h"
 #include <shouwang/base/mem.h>
-#include <stdlib.h>
 
 /* ---- the county row ----------------------------------------------------------------------- */
 

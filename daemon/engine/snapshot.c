@@ -7,9 +7,7 @@
  * differs. The store protects the bytes with a checksum. */
 #include "engine/pipeline.h"
 #include <shouwang/base/i18n.h>
-#include <shouwang/base/mem.h>
 #include <shouwang/base/version.h>
-#include <stdlib.h>
 
 enum { HEADER_SIZE = 112 };
 

@@ -7,7 +7,6 @@
  * sw_engine_next() asks for another tick for the rest. */
 #include "engine/pipeline.h"
 #include <shouwang/base/i18n.h>
-#include <shouwang/base/mem.h>
 
 enum { AREA_WEIGHS = 25 /* evaluating an area costs as much as this many households */ };
 

@@ -7,7 +7,6 @@
 #include <math.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
-#include <shouwang/base/number.h>
 #include <shouwang/lang/subexpr.h>
 #include <stdlib.h>
 

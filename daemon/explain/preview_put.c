@@ -1,6 +1,5 @@
 /* preview_put.c - writes the differences between the two runs of a preview as JSON: the hits of
  * each rule, the level of each household and area, and the resulting cases, tasks and messages. */
-#include "explain.h"
 #include "preview.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>

@@ -6,7 +6,6 @@
  * event as id. In any other household the household's name is appended, so that equal names remain
  * different persons. */
 #include "testrun.h"
-#include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/model/cloudevent.h>

@@ -3,7 +3,6 @@
  * Each test has its own engine. testfeed.c sends the events and advances the days. At the end of
  * each day listed under `expect:`, testexpect.c checks the engine's state. */
 #include "testrun.h"
-#include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 

@@ -4,7 +4,6 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <shouwang/base/crypt.h>
-#include <shouwang/base/date.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>

@@ -1,6 +1,5 @@
 /* emit_call.c - generates bytecode for operators and function calls. */
 #include "lang/emit.h"
-#include <shouwang/base/i18n.h>
 
 /* ---- arithmetic --------------------------------------------------------------------------- */
 

@@ -1,6 +1,5 @@
 /* eval.c - the public functions that evaluate programs and list their dependencies. */
 #include "lang/reads.h"
-#include <shouwang/base/i18n.h>
 
 void sw_frame_begin(struct sw_frame *f)
 {

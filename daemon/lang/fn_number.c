@@ -7,7 +7,6 @@
 #include "lang/type.h"
 #include <math.h>
 #include <shouwang/base/i18n.h>
-#include <shouwang/base/number.h>
 #include <stdlib.h>
 
 static const char *const no_division = N_("division by zero");

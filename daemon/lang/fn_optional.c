@@ -1,6 +1,5 @@
 /* fn_optional.c - native functions for field selection on maps and for CEL's optional values. */
 #include "lang/native.h"
-#include "lang/type.h"
 #include <shouwang/base/i18n.h>
 
 static struct sw_value optional_of(struct native *c, struct sw_value v)

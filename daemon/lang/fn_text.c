@@ -1,7 +1,6 @@
 /* fn_text.c - native functions for strings, bytes, size() and concatenation. The size of a string
  * is counted in code points. */
 #include "lang/native.h"
-#include "lang/type.h"
 #include <math.h>
 #include <shouwang/base/buf.h>
 #include <shouwang/base/i18n.h>

@@ -7,7 +7,6 @@
  * dates. */
 #include "lang/native.h"
 #include "lang/session.h"
-#include <math.h>
 #include <shouwang/base/buf.h>
 #include <shouwang/base/date.h>
 #include <shouwang/base/i18n.h>

@@ -5,10 +5,6 @@
  * unknown instead, because events may have gone unrecorded. max(), min(), avg(), latest() and
  * days_since() of no events are always unknown. */
 #include "lang/reads.h"
-#include <math.h>
-#include <shouwang/base/date.h>
-#include <shouwang/base/i18n.h>
-#include <shouwang/base/mem.h>
 
 struct group {
     struct sw_value key;

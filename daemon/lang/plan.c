@@ -5,7 +5,6 @@
  * event at a time. Reads are compared by their compiled code, so equivalent chains share one read
  * even if they were written with different macros or lets. */
 #include "lang/emit.h"
-#include <shouwang/base/date.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 

@@ -6,7 +6,6 @@
  * reported as an error. */
 #include "lang/session.h"
 #include "lang/check.h"
-#include "lang/native.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>

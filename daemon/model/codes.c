@@ -12,7 +12,6 @@
  *
  * A code can be replaced only once. If an area is split, the households that moved must be
  * registered again. */
-#include "event_internal.h"
 #include "registry_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>

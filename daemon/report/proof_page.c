@@ -1,6 +1,5 @@
 /* proof_page.c - renders a proof as a page for the paper file. The page is in Chinese in every
  * locale, because county offices read it and it must be identical wherever it is verified. */
-#include <shouwang/base/zone.h>
 #include <shouwang/engine/delivery_status.h>
 #include <shouwang/report/proof.h>
 #include <shouwang/rules/steps.h>

@@ -4,17 +4,12 @@
 #include <shouwang/base/csv.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
-#include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
-#include <shouwang/base/number.h>
 #include <shouwang/base/utf8.h>
-#include <shouwang/base/zone.h>
 #include <shouwang/report/local_time.h>
 #include <shouwang/report/text_table.h>
 #include <shouwang/rules/steps.h>
-#include <stdarg.h>
 #include <stdlib.h>
-#include <time.h>
 #include <unistd.h>
 
 enum { COLUMNS_MAX = 64 };

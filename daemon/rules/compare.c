@@ -5,9 +5,7 @@
  * affect behaviour. */
 #include "describe_internal.h"
 #include <shouwang/base/date.h>
-#include <shouwang/base/mem.h>
 #include <shouwang/rules/tuned.h>
-#include <stdlib.h>
 
 struct changes {
     const struct sw_ruleset *old, *now;

@@ -11,9 +11,7 @@
 #include "tests.h"
 #include <math.h>
 #include <shouwang/base/date.h>
-#include <shouwang/base/mem.h>
 #include <shouwang/base/number.h>
-#include <stdlib.h>
 
 /* The state of describing one rule. */
 struct description {

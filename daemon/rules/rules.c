@@ -3,8 +3,6 @@
 #include "workflow.h"
 #include <math.h>
 #include <shouwang/base/i18n.h>
-#include <shouwang/base/number.h>
-#include <shouwang/base/utf8.h>
 
 /* ---- declarations that rules refer to ----------------------------------------------------- */
 

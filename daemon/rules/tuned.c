@@ -7,7 +7,6 @@
 #include <shouwang/base/number.h>
 #include <shouwang/rules/describe.h>
 #include <shouwang/rules/tuned.h>
-#include <stdio.h>
 
 static struct sw_str first_day(sw_day day, char out[SW_DATE_SIZE])
 {

@@ -14,7 +14,6 @@
 #include "service_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
-#include <shouwang/base/mem.h>
 
 #define HOUR     (3600 * SW_SECOND)
 #define DAY      (24 * HOUR)

@@ -12,7 +12,6 @@
  * The snapshot is deleted first, because it also holds the person's data. So are the copies of the
  * database that were made before upgrades. */
 #include "service_internal.h"
-#include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
 #include <shouwang/engine/erase.h>

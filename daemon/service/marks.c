@@ -12,9 +12,7 @@
  * sent until a person releases the queue. */
 #include "service_internal.h"
 #include <shouwang/base/file.h>
-#include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
-#include <shouwang/base/mem.h>
 #include <shouwang/engine/erase.h>
 #include <stdio.h>
 

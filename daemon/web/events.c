@@ -16,7 +16,6 @@
 #include <shouwang/model/rights.h>
 #include <shouwang/web/events.h>
 #include <stdlib.h>
-#include <strings.h>
 
 /* seconds until a waiting request gets 429; this must be less than the server's limit, which gives
  * 504 */

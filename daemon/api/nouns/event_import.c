@@ -8,7 +8,6 @@
 #include <shouwang/engine/engine.h>
 #include <shouwang/import/register_table.h>
 #include <shouwang/report/local_time.h>
-#include <stdlib.h>
 #include <sys/stat.h>
 
 enum { WAIT_SECONDS = 10 };

@@ -7,7 +7,6 @@
 #include <shouwang/base/csv.h>
 #include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>
-#include <shouwang/base/number.h>
 #include <shouwang/report/milestones.h>
 #include <shouwang/report/text_table.h>
 #include <stdlib.h>

@@ -3,7 +3,6 @@
 #include "config/config.h"
 #include "rules.h"
 #include <shouwang/delivery/gateway.h>
-#include <shouwang/explain/ruletest.h>
 #include <shouwang/import/layout.h>
 #include <shouwang/model/event.h>
 

@@ -1,7 +1,6 @@
 /* status_text.c - the command `status`: prints the status document (api/status.c) for people. */
 #include "alerting.h"
 #include "config/config.h"
-#include <shouwang/api/status.h>
 #include <shouwang/model/calendar.h>
 #include <shouwang/report/local_time.h>
 #include <shouwang/report/text_table.h>

@@ -6,7 +6,6 @@
  * has examined it yet and its cause was resolved or retracted, or during backfill, when people
  * could not answer. */
 #include "engine/cases/cases_internal.h"
-#include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 
 enum { SPLIT_NOTE_DAYS = 183, RELAPSE_DAYS = 365 };

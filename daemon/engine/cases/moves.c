@@ -5,7 +5,6 @@
  * another loses its hits and level. Its open case moves to the other household, or is absorbed if
  * that household has one too. */
 #include "engine/cases/cases_internal.h"
-#include <shouwang/base/mem.h>
 #include <stdlib.h>
 
 /* ---- merged households -------------------------------------------------------------------- */

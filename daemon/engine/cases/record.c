@@ -6,7 +6,6 @@
  * behind it. The store links the steps into a hash chain, which this file does not need to know. */
 #include "engine/cases/cases_internal.h"
 #include <shouwang/base/crypt.h>
-#include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 
 /* ---- numbers ------------------------------------------------------------------------------ */

@@ -9,7 +9,6 @@
  * Refused events are not recorded in the state, so they count as rows that did not arrive. */
 #include "engine/feeds/feeds_internal.h"
 #include <shouwang/base/json.h>
-#include <shouwang/base/mem.h>
 #include <shouwang/model/rights.h>
 #include <stdlib.h>
 

@@ -9,7 +9,6 @@
 #include "engine/feeds/feeds_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
-#include <stdlib.h>
 
 enum { IMPORTS_MAX = 4096 };
 

@@ -1,8 +1,6 @@
 /* silent_areas.c - finds the villages about which an otherwise active feed has sent nothing for a
  * long time. Households there get no alerts from that department's data. */
-#include "engine/feeds/feeds.h"
 #include "engine/replies/replies.h"
-#include <shouwang/base/date.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/engine/lists.h>
 #include <stdlib.h>

@@ -1,7 +1,6 @@
 /* budget.c - protects people from too many messages: quiet hours, and the daily and monthly budgets
  * of each cadre. */
 #include "engine/notify/notify_internal.h"
-#include <shouwang/base/mem.h>
 
 /* ---- quiet hours -------------------------------------------------------------------------- */
 

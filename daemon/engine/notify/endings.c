@@ -7,7 +7,6 @@
  * case has opened again. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/utf8.h>
-#include <stdlib.h>
 
 /* The morning's end notices are sent this long before the questions, so that a reply of a bare
  * digit answers the questions. */

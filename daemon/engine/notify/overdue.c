@@ -6,7 +6,6 @@
  * names the most urgent ones. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/utf8.h>
-#include <stdlib.h>
 
 bool sw_is_for_overdue_digest(const struct sw_engine *e, const struct sw_notice *n)
 {

@@ -6,7 +6,6 @@
  * anyway, it is filled with as many questions as fit. */
 #include "engine/notify/notify_internal.h"
 #include <math.h>
-#include <stdlib.h>
 
 #define PATIENCE (4 * 86400 * SW_SECOND)
 

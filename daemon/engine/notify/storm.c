@@ -15,7 +15,6 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
-#include <stdlib.h>
 
 enum { DISASTER_DAYS = 7, COUNTY_LEAST = 5 /* the county's `least` as a multiple of one rule's */ };
 

@@ -12,7 +12,6 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/utf8.h>
-#include <stdlib.h>
 
 #define CONFIRM_WITHIN (86400 * SW_SECOND)
 /* After this time, "上报" refers to one of the sender's own cases again and not to the report. */

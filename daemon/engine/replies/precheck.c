@@ -5,7 +5,6 @@
 #include "engine/replies/replies_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/pseudonym.h>
-#include <shouwang/base/utf8.h>
 
 static enum sw_verdict expects_reply(const struct sw_engine *e, struct sw_arena *arena,
                                      const struct sw_json *reply, enum sw_refusal *why,

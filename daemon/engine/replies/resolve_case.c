@@ -2,8 +2,6 @@
  * last message to the phone, or the only one that waits for an answer. A phone can answer only for
  * cases that it was notified of. */
 #include "engine/replies/replies_internal.h"
-#include <shouwang/base/mem.h>
-#include <stdlib.h>
 
 enum { RANGE_MAX = 1000 };
 

@@ -8,7 +8,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <shouwang/base/buf.h>
-#include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
 #include <sys/file.h>
 #include <sys/vfs.h>

@@ -5,7 +5,6 @@
  * This takes about half a second for a year of a county with 100 000 households, mostly for the
  * log. Erasures are too rare to justify the write cost of an index. */
 #include "sqlite.h"
-#include <stdlib.h>
 #include <unistd.h>
 
 enum statements {

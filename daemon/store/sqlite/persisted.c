@@ -1,9 +1,7 @@
 /* persisted.c - the tables that hold the engine's decisions. Their SQL is generated from the
  * engine's description (sw_persisted_shape()), so each column is declared only once. */
 #include "sqlite.h"
-#include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
-#include <stdlib.h>
 
 /* ---- generating SQL ----------------------------------------------------------------------- */
 

@@ -6,7 +6,6 @@
  * verification still reports it. */
 #include "sqlite.h"
 #include <shouwang/base/crypt.h>
-#include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>

@@ -5,7 +5,6 @@
  * break the chain. Salts are random, so two databases with the same steps have different chains. */
 #include "sqlite.h"
 #include <shouwang/base/crypt.h>
-#include <shouwang/base/i18n.h>
 #include <shouwang/store/record.h>
 
 void sw_get_seal(struct sw_store_cursor *u, struct sw_seal *out)

@@ -5,7 +5,6 @@
  * scanners open every link before the user does. */
 #include "request.h"
 #include <shouwang/base/crypt.h>
-#include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
 #include <shouwang/base/number.h>
 #include <shouwang/delivery/sender.h>
