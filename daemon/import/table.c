@@ -217,7 +217,6 @@ enum sw_row sw_table_next(struct sw_table *t, uint32_t *line, struct sw_buf *tex
             continue;
         if (t->row.fault == NULL && is_no_data(t)) {
             t->facts.skipped++;
-            t->facts.skipped_line = t->row.line;
             continue;
         }
         t->facts.rows++;

@@ -115,7 +115,6 @@ static void send_unanswered(struct sw_publisher *p)
     for (struct batch *b = p->first; b != NULL && p->greeted; b = b->next) {
         send_batch(p, b);
         b->is_late = false;
-        p->counts.resent++;
     }
 }
 

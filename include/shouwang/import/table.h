@@ -60,12 +60,11 @@ struct sw_table_facts {
     const char *encoding;
     struct sw_str sheet; /* name of the workbook's sheet; empty for a text file */
     char separator;
-    uint32_t header_line;  /* line number of the last line of the header */
-    uint64_t rows;         /* data rows read so far */
-    uint64_t skipped;      /* footers and repeated headers skipped so far */
-    uint32_t skipped_line; /* line number of the last skipped row */
-    bool is_other_unit;    /* the table declares a different unit of money than the layout */
-    bool is_rest;          /* the table is a file of rejected rows, made by sw_table_rejected() */
+    uint32_t header_line; /* line number of the last line of the header */
+    uint64_t rows;        /* data rows read so far */
+    uint64_t skipped;     /* footers and repeated headers skipped so far */
+    bool is_other_unit;   /* the table declares a different unit of money than the layout */
+    bool is_rest;         /* the table is a file of rejected rows, made by sw_table_rejected() */
     /* These four apply to event types with `replaces:`. `repeats` counts duplicate rows. `stated`
      * and `time` are the first row's `recordedtime` and `time`. `one_list` is true if all rows so
      * far have the same `recordedtime` and are about the same period. */

@@ -13,7 +13,6 @@ struct sw_publisher;
 struct sw_publisher_counts {
     uint64_t sent, stored, repeated, refused;
     uint64_t waiting; /* stored events whose household or person is not registered yet */
-    uint64_t resent;  /* batches that were sent again */
 };
 
 struct sw_publisher_conf {
