@@ -48,9 +48,7 @@ static void format_end(const struct sw_json *row, struct sw_buf *out)
            .is_rare = true, .formatter = format_end)                                               \
     COLUMN("dropped", SW_CELL_IF(r->note.n > 0, sw_cell_text(r->note)), NULL)                      \
     COLUMN("text", sw_cell_text(r->text), "内容", "TEXT")                                          \
-    COLUMN("body",                                                                                 \
-           SW_CELL_IF(with_body &&sw_utf8_check(r->body) == r->body.n, sw_cell_text(r->body)),     \
-           NULL)
+    COLUMN("body", SW_CELL_IF(has_body, sw_cell_text(r->body)), NULL)
 
 const struct sw_column sw_rejected_columns[] = {REJECTED(SW_COLUMN)};
 
@@ -58,6 +56,7 @@ const struct sw_column sw_rejected_columns[] = {REJECTED(SW_COLUMN)};
 static void put_members(struct sw_jw *w, const struct sw_rejected_row *r, bool with_body)
 {
     struct sw_arena arena = {0};
+    bool has_body = with_body && sw_utf8_check(r->body) == r->body.n;
     struct sw_json *event;
 
     if (sw_json_parse(&arena, r->body, &event, NULL) != SW_OK)

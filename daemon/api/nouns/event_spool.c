@@ -44,8 +44,8 @@ static enum sw_code spool_input(struct spooling *s, struct sw_line_reader *in, s
     while (rc == SW_OK && sw_lines_next(in, &line)) {
         if (sw_spool_add(s->spool, line, now, err))
             continue;
-        s->upload
-            ->refused++; /* printed even with --quiet, because the daemon has no record of it */
+        /* This is printed even with --quiet, because the daemon has no record of the line. */
+        s->upload->refused++;
         fprintf(stderr, "%s:%llu: %s\n", in->name, (unsigned long long)in->number, err->text);
     }
     return rc == SW_OK ? sw_spool_sync(s->spool, err) : rc;

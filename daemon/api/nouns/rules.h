@@ -30,7 +30,7 @@ bool sw_is_activation_number(const char *typed, int64_t *number);
 /* Compiles the rules of the activation or folder that `typed` names. A folder gets the currently
  * tuned values. NULL selects the newest activation if `newest`, and otherwise the configured
  * folder. *title receives the folder or the activation's title. The caller frees the rules. Returns
- * NULL after reporting the error. Only in the CLI. */
+ * NULL after reporting the error. Not for the daemon's own process. */
 struct sw_ruleset *sw_call_named_rules(struct sw_call *call, const char *typed, bool newest,
                                        const char **title);
 /* Appends the version of stored rules by compiling them. This serves activations from before the

@@ -168,9 +168,8 @@ static bool may_replace(struct sw_call *call, struct rollback *r)
     sw_bundle_free(whole);
     strftime(stamp, sizeof(stamp), "%Y%m%d-%H%M%S", localtime(&now));
     sw_buf_printf(&r->staging, "%s.%s", r->folder, was_active ? "rollback" : stamp);
-    if (was_active)
-        sw_file_remove_tree(
-            r->staging.p); /* left by a killed rollback; the database has its rules */
+    if (was_active) /* a killed rollback may have left it; the database has its rules */
+        sw_file_remove_tree(r->staging.p);
     if (!was_active && !force)
         sw_call_fail(call, SW_STATUS_CONFLICT,
                      _("%s has changes that were never active (shouwang rules diff shows them): "

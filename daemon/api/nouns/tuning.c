@@ -18,8 +18,8 @@
 #include <shouwang/rules/tuned.h>
 #include <shouwang/store/query.h>
 
-#define WEEK                                                                                       \
-    (7 * 86400 * SW_SECOND) /* a proposal is valid, and a change can be reverted, this long */
+/* A proposal is valid, and a change can be reverted, for this long. */
+#define WEEK (7 * 86400 * SW_SECOND)
 enum {
     HOUSEHOLDS_LISTED = 200,
     PROPOSALS_MAX = 20,
