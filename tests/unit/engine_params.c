@@ -41,7 +41,7 @@ static const struct {
     /* the header row */
     {"",
      "params.csv: error: this file is empty; take it away, or write it elsewhere with `shouwang "
-     "params csv` and move it here"},
+     "rules export params.csv` and move it here"},
     {"\n\n", "params.csv: error: this file is empty; take it away, or write it elsewhere with "
              "`shouwang rules export params.csv` and move it here"},
     {HEAD, "rules.yaml:7:37: error: there is no parameter days"},
