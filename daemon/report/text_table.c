@@ -259,7 +259,7 @@ static const struct {
     {"rise", N_("rise")},
     {"cause", N_("new cause")},
     {"withdrawn", N_("withdrawn")},
-    {"ended", N_("end notice")},
+    {"ended", N_("ended")},
     {"remind", N_("reminder")},
     {"escalate", N_("escalation")},
     {"overdue", N_("overdue digest")},
