@@ -177,3 +177,14 @@ void sw_csv_put(struct sw_buf *out, struct sw_str field, bool first)
     }
     sw_buf_char(out, '"');
 }
+
+void sw_csv_put_text(struct sw_buf *out, struct sw_str field, bool first)
+{
+    struct sw_buf text = {0};
+
+    sw_buf_printf(&text, "'%.*s", SW_STR_ARG(field));
+    if (text.n > 2 && strchr("=@+-\t\r", text.p[1]) != NULL && strpbrk(text.p, "=(|!") != NULL)
+        field = sw_buf_view(&text);
+    sw_csv_put(out, field, first);
+    sw_buf_free(&text);
+}

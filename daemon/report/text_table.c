@@ -87,22 +87,13 @@ static void print_cell(const struct sw_text_table *t, size_t i, FILE *to)
                 t->align[column] == SW_ALIGN_RIGHT ? 0 : pad, "");
 }
 
-/* Returns whether a spreadsheet might run the cell as a formula (CSV injection). Cells can contain
- * text from outside. */
-static bool is_formula(struct sw_str cell)
-{
-    return cell.n > 1 && strchr("=@+-", cell.p[0]) != NULL && strpbrk(cell.p, "=(|!") != NULL;
-}
-
 void sw_text_table_print_csv(struct sw_text_table *t, FILE *to)
 {
     struct sw_buf out = {0};
 
     sw_buf_cstr(&out, "\xef\xbb\xbf"); /* the byte order mark makes Excel read UTF-8 */
     for (size_t i = 0; i < t->n; i++) {
-        if (is_formula(t->cell[i]))
-            t->cell[i] = sw_arena_printf(&t->arena, "'%s", t->cell[i].p);
-        sw_csv_put(&out, t->cell[i], i % t->columns == 0);
+        sw_csv_put_text(&out, t->cell[i], i % t->columns == 0);
         if ((i + 1) % t->columns == 0)
             sw_buf_cstr(&out, "\r\n");
     }

@@ -402,6 +402,11 @@ static void test_csv(void)
     sw_csv_put(&out, row.field[0], true);
     sw_csv_put(&out, row.field[1], false);
     is_str(sw_buf_view(&out), "1,\"a,\"\"b\"\"\nc\"");
+    sw_buf_clear(&out);
+    sw_csv_put_text(&out, SW_STR("=1+1"), true);
+    sw_csv_put_text(&out, SW_STR("-12.5"), false);
+    sw_csv_put_text(&out, SW_STR("@SUM(A1)"), false);
+    is_str(sw_buf_view(&out), "'=1+1,-12.5,'@SUM(A1)");
     ok(sw_csv_next(&c, &arena, &row) && row.fault != NULL);
     is_int(row.line, 5);
     ok(sw_csv_next(&c, &arena, &row) && row.fault != NULL);

@@ -188,8 +188,8 @@ static void put_csv_titles(struct sw_buf *out, const char *by)
 
 static void put_csv(struct sw_buf *out, const struct sw_stats_row *r)
 {
-    sw_csv_put(out, r->key, true);
-    sw_csv_put(out, r->label, false);
+    sw_csv_put_text(out, r->key, true);
+    sw_csv_put_text(out, r->label, false);
     for (int i = 0; i < SW_STATS; i++)
         sw_buf_printf(out, ",%llu", (unsigned long long)r->n[i]);
     for (int i = 0; i < SHARES; i++) {

@@ -159,14 +159,8 @@ static struct sum count(struct month_report *r, const struct selection *c,
 static void put_line(struct month_report *r, const char *section, struct sw_str name,
                      const struct selection *c)
 {
-    struct sw_buf cell = {0};
-
     sw_csv_put(&r->csv, sw_str(section), true);
-    if (name.n > 0 && strchr("=+-@\t\r", name.p[0]) != NULL) /* a spreadsheet would run it */
-        sw_buf_char(&cell, '\'');
-    sw_buf_str(&cell, name);
-    sw_csv_put(&r->csv, sw_buf_view(&cell), false);
-    sw_buf_free(&cell);
+    sw_csv_put_text(&r->csv, name, false);
     sw_text_table_add(r->table, name);
     sw_jw_object(r->w);
     sw_jw_member(r->w, "section", sw_str(section));

@@ -37,5 +37,8 @@ bool sw_csv_next(struct sw_csv *c, struct sw_arena *arena, struct sw_csv_row *ro
 struct sw_buf;
 /* Appends one field, quoted if necessary. Writes a comma before it unless `first` is set. */
 void sw_csv_put(struct sw_buf *out, struct sw_str field, bool first);
+/* Appends a field like sw_csv_put(), but with an apostrophe in front if a spreadsheet might run it
+ * as a formula (CSV injection). Use it for text that came from outside. Numbers are unchanged. */
+void sw_csv_put_text(struct sw_buf *out, struct sw_str field, bool first);
 
 #endif
