@@ -10,7 +10,8 @@
 
 /* ---- final statuses and retries ----------------------------------------------------------- */
 
-/* Reports the final status of a message to the sink and frees the item. */
+/* Reports the final delivery status of a queued message through the outbox's `finish` callback, and
+ * frees the message's item. */
 static void finish(struct sw_outbox *o, struct sw_item *it, enum sw_delivery_status status,
                    struct sw_str detail, struct sw_str ref)
 {
@@ -104,9 +105,9 @@ static void count_class(struct sw_gateway_counts *counts, const char *class)
     }
 }
 
-/* Finishes an item or schedules its retry. If `is_its_own` is false, a failure may be due to
- * another recipient of the batch or to credentials that were reloaded meanwhile, so the message is
- * retried alone. */
+/* Applies the outcome of a request to one of its messages: reports a final status or schedules a
+ * retry. If `is_its_own` is false, a failure may be due to another recipient of the batch or to
+ * credentials that were reloaded meanwhile, so the message is retried alone. */
 static void apply_outcome(struct sw_outbox *o, struct sw_item *it, const struct sw_outcome *outcome,
                           bool is_its_own, struct sw_outbox_time now)
 {
@@ -146,7 +147,8 @@ static void on_done(void *ctx, const struct sw_outcome *each)
             best = &each[i];
     }
     sw_gateway_queue_end(attempt->queue);
-    /* a batch error may be due to one recipient */
+    /* A failure of class "batch" may be due to one recipient, so it does not count against the
+     * gateway. */
     if (is_current && strcmp(best->class, "batch") != 0)
         sw_gateway_queue_record_outcome(
             attempt->queue,
@@ -180,8 +182,9 @@ void sw_outbox_attempt_add(struct sw_outbox_attempt *attempt, struct sw_item *it
     it->attempts++;
 }
 
-/* While the leases were being written, a message may have become final, and a reload may have
- * removed the gateway or reduced its batch size. Such items are left out of the request. */
+/* Sends the request for an attempt's messages. Leaves out those that became final while their
+ * `sending` state was being committed, and requeues those that no longer fit because a reload
+ * removed the gateway or reduced its batch size. */
 void sw_outbox_attempt_send(struct sw_outbox_attempt *attempt)
 {
     struct sw_outbox *o = attempt->outbox;

@@ -1,10 +1,12 @@
-/* eval.h - evaluates a profile for one request, response or callback. Private to delivery/. */
+/* eval.h - evaluates a gateway profile (the YAML description of a gateway's protocol) for one
+ * request, response or callback. Private to delivery/. */
 #ifndef DELIVERY_EVAL_H
 #define DELIVERY_EVAL_H
 
 #include "profile.h"
 
-/* The cached value of a signing step or of the body, computed on first use. */
+/* The cached value of a request's body or of one step in computing its signature. The value is
+ * computed on first use. */
 struct lazy {
     enum { LAZY_NEW, LAZY_BEGUN, LAZY_DONE } state;
     struct sw_str value;
@@ -14,12 +16,14 @@ struct lazy {
 struct eval {
     const struct sw_gateway *gw;
     const struct sw_attempt *attempt;
-    const struct request *request; /* NULL while a callback is evaluated */
-    /* the callback, or NULL while a request is evaluated */
+    /* the description of the request being built; NULL while a gateway's callback is evaluated */
+    const struct request *request;
+    /* the HTTP call received from a gateway; NULL while an outgoing request is built */
     const struct sw_inbound_request *call;
     struct sw_arena *arena;
-    struct sw_err err;                /* the first failure; later ones are ignored */
-    const struct step *circular_step; /* the step that was found to depend on itself, or NULL */
+    struct sw_err err; /* the first failure of this evaluation; later failures are ignored */
+    /* a signing step whose definition was found to depend on itself, or NULL */
+    const struct step *circular_step;
     struct sw_str input[INPUTS];
     const struct sw_json *event;
     struct sw_rendered shown;
@@ -28,7 +32,8 @@ struct eval {
 
 /* Records a failure in e->err unless there is one already. Returns ABSENT. */
 struct sw_str sw_eval_fail(struct eval *e, const char *fmt, ...) SW_PRINTF(2, 3);
-/* Returns the value of a declared name, evaluating it if it is a step. May return ABSENT. */
+/* Returns the value of a name that a gateway profile declares: a parameter, secret, message input
+ * or signing step. A step is computed if necessary. Returns ABSENT if the name has no value. */
 struct sw_str sw_eval_symbol(struct eval *e, const struct symbol *s);
 /* Substitutes the names in a template string. Returns ABSENT if the string was not given or any of
  * its names is absent. */
@@ -37,7 +42,8 @@ struct sw_str sw_eval_string(struct eval *e, const struct template_string *t);
  * `arena` or borrowed from the gateway. */
 struct sw_str sw_eval_constant(const struct sw_gateway *gw, const struct template_string *t,
                                struct sw_arena *arena);
-/* Returns the bytes of a step's operand, or ABSENT if any piece of it is absent. */
+/* Returns the bytes of the input of a signing step, or ABSENT if any piece of that input has no
+ * value. */
 struct sw_str sw_eval_operand(struct eval *e, const struct operand *o);
 /* Returns the value of signing step number `index`, computing it only once. Records a failure if
  * the step depends on itself. */
@@ -48,8 +54,9 @@ void sw_list_add(struct sw_buf *list, struct sw_str item);
 /* Takes the first item off the list *rest. Returns false if the list is empty. */
 bool sw_list_next(struct sw_str *rest, struct sw_str *item);
 
-/* Fills e->input and e->shown from the attempt's messages, and checks the gateway's length limits.
- * Failures go to e->err. */
+/* Computes the values that a profile can take from the messages being sent, such as text and phone
+ * number, into e->input, and the text as the recipient will see it into e->shown. Checks the
+ * gateway's length limits. Failures go to e->err. */
 void sw_eval_inputs(struct eval *e);
 /* Returns the reason why the gateway cannot address the recipient of `m`, or NULL if it can. */
 const char *sw_recipient_error(const struct sw_gateway *gw, const struct sw_message_row *m);
@@ -68,8 +75,8 @@ struct sw_str sw_eval_address(struct eval *e);
 void sw_list_json(struct eval *e, struct sw_jw *w, struct sw_str list, struct sw_str prefix);
 /* Builds the whole HTTP request in e->arena. Returns false with the reason in e->err. */
 bool sw_eval_request(struct eval *e, struct sw_http_request *out);
-/* Implements the step `canon_query`: returns the request's query or body parameters, sorted by name
- * and joined. Returns ABSENT for a callback. */
+/* Implements the signing step `canon_query`: returns the request's query or body parameters, sorted
+ * by name and joined. Returns ABSENT while a gateway's callback is evaluated. */
 struct sw_str sw_canon_query(struct eval *e, const struct step *s);
 /* Implements the step `canon_headers`: returns one "name:value" line for each listed header.
  * Records a failure if the request lacks one of them. Returns ABSENT for a callback. */
@@ -80,8 +87,9 @@ struct sw_outcome sw_classify_failure(const struct sw_gateway *gw,
                                       const struct sw_http_result *result, struct sw_arena *arena);
 /* Checks whether an outcome means that the gateway rejected the access token. */
 bool sw_is_stale_token(const struct sw_outcome *o);
-/* Returns the key for sw_outcome.ref, in `arena`: a hash of the gateway's name and its id for the
- * message. `phone` is included if the profile's delivery reports name the recipient. */
+/* Returns the key by which a later delivery report is matched to a sent message (sw_outcome.ref),
+ * allocated in `arena`. The key is a hash of the gateway's name and its id for the message, and of
+ * `phone` if the gateway's delivery reports name the recipient. */
 struct sw_str sw_message_ref(const struct sw_gateway *gw, struct sw_str gateway_id,
                              struct sw_str phone, struct sw_arena *arena);
 
@@ -91,7 +99,8 @@ struct sw_str sw_message_ref(const struct sw_gateway *gw, struct sw_str gateway_
 bool sw_read_polled(const struct sw_gateway *gw, const struct inbound_endpoint *d,
                     const struct sw_message_row *about, const struct sw_http_result *answer,
                     struct sw_arena *arena, struct sw_inbound *out);
-/* Returns an input that the engine refuses, so that `text` is listed among the refused inputs. */
+/* Wraps `text`, which came from a gateway and could not be understood, in an input that the engine
+ * will refuse. Operators then find the text in the list of refused inputs. Returns that input. */
 struct sw_str sw_unread_input(const struct sw_gateway *gw, struct sw_str text,
                               struct sw_arena *arena);
 /* Verifies a callback's signature and decrypts it, as far as the endpoint requires. Returns the

@@ -22,8 +22,9 @@ struct token {
     const struct sw_gateway *gw;
     struct sw_gateways *held;
     struct sw_buf value;
-    sw_time until;                          /* monotonic time until which the token is used */
-    STAILQ_HEAD(waiters, exchange) waiting; /* not empty while the token is being fetched */
+    sw_time until; /* monotonic time until which the cached access token may be used */
+    /* the requests that wait for this access token; not empty while the token is being fetched */
+    STAILQ_HEAD(waiters, exchange) waiting;
 };
 
 struct sw_outcome sw_unfit(struct sw_str why)
@@ -178,8 +179,8 @@ static struct sw_outcome without_token(struct sw_outcome o, struct sw_arena *are
     }
     o.end = SW_HTTP_NOT_SENT;
     o.detail = sw_arena_printf(arena, _("no access token: %.*s"), SW_STR_ARG(o.detail));
-    o.response_body =
-        ABSENT; /* the body may hold a token at a path that the profile does not read */
+    /* Never show the response to a token request, because it may contain a token. */
+    o.response_body = ABSENT;
     return o;
 }
 
@@ -194,7 +195,7 @@ static void on_token(struct exchange *t, const struct sw_http_result *result,
     if (value.p == NULL)
         why = without_token(
             result == NULL ? *failure : sw_classify_failure(t->gw, result, &t->arena), &t->arena);
-    /* detach the list, because a callback may send again */
+    /* Move the waiting requests to a local list first, because their callbacks may add new ones. */
     STAILQ_CONCAT(&waiting, &token->waiting);
     while (!STAILQ_EMPTY(&waiting)) {
         struct exchange *next = STAILQ_FIRST(&waiting);

@@ -27,21 +27,24 @@ struct exchange {
     const struct request *request;
     struct sw_attempt attempt;
     struct sw_arena arena; /* memory that is freed with the exchange */
-    /* Called once, asynchronously. `result` is the HTTP result, or NULL if the request was never
-     * sent; `failure` then gives the reason. */
+    /* Called once, from the event loop, when the exchange is over. `result` is the HTTP result, or
+     * NULL if the request was never sent; `failure` then gives the reason. */
     void (*end)(struct exchange *t, const struct sw_http_result *result,
                 const struct sw_outcome *failure);
     void *ctx;
 
-    /* NULL if the sender was freed while libcurl still had the request */
+    /* the owner of this exchange; NULL if the owner was freed while the HTTP request was still
+     * running */
     struct sw_sender *sender;
     struct sw_gateways *held;
     LIST_ENTRY(exchange) all;
     /* link in the queue of exchanges that wait for an access token */
     STAILQ_ENTRY(exchange) waiting;
     bool is_with_curl, had_stale_token;
-    ev_timer soon; /* calls `end` in the next loop iteration if no HTTP request is made */
-    /* the outcome that `soon` reports; SW_ANSWER_ACCEPTED if a file was written */
+    /* timer that calls the `end` callback in the next loop iteration if no HTTP request is made */
+    ev_timer soon;
+    /* The outcome that is passed to the `end` callback if no HTTP request is made. Despite the
+     * name, it is SW_ANSWER_ACCEPTED if the message was written to a file instead. */
     struct sw_outcome failure;
 };
 
@@ -61,8 +64,8 @@ void exchanges_free(struct sw_sender *c);
 
 /* Starts polling each gateway in c->gateways whose profile polls at an interval. */
 void sw_polls_begin(struct sw_sender *c);
-/* Schedules polls for the delivery status of `m`, which was accepted under `gateway_id`. Does
- * nothing unless the profile polls each message individually. */
+/* Schedules polls for the delivery status of the message `m`, which the gateway accepted and gave
+ * the id `gateway_id`. Does nothing unless the gateway is polled for each message individually. */
 void sw_polls_add_message(struct sw_sender *c, const struct sw_gateway *gw,
                           const struct sw_message_row *m, struct sw_str gateway_id);
 /* Stops and frees all pollers. */

@@ -19,7 +19,8 @@ struct sw_gateways {
     struct sw_gateway *at;
     size_t n;
     bool lacks_credentials;
-    /* lets sw_gateways_hold() count a reference through a const pointer */
+    /* points to this struct, so that sw_gateways_hold() can update the reference count when given a
+     * const pointer */
     struct sw_gateways *self;
     size_t other_owners;
 };
@@ -122,8 +123,8 @@ static void read_limits(struct gateways_loader *b, const struct sw_yaml *entry,
                       : sw_arena_printf(&b->g->arena, "%s %.*s", p->name.p, SW_STR_ARG(account));
 }
 
-/* Computes a callback path and checks that no other endpoint uses it, since callbacks would then be
- * ambiguous. */
+/* Computes the URL path on which a gateway calls the daemon back, and reports an error if that path
+ * is already used for other callbacks. */
 static void check_path(struct gateways_loader *b, const struct sw_yaml *entry,
                        struct sw_gateway *gw, size_t endpoint)
 {
@@ -252,7 +253,7 @@ struct sw_gateways *sw_gateways_load(const struct sw_yaml *config, const char *p
     b.l = (struct profile_loader){.keep = &g->arena, .diag = diag, .patterns = &g->patterns};
     config = config == NULL ? NULL : sw_tree_copy_secret(&g->arena, config);
     if (config != NULL && config->kind != SW_YMAP) {
-        /* reports that a map is expected */
+        /* The configuration is not a map; this call only reports that error. */
         sw_keys_read(&sw_gateways_keys, config, NULL, diag);
     } else if (config != NULL) {
         g->at = SW_ARENA_ARRAY(&g->arena, struct sw_gateway, config->count);

@@ -126,8 +126,9 @@ static void slow_down(struct sw_gateway_queue *queue, sw_time until)
     queue->paused_until = latest(queue->paused_until, until);
 }
 
-/* Resets the circuit breaker after a sign that the gateway works. Retry delays are cancelled,
- * because the most urgent messages served as probes and would otherwise be tried last. */
+/* Clears a gateway's failure counts after a sign that it works, and allows one more concurrent
+ * request. If the gateway was down, also cancels the retry delays: the most urgent messages were
+ * used to probe it and would otherwise be tried last. */
 static void mark_healthy(struct sw_gateway_queue *queue, sw_time now)
 {
     if (is_broken(queue)) {
@@ -184,7 +185,8 @@ void sw_gateway_queue_record_outcome(struct sw_gateway_queue *queue,
         queue->refusals = 0;
         mark_healthy(queue, now);
         break;
-    case SW_ANSWER_UNFIT: /* if the gateway responded so, a template may have been revoked */
+    /* Count a gateway's "unfit" as a rejection, since it may have revoked a template. */
+    case SW_ANSWER_UNFIT:
     case SW_ANSWER_PERMANENT:
         if (outcome->end != SW_HTTP_ANSWERED)
             break;

@@ -17,50 +17,72 @@
  * token bucket can let twice the count through within one window. */
 struct sw_rate_log {
     SW_ROWS(sw_time) times;
-    uint32_t retained; /* how many times to retain: the highest count of any applicable limit */
+    /* how many request start times the log retains: the highest count of any rate limit that
+     * applies */
+    uint32_t retained;
 };
 
 /* The messages waiting for one phone number. All messages without a recipient, such as those for a
  * group chat, share one queue, which failures never pause. */
 struct sw_recipient_queue {
-    struct sw_heap ready[SW_RANKS]; /* handles of due items, by urgency, in order of arrival */
+    /* for each urgency, the handles of this recipient's messages that are due, in order of
+     * arrival */
+    struct sw_heap ready[SW_RANKS];
     struct sw_rate_log started;
     sw_time paused_until;
-    sw_time wakes;    /* time of this queue's newest entry in the `asleep` heap */
-    uint64_t request; /* handle of the first item of the last request to this recipient */
+    /* when this recipient is scheduled to resume: the time of its newest entry in
+     * sw_gateway_queue.asleep */
+    sw_time wakes;
+    /* identifies the last request to this recipient, by the handle of that request's first
+     * message */
+    uint64_t request;
     uint32_t in_flight;
-    uint32_t failures; /* consecutive failed attempts */
+    uint32_t failures; /* number of consecutive failed attempts to send to this recipient */
     bool has_turn[SW_RANKS];
 };
 
 struct sw_gateway_queue {
     char *name;
-    uint32_t number;             /* index of this queue in the outbox */
-    const struct sw_gateway *gw; /* NULL if no gateway of this name is configured */
+    uint32_t number; /* index of this queue in the outbox */
+    /* the gateway that this queue sends through; NULL if none with the queue's name is
+     * configured */
+    const struct sw_gateway *gw;
 
     const struct sw_items *items;
     struct sw_intern receivers;
-    /* indexed by the recipient's number in `receivers` */
+    /* one queue per recipient, indexed by the number that the table `receivers` gives the phone
+     * number */
     SW_ROWS(struct sw_recipient_queue) recipients;
-    /* per urgency, the recipients in round-robin order: (turn number, recipient) */
+    /* for each urgency, a heap of (turn number, recipient index) that serves the recipients in
+     * round-robin order */
     struct sw_heap turns[SW_RANKS];
-    struct sw_heap asleep; /* paused or rate-limited recipients: (wake-up time, recipient) */
-    struct sw_heap later;  /* items that are not due yet: (due time, handle) */
+    /* heap of (wake-up time, recipient index) for the recipients that are paused or rate-limited */
+    struct sw_heap asleep;
+    /* heap of (due time, message handle) for the messages that are not due yet */
+    struct sw_heap later;
     int64_t turns_given, turns_taken;
-    uint64_t newest; /* handle of the most recently queued untried item */
+    /* handle of the most recently queued message that has had no attempt yet */
+    uint64_t newest;
     size_t waiting;
 
-    uint32_t in_flight; /* requests that are leased or in flight */
-    uint32_t window;    /* current limit of `in_flight`; a failure halves it, a success adds one */
-    uint32_t failures;  /* consecutive failed requests */
-    uint32_t strikes;   /* the consecutive failures that count towards the circuit breaker */
-    uint32_t refusals;  /* messages rejected permanently since the last accepted one */
+    /* number of requests to this gateway that are about to be sent or await a response */
+    uint32_t in_flight;
+    /* number of concurrent requests currently allowed; a failure halves it, a success adds one */
+    uint32_t window;
+    uint32_t failures; /* consecutive failed requests */
+    /* number of consecutive failures that are blamed on the gateway; determines how long it is
+     * paused */
+    uint32_t strikes;
+    /* number of messages that the gateway has rejected permanently since it last accepted one */
+    uint32_t refusals;
     sw_time paused_until;
-    sw_time failing_since; /* time of the first of the current failures or rejections */
-    char why[400];         /* description of the last failure */
+    /* time at which the gateway's current run of failures or rejections began */
+    sw_time failing_since;
+    char why[400]; /* description of the last failure */
     bool is_disabled;
     struct sw_rate_log started, of_account;
-    /* the first queue of the same account, whose `of_account` is the shared log */
+    /* The first queue whose gateway uses the same provider account. That queue's `of_account` logs
+     * the requests of all such queues, for the account's rate limits. */
     struct sw_gateway_queue *account;
 
     struct sw_hist taken;
@@ -98,7 +120,7 @@ void sw_gateway_queue_count(const struct sw_gateway_queue *queue, sw_time ahead,
  * doubling up to a minute. */
 sw_time sw_pause_after(uint32_t failures);
 /* Returns the earliest time at which the gateway's rate limits of `scope` allow another request,
- * given the log `b`. Returns 0 if no limit has been reached. */
+ * given the start times of earlier requests in `b`. Returns 0 if no limit has been reached. */
 sw_time sw_rates_allow(const struct sw_gateway *gw, enum sw_rate_scope scope,
                        const struct sw_rate_log *b);
 /* Records the start of a request in the log `b`, if the gateway has a rate limit of `scope`. */
@@ -123,8 +145,9 @@ void sw_gateway_queue_put(struct sw_item *it, sw_time due, sw_time now);
 /* Removes and returns the next item to send, or NULL if none is eligible. Takes amortised
  * logarithmic time in the number of waiting items. */
 struct sw_item *sw_gateway_queue_take(struct sw_gateway_queue *queue, sw_time now);
-/* Removes and returns an item for another recipient that can share a request with `first`, which
- * was just taken. Returns NULL if there is none. */
+/* Removes from the queue and returns a message with the same text as `first` but another recipient,
+ * so that both can be sent in one request. `first` must just have been taken from the queue.
+ * Returns NULL if there is no such message. */
 struct sw_item *sw_gateway_queue_take_twin(struct sw_item *first, sw_time now);
 /* Returns a lower bound for the time at which an item becomes eligible: 0 if one may be eligible
  * now, or SW_QUEUE_CLOSED if nothing is scheduled. */

@@ -280,8 +280,8 @@ static const struct sw_key state_rows[] = {
 TABLE(state);
 static const struct sw_keys lists = {"lists", state_rows, .n = STATES};
 
-/* The table below has three groups of rows. `receipts` uses the first two, and `inbound` the last
- * two. */
+/* The sizes of the three consecutive groups of rows in `endpoint_rows`: keys that only a profile's
+ * `receipts` block accepts, keys of both `receipts` and `inbound`, and keys of `inbound` alone. */
 enum { RECEIPT_ROWS = 4, ENDPOINT_ROWS = 8, REPLY_ROWS = 3 };
 static const struct sw_key endpoint_rows[RECEIPT_ROWS + ENDPOINT_ROWS + REPLY_ROWS] = {
     {"match", N_("the fields that identify the message"), SW_MAP(match)},

@@ -46,7 +46,9 @@ static struct sw_str until(struct sw_str *rest, const char *end)
     return before;
 }
 
-/* WeCom puts strings in CDATA sections and writes numbers bare, so entities never need decoding. */
+/* Returns the text of the first XML element called `name`, or ABSENT if there is none. Entities are
+ * not decoded, because the WeCom messenger puts strings in CDATA sections and writes numbers
+ * bare. */
 struct sw_str sw_xml_text(struct sw_str xml, struct sw_str name, struct sw_arena *arena)
 {
     const struct sw_str cdata = SW_STR("<![CDATA[");

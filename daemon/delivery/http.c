@@ -35,7 +35,8 @@ enum {
 struct transfer {
     LIST_ENTRY(transfer) link; /* links in the list of active transfers */
     CURL *easy;
-    /* allocated in `texts`, which is safe because curl only reads them */
+    /* The request's headers. The list is allocated in the arena `texts` instead of by curl, which
+     * is safe because curl only reads it. */
     struct curl_slist *headers;
     struct sw_arena texts;
     struct sw_buf request_body;
@@ -62,7 +63,8 @@ struct sw_http {
     CURLM *multi;
     char *ca_file;
     ev_timer timer; /* the timer that curl asked for */
-    ev_timer soon;  /* reports malformed requests after sw_http_send() has returned */
+    /* timer that reports malformed requests to their callbacks after sw_http_send() has returned */
+    ev_timer soon;
     LIST_HEAD(transfers, transfer) active;
     size_t n_active;
     LIST_HEAD(watches, watch) watches;
@@ -80,7 +82,8 @@ static void cache_handle(struct sw_http *h, CURL *easy)
         curl_easy_cleanup(easy);
         return;
     }
-    /* the buffer is freed with the transfer */
+    /* Detach curl's error buffer, because it is freed with the transfer while the handle is
+     * reused. */
     curl_easy_setopt(easy, CURLOPT_ERRORBUFFER, NULL);
     h->idle[h->n_idle++] = easy;
 }
@@ -253,7 +256,9 @@ static int on_timeout(CURLM *multi, long ms, void *ctx)
     if (ms < 0)
         return 0;
     if (ms > 0)
-        ev_now_update(h->loop); /* libev's cached time dates from the start of this iteration */
+        /* Refresh libev's cached time, or the timer would count from the start of this loop
+         * iteration. */
+        ev_now_update(h->loop);
     ev_timer_set(&h->timer, (double)ms / 1000., 0.);
     ev_timer_start(h->loop, &h->timer);
     return 0;
@@ -288,8 +293,8 @@ static void abandon(struct sw_http *h, CURLM *old, const char *why)
         struct transfer *t = first;
         struct sw_http_result r = {.end = SW_HTTP_UNKNOWN, .error = why};
 
-        first = LIST_NEXT(
-            t, link); /* new transfers are inserted at the head, so this loop skips them */
+        /* Transfers that callbacks start are inserted at the head, so this loop skips them. */
+        first = LIST_NEXT(t, link);
         deliver(h, t, &r);
     }
 }
@@ -397,7 +402,8 @@ static CURL *new_handle(const struct sw_http *h)
 #endif
     curl_easy_setopt(e, CURLOPT_FOLLOWLOCATION, 0L);
     curl_easy_setopt(e, CURLOPT_HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1);
-    curl_easy_setopt(e, CURLOPT_PROXY, ""); /* also disables proxies from the environment */
+    /* An empty proxy also makes curl ignore proxies set in the environment. */
+    curl_easy_setopt(e, CURLOPT_PROXY, "");
     curl_easy_setopt(e, CURLOPT_DNS_CACHE_TIMEOUT, (long)DNS_CACHE);
     curl_easy_setopt(e, CURLOPT_USERAGENT, "shouwang");
     if (h->ca_file != NULL)
@@ -510,7 +516,7 @@ struct sw_http *sw_http_new(struct ev_loop *loop, const char *ca_file)
 {
     struct sw_http *h = sw_calloc(1, sizeof(*h));
 
-    /* curl counts init and cleanup calls */
+    /* curl counts its init and cleanup calls, so each client may initialise the library. */
     SW_ASSERT(curl_global_init(CURL_GLOBAL_DEFAULT) == CURLE_OK);
     h->loop = loop;
     h->ca_file = ca_file == NULL ? NULL : sw_strdup(ca_file);

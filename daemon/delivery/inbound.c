@@ -26,13 +26,17 @@ enum {
 struct call {
     const struct sw_gateway *gw;
     const struct inbound_endpoint *endpoint;
-    const struct sw_message_row *about; /* the message that was polled, or NULL */
+    /* the message whose delivery status was polled; NULL for a callback or a poll of all new
+     * entries */
+    const struct sw_message_row *about;
     struct sw_arena *arena;
     struct sw_inbound *out;
-    struct sw_str text;         /* the whole payload, NUL-terminated */
-    const struct sw_json *item; /* the current entry, if the payload is JSON */
-    size_t unread;              /* number of entries that could not be read */
-    size_t n_unread_inputs;     /* number of inputs that were added to report unreadable entries */
+    struct sw_str text; /* the whole payload of the callback or poll response, NUL-terminated */
+    /* the delivery report or reply that is being read, if the payload is JSON */
+    const struct sw_json *item;
+    /* number of delivery reports or replies in the payload that could not be read */
+    size_t unread;
+    size_t n_unread_inputs; /* number of inputs that were added to report unreadable entries */
     bool is_final;
 };
 
@@ -42,7 +46,8 @@ static void refuse(struct call *c, int status, const char *why)
         (struct sw_inbound){.kind = SW_INBOUND_REFUSED, .status = status, .body = sw_str(why)};
 }
 
-/* Returns a field of the current entry, or ABSENT if it is missing or not UTF-8. */
+/* Returns the field at `path` of the delivery report or reply that is being read, or ABSENT if it
+ * is missing or not UTF-8. */
 static struct sw_str field(struct call *c, const struct path *path)
 {
     struct sw_str name = path->at[0].name;
@@ -80,9 +85,9 @@ static struct sw_str clean_text(struct call *c, struct sw_str text)
     return (struct sw_str){copy, s.n};
 }
 
-/* Returns the id that deduplicates a reply, or ABSENT if a `dedup` field is missing. A single field
- * is used as it is. Several fields are hashed, because phone numbers and texts must not appear in
- * an id. */
+/* Returns the id by which a repeated reply is recognised, built from the fields that the profile
+ * lists under `dedup`, or ABSENT if one is missing. A single field is used as it is. Several fields
+ * are hashed, because phone numbers and texts must not appear in an id. */
 static struct sw_str reply_id(struct call *c)
 {
     const struct paths *dedup = &c->endpoint->dedup;
@@ -135,8 +140,8 @@ static bool is_listed(const struct call *c, const struct paths *lists)
     return false;
 }
 
-/* Returns the most advanced delivery state that the entry reports, or STATES if the state is
- * missing or unknown. */
+/* Returns the most advanced delivery state that the current delivery report gives, or the value
+ * STATES if the state is missing or unknown. */
 static enum state state_of(struct call *c)
 {
     const struct inbound_endpoint *d = c->endpoint;
@@ -149,7 +154,8 @@ static enum state state_of(struct call *c)
             (c->about != NULL && is_listed(c, &d->lists[i])))
             return i;
     }
-    /* the recipient is on no list yet */
+    /* No state matched. A gateway that lists recipients by state has not listed this one yet, so
+     * the message is still only accepted. */
     return d->state.is_given ? d->otherwise : STATE_ACCEPTED;
 }
 
@@ -230,7 +236,9 @@ static void read_entry(struct call *c)
     struct sw_buf json = {0};
     struct sw_jw w = {.out = &json};
 
-    sw_buf_reserve(&json, 1000); /* reallocation would leave copies of personal data */
+    /* Reserve space first, because growing the buffer would leave copies of personal data in
+     * memory. */
+    sw_buf_reserve(&json, 1000);
     sw_jw_object(&w);
     if (c->out->kind == SW_INBOUND_REPLY ? put_reply(c, &w) : put_receipt(c, &w)) {
         sw_jw_end(&w);
@@ -246,7 +254,8 @@ static void read_entry(struct call *c)
     sw_buf_free(&json);
 }
 
-/* Allocates the result for `n` entries and for one note that the response was truncated. */
+/* Initialises c->out, with space for `n` delivery reports or replies and for one note that the
+ * response was truncated. */
 static void begin_inputs(struct call *c, size_t n)
 {
     const struct inbound_endpoint *d = c->endpoint;
@@ -363,7 +372,8 @@ static void take_call(struct call *c, const struct sw_inbound_request *r)
         refuse(c, 405, _("another method is expected\n"));
     else if (c->text.p == NULL)
         refuse(c, 403, _("the signature is missing, wrong or more than an hour off\n"));
-    else if (is_get && parse == PARSE_XML) /* WeCom's URL check: echo the decrypted text */
+    /* WeCom tests a callback URL with a GET and expects the decrypted text back. */
+    else if (is_get && parse == PARSE_XML)
         *c->out = (struct sw_inbound){SW_INBOUND_REPLY, .status = 200, .body = c->text};
     else
         read_entries(c);

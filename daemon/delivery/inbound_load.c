@@ -75,8 +75,9 @@ static bool load_endpoint(struct profile_loader *l, const struct sw_yaml *y,
     return true;
 }
 
-/* Loads `match`, and checks that a delivery report can identify exactly one message by values that
- * were known when the message was sent. */
+/* Loads a profile's `match` block, which names the fields of a delivery report that identify the
+ * message. Reports an error unless those fields identify exactly one message by values that were
+ * known when it was sent. */
 static void load_match(struct profile_loader *l, const struct sw_yaml *y,
                        struct inbound_endpoint *d)
 {
@@ -105,7 +106,9 @@ static void load_receipts(struct profile_loader *l, const struct sw_yaml *y,
     const struct sw_yaml *state = lists == NULL ? sw_load_needed(l, y, "state") : NULL;
     const struct sw_yaml *otherwise = sw_yaml_get(state, "else");
 
-    if (d->how != ENDPOINT_POLLS_EACH) /* a per-message poll needs no matching */
+    /* The response to a poll about one message need not identify it, so `match` is not required
+     * then. */
+    if (d->how != ENDPOINT_POLLS_EACH)
         load_match(l, sw_load_needed(l, y, "match"), d);
     sw_load_path(l, sw_yaml_get(y, "code"), &d->detail);
     sw_load_path(l, sw_yaml_get(state, "from"), &d->state);

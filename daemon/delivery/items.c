@@ -4,7 +4,8 @@
 #include <shouwang/base/hash.h>
 #include <stdlib.h>
 
-/* The low SLOT_BITS of a handle are its slot. The high bits count arrivals. */
+/* A handle identifies a message in the outbox. Its low SLOT_BITS are the index in the table of
+ * slots, and its high bits count the messages added so far. */
 enum { SLOT_BITS = 24, SLOTS = 1 << SLOT_BITS };
 
 /* Returns the hash bucket of an id. The daemon generates the ids, so the hash needs no secret

@@ -15,12 +15,15 @@ struct profile_loader {
     struct sw_diag *diag;
     struct pattern **patterns;
     struct profile *p;
-    bool lacks_credentials; /* see sw_gateways_lack_credentials() */
+    /* a secret file under /run/credentials, which systemd provides only to the running service, was
+     * missing */
+    bool lacks_credentials;
 };
 
 #define LOAD_ERROR(l, at, ...) sw_diag_add((l)->diag, SW_ERROR, at, __VA_ARGS__)
 
-/* Keywords of the grammar. Each list is in the order of its enum and ends with NULL. */
+/* The keywords that a gateway profile may use for encodings, failure classes and so on. Each list
+ * is in the order of the corresponding enum and ends with NULL. */
 extern const char *const sw_encodings[],
     *const sw_class_words[], *const sw_result_words[], *const sw_state_words[],
                                                            *const sw_rate_scopes[],
@@ -52,8 +55,9 @@ struct sw_yaml *sw_tree_patch(struct sw_arena *arena, const struct sw_yaml *base
  * `root` is NULL because the file could not be read. */
 struct profile *sw_profile_load(struct profile_loader *l, const struct sw_yaml *root,
                                 struct sw_str name);
-/* Declares a name in the current profile. Reports an error and returns NULL if the name is
- * malformed, already declared, or one too many. */
+/* Declares a parameter, secret, input or step in the profile being loaded, and returns its symbol.
+ * Reports an error and returns NULL if the name is malformed or already declared, or if the profile
+ * has too many names. */
 struct symbol *sw_load_declare(struct profile_loader *l, struct sw_str name, struct sw_place at,
                                enum origin from);
 /* Returns the symbol with this name, or NULL. */
@@ -113,7 +117,8 @@ void sw_load_inbound(struct profile_loader *l, const struct sw_yaml *root);
 
 /* Loads the parameters, secrets and `users_file` of a gateway's entry in the configuration. */
 void sw_load_settings(struct profile_loader *l, const struct sw_yaml *entry, struct sw_gateway *gw);
-/* Sets the gateway's generated path secret to the first 16 of `bytes`, in hexadecimal. */
+/* Sets gw->made_token, the generated secret that ends the gateway's callback URL, to the first 16
+ * of `bytes` in hexadecimal. */
 void sw_make_path_token(struct sw_gateway *gw, struct sw_str bytes);
 /* Loads the approved SMS templates of a gateway's entry, if its profile needs them. */
 void sw_load_templates(struct profile_loader *l, const struct sw_yaml *entry,

@@ -1,5 +1,5 @@
-/* message.c - derives a profile's inputs from a message, and checks that the gateway can carry
- * it. */
+/* message.c - derives from a message the values that a gateway profile can use, such as text, phone
+ * number and link, and checks that the gateway can carry the message. */
 #include "eval.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
@@ -112,7 +112,8 @@ static void give_text(struct eval *e, struct sw_str text)
     e->shown.yuan = (double)e->shown.segments * e->gw->price;
 }
 
-/* Sets the inputs of a webhook message. The human-readable text is the event's `data.text`. */
+/* Sets the profile's ${event} and ${text} from the body of a webhook message, which is an event in
+ * JSON. The text is the event's `data.text`. */
 static void give_event(struct eval *e, struct sw_str body)
 {
     struct sw_json *event;
@@ -170,7 +171,8 @@ void sw_eval_inputs(struct eval *e)
     e->input[INPUT_MSG_ID] = m->id;
     if (p->is_sms)
         give_receivers(e);
-    if (e->request != &p->request) /* a poll about the message does not need its text */
+    /* Only the request that sends the message needs its text; a poll for its status does not. */
+    if (e->request != &p->request)
         return;
     if (sw_utf8_check(m->body) < m->body.n)
         sw_eval_fail(e, _("the text is not UTF-8"));

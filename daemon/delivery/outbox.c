@@ -12,7 +12,8 @@
 #include <stdlib.h>
 
 #define TICK SW_SECOND
-/* Caps the delay of a message loaded at start-up. No retry delay or lease is longer. */
+/* Longest time that a message loaded at start-up waits for its next attempt. No legitimate delay is
+ * longer. */
 #define WAIT_MAX (48 * 3600 * SW_SECOND)
 
 enum { STARTS_PER_TURN = 64, EXPIRIES_PER_TURN = 256 };
@@ -89,8 +90,9 @@ static sw_time time_to_sleep(const struct sw_outbox *o, struct sw_outbox_time no
 
 /* ---- one run of the scheduler ------------------------------------------------------------- */
 
-/* Returns the lease for an attempt. It lasts as long as the request can take, and is read only
- * after a restart, to avoid resending while the gateway may still be processing the request. */
+/* Returns the lease for an attempt: the database change that marks the message as `sending` for as
+ * long as the request can take. The lease is read only after a restart, to avoid resending while
+ * the gateway may still be processing the request. */
 static struct sw_outbox_change lease_of(const struct sw_gateway_queue *queue,
                                         const struct sw_message_row *m, uint32_t attempts,
                                         sw_time now)
@@ -126,7 +128,8 @@ static void start(struct sw_outbox *o, struct sw_item *first, struct sw_outbox_t
         ask_lease(o, it, 0, now);
     }
     sw_item_twin(first, NULL);
-    /* Commits are ordered, so the token of the last lease confirms all of them. */
+    /* Mark the first message as `sending` last, and ask to be notified only of that commit. Commits
+     * are ordered, so it confirms the whole batch. */
     ask_lease(o, first, first->handle, now);
 }
 
@@ -205,7 +208,8 @@ static void on_timer(struct ev_loop *loop, ev_timer *timer, int events)
 
 /* ---- public functions --------------------------------------------------------------------- */
 
-/* Gateways that send batches are never claimed, because the messages for the other recipients are
+/* Reserves a request for a new message and fills *lease, if the message can be sent at once. Always
+ * returns false for a gateway that sends batches, because the messages for the other recipients are
  * created a moment later and should share the request. */
 bool sw_outbox_claim(struct sw_outbox *o, const struct sw_message_row *m,
                      struct sw_outbox_change *lease)

@@ -5,13 +5,17 @@
 #include "gateway_queue.h"
 #include <ev.h>
 
-/* One request and its messages, from the leasing of the messages to the response. */
+/* One request to a gateway and the messages that it carries. It exists from the time when they are
+ * marked as `sending` until the response arrives. */
 struct sw_outbox_attempt {
     struct sw_outbox *outbox;
     struct sw_gateway_queue *queue;
-    uint32_t uses; /* value of sw_outbox.uses when the request was sent */
+    /* the outbox's count of gateway reloads when the request was sent, to detect a reload before
+     * the response */
+    uint32_t uses;
     uint32_t n;
-    const struct sw_message_row *m[]; /* points to the member `m` of each of the `n` items */
+    /* the `n` messages of the request; each points to the member `m` of a struct sw_item */
+    const struct sw_message_row *m[];
 };
 
 struct sw_outbox {
@@ -21,9 +25,11 @@ struct sw_outbox {
     uint64_t seed;
     uint32_t uses; /* number of calls to sw_outbox_use(), to detect a reload during a request */
     ev_timer timer;
-    bool is_woken; /* the timer is already set to fire immediately */
+    bool is_woken; /* the scheduler's timer is already set to fire immediately */
     struct sw_intern names;
-    SW_ROWS(struct sw_gateway_queue *) queues; /* indexed by the gateway's number in `names` */
+    /* one queue per gateway, indexed by the number that the table `names` gives the gateway's
+     * name */
+    SW_ROWS(struct sw_gateway_queue *) queues;
     uint32_t turn; /* round-robin counter that selects the next gateway queue */
     struct sw_items items;
     struct sw_heap expiry;
@@ -33,20 +39,25 @@ struct sw_outbox {
 };
 
 struct sw_outbox_time {
-    sw_time log;     /* the service's clock, for expiry and for times that are stored */
-    sw_time steady;  /* the monotonic clock, for retries, pauses and rate limits */
-    bool is_certain; /* false if the service's clock is in doubt; nothing is sent then */
+    /* the current time on the service's calendar clock, used for expiry and for times that are
+     * stored */
+    sw_time log;
+    sw_time steady; /* the monotonic clock, for retries, pauses and rate limits */
+    /* false if the service suspects that its calendar clock is wrong; nothing is sent then */
+    bool is_certain;
 };
 
-/* Reads both clocks. */
+/* Returns the current time on the service's calendar clock and on the monotonic clock. */
 struct sw_outbox_time sw_outbox_clocks(const struct sw_outbox *o);
 /* Makes the scheduler run in the next iteration of the event loop. */
 void sw_outbox_wake(struct sw_outbox *o);
 
-/* Checks whether a message has expired by `now` or falls under sw_outbox_drop(). */
+/* Checks whether a message must no longer be sent, because it has expired by `now` or was created
+ * at or before the time given to sw_outbox_drop(). */
 bool sw_message_is_expired(const struct sw_outbox *o, const struct sw_message_row *m, sw_time now);
-/* If the item has expired or is dropped, reports its final status to the sink, frees it and returns
- * true. The item must already have been taken off its queue. */
+/* Ends a message that has expired or is dropped: reports its final status through the outbox's
+ * `finish` callback, frees the item and returns true. Returns false for any other message. The item
+ * must already have been taken off its queue. */
 bool sw_item_expire_if_due(struct sw_outbox *o, struct sw_item *it, sw_time now);
 
 /* Creates an attempt for the item `first`, with capacity for `most` items. The caller counts the
@@ -55,8 +66,9 @@ struct sw_outbox_attempt *sw_outbox_attempt_new(struct sw_outbox *o, struct sw_i
                                                 uint32_t most);
 /* Adds an item to an attempt, marks it as taken and increments its attempt count. */
 void sw_outbox_attempt_add(struct sw_outbox_attempt *attempt, struct sw_item *it);
-/* Sends an attempt whose leases are on disk. The attempt frees itself when it ends. The sink
- * receives no change or status from inside this call. */
+/* Sends the request for an attempt whose messages have been committed as `sending`. The attempt
+ * frees itself when it ends. The outbox's `change` and `finish` callbacks are never called from
+ * inside this call. */
 void sw_outbox_attempt_send(struct sw_outbox_attempt *attempt);
 
 #endif

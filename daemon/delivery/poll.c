@@ -14,7 +14,8 @@
 
 /* A message whose delivery status is polled individually. Owned by its poller. */
 struct polled_message {
-    /* a list (see sw_list_add()) of message id, phone number and gateway's id */
+    /* three NUL-terminated strings: the message's id, its phone number, and the gateway's id for
+     * it */
     struct sw_buf texts;
     size_t polls; /* number of polls scheduled so far */
 };
@@ -31,8 +32,11 @@ struct poller {
     sw_time rests_until;           /* monotonic time before which no poll starts */
     struct sw_heap schedule;       /* messages to poll, ordered by due time */
     struct polled_message *polled; /* the message that is being polled, or NULL */
-    struct sw_inbound fetched;     /* fetched inputs that the callback has not taken yet */
-    struct sw_arena arena;         /* holds the fetched inputs */
+    /* delivery reports or replies that were fetched but that the `on_polled` callback has not
+     * accepted yet */
+    struct sw_inbound fetched;
+    /* holds the delivery reports or replies that the last poll fetched */
+    struct sw_arena arena;
 };
 
 static void wake_at(struct poller *p, sw_time when)
@@ -181,7 +185,8 @@ static void on_timer(struct ev_loop *loop, ev_timer *timer, int events)
     (void)events;
     if (p->is_polling)
         return;
-    /* a reload ended per-message polls */
+    /* Discard the messages that wait to be polled if, after a reload, the gateway is no longer
+     * polled per message. */
     while ((d == NULL || d->how != ENDPOINT_POLLS_EACH) && p->schedule.n > 0)
         free_polled(take_polled(p));
     if (!hand_over(p))

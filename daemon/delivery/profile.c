@@ -6,11 +6,13 @@
 
 enum { FOR_SMS = 1, FOR_WEBHOOK = 2, FOR_BOTH = 3 };
 
-/* The inputs that a profile can request from a message. */
+/* The values of the message being sent, such as its text and phone number, that a gateway profile
+ * can use. */
 static const struct {
     const char *name;
     enum shape shape;
-    /* profile kinds that may list it under `input`; 0 if another block declares it */
+    /* Bit mask of the kinds of profile (SMS, webhook) that may list this value under `input`. 0 if
+     * another block of the profile declares the value. */
     unsigned int kinds;
 } inputs[INPUTS] = {
     [INPUT_TEXT] = {"text", SHAPE_TEXT, FOR_BOTH},
@@ -121,7 +123,8 @@ static void load_params(struct profile_loader *l, const struct sw_yaml *y)
     }
 }
 
-/* Declares an input if `y`, the node that requests it, is not NULL. */
+/* Declares the message value `which` as a name in the profile, unless `y`, the YAML node that asks
+ * for it, is NULL. */
 static void declare_input(struct profile_loader *l, const struct sw_yaml *y, enum input which)
 {
     struct symbol *s =
@@ -156,8 +159,8 @@ static void load_names(struct profile_loader *l, const struct sw_yaml *root)
     sw_load_declare(l, SW_STR("gateway"), root->at, FROM_GATEWAY);
     if (sw_yaml_get(receipts, "path") != NULL ||
         sw_yaml_get(sw_yaml_get(root, "inbound"), "path") != NULL) {
-        /* Callbacks must present this secret. A profile may include it in its requests, for example
-         * in a callback URL. */
+        /* Declare `path_token`, the secret that a gateway's callbacks must have at the end of their
+         * URL path. A profile may include it in its requests, for example in a callback URL. */
         struct symbol *s = sw_load_declare(l, SW_STR("path_token"), root->at, FROM_SECRET);
 
         if (s != NULL)

@@ -21,7 +21,8 @@ enum { STEPS_MAX = 32, SYMBOLS_MAX = 96, CLASSES = 9, PATH_MAX_PARTS = 8 };
 /* ---- symbols and template strings --------------------------------------------------------- */
 
 enum origin { FROM_GATEWAY, FROM_SECRET, FROM_PARAM, FROM_INPUT, FROM_STEP };
-/* SHAPE_RAW is binary data, which may not appear in a template string. */
+/* The kind of value that a name in a profile has. SHAPE_RAW is binary data, which may not be
+ * substituted into a string. */
 enum shape { SHAPE_TEXT, SHAPE_RAW, SHAPE_LIST, SHAPE_JSON };
 
 enum input {
@@ -46,7 +47,9 @@ struct symbol {
     enum shape shape;
     bool is_optional;
     struct sw_str fallback; /* default value of a parameter; absent if it has none */
-    uint32_t index; /* position among the symbols of its origin; for an input, its enum input */
+    /* position of this symbol among the profile's parameters, secrets or steps; for a message
+     * input, its enum input */
+    uint32_t index;
 };
 
 struct piece {
@@ -104,7 +107,8 @@ enum encoding { OUT_RAW, OUT_HEX, OUT_HEX_UPPER, OUT_BASE64 };
 struct step {
     const struct sw_yaml *written;
     const struct primitive *how;
-    /* the text written after the primitive's name, such as "unix_s" for `now` */
+    /* the argument written after the name of the step's operation, such as "unix_s" in `now:
+     * unix_s` */
     struct sw_str word;
     /* the step runs only if this symbol has a value; NULL means always */
     const struct symbol *when;
@@ -115,9 +119,11 @@ struct step {
     struct path path;
     enum encoding out;
     struct sw_str separator, equals, except;
-    struct sw_str prefix; /* added to each item by `join`, or stripped by `base64_decode` */
-    /* For `random_hex` the number of bytes, for `hmac` the minimum key length in bytes, and for
-     * `now` the seconds to add. */
+    /* text that a `join` step puts before each item, or that a `base64_decode` step strips from its
+     * input */
+    struct sw_str prefix;
+    /* The numeric argument of a signing step: for `random_hex` the number of bytes, for `hmac` the
+     * minimum key length in bytes, and for `now` the seconds to add. */
     int64_t count;
     bool is_plain, is_lower;
 };
@@ -129,10 +135,11 @@ struct step {
 struct node {
     enum { NODE_TEXT, NODE_NUMBER, NODE_WORD, NODE_OBJECT, NODE_ARRAY, NODE_LIST, NODE_VALUE } kind;
     struct sw_str key;
-    /* the value; for NODE_WORD the literal true, false, null or number */
+    /* the value of a JSON leaf; for NODE_WORD, the literal true, false, null or number */
     struct template_string text;
     const struct symbol *input; /* the symbol that a NODE_LIST or NODE_VALUE inserts */
-    struct sw_str prefix;       /* added before each item of a NODE_LIST */
+    /* text to put before each item of the JSON array that a NODE_LIST produces, such as "+86" */
+    struct sw_str prefix;
     struct node *first, *next;
 };
 
@@ -171,7 +178,8 @@ struct condition {
     struct path path;
     enum { TEST_IN, TEST_EXISTS, TEST_MISSING } test;
     struct scalars values;
-    regex_t *match; /* must match in the whole body; NULL if there is no pattern */
+    /* regular expression that is searched for in the whole body; NULL if the condition has none */
+    regex_t *match;
 };
 
 struct conditions {
@@ -179,7 +187,9 @@ struct conditions {
     size_t n;
 };
 
-struct class_entry { /* assigns a class if all the criteria that it gives hold */
+/* A rule that assigns a failure class, such as "retry", to a response that meets all its
+ * criteria. */
+struct class_entry {
     struct class_entry *next;
     unsigned int class, words;
     struct scalars codes, statuses;
@@ -187,7 +197,9 @@ struct class_entry { /* assigns a class if all the criteria that it gives hold *
     sw_time wait;
 };
 
-struct pick { /* extracts a value by a regex group, or by the first path that has one */
+/* How to extract a value from a response: by a group of a regular expression, or from the first
+ * JSON path that has a value. */
+struct pick {
     regex_t *match;
     struct paths paths;
 };
@@ -203,7 +215,8 @@ struct response {
     } each;
     /* failure classification rules, in the order in which they are tried */
     struct class_entry *entries;
-    unsigned int otherwise; /* class of a failure that no entry matches */
+    /* the failure class of a failed response that no classification rule matches */
+    unsigned int otherwise;
 };
 
 /* ---- limits, retries, delivery reports and replies ---------------------------------------- */
@@ -211,9 +224,11 @@ struct response {
 struct limits {
     struct sw_rate rates[SW_RATES_MAX];
     size_t n_rates;
-    sw_time cooldown; /* pause after a rate limit response that gives no delay */
+    /* how long to pause when the gateway reports a rate limit without saying how long to wait */
+    sw_time cooldown;
     size_t max_bytes, max_chars, max_segments, max_body, max_variable;
-    bool allows_links; /* template variables may contain links */
+    /* the SMS provider allows web addresses in the variables of its approved templates */
+    bool allows_links;
     uint32_t concurrency, batch;
     struct template_string account;
 };
@@ -229,12 +244,14 @@ enum { ENDPOINT_RECEIPTS, ENDPOINT_REPLIES, ENDPOINTS };
 /* Describes how a gateway's delivery reports, or its replies, arrive: by callback or by polling. */
 struct inbound_endpoint {
     enum { ENDPOINT_NONE, ENDPOINT_CALLBACK, ENDPOINT_POLLS_ALL, ENDPOINT_POLLS_EACH } how;
-    /* callback path, without the final segment that holds the path secret */
+    /* URL path on which the gateway calls back, without the final segment that holds the secret */
     struct template_string path;
-    struct template_string given, expected,
-        signed_at; /* the signature check of the `verify` block */
-    struct template_string token, key,
-        receiver; /* the decryption settings of the `envelope` block */
+    /* From the profile's `verify` block: the signature that a callback carries, the signature that
+     * it should carry, and the time of signing. */
+    struct template_string given, expected, signed_at;
+    /* From the profile's `envelope` block: the token, AES key and receiver id that verify and
+     * decrypt a callback. */
+    struct template_string token, key, receiver;
     int status;
     struct sw_str reply;
     struct request poll;
@@ -247,8 +264,10 @@ struct inbound_endpoint {
     struct path id, gateway_id, to, part, parts, state, detail;
     struct scalars words[STATES];
     struct paths lists[STATES];
-    enum state otherwise;   /* state for an unknown status word; STATES rejects the report */
-    enum state last;        /* the most advanced state that this gateway can report */
+    /* the delivery state to assume if a report has an unknown status word; the value STATES rejects
+     * such a report */
+    enum state otherwise;
+    enum state last;        /* the most advanced delivery state that this gateway can report */
     struct path from, text; /* paths of the sender and the text of a reply */
     struct paths dedup;
 };
@@ -257,13 +276,19 @@ struct profile {
     struct profile *next;
     struct sw_str name;
     bool is_broken, is_sms;
-    bool needs_random; /* the profile has a `random_hex` step */
+    /* the profile has a `random_hex` signing step, so each request needs random bytes */
+    bool needs_random;
     struct symbol symbols[SYMBOLS_MAX];
     size_t n_symbols;
-    uint32_t count[FROM_STEP + 1]; /* number of symbols of each origin */
-    /* the symbol of each input, or NULL if the profile does not use it */
+    /* how many parameters, secrets, inputs and steps the profile declares, indexed by enum
+     * origin */
+    uint32_t count[FROM_STEP + 1];
+    /* the symbol for each value of a message (text, phone number …), or NULL if the profile does
+     * not use that value */
     const struct symbol *input[INPUTS];
-    const struct symbol *path_token; /* NULL if the gateway makes no callbacks */
+    /* the symbol of the secret that ends the callback URL; NULL if the gateway makes no
+     * callbacks */
+    const struct symbol *path_token;
     struct step steps[STEPS_MAX];
     struct request request, token;
     struct path token_value, token_ttl;
@@ -276,7 +301,8 @@ struct profile {
     struct template_string signature, setup;
 };
 
-struct pattern { /* a list of all compiled expressions, freed with the gateways */
+/* A compiled regular expression. All are linked in one list, to be freed with the gateways. */
+struct pattern {
     struct pattern *next;
     regex_t compiled;
 };
@@ -285,16 +311,22 @@ struct sw_gateway {
     struct sw_str name;
     const struct sw_gateways *all; /* the set that this gateway belongs to */
     const struct profile *profile;
-    struct sw_str *params, *secrets; /* indexed by symbol.index; absent if not configured */
+    /* the values of the gateway's parameters and secrets, indexed by symbol.index; ABSENT where
+     * none is configured */
+    struct sw_str *params, *secrets;
     struct limits limits; /* the profile's limits, with overrides from the configuration */
     struct sw_str account, pages;
     struct approved *templates;
-    /* from `users_file`; equal indexes belong to the same person */
+    /* The phone numbers and the gateway's user ids from the file `users_file`. Entries with equal
+     * indexes belong to the same person. */
     struct sw_intern phones, users;
     double price;
-    /* callback paths without the secret; absent if there is no callback */
+    /* URL paths of the callbacks for delivery reports and for replies, without the final secret;
+     * ABSENT where there is no callback */
     struct sw_str path[ENDPOINTS];
-    char made_token[33]; /* the generated path secret, used if the configuration has none */
+    /* the generated secret that ends the callback URL, used if the configuration has no
+     * `path_token` */
+    char made_token[33];
 };
 
 #endif

@@ -63,7 +63,8 @@ void sw_recipient_end(const struct sw_item *it, const struct sw_outcome *outcome
     l->in_flight--;
     if (outcome != NULL && outcome->answer != SW_ANSWER_ACCEPTED &&
         outcome->end != SW_HTTP_UNKNOWN && l->started.times.n > 0)
-        /* an undelivered message does not count against the phone's limit */
+        /* A message that was certainly not accepted does not count against the recipient's rate
+         * limit. */
         l->started.times.n--;
     if (outcome != NULL && outcome->answer == SW_ANSWER_RETRY && it->m.to.n > 0) {
         if (l->paused_until <= now)
@@ -205,8 +206,9 @@ struct sw_item *sw_gateway_queue_take(struct sw_gateway_queue *queue, sw_time no
     return take(it, it);
 }
 
-/* An item that cannot join this request leaves the ring too and is sent alone later, so no item is
- * examined twice. */
+/* Removes and returns a due message with the same text as `first` that can join its request, or
+ * NULL if there is none. A candidate that cannot join is unlinked from the others and sent alone
+ * later, so no candidate is examined twice. */
 struct sw_item *sw_gateway_queue_take_twin(struct sw_item *first, sw_time now)
 {
     const struct sw_gateway_queue *queue = first->queue;

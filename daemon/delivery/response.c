@@ -9,7 +9,8 @@
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/i18n.h>
 
-/* Default and maximum delay in seconds. One request an hour harms no gateway. */
+/* Default and maximum time, in seconds, to wait after a gateway has reported a failure. The maximum
+ * can be this low because one request an hour harms no gateway. */
 enum { WAIT_USUAL = 60, WAIT_MAX = 3600 };
 enum { CODE_SHOWN = 64, ERROR_SHOWN = 160, REF_LETTERS = 16 };
 
@@ -35,12 +36,15 @@ const char *const sw_class_words[CLASSES + 1] = {
     "stale_token", "recipient_limited", "rate_limited", "retry",    "clock",
     "renonce",     "disabled",          "unfit",        "permanent"};
 static const enum sw_answer answers[CLASSES] = {
-    [STALE_TOKEN] = SW_ANSWER_RETRY, /* applies if a fresh token was rejected too */
+    /* reached only if a freshly fetched access token was rejected too */
+    [STALE_TOKEN] = SW_ANSWER_RETRY,
     [RECIPIENT_LIMITED] = SW_ANSWER_RECIPIENT_LIMITED,
     [RATE_LIMITED] = SW_ANSWER_RATE_LIMITED,
     [RETRY] = SW_ANSWER_RETRY,
-    [CLOCK] = SW_ANSWER_DISABLED, /* an administrator must correct the server's clock */
-    [RENONCE] = SW_ANSWER_RETRY,  /* each attempt uses a new nonce */
+    /* the gateway rejects our timestamp, so an administrator must correct the server's clock */
+    [CLOCK] = SW_ANSWER_DISABLED,
+    /* the gateway rejects the nonce, and a retry will have a new one */
+    [RENONCE] = SW_ANSWER_RETRY,
     [DISABLED] = SW_ANSWER_DISABLED,
     [UNFIT] = SW_ANSWER_UNFIT,
     [PERMANENT] = SW_ANSWER_PERMANENT,
@@ -134,7 +138,8 @@ void sw_load_response(struct profile_loader *l, const struct sw_yaml *y)
 struct answer {
     const struct sw_gateway *gw;
     const struct sw_http_result *result;
-    struct sw_json *tree;   /* NULL if the body is not JSON or the profile does not parse it */
+    /* the parsed response body; NULL if the body is not JSON or the profile does not parse it */
+    struct sw_json *tree;
     const char *text;       /* the body, NUL-terminated */
     struct sw_str code, id; /* the gateway's result code and message id; empty if missing */
 };
@@ -298,8 +303,9 @@ bool sw_is_stale_token(const struct sw_outcome *o)
     return o->class == sw_class_words[STALE_TOKEN];
 }
 
-/* The key consists of letters, because digits that look like a phone or identity number would be
- * pseudonymised when the input is logged. */
+/* Returns a hash of the gateway's name and its id for a message, by which delivery reports are
+ * matched to the message. The hash is written in letters, because digits that look like a phone or
+ * identity number would be pseudonymised when the input is logged. */
 struct sw_str sw_message_ref(const struct sw_gateway *gw, struct sw_str gateway_id,
                              struct sw_str phone, struct sw_arena *arena)
 {
@@ -328,8 +334,8 @@ static struct sw_outcome accepted(const struct answer *a, struct sw_str phone,
     return o;
 }
 
-/* If the response has a result for `phone`, replaces the overall code and id with that result's and
- * returns true. */
+/* Looks for a result for the recipient `phone` in the response to a batch. If there is one, stores
+ * its result code and message id in `a` and returns true. */
 static bool narrow_to(struct answer *a, struct sw_str phone)
 {
     const struct response *r = &a->gw->profile->response;
@@ -355,12 +361,15 @@ static struct sw_outcome classify_one(struct answer a, struct sw_str phone, bool
     if (narrow_to(&a, phone))
         return sw_scalars_have_text(&r->each.ok, a.code) ? accepted(&a, phone, arena)
                                                          : failure(&a, arena);
-    if (is_success(r, &a)) /* a recipient missing from per-recipient results is retried */
+    /* If a successful response lists results per recipient but omits this one, retry the
+     * message. */
+    if (is_success(r, &a))
         return r->each.items.is_given ? outcome(&a, SW_ANSWER_RETRY, "retry", arena)
                                       : accepted(&a, phone, arena);
     o = failure(&a, arena);
     if (!is_alone && (o.answer == SW_ANSWER_PERMANENT || o.answer == SW_ANSWER_RECIPIENT_LIMITED))
-        /* the recipient at fault is unknown */
+        /* The batch failed and the recipient at fault is unknown, so each message is retried
+         * alone. */
         return outcome(&a, SW_ANSWER_RETRY, "batch", arena);
     return o;
 }

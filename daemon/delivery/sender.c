@@ -7,7 +7,9 @@
 struct send_job {
     sw_sender_done done;
     void *ctx;
-    struct sw_outcome *each; /* an entry whose class is set early was left out of the request */
+    /* One outcome per message. For a message that is left out of the request, the outcome is set
+     * before sending. */
+    struct sw_outcome *each;
     size_t n;
 };
 
@@ -42,7 +44,9 @@ void sw_sender_send(struct sw_sender *c, const struct sw_gateway *gw,
 
     SW_ASSERT(n >= 1 && n <= sw_gateway_batch(gw));
     *send_job = (struct send_job){done, ctx, SW_ARENA_ARRAY(&t->arena, struct sw_outcome, n), n};
-    for (size_t i = 0; i < n; i++) { /* one bad number must not block the others */
+    /* Leave out recipients that the gateway cannot address, so that they do not block the
+     * others. */
+    for (size_t i = 0; i < n; i++) {
         const char *fault = sw_recipient_error(gw, m[i]);
 
         if (fault == NULL)

@@ -44,7 +44,8 @@ static struct sw_str read_secret_file(struct profile_loader *l, const struct sw_
 
     if (!sw_yaml_text(y, &path, l->diag))
         return value;
-    sw_file_resolve(y->at.file.p, path, &full); /* yaml.c terminates file names with NUL */
+    /* at.file can be used as a C string, because the YAML reader terminates file names with NUL. */
+    sw_file_resolve(y->at.file.p, path, &full);
     rc = sw_file_secret(full.p, &text, &err);
     if (rc == SW_OK) {
         value = sw_arena_str(l->keep, sw_buf_view(&text));
@@ -99,8 +100,8 @@ void sw_make_path_token(struct sw_gateway *gw, struct sw_str bytes)
 
 enum { TOKEN_MIN = 16 };
 
-/* Checks the configured path secret. If there is none, sets a random one, which
- * sw_gateways_derive_path_tokens() later replaces. */
+/* Checks the configured `path_token`, the secret that ends the gateway's callback URL. If there is
+ * none, sets a random one, which sw_gateways_derive_path_tokens() later replaces. */
 static void begin_token(struct profile_loader *l, const struct sw_yaml *map, struct sw_gateway *gw)
 {
     const struct symbol *s = gw->profile->path_token;
@@ -135,7 +136,7 @@ static void add_user(struct profile_loader *l, struct sw_place at, const struct 
     if (row->line == 1 && phone.n > 0 && phone.p[0] != '1')
         return; /* skip the header line */
     if (!sw_is_mobile(phone) || !sw_is_made_of(user, "-_.@") ||
-        /* reject ids such as @all or a|b, which address many */
+        /* Reject user ids such as @all or a|b, which would address many people. */
         sw_str_starts(user, SW_STR("@"))) {
         LOAD_ERROR(l, at, _("expected a mobile number of 11 digits, a comma, and one user id"));
     } else if (sw_intern_find(&gw->phones, phone) != SW_NONE ||

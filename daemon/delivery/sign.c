@@ -1,4 +1,5 @@
-/* sign.c - the primitives that the steps of a profile's `sign` block are built from.
+/* sign.c - the operations ("primitives"), such as `hmac`, `join` and `now`, from which the `sign`
+ * block of a gateway profile computes a request's signature step by step.
  *
  * Each primitive is one row of a table, with a function to load it and one to run it. All `now`
  * steps of an attempt use the same clock reading and all `random_hex` steps the same bytes, so a
@@ -15,13 +16,18 @@ const char *const sw_encodings[] = {"raw", "hex_lower", "hex_upper", "base64", N
 
 struct primitive {
     const char *word;
-    /* Loads the argument `y` that follows the primitive's name. NULL if step.word is all that the
-     * primitive needs. */
+    /* Loads the argument `y` that follows this operation's name in a signing step. NULL if the
+     * operation needs only the argument's text, which is in step.word. */
     void (*load)(struct profile_loader *l, struct step *s, const struct sw_yaml *y);
     struct sw_str (*run)(struct eval *e, const struct step *s);
-    const char *keys[4]; /* keys allowed in addition to the primitive's name and `when` */
-    size_t needed;       /* number of leading `keys` that are required */
-    bool gives_bytes;    /* the result is binary unless `out` selects an encoding */
+    /* the YAML keys that a step with this operation may have, besides the operation's name and
+     * `when` */
+    const char *keys[4];
+    /* how many of the first entries of the array `keys` a signing step must have */
+    size_t needed;
+    /* the operation's result is binary, unless the step's `out` key selects an encoding such as
+     * hex */
+    bool gives_bytes;
 };
 
 static struct sw_str encode(struct eval *e, enum encoding how, const void *bytes, size_t n)
@@ -304,7 +310,8 @@ static void declare_step(struct profile_loader *l, const struct sw_yaml *map)
 
     if (symbol == NULL)
         return;
-    while (sw_yaml_get(map, how->word) == NULL) /* the grammar guarantees a match */
+    /* Find the step's operation. The profile was validated, so the table has a match. */
+    while (sw_yaml_get(map, how->word) == NULL)
         how++;
     l->p->steps[symbol->index] = (struct step){
         .written = map,
@@ -342,7 +349,8 @@ static void load_step(struct profile_loader *l, struct step *s)
         how->load(l, s, sw_yaml_get(s->written, how->word));
 }
 
-/* All names are declared before any step is loaded, so that a step may refer to a later one. */
+/* Loads the steps of a profile's `sign` block. Declares all their names first, so that a step may
+ * refer to a later one. */
 void sw_load_sign(struct profile_loader *l, const struct sw_yaml *list)
 {
     for (const struct sw_yaml *y = list == NULL ? NULL : list->first; y != NULL; y = y->next) {

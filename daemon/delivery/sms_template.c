@@ -25,12 +25,14 @@ struct chars { /* a string as an array of Unicode code points */
     size_t n;
 };
 
-/* An approved template, stored as the sequence fixed[0] name[0] fixed[1] … name[n - 1] fixed[n]. */
+/* An SMS template that the provider has approved. It alternates between fixed texts and variables:
+ * fixed[0] name[0] fixed[1] … name[n - 1] fixed[n]. */
 struct approved {
     struct approved *next;
     struct sw_str id;
     bool takes_any;
-    size_t n, n_fixed; /* number of variables, and number of fixed characters */
+    /* the template's number of variables, and the total number of characters in its fixed texts */
+    size_t n, n_fixed;
     struct sw_str name[VARIABLES_MAX];
     struct chars fixed[VARIABLES_MAX + 1];
 };
@@ -128,7 +130,9 @@ struct fit {
     size_t max; /* maximum number of characters in a variable */
     struct chars value[VARIABLES_MAX];
     bool is_shortened;
-    size_t broken; /* number of splits between variables that fall inside a clause */
+    /* how often the text had to be split in mid-clause, not at punctuation, to spread it over the
+     * template's variables */
+    size_t broken;
 };
 
 /* Maps a full-width character to ASCII, because providers' consoles write ， for , and （ for (. */
@@ -250,8 +254,9 @@ static bool shorten(struct chars *value, size_t max, struct sw_arena *arena)
     return value->n <= max;
 }
 
-/* Scores how well a template carries the text, by the order in the file comment. Higher is better,
- * and 0 means that the text does not fit. */
+/* Scores how well the SMS template f->t carries the text. An exact match scores highest, then a
+ * template that takes any text, then a match with a shortened variable. Returns 0 if the text does
+ * not fit. */
 static size_t try_template(struct fit *f, struct sw_arena *arena)
 {
     const size_t rank = TEXT_MAX + 1;
@@ -350,7 +355,8 @@ static struct sw_str fill(struct eval *e, const struct fit *f)
     return sw_buf_move(&shown, e->arena);
 }
 
-/* Returns the best way to carry the text; its template is NULL if there is none. */
+/* Returns the approved SMS template that fits the text best, with the values of its variables. The
+ * result's template is NULL if none fits. */
 static struct fit best_fit(struct eval *e, struct chars text)
 {
     const struct limits *limits = &e->gw->limits;
@@ -375,7 +381,8 @@ struct sw_str sw_eval_template(struct eval *e, struct sw_str text)
     struct chars c = chars_of(e->arena, text);
     struct fit best;
 
-    for (size_t i = 0; i < c.n; i++) /* providers would read 【】 as a second signature */
+    /* Replace 【】 by parentheses, because SMS providers reserve them for the sender's name. */
+    for (size_t i = 0; i < c.n; i++)
         c.at[i] = c.at[i] == L'【' ? '(' : c.at[i] == L'】' ? ')' : c.at[i];
     best = best_fit(e, c);
     e->shown.is_link_dropped = best.t == NULL && drop_links(&c);

@@ -232,7 +232,7 @@ struct sw_str sw_eval_string(struct eval *e, const struct template_string *t)
 {
     struct sw_str *parts = SW_ARENA_ARRAY(e->arena, struct sw_str, t->n);
 
-    if (t->at == NULL) /* the profile does not have this key */
+    if (t->at == NULL) /* The string has no pieces if its key was not written in the profile. */
         return ABSENT;
     for (size_t i = 0; i < t->n; i++)
         parts[i] = t->at[i].symbol == NULL ? t->at[i].literal : sw_eval_symbol(e, t->at[i].symbol);

@@ -159,7 +159,8 @@ bool sw_scalars_have_text(const struct scalars *list, struct sw_str text)
 
 /* ---- conditions --------------------------------------------------------------------------- */
 
-/* Counted repetition is rejected, because "(a{1,999}){1,999}" compiles to more memory than a
+/* Compiles the regular expression in `y`. Returns NULL if `y` is NULL or after reporting an error.
+ * Counted repetition is rejected, because "(a{1,999}){1,999}" compiles to more memory than a
  * machine has. */
 regex_t *sw_load_pattern(struct profile_loader *l, const struct sw_yaml *y, int flags)
 {

@@ -77,7 +77,8 @@ static struct cell_format read_code(struct sw_str code)
             f.kind = CELL_SHARE;
         } else if (strchr("yYdDhHmMsS", c) != NULL) {
             f.kind = CELL_DATE;
-            /* a unit such as 万元 without quotes */
+            /* Non-ASCII text in a format code may be an unquoted unit of money, such as 万元 (10
+             * 000 yuan). */
         } else if ((unsigned char)c >= 0x80 && f.unit == NULL) {
             size_t end = at;
 

@@ -27,7 +27,8 @@
 
 enum {
     NAMES_TRIED = 100000,
-    ASK_SECONDS = 60 /* between two checks for a restore while the folder is empty */
+    /* while the folder is empty, seconds between asking the daemon whether a backup was restored */
+    ASK_SECONDS = 60
 };
 
 #define REPORT ".report.txt"
@@ -38,8 +39,8 @@ static volatile sig_atomic_t stopped;
 struct waiting {
     char *name;
     struct stat st;
-    time_t since;    /* when it last changed, in seconds of the monotonic clock */
-    bool is_present; /* the current scan has found it */
+    time_t since;    /* when the file last changed, in seconds of the monotonic clock */
+    bool is_present; /* the current scan of the folder has found this file */
 };
 
 struct inbox {
@@ -47,10 +48,14 @@ struct inbox {
     int lock;
     struct waiting *file;
     size_t n, cap;
-    time_t asked;           /* when the daemon last answered the check for a restore */
-    sw_time restored, from; /* the times of the latest restore and of its backup; 0 if none */
-    sw_time caught_up;      /* the time of the latest restore whose lost files are imported */
-    bool is_daemon_down;    /* the daemon is not answering, and this has been printed */
+    time_t asked; /* when the daemon last answered the question whether a backup was restored */
+    /* when the database was last restored from a backup, and the time of that backup; 0 if it never
+     * was */
+    sw_time restored, from;
+    /* the time of the latest database restore after which all the files that it lost were imported
+     * again */
+    sw_time caught_up;
+    bool is_daemon_down; /* the daemon is not answering, and this has been printed */
 };
 
 static void on_signal(int number)
@@ -277,7 +282,8 @@ static bool import_waiting(struct inbox *in, struct waiting *w)
     job.rejected_label = _("the file beside this report that ends in .rejected.csv");
     outcome = read_and_import(in, w, path.p, &job);
     folder = outcome == SW_IMPORT_REFUSED || outcome == SW_IMPORT_UNUSABLE ? "failed" : "done";
-    /* A finished report may quote cells, so it is not written to the journal. */
+    /* Log the report only for an interrupted import. A finished report may quote cells with
+     * personal data. */
     if (outcome == SW_IMPORT_INTERRUPTED)
         sw_log_text(SW_LOG_WARN, sw_buf_view(&job.report));
     else
@@ -296,8 +302,8 @@ static bool import_waiting(struct inbox *in, struct waiting *w)
 /* ---- after a restore ---------------------------------------------------------------------- */
 
 struct lost {
-    char *path;       /* of the file in done/ */
-    sw_time imported; /* the time of its first import */
+    char *path;       /* path of the file in the folder done/ */
+    sw_time imported; /* when the file was first imported */
 };
 
 static int by_time(const void *a, const void *b)
@@ -308,7 +314,8 @@ static int by_time(const void *a, const void *b)
     return (x > y) - (x < y);
 }
 
-/* Lists the files that were imported between the backup and the restore, oldest first. */
+/* Lists the files whose rows a database restore has lost, which are those imported between the
+ * backup and the restore, oldest first. */
 static bool list_lost(const struct inbox *in, struct lost **out, size_t *n)
 {
     struct sw_buf done = {0};
@@ -360,8 +367,8 @@ static struct sw_str original_name(const char *path)
     return (struct sw_str){name, is_numbered ? (size_t)(dot - name) : strlen(name)};
 }
 
-/* Imports a lost file again and replaces its report. Returns false if this must be retried later.
- */
+/* Imports a file again whose rows a database restore has lost, and replaces its report. Returns
+ * false if this must be retried later. */
 static bool import_again(struct inbox *in, const struct lost *lost)
 {
     struct sw_buf report = {0};
@@ -415,7 +422,8 @@ static bool import_lost(struct inbox *in)
     return good && done == n;
 }
 
-/* Asks the daemon for its latest restore. Prints the error once if it does not answer. */
+/* Asks the daemon when its database was last restored from a backup. Returns false, printing the
+ * error only once, if the daemon does not answer. */
 static bool ask(struct inbox *in)
 {
     struct sw_err err;
@@ -492,7 +500,8 @@ enum sw_code sw_inbox_watch(const struct sw_inbox_conf *conf, struct sw_err *err
     if (rc == SW_OK)
         fprintf(stderr, _("watching %s\n"), conf->dir);
     while (rc == SW_OK && stopped == 0) {
-        /* Time after the scan must not count as unchanged, because a file may grow during it. */
+        /* Read the clock before the scan: a file may grow afterwards, so later time must not count
+         * as time without change. */
         time_t now = monotonic_seconds();
 
         rc = scan(&in, err);

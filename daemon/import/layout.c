@@ -87,8 +87,8 @@ static size_t column_of(struct layout_loader *r, const struct sw_yaml *header)
 
 static void read_subject(struct layout_loader *r, const struct sw_yaml *map)
 {
-    static const char *const names[] = {"idno", "person", "household",
-                                        "area"}; /* in the order of enum sw_layout_subject */
+    /* The keys that can name a row's subject, in the order of enum sw_layout_subject. */
+    static const char *const names[] = {"idno", "person", "household", "area"};
     bool by_area = r->l->stream->scope == SW_AREA;
 
     for (size_t i = 0; i < SW_COUNTOF(names); i++) {
@@ -111,7 +111,7 @@ static void read_subject(struct layout_loader *r, const struct sw_yaml *map)
 /* Reads `who:`, the optional columns with the person's name, date of birth and village. */
 static void read_who(struct layout_loader *r, const struct sw_yaml *map)
 {
-    /* in the order of enum sw_layout_who */
+    /* The keys under a layout's `who:`, in the order of enum sw_layout_who. */
     static const char *const names[] = {"name", "birth", "area"};
 
     for (size_t i = 0; i < SW_COUNTOF(names); i++) {
@@ -187,7 +187,7 @@ static void read_words(struct layout_loader *r, struct sw_layout_column *c,
 static void read_unit(struct layout_loader *r, struct sw_layout_column *c,
                       const struct sw_yaml *map)
 {
-    /* powers of ten, indexed by enum layout_unit */
+    /* The power of ten by which each unit scales a number, indexed by enum layout_unit. */
     static const int64_t shifts[] = {0, 3, 4, -2};
     const struct sw_yaml *y = sw_yaml_get(map, "unit");
     struct layout_field read = {.unit = UNIT_YUAN};
@@ -302,8 +302,9 @@ static void check_takes_back(struct layout_loader *r, const struct sw_yaml *y)
                     _("takes_back: goes with a key of exactly one column"));
 }
 
-/* Reads `stated:`, the column with the date of the list. Also checks the requirements of event
- * types with `replaces:`: they need a key to match rows across lists, and cannot use
+/* Reads a layout's `stated:`, the column with the date on which the table was drawn up. Also checks
+ * the layout if the event type has `replaces:` in the schema, meaning that a newer row supersedes
+ * an older one: the layout then needs a key to match rows across tables, and cannot use
  * `takes_back:`. */
 static void read_stated(struct layout_loader *r, const struct sw_yaml *root)
 {
@@ -312,7 +313,8 @@ static void read_stated(struct layout_loader *r, const struct sw_yaml *root)
 
     r->l->stated_column = column_of(r, y);
     if (y != NULL)
-        /* --as-of can supply the date instead */
+        /* The column with the table's date is optional, because the option --as-of can supply the
+         * date. */
         r->l->column[r->l->stated_column].required = false;
     if (r->l->stream->replaces == SW_REPLACES_NONE) {
         if (y != NULL)
@@ -453,7 +455,8 @@ void sw_layouts_free(struct sw_layouts *all)
     *all = (struct sw_layouts){0};
 }
 
-/* A workbook also matches the patterns for CSV files, so 医保局*.csv covers 医保局3月.xlsx. */
+/* Checks whether a file name matches one of the layout's `files:` patterns. A workbook also matches
+ * the patterns for CSV files, so bills*.csv covers bills-03.xlsx. */
 bool sw_layout_is_for(const struct sw_layout *l, const char *file)
 {
     const char *point = strrchr(file, '.');

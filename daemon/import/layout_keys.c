@@ -7,7 +7,8 @@
 /* ---- fields ------------------------------------------------------------------------------- */
 
 static const struct sw_keys words = {SW_EACH("words", SW_FILLED)};
-/* In the order of enum layout_unit. */
+/* The values of a column's `unit:` (yuan, 1000 yuan, 10 000 yuan, per cent), in the order of enum
+ * layout_unit. */
 static const char *const units[] = {"元", "千元", "万元", "%", NULL};
 
 static const struct sw_key field[] = {

@@ -17,8 +17,10 @@
 
 static const struct register_kind {
     const char *name;
-    enum sw_entity entity; /* SW_ENTITIES for the table of events */
-    const char *id;        /* the title of the column that gives the subject */
+    /* the kind of register entry that each row describes; SW_ENTITIES for events.csv, whose rows
+     * are events */
+    enum sw_entity entity;
+    const char *id; /* the title of the column that gives the subject */
 } kinds[] = {
     {"areas", SW_EAREA, "code"},     {"cadres", SW_ECADRE, "id"},
     {"teams", SW_ETEAM, "id"},       {"households", SW_EHOUSEHOLD, "id"},
@@ -29,14 +31,19 @@ static_assert(SW_COUNTOF(kinds) == SW_REGISTER_KINDS, "one entry for each kind")
 
 struct sw_register_table {
     const struct register_kind *kind;
-    struct sw_layout cells;     /* an empty layout that passes the schema to table_value() */
-    char time[SW_RFC3339_SIZE]; /* the time of register rows that have none */
+    /* an otherwise empty layout that only passes the schema to table_value(), which converts
+     * cells */
+    struct sw_layout cells;
+    /* the event time, in RFC 3339, to give to register rows that have no time of their own */
+    char time[SW_RFC3339_SIZE];
     bool backfill;
     const char *encoding;
     struct sw_buf text; /* the whole table in UTF-8 */
     struct sw_csv csv;
     struct sw_csv_row head, row;
-    struct sw_arena head_arena, arena; /* `arena` is reset for each row */
+    /* `head_arena` holds the header line; `arena` holds the current row and is reset for each
+     * row */
+    struct sw_arena head_arena, arena;
 };
 
 int sw_register_kind(const char *name)
@@ -142,7 +149,8 @@ static bool is_attribute(const struct sw_register_table *t, struct sw_str name)
                                         "source", "recordedtime", "reverses"};
 
     if (table_is_own_title(name))
-        return true; /* the file is a corrected table of refused rows */
+        /* These two columns were added to a table of refused rows, and are not event data. */
+        return true;
     if (t->kind->entity != SW_ENTITIES)
         return sw_str_is(name, t->kind->id) || sw_str_is(name, "time");
     for (size_t i = 0; i < SW_COUNTOF(words); i++) {

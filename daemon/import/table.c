@@ -29,8 +29,8 @@ static enum sw_code open_text(struct sw_table **out, const struct sw_layout *lay
     return rc;
 }
 
-/* Opens the one sheet that has the layout's columns. Two such sheets are an error, because choosing
- * one would lose the rows of the other unnoticed. */
+/* Opens the one sheet of a workbook that has the layout's columns. Two such sheets are an error,
+ * because choosing one would lose the rows of the other unnoticed. */
 static enum sw_code open_sheets(struct sw_table **out, const struct sw_layout *layout,
                                 struct sw_workbook *w, struct sw_err *err)
 {
@@ -100,7 +100,8 @@ const char *sw_table_text(struct sw_str bytes, struct sw_buf *out, struct sw_err
         struct sw_buf text = {0};
 
         if (sw_workbook_csv(w, i, &text, err) != SW_OK)
-            held = SIZE_MAX / 2; /* marks a failure whose message is already in *err */
+            /* This impossible count of sheets marks a failure whose message is already in *err. */
+            held = SIZE_MAX / 2;
         else if (sw_str_trim(sw_buf_view(&text)).n > 0 && ++held == 1)
             sw_buf_str(out, sw_buf_view(&text));
         sw_buf_free(&text);

@@ -136,7 +136,8 @@ bool table_code(struct sw_arena *arena, enum sw_field_type type, struct sw_str c
 
     if (is_error(s))
         return fail_formula_error(why, s);
-    if (is_decimal(s)) /* a code that was exported as a float, such as 610999101201.0 */
+    /* Strip the ".0" from a code that was exported as a float, such as 610999101201.0. */
+    if (is_decimal(s))
         s.n -= 2;
     if (sw_cell_is_scientific(s) || (type == SW_FPERSON && is_rounded_id(s)))
         return fail_rounded(why, s);
@@ -434,7 +435,8 @@ bool table_value(struct sw_arena *arena, const struct sw_layout *l,
         c->field->type == SW_FMONEY || c->field->type == SW_FINT || c->field->type == SW_FNUMBER;
     struct sw_value typed;
     bool worded = (c->field->type == SW_FENUM || c->field->type == SW_FBOOL) && cell.n > 0 &&
-                  /* a word for blank, such as 无, may be a valid value here */
+                  /* A word that usually means "blank", such as 无 (none), may be a valid value of
+                   * this column. */
                   word_of(arena, c, cell).n > 0;
 
     *out = (struct sw_json){.kind = SW_JSTRING};

@@ -7,7 +7,9 @@
 enum {
     EXCEL_DIGITS = 15,
     ROWS_SEARCHED = 500,
-    SURE = 6 /* Six trailing zeros in total occur by chance once in a million tables. */
+    /* A column counts as rounded only if its long numbers have this many zeros after the 15th digit
+     * in total. Six occur by chance once in a million tables. */
+    SURE = 6
 };
 
 struct column {
@@ -69,8 +71,9 @@ enum sw_code sw_table_check_rounding(const struct sw_csv *rest, const struct sw_
     return SW_OK;
 }
 
-/* Checks whether rounding in this column must reject the whole table. The subject column is exempt
- * if the layout has a name column, because each row can then fall back on the name. */
+/* Checks whether a column identifies rows or subjects, so that the whole table must be rejected if
+ * a spreadsheet has rounded its numbers. The subject column is exempt if the layout has a name
+ * column, because each row can then fall back on the name. */
 static bool is_code(const struct sw_layout *l, size_t column)
 {
     bool found = column == l->takes_back_column;

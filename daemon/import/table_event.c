@@ -22,11 +22,13 @@ struct row {
     struct sw_table *t;
     const struct sw_layout *l;
     struct sw_str subject;
-    /* name, date of birth and village; each is empty if not given */
+    /* the name, date of birth and village of the row's person; each is empty if not given */
     struct sw_str who[SW_WHO_COLUMNS];
-    bool by_name; /* the number is unusable, so `subject` is the person's name */
+    /* the person's identity number is missing or damaged, so `subject` holds the person's name */
+    bool by_name;
     char time[SW_RFC3339_SIZE], recorded[SW_RFC3339_SIZE];
-    /* the values of `time` and `recorded`; needed for types with `replaces:` */
+    /* when the row's event happened, and when the table was drawn up; needed for event types with
+     * `replaces:` in the schema */
     sw_time at, stated;
     char key[ID_SIZE], id[ID_SIZE], takes_back[ID_SIZE];
     struct sw_buf *why; /* collects the reasons for refusal, separated by semicolons */
@@ -195,7 +197,8 @@ static void read_fields(struct row *r)
     sw_jw_object(&w);
     for (size_t i = 0; i < r->l->n_columns; i++) {
         const struct sw_layout_column *c = &r->l->column[i];
-        /* a copy of the column that gets this table's unit */
+        /* Copy the layout's column, so that its unit can be replaced by the one that this table
+         * declares. */
         struct sw_layout_column here = *c;
         struct sw_json v;
         struct sw_err why;
@@ -292,10 +295,12 @@ static void read_key(struct row *r)
     if (r->l->n_keys == 0)
         put_content(r, &key);
     if (r->takes_back[0] != '\0')
-        /* a reversal may have the same key as the row that it retracts */
+        /* A row that retracts another may have the same key, so hash the retracted id too. */
         sw_buf_cstr(&key, r->takes_back);
     put_id(r, sw_buf_view(&key), r->key);
-    if (r->l->stream->replaces != SW_REPLACES_NONE) { /* a row in a new list is a new event */
+    /* If newer rows supersede older ones, a row with a new date or content must get a new event
+     * id. */
+    if (r->l->stream->replaces != SW_REPLACES_NONE) {
         sw_buf_cstr(&key, r->recorded);
         put_content(r, &key);
     }
@@ -373,11 +378,12 @@ static void check_seen(struct row *r)
                 before->line);
         refuse(r, NULL, why.text);
     } else if (r->l->stream->replaces != SW_REPLACES_NONE) {
-        t->facts.repeats++; /* identical rows of a list count once */
+        t->facts.repeats++; /* Count the duplicate, which will be stored only once. */
     }
 }
 
-/* Updates facts.one_list, which records whether all rows can belong to one complete list. */
+/* Clears facts.one_list unless this row has the same statement time as the table's first row and is
+ * about the same period. Only such rows can form one complete list. */
 static void check_list(struct row *r)
 {
     struct sw_table_facts *f = &r->t->facts;
@@ -398,8 +404,8 @@ static void check_list(struct row *r)
 
 static void put_who(const struct row *r, struct sw_jw *w)
 {
-    static const char *const names[] = {SW_NAME_KEY, "personbirth",
-                                        "personarea"}; /* by enum sw_layout_who */
+    /* The event attributes for a person's details, indexed by enum sw_layout_who. */
+    static const char *const names[] = {SW_NAME_KEY, "personbirth", "personarea"};
 
     for (size_t i = r->by_name ? SW_WHO_BIRTH : SW_WHO_NAME; i < SW_WHO_COLUMNS; i++) {
         if (r->who[i].n > 0)
@@ -409,8 +415,8 @@ static void put_who(const struct row *r, struct sw_jw *w)
 
 static void put_event(const struct row *r, struct sw_buf *out)
 {
-    static const char *const kinds[] = {SW_IDNO_SUBJECT, "person", "household",
-                                        "area"}; /* by enum sw_layout_subject */
+    /* The prefixes of an event's subject, indexed by enum sw_layout_subject. */
+    static const char *const kinds[] = {SW_IDNO_SUBJECT, "person", "household", "area"};
     struct sw_jw w = {.out = out};
     struct sw_arena *arena = &r->t->row_arena;
     struct sw_str source = sw_arena_printf(arena, SW_TABLE_SOURCE "%.*s", SW_STR_ARG(r->l->feed));

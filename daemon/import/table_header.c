@@ -14,8 +14,9 @@ struct found {
     struct sw_csv rest; /* CSV reader positioned after the header */
     struct sw_csv_row upper, head;
     size_t cell[SW_LAYOUT_COLUMNS];
-    /* `fits` counts the columns found and `lacks` the required ones missing. `twice` is 1 + the
-     * index of a column whose title occurs twice, or 0. */
+    /* For this candidate header, `fits` counts the layout's columns that were found and `lacks` the
+     * required ones that are missing. `twice` is 1 + the index of a column whose title occurs
+     * twice, or 0. */
     size_t fits, lacks, twice;
 };
 
@@ -58,7 +59,8 @@ static size_t answers(const struct sw_layout_column *c, struct sw_str name)
     for (size_t i = 0; i < c->n_headers; i++) {
         if (sw_str_eq(c->header[i], name))
             return 2;
-        /* Stripping the unit is slow, so compare the first character beforehand. */
+        /* Compare money titles without their units. Stripping a unit is slow, so compare the first
+         * character beforehand. */
         if (is_money && sw_str_starts(name, sw_utf8_prefix(c->header[i], 1)) &&
             sw_str_eq(table_without_unit(c->header[i]), table_without_unit(name)))
             best = 1;

@@ -41,15 +41,18 @@ struct sw_table {
     /* a line of units below the header; units.n is 0 if there is none */
     struct sw_csv_row units;
     struct sw_csv_row row;
-    size_t width; /* number of cells up to the last title */
+    /* width of the table: the number of header cells up to the last one with a title */
+    size_t width;
     /* position in the table of each layout column, or SIZE_MAX if it is missing */
     size_t cell[SW_LAYOUT_COLUMNS];
-    /* like sw_layout_column.shift, but for the units that this table declares */
+    /* for each layout column, the power of ten that converts this table's unit to the schema's: 4
+     * for 万元 (10 000 yuan) */
     int64_t shift[SW_LAYOUT_COLUMNS];
     const char *unit; /* the unit from a note above or below the table, such as 万元, or NULL */
     struct sw_buf data, unused;
     bool has_as_of;
-    sw_time as_of; /* the time given to sw_table_set_as_of() */
+    /* when the table was drawn up, if the caller gave that time with sw_table_set_as_of() */
+    sw_time as_of;
     struct table_seen *seen;
     size_t n_seen, seen_size;
 };
@@ -60,7 +63,8 @@ bool table_event(struct sw_table *t, struct sw_buf *out);
 /* Finds the separator and the header, and locates the layout's columns. Returns SW_EINVALID if a
  * required column is missing or a title is ambiguous. */
 enum sw_code table_find_header(struct sw_table *t, struct sw_err *err);
-/* Checks whether a normalised title is one of the two that sw_table_rejected() adds. */
+/* Checks whether a normalised column title is that of the line number or the reason, the two
+ * columns that are added to a table of refused rows. */
 bool table_is_own_title(struct sw_str plain);
 /* Determines the unit of each money column. Must follow table_find_header(). Returns SW_EINVALID if
  * the table declares two different units or a foreign currency. */

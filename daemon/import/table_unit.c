@@ -5,7 +5,8 @@
 #include <shouwang/base/i18n.h>
 
 static const struct unit {
-    /* `bare`, such as 万, counts as a unit only after a word such as 单位 */
+    /* The name of a unit of money, such as 万元 (10 000 yuan), and its short form, such as 万. The
+     * short form counts only after a word such as 单位 (unit). */
     const char *word, *bare;
     int64_t shift; /* power of ten that converts this unit to yuan */
 } units[] = {{"元", "圆", 0},        {"十元", "十", 1},     {"百元", "百", 2},
@@ -129,7 +130,9 @@ struct sw_str table_without_unit(struct sw_str title)
 
 static enum sw_code read_note(struct sw_table *t, const struct sw_csv_row *row, struct sw_err *err)
 {
-    bool is_announced = false; /* the previous word was "单位", possibly in the previous cell */
+    /* True if the previous word, possibly in the previous cell, was 单位 (unit), so that a unit
+     * follows. */
+    bool is_announced = false;
 
     for (size_t i = 0; i < row->n; i++) {
         struct sw_str rest = sw_layout_normalise(&t->head_arena, row->field[i]);

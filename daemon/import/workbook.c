@@ -13,7 +13,8 @@
 #include <stdlib.h>
 #include <zip.h>
 
-enum { ROWS_MAX = 1048576, COLUMNS_MAX = 16384 }; /* Excel's limits */
+/* the largest numbers of rows and columns that an Excel sheet can have */
+enum { ROWS_MAX = 1048576, COLUMNS_MAX = 16384 };
 
 struct archive_entry { /* a sheet, or a relationship that maps an id to a file in the archive */
     struct sw_str name, id, file;
@@ -26,8 +27,9 @@ struct sw_workbook {
     SW_ROWS(struct archive_entry) relations;
     SW_ROWS(struct archive_entry) sheets;
     SW_ROWS(struct sw_str) texts;
-    SW_ROWS(struct cell_format) formats; /* indexed by a cell's style number */
-    SW_ROWS(struct numbered) codes;      /* the custom number formats that the workbook defines */
+    /* the number format of each cell style, indexed by the style's number */
+    SW_ROWS(struct cell_format) formats;
+    SW_ROWS(struct numbered) codes; /* the custom number formats that the workbook defines */
 };
 
 /* ---- the ZIP archive ---------------------------------------------------------------------- */
@@ -86,10 +88,12 @@ struct xml_stream {
     struct sw_workbook *w;
     XML_Parser parser;
     struct sw_buf text; /* character data collected from the current element */
-    /* inside an element whose text is wanted; inside a phonetic guide (rPh) */
+    /* whether the parser is inside an element whose text is wanted, and inside a phonetic guide
+     * (<rPh>), whose text is not */
     bool in_text, in_phonetic;
     bool in_cells; /* inside <cellXfs> of styles.xml, the list of styles that cells refer to */
-    /* The remaining members are used only for sheets. */
+    /* The CSV output for the sheet being parsed. This and the following members are used only for
+     * sheets. */
     struct sw_buf *out;
     int64_t row, column; /* current position in the CSV output, from 1 */
     int64_t at;          /* column of the current cell, from 1 */
@@ -211,7 +215,8 @@ static void XMLCALL on_workbook(void *ctx, const XML_Char *name, const XML_Char 
     sheet = SW_ADD(r->w->sheets);
     *sheet =
         (struct archive_entry){.name = sw_arena_str(&r->w->arena, attribute(attributes, "name"))};
-    sheet->id = sw_arena_str(&r->w->arena, attribute(attributes, "id")); /* r:id, with any prefix */
+    /* The attribute is r:id, but any namespace prefix is accepted. */
+    sheet->id = sw_arena_str(&r->w->arena, attribute(attributes, "id"));
     for (size_t i = 0; i < r->w->relations.n; i++) {
         if (sw_str_eq(r->w->relations.at[i].id, sheet->id))
             sheet->file = r->w->relations.at[i].file;
@@ -316,7 +321,8 @@ static struct sw_str displayed_text(struct xml_stream *r)
     int64_t i;
 
     if (text.n == 0 && r->has_formula)
-        return SW_STR("=?"); /* a formula saved without its result */
+        /* Mark a formula that was saved without its result, so that the cell is refused later. */
+        return SW_STR("=?");
     if (r->kind == SHARED)
         return sw_str_int(text, &i) && i >= 0 && (size_t)i < w->texts.n ? w->texts.at[i]
                                                                         : SW_STR("?");
@@ -361,8 +367,8 @@ bool sw_workbook_is(struct sw_str bytes)
     return sw_str_starts(bytes, SW_STR("PK\x03\x04")) && sw_str_has(bytes, "xl/workbook.xml");
 }
 
-/* Accepts a missing file as well as success, because a workbook of only numbers may have no shared
- * strings or styles. */
+/* Returns true if parsing an optional file of the workbook succeeded or the file is missing. A
+ * workbook of only numbers may have no shared strings or styles. */
 static bool is_there(enum sw_code rc)
 {
     return rc == SW_OK || rc == SW_ENOTFOUND;
@@ -381,7 +387,8 @@ enum sw_code sw_workbook_open(struct sw_workbook **out, struct sw_str bytes, str
         rc = parse_file(&r, SW_STR("xl/_rels/workbook.xml.rels"), on_relation, NULL, err);
     if (rc == SW_OK)
         rc = parse_file(&r, SW_STR("xl/workbook.xml"), on_workbook, NULL, err);
-    if (rc == SW_ENOTFOUND) /* unlike the next two files, these two are required */
+    /* A workbook without workbook.xml or its relationships file is damaged. */
+    if (rc == SW_ENOTFOUND)
         rc = damaged(err);
     if (rc == SW_OK)
         rc = parse_file(&r, SW_STR("xl/styles.xml"), on_style, on_style_end, err);

@@ -22,9 +22,11 @@ enum {
     NAME_LETTERS = SW_WARNING_LETTERS,
     ID_SIZE = 64,
     REFERENCES_MAX = 100,
-    REFERENCES_STORED = 500, /* characters of unmatched references that are stored */
-    TITLE_MAX = 40,          /* characters of a warning's title that are stored */
-    SHOWN = 40               /* characters of a bad value that an error message quotes */
+    /* most characters that are stored of an alert's references to earlier alerts that could not be
+     * matched */
+    REFERENCES_STORED = 500,
+    TITLE_MAX = 40, /* characters of a warning's title that are stored */
+    SHOWN = 40      /* characters of a bad value that an error message quotes */
 };
 
 struct cap_reader {
@@ -34,14 +36,16 @@ struct cap_reader {
     const struct xml *alert;
     const struct sw_stream *st;
     sw_time sent;
-    /* The alert has area codes of other counties, and codes that may be this county's. */
+    /* `has_foreign` is set if the alert has area codes of other counties, and `has_other` if it has
+     * codes that may be this county's. */
     bool has_foreign, has_other;
     bool has_expired; /* an <info> block was skipped because it had expired */
     char name[NAME_LETTERS + 1], full[NAME_LETTERS + 1], identifier[NAME_LETTERS + 1];
     struct {
         uint32_t events;
         const struct xml *info; /* the last <info> block that named this area */
-    } * area;                   /* indexed by area number */
+        /* the state of each registered area while this alert is read, indexed by area number */
+    } * area;
 };
 
 static enum sw_refusal bad(struct cap_reader *r, const char *element, const char *wanted,
@@ -107,7 +111,8 @@ static enum sw_refusal end_event(struct cap_reader *r, struct sw_jw *w)
     return sw_posted_add(r->out, sw_buf_move(w->out, &r->out->arena), r->err);
 }
 
-/* Adds a warning with `json` as its data or, if `info` is NULL, the retraction of that id. */
+/* Adds an event with this id about `area` to the output. It is a warning with `json` as its data
+ * or, if `info` is NULL, the retraction of the event whose id is in `json`. */
 static enum sw_refusal put_event(struct cap_reader *r, uint32_t area, struct sw_str id,
                                  const struct xml *info, struct sw_str json)
 {
@@ -130,7 +135,8 @@ static enum sw_refusal put_event(struct cap_reader *r, uint32_t area, struct sw_
 
 /* ---- event data --------------------------------------------------------------------------- */
 
-/* Writes the day of a time element into a date field, or its hour into the field of `end_hour:`. */
+/* Writes the value of the event field `f` from a time element of a CAP alert, such as <expires>:
+ * the local date for a date field, and otherwise the time of day in hours. */
 static enum sw_refusal put_time(struct cap_reader *r, const struct xml *info, const char *element,
                                 const struct sw_field *f, struct sw_jw *w)
 {
@@ -153,7 +159,8 @@ static enum sw_refusal put_time(struct cap_reader *r, const struct xml *info, co
     return why;
 }
 
-/* Checks whether a warning is over although a schema without `end_hour:` would count it today. */
+/* Checks whether a warning has already expired and the event type has no `end_hour:` field. Such a
+ * type stores only the last day, so the warning would wrongly count for the rest of today. */
 static bool is_over_unnoticed(const struct cap_reader *r, const struct xml *info)
 {
     sw_time at;
@@ -287,7 +294,8 @@ static enum sw_refusal mark_areas(struct cap_reader *r, const struct xml *info,
     const struct sw_registry *reg = r->in->registry;
     uint32_t called;
 
-    XML_EACH(geocode, area, "geocode") { /* the national system omits <value> */
+    /* China's national warning system puts the codes directly in <geocode>, without <value>. */
+    XML_EACH(geocode, area, "geocode") {
         struct sw_str codes = geocode->first == NULL ? geocode->text : xml_text(geocode, "value");
         struct sw_str code;
 
@@ -393,8 +401,9 @@ static bool has_arrived(const struct cap_reader *r, const char *name)
     return false;
 }
 
-/* Returns how many of this feed's warnings a reference matches. `name` is that of the only one or,
- * if there is none, the name that it would have if it arrived later. */
+/* Returns how many of this feed's earlier warnings match an entry of a CAP alert's <references>.
+ * Stores in `name` the digest that identifies the only match or, if there is none, the digest that
+ * the warning would have if it arrived later. */
 static size_t resolve(const struct cap_reader *r, struct sw_str reference,
                       char name[NAME_LETTERS + 1])
 {
@@ -537,7 +546,7 @@ enum sw_refusal sw_cap_read(const struct sw_post *in, struct sw_posted *out, str
     if (!sw_str_is(xml_text(r.alert, "status"), "Actual") || is_one_of(kind, "Ack|Error"))
         return SW_ACCEPTED;
     r.area = sw_arena_zalloc(&out->arena, (in->registry->area_code.count + 1) * sizeof(*r.area));
-    /* Add new warnings before retracting old ones, so that no level drops in between. */
+    /* Add new warnings before retracting old ones, so that no alert level drops in between. */
     why = read_infos(&r, sw_str_is(kind, "Cancel"));
     if (why == SW_ACCEPTED && !sw_str_is(kind, "Alert"))
         why = read_references(&r);

@@ -124,7 +124,8 @@ struct sw_str cap_next_reference(struct sw_str *rest)
 
     while (s.n > 0 && (end_of_word(s, 0) == 0 || s.p[0] == ','))
         s = sw_str_sub(s, 1, s.n);
-    /* a sender may contain commas and blanks, so search for the time */
+    /* A reference is "sender,identifier,time". The sender may contain commas and blanks, so find
+     * the end by searching for the time. */
     for (size_t at = 1; at < s.n; at++) {
         size_t n = time_length(sw_str_sub(s, at, s.n));
 
@@ -136,7 +137,7 @@ struct sw_str cap_next_reference(struct sw_str *rest)
     word = sw_str_sub(s, 0, end_of_word(s, 0));
     *rest = sw_str_sub(s, word.n, s.n);
     comma = word.n == 0 ? NULL : memrchr(word.p, ',', word.n);
-    /* drop a time in an unknown format */
+    /* If the reference has a third part, it is a time in an unknown format; drop it. */
     if (comma != NULL && comma != memchr(word.p, ',', word.n))
         word.n = (size_t)(comma - word.p);
     return word;

@@ -7,9 +7,9 @@
 #include <shouwang/base/buf.h>
 #include <shouwang/base/zone.h>
 
-/* Returns the text of the children of `info` that correspond to the CAP element `element`, in
- * `arena`. A national event code or a colour is followed by its standard word. Empty if the element
- * is missing. */
+/* Returns the value of the element called `element`, such as "event", in a CAP alert's <info>
+ * block, allocated in `arena`. An event code or colour of China's national warning system is
+ * followed by the standard word for it. Returns an empty string if the element is missing. */
 struct sw_str cap_words(struct sw_arena *arena, const struct xml *info, const char *element);
 /* Returns a human-readable name of the alert's hazard. */
 struct sw_str cap_title(const struct xml *info);

@@ -95,7 +95,7 @@ static void cut(struct connections *c, int fd, const char *why)
         sw_log(SW_LOG_WARN, "intake", "a connection is cut", "from=%s why=\"%s\"",
                address_of(copy, from), why);
         setsockopt(copy, SOL_SOCKET, SO_LINGER, &at_once, sizeof(at_once));
-        /* works even when descriptors have run out */
+        /* If no descriptor was free for the duplicate, shut down the original. */
         shutdown(copy >= 0 ? copy : fd, SHUT_RDWR);
         forget(c, fd);
         c->cut++;
@@ -106,8 +106,9 @@ static void cut(struct connections *c, int fd, const char *why)
 
 /* ---- limit on connections ----------------------------------------------------------------- */
 
-/* If more than `most` connections have this value of `has_spoken`, returns the descriptor of the
- * oldest one of the client that has the most. Otherwise returns -1. */
+/* Chooses a connection to close if there are more than `most` that have sent a message (or that
+ * have not, if `have_spoken` is false). Returns the descriptor of the oldest such connection of the
+ * client that has the most, or -1 if the limit is not exceeded. */
 static int one_too_many(const struct connections *c, bool have_spoken, uint32_t most)
 {
     uint32_t count[UINT8_MAX + 1] = {0};
@@ -147,9 +148,10 @@ static void on_monitor(void *ctx)
 
 /* ---- limit on memory ---------------------------------------------------------------------- */
 
-/* Returns the bytes that ZeroMQ holds for a connection, or -1 if it is not TCP. The counts
- * overestimate frame headers and ignore heartbeats, so they are clamped to the kernel's; otherwise
- * a client could build up credit. */
+/* Returns the bytes that ZeroMQ is buffering for a connection, or -1 if it is not TCP. That is the
+ * difference between the kernel's byte counts and this module's. The latter overestimate frame
+ * headers and ignore heartbeats, so they are clamped to the kernel's; otherwise the error would
+ * grow and hide buffered bytes. */
 static int64_t held_for(struct connection *one, int fd)
 {
     struct tcp_info info = {0};
@@ -202,7 +204,8 @@ void connections_took(struct connections *c, const struct zframes *m)
     struct connection *one = find(c, m->fd);
 
     if (m->fd >= 0 && (one == NULL || !one->has_spoken)) {
-        /* the message may arrive before the monitor's notification is read */
+        /* A connection's first message may arrive before the socket monitor's report of that
+         * connection was read. */
         follow_monitor(c);
         one = find(c, m->fd);
     }

@@ -31,7 +31,8 @@ struct connections {
     struct zwatch watch;
     ev_timer memory_check;
     SW_ROWS(struct connection) by_fd;
-    struct sw_hash_key key; /* secret key of the hash in connection.client */
+    /* secret key for hashing a client's address or public key into connection.client */
+    struct sw_hash_key key;
     uint64_t serial;
     uint32_t n;
     uint64_t cut, failed; /* counts of connections closed here and of failed handshakes */

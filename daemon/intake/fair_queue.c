@@ -7,10 +7,13 @@
 
 enum {
     EVENTS_PER_TURN = 16,
-    HINT_EVERY = 3, /* events submitted between two steps of a prefetch hint */
-    /* how many events ahead prefetching starts */
+    /* The engine prefetches the memory for an upcoming event in several steps. This many events are
+     * submitted between two steps. */
+    HINT_EVERY = 3,
+    /* how many events before its submission the prefetching of an event's memory starts */
     HINT_AHEAD = HINT_EVERY * (SW_HINT_STEPS + 1),
-    /* A token holds the event's index in these low bits, and the message's number above them. */
+    /* The service returns a token with each event's result. These low bits of the token hold the
+     * event's index in its message, and the higher bits the message's number. */
     INDEX_BITS = 16
 };
 
@@ -129,7 +132,8 @@ static bool offer(struct fair_queue *q, struct queued_message *msg, uint32_t n)
         o.body = event_at(msg, msg->offered);
         if (!sw_service_push(q->service, &o))
             return false;
-        /* Increment only after the push, or a result delivered inside it could free the message. */
+        /* Count the event as submitted only now. Otherwise a result delivered inside
+         * sw_service_push() could free the message. */
         msg->offered++;
         q->events++;
     }
@@ -156,7 +160,8 @@ static bool take_turn(struct fair_queue *q, struct feed_queue *feed_queue)
             answer_if_done(q, msg);
         }
     }
-    if (has_capacity || q->events > before) { /* a peer that submitted nothing stays first */
+    /* Move the peer to the end of the feed's queue, unless it could submit nothing. */
+    if (has_capacity || q->events > before) {
         feed_queue->first = peer->behind;
         if (peer->first != NULL)
             append_peer(feed_queue, peer);
@@ -205,8 +210,8 @@ void fair_queue_start(struct fair_queue *q, const char *endpoint)
     q->source = (struct sw_source){endpoint, q, q->is_mute ? NULL : on_ack, wake};
     ev_idle_init(&q->keep_running, on_idle);
     ev_check_init(&q->round, on_round);
-    /* Run after the sockets and the writer's completions, so that this round sees new messages and
-     * freed capacity. */
+    /* Submit events last in each loop iteration, after the sockets were read and finished commits
+     * were handled, so that new messages and freed capacity are seen. */
     ev_set_priority(&q->round, EV_MINPRI);
     ev_check_start(q->loop, &q->round);
 }

@@ -28,9 +28,11 @@ struct refusal {
 struct queued_message {
     struct queued_message *next; /* next message of the same peer */
     struct peer *peer;
-    struct zframes frames; /* the last `events` frames are the events */
+    /* the frames of the received message; the last `events` of them hold one event each */
+    struct zframes frames;
     uint32_t events, offered, answered;
-    /* `waiting` counts the stored events whose subject is not registered yet */
+    /* The numbers of this message's events that were stored, were repeats, and were refused.
+     * `waiting` counts the stored events whose subject is not registered yet. */
     uint32_t stored, repeated, refused, waiting;
     SW_ROWS(struct refusal) explained;
     struct sw_ranges unexplained;
@@ -60,10 +62,10 @@ struct fair_queue {
 
     struct sw_source source;
     ev_check round;
-    /* active while a round can make progress, so that the loop does not sleep */
+    /* idle watcher that stops the event loop from sleeping while more events can be submitted */
     ev_idle keep_running;
     SW_ROWS(struct feed_queue) feeds;
-    /* indexed by message number; NULL for unused numbers */
+    /* all queued messages, indexed by their `number`; NULL for unused numbers */
     SW_ROWS(struct queued_message *) messages;
     SW_ROWS(uint32_t) unused; /* the unused message numbers */
     size_t bytes;

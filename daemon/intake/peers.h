@@ -19,14 +19,18 @@ enum {
  * send HELLO again, and then resend its unanswered messages in order before any new one. */
 struct peer {
     struct peer *next; /* next peer in the same hash bucket */
-    /* next peer in the feed's queue (fair_queue.h), while `first` is not NULL */
+    /* the next peer of the same feed that has events to submit; valid only while this peer has some
+     * too */
     struct peer *behind;
     /* messages that have not been completely submitted to the service */
     struct queued_message *first, *last;
-    struct sw_str feed;   /* borrowed; empty for the county's own clients */
+    /* name of the feed that this client authenticated as (borrowed); empty for the county's own
+     * clients */
+    struct sw_str feed;
     uint32_t outstanding; /* number of unanswered messages */
     bool backfill;
-    /* a message was deferred for lack of memory, and no HELLO has come since */
+    /* a message of this peer was turned away for lack of memory, so no more are taken until it
+     * sends HELLO again */
     bool is_deferred;
     bool was_active; /* the peer was active since the eviction scan last passed it */
     uint8_t n;
@@ -39,7 +43,7 @@ struct peers {
     struct peer *list[PEERS_LISTS];
     struct peer **at;
     size_t n, cap;
-    size_t hand; /* position of the eviction scan in `at` */
+    size_t hand; /* index in the array `at` where the search for a peer to evict continues */
 };
 
 /* Returns the peer with this routing identity and marks it as active. Returns NULL if it has not

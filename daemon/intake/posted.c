@@ -119,7 +119,8 @@ static enum sw_refusal read_binary(const struct sw_post *in, struct sw_posted *o
     struct sw_jw w = {.out = &event};
     struct sw_json *parsed;
 
-    /* The body must be exactly one JSON value, or it could inject attributes. */
+    /* The body is copied into the event as its data. It must be exactly one JSON value, or it could
+     * inject attributes. */
     if (data.n > 0 && sw_json_parse(&out->arena, data, &parsed, err) != SW_OK)
         return SW_REFUSED_NOT_JSON;
     sw_jw_object(&w);
@@ -160,7 +161,8 @@ static const struct {
     {"application/cloudevents+json", read_structured},
     {"application/cloudevents-batch+json", read_batch},
     {"application/json", read_json},
-    {"", read_json}, /* in binary mode, an event without data has no Content-Type */
+    /* In the binary mode of CloudEvents, an event without data has no Content-Type. */
+    {"", read_json},
     {"application/cap+xml", NULL},
     {"application/common-alerting-protocol+xml", NULL},
     {"application/xml", NULL},

@@ -51,7 +51,8 @@ struct sw_publisher {
     sw_time last_response;
     sw_time asked; /* monotonic time of the last HELLO */
     bool warned_of_silence;
-    sw_time restored; /* time of the latest restore that the daemon has reported */
+    /* time of the latest restore from a backup that the daemon has reported */
+    sw_time restored;
     struct sw_publisher_counts counts;
     struct sw_err error; /* a fatal error that the daemon reported */
 };
@@ -89,10 +90,13 @@ static void send_batch(struct sw_publisher *p, const struct batch *b)
            zframe_send(p->socket, sw_str(tag), true);
     for (size_t i = 0; i < b->n && sent; i++)
         sent = zframe_send(p->socket, b->event[i], i + 1 < b->n);
-    p->greeted &= sent; /* after a failure, send HELLO and then resend everything */
+    /* After a failed send, forget the daemon's greeting, so that HELLO and all unanswered batches
+     * are sent again. */
+    p->greeted &= sent;
 }
 
-/* Sends: SW1 HELLO mode [publisher oldest] */
+/* Sends the HELLO message that starts or resumes a session. It gives the mode (live or backfill)
+ * and, if there is a spool, the publisher's name and its oldest sequence number. */
 void sw_publisher_ask(struct sw_publisher *p)
 {
     struct sw_str hello[5] = {SW_STR("SW1"), SW_STR("HELLO"),
@@ -106,7 +110,8 @@ void sw_publisher_ask(struct sw_publisher *p)
         hello[n++] = sw_str(oldest);
     }
     p->greeted = false;
-    if (zframe_send_all(p->socket, hello, n)) /* otherwise the next turn tries again */
+    /* If HELLO cannot be sent now, `asked` stays unchanged, so that it is soon tried again. */
+    if (zframe_send_all(p->socket, hello, n))
         p->asked = sw_monotonic();
 }
 
@@ -175,7 +180,9 @@ static void report_refusals(struct sw_publisher *p, const struct batch *b, const
     free(places.at);
 }
 
-/* Handles: SW1 ANSWER tag stored repeated refused (index reason text)* [waiting] */
+/* Handles the daemon's ANSWER to a batch: updates the counters, reports each event as stored or
+ * refused, and frees the batch. The frames are: SW1 ANSWER tag stored repeated refused (index
+ * reason text)* [waiting] */
 static void on_answer(struct sw_publisher *p, const struct zframes *f)
 {
     struct batch *b = unlink_batch(p, (uint64_t)frame_number(f, 2));
@@ -188,7 +195,9 @@ static void on_answer(struct sw_publisher *p, const struct zframes *f)
     p->counts.stored += (uint64_t)frame_number(f, 3);
     p->counts.repeated += (uint64_t)frame_number(f, 4);
     p->counts.refused += (uint64_t)frame_number(f, 5);
-    if (f->n % 3 == 1) /* the optional frame follows the triples of refusals */
+    /* An optional last frame, after the three frames of each refusal, counts the events that wait
+     * for their subject's registration. */
+    if (f->n % 3 == 1)
         p->counts.waiting += (uint64_t)frame_number(f, f->n - 1);
     refused = sw_calloc(b->n, sizeof(*refused));
     report_refusals(p, b, f, refused);
@@ -200,7 +209,9 @@ static void on_answer(struct sw_publisher *p, const struct zframes *f)
     free_batch(b);
 }
 
-/* Handles: SW1 CREDIT n [restored from [missing]] */
+/* Handles CREDIT, the daemon's response to HELLO. Stores how many events may be unanswered and
+ * which sequence numbers the daemon lacks, reports any restore, and resends the unanswered batches.
+ * The frames are: SW1 CREDIT n [restored from [missing]] */
 static void on_credit(struct sw_publisher *p, const struct zframes *f)
 {
     bool again = p->greeted;
@@ -222,7 +233,8 @@ static void on_credit(struct sw_publisher *p, const struct zframes *f)
         send_unanswered(p);
 }
 
-/* Handles: SW1 LATER tag text */
+/* Handles LATER, by which the daemon declines a batch for now: marks the batch for resending and
+ * passes the reason to the `deferred` callback. The frames are: SW1 LATER tag text */
 static void on_later(struct sw_publisher *p, const struct zframes *f)
 {
     struct batch *b = find_batch(p, (uint64_t)frame_number(f, 2));
@@ -278,8 +290,9 @@ static void read_answers(struct sw_publisher *p)
                 p->conf.endpoint, p->conf.key->public);
 }
 
-/* Returns SW_EUNKNOWN once the daemon has been silent for `patience`. Warns once through the
- * callback after five intervals of `silence`, so that the user can investigate early. */
+/* Returns SW_EUNKNOWN once the daemon has not responded for the time conf.patience. After five
+ * times conf.silence, warns once through the `deferred` callback, so that the user can investigate
+ * early. */
 static enum sw_code check_timeout(struct sw_publisher *p, sw_time now, struct sw_err *err)
 {
     bool is_long = now - p->last_response >= 5 * p->conf.silence;
@@ -358,7 +371,7 @@ enum sw_code sw_publisher_open(struct sw_publisher **out, const struct sw_publis
     p->ctx = sw_endpoints_context();
     p->socket = zframe_socket(p->ctx, ZMQ_DEALER, ZFRAME_MAX);
     zframe_option(p->socket, ZMQ_IMMEDIATE, 1);
-    /* milliseconds */
+    /* The interval between attempts to reconnect, in milliseconds. */
     zframe_option(p->socket, ZMQ_RECONNECT_IVL, conf->key == NULL ? 50 : 250);
     if (conf->key != NULL) {
         curve_client(p->socket, conf->key, conf->server_key);
@@ -419,8 +432,8 @@ enum sw_code sw_publish(struct sw_publisher *p, struct sw_str event, uint64_t ma
     if (p->filling == NULL) {
         p->filling = sw_calloc(1, sizeof(*p->filling));
         if (p->first == NULL)
-            p->last_response =
-                sw_monotonic(); /* idle time does not count as the daemon's silence */
+            /* Time with nothing to send does not count towards the timeout. */
+            p->last_response = sw_monotonic();
     }
     add_event(p->filling, sw_str_sub(event, 0, p->conf.key != NULL ? EVENT_BYTES : ZFRAME_MAX),
               mark);

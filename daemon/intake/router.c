@@ -23,20 +23,23 @@ enum {
     CONNECTIONS_WAITING = 1000
 };
 
-/* Frame positions. The first enum applies to all messages and to EVENTS, the second to HELLO. */
+/* Positions of the frames in a received message. AT_TAG and AT_EVENTS apply to an EVENTS message;
+ * the next enum gives the positions in a HELLO. */
 enum { AT_IDENTITY, AT_VERSION, AT_COMMAND, AT_TAG, AT_EVENTS };
 enum { AT_MODE = AT_TAG, AT_PUBLISHER, AT_OLDEST };
 
 struct sw_router {
     struct sw_endpoint_conf conf;
-    void *socket, *zap; /* `zap` is the ZAP handler of a secured router, and otherwise NULL */
+    /* the ROUTER socket, and the socket that authenticates its clients (ZeroMQ's ZAP); `zap` is
+     * NULL if the router is not secured */
+    void *socket, *zap;
     struct zwatch watch, zap_watch;
     struct connections connections;
     struct peers peers;
     struct fair_queue queue;
     struct zframes message; /* the message being handled */
     SW_ROWS(struct sw_str) reply;
-    struct sw_arena texts; /* holds the frames of `reply` */
+    struct sw_arena texts; /* holds the texts of the frames of the reply that is being built */
     struct sw_endpoint_counts counts;
 };
 
@@ -83,7 +86,7 @@ static bool send_reply(struct sw_router *r, const struct zframes *to)
     return true;
 }
 
-/* Sends: SW1 ERROR text */
+/* Sends an ERROR with the text `why` to the client that sent the message `to`. */
 static void send_error(struct sw_router *r, const struct zframes *to, const char *why)
 {
     begin_reply(r, "ERROR");
@@ -91,7 +94,8 @@ static void send_error(struct sw_router *r, const struct zframes *to, const char
     send_reply(r, to);
 }
 
-/* Sends: SW1 LATER tag text */
+/* Answers the message `to` with LATER, which asks the client to send it again after a pause. `why`
+ * gives the reason. */
 static void send_later(struct sw_router *r, const struct zframes *to, const char *why)
 {
     begin_reply(r, "LATER");
@@ -100,7 +104,8 @@ static void send_later(struct sw_router *r, const struct zframes *to, const char
     r->counts.answers += send_reply(r, to);
 }
 
-/* Sends: SW1 ANSWER tag stored repeated refused (index reason text)* [waiting] */
+/* Sends the ANSWER to a message of events: how many were stored, were repeats and were refused, and
+ * why. The frames are: SW1 ANSWER tag stored repeated refused (index reason text)* [waiting] */
 static void send_answer(struct sw_router *r, const struct queued_message *msg)
 {
     struct sw_buf places = {0};
@@ -126,7 +131,9 @@ static void send_answer(struct sw_router *r, const struct queued_message *msg)
     r->counts.answers += send_reply(r, &msg->frames);
 }
 
-/* Sends: SW1 CREDIT n [restored from [missing]] */
+/* Answers a client's HELLO with CREDIT: how many events it may have unanswered, the times of any
+ * restore, and which of its sequence numbers are missing. The frames are: SW1 CREDIT n [restored
+ * from [missing]] */
 static void send_credit(struct sw_router *r, struct sw_str feed, const struct zframes *hello)
 {
     const struct sw_engine *e = sw_service_engine(r->conf.service);
@@ -176,9 +183,10 @@ static const char *not_for_feeds(void)
     return _("a backfill can be started and ended only at the county's own endpoint");
 }
 
-/* Handles: HELLO [live|history [publisher [oldest]]]
+/* Handles a client's greeting, HELLO [live|history [publisher [oldest]]]: registers the client as a
+ * peer and answers with CREDIT. Returns an error text for the client, or NULL.
  *
- * If the peer has queued events, the greeting is queued behind them, or the peer would send them a
+ * If the peer has queued events, the answer is queued behind them, or the peer would send them a
  * second time. A HELLO that cannot be served is ignored, and the peer repeats it. */
 static const char *on_hello(struct sw_router *r, struct sw_str feed, const struct zframes *m)
 {
@@ -217,10 +225,11 @@ static const char *on_end(struct sw_router *r, struct sw_str feed, const struct 
     return NULL;
 }
 
-/* Handles: EVENTS tag event…
+/* Handles an EVENTS message: queues its events, or answers LATER if the feed has no memory left, or
+ * WHO if the client must first send HELLO. Returns an error text for the client, or NULL.
  *
- * After a message is deferred for lack of memory, later ones are not taken until a new HELLO, so
- * that the end of a batch cannot overtake its rows. */
+ * After a LATER, no messages are taken until a new HELLO, so that the event that closes a batch
+ * cannot overtake the batch's rows. */
 static const char *on_events(struct sw_router *r, struct sw_str feed, const struct zframes *m)
 {
     struct peer *peer = peers_find(&r->peers, zframes_at(m, AT_IDENTITY));
@@ -311,7 +320,7 @@ struct sw_router *sw_router_open(const struct sw_endpoint_conf *conf)
 
     r->conf = *conf;
     r->socket = zframe_socket(conf->zmq, ZMQ_ROUTER, is_secured ? ZFRAME_SECURED_MAX : ZFRAME_MAX);
-    /* sending to a lost peer fails visibly */
+    /* Make sending to a disconnected peer fail, instead of dropping the message silently. */
     zframe_option(r->socket, ZMQ_ROUTER_MANDATORY, 1);
     zframe_option(r->socket, ZMQ_LINGER, 1000);
     zframe_option(r->socket, ZMQ_RCVHWM, RECEIVE_QUEUE_MAX);

@@ -24,8 +24,10 @@ struct sw_spool {
     int lock, newest;       /* descriptors of the locked folder and of its newest file */
     size_t bytes;           /* size of the newest file */
     SW_ROWS(int64_t) files; /* first sequence number of each file, ascending */
-    int64_t last, added;    /* last sequence number on disk, and last one including `lines` */
-    struct sw_buf lines;    /* events that were added but not yet written */
+    /* sequence number of the last event on disk, and of the last event added, which may not be
+     * written yet */
+    int64_t last, added;
+    struct sw_buf lines; /* events that were added but not yet written */
     struct sw_arena arena;
 };
 
@@ -204,7 +206,9 @@ bool sw_spool_add(struct sw_spool *s, struct sw_str event, sw_time now, struct s
     sw_jw_member(&w, "publisher", sw_buf_view(&s->name));
     sw_jw_member(&w, "sequence", sw_arena_printf(&s->arena, "%010lld", (long long)s->added + 1));
     sw_jw_end(&w);
-    if (s->lines.n - before > SW_EVENT_BYTES_MAX) { /* the daemon would never read its number */
+    /* Refuse an oversized event here. The daemon would not parse it, so its sequence number would
+     * stay missing. */
+    if (s->lines.n - before > SW_EVENT_BYTES_MAX) {
         sw_fail(err, SW_EINVALID, _("%zu bytes are more than the %d an event may have"),
                 s->lines.n - before, SW_EVENT_BYTES_MAX);
         s->lines.n = before;

@@ -60,7 +60,9 @@ static void wipe(struct zframes *m)
 
 static void note_sender(struct zframes *m, const zmq_msg_t *frame)
 {
-    const char *user = zmq_msg_gets(frame, "User-Id"); /* set by curve_zap_answer() */
+    /* The User-Id is the client's public key, which curve_zap_answer() set when it admitted the
+     * client. */
+    const char *user = zmq_msg_gets(frame, "User-Id");
 
     m->fd = zmq_msg_get(frame, ZMQ_SRCFD);
     snprintf(m->key, sizeof(m->key), "%s", user == NULL ? "" : user);
@@ -124,9 +126,9 @@ void zframes_free(struct zframes *m)
 
 /* ---- sockets ------------------------------------------------------------------------------ */
 
-/* Dead peers are detected by TCP keep-alive instead of ZeroMQ's heartbeat. Heartbeats are not read
- * while the queue is full, so libzmq 4.3 would drop a connection that is only waiting for the
- * daemon. */
+/* Creates a ZeroMQ socket that accepts frames of up to `frame_max` bytes. It detects dead peers by
+ * TCP keep-alive instead of ZeroMQ's heartbeat. Heartbeats are not read while the queue is full, so
+ * libzmq 4.3 would drop a connection that is only waiting for the daemon. */
 void *zframe_socket(void *ctx, int type, int64_t frame_max)
 {
     void *socket = zmq_socket(ctx, type);
@@ -177,7 +179,8 @@ void *zframe_monitor(void *ctx, void *socket, int events)
 
     sw_random(&dice, sizeof(dice));
     snprintf(address, sizeof(address), "inproc://monitor-%llx", dice);
-    zframe_option(monitor, ZMQ_RCVHWM, 0); /* no limit, or ZeroMQ's I/O thread could block */
+    /* Do not limit the monitor's queue, because a full queue could block ZeroMQ's I/O thread. */
+    zframe_option(monitor, ZMQ_RCVHWM, 0);
     AGAIN(rc, zmq_socket_monitor(socket, address, events));
     SW_ASSERT(rc == 0 && zframe_connect(monitor, address, NULL) == SW_OK);
     return monitor;

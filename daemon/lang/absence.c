@@ -51,7 +51,8 @@ static bool is_bool_literal(const struct node *n)
     return sw_literal_of(n) != NULL && sw_literal_of(n)->value.kind == SW_KBOOL;
 }
 
-/* Handles == and != with a literal on one side: x == 0, and x == false, which is the same as !x. */
+/* Records the stream whose lack of events makes a comparison with a literal true, as in count() ==
+ * 0 or exists() == false. */
 static void add_equality(struct emitter *e, const struct node *n, bool is_equal)
 {
     for (size_t i = 0; i < 2; i++) {
@@ -78,7 +79,8 @@ static void add_relation(struct emitter *e, const struct node *n, bool negated)
 void sw_collect_absences(struct emitter *e, const struct node *n, bool negated)
 {
     n = sw_skip_alias(n);
-    if (n->kind == N_LOOP && negated) /* !stream.exists(e, …); `op` is not an operator here */
+    /* A negated loop, !stream.exists(e, …), is true if the stream has no events. */
+    if (n->kind == N_LOOP && negated)
         add(e, n);
     if (n->kind != N_CALL)
         return;

@@ -48,24 +48,31 @@ enum node_kind {
     N_MAP,     /* Map literal: {arg[0]: arg[1], …} */
     /* Protobuf message literal: name{field[0]: arg[0], …}. Parsed only to give a clear error. */
     N_STRUCT,
-    /* A list macro such as exists(); see enum loop. arg[0] is the list and arg[1] the condition or
-     * mapped value. In map() with a filter, arg[1] is the filter and arg[2] the mapped value. */
+    /* A loop over a list, such as exists() or map(); see enum loop. arg[0] is the list and arg[1]
+     * the condition or mapped value. In map() with a filter, arg[1] is the filter and arg[2] the
+     * mapped value. */
     N_LOOP,
-    N_ALIAS,  /* Added by the checker for a use of a macro or let; arg[0] is its tree. */
+    /* A use of a named expression (macro or let), whose tree is arg[0]. The type checker creates
+     * these nodes. */
+    N_ALIAS,
     N_CONVERT /* Added by the checker: converts arg[0] to `type`. */
 };
 
 /* The meaning of an identifier or dotted name, as resolved by the checker. */
 enum binding {
     BIND_NONE,
-    BIND_VAR,    /* The variable `symbol`. */
-    BIND_STREAM, /* The event stream `symbol`. */
-    BIND_LOOP,   /* The loop variable `local`. */
+    BIND_VAR,    /* The name refers to a declared variable, given by node.symbol. */
+    BIND_STREAM, /* The name refers to an event stream, given by node.symbol. */
+    BIND_LOOP,   /* The name refers to a loop variable, given by node.local. */
     BIND_EVENT,  /* The current event, e.g. e in stream.filter(e, …). */
     BIND_FIELD,  /* Field number `index` of the current event. */
-    BIND_GROUP,  /* The key, or an aggregate such as sum(f), of the current group. */
+    /* The name refers to the key, or to an aggregate such as sum(f), of the current group of
+     * events. */
+    BIND_GROUP,
     BIND_TODAY,
-    BIND_MISSING /* An undeclared name in unchecked mode; evaluating it gives an error. */
+    /* The name is undeclared, in an expression compiled without type checking. Evaluating it gives
+     * an error. */
+    BIND_MISSING
 };
 
 /* Name of the internal function that converts an optional to a list. macro.c uses it to expand
@@ -79,40 +86,47 @@ struct local;
 struct function;
 
 struct node {
-    uint8_t kind;         /* An enum node_kind. */
-    uint8_t op;           /* An enum op for N_CALL, or an enum loop for N_LOOP. */
-    uint8_t bind;         /* An enum binding; set by the checker. */
-    bool is_member : 1;   /* The call has method syntax: arg[0].name(…). */
-    bool is_root : 1;     /* The name was written with a leading dot. */
-    bool is_optional : 1; /* List element or map entry written with a leading '?'. */
+    uint8_t kind; /* The kind of syntax node, as an enum node_kind. */
+    uint8_t op;   /* An enum op for N_CALL, or an enum loop for N_LOOP. */
+    /* The kind of thing that a name refers to, as an enum binding. Set by the type checker. */
+    uint8_t bind;
+    bool is_member : 1; /* The call has method syntax: arg[0].name(…). */
+    bool is_root : 1;   /* The name was written with a leading dot. */
+    /* The node is a list element or map entry with a leading '?', which is omitted if its optional
+     * value is empty. */
+    bool is_optional : 1;
     /* Set by the checker if the value may change linearly with the date, as `today` does. */
     bool is_linear : 1;
     bool is_bracketed : 1; /* The expression was written in parentheses. */
-    uint32_t at;           /* Byte offset for errors in CEL mode; matches CEL's reference tools. */
-    uint32_t mark;         /* Byte offset for errors in rule mode. */
-    uint32_t start;        /* Byte offset at which this subexpression starts. */
-    uint32_t from, to;     /* Byte range [from, to) of the source, including parentheses. */
-    uint16_t height;       /* Height of the subtree, used to limit nesting. */
+    /* Byte offset in the source at which errors in this node are reported for plain CEL. It matches
+     * CEL's reference tools. */
+    uint32_t at;
+    /* Byte offset in the source at which errors in this node are reported for rule files. */
+    uint32_t mark;
+    uint32_t start;    /* Byte offset at which this subexpression starts. */
+    uint32_t from, to; /* Byte range [from, to) of the source, including parentheses. */
+    uint16_t height;   /* Height of the subtree, used to limit nesting. */
     uint32_t n_args;
     struct node **arg;
     struct sw_str name;    /* Name of the identifier, field, function or loop variable. */
     struct sw_str *field;  /* Field names of an N_STRUCT. */
     struct sw_value value; /* Value of an N_LITERAL. */
 
-    /* The remaining members are set by the checker. */
+    /* The node's static type. The type checker sets this and the following members. */
     const struct sw_type *type;
     struct sw_str unit; /* Unit of the value, e.g. 元 or 天; empty if not known. */
     const struct function *fn;
     uint32_t overloads; /* Bit i is set if overload i of `fn` matches the argument types. */
-    /* Depending on the node: the number of a field, rule or tag, or the enum step of a stream
-     * method. */
+    /* Depending on the kind of node: the index of the field, rule or tag that it names, or the enum
+     * step that identifies its stream method. */
     uint32_t index;
     struct symbol *symbol;
     /* The loop variable that an N_LOOP declares or a BIND_LOOP refers to. */
     struct local *local;
 };
 
-/* Returns the node that defines a macro or let, or `n` itself if it is not a use of one. */
+/* Returns the node that defines a named expression (macro or let), or `n` itself if it is not a use
+ * of one. */
 static inline const struct node *sw_skip_alias(const struct node *n)
 {
     while (n->kind == N_ALIAS)

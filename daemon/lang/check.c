@@ -68,7 +68,7 @@ const struct sw_type *sw_check_type(struct checker *ck, const struct node *n)
 /* ---- lists and maps ----------------------------------------------------------------------- */
 
 /* Merges the type of the next element into the element type found so far. Mixed types give dyn in
- * CEL mode and an error in rule mode. */
+ * plain CEL and an error in rule mode (CEL as extended for rule files). */
 static const struct sw_type *join(struct checker *ck, const struct sw_type *so_far,
                                   const struct node *element, const struct sw_type *next)
 {
@@ -193,7 +193,7 @@ bool sw_check_bool(struct checker *ck, const struct node *n)
 }
 
 /* Requires the condition of map() or filter() to be a bool. CEL expands these macros to the ?:
- * operator, so in CEL mode the error message names that operator. */
+ * operator, so in plain CEL the error message names that operator. */
 static void want_condition(struct checker *ck, const struct node *loop, const struct node *n,
                            const struct sw_type *list)
 {
@@ -296,13 +296,14 @@ const struct sw_type *sw_check_node(struct checker *ck, struct node **slot)
     case N_STRUCT: return check_struct(ck, n);
     case N_LOOP: return check_loop(ck, slot);
     case N_ALIAS:
-    case N_CONVERT: break; /* The checker creates these nodes with their types already set. */
+    /* The type checker itself creates these nodes, with their types already set. */
+    case N_CONVERT: break;
     }
     return n->type;
 }
 
-/* Substitutes the final types for all type variables in a subtree. The trees of macros and lets are
- * skipped, because they were finished when they were defined. */
+/* Substitutes the final types for all type variables in a subtree. The trees of named expressions
+ * (macros and lets) are skipped, because they were finished when they were defined. */
 static void finish(struct checker *ck, struct node *n)
 {
     n->type = sw_unify_apply(&ck->u, n->type == NULL ? &sw_dyn : n->type, true);

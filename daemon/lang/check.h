@@ -13,15 +13,19 @@
 struct local {
     struct sw_str name;
     const struct sw_type *type;
-    uint8_t reg;     /* Register that holds the variable; set by the emitter. */
-    uint32_t source; /* sw_emit_source() of the list being iterated; set by the emitter. */
+    uint8_t reg; /* Register that holds the variable; set by the emitter. */
+    /* Identifies the variable or stream that the iterated list comes from, for reporting missing
+     * data. The bytecode emitter sets it with sw_emit_source(). */
+    uint32_t source;
 };
 
 enum scope_kind {
-    SCOPE_LOOP,  /* The body of a loop; declares the variable `local`. */
-    SCOPE_EVENT, /* An argument of where(), sum() etc.; declares the fields of one event. */
-    /* The condition of exists() or count_if() on groups; declares the group's key and aggregates
-     * such as sum(). */
+    SCOPE_LOOP, /* The scope of a loop's body, which declares the loop variable. */
+    /* The scope of an argument of a stream method such as where() or sum(), which declares the
+     * fields of one event. */
+    SCOPE_EVENT,
+    /* The scope of a condition on groups of events, in exists() or count_if(). It declares the
+     * group's key and aggregates such as sum(). */
     SCOPE_GROUP
 };
 
@@ -51,8 +55,8 @@ struct checker {
     const char **refused;
 };
 
-/* Type-checks the definition of a macro or let. Returns its type, or the error type if the
- * definition has errors, which are reported to `diag`. */
+/* Type-checks the definition of a named expression (macro or let). Returns its type, or the error
+ * type if the definition has errors, which are reported to `diag`. */
 const struct sw_type *sw_check_definition(struct sw_lang *l, struct tree *tree,
                                           struct sw_diag *diag);
 /* Type-checks a complete expression. `want` is the required type, or NULL for any type; `how` may
@@ -86,7 +90,7 @@ const struct sw_type *sw_check_set(struct node *n, const struct sw_type *t);
 const struct sw_type *sw_check_ident(struct checker *ck, struct node **slot);
 /* Checks a.b, which is either a declared dotted name or a field selection. */
 const struct sw_type *sw_check_select(struct checker *ck, struct node **slot);
-/* Checks has(a.b). In rule mode, replaces it with known(a.b). */
+/* Checks has(a.b). In rule mode (CEL as extended for rule files), replaces it with known(a.b). */
 const struct sw_type *sw_check_has(struct checker *ck, struct node **slot);
 /* Appends a dotted name such as "a.b.c" to `out`. Returns false if the node is not just a chain of
  * names. */
@@ -105,15 +109,18 @@ const struct sw_type *sw_check_call(struct checker *ck, struct node **slot);
 
 /* ---- check_rules.c and check_function.c: rule mode only ----------------------------------- */
 
-/* Applies the implicit conversions of rule mode to an operator's operands: literals become money,
- * enum items or dates, and ints become doubles. Returns false after reporting an error. */
+/* Applies the implicit conversions of rule mode (CEL as extended for rule files) to an operator's
+ * operands: literals become money, enum items or dates, and ints become doubles. Returns false
+ * after reporting an error. */
 bool sw_rules_promote(struct checker *ck, struct node *n);
-/* Checks a call of a function that exists only in rule mode, such as known(), fired() or ramp().
- * Returns NULL if the node calls any other function. */
+/* Checks a call of a function that exists only in rule mode (CEL as extended for rule files), such
+ * as known(), fired() or ramp(). Returns NULL if the node calls any other function. */
 const struct sw_type *sw_rules_function(struct checker *ck, struct node *n);
-/* Checks math.least() or math.greatest() in rule mode. The arguments are already checked. */
+/* Checks math.least() or math.greatest() in rule mode (CEL as extended for rule files). The
+ * arguments are already checked. */
 const struct sw_type *sw_rules_least(struct checker *ck, struct node *n);
-/* Checks x.orValue(y) in rule mode. The receiver x is already checked. */
+/* Checks x.orValue(y) in rule mode (CEL as extended for rule files). The receiver x is already
+ * checked. */
 const struct sw_type *sw_rules_or_value(struct checker *ck, struct node *n);
 /* Converts *slot to type `t` if it is a suitable literal, or if it is an int or money value and `t`
  * is double. Returns false if no implicit conversion applies. */

@@ -140,8 +140,8 @@ static const struct sw_type *check_operator(struct checker *ck, struct node *n)
     if (n->op == OP_OPT_SELECT)
         return check_optional_select(ck, n);
     n->fn = sw_std_operator(n->op);
-    /* In rule mode, skip overload resolution if an operand already has an error: the error type
-     * would match every overload. */
+    /* In rule mode (CEL as extended for rule files), skip overload resolution if an operand already
+     * has an error: the error type would match every overload. */
     if (ck->is_rules && (has_error(n) || !sw_rules_promote(ck, n)))
         return sw_check_set(n, is_relation(n) ? sw_type_simple(SW_KBOOL) : &sw_error_type);
     return check_overloads(ck, n, false);
@@ -172,8 +172,8 @@ static const struct sw_type *undeclared(struct checker *ck, struct node *n)
     return sw_check_set(n, &sw_error_type);
 }
 
-/* Returns true for CEL functions that are not available in rule mode, where all types are static
- * and there is no dyn. */
+/* Returns true for CEL functions that are not available in rule mode (CEL as extended for rule
+ * files), where all types are static and there is no dyn. */
 static bool is_cel_only(const struct node *n)
 {
     static const char *const names[] = {"dyn", "type", "uint", "bytes", "bool"};
@@ -209,7 +209,7 @@ static const struct sw_type *call_function(struct checker *ck, struct node *n)
     return check_overloads(ck, n, n->is_member);
 }
 
-/* Checks math.least() and math.greatest(). In CEL mode the arguments are not converted: the result
+/* Checks math.least() and math.greatest(). In plain CEL the arguments are not converted: the result
  * has their type if they all agree, and is dyn otherwise. */
 static const struct sw_type *call_least(struct checker *ck, struct node *n)
 {

@@ -99,8 +99,8 @@ static const struct sw_type *years_since(struct checker *ck, struct node *n)
     return sw_type_simple(SW_KINT);
 }
 
-/* Checks ramp(x, lo, hi, a, b). x, lo and hi must be all money or all numbers; a and b are numbers
- * of points. */
+/* Type-checks ramp(x, lo, hi, a, b), which gives from a to b points as x rises from lo to hi. x, lo
+ * and hi must be all money or all numbers. */
 static const struct sw_type *ramp(struct checker *ck, struct node *n)
 {
     const struct sw_type *t;

@@ -66,7 +66,8 @@ static const struct sw_type *find_in_scope(struct checker *ck, struct node *n,
     if (index < 0 || (s->kind == SCOPE_GROUP && index != s->key))
         return NULL;
     n->bind = s->kind == SCOPE_GROUP ? BIND_GROUP : BIND_FIELD;
-    n->index = s->kind == SCOPE_GROUP ? 0 : (uint32_t)index; /* Value 0 of a group is its key. */
+    /* In a group of events, the key field is always value number 0. */
+    n->index = s->kind == SCOPE_GROUP ? 0 : (uint32_t)index;
     return s->stream->fields[index].type;
 }
 
@@ -122,7 +123,8 @@ static const struct sw_type *as_type(struct checker *ck, struct node *n, enum sw
     return sw_check_set(n, sw_type_make(&ck->l->arena, TYPE_TYPE, t, NULL));
 }
 
-/* Replaces the name of a macro or let with an N_ALIAS node that refers to its checked tree. */
+/* Replaces the name of a named expression (macro or let) with an N_ALIAS node that refers to its
+ * checked tree. */
 static const struct sw_type *as_alias(struct checker *ck, struct node **slot, struct symbol *s)
 {
     struct node *n = *slot;
@@ -147,7 +149,9 @@ static const struct sw_type *as_alias(struct checker *ck, struct node **slot, st
         ck->tree->nodes = 0;
     }
     *slot = alias;
-    ck->failed |= s->is_faulty; /* The error was reported at the definition. */
+    /* Fail without a new message if the named expression has an error, which was reported at its
+     * definition. */
+    ck->failed |= s->is_faulty;
     return sw_check_set(alias, s->is_faulty ? &sw_error_type : s->type);
 }
 
@@ -273,7 +277,8 @@ static const struct sw_type *record_field(struct checker *ck, struct node *n,
     }
     n->index = (uint32_t)index;
     if (n->arg[0]->bind == BIND_EVENT && n->kind == N_SELECT) {
-        n->kind = N_IDENT; /* Treat e.kind like the bare field name kind. */
+        /* Turn a selection from the current event, such as e.kind, into the bare field name. */
+        n->kind = N_IDENT;
         n->bind = BIND_FIELD;
     }
     return record->fields[index].type;
@@ -320,7 +325,8 @@ static const struct sw_type *selected(struct checker *ck, struct node *n)
     return sw_type_make(&ck->l->arena, TYPE_OPTIONAL, field, NULL);
 }
 
-/* In rule mode, reports one error and returns true if no prefix of a dotted name is declared. */
+/* In rule mode (CEL as extended for rule files), reports one error and returns true if no prefix of
+ * a dotted name is declared. */
 static bool is_unknown_chain(struct checker *ck, const struct node *n)
 {
     struct sw_buf name = {0};
@@ -360,7 +366,8 @@ const struct sw_type *sw_check_has(struct checker *ck, struct node **slot)
     struct node *n = *slot;
 
     if (ck->is_rules) {
-        /* In rule mode has(hh.income) means known(hh.income), so rewrite it to that call. */
+        /* In rule mode (CEL as extended for rule files) has(hh.income) means known(hh.income), so
+         * rewrite it to that call. */
         n->kind = N_SELECT;
         n->at = n->mark;
         sw_check_select(ck, slot);

@@ -89,7 +89,8 @@ static const struct sw_type *window(struct checker *ck, struct node *n)
     return good ? stream_of(n) : &sw_error_type;
 }
 
-/* Checks open() and ends_within(), which require the stream to declare an end date field. */
+/* Type-checks the stream methods open() and ends_within(), which select events by their end date
+ * and so require the stream to declare a field for it. */
 static const struct sw_type *by_end(struct checker *ck, struct node *n)
 {
     const struct sw_stream_decl *stream = stream_of(n)->stream;
@@ -166,8 +167,8 @@ static int32_t key_field(struct checker *ck, const struct node *n,
     return -1;
 }
 
-/* Checks the first argument of unless(), which must be a stream with optional where() steps.
- * Returns that stream, or NULL after an error. */
+/* Type-checks the first argument of unless(), the stream whose events cancel earlier ones. It may
+ * have where() filters but no other methods. Returns that stream, or NULL after an error. */
 static const struct sw_stream_decl *ending_stream(struct checker *ck, struct node **slot)
 {
     const struct sw_type *t = sw_check_node(ck, slot);

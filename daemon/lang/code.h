@@ -31,11 +31,13 @@ enum space { IN_BANK, IN_REGISTER = SW_BANKS, IN_CONSTANT, IN_EVENT, IN_GROUP };
 #define SW_OPERAND_SPACE(o)      ((o)&7U)
 #define SW_OPERAND_INDEX(o)      ((unsigned)(o) >> 3)
 
-/* Operands of NEXT and LOOP: b is 1 if the fields of the current element are to be mapped into the
- * IN_GROUP space, which is done for a list of records outside a stream read. c is then 1 + the
- * source number to report when a field is missing. */
+/* Operands of the loop instructions NEXT and LOOP: b is 1 if the fields of the current element are
+ * to be addressable as operands of the space IN_GROUP, which is done for a list of records outside
+ * a stream read (a query over events). c is then 1 + the number of the variable or stream to report
+ * when a field is missing. */
 
-/* The frame's base pointer for one of the evaluator's own spaces (IN_REGISTER and later). */
+/* Gives the frame's pointer to one of the evaluator's own arrays of operands: registers, constants,
+ * event fields or group values. */
 #define SW_SPACE(f, space) ((f)->own[(space)-SW_BANKS])
 
 enum { CODE_MAX = 4096, REGISTERS_MAX = 250, GROUP_VALUES_MAX = 8, FIELDS_BOUND_MAX = 64 };
@@ -48,14 +50,18 @@ struct code {
     uint32_t n_ins, n_constants, n_natives, n_registers;
 };
 
-/* A number of days or months, given as a literal or as a variable. */
+/* The length of a time window in days or months, given as a literal or as a variable. */
 struct amount {
     bool is_variable;
-    uint16_t operand; /* Location of the variable, if `is_variable`. */
-    int32_t value;    /* The literal's value, or the variable's upper bound. */
+    /* The bytecode operand that addresses the variable holding the window's length, if
+     * `is_variable`. */
+    uint16_t operand;
+    /* The window's length if it is a literal, or else the upper bound of the variable that holds
+     * it. */
+    int32_t value;
 };
 
-/* One time window of a read, such as within(days(30)). */
+/* One time window that selects events from a stream, such as within(days(30)). */
 struct window {
     enum step step;
     /* Days before today: within() sets `to`, older_than() sets `from`, and between() sets both. For
@@ -71,7 +77,8 @@ enum { WINDOWS_MAX = 6, ENDINGS_MAX = 3, WHERES_MAX = 6 };
 struct ending {
     uint16_t stream;
     uint32_t source;
-    /* Index of the key field in S and in T, or -1 if any event of T ends any event of S. */
+    /* Indexes of the field that must be equal in an event and in the event that cancels it through
+     * unless(), each in its own stream. Both are -1 if unless() has no key. */
     int16_t key, other_key;
     uint64_t need;
     struct code *where[WHERES_MAX];
@@ -90,29 +97,36 @@ struct folding {
 /* A compiled chain of stream methods, ending in an aggregate. Reads are compared by content, and
  * equal reads are stored once per session. */
 struct read {
-    /* The members that every evaluation uses come first, to share a cache line. */
+    /* Bit mask of the event fields that this query needs. The members that every evaluation uses
+     * come first, to share a cache line. */
     uint64_t need;
     uint16_t stream;
     bool partial;
-    uint8_t by; /* Grouping: STEP_NONE, STEP_BY or STEP_BY_MONTH. */
+    /* How the events are grouped: STEP_NONE (not at all), STEP_BY (by a field) or STEP_BY_MONTH. */
+    uint8_t by;
     uint8_t n_windows, n_wheres, n_endings, n_group;
-    uint32_t source; /* Source number to report as missing when the result is unknown. */
+    /* The number under which the stream is reported as missing data when the result is unknown. */
+    uint32_t source;
     /* Shortest retention period of the streams read, in days; 0 for no limit. */
     int32_t retention;
     uint32_t n_fields;
-    int16_t end; /* Index of the end date field if a window uses it, otherwise -1. */
+    /* Index of the event field with the end date if a time window uses that date, otherwise -1. */
+    int16_t end;
     int16_t key; /* Index of the field to group by, for STEP_BY. */
     struct folding folding;
     struct code *where[WHERES_MAX];
     struct window window[WINDOWS_MAX];
     struct ending ending[ENDINGS_MAX];
-    /* The next three members are used only by grouped reads. */
+    /* The number of months given to by_month(). Used only if the events are grouped. */
     struct amount months;
-    /* Aggregates computed per group. group[i] is group value i + 1; value 0 is the key. */
+    /* The aggregates to compute for each group of events. Bytecode addresses group[i] as value i +
+     * 1 of the group; value 0 is the group's key. */
     struct folding group[GROUP_VALUES_MAX];
     struct code *condition;
-    uint32_t number; /* Index of this read in sw_lang.read. */
-    /* Syntax tree of the first chain that needed this read, for display. */
+    /* Index of this stream read (a query over events) in the session's table, sw_lang.read. */
+    uint32_t number;
+    /* Syntax tree of the first expression that needed this stream read (a query over events), used
+     * to display the query. */
     const struct node *fold;
 };
 
@@ -121,7 +135,10 @@ struct read {
 struct uses {
     uint16_t *stream;
     uint16_t *absence;
-    uint32_t *wait; /* Absences with their preconditions; see sw_prog_absence_pairs(). */
+    /* The streams whose lack of events can make the program true, each paired with a stream in
+     * which the subject must have events for that to apply. sw_prog_absence_pairs() gives the
+     * encoding. */
+    uint32_t *wait;
     uint32_t *slot[SW_BANKS];
     uint32_t *rule;
     uint32_t *read;
@@ -132,7 +149,9 @@ struct sw_prog {
     const struct sw_lang *l;
     const struct sw_type *type;
     struct code code;
-    const struct node *root; /* Checked syntax tree, for the read-back; NULL for a template. */
+    /* The checked syntax tree, used to describe the program in Chinese; NULL for a text
+     * template. */
+    const struct node *root;
     struct uses uses;
     bool is_daily;
     /* Subexpressions of a condition; see sw_lang_explain(). */
@@ -142,9 +161,10 @@ struct sw_prog {
 
 /* Appends a disassembly of the code to `out`, one instruction per line. */
 void sw_code_put(const struct code *code, struct sw_buf *out);
-/* Checks the invariants listed at the top of this file. `n_reads` is the number of reads in the
- * session. Returns NULL if they hold; otherwise returns a static message and stores the index of
- * the offending instruction in *where. */
+/* Verifies bytecode: jumps go forward except in loops, registers are written before they are read,
+ * and every path ends in RETURN. `n_reads` is the number of stream reads (queries over events) in
+ * the session. Returns NULL if the code is valid; otherwise returns a static message and stores the
+ * index of the offending instruction in *where. */
 const char *sw_code_verify(const struct code *code, size_t n_reads, uint32_t *where);
 /* Returns the four letters that describe an instruction's operands; see ops.h. */
 const char *sw_op_operands(enum op_code op);
@@ -154,8 +174,9 @@ const char *sw_op_operands(enum op_code op);
 /* Executes verified code and returns its result. Returns an error value if the frame's budget runs
  * out. */
 struct sw_value sw_vm_run(struct sw_frame *f, const struct code *code);
-/* Returns the result of shared read `number`, computing it if this frame has not done so yet.
- * Lowers f->horizon to the first day on which the result may change. */
+/* Returns the result of the session's stream read (a query over events) with this number, computing
+ * it unless the frame has cached it. Lowers f->horizon to the first day on which the result may
+ * change. */
 struct sw_value sw_vm_read(struct sw_frame *f, uint32_t number);
 
 #endif

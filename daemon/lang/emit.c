@@ -238,7 +238,8 @@ static uint16_t ident_operand(struct emitter *e, const struct node *n)
     return sw_emit_constant(e, sw_value_error(N_("no such variable")));
 }
 
-/* Returns true if the node selects a field of the loop element that is mapped into IN_GROUP. */
+/* Returns true if the node selects a field of the current loop element, and the loop lets
+ * instructions read such fields in place (operand space IN_GROUP). */
 static bool is_element_field(const struct emitter *e, const struct node *n)
 {
     return e->element != NULL && n->kind == N_SELECT && n->arg[0]->kind == N_IDENT &&

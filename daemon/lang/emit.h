@@ -14,7 +14,8 @@ struct number_set {
     size_t n, cap;
 };
 
-/* Collects the dependencies of a program, including those of its stream reads, during emission. */
+/* Collects the dependencies of a program, including those of its stream reads (queries over
+ * events), during emission. */
 struct collector {
     struct number_set streams, absences, waits, rules, reads, slots[SW_BANKS];
     bool is_daily;
@@ -30,7 +31,8 @@ struct label {
 /* The state of the emitter for one struct code. */
 struct emitter {
     struct sw_lang *l;
-    const struct tree *tree; /* Gives the position for "too large" errors. */
+    /* The expression being compiled; gives the source position for "too large" errors. */
+    const struct tree *tree;
     struct sw_diag *diag;
     struct collector *uses;
     struct ins *ins;
@@ -38,10 +40,14 @@ struct emitter {
     sw_native **native;
     size_t n_ins, cap_ins, n_constants, cap_constants, n_natives, cap_natives;
     uint32_t top, most; /* Number of registers in use now, and the maximum so far. */
-    /* While emitting a condition on groups: the read that collects its aggregates. */
+    /* While a condition on groups of events is compiled: the stream read (a query over events) that
+     * collects the aggregates it uses. */
     struct read *groups;
-    bool is_inner; /* True while emitting code that runs inside a stream read. */
-    /* The loop variable whose fields are mapped into IN_GROUP, or NULL. */
+    /* True while compiling code that runs for each event or group of a stream read (a query over
+     * events), such as a where() condition. */
+    bool is_inner;
+    /* The loop variable whose record fields instructions can read in place (operand space
+     * IN_GROUP), or NULL. */
     const struct local *element;
     bool failed;
 };
@@ -69,20 +75,24 @@ void sw_emit_absence(struct emitter *e, uint32_t stream, uint32_t of);
 
 /* ---- nodes -------------------------------------------------------------------------------- */
 
-/* Emits code that computes a node into register `r`. The value retains its slope (its change per
- * day; see vm_day.c). */
+/* Emits code that computes a node into register `r`. A value that depends on `today` retains its
+ * slope, which is its change per day (see vm_day.c). */
 void sw_emit_into(struct emitter *e, const struct node *n, uint8_t r);
 /* Returns an operand for a node's value. Constants, variables and fields are used in place; other
- * nodes are computed into a new register. The value retains its slope. */
+ * nodes are computed into a new register. A value that depends on `today` retains its slope, which
+ * is its change per day. */
 uint16_t sw_emit_value(struct emitter *e, const struct node *n);
-/* Like sw_emit_value(), for consumers that cannot track a slope. If the value changes from day to
- * day, the emitted code records that the result may differ tomorrow. */
+/* Returns an operand for a node's value, like sw_emit_value(), for an instruction that cannot
+ * predict how its result changes with the date. If the value changes from day to day, the emitted
+ * code records that the result may differ tomorrow. */
 uint16_t sw_emit_plain(struct emitter *e, const struct node *n);
 /* Tries to evaluate a node at compile time. Returns true and sets *out if it is constant. */
 bool sw_emit_folds(struct emitter *e, const struct node *n, struct sw_value *out);
-/* Emits an operator, a function call or a stream read, with the result in register `r`. */
+/* Emits an operator, a function call or a stream read (a query over events), with the result in
+ * register `r`. */
 void sw_emit_call(struct emitter *e, const struct node *n, uint8_t r);
-/* Emits the stream read that ends in the aggregate `n`, with the result in register `r`. */
+/* Emits the stream read (a query over events) that ends in the aggregate `n`, with the result in
+ * register `r`. */
 void sw_emit_read(struct emitter *e, const struct node *n, uint8_t r);
 /* Emits a chain of && or || terms, with the result in register `r`. */
 void sw_emit_logic(struct emitter *e, const struct node *n, uint8_t r);
@@ -95,20 +105,21 @@ void sw_emit_term(struct emitter *e, const struct node *n, uint8_t acc, bool is_
 bool sw_emit_relation(struct emitter *e, const struct node *n, uint8_t r);
 /* Emits a list macro such as exists() or map(), with the result in register `r`. */
 void sw_emit_loop(struct emitter *e, const struct node *n, uint8_t r);
-/* Returns 1 + the source number of the variable or stream that a node's value is derived from, or 0
- * if there is none. */
+/* Returns 1 + the index in sw_lang.source of the variable or stream that a node's value is derived
+ * from, or 0 if there is none. It is used to report which data is missing. */
 uint32_t sw_emit_source(const struct node *n);
 /* Returns the kind of a node's values if its type is a scalar or an enum, otherwise SW_KERROR. */
 enum sw_kind sw_kind_of(const struct node *n);
 
 /* ---- complete code objects and programs --------------------------------------------------- */
 
-/* Compiles a condition or value inside a stream read into separate code, which the session owns.
- * `groups` is the read if `n` is a condition on groups, otherwise NULL. Returns NULL after an
- * error. */
+/* Compiles a condition or value inside a stream read (a query over events) into separate code,
+ * which the session owns. `groups` is the read if `n` is a condition on groups, otherwise NULL.
+ * Returns NULL after an error. */
 struct code *sw_emit_inner(struct emitter *outer, const struct node *n, struct read *groups);
-/* Adds an aggregate such as sum(f) to the grouped read e->groups. Returns its index in the IN_GROUP
- * space (1 or more), or 0 after an error. */
+/* Adds an aggregate such as sum(f) to those that the stream read (a query over events) e->groups
+ * computes for each group of events. Returns its index among the group's values (1 or more), or 0
+ * after an error. */
 uint32_t sw_plan_group_value(struct emitter *e, const struct node *n);
 /* Compiles the chain of stream methods that ends in the aggregate `fold`. Returns the number of the
  * shared read, or UINT32_MAX after an error. */

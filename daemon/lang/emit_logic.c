@@ -107,7 +107,8 @@ static void emit_relation(struct emitter *e, const struct relation *r, uint8_t a
     e->top = top;
 }
 
-/* A comparison on its own is compiled as an && chain with a single term. */
+/* Emits a comparison into register `r`, as an && chain with a single term. Returns false, emitting
+ * nothing, if there is no specialised instruction for the operand types. */
 bool sw_emit_relation(struct emitter *e, const struct node *n, uint8_t r)
 {
     struct relation relation = relation_of(e, n);

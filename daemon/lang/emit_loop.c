@@ -7,15 +7,19 @@
 #include "lang/emit.h"
 
 struct loop_state {
-    uint8_t first; /* First of the loop's three registers. */
+    /* The first of the loop's three registers, which hold the list, the next index and the current
+     * element. */
+    uint8_t first;
     uint8_t result;
     struct label done, again;
     uint16_t body; /* Index of the first instruction of the body, just after NEXT. */
-    bool binds;    /* True if the element's fields are mapped into IN_GROUP. */
+    /* True if instructions read the fields of the current element in place (operand space
+     * IN_GROUP). */
+    bool binds;
 };
 
-/* Returns true if the loop can map the fields of its records into IN_GROUP and read them in place.
- * Only one loop at a time can use that space. */
+/* Returns true if instructions can read the fields of this loop's records in place, through the
+ * operand space IN_GROUP. Only one loop at a time can use that space. */
 static bool can_bind(const struct emitter *e, const struct node *n)
 {
     return !e->is_inner && e->element == NULL && n->local->type->form == TYPE_RECORD &&

@@ -9,8 +9,9 @@ void sw_frame_begin(struct sw_frame *f)
     f->n_missing = 0;
 }
 
-/* Lowers the frame's horizon to the next day on which any of the program's variables changes. This
- * includes variables that the evaluation does not actually read. */
+/* Lowers the frame's horizon (the first day on which the result may change) to the next day on
+ * which any of the program's variables changes. This includes variables that the evaluation does
+ * not actually read. */
 static void note_variables(const struct uses *u, struct sw_frame *f)
 {
     for (unsigned bank = 0; bank < SW_BANKS; bank++) {

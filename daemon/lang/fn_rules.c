@@ -45,7 +45,7 @@ static int64_t anniversary(struct sw_civil born, int64_t years)
 }
 
 /* Implements years_since(date): returns the whole years from the date to today, and lowers the
- * frame's horizon to the next anniversary. */
+ * frame's horizon (the first day on which the result may change) to the next anniversary. */
 struct sw_value sw_fn_years_since(struct native *c, const struct sw_value *arg, uint32_t n)
 {
     struct sw_frame *f = c->frame;

@@ -11,7 +11,8 @@ struct group {
     /* Bool true once an event definitely belongs to the group; until then the unknown or error
      * value that makes the group uncertain. */
     struct sw_value doubt;
-    /* One accumulator per aggregate in the condition; NULL if there are no events. */
+    /* One accumulator for each aggregate, such as sum(f), that is computed for this group; NULL if
+     * the group has no events. */
     struct gather *of;
 };
 
@@ -165,7 +166,8 @@ static void begin_group(struct reading *g, struct group *group)
         group->of[i].doubt = sw_value_bool(true);
 }
 
-/* With by_month(), every month gets a group in advance, even if it has no events. */
+/* Initialises the aggregation of a stream read (a query over events). For by_month(), creates a
+ * group for each of the `months` months, so that months without events have one too. */
 void sw_fold_begin(struct reading *g, uint32_t months)
 {
     g->doubt = sw_value_bool(true);

@@ -16,8 +16,8 @@ struct native {
 };
 
 /* Subtracts `cost` from the frame's instruction budget. If the budget is too small, sets it to 0 so
- * that further evaluations fail, lowers the horizon to tomorrow so that the evaluation is retried,
- * and returns false. */
+ * that further evaluations fail, lowers f->horizon (the first day on which the result may change)
+ * to tomorrow so that the evaluation is retried, and returns false. */
 static inline bool sw_spend(struct sw_frame *f, uint64_t cost)
 {
     if (f->budget >= cost) {

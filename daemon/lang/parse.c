@@ -120,8 +120,8 @@ static struct node *parse_negative_literal(struct parser *p, uint32_t at)
     return n;
 }
 
-/* Pairs of '!' or '-' cancel out. A single '-' before a number becomes part of the literal, so that
- * -9223372036854775808 can be written. */
+/* Parses an operand with its prefix operators. Pairs of '!' or '-' cancel out. A single '-' before
+ * a number becomes part of the literal, so that -9223372036854775808 can be written. */
 struct node *sw_parse_unary(struct parser *p, const struct token *after_op)
 {
     struct token first = p->now;
@@ -157,8 +157,8 @@ static struct node *binary_node(struct parser *p, const struct token *t, struct 
     n->start = left->start;
     n->from = left->from;
     sw_node_args(p, n, arg, 2);
-    /* && and || nodes are built only after the whole chain has been read, so the last token may lie
-     * further on. */
+    /* End the node's source range at its right operand. The parser may be further on, because &&
+     * and || nodes are built only after the whole chain has been read. */
     n->to = right->to;
     return n;
 }

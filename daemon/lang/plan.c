@@ -260,8 +260,9 @@ static void add_steps(struct emitter *e, const struct node *n, struct read *r,
         add_stream(e, n->symbol, r);
 }
 
-/* Records the streams in which an absence of events matters: the stream inside each unless(), and
- * the read's own stream if it uses days_since(), or older_than() without unless(). */
+/* Records the streams in which a lack of events affects the query `r`: the stream inside each
+ * unless(), and the query's own stream if it uses days_since(), or older_than() without
+ * unless(). */
 static void note_absences(struct emitter *e, const struct read *r)
 {
     bool counts = r->folding.fold == FOLD_DAYS_SINCE;

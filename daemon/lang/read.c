@@ -85,7 +85,7 @@ static sw_day period_start(int32_t year, int32_t month, int32_t day)
 }
 
 struct span {
-    int64_t in, out; /* The span contains the days with in <= day < out. */
+    int64_t in, out; /* A span of days runs from `in` up to, but not including, `out`. */
 };
 
 /* Returns the span of the yearly period that contains `day`. */
@@ -152,7 +152,7 @@ static struct span span_of(struct reading *g, const struct limits *l, const stru
         case STEP_OPEN: cut(&s, day, end); break;
         case STEP_ENDS: cut(&s, end == SW_DAY_NEVER ? end : end - 1 - l->to[i], end); break;
         default:
-            /* The event is not in the current period. */
+            /* An event outside the current yearly period counts until the end of its own period. */
             if (day < l->from[i] || day >= l->to[i])
                 cut(&s, day, period_of(day, &r->window[i]).out);
             else
@@ -198,7 +198,8 @@ static struct sw_value holds(struct reading *g, struct code *const *where, uint3
 
 /* ---- unless() ----------------------------------------------------------------------------- */
 
-/* An event of the stream in unless(), which ends earlier events that have the same key. */
+/* An event of the stream given to unless(). It stops earlier events with the same key from
+ * counting. */
 struct end {
     sw_day day;
     struct sw_value key;
@@ -207,7 +208,7 @@ struct end {
 };
 
 struct ends {
-    struct end *at; /* Sorted by day, oldest first. */
+    struct end *at; /* The events of the unless() stream, sorted by day, oldest first. */
     size_t n, cap;
 };
 
@@ -252,8 +253,9 @@ static struct ends collect_ends(struct reading *g, const struct ending *e)
     return out;
 }
 
-/* Applies one unless() step to the current event. Ends the span `s` at the first definite match. If
- * an earlier match is uncertain, stores the unknown or error value in *doubt. */
+/* Applies one unless() to the current event. Ends `s`, the days on which the event counts, at the
+ * first event that definitely cancels it. If an earlier match is uncertain, stores the unknown or
+ * error value in *doubt. */
 static void apply_ends(struct reading *g, const struct ending *e, const struct ends *ends,
                        const struct sw_cursor *c, struct span *s, struct sw_value *doubt)
 {
@@ -271,7 +273,8 @@ static void apply_ends(struct reading *g, const struct ending *e, const struct e
             return;
         }
         if (end->day > g->frame->today) {
-            sw_reading_changes_on(g, end->day); /* The result becomes uncertain on that day. */
+            /* This event may cancel the current one, so the result becomes uncertain on its day. */
+            sw_reading_changes_on(g, end->day);
             continue;
         }
         *doubt = sw_value_worse(*doubt, end->doubt.kind == SW_KBOOL

@@ -1,4 +1,5 @@
-/* readback.c - the core of the Chinese read-back: names, literals, and dispatch by node kind.
+/* readback.c - the core of the read-back, which describes an expression in Chinese: names,
+ * literals, and dispatch by node kind.
  *
  * The wording is that of a county office: 不低于 (at least), 超过 (exceeds), 是A/B/C (is one of),
  * 并且 (and), 或者 (or). There is no other language, because the rules are approved in Chinese. A

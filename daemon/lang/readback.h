@@ -16,7 +16,8 @@
 
 /* The precedence of a Chinese phrase, from loosest to tightest. */
 enum tightness {
-    TIGHT_NOT,     /* Loosest: a choice, "…时为…，否则为…". */
+    /* The loosest precedence, that of a choice: "…时为…，否则为…" (when … it is …, otherwise …). */
+    TIGHT_NOT,
     TIGHT_OR,      /* Logical OR: "…或者…". */
     TIGHT_AND,     /* Logical AND: "…并且…". */
     TIGHT_CLAUSE,  /* A comparison or other clause: "…不低于…". */
@@ -26,19 +27,20 @@ enum tightness {
     TIGHT_WORD
 };
 
-/* A macro or let that appears under a short name and is defined separately, instead of being
- * expanded in the sentence. */
+/* A named expression (macro or let) that appears under a short name and is defined separately,
+ * instead of being expanded in the sentence. */
 struct abbrev {
     const struct symbol *symbol;
     const struct node *node;
-    uint32_t count; /* Number of uses in the expression. */
-    /* The macro's label or a placeholder such as 甲; empty until first used. */
+    uint32_t count; /* How often this macro or let is used in the expression being described. */
+    /* The short name under which the macro appears: its label, or a placeholder such as 甲 (A).
+     * Empty until first used. */
     struct sw_str name;
 };
 
 enum { SW_ABBREVS_MAX = 32 };
 
-/* The state of the read-back of one expression. */
+/* The state of describing one expression in Chinese. */
 struct readback {
     const struct sw_lang *l;
     const struct sw_readback_hooks *names;
@@ -55,7 +57,8 @@ struct readback {
     size_t n_used;
 };
 
-/* Returns the underlying node, skipping uses of macros and lets and implicit conversions. */
+/* Returns the underlying node, skipping uses of named expressions (macros and lets) and implicit
+ * conversions. */
 static inline const struct node *sw_skip_implicit(const struct node *n)
 {
     while (n->kind == N_ALIAS || n->kind == N_CONVERT)

@@ -1,4 +1,4 @@
-/* readback_call.c - the Chinese read-back of function calls and of loops over lists. */
+/* readback_call.c - describes function calls and loops over lists in Chinese. */
 #include "lang/readback.h"
 
 enum { TAGGED_RULES_SHOWN = 10 };
@@ -9,7 +9,9 @@ enum { TAGGED_RULES_SHOWN = 10 };
 static const struct wording {
     const char *name;
     uint32_t n_args;
-    const char *yes, *no; /* The normal and the negated wording; `no` is NULL if not boolean. */
+    /* The Chinese wording of the function and of its negation. `no` is NULL if the function is not
+     * boolean. */
+    const char *yes, *no;
 } wordings[] = {
     {"known", 1, "$0已知", "$0不详"},
     {"contains", 2, "$0含有$1", "$0不含$1"},
@@ -201,8 +203,9 @@ static void readback_years(struct readback *t, const struct node *n)
     sw_readback_text(t, "至今的整年数");
 }
 
-/* The wording only has "at least" and "under", so "> n" and "<= n" use n + 1. Examples: 年满60周岁,
- * 不满16周岁, 纳入监测日期至今满3年. */
+/* Describes a comparison of years_since() with a number in Chinese, e.g. 年满60周岁 (aged at least
+ * 60) or 不满16周岁 (under 16). The wording has only "at least" and "under", so "> n" and "<= n"
+ * use n + 1. Returns false, appending nothing, if the number does not allow this wording. */
 bool sw_readback_years_relation(struct readback *t, const struct node *years, enum op op,
                                 const struct node *n)
 {

@@ -1,4 +1,4 @@
-/* readback_operator.c - the Chinese read-back of comparisons, logical operators and arithmetic. */
+/* readback_operator.c - describes comparisons, logical operators and arithmetic in Chinese. */
 #include "lang/readback.h"
 
 /* ---- relations ---------------------------------------------------------------------------- */

@@ -13,7 +13,8 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
 
-enum { ABBREV_MIN_LENGTH = 30 /* in characters */ };
+/* Length in characters from which a repeated macro is replaced by a placeholder. */
+enum { ABBREV_MIN_LENGTH = 30 };
 
 static const char *const placeholders[] = {"甲", "乙", "丙", "丁", "戊", "己", "庚", "辛"};
 
@@ -61,8 +62,8 @@ static bool is_long(const struct readback *t, const struct node *n)
     return found;
 }
 
-/* Chooses the macros and lets to abbreviate: those with a label, and long ones that are used more
- * than once. Streams and groups are never abbreviated. */
+/* Chooses the named expressions (macros and lets) to abbreviate: those with a label, and long ones
+ * that are used more than once. Streams and groups are never abbreviated. */
 static void choose_abbrevs(struct readback *t, const struct node *root)
 {
     struct abbrev list[SW_ABBREVS_MAX] = {{.count = 0}};

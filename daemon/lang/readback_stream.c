@@ -101,7 +101,8 @@ static void describe_by(struct readback *t, const struct sw_stream_decl *stream,
 static void describe_same(struct readback *t, const struct sw_stream_decl *stream,
                           struct sw_str key)
 {
-    size_t index = (size_t)sw_stream_field_index(stream, key); /* The checker found it. */
+    /* The type checker has verified that the stream has this field. */
+    size_t index = (size_t)sw_stream_field_index(stream, key);
 
     sw_readback_text(t, "（同一");
     describe_by(t, stream, index);

@@ -5,7 +5,8 @@
 
 #include "lang/code.h"
 
-/* The cached result of one stream read, and the first day on which it may change. */
+/* The cached result of one stream read (a query over events), and the first day on which it may
+ * change. */
 struct cached {
     uint32_t epoch; /* The cached result is valid if this equals sw_reads.epoch. */
     sw_day horizon;
@@ -16,7 +17,8 @@ struct sw_reads {
     struct cached *at; /* Cached results, indexed by read number. */
     size_t n;
     uint32_t epoch;
-    /* Cursor buffers: [0] for the stream being read, [1] for the stream in unless(). */
+    /* Space for the fields of one event: [0] for the stream being queried, [1] for the stream given
+     * to unless(). */
     struct sw_value *buffer[2];
     struct sw_arena arena; /* Holds the records and groups created in the current frame. */
 };
@@ -28,7 +30,8 @@ void sw_reads_reset(struct sw_reads *r);
 struct gather {
     uint32_t n;            /* Number of events that definitely count. */
     struct sw_value value; /* The sum, extreme or latest value so far. */
-    /* Bool true, or the unknown or error value that will be the result. */
+    /* Bool true while the aggregate is certain; otherwise the unknown or error value that will be
+     * its result. */
     struct sw_value doubt;
     struct sw_value *seen; /* The different values seen so far, for distinct(). */
     size_t n_seen, cap_seen;
@@ -37,7 +40,7 @@ struct gather {
 
 struct group;
 
-/* The state of one stream read while it is being evaluated. */
+/* The state of one stream read (a query over events) while it is being evaluated. */
 struct reading {
     struct sw_frame *frame;
     struct sw_reads *reads;
@@ -45,8 +48,9 @@ struct reading {
     sw_day horizon;
     /* For by_month(): the months of today and of the current event, as year * 12 + month - 1. */
     int32_t month, month_then;
-    struct gather all;   /* The accumulator of an ungrouped read. */
-    struct group *group; /* The groups of a grouped read. */
+    /* The accumulator for all selected events, used if the query does not group them. */
+    struct gather all;
+    struct group *group; /* The groups of events, if the query uses by() or by_month(). */
     size_t n_groups, cap_groups;
     /* Bool true, or unknown if a selected event has an unknown group key. */
     struct sw_value doubt;

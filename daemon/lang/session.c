@@ -315,8 +315,8 @@ struct parse_options sw_session_syntax(const struct sw_lang *l,
     };
 }
 
-/* Returns the position of the name of a macro or let, which is its YAML key. Falls back to the
- * start of its text. */
+/* Returns the position of the name of a named expression (macro or let), which is its YAML key.
+ * Falls back to the start of its text. */
 static struct sw_place name_place(const struct sw_text *text)
 {
     if (text->scalar != NULL && text->scalar->key_at.line > 0)

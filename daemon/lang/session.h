@@ -14,12 +14,15 @@ struct symbol {
     enum symbol_kind kind;
     struct sw_str name, label, unit;
     const struct sw_type *type; /* The type that the name has in expressions. */
-    uint32_t source;            /* Index into sw_lang.source, for variables and streams. */
+    /* For a variable or stream: its index in sw_lang.source, by which it is reported as missing
+     * data. */
+    uint32_t source;
 
     unsigned bank; /* For SYM_VAR: the value is in frame->bank[bank][slot]. */
     uint32_t slot;
     bool optional;
-    bool is_yuan;     /* The bank holds a number of yuan, which expressions see as money. */
+    /* The host supplies this variable as a plain number of yuan, which expressions see as money. */
+    bool is_yuan;
     double max_value; /* Upper bound of the variable, or 0 if none was given. */
 
     const struct sw_stream_decl *stream; /* For SYM_STREAM: the stream's declaration. */
@@ -30,9 +33,11 @@ struct symbol {
 
     const struct sw_text *entry; /* For SYM_LIST: the texts of the entries. */
     size_t n_entries;
-    struct node *list; /* Cached result of the last successful conversion to a list literal. */
-    const struct sw_type *list_type; /* Element type of the cached `list`. */
-    /* The enum that all entries were found to be items of, or NULL. */
+    /* For a named list: the list literal that it was last converted to, cached for the next use. */
+    struct node *list;
+    /* Element type of the list literal that is cached in the member `list`. */
+    const struct sw_type *list_type;
+    /* For a named list: the enum type that all its entries were found to be items of, or NULL. */
     const struct sw_type *fits;
 };
 
@@ -66,7 +71,9 @@ struct read;
 struct sw_lang {
     enum sw_lang_mode mode;
     bool is_sealed;
-    bool explains;         /* Compile subexpressions too; see sw_lang_explain(). */
+    /* True if each subexpression of a condition is also compiled separately, so that results can be
+     * explained. */
+    bool explains;
     struct sw_arena arena; /* Holds the session's symbols, types, trees and programs. */
     struct sw_intern names;
     struct symbol **symbol; /* Global symbols, indexed by their id in `names`. */
@@ -80,12 +87,13 @@ struct sw_lang {
     size_t n_tags, cap_tags;
     struct source *source;
     size_t n_sources, cap_sources;
-    /* For each bank and slot, the variable's index in `source`. */
+    /* For each array (bank) of variables and each slot in it, the variable's index in the table
+     * `source`. */
     uint32_t *slot_source[SW_BANKS];
     size_t n_slots[SW_BANKS], cap_slots[SW_BANKS];
     const struct sw_type **enums; /* Enum types, indexed by sw_type.number - 1. */
     size_t n_enums, cap_enums;
-    struct read **read; /* The distinct stream reads of all programs. */
+    struct read **read; /* The distinct stream reads (queries over events) of all programs. */
     size_t n_reads, cap_reads;
     uint32_t max_fields; /* Largest number of fields of any declared stream. */
     const struct sw_zone *(*find_zone)(void *ctx, struct sw_str name);

@@ -180,9 +180,10 @@ uint32_t sw_overload_args(const struct overload *o)
 /* ---- unsupported extensions --------------------------------------------------------------- */
 
 static const struct {
-    const char *name; /* Function name; a trailing '.' matches a whole namespace. */
-    char style;       /* '.' for a method, '(' for a plain function. */
-    uint32_t n_args;  /* Number of arguments including the receiver, or 0 to match any number. */
+    /* Name of an unsupported function; a trailing '.' matches a whole namespace. */
+    const char *name;
+    char style;      /* '.' for a method, '(' for a plain function. */
+    uint32_t n_args; /* Number of arguments including the receiver, or 0 to match any number. */
     const char *feature;
 } refused[] = {
     {"matches", '.', 0, "regex"},

@@ -43,7 +43,7 @@ static inline bool sw_overload_is_member(const struct overload *o)
     return o->sign[0] == '.' || (o->sign[0] == '+' && o->sign[1] == '.');
 }
 
-/* Returns true if the overload exists only in rule mode. */
+/* Returns true if the overload exists only in rule mode (CEL as extended for rule files). */
 static inline bool sw_overload_is_rules(const struct overload *o)
 {
     return o->sign[0] == '+';

@@ -5,7 +5,7 @@
 /* Identifies a stream method. The checker stores it in node->index of the call or macro. */
 enum step {
     STEP_NONE,
-    /* Steps that select or transform events. */
+    /* STEP_WITHIN is the first of the methods that select or transform events. */
     STEP_WITHIN,
     STEP_OLDER,
     STEP_BETWEEN,
@@ -16,7 +16,7 @@ enum step {
     STEP_WHERE,
     STEP_UNLESS,
     STEP_MAP, /* .map(e, …): computes the value that the following aggregate uses. */
-    /* Steps that group events. */
+    /* STEP_BY is the first of the methods that group events. */
     STEP_BY,
     STEP_BY_MONTH,
     /* Aggregates over events. FOLD_COUNT to FOLD_DISTINCT can also be computed per group. */
@@ -29,7 +29,8 @@ enum step {
     FOLD_LATEST,
     FOLD_DAYS_SINCE,
     FOLD_EXISTS,
-    /* Aggregates over groups: exists(), count_if() and count(). */
+    /* FOLD_GROUPS_EXIST is the first of the aggregates over groups of events: exists(), count_if()
+     * and count(). */
     FOLD_GROUPS_EXIST,
     FOLD_COUNT_IF,
     FOLD_GROUPS

@@ -34,7 +34,7 @@ struct piece {
     struct node *node;
 };
 
-/* Follows uses of macros and lets to the expression that defines them. */
+/* Follows uses of named expressions (macros and lets) to the expression that defines them. */
 static struct piece unfold(struct piece p)
 {
     while (p.node->kind == N_ALIAS)

@@ -69,7 +69,8 @@ static void put_number(const struct sw_lang *l, double d, struct sw_buf *out)
         sw_buf_cstr(out, sw_double_shortest(d, text));
 }
 
-/* Appends a duration. In rule mode, a whole number of days is written as just that number. */
+/* Appends a duration. In rule mode (CEL as extended for rule files), a whole number of days is
+ * written as just that number. */
 static void put_duration(const struct sw_lang *l, struct sw_value v, struct sw_buf *out)
 {
     if (l != NULL && l->mode == SW_LANG_RULES && v.n == 0 && v.i % 86400 == 0)

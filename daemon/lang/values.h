@@ -60,7 +60,7 @@ enum order {
     ORDER_LESS = -1,
     ORDER_EQUAL,
     ORDER_GREATER,
-    ORDER_NONE /* one is NaN */,
+    ORDER_NONE /* the values are unordered because one is NaN */,
     ORDER_NEVER
 };
 

@@ -180,7 +180,9 @@ static void check_one(struct check *k, size_t at)
     if (how[3] == 'l')
         check_loop(k, at, i, &r);
     if (i->op == I_IF || i->op == I_OR_VALUE)
-        r = k->at[at]; /* These instructions write a only when they jump. */
+        /* IF and OR_VALUE write their result register only when they jump, so it is not written for
+         * the next instruction. */
+        r = k->at[at];
     if (i->op != I_RETURN && i->op != I_JUMP) {
         if (at + 1 == k->code->n_ins)
             fail(k, "the code runs off its end");

@@ -126,8 +126,8 @@ static inline bool is_in_set(struct sw_value set, int64_t item)
     return (uint64_t)item < 64 && (set.u >> item & 1) != 0;
 }
 
-/* Evaluates a stream read. The read's conditions run in the same frame and overwrite its base
- * pointers, so these are saved and restored. */
+/* Evaluates a stream read (a query over events). The read's conditions run in the same frame and
+ * overwrite its base pointers, so these are saved and restored. */
 static struct sw_value run_read(struct sw_frame *frame, uint32_t number)
 {
     const struct sw_value *own[SW_COUNTOF(frame->own)];
@@ -141,8 +141,8 @@ static struct sw_value run_read(struct sw_frame *frame, uint32_t number)
     return v;
 }
 
-/* Loads a loop's next element and, if operand b is set, maps the element's fields into the IN_GROUP
- * space. */
+/* Loads a loop's next element. If the instruction's operand b is set, also lets later instructions
+ * read the element's fields in place (operand space IN_GROUP). */
 static inline void take_element(struct sw_frame *frame, struct sw_value *loop, const struct ins *i)
 {
     const struct sw_value *element = &loop->list->at[loop[1].i];

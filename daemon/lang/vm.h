@@ -7,16 +7,18 @@
 
 #include "lang/code.h"
 
-/* Source number of an unknown value that cannot be traced to a variable or stream. */
+/* Stands in for the number of the missing variable or stream if an unknown value cannot be traced
+ * to one. */
 #define NO_SOURCE       UINT32_MAX
 #define IS_UNDEFINED(v) ((v)->kind >= SW_KUNKNOWN)
 
 /* ---- vm_slow.c ---------------------------------------------------------------------------- */
-/* Returns `v`, which was read from operand `o`. If it is unknown, the result carries the source
- * number of the variable or stream that it came from. */
+/* Returns `v`, which was read from operand `o`. If it is unknown, the result carries the number of
+ * the variable or stream that it came from, for reporting which data is missing. */
 struct sw_value sw_vm_with_source(const struct sw_frame *f, struct sw_value v, uint16_t o);
-/* Adds a source number to f->missing. Does nothing inside a stream read, for NO_SOURCE, or if the
- * number is already listed or the array is full. */
+/* Adds the number of a variable or stream to f->missing, the list of data that made a result
+ * unknown. Does nothing inside a stream read (a query over events), for NO_SOURCE, or if the number
+ * is already listed or the list is full. */
 void sw_vm_missing(struct sw_frame *f, int64_t source);
 /* Returns native(x, y). If an operand is unknown or an error, propagates that value instead. */
 struct sw_value sw_vm_binary(struct sw_frame *f, const struct sw_value *x, const struct sw_value *y,
@@ -53,20 +55,22 @@ void sw_vm_count(struct sw_frame *f, struct sw_value *a, const struct sw_value *
                  const struct ins *i);
 /* An array of unknown values, used as the fields of a loop element that is itself unknown. */
 extern const struct sw_value sw_all_unknown[FIELDS_BOUND_MAX];
-/* Implements FIRED: returns true, false or unknown for a rule index. Returns false if f->fired is
- * NULL. */
+/* Implements the instruction FIRED: returns whether the rule with this index is currently true for
+ * the subject, as true, false or unknown. Returns false if f->fired is NULL. */
 struct sw_value sw_vm_fired(const struct sw_frame *f, uint32_t rule);
 
 /* ---- vm_day.c ----------------------------------------------------------------------------- */
 
-/* Implements DAILY: returns `x`, read from operand `o`, without its slope. If it had a slope,
- * lowers the frame's horizon to tomorrow. */
+/* Implements the instruction DAILY: returns `x`, read from operand `o`, with its change per day
+ * (`slope`) cleared. If `x` does change daily, records in f->horizon that the result may differ
+ * tomorrow. */
 struct sw_value sw_vm_daily(struct sw_frame *f, const struct sw_value *x, uint16_t o);
-/* Implements DAY_ADD and DAY_SUB: returns the sum or difference with the combined slope. */
+/* Implements the instructions DAY_ADD and DAY_SUB: returns the sum or difference of values that may
+ * depend on `today`, together with its change per day (`slope`). */
 struct sw_value sw_vm_day_sum(struct sw_frame *f, const struct sw_value *x,
                               const struct sw_value *y, const struct ins *i);
-/* Implements DAY_CMP: compares two values with the operator in i->d, and lowers the frame's horizon
- * to the first day on which the result may change. */
+/* Implements the instruction DAY_CMP: compares two values that may depend on `today`, with the
+ * operator in i->d. Lowers f->horizon to the first day on which the result may change. */
 struct sw_value sw_vm_day_compare(struct sw_frame *f, const struct sw_value *x,
                                   const struct sw_value *y, const struct ins *i);
 

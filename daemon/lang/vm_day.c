@@ -23,7 +23,8 @@ struct sw_value sw_vm_daily(struct sw_frame *f, const struct sw_value *x, uint16
     return v;
 }
 
-/* Sums and differences retain a slope, as in today + days(3) or days_since() + 1. */
+/* Returns x + y or x - y with its slope, the change per day, as for today + days(3) or days_since()
+ * + 1. */
 struct sw_value sw_vm_day_sum(struct sw_frame *f, const struct sw_value *x,
                               const struct sw_value *y, const struct ins *i)
 {
@@ -31,8 +32,8 @@ struct sw_value sw_vm_day_sum(struct sw_frame *f, const struct sw_value *x,
     int slope = minus ? x->slope - y->slope : x->slope + y->slope;
     struct sw_value v = sw_vm_binary(f, x, y, i, minus ? sw_fn_sub : sw_fn_add);
 
-    /* Only slopes of -1, 0 and 1 are tracked. For a steeper slope or an undefined result, evaluate
-     * again tomorrow. */
+    /* Only changes of -1, 0 or 1 per day are tracked. For a faster change or an undefined result,
+     * evaluate again tomorrow. */
     if (sw_value_undefined(v) || slope < -1 || slope > 1) {
         may_change_on(f, (int64_t)f->today + 1);
         slope = 0;
@@ -58,12 +59,12 @@ static bool distance(const struct sw_value *x, const struct sw_value *y, double 
     }
 }
 
-/* Lowers the horizon to the first day on which a comparison of x and y may change. `gap` is x - y
- * today, and it changes by `slope` per day. That day is when the gap reaches zero, or tomorrow if
- * it is zero now. */
+/* Lowers f->horizon to the first day on which a comparison of two values may change. `gap` is their
+ * difference today, and it changes by `slope` per day. That day is when the gap reaches zero, or
+ * tomorrow if it is zero now. */
 static void note_crossing(struct sw_frame *f, double gap, int slope)
 {
-    double ahead; /* Days until the gap is zero. */
+    double ahead; /* Days until the two compared values become equal. */
     double day;
 
     if (slope == 0)

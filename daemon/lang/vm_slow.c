@@ -25,8 +25,9 @@ struct sw_value sw_vm_with_source(const struct sw_frame *f, struct sw_value v, u
         return v;
     if (space < SW_BANKS)
         return sw_value_unknown(f->lang->slot_source[space][SW_OPERAND_INDEX(o)]);
-    /* Inside a read, IN_GROUP holds aggregates, which already carry their source. Elsewhere it
-     * holds the fields of a list element, whose source is the list. */
+    /* Find the variable or stream that is missing. Inside a stream read (a query over events),
+     * IN_GROUP operands are aggregates, which already name it. Elsewhere they are fields of a list
+     * element, and the list is reported. */
     if (space == IN_EVENT || (space == IN_GROUP && !f->is_inner))
         return sw_value_unknown(f->event_source);
     return v;

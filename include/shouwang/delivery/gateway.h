@@ -90,19 +90,25 @@ const struct sw_rate *sw_gateway_rates(const struct sw_gateway *gw, size_t *n);
 /* The inputs of one request. The time and the random bytes are passed in, so that tests can
  * reproduce a signature. */
 struct sw_attempt {
-    /* `n` messages with the same body; ${msg_id} is the id of the first */
+    /* the `n` messages to send, which have the same body; a profile's ${msg_id} is the id of the
+     * first */
     const struct sw_message_row *const *m;
     size_t n;
     sw_time now;
     unsigned char random[16];
-    /* values of ${token} and ${gateway_id}, if the profile uses them */
+    /* the gateway's access token and its own id for the message, if the profile uses ${token} or
+     * ${gateway_id} */
     struct sw_str token, gateway_id;
 };
 
 /* A message as its recipient will see it. */
 struct sw_rendered {
-    struct sw_str text; /* including the provider's signature and the template's fixed words */
-    struct sw_str link, template_id; /* each is empty if the message has none */
+    /* the text that the recipient sees, including the sender's name that the SMS provider adds and
+     * the template's fixed words */
+    struct sw_str text;
+    /* the message's link to a web page, and the id of the approved SMS template used; each is empty
+     * if there is none */
+    struct sw_str link, template_id;
     bool is_link_dropped; /* a link was removed because template variables may not hold one */
     bool is_shortened;    /* the text was shortened to fit the template */
     size_t segments;      /* number of SMS segments; 0 if the message is not an SMS */
@@ -126,11 +132,14 @@ struct sw_str sw_gateway_sample(const struct sw_gateway *gw, struct sw_str text,
 
 enum sw_answer {
     SW_ANSWER_ACCEPTED,
-    SW_ANSWER_RETRY,             /* retry with backoff, but not before `wait` has passed */
-    SW_ANSWER_RATE_LIMITED,      /* pause the whole gateway for `wait` */
-    SW_ANSWER_PERMANENT,         /* this message will never be accepted */
-    SW_ANSWER_DISABLED,          /* the gateway is out of order until an administrator fixes it */
-    SW_ANSWER_RECIPIENT_LIMITED, /* pause only this recipient for `wait` */
+    /* a temporary failure: retry with backoff, but not before sw_outcome.wait has passed */
+    SW_ANSWER_RETRY,
+    /* the gateway's rate limit was hit: pause the whole gateway for sw_outcome.wait */
+    SW_ANSWER_RATE_LIMITED,
+    SW_ANSWER_PERMANENT, /* this message will never be accepted */
+    SW_ANSWER_DISABLED,  /* the gateway is out of order until an administrator fixes it */
+    /* a limit for this recipient was hit: pause only this recipient for sw_outcome.wait */
+    SW_ANSWER_RECIPIENT_LIMITED,
     /* The gateway cannot carry this message. Neither the gateway nor the phone number is at
      * fault. */
     SW_ANSWER_UNFIT
@@ -139,15 +148,16 @@ enum sw_answer {
 /* The result of an attempt for one message. */
 struct sw_outcome {
     enum sw_answer answer;
-    const char *class;    /* static label for metrics: "accepted", "clock", "unfit" … */
-    enum sw_http_end end; /* if SW_HTTP_UNKNOWN, the message may have arrived */
-    /* Microseconds to wait, or 0 if no delay was given. At most an hour, or a day for a single
-     * recipient. */
+    const char *class; /* static label for metrics: "accepted", "clock", "unfit" … */
+    /* how the HTTP request ended; after SW_HTTP_UNKNOWN the message may have arrived */
+    enum sw_http_end end;
+    /* Microseconds to wait before the next attempt, or 0 if no delay was given. At most an hour, or
+     * a day for a single recipient. */
     sw_time wait;
     sw_time took;
     struct sw_str detail; /* description for logs, free of secrets and phone numbers */
-    /* A 16-letter key that matches delivery reports carrying only the gateway's own id. Empty if
-     * the profile needs none. */
+    /* A 16-letter hash by which this message is found when a delivery report carries only the
+     * gateway's own id for it. Empty if the gateway's reports need none. */
     struct sw_str ref;
     /* The gateway's id for the message and the response body, both unfiltered. Pass them through
      * sw_safe_text() before showing them. */
@@ -177,7 +187,8 @@ sw_time sw_gateway_timeout(const struct sw_gateway *gw);
 
 /* An HTTP callback from a gateway. Callback paths begin with "/in/". */
 struct sw_inbound_request {
-    struct sw_str method, path, query, body; /* `query` is not decoded and has no '?' */
+    /* the parts of the HTTP request; `query` is still percent-encoded and has no leading '?' */
+    struct sw_str method, path, query, body;
     sw_time now;
     /* Looks up a request header. NULL if the request has no headers. */
     struct sw_str (*header)(const void *ctx, const char *name);
@@ -185,21 +196,26 @@ struct sw_inbound_request {
 };
 
 enum sw_inbound_kind {
-    SW_INBOUND_NONE,    /* no gateway listens on this path; respond with 404 */
-    SW_INBOUND_REFUSED, /* wrong secret, signature or format; respond with `status` */
-    SW_INBOUND_REPLY,   /* the inputs are replies (SW_IN_REPLY): {gateway, id, from, text} */
-    /* The inputs are delivery reports (SW_IN_DELIVERY_REPORT): {message or ref, state, detail,
-     * part, parts}. */
+    SW_INBOUND_NONE, /* no gateway listens on this path; respond with 404 */
+    /* the callback has a wrong secret, signature or format; respond with sw_inbound.status */
+    SW_INBOUND_REFUSED,
+    /* The callback carries replies. Each is an SW_IN_REPLY input with the JSON members gateway, id,
+     * from and text. */
+    SW_INBOUND_REPLY,
+    /* The callback carries delivery reports. Each is an SW_IN_DELIVERY_REPORT input with the JSON
+     * members message or ref, state, detail, part and parts. */
     SW_INBOUND_DELIVERY
 };
 
 struct sw_inbound {
     enum sw_inbound_kind kind;
-    /* name of the gateway if the path secret was right, otherwise empty */
+    /* name of the gateway that called back, if the secret in the URL path was right; otherwise
+     * empty */
     struct sw_str gateway;
-    struct sw_str *input; /* engine inputs as NUL-terminated JSON texts */
-    size_t n;             /* number of inputs, possibly 0 */
-    int status;           /* HTTP status to send, with `body`, once all inputs are committed */
+    /* the callback's replies or delivery reports, as NUL-terminated JSON texts for the engine */
+    struct sw_str *input;
+    size_t n;   /* number of replies or delivery reports in the array `input`; may be 0 */
+    int status; /* HTTP status to send, with `body`, once all inputs are committed */
     struct sw_str body;
 };
 /* Finds the gateway that a callback is addressed to, authenticates the callback, and converts it to

@@ -10,7 +10,9 @@ struct ev_loop;
 struct sw_http;
 
 struct sw_http_header {
-    struct sw_str name, value; /* with a control character in either, the request is not sent */
+    /* the header's name and value; if either contains a control character, the request is not
+     * sent */
+    struct sw_str name, value;
 };
 
 struct sw_http_request {
@@ -18,8 +20,8 @@ struct sw_http_request {
     const char *socket; /* path of a Unix socket to connect to, or NULL for the URL's host */
     const struct sw_http_header *headers;
     size_t n_headers;
-    /* Microseconds; 0 selects 5 s and 20 s. `timeout` covers the whole request, including
-     * connecting. */
+    /* Time limits in microseconds for connecting and for the whole request, including connecting. 0
+     * selects 5 s and 20 s respectively. */
     sw_time connect_timeout, timeout;
     /* If not empty, the "sha256//…" hash of the server's public key, which is checked instead of
      * its certificate. */

@@ -26,15 +26,15 @@ struct sw_outbox;
  * themselves call those three functions. */
 struct sw_outbox_sink {
     void *ctx;
-    /* Commits `c`, copying its strings. Unless `token` is 0, the owner must call
-     * sw_outbox_committed(o, token) once the change is on disk. */
+    /* Commits the change `c` to a message's row, copying its strings. Unless `token` is 0, the
+     * outbox's owner must call sw_outbox_committed(o, token) once the change is on disk. */
     void (*change)(void *ctx, const struct sw_outbox_change *c, uint64_t token);
     /* Reports the final status of a message. `body` is an SW_IN_DELIVERY_REPORT input
      * {"message","state","detail"}, to be committed together with `c`, which marks the row
      * final. */
     void (*finish)(void *ctx, struct sw_str body, const struct sw_outbox_change *c);
-    /* Stores the time by which messages are created and expire in *now. Returns false if that clock
-     * is in doubt; nothing is sent then. */
+    /* Stores the current time in *now, on the clock that dates the creation and expiry of messages.
+     * Returns false if that clock may be wrong; nothing is sent then. */
     bool (*clock)(void *ctx, sw_time *now);
     /* Checks whether an operator has paused the gateway. Called at least once a second. May be
      * NULL. */
@@ -52,8 +52,8 @@ struct sw_outbox *sw_outbox_new(struct ev_loop *loop, struct sw_http *http,
  * reference. Waiting messages, requests in flight and rate limit counts are preserved. Messages
  * that were postponed by failures are tried at once. */
 void sw_outbox_use(struct sw_outbox *o, const struct sw_gateways *gateways);
-/* Frees the outbox. Accepts NULL. The results of requests in flight are discarded, and their leases
- * remain in the store. */
+/* Frees the outbox. Accepts NULL. The results of requests in flight are discarded, and their
+ * messages remain marked as `sending` in the store. */
 void sw_outbox_free(struct sw_outbox *o);
 
 /* Tries to reserve a send slot for a new message that is not committed yet. This saves one commit
@@ -72,34 +72,39 @@ bool sw_outbox_claim(struct sw_outbox *o, const struct sw_message_row *m,
  * state `final` removes the message with that id; the sink is not called for it again unless its
  * request is already in flight. */
 void sw_outbox_add(struct sw_outbox *o, const struct sw_outbox_row *m, bool claimed);
-/* Reports that the change which the sink received with `token` is on disk, so that the leased
- * request can be sent. Unknown tokens are ignored. */
+/* Notifies the outbox that the change which it passed to its `change` callback with `token` is on
+ * disk, so that the request that waited for it can be sent. Unknown tokens are ignored. */
 void sw_outbox_committed(struct sw_outbox *o, uint64_t token);
 
 /* Ends all messages created at or before `until` with the status "dropped" instead of sending them.
  * Used after a restore, when they may have been sent already. */
 void sw_outbox_drop(struct sw_outbox *o, sw_time until);
-/* Prepares for shutdown: stops leasing messages and polling. Requests that are already leased or in
- * flight may finish. */
+/* Prepares for shutdown: starts no more attempts or polls. Attempts that have already begun may
+ * finish. */
 void sw_outbox_drain(struct sw_outbox *o);
-/* Returns the number of requests that are leased or in flight, plus one if a poll is unfinished. */
+/* Returns the number of requests that are about to be sent or await a response, plus one if a poll
+ * is unfinished. */
 size_t sw_outbox_in_flight(const struct sw_outbox *o);
 
 enum { SW_AGES = 7, SW_ANSWER_CLASSES = 24 };
-/* Upper bounds, in minutes, of the buckets of `by_age`. The last bucket has none. */
+/* Upper bounds, in minutes, of the age groups in which sw_gateway_counts.by_age counts waiting
+ * messages. The last group has no bound. */
 extern const int32_t sw_age_minutes[SW_AGES - 1];
 
 struct sw_gateway_counts { /* statistics of one gateway since start-up */
     struct sw_str gateway;
     bool is_configured;
     size_t waiting, by_age[SW_AGES];
-    sw_time oldest;                    /* age of the oldest waiting message in microseconds */
-    size_t in_flight;                  /* requests that are leased or in flight */
+    sw_time oldest;   /* age of the oldest waiting message in microseconds */
+    size_t in_flight; /* number of requests that are about to be sent or await a response */
     uint64_t ended[SW_DELIVERY_OTHER]; /* finished messages, by final delivery status */
     uint64_t retried;
-    uint64_t repeated; /* attempts for messages that may have arrived already */
+    /* number of times that a message was sent again although an earlier attempt may have arrived */
+    uint64_t repeated;
     struct {
-        const char *class; /* a value of sw_outcome.class; NULL ends the list */
+        /* the label of one kind of response, such as "accepted" (sw_outcome.class); NULL ends the
+         * list */
+        const char *class;
         uint64_t n;
     } answers[SW_ANSWER_CLASSES];
     sw_time down_since; /* time since which the gateway has been failing; 0 if it works */

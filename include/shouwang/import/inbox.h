@@ -8,7 +8,8 @@
 #include <shouwang/base/buf.h>
 #include <signal.h>
 
-enum { SW_IMPORT_FILE_MAX = 1 << 30 }; /* bytes */
+/* Size in bytes of the largest file that can be imported. */
+enum { SW_IMPORT_FILE_MAX = 1 << 30 };
 
 enum sw_import_outcome {
     SW_IMPORT_COMPLETE,   /* every row is stored, or was stored earlier */
@@ -20,18 +21,27 @@ enum sw_import_outcome {
 
 /* One file that is to be imported. */
 struct sw_import_job {
-    const char *path; /* the file's name in reports */
+    const char *path; /* the file's path, as reports show it */
     const char *name; /* the name without a folder, which selects the kind of table */
     struct sw_str bytes;
-    bool backfill;    /* the rows are a backfill, so the end of the batch is not reported */
-    const char *feed; /* selects layouts by their name or feed; NULL selects by the file name */
-    sw_time as_of;    /* the time of register rows and full lists; 0 if it was not given */
-    /* If a restore lost the file, the time when it was first imported; otherwise 0. */
+    /* the rows are imported as a backfill, so no `feed.batch.closed` event is sent after them */
+    bool backfill;
+    /* the name or the feed of the layouts (descriptions of columns) to try; if NULL, layouts are
+     * chosen by the file's name */
+    const char *feed;
+    /* when the table was drawn up, which dates register rows and complete lists; 0 if it was not
+     * given */
+    sw_time as_of;
+    /* If the file is imported again because a database restore lost its rows, the time of its first
+     * import; otherwise 0. */
     sw_time first_imported;
-    const char *rejected_path;         /* the file for refused rows; NULL writes none */
-    const char *rejected_label;        /* how the report refers to that file */
+    /* path of the CSV file to write the refused rows to; if NULL, none is written */
+    const char *rejected_path;
+    /* the words by which the report refers to the file of refused rows */
+    const char *rejected_label;
     const volatile sig_atomic_t *stop; /* interrupts the import when it is set; may be NULL */
-    struct sw_buf report;              /* receives lines for people; the job's creator frees it */
+    /* receives the human-readable report of the import; the job's creator frees it */
+    struct sw_buf report;
 };
 
 struct sw_inbox_conf {
@@ -43,7 +53,8 @@ struct sw_inbox_conf {
     /* Asks the daemon whether a backup was restored recently. If so, stores the time of the restore
      * in *at and that of the backup in *from. Returns false with *err if there is no answer. */
     bool (*find_restore)(void *ctx, sw_time *at, sw_time *from, struct sw_err *err);
-    /* Reports that `n` files which that restore lost are about to be imported again. */
+    /* Reports that `n` files are about to be imported again, because the database was restored at
+     * `at` from a backup made at `from` and lost their rows. */
     void (*announce_lost)(void *ctx, sw_time at, sw_time from, size_t n);
 };
 

@@ -18,8 +18,11 @@ struct sw_layout_word {
 /* A column that the layout reads. Two columns may read the same cell. */
 struct sw_layout_column {
     struct sw_str *header; /* the accepted titles, normalised by sw_layout_normalise() */
-    size_t n_headers;      /* 0 if the value is `constant` instead of a cell */
-    struct sw_str label;   /* the first title as written, for error messages */
+    /* number of accepted titles; 0 if the table has no such column and every row gets the value
+     * `constant` */
+    size_t n_headers;
+    /* the column's first title as the layout file spells it, for error messages */
+    struct sw_str label;
     struct sw_str constant;
     /* the event field to fill; NULL for other columns, such as subject, time or key */
     const struct sw_field *field;
@@ -29,29 +32,36 @@ struct sw_layout_column {
     bool required; /* a table without this column is rejected */
 };
 
-/* The optional columns that identify a person in addition to the number. */
+/* The optional columns that identify a person in addition to the identity number: name, date of
+ * birth and village. */
 enum sw_layout_who { SW_WHO_NAME, SW_WHO_BIRTH, SW_WHO_AREA, SW_WHO_COLUMNS };
 
 enum sw_layout_subject { SW_BY_IDNO, SW_BY_PERSON, SW_BY_HOUSEHOLD, SW_BY_AREA };
 
 struct sw_layout {
     struct sw_arena arena;
-    struct sw_str name; /* file name without the folder and ".yaml" */
+    struct sw_str name; /* the layout's name: its file name without the folder and ".yaml" */
     struct sw_str path;
     const struct sw_schema *schema;
     const struct sw_stream *stream;
     struct sw_str feed;
     int64_t header_rows;
-    bool batch; /* each file is a complete batch, to be followed by feed.batch.closed */
+    /* each file is a complete batch, so a `feed.batch.closed` event is sent after its rows */
+    bool batch;
     enum sw_layout_subject subject;
     struct sw_layout_column column[SW_LAYOUT_COLUMNS];
     size_t n_columns;
-    /* Indexes into `column`; SIZE_MAX if the layout has no such column. */
+    /* Indexes into the array `column` of the columns with a row's subject, its time, the key of the
+     * row that it retracts, and the date on which the table was drawn up. SIZE_MAX if the layout
+     * has no such column. */
     size_t subject_column, time_column, takes_back_column, stated_column;
-    /* Indexes into `column`, by enum sw_layout_who; SIZE_MAX if absent. */
+    /* Indexes into the array `column` of a person's name, date of birth and village; SIZE_MAX where
+     * the layout has no such column. */
     size_t who_column[SW_WHO_COLUMNS];
     size_t key_column[SW_LAYOUT_COLUMNS];
-    size_t n_keys; /* number of key columns; if 0, the whole row is the key */
+    /* number of columns that together identify a row; if 0, a row is identified by its whole
+     * content */
+    size_t n_keys;
     struct sw_str *ignore, *footer, *blank, *file;
     size_t n_ignore, n_footer, n_blank, n_files;
 };

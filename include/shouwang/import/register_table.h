@@ -29,7 +29,8 @@ struct sw_register_table *sw_register_table_open(int kind, const struct sw_schem
 void sw_register_table_close(struct sw_register_table *t);
 /* Appends the table's kind and encoding as a phrase for a report, in the current language. */
 void sw_register_table_describe(const struct sw_register_table *t, struct sw_buf *out);
-/* Reads the next row, like sw_table_next(). */
+/* Reads the next row and stores its line number in *line. Returns SW_ROW_EVENT with the row's
+ * event, SW_ROW_REFUSED with the reason, or SW_ROW_END after the last row, like sw_table_next(). */
 enum sw_row sw_register_table_next(struct sw_register_table *t, uint32_t *line,
                                    struct sw_buf *text);
 /* Appends the refused rows to `out` as a CSV table, like sw_table_rejected(). Sorts `rows`. */

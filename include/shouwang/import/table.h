@@ -43,8 +43,9 @@ enum sw_code sw_table_choose(struct sw_table **out, const struct sw_layouts *lay
                              struct sw_err *err) SW_MUST_USE;
 /* Frees a table. Accepts NULL. */
 void sw_table_close(struct sw_table *t);
-/* Sets the time at which the list was drawn up, overriding the table's own column. Affects only
- * event types with `replaces:` in the schema. Call it before the first row. */
+/* Sets the time at which the table was drawn up, overriding the table's own column. Affects only
+ * event types whose newer rows supersede older ones (`replaces:` in the schema). Call it before the
+ * first row. */
 void sw_table_set_as_of(struct sw_table *t, sw_time as_of);
 
 enum sw_row { SW_ROW_END, SW_ROW_EVENT, SW_ROW_REFUSED };
@@ -65,9 +66,10 @@ struct sw_table_facts {
     uint64_t skipped;     /* footers and repeated headers skipped so far */
     bool is_other_unit;   /* the table declares a different unit of money than the layout */
     bool is_rest;         /* the table is a file of rejected rows, made by sw_table_rejected() */
-    /* These four apply to event types with `replaces:`. `repeats` counts duplicate rows. `stated`
-     * and `time` are the first row's `recordedtime` and `time`. `one_list` is true if all rows so
-     * far have the same `recordedtime` and are about the same period. */
+    /* These four members apply to event types whose newer rows supersede older ones (`replaces:` in
+     * the schema). `repeats` counts duplicate rows. `stated` and `time` are the first row's
+     * `recordedtime` and `time`. `one_list` is true if all rows so far have the same `recordedtime`
+     * and are about the same period. */
     uint64_t repeats;
     sw_time stated, time;
     bool one_list;

@@ -27,7 +27,9 @@ struct sw_credential {
 struct sw_credentials {
     struct sw_credential *at;
     size_t n;
-    uint64_t unknown, expired; /* counts of authentications that failed for each reason */
+    /* numbers of authentications that failed because the credential was unknown, and because it had
+     * expired */
+    uint64_t unknown, expired;
 };
 
 extern const struct sw_keys sw_credentials_keys; /* schema of the `feeds:` map */

@@ -58,10 +58,11 @@ struct sw_subscription {
     const char *connect;
     /* the feed that the publisher belongs to, or NULL for the county itself */
     const char *feed;
-    /* the publisher's public key and our secret key file; NULL for no encryption */
+    /* the publisher's public CURVE key, and the file with the daemon's secret key; NULL for no
+     * encryption */
     const char *key, *key_file;
     const char *topic[SW_TOPICS_MAX];
-    size_t n_topics; /* 0 subscribes to all topics */
+    size_t n_topics; /* number of topics to subscribe to; 0 subscribes to all topics */
 };
 
 /* Connects a SUB socket to a publisher. Events received this way are not acknowledged. `to` must

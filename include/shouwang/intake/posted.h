@@ -28,12 +28,14 @@ struct sw_post {
     /* Looks up a request header. The result's `p` is NULL if the header is missing. */
     struct sw_str (*header)(const void *ctx, const char *name);
     const void *ctx;
-    /* The remaining members are needed only for CAP: the sending feed, the `source` to give its
-     * events, and the county's state. */
+    /* The feed that sent the request, and the CloudEvents `source` to give its events. These and
+     * the following members are needed only for alerts in the Common Alerting Protocol (CAP). */
     struct sw_str feed, source;
     const struct sw_schema *schema;
     const struct sw_registry *registry;
-    const struct sw_engine *engine; /* NULL: only exact references are resolved */
+    /* Used to find the earlier alerts that a CAP alert refers to with a different spelling. If
+     * NULL, only exact references are resolved. */
+    const struct sw_engine *engine;
     sw_time now;
 };
 

@@ -20,12 +20,13 @@ struct sw_publisher_conf {
     /* the client's key pair for a secured endpoint, or NULL for no encryption */
     const struct sw_curve *key;
     const char *server_key; /* the endpoint's public key; required with `key` */
-    /* If not NULL, the spool that the events come from. The daemon is then asked which of its
-     * sequence numbers are missing. */
+    /* If not NULL, the on-disk queue that the numbered events come from. The daemon is then asked
+     * which of its sequence numbers are missing. */
     struct sw_spool *spool;
-    bool backfill;    /* send a backfill, in which each event counts at its own time */
-    uint32_t batch;   /* events per message; 0 selects 200 */
-    sw_time patience; /* microseconds without any response before giving up; 0 selects 60 s */
+    bool backfill;  /* send a backfill, in which each event counts at its own time */
+    uint32_t batch; /* events per message; 0 selects 200 */
+    /* microseconds to wait for any response from the daemon before giving up; 0 selects 60 s */
+    sw_time patience;
     /* microseconds without a response before sending HELLO again; 0 selects 1 s */
     sw_time silence;
     void *ctx;
@@ -71,20 +72,22 @@ void sw_publisher_close(struct sw_publisher *p);
 
 /* ---- for callers that must not block on the daemon ---------------------------------------- */
 
-/* Checks whether the next sw_publish() can return without waiting for credit. */
+/* Checks whether the next sw_publish() can return without waiting, because the daemon's limit on
+ * unanswered events allows another batch. */
 bool sw_publisher_has_credit(const struct sw_publisher *p);
 /* Sends the queued events, then waits at most `most` microseconds for a response or for input on
  * `fd` (-1 for none). Fails like sw_publish(). */
 enum sw_code sw_publisher_wait(struct sw_publisher *p, int fd, sw_time most,
                                struct sw_err *err) SW_MUST_USE;
-/* Returns the mark of the oldest unanswered event, or 0 if there is none. */
+/* Returns the `mark` that was passed to sw_publish() with the oldest unanswered event, or 0 if all
+ * events are answered. */
 uint64_t sw_publisher_oldest(const struct sw_publisher *p);
 /* Returns the spool's sequence numbers that the daemon lacked at its last greeting; the last range
  * is open-ended. Returns NULL while a greeting is awaited, as after sw_publisher_ask(). The result
  * belongs to the publisher. */
 const struct sw_ranges *sw_publisher_missing(const struct sw_publisher *p);
-/* Sends HELLO without waiting. When the greeting arrives, the missing numbers are updated and all
- * unanswered batches are resent. */
+/* Sends the greeting HELLO to the daemon without waiting. When the response arrives, the result of
+ * sw_publisher_missing() is updated and all unanswered batches are resent. */
 void sw_publisher_ask(struct sw_publisher *p);
 
 #endif

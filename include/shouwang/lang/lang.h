@@ -25,7 +25,9 @@
 /* ---- declarations ------------------------------------------------------------------------- */
 
 struct sw_lang;
-struct sw_type; /* Opaque; lives as long as its session. */
+/* The static type of an expression. Opaque; valid until the struct sw_lang that made it is
+ * freed. */
+struct sw_type;
 
 /* One item of an enum type. */
 struct sw_enum_item {
@@ -60,8 +62,10 @@ struct sw_stream_decl {
 };
 
 enum sw_lang_mode {
-    SW_LANG_CEL,  /* Plain CEL, as tested by the CEL conformance suite. */
-    SW_LANG_RULES /* Adds streams, money, dates and numeric promotion; removes dyn. */
+    SW_LANG_CEL, /* Plain CEL, as tested by the CEL conformance suite. */
+    /* CEL as used in rule files: adds event streams, money, dates and implicit conversion of
+     * numbers, and removes the type dyn. */
+    SW_LANG_RULES
 };
 
 /* Creates an empty compile session. Never returns NULL. Free it with sw_lang_free(). */
@@ -115,8 +119,8 @@ struct sw_text sw_text_of(const struct sw_yaml *scalar);
 #define SW_SLOTS_MAX 8192 /* Maximum number of variables in one bank. */
 /* Declares a variable. The name may contain dots. At run time the value is read from
  * frame->bank[bank][slot]. `optional` means that the value may be unknown. `label` and `unit` (e.g.
- * "元", "天") are shown to users and may be empty. In rule mode, a number with the unit "元" has
- * type money in expressions. All strings are copied. */
+ * "元", "天") are shown to users and may be empty. In rule mode (CEL as extended for rule files), a
+ * number with the unit "元" has type money in expressions. All strings are copied. */
 void sw_lang_var(struct sw_lang *l, struct sw_str name, const struct sw_type *type, unsigned bank,
                  uint32_t slot, bool optional, struct sw_str label, struct sw_str unit);
 /* Sets the largest value that a declared variable can have. If the variable is used as the length
@@ -131,8 +135,9 @@ void sw_lang_list(struct sw_lang *l, struct sw_str name, const struct sw_text *e
  * a name that is already taken, is reported to `diag` here and not again at each use. */
 void sw_lang_macro(struct sw_lang *l, struct sw_str name, struct sw_text text,
                    struct sw_diag *diag);
-/* Sets the label under which a macro appears in the Chinese read-back; macros without a label are
- * expanded there. Does nothing if there is no such macro. `label` is borrowed. */
+/* Sets the label under which a macro appears when a program is described in Chinese; a macro
+ * without a label is expanded there. Does nothing if there is no such macro. `label` is
+ * borrowed. */
 void sw_lang_macro_label(struct sw_lang *l, struct sw_str name, struct sw_str label);
 /* Declares a rule name for use in fired("name"). At run time the answer is read from
  * frame->fired[index]. */
@@ -215,8 +220,8 @@ void sw_prog_put(const struct sw_prog *p, struct sw_buf *out);
 
 /* ---- read-back: programs described in Chinese --------------------------------------------- */
 
-/* Callbacks through which the read-back gets parameter values and rule labels, and reports
- * footnotes. Each callback may be NULL. */
+/* Callbacks through which sw_prog_describe() gets parameter values and rule labels for its Chinese
+ * description, and reports footnotes. Each callback may be NULL. */
 struct sw_readback_hooks {
     /* If the variable has the same value for all subjects, as a parameter does, appends the value
      * with its unit (e.g. "5000元") and returns true. Returns false for per-subject variables. */
@@ -233,19 +238,20 @@ struct sw_readback_hooks {
 };
 
 /* Appends a Chinese description of the program to `out`, for the officials who approve the rules.
- * Macros and lets without a label are expanded. Returns false if some part has no Chinese wording
- * or no label; that part appears as source text in backquotes. The program must not be a
- * template. */
+ * Named expressions (macros and lets) without a label are expanded. Returns false if some part has
+ * no Chinese wording or no label; that part appears as source text in backquotes. The program must
+ * not be a template. */
 bool sw_prog_describe(const struct sw_prog *p, const struct sw_readback_hooks *names,
                       struct sw_buf *out);
 /* Like sw_prog_describe(), but words the program as a number of points, such as "10分". */
 bool sw_prog_describe_points(const struct sw_prog *p, const struct sw_readback_hooks *names,
                              struct sw_buf *out);
 
-/* Points *numbers at the numbers of the shared stream reads that the program uses, and returns
- * their count. The numbers are sorted, unique and owned by the session. */
+/* Points *numbers at the numbers of the shared stream reads (queries over events) that the program
+ * uses, and returns their count. The numbers are sorted, unique and owned by the session. */
 size_t sw_prog_reads(const struct sw_prog *p, const uint32_t **numbers);
-/* Appends the source text of shared stream read `number` to `out`. */
+/* Appends to `out` the source text of a query over events (a "stream read") that the program uses.
+ * `number` comes from sw_prog_reads(). */
 void sw_prog_read_put(const struct sw_prog *p, uint32_t number, struct sw_buf *out);
 /* Reasons why a program's value can change through the passage of time alone, with no new events
  * and no change of parameters. */
@@ -275,8 +281,8 @@ struct sw_cursor {
     sw_day day; /* Day of the event that next() found. */
     /* The event's fields, in declaration order. Fields that are not in `need` are undefined. */
     const struct sw_value *field;
-    /* The host stores its iteration state in `from`, `to` and `at`. The caller sets the other
-     * members below. */
+    /* `from`, `to` and `at` are for the host, which supplies the events, to store its position in.
+     * The evaluator sets `buffer`, `need`, `since` and `stream`. */
     const void *from, *to;
     struct sw_value *buffer; /* Space for one value per field, for the host to decode into. */
     uint64_t need;           /* Bit i is set if the caller will read field i. */
@@ -301,42 +307,49 @@ enum sw_truth { SW_FALSE, SW_TRUE, SW_TRUTH_UNKNOWN };
 
 /* The context for evaluating any number of programs for one subject on one day. */
 struct sw_frame {
-    /* Inputs, set by the caller. The exception is `own`. */
+    /* The arrays of variable values, which the caller sets. A variable is read from bank[b][slot],
+     * as declared with sw_lang_var(). */
     const struct sw_value *bank[SW_BANKS];
-    /* Private to the evaluator. Must directly follow `bank`, because both are indexed as one
-     * array. */
+    /* The evaluator's private pointers to its registers, constants, event fields and group values.
+     * Must directly follow `bank`, because both are indexed as one array. */
     const struct sw_value *own[4];
     /* For each bank and slot, the first future day on which the variable may have another value.
      * NULL for a bank that does not change with time. */
     const sw_day *until[SW_BANKS];
-    const uint8_t *fired; /* An enum sw_truth for each rule index; used by fired(). */
+    /* For each rule index, whether that rule is currently true for the subject, as an enum
+     * sw_truth. Read by the function fired(). */
+    const uint8_t *fired;
     const struct sw_host *host;
     void *ctx;
     const struct sw_zone *zone;
     sw_day today;
     /* Instructions that may still be executed; 100 000 is a typical start value. */
     uint32_t budget;
-    /* Caches the results of shared stream reads until the next sw_frame_begin(). */
+    /* Caches the results of shared stream reads (queries over events) until the next
+     * sw_frame_begin(). */
     struct sw_reads *reads;
     /* Holds lists and strings created during evaluation. The caller resets it. */
     struct sw_arena *arena;
-    /* Outputs, accumulated over all evaluations since sw_frame_begin(). */
+    /* `horizon` and `missing` are outputs, accumulated over all evaluations since
+     * sw_frame_begin(). */
     /* First day after today on which any result so far may change through the passage of time
      * alone, or SW_DAY_NEVER. The day may be too early but is never too late. */
     sw_day horizon;
     /* The variables and streams that made a result unknown; see sw_lang_source_name(). */
     uint32_t missing[SW_MISSING_MAX];
     uint32_t n_missing;
-    /* The remaining members are private to the evaluator. */
+    /* The session of the program being evaluated. This and the following members are private to the
+     * evaluator. */
     const struct sw_lang *lang;
     uint32_t event_source;
     bool is_inner;
 };
 
-/* Allocates a cache for the shared stream reads of a session, after all its programs have been
- * compiled. Each evaluating thread needs its own cache. Free it with sw_reads_free(). */
+/* Allocates a cache for the shared stream reads (queries over events) of a session, after all its
+ * programs have been compiled. Each evaluating thread needs its own cache. Free it with
+ * sw_reads_free(). */
 struct sw_reads *sw_reads_new(const struct sw_lang *l);
-/* Frees a cache of stream reads. Accepts NULL. */
+/* Frees a cache of stream reads (queries over events). Accepts NULL. */
 void sw_reads_free(struct sw_reads *r);
 /* Prepares a frame for a new subject or a new day by clearing the cached reads, `horizon` and
  * `missing`. The caller sets the inputs, such as `bank`, `host` and `today`. */
@@ -364,8 +377,9 @@ sw_day sw_next_change(const struct sw_prog *p, struct sw_frame *f, sw_day limit,
 struct sw_str sw_lang_source_name(const struct sw_lang *l, uint32_t source);
 
 /* Appends a value to `out` in human-readable form: money in yuan, an enum item by its label, a date
- * in ISO 8601. Doubles are rounded to two decimals in rule mode; otherwise they get the shortest
- * exact form. `l` may be NULL, in which case enum items appear as numbers. */
+ * in ISO 8601. Doubles are rounded to two decimals in rule mode (CEL as extended for rule files);
+ * otherwise they get the shortest exact form. `l` may be NULL, in which case enum items appear as
+ * numbers. */
 void sw_value_put(const struct sw_lang *l, struct sw_value v, struct sw_buf *out);
 /* Returns true if two values are equal as defined by CEL. Numbers of different kinds are compared
  * by value; other values of different kinds are unequal. */

@@ -23,7 +23,8 @@
 void sw_lang_explain(struct sw_lang *l);
 
 enum sw_subexpr_kind {
-    SW_SUBEXPR_ALL,    /* Logical AND of the child entries, which end at `next`. */
+    /* The subexpression is a logical AND of its children, which follow it in the array. */
+    SW_SUBEXPR_ALL,
     SW_SUBEXPR_ANY,    /* Logical OR of the child entries. */
     SW_SUBEXPR_NOT,    /* Negation of the single child entry. */
     SW_SUBEXPR_CHOICE, /* The ?: operator; the children are condition, then-branch, else-branch. */
@@ -44,7 +45,7 @@ struct sw_subexpr {
     uint32_t next;               /* Index of the first entry after this one and its descendants. */
     const struct sw_prog *truth; /* Boolean program that evaluates this subexpression. */
     struct sw_str source;
-    /* The remaining members are set only for SW_SUBEXPR_RELATION. */
+    /* This and the following members are set only for a comparison (SW_SUBEXPR_RELATION). */
     const char *sign; /* The operator: "<", "<=", ">=", ">", "==", "!=" or "in". */
     struct sw_subexpr_operand left, right;
     struct sw_str unit; /* Unit of both operands, e.g. 元, 天 or 次; empty if not known. */

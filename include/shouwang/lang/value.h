@@ -9,7 +9,7 @@
 #include <shouwang/base/str.h>
 
 enum sw_kind {
-    /* Kinds defined by CEL. */
+    /* SW_KNULL is the first of the kinds of value that standard CEL defines. */
     SW_KNULL,
     SW_KBOOL,
     SW_KINT,
@@ -19,22 +19,24 @@ enum sw_kind {
     SW_KBYTES,
     SW_KLIST,
     SW_KMAP,
-    /* `i` holds seconds since 1970-01-01T00:00:00Z and `n` nanoseconds (0 to 999 999 999). */
+    /* A point in time. sw_value.i holds seconds since 1970-01-01T00:00:00Z and sw_value.n
+     * nanoseconds (0 to 999 999 999). */
     SW_KTIMESTAMP,
-    /* `i` holds seconds and `n` non-negative nanoseconds: -0.5 s is i = -1, n = 500 000 000. */
+    /* A length of time. sw_value.i holds seconds and sw_value.n non-negative nanoseconds: -0.5 s is
+     * i = -1, n = 500 000 000. */
     SW_KDURATION,
     SW_KTYPE,
     SW_KOPTIONAL,
-    /* Kinds added by the rule language. */
-    SW_KMONEY, /* `i` holds the amount in fen (0.01 yuan). */
-    SW_KDATE,  /* `i` holds an sw_day. */
-    /* `i` holds the index of the item. `enum_id` identifies the enum where the static type is not
-     * available; hosts may leave it 0. */
+    /* The following kinds are additions of the rule language to standard CEL. */
+    SW_KMONEY, /* An amount of money, in fen (0.01 yuan) in sw_value.i. */
+    SW_KDATE,  /* A calendar date, as an sw_day in sw_value.i. */
+    /* An item of an enum, whose index is in sw_value.i. sw_value.enum_id identifies the enum where
+     * the static type is not available; hosts may leave it 0. */
     SW_KENUM,
-    /* `i` holds the host's number for a person. Supports equality and grouping, but no
-     * arithmetic. */
+    /* A person, identified by a number of the host's choice in sw_value.i. Supports equality and
+     * grouping, but no arithmetic. */
     SW_KPERSON,
-    SW_KRECORD, /* `record` holds the fields of one event, person or household. */
+    SW_KRECORD, /* One event, person or household, whose fields are in sw_value.record. */
     /* Kinds that stand for the lack of a value. They must come last. */
     /* Missing data. In a result, `i` is the number of the variable or stream that was missing; see
      * sw_lang_source_name(). In a value supplied by the host, `i` is ignored. */
@@ -47,7 +49,8 @@ struct sw_map;
 struct sw_type;
 
 struct sw_value {
-    uint8_t kind; /* An enum sw_kind. */
+    /* The kind of value, as an enum sw_kind; it selects the member of the union. */
+    uint8_t kind;
     /* Private to the evaluator: the change of the value per day, e.g. 1 for `today`. Hosts leave it
      * 0. */
     int8_t slope;
@@ -62,7 +65,8 @@ struct sw_value {
         const struct sw_list *list;
         const struct sw_map *map;
         const struct sw_type *type;
-        const struct sw_value *record;   /* One value per declared field. */
+        /* The fields of a record: one value per declared field. */
+        const struct sw_value *record;
         const struct sw_value *optional; /* The wrapped value; NULL for optional.none(). */
     };
 };
@@ -75,7 +79,8 @@ struct sw_list {
 
 struct sw_map {
     uint32_t n;
-    const struct sw_value *at; /* `n` distinct keys, each followed by its value. */
+    /* The map's entries: `n` distinct keys, each followed by its value. */
+    const struct sw_value *at;
 };
 
 /* Returns a bool value. */
