@@ -68,7 +68,9 @@ struct sw_str sw_arena_str(struct sw_arena *a, struct sw_str s)
 
 struct sw_str sw_arena_printf(struct sw_arena *a, const char *fmt, ...)
 {
-    char small[256]; /* a result that fits here needs only one formatting pass */
+    /* A first formatting pass writes into this buffer. A result that fits is copied into the arena,
+     * and only a longer one is formatted again. */
+    char small[256];
     va_list ap;
     int n;
     char *p;

@@ -51,7 +51,9 @@ bool sw_cell_is_scientific(struct sw_str cell)
     if (digits == 0 || n + 2 >= cell.n || (cell.p[n] != 'E' && cell.p[n] != 'e'))
         return false;
     plus = cell.p[n + 1] == '+';
-    if (!plus && digits == n) /* 3E12 may be a real code, but 3.1E12 or 3E+12 is not */
+    /* Without a decimal point or a plus sign, a text such as 3E12 may be a real code and does not
+     * count as scientific notation. 3.1E12 and 3E+12 do count. */
+    if (!plus && digits == n)
         return false;
     for (n += plus ? 2 : 1; n < cell.n; n++) {
         if (!is_digit(cell.p[n]))
@@ -175,7 +177,8 @@ static int take_word(struct sw_str *s, const char *const *words)
 struct timestamp {
     int32_t year, month, day;
     int32_t hour, minute, second;
-    int32_t east; /* UTC offset in seconds east; valid only if has_offset is set */
+    /* the timestamp's UTC offset in seconds east; valid only if has_offset is set */
+    int32_t east;
     bool has_offset;
 };
 
@@ -218,7 +221,8 @@ static bool read_compact(struct sw_str *s, struct timestamp *w)
     w->month = all / 100 % 100;
     w->day = all % 100;
     skip(s, 8);
-    if (n == 17) /* drop the milliseconds */
+    /* a 17-digit timestamp ends in three digits of milliseconds, which are dropped */
+    if (n == 17)
         *s = sw_str_sub(*s, 0, s->n == 9 ? 6 : 0);
     return n != 17 || s->n == 6;
 }
@@ -278,7 +282,9 @@ static void skip_weekday(struct sw_str *s)
     in_brackets = take(s, "(");
     if (take_word(s, words) < 0)
         return;
-    if (digits_of(*s) > 0) /* normalise() turned a weekday numeral such as 六 into a digit */
+    /* Skip the number of the weekday, as in 星期六 (Saturday). normalise() has turned that Chinese
+     * numeral into a digit. */
+    if (digits_of(*s) > 0)
         skip(s, 1);
     else if (!take(s, "日"))
         take(s, "天");
@@ -362,15 +368,16 @@ static bool read_offset(struct sw_str *s, struct timestamp *w)
 
 static bool read_time(struct sw_str s, struct timestamp *w)
 {
-    static const char *const halves[] = {
-        "上午", "下午", "凌晨", "中午", "早上",
-        "晚上", "am",   "pm",   NULL}; /* even indexes mean a.m., odd indexes p.m. */
+    /* These are the words for parts of the day. Those at even indexes mean a.m., and those at odd
+     * indexes p.m. */
+    static const char *const halves[] = {"上午", "下午", "凌晨", "中午", "早上",
+                                         "晚上", "am",   "pm",   NULL};
     int half;
 
     skip_weekday(&s);
     take(&s, "t");
     half = take_word(&s, halves);
-    /* no time of day, but possibly a UTC offset */
+    /* The cell has no time of day. Nothing may follow the date except a UTC offset. */
     if (s.n == 0 || s.p[0] == 'z' || s.p[0] == '+')
         return half < 0 && read_offset(&s, w);
     if (!read_clock(&s, w))
@@ -385,7 +392,8 @@ static bool read_time(struct sw_str s, struct timestamp *w)
  * time as a fraction. Rejects values below 3000, which could be years. */
 static bool read_serial_date(struct sw_str s, sw_day *day, sw_time *of_day)
 {
-    /* serial dates of 1970-01-01, 1908 and 2099 */
+    /* spreadsheet serial numbers of 1970-01-01 and of the first (1908) and last (2099) accepted
+     * dates */
     enum { EPOCH = 25569, FIRST = 3000, LAST = 73050 };
     int32_t whole = take_number(&s, 5);
     sw_time unit = 24 * 3600 * SW_SECOND;

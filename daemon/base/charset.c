@@ -123,7 +123,9 @@ static void weigh_run(struct sw_str in, size_t *at, size_t *good, size_t *bad)
         short_ones &= c > 0 && *at - from == 2;
         usual &= short_ones && is_common_hanzi(in, from);
     }
-    /* One two-byte character is UTF-8 in José or 5², but may be GB18030 for 女 when it is alone. */
+    /* A single two-byte character is ambiguous. It counts as UTF-8 if it is a symbol, as in 5², or
+     * next to a letter, as in José. Otherwise it may be a Chinese character in GB18030, such as
+     * 女. */
     if (chars == 1 && short_ones)
         usual &= !is_symbol(c) && !is_letter(in, begin - 1) && !is_letter(in, *at);
     *good += usual ? 0 : chars;

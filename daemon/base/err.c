@@ -8,7 +8,9 @@ enum { TEXT_SIZE = sizeof(((struct sw_err *)0)->text) };
 
 enum sw_code sw_vfail(struct sw_err *err, enum sw_code code, const char *fmt, va_list ap)
 {
-    char wide[TEXT_SIZE + 1]; /* the extra byte reveals a character split by truncation */
+    /* This buffer is one byte larger than err->text, so that truncating the message can detect a
+     * UTF-8 character that would be cut in two. */
+    char wide[TEXT_SIZE + 1];
 
     if (err == NULL)
         return code;

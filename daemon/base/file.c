@@ -54,8 +54,8 @@ enum sw_code sw_file_read(const char *path, size_t max, struct sw_buf *out, stru
     return rc;
 }
 
-/* Missing files and directories pass this check, because reading them fails at once with a clear
- * error. */
+/* Checks that `path` is not a pipe, socket or device. Missing files and directories pass this
+ * check, because reading them fails at once with a clear error. */
 bool sw_file_is_regular(const char *path)
 {
     struct stat st;

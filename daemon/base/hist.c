@@ -35,7 +35,8 @@ void sw_hist_add(struct sw_hist *h, int64_t us)
 
 int64_t sw_hist_quantile(const struct sw_hist *h, double q)
 {
-    /* The factor keeps a floating-point rounding error from selecting the next bucket. */
+    /* `wanted` is the rank of the sample at quantile q. It is made very slightly smaller, so that a
+     * floating-point rounding error cannot select the next bucket. */
     double wanted = q * (double)h->n * (1 - 1e-12);
     uint64_t seen = 0;
 

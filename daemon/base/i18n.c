@@ -1,4 +1,5 @@
-/* i18n.c - texts for people, in the language of LANG. */
+/* i18n.c - sets up gettext, so that messages appear in English or Chinese as the environment (LANG)
+ * or a client requests. */
 #include <locale.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
@@ -6,7 +7,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-/* What LANG and its kin ask for, as setlocale() weighs them; "" when nothing is asked for. */
+/* Returns the locale that the environment requests for messages: the first non-empty one of LC_ALL,
+ * LC_MESSAGES and LANG. Returns "" if none is set. */
 static const char *language_asked_for(void)
 {
     static const char *const names[] = {"LC_ALL", "LC_MESSAGES", "LANG"};
@@ -20,9 +22,9 @@ static const char *language_asked_for(void)
     return "";
 }
 
-/* gettext translates under no locale named "C", and a small system often has no Chinese one. Any
- * other will do, for texts are UTF-8 whatever it is called: C.UTF-8 is always there with glibc
- * 2.35, older systems have one of the others. */
+/* Switches to the first installed locale from a list of common ones, and returns false if none is
+ * installed. gettext does not translate in the locale "C", and a small system often has no Chinese
+ * locale. Any other locale is enough, because the messages are always written in UTF-8. */
 static bool use_any_locale(void)
 {
     static const char *const names[] = {"C.UTF-8",       "en_US.UTF-8", "zh_CN.UTF-8",
@@ -35,7 +37,9 @@ static bool use_any_locale(void)
     return false;
 }
 
-/* LANGUAGE names the language then, unless it does already. */
+/* Sets the locale from the environment. If that locale is not installed, or only LANGUAGE is set,
+ * switches to any installed locale and lets the variable LANGUAGE select the translation. An empty
+ * LANGUAGE is then set to the requested locale. */
 static void use_language_of_environment(void)
 {
     const char *asked = language_asked_for();
@@ -52,8 +56,10 @@ static void use_language_of_environment(void)
         setenv("LANGUAGE", asked, 1);
 }
 
-/* build/locale beside build/shouwang; share/locale beside the bin/ of an installed program, under
- * whatever prefix. Asked for is the catalogue itself: other programs and folders are called so. */
+/* Points gettext to the folder of the Chinese message catalogue. Tries locale/ (a build folder) and
+ * ../share/locale (an installation), both relative to the running program, and otherwise uses
+ * /usr/share/locale. It tests for the catalogue file itself, because unrelated folders may have
+ * these names. */
 static void bind_texts(void)
 {
     static const char *const places[] = {"locale", "../share/locale"};
@@ -90,10 +96,12 @@ bool sw_speaks_chinese(void)
     return strcmp(_("English"), "中文") == 0;
 }
 
-static locale_t locales[SW_LANGUAGE_CHINESE + 1]; /* all zero until sw_language_enable() */
+/* the locale for each enum sw_language; all zero until sw_language_enable() is called */
+static locale_t locales[SW_LANGUAGE_CHINESE + 1];
 
-/* gettext ignores LANGUAGE under the locale "C". So LANGUAGE is set to Chinese for good, and the
- * locale of a thread decides whether it applies. */
+/* Creates the locales between which sw_language_use() switches. The variable LANGUAGE stays set to
+ * Chinese for the whole process. English is then selected by giving a thread the message locale
+ * "C", in which gettext ignores LANGUAGE. */
 void sw_language_enable(void)
 {
     bool is_chinese = sw_speaks_chinese();
@@ -114,6 +122,7 @@ enum sw_language sw_language_use(enum sw_language language)
     enum sw_language previous = current;
 
     current = language;
-    uselocale(locales[language]); /* a zero locale changes nothing */
+    /* Before sw_language_enable() is called, the locale is zero and uselocale() changes nothing. */
+    uselocale(locales[language]);
     return previous;
 }

@@ -30,7 +30,8 @@ enum { NUMBER_BITS = 27, NUMBERS = (1 << NUMBER_BITS) - 1 };
 
 static uint32_t number_in(uint32_t slot)
 {
-    return (slot & NUMBERS) - 1; /* an empty slot gives an id that is out of range */
+    /* A slot stores id + 1, so an empty slot (0) yields UINT32_MAX, which is not a valid id. */
+    return (slot & NUMBERS) - 1;
 }
 
 static uint32_t tag_of(uint64_t hash)
@@ -88,7 +89,8 @@ uint32_t sw_intern_add(struct sw_intern *t, struct sw_str s)
     if (t->slot[at] != 0)
         return number_in(t->slot[at]);
     SW_ASSERT(s.n < UINT32_MAX - from && t->count < NUMBERS);
-    t->text = sw_grow(t->text, &t->text_cap, from + s.n + 1, 1); /* + 1 keeps it non-NULL */
+    /* Reserve one extra byte, so that t->text is not NULL even if only "" has been added. */
+    t->text = sw_grow(t->text, &t->text_cap, from + s.n + 1, 1);
     t->end = sw_grow(t->end, &t->end_cap, t->count + 1, sizeof(*t->end));
     if (s.n > 0)
         memcpy(t->text + from, s.p, s.n);

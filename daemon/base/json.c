@@ -9,11 +9,13 @@
 #include <shouwang/base/utf8.h>
 #include <yajl/yajl_parse.h>
 
-enum { MEMBERS_MAX = 1024 }; /* per object, because the check for duplicate keys is quadratic */
+/* The maximum number of members in one JSON object. It is limited because the check for duplicate
+ * keys takes quadratic time. */
+enum { MEMBERS_MAX = 1024 };
 
 struct builder {
     struct sw_arena *arena;
-    struct sw_str text; /* the complete input */
+    struct sw_str text; /* the whole JSON text that is being parsed */
     struct sw_json *root;
     struct sw_json *open[SW_JSON_DEPTH]; /* stack of the arrays and objects being parsed */
     struct sw_json *last[SW_JSON_DEPTH]; /* last child added to each entry of `open` */

@@ -43,7 +43,8 @@ static bool is_journal(void)
 
 const char *sw_log_priority(enum sw_log_level level)
 {
-    static const char *const priorities[] = {"<7>", "<6>", "<4>", "<3>"}; /* see sd-daemon(3) */
+    /* the journal's priority prefixes for debug, info, warning and error; see sd-daemon(3) */
+    static const char *const priorities[] = {"<7>", "<6>", "<4>", "<3>"};
 
     return is_journal() ? priorities[level] : "";
 }

@@ -64,7 +64,8 @@ bool sw_fen_parse(struct sw_str s, int64_t *fen)
     const int64_t limit = INT64_C(90000000000000000);
     struct decimal d;
     int64_t value = 0;
-    /* position of the current digit: 1 is fen, 3 is yuan, <= 0 is below one fen */
+    /* the decimal place of the current digit: 1 for fen (0.01 yuan), 3 for whole yuan, and 0 or
+     * less for fractions of a fen */
     int64_t place;
 
     if (s.n > 64 || !parse_decimal(s, &d))
@@ -205,7 +206,9 @@ static int compare_parts(const char *a, const char *b, int n)
 
 bool sw_version_is_later(const char *version, const char *than)
 {
-    enum { NUMBER = 4, TIME = 2 }; /* components to compare; the commit hash is ignored */
+    /* How many dot-separated components of a version's number and of its timestamp are compared.
+     * The commit hash after them is ignored. */
+    enum { NUMBER = 4, TIME = 2 };
     int number = compare_parts(version, than, NUMBER);
     const char *a = strchr(version, '+');
     const char *b = strchr(than, '+');

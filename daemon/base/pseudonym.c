@@ -33,7 +33,8 @@ struct scan {
     const struct sw_pseudonymiser *v;
     struct sw_str in;
     struct sw_buf *out;
-    size_t at, copied;       /* read position, and offset up to which the input is in `out` */
+    /* offsets in the input: the next byte to scan, and the first byte not yet copied to `out` */
+    size_t at, copied;
     struct sw_str last, key; /* the most recent JSON string, and the key of the current value */
     size_t begin;            /* offset at which the current JSON string starts */
     bool in_string;
@@ -317,7 +318,8 @@ static void take_name(struct scan *s, size_t begin, size_t end)
     sw_buf_cstr(s->out, "name");
     put_hash(s, "name", sw_buf_view(&plain));
     first = sw_utf8_prefix(sw_buf_view(&plain), 1);
-    /* show the first character only if it is not ASCII, so never a digit or a quote */
+    /* The token ends in a masked name, such as 张*. The name's first character is shown only if it
+     * is not ASCII, so that it can never be a digit or a quote. */
     if (first.n > 1)
         sw_buf_printf(s->out, "~%.*s*", SW_STR_ARG(first));
     else
@@ -483,8 +485,10 @@ static bool holds_wide(struct sw_str text)
  * This is much faster than the full scan. */
 static bool may_hold(struct sw_str text)
 {
-    return text.n > 0 && (memchr(text.p, '\\', text.n) != NULL || /* may hide digits or keys */
-                          holds_wide(text) || holds_word(text) || holds_run(text));
+    /* A backslash may start a JSON escape that hides a digit or a key, so it requires the full
+     * scan. */
+    return text.n > 0 && (memchr(text.p, '\\', text.n) != NULL || holds_wide(text) ||
+                          holds_word(text) || holds_run(text));
 }
 
 bool sw_pseudonymise(const struct sw_pseudonymiser *v, struct sw_str text, struct sw_buf *out)

@@ -10,12 +10,14 @@
 struct scan {
     struct sw_str text;
     size_t at;
-    uint32_t line, column; /* position of the current character */
+    uint32_t line, column; /* line and column of the character being scanned */
     size_t indent;         /* indentation of the current line */
     /* lines indented more than this belong to a | or > scalar; SIZE_MAX if none */
     size_t block;
     char quote; /* the quote character that is open, or 0 */
-    bool open;  /* only spaces since the start of the line or since one of : - , [ { ? */
+    /* true if only spaces were scanned since the start of the line or since one of the YAML
+     * indicators : - , [ { ? */
+    bool open;
 };
 
 static bool is_odd_blank(int32_t c)

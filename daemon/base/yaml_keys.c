@@ -337,7 +337,8 @@ static void report_unknown(const struct sw_keys *keys, const struct sw_yaml *y,
         sw_diag_add(diag, SW_ERROR, y->key_at, _("unknown key %.*s"), SW_STR_ARG(y->key));
 }
 
-/* Checks the syntax of a key that is not in the table, and adds a diagnostic if it is invalid. */
+/* Checks that a map key chosen by the file's author has the syntax that `names` requires: a name, a
+ * date or a year. Otherwise adds an error and returns false. */
 static bool check_chosen(enum sw_key_names names, const struct sw_yaml *y, struct sw_diag *diag)
 {
     sw_day day;

@@ -10,7 +10,9 @@
 
 static const struct {
     const char *problem, *text;
-    bool at_beginning; /* report the start of the construct, not where parsing stopped */
+    /* report this error where the failing YAML construct starts, not where libyaml stopped
+     * parsing */
+    bool at_beginning;
 } known[] = {
     {"could not find expected ':'", N_("expected a key with : and a blank behind it"), true},
     {"mapping values are not allowed in this context",

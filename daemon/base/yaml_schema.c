@@ -62,7 +62,9 @@ static void put_text(struct printer *p, const struct sw_key *k)
         put_string(p, "pattern", k->pattern);
         return;
     }
-    put_types(p, types, SW_COUNTOF(types) - (k->lo > 0)); /* an empty value parses as null */
+    /* An editor parses an empty YAML value as null, so the type null is allowed only if the text
+     * may be empty. */
+    put_types(p, types, SW_COUNTOF(types) - (k->lo > 0));
     if (k->lo > 0)
         sw_jw_member_int(&p->w, "minLength", (int64_t)k->lo);
     if (k->hi > 0)
@@ -304,7 +306,9 @@ void sw_keys_schema(const struct sw_keys *keys, const char *title, struct sw_buf
     put_string(&p, "title", title);
     put_table(&p, keys);
     sw_jw_map(&p.w, "$defs");
-    for (size_t i = 0; i < p.n_seen; i++) /* n_seen grows as nested tables are found */
+    /* Writing a definition appends its nested key tables to p.seen, so p.n_seen grows during this
+     * loop. */
+    for (size_t i = 0; i < p.n_seen; i++)
         put_definition(&p, p.seen[i]);
     sw_jw_end(&p.w);
     sw_jw_end(&p.w);

@@ -188,6 +188,7 @@ sw_time sw_zone_midnight(const struct sw_zone *z, sw_day day)
     int64_t local = (int64_t)day * 86400;
     sw_time guess = (local - sw_zone_offset(z, local * SW_SECOND)) * SW_SECOND;
 
-    /* Repeat with the offset at the estimated time, in case the offset changes near midnight. */
+    /* Compute midnight again with the UTC offset in force at the first estimate, in case the zone's
+     * offset changes near midnight. */
     return (local - sw_zone_offset(z, guess)) * SW_SECOND;
 }

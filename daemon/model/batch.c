@@ -36,9 +36,10 @@ uint32_t sw_feed_find(const struct sw_schema *s, const struct sw_envelope *in, s
     return SW_NONE;
 }
 
-/* Sets out->full_list to the stream of which the batch is a full list. This is the stream named in
- * `list`, or else the only replacing stream of a cumulative feed. For an ordinary batch it is
- * NULL. */
+/* Determines whether a batch is a full list, which means that it supersedes all older rows of one
+ * event type, and stores that type in out->full_list. It is the type named in `list`, or else the
+ * only type with `replaces:` of a feed declared `cumulative`. For an ordinary batch it is NULL.
+ * Refuses an unknown or ambiguous type. */
 static enum sw_refusal find_list_stream(const struct sw_schema *s, struct sw_value list,
                                         struct sw_batch_report *out, struct sw_err *err)
 {
@@ -70,8 +71,9 @@ static enum sw_refusal find_list_stream(const struct sw_schema *s, struct sw_val
     return SW_ACCEPTED;
 }
 
-/* Reads the day that a full list is about and the time at which it was drawn up. The list's rows
- * are recognised by having the same period and time. */
+/* Reads from the event that closes a full list (a batch that supersedes older rows) the day that
+ * the list is about and the time at which it was drawn up. The list's rows are recognised by having
+ * the same period and time. */
 static enum sw_refusal read_drawn_up(const struct sw_schema *s, const struct sw_envelope *in,
                                      sw_time now, struct sw_batch_report *out, struct sw_err *err)
 {

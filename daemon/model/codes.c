@@ -282,7 +282,7 @@ static enum sw_refusal apply_replacing(struct sw_registry_change *c, uint32_t en
     place = r->area[old].is;
     if (entry == old)
         return sw_change_conflict(c, _("an area cannot replace itself"));
-    /* already known: update only the name */
+    /* The new code already belongs to this area, so only the name is updated. */
     if (entry != SW_NONE && r->area[entry].is == place) {
         if (!sw_change_seen(c, &r->area[place].history))
             r->area[entry].name = sw_change_text_number(c, AREA_NAME);

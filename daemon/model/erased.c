@@ -19,7 +19,8 @@ void sw_registry_erase(struct sw_registry *r, uint64_t key, sw_time at)
     unsigned char *before = sw_history_find(&r->erased, key);
 
     if (before != NULL)
-        /* erased, registered again, and now erased again */
+        /* The same id was erased before and then registered again. Replace the old erasure
+         * record. */
         sw_history_remove(&r->erased, before);
     (void)sw_history_note(&r->erased, key, (uint32_t)(at / SW_SECOND));
 }

@@ -464,7 +464,9 @@ static enum sw_refusal check_persons(const struct sw_registry *r, struct sw_even
             continue;
         if (r->person[e->value[i].i].household != e->subject) {
             if (sw_history_has(&r->household[e->subject].history, e->key))
-                return SW_ACCEPTED; /* a repeat of an event from before the person moved */
+                /* Accept a repeat of an event that this household received before the person moved
+                 * out. */
+                return SW_ACCEPTED;
             sw_fail(err, SW_EINVALID, _("%.*s: this person is registered in another household"),
                     SW_STR_ARG(e->stream->fields[i].name));
             return SW_REFUSED_CONFLICT;
@@ -527,7 +529,7 @@ static enum sw_refusal check_pending(struct sw_arena *arena, const struct sw_reg
         r = read_pending_field(arena, registry, m, e, err);
     if (!sw_str_starts(in->subject, SW_STR("household/")) &&
         sw_stream_field(e->stream, SW_STR("person"), &i) != NULL)
-        /* supplied by the subject */
+        /* The event's subject names the person, so the field `person` counts as present. */
         e->value[i] = (struct sw_value){.kind = SW_KPERSON, .i = SW_NONE};
     if (r == SW_ACCEPTED && e->has_data && !registry->lenient)
         r = require_fields(e->stream, e->value, err);

@@ -5,7 +5,8 @@
 
 #include <shouwang/model/event.h>
 
-enum { SW_ID_MAX = 256, SW_STRING_MAX = 1000 }; /* maximum lengths in bytes */
+/* maximum lengths in bytes of an identifier and of a string in an event */
+enum { SW_ID_MAX = 256, SW_STRING_MAX = 1000 };
 
 /* Limits of money (in fen) and integer fields. They are large enough for any bill, and small enough
  * that the sum of 50 000 values fits into int64_t. They allow ten digits before the point, because
@@ -13,14 +14,15 @@ enum { SW_ID_MAX = 256, SW_STRING_MAX = 1000 }; /* maximum lengths in bytes */
 #define SW_FEN_MAX INT64_C(999999999999)
 #define SW_INT_MAX INT64_C(9999999999)
 
-/* The data fields of feed.batch.closed. */
+/* The number of data fields of the event feed.batch.closed, and their declarations. */
 enum { SW_BATCH_FIELDS = 5 };
 extern const struct sw_field sw_batch_fields[SW_BATCH_FIELDS];
 
-/* The data fields of case.act. */
+/* The number of data fields of the event case.act, and their declarations. */
 enum { SW_ACT_FIELDS = 8 };
 extern const struct sw_field sw_act_fields[SW_ACT_FIELDS];
-/* The data fields of `parked.drop` and difference.settle. */
+/* The number of data fields of the events `parked.drop` and difference.settle, and their
+ * declarations. */
 enum { SW_DROP_FIELDS = 2 };
 extern const struct sw_field sw_drop_fields[SW_DROP_FIELDS];
 
@@ -42,8 +44,9 @@ bool sw_find_person(const struct sw_registry *r, const struct sw_envelope *in, s
  * before 1990 and after tomorrow. */
 enum sw_refusal sw_event_when(const struct sw_schema *schema, const struct sw_envelope *in,
                               sw_time now, struct sw_event *e, struct sw_err *err);
-/* Stores the time at which the event was stated, in seconds since 1970: `recordedtime`, or else
- * `time`, or else `now`. Refuses times before 1970 or more than a day ahead. */
+/* Stores in *stated the time at which the source recorded the event, in seconds since 1970:
+ * `recordedtime`, or else `time`, or else `now`. Refuses times before 1970 or more than a day
+ * ahead. */
 enum sw_refusal sw_event_stated(const struct sw_envelope *in, sw_time now, uint32_t *stated,
                                 struct sw_err *err);
 /* Converts the members of `data` (which may be NULL) into value[], indexed by the stream's fields.

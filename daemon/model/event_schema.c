@@ -12,7 +12,8 @@
 #define INSTANT                                                                                    \
     "^[0-9]{4}-[0-9]{2}-[0-9]{2}[Tt ][0-9]{2}:[0-9]{2}:[0-9]{2}(\\.[0-9]+)?"                       \
     "([Zz]|[+-][0-9]{2}:[0-9]{2})$"
-#define DECIMAL "[0-9]{1,10}(\\.[0-9]{1,2})?$" /* an amount in yuan, up to SW_FEN_MAX */
+/* regular expression for an amount in yuan, up to SW_FEN_MAX */
+#define DECIMAL "[0-9]{1,10}(\\.[0-9]{1,2})?$"
 #define IDNO    "^([0-9]{15}|[0-9]{17}[0-9Xx])$"
 #define PHONE   "^(\\+?([ -]*8[ -]*6)?|[ -]*0[ -]*0[ -]*8[ -]*6)[ -]*1([ -]*[0-9]){10}[ -]*$"
 
@@ -366,7 +367,9 @@ static void put_entity(struct sw_jw *w, const struct sw_schema *s, enum sw_entit
     sw_jw_map(w, "properties");
     put_subject(w, text.p);
     put_data(w, field, n);
-    if (e != SW_EHOUSEHOLD) { /* only household facts can be reversed */
+    /* Of the registry events, only registry.household may have `reverses` and so cancel an earlier
+     * event. */
+    if (e != SW_EHOUSEHOLD) {
         put_typed(w, "reverses", "null");
     }
     sw_jw_end(w);
@@ -396,7 +399,8 @@ static void put_attribute(struct sw_jw *w, const char *name, const char *help, c
     for (size_t i = 0; required[i] != NULL; i++)
         optional &= strcmp(name, required[i]) != 0;
     sw_jw_map(w, name);
-    put_types(w, "string", NULL, optional); /* null counts as absent */
+    /* An optional attribute may be null, which counts as absent. */
+    put_types(w, "string", NULL, optional);
     put_string(w, "description", _(help));
     sw_jw_member_int(w, "minLength", 1);
     sw_jw_member_int(w, "maxLength", SW_ID_MAX);

@@ -13,7 +13,7 @@ sw_day sw_retention_start(sw_day today, int32_t keep)
 enum sw_refusal sw_event_when(const struct sw_schema *schema, const struct sw_envelope *in,
                               sw_time now, struct sw_event *e, struct sw_err *err)
 {
-    const sw_day earliest = 7305; /* 1990-01-01 */
+    const sw_day earliest = 7305; /* the earliest day that an event may have: 1990-01-01 */
     sw_time at = in->has_time ? in->time : now;
     sw_day today = sw_zone_day(schema->zone, now);
     char text[SW_DATE_SIZE], here[SW_DATE_SIZE];
@@ -37,7 +37,8 @@ enum sw_refusal sw_event_stated(const struct sw_envelope *in, sw_time now, uint3
 {
     sw_time at = in->has_known ? in->known : in->has_time ? in->time : now;
 
-    if (at < 0 || at > now + 86400 * SW_SECOND) { /* allow one day for clocks that differ */
+    /* Accept times up to one day in the future, because the sender's clock may be wrong. */
+    if (at < 0 || at > now + 86400 * SW_SECOND) {
         sw_fail(err, SW_EINVALID, _("recordedtime lies more than a day ahead, or before 1970"));
         return at < 0 ? SW_REFUSED_BAD_DATE : SW_REFUSED_NOT_YET;
     }

@@ -247,9 +247,9 @@ static uint64_t order_of(const unsigned char *record)
     return (v & 0xff) << 32 | (v & 0xffff0000) | (v >> 32 & 0xffff);
 }
 
-/* Checks whether the stored record `a` sorts before the new record `b`, by stream, day, moment and
- * key. A new fact sorts after existing facts of the same moment, so that importing a table again
- * overrides the earlier import. */
+/* Checks whether the stored record `a` sorts before the new record `b`, by stream, day, time of day
+ * and key. If the records hold household or person facts (`facts`), a new one sorts after existing
+ * ones of the same time, so that importing a table again overrides the earlier import. */
 static bool is_before(const unsigned char *a, const unsigned char *b, bool facts)
 {
     uint64_t x = order_of(a);
@@ -348,9 +348,9 @@ uint32_t sw_history_stream_of(const struct sw_history *h, uint64_t key)
     return record == NULL || record[AT_STREAM] == NO_STREAM ? SW_NONE : record[AT_STREAM];
 }
 
-/* Checks whether two records with the same key have the same content. Returns true if they cannot
- * be compared, as for notes without a hash and forwarding records. The last `stated` bytes are
- * ignored. The day is compared only if `dated` is set (rows of a table), because a program that
+/* Checks whether two records with the same event key have the same content. Returns true if one of
+ * them has no content to compare. `stated` is the number of trailing timestamp bytes to ignore. The
+ * day is compared only if `dated` is set (rows of an imported table), because a program that
  * resends an event may give it a new time. */
 static bool has_same_content(const unsigned char *old, const unsigned char *now, size_t stated,
                              bool dated)
@@ -391,8 +391,8 @@ enum sw_recorded sw_history_note(struct sw_history *h, uint64_t key, uint32_t co
     return sw_history_insert(h, record, HEADER, false) ? SW_RECORDED : SW_RECORDED_FULL;
 }
 
-/* Marks the event with this key as dead. If it has not arrived yet, adds a placeholder so that it
- * will be marked on arrival. Returns false if the history is full. */
+/* Marks the event with this key as reversed (cancelled). If it has not arrived yet, adds a
+ * placeholder so that it will be marked on arrival. Returns false if the history is full. */
 static bool reverse(struct sw_history *h, uint64_t key)
 {
     unsigned char *record = sw_history_find(h, key);
@@ -449,7 +449,9 @@ enum sw_recorded sw_history_add(struct sw_history *h, const struct sw_event *e)
                    : SW_RECORDED_REUSED;
     if (sw_history_length(h) + RECORD_MAX > HISTORY_MAX)
         return SW_RECORDED_FULL;
-    if (old != NULL) { /* the event's reversal arrived first */
+    /* `old` is the placeholder of a reversal that arrived before this event, so store the event as
+     * reversed. */
+    if (old != NULL) {
         sw_history_remove(h, old);
         record[AT_LENGTH] |= DEAD;
         insert_at(h, place_of(h, record, facts, 0), record, length);
@@ -563,8 +565,8 @@ static const struct sw_stream *matching_stream(const struct sw_schema *to,
 }
 
 /* Converts one record to the schema `to`, writes it to `out` and returns its length. Sets *facts if
- * its stream holds facts. An event of a removed type becomes a note, so that repeats are still
- * detected. */
+ * it holds household or person facts. An event of a removed type is reduced to its key, so that
+ * repeats are still detected. */
 static uint32_t convert_record(const unsigned char *record, const struct sw_schema *from,
                                const struct sw_schema *to, unsigned char *out, bool *facts)
 {
@@ -588,7 +590,9 @@ static uint32_t convert_record(const unsigned char *record, const struct sw_sche
         return HEADER;
     }
     memcpy(live, record, sw_length_of(record));
-    live[AT_LENGTH] &= (unsigned char)~FLAGS; /* sw_history_next() skips flagged records */
+    /* Clear the flags in this copy, because sw_history_next() would skip a reversed or replaced
+     * record. */
+    live[AT_LENGTH] &= (unsigned char)~FLAGS;
     SW_ASSERT(sw_history_next(st, &c));
     for (uint32_t i = 0; i < e.stream->n_fields; i++) {
         uint32_t there;
@@ -611,7 +615,9 @@ void sw_history_convert(struct sw_history *h, const struct sw_schema *from,
     struct sw_history old = *h;
     const unsigned char *p = sw_history_records(&old);
     uint32_t length = sw_history_length(&old);
-    uint32_t place = 0; /* offset of the previous record; the next usually follows it */
+    /* offset at which the previous record was inserted; the search for the next one's position
+     * starts there */
+    uint32_t place = 0;
 
     *h = SW_HISTORY_NONE;
     for (uint32_t at = 0; at < length; at += sw_length_of(p + at)) {
@@ -626,7 +632,9 @@ void sw_history_convert(struct sw_history *h, const struct sw_schema *from,
         if (place > 0 && !is_before(sw_history_records(h) + place, record, facts))
             place = 0;
         place = place_of(h, record, facts, place);
-        insert_at(h, place, record, n); /* deliberately not limited to HISTORY_MAX */
+        /* Insert without checking the size limit HISTORY_MAX, so that a schema change never loses a
+         * record. */
+        insert_at(h, place, record, n);
     }
     sw_history_free(&old);
     sw_history_resolve_converted(h, from, to);

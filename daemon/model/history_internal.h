@@ -17,10 +17,13 @@ enum {
     HEADER = 12,
     LONG = 63,
     LONG_BYTES = 2,
-    RECORD_MAX = 4096, /* enough for 60 fields of 10 bytes and 2000 bytes of strings */
+    /* maximum size of a record in bytes; enough for 60 fields of 10 bytes and 2000 bytes of
+     * strings */
+    RECORD_MAX = 4096,
     HISTORY_MAX = 1 << 20,
 
-    NO_STREAM = 255, /* stream of notes and reversal placeholders; sorts last */
+    /* the stream number of records that hold only an event's key and no fields; they sort last */
+    NO_STREAM = 255,
 };
 
 /* Flags in the two upper bits of the length byte. DEAD marks a reversed record, and REPLACED one
@@ -87,7 +90,8 @@ static inline uint32_t sw_length_of(const unsigned char *record)
     return length < LONG ? length : sw_get16(record + HEADER);
 }
 
-/* Returns a pointer to a record's presence bits, which its fields follow. */
+/* Returns a pointer to a record's content: a bitmap of the fields that are present, followed by
+ * their values. */
 static inline const unsigned char *sw_content_of(const unsigned char *record)
 {
     return record + HEADER + ((record[AT_LENGTH] & ~FLAGS) < LONG ? 0 : LONG_BYTES);
@@ -111,8 +115,9 @@ static inline bool sw_is_forwarding(const unsigned char *record)
     return record[AT_STREAM] == NO_STREAM && (record[AT_LENGTH] & FLAGS) == FORWARDING;
 }
 
-/* Returns the 32-bit payload of a NO_STREAM record: a note's content hash (0 if unknown), or the
- * person's index in a forwarding record. */
+/* Returns the 32-bit payload of a record without fields (stream NO_STREAM). This is a hash of the
+ * event's content (0 if unknown), or a person's index if the record is the stub of one that moved
+ * away with that person. */
 static inline uint32_t sw_note_of(const unsigned char *record)
 {
     uint32_t v;
@@ -121,12 +126,12 @@ static inline uint32_t sw_note_of(const unsigned char *record)
     return v;
 }
 
-/* In a stream with `replaces:`, each record ends with the time it was stated, in this many
- * bytes. */
+/* In a stream with `replaces:`, each record ends with the time at which its source recorded it.
+ * This is the size of that timestamp in bytes. */
 enum { STATED = sizeof(uint32_t) };
 
-/* Returns the time at which a record of a stream with `replaces:` was stated, in seconds since
- * 1970. */
+/* Returns the time at which the source recorded the event, in seconds since 1970. Only records of a
+ * stream with `replaces:` have this timestamp. */
 static inline uint32_t sw_stated_of(const unsigned char *record)
 {
     uint32_t v;
@@ -138,8 +143,8 @@ static inline uint32_t sw_stated_of(const unsigned char *record)
 /* Returns the record with this key, or NULL. The pointer is valid until the history changes
  * size. */
 unsigned char *sw_history_find(const struct sw_history *h, uint64_t key);
-/* Inserts a copy of a record at its sorted position. `facts` is the flag of the record's stream.
- * Returns false if the history is full. */
+/* Inserts a copy of a record at its sorted position. `facts` is true if the record holds household
+ * or person facts. Returns false if the history is full. */
 bool sw_history_insert(struct sw_history *h, const unsigned char *record, uint32_t length,
                        bool facts);
 /* Removes a record, given a pointer into the history. Invalidates all pointers to its records. */

@@ -23,7 +23,9 @@ static bool is_about(const unsigned char *record, const struct sw_schema *s, uin
     c.stream = st->id;
     c.need = UINT64_C(1) << field;
     memcpy(live, record, sw_length_of(record));
-    live[AT_LENGTH] &= (unsigned char)~FLAGS; /* sw_history_next() skips flagged records */
+    /* Clear the flags in this copy, because sw_history_next() would skip a reversed or replaced
+     * record. */
+    live[AT_LENGTH] &= (unsigned char)~FLAGS;
     return sw_history_next(st, &c) && buffer[field].kind == SW_KPERSON && buffer[field].i == person;
 }
 
@@ -34,14 +36,16 @@ static bool is_of_facts(const unsigned char *record, const struct sw_schema *s)
 
 static bool is_moved(const unsigned char *record, const struct sw_schema *s, uint32_t person)
 {
-    if (person == SW_NONE) /* a merge moves everything but the household's own facts */
+    /* SW_NONE means that two households merge. All records then move except the old household's own
+     * facts. */
+    if (person == SW_NONE)
         return record[AT_STREAM] != SW_FACTS;
     return record[AT_STREAM] != SW_FACTS && record[AT_STREAM] != NO_STREAM &&
            is_about(record, s, person);
 }
 
-/* Adds a forwarding record that says with which person `record` moved. It is omitted if the history
- * is full. */
+/* Leaves a stub in the history `from` that says with which person `record` moved to another
+ * household, so that a later reversal can follow it. The stub is omitted if the history is full. */
 static void leave_forwarding(struct sw_history *from, const unsigned char *record, uint32_t person)
 {
     unsigned char forwarding[HEADER];
@@ -53,9 +57,9 @@ static void leave_forwarding(struct sw_history *from, const unsigned char *recor
     sw_history_insert(from, forwarding, HEADER, false);
 }
 
-/* Handles moving `note` to a history in which `there` is the record with the same key, or NULL. If
- * the note is a waiting reversal, applies it to that record. Returns true if the note need not be
- * inserted. */
+/* Merges `note`, a record that holds only an event key, with `there`, the destination history's
+ * record with the same key (or NULL). If the note is a reversal that waits for its target, applies
+ * it to `there`. Returns true if the note need not be inserted. */
 static bool merge_note(unsigned char *there, const unsigned char *note)
 {
     if (there != NULL && sw_is_waiting(note) && there[AT_STREAM] != NO_STREAM)
@@ -74,14 +78,16 @@ static void insert_moved(struct sw_history *to, const unsigned char *record,
         return;
     memcpy(copy, record, n);
     if (there != NULL && sw_is_waiting(there))
-        copy[AT_LENGTH] |= DEAD; /* the record's reversal is already waiting here */
+        /* The destination already holds a reversal of this event, so mark the moved copy as
+         * reversed. */
+        copy[AT_LENGTH] |= DEAD;
     if (there != NULL && (sw_is_waiting(there) || sw_is_forwarding(there)))
         sw_history_remove(to, there);
     SW_ASSERT(sw_history_insert(to, copy, n, is_of_facts(copy, s)));
 }
 
-/* Rebuilds `from` with those of the `records` that do not move, in their original order. They total
- * `remaining` bytes. */
+/* Rebuilds the history `from` with those of its old `records` that do not move to another
+ * household, in their original order. They total `remaining` bytes. */
 static void keep_rest(struct sw_history *from, const unsigned char *records, uint32_t length,
                       uint32_t remaining, const struct sw_schema *s, uint32_t person)
 {

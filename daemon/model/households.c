@@ -101,8 +101,8 @@ static bool move_person(struct sw_registry *r, const struct sw_schema *schema, u
 
 enum { PERSON_HOUSEHOLD };
 
-/* Stores the event's person facts as a record in the household's history. If the schema declares no
- * person facts, stores only a note. */
+/* Stores the event's facts about a person as a record in the household's history. If the schema
+ * declares no such facts, stores only the event's key, for detecting repeats. */
 static enum sw_recorded record_person(struct sw_registry_change *c, uint32_t household,
                                       uint32_t person)
 {
@@ -191,8 +191,8 @@ enum sw_refusal sw_apply_person(struct sw_registry_change *c)
 
 /* ---- households --------------------------------------------------------------------------- */
 
-/* Returns the index of the field `into`. schema.c puts `into` and `from` after the declared
- * facts. */
+/* Returns the index of the registry.household field `into`, which names the target of a merge.
+ * schema.c puts `into` and `from` after the declared facts. */
 static uint32_t field_into(const struct sw_registry_change *c)
 {
     return c->schema->streams[SW_FACTS].n_fields;

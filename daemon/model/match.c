@@ -39,15 +39,17 @@ uint64_t sw_identity_hash(const struct sw_registry *r, struct sw_str subject,
     sw_buf_char(&text, '\n');
     sw_buf_str(&text, who->name);
     sw_buf_printf(&text, "\n%d\n", who->has_birth ? who->birth : SW_DAY_NEVER);
-    if (!numbered) /* village names vary in spelling, and a valid number is enough */
+    /* Include the village in the hash only if there is no valid identity number, because village
+     * names vary in spelling. */
+    if (!numbered)
         sw_buf_str(&text, who->area);
     hash = short_hash(r, &text);
     sw_buf_free(&text);
     return hash;
 }
 
-/* Returns the hash under which a decision about an identity number alone is stored. It does not
- * depend on the other personal details. */
+/* Returns the hash under which the county's decision to link an identity number to a person is
+ * stored. It depends only on the number's token, not on the name, date of birth or village. */
 static uint64_t number_key(const struct sw_registry *r, struct sw_str token)
 {
     struct sw_buf text = {0};
@@ -92,8 +94,8 @@ bool sw_match_id_parse(struct sw_str letters, uint64_t *hash)
 
 /* ---- decisions ---------------------------------------------------------------------------- */
 
-/* Returns the index in r->match at which the decision for this hash is stored or would be
- * inserted. */
+/* Returns the index in the sorted array r->match at which the match decision with this hash is
+ * stored or would be inserted. */
 static uint32_t place_of(const struct sw_registry *r, uint64_t identity_hash)
 {
     return (uint32_t)SW_FIRST(struct sw_match, identity_hash, r->match, r->matches, identity_hash);
@@ -232,8 +234,9 @@ static bool ends_with(struct sw_str text, struct sw_str end)
     return end.n >= 6 && text.n > end.n && memcmp(text.p + text.n - end.n, end.p, end.n) == 0;
 }
 
-/* The village may be given as its code, as its name, or as its name preceded by that of its
- * town. */
+/* Compares the village that an event gives for a person with the person's registered area and its
+ * parents below the county. The village may be given as its code, as its name, or as its name
+ * preceded by that of its town. */
 enum sw_fit sw_area_fits(const struct sw_registry *r, uint32_t person,
                          const struct sw_person_details *who)
 {
@@ -301,8 +304,8 @@ static enum sw_refusal find_by_idno(const struct sw_registry *r, struct sw_str t
     return doubt(e, n == 0 ? SW_DOUBT_UNKNOWN : SW_DOUBT_SHARED, SW_IDNO_SUBJECT, token);
 }
 
-/* Handles a subject person-name/TOKEN that has no match decision. Always refuses the event, since a
- * name alone never identifies a person. */
+/* Refuses an event that names a person only by name (subject person-name/TOKEN) and that the county
+ * has not assigned to anyone. A name alone never identifies a person. */
 static enum sw_refusal find_by_name(struct sw_str token, struct sw_event *e, struct sw_err *err)
 {
     struct sw_str shown;
@@ -315,8 +318,8 @@ static enum sw_refusal find_by_name(struct sw_str token, struct sw_event *e, str
     return doubt(e, SW_DOUBT_UNNUMBERED, SW_NAME_SUBJECT, token);
 }
 
-/* Looks for a match decision that assigns the event's identity hash to a person. If there is one,
- * sets *person and *rc and returns true. */
+/* Checks whether the county has decided to which person the event's personal details
+ * (e->identity_hash) refer. If so, sets *person and *rc and returns true. */
 static bool find_decided(const struct sw_registry *r, struct sw_event *e, uint32_t *person,
                          enum sw_refusal *rc, struct sw_err *err)
 {

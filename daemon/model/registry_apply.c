@@ -267,7 +267,8 @@ static enum sw_refusal apply_absence(struct sw_registry_change *c)
 #define FIELDS(a) .fields = a, .n_fields = SW_COUNTOF(a)
 
 static const struct {
-    const struct sw_field *fields; /* NULL if the fields come from the schema */
+    /* the data fields of the entity's registry event; NULL if schema.yaml declares them */
+    const struct sw_field *fields;
     uint32_t n_fields;
     enum sw_refusal (*apply)(struct sw_registry_change *c);
 } entities[SW_ENTITIES] = {

@@ -30,8 +30,8 @@ enum sw_refusal sw_change_unknown_id(struct sw_registry_change *c, const char *f
 /* Sets c->changed.repeat and c->changed.reused from the result of recording the event. Returns true
  * if the event's key was already known. */
 bool sw_change_repeats(struct sw_registry_change *c, enum sw_recorded was);
-/* Records the event's key as a note in `h`. Returns true if the key was already known, in which
- * case the handler must change nothing. */
+/* Records the event's key in the history `h`, for detecting repeats. Returns true if the key was
+ * already known, in which case the handler must change nothing. */
 bool sw_change_seen(struct sw_registry_change *c, struct sw_history *h);
 
 /* Checks whether the event has a value for the field with this index. */
@@ -59,8 +59,8 @@ void sw_person_update_idno(struct sw_registry_change *c, uint32_t person, struct
 
 enum { SW_MATCH_FIELDS = 4 };
 extern const struct sw_field sw_match_fields[SW_MATCH_FIELDS];
-/* Applies a registry.match event, which records a match decision. Returns SW_ACCEPTED or the reason
- * for refusal. */
+/* Applies a registry.match event, which records the county's decision on which person some personal
+ * details refer to. Returns SW_ACCEPTED or the reason for refusal. */
 enum sw_refusal sw_apply_match(struct sw_registry_change *c);
 /* Sets a person's name and date of birth from the event, unless a more recent event has already set
  * them. */

@@ -1,5 +1,6 @@
-/* replace.c - decides which of several competing statements is in effect, and tracks full lists.
- * replace.h explains the rules.
+/* replace.c - implements event types in which a newer row replaces an older one (`replaces:` in
+ * schema.yaml). Such a row is called a statement. This file decides which statement is in effect,
+ * and tracks full lists: batches that supersede all older rows. replace.h explains the rules.
  *
  * Each new statement causes a linear scan of its subject's history. That is tens of records, and it
  * happens only for streams with `replaces:`. */
@@ -35,8 +36,8 @@ sw_day sw_period_start(const struct sw_schema *s, const struct sw_stream *st, sw
 
 /* ---- statements --------------------------------------------------------------------------- */
 
-/* A record decoded far enough to find its competitors. String values in `key` point into `live`, a
- * copy of the record. */
+/* A history record, decoded far enough to find the records that it can replace or be replaced by.
+ * String values in `key` point into `live`, a copy of the record. */
 struct statement {
     unsigned char *record;
     sw_day period;
@@ -56,7 +57,9 @@ static void read_statement(const struct sw_schema *s, const struct sw_stream *st
                           .to = out->live + length};
 
     memcpy(out->live, record, length);
-    out->live[AT_LENGTH] &= (unsigned char)~FLAGS; /* sw_history_next() skips flagged records */
+    /* Clear the flags in this copy, because sw_history_next() would skip a reversed or replaced
+     * record. */
+    out->live[AT_LENGTH] &= (unsigned char)~FLAGS;
     SW_ASSERT(sw_history_next(st, &c));
     out->record = record;
     out->period = sw_period_start(s, st, c.day);
@@ -75,8 +78,8 @@ static bool same_value(struct sw_value a, struct sw_value b)
     }
 }
 
-/* Checks whether two statements have the same period and key fields, so that only one of them can
- * be in effect. */
+/* Checks whether two rows have the same period and key fields, so that the newer one replaces the
+ * older one. */
 static bool compete(const struct sw_stream *st, const struct statement *a,
                     const struct statement *b)
 {
@@ -87,7 +90,7 @@ static bool compete(const struct sw_stream *st, const struct statement *a,
     return same;
 }
 
-/* Returns a record's day and moment combined into one sort key. */
+/* Returns a record's day and time of day combined into one sort key. */
 static uint32_t when_of(const unsigned char *record)
 {
     return (uint32_t)sw_get16(record + AT_DAY) << 16 | sw_get16(record + AT_MOMENT);
@@ -103,8 +106,8 @@ static bool is_newer(const unsigned char *a, const unsigned char *b)
     return when_of(a) != when_of(b) ? when_of(a) > when_of(b) : sw_key_of(a) > sw_key_of(b);
 }
 
-/* Returns the stream's next record after `at`, or its first if `at` is NULL. Includes flagged
- * records. Returns NULL at the end. */
+/* Returns the stream's next record after `at`, or its first if `at` is NULL. Includes reversed and
+ * replaced records. Returns NULL at the end. */
 static unsigned char *next_record(const struct sw_history *h, const struct sw_stream *st,
                                   unsigned char *at)
 {
@@ -118,8 +121,8 @@ static unsigned char *next_record(const struct sw_history *h, const struct sw_st
     return NULL;
 }
 
-/* Sets or clears a record's REPLACED flag; a dead record never has it set. Returns true if the flag
- * changed. */
+/* Sets or clears a record's REPLACED flag; a reversed record never has it set. Returns true if the
+ * flag changed. */
 static bool mark(unsigned char *record, bool replaced)
 {
     uint8_t before = record[AT_LENGTH];
@@ -131,8 +134,9 @@ static bool mark(unsigned char *record, bool replaced)
     return record[AT_LENGTH] != before;
 }
 
-/* Returns the newest unreversed record among `one` and its competitors, or NULL if there is none.
- * Also returns NULL if all of them predate the complete list drawn up at `since`. */
+/* Returns the record in effect among `one` and the records with the same period and key fields: the
+ * newest that is not reversed. Returns NULL if there is none, or if all of them predate the
+ * complete list (which supersedes older rows) drawn up at `since`. */
 static unsigned char *find_effective(const struct sw_schema *s, const struct sw_stream *st,
                                      const struct sw_history *h, const struct statement *one,
                                      uint32_t since)
@@ -152,8 +156,9 @@ static unsigned char *find_effective(const struct sw_schema *s, const struct sw_
     return listed ? best : NULL;
 }
 
-/* Updates the REPLACED flags of `one` and its competitors. Returns true if any flag changed, and
- * sets *others if the flag of a competitor changed. */
+/* Updates the REPLACED flags of `one` and of the records with the same period and key fields.
+ * Returns true if any flag changed, and sets *others if the flag of a record other than `one`
+ * changed. */
 static bool resolve(const struct sw_schema *s, const struct sw_stream *st,
                     const struct sw_history *h, const struct statement *one, uint32_t since,
                     bool *others)
@@ -174,7 +179,8 @@ static bool resolve(const struct sw_schema *s, const struct sw_stream *st,
 
 /* ---- full lists --------------------------------------------------------------------------- */
 
-/* Returns the index in r->full_list at which a list is stored or would be inserted. */
+/* Returns the index in the sorted array r->full_list at which the entry with this stream, period
+ * and time is stored or would be inserted. */
 static uint32_t place_of(const struct sw_registry *r, uint32_t stream, sw_day period,
                          uint32_t stated)
 {
@@ -196,7 +202,8 @@ static bool is_of(const struct sw_full_list *l, uint32_t stream, sw_day period)
     return l->stream == stream && l->period == period;
 }
 
-/* Returns the index of the list with exactly this stream, period and time, or SW_NONE. */
+/* Returns the index in r->full_list of the entry with exactly this stream, period and time, or
+ * SW_NONE. */
 static uint32_t find_list(const struct sw_registry *r, uint32_t stream, sw_day period,
                           uint32_t stated)
 {
@@ -208,8 +215,9 @@ static uint32_t find_list(const struct sw_registry *r, uint32_t stream, sw_day p
                : SW_NONE;
 }
 
-/* Returns the time at which the period's complete list was drawn up, or 0 if there is none. A
- * complete list is always the first entry of its period. */
+/* Returns when the stream's complete full list for this period was drawn up, or 0 if there is none.
+ * A full list is a batch that supersedes older rows, and is complete once enough of its rows have
+ * arrived. A complete list is always the first entry of its period in r->full_list. */
 static uint32_t listed_since(const struct sw_registry *r, uint32_t stream, sw_day period)
 {
     uint32_t i = place_of(r, stream, period, 0);
@@ -226,7 +234,8 @@ static void remove_lists(struct sw_registry *r, uint32_t from, uint32_t n)
     r->full_lists -= n;
 }
 
-/* Marks list `i` as complete, removes the older lists of its period and returns its new index. */
+/* Marks r->full_list[i] as complete (enough of its rows have arrived), removes the older entries of
+ * its period and returns its new index. */
 static uint32_t mark_complete(struct sw_registry *r, uint32_t i)
 {
     uint32_t first = place_of(r, r->full_list[i].stream, r->full_list[i].period, 0);
@@ -285,7 +294,8 @@ uint32_t sw_full_list_close(struct sw_registry *r, const struct sw_schema *s,
 
     *news = false;
     if (batch->stated < listed_since(r, st->id, period))
-        return SW_NONE; /* a newer list is already complete */
+        /* Ignore this batch, because a newer full list of the same period is already complete. */
+        return SW_NONE;
     if (i == SW_NONE) {
         i = place_of(r, st->id, period, batch->stated);
         insert_list(
@@ -298,7 +308,8 @@ uint32_t sw_full_list_close(struct sw_registry *r, const struct sw_schema *s,
     }
     l = &r->full_list[i];
     if (needed >= l->needed)
-        return SW_NONE; /* closed again without lowering the number of rows needed */
+        /* The same list was closed before and needs no fewer rows now, so nothing changes. */
+        return SW_NONE;
     l->needed = needed;
     l->rows = batch->rows > needed ? batch->rows : needed;
     *news = true;
@@ -349,7 +360,9 @@ bool sw_full_list_retract(struct sw_registry *r, const struct sw_stream *st, sw_
         return false;
     if (r->full_list[i].whole && before->whole) {
         r->full_list[i] = *before;
-        r->full_list[i].stream = (uint16_t)st->id; /* the schema may have been renumbered */
+        /* Use the stream's current id, since a schema change may have renumbered the streams after
+         * `before` was saved. */
+        r->full_list[i].stream = (uint16_t)st->id;
     } else {
         remove_lists(r, i, 1);
     }

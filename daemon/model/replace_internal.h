@@ -8,12 +8,13 @@
 /* Checks whether a stream of schema `from` has the same replacement period and key fields in schema
  * `to`. Also returns true if the stream has no `replaces:` in either schema. */
 bool sw_replaces_alike(const struct sw_schema *from, const struct sw_schema *to, uint32_t stream);
-/* Returns the stated time, in seconds since 1970, to store with a converted record. If the record's
- * old stream `from` did not store one, uses the time at which the event happened. */
+/* Returns the time at which the source recorded an event, in seconds since 1970, for a record that
+ * is being converted to a new schema. If the record's old stream `from` did not store that time,
+ * uses the time at which the event happened. */
 uint32_t sw_convert_stated(const struct sw_stream *from, const unsigned char *record,
                            const struct sw_schema *to);
-/* Recomputes which statements are in effect in streams that have different replacement settings in
- * the new schema. */
+/* Recomputes which records of `h` are replaced by newer ones, in the streams whose replacement
+ * settings differ in the new schema. */
 void sw_history_resolve_converted(struct sw_history *h, const struct sw_schema *from,
                                   const struct sw_schema *to);
 

@@ -163,7 +163,9 @@ static uint32_t household_of(const struct sw_registry *r, const struct sw_envelo
         return sw_registry_household(r, id);
     if (!sw_find_person(r, in, &e, &person, &found, &err))
         return SW_NONE;
-    if (e.doubt == SW_DOUBT_DIFFERS) /* the event will wait for a match decision */
+    /* The event's name or date of birth contradicts the register, so it will wait for the county's
+     * decision. Use the household of the registered person. */
+    if (e.doubt == SW_DOUBT_DIFFERS)
         return r->person[e.differs_from].household;
     return found == SW_ACCEPTED ? r->person[person].household : SW_NONE;
 }
@@ -196,8 +198,9 @@ static bool is_in_feed_areas(const struct sw_registry *r, const struct sw_feed *
             sw_history_has(&r->household[h].history, sw_event_key(r, in->source, id)));
 }
 
-/* Checks an event that is about the feed itself, such as a heartbeat or the end of a batch. A feed
- * with `areas:` may not close a full list, because that would remove rows in all areas. */
+/* Checks that a feed may send an event that is about the feed itself, such as a heartbeat or the
+ * end of a batch. A feed limited by `areas:` may not close a full list (a batch that supersedes
+ * older rows), because that would remove rows in all areas. */
 static enum sw_refusal check_feed_event(const struct sw_feed *f, const struct sw_envelope *in,
                                         struct sw_err *err)
 {
@@ -239,9 +242,9 @@ enum sw_refusal sw_feed_authorise(const struct sw_schema *s, const struct sw_reg
     }
     if (f->areas == NULL || is_in_feed_areas(r, f, in))
         return SW_ACCEPTED;
-    /* An event about an unregistered subject is refused, not held as pending, because the subject
-     * may turn out to live elsewhere. The message is the same in both cases, so that it does not
-     * reveal registrations in other areas. */
+    /* The subject is either outside the feed's areas or not registered. An unregistered subject is
+     * refused too, not held as pending, because it may turn out to live elsewhere. Both get the
+     * same message, so that it does not reveal registrations in other areas. */
     sw_fail(err, SW_EINVALID, _("%.*s is not registered in the areas of %.*s"),
             SW_STR_ARG(in->subject), SW_STR_ARG(f->name));
     return SW_REFUSED_FOREIGN_AREA;

@@ -148,7 +148,8 @@ static void load_facts(struct loader *l, const struct sw_yaml *y)
     st->n_fields = 1;
     load_fields(l, y, st);
     for (uint32_t i = 0; i < st->n_fields; i++)
-        st->fields[i].optional = true; /* an event sends only the facts that changed */
+        /* Every fact is optional, because an event sends only the facts that changed. */
+        st->fields[i].optional = true;
 }
 
 /* Reads `end: FIELD`, which names the date field that holds an event's last day. */
@@ -177,8 +178,9 @@ static uint32_t feed_number(struct sw_schema *s, struct sw_str name)
     return (uint32_t)s->n_feeds++;
 }
 
-/* Rejects `keep:` for streams with `leaves:` or `replaces:`. Their events affect the present state
- * however old they are, so they must never be purged. */
+/* Rejects a retention period (`keep:`) for event types that remove a household member (`leaves:`)
+ * or replace older rows (`replaces:`). Such events affect the current state however old they are,
+ * so they must never be purged. */
 static void check_keep(struct loader *l, const struct sw_stream *st, const struct sw_yaml *y)
 {
     const struct sw_yaml *keep = sw_yaml_get(y, "keep");
@@ -226,7 +228,9 @@ static void load_streams(struct loader *l, const struct sw_yaml *y, const struct
     l->s->streams = SW_ARENA_ARRAY(&l->s->arena, struct sw_stream, n + 2);
     l->s->feeds =
         SW_ARENA_ARRAY(&l->s->arena, struct sw_feed, n + 1 + (feeds == NULL ? 0 : feeds->count));
-    sw_intern_add(&l->s->names, SW_STR("")); /* reserve id 0 for the household facts */
+    /* Reserve stream id 0, under an empty name, for the stream that holds the household's own
+     * facts. */
+    sw_intern_add(&l->s->names, SW_STR(""));
     l->s->n_streams = 1;
     for (const struct sw_yaml *e = n == 0 ? NULL : y->first; e != NULL; e = e->next) {
         if (e->kind == SW_YMAP)
@@ -241,7 +245,8 @@ static const struct sw_field person_others[] = {
     {.name = {"sex", 3}, .type = SW_FSTRING, .optional = true},
     {.name = {"birth", 5}, .type = SW_FDATE, .optional = true},
     {.name = {"relation", 8}, .type = SW_FSTRING, .optional = true},
-    {.name = {"idno", 4}, .type = SW_FSTRING, .optional = true}, /* stored only as a token */
+    /* the identity number, which is stored only as a pseudonym */
+    {.name = {"idno", 4}, .type = SW_FSTRING, .optional = true},
 };
 
 /* The built-in fields of registry.household: `into` for a merge and `from` for a split. */
@@ -270,9 +275,9 @@ static void list_household_fields(struct loader *l, const struct sw_yaml *declar
     s->n_household_fields = facts->n_fields + (uint32_t)SW_COUNTOF(household_others);
 }
 
-/* Builds the field list of registry.person. Declared facts have the same index as in the stream of
- * person facts. Field 0 is the household instead of the person, since the subject names the
- * person. */
+/* Builds the list of data fields of the event registry.person. The facts declared in schema.yaml
+ * have the same indexes as in the stream that stores them. Field 0 is the household instead of the
+ * person, since the event's subject names the person. */
 static void list_person_fields(struct loader *l)
 {
     struct sw_schema *s = l->s;

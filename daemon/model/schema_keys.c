@@ -29,7 +29,7 @@ static const struct sw_keys fields = {SW_EACH("fields", SW_MAP(sw_field_keys), S
 
 /* ---- events ------------------------------------------------------------------------------- */
 
-/* order of enum sw_scope */
+/* the values of `scope:` in schema.yaml, in the order of enum sw_scope */
 static const char *const scopes[] = {"household", "person", "area", NULL};
 static const char *const coverages[] = {"full", "partial", NULL};
 

@@ -4,7 +4,9 @@
 #include "schema_internal.h"
 #include <shouwang/base/i18n.h>
 
-enum { VALUES = 64 }; /* number of bits in sw_compare.all */
+/* `compare.all` in schema.yaml can name only the values 0 to 63, because they are stored as a
+ * 64-bit mask. */
+enum { VALUES = 64 };
 
 static const struct sw_field *field_named(const struct sw_stream *st, struct sw_str name,
                                           struct sw_place at, uint32_t *index, struct sw_diag *diag)

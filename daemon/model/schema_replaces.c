@@ -3,7 +3,8 @@
 #include "schema_internal.h"
 #include <shouwang/base/i18n.h>
 
-/* from SW_REPLACES_ALL on */
+/* the fixed values of `replaces:` in schema.yaml, in the order of enum sw_replaces, starting at
+ * SW_REPLACES_ALL */
 static const char *const words[] = {"all", "year", "month", "day"};
 
 static const struct sw_yaml *entry_of(const struct sw_yaml *map, struct sw_str name)
@@ -82,8 +83,8 @@ static void read_stream(struct sw_schema *s, struct sw_stream *st, const struct 
     }
 }
 
-/* Checks that every stream of a cumulative feed declares `replaces:`, which full lists depend
- * on. */
+/* Checks that a feed declared `cumulative`, whose batches supersede all older rows, has `replaces:`
+ * in each of its event types. */
 static void check_feed(const struct sw_schema *s, const struct sw_feed *f, uint32_t number,
                        const struct sw_yaml *mode, struct sw_diag *diag)
 {

@@ -13,52 +13,55 @@
 #include <shouwang/model/calendar.h>
 
 enum { FIRST_YEAR = 2025, HOLIDAYS_MAX = 13 };
-enum { LONGEST_BREAK = 7 }; /* in days, including weekends and days in lieu */
+/* upper limit on the length of one holiday break in days, including weekends and days off in
+ * lieu */
+enum { LONGEST_BREAK = 7 };
 
-/* Each date is month * 100 + day. */
+/* The dates of the four holidays that move from year to year, with one row per year from FIRST_YEAR
+ * on. Each date is month * 100 + day. */
 static const struct {
     int16_t new_year, qingming, dragon_boat, mid_autumn;
 } movable[] = {
-    {129, 404, 531, 1006}, /* 2025 */
-    {217, 405, 619, 925},  /* 2026 */
-    {206, 405, 609, 915},  /* 2027 */
-    {126, 404, 528, 1003}, /* 2028 */
-    {213, 404, 616, 922},  /* 2029 */
-    {203, 405, 605, 912},  /* 2030 */
-    {123, 405, 624, 1001}, /* 2031 */
-    {211, 404, 612, 919},  /* 2032 */
-    {131, 404, 601, 908},  /* 2033 */
-    {219, 405, 620, 927},  /* 2034 */
-    {208, 405, 610, 916},  /* 2035 */
-    {128, 404, 530, 1004}, /* 2036 */
-    {215, 404, 618, 924},  /* 2037 */
-    {204, 405, 607, 913},  /* 2038 */
-    {124, 405, 527, 1002}, /* 2039 */
-    {212, 404, 614, 920},  /* 2040 */
-    {201, 404, 603, 910},  /* 2041 */
-    {122, 404, 622, 928},  /* 2042 */
-    {210, 405, 611, 917},  /* 2043 */
-    {130, 404, 531, 1005}, /* 2044 */
-    {217, 404, 619, 925},  /* 2045 */
-    {206, 404, 608, 915},  /* 2046 */
-    {126, 405, 529, 1004}, /* 2047 */
-    {214, 404, 615, 922},  /* 2048 */
-    {202, 404, 604, 911},  /* 2049 */
-    {123, 404, 623, 930},  /* 2050 */
-    {211, 405, 613, 919},  /* 2051 */
-    {201, 404, 601, 907},  /* 2052 */
-    {219, 404, 620, 926},  /* 2053 */
-    {208, 404, 610, 916},  /* 2054 */
-    {128, 405, 530, 1005}, /* 2055 */
-    {215, 404, 617, 924},  /* 2056 */
-    {204, 404, 606, 913},  /* 2057 */
-    {124, 404, 625, 1002}, /* 2058 */
-    {212, 405, 614, 921},  /* 2059 */
-    {202, 404, 603, 909},  /* 2060 */
-    {121, 404, 622, 928},  /* 2061 */
-    {209, 404, 611, 917},  /* 2062 */
-    {129, 405, 601, 1006}, /* 2063 */
-    {217, 404, 619, 925},  /* 2064 */
+    {129, 404, 531, 1006}, /* movable holidays of 2025, as MMDD */
+    {217, 405, 619, 925},  /* movable holidays of 2026, as MMDD */
+    {206, 405, 609, 915},  /* movable holidays of 2027, as MMDD */
+    {126, 404, 528, 1003}, /* movable holidays of 2028, as MMDD */
+    {213, 404, 616, 922},  /* movable holidays of 2029, as MMDD */
+    {203, 405, 605, 912},  /* movable holidays of 2030, as MMDD */
+    {123, 405, 624, 1001}, /* movable holidays of 2031, as MMDD */
+    {211, 404, 612, 919},  /* movable holidays of 2032, as MMDD */
+    {131, 404, 601, 908},  /* movable holidays of 2033, as MMDD */
+    {219, 405, 620, 927},  /* movable holidays of 2034, as MMDD */
+    {208, 405, 610, 916},  /* movable holidays of 2035, as MMDD */
+    {128, 404, 530, 1004}, /* movable holidays of 2036, as MMDD */
+    {215, 404, 618, 924},  /* movable holidays of 2037, as MMDD */
+    {204, 405, 607, 913},  /* movable holidays of 2038, as MMDD */
+    {124, 405, 527, 1002}, /* movable holidays of 2039, as MMDD */
+    {212, 404, 614, 920},  /* movable holidays of 2040, as MMDD */
+    {201, 404, 603, 910},  /* movable holidays of 2041, as MMDD */
+    {122, 404, 622, 928},  /* movable holidays of 2042, as MMDD */
+    {210, 405, 611, 917},  /* movable holidays of 2043, as MMDD */
+    {130, 404, 531, 1005}, /* movable holidays of 2044, as MMDD */
+    {217, 404, 619, 925},  /* movable holidays of 2045, as MMDD */
+    {206, 404, 608, 915},  /* movable holidays of 2046, as MMDD */
+    {126, 405, 529, 1004}, /* movable holidays of 2047, as MMDD */
+    {214, 404, 615, 922},  /* movable holidays of 2048, as MMDD */
+    {202, 404, 604, 911},  /* movable holidays of 2049, as MMDD */
+    {123, 404, 623, 930},  /* movable holidays of 2050, as MMDD */
+    {211, 405, 613, 919},  /* movable holidays of 2051, as MMDD */
+    {201, 404, 601, 907},  /* movable holidays of 2052, as MMDD */
+    {219, 404, 620, 926},  /* movable holidays of 2053, as MMDD */
+    {208, 404, 610, 916},  /* movable holidays of 2054, as MMDD */
+    {128, 405, 530, 1005}, /* movable holidays of 2055, as MMDD */
+    {215, 404, 617, 924},  /* movable holidays of 2056, as MMDD */
+    {204, 404, 606, 913},  /* movable holidays of 2057, as MMDD */
+    {124, 404, 625, 1002}, /* movable holidays of 2058, as MMDD */
+    {212, 405, 614, 921},  /* movable holidays of 2059, as MMDD */
+    {202, 404, 603, 909},  /* movable holidays of 2060, as MMDD */
+    {121, 404, 622, 928},  /* movable holidays of 2061, as MMDD */
+    {209, 404, 611, 917},  /* movable holidays of 2062, as MMDD */
+    {129, 405, 601, 1006}, /* movable holidays of 2063, as MMDD */
+    {217, 404, 619, 925},  /* movable holidays of 2064, as MMDD */
 };
 
 static bool is_in_table(int32_t year)
@@ -71,7 +74,8 @@ static sw_day day_in(int32_t year, int date)
     return sw_day_of(year, date / 100, date % 100);
 }
 
-/* Fills `out` with the year's holidays, without days in lieu, and returns their number. */
+/* Fills `out` with the year's statutory holidays and returns their number. Weekdays that are off in
+ * lieu of a holiday on a weekend are not included. */
 static size_t holidays_of(int32_t year, sw_day out[HOLIDAYS_MAX])
 {
     static const int fixed[] = {101, 501, 502, 1001, 1002, 1003};

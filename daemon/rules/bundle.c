@@ -181,7 +181,9 @@ struct sw_bundle *sw_bundle_tune(const struct sw_bundle *b, struct sw_str tuned)
             add_file(copy, b->file[i].name, b->file[i].text);
     }
     if (tuned.n > 0)
-        add_file(copy, SW_STR(SW_TUNED), tuned); /* sw_bundle_tuned() expects this file last */
+        /* Add tuned.json after all other files, because sw_bundle_tuned() expects it in the last
+         * position. */
+        add_file(copy, SW_STR(SW_TUNED), tuned);
     update_digest(copy);
     return copy;
 }

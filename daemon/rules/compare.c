@@ -10,8 +10,9 @@
 struct changes {
     const struct sw_ruleset *old, *now;
     struct sw_buf *out;
-    const char *title;  /* section title that is still to be printed, or NULL */
-    unsigned int found; /* bits of enum sw_rules_changed */
+    const char *title; /* section title that is still to be printed, or NULL */
+    /* the kinds of difference found so far, as bits of enum sw_rules_changed */
+    unsigned int found;
 };
 
 /* Starts an indented output line and returns the buffer. Prints the section title first if this is
@@ -456,7 +457,8 @@ static const struct sw_yaml *tree_of(const struct sw_ruleset *rs, struct sw_str 
     return NULL;
 }
 
-/* Returns true for a top-level key that is compared elsewhere or concerns only tests. */
+/* Returns true for a top-level key of `file` that the generic comparison of YAML trees must skip,
+ * because it is compared separately or concerns only tests. */
 static bool is_skipped(struct sw_str file, struct sw_str key)
 {
     static const char *const keys[] = {"rules", "tests", "test_params"};

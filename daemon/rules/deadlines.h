@@ -10,14 +10,16 @@ enum { HOURS_MAX = 720 }; /* longest deadline that can be given in hours */
 /* The time allowed for an action. At most one of the three numbers is set. If all are 0, the
  * deadline is only a text and is not enforced. */
 struct sw_term {
-    struct sw_str text;              /* the deadline as shown in messages; may be empty */
-    int32_t days, hours, work_hours; /* working days, clock hours or working hours */
+    struct sw_str text; /* the deadline as shown in messages; may be empty */
+    /* the time allowed, in working days, clock hours or working hours */
+    int32_t days, hours, work_hours;
 };
 
 /* The unit in which time counts towards a deadline: working days, clock time or working hours. */
 enum sw_pace { PACE_DAYS, PACE_WALL, PACE_WORK };
 
-/* A deadline (0 if there is none) and its enum sw_pace. */
+/* A deadline: the time `at` (0 if there is none), and in `pace` the enum sw_pace that says how time
+ * counts towards it. */
 struct sw_until {
     sw_time at;
     uint8_t pace;
@@ -27,8 +29,8 @@ struct sw_until {
 enum sw_stage_action { STAGE_REMINDS, STAGE_ESCALATES };
 enum sw_stage_vacant { VACANT_NEXT, VACANT_HOLD };
 struct sw_stage {
-    /* Percentages of the allowed time: when the stage is due, and its repeat interval (0 for no
-     * repeat). */
+    /* When this reminder or escalation is due, and its repeat interval (0 for no repeat). Both are
+     * percentages of the time allowed until the deadline. */
     int32_t at, every;
     uint8_t does, vacant;
 };
@@ -46,20 +48,22 @@ void sw_load_deadlines(struct sw_ruleset *rs, const struct sw_yaml *map, struct 
 /* Loads each level's reminder and escalation stages from `clocks:` in messages.yaml. `map` is NULL
  * if the key is absent. */
 void sw_load_clocks(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_diag *diag);
-/* Returns the percentage at which the first stage after `done` percent is due, including repeats of
- * the last stage. Returns 0 if no stage is left. */
+/* Returns when the next reminder or escalation in the list `s` is due after `done` percent of the
+ * allowed time have passed, also as a percentage. Includes repeats of the last stage. Returns 0 if
+ * no stage is left. */
 int32_t sw_stages_next(const struct sw_stage *s, int32_t done);
-/* Returns true if the term has a length, rather than only a text. */
+/* Returns true if the time allowed is given as a number of days or hours, rather than only as a
+ * text. */
 static inline bool sw_term_is_set(const struct sw_term *t)
 {
     return t->days > 0 || t->hours > 0 || t->work_hours > 0;
 }
 
-/* Returns the deadline of a term that starts at `from`. A term in days ends at the end of its last
- * working day. The result's `at` is 0 if the term has no length. */
+/* Returns the deadline that results if the allowed time `t` starts at `from`. A time in days ends
+ * at the end of its last working day. The result's `at` is 0 if `t` is only a text. */
 struct sw_until sw_term_end(const struct sw_ruleset *rs, const struct sw_term *t, sw_time from);
-/* Appends the term's length in Chinese, such as "2个工作日" or "4个工作小时". The term must be
- * set. */
+/* Appends the allowed time `t` in Chinese, such as "2个工作日" (2 working days). `t` must have a
+ * number of days or hours. */
 void sw_term_put(const struct sw_term *t, struct sw_buf *out);
 /* Generates the message text for a rule's own deadline if the rule file gives none. */
 void sw_rule_default_deadline_text(struct sw_ruleset *rs, struct sw_rule *r);

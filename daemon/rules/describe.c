@@ -13,13 +13,17 @@
 #include <shouwang/base/date.h>
 #include <shouwang/base/number.h>
 
-/* The state of describing one rule. */
+/* The working state of sw_rule_describe() while it writes the Chinese description of one rule. */
 struct description {
     const struct sw_ruleset *rs;
     const struct sw_rule *rule;
     struct sw_buf *out;
-    struct sw_buf defaults; /* default values used, one per line: "…不详时取0" */
-    struct sw_buf named;    /* definitions of named macros, one per line: "家底＝…" */
+    /* the values that the rule assumes for missing data, one per line, such as "…不详时取0" (0 if
+     * unknown) */
+    struct sw_buf defaults;
+    /* the definitions of the named macros that the rule uses, one per line, as
+     * "NAME＝definition" */
+    struct sw_buf named;
     bool complete;
 };
 
@@ -294,8 +298,9 @@ static void put_stream(struct sw_buf *out, const struct sw_stream *st)
     sw_buf_printf(out, "〔%.*s〕", SW_STR_ARG(st->label.n > 0 ? st->label : st->name));
 }
 
-/* Lists the streams in which missing events make the rule true, and notes that no new hits start
- * while such a feed is silent for longer than its period. */
+/* Appends the event types whose absence can make the rule true, with the feeds that report them.
+ * Adds a note that the rule starts no new hits while such a feed has sent nothing for longer than
+ * its reporting period. */
 static void put_feeds(struct description *r)
 {
     bool has[SW_STREAMS_MAX] = {false};
@@ -453,8 +458,8 @@ static uint64_t fingerprint_of(const struct sw_ruleset *rs, size_t rule, struct 
     return sw_siphash((struct sw_hash_key){0, 0}, text->p, text->n);
 }
 
-/* A fingerprint includes those of the rules referred to with fired(), so it changes when they
- * do. */
+/* Computes a hash of each rule's behaviour. A rule's hash includes those of the rules that it
+ * refers to with fired(), so it changes when they do. */
 void sw_rules_fingerprint(const struct sw_ruleset *rs, uint64_t *fingerprint)
 {
     uint64_t own[RULES_MAX];

@@ -18,8 +18,9 @@ enum { WHEN, CLEAR, SCORE, AGAIN, LIST, RULE_PROGS };
 extern const char *const sw_rule_progs[RULE_PROGS];
 /* Returns the rule's compiled expression `which` (WHEN … LIST), or NULL if the rule has none. */
 const struct sw_prog *sw_rule_prog(const struct sw_rule *rule, size_t which);
-/* Returns the compiler session of expression `which`. A `list` expression always belongs to the
- * household session, even in an area rule. */
+/* Returns the compiler instance that compiled the rule's expression `which`. There is one for
+ * households and one for areas. A `list` expression always uses the one for households, even in an
+ * area rule. */
 const struct sw_lang *sw_rule_prog_lang(const struct sw_ruleset *rs, const struct sw_rule *rule,
                                         size_t which);
 /* The type of sw_prog_streams() and sw_prog_absences(), which return a program's stream ids. */

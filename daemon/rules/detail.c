@@ -10,7 +10,8 @@ struct detail {
     const struct sw_rule *rule;
     sw_day today;
     struct sw_buf *out;
-    bool has_title; /* the current section's title is printed; empty sections get none */
+    /* true once the current section's title has been printed; an empty section gets no title */
+    bool has_title;
 };
 
 static void title(struct detail *d, const char *text)
@@ -61,8 +62,8 @@ static void put_code(struct detail *d)
 
 /* ---- event reads -------------------------------------------------------------------------- */
 
-/* The type of sw_prog_reads() and sw_prog_rules(), which return a program's event reads and the
- * rules it refers to. */
+/* The type of sw_prog_reads() and sw_prog_rules(). They return the numbers of a compiled
+ * expression's queries over events and of the rules that it refers to, respectively. */
 typedef size_t numbers_of(const struct sw_prog *p, const uint32_t **numbers);
 
 static bool is_among(const struct sw_prog *prog, numbers_of *of, uint32_t number)
@@ -76,8 +77,8 @@ static bool is_among(const struct sw_prog *prog, numbers_of *of, uint32_t number
     return i < n;
 }
 
-/* Returns true if `of` lists `number` for any of the rule's first `n` expressions. If `lang` is not
- * NULL, only expressions of that compiler session count. */
+/* Returns true if the function `of` lists `number` for any of the rule's first `n` expressions. If
+ * `lang` is not NULL, only expressions that were compiled by `lang` are searched. */
 static bool names(const struct detail *d, const struct sw_rule *rule, size_t n, numbers_of *of,
                   const struct sw_lang *lang, uint32_t number)
 {
@@ -89,7 +90,7 @@ static bool names(const struct detail *d, const struct sw_rule *rule, size_t n, 
     return false;
 }
 
-/* Prints one event read and the other rules that share it. */
+/* Prints one of the rule's queries over events, and the other rules that use the same query. */
 static void put_read(struct detail *d, size_t prog, uint32_t number)
 {
     const struct sw_lang *lang = sw_rule_prog_lang(d->rs, d->rule, prog);
@@ -119,7 +120,8 @@ static void put_reads(struct detail *d)
             sw_rule_prog(d->rule, p) == NULL ? 0 : sw_prog_reads(sw_rule_prog(d->rule, p), &reads);
 
         for (size_t i = 0; i < n; i++) {
-            /* skip reads already printed */
+            /* Skip a query over events that was already printed for an earlier expression of this
+             * rule. */
             if (!names(d, d->rule, p, sw_prog_reads, lang, reads[i]))
                 put_read(d, p, reads[i]);
         }

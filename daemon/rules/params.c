@@ -325,7 +325,8 @@ const struct sw_override *sw_override_at(const struct sw_ruleset *rs, const stru
                                          uint32_t area, sw_day day, uint32_t param)
 {
     for (; area != SW_NONE; area = r->area[area].parent) {
-        /* the last match wins, as in apply_overrides() */
+        /* Search backwards, because the last matching override in areas.yaml wins, as in
+         * apply_overrides(). */
         for (size_t i = rs->n_overrides; i-- > 0;) {
             const struct sw_override *o = &rs->override[i];
 

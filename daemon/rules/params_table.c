@@ -150,7 +150,9 @@ static void read_title(struct table *t, size_t i)
                     _("the column %.*s is here twice"), SW_STR_ARG(title));
     else if (c < COLUMNS)
         t->field[c] = i;
-    else if (title.n > 0) /* a sheet may have empty trailing columns */
+    /* A column without a title is no error, because a spreadsheet may have empty columns at the
+     * end. */
+    else if (title.n > 0)
         unknown_column(t, title, place_of(t, t->row.at[i]));
 }
 

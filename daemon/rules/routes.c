@@ -122,8 +122,8 @@ static void load_permissions(const struct sw_routing *w, struct sw_role *r,
 
         while (sw_permission_names[bit] != NULL && !sw_str_is(y->text, sw_permission_names[bit]))
             bit++;
-        r->can |= 1U << bit |
-                  SW_PERMISSION_WORKBENCH; /* all permissions are used through the workbench */
+        /* Every permission implies access to the workbench, which is where permissions are used. */
+        r->can |= 1U << bit | SW_PERMISSION_WORKBENCH;
         if ((most[r->of] >> bit & 1) == 0)
             sw_diag_add(diag, SW_ERROR, y->at, _("can: %s is for roles of a larger place"),
                         y->text.p);
@@ -345,8 +345,9 @@ static void load_channels(struct sw_routing *w, const struct sw_yaml *list, stru
         w->n_channels++;
     }
     for (size_t i = 0; i + 1 < w->n_channels; i++) {
-        /* An unreachable gateway is retried for days without failing, so fall back if it has not
-         * accepted the message in time. */
+        /* This channel has no waiting time configured. An unreachable gateway is retried for days
+         * without failing, so try the next channel if the gateway has not accepted the message
+         * within ACCEPT_MINUTES. */
         if (w->channel[i].minutes == 0)
             w->channel[i] = (struct sw_channel){w->channel[i].gateway, ACCEPT_MINUTES, false};
     }

@@ -273,7 +273,9 @@ static void load_rule(struct sw_ruleset *rs, const struct sw_yaml *root, const s
         return;
     rs->n_rules++;
     if (!has_subject(y, r))
-        return; /* further checks would assume the wrong subject and mislead */
+        /* The rule's `subject` is invalid. Stop here, because further checks would assume the wrong
+         * subject and give misleading errors. */
+        return;
     sw_clamp_rule_period(rs, root, r, diag);
     sw_rule_default_deadline_text(rs, r);
     warn_of_points(y, r, diag);

@@ -64,27 +64,30 @@ static inline bool sw_rules_is_empty(const struct sw_rule_set *s)
 }
 
 struct sw_dated {
-    sw_day from; /* first day of the value; INT32_MIN if it has always applied */
+    /* first day on which this parameter value applies; INT32_MIN if it has always applied */
+    sw_day from;
     struct sw_value value;
     struct sw_str source; /* document or decision behind the value; may be empty */
-    /* the folder's value if the workbench has replaced it, otherwise NULL */
+    /* the value in the rule folder if it was overridden in the workbench, otherwise NULL */
     const struct sw_value *file_value;
 };
 
 struct sw_param {
     struct sw_place at;
     struct sw_str name, label, unit;
-    struct sw_str source; /* default source for values that have none */
-    enum sw_kind kind;    /* type of the values: money, int or double */
+    /* document or decision behind those of the parameter's values that do not name their own */
+    struct sw_str source;
+    enum sw_kind kind; /* type of the values: money, int or double */
     struct sw_value min, max;
-    struct sw_dated *value; /* the dated values, sorted by first day */
+    /* the parameter's values, sorted by the first day on which each applies */
+    struct sw_dated *value;
     size_t n;
 };
 
 struct sw_override {
     const struct sw_yaml *source; /* the override's entry in areas.yaml */
-    struct sw_str area;           /* code or name of the area */
-    sw_day from, until;           /* first and last day on which the override applies */
+    struct sw_str area; /* code or name of the area in which the parameter is overridden */
+    sw_day from, until; /* first and last day on which the override applies */
     uint32_t param;
     struct sw_value value;
 };
@@ -100,7 +103,8 @@ static inline struct sw_str sw_override_text(const struct sw_override *o, const 
 
 struct sw_category {
     struct sw_str name, label;
-    double cap; /* maximum points of the category; INFINITY for no limit */
+    /* the most points that the rules of this category can add to a score; INFINITY for no limit */
+    double cap;
 };
 
 struct sw_level {
@@ -108,8 +112,8 @@ struct sw_level {
     /* Score thresholds for gaining and losing the level. INFINITY if only a rule's `hard` can
      * assign the level. */
     double enter, leave;
-    /* `hold` is the number of days below `leave` before the level is lost. `cooldown` is the number
-     * of days without another alert of this level. */
+    /* `hold` is the number of days that the score must stay below `leave` before the level is lost.
+     * `cooldown` is the number of days during which an alert of this level is not repeated. */
     int32_t hold, cooldown;
 };
 
@@ -121,8 +125,9 @@ enum sw_subject_kind { OF_HOUSEHOLD, OF_VILLAGE, OF_TOWNSHIP, OF_COUNTY, SUBJECT
 /* The names of the subject kinds in YAML, terminated by NULL. */
 extern const char *const sw_subject_names[SUBJECT_KINDS + 1];
 
-/* A feed that a rule depends on. While the feed is silent, the rule starts no new hit for subjects
- * that have events in stream `of`, or for any subject if `of` is 0. */
+/* A feed whose missing events could make a rule true. While the feed is overdue with its reports,
+ * the rule starts no new hit for subjects that have events in stream `of`, or for any subject if
+ * `of` is 0. */
 struct sw_awaited {
     uint32_t feed;
     uint16_t of;
@@ -137,34 +142,44 @@ struct sw_rule {
      * empty. */
     struct sw_str question;
     uint32_t category;
-    uint8_t hard; /* minimum level while the rule counts; 0 for none */
-    bool task;    /* `kind: task`: the rule opens a task and gives no points */
+    /* the minimum level of a subject while it has a hit of this rule, whatever its score; 0 for
+     * none */
+    uint8_t hard;
+    bool task; /* `kind: task`: the rule opens a task and gives no points */
     bool enabled, storm;
     bool is_tuned; /* the rule was disabled in the workbench */
-    /* `tell: owner`: notify only the household's cadre, because a village rule notifies the
-     * team. */
+    /* `tell: owner` in the rule file: alerts of this rule go only to the household's cadre and not
+     * to the work team, which a separate village rule notifies. */
     bool owner_alone;
     /* Alert each time the rule becomes true, and on each new event after the case was closed. */
     bool each_time;
-    int32_t ask; /* "needs help" votes required before a visit; 0 to visit without asking */
-    /* Days after which a "can cope" answer expires. If 0, the rule is a separate cause that such an
-     * answer does not cover. */
+    /* how many informants must answer "needs help" before the household is visited; 0 to visit
+     * without asking */
+    int32_t ask;
+    /* Days after which an informant's answer that the household can cope expires. If 0, this rule
+     * is a separate cause that such an answer does not cover. */
     int32_t again_after;
-    /* Increase in points that makes a "can cope" answer expire early. If NULL, only `again_after`
-     * applies. */
+    /* An expression for the increase in this rule's points at which an informant's answer that the
+     * household can cope expires early. If NULL, only `again_after` applies. */
     struct sw_prog *again;
     /* Area rules only: evaluate on the day after new events instead of after each event. */
     bool daily;
     enum sw_on_unknown unknown;
-    int32_t wait, keep, cooldown; /* the keys `for`, `keep` and `cooldown`, in days */
-    /* First and last day in force, limited to the file's `effective` period. */
+    /* In days: how long the condition must hold before a hit starts (`for` in the rule file), how
+     * long the hit lasts after the condition becomes false, and how long the rule causes no further
+     * message. */
+    int32_t wait, keep, cooldown;
+    /* First and last day on which the rule is in force, limited to the `effective` period of its
+     * file. */
     sw_day from, until;
     /* Optional deadline of the rule. It applies if it is earlier than the level's deadline. */
     struct sw_term deadline;
     struct sw_prog *when, *clear, *score, *message;
-    /* Area rules only: the condition that selects the households to list. May be NULL. */
+    /* Area rules only: the condition that selects which of the area's households are listed with
+     * the alert. May be NULL. */
     struct sw_prog *list;
-    /* The feeds that could make the condition true by being silent. Terminated by feed SW_NONE. */
+    /* The feeds whose failure to report could make the rule's condition true. The array ends with
+     * an entry whose `feed` is SW_NONE. */
     const struct sw_awaited *waits_for;
     const struct sw_yaml *source; /* the rule's YAML map in its file */
 };
@@ -189,17 +204,21 @@ struct sw_role {
 };
 
 struct sw_role_list {
-    /* role indexes; the extra slot is for appending the county role */
+    /* indexes of the roles in the list; the extra slot lets the loader append a county role as the
+     * last fallback */
     uint8_t role[ROLE_LIST_MAX + 1];
     uint8_t n;
 };
 
 struct sw_route {
     struct sw_str name;
-    uint8_t levels; /* levels that the route matches, one bit each; 0 for all */
-    /* The route matches only if one of these rules counts. NULL matches any cause. */
+    /* the alert levels of the cases that this route applies to, one bit each; 0 for all */
+    uint8_t levels;
+    /* The route applies only to cases that have one of these rules as a cause. NULL means any
+     * cause. */
     struct sw_rule_set *rules;
-    const struct sw_yaml *areas; /* areas that the route matches; NULL for all */
+    /* the list of areas whose cases this route applies to; NULL for all */
+    const struct sw_yaml *areas;
     /* The roles that own the case, are notified, and receive a copy. `owner` is in fallback order
      * and always includes a county role. */
     struct sw_role_list owner, notify, copy;
@@ -211,17 +230,21 @@ enum { CHANNELS_MAX = 4 };
 struct sw_routing {
     struct sw_channel channel[CHANNELS_MAX]; /* gateways in fallback order; at least one */
     size_t n_channels;
-    int32_t drill_day; /* day of the month for test messages; 0 for none */
+    /* day of the month on which test messages check the channels and phones; 0 for none */
+    int32_t drill_day;
     struct sw_role role[ROLES_MAX];
     size_t n_roles, n_routes;
-    /* The first matching route applies. The last route matches every case. */
+    /* The routes from people.yaml, which choose the people to notify about a case. The first
+     * matching route applies, and the last route matches every case. */
     struct sw_route *route;
     /* Condition that selects the households that must have a cadre. If NULL, no household needs
      * one. */
     struct sw_prog *needs_owner;
     /* consecutive delivery failures after which a phone number counts as bad */
     int64_t bad_number_after;
-    sw_day check_until; /* last day on which informants' answers are verified by visits */
+    /* Until this day, a household that needs one informant's vote for a visit is visited whatever
+     * the answer, to measure the informants' accuracy. */
+    sw_day check_until;
 };
 
 /* The household facts that the engine itself uses. Indexes into sw_ruleset.fact. */
@@ -232,18 +255,22 @@ struct sw_ruleset {
     struct sw_bundle *bundle;
     struct sw_arena arena;
     struct sw_schema *schema;
-    struct sw_lang *lang;      /* compiler session for household rules */
-    struct sw_lang *area_lang; /* compiler session for area rules, which see different names */
-    const char *dir;           /* folder name shown in diagnostics */
+    struct sw_lang *lang; /* the instance of the expression compiler for household rules */
+    /* the instance of the expression compiler for area rules, which see different variables */
+    struct sw_lang *area_lang;
+    const char *dir; /* folder name shown in diagnostics */
 
     struct sw_rule_file *file; /* the rule files, sorted by name */
     size_t n_files;
     int64_t params_version; /* version of the parameter file; 0 if not given */
-    int64_t activation;     /* activation number, set by sw_ruleset_set_activation() */
+    /* sequence number of the activation that made this ruleset active; see
+     * sw_ruleset_set_activation() */
+    int64_t activation;
     struct sw_param *param;
     struct sw_override *override;
     struct sw_category *category;
-    struct sw_level *level; /* [0] is "none", [1] the lowest level, [n_levels] the highest */
+    /* the alert levels: [0] is "none", [1] the lowest level and [n_levels] the highest */
+    struct sw_level *level;
     struct sw_rule *rule;
     /* Rule indexes in evaluation order. A rule comes after the rules that it refers to with
      * fired(). */
@@ -252,8 +279,9 @@ struct sw_ruleset {
     struct sw_wording wording;
     struct sw_routing routing;
     struct sw_sending sending;
-    const struct sw_calendar *calendar; /* NULL if the folder has no calendar.yaml */
-    struct sw_workflow *workflow;       /* the case workflow from cases.yaml */
+    /* the calendar of working days; NULL if the rule folder has no calendar.yaml */
+    const struct sw_calendar *calendar;
+    struct sw_workflow *workflow; /* the case workflow from cases.yaml */
 
     /* By stream: the household rules to evaluate again after a new event. */
     struct sw_rule_set *by_stream;
@@ -267,12 +295,14 @@ struct sw_ruleset {
     struct sw_rule_set *area_by_stream;
     struct sw_rule_set of[SUBJECT_KINDS]; /* the rules for each kind of subject */
     struct sw_rule_set daily;
-    /* Stream id for each enum sw_decision, or 0 if schema.yaml does not declare the stream. */
+    /* For each enum sw_decision, the id of the event stream in which the engine records that
+     * decision, or 0 if schema.yaml does not declare the stream. */
     uint16_t decision[DECISIONS];
     /* Stream ids of measure.logged and visit.done, or 0 if not declared. */
     uint16_t measure, visit;
     bool uses_members;
-    /* Field index of each known household fact, or SW_NONE if not declared. */
+    /* For FACT_NAME and the other facts that the engine uses, the index of the household field that
+     * holds it, or SW_NONE if schema.yaml does not declare it. */
     uint32_t fact[KNOWN_FACTS];
     struct sw_test *tests; /* linked list of the tests inside the rule files */
 };
@@ -283,7 +313,8 @@ static inline struct sw_place sw_rule_at(const struct sw_rule *r)
     return sw_yaml_get(r->source, "rule")->at;
 }
 
-/* Returns the compiler session that the rule's condition belongs to. */
+/* Returns the compiler instance, for households or for areas, that compiled the rule's
+ * condition. */
 static inline struct sw_lang *sw_rule_lang(const struct sw_ruleset *rs, const struct sw_rule *r)
 {
     return r->subject == OF_HOUSEHOLD ? rs->lang : rs->area_lang;
@@ -310,8 +341,8 @@ void sw_load_params(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw
  * Errors go to `diag`; the result is never NULL. */
 struct sw_yaml *sw_params_table(struct sw_arena *arena, struct sw_str file, struct sw_str text,
                                 struct sw_diag *diag);
-/* Applies the parameter values in tuned.json, and warns about those that the folder has superseded.
- * `root` is NULL if nothing is tuned. */
+/* Applies the parameter values that were changed in the workbench (tuned.json), and warns about
+ * those that have since changed in the rule folder. `root` is NULL if there is no tuned.json. */
 void sw_tune_params(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
 /* Disables the rules listed in tuned.json, and warns about those that no longer exist. `root` is
  * NULL if nothing is tuned. */
@@ -362,8 +393,8 @@ void sw_load_rule_file(struct sw_ruleset *rs, const struct sw_yaml *root, struct
  * Reports an error if no day remains. */
 void sw_clamp_rule_period(const struct sw_ruleset *rs, const struct sw_yaml *root,
                           struct sw_rule *r, struct sw_diag *diag);
-/* Returns true if the program reads the variable at `slot` of `bank`. Returns false if `p` is
- * NULL. */
+/* Returns true if the compiled expression reads the variable with index `slot` in the group `bank`,
+ * such as BANK_HOUSEHOLD or BANK_PARAMS. Returns false if `p` is NULL. */
 bool sw_prog_reads_var(const struct sw_prog *p, unsigned bank, uint32_t slot);
 /* Warns about each parameter and each event type that no rule reads. */
 void sw_check_unused(const struct sw_ruleset *rs, struct sw_diag *diag);

@@ -5,9 +5,9 @@
 
 enum mark { UNSEEN, UNDER_WAY, PLACED };
 
-/* Adds the rules that `r` refers to with fired(). `again.more` is left out: it is evaluated after
- * all rules, so it needs no order, and a rule that it merely consults must not become a summand
- * (see sw_is_summand()). */
+/* Adds to `out` the rules that `r` refers to with fired(). The expression `again.more` is left out.
+ * It is evaluated after all rules, so it needs no order, and a rule that it merely consults must
+ * remain able to raise an alert of its own (see sw_is_summand()). */
 static void referenced_rules(const struct sw_rule *r, struct sw_rule_set *out)
 {
     const struct sw_prog *progs[] = {r->when, r->clear, r->score, r->message};
@@ -49,8 +49,8 @@ static void place(struct sw_ruleset *rs, uint32_t rule, enum mark *mark, size_t 
     rs->order[(*n)++] = rule;
 }
 
-/* Computes `needs` and `askers`, the transitive closure of fired() references in both directions.
- * Each rule is in its own sets. */
+/* Computes for each rule the rules that it depends on through fired() (rs->needs) and those that
+ * depend on it (rs->askers), directly or indirectly. Each rule is in its own sets. */
 static void index_references(struct sw_ruleset *rs)
 {
     rs->needs = SW_ARENA_ARRAY(&rs->arena, struct sw_rule_set, rs->n_rules + 1);

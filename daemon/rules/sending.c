@@ -126,7 +126,9 @@ static void load_quiet(struct sw_ruleset *rs, const struct sw_yaml *map, struct 
 
     if (!sw_keys_read(&sw_quiet_keys, map, &usual, diag))
         return;
-    m->quiet_levels = 1; /* level 0: corrections about subjects that lost their level */
+    /* Quiet hours always apply to level 0, which covers corrections about subjects that have lost
+     * their level. */
+    m->quiet_levels = 1;
     for (uint32_t l = 1; l < rs->n_levels && levels == NULL; l++)
         m->quiet_levels |= UINT32_C(1) << l;
     for (const struct sw_yaml *y = levels == NULL ? NULL : levels->first; y != NULL; y = y->next)

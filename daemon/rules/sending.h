@@ -7,8 +7,11 @@
 #include <shouwang/rules/ruleset.h>
 
 struct sw_quiet_hours {
-    struct sw_str area;  /* name or code of a county; NULL in the default entry */
-    int32_t from, until; /* minutes after midnight; no quiet hours if equal */
+    /* name or code of the county that has these quiet hours; NULL in the default entry */
+    struct sw_str area;
+    /* start and end of the quiet hours, in minutes after midnight; there are none if both are
+     * equal */
+    int32_t from, until;
 };
 
 /* The replies that get a confirmation message: all, all except "received", or none. */
@@ -21,24 +24,31 @@ struct sw_sending {
     /* quiet hours by county; the last entry is the default */
     const struct sw_quiet_hours *quiet;
     struct sw_quiet_hours group_quiet;
-    uint32_t quiet_levels;      /* one bit for each level that is deferred during quiet hours */
-    int32_t per_day, per_month; /* maximum messages to one person; 0 for no limit */
-    int32_t digest_at;          /* time of the daily digest, in minutes after midnight */
-    /* Monthly messages per person beyond which non-urgent questions are deferred; 0 for no
-     * limit. */
+    uint32_t quiet_levels; /* one bit for each level that is deferred during quiet hours */
+    /* the most messages that one person may get per day and per month; 0 for no limit */
+    int32_t per_day, per_month;
+    int32_t digest_at; /* time of the daily digest, in minutes after midnight */
+    /* Once a person has received this many messages in a month, only urgent questions about
+     * households are sent to that person. 0 means no limit. */
     int32_t questions;
-    int32_t bundle;        /* maximum households in one question; 0 means BUNDLE_MAX */
-    int32_t group_minutes; /* window for grouping new cases into one message; 0 disables it */
+    /* the most households that one SMS may ask an informant about; 0 means BUNDLE_MAX */
+    int32_t bundle;
+    /* new cases with the same cause and village within this many minutes share one message; 0
+     * disables this */
+    int32_t group_minutes;
     bool group_first_waits;
-    uint8_t receipts; /* enum sw_confirmations */
+    uint8_t receipts; /* which replies get a confirmation message: an enum sw_confirmations */
     /* Multiple of a rule's usual daily alerts that starts a storm. 0 disables storm detection. */
     double storm_factor;
     int32_t storm_least, storm_days;
-    /* If this share of the alerts lies in one village or township, they count as a real local event
-     * and are not held. */
+    /* If this share of a storm's alerts lies in one village or township, they count as a real local
+     * event and are not held for review. */
     double storm_local;
-    int32_t visits_per_township; /* held cases released per township and period; never 0 */
-    uint8_t visit_period;        /* enum sw_visit_period */
+    /* how many of the cases held in a storm are released to one township per `visit_period`; never
+     * 0 */
+    int32_t visits_per_township;
+    /* whether visits_per_township applies per working day or per week: an enum sw_visit_period */
+    uint8_t visit_period;
     double silence_share;
     int32_t silence_longest;
 };
@@ -125,7 +135,7 @@ enum sw_template {
     TEXTS
 };
 
-enum { BUNDLE_MAX = 4 }; /* most households that fit into one SMS question */
+enum { BUNDLE_MAX = 4 }; /* the most households that one SMS can ask an informant about */
 
 /* Capacity in UCS-2 characters of one SMS and of two concatenated ones, including the signature. */
 enum { SMS_CHARACTERS = 70, SMS_TWO = 134 };

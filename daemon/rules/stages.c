@@ -5,9 +5,10 @@
 
 enum { AT_MAX = 1000 };
 
-/* in the order of enum sw_stage_action */
+/* the values of a stage's `do:` key, in the order of enum sw_stage_action */
 static const char *const doings[] = {"remind", "escalate", NULL};
-/* in the order of enum sw_stage_vacant */
+/* The values of a stage's `nobody:` key, which says how to escalate if the next higher area has no
+ * staff. They are in the order of enum sw_stage_vacant. */
 static const char *const vacant[] = {"next", "hold", NULL};
 
 static const struct sw_key stage[] = {

@@ -394,7 +394,8 @@ static void read_expectations(struct sw_ruleset *rs, struct sw_test *test, struc
     for (const struct sw_yaml *y = sw_yaml_get(test->y, "expect")->first; y != NULL; y = y->next) {
         struct sw_test_entry m = {.kind = ENTRY_EXPECTATION, .y = y};
 
-        if (!sw_date_parse(y->key, &m.day)) /* the key table check has reported the bad date */
+        /* Skip an entry with an invalid date, which sw_keys_read() has already reported. */
+        if (!sw_date_parse(y->key, &m.day))
             continue;
         if (test->rule != SW_NONE || sw_yaml_get(test->y, "rule") == NULL)
             check_expectation(rs, y, test->rule, diag);

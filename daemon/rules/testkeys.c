@@ -46,8 +46,8 @@ static const struct sw_key expectation[] = {
     {"of", N_("the household or area to check, if not the test's main household"), SW_TEXT},
 };
 static const struct sw_keys expectations = {SW_TABLE("test_expectation", expectation)};
-/* An expectation is on, off, a number of points or a map. A day may also have a list of
- * expectations. */
+/* The values that a rule test accepts as an expected result: on, off, a number of points or a map.
+ * A day may also have a list of these. */
 #define EXPECTED SW_WORD(on_off), SW_OR(SW_ANY_NUMBER, SW_OR(SW_MAP(expectations)))
 #define EXPECTED_ON_A_DAY                                                                          \
     SW_WORD(on_off), SW_OR(SW_ANY_NUMBER, SW_OR(SW_MAP(expectations), SW_OR(SW_LIST(EXPECTED))))

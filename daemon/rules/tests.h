@@ -17,11 +17,13 @@ enum sw_test_entry_kind { ENTRY_EVENT, ENTRY_FACTS, ENTRY_PERSONS, ENTRY_EXPECTA
 
 /* One dated entry of a test: an input for the engine, or an expectation. */
 struct sw_test_entry {
-    sw_day day; /* day on which the entry is sent or checked */
-    sw_day on;  /* day on which the event happened */
+    /* day on which the test sends this input to the engine or checks this expectation */
+    sw_day day;
+    sw_day on; /* day on which the event happened */
     enum sw_test_entry_kind kind;
     const struct sw_yaml *y;
-    /* a household name or a list of names; NULL for the main household */
+    /* the name, or list of names, of the households that this test entry is about; NULL for the
+     * test's main household */
     const struct sw_yaml *of;
     /* the area of an area event; NULL for the household's village */
     const struct sw_yaml *area;
@@ -29,7 +31,8 @@ struct sw_test_entry {
     const struct sw_yaml *id;       /* event id that a later entry can retract, or NULL */
     const struct sw_yaml *reverses; /* id of the event that this entry retracts, or NULL */
     const struct sw_stream *stream; /* the event's type */
-    const struct sw_yaml *person;   /* the person concerned, if the event type has one */
+    /* the person that the test event is about, if its event type has one */
+    const struct sw_yaml *person;
 };
 
 /* One validated test. The runner reads the initial households, members and stale feeds directly
@@ -38,9 +41,10 @@ struct sw_test {
     struct sw_test *next;
     const struct sw_yaml *y;
     struct sw_test_case what;
-    uint32_t rule;                /* index of the tested rule; SW_NONE for the whole ruleset */
-    const struct sw_yaml *params; /* `test_params` of the test's file, or NULL */
-    struct sw_test_entry *entry;  /* the entries sorted by day; expectations come last in a day */
+    uint32_t rule; /* index of the tested rule; SW_NONE for the whole ruleset */
+    /* the parameter values that the test's file fixes under `test_params`, or NULL */
+    const struct sw_yaml *params;
+    struct sw_test_entry *entry; /* the entries sorted by day; expectations come last in a day */
     size_t n_entries;
 };
 
@@ -57,7 +61,8 @@ enum sw_expectation {
     EXPECT_SCORE,
     EXPECT_LEVEL,
     EXPECT_ALERT,
-    /* the following values belong to a rule, the preceding ones to the subject */
+    /* Marks the first expectation that is about the tested rule. The preceding ones are about the
+     * household or area as a whole. */
     EXPECT_OF_RULE,
     EXPECT_POINTS = EXPECT_OF_RULE,
     EXPECT_TRUTH,

@@ -15,7 +15,9 @@ static void put_pair(struct sw_buf *out, struct sw_str name, const struct sw_pai
         sw_buf_str(out, pairs[n - 1].value);
 }
 
-/* Substituted values are not scanned again, so braces inside a value remain plain text. */
+/* Appends the signature and the message template `wording`, with each {{name}} replaced by its
+ * value from `pairs`. Substituted values are not scanned again, so braces inside a value remain
+ * plain text. */
 void sw_wording_put(const struct sw_wording *w, struct sw_str wording, const struct sw_pair *pairs,
                     size_t n, struct sw_buf *out)
 {
@@ -50,11 +52,12 @@ static void keep_longer(struct sw_str *longest, struct sw_str text)
 /* The longest value of each placeholder that the county's own files can supply. */
 struct longest {
     struct sw_str level, deadline, cause, question, rule, measure, how;
-    const struct sw_workflow_state *state; /* the state with the longest label plus reply menu */
+    /* the workflow state whose label and menu of reply digits are longest together */
+    const struct sw_workflow_state *state;
 };
 
-/* Returns the state with the longest label plus reply menu. If `asks`, considers only states that
- * ask the owner to act. */
+/* Returns the workflow state whose label and menu of reply digits are longest together. If `asks`,
+ * considers only states that ask the case's owner to act. */
 static const struct sw_workflow_state *longest_state(const struct sw_workflow *l, bool asks)
 {
     const struct sw_workflow_state *longest = &l->state[l->start];
@@ -199,8 +202,8 @@ void sw_ruleset_texts_put(const struct sw_ruleset *rs, struct sw_buf *out)
     }
 }
 
-/* Long names may need two SMS. A longer message is sent in full but is unlikely to be read, hence
- * the warning. */
+/* Warns about each template in messages.yaml that needs more than two SMS when filled in with long
+ * names. Such a message is sent in full but is unlikely to be read. */
 void sw_check_texts(const struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
 {
     const struct sw_key *key;

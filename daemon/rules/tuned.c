@@ -26,8 +26,9 @@ static bool has_text(const struct sw_yaml *entry, const char *key, struct sw_str
     return sw_yaml_get(entry, key) != NULL && sw_str_eq(sw_yaml_get(entry, key)->text, text);
 }
 
-/* Applies one tuned value to the parameter. Returns false if the folder no longer has the value
- * that it replaced, or if the tuned value is now invalid or out of range. */
+/* Applies one parameter value that was changed in the workbench. Returns false if the rule folder
+ * no longer has the value that it replaced, or if the changed value is now invalid or out of
+ * range. */
 static bool apply_value(struct sw_ruleset *rs, struct sw_param *p, const struct sw_yaml *entry)
 {
     struct sw_diag ignored = {0};
@@ -133,8 +134,8 @@ static const struct sw_json *change_of(const struct sw_json *changes, const char
     return c;
 }
 
-/* Writes the parameter's values that differ from the folder's, using `to` for the value `changed`.
- * Returns true if it wrote any. */
+/* Writes to tuned.json those values of the parameter that differ from the rule folder's, using `to`
+ * for the value `changed`. Returns true if it wrote any. */
 static bool put_values(const struct sw_param *p, const struct sw_dated *changed, struct sw_value to,
                        struct sw_jw *w)
 {
@@ -215,7 +216,8 @@ void sw_tuned_put(const struct sw_ruleset *rs, const struct sw_json *changes, sw
     }
     sw_jw_end(&w);
     sw_jw_end(&w);
-    /* With nothing tuned, write no file, so that the bundle's digest equals the folder's. */
+    /* If nothing was changed in the workbench, discard the output. Without a tuned.json, the
+     * ruleset has the same digest as the rule folder. */
     out->n = any ? out->n : before;
     sw_arena_free(&arena);
 }

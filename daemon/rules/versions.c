@@ -177,7 +177,8 @@ void sw_check_areas(const struct sw_ruleset *rs, const struct sw_registry *r, st
 {
     for (size_t i = 0; i < rs->n_overrides && r->area_code.count > 0; i++) {
         const struct sw_override *o = &rs->override[i];
-        /* One entry yields an override per parameter; warn only once per entry. */
+        /* One entry of areas.yaml yields an override for each parameter that it sets. Warn only
+         * once per entry. */
         bool is_repeat = i > 0 && o[-1].source == o->source;
 
         if (!is_repeat && !is_known(r, o))

@@ -175,8 +175,8 @@ static void load_answers(struct sw_ruleset *rs, const struct sw_yaml *map, struc
     }
 }
 
-/* Finds the voting state, and checks that it is unique and has a deadline and the transitions that
- * voting needs. */
+/* Finds the workflow state in which informants vote, and checks that it is unique and has a
+ * deadline and the transitions that voting needs. */
 static void find_voting_state(struct sw_ruleset *rs, const struct sw_yaml *states,
                               struct sw_diag *diag)
 {
@@ -210,7 +210,8 @@ static void load_reasons(struct sw_ruleset *rs, const struct sw_yaml *map, struc
     }
 }
 
-/* Returns the meaning for a key of `words:`, or WORKFLOW_MEANINGS if the key is invalid. */
+/* Returns the workflow event or enum sw_workflow_meaning that a key under `words:` (the reply
+ * keywords of cases.yaml) names, or WORKFLOW_MEANINGS if it names neither. */
 static uint8_t meaning_named(struct sw_str name)
 {
     uint8_t event = sw_workflow_event(name);
@@ -325,8 +326,9 @@ static void load_measures(struct sw_ruleset *rs, const struct sw_yaml *map, stru
 
 /* ---- transitions -------------------------------------------------------------------------- */
 
-/* Reports an error if a person can close a case through `next` without giving a reason. Closing by
- * vote (`asked`) or through `last`, after the final recheck, needs none. */
+/* Reports an error if the transition `m` lets a person close a case without giving a reason. No
+ * reason is needed if the case closes by the informants' vote (`asked`) or after its final recheck
+ * (the transition's `last` state). */
 static void check_reason(struct sw_ruleset *rs, uint8_t event, const struct sw_workflow_move *m,
                          bool asked, struct sw_diag *diag)
 {
@@ -464,8 +466,8 @@ static void load_moves(struct sw_ruleset *rs, const struct sw_yaml *list, struct
     }
 }
 
-/* Supports cases.yaml files that predate the `withdrawn` event, by giving it the same transition as
- * `discarded`. */
+/* Gives the event `withdrawn` the same transition as `discarded`, to support older cases.yaml files
+ * that do not mention `withdrawn`. */
 static void add_withdrawn(struct sw_workflow *l)
 {
     const struct sw_workflow_move *discard = &l->move[l->start][ON_DISCARDED];
@@ -479,7 +481,8 @@ static void add_withdrawn(struct sw_workflow *l)
     }
 }
 
-/* Returns the first move by which a visitor's "not true" ends a case, or NULL. */
+/* Returns the first transition by which the answer "not true" after a visit closes or clears a
+ * case, or NULL if there is none. The search begins at the start state. */
 static const struct sw_workflow_move *find_denial(const struct sw_workflow *l)
 {
     for (size_t i = 0; i < l->n_states; i++) {
@@ -493,8 +496,9 @@ static const struct sw_workflow_move *find_denial(const struct sw_workflow *l)
     return NULL;
 }
 
-/* Adds the state in which a "not true" waits for a second person. It is built in, so that it also
- * protects a county that keeps an older cases.yaml. Findings lead where they do from `start`. */
+/* Adds the workflow state in which the answer "not true" waits for confirmation by a second person.
+ * It is built in, so that it also protects a county with an older cases.yaml. Answers that confirm
+ * the alert lead to the same states as they do from the start state. */
 static void add_confirming(struct sw_ruleset *rs)
 {
     static const enum sw_case_event as_at_start[] = {
@@ -588,7 +592,9 @@ static void load(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_di
         return;
     if (l->state[l->start].end)
         sw_diag_add(diag, SW_ERROR, start->at, _("no case begins at an end"));
-    if (l->asking != WORKFLOW_REFUSED && l->start == l->asking) /* not every rule has `ask` */
+    /* Cases cannot start in the state in which informants vote, because only rules with `ask`
+     * involve informants. */
+    if (l->asking != WORKFLOW_REFUSED && l->start == l->asking)
         sw_diag_add(diag, SW_ERROR, start->at,
                     _("start must not be the state with voices: only rules with ask begin there"));
     sw_workflow_check(l, sw_yaml_get(root, "states"), diag);
@@ -597,8 +603,8 @@ static void load(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_di
 
 void sw_load_workflow(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
 {
-    /* The built-in file's errors are ignored, since the county may name its levels and categories
-     * differently. */
+    /* Collects and discards the errors of the built-in cases.yaml, since the county may name its
+     * levels and categories differently. */
     struct sw_diag silent = {0};
     size_t errors = diag->errors;
 

@@ -9,15 +9,21 @@
 #include "rules/rules.h"
 
 enum {
-    WORKFLOW_FILE_STATES = 32,                  /* maximum number of states in cases.yaml */
-    WORKFLOW_STATES = WORKFLOW_FILE_STATES + 1, /* including the built-in state `confirming` */
+    WORKFLOW_FILE_STATES = 32, /* maximum number of states in cases.yaml */
+    /* maximum number of states including `confirming`, which the loader adds to those in
+     * cases.yaml */
+    WORKFLOW_STATES = WORKFLOW_FILE_STATES + 1,
     WORKFLOW_OUTCOMES = 16,
-    WORKFLOW_REASONS = 10, /* reasons are indexed by their digit; 0 means no reason */
+    /* size of the table of reasons for denying an alert, which is indexed by reply digit; 0 means
+     * no reason */
+    WORKFLOW_REASONS = 10,
     WORKFLOW_RECHECKS = 8,
     WORKFLOW_MEASURES = 64,
     WORKFLOW_KINDS = 8,
     WORKFLOW_REFUSED = WORKFLOW_STATES,
-    REASON_FREE_TEXT = WORKFLOW_REASONS, /* reason code for free text instead of a listed reason */
+    /* the reason code of an answer that gives its reason as free text, not as one of the listed
+     * reasons */
+    REASON_FREE_TEXT = WORKFLOW_REASONS,
 };
 
 /* The events that cause workflow transitions. Those before ON_BY_ENGINE come from people, and have
@@ -33,10 +39,14 @@ enum sw_case_event {
     ON_MEASURE, /* an assistance measure was carried out */
     ON_GREEN,   /* "green channel": help is given before the paperwork */
     ON_PAPERS,
-    ON_APPLIED,   /* application for monitoring; reviewed by village, township, county */
-    ON_AGREED,    /* the reviewer approves */
-    ON_DISAGREED, /* the reviewer rejects */
-    ON_PROPOSED,  /* a person proposes to clear the case */
+    /* a person applies to register the household as monitored; village, township and county review
+     * this */
+    ON_APPLIED,
+    /* a reviewer approves an application, a proposal to clear the case, or a recheck */
+    ON_AGREED,
+    /* a reviewer rejects an application, a proposal to clear the case, or a recheck */
+    ON_DISAGREED,
+    ON_PROPOSED, /* a person proposes to declare the case's risk cleared */
     ON_BY_ENGINE,
     ON_CONTRADICTED = ON_BY_ENGINE, /* one person confirms the alert and another denies it */
     ON_RELAPSED,                    /* the risk returned after the case was cleared */
@@ -51,38 +61,48 @@ enum sw_case_event {
 
 enum sw_workflow_action {
     DO_NOTHING,
-    DO_HAND_UP,    /* pass the case to the team of the nearest higher area that has one */
-    DO_MEASURE,    /* check that the measure matches the case's causes */
-    DO_PROPOSE,    /* record the proposer, since a different person must approve */
-    DO_NEXT_CHECK, /* schedule the next recheck; go to `last` if none is left */
-    DO_RETURN,     /* restart the sequence of rechecks */
-    DO_MONITOR,    /* register the household as monitored */
-    DO_ASK_NEXT,   /* ask the next informant; go to `last` if none is left */
+    DO_HAND_UP, /* pass the case to the team of the nearest higher area that has one */
+    DO_MEASURE, /* check that the reported assistance measure addresses the case's causes */
+    /* record which person proposes to clear the case, since a different person must approve */
+    DO_PROPOSE,
+    /* schedule the next recheck of a cleared case; if none is left, go to the transition's `last`
+     * state */
+    DO_NEXT_CHECK,
+    /* restart the follow-up checks of a cleared case (`rechecks` in cases.yaml) from the first
+     * one */
+    DO_RETURN,
+    DO_MONITOR, /* register the household as monitored */
+    /* ask the next informant; if none is left, go to the transition's `last` state */
+    DO_ASK_NEXT,
     WORKFLOW_ACTIONS
 };
 
 /* The role that must act next in a state. */
 enum sw_workflow_role {
-    ROLE_KEEP, /* the current owner stays responsible */
+    ROLE_KEEP, /* the case's current owner stays responsible in the new state */
     ROLE_CADRE,
     ROLE_TEAM,
     ROLE_TOWNSHIP,
     ROLE_COUNTY,
-    ROLE_ABOVE, /* the team of the next area above the owner's */
-    ROLE_OTHER, /* the nearest person upwards, excluding the proposer */
+    ROLE_ABOVE, /* the team of the area above that of the case's current owner acts next */
+    /* a second person acts next: the nearest one up the hierarchy other than the person that made
+     * the proposal */
+    ROLE_OTHER,
     WORKFLOW_ROLES
 };
 
 /* Returns the bit for a role. A person's relation to a case is a set of these bits. */
 #define SW_IS(role) (UINT8_C(1) << (role))
-/* The bit of a role that only gives opinions on the case. No `by:` list can name it. */
+/* The bit that marks a person as an informant, who only gives opinions on a case. It reuses the bit
+ * of ROLE_KEEP, which no transition's list of permitted roles (`by:`) can name. */
 #define SW_IS_INFORMANT SW_IS(ROLE_KEEP)
 
 /* How the deadline is set when a case enters a state. */
 enum sw_workflow_clock {
-    CLOCK_KEEP,    /* keep the current deadline */
-    CLOCK_ALERT,   /* use the level's alert deadline from messages.yaml */
-    CLOCK_CHECKS,  /* use the date of the next entry in `rechecks` */
+    CLOCK_KEEP,  /* keep the current deadline */
+    CLOCK_ALERT, /* use the level's alert deadline from messages.yaml */
+    /* the deadline is the case's next follow-up check, from `rechecks` in cases.yaml */
+    CLOCK_CHECKS,
     CLOCK_COUNTED, /* use the state's own number of days or hours */
 };
 
@@ -90,51 +110,70 @@ struct sw_workflow_state {
     struct sw_str name, label;
     /* SMS text that explains the reply digits; if empty, `reply` from messages.yaml is used */
     struct sw_str reply;
-    uint8_t clock; /* enum sw_workflow_clock */
-    uint8_t role;  /* enum sw_workflow_role */
-    bool waits;    /* the alert has been neither confirmed nor denied yet */
-    bool votes;    /* informants are asked in turn, and their votes decide (key `voices`) */
-    bool asks;     /* on entry, the owner is notified and asked to answer */
-    bool cleared;  /* the risk is cleared, so a new alert is a relapse (key `settled`) */
+    /* how the deadline is set when a case enters this state: an enum sw_workflow_clock */
+    uint8_t clock;
+    uint8_t role; /* the role that must act next in this state: an enum sw_workflow_role */
+    bool waits;   /* in this state, the case's alert has been neither confirmed nor denied yet */
+    /* in this state, informants are asked in turn and their votes decide (`voices` in
+     * cases.yaml) */
+    bool votes;
+    bool asks; /* when a case enters this state, its owner is notified and asked to answer */
+    /* in this state the risk is cleared, so a new alert is a relapse (`settled` in cases.yaml) */
+    bool cleared;
     bool end;
-    /* time allowed by level, if `clock` is CLOCK_COUNTED */
+    /* the time allowed in this state, for each alert level; used if `clock` is CLOCK_COUNTED */
     struct sw_term time[LEVELS_MAX + 1];
 };
 
 struct sw_workflow_move {
     struct sw_place at;
-    uint8_t next;    /* the next state; WORKFLOW_REFUSED if the event is not allowed */
-    uint8_t last;    /* replaces `next` when no recheck or informant is left */
-    uint8_t action;  /* enum sw_workflow_action */
-    uint8_t outcome; /* the new outcome; WORKFLOW_OUTCOMES leaves it unchanged */
-    uint8_t by;      /* SW_IS() bits of the permitted roles; 0 for everyone notified */
-    bool reason;     /* a reason is required */
-    bool other;      /* the proposer may not make this transition */
-    bool calm;       /* allowed only if the subject no longer has a level */
+    uint8_t next; /* the next state; WORKFLOW_REFUSED if the event is not allowed */
+    /* the state to enter instead of `next` if the action finds no further recheck to schedule or
+     * informant to ask */
+    uint8_t last;
+    /* what the engine does in addition to changing the state: an enum sw_workflow_action */
+    uint8_t action;
+    /* the outcome that this transition gives the case; WORKFLOW_OUTCOMES leaves it unchanged */
+    uint8_t outcome;
+    /* the roles that may make this transition, as SW_IS() bits; 0 allows everyone who was
+     * notified */
+    uint8_t by;
+    bool reason; /* the person that makes this transition must give a reason */
+    bool other;  /* the person that proposed to clear the case may not make this transition */
+    /* this transition is allowed only if the case's subject no longer has an alert level */
+    bool calm;
 };
 
 struct sw_workflow_measure {
     struct sw_str name, label;
-    struct sw_str how;   /* eligibility, where to apply and the documents needed */
-    uint64_t categories; /* bits of the cause categories addressed; UINT64_MAX for all */
+    /* who is eligible for this assistance measure, where to apply and which documents are needed */
+    struct sw_str how;
+    /* the rule categories whose risks this measure addresses, one bit each; UINT64_MAX for all */
+    uint64_t categories;
 };
 
 /* Meanings of reply keywords other than workflow events. The numbers continue enum
  * sw_case_event. */
 enum sw_workflow_meaning {
-    WORDS_WHO = CASE_EVENTS, /* asks which family the case is about */
-    WORDS_YES,               /* confirms a suggested answer; otherwise treated as "received" */
-    WORDS_ALL,               /* applies the answer to all cases that were sent together */
-    WORDS_DOUBT,             /* marks the reply as uncertain or as not being an answer */
-    WORDS_POLITE,            /* a courtesy or filler word, which is ignored */
+    WORDS_WHO = CASE_EVENTS, /* the reply asks which family the case is about */
+    /* the reply confirms an answer that the daemon suggested; without a suggestion it means
+     * "received" */
+    WORDS_YES,
+    WORDS_ALL,    /* the reply's answer applies to all cases that were sent together */
+    WORDS_DOUBT,  /* marks the reply as uncertain or as not being an answer */
+    WORDS_POLITE, /* a courtesy or filler word, which is ignored */
     WORKFLOW_MEANINGS
 };
 
 struct sw_workflow_keyword {
     struct sw_str text;
-    uint8_t means;  /* an enum sw_case_event or enum sw_workflow_meaning */
-    uint8_t reason; /* digit of the reason that has this keyword as its label, or 0 */
-    bool hint;      /* too vague to count as an answer; the sender is asked to confirm */
+    /* what this keyword means in a reply: an enum sw_case_event or enum sw_workflow_meaning */
+    uint8_t means;
+    /* if this keyword is the label of a reason for denying an alert, that reason's digit; otherwise
+     * 0 */
+    uint8_t reason;
+    /* this keyword is too vague to count as an answer, so the sender is asked to confirm */
+    bool hint;
 };
 
 /* The change of a household's `kind` when it becomes monitored. Both are values of that enum in
@@ -148,27 +187,31 @@ struct sw_workflow {
     struct sw_workflow_move move[WORKFLOW_STATES][CASE_EVENTS];
     struct {
         struct sw_str name, label;
-    } outcome[WORKFLOW_OUTCOMES]; /* the outcomes; [0] means no outcome yet */
+        /* the outcomes that a case can have; [0] means no outcome yet */
+    } outcome[WORKFLOW_OUTCOMES];
     struct sw_str reason[WORKFLOW_REASONS];
     struct sw_workflow_measure measure[WORKFLOW_MEASURES];
     struct sw_workflow_kind kind[WORKFLOW_KINDS];
-    int32_t check[WORKFLOW_RECHECKS]; /* recheck dates in days after clearance, ascending */
+    /* the days after a case's risk was cleared on which it is checked again, in ascending order */
+    int32_t check[WORKFLOW_RECHECKS];
     uint8_t answer[10]; /* enum sw_case_event for each reply digit; CASE_EVENTS if unused */
     int32_t keep;       /* days to retain the free text of a closed case; 0 for no limit */
     /* the keywords recognised in replies, including the labels of reasons */
     struct sw_workflow_keyword *word;
     size_t n_states, n_outcomes, n_measures, n_checks, n_words, n_kinds;
     uint8_t start;
-    uint8_t asking; /* the voting state; WORKFLOW_REFUSED if informants are never asked */
-    /* The built-in state in which a "not true" waits for a second person; WORKFLOW_REFUSED if no
-     * "not true" ends a case in this table. */
+    /* the state in which informants vote; WORKFLOW_REFUSED if they are never asked */
+    uint8_t asking;
+    /* The built-in state in which the answer "not true" waits for confirmation by a second person.
+     * It is WORKFLOW_REFUSED if that answer never ends a case in this workflow. */
     uint8_t confirming;
 };
 
 /* Key tables of the maps inside cases.yaml, and the names used in that file (workflow_keys.c). */
 extern const struct sw_keys sw_workflow_time_keys, sw_workflow_deadline_keys,
     sw_workflow_state_keys, sw_workflow_measure_keys, sw_workflow_move_keys;
-extern const char *const sw_workflow_events[CASE_EVENTS + 1]; /* terminated by NULL */
+/* the name of each enum sw_case_event in cases.yaml, followed by NULL */
+extern const char *const sw_workflow_events[CASE_EVENTS + 1];
 extern const char *const sw_workflow_meanings[WORKFLOW_MEANINGS - CASE_EVENTS];
 extern const char *const sw_workflow_roles[WORKFLOW_ROLES + 1];
 extern const char *const sw_workflow_role_labels[WORKFLOW_ROLES];

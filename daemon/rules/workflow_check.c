@@ -34,8 +34,9 @@ static void mark_can_finish(const struct sw_workflow *l, bool good[WORKFLOW_STAT
     }
 }
 
-/* Checks that a state that waits for rechecks is left on `due`, and that a cleared state handles
- * `relapsed`. */
+/* Checks two required transitions of state `s`. If it waits for rechecks, the event `due` (deadline
+ * passed) must lead to another state. If it means that the risk is cleared, it must accept the
+ * event `relapsed`. */
 static void check_time(const struct sw_workflow *l, size_t s, struct sw_place at,
                        struct sw_diag *diag)
 {

@@ -39,7 +39,8 @@ static const char *const clocks[] = {
     [CLOCK_KEEP] = "keep", [CLOCK_ALERT] = "alert", [CLOCK_CHECKS] = "rechecks", NULL};
 static const char *const persons[] = {"cadre", "team", "township", "county", NULL};
 
-/* A deadline for one level has the same keys as the general deadline, except `levels`. */
+/* The keys of a state's `deadline:` in cases.yaml. It is declared early because the deadline for a
+ * single level reuses the first three keys, which are all but `levels`. */
 static const struct sw_key deadline_keys[4];
 const struct sw_keys sw_workflow_time_keys = {.name = "time", .key = deadline_keys, .n = 3};
 static const struct sw_keys times_by_level = {

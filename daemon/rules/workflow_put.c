@@ -48,7 +48,8 @@ struct sw_str sw_ruleset_state(const struct sw_ruleset *rs, size_t state, struct
     return rs->workflow->state[state].name;
 }
 
-/* Outcome 0 of the table means "no outcome yet" and is not counted. */
+/* Returns the number of outcomes that a case can have. Entry 0 of the table means "no outcome yet"
+ * and is not counted. */
 size_t sw_ruleset_outcomes(const struct sw_ruleset *rs)
 {
     return rs->workflow->n_outcomes - 1;

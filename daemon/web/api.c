@@ -15,16 +15,22 @@
 #include <stdlib.h>
 #include <time.h>
 
-/* A gateway's callback whose response waits until its inputs are committed. */
+/* An HTTP request in which a gateway posts delivery reports or replies. Its response waits until
+ * these inputs are committed. */
 struct callback {
-    struct callback *next; /* in the list of unused entries */
-    uint32_t number;       /* the index in `callbacks`, used as the token of its inputs */
+    struct callback *next; /* the next entry in the list of unused callbacks */
+    /* this entry's index in `callbacks`; acknowledgements of its inputs carry this number as their
+     * token */
+    uint32_t number;
     struct sw_exchange *exchange;
     enum sw_input_kind kind;
-    struct sw_buf inputs;  /* the callback's inputs, each followed by a NUL */
-    size_t offered;        /* bytes of `inputs` that the service has taken */
-    size_t awaited, taken; /* numbers of inputs: not yet acknowledged, and not refused */
-    bool is_deferred; /* an input was deferred, so the gateway must repeat the whole callback */
+    /* the delivery reports or replies in the gateway's request, each followed by a NUL */
+    struct sw_buf inputs;
+    size_t offered; /* bytes of `inputs` that the service has taken */
+    /* how many of the request's inputs are not yet acknowledged, and how many were not refused */
+    size_t awaited, taken;
+    /* an input could not be stored for now, so the gateway must repeat its whole request */
+    bool is_deferred;
     int status;
     struct sw_buf body;
 };
@@ -195,13 +201,17 @@ static void offer(struct sw_api_state *s, struct callback *p)
 {
     struct sw_offer o = {.source = &s->source, .token = p->number, .kind = p->kind};
 
-    p->awaited++; /* prevents a response while this loop runs */
+    /* Count one extra unacknowledged input, so that the response cannot be sent while the loop
+     * below runs. */
+    p->awaited++;
     for (; p->offered < p->inputs.n; p->offered += o.body.n + 1) {
         o.body = sw_str(p->inputs.p + p->offered);
         if (!sw_service_push(s->api->service, &o))
             break;
     }
-    if (p->offered == 0 && p->inputs.n > 0) { /* no input was taken: answer 503, do not wait */
+    /* The service had no capacity for even the first input, so answer 503 at once instead of
+     * waiting. */
+    if (p->offered == 0 && p->inputs.n > 0) {
         p->is_deferred = true;
         p->awaited = 1;
     }
@@ -274,7 +284,8 @@ static void on_inbound(void *ctx, struct sw_exchange *x, const struct sw_http_in
 static const struct {
     const char *path;
     sw_http_handler handler;
-    bool is_public; /* also served on the monitoring port */
+    /* the path is served on the monitoring port as well as on the control socket */
+    bool is_public;
 } routes[] = {
     {"/-/healthy", on_healthy, true}, {"/-/ready", on_ready, true},
     {"/metrics", on_metrics, true},   {"/in/", on_inbound, true},

@@ -17,8 +17,8 @@
 #include <shouwang/web/events.h>
 #include <stdlib.h>
 
-/* seconds until a waiting request gets 429; this must be less than the server's limit, which gives
- * 504 */
+/* Seconds after which a request that still waits in the queue gets status 429. This must be less
+ * than the HTTP server's time limit for handlers, after which it answers 504. */
 #define WAIT_SECONDS 20.
 
 enum {
@@ -30,13 +30,16 @@ enum {
  * events are acknowledged. */
 struct request {
     struct request *next;
-    struct sw_exchange *x; /* NULL after the response was sent */
+    struct sw_exchange *x; /* the HTTP exchange to answer; NULL after the response was sent */
     uint64_t number;
-    struct sw_post post; /* the body and the feed; allocated in the arena of `posted` */
-    bool is_small;       /* also true for every CAP alert, so that alerts stay in order */
+    /* the request's body and the feed that sent it; allocated in the arena of `posted` */
+    struct sw_post post;
+    /* The body has at most SMALL bytes, so the request is served before large ones. Also true for
+     * every CAP alert, so that alerts stay in order. */
+    bool is_small;
     ev_timer deadline;
     enum sw_refusal why; /* why the whole body was rejected, or SW_ACCEPTED */
-    struct sw_err err;   /* the message that goes with `why` */
+    struct sw_err err;   /* the error message for the sender if the whole body was rejected */
     size_t offered, stored, repeated, refused, waiting;
     size_t verdicts;
     int status;
@@ -250,7 +253,9 @@ static void offer_some(struct sw_events *endpoint, struct request *r)
         if (r->why == SW_ACCEPTED
                 ? !sw_service_push(endpoint->conf.service, &o)
                 : !sw_service_refuse(endpoint->conf.service, &o, r->why, r->err.text))
-            return; /* the service is full and calls turn_soon() when it has capacity again */
+            /* The service cannot take more events now. It calls turn_soon() when it has capacity
+             * again. */
+            return;
         r->offered++;
     }
     if (has_more(r))
@@ -315,8 +320,9 @@ static bool has_capacity(const struct sw_events *endpoint, struct sw_str feed, s
             continue;
         all++;
         own += sw_str_eq(r->post.feed, feed) && (body > SMALL || r->post.body.n <= SMALL);
-        bytes += sizeof(*r) + 2 * r->posted.arena.used +
-                 r->errors.cap; /* counted twice, because the HTTP server also holds the body */
+        /* The request's arena counts twice, because the HTTP server holds another copy of the body.
+         */
+        bytes += sizeof(*r) + 2 * r->posted.arena.used + r->errors.cap;
     }
     return own == 0 || (own < endpoint->conf.connections / 4 &&
                         all < endpoint->conf.connections / 2 && bytes <= endpoint->conf.memory);

@@ -37,7 +37,8 @@ enum {
     SPARE = 16, /* extra connection slots for evicted clients that are still being closed */
     /* excess body bytes that are read and dropped, so that the client can still receive a 413 */
     OVERRUN_MAX = 8 << 20,
-    /* runs of at most 5 ms each that send the last responses at shutdown */
+    /* how often libmicrohttpd is run at shutdown, for at most 5 ms each, to send the last
+     * responses */
     SHUTDOWN_RUNS = 20,
 };
 
@@ -55,7 +56,8 @@ struct queue {
 
 struct client {
     int fd;
-    struct queue *queue; /* NULL after the client was disconnected */
+    /* the time-out queue that this connection waits in; NULL after the client was disconnected */
+    struct queue *queue;
     struct client *prev, *next;
     ev_tstamp since; /* monotonic time at which the client entered its queue */
     struct sw_exchange *exchange;
@@ -63,8 +65,10 @@ struct client {
 
 struct sw_exchange {
     struct sw_httpd *httpd;
-    struct MHD_Connection *connection; /* NULL after the library has completed the request */
-    struct client *client;             /* NULL whenever `connection` is NULL */
+    /* libmicrohttpd's connection; NULL after libmicrohttpd has completed the request */
+    struct MHD_Connection *connection;
+    /* the client that sent the request; NULL after libmicrohttpd has completed the request */
+    struct client *client;
     char *query;
     struct sw_buf body;
     size_t dropped;        /* number of body bytes beyond SW_HTTPD_BODY_MAX */
@@ -83,10 +87,11 @@ struct sw_httpd {
     struct route *routes;
     size_t n_routes, cap_routes;
     const char *const *names; /* accepted host names; see sw_httpd_names() */
-    /* connections that wait for their client, and those that wait for a handler */
+    /* connections that wait for their client to send or read, and connections that wait for a
+     * handler to respond */
     struct queue clients, handlers;
-    size_t capacity;   /* maximum number of connections in both queues together */
-    size_t open;       /* number of exchanges that the library has not completed */
+    size_t capacity;   /* maximum number of open connections */
+    size_t open;       /* number of requests that libmicrohttpd has not completed yet */
     char *socket_path; /* path of the unix socket, or NULL for TCP */
     bool is_stopping;
 };
@@ -127,7 +132,7 @@ static void enqueue(struct queue *q, struct client *c)
     q->n++;
 }
 
-/* Shuts down a client's socket. The library notices this in its next run and frees the
+/* Shuts down a client's socket. libmicrohttpd notices this in its next run and frees the
  * connection. */
 static void disconnect(struct client *c)
 {
@@ -186,7 +191,7 @@ static void suspend(struct sw_exchange *x)
     enqueue(&x->httpd->handlers, x->client);
 }
 
-/* Resumes a suspended connection and schedules an immediate run of the library to send its
+/* Resumes a suspended connection and schedules an immediate run of libmicrohttpd to send its
  * response. */
 static void resume(struct sw_exchange *x)
 {
@@ -205,7 +210,8 @@ static void put_response(struct sw_exchange *x, int status, const char *type, st
 {
     union {
         const char *in;
-        void *out; /* the library takes a non-const pointer, but copies the bytes */
+        /* libmicrohttpd takes a non-const pointer to the body, but only copies the bytes */
+        void *out;
     } bytes = {.in = body.n == 0 ? "" : body.p};
 
     x->status = status;
@@ -273,7 +279,8 @@ void sw_exchange_answer(struct sw_exchange *x, int status, const char *type, str
         return;
     }
     if (x->response != NULL)
-        return; /* too late: a 503 or 504 response is already being sent */
+        /* The handler responded too late: the server is already sending a 503 or 504 response. */
+        return;
     put_response(x, status, type, body);
     if (x->client->queue == &x->httpd->handlers)
         resume(x);
@@ -300,7 +307,7 @@ static void *on_uri(void *ctx, const char *uri, struct MHD_Connection *connectio
     return x;
 }
 
-/* Releases the library's hold on the exchange. This is the last callback of every request. */
+/* Releases libmicrohttpd's hold on the exchange. This is the last callback of every request. */
 static void on_completed(void *ctx, struct MHD_Connection *connection, void **slot,
                          enum MHD_RequestTerminationCode why)
 {
@@ -401,7 +408,8 @@ static enum MHD_Result check_headers(struct sw_exchange *x)
         put_text(x, 413, too_large);
     else
         return MHD_YES;
-    /* the request body remains unread */
+    /* Close the connection after the error response, because the request's body has not been
+     * read. */
     MHD_add_response_header(x->response, "Connection", "close");
     return queue_response(x);
 }
@@ -458,8 +466,8 @@ static ev_tstamp seconds_left(const struct queue *q, ev_tstamp allowed)
     return left > 0. ? left : 0.;
 }
 
-/* Sets the timer to the earliest of the library's next time-out and the deadlines of both
- * queues. */
+/* Sets the server's timer to the earliest of libmicrohttpd's next time-out and the deadlines of the
+ * waiting connections. */
 static void arm(struct sw_httpd *h)
 {
     MHD_UNSIGNED_LONG_LONG ms;
@@ -568,7 +576,7 @@ void sw_httpd_route(struct sw_httpd *h, const char *path, sw_http_handler handle
     h->routes[h->n_routes++] = (struct route){sw_str(sw_strdup(path)), handler, ctx};
 }
 
-/* Responds with 503 to all suspended requests, and runs the library a few more times to send the
+/* Responds with 503 to all suspended requests, and runs libmicrohttpd a few more times to send the
  * pending responses. */
 static void flush_responses(struct sw_httpd *h)
 {

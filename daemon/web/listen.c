@@ -158,9 +158,9 @@ static bool is_same_name(struct sw_str a, struct sw_str b)
     return a.p != NULL && b.p != NULL && a.n == b.n && strncasecmp(a.p, b.p, a.n) == 0;
 }
 
-/* This check prevents DNS rebinding: a hostile site can point its own name at this server, and the
- * browser would then let that site read the responses. The attack does not work with a numeric
- * address. */
+/* Checks whether a Host header is a numeric address, "localhost" or one of `names`. This prevents
+ * DNS rebinding: a hostile site can point its own name at this server, and the browser would then
+ * let that site read the responses. The attack does not work with a numeric address. */
 bool sw_is_own_host(struct sw_str host, const char *const *names)
 {
     union address at;

@@ -16,10 +16,11 @@ enum type { GAUGE, COUNTER, SUMMARY, INFO };
 struct page {
     struct sw_buf *out;
     bool is_openmetrics;
-    const char *name, *suffix; /* of the samples of the current family */
+    /* the name of the metric being written, and the suffix of its samples, such as "_total" */
+    const char *name, *suffix;
 };
 
-/* Begins a family of samples by writing its TYPE and HELP lines. */
+/* Begins a Prometheus metric family by writing its TYPE and HELP lines. */
 static void family(struct page *p, const char *name, enum type type, const char *help)
 {
     static const struct {
@@ -37,7 +38,7 @@ static void family(struct page *p, const char *name, enum type type, const char 
                   help);
 }
 
-/* Writes a family that consists of one sample without labels. */
+/* Writes a Prometheus metric family that consists of one sample without labels. */
 static void single(struct page *p, const char *name, enum type type, const char *help,
                    int64_t value)
 {
@@ -45,14 +46,14 @@ static void single(struct page *p, const char *name, enum type type, const char 
     sw_buf_printf(p->out, "%s%s %lld\n", name, p->suffix, (long long)value);
 }
 
-/* Writes a sample of the current family with one label. */
+/* Writes a sample with one label for the metric that family() has begun. */
 static void sample(struct page *p, const char *label, struct sw_str text, uint64_t value)
 {
     sw_buf_printf(p->out, "%s%s{%s=\"%.*s\"} %llu\n", p->name, p->suffix, label, SW_STR_ARG(text),
                   (unsigned long long)value);
 }
 
-/* Writes a sample of the current family with two labels. */
+/* Writes a sample with two labels for the metric that family() has begun. */
 static void sample2(struct page *p, const char *label, struct sw_str text, const char *label2,
                     const char *text2, uint64_t value)
 {
@@ -85,7 +86,7 @@ static void put_service(struct page *p, const struct sw_api *api)
            c.clock_off / SW_SECOND);
 }
 
-/* A family whose values are a 64-bit member of a struct. */
+/* Describes a Prometheus metric whose value is read from the 64-bit struct member at `offset`. */
 struct member {
     const char *name;
     enum type type;
@@ -329,7 +330,8 @@ static void put_machine(struct page *p, const struct sw_api *api)
         fclose(f);
 }
 
-/* Appends a copy of each renamed family under its name of version 0.2, for one release. */
+/* Appends a copy of each renamed metric under the name that it had in version 0.2. The old names
+ * are served for one more release. */
 static void put_old_names(struct sw_buf *out)
 {
     static const char *const renamed[][2] = {

@@ -8,7 +8,8 @@ static void on_request(void *ctx, struct sw_exchange *x, const struct sw_http_in
     static const char type[] = "text/plain; charset=utf-8";
 
     (void)ctx;
-    /* reported as healthy, because a restart would not help */
+    /* The health check succeeds although the disk is full, because restarting the daemon would not
+     * help. */
     if (sw_str_is(in->path, "/-/healthy")) {
         sw_exchange_answer(x, 200, type, SW_STR("healthy\n"));
         return;

@@ -15,7 +15,8 @@ static const struct sw_operation *find_operation(const struct sw_http_incoming *
     struct sw_str path = in->path;
     struct sw_buf own = {0};
 
-    /* Version 0.2 served two queries at this path. */
+    /* In version 0.2, /api/v1/mismatches served a different query if it had the parameter
+     * "person". */
     if (sw_str_is(path, "/api/v1/mismatches") && sw_str_starts(in->query, SW_STR("person=")))
         path = SW_STR("/api/v1/match/person");
     for (size_t i = 0; (op = sw_operation_at(i)) != NULL; i++) {
@@ -67,7 +68,8 @@ static void respond_as_before(void *exchange, struct sw_call *call)
 {
     struct sw_json *result;
 
-    sw_exchange_set(exchange, "Deprecation", "@1798761600"); /* RFC 9745: 1 January 2027 */
+    /* Mark the old path as deprecated as of 1 January 2027 (RFC 9745). */
+    sw_exchange_set(exchange, "Deprecation", "@1798761600");
     if (call->status == SW_STATUS_OK && call->op->kind == SW_OP_LIST &&
         call->output == SW_OUTPUT_JSON &&
         sw_json_parse(&call->arena, sw_arena_str(&call->arena, sw_buf_view(&call->out)), &result,
@@ -164,7 +166,8 @@ enum sw_status sw_http_admit_token(struct sw_call *call, struct sw_exchange *x)
     enum sw_status status = sw_token_authenticate(call, sw_exchange_bearer(x));
 
     sw_language_use(before);
-    if (status == SW_STATUS_UNAUTHORIZED) /* RFC 6750, section 3 */
+    /* A 401 response must name the authentication scheme (RFC 6750, section 3). */
+    if (status == SW_STATUS_UNAUTHORIZED)
         sw_exchange_set(x, "WWW-Authenticate", "Bearer");
     if (status == SW_STATUS_TOO_MANY_REQUESTS)
         sw_exchange_set(x, "Retry-After", "60");

@@ -37,7 +37,8 @@ enum sw_status sw_api_admit(struct sw_request *r)
     if (sw_exchange_bearer(r->x).n > 0)
         return sw_http_admit_token(r->call, r->x);
     status = authenticate(r, r->call);
-    if (status == SW_STATUS_UNAUTHORIZED) /* RFC 9110, section 11.6.1 */
+    /* A 401 response must name an authentication scheme (RFC 9110, section 11.6.1). */
+    if (status == SW_STATUS_UNAUTHORIZED)
         sw_exchange_set(r->x, "WWW-Authenticate", "Bearer");
     return status == SW_STATUS_OK ? sw_rate_limit(r, false) : status;
 }

@@ -20,10 +20,10 @@ struct sw_login {
     struct sw_login *next;
     char phone[SW_PHONE_SIZE], code[8], id[16];
     sw_time made;
-    int tries;                   /* attempts that are left for `code` */
+    int tries;                   /* how many more attempts to enter the login code are allowed */
     sw_time sent[TEXTS_PER_DAY]; /* when the last codes were sent, newest first */
     struct sw_buf text;          /* the SMS that is being sent, or empty */
-    size_t channel;              /* index of the channel that was used last */
+    size_t channel; /* index of the SMS channel over which the last login code was sent */
     struct sw_message_row message;
 };
 
@@ -63,7 +63,8 @@ static bool is_code_valid(const struct sw_login *l, sw_time now)
     return l->tries > 0 && is_within(l->made, now, CODE_LIFETIME);
 }
 
-/* Creates a code, or extends one that is still valid, because the first SMS may only be delayed. */
+/* Creates a login code, or extends one that is still valid, because the first SMS may only be
+ * delayed. */
 static void make_code(struct sw_login *l, sw_time now)
 {
     uint64_t dice;
@@ -80,14 +81,16 @@ static void on_sent(void *ctx, const struct sw_outcome *outcome)
 {
     struct sw_login *l = ctx;
 
-    if (outcome->answer != SW_ANSWER_ACCEPTED) /* the gateway's message might quote the code */
+    /* Log only the class of the failure, because the gateway's error text might quote the login
+     * code. */
+    if (outcome->answer != SW_ANSWER_ACCEPTED)
         sw_log(SW_LOG_WARN, "pages", "a code was not sent; `shouwang cadre login-code` prints one",
                "class=%s", outcome->class);
     sw_buf_free(&l->text);
 }
 
-/* Chooses the gateway for a code. A second request for a valid code means that the first SMS did
- * not arrive, so the next channel is used. */
+/* Chooses the gateway over which to send a login code. A second request while the code is still
+ * valid means that the first SMS did not arrive, so the next channel is used. */
 static const struct sw_gateway *gateway_for(struct sw_request *r, struct sw_login *l)
 {
     const struct sw_ruleset *rules = sw_engine_rules(sw_call_engine(r->call));
@@ -111,7 +114,9 @@ static void send_code(struct sw_request *r, struct sw_login *l)
     make_code(l, r->now);
     sw_login_text(sw_call_engine(r->call), sw_str(l->code), &l->text);
     sw_random(&dice, sizeof(dice));
-    snprintf(l->id, sizeof(l->id), "0-%u", dice >> 8); /* its delivery report matches nothing */
+    /* Give the SMS a random id that no stored message has, so that its delivery report matches
+     * nothing. */
+    snprintf(l->id, sizeof(l->id), "0-%u", dice >> 8);
     l->message = (struct sw_message_row){.id = sw_str(l->id),
                                          .kind = SW_STR("login"),
                                          .gateway = sw_gateway_name(gw),
@@ -119,7 +124,8 @@ static void send_code(struct sw_request *r, struct sw_login *l)
                                          .body = sw_buf_view(&l->text),
                                          .created = r->now,
                                          .expires = r->now + CODE_LIFETIME};
-    sw_sender_use(r->pages->sender, r->pages->api->gateways); /* a reload replaces the gateways */
+    /* Pass the current gateways before each send, because a reload replaces them. */
+    sw_sender_use(r->pages->sender, r->pages->api->gateways);
     sw_sender_send(r->pages->sender, gw, &message, 1, on_sent, l);
 }
 
@@ -207,7 +213,8 @@ enum sw_status sw_post_logout(struct sw_request *r)
         end_sessions(r);
     r->viewer = (struct sw_viewer){.now = r->now};
     sw_session_write(r);
-    sw_exchange_set(r->x, "Clear-Site-Data", "\"cache\", \"storage\""); /* phones may be shared */
+    /* Make the browser delete cached pages at logout, because several people may share a phone. */
+    sw_exchange_set(r->x, "Clear-Site-Data", "\"cache\", \"storage\"");
     return sw_redirect(r, "/login");
 }
 

@@ -47,8 +47,8 @@ enum sw_status sw_get_case(struct sw_request *r)
     return sw_case_page_put(r->call, sw_number(r->rest), false);
 }
 
-/* The timeline is a page of its own because it grows, and the page with the buttons must stay
- * small. */
+/* Handles GET /story/NUMBER, the timeline of a case. It is a separate page because the timeline
+ * grows, and the case's page with the answer buttons must stay small. */
 enum sw_status sw_get_story(struct sw_request *r)
 {
     r->page = "phone/story.html";
@@ -57,15 +57,17 @@ enum sw_status sw_get_story(struct sw_request *r)
 
 /* ---- answers ------------------------------------------------------------------------------ */
 
-/* The answers of one form. Each is accepted or refused on its own. */
+/* Tracks the answers to cases that one posted form contains. Each is accepted or refused on its
+ * own. */
 struct answers {
     struct sw_request *request;
     size_t n_queued;
-    enum sw_status refusal; /* of the last answer that was not queued */
+    enum sw_status refusal; /* the error status of the last answer that was refused */
 };
 
-/* Queues one answer. `seen` is the number of steps that the case had when the page was made, so the
- * same answer to the same page counts once. */
+/* Queues a cadre's answer to case `number`. `seen` is the number of steps that the case had when
+ * the page was made. It serves as the idempotency key, so that posting the same answer twice from
+ * one page counts once. */
 static void answer(struct answers *a, int64_t number, const struct sw_json *data,
                    struct sw_str seen)
 {
@@ -87,7 +89,8 @@ static enum sw_status report_refusal(struct sw_call *call)
     return SW_STATUS_CONFLICT;
 }
 
-/* The confirmation is sent only after every answer is committed and accepted by its case. */
+/* Prepares the page that confirms a posted form, or returns an error if no answer was queued. The
+ * page is sent only after every answer is committed and accepted by its case. */
 static enum sw_status confirm(const struct answers *a)
 {
     struct sw_request *r = a->request;
@@ -113,7 +116,9 @@ enum sw_status sw_post_case(struct sw_request *r)
 
     while ((id = sw_field_next(r, &rest, "household")).n > 0) {
         if (r->n_answers == ANSWERS_MAX) {
-            r->n_answers = 0; /* a failed call submits nothing */
+            /* The form names too many households. The call fails, so none of the answers queued so
+             * far is submitted. */
+            r->n_answers = 0;
             return sw_call_fail(r->call, SW_STATUS_INVALID, "一次最多选%d户", ANSWERS_MAX);
         }
         answer(&a, sw_number(r->rest),
@@ -128,8 +133,9 @@ enum sw_status sw_post_case(struct sw_request *r)
     return confirm(&a);
 }
 
-/* Acknowledges the case in each field "case", whose value is NUMBER.SEEN.STATE. A case that is
- * named several times is acknowledged once, so that one request cannot fill it with steps. */
+/* Handles POST /my, with which a cadre acknowledges cases. Each form field "case" holds the case
+ * number, the number of steps seen and the state, separated by dots. A case that is named several
+ * times is acknowledged once, so that one request cannot fill it with steps. */
 enum sw_status sw_post_my(struct sw_request *r)
 {
     struct answers a = {.request = r};

@@ -13,30 +13,35 @@
 #define MINUTE (60 * SW_SECOND)
 #define HOUR   (60 * MINUTE)
 #define DAY    (24 * HOUR)
-#define WORKBENCH_SESSION                                                                          \
-    (12 * HOUR)                   /* how long a login is valid for the workbench and the API       \
-                                   */
-#define FRESH_LOGIN (15 * MINUTE) /* how long it is valid for actions that cannot be undone */
+/* how long a login is valid for the workbench and the API */
+#define WORKBENCH_SESSION (12 * HOUR)
+/* how long after a login the user may take actions that cannot be undone */
+#define FRESH_LOGIN (15 * MINUTE)
 
 /* A request. It is allocated in the arena of its call, and is freed with that call. */
 struct sw_request {
     struct sw_pages *pages;
-    struct sw_call *call; /* holds the result and the queued events */
+    /* the API call that holds this request's result and the events that it has queued */
+    struct sw_call *call;
     struct sw_exchange *x;
     struct sw_str path;
-    struct sw_str rest;      /* the end of the path that the route's '*' matched */
-    struct sw_str form;      /* the URL-encoded body, or else the query string */
-    struct sw_str etags;     /* the If-None-Match header */
-    struct sw_viewer viewer; /* the user, whose id is empty without a valid login */
-    sw_time now;             /* by the county's clock */
+    struct sw_str rest;  /* the end of the path that the route's '*' matched */
+    struct sw_str form;  /* the URL-encoded body, or else the query string */
+    struct sw_str etags; /* the If-None-Match header */
+    /* the logged-in user; the id is empty if the request has no valid login */
+    struct sw_viewer viewer;
+    sw_time now; /* the time of the request, by the county service's clock */
     sw_time login_age;
     bool wants_json;
-    bool is_not_ready; /* the register is empty or a backfill is running */
+    /* the pages cannot be used yet, because the register is empty or a backfill is running */
+    bool is_not_ready;
 
-    /* How the result of a successful call is sent. */
-    int status;       /* the HTTP status; 200 unless the handler changes it */
-    const char *page; /* the template into which the result is filled for browsers */
-    const char *type; /* if set, the MIME type of `body`, which is sent instead of the result */
+    /* HTTP status of the response if the call succeeds; 200 unless the handler changes it */
+    int status;
+    /* the HTML template into which the call's JSON result is filled for browsers */
+    const char *page;
+    /* if set, the response is `body` with this MIME type, instead of the call's result */
+    const char *type;
     struct sw_str body;
     bool is_cacheable; /* the browser may store the response and revalidate it */
     size_t n_answers;  /* the number of answers to cases that the request contains */
@@ -51,8 +56,9 @@ struct sw_pages {
     struct sw_api *api;
     struct sw_http *http;
     bool is_stopping;
-    struct sw_buf policy;     /* the Content-Security-Policy header */
-    struct sw_buf platform;   /* the secret that is shared with a login platform; may be empty */
+    struct sw_buf policy; /* the Content-Security-Policy header */
+    /* the secret with which an external login platform signs its headers; may be empty */
+    struct sw_buf platform;
     struct sw_sender *sender; /* sends login codes */
     struct sw_login *logins;
     struct sw_county *counties;
@@ -77,14 +83,17 @@ int64_t sw_number(struct sw_str text);
 void sw_policy_put(struct sw_buf *out);
 /* Makes the response a redirect to `path`, and returns SW_STATUS_OK. */
 enum sw_status sw_redirect(struct sw_request *r, const char *path);
-/* Makes the response the embedded file with this name under files/, or fails with 404. */
+/* Sets the response to the file `name` from the copy of files/ that is compiled into the program,
+ * or fails with 404. */
 enum sw_status sw_send_file(struct sw_request *r, struct sw_str name);
-/* Sends a finished call as a page or as JSON. It is the `respond` function of the pages' calls. */
+/* Sends a finished call's result as an HTML page or as JSON. It is the `respond` callback of the
+ * calls that serve pages. */
 void sw_page_respond(void *request, struct sw_call *call);
 
 /* ---- session.c ---------------------------------------------------------------------------- */
 
-/* Sets r->viewer and r->login_age from the session cookie or a platform's headers. */
+/* Sets r->viewer and r->login_age from the session cookie, or from the signed headers of an
+ * external login platform. */
 void sw_session_read(struct sw_request *r);
 /* Sets the session cookie of r->viewer, or clears the cookie if the viewer's id is empty. */
 void sw_session_write(struct sw_request *r);
@@ -109,11 +118,14 @@ enum sw_status sw_api_admit(struct sw_request *r);
 
 /* Handle GET /login, POST /login and POST /logout. */
 sw_page_handler sw_get_login, sw_post_login, sw_post_logout;
-/* Implements issue_login_code of struct sw_api. */
+/* Returns a six-digit login code for the phone, valid for 10 minutes from `now`. `p` owns the
+ * string. This is the hook issue_login_code of struct sw_api. */
 const char *sw_login_code_issue(struct sw_pages *p, struct sw_str phone, sw_time now);
-/* Implements revoke_login_code of struct sw_api. */
+/* Invalidates the phone's login code, if it has one. This is the hook revoke_login_code of struct
+ * sw_api. */
 void sw_login_code_revoke(struct sw_pages *p, struct sw_str phone);
-/* Makes the response the login form, with status 403 and the request's path as the way back. */
+/* Responds with the login form and status 403. After logging in, the user returns to the path of
+ * this request. */
 enum sw_status sw_require_login(struct sw_request *r);
 /* Frees the login codes. */
 void sw_logins_free(struct sw_pages *p);
@@ -127,7 +139,8 @@ sw_page_handler sw_post_my, sw_post_case, sw_post_opinion;
 
 /* ---- screen.c ----------------------------------------------------------------------------- */
 
-/* Handles GET /api/v1/summary, which a wall screen or another county requests with a pass. */
+/* Handles GET /api/v1/summary, which returns an area's totals to a wall screen or another county
+ * that presents an access token. */
 sw_page_handler sw_get_summary;
 /* Reads the links to other counties' screens from the configured files. Returns the error of
  * reading a file, or SW_EINVALID if a file holds no such link. */

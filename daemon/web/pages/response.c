@@ -24,8 +24,9 @@ static struct sw_str find_file(struct sw_str name)
     return (struct sw_str){NULL, 0};
 }
 
-/* A phone page is a single response with its script and style inline. The policy allows these by
- * their digests, because a nonce would change every response and so rule out 304. */
+/* Appends the Content-Security-Policy of the pages to `out`. A phone page has its script and style
+ * inline. The policy allows these by their digests, because a nonce would change every response and
+ * so rule out status 304. */
 void sw_policy_put(struct sw_buf *out)
 {
     static const char *const inlined[][2] = {{"script", "phone/phone.js"},
@@ -85,7 +86,8 @@ static struct sw_str failure_text(struct sw_request *r, struct sw_call *call)
                            r->n_answers > 0 ? "没有办成。" : "", SW_STR_ARG(last));
 }
 
-/* Replaces the problem by the document that phone.js and says.html expect. */
+/* Replaces a failed call's error document by {"says": message, "back": path}, the form that
+ * phone.js and says.html expect. */
 static void put_failure(struct sw_request *r, struct sw_call *call)
 {
     const struct sw_json *document = SW_OBJECT(call, {"says", failure_text(r, call)},
@@ -126,7 +128,8 @@ static void allow_caching(struct sw_request *r)
 
     sw_exchange_set(r->x, "Cache-Control", "private, no-cache");
     sw_exchange_set(r->x, "ETag", etag.p);
-    if (strstr(r->etags.p, etag.p) != NULL) { /* a compressing proxy adds the prefix W/ */
+    /* Search for the ETag as a substring, because a compressing proxy adds the prefix W/ to it. */
+    if (strstr(r->etags.p, etag.p) != NULL) {
         r->status = 304;
         r->body = SW_STR("");
     }

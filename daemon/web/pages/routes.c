@@ -27,7 +27,8 @@ static enum sw_status get_file(struct sw_request *r)
 
 static const struct route {
     const char *method, *path; /* a '*' at the end of the path matches any text */
-    sw_time login_age;         /* the oldest login that is accepted */
+    /* the longest time since login that the route accepts, or PUBLIC if it needs no login */
+    sw_time login_age;
     unsigned int permission; /* enum sw_permission, which the user must have in at least one area */
     sw_page_handler *handler;
 } routes[] = {
@@ -36,7 +37,8 @@ static const struct route {
     {"GET", "/desk/*", PUBLIC, 0, get_file},
     {"GET", "/vendor/*", PUBLIC, 0, get_file},
     {"GET", "/screen", PUBLIC, 0, get_screen},
-    {"GET", "/api/v1/summary", PUBLIC, 0, sw_get_summary}, /* the handler checks a screen's pass */
+    /* This route needs no login, because its handler checks the access token of a wall screen. */
+    {"GET", "/api/v1/summary", PUBLIC, 0, sw_get_summary},
 
     {"GET", "/", ANY_LOGIN, 0, sw_get_home},
     {"GET", "/my", ANY_LOGIN, 0, sw_get_my},
@@ -72,7 +74,9 @@ static enum sw_status check_server(struct sw_request *r)
     struct sw_str origin = sw_exchange_get(r->x, "Origin");
     struct sw_str address = r->pages->conf.address;
 
-    if (r->pages->is_stopping) /* the loop still runs while the service is being closed */
+    /* Refuse requests during shutdown. They can still arrive, because the event loop runs while the
+     * service is being closed. */
+    if (r->pages->is_stopping)
         return sw_call_fail(r->call, SW_STATUS_UNAVAILABLE, _("the daemon is stopping"));
     if (origin.p != NULL && !sw_str_eq(origin, address))
         return sw_call_fail(r->call, SW_STATUS_FORBIDDEN, _("open this page from %.*s"),
@@ -137,7 +141,9 @@ static void on_request(void *ctx, struct sw_exchange *x, const struct sw_http_in
     enum sw_status status;
 
     sw_exchange_set(x, "Content-Security-Policy", p->policy.p);
-    sw_exchange_set(x, "Referrer-Policy", "same-origin"); /* a stricter one hides a form's Origin */
+    /* A stricter referrer policy would make browsers hide the Origin of a posted form, which
+     * check_server() needs. */
+    sw_exchange_set(x, "Referrer-Policy", "same-origin");
     call = is_operation ? sw_http_call_new(p->api, x, in) : NULL;
     if (is_operation && call == NULL)
         return;

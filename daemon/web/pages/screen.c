@@ -10,13 +10,13 @@
 
 enum { SUMMARY_BYTES = 1 << 20 };
 
-/* Another county that appears on the screens. */
+/* Another county whose totals appear on this daemon's wall screens. */
 struct sw_county {
     struct sw_county *next;
     struct sw_buf url, bearer;
-    struct sw_buf summary; /* the last response that was received */
-    bool is_requested;     /* a request is in progress */
-    bool is_silent;        /* the last request failed */
+    struct sw_buf summary; /* the last summary that was received from the other county */
+    bool is_requested;     /* a request for the other county's summary is in progress */
+    bool is_silent;        /* the last request for the other county's summary failed */
 };
 
 enum sw_code sw_counties_load(struct sw_pages *p, struct sw_err *err)
@@ -97,8 +97,10 @@ static void put_counties(struct sw_pages *p, struct sw_jw *w)
     sw_jw_end(w);
 }
 
-/* The response is sent like that of an operation, because it comes from a child process and may be
- * 202. Another county passes "alone", so that two counties never request each other in a circle. */
+/* Handles GET /api/v1/summary: checks a wall screen's access token and returns the totals of its
+ * area. The response is sent like that of an API operation, because it comes from a child process
+ * and may have status 202. Other counties' summaries are left out if the parameter "alone" is set,
+ * so that two counties never request each other in a circle. */
 enum sw_status sw_get_summary(struct sw_request *r)
 {
     struct sw_str credentials = sw_exchange_get(r->x, "Authorization");

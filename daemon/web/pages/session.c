@@ -9,7 +9,8 @@
 #include <shouwang/base/crypt.h>
 
 #define SESSION (30 * DAY)
-enum { PLATFORM_SECONDS = 180 }; /* the most by which a platform's timestamp may be off */
+/* seconds by which the timestamp in a login platform's signed headers may differ from our clock */
+enum { PLATFORM_SECONDS = 180 };
 
 void sw_phone_audit(struct sw_call *call, const char *kind)
 {
@@ -113,10 +114,11 @@ static bool read_platform(struct sw_request *r)
     char ours[65];
     int64_t at;
 
+    /* Reject a nonce with a comma, which would let an attacker shift signed fields into the user
+     * id. */
     if (r->pages->platform.n == 0 || given.n != sizeof(theirs) || !sw_str_int(sw_str(time), &at) ||
         at < r->now / SW_SECOND - PLATFORM_SECONDS || at > r->now / SW_SECOND + PLATFORM_SECONDS ||
-        strchr(nonce, ',') !=
-            NULL) /* a comma would let signed fields be shifted into the user id */
+        strchr(nonce, ',') != NULL)
         return false;
     for (size_t i = 0; i < given.n; i++)
         theirs[i] = (char)tolower((unsigned char)given.p[i]);

@@ -8,8 +8,8 @@
 
 struct sw_civil {
     int32_t year;
-    int32_t month; /* 1..12 */
-    int32_t day;   /* 1..31 */
+    int32_t month; /* month of the year, from 1 to 12 */
+    int32_t day;   /* day of the month, from 1 to 31 */
 };
 
 /* Converts a calendar date to days since 1970-01-01. The arguments must be in range; they are not

@@ -18,15 +18,17 @@ enum sw_severity { SW_WARNING, SW_ERROR };
 struct sw_place {
     struct sw_str file;
     struct sw_str text; /* contents of the whole file, for quoting the line; may be empty */
-    uint32_t line;      /* counted from 1; 0 refers to the file as a whole */
-    uint32_t column;    /* counted from 1, in code points */
+    uint32_t line;      /* line number, counted from 1; 0 refers to the file as a whole */
+    uint32_t column;    /* column number, counted from 1 in code points */
 };
 
 struct sw_diagnostic {
     struct sw_diagnostic *next;
-    struct sw_place at; /* copied; at.text holds only the offending line */
+    /* the position of the problem; its strings are copies, and at.text holds only the offending
+     * line */
+    struct sw_place at;
     enum sw_severity severity;
-    struct sw_str message; /* already translated */
+    struct sw_str message; /* the text of the error or warning, already translated */
 };
 
 /* A list of diagnostics, owned by the caller. A zeroed struct is a valid empty list. Only the first

@@ -14,9 +14,11 @@ enum sw_code {
     SW_EIO,       /* a file, socket or device failed */
     SW_EFULL,     /* a disk, quota or limit is full: nothing was written, retry later */
     SW_EBUSY,     /* the resource is in use: nothing was done, retry later */
-    SW_EFENCED,   /* this process has lost its lease: discard the state and do not write */
-    SW_EUNKNOWN,  /* the outcome is unknown, for example because the connection was lost */
-    SW_EBAD       /* a bug, a corrupt file or a schema mismatch: stop */
+    /* this process has lost its exclusive right to write the database: discard the state and do not
+     * write */
+    SW_EFENCED,
+    SW_EUNKNOWN, /* the outcome is unknown, for example because the connection was lost */
+    SW_EBAD      /* a bug, a corrupt file or a schema mismatch: stop */
 };
 
 struct sw_err {

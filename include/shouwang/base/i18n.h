@@ -8,7 +8,9 @@
 
 #define SW_TEXT_DOMAIN "shouwang"
 #define _(text)        dgettext(SW_TEXT_DOMAIN, (text))
-#define N_(text)       (text) /* marks a text for extraction, translated where it is used */
+/* marks a string for gettext's extraction without translating it; call _() on it where it is
+ * used */
+#define N_(text) (text)
 
 /* Sets the locale from the environment and finds the translations: beside the program in a build
  * folder, under its installation prefix, or in the system's folder. Call it once at start. Numbers

@@ -33,13 +33,15 @@ uint32_t sw_intern_add(struct sw_intern *t, struct sw_str s);
 /* Returns the string with this id. It is not NUL-terminated and is valid until the next add. */
 struct sw_str sw_intern_text(const struct sw_intern *t, uint32_t id);
 
-/* Step 1 of prefetching for a later sw_intern_find(): prefetches the hash slot of `s` and returns
- * the hash. Call the three steps about 100 ns apart, so that each finds its memory in the cache. */
+/* Prefetches the hash slot of `s` into the CPU cache and returns the hash. This is the first of
+ * three steps that speed up a later sw_intern_find(); the others are sw_intern_likely() and
+ * sw_intern_prefetch_text(). Call them about 100 ns apart, so that each finds its memory in the
+ * cache. */
 uint64_t sw_intern_prefetch(const struct sw_intern *t, struct sw_str s);
-/* Step 2 of prefetching: returns the id that the string with this hash probably has, without
+/* Returns the id that the string with this hash (from sw_intern_prefetch()) probably has, without
  * comparing text. Returns SW_NONE if the string is certainly absent. */
 uint32_t sw_intern_likely(const struct sw_intern *t, uint64_t hash);
-/* Step 3 of prefetching: prefetches the text of the id returned by sw_intern_likely(). */
+/* Prefetches into the CPU cache the text of the id that sw_intern_likely() returned. */
 void sw_intern_prefetch_text(const struct sw_intern *t, uint32_t id);
 
 #endif

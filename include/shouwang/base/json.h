@@ -63,7 +63,9 @@ bool sw_json_is_true(const struct sw_json *object, const char *key);
 struct sw_jw {
     struct sw_buf *out;
     uint32_t depth;
-    uint8_t more[SW_JSON_DEPTH]; /* per nesting level: a value was written, so a comma is due */
+    /* for each nesting level, whether a value has been written, so that the next one needs a
+     * comma */
+    uint8_t more[SW_JSON_DEPTH];
     bool after_key;
     bool is_array[SW_JSON_DEPTH];
 };

@@ -27,7 +27,8 @@ struct sw_phone_candidate {
     /* text before the number in its JSON string; p is NULL outside strings */
     struct sw_str before;
     struct sw_str phone;
-    /* written as exactly 11 ASCII digits, without a 0 or 86 prefix or separators */
+    /* the phone number is written as exactly 11 ASCII digits, without a 0 or 86 prefix or
+     * separators */
     bool is_bare;
     bool is_last; /* the number is at the end of its string or of the text */
 };

@@ -12,7 +12,8 @@ struct sw_range {
 };
 
 struct sw_ranges {
-    struct sw_range *at; /* ascending; ranges neither overlap nor adjoin */
+    /* the set's ranges in ascending order; they neither overlap nor adjoin */
+    struct sw_range *at;
     size_t n, cap;
 };
 

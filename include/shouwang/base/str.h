@@ -8,7 +8,7 @@
 #include <string.h>
 
 struct sw_str {
-    const char *p; /* may be NULL when n == 0 */
+    const char *p; /* the string's first byte; may be NULL when n == 0 */
     size_t n;      /* length in bytes */
 };
 

@@ -41,29 +41,35 @@ struct sw_key {
     const char *help; /* one line of help for the file's author, marked with N_() */
     enum sw_key_kind kind;
     bool required;
-    /* do not check the value's contents; the loader calls sw_keys_read() on them itself */
+    /* sw_keys_read() does not check inside this key's map or list, because the file's loader does
+     * so with a separate call */
     bool later;
     bool choice; /* exactly one of the map's keys with this flag must be present */
-    /* If set, the key is an error and this N_() text explains the alternative. Used for keys that
-     * similar tools support. */
+    /* If set, using this key is an error, and this untranslated text says what to write instead. It
+     * is meant for keys that similar tools support but Shouwang does not. */
     const char *refused;
     /* The key is not required if the key `unless_key` has the value `unless_word`. */
     const char *unless_key, *unless_word;
-    double lo, hi;       /* inclusive limits of the value or length; both 0: no limits */
+    /* inclusive limits of the key's numeric value or of its length; there are no limits if both are
+     * 0 */
+    double lo, hi;
     const char *pattern; /* POSIX extended regular expression that a text must match */
-    const char *wanted;  /* N_() description of a valid value, to follow "expected" in errors */
-    const char *usual;   /* default for an absent key, written as in the file; scalars only */
-    const char *const *words;     /* allowed values of SW_KEY_WORD; ends with NULL */
-    const struct sw_keys *of;     /* table of the keys of a nested map */
-    const struct sw_key *item;    /* type of a list's entries; NULL allows any entry */
+    /* untranslated description of a valid value, which follows "expected" in error messages */
+    const char *wanted;
+    const char *usual;         /* default for an absent key, written as in the file; scalars only */
+    const char *const *words;  /* allowed values of SW_KEY_WORD; ends with NULL */
+    const struct sw_keys *of;  /* table of the keys of a nested map */
+    const struct sw_key *item; /* type of a list's entries; NULL allows any entry */
     const struct sw_key *or_else; /* alternative type that the value may have */
-    size_t into, size; /* offset and size of the destination (SW_INTO); size 0: not stored */
+    /* offset and size of the struct member that receives the value (see SW_INTO); if `size` is 0,
+     * the value is not stored */
+    size_t into, size;
 };
 
 /* Macros for table rows. A row consists of the key's name, its help text, one of the types below,
  * an optional destination (SW_INTO) and flags such as SW_MUST. */
 
-/* Accepts any text and stores a struct sw_str, as do the next three macros. */
+/* Declares a YAML key that accepts any text and stores a struct sw_str. */
 #define SW_TEXT .kind = SW_KEY_TEXT
 /* Accepts a text that is not empty. */
 #define SW_FILLED .kind = SW_KEY_TEXT, .lo = 1
@@ -115,7 +121,7 @@ struct sw_keys {
     const char *name; /* name of the table under $defs in the JSON Schema */
     const struct sw_key *key;
     size_t n;
-    /* type of the values of unlisted keys; NULL forbids such keys */
+    /* the type of the values under keys that the table does not list; NULL forbids such keys */
     const struct sw_key *other;
     enum sw_key_names names;
 };

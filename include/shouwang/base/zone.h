@@ -7,7 +7,7 @@
 #include <shouwang/base/date.h>
 #include <shouwang/base/err.h>
 
-struct sw_zone; /* immutable after loading */
+struct sw_zone; /* a time zone; opaque, and immutable after sw_zone_load() */
 
 /* Loads a zone given as an IANA name ("Asia/Shanghai", found under $TZDIR or /usr/share/zoneinfo),
  * as "UTC", or as a fixed offset such as "+08:00". Returns SW_EINVALID for a malformed name,

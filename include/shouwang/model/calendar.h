@@ -12,9 +12,11 @@
 #include <shouwang/base/yaml_keys.h>
 #include <shouwang/base/zone.h>
 
-#define SW_WORKING_DAYS_MAX 250 /* about one year of working days */
+/* the most working days that sw_calendar_add() can add; about one year */
+#define SW_WORKING_DAYS_MAX 250
 
-struct sw_calendar; /* allocated in the arena passed to sw_calendar_read() */
+/* a calendar of working days; opaque, and allocated in the arena passed to sw_calendar_read() */
+struct sw_calendar;
 
 /* The key table of calendar.yaml. */
 extern const struct sw_keys sw_calendar_keys;
@@ -63,8 +65,8 @@ bool sw_is_weekend(sw_day day);
 /* Checks whether the day is a statutory holiday or a day in lieu of one. There are none before
  * 2025, and only those with fixed dates after 2064. */
 bool sw_statutory_is_off(sw_day day);
-/* Appends one translated sentence, without a newline, that says how a provisional year is counted.
- */
+/* Appends one translated sentence, without a newline, that explains how working days are counted in
+ * a year that is missing from calendar.yaml. */
 void sw_provisional_put(int32_t year, struct sw_buf *out);
 
 #endif

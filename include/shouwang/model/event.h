@@ -27,12 +27,14 @@ struct sw_registry;
 #define SW_IMPORT_ID "importid"
 /* event type: remove all events of one imported file */
 #define SW_IMPORT_RETRACT "import.retract"
-/* event type: accept a difference between a list and the registry */
+/* event type: an operator accepts a difference between a department's list of households or persons
+ * and the register */
 #define SW_DIFFERENCE_RESOLVE "difference.settle"
 
-/* event type: an update or cancellation did not match exactly one warning */
+/* event type: an update or cancellation of a public (CAP) warning did not match exactly one earlier
+ * warning */
 #define SW_WARNING_UNMATCHED "warning.unmatched"
-/* event type: a person has reviewed a listed warning */
+/* event type: a person has finished reviewing a warning that was listed for review */
 #define SW_WARNING_DONE "warning.done"
 
 /* The reason why an event was refused. sw_refusal_name() gives the `reason` used in metrics and in
@@ -45,7 +47,8 @@ enum sw_refusal {
     SW_REFUSED_UNKNOWN_TYPE,
     SW_REFUSED_MISSING_FIELD,
     SW_REFUSED_UNKNOWN_FIELD,
-    SW_REFUSED_BAD_FIELD,       /* wrong type, unknown enum value or out of range */
+    /* a data field has the wrong type, an unknown enum value or a value out of range */
+    SW_REFUSED_BAD_FIELD,
     SW_REFUSED_BAD_DATE,        /* dated before 1990, or recorded before 1970 */
     SW_REFUSED_UNKNOWN_SUBJECT, /* no such household, person, area, cadre or team */
     SW_REFUSED_CONFLICT,        /* the event contradicts the registry */
@@ -85,9 +88,13 @@ const struct sw_field *sw_entity_fields(const struct sw_schema *s, enum sw_entit
 /* The personal details that a source attaches to an event, for comparison with the registry. They
  * are stored only in the event's own text. */
 struct sw_person_details {
-    struct sw_str name; /* token of `personname` (base/pseudonym.h); empty if absent */
-    struct sw_str area; /* `personarea`: the village's code or name; empty if absent */
-    sw_day birth;       /* `personbirth`; valid only if has_birth is set */
+    /* pseudonym of the person's name, from the attribute `personname`; empty if absent */
+    struct sw_str name;
+    /* code or name of the person's village, from the attribute `personarea`; empty if absent */
+    struct sw_str area;
+    /* the person's date of birth, from the attribute `personbirth`; valid only if has_birth is
+     * set */
+    sw_day birth;
     bool has_birth;
 };
 
@@ -97,7 +104,8 @@ struct sw_envelope {
     struct sw_str id, source, type, subject;
     struct sw_str reverses; /* id of an earlier event of this source to reverse, or empty */
     sw_time time;           /* when the event happened; 0 if absent */
-    sw_time known;          /* `recordedtime`: when the source recorded it; 0 if absent */
+    /* when the source recorded the event (attribute `recordedtime`); 0 if absent */
+    sw_time known;
     bool has_time, has_known;
     struct sw_person_details who;
     const struct sw_json *data; /* the `data` object, or NULL */
@@ -129,14 +137,19 @@ struct sw_event {
     const struct sw_stream *stream;
     uint32_t subject; /* index of the household or area in the registry */
     bool is_area;
-    bool is_row;       /* a row of an imported table; its date counts when checking for a repeat */
+    /* the event is a row of an imported table, so its date is compared too when checking whether it
+     * is a repeat */
+    bool is_row;
     bool has_data;     /* false if the event only reverses another event */
     sw_day day;        /* local day on which the event happened */
     uint16_t moment;   /* time of day, in units of two seconds */
     uint64_t key;      /* hash of (source, id), used to detect repeats */
     uint64_t reverses; /* key of the event that this one reverses, or 0 */
-    uint32_t content;  /* sw_event_content(), for events of which only the key is stored */
-    /* in streams with `replaces:`, when the source stated it, in seconds since 1970 */
+    /* hash of the event's content (sw_event_content()), for events of which only the key is
+     * stored */
+    uint32_t content;
+    /* when the source recorded the event, in seconds since 1970; used in streams with `replaces:`
+     * to find the newest row */
     uint32_t stated;
     struct sw_value *value; /* one value per field; SW_KUNKNOWN for an absent field */
     /* Set if the event was refused only because a household or person is not registered yet.
@@ -144,11 +157,13 @@ struct sw_event {
      * id or token. Otherwise `missing` is empty. */
     const char *missing_kind;
     struct sw_str missing;
-    /* sw_identity_hash() of the personal details, the key of a match decision; 0 if there are none
-     */
+    /* hash of the event's personal details (sw_identity_hash()), under which the county's decision
+     * on the person is stored; 0 if there are no details */
     uint64_t identity_hash;
     enum sw_doubt doubt;
-    uint32_t differs_from; /* for SW_DOUBT_DIFFERS, the index of the registered person */
+    /* if `doubt` is SW_DOUBT_DIFFERS, the index of the registered person whose name or date of
+     * birth differs from the event's */
+    uint32_t differs_from;
 };
 
 /* Validates a department's event against the schema and the current registry, and fills *out. `now`
@@ -167,15 +182,20 @@ uint32_t sw_feed_find(const struct sw_schema *s, const struct sw_envelope *in, s
 struct sw_batch_report {
     uint32_t feed;
     uint32_t rows;
-    uint32_t known;  /* how many of the rows were acknowledged as repeats of earlier rows */
-    uint64_t key;    /* hash of the event's (source, id), used to detect repeats */
-    uint64_t period; /* hash of the period's name, or 0 if none was given */
-    int64_t sum;     /* total of the rows' amounts, in fen */
+    /* how many of the batch's rows were acknowledged as repeats of earlier rows */
+    uint32_t known;
+    uint64_t key; /* hash of the event's (source, id), used to detect repeats */
+    /* hash of the name that the feed gave the batch's reporting period, or 0 if it gave none */
+    uint64_t period;
+    int64_t sum; /* total of the amounts in the batch's rows, in fen (0.01 yuan) */
     bool has_sum;
-    /* the stream of which the batch was a full list, or NULL */
+    /* if the batch is a full list, which supersedes all older rows of one event type, that type;
+     * otherwise NULL */
     const struct sw_stream *full_list;
-    sw_day day;      /* a day in the period that the full list covers */
-    uint32_t stated; /* when the full list was drawn up, in seconds since 1970 */
+    /* if the batch is a full list (see replace.h), a day in the period that it covers */
+    sw_day day;
+    /* if the batch is a full list (see replace.h), when it was drawn up, in seconds since 1970 */
+    uint32_t stated;
 };
 /* Validates a feed.batch.closed event and fills *out. Such an event cannot reverse another. */
 enum sw_refusal sw_batch_read(struct sw_arena *arena, const struct sw_schema *schema,
@@ -187,9 +207,10 @@ struct sw_case_act_event {
     int64_t number;
     uint64_t key;
     struct sw_str act, by, reason, measure, if_state;
-    struct sw_str household; /* the household named in reply to a question about an area */
+    /* the household that the sender names when asked which households of an area are affected */
+    struct sw_str household;
     int64_t if_step;
-    sw_day until; /* SW_DAY_NEVER if absent */
+    sw_day until; /* the date in the event's field `until`; SW_DAY_NEVER if absent */
 };
 /* Validates the form of a case.act event and fills *out with strings allocated in `arena`. Does not
  * check that the case exists or that the action is allowed. */

@@ -23,22 +23,26 @@
 #define SW_KEY_MASK ((UINT64_C(1) << 48) - 1)
 
 struct sw_history {
-    unsigned char *bytes; /* owned by the history; NULL if it is empty */
+    /* the history's length and packed records, in one owned allocation; NULL if the history is
+     * empty */
+    unsigned char *bytes;
 };
 
 #define SW_HISTORY_NONE ((struct sw_history){NULL})
 
 enum sw_recorded {
     SW_RECORDED,        /* the event was added */
-    SW_RECORDED_REPEAT, /* the key is already present: nothing changed */
-    SW_RECORDED_REUSED, /* the key is present with different content: nothing changed */
-    SW_RECORDED_FULL    /* the limit of 1 MiB per subject is reached: nothing changed */
+    SW_RECORDED_REPEAT, /* the history already has an event with this key, so nothing changed */
+    /* the history already has an event with this key but different content, so nothing changed */
+    SW_RECORDED_REUSED,
+    SW_RECORDED_FULL /* the limit of 1 MiB per subject is reached: nothing changed */
 };
 
-/* Adds an event. If the event reverses another, marks that event as dead. */
+/* Adds an event to the history. If the event reverses (cancels) an earlier one, marks that one as
+ * reversed. */
 enum sw_recorded sw_history_add(struct sw_history *h, const struct sw_event *e);
-/* Adds a note, so that a repeat of an input without a record of its own can be detected. `content`
- * is a hash of the input; 0 disables the comparison of content. */
+/* Records only the key of an input that has no event record of its own, so that a repeat can be
+ * detected. `content` is a hash of the input; 0 disables the comparison of content. */
 enum sw_recorded sw_history_note(struct sw_history *h, uint64_t key, uint32_t content);
 /* Checks a key as sw_history_note() would, without changing the history. Returns SW_RECORDED if the
  * key is new. */
@@ -52,8 +56,8 @@ void sw_history_forget(struct sw_history *h, uint64_t key);
 void sw_history_retract(struct sw_history *h, uint64_t key);
 /* Cancels the reversal of the event with this key, whether or not the event has arrived yet. */
 void sw_history_unreverse(struct sw_history *h, uint64_t key);
-/* Checks whether the record with this key is a note, such as a pure reversal or a registry
- * change. */
+/* Checks whether the history holds only the key of this input and no fields, as it does for a pure
+ * reversal or a registry change. */
 bool sw_history_is_note(const struct sw_history *h, uint64_t key);
 /* Returns the stream of the event or fact with this key, even if it was reversed. Returns SW_NONE
  * if there is no such record. */
@@ -98,7 +102,7 @@ bool sw_history_move(struct sw_history *from, struct sw_history *to, const struc
 uint32_t sw_history_moved_with(const struct sw_history *h, uint64_t key);
 
 /* Rewrites a history for a new schema. Streams and fields are matched by name. Values that the new
- * schema cannot hold are dropped; events of a removed stream become notes. */
+ * schema cannot hold are dropped, and events of a removed stream are reduced to their keys. */
 void sw_history_convert(struct sw_history *h, const struct sw_schema *from,
                         const struct sw_schema *to);
 

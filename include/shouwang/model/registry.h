@@ -11,9 +11,9 @@
 
 struct sw_household {
     struct sw_history history;
-    uint32_t area;         /* index of the area; SW_NONE until known */
+    uint32_t area;         /* index of the area in which the household lives; SW_NONE until known */
     uint32_t next_in_area; /* next household in the same area, or SW_NONE */
-    uint32_t assignment;   /* index of the newest assignment, or SW_NONE */
+    uint32_t assignment;   /* index of the household's newest assignment of a cadre, or SW_NONE */
     uint32_t first_person; /* first member, or SW_NONE if there are no members */
     /* The household that this one was merged into, or SW_NONE. The placeholder of an erased
      * household has its own index here. */
@@ -25,20 +25,21 @@ struct sw_household {
 /* A person belongs to one household. The person's events are stored in that household's history and
  * move with the person. */
 struct sw_person {
-    uint64_t name; /* hash of the name's token, or 0 if unknown */
+    uint64_t name; /* hash of the pseudonym of the person's name, or 0 if the name is unknown */
     uint32_t household;
     uint32_t next_in_household;
-    /* Day (and `moment`) of the change that set `household`. An older change that arrives later
-     * does not move the person. */
+    /* Day of the registry event that put the person in the current household; `moment` is its time
+     * of day. An older event that arrives later does not move the person. */
     sw_day since;
     uint16_t moment;
     uint16_t idno_moment;
-    sw_day idno_since;       /* day of the change that set `idno` */
-    uint32_t idno;           /* id of the identity number's token, or SW_NONE */
+    sw_day idno_since; /* day of the registry event that set the person's identity number */
+    /* id in sw_registry.idno of the pseudonym of the person's identity number, or SW_NONE */
+    uint32_t idno;
     uint32_t next_same_idno; /* next person with the same identity number, or SW_NONE */
-    uint32_t shown;          /* text id of the masked name, such as 张* */
-    sw_day name_since;       /* day of the change that set `name` */
-    sw_day birth;            /* date of birth, or SW_DAY_NEVER if unknown */
+    uint32_t shown;    /* the person's masked name, such as 张*, as an id in sw_registry.texts */
+    sw_day name_since; /* day of the registry event that set the person's name */
+    sw_day birth;      /* date of birth, or SW_DAY_NEVER if unknown */
     sw_day birth_since;
     uint16_t name_moment, birth_moment;
 };
@@ -46,12 +47,17 @@ struct sw_person {
 /* A match decision: the county's ruling on which person some personal details refer to.
  * sw_registry.match is sorted by identity_hash. */
 struct sw_match {
-    uint64_t identity_hash; /* sw_identity_hash() of the details, or the hash of an identity number
-                               alone */
-    uint64_t key;           /* key of the event that made the decision */
-    uint32_t person;        /* text id of the person's id; SW_NONE if the match was declined */
-    uint32_t by, reason;    /* text ids; `reason` is SW_NONE if none was given */
-    sw_day day;             /* day of the decision */
+    /* hash of the personal details that were decided on (sw_identity_hash()), or of an identity
+     * number alone */
+    uint64_t identity_hash;
+    uint64_t key; /* key of the event that made the decision */
+    /* the id of the matched person, interned in sw_registry.texts; SW_NONE if the county declined
+     * the match */
+    uint32_t person;
+    /* the author of the decision and its reason, as ids in sw_registry.texts; `reason` is SW_NONE
+     * if none was given */
+    uint32_t by, reason;
+    sw_day day; /* day of the decision */
     uint16_t moment;
     uint8_t pad[6];
 };
@@ -61,13 +67,19 @@ struct sw_match {
  * index with `is`. See codes.c. */
 struct sw_area {
     struct sw_history history; /* events that affect the whole area */
-    uint32_t name;             /* text id of the name under this code, or SW_NONE */
-    uint32_t is;               /* index of the area's first entry, which may be this entry */
-    uint32_t shown;            /* in a first entry: the entry with the current code and name */
-    uint32_t next_code;        /* next entry in the list of the area's later codes, or SW_NONE */
-    uint32_t next_parent;      /* the area's parent starting on day `from`, or SW_NONE */
-    sw_day from;               /* day on which this later code or next_parent takes effect */
-    uint32_t parent;           /* the enclosing area; SW_NONE for the county */
+    /* the area's name under this code, as an id in sw_registry.texts, or SW_NONE */
+    uint32_t name;
+    /* index of the area that this code belongs to, which is the entry of the area's first code and
+     * may be this entry */
+    uint32_t is;
+    /* in the entry of an area's first code: the index of the entry with its current code and
+     * name */
+    uint32_t shown;
+    uint32_t next_code;   /* next entry in the list of the area's later codes, or SW_NONE */
+    uint32_t next_parent; /* the area's parent starting on day `from`, or SW_NONE */
+    /* day on which this entry's code, or the area's move to `next_parent`, takes effect */
+    sw_day from;
+    uint32_t parent; /* the enclosing area; SW_NONE for the county */
     uint32_t first_child, next_sibling;
     uint32_t first_household;
     uint32_t assignment;
@@ -76,24 +88,28 @@ struct sw_area {
 };
 
 struct sw_cadre {
-    uint32_t name, phone;     /* text ids */
+    uint32_t name, phone;     /* the cadre's name and phone number, as ids in sw_registry.texts */
     uint32_t next_same_phone; /* next cadre with the same phone number, or SW_NONE */
     uint32_t absence;         /* index of the cadre's newest absence, or SW_NONE */
 };
 
 struct sw_team {
     uint32_t name;
-    uint32_t leader;  /* index of the leading cadre, or SW_NONE */
-    uint32_t gateway; /* text id of the gateway of the team's group chat, or SW_NONE */
-    uint32_t role;    /* text id of the team's role in people.yaml; SW_NONE for the default role */
+    uint32_t leader; /* index of the leading cadre, or SW_NONE */
+    /* name of the gateway to the team's group chat, as an id in sw_registry.texts, or SW_NONE */
+    uint32_t gateway;
+    /* name of the team's role in people.yaml, as an id in sw_registry.texts; SW_NONE for the
+     * default role */
+    uint32_t role;
 };
 
 /* Makes a cadre responsible for a household, or a team for an area, for a range of days. */
 struct sw_assignment {
-    uint32_t who;       /* index of the cadre, or of the team if of_area is set */
-    uint32_t subject;   /* index of the household, or of the area if of_area is set */
-    uint32_t older;     /* the subject's previous assignment, or SW_NONE */
-    sw_day from, until; /* first and last day; `until` is SW_DAY_NEVER if open-ended */
+    uint32_t who;     /* index of the cadre, or of the team if of_area is set */
+    uint32_t subject; /* index of the household, or of the area if of_area is set */
+    uint32_t older;   /* the subject's previous assignment, or SW_NONE */
+    /* first and last day of the assignment; `until` is SW_DAY_NEVER if open-ended */
+    sw_day from, until;
     bool of_area;
     bool ended; /* superseded by a newer version of the same assignment */
     uint8_t pad[2];
@@ -108,24 +124,27 @@ static inline bool sw_assignment_in_force(const struct sw_assignment *a, sw_day 
 /* A period in which a cadre is away, with an optional substitute. */
 struct sw_absence {
     uint32_t cadre;
-    uint32_t stand_in;  /* index of the substitute cadre, or SW_NONE */
-    uint32_t older;     /* the cadre's previous absence, or SW_NONE */
-    sw_day from, until; /* first and last day; `until` is SW_DAY_NEVER if open-ended */
-    uint32_t ended;     /* 1 if cancelled or superseded by a newer version */
+    uint32_t stand_in; /* index of the substitute cadre, or SW_NONE */
+    uint32_t older;    /* the cadre's previous absence, or SW_NONE */
+    /* first and last day of the absence; `until` is SW_DAY_NEVER if open-ended */
+    sw_day from, until;
+    uint32_t ended; /* 1 if the absence was cancelled or superseded by a newer version */
 };
 
-/* A full list that a department has closed for one stream and period (see replace.h). The list is
- * complete (`whole`) once enough of its rows have arrived. Older rows of the period that it omits
- * then stop counting. For each stream and period the registry holds the newest complete list and
- * any newer incomplete ones. */
+/* A full list: a batch in which a department reports all rows of one stream and period (see
+ * replace.h). The list is complete (`whole`) once enough of its rows have arrived. Older rows of
+ * the period that it omits are then ignored. For each stream and period the registry holds the
+ * newest complete list and any newer incomplete ones. */
 struct sw_full_list {
     uint16_t stream;
     bool whole;
     uint8_t pad;
-    sw_day period; /* first day of the period */
-    /* when it was drawn up, in seconds since 1970; its rows have the same time */
+    sw_day period; /* first day of the period that the list covers */
+    /* when the department drew up the list, in seconds since 1970; its rows carry the same time */
     uint32_t stated;
-    uint32_t rows, needed; /* rows announced, and rows required for the list to be complete */
+    /* how many rows the department announced, and how many must arrive before the list takes
+     * effect */
+    uint32_t rows, needed;
     uint32_t arrived;
 };
 
@@ -137,19 +156,26 @@ struct sw_registry {
     struct sw_intern household_id, person_id, area_code, cadre_id, team_id, assignment_id,
         absence_id;
     struct sw_intern texts; /* names, phone numbers, gateway names and other texts */
-    struct sw_intern idno;  /* tokens of identity numbers (base/pseudonym.h) */
-    /* Indexed by the ids of household_id. The next four arrays are indexed likewise. */
+    struct sw_intern idno;  /* pseudonyms of the persons' identity numbers (base/pseudonym.h) */
+    /* The households, indexed by their ids in household_id. The arrays of persons, areas, cadres
+     * and teams below are indexed likewise. */
     struct sw_household *household;
     struct sw_person *person;
     struct sw_area *area;
     struct sw_cadre *cadre;
     struct sw_team *team;
-    struct sw_assignment *assignment; /* all versions; each change appends an entry */
-    uint32_t *current_assignment;     /* index of the newest version, by id in assignment_id */
-    struct sw_absence *absence;       /* all versions; each change appends an entry */
-    uint32_t *current_absence;        /* index of the newest version, by id in absence_id */
-    uint32_t *cadre_of_phone;         /* first cadre or SW_NONE, by text id of the phone number */
-    uint32_t *person_of_idno;         /* first person or SW_NONE, by id in `idno` */
+    /* all versions of all assignments; each change appends an entry */
+    struct sw_assignment *assignment;
+    /* for each id in assignment_id, the index of that assignment's newest version */
+    uint32_t *current_assignment;
+    /* all versions of all cadres' absences; each change appends an entry */
+    struct sw_absence *absence;
+    /* for each id in absence_id, the index of that absence's newest version */
+    uint32_t *current_absence;
+    /* for each phone number's id in `texts`, the first cadre with that number, or SW_NONE */
+    uint32_t *cadre_of_phone;
+    /* for each identity number's id in `idno`, the first person with that number, or SW_NONE */
+    uint32_t *person_of_idno;
     struct sw_match *match;
     size_t household_cap, person_cap, area_cap, cadre_cap, team_cap, assignment_cap, current_cap,
         phone_cap, idno_cap, absence_cap, current_absence_cap, match_cap;
@@ -157,7 +183,9 @@ struct sw_registry {
     uint32_t recodes;             /* number of area code and parent changes not yet in effect */
     uint32_t assignments, phones; /* lengths of the arrays `assignment` and cadre_of_phone */
     uint32_t absences;
-    struct sw_full_list *full_list; /* sorted by stream, period and time drawn up */
+    /* the batches that supersede older rows (see replace.h), sorted by stream, period and the time
+     * they were drawn up */
+    struct sw_full_list *full_list;
     size_t full_list_cap;
     uint32_t full_lists;
     struct sw_hash_key key; /* hash key for event keys; differs per database */
@@ -184,19 +212,22 @@ enum sw_refusal sw_event_reused(const struct sw_envelope *in, struct sw_err *err
 
 /* The effects of one registry event, to which the engine has to react. */
 struct sw_changed {
-    bool repeat;        /* the event's key was already known, so nothing changed */
-    bool reused;        /* the key was already known, but with different content */
+    bool repeat; /* the event's key was already known, so nothing changed */
+    /* an event with the same source and id was already applied, but had different content */
+    bool reused;
     uint32_t household; /* the household with changed facts or members, or SW_NONE */
     uint32_t left;      /* the household that a person left or that was merged away, or SW_NONE */
-    bool merged;        /* `left` was merged into `household` */
+    bool merged;        /* the household `left` was merged into `household` */
     bool area_changed;  /* a household moved to another area, or left its area in a merge */
     uint32_t area;      /* if area_changed is set: the previous area, or SW_NONE */
     uint32_t recoded;   /* an area with a new code, name or parent as of today, or SW_NONE */
     uint64_t reverses;  /* key of the event that a registry.household event reversed, or 0 */
     uint32_t assigned;  /* a household with changed cadre assignments, or SW_NONE */
     bool people;        /* teams, leaders or absences changed, which may affect any household */
-    uint64_t match;     /* identity hash (sw_identity_hash()) that a match decision covered, or 0 */
-    /* token of the identity number that the decision linked to a person, or empty */
+    /* if the event decided which person some personal details refer to, their sw_identity_hash();
+     * otherwise 0 */
+    uint64_t match;
+    /* pseudonym of the identity number that a registry.match event linked to a person, or empty */
     struct sw_str idno;
 };
 
@@ -218,9 +249,9 @@ uint32_t sw_registry_household(const struct sw_registry *r, struct sw_str id);
 uint32_t sw_registry_person(const struct sw_registry *r, struct sw_str id);
 /* Returns the index of the area with this current, former or future code, or SW_NONE. */
 uint32_t sw_registry_area(const struct sw_registry *r, struct sw_str code);
-/* Calls `each` for every code that belongs under the prefix `begin` without starting with it. These
- * are the current and former codes of each area that has, or lies within an area that has, a code
- * with the prefix. A search by prefix needs them after areas were recoded. */
+/* Calls `each` for the additional area codes that a search for the code prefix `begin` must cover
+ * because areas were given new codes. These are the current and former codes, not starting with
+ * `begin`, of each area that has a code with the prefix or lies within such an area. */
 void sw_area_other_codes(const struct sw_registry *r, struct sw_str begin,
                          void (*each)(void *ctx, struct sw_str code), void *ctx);
 /* Looks up the token of an identity number and stores in *n how many persons have it. Returns the
@@ -266,8 +297,8 @@ void sw_import_id(struct sw_str file, char id[SW_MATCH_SIZE]);
 struct sw_str sw_import_mark(struct sw_str event, const char *id, struct sw_buf *out);
 /* Parses an id written by sw_match_id_format(). Returns false if it is malformed. */
 bool sw_match_id_parse(struct sw_str letters, uint64_t *hash);
-/* Returns the match decision for an identity hash, or NULL. The pointer is valid until the next
- * decision is added. */
+/* Returns the county's decision on which person the personal details with this hash refer to, or
+ * NULL. The pointer is valid until the next decision is added. */
 const struct sw_match *sw_match_find(const struct sw_registry *r, uint64_t identity_hash);
 /* Returns the match decision that links the token of an identity number to a person, or NULL. */
 const struct sw_match *sw_match_of_number(const struct sw_registry *r, struct sw_str token);

@@ -21,10 +21,11 @@
  * stream that has no periods. */
 sw_day sw_period_start(const struct sw_schema *s, const struct sw_stream *st, sw_day day);
 
-/* The effect of a newly recorded event on competing statements. */
+/* How a newly recorded event affected the rows that it can replace or be replaced by. */
 struct sw_replace_result {
-    bool silent;   /* readers see no change, because a newer statement remains in effect */
-    bool replaced; /* the event replaced a statement that was in effect */
+    /* the event changes nothing that rules can read, because a newer row remains in effect */
+    bool silent;
+    bool replaced; /* the event replaced an older row that was in effect */
 };
 
 /* Checks whether sw_replace_resolve() must be called after recording the event. It is not needed
@@ -34,51 +35,55 @@ static inline bool sw_may_replace(const struct sw_schema *s, const struct sw_eve
     return e->stream->replaces != SW_REPLACES_NONE || (e->reverses != 0 && s->any_replaces);
 }
 
-/* Updates which statements are in effect after event `e` was recorded in `h`. Considers those that
- * compete with the event or with the event it reverses. */
+/* Updates which rows of `h` are marked as replaced after event `e` was recorded there. Considers
+ * the rows with the same period and key fields as the event, or as the event that it reverses. */
 struct sw_replace_result sw_replace_resolve(const struct sw_registry *r, const struct sw_schema *s,
                                             struct sw_history *h, const struct sw_event *e);
 
-/* Recomputes which of a stream's statements are in effect, after records or lists were removed.
- * Returns true if any changed. Does nothing for a stream without `replaces:`. */
+/* Recomputes which of a stream's rows are replaced by newer ones, after records or full lists were
+ * removed. Returns true if any changed. Does nothing for a stream without `replaces:`. */
 bool sw_replace_resolve_stream(const struct sw_registry *r, const struct sw_schema *s,
                                const struct sw_stream *st, struct sw_history *h);
 
 /* ---- full lists --------------------------------------------------------------------------- */
 
-/* Records that a full list was closed. `needed` is the number of rows that make it complete, and
- * `pending` is the number of its rows that wait for their subject to be registered. Sets *news if
- * the list is new or now needs fewer rows. Returns the list's index if it has just become complete,
+/* Records that a department has closed a full list, a batch that supersedes all older rows of its
+ * stream and period. `needed` is the number of rows that make it complete, and `pending` is the
+ * number of its rows that wait for their subject to be registered. Sets *news if the list is new or
+ * now needs fewer rows. Returns the list's index in r->full_list if it has just become complete,
  * and SW_NONE otherwise. The index is valid until the lists next change. */
 uint32_t sw_full_list_close(struct sw_registry *r, const struct sw_schema *s,
                             const struct sw_batch_report *batch, uint32_t needed, uint32_t pending,
                             bool *news);
-/* Counts a recorded or pending row towards the closed list it belongs to, if any. Returns the
- * list's index if it has just become complete, and SW_NONE otherwise. */
+/* Counts a recorded or pending row towards the full list (struct sw_full_list) that it belongs to,
+ * if that list was already closed. Returns the list's index if enough of its rows have now arrived
+ * to make it complete, and SW_NONE otherwise. */
 uint32_t sw_full_list_arrived(struct sw_registry *r, const struct sw_schema *s,
                               const struct sw_event *e);
-/* Returns how many rows of a closed list have arrived, or SW_NONE if a newer list has superseded
- * it. */
+/* Returns how many rows of a closed full list (struct sw_full_list) have arrived, or SW_NONE if a
+ * newer list has superseded it. */
 uint32_t sw_full_list_rows(const struct sw_registry *r, const struct sw_schema *s,
                            const struct sw_batch_report *batch);
-/* Returns a copy of the complete list that is in force for the period of a batch. The result is all
- * zero if there is none, or if the batch is not a full list. */
+/* Returns a copy of the complete full list (a batch that supersedes older rows) that is in force
+ * for the period of a batch. The result is all zero if there is none, or if the batch is not a full
+ * list. */
 struct sw_full_list sw_full_list_in_force(const struct sw_registry *r, const struct sw_schema *s,
                                           const struct sw_batch_report *batch);
-/* Removes a list. If it was complete, `before` (from sw_full_list_in_force()) takes its place.
- * Returns false if the list is unknown. The caller must then call sw_replace_resolve_stream() on
- * every history. */
+/* Removes a retracted full list from the registry. If it was complete, the list that was in force
+ * earlier, `before` (from sw_full_list_in_force()), takes its place. Returns false if the list is
+ * unknown. The caller must then call sw_replace_resolve_stream() on every history. */
 bool sw_full_list_retract(struct sw_registry *r, const struct sw_stream *st, sw_day period,
                           uint32_t stated, const struct sw_full_list *before);
-/* Marks as replaced the older statements in `h` that a complete list omits. Returns true if it
- * marked any. */
+/* Marks as replaced the rows in `h` that are older than the complete list `full_list` and that it
+ * omits. Returns true if it marked any. */
 bool sw_full_list_apply(const struct sw_schema *s, const struct sw_full_list *full_list,
                         struct sw_history *h);
-/* Returns the feed's newest list that is not yet complete, or NULL. */
+/* Returns the feed's newest full list (a batch that supersedes older rows) that still lacks too
+ * many rows to take effect, or NULL. */
 const struct sw_full_list *sw_full_list_pending(const struct sw_registry *r,
                                                 const struct sw_schema *s, uint32_t feed);
-/* Adapts the stored lists to a new schema, matching streams by name. Drops the lists of streams
- * that were removed or have a different `replaces:` or `key:`. */
+/* Adapts the registry's full lists (struct sw_full_list) to a new schema, matching streams by name.
+ * Drops the lists of streams that were removed or have a different `replaces:` or `key:`. */
 void sw_full_lists_convert(struct sw_registry *r, const struct sw_schema *from,
                            const struct sw_schema *to);
 

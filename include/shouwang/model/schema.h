@@ -11,9 +11,10 @@
 #include <shouwang/lang/lang.h>
 
 enum sw_field_type {
-    SW_FMONEY, /* written in yuan, stored as int64_t fen */
+    /* an amount of money, written in yuan and stored as an int64_t number of fen (0.01 yuan) */
+    SW_FMONEY,
     SW_FINT,
-    SW_FNUMBER, /* stored as a double */
+    SW_FNUMBER, /* a number that may have a fraction, stored as a double */
     SW_FBOOL,
     SW_FDATE,
     SW_FSTRING,
@@ -46,19 +47,26 @@ enum sw_replaces {
     SW_REPLACES_YEAR,
     SW_REPLACES_MONTH,
     SW_REPLACES_DAY,
-    SW_REPLACES_PERIOD /* a period declared under `periods:` */
+    /* a row replaces older rows within a period that schema.yaml declares under `periods:` */
+    SW_REPLACES_PERIOD
 };
 
-/* A stream's `compare:` setting, which names the registry fact that its full lists are checked
- * against. */
+/* A stream's `compare:` setting in schema.yaml. It names the household or person fact in the
+ * register against which a department's complete lists are checked for differences. */
 struct sw_compare {
-    /* the stream of household or person facts; NULL: no comparison */
+    /* the stream of household or person facts that rows are compared with; NULL if they are not
+     * compared */
     const struct sw_stream *facts;
-    uint32_t fact;  /* index of the compared field in `facts` */
-    uint32_t field; /* index of the row's field; if SW_NONE, being listed means "true" */
-    /* bit v is set if every subject registered with value v (0 to 63) must be listed */
+    uint32_t fact; /* index of the compared field in `facts` */
+    /* index of the row's field that is compared with the registered fact; if SW_NONE, appearing in
+     * the list means that the fact is true */
+    uint32_t field;
+    /* bit v is set if every subject whose registered fact has the value v (0 to 63) must appear in
+     * the department's list */
     uint64_t all;
-    bool unregistered; /* a row also counts as a difference if the registry has no value */
+    /* a row in the department's list also counts as a difference if the register has no value for
+     * the compared fact */
+    bool unregistered;
 };
 
 #define SW_STREAMS_MAX 250
@@ -73,27 +81,33 @@ struct sw_stream {
     enum sw_scope scope;
     /* `coverage: partial`: a missing event does not prove that nothing happened */
     bool partial;
-    uint8_t presence; /* size of a record's presence bitmap in bytes, at one bit per field */
+    /* size in bytes of the bitmap with which a stored event marks the fields it has, at one bit per
+     * field */
+    uint8_t presence;
     struct sw_field *fields;
     uint32_t n_fields;
     uint32_t end; /* 1 + index of the date field that holds an event's last day; 0 if none */
-    uint32_t
-        /* 1 + index of the field that holds the hour at which an event ends; 0 if none */
-        end_hour;
-    uint32_t feed_number; /* index in sw_schema.feeds */
-    /* Records are facts that apply from their day on. Of two with the same moment, the later
-     * arrival wins. */
+    /* 1 + index of the field that holds the hour at which an event ends; 0 if none */
+    uint32_t end_hour;
+    /* index in sw_schema.feeds of the feed that reports this event type */
+    uint32_t feed_number;
+    /* True if the stream holds facts about a household or person, each of which applies from its
+     * day on. Of two facts with the same timestamp, the later arrival wins. */
     bool facts;
-    bool leaves;      /* the named person leaves the household on the event's day */
-    bool of_engine;   /* `feed: engine`: only the engine produces these events */
-    uint8_t replaces; /* enum sw_replaces */
-    uint8_t period;   /* index in sw_schema.periods, for SW_REPLACES_PERIOD */
-    uint64_t key;     /* bitmask of the fields that must be equal for one row to replace another */
-    int32_t keep;     /* retention period in days; 0 means forever */
+    /* an event of this type means that the person it names leaves the household on that day */
+    bool leaves;
+    bool of_engine; /* `feed: engine`: only the engine produces these events */
+    /* the period within which a new row replaces an older one: an enum sw_replaces */
+    uint8_t replaces;
+    uint8_t period; /* index in sw_schema.periods, for SW_REPLACES_PERIOD */
+    uint64_t key;   /* bitmask of the fields that must be equal for one row to replace another */
+    int32_t keep;   /* retention period in days; 0 means forever */
     struct sw_compare compare;
-    /* validated `cap:` map from field to {from, words, else}, or NULL */
+    /* The `cap:` map of schema.yaml, which says how each field is filled from a CAP (Common
+     * Alerting Protocol) alert, or NULL. */
     const struct sw_yaml *cap;
-    /* validated `review:` map from enum field to values, or NULL */
+    /* The `review:` map of schema.yaml, or NULL. An event is listed for review by a person if each
+     * field in the map has one of the values given there. */
     const struct sw_yaml *review;
 };
 
@@ -101,16 +115,22 @@ struct sw_stream {
  * its period is stale, and the absence of its events then proves nothing. */
 struct sw_feed {
     struct sw_str name;
-    int32_t period;             /* expected interval in days; if 0, the feed is never stale */
-    bool batch;                 /* the feed closes one batch in each period */
-    bool cumulative;            /* each batch is a full list that supersedes older rows */
+    /* the expected number of days between the feed's reports; if 0, the feed never counts as
+     * overdue */
+    int32_t period;
+    /* the feed sends its rows as one batch per reporting period, and ends it with
+     * feed.batch.closed */
+    bool batch;
+    /* each of the feed's batches lists all current rows and supersedes the older ones */
+    bool cumulative;
     int32_t rows_min, rows_max; /* expected size of a batch; 0 if not declared */
     double missing;             /* fraction of a batch's rows that may fail to arrive */
     struct sw_str answers;      /* gateway that returns visit results to the feed, or empty */
-    /* The feed's permissions, which are checked when an event arrives (rights.h). */
-    struct sw_str source, by; /* empty if not declared */
-    /* Lists of additional event types and of area codes. NULL means only the feed's own streams,
-     * and all areas, respectively. */
+    /* The event `source` that the feed may use, and the name under which it acts on cases (see
+     * rights.h). Each is empty if not declared. */
+    struct sw_str source, by;
+    /* The event types that the feed may send in addition to its own, and the codes of the areas
+     * that it may report on. NULL means no additional types, and all areas, respectively. */
     const struct sw_yaml *types, *areas;
 };
 
@@ -121,7 +141,7 @@ struct sw_period {
 
 struct sw_schema {
     struct sw_arena arena;
-    int64_t version; /* value of the key `schema:` */
+    int64_t version; /* the schema's version number, from the key `schema:` in schema.yaml */
     /* `unknown: refuse`: refuse events about unregistered subjects instead of holding them as
      * pending */
     bool refuse_unknown;

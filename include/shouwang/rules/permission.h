@@ -5,16 +5,19 @@
 #define SHOUWANG_RULES_PERMISSION_H
 
 enum sw_permission {
-    /* These permissions apply within the area that the role is assigned to. */
-    SW_PERMISSION_WORKBENCH = 1, /* use the workbench: view all cases, the map and statistics */
-    /* send reminders, assign cadres, add silences, issue passes for wall screens */
+    /* use the workbench to view all cases, the map and statistics of the role's area */
+    SW_PERMISSION_WORKBENCH = 1,
+    /* within the role's area: send reminders, assign cadres, add silences, issue access tokens for
+     * wall screens */
     SW_PERMISSION_MANAGE = 2,
-    SW_PERMISSION_EXPORT = 4, /* export lists of households */
-    /* These permissions can be granted to county roles only. */
-    /* resolve storms, identity mismatches, feed problems and unhandled replies */
+    SW_PERMISSION_EXPORT = 4, /* export lists of the households in the role's area */
+    /* county roles only: resolve storms, identity mismatches, feed problems and unhandled
+     * replies */
     SW_PERMISSION_RESOLVE = 8,
-    SW_PERMISSION_TUNE = 16,  /* propose parameter changes and approve those of other people */
-    SW_PERMISSION_AUDIT = 32, /* read the audit log of access to household data */
+    /* county roles only: propose parameter changes and approve those of other people */
+    SW_PERMISSION_TUNE = 16,
+    /* county roles only: read the audit log of access to household data */
+    SW_PERMISSION_AUDIT = 32,
     SW_PERMISSION_ALL = 63
 };
 /* The permissions' names in people.yaml, indexed by bit number and terminated by NULL. */

@@ -30,7 +30,8 @@ struct sw_bundle_file {
 
 struct sw_bundle {
     struct sw_arena arena;
-    struct sw_bundle_file *file; /* sorted by name, except that tuned.json comes last */
+    /* the files of the rule folder, sorted by name, except that tuned.json comes last */
+    struct sw_bundle_file *file;
     size_t n;
     char digest[65]; /* SHA-256 of the file names and contents, in hex */
 };
@@ -44,9 +45,9 @@ bool sw_bundle_reads(const char *path);
 /* Returns true if the file name has a fixed meaning (schema.yaml, params.yaml and so on), and false
  * for a rule file. */
 bool sw_bundle_special(struct sw_str name);
-/* Removes the rule files that are not listed in `names` and recomputes the digest. Special files
- * always stay. If a name is not in the bundle, stores it in *missing and returns false without
- * changing the bundle. */
+/* Removes from the bundle the rule files that are not listed in `names`, and recomputes the digest.
+ * Files with a fixed meaning, such as schema.yaml, always stay. If a name is not in the bundle,
+ * stores it in *missing and returns false without changing the bundle. */
 bool sw_bundle_select(struct sw_bundle *b, const struct sw_str *names, size_t n,
                       struct sw_str *missing);
 /* Rebuilds a bundle from the output of sw_bundle_pack(). Returns NULL with SW_EBAD if the text is
@@ -105,7 +106,9 @@ struct sw_str sw_ruleset_level(const struct sw_ruleset *rs, size_t level);
 /* The largest effects that new rules may have without a person confirming the activation. 0 means
  * no limit. */
 struct sw_limits {
-    int32_t households; /* households that gain a level or rise to a higher one */
+    /* new rules need confirmation if more households than this gain a level or rise to a higher
+     * one */
+    int32_t households;
     int32_t cases, tasks;
 };
 /* Returns the limits from `activation:` in messages.yaml. They belong to the ruleset. */
@@ -124,10 +127,11 @@ struct sw_str sw_ruleset_outcome(const struct sw_ruleset *rs, size_t outcome, st
 
 /* The metadata of one rule file. `ruleset` and `version` may be empty. */
 struct sw_rule_file {
-    struct sw_str file;             /* file name, such as base.yaml */
-    struct sw_str ruleset, version; /* such as 防止返贫监测预警规则 and 2026.1 */
-    int64_t schema;                 /* schema version that the file expects; 0 if not given */
-    sw_day from, until;             /* first and last day on which the file's rules are in force */
+    struct sw_str file; /* file name, such as base.yaml */
+    /* the title and version that the rule file declares, such as 防止返贫监测预警规则 and 2026.1 */
+    struct sw_str ruleset, version;
+    int64_t schema;     /* schema version that the file expects; 0 if not given */
+    sw_day from, until; /* first and last day on which the file's rules are in force */
     const struct sw_yaml *root;
 };
 /* Sets *files to the ruleset's array of rule files, sorted by name, and returns its length. */
@@ -161,8 +165,10 @@ void sw_ruleset_params_put(const struct sw_ruleset *rs, enum sw_params_form form
 
 /* Identifies one rule test. The strings belong to the ruleset or to the test file. */
 struct sw_test_case {
-    struct sw_str file, rule, name; /* `rule` is empty for a test of the whole ruleset */
-    struct sw_str label;            /* the tested rule's label */
+    /* the test's file, the tested rule and the test's name; `rule` is empty for a test of the whole
+     * ruleset */
+    struct sw_str file, rule, name;
+    struct sw_str label; /* the tested rule's label */
     uint32_t line;
 };
 

@@ -9,7 +9,8 @@
 
 /* The kind of human response that a step records. */
 enum sw_step_response {
-    RESPONSE_NONE,      /* no response: an action of the engine, a gateway or the county */
+    /* the step is not a person's response, but an action of the engine, a gateway or the county */
+    RESPONSE_NONE,
     RESPONSE_ANSWERED,  /* a person answered, without the result of a visit */
     RESPONSE_NOT_HOME,  /* a person visited and found no one at home */
     RESPONSE_CONFIRMED, /* a person visited and confirmed the alert */
@@ -106,7 +107,7 @@ enum sw_step {
 };
 
 struct sw_step_kind {
-    const char *word; /* the name stored in the database */
+    const char *word; /* the name under which this kind of step is stored in the database */
     const char *chinese, *english;
     enum sw_step_response says;
 };

@@ -16,16 +16,19 @@
 #include <shouwang/base/json.h>
 #include <shouwang/rules/ruleset.h>
 
-#define SW_TUNED "tuned.json" /* name of that file in the bundle; never read from disk */
+/* Name of the file that holds the changes made in the workbench. It exists only inside a bundle of
+ * rule files and is never read from disk. */
+#define SW_TUNED "tuned.json"
 
 /* Returns the bundle's tuned.json, or an empty string if nothing is tuned. */
 struct sw_str sw_bundle_tuned(const struct sw_bundle *b);
 /* Returns a copy of the bundle in which `tuned` replaces tuned.json. An empty text removes the
  * file. The caller owns the copy. */
 struct sw_bundle *sw_bundle_tune(const struct sw_bundle *b, struct sw_str tuned);
-/* Compiles a copy of `b` with `tuned` applied, and returns it like sw_ruleset_build(). The caller
- * keeps `b`. A tuned value that the folder has superseded causes a warning and is removed from the
- * new ruleset's bundle. */
+/* Compiles a copy of the bundle `b` with `tuned`, the JSON text of the changes made in the
+ * workbench, and returns the ruleset like sw_ruleset_build(). The caller keeps `b`. A changed value
+ * whose original has since changed in the rule folder causes a warning and is removed from the new
+ * ruleset's bundle. */
 struct sw_ruleset *sw_ruleset_tune(const struct sw_bundle *b, struct sw_str tuned, const char *dir,
                                    struct sw_diag *diag);
 

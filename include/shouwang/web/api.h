@@ -25,8 +25,8 @@ struct sw_api_state *sw_api_install(struct sw_httpd *control, struct sw_httpd *o
 /* Frees the state of the routes, after the service and the servers are closed. Accepts NULL. */
 void sw_api_free(struct sw_api_state *s);
 
-/* Sends a finished call as JSON, CSV or text, or as a problem. It is a call's `respond` function
- * for a client that is a struct sw_exchange. */
+/* Sends a finished API call's result over HTTP as JSON, CSV or text, or its error as an RFC 9457
+ * problem document. It is the `respond` callback of calls whose client is a struct sw_exchange. */
 void sw_http_call_respond(void *exchange, struct sw_call *call);
 /* Creates the call that a request under /api/v1 asks for, with `x` as its client. Set its caller
  * and pass it to sw_call_run(). Returns NULL after answering a request that is malformed. */

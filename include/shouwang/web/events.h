@@ -16,9 +16,9 @@ struct sw_events_conf {
     struct sw_credentials *credentials;
     /* SHA-256, in hex, of the reverse proxy's token; if empty, no proxy is trusted */
     struct sw_str proxy_token;
-    /* The server's connection limit, and a limit in bytes. Waiting requests may take half of the
-     * connections, one feed a quarter, and all together `memory` bytes. A feed's first request and
-     * its first small request are always admitted. */
+    /* The HTTP server's connection limit, and the most bytes that waiting requests may occupy
+     * together. Waiting requests may take half of the connections, and those of one feed a quarter.
+     * A feed's first request and its first small request are always admitted. */
     size_t connections, memory;
 };
 

@@ -49,9 +49,9 @@ void sw_httpd_route(struct sw_httpd *h, const char *path, sw_http_handler handle
 struct sw_str sw_exchange_get(const struct sw_exchange *x, const char *name);
 /* Returns the token of the header "Authorization: Bearer TOKEN" (RFC 6750), or an empty string. */
 struct sw_str sw_exchange_bearer(const struct sw_exchange *x);
+#define SW_ADDRESS_SIZE 64
 /* Writes the client's numeric address to `out` and returns it; it is empty on a unix socket. Call
  * this only before the handler returns. */
-#define SW_ADDRESS_SIZE 64
 struct sw_str sw_exchange_from(const struct sw_exchange *x, char out[SW_ADDRESS_SIZE]);
 /* Adds a response header; both strings are copied. Call this before sw_exchange_answer(). A
  * response without Cache-Control gets "no-store". */

@@ -6,7 +6,8 @@
 
 struct sw_httpd;
 
-/* The message for cadres. It suggests a phone call, because SMS replies cannot be stored either. */
+/* The message that cadres see while the disk is full. It suggests a phone call, because SMS replies
+ * cannot be stored either. */
 #define SW_NO_SPACE_SAYS "县里的服务器存不进数据（多半是磁盘满了），请过一会儿再试；急事请打电话。"
 
 /* Makes a server answer requests with 503 and the reason, until the database can be opened. With
