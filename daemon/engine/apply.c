@@ -11,9 +11,9 @@
 #include <shouwang/engine/erase.h>
 #include <shouwang/model/rights.h>
 
-/* A household whose history has at most this many bytes (about 25 bills) is cheap to evaluate and
- * is never deferred. The decisions about an ordinary household therefore do not depend on how its
- * events were split into batches. */
+/* The size in bytes (about 25 bills) up to which a household's event history is cheap to evaluate.
+ * Such a household is evaluated after every event, and never put off to the end of a commit, so its
+ * decisions do not depend on how its events were grouped into commits. */
 enum { SHORT_HISTORY = 512 };
 
 /* Gives every newly registered household and area its evaluation state. */
@@ -102,8 +102,9 @@ static bool may_wait(const struct sw_engine *e, const struct sw_event *ev)
     return ev->missing.n > 0 && !e->rules->schema->refuse_unknown && !e->registry.lenient;
 }
 
-/* Evaluates the rules that read the streams of these events, for the household and for the areas
- * around it. Returns false if no rule about households reads them. */
+/* Evaluates a household, and the areas that contain it, after the events that `u` describes. Only
+ * the rules that read those types of event are evaluated. Returns false if no rule about households
+ * reads them. */
 static bool evaluate(struct sw_engine *e, const struct sw_unevaluated *u)
 {
     struct sw_rule_set rules = {{0}};
@@ -135,8 +136,9 @@ static void add_stream(struct sw_unevaluated *u, const struct sw_stream *st)
     u->stream[u->n_streams++] = (uint16_t)st->id;
 }
 
-/* Evaluates the household of an event that was just recorded, or notes the event for the end of the
- * batch if the household is deferred. `also` is the stream of what it retracted, if another. */
+/* Evaluates the household of an event that was just recorded. If the household's evaluation is put
+ * off to the end of the commit, only notes the event for then. If the event retracted an event of
+ * another type, `also` is that type; otherwise it is NULL. */
 static void follow_event(struct sw_engine *e, const struct sw_event *ev,
                          const struct sw_stream *also, enum sw_removal gone)
 {
@@ -182,8 +184,8 @@ enum sw_verdict sw_deferral_apply(struct sw_engine *e, const struct sw_input *in
     return SW_VERDICT_ACCEPTED;
 }
 
-/* Remembers an area event for the ticks that evaluate the affected households. Those ticks come
- * before any other input. */
+/* Saves the day of the current event about an area. The affected households are evaluated by the
+ * following ticks, before any other input, and those evaluations need to know that day. */
 static void spread(struct sw_engine *e)
 {
     e->pipeline->spread = sw_engine_due(e) <= e->today ? e->ctx.event_day : SW_DAY_NEVER;
@@ -203,16 +205,17 @@ static void follow_area_event(struct sw_engine *e, const struct sw_envelope *env
     spread(e);
 }
 
-/* Checks whether the event is older than its stream's retention period. It could then be a repeat
- * of an event that has been purged. */
+/* Checks whether the event is older than the retention period of its type. Such an event is
+ * refused, because it could be a repeat of one that has been purged. */
 static bool is_too_old(const struct sw_engine *e, const struct sw_event *ev)
 {
     return ev->stream->keep > 0 && !e->ctx.replaying && !e->registry.lenient &&
            ev->day <= sw_retention_start(e->today, ev->stream->keep);
 }
 
-/* Credits the event to the feed that sent it. A clinic's bills, for example, do not show that the
- * insurer's feed is alive, and are not rows of its batch. */
+/* Records that the feed which sent the event is alive. Counts the event as a row of a batch only if
+ * that feed is the usual one for the event's type: a clinic's bills, for example, say nothing about
+ * the insurer's feed. */
 static void credit_feed(struct sw_engine *e, const struct sw_envelope *env,
                         const struct sw_event *ev)
 {
@@ -245,7 +248,8 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     if (!ev.is_area)
-        __builtin_prefetch(sw_subject_of(e, ev.subject)); /* the evaluation needs it next */
+        /* Prefetch the household's hits and level, which the evaluation below needs. */
+        __builtin_prefetch(sw_subject_of(e, ev.subject));
     history = ev.is_area ? &r->area[ev.subject].history : &r->household[ev.subject].history;
     ev.is_row = sw_str_starts(env->source, SW_STR(SW_TABLE_SOURCE));
     switch (sw_history_add(history, &ev)) {
@@ -284,8 +288,9 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
     return SW_VERDICT_ACCEPTED;
 }
 
-/* Applies "feed.heartbeat" about feed/NAME, which reports that the feed has had no events. A
- * heartbeat dated in the period that a restore lost reports that there is no data to resend. */
+/* Applies a "feed.heartbeat" event, by which a feed reports that it is alive but has no events to
+ * send. If the heartbeat is dated in a period that was lost by restoring a backup, it means that
+ * the feed has nothing to resend for that period. */
 static enum sw_verdict apply_heartbeat(struct sw_engine *e, const struct sw_envelope *env)
 {
     uint32_t feed = sw_feed_find(e->rules->schema, env, e->ctx.err);
@@ -372,7 +377,8 @@ static bool handle_erased(struct sw_engine *e, const struct sw_envelope *env,
         return erases;
     }
     if (erases && !sw_is_repeated_event(e, &e->registry.keys, env, verdict))
-        *verdict = SW_VERDICT_ERASES; /* the store logs the request once it is carried out */
+        /* The store carries out an erasure request, and only then writes it to the log. */
+        *verdict = SW_VERDICT_ERASES;
     if (erases || !sw_is_about_erased(e, env))
         return erases;
     *verdict = sw_refuse(e, SW_REFUSED_ERASED,
@@ -384,9 +390,13 @@ static bool handle_erased(struct sw_engine *e, const struct sw_envelope *env,
 /* ---- dispatch by event type --------------------------------------------------------------- */
 
 enum handler_flag {
-    IS_PREFIX = 1,   /* the row matches every type that begins with `type` */
-    IS_DECISION = 2, /* its result is in the persisted rows, so a replay only records its id */
-    IS_COMMAND = 4 | IS_DECISION /* apply_command() checks for repeats, `by` and `reason` first */
+    IS_PREFIX = 1, /* The handler is for every event type that begins with its `type`. */
+    /* The handler's results are saved in the database. When the log is replayed, the handler is
+     * therefore not called, and only the event's id is recorded. */
+    IS_DECISION = 2,
+    /* The event is a supervisor's command. Before its handler is called, apply_command() checks
+     * that it is not a repeat and has the fields `by` and `reason`. */
+    IS_COMMAND = 4 | IS_DECISION
 };
 
 /* The event types that the engine handles itself. Every other type must be declared in schema.yaml,
@@ -394,7 +404,7 @@ enum handler_flag {
 static const struct handler {
     struct sw_str type;
     enum sw_verdict (*apply)(struct sw_engine *e, const struct sw_envelope *env);
-    unsigned flags; /* enum handler_flag */
+    unsigned flags; /* a bitwise OR of enum handler_flag values */
 } handlers[] = {
 #define TYPE(name)                                                                                 \
     {                                                                                              \
@@ -461,7 +471,8 @@ enum sw_verdict sw_cloudevent_apply(struct sw_engine *e, const struct sw_input *
     enum sw_verdict verdict;
 
     if (e->ctx.replaying && in->body.n == 0)
-        return SW_VERDICT_ACCEPTED; /* the event's content was erased */
+        /* An erasure has emptied this logged event, so there is nothing to replay. */
+        return SW_VERDICT_ACCEPTED;
     e->ctx.why = sw_envelope_read(&e->arena, in->body, &env, e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;

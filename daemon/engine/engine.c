@@ -103,11 +103,11 @@ enum sw_verdict sw_engine_apply(struct sw_engine *e, const struct sw_input *in,
     return verdict;
 }
 
-/* Facts and decisions share most of their code path: a pending event becomes a fact when its
- * household is registered, and a full list removes rows. Replay therefore runs the normal handlers
- * with `replaying` set. The few functions that evaluate, schedule or notify then return early, and
- * without hits, cases and notices the others have no work. Of commands and replies only the id is
- * recorded, so that a repeat is still recognised. */
+/* Replays a logged input, restoring the data that it brought without making any decision again. It
+ * runs the normal handlers with `replaying` set, because data and decisions share most of their
+ * code. The few functions that evaluate, schedule or notify then return early, and without hits,
+ * cases and notices the others have no work. Of commands and replies only the id is recorded, so
+ * that a repeat is still recognised. */
 bool sw_engine_replay(struct sw_engine *e, const struct sw_input *in)
 {
     struct sw_effects none = {0};

@@ -1,9 +1,9 @@
-/* erase.c - computes the remainder of each stored text when a household or person is erased. See
+/* erase.c - computes what is left of each stored text when a household or person is erased. See
  * <shouwang/engine/erase.h>.
  *
- * An event about the erased subject is reduced to its type. An event that only mentions the
- * subject, such as the split of another household from it, gets the placeholder id. In structured
- * fields ids are compared exactly; in free text they are searched for as whole words. */
+ * An event about the erased subject is reduced to its type. In an event that only mentions the
+ * subject, such as the split of another household from it, the id is replaced by a placeholder. In
+ * structured fields ids are compared exactly; in free text they are searched for as whole words. */
 #include "engine/pipeline.h"
 #include <ctype.h>
 #include <shouwang/base/i18n.h>
@@ -22,20 +22,28 @@ struct identifier {
 
 struct sw_erasure {
     const struct sw_engine *e;
-    struct sw_arena arena;      /* lives as long as the erasure */
-    struct sw_arena text;       /* reset for each input that is rewritten */
-    uint32_t household, person; /* `person` is SW_NONE if the whole household is erased */
+    struct sw_arena arena; /* memory that is freed together with this struct */
+    struct sw_arena text;  /* scratch memory, reset for each logged input that is rewritten */
+    /* The register indexes of the household and person to erase. `person` is SW_NONE if the whole
+     * household is erased. */
+    uint32_t household, person;
     SW_ROWS(struct identifier) ids;
-    SW_ROWS(uint64_t) matched; /* identity hashes that the county has matched to the subject */
-    char name[NAME_MAX];       /* the placeholder id, such as "~412" */
+    /* Hashes of the personal details under which offices reported an erased person, and which the
+     * county has matched to that person. */
+    SW_ROWS(uint64_t) matched;
+    char name[NAME_MAX]; /* the placeholder that replaces the erased id, such as "~412" */
     int64_t seq;
     struct sw_str body;
-    struct sw_str households; /* see sw_erasure_households() */
+    /* A JSON array with the ids of the household and of all households that were merged into it. */
+    struct sw_str households;
     SW_ROWS(uint32_t) persons;
-    /* The forms in which texts name a household that is erased as a whole; otherwise empty. */
-    struct sw_str head;   /* "刘大山" */
-    struct sw_str masked; /* "石桥村刘*" */
-    struct sw_str code;   /* "户号0102" */
+    /* The full name of the household's head, such as "刘大山". Like `masked` and `code`, it is
+     * searched for in stored texts, and is empty unless a whole household is erased. */
+    struct sw_str head;
+    /* The household's village and masked head's name as messages show them, such as "石桥村刘*". */
+    struct sw_str masked;
+    /* The end of the household's id as messages show it, such as "户号0102". */
+    struct sw_str code;
     sw_name_token *token_of;
     void *token_ctx;
 };
@@ -56,8 +64,8 @@ static bool has_id(const struct sw_erasure *x, struct sw_str kind, struct sw_str
     return false;
 }
 
-/* Adds a person's identifiers. An identity number that other persons are registered with too is not
- * erased. */
+/* Adds a person's id and identity number to the identifiers to erase. An identity number that other
+ * persons are registered with too is left out. */
 static void add_person(struct sw_erasure *x, uint32_t person)
 {
     const struct sw_registry *r = &x->e->registry;
@@ -75,8 +83,8 @@ static void add_person(struct sw_erasure *x, uint32_t person)
     }
 }
 
-/* Lists the household and those merged into it. Their ids are erased only if the whole household
- * is. */
+/* Fills x->households with the ids of the household and of those merged into it. If the whole
+ * household is erased, also adds these ids to the identifiers to erase. */
 static void list_households(struct sw_erasure *x)
 {
     const struct sw_registry *r = &x->e->registry;
@@ -129,8 +137,9 @@ static void put_hash(struct sw_jw *w, uint64_t key)
     sw_jw_cstr(w, letters);
 }
 
-/* Builds the request as it is logged, with hashes in place of the subject's identifiers. `key` is
- * the hash of an unregistered subject, or 0. */
+/* Builds x->body, the erasure request as it is written to the log, with hashes in place of the
+ * erased identifiers. If the erased subject is not registered, `key` is the hash of its id;
+ * otherwise it is 0. */
 static void put_body(struct sw_erasure *x, const struct sw_envelope *env, sw_time at, uint64_t key)
 {
     struct sw_buf out = {0};
@@ -422,9 +431,9 @@ static enum whose about(const struct sw_erasure *x, const struct sw_envelope *en
     return is;
 }
 
-/* Writes the remainder of an event about the erased subject: its type and source, because a
- * department's batches are counted by them. A row of a full list also keeps its times, which
- * identify the list. */
+/* Writes to `out` what is left of an event about the erased subject: its type and source, which are
+ * needed to count the rows of an office's batches. An event of a type that replaces earlier reports
+ * also keeps its times, which identify the list that it belongs to. */
 static void put_remainder(struct sw_erasure *x, const struct sw_envelope *env, int64_t seq,
                           struct sw_buf *out)
 {
@@ -477,8 +486,8 @@ static void put_renamed(const struct sw_erasure *x, const struct sw_envelope *en
     }
 }
 
-/* Checks cheaply whether the input can concern the subject. Most inputs contain none of its ids,
- * and need not be parsed. */
+/* Checks, without parsing it, whether a logged input may concern the household or person being
+ * erased. Most inputs contain none of the erased ids, and can be skipped. */
 static bool may_be_theirs(const struct sw_erasure *x, struct sw_str body, bool in_case)
 {
     if (in_case || x->matched.n > 0 || x->person != SW_NONE)
@@ -567,8 +576,8 @@ bool sw_erasure_input(struct sw_erasure *x, const struct sw_input *in, bool in_c
 
 /* ---- other texts -------------------------------------------------------------------------- */
 
-/* Checks whether the `n` bytes at `at` are a whole word. A short id could be any word, so it must
- * also be a whole JSON string or follow a slash. */
+/* Checks whether the id found in `text` at offset `at`, with length `n`, is a whole word. A short
+ * id could match by chance, so it must also end a JSON string and follow a quote or a slash. */
 static bool is_word_at(struct sw_str text, size_t at, size_t n)
 {
     unsigned char before = at == 0 ? '/' : (unsigned char)text.p[at - 1];
@@ -593,7 +602,7 @@ bool sw_erasure_names(const struct sw_erasure *x, struct sw_str text)
             at++;
         }
     }
-    /* a message about a lead names it so */
+    /* A message about a lead names the household by its masked name and the end of its id. */
     return contains(text, x->code) && contains(text, x->masked);
 }
 

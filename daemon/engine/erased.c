@@ -9,8 +9,9 @@
 
 enum { ID_MAX = 256 };
 
-/* Checks whether this id was erased, and the event dates from before that or the id is not
- * registered again. `registers` means that the event itself registers the id. */
+/* Checks whether an event must be refused because it names an erased id. That is so if the event
+ * dates from before the erasure, or if the id has not been registered again. `registers` means that
+ * this very event registers the id. */
 static bool is_of_erased(const struct sw_engine *e, const struct sw_envelope *env,
                          struct sw_str kind, struct sw_str id, bool registers)
 {

@@ -5,6 +5,8 @@
  * other systems only at the very end of an input. */
 #include "engine/pipeline.h"
 
+/* Turns the queued notice requests into messages and writes the changed cases. It loops because
+ * sending a message can close a case, which queues further requests. */
 bool sw_flush_cases(struct sw_engine *e)
 {
     bool all;
@@ -12,8 +14,7 @@ bool sw_flush_cases(struct sw_engine *e)
     do {
         sw_notify_take_requests(e);
         all = sw_notices_flush(e);
-    } while (sw_notice_request_at(e, 0) != NULL &&
-             all); /* sending can end a case, which adds requests */
+    } while (sw_notice_request_at(e, 0) != NULL && all);
     sw_notify_take_requests(e);
     sw_cases_write(e);
     return all;

@@ -85,7 +85,8 @@ enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in)
     sw_people_carry(e, old);
     sw_owners_mark_changed(e);
     sw_expiries_plan(e);
-    sw_feeds_pass_day(e); /* changed periods can make a feed late or healthy */
+    /* Check the feeds again, since the new rules may change how often each must send data. */
+    sw_feeds_pass_day(e);
     sw_feeds_notify(e);
     sw_ruleset_free(old);
     return SW_VERDICT_ACCEPTED;

@@ -111,8 +111,8 @@ static uint64_t fingerprint_of(const struct sw_persisted_row *row)
     return key.k0;
 }
 
-/* Writes the county row if it has changed. Its members are not marked dirty, so this function is
- * called after every input. */
+/* Writes the single row of the table `county`, which holds the engine's county-wide state, if it
+ * has changed. Changes to that state are not tracked, so this is called after every input. */
 static void persist_county(struct sw_engine *e, uint64_t which)
 {
     struct sw_county_row row;
@@ -152,7 +152,8 @@ static void write_all(struct sw_engine *e)
 
 void sw_engine_persist_all(const struct sw_engine *e, struct sw_effects *fx)
 {
-    struct sw_engine copy = *e; /* shares all state, but has a context of its own */
+    /* Work on a shallow copy, which shares the engine's state but collects its rows in `fx`. */
+    struct sw_engine copy = *e;
 
     copy.ctx.fx = fx;
     copy.ctx.dirty = sw_dirty_new(&sw_case_lookup);
@@ -167,9 +168,7 @@ uint64_t sw_engine_digest(const struct sw_engine *e)
 
     sw_engine_persist_all(e, &fx);
     for (size_t i = 0; i < fx.persisted.n; i++)
-        digest += fx.persisted.at[i].deleted
-                      ? 0
-                      : fingerprint_of(&fx.persisted.at[i]); /* a sum ignores order */
+        digest += fx.persisted.at[i].deleted ? 0 : fingerprint_of(&fx.persisted.at[i]);
     sw_effects_free(&fx);
     return digest;
 }
@@ -223,9 +222,11 @@ bool sw_engine_load_row(struct sw_engine *e, size_t table, const struct sw_cell 
     bool good;
 
     if (is_shadow && sw_shadow_engine(e) == NULL)
-        return true; /* the shadow ruleset was not loaded, so its rows are skipped */
+        return true; /* Skip the rows of the shadow ruleset if that ruleset was not loaded. */
     e = is_shadow ? sw_shadow_engine(e) : e;
-    if (t->id == TABLE_COUNTY) /* a text column that is NULL keeps its present value */
+    /* Start from the engine's current county-wide state, so that a NULL text column changes
+     * nothing. */
+    if (t->id == TABLE_COUNTY)
         sw_county_row_copy(e, object, false);
     for (size_t i = 0; i < t->n; i++)
         sw_cell_load(e, &t->column[i], object, &which, &cell[i]);
@@ -234,8 +235,9 @@ bool sw_engine_load_row(struct sw_engine *e, size_t table, const struct sw_cell 
     return good;
 }
 
-/* Rebuilds the level counts and due days. The due days of households are not persisted, so all of
- * them are evaluated today, which changes no decision. */
+/* Recounts the households on each level and rebuilds the queue of subjects to evaluate, after a
+ * start. The day of a household's next evaluation is not saved, so all households are evaluated
+ * today, which changes no decision. */
 static void rebuild_schedule(struct sw_engine *e)
 {
     sw_levels_recount(e);
@@ -243,7 +245,8 @@ static void rebuild_schedule(struct sw_engine *e)
     for (uint32_t a = 0; a < sw_area_count(e); a++) {
         sw_day due = sw_subject_of(e, AREA_BIT | a)->due;
 
-        /* Clear the day first, or sw_set_due() would not queue it. */
+        /* Clear the area's due day first, because sw_set_due() queues nothing if the day is
+         * unchanged. */
         sw_subject_of(e, AREA_BIT | a)->due = SW_DAY_NEVER;
         sw_set_due(e, AREA_BIT | a, due);
     }

@@ -71,7 +71,9 @@ static void walk_engine(struct sw_walk *w, struct sw_engine *e)
  * snapshot is loaded only if all three match. */
 static void put_header(const struct sw_ruleset *rules, char out[HEADER_SIZE])
 {
-    uint32_t layout = 0; /* differs if a compiler pads the structs differently */
+    /* A hash of the struct sizes, which differs if another compiler pads the structs
+     * differently. */
+    uint32_t layout = 0;
     const size_t sizes[] = {sizeof(struct sw_household),     sizeof(struct sw_area),
                             sizeof(struct sw_assignment),    sizeof(struct sw_subject),
                             sizeof(struct sw_case),          sizeof(struct sw_hit),
@@ -96,7 +98,8 @@ bool sw_engine_save(const struct sw_engine *e, int64_t seq,
 {
     struct sw_walk w = {.put = put, .ctx = ctx, .good = true};
     char header[HEADER_SIZE];
-    struct sw_engine copy = *e; /* the walk needs a non-const engine */
+    /* Use a shallow copy, because walk_engine() also loads and so takes a non-const engine. */
+    struct sw_engine copy = *e;
 
     put_header(e->rules, header);
     WALK_FIELD(&w, header);
@@ -129,14 +132,16 @@ struct sw_engine *sw_engine_load(struct sw_hash_key key, struct sw_ruleset *rule
         return e;
     }
     sw_fail(err, SW_EBAD, _("the snapshot is damaged"));
-    e->rules = NULL; /* the caller keeps its reference */
+    /* On failure the caller still owns `rules`, so sw_engine_free() must not release them. */
+    e->rules = NULL;
     sw_engine_free(e);
     return NULL;
 }
 
 /* ---- the digest of facts ------------------------------------------------------------------ */
 
-/* Hashes the ids of the register in the order of their indexes. */
+/* Mixes all ids of the register (households, persons, areas, staff and so on) into *digest, in the
+ * order of their indexes. */
 static void fold_ids(uint64_t *digest, const struct sw_registry *r)
 {
     const struct sw_intern *tables[] = {&r->household_id,  &r->person_id, &r->area_code,

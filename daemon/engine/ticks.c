@@ -8,7 +8,8 @@
 #include "engine/pipeline.h"
 #include <shouwang/base/i18n.h>
 
-enum { AREA_WEIGHS = 25 /* evaluating an area costs as much as this many households */ };
+/* Towards a tick's limit of work, evaluating one area counts as this many households. */
+enum { AREA_WEIGHS = 25 };
 
 /* ---- timers ------------------------------------------------------------------------------- */
 
@@ -20,7 +21,8 @@ static void fire_case(struct sw_engine *e, uint32_t index)
 /* The handlers for each kind of timer. A queue entry fires only if `wanted` still returns its
  * instant, so a module moves or cancels a timer by changing the instant that it stores. */
 static const struct {
-    sw_time (*wanted)(const struct sw_engine *e, uint32_t index); /* SW_TIME_NEVER if none */
+    /* Returns the instant for which the timer with this index is now set, or SW_TIME_NEVER. */
+    sw_time (*wanted)(const struct sw_engine *e, uint32_t index);
     void (*fire)(struct sw_engine *e, uint32_t index);
 } timers[SW_TIMER_KINDS] = {
     [SW_TIMER_CASE] = {sw_clock_wanted, fire_case},
@@ -33,7 +35,8 @@ static const struct {
     [SW_TIMER_EXPIRY] = {sw_expiry_wanted, sw_expiry_fire},
 };
 
-/* Drops stale entries from the front of the queue, and returns the first valid timer or NULL. */
+/* Returns the earliest timer that is still valid, or NULL. Timers that were moved or cancelled are
+ * dropped from the front of the queue on the way. */
 static const struct sw_due *next_timer(struct sw_engine *e)
 {
     const struct sw_due *top;
@@ -79,17 +82,25 @@ static bool fire_before(struct sw_engine *e, sw_time end)
             return false;
         top = next_timer(e);
         if (top == NULL || top->when != due.when || top->who != due.who)
-            continue; /* sending messages has added an earlier timer or cancelled this one */
+            /* Start over, because advance_to() sent messages that added an earlier timer or
+             * cancelled this one. */
+            continue;
         sw_timer_pop(e);
-        n += due.who >> 32 != SW_TIMER_NOTICE; /* these only queue a notice */
-        if (day > e->today)                    /* no tick was needed for the start of that day */
+        /* Count the timer towards this tick's limit, unless it is a notice's timer, which does
+         * little work. */
+        n += due.who >> 32 != SW_TIMER_NOTICE;
+        /* Advance the date if the timer lies on a day whose midnight had no tick of its own. */
+        if (day > e->today)
             e->today = day;
-        e->ctx.by_time = false; /* left over from an evaluation earlier in this tick */
+        /* Clear the flag that an evaluation earlier in this tick may have left set. */
+        e->ctx.by_time = false;
         timers[due.who >> 32].fire(e, (uint32_t)due.who);
         sw_notify_take_requests(e);
         sw_arena_reset(&e->arena);
         if (due.who >> 32 == SW_TIMER_EXPIRY && sw_engine_due(e) <= e->today)
-            return false; /* evaluate the affected subjects before time advances */
+            /* An area event has just ended. Stop, so that the affected subjects are evaluated
+             * before time advances. */
+            return false;
     }
     return true;
 }
@@ -108,7 +119,9 @@ static bool begin_day(struct sw_engine *e, sw_day day)
     if (sw_people_pass_day(e))
         sw_owners_mark_changed(e);
     sw_owners_pass_day(e);
-    sw_persist_dirty(e); /* the counts of alerts are keyed by the old day */
+    /* Write the changed rows first, because the daily counts of alerts are keyed by the day that
+     * ends. */
+    sw_persist_dirty(e);
     sw_alerts_pass_day(e);
     sw_storm_review_plan(e);
     sw_feeds_pass_day(e);
@@ -153,8 +166,9 @@ bool sw_engine_ends_with(const struct sw_engine *e, const struct sw_input *in)
     return e->pipeline->last_input == fingerprint_of(in);
 }
 
-/* A tick advances time step by step by itself. A delivery report or the start of an outage can
- * arrive before the ticks for missed time, and must not move the time past those ticks. */
+/* Stores the number and arrival time of a new input, and normally advances the engine's time to
+ * that arrival. A tick is excepted, because it advances the time step by step. So is an input such
+ * as a delivery report that arrives while ticks for missed time are still to come. */
 void sw_input_begin(struct sw_engine *e, const struct sw_input *in)
 {
     bool any_time = in->kind == SW_IN_DELIVERY_REPORT || in->kind >= SW_IN_OUTAGE;
@@ -180,7 +194,8 @@ static bool read_tick(const struct sw_engine *e, struct sw_str body, sw_day *day
     return e->today == SW_DAY_NEVER || *day >= e->today;
 }
 
-/* Replays the facts of a tick: the day and time, recoded areas, and the state of feeds. */
+/* Replays a tick from the log without making decisions. It only advances the day and time, applies
+ * the changes of area codes that take effect, and updates the health of the feeds. */
 static enum sw_verdict replay_tick(struct sw_engine *e, sw_day day, sw_time when)
 {
     uint32_t area;
@@ -234,7 +249,9 @@ enum sw_verdict sw_mode_apply(struct sw_engine *e, const struct sw_input *in)
 
     if (in->kind == SW_IN_OUTAGE && sw_str_is(in->body, "restart")) {
         sw_households_due(e);
-        sw_upgrade_hold(e); /* after an upgrade, evaluation waits until the outage has ended */
+        /* If the program was just upgraded, put off these evaluations until the outage has
+         * ended. */
+        sw_upgrade_hold(e);
         return SW_VERDICT_ACCEPTED;
     }
     if (!begins && !sw_str_is(in->body, "end"))
@@ -273,13 +290,16 @@ sw_time sw_engine_next_moment(const struct sw_engine *e)
     if (e->today == SW_DAY_NEVER)
         return SW_TIME_NEVER;
     midnight = sw_zone_midnight(zone, e->today);
-    if (top != NULL && top->when <= e->now) /* one tick fires all overdue timers */
+    /* If timers are overdue, ask for one tick at the engine's current time, which fires them
+     * all. */
+    if (top != NULL && top->when <= e->now)
         return e->now > midnight ? e->now : midnight;
     midnight = sw_zone_midnight(zone, e->today + 1);
     return top != NULL && top->when < midnight ? top->when : midnight;
 }
 
-/* Returns when an entry of the timer queue leads to a message about the case, or SW_TIME_NEVER. */
+/* Returns the instant at which this timer will cause a message about the case `index`, or
+ * SW_TIME_NEVER if it will cause none. */
 static sw_time notice_by(const struct sw_engine *e, const struct sw_due *timer, uint32_t index)
 {
     uint32_t which = (uint32_t)timer->who;
@@ -290,7 +310,9 @@ static sw_time notice_by(const struct sw_engine *e, const struct sw_due *timer, 
     if (timer->who >> 32 == SW_TIMER_CASE && which == index && !sw_is_withheld(e, index))
         return sw_clock_next_notice(e, index);
     if (timer->who >> 32 == SW_TIMER_STORMS && sw_is_held(e, index))
-        return timer->when; /* the county is reminded of held storms */
+        /* A storm holds back the case's alert, and this timer reminds the county to review that
+         * storm. */
+        return timer->when;
     n = timer->who >> 32 == SW_TIMER_NOTICE ? sw_notice_get(e, which) : NULL;
     if (n == NULL || n->index != index ||
         (n->waits == WAIT_MORNING && !sw_question_is_pressing(e, n)))

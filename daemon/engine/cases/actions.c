@@ -8,7 +8,9 @@
 #include "engine/cases/cases_internal.h"
 #include <shouwang/base/i18n.h>
 
-/* Makes a measure visible to rules. `measure` is its name in cases.yaml, or empty if unlisted. */
+/* Adds an event to the household's history which says that a measure of help was taken, so that
+ * rules can read it. `measure` is the measure's name in cases.yaml, or empty if it is not listed
+ * there. */
 static void record_measure(struct sw_engine *e, uint32_t index, struct sw_str measure)
 {
     const struct sw_case *c = &e->cases->at[index];
@@ -16,7 +18,8 @@ static void record_measure(struct sw_engine *e, uint32_t index, struct sw_str me
     sw_record_case_event(e, c->subject, e->rules->measure, measure, c->number, (int32_t)c->steps);
 }
 
-/* Makes a visit visible to rules, at most once a day: a corrected answer is not a second visit. */
+/* Adds an event to the household's history which says that it was visited, so that rules can read
+ * it. A case adds at most one per day, since a corrected answer is not a second visit. */
 static void record_visit(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases->at[index];
@@ -31,8 +34,8 @@ static enum sw_visit_finding verdict_of(enum sw_case_event event)
                                                         : VERDICT_NONE;
 }
 
-/* Checks whether the event approves an application in a state of the team, township or county. That
- * implies the alert was true. */
+/* Checks whether the event is an approval in a workflow state that belongs to the work team, the
+ * township or the county. Approving an application for help implies that the alert was true. */
 static bool grants(const struct sw_workflow_state *st, enum sw_case_event event)
 {
     return event == ON_AGREED && st->role >= ROLE_TEAM && st->role <= ROLE_COUNTY;
@@ -40,8 +43,8 @@ static bool grants(const struct sw_workflow_state *st, enum sw_case_event event)
 
 /* ---- moving ------------------------------------------------------------------------------- */
 
-/* Assigns the case to the role that its new state names, and asks the new acting person to act if
- * the state says so. */
+/* Assigns the case to the role that is responsible for its new workflow state. If the state has
+ * `asks` set, also sends the person who now handles the case a request to act. */
 static void hand_over(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_case_edit(e, index);
@@ -57,7 +60,9 @@ static void hand_over(struct sw_engine *e, uint32_t index)
     }
     sw_assign_owner(e, index);
     if (st->cleared && c->acting == c->proposer)
-        c->notified = c->acting; /* back with the proposer, who needs no handover message */
+        /* The case is back with the cadre who proposed clearing it. Mark that cadre as notified,
+         * since no handover message is needed. */
+        c->notified = c->acting;
     if (!st->asks || c->acting == SW_NONE)
         return;
     if (st->role == ROLE_OTHER && sw_is_same_person(e, c->acting, c->proposer)) {
@@ -91,8 +96,9 @@ static void monitor(struct sw_engine *e, uint32_t index, bool on)
         sw_step(e, index, STEP_MONITORED, on ? "登记为监测户" : "不再是监测户");
 }
 
-/* Marks the case as cleared today. `said` means that people cleared it, rather than an event or a
- * change of rules; their answer is then remembered. */
+/* Records today as the day on which the case was cleared or ended. `said` means that this follows
+ * from people's answers, rather than from an event or a change of rules. The household is then
+ * remembered as able to cope, which suppresses repeated alerts. */
 static void mark_cleared(struct sw_engine *e, struct sw_case *c, bool said)
 {
     struct sw_subject *st = sw_subject_of(e, c->subject);
@@ -104,7 +110,9 @@ static void mark_cleared(struct sw_engine *e, struct sw_case *c, bool said)
         st->coping_since = e->today;
         st->spent = 0;
         if (sw_answer_holds(e, c->subject))
-            sw_set_due(e, c->subject, e->today); /* the evaluation schedules its expiry */
+            /* Evaluate the subject again, to schedule the day on which the "can cope" answer
+             * expires. */
+            sw_set_due(e, c->subject, e->today);
     }
     sw_record_decision(e, c->subject, CASE_CLEARED, 0,
                        e->rules->workflow->outcome[c->outcome].name);
@@ -118,8 +126,8 @@ static uint8_t next_state(const struct sw_engine *e, struct sw_case *c,
     return m->last;
 }
 
-/* Moves the case into the state `next`. A withdrawn case is not marked as cleared. `who` is the
- * cadre who acted, or SW_NONE. */
+/* Moves the case into the workflow state `next`, and closes, reopens or reassigns it as that state
+ * requires. `event` caused the move, and `who` is the cadre who acted, or SW_NONE. */
 static void enter(struct sw_engine *e, uint32_t index, enum sw_case_event event, uint8_t next,
                   uint32_t who)
 {
@@ -155,7 +163,9 @@ static void move(struct sw_engine *e, uint32_t index, enum sw_case_event event, 
     const struct sw_workflow_move *m = &e->rules->workflow->move[c->state][event];
     uint8_t next = next_state(e, c, m);
 
-    if (m->outcome != WORKFLOW_OUTCOMES && m->action != DO_ASK_NEXT) /* see sw_case_to_last() */
+    /* Set the case's outcome, unless the transition only asks the next informant. The outcome of
+     * such a transition is set by sw_case_to_last(), when no informant is left. */
+    if (m->outcome != WORKFLOW_OUTCOMES && m->action != DO_ASK_NEXT)
         c->outcome = m->outcome;
     if (m->action == DO_PROPOSE)
         c->proposer = who;
@@ -183,7 +193,8 @@ void sw_case_by_engine(struct sw_engine *e, uint32_t index, enum sw_case_event e
     struct sw_case *c = sw_case_edit(e, index);
 
     if (e->rules->workflow->state[e->rules->workflow->move[c->state][event].next].end)
-        c->reason = REASON_FREE_TEXT; /* the preceding step gives the reason */
+        /* The reason for closing is in the text of the step that the caller has just added. */
+        c->reason = REASON_FREE_TEXT;
     move(e, index, event, SW_NONE);
 }
 
@@ -227,7 +238,7 @@ bool sw_measure_fits(struct sw_engine *e, uint32_t subject, const struct sw_work
         if (m->categories >> r->category & 1)
             return true;
     }
-    return !has_cause; /* without a cause, any measure fits */
+    return !has_cause; /* If no rule currently flags the subject, any measure is acceptable. */
 }
 
 static void log_measure(struct sw_engine *e, uint32_t index, struct sw_str named)
@@ -250,8 +261,9 @@ static bool is_newest(const struct sw_engine *e, const struct sw_case *c)
     return sw_subject_of(e, c->subject)->newest_case == (uint32_t)(c - e->cases->at);
 }
 
-/* Returns ON_CONTRADICTED if the action contradicts another person's finding and the workflow
- * handles that. Otherwise returns the action's own event. */
+/* Returns the workflow event that an action triggers. That is ON_CONTRADICTED if the action
+ * disagrees with another person on whether the alert is true, and the workflow has a transition for
+ * that. Otherwise it is the action's own event. */
 static enum sw_case_event effective_event(const struct sw_engine *e, const struct sw_case *c,
                                           const struct sw_act *a, uint8_t roles)
 {
@@ -263,7 +275,9 @@ static enum sw_case_event effective_event(const struct sw_engine *e, const struc
         l->move[c->state][ON_CONTRADICTED].next == WORKFLOW_REFUSED)
         return a->event;
     if (l->state[c->state].end && (c->verdict != VERDICT_FALSE || !is_newest(e, c)))
-        return a->event; /* a case that was true, or has a successor, stays closed */
+        /* A contradiction reopens only the subject's newest case, and only if it was closed as "not
+         * true". */
+        return a->event;
     return ON_CONTRADICTED;
 }
 
@@ -287,8 +301,9 @@ static bool is_among(struct sw_str name, struct sw_str names)
     return sw_str_eq(one, name);
 }
 
-/* Returns a refusal text if the case no longer matches the action's `if_state` or `if_step`, and
- * else an empty string. */
+/* Checks the action's preconditions: that the case is still in a state named in `if_state`, and
+ * still has `if_step` steps. Returns the text of the refusal if one fails, and else an empty
+ * string. */
 static struct sw_str has_changed(struct sw_engine *e, const struct sw_case *c,
                                  const struct sw_act *a)
 {
@@ -413,7 +428,7 @@ bool sw_case_is_fresh(const struct sw_engine *e, const struct sw_case *c)
 }
 
 /* Reopens a case if the person who closed it as "not true" gives another answer by the next day,
- * since the first was probably a typing error. */
+ * since the first answer was probably a typing error. */
 static void undo_slip(struct sw_engine *e, uint32_t index, const struct sw_act *a)
 {
     struct sw_case *c = sw_case_edit(e, index);
@@ -428,7 +443,8 @@ static void undo_slip(struct sw_engine *e, uint32_t index, const struct sw_act *
     sw_clock_restart(e, index);
 }
 
-/* Records why the act was not accepted, and returns that reason. */
+/* Adds a step to the case which says that the action was refused for the reason `why`, and returns
+ * `why`. */
 static struct sw_str refuse(struct sw_engine *e, uint32_t index, const struct sw_act *a,
                             struct sw_str why)
 {
@@ -448,7 +464,8 @@ static struct sw_str vote(struct sw_engine *e, uint32_t index, const struct sw_a
     return SW_STR("");
 }
 
-/* Records a "not true" that does not count yet, and asks a second person. */
+/* Records a cadre's answer that the alert is not true, without closing the case. Moves the case to
+ * the state in which a second person has to confirm that answer. */
 static void ask_to_confirm(struct sw_engine *e, uint32_t index, const struct sw_act *a)
 {
     sw_step_by(e, index, STEP_NOT_TRUE, sw_intern_text(&e->registry.cadre_id, a->by),
@@ -461,7 +478,8 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
 {
     struct sw_case *c = sw_case_edit(e, index);
     uint8_t roles = sw_case_roles(e, index, a->by);
-    /* the votes count as the second person */
+    /* If informants' votes have closed the case already, a "not true" needs no second person to
+     * confirm it. */
     bool was_voted_closed = sw_case_ended_asking(e, c);
     struct sw_str why = has_changed(e, c, a);
     enum sw_case_event event;
@@ -480,7 +498,8 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
     }
     if (sw_case_is_withdrawn(c) && verdict_of(a->event) == VERDICT_TRUE &&
         sw_open_case(e, c->subject) == SW_NONE)
-        sw_case_revive(e, index); /* a finding at the house outweighs a retracted record */
+        /* A visit has found need, so reopen the case although the event behind it was retracted. */
+        sw_case_revive(e, index);
     undo_slip(e, index, a);
     event = effective_event(e, c, a, roles);
     why = why_not(e, index, a, event, roles);
@@ -545,7 +564,8 @@ static bool read_act(struct sw_engine *e, const struct sw_case_act_event *reques
     return true;
 }
 
-/* Returns the digit of the listed reason whose label equals the text, or 0 if there is none. */
+/* Returns the number of the reason in the workflow's list whose label equals the text `reason`, or
+ * 0 if there is none. People type this number in a reply. */
 static uint8_t reason_digit(const struct sw_workflow *l, struct sw_str reason)
 {
     for (size_t i = 1; i < WORKFLOW_REASONS; i++) {
@@ -555,8 +575,9 @@ static uint8_t reason_digit(const struct sw_workflow *l, struct sw_str reason)
     return 0;
 }
 
-/* Handles an informant who was asked about an area and names one of its households. This is
- * accepted for VOTE_DAYS after the case has closed, too. */
+/* Records that an informant, who was asked which households of an area need help, has named the
+ * household `id`. The answer is accepted until VOTE_DAYS after the area's case has closed. Returns
+ * SW_ACCEPTED or the reason for refusing it. */
 static enum sw_refusal name_household(struct sw_engine *e, uint32_t index, const struct sw_act *a,
                                       struct sw_str id)
 {
@@ -576,10 +597,11 @@ static enum sw_refusal name_household(struct sw_engine *e, uint32_t index, const
     return SW_ACCEPTED;
 }
 
-/* Decides whether the action is a vote, and whether its `if_state` applies. An answer from a page
- * may arrive hours late. As with a text reply, a vote still counts after the asking has ended, and
- * a finding of need still counts after the case has ended as not true or withdrawn. A finding also
- * counts while another person's "not true" awaits confirmation. */
+/* Sets a->is_vote, and sets a->if_state to the state in which the sender expects the case to be, or
+ * to empty if that need not be checked. An answer from a web page may arrive hours late, so three
+ * kinds of answer are accepted although the state has changed: a vote after the informants' turn
+ * has ended; a finding of need after the case was withdrawn or closed as "not true"; and a finding
+ * while another person's "not true" awaits confirmation. */
 static void read_if_state(const struct sw_engine *e, uint32_t index, struct sw_str if_state,
                           struct sw_act *a)
 {
@@ -606,8 +628,9 @@ enum sw_verdict sw_case_act_apply(struct sw_engine *e, const struct sw_envelope 
     e->ctx.why = sw_case_act_read(&e->arena, &e->registry, env, &request, e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
-    /* Check for a repeat first: since the original, the case may have moved on and its sender may
-     * have left. */
+    /* Check for a repeated event before validating it. Since the first copy arrived, the case may
+     * have changed and the sender may have lost their role, so a repeat would wrongly be
+     * refused. */
     if (sw_is_repeated_event(e, &e->registry.keys, env, &verdict))
         return verdict;
     if (!read_act(e, &request, &a))

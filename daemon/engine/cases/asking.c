@@ -53,7 +53,8 @@ static const struct sw_case *earlier(const struct sw_engine *e, const struct sw_
     return c->earlier == SW_NONE ? NULL : &e->cases->at[c->earlier];
 }
 
-/* Checks whether the previous case found that the household can cope, by a visit or by votes. */
+/* Checks whether the earlier case `was` found that the household can cope, by a visit or by
+ * informants' votes. Returns false if `was` is NULL. */
 static bool has_coped(const struct sw_case *was)
 {
     return was != NULL && (was->verdict == VERDICT_NONE ? sw_vote_count(was, VOTE_COPES) > 0
@@ -67,9 +68,10 @@ bool sw_is_dealt_with(const struct sw_engine *e, const struct sw_case *c, const 
     return was != NULL && e->rules->rule[h->rule].again_after == 0 && h->since < was->closed;
 }
 
-/* The smallest `ask` among the causes applies. A cause that the previous case has dealt with
- * matters only if there is no other. If a household has coped with a heavy burden before,
- * informants are asked before a visit even when the rule would visit at once. */
+/* Returns the number of "needs help" votes that the case requires before a visit: the smallest
+ * `ask` setting among the rules that cause it. A rule that the previous case already covered
+ * matters only if there is no other. If the household was found to cope with a heavy burden before,
+ * one vote is required even where the rule would visit at once. */
 int32_t sw_ask_of(const struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_case *was = earlier(e, c);
@@ -79,7 +81,9 @@ int32_t sw_ask_of(const struct sw_engine *e, const struct sw_case *c)
     const struct sw_hit *hits = sw_hits(e, c->subject, &n);
 
     if (e->rules->routing.route[sw_route_for(e, c)].ask.n == 0)
-        return 0; /* the route names no informants */
+        /* people.yaml names no informants for this case, so the household is visited without
+         * asking. */
+        return 0;
     for (size_t i = 0; i < n; i++) {
         const struct sw_rule *r = &e->rules->rule[hits[i].rule];
         int32_t ask = r->ask + (r->ask == 0 && r->again != NULL && has_coped(was) &&
@@ -173,8 +177,9 @@ static bool was_wrong(const struct sw_engine *e, const struct sw_case *c, uint32
     return false;
 }
 
-/* Returns the next informant to ask, or SW_NONE. Roles are tried in the route's order. Within a
- * role, a person who was not asked in the previous case comes first, for a second opinion. */
+/* Returns the next informant to ask, or SW_NONE. Roles are tried in the order that people.yaml
+ * gives for the case. Within a role, a person who was not asked in the previous case comes first,
+ * for a second opinion. */
 static uint32_t next_of(const struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_role_list *roles = &sw_route_of(e, c)->ask;
@@ -200,7 +205,8 @@ static uint32_t next_of(const struct sw_engine *e, const struct sw_case *c)
 
 /* ---- counting votes ----------------------------------------------------------------------- */
 
-/* Turns the question into an ordinary alert, which asks for a visit. */
+/* Stops asking informants and turns the case into an ordinary alert, which asks for a visit to the
+ * household. */
 static void send_there(struct sw_engine *e, uint32_t index)
 {
     sw_case_by_engine(e, index, ON_NEEDS_HELP);
@@ -209,8 +215,8 @@ static void send_there(struct sw_engine *e, uint32_t index)
     sw_case_mark_notified(e, index, true);
 }
 
-/* Backdates the "can cope" answer so that it expires after SILENT_DAYS, because the case ended
- * through silence and not through a vote. */
+/* Makes the household's "can cope" status expire after SILENT_DAYS, by backdating it. This is for a
+ * case that ended because no informant answered, which is weaker evidence than a vote. */
 static void forget_soon(struct sw_engine *e, uint32_t subject)
 {
     struct sw_subject *st = sw_subject_of(e, subject);
@@ -225,7 +231,8 @@ static void forget_soon(struct sw_engine *e, uint32_t subject)
             lasts = after;
     }
     if (lasts > SILENT_DAYS)
-        st->coping_since -= lasts - SILENT_DAYS; /* closing the case has marked it dirty */
+        /* There is no need to mark the subject for saving, since closing its case has done that. */
+        st->coping_since -= lasts - SILENT_DAYS;
 }
 
 static void end_unanswered(struct sw_engine *e, uint32_t index)
@@ -325,7 +332,9 @@ static bool ask_one(struct sw_engine *e, uint32_t index)
     if (sw_case_is_asking(e, c))
         sw_clock_start(e, index,
                        sw_workflow_deadline(e->rules, c->state, sw_case_level(c), e->now));
-    if (sw_case_is_asking(e, c) && e->ctx.outage) /* it cannot be sent during the outage */
+    /* No question can be sent while the engine catches up on downtime, so pause the case's
+     * deadline. */
+    if (sw_case_is_asking(e, c) && e->ctx.outage)
         sw_clock_pause(e, index, SW_TIME_NEVER);
     sw_step(e, index, STEP_QUESTION, "问%.*s",
             SW_STR_ARG(sw_registry_text(&e->registry, e->registry.cadre[who].name)));
@@ -400,7 +409,8 @@ void sw_case_named(struct sw_engine *e, uint32_t index, uint32_t by, uint32_t n)
     record_vote(e, index, by, VOTE_NEEDY, sw_arena_printf(&e->arena, "指出%u户，逐户入户", n));
 }
 
-/* Lets the vote of an informant who was not asked count too, if the case has a free slot. */
+/* Adds an informant who answered without being asked to the case's list of voters, if the list has
+ * a free slot, so that the vote counts. */
 static void admit_voter(struct sw_engine *e, uint32_t index, uint32_t cadre)
 {
     struct sw_case *c = sw_case_edit(e, index);
@@ -422,7 +432,8 @@ bool sw_case_vote(struct sw_engine *e, uint32_t index, const struct sw_act *a)
     enum sw_vote said = says[a->event];
 
     if (said == VOTE_NONE || (said == VOTE_NEEDY && sw_is_area(e->cases->at[index].subject)))
-        return false; /* for an area, "needs help" must name the households */
+        /* Not a valid vote. For an area, "needs help" is valid only if it names the households. */
+        return false;
     admit_voter(e, index, a->by);
     record_vote(e, index, a->by, said, a->text);
     return true;

@@ -20,8 +20,9 @@ static bool is_read_by_causes(const struct sw_engine *e, uint32_t subject, uint3
     return false;
 }
 
-/* Appends an override with its period, reason and authority, such as
- * "青山镇 医疗费预警线=15000元（2024-01-01起，高寒山区，县专班第12次会议）". */
+/* Appends to `out` the description of a parameter value that applies in one area only, with its
+ * period, its reason and who decided it. Example: "青山镇
+ * 医疗费预警线=15000元（2024-01-01起，高寒山区，县专班第12次会议）". */
 static void put_override(const struct sw_ruleset *rs, const struct sw_override *o,
                          struct sw_buf *out)
 {

@@ -18,7 +18,9 @@ void sw_step_by(struct sw_engine *e, uint32_t index, enum sw_step kind, struct s
     struct sw_change *c = sw_change_of(e, index);
 
     if (c->step == SW_NONE && kind != STEP_MESSAGE && kind != STEP_RECEIPT)
-        c->step = e->ctx.fx->steps.n; /* steps about messages carry their own data */
+        /* Remember this step as the one that will store the case's state. Steps about messages are
+         * not used for that, because they have data of their own. */
+        c->step = e->ctx.fx->steps.n;
     e->cases->at[index].steps++;
     sw_fx_step(e, &(struct sw_step_row){
                       .number = sw_case_number(e, index),
@@ -67,7 +69,8 @@ static struct sw_str describe(struct sw_engine *e, uint32_t subject)
     return sw_buf_move(&out, &e->arena);
 }
 
-/* Appends a note if the household recently split from another, which the visitor should know. */
+/* Returns the text `what`, followed by a note if the household recently split from another
+ * household, which the visitor should know. */
 static struct sw_str describe_split(struct sw_engine *e, uint32_t subject, struct sw_str what)
 {
     const struct sw_household *h = sw_is_area(subject) ? NULL : &e->registry.household[subject];
@@ -80,8 +83,8 @@ static struct sw_str describe_split(struct sw_engine *e, uint32_t subject, struc
                            SW_STR_ARG(sw_intern_text(&e->registry.household_id, h->split_from)));
 }
 
-/* Appends a note if the event was reported late. Rules use the day on which it happened, but
- * deadlines run from the day on which it arrived. */
+/* Returns the text `what`, followed by a note if the event being evaluated was reported late. Rules
+ * use the day on which it happened, but deadlines run from the day on which it arrived. */
 static struct sw_str describe_late(struct sw_engine *e, struct sw_str what)
 {
     char day[SW_DATE_SIZE];
@@ -153,8 +156,8 @@ static uint32_t open_case(struct sw_engine *e, uint32_t subject, const struct sw
     uint32_t index = sw_case_withdrawn(e, subject);
 
     if (index != SW_NONE) {
-        /* If a threshold has only moved and moved back, the votes given before the withdrawal still
-         * apply. */
+        /* A withdrawn case is being reopened. If the only reason is that a rule or threshold was
+         * changed and soon changed back, the informants' earlier votes still apply. */
         bool is_same = (f->is_rollback || f->by_standard) &&
                        e->today - e->cases->at[index].closed <= VOTE_DAYS;
 
@@ -236,8 +239,9 @@ void sw_case_mark_notified(struct sw_engine *e, uint32_t index, bool alert)
     }
 }
 
-/* Checks whether a rise needs no message, because people were alerted about this level or a higher
- * one within the cooldown, or because a rollback of rules has only restored the level. */
+/* Checks whether a rise of the subject's level needs no message, because people were already
+ * alerted about this level or a higher one. That alert must lie within the level's `cooldown` days,
+ * unless `is_back` says that a rollback of rules has restored the level. */
 static bool is_cooling(const struct sw_engine *e, const struct sw_subject *st, bool is_back)
 {
     const struct sw_case *c = st->newest_case == SW_NONE ? NULL : &e->cases->at[st->newest_case];
@@ -247,9 +251,9 @@ static bool is_cooling(const struct sw_engine *e, const struct sw_subject *st, b
                            e->rules->level[st->level].cooldown);
 }
 
-/* Sets the deadline after a rise. While the alert is unanswered, a rise never extends it; after an
- * answer, or after the risk was gone, the rise gets a full deadline. Returns the rule whose own
- * deadline applies, or SW_NONE. */
+/* Sets the case's deadline after its level has risen. While the alert is unanswered, the deadline
+ * is never extended; after an answer, or after the risk was gone, the full time is allowed again.
+ * Returns the rule whose own, shorter deadline was used, or SW_NONE. */
 static uint32_t set_deadline(struct sw_engine *e, uint32_t index, uint8_t level_before)
 {
     const struct sw_case *c = &e->cases->at[index];
@@ -259,15 +263,15 @@ static uint32_t set_deadline(struct sw_engine *e, uint32_t index, uint8_t level_
 
     if (c->due > 0 && level_before > 0 && sw_case_waits(e, c) && (due.at == 0 || due.at >= c->due))
         return SW_NONE;
-    if (due.at == 0 && e->rules->workflow->state[c->state].clock >=
-                           CLOCK_CHECKS) /* keep the state's own deadline */
+    /* If the level sets no deadline, keep the one that the case's workflow state has set. */
+    if (due.at == 0 && e->rules->workflow->state[c->state].clock >= CLOCK_CHECKS)
         return SW_NONE;
     sw_clock_start(e, index, due);
     return rule;
 }
 
-/* Shortens the deadline if a new cause on the same level has a shorter one of its own. Returns that
- * rule, or SW_NONE. */
+/* Brings the case's deadline forward if a rule that has just begun to hold sets an earlier deadline
+ * of its own. Returns that rule, or SW_NONE if the deadline stays. */
 static uint32_t hasten(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases->at[index];
@@ -280,8 +284,8 @@ static uint32_t hasten(struct sw_engine *e, uint32_t index)
     return rule;
 }
 
-/* Appends the name and deadline of the rule, if a rule's own deadline applies instead of the
- * level's. */
+/* Returns the text `what`, followed by the label of `rule` and the deadline that this rule sets for
+ * the case. Returns `what` alone if `rule` is SW_NONE. */
 static struct sw_str describe_term(struct sw_engine *e, uint32_t rule, struct sw_str what)
 {
     const struct sw_rule *r = &e->rules->rule[rule];
@@ -292,7 +296,8 @@ static struct sw_str describe_term(struct sw_engine *e, uint32_t rule, struct sw
                                  SW_STR_ARG(r->label), SW_STR_ARG(r->deadline.text));
 }
 
-/* Restarts a cleared case if the subject's level has risen again. Returns true if it did. */
+/* Restarts the workflow of a case whose household had been declared out of risk, if `risen` says
+ * that the risk is back. Returns true if it did. */
 static bool relapses(struct sw_engine *e, uint32_t index, bool risen)
 {
     if (!risen || !e->rules->workflow->state[e->cases->at[index].state].cleared)
@@ -324,16 +329,16 @@ void sw_case_task_end(struct sw_engine *e, uint32_t index)
     c->has_task = false;
 }
 
-/* Creates a task to propose clearance, if the case's state allows a proposal. The end of the risk
- * alone never clears a case. */
+/* Creates a task that asks the cadre to check that the risk is gone and to propose ending the case,
+ * if the case's state allows such a proposal. A lower score alone does not end it. */
 static void propose_clearance(struct sw_engine *e, uint32_t index)
 {
     if (e->rules->workflow->move[e->cases->at[index].state][ON_PROPOSED].next != WORKFLOW_REFUSED)
         open_case_task(e, index, "风险已消除，请核实后提出解除");
 }
 
-/* Asks the informants, starting over if `is_new` is set. During backfill the asking is left to
- * sw_clocks_end_backfill(). */
+/* Asks informants about the case, after discarding earlier votes if `is_new` is set. During
+ * backfill no informant is asked; sw_clocks_end_backfill() does that later. */
 static void follow_question(struct sw_engine *e, uint32_t index, bool is_new)
 {
     if (is_new)
@@ -342,8 +347,9 @@ static void follow_question(struct sw_engine *e, uint32_t index, bool is_new)
         sw_case_ask(e, index);
 }
 
-/* The kinds of new cause: a rule with a question for residents, a sum or one of its summands (see
- * sw_is_summand()), and any other rule. */
+/* Flags for the kinds of rule that have newly begun to hold for a subject. NEW_QUESTION: the rule
+ * has a `question` for residents. NEW_SUM: the rule adds up other rules, or is one of those added
+ * up. NEW_OTHER: any other rule. */
 enum { NEW_QUESTION = 1, NEW_SUM = 2, NEW_OTHER = 4 };
 
 static int news_of(const struct sw_engine *e, uint32_t subject)
@@ -370,7 +376,8 @@ static bool is_helped(const struct sw_engine *e, const struct sw_case *c)
     return c->verdict == VERDICT_TRUE && !e->rules->workflow->state[c->state].cleared;
 }
 
-/* Returns the reason why a new cause in an open case is not notified, or NULL if it is. */
+/* Returns the reason, in Chinese, why no message is sent when a further rule begins to hold for an
+ * open case. Returns NULL if a message is to be sent. */
 static const char *why_quiet(const struct sw_engine *e, const struct sw_case *c,
                              const struct sw_evaluation *f, bool is_known)
 {
@@ -400,19 +407,21 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_e
     uint32_t rule = SW_NONE;
     bool again;
 
-    st->coping_since = SW_DAY_NEVER; /* the evaluation has marked it dirty */
+    /* Forget any "can cope" answer. The evaluation has already marked the subject for saving. */
+    st->coping_since = SW_DAY_NEVER;
     st->spent = 0;
     sw_case_edit(e, index)->level = st->level;
     again = relapses(e, index, !asks && (risen || had_coped)) || (is_new && !is_first);
     if (asks || is_known || quiet != NULL)
-        ; /* the clock starts when an informant is asked, or keeps running */
-    else if ((risen && !f->is_rollback) || is_new) /* a new cause can open a case without a rise */
+        ; /* no new deadline: it is set when an informant is asked, or the old one stays */
+    else if ((risen && !f->is_rollback) || is_new)
         rule = set_deadline(e, index, f->level_before);
     else if (f->new_cause)
         rule = hasten(e, index);
     if (risen) {
         sw_record_decision(e, subject, ALERT_RAISED, st->level, SW_STR(""));
-        sw_case_task_end(e, index); /* a task to propose clearance is obsolete */
+        /* The level has risen, so a task to propose ending the case is obsolete. */
+        sw_case_task_end(e, index);
     }
     sw_step_by(e, index,
                is_new  ? STEP_RAISED
@@ -436,7 +445,8 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_e
     } else {
         sw_step(e, index, STEP_NOT_SENT, "已经通知过，不再重复发送");
     }
-    if (asks || (news & NEW_QUESTION) != 0) /* a question is asked in any state */
+    /* A new rule's question for residents is asked in whatever state the case is. */
+    if (asks || (news & NEW_QUESTION) != 0)
         follow_question(e, index, (news & NEW_QUESTION) != 0);
     sw_case_changed(e, index);
 }
@@ -463,9 +473,9 @@ static bool awaits_person(const struct sw_engine *e, const struct sw_case *c,
            sw_lost_cause_by_date(e, c->subject, sw_zone_day(e->rules->schema->zone, c->opened));
 }
 
-/* Checks whether the engine may end an unanswered case because its risk is gone. That normally
- * takes an event; time alone suffices only while informants are being asked. A retraction is
- * handled by sw_case_correct() instead. */
+/* Checks whether the engine may close a case that no person has answered, because its risk is gone.
+ * The risk must have been ended by an event; the mere passing of time suffices only while
+ * informants are being asked. A retraction is handled by sw_case_correct() instead. */
 static bool is_over(const struct sw_engine *e, const struct sw_case *c,
                     const struct sw_evaluation *f)
 {
@@ -480,8 +490,8 @@ static bool is_over(const struct sw_engine *e, const struct sw_case *c,
            !awaits_person(e, c, f);
 }
 
-/* Updates an open case after its score or level has fallen, a cause was lost, or the points changed
- * without a new cause. */
+/* Updates the subject's open case after an evaluation that brought nothing to alert about: the
+ * level fell, a rule stopped holding, or only the score changed. */
 static void follow_fall(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f)
 {
     struct sw_subject *st = sw_subject_of(e, subject);
@@ -505,8 +515,7 @@ static void follow_fall(struct sw_engine *e, uint32_t subject, const struct sw_e
         sw_case_by_engine(e, index, ON_OVER);
     } else if (c->closed == SW_DAY_NEVER && st->level == 0 && f->level_before > 0)
         propose_clearance(e, index);
-    if (c->closed == SW_DAY_NEVER && e->ctx.backfill &&
-        st->level == 0) { /* people were never alerted */
+    if (c->closed == SW_DAY_NEVER && e->ctx.backfill && st->level == 0) {
         sw_step(e, index, STEP_CLOSED, "补录期间风险已消除");
         sw_case_by_engine(e, index, ON_PAST);
     }
@@ -555,7 +564,9 @@ static void restart_case(struct sw_engine *e, uint32_t index)
 static void carry_case(struct sw_engine *e, const struct sw_workflow *old, uint32_t index)
 {
     const struct sw_workflow *now = e->rules->workflow;
-    struct sw_case *c = &e->cases->at[index]; /* not marked dirty: its row stores names */
+    /* The case is not marked for saving: the database stores the names of its state and outcome,
+     * which normally stay the same when their indexes change. */
+    struct sw_case *c = &e->cases->at[index];
     const struct sw_workflow_state *was = &old->state[c->state];
     uint8_t state = sw_workflow_state(now, was->name);
     uint8_t outcome = sw_workflow_outcome(now, old->outcome[c->outcome].name);
@@ -569,7 +580,8 @@ static void carry_case(struct sw_engine *e, const struct sw_workflow *old, uint3
                 SW_STR_ARG(was->label), SW_STR_ARG(now->state[state].label));
     }
     if (is_gone && c->state == old->asking)
-        c->notified = SW_NONE; /* the owner has not been alerted yet */
+        /* Only informants had been asked so far, so the case's owner still has to be notified. */
+        c->notified = SW_NONE;
     c->state = state;
     c->outcome = outcome == WORKFLOW_OUTCOMES ? 0 : outcome;
     if (is_gone && !was->end)

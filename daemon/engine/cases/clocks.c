@@ -20,11 +20,12 @@
 
 enum { MINUTES = 60, HOURS = 60 * MINUTES, PAUSE_MAX = 180 };
 
-/* Working days from the start of a wait to its last day. The lowest level's are enough for a
- * question to wait for next month's budget. */
+/* The number of working days that a case may wait with no reminder scheduled before a person is
+ * notified anyway, for the lowest, a middle and the highest alert level. The lowest level's wait is
+ * long enough for a question to be postponed to next month's message budget. */
 enum { WAIT_DAYS_LOWEST = 20, WAIT_DAYS = 10, WAIT_DAYS_HIGHEST = 2 };
 
-/* Reminders are placed within this much time before a deadline, so that a person with months left
+/* The longest time before a deadline at which a reminder is sent, so that a person with months left
  * is not urged. */
 #define NEAR (45 * 86400 * SW_SECOND)
 
@@ -57,9 +58,9 @@ static sw_time later(const struct sw_engine *e, const struct sw_clock *k, sw_tim
     return sw_work_add(e->rules->calendar, e->rules->schema->zone, from, time);
 }
 
-/* Returns the instant at which this percentage of the allowed time has passed. From 100 on it is
- * counted from the deadline. Below 100 it refers only to the part of the time that lies within NEAR
- * of the deadline. */
+/* Returns the instant at which `percent` per cent of the time allowed for the case has passed; 100
+ * is the deadline. If the deadline is more than NEAR after the start, percentages below 100 refer
+ * only to the final period of length NEAR. */
 static sw_time moment_of(const struct sw_engine *e, const struct sw_case *c, int32_t percent)
 {
     const struct sw_clock *k = &c->clock;
@@ -68,7 +69,8 @@ static sw_time moment_of(const struct sw_engine *e, const struct sw_case *c, int
     sw_time far = all > near ? all - near : 0;
     sw_time at;
 
-    if (all < HOURS * SW_SECOND) /* a new calendar may leave no working time */
+    /* Assume at least an hour, since a change of the holiday calendar may leave no working time. */
+    if (all < HOURS * SW_SECOND)
         all = HOURS * SW_SECOND;
     if (percent >= 100)
         return later(e, k, c->due, all * (percent - 100) / 100);
@@ -86,7 +88,9 @@ static bool passes_by_itself(const struct sw_engine *e, const struct sw_case *c)
     return e->rules->workflow->move[c->state][ON_DUE].next != WORKFLOW_REFUSED;
 }
 
-/* Returns the first last day after `after`, as the instant at which work begins on it. */
+/* Returns the first instant after `after` at which a person is notified that the case is still
+ * waiting, if no reminder is scheduled. These instants recur every few working days (see
+ * WAIT_DAYS), at the start of working hours. */
 static sw_time last_day(const struct sw_engine *e, const struct sw_case *c, sw_time after)
 {
     const struct sw_zone *zone = e->rules->schema->zone;
@@ -203,7 +207,9 @@ static bool is_reached_by(const struct sw_workflow *l, uint8_t state, enum sw_ca
     return false;
 }
 
-/* Repeating an earlier answer must not gain any time. */
+/* Restarts the full time of the case's state after an answer that left the state unchanged, but
+ * only if a further measure of help was logged or a rise of level had shortened the time. Merely
+ * repeating an earlier answer must not gain any time. */
 void sw_clock_met(struct sw_engine *e, uint32_t index, enum sw_case_event event)
 {
     const struct sw_case *c = &e->cases->at[index];
@@ -230,8 +236,8 @@ static sw_time end_after(const struct sw_engine *e, sw_day day, int32_t days)
     return sw_day_end(e->rules->schema->zone, day);
 }
 
-/* Returns the deadline that allows as much working time under the active calendar as the present
- * one did under the calendar `was`. */
+/* Returns the case's deadline recalculated for the active holiday calendar, so that it allows as
+ * much working time as it did under the previous calendar `was`. */
 static sw_time recounted(const struct sw_engine *e, const struct sw_case *c,
                          const struct sw_calendar *was)
 {
@@ -240,7 +246,8 @@ static sw_time recounted(const struct sw_engine *e, const struct sw_case *c,
     sw_time from = c->clock.paused > 0 ? c->clock.paused : c->clock.began;
     sw_day day = sw_zone_day(zone, from);
     sw_day last = sw_zone_day(zone, c->due);
-    /* A deadline that an earlier version set on a holiday moves later, never earlier. */
+    /* Count the working days that were allowed. Older versions of the program could set a deadline
+     * on a holiday; one day is added for that, so that it moves later and never earlier. */
     int32_t days = sw_calendar_between(was, day, last) + !sw_calendar_is_working(was, last);
 
     if (c->clock.pace == PACE_WALL || c->due <= from)
@@ -324,13 +331,17 @@ void sw_clocks_end_backfill(struct sw_engine *e)
         if (sw_case_is_asking(e, &e->cases->at[index])) {
             sw_case_ask(e, index);
             sw_case_changed(e, index);
-            i -= e->cases->at[index].closed != SW_DAY_NEVER; /* closed for lack of informants */
+            /* If asking closed the case, the next open case has moved to position i, so do not skip
+             * it. */
+            i -= e->cases->at[index].closed != SW_DAY_NEVER;
             continue;
         }
         if (!e->cases->at[index].clock.runs)
             continue;
         sw_clock_restart(e, index);
-        if (e->cases->at[index].acting != SW_NONE) { /* not alerted yet */
+        /* The person who handles the case was not alerted during backfill. Pause the deadline until
+         * the handover message is sent. */
+        if (e->cases->at[index].acting != SW_NONE) {
             pause_clock(e, index, SW_TIME_NEVER);
             sw_case_edit(e, index)->notified = SW_NONE;
             sw_handover_at(e, e->now);
@@ -399,8 +410,9 @@ bool sw_clock_resume(struct sw_engine *e, uint32_t index)
     return true;
 }
 
-/* Restores the clock from before a rise that was never sent: the deadline of the last alert,
- * counted from that alert. Stages that had passed when the clock was paused are not repeated. */
+/* Restores the case's earlier deadline when the message about a rise of its level will never be
+ * sent. The deadline is that of the last alert, counted from that alert. Reminders and escalations
+ * that were due before the clock was paused are not repeated. */
 static void go_back(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_case_edit(e, index);
@@ -436,8 +448,9 @@ bool sw_clock_notice_sent(struct sw_engine *e, uint32_t index, uint8_t notice, b
     return true;
 }
 
-/* Sends the acting person a reminder that a colleague has requested. Refuses if the case waits for
- * no owner. */
+/* Sends a reminder to the person who handles the case, at the request of the cadre `by`. Returns
+ * SW_REFUSED_CONFLICT if the case has no such person or no running deadline, or if informants are
+ * still being asked. */
 static enum sw_refusal remind_by_hand(struct sw_engine *e, uint32_t index, struct sw_str by)
 {
     const struct sw_case *c = &e->cases->at[index];
@@ -502,8 +515,9 @@ static void remind(struct sw_engine *e, uint32_t index, int32_t percent)
             percent, has_owner ? "提醒责任人" : "没有责任人可提醒");
 }
 
-/* Returns the first area to try for an escalation: above the last one escalated to, and above every
- * area whose team the owner leads. Returns the last one again if there is none higher. */
+/* Returns the first area to try when escalating an overdue case. It lies above the area of the
+ * previous escalation, and above every area whose team the case's owner leads. If there is no
+ * higher area, returns the area of the previous escalation. */
 static uint32_t next_area(const struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_registry *r = &e->registry;
@@ -526,7 +540,8 @@ static bool has_other_team(const struct sw_engine *e, const struct sw_case *c, u
     return sw_other_team(e, c, area, &at) != SW_NONE;
 }
 
-/* Notifies the next higher area that has another team. Returns false if there is none. */
+/* Reports an overdue case to the next higher area that has a team which the case's owner does not
+ * lead. Returns false if there is no such area. */
 static bool escalate(struct sw_engine *e, uint32_t index, const struct sw_stage *s)
 {
     struct sw_case *c = sw_case_edit(e, index);
@@ -550,8 +565,9 @@ static bool escalate(struct sw_engine *e, uint32_t index, const struct sw_stage 
     return area != SW_NONE;
 }
 
-/* Carries out the stages of one percentage. If an escalation finds no team, the owner is reminded
- * instead. */
+/* Sends the reminders and escalations that are configured for the moment when `percent` per cent of
+ * the case's allowed time has passed. If an escalation finds no team, the person who handles the
+ * case is reminded instead. */
 static void run_stages(struct sw_engine *e, uint32_t index, int32_t percent)
 {
     bool notified = false;
@@ -582,7 +598,8 @@ static uint32_t area_with_team(const struct sw_engine *e, const struct sw_case *
     return SW_NONE;
 }
 
-/* Checks whether the case's timer is a last day rather than a stage or the end of a pause. */
+/* Checks whether the case's timer is only the periodic fallback that reports a long wait (see
+ * last_day()), rather than a deadline, a reminder, an escalation or the end of a pause. */
 static bool waits_for_last_day(const struct sw_engine *e, const struct sw_case *c)
 {
     if (c->clock.paused > 0)
@@ -592,8 +609,9 @@ static bool waits_for_last_day(const struct sw_engine *e, const struct sw_case *
             (passes_by_itself(e, c) || sw_stages_next(stages_of(e, c), c->clock.done) == 0));
 }
 
-/* Handles a last day: notifies a supervisor if the case is held or overdue, and otherwise the
- * owner. If one of the two does not exist, the other is notified. */
+/* Reports that a case has waited long without progress. A team of the township or county is
+ * notified if the case is overdue or its message is still unsent, and otherwise the person who
+ * handles the case. If one of the two does not exist, the other is notified. */
 static void report_wait(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases->at[index];
@@ -635,8 +653,7 @@ sw_time sw_clock_next_notice(const struct sw_engine *e, uint32_t index)
     if (c->clock.paused > 0 || waits_for_last_day(e, c) || passes_by_itself(e, c) ||
         c->wake < c->due)
         return c->wake;
-    return percent > 0 ? moment_of(e, c, percent)
-                       : last_day(e, c, c->due); /* the deadline itself sends no message */
+    return percent > 0 ? moment_of(e, c, percent) : last_day(e, c, c->due);
 }
 
 void sw_clock_fire(struct sw_engine *e, uint32_t index, bool is_withheld)

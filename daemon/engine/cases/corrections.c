@@ -7,8 +7,9 @@
 
 enum { BACK_DAYS = 30 };
 
-/* Returns the level that the case would have reached without the retracted cause, or 0 if there
- * would have been no case. While informants are being asked, only the present level counts. */
+/* Returns the highest level that the case would have reached if the retracted event had never
+ * arrived, or 0 if there would have been no case. While informants are being asked, returns the
+ * case's current level. */
 static uint8_t true_level(const struct sw_engine *e, const struct sw_case *c)
 {
     uint8_t level = sw_level_since(e, c->subject, sw_zone_day(e->rules->schema->zone, c->opened));
@@ -24,12 +25,14 @@ void sw_case_forget_notified(struct sw_engine *e, uint32_t index)
 
     sw_subject_mark_dirty(e, c->subject);
     for (size_t i = 0; i < n && sw_subject_of(e, c->subject)->newest_case == index; i++)
-        hits[i].noted = 0; /* skipped if the hits belong to a later case */
+        /* Mark the hit as never notified. The loop does not run if the subject has a later case. */
+        hits[i].noted = 0;
     c->alerted_level = 0;
     c->alerted_at = 0;
 }
 
-/* Checks whether a cause that a message has named was retracted, and clears that mark. */
+/* Checks whether a retraction has ended a hit whose rule was named in an earlier message. Clears
+ * `is_named` on each such hit, so that it is corrected only once. */
 static bool was_named(struct sw_engine *e, uint32_t subject)
 {
     size_t n;
@@ -46,7 +49,8 @@ static bool was_named(struct sw_engine *e, uint32_t subject)
     return any;
 }
 
-/* The step that records each reason for losing a cause. */
+/* For each enum sw_removal, the kind and text of the step that is added to a case when one of its
+ * hits ends for that reason. */
 static const struct {
     enum sw_step step;
     const char *text;
@@ -57,8 +61,9 @@ static const struct {
     [REMOVAL_RULES] = {STEP_WITHDRAWN, "规则或标准改了，按现在的不成立"},
 };
 
-/* If people were alerted about a higher level than the true one, restarts the clock with the time
- * that the true level, or the answer already given, allows. Returns true if it did. */
+/* Relaxes the case's deadline if people were alerted about a higher level than `level`, the one
+ * that is correct after a retraction. The clock restarts with the time that `level` allows, or that
+ * the case's state allows if it has been answered. Returns true if the clock was restarted. */
 static bool calm(struct sw_engine *e, uint32_t index, uint8_t level)
 {
     struct sw_case *c = sw_case_edit(e, index);
@@ -86,7 +91,9 @@ void sw_case_correct(struct sw_engine *e, uint32_t index, enum sw_removal gone)
     if (!ends || level > 0) {
         if (!calm(e, index, level) && !sw_case_waits(e, c))
             return;
-        if (c->level == 0) /* the remaining risk has passed, but was never examined */
+        /* The subject has no level now, but it did have a real risk that no person has examined.
+         * Keep that risk's level on the case. */
+        if (c->level == 0)
             c->alerted_level = level;
         sw_case_request_notice(e, index, NOTICE_CORRECTED, NOTIFY_PREVIOUS, SW_NONE);
         e->cases->requests.at[e->cases->requests.n - 1].is_wrong = was_wrong;
@@ -112,7 +119,9 @@ uint32_t sw_case_withdrawn(const struct sw_engine *e, uint32_t subject)
 
     if (c == NULL || !sw_case_is_withdrawn(c))
         return SW_NONE;
-    for (size_t i = 0; i < n; i++) { /* a rollback restored an older cause */
+    /* Reopen the withdrawn case if a hit dates from before it closed, as after a rollback of
+     * rules. */
+    for (size_t i = 0; i < n; i++) {
         if (sw_is_cause(e, &hits[i]) && hits[i].since <= c->closed)
             return index;
     }

@@ -2,15 +2,16 @@
  * counting rule sets. */
 #include "engine/cases/cases.h"
 
-/* Checks whether the hit began to count after the case last took it into account. */
+/* Checks whether the hit is new to the subject's case: it began after the day on which the case
+ * last recorded it. */
 static bool is_news(const struct sw_hit *h)
 {
     return h->noted < h->since;
 }
 
-/* Returns the earliest of `due` and the deadlines of the subject's causes, counted from `from`.
- * With `news`, only new causes are considered. Sets *rule to the first cause with that deadline, or
- * SW_NONE. */
+/* Returns the earliest of `due` and the deadlines that the rules which hold for the subject set
+ * themselves, counted from `from`. If `news` is set, only rules that are new to the case are
+ * considered. Sets *rule to the rule whose deadline is returned, or to SW_NONE. */
 static struct sw_until nearest(const struct sw_engine *e, uint32_t subject, bool news, sw_time from,
                                struct sw_until due, uint32_t *rule)
 {

@@ -34,7 +34,8 @@ bool sw_dry_run_opens_case(struct sw_engine *copy, uint32_t household)
     if (!sw_evaluate_subject(copy, household, &(struct sw_occasion){.removal = REMOVAL_NONE},
                              &found))
         return false;
-    /* These are the conditions of sw_case_follow(), and of a relapse if a case is open. */
+    /* Apply the same tests as sw_case_follow() does to open a case, or to restart one that is still
+     * open. Keep the two functions in step. */
     copes = sw_answer_holds(copy, household);
     risen = sw_subject_of(copy, household)->level > found.level_before;
     return ((risen && !copes) || found.new_cause) &&

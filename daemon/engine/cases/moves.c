@@ -16,7 +16,9 @@ static void join(struct sw_engine *e, uint32_t index, uint32_t other, struct sw_
             sw_case_number(e, other));
     sw_step(e, other, STEP_JOINED, "并户：个案 %u 并入本案", sw_case_number(e, index));
     sw_case_by_engine(e, index, ON_MERGED);
-    sw_case_write(e, sw_change_of(e, index)); /* now, before its causes pass to the other case */
+    /* Write the closed case's row now, while its household still has the hits that the row
+     * lists. */
+    sw_case_write(e, sw_change_of(e, index));
 }
 
 /* Moves the open case of a merged household to the household `into`. If both have an open case,
@@ -34,7 +36,9 @@ static void merge_cases(struct sw_engine *e, uint32_t from, uint32_t into)
         join(e, index, there, id);
         return;
     }
-    if (there != SW_NONE) /* a case that needs a visit absorbs one that is only asking */
+    /* The case of `into` is only asking informants, so it is merged into the other household's
+     * case. */
+    if (there != SW_NONE)
         join(e, there, index, id);
     sw_step(e, index, STEP_MOVED, "并户：个案随户转到 %.*s", SW_STR_ARG(id));
     sw_subject_of(e, from)->newest_case = SW_NONE;
@@ -107,7 +111,7 @@ void sw_follow_moves(struct sw_engine *e, const struct sw_changed *c)
 {
     const struct sw_household *household = e->registry.household;
 
-    /* Area rules count the households that live in the area. */
+    /* A household has left this area, so evaluate the area again: its rules count households. */
     if (c->area_changed)
         sw_around_due(e, c->area, NULL, REMOVAL_NONE);
     if (c->area_changed || c->left != SW_NONE)
@@ -138,9 +142,9 @@ void sw_follow_retraction(struct sw_engine *e, uint32_t household, const struct 
     sw_people_follow(e, &changed);
 }
 
-/* The area keeps its index, so only the things that depend on codes and on the surrounding areas
- * are updated: parameter overrides, the rules of the areas that it left and joined, and its open
- * cases. */
+/* Updates the engine after an area's code, name or parent has changed. Drops the cached parameter
+ * values, schedules the area's households and all areas for evaluation, and adds a step to the
+ * area's open cases. The area keeps its index, so other references to it stay valid. */
 void sw_follow_recode(struct sw_engine *e, uint32_t area)
 {
     sw_forget_params(e);

@@ -8,7 +8,8 @@
  * one. */
 #include "engine/cases/cases_internal.h"
 
-enum { STAND_INS_MAX = 4 }; /* the longest chain; a stand-in may be absent too */
+/* The most cadres to try when an absent cadre's stand-in is absent too, and so on. */
+enum { STAND_INS_MAX = 4 };
 
 /* ---- finding people by role --------------------------------------------------------------- */
 
@@ -20,8 +21,8 @@ static enum sw_subject_kind kind_of(const struct sw_engine *e, uint32_t area)
     return kind == SUBJECT_KINDS ? OF_VILLAGE : kind;
 }
 
-/* Checks whether the team has the role. A team may give its role by name or label; a team that
- * gives none has the default role. */
+/* Checks whether the team has the role `r` of people.yaml. The register may give a team's role by
+ * name or by label; a team for which it gives none has the default role. */
 static bool has_role(const struct sw_engine *e, uint32_t team, const struct sw_role *r)
 {
     struct sw_str named = sw_registry_text(&e->registry, e->registry.team[team].role);
@@ -50,7 +51,8 @@ struct sw_search sw_search_for(const struct sw_engine *e, uint32_t subject, uint
     if (s.role->of != OF_HOUSEHOLD) {
         s.area = sw_place_of(e, subject);
         s.at = s.area == SW_NONE ? SW_NONE : e->registry.area[s.area].assignment;
-    } else if (!sw_is_area(subject)) /* an area has no household cadre */
+        /* Only a household has a cadre assigned to it; for an area, the search finds no person. */
+    } else if (!sw_is_area(subject))
         s.at = e->registry.household[subject].assignment;
     return s;
 }
@@ -103,7 +105,8 @@ bool sw_is_same_person(const struct sw_engine *e, uint32_t a, uint32_t b)
     return a != SW_NONE && b != SW_NONE && e->registry.cadre[a].phone == e->registry.cadre[b].phone;
 }
 
-/* Like sw_charge_of(), but never chooses the person `but`, which may be SW_NONE. */
+/* Returns a copy of the case with `owner`, `role` and `acting` set from people.yaml and today's
+ * register. The cadre `but` is never chosen; pass SW_NONE to exclude no person. */
 static struct sw_case charge_but(const struct sw_engine *e, const struct sw_case *c, uint32_t but)
 {
     const struct sw_role_list *roles = &sw_route_of(e, c)->owner;
@@ -115,7 +118,8 @@ static struct sw_case charge_but(const struct sw_engine *e, const struct sw_case
         struct sw_search s = sw_search_for(e, c->subject, roles->role[i]);
 
         if (s.role->of < c->nearest)
-            continue; /* the case has been passed up beyond this role */
+            /* The case has been passed up to a higher administrative level than this role's. */
+            continue;
         while (charge.acting == SW_NONE && sw_search_next(e, &s)) {
             if (sw_is_same_person(e, s.cadre, but) ||
                 sw_is_same_person(e, sw_stands_in(e, s.cadre), but))
@@ -128,12 +132,14 @@ static struct sw_case charge_but(const struct sw_engine *e, const struct sw_case
         }
     }
     if (charge.acting == SW_NONE)
-        charge.acting = charge.owner; /* absent, but no other person is available */
+        /* The owner is absent, but keeps the case because no other person is available. */
+        charge.acting = charge.owner;
     return charge;
 }
 
-/* The person who made a proposal must not decide on it. If there is no other person, the proposer
- * still owns the case, because the reminders of an owned case escalate until a decision is made. */
+/* Returns a copy of the case with the owner and the acting person that it should have today. While
+ * a proposal awaits approval, its author is passed over. If there is no other person, the author
+ * keeps the case, because only a case with an owner is escalated until a decision is made. */
 struct sw_case sw_charge_of(const struct sw_engine *e, const struct sw_case *c)
 {
     bool is_others = e->rules->workflow->state[c->state].role == ROLE_OTHER;
@@ -166,8 +172,9 @@ static bool is_listed(const struct sw_role_list *list, uint8_t role)
     return memchr(list->role, role, list->n) != NULL;
 }
 
-/* Returns true if the role only gives opinions on the case: it is not the responsible role of its
- * level, has no rights at the workbench, and the case's route neither alerts it nor lets it own. */
+/* Checks whether holders of the role are mere informants in this case, who may only vote. That is
+ * so if the role is not the default one of its administrative level, has no workbench permissions,
+ * and is not listed in people.yaml as owning or being notified of such a case. */
 static bool is_informant_role(const struct sw_engine *e, const struct sw_case *c, uint8_t role)
 {
     const struct sw_role *r = sw_role_at(e, role);
@@ -199,7 +206,8 @@ uint8_t sw_case_roles(const struct sw_engine *e, uint32_t index, uint32_t cadre)
 
 bool sw_has_charge(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre)
 {
-    bool is_over = e->rules->workflow->state[c->state].end; /* `owner` is then stale */
+    /* The `owner` and `acting` of a closed case are no longer updated, so they are not trusted. */
+    bool is_over = e->rules->workflow->state[c->state].end;
 
     if (!is_over && (cadre == c->owner || cadre == c->acting))
         return true;

@@ -22,9 +22,9 @@ static struct sw_str role_label(const struct sw_engine *e, uint8_t role)
     return e->rules->routing.role[role].label;
 }
 
-/* Returns the reason why the case does not go to the first role of its route, such as
- * "没有帮扶责任人，由驻村工作队负责", or an empty string if it does. That role may be vacant, or
- * its holder may have made the proposal that another person has to approve. */
+/* Returns the reason why the case goes to `role` and not to the first role that people.yaml lists
+ * for it, such as "没有帮扶责任人，由驻村工作队负责". The first role may be vacant, or another
+ * person may have to approve a proposal. Returns an empty string if `role` is the first. */
 static struct sw_str vacancy(struct sw_engine *e, const struct sw_case *c, uint8_t role)
 {
     const struct sw_role_list *roles = &e->rules->routing.route[c->route].owner;
@@ -115,7 +115,7 @@ static void note_change(struct sw_engine *e, uint32_t index, const struct sw_cas
 
 bool sw_assign_owner(struct sw_engine *e, uint32_t index)
 {
-    /* not marked dirty yet: most cases stay as they are */
+    /* Do not mark the case for saving yet, because most calls leave its owner unchanged. */
     struct sw_case *c = &e->cases->at[index];
     struct sw_case now;
 
@@ -168,7 +168,8 @@ bool sw_people_follow(struct sw_engine *e, const struct sw_changed *c)
     return c->people || c->assigned != SW_NONE || c->household != SW_NONE || c->recoded != SW_NONE;
 }
 
-/* Checks whether any assignment or absence begins today or ended yesterday. */
+/* Checks whether any cadre's or team's assignment, or any cadre's absence, begins today or ended
+ * yesterday. */
 static bool is_turning_day(const struct sw_engine *e)
 {
     const struct sw_registry *r = &e->registry;
@@ -196,8 +197,9 @@ bool sw_people_pass_day(struct sw_engine *e)
     return true;
 }
 
-/* A case whose route no longer exists takes the first that matches. Closed cases are converted too,
- * because a contradiction can reopen them. */
+/* Converts every case's indexes into people.yaml (its route and its owner's role) from the ruleset
+ * `old` to the active one, and reassigns the open cases. A case whose route no longer exists takes
+ * the first that matches. Closed cases are converted too, because they can be reopened. */
 void sw_people_carry(struct sw_engine *e, const struct sw_ruleset *old)
 {
     const struct sw_routing *now = &e->rules->routing;

@@ -168,7 +168,8 @@ static struct sw_str causes_json(struct sw_engine *e, uint32_t subject, struct s
 
         if (!sw_is_cause(e, &hits[i]))
             continue;
-        sw_frame_for(e, subject, &frame); /* listing households invalidates the frame */
+        /* Set up the rule's inputs again for each hit, because put_listed() overwrites them. */
+        sw_frame_for(e, subject, &frame);
         v = sw_eval(r->message, &frame);
         sw_jw_object(&w);
         sw_jw_member(&w, "rule", r->name);
@@ -230,9 +231,9 @@ void sw_case_changed(struct sw_engine *e, uint32_t index)
     sw_change_of(e, index)->is_due = true;
 }
 
-/* Returns the step that is to carry the evidence: the first step since the row was last written, or
- * else the step that carried it then. If only the points have changed, there is no step yet, and
- * one is added. */
+/* Returns the step in which the case's state and evidence are to be stored. That is the first step
+ * added since the case's row was last written or, if there is none, the step used for that write.
+ * If the input has added no step, because only the score changed, one is added. */
 static struct sw_step_row *evidence_step(struct sw_engine *e, struct sw_change *c)
 {
     if (c->step == SW_NONE && c->evidence == SW_NONE)
@@ -243,8 +244,8 @@ static struct sw_step_row *evidence_step(struct sw_engine *e, struct sw_change *
     return &e->ctx.fx->steps.at[c->evidence];
 }
 
-/* Returns the data of a step: the state of the case and, for a step by the engine, its causes and
- * their evidence. */
+/* Returns the JSON to store with a step: the state of the case and, if `actor` is the engine, the
+ * rules that hold and the data that they read. */
 static struct sw_str proof_of(struct sw_engine *e, uint32_t index, const struct sw_case_row *row,
                               struct sw_str actor)
 {
@@ -291,7 +292,7 @@ void sw_cases_write(struct sw_engine *e)
 
 void sw_cases_publish(struct sw_engine *e, sw_case_publish_fn *publish)
 {
-    /* publishing can append further changes */
+    /* Read the count on every pass, because `publish` can add further changed cases. */
     for (uint32_t i = 0; i < e->cases->changes.n; i++) {
         const struct sw_change c = e->cases->changes.at[i];
 

@@ -23,8 +23,9 @@ void sw_review_due(struct sw_engine *e, uint32_t subject)
         sw_evaluate_lists(e, subject);
 }
 
-/* Daily rules wait for tomorrow because bills arrive by the thousand, and such a rule reads a whole
- * year of them. */
+/* Evaluates the areas that contain the household, after it had an event of the type `stream`. Rules
+ * with `daily: true` are put off until tomorrow, because bills arrive by the thousand and such a
+ * rule reads a whole year of them. */
 void sw_review_around(struct sw_engine *e, uint32_t household, uint32_t stream,
                       enum sw_removal gone)
 {

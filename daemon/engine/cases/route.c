@@ -1,4 +1,5 @@
-/* route.c - chooses the route of people.yaml for a case. */
+/* route.c - chooses a case's route: the entry of people.yaml that says which roles own the case and
+ * which are notified of it. */
 #include "engine/cases/cases.h"
 
 static bool is_there(const struct sw_engine *e, const struct sw_route *r, uint32_t area)

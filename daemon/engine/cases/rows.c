@@ -1,4 +1,4 @@
-/* rows.c - the persisted columns of a case. */
+/* rows.c - declares the database columns in which a case is saved, and loads cases from them. */
 #include "engine/cases/cases_internal.h"
 #include <shouwang/base/mem.h>
 
@@ -70,7 +70,9 @@ static bool load_case(struct sw_engine *e, void *object, uint64_t which)
     (void)which;
     if (row->subject == SW_NONE || row->state >= e->rules->workflow->n_states ||
         row->due == SW_TIME_NEVER || row->clock.began == SW_TIME_NEVER)
-        return false; /* damaged; with an endless clock the timers would never stop */
+        /* Reject a damaged row. With an infinite deadline or start time, its timers would never
+         * stop. */
+        return false;
     row->notices = SW_NONE;
     *SW_ADD(*e->cases) = *row;
     newest = sw_subject_of(e, row->subject)->newest_case;

@@ -30,8 +30,8 @@ static bool is_serious_household(const struct sw_engine *e, const struct sw_case
            sw_level_is_serious(e, sw_subject_of(e, c->subject)->level);
 }
 
-/* Returns true if the event takes a case that is still being worked on to a settled or end state.
- */
+/* Checks whether the event would take a case that is still being worked on to a state in which it
+ * is closed, or in which its household is declared out of risk. */
 static bool would_end(const struct sw_workflow *l, uint8_t state, enum sw_case_event event)
 {
     uint8_t next = l->move[state][event].next;
@@ -40,8 +40,8 @@ static bool would_end(const struct sw_workflow *l, uint8_t state, enum sw_case_e
            (l->state[next].cleared || l->state[next].end);
 }
 
-/* Returns true if the state is where contradictions go. A ruling of "not true" there already agrees
- * with one of the two who disagreed. */
+/* Checks whether `state` is the workflow state that a case enters when two people disagree on
+ * whether its alert is true. */
 static bool is_disputed(const struct sw_workflow *l, uint8_t state)
 {
     for (size_t from = 0; from < l->n_states; from++) {
@@ -76,10 +76,9 @@ static bool has_measure(const struct sw_engine *e, const struct sw_case *c)
     return false;
 }
 
-/* Checks whether help has begun. The state alone does not say so, because other answers lead back
- * to earlier states. A first answer of "helped already" may be a slip, which its author can
- * correct.
- */
+/* Checks whether the household was found in need and help for it has begun. The workflow state
+ * alone does not show this, because some answers lead back to earlier states. A first answer of
+ * "helped already" does not count, since it may be a typing error that its author can correct. */
 static bool has_help_begun(const struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_workflow *l = e->rules->workflow;
@@ -98,7 +97,9 @@ bool sw_needs_confirmation(const struct sw_engine *e, const struct sw_case *c, u
     if (l->confirming == WORKFLOW_REFUSED || c->state == l->confirming ||
         !would_end(l, c->state, ON_NOT_TRUE))
         return false;
-    if (is_disputed(l, c->state)) /* needed only if the same person denied it before */
+    /* Two people disagreed, so a ruling of "not true" already has a second supporter, unless it
+     * comes from the same person who said "not true" before. */
+    if (is_disputed(l, c->state))
         return is_red(e, c) && c->verdict == VERDICT_FALSE &&
                sw_is_same_person(e, by, c->verdict_by);
     return is_red(e, c) ||
@@ -119,8 +120,8 @@ bool sw_needs_township(const struct sw_engine *e, const struct sw_case *c, enum 
 
 bool sw_waits_for_township(const struct sw_engine *e, const struct sw_case *c)
 {
-    /* If the transition requires `calm`, not even the township may agree while the household has a
-     * level. */
+    /* An approval that the workflow allows only when the household has no alert level (`calm`) does
+     * not wait for the township, since not even the township could give it. */
     return sw_needs_township(e, c, ON_NOT_TRUE) ||
            (sw_needs_township(e, c, ON_AGREED) &&
             !e->rules->workflow->move[c->state][ON_AGREED].calm);

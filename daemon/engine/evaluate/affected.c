@@ -61,7 +61,8 @@ void sw_expiry_fire(struct sw_engine *e, uint32_t minute)
 {
     const struct sw_due *top;
 
-    /* A warning for several areas has set the same timer once for each area. */
+    /* Drop duplicates of this timer. A hazard warning for several areas sets it once for each
+     * area. */
     while ((top = sw_timer_at(e, 0)) != NULL &&
            top->who == ((uint64_t)SW_TIMER_EXPIRY << 32 | minute))
         sw_timer_pop(e);

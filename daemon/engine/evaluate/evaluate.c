@@ -16,10 +16,16 @@ struct evaluation {
     uint32_t subject;
     struct sw_frame frame;
     struct sw_evaluation found;
-    const struct sw_rule_set *read_new; /* as in struct sw_occasion */
-    struct sw_rule_set begun;           /* the rules that began to count in this evaluation */
-    enum sw_removal removal;            /* why hits of unchanged rules end, if not naturally */
-    bool by_time;                       /* the cause is time or new rules, and not an area event */
+    /* The rules that read the event which caused this evaluation, or NULL if there is no new
+     * event. */
+    const struct sw_rule_set *read_new;
+    /* The rules whose hits took effect, or began again, during this evaluation. */
+    struct sw_rule_set begun;
+    /* Why data was removed before this evaluation, such as by a retraction, or REMOVAL_NONE. A hit
+     * that ends now is taken to have ended for this reason. */
+    enum sw_removal removal;
+    /* True if a new day or new rules caused this evaluation, and false if an event did. */
+    bool by_time;
     sw_day due;
 };
 
@@ -96,8 +102,8 @@ static struct sw_str question(const struct evaluation *j, const struct sw_rule *
     return sw_buf_move(&out, &j->e->arena);
 }
 
-/* Creates a task to find out the missing facts, and repeats it every ASK_AGAIN_DAYS while they are
- * unknown. */
+/* Creates a task to find out the facts that the rule's condition lacks, and repeats it every
+ * ASK_AGAIN_DAYS while they are unknown. */
 static void ask_for_missing(struct evaluation *j, uint32_t rule)
 {
     if (j->e->ctx.is_shadow)
@@ -167,8 +173,9 @@ static void set_score(struct evaluation *j, uint32_t rule)
         sw_hit_of(j->e, j->subject, rule)->score = (double)v.i;
 }
 
-/* Checks whether a new event makes a rule that already holds begin again. Otherwise a second house
- * collapse would go unnoticed once the case about the first report had been closed. */
+/* Checks whether a new event restarts the hit of an `each_time` rule that already holds, which it
+ * does if the subject has no open case. Otherwise a second house collapse would go unnoticed once
+ * the case about the first had been closed. */
 static bool begins_again(const struct evaluation *j, uint32_t rule)
 {
     return j->e->rules->rule[rule].each_time && !j->e->ctx.is_shadow && j->read_new != NULL &&
@@ -180,8 +187,8 @@ static void turn_on(struct evaluation *j, uint32_t rule)
     struct sw_hit *hit = sw_hit_of(j->e, j->subject, rule);
     const struct sw_rule *r = &j->e->rules->rule[rule];
     bool was_counting = sw_hit_counts(hit);
-    /* A new event that sets a `hard` level, such as a house collapse, counts at once, even if the
-     * feed that would report the repair is silent. */
+    /* A rule that forces a minimum level (`hard`), such as one for a house collapse, takes effect
+     * at once on a new event. It does not wait for a silent feed that might report the repair. */
     bool is_emergency = hit->state == HIT_OFF && r->hard > 0 && !j->by_time;
 
     if (hit->state == HIT_OFF) {
@@ -193,7 +200,8 @@ static void turn_on(struct evaluation *j, uint32_t rule)
         return;
     }
     if (!was_counting && !is_emergency && sw_rule_held_by(j->e, j->subject, r) != SW_NONE) {
-        hit->state = HIT_HELD; /* evaluated again when the feed sends data */
+        /* Suspend the hit until the silent feed that could disprove it sends data again. */
+        hit->state = HIT_HELD;
         return;
     }
     hit->state = HIT_ON;
@@ -205,8 +213,9 @@ static void turn_on(struct evaluation *j, uint32_t rule)
     set_score(j, rule);
 }
 
-/* Handles a false condition for a hit that is not off. The hit may last, because of the rule's
- * `clear` or `keep`. Otherwise it ends, naturally or as retracted. */
+/* Updates an active hit whose rule's condition is now false. The hit stays in effect while the
+ * rule's `clear` condition is not met, or for the rule's `keep` days. Otherwise it is switched
+ * off. */
 static void turn_off(struct evaluation *j, uint32_t rule, struct sw_hit *hit)
 {
     const struct sw_rule *r = &j->e->rules->rule[rule];
@@ -237,7 +246,9 @@ static void turn_off(struct evaluation *j, uint32_t rule, struct sw_hit *hit)
     if (hit->ended == 0)
         hit->score = 0;
     if (gone != REMOVAL_NONE || hit->noted == SW_DAY_NEVER)
-        hit->noted = 0; /* retracted or discarded, so a recurrence is a new cause */
+        /* The hit was retracted, or a supervisor discarded its alert. Forget that people were
+         * notified, so that they are alerted if it returns. */
+        hit->noted = 0;
     sw_frame_set_fired(j->e, rule, false);
 }
 
@@ -248,20 +259,24 @@ static void do_task(struct evaluation *j, uint32_t rule)
     int32_t again = r->cooldown > 0 ? r->cooldown : ASK_AGAIN_DAYS;
 
     if (!sw_hit_counts(hit) || j->e->ctx.is_shadow)
-        return; /* still within its `for` days, or held for a silent feed, or a shadow */
+        /* Create no task while the hit is not yet in effect, or when evaluating the shadow
+         * ruleset. */
+        return;
     if (may_ask(j, hit, again))
         add_task(j, j->subject, rule, message_of(j, r));
     due_by(j, sw_hit_of(j->e, j->subject, rule)->asked + again);
 }
 
-/* Closes the rule's task unless it is still needed: a task rule still counts, or the condition is
- * still unknown. */
+/* Closes the task that the rule has opened for the household, unless it is still needed. It is
+ * needed while the condition is unknown, or while a rule of `kind: task` holds. */
 static void close_task_if_done(struct evaluation *j, uint32_t rule, enum sw_truth t)
 {
     struct sw_hit *hit = sw_hit_of(j->e, j->subject, rule);
     bool is_open = t == SW_TRUTH_UNKNOWN || (j->e->rules->rule[rule].task && sw_hit_counts(hit));
 
-    if (hit->task != TASK_NONE && !is_open && !sw_is_area(j->subject)) /* see ask_lists() */
+    /* Close the task if it is no longer needed. The tasks of an area rule are closed by
+     * ask_lists(). */
+    if (hit->task != TASK_NONE && !is_open && !sw_is_area(j->subject))
         end_task(j, j->subject, hit);
 }
 
@@ -305,8 +320,9 @@ static int32_t hundredths(const struct sw_engine *e, uint32_t subject)
     return (int32_t)lround(fmin(sw_score(e, subject), 1e6) * 100);
 }
 
-/* Checks whether the answer that the household can cope has expired for this rule: it is older than
- * `again.after`, or enough points have been gained since. */
+/* Checks whether the answer that the household can cope has expired for the rule `r`. It expires
+ * after the rule's `again.after` days, or once the score has grown by the rule's `again.more`
+ * points. */
 static bool is_more(struct evaluation *j, const struct sw_subject *st, const struct sw_rule *r)
 {
     sw_day old = st->coping_since + r->again_after;
@@ -318,16 +334,19 @@ static bool is_more(struct evaluation *j, const struct sw_subject *st, const str
     if (r->again == NULL)
         return false;
     more = sw_eval(r->again, &j->frame);
-    due_by(j, j->frame.horizon); /* `more` can depend on a window or a dated parameter */
+    /* Evaluate the subject again on the day when the value of `more` may change by itself. */
+    due_by(j, j->frame.horizon);
     return more.kind == SW_KDOUBLE && st->spent >= round(more.d * 100);
 }
 
-/* Updates the points gained since people answered that the household can cope. Every increase is
- * added. A reimbursement or an expired window subtracts nothing, but a retraction does. A change of
- * rules is ignored, because it changes the measure and not the costs. */
+/* Updates `spent`, the points that the subject has gained since people answered that it can cope.
+ * `before` is its score before this evaluation, in hundredths. Every increase is added, and a
+ * decrease is subtracted only if data was retracted. A change of rules is ignored, because the
+ * household's costs have not changed. */
 static void note_spent(struct evaluation *j, const struct sw_occasion *why, int32_t before)
 {
-    /* sw_evaluate_subject() has marked it dirty */
+    /* sw_evaluate_subject() has already marked the subject for saving, so it can be changed
+     * here. */
     struct sw_subject *st = sw_subject_of(j->e, j->subject);
     double more;
 
@@ -339,8 +358,9 @@ static void note_spent(struct evaluation *j, const struct sw_occasion *why, int3
         st->spent = (int32_t)fmin(fmax(0, st->spent + more), 1e8);
 }
 
-/* Checks whether a hit is a new cause: it counts, and people have not been notified of it. A hit
- * that ended and began again is new once the level's cooldown has passed. */
+/* Checks whether a hit calls for a new alert: it is in effect, and people have not been notified of
+ * it. A hit that ended and began again does so once the level's `cooldown` days have passed.
+ * `copes` means that an answer that the household can cope is still on record. */
 static bool is_news(struct evaluation *j, const struct sw_subject *st, const struct sw_hit *h,
                     bool copes)
 {
@@ -350,12 +370,15 @@ static bool is_news(struct evaluation *j, const struct sw_subject *st, const str
     if (!sw_is_cause(j->e, h))
         return false;
     if (r->hard == 0 && sw_is_summand(j->e->rules, h->rule))
-        return false; /* the rule that adds it up is the cause */
+        /* Another rule adds up this rule with others, and only that rule raises an alert. */
+        return false;
     if (r->each_time && sw_rules_has(&j->begun, h->rule))
         return true;
     if (copes && r->again_after > 0)
         return is_more(j, st, r);
-    /* discarded, which up to 0.2.0 also closed orange and red cases */
+    /* A supervisor discarded this hit's alert. Raise it again if the subject is above the lowest
+     * level and has no open case, since versions up to 0.2.0 also closed such cases on a
+     * discard. */
     if (h->noted == SW_DAY_NEVER)
         return st->level > 1 && sw_open_case(j->e, j->subject) == SW_NONE;
     if (h->noted == 0 || h->since <= h->noted)
@@ -387,8 +410,9 @@ static void find_news(struct evaluation *j, bool by_time)
 
 /* ---- households that an area rule lists --------------------------------------------------- */
 
-/* Opens or closes a household's task for an area rule, depending on whether the rule's list has
- * `chosen` it. The task is recorded in a hit of the household that never counts. */
+/* Opens a task for the household if `chosen` is set, and otherwise closes it. `chosen` says whether
+ * the `list` condition of the area rule `rule` selects this household. The task is tracked in a hit
+ * of the household that adds no points. */
 static void ask_listed(struct evaluation *j, uint32_t rule, uint32_t household, bool chosen,
                        struct sw_str text)
 {
@@ -402,7 +426,9 @@ static void ask_listed(struct evaluation *j, uint32_t rule, uint32_t household, 
         return;
     }
     if (hit != NULL && hit->task != TASK_NONE)
-        return; /* the task is open; evaluating again, as after a start, must not repeat it */
+        /* The household has this task already, and evaluating again must not create a second
+         * one. */
+        return;
     hit = sw_hit_of(j->e, household, rule);
     if (may_ask(j, hit, again))
         add_task(j, household, rule, text);
@@ -410,7 +436,9 @@ static void ask_listed(struct evaluation *j, uint32_t rule, uint32_t household, 
         due_by(j, hit->asked + again);
 }
 
-/* Calls ask_listed() for every household of the area, whether or not the rule's list selects it. */
+/* Opens or closes the tasks of an area rule for every household of the area. If `counts` says that
+ * the rule holds, the households that its `list` condition selects get a task; all other tasks of
+ * the rule are closed. */
 static void ask_all(struct evaluation *j, uint32_t rule, bool counts, struct sw_str text)
 {
     const struct sw_registry *r = &j->e->registry;
@@ -427,9 +455,10 @@ static void ask_all(struct evaluation *j, uint32_t rule, bool counts, struct sw_
     }
 }
 
-/* Updates the tasks from the area's list rules: each listed household has a task while the rule
- * counts. If `of_household` is set, one household's event caused the evaluation. Rules that counted
- * already are then skipped, since sw_evaluate_lists() checks that one household. */
+/* Updates the tasks of the area's rules that have a `list` condition, which selects households.
+ * Each selected household has a task while the rule holds. `of_household` means that one
+ * household's event caused the evaluation. Rules that held before are then skipped, since
+ * sw_evaluate_lists() checks that one household. */
 static void ask_lists(struct evaluation *j, bool of_household)
 {
     size_t n;
@@ -445,7 +474,7 @@ static void ask_lists(struct evaluation *j, bool of_household)
             (counts && of_household && !sw_rules_has(&j->begun, rule)))
             continue;
         if (counts) {
-            /* listing households has invalidated the frame */
+            /* Set up the area's rule inputs again, because evaluating a `list` overwrites them. */
             sw_frame_for(j->e, j->subject, &j->frame);
             text = message_of(j, r);
         }
@@ -486,8 +515,9 @@ void sw_evaluate_lists(struct sw_engine *e, uint32_t household)
     }
 }
 
-/* Returns those of `rules` (NULL for all) that apply to this kind of subject and were not
- * pruned. */
+/* Returns the rules to evaluate: those of `rules` (NULL for all) that apply to this kind of
+ * subject, less those that are known to be false because the subject has none of the events that
+ * they read. */
 static struct sw_rule_set rules_to_ask(const struct sw_engine *e, enum sw_subject_kind kind,
                                        const struct sw_rule_set *rules)
 {
@@ -512,9 +542,9 @@ bool sw_evaluate_subject(struct sw_engine *e, uint32_t subject, const struct sw_
     if (e->ctx.replaying)
         return false;
     if (kind == SUBJECT_KINDS)
-        return false; /* no rules apply to such an area */
+        return false; /* no rules apply to an area below village level, or to an alias code */
     if (!sw_is_area(subject) && e->registry.household[subject].merged_into != SW_NONE)
-        return false; /* it was merged into another household */
+        return false; /* this household no longer exists: it was merged into another */
     e->evaluator->evaluations++;
     sw_subject_mark_dirty(e, subject);
     j.found.level_before = st->level;
@@ -524,7 +554,7 @@ bool sw_evaluate_subject(struct sw_engine *e, uint32_t subject, const struct sw_
     j.found.is_rollback = st->rollback_level > 0;
     if (j.found.is_rollback)
         sw_level_roll_back(e, subject);
-    /* only the rolled-back rules supported the higher level */
+    /* The rollback of rules has lowered the level, so report that a change of rules ended a hit. */
     if (st->level < j.found.level_before) {
         j.found.removal = REMOVAL_RULES;
         j.found.lost_cause = true;
@@ -549,8 +579,8 @@ bool sw_evaluate_subject(struct sw_engine *e, uint32_t subject, const struct sw_
     find_news(&j, why->by_time);
     if (sw_is_area(subject))
         ask_lists(&j, why->rules != NULL);
-    /* After a partial evaluation the other rules may be due sooner, so the due day can only move
-     * nearer. */
+    /* Schedule the subject's next evaluation. If only some rules were evaluated, the day may only
+     * move earlier, because the other rules may need the day that is already set. */
     if (why->rules == NULL || j.due < st->due)
         sw_set_due(e, subject, j.due);
     sw_shadow_evaluate(e, subject, why, &j.found);

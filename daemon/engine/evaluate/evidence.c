@@ -71,8 +71,8 @@ void sw_put_value(struct sw_page *p, struct sw_value v)
 
 /* ---- parameters and facts ----------------------------------------------------------------- */
 
-/* Stores in `out` the distinct variables of one bank that the rule's expressions read, up to
- * `most`, and returns their number. */
+/* Stores in `out` the indexes of the parameters (BANK_PARAMS) or household facts (BANK_HOUSEHOLD)
+ * that the rule reads, each once and at most `most` of them. Returns their number. */
 static size_t slots_of(const struct sw_rule *r, unsigned bank, uint32_t *out, size_t most)
 {
     const struct sw_prog *progs[] = {r->when, r->clear, r->score, r->again, r->message};
@@ -94,7 +94,8 @@ static size_t slots_of(const struct sw_rule *r, unsigned bank, uint32_t *out, si
     return n_out;
 }
 
-/* Returns the cited source of the county's value of the parameter on that day. */
+/* Returns the source, such as a policy document, that the rule files cite for the county-wide value
+ * of the parameter on `day`. */
 static struct sw_str source_of(const struct sw_param *param, sw_day day)
 {
     struct sw_str source = param->source;
@@ -124,7 +125,7 @@ static void put_params(struct sw_page *p, const struct sw_rule *r)
     sw_jw_list(&p->w, "params");
     for (size_t i = 0; i < n; i++) {
         const struct sw_param *param = &p->view->rules->param[slot[i]];
-        /* NULL if no value changes on a later day */
+        /* For each parameter, the day on which its value next changes; NULL if none will change. */
         const sw_day *until = p->frame.until[BANK_PARAMS];
         struct sw_str source = source_of(param, p->day);
         const struct sw_override *o = sw_override_at(
@@ -155,7 +156,8 @@ static void put_fact(struct sw_page *p, const struct sw_field *f, struct sw_valu
     const struct sw_enum_item *item;
 
     if (v.kind == SW_KUNKNOWN)
-        v.i = -1; /* omits "missing", which would only name this fact again */
+        /* Suppress the JSON member "missing", which would only repeat the name of this fact. */
+        v.i = -1;
     if (f->type != SW_FENUM || v.kind != SW_KENUM || v.i < 0 || (size_t)v.i >= f->of->n) {
         sw_put_value(p, v);
         return;
@@ -174,13 +176,16 @@ static void put_facts(struct sw_page *p, const struct sw_rule *r)
     size_t n = slots_of(r, BANK_HOUSEHOLD, slot, SW_COUNTOF(slot));
 
     if (sw_is_area(p->subject))
-        return; /* an area has no reported facts */
+        /* Offices report facts only about households, so there are none to write for an area. */
+        return;
     sw_jw_list(&p->w, "facts");
     for (size_t i = 0; i < n; i++) {
         const struct sw_field *f = &facts->fields[slot[i]];
 
         if (slot[i] == p->view->rules->fact[FACT_NAME] || slot[i] >= facts->n_fields)
-            continue; /* skips the name, and `members`, which follows the declared fields */
+            /* Skip the head's name, and the built-in fact `members`, which schema.yaml does not
+             * declare. */
+            continue;
         sw_jw_object(&p->w);
         sw_jw_member(&p->w, "name", f->name);
         sw_jw_member(&p->w, "label", f->label.n > 0 ? f->label : f->name);
@@ -202,9 +207,11 @@ void sw_explain_reads(struct sw_page *p, const struct sw_rule *r)
 
 enum { NEWEST = 6 };
 
-/* A ring with the last NEWEST records of a stream up to the page's day. */
+/* A ring buffer with the days and descriptions of a subject's newest events of one type, up to the
+ * day being explained. */
 struct newest {
-    size_t n; /* the number of all records seen */
+    /* The number of events added so far, including those that have been overwritten. */
+    size_t n;
     sw_day day[NEWEST];
     struct sw_str text[NEWEST];
 };
@@ -305,7 +312,8 @@ void sw_explain_events(struct sw_page *p)
             note_streams(&p->view->rules->rule[i], seen);
     }
     if (sw_is_area(p->subject))
-        return; /* an area would list the events of hundreds of households */
+        /* Write no events for an area, since they would be those of hundreds of households. */
+        return;
     sw_jw_list(&p->w, "events");
     for (size_t s = 1; s < p->view->rules->schema->n_streams; s++) {
         if (seen[s])

@@ -3,8 +3,8 @@
  * level. */
 #include "engine/evaluate/evaluate.h"
 
-/* Returns the highest `hard` level among the hits that count, or that ended naturally on `day` or
- * later. */
+/* Returns the highest minimum level (`hard`) that the subject's rules impose, or 0. It considers
+ * the hits in effect, and those that ended on `day` or later without being retracted. */
 static uint8_t held_level(const struct sw_engine *e, uint32_t subject, sw_day day)
 {
     uint8_t level = 0;
@@ -20,8 +20,9 @@ static uint8_t held_level(const struct sw_engine *e, uint32_t subject, sw_day da
     return level;
 }
 
-/* Returns the highest level, up to `most`, that the score or the `hard` level reaches. The score is
- * compared with `leave` if `to_stay` is set, and else with `enter`. */
+/* Returns the highest level, up to `most`, that the score reaches or that the minimum level `hard`
+ * imposes. The score is compared with each level's `leave` threshold if `to_stay` is set, and else
+ * with its `enter` threshold. */
 static uint8_t reached(const struct sw_ruleset *rs, double score, uint8_t hard, uint8_t most,
                        bool to_stay)
 {
@@ -61,7 +62,8 @@ sw_day sw_level_step(struct sw_engine *e, uint32_t subject)
     return SW_DAY_NEVER;
 }
 
-/* Returns the last day on which one of the subject's hits ended naturally, or SW_DAY_NEVER. */
+/* Returns the last day on which one of the subject's hits ended without being retracted, or
+ * SW_DAY_NEVER if none did. */
 static sw_day last_end(const struct sw_engine *e, uint32_t subject)
 {
     sw_day last = SW_DAY_NEVER;

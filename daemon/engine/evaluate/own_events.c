@@ -18,8 +18,9 @@ static struct sw_value word_of(const struct sw_field *f, struct sw_str word)
     return i < 0 ? sw_value_unknown(0) : (struct sw_value){.kind = SW_KENUM, .i = i};
 }
 
-/* Fills an event of the facts stream with the values that starting or stopping monitoring sets. All
- * other facts are unknown. */
+/* Fills `ev` with the household facts that change when the county starts or stops monitoring a
+ * household: whether it is monitored, since when, and its kind. All other facts are left
+ * unknown. */
 static void read_facts(const struct sw_engine *e, const struct sw_own_event *row,
                        struct sw_event *ev)
 {
@@ -36,7 +37,8 @@ static void read_facts(const struct sw_engine *e, const struct sw_own_event *row
         ev->value[fact[FACT_KIND]] = word_of(&ev->stream->fields[fact[FACT_KIND]], row->word);
 }
 
-/* Converts a row to an event of the active schema. The event's values are in the engine's arena. */
+/* Converts the saved form `row` of an event that the engine itself recorded into an event of the
+ * type `st`, in *ev. The event's values are in the engine's arena. */
 static void read_row(struct sw_engine *e, const struct sw_stream *st,
                      const struct sw_own_event *row, struct sw_event *ev)
 {
@@ -110,7 +112,8 @@ static void record_and_persist(struct sw_engine *e, uint32_t household, const st
     row->seq = e->ctx.seq;
     row->n = e->ctx.n_own_events++;
     sw_put_row(e, &sw_event_table, row, 0, false);
-    sw_set_due(e, household, e->today); /* rules may read the new event */
+    /* Evaluate the household again today, because rules may read the new event. */
+    sw_set_due(e, household, e->today);
     sw_around_due(e, sw_place_of(e, household), &e->rules->area_by_stream[st->id], REMOVAL_NONE);
 }
 
@@ -211,7 +214,8 @@ void sw_record_self_report(struct sw_engine *e, uint32_t household, const struct
 
 /* ---- monitoring --------------------------------------------------------------------------- */
 
-/* Returns today's value of a well-known fact, such as FACT_KIND. */
+/* Returns today's value of one of the household facts that the engine knows by name, such as
+ * FACT_KIND. The value is unknown if the schema does not declare that fact. */
 static struct sw_value fact_of(const struct sw_engine *e, uint32_t household, uint32_t which)
 {
     const struct sw_stream *facts = &e->rules->schema->streams[SW_FACTS];
@@ -231,8 +235,8 @@ bool sw_is_monitored(const struct sw_engine *e, uint32_t household)
     return v.kind == SW_KBOOL && v.b;
 }
 
-/* Returns the kind that the household becomes when it is monitored, according to cases.yaml, or an
- * empty string if its kind stays. */
+/* Returns the new value of the household's fact `kind` (its official category) for when the county
+ * starts monitoring it, according to cases.yaml. Returns an empty string if the category stays. */
 static struct sw_str kind_then(const struct sw_engine *e, uint32_t household)
 {
     const struct sw_workflow *l = e->rules->workflow;
@@ -266,8 +270,8 @@ void sw_own_event_load(struct sw_engine *e, const struct sw_own_event *row)
     const struct sw_stream *st =
         sw_str_eq(row->type, facts->name) ? facts : sw_schema_stream(e->rules->schema, row->type);
 
-    /* Do not follow a merge: the event may record that this household's case ended with the
-     * merge. */
+    /* Add the event to the household that the row names, even if that household was merged into
+     * another: the event may record that its case ended with the merge. */
     if (row->household != SW_NONE && st != NULL && st->scope == SW_HOUSEHOLD)
         record(e, row->household, st, row);
 }

@@ -1,4 +1,5 @@
-/* rows.c - the persisted tables of this stage: the engine's own events, subjects and hits. */
+/* rows.c - declares, writes and loads the database tables for subjects, hits and the events that
+ * the engine itself records. */
 #include "engine/evaluate/evaluate.h"
 
 static const char *const hit_states[] = {"off", "waiting", "on", "kept", "held", "carried", NULL};
@@ -91,7 +92,8 @@ const struct sw_persisted_table sw_subject_table = {
     load_subject};
 const struct sw_persisted_table sw_hit_table = {
     TABLE("hit", TABLE_HIT, hit_columns, 2, sizeof(struct sw_hit)), NULL, load_hit};
-/* The shadow ruleset has two tables with the same columns. */
+/* The table for the subjects of the shadow ruleset. Like the table for its hits, it has the same
+ * columns as the active ruleset's. */
 const struct sw_persisted_table sw_shadow_subject_table = {
     TABLE("subject_before", TABLE_SHADOW_SUBJECT, subject_columns, 1, sizeof(struct sw_subject)),
     NULL, load_subject};
@@ -108,9 +110,9 @@ static const struct sw_persisted_table *hits_of(const struct sw_engine *e)
     return e->ctx.is_shadow ? &sw_shadow_hit_table : &sw_hit_table;
 }
 
-/* Returns the subject as it is persisted. A reason for removal matters only if there are hits. The
- * due day of a household is not stored, because that would take too many writes; all households are
- * due after a start. */
+/* Returns a copy of the subject's state with only the values that are saved in the database.
+ * `removal` is saved only if the subject has hits. A household's next day of evaluation is not
+ * saved, because that would take too many writes; all households are evaluated after a start. */
 static struct sw_subject row_of(const struct sw_engine *e, const struct sw_subject *st,
                                 uint32_t subject)
 {

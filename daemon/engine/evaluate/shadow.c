@@ -23,7 +23,8 @@ static struct sw_engine *begin(const struct sw_engine *e, struct sw_ruleset *rul
     v->ctx.is_shadow = true;
     v->ctx.no_pruning = false;
     v->ctx.fx = NULL;
-    v->ctx.dirty = NULL; /* sw_shadow_evaluate() writes the shadow's rows itself */
+    /* The shadow engine tracks no changes, since sw_shadow_evaluate() writes its rows directly. */
+    v->ctx.dirty = NULL;
     v->subjects = sw_subjects_new();
     v->evaluator = sw_evaluator_new();
     v->evaluator->heard = e->evaluator->heard;
@@ -56,7 +57,8 @@ void sw_shadow_free(struct sw_engine *v)
     if (v == NULL)
         return;
     sw_subjects_free(v->subjects);
-    v->evaluator->heard.at = NULL; /* borrowed */
+    /* This array belongs to the main engine, so it must not be freed with the shadow engine. */
+    v->evaluator->heard.at = NULL;
     sw_evaluator_free(v->evaluator);
     sw_ruleset_free(v->rules);
     sw_view_close(v);
@@ -67,10 +69,12 @@ void sw_shadow_free(struct sw_engine *v)
 /* The comparison of two rulesets. Two rules are equivalent if they have the same name and
  * fingerprint. */
 struct comparison {
-    /* by rule of the first: its equivalent in the second, or SW_NONE */
+    /* For each rule of the first ruleset, the index of the equivalent rule in the second, or
+     * SW_NONE. */
     uint32_t there[RULES_MAX];
-    struct sw_rule_set others; /* the rules of the second that have no equivalent */
-    bool is_same;              /* all rules and all levels are equivalent */
+    /* The rules of the second ruleset that have no equivalent in the first. */
+    struct sw_rule_set others;
+    bool is_same; /* True if the two rulesets have equivalent rules and the same levels. */
 };
 
 static bool are_levels_alike(const struct sw_ruleset *a, const struct sw_ruleset *b)
@@ -125,8 +129,8 @@ static struct sw_engine *catch_up(const struct sw_engine *e)
     return v;
 }
 
-/* Copies a subject's hits from `e` to `v`, for the rules that have an equivalent according to
- * `there`. */
+/* Copies a subject's hits from the engine `e` to the engine `v`. `there` maps each rule of `e` to
+ * the equivalent rule of `v`; the hits of rules that it maps to SW_NONE are skipped. */
 static void copy_hits(const struct sw_engine *e, struct sw_engine *v, const uint32_t *there,
                       uint32_t subject)
 {
@@ -147,8 +151,8 @@ static void copy_hits(const struct sw_engine *e, struct sw_engine *v, const uint
     }
 }
 
-/* Drops the hits that were copied from the active ruleset, and keeps those of the rules that
- * differ. */
+/* Removes from a subject of the shadow engine the hits that were only copied from the active
+ * ruleset. The hits of the rules that differ between the two rulesets stay. */
 static void drop_copied_hits(const struct sw_shadow *b, uint32_t subject)
 {
     struct sw_subject *st = sw_subject_of(b->engine, subject);
@@ -159,12 +163,14 @@ static void drop_copied_hits(const struct sw_shadow *b, uint32_t subject)
             st->hits[n_left++] = st->hits[i];
     }
     st->n_hits = n_left;
-    if (n_left == 0) /* not persisted without hits, so a restart would clear it too */
+    /* A subject without hits is saved without `removal`, so clear it here as a restart would. */
+    if (n_left == 0)
         st->removal = REMOVAL_NONE;
 }
 
-/* Remembers that the shadow rules would have withdrawn the case while the active rules had no
- * correction to make. That correction is made if the shadow rules return. */
+/* Records in the shadow's subject `st` that the shadow ruleset would have withdrawn the case after
+ * a retraction, while the active ruleset saw no reason to. The case is then corrected if the rules
+ * are rolled back. */
 static void note_correction(struct sw_subject *st, const struct sw_evaluation *in_shadow,
                             const struct sw_evaluation *now)
 {
@@ -185,9 +191,9 @@ static void persist(struct sw_engine *e, const struct sw_subject_copy *was)
     v->ctx.fx = NULL;
 }
 
-/* Returns the differing shadow rules to evaluate. If `asked` is not NULL, only those with a
- * namesake in that set of active rules are returned; deleted rules wait for the next full
- * evaluation. */
+/* Returns the shadow rules that need their own evaluation, because they differ from the active
+ * rules. If `asked` is not NULL, returns only those that have the name of an active rule in
+ * `asked`. */
 static struct sw_rule_set own_rules(const struct sw_engine *e, const struct sw_rule_set *asked)
 {
     const struct sw_shadow *b = &e->evaluator->shadow;
@@ -236,14 +242,19 @@ void sw_shadow_evaluate(struct sw_engine *e, uint32_t subject, const struct sw_o
 
 /* ---- a change of rules -------------------------------------------------------------------- */
 
-/* A change of rules. `e` has the new ruleset, `was` the one being replaced, and `then` the previous
- * shadow, which may be NULL. */
+/* The working data for one change of rules. The engine `e` has the new ruleset, `was` has the
+ * ruleset being replaced, and `then` has the shadow ruleset from the change before, or is NULL. */
 struct change {
     struct sw_engine *e, *was, *then;
     sw_case_time_fn *opened_at;
-    struct comparison to_was, to_then; /* the new ruleset compared with each of the two */
-    uint32_t back[RULES_MAX]; /* by rule of `then`: the new rule that restores it, or SW_NONE */
-    bool is_back;             /* every change from `then` to `was` has been undone */
+    /* The new ruleset compared with the ruleset being replaced, and with the old shadow ruleset. */
+    struct comparison to_was, to_then;
+    /* For each rule of the old shadow ruleset, the index of the new rule that brings it back, or
+     * SW_NONE. */
+    uint32_t back[RULES_MAX];
+    /* True if this change is a full rollback: it undoes everything that the previous change of
+     * rules did. */
+    bool is_back;
 };
 
 static bool has(const struct sw_ruleset *rs, struct sw_str name)
@@ -256,7 +267,8 @@ static void compare_with_then(struct change *c)
     const struct sw_ruleset *now = c->e->rules;
     const struct sw_ruleset *then = c->then->rules;
     const struct sw_ruleset *was = c->was->rules;
-    struct comparison changed; /* `was` compared with `then` */
+    /* The differences between the ruleset being replaced and the old shadow ruleset. */
+    struct comparison changed;
 
     compare(now, then, &c->to_then);
     compare(was, then, &changed);
@@ -274,8 +286,8 @@ static void compare_with_then(struct change *c)
         c->is_back = c->is_back && (has(then, was->rule[i].name) || !has(now, was->rule[i].name));
 }
 
-/* Gives a hit the state that the shadow had computed for its rule. `found` is NULL if the shadow
- * has no such hit. */
+/* Overwrites the hit `h` with `found`, the hit that the shadow ruleset computed for the same rule.
+ * `found` is NULL if the shadow ruleset has no such hit, and `h` is then switched off. */
 static void restore_hit(struct sw_hit *h, const struct sw_hit *found)
 {
     static const struct sw_hit none;
@@ -288,15 +300,15 @@ static void restore_hit(struct sw_hit *h, const struct sw_hit *found)
     h->noted = h->noted > found->noted ? h->noted : found->noted;
 }
 
-/* Checks whether the hit counts or has ended naturally. */
+/* Checks whether the hit is in effect, or was in effect and ended without being retracted. */
 static bool was_true(const struct sw_hit *h)
 {
     return sw_hit_counted(h, 1);
 }
 
-/* Updates a subject's hits for the changed rules: a restored rule gets the shadow's hit, and any
- * other counting hit becomes HIT_CARRIED. Returns true if a hit that had been true was thereby
- * retracted. */
+/* Updates a subject's hits after a change of rules. A rule that was changed back gets the hit that
+ * the shadow ruleset computed for it. The hit of any other changed rule stays in effect, as
+ * HIT_CARRIED, until it is evaluated. Returns true if a hit turns out never to have been true. */
 static bool restore_hits(const struct change *c, uint32_t subject)
 {
     size_t n;
@@ -392,8 +404,8 @@ static void trim_and_write(struct sw_engine *e, uint32_t subject)
     write_rows(e, subject);
 }
 
-/* Compares the shadow ruleset with the active one, and stores which rules differ. Returns false if
- * the two are equivalent. */
+/* Compares the shadow ruleset with the active ruleset `now`, and stores in `b` which rules differ.
+ * Returns false if the two rulesets are equivalent. */
 static bool find_differing(struct sw_shadow *b, const struct sw_ruleset *now)
 {
     const struct sw_ruleset *then = b->engine->rules;
@@ -441,7 +453,8 @@ void sw_shadow_change_rules(struct sw_engine *e, struct sw_engine *was, sw_case_
     struct change c = {
         .e = e, .was = was, .then = e->evaluator->shadow.engine, .opened_at = opened_at};
 
-    /* the old rules cannot read the converted histories */
+    /* If the schema has changed, keep no shadow ruleset: the stored events were converted to the
+     * new schema, and the old rules cannot read them. */
     if (was->rules->schema->digest != e->rules->schema->digest) {
         sw_shadow_drop(e);
         sw_shadow_free(was);
@@ -483,7 +496,9 @@ void sw_engine_set_shadow(struct sw_engine *e, struct sw_ruleset *rules)
     find_differing(&e->evaluator->shadow, e->rules);
 }
 
-/* The snapshot contains the shadow's rule files, because the loader has only the active ruleset. */
+/* Compiles the rule files `packed` from a snapshot and makes them the shadow ruleset. Sets w->good
+ * to false if they do not compile. The snapshot has to contain them, because its loader is given
+ * only the active ruleset. */
 static void load_rules(struct sw_walk *w, struct sw_engine *e, struct sw_str packed)
 {
     struct sw_diag diag = {0};

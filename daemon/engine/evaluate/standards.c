@@ -23,7 +23,8 @@ static bool param_changes(const struct sw_engine *e, uint32_t area, uint32_t par
     return false;
 }
 
-/* Checks whether the rule, or a value of one of its parameters, is dated to begin on that day. */
+/* Checks whether the rule comes into force on `day`, or a parameter that its condition reads takes
+ * a new value in this area on that day. */
 static bool is_dated(const struct sw_engine *e, uint32_t area, const struct sw_rule *r, sw_day day)
 {
     const uint32_t *param = NULL;
@@ -69,7 +70,8 @@ bool sw_by_standard(const struct sw_engine *e, uint32_t subject, uint32_t rule)
     uint32_t area = sw_place_of(e, subject);
 
     if (e->ctx.event_day != SW_DAY_NEVER)
-        return false; /* this tick is evaluating the households under an area event */
+        /* An event about the subject's area caused this evaluation, and not a change of rules. */
+        return false;
     for (uint32_t k = 0; k < rs->n_rules; k++) {
         if (sw_rules_has(&rs->needs[rule], k) &&
             (rule_changes(e, area, &rs->rule[k], e->today) ||

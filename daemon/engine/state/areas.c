@@ -82,16 +82,19 @@ void sw_seen_borrow(struct sw_engine *view, const struct sw_engine *e)
     view->frames->seen = e->frames->seen;
 }
 
-/* If more households than this are in the index, it is faster to scan a village's own
- * households. */
+/* The number of households with events of one type above which it is faster to scan all households
+ * of a village than to go through the county-wide list of those households. */
 enum { SEEN_FEW = 500 };
 
 /* ---- streams ------------------------------------------------------------------------------ */
 
 struct row {
     sw_day day;
-    uint32_t household; /* orders the rows of one day; SW_NONE for an area event */
-    uint32_t order;     /* keeps the sort stable within one household */
+    /* The household that the event is about, or SW_NONE for an event about an area. Events of one
+     * day are sorted by it. */
+    uint32_t household;
+    /* The position at which the event was collected, which keeps the sort stable. */
+    uint32_t order;
     const struct sw_value *field;
 };
 
@@ -107,8 +110,8 @@ static const struct sw_stream *stream_of(const struct rows *g)
     return &g->e->rules->schema->streams[g->want->stream];
 }
 
-/* Appends the records of one history to `g`. `household` is added as a field after the declared
- * ones. */
+/* Appends to `g` the events of the wanted type from the history `h` of one household or area. Each
+ * event gets `household` as an extra field after those that schema.yaml declares. */
 static void gather(struct rows *g, const struct sw_history *h, struct sw_value household)
 {
     struct sw_cursor c = *g->want;
@@ -219,7 +222,9 @@ const struct sw_host *sw_area_host(void)
 
 bool sw_area_chooses(struct sw_engine *e, uint32_t rule, uint32_t household, sw_day *until)
 {
-    const struct sw_arena was = e->arena; /* rewound below, as this is called per household */
+    /* Remember the arena's position, to free the scratch memory below. This function is called for
+     * every household of an area. */
+    const struct sw_arena was = e->arena;
     struct sw_frame f;
     bool chosen;
 

@@ -1,5 +1,5 @@
-/* events.c - checks on an event before rules see it: whether it is a repeat, and which stream it
- * retracts from. */
+/* events.c - checks whether an incoming event is a repeat, and finds the type of the event that it
+ * retracts. */
 #include "engine/state/state.h"
 
 bool sw_is_repeated_event(struct sw_engine *e, const struct sw_history *keys,

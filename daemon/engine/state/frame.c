@@ -31,8 +31,8 @@ void sw_frames_drop_params(struct sw_engine *e)
     drop_caches(e->frames);
 }
 
-/* Checks whether any of the values changes on a later day. Usually none does, and rules can then
- * skip looking up the dates. */
+/* Checks whether any of `n` facts or parameters changes on a later day; `until` holds the day of
+ * each one's next change. Usually none does, and rules can then skip looking up the dates. */
 static bool any_change(const sw_day *until, size_t n)
 {
     for (size_t i = 0; i < n; i++) {
@@ -94,13 +94,17 @@ struct gathered {
     } row[];
 };
 
-/* The context of a household's frame. Rules read the same streams many times, so the start of each
- * stream is looked up once per frame. */
+/* The context through which rules read the events of one household. Rules read the same types of
+ * event many times, so the start of each type in the history is looked up only once. */
 struct household {
     struct about of;
-    bool *present;                /* by stream: the household has events */
-    struct gathered **around;     /* by area stream; NULL until a rule reads it */
-    const unsigned char *begin[]; /* by stream: its first record in the history */
+    /* For each type of event, whether the household, or an area that contains it, has any. */
+    bool *present;
+    /* For each type of area event, the events of the areas that contain the household. An entry is
+     * NULL until a rule reads that type. */
+    struct gathered **around;
+    /* For each type of event, the address of its first record in the household's history. */
+    const unsigned char *begin[];
 };
 
 static size_t count_records(struct sw_engine *e, const struct sw_stream *st, uint32_t area)
@@ -208,8 +212,8 @@ static bool is_around(struct sw_engine *e, const struct sw_stream *st, uint32_t 
     return found;
 }
 
-/* Returns the nearest area, from `area` upwards, that has any history, or SW_NONE. Few areas have
- * one. */
+/* Returns the nearest area, from `area` upwards, that has any events of its own, or SW_NONE. Few
+ * areas have any. */
 static uint32_t eventful(const struct sw_engine *e, uint32_t area)
 {
     while (area != SW_NONE && e->registry.area[area].history.bytes == NULL)
@@ -244,7 +248,8 @@ static struct sw_value *member_of(const struct sw_list *members, struct sw_value
         if (record[i].record[SW_FACT_PERSON].i == person) {
             struct sw_value *field;
 
-            /* drops const; list_members() allocated it */
+            /* Copy the pointer to cast away const. list_members() allocated the record as
+             * writable. */
             memcpy(&field, &record[i].record, sizeof(field));
             return field;
         }
@@ -363,7 +368,8 @@ static bool fill_facts(struct sw_engine *e, const struct household *h)
 
     sw_history_facts(&r->household[household].history, &rs->schema->streams[SW_FACTS], e->today,
                      e->frames->facts, e->frames->facts_until);
-    /* the area is a village, two levels below the county */
+    /* Take the village's and township's names from the register. An area that is two levels below
+     * the county is a village, and an area one level below is a township. */
     if (up != SW_NONE && r->area[up].parent != SW_NONE) {
         fill_place(e, rs->fact[FACT_VILLAGE], area);
         fill_place(e, rs->fact[FACT_TOWNSHIP], up);
@@ -414,7 +420,8 @@ enum sw_subject_kind sw_subject_kind(const struct sw_engine *e, uint32_t subject
     if (!sw_is_area(subject))
         return OF_HOUSEHOLD;
     if (e->registry.area[sw_area_of(subject)].is != sw_area_of(subject))
-        return SUBJECT_KINDS; /* an additional code of a recoded area */
+        /* This entry is only an additional code of an area whose code has changed. */
+        return SUBJECT_KINDS;
     for (area = sw_area_of(subject); e->registry.area[area].parent != SW_NONE; depth++)
         area = e->registry.area[area].parent;
     return depth < SW_COUNTOF(by_depth) ? by_depth[depth] : SUBJECT_KINDS;

@@ -1,5 +1,5 @@
-/* hits.c - the hits of one subject, and the score and main cause that follow from them. Most
- * subjects have no hits. */
+/* hits.c - finds and adds the hits of a subject, and computes from them its score and the rule to
+ * name in a message. Most subjects have no hits. */
 #include "engine/state/persist.h"
 #include <math.h>
 #include <shouwang/base/mem.h>

@@ -11,7 +11,8 @@ struct sw_str sw_place_name(struct sw_engine *e, uint32_t subject, bool with_tow
     uint32_t town = area == SW_NONE ? SW_NONE : r->area[area].parent;
 
     if (town == SW_NONE || r->area[town].parent == SW_NONE)
-        with_town = false; /* the parent is the county, whose name is left out */
+        /* The area has no township above it, and the county's name is never prefixed. */
+        with_town = false;
     return sw_arena_printf(&e->arena, "%.*s%.*s",
                            SW_STR_ARG(with_town ? sw_area_name(r, town) : SW_STR("")),
                            SW_STR_ARG(sw_area_name(r, area)));

@@ -11,10 +11,15 @@
 
 struct sw_dirty {
     const struct sw_case_lookup *cases;
-    struct sw_arena arena;               /* holds the hits in `was` */
-    SW_ROWS(struct sw_subject_copy) was; /* the dirty subjects, as they were before the input */
-    struct sw_heap marks;        /* all other dirty rows, as (table, key); may hold repeats */
-    struct sw_county_row county; /* as last written */
+    /* memory for the copies of hits that the elements of `was` point to */
+    struct sw_arena arena;
+    /* Copies of the subjects that the current input has changed, as they were before it. */
+    SW_ROWS(struct sw_subject_copy) was;
+    /* The changed objects other than subjects, as (table, key) pairs. A pair may occur several
+     * times. */
+    struct sw_heap marks;
+    /* The row of the table `county` as it was last written, to detect a change. */
+    struct sw_county_row county;
 };
 
 /* ---- dirty marks -------------------------------------------------------------------------- */
@@ -128,8 +133,9 @@ static struct sw_str ruleset_name(const struct sw_engine *e, enum sw_member_type
 #undef OF
 }
 
-/* Member types that hold an index of one of two kinds. The highest bit (AREA_BIT, TEAM_BIT) marks
- * the second kind. */
+/* The column types that can refer to either of two kinds of object, such as a household or an area,
+ * with the prefix under which each kind is stored. In memory, the highest bit of the index
+ * (AREA_BIT, TEAM_BIT) marks the second kind. */
 static const struct {
     enum sw_member_type is[2];
     const char *word[2];
@@ -277,7 +283,7 @@ void sw_cell_load(struct sw_engine *e, const struct sw_member *c, void *object, 
     if (cell->kind == SW_CELL_NULL && !is_number(c)) {
         if (c->is == IS_DAY || c->is == IS_TIME || c->is >= IS_INDEX)
             write_int(c, object, which, c->size > 2 ? null_value(c) : 0);
-        return; /* members of the other types are left as they are */
+        return; /* A NULL cell leaves a text or floating-point member unchanged. */
     }
     if (c->is == IS_REAL) {
         *(double *)p = cell->d;
@@ -293,7 +299,9 @@ void sw_cell_load(struct sw_engine *e, const struct sw_member *c, void *object, 
         else if (c->is == IS_CASE)
             i = (int32_t)e->ctx.dirty->cases->find(e, i);
         if (c->size == 1 && c->is >= IS_NAMED && c->is != IS_STATE && i == (int32_t)SW_NONE)
-            i = 0; /* the name is not in the active ruleset; a reload also gives 0 */
+            /* The stored name is not in the active ruleset. Use index 0, as a change of rules
+             * does. */
+            i = 0;
         write_int(c, object, which, i);
     }
 }

@@ -8,9 +8,12 @@
 #include <stdlib.h>
 
 struct sw_schedule {
-    struct sw_heap
-        due; /* (day, subject); an entry is valid while it equals the subject's `queued` */
-    struct sw_heap timers; /* (instant, enum sw_timer_kind << 32 | index) */
+    /* The subjects to evaluate, as (day, subject), earliest first. An entry is obsolete if its day
+     * differs from the subject's `queued`. */
+    struct sw_heap due;
+    /* The timers, earliest first. Each entry's `who` is its enum sw_timer_kind << 32 | its
+     * index. */
+    struct sw_heap timers;
 };
 
 struct sw_schedule *sw_schedule_new(void)
@@ -47,7 +50,9 @@ void sw_set_due(struct sw_engine *e, uint32_t subject, sw_day day)
     if (sw_is_area(subject))
         sw_subject_mark_dirty(e, subject);
     st->due = day;
-    if (day >= st->queued) /* sw_take_due() requeues it when the earlier entry comes up */
+    /* The subject is already queued for that day or an earlier one. sw_take_due() queues it again
+     * if that entry comes up too early. */
+    if (day >= st->queued)
         return;
     st->queued = day;
     sw_heap_push(&e->schedule->due, day, subject);
@@ -84,7 +89,8 @@ uint32_t sw_take_due(struct sw_engine *e)
 
         sw_heap_pop(&e->schedule->due);
         if (st->queued != queued)
-            continue; /* stale: an earlier entry has replaced this one */
+            /* Skip an obsolete entry: the subject has since been queued for another day. */
+            continue;
         if (sw_is_area(subject))
             sw_subject_mark_dirty(e, subject);
         st->queued = st->due = SW_DAY_NEVER;

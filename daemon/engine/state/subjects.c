@@ -4,8 +4,10 @@
 #include <stdlib.h>
 
 struct sw_subjects {
-    SW_ROWS(struct sw_subject) of[2];     /* households and areas, by their index in the register */
-    uint32_t level_count[LEVELS_MAX + 1]; /* households on each level */
+    /* The state of each household (of[0]) and each area (of[1]), by its index in the register. */
+    SW_ROWS(struct sw_subject) of[2];
+    /* The number of households on each alert level; index 0 counts those without a level. */
+    uint32_t level_count[LEVELS_MAX + 1];
 };
 
 const struct sw_subject sw_subject_blank = {
@@ -115,7 +117,7 @@ void sw_level_set(struct sw_engine *e, uint32_t subject, uint8_t level)
     struct sw_subject *st = sw_subject_of(e, subject);
 
     sw_subject_mark_dirty(e, subject);
-    if (!sw_is_area(subject)) { /* only households are counted */
+    if (!sw_is_area(subject)) { /* The totals per level count households only, and not areas. */
         e->subjects->level_count[st->level]--;
         e->subjects->level_count[level]++;
     }
