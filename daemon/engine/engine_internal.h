@@ -10,35 +10,59 @@
 #include "rules/rules.h"
 #include <shouwang/engine/engine.h>
 
-enum { UPGRADE_PENDING = 0 }; /* a value of `upgrade_day` below */
+/* The value of sw_context's `upgrade_day` while the re-evaluation after an upgrade has yet to
+ * begin. */
+enum { UPGRADE_PENDING = 0 };
 
-/* The input that is being applied, and the modes that change how inputs are handled. A view or a
- * shadow engine has its own copy. */
+/* The input that is being applied, and the modes that change how inputs are handled. Each copy of
+ * the engine, such as the one for the shadow ruleset, has its own context. */
 struct sw_context {
-    int64_t seq;            /* the input's number in the log */
-    sw_time received;       /* when the input arrived; a late tick has an earlier `now` */
-    struct sw_effects *fx;  /* collects the input's effects; NULL between inputs */
-    struct sw_dirty *dirty; /* the rows that the input has changed */
-    enum sw_refusal why;    /* the reason if the input is refused, else SW_ACCEPTED */
-    struct sw_err *err;     /* receives the text of a refusal */
-    uint32_t n_messages;    /* messages created by the input; part of their ids */
-    uint32_t n_own_events;  /* events that the engine itself recorded during the input */
-    sw_day event_day;  /* when the event being evaluated happened; SW_DAY_NEVER if there is none */
-    bool is_statement; /* the event replaces earlier ones, and `event_day` is when it was stated */
-    bool by_time;      /* the last evaluation was caused by a new day or new rules */
+    int64_t seq; /* the input's number in the log */
+    /* When the current input arrived. While ticks catch up on missed time, the engine's `now` is
+     * earlier than this. */
+    sw_time received;
+    /* Collects the rows and messages that the current input produces; NULL between inputs. */
+    struct sw_effects *fx;
+    /* Tracks the objects that the current input has changed and that have to be saved. */
+    struct sw_dirty *dirty;
+    enum sw_refusal why; /* the reason if the input is refused, else SW_ACCEPTED */
+    struct sw_err *err;  /* receives the text of a refusal */
+    /* The number of messages that the current input has created so far, which is used in their
+     * ids. */
+    uint32_t n_messages;
+    /* The number of events that the engine itself has recorded during the current input. */
+    uint32_t n_own_events;
+    sw_day event_day; /* when the event being evaluated happened; SW_DAY_NEVER if there is none */
+    /* True if the event being evaluated is of a type that replaces earlier reports. `event_day` is
+     * then the day on which the office made the report. */
+    bool is_statement;
+    /* True if the last evaluation was caused by a new day or new rules, and not by an event. */
+    bool by_time;
 
-    bool replaying; /* only facts are applied, and nothing is decided: sw_engine_replay() */
-    bool backfill;  /* past events are being loaded, and no message is sent */
-    bool outage;    /* missed time is being caught up, and messages wait for its end */
-    bool is_legacy; /* the input was decided before 0.3.0: see sw_engine_set_legacy() */
-    bool is_shadow; /* this engine evaluates the shadow ruleset, and creates no task or case */
+    /* True while sw_engine_replay() restores data from the log. No rule is then evaluated and
+     * nothing is decided. */
+    bool replaying;
+    /* True during backfill: past events are being loaded, and no message is sent. */
+    bool backfill;
+    /* True while the engine catches up on time during which it was not running. Messages wait until
+     * it has caught up. */
+    bool outage;
+    /* True while replaying a log from before version 0.3.0, whose cases must end as they did then.
+     * See sw_engine_set_legacy(). */
+    bool is_legacy;
+    /* True in the copy of the engine that evaluates the shadow ruleset, which creates no task or
+     * case. */
+    bool is_shadow;
     /* The day on which all subjects are being re-evaluated after an upgrade. It is UPGRADE_PENDING
      * until that can begin, and SW_DAY_NEVER when it is over or not needed. */
     sw_day upgrade_day;
 
-    bool no_pruning;  /* evaluate every rule for every household, as tests and explanations do */
-    bool all_enabled; /* rule tests also evaluate rules that are switched off */
-    const struct sw_rule_set *only; /* if not NULL, no other rule is evaluated */
+    /* If true, rules are evaluated even for households that have none of the events that they read.
+     * Rule tests and explanations need this. */
+    bool no_pruning;
+    /* If true, rules that are switched off are evaluated too, as rule tests require. */
+    bool all_enabled;
+    const struct sw_rule_set *only; /* If not NULL, only the rules in this set are evaluated. */
     /* Parameter values that a rule test sets in place of those in params.yaml, or NULL. An unknown
      * value leaves its parameter as it is. */
     const struct sw_value *fixed_params;
@@ -47,20 +71,27 @@ struct sw_context {
 struct sw_engine {
     struct sw_registry registry; /* households, persons, areas and staff, with their histories */
     struct sw_ruleset *rules;    /* the active ruleset */
-    sw_day today;                /* the day reached; SW_DAY_NEVER before the first tick */
-    sw_time now;                 /* the instant reached; within a tick, when each thing was due */
-    struct sw_arena arena;       /* scratch memory, reset at the latest when the input ends */
+    /* The engine's current day, which ticks advance; SW_DAY_NEVER before the first tick. */
+    sw_day today;
+    /* The engine's current time. During a tick, it is the instant at which the work in hand was
+     * due. */
+    sw_time now;
+    struct sw_arena arena; /* scratch memory, reset at the latest when the input ends */
     struct sw_context ctx;
 
-    struct sw_subjects *subjects;   /* hits and level of each household and area */
-    struct sw_schedule *schedule;   /* subjects that are due, and timers */
-    struct sw_frames *frames;       /* the values that rules read, and their caches */
-    struct sw_evaluator *evaluator; /* the shadow ruleset and evaluation counters */
+    struct sw_subjects *subjects; /* hits and level of each household and area */
+    /* The queues of future work: the subjects to evaluate on each day, and the timers. */
+    struct sw_schedule *schedule;
+    struct sw_frames *frames; /* the values that rules read, and their caches */
+    /* The state of rule evaluation, including the shadow ruleset and the counters. */
+    struct sw_evaluator *evaluator;
     struct sw_cases *cases;
-    struct sw_notify *notify;     /* notices, storms, silences and messages */
-    struct sw_replies *replies;   /* unhandled replies, and the ids of recent ones */
-    struct sw_feeds *feeds;       /* the health of feeds, pending events, imports and warnings */
-    struct sw_pipeline *pipeline; /* work that is carried from one input to the next */
+    struct sw_notify *notify;   /* notices, storms, silences and messages */
+    struct sw_replies *replies; /* unhandled replies, and the ids of recent ones */
+    struct sw_feeds *feeds;     /* the health of feeds, pending events, imports and warnings */
+    /* The state that is carried from one input to the next, such as evaluations that were put
+     * off. */
+    struct sw_pipeline *pipeline;
 };
 
 /* Records why the current input is refused, with a printf-style text, and evaluates to

@@ -8,38 +8,51 @@
 /* The events of one household that are recorded but not yet evaluated. See apply.c. */
 struct sw_unevaluated {
     uint32_t household;
-    sw_day happened; /* this and `is_statement` are of the last event; see struct sw_context */
+    /* The day on which the last of the household's unevaluated events happened, or was reported if
+     * `is_statement` is set. */
+    sw_day happened;
     bool is_statement;
-    bool all_rules; /* registered facts were retracted, which concerns every rule */
+    /* True if facts from the register were retracted, so that every rule has to be evaluated. */
+    bool all_rules;
     enum sw_removal removal;
-    struct sw_rule_set read_new; /* the rules that read an event which retracts nothing */
+    /* The rules that read one of the unevaluated events, not counting events that remove earlier
+     * data. */
+    struct sw_rule_set read_new;
     uint16_t n_streams;
     uint16_t stream[SW_STREAMS_MAX + 1];
 };
 
 struct sw_pipeline {
-    struct sw_ruleset *next_rules; /* becomes active with the next SW_IN_RULES; may be NULL */
-    char program[SW_PROGRAM_MAX];  /* fingerprint and version of the program that decided last */
-    uint64_t last_input;           /* fingerprint of the last accepted input */
-    /* While ticks evaluate the households under an area event, these two hold that event's
-     * `event_day` and `is_statement`. Otherwise `spread` is SW_DAY_NEVER. */
+    /* The ruleset that the next SW_IN_RULES input will activate, or NULL. */
+    struct sw_ruleset *next_rules;
+    /* The code fingerprint and version of the program that last ran this county, separated by a
+     * space. */
+    char program[SW_PROGRAM_MAX];
+    uint64_t last_input; /* a hash of the last accepted input, for sw_engine_ends_with() */
+    /* While ticks evaluate the households that an area event affects, the day of that event;
+     * otherwise SW_DAY_NEVER. `spread_is_statement` holds that event's `is_statement` (see struct
+     * sw_context). */
     sw_day spread;
     bool spread_is_statement;
-    SW_ROWS(struct sw_unevaluated) deferred; /* empty at the end of every commit */
-    uint32_t evaluated;                      /* the result of sw_engine_evaluated() */
+    /* The households whose evaluation is put off until the end of the current commit. */
+    SW_ROWS(struct sw_unevaluated) deferred;
+    /* The household that the last input evaluated, if its history is long enough to be worth
+     * putting off further evaluations; otherwise SW_NONE. */
+    uint32_t evaluated;
 };
 
 /* ---- apply.c ------------------------------------------------------------------------------ */
 
 /* Applies an SW_IN_EVENT input: parses the CloudEvent and calls the handler for its type. */
 enum sw_verdict sw_cloudevent_apply(struct sw_engine *e, const struct sw_input *in);
-/* Applies an SW_IN_BATCH input: defers a household, or evaluates the deferred ones. */
+/* Applies an SW_IN_BATCH input. It either puts off further evaluations of the household that was
+ * evaluated last, or evaluates all households that were put off. */
 enum sw_verdict sw_deferral_apply(struct sw_engine *e, const struct sw_input *in);
 
 /* ---- ticks.c ------------------------------------------------------------------------------ */
 
-/* Drops stale entries from the front of the timer queue. Called after each input, so that
- * sw_engine_next() sees a valid timer. */
+/* Drops the timers that were moved or cancelled from the front of the timer queue. Called after
+ * each input, so that sw_engine_next() sees a valid timer. */
 void sw_timers_drop_stale(struct sw_engine *e);
 /* Stores the number and arrival time of a new input, and advances the engine's time if the input's
  * kind allows that. */
@@ -60,12 +73,14 @@ bool sw_flush_cases(struct sw_engine *e);
 
 /* ---- rows.c ------------------------------------------------------------------------------- */
 
-/* Copies the scalar state of all modules from the county row if `is_load`, and else into the row.
- */
+/* Copies the county-wide state of all modules between the engine and the single row of the table
+ * `county`: from the row if `is_load` is set, and else into it. */
 void sw_county_row_copy(struct sw_engine *e, struct sw_county_row *row, bool is_load);
-/* Writes all dirty rows, and the county row if it has changed. Called when an input ends. */
+/* Writes the database rows of everything that the current input has changed, including the
+ * county-wide state. Called when an input ends. */
 void sw_persist_input(struct sw_engine *e);
-/* Writes the rows that are dirty so far. Call it before the meaning of their keys changes. */
+/* Writes the database rows of the objects that the current input has changed so far. Call it before
+ * the meaning of their keys changes, such as when a new day begins. */
 void sw_persist_dirty(struct sw_engine *e);
 
 /* ---- reload.c ----------------------------------------------------------------------------- */
@@ -79,25 +94,28 @@ enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in);
 /* Checks whether an event must be refused because it names an erased household or person: it dates
  * from before the erasure, or the id has not been registered again. */
 bool sw_is_about_erased(const struct sw_engine *e, const struct sw_envelope *env);
-/* Prepares the replay of an event: registers a placeholder for each erased id such as "~412" that
- * it names. If the event is an erasure, records the erased hashes. */
+/* Prepares for replaying an event. Erased households appear in the log under placeholder ids such
+ * as "~412", and each one that the event names is registered. If the event is itself an erasure,
+ * the hashes of the erased ids are recorded. */
 void sw_erased_replay(struct sw_engine *e, const struct sw_envelope *env);
 
 /* ---- upgrade.c ---------------------------------------------------------------------------- */
 
-/* Records this program as the one that runs a new engine. */
+/* Initialises a new engine with this program's fingerprint and version, and with no upgrade in
+ * progress. */
 void sw_upgrade_init(struct sw_engine *e);
 /* Checks whether the re-evaluation after an upgrade is pending, and the next tick can begin it. */
 bool sw_upgrade_is_pending(const struct sw_engine *e);
 /* Begins the re-evaluation after an upgrade, by making every subject due today. */
 void sw_upgrade_reevaluate(struct sw_engine *e);
-/* Cancels all due days if the re-evaluation after an upgrade is pending, so that no subject is
- * evaluated for the days on which the machine was off. */
+/* Cancels all scheduled evaluations if the re-evaluation after an upgrade has yet to begin, so that
+ * no subject is evaluated for the days on which the machine was off. */
 void sw_upgrade_hold(struct sw_engine *e);
 /* Applies an SW_IN_UPGRADE input. Schedules a re-evaluation if the program's fingerprint has
  * changed. */
 enum sw_verdict sw_upgrade_apply(struct sw_engine *e, const struct sw_input *in);
-/* Applies an SW_IN_RESTORED input, which records a restore or releases the messages held since. */
+/* Applies an SW_IN_RESTORED input. It either records that a backup was restored, or releases the
+ * messages that were held back since then. */
 enum sw_verdict sw_restored_apply(struct sw_engine *e, const struct sw_input *in);
 
 #endif

@@ -12,15 +12,24 @@ enum { FIRST_CASE = 100, DUE_PER_TICK = 500 };
 
 /* The progress of a case towards its deadline. See clocks.c. */
 struct sw_clock {
-    sw_time began;  /* when the deadline was set, or the clock resumed after a pause */
-    sw_time spent;  /* the time that had already elapsed before `began` */
+    /* When the case's deadline was set, or when its clock last resumed after a pause. */
+    sw_time began;
+    /* How much of the allowed time had been used before the clock was last paused. */
+    sw_time spent;
     sw_time paused; /* when the clock was paused; 0 if it is not paused */
-    sw_time until;  /* when the pause ends; SW_TIME_NEVER if it lasts until a message leaves */
-    uint32_t escalated_to; /* the area of the last escalation, or SW_NONE */
-    int32_t done;          /* the stages up to this percentage have been carried out */
-    bool runs;             /* a person has to act by the case's `due` */
+    /* When the clock's pause ends, or SW_TIME_NEVER if it lasts until the case's message is
+     * sent. */
+    sw_time until;
+    /* The area to whose team the overdue case was last escalated, or SW_NONE. */
+    uint32_t escalated_to;
+    /* The percentage of the allowed time up to which reminders and escalations have been sent. */
+    int32_t done;
+    /* True if the case has a deadline by which a person has to act, even while it is paused. */
+    bool runs;
     bool late;
-    uint8_t pace; /* enum sw_pace: which kind of time counts */
+    /* An enum sw_pace: whether the deadline counts working days, working hours or wall-clock
+     * time. */
+    uint8_t pace;
 };
 
 /* The finding of a visit: whether the alert was true. */
@@ -31,11 +40,12 @@ enum sw_visit_finding { VERDICT_NONE, VERDICT_TRUE, VERDICT_FALSE };
  * informant may still answer. */
 enum sw_vote { VOTE_NONE, VOTE_LATE, VOTE_NEEDY, VOTE_COPES, VOTE_UNSURE };
 
-enum { VOTE_DAYS = 14 }; /* days after closing during which a vote still counts */
+/* The number of days after a case has closed during which an informant's vote still counts. */
+enum { VOTE_DAYS = 14 };
 
 struct sw_asked {
-    uint32_t cadre; /* SW_NONE if the slot is empty */
-    uint8_t answer; /* enum sw_vote */
+    uint32_t cadre; /* the informant who was asked, or SW_NONE if this slot is empty */
+    uint8_t answer; /* the informant's answer, an enum sw_vote */
     uint8_t pad[3];
 };
 
@@ -44,35 +54,61 @@ struct sw_case {
     sw_time due;  /* the deadline for the next action; 0 if there is none */
     sw_time wake; /* when the case's timer fires next, or SW_TIME_NEVER */
     struct sw_clock clock;
-    double score;    /* the subject's score when the row was last written */
+    /* The subject's score at the time when the case was last written to the database. */
+    double score;
     uint32_t number; /* the number by which people refer to the case; ascending */
     uint32_t subject;
-    uint32_t owner;     /* the responsible cadre, or SW_NONE */
-    uint32_t acting;    /* the owner, or a stand-in during an absence; SW_NONE if unowned */
-    sw_time alerted_at; /* the last alert or rise; 0 if there was none or it was withdrawn */
-    uint32_t notified;  /* the last acting person who was notified of having the case */
-    uint32_t notices;   /* the index of the case's first notice, or SW_NONE */
-    uint32_t steps;     /* the number of steps in the case's record */
-    uint32_t earlier;   /* the subject's previous case if it closed within a year, or SW_NONE */
-    uint32_t proposer;  /* the cadre whose proposal awaits approval, or SW_NONE */
+    uint32_t owner; /* the responsible cadre, or SW_NONE */
+    /* The cadre who handles the case today: its owner, or a stand-in while the owner is absent. It
+     * is SW_NONE if the case has no owner. */
+    uint32_t acting;
+    /* When people were last alerted about the case or a rise of its level; 0 if they never were, or
+     * if the alert was withdrawn. */
+    sw_time alerted_at;
+    /* The cadre who was last notified of being in charge of the case, or SW_NONE. If `acting`
+     * differs, a handover message is due. */
+    uint32_t notified;
+    uint32_t notices; /* the index of the case's first notice, or SW_NONE */
+    uint32_t steps;   /* the number of steps in the case's record */
+    uint32_t earlier; /* the subject's previous case if it closed within a year, or SW_NONE */
+    /* The cadre who proposed ending the case, which another person has to approve; SW_NONE if none
+     * did. */
+    uint32_t proposer;
     uint32_t verdict_by;
-    uint32_t asked_of; /* the cadre who was asked to add a reason or a measure, or SW_NONE */
-    /* when the case was cleared or ended, unless withdrawn; else SW_DAY_NEVER */
+    /* The cadre who was asked to complete an answer with a reason or a measure of help, or
+     * SW_NONE. */
+    uint32_t asked_of;
+    /* The day on which the household was declared out of risk or the case ended. It is SW_DAY_NEVER
+     * before that, and for a case that was withdrawn. */
     sw_day cleared;
     sw_day closed;
-    /* `state`, `outcome` and `reason` are indexes into the workflow. Of the two levels, the first
-     * is the subject's, and the second is the one that people were last alerted about. */
+    /* `state` and `outcome` are indexes into the workflow's states and outcomes. `level` is the
+     * subject's alert level, and `alerted_level` is the level that people were last alerted
+     * about. */
     uint8_t state, outcome, level, alerted_level;
-    uint8_t reason, verdict, checks; /* `checks` counts the re-checks passed after clearance */
-    uint8_t asked;                   /* the enum sw_case_event that `asked_of` has to complete */
-    bool has_task;                   /* a task is open that asks to propose clearance */
-    uint8_t route, role;             /* indexes in people.yaml: the route, and the owner's role */
+    /* `reason` is the number of the reason given for the last answer, in the workflow's list.
+     * `verdict` is an enum sw_visit_finding. `checks` counts the follow-up checks passed since the
+     * household was declared out of risk. */
+    uint8_t reason, verdict, checks;
+    /* The answer, an enum sw_case_event, for which the cadre `asked_of` still owes a reason or a
+     * measure of help. */
+    uint8_t asked;
+    /* True while a task is open that asks the cadre to propose ending the case. */
+    bool has_task;
+    /* `route` is the index of the entry in people.yaml that says which roles own the case and are
+     * notified of it. `role` is the index of the owner's role in that file. */
+    uint8_t route, role;
     /* An enum sw_subject_kind: the lowest administrative level whose roles may own the case. It is
      * raised when the case is passed up, or its state needs a higher role. */
     uint8_t nearest;
-    bool is_assigned;                /* an owner has been looked for at least once */
-    struct sw_asked vote[ASKED_MAX]; /* the informants, in the order asked; see asking.c */
-    uint32_t change; /* 1 plus its position among the current input's changes, or 0 */
+    /* True once the engine has tried to find an owner for the case, even if it found none. */
+    bool is_assigned;
+    /* The informants who were asked whether the household can cope, in order, with their
+     * answers. */
+    struct sw_asked vote[ASKED_MAX];
+    /* 1 plus the case's position in the list of cases that the current input has changed, or 0 if
+     * it is not in that list. */
+    uint32_t change;
 };
 
 /* Returns the role of people.yaml with this index. */
@@ -81,7 +117,8 @@ static inline const struct sw_role *sw_role_at(const struct sw_engine *e, uint8_
     return &e->rules->routing.role[role];
 }
 
-/* Returns the case's route in people.yaml. */
+/* Returns the case's route: the entry of people.yaml that says which roles own the case and which
+ * are notified of it. */
 static inline const struct sw_route *sw_route_of(const struct sw_engine *e, const struct sw_case *c)
 {
     return &e->rules->routing.route[c->route];
@@ -96,10 +133,16 @@ static inline bool sw_case_waits(const struct sw_engine *e, const struct sw_case
 /* The changes that the current input has made to one case. See record.c. */
 struct sw_change {
     uint32_t index;
-    uint32_t step;     /* the first new step since the row was last written, or SW_NONE */
-    uint32_t evidence; /* the step whose data records the row, or SW_NONE */
-    uint32_t row;      /* the row's position in the effects, or SW_NONE */
-    bool is_due;       /* the row has to be written */
+    /* The position in the input's effects of the first step added since the case's row was last
+     * written, or SW_NONE. */
+    uint32_t step;
+    /* The position in the input's effects of the step that stores the case's state and evidence, or
+     * SW_NONE. */
+    uint32_t evidence;
+    /* The position of the case's row in the input's effects, or SW_NONE if it is not written
+     * yet. */
+    uint32_t row;
+    bool is_due; /* true if the case has changed since its row was last written */
 };
 
 /* The recipients of a notice request:
@@ -126,27 +169,40 @@ enum sw_audience {
  * requests.c. */
 struct sw_notice_request {
     uint32_t index;
-    uint32_t rule; /* the cause to name in the message, or SW_NONE */
+    /* The rule to name in the message as the reason for the alert, or SW_NONE. */
+    uint32_t rule;
     uint32_t to;
-    uint8_t kind;     /* enum sw_notice_kind */
-    uint8_t whom;     /* enum sw_audience */
-    bool by_time;     /* the cause was a new day or new rules, not an event */
-    bool by_standard; /* the cause was a change of rules or parameter values */
-    bool is_wrong;    /* a cause that an earlier message named has been retracted */
+    uint8_t kind; /* what the message is about, an enum sw_notice_kind */
+    uint8_t whom; /* the group of people to notify, an enum sw_audience */
+    /* True if the case changed because of a new day or new rules, and not because of an event. */
+    bool by_time;
+    /* True if `rule` began to hold because the rules or parameter values changed. */
+    bool by_standard;
+    /* True if an earlier message named a reason for the alert that has since been retracted. */
+    bool is_wrong;
 };
 
 struct sw_act {
-    enum sw_case_event event; /* one of the events that people may trigger */
-    uint32_t by;              /* the cadre who acts */
-    struct sw_str text;       /* the person's own words, which the step records */
-    struct sw_str reason;     /* a reason in free text */
-    uint8_t reason_digit;     /* a reason from the workflow's list; 0 for none */
-    struct sw_str measure;    /* the name or label of a measure */
-    bool is_vote;             /* an informant's opinion, as opposed to a finding or an action */
-    bool is_bulk;             /* the answer was given for a range of cases, or for "all" */
-    /* Compare-and-set: the action is refused unless the case matches these two. */
-    struct sw_str if_state; /* comma-separated state names; empty for any state */
-    int64_t if_step;        /* the case's number of steps; 0 for any */
+    /* The action to take, as one of the workflow events that people may trigger. */
+    enum sw_case_event event;
+    uint32_t by;          /* the cadre who acts */
+    struct sw_str text;   /* the person's own words, which the step records */
+    struct sw_str reason; /* the reason that the person gave for the action, as free text */
+    /* The number of the reason that the person chose from the workflow's list, or 0 for none. */
+    uint8_t reason_digit;
+    /* The name or label of the measure of help that the person reports, or empty. */
+    struct sw_str measure;
+    /* True if this is an informant's vote, and not the result of a visit or a decision on the
+     * case. */
+    bool is_vote;
+    /* True if one reply gave this answer for a range of case numbers, or for "all" cases. */
+    bool is_bulk;
+    /* A precondition: the action is refused unless the case is in one of these comma-separated
+     * workflow states. An empty string allows any state. */
+    struct sw_str if_state;
+    /* A precondition: the action is refused unless the case has exactly this many steps. 0 allows
+     * any number. */
+    int64_t if_step;
 };
 
 /* The kinds of notice. */
@@ -162,13 +218,15 @@ enum sw_notice_kind {
     NOTICE_HANDOVER,
     NOTICE_ASK,      /* asks a person to take the next action */
     NOTICE_QUESTION, /* asks an informant whether the household can cope */
-    NOTICE_ENDED,    /* the case was closed, or its household released: notify/endings.c */
-    /* The remaining kinds are not about one case. */
+    /* Says that the case was closed, or that its household was declared out of risk. */
+    NOTICE_ENDED,
+    /* Reports a storm. This kind and all later ones are not about a single case. */
     NOTICE_STORM,
     NOTICE_OWNERS,
     NOTICE_PHONES,
     NOTICE_FEED,
-    NOTICE_WARNING,     /* is sent in quiet hours, too */
+    /* Alerts the county about a hazard warning, and is sent even during the quiet hours. */
+    NOTICE_WARNING,
     NOTICE_CONFIRMATION /* confirms a reply to its sender: notify/confirmations.c */
 };
 
@@ -177,16 +235,18 @@ enum sw_notice_kind {
 /* Returns a copy of the engine on which events can be recorded for one household without changing
  * `e`. It copies the state of every subject, so it is meant for commands, not for each event. */
 struct sw_engine *sw_dry_run_open(const struct sw_engine *e, uint32_t household);
-/* Evaluates the household on the copy. Returns true if that would open a case or, where the open
- * case is released, start it again. */
+/* Evaluates the household on a copy of the engine from sw_dry_run_open(). Returns true if the
+ * result would open a case, or restart an open case whose household had been declared out of
+ * risk. */
 bool sw_dry_run_opens_case(struct sw_engine *copy, uint32_t household);
 /* Frees the copy. `household` is the one that was given to sw_dry_run_open(). */
 void sw_dry_run_close(struct sw_engine *copy, uint32_t household);
 
 /* ---- table.c ------------------------------------------------------------------------------ */
 
-/* In memory a case is identified by its index, which never changes while the engine lives. People
- * and persisted rows identify it by its number. */
+/* The functions that convert between a case's index and its number. In memory a case is identified
+ * by its index, which never changes while the engine lives. People and the database identify it by
+ * its number. */
 
 extern const struct sw_case_lookup sw_case_lookup;
 extern const struct sw_persisted_table sw_case_table;
@@ -199,7 +259,8 @@ void sw_cases_free(struct sw_cases *all);
 void sw_cases_clear(struct sw_cases *all);
 /* Saves the cases to a snapshot, or loads them into a new table. */
 void sw_cases_walk(struct sw_walk *w, struct sw_cases *all);
-/* Copies this stage's members from the county row if `is_load`, and else into the row. */
+/* Copies the lowest next case number and the time of the next handover messages between `all` and
+ * the database row of county-wide state: from the row if `is_load` is set, and else into it. */
 void sw_cases_county(struct sw_cases *all, struct sw_county_row *row, bool is_load);
 /* Makes `number` the lowest number for new cases, so that a restore reuses no case number. */
 void sw_cases_continue_at(struct sw_engine *e, uint32_t number);
@@ -207,11 +268,11 @@ void sw_cases_continue_at(struct sw_engine *e, uint32_t number);
 uint32_t sw_case_count(const struct sw_engine *e);
 /* Returns a case for reading. The pointer is valid until the next case is opened. */
 const struct sw_case *sw_case_at(const struct sw_engine *e, uint32_t index);
-/* Returns a case for changing and marks it dirty, so that its row is written when the input ends.
- * The pointer is valid until the next case is opened. */
+/* Returns a case for changing, and marks it to be saved when the current input ends. The pointer is
+ * valid until the next case is opened. */
 struct sw_case *sw_case_edit(struct sw_engine *e, uint32_t index);
-/* Returns the head of the case's list of notices, for notify/ to link to. The list is not
- * persisted, so the case is not marked dirty. */
+/* Returns a pointer to the head of the case's linked list of notices, so that notify/ can change
+ * the list. The head is not stored in the database, so the case is not marked for saving. */
 uint32_t *sw_case_notice_list(struct sw_engine *e, uint32_t index);
 /* Returns the number of the case with this index. */
 uint32_t sw_case_number(const struct sw_engine *e, uint32_t index);
@@ -228,10 +289,11 @@ uint32_t sw_open_index(const struct sw_engine *e, uint32_t i);
 
 /* Evaluates a subject, and opens or updates its case according to the result. */
 void sw_review(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why);
-/* Calls sw_review() with all rules for a subject whose due day has come. */
+/* Evaluates all rules for a subject whose scheduled day of evaluation has come, and opens or
+ * updates its case. */
 void sw_review_due(struct sw_engine *e, uint32_t subject);
-/* Evaluates the areas that contain the household, for the rules that read `stream`. Rules with
- * `daily: true` are not evaluated now; their area becomes due tomorrow. */
+/* Evaluates the areas that contain the household, for the rules that read events of the type
+ * `stream`, and updates their cases. Rules with `daily: true` are put off until tomorrow. */
 void sw_review_around(struct sw_engine *e, uint32_t household, uint32_t stream,
                       enum sw_removal gone);
 
@@ -240,12 +302,13 @@ void sw_review_around(struct sw_engine *e, uint32_t household, uint32_t stream,
 /* Opens, updates or ends the subject's case after an evaluation with the result `f`, and requests
  * the notices. */
 void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f);
-/* Records that the case has taken all counting hits into account, so that they are no longer new
- * causes. If `alert` is set, also records that people were alerted now, on the case's level. */
+/* Marks all hits that are in effect for the case's subject as known, so that they raise no further
+ * alert. If `alert` is set, also records that people were alerted now, on the case's level. */
 void sw_case_mark_notified(struct sw_engine *e, uint32_t index, bool alert);
 /* Closes the case's task, if it has one. */
 void sw_case_task_end(struct sw_engine *e, uint32_t index);
-/* Checks whether any rule counts for the subject, other than rules that only create tasks. */
+/* Checks whether any rule currently holds for the subject, other than rules that only create
+ * tasks. */
 bool sw_has_causes(const struct sw_engine *e, uint32_t subject);
 /* Closes an open case as of today and stops its clock. The caller sets its state and outcome. */
 void sw_case_close(struct sw_engine *e, uint32_t index);
@@ -273,17 +336,17 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
 bool sw_case_is_fresh(const struct sw_engine *e, const struct sw_case *c);
 /* Checks whether the action lacks a reason or a measure that the workflow requires. */
 bool sw_case_needs_detail(const struct sw_engine *e, uint32_t index, const struct sw_act *a);
-/* Checks whether the cadre may trigger this event now, and whether that would have any effect. The
- * pages use it to choose their buttons. */
+/* Checks whether the cadre may take the action `event` on the case now, and whether it would have
+ * any effect. The workbench uses this to choose which buttons to show. */
 bool sw_case_offers(struct sw_engine *e, uint32_t index, uint32_t cadre, enum sw_case_event event);
-/* Checks whether the measure addresses the category of one of the subject's causes. Returns true if
- * the subject has no cause. */
+/* Checks whether a measure of help suits the subject, that is, whether it is meant for the category
+ * of one of the rules that hold for it. Returns true if no rule holds. */
 bool sw_measure_fits(struct sw_engine *e, uint32_t subject, const struct sw_workflow_measure *m);
 /* Triggers a workflow event on the engine's behalf. The caller must know that the case's state
  * allows the event. */
 void sw_case_by_engine(struct sw_engine *e, uint32_t index, enum sw_case_event event);
-/* Like sw_case_by_engine(), but takes the transition's `last` state instead of `next`, because
- * there is no informant left to ask. */
+/* Ends the asking of informants when none is left to ask. Moves the case to the state that the
+ * workflow's transition for `event` names as `last`, and sets that transition's outcome. */
 void sw_case_to_last(struct sw_engine *e, uint32_t index, enum sw_case_event event);
 /* Moves the case on when its state's time has run out. Returns false, and does nothing, if the
  * workflow has no such transition. */
@@ -295,15 +358,18 @@ enum sw_verdict sw_case_act_apply(struct sw_engine *e, const struct sw_envelope 
 
 /* ---- safeguards.c ------------------------------------------------------------------------- */
 
-/* Returns true for orange and red: the highest level, and the next unless it is the lowest. */
+/* Checks whether a level is serious, which normally means orange or red. The highest level is
+ * always serious, and so is the second highest unless it is also the lowest. */
 bool sw_level_is_serious(const struct sw_engine *e, uint8_t level);
-/* Returns true if the act is a "not true" for a range or "all" and the case is red. */
+/* Checks whether the action answers "not true" on a red case as part of one reply for many cases.
+ * Such an answer must be refused. */
 bool sw_is_bulk_denial(const struct sw_engine *e, uint32_t index, const struct sw_act *a);
 /* Returns true if a "not true" from the cadre `by`, who has these roles, would end the case but
  * must be confirmed by a second person first. */
 bool sw_needs_confirmation(const struct sw_engine *e, const struct sw_case *c, uint32_t by,
                            uint8_t roles);
-/* Returns true if the event would release a household that is still orange or red. */
+/* Checks whether only the township or county may trigger this workflow event, because it would end
+ * the help for a household that is still orange or red. */
 bool sw_needs_township(const struct sw_engine *e, const struct sw_case *c,
                        enum sw_case_event event);
 /* Returns true if the case waits for a decision that only the township or county may take. */
@@ -319,22 +385,24 @@ bool sw_case_ended_asking(const struct sw_engine *e, const struct sw_case *c);
 /* Puts a case into `state`, reopening it if it was closed, and discards the answer that the
  * household can cope. */
 void sw_case_resume(struct sw_engine *e, uint32_t index, uint8_t state);
-/* Checks whether the subject's previous case already covered this hit, and its rule has no `again`
- * to raise it once more. */
+/* Checks whether the subject's previous case already covered this hit: the hit began before that
+ * case closed, and its rule has no `again` setting that would raise it once more. */
 bool sw_is_dealt_with(const struct sw_engine *e, const struct sw_case *c, const struct sw_hit *h);
 /* Returns the number of "needs help" votes that the case's rules require before a visit, or 0 to
  * visit without asking. */
 int32_t sw_ask_of(const struct sw_engine *e, const struct sw_case *c);
-/* Like sw_ask_of(), but one required vote becomes two if an informant, or the previous case, has
- * found that the household can cope. */
+/* Returns the number of "needs help" votes required before a visit. It is the result of
+ * sw_ask_of(), except that 1 becomes 2 if an informant, or the previous case, has found that the
+ * household can cope. */
 int32_t sw_votes_needed(const struct sw_engine *e, uint32_t index);
 /* Asks as many further informants as could decide the case. Decides it if the votes suffice or no
  * answer is awaited. */
 void sw_case_ask(struct sw_engine *e, uint32_t index);
-/* Marks all informants who have not answered as late, and calls sw_case_ask(). */
+/* Stops waiting for the informants who have not answered, and asks further ones or decides the
+ * case. The former may still answer. */
 void sw_case_ask_others(struct sw_engine *e, uint32_t index);
-/* Marks one informant as late because the question cannot be delivered, and calls sw_case_ask().
- * Does nothing unless that informant's answer is awaited. */
+/* Stops waiting for one informant, to whom the question cannot be delivered, and asks another or
+ * decides the case. Does nothing unless that informant's answer is awaited. */
 void sw_case_pass_over(struct sw_engine *e, uint32_t index, uint32_t cadre);
 /* Records a vote, which may decide or reopen the case. Returns false if the action is not a valid
  * vote. */
@@ -344,7 +412,8 @@ bool sw_case_vote(struct sw_engine *e, uint32_t index, const struct sw_act *a);
 void sw_case_named(struct sw_engine *e, uint32_t index, uint32_t by, uint32_t n);
 /* Returns the cadre's vote on the case, or NULL if the cadre was not asked. */
 const struct sw_asked *sw_vote_of(const struct sw_case *c, uint32_t cadre);
-/* Returns the subject's newest counting rule that has a `question` for residents, or SW_NONE. */
+/* Returns the rule with a `question` for residents that most recently began to hold for the
+ * subject, or SW_NONE if no such rule holds. */
 uint32_t sw_open_question(const struct sw_engine *e, uint32_t subject);
 /* Clears the list of informants. With `keeps_answers`, removes only those whose answer is still
  * awaited. */
@@ -362,8 +431,9 @@ uint8_t sw_case_level(const struct sw_case *c);
 /* Starts, keeps or stops the clock, as the workflow requires for the state that the case has just
  * entered. */
 void sw_clock_follow(struct sw_engine *e, uint32_t index, uint8_t state_before);
-/* Handles an answer that leaves the state unchanged. Restarts the state's full time if a rise of
- * level had shortened it, or if a further measure was logged. */
+/* Updates the case's deadline after an answer that leaves its workflow state unchanged. The state's
+ * full time starts again if a rise of level had shortened it, or if a further measure of help was
+ * logged. */
 void sw_clock_met(struct sw_engine *e, uint32_t index, enum sw_case_event event);
 /* Stops the clock and cancels the case's timer. */
 void sw_clock_stop(struct sw_engine *e, uint32_t index);
@@ -372,16 +442,17 @@ void sw_clock_restart(struct sw_engine *e, uint32_t index);
 /* Reschedules all running clocks after a change of rules. Deadlines move if the calendar differs
  * from `was`. */
 void sw_clocks_rules(struct sw_engine *e, const struct sw_calendar *was);
-/* Called when backfill ends. Starts the deadline of every open case, or its questions to
- * informants, since no messages were sent during backfill. */
+/* Starts the deadline of every open case, or its questions to informants, when backfill ends.
+ * Neither could start earlier, since no messages are sent during backfill. */
 void sw_clocks_end_backfill(struct sw_engine *e);
 /* Pauses the clock until an instant, or with SW_TIME_NEVER until sw_clock_resume(). Returns false
  * if the clock is not running, is paused already, or `until` is not in the future. */
 bool sw_clock_pause(struct sw_engine *e, uint32_t index, sw_time until);
 /* Resumes a paused clock with as much time left as it had. Returns false if it was not paused. */
 bool sw_clock_resume(struct sw_engine *e, uint32_t index);
-/* Reports that a notice which states the deadline (an enum sw_notice_kind) was sent, or never will
- * be. Restarts the clock if it was waiting for that notice, and returns true if so. */
+/* Updates the case's clock when a message that states its deadline was sent (`sent`), or will never
+ * be sent. `notice` is the message's enum sw_notice_kind. If the clock was paused until that
+ * message, restarts it and returns true. */
 bool sw_clock_notice_sent(struct sw_engine *e, uint32_t index, uint8_t notice, bool sent);
 /* Applies a "case.act" event that pauses or resumes the clock, or reminds the owner. `roles` is the
  * result of sw_case_roles() for the sender. Returns SW_ACCEPTED, or a refusal with its text in the
@@ -392,12 +463,13 @@ enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index,
 sw_time sw_clock_due(const struct sw_case *c);
 /* Checks whether the clock is running and has passed its deadline. */
 bool sw_clock_is_late(const struct sw_case *c);
-/* Checks whether the clock is paused until a message leaves, rather than until a date. */
+/* Checks whether the case's clock is paused until its message is sent, rather than until a date. */
 bool sw_clock_is_held(const struct sw_case *c);
-/* Ensures that an open case has a timer: if it has none, sets one for its next last day (see
- * clocks.c). */
+/* Ensures that an open case cannot wait for ever unnoticed. If the case has no timer, sets one that
+ * notifies a person after a number of working days that depends on its level. */
 void sw_clock_bound(struct sw_engine *e, uint32_t index);
-/* Calls sw_clock_bound() for every open case, since backfill and version 0.2.0 set no last days. */
+/* Gives every open case that has no timer one that reports a long wait, as sw_clock_bound() does.
+ * Cases from backfill and from version 0.2.0 lack such a timer. */
 void sw_clocks_bound(struct sw_engine *e);
 /* Returns the case's deadline; for a paused clock, the deadline it would have if it resumed now.
  * Returns 0 if there is none. */
@@ -407,9 +479,9 @@ sw_time sw_clock_end(const struct sw_engine *e, const struct sw_case *c);
 struct sw_str sw_clock_left(struct sw_engine *e, uint32_t index);
 /* Returns the instant of the case's timer, or SW_TIME_NEVER. */
 sw_time sw_clock_wanted(const struct sw_engine *e, uint32_t index);
-/* Handles the case's timer: reminds, escalates, ends a pause or moves the case on. `is_withheld`
- * means that a storm or silence holds the case's first message; the end of a pause and a last day
- * then send no message. */
+/* Handles the case's timer: reminds, escalates, ends a pause, reports a long wait or moves the case
+ * to its next state. `is_withheld` means that a storm or silence holds back the case's first
+ * message; no message is then sent for the end of a pause or for a long wait. */
 void sw_clock_fire(struct sw_engine *e, uint32_t index, bool is_withheld);
 /* Returns when the case's clock next notifies a person, or SW_TIME_NEVER if there is no person to
  * notify. */
@@ -417,16 +489,18 @@ sw_time sw_clock_next_notice(const struct sw_engine *e, uint32_t index);
 
 /* ---- deadline.c --------------------------------------------------------------------------- */
 
-/* Returns the deadline of a case about the subject that enters `state` on `level` at the instant
- * `from`. In a state that has the alert's deadline, a cause with a shorter deadline of its own
- * takes precedence. If `rule` is not NULL, *rule is set to that cause, or to SW_NONE. */
+/* Returns the deadline for a case about the subject that enters the workflow state `state` on
+ * `level` at the instant `from`. If the state uses the deadline of an alert, a rule that holds and
+ * sets a shorter one takes precedence. If `rule` is not NULL, *rule is set to that rule, or to
+ * SW_NONE. */
 struct sw_until sw_case_deadline(const struct sw_engine *e, uint32_t subject, uint8_t state,
                                  uint8_t level, sw_time from, uint32_t *rule);
-/* Returns the nearest deadline, counted from now, among the subject's new causes that have their
- * own, and sets *rule to that cause. Its `at` is 0 if there is none. */
+/* Returns the earliest deadline, counted from now, that is set by a rule which has newly begun to
+ * hold for the subject, and sets *rule to that rule. The result's `at` is 0 if no such rule sets a
+ * deadline. */
 struct sw_until sw_news_deadline(const struct sw_engine *e, uint32_t subject, uint32_t *rule);
-/* Returns the wording of the deadline for an alert on `level`: the level's, or that of a cause with
- * a shorter deadline. */
+/* Returns the text that states the deadline in an alert on `level`. It is the level's text, or that
+ * of a rule which holds for the subject and sets a shorter deadline. */
 struct sw_str sw_deadline_text(const struct sw_engine *e, uint32_t subject, uint8_t level);
 
 /* ---- corrections.c ------------------------------------------------------------------------ */
@@ -448,17 +522,18 @@ void sw_case_revive(struct sw_engine *e, uint32_t index);
 
 /* ---- record.c ----------------------------------------------------------------------------- */
 
-/* Marks the case as changed, so that its row is written once the current piece of work is done. */
+/* Marks the case as changed, so that the next sw_cases_write() writes its row. */
 void sw_case_changed(struct sw_engine *e, uint32_t index);
-/* Returns the current input's record of changes to the case, creating it if necessary, and marks
- * the case dirty. The pointer is valid until another case changes. */
+/* Returns the entry that tracks the current input's changes to the case, creating it if necessary,
+ * and marks the case for saving. The pointer is valid until another case changes. */
 struct sw_change *sw_change_of(struct sw_engine *e, uint32_t index);
 /* Updates the case's owner and score, and writes its row to the effects. Attaches the row's digest
  * and the evidence to one of the case's new steps. */
 void sw_case_write(struct sw_engine *e, struct sw_change *c);
 /* Calls sw_case_write() for every case that has changed since its row was last written. */
 void sw_cases_write(struct sw_engine *e);
-/* Receives the final row of a changed case, and the step that records that row. */
+/* A callback that publishes a changed case to other systems. It receives the case's final row, and
+ * the step that stores the state of that row. */
 typedef void sw_case_publish_fn(struct sw_engine *e, uint32_t index, const struct sw_step_row *step,
                                 const struct sw_case_row *row);
 /* Ends the input: calls `publish` once for each case whose row was written, and forgets the list of
@@ -471,8 +546,8 @@ void sw_cases_publish(struct sw_engine *e, sw_case_publish_fn *publish);
  * depending on `whom`. */
 void sw_case_request_notice(struct sw_engine *e, uint32_t index, enum sw_notice_kind kind,
                             enum sw_audience whom, uint32_t to);
-/* Returns a notice request for the case, with its main cause and the default recipients, without
- * queueing it. */
+/* Returns a request to notify all the usual recipients of the case, naming the most important rule
+ * that holds. The request is not queued. */
 struct sw_notice_request sw_notice_request_for(const struct sw_engine *e, uint32_t index,
                                                enum sw_notice_kind kind);
 /* Returns the i-th queued notice request, or NULL if there are not that many. The pointer is valid
@@ -483,16 +558,16 @@ void sw_notice_requests_clear(struct sw_engine *e);
 
 /* ---- basis.c ------------------------------------------------------------------------------ */
 
-/* Returns the versions of the rules and parameters, and the area's overrides that the subject's
- * causes read, such as "规则集 2026.1，参数第7版，青山镇 灾损线=1（…）". The text is in the
- * engine's arena. */
+/* Returns a text with the versions of the rules and parameters, and the local parameter values
+ * behind the subject's hits, such as "规则集 2026.1，参数第7版，青山镇 灾损线=1（…）". The text is
+ * in the engine's arena. */
 struct sw_str sw_versions_of(struct sw_engine *e, uint32_t subject);
 
 /* ---- missed.c ----------------------------------------------------------------------------- */
 
-/* Checks the fact `monitored` after a household's facts have changed. Records a missed household if
- * the fact has become true without a case in the last year. `is_new` means that the household was
- * just registered, which is never a miss. */
+/* Records that the rules missed a household, if its fact `monitored` has just become true although
+ * it had no case in the last year. Call it after the household's facts have changed. `is_new` means
+ * that the household was just registered, which is never a miss. */
 void sw_check_missed(struct sw_engine *e, uint32_t household, bool is_new);
 
 /* ---- moves.c ------------------------------------------------------------------------------ */
@@ -500,10 +575,13 @@ void sw_check_missed(struct sw_engine *e, uint32_t household, bool is_new);
 /* Updates subjects, cases and the surrounding areas after a person or household has moved, or two
  * households have merged. */
 void sw_follow_moves(struct sw_engine *e, const struct sw_changed *c);
-/* Follows a retraction in the stream `also`, which may be NULL. If registered facts were retracted,
- * the household's area and owner may change. Call it before the household is evaluated. */
+/* Updates the household's area and its case's owner after an event has retracted facts from the
+ * register. `also` is the type of the retracted event; nothing is done if it is NULL or another
+ * type. Call it before the household is evaluated. */
 void sw_follow_retraction(struct sw_engine *e, uint32_t household, const struct sw_stream *also);
-/* Updates parameters, due days and open cases after an area's code, name or parent has changed. */
+/* Updates the engine after an area's code, name or parent has changed: drops cached parameter
+ * values, schedules the affected subjects for evaluation, and adds a step to the area's open
+ * cases. */
 void sw_follow_recode(struct sw_engine *e, uint32_t area);
 
 #endif

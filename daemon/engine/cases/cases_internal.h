@@ -8,13 +8,17 @@ struct sw_cases {
     struct sw_case *at; /* all cases ever opened, in ascending order of their numbers */
     size_t cap;
     uint32_t n;
-    uint32_t min_number;    /* the lowest number a new case may get; raised by a restore */
+    /* The lowest number that a new case may get. Restoring a backup raises it, so that no number is
+     * reused. */
+    uint32_t min_number;
     SW_ROWS(uint32_t) open; /* the indexes of the open cases, ascending */
     sw_time handover_at;    /* when new owners are notified of their cases, or SW_TIME_NEVER */
 
-    /* These two are empty between inputs. */
-    SW_ROWS(struct sw_change) changes;          /* the cases that the current input has changed */
-    SW_ROWS(struct sw_notice_request) requests; /* notifications that notify/ has not taken yet */
+    /* The cases that the current input has changed. The list is empty between inputs. */
+    SW_ROWS(struct sw_change) changes;
+    /* The requests to notify people that notify/ has not handled yet. The list is empty between
+     * inputs. */
+    SW_ROWS(struct sw_notice_request) requests;
 };
 
 #endif

@@ -10,10 +10,16 @@ struct sw_case;
 /* An iterator over the people who hold one role for a subject. */
 struct sw_search {
     const struct sw_role *role;
-    uint32_t area;  /* the area being searched; SW_NONE for a household role, or at the end */
-    uint32_t at;    /* the next assignment to examine */
-    uint32_t team;  /* the team found last; SW_NONE for a household's cadre */
-    uint32_t cadre; /* the person found last; SW_NONE if the team has no leader */
+    /* The area whose teams are being searched. It is SW_NONE if the role is that of a household's
+     * own cadre, or if no area is left. */
+    uint32_t area;
+    /* The index of the next assignment of a cadre or team to examine in the register. */
+    uint32_t at;
+    /* The team that the search found last, or SW_NONE if it found none or looks for a household's
+     * own cadre. */
+    uint32_t team;
+    /* The person that the search found last, or SW_NONE if it found a team without a leader. */
+    uint32_t cadre;
 };
 
 /* ---- owner.c ------------------------------------------------------------------------------ */
@@ -26,8 +32,8 @@ bool sw_is_above_village(uint8_t roles);
 /* Returns true if two registered cadres have one phone, and so count as one person. Returns false
  * if either is SW_NONE. */
 bool sw_is_same_person(const struct sw_engine *e, uint32_t a, uint32_t b);
-/* Returns a copy of the case in which `owner`, `role` and `acting` are as the case's route and
- * today's register determine. Changes nothing. */
+/* Returns a copy of the case in which `owner`, `role` and `acting` are what people.yaml and today's
+ * register call for. Changes nothing. */
 struct sw_case sw_charge_of(const struct sw_engine *e, const struct sw_case *c);
 /* Starts an iteration over the people who hold a role of people.yaml for the subject today. */
 struct sw_search sw_search_for(const struct sw_engine *e, uint32_t subject, uint8_t role);
@@ -50,17 +56,18 @@ bool sw_has_charge(const struct sw_engine *e, const struct sw_case *c, uint32_t 
  * `assignment`. */
 uint32_t sw_other_team(const struct sw_engine *e, const struct sw_case *c, uint32_t area,
                        uint32_t *at);
-/* Whether a cadre leads a team of this area today. */
+/* Checks whether the cadre leads a team of this area today. */
 bool sw_is_leader(const struct sw_engine *e, uint32_t cadre, uint32_t area);
-/* Passes the case up: from now on only roles above both its area and its present owner can own it.
- * Returns false, and changes nothing, if there is no such person. sw_assign_owner() then assigns
- * the new owner. */
+/* Passes the case up to a higher administrative level: from now on only roles above both its area
+ * and its current owner can own it. Returns false, and changes nothing, if no person holds such a
+ * role. Call sw_assign_owner() afterwards to assign the new owner. */
 bool sw_case_rise(struct sw_engine *e, uint32_t index);
 
 /* ---- route.c ------------------------------------------------------------------------------ */
 
-/* Returns the index of the first route in people.yaml that matches the case's level, area and
- * causes. The last route matches every case. */
+/* Returns the index of the case's route, the entry of people.yaml that says which roles own it and
+ * are notified. That is the first route that matches the case's level, area and hits; the last
+ * route matches every case. */
 uint8_t sw_route_for(const struct sw_engine *e, const struct sw_case *c);
 
 /* ---- reassign.c --------------------------------------------------------------------------- */
@@ -73,15 +80,17 @@ bool sw_assign_owner(struct sw_engine *e, uint32_t index);
 void sw_handover_at(struct sw_engine *e, sw_time at);
 /* Returns when new owners are next notified of their cases, or SW_TIME_NEVER. */
 sw_time sw_handover_due(const struct sw_engine *e);
-/* Stops that timer; notify/ calls this when it sends the handover messages. */
+/* Cancels the timer for notifying new owners of their cases. notify/ calls this when it sends those
+ * messages. */
 void sw_handover_clear(struct sw_engine *e);
 /* Updates the owners of the cases that a change of the register concerns. Returns true if the
  * change may alter which households have an owner. */
 bool sw_people_follow(struct sw_engine *e, const struct sw_changed *c);
-/* Updates the owners of all open cases, and returns true, if an assignment or absence begins today
- * or ended yesterday. */
+/* Checks whether a staff assignment or absence begins today or ended yesterday. If so, updates the
+ * owners of all open cases and returns true. */
 bool sw_people_pass_day(struct sw_engine *e);
-/* Converts every case's route and role from the ruleset `old` by name, and reassigns open cases. */
+/* Converts every case's indexes into people.yaml (its route and its owner's role) from the ruleset
+ * `old` to the active one, by name, and reassigns the open cases. */
 void sw_people_carry(struct sw_engine *e, const struct sw_ruleset *old);
 
 #endif

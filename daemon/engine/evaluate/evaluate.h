@@ -10,24 +10,29 @@
 enum sw_removal {
     REMOVAL_NONE,
     REMOVAL_RETRACTED, /* an event was retracted */
-    REMOVAL_REPLACED,  /* a newer statement has replaced the event */
-    REMOVAL_UNLISTED,  /* a newer full list no longer contains the row */
-    REMOVAL_RULES      /* the rule was changed or deleted */
+    REMOVAL_REPLACED,  /* a newer report from the same office has replaced the event */
+    /* An office has sent a new complete list, which no longer contains the entry. */
+    REMOVAL_UNLISTED,
+    REMOVAL_RULES /* the rule was changed or deleted */
 };
 
 /* The result of evaluating a subject, from which its case is updated. */
 struct sw_evaluation {
     uint8_t level_before;
-    bool new_cause;   /* a rule counts that people have not been notified of */
-    bool by_standard; /* all new causes stem from changed parameters or rules */
-    bool lost_cause;  /* a rule that counted has stopped counting */
-    bool lost_alike;  /* a retraction ended a rule that the shadow ruleset shares */
-    bool is_rollback; /* a rollback has restored the level of the earlier rules */
+    bool new_cause; /* True if a rule holds that people have not been notified of yet. */
+    /* True if every rule that newly holds does so because the rules or parameter values changed. */
+    bool by_standard;
+    bool lost_cause; /* True if a rule that held before this evaluation no longer does. */
+    /* True if a retraction ended the hit of a rule that is the same in the shadow ruleset. */
+    bool lost_alike;
+    /* True if the rules were just rolled back, and the subject has taken the level that the
+     * restored rules had computed. */
+    bool is_rollback;
     enum sw_removal removal;
 };
 
-/* Checks whether a cause was lost through a retraction or a change of rules, rather than
- * naturally. */
+/* Checks whether the evaluation ended a hit because of a retraction or a change of rules, rather
+ * than through time or a new event. */
 static inline bool sw_cause_was_retracted(const struct sw_evaluation *f)
 {
     return f->removal != REMOVAL_NONE && f->lost_cause;
@@ -39,34 +44,45 @@ struct sw_occasion {
      * of one of its households. */
     const struct sw_rule_set *rules;
     enum sw_removal removal;
-    bool by_time; /* the cause is a new day or new rules, not an event */
-    bool lost;    /* a rule that is not evaluated now has lost its hit by retraction */
-    /* the rules that read a newly received event; may be NULL */
+    /* True if a new day or new rules call for the evaluation, and false if an event does. */
+    bool by_time;
+    /* True if a retraction has ended the hit of a rule that is not among those to evaluate. The
+     * shadow ruleset needs this for the hits that it only copies. */
+    bool lost;
+    /* The rules that read the newly received event which calls for the evaluation, or NULL. */
     const struct sw_rule_set *read_new;
 };
 
 /* The context for writing the evidence about one subject as JSON, for an explanation or a case
  * step. */
 struct sw_page {
-    struct sw_engine *view;    /* the engine or a view of it; its state is only read */
-    uint32_t subject, rule;    /* `rule` is SW_NONE to cover all rules */
-    enum sw_subject_kind kind; /* SUBJECT_KINDS if no rules apply to the subject */
-    uint32_t budget;           /* the evaluation budget of each rule */
+    /* The engine, or a read-only copy of it from sw_view_open(), whose state is described. */
+    struct sw_engine *view;
+    /* The household or area to describe, and the rule to describe, or SW_NONE for all rules. */
+    uint32_t subject, rule;
+    /* Whether the subject is a household, village, township or county; SUBJECT_KINDS if no rules
+     * apply to it. */
+    enum sw_subject_kind kind;
+    uint32_t budget; /* The limit on the work that evaluating one rule may take. */
     sw_day day;
-    bool is_today; /* `day` is the engine's day, so the stored hits apply */
+    /* True if `day` is the engine's current day, so that the stored hits describe it. */
+    bool is_today;
     struct sw_frame frame;
-    struct sw_ahead *ahead; /* by rule: the forecast, which only explain/ fills in */
+    /* For each rule, the forecast of how its result will change. Only explain/ fills this in. */
+    struct sw_ahead *ahead;
     sw_day looked_until;
     struct sw_jw w;
 };
 
-/* Checks whether the rule applies to the page's kind of subject. */
+/* Checks whether the rule is about the kind of subject (household, village, township or county)
+ * that `p` describes. */
 static inline bool sw_on_page(const struct sw_page *p, uint32_t rule)
 {
     return p->view->rules->rule[rule].subject == p->kind;
 }
 
-/* Returns the language environment of the rules for the page's kind of subject. */
+/* Returns the rule language's environment (its variables and types) for the subject that `p`
+ * describes: the one for households or the one for areas. */
 static inline struct sw_lang *sw_page_lang(const struct sw_page *p)
 {
     return p->kind == OF_HOUSEHOLD ? p->view->rules->lang : p->view->rules->area_lang;
@@ -82,34 +98,43 @@ struct sw_own_event {
      * household is now monitored. Otherwise 0. */
     double score;
     struct sw_str id;   /* unique among the household's events of this type */
-    struct sw_str type; /* the stream's name, such as alert.raised or measure.logged */
-    struct sw_str word; /* the level, outcome, measure or kind of household; may be empty */
+    struct sw_str type; /* The event's type, such as alert.raised or measure.logged. */
+    /* The name that the event carries, depending on its type: an alert level, a case's outcome, a
+     * measure of help or a category of household. It may be empty. */
+    struct sw_str word;
     uint32_t n, household;
-    bool is_retraction; /* retracts the earlier event with this type and id */
+    /* True if this is not a new event, but retracts the earlier one with the same type and id. */
+    bool is_retraction;
 };
 
-/* Returns an instant of the case with this index. */
+/* A callback that returns a point in time of the case with this index, such as when it was
+ * opened. */
 typedef sw_time sw_case_time_fn(const struct sw_engine *e, uint32_t index);
 
 /* ---- evaluator.c -------------------------------------------------------------------------- */
 
-/* Creates the state of this stage, without a shadow ruleset. */
+/* Creates the engine's state for evaluating rules, without a shadow ruleset. */
 struct sw_evaluator *sw_evaluator_new(void);
-/* Frees the state of this stage, including the shadow ruleset. Writes no rows. */
+/* Frees the engine's state for evaluating rules, including the shadow ruleset. Writes nothing to
+ * the database. */
 void sw_evaluator_free(struct sw_evaluator *ev);
-/* Copies this stage's members from the county row if `is_load`, and else into the row. */
+/* Copies the day of the last change of rules, and the shadow ruleset's digest and day, between `ev`
+ * and the database row of county-wide state: from the row if `is_load` is set, and else into it. */
 void sw_evaluator_county(struct sw_evaluator *ev, struct sw_county_row *row, bool is_load);
-/* Saves or loads this stage's part of a snapshot. The register and subjects must come first. */
+/* Saves the evaluator, including the shadow ruleset, to a snapshot, or loads it from one. The
+ * register and the subjects must be loaded first. */
 void sw_evaluator_walk(struct sw_walk *w, struct sw_engine *e);
 /* Fills in the number of evaluations and of rule errors since the engine was created. */
 void sw_evaluator_count(const struct sw_engine *e, struct sw_engine_counts *out);
 /* Returns the day of the last change of rules or upgrade, or SW_DAY_NEVER if there was none. */
 sw_day sw_rules_since(const struct sw_engine *e);
-/* Records that a new ruleset, or a new version of the program, evaluates from today on. */
+/* Records today as the day on which a new ruleset, or a new version of the program, took over. */
 void sw_rules_begin_today(struct sw_engine *e);
-/* Asks the storm guard to count the new and held tasks again. */
+/* Requests that new and withheld tasks be counted again, to detect a rule that creates far more
+ * tasks than usual. See sw_task_recount_take(). */
 void sw_task_recount_request(struct sw_engine *e);
-/* Returns true, once, if a recount of tasks was requested and no subject is due today any more. */
+/* Checks whether new and withheld tasks should be counted now: a recount was requested, and all of
+ * today's evaluations are done. If so, clears the request. */
 bool sw_task_recount_take(struct sw_engine *e);
 /* Returns the copy of the engine that evaluates the shadow ruleset, or NULL if there is none. */
 struct sw_engine *sw_shadow_engine(const struct sw_engine *e);
@@ -124,12 +149,13 @@ void sw_forget_params(struct sw_engine *e);
  * evaluating, during replay, for a merged household, and for an area that no rules apply to. */
 bool sw_evaluate_subject(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why,
                          struct sw_evaluation *now);
-/* Checks whether people have answered that the household can cope, and a counting rule has
- * `again.after` to say how long such an answer lasts. While that is so, a higher level alone does
- * not raise a new alert. */
+/* Checks whether an answer that the household can cope is on record, and one of the rules that hold
+ * for it has `again.after` to say how long such an answer lasts. While that is so, a higher level
+ * alone does not raise a new alert. */
 bool sw_answer_holds(const struct sw_engine *e, uint32_t subject);
-/* Opens or closes the household's tasks from the `list` of each counting rule of the areas that
- * contain it. Call it after the household's data has changed. */
+/* Opens or closes the tasks that area rules create for the household. It has such a task while a
+ * rule holds for an area that contains it, and that rule's `list` condition selects it. Call this
+ * after the household's data has changed. */
 void sw_evaluate_lists(struct sw_engine *e, uint32_t household);
 /* Adds a task row for a household and a rule name to the input's effects. `closed` is 0 to open the
  * task, or the instant at which its open task is closed. Does nothing for an area. */
@@ -143,9 +169,9 @@ void sw_task_end(struct sw_engine *e, uint32_t subject, struct sw_str rule);
 /* Updates the subject's level from its current hits. Returns the day on which the level will fall
  * if the score stays as it is, or SW_DAY_NEVER. */
 sw_day sw_level_step(struct sw_engine *e, uint32_t subject);
-/* Lowers the level at once after a cause was retracted, to the level that the other hits support
- * now or supported within the hold period. Returns a day as sw_level_step() does, or SW_DAY_NEVER
- * if the level stays. */
+/* Lowers the subject's level at once after a hit was retracted, to the level that its other hits
+ * support now or supported within the level's `hold` days. Returns the day on which the level will
+ * fall further if the score stays as it is, or SW_DAY_NEVER. */
 sw_day sw_level_fall(struct sw_engine *e, uint32_t subject);
 /* After a rollback of rules, sets the subject's level to the one that the restored rules had
  * computed in the shadow. */
@@ -153,8 +179,8 @@ void sw_level_roll_back(struct sw_engine *e, uint32_t subject);
 /* Converts *level from the ruleset `old` to the level of the same name in the active ruleset.
  * Returns true, and sets *level to 0, if that name no longer exists. */
 bool sw_level_carry(const struct sw_engine *e, const struct sw_ruleset *old, uint8_t *level);
-/* Returns the level that results from the counting hits together with those that ended naturally on
- * `day` or later. */
+/* Returns the level that the subject would have from its hits in effect together with those that
+ * ended on `day` or later without being retracted. */
 uint8_t sw_level_since(const struct sw_engine *e, uint32_t subject, sw_day day);
 
 /* ---- shadow.c ----------------------------------------------------------------------------- */
@@ -164,9 +190,10 @@ uint8_t sw_level_since(const struct sw_engine *e, uint32_t subject, sw_day day);
 struct sw_engine *sw_shadow_new(const struct sw_engine *e);
 /* Frees a shadow engine and releases its ruleset. `v` may be NULL. */
 void sw_shadow_free(struct sw_engine *v);
-/* Completes a change of rules. `was` is the result of sw_shadow_new() from before the change, and
- * is taken over. Rules that have been changed back to their shadow version get the shadow's hits.
- * `was` normally becomes the new shadow. `opened_at` returns when a case was opened. */
+/* Updates the hits and the shadow ruleset after a change of rules. `was` is the result of
+ * sw_shadow_new() from before the change; this function takes ownership of it, and normally makes
+ * it the new shadow. Rules that were changed back get the hits that the old shadow ruleset had
+ * computed. `opened_at` returns when a case was opened. */
 void sw_shadow_change_rules(struct sw_engine *e, struct sw_engine *was, sw_case_time_fn *opened_at);
 /* Drops the shadow ruleset, and deletes its rows if an input is being applied. */
 void sw_shadow_drop(struct sw_engine *e);
@@ -182,27 +209,29 @@ void sw_shadow_evaluate(struct sw_engine *e, uint32_t subject, const struct sw_o
 /* Checks whether any of these rules applies to areas of this area's kind. `rules` may be NULL for
  * all rules. */
 bool sw_has_rules(const struct sw_engine *e, uint32_t area, const struct sw_rule_set *rules);
-/* Makes a subject due today. Unless `gone` is REMOVAL_NONE, records it as the reason for any hit
- * that the evaluation will end. */
+/* Schedules a subject for evaluation today. Unless `gone` is REMOVAL_NONE, records it as the reason
+ * for any hit that the evaluation will end. */
 void sw_due_today(struct sw_engine *e, uint32_t subject, enum sw_removal gone);
-/* Calls sw_due_today() for the area and for each area that contains it, if any of `rules` (NULL for
- * all) applies to that area. */
+/* Schedules the area, and each area that contains it, for evaluation today, if any of `rules` (NULL
+ * for all) applies to that area. `gone` is as for sw_due_today(). */
 void sw_around_due(struct sw_engine *e, uint32_t area, const struct sw_rule_set *rules,
                    enum sw_removal gone);
-/* Calls sw_due_today() for the subjects whose rules read an event of `stream` in this area: its
- * households, the area itself, and the areas inside and around it. */
+/* Schedules for evaluation today the subjects whose rules read an event of the type `stream` in
+ * this area: its households, the area itself, and the areas inside and around it. `gone` is as for
+ * sw_due_today(). */
 void sw_area_due(struct sw_engine *e, uint32_t area, uint32_t stream, enum sw_removal gone);
-/* Handles an expiry timer: makes the subjects due that are affected by the area events which end
- * now. See state/expiry.c. */
+/* Handles the timer for area events that end at this minute, such as hazard warnings: schedules the
+ * affected subjects for evaluation. `minute` is counted from 1970. */
 void sw_expiry_fire(struct sw_engine *e, uint32_t minute);
 
 /* ---- standards.c -------------------------------------------------------------------------- */
 
-/* Checks whether a change of standards can explain why the rule begins to count today: new rules, a
- * rule's start date, or a parameter's new dated value. */
+/* Checks whether the rule may have begun to hold today because the rules changed, rather than the
+ * subject's situation: a new ruleset was activated, a rule came into force, or a parameter took a
+ * new dated value. */
 bool sw_by_standard(const struct sw_engine *e, uint32_t subject, uint32_t rule);
-/* Checks whether, on the day `since` or later, a cause ended on the very day on which its rule
- * expired or one of its parameters took a new dated value. */
+/* Checks whether one of the subject's hits ended, on the day `since` or later, at the very time
+ * when its rule expired or one of the rule's parameters took a new dated value. */
 bool sw_lost_cause_by_date(const struct sw_engine *e, uint32_t subject, sw_day since);
 
 /* ---- own_events.c ------------------------------------------------------------------------- */
@@ -215,12 +244,14 @@ void sw_record_decision(struct sw_engine *e, uint32_t subject, enum sw_decision 
 /* Retracts the household's alert.raised events above `level` since its last alert.eased. Call it
  * when the level has fallen because a cause was retracted. */
 void sw_retract_alerts(struct sw_engine *e, uint32_t subject, uint8_t level);
-/* Records a measure or a visit on the case `number` as an event of `stream` in the household's
- * history. `kind` fills the field of that name. A second call with the same `number` and `serial`
- * has no effect, and neither has a call for an area or for stream 0 (not declared). */
+/* Adds an event of the type `stream` to the household's history, for a measure of help or a visit
+ * in the case `number`. `kind` fills the event's field of that name. A second call with the same
+ * `number` and `serial` has no effect, and neither has a call for an area or with `stream` 0. */
 void sw_record_case_event(struct sw_engine *e, uint32_t subject, uint16_t stream,
                           struct sw_str kind, uint32_t number, int32_t serial);
-/* Records a self-report of this kind, which a clerk made of a listed reply, as an event. */
+/* Adds an event of the type `st` to the household's history, for a hardship that was reported in a
+ * text reply and that a clerk has assigned to this household. `kind` fills the event's field of
+ * that name. */
 void sw_record_self_report(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
                            struct sw_str kind);
 /* Records the county's decision to start or stop monitoring the household, as a fact dated today.
@@ -237,15 +268,18 @@ void sw_own_event_load(struct sw_engine *e, const struct sw_own_event *row);
 
 /* Returns the last day on which the feed sent data, or 0 if it never has. */
 sw_day sw_feed_last_heard(const struct sw_engine *e, uint32_t feed);
-/* Sets that day without evaluating anything. Rule tests use it to simulate a silent feed. */
+/* Sets the last day on which the feed sent data, without evaluating anything. Rule tests use it to
+ * simulate a silent feed. */
 void sw_feed_set_last_heard(struct sw_engine *e, uint32_t feed, sw_day day);
-/* Records that the feed has sent data today. If it was stale, the subjects with held hits become
- * due. Returns false if the feed had sent data today already. */
+/* Records that the feed has sent data today. If it had been silent for too long, the subjects with
+ * hits that wait for a silent feed are scheduled for evaluation. Returns false if the feed had sent
+ * data today already. */
 bool sw_feed_mark_heard(struct sw_engine *e, uint32_t feed);
-/* Checks whether the feed has a period and has been silent for longer than that. */
+/* Checks whether the feed has been silent for longer than the period at which it is expected to
+ * send data. Returns false for a feed without such a period. */
 bool sw_feed_is_stale(const struct sw_engine *e, uint32_t feed);
-/* Returns the first stale feed whose events could make this rule false for the subject, or
- * SW_NONE. */
+/* Returns the first feed that has been silent for too long and whose missing events could make this
+ * rule false for the subject, or SW_NONE. */
 uint32_t sw_rule_held_by(const struct sw_engine *e, uint32_t subject, const struct sw_rule *r);
 /* Moves the days on which feeds last sent data to the feeds of the same name in a new schema. */
 void sw_feeds_heard_carry(struct sw_engine *e, const struct sw_schema *old,
@@ -256,8 +290,8 @@ void sw_feeds_heard_carry(struct sw_engine *e, const struct sw_schema *old,
 /* Writes the JSON members "params" and, for a household, "facts": the values that the rule
  * reads. */
 void sw_explain_reads(struct sw_page *p, const struct sw_rule *r);
-/* Writes the JSON member "events": the newest events of each stream that the page's rules read.
- * Writes nothing for an area. */
+/* Writes the JSON member "events": the subject's newest events of each type that the rule or rules
+ * described by `p` read. Writes nothing for an area. */
 void sw_explain_events(struct sw_page *p);
 /* Writes a value as the JSON members "value" and "text" (formatted for people). An unknown or
  * failed value is written as null, with "missing" or "error". */
@@ -272,11 +306,11 @@ void sw_put_number(struct sw_jw *w, const char *key, double d);
 extern const struct sw_persisted_table sw_event_table, sw_subject_table, sw_hit_table,
     sw_shadow_subject_table, sw_shadow_hit_table;
 
-/* Writes the rows of the subject and its hits that differ from the copy `was`, and clears the
- * subject's dirty mark. */
+/* Writes the database rows of a subject and its hits where they differ from the earlier copy `was`,
+ * and clears the mark that the subject needs saving. */
 void sw_persist_subject(struct sw_engine *e, const struct sw_subject_copy *was);
-/* Writes the subject's own row at once, or deletes it if the subject is blank. A change of rules
- * needs this when the subject's level no longer exists. */
+/* Writes the subject's database row, without its hits, at once, or deletes the row if the subject
+ * has nothing to save. A change of rules needs this when the subject's level no longer exists. */
 void sw_persist_level(struct sw_engine *e, uint32_t subject);
 /* Deletes the row of the subject's hit for a rule that the active ruleset no longer contains. */
 void sw_persist_rule_deleted(struct sw_engine *e, uint32_t subject, struct sw_str rule);

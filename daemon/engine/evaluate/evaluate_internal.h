@@ -9,21 +9,31 @@ struct sw_shadow {
     /* Evaluates the shadow rules, with its own hits and levels. It is NULL if there is no shadow
      * ruleset. */
     struct sw_engine *engine;
-    char rules[65];            /* the shadow ruleset's digest, or empty */
-    sw_day since;              /* the day on which it was replaced */
-    struct sw_buf texts;       /* its packed rule files, for snapshots */
-    struct sw_rule_set own;    /* the shadow rules that have no equivalent active rule */
-    uint32_t there[RULES_MAX]; /* by active rule: the equivalent shadow rule, or SW_NONE */
-    uint32_t now[RULES_MAX];   /* by shadow rule: the active rule of that name, or SW_NONE */
+    char rules[65]; /* the shadow ruleset's digest, or empty */
+    sw_day since;   /* the day on which the shadow ruleset stopped being the active one */
+    /* The shadow ruleset's rule files, packed into one buffer for saving in snapshots. */
+    struct sw_buf texts;
+    struct sw_rule_set own; /* the shadow rules that have no equivalent active rule */
+    /* For each active rule, the index of the equivalent shadow rule, or SW_NONE. */
+    uint32_t there[RULES_MAX];
+    /* For each shadow rule, the index of the active rule with the same name, or SW_NONE. */
+    uint32_t now[RULES_MAX];
 };
 
 struct sw_evaluator {
     struct sw_shadow shadow;
-    /* By feed, the last day on which it sent data. A shadow engine only borrows the array. */
+    /* For each feed, the last day on which it sent data. The engine of the shadow ruleset shares
+     * the main engine's array. */
     SW_ROWS(sw_day) heard;
-    sw_day rules_since; /* when the ruleset became active; SW_DAY_NEVER for the first one */
-    bool tasks_changed; /* the storm guard has to count the tasks again */
-    uint64_t evaluations, rule_errors; /* counters since the start; not persisted */
+    /* The day of the last change of rules or upgrade of the program, or SW_DAY_NEVER if there was
+     * none. */
+    sw_day rules_since;
+    /* True if new and withheld tasks have to be counted again, to detect a rule that creates too
+     * many. */
+    bool tasks_changed;
+    /* The numbers of evaluations, and of conditions that failed at run time, since the daemon
+     * started. */
+    uint64_t evaluations, rule_errors;
 };
 
 /* Saves or loads the shadow ruleset with its hits and levels. */

@@ -10,15 +10,19 @@
  * frame only, so this call invalidates the previous frame. The frame also uses the engine's
  * arena. */
 void sw_frame_for(struct sw_engine *e, uint32_t subject, struct sw_frame *f);
-/* Records in the current frame whether a rule's hit counts, for the rules that refer to it. */
+/* Records whether a rule holds for the subject being evaluated, so that other rules can test it
+ * with fired(). */
 void sw_frame_set_fired(struct sw_engine *e, uint32_t rule, bool counts);
-/* Returns the rules that have to be evaluated for the subject of the current frame. */
+/* Returns the rules that have to be evaluated for the subject of the last sw_frame_for() call. The
+ * other rules are known to be false for it. */
 const struct sw_rule_set *sw_frame_candidates(const struct sw_engine *e);
-/* Creates the storage for frames of this ruleset. Call sw_seen_begin() or sw_seen_borrow() next. */
+/* Creates the scratch memory and caches for evaluating this ruleset. Call sw_seen_begin() or
+ * sw_seen_borrow() next. */
 struct sw_frames *sw_frames_new(const struct sw_ruleset *rules);
-/* Frees the storage for frames. */
+/* Frees the scratch memory and caches from sw_frames_new(). */
 void sw_frames_free(struct sw_frames *f);
-/* Drops the cached parameter values of this engine alone. See also sw_forget_params(). */
+/* Drops this engine's cached parameter values. Unlike sw_forget_params(), it leaves those of the
+ * shadow ruleset. */
 void sw_frames_drop_params(struct sw_engine *e);
 /* Returns whether the subject is a household, village, township or county. Returns SUBJECT_KINDS
  * for an area below village level and for an additional code of a recoded area; no rules apply to
@@ -33,28 +37,32 @@ uint32_t sw_place_of(const struct sw_engine *e, uint32_t subject);
 /* Builds the index of which households have events in the streams that area rules read. Scans every
  * history. Call it after loading a snapshot and after a change of rules. */
 void sw_seen_begin(struct sw_engine *e);
-/* Lets a view use the engine's index, until the engine calls sw_seen_begin() or changes rules. */
+/* Lets `view`, a copy of the engine `e`, share e's index of which households have events of each
+ * type. The index is valid until `e` calls sw_seen_begin() or changes its rules. */
 void sw_seen_borrow(struct sw_engine *view, const struct sw_engine *e);
-/* Records in the index that the household has an event in this stream. */
+/* Records that the household has an event of the type `stream`, in the index through which area
+ * rules find such households. */
 void sw_seen_add(struct sw_engine *e, uint32_t stream, uint32_t household);
 /* Checks whether the `list` condition of an area rule selects the household. Lowers *until to the
- * first day on which time alone can change the answer. Invalidates the current frame. */
+ * first day on which time alone can change the answer. Invalidates the frame from the last
+ * sw_frame_for() call. */
 bool sw_area_chooses(struct sw_engine *e, uint32_t rule, uint32_t household, sw_day *until);
 /* Returns the households of the area that the rule's `list` selects, in the engine's arena, and
  * sets *n to their number. Lowers *until as sw_area_chooses() does. Invalidates the current
  * frame. */
 const uint32_t *sw_area_list(struct sw_engine *e, uint32_t area, uint32_t rule, uint32_t *n,
                              sw_day *until);
-/* Returns the size of the largest household list among the area's counting rules, or the number of
- * all its households if none of those rules has a `list`. */
+/* Returns the number of households that an area's alert concerns. That is the most that the `list`
+ * condition of any rule holding for the area selects, or all its households if no such rule has a
+ * `list`. */
 uint32_t sw_area_listed(struct sw_engine *e, uint32_t area);
 /* Returns the number of households in the area and in the areas inside it. */
 uint32_t sw_area_households(const struct sw_registry *r, uint32_t area);
 /* Returns the callbacks through which rules read an area's streams: the events of all its
  * households, and those of the areas that contain it or lie inside it. */
 const struct sw_host *sw_area_host(void);
-/* Updates the index for all streams of a household that has received records from another
- * household. */
+/* Adds the household, for every type of event that it has, to the index through which area rules
+ * find households. Call it after the household has received events from another household. */
 void sw_seen_all(struct sw_engine *e, uint32_t household);
 
 #endif

@@ -8,10 +8,13 @@
 struct sw_seen {
     bool is_indexed;
     SW_ROWS(uint32_t) household;
-    SW_ROWS(uint64_t) bit; /* the same set as a bitmap, indexed by household */
+    /* A bitmap with one bit per household, which is set if the household is in the list
+     * `household`. */
+    SW_ROWS(uint64_t) bit;
 };
 
-/* The subject of a frame. The callbacks that read streams receive it as their context. */
+/* The household or area that rules are being evaluated for. The callbacks that read its events
+ * receive this as their context. */
 struct about {
     struct sw_engine *e;
     uint32_t number; /* the household's or area's index in the register */
@@ -20,25 +23,37 @@ struct about {
 /* The parameter values of one area on one day. */
 struct sw_param_cache {
     sw_day day;
-    /* `own` is set if the area has overrides; otherwise the county's cache is used. `changes` is
-     * set if a value will change on a later day. */
+    /* `own` is set if the area has parameter values of its own; otherwise the county's cache is
+     * used. `changes` is set if a value will change on a later day. */
     bool own, changes;
     struct sw_value *value;
     sw_day *until;
-    struct sw_rule_set pruned; /* rules that are false without events; see prune.c */
+    /* The rules that, with these parameter values, are false for every household that has none of
+     * the events they read. */
+    struct sw_rule_set pruned;
 };
 
 /* Scratch memory and caches. All of it can be rebuilt from the register and the rules. */
 struct sw_frames {
-    struct sw_reads *reads, *area_reads;        /* for rules about households, and about areas */
-    struct sw_value facts[SW_FIELDS_MAX + 1];   /* of the current frame; the last is `members` */
-    sw_day facts_until[SW_FIELDS_MAX + 1];      /* the day on which each fact next changes */
-    uint8_t *fired;                             /* by rule: SW_TRUE if its hit counts */
-    struct sw_rule_set candidates;              /* the rules to evaluate for the current frame */
-    struct sw_param_cache base;                 /* the county's parameters */
-    SW_ROWS(struct sw_param_cache) area_params; /* by area */
-    struct sw_seen *seen;                       /* by stream */
-    size_t n_seen;                              /* 0 if `seen` is borrowed from another engine */
+    /* The caches of event reads, for rules about households and for rules about areas. */
+    struct sw_reads *reads, *area_reads;
+    /* The facts of the subject being evaluated. The last element is a household's list of
+     * members. */
+    struct sw_value facts[SW_FIELDS_MAX + 1];
+    /* For each element of `facts`, the day on which it next changes, or SW_DAY_NEVER. */
+    sw_day facts_until[SW_FIELDS_MAX + 1];
+    /* For each rule, SW_TRUE if it holds for the subject being evaluated, and else SW_FALSE. */
+    uint8_t *fired;
+    /* The rules that are not already known to be false for the subject being evaluated. */
+    struct sw_rule_set candidates;
+    /* The county-wide parameter values, for areas without values of their own. */
+    struct sw_param_cache base;
+    /* the cached parameter values of each area, by its index */
+    SW_ROWS(struct sw_param_cache) area_params;
+    /* For each type of event, the households that have such events. Area rules use this index. */
+    struct sw_seen *seen;
+    /* The number of elements of `seen`, or 0 if that array belongs to another engine. */
+    size_t n_seen;
 };
 
 /* ---- prune.c ------------------------------------------------------------------------------ */
@@ -46,12 +61,13 @@ struct sw_frames {
 /* Finds the rules that, with these parameter values, are false for every household that has none of
  * the events they read. Stores them in the cache. Invalidates the current frame. */
 void sw_prune_rules(struct sw_engine *e, struct sw_param_cache *c);
-/* Computes the candidate rules of the current frame. `present` shows, by stream, whether the
- * household has any event. It is NULL for an area, whose rules are never pruned. */
+/* Computes which rules have to be evaluated for the subject, for sw_frame_candidates(). `present`
+ * says, for each type of event, whether the household has any. It is NULL for an area, for which no
+ * rule is skipped. */
 void sw_find_candidates(struct sw_engine *e, uint32_t subject, const struct sw_param_cache *c,
                         const bool *present);
 
-/* Frees the index of households by stream, unless it is borrowed. */
+/* Frees `seen`, the index of households by type of event, unless it belongs to another engine. */
 void sw_seen_free(struct sw_frames *f);
 
 #endif

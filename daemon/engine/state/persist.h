@@ -41,31 +41,36 @@ enum sw_table_id {
  * the order in which the log was read, so an index is stored as the name that it stands for. */
 enum sw_member_type {
     IS_INT,   /* an integer of any size, or a bool */
-    IS_ORDER, /* an integer sort key, which the digest ignores */
+    IS_ORDER, /* an integer that only orders rows, and that sw_engine_digest() ignores */
     IS_REAL,
-    IS_DAY,     /* SW_DAY_NEVER is stored as NULL */
-    IS_TIME,    /* SW_TIME_NEVER is stored as NULL */
-    IS_STR,     /* a struct sw_str */
-    IS_CHARS,   /* a NUL-terminated char array */
+    IS_DAY,     /* an sw_day; SW_DAY_NEVER is stored as NULL */
+    IS_TIME,    /* an sw_time; SW_TIME_NEVER is stored as NULL */
+    IS_STR,     /* a struct sw_str, stored as text */
+    IS_CHARS,   /* a NUL-terminated char array, stored as text */
     IS_TEXT_OF, /* a malloc'ed char *; NULL is stored as "" */
-    IS_INDEX,   /* for this and all later types, SW_NONE is stored as NULL */
-    IS_CASE,    /* a case's index, stored as its number */
+    /* An index, stored as an integer. For this and all later types, SW_NONE is stored as NULL. */
+    IS_INDEX,
+    IS_CASE, /* a case's index, stored as its number */
     IS_NAMED,
-    IS_HOUSEHOLD = IS_NAMED, /* this and the next four are named in the register */
+    /* A household's index, stored as its id. The types up to IS_TEXT are likewise indexes into the
+     * register, stored as ids or texts. */
+    IS_HOUSEHOLD = IS_NAMED,
     IS_AREA,
     IS_CADRE,
     IS_TEAM,
     IS_TEXT,
     IS_RULED,
-    IS_RULE = IS_RULED, /* this and the next six are named in the ruleset */
+    /* A rule's index, stored as its name. The types up to IS_FEED are likewise indexes into the
+     * ruleset, stored as names. */
+    IS_RULE = IS_RULED,
     IS_LEVEL,
     IS_STATE,
     IS_OUTCOME,
     IS_ROUTE,
     IS_ROLE,
     IS_FEED,
-    IS_SUBJECT,  /* stored as household/ID or area/CODE */
-    IS_RECEIVER, /* stored as cadre/ID or team/ID */
+    IS_SUBJECT,  /* a subject, stored as household/ID or area/CODE */
+    IS_RECEIVER, /* a message's recipient, stored as cadre/ID or team/ID */
     IS_WORD,     /* an enum, stored as one of the column's `words` */
     MEMBER_KINDS
 };
@@ -73,11 +78,12 @@ enum sw_member_type {
 struct sw_member {
     const char *name;
     const char *const *words;
-    /* The member's offset and size. An offset of OF_WHICH means that the column holds the object's
-     * key (`which`) rather than a member. */
+    /* The offset and size of the struct member that this column stores. An offset of OF_WHICH means
+     * that the column stores the object's key, which is passed separately as `which`. */
     uint16_t at, size;
-    uint8_t is; /* enum sw_member_type */
-    /* The store writes this column from struct sw_case_row, so it is only loaded here. */
+    uint8_t is; /* how the member is stored, an enum sw_member_type */
+    /* True if the store writes this column from struct sw_case_row, so that the engine only loads
+     * it. */
     bool is_there;
 };
 
@@ -107,7 +113,7 @@ struct sw_persisted_table {
     const struct sw_member *column;
     uint16_t n, keys; /* the number of columns; the first `keys` are the primary key */
     uint32_t size;    /* the size of the object in bytes */
-    /* Writes the row of the dirty object with the key `which`. It is NULL if the table's rows are
+    /* Writes the row of the changed object with the key `which`. It is NULL if the table's rows are
      * written without sw_mark_dirty(). */
     void (*persist)(struct sw_engine *e, uint64_t which);
     /* Hands a loaded row to its module. Returns false if the row is unusable, for example because
@@ -119,7 +125,8 @@ struct sw_persisted_table {
 
 /* A copy of a subject from before the current input, to find out which rows have changed. */
 struct sw_subject_copy {
-    struct sw_subject is; /* its `hits` point to a copy as well */
+    /* The subject's state before the input. Its `hits` point to a copy of the hits. */
+    struct sw_subject is;
     uint32_t subject;
 };
 
@@ -144,15 +151,17 @@ struct sw_county_row {
     bool rules_changed, owners_changed;
 };
 
-/* Copies a member of the county row into a module's member if `is_load`, and else the other way. */
+/* Copies one value between the row of the table `county` and a module's own variable: from the row
+ * if `is_load` is set, and else into it. The two must have the same size. */
 #define COUNTY_COPY(is_load, in_row, in_module)                                                    \
     ((void)sizeof(char[sizeof(in_row) == sizeof(in_module) ? 1 : -1]),                             \
      (is_load) ? memcpy(&(in_module), &(in_row), sizeof(in_row))                                   \
                : memcpy(&(in_row), &(in_module), sizeof(in_row)))
 
-/* Creates an empty set of dirty marks. `cases` must outlive it. */
+/* Creates an empty tracker of the objects that an input has changed and that have to be saved.
+ * `cases` must outlive it. */
 struct sw_dirty *sw_dirty_new(const struct sw_case_lookup *cases);
-/* Frees the dirty marks without writing any row. */
+/* Frees a tracker of changed objects, without saving them. */
 void sw_dirty_free(struct sw_dirty *d);
 /* Writes the rows of everything that is marked dirty and clears the marks. Subjects come first and
  * go to `write_subject`; other rows follow once each, ordered by table and key. */
@@ -163,11 +172,11 @@ void sw_dirty_flush(struct sw_engine *e,
  * is by bytes, so the caller must zero the padding. */
 bool sw_county_row_changed(struct sw_engine *e, const struct sw_county_row *row);
 
-/* Checks whether changes are being persisted, which is the case while an input is applied but not
- * replayed. */
+/* Checks whether changes are being saved to the database. That is so while a new input is applied,
+ * and not while the log is replayed. */
 bool sw_is_persisting(const struct sw_engine *e);
-/* Marks a subject dirty. Call it before changing the subject's level, hits or other persisted
- * members, because it takes the copy that the changes are compared with. */
+/* Marks a subject to be saved when the input ends. Call it before changing the subject's level,
+ * hits or other saved members, because it takes the copy that the changes are compared with. */
 void sw_subject_mark_dirty(struct sw_engine *e, uint32_t subject);
 /* Marks the object with the key `which` in a table as changed or deleted. Its row is written once,
  * when the input ends. */

@@ -27,14 +27,16 @@ enum { PEOPLE_HANDOVER, PEOPLE_COUNT };
 struct sw_schedule *sw_schedule_new(void);
 /* Frees the schedule. */
 void sw_schedule_free(struct sw_schedule *s);
-/* Empties both queues before decisions are loaded. Does not reset the subjects' due days. */
+/* Empties the queue of subjects to evaluate and the queue of timers, before the saved state is
+ * loaded from the database. Does not reset the subjects' own `due` days. */
 void sw_schedule_clear(struct sw_schedule *s);
-/* Saves both queues to a snapshot, or loads them into a new schedule. */
+/* Saves the queue of subjects to evaluate and the queue of timers to a snapshot, or loads them into
+ * a new schedule. */
 void sw_schedule_walk(struct sw_walk *w, struct sw_schedule *s);
 /* Removes and returns the next subject that is due today or earlier, or SW_NONE if there is none.
  */
 uint32_t sw_take_due(struct sw_engine *e);
-/* Cancels the due day of every subject. */
+/* Cancels the scheduled evaluation of every subject. */
 void sw_nothing_due(struct sw_engine *e);
 /* Returns the i-th entry of the timer queue, or NULL past the end. Entry 0 is the earliest; the
  * others are unordered. `who` is the enum sw_timer_kind shifted left by 32 bits, plus the index. An
@@ -60,14 +62,16 @@ void sw_set_due(struct sw_engine *e, uint32_t subject, sw_day day);
  * end hour within its last day. */
 sw_time sw_expiry_of(const struct sw_engine *e, const struct sw_stream *st,
                      const struct sw_value *field);
-/* Changes the last day in `field` to yesterday if the event ended earlier today, so that rules see
- * it as over. */
+/* Makes an event that ended at an earlier hour of today look finished to rules, which count in
+ * whole days: changes its last day, among its values `field`, to yesterday. */
 void sw_expiry_apply(const struct sw_engine *e, const struct sw_stream *st, struct sw_value *field);
 /* Sets a timer for the end of one event, if that end lies in the future. */
 void sw_expiry_plan(struct sw_engine *e, const struct sw_stream *st, const struct sw_value *field);
-/* Sets the timers for the ends of all events. Called after a start or a change of rules. */
+/* Sets a timer for the end of every area event that ends at a given hour in the future. Called
+ * after a start or a change of rules. */
 void sw_expiries_plan(struct sw_engine *e);
-/* Returns the instant of the expiry timer with this index, which is a minute since 1970. */
+/* Returns the instant at which a timer for the end of area events fires. Such a timer's index,
+ * `minute`, is the number of minutes since 1970. */
 sw_time sw_expiry_wanted(const struct sw_engine *e, uint32_t minute);
 /* Receives the field values of one event of the stream `st` in the history of `area`. */
 typedef void sw_expiry_visit(struct sw_engine *e, uint32_t area, const struct sw_stream *st,

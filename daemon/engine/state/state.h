@@ -1,5 +1,6 @@
-/* state.h - the first stage of the engine. This header includes the stage's modules, and declares
- * its stateless helpers: repeated events, names, views, effects and webhook bodies. */
+/* state.h - the engine's basic state, which all its other folders use. This header includes the
+ * modules of state/, and declares helpers for repeated events, names, read-only copies of the
+ * engine, the results of an input, and webhook bodies. */
 #ifndef ENGINE_STATE_H
 #define ENGINE_STATE_H
 
@@ -21,12 +22,13 @@ struct sw_webhook {
  * reason in the context, if the id was reused for other content. */
 bool sw_is_repeated_event(struct sw_engine *e, const struct sw_history *keys,
                           const struct sw_envelope *env, enum sw_verdict *verdict);
-/* Returns the stream of the record in `h` that has the key `reverses`. Returns NULL if `reverses`
- * is 0, if there is no such record, or if the stream is `own`. */
+/* Returns the type of the event in the history `h` that is being retracted; `reverses` is that
+ * event's key. Returns NULL if `reverses` is 0, if there is no such event, or if its type is
+ * `own`. */
 const struct sw_stream *sw_stream_retracted(const struct sw_engine *e, const struct sw_history *h,
                                             uint64_t reverses, uint32_t own);
-/* Returns the stream of the record that `ev` retracts, if that differs from the event's own stream,
- * and else NULL. The rules that read that stream have to be evaluated too. */
+/* Returns the type of the event in the history `h` that `ev` retracts, if that differs from the
+ * type of `ev`, and else NULL. The rules that read that type have to be evaluated too. */
 const struct sw_stream *sw_other_stream_retracted(const struct sw_engine *e,
                                                   const struct sw_event *ev,
                                                   const struct sw_history *h);
@@ -58,7 +60,8 @@ static inline uint32_t sw_rule_by_text(const struct sw_engine *e, uint32_t text)
  * the active ruleset or one compiled from the same files. The view is valid until the engine's next
  * input. */
 struct sw_engine *sw_view_open(const struct sw_engine *e, struct sw_ruleset *rules, sw_day day);
-/* Frees a view. The state that it shared with the engine is not affected. */
+/* Frees a read-only copy of the engine from sw_view_open(). The state that it shared with the
+ * engine is not affected. */
 void sw_view_close(struct sw_engine *v);
 
 /* ---- effects.c ---------------------------------------------------------------------------- */
@@ -75,7 +78,7 @@ void sw_fx_published(struct sw_engine *e, const struct sw_published_row *row);
 void sw_fx_task(struct sw_engine *e, const struct sw_task_row *row);
 /* Appends a message's new delivery status to the input's effects. */
 void sw_fx_delivery_status(struct sw_engine *e, const struct sw_delivery_status_row *row);
-/* Appends a persisted row to the input's effects. */
+/* Appends a database row to write or delete to the results of the current input. */
 void sw_fx_persisted(struct sw_engine *e, const struct sw_persisted_row *row);
 
 /* ---- webhook.c ---------------------------------------------------------------------------- */
@@ -84,7 +87,7 @@ void sw_fx_persisted(struct sw_engine *e, const struct sw_persisted_row *row);
  * members of `data`. The caller must finish with sw_webhook_end(). */
 struct sw_jw *sw_webhook_begin(const struct sw_engine *e, struct sw_webhook *hook,
                                const char *type);
-/* Closes the body and returns it in the engine's arena. */
+/* Finishes the JSON body that sw_webhook_begin() started, and returns it in the engine's arena. */
 struct sw_str sw_webhook_end(struct sw_engine *e, struct sw_webhook *hook);
 /* Returns a webhook body with `text` added as data.text, which is the only member that a group chat
  * robot displays. Returns `body` unchanged if it has that member already or is not JSON. */

@@ -33,38 +33,42 @@ static inline uint32_t sw_area_of(uint32_t subject)
  */
 enum sw_hit_state { HIT_OFF, HIT_WAITING, HIT_ON, HIT_KEPT, HIT_HELD, HIT_CARRIED };
 
-/* The state of the task that a rule has created. TASK_NEW is a task that a new day or new rules
- * have brought, and that is hidden until all due subjects are evaluated. TASK_HELD is a task that
- * the storm guard holds back because there were too many. */
+/* The state of the task that a rule has created. TASK_NEW is a task caused by a new day or new
+ * rules, which is hidden until all of that day's evaluations are done. TASK_HELD is a task that is
+ * withheld because its rule created too many at once. */
 enum sw_hit_task { TASK_NONE, TASK_OPEN, TASK_NEW, TASK_HELD };
 
 /* The state of one rule for one subject. A subject has no hit for a rule that has always been false
  * for it. */
 struct sw_hit {
-    /* The rule's points. In HIT_OFF: the last points if the hit ended naturally, else 0. */
+    /* The points that the hit adds to the subject's score. In HIT_OFF, the points that it had when
+     * it ended, or 0 if it was retracted. */
     double score;
-    /* In HIT_WAITING, the day on which the condition became true; later, the day on which the hit
-     * began to count. */
+    /* The day on which the hit took effect. In HIT_WAITING, the day on which the rule's condition
+     * became true. */
     sw_day since;
-    /* In HIT_KEPT, the day on which the condition became false. In HIT_OFF, the day on which the
-     * hit ended naturally, or 0 if it was retracted or never counted. */
+    /* In HIT_KEPT, the day on which the rule's condition became false. In HIT_OFF, the day on which
+     * the hit ended, or 0 if it was retracted or never took effect. */
     sw_day ended;
-    sw_day asked; /* the day of the rule's last task; 0 if there was none */
-    sw_day
-        /* The day on which the case last took this hit into account. It is 0 if that never
-         * happened, and SW_DAY_NEVER if a supervisor discarded the alert. */
-        noted;
+    /* The day on which the rule last created a task for the subject, or 0 if it never did. */
+    sw_day asked;
+    /* The day on which the subject's case last recorded this hit, after which it raises no new
+     * alert. It is 0 if that never happened, and SW_DAY_NEVER if a supervisor discarded the
+     * alert. */
+    sw_day noted;
     uint16_t rule;
     uint8_t state;
-    uint8_t task;  /* enum sw_hit_task */
-    bool is_named; /* a message has named this rule as a cause */
-    uint32_t n;    /* sort key: a subject's hits are in order of creation */
+    uint8_t task;  /* the state of the task that the rule has created, an enum sw_hit_task */
+    bool is_named; /* True if a message has named this rule as a reason for the alert. */
+    /* A sequence number that keeps a subject's hits in order of creation when they are loaded. */
+    uint32_t n;
 };
 
 /* The evaluation state of a household or area. Its events are in the register. */
 struct sw_subject {
-    struct sw_hit *hits; /* owned; NULL if there are none */
-    /* The next day on which time alone can change the evaluation, or SW_DAY_NEVER. */
+    struct sw_hit *hits; /* the subject's `n_hits` hits, in a malloc'ed array; may be NULL */
+    /* The day on which the subject is next evaluated, because the passing of time alone can change
+     * its result; SW_DAY_NEVER if there is no such day. */
     sw_day due;
     /* The day of the subject's entry in the schedule, never later than `due`; SW_DAY_NEVER if it
      * has no entry. */
@@ -78,29 +82,35 @@ struct sw_subject {
     /* The day on which people answered that the household can cope. It is SW_DAY_NEVER if they
      * never did, or if there has been a new alert since. */
     sw_day coping_since;
-    int32_t spent; /* hundredths of points gained since that answer */
+    /* The points that the score has gained since people answered that the household can cope, in
+     * hundredths. */
+    int32_t spent;
     uint16_t n_hits;
     uint8_t level;
-    /* An enum sw_removal: why data was removed since the last evaluation, if it was. */
+    /* An enum sw_removal: why some of the subject's data was removed since its last evaluation, or
+     * REMOVAL_NONE. */
     uint8_t removal;
     /* After a rollback of rules, 1 plus the level that the restored rules had computed. It is 0
      * otherwise, and after the next evaluation. */
     uint8_t rollback_level;
-    bool monitored : 1;     /* the last known value of the fact `monitored` */
-    bool has_open_case : 1; /* `newest_case` is open */
-    bool is_touched : 1;    /* the current input has marked the subject dirty */
+    /* Whether the county officially monitors the household, as of the last change to its facts. */
+    bool monitored : 1;
+    bool has_open_case : 1; /* true if the case `newest_case` is still open */
+    bool is_touched : 1;    /* True if the current input has marked the subject to be saved. */
 };
 
 /* The state of a subject that has never been evaluated. */
 extern const struct sw_subject sw_subject_blank;
 
-/* Checks whether the hit contributes to the subject's score and level. */
+/* Checks whether the hit counts (is in effect), that is, contributes to the subject's score and
+ * level. */
 static inline bool sw_hit_counts(const struct sw_hit *h)
 {
     return h->state == HIT_ON || h->state == HIT_KEPT || h->state == HIT_CARRIED;
 }
 
-/* Checks whether the hit counts and its rule does more than create a task. */
+/* Checks whether the hit is a cause, that is, a reason for an alert: it is in effect, and its rule
+ * is not one that only creates a task. */
 static inline bool sw_is_cause(const struct sw_engine *e, const struct sw_hit *h)
 {
     return sw_hit_counts(h) && !e->rules->rule[h->rule].task;
@@ -114,9 +124,11 @@ struct sw_subjects *sw_subjects_new(void);
 void sw_subjects_free(struct sw_subjects *all);
 /* Saves the subjects and their hits to a snapshot, or replaces them with those of a snapshot. */
 void sw_subjects_walk(struct sw_walk *w, struct sw_subjects *all);
-/* Adds blank subjects until there are this many households and areas. Invalidates pointers. */
+/* Adds subjects in their initial state until there are this many households and areas. Invalidates
+ * pointers to subjects. */
 void sw_subjects_grow(struct sw_engine *e, uint32_t households, uint32_t areas);
-/* Makes every subject blank before decisions are loaded. Keeps `monitored`, which is a fact. */
+/* Resets every subject to its initial state, before the saved state is loaded from the database.
+ * Keeps `monitored`, which is restored from the log instead. */
 void sw_subjects_reset(struct sw_engine *e);
 /* Returns the number of households, including those that were merged into others. */
 uint32_t sw_household_count(const struct sw_engine *e);
@@ -130,7 +142,8 @@ struct sw_subject *sw_subject_of(const struct sw_engine *e, uint32_t subject);
 uint32_t sw_subject_next(const struct sw_engine *e, uint32_t subject);
 /* Returns the index of the subject's open case, or SW_NONE if it has none. */
 uint32_t sw_open_case(const struct sw_engine *e, uint32_t subject);
-/* Sets the subject's level, ends its hold period and marks it dirty. */
+/* Sets the subject's level, cancels any countdown to a lower level, and marks the subject to be
+ * saved. */
 void sw_level_set(struct sw_engine *e, uint32_t subject, uint8_t level);
 /* Returns the number of households on a level. Level 0 counts those without a level. */
 uint32_t sw_level_count(const struct sw_engine *e, size_t level);
@@ -139,12 +152,12 @@ void sw_levels_recount(struct sw_engine *e);
 
 /* ---- hits.c ------------------------------------------------------------------------------- */
 
-/* Returns the rule to name in a message: the new cause with the most points, or else the counting
- * cause with the most points. A rule with `again`, which adds up other rules, comes last. Returns
- * SW_NONE if no rule counts. */
+/* Returns the rule to name in a message as the reason for the alert. Among the rules that hold,
+ * those that people have not been notified of come first, and then those with the most points. A
+ * rule with `again`, which adds up other rules, comes last. Returns SW_NONE if no rule holds. */
 uint32_t sw_main_cause(const struct sw_engine *e, uint32_t subject);
-/* Like sw_main_cause(), but if no rule counts, chooses among the hits that ended naturally on `day`
- * or later. */
+/* Returns the rule to name in a message as the reason for the alert, as sw_main_cause() does. If no
+ * rule holds now, chooses among the hits that ended on `day` or later without being retracted. */
 uint32_t sw_main_cause_since(const struct sw_engine *e, uint32_t subject, sw_day day);
 /* Checks whether the rule is a summand: another rule, which has `again`, refers to it. A summand
  * does not raise a new alert by itself; the rule that adds it up does. */
@@ -157,12 +170,13 @@ struct sw_hit *sw_hit_find(const struct sw_engine *e, uint32_t subject, uint32_t
 /* Returns the subject's hit for a rule, and marks the subject dirty. Creates the hit if necessary,
  * which invalidates pointers to the subject's other hits. */
 struct sw_hit *sw_hit_of(struct sw_engine *e, uint32_t subject, uint32_t rule);
-/* Returns the subject's score: the points of its counting hits, capped per category and rounded to
- * hundredths. Rules that only create tasks add no points. */
+/* Returns the subject's score: the points of its hits in effect, capped per category of rule and
+ * rounded to hundredths. Rules that only create tasks add no points. */
 double sw_score(const struct sw_engine *e, uint32_t subject);
-/* Like sw_score(), but also includes the hits that ended naturally on `day` or later. */
+/* Returns the score that the subject would have from its hits in effect together with those that
+ * ended on `day` or later without being retracted. */
 double sw_score_since(const struct sw_engine *e, uint32_t subject, sw_day day);
-/* Checks whether the hit counts now, or ended naturally on `day` or later. */
+/* Checks whether the hit is in effect now, or ended on `day` or later without being retracted. */
 static inline bool sw_hit_counted(const struct sw_hit *h, sw_day day)
 {
     return sw_hit_counts(h) || (h->state == HIT_OFF && h->ended != 0 && h->ended >= day);

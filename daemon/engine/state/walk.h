@@ -16,10 +16,11 @@ struct sw_walk {
     bool (*put)(void *ctx, const void *bytes, size_t n);
     bool (*get)(void *ctx, void *bytes, size_t n);
     void *ctx;
-    bool good; /* false after the first error; later calls then copy nothing */
+    bool good; /* True until saving or loading fails. After that, further calls copy nothing. */
 };
 
-/* Saves or loads the `n` bytes at `p`. */
+/* Writes the `n` bytes at `p` to the snapshot, or reads them from it, depending on the direction of
+ * `w`. */
 void sw_walk_bytes(struct sw_walk *w, void *p, size_t n);
 /* Saves the `count` elements at `p` and returns `p`. When loading, returns a new array of exactly
  * that size and sets *cap (which may be NULL); returns `p` if `count` is 0 or after an error. */
@@ -39,7 +40,7 @@ void sw_walk_text(struct sw_walk *w, char **text);
 
 /* Mixes the `n` bytes at `p` into a digest of the engine's state. */
 void sw_fold(uint64_t *digest, const void *p, size_t n);
-/* Mixes the records of a history into the digest. */
+/* Mixes the events in the history of a household or area into a digest of the engine's state. */
 void sw_fold_history(uint64_t *digest, const struct sw_history *h);
 /* Mixes a text of the register into the digest by its content. The id itself would differ after a
  * restart, because decisions add texts as well. */

@@ -58,13 +58,14 @@ struct sw_engine;
 /* Returns the time since which an operator has paused the gateway, or 0 if it is not paused. */
 sw_time sw_engine_paused(const struct sw_engine *e, struct sw_str gateway);
 /* Returns the number of dead letters: messages that failed on every channel and have not been
- * retried or dropped. Visits every unconfirmed message. */
+ * retried or dropped. Scans all messages whose delivery is not confirmed. */
 size_t sw_engine_dead_letters(const struct sw_engine *e);
 
-/* The size of the list of replies that a person has to read. */
+/* Counts of the replies that the engine could not handle, and that a person has to read. */
 struct sw_reply_counts {
     uint64_t listed;
-    /* replies pushed out of a full list, or not added, since the daemon started */
+    /* The number of unhandled replies that were discarded because their list was full, since the
+     * daemon started. */
     uint64_t dropped;
 };
 /* Returns the counts of the list of unhandled replies. */

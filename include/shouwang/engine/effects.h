@@ -12,29 +12,36 @@
 struct sw_case_row {
     int64_t number;
     struct sw_str household, area; /* the household's id and the area's code */
-    struct sw_str place, name;     /* for display, such as 大溪镇石桥村 and 张* */
+    /* The village and the masked name of the household's head, for display, such as 大溪镇石桥村
+     * and 张*. */
+    struct sw_str place, name;
     struct sw_str state, level, outcome;
-    struct sw_str owner;      /* the owner's cadre id; empty if there is no owner */
-    struct sw_str owner_name; /* filled in only by the store's queries */
-    struct sw_str causes;     /* a JSON array of {rule, label, points, text} */
-    struct sw_str rules;      /* the digest of the ruleset under which the row was written */
+    struct sw_str owner; /* the owner's cadre id; empty if there is no owner */
+    /* The name of the case's owner. Only the store's queries fill this in, and the engine does
+     * not. */
+    struct sw_str owner_name;
+    /* The reasons for the alert, as a JSON array of {rule, label, points, text}. */
+    struct sw_str causes;
+    struct sw_str rules; /* the digest of the ruleset under which the row was written */
     double score;
     sw_time opened, updated;
-    sw_time due;  /* the deadline for the next action; 0 if there is none */
-    bool is_held; /* a storm holds a message about it; only in the store's queries */
+    sw_time due; /* the deadline for the next action; 0 if there is none */
+    /* True if a storm holds back a message about the case. Only the store's queries fill this
+     * in. */
+    bool is_held;
 };
 
 /* One entry in a case's record. It is never changed afterwards. */
 struct sw_step_row {
     int64_t number; /* the case's number */
     sw_time at;
-    struct sw_str kind;  /* a name from rules/steps.c, such as "raised" or "eased" */
-    struct sw_str actor; /* a cadre's id, "engine" or another source */
+    /* The kind of step, as named in rules/steps.h, such as "raised" or "eased". */
+    struct sw_str kind;
+    struct sw_str actor; /* Who took the step: a cadre's id, "engine" or another source. */
     struct sw_str text;
-    int64_t seq; /* the input that caused the step */
-    struct sw_str
-        /* The step's evidence as a JSON object, or empty. See cases/record.c and notify/sent.c. */
-        data;
+    int64_t seq; /* the log number of the input that caused the step */
+    /* The step's evidence as a JSON object, or empty. See cases/record.c and notify/sent.c. */
+    struct sw_str data;
 };
 
 /* The priority of a message in the outbox. Urgent messages are those on the highest level and those
@@ -45,13 +52,14 @@ enum sw_rank { SW_RANK_URGENT, SW_RANK_ALERT, SW_RANK_REMINDER, SW_RANKS };
  * the input is applied again. */
 struct sw_message_row {
     struct sw_str id;
-    int64_t number;        /* the case's number; 0 if it is about no case */
-    struct sw_str kind;    /* such as "alert", "rise", "cause" or "withdrawn" */
+    int64_t number; /* the case's number; 0 if it is about no case */
+    /* What the message is about, such as "alert", "rise", "cause" or "withdrawn". */
+    struct sw_str kind;
     struct sw_str gateway; /* the gateway's name in the configuration */
-    struct sw_str to;      /* a phone number of 11 digits; empty for a webhook */
+    struct sw_str to;      /* the recipient's phone number of 11 digits; empty for a webhook */
     struct sw_str body;    /* the text, or the webhook's JSON */
     sw_time created, expires;
-    uint8_t rank; /* enum sw_rank */
+    uint8_t rank; /* the message's priority in the outbox, an enum sw_rank */
 };
 
 /* A task: work that needs no alert, such as finding out missing data or making an overdue visit.
@@ -60,10 +68,15 @@ struct sw_message_row {
  * text is ignored. A row without a household applies to all `n` unseen tasks of the rule since
  * `opened`: it closes them, or else makes them visible. */
 struct sw_task_row {
-    struct sw_str household, area, rule, text; /* `area` is a code, and may be empty */
-    sw_time opened, closed;                    /* `closed` is 0 while the task is open */
+    /* The household's id, the code of its area (may be empty), the name of the rule that created
+     * the task, and the task's text. */
+    struct sw_str household, area, rule, text;
+    /* When the task was opened and closed. `closed` is 0 while the task is open. */
+    sw_time opened, closed;
     uint32_t n;
-    bool unseen; /* hidden from lists until the storm guard has counted the tasks */
+    /* True if the task is hidden from lists until the engine has checked that its rule did not
+     * create too many tasks at once. */
+    bool unseen;
 };
 /* The rule name of a task that records a household which was found in need without an alert. Such a
  * task needs no work, and is closed at once. */
@@ -72,7 +85,8 @@ struct sw_task_row {
 /* A change of a message's delivery status. The status only ever moves forward. */
 struct sw_delivery_status_row {
     struct sw_str message;
-    struct sw_str state; /* such as "accepted", "buffered", "delivered" or "failed" */
+    /* The new delivery status, such as "accepted", "buffered", "delivered" or "failed". */
+    struct sw_str state;
     struct sw_str detail;
     sw_time at;
 };
@@ -80,8 +94,9 @@ struct sw_delivery_status_row {
 /* A CloudEvent that publishes the state of a case to other systems, as of the end of an input. It
  * is not stored; a consumer that needs every change reads the case's record. */
 struct sw_published_row {
-    struct sw_str id;   /* the input's `seq` and the case's number: "SEQ-CASE" */
-    struct sw_str type; /* such as "case.step" or "visit.result" */
+    /* The event's id, "SEQ-CASE": the log number of the input and the case's number. */
+    struct sw_str id;
+    struct sw_str type; /* the event's type, such as "case.step" or "visit.result" */
     struct sw_str body;
 };
 
@@ -92,10 +107,10 @@ struct sw_audit_row {
     int64_t seq;
     sw_time at;
     struct sw_str kind, subject, by;
-    struct sw_str data; /* a JSON object */
+    struct sw_str data; /* the details of the action, as a JSON object */
 };
 
-/* One value in a database row. */
+/* The type of one value in a database row. */
 enum sw_cell_kind { SW_CELL_NULL, SW_CELL_INT, SW_CELL_REAL, SW_CELL_TEXT, SW_CELL_BYTES };
 struct sw_cell {
     enum sw_cell_kind kind;
@@ -106,11 +121,13 @@ struct sw_cell {
     };
 };
 
-/* A persisted decision. The store inserts or replaces it by its key, or deletes it.
- * sw_persisted_shape() describes the tables and their columns. */
+/* A database row with part of the engine's state, such as a hit or a notice. The store inserts or
+ * replaces it by its key, or deletes it. sw_persisted_shape() describes the tables and their
+ * columns. */
 struct sw_persisted_row {
-    size_t table, n; /* `n` is the number of cells */
-    bool deleted;    /* delete the row; the cells are only its key */
+    /* The index of the row's table, as for sw_persisted_shape(), and the number of cells. */
+    size_t table, n;
+    bool deleted; /* If true, the row is to be deleted, and the cells hold only its key. */
     const struct sw_cell *cell;
 };
 

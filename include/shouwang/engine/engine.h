@@ -16,7 +16,7 @@
 #include <shouwang/rules/ruleset.h>
 
 enum sw_input_kind {
-    SW_IN_EVENT = 1, /* The body is a CloudEvent in JSON. */
+    SW_IN_EVENT = 1, /* An event has arrived. The input's body is a CloudEvent in JSON. */
     SW_IN_REPLY,     /* A text message from a phone. The body is {"gateway","id","from","text"}. */
     /* A gateway's delivery report, or the outbox's final result for a message. The body is
      * {"message","state","detail"}. */
@@ -26,9 +26,10 @@ enum sw_input_kind {
     SW_IN_TICK,
     /* A ruleset becomes active. The body is its digest; see sw_engine_set_rules(). */
     SW_IN_RULES,
-    SW_IN_BACKFILL, /* The body is "begin" or "end" of backfill; see sw_engine_in_backfill(). */
-    /* The body is "begin" or "end" of an outage; see sw_engine_in_outage(). The body "restart"
-     * makes every household due today, because the due days were lost. */
+    SW_IN_BACKFILL, /* Backfill begins or ends. The input's body is "begin" or "end". */
+    /* An outage, in which the engine catches up on missed time, begins or ends: the input's body is
+     * "begin" or "end". The body "restart" instead schedules every household for evaluation today,
+     * because the schedule was lost. */
     SW_IN_OUTAGE,
     /* A backup was restored. The body is "AT FROM NUMBER": at the instant AT, the state of the
      * instant FROM was restored (both in µs since 1970), and case numbers continue at NUMBER.
@@ -37,8 +38,8 @@ enum sw_input_kind {
     /* Another version of the program takes over. The body is sw_code_fingerprint and sw_version,
      * separated by a space. */
     SW_IN_UPGRADE,
-    /* The body is "many FEED" or "few FEED": whether many of that feed's recent events were
-     * refused. */
+    /* Reports whether many of a feed's recent events were refused. The input's body is "many FEED"
+     * or "few FEED". */
     SW_IN_REFUSALS,
     /* Controls deferred evaluation within one commit. With the body "defer", further events of the
      * household that the previous input evaluated are only recorded. With "evaluate", all deferred
@@ -48,8 +49,9 @@ enum sw_input_kind {
 };
 
 struct sw_input {
-    int64_t seq; /* its number in the log, if it is accepted */
-    sw_time now; /* when it arrived; never earlier than the previous input */
+    /* The input's sequence number in the log, which it keeps only if it is accepted. */
+    int64_t seq;
+    sw_time now; /* When the input arrived. It is never earlier than the previous input. */
     enum sw_input_kind kind;
     struct sw_str body;
 };
@@ -59,9 +61,11 @@ enum sw_verdict {
      * event is pending because its subject is not registered, `why` is SW_REFUSED_UNKNOWN_SUBJECT
      * and `err` names the subject. */
     SW_VERDICT_ACCEPTED,
-    SW_VERDICT_DUPLICATE, /* a repeat: no change, and no commit is needed */
-    SW_VERDICT_REJECTED,  /* refused permanently; no change */
-    SW_VERDICT_ERASES     /* an erasure request, which the store carries out; see erase.h */
+    /* The input repeats an earlier one. Nothing has changed, so no commit is needed. */
+    SW_VERDICT_DUPLICATE,
+    /* The input is refused, and sending it again will not help. Nothing has changed. */
+    SW_VERDICT_REJECTED,
+    SW_VERDICT_ERASES /* an erasure request, which the store carries out; see erase.h */
 };
 
 struct sw_engine;
@@ -84,9 +88,9 @@ enum sw_verdict sw_engine_apply(struct sw_engine *e, const struct sw_input *in,
  * sw_engine_set_rules() must precede an SW_IN_RULES. Returns false, without changing any fact, if
  * the input can no longer be read. Takes a few microseconds. */
 bool sw_engine_replay(struct sw_engine *e, const struct sw_input *in);
-/* Switches legacy mode on or off. In legacy mode, the safeguards on ending a case and the end
- * notices are disabled. It is used to replay the log of a database that stored no decisions,
- * because those cases ended without them. */
+/* Switches legacy mode on or off. That mode is for replaying the log of a database from before
+ * version 0.3.0, so that its cases end as they did then. One person can then end an orange or red
+ * case alone, and no messages announce the end of a case. */
 void sw_engine_set_legacy(struct sw_engine *e, bool is_legacy);
 
 /* Checks a delivery report or reply before it is applied and logged. Returns SW_VERDICT_DUPLICATE
@@ -109,8 +113,9 @@ bool sw_engine_ends_with(const struct sw_engine *e, const struct sw_input *in);
  * subjects or timers, so the same instant may be returned again. Returns SW_TIME_NEVER before the
  * first tick, which the caller chooses. */
 sw_time sw_engine_next(const struct sw_engine *e);
-/* Like sw_engine_next(), but considers only the next midnight and timers, and not work left from
- * today. A result that lies in the past was missed. */
+/* Returns the instant of the next midnight or timer, whichever is earlier. Unlike sw_engine_next(),
+ * it ignores work that is left from today. A result in the past means that the engine has missed
+ * that instant. */
 sw_time sw_engine_next_moment(const struct sw_engine *e);
 /* Returns when a person is next due to be notified about an open case, according to the queued
  * timers: a waiting message, a reminder, an escalation, the end of a pause or the last day of a
@@ -143,9 +148,11 @@ bool sw_engine_in_backfill(const struct sw_engine *e);
 
 /* The last restore of a backup. */
 struct sw_restored {
-    sw_time at;   /* when the backup was restored; 0 if none ever was */
-    sw_time from; /* events after this instant were lost and must be resent */
-    bool holds;   /* messages are held until an operator releases them */
+    sw_time at; /* when the backup was restored; 0 if no backup ever was */
+    /* The instant whose state the backup holds. Later events were lost and must be resent. */
+    sw_time from;
+    /* True while messages are held back after the restore, until an operator releases them. */
+    bool holds;
     uint8_t pad[7];
 };
 /* Returns the last restore of a backup; all members are 0 if there was none. */
@@ -153,7 +160,7 @@ struct sw_restored sw_engine_restored(const struct sw_engine *e);
 /* Returns the instant from which sources have to resend their events after a restore. It is earlier
  * than the restore's `from` while a feed still owes data that an earlier restore lost. */
 sw_time sw_engine_resend_from(const struct sw_engine *e);
-/* For how long after a restore people are reminded of it. */
+/* How long after a backup was restored people are still reminded of that restore. */
 #define SW_RESTORE_REMINDER_PERIOD (31 * 86400 * SW_SECOND)
 /* Checks whether the program that last ran this county has the same version and fingerprint as this
  * one. Sets *version to that program's version, borrowed from the engine. If they differ, the
@@ -171,13 +178,16 @@ bool sw_engine_in_outage(const struct sw_engine *e);
  * zeroes the other members. Returns false if there is no case with this number. */
 bool sw_engine_case(const struct sw_engine *e, int64_t number, struct sw_case_row *out);
 
-/* The context in which personal names in a reply are looked up: the sender's phone, as a text of
- * the register, and the area of the case that the reply is about. */
+/* The context in which personal names in a text reply are looked up. `phone` is the index of the
+ * sender's number among the register's strings, and `area` is the area of the case that the reply
+ * is about. */
 struct sw_names_asked {
     uint32_t phone, area;
-    bool is_question; /* the sender was asked a question about that case */
-    bool is_open;     /* the question was about the whole area */
-    bool is_numbered; /* the reply to such a question begins with the case number */
+    /* True if the sender was asked, as an informant, about the case that the reply concerns. */
+    bool is_question;
+    bool is_open; /* True if the sender was asked which households of a whole area need help. */
+    /* True if the reply answers a question about a whole area and begins with the case's number. */
+    bool is_numbered;
 };
 /* Checks whether a reply from this phone (11 digits) may name people, because the phone was sent a
  * message about a case. If so, fills in *out for sw_engine_replace_name(). */
@@ -202,23 +212,27 @@ struct sw_engine_counts {
     uint64_t evaluations; /* evaluations of a household or area since the start */
     uint64_t rule_errors; /* conditions that failed at run time since the start */
     uint64_t open_cases, cases;
-    uint64_t without_owner; /* open cases that have no owner */
-    uint64_t ownerless;     /* households without a required cadre, as last counted */
-    uint64_t overdue;       /* open cases past their deadline */
-    uint64_t paused;        /* open cases whose clock is paused */
-    uint64_t pending;       /* events that wait for their subject to be registered */
-    uint64_t pending_red;   /* pending events that could make a household red at once */
-    uint64_t notices;       /* notices that are waiting to be sent */
-    uint64_t storms;        /* storms that await a supervisor's decision */
-    uint64_t doubtful;      /* pending events whose person is not identified with certainty */
-    uint64_t by_level[8];   /* households on each level; index 0 is for no level */
-    bool evaluating;        /* subjects are still due for evaluation today */
+    uint64_t without_owner; /* the number of open cases that have no owner */
+    /* The number of households that should have a cadre and have none, as of the last count. */
+    uint64_t ownerless;
+    uint64_t overdue; /* the number of open cases that are past their deadline */
+    uint64_t paused;  /* the number of open cases whose deadline is paused */
+    uint64_t pending; /* events that wait for their subject to be registered */
+    /* The number of pending events that could put a household on the red level once it is
+     * registered. */
+    uint64_t pending_red;
+    uint64_t notices;  /* notices that are waiting to be sent */
+    uint64_t storms;   /* storms that await a supervisor's decision */
+    uint64_t doubtful; /* pending events whose person is not identified with certainty */
+    /* The number of households on each alert level; index 0 counts those without a level. */
+    uint64_t by_level[8];
+    bool evaluating; /* True if some households or areas still have to be evaluated today. */
 };
 /* Fills *out with the engine's present counts. Scans the areas, open cases and pending events. */
 void sw_engine_count(const struct sw_engine *e, struct sw_engine_counts *out);
 struct sw_json;
-/* Appends a person to `out` as a JSON object, masked as in lists. Returns false if no person has
- * this id. */
+/* Appends the registered person with this id to `out` as a JSON object, with the name and identity
+ * number masked. Returns false if no person has this id. */
 bool sw_engine_person(const struct sw_engine *e, struct sw_str id, struct sw_buf *out);
 /* Looks up the areas, cadres and teams that have this name, and the cadres that have it as their
  * phone. Appends them to `out` as a JSON array of {"kind","id"}. */
@@ -230,15 +244,19 @@ void sw_engine_area_codes(const struct sw_engine *e, struct sw_str begin, struct
 
 /* The problems that a feed can have. */
 enum sw_feed_trouble {
-    SW_FEED_SILENT,  /* no data for one and a half times its period */
-    SW_FEED_LATE,    /* no batch was closed within its period */
-    SW_FEED_SHORT,   /* fewer rows arrived than the batch declared */
-    SW_FEED_LONG,    /* more rows arrived than the batch declared */
-    SW_FEED_SUM,     /* all rows arrived, but their sum differs from the declared one */
-    SW_FEED_MANY,    /* far more rows than usual or expected */
-    SW_FEED_FEW,     /* far fewer rows than usual or expected */
-    SW_FEED_AMOUNTS, /* amounts are ten times or a tenth of the usual: a wrong unit */
-    SW_FEED_REFUSED, /* at least a quarter of its newest events were refused */
+    /* The feed has sent no data for one and a half times its expected interval. */
+    SW_FEED_SILENT,
+    SW_FEED_LATE,  /* The feed has not completed a batch of rows within its expected interval. */
+    SW_FEED_SHORT, /* Fewer rows of a batch arrived than the feed declared. */
+    SW_FEED_LONG,  /* More rows of a batch arrived than the feed declared. */
+    /* All rows of a batch arrived, but their total amount differs from the one that the feed
+     * declared. */
+    SW_FEED_SUM,
+    SW_FEED_MANY, /* The feed sent far more rows than usual or expected. */
+    SW_FEED_FEW,  /* The feed sent far fewer rows than usual or expected. */
+    /* The feed's amounts are ten times or a tenth of the usual, which suggests a wrong unit. */
+    SW_FEED_AMOUNTS,
+    SW_FEED_REFUSED, /* At least a quarter of the feed's newest events were refused. */
     SW_FEED_TROUBLES
 };
 /* Returns the static English name of a feed problem, such as "silent". */
@@ -248,8 +266,9 @@ const char *sw_feed_trouble_name(enum sw_feed_trouble t);
 sw_day sw_engine_trouble(const struct sw_engine *e, const struct sw_feed *f,
                          enum sw_feed_trouble t);
 
-/* Returns the number of the household that the last input evaluated because of a department's
- * event, if its history is long enough to be worth deferring; else SW_NONE. See SW_IN_BATCH. */
+/* Returns the index of the household that the last input evaluated because of an office's event, if
+ * it has so many events that further evaluations are worth putting off with SW_IN_BATCH. Otherwise
+ * returns SW_NONE. */
 uint32_t sw_engine_evaluated(const struct sw_engine *e);
 
 /* ---- persisted decisions ------------------------------------------------------------------ */
@@ -262,8 +281,11 @@ struct sw_persisted_shape {
     size_t n, keys; /* the number of columns; the first `keys` are the primary key */
     struct {
         const char *name;
-        enum sw_cell_kind kind; /* the type of its values; only keys are never NULL */
-        bool is_there; /* written from struct sw_case_row, and only loaded through this table */
+        /* The type of the column's values. Any column other than a key may also be NULL. */
+        enum sw_cell_kind kind;
+        /* True if the store writes this column from struct sw_case_row, so that the engine only
+         * loads it. */
+        bool is_there;
         /* If the column can name a household, the text before the id: "" or "household/". Otherwise
          * NULL. Erasure uses it to find a household's rows. */
         const char *household_prefix;
@@ -273,8 +295,8 @@ struct sw_persisted_shape {
  * are numbered from 0. Returns 0 past the last table. */
 size_t sw_persisted_shape(size_t table, struct sw_persisted_shape *out);
 
-/* Appends all persisted rows of the engine's present state to `fx`, except those of
- * SW_PERSISTED_EVENTS. */
+/* Appends the database rows for the engine's whole current state to `fx`, except the events that
+ * the engine itself recorded (SW_PERSISTED_EVENTS). */
 void sw_engine_persist_all(const struct sw_engine *e, struct sw_effects *fx);
 enum {
     /* The table of events that the engine itself recorded, keyed by `seq` (the first column) and
@@ -292,8 +314,9 @@ bool sw_engine_load_row(struct sw_engine *e, size_t table, const struct sw_cell 
 /* Finishes loading decisions and rebuilds the timers. Makes every household due today; that
  * evaluation changes nothing as long as the program and the rules are the same. */
 void sw_engine_load_done(struct sw_engine *e);
-/* Returns the digest of the shadow ruleset that the county row names, if it still has to be set
- * with sw_engine_set_shadow(), and else "". Call it after loading the county row. */
+/* Returns the digest of the shadow ruleset that the caller has to compile and pass to
+ * sw_engine_set_shadow(), or "" if there is none or it is set already. Call it after loading the
+ * table SW_PERSISTED_COUNTY, which names that ruleset. */
 const char *sw_engine_shadow_digest(const struct sw_engine *e);
 /* Sets the shadow ruleset, before the rows of its subjects and hits are loaded. Takes over the
  * reference to `rules`. */
@@ -314,8 +337,9 @@ struct sw_engine *sw_engine_load(struct sw_hash_key key, struct sw_ruleset *rule
                                  struct sw_err *err);
 /* Returns a hash of all facts and decisions, for tests. Equal states have equal digests. */
 uint64_t sw_engine_digest(const struct sw_engine *e);
-/* Returns a hash of the facts alone, which does not depend on the order in which texts were
- * interned. While ticks are due, the facts of a new day may still be missing. */
+/* Returns a hash of the data that replaying the log restores, such as the register and the events,
+ * without the engine's decisions. It does not depend on the order in which strings were interned.
+ * While ticks are due, the changes of a new day may still be missing. */
 uint64_t sw_engine_facts(const struct sw_engine *e);
 
 #endif

@@ -20,8 +20,9 @@
 struct sw_erasure;
 
 /* Prepares the erasure that the request `in` asks for. Returns NULL, with *why and *err, if the
- * subject is unknown, its household has an open case, or the reason names it. The result is valid
- * until the engine changes, and must be freed with sw_erasure_free(). */
+ * household or person is unknown, if the household has an open case, or if the request's reason
+ * contains a name or id that is to be erased. The result is valid until the engine changes, and
+ * must be freed with sw_erasure_free(). */
 struct sw_erasure *sw_erasure_new(const struct sw_engine *e, const struct sw_input *in,
                                   enum sw_refusal *why, struct sw_err *err);
 /* Prepares to repeat an earlier erasure as input `seq`, in a restored database that predates it.
@@ -29,8 +30,9 @@ struct sw_erasure *sw_erasure_new(const struct sw_engine *e, const struct sw_inp
  * so that its data cannot come back later. */
 struct sw_erasure *sw_erasure_again(const struct sw_engine *e, int64_t seq, uint64_t key,
                                     sw_time at);
-/* Prepares the rest of the erasure that input `seq` ordered. It covers those of `ids` that belong
- * to an erased household which is not registered again. Returns NULL if there are none. */
+/* Prepares to erase data that the earlier erasure, ordered by input `seq`, left behind. It covers
+ * those household ids in `ids` that were erased and are not registered again. Returns NULL if there
+ * are none. */
 struct sw_erasure *sw_erasure_of_leftovers(const struct sw_engine *e, int64_t seq,
                                            const struct sw_intern *ids);
 /* Frees an erasure. `x` may be NULL. */
@@ -38,33 +40,34 @@ void sw_erasure_free(struct sw_erasure *x);
 
 /* Returns the pseudonym under which the register would hold a person's name. */
 typedef struct sw_str sw_name_token(void *ctx, struct sw_str name, struct sw_arena *arena);
-/* Lets the erasure find the names of persons in replies. The engine has no key to compute
- * pseudonyms itself. */
+/* Gives the erasure a function that computes the pseudonym of a name, so that it can recognise the
+ * erased persons' names in replies. The engine has no key to compute pseudonyms itself. */
 void sw_erasure_set_tokens(struct sw_erasure *x, sw_name_token *token_of, void *ctx);
 
-/* Returns the request as it is to be logged, with hashes in place of the subject's ids. Like all
- * strings below, the result belongs to the erasure. */
+/* Returns the erasure request as it is to be logged, with hashes in place of the erased ids. The
+ * string is valid until the erasure is freed. */
 struct sw_str sw_erasure_body(const struct sw_erasure *x);
 /* Returns a JSON array with the ids of the household and of all households that were merged into
  * it. The texts of their cases are to be erased. Returns an empty string if the erased id is not
  * registered. */
 struct sw_str sw_erasure_households(const struct sw_erasure *x);
-/* Returns the household's new id, such as "~412", or an empty string if only one person is
- * erased. */
+/* Returns the placeholder id that the erased household gets, such as "~412", or an empty string if
+ * only one person is erased. */
 struct sw_str sw_erasure_renamed(const struct sw_erasure *x);
 /* Returns the placeholder for an erased text, such as "~412". */
 struct sw_str sw_erasure_mark(const struct sw_erasure *x);
 
-/* Rewrites one input of the log. Returns false if the input stays as it is. Otherwise appends its
- * remainder, which may be empty, to `out`. `in_case` means that the input caused a step in a case
- * of the erased household. */
+/* Removes the erased data from one input of the log. Returns false if the input stays as it is.
+ * Otherwise appends what is left of it, which may be nothing, to `out`. `in_case` means that the
+ * input caused a step in a case of the erased household. */
 bool sw_erasure_input(struct sw_erasure *x, const struct sw_input *in, bool in_case,
                       struct sw_buf *out);
 /* Checks whether a text contains an id of the erased subject, or the household's masked name
  * together with the end of its id. */
 bool sw_erasure_names(const struct sw_erasure *x, struct sw_str text);
-/* Appends to `out` the part of a step's data, or of a case's causes, that the statistics need.
- * `seq` is the input that erased the rest, or 0 if its retention period has ended. */
+/* Appends to `out` a copy of `json` with only the members that the statistics need. `json` is the
+ * data of a step, or a case's list of reasons. `seq` is the input that ordered the erasure, or 0 if
+ * the data is purged because its retention period has ended. */
 void sw_erased_remainder(int64_t seq, struct sw_str json, struct sw_buf *out);
 /* Returns the number of the input that ordered the erasure. */
 int64_t sw_erasure_seq(const struct sw_erasure *x);

@@ -12,8 +12,10 @@
 
 /* The progress of prefetching for one event. It is all zero before sw_hint_begin(). */
 struct sw_hint {
-    uint64_t hash;              /* the hash of the household's id */
-    uint32_t household, person; /* indexes in the register; SW_NONE until found */
+    uint64_t hash; /* the hash of the household's id */
+    /* The register indexes of the event's household and of its first member; SW_NONE until
+     * found. */
+    uint32_t household, person;
     uint32_t step;
 };
 

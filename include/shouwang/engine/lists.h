@@ -21,8 +21,9 @@ struct sw_engine;
 
 /* How a value is shown in a table. */
 enum sw_column_format {
-    SW_FORMAT_TEXT,   /* unchanged; the elements of an array are joined by spaces */
-    SW_FORMAT_NUMBER, /* aligned to the right */
+    /* The value is shown unchanged; the elements of an array are joined by spaces. */
+    SW_FORMAT_TEXT,
+    SW_FORMAT_NUMBER, /* a number, aligned to the right */
     SW_FORMAT_WORD,   /* a stored word, shown by its label: "open" becomes 待核实 */
     SW_FORMAT_DAY,    /* an RFC 3339 time, cut after the date */
     SW_FORMAT_MINUTE, /* an RFC 3339 time, cut after the minutes */
@@ -32,8 +33,9 @@ enum sw_column_format {
 };
 
 struct sw_column {
-    const char *key;               /* the member's name in JSON */
-    const char *chinese, *english; /* the titles; if NULL, tables leave the column out */
+    const char *key; /* the column's key in the JSON object of a row */
+    /* The column's title in each language. If they are NULL, the column appears only in JSON. */
+    const char *chinese, *english;
     enum sw_column_format format;
     uint8_t order;    /* tables sort columns by this number (below 64), then as declared */
     bool is_rare;     /* tables show the column only if at least one row has a value */
@@ -42,7 +44,8 @@ struct sw_column {
      * last column's text may have several lines. */
     void (*formatter)(const struct sw_json *row, struct sw_buf *out);
 };
-/* Arguments for a ROW macro, which then expands to its column declarations or to its values. */
+/* A macro to pass to a list's ROW macro, which then expands to the list's column declarations. With
+ * SW_VALUE instead, it expands to the values of one row. */
 #define SW_COLUMN(name, value, ...) {.key = (name), __VA_ARGS__},
 #define SW_VALUE(name, value, ...)  value,
 
@@ -77,7 +80,8 @@ static inline struct sw_cell sw_cell_bool(bool b)
 /* Writes n cells as members of the open JSON object. Cells without a value are left out. */
 void sw_members_put(struct sw_jw *w, const struct sw_column *column, const struct sw_cell *cell,
                     size_t n);
-/* Writes n cells in the same way, as one new JSON object. */
+/* Writes `n` cells as one new JSON object, under the keys of their columns. Cells without a value
+ * are left out. */
 void sw_row_put(struct sw_jw *w, const struct sw_column *column, const struct sw_cell *cell,
                 size_t n);
 /* Writes one row whose values come from a ROW macro. */
@@ -90,44 +94,46 @@ void sw_row_put(struct sw_jw *w, const struct sw_column *column, const struct sw
 struct sw_county_list {
     const struct sw_column *column;
     size_t n; /* the number of columns */
-    /* Writes all rows into the open array. It only reads the state, and may use the view's arena.
-     */
+    /* Writes all rows of the list into the JSON array that is open in `w`. `view` is a read-only
+     * copy of the engine, whose arena may be used. */
     void (*put)(struct sw_engine *view, struct sw_jw *w);
     /* Rows whose "state" has this value are listed only with --all. NULL if there is no such state.
      */
     const char *finished_state;
 };
 
-/* Each list is defined in a file of daemon/engine/lists/, whose first comment describes it. */
+/* The lists that are computed from the engine's state. Each is defined in a file of
+ * daemon/engine/lists/, whose first comment describes it. */
 extern const struct sw_county_list sw_list_dead, sw_list_feeds, sw_list_imports, sw_list_mismatches,
     sw_list_owners, sw_list_pending, sw_list_phones, sw_list_reach, sw_list_replies,
     sw_list_silences, sw_list_storms, sw_list_warnings;
 
 enum { SW_SILENCE_PREVIEW_COLUMNS = 5 };
 extern const struct sw_column sw_silence_preview_columns[SW_SILENCE_PREVIEW_COLUMNS];
-/* Previews a silence that is described as in the data of a silence.add event. Writes into the open
- * object "level" (the highest level silenced), "list" (the first 200 households covered, in the
- * columns above), "households" (how many are covered), "of" (how many could be) and "refused" (the
- * reason, or empty). If the description is invalid, it writes only "refused". Returns false if the
- * silence would be refused. */
+/* Shows what a silence would cover, without adding it. `data` describes it as in a silence.add
+ * event. Writes these members into the open JSON object: "level" (the highest level silenced),
+ * "list" (the first 200 households covered, with sw_silence_preview_columns), "households" (how
+ * many are covered), "of" (how many could be) and "refused" (the reason, or empty). If `data` is
+ * invalid, it writes only "refused". Returns false if the silence would be refused. */
 bool sw_silence_preview(const struct sw_engine *e, const struct sw_json *data, struct sw_jw *w);
-/* Appends a person, given as a JSON object of a mismatch row or of `match person`, in the form
- * "张* 1962 石桥村 …002X": masked name, year of birth, village and the end of the identity number.
- */
+/* Appends a person to `out` in the form "张* 1962 石桥村 …002X": masked name, year of birth,
+ * village and the end of the identity number. `person` is a JSON object such as sw_engine_person()
+ * writes. */
 void sw_person_format(const struct sw_json *person, struct sw_buf *out);
 
 /* Writes all rows of a list as one JSON array. */
 void sw_list_put(const struct sw_engine *e, const struct sw_county_list *l, struct sw_jw *w);
-/* Returns all rows as a parsed JSON array in `arena`. It is empty if a text is not valid UTF-8. */
+/* Returns all rows of the list `l` as a parsed JSON array in `arena`. The array is empty if any
+ * text in the list is not valid UTF-8. */
 struct sw_json *sw_list_read(const struct sw_engine *e, const struct sw_county_list *l,
                              struct sw_arena *arena);
 
-/* Returns whether `id` names a pending event, or the reported person of at least one. */
+/* Checks whether `id` identifies a pending event, or the personal details reported in one. */
 bool sw_engine_has_pending(const struct sw_engine *e, struct sw_str id);
 
 /* ---- households --------------------------------------------------------------------------- */
 
-/* The text of a fact that is true. */
+/* The text ("yes") by which a household's true-or-false fact is shown when it is true. */
 #define SW_YES "是"
 
 struct sw_named_text {
@@ -151,10 +157,10 @@ void sw_engine_find_households(const struct sw_engine *e, struct sw_str text, st
 
 enum { SW_DIFFERENCE_COLUMNS = 13 };
 extern const struct sw_column sw_difference_columns[SW_DIFFERENCE_COLUMNS];
-/* Compares the newest complete lists of a feed, given by its number, with the register. Writes each
- * unresolved difference into the open array, in the columns above, and returns the number of lists
- * compared. This takes about 2 µs per household and list, which is too slow for the daemon's loop.
- */
+/* Compares the register with the newest complete lists that an office has sent through the feed
+ * with the index `feed`. Writes each unresolved difference into the open JSON array, with
+ * sw_difference_columns, and returns the number of lists compared. This takes about 2 µs per
+ * household and list, which is too slow for the daemon's loop. */
 size_t sw_engine_differences(const struct sw_engine *e, uint32_t feed, struct sw_jw *w);
 
 /* A village about which a feed has long reported nothing, although it reported on other villages.

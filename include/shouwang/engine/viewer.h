@@ -19,8 +19,10 @@ enum { SW_VIEWER_PLACES = 1024 };
 struct sw_viewer {
     /* the cadre's id, name and phone, and the label of the highest role */
     struct sw_str id, name, phone, role;
-    uint32_t number;  /* index of the phone number among the register's strings */
-    unsigned int can; /* union of the permissions (enum sw_permission) in all of `place` */
+    uint32_t number; /* index of the phone number among the register's strings */
+    /* The permissions (enum sw_permission) that the user has in at least one of the areas in
+     * `place`. */
+    unsigned int can;
     struct {
         uint32_t area;
         unsigned int can;
@@ -56,7 +58,8 @@ void sw_login_text(const struct sw_engine *e, struct sw_str code, struct sw_buf 
 
 enum sw_visibility {
     SW_SEES_NOTHING, /* the user must not learn that the case exists */
-    /* the user was notified but has since left, and sees only the current owner's name */
+    /* The user was notified of the case but has since lost that role, and sees only the current
+     * owner's name. */
     SW_SEES_OWNER,
     /* the user was asked or notified, and sees what the SMS said, without amounts or timeline */
     SW_SEES_BRIEF,
@@ -75,10 +78,14 @@ struct sw_str sw_viewer_case(const struct sw_engine *e, const struct sw_viewer *
 /* ---- many cases --------------------------------------------------------------------------- */
 
 struct sw_viewer_filter {
-    /* an area code, and names from the rules; an empty string matches any */
+    /* Selects cases by area code and by the name of a level, a rule and a role. An empty string
+     * matches any. */
     struct sw_str area, level, rule, role;
-    struct sw_str state; /* a state's name; an empty string matches all open cases */
-    /* "late", "ownerless", "held" or "silenced"; an empty string matches any case */
+    /* Selects the cases in the workflow state with this name. An empty string selects all open
+     * cases. */
+    struct sw_str state;
+    /* Selects only the cases that are "late", "ownerless", "held" or "silenced". An empty string
+     * matches any case. */
     struct sw_str only;
     /* selects the cases that the viewer must answer, instead of all in the viewer's areas */
     bool mine;

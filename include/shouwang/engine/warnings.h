@@ -1,4 +1,5 @@
-/* warnings.h - the hazard warnings that arrived lately, for resolving references to them.
+/* warnings.h - looks up recent hazard warnings, so that a later alert which refers to one, such as
+ * an update, can be matched to it.
  * Layer: engine. */
 #ifndef SHOUWANG_ENGINE_WARNINGS_H
 #define SHOUWANG_ENGINE_WARNINGS_H
@@ -21,9 +22,10 @@ struct sw_engine;
 
 enum { SW_WARNING_LETTERS = 24 };
 
-/* Counts the recent warnings of `source` (normally those of the last 90 days) that have `digest` as
- * their full or short digest, except the one named `own`. If there are any, writes the name of the
- * newest to `name`. */
+/* Looks up the hazard warning that another alert refers to. Returns the number of recent warnings
+ * from `source` (normally those of the last 90 days) whose SW_WARNING_FULL or SW_WARNING_SHORT
+ * attribute equals `digest`, not counting the one named `own`. If there are any, writes the
+ * SW_WARNING_NAME of the newest to `name`. */
 size_t sw_engine_find_warning(const struct sw_engine *e, struct sw_str source, struct sw_str digest,
                               const char *own, char name[SW_WARNING_LETTERS + 1]);
 
