@@ -194,8 +194,8 @@ static void put_listed(struct sw_page *p, uint32_t rule)
     sw_buf_free(&chosen);
 }
 
-/* Writes `lists`, the households selected by each true area rule. Must be called last, because it
- * invalidates the page's evaluation frame. */
+/* Writes the JSON member `lists`: for each true rule about an area, the households that its `list:`
+ * condition selects. Must be called last, because it invalidates p->frame. */
 static void put_lists(struct sw_page *p)
 {
     if (!sw_is_area(p->subject))
@@ -218,8 +218,8 @@ static void put_lists(struct sw_page *p)
 
 /* ---- the whole explanation ---------------------------------------------------------------- */
 
-/* Resets the view and the frame to the explained day after the forecast has advanced them,
- * including the results of fired(). */
+/* Resets the engine view and the evaluation frame to the day being explained, after sw_look_ahead()
+ * has moved them into the future. That includes the results of the rule function fired(). */
 static void restore_day(struct sw_page *p)
 {
     sw_arena_reset(&p->view->arena);

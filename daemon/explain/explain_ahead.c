@@ -187,7 +187,8 @@ static bool is_done(const struct sw_page *p, uint32_t rule)
            (a->when_day != SW_DAY_NEVER && a->hit_day != SW_DAY_NEVER);
 }
 
-/* Sets the view and the frame to `day`. fired() then returns the state of the simulated hits. */
+/* Moves the engine view and the evaluation frame to the simulated `day`. The rule function fired()
+ * then returns the state of the simulated hits. */
 static void set_day(struct sw_page *p, sw_day day)
 {
     sw_arena_reset(&p->view->arena);

@@ -42,7 +42,8 @@ static struct sw_engine *copy(const struct sw_engine *e, struct sw_err *err)
     rest = sw_buf_view(&bytes);
     c = sw_engine_load(e->registry.key, sw_ruleset_ref(e->rules), &seq, get, &rest, err);
     if (c == NULL)
-        sw_ruleset_free(e->rules); /* drop the reference taken for the copy */
+        /* Loading failed, so release the reference to the ruleset that was taken for the copy. */
+        sw_ruleset_free(e->rules);
     sw_buf_free(&bytes);
     return c;
 }
@@ -143,7 +144,9 @@ static enum sw_code simulate(struct sw_preview_runs *c, const struct sw_engine *
         return err->code;
     c->e[c->which] = e;
     c->begun = SW_DAY_NEVER;
-    advance(c, now, now); /* catch up first: a stopped service has overdue work */
+    /* First run any overdue work, which exists if the daemon is stopped, so that it is not counted
+     * as an effect of the rules. */
+    advance(c, now, now);
     c->begun = e->today;
     if (c->which == RUN_NEW) {
         sw_engine_set_rules(e, sw_ruleset_ref(asked->rules));
@@ -195,8 +198,9 @@ static sw_day day_after(sw_day last)
     return last == SW_DAY_NEVER ? SW_DAY_NEVER : last + 1;
 }
 
-/* Lowers *first to the earliest day after `day` on which a parameter value, override or rule of
- * `rs` starts or ends without an equal change in `other`. */
+/* Finds the earliest day after `day` on which a parameter value, override or rule of `rs` starts or
+ * ends without an equal change in the ruleset `other`. Stores it in *first if it is earlier than
+ * *first. */
 static void find_ahead(const struct sw_ruleset *rs, const struct sw_ruleset *other, sw_day day,
                        sw_day *first)
 {

@@ -4,17 +4,19 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-/* Flags for the state of one rule's hit on one subject, under the old and the new rules. MARKS is
- * the number of flag combinations. */
+/* Flags for one rule and one subject: the hit contributes to the score under the old rules
+ * (COUNTED_BEFORE) or the new ones (COUNTS), or its condition is true but it does not contribute
+ * yet (WAITED_BEFORE, WAITS_NOW). MARKS is the number of flag combinations. */
 enum { COUNTED_BEFORE = 1, COUNTS = 2, WAITED_BEFORE = 4, WAITS_NOW = 8, MARKS = 16 };
 
 enum {
-    ROWS_MAX = 2 * RULES_MAX, /* the rules of both rulesets */
+    ROWS_MAX = 2 * RULES_MAX, /* enough for every rule of the old ruleset and of the new one */
     COUNT_CHANGES = COUNTED_BEFORE | COUNTS,
     WAITS_NEWLY = COUNTED_BEFORE | WAITED_BEFORE | WAITS_NOW
 };
 
-/* A rule of either ruleset, with the number of subjects for each combination of flags. */
+/* A rule of the old or the new ruleset, with the number of subjects for each combination of the
+ * flags COUNTED_BEFORE to WAITS_NOW. */
 struct row {
     const struct sw_rule *rule;
     int64_t n[MARKS];
@@ -31,12 +33,17 @@ struct comparison {
     struct sw_engine *from, *to;
     struct row row[ROWS_MAX];
     uint32_t n_rows;
-    uint32_t row_of[RUNS][RULES_MAX]; /* index in `row`, by run and rule index */
-    uint8_t level[LEVELS_MAX + 1];    /* maps an old level number to the new one */
-    uint8_t mark[ROWS_MAX];           /* flags of the subject being compared, by row */
-    struct total total[2];            /* [0] households, [1] areas */
-    SW_ROWS(uint32_t) moved;          /* subjects with a changed level, score or hit */
-    int64_t *town[2];                 /* by township: households that rise [0] and fall [1] */
+    /* the position in `row` of each rule, indexed by run (active or new rules) and the rule's index
+     * there */
+    uint32_t row_of[RUNS][RULES_MAX];
+    uint8_t level[LEVELS_MAX + 1]; /* maps an old level number to the new one */
+    /* for each rule in `row`, the flags COUNTED_BEFORE to WAITS_NOW of the subject being
+     * compared */
+    uint8_t mark[ROWS_MAX];
+    struct total total[2];   /* the totals over all households [0] and over all areas [1] */
+    SW_ROWS(uint32_t) moved; /* subjects with a changed level, score or hit */
+    /* for each township, how many households rise [0] and fall [1] in level */
+    int64_t *town[2];
     struct sw_jw *w;
 };
 
@@ -106,8 +113,9 @@ static bool ends(uint8_t mark)
     return (mark & COUNT_CHANGES) == COUNTED_BEFORE;
 }
 
-/* Adds the current subject's flags to the counts of each rule. Returns true if any hit starts
- * counting, stops counting or starts waiting. */
+/* Adds the subject being compared to each rule's totals, according to c->mark. Returns true if the
+ * new rules make any of its hits start or stop contributing to the score, or start waiting to do
+ * so. */
 static bool count_rules(struct comparison *c)
 {
     bool any = false;
@@ -131,7 +139,8 @@ static uint8_t level_after(const struct comparison *c, uint32_t subject)
     return sw_subject_of(c->to, subject)->level;
 }
 
-/* Returns true if the new rules start the hold period after which the subject loses its level. */
+/* Returns true if the new rules bring the subject's score below its level's `leave` threshold, so
+ * that it will lose the level after a waiting period. */
 static bool falls(const struct comparison *c, uint32_t subject)
 {
     return sw_subject_of(c->from, subject)->low_since == SW_DAY_NEVER &&

@@ -18,7 +18,8 @@ static const struct sw_str bool_words[] = {{"false", 5}, {"true", 4}};
 struct target {
     struct sw_trial *t;
     uint32_t subject;
-    /* from `of:`; empty for the main household or the area that contains it */
+    /* the subject named by the expectation's key `of:`; empty for the test's main household or its
+     * area */
     struct sw_str name;
 };
 

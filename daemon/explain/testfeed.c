@@ -292,7 +292,8 @@ static void feed_one(struct sw_trial *t, const struct sw_test_entry *m, struct s
         feed_members(t, m->data, m->on, household);
 }
 
-/* Calls `each` for every household that `of` names: one, or those of a list. */
+/* Calls `each` for every household named by the key `of:` of a test entry, which is one name or a
+ * list. */
 static void each_of(struct sw_trial *t, const struct sw_test_entry *m,
                     void (*each)(struct sw_trial *, const struct sw_test_entry *, struct sw_str))
 {

@@ -20,7 +20,8 @@ void sw_trial_fail(struct sw_trial *t, const struct sw_yaml *at, const char *fmt
 static void run_entries(struct sw_trial *t)
 {
     sw_trial_setup(t);
-    if (t->failures.n > 0) /* the setup failed, so the expectations are meaningless */
+    /* If the setup has failed, the expectations are meaningless and are not checked. */
+    if (t->failures.n > 0)
         return;
     for (size_t i = 0; i < t->test->n_entries; i++) {
         const struct sw_test_entry *m = &t->test->entry[i];
@@ -58,8 +59,11 @@ static void run_trial(struct sw_trial *t, struct sw_ruleset *rs, const struct sw
     t->e->ctx.fixed_params = fixed;
     t->e->registry.lenient = true;
     t->e->ctx.only = only;
-    t->e->ctx.all_enabled = true; /* disabling a rule must not break its tests */
-    t->e->ctx.no_pruning = true;  /* pruning rules does not pay with so few households */
+    /* Disabled rules are evaluated too, so that disabling a rule does not break its tests. */
+    t->e->ctx.all_enabled = true;
+    /* Evaluate every rule for every household; skipping some does not pay with so few
+     * households. */
+    t->e->ctx.no_pruning = true;
     run_entries(t);
     free(t->tasks.at);
     sw_buf_free(&t->event);

@@ -13,7 +13,8 @@
 #include <stdlib.h>
 
 enum {
-    BATCHES_NEEDED = 3, /* the earlier batches that are needed to know the usual values */
+    /* how many earlier batches are needed to know a feed's usual size and amounts */
+    BATCHES_NEEDED = 3,
     FAR = 3, /* A batch is unusual if it has this many times more, or fewer, rows than usual. */
     ROWS_THAT_MATTER = 20,
     NAMES_IN_TEXT = 3,
@@ -63,8 +64,9 @@ enum sw_verdict sw_refusals_apply(struct sw_engine *e, const struct sw_input *in
 
 /* ---- counting ----------------------------------------------------------------------------- */
 
-/* Returns the step of an amount on a logarithmic scale with AMOUNTS_PER_DECADE steps per factor of
- * ten. `bound` holds the steps of the first decade in thousandths of a fen. */
+/* Returns the logarithmic bucket of an amount in fen (0.01 yuan); there are AMOUNTS_PER_DECADE
+ * buckets per factor of ten. `bound` holds the lower bounds of the first decade's buckets, in
+ * thousandths of a fen. */
 static uint8_t step_of(int64_t fen)
 {
     static const int64_t bound[AMOUNTS_PER_DECADE] = {1000, 1334, 1778, 2371,
@@ -98,8 +100,9 @@ static bool amount_of(const struct sw_event *ev, int64_t *fen)
     return true;
 }
 
-/* Checks whether an event type is an occasional full list from a feed that otherwise sends only new
- * events. Its rows are counted by full_lists.c and do not belong to the open batch. */
+/* Checks whether an event type is sent as an occasional full list by a feed that otherwise sends
+ * only new events. Such events are counted by full_lists.c and not as rows of the feed's next
+ * batch. */
 static bool is_apart(const struct sw_engine *e, const struct sw_stream *st)
 {
     return st->replaces != SW_REPLACES_NONE && !e->rules->schema->feeds[st->feed_number].cumulative;
@@ -164,8 +167,9 @@ static uint8_t median_step(const struct sw_amounts *a, uint64_t n)
     return 0;
 }
 
-/* Closes the histogram of a batch and remembers its median. Returns by how many steps that differs
- * from the usual median, or 0 if there is too little data. */
+/* Records the median of the amounts of money in the batch that has just ended, and clears the
+ * histogram. Returns by how many logarithmic buckets it differs from the usual median, or 0 if
+ * there is too little data. */
 static int32_t close_amounts(struct sw_amounts *a)
 {
     uint32_t before[BATCH_RING_SIZE];
@@ -177,7 +181,9 @@ static int32_t close_amounts(struct sw_amounts *a)
     for (size_t s = 0; s < AMOUNT_STEPS; s++)
         n += a->seen[s];
     if (n < AMOUNTS_NEEDED)
-        return 0; /* There are too few amounts, so they are counted with the next batch. */
+        /* There are too few amounts for a median, so they stay in the histogram for the next
+         * batch. */
+        return 0;
     now = median_step(a, n);
     for (uint32_t i = 0; i < n_medians; i++)
         before[i] = a->median[i];
@@ -188,7 +194,8 @@ static int32_t close_amounts(struct sw_amounts *a)
     return by;
 }
 
-/* Updates the trouble SW_FEED_AMOUNTS from the feed's event type with the most unusual amounts. */
+/* Sets the feed's problem SW_FEED_AMOUNTS if, in any of its event types, the last batch's amounts
+ * are about ten times larger or smaller than usual, or more. Clears it otherwise. */
 static void check_amounts(struct sw_engine *e, uint32_t feed)
 {
     const struct sw_schema *s = e->rules->schema;
@@ -205,8 +212,8 @@ static void check_amounts(struct sw_engine *e, uint32_t feed)
     w->is_less = most < 0;
     w->times = 1;
     for (int32_t i = AMOUNTS_PER_DECADE; i <= abs(most) + 1; i += AMOUNTS_PER_DECADE)
-        /* One step short of tenfold counts as tenfold, since a median is only accurate to one
-         * step. */
+        /* The factor is rounded up to the next power of ten if it is one bucket short of it, since
+         * a median is only accurate to one bucket. */
         w->times *= 10;
     set(e, w, SW_FEED_AMOUNTS, w->times > 1);
 }
@@ -231,7 +238,8 @@ static void check_batch(struct sw_engine *e, uint32_t feed)
 
     set(e, w, SW_FEED_LATE, false);
     sw_feed_check_short(e, feed);
-    /* The first batch is exempt, because the time at which it began is unknown. */
+    /* Too many rows are no problem in a feed's first batch, because the time at which that batch
+     * began is unknown. */
     set(e, w, SW_FEED_LONG, w->n > 1 && b->rows > b->declared);
     set(e, w, SW_FEED_SUM, b->has_sum && b->rows == b->declared && b->sum != b->declared_sum);
     set(e, w, SW_FEED_MANY,
@@ -243,9 +251,9 @@ static void check_batch(struct sw_engine *e, uint32_t feed)
     check_amounts(e, feed);
 }
 
-/* Sets a batch's row count from its full list. The rows of a full list identify their list
- * themselves, whenever they arrive. A list that is older than a complete one counts as complete.
- * The sum is compared only if no other rows arrived with the batch. */
+/* Sets the number of arrived rows in `b` for a batch that is an office's full list. Such rows name
+ * their list, so they count whenever they arrived. A list that is older than a complete one counts
+ * as complete. The sum of money is compared only if no other rows arrived with the batch. */
 static void count_by_list(const struct sw_engine *e, const struct sw_batch_report *declared,
                           struct sw_batch *b)
 {
@@ -270,8 +278,8 @@ bool sw_batch_close(struct sw_engine *e, const struct sw_batch_report *declared)
 
     if (declared->full_list != NULL && !e->rules->schema->feeds[declared->feed].cumulative)
         return sw_full_list_declare(e, declared);
-    /* The event's key identifies a repeat, however old it is and even if its period has been closed
-     * again since. */
+    /* A report that closes a batch is a repeat if its event key was seen before, however long ago,
+     * and even if another report has closed the same period since. */
     if (sw_history_note(&e->registry.keys, declared->key, 0) == SW_RECORDED_REPEAT)
         return false;
     if (declared->full_list != NULL)
@@ -320,7 +328,8 @@ void sw_feeds_pass_day(struct sw_engine *e)
 {
     const struct sw_schema *s = e->rules->schema;
 
-    /* The first rules arrive before the first day. */
+    /* When the first ruleset is loaded, the engine has no current day yet. Feeds are not checked
+     * then, nor during backfill. */
     if (e->ctx.backfill || e->today == SW_DAY_NEVER)
         return;
     for (uint32_t i = 0; i < s->n_feeds; i++) {

@@ -83,13 +83,15 @@ static uint32_t count_pending(struct sw_engine *e, const struct sw_batch_report 
 
 uint32_t sw_rows_needed(const struct sw_feed *f, uint32_t declared)
 {
-    const double rounding = 1e-6; /* Makes 0.29 of 100 come out as 29 and not as 28.999…. */
+    /* Added before truncating, so that 0.29 * 100 comes out as 29 and not as 28. */
+    const double rounding = 1e-6;
 
     return declared - (uint32_t)((double)declared * f->missing + rounding);
 }
 
-/* Returns how many rows must arrive before a list takes effect. A cumulative feed's list that is
- * shorter than `rows: {min: …}` never does, so it removes no household. */
+/* Returns how many rows of a full list must arrive before the list takes effect. For a feed that
+ * sends only full lists, that is at least its `rows: {min: …}`, so that a suspiciously short list
+ * never removes any household's records. */
 static uint32_t rows_of_list(const struct sw_feed *f, uint32_t declared)
 {
     uint32_t needed = sw_rows_needed(f, declared);

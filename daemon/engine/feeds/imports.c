@@ -32,8 +32,8 @@ static uint32_t find(const struct sw_imports *m, uint64_t id)
     return SW_NONE;
 }
 
-/* Deletes the rows and lists of the files `from` up to `to`, and lowers later file indexes by
- * `shift`. */
+/* Deletes the undo records of the imported files with indexes from `from` to `to` - 1, and lowers
+ * the file index in the remaining records by `shift`. */
 static void delete_details(struct sw_imports *m, uint32_t from, uint32_t to, uint32_t shift)
 {
     uint32_t n = 0;
@@ -141,7 +141,8 @@ void sw_import_record_batch(struct sw_engine *e, const struct sw_envelope *env,
 
 /* ---- retracting --------------------------------------------------------------------------- */
 
-/* Marks a subject, and the areas whose rules read the stream, for evaluation by the next ticks. */
+/* Marks a subject that has lost an event of the type `st`, and the enclosing areas whose rules read
+ * that type, for evaluation by the next ticks. */
 static void mark_changed(struct sw_engine *e, uint32_t subject, const struct sw_stream *st)
 {
     if (sw_is_area(subject)) {
@@ -159,7 +160,8 @@ static struct sw_history *history_of(struct sw_engine *e, uint32_t subject)
                                : &e->registry.household[subject].history;
 }
 
-/* Returns the subject that has the row's record now, after merges and moves of persons. */
+/* Returns the household or area whose history now holds the imported event `row`, after any merger
+ * of households or move of a person. */
 static uint32_t holder_of(struct sw_engine *e, const struct sw_import_row *row)
 {
     const struct sw_registry *r = &e->registry;
@@ -172,8 +174,8 @@ static uint32_t holder_of(struct sw_engine *e, const struct sw_import_row *row)
     person = sw_history_moved_with(history_of(e, household), row->key);
     if (person == SW_NONE)
         return household;
-    /* The old household's forwarding record would make a new import of the row look like a
-     * repeat. */
+    /* The event has moved to another household with its person. The note of that in the old
+     * household is deleted, because it would make a new import of the event look like a repeat. */
     if (row->effect == IMPORT_ADDED)
         sw_history_forget(history_of(e, household), row->key);
     return r->person[person].household;
@@ -196,8 +198,8 @@ static void undo_row(struct sw_engine *e, const struct sw_import_row *row)
     mark_changed(e, subject, &s->streams[stream]);
 }
 
-/* Puts the previous full list in force again, which restores the rows that this list had
- * removed. */
+/* Undoes a full list of a retracted file by putting the previous list in force again. That restores
+ * the records which the retracted list had removed. */
 static void undo_list(struct sw_engine *e, const struct sw_import_list *list)
 {
     const struct sw_schema *s = e->rules->schema;
@@ -205,7 +207,9 @@ static void undo_list(struct sw_engine *e, const struct sw_import_list *list)
     uint32_t kind = st != NULL && st->scope == SW_AREA ? AREA_BIT : 0;
 
     for (uint32_t i = 0; i < e->feeds->imports.list.n;
-         i++) { /* If a later list is retracted too, it must not fall back on this one. */
+         /* A later list that would fall back on this one when retracted gets this one's predecessor
+          * instead. */
+         i++) {
         struct sw_import_list *later = &e->feeds->imports.list.at[i];
 
         if (later->type == list->type && later->period == list->period &&
@@ -227,8 +231,8 @@ static void retract(struct sw_engine *e, uint32_t file)
 {
     struct sw_imports *m = &e->feeds->imports;
 
-    /* Added records are undone first, so that a row which the same file reversed leaves no pending
-     * reversal behind. */
+    /* The events that the file added are undone before its reversals. Otherwise an event that the
+     * same file both added and reversed would leave a reversal behind that waits for it. */
     for (int effect = IMPORT_ADDED; effect <= IMPORT_CLOSED_BATCH; effect++) {
         for (uint32_t i = 0; i < m->row.n; i++) {
             const struct sw_import_row *row = &m->row.at[i];
@@ -247,7 +251,8 @@ static void retract(struct sw_engine *e, uint32_t file)
     }
     delete_details(m, file, file + 1, 0);
     if (!e->ctx.replaying)
-        /* A warning that the file had cancelled is in force again and needs its timer. */
+        /* A hazard warning that the retracted file had cancelled is in force again, so the timers
+         * for expiry are set again. */
         sw_expiries_plan(e);
 }
 
@@ -280,7 +285,8 @@ enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope 
     sw_history_note(&e->registry.keys, sw_event_key(&e->registry, env->source, env->id),
                     sw_event_content(&e->registry, env));
     if (file == NULL)
-        /* This is a replay, and retention has purged the file's events. */
+        /* The file can be unknown only in a replay of the log, after retention has purged its
+         * events, so there is nothing to retract. */
         return SW_VERDICT_ACCEPTED;
     file->retracted = e->ctx.received;
     file->by = sw_intern_add(&e->registry.texts, by);

@@ -41,7 +41,9 @@ void sw_feeds_carry(struct sw_engine *e, const struct sw_schema *old, const stru
 
         if (previous != NULL)
             watch[i] = m->watch[previous - old->feeds];
-        else /* An earlier feed of this name may have left a row, which must be overwritten. */
+        /* The feed is new, but a former feed of the same name may have left a database row, which
+         * must be overwritten. */
+        else
             sw_mark_dirty(e, TABLE_FEED, i);
     }
     for (size_t i = 1; i < now->n_streams; i++) {
@@ -106,7 +108,9 @@ void sw_feeds_fold(uint64_t *digest, const struct sw_engine *e)
         struct sw_pending_event p = m->pending.at[i];
 
         sw_fold(digest, p.body, p.n);
-        p.task = 0; /* A task is a decision, and is covered by the persisted rows. */
+        /* The task is left out of the hash, because it is loaded from the database and not rebuilt
+         * by a replay. */
+        p.task = 0;
         sw_fold(digest, &p.key, sizeof(p) - offsetof(struct sw_pending_event, key));
     }
     sw_fold_history(digest, &m->dropped);

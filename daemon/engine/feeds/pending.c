@@ -50,8 +50,8 @@ bool sw_pending_is_undecided(const struct sw_engine *e, const struct sw_pending_
 
 /* ---- tasks about serious pending events --------------------------------------------------- */
 
-/* Checks whether the stream is read by a rule that puts a household on the highest level by
- * itself. */
+/* Checks whether the event type `stream` is read by a rule that puts a household on the highest
+ * level (red) by itself. */
 static bool is_red(const struct sw_engine *e, uint32_t stream)
 {
     for (uint32_t r = 0; r < e->rules->n_rules; r++) {
@@ -149,7 +149,8 @@ void sw_pending_withdraw(struct sw_engine *e, const struct sw_envelope *env, uin
         withdraw(e, reverses, hash_of(e, env->subject, SW_STR("")));
 }
 
-/* Records which household or person the event is waiting for, and the kind of doubt. */
+/* Records in `p` which unregistered household or person the event is waiting for, and why its
+ * person could not be matched with the register. */
 static void note_missing(struct sw_engine *e, struct sw_pending_event *p, const struct sw_event *ev)
 {
     p->waits = hash_of(e, sw_str(ev->missing_kind), ev->missing);
@@ -225,17 +226,19 @@ enum sw_verdict sw_pending_add(struct sw_engine *e, struct sw_str body,
 /* A pending event that has now been added to a household's history. */
 struct late {
     uint32_t household;
-    /* The event's stream, and that of the event it retracted if that is another
-     * (sw_other_stream_retracted()). */
+    /* The event's type, and the type of the event that it retracted if that is different, or else
+     * NULL. */
     const struct sw_stream *stream, *also;
     sw_time arrived;
     sw_day day; /* the day on which the event happened or was stated */
 };
 
 struct retry {
-    uint64_t name[4];  /* the hashes under which events may have waited, ending with 0 */
-    uint64_t identity; /* the identity on which the county has decided, or 0 */
-    struct sw_str by;  /* the author of that decision */
+    /* the hashes of the newly registered household, person or identity numbers, ending with 0 */
+    uint64_t name[4];
+    /* the hash of the reported person whom the county has just matched or declined, or 0 */
+    uint64_t identity;
+    struct sw_str by; /* who made the county's decision on the reported person `identity` */
     struct late *late;
     size_t n;
     enum sw_removal gone;
@@ -271,7 +274,8 @@ static bool take_effect(struct sw_engine *e, struct retry *u, struct sw_pending_
         return false;
     switch (sw_history_add(&r->household[ev.subject].history, &ev)) {
     case SW_RECORDED_REPEAT:
-    case SW_RECORDED_REUSED: return true; /* It was sent again and stored then. */
+    /* The source has sent the event again since, and that copy was stored. */
+    case SW_RECORDED_REUSED: return true;
     case SW_RECORDED_FULL: p->refused = SW_REFUSED_TOO_MANY; return false;
     case SW_RECORDED: break;
     }
@@ -293,10 +297,12 @@ static void discard(struct sw_engine *e, struct sw_pending_event *p)
     detach_task(e, p);
     e->feeds->pending_bytes -= p->n;
     free(p->body);
-    p->key = 0; /* No event has this key, so it marks the entry for close_gaps(). */
+    /* No event has the key 0, so it marks this entry for removal by close_gaps(). */
+    p->key = 0;
 }
 
-/* Removes the discarded entries from the list, keeping the others in order. */
+/* Removes the entries that discard() has marked from the list of pending events, keeping the others
+ * in order. */
 static void close_gaps(struct sw_engine *e)
 {
     struct sw_pending_event *at = e->feeds->pending.at;
@@ -406,7 +412,9 @@ void sw_pending_retry_match(struct sw_engine *e, const struct sw_changed *change
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
         if (e->feeds->pending.at[i].identity == changed->match)
             detach_task(e,
-                        &e->feeds->pending.at[i]); /* The county's decision completes the task. */
+                        /* The county has decided who the person is, so the task that asked for that
+                         * is closed. */
+                        &e->feeds->pending.at[i]);
     }
     evaluate_late(e, &u);
 }
@@ -439,7 +447,8 @@ enum sw_verdict sw_pending_drop(struct sw_engine *e, const struct sw_envelope *e
         struct sw_pending_event *p = &e->feeds->pending.at[i];
 
         if (sw_pending_number(e, p) != which && (which == 0 || p->identity != which))
-            /* An identity of 0 must not match, because every event about no person has it. */
+            /* This is not the event or person to drop. `which` must not match as 0, which is the
+             * `identity` of every event about no person. */
             continue;
         if (sw_history_note(&e->feeds->dropped, sw_pending_number(e, p), 0) == SW_RECORDED_FULL) {
             e->ctx.why = SW_REFUSED_TOO_MANY;

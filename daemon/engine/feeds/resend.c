@@ -11,7 +11,9 @@ bool sw_restore_is_recent(const struct sw_engine *e, sw_time now)
     return at != 0 && now - at < SW_RESTORE_REMINDER_PERIOD;
 }
 
-/* A feed that still owes events from a recent earlier restore keeps its earlier starting time. */
+/* Marks every feed that has ever sent data as having to send again the events that the restore
+ * `now` has lost. A feed that still owes events from a recent earlier restore keeps its earlier
+ * starting time. */
 void sw_feeds_restored(struct sw_engine *e, const struct sw_restored *now)
 {
     for (uint32_t i = 0; i < e->rules->schema->n_feeds; i++) {

@@ -11,7 +11,7 @@
 enum {
     WARNINGS_MAX = 5000,
     WARNING_DAYS = 90,
-    TITLE_IN_SMS = 12 /* characters of a title in an SMS */
+    TITLE_IN_SMS = 12 /* the most characters of a warning's title that an SMS quotes */
 };
 
 static bool is_recent(const struct sw_engine *e, const struct sw_warning *w)
@@ -38,7 +38,8 @@ static struct sw_warning *entry_of(struct sw_engine *e, struct sw_str source, st
     while (all->warnings.n == WARNINGS_MAX ||
            (all->warnings.n > 0 && !is_recent(e, all->warnings.at)))
         memmove(all->warnings.at, all->warnings.at + 1, --all->warnings.n * sizeof(*w));
-    /* The digest of the state reads the padding too. */
+    /* The entry is cleared with memset() because the hash of the engine's state includes its
+     * padding bytes. */
     w = memset(SW_ADD(all->warnings), 0, sizeof(*w));
     w->key = key;
     w->at = e->now;
@@ -92,8 +93,9 @@ static void notify_county(struct sw_engine *e, const struct sw_warning *w, enum 
                      sw_webhook_end(e, &hook));
 }
 
-/* Returns the labels of the event's values if all of them are among those that `review:` names, and
- * an empty text otherwise. */
+/* Checks an event against `review:` of its event type, which lists field values that call for a
+ * person's review. Returns the labels of the event's values if every listed field matches, and an
+ * empty text otherwise. */
 static struct sw_str reviewed_values(struct sw_engine *e, const struct sw_event *ev)
 {
     struct sw_str labels = SW_STR("");
@@ -212,8 +214,8 @@ enum sw_verdict sw_warning_apply(struct sw_engine *e, const struct sw_envelope *
     if (sw_is_repeated_event(e, &e->registry.keys, env, &verdict))
         return verdict;
     verdict = sw_str_is(env->type, SW_WARNING_DONE) ? apply_done(e, env) : apply_unmatched(e, env);
-    /* The content is not recorded, because a resent alert may match other warnings and still be a
-     * repeat. */
+    /* Only the event's key is remembered, not a hash of its content. When a hazard alert is sent
+     * again, it may match other warnings than before and must still count as a repeat. */
     if (verdict == SW_VERDICT_ACCEPTED)
         sw_history_note(&e->registry.keys, sw_event_key(&e->registry, env->source, env->id), 0);
     return verdict;

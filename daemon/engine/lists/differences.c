@@ -9,14 +9,15 @@
 /* The value that the department's list, or the register, has for a household or person. */
 struct side {
     struct sw_value value; /* SW_KUNKNOWN if there is no value */
-    sw_day day;            /* the date of the record; 0 if there is no record */
+    sw_day day;            /* the date of the event that gives the value; 0 if there is none */
 };
 
 struct comparison {
     struct sw_engine *view;
     const struct sw_stream *st;
     const struct sw_full_list *list;
-    /* being compared; `person` is SW_NONE for a fact of the household */
+    /* The household and person being compared. `person` is SW_NONE if the value belongs to the
+     * whole household. */
     uint32_t household, person;
     struct sw_jw *w;
 };
@@ -46,16 +47,18 @@ const struct sw_column sw_difference_columns[] = {ROW(SW_COLUMN)};
 
 /* ---- reading and comparing the values ----------------------------------------------------- */
 
-/* Returns whether a record of this day is relevant. A record of the list's event type must lie in
- * the list's period, and any other record must not lie in the future. */
+/* Returns whether an event of type `st` dated `day` takes part in comparing a department's list
+ * with the register. An event of the list's own type must lie in the list's period, and any other
+ * must not lie in the future. */
 static bool is_relevant(const struct comparison *c, const struct sw_stream *st, sw_day day)
 {
     return st == c->st ? sw_period_start(c->view->rules->schema, st, day) == c->list->period
                        : day <= c->view->today;
 }
 
-/* Returns a field's value in the newest relevant record about the current household or person. If
- * `field` is SW_NONE, the value is true if any such record exists. */
+/* Returns a field's value in the newest event of type `st` about the household or person being
+ * compared, among those that is_relevant() accepts. If `field` is SW_NONE, the value is true if any
+ * such event exists. */
 static struct side newest(const struct comparison *c, const struct sw_stream *st, uint32_t field)
 {
     struct sw_value values[SW_FIELDS_MAX];

@@ -3,7 +3,8 @@
 #include "engine/lists/cells.h"
 #include <shouwang/base/i18n.h>
 
-/* Counts a subject's held hits in `held`, by the feed that each one is waiting for. */
+/* Counts the subject's hits that are held back because a feed which could disprove them has gone
+ * silent. Each is added to `held` at the index of that feed. */
 static void count_held(struct sw_engine *e, uint32_t subject, uint64_t *held)
 {
     const struct sw_subject *st = sw_subject_of(e, subject);

@@ -21,7 +21,8 @@ const struct sw_named_text *sw_text_named(const struct sw_named_text *text, size
     return i < n ? &text[i] : NULL;
 }
 
-/* Adds a text unless its name is taken, so a computed value wins over a fact of the same name. */
+/* Adds a named value to a household's description, unless the name is present already. A computed
+ * value therefore wins over a registered fact of the same name. */
 static void add_text(struct description *s, struct sw_str name, struct sw_str value)
 {
     if (sw_text_named(s->text, s->n, name) == NULL)

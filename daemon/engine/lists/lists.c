@@ -85,7 +85,9 @@ struct sw_json *sw_list_read(const struct sw_engine *e, const struct sw_county_l
 
     sw_list_put(e, l, &w);
     if (sw_json_parse(arena, sw_arena_str(arena, sw_buf_view(&text)), &list, &err) != SW_OK)
-        list = SW_ARENA_ARRAY(arena, struct sw_json, 1); /* a text is not valid UTF-8 */
+        /* The JSON can fail to parse only if a text in it is not valid UTF-8. The result is then an
+         * empty value. */
+        list = SW_ARENA_ARRAY(arena, struct sw_json, 1);
     sw_buf_free(&text);
     return list;
 }

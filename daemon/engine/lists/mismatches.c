@@ -1,4 +1,5 @@
-/* mismatches.c - lists the reported persons that the county must match with the register.
+/* mismatches.c - lists the persons that offices have reported and that the county must match with
+ * the register by hand.
  *
  * The list is computed on each request from the pending events, the register and the county's
  * decisions, and is never stored. All events that describe a person in the same way form one entry.
@@ -14,9 +15,10 @@ enum { CANDIDATES_SHOWN = 5 };
 /* One reported person, and the pending events about that person. */
 struct entry {
     uint64_t identity;
-    const struct sw_pending_event *const *event; /* the pending events, in order of arrival */
+    /* the pending events about this person, in order of arrival */
+    const struct sw_pending_event *const *event;
     uint32_t events, red;
-    struct sw_str subject; /* the subject as the sender wrote it */
+    struct sw_str subject; /* the event's `subject` attribute, as the office wrote it */
     struct sw_person_details who;
     /* the identity number's pseudonym; empty if the number is missing or invalid */
     struct sw_str number;
@@ -34,7 +36,8 @@ struct list {
     struct sw_engine *e;
     struct entry *at;
     size_t n;
-    struct named *by_name; /* the entries that have a name, sorted by the name's hash */
+    /* the reported persons that have a name, sorted by the name's hash */
+    struct named *by_name;
     size_t named;
 };
 
@@ -47,7 +50,8 @@ static int by_identity(const void *a, const void *b)
 
     if ((*x)->identity != (*y)->identity)
         return (*x)->identity < (*y)->identity ? -1 : 1;
-    return *x < *y ? -1 : *x > *y; /* the addresses are in order of arrival */
+    /* The pending events are stored in order of arrival, so their addresses give that order. */
+    return *x < *y ? -1 : *x > *y;
 }
 
 static int by_arrival(const void *a, const void *b)
@@ -58,7 +62,8 @@ static int by_arrival(const void *a, const void *b)
     return x->event[0] < y->event[0] ? -1 : x->event[0] > y->event[0];
 }
 
-/* Fills in an entry's subject, name and number from its first event. */
+/* Fills in a reported person's subject, name and identity number from the first pending event about
+ * that person. */
 static void read_entry(struct list *l, struct entry *t)
 {
     enum sw_idno_fault fault;
@@ -118,7 +123,8 @@ static void gather(struct list *l)
         read_entry(l, &l->at[i]);
 }
 
-/* Adds an entry for each shared identity number that no pending event mentions yet. */
+/* Adds an entry for each identity number that several registered persons share and that no pending
+ * event mentions yet. */
 static void gather_shared(struct list *l)
 {
     const struct sw_registry *r = &l->e->registry;
@@ -142,8 +148,8 @@ static void gather_shared(struct list *l)
 
 /* ---- finding candidates ------------------------------------------------------------------- */
 
-/* Returns whether a person with the entry's name is a candidate. The birth date or the area must
- * agree, and neither may contradict the entry. */
+/* Returns whether a registered person with the same name could be the reported person `t`. The
+ * birth date or the area must agree, and neither may contradict the report. */
 static bool is_candidate(const struct sw_registry *r, const struct entry *t, uint32_t person)
 {
     enum sw_fit birth = sw_birth_fits(r, person, &t->who);
@@ -187,8 +193,9 @@ static void add_candidate(struct entry *t, uint32_t person)
     t->candidates++;
 }
 
-/* Adds the persons that are registered with the entry's identity number as candidates. If there are
- * none, adds the person that the subject names, or to which the county has assigned the number. */
+/* Adds the persons registered with the reported identity number to the possible matches of entry
+ * `t`. If there are none, adds the person that the event's subject names, or to which the county
+ * has assigned the number. */
 static void add_registered(struct list *l, struct entry *t)
 {
     const struct sw_registry *r = &l->e->registry;
@@ -278,7 +285,8 @@ static const char *kind_of(const struct entry *t)
     return t->candidates == 0 ? "nobody" : t->candidates == 1 ? "candidate" : "several";
 }
 
-/* Returns up to eight distinct pairs of source and event type of the entry, as a JSON array. */
+/* Returns up to eight distinct pairs of source and event type among the pending events about the
+ * reported person `t`, as a JSON array. */
 static struct sw_cell sources(struct sw_engine *e, const struct entry *t)
 {
     struct sw_buf out = {0};
@@ -323,8 +331,9 @@ static struct sw_cell candidates(struct list *l, const struct entry *t)
     return sw_cell_made(l->e, &out);
 }
 
-/* Returns the state of the reported identity number, or an empty string if the subject is a
- * register id instead of a number. */
+/* Returns how the reported identity number relates to the register: "none", "wrong" (invalid),
+ * "unknown", "known" or "shared" (by several persons). Returns "" if the event names its person by
+ * a register id instead. */
 static const char *number_of(const struct list *l, const struct entry *t)
 {
     uint32_t n;
@@ -451,9 +460,10 @@ static void put_entry(struct list *l, struct sw_jw *w, const struct entry *t)
     SW_PUT_ROW(w, columns, ROW);
 }
 
-/* Returns whether the county can decide on an entry. An unknown number without any candidate can
- * only wait for its registration, and appears in `event pending` instead. An entry that was decided
- * but is still pending stays listed, so that the decision can be changed. */
+/* Returns whether a reported person belongs on the list for the county to decide on. One with an
+ * unknown identity number and no possible match can only wait for registration, and appears in
+ * `event pending` instead. One that was decided but still has pending events stays listed, so that
+ * the decision can be changed. */
 static bool needs_decision(const struct list *l, const struct entry *t)
 {
     return t->doubt > SW_DOUBT_UNKNOWN || t->candidates > 0 ||

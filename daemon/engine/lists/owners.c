@@ -1,4 +1,4 @@
-/* owners.c - the list of households and areas that need an owner and have none. */
+/* owners.c - the list of households and areas that need a responsible cadre and have none. */
 #include "engine/lists/cells.h"
 #include <shouwang/base/i18n.h>
 

@@ -22,7 +22,9 @@ static void put(struct sw_engine *e, struct sw_jw *w)
         uint32_t cadre = sw_registry_phone(r, sw_str(u->phone));
         struct sw_str name =
             cadre == SW_NONE ? SW_STR("") : sw_registry_text(r, r->cadre[cadre].name);
-        struct sw_str phone = sw_str(u->phone); /* or a pseudonym with the same last 4 digits */
+        /* For a sender who is no cadre, this is a pseudonym that ends in the number's last four
+         * digits. */
+        struct sw_str phone = sw_str(u->phone);
         struct sw_str masked =
             sw_arena_printf(&e->arena, "****%.*s", SW_STR_ARG(sw_utf8_suffix(phone, 4)));
 

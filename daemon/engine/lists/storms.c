@@ -1,8 +1,9 @@
 /* storms.c - the list of storms, newest first: rules that raised far more alerts than usual. */
 #include "engine/lists/cells.h"
 
-/* Returns the preview of a discard: for each level, highest first, how many cases are held, how
- * many would be discarded and how many would stay held. Levels without cases are left out. */
+/* Returns a JSON cell that shows what discarding a storm would do: for each level, highest first,
+ * how many cases the storm holds, how many would be discarded and how many would stay held. Levels
+ * without cases are left out. */
 static struct sw_cell levels(struct sw_engine *e, const struct sw_storm_counts *counts)
 {
     struct sw_buf json = {0};

@@ -1,8 +1,9 @@
 /* viewer.c - identifies a user from today's register, and finds that user's permissions. */
 #include "engine/lists/viewer.h"
 
-/* Returns whether the viewer is this cadre or stands in for that cadre today. The first such match
- * sets v->id. This matters for a duty phone, which stays registered to cadres who have left. */
+/* Returns whether the web user `v` is this cadre or stands in for that cadre today. The first such
+ * match sets v->id. This matters for a shared office phone, which stays registered to cadres who
+ * have left. */
 static bool works_for(const struct sw_engine *e, struct sw_viewer *v, uint32_t cadre)
 {
     uint32_t who = sw_viewer_is(e, v, cadre) ? cadre : sw_stands_in(e, cadre);
@@ -23,8 +24,8 @@ static bool has_role(const struct sw_engine *e, struct sw_viewer *v, uint32_t ar
     return false;
 }
 
-/* Collects the areas in which the viewer has a role, with their permissions. Returns the viewer's
- * highest role, or NULL if there is none. */
+/* Collects the areas in which the web user `v` has a role, with the permissions in each. Returns
+ * the user's highest role, or NULL if there is none. */
 static const struct sw_role *find_places(const struct sw_engine *e, struct sw_viewer *v)
 {
     const struct sw_role *highest = NULL;
@@ -195,7 +196,8 @@ enum sw_visibility sw_viewer_visibility(const struct sw_engine *e, const struct 
     if (knows && sw_case_is_asking(e, c))
         cadre = sw_viewer_asked(e, v, c);
     else if (sw_viewer_is(e, v, c->proposer))
-        /* a person who is registered twice must not approve their own proposal */
+        /* The user acts as the cadre who made the case's proposal, so that a person with two cadre
+         * records cannot approve their own proposal. */
         cadre = c->proposer;
     *as = cadre == SW_NONE ? v->id : sw_intern_text(&r->cadre_id, cadre);
     if ((sw_viewer_permissions_in(e, v, sw_place_of(e, c->subject)) & SW_PERMISSION_WORKBENCH) !=

@@ -129,7 +129,8 @@ static void put_question(const struct page *p, const struct sw_asked *vote)
                                  : sw_str(of_place ? "哪些户扛不住？" : "这家扛得住吗？"));
     sw_jw_flag(p->w, "has_voted", vote->answer > VOTE_LATE);
     sw_jw_flag(p->w, "ticks", of_place);
-    /* side by side, so that the layout favours no answer */
+    /* The buttons for a vote on one household stand side by side, so that the layout favours no
+     * answer. */
     sw_jw_flag(p->w, "in_a_row", !of_place);
     if (of_place)
         put_households(p, sw_area_of(p->c->subject));
@@ -190,7 +191,8 @@ static void put_helps(const struct page *p)
     sw_jw_end(p->w);
 }
 
-/* Writes one contact for each role that can own the case, except the viewer. */
+/* Writes one contact for each role that can own the case, except the web user `v`, who is viewing
+ * the page. */
 static void put_contacts(const struct page *p, const struct sw_viewer *v)
 {
     const struct sw_role_list *roles = &sw_route_of(p->e, p->c)->owner;

@@ -52,7 +52,8 @@ void sw_viewer_row(struct sw_engine *view, uint32_t index, struct sw_jw *w)
     sw_jw_member_int(w, "number", c->number);
     sw_jw_member_int(w, "seen", c->steps);
     sw_jw_member(w, "level", rs->level[level].label);
-    sw_jw_member_int(w, "tone", (int64_t)rs->n_levels - level); /* 0 is the highest level */
+    /* "tone" is the level counted from the top: 0 is the highest level. */
+    sw_jw_member_int(w, "tone", (int64_t)rs->n_levels - level);
     sw_jw_member(w, "state", rs->workflow->state[c->state].name);
     sw_jw_member(w, "state_label", rs->workflow->state[c->state].label);
     if (c->closed != SW_DAY_NEVER)
@@ -81,9 +82,9 @@ static bool is_only(const struct sw_engine *e, const struct sw_case *c, struct s
            (sw_str_is(only, "silenced") && waits_for(e, c, WAIT_SILENCE, 0));
 }
 
-/* Returns whether the case belongs on the viewer's own to-do list. A case whose alert is held by a
- * storm or silence is left out, so that the page causes no visit that the SMS would not. It appears
- * again once the need has been confirmed. */
+/* Returns whether the case belongs on the to-do list of the web user `v`. A case whose alert is
+ * held by a storm or silence is left out, so that the page causes no visit that the SMS would not.
+ * It appears again once the need has been confirmed. */
 static bool is_mine(const struct sw_engine *e, const struct sw_viewer *v, const struct sw_case *c)
 {
     const struct sw_asked *vote = sw_vote_of(c, sw_viewer_asked(e, v, c));

@@ -4,8 +4,8 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-/* Returns the text id of a name. Counts are keyed by name, so a rule that is removed and added
- * again keeps its counts. */
+/* Interns a name in registry.texts and returns its id. Alert counts are keyed by name, so a rule
+ * that is removed and added again keeps its counts. */
 static uint32_t name_of(struct sw_engine *e, struct sw_str name)
 {
     return sw_intern_add(&e->registry.texts, name);
@@ -28,7 +28,8 @@ static int compare(const struct sw_alerts *a, const struct sw_alerts *b)
     return a->place < b->place ? -1 : a->place > b->place;
 }
 
-/* Returns the position at which the count with the key of `like` is, or would be inserted. */
+/* Returns the position in `m->alerts` at which the record with the day, rule and place of `like`
+ * is, or would be inserted. */
 static uint32_t position_of(const struct sw_notify *m, const struct sw_alerts *like)
 {
     uint32_t from = 0;
@@ -45,7 +46,8 @@ static uint32_t position_of(const struct sw_notify *m, const struct sw_alerts *l
     return from;
 }
 
-/* Returns the count with the key of `like`, or NULL if there is none. */
+/* Returns the record of alert counts with the day, rule and place of `like`, or NULL if there is
+ * none. */
 static struct sw_alerts *find(const struct sw_notify *m, const struct sw_alerts *like)
 {
     uint32_t i = position_of(m, like);
@@ -121,7 +123,9 @@ void sw_alerts_uncount(struct sw_engine *e, uint32_t index)
         name_of(e, place == SW_NONE ? SW_STR("") : sw_intern_text(&e->registry.area_code, place));
     counted = find(e->notify, &here);
     if (counted == NULL || counted->n == 0)
-        return; /* The alert was counted under another rule. */
+        /* No alert was counted for this rule and place today; this one was counted under another
+         * rule. */
+        return;
     counted->n--;
     mark_dirty(e, here.rule, here.place);
     for (int all = 0; all < 2; all++) {

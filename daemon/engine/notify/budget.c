@@ -109,9 +109,11 @@ bool sw_budget_allows(struct sw_engine *e, uint32_t cadre)
     return m->per_day == 0 || (r->in_day < m->per_day && r->in_month < m->per_month);
 }
 
-/* The month's budget is spread over its days. If it were spent in the first week, those messages
+/* Checks whether the cadre's monthly allowance permits another low-priority question.
+ *
+ * The allowance is spread over the month's days. If it were spent in the first week, those messages
  * would be half empty, and a family that fell ill in the second week would wait three weeks. Three
- * eighths of it are reserved for questions that are pressing or have waited long. */
+ * eighths of it are reserved for questions that are urgent or have waited long (`is_old`). */
 bool sw_budget_has_questions(struct sw_engine *e, uint32_t cadre, bool is_old)
 {
     int32_t most = e->rules->sending.questions;
@@ -139,7 +141,8 @@ void sw_budget_spend(struct sw_engine *e, uint32_t cadre, bool digest)
     sw_mark_dirty(e, TABLE_RECEIVER, cadre);
     r->in_day++;
     if (digest)
-        /* Digests exist because of the monthly limit, so they do not count against it. */
+        /* A digest sums up messages that exceeded a limit, so it does not itself count against the
+         * monthly limit. */
         r->digests++;
     else
         r->in_month++;

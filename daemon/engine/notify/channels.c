@@ -9,8 +9,8 @@
 #include <shouwang/base/i18n.h>
 
 #define MINUTE (60 * SW_SECOND)
-/* The delay after an outage or restore, during which the outbox can drain and reports can
- * arrive. */
+/* How long to wait after downtime or a restore before sending a message through another gateway, so
+ * that the outbox can drain and delivery reports can arrive. */
 #define GRACE (5 * MINUTE)
 
 static struct sw_str gateway_of(const struct sw_engine *e, const struct sw_unconfirmed *u)
@@ -23,8 +23,8 @@ static bool is_drill(const struct sw_engine *e, const struct sw_unconfirmed *u)
     return sw_str_is(sw_intern_text(&e->notify->names, u->kind), SW_DRILL);
 }
 
-/* Returns the channel that the message uses, or NULL if it goes to a chat group or its gateway is
- * no longer a channel. */
+/* Returns the entry of `channels` in people.yaml for the message's gateway. Returns NULL if the
+ * message goes to a chat group or its gateway is no longer listed there. */
 static const struct sw_channel *channel_of(const struct sw_engine *e,
                                            const struct sw_unconfirmed *u)
 {
@@ -37,8 +37,9 @@ static const struct sw_channel *channel_of(const struct sw_engine *e,
     return NULL;
 }
 
-/* Returns the channel to try next, or NULL. A test message has no next channel, because a drill is
- * meant to reveal a failing channel. */
+/* Returns the entry of `channels` in people.yaml to try next for an undelivered message, or NULL. A
+ * monthly test message is never tried elsewhere, because it is meant to reveal a failing
+ * gateway. */
 static const struct sw_channel *next_of(const struct sw_engine *e, const struct sw_unconfirmed *u)
 {
     const struct sw_routing *r = &e->rules->routing;
@@ -54,7 +55,8 @@ static sw_time due_by(const struct sw_engine *e, const struct sw_channel *c)
     return c == NULL || c->minutes == 0 ? SW_TIME_NEVER : e->now + c->minutes * MINUTE;
 }
 
-/* The last channel has no time limit for sending: the message stays in the outbox until it
+/* Starts tracking the delivery of a new message, and sets the time at which the next gateway is
+ * tried. With no further gateway there is no such time: the message stays in the outbox until it
  * expires. */
 void sw_channel_begin(struct sw_engine *e, const struct sw_message_row *m)
 {
@@ -66,8 +68,9 @@ void sw_channel_begin(struct sw_engine *e, const struct sw_message_row *m)
 
 /* ---- sending again ------------------------------------------------------------------------ */
 
-/* Stops following a message and records the reason on its cases. Its delivery status is set only if
- * that raises the rank, so a known failure is not overwritten. */
+/* Stops tracking an undelivered message and records the reason `why` on its cases. Its delivery
+ * status becomes `status` only if that is more final than the current one, so a known failure is
+ * not overwritten. */
 static void give_up(struct sw_engine *e, struct sw_unconfirmed *u, enum sw_delivery_status status,
                     struct sw_str by, struct sw_str why)
 {
@@ -101,8 +104,8 @@ static void send_again(struct sw_engine *e, struct sw_unconfirmed *u, struct sw_
         sw_message_add_case(e, s->index);
 }
 
-/* Returns the time before which no copy may be sent, or 0 if one may go now. A failure that is
- * reported at night must not wake the receiver. */
+/* Returns the time before which an undelivered message may not be sent again, or 0 if it may go
+ * now. A failure that is reported at night must not wake the receiver. */
 static sw_time held_until(const struct sw_engine *e, const struct sw_unconfirmed *u)
 {
     struct sw_notice like = {.index = sw_sent_at(e, u->id, 0)->index, .place = SW_NONE};
@@ -122,7 +125,8 @@ static bool fall_back(struct sw_engine *e, struct sw_unconfirmed *u)
     bool is_lost = sw_delivery_statuses[u->status].is_lost;
 
     if (sw_sent_at(e, u->id, 0)->rank == 0 && sw_unconfirmed_is_stale(e, u)) {
-        /* The message is still in the outbox, and would arrive after the news that overtook it. */
+        /* The message is still in the outbox, but its case has moved on or passed to another
+         * person, so it is dropped. */
         give_up(e, u, SW_DELIVERY_DROPPED, SW_STR("engine"), SW_STR("发出前个案已有进展或已换人"));
         return false;
     }
@@ -176,7 +180,8 @@ void sw_channel_fire(struct sw_engine *e, uint32_t index)
         }
         fall_back(e, u);
     }
-    /* Another message may be due at the same instant. */
+    /* The timer is set again even if its time is unchanged, because another message may be due at
+     * the same instant. */
     sw_timer_set(e, sw_channel_wanted(e, index), SW_TIMER_CHANNEL, index);
 }
 

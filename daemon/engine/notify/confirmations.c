@@ -15,14 +15,16 @@ void sw_confirmation_owe(struct sw_engine *e, uint32_t cadre, uint32_t index)
 
     if (n == NULL || e->rules->sending.receipts == CONFIRMATIONS_NONE)
         return;
-    sw_notices_relink(e, index); /* The answer may have reopened an old case. */
+    /* The answer may have reopened an old case, whose notices had left their receivers' lists. */
+    sw_notices_relink(e, index);
     if (!n->replied)
         sw_notice_mark_dirty(e, n);
     n->replied = true;
 }
 
-/* Stores the lowest `max` indexes of the cases with an unconfirmed answer from the cadre, in
- * ascending order. Returns the number of all such cases, which may exceed `max`. */
+/* Finds the cases on which the cadre has replied and has not been sent a confirmation. Stores the
+ * lowest `max` of their indexes in `index`, in ascending order, and returns the number of all such
+ * cases, which may exceed `max`. */
 static uint32_t collect_unconfirmed(struct sw_engine *e, uint32_t cadre, uint32_t *index,
                                     uint32_t max)
 {
@@ -61,9 +63,9 @@ void sw_confirmation_queue(struct sw_engine *e, uint32_t cadre)
         sw_notice_queue_text(e, cadre, NOTICE_CONFIRMATION, SW_STR("回执"));
 }
 
-/* Returns the measure to suggest: the first one meant for the category of the case's cause, or else
- * the first general one. Only measures with instructions (`how`) qualify. Returns NULL if there is
- * none. */
+/* Returns the aid measure of cases.yaml to suggest for a case: the first one meant for the category
+ * of the case's cause, or else the first general one. Only measures with instructions (`how`)
+ * qualify. Returns NULL if there is none. */
 static const struct sw_workflow_measure *advice(const struct sw_engine *e, uint32_t index)
 {
     const struct sw_workflow *l = e->rules->workflow;
@@ -84,7 +86,7 @@ static const struct sw_workflow_measure *advice(const struct sw_engine *e, uint3
     return any;
 }
 
-/* Checks whether logging a measure would move the case to its next state. */
+/* Checks whether recording an aid measure would move the case to its next state. */
 static bool wants_measure(const struct sw_engine *e, const struct sw_case *c)
 {
     uint8_t next = e->rules->workflow->move[c->state][ON_MEASURE].next;
@@ -114,8 +116,9 @@ static struct sw_str text_of_one(struct sw_engine *e, uint32_t cadre, uint32_t i
     return sw_case_text(e, index, e->rules->wording.text[text], &actor, 1);
 }
 
-/* Returns the result to quote for one case. An informant gets the vote repeated and does not learn
- * the outcome. Any other sender gets the state of the case. */
+/* Returns the words with which a confirmation of a reply describes one case: an informant's own
+ * vote, so that the informant does not learn the outcome, and for any other sender the state of the
+ * case. */
 static struct sw_str result_text(const struct sw_engine *e, uint32_t phone, uint32_t index)
 {
     static const char *const labels[][2] = {[VOTE_NEEDY] = {"扛不住", "您说的户会有人去看"},
@@ -172,7 +175,7 @@ void sw_confirmation_send(struct sw_engine *e, uint32_t cadre)
     uint32_t n = all < CONFIRMED_CASES_MAX ? all : CONFIRMED_CASES_MAX;
 
     if (n == 0)
-        return; /* An earlier confirmation has covered these answers. */
+        return; /* An earlier message has already confirmed all of the cadre's replies. */
     sw_send_text(e, cadre, index[0], "receipt",
                  n == 1 && sw_vote_of_phone(e, index[0], phone) == NULL
                      ? text_of_one(e, cadre, index[0])

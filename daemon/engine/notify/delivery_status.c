@@ -31,9 +31,13 @@ enum sw_delivery_status sw_delivery_status_parse(struct sw_str name)
 
 struct report {
     struct sw_str message, ref, state, detail;
-    int64_t id;       /* the message, or 0 if the report matches none */
-    uint16_t arrived; /* the bit of the segment that is reported as delivered, or 0 */
-    uint16_t all;     /* the bits of all segments of the message */
+    int64_t id; /* the id of our message that the report is about, or 0 if it matches none */
+    /* for a report that one SMS segment was delivered, a mask with that segment's bit; otherwise
+     * 0 */
+    uint16_t arrived;
+    /* for a report on one SMS segment, a mask with one bit for each segment of the message;
+     * otherwise 0 */
+    uint16_t all;
     enum sw_delivery_status status;
 };
 
@@ -94,10 +98,10 @@ static bool is_new(const struct sw_engine *e, const struct report *r)
 
 /* ---- applying a report -------------------------------------------------------------------- */
 
-/* Reacts to a lost message about one case. If the fault lies with the gateway, an unanswered alert
- * to the acting cadre is passed to the next person, since the gateway may keep failing. A single
- * message that the phone did not get is left to the case's reminders. If the cadre was asked a
- * question, another informant is asked. */
+/* Reacts to a message about a case that no gateway could deliver. If the fault lies with the
+ * gateway, an unanswered alert to the cadre in charge is also sent to the next person, since the
+ * gateway may keep failing. A single message that the phone did not get is left to the case's
+ * reminders. If the message was a question, another informant is asked. */
 static void reach_others(struct sw_engine *e, struct sw_sent s, enum sw_delivery_status status)
 {
     const struct sw_case *c = sw_case_at(e, s.index);
@@ -184,7 +188,8 @@ enum sw_verdict sw_delivery_report_apply(struct sw_engine *e, const struct sw_in
     struct report r;
 
     if (e->ctx.replaying)
-        /* A replay loads the report's results from the persisted rows. */
+        /* When the log is replayed, the report is skipped, because its results are loaded from the
+         * database. */
         return SW_VERDICT_ACCEPTED;
     if (sw_json_parse(&e->arena, in->body, &body, e->ctx.err) != SW_OK) {
         e->ctx.why = SW_REFUSED_NOT_JSON;

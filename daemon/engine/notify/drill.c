@@ -13,9 +13,10 @@
 #define DRILL_AT (10 * HOUR)
 /* Test messages expire at this time of day, so that none arrives at night. */
 #define DRILL_ENDS (18 * HOUR)
-#define RETRY      (60 * SW_SECOND) /* how soon a drill is tried again during an outage */
-/* A phone reached within this time needs no test. It is shorter than any month, so that the
- * previous drill does not count. */
+/* how long to postpone the test messages while the engine catches up after downtime */
+#define RETRY (60 * SW_SECOND)
+/* A phone that was reached within this time gets no test message. It is shorter than any month, so
+ * that last month's test message does not count. */
 #define LATELY (27 * 86400 * SW_SECOND)
 
 void sw_drill_pass_day(struct sw_engine *e)
@@ -32,7 +33,7 @@ sw_time sw_drill_wanted(const struct sw_engine *e, uint32_t index)
     return e->notify->drill_at;
 }
 
-/* Returns how long a test message may stay in the outbox. */
+/* Returns how long a monthly test message may stay in the outbox. */
 static sw_time lifetime(const struct sw_engine *e)
 {
     sw_time left = sw_zone_midnight(e->rules->schema->zone, e->today) + DRILL_ENDS - e->now;
@@ -40,8 +41,8 @@ static sw_time lifetime(const struct sw_engine *e)
     return left > HOUR ? left : HOUR;
 }
 
-/* Returns the time until which the drill has to wait, or 0 if it can run now. A drill that an
- * outage prevented is made up for afterwards, outside quiet hours. */
+/* Returns the time until which the monthly test messages have to wait, or 0 if they can be sent
+ * now. If the daemon was down when they were due, they are sent afterwards, outside quiet hours. */
 static sw_time postponed_until(const struct sw_engine *e)
 {
     const struct sw_notice any = {.index = SW_NONE, .place = SW_NONE};
@@ -65,7 +66,7 @@ static void try_channel(struct sw_engine *e, uint32_t phone, const struct sw_cha
 }
 
 /* Sends the cadre a test message unless the phone was reached recently. `tried` is indexed by the
- * text id of the phone, and stops a shared phone from being tested twice. */
+ * phone number's id in registry.texts, and stops a shared phone from being tested twice. */
 static void try_cadre(struct sw_engine *e, uint32_t cadre, bool *tried)
 {
     uint32_t phone = cadre == SW_NONE ? SW_NONE : e->registry.cadre[cadre].phone;

@@ -8,8 +8,8 @@
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/utf8.h>
 
-/* The morning's end notices are sent this long before the questions, so that a reply of a bare
- * digit answers the questions. */
+/* The morning's messages about ended cases are sent this long before the questions to informants. A
+ * reply without a case number refers to the last message, which must be the questions. */
 #define BEFORE_QUESTIONS (60 * SW_SECOND)
 
 /* ---- choosing the receivers --------------------------------------------------------------- */
@@ -43,7 +43,9 @@ static bool was_alerted(const struct sw_engine *e, const struct sw_notice *n)
         return e->registry.team[n->to & ~TEAM_BIT].gateway != SW_NONE;
     roles = sw_case_roles(e, n->index, n->to);
     if (roles == SW_IS_INFORMANT && n->kind == NOTICE_QUESTION)
-        return false; /* Rows written before version 0.3 lack `only_asked`. */
+        /* An informant whose last notice was a question was not alerted. This check is needed for
+         * notices stored before version 0.3, which lack `only_asked`. */
+        return false;
     return roles != 0 || is_on_duty(e, n->to);
 }
 
@@ -88,8 +90,8 @@ void sw_endings_queue(struct sw_engine *e, const struct sw_notice_request *t)
     for (uint32_t i = sw_case_at(e, t->index)->notices; i != SW_NONE; i = at[i].next) {
         uint32_t to = at[i].to;
 
-        /* A notice that has not waited is sent without a check for being obsolete, so it would be
-         * an alert about a case that has ended. */
+        /* Drop the closed case's unsent notices here. Only delayed notices are checked again before
+         * sending, so the others would go out as alerts about a case that has ended. */
         if (is_closed && at[i].waits != WAIT_FINISHED && !at[i].waited && !reports_end(&at[i]))
             sw_notice_finish(e, &at[i], STEP_NOT_SENT, SW_STR("发送前个案已结束，不再发送"));
         if ((to & TEAM_BIT) != 0
@@ -114,7 +116,8 @@ static bool has_ended(const struct sw_engine *e, const struct sw_notice *n)
     return st->end || st->cleared;
 }
 
-/* Selects the end notices that are still due, in order of outcome and then of case. */
+/* Selects the unsent notices that a case has ended (an sw_notice_filter), and sorts them by outcome
+ * and then by case. */
 static bool select_ending(struct sw_engine *e, struct sw_notice *n, const void *ctx, int64_t *key)
 {
     (void)ctx;
@@ -157,7 +160,8 @@ static struct sw_str fill(struct sw_engine *e, size_t count, struct sw_str cases
     return sw_fill(e, e->rules->wording.text[TEXT_ENDED], pairs, SW_COUNTOF(pairs));
 }
 
-/* Returns the text for as many cases as fit, at least one, and stores their number in *listed. */
+/* Returns the SMS that lists as many of the ended cases in `b` as fit, at least one, and stores
+ * their number in *listed. */
 static struct sw_str text_of(struct sw_engine *e, const struct sw_notice_bundle *b, bool with_names,
                              size_t *listed)
 {
@@ -176,8 +180,8 @@ static struct sw_str text_of(struct sw_engine *e, const struct sw_notice_bundle 
     return fill(e, *listed, sw_buf_move(&cases, &e->arena));
 }
 
-/* Sends all of a cadre's end notices: in one message with names if they fit, and otherwise by case
- * number in as few messages as possible. */
+/* Notifies a cadre of all the cases that have ended: in one message with the families' names if
+ * they fit, and otherwise by case number in as few messages as possible. */
 static void send_bundle(struct sw_engine *e, uint32_t cadre, bool is_digest)
 {
     struct sw_notice_bundle b = sw_notices_collect(e, cadre, select_ending, NULL);
@@ -221,7 +225,8 @@ static sw_time next_morning(const struct sw_engine *e)
 
 void sw_ending_schedule(struct sw_engine *e, struct sw_notice *n)
 {
-    /* Quiet hours apply as they do to a notice about no case, regardless of the case's level. */
+    /* The quiet hours are looked up for a notice without a case, so that they apply whatever the
+     * case's level is. */
     const struct sw_notice plain = {.to = n->to, .index = SW_NONE, .place = n->place};
     const sw_time quiet = sw_quiet_until(e, &plain);
     const bool to_group = (n->to & TEAM_BIT) != 0;

@@ -6,13 +6,13 @@
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
 
-/* Up to NAMED_MAX cases are all listed with names. Of a longer list only the first FIRST_NAMED
- * are. */
+/* A message about up to NAMED_MAX cases gives every family's name. In a longer list only the first
+ * FIRST_NAMED cases have a name, and the rest only a number. */
 enum { NAMED_MAX = 8, FIRST_NAMED = 4 };
 
 /* The format of a list of cases in a message. */
 struct naming {
-    size_t capacity; /* the most characters that the whole list may have */
+    size_t capacity; /* the most characters that the whole list of cases may have */
     uint32_t place;  /* the village that the message already names, or SW_NONE */
     size_t named;    /* how many cases are listed with a name; the rest get only a number */
     bool causes;
@@ -38,8 +38,8 @@ static uint32_t number(const struct sw_engine *e, const struct sw_due *member)
     return sw_case_number(e, e->notify->notices.at[(uint32_t)member->who].index);
 }
 
-/* Returns the level under which a digest lists the notice. That is the level at which action was
- * requested, even if the risk has gone since. */
+/* Returns the level under which the morning digest lists the notice's case. That is the level at
+ * which action was requested, even if the risk has gone since. */
 static uint8_t level_of(const struct sw_engine *e, const struct sw_notice *n)
 {
     return sw_case_level(sw_case_at(e, n->index));
@@ -113,7 +113,7 @@ static void put_case(struct sw_engine *e, struct sw_buf *out, uint32_t index,
     if (rule != SW_NONE)
         sw_buf_str(out, e->rules->category[e->rules->rule[rule].category].label);
     else if (name.n == 0)
-        /* Without a word in between, the number would run into the village's name. */
+        /* Insert "编号" (number), or the case number would directly follow the village's name. */
         sw_buf_cstr(out, "编号");
     sw_buf_printf(out, "%u", sw_case_number(e, index));
 }
@@ -213,8 +213,8 @@ static size_t capacity_beside(struct sw_engine *e, enum sw_template text,
 
 /* ---- alerts with the same cause and place ------------------------------------------------- */
 
-/* Returns the wording of the deadline for a group. It is taken from the case that is due first
- * among those on the group's level. */
+/* Returns the deadline, in words, for a message about several cases. It is that of the case which
+ * is due first among those on the highest level in `g`. */
 static struct sw_str deadline_of(const struct sw_engine *e, const struct group *g)
 {
     const struct sw_case *first = sw_case_at(e, member(e, g, 0)->index);
@@ -228,7 +228,8 @@ static struct sw_str deadline_of(const struct sw_engine *e, const struct group *
     return sw_deadline_text(e, first->subject, g->level);
 }
 
-/* Returns the indexes of a group's cases in the group's order, in the engine's arena. */
+/* Returns the indexes of the cases of the notices in `g`, in the same order. The array is in the
+ * engine's arena. */
 static uint32_t *cases_of(struct sw_engine *e, const struct group *g)
 {
     uint32_t *index = SW_ARENA_ARRAY(&e->arena, uint32_t, g->n);
@@ -238,8 +239,9 @@ static uint32_t *cases_of(struct sw_engine *e, const struct group *g)
     return index;
 }
 
-/* Appends as many of the group's cases as fit, in order of number, and returns how many. If `first`
- * would be left out it is moved to the front, because it is the notice being sent now. */
+/* Appends to `out` as many of the cases in `g` as fit, in order of number, and returns how many. If
+ * the notice `first` would be left out it is moved to the front, because it is the one that is due
+ * now. */
 static size_t list_cases(struct sw_engine *e, struct sw_buf *out, struct group *g,
                          const struct sw_notice *first, size_t capacity)
 {
@@ -306,8 +308,8 @@ static struct sw_str many_event(struct sw_engine *e, const struct sw_notice *fir
 
 /* ---- sending ------------------------------------------------------------------------------ */
 
-/* Sends one message about the first `listed` notices of the group and finishes them. Unless `why`
- * is empty, each case gets it as a step. */
+/* Sends one message about the first `listed` notices of `g` and marks them as sent. Unless `why` is
+ * empty, it is added to each case as a step. */
 static void send(struct sw_engine *e, const struct group *g, size_t listed, const char *kind,
                  struct sw_str text, struct sw_str why)
 {
@@ -355,7 +357,8 @@ static void send_handover(struct sw_engine *e, const struct group *g)
 
     pairs[2].value = sw_list_cases(
         e, cases_of(e, g), &n, capacity_beside(e, TEXT_HANDOVER_MANY, pairs, SW_COUNTOF(pairs)));
-    /* A list that sw_list_cases() has shortened already ends with "等" (and others). */
+    /* Append "等" (and others) if the list was cut at NAMED_MAX cases. If it was cut for lack of
+     * space, sw_list_cases() has appended it already. */
     if (n == NAMED_MAX && g->n > n)
         pairs[2].value = sw_arena_printf(&e->arena, "%.*s等", SW_STR_ARG(pairs[2].value));
     send(e, g, g->n, "handover",
@@ -448,12 +451,14 @@ void sw_send_digest(struct sw_engine *e, uint32_t cadre)
     enum sw_template wording;
     size_t listed;
 
-    /* A single notice that an outage delayed is sent as it is, not as a digest. */
+    /* A single notice that fell due while the daemon was down is sent in its usual wording, not as
+     * a digest. */
     if (g.n == 1 && member(e, &g, 0)->missed)
         sw_send_group(e, member(e, &g, 0));
     if (g.n == 0 || (g.n == 1 && member(e, &g, 0)->missed))
         return;
-    /* Withdrawals come last. If the digest has only withdrawals, it must not ask for a visit. */
+    /* Withdrawals of alerts are sorted last, so if the first notice is one, all are. The digest
+     * must then not ask for a visit. */
     wording = member(e, &g, 0)->kind == NOTICE_WITHDRAWN ? TEXT_ENDED : TEXT_DIGEST;
     how.capacity = capacity_beside(e, wording, pairs, SW_COUNTOF(pairs));
     how.named = first_named(g.n);
@@ -473,7 +478,8 @@ void sw_send_digest(struct sw_engine *e, uint32_t cadre)
 
         sw_notice_wait(e, n, WAIT_BUDGET, sw_digest_at(e),
                        SW_STR("今天的汇总写不下，列入明早的汇总"));
-        /* Withdrawals come last in a digest, so a full one could keep them out for ever. */
+        /* Withdrawals of alerts come last in a digest and might never fit. One that is left out is
+         * therefore sent as a notice that the case has ended. */
         if (n->kind == NOTICE_WITHDRAWN)
             sw_ending_queue(e, n);
     }

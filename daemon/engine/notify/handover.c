@@ -12,15 +12,16 @@
 
 enum { NEW_A_DAY = 4 };
 
-/* Returns the cadre of an entry. Its `when` holds the cadre and the case's urgency, and its `who`
- * the case. */
+/* Returns the cadre of an entry made by queue_handovers(). The entry's `when` holds the cadre above
+ * eight bits of urgency, and its `who` holds the case. */
 static uint32_t cadre_of(const struct sw_due *t)
 {
     return (uint32_t)(t->when >> 8);
 }
 
-/* Limits the cases with a paused clock to NEW_A_DAY, and plans another round for the rest. Moves
- * the chosen cases to the front of `t` and returns their number. */
+/* Chooses which of a cadre's `n` cases to announce now. Of those whose deadline is paused, as after
+ * a backfill, at most NEW_A_DAY are chosen and the rest wait for the next morning. Moves the chosen
+ * cases to the front of `t` and returns their number. */
 static size_t choose(struct sw_engine *e, struct sw_due *t, size_t n)
 {
     size_t chosen = 0;
@@ -56,9 +57,10 @@ static void queue_handover(struct sw_engine *e, struct sw_due *t, size_t n)
     }
 }
 
-/* Queues handover notices for every acting cadre that has not been notified of a case. During quiet
- * hours a cadre with several cases waits for the morning, since the cases may change hands again.
- * Cases that a storm holds, or that are still at the stage of questions, are skipped. */
+/* Queues a notice for every cadre who is in charge of an open case and has not been notified of it.
+ * During quiet hours a cadre with several cases waits for the morning, since the cases may change
+ * hands again. Cases that a storm holds, or on which informants are still being asked, are
+ * skipped. */
 static void queue_handovers(struct sw_engine *e)
 {
     const struct sw_notice many = {.index = SW_NONE, .place = SW_NONE};

@@ -13,7 +13,8 @@ struct sw_notify *sw_notify_new(void)
     return m;
 }
 
-/* The checks for NULL are needed after a damaged snapshot, which leaves counts without arrays. */
+/* Frees the module's arrays and the strings that they own. An array can be NULL although its count
+ * is not 0, after loading a damaged snapshot. */
 static void free_tables(struct sw_notify *m)
 {
     for (uint32_t i = 0; i < m->notices.n && m->notices.at != NULL; i++)

@@ -149,7 +149,8 @@ const struct sw_notice *sw_notice_find(const struct sw_engine *e, uint32_t to, u
     return sw_notice_of(e, to, index);
 }
 
-/* Checks whether the first alert or question about the case is in the given state of waiting. */
+/* Checks whether a notice that can be the first message about the case, such as an alert or a
+ * question, is in the state `waits`. */
 static bool alert_waits(const struct sw_engine *e, uint32_t index, enum sw_wait waits)
 {
     const struct sw_notice *at = e->notify->notices.at;
@@ -257,7 +258,8 @@ void sw_notice_finish(struct sw_engine *e, struct sw_notice *n, enum sw_step ste
     sw_notice_mark_dirty(e, n);
     sw_storm_leave(e, n);
     n->waits = WAIT_FINISHED;
-    if (n->index == SW_NONE) { /* A notice about no case is never needed again. */
+    /* A notice that concerns no case is never reused, so its text is freed. */
+    if (n->index == SW_NONE) {
         n->to = SW_NONE;
         free(n->text);
         n->text = NULL;
@@ -278,11 +280,13 @@ void sw_notice_finish(struct sw_engine *e, struct sw_notice *n, enum sw_step ste
         sw_step_by(e, n->index, step, SW_STR("engine"), why);
     if (sw_clock_notice_sent(e, n->index, n->kind, step == STEP_SENT))
         sw_case_changed(e, n->index);
-    /* A withdrawal that is discarded with its storm must not leave the end unreported. */
+    /* If the withdrawal of a closed case's alert is dropped, as when a storm is discarded, the
+     * receiver must still learn that the case has ended. */
     if (step != STEP_SENT && n->kind == NOTICE_WITHDRAWN &&
         sw_case_at(e, n->index)->closed != SW_DAY_NEVER)
         sw_ending_queue(e, n);
-    /* The new notices of this input have been queued already, so the end notice is queued here. */
+    /* If `n` has just become a notice that the case has ended, it is put into the send queue here,
+     * because this input's other new notices are there already. */
     if (n->waits == WAIT_NOTHING)
         sw_notice_make_due(e, n);
 }
@@ -327,7 +331,8 @@ static uint32_t add(struct sw_engine *e, const struct sw_notice *n)
     return i;
 }
 
-/* Returns the receiver's notice about the case. If there is none, adds a finished one. */
+/* Returns the receiver's notice about the case. If there is none, adds one in the state
+ * WAIT_FINISHED, which sends nothing. */
 static struct sw_notice *notice_for(struct sw_engine *e, uint32_t to, uint32_t index)
 {
     struct sw_notice *n = sw_notice_of(e, to, index);
@@ -374,7 +379,8 @@ static void set_content(struct sw_engine *e, struct sw_notice *n, const struct s
         n->place = area_of_team(e, n->place);
 }
 
-/* Checks whether new news of kind `now` replaces the kind of an unsent notice of kind `old`. */
+/* Checks whether an unsent notice of kind `old` changes to the kind `now` when news of that kind is
+ * merged into it. */
 static bool replaces_kind(enum sw_notice_kind old, enum sw_notice_kind now)
 {
     if (now == NOTICE_ASK || now == NOTICE_ALERT)
@@ -432,7 +438,8 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
         cancel_out(e, n, "原因又成立了");
         return true;
     }
-    /* The digest of overdue cases covers further reminders and copies, but no other news. */
+    /* A notice that waits for the daily digest of overdue cases absorbs further reminders,
+     * escalations and copies. Any other news has to be queued. */
     if (n->waits == WAIT_OVERDUE)
         return sw_is_prompt(t->kind) || t->kind == NOTICE_COPY;
     set_content(e, n, t);
@@ -465,7 +472,8 @@ void sw_notice_queue(struct sw_engine *e, uint32_t to, const struct sw_notice_re
 
     if (e->ctx.backfill || (sw_is_prompt(t->kind) && is_alert_withheld(e, to, t->index)))
         return;
-    /* The case has been reopened, so its end notice is dropped. */
+    /* News about a case that had ended means that it was reopened, so the unsent notice of its end
+     * is dropped. */
     if (n->kind == NOTICE_ENDED && n->waits != WAIT_FINISHED)
         sw_notice_finish(e, n, STEP_NOT_SENT, SW_STR(""));
     if (n->waits != WAIT_FINISHED ? merge(e, n, t)
@@ -513,8 +521,9 @@ void sw_notice_loaded(struct sw_engine *e, uint32_t i)
 
 /* ---- new rules ---------------------------------------------------------------------------- */
 
-/* Rows refer to rules and levels by name, so a row is rewritten only if one of its names has
- * gone. */
+/* Adapts the rule indexes and levels in notices and silences to a new ruleset. `now` maps the index
+ * of each rule of `old` to its new index, or to SW_NONE. The database refers to rules and levels by
+ * name, so a row is rewritten only if one of its names has gone. */
 void sw_notices_carry(struct sw_engine *e, const struct sw_ruleset *old, const uint32_t *now)
 {
     struct sw_notify *m = e->notify;
@@ -538,6 +547,6 @@ void sw_notices_carry(struct sw_engine *e, const struct sw_ruleset *old, const u
         sw_mark_dirty(e, TABLE_SILENCE, i);
     }
     m->recheck = true;
-    /* Storms must stop holding the tasks of rules that have gone. */
+    /* Recount the tasks, so that storms stop holding those of rules that were removed. */
     sw_task_recount_request(e);
 }

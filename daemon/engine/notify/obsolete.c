@@ -8,8 +8,8 @@ static bool reports_causes(uint8_t kind)
     return sw_is_alert(kind) || kind == NOTICE_COPY;
 }
 
-/* Checks whether the case's clock has been stopped or restarted since the last reminder, which
- * means that a person has acted. */
+/* Checks whether a case's deadline has been stopped or restarted since the last reminder, which
+ * means that a person has acted on the case. */
 static bool is_answered(const struct sw_case *c)
 {
     return sw_clock_due(c) == 0 || (c->clock.done == 0 && !c->clock.late);
@@ -62,7 +62,7 @@ bool sw_notice_drop_if_obsolete(struct sw_engine *e, struct sw_notice *n)
     if (why.n == 0)
         return false;
     if (sw_case_at(e, n->index)->notified == n->to && n->waits != WAIT_OVERDUE)
-        /* The cadre was not notified after all. */
+        /* The case records this cadre as notified. Undo that, since the notice is dropped. */
         sw_case_edit(e, n->index)->notified = SW_NONE;
     sw_notice_finish(e, n, STEP_NOT_SENT, why);
     sw_case_pass_over(e, n->index, n->to);

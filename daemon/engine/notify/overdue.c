@@ -43,7 +43,8 @@ static size_t drop_obsolete(struct sw_engine *e, struct sw_notice_bundle *d)
     return waiting;
 }
 
-/* Returns the counts by level: "红色5件、橙色1件". */
+/* Returns the number of overdue cases on each level as text, such as "红色5件、橙色1件" (5 red, 1
+ * orange). */
 static struct sw_str levels_text(struct sw_engine *e, const struct sw_notice_bundle *d)
 {
     size_t count[LEVELS_MAX + 1] = {0};
@@ -59,7 +60,7 @@ static struct sw_str levels_text(struct sw_engine *e, const struct sw_notice_bun
     return sw_buf_move(&out, &e->arena);
 }
 
-/* Appends one case with its acting cadre and its delay:
+/* Appends one overdue case with the cadre in charge and the time by which it is late:
  * "红色石桥村张*因灾101(王干部,已超时限24小时)". */
 static void put_case(struct sw_engine *e, struct sw_buf *out, uint32_t index)
 {
@@ -113,14 +114,14 @@ static void send_digest(struct sw_engine *e, uint32_t cadre, const struct sw_not
         struct sw_notice *n = sw_bundled_notice(e, d, i);
         bool knew = n->knows;
 
-        /* Only named cases are linked to the message, so that a reply without a number cannot reach
-         * a case that was merely counted. */
+        /* Only the cases that the digest names are linked to the message, so that a reply without a
+         * number cannot apply to a case that is only part of the digest's total. */
         if (i > 0 && i < named)
             sw_message_add_case(e, n->index);
         if (n->waits == WAIT_OVERDUE)
             sw_notice_finish(e, n, STEP_SENT, SW_STR(""));
-        /* The supervisor does not know of a case that was merely counted, so it will need no
-         * correction. */
+        /* The supervisor counts as informed only of the cases that the digest names. The others
+         * will need no correction or withdrawal. */
         if (knew != n->knows || i < named) {
             sw_notice_mark_dirty(e, n);
             n->knows = i < named;

@@ -6,7 +6,8 @@
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/json.h>
 
-#define COUNTED_AT (9 * 3600 * SW_SECOND) /* the time of day at which the count is made */
+/* the time of day at which the households without a responsible cadre are counted */
+#define COUNTED_AT (9 * 3600 * SW_SECOND)
 
 static bool has_cadre(const struct sw_engine *e, uint32_t household)
 {

@@ -12,7 +12,8 @@
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
 
-#define LISTED_AT (9 * 3600 * SW_SECOND) /* the time of day of Monday's report */
+/* the time of day on Mondays at which the county gets the list of unreachable phones */
+#define LISTED_AT (9 * 3600 * SW_SECOND)
 
 enum { MONDAY = 1, NAMES_MAX = 3 };
 
@@ -85,14 +86,16 @@ void sw_phones_plan(struct sw_engine *e)
     sw_timer_set(e, at, SW_TIMER_PHONES, 0);
 }
 
-/* Passes on the unanswered alerts of every cadre with this phone, which has just turned bad. */
+/* Sends the unanswered alerts of every cadre with this phone to the next responsible person. It is
+ * called when the phone has just failed `bad_number_after` times in a row. */
 static void turn_bad(struct sw_engine *e, uint32_t phone)
 {
     const struct sw_notice *at = e->notify->notices.at;
 
     for (uint32_t cadre = sw_number_cadre(e, phone); cadre != SW_NONE;
          cadre = e->registry.cadre[cadre].next_same_phone) {
-        /* The cases are collected first, because passing them on may move the notices. */
+        /* The cases are collected first, because alerting other people adds notices and may
+         * reallocate their array. */
         uint32_t *index = NULL;
         size_t cap = 0;
         size_t n = 0;
@@ -106,7 +109,8 @@ static void turn_bad(struct sw_engine *e, uint32_t phone)
             index = sw_grow(index, &cap, n + 1, sizeof(*index));
             index[n++] = at[i].index;
         }
-        while (n-- > 0) /* the oldest case first */
+        /* The list is walked backwards, so that the oldest case is passed on first. */
+        while (n-- > 0)
             sw_pass_alert_on(e, index[n], cadre);
         free(index);
     }
@@ -136,7 +140,8 @@ void sw_phone_on_status(struct sw_engine *e, uint32_t phone, enum sw_delivery_st
         return;
     }
     if (status == SW_DELIVERY_EXPIRED && p->reached)
-        /* An expired message counts against the number only if it has never been reached. */
+        /* A message that expired in the outbox counts as a failure of the phone only if that phone
+         * has never been reached. */
         return;
     if (p->failures++ == 0)
         p->since = e->now;
@@ -174,7 +179,7 @@ void sw_phones_prune(struct sw_engine *e)
 
 /* ---- the county's weekly report ----------------------------------------------------------- */
 
-/* Returns the names of the first few cadres with a bad number, such as
+/* Returns the names of the first few cadres whose phone is unreachable, such as
  * "王干部、李干部、赵干部等". */
 static struct sw_str names(struct sw_engine *e)
 {
@@ -212,8 +217,8 @@ static struct sw_str event_text(struct sw_engine *e, uint32_t count)
     return sw_webhook_end(e, &hook);
 }
 
-/* Notifies the county of the number of dead letters. Those addressed to bad numbers are left out,
- * because the numbers are reported separately. Returns false if there are none. */
+/* Notifies the county of the number of dead letters. Those addressed to unreachable phones are left
+ * out, because the phones are reported separately. Returns false if there are none. */
 static bool report_dead_letters(struct sw_engine *e)
 {
     struct sw_webhook hook;
@@ -241,8 +246,9 @@ sw_time sw_phones_wanted(const struct sw_engine *e, uint32_t index)
     return e->notify->phones_at;
 }
 
-/* The check is repeated every week while any number has failures, because a few more make it
- * bad. */
+/* Sends the county the weekly report of dead letters and unreachable phones. Another report is
+ * planned while there are dead letters or any phone has failures, because a few more would make it
+ * unreachable. */
 void sw_phones_fire(struct sw_engine *e, uint32_t index)
 {
     uint32_t bad = 0;

@@ -49,8 +49,8 @@ static void put_data(const struct sw_engine *e, uint32_t index, const struct sw_
     sw_jw_end(w);
 }
 
-/* Returns the CloudEvent in the arena of the effects. Its source names the county by the first six
- * digits of the area's code. */
+/* Returns the CloudEvent that announces a change of a case, allocated in the arena of the current
+ * effects. Its `source` names the county by the first six digits of the area's code. */
 static struct sw_str body_of(struct sw_engine *e, uint32_t index, const struct sw_step_row *step,
                              const struct sw_case_row *row, const struct sw_published_row *event)
 {

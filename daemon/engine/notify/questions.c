@@ -15,9 +15,13 @@ static bool vote_may_order_visit(const struct sw_engine *e, const struct sw_noti
     return sw_votes_needed(e, n->index) - sw_vote_count(sw_case_at(e, n->index), VOTE_NEEDY) < 2;
 }
 
-/* At first a question is pressing only if its case is above the lowest level and has no "copes"
- * vote. Others wait for PATIENCE, in the hope of sharing a message. After that, a question is
- * pressing if its case is above the lowest level, concerns an area, or is one vote from a visit. */
+/* Checks whether a question to an informant is sent even if the month's allowance of questions is
+ * used up.
+ *
+ * Until it has waited for PATIENCE, that holds only if its case is above the lowest level and no
+ * informant has said that the family copes; other questions wait in the hope of sharing a message.
+ * After that it holds if the case is above the lowest level, concerns an area, or needs only one
+ * more vote for a visit. */
 bool sw_question_is_pressing(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_case *c = sw_case_at(e, n->index);
@@ -27,14 +31,14 @@ bool sw_question_is_pressing(const struct sw_engine *e, const struct sw_notice *
     return c->level > 1 || sw_is_area(c->subject) || vote_may_order_visit(e, n);
 }
 
-/* Returns the sort key of a question. Pressing questions come first; then questions about areas,
- * those that could order a visit, and the rest; then the higher score. */
+/* Returns the key by which a cadre's waiting questions are sorted, lowest first. Those for which
+ * sw_question_is_pressing() holds come first. Within each half, questions about areas precede those
+ * whose answer could order a visit, and then the rest; ties go to the higher score. */
 static int64_t weight(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_case *c = sw_case_at(e, n->index);
-    int rank = sw_is_area(c->subject)       ? 0 /* An area's question concerns many households. */
-               : vote_may_order_visit(e, n) ? 1
-                                            : 2;
+    /* A question about an area ranks first, because it concerns many households. */
+    int rank = sw_is_area(c->subject) ? 0 : vote_may_order_visit(e, n) ? 1 : 2;
 
     return (int64_t)(sw_question_is_pressing(e, n) ? rank : 3 + rank) * (INT64_C(1) << 40) -
            (int64_t)fmin(sw_score(e, c->subject) * 100, 1e9);
@@ -78,8 +82,9 @@ static size_t choose(struct sw_engine *e, struct sw_notice_bundle *q, uint32_t i
     return n;
 }
 
-/* Returns the text of a rule's open question to an area. The question of one other rule is added if
- * that also applies, as when a flood takes both the harvest and the drinking water. */
+/* Returns the SMS that asks an informant to name households of an area, in the words of the rule's
+ * `question`. The question of one other rule is added if that also applies, as when a flood takes
+ * both the harvest and the drinking water. */
 static struct sw_str open_question(struct sw_engine *e, uint32_t index, uint32_t rule)
 {
     const struct sw_case *c = sw_case_at(e, index);
@@ -118,8 +123,8 @@ struct sw_str sw_question_text(struct sw_engine *e, const uint32_t *index, size_
     return sw_fill(e, wording[TEXT_QUESTIONS], pairs, SW_COUNTOF(pairs));
 }
 
-/* Checks whether the wording of a bundled question says that the families which an answer leaves
- * out count as coping. */
+/* Checks whether the template for a question about several families says that those which the reply
+ * does not name are taken to be coping. */
 static bool says_rest_copes(const struct sw_engine *e)
 {
     return sw_str_has(e->rules->wording.text[TEXT_QUESTIONS], "算扛得住");
@@ -146,7 +151,8 @@ static void ask(struct sw_engine *e, uint32_t cadre, struct sw_notice_bundle *q)
     }
 }
 
-/* The clock is paused so that an informant is not passed over before the question has been sent. */
+/* Delays a question to an informant until the next morning. The case's deadline is paused, so that
+ * the informant's time to answer does not run out before the question has been sent. */
 void sw_question_wait(struct sw_engine *e, struct sw_notice *n)
 {
     sw_notice_wait(e, n, WAIT_MORNING, sw_daily_text_at(e, n), SW_STR(""));

@@ -1,7 +1,7 @@
 /* recipients.c - decides which people and chat groups are notified about a case: its owner, the
- * roles that its route in people.yaml names, and the next person in place of a cadre with a bad
- * number. If all the rules that hold say `tell: owner`, only the owner's role is notified. texts.c
- * supplies the wording. */
+ * roles that its route in people.yaml names, and the next person in place of a cadre whose phone is
+ * unreachable. If all the rules that caused the case say `tell: owner`, only the owner's role is
+ * notified. texts.c supplies the wording. */
 #include "engine/notify/notify_internal.h"
 
 /* ---- handling one request ----------------------------------------------------------------- */
@@ -18,8 +18,8 @@ struct fanout {
     size_t n;
 };
 
-/* Adds a phone or chat group to those notified. Returns false if it was there already or the table
- * is full. */
+/* Records that a phone or chat group has been notified for the current request. Returns false if it
+ * had been already or the table is full. */
 static bool is_new(struct fanout *t, uint32_t receiver)
 {
     for (size_t i = 0; i < t->n; i++) {
@@ -53,8 +53,9 @@ static void record_pass_on(struct fanout *t, uint32_t cadre, const char *then,
                 then, SW_STR_ARG(receiver));
 }
 
-/* Notifies the search result `s` in place of an unreachable cadre: the team's chat group or else
- * the person, provided that the person's number is good. Returns false if neither is possible. */
+/* Notifies the holder of a role that the search `s` has found, in place of the unreachable `cadre`:
+ * the team's chat group if there is one, or else the person, unless that phone is unreachable too.
+ * Returns false if neither is possible. */
 static bool pass_to(struct fanout *t, uint32_t cadre, const struct sw_search *s)
 {
     struct sw_engine *e = t->e;
@@ -75,8 +76,8 @@ static bool pass_to(struct fanout *t, uint32_t cadre, const struct sw_search *s)
     return true;
 }
 
-/* Returns the position, among the owner roles of the case's route, of the first role that the cadre
- * holds, or 0. */
+/* Returns the position of the cadre's first role in the list of roles that may own the case
+ * (`owner` of its route in people.yaml). Returns 0 if the cadre holds none of them. */
 static uint8_t nearest_role(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre)
 {
     const struct sw_role_list *roles = &sw_route_of(e, c)->owner;
@@ -128,8 +129,9 @@ void sw_pass_on(struct sw_engine *e, uint32_t index, enum sw_notice_kind kind, u
     pass_on(&t, cadre);
 }
 
-/* Queues a notice for a cadre, and passes it on as well if the cadre's number is bad. A copy asks
- * for no action, so it does not entitle the cadre to answer and is not passed on. */
+/* Queues a notice for a cadre, and for the next responsible person too if the cadre's phone is
+ * unreachable. A copy for information (NOTICE_COPY) does not entitle the cadre to answer and goes
+ * to nobody else. */
 static void notify_cadre(struct fanout *t, uint32_t cadre)
 {
     if (cadre == SW_NONE)
@@ -172,7 +174,8 @@ static void notify_nearest(struct fanout *t, const struct sw_route *r, uint8_t r
     }
 }
 
-/* Checks whether the subject has causes and all of them are rules with `tell: owner`. */
+/* Checks whether at least one rule is a cause of the subject's alert, and all such rules have
+ * `tell: owner`, which limits messages to the role that owns the case. */
 static bool is_for_owner_alone(const struct sw_engine *e, uint32_t subject)
 {
     size_t n;
@@ -258,7 +261,9 @@ static void notify_again(struct fanout *t)
         next = e->notify->notices.at[i].next;
         if (vote != NULL && vote->answer > VOTE_LATE &&
             e->notify->notices.at[i].kind == NOTICE_QUESTION)
-            continue; /* This informant has voted and was not sent on a visit. */
+            /* This informant has voted and was not sent on a visit, so needs no further news of the
+             * case. */
+            continue;
         if ((to & TEAM_BIT) != 0 || (sw_has_charge(e, sw_case_at(e, t->is.index), to) &&
                                      is_new(t, e->registry.cadre[to].phone)))
             sw_notice_queue(e, to, &t->is);

@@ -79,8 +79,8 @@ static bool hold_if_silenced(struct sw_engine *e, struct sw_notice *n)
     return true;
 }
 
-/* Delays a notice and adds a step such as "免打扰时段，给王干部的消息推迟到2026-03-02 07:00" (the
- * reason, the receiver and the new time). */
+/* Delays a notice until `until`, and adds a step to its case with the reason, the receiver and the
+ * new time, such as "免打扰时段，给王干部的消息推迟到2026-03-02 07:00". */
 static void delay(struct sw_engine *e, struct sw_notice *n, enum sw_wait waits, sw_time until,
                   const char *why)
 {
@@ -189,8 +189,8 @@ void sw_notice_make_due(struct sw_engine *e, struct sw_notice *n)
     sw_send_queue_push(e, n);
 }
 
-/* Checks whether any new notice can be scheduled now. Those caused by a new day or new rules
- * accumulate over many ticks before that. */
+/* Checks whether any new notice may enter the send queue now. Those caused by a new day or new
+ * rules must wait until every subject has been evaluated, which can take many ticks. */
 static bool is_any_ready(const struct sw_engine *e)
 {
     const struct sw_notify *m = e->notify;
@@ -257,7 +257,9 @@ bool sw_notices_flush(struct sw_engine *e)
 
         sw_heap_pop(&m->queue);
         if (next->waits != (is_held ? WAIT_STORM : WAIT_TURN))
-            continue; /* It was sent with another notice, or has changed state. */
+            /* Since it was queued, the notice has been sent together with another one, or has
+             * changed state. */
+            continue;
         if (is_held)
             sw_storm_handle_notice(e, next);
         else

@@ -16,7 +16,11 @@
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 
-enum { DISASTER_DAYS = 7, COUNTY_LEAST = 5 /* the county's `least` as a multiple of one rule's */ };
+enum {
+    DISASTER_DAYS = 7,
+    COUNTY_LEAST = 5 /* The smallest storm in the total of all rules is this many times the smallest
+                        storm of one rule. */
+};
 
 static uint32_t bound_of(const struct sw_engine *e, uint32_t rule, uint32_t usual)
 {
@@ -123,7 +127,7 @@ static void hold(struct sw_engine *e, struct sw_notice *n, uint32_t rule)
             sw_alerts_edit(e, SW_NONE)->held++;
     }
     if (sw_is_first(n->kind) || n->kind == NOTICE_RISE)
-        /* The deadline must not run before it has been announced. */
+        /* Pause the case's deadline, which must not run before a cadre has been notified of it. */
         sw_clock_pause(e, n->index, SW_TIME_NEVER);
     sw_notice_wait(e, n, WAIT_STORM, SW_TIME_NEVER,
                    sw_arena_printf(&e->arena,
@@ -155,7 +159,8 @@ static void count_corrections(struct sw_engine *e)
     struct sw_notify *m = e->notify;
     uint32_t last = SW_NONE;
 
-    for (uint32_t i = 0; i < m->fresh.n; i++) { /* The notices are sorted by case. */
+    /* The notices are sorted by case, so comparing with the previous one counts each case once. */
+    for (uint32_t i = 0; i < m->fresh.n; i++) {
         const struct sw_notice *n = &m->notices.at[m->fresh.at[i]];
 
         if (!is_guarded(e, n) || !sw_is_correction(n->kind) || n->index == last)
@@ -207,9 +212,11 @@ void sw_storm_guard(struct sw_engine *e)
     enum { UNKNOWN, NO, YES };
     struct sw_notify *m = e->notify;
     uint32_t storms = m->storms.n;
-    uint8_t *local = NULL; /* By rule, a cache of whether its alerts are local and so exempt. */
-    /* The case that was held last. Holding it may bring the county's count back within the bound,
-     * but its other notices must be held too. */
+    /* Caches for each rule whether its alerts nearly all lie in one village or township. Such
+     * alerts are a local disaster and are not held. */
+    uint8_t *local = NULL;
+    /* The case whose notice was held last. Holding it may bring the county's total back below the
+     * threshold for a storm, but the case's other notices must be held too. */
     uint32_t held = SW_NONE;
 
     count_corrections(e);
@@ -245,8 +252,9 @@ void sw_storm_guard(struct sw_engine *e)
 
 /* ---- releasing and discarding ------------------------------------------------------------- */
 
-/* Marks the causes that arose since the case's last alert as discarded, so that they raise no alert
- * while they last. If the subject has no cause left, its level is cleared at once. */
+/* Stops the hits that began since the case's last alert from raising an alert for as long as they
+ * last, because their storm was discarded. If the subject has no other cause for an alert, its
+ * level is cleared at once. */
 static void dismiss(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = sw_case_at(e, index);
@@ -264,8 +272,8 @@ static void dismiss(struct sw_engine *e, uint32_t index)
         sw_level_set(e, c->subject, 0);
 }
 
-/* Handles a case that has had no message because its alert was held. With `discard` the case is
- * closed, if the workflow allows that; otherwise its clock starts. */
+/* Finishes a storm's hold on a case about which no message has been sent. With `discard` the case
+ * is closed, if the workflow allows that; otherwise its deadline starts to run. */
 static void end_case(struct sw_engine *e, uint32_t index, bool discard)
 {
     if (discard && e->rules->workflow->move[sw_case_at(e, index)->state][ON_DISCARDED].next !=
@@ -319,7 +327,9 @@ void sw_storms_end(struct sw_engine *e)
         struct sw_storm *s = &m->storms.at[i];
 
         if (s->state == STORM_DISCARDED && s->left > 0 && m->queue.n == 0)
-            hold_again(e, i); /* It goes on holding the cases that the discard spared. */
+            /* The discarded storm still has serious cases, which a discard does not drop, so it
+             * holds them again. */
+            hold_again(e, i);
         if (!m->storm_shrank || s->state != STORM_HELD || s->left > 0)
             continue;
         s->state = STORM_OVER;
@@ -347,7 +357,8 @@ static void recheck_case(struct sw_engine *e, uint32_t index)
 void sw_storm_release_case(struct sw_engine *e, uint32_t index, uint32_t number)
 {
     struct sw_notice *at = e->notify->notices.at;
-    bool is_unknown = false; /* no message about the case has been sent yet */
+    /* true if the storm held the first message about the case, so that nobody knows of it yet */
+    bool is_unknown = false;
 
     for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
         if (at[i].waits != WAIT_STORM || at[i].holder != number)
@@ -359,8 +370,9 @@ void sw_storm_release_case(struct sw_engine *e, uint32_t index, uint32_t number)
         end_case(e, index, false);
 }
 
-/* Checks whether a discard must leave the case alone: it is above the lowest level (orange or red),
- * a cause still holds, and the storm holds an alert about it. */
+/* Checks whether discarding the storm `number` must leave this case held: it is above the lowest
+ * level (orange or red), a rule that caused it is still true, and the storm holds an alert about
+ * it. */
 static bool is_spared(const struct sw_engine *e, uint32_t index, uint32_t number)
 {
     const struct sw_case *c = sw_case_at(e, index);
@@ -487,8 +499,8 @@ static bool was_discarded(const struct sw_notice *n, uint32_t number)
     return n->discarded && n->holder == number;
 }
 
-/* Reopens a case that a discard closed, under its old number. Returns false if it has no cause any
- * more, or if the subject has had another case since. */
+/* Reopens, under its old number, a case that was closed by discarding its storm. Returns false if
+ * no rule calls for an alert any more, or if the subject has had another case since. */
 static bool reopen(struct sw_engine *e, const struct sw_notice *first)
 {
     const struct sw_workflow *l = e->rules->workflow;
@@ -505,7 +517,8 @@ static bool reopen(struct sw_engine *e, const struct sw_notice *first)
     return true;
 }
 
-/* Puts the discarded notices of one case back into the storm, where they still have a purpose. */
+/* Undoes the discarding of one case: the storm `number` holds its dropped notices again, unless the
+ * case is closed and cannot be reopened. */
 static void restore_case(struct sw_engine *e, const struct sw_notice *first, uint32_t number)
 {
     struct sw_notice *at = e->notify->notices.at;
@@ -539,7 +552,9 @@ static void undo_discard(struct sw_engine *e, uint32_t number)
     struct sw_notify *m = e->notify;
 
     m->storms.at[number].discarded = 0;
-    m->storm_shrank = true; /* The storm is over if no case comes back. */
+    /* Have sw_storms_end() check the storm, which is over if undoing the discard brings no case
+     * back. */
+    m->storm_shrank = true;
     hold_again(e, number);
     sw_tasks_undo(e, &m->storms.at[number]);
     for (uint32_t i = 0; i < m->notices.n; i++) {

@@ -6,7 +6,8 @@
 #include "engine/notify/notify_internal.h"
 #include <stdlib.h>
 
-/* Returns the time one working day after the storm began. From then on its red cases leave. */
+/* Returns the time one working day after the storm began. From then on its red cases are released
+ * without a supervisor's decision. */
 static sw_time grace_end(const struct sw_engine *e, const struct sw_storm *s)
 {
     sw_time from;
@@ -31,7 +32,7 @@ sw_time sw_storm_next_review(const struct sw_engine *e, const struct sw_storm *s
 void sw_storm_review_plan(struct sw_engine *e)
 {
     struct sw_notify *m = e->notify;
-    /* A review that an outage delayed stays due. */
+    /* A review that fell due while the daemon was down keeps its time, so that it still runs. */
     sw_time at = m->review_at <= e->now ? m->review_at : SW_TIME_NEVER;
 
     for (uint32_t i = 0; i < m->storms.n && !e->ctx.is_legacy; i++) {
@@ -71,7 +72,8 @@ static int by_urgency(const void *a, const void *b)
     return x->index < y->index ? -1 : x->index > y->index;
 }
 
-/* Returns a storm that is `overdue` and holds an alert of the case, or SW_NONE. */
+/* Returns the index of a storm that holds an alert about the case and is flagged in `overdue` as
+ * undecided for over a working day. Returns SW_NONE if there is none. */
 static uint32_t overdue_holder(const struct sw_engine *e, uint32_t index, const bool *overdue)
 {
     const struct sw_notice *at = e->notify->notices.at;
@@ -116,8 +118,9 @@ static void release_red(struct sw_engine *e, const bool *overdue)
 
 /* ---- the review --------------------------------------------------------------------------- */
 
-/* Drops held notices that events have overtaken, so that they use no visit and count in no
- * reminder: their case was closed, or went past the stage of asking. */
+/* Drops the notices that storms hold about closed cases, and the held questions on cases for which
+ * informants are no longer asked. They would otherwise use up a township's visits and be counted in
+ * the reminder to the county. */
 static void drop_overtaken(struct sw_engine *e)
 {
     for (uint32_t i = 0; i < e->notify->notices.n; i++) {
@@ -130,7 +133,8 @@ static void drop_overtaken(struct sw_engine *e)
     }
 }
 
-/* Sends the county one text about all overdue storms; it names the oldest. */
+/* Reminds the county, in one message, of all storms that have been undecided for over a working day
+ * (`overdue`). The message gives the number of the oldest. */
 static void remind_county(struct sw_engine *e, const bool *overdue)
 {
     uint32_t oldest = SW_NONE;
@@ -165,7 +169,9 @@ void sw_storm_review_fire(struct sw_engine *e, uint32_t index)
 
     (void)index;
     if (e->ctx.outage)
-        return; /* The review stays due, and sw_notices_after_outage() restarts its timer. */
+        /* The engine is catching up after downtime. The review stays due, and
+         * sw_notices_after_outage() restarts its timer. */
+        return;
     overdue = SW_ARENA_ARRAY(&e->arena, bool, m->storms.n + 1);
     for (uint32_t i = 0; i < m->storms.n; i++)
         overdue[i] =

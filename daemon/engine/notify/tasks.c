@@ -39,7 +39,8 @@ static void each_hit(struct sw_engine *e,
     }
 }
 
-/* Counts one hit's task. n[rule] counts the new tasks, and n[n_rules + rule] the held ones. */
+/* Adds a hit's task to the totals in `n`: n[rule] counts the new tasks, and n[n_rules + rule] those
+ * that a storm holds. */
 static void count(struct sw_engine *e, struct sw_hit *hit, uint32_t subject, uint32_t *n)
 {
     (void)subject;
@@ -56,8 +57,8 @@ static void set_new_state(struct sw_engine *e, struct sw_hit *hit, uint32_t subj
     hit->task = (uint8_t)to[hit->rule];
 }
 
-/* Writes the effect that shows the `n` hidden tasks that a rule has raised since the start of the
- * day of `since`. If `closed` is not 0, the tasks are closed at that time instead. */
+/* Puts on the task list the `n` tasks that a rule has raised since the start of the day of `since`,
+ * which were stored as hidden. If `closed` is not 0, the tasks are closed at that time instead. */
 static void publish_tasks(struct sw_engine *e, uint32_t rule, sw_time since, uint32_t n,
                           sw_time closed)
 {
@@ -104,7 +105,8 @@ void sw_tasks_loaded(struct sw_engine *e)
 
     each_hit(e, count, n);
     recount(e, n + e->rules->n_rules);
-    sw_task_recount_request(e); /* Some of the loaded tasks may still be new. */
+    /* Some loaded tasks may still be hidden (TASK_NEW), so sw_tasks_guard() has to look at them. */
+    sw_task_recount_request(e);
 }
 
 void sw_tasks_guard(struct sw_engine *e)

@@ -76,7 +76,8 @@ struct sw_str sw_until_words(struct sw_engine *e, sw_time due)
     return sw_arena_printf(&e->arena, "%d月%d日前", month, day);
 }
 
-/* Checks whether a rule depends on other rules. Those rules are then the better cause to name. */
+/* Checks whether a rule's condition depends on other rules. A message should then name one of those
+ * as the cause, not this rule. */
 static bool is_about_rules(const struct sw_ruleset *rs, uint32_t rule)
 {
     struct sw_rule_set alone = {{0}};
@@ -85,10 +86,11 @@ static bool is_about_rules(const struct sw_ruleset *rs, uint32_t rule)
     return memcmp(&alone, &rs->needs[rule], sizeof(alone)) != 0;
 }
 
-/* Returns a rule that puts the case on its level by itself (`hard`). Causes that informants have
- * already dealt with are skipped. While an area has an open question, any other hard rule is
- * preferred, and the question's rule is the fallback. Returns SW_NONE if points alone set the
- * level. */
+/* Returns the rule to name as the cause of a case among those that set its level by themselves
+ * (`hard`), or SW_NONE if points alone set the level. If informants were asked about the case, hits
+ * that the subject's previous case already covered are skipped. For an area whose informant is
+ * being asked to name households, the rule that asks is returned only if no other rule
+ * qualifies. */
 static uint32_t level_setter(const struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = sw_case_at(e, index);
@@ -118,9 +120,9 @@ uint32_t sw_leading_cause(const struct sw_engine *e, uint32_t index)
                : sw_main_cause_since(e, c->subject, sw_zone_day(e->rules->schema->zone, c->opened));
 }
 
-/* Returns the cause to name in a notice. That is the rule for which the notice was created, if it
- * still holds and either is the news itself or no hard rule sets the level. Otherwise it is the
- * case's leading cause. */
+/* Returns the rule that a notice's message names as the cause. That is the rule for which the
+ * notice was created, if it is still true and either the notice announces it as a new cause or no
+ * rule sets the level by itself. Otherwise it is sw_leading_cause(). */
 static uint32_t cause_of(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_hit *hit =
@@ -132,8 +134,9 @@ static uint32_t cause_of(const struct sw_engine *e, const struct sw_notice *n)
                : sw_leading_cause(e, n->index);
 }
 
-/* Returns the list of possible answers for the case's state. After a new cause the initial list is
- * used, if the state still accepts the answer "needs help". */
+/* Returns the text that lists the replies which are possible in the case's state. For a message
+ * that reports a risk (`is_news`), the standard list of a first alert is used if the state still
+ * accepts the answer "needs help". */
 static struct sw_str menu(const struct sw_engine *e, const struct sw_case *c, bool is_news)
 {
     const struct sw_workflow *l = e->rules->workflow;
@@ -151,7 +154,8 @@ static struct sw_str owner_name(const struct sw_engine *e, const struct sw_case 
     return c->owner == SW_NONE ? SW_STR("责任人") : sw_registry_text(r, r->cadre[c->owner].name);
 }
 
-/* The details of a message that do not follow from the case alone. */
+/* The cause and level that a message names, and whether it reports a risk (`is_news`). They can
+ * differ from the case's current ones. */
 struct topic {
     uint32_t cause;
     uint8_t level;
@@ -232,7 +236,8 @@ struct sw_str sw_notice_sms(struct sw_engine *e, const struct sw_notice *n)
     return fitting(e, n->index, &a, e->rules->wording.text[text], NULL, 0);
 }
 
-/* Checks whether an earlier hit has the same wording as hit `i`. Different rules may share one. */
+/* Checks whether a hit before hit `i` is a cause with the same SMS wording. Different rules may
+ * share a wording, which should be listed only once. */
 static bool repeats_wording(struct sw_engine *e, const struct sw_hit *hits, size_t i)
 {
     struct sw_str words = sw_rule_cause(e, hits[i].rule);

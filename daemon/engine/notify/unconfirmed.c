@@ -66,8 +66,8 @@ bool sw_unconfirmed_is_stale(const struct sw_engine *e, const struct sw_unconfir
 
     if (u->stage != CASE_UNANSWERED && s->rank > 0 && u->status <= SW_DELIVERY_UNKNOWN &&
         p != NULL && p->answered > u->made)
-        /* The phone has replied since, so only the report is missing. An unanswered alert is
-         * excluded, because it needs an answer of its own. */
+        /* The phone has replied since the message was created, so it is taken to have arrived. That
+         * is not assumed for a case that was still unanswered, which needs an answer of its own. */
         return true;
     for (uint32_t i = 0; (s = sw_sent_at(e, u->id, i)) != NULL; i++) {
         if (stage_of(e, s->index) <= u->stage && (s->phone == SW_NONE || is_in_charge(e, s)))
@@ -138,8 +138,8 @@ void sw_unconfirmed_pass_day(struct sw_engine *e, sw_day oldest)
     struct sw_unconfirmed *at = e->notify->unconfirmed.at;
     uint32_t n = 0;
 
-    /* Entries finished on earlier days have had their rows written and can go. Those that the
-     * second loop finishes are removed tomorrow. */
+    /* Remove the entries that were finished earlier, whose rows have been written by now. Entries
+     * that the next loop finishes are removed tomorrow. */
     for (uint32_t i = 0; i < e->notify->unconfirmed.n; i++) {
         if (at[i].course != COURSE_FINISHED)
             at[n++] = at[i];
@@ -202,8 +202,10 @@ static bool load_row(struct sw_engine *e, void *object, uint64_t which)
 
     (void)which;
     if (row->u.course == COURSE_FINISHED ||
-        sw_str_starts(row->body, SW_STR("~")) /* erased on request */ ||
-        sw_sent_at(e, row->u.id, 0) == NULL)
+        sw_str_starts(
+            row->body,
+            SW_STR("~")) /* a body that begins with "~" was erased at a person's request */
+        || sw_sent_at(e, row->u.id, 0) == NULL)
         return true;
     row->u.kind = sw_intern_add(&e->notify->names, row->kind);
     row->u.gateway = sw_intern_add(&e->notify->names, row->gateway);

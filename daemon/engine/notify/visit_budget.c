@@ -65,8 +65,8 @@ static void persist_row(struct sw_engine *e, uint64_t township)
         sw_put_row(e, &sw_visit_count_table, &e->notify->visits.at[township], township, false);
 }
 
-/* Loads one row. A township that was given a new code has a row under each; the later one counts.
- */
+/* Loads one township's count of visits from its database row. A township that was given a new code
+ * has a row under each code; the later one counts. */
 static bool load_row(struct sw_engine *e, void *object, uint64_t township)
 {
     const struct sw_visit_count *row = object;

@@ -14,8 +14,8 @@ struct rewrite {
     const struct sw_families *known;
     struct sw_str s;
     struct sw_buf out;
-    uint32_t last; /* the case that was written last, or SW_NONE */
-    bool unsure;   /* a surname fits more than one family */
+    uint32_t last; /* the case whose number was last written to `out`, or SW_NONE */
+    bool unsure;   /* a surname in the reply fits more than one of the sender's families */
 };
 
 static const char *const suffixes[] = {"家",   "*",    "某",   "姓",   "大爷", "大娘", "大叔",
@@ -66,7 +66,8 @@ static size_t name_end(const struct rewrite *c, size_t at)
         if (begins(c, at, suffixes[i]))
             return i == 0 && sw_is_one_of(character_at(c, at + end), places) ? 0 : end;
     }
-    /* A given name of one or two characters may come first, as in "李四家". */
+    /* A given name of one or two characters may stand between the surname and "家" (family), as in
+     * "李四家". */
     for (size_t given = 3; given <= 6; given += 3) {
         if (begins(c, at + given, "家") && character_at(c, at).n == 3)
             return given + strlen("家");

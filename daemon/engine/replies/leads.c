@@ -14,7 +14,8 @@
 #include <shouwang/base/utf8.h>
 
 #define CONFIRM_WITHIN (86400 * SW_SECOND)
-/* After this time, "上报" refers to one of the sender's own cases again and not to the report. */
+/* For this long after a cadre's reply about another family, "上报" (report it) is taken to confirm
+ * that reply. Later it refers to one of the sender's own cases. */
 #define RECENT (3 * CONFIRM_WITHIN)
 
 enum { LIST_CHARACTERS = 60, TAIL_DIGITS = 4 };
@@ -24,8 +25,8 @@ static struct sw_str phone_of(const struct sw_engine *e, uint32_t cadre)
     return sw_registry_text(&e->registry, e->registry.cadre[cadre].phone);
 }
 
-/* Sends the cadre a message that belongs to no case, so that a bare digit is not taken as an answer
- * to it. */
+/* Sends the cadre a message from the template `wording`. The message is linked to no case, so that
+ * a reply of a bare digit is not taken as an answer to it. */
 static void respond(struct sw_engine *e, uint32_t cadre, enum sw_template wording,
                     const struct sw_pair *pairs, size_t n)
 {
@@ -81,7 +82,7 @@ void sw_reply_set_aside(struct sw_engine *e, uint32_t cadre, struct sw_str text,
         respond_listed(e, cadre);
 }
 
-/* Checks whether the household has an open case that is not released, and so asks for a visit. */
+/* Checks whether the household has an open case whose risk has not been declared cleared. */
 static bool has_active_case(const struct sw_engine *e, uint32_t household)
 {
     uint32_t index = sw_open_case(e, household);
@@ -90,8 +91,7 @@ static bool has_active_case(const struct sw_engine *e, uint32_t household)
 }
 
 /* Evaluates a household after a report about it, and records the report on its open case. Returns
- * false if the rules leave it without one, or with one that is released and so asks for no visit.
- */
+ * false if the household then has no open case, or one whose risk has been declared cleared. */
 static bool follow_report(struct sw_engine *e, uint32_t household, struct sw_str by,
                           struct sw_str text)
 {
@@ -171,7 +171,8 @@ bool sw_lead_confirm(struct sw_engine *e, uint32_t cadre, struct sw_str text, en
 
 /* ---- a clerk assigns a listed reply to a household ---------------------------------------- */
 
-/* Checks that the schema has the event type of a self-report, and this kind of it. */
+/* Checks that the schema has the household event type self.report (`st`), and that `kind` is a
+ * value of its field "kind". Returns SW_ACCEPTED, or a refusal with the input's error set. */
 static enum sw_refusal check_kind(struct sw_engine *e, const struct sw_stream *st,
                                   struct sw_str kind)
 {
@@ -192,7 +193,7 @@ static enum sw_refusal check_kind(struct sw_engine *e, const struct sw_stream *s
     return SW_REFUSED_BAD_FIELD;
 }
 
-/* The report about a household that a listed reply is about to become. */
+/* The report about a household that the command "reply.place" makes out of an unhandled reply. */
 struct report {
     uint32_t household;
     bool is_lead;                   /* a cadre reported the family; otherwise it is a self-report */
@@ -209,8 +210,8 @@ static void record_report(struct sw_engine *e, const struct report *r)
         sw_record_self_report(e, r->household, r->stream, r->kind);
 }
 
-/* Checks whether the report would open a case, or restart a released one. The report is recorded
- * and evaluated on a copy of the engine, so a refusal leaves nothing behind. */
+/* Checks whether the report would open a case, or restart one whose risk was declared cleared. The
+ * report is recorded and evaluated on a copy of the engine, so a refusal leaves nothing behind. */
 static bool would_open_case(const struct sw_engine *e, const struct report *r)
 {
     struct sw_engine *copy = sw_dry_run_open(e, r->household);

@@ -23,14 +23,15 @@ struct scan {
     uint32_t phone;
     struct sw_str s;
     SW_ROWS(uint32_t) cases; /* the indexes of the sender's cases */
-    uint32_t waiting;        /* how many of those cases wait for an answer */
-    size_t clause;           /* the offset at which the current clause begins */
-    size_t own_end;          /* the offset at which the last reference to one of those cases ends */
+    uint32_t waiting;        /* how many of the sender's cases wait for an answer */
+    size_t clause;           /* the byte offset in the reply at which the current clause begins */
+    /* the byte offset in the reply at which the last reference to one of the sender's cases ends */
+    size_t own_end;
     struct sw_mentions found;
 };
 
 struct word {
-    size_t n; /* its length in bytes; 0 if no word matched */
+    size_t n; /* the matched word's length in bytes; 0 if no word matched */
     enum sw_word_class is;
 };
 
@@ -200,7 +201,8 @@ static size_t take_own_name(struct scan *c, size_t at)
         size_t n = sw_is_area(subject_of(c, i)) ? 0 : name_at(c, at, subject_of(c, i));
 
         if (n >= best)
-            /* A name that fits two cases is left to family_names.c, which has the sender asked. */
+            /* A name that fits two of the sender's cases selects neither here. family_names.c
+             * detects that, and the sender is asked which is meant. */
             which = n > best ? i : SW_NONE;
         best = n > best ? n : best;
     }
@@ -209,7 +211,8 @@ static size_t take_own_name(struct scan *c, size_t at)
     return best;
 }
 
-/* Returns the length of the name of a village, township or county of the sender's cases. */
+/* Returns the length in bytes of the name at `at` of a village, township or county in which one of
+ * the sender's cases lies, or 0 if there is none. */
 static size_t place_at(const struct scan *c, size_t at)
 {
     const struct sw_registry *r = &c->e->registry;
@@ -297,7 +300,8 @@ static bool is_other_number(const struct scan *c, size_t at, size_t digits)
            sw_case_find(c->e, sw_number_at(c->s, at, digits)) != SW_NONE;
 }
 
-/* Returns the length of the letters and digits at `at` if they point to no other family, or 0. */
+/* Consumes the letters and digits at `at` in a reply and returns their length. Returns 0 if they
+ * may refer to a family outside the sender's cases. */
 static size_t take_code(struct scan *c, size_t at)
 {
     struct sw_str code = sw_str_sub(c->s, at, code_length(c, at));
@@ -332,8 +336,8 @@ static bool is_unknown(const struct scan *c, size_t at)
                  "家 户 屋 那 也 老 小 阿 姓 哥 弟 姐 妹 叔 婶 伯 舅 姑 姨 嫂 侄 爷 奶 婆") == 0;
 }
 
-/* Checks whether an unknown character is harmless: not typical of names, and not followed by
- * another unknown one. */
+/* Checks whether an unrecognised character at `at` can be ignored as not being part of a name: it
+ * is not typical of names, and no other unrecognised character follows it. */
 static bool is_stray(const struct scan *c, size_t at)
 {
     return is_han(c, at) && !sw_is_one_of(sw_str_sub(c->s, at, HAN), sw_name_characters) &&
@@ -411,8 +415,8 @@ static bool ends_description(const struct scan *c, size_t at)
     return false;
 }
 
-/* Returns the length of the known word `w` with any object that follows it, or 0 if it points to
- * another family. */
+/* Returns the length in bytes of the known word `w` at `at`, plus that of its object if it is a
+ * verb. Returns 0 if the word suggests a family outside the sender's cases. */
 static size_t take_word(const struct scan *c, size_t at, struct word w)
 {
     size_t object;
@@ -428,7 +432,8 @@ static size_t take_word(const struct scan *c, size_t at, struct word w)
     return w.n;
 }
 
-/* Returns the length of the piece of text at `at` if it points to no other family, or 0. */
+/* Consumes the next word, number or name of a reply at `at` and returns its length in bytes.
+ * Returns 0 if it may refer to a family outside the sender's cases. */
 static size_t take_piece(struct scan *c, size_t at)
 {
     struct word w = word_at(c, at);
@@ -480,7 +485,8 @@ static bool is_accounted_for(struct scan *c)
 
 /* ---- registered households ---------------------------------------------------------------- */
 
-/* Marks an area in `works`. For a group within a village, marks the village. */
+/* Sets works[area], to record that the sender works there. For a hamlet within a village, sets the
+ * village's flag instead. */
 static void mark_area(const struct sw_engine *e, uint32_t area, bool *works)
 {
     while (area != SW_NONE && sw_subject_kind(e, AREA_BIT | area) == SUBJECT_KINDS)

@@ -29,8 +29,8 @@ static bool is_open_question(const struct sw_engine *e, uint32_t index)
            sw_case_at(e, index)->vote[0].cadre != SW_NONE;
 }
 
-/* Returns the case of the last open question that the phone was sent within VOTE_DAYS, or
- * SW_NONE. */
+/* Returns the area's case about which the phone was last asked to name households, within VOTE_DAYS
+ * days, or SW_NONE. */
 static uint32_t asked_lately(const struct sw_engine *e, uint32_t phone)
 {
     uint32_t n_sent;
@@ -43,9 +43,9 @@ static uint32_t asked_lately(const struct sw_engine *e, uint32_t phone)
     return SW_NONE;
 }
 
-/* Returns the case of the open question that the names in this text would answer, or SW_NONE. The
- * text may give its case number, or the question may be the last message sent. An earlier question
- * counts only if the text has no digits, since those would answer a later message. */
+/* Returns the area's case whose request to name households this reply answers, or SW_NONE. The
+ * reply may give its case number, or the request may be the last message sent. An earlier request
+ * counts only if the reply has no digits, since those would answer a later message. */
 static uint32_t question_to(const struct sw_engine *e, uint32_t phone, struct sw_str text)
 {
     uint32_t index[ANSWER_CASES_MAX];
@@ -68,7 +68,8 @@ static uint32_t question_to(const struct sw_engine *e, uint32_t phone, struct sw
 }
 
 /* Returns the household's newest case if the phone may answer for it or was last sent a message
- * about it. Returns SW_NONE otherwise, and always if the last message was an open question. */
+ * about it. Returns SW_NONE otherwise, and always if the last message asked the phone to name
+ * households of an area. */
 static uint32_t case_of(const struct sw_engine *e, uint32_t phone, uint32_t household)
 {
     uint32_t last[ANSWER_CASES_MAX];
@@ -101,7 +102,9 @@ bool sw_engine_asks_for_names(const struct sw_engine *e, struct sw_str phone, st
         return false;
     out->is_question = out->is_open || sw_vote_of_phone(e, index[0], out->phone) != NULL;
     if (!out->is_question && sw_is_area(sw_case_at(e, index[0])->subject))
-        return false; /* The area may be a whole county, which has too many people to search. */
+        /* The last message was about an area and asked no question. Names are not looked up,
+         * because the area may be a whole county, with too many people to search. */
+        return false;
     number = sw_number_at(text, 0, sw_digits_at(text, 0));
     out->is_numbered = out->is_open && number == sw_case_number(e, index[0]);
     out->area = sw_place_of(e, sw_case_at(e, index[0])->subject);
@@ -139,8 +142,8 @@ static uint32_t household_of(const struct sw_registry *r, uint32_t area, struct 
 }
 
 /* Returns how many households of the area have a member with this name hash, and sets *household to
- * one of them. Outside an open question, households that the sender was notified of hide their
- * namesakes. */
+ * one of them. Unless the sender was asked to name households, only those of the sender's own cases
+ * count if any of them matches. */
 static uint32_t count_called(const struct sw_engine *e, const struct sw_names_asked *asked,
                              uint64_t hash, uint32_t *household)
 {
@@ -174,7 +177,8 @@ uint32_t sw_engine_replace_name(const struct sw_engine *e, const struct sw_names
         return 0;
     if (!asked->is_open &&
         sw_str_eq(name, sw_registry_text(r, r->cadre[sw_number_cadre(e, asked->phone)].name))) {
-        sw_buf_str(out, name); /* The sender has signed the message. */
+        /* The name is the sender's own, as a signature, so it is left as it is. */
+        sw_buf_str(out, name);
         return n;
     }
     head = sw_head_name(e, household);
@@ -185,7 +189,8 @@ uint32_t sw_engine_replace_name(const struct sw_engine *e, const struct sw_names
          tail.n < id.n && household_of(r, asked->area, tail) != household; length++)
         tail = sw_utf8_suffix(id, length);
     if (!asked->is_open && sw_str_eq(head, name) && (n > 1 || index == SW_NONE))
-        /* The register stores a head's name in clear anyway, and mentions.c will find it. */
+        /* The name of a head of household is left as it is: the register stores it unhashed anyway,
+         * and mentions.c looks for it. */
         sw_buf_str(out, name);
     else if (n > 1)
         sw_buf_printf(out, "同名的%.*s*", SW_STR_ARG(sw_utf8_prefix(name, 1)));
@@ -258,13 +263,15 @@ bool sw_reply_names(struct sw_engine *e, uint32_t phone, struct sw_str text)
 
     if (by == SW_NONE)
         return false;
-    /* A name that several households share has been masked with "*". */
+    /* sw_engine_replace_name() has masked with "*" any name that several households share, so a "*"
+     * makes the list unclear. */
     is_unclear = memchr(text.p, '*', text.n) != NULL;
     n = record_named(e, sw_area_of(sw_case_at(e, index)->subject), text, &is_unclear);
     if (n == 0 &&
         (!is_unclear || (sw_digits_at(text, 0) == 0 &&
                          sw_sent_last(e, phone, CASE_EVENTS, last) > 0 && last[0] != index)))
-        /* A masked name such as "张*" may be quoted from a later message about another case. */
+        /* The reply is no list of households: it names none, or has only a masked name such as
+         * "张*", which may be quoted from a later message about another case. */
         return false;
     if (n > 0) {
         sw_case_named(e, index, by, n);

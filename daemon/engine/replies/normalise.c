@@ -168,7 +168,8 @@ struct sw_str sw_unquoted(struct sw_arena *arena, const struct sw_ruleset *rs, s
             s = sw_arena_printf(arena, "%.*s\n%.*s\n%.*s", (int)from, s.p, SW_STR_ARG(number),
                                 (int)(s.n - end - menu.n), s.p + end + menu.n);
     }
-    /* Now remove the quoted messages that have no list of answers. */
+    /* Remove the remaining quotations of our own messages, which do not end with a list of possible
+     * answers. Each runs to the end of its line, and only its case number is left. */
     for (size_t from = find(s, mark); from < s.n; from = find(s, mark)) {
         struct sw_str rest = sw_str_sub(s, from, s.n);
         size_t end = from + find(rest, SW_STR("\n"));

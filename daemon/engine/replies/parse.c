@@ -9,9 +9,9 @@
 #include "engine/replies/parse.h"
 #include <shouwang/base/utf8.h>
 
-/* Free text of fewer than REASON_MIN characters is no reason. A second digit that follows more than
- * BETWEEN_MAX unknown characters is taken as an ordinary number; a closer one, as in "1还是2" (1 or
- * 2), is a conflict. */
+/* Free text of fewer than REASON_MIN characters is too short to count as the reason for an answer.
+ * A second digit that follows more than BETWEEN_MAX unrecognised characters is taken as an ordinary
+ * number; a closer one, as in "1还是2" (1 or 2), contradicts the first. */
 enum { REASON_MIN = 4, BETWEEN_MAX = 2 };
 
 /* ---- one answer --------------------------------------------------------------------------- */
@@ -19,12 +19,17 @@ enum { REASON_MIN = 4, BETWEEN_MAX = 2 };
 /* A summary of the tokens that make up one answer. */
 struct weighed {
     const struct sw_reply_token *digit; /* the first answer digit, or NULL */
-    uint32_t words;                     /* a bit for each case event that the words clearly state */
-    uint8_t last; /* the last of those events, other than an acknowledgement */
-    uint8_t hint; /* the event that weaker words suggest, or WORKFLOW_MEANINGS */
+    /* one bit for each answer (enum sw_case_event) that the reply's words clearly state */
+    uint32_t words;
+    /* the last answer (enum sw_case_event) that the words clearly state, other than an
+     * acknowledgement */
+    uint8_t last;
+    /* the answer (enum sw_case_event) that the words only suggest, or WORKFLOW_MEANINGS if none */
+    uint8_t hint;
     uint8_t reason;
-    size_t rest;    /* the number of characters that belong to no known word */
-    size_t between; /* the number of such characters since the first digit */
+    size_t rest; /* the number of characters that belong to no known word */
+    /* the number of characters after the first answer digit that belong to no known word */
+    size_t between;
     bool conflicts; /* the answer has digits that contradict each other */
     bool near;      /* a word of doubt has occurred since the last separator */
     bool doubt;     /* doubt was expressed before the digit, or there is doubt and no digit */
@@ -42,13 +47,13 @@ static void weigh_digit(struct weighed *w, const struct sw_reply_text *r,
     if (w->digit == NULL) {
         w->digit = p;
         if (p->means != ON_NOT_TRUE)
-            /* Doubt in an earlier clause does not count, as in "按错了,是1" (wrong key, it is
-             * 1). */
+            /* Only doubt in the digit's own clause counts. "按错了,是1" (wrong key, it is 1) is a
+             * sure answer. */
             w->doubt = w->near;
         w->reason = p->reason;
         w->doubt = w->doubt || p->hint;
     } else if (p->digit == w->digit->digit && p->reason == w->digit->reason) {
-        return; /* The same digit is repeated. */
+        return; /* The same answer digit is repeated, which is no contradiction. */
     } else if (p->hint) {
         return; /* The second digit is negated, as in "2,不是1" (2, not 1). */
     } else if (w->between > BETWEEN_MAX && w->digit->means != ON_NOT_TRUE) {
@@ -56,7 +61,8 @@ static void weigh_digit(struct weighed *w, const struct sw_reply_text *r,
     } else if (w->digit->means == ON_NOT_TRUE && w->reason == 0 && p->reason == 0 &&
                r->workflow->reason[p->digit].n > 0 && w->digit->end + 2 >= p->at &&
                memchr(r->s.p + w->digit->end, ',', p->at - w->digit->end) == NULL) {
-        w->reason = p->digit; /* "3 2" means "32": not true, for reason 2. */
+        /* "3 2" is read like "32": the answer 3 (not true) with the listed reason 2. */
+        w->reason = p->digit;
     } else {
         w->conflicts = true;
     }
@@ -81,7 +87,8 @@ static void weigh_word(struct weighed *w, const struct sw_reply_token *p)
     }
     w->words |= BIT(p->means);
     if (p->means == ON_NOT_TRUE && p->end - p->at >= REASON_MIN * strlen("字"))
-        /* A long phrase such as "没有的事" (no such thing) also serves as a reason. */
+        /* A long phrase for "not true", such as "没有的事" (no such thing), also counts as the
+         * reason that this answer needs. */
         w->hint = ON_NOT_TRUE;
     if (p->means != ON_ACKNOWLEDGED)
         w->last = p->means;
@@ -159,7 +166,8 @@ static void decide_digit(const struct weighed *w, struct sw_reply_answer *answer
     if (w->hint == ON_NOT_TRUE && others == 0 && event != ON_NOT_TRUE && event != ON_HELPED)
         fits = false;
     if (event > ON_UNREACHED)
-        /* Later steps, such as a measure or an approval, may be described in any words. */
+        /* A digit for a step after the visit, such as an aid measure or an approval, is accepted
+         * whatever words come with it. */
         fits = true;
     answer->sure = fits && !w->conflicts && !w->doubt && !(w->digit->glued && others == 0) &&
                    !(w->asked && event == ON_NOT_TRUE) && !(w->later && event == ON_NOT_TRUE) &&
@@ -182,7 +190,9 @@ static void decide_words(const struct weighed *w, struct sw_reply_answer *answer
         answer->means = (others & BIT(ON_NEEDS_HELP)) != 0 && !one ? ON_NEEDS_HELP : w->last;
         answer->reason = answer->means == ON_NOT_TRUE ? w->reason : 0;
         answer->sure = answer->sure && (w->hint != ON_NOT_TRUE || answer->means == ON_NOT_TRUE);
-        /* The label of a listed reason is a sure answer only if no other text comes with it. */
+        /* "Not true" in words is sure only as a clause of its own with no other answer. If it is
+         * given as the label of a reason in cases.yaml, no unrecognised text may come with it
+         * either. */
         if (answer->means == ON_NOT_TRUE)
             answer->sure =
                 answer->sure && w->stated && w->words == others && (w->reason == 0 || w->rest == 0);
@@ -249,9 +259,9 @@ static bool is_answer_first(const struct sw_reply_text *r)
     return any && before && !since;
 }
 
-/* Returns the position of the token after the answer that begins at token `i`. The answer ends at
- * the next case number after it or, if `answer_first` is set, at the next answer after its
- * cases. */
+/* Returns the position of the first token after the answer that begins at token `i`. In a reply
+ * with several answers, the next one begins at the next case number or, if the answers precede
+ * their numbers (`answer_first`), at the next answer digit or word. */
 static size_t answer_end(const struct sw_reply_text *r, size_t i, bool answer_first)
 {
     bool answered = false;
@@ -294,7 +304,8 @@ static void take_texts(const struct sw_reply_text *r, const struct sw_reply_toke
     answer->words = end[-1].end <= at ? SW_STR("") : sw_str_sub(r->s, at, end[-1].end - at);
     if (!sw_has_content(answer->words) || (w->digit == NULL && w->rest < REASON_MIN) ||
         (answer->means == ON_NOT_TRUE && w->rest < REASON_MIN / 2 &&
-         /* A short remark, as in "3 已核实" (3, checked), is no reason. */
+         /* A short remark, as in "3 已核实" (3, checked), does not count as the reason for "not
+          * true". */
          (w->hint == WORKFLOW_MEANINGS || w->hint == ON_NEEDS_HELP)))
         answer->words = SW_STR("");
 }

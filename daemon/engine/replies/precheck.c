@@ -26,8 +26,8 @@ static enum sw_verdict expects_reply(const struct sw_engine *e, struct sw_arena 
     return SW_VERDICT_REJECTED;
 }
 
-/* Refuses an input that only says that delivery/inbound.c could not parse a gateway's data, and
- * puts the details in *err. */
+/* Refuses the placeholder input that delivery/inbound.c creates when it cannot parse a gateway's
+ * data, and puts the details in *err. */
 static enum sw_verdict refuse_unread(const struct sw_json *input, enum sw_refusal *why,
                                      struct sw_err *err)
 {
@@ -45,7 +45,9 @@ enum sw_verdict sw_engine_precheck(const struct sw_engine *e, enum sw_input_kind
     struct sw_json *v;
 
     if (sw_json_parse(&arena, body, &v, err) != SW_OK)
-        verdict = SW_VERDICT_ACCEPTED; /* Applying the input will report the syntax error. */
+        /* Invalid JSON passes this check, because applying the input will report the syntax
+         * error. */
+        verdict = SW_VERDICT_ACCEPTED;
     else if (sw_json_get(v, "unread") != NULL)
         verdict = refuse_unread(v, why, err);
     else if (kind == SW_IN_REPLY)

@@ -22,13 +22,15 @@ enum {
     DIALOGUE_OFFERED,
     DIALOGUE_ASKED,
     DIALOGUE_PASSED_ON,
-    DIALOGUE_SET_ASIDE /* the last reply may have been about another family */
+    /* the cadre's last reply may have been about another family and was listed for a person to
+     * read */
+    DIALOGUE_SET_ASIDE
 };
 
 /* The reply that is being handled, and its sender. */
 struct dialogue {
     struct sw_engine *e;
-    uint32_t phone; /* the text id of the sender's number */
+    uint32_t phone; /* the sender's phone number, as an id in registry.texts */
     uint32_t cadre;
     struct sw_str text; /* the reply as it arrived, not normalised */
 };
@@ -133,7 +135,8 @@ static void ask_words(const struct dialogue *t, uint32_t index,
     struct sw_buf reasons = {0};
 
     sw_step_by(e, index, STEP_WORDS_MISSING, sw_intern_text(&e->registry.cadre_id, a->by), a->text);
-    /* After an unsure answer, a later text without a digit must not be taken as its reason. */
+    /* The case remembers that a reason is owed only if the answer was unambiguous. Otherwise the
+     * sender's next text could be taken as the reason for an answer that was never meant. */
     if (answer->sure)
         note_asked(e, index, a->by, (uint8_t)a->event);
     if (asked)
@@ -241,7 +244,7 @@ static void apply_answer(const struct dialogue *t, uint32_t index,
 
     if (answer->means == ON_ACKNOWLEDGED && answer->digit == NO_DIGIT &&
         (a.is_vote || !e->rules->workflow->state[sw_case_at(e, index)->state].waits))
-        return; /* The reply is only a thank-you. */
+        return; /* The reply is only a thank-you, so it does not change the case. */
     if (sw_case_needs_detail(e, index, &a)) {
         ask_words(t, index, answer, &a);
         return;
@@ -263,8 +266,8 @@ static void apply_answer(const struct dialogue *t, uint32_t index,
                                                      : DIALOGUE_PASSED_ON);
 }
 
-/* Applies an answer to the `n` cases that it refers to. A "not true" for a range or for "all" is
- * refused for the red cases among them, in one message. */
+/* Applies an answer to the `n` cases that it refers to. Red cases cannot be denied in bulk: a "not
+ * true" for a range of numbers or for "all" is refused for them, and one message says so. */
 static void apply_to_all(const struct dialogue *t, const uint32_t *index, uint32_t n,
                          const struct sw_reply_answer *answer)
 {
@@ -392,20 +395,23 @@ static struct sw_str with_numbers(const struct dialogue *t, const struct sw_ment
     for (uint32_t i = sw_sent_last(e, t->phone, CASE_EVENTS, last); i-- > 0;) {
         if (sw_vote_of_phone(e, last[i], t->phone) != NULL &&
             !sw_case_is_asking(e, sw_case_at(e, last[i])))
-            /* The informant does not know that the case has been decided. */
+            /* An informant may still refer to a case of the last question although it has been
+             * decided since, so that case is included. */
             index[n++] = last[i];
     }
     text = sw_number_families(e, text, &(struct sw_families){index, found.waiting, n}, unsure);
     if (m->n_own == 1 && !m->has_case_number && !sw_has_word(text, "哪 谁") &&
-        /* The reply names one family in another way, as in "李四需帮扶", so its case number is
-         * prefixed. */
+        /* The reply names exactly one of the sender's families in a form that was not replaced
+         * above, such as the full name in "李四需帮扶". Its case number is put in front. */
         !has_number_of(e, text, m->own[0]))
         text =
             sw_arena_printf(&e->arena, "%u %.*s", sw_case_number(e, m->own[0]), SW_STR_ARG(text));
     return text;
 }
 
-/* Returns whether the previous reply was set aside, today or yesterday. */
+/* Returns whether the sender's previous reply was listed for a person to read as possibly being
+ * about another family, and whether a message about a case has followed. Returns ASIDE_NONE if the
+ * sender has had no message today or yesterday. */
 static enum sw_aside aside_of(const struct dialogue *t)
 {
     const struct sw_engine *e = t->e;
@@ -420,9 +426,9 @@ static enum sw_aside aside_of(const struct dialogue *t)
     return ASIDE_NONE;
 }
 
-/* Checks whether every one of the sender's families that the reply names gets one of its answers.
- * "100 李家不属实" fails that test if case 100 is the 张 family's. If the reply picks families out
- * of a bundled question, votes.c asks about the extra family instead. */
+/* Checks whether the reply has an answer for each of the sender's families that it names. "100
+ * 李家不属实" (100, the Li family, not true) fails if case 100 is the Zhang family's. A reply to a
+ * question about several families passes, because votes.c asks about the extra family instead. */
 static bool answers_all_named(const struct dialogue *t, const struct sw_mentions *m,
                               const struct sw_reply_answer *answer, size_t n)
 {
@@ -450,7 +456,8 @@ static void set_aside(const struct dialogue *t, const struct sw_mentions *m, enu
     note_stage(t, DIALOGUE_SET_ASIDE);
 }
 
-/* Keeps a reply away from the cases unless it is certainly about them. Returns true if it did. */
+/* Stops a reply from changing any case if it may be about a family outside the sender's cases, and
+ * lists it for a person to read. Returns true if the reply was stopped. */
 static bool keep_from_cases(const struct dialogue *t, const struct sw_mentions *m,
                             enum sw_aside aside, const struct sw_reply_answer *answer, size_t n)
 {
@@ -547,7 +554,8 @@ enum sw_verdict sw_reply_apply(struct sw_engine *e, const struct sw_input *in)
     from = sw_json_text(body, "from");
     if (is_repeated(e, body))
         return SW_VERDICT_DUPLICATE;
-    /* A replay needs only the id; the effects of the reply are in the persisted rows. */
+    /* When the log is replayed, only the reply's id has to be remembered. Its results are loaded
+     * from the database. */
     if (e->ctx.replaying)
         return SW_VERDICT_ACCEPTED;
     cadre = sw_phone_read(from, phone) ? sw_registry_phone(&e->registry, sw_str(phone)) : SW_NONE;

@@ -48,7 +48,8 @@ struct sw_answerable sw_find_answerable(struct sw_engine *e, uint32_t phone)
                 continue;
             waits = is_waiting(e, c, phone);
             if (!sw_case_is_asking(e, c) && sw_vote_of_phone(e, index, phone) != NULL)
-                /* The questions are over, and the case is now another person's job. */
+                /* The sender was only an informant, and the voting on the case is over, so the
+                 * sender cannot answer for it any more. */
                 continue;
             sw_heap_push(&order, !waits, UINT32_MAX - index);
             a.waiting += waits;
@@ -106,7 +107,8 @@ uint32_t sw_sent_last(const struct sw_engine *e, uint32_t phone, uint8_t event, 
             !may_answer(e, m->index, phone, event))
             continue;
         id = m->id;
-        /* The entries are visited backwards, so each is inserted at the front. */
+        /* The message's cases are visited last to first, so each is inserted at the front of
+         * `index`. */
         memmove(index + 1, index, n++ * sizeof(*index));
         index[0] = m->index;
     }
@@ -135,9 +137,10 @@ static bool are_asked(const struct sw_engine *e, uint32_t phone, const uint32_t 
     return i == n;
 }
 
-/* Resolves an answer to a question about the `n` cases in `index`. It refers to the cases that are
- * still unanswered. If there are none and no other case is `waiting`, it corrects the earlier
- * answer. Returns the number of cases, or 0 if the answer is ambiguous. */
+/* Finds which of the `n` cases in `index`, which were asked about in one message, an informant's
+ * answer without a case number refers to. Those are the unanswered ones. If there are none and no
+ * other case is `waiting`, the answer corrects the earlier one. Leaves the cases in `index` and
+ * returns their number, or 0 if the answer is ambiguous. */
 static uint32_t resolve_vote(const struct sw_engine *e, const struct sw_reply_answer *answer,
                              uint32_t phone, uint32_t waiting, uint32_t *index, uint32_t n)
 {
@@ -151,10 +154,11 @@ static uint32_t resolve_vote(const struct sw_engine *e, const struct sw_reply_an
                : 0;
 }
 
-/* Checks whether an answer belongs to an earlier question and not to the last message, which was
- * about the `n` cases in `index`. That holds for a bare "3", and for any bare answer after a
- * message about several questions, unless the last message waits for this very person. Returns the
- * number of the question's cases and stores them in `index`, or returns 0. */
+/* Checks whether an answer without a case number belongs to an earlier, unanswered question and not
+ * to the last message, which was about the `n` cases in `index`. That holds for "not true" without
+ * a reason, and for any answer without further words after a question about several families. It
+ * does not hold if the sender is in charge of a case of the last message that awaits an answer.
+ * Stores the earlier question's cases in `index` and returns their number, or returns 0. */
 static uint32_t resolve_earlier_question(const struct sw_engine *e,
                                          const struct sw_reply_answer *answer, uint32_t phone,
                                          uint32_t *index, uint32_t n)
@@ -192,9 +196,11 @@ uint32_t sw_resolve_unnumbered(const struct sw_engine *e, const struct sw_reply_
     }
     if (n == 1 && answer->all && found->waiting > 1 &&
         (answer->means == ON_NOT_TRUE || answer->digit != NO_DIGIT))
-        return 0; /* "All" must mean more than the one case of the last message. */
-    /* The last message's case has its answer and other cases are waiting, so a second answer may be
-     * meant for one of those. */
+        /* The reply says "all", but the last message was about one case while several are waiting,
+         * so it is ambiguous. */
+        return 0;
+    /* The last message's case has been answered and other cases are waiting. This second answer may
+     * be meant for one of those, so it is ambiguous. */
     if (n == 1 && is_visit_result(answer->means) && found->waiting > 0 &&
         !is_waiting(e, sw_case_at(e, index[0]), phone))
         return 0;

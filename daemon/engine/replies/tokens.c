@@ -73,7 +73,8 @@ static bool is_whole(struct sw_str s, size_t at, const struct sw_workflow_keywor
             (is_digit(s.p[end]) || (end + 3 == s.n && numeral_at(s, end) < 10)));
 }
 
-/* Returns the longest word of the table that begins at `at`, or NULL. */
+/* Returns the longest of the keywords in cases.yaml that begins at offset `at` of the reply, or
+ * NULL. */
 static const struct sw_workflow_keyword *word_at(const struct sw_reply_text *r, size_t at)
 {
     struct sw_str rest = sw_str_sub(r->s, at, r->s.n);
@@ -216,8 +217,9 @@ static void add_digit(struct sw_reply_text *r, size_t at, size_t n)
  * first, or 0 if there is no range. */
 static size_t range_at(struct sw_str s, size_t end)
 {
-    static const char *const between[] = {"-",  " - ", "--",
-                                          "到", "至",  "一" /* typed in place of a dash */};
+    static const char *const between[] = {
+        "-",  " - ", "--",
+        "到", "至",  "一" /* the numeral "一" (one) is often typed in place of a dash */};
 
     for (size_t i = 0; i < SW_COUNTOF(between); i++) {
         size_t at = end + strlen(between[i]);
@@ -272,9 +274,10 @@ static bool is_listed(const struct sw_reply_text *r)
            (first < r->n && is_glued(r, first, r->token[first].at));
 }
 
-/* Checks whether the number at `at` is meant as a case number. One of the sender's cases (`is_own`)
- * is, unless it is attached to unknown text after another case was named and the reply is no list.
- * Any other number is only if it comes first or follows a word such as "编号". */
+/* Checks whether the number at `at` is meant as a case number. If it is the number of one of the
+ * sender's cases (`is_own`), it is, except where it directly follows unrecognised text, another
+ * case has been named and the reply is not a list of families. Any other number must come first or
+ * directly follow a word such as "编号" (number). */
 static bool names_case(const struct sw_reply_text *r, size_t at, bool is_own)
 {
     const struct sw_reply_token *last = r->n == 0 ? NULL : &r->token[r->n - 1];

@@ -46,8 +46,9 @@ enum sw_unhandled_reason sw_classify_stranger(struct sw_arena *arena, const stru
                                                                            : UNHANDLED_STRANGER;
 }
 
-/* Checks whether another reply fits the quota. Sets *replaced to the position of the oldest reply
- * at the limit that was reached, or to SW_NONE if none was reached. */
+/* Checks whether another reply from `phone` may be added to the unhandled replies under the limits
+ * `q`. If a limit has been reached, sets *replaced to the position of the oldest reply that counts
+ * towards it, and otherwise to SW_NONE. */
 static bool fits_quota(const struct sw_engine *e, struct sw_str phone, const struct quota *q,
                        uint32_t *replaced)
 {

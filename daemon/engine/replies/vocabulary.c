@@ -8,7 +8,7 @@
 #include "engine/replies/replies_internal.h"
 
 static const char *const ordinary[] = {
-    /* Function words and numerals. */
+    /* Function words and numerals, which do not suggest another family. */
     "我 俺 额 咱 你 您 他 她 它 们 的 地 得 了 着 过 是 在 有 没 不 无 未 非 莫 冇 别 很 太 挺 蛮 "
     "最 更 较 比 就 才 都 还 又 再 已 己 巳 以 经 正 刚 要 需 须 该 应 能 会 可 想 请 让 叫 把 被 "
     "给 对 从 到 往 跟 和 与 及 或 而 但 却 并 且 因 为 由 所 其 此 这 每 只 仅 共 总 先 后 前 上 "
@@ -43,7 +43,8 @@ static const char *const ordinary[] = {
     "迁 居 宿 留 守 候 约 爱 心 情 意 思 念 觉 认 识 悉 晓 忆 怀 疑 虚 伪 细 详 简 略 概 般 似 "
     "同 异 企 团 集 众 民 政 府 局 站 部 街 道 域 境 址 处 场 矿 保 障 助 益 型 码 版 网 线 餐 "
     "食 衣 裤 鞋 煤 柴 气 暖 冷 热 晴 阴 夜 晨",
-    /* Words with a character that must not be listed alone. */
+    /* Harmless words that contain a character which is not listed alone because it also occurs in
+     * names. */
     "金额 奖金 押金 租金 基金 金融 商业 商品 商店 商量 协商 计划 统计 合计 共计 预计 生计 任务 "
     "责任 "
     "担任 任何 如何 何时 经常 常年 日常 异常 其余 余额 多余 地区 社区 山区 小区 单位 单独 名单 "
@@ -76,7 +77,7 @@ static const char *const ordinary[] = {
     "回家 到家 居家 搬家 入户 到户 上户 户口 户号 尾号 门户 国家 两口子 老两口 这个人 自己 自家 "
     "自身 主人 一家4口 一家3口 一家5口 一家三口 一家四口 一家五口 是贫困户 是困难户 困难户 "
     "是低保户 是监测户 是脱贫户 是五保户 那么 那样 那里 那边",
-    /* Visits, answers and politeness. */
+    /* Words about visits and answers, and polite phrases. */
     "今天 明天 昨天 前天 后天 今日 昨日 昨晚 今晚 今早 明早 上午 下午 中午 晚上 早上 一早 白天 "
     "今年 "
     "去年 前年 明年 上周 下周 本周 这周 周末 周一 周二 周三 周四 周五 周六 周日 星期 礼拜 小时 "
@@ -99,7 +100,7 @@ static const char *const ordinary[] = {
     "也没人接 也不接 也不在 也没在 也没接 也打不通 也关机 也锁 也没钱 邻居说 邻居讲 听邻居 问邻居 "
     "问了邻居 没见上 着落 包村 在屋头 在屋里 村里人 村上 村委 村委会 政府 民政 民政局 医保局 部门 "
     "上级 镇上 乡镇 单位 微信 图片 语音",
-    /* Health. */
+    /* Words about health and medical care. */
     "住院 出院 院 医院 卫生院 医生 医药 医疗 医保 新农合 合作医疗 看病 生病 大病 重病 慢性病 慢病 "
     "手术 化疗 放疗 透析 治疗 康复 恢复 痊愈 好转 复发 复查 检查 门诊 癌 肿瘤 脑梗 心梗 中风 "
     "脑溢血 "
@@ -107,7 +108,7 @@ static const char *const ordinary[] = {
     "自理 身体 健康 去世 过世 死亡 已故 病故 车祸 事故 意外 工伤 照顾 照料 护理 拉扯 年纪 年龄 "
     "年迈 "
     "怀孕 报销 自费 自付 费用 花费 花销 开销 开支 支出 超线",
-    /* Income, work, school and aid. */
+    /* Words about income, work, school and aid. */
     "收入 收入高 工资 工资高 退休 退休金 养老 养老金 存款 积蓄 贷款 银行 外债 欠亲戚 借了亲戚 "
     "找亲戚借 跟亲戚借 向亲戚借 走亲戚 经济 生活 日子 负担 承担 应付 压力 能力 来源 固定 稳定 不愁 "
     "宽裕 富裕 不错 劳动 劳力 劳动力 工作 上班 打工 务工 零工 就业 失业 公益 岗位 保洁 护林员 培训 "
@@ -116,7 +117,7 @@ static const char *const ordinary[] = {
     "上学 读书 学校 学费 学 大学 高中 初中 小学 幼儿园 毕业 辍学 返校 复学 助学 助学金 教育 资助 "
     "低保 五保 特困 兜底 保障 保险 理赔 救助 救助金 临时 补助 补贴 慰问 慰问金 资金 现金 物资 捐款 "
     "分红 产业 小额 信贷 棉被 被子 衣服 化肥 种子 饲料 轮椅 赡养 抚养 离婚 结婚",
-    /* House, land, disasters and places. */
+    /* Words about houses, land, disasters and places. */
     "房子 房屋 住房 新房 楼房 危房 土房 老房 屋顶 墙 瓦 厨房 厕所 平米 改造 维修 加固 重建 鉴定 "
     "安全 "
     "安置 搬迁 迁出 迁走 转移 撤离 受损 损失 损坏 毁 洪水 暴雨 冰雹 干旱 旱 滑坡 泥石流 地震 雪 "
@@ -160,7 +161,7 @@ const char *const *const sw_vocabulary[WORD_CLASSES] = {
     [WORD_VERB] = verbs,        [WORD_ELSEWHERE] = elsewhere, [WORD_OPENER] = openers};
 
 const char sw_name_characters[] =
-    /* Surnames and given names. */
+    /* Characters that are common in surnames and given names. */
     "王李张刘陈杨黄赵吴周徐孙马朱胡郭何高林罗郑梁谢宋唐许韩冯邓曹彭曾肖田董袁潘蒋蔡余杜叶程苏"
     "魏吕丁任沈姚卢姜崔钟谭陆汪范金石廖贾夏韦傅方白邹孟熊秦邱江尹薛闫段雷侯龙史陶黎贺顾毛郝龚"
     "邵覃武戴孔汤常温康施文牛樊葛邢安齐易乔伍庞颜倪庄聂章鲁岳翟殷詹耿兰焦俞左柳甘祝包宁尚符舒"
@@ -171,7 +172,7 @@ const char sw_name_characters[] =
     "赫杭那宿鲜印逯隆茹诸战慕玉银亢嵇公湛宾戎勾茅呼揭尉冶斯檀衣展阴昝智幸奉植衡富尧闭欧洪赖萧"
     "阎尼扎吐建军英秀芳贵福财德志永光春秋冬红山河云凤菊伟勇兵民庆根宝喜旺顺兴珍莲香娟霞丽翠桃"
     "琴萍芬娥波涛东西北生长"
-    /* Nicknames. */
+    /* Characters that are common in nicknames. */
     "老小阿子头儿娃仔崽伢狗蛋柱栓墩铁黑胖瘦矮秃瘸跛瞎哑傻憨寡棍幺妞丫妮猴虎"
-    /* Households, places and relatives. */
+    /* Characters that refer to households, places and relatives. */
     "家户屋那也另姓名组社队湾寨屯坡坎邻隔壁旁哥弟兄姐妹叔婶伯舅姑姨嫂侄甥爷奶婆爹娘妇汉亲";

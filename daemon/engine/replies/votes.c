@@ -83,9 +83,9 @@ static bool is_named(const struct sw_reply_answer *answer, size_t n, int64_t num
     return n > 0;
 }
 
-/* Returns the implicit answer for a case that was in the question but that the reply did not pick:
- * "copes". If the family's surname occurs in the reply after all, the answer makes the sender be
- * asked again. */
+/* Returns the implied answer for a family that a question listed and the reply did not name: that
+ * it copes. If the family's surname occurs in the reply after all, returns WORDS_WHO instead, so
+ * that the question about that family is repeated. */
 static struct sw_reply_answer unnamed(struct sw_engine *e, uint32_t index, struct sw_str text)
 {
     struct sw_str surname = sw_utf8_prefix(sw_masked_name(e, sw_case_at(e, index)->subject), 1);
@@ -129,7 +129,8 @@ size_t sw_complete_votes(struct sw_engine *e, uint32_t phone, struct sw_str text
         uint32_t asked = asked_with(e, phone, answer[i].from, index);
 
         if (asked < 2)
-            /* After a question about one case, its bare number asks which family it is. */
+            /* A bare case number means "needs help" only after a question about several families.
+             * Otherwise it asks which family the case is about. */
             continue;
         answer[i].means = ON_NEEDS_HELP;
         answer[i].sure = true;
