@@ -13,15 +13,21 @@ enum sw_verdict_of { OF_FALSE, OF_TRUE, OF_UNKNOWN, OF_ERROR };
 struct sw_ahead {
     /* result of the condition on the explained day; false if the rule is not in force */
     enum sw_verdict_of first;
-    bool counted;    /* the rule's hit counts on the explained day */
-    sw_day when_day; /* first later day with a different result, or SW_DAY_NEVER */
+    bool counted; /* the rule contributes to the score and level on the day being explained */
+    /* the first later day on which the rule's condition has a different result, or SW_DAY_NEVER */
+    sw_day when_day;
     enum sw_verdict_of when_to;
-    sw_day hit_day; /* first day on which the hit starts or stops counting, or SW_DAY_NEVER */
-    /* Working state of sw_look_ahead(). */
+    /* the first later day on which the rule starts or stops contributing to the score, or
+     * SW_DAY_NEVER */
+    sw_day hit_day;
+    /* The simulated state of the rule's hit. This member and those below are filled in by
+     * sw_look_ahead(). */
     struct sw_hit hit;
-    sw_day next_day; /* next day on which the rule must be evaluated */
+    sw_day next_day; /* the next day on which the forecast must evaluate the rule */
     bool is_referenced;
-    uint32_t held_by; /* the silent feed that holds the rule back today, or SW_NONE */
+    /* a feed that could disprove the rule but has gone silent, which keeps its hit from counting;
+     * or SW_NONE */
+    uint32_t held_by;
 };
 
 /* Allocates and fills p->ahead by simulating the following days, at most AHEAD_DAYS, and sets

@@ -17,14 +17,18 @@ struct sw_count_diff {
 
 struct sw_preview_runs {
     const struct sw_preview *asked;
-    struct sw_engine *e[RUNS]; /* the two engine copies; owned by this struct */
-    int which;                 /* index in `e` of the copy that is being simulated */
+    /* the copies of the engine that run the active rules and the new rules; owned by this struct */
+    struct sw_engine *e[RUNS];
+    int which; /* index in `e` of the copy that is being simulated */
     /* Day of the simulated activation. SW_DAY_NEVER while the copy is still catching up with the
      * clock; messages and tasks are not counted until then. */
     sw_day begun;
-    struct sw_count_diff kinds, receivers; /* differences in messages, by kind and by recipient */
-    int64_t tasks, tasks_ended; /* additional tasks opened and closed with the new rules */
-    /* the additional opened tasks that come from rules with `storm: false` */
+    /* how many more or fewer messages the new rules send, by kind of message and by recipient */
+    struct sw_count_diff kinds, receivers;
+    /* how many more tasks are opened, and closed, with the new rules than with the active ones */
+    int64_t tasks, tasks_ended;
+    /* how many of the additional `tasks` come from rules that are exempt from storms (`storm:
+     * false`) */
     int64_t tasks_listed;
 };
 

@@ -1,4 +1,4 @@
-/* feeds.h - the feeds module, as the later stages and the engine root see it.
+/* feeds.h - the interface of the feeds module to the rest of the engine.
  *
  * The module watches the data that departments send: whether it arrives on time and complete, which
  * file it came in, and which events must wait because their household is not registered. Its state
@@ -21,32 +21,51 @@ struct sw_feeds;
 
 enum { BATCH_RING_SIZE = 12 };
 
-/* A closed batch: the totals that its sender declared, and the totals that arrived. */
+/* A batch of events that a feed has reported as complete ("closed"): the totals that its sender
+ * declared, and the totals that arrived. */
 struct sw_batch {
-    uint64_t period;      /* identifies the period that the batch covers; 0 if it names none */
-    int64_t declared_sum; /* the declared sum of the amounts, in fen */
-    int64_t sum;          /* the sum of the amounts that arrived, in fen */
-    uint32_t declared;    /* the declared number of rows */
-    uint32_t rows;        /* the number of new rows that arrived */
-    uint32_t known;       /* the rows that, according to the sender, had been stored before */
-    sw_day day;           /* the day on which the batch was closed */
-    bool has_sum;         /* `declared_sum` was declared and can be compared with `sum` */
+    uint64_t period; /* identifies the period that the batch covers; 0 if it names none */
+    /* the sum of the batch's amounts of money according to its sender, in fen (0.01 yuan) */
+    int64_t declared_sum;
+    /* the sum of the amounts of money in the events that arrived, in fen (0.01 yuan) */
+    int64_t sum;
+    uint32_t declared; /* how many events the batch has according to its sender */
+    uint32_t rows;     /* how many new events of the batch have arrived */
+    /* how many of the batch's events had, according to its sender, been stored before */
+    uint32_t known;
+    sw_day day;   /* the day on which the sender reported the batch as complete */
+    bool has_sum; /* `declared_sum` was declared and can be compared with `sum` */
     uint8_t pad[7];
 };
 
-/* The health record of one feed. Its bytes are hashed, so all padding is explicit. */
+/* The recent batches and current problems of one feed. Its bytes are hashed, so all padding is
+ * explicit. */
 struct sw_feed_watch {
-    sw_day known;   /* the first day on which the feed was watched */
-    uint32_t rows;  /* the number of new events since the last batch was closed */
-    uint32_t n;     /* the number of batches ever closed */
-    uint32_t times; /* for SW_FEED_AMOUNTS, the factor between these and the usual amounts */
-    int64_t sum;    /* the sum of the amounts since the last batch was closed, in fen */
-    sw_time again;  /* a restore lost the feed's events after this time; 0 if none are missing */
-    sw_day trouble[SW_FEED_TROUBLES]; /* the day on which each trouble began; 0 if it is absent */
-    uint16_t fresh; /* one bit for each trouble that the county has not been notified of */
-    bool is_less;   /* for SW_FEED_AMOUNTS, the amounts are smaller than usual and not larger */
+    /* the day on which the engine began to check this feed for missing or late data */
+    sw_day known;
+    /* how many new events the feed has sent since it last reported a batch as complete */
+    uint32_t rows;
+    uint32_t n; /* how many batches the feed has ever reported as complete */
+    /* With the problem SW_FEED_AMOUNTS, the factor (10, 100, …) by which the last batch's amounts
+     * of money differ from the usual ones. */
+    uint32_t times;
+    /* the sum of the amounts of money that the feed has sent since its last batch, in fen (0.01
+     * yuan) */
+    int64_t sum;
+    /* The feed must send its events from this time on again, because a restore from a backup lost
+     * them. It is 0 if none are missing. */
+    sw_time again;
+    /* for each enum sw_feed_trouble, the day on which that problem began; 0 if the feed does not
+     * have it */
+    sw_day trouble[SW_FEED_TROUBLES];
+    /* one bit for each problem (enum sw_feed_trouble) of which the county has not been notified
+     * yet */
+    uint16_t fresh;
+    /* with the problem SW_FEED_AMOUNTS, true if the amounts are too small and false if too large */
+    bool is_less;
     uint8_t pad[1];
-    struct sw_batch batch[BATCH_RING_SIZE]; /* a ring; the newest is at (n - 1) % BATCH_RING_SIZE */
+    /* a ring buffer of the feed's recent batches; the newest is at (n - 1) % BATCH_RING_SIZE */
+    struct sw_batch batch[BATCH_RING_SIZE];
 };
 
 /* Returns the health record of a feed. The pointer is valid until the rules change. */
@@ -54,49 +73,57 @@ const struct sw_feed_watch *sw_feed_get(const struct sw_engine *e, uint32_t feed
 /* Records that the feed has sent data today. That ends its trouble SW_FEED_SILENT, and rules that
  * were waiting for the feed are evaluated again. */
 void sw_feed_heard(struct sw_engine *e, uint32_t feed);
-/* Counts a new event, stored or pending, towards the open batch of its feed. */
+/* Adds a new event, stored or pending, to the number of events and the sum of money that its feed
+ * has sent since its last batch. */
 void sw_batch_count(struct sw_engine *e, const struct sw_event *ev);
-/* Closes a batch and compares it with the rows that arrived and with earlier batches. If it has the
- * period of the previous batch, the two are merged. Returns false if the event is a repeat. */
+/* Handles a feed's report that a batch is complete: compares the declared totals with the events
+ * that arrived and with earlier batches. If the batch covers the same period as the previous one,
+ * the two are merged. Returns false if the report is a repeat. */
 bool sw_batch_close(struct sw_engine *e, const struct sw_batch_report *declared);
-/* Applies SW_IN_REFUSALS, which starts or ends the trouble SW_FEED_REFUSED of one feed. */
+/* Applies an SW_IN_REFUSALS input, which says that a feed has begun or ceased to have many of its
+ * events refused, and notifies the county of a new problem. */
 enum sw_verdict sw_refusals_apply(struct sw_engine *e, const struct sw_input *in);
-/* Updates which feeds are silent or late. Call it on a new day and after a change of rules. */
+/* Updates which feeds have sent nothing for too long or are late with a batch. Call it on a new day
+ * and after a change of rules. */
 void sw_feeds_pass_day(struct sw_engine *e);
-/* Notifies the county, in one message, of the troubles that have begun since the last call. */
+/* Notifies the county, in one message, of the problems with feeds that have begun since the last
+ * call. */
 void sw_feeds_notify(struct sw_engine *e);
 /* Returns a Chinese description of one trouble of a feed, allocated in `arena`. */
 struct sw_str sw_feed_trouble_text(const struct sw_engine *e, uint32_t feed,
                                    enum sw_feed_trouble trouble, struct sw_arena *arena);
 
-/* Marks every feed that has ever sent data as having to send its events again. Call it for a new
- * restore before sw_notify_set_restored(), because it reads the previous restore. */
+/* Marks every feed that has ever sent data as having to send its recent events again, because a
+ * restore from a backup has lost them. Call it before sw_notify_set_restored(), because it reads
+ * the time of the previous restore. */
 void sw_feeds_restored(struct sw_engine *e, const struct sw_restored *now);
 /* Checks whether the last restore is recent enough (SW_RESTORE_REMINDER_PERIOD) to remind people of
  * it. */
 bool sw_restore_is_recent(const struct sw_engine *e, sw_time now);
-/* Checks whether an event dates from the period that a restore lost. If it does, the feed is taken
- * to be sending its events again, and its `again` mark is cleared. */
+/* Checks whether an event dates from the period that was lost by a restore from a backup. If it
+ * does, the feed is no longer marked as having to send its events again. */
 bool sw_feed_note_resent(struct sw_engine *e, uint32_t feed, const struct sw_envelope *env);
 
 /* ---- full_lists.c ------------------------------------------------------------------------- */
 
-/* Returns the day that a case should give for an event: the day on which it happened or, for a
- * statement that replaces earlier ones, the day on which the statement was made. */
+/* Returns the date by which a case refers to an event: the day on which it happened or, for an
+ * event type whose rows replace earlier ones, the day on which the office stated it. */
 sw_day sw_event_case_day(const struct sw_engine *e, const struct sw_event *ev);
-/* Supersedes the records that a new event in history `h` replaces. If there are any, and *removal
- * is REMOVAL_NONE, sets it to REMOVAL_REPLACED. Returns false if no data that rules can read has
- * changed.
- */
+/* Marks the older records in history `h` that the new event `ev` replaces as superseded. If there
+ * are any, and *removal is REMOVAL_NONE, sets it to REMOVAL_REPLACED. Returns false if no data that
+ * rules can read has changed. */
 bool sw_replace(struct sw_engine *e, const struct sw_event *ev, struct sw_history *h,
                 enum sw_removal *removal);
-/* Counts a new event, stored or pending, as a row of its full list. If that completes the list, the
- * list takes effect. */
+/* Counts a new event, stored or pending, as a row of an office's full list, which names everybody
+ * to whom its event type applies. When the last row arrives, the older records that the list omits
+ * cease to apply. */
 void sw_full_list_row(struct sw_engine *e, const struct sw_event *ev);
-/* Applies "difference.settle", which takes an entry off the list of differences between feeds
- * (lists/differences.c). Returns SW_VERDICT_DUPLICATE if the entry was resolved before. */
+/* Applies the command "difference.settle", which takes an entry off the list of differences between
+ * an office's data and the register (lists/differences.c). Returns SW_VERDICT_DUPLICATE if the
+ * entry was resolved before. */
 enum sw_verdict sw_difference_resolve(struct sw_engine *e, const struct sw_envelope *env);
-/* Checks whether the difference with this key has been resolved by "difference.settle". */
+/* Checks whether the command "difference.settle" has resolved the difference between an office's
+ * data and the register that has this key. */
 bool sw_difference_is_resolved(const struct sw_engine *e, uint64_t key);
 
 /* ---- pending.c ---------------------------------------------------------------------------- */
@@ -104,19 +131,29 @@ bool sw_difference_is_resolved(const struct sw_engine *e, uint64_t key);
 /* A pending event: one that is valid, but whose household or person is not registered or is in
  * doubt. The bytes from `key` on are hashed, so all padding is explicit. */
 struct sw_pending_event {
-    char *body;        /* the event as it arrived; owned by this entry */
-    uint64_t key;      /* the hash of its source and id; with `subject`, it identifies a repeat */
-    uint64_t subject;  /* the hash of the subject, as the event spells it */
-    uint64_t waits;    /* the hash of the household, person or identity number that is missing */
-    uint64_t person;   /* for SW_DOUBT_DIFFERS, the hash of the registered person; otherwise 0 */
-    uint64_t task;     /* the hash of subject and type while a task about it is open; otherwise 0 */
-    uint64_t identity; /* the hash of the identity that it claims (sw_identity_hash()); 0 for no
-                          person */
+    char *body; /* the event as it arrived; owned by this entry */
+    /* the hash of the event's source and id; with `subject`, it identifies a repeat */
+    uint64_t key;
+    uint64_t subject; /* the hash of the subject, as the event spells it */
+    /* the hash of the unregistered household, person or identity number that the event waits for */
+    uint64_t waits;
+    /* the hash of the registered person whose name or date of birth contradicts the event;
+     * otherwise 0 */
+    uint64_t person;
+    /* While a task asks the county to find this event's household, the hash of the event's subject
+     * and type, which identifies the task. Otherwise 0. */
+    uint64_t task;
+    /* the hash of the person's details as the event gives them (sw_identity_hash()); 0 if it is
+     * about no person */
+    uint64_t identity;
     sw_time arrived;
-    uint32_t n;      /* the length of `body` in bytes */
-    uint8_t refused; /* the enum sw_refusal it met once its subject was registered; otherwise 0 */
-    bool withdrawn;  /* a later event has retracted it */
-    uint8_t doubt;   /* enum sw_doubt */
+    uint32_t n; /* the length of `body` in bytes */
+    /* why the event was refused when it was retried after the registration (enum sw_refusal);
+     * otherwise 0 */
+    uint8_t refused;
+    bool withdrawn; /* a later event has retracted this pending event */
+    /* why the event's person could not be matched with the register (enum sw_doubt) */
+    uint8_t doubt;
     uint8_t pad[1];
 };
 
@@ -134,15 +171,15 @@ enum sw_verdict sw_pending_add(struct sw_engine *e, struct sw_str body,
 /* Marks the pending event with the key `reverses` and the subject of `env` as retracted, if there
  * is one. */
 void sw_pending_withdraw(struct sw_engine *e, const struct sw_envelope *env, uint64_t reverses);
-/* Applies the events that were waiting for the household or person that `env` has just registered
- * or changed, in order of arrival, and evaluates each household once. `old_idno` is the person's
- * previous identity number, or SW_NONE. */
+/* Applies the pending events that were waiting for the household or person that `env` has just
+ * registered or changed, in order of arrival, and evaluates each household once. `old_idno` is the
+ * person's previous identity number, or SW_NONE. */
 void sw_pending_retry(struct sw_engine *e, const struct sw_envelope *env, uint32_t old_idno);
-/* Retries the pending events with the identity `changed->match`, after the county has accepted or
- * declined a match for it, and closes their tasks. */
+/* Retries the pending events about one reported person (`changed->match`), after the county has
+ * decided whether that is a registered person, and closes their tasks. */
 void sw_pending_retry_match(struct sw_engine *e, const struct sw_changed *changed);
-/* Applies "parked.drop", which discards one pending event or all that claim one identity. Refuses
- * the command if no such event is pending. */
+/* Applies the command "parked.drop", which discards one pending event, or all that are about one
+ * reported person. Refuses the command if no such event is pending. */
 enum sw_verdict sw_pending_drop(struct sw_engine *e, const struct sw_envelope *env);
 /* Parses a pending event into *env, which is valid as long as the engine's arena. Returns false if
  * the body cannot be parsed, which would be a bug. */
@@ -150,20 +187,23 @@ bool sw_pending_read(struct sw_engine *e, const struct sw_pending_event *p,
                      struct sw_envelope *env);
 /* Returns the number by which lists and "parked.drop" refer to a pending event. It is never 0. */
 uint64_t sw_pending_number(const struct sw_engine *e, const struct sw_pending_event *p);
-/* Checks whether the event claims an identity on which the county has not decided yet. */
+/* Checks whether a pending event is about a person whom the county has yet to match with the
+ * register or to decline. */
 bool sw_pending_is_undecided(const struct sw_engine *e, const struct sw_pending_event *p);
 
 /* ---- imports.c ---------------------------------------------------------------------------- */
 
-enum { IMPORT_DAYS = 90 }; /* a file can be retracted for this many days */
+enum { IMPORT_DAYS = 90 }; /* an imported file can be retracted for this many days */
 
 /* A file of events that was imported. */
 struct sw_import {
-    uint64_t id;           /* sw_import_id() as a number */
-    sw_time at, retracted; /* `retracted` is 0 unless the file has been retracted */
-    uint32_t events;       /* the number of new events in the file, including pending ones */
-    uint32_t type;         /* the text id of the type of its first event */
-    uint32_t by, reason;   /* the text ids of the retraction's author and reason, or SW_NONE */
+    uint64_t id; /* the file's import id (sw_import_id()), as a number */
+    /* when the file was imported, and when it was retracted (0 if it was not) */
+    sw_time at, retracted;
+    uint32_t events; /* the number of new events in the file, including pending ones */
+    uint32_t type;   /* the type of the file's first event, as an id in registry.texts */
+    /* who retracted the file and why, as ids in registry.texts; SW_NONE if it was not retracted */
+    uint32_t by, reason;
 };
 
 /* Returns the number of imported files on record. */
@@ -171,38 +211,49 @@ uint32_t sw_n_imports(const struct sw_engine *e);
 /* Returns imported file `i`, counting from the oldest. The pointer is valid until the next input.
  */
 const struct sw_import *sw_import_get(const struct sw_engine *e, uint32_t i);
-/* Counts a new event, stored or pending, for the file it came in. Like the next two functions, it
- * does nothing for an event without an import id. */
+/* Counts a new event, stored or pending, for the imported file that it came in. Does nothing for an
+ * event without an import id. */
 void sw_import_count(struct sw_engine *e, const struct sw_envelope *env);
-/* Records that a counted event went into a history, so that a retraction can remove it. */
+/* Records that an imported event was added to a household's or area's history, so that retracting
+ * its file can remove it. Does nothing for an event without an import id. */
 void sw_import_record(struct sw_engine *e, const struct sw_envelope *env,
                       const struct sw_event *ev);
-/* Records that a file closed a batch. `previous` is the result of sw_full_list_in_force() from
- * before the batch was closed. */
+/* Records that an imported file reported a batch as complete, so that retracting the file can undo
+ * that. `previous` is the result of sw_full_list_in_force() from before the report. Does nothing
+ * for an event without an import id. */
 void sw_import_record_batch(struct sw_engine *e, const struct sw_envelope *env,
                             const struct sw_batch_report *declared,
                             const struct sw_full_list *previous);
-/* Applies "import.retract" to import/ID. The subjects are evaluated by the ticks that follow.
- * Refuses a file that is not on record or has been retracted already. */
+/* Applies the command "import.retract", which removes the events of the imported file import/ID.
+ * The affected subjects are evaluated by the ticks that follow. Refuses a file that is not on
+ * record or has been retracted already. */
 enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope *env);
 
 /* ---- warnings.c --------------------------------------------------------------------------- */
 
 /* The reason why a person has to review a hazard warning. */
 enum sw_warning_why {
-    WARNING_REVIEW,   /* it matches `review:` of its event type */
-    WARNING_UNKNOWN,  /* it updates or cancels a warning that is not on record */
-    WARNING_AMBIGUOUS /* it updates or cancels a warning, and several fit the reference */
+    /* the warning has values that `review:` of its event type lists in schema.yaml */
+    WARNING_REVIEW,
+    WARNING_UNKNOWN, /* the warning updates or cancels an earlier one that is not on record */
+    /* the warning updates or cancels an earlier one, and its reference fits several */
+    WARNING_AMBIGUOUS
 };
 
 /* A hazard warning that arrived recently. */
 struct sw_warning {
-    uint64_t key, full, identifier; /* sw_event_key() of its source and each of its three digests */
+    /* Hashes (sw_event_key()) of the warning's source with its name, its SW_WARNING_FULL attribute
+     * and its SW_WARNING_SHORT attribute. A later update finds the warning by one of the last
+     * two. */
+    uint64_t key, full, identifier;
     sw_time at;
     sw_day day;
-    uint32_t number;      /* the N of warning/N on the review list; 0 if it needs no review */
-    uint32_t area, areas; /* the first of the areas that need a review, and how many there are */
-    uint8_t why;          /* enum sw_warning_why */
+    /* the number by which commands refer to the warning (warning/N); 0 if it needs no review */
+    uint32_t number;
+    /* for a warning that needs a review, the index of the first area that it covers, and the number
+     * of areas */
+    uint32_t area, areas;
+    uint8_t why; /* why a person has to review the warning (enum sw_warning_why) */
     bool is_done;
     char name[SW_WARNING_LETTERS + 1];
     char feed[64];
@@ -217,15 +268,17 @@ const struct sw_warning *sw_warning_get(const struct sw_engine *e, uint32_t i);
  * review, it is listed and the county is notified. */
 void sw_warning_arrived(struct sw_engine *e, const struct sw_envelope *env,
                         const struct sw_event *ev);
-/* Applies SW_WARNING_UNMATCHED, which lists an update that fits no single warning, or
- * SW_WARNING_DONE, which ends a review. Refuses an unknown feed or a warning that is not listed. */
+/* Applies SW_WARNING_UNMATCHED, which lists for review an update that fits no single hazard
+ * warning, or SW_WARNING_DONE, which takes a reviewed warning off that list. Refuses an unknown
+ * feed or a warning that is not listed. */
 enum sw_verdict sw_warning_apply(struct sw_engine *e, const struct sw_envelope *env);
 /* Checks whether the warning still waits for a review. Warnings leave the list after 90 days. */
 bool sw_warning_is_listed(const struct sw_engine *e, const struct sw_warning *w);
 
 /* ---- the module's state, for the engine root (module.c) ----------------------------------- */
 
-/* The persisted tables: the troubles of feeds, and the open tasks about pending events. */
+/* The descriptions of two database tables: the current problems of feeds, and the open tasks about
+ * pending events. */
 extern const struct sw_persisted_table sw_feed_table, sw_pending_table;
 
 /* Returns an empty module for the feeds of `schema`. Free it with sw_feeds_free(). */
@@ -235,13 +288,16 @@ void sw_feeds_free(struct sw_feeds *m);
 /* Adapts the health records to a new schema. Feeds and event types are matched by name, and a new
  * one starts with an empty record. */
 void sw_feeds_carry(struct sw_engine *e, const struct sw_schema *old, const struct sw_schema *now);
-/* Writes every persisted row of the module to the current effects. */
+/* Adds all database rows of the feeds module to the current input's effects, so that they are
+ * stored. */
 void sw_feeds_persist_all(struct sw_engine *e);
 /* Clears the troubles and the tasks of pending events, before they are loaded from the store. */
 void sw_feeds_clear(struct sw_engine *e);
-/* Writes the module to a snapshot, or reads an empty module from one. */
+/* Writes the module's state to a snapshot, or reads it from one into an empty module, depending on
+ * `w`. */
 void sw_feeds_walk(struct sw_walk *w, struct sw_feeds *m, const struct sw_schema *schema);
-/* Mixes the state that a replay of the log rebuilds into *digest. */
+/* Adds the state of the feeds module that a replay of the log rebuilds to the running hash
+ * *digest. */
 void sw_feeds_fold(uint64_t *digest, const struct sw_engine *e);
 
 #endif

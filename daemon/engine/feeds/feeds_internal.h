@@ -9,28 +9,36 @@
 
 enum { AMOUNTS_PER_DECADE = 8, AMOUNT_STEPS = 13 * AMOUNTS_PER_DECADE };
 
-/* The amounts of one event type, on a logarithmic scale of AMOUNT_STEPS steps. */
+/* Statistics of the amounts of money in one event type, which reveal a batch with a wrong unit.
+ * Amounts are sorted into AMOUNT_STEPS logarithmic buckets. */
 struct sw_amounts {
-    uint32_t seen[AMOUNT_STEPS];     /* the histogram of the open batch */
-    uint8_t median[BATCH_RING_SIZE]; /* a ring with the median step of each recent batch */
-    uint32_t n;                      /* the number of medians ever put into the ring */
+    /* how many amounts of the batch that is now arriving fall into each logarithmic bucket */
+    uint32_t seen[AMOUNT_STEPS];
+    /* a ring buffer with the bucket of the median amount of each recent batch */
+    uint8_t median[BATCH_RING_SIZE];
+    uint32_t n; /* how many values have ever been written to the ring buffer `median` */
 };
 
-/* The changes that a file can make, in the order in which a retraction undoes them. */
+/* The kinds of change that an imported file can make, in the order in which retracting the file
+ * undoes them. */
 enum sw_import_effect { IMPORT_ADDED, IMPORT_REVERSED, IMPORT_CLOSED_BATCH };
 
-/* One change that a file made to the record with one key. */
+/* One change that an imported file made, with what is needed to undo it. `key` identifies the event
+ * that was added or reversed, or that reported a batch as complete. */
 struct sw_import_row {
     uint64_t key;
     uint32_t subject;
-    uint16_t file;   /* an index into sw_imports.file */
-    uint16_t effect; /* enum sw_import_effect */
+    /* the imported file that made the change, as an index into sw_imports.file */
+    uint16_t file;
+    uint16_t effect; /* the kind of change (enum sw_import_effect) */
 };
 
-/* A full list that a file closed, and the list that was in force before it. */
+/* An office's full list that came in an imported file, and the list that was in force before it.
+ * Retracting the file puts the earlier list in force again. */
 struct sw_import_list {
-    uint32_t file; /* an index into sw_imports.file */
-    uint32_t type; /* the text id of the event type's name */
+    /* the imported file that brought the list, as an index into sw_imports.file */
+    uint32_t file;
+    uint32_t type; /* the name of the list's event type, as an id in registry.texts */
     sw_day period;
     uint32_t stated;
     struct sw_full_list before;
@@ -38,40 +46,44 @@ struct sw_import_list {
 
 /* The recently imported files, with the details that are needed to retract them. */
 struct sw_imports {
-    SW_ROWS(struct sw_import) file; /* the oldest first */
+    SW_ROWS(struct sw_import) file; /* the imported files, the oldest first */
     SW_ROWS(struct sw_import_row) row;
     SW_ROWS(struct sw_import_list) list;
 };
 
 struct sw_feeds {
-    struct sw_feed_watch *watch; /* indexed by feed */
-    struct sw_amounts *amounts;  /* indexed by stream (event type) */
+    /* the recent batches and current problems of each feed, indexed by feed */
+    struct sw_feed_watch *watch;
+    struct sw_amounts *amounts; /* the statistics of amounts of money, indexed by event type */
 
-    SW_ROWS(struct sw_pending_event) pending; /* in order of arrival */
+    SW_ROWS(struct sw_pending_event) pending; /* the pending events, in order of arrival */
     uint64_t pending_bytes;                   /* the total length of the bodies in `pending` */
-    uint32_t pending_red;                     /* the pending events that have an open task */
-    /* The keys of dropped pending events, of the commands that dropped them, and of resolved
-     * differences. They stop a dropped entry from coming back. */
+    /* how many pending events could make a household red and therefore have an open task */
+    uint32_t pending_red;
+    /* The keys of the pending events that were dropped, of the commands that dropped them, and of
+     * the resolved differences from the register (lists/differences.c). They stop such an entry
+     * from being listed again. */
     struct sw_history dropped;
 
     struct sw_imports imports;
 
-    SW_ROWS(struct sw_warning) warnings; /* the oldest first */
-    uint32_t last_warning;               /* the highest number given to a listed warning */
+    SW_ROWS(struct sw_warning) warnings; /* the recent hazard warnings, the oldest first */
+    uint32_t last_warning; /* the highest number given to a warning on the review list */
 };
 
 /* ---- batches.c ---------------------------------------------------------------------------- */
 
-/* Updates the trouble SW_FEED_SHORT: rows of the feed's last batch or full list are missing. */
+/* Sets or clears the feed's problem SW_FEED_SHORT, which means that fewer rows have arrived than
+ * its last batch or full list declared. */
 void sw_feed_check_short(struct sw_engine *e, uint32_t feed);
 
 /* ---- full_lists.c ------------------------------------------------------------------------- */
 
-/* Closes a full list, which takes effect at once if all its rows have arrived. Returns false if the
- * declaration adds nothing new. */
+/* Handles an office's declaration of how many rows its full list has. The list takes effect at once
+ * if enough of them have arrived. Returns false if the declaration adds nothing new. */
 bool sw_full_list_declare(struct sw_engine *e, const struct sw_batch_report *declared);
-/* Returns how many of a batch's `declared` rows must arrive, given the share that the feed's
- * `missing` key tolerates. */
+/* Returns how many of a batch's `declared` rows must arrive for it to count as complete. The feed's
+ * setting `missing` is the fraction that may be absent. */
 uint32_t sw_rows_needed(const struct sw_feed *f, uint32_t declared);
 
 /* ---- pending.c ---------------------------------------------------------------------------- */

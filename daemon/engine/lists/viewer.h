@@ -6,30 +6,31 @@
 #include "engine/lists/cells.h"
 #include <shouwang/engine/viewer.h>
 
-/* Returns whether the cadre with this index has the viewer's phone number. */
+/* Returns whether the cadre with this index has the phone number of the web user `v`. */
 static inline bool sw_viewer_is(const struct sw_engine *e, const struct sw_viewer *v,
                                 uint32_t cadre)
 {
     return cadre < e->registry.cadre_id.count && e->registry.cadre[cadre].phone == v->number;
 }
 
-/* Returns the viewer's permissions (enum sw_permission) in an area, or in the whole county if
- * `area` is SW_NONE. */
+/* Returns the permissions (enum sw_permission) of the web user `v` in an area, or in the whole
+ * county if `area` is SW_NONE. */
 unsigned int sw_viewer_permissions_in(const struct sw_engine *e, const struct sw_viewer *v,
                                       uint32_t area);
-/* Returns the index of the cadre under which the viewer was asked to vote on the case, or
- * SW_NONE. */
+/* Returns the index of the cadre record under which the web user `v` was asked to vote on the case,
+ * or SW_NONE if the user was not asked. */
 uint32_t sw_viewer_asked(const struct sw_engine *e, const struct sw_viewer *v,
                          const struct sw_case *c);
-/* Returns the case's first notice that is addressed to the viewer, or NULL. */
+/* Returns the case's first notice that is addressed to the web user `v`, or NULL. */
 const struct sw_notice *sw_viewer_notice(const struct sw_engine *e, const struct sw_viewer *v,
                                          const struct sw_case *c);
-/* Opens a read-only view of the engine at the viewer's time. Close it with sw_view_close(). */
+/* Opens a read-only view of the engine at the time of the web user's request. Close it with
+ * sw_view_close(). */
 struct sw_engine *sw_viewer_view(const struct sw_engine *e, const struct sw_viewer *v);
 /* Returns the last four characters of a household id, as a slice of `id`. */
 struct sw_str sw_viewer_tail(struct sw_str id);
-/* Writes the members that describe a case, both in lists and on its own page, to the open
- * object. */
+/* Writes the JSON members that describe a case, both in lists and on its own page, to the object
+ * that is open in `w`. */
 void sw_viewer_row(struct sw_engine *view, uint32_t index, struct sw_jw *w);
 
 #endif

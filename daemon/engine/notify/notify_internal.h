@@ -11,42 +11,51 @@
 
 /* The message counters and the list of notices of one cadre or chat group. */
 struct sw_receiver {
-    sw_day day;                /* the day to which the daily counters and flags refer */
-    int32_t month;             /* the month of `in_month`, as year * 12 + month */
-    uint16_t in_day, in_month; /* messages sent on that day and in that month */
-    uint16_t digests;          /* digests sent on that day */
-    bool had_questions;        /* that day's questions have been sent */
-    bool had_overdue;          /* that day's digest of overdue cases has been sent */
-    uint8_t dialogue_stage;    /* see sw_dialogue_stage() */
-    uint32_t first;            /* the head of the list of sw_notices_to(), or SW_NONE */
+    sw_day day;    /* the day to which the daily counters and flags refer */
+    int32_t month; /* the month of `in_month`, as year * 12 + month */
+    /* how many messages the receiver was sent on `day` and in `month` */
+    uint16_t in_day, in_month;
+    /* how many digests (summaries of delayed notices) the receiver was sent on `day` */
+    uint16_t digests;
+    bool had_questions; /* the receiver has been sent the daily message of questions on `day` */
+    /* the receiver has been sent the daily digest of overdue cases on `day` */
+    bool had_overdue;
+    /* how far the exchange of clarifying messages has got (DIALOGUE_* in replies/reply.c) */
+    uint8_t dialogue_stage;
+    uint32_t first; /* the index of the first notice addressed to this receiver, or SW_NONE */
 };
 
-/* Pseudo rule indexes under which storms are counted. OF_CORRECTIONS stands for the corrections
- * that new rules cause, and OF_TASKS + r for the tasks of rule r. */
+/* Values that are used in place of a rule's index when counting for the detection of storms.
+ * OF_CORRECTIONS counts the withdrawals and corrections that a new day or new rules cause, and
+ * OF_TASKS + r counts the tasks of rule r. */
 enum { OF_CORRECTIONS = RULES_MAX, OF_TASKS };
 
 /* The number of alerts of one rule on one day. Today's alerts are also counted by place. */
 struct sw_alerts {
     sw_day day;
-    uint32_t rule, place; /* the text ids of the rule's name and the area's code; "*" means all */
-    uint32_t n, held;     /* all alerts, and those of them that a storm held */
-    bool released;        /* a supervisor released the storm, so the alerts count as genuine */
+    /* the rule's name and the area's code, as ids in registry.texts; "*" stands for all rules or
+     * areas */
+    uint32_t rule, place;
+    uint32_t n, held; /* the number of alerts on the day, and how many of them a storm held */
+    bool released;    /* a supervisor released the storm, so the alerts count as genuine */
 };
 
-/* The visits that a township was given in the budget period that contains `day`. */
+/* How many held-back cases were released for a visit in one township, in the day or week that
+ * contains `day` (visit_budget.c). */
 struct sw_visit_count {
     sw_day day;
     uint32_t n;
 };
 
-/* The progress of an unconfirmed message. */
+/* The state of a message that is not known to have arrived. */
 enum sw_course {
-    COURSE_FINISHED,  /* it has arrived, or was replaced or given up */
-    COURSE_UNDER_WAY, /* a channel is still trying */
-    COURSE_DEAD       /* every channel has failed, and the county must retry or drop it */
+    /* the message has arrived, was sent again as a new message, or was given up */
+    COURSE_FINISHED,
+    COURSE_UNDER_WAY, /* the message is still being delivered */
+    COURSE_DEAD /* the message failed on every gateway, and the county must retry or drop it */
 };
 
-/* The progress of a case. A message written at one stage is stale at a later one. */
+/* How far a case has got. A message that was written at one stage is out of date at a later one. */
 enum sw_case_stage { CASE_UNANSWERED, CASE_ANSWERED, CASE_ENDED };
 
 enum { REF_SIZE = 32, SEGMENTS_MAX = 16 };
@@ -66,44 +75,65 @@ struct sw_ref {
 /* A gateway that an operator has paused. */
 struct sw_pause {
     sw_time since;
-    uint32_t gateway, by, reason; /* text ids */
+    /* the gateway's name, who paused it and why, as ids in registry.texts */
+    uint32_t gateway, by, reason;
 };
 
 struct sw_notify {
-    /* The first ten members are persisted in the `county` row. A timer that is not running is
-     * SW_TIME_NEVER. */
+    /* The members from `restored` to `recheck` are persisted in the database table `county`. A
+     * timer that is not running is SW_TIME_NEVER. */
     struct sw_restored restored; /* the last restore from a backup */
-    sw_time review_at;           /* the next review of held storms */
-    sw_time count_at;            /* the next count of unowned households */
-    sw_time phones_at;           /* the next report of bad numbers and dead letters */
-    sw_time drill_at;            /* today's drill */
-    sw_day reviewed;             /* the day of the last storm review */
-    sw_day alerts_day;           /* the day for which alerts are being counted; 0 at first */
-    uint32_t ownerless;          /* the unowned households at the last count */
-    bool owners_changed;         /* owners may have changed since that count */
-    bool recheck;                /* the rules changed, so held notices may have lost their cause */
+    sw_time review_at;           /* when undecided storms are reviewed next (storm_review.c) */
+    sw_time count_at; /* when the households without a responsible cadre are counted next */
+    /* when the county next gets the report of unreachable phones and dead letters */
+    sw_time phones_at;
+    sw_time drill_at; /* when today's monthly test messages are sent (drill.c) */
+    sw_day reviewed;  /* the day on which the county was last reminded of undecided storms */
+    /* the day for which `alerts` is currently counting; 0 before the first day */
+    sw_day alerts_day;
+    /* how many households had no responsible cadre when they were last counted */
+    uint32_t ownerless;
+    /* cadres may have been reassigned since the households without one were last counted */
+    bool owners_changed;
+    /* the rules have changed, so the notices that storms hold may no longer be needed */
+    bool recheck;
 
-    SW_ROWS(struct sw_notice) notices;     /* in ascending order of id */
-    SW_ROWS(struct sw_receiver) receivers; /* cadres at even positions, teams at odd ones */
-    SW_ROWS(uint32_t) fresh;               /* the notices that were put in the state WAIT_NOTHING */
-    struct sw_heap queue;                  /* the send queue: (priority, notice) */
+    SW_ROWS(struct sw_notice) notices; /* all notices, in ascending order of id */
+    /* the record of cadre i is at position 2i, and that of team i's chat group at 2i + 1 */
+    SW_ROWS(struct sw_receiver) receivers;
+    /* the indexes of the new notices (WAIT_NOTHING), which have not entered the send queue yet */
+    SW_ROWS(uint32_t) fresh;
+    /* the notices that are ready to be sent, as pairs of priority and notice index */
+    struct sw_heap queue;
 
-    SW_ROWS(struct sw_alerts) alerts; /* in ascending order of day, rule and place */
+    /* the daily counts of alerts, in ascending order of day, rule and place */
+    SW_ROWS(struct sw_alerts) alerts;
     SW_ROWS(struct sw_storm) storms;
     SW_ROWS(struct sw_silence) silences;
-    SW_ROWS(struct sw_visit_count) visits; /* indexed by area; only townships have a count */
-    bool storm_shrank; /* a storm let a case go during this input, so it may be over */
+    /* the visits charged to each township's visit budget, indexed by area */
+    SW_ROWS(struct sw_visit_count) visits;
+    /* a case left a storm during this input, so a storm may now be empty and have to be ended */
+    bool storm_shrank;
 
-    SW_ROWS(struct sw_sent) sent; /* in ascending order of id */
-    /* In ascending order of id. Finished entries are removed at the start of the next day. */
+    /* the records of recent messages, in ascending order of message id */
+    SW_ROWS(struct sw_sent) sent;
+    /* The messages that are not known to have arrived, in ascending order of id. Finished entries
+     * are removed at the start of the next day. */
     SW_ROWS(struct sw_unconfirmed) unconfirmed;
-    struct sw_heap channel_due; /* (due, id) of `unconfirmed`; the top entry is never outdated */
-    struct sw_intern names;     /* the kinds and gateways of `unconfirmed` */
+    /* The time limits of the messages in `unconfirmed`, as pairs of time and message id. Outdated
+     * pairs stay in the heap, but never at its top. */
+    struct sw_heap channel_due;
+    /* the strings to which `kind` and `gateway` of struct sw_unconfirmed refer */
+    struct sw_intern names;
     SW_ROWS(struct sw_ref) refs;
-    struct sw_intern ref_names; /* the index of `refs` by name */
-    uint32_t early_refs;        /* the refs that are not linked to a message yet */
+    /* maps a gateway's own id for a message to its position in `refs` */
+    struct sw_intern ref_names;
+    /* how many entries of `refs` have a gateway's message id that matches none of our messages
+     * yet */
+    uint32_t early_refs;
     SW_ROWS(struct sw_pause) pauses;
-    SW_ROWS(struct sw_phone) phones; /* in ascending order of text id */
+    /* the delivery records of cadres' phones, in ascending order of `phone` */
+    SW_ROWS(struct sw_phone) phones;
 };
 
 /* The names of enum sw_notice_kind in rows and messages, ending with NULL. */
@@ -139,19 +169,20 @@ static inline bool sw_is_prompt(uint8_t notice)
 /* Works like sw_notice_find(), but the notice may be changed after sw_notice_mark_dirty(). */
 struct sw_notice *sw_notice_of(const struct sw_engine *e, uint32_t to, uint32_t index);
 /* Queues the news in request `t` for one receiver. If the receiver's previous notice about the case
- * has not been sent yet, the two are merged or cancel each other. Adding a notice may move the
- * others. Nothing is queued during backfill. */
+ * has not been sent yet, the two are merged or cancel each other. Adding a notice invalidates
+ * pointers to other notices. Nothing is queued during backfill. */
 void sw_notice_queue(struct sw_engine *e, uint32_t to, const struct sw_notice_request *t);
-/* Allows the cadre to answer for the case, even if the message is addressed to another cadre with
- * the same phone. */
+/* Allows replies from the cadre to count as answers on the case. It is also called for a cadre who
+ * gets no message because another cadre with the same phone does. */
 void sw_notice_allow_answer(struct sw_engine *e, uint32_t cadre, uint32_t index);
-/* Queues a text about no case, which is copied. Only quiet hours can delay it. For a chat group the
- * text is a webhook body. Does nothing during backfill. */
+/* Queues a copy of a text that concerns no case for the cadre or chat group `to`. Only quiet hours
+ * can delay it. For a chat group the text is a webhook body. Does nothing during backfill. */
 void sw_notice_queue_text(struct sw_engine *e, uint32_t to, enum sw_notice_kind kind,
                           struct sw_str text);
 /* Marks a notice as dirty, so that its row is written when the input ends. */
 void sw_notice_mark_dirty(struct sw_engine *e, const struct sw_notice *n);
-/* Links notice `i`, which was just loaded from the store, and restarts its timer. */
+/* Adds notice `i`, which was just loaded from the store, to the lists of its case and its receiver,
+ * and restarts its timer. */
 void sw_notice_loaded(struct sw_engine *e, uint32_t i);
 /* Ends any wait of the notice and has the next sw_notices_flush() treat it as new. */
 void sw_notice_renew(struct sw_engine *e, struct sw_notice *n);
@@ -168,7 +199,8 @@ bool sw_notice_has_held_sibling(const struct sw_engine *e, const struct sw_notic
                                 enum sw_wait waits);
 /* Puts the notices of a case back into their receivers' lists, as when an old case is reopened. */
 void sw_notices_relink(struct sw_engine *e, uint32_t index);
-/* Returns a receiver's record, creating it if needed. Creating one may move the others. */
+/* Returns the message counters and notice list of the cadre or chat group `to`, creating them if
+ * needed. That may invalidate pointers to the records of other receivers. */
 struct sw_receiver *sw_receiver_of(struct sw_engine *e, uint32_t to);
 /* Returns the name of the cadre or team, borrowed from the register. */
 struct sw_str sw_receiver_name(const struct sw_engine *e, uint32_t to);
@@ -177,7 +209,8 @@ uint8_t sw_notice_level(const struct sw_engine *e, const struct sw_notice *n);
 
 /* Notices of one receiver that go into one message. */
 struct sw_notice_bundle {
-    struct sw_due *at; /* `when` is the sort key and `who` the index of the notice */
+    /* the notices: in each element, `when` is the sort key and `who` the index of the notice */
+    struct sw_due *at;
     size_t n;
 };
 
@@ -195,11 +228,12 @@ struct sw_notice *sw_bundled_notice(const struct sw_engine *e, const struct sw_n
 
 /* ---- recipients.c ------------------------------------------------------------------------- */
 
-/* Sends a notice of this kind to the next person or chat group on the case's route, in place of a
- * cadre that messages do not reach. The case gets a step that says so. */
+/* Sends a notice of this kind to the next responsible person or chat group, in the order of the
+ * roles in people.yaml, because messages do not reach `cadre`. The case gets a step that says
+ * so. */
 void sw_pass_on(struct sw_engine *e, uint32_t index, enum sw_notice_kind kind, uint32_t cadre);
-/* Passes on an alert that did not reach the cadre. It goes as a reminder if other people were also
- * asked to act on the case. */
+/* Sends the case's alert to the next responsible person or chat group, because it did not reach
+ * `cadre`. It goes as a reminder if other people were also asked to act on the case. */
 void sw_pass_alert_on(struct sw_engine *e, uint32_t index, uint32_t cadre);
 
 /* ---- schedule.c --------------------------------------------------------------------------- */
@@ -207,14 +241,15 @@ void sw_pass_alert_on(struct sw_engine *e, uint32_t index, uint32_t cadre);
 /* Puts a notice into the send queue without changing its state. The queue is ordered by level and
  * then by deadline; notices that a storm holds come before all others. */
 void sw_send_queue_push(struct sw_engine *e, const struct sw_notice *n);
-/* Ends any wait of the notice and puts it into the send queue, bypassing the storm guard. */
+/* Ends any delay of the notice and puts it into the send queue, without checking it for a storm. */
 void sw_notice_make_due(struct sw_engine *e, struct sw_notice *n);
 /* Checks whether a notice is in the send queue, or is new and may be put there now. */
 bool sw_notice_is_ready(const struct sw_engine *e, const struct sw_notice *n);
 
 /* ---- obsolete.c --------------------------------------------------------------------------- */
 
-/* Checks whether the notice's case is past its deadline, or past the last day of a wait. */
+/* Checks whether the notice's case is past its deadline. An escalation that was raised after the
+ * case's deadline had been paused also counts as overdue. */
 bool sw_notice_is_overdue(const struct sw_engine *e, const struct sw_notice *n);
 /* Drops a delayed notice if it has lost its purpose, and records the reason on its case. Returns
  * true if the notice was dropped. */
@@ -222,11 +257,14 @@ bool sw_notice_drop_if_obsolete(struct sw_engine *e, struct sw_notice *n);
 
 /* ---- endings.c ---------------------------------------------------------------------------- */
 
-/* Queues an end notice for every receiver that was alerted about the case, except `t->to`. */
+/* Queues a notice that the case has ended for every receiver that was alerted about it, except the
+ * cadre `t->to`. */
 void sw_endings_queue(struct sw_engine *e, const struct sw_notice_request *t);
-/* Turns a notice into an end notice, if its receiver was alerted. */
+/* Changes `n` into a notice that its case has ended, provided that its receiver was alerted about
+ * the case. */
 void sw_ending_queue(struct sw_engine *e, struct sw_notice *n);
-/* Sends an end notice together with the receiver's other end notices, or delays it. */
+/* Sends the notice `n`, which says that a case has ended, in one message with the receiver's other
+ * such notices. Delays it instead if it can wait for the morning, or during quiet hours. */
 void sw_ending_schedule(struct sw_engine *e, struct sw_notice *n);
 
 /* ---- budget.c ----------------------------------------------------------------------------- */
@@ -235,31 +273,36 @@ void sw_ending_schedule(struct sw_engine *e, struct sw_notice *n);
 sw_time sw_quiet_until(const struct sw_engine *e, const struct sw_notice *n);
 /* Returns the time of the next morning digest. */
 sw_time sw_digest_at(const struct sw_engine *e);
-/* Returns when a notice for one of the daily messages is next due: at the digest hour or, if an
- * outage delayed it, as soon as quiet hours allow. Clears the notice's `missed` mark. */
+/* Returns when a notice that goes into a once-a-day message (questions, overdue cases) is due: at
+ * the time of the next morning digest or, if it fell due while the daemon was down, as soon as
+ * quiet hours allow. Clears `n->missed`. */
 sw_time sw_daily_text_at(struct sw_engine *e, struct sw_notice *n);
-/* Checks whether a notice waits for the given daily message, and for today's at the latest. */
+/* Checks whether a notice is in the state `waits` and its delay ends today or has ended. */
 bool sw_waits_for_today(const struct sw_engine *e, const struct sw_notice *n, enum sw_wait waits);
-/* Returns a cadre's counters, reset if a new day or month has begun. */
+/* Returns the counters of the messages sent to a cadre, after resetting them if a new day or month
+ * has begun. */
 struct sw_receiver *sw_receiver_today(struct sw_engine *e, uint32_t cadre);
-/* Checks whether the cadre's daily and monthly budgets allow another message. */
+/* Checks whether the cadre may be sent another message within the daily and monthly limits. */
 bool sw_budget_allows(struct sw_engine *e, uint32_t cadre);
-/* Returns the step text that explains which of the cadre's budgets is used up. */
+/* Returns a Chinese sentence for a case's record that says whether the cadre's daily or monthly
+ * limit of messages has been reached. */
 const char *sw_budget_text(struct sw_engine *e, uint32_t cadre);
-/* Checks whether the monthly budget allows a question that is not pressing. A question that has
- * waited long (`is_old`) may use the whole budget, and any other only a share of it. */
+/* Checks whether the cadre's monthly allowance permits another low-priority question. A question
+ * that has waited long (`is_old`) may use the whole allowance, and any other only a share of it. */
 bool sw_budget_has_questions(struct sw_engine *e, uint32_t cadre, bool is_old);
 /* Counts one message against the cadre's budgets. A digest counts only against the daily one. */
 void sw_budget_spend(struct sw_engine *e, uint32_t cadre, bool digest);
 
 /* ---- questions.c, overdue.c, confirmations.c ---------------------------------------------- */
 
-/* Delays a question until the next morning. The case's clock is paused until it is sent. */
+/* Delays a question to an informant until the next morning. The case's deadline is paused until the
+ * question is sent. */
 void sw_question_wait(struct sw_engine *e, struct sw_notice *n);
 /* Sends the cadre today's message with questions, if the budget allows. The questions that are not
  * in it wait for the next morning. */
 void sw_questions_send(struct sw_engine *e, uint32_t cadre);
-/* Checks whether a notice prompts a township or county supervisor about an overdue case. */
+/* Checks whether a notice is a reminder or escalation to a township or county official about an
+ * overdue case. Such notices go into one digest a day. */
 bool sw_is_for_overdue_digest(const struct sw_engine *e, const struct sw_notice *n);
 /* Sends a supervisor the digest of overdue cases, unless today's has been sent already. */
 void sw_overdue_send(struct sw_engine *e, uint32_t cadre);
@@ -270,15 +313,16 @@ void sw_confirmation_send(struct sw_engine *e, uint32_t cadre);
 
 /* Sends a notice in one message with the similar notices of the same receiver. */
 void sw_send_group(struct sw_engine *e, struct sw_notice *first);
-/* Sends the cadre a digest of the notices that the budget delayed. Those that do not fit wait for
- * the next digest. */
+/* Sends the cadre one message that sums up the notices which were delayed because the cadre's limit
+ * of messages had been reached. Those that do not fit wait for the next morning. */
 void sw_send_digest(struct sw_engine *e, uint32_t cadre);
 /* Returns a full list of `n` cases in one village, such as "张*因病142、李*因学145". */
 struct sw_str sw_list_households(struct sw_engine *e, const uint32_t *index, size_t n);
 
 /* ---- texts.c ------------------------------------------------------------------------------ */
 
-/* How long a message may stay in the outbox, unless it answers a reply or belongs to a drill. */
+/* How long a message may stay in the outbox. Responses to a reply and test messages expire
+ * sooner. */
 #define ALERT_LIFETIME (3 * 86400 * SW_SECOND)
 
 /* Creates a message that expires after `lifetime`. Every message is created here: the function
@@ -306,53 +350,64 @@ struct sw_str sw_until_words(struct sw_engine *e, sw_time due);
 
 /* ---- alert_counts.c ----------------------------------------------------------------------- */
 
-/* In this section and the next, `rule` is the index of a rule, OF_CORRECTIONS, OF_TASKS plus the
- * index of a rule, or SW_NONE for all alerts of the county. */
+/* In the functions sw_alerts_*() and sw_storm_*() below, `rule` is the index of a rule,
+ * OF_CORRECTIONS, OF_TASKS plus the index of a rule, or SW_NONE for all alerts of the county. */
 
-/* Returns the text id of the name under which the rule's alerts are counted. */
+/* Returns the name under which the rule's alerts are counted, as an id in registry.texts. */
 uint32_t sw_alerts_name(struct sw_engine *e, uint32_t rule);
-/* Returns today's count for the rule, creating it if needed. Creating one may move the others. */
+/* Returns the record that counts today's alerts of the rule, creating it if needed. That may
+ * invalidate pointers to other such records. */
 struct sw_alerts *sw_alerts_of(struct sw_engine *e, uint32_t rule);
-/* Works like sw_alerts_of(), and marks the count as dirty so that it can be changed. */
+/* Returns the record that counts today's alerts of the rule, like sw_alerts_of(), and marks it to
+ * be written to the database. Use it to change the record. */
 struct sw_alerts *sw_alerts_edit(struct sw_engine *e, uint32_t rule);
-/* Returns the rule's usual daily count: the 90th percentile of the recent days that had alerts, or
- * 0 if there were none. Alerts that were held and never released are left out. */
+/* Returns how many alerts the rule usually raises in a day: the 90th percentile of the recent days
+ * that had alerts, or 0 if there were none. Alerts that a storm held and never released are left
+ * out. */
 uint32_t sw_alerts_usual(struct sw_engine *e, uint32_t rule);
 /* Checks whether nearly all of today's alerts of the rule lie in one village or township. */
 bool sw_alerts_are_local(struct sw_engine *e, uint32_t rule);
-/* Counts the alert in a request, unless an event that covers the whole area caused it. */
+/* Adds the alert that `t` requests to today's counts, which are used to detect storms. Alerts
+ * caused by an event about a whole area, such as a flood, are not counted. */
 void sw_alerts_count(struct sw_engine *e, const struct sw_notice_request *t);
-/* Removes a case from today's counts, if its alert is withdrawn before it has been sent. */
+/* Takes a case's alert out of today's counts of alerts, if it is withdrawn before it has been
+ * sent. */
 void sw_alerts_uncount(struct sw_engine *e, uint32_t index);
 
 /* ---- storm.c ------------------------------------------------------------------------------ */
 
-/* Holds the new notices that exceed the daily bounds, and notifies the county of new storms. */
+/* Detects storms: holds the new notices of rules that have raised far more alerts today than usual,
+ * and notifies the county of each new storm. */
 void sw_storm_guard(struct sw_engine *e);
-/* Checks whether today's alerts of the rule exceed its bound and have not been released. For the
- * whole county, alerts that are held already do not count. */
+/* Checks whether the rule has raised enough alerts today for a storm, and no supervisor has
+ * released them. If `rule` is SW_NONE, checks the total of all rules, without the alerts that are
+ * held already. */
 bool sw_storm_is_too_much(struct sw_engine *e, uint32_t rule);
 /* Returns the index of the storm that holds today's alerts of the rule, starting one if needed. */
 uint32_t sw_storm_of(struct sw_engine *e, uint32_t rule);
-/* Notifies the county of every storm from index `from` on, and plans the review. */
+/* Notifies the county of every storm whose index is `from` or higher, and sets the timer for
+ * reviewing them. */
 void sw_storms_notify(struct sw_engine *e, uint32_t from);
-/* Queues every held notice, so that those that have lost their cause are dropped. */
+/* Puts every notice that a storm holds into the send queue to be checked again, so that those whose
+ * cause no longer exists are dropped. */
 void sw_storm_recheck(struct sw_engine *e);
 /* Updates the storm's count of held cases. Call it before a notice changes state; it does nothing
  * unless the notice is the last one of its case that the storm holds. */
 void sw_storm_leave(struct sw_engine *e, const struct sw_notice *n);
-/* Ends the storms that hold nothing any more. A discarded storm goes back to holding the cases that
- * the discard spared. */
+/* Ends the storms that hold nothing any more. A discarded storm that still has serious cases, which
+ * a discard does not drop, returns to STORM_HELD. */
 void sw_storms_end(struct sw_engine *e);
-/* Handles a held notice from the send queue. Depending on the storm's state, the notice's case is
- * released, discarded, or checked against new rules. */
+/* Handles a notice that a storm holds and that was taken from the send queue. Its case is released
+ * or discarded if a supervisor has so decided on the storm; otherwise the case's notices are
+ * dropped if they are no longer needed. */
 void sw_storm_handle_notice(struct sw_engine *e, const struct sw_notice *n);
 /* Releases the notices of one case from the storm with index `number`. If the first message about
  * the case is among them, the case's deadline starts now. */
 void sw_storm_release_case(struct sw_engine *e, uint32_t index, uint32_t number);
 /* Returns the "storm.held" webhook body for the county's chat groups. */
 struct sw_str sw_storm_event(struct sw_engine *e, uint32_t number);
-/* Recounts the held cases after loading, and resumes a release or discard that was interrupted. */
+/* Recounts the cases that each storm holds after loading from the store, and resumes a release or
+ * discard that was interrupted. */
 void sw_storms_loaded(struct sw_engine *e);
 /* Checks whether one of two rules is about areas, the other is about households, and both read the
  * same event type. Returns false if either is SW_NONE. */
@@ -363,21 +418,24 @@ bool sw_is_disaster(const struct sw_engine *e, uint32_t place, uint32_t rule);
 
 /* ---- visit_budget.c ----------------------------------------------------------------------- */
 
-/* Takes one visit from the budget of the subject's township. Returns false, and changes nothing, if
- * the budget of this day or week is used up. */
+/* Charges one visit to the limit (`visit_budget` in messages.yaml) on how many held-back cases the
+ * subject's township is given in a day or week. Returns false, and changes nothing, if the limit
+ * has been reached. */
 bool sw_visit_budget_take(struct sw_engine *e, uint32_t subject);
 
 /* ---- tasks.c ------------------------------------------------------------------------------ */
 
-/* Shows the tasks that a new day or new rules have raised, or holds them as a storm if a rule has
- * raised too many. Does nothing until every subject that is due today has been evaluated. */
+/* Puts the tasks that a new day or new rules have raised on the task list, or holds them as a storm
+ * if a rule has raised too many. Does nothing until every subject that is due today has been
+ * evaluated. */
 void sw_tasks_guard(struct sw_engine *e);
 /* Recounts the tasks that storms hold, after loading. */
 void sw_tasks_loaded(struct sw_engine *e);
-/* Shows (`release`) or drops the tasks that a storm holds. Does nothing for a storm of notices. */
+/* Puts the tasks that a storm holds on the task list if `release` is set, and drops them otherwise.
+ * Does nothing for a storm that holds alerts. */
 void sw_tasks_end(struct sw_engine *e, struct sw_storm *s, bool release);
-/* Has the tasks that a storm discarded raised again; if they are still too many, a new storm holds
- * them. Does nothing for a storm of notices. */
+/* Undoes the discarding of a storm's tasks by making the rule raise them again. If they are still
+ * too many, a new storm holds them. Does nothing for a storm that holds alerts. */
 void sw_tasks_undo(struct sw_engine *e, const struct sw_storm *s);
 /* Returns the rule of the tasks that a storm holds. Returns SW_NONE for a storm of notices, or if
  * the rule no longer exists. */
@@ -392,57 +450,63 @@ uint32_t sw_silence_of(const struct sw_engine *e, const struct sw_notice *n);
 
 /* ---- sent.c ------------------------------------------------------------------------------- */
 
-/* Adds an entry for a new message and, unless `index` is SW_NONE, a step to that case. */
+/* Records a new message in the table of sent messages. Unless `index` is SW_NONE, also adds a step
+ * about the message to that case. */
 void sw_record_message(struct sw_engine *e, uint32_t index, const struct sw_message_row *m);
-/* Sets the delivery status of a message to `state`, even if that lowers its rank, and adds a step
- * by `by` to each of its cases. */
+/* Sets the delivery status of a message to `state`, even if it had a more final one, and adds a
+ * step with the author `by` to each of its cases. */
 void sw_record_delivery_status(struct sw_engine *e, int64_t id, struct sw_str state,
                                struct sw_str detail, struct sw_str by);
-/* Works like sw_sent_at(), but the entry may be changed after it has been marked as dirty. */
+/* Returns the record that links the message `id` to its i-th case, or NULL. A caller that changes
+ * it must call sw_mark_dirty(). */
 struct sw_sent *sw_sent_of(const struct sw_engine *e, int64_t id, uint32_t i);
-/* Returns the position of the first entry with this id or a higher one; if there is none, the
- * number of entries. */
+/* Returns the position of the first record of a sent message with this id or a higher one. If there
+ * is none, returns the number of records. */
 uint32_t sw_sent_find(const struct sw_engine *e, int64_t id);
 /* Converts a message id "seq-n" to its number. Returns 0 if the text does not have that form. */
 int64_t sw_sent_id(struct sw_str id);
-/* Returns the "seq" in the ids of the messages that the current input creates. */
+/* Returns the first part of the id "seq-n" of the messages that the current input creates. It is
+ * the input's position in the log, plus an offset after a restore from a backup. */
 int64_t sw_message_number(const struct sw_engine *e);
 
 /* ---- gateway_refs.c ----------------------------------------------------------------------- */
 
 /* Returns the entry for a gateway's message id, or NULL if the id is unknown. */
 struct sw_ref *sw_ref_find(const struct sw_engine *e, struct sw_str name);
-/* Returns the entry for a gateway's message id, creating it if needed, and marks it as dirty.
- * `name` must be shorter than REF_SIZE. */
+/* Returns the entry for a gateway's own id of a message, creating it if needed, and marks it to be
+ * written to the database. `name` must be shorter than REF_SIZE. */
 struct sw_ref *sw_ref_of(struct sw_engine *e, struct sw_str name);
-/* Deletes the gateway ids that have expired. */
+/* Deletes the expired entries from the table that maps gateways' own message ids to ours. */
 void sw_refs_pass_day(struct sw_engine *e);
 
 /* ---- unconfirmed.c ------------------------------------------------------------------------ */
 
-/* Adds an entry for a new message. The pointer is valid until the next message is created. */
+/* Adds a new message to the table of those not known to have arrived. The returned pointer is valid
+ * until the next message is created. */
 struct sw_unconfirmed *sw_unconfirmed_add(struct sw_engine *e, const struct sw_message_row *m);
-/* Returns the entry of a message, or NULL if the message is unknown or needs no more attention. The
- * pointer is valid until the next message is created. */
+/* Returns a message's entry in the table of those not known to have arrived, or NULL if it has none
+ * or is finished (COURSE_FINISHED). The pointer is valid until the next message is created. */
 struct sw_unconfirmed *sw_unconfirmed_find(const struct sw_engine *e, int64_t id);
-/* Sets the progress of a message and the time at which its channel is given up, and updates the
- * timer. COURSE_FINISHED frees the body. */
+/* Sets the state of an undelivered message and the time `due` at which the next gateway is tried,
+ * and updates the timer. COURSE_FINISHED frees the message's text. */
 void sw_unconfirmed_set(struct sw_engine *e, struct sw_unconfirmed *u, enum sw_course course,
                         sw_time due);
 /* Checks whether another copy of the message would only confuse its reader. That is so if all its
  * cases have moved on or passed to other people, or if only the delivery report is missing for a
  * message that needs no answer and the phone has replied since. */
 bool sw_unconfirmed_is_stale(const struct sw_engine *e, const struct sw_unconfirmed *u);
-/* Removes finished entries, and gives up stale dead letters, messages from before the day `oldest`
- * and messages for which no delivery report can be expected any more. */
+/* Cleans up the table of messages that are not known to have arrived. Removes finished entries, and
+ * gives up dead letters that are out of date, messages from before the day `oldest`, and messages
+ * for which no delivery report can be expected any more. */
 void sw_unconfirmed_pass_day(struct sw_engine *e, sw_day oldest);
 
 /* ---- channels.c --------------------------------------------------------------------------- */
 
-/* The kind of the test messages of the monthly drill. */
+/* The message kind of the monthly test messages that check unused gateways and phones. */
 #define SW_DRILL "drill"
 
-/* Starts following a message that has just been created and recorded. */
+/* Starts tracking the delivery of a message that has just been created, so that it can be sent
+ * through another gateway if it does not arrive. */
 void sw_channel_begin(struct sw_engine *e, const struct sw_message_row *m);
 /* Reacts to a new delivery status of a message. Returns false if the message was lost but another
  * channel will be tried, so that its receiver may still be reached. */
@@ -450,17 +514,20 @@ bool sw_channel_on_status(struct sw_engine *e, int64_t id, enum sw_delivery_stat
 
 /* ---- phones.c, owners.c ------------------------------------------------------------------- */
 
-/* Counts a new delivery status for a cadre's phone; `detail` is the carrier's explanation. If the
- * number turns bad, the unanswered alerts of its owner are passed on. */
+/* Updates the delivery record of a cadre's phone with a new delivery status; `detail` is the
+ * carrier's explanation. If the phone has now failed `bad_number_after` times in a row, the cadre's
+ * unanswered alerts are also sent to the next responsible person. */
 void sw_phone_on_status(struct sw_engine *e, uint32_t phone, enum sw_delivery_status status,
                         struct sw_str detail);
-/* Returns the delivery record of a phone, creating it if needed, which may move the others. */
+/* Returns the delivery record of a phone, creating it if needed. That may invalidate pointers to
+ * the records of other phones. */
 struct sw_phone *sw_phone_of(struct sw_engine *e, uint32_t phone);
 /* Checks whether the cadre's phone has failed `bad_number_after` times in a row. */
 bool sw_phone_is_bad(const struct sw_engine *e, uint32_t cadre);
-/* Plans the county's report of bad numbers and dead letters for next Monday morning. */
+/* Schedules the county's report of unreachable phones and dead letters for next Monday morning. */
 void sw_phones_plan(struct sw_engine *e);
-/* Counts the unowned households, and notifies the county if the number has changed and is not 0. */
+/* Counts the households that lack a responsible cadre, and notifies the county if the number has
+ * changed and is not 0. */
 void sw_owners_count(struct sw_engine *e);
 
 /* ---- rows.c ------------------------------------------------------------------------------- */

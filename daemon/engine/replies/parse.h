@@ -9,25 +9,30 @@ enum { ANSWERS_MAX = 64, REPLY_CHARACTERS = 500, NO_DIGIT = 10 };
 
 /* One answer in a reply, with the case number or range of numbers that it names. */
 struct sw_reply_answer {
-    int64_t from, to;   /* the first and last case number; 0 if none is named */
+    int64_t from, to;   /* the range of case numbers that the answer is for; 0 if it names none */
     struct sw_str text; /* the piece of the normalised reply that holds this answer */
     /* the free text after the digit, or a reason in the sender's own words */
     struct sw_str words;
     /* An enum sw_case_event, or WORDS_WHO for "which family is that?", or WORKFLOW_MEANINGS if the
      * answer was not understood. */
     uint8_t means;
-    uint8_t digit;  /* the answer digit, or NO_DIGIT if the answer was given in words */
-    uint8_t reason; /* the number of a listed reason for "not true", or 0 */
-    bool sure;      /* if false, this is only the likeliest reading and must be confirmed */
-    bool doubt;     /* the answer is phrased as a question or with doubt */
-    bool yes;       /* the answer has a word for "yes" */
-    bool all;       /* the answer applies to all cases of the last message */
-    bool bare;      /* the reply has only the case number */
+    /* the digit with which the sender chose an answer, or NO_DIGIT if the answer was given in
+     * words */
+    uint8_t digit;
+    /* for the answer "not true", the number of the reason chosen from cases.yaml; otherwise 0 */
+    uint8_t reason;
+    /* the answer is unambiguous; if false, `means` is only the likeliest reading and must be
+     * confirmed */
+    bool sure;
+    bool doubt; /* the answer is phrased as a question or with doubt */
+    bool yes;   /* the answer has a word for "yes" */
+    bool all;   /* the answer applies to all cases of the last message */
+    bool bare;  /* the answer consists of a case number alone, without even a question mark */
 };
 
 /* Checks whether the sender may answer for the case with this number. */
 typedef bool sw_is_own_case_fn(const void *ctx, int64_t number);
-/* A callback of that type which always returns false, for a sender without cases. */
+/* Returns false for every case number. It is the sw_is_own_case_fn for a sender without cases. */
 sw_is_own_case_fn sw_no_own_cases;
 
 /* Parses a reply into at most ANSWERS_MAX answers, in the order of the text, and returns their
@@ -39,8 +44,8 @@ size_t sw_reply_parse(struct sw_arena *arena, const struct sw_ruleset *rs, struc
 /* Checks whether the text has a letter, a digit or a Chinese character. Punctuation and emoji do
  * not count. */
 bool sw_has_content(struct sw_str words);
-/* Returns the label of the one measure of the workflow that occurs in `words`. Returns `words`
- * itself if there is none or there are several. */
+/* Returns the label of the aid measure of cases.yaml that occurs in `words`. Returns `words` itself
+ * if none or several occur. */
 struct sw_str sw_measure_named(const struct sw_workflow *workflow, struct sw_str words);
 
 /* ---- tokens.c ----------------------------------------------------------------------------- */
@@ -50,10 +55,13 @@ enum sw_reply_token_kind { SEPARATOR, OTHER, CASES, DIGIT, WORD };
 struct sw_reply_token {
     uint8_t kind;
     uint8_t means, digit, reason;
-    bool hint;        /* the token only suggests its meaning, and is no sure answer alone */
-    bool glued;       /* the token is a digit that directly follows unknown text */
-    size_t at, end;   /* the token's byte offsets in the text */
-    int64_t from, to; /* for CASES, the first and last case number */
+    bool hint; /* the token only suggests its meaning, and is no sure answer alone */
+    /* the token is a digit that directly follows unrecognised text, so it may not be meant as an
+     * answer */
+    bool glued;
+    size_t at, end; /* the token's byte offsets in the text */
+    /* in a token of the kind CASES, the range of case numbers that it names */
+    int64_t from, to;
 };
 
 struct sw_reply_text {

@@ -1,7 +1,7 @@
-/* replies.h - the replies module, as the later stages and the engine root see it.
+/* replies.h - the interface of the replies module to the rest of the engine.
  *
- * The module reads the text messages that people send back, and turns them into answers on cases.
- * A reply that it cannot handle goes on a list for a person to read. Its state is private
+ * The module reads the text messages that people send back, and turns them into answers on cases. A
+ * reply that it cannot handle goes on a list for a person to read. Its state is private
  * (replies_internal.h). See README.md in this folder. */
 #ifndef ENGINE_REPLIES_H
 #define ENGINE_REPLIES_H
@@ -16,12 +16,16 @@ struct sw_replies;
 
 /* The reason why a person has to read a reply. */
 enum sw_unhandled_reason {
-    UNHANDLED_UNCLEAR,  /* a cadre's reply was not understood */
-    UNHANDLED_REFUSED,  /* a cadre's answer was understood, but the case could not accept it */
-    UNHANDLED_OTHER,    /* the reply may be about a family that is not among the sender's cases */
-    UNHANDLED_LEAD,     /* it names one other household; the sender was asked to confirm a lead */
-    UNHANDLED_STRANGER, /* it came from a number that belongs to no cadre */
-    UNHANDLED_HELP      /* it came from such a number and reads like a call for help */
+    UNHANDLED_UNCLEAR, /* a cadre's reply was not understood */
+    UNHANDLED_REFUSED, /* a cadre's answer was understood, but the case could not accept it */
+    UNHANDLED_OTHER,   /* the reply may be about a family that is not among the sender's cases */
+    /* the reply names one household outside the sender's cases; the sender was asked to confirm it
+     * as a lead */
+    UNHANDLED_LEAD,
+    UNHANDLED_STRANGER, /* the reply came from a phone number that belongs to no cadre */
+    /* the reply came from a phone number that belongs to no cadre, and reads like a call for
+     * help */
+    UNHANDLED_HELP
 };
 
 /* The names of enum sw_unhandled_reason in rows and lists, ending with NULL. */
@@ -32,23 +36,29 @@ enum { UNHANDLED_CHARACTERS = 100 };
 /* An unhandled reply: a text message that a person has to read. */
 struct sw_unhandled_reply {
     sw_time at;
-    uint32_t number; /* the N of reply/N in commands; increases with each listed reply */
-    uint8_t why;     /* enum sw_unhandled_reason */
-    char phone[40];  /* a cadre's number, or the pseudonym of any other number */
+    /* the number by which commands refer to the reply (reply/N); increases with each listed
+     * reply */
+    uint32_t number;
+    uint8_t why; /* why a person has to read the reply (enum sw_unhandled_reason) */
+    /* the sender's phone number if it is a cadre's, and otherwise its pseudonym */
+    char phone[40];
     char text[UNHANDLED_CHARACTERS * 4 +
-              1]; /* the first UNHANDLED_CHARACTERS characters, in UTF-8 */
+              1]; /* the reply's first UNHANDLED_CHARACTERS characters, in UTF-8 */
 };
 
 /* Applies a text message from a phone (SW_IN_REPLY). Returns SW_VERDICT_DUPLICATE if the gateway
  * has delivered the same message id recently, and refuses a body that is not JSON. */
 enum sw_verdict sw_reply_apply(struct sw_engine *e, const struct sw_input *in);
-/* Applies "reply.done", which takes a reply off the list. Refuses a reply that is not listed. */
+/* Applies the command "reply.done", which takes a reply off the list of those that a person has to
+ * read. Refuses a reply that is not on that list. */
 enum sw_verdict sw_reply_done(struct sw_engine *e, const struct sw_envelope *env);
-/* Applies "reply.place": a listed reply becomes a report about the household that a clerk names,
- * and leaves the list. The command is refused, and changes nothing, if the reply, household or kind
- * is unknown, or if the report would leave the household without an active case. */
+/* Applies the command "reply.place", by which a clerk says which household an unhandled reply is
+ * about. The reply becomes a report on that household and leaves the list. The command is refused,
+ * and changes nothing, if the reply, household or kind of hardship is unknown, or if the report
+ * would leave the household without an active case. */
 enum sw_verdict sw_reply_place(struct sw_engine *e, const struct sw_envelope *env);
-/* Deletes unhandled replies after 30 days, except reports and calls for help. Call it daily. */
+/* Deletes unhandled replies after 30 days, except those about other families and calls for help.
+ * Call it daily. */
 void sw_unhandled_pass_day(struct sw_engine *e);
 /* Returns the number of unhandled replies. */
 uint32_t sw_n_unhandled(const struct sw_engine *e);
@@ -65,16 +75,19 @@ extern const struct sw_persisted_table sw_unhandled_reply_table;
 struct sw_replies *sw_replies_new(void);
 /* Frees the module and everything it owns. */
 void sw_replies_free(struct sw_replies *m);
-/* Copies the highest number given to an unhandled reply out of the `county` row if `is_load`, and
- * into the row otherwise. */
+/* Copies the highest number given to an unhandled reply from `row`, the one row of the database
+ * table `county`, if `is_load` is set, and to it otherwise. */
 void sw_replies_copy_county_row(struct sw_replies *m, struct sw_county_row *row, bool is_load);
-/* Writes the row of every unhandled reply to the current effects. */
+/* Adds the database row of every unhandled reply to the current input's effects, so that it is
+ * stored. */
 void sw_replies_persist_all(struct sw_engine *e);
 /* Empties the list of unhandled replies, before it is loaded from the store. */
 void sw_replies_clear(struct sw_engine *e);
-/* Writes the module to a snapshot, or reads an empty module from one. */
+/* Writes the module's state to a snapshot, or reads it from one into an empty module, depending on
+ * `w`. */
 void sw_replies_walk(struct sw_walk *w, struct sw_replies *m);
-/* Mixes the state that a replay of the log rebuilds, the ids of recent replies, into *digest. */
+/* Adds the ids of recent replies, which a replay of the log rebuilds, to the running hash
+ * *digest. */
 void sw_replies_fold(uint64_t *digest, const struct sw_engine *e);
 
 #endif

@@ -11,11 +11,15 @@
 enum { REPLIES_REMEMBERED = 4096 };
 
 struct sw_replies {
-    SW_ROWS(struct sw_unhandled_reply) unhandled; /* the oldest first */
+    /* the replies that a person has to read, the oldest first */
+    SW_ROWS(struct sw_unhandled_reply) unhandled;
     uint32_t last_number; /* the highest number given to an unhandled reply */
-    uint64_t dropped;     /* replies lost to a full list since the daemon started; not persisted */
-    uint64_t recent[REPLIES_REMEMBERED]; /* a ring of the keys of recent replies, to find repeats */
-    uint32_t n_recent;                   /* the number of keys ever put into the ring */
+    /* how many replies were lost since the daemon started because `unhandled` was full; not
+     * persisted */
+    uint64_t dropped;
+    /* a ring buffer of the hashed gateway ids of recent replies, used to recognise a repeat */
+    uint64_t recent[REPLIES_REMEMBERED];
+    uint32_t n_recent; /* how many hashes have ever been written to the ring buffer `recent` */
 };
 
 /* ---- unhandled.c -------------------------------------------------------------------------- */
@@ -30,21 +34,24 @@ static inline bool sw_unhandled_is_report(const struct sw_unhandled_reply *u)
  * UNHANDLED_STRANGER for anything else. `arena` is used as scratch memory. */
 enum sw_unhandled_reason sw_classify_stranger(struct sw_arena *arena, const struct sw_ruleset *rs,
                                               struct sw_str text);
-/* Checks whether sw_unhandled_add() would list another reply of this phone and kind. */
+/* Checks whether the list of unhandled replies would accept another one from this phone with this
+ * reason. */
 bool sw_unhandled_has_capacity(const struct sw_engine *e, struct sw_str phone,
                                enum sw_unhandled_reason why);
-/* Lists a copy of a reply, dropping an older one of its kind if the quota allows that. Returns
- * false if the list is full and the reply was not added. */
+/* Adds a copy of a reply to the list that a person has to read. If the limit for its kind has been
+ * reached, an older reply may be dropped instead. Returns false if the list is full and the reply
+ * was not added. */
 bool sw_unhandled_add(struct sw_engine *e, struct sw_str phone, struct sw_str text,
                       enum sw_unhandled_reason why);
-/* Checks whether this text from this phone is on the list already. */
+/* Checks whether this text from this phone is already on the list of unhandled replies. */
 bool sw_unhandled_is_listed(const struct sw_engine *e, struct sw_str phone, struct sw_str text);
-/* Removes the reply at `position` from the list and deletes its row. */
+/* Removes the reply at `position` from the list of unhandled replies and from the database. */
 void sw_unhandled_remove(struct sw_engine *e, uint32_t position);
 /* Returns the position of the reply/NUMBER that a command is about. Returns SW_NONE, with the
  * input's refusal set, if the command is malformed or the reply is not listed. */
 uint32_t sw_unhandled_of_command(struct sw_engine *e, const struct sw_envelope *env);
-/* Removes the phone's unclear and refused replies after a clear answer. Reports stay listed. */
+/* Removes from the list of unhandled replies those of this phone that were not understood or were
+ * refused. Call it after an accepted answer. Replies about other families stay listed. */
 void sw_unhandled_resolve(struct sw_engine *e, struct sw_str phone);
 
 /* ---- resolve_case.c ----------------------------------------------------------------------- */
@@ -55,8 +62,11 @@ enum { ANSWER_CASES_MAX = 64 };
 /* The open cases that a phone may answer for. Those that wait for its answer come first. Within
  * each of the two groups the newest comes first, because the sender has read about it last. */
 struct sw_answerable {
-    uint32_t *index;          /* the cases; the array is in the engine's arena */
-    uint32_t waiting, others; /* the sizes of the two groups */
+    /* the indexes of the cases, those waiting for an answer first; allocated in the engine's
+     * arena */
+    uint32_t *index;
+    /* how many of the cases wait for this phone's answer, and how many do not */
+    uint32_t waiting, others;
 };
 
 /* Returns the open cases that the phone may answer for. */
@@ -64,9 +74,9 @@ struct sw_answerable sw_find_answerable(struct sw_engine *e, uint32_t phone);
 /* Returns the index of the case with this number, or SW_NONE if there is no such case or the phone
  * may not answer for it. */
 uint32_t sw_case_of_phone(const struct sw_engine *e, int64_t number, uint32_t phone);
-/* Finds the last message to the phone about a case that it may still answer with `event`
- * (CASE_EVENTS if the answer is not known yet). Stores those cases of the message in `index` and
- * returns their number, which is 0 if there is no such message. */
+/* Finds the last message to the phone about a case that it may still answer. `event` is the meaning
+ * of the answer, or CASE_EVENTS if that is not known yet. Stores the message's answerable cases in
+ * `index` and returns their number, which is 0 if there is no such message. */
 uint32_t sw_sent_last(const struct sw_engine *e, uint32_t phone, uint8_t event, uint32_t *index);
 /* Finds the cases that an answer without a case number refers to. Stores them in `index` and
  * returns their number, or 0 if the answer is ambiguous. */
@@ -76,9 +86,9 @@ uint32_t sw_resolve_unnumbered(const struct sw_engine *e, const struct sw_reply_
  * their number. */
 uint32_t sw_resolve_numbered(const struct sw_engine *e, const struct sw_reply_answer *answer,
                              uint32_t phone, uint32_t *index);
-/* Guesses the case of an answer that could not be resolved: the only candidate whose number differs
- * by a typing error or, if the answer has no number, the only candidate. Returns SW_NONE if there
- * is no single guess. */
+/* Guesses which of the cases in `found` an answer is meant for: the only one whose number differs
+ * from the answer's by a typing error or, if the answer has no number, the only case. Returns
+ * SW_NONE if there is no single guess. */
 uint32_t sw_guess_case(const struct sw_engine *e, const struct sw_reply_answer *answer,
                        const struct sw_answerable *found);
 
@@ -100,48 +110,53 @@ struct sw_str sw_number_families(struct sw_engine *e, struct sw_str text,
 
 /* Checks whether the phone was asked a question about the case and has not answered it. */
 bool sw_owes_vote(const struct sw_engine *e, uint32_t index, uint32_t phone);
-/* Checks whether a reply is an informant's vote and not the result of a visit. It is also a vote if
- * it uses the words of the question and crossed with an alert sent within the last day. */
+/* Checks whether a reply is an informant's vote and not the result of a visit. An informant who was
+ * sent to visit less than a day ago may still be answering the earlier question, so a reply in that
+ * question's words ("扛得住", can cope) also counts as a vote. */
 bool sw_reply_is_vote(const struct sw_engine *e, uint32_t index, uint32_t phone,
                       struct sw_str text);
 /* Finds the last recent message to the phone about a case for which its vote is outstanding. Stores
  * all cases of that message in `index` (ANSWER_CASES_MAX entries) and returns their number, or 0.
  */
 uint32_t sw_question_owed(const struct sw_engine *e, uint32_t phone, uint32_t *index);
-/* Returns a normalised text with a digit in place of "没有" or "说不准", if the phone was last sent
- * a question. A closing "其他没事" ("the others are fine") is removed and sets *rest_copes. */
+/* Returns the normalised reply with an answer digit in place of a phrase such as "没有" (none) or
+ * "说不准" (cannot say), if the phone was last sent a question. A closing "其他没事" (the others
+ * are fine) is removed and sets *rest_copes. */
 struct sw_str sw_vote_to_digits(struct sw_engine *e, uint32_t phone, struct sw_str text,
                                 bool *rest_copes);
 /* Checks whether each of the `n` answers only names a case, or says that it needs help. */
 bool sw_picks_families(const struct sw_reply_answer *answer, size_t n);
-/* Completes `n` answers that pick families out of a bundled question; the array must have
- * ANSWERS_MAX entries. The other families count as coping only if the question said so, or the
- * reply does
- * (`rest_copes`). Returns the new number of answers. */
+/* Completes the `n` answers of a reply to a question about several families. The families that the
+ * reply names need help. An answer "copes" is appended for the others, but only if the question
+ * announced that or the reply says so (`rest_copes`). The array must have ANSWERS_MAX entries.
+ * Returns the new number of answers. */
 size_t sw_complete_votes(struct sw_engine *e, uint32_t phone, struct sw_str text, bool rest_copes,
                          struct sw_reply_answer *answer, size_t n);
 
 /* ---- name_list.c -------------------------------------------------------------------------- */
 
-/* Handles a reply that answers an open question to a village with a list of households. Each gets a
- * family.named event, and the sender is asked about unknown or ambiguous names. Returns false if
- * the reply is not such a list. */
+/* Handles a reply that lists households in answer to a question such as "which households in the
+ * village cannot cope?". Each gets a family.named event, and the sender is asked about unknown or
+ * ambiguous names. Returns false if the reply is not such a list. */
 bool sw_reply_names(struct sw_engine *e, uint32_t phone, struct sw_str text);
 
 /* ---- vocabulary.c ------------------------------------------------------------------------- */
 
-/* The classes of known words. Where two words of the same length match, the later class wins. */
+/* The classes of the words in vocabulary.c, by which mentions.c decides whether a reply is about
+ * another family. Where two words of the same length match, the later class wins. */
 enum sw_word_class {
     WORD_ORDINARY,
     WORD_MEMBER, /* a member of the household: "儿子" (son), but "儿子家" is another household */
-    WORD_TITLE,     /* the title of an official, which may follow a surname */
-    WORD_VERB,      /* a verb that may have any short word as its object: "养了蜜蜂" */
+    WORD_TITLE, /* the title of an official, which may follow a surname */
+    /* a verb that may be followed by any short unknown word, as in "养了蜜蜂" (keeps bees) */
+    WORD_VERB,
     WORD_OPENER,    /* introduces a new person at the start of a clause: "有个…" (there is a) */
     WORD_ELSEWHERE, /* points to another household: "另一" (another), "我家" (my family) */
     WORD_CLASSES
 };
 
-/* For each class, strings of blank-separated words, ending with NULL. */
+/* The known words of each enum sw_word_class, as a NULL-terminated array of strings of
+ * blank-separated words. */
 extern const char *const *const sw_vocabulary[WORD_CLASSES];
 /* Characters that suggest a person or another household when they are not part of a known word. */
 extern const char sw_name_characters[];
@@ -150,12 +165,16 @@ extern const char sw_name_characters[];
 
 /* The families that a reply mentions. */
 struct sw_mentions {
-    bool has_other;      /* the text names another family, or has words that could be a name */
-    uint32_t households; /* the number of other registered households that the text names */
-    uint32_t household;  /* the first of those households, or SW_NONE */
-    bool are_namesakes;  /* those households share one name, or one ending of their number */
-    uint32_t own[ANSWER_CASES_MAX]; /* the sender's cases that the text names by name or household
-                                       number */
+    bool has_other; /* the text names another family, or has words that could be a name */
+    /* how many registered households outside the sender's cases the reply names */
+    uint32_t households;
+    /* the first household outside the sender's cases that the reply names, or SW_NONE */
+    uint32_t household;
+    /* all the named households outside the sender's cases were matched by the same name or
+     * digits */
+    bool are_namesakes;
+    /* the sender's cases that the reply refers to by a family's name or household number */
+    uint32_t own[ANSWER_CASES_MAX];
     uint32_t n_own;
     bool has_case_number; /* the text has the number of one of the sender's cases */
 };
@@ -169,15 +188,21 @@ struct sw_mentions sw_mentions_find(struct sw_engine *e, uint32_t phone, struct 
 /* Whether the sender's previous reply was set aside because it may be about another family. */
 enum sw_aside {
     ASIDE_NONE,
-    ASIDE_LAST,   /* it was, and our message about that is the last one the sender got */
-    ASIDE_CROSSED /* it was, but a message about a case has followed, which "是" (yes) may answer */
+    /* the previous reply was set aside for a person to read, and the last message to the sender
+     * said so */
+    ASIDE_LAST,
+    /* The previous reply was set aside for a person to read, but the sender has since been sent a
+     * message about a case. A "是" (yes) could answer either. */
+    ASIDE_CROSSED
 };
 
 /* Lists a reply for a person to read, without changing any case, and informs the sender. Offers to
  * report the household as a lead if the reply names exactly one registered household. */
 void sw_reply_set_aside(struct sw_engine *e, uint32_t cadre, struct sw_str text,
                         const struct sw_mentions *m);
-/* Handles the confirmation of an offered lead. Returns false if the text is no confirmation. */
+/* Handles a reply such as "上报" (report it), by which a cadre confirms that the household named in
+ * an earlier reply is to be reported as a lead. Returns false if the text is no such
+ * confirmation. */
 bool sw_lead_confirm(struct sw_engine *e, uint32_t cadre, struct sw_str text, enum sw_aside aside);
 
 #endif

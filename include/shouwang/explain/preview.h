@@ -10,12 +10,14 @@
 struct sw_preview {
     struct sw_ruleset *rules; /* the ruleset to try; the caller keeps its reference */
     sw_time now;              /* time of the simulated activation */
-    /* The copies are compared at the end of this day. If the day is not in the future, they are
-     * compared as soon as the whole county has been re-evaluated. */
+    /* The last day to simulate: the results of the old and the new rules are compared at its end.
+     * If the day is not in the future, they are compared as soon as the whole county has been
+     * re-evaluated. */
     sw_day until;
     uint32_t listed; /* maximum number of households and areas in the result's `list` */
-    /* Optional progress callback, called after each simulated day. `days` of a total of `all` days
-     * are done; both numbers count the two copies together. */
+    /* Optional progress callback, called after each simulated day with the number of `days`
+     * simulated so far out of `all`. Each day counts twice, once for the old rules and once for the
+     * new. */
     void (*passed)(void *ctx, uint64_t days, uint64_t all);
     void *ctx;
 };

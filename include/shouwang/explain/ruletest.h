@@ -28,7 +28,8 @@ struct sw_test_report {
      * it describes each unmet expectation, the actual value, and the state of the rule on that day.
      * The text is valid only during the call. */
     void (*done)(void *ctx, const struct sw_test_case *test, struct sw_str failures);
-    size_t passed, failed, left_out, expectations; /* totals, incremented by the test runner */
+    /* the numbers of tests that passed, failed or were skipped, and of expectations checked */
+    size_t passed, failed, left_out, expectations;
 };
 
 /* Runs the tests inside the rule files, file by file, and adds the results to `report`. */
