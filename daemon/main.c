@@ -29,11 +29,14 @@
 
 enum {
     DRAIN_SECONDS = 10,
-    RETRY_SECONDS_MAX = 10, /* between attempts to start on a full disk */
+    /* longest pause between two attempts to start while the disk is full */
+    RETRY_SECONDS_MAX = 10,
     EARLIEST = 20454 /* 2026-01-01 in days since 1970; a clock that is earlier must be wrong */
 };
 
-#define STALLED (90 * SW_SECOND) /* a commit or the scheduler has stalled after this long */
+/* The watchdog regards the daemon as stalled if a commit takes longer than this, or if the outbox's
+ * scheduler has not run for this long. */
+#define STALLED (90 * SW_SECOND)
 
 struct daemon {
     const char *path; /* path of the configuration file */
@@ -47,7 +50,8 @@ struct daemon {
     struct sw_pages *pages;
     struct sw_api api;
     struct sw_activator *activator;
-    struct sw_buf held; /* the text of api.held */
+    /* why the edited rule files are not being activated, or empty; api.held points here */
+    struct sw_buf held;
     struct sw_api_state *api_state;
     struct sw_events *events;
     void *zmq;
@@ -70,9 +74,9 @@ static sw_time now(void *ctx)
     return sw_realtime();
 }
 
-/* Stores the county's time, by which messages are created, expire and are sent. Returns false
- * if nothing may be sent: the system clock is implausibly far ahead, or a restore has not been
- * released yet. */
+/* Sets *at to the county's time (see sw_service_clock()), which the outbox uses to send and expire
+ * messages. Returns false if no message may be sent: the system clock is implausibly far ahead, or
+ * a backup was restored and no operator has allowed sending since. */
 static bool county_clock(void *ctx, sw_time *at)
 {
     const struct daemon *d = ctx;
@@ -127,7 +131,9 @@ static void on_outbox_change(void *ctx, const struct sw_outbox_change *c, uint64
 {
     struct daemon *d = ctx;
 
-    if (d->service != NULL) /* NULL during shutdown; the message's lease then expires by itself */
+    /* The service is NULL during shutdown. The outbox update is then dropped, and the message's
+     * lease expires by itself. */
+    if (d->service != NULL)
         sw_service_outbox(d->service, c, token, (struct sw_str){NULL, 0});
 }
 
@@ -160,8 +166,7 @@ static void on_progress(void *ctx, int64_t done, int64_t total)
 {
     const struct daemon *d = ctx;
 
-    if (d->service !=
-        NULL) /* the log is replayed after an erasure; the daemon is running but busy */
+    if (d->service != NULL) /* progress after start-up: keep systemd's watchdog from firing */
         sw_notify_manager("WATCHDOG=1");
     else
         sw_notify_manager("EXTEND_TIMEOUT_USEC=60000000\nSTATUS=reading the log: %lld of %lld",
@@ -203,7 +208,9 @@ static bool reload_gateways(struct daemon *d, struct sw_diag *diag)
     struct sw_gateways *g = c == NULL ? NULL : sw_gateways_load(c->gateways, c->profiles, diag);
     bool good = g != NULL && !sw_gateways_lack_credentials(g);
 
-    if (c != NULL) /* a leaked key must be revoked even if the gateways are invalid */
+    /* Apply the feeds' new credentials even if the gateways are invalid, so that a leaked key can
+     * always be revoked. */
+    if (c != NULL)
         use_credentials(d->config, &c->credentials);
     sw_config_free(c);
     sw_gateways_free(good ? d->gateways : g);
@@ -371,7 +378,7 @@ static bool load_config(struct daemon *d, const char *path)
 static enum sw_code try_open_service(struct daemon *d, struct sw_err *err)
 {
     struct sw_buf diagnostics = {
-        0}; /* about the rule files; logged here only if the service cannot open */
+        0}; /* messages from loading the rule files; logged if opening fails */
     struct sw_service_conf conf = {
         .loop = d->loop,
         .backend = SW_BACKEND,
@@ -412,13 +419,16 @@ static void wait_for_space(struct daemon *d, struct sw_err *err)
     struct ev_loop *loop = ev_loop_new(EVFLAG_AUTO);
     int seconds = 0;
 
-    signal(SIGHUP, SIG_IGN); /* there is nothing to reload yet */
+    /* Ignore SIGHUP (reload) while waiting, because the service is not running yet. */
+    signal(SIGHUP, SIG_IGN);
     sw_log(SW_LOG_ERROR, "store", "waiting for disk space before starting", "error=\"%s\"",
            err->text);
     for (size_t i = 0; i < SW_COUNTOF(address); i++) {
         if (address[i].n == 0 || sw_httpd_start(&server[i], loop, address[i],
                                                 (unsigned int)c->http_connections, err) != SW_OK)
-            continue; /* the control socket may be on the full disk */
+            /* Skip an address that is unset or cannot be opened. The control socket, for example,
+             * may be on the full disk. */
+            continue;
         sw_httpd_names(server[i], names[i]);
         sw_no_space_install(server[i], names[i] == c->pages.host);
     }
@@ -578,8 +588,7 @@ static void shut_down(struct daemon *d)
     sw_pages_stop(d->pages);
     sw_activator_stop(d->activator);
     sw_calls_stop(&d->api);
-    sw_service_close(
-        d->service); /* its last acknowledgements use the endpoints, which therefore close later */
+    sw_service_close(d->service); /* before the endpoints, which send its last acknowledgements */
     d->service = NULL;
     sw_activator_free(d->activator);
     sw_buf_free(&d->held);

@@ -20,10 +20,11 @@ __attribute__((constructor)) static void find_next_free(void)
     *(void **)&next_free = dlsym(RTLD_NEXT, "free");
 }
 
-/* Not inlined: a compiler that knows the requested size reports the usable size as an overflow. */
+/* Zeroes the block `p` and passes it to the real free(). It is not inlined, because a compiler that
+ * knows the requested size would report zeroing the larger usable size as an overflow. */
 __attribute__((noinline)) void free(void *p)
 {
-    /* memory freed before our constructor has run is leaked */
+    /* Until find_next_free() has run, the real free() is unknown and the block is leaked. */
     if (p == NULL || next_free == NULL)
         return;
     explicit_bzero(p, malloc_usable_size(p));

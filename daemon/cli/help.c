@@ -93,11 +93,13 @@ static void print_entry(struct sw_str label, size_t indent, struct sw_str text, 
     sw_buf_free(&line);
 }
 
-/* Appends the command `op` with the verbs of the commands that follow it under the same noun, as in
- * "storm list|release". Returns the row after them. */
+/* Appends the name of the command `op`, followed by the verbs of the next commands in its table
+ * that have the same noun (first word), as in "storm list|release". Returns the table row after the
+ * last of these commands. */
 static const struct sw_operation *put_verbs(const struct sw_operation *op, struct sw_buf *out)
 {
-    struct sw_str prefix = {op->name, cli_noun(op).n + 1}; /* the noun and a space, if any */
+    /* the command's first word and the space after it, such as "storm " */
+    struct sw_str prefix = {op->name, cli_noun(op).n + 1};
 
     sw_buf_cstr(out, op->name);
     for (op++; op->name != NULL && sw_str_starts(sw_str(op->name), prefix); op++) {
@@ -107,8 +109,9 @@ static const struct sw_operation *put_verbs(const struct sw_operation *op, struc
     return op;
 }
 
-/* Prints the section that begins with the i-th noun, and returns the index of the next section. A
- * noun starts a new line unless all its verbs fit on the current one. */
+/* Prints one section of the command overview: the commands of the i-th noun (sw_noun_at()) and of
+ * the following nouns that have the same section heading. A noun starts a new line unless all its
+ * verbs fit on the current one. Returns the index of the next section's first noun. */
 static size_t print_section(size_t i, FILE *to)
 {
     const char *section = sw_noun_at(i)->section;

@@ -10,7 +10,7 @@ extern const struct sw_arg cli_common_options[];
 /* Returns the i-th operation that the command line offers, or NULL after the last. Operations that
  * need a logged-in person are skipped, because they can only be used in the workbench. */
 const struct sw_operation *cli_command_at(size_t i);
-/* Returns the first word of a command's name. */
+/* Returns the first word of a command's name, such as "case" for "case list". */
 struct sw_str cli_noun(const struct sw_operation *op);
 /* Appends an option's name, such as "--if-state". */
 void cli_put_option(const struct sw_arg *arg, struct sw_buf *out);

@@ -10,13 +10,15 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-/* The exit codes are promtool's. A call may also ask for 3, for warnings under --lint-fatal. */
+/* The exit code for wrong usage. As with Prometheus's promtool, 0 means success, 1 means failure,
+ * and 3 means warnings under --lint-fatal. */
 enum { EXIT_USAGE = 2 };
 
 enum {
     OPTIONS_MAX = 64,
     SPELLINGS_MAX = 320,
-    WORD_SCORE = 10, /* for each word of a command that matches */
+    /* points that match() gives for each word of a command's name that was typed */
+    WORD_SCORE = 10,
     /* Values that getopt_long() returns. An operation's i-th argument is OPTION_OWN + i. */
     OPTION_POSITIONAL = 1,
     OPTION_FORMAT = 256,
@@ -64,7 +66,8 @@ static bool take_flag(struct words *w, const char *name)
     return at >= 0;
 }
 
-/* Removes --config and its value, which may stand before the command. Returns the file to use. */
+/* Removes --config and its value from the command line. Returns the path of the configuration file:
+ * that value, else $SHOUWANG_CONFIG, else the default path. */
 static const char *take_config(struct words *w)
 {
     const char *path = getenv("SHOUWANG_CONFIG");
@@ -83,7 +86,7 @@ static const char *take_config(struct words *w)
 
 /* ---- finding the command ------------------------------------------------------------------ */
 
-/* Compares two words, ignoring a plural "s". */
+/* Returns true if the two words are equal, ignoring a plural "s" at the end of either. */
 static bool is_same_word(struct sw_str a, struct sw_str b)
 {
     a.n -= a.n > 0 && a.p[a.n - 1] == 's';
@@ -91,10 +94,10 @@ static bool is_same_word(struct sw_str a, struct sw_str b)
     return sw_str_eq(a, b);
 }
 
-/* Returns how well the start of the command line matches `spelling`, or 0 if it does not. More
- * words score higher, and among equally many the exact ones do, so that "workbench case" and
- * "workbench cases" stay distinct. A word that is an option, as in "storm discard --preview", may
- * stand anywhere. */
+/* Returns a score for how well the start of the command line matches the command name `spelling`,
+ * or 0 if it does not match. A name with more words scores higher. An exact word scores slightly
+ * more than one that differs by a plural "s", so that "workbench case" and "workbench cases" stay
+ * distinct. A word that is an option, as in "storm discard --preview", may stand anywhere. */
 static int match(struct sw_str spelling, const struct words *w)
 {
     struct sw_str word;
@@ -133,7 +136,8 @@ static const struct sw_operation *find_command(const struct words *w, struct sw_
     return best;
 }
 
-/* Removes the command's words. If the spelling implies an argument, that takes their place. */
+/* Removes the words of the command name `spelling` from the command line, leaving the arguments. An
+ * old name of the form "NAME=ARGUMENT" implies an argument, which is inserted as the first one. */
 static void drop_command(struct words *w, struct sw_str spelling)
 {
     static char implied[64];
@@ -165,15 +169,18 @@ static bool print_noun(const char *noun, FILE *to)
     return any;
 }
 
-/* The spellings that an unknown command is compared with. */
+/* The known command names from which a suggestion is chosen when the user types an unknown
+ * command. */
 struct candidates {
-    struct sw_str spelling[SPELLINGS_MAX];    /* a name or an old name */
-    struct sw_str replacement[SPELLINGS_MAX]; /* the current way to write that spelling */
+    struct sw_str spelling[SPELLINGS_MAX]; /* current and former names of commands */
+    /* for each name in `spelling`, the current command to suggest */
+    struct sw_str replacement[SPELLINGS_MAX];
     size_t n;
     struct sw_arena arena;
 };
 
-/* Collects the names and old names that begin with `noun`, or all of them if it is NULL. */
+/* Adds to `c` the current and former names of the commands whose first word is `noun`, or of all
+ * commands if `noun` is NULL. */
 static void collect_candidates(struct candidates *c, const char *noun)
 {
     const struct sw_operation *op;
@@ -185,7 +192,9 @@ static void collect_candidates(struct candidates *c, const char *noun)
         struct sw_str first;
 
         do {
-            sw_str_split(&rest, '=', &name); /* leaves the implied argument in `rest` */
+            /* An old name may have the form "NAME=ARGUMENT". The split leaves ARGUMENT in
+             * `rest`. */
+            sw_str_split(&rest, '=', &name);
             sw_str_split(&(struct sw_str){name.p, name.n}, ' ', &first);
             if ((noun != NULL && !is_same_word(first, sw_str(noun))) ||
                 memmem(name.p, name.n, " --", strlen(" --")) != NULL)
@@ -199,7 +208,9 @@ static void collect_candidates(struct candidates *c, const char *noun)
     }
 }
 
-/* Suggests the replacement of the candidate that is nearest to `typed`, if one is near enough. */
+/* Writes "; did you mean …?" to `hint`, naming the current command for the candidate that is
+ * spelled most like `typed`. Does nothing if no candidate is similar enough or `hint` is not
+ * empty. */
 static void put_nearest(const struct candidates *c, struct sw_str typed, struct sw_buf *hint)
 {
     struct sw_str nearest = sw_str_nearest(typed, c->spelling, c->n);
@@ -229,7 +240,8 @@ static int report_unknown(const struct words *w)
     sw_buf_cstr(&typed, w->argv[0]);
     if (op != NULL)
         sw_buf_printf(&hint, _("; did you mean %.*s?"), SW_STR_ARG(sw_str(op->name)));
-    if (!is_noun) { /* it may be a one-word command with an argument */
+    /* The first word begins no command, so it may be a misspelled one-word command. */
+    if (!is_noun) {
         collect_candidates(&c, NULL);
         put_nearest(&c, sw_buf_view(&typed), &hint);
     }
@@ -292,8 +304,9 @@ static enum sw_status add_positional(struct sw_call *call, const char *value)
     return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("unexpected argument %s"), value);
 }
 
-/* Commands now go through the control socket. An endpoint of some other daemon is refused, because
- * ignoring it would change the wrong county. */
+/* Checks the value of the obsolete option --endpoint, and fails the call unless `address` is one of
+ * the configured daemon's ZeroMQ addresses. Commands now go through the control socket, so an
+ * address of another daemon would otherwise be ignored and the wrong county changed. */
 static enum sw_status check_endpoint(struct sw_call *call, const char *address)
 {
     const struct sw_config *config = sw_call_config(call);
@@ -366,7 +379,9 @@ static enum sw_status parse_arguments(struct sw_call *call, const struct words *
     return status;
 }
 
-/* Adds the defaults that differ from the HTTP API's. */
+/* Fills in the default arguments that apply only on the command line, not in the HTTP API: the
+ * login name for --by, the operation's default --limit, and --all for a list printed with
+ * --json. */
 static void add_defaults(struct sw_call *call)
 {
     const struct sw_operation *op = call->op;
@@ -382,7 +397,8 @@ static void add_defaults(struct sw_call *call)
         sw_arg_set(call, "limit", sw_arena_printf(&call->arena, "%u", op->default_limit));
     if (call->output == SW_OUTPUT_JSON_LINES && op->list != NULL &&
         op->list->finished_state != NULL)
-        sw_arg_set(call, "all", SW_STR("true")); /* as in version 0.2 */
+        /* In version 0.2, lists printed with --json included finished items. That stays so. */
+        sw_arg_set(call, "all", SW_STR("true"));
 }
 
 /* ---- printing the outcome ----------------------------------------------------------------- */
@@ -406,7 +422,9 @@ static void print_result(struct sw_call *call, const struct sw_json *result)
             strtoll(sw_arena_str(&call->arena, sw_json_text(result, "next_cursor")).p, NULL, 10));
 }
 
-/* Errors that arose in this process are printed already; those of the daemon are in "detail". */
+/* Prints the result of a finished call, or the error that the daemon returned in the JSON member
+ * "detail", and stores the exit code in *exit_code. Errors that arose in this process have already
+ * been printed. */
 static void on_finished(void *exit_code, struct sw_call *call)
 {
     struct sw_json *result = NULL;
@@ -448,8 +466,9 @@ static int run_command(const struct sw_operation *op, const struct words *w, con
     return code;
 }
 
-/* Prints the help for a command, a noun or the whole program. --man and --complete serve the
- * package and the shell. */
+/* Prints the help for a command, for all commands of a noun, or for the whole program, and returns
+ * the exit code. With --man it prints the manual page instead, and with --complete the words for
+ * shell completion. */
 static int run_help(struct words *w)
 {
     bool wants_manual = take_flag(w, "--man");
@@ -483,7 +502,8 @@ int main(int argc, char **argv)
 
     sw_i18n_init();
     sw_local_time_configure(config);
-    if (w.argc > 1 && strcmp(w.argv[0], "--json") == 0) { /* version 0.2 took it anywhere */
+    /* Version 0.2 accepted --json before the command, so move it to the end. */
+    if (w.argc > 1 && strcmp(w.argv[0], "--json") == 0) {
         char *option = w.argv[0];
 
         drop_words(&w, 0, 1);

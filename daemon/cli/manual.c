@@ -65,8 +65,9 @@ void cli_print_manual(FILE *to)
     fprintf(to, ".SH %s\nshouwangd(8), /usr/share/doc/shouwang/systemd/README.md\n", _("SEE ALSO"));
 }
 
-/* Prints an option's name or, if it is the word just typed, its allowed values. Returns true in the
- * second case. */
+/* Appends the shell completions for `arg` to `out`, each followed by '|': an option's name, or a
+ * positional argument's allowed values. If `last`, the word just typed, is this option and it needs
+ * a value, replaces the contents of `out` with the allowed values and returns true. */
 static bool complete_option(const struct sw_arg *arg, const char *last, struct sw_buf *out)
 {
     struct sw_buf option = {0};

@@ -11,7 +11,7 @@
 
 #define KEY_NAME "shouwang.key"
 
-/* in the order of enum sw_log_level */
+/* The names of the log levels, in the order of enum sw_log_level. */
 static const char *const levels[] = {"debug", "info", "warn", "error", NULL};
 static const struct sw_key log_keys[] = {
     {"level", N_("lines below it are not written"), SW_WORD(levels), SW_INTO(sw_config, log_level),
@@ -141,7 +141,8 @@ static const char *beside(struct loader *l, struct sw_str path)
     return copy;
 }
 
-/* Returns the resolved path under `key`, or NULL if the key is absent. */
+/* Returns the path that `key` of the YAML mapping gives, resolved against the configuration file's
+ * folder, or NULL if the key is absent. */
 static const char *path_at(struct loader *l, const struct sw_yaml *map, const char *key)
 {
     const struct sw_yaml *y = sw_yaml_get(map, key);
@@ -299,7 +300,8 @@ static void read_all(struct loader *l, struct sw_yaml *root)
     struct sw_yaml *gateways = sw_yaml_get(root, "gateways");
 
     if (gateways != NULL)
-        /* never quote this line in an error: it may hold a secret */
+        /* The `gateways:` line may hold a secret, so drop the source text that errors would
+         * quote. */
         gateways->at.text = (struct sw_str){NULL, 0};
     if (!sw_keys_read(&sw_config_keys, root, l->c, l->diag))
         return;

@@ -20,10 +20,12 @@ struct sw_config_secure {
 
 struct sw_config {
     struct sw_arena arena;
-    const char *path;                        /* absolute path of the configuration file */
-    const char *data;                        /* folder of the database */
-    const char *database, *snapshot, *marks; /* paths of these files in `data` */
-    const char *key_file;                    /* path of the database's key; by default in `data` */
+    const char *path; /* absolute path of the configuration file */
+    const char *data; /* folder of the database */
+    /* paths of the database, the snapshot and the file of used case numbers, all in `data` */
+    const char *database, *snapshot, *marks;
+    /* file with the secret key for pseudonyms; by default in the folder `data` */
+    const char *key_file;
     const char *rules, *profiles; /* folders of the rule files and of the gateway profiles */
     const char *inbox;            /* folder watched for spreadsheets to import, or NULL */
     const char *control;          /* Unix socket on which the CLI reaches the daemon */
@@ -35,15 +37,18 @@ struct sw_config {
     int64_t memory; /* MiB of received input that an endpoint may buffer */
     struct sw_credentials credentials;
     bool allow_plain, allow_remote;
-    const char *group;         /* Unix group that may use the ipc:// sockets; NULL: the daemon's */
-    struct sw_str http;        /* address of the HTTP server; empty disables it */
-    struct sw_str proxy_token; /* SHA-256 of the proxy's token; empty trusts no proxy */
+    const char *group;  /* Unix group that may use the ipc:// sockets; NULL: the daemon's */
+    struct sw_str http; /* address of the HTTP server; empty disables it */
+    /* SHA-256 of the token that identifies the reverse proxy; if empty, no proxy is trusted */
+    struct sw_str proxy_token;
     struct sw_config_secure secure[SW_CONFIG_ENDPOINTS];
     struct sw_subscription sub[SW_CONFIG_ENDPOINTS];
     size_t n_secure, n_subs;
     int64_t http_connections;
-    const char *http_name[SW_CONFIG_ENDPOINTS + 1]; /* accepted host names; NULL-terminated */
-    const char *ca_file; /* trusted CA certificates; NULL uses the system's */
+    /* host names under which the HTTP server may be addressed; NULL-terminated */
+    const char *http_name[SW_CONFIG_ENDPOINTS + 1];
+    /* file of CA certificates to trust for gateways; NULL uses the system's */
+    const char *ca_file;
     struct sw_pages_conf pages;
     const struct sw_yaml *gateways;
 };

@@ -28,8 +28,11 @@
 
 enum {
     CALENDAR_SECONDS = 3600,
-    PREVIEW_SECONDS = 600, /* after which a child is assumed to hang */
-    PREVIEW_TRIES = 3,     /* a preview is repeated if the orange and red cases changed meanwhile */
+    /* a child process that previews new rules is killed after this many seconds */
+    PREVIEW_SECONDS = 600,
+    /* The most previews of new rules for one request. A preview is repeated if the county's orange
+     * and red cases changed while it ran. */
+    PREVIEW_TRIES = 3,
     PIECE = 65536
 };
 
@@ -43,16 +46,24 @@ struct sw_activator {
     struct sw_source source;
     SW_ROWS(struct queued_request) queue;
     uint32_t n_current; /* how many requests at the head of the queue are being decided */
-    struct sw_activation_request current; /* the first of those requests */
-    struct sw_ruleset *rs;                /* the rules that are being tried, or NULL */
-    struct sw_activation why;             /* the record to store if they become active */
-    uint64_t serious;                     /* sw_engine_serious_cases() when the preview began */
-    int tries;                            /* previews made for the current request */
-    struct sw_arena arena;                /* holds the strings of `why` */
-    struct sw_str tuned;                  /* the tuned values to apply to the rule files */
-    struct sw_buf text;                   /* the report for the current requests */
-    struct sw_buf held;                   /* the reasons why the rule folder is held */
-    struct sw_buf preview;                /* the child's output, as JSON */
+    /* the activation request that is being decided: the first in the queue */
+    struct sw_activation_request current;
+    struct sw_ruleset *rs; /* the new ruleset that is being tested and previewed, or NULL */
+    /* the activation record (origin, person, reason) to store if the new rules become active */
+    struct sw_activation why;
+    /* Fingerprint of the orange and red cases (sw_engine_serious_cases()) when the preview began.
+     * It reveals whether they changed during the preview. */
+    uint64_t serious;
+    int tries;             /* number of previews started for the current activation request */
+    struct sw_arena arena; /* holds the strings of `why` */
+    /* parameter values set in the workbench, which override those of the rule files */
+    struct sw_str tuned;
+    /* human-readable report that is returned to the requests being decided */
+    struct sw_buf text;
+    /* the reasons why the new rules need an operator's approval before they become active */
+    struct sw_buf held;
+    /* JSON from the child process that previews the effect of the new rules */
+    struct sw_buf preview;
     ev_io reads;
     ev_timer turn, calendar;
     int32_t year_missed; /* the year last logged as missing from calendar.yaml, or 0 */
@@ -86,8 +97,8 @@ static void warn_of_areas(struct sw_activator *a, const struct sw_ruleset *rules
     sw_diag_free(&diag);
 }
 
-/* Appends a warning if calendar.yaml lacks a year that is needed. Each such year is logged
- * once. */
+/* Appends a warning to `text` if calendar.yaml lacks the holidays of a year that is needed. Each
+ * such year is also logged once. */
 static void warn_of_calendar(struct sw_activator *a, const struct sw_ruleset *rules,
                              struct sw_buf *text)
 {
@@ -106,7 +117,8 @@ static void warn_of_calendar(struct sw_activator *a, const struct sw_ruleset *ru
 static void on_calendar(struct ev_loop *loop, ev_timer *w, int revents)
 {
     struct sw_activator *a = w->data;
-    struct sw_buf text = {0}; /* discarded; only the log entry is wanted */
+    /* The warning's text is discarded; this periodic check only writes to the log. */
+    struct sw_buf text = {0};
 
     (void)loop;
     (void)revents;
@@ -116,7 +128,8 @@ static void on_calendar(struct ev_loop *loop, ev_timer *w, int revents)
 
 /* ---- finishing a request ------------------------------------------------------------------ */
 
-/* Reports the outcome to the current requests, removes them and schedules the next. */
+/* Passes `result` and the report to the callbacks of the activation requests being decided, removes
+ * those requests from the queue, and schedules the next request. */
 static void answer(struct sw_activator *a, enum sw_activation_result result)
 {
     for (size_t i = 0; i < a->n_current; i++) {
@@ -135,13 +148,16 @@ static void answer(struct sw_activator *a, enum sw_activation_result result)
     sw_buf_clear(&a->text);
 }
 
-/* Finishes the current request. `families`, a list with personal details, is appended to the
- * report but not written to the log or the status. */
+/* Finishes the current activation request as done if `good` is true, otherwise as refused.
+ * `families`, the list of orange and red cases that would be closed, holds personal details, so it
+ * is appended to the requester's report but not logged. */
 static void end_with(struct sw_activator *a, bool good, struct sw_str families)
 {
     sw_ruleset_free(a->rs);
     a->rs = NULL;
-    if (a->current.after != 0) { /* the folder was not read, so its status stays unchanged */
+    /* This request changed only tuned parameter values, so there is no outcome to report for the
+     * rule folder. */
+    if (a->current.after != 0) {
         answer(a, good ? SW_ACTIVATION_DONE : SW_ACTIVATION_REFUSED);
         return;
     }
@@ -186,9 +202,9 @@ static void on_stored(void *ctx, uint64_t token, const struct sw_ack *ack)
     end(ctx, true);
 }
 
-/* Hands the rules to the service. If `waits`, the request is finished only after the activation
- * is committed. Otherwise it is finished at once, because an empty county commits nothing
- * before its first input. */
+/* Hands the new ruleset to the service for activation. If `waits` is true, the request is finished
+ * only after the activation is committed. Otherwise it is finished at once, because an empty county
+ * commits nothing before its first input. */
 static void activate(struct sw_activator *a, bool waits)
 {
     struct sw_ruleset *rs = a->rs;
@@ -206,8 +222,9 @@ static void activate(struct sw_activator *a, bool waits)
 
 /* ---- deciding from the preview ------------------------------------------------------------ */
 
-/* The totals that are stored with an activation: the stored key, the object and member in the
- * preview's JSON, and the label. */
+/* The counts from a preview of new rules that are stored with their activation. Each entry has the
+ * key under which the count is stored, the object and member of the preview's JSON that it comes
+ * from, and its label for people. */
 static const struct {
     const char *key, *from[2], *text;
 } total_kinds[] = {
@@ -254,8 +271,9 @@ void sw_activation_totals_put(const struct sw_json *totals, struct sw_buf *out)
         sw_buf_cstr(out, _("changes nobody's level"));
 }
 
-/* Appends a line to a->held for each activation limit of the active rules that the preview
- * exceeds. */
+/* Appends a line to a->held for each limit that the new rules would exceed according to `preview`:
+ * on households with a new or higher level, on new cases and on new tasks. The limits are those of
+ * the active ruleset. */
 static void check_limits(struct sw_activator *a, const struct sw_json *preview)
 {
     const struct sw_limits *most = sw_ruleset_limits(active_rules(a));
@@ -315,8 +333,9 @@ static bool lowers_any(const struct sw_json *preview)
     return sw_json_int(sw_json_get(preview, "households"), "out") > 0;
 }
 
-/* Returns true if the change closes no orange or red case, or exactly the list that the request
- * approves. Otherwise appends the reason to `why`. `preview` is NULL if it could not be made. */
+/* Returns true if the new rules close no orange or red case, or exactly those that the request
+ * approves. Otherwise appends the reason to `why` and returns false. `preview` is NULL if the
+ * preview of the new rules failed. */
 static bool check_ending(struct sw_activator *a, const struct sw_json *preview, struct sw_buf *why)
 {
     const struct sw_json *ending = sw_json_get(preview, "ending");
@@ -339,8 +358,9 @@ static bool check_ending(struct sw_activator *a, const struct sw_json *preview, 
     return why->n == start;
 }
 
-/* Decides a change of tuned values. Two people approved it knowing how many households it
- * affects, so it is refused if that number has since changed by more than a tenth. */
+/* Activates or refuses a change of parameter values that was made in the workbench. Two people
+ * approved it knowing how many households it affects, so it is refused if that number has since
+ * changed by more than a tenth, or if it would close orange or red cases without approval. */
 static void decide_tuned(struct sw_activator *a, const struct sw_json *preview)
 {
     int64_t n = sw_json_int(sw_json_get(preview, "households"), "changed");
@@ -427,7 +447,8 @@ static void on_readable(struct ev_loop *loop, ev_io *w, int revents)
         sw_buf_put(&a->preview, piece, (size_t)n);
     if (n > 0 || (n < 0 && (errno == EAGAIN || errno == EINTR)))
         return;
-    ev_io_stop(loop, w); /* libev reaps the child, however it ended */
+    /* The preview process has closed its pipe. No waitpid() is needed, because libev reaps it. */
+    ev_io_stop(loop, w);
     close(w->fd);
     if (is_outdated(a) && a->tries < PREVIEW_TRIES)
         try_rules(a);
@@ -435,7 +456,8 @@ static void on_readable(struct ev_loop *loop, ev_io *w, int revents)
         decide(a);
 }
 
-/* Runs in the forked child. The child has none of the daemon's other threads, so it must not
+/* Computes the effect that the new rules would have, writes it to `fd` as JSON, and exits the
+ * process. This runs in the forked child, which has none of the daemon's other threads and must not
  * wait for one. */
 static void write_preview(struct sw_activator *a, int fd, sw_time now)
 {
@@ -473,7 +495,9 @@ static void try_rules(struct sw_activator *a)
     }
     close(ends[1]);
     fcntl(ends[0], F_SETFL, O_NONBLOCK);
-    ev_io_set(&a->reads, ends[0], EV_READ); /* if fork() failed, the pipe reports its end at once */
+    /* If fork() failed, the pipe has no writer and gives end-of-file at once, which counts as a
+     * failed preview. */
+    ev_io_set(&a->reads, ends[0], EV_READ);
     ev_io_start(a->conf.loop, &a->reads);
 }
 
@@ -484,9 +508,10 @@ static bool is_active(const struct sw_activator *a, const struct sw_ruleset *rs)
     return strcmp(sw_ruleset_digest(rs), sw_ruleset_digest(active_rules(a))) == 0;
 }
 
-/* Compiles the rule folder and runs its tests. Returns NULL if either fails. Failing tests are
- * only reported for rules that were active before: those rules passed their tests then, and the
- * files in tests/ may since have been changed for newer rules. */
+/* Compiles the rule folder and runs its tests. Returns the ruleset, or NULL if either step fails.
+ * As an exception, rules that were active before (a rollback, or unchanged rules at a start) are
+ * returned even if tests fail, because the files in tests/ may since have been changed for newer
+ * rules. */
 static struct sw_ruleset *load(struct sw_activator *a)
 {
     struct sw_diag diag = {0};
@@ -518,7 +543,9 @@ static void load_folder(struct sw_activator *a)
     warn_of_areas(a, a->rs);
     warn_of_calendar(a, a->rs, &a->text);
     if (is_active(a, a->rs) &&
-        sw_str_is(a->why.origin, "reload")) /* the operator may have edited a copy by mistake */
+        /* Point out that a reload found no change: the operator may have edited a copy of the
+         * folder by mistake. */
+        sw_str_is(a->why.origin, "reload"))
         sw_buf_printf(&a->text, _("the rules in %s are as they were\n"), a->conf.folder);
     /* No preview is needed for unchanged rules, or while no alert can be sent because the county is
      * empty or in backfill. */
@@ -528,8 +555,10 @@ static void load_folder(struct sw_activator *a)
         try_rules(a);
 }
 
-/* Applies new tuned values to the active rules. The folder is not read, because edits made
- * there since were not approved. The tests were run when the change was proposed. */
+/* Applies parameter values set in the workbench to the active ruleset, and starts a preview of the
+ * result. Refuses the request if other rules have become active meanwhile. The rule folder is not
+ * read, because edits made there were not approved. The tests were run when the change was
+ * proposed. */
 static void apply_tuned(struct sw_activator *a)
 {
     struct sw_diag diag = {0};
@@ -557,7 +586,8 @@ static bool is_same_request(const struct sw_activation_request *a,
            a->concerned == b->concerned;
 }
 
-/* Begins the oldest request. Identical requests directly behind it share its outcome. */
+/* Starts processing the oldest queued activation request. Identical requests directly behind it are
+ * decided with it and get the same outcome. */
 static void on_turn(struct ev_loop *loop, ev_timer *w, int revents)
 {
     struct sw_activator *a = w->data;
@@ -612,7 +642,7 @@ struct sw_activator *sw_activator_new(const struct sw_activator_conf *conf)
     a->source = (struct sw_source){"rules", a, on_stored, NULL};
     ev_init(&a->reads, on_readable);
     ev_timer_init(&a->turn, on_turn, 0.,
-                  0.); /* lets the loop serve other work between two requests */
+                  0.); /* zero delay: the loop serves other work between two requests */
     ev_timer_init(&a->calendar, on_calendar, CALENDAR_SECONDS, CALENDAR_SECONDS);
     a->reads.data = a->turn.data = a->calendar.data = a;
     ev_timer_start(conf->loop, &a->calendar);

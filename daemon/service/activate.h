@@ -12,25 +12,33 @@
 struct sw_activator;
 
 enum sw_activation_result {
-    SW_ACTIVATION_DONE,    /* the requested rules are active */
-    SW_ACTIVATION_REFUSED, /* they are invalid or held, and the old rules stay active */
-    SW_ACTIVATION_STOPPED  /* the daemon began to shut down before the outcome was known */
+    SW_ACTIVATION_DONE, /* the requested rules are active */
+    /* the new rules are invalid or need an approval, so the old rules stay active */
+    SW_ACTIVATION_REFUSED,
+    SW_ACTIVATION_STOPPED /* the daemon began to shut down before the outcome was known */
 };
 
 /* A request to activate rules. */
 struct sw_activation_request {
-    struct sw_str origin;     /* "start", "reload", "rollback" or "pages" */
-    struct sw_str by, reason; /* recorded with the activation; may be empty */
-    bool releases;            /* activates the rule files even if they exceed the limits */
-    struct sw_str ending;     /* the code of the approved list of orange and red cases to close */
-    /* The tuned values to apply (rules/tuned.h), if `after` is set or the origin is "rollback". Any
-     * other request keeps the values that are tuned now. */
+    /* what caused the request: "start", "reload", "rollback" or "pages" (the workbench) */
+    struct sw_str origin;
+    /* the person responsible and the reason, stored with the activation; may be empty */
+    struct sw_str by, reason;
+    /* activate the new rules even if they exceed the `activation:` limits of messages.yaml */
+    bool releases;
+    /* Approves closing the orange and red cases that the new rules would close. It is the
+     * confirmation code printed with the list of those cases, or empty. */
+    struct sw_str ending;
+    /* Parameter values that override the rule files (rules/tuned.h). They are used only if `after`
+     * is set or the origin is "rollback". Any other request keeps the current overrides. */
     struct sw_str tuned;
-    /* If not 0, the rule folder is not read and only the tuned values change. The request is then
-     * refused unless the activation with this number is still the newest. */
+    /* If not 0, the request changes only the parameter overrides in `tuned`, and the rule folder is
+     * not read. The value is the number of the ruleset activation that the change was based on; the
+     * request is refused if there is a newer one. */
     int64_t after;
-    /* Used with `after`: the number of affected households that the approvers were shown. The
-     * request is refused if the number now differs by more than a tenth. -1 accepts any number. */
+    /* For a change of parameter values (`after` is set): the number of affected households that its
+     * approvers were shown. The request is refused if the number now differs by more than a tenth.
+     * -1 accepts any number. */
     int64_t concerned;
 
     /* Receives the outcome and a report for people, which is valid during the call. May be NULL. */
@@ -40,18 +48,22 @@ struct sw_activation_request {
 
 struct sw_activator_conf {
     struct ev_loop *loop;
-    struct sw_service *service; /* must be open */
-    const char *folder;         /* the rule folder */
-    /* Called after each attempt to activate the rule folder. `held` says why the rules are held, or
-     * is empty; it is valid during the call. */
+    /* the service whose rules are changed; it must already be open */
+    struct sw_service *service;
+    const char *folder; /* path of the folder with the rule files */
+    /* Called after each attempt to activate the rule files. If they were not activated because they
+     * need an operator's approval, `held` gives the reasons; otherwise it is empty. It is valid
+     * only during the call. */
     void (*folder_tried)(void *ctx, bool is_active, struct sw_str held);
     void *ctx;
 };
 
-/* Creates an activator. It copies `conf` and borrows everything that `conf` points to. */
+/* Creates an activator, which tests, previews and activates new rules on request. It copies `conf`
+ * and borrows everything that `conf` points to. */
 struct sw_activator *sw_activator_new(const struct sw_activator_conf *conf);
-/* Tries the rule folder at start-up, and runs the loop until that is decided. If the rules are
- * refused or held, the daemon starts with the rules that were last active. */
+/* Tries to activate the rule files at start-up, and runs the event loop until that is decided. If
+ * they are invalid or need an operator's approval, the daemon starts with the rules that were last
+ * active. */
 void sw_activator_begin(struct sw_activator *a);
 /* Queues a copy of the request. Requests are decided in order, and request->done is called exactly
  * once, from the loop or from sw_activator_stop(). */
@@ -62,7 +74,8 @@ void sw_activator_stop(struct sw_activator *a);
 /* Frees the activator, which may be NULL. Call this after the service is closed. */
 void sw_activator_free(struct sw_activator *a);
 
-/* Appends the totals in a parsed sw_activation.preview as one phrase, such as "新增预警40户，…". */
+/* Appends a one-line summary of how a change of rules affects households, cases, tasks and
+ * messages, such as "新增预警40户，…". `totals` is the parsed JSON of sw_activation.preview. */
 void sw_activation_totals_put(const struct sw_json *totals, struct sw_buf *out);
 /* Appends the orange and red cases that a preview would close, one per line, and the command that
  * approves this. Appends nothing if there are none. */

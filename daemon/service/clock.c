@@ -15,17 +15,21 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
 
-#define HOUR     (3600 * SW_SECOND)
-#define DAY      (24 * HOUR)
-#define YEAR     (365 * DAY)
-#define AHEAD    (7 * DAY)   /* furthest a trusted clock may be ahead of the log */
-#define AT_FIRST (10 * YEAR) /* the same limit for an empty log, from `conf.earliest` */
-#define BEHIND   HOUR        /* a smaller step back is an ordinary clock adjustment */
-#define GAP      HOUR
+#define HOUR (3600 * SW_SECOND)
+#define DAY  (24 * HOUR)
+#define YEAR (365 * DAY)
+/* the system clock is trusted up to this far ahead of the log's latest time */
+#define AHEAD (7 * DAY)
+/* With an empty log, the system clock is trusted up to this far after `conf.earliest`. */
+#define AT_FIRST (10 * YEAR)
+/* The system clock counts as wrong once it is more than this behind the log's latest time. A
+ * smaller step back is an ordinary adjustment. */
+#define BEHIND HOUR
+#define GAP    HOUR
 
-/* The time slice for catching up, in seconds, after which the loop serves its sockets. Counting
- * ticks would not work, because one tick may cheaply evaluate hundreds of households or may alert
- * as many villages. */
+/* The longest time, in seconds, that the engine catches up with the clock before the event loop
+ * serves its sockets again. The limit is a time and not a number of clock ticks, because the cost
+ * of one tick varies widely. */
 #define TURN 0.02
 
 /* ---- the clock ---------------------------------------------------------------------------- */
@@ -110,8 +114,9 @@ static void tick(struct sw_service *p, sw_time at, sw_time now)
     sw_service_flush(p);
 }
 
-/* Begins or ends an outage in the engine, as `is_out` says. No notifications are sent during an
- * outage. Returns true if the state changed. */
+/* Begins an outage in the engine if `is_out` is true, and ends it otherwise. During an outage the
+ * engine sends no notifications; it is used while catching up with missed time and while the system
+ * clock is far ahead. Returns true if the state changed. */
 static bool follow_outage(struct sw_service *p, sw_time now, bool is_out)
 {
     if (is_out == sw_engine_in_outage(p->engine) || sw_engine_in_backfill(p->engine) ||
@@ -184,8 +189,9 @@ void sw_service_end_backfill(struct sw_service *p)
 
 /* ---- the time of an offer ----------------------------------------------------------------- */
 
-/* Sets *now to the county's time, after giving the event a chance to confirm the clock. Returns
- * false, after answering the offer, if a new county would begin on an implausible date. */
+/* Sets *now to the county's time. If the system clock is distrusted for being far ahead, an offered
+ * event with a matching time first confirms it. Returns false, after asking the sender to retry
+ * later, if the log is still empty and the system date is implausible. */
 static bool ask_clock(struct sw_service *p, const struct sw_offer *o, sw_time *now)
 {
     struct sw_envelope env;
@@ -237,12 +243,13 @@ bool sw_service_time_of(struct sw_service *p, const struct sw_offer *o, sw_time 
         return false;
     }
     if (sw_envelope_read(arena, o->body, &env, &refused.err) != SW_ACCEPTED) {
-        *now = p->now; /* it will be rejected, so its time does not matter */
+        *now = p->now; /* The engine will reject this malformed event, so any time will do. */
         return true;
     }
     *now = env.has_known ? env.known : env.has_time ? env.time : p->now;
     if (*now > p->conf.hooks.now(p->conf.hooks.ctx)) {
-        /* Accepting it would move the county's time into the future permanently. */
+        /* Reject a backfill event that is dated in the future, because it would move the county's
+         * time forward permanently. */
         refused.why = SW_REFUSED_BAD_DATE;
         sw_fail(&refused.err, SW_EINVALID,
                 _("backfill events must lie in the past, but recordedtime is in the future"));

@@ -90,7 +90,8 @@ static enum sw_code commit_and_withdraw(struct sw_service *p, const struct sw_co
     if (rc == SW_OK)
         rc = b->commit(p->handle, c, err);
     if (rc == SW_OK && b->read_outbox(p->handle, note_waiting, &after, err) != SW_OK)
-        /* already committed, so do not retry: stop and recover at the next start */
+        /* The commit succeeded but the outbox cannot be read. The commit must not be retried, so
+         * return a fatal error; the next start recovers. */
         rc = SW_EIO;
     for (uint32_t i = 0; rc == SW_OK && i < before.count; i++) {
         if (sw_intern_find(&after, sw_intern_text(&before, i)) == SW_NONE)
@@ -103,8 +104,9 @@ static enum sw_code commit_and_withdraw(struct sw_service *p, const struct sw_co
 
 /* ---- carrying out an order ---------------------------------------------------------------- */
 
-/* Commits the erasure and switches to the engine loaded from it. The writer must be stopped. `in`
- * is the order, or NULL if the log already contains it. */
+/* Commits the erasure `x` and replaces the engine with one loaded from the redacted database. The
+ * writer thread must be stopped. `in` is the input that ordered the erasure, or NULL if the log
+ * already contains it. */
 static enum sw_code commit(struct sw_service *p, struct sw_erasure *x, const struct sw_input *in,
                            struct sw_err *err)
 {
@@ -188,7 +190,9 @@ static enum sw_code with_writer_stopped(struct sw_service *p, struct sw_erasure 
 
     sw_writer_stop(p->writer);
     if (x != NULL)
-        sw_service_cancel_rebuild(p); /* its engine would still hold the erased data */
+        /* Cancel a background rebuild of the engine, whose result would still hold the erased
+         * data. */
+        sw_service_cancel_rebuild(p);
     rc = x != NULL            ? carry_out_erasure(p, x, err)
          : p->rebuild != NULL ? sw_service_finish_rebuild(p, err)
                               : reload_engine(p, err);
@@ -200,9 +204,10 @@ static enum sw_code with_writer_stopped(struct sw_service *p, struct sw_erasure 
     if (rc == SW_OK) {
         p->purged_rows = 0;
         sw_service_save_marks(p);
-        /* re-evaluates all households */
+        /* Log a restart, which makes the new engine evaluate all households again. */
         sw_service_apply_own(p, SW_IN_OUTAGE, p->now, SW_STR("restart"));
-        p->snapshot_at = 1; /* makes a snapshot due at the next commit */
+        /* Pretend that the last snapshot is very old, so that the next commit starts a new one. */
+        p->snapshot_at = 1;
         sw_service_flush_if_sync(p);
     }
     return rc;
@@ -256,7 +261,8 @@ void sw_service_erase_soon(struct sw_service *p, const struct sw_offer *o)
 
 /* ---- repairing an older database ---------------------------------------------------------- */
 
-/* Adds the id of every household that a row of a persisted table names. */
+/* Adds to `ids` every household id that occurs in the tables of the engine's stored decisions
+ * (sw_persisted_shape()). */
 static enum sw_code collect_households(struct sw_query *q, struct sw_intern *ids,
                                        struct sw_err *err)
 {

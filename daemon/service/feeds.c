@@ -1,5 +1,6 @@
-/* feeds.c - per-feed permissions, batch shares and counters. Events from every endpoint pass
- * through here, so no endpoint needs checks of its own. */
+/* feeds.c - checks which events each feed may send, guarantees each feed some space in every batch,
+ * and counts its events. Events from every endpoint pass through here, so no endpoint needs checks
+ * of its own. */
 #include "service_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
@@ -41,8 +42,9 @@ void sw_service_reset_shares(struct sw_service *p)
         p->feeds.at[i].in_batch = 0;
 }
 
-/* Answers "later" for a feed that has no source in schema.yaml. The mistake is the county's, so the
- * sender should keep its events until the schema is fixed. */
+/* Logs an error and asks the sender to retry later, for an event whose feed is not declared with a
+ * `source:` in schema.yaml. The mistake is in the county's configuration, so the sender should keep
+ * its events until the schema is fixed. */
 static void defer_undeclared(struct sw_service *p, const struct sw_offer *o)
 {
     struct sw_err err;

@@ -11,9 +11,11 @@
 #include <stdlib.h>
 
 enum {
-    PUBLISHERS_MAX = 1000, /* per feed; all numbers of further publishers count as missing */
+    PUBLISHERS_MAX = 1000, /* the most publishers per feed whose sequence numbers are tracked */
     NAME_MAX_BYTES = 256,
-    GAPS_MAX = 4096 /* per feed; a number that would split one more gap stays missing */
+    /* The most ranges of missing sequence numbers per feed. At this limit, a number that arrives in
+     * the middle of a range is not removed from it, because that would split the range. */
+    GAPS_MAX = 4096
 };
 
 /* The largest sequence number. Eleven digits could be a phone number, which must not be stored. */
@@ -62,8 +64,8 @@ static bool is_name(struct sw_str s)
     return good;
 }
 
-/* Returns the publisher's gaps, and starts tracking it if it is new. Returns NULL if the name is
- * invalid or the feed has too many publishers. */
+/* Returns the record of a publisher's missing sequence numbers, creating it if the publisher is
+ * new. Returns NULL if the name is invalid or the feed has too many publishers. */
 static struct gaps *follow(struct sw_service *p, struct sw_str feed, struct sw_str publisher)
 {
     struct gaps *g = find(p, feed, publisher);

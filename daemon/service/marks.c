@@ -19,12 +19,13 @@
 enum { RESERVED = 1000, ELSEWHERE = 10000, BYTES_MAX = 1 << 20 };
 
 struct marks {
-    char id[33]; /* id of the database that the marks belong to */
+    char id[33]; /* id of the database for which the marks file was written */
     long long epoch, pos, cases;
 };
 
-/* Reads the marks file into `text` and parses its first line into *m. Returns false if the file is
- * missing or belongs to another database. */
+/* Reads the marks file (the record of used case numbers and erasures, stored beside the database)
+ * into `text`, and parses its first line into *m. Returns false if the file is missing or belongs
+ * to another database. */
 static bool read_marks(const struct sw_service *p, struct marks *m, struct sw_buf *text)
 {
     struct sw_err err;
@@ -61,8 +62,9 @@ enum sw_code sw_service_check_erased(struct sw_service *p, struct sw_err *err)
     return rc;
 }
 
-/* Replaces the marks file, reserving the case numbers below `cases`. It may run on the writer
- * thread, so it must read only state that does not change while the writer is working. */
+/* Rewrites the marks file, recording that case numbers below `cases` may be in use and must not be
+ * reused after a restore. This may run on the writer thread, so it must read only state that does
+ * not change while the writer is working. */
 static void put_marks(const struct sw_service *p, int64_t cases)
 {
     struct sw_buf text = {0};
@@ -123,7 +125,8 @@ void sw_service_check_marks(struct sw_service *p)
     sw_buf_free(&text);
     if (has_marks && (m.epoch >= p->lease.epoch || m.pos > p->lease.pos) &&
         restored <= sw_engine_restored(p->engine).at)
-        /* an older file was copied in by hand */
+        /* The marks file is ahead of the database, so an older database was copied in by hand.
+         * Treat that as a restore made now. */
         restored = p->conf.hooks.now(p->conf.hooks.ctx);
     if (p->pos > 0 && restored > sw_engine_restored(p->engine).at) {
         if (!has_marks)

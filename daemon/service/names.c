@@ -7,7 +7,9 @@
 #include "service_internal.h"
 #include <shouwang/base/utf8.h>
 
-enum { NAME_MIN = 2, NAME_MAX = 16, TEXT_MAX = 500 }; /* lengths in characters, not bytes */
+/* The shortest and longest name that is looked up, and the length to which a reply is cut, all in
+ * characters rather than bytes. */
+enum { NAME_MIN = 2, NAME_MAX = 16, TEXT_MAX = 500 };
 
 struct naming {
     struct sw_service *service;
@@ -47,7 +49,9 @@ static size_t put_name(const struct naming *n, struct sw_str rest, struct sw_buf
                                    sw_service_name_pseudonym(n->service, name, n->arena), out) == 0)
             continue;
         if (sw_str_eq(sw_str_sub(sw_buf_view(out), before, out->n), name))
-            return name.n; /* a head's name stays as it is */
+            /* The name was its own replacement, as for the head of a household, so do not also skip
+             * a following 家. */
+            return name.n;
         return name.n + (sw_str_starts(sw_str_sub(rest, name.n, 3), SW_STR("家")) ? 3 : 0);
     }
     return 0;

@@ -48,7 +48,8 @@ enum sw_code sw_service_read_county(struct sw_service *p, bool *redecided, struc
     p->snapshot_pos = r.from;
     *redecided = !r.facts_only;
     if (p->engine != NULL)
-        p->now = sw_engine_now(p->engine); /* time never goes back, even if the clock did */
+        /* Continue from the log's latest time, even if the system clock has been set back. */
+        p->now = sw_engine_now(p->engine);
     if (o.refused > 0)
         sw_log(SW_LOG_ERROR, "store", "inputs of the log are no longer accepted", "count=%llu",
                (unsigned long long)o.refused);
@@ -279,7 +280,8 @@ static enum sw_code check_program(const struct sw_service_conf *conf, struct sw_
 
     if (sw_query_open(&q, conf->where, err) == SW_OK && sw_query_program(q, &last, err) == SW_OK)
         version = last.n == 0 ? NULL : strchr(last.p, ' ');
-    sw_query_close(q); /* errors are reported later, when the database is opened */
+    /* An error from this query is ignored here. Opening the database reports it later. */
+    sw_query_close(q);
     if (version != NULL && sw_version_is_later(version + 1, sw_version))
         rc = sw_fail(err, SW_EBAD,
                      _("version %s of the program had this county last, and this is %s: go on with "
@@ -318,7 +320,9 @@ enum sw_code sw_service_open(struct sw_service **out, const struct sw_service_co
         rc = sw_service_check_erased(p, err);
     if (rc == SW_OK)
         rc = conf->backend->read_gaps(p->handle, sw_service_gaps_load, p, err);
-    *out = p; /* the message hook reads the service's clock */
+    /* Set *out early, because the hook that receives the unsent messages below reads the service's
+     * clock through it. */
+    *out = p;
     if (rc == SW_OK)
         rc = conf->backend->read_outbox(p->handle, hand_over, p, err);
     if (rc != SW_OK) {
@@ -330,7 +334,8 @@ enum sw_code sw_service_open(struct sw_service **out, const struct sw_service_co
     p->writer = sw_writer_start(conf->loop, conf->backend, p->handle, sw_service_writer_events(p));
     if (redecided)
         sw_engine_persist_all(p->engine, &p->open->fx);
-    /* only a snapshot records which households are still due today */
+    /* Only a snapshot records which households are still to be evaluated today. If there is no
+     * current one, log a restart, which evaluates them all again. */
     else if (p->snapshot_pos < p->applied_pos)
         sw_service_apply_own(p, SW_IN_OUTAGE, p->now, SW_STR("restart"));
     sw_service_check_marks(p);

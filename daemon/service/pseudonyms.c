@@ -61,8 +61,8 @@ struct sw_str sw_service_pseudonymise_as(struct sw_service *p, enum sw_text_kind
         .key = p->lease.key, .spare = may_stay, .of_person = is_of_person, .ctx = &exceptions};
     struct sw_buf out = {0};
 
-    /* The local date may be a day ahead of UTC, and clocks can be wrong. An extra day does no
-     * harm. */
+    /* Identity numbers are recognised by a birth date that is not after `today`. Add one day,
+     * because the local date may be ahead of UTC and clocks can be wrong. */
     options.today = (sw_day)sw_floor_div(now, 86400 * SW_SECOND) + 1;
     if (sw_pseudonymise(&options, text, &out))
         text = sw_arena_str(arena, sw_buf_view(&out));

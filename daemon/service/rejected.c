@@ -12,11 +12,14 @@
 enum {
     REFUSED_BYTES = 4096, /* the most bytes of a rejected input that are stored */
     NOTE_BYTES = 40,
-    /* Thresholds for the number of rejections among a feed's last 64 events. With a normal rate of
-     * three per hundred, the chance of reaching 16 is about 1 in 10^10. */
+    /* A feed is reported as faulty when at least MANY of its last 64 events were rejected, and as
+     * recovered when at most FEW were. With a normal rate of three rejections per hundred, the
+     * chance of reaching 16 is about 1 in 10^10. */
     MANY = 16,
     FEW = 2,
-    ENOUGH = 32 /* events needed since the start before a feed can count as recovered */
+    /* events that a feed must send after the daemon's start before its rejection rate can count as
+     * normal again */
+    ENOUGH = 32
 };
 
 static const struct sw_schema *schema_of(const struct sw_service *p)
@@ -75,17 +78,20 @@ struct sw_str sw_service_store_rejected(struct sw_service *p, const struct sw_of
         .text = sw_arena_str(
             arena, sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, sw_str(refused->err.text), arena)),
     };
-    if (o->rejected != 0) /* a retry: the row exists and was already counted */
+    /* A retried input was rejected again. It is already stored and counted, so only its reason is
+     * updated. */
+    if (o->rejected != 0)
         return row->text;
     row->at = sw_service_now(p);
     row->endpoint = sw_str(o->source == NULL ? "" : o->source->name);
     row->sender = sw_arena_str(arena, o->feed);
     row->feed = sw_arena_str(arena, feed_of(p, o));
-    row->body = refused->why == SW_REFUSED_ERASED /* the body names an erased person */
+    /* Do not store the body of an input that was rejected for naming an erased person. */
+    row->body = refused->why == SW_REFUSED_ERASED
                     ? SW_STR("")
                     : shorten(arena, sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, o->body, arena));
-    /* Invalid UTF-8 may have been replaced by a valid pseudonym, so such a body is never
-     * retried. */
+    /* The input can be retried only if it is an event whose body is stored unchanged. Input that
+     * was not JSON is excluded, because pseudonymising may have hidden its invalid UTF-8. */
     row->is_whole = o->kind == SW_IN_EVENT && refused->why != SW_REFUSED_NOT_JSON &&
                     sw_str_eq(row->body, o->body);
     p->counts.rejected++;
@@ -122,7 +128,9 @@ void sw_service_note_verdict(struct sw_service *p, const struct sw_offer *o, enu
     l->has_jumped |= is_refused && __builtin_popcountll(l->refused) >= MANY;
 }
 
-/* A feed recovers on a later day at the earliest, so the county is notified at most once a day. */
+/* Logs an input for each feed whose rejection rate has become high or has returned to normal. A
+ * return to normal is logged on a later day at the earliest, so that the county is notified at most
+ * once a day. */
 void sw_service_report_reject_rates(struct sw_service *p, sw_time now)
 {
     for (size_t i = 0; i < p->reject_rates.n; i++) {

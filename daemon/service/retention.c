@@ -26,7 +26,8 @@ struct sw_rebuild {
     struct sw_err err;
     pthread_t thread;
     enum sw_code rc;
-    atomic_bool cancelled, finished; /* the thread is asked to stop; the thread has finished */
+    /* `cancelled` asks the rebuild thread to stop; the thread sets `finished` when it is done */
+    atomic_bool cancelled, finished;
 };
 
 static bool should_continue(void *ctx, bool accepted, const struct sw_effects *fx)
@@ -42,7 +43,8 @@ static void *read_facts(void *ctx)
 {
     struct sw_rebuild *r = ctx;
 
-    setpriority(PRIO_PROCESS, 0, 10); /* on Linux this affects only the calling thread */
+    /* Lower the priority of the rebuild. On Linux this affects only the calling thread. */
+    setpriority(PRIO_PROCESS, 0, 10);
     r->rc = sw_replay_facts(&r->replay);
     atomic_store(&r->finished, true);
     return NULL;
@@ -71,7 +73,8 @@ static void begin_rebuild(struct sw_service *p)
     }
     sw_query_key_file(r->replay.q, p->conf.key_file);
     sigfillset(&all);
-    pthread_sigmask(SIG_SETMASK, &all, &before); /* only the loop's thread handles signals */
+    /* Block all signals in the new thread, because only the event loop's thread handles them. */
+    pthread_sigmask(SIG_SETMASK, &all, &before);
     rc = pthread_create(&r->thread, NULL, read_facts, r);
     pthread_sigmask(SIG_SETMASK, &before, NULL);
     SW_ASSERT(rc == 0);
@@ -124,8 +127,9 @@ static void redact_json(struct sw_str json, struct sw_buf *out)
     sw_erased_remainder(0, json, out);
 }
 
-/* Adds the next purge slice to the batch. Inputs about cases and messages, such as replies, actions
- * and delivery reports, have the same retention period as cases. */
+/* Adds the next part of the retention purge to the batch, with the expiry time of each type of
+ * input. Inputs about cases and messages, such as replies, actions and delivery reports, have the
+ * same retention period as cases. */
 static void add_purge(struct sw_service *p, struct batch *b)
 {
     static const char *const of_cases[] = {"reply", "fate",      "tick",        "outage",
@@ -160,10 +164,14 @@ bool sw_service_purge(struct sw_service *p)
     sw_day today = sw_engine_day(p->engine);
 
     if (p->rebuild != NULL && atomic_load(&p->rebuild->finished))
-        p->must_reload = true; /* swap the engines once no batch is outstanding */
+        /* The rebuilt engine is ready. It replaces the current one once all batches are
+         * committed. */
+        p->must_reload = true;
     if (today == SW_DAY_NEVER || sw_engine_in_backfill(p->engine) || p->must_reload ||
         p->rebuild != NULL || sw_retention_start(today, 0) == p->purged_month || p->with_writer > 0)
-        return false; /* the end of a commit triggers another call */
+        /* No purge can run now. If it is only waiting for the writer, this function is called again
+         * after the commit. */
+        return false;
     add_purge(p, p->open);
     if (!p->open->purges) {
         p->purged_month = sw_retention_start(today, 0);

@@ -10,7 +10,8 @@ bool sw_service_activate(struct sw_service *p, struct sw_ruleset *rules,
     const char *active = sw_ruleset_digest(sw_engine_rules(p->engine));
     struct sw_arena *a = &p->next_texts;
 
-    sw_ruleset_free(p->next_rules); /* this request replaces one that is still waiting */
+    /* Discard any earlier ruleset that is still waiting to be activated; this one replaces it. */
+    sw_ruleset_free(p->next_rules);
     p->next_rules = NULL;
     if (p->applied_pos > 0 && strcmp(sw_ruleset_digest(rules), active) == 0) {
         sw_ruleset_free(rules);
@@ -25,7 +26,8 @@ bool sw_service_activate(struct sw_service *p, struct sw_ruleset *rules,
     p->next.reason =
         sw_arena_str(a, sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, p->next.reason, a));
     p->next.preview = sw_arena_str(a, p->next.preview);
-    /* A county with an empty log activates the ruleset only with its first input. */
+    /* Schedule the activation. If the log is still empty, it takes place only when the first input
+     * arrives. */
     sw_service_more_to_do(p);
     return true;
 }
@@ -54,8 +56,9 @@ static void add_activation(struct sw_service *p, struct sw_str digest, sw_time n
         *SW_ADD(b->waiters) = (struct waiter){p->next_source, 0, {SW_ACK_STORED, "", SW_STR("")}};
 }
 
-/* Callers first catch up with any missed days, so that the new ruleset is not applied to the
- * past. */
+/* Activates the ruleset that sw_service_activate() queued, if there is one, and adds its files and
+ * activation record to the open batch. Callers first catch up with any missed days, so that the new
+ * ruleset is not applied to the past. */
 void sw_service_activate_waiting(struct sw_service *p, sw_time now)
 {
     struct sw_buf packed = {0};
@@ -64,7 +67,9 @@ void sw_service_activate_waiting(struct sw_service *p, sw_time now)
 
     if (p->next_rules == NULL)
         return;
-    sw_service_evaluate_deferred(p); /* first, because it takes a position in the log */
+    /* Do this first: it may log an input, which changes the log position that the activation
+     * records. */
+    sw_service_evaluate_deferred(p);
     sw_bundle_pack(sw_ruleset_bundle(p->next_rules), &packed);
     row = (struct sw_bundle_row){
         .digest = sw_arena_str(&b->arena, sw_str(sw_ruleset_digest(p->next_rules))),

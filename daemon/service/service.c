@@ -56,8 +56,8 @@ static bool has_rows(const struct batch *b)
     return b->inputs.n + b->outbox.n + b->rejected.n > 0 || b->purges || b->has_gaps;
 }
 
-/* Returns true if the batch has reached its size limit. Rejected rows count too, since they may
- * have no waiter. */
+/* Returns true if the batch has reached its size limit. Rejected inputs are counted separately,
+ * because one whose sender expects no acknowledgement would otherwise not count. */
 static bool is_full(const struct batch *b)
 {
     return b->inputs.n + b->waiters.n + b->rejected.n >= SW_BATCH_INPUTS;
@@ -140,8 +140,9 @@ void sw_service_flush(struct sw_service *p)
     sw_writer_submit(p->writer, &b->commit, b);
 }
 
-/* Delaying the flush keeps latency low: a small batch in the writer's queue would be one more
- * commit for the next input to wait for. */
+/* Hands the open batch to the writer if the writer is idle or the batch is full. Waiting otherwise
+ * keeps latency low: a small batch in the writer's queue would be one more commit for the next
+ * input to wait for. */
 void sw_service_flush_in_turn(struct sw_service *p)
 {
     if (p->with_writer == 0 || is_full(p->open))
@@ -167,7 +168,8 @@ static void hand_over_messages(struct sw_service *p, struct batch *b)
         p->conf.hooks.published(p->conf.hooks.ctx, &b->fx.published.at[i]);
 }
 
-/* A resumed source may be turned away again at once, so the list is detached before the calls. */
+/* Calls resume() on every source whose input was turned away, so that it offers the input again. A
+ * source may be turned away again during that call, so the list is detached first. */
 void sw_service_resume_sources(struct sw_service *p)
 {
     size_t n = p->turned_away.n;
@@ -204,7 +206,8 @@ static void on_committed(void *ctx, void *job, sw_time took)
     sw_service_flush_in_turn(p);
     sw_service_resume_sources(p);
     if (p->conf.loop != NULL && !p->closing)
-        sw_service_more_to_do(p); /* due work may have been waiting for the writer */
+        /* Clock ticks and purges pause while the writer is busy, so check for due work now. */
+        sw_service_more_to_do(p);
 }
 
 static void on_trouble(void *ctx, enum sw_code code, const char *text)
@@ -229,8 +232,9 @@ static void on_trouble(void *ctx, enum sw_code code, const char *text)
 
 /* ---- applying ----------------------------------------------------------------------------- */
 
-/* Lets delivery lease the batch's messages from index `from` on, so that the leases go into the
- * same commit as the messages. */
+/* Offers the open batch's new messages, from index `from` on, to the outbox for immediate sending.
+ * For each one that it takes, the change to the state "sending" (a lease) goes into the same commit
+ * as the message. */
 static void claim_messages(struct sw_service *p, size_t from)
 {
     struct batch *b = p->open;
@@ -256,7 +260,9 @@ static enum sw_verdict apply_input(struct sw_service *p, enum sw_input_kind kind
     size_t messages;
 
     if (kind != SW_IN_EVENT && kind != SW_IN_BATCH)
-        sw_service_evaluate_deferred(p); /* other inputs need up-to-date households */
+        /* Evaluate the households that were put off until the end of the batch, because inputs
+         * other than events depend on their current state. */
+        sw_service_evaluate_deferred(p);
     in.seq = p->applied_pos + 1;
     messages = b->fx.messages.n;
     verdict = sw_engine_apply(p->engine, &in, &b->fx, &refused->why, &refused->err);
@@ -280,9 +286,9 @@ void sw_service_apply_own(struct sw_service *p, enum sw_input_kind kind, sw_time
 
 /* ---- many events of one household --------------------------------------------------------- */
 
-/* Defers a household when it has been evaluated for the second time in the open batch. Waiting for
- * the second time keeps ordinary traffic free of extra log rows. A backfill is never deferred,
- * because each of its events has a time of its own. */
+/* Postpones further evaluations of the household just evaluated until the open batch ends, if this
+ * was its second evaluation in the batch. Postponing costs extra log rows, so it is not done after
+ * the first. It is never done in backfill, where each event has a time of its own. */
 static void defer_if_repeated(struct sw_service *p)
 {
     struct batch *b = p->open;
@@ -366,7 +372,9 @@ static bool has_no_ack(const struct sw_offer *o)
 
 void sw_service_later(struct sw_service *p, const struct sw_offer *o, const char *why)
 {
-    if (has_no_ack(o)) { /* it would never be resent, so store it for a retry */
+    /* The sender cannot be asked to resend this event, so store it as rejected; an operator can
+     * retry it. */
+    if (has_no_ack(o)) {
         struct sw_refused refused = {.why = SW_REFUSED_NOT_YET};
 
         sw_fail(&refused.err, SW_EINVALID, "%s", why);
@@ -379,7 +387,8 @@ void sw_service_later(struct sw_service *p, const struct sw_offer *o, const char
         o->source->ack(o->source->ctx, o->token, &(struct sw_ack){SW_ACK_LATER, "", sw_str(why)});
 }
 
-/* Returns the reason why a case did not accept the action just applied, or an empty text. */
+/* Returns the reason why the input just applied, an action on a case, was refused by that case.
+ * Returns an empty text if nothing was refused. */
 static struct sw_str action_refusal(const struct sw_service *p)
 {
     const struct sw_effects *fx = &p->open->fx;
@@ -403,7 +412,9 @@ static bool take(struct sw_service *p, const struct sw_offer *o)
     if (!sw_service_time_of(p, o, &now))
         return true;
     if (sw_engine_day(p->engine) == SW_DAY_NEVER)
-        sw_service_activate_waiting(p, now); /* a log begins with its first ruleset */
+        /* This is the county's first input. Activate the initial ruleset before it, because a log
+         * must begin with one. */
+        sw_service_activate_waiting(p, now);
     if (o->backfill && !sw_engine_in_backfill(p->engine))
         sw_service_apply_own(p, SW_IN_BACKFILL, now, SW_STR("begin"));
     if (!sw_service_catch_up(p, now)) {
@@ -438,8 +449,9 @@ static bool take(struct sw_service *p, const struct sw_offer *o)
     return true;
 }
 
-/* Checks the original bytes for valid UTF-8 if pseudonymising changed the body. A name with invalid
- * bytes becomes a valid pseudonym, which would hide the error. */
+/* Returns false if pseudonymising changed the body and the original is not valid UTF-8. The check
+ * is needed because a name with invalid bytes becomes a valid pseudonym, which would hide the error
+ * from the parser. */
 static bool is_text(const struct sw_offer *original, const struct sw_offer *pseudonymised)
 {
     return pseudonymised->body.p == original->body.p ||
@@ -452,8 +464,8 @@ static bool process_offer(struct sw_service *p, const struct sw_offer *o, struct
 {
     struct sw_envelope env = {.whole = NULL};
     struct sw_offer pseudonymised = *o;
-    /* The event's sequence number stays missing until the event is accepted or its sender has been
-     * given a permanent rejection. If this counter rises, neither has happened. */
+    /* Points to the counter that rises if the event is postponed, or is rejected without its sender
+     * learning of it. In both cases the event's sequence number must still count as missing. */
     const uint64_t *unresolved = has_no_ack(o) ? &p->counts.rejected : &p->counts.later;
     uint64_t before = *unresolved;
 
@@ -503,7 +515,9 @@ static void end_offer(struct sw_service *p, const struct sw_offer *o)
 
 bool sw_service_push(struct sw_service *p, const struct sw_offer *o)
 {
-    struct sw_arena arena = p->offer; /* detached, because a callback may push another offer */
+    /* Take the scratch arena out of the service while it is in use, because a callback may call
+     * this function again. */
+    struct sw_arena arena = p->offer;
     bool taken;
 
     if (!has_capacity(p, o))

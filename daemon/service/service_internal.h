@@ -16,42 +16,49 @@ struct waiter {
     struct sw_ack ack;
 };
 
-/* The contents of one transaction. A batch is first open, then with the writer, and then spare
- * until it is reused. It belongs to the loop's thread; the writer thread only reads `commit` and
- * the data it points to. */
+/* The contents of one database transaction. A batch first collects rows (it is "open"), is then
+ * committed by the writer thread, and finally waits in a list of spare batches for reuse. It
+ * belongs to the event loop's thread; the writer thread only reads `commit` and the data it points
+ * to. */
 struct batch {
     struct sw_service *service;
     struct batch *next; /* next batch in the list of spare batches */
     struct sw_commit commit;
-    struct sw_arena arena; /* holds the strings of the rows below */
+    struct sw_arena arena; /* holds the strings of all rows in this batch */
     struct sw_effects fx;
     SW_ROWS(struct sw_input) inputs;
     SW_ROWS(struct sw_outbox_change) outbox;
     SW_ROWS(struct sw_rejected_row) rejected;
     SW_ROWS(struct waiter) waiters;
     SW_ROWS(uint64_t) tokens;
-    SW_ROWS(uint32_t) evaluated; /* households that events of this batch have evaluated */
-    bool defers;                 /* some households are to be evaluated when the batch ends */
-    SW_ROWS(bool) claimed;       /* per message in `fx`: delivery has already leased it */
+    /* households whose rules were already evaluated for an event in this batch */
+    SW_ROWS(uint32_t) evaluated;
+    /* the evaluation of some households has been postponed until this batch ends */
+    bool defers;
+    /* for each message in `fx`, whether the outbox has already taken it for immediate sending */
+    SW_ROWS(bool) claimed;
     SW_ROWS(struct sw_bundle_row) bundles;
     struct sw_purge purge;
     bool purges;
     SW_ROWS(struct sw_activation) activations;
-    SW_ROWS(struct sw_gaps_row) gaps; /* filled in when the batch goes to the writer */
-    bool has_gaps;                    /* the gaps of some publisher changed in this batch */
+    /* publishers' missing sequence numbers to store; filled in just before the commit */
+    SW_ROWS(struct sw_gaps_row) gaps;
+    bool has_gaps; /* the missing sequence numbers of some publisher changed in this batch */
     int64_t
-        /* If not 0, case numbers below this one are reserved in the marks file before the
-         * commit. */
+        /* If not 0, the marks file (marks.c) must record before this batch's commit that case
+         * numbers below this one may be in use. */
         reserves;
 };
 
 /* The missing sequence numbers of one publisher. */
 struct gaps {
-    struct sw_gaps_row row; /* the committed state; `row.missing` points into `text` */
+    /* the missing numbers as last committed; `row.missing` points into `text` */
+    struct sw_gaps_row row;
     struct sw_buf text;
-    struct sw_ranges missing; /* the current state, including uncommitted batches */
+    /* the sequence numbers that are missing now, including changes not yet committed */
+    struct sw_ranges missing;
     int64_t lost;
-    bool is_changed; /* the open batch has changed `missing` */
+    bool is_changed; /* `missing` has changed and must be stored with the next commit */
 };
 
 /* Tracks how many of a feed's recent events were rejected. */
@@ -59,7 +66,8 @@ struct reject_rate {
     struct sw_str feed;
     uint64_t events;
     uint64_t refused; /* one bit for each of the last 64 events, set if it was rejected */
-    bool has_jumped;  /* the rejections reached the threshold since the last check */
+    /* the feed's recent rejections have reached the alarm threshold since they were last checked */
+    bool has_jumped;
 };
 
 struct sw_service {
@@ -71,44 +79,54 @@ struct sw_service {
     struct sw_ruleset *next_rules; /* ruleset to activate before the next input, or NULL */
     struct sw_activation next;     /* the activation record for `next_rules` */
     const struct sw_source *next_source;
-    struct sw_arena next_texts; /* holds the strings of `next` */
+    /* holds the strings of `next`, the record of the ruleset that waits to be activated */
+    struct sw_arena next_texts;
     struct batch *open, *spare;
     size_t with_writer;
     /* Log positions: of the last input applied in memory, handed to the writer, and on disk. */
     int64_t applied_pos, handed_pos, pos;
-    sw_time now;        /* time of the last input, or of a later confirmation of the clock */
-    int64_t marked_pos; /* log position that is written to the marks file */
-    int64_t reserved;   /* case numbers below this one are reserved in the marks file */
-    int clock_state;    /* clock state as last logged: behind (-1), correct (0), far ahead (1) */
+    sw_time now; /* time of the last input, or of a later confirmation of the clock */
+    /* log position to record in the marks file, by which an older database is detected (marks.c) */
+    int64_t marked_pos;
+    /* case numbers below this one are recorded as used, so that a restore cannot reuse them
+     * (marks.c) */
+    int64_t reserved;
+    int clock_state; /* clock state as last logged: behind (-1), correct (0), far ahead (1) */
     bool closing, dead;
     sw_day
-        purged_month; /* first day of the month whose purge is complete; 0 before the first purge */
+        /* first day of the last month whose retention purge is complete; 0 before the first
+         * purge */
+        purged_month;
     int64_t purged_to;          /* log position that the current purge has reached */
     int64_t purged_rows;        /* rows purged from the database that the engine still holds */
     struct sw_rebuild *rebuild; /* the background rebuild of the engine, or NULL */
-    bool must_reload;           /* replace the engine as soon as no batch is outstanding */
-    char *erase_order;          /* body of the erasure order that is waiting, or NULL */
+    /* the engine must be replaced after a retention purge, as soon as all batches are committed */
+    bool must_reload;
+    /* JSON of a request to erase a person or household that waits to be carried out, or NULL */
+    char *erase_order;
     struct sw_offer erase_offer;
     SW_ROWS(const struct sw_source *) turned_away;
     struct sw_service_counts counts;
     SW_ROWS(struct reject_rate) reject_rates;
     SW_ROWS(struct sw_feed_counts) feeds;
     SW_ROWS(struct gaps) gaps;
-    /* holds the names of feeds and publishers in the three arrays above */
+    /* holds the names of feeds and publishers in `reject_rates`, `feeds` and `gaps` */
     struct sw_arena names;
-    struct sw_arena offer; /* scratch memory for the offer being processed */
+    /* scratch memory for the input that sw_service_push() is processing */
+    struct sw_arena offer;
 
-    /* State of the snapshot writer (snapshot.c). */
     int child; /* pid of the process that is writing a snapshot, or 0 */
     int64_t child_pos, snapshot_pos;
-    /* the file is complete, and is published when the log reaches `child_pos` */
+    /* the child has written its snapshot, which is put in place once the log on disk reaches
+     * `child_pos` */
     bool child_done;
     sw_time snapshot_at;
     int64_t snapshot_began; /* start of the last snapshot, in seconds of CLOCK_MONOTONIC */
 
-    ev_prepare prepare; /* flushes the open batch before the loop sleeps */
-    ev_timer second;    /* advances the county's time once a second */
-    ev_idle busy;       /* stops the loop from sleeping while work is due */
+    /* hands the collected inputs to the writer thread before the event loop sleeps */
+    ev_prepare prepare;
+    ev_timer second; /* advances the county's time once a second */
+    ev_idle busy;    /* stops the loop from sleeping while work is due */
     ev_child reaper;
 };
 
@@ -121,11 +139,13 @@ struct sw_refused {
 
 /* Returns the county's time, as sw_service_clock() does. */
 sw_time sw_service_now(const struct sw_service *p);
-/* Sets *now to the time at which the offer is to be applied. Returns false, after answering the
- * offer, if it cannot be applied. */
+/* Sets *now to the time at which the offered input is to be applied: the county's time, or the
+ * event's own time during backfill. Returns false, after rejecting the input or asking its sender
+ * to retry later, if it cannot be applied now. */
 bool sw_service_time_of(struct sw_service *p, const struct sw_offer *o, sw_time *now);
-/* Returns true if the event was rejected only for lying in the county's future, while the clock is
- * in doubt and the event's time may be the true one. Such an event is to be offered again later. */
+/* Returns true if an event was rejected (`why`) only because it is dated in the future, while the
+ * system clock is distrusted and the event's time may be the true one. Its sender should then be
+ * asked to retry later. */
 bool sw_service_is_ahead(struct sw_service *p, const struct sw_offer *o, enum sw_refusal why);
 /* Advances the engine to `now` by running each midnight and timer in order, and then activates a
  * waiting ruleset. Every input thus meets an up-to-date county, and its result does not depend on
@@ -138,9 +158,10 @@ bool sw_service_catch_up(struct sw_service *p, sw_time now);
 /* Returns the counters of the feed `name`, adding them if needed. The pointer is valid until
  * another feed is added. */
 struct sw_feed_counts *sw_service_feed(struct sw_service *p, struct sw_str name);
-/* Returns true if the feed has not used up its guaranteed share of the open batch. */
+/* Returns true if the feed has added fewer inputs to the current batch than every feed is
+ * guaranteed, so that it may add another even if the batch is full. */
 bool sw_service_has_share(const struct sw_feed_counts *f);
-/* Resets every feed's share. Called when a new batch is opened. */
+/* Resets each feed's count of inputs in the current batch. Called when a new batch is started. */
 void sw_service_reset_shares(struct sw_service *p);
 /* Checks that the offer's feed is permitted to send this event. Returns false, after answering the
  * offer, if it is not. The offer's body may be replaced by a copy in `arena` (see
@@ -154,15 +175,16 @@ bool sw_service_admits(struct sw_service *p, struct sw_offer *o, struct sw_envel
  * the final outcome of the offer. `event` is the parsed, pseudonymised body. */
 void sw_service_gaps_note(struct sw_service *p, const struct sw_offer *o,
                           const struct sw_json *event);
-/* Adds a row to the batch for each publisher whose gaps have changed. Call it just before the batch
- * goes to the writer. */
+/* Adds a row to the batch for each publisher whose missing sequence numbers have changed. Call it
+ * just before the batch goes to the writer. */
 void sw_service_gaps_put(struct sw_service *p, struct batch *b);
-/* Makes the gaps in a committed batch visible to sw_service_gaps() and sw_service_missing(). */
+/* Makes the missing sequence numbers that a committed batch has stored visible to sw_service_gaps()
+ * and sw_service_missing(). */
 void sw_service_gaps_committed(struct sw_service *p, const struct batch *b);
-/* Starts tracking a publisher from its stored row. This is the callback for
- * sw_backend.read_gaps. */
+/* Starts tracking a publisher's missing sequence numbers from its stored row. This is the callback
+ * for sw_backend.read_gaps. */
 void sw_service_gaps_load(void *service, const struct sw_gaps_row *row);
-/* Frees the gaps of all publishers. */
+/* Frees the records of all publishers' missing sequence numbers. */
 void sw_service_gaps_free(struct sw_service *p);
 
 /* ---- rejected.c --------------------------------------------------------------------------- */
@@ -180,17 +202,19 @@ void sw_service_report_reject_rates(struct sw_service *p, sw_time now);
 
 /* ---- marks.c ------------------------------------------------------------------------------ */
 
-/* Compares the database with the marks file after loading, notifies the engine if an older database
- * has been restored, and rewrites the file. */
+/* Detects at a start whether an older database has been restored, by comparing it with the marks
+ * file (marks.c). If so, notifies the engine, which skips the case numbers that may have been used
+ * and holds messages. Then rewrites the file. */
 void sw_service_check_marks(struct sw_service *p);
-/* Rewrites the marks file with the current log position and erasures. No batch may be with the
- * writer. */
+/* Writes the current log position and the list of erasures to the marks file (marks.c), which
+ * outlives a restore of the database. The writer thread must have no batch to commit. */
 void sw_service_save_marks(struct sw_service *p);
-/* Notes in the batch that more case numbers must be reserved, if the engine has used up the
- * reserved ones. The writer thread then does this, because it has to wait for the disk. */
+/* Reserves another block of case numbers if the engine has used up those recorded in the marks file
+ * (marks.c). It only notes this in the batch; the writer thread updates the file, because that
+ * waits for the disk. */
 void sw_service_reserve(struct sw_service *p, struct batch *b);
-/* Writes the reservation of the batch `job`, if it has one, to the marks file. This is the writer's
- * `before` callback. */
+/* Records in the marks file (marks.c) the case numbers that sw_service_reserve() reserved for the
+ * batch `job`, if any. The writer thread calls this before each commit. */
 void sw_service_before_commit(void *ctx, void *job);
 
 /* Repeats the erasures that the marks file lists but the database lacks, as happens after an older
@@ -202,14 +226,15 @@ enum sw_code sw_service_check_erased(struct sw_service *p, struct sw_err *err);
 /* Queues a valid erasure order. sw_service_run_exclusive() carries it out once all earlier inputs
  * are on disk. */
 void sw_service_erase_soon(struct sw_service *p, const struct sw_offer *o);
-/* Carries out a queued erasure or engine replacement, if no batch is outstanding. Both invalidate
- * all pointers to the previous engine. */
+/* Carries out a queued erasure, or replaces the engine after a retention purge, provided that all
+ * batches are committed. Both invalidate all pointers to the previous engine. */
 void sw_service_run_exclusive(struct sw_service *p);
-/* Notifies delivery that the message is final on disk and must not be sent. */
+/* Makes the outbox drop the message with this id, because the database now records it as
+ * finished and it must not be sent. */
 void sw_service_withdraw(struct sw_service *p, struct sw_str message);
-/* Repairs a database in which version 0.2.0 left rows of an erased household, and loads the county.
- * p->engine holds the facts that a failed load has read. Returns SW_EBAD, with *err as it was, if
- * that is not the damage. */
+/* Repairs a database that failed to load because version 0.2.0 left rows of an erased household in
+ * it, and then loads it. p->engine must hold the partial state from the failed load. Returns
+ * SW_EBAD, with *err unchanged, if the failure has another cause. */
 enum sw_code sw_service_finish_erasure(struct sw_service *p, struct sw_err *err);
 /* Carries out each erasure in `marked` that the engine does not know of. Each line of `marked`
  * holds the subject's hash and the time in seconds since 1970. Call it before the writer is
@@ -218,11 +243,11 @@ enum sw_code sw_service_erase_again(struct sw_service *p, struct sw_str marked, 
 
 /* ---- retention.c -------------------------------------------------------------------------- */
 
-/* Submits the next slice of the monthly purge, if one is due. Returns true if the caller should
- * call again at once. */
+/* Hands the next part of the monthly purge of expired data to the writer, if a purge is due.
+ * Returns true if the caller should call again at once. */
 bool sw_service_purge(struct sw_service *p);
-/* Records the progress of a committed purge slice. After the last slice, starts rebuilding the
- * engine if any rows were deleted. */
+/* Records the progress of the retention purge after one part of it was committed. After the last
+ * part, starts rebuilding the engine if any rows were deleted. */
 void sw_service_purge_committed(struct sw_service *p, const struct sw_purge *w);
 /* Completes the background rebuild and replaces the engine with the result. On failure, returns the
  * replay's error and leaves the old engine in place. */
@@ -243,7 +268,8 @@ enum sw_code sw_service_load(struct sw_service *p, void *reader, struct sw_engin
 
 /* ---- service.c ---------------------------------------------------------------------------- */
 
-/* Flushes the open batch in synchronous mode, where there is no event loop to do so. */
+/* Commits the current batch if the service runs without an event loop (synchronous mode). Otherwise
+ * does nothing, because the loop takes care of it. */
 void sw_service_flush_if_sync(struct sw_service *p);
 /* Flushes the open batch if the writer is idle or the batch is full. */
 void sw_service_flush_in_turn(struct sw_service *p);
@@ -263,13 +289,16 @@ void sw_service_resume_sources(struct sw_service *p);
  * it. */
 void sw_service_apply_own(struct sw_service *p, enum sw_input_kind kind, sw_time now,
                           struct sw_str body);
-/* The kind of text to pseudonymise, which decides the exceptions. SW_TEXT_PLAIN makes none. */
+/* The kind of text to pseudonymise. It decides which phone-like numbers are left unchanged; with
+ * SW_TEXT_PLAIN, none are. */
 enum sw_text_kind {
     SW_TEXT_PLAIN,
-    SW_TEXT_EVENT, /* an event: keeps household ids and the phone of a cadre being registered */
-    SW_TEXT_HOUSEHOLD_ID, /* a household id on its own: keeps it even if it looks like a phone
-                             number */
-    SW_TEXT_REPLY /* a reply: keeps the sender's phone if it belongs to a registered cadre */
+    /* an event: household ids and the phone of a cadre being registered are left unchanged */
+    SW_TEXT_EVENT,
+    /* a household id on its own: left unchanged even if it looks like a phone number */
+    SW_TEXT_HOUSEHOLD_ID,
+    /* a reply: the sender's phone is left unchanged if it belongs to a registered cadre */
+    SW_TEXT_REPLY
 };
 /* Returns `text` with identity numbers, phone numbers and persons' names replaced by pseudonyms.
  * The result is `text` itself or is allocated in `arena`. */
@@ -284,7 +313,8 @@ struct sw_str sw_service_replace_names(struct sw_service *p, struct sw_str reply
                                        struct sw_arena *arena);
 /* Returns the service's callbacks for sw_writer_start(). */
 struct sw_writer_events sw_service_writer_events(struct sw_service *p);
-/* Returns an empty batch, reusing a spare one if possible, and resets the feeds' shares. */
+/* Returns an empty batch, reusing a spare one if possible, and resets each feed's count of inputs
+ * in the current batch. */
 struct batch *sw_service_new_batch(struct sw_service *p);
 /* Frees a batch. `b` may be NULL. */
 void sw_batch_free(struct batch *b);
@@ -293,11 +323,11 @@ void sw_batch_free(struct batch *b);
 void sw_service_more_to_do(struct sw_service *p);
 /* Returns true if the open batch has rows to write or offers to acknowledge. */
 bool sw_service_has_open(const struct sw_service *p);
-/* Publishes a finished snapshot once the log has reached it, and starts a new one if it is due.
- * Called after each commit. */
+/* Puts a finished snapshot file in place once the log on disk has reached its position, and starts
+ * writing a new one if it is due. Called after each commit. */
 void sw_service_snapshot_step(struct sw_service *p);
-/* Kills the snapshot child, if any, and writes a final snapshot at shutdown if the engine matches
- * the log on disk. A failure is only logged. */
+/* Kills the process that is writing a snapshot, if any, and writes a final snapshot at shutdown if
+ * the engine matches the log on disk. A failure is only logged. */
 void sw_service_snapshot_end(struct sw_service *p);
 /* Kills the snapshot child, if any, and durably deletes the snapshot and its temporary file.
  * Returns SW_EIO on failure. */

@@ -47,5 +47,7 @@ uint64_t sw_checksum(uint64_t seed, const void *bytes, size_t n)
     b = step(b, word_at(tail + 8));
     c = step(c, word_at(tail + 16));
     d = step(d, word_at(tail + 24));
-    return step(step(step(step(step(seed, a), b), c), d), n); /* n makes trailing zeros count */
+    /* Combine the four accumulators. Mixing in the length makes inputs that differ only in trailing
+     * zero bytes get different sums. */
+    return step(step(step(step(step(seed, a), b), c), d), n);
 }

@@ -55,7 +55,9 @@ bool sw_cursor_next(struct sw_store_cursor *u)
 enum sw_code sw_cursor_end(struct sw_store_cursor *u, struct sw_err *err)
 {
     if (u->active_deadline != NULL)
-        *u->active_deadline = 0; /* a later backup on this connection must not time out */
+        /* Clear the connection's deadline, so that later work without a cursor, such as a backup,
+         * does not time out. */
+        *u->active_deadline = 0;
     return u->backend->end(u, err);
 }
 
@@ -158,7 +160,7 @@ struct sw_outbox_row sw_get_outbox(struct sw_store_cursor *u, char id[MESSAGE_ID
     struct sw_message_row *m = &r.message;
 
     m->id = message_id(sw_get_int(u), id);
-    m->number = sw_get_int(u); /* NULL reads as 0 */
+    m->number = sw_get_int(u); /* the message's case number; 0 if it has no case (SQL NULL) */
     m->kind = sw_get_str(u);
     m->gateway = sw_get_str(u);
     m->to = sw_get_str(u);

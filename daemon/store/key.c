@@ -35,8 +35,9 @@ void sw_key_fingerprint(const struct sw_hash_key *key, char fingerprint[SW_FINGE
 
 /* ---- the file ----------------------------------------------------------------------------- */
 
-/* Reads the key and checks it against the fingerprint. Returns SW_ENOTFOUND if the file does not
- * exist, and SW_EBAD if it is malformed or holds another key. */
+/* Reads the pseudonym key from `file` and checks it against the `fingerprint` that the database
+ * stores. Returns SW_ENOTFOUND if the file does not exist, and SW_EBAD if it is malformed or holds
+ * another key. */
 static enum sw_code read_file(const char *file, const char fingerprint[SW_FINGERPRINT_SIZE],
                               struct sw_hash_key *key, struct sw_err *err)
 {
@@ -87,7 +88,9 @@ static enum sw_code write_file(const char *path, struct sw_str text, struct sw_e
 
     if (fd < 0)
         return fail_errno(path, err);
-    if (fchmod(fd, 0600) != 0) /* a leftover file may have other permissions */
+    /* Set the mode explicitly, because open() does not change that of a file left by an earlier
+     * attempt. */
+    if (fchmod(fd, 0600) != 0)
         rc = fail_errno(path, err);
     if (rc == SW_OK)
         rc = sw_file_write_all(fd, text.p, text.n, err);

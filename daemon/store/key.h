@@ -8,7 +8,8 @@
 
 enum { SW_FINGERPRINT_SIZE = 32 };
 #define SW_FINGERPRINT_NAME "key_print"
-/* Writes the key's fingerprint as SW_FINGERPRINT_SIZE hex digits, without a NUL. */
+/* Writes a fingerprint of the pseudonym key, which identifies the key without revealing it, as
+ * SW_FINGERPRINT_SIZE hex digits without a NUL. */
 void sw_key_fingerprint(const struct sw_hash_key *key, char fingerprint[SW_FINGERPRINT_SIZE]);
 /* Reads *key from `file` and checks it against the fingerprint. `database` is used only in error
  * messages. Returns SW_EBAD if `file` is NULL, missing or malformed, or holds another key. */

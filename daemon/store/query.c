@@ -1,7 +1,8 @@
-/* query.c - the lists of store/query.h, read through a read-only connection.
+/* query.c - implements the queries of store/query.h on a read-only database connection.
  *
- * Each list sees one consistent view and never blocks the writer. However, the backend must retain
- * replaced data for as long as a view is open, so lists are limited in rows and in time. */
+ * Each query sees one consistent state of the database and never blocks the writer. However, the
+ * backend must retain replaced data for as long as a query runs, so queries are limited in rows and
+ * in time. */
 #include "query_internal.h"
 #include <shouwang/base/buf.h>
 #include <shouwang/base/clock.h>

@@ -9,11 +9,12 @@ struct sw_query {
     const struct sw_backend *backend;
     void *reader;
     char *path;
-    bool is_earlier;      /* the database has an earlier version than this program's */
-    const char *key_file; /* path of the key file; NULL if it was not set */
-    bool ignores_key;     /* replay with a dummy key; see sw_query_try_start() */
+    bool is_earlier;      /* the database's schema version is older than this program's */
+    const char *key_file; /* path of the file with the pseudonym key; NULL if it was not set */
+    bool ignores_key;     /* replay the log with a dummy pseudonym key; see sw_query_try_start() */
     sw_time limit;
-    sw_time deadline; /* of the cursor being read (CLOCK_MONOTONIC); 0 for none */
+    /* time (CLOCK_MONOTONIC) at which the running query is aborted; 0 for no limit */
+    sw_time deadline;
 };
 
 /* Opens a database like sw_query_open(), but also accepts one of an earlier version, on which some

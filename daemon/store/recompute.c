@@ -46,8 +46,8 @@ static void compare(struct recompute *r, const struct sw_step_row *made)
 
 /* ---- whether a comparison is possible ----------------------------------------------------- */
 
-/* Returns SW_ENOTFOUND if another version of the program has run this county. Its decisions remain
- * valid, but this version might decide differently. */
+/* Returns SW_ENOTFOUND if another version of the program has ever run on this database. The stored
+ * steps then cannot be compared with a replay, because this version might decide differently. */
 static enum sw_code check_programs(struct sw_query *q, struct sw_err *err)
 {
     struct sw_store_cursor u = sw_query_scan(q, QUERY_INPUTS);

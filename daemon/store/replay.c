@@ -11,9 +11,7 @@
 #include <shouwang/store/snapshot.h>
 #include <stdlib.h>
 
-enum {
-    SNAPSHOT_ATTEMPTS = 3
-}; /* attempts to load a snapshot that keeps being replaced meanwhile */
+enum { SNAPSHOT_ATTEMPTS = 3 }; /* how often to try loading a snapshot that is being replaced */
 
 /* ---- metadata, key and rules -------------------------------------------------------------- */
 
@@ -30,7 +28,8 @@ static enum sw_code fail_meta(const struct sw_query *q, const char *name, struct
     return sw_fail(err, SW_EBAD, _("database %s is damaged: meta has no proper %s"), q->path, name);
 }
 
-/* Reads the key from the database if it is still there, and otherwise from the key file. */
+/* Reads the key for pseudonyms from the database if it is still stored there, and otherwise from
+ * the key file. */
 static enum sw_code read_key(struct sw_query *q, struct sw_hash_key *key, struct sw_err *err)
 {
     char fingerprint[SW_FINGERPRINT_SIZE];
@@ -49,7 +48,8 @@ static enum sw_code read_key(struct sw_query *q, struct sw_hash_key *key, struct
     return sw_key_read(q->key_file, fingerprint, q->path, key, err);
 }
 
-/* Compiles a stored bundle. Returns NULL with *err set if it is damaged or no longer compiles. */
+/* Compiles the packed rule files of a ruleset that the database stores. Returns NULL with *err set
+ * if they are damaged or no longer compile. */
 static struct sw_ruleset *compile_bundle(struct sw_str packed, struct sw_err *err)
 {
     struct sw_diag diag = {0};
@@ -77,7 +77,8 @@ static enum sw_code read_rules(struct sw_query *q, struct sw_str digest, struct 
     return rc == SW_OK && *out == NULL ? err->code : rc;
 }
 
-/* Gives `rules` the number of the activation that was in force at log position `seq`. */
+/* Sets the activation number of `rules` (the running count of ruleset changes) to the one that was
+ * in force at log position `seq`. */
 static enum sw_code number_rules(struct sw_query *q, struct sw_ruleset *rules, int64_t seq,
                                  struct sw_err *err)
 {
@@ -111,8 +112,8 @@ static enum sw_code take_rules(struct sw_replay *r, const struct sw_input *in)
     return SW_OK;
 }
 
-/* Loads the events that the engine itself added to histories with input `seq`, and skips those of
- * earlier inputs. */
+/* Loads into the households' histories the stored events that the engine itself generated while it
+ * processed the input at log position `seq`. Skips any that belong to earlier inputs. */
 static void load_own_events(struct sw_replay *r, int64_t seq)
 {
     while (r->has_event && r->events.cell[0].i <= seq) {
@@ -245,9 +246,9 @@ enum sw_code sw_query_program(struct sw_query *q, struct sw_buf *out, struct sw_
 
 /* ---- loading the county ------------------------------------------------------------------- */
 
-/* Loads the snapshot into r->engine and sets r->pos. The snapshot's position is checked against the
- * log only later, so the lease used here has no upper bound. Returns SW_EBUSY if loading fails
- * after the header was accepted, as happens when the file has just been replaced. */
+/* Loads the snapshot file into r->engine and sets r->pos to its log position. Whether the snapshot
+ * matches the log is checked later, by check_snapshot(). Returns SW_EBUSY if loading fails after
+ * the header was accepted, as happens when the file has just been replaced. */
 static enum sw_code load_snapshot(struct sw_replay *r, const char *path)
 {
     struct sw_lease lease = {.pos = INT64_MAX};
@@ -279,8 +280,8 @@ static enum sw_code load_snapshot(struct sw_replay *r, const char *path)
     return SW_OK;
 }
 
-/* Clears *is_ours if rows were purged from the log after the snapshot was made, because the
- * snapshot still holds their data. */
+/* Sets *is_ours to false, marking the loaded snapshot as unusable, if rows were purged from the log
+ * after it was made. The snapshot would still hold their data. */
 static enum sw_code check_not_purged(struct sw_replay *r, bool *is_ours)
 {
     struct sw_store_cursor u = sw_query_scan(r->q, QUERY_LAST_PURGE);
@@ -342,7 +343,7 @@ static enum sw_code replay_to_end(struct sw_replay *r)
     if (rc == SW_OK)
         rc = has_stored_decisions(r, &r->facts_only);
     if (rc != SW_OK || (r->engine != NULL && r->pos == end))
-        return rc; /* a snapshot at the end of the log is complete */
+        return rc; /* Stop on an error, or if the snapshot already covers the whole log. */
     if (r->engine != NULL && r->facts_only)
         sw_engine_clear_decisions(r->engine);
     r->is_legacy = !r->facts_only;
@@ -393,7 +394,7 @@ enum sw_code sw_replay_decisions(struct sw_replay *r)
     enum sw_code rc = sw_query_begin(r->q, r->err);
 
     if (rc == SW_OK)
-        rc = sw_replay_run(r); /* the inputs added since sw_replay_facts() */
+        rc = sw_replay_run(r); /* replay the inputs logged since sw_replay_facts() */
     if (rc == SW_OK)
         rc = load_decisions(r);
     sw_query_end(r->q);

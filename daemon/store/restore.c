@@ -40,9 +40,9 @@ static enum sw_code read_until(struct sw_query *q, sw_time *until, struct sw_err
     return rc == SW_OK && end > 0 ? sw_query_input(q, end, take_time, until, err) : rc;
 }
 
-/* Checks the backup's pages and its record of steps, and sets *until to the time of its newest
- * input. The record of a backup from an earlier version is not checked, because it is still in that
- * version's format. */
+/* Checks the backup's database pages and the hash chains of its case steps, and sets *until to the
+ * time of its newest input. The chains are not checked in a backup from an earlier database
+ * version, because they are still in that version's format. */
 static enum sw_code check(struct sw_query *q, sw_time *until, struct sw_err *err)
 {
     struct sw_buf first = {0};
@@ -72,8 +72,8 @@ enum sw_code sw_backup_check(const char *path, sw_time *until, struct sw_err *er
 
 /* ---- the backup's key --------------------------------------------------------------------- */
 
-/* Reads the fingerprint of the backup's key. A database before version 6 holds the key itself; then
- * *holds_key is set and the fingerprint is computed. */
+/* Reads the fingerprint that identifies the backup's pseudonym key. A database before version 6
+ * holds the key itself; then *holds_key is set and the fingerprint is computed from it. */
 static enum sw_code read_fingerprint(struct sw_query *q, char fingerprint[SW_FINGERPRINT_SIZE],
                                      bool *holds_key, struct sw_err *err)
 {
@@ -100,7 +100,8 @@ struct restoring {
     const struct sw_restore *r;
     struct sw_restore_done *out;
     char fingerprint[SW_FINGERPRINT_SIZE];
-    struct sw_hash_key key; /* the key that was read from the file r->key, if one was given */
+    /* the backup's pseudonym key, if the caller named a file for it (sw_restore.key) */
+    struct sw_hash_key key;
 };
 
 static enum sw_code find_key(struct restoring *s, struct sw_query *q, struct sw_err *err)

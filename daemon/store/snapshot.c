@@ -68,7 +68,9 @@ static enum sw_code fail_errno(const char *path, struct sw_err *err)
                         : errno == ENOSPC || errno == EDQUOT ? SW_EFULL
                                                              : SW_EIO;
 
-    if (err == NULL) /* a forked child must not wait for gettext's lock */
+    /* `err` is NULL in a forked child. It must not translate a message, because another thread may
+     * have held gettext's lock at the fork. */
+    if (err == NULL)
         return code;
     return sw_fail(err, code, _("snapshot %s: %s"), path, strerror(errno));
 }
@@ -77,13 +79,15 @@ static enum sw_code fail_errno(const char *path, struct sw_err *err)
 
 struct sink {
     int fd;
-    unsigned char *block; /* buffer of BLOCK + SUM bytes */
-    size_t n;             /* bytes used in `block` */
+    /* buffer for one block of the snapshot and its checksum (BLOCK + SUM bytes) */
+    unsigned char *block;
+    size_t n; /* bytes used in `block` */
     uint64_t length, sum;
     off_t at;     /* current offset in the file */
     off_t synced; /* offset up to which writeback has been started */
     enum sw_code rc;
-    struct sw_err *err; /* NULL in a forked child, which must not format messages */
+    /* receives a write error; NULL in a forked child, which must not format messages */
+    struct sw_err *err;
 };
 
 static bool write_block(struct sink *s)
@@ -202,9 +206,9 @@ void sw_child_prepare(int *fd, pid_t parent)
     sigset_t none;
 
     prctl(PR_SET_PDEATHSIG, SIGKILL);
-    if (getppid() != parent) /* the parent died before prctl() took effect */
+    if (getppid() != parent) /* Exit if the parent died before PR_SET_PDEATHSIG took effect. */
         _exit(SW_EBUSY);
-    /* the inherited handlers belong to the parent's loop */
+    /* Reset all signal handlers, because the inherited ones belong to the parent's event loop. */
     for (int sig = 1; sig < NSIG; sig++)
         signal(sig, SIG_DFL);
     sigemptyset(&none);
@@ -257,9 +261,10 @@ enum sw_code sw_snapshot_publish(const char *path, struct sw_err *err)
 
 struct source {
     int fd;
-    unsigned char *block; /* buffer of BLOCK + SUM bytes */
-    size_t n, at;         /* bytes in `block`, and how many of them have been consumed */
-    uint64_t left;        /* bytes of content not yet read from the file */
+    /* buffer for one block of the snapshot and its checksum (BLOCK + SUM bytes) */
+    unsigned char *block;
+    size_t n, at;  /* bytes in `block`, and how many of them have been consumed */
+    uint64_t left; /* bytes of content not yet read from the file */
     uint64_t sum;
     bool damaged;
 };
@@ -288,7 +293,8 @@ static bool read_block(struct source *s, unsigned char *to, size_t n)
     size_t done = got < 0 ? 0 : (size_t)got;
     uint64_t sum;
 
-    /* Short reads are rare, so plain reads finish them. */
+    /* If readv() returned less than was asked for, read the rest of the block and of its
+     * checksum. */
     if (done < n && !read_all(s->fd, to + done, n - done))
         return false;
     done = done > n ? done - n : 0;

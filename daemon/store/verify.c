@@ -1,6 +1,7 @@
-/* verify.c - checks that the record of cases has not been changed, as far as the database alone can
- * show: both hash chains, the head, the messages and rulesets that steps refer to, and the rows of
- * cases. It uses one read transaction, so commits of a running daemon do not interfere. */
+/* verify.c - checks that the stored steps of cases have not been tampered with, as far as the
+ * database alone can show. It verifies both hash chains (store/record.h) and their stored end, the
+ * messages and rulesets that steps refer to, and the rows of cases. It uses one read transaction,
+ * so commits of a running daemon do not interfere. */
 #include "query_internal.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/i18n.h>
@@ -13,16 +14,18 @@
 #include <shouwang/store/record.h>
 #include <stdlib.h>
 
-/* The furthest that a case number may be ahead of its step's position. Every case gets a step
- * before the next case is opened, so a larger number has been tampered with. The limit stops such a
- * number from causing a huge allocation. */
+/* The most by which a step's case number may exceed the step's position among all steps. Every case
+ * gets a step before the next case is opened, so a larger number has been tampered with. The limit
+ * stops such a number from causing a huge allocation. */
 enum { AHEAD_MAX = 10000 };
 
 /* The state of one case after the steps verified so far. */
 struct case_state {
-    struct sw_seal hash;   /* hash of the case's latest step */
-    struct sw_seal hash_1; /* that hash in the format before version 8, to check an old head */
-    char row[65];          /* digest of the case's row in its latest step; empty if unknown */
+    struct sw_seal hash; /* hash of the case's latest step */
+    /* the latest step's hash in the unsalted format used before database version 8 */
+    struct sw_seal hash_1;
+    /* digest of the case's database row, as its latest step recorded it; empty if unknown */
+    char row[65];
 };
 
 struct verify {
@@ -30,17 +33,21 @@ struct verify {
     const struct sw_record_head *noted;
     void (*row)(void *ctx, const struct sw_discrepancy *w);
     void *ctx;
-    struct case_state *case_state; /* indexed by case number */
+    struct case_state *case_state; /* verification state of each case, indexed by case number */
     size_t cases, cap;
-    struct sw_record_head head; /* head of the steps verified so far */
-    /* The chain from before version 8: its stored head (0 steps if there was none), and its latest
-     * link as recomputed from the steps. */
+    struct sw_record_head head; /* position and chain hash of the last step verified so far */
+    /* The end of the unsalted hash chain that was used before database version 8. `before` is the
+     * end as the migration saved it (0 steps if there was none), and `link_1` is the latest hash as
+     * recomputed from the steps. */
     struct sw_record_head before;
     struct sw_seal link_1;
-    bool blank;              /* a step of the old chain has had its content deleted */
-    SW_ROWS(int64_t) erased; /* log positions of erasure orders; 0 denotes a purge */
-    struct sw_intern rules;  /* digests of the rulesets that have already been checked */
-    struct sw_arena arena;   /* scratch memory for the current step */
+    /* a step from before database version 8 was redacted, so the unsalted chain cannot be
+     * recomputed */
+    bool blank;
+    /* log positions of the erasure orders, plus an entry 0 if retention has purged any rows */
+    SW_ROWS(int64_t) erased;
+    struct sw_intern rules; /* digests of the rulesets that have already been checked */
+    struct sw_arena arena;  /* scratch memory for the current step */
     enum sw_code rc;
     struct sw_err *err;
 };
@@ -154,7 +161,8 @@ static void on_erased(void *ctx, const struct sw_erased_row *r)
  * the difference, or NULL if they agree. */
 static const char *message_fault(const struct sw_queue_row *r, const struct sw_json *data)
 {
-    /* the first case of the message */
+    /* The step's member "case" names the case that the message's row must refer to. For a message
+     * about several cases, this is the first. */
     const struct sw_json *number = sw_json_get(data, "case");
     int64_t first = 0;
     const struct sw_message_row *m = &r->out.message;
@@ -251,8 +259,9 @@ static struct case_state *case_state_of(struct verify *v, int64_t number, int64_
     return &v->case_state[number];
 }
 
-/* Checks the step's hash against the chain of its case, and its actor, text and data against its
- * content hash. */
+/* Reports a discrepancy unless the step's stored hash follows from the previous step of its case,
+ * and its actor, text and data match its content hash. A step whose content was deleted is reported
+ * unless an erasure or a retention purge explains that. */
 static void check_hash(struct verify *v, const struct sw_sealed_step *s, const struct case_state *k)
 {
     struct sw_seal content = seal_of(s->content);
@@ -284,7 +293,9 @@ static void check_data(struct verify *v, const struct sw_sealed_step *s, struct 
     struct sw_str row;
 
     if (sw_step_is_blank(&s->step)) {
-        k->row[0] = '\0'; /* the digest of the row was deleted with the content */
+        /* The step was redacted, so the digest that the case's database row should have is no
+         * longer known. */
+        k->row[0] = '\0';
         return;
     }
     if (s->step.data.n == 0)
@@ -314,8 +325,9 @@ static enum sw_code read_before(struct verify *v)
     return sw_cursor_end(&u, v->err);
 }
 
-/* Extends the chain in the format before version 8 by one step. Only the head of that chain is
- * stored, so it is recomputed from the steps. */
+/* Adds one step to the recomputed hash chain in the unsalted format of databases before version 8.
+ * Only the end of that chain is still stored, so checking a hash that was written down at that time
+ * needs this recomputation. */
 static void chain_before(struct verify *v, const struct sw_sealed_step *s, struct case_state *k)
 {
     k->hash_1 = sw_step_hash_1(&k->hash_1, &s->step);
@@ -323,8 +335,8 @@ static void chain_before(struct verify *v, const struct sw_sealed_step *s, struc
     v->blank = v->blank || sw_step_is_blank(&s->step);
 }
 
-/* Compares the noted head with the step at its position. Returns a description of the mismatch, or
- * NULL if they agree. */
+/* Compares `v->noted`, a hash of the chain over all steps that a person wrote down earlier, with
+ * the chain at step `s`. Returns a description of the mismatch, or NULL if they agree. */
 static const char *noted_fault(const struct verify *v, const struct sw_sealed_step *s)
 {
     const struct sw_record_head *noted = v->noted;
@@ -414,7 +426,9 @@ static void check_case(struct verify *v, const struct sw_case_row *c)
     sw_case_row_digest(c, digest);
     if (k->row[0] != '\0' && memcmp(k->row, digest, 64) != 0)
         wrong(v, 0, c->number, _("the case is not as its last step left it"));
-    k->row[64] = 'x'; /* marks that the case's row exists */
+    /* Use the byte after the digest as a flag that this case's row was found. check_cases() reports
+     * the cases without it. */
+    k->row[64] = 'x';
 }
 
 static void check_cases(struct verify *v)

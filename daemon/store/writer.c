@@ -17,9 +17,11 @@
 
 #define RETRY_FIRST SW_SECOND
 #define RETRY_LAST  (30 * SW_SECOND)
-/* idle time before housekeeping, so as not to delay a batch */
+/* The writer thread starts housekeeping (sw_backend.idle) after being idle for this long, so that
+ * it rarely delays a batch. */
 #define IDLE_AFTER (SW_SECOND / 5)
-#define IDLE_AGAIN (10 * SW_SECOND) /* interval of further housekeeping while idle */
+/* interval between further rounds of database housekeeping while the writer stays idle */
+#define IDLE_AGAIN (10 * SW_SECOND)
 
 struct entry {
     const struct sw_commit *commit;
@@ -27,7 +29,8 @@ struct entry {
     sw_time since, took;
 };
 
-/* A writer. It belongs to the loop's thread; the writer thread shares the members after `lock`. */
+/* The state of the thread that commits batches. The event loop's thread owns it, and shares the
+ * members after `lock` with the writer thread. */
 struct sw_writer {
     struct ev_loop *loop; /* NULL in synchronous mode */
     const struct sw_backend *backend;
@@ -35,20 +38,23 @@ struct sw_writer {
     struct sw_writer_events events;
     ev_async async;
     pthread_t thread;
-    bool draining; /* synchronous mode: an outer sw_writer_submit() is already committing */
+    /* in synchronous mode, sw_writer_submit() is already committing further up the call stack */
+    bool draining;
 
     pthread_mutex_t lock; /* guards all members below */
     pthread_cond_t wake;  /* signals the writer thread that there is work */
     struct entry ring[SW_WRITER_MAX];
     uint64_t submitted, committed, reported;
     bool ending;
-    bool stopped;     /* the writer has failed and will commit nothing more */
-    bool idled;       /* housekeeping has run since the last commit */
+    bool stopped; /* the writer has failed and will commit nothing more */
+    bool idled;   /* the backend's housekeeping (sw_backend.idle) has run since the last commit */
     sw_time retry_at; /* next attempt after a failed commit (CLOCK_MONOTONIC), or 0 */
     sw_time retry_gap;
     struct sw_err state; /* current condition of the store: SW_OK or the last error */
-    bool state_is_new;   /* `state` has not been reported to the loop yet */
-    /* unreported damage found by housekeeping; a commit does not clear it */
+    /* the store's condition (`state`) has changed and the event loop has not been notified yet */
+    bool state_is_new;
+    /* Damage to old rows that housekeeping has found and that is not yet reported to the event
+     * loop. It is separate from `state` so that a successful commit does not clear it. */
     struct sw_err found;
 };
 
@@ -68,7 +74,7 @@ static void wake_loop(struct sw_writer *w)
 static void set_state(struct sw_writer *w, enum sw_code code, const struct sw_err *err)
 {
     if (code == w->state.code && (code == SW_OK || strcmp(err->text, w->state.text) == 0))
-        return; /* unchanged, so there is nothing to report */
+        return; /* the store's condition is unchanged, so there is nothing to report */
     w->state = (struct sw_err){.code = code};
     if (code != SW_OK)
         memcpy(w->state.text, err->text, sizeof(w->state.text));
@@ -78,7 +84,8 @@ static void set_state(struct sw_writer *w, enum sw_code code, const struct sw_er
 
 static void retry_later(struct sw_writer *w, const struct sw_err *err)
 {
-    if (w->ending) { /* the last attempt; senders will resend the unacknowledged inputs */
+    /* At shutdown a failed commit is not retried. Senders will resend the unacknowledged inputs. */
+    if (w->ending) {
         w->stopped = true;
         set_state(w, SW_EFULL, err);
         return;
@@ -136,7 +143,8 @@ static void do_housekeeping(struct sw_writer *w)
         w->found = err;
         wake_loop(w);
     } else if (rc != SW_OK && rc != SW_EFULL && rc != SW_EBUSY) {
-        stop_permanently(w, rc, &err); /* a full or busy store is retried later instead */
+        /* Any housekeeping error other than a full or busy store is fatal. */
+        stop_permanently(w, rc, &err);
     }
 }
 
@@ -290,7 +298,8 @@ void sw_writer_submit(struct sw_writer *w, const struct sw_commit *c, void *job)
 
 size_t sw_writer_pending(const struct sw_writer *w)
 {
-    return (size_t)(w->submitted - w->reported); /* only this thread changes these counters */
+    /* No lock is needed, because only the event loop's thread changes these two counters. */
+    return (size_t)(w->submitted - w->reported);
 }
 
 sw_time sw_writer_busy_since(struct sw_writer *w)

@@ -1,5 +1,5 @@
-/* commit.c - writes one batch in one transaction: first the fence, then the log, then the rarer
- * rows.
+/* commit.c - writes one batch in one transaction. It first checks that this process still owns the
+ * database, then appends the inputs to the log, and then writes all other rows.
  *
  * Any failure rolls the transaction back. The store remains usable after a full disk, another
  * process's lock or a failed erasure check. After any other error it is unknown which data would
@@ -10,8 +10,8 @@
 enum {
     REJECTED_BYTES = 64 << 20,
     REJECTED_BODY = 65536,
-    /* Rejected rows that a commit may delete beyond the number it adds. This bounds the commit's
-     * work on an old database with gigabytes of them. */
+    /* To get below the size limit, one commit deletes at most this many more rejected inputs than
+     * it adds. This bounds the commit's work on an old database with gigabytes of them. */
     DROPS_MORE = 1000,
 };
 
@@ -290,7 +290,9 @@ static enum sw_code pass_fence(struct sw_db *db, const struct sw_commit *c, stru
     sw_put_int(&u, c->old_pos);
     sw_put_int(&u, c->new_pos);
     for (size_t kind = SW_IN_EVENT; kind < SW_INPUTS; kind++) {
-        if (kind != SW_IN_BATCH) /* batch markers are internal and have no counter */
+        /* Bind the number of new inputs of each kind, except SW_IN_BATCH, for which the database
+         * has no counter. */
+        if (kind != SW_IN_BATCH)
             sw_put_int(&u, count[kind]);
     }
     rc = sw_cursor_run(&u, err);
@@ -319,7 +321,8 @@ static enum sw_code put_effects(struct sw_db *db, const struct sw_effects *fx, s
     return rc;
 }
 
-/* Runs a statement that deletes old rejected inputs, and subtracts their size from the total. */
+/* Runs a statement that deletes old rejected inputs, and subtracts their size from s->rejected, the
+ * total bytes of those stored. */
 static enum sw_code drop_rejected(struct sw_store *s, int text, struct sw_err *err)
 {
     struct sw_store_cursor u = sw_db_cursor(&s->db, text);
@@ -362,7 +365,8 @@ static enum sw_code put_all(struct sw_store *s, const struct sw_commit *c, struc
     EACH(rc, db, c->bundles, add_bundle, err);
     if (rc == SW_OK && c->erasure != NULL) {
         rc = sw_store_erase(db, c->erasure, err);
-        s->rejected = -1; /* rows may have been deleted, so recount */
+        /* The erasure may have deleted rejected inputs, so their total size must be recounted. */
+        s->rejected = -1;
     }
     if (rc == SW_OK && c->purge != NULL) {
         rc = sw_store_purge(db, c->purge, err);
@@ -384,8 +388,10 @@ static enum sw_code transact(struct sw_store *s, const struct sw_commit *c, stru
     if (rc == SW_OK)
         rc = simple(db, TEXT_COMMIT, err);
     if (rc != SW_OK)
-        s->rejected = -1; /* the rollback invalidates the running total */
-    if (rc == SW_OK || sqlite3_get_autocommit(db->handle) != 0) /* no transaction is open */
+        /* The batch is rolled back, so the total size of rejected inputs must be recounted. */
+        s->rejected = -1;
+    /* No rollback is needed if the commit succeeded or no transaction is open. */
+    if (rc == SW_OK || sqlite3_get_autocommit(db->handle) != 0)
         return rc;
     if (simple(db, TEXT_ROLLBACK, NULL) != SW_OK)
         rc = sw_fail(err, SW_EIO, _("database %s: a failed batch cannot be taken back"), db->path);
@@ -401,7 +407,8 @@ enum sw_code sw_store_commit(void *handle, const struct sw_commit *c, struct sw_
         rc = sw_fail(err, SW_EIO, _("database %s has failed before; open it again"), s->db.path);
     if (rc == SW_OK && s->wal >= s->checkpoint_at)
         rc = sw_store_checkpoint(s, err);
-    /* the WAL may have space even if the checkpoint had none */
+    /* Try the commit even if the checkpoint found the disk full, because the WAL file may still
+     * have unused space. */
     if (rc == SW_OK || rc == SW_EFULL)
         rc = transact(s, c, err);
     if (rc == SW_OK && (c->erasure != NULL || (c->purge != NULL && c->purge->done))) {

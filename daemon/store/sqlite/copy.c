@@ -17,7 +17,8 @@ static enum sw_code copy_into(struct sw_db *db, const char *to, struct sw_err *e
     enum sw_code rc = sw_db_exec(db, sql, err);
 
     sqlite3_free(sql);
-    if (rc == SW_EFULL) /* the full disk is the destination's, not the database's */
+    /* Name the destination in the error, because its disk is the full one, not the database's. */
+    if (rc == SW_EFULL)
         return sw_fail(err, rc, _("there is no room for %s; make some, or take another disk"), to);
     return rc;
 }
@@ -33,7 +34,7 @@ enum sw_code sw_db_copy(struct sw_db *db, const char *to, struct sw_err *err)
     if (fd < 0)
         return fail_errno(to, err);
     rc = copy_into(db, to, err);
-    if (rc == SW_OK && fsync(fd) != 0) /* SQLite does not sync the copy */
+    if (rc == SW_OK && fsync(fd) != 0) /* VACUUM INTO does not sync the file that it writes */
         rc = fail_errno(to, err);
     if (rc == SW_OK)
         rc = sw_directory_sync(to, err);

@@ -34,11 +34,12 @@ enum statements {
 
 static const char *const statements[STATEMENTS] = {
     [LOG] = "SELECT seq, now, kind, body, seq IN (SELECT seq FROM step WHERE number IN " THEIR_CASES
-            ") FROM event WHERE kind <= 2 ORDER BY seq", /* kinds 1 and 2: events and replies */
+            /* input kinds 1 and 2 are events and replies */
+            ") FROM event WHERE kind <= 2 ORDER BY seq",
     [LOG_SET] = "UPDATE event SET body = ?2 WHERE seq = ?1",
-    /* A message about several households also appears in the steps of the other households' cases.
-     * SQLite evaluates the subquery for those messages with the first row, before any row has been
-     * changed. */
+    /* Selects every step, with a flag that is true if it belongs to an erased household's case or
+     * records a message that was also sent about such a case. SQLite evaluates the subquery for
+     * those messages once, before any row has been changed. */
     [STEPS] = "SELECT id, text, data, " ITS_MESSAGE " IN (SELECT " ITS_MESSAGE " FROM step"
               " WHERE kind = 'message' AND number IN " THEIR_CASES ") OR number IN " THEIR_CASES
               ", " ITS_MESSAGE " FROM step ORDER BY id",
@@ -57,12 +58,13 @@ static const char *const statements[STATEMENTS] = {
     [REPLIES] = "SELECT number, json_object('text', text) FROM letter",
     [REPLY_SET] = "UPDATE letter SET text = ?2 WHERE number = ?1",
     [NOTICES] = "UPDATE notice SET text = '' WHERE number IN " THEIR_CASES,
-    /* Without the salt, a step's deleted content cannot be guessed from its hash. */
+    /* Deletes the salts of the erased households' cases. Without the salt, a step's deleted content
+     * cannot be guessed from its hash. */
     [SALTS] = "UPDATE cases SET salt = x'' WHERE household IN " THEIR_IDS,
 };
 
 struct eraser {
-    struct sw_db db; /* the store's connection, with this file's statements */
+    struct sw_db db; /* the store's connection, with the SQL statements for an erasure */
     const struct sw_store_erasure *f;
     struct sw_buf rest;
     struct sw_err *err;
@@ -129,8 +131,8 @@ static enum sw_code redact_message(struct eraser *g, struct sw_store_cursor *u)
                : SW_OK;
 }
 
-/* Redacts the case's latest step that holds a digest of the case's row. The row has just been
- * redacted, so the digest would no longer match. */
+/* Redacts the latest step of case `number` that holds a digest of the case's database row. That row
+ * has just been redacted, so verification would otherwise report a mismatch. */
 static enum sw_code redact_row_digest(struct eraser *g, int64_t number)
 {
     struct sw_store_cursor u = sw_db_cursor(&g->db, CASE_LAST);
@@ -178,7 +180,8 @@ static enum sw_code drop_rejected(struct eraser *g, struct sw_store_cursor *u)
                : SW_OK;
 }
 
-/* Redacts an unhandled reply exactly when the same reply is redacted in the log. */
+/* Redacts the cursor's current row in the list of replies that wait for a person to read them. It
+ * applies the same test as for replies in the log, so that both copies are treated alike. */
 static enum sw_code redact_reply(struct eraser *g, struct sw_store_cursor *u)
 {
     int64_t number = sw_get_int(u);
@@ -189,8 +192,8 @@ static enum sw_code redact_reply(struct eraser *g, struct sw_store_cursor *u)
                                                         : SW_OK;
 }
 
-/* The tables to scan, in order. Cases come last, because the other scans use them to find the
- * household's rows. */
+/* The tables that an erasure scans, in order, each with the function that redacts one row. Cases
+ * come last, because the other scans use them to find the household's rows. */
 static const struct {
     enum statements rows;
     enum sw_code (*redact)(struct eraser *g, struct sw_store_cursor *u);
@@ -215,8 +218,9 @@ static enum sw_code scan_table(struct eraser *g, size_t table)
 
 /* ---- persisted decisions ------------------------------------------------------------------ */
 
-/* Runs one statement, binding the erased ids to ?1, their new name to ?2, and the prefix of both to
- * ?3. */
+/* Runs one SQL statement of an erasure. ?1 is bound to the JSON array of erased household ids, ?2
+ * to the placeholder id that replaces them, and ?3 to `prefix`, the text that precedes an id in the
+ * column being changed. */
 static enum sw_code run_on_households(struct eraser *g, const char *sql, const char *prefix)
 {
     const struct sw_str value[] = {g->f->households, g->f->renamed, sw_str(prefix)};
@@ -235,8 +239,8 @@ static enum sw_code run_on_households(struct eraser *g, const char *sql, const c
 
 #define PREFIXED_IDS "(SELECT ?3 || value FROM json_each(?1))"
 
-/* Deletes the rows whose column `i` names an erased household if that column is part of the key,
- * and otherwise renames the household in them. */
+/* Removes the erased household ids from column `i` of table `s`. If the column is part of the
+ * primary key, the matching rows are deleted. Otherwise the id is replaced by its placeholder. */
 static enum sw_code erase_in_column(struct eraser *g, const struct sw_persisted_shape *s, size_t i)
 {
     const char *column = s->column[i].name;
@@ -253,8 +257,9 @@ static enum sw_code erase_in_column(struct eraser *g, const struct sw_persisted_
     return rc;
 }
 
-/* Removes the erased ids from the tables that the engine loads at a start. The tables' own
- * description says which columns name households, so a new table needs no change here. */
+/* Removes the ids of erased households from all tables of the engine's stored decisions.
+ * sw_persisted_shape() says which columns hold household ids, so a new table needs no change
+ * here. */
 static enum sw_code erase_ids(struct eraser *g)
 {
     struct sw_persisted_shape s;
@@ -269,8 +274,8 @@ static enum sw_code erase_ids(struct eraser *g)
     return rc;
 }
 
-/* Erases whole households. Only their cases, all closed, and their silences remain, under the new
- * name. The statements here are for tables that need more than erase_ids() does. */
+/* Erases whole households from the engine's tables. Only their cases, which are closed here, and
+ * their silences remain, under a placeholder id. */
 static enum sw_code erase_household(struct eraser *g)
 {
     static const char *const sql[] = {

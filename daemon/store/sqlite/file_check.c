@@ -12,14 +12,14 @@
 #include <stdio.h>
 #include <sys/stat.h>
 
-/* Size of a path buffer; then, from SQLite's file format, the header offsets of the change counter
- * and the schema cookie, and the size of each in bytes. */
+/* NAME is the size of a path buffer. CHANGES_AT and COOKIE_AT are the byte offsets of the change
+ * counter and the schema cookie in SQLite's file header, and NUMBER is the size of each. */
 enum { NAME = 4096, CHANGES_AT = 24, COOKIE_AT = 40, NUMBER = 4 };
 
 static const char *const suffix[STORE_FILES] = {"", "-wal", "-shm"};
 
-/* Looks up the file that currently has the name of database file `i`. Returns false if there is
- * none. */
+/* Sets *out to the device and inode now found under the name of the database's main, WAL or
+ * shared-memory file, as `i` selects. Returns false if there is no such file. */
 static bool look_up(const struct sw_store *s, size_t i, struct sw_store_file *out)
 {
     char name[NAME];
@@ -76,8 +76,9 @@ void sw_store_note_files(struct sw_store *s)
         memcpy(s->head, head, STORE_HEAD);
 }
 
-/* Checkpoints the WAL into the open file, unless that was overwritten. If this is impossible and
- * another database now has the name, renames the WAL out of the way. */
+/* Handles the WAL after the database file was moved or replaced while in use. Checkpoints it into
+ * the file that is still open, unless that was overwritten. If this is impossible and another
+ * database now has the name, renames the WAL so that it is not applied to that one. */
 static void save_wal(struct sw_store *s, bool is_copied_over, bool is_replaced)
 {
     char from[NAME];
@@ -99,7 +100,8 @@ enum sw_code sw_store_check_files(struct sw_store *s, struct sw_err *err)
     struct sw_store_file other;
     bool ours, copied_over, replaced;
 
-    if (s->file[STORE_MAIN].number == 0) /* in memory, or still being opened */
+    /* There is no file to check if the database is in memory or still being opened. */
+    if (s->file[STORE_MAIN].number == 0)
         return SW_OK;
     ours = is_ours(s, STORE_MAIN);
     copied_over = ours && is_copied_over(s);

@@ -17,18 +17,19 @@ static const char *const schema_1[] = {
     NULL};
 
 static const char *const deadlines_2[] = {
-    "ALTER TABLE cases ADD COLUMN due INTEGER NOT NULL DEFAULT 0;", /* 0 means no deadline */
-    NULL};
+    /* the case's deadline; 0 means none */
+    "ALTER TABLE cases ADD COLUMN due INTEGER NOT NULL DEFAULT 0;", NULL};
 
-/* Tasks can be closed, and only one may be open per household and rule. */
+/* Migration to version 3: tasks can be closed, and only one may be open per household and rule. */
 static const char *const tasks_3[] = {
     "ALTER TABLE task ADD COLUMN closed INTEGER;\n",
     "DELETE FROM task WHERE id NOT IN (SELECT max(id) FROM task GROUP BY household, rule);\n",
     "CREATE UNIQUE INDEX task_open ON task(household, rule) WHERE closed IS NULL;\n", NULL};
 
-/* Steps get their evidence (`data`) and are chained by hashes; see store/record.h. */
+/* Migration to version 4: steps get a column for their evidence (`data`), and are chained by
+ * hashes; see store/record.h. */
 static const char *const record_4[] = {
-    /* 0 for steps that predate this version */
+    /* `seq` is the log position of the input that caused the step; existing steps get 0. */
     "ALTER TABLE step ADD COLUMN seq INTEGER NOT NULL DEFAULT 0;\n",
     "ALTER TABLE step ADD COLUMN data TEXT NOT NULL DEFAULT '';\n",
     "ALTER TABLE step ADD COLUMN hash BLOB NOT NULL DEFAULT x'';\n",
@@ -38,44 +39,48 @@ static const char *const record_4[] = {
     NULL};
 
 static const char *const tasks_5[] = {
-    /* area code; empty if unknown */
+    /* The new column holds the task's area code, and is empty for existing tasks. */
     "ALTER TABLE task ADD COLUMN area TEXT NOT NULL DEFAULT '';\n", NULL};
 
-/* The key may now be in a separate file. Older programs expect it in `meta`, so the new version
- * number makes them refuse the database. */
+/* Migration to version 6, which changes no table. From this version on, the pseudonym key may be in
+ * a separate file. Older programs expect it in the table `meta`, so the new version number makes
+ * them refuse the database. */
 static const char *const key_6[] = {"-- the key may be in a file of its own: key.c\n", NULL};
 
-/* Adds counters for two new kinds of input, which older programs would not understand. */
+/* Migration to version 7: adds counters for two new kinds of input, which record outages and
+ * restores from a backup. */
 static const char *const outage_7[] = {
     "ALTER TABLE part ADD COLUMN n_outage INTEGER NOT NULL DEFAULT 0;\n",
     "ALTER TABLE part ADD COLUMN n_restored INTEGER NOT NULL DEFAULT 0;\n", NULL};
 
-/* Adds salts and content hashes, so that a step's content can be deleted without breaking the
- * chains; see salt.c. */
+/* Migration to version 8: adds salts and content hashes, so that a step's content can be deleted
+ * without breaking the hash chains; see salt.c. */
 static const char *const salts_8[] = {
     "ALTER TABLE cases ADD COLUMN salt BLOB NOT NULL DEFAULT x'';\n",
     "ALTER TABLE step ADD COLUMN content BLOB NOT NULL DEFAULT x'';\n", NULL};
 
-/* Decisions are now stored in tables (persisted.c). The service fills them at its next start. */
+/* Migration to version 9: the engine's decisions are stored in tables (persisted.c), which the
+ * service fills at its next start. The new column counts upgrades of the program. */
 static const char *const decisions_9[] = {
     "ALTER TABLE part ADD COLUMN n_program INTEGER NOT NULL DEFAULT 0;\n", NULL};
 
 static const char *const notices_10[] = {"-- notices for all notified cadres: persisted.c\n", NULL};
 
-/* Supports sending a correction to each person notified of a retracted alert, and holding back
- * floods of tasks. */
+/* Migration to version 11: adds a flag for tasks that are held back because too many arose at once,
+ * and a sending priority for messages. */
 static const char *const retractions_11[] = {
     "ALTER TABLE task ADD COLUMN unseen INTEGER NOT NULL DEFAULT 0;\n",
     "ALTER TABLE message ADD COLUMN rank INTEGER NOT NULL DEFAULT 1;\n", NULL};
 
-/* Counts the rows that retention has purged from the log; see purge.c. */
+/* Migration to version 12: adds a table that counts the rows that retention has purged from the
+ * log; see purge.c. */
 static const char *const retention_12[] = {
     "CREATE TABLE IF NOT EXISTS forgotten (month TEXT PRIMARY KEY, until INTEGER NOT NULL,"
     " n INTEGER NOT NULL, pos INTEGER NOT NULL) STRICT, WITHOUT ROWID;\n",
     NULL};
 
-/* Records the person and the reason for each ruleset activation. Earlier activations get only their
- * time and digest, from the log. */
+/* Migration to version 13: adds a table with the person and the reason for each ruleset activation.
+ * Earlier activations get only their time and digest, from the log. */
 static const char *const activations_13[] = {
     "CREATE TABLE IF NOT EXISTS activation (\n",
     "    number INTEGER PRIMARY KEY, seq INTEGER NOT NULL, at INTEGER NOT NULL,\n",
@@ -105,7 +110,8 @@ static enum sw_code put_meta(struct sw_db *db, const char *name, struct sw_str v
     return rc == SQLITE_DONE ? SW_OK : sw_db_fail(db, rc, err);
 }
 
-/* Gives a new database its random id and key, and its row in the table `part`. */
+/* Gives a new database its random id and pseudonym key, and creates the single row of the table
+ * `part`, which holds the log position and the ownership counter (`epoch`). */
 static enum sw_code make_identity(struct sw_db *db, struct sw_err *err)
 {
     unsigned char bytes[32];
@@ -126,7 +132,8 @@ static enum sw_code make_identity(struct sw_db *db, struct sw_err *err)
 static const char *const votes_14[] = {"-- informants and their votes: persisted.c\n", NULL};
 
 static const char *const live_15[] = {
-    "CREATE TABLE IF NOT EXISTS trace (\n", /* audit records of the pages: sw_audit_row */
+    /* `trace` holds the audit records (struct sw_audit_row) */
+    "CREATE TABLE IF NOT EXISTS trace (\n",
     "    seq INTEGER PRIMARY KEY, at INTEGER NOT NULL, kind TEXT NOT NULL,\n",
     "    subject TEXT NOT NULL, person TEXT NOT NULL, data TEXT NOT NULL) STRICT;\n",
     "CREATE INDEX IF NOT EXISTS trace_kind ON trace(kind);\n",
@@ -138,8 +145,9 @@ static const char *const live_15[] = {
     NULL,
 };
 
-/* Adds the columns for retrying and dropping rejected inputs, and those for following unconfirmed
- * messages. It checks for the columns first, because SQLite has no ADD COLUMN IF NOT EXISTS. */
+/* Completes the migration to version 15: adds the columns for retrying and dropping rejected
+ * inputs, and those that track whether a message's delivery was confirmed. It checks for the
+ * columns first, because SQLite has no ADD COLUMN IF NOT EXISTS. */
 static enum sw_code add_columns_15(struct sw_db *db, struct sw_err *err)
 {
     int64_t has = 0;
@@ -162,7 +170,9 @@ static enum sw_code add_columns_15(struct sw_db *db, struct sw_err *err)
         rc = sw_db_query_int(
             db, "SELECT count(*) FROM pragma_table_info('message') WHERE name = 'course'", &has,
             err);
-    if (rc == SW_OK && has > 0) /* follow waiting messages in the same way as new ones */
+    /* Fill in the new tracking columns for messages that have no delivery status yet, so that they
+     * are tracked like new ones. */
+    if (rc == SW_OK && has > 0)
         rc = sw_db_exec(db,
                         "UPDATE message SET course = 'under_way', case_stage = iif(number IS NULL, "
                         "'ended', 'answered') WHERE state <> 2 AND course IS NULL",
@@ -256,7 +266,7 @@ static enum sw_code back_up_before_upgrade(struct sw_db *db, int64_t version, st
     if (version < 6)
         return SW_OK;
     sw_buf_printf(&to, "%s.v%lld", db->path, (long long)version);
-    unlink(to.p); /* left by an earlier or interrupted upgrade */
+    unlink(to.p); /* remove any copy left by an earlier or interrupted upgrade */
     rc = sw_db_copy(db, to.p, err);
     if (rc == SW_OK)
         sw_log(SW_LOG_INFO, "store", "the database was copied before its upgrade", "file=%s", to.p);

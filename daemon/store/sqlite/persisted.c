@@ -30,8 +30,8 @@ static void each(struct sw_buf *out, const struct sw_persisted_shape *s, size_t 
     }
 }
 
-/* Returns true if the description only adds columns to a table whose rows other code inserts, as
- * for `cases` and `message`. */
+/* Returns true if `s` describes only additional columns of a table whose rows other code inserts,
+ * such as `cases` and `message`. Returns false if it describes a whole table. */
 static bool extends_table(const struct sw_persisted_shape *s)
 {
     bool there = false;
@@ -118,8 +118,8 @@ static enum sw_code has_column(struct sw_db *db, const char *table, const char *
     return rc;
 }
 
-/* Adds the described columns that the table lacks. Existing rows get NULL in them, meaning
- * unknown. */
+/* Adds to the database table the columns that its description `s` lists and that it lacks. Existing
+ * rows get NULL in them, meaning unknown. */
 static enum sw_code add_columns(struct sw_db *db, const struct sw_persisted_shape *s,
                                 struct sw_err *err)
 {
@@ -133,7 +133,7 @@ static enum sw_code add_columns(struct sw_db *db, const struct sw_persisted_shap
         rc = has_column(db, s->name, s->column[i].name, &has, err);
         sw_buf_printf(&sql, "ALTER TABLE %s ADD COLUMN %s %s", s->name, s->column[i].name,
                       types[s->column[i].kind]);
-        /* a migration creates those columns */
+        /* Skip columns marked `is_there`, which the SQL in migrate.c creates. */
         if (rc == SW_OK && !has && !s->column[i].is_there)
             rc = sw_db_exec(db, sql.p, err);
         sw_buf_free(&sql);

@@ -28,9 +28,10 @@ enum { SLICE = 1000, SLICE_CASES = 50 };
 static const char count_purged[] =
     "INSERT INTO forgotten (month, until, n, pos) SELECT ?1, ?2, ?3, pos FROM part WHERE part = 0"
     " ON CONFLICT (month) DO UPDATE SET until = max(until, ?2), n = n + ?3, pos = excluded.pos";
-/* A case waits while the table `sent` lists a message about it, which is for 60 days. Until then
- * the outbox and the engine may hold the text in order to send it. An expired case can have such a
- * message after a long outage. */
+/* Selects the closed cases whose retention period has ended and that are not yet redacted. A case
+ * is left out while the table `sent` lists a message about it, which is for 60 days, because the
+ * outbox and the engine may still hold that text in order to send it. An expired case can have such
+ * a message after a long outage. */
 static const char closed_cases[] =
     "SELECT number, causes FROM cases WHERE state = 'closed' AND updated < ?1"
     " AND length(salt) > 0 AND number NOT IN (SELECT number FROM sent WHERE number IS NOT NULL)"
@@ -43,7 +44,8 @@ static const char *const statements[STATEMENTS] = {
             " END FROM event WHERE seq > ?1 ORDER BY seq LIMIT ?2",
     [DROP] = "DELETE FROM event WHERE seq = ?1",
     [DROP_OWN] = "DELETE FROM own_event WHERE type = ?1 AND at < ?2",
-    [DROP_REFUSED] = "DELETE FROM rejected WHERE at < ?1", /* too old by now to be retried */
+    /* Deletes rejected inputs that are too old to be retried. */
+    [DROP_REFUSED] = "DELETE FROM rejected WHERE at < ?1",
     [DROP_VIEWS] = "DELETE FROM trace WHERE kind = 'viewed' AND at < ?1",
     [COUNT] = count_purged,
     [CASES] = closed_cases,
@@ -70,7 +72,8 @@ static enum sw_code drop(struct sw_db *db, int64_t seq, struct sw_err *err)
     return sw_cursor_run(&u, err);
 }
 
-/* Returns the latest cut-off time of any type. No input that arrived after it has expired. */
+/* Returns the latest of the purge's expiry times, over all types of input. No input that arrived
+ * after it has expired. */
 static sw_time newest_of(const struct sw_purge *w)
 {
     sw_time newest = 0;
@@ -182,7 +185,9 @@ static enum sw_code drop_others(struct sw_db *db, struct sw_purge *w, struct sw_
         sw_put_str(&u, w->types.at[i].type);
         sw_put_int(&u, w->types.at[i].before);
         rc = sw_cursor_run(&u, err);
-        w->deleted += sqlite3_changes(db->handle); /* memory and the snapshot hold these too */
+        /* Count the engine's own events as deleted rows, because memory and the snapshot also hold
+         * them and must be rebuilt. */
+        w->deleted += sqlite3_changes(db->handle);
     }
     if (rc != SW_OK)
         return rc;

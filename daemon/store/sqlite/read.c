@@ -1,5 +1,5 @@
-/* read.c - the reads on the owner's connection at a start: the end of the log, cases, unsent
- * messages, gaps and rule bundles. */
+/* read.c - the queries that a starting daemon runs on its writing connection: the end of the log,
+ * cases, unsent messages, missing sequence numbers and stored rule files. */
 #include "sqlite.h"
 #include <shouwang/base/i18n.h>
 
@@ -19,7 +19,8 @@ enum sw_code sw_store_read_log(void *handle, int64_t after,
     struct sw_store *s = handle;
     struct sw_store_cursor u = sw_db_cursor(&s->db, TEXT_READ_LOG);
     int64_t next = after + 1;
-    int64_t until = 0; /* purges may have left gaps up to this position */
+    /* log rows up to this position may be missing because retention purged them */
+    int64_t until = 0;
     struct sw_input in;
     bool dense = true;
     enum sw_code rc = sw_db_query_int(&s->db, "SELECT max(until) FROM forgotten", &until, err);

@@ -68,8 +68,9 @@ struct reader {
     " (SELECT salt FROM cases WHERE cases.number = step.number) FROM step WHERE " which            \
     " ORDER BY id"
 
-/* SQL that checks pages, foreign keys and the log's length. The subquery `forgotten` gives the
- * number of purged rows (`gone`) and the last position that a purge has reached (`until`). */
+/* SQL that checks the database's pages and foreign keys, and that no row of the log is missing. The
+ * subquery `forgotten` gives the number of rows that retention has purged (`gone`) and the last log
+ * position that a purge has reached (`until`). */
 #define PROBLEMS(forgotten)                                                                        \
     "SELECT integrity_check FROM pragma_integrity_check WHERE integrity_check <> 'ok'"             \
     " UNION ALL SELECT format('%s row %d: refers to a missing row of %s', \"table\", rowid,"       \
@@ -210,13 +211,14 @@ enum sw_code sw_store_check_erasure(struct sw_db *db, const struct sw_store_eras
     view.text = (const char *const *)view.own;
     view.stmt = sw_calloc(view.n, sizeof(*view.stmt));
     rc = f->check(f->ctx, &view, err);
-    view.handle = NULL; /* the connection stays open */
+    /* The connection is borrowed, so prevent sw_db_close() from closing it. */
+    view.handle = NULL;
     sw_db_close(&view);
     return rc == SW_OK ? rc : SW_EINVALID;
 }
 
-/* Records the time of the restore in the copy, so that its next owner knows that later cases and
- * messages may be missing. */
+/* Writes the time `restored` into the database file `copy`, so that the daemon that opens it knows
+ * that it comes from a backup and may lack later cases and messages. */
 static enum sw_code mark(const char *copy, sw_time restored, struct sw_err *err)
 {
     struct sw_db db;

@@ -9,8 +9,9 @@
 #include <stdio.h>
 #include <unistd.h>
 
-/* Checks the directory and takes the lock. The lock file is given to the directory's owner, because
- * root may run the restore while the service has its own account. */
+/* Checks that the directory of the database `where` is usable, and takes the database's lock. The
+ * lock file is given to the directory's owner, because root may run the restore while the service
+ * has its own account. */
 static enum sw_code take_place(const char *where, int *lock, struct sw_err *err)
 {
     struct sw_buf path = {0};
@@ -68,7 +69,7 @@ enum sw_code sw_store_replace(const char *where, const char *suffix,
 
     sw_buf_printf(&copy, "%s.restoring", where);
     if (rc == SW_OK) {
-        unlink(copy.p); /* left by an interrupted restore */
+        unlink(copy.p); /* remove any copy left by an interrupted restore */
         rc = make(ctx, copy.p, err);
         if (rc == SW_OK)
             rc = sw_file_inherit_owner(copy.p, 0640, where, err);

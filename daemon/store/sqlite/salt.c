@@ -1,9 +1,9 @@
-/* salt.c - the migration to version 8, which gives each case a salt and chains the record again
- * with it (store/record.h).
+/* salt.c - the migration to version 8, which gives each case a random salt and recomputes the hash
+ * chains over all case steps with it (store/record.h).
  *
- * The old chain is verified on the way, and only hashes that pass are replaced. A hash, link or
- * head that was tampered with keeps its old value, which matches nothing in the new chain, so
- * verification still reports it. */
+ * The old chains are verified on the way, and only hashes that pass are replaced. A hash that was
+ * tampered with keeps its old value, which matches nothing in the new chain, so verification still
+ * reports it. */
 #include "sqlite.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/log.h>
@@ -22,7 +22,8 @@ static const char *const salting[SALTING_TEXTS] = {
     [SALT_END_SET] = "UPDATE part SET head = ?1 WHERE part = 0",
 };
 
-/* The latest hash of a chain, in the old format and in the new one. */
+/* The latest hash in a chain of case steps, in the old unsalted format and in the new salted
+ * one. */
 struct hash_pair {
     struct sw_seal old, now;
 };
@@ -34,8 +35,8 @@ struct salted {
 };
 
 struct salter {
-    struct sw_db db;      /* the store's connection, with this file's statements */
-    struct salted *cases; /* sorted by case number */
+    struct sw_db db;      /* the store's connection, with the SQL statements of this migration */
+    struct salted *cases; /* each case's new salt and latest hash, sorted by case number */
     size_t n, cap;
     struct hash_pair link;
     int64_t id;         /* id of the last step processed */
@@ -76,9 +77,10 @@ static int by_number(const void *key, const void *item)
     return (number > c->number) - (number < c->number);
 }
 
-/* Advances a chain by one step. If the `stored` hash equals the recomputed `old` one, the new chain
- * continues with `now`. Otherwise it continues with the stored hash, and the mismatch is
- * counted. */
+/* Advances a hash chain by one step during the migration to salted hashes. If the `stored` hash
+ * equals `old`, the recomputed unsalted hash, the new chain continues with the salted hash `now`.
+ * Otherwise the step was tampered with: the chain continues with the stored hash, and the mismatch
+ * is counted. */
 static void advance_chain(struct salter *s, struct hash_pair *chain, const struct sw_seal *stored,
                           const struct sw_seal *old, const struct sw_seal *now)
 {
@@ -88,8 +90,8 @@ static void advance_chain(struct salter *s, struct hash_pair *chain, const struc
     s->mismatches += !holds;
 }
 
-/* Adds a step to the chain of its case and to the overall chain. `stored` holds the step's old hash
- * and old link. */
+/* Computes a step's salted hashes in the chain of its case and in the chain over all steps.
+ * `stored` holds the two unsalted hashes that the database has for it, in the same order. */
 static void chain_step(struct salter *s, struct salted *c, const struct sw_step_row *step,
                        const struct sw_seal *content, const struct sw_seal stored[2])
 {
@@ -102,7 +104,8 @@ static void chain_step(struct salter *s, struct salted *c, const struct sw_step_
     advance_chain(s, &s->link, &stored[1], &old, &now);
 }
 
-/* Rewrites the hashes of the next step. Sets *more to false if no step was left. */
+/* Replaces the unsalted hashes of the next stored step with salted ones. Sets *more to false if no
+ * step was left. */
 static enum sw_code salt_next(struct salter *s, bool *more)
 {
     struct sw_store_cursor u = sw_db_cursor(&s->db, SALT_NEXT);
@@ -137,7 +140,8 @@ static enum sw_code salt_next(struct salter *s, bool *more)
     return sw_cursor_run(&u, s->err);
 }
 
-/* Rewrites the head of the record. The old head is saved in `meta`, so that heads noted before the
+/* Replaces the stored final hash (the head) of the chain over all steps with its salted version.
+ * The old head is saved in the table `meta`, so that a head that was written down before the
  * migration can still be verified. */
 static enum sw_code salt_end(struct salter *s)
 {

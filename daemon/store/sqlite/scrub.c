@@ -23,7 +23,8 @@ static bool makes_sense(const struct sw_store_cursor *u)
     return good;
 }
 
-/* Moves on to the next table of the database, or from the last back to the first. */
+/* Moves the background check for damaged rows on to the next table, or from the last table back to
+ * the first. */
 static enum sw_code next_table(struct sw_store *s, struct sw_err *err)
 {
     struct sw_store_cursor u = sw_db_cursor(&s->db, TEXT_SCRUB_NEXT);
@@ -42,9 +43,9 @@ static enum sw_code next_table(struct sw_store *s, struct sw_err *err)
     return rc;
 }
 
-/* Reads the next rows of the current table and sets *n to their number. Returns SW_EBAD if they are
- * damaged. Only the log must be free of gaps, and only beyond the position that purges have
- * reached. */
+/* Reads and checks the next rows of the table that is being checked for damage, and sets *n to
+ * their number. Returns SW_EBAD if a row holds invalid UTF-8, or if the log lacks a row that
+ * retention has not purged. */
 static enum sw_code read_some(struct sw_store *s, int *n, struct sw_err *err)
 {
     char *sql = sqlite3_mprintf("SELECT rowid, * FROM \"%w\" WHERE rowid > ?1 ORDER BY 1 LIMIT %d",

@@ -178,7 +178,8 @@ static struct sw_cell column(sqlite3_stmt *stmt, int at)
         return (struct sw_cell){.kind = SW_CELL_REAL, .d = sqlite3_column_double(stmt, at)};
     if (type == SQLITE_NULL)
         return (struct sw_cell){.kind = SW_CELL_NULL};
-    v.s.p = sqlite3_column_blob(stmt, at); /* avoids the copy that adding a NUL may need */
+    /* Read text as a blob too, because sqlite3_column_text() may copy the value to add a NUL. */
+    v.s.p = sqlite3_column_blob(stmt, at);
     v.s.n = (size_t)sqlite3_column_bytes(stmt, at);
     return v;
 }
@@ -203,7 +204,9 @@ enum sw_code sw_db_end(struct sw_store_cursor *u, struct sw_err *err)
     if (u->result != SQLITE_OK && u->result != SQLITE_ROW && u->result != SQLITE_DONE)
         code = sw_db_fail(u->reader, u->result, err);
     if (u->answer != NULL) {
-        sqlite3_reset(u->answer); /* its result only repeats the error handled above */
+        /* The result of sqlite3_reset() is ignored, because it only repeats the last step's
+         * error. */
+        sqlite3_reset(u->answer);
         sqlite3_clear_bindings(u->answer);
     }
     return code;

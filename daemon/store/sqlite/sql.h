@@ -8,7 +8,7 @@
 #include <shouwang/store/cursor.h>
 #include <sqlite3.h>
 
-#define SQLITE_NEEDED 3037000 /* the first version with STRICT tables */
+#define SQLITE_NEEDED 3037000 /* SQLite 3.37, the first version with STRICT tables */
 #if defined SQLITE_VERSION_NUMBER && SQLITE_VERSION_NUMBER < SQLITE_NEEDED
 #error "SQLite 3.37 or later is needed. make SQLITE=folder takes the sqlite3.c of that folder."
 #endif
@@ -21,7 +21,8 @@ struct sw_db {
     sqlite3 *handle;
     char *path;
     const char *const *text; /* the SQL of each statement, indexed by id */
-    char **own;              /* the same array as `text` if it must be freed, else NULL */
+    /* the array of SQL texts if this struct owns and must free it; NULL if it is borrowed */
+    char **own;
     sqlite3_stmt **stmt;
     size_t n;
 };
@@ -50,7 +51,8 @@ enum sw_code sw_db_fail(const struct sw_db *db, int rc, struct sw_err *err);
 
 /* Returns a cursor (store/cursor.h) for the statement with this id. */
 struct sw_store_cursor sw_db_cursor(struct sw_db *db, int id);
-/* Implements sw_backend.row. */
+/* Fetches the cursor's next row into its cells; the first call binds the parameters and starts the
+ * statement. Returns false after the last row or on an error. Implements sw_backend.row. */
 bool sw_db_row(struct sw_store_cursor *u);
 /* Implements sw_backend.end: resets the statement and returns the cursor's error, if any. */
 enum sw_code sw_db_end(struct sw_store_cursor *u, struct sw_err *err);

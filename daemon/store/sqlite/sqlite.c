@@ -22,13 +22,15 @@ enum {
     PAGE = 8192,
     WAL_LONG = (4 << 20) / PAGE, /* WAL pages that trigger a checkpoint before a commit */
     WAL_IDLE = (1 << 20) / PAGE, /* WAL pages that trigger a checkpoint when idle */
-    WAL_AGAIN = WAL_LONG / 4,    /* further pages before an incomplete checkpoint is retried */
+    /* after an incomplete checkpoint, the WAL grows by this many pages before the next attempt */
+    WAL_AGAIN = WAL_LONG / 4,
     BUSY_MS = 2000,
 };
 
-/* SQL prefix that finds, for each feed, the id above which rejected inputs are exempt from
- * trimming. The newest 500 of each feed stay, however many other feeds cause. It skips from feed to
- * feed through the index, because it runs in every commit with a rejected input. */
+/* An SQL prefix that protects the newest 500 rejected inputs of each feed from deletion, however
+ * many the other feeds cause. It defines the table `spared`, with the id above which each feed's
+ * rows must stay. It skips from feed to feed through the index, because it runs in every commit
+ * with a rejected input. */
 #define SPARED                                                                                     \
     "WITH RECURSIVE feeds(name) AS (SELECT min(feed) FROM rejected UNION ALL SELECT"               \
     " (SELECT min(feed) FROM rejected WHERE feed > name) FROM feeds WHERE name NOT NULL),"         \
@@ -94,8 +96,9 @@ static const char *const texts[STORE_TEXTS] = {
                " WHERE feed = name)) FROM spared WHERE above NOT NULL) RETURNING length(body)",
     [TEXT_TAKE_OVER] = "UPDATE part SET epoch = epoch + 1 WHERE part = 0 RETURNING epoch, pos",
     [TEXT_META] = "SELECT value FROM meta WHERE name = ?1",
-    /* Selects the next table to scrub. Tables without rowid are left out, because each start reads
-     * the large ones. So are rejected inputs, which need not be valid text. */
+    /* Selects the next table for the background check for damage (scrub.c). Tables without rowid
+     * are left out, because each start reads the large ones anyway. So is the table of rejected
+     * inputs, which need not hold valid UTF-8. */
     [TEXT_SCRUB_NEXT] = "SELECT name FROM pragma_table_list WHERE schema = 'main' AND NOT wr"
                         " AND type = 'table' AND name NOT LIKE 'sqlite%' AND name <> 'rejected'"
                         " ORDER BY name <= ?1, name LIMIT 1",
@@ -150,7 +153,9 @@ enum sw_code sw_store_truncate_wal(struct sw_store *s, bool waits, struct sw_err
     sqlite3_busy_timeout(s->db.handle, BUSY_MS);
     sw_store_note_files(s);
     s->wal_has_erased = s->wal_has_erased && rc != SQLITE_OK;
-    if (rc == SQLITE_OK || rc == SQLITE_BUSY) /* if a reader is in the way, idle() retries */
+    /* SQLITE_BUSY only means that a reader is still using the WAL. If the WAL holds erased data,
+     * idle() tries again later. */
+    if (rc == SQLITE_OK || rc == SQLITE_BUSY)
         return s->in_memory ? SW_OK : sw_directory_sync(s->db.path, err);
     return sw_db_fail(&s->db, rc, err);
 }
@@ -162,7 +167,8 @@ enum sw_code sw_store_stop_on_error(struct sw_store *s, enum sw_code rc)
     if (rc == SW_OK || rc == SW_EFULL || rc == SW_EBUSY || rc == SW_EINVALID || s->stopped)
         return rc;
     s->stopped = true;
-    /* Prevent the checkpoint that closing would otherwise write. */
+    /* The disk's state is unknown, so stop SQLite from checkpointing the WAL when the connection is
+     * closed. */
     sqlite3_db_config(s->db.handle, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, on, NULL);
     return rc;
 }
@@ -239,11 +245,15 @@ static enum sw_code begin_wal(struct sw_store *s, const char *where, struct sw_e
 
 static enum sw_code configure(struct sw_store *s, const char *where, struct sw_err *err)
 {
-    int keep_wal = 1; /* the WAL file must exist for readers without write permission */
+    /* Retain the WAL file after closing, because a reader without write permission cannot create
+     * it. */
+    int keep_wal = 1;
 
     (void)where;
     sqlite3_file_control(s->db.handle, "main", SQLITE_FCNTL_PERSIST_WAL, &keep_wal);
-    sqlite3_wal_hook(s->db.handle, note_wal, s); /* also disables automatic checkpoints */
+    /* Track the WAL's length. Installing this hook also turns off SQLite's automatic
+     * checkpoints. */
+    sqlite3_wal_hook(s->db.handle, note_wal, s);
     return sw_db_exec(&s->db,
                       "PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON;"
                       "PRAGMA secure_delete = ON; PRAGMA cache_size = -16384;"
@@ -275,9 +285,9 @@ static enum sw_code check(struct sw_store *s, const char *where, struct sw_err *
     return sw_store_check(s, err);
 }
 
-/* Checkpoints the WAL that the previous owner left. If that owner stopped after a failed fsync,
- * some pages may exist only in the page cache although they count as clean. The checkpoint writes
- * them again. */
+/* Checkpoints the WAL left by the process that last wrote to the database. If that process stopped
+ * after a failed fsync, some pages may exist only in the page cache although the kernel regards
+ * them as written. The checkpoint writes them again. */
 static enum sw_code flush_old_wal(struct sw_store *s, const char *where, struct sw_err *err)
 {
     (void)where;
@@ -302,7 +312,8 @@ static enum sw_code read_meta(struct sw_store *s, const char *name, void *out, s
 static enum sw_code read_identity(struct sw_store *s, struct sw_lease *lease, struct sw_err *err)
 {
     char fingerprint[SW_FINGERPRINT_SIZE];
-    char restored[16]; /* decimal microseconds since 1970 */
+    /* time of the last restore from a backup, as decimal digits (microseconds since 1970) */
+    char restored[16];
     bool has_restored = false;
     bool has_id;
     bool has_fingerprint = false;
@@ -323,7 +334,8 @@ static enum sw_code read_identity(struct sw_store *s, struct sw_lease *lease, st
     return rc;
 }
 
-/* Replaces the key in `meta` with its fingerprint. */
+/* Deletes the pseudonym key from the table `meta` and stores its fingerprint there instead, in one
+ * transaction. */
 static enum sw_code replace_key_by_fingerprint(struct sw_db *db,
                                                const char fingerprint[SW_FINGERPRINT_SIZE],
                                                struct sw_err *err)
@@ -342,8 +354,9 @@ static enum sw_code replace_key_by_fingerprint(struct sw_db *db,
     return rc;
 }
 
-/* Implements sw_backend.move_key. The key file is written before the key leaves the database, so a
- * crash in between leaves two identical copies. */
+/* Moves the pseudonym key from the database into `file`, or reads it from `file` if it was moved
+ * earlier (sw_backend.move_key). The file is written before the key leaves the database, so a crash
+ * in between leaves two identical copies. */
 static enum sw_code move_key(void *handle, const char *file, struct sw_lease *lease,
                              struct sw_err *err)
 {
@@ -389,7 +402,8 @@ static void close_store(void *handle)
 {
     struct sw_store *s = handle;
 
-    /* closing checkpoints the WAL, so first check that the files are still ours */
+    /* Closing checkpoints the WAL, which must not happen if the database's files were replaced
+     * meanwhile. Check that first. */
     if (!s->stopped)
         (void)sw_store_stop_on_error(s, sw_store_check_files(s, NULL));
     sw_db_close(&s->db);
@@ -412,7 +426,8 @@ static enum sw_code open_store(void **handle, const char *where, struct sw_lease
         rc = opening[i](s, where, err);
     if (rc == SW_OK)
         rc = take_over(s, out, err);
-    /* SQLite reports a plain I/O error when it cannot create or extend its side files. */
+    /* Check for a full disk, which SQLite reports as a plain I/O error when it cannot create or
+     * extend the WAL or shared-memory file. */
     if (rc == SW_EIO && !s->in_memory && sw_directory_is_full(where))
         rc = sw_fail(err, SW_EFULL, _("database %s: the disk is full; make room on it"), where);
     if (rc == SW_OK)

@@ -21,8 +21,8 @@ struct sw_store_file {
     ino_t number; /* inode number; 0 until it has been recorded */
 };
 
-/* The owner's handle of a database. Only one thread at a time may use it, normally the writer
- * thread. */
+/* A database opened for writing, by the one process that holds its lock. Only one thread at a time
+ * may use it, normally the writer thread. */
 struct sw_store {
     struct sw_db db;
     bool in_memory; /* the database is ":memory:", as in tests and backtests */
@@ -34,15 +34,18 @@ struct sw_store {
     bool wal_has_erased; /* the WAL may still hold erased or purged data */
     int64_t rejected;    /* total bytes of stored rejected inputs; -1 if it must be recounted */
     struct {
-        char table[64]; /* the table being scrubbed; empty before the first */
-        int64_t row;    /* rowid of the last row checked */
-        bool found;     /* damage has been reported, so scrubbing has stopped */
+        /* the table that the background check for damage is reading; empty before the first */
+        char table[64];
+        int64_t row; /* rowid of the last row that the background check for damage has read */
+        /* damage has been found and reported, so the background check has stopped */
+        bool found;
     } scrub;
-    struct sw_store_file file[STORE_FILES]; /* identities of the files that are open */
-    unsigned char head[STORE_HEAD];         /* the database header after the last checkpoint */
+    /* device and inode of the open database files, to detect that they were replaced */
+    struct sw_store_file file[STORE_FILES];
+    unsigned char head[STORE_HEAD]; /* the database header after the last checkpoint */
 };
 
-/* Ids of the owner's prepared statements. Their SQL is in sqlite.c. */
+/* Ids of the prepared statements of the writing connection. Their SQL is in sqlite.c. */
 enum sw_store_text {
     TEXT_BEGIN,
     TEXT_COMMIT,
@@ -120,41 +123,51 @@ enum sw_code sw_check_version(struct sw_db *db, struct sw_err *err);
  * a large file is checked only in part (see check.c). */
 enum sw_code sw_store_check(struct sw_store *s, struct sw_err *err);
 
-/* Implements sw_backend.commit. */
+/* Writes the batch `c` in one transaction, which is durable when SW_OK is returned. See
+ * sw_backend.commit for the errors. */
 enum sw_code sw_store_commit(void *handle, const struct sw_commit *c, struct sw_err *err);
-/* Implements sw_backend.read_log. */
+/* Passes the logged inputs after position `after` to `row` in order, until `row` returns false.
+ * Implements sw_backend.read_log. */
 enum sw_code sw_store_read_log(void *handle, int64_t after,
                                bool (*row)(void *ctx, const struct sw_input *in), void *ctx,
                                struct sw_err *err);
-/* Implements sw_backend.read_cases. */
+/* Passes the number, household, area and state of every case to `row`, until `row` returns false.
+ * Implements sw_backend.read_cases. */
 enum sw_code sw_store_read_cases(void *handle, bool (*row)(void *ctx, const struct sw_case_row *c),
                                  void *ctx, struct sw_err *err);
-/* Implements sw_backend.read_outbox. */
+/* Passes the messages that are still to be sent to `row`, until `row` returns false. Implements
+ * sw_backend.read_outbox. */
 enum sw_code sw_store_read_outbox(void *handle,
                                   bool (*row)(void *ctx, const struct sw_outbox_row *m), void *ctx,
                                   struct sw_err *err);
-/* Implements sw_backend.read_bundle. */
+/* Appends the packed rule files with this digest to `out`, or returns SW_ENOTFOUND. Implements
+ * sw_backend.read_bundle. */
 enum sw_code sw_store_read_bundle(void *handle, struct sw_str digest, struct sw_buf *out,
                                   struct sw_err *err);
-/* Implements sw_backend.read_gaps: passes the row of every publisher to `row`. */
+/* Passes the missing sequence numbers of every publisher to `row`. Implements
+ * sw_backend.read_gaps. */
 enum sw_code sw_store_read_gaps(void *handle, void (*row)(void *ctx, const struct sw_gaps_row *g),
                                 void *ctx, struct sw_err *err);
-/* Implements sw_backend.open_reader. */
+/* Opens a read-only connection to the database at `where`. See sw_backend.open_reader for the
+ * arguments and errors. */
 enum sw_code sw_store_open_reader(void **reader, const char *where, const sw_time *deadline,
                                   bool *earlier, struct sw_err *err);
-/* Implements sw_backend.copy. */
+/* Copies the reader's database to the new file `to`. A nonzero `restored` is recorded in the copy
+ * as the time of a restore. Implements sw_backend.copy. */
 enum sw_code sw_store_copy(void *reader, const char *to, sw_time restored, struct sw_err *err);
 /* Implements sw_backend.close_reader: closes the connection and frees the reader. */
 void sw_store_close_reader(void *reader);
-/* Calls f->check with a reader inside the open transaction. Returns SW_EINVALID if it fails. */
+/* Runs the erasure's check callback (f->check) with a reader that sees the uncommitted changes of
+ * the open transaction. Returns SW_EINVALID if the check fails. */
 enum sw_code sw_store_check_erasure(struct sw_db *db, const struct sw_store_erasure *f,
                                     struct sw_err *err);
-/* Implements sw_backend.replace. */
+/* Replaces the database at `where` with the file that `make` creates. The old database is renamed
+ * by appending `suffix`. Implements sw_backend.replace. */
 enum sw_code sw_store_replace(const char *where, const char *suffix,
                               enum sw_code (*make)(void *ctx, const char *copy, struct sw_err *err),
                               void *ctx, bool *kept, struct sw_err *err);
-/* Appends `n` steps to the record, extends both hash chains and stores the new head. Call it inside
- * a transaction. */
+/* Inserts `n` case steps, extends the two hash chains over them (store/record.h), and stores the
+ * new end of the overall chain. Call it inside a transaction. */
 enum sw_code sw_store_add_steps(struct sw_db *db, const struct sw_step_row *at, size_t n,
                                 struct sw_err *err);
 /* Reads the next column as a hash. A value of the wrong length has been tampered with, and reads as
@@ -162,24 +175,26 @@ enum sw_code sw_store_add_steps(struct sw_db *db, const struct sw_step_row *at, 
 void sw_get_seal(struct sw_store_cursor *u, struct sw_seal *out);
 /* Binds a hash as the next parameter. `seal` is borrowed until the cursor ends. */
 void sw_put_seal(struct sw_store_cursor *u, const struct sw_seal *seal);
-/* Chains the existing steps in the unsalted format. Part of the migration to version 4. */
+/* Computes the hash chains, in their original unsalted format, over the case steps that are already
+ * stored. Part of the migration to version 4. */
 enum sw_code sw_store_seal_steps(struct sw_db *db, struct sw_err *err);
-/* Gives each case a salt and chains its steps again with it, wherever the old chain is intact. Part
- * of the migration to version 8. */
+/* Gives each case a random salt and recomputes the hashes of its steps with it. A hash that was
+ * tampered with is left as it is. Part of the migration to version 8. */
 enum sw_code sw_store_salt_steps(struct sw_db *db, struct sw_err *err);
 /* Returns copies of the `n` statements in `texts`, followed by generated statements for each
  * persisted table: an upsert and a delete if `to_write` is true, otherwise a select. Sets *out_n to
  * the total. The caller frees each string and the array. */
 char **sw_persisted_statements(const char *const *texts, size_t n, bool to_write, size_t *out_n);
-/* Creates the persisted tables and columns that sw_persisted_shape() describes and the database
- * lacks. */
+/* Creates the missing tables and columns for the engine's stored decisions, as sw_persisted_shape()
+ * describes them. */
 enum sw_code sw_store_create_persisted(struct sw_db *db, struct sw_err *err);
 /* Converts each case's list of notified cadres into notices. Part of the migration to version
  * 10. */
 enum sw_code sw_store_migrate_notices(struct sw_db *db, struct sw_err *err);
-/* Fills in the column `knows` of existing notices. Part of the migration to version 11. */
+/* Sets the column `knows` of each existing notice, which says whether its recipient has been
+ * informed of the case. Part of the migration to version 11. */
 enum sw_code sw_store_migrate_knows(struct sw_db *db, struct sw_err *err);
-/* Writes or deletes one row of a persisted table. */
+/* Writes or deletes one row in a table of the engine's stored decisions. */
 enum sw_code sw_store_put_persisted(struct sw_db *db, const struct sw_persisted_row *row,
                                     struct sw_err *err);
 /* Redacts all rows that mention the erased subject, inside the open transaction, and deletes the

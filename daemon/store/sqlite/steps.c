@@ -146,7 +146,8 @@ static enum sw_code hash_before(struct sw_db *db, int64_t number, int64_t id,
     return sw_cursor_end(&u, err);
 }
 
-/* Chains the step after `*id` and sets *id to that step's id, or to 0 if no step was left. */
+/* Computes and stores the unsalted hashes of the first step after row `*id`, for the migration that
+ * introduced hash chains. Sets *id to that step's row id, or to 0 if no step was left. */
 static enum sw_code seal_next(struct sw_db *db, int64_t *id, struct sw_record_head *head,
                               struct sw_err *err)
 {

@@ -10,9 +10,10 @@ enum { SW_PAGES_COUNTIES = 32 }; /* the most other counties that a wall screen c
 
 /* Settings for sw_pages_install(). All strings are borrowed and must outlive the pages. */
 struct sw_pages_conf {
-    struct sw_str listen;        /* address and port to listen on; empty disables the pages */
-    struct sw_str address;       /* public URL, such as "https://sw.example.gov.cn" */
-    const char *host[2];         /* host name of `address`, then NULL, for sw_httpd_names() */
+    struct sw_str listen;  /* address and port to listen on; empty disables the pages */
+    struct sw_str address; /* public URL, such as "https://sw.example.gov.cn" */
+    /* the host name in `address`, as a NULL-terminated list for sw_httpd_names() */
+    const char *host[2];
     struct sw_str reply_to;      /* phone number for replies by SMS; empty if there is none */
     int64_t requests_per_minute; /* rate limit per user; a posted form counts as five requests */
     /* File with the token of an external platform that authenticates users, or NULL. */

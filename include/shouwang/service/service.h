@@ -45,7 +45,8 @@ struct sw_ack {
 
 /* A producer of inputs, usually an endpoint, with the callbacks through which it is answered. */
 struct sw_source {
-    const char *name; /* recorded with rejected inputs, such as "zmq-router" */
+    /* the source's name, such as "zmq-router", which is recorded with its rejected inputs */
+    const char *name;
     void *ctx;
     /* Called once per offer with the offer's token: after the commit, or at once for SW_ACK_LATER.
      * NULL if the source cannot acknowledge inputs to its senders. */
@@ -57,12 +58,14 @@ struct sw_source {
 
 /* An input that a source offers to the service. `token` is passed back with the answer. */
 struct sw_offer {
-    const struct sw_source *source; /* must outlive the acknowledgement; may be NULL */
+    /* receives the acknowledgement, and must stay valid until then; may be NULL */
+    const struct sw_source *source;
     uint64_t token;
     enum sw_input_kind kind; /* SW_IN_EVENT, SW_IN_REPLY or SW_IN_DELIVERY_REPORT */
     struct sw_str body;      /* the text of the input; the service copies it */
     bool backfill; /* a backfill event, applied at its own time instead of the current time */
-    bool more;     /* in synchronous mode, leave the batch open for the next offer */
+    /* more inputs follow, so in synchronous mode (no event loop) do not commit yet */
+    bool more;
     /* The feed that the endpoint has authenticated. The event is accepted only if the schema
      * permits this feed to send it (model/rights.h). Empty means the county itself, which may send
      * any event. */
@@ -77,14 +80,16 @@ struct sw_offer {
 struct sw_service_hooks {
     void *ctx;
     sw_time (*now)(void *ctx); /* returns the wall clock time in microseconds */
-    /* Called for each new message before it is committed. Returns true if delivery will send the
-     * message at once; the lease that it puts in *lease then goes into the same commit. */
+    /* Called for each new message before it is committed. Returns true if the outbox will send the
+     * message right after the commit. It then fills in *lease, the change that marks the message as
+     * being sent, which goes into the same commit. */
     bool (*claim)(void *ctx, const struct sw_message_row *m, struct sw_outbox_change *lease);
     /* Hands a stored message to delivery: a new message after its commit, and every unsent message
      * during sw_service_open(). A row with only an id and the state SW_OUT_FINAL withdraws that
      * message, which must not be sent any more. */
     void (*message)(void *ctx, const struct sw_outbox_row *m, bool claimed);
-    /* Called when the change that sw_service_outbox() was given with this token is durable. */
+    /* Called once the outbox update that was passed to sw_service_outbox() with `token` has been
+     * committed. */
     void (*changed)(void *ctx, uint64_t token);
     /* Called after the commit for each case update that is to be published to subscribers. May be
      * NULL. */
@@ -95,15 +100,18 @@ struct sw_service_hooks {
 };
 
 struct sw_service_conf {
-    struct ev_loop *loop; /* NULL selects synchronous mode, for tests and tools */
+    /* the event loop; if NULL, the service commits synchronously, as tests and tools need */
+    struct ev_loop *loop;
     const struct sw_backend *backend;
     const char *where;    /* path of the database */
     const char *snapshot; /* path of the snapshot; NULL disables snapshots */
-    const char *marks;    /* path of the high-water marks file (see marks.c), or NULL */
-    /* path of the key file; NULL leaves the key in the database (tests) */
+    /* path of the file that records used case numbers across restores (marks.c), or NULL */
+    const char *marks;
+    /* path of the file with the pseudonym key; NULL leaves the key in the database (tests) */
     const char *key_file;
     struct sw_service_hooks hooks;
-    /* a new county distrusts a clock that is earlier than this; 0 trusts any clock */
+    /* while the log is empty, a system clock before this time counts as wrong; 0 trusts any
+     * clock */
     sw_time earliest;
     /* The initial ruleset, used only if the log is empty. The service takes ownership of it in any
      * case. May be NULL if the log is not empty. */
@@ -194,12 +202,13 @@ struct sw_service_counts {
     uint64_t by_reason[SW_REFUSALS];
     uint64_t commits, inputs;        /* batches and inputs committed since the start */
     sw_time commit_last, commit_max; /* durations of the latest and the slowest commit, in µs */
-    int64_t pos;                     /* position of the last input on disk */
+    int64_t pos;                     /* log position of the last input that is committed to disk */
     int64_t snapshot_pos;            /* log position of the snapshot; 0 if there is none */
     size_t waiting;                  /* batches that the writer has not committed yet */
     bool store_full;                 /* the store cannot write at the moment */
     bool store_damaged;              /* old data in the store is unreadable */
-    sw_time clock_off;               /* the offset that sw_service_clock() reports */
+    /* how far a distrusted system clock is ahead of the county's time (negative: behind), else 0 */
+    sw_time clock_off;
     /* The time (CLOCK_MONOTONIC) at which the oldest uncommitted batch went to the writer, or 0 if
      * there is none. */
     sw_time oldest_batch;
@@ -213,20 +222,21 @@ void sw_service_count(const struct sw_service *p, struct sw_service_counts *out)
 struct sw_feed_counts {
     struct sw_str name;
     uint64_t accepted, duplicates, rejected, later;
-    uint64_t waits;    /* offers that had to wait because there was no capacity */
+    /* times that this feed's inputs had to wait because the service or an endpoint was full */
+    uint64_t waits;
     uint64_t skipped;  /* sequence numbers that were missing when a later one arrived */
-    uint32_t in_batch; /* offers taken into the open batch */
+    uint32_t in_batch; /* number of this feed's inputs in the batch that is being collected */
 };
-/* Counts a wait for `feed`. An endpoint calls this when it has no capacity for the feed's
- * events. */
+/* Adds one to the feed's counter of inputs that had to wait. An endpoint calls this when it has no
+ * capacity for the feed's events. */
 void sw_service_count_wait(struct sw_service *p, struct sw_str feed);
 /* Returns the counters of all feeds seen so far, and sets *n to their number. The array is valid
  * until the next offer. */
 const struct sw_feed_counts *sw_service_feeds(const struct sw_service *p, size_t *n);
 
-/* Returns the committed gaps of publisher `i` (from 0), or NULL if there are no more publishers
- * that number their events. A publisher is named by an event's `publisher` attribute, or else by
- * its `source`. The row is valid until the next offer or commit. */
+/* Returns the missing sequence numbers, as last committed, of the i-th publisher (from 0) that
+ * numbers its events, or NULL if there are no more. A publisher is named by an event's `publisher`
+ * attribute, or else by its `source`. The row is valid until the next offer or commit. */
 const struct sw_gaps_row *sw_service_gaps(const struct sw_service *p, size_t i);
 /* Returns the committed ranges of missing sequence numbers of a publisher, in the format of
  * sw_gaps_row.missing. An unknown publisher gives "1-". */

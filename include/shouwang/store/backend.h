@@ -18,17 +18,20 @@
  * Delivery reports and final results arrive as inputs (SW_IN_DELIVERY_REPORT), and the engine turns
  * them into delivery status rows. */
 enum sw_outbox_state {
-    SW_OUT_PENDING, /* due to be sent at `next_at` */
-    SW_OUT_SENDING, /* leased to a sender until `next_at`; a request may be in progress */
-    SW_OUT_FINAL    /* has a delivery status and is never sent again */
+    SW_OUT_PENDING, /* the message waits to be sent at the time `next_at` */
+    /* the message is being sent, and is reserved for that attempt until `next_at` */
+    SW_OUT_SENDING,
+    SW_OUT_FINAL /* the message has a delivery status and is never sent again */
 };
 
 struct sw_outbox_change {
-    struct sw_str message; /* message id, "seq-n" */
+    struct sw_str message; /* id of the message whose outbox state changes, such as "17-2" */
     enum sw_outbox_state state;
     uint32_t attempts;
-    sw_time next_at;      /* time of the next attempt if pending, end of the lease if sending */
-    struct sw_str detail; /* text of the last error; empty keeps the stored text */
+    /* time of the next attempt if pending; if sending, time at which the attempt counts as lost */
+    sw_time next_at;
+    /* text of the last sending error; if empty, the stored text is left unchanged */
+    struct sw_str detail;
 };
 
 /* A message together with its state in the outbox. */
@@ -42,18 +45,23 @@ struct sw_outbox_row {
 /* A rejected input. It is stored so that a person can inspect it, and then retry or drop it. */
 struct sw_rejected_row {
     sw_time at;
-    struct sw_str endpoint; /* endpoint that received it: "zmq-router", "zmq-sub", "http" … */
-    struct sw_str reason;   /* code of the reason, from sw_refusal_name() */
-    struct sw_str text;     /* the reason as a sentence for people */
-    struct sw_str body;     /* the input's text, at most 64 KiB; may be invalid UTF-8 */
-    struct sw_str sender;   /* the authenticated feed that sent it, as in sw_offer.feed */
-    struct sw_str feed;     /* `sender`, or else the feed of the event's type; may be empty */
-    bool is_whole;          /* `body` is the complete, unchanged event, so it can be retried */
+    /* endpoint that received the input: "zmq-router", "zmq-sub", "http" … */
+    struct sw_str endpoint;
+    struct sw_str reason; /* code for why the input was rejected, from sw_refusal_name() */
+    struct sw_str text;   /* why the input was rejected, as a sentence for people */
+    struct sw_str body;   /* the input's text, at most 64 KiB; may be invalid UTF-8 */
+    struct sw_str sender; /* the authenticated feed that sent the input, as in sw_offer.feed */
+    /* the feed that the rejection counts against: `sender`, or else the feed of the event's type;
+     * may be empty */
+    struct sw_str feed;
+    bool is_whole; /* `body` is the complete, unchanged event, so it can be retried */
     /* Row number, from 1. In a commit, 0 inserts a new row. Any other id updates `ended` and `note`
      * of that row, and also `reason` and `text` unless they are empty. */
     int64_t id;
-    sw_time ended;      /* time of the successful retry or of the drop; 0 while it is open */
-    struct sw_str note; /* the person who dropped it and the reason; otherwise empty */
+    /* time at which the rejected input was retried successfully or dropped; 0 if neither */
+    sw_time ended;
+    /* if an operator dropped the rejected input, that person and the reason; otherwise empty */
+    struct sw_str note;
 };
 
 /* The packed rule files of a ruleset that becomes active with the batch, and their digest. */
@@ -67,7 +75,8 @@ struct sw_gaps_row {
     /* Ranges of missing numbers in the format of base/ranges.h, such as "3,17-19,501-". The final
      * open range holds the numbers that have not been used yet. */
     struct sw_str missing;
-    /* count of missing numbers below the open range; count of those given up */
+    /* `open` is the number of skipped sequence numbers that are still awaited, and `lost` the
+     * number of those that were given up. */
     int64_t open, lost;
 };
 
@@ -76,11 +85,14 @@ struct sw_activation {
     int64_t number; /* number of the activation, from 1 */
     int64_t seq;    /* log position of the input that activated the ruleset */
     sw_time at;
-    struct sw_str digest;     /* digest of the ruleset's bundle */
-    struct sw_str version;    /* the version that the rule files declare */
-    struct sw_str origin;     /* "start", "reload" or "rollback" */
+    struct sw_str digest;  /* digest of the activated rule files */
+    struct sw_str version; /* the version that the rule files declare */
+    /* what caused the activation: "start", "reload", "rollback" or "pages" (the workbench) */
+    struct sw_str origin;
     struct sw_str by, reason; /* the person responsible and the reason, as entered */
-    struct sw_str preview;    /* the totals of the preview (explain/preview.h) */
+    /* JSON with the predicted numbers of households, cases, tasks and messages that the change
+     * affects */
+    struct sw_str preview;
 };
 
 /* A borrowed array of `n` elements. */
@@ -103,7 +115,7 @@ struct sw_store_erasure {
     void *ctx;
     /* JSON array of the ids of the households whose cases are redacted */
     struct sw_str households;
-    /* new id of an erased household; empty if only one person is erased */
+    /* placeholder id that replaces an erased household's id; empty if only one person is erased */
     struct sw_str renamed;
     struct sw_str mark; /* placeholder that replaces a deleted text */
     /* Writes the redacted body of a logged input to `out` and returns true, or returns false if the
@@ -112,7 +124,8 @@ struct sw_store_erasure {
     bool (*input)(void *ctx, const struct sw_input *in, bool has_step, struct sw_buf *out);
     /* Returns true if `text` mentions the erased person or household. */
     bool (*mentions)(void *ctx, struct sw_str text);
-    /* redacts step data or causes */
+    /* Writes to `out` what may remain of `json`, a step's data or a case's causes, after the
+     * erasure. */
     void (*redact)(void *ctx, struct sw_str json, struct sw_buf *out);
     /* Called just before the commit, with a reader (see `row` and `end` of sw_backend) that sees
      * the changes. If it fails, nothing is committed and the commit returns SW_EINVALID. May be
@@ -128,7 +141,9 @@ struct sw_purge {
      * first tick is never purged. */
     SW_VIEW(struct sw_retention_limit) types;
     sw_time cases; /* redact closed cases last updated before this time; 0 redacts none */
-    void (*redact)(struct sw_str json, struct sw_buf *out); /* redacts step data or causes */
+    /* Writes to `out` what may remain of `json`, a step's data or a case's causes, once the case
+     * has expired. */
+    void (*redact)(struct sw_str json, struct sw_buf *out);
     struct sw_str month; /* month under which deleted rows are counted, such as "2026-11" */
     int64_t after;       /* in: log position to continue after; out: last position examined */
     int64_t deleted;     /* out: number of rows deleted */
@@ -137,8 +152,9 @@ struct sw_purge {
 
 /* The contents of one transaction. All pointers are borrowed for the duration of the call. */
 struct sw_commit {
-    /* The fence: the commit fails unless the database has this epoch and its log ends at `old_pos`.
-     * A commit without inputs has `new_pos` equal to `old_pos`. */
+    /* These protect against a second writer: the commit fails unless the database still has this
+     * `epoch` (see sw_lease) and its log ends at `old_pos`. `new_pos` is the log's end after the
+     * commit, and equals `old_pos` if there are no inputs. */
     int64_t epoch, old_pos, new_pos;
     /* Inputs to append to the log, numbered from `old_pos` + 1 to `new_pos` without gaps. */
     SW_VIEW(struct sw_input) inputs;
@@ -153,26 +169,31 @@ struct sw_commit {
     /* Rejected inputs to insert or update. The store retains the newest 100 000 rows, up to 64
      * MiB. */
     SW_VIEW(struct sw_rejected_row) rejected;
-    SW_VIEW(struct sw_bundle_row) bundles;  /* bundles that are already stored are skipped */
+    /* rule files of newly activated rulesets; those that are already stored are skipped */
+    SW_VIEW(struct sw_bundle_row) bundles;
     const struct sw_store_erasure *erasure; /* the erasure to carry out, or NULL */
-    struct sw_purge *purge;                 /* the purge slice to run, or NULL */
+    /* the part of a retention purge to run in this transaction, or NULL */
+    struct sw_purge *purge;
     SW_VIEW(struct sw_activation) activations;
-    SW_VIEW(struct sw_gaps_row) gaps; /* each replaces the row of its feed and publisher */
+    /* missing sequence numbers; each row replaces the stored one of its feed and publisher */
+    SW_VIEW(struct sw_gaps_row) gaps;
 };
 
 /* The identity and position of a database, returned to the process that becomes its owner. */
 struct sw_lease {
-    int64_t epoch;          /* the previous owner's epoch plus one */
+    /* how often the database has been opened for writing; commits with an older value fail */
+    int64_t epoch;
     int64_t pos;            /* position of the last input in the log; 0 if it is empty */
     struct sw_hash_key key; /* secret key for pseudonyms, generated with the database */
-    bool has_key;           /* the database holds the key; if false, call move_key() to read it */
-    char id[33];            /* random hex id of the database; ties a snapshot to it */
-    sw_time restored;       /* time at which this file was restored from a backup; 0 if never */
+    /* `key` was read from the database; if false, call move_key() to read it from its file */
+    bool has_key;
+    char id[33];      /* random hex id of the database; ties a snapshot to it */
+    sw_time restored; /* time at which this file was restored from a backup; 0 if never */
 };
 
 struct sw_store_cursor;
 
-/* The functions of one database backend. `handle` is the owner's connection. */
+/* The functions of one database backend. `handle` is the writing connection that open() returns. */
 struct sw_backend {
     const char *name;
     /* Opens or creates the database at `where` (a path, or ":memory:" for tests and backtests),
@@ -183,9 +204,9 @@ struct sw_backend {
      * that cannot be synced; SW_EFULL if the disk is full. */
     enum sw_code (*open)(void **handle, const char *where, struct sw_lease *out,
                          struct sw_err *err);
-    /* Moves the key from the database into `file`, or reads it from `file` into the lease if it was
-     * moved earlier. Call it after open(). Returns SW_EBAD and changes nothing if the file holds
-     * another database's key, or if it is needed but missing or NULL. */
+    /* Moves the pseudonym key from the database into `file`, or reads it from `file` into
+     * lease->key if it was moved earlier. Call it after open(). Returns SW_EBAD and changes nothing
+     * if the file holds another database's key, or if it is needed but missing or NULL. */
     enum sw_code (*move_key)(void *handle, const char *file, struct sw_lease *lease,
                              struct sw_err *err);
     /* Commits the batch atomically. The batch is durable when this returns SW_OK.
@@ -204,13 +225,14 @@ struct sw_backend {
      * `row` returns false. */
     enum sw_code (*read_cases)(void *handle, bool (*row)(void *ctx, const struct sw_case_row *c),
                                void *ctx, struct sw_err *err);
-    /* Passes the messages that are not final to `row` in order of id, until `row` returns false. */
+    /* Passes the messages that are still to be sent to `row` in order of id, until `row` returns
+     * false. */
     enum sw_code (*read_outbox)(void *handle, bool (*row)(void *ctx, const struct sw_outbox_row *m),
                                 void *ctx, struct sw_err *err);
-    /* Passes the stored gaps of every publisher to `row`. */
+    /* Passes the stored missing sequence numbers of every publisher to `row`. */
     enum sw_code (*read_gaps)(void *handle, void (*row)(void *ctx, const struct sw_gaps_row *g),
                               void *ctx, struct sw_err *err);
-    /* Appends the packed bundle with this digest to `out`. Returns SW_ENOTFOUND if there is
+    /* Appends the packed rule files with this digest to `out`. Returns SW_ENOTFOUND if there are
      * none. */
     enum sw_code (*read_bundle)(void *handle, struct sw_str digest, struct sw_buf *out,
                                 struct sw_err *err);
@@ -231,8 +253,9 @@ struct sw_backend {
      * *deadline (CLOCK_MONOTONIC; 0 for no limit) ends with SW_EBUSY. */
     enum sw_code (*open_reader)(void **reader, const char *where, const sw_time *deadline,
                                 bool *earlier, struct sw_err *err);
-    /* Implement sw_cursor_next() and sw_cursor_end() of store/cursor.h. The first call of `row`
-     * starts the query. */
+    /* `row` fetches the cursor's next row and returns false if there is none; its first call starts
+     * the query. `end` releases the cursor and returns its error, if any. They implement
+     * sw_cursor_next() and sw_cursor_end() of store/cursor.h. */
     bool (*row)(struct sw_store_cursor *u);
     enum sw_code (*end)(struct sw_store_cursor *u, struct sw_err *err);
     /* Writes a complete, durable copy of the database to `to`. A nonzero `restored` is recorded in

@@ -11,11 +11,14 @@
 enum sw_code sw_backup_check(const char *path, sw_time *until, struct sw_err *err) SW_MUST_USE;
 
 struct sw_restore {
-    const char *backup;              /* path of the backup, which is not modified */
-    const char *database, *snapshot; /* paths in one folder; its owner gets the new files */
-    const char *key_file;            /* path at which the service expects the key */
-    const char *key;                 /* file with the backup's key, copied to `key_file`; or NULL */
-    const char *suffix;              /* appended to the names of the files that are replaced */
+    const char *backup; /* path of the backup, which is not modified */
+    /* paths of the database to replace and of its snapshot, in one folder whose owner will own the
+     * new files */
+    const char *database, *snapshot;
+    const char *key_file; /* path at which the service expects the pseudonym key */
+    /* file with the backup's pseudonym key, to be copied to `key_file`; or NULL */
+    const char *key;
+    const char *suffix; /* suffix with which the old database and key file are renamed */
     sw_time now;
 };
 

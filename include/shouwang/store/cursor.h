@@ -15,73 +15,91 @@
 
 #include <shouwang/store/query.h>
 
-/* The queries, each described as "parameters → columns". These names mean groups of columns, which
- * the given function reads: case (sw_query_get_case), step (sw_get_step), message
- * (sw_query_get_message), task (sw_query_get_task) and input (sw_get_input). A hash has
- * SW_SEAL_SIZE bytes. */
+/* The queries that a backend must answer. In the comments below, "case", "step", "message", "task"
+ * and "input" stand for the groups of columns that sw_query_get_case(), sw_get_step(),
+ * sw_query_get_message(), sw_query_get_task() and sw_get_input() read. A hash has SW_SEAL_SIZE
+ * bytes. */
 enum sw_query_id {
-    /* The members of struct sw_case_filter (before, state, level, area, owner, limit, subject,
-     * due_before, codes, from, until, name, rules, outcome) → case, owner's name, whether a storm
-     * holds it; newest first. The second query leaves out closed cases. */
+    /* Selects the matching cases, newest first, each followed by its owner's name and whether a
+     * storm holds it. The parameters are the members of struct sw_case_filter, in this order:
+     * before, state, level, area, owner, limit, subject, due_before, codes, from, until, name,
+     * rules, outcome. QUERY_CASES_OPEN leaves out closed cases. */
     QUERY_CASES,
     QUERY_CASES_OPEN,
-    QUERY_CASE,         /* case number → case */
-    QUERY_STEPS,        /* case number → the case's steps, oldest first */
-    QUERY_STEPS_NEWEST, /* case number, limit → the case's steps, newest first */
-    /* The members of struct sw_queue_filter (before, gateway, status, number, waiting_only, limit,
-     * to) → message, newest first. All four queries give the same result. The last three let a
-     * backend use an index when the case, `waiting_only` or the status is given. */
+    QUERY_CASE,  /* selects the case with the given number */
+    QUERY_STEPS, /* selects the steps of the case with the given number, oldest first */
+    /* selects a case's steps, newest first; takes the case number and a row limit */
+    QUERY_STEPS_NEWEST,
+    /* Selects the matching messages, newest first. The parameters are the members of struct
+     * sw_queue_filter, in this order: before, gateway, status, number, waiting_only, limit, to. The
+     * next three queries give the same result, but let a backend use an index when the case,
+     * `waiting_only` or the status is given. */
     QUERY_QUEUE,
     QUERY_QUEUE_CASE,
     QUERY_QUEUE_WAITING,
     QUERY_QUEUE_STATUS,
-    /* limit, lowest id, highest id, feed, reason, since, open only → the members of struct
-     * sw_rejected_row, newest first */
+    /* Selects rejected inputs, newest first, as the members of struct sw_rejected_row. The
+     * parameters are a row limit, the lowest and highest id, feed, reason, earliest time, and
+     * whether to leave out those already retried or dropped. */
     QUERY_REJECTED,
-    QUERY_TASKS,  /* limit, whether to include closed tasks → task, newest first */
-    QUERY_MISSED, /* → the tasks of rule SW_TASK_MISSED, oldest first */
-    /* The next six queries → name, count; see sw_query_counts(). */
+    /* selects tasks, newest first; takes a row limit and whether to include closed tasks */
+    QUERY_TASKS,
+    /* selects the tasks for households found in need without a case (SW_TASK_MISSED), oldest
+     * first */
+    QUERY_MISSED,
+    /* This query and the next five select the totals of sw_query_counts(), as rows of a name and a
+     * count. */
     QUERY_INPUTS,
     QUERY_REFUSALS,
     QUERY_CASE_STATES,
     QUERY_STATUSES,
     QUERY_WAITING,
     QUERY_TASK_COUNT,
-    QUERY_RECORD,      /* → position, step, hash, link, content hash, salt; in order */
-    QUERY_RECORD_CASE, /* case number → the columns of QUERY_RECORD for that case */
-    QUERY_RECORD_HEAD, /* → number of steps in the record, newest link */
-    QUERY_ALL_CASES,   /* → every case, in order of number */
-    QUERY_MESSAGE,     /* row id of a message → message */
-    QUERY_LOG,         /* log position → the inputs after it, in order */
-    QUERY_INPUT,       /* log position → the input at that position */
-    /* log position → the erasure orders after it, and possibly other inputs that merely contain the
-     * name of that event type */
+    /* selects all steps in order, as: position, step, hash, link, content hash, salt
+     * (store/record.h) */
+    QUERY_RECORD,
+    /* like QUERY_RECORD, but selects only the steps of the case with the given number */
+    QUERY_RECORD_CASE,
+    /* selects the number of stored steps and the last hash of the chain over all of them */
+    QUERY_RECORD_HEAD,
+    QUERY_ALL_CASES, /* selects every case, in order of number */
+    QUERY_MESSAGE,   /* selects the message with the given row id (see sw_message_rowid()) */
+    QUERY_LOG,       /* selects the inputs after the given log position, in order */
+    QUERY_INPUT,     /* selects the input at the given log position */
+    /* Selects the erasure orders after the given log position. The result may include other inputs
+     * that merely contain the name of that event type. */
     QUERY_ERASURES,
-    QUERY_LAST_PURGE, /* → the log's last position when rows were last purged; 0 if never */
-    QUERY_BUNDLE,     /* digest → the packed rule files */
-    /* upper bound of the number, limit → the members of struct sw_activation, newest first */
+    /* selects the position at which the log ended when retention last purged rows; 0 if never */
+    QUERY_LAST_PURGE,
+    QUERY_BUNDLE, /* selects the packed rule files with the given digest */
+    /* Selects ruleset activations, newest first, as the members of struct sw_activation. Takes an
+     * exclusive upper bound for their number, and a row limit. */
     QUERY_ACTIVATIONS,
-    QUERY_ACTIVATION, /* log position → number of the activation in force at that position */
-    /* kind, subject (ignored), upper bound of seq, limit → audit record, newest first */
+    /* selects the number of the ruleset activation in force at the given log position */
+    QUERY_ACTIVATION,
+    /* Selects audit records, newest first. Takes their kind, a subject (which this query ignores),
+     * an exclusive upper bound for their log position, and a row limit. */
     QUERY_AUDIT,
     QUERY_AUDIT_OF, /* like QUERY_AUDIT, but only the records of the given subject */
-    QUERY_META,     /* name, such as "id", "key" or "key_print" → its value in `meta` */
-    QUERY_END,      /* → position of the newest input; 0 if the log is empty */
-    QUERY_HOLD,     /* starts a read transaction, which QUERY_RELEASE ends */
+    /* selects the value that the table `meta` holds for the given name, such as "id" or "key" */
+    QUERY_META,
+    QUERY_END,  /* selects the log position of the newest input; 0 if the log is empty */
+    QUERY_HOLD, /* starts a read transaction, which QUERY_RELEASE ends */
     QUERY_RELEASE,
-    /* → one text for each problem found by checking all pages, rows and foreign keys. The second
-     * query is for a database of an earlier version. */
+    /* Checks all pages, rows and foreign keys, and selects one text for each problem found.
+     * QUERY_INTEGRITY_EARLIER does the same for a database of an earlier version. */
     QUERY_INTEGRITY,
     QUERY_INTEGRITY_EARLIER,
-    /* QUERY_PERSISTED + t → all rows of persisted table t (see sw_persisted_shape()), ordered by
-       its key. */
+    /* QUERY_PERSISTED + t selects all rows of table t of the engine's stored decisions (see
+     * sw_persisted_shape()), ordered by its key. */
     QUERY_PERSISTED
 };
 
-/* The name in `meta` of the record's head as it was before the migration to version 8. */
+/* The name under which the table `meta` holds the end of the old, unsalted hash chain over all
+ * steps, as saved by the migration to version 8. */
 #define SW_RECORD_BEFORE "record_before"
 
-enum { SW_CELLS = 64 }; /* the most parameters or columns of a query; a case has 55 */
+enum { SW_CELLS = 64 }; /* the most parameters or result columns that a query may have */
 
 /* A cursor: one run of one query. It lives on the caller's stack. */
 struct sw_store_cursor {
@@ -91,11 +109,13 @@ struct sw_store_cursor {
     /* The cursor's own deadline (CLOCK_MONOTONIC; 0 for none), so that cursors can nest. Before
      * each row it is copied to *active_deadline, which the backend polls. */
     sw_time deadline;
-    sw_time *active_deadline;      /* the deadline that the backend polls, or NULL */
-    void *answer;                  /* the backend's statement; NULL before the first row */
-    int result;                    /* the backend's last result code; initially 0 */
-    size_t n, next;                /* number of cells in use; index of the next cell to read */
-    struct sw_cell cell[SW_CELLS]; /* first the parameters, then the current row */
+    /* points to the connection's deadline, at which the backend aborts the query; may be NULL */
+    sw_time *active_deadline;
+    void *answer;   /* the backend's statement; NULL before the first row */
+    int result;     /* the backend's last result code; initially 0 */
+    size_t n, next; /* number of cells in use; index of the next cell to read */
+    /* holds the query's parameters until it starts, and then the columns of the current row */
+    struct sw_cell cell[SW_CELLS];
 };
 
 /* Binds `c` as the next parameter. Bind all parameters before the first sw_cursor_next(). */
@@ -129,7 +149,9 @@ enum sw_code sw_cursor_finish(struct sw_store_cursor *u, enum sw_code rc, struct
 /* Runs the statement to completion, ignoring any rows, and ends the cursor like sw_cursor_end(). */
 enum sw_code sw_cursor_run(struct sw_store_cursor *u, struct sw_err *err);
 
-/* The message "seq-n" is stored under the row id (seq << MESSAGE_ID_BITS) + n. */
+/* A message id has the form "seq-n", where seq is the log position of the input that caused the
+ * message. It is stored as the row id (seq << MESSAGE_ID_BITS) + n. MESSAGE_ID_SIZE is the size of
+ * a buffer for the text form. */
 enum { MESSAGE_ID_BITS = 20, MESSAGE_ID_SIZE = 40 };
 /* Returns the row id of the message id "seq-n", or 0 if the id is malformed. */
 int64_t sw_message_rowid(struct sw_str id);
@@ -141,12 +163,13 @@ struct sw_step_row sw_get_step(struct sw_store_cursor *u);
 /* Reads the next columns as a message with its outbox state. The message's id is formatted into
  * `id`. */
 struct sw_outbox_row sw_get_outbox(struct sw_store_cursor *u, char id[MESSAGE_ID_SIZE]);
-/* Runs a new cursor for a bundle query with `digest`, appends the packed rules to `out` and ends
- * the cursor. Returns SW_ENOTFOUND if there is no such bundle. */
+/* Appends the packed rule files with this digest to `out`, and ends the cursor. `u` must be an
+ * unused cursor for a query like QUERY_BUNDLE. Returns SW_ENOTFOUND if there are no such files. */
 enum sw_code sw_cursor_read_bundle(struct sw_store_cursor *u, struct sw_str digest,
                                    struct sw_buf *out, struct sw_err *err);
-/* Runs a new cursor for a `meta` query with `name`, and ends it. Sets *found, and copies the value
- * to `out`, if the value exists and has exactly `size` bytes. */
+/* Looks up `name` in the table `meta`, and ends the cursor. `u` must be an unused cursor for a
+ * query like QUERY_META. Sets *found, and copies the value to `out`, if the value exists and has
+ * exactly `size` bytes. */
 enum sw_code sw_cursor_read_meta(struct sw_store_cursor *u, const char *name, void *out,
                                  size_t size, bool *found, struct sw_err *err);
 

@@ -16,8 +16,8 @@ struct sw_query;
 enum sw_code sw_query_open(struct sw_query **out, const char *path, struct sw_err *err) SW_MUST_USE;
 /* Closes the connection and frees `q`, which may be NULL. */
 void sw_query_close(struct sw_query *q);
-/* Sets how long one list may run, in microseconds, before it fails with SW_EBUSY. The default is 30
- * s. Callers on the event loop use 50 ms. */
+/* Sets how long one query on this connection may run, in microseconds, before it fails with
+ * SW_EBUSY. The default is 30 s. Callers on the event loop use 50 ms. */
 void sw_query_limit(struct sw_query *q, sw_time limit);
 /* Sets the path of the database's key file, which is needed to replay the log. `path` is
  * borrowed. */
@@ -31,9 +31,11 @@ struct sw_case_filter {
     struct sw_str subject; /* household id or area code; empty matches all */
     bool open_only;        /* exclude cases in the state "closed" */
     sw_time due_before;    /* only cases with a deadline before this time; 0 matches all */
-    sw_time from, until;   /* opened in [from, until); an `until` of 0 means no upper bound */
-    struct sw_str name;    /* prefix of the masked name; empty matches all */
-    /* JSON array of rule names, one of which must be a cause; may be empty */
+    /* only cases opened in [from, until); an `until` of 0 means no upper bound */
+    sw_time from, until;
+    /* only cases whose stored (masked) name begins with this; empty matches all */
+    struct sw_str name;
+    /* JSON array of rule names: only cases caused by one of these rules; empty matches all */
     struct sw_str rules;
     int64_t before; /* for paging: only case numbers below this; 0 starts at the newest */
     uint32_t limit; /* maximum number of rows; 0 means 100 */
@@ -78,7 +80,8 @@ struct sw_queue_filter {
     struct sw_str gateway; /* gateway name; empty matches all */
     struct sw_str status;  /* delivery status; empty matches all */
     int64_t number;        /* case number; 0 matches all */
-    bool waiting_only;     /* only messages that are not final */
+    /* only messages that are still to be sent, and so have no delivery status */
+    bool waiting_only;
     /* The recipient: a full phone number, a masked one as lists show it (138****8001), or a cadre's
      * id or name, which selects all messages to that cadre's phone. Empty matches all. */
     struct sw_str to;
@@ -92,8 +95,9 @@ enum sw_code sw_query_queue(struct sw_query *q, const struct sw_queue_filter *f,
                             struct sw_err *err);
 
 struct sw_rejected_filter {
-    struct sw_str feed, reason; /* an empty value matches all rows */
-    int64_t id;                 /* row number; 0 matches all */
+    /* only rejected inputs of this feed and with this reason code; an empty value matches all */
+    struct sw_str feed, reason;
+    int64_t id; /* only the rejected input with this row number; 0 matches all */
     sw_time since;
     bool open_only;
     uint32_t limit; /* maximum number of rows; 0 means 100 */
@@ -130,9 +134,9 @@ enum sw_code sw_query_bundle(struct sw_query *q, struct sw_str digest, struct sw
 enum sw_code sw_query_activations(struct sw_query *q, int64_t before, uint32_t limit,
                                   void (*row)(void *ctx, const struct sw_activation *a), void *ctx,
                                   struct sw_err *err);
-/* Lists at most `limit` audit records (0 means 100), newest first. They have the kind of `like`,
- * its subject unless that is empty, and a seq below that of `like` unless that is 0. The query uses
- * an index and is fast enough for the event loop. */
+/* Lists at most `limit` audit records (0 means 100), newest first. `like` is the filter: records
+ * must have its kind, its subject unless that is empty, and a log position below like->seq unless
+ * that is 0. The query uses an index and is fast enough for the event loop. */
 enum sw_code sw_query_audit(struct sw_query *q, const struct sw_audit_row *like, uint32_t limit,
                             void (*row)(void *ctx, const struct sw_audit_row *t), void *ctx,
                             struct sw_err *err);

@@ -50,8 +50,9 @@ struct sw_seal sw_step_hash(const struct sw_seal *before, const struct sw_step_r
                             const struct sw_seal *content);
 /* Returns the step's hash in the unsalted format that was used before database version 8. */
 struct sw_seal sw_step_hash_1(const struct sw_seal *before, const struct sw_step_row *step);
-/* Returns the link of the step at `position` (from 1) in the chain over all steps. `before` is the
- * previous link. */
+/* Returns the step's hash in the chain over the steps of all cases, which is called its link.
+ * `position` is the step's place in that chain, from 1, and `before` is the previous step's
+ * link. */
 struct sw_seal sw_step_link(const struct sw_seal *before, int64_t position,
                             const struct sw_seal *hash);
 /* Writes the hash to `out` as 64 lower-case hex digits and a NUL. */
@@ -64,13 +65,15 @@ bool sw_seal_read(struct sw_str hex, struct sw_seal *out);
  * written. */
 bool sw_step_is_blank(const struct sw_step_row *step);
 
-/* A step together with its position in the record and its stored hashes. */
+/* A case step together with its position among all stored steps and its stored hashes. */
 struct sw_sealed_step {
     int64_t position;
     struct sw_step_row step;
-    /* each has SW_SEAL_SIZE bytes unless it was tampered with */
+    /* The step's hash in the chain of its case, its hash in the chain over all steps, and the hash
+     * of its content. Each has SW_SEAL_SIZE bytes unless it was tampered with. */
     struct sw_str hash, link, content;
-    struct sw_str salt; /* the salt of the step's case */
+    /* the random salt of the step's case, which goes into the content hash */
+    struct sw_str salt;
 };
 /* One erasure on request: its log position and time, the person who ordered it and the reason.
  * `name` is the placeholder id, such as "~412", by which the erased subject has been known
@@ -92,29 +95,33 @@ enum sw_code sw_query_record(struct sw_query *q, int64_t number,
                              void (*row)(void *ctx, const struct sw_sealed_step *s), void *ctx,
                              struct sw_err *err);
 
-/* The length of the record and its newest link. A head that was noted outside the database, for
- * example on paper, later proves that no earlier step has been changed. */
+/* The end of the hash chain over all case steps: the number of steps and the last hash. A head that
+ * was written down outside the database, for example on paper, later proves that no earlier step
+ * has been changed. */
 struct sw_record_head {
     int64_t steps;
     struct sw_seal link;
 };
-/* Parses a head in its printed form "STEPS:LINK", such as "120:9f86…". Returns false if the text is
- * malformed. */
+/* Parses the end of the hash chain in its printed form "STEPS:HASH", such as "120:9f86…". Returns
+ * false if the text is malformed. */
 bool sw_record_head_read(struct sw_str text, struct sw_record_head *out);
-/* Reads the current head of the record into *out. */
+/* Reads the number of stored steps and the last hash of the chain over them into *out. */
 enum sw_code sw_query_record_head(struct sw_query *q, struct sw_record_head *out,
                                   struct sw_err *err);
 
 /* A discrepancy found by sw_query_verify() or sw_query_recompute(). */
 struct sw_discrepancy {
-    int64_t position; /* position of the step concerned; 0 if there is none */
-    int64_t number;   /* number of the case concerned; 0 if there is none */
+    /* position, among all stored steps, of the step with the discrepancy; 0 if it is not about a
+     * step */
+    int64_t position;
+    int64_t number; /* number of the case with the discrepancy; 0 if it is not about a case */
     struct sw_str what;
 };
-/* Verifies the record against the rest of the database: both hash chains and the head, the messages
- * and rulesets that steps refer to, and the rows of cases. A blank step is reported unless an
- * erasure or retention explains it; its position, time and kind are still verified. If `noted` is
- * not NULL, the record must also pass through that head, which may date from before version 8.
+/* Checks that the stored case steps have not been tampered with. It verifies both hash chains and
+ * their stored end, the messages and rulesets that steps refer to, and the rows of cases. A step
+ * whose content was deleted is reported unless an erasure or retention explains that; its position,
+ * time and kind are still verified. `noted` is NULL, or an end of the chain that was written down
+ * earlier (possibly before database version 8) and that the chain must still contain.
  *
  * Passes each discrepancy to `row`, earliest first. Returns SW_OK even if there are
  * discrepancies. */

@@ -18,18 +18,23 @@ struct sw_replay {
     bool (*each)(void *ctx, bool accepted, const struct sw_effects *fx);
     void *ctx;
     struct sw_err *err;
-    bool facts_only;      /* replay only facts and the engine's own events, and decide nothing */
-    bool is_legacy;       /* the log dates from before decisions were stored */
-    int64_t from;         /* position of the snapshot that was used; 0 if none was */
-    struct sw_effects fx; /* effects of the current input */
+    /* only rebuild the register and the histories; do not evaluate rules or make decisions again */
+    bool facts_only;
+    /* the database predates the tables of stored decisions, so they are made again from the log */
+    bool is_legacy;
+    /* log position of the snapshot that the replay started from; 0 if none was used */
+    int64_t from;
+    /* the rows (cases, steps, messages …) that the engine produced for the current input */
+    struct sw_effects fx;
     struct sw_store_cursor events;
     bool has_event;
 };
 /* Replays the inputs after `r->pos` through the engine. Returns SW_EBAD if the log does not begin
  * with a ruleset, a stored ruleset no longer compiles, or the key is unavailable. */
 enum sw_code sw_replay_run(struct sw_replay *r);
-/* Replays the facts of the log. This is the slow first half of sw_replay_county() without a
- * snapshot, and may run on any thread while the owner writes. */
+/* Rebuilds the register and the households' histories from the log, without any decisions. This is
+ * the slow first half of sw_replay_county() without a snapshot, and may run on any thread while the
+ * daemon continues to write. */
 enum sw_code sw_replay_facts(struct sw_replay *r);
 /* Completes sw_replay_facts(): replays the inputs added since, and loads the stored decisions.
  * Returns SW_EBAD if a stored row refers to an unknown object. */
