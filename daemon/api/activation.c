@@ -1,4 +1,5 @@
-/* activation.c - lets a command wait until the activator has decided on a change of rules. */
+/* activation.c - lets a command that changes the rules wait until service/activate.c has activated
+ * or refused them. */
 #include "service/activate.h"
 #include <ev.h>
 #include <shouwang/api/call.h>
@@ -6,10 +7,14 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-enum { WAIT_SECONDS = 25 }; /* less than PATIENCE in web/httpd.c, after which a request fails */
+/* How long a command waits for a change of rules to be decided. It must be less than PATIENCE in
+ * web/httpd.c, after which the HTTP request would fail. */
+enum { WAIT_SECONDS = 25 };
 
 struct waiting {
-    struct sw_call *call; /* NULL once it was finished with the outcome "running" */
+    /* the command that waits for the rules; NULL once it has timed out and was answered with
+     * "running" */
+    struct sw_call *call;
     ev_timer timeout;
 };
 

@@ -10,25 +10,32 @@
 
 /* The daemon's calls that are not finished yet. */
 struct sw_calls {
-    struct sw_child *children;         /* running in a child process or waiting for one */
-    struct sw_submission *submissions; /* waiting for a commit, the oldest first */
+    struct sw_child *children; /* the calls that run in a child process or are queued for one */
+    /* the calls whose events wait for a commit, the oldest first */
+    struct sw_submission *submissions;
     struct sw_source source;
-    ev_timer full_disk;           /* answers waiting commands while the disk is full */
-    struct sw_query *query;       /* shared by the handlers on the loop; opened on first use */
-    char key[65];                 /* for sw_call_sign() */
-    struct sw_ruleset *explained; /* cached by `explain`; NULL until it is first called */
-    struct sw_intern callers;     /* the people and tokens whose rate is limited */
-    SW_ROWS(sw_time) due;         /* for each caller; see rate.c */
+    ev_timer full_disk; /* answers waiting commands while the disk is full */
+    /* read-only database connection for all handlers in the daemon; opened on first use */
+    struct sw_query *query;
+    char key[65]; /* secret key with which sw_call_sign() signs texts */
+    /* the active rules as recompiled for the operation `explain`; NULL until its first use */
+    struct sw_ruleset *explained;
+    struct sw_intern callers; /* ids of the people and tokens whose request rate is limited */
+    /* for each entry of `callers`, the time at which its request allowance is full again
+     * (rate.c) */
+    SW_ROWS(sw_time) due;
     bool is_stopping;
 };
 
-/* Checks the arguments against the operation's row and normalises them. */
+/* Checks the call's arguments against those that its operation declares, and normalises them.
+ * Returns SW_STATUS_OK, or an error status after recording the reason. */
 enum sw_status sw_call_check_args(struct sw_call *call);
 /* Runs the handler in this process, in the call's language, and returns its status. */
 enum sw_status sw_call_handle(struct sw_call *call);
-/* Builds call->out from the handler's output, or from its errors if `status` is a failure. */
+/* Sets the call's status and builds its final JSON in call->out: the handler's output, or the
+ * recorded errors if `status` is a failure. */
 void sw_call_seal(struct sw_call *call, enum sw_status status);
-/* Passes a sealed call to its client, if one is waiting. */
+/* Passes a call whose result sw_call_seal() has built to its client, if one is waiting. */
 void sw_call_respond(struct sw_call *call);
 /* Records that the daemon is busy or its disk is full, and returns SW_STATUS_UNAVAILABLE. */
 enum sw_status sw_call_fail_unavailable(struct sw_call *call);
@@ -36,11 +43,11 @@ enum sw_status sw_call_fail_unavailable(struct sw_call *call);
 void sw_submission_start(struct sw_submission *s);
 /* Runs the handler in a child process. The call is finished when the child ends. */
 enum sw_status sw_child_start(struct sw_call *call);
-/* Kills all children and fails their calls. */
+/* Kills all child processes that run queries, and fails their calls. */
 void sw_children_fail(struct sw_calls *calls);
 /* Handles `schema openapi`: writes the OpenAPI document as the call's result. */
 enum sw_status sw_call_openapi(struct sw_call *call);
-/* Prints that document as JSON, which is also its form for people. */
+/* Prints the OpenAPI document as JSON, even if the table format was requested. */
 void sw_openapi_print(const struct sw_json *document, FILE *out);
 /* Returns whether the daemon accepts connections on its control socket. If not, *err says why. */
 bool sw_daemon_is_up(const struct sw_config *config, struct sw_err *err);

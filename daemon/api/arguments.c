@@ -1,4 +1,5 @@
-/* arguments.c - stores the arguments of a call, and checks them against the operation's row. */
+/* arguments.c - stores the arguments of a call, and checks them against those that its operation
+ * declares. */
 #include "api_internal.h"
 #include "ids.h"
 #include <shouwang/base/diag.h>
@@ -6,8 +7,8 @@
 
 enum {
     NAMES_MAX = 32,
-    VALUES_MAX = 10000, /* of one repeated argument */
-    PAGE_DEFAULT = 100, /* rows for a person or token that gives no limit */
+    VALUES_MAX = 10000, /* the most values that one repeated argument may have */
+    PAGE_DEFAULT = 100, /* rows per page of a list if a person or token gives no limit */
     PAGE_MAX = 1000
 };
 
@@ -39,8 +40,9 @@ static const struct sw_arg *find_arg(const struct sw_operation *op, const char *
     return arg;
 }
 
-/* A repeated argument is stored as an array. Another one that is given twice keeps the last value.
- * Excess names and values are dropped; one more than the limit is kept, so that the check fails. */
+/* Adds a value for the argument `name` to the call. A repeated argument is stored as an array; any
+ * other keeps its last value. Names and values beyond the limits are dropped, except for one, which
+ * makes sw_call_check_args() fail later. */
 void sw_call_add_arg(struct sw_call *call, struct sw_str name, struct sw_str value)
 {
     struct sw_str key = sw_arena_str(&call->arena, name);
@@ -170,7 +172,8 @@ static enum sw_status check_choice(struct sw_call *call, const struct sw_arg *ar
                         spelling(call, arg), SW_STR_ARG(value), sw_buf_move(&hint, &call->arena).p);
 }
 
-/* Returns what an argument of this type must look like, or NULL if the value does. */
+/* Checks `value` against an argument type. Returns NULL if it is valid, and otherwise a description
+ * of the expected form, such as "a whole number". */
 static const char *expected_form(struct sw_call *call, enum sw_arg_type type, struct sw_str value)
 {
     sw_day day;
@@ -191,7 +194,9 @@ static const char *expected_form(struct sw_call *call, enum sw_arg_type type, st
 
 static enum sw_status check_value(struct sw_call *call, const struct sw_arg *arg, struct sw_json *v)
 {
-    bool is_sent = call->op->place != SW_RUNS_LOCALLY; /* local file names may be in any encoding */
+    /* Only arguments that may be sent to the daemon must be UTF-8. Local file names may be in any
+     * encoding. */
+    bool is_sent = call->op->place != SW_RUNS_LOCALLY;
     const char *expected;
     int64_t n;
 
@@ -216,7 +221,8 @@ static enum sw_status check_arg(struct sw_call *call, const struct sw_arg *arg)
     enum sw_status status = SW_STATUS_OK;
 
     if (v == NULL || (v->first == NULL && v->text.n == 0)) {
-        sw_arg_set(call, arg->name, SW_STR("")); /* an empty field of a form is not given */
+        /* Treat an empty value, such as an empty form field, as a missing argument. */
+        sw_arg_set(call, arg->name, SW_STR(""));
         return !arg->is_required
                    ? SW_STATUS_OK
                    : sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("%s is required: %s"),
@@ -245,7 +251,8 @@ static enum sw_status read_page(struct sw_call *call)
                             (long long)most);
     call->limit = (uint32_t)limit;
     call->offset = offset < INT32_MAX ? (uint32_t)offset : INT32_MAX;
-    sw_arg_set(call, "limit", sw_arena_printf(&call->arena, "%u", call->limit)); /* for a worker */
+    /* Store the effective limit as an argument, so that a worker process uses the same one. */
+    sw_arg_set(call, "limit", sw_arena_printf(&call->arena, "%u", call->limit));
     return SW_STATUS_OK;
 }
 

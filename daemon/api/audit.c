@@ -4,11 +4,12 @@
 #include <shouwang/base/crypt.h>
 #include <shouwang/store/query.h>
 
-#define VIEW_INTERVAL (3600 * SW_SECOND) /* between two records of one viewer and subject */
+/* Repeated views of one subject by one caller are recorded at most once in this interval. */
+#define VIEW_INTERVAL (3600 * SW_SECOND)
 enum { VIEWS_SEARCHED = 200, SIGNATURE_BYTES = 16 };
 
-/* The signature consists of letters, because the log would pseudonymise digits that look like a
- * phone number. */
+/* Returns an HMAC of the formatted text. It is encoded in letters, because the log would
+ * pseudonymise digits that look like a phone number. */
 struct sw_str sw_call_sign(struct sw_call *call, const char *format, ...)
 {
     unsigned char mac[SW_DIGEST_MAX];

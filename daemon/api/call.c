@@ -49,7 +49,8 @@ void sw_call_free(struct sw_call *call)
     free(call->captured);
     if (call->engine != NULL)
         sw_engine_free(call->engine);
-    if (call->api == NULL) /* the daemon's connection is shared */
+    /* In the daemon all calls share one database connection, which must stay open. */
+    if (call->api == NULL)
         sw_query_close(call->query);
     sw_ruleset_free(call->rules);
     sw_config_free(call->config);
@@ -71,7 +72,9 @@ const struct sw_config *sw_call_config(struct sw_call *call)
         return call->api->config;
     if (call->config == NULL)
         call->config = sw_config_load(call->config_path, &diag);
-    if (call->config == NULL && call->has_console) /* warnings are left to `config check` */
+    /* Print diagnostics only if loading failed. Mere warnings are left to `shouwang config
+     * check`. */
+    if (call->config == NULL && call->has_console)
         sw_diag_print(&diag, stderr);
     else if (call->config == NULL)
         sw_diag_format(&diag, &call->detail);
@@ -120,7 +123,9 @@ struct sw_query *sw_call_database(struct sw_call *call)
         return *query = NULL;
     }
     sw_query_key_file(*query, config->key_file);
-    if (call->api != NULL) /* protects the loop from a disk that hangs */
+    /* In the daemon, limit each query to one second so that a slow disk cannot block the event
+     * loop. */
+    if (call->api != NULL)
         sw_query_limit(*query, SW_SECOND);
     return call->query = *query;
 }
@@ -226,7 +231,8 @@ bool sw_call_next_row(struct sw_call *call)
 
 uint32_t sw_call_rows_needed(const struct sw_call *call)
 {
-    int64_t n = (int64_t)call->offset + call->limit + 1; /* the extra row reveals a next page */
+    /* Ask for one row beyond the requested page, which shows whether there is a next page. */
+    int64_t n = (int64_t)call->offset + call->limit + 1;
 
     return n < INT32_MAX ? (uint32_t)n : INT32_MAX;
 }
@@ -251,8 +257,9 @@ static const char *title_of(enum sw_status status)
     return "Internal Server Error";
 }
 
-/* Replaces the result by a problem. With the type "about:blank", the title is the status phrase
- * (RFC 9457, section 4.2.1). */
+/* Replaces the call's result by an error document ("problem details", RFC 9457) with its status and
+ * recorded errors. Section 4.2.1 requires the title to be the HTTP status phrase for the type
+ * "about:blank". */
 static void put_problem(struct sw_call *call)
 {
     sw_buf_clear(&call->out);
@@ -289,7 +296,8 @@ void sw_call_seal(struct sw_call *call, enum sw_status status)
 
     call->status = status;
     close_text(call);
-    /* The details of an internal error can quote paths and lines of the configuration. */
+    /* Log the details of an internal error instead of sending them to a remote caller, because they
+     * can quote paths and lines of the configuration. */
     if (status == SW_STATUS_FAILED && call->caller != SW_CALLER_LOCAL) {
         sw_log_text(SW_LOG_ERROR, sw_str_trim(sw_buf_view(&call->detail)));
         sw_buf_clear(&call->detail);
@@ -331,7 +339,8 @@ void sw_call_finish(struct sw_call *call, enum sw_status status)
         sw_submission_start(call->submission);
         return;
     }
-    /* A child's result is sealed already, but is withheld if its audit record was not stored. */
+    /* Build the final JSON, unless a child process has already done so. Even then, an error
+     * replaces a successful result, as when its audit record could not be stored. */
     if (call->status == SW_STATUS_PENDING || call->status == SW_STATUS_STILL_RUNNING ||
         (call->status == SW_STATUS_OK && status != SW_STATUS_OK))
         sw_call_seal(call, status);
@@ -368,8 +377,9 @@ static void audit(struct sw_call *call, struct sw_str object)
         sw_audit_view(call, object.n > 0 ? object : subject);
 }
 
-/* Queues the audit record of a token's call whose row asks for none. A command is recorded every
- * time, and a query once an hour for each operation or case. */
+/* Queues the audit record for a call by an API token, if the operation declares no audit record of
+ * its own. A command is recorded every time, and a query once an hour for each operation or
+ * case. */
 static void audit_token(struct sw_call *call, struct sw_str object)
 {
     if (call->op->kind == SW_OP_COMMAND)
@@ -485,8 +495,9 @@ static bool is_in_callers_area(struct sw_call *call, const struct sw_json *row)
     return is_in;
 }
 
-/* Writes a row. For a person, the texts of the columns that have a formatter are added as
- * "display", so that the workbench words them exactly as the CLI's table does. */
+/* Writes one row of a list to the call's result. For a logged-in person, it adds a member "display"
+ * with the formatted texts of the columns, so that the workbench words them exactly as the CLI's
+ * table does. */
 static void put_list_row(struct sw_call *call, const struct sw_json *row)
 {
     const struct sw_county_list *list = call->op->list;

@@ -18,10 +18,13 @@
 #include <unistd.h>
 
 enum {
-    RUNNING_MAX = 2, /* more than one, so that a short list does not wait for a long preview */
+    /* The most child processes that run queries at once. With two, a short list need not wait for a
+     * long preview. */
+    RUNNING_MAX = 2,
     QUEUE_MAX = 128,
     PER_CALLER_MAX = 12,
-    RUN_SECONDS = 300, /* after which a child is assumed to hang */
+    /* a child process is killed after running a query for this many seconds */
+    RUN_SECONDS = 300,
     ANSWER_SECONDS = 5,
     RETURN_SECONDS = 15,
     STATUS_DIGITS = 3
@@ -30,8 +33,9 @@ enum {
 struct sw_child {
     struct sw_child *next;
     struct sw_call *call;
-    struct sw_str request; /* the operation and its arguments, as a worker reads them */
-    pid_t pid;             /* 0 while it waits in the queue */
+    /* JSON with the operation and its arguments, which `shouwangd --worker` reads */
+    struct sw_str request;
+    pid_t pid; /* the child's process id; 0 while the call is still queued */
     struct sw_buf output;
     ev_io reader;
     ev_child reaper;
@@ -80,7 +84,9 @@ int sw_worker_main(void)
     return code;
 }
 
-/* The request goes through a file in memory, because other users can read a command line. */
+/* Runs the call in the forked child, writes its result to `fd` and returns the exit code. For a
+ * query on the database it executes `shouwangd --worker` instead, and passes the request in an
+ * in-memory file, because other users could read a command line. */
 static int run_child(struct sw_child *c, int fd)
 {
     int input;
@@ -237,8 +243,8 @@ static void on_timeout(struct ev_loop *loop, ev_timer *w, int events)
     }
 }
 
-/* All local callers count as one, and only some of them have a viewer. Wall screens have no id and
- * are distinguished by their area. */
+/* Returns true if two calls come from the same caller. All local callers count as one. Others are
+ * compared by id, and also by area because wall screens have no id. */
 static bool is_same_caller(const struct sw_call *a, const struct sw_call *b)
 {
     return a->caller == b->caller &&

@@ -14,11 +14,12 @@ struct response {
     struct ev_loop *loop;
     struct sw_arena *arena;
     struct sw_err *err;
-    int status; /* 0 if there was no answer */
+    int status; /* HTTP status of the daemon's response; 0 if there was none */
     struct sw_str body;
 };
 
-/* Connects without libcurl, whose message would not distinguish a missing permission. */
+/* Returns whether the daemon accepts connections on its control socket. It connects without
+ * libcurl, whose error would not show that a permission is missing. */
 bool sw_daemon_is_up(const struct sw_config *config, struct sw_err *err)
 {
     struct sockaddr_un address = {.sun_family = AF_UNIX};

@@ -1,5 +1,6 @@
-/* filters.c - checks the filter words of lists. A word that can never match is an error that names
- * the valid words, because an empty list would be taken for a true answer. */
+/* filters.c - checks the values by which lists are filtered, such as a state or level. A value that
+ * can never match is an error that names the valid ones, because the user would mistake an empty
+ * list for a true answer. */
 #include "ids.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/engine/delivery_status.h>
@@ -18,7 +19,8 @@ static bool is_one_of(struct sw_call *c, const char *option, struct sw_str *word
 {
     struct sw_buf choices = {0};
 
-    if (word->n == 0 || n == 0) /* n is 0 if the rules do not compile */
+    /* Accept any word if the valid ones are unknown (n is 0), as when the rules do not compile. */
+    if (word->n == 0 || n == 0)
         return true;
     for (size_t i = 0; i < n; i++) {
         if (!sw_str_eq(names[i], *word) && !sw_str_eq(labels[i], *word))
@@ -69,7 +71,8 @@ bool sw_filter_level(struct sw_call *c, struct sw_str *word)
     while (rs != NULL && n < WORDS_MAX && n <= sw_ruleset_levels(rs)) {
         names[n] = sw_ruleset_level(rs, n);
         labels[n] = sw_str(sw_label(names[n]));
-        if (sw_str_eq(labels[n], names[n])) /* the English label only repeats the name */
+        /* Drop a label that only repeats the level's name, as in English. */
+        if (sw_str_eq(labels[n], names[n]))
             labels[n].n = 0;
         n++;
     }
@@ -108,7 +111,7 @@ const char *sw_filter_case_action(struct sw_call *c, const char *typed)
     const char *found = typed;
     size_t n = 0;
 
-    /* the steps that are people's actions */
+    /* Search the kinds of step up to STEP_PROPOSED, which are the actions that people can take. */
     for (enum sw_step s = 0; s <= STEP_PROPOSED; s++) {
         const struct sw_step_kind *k = &sw_step_kinds[s];
 
@@ -201,8 +204,9 @@ void sw_filter_months(struct sw_call *c, const char *first, const char *last, sw
         *until = month_start(c, last, true);
 }
 
-/* Appends, as a JSON array, the other codes that the areas under this code had or have. If the
- * daemon is down, it appends nothing and records a note. */
+/* Appends a JSON array of the other area codes that a filter on the prefix `code` must also match,
+ * because areas can change their code. If the daemon is down, it appends nothing and records a note
+ * for the user. */
 static void put_area_codes(struct sw_call *c, struct sw_str code, struct sw_buf *out)
 {
     struct sw_json *result;
@@ -228,7 +232,8 @@ bool sw_filter_area_arg(struct sw_call *c, struct sw_str *prefix, struct sw_str 
     *prefix = sw_arg(c, "area");
     if (!is_area_code(c, *prefix))
         return false;
-    /* A township's full code ends in three zeros, and a county's in six (GB/T 10114). */
+    /* Strip trailing zeros to get the prefix shared by all areas inside this one: a township's code
+     * ends in three zeros, and a county's in six (GB/T 10114). */
     while ((prefix->n == 12 || prefix->n == 9) &&
            sw_str_is(sw_str_sub(*prefix, prefix->n - 3, 3), "000"))
         prefix->n -= 3;

@@ -7,8 +7,8 @@
 #include <shouwang/base/number.h>
 #include <shouwang/rules/describe.h>
 
-/* A longer text is no pasted id. It is left unchanged, because removing nested brackets takes
- * quadratic time. */
+/* The longest text from which brackets and punctuation are stripped to find an id. A longer text is
+ * left unchanged, because removing nested brackets takes quadratic time. */
 enum { PASTED_BYTES_MAX = 256 };
 
 /* Words that name an id's kind, in event subjects ("household/H1") and in printed text. */
@@ -112,8 +112,9 @@ static struct sw_named_id without_words(struct sw_call *c, const char *typed)
 
 /* ---- names -------------------------------------------------------------------------------- */
 
-/* Returns the first {kind, id} that has this name. Returns NULL if there is none, or if this is not
- * the daemon and the daemon does not answer. */
+/* Looks up an area, cadre or team by name. Returns the first of the matches, which are JSON objects
+ * with "kind" and "id". Returns NULL if there is none, or if this is not the daemon and the daemon
+ * does not answer. */
 static const struct sw_json *find_by_name(struct sw_call *c, struct sw_str name)
 {
     struct sw_buf text = {0};
@@ -193,7 +194,8 @@ struct sw_named_id sw_call_named(struct sw_call *c, const char *typed)
     return is_name(named.kind, named.id) ? resolve_name(c, named) : named;
 }
 
-/* Returns the bare id if it is unmarked or of the expected kind, and otherwise "KIND/ID". */
+/* Returns named.id if the user wrote no kind before it, or the expected `kind`. Otherwise returns
+ * "KIND/ID" with the kind as written, so that the lookup fails. */
 static const char *id_of(struct sw_call *c, const char *kind, struct sw_named_id named)
 {
     if (named.kind[0] == '\0' || strcmp(named.kind, kind) == 0)

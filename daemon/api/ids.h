@@ -9,16 +9,20 @@
 #include <shouwang/api/call.h>
 
 struct sw_named_id {
-    const char *kind; /* "household", "case" and so on; "" if the text did not say */
+    /* kind of object that the text names, such as "household" or "case"; "" if it names none */
+    const char *kind;
     const char *id;
 };
 
-/* Returns the bare id of an object of this kind, or NULL if `typed` is NULL. An id that is marked
- * as another kind keeps that mark, so that no object is found under it. */
+/* Extracts the id of an object of this kind from text that a user typed or pasted, such as "H1"
+ * from "household/H1". Returns NULL if `typed` is NULL. If the text names another kind, the result
+ * is "KIND/ID", under which no object is found. */
 const char *sw_call_id(struct sw_call *c, const char *kind, const char *typed);
-/* Returns the kind and id, for an argument that accepts several kinds. */
+/* Extracts the kind and id of an object from text that a user typed or pasted, for an argument that
+ * accepts several kinds. */
 struct sw_named_id sw_call_named(struct sw_call *c, const char *typed);
-/* Returns a phone number as it is stored. A name or a cadre's id is returned unchanged. */
+/* Returns a typed phone number as its last 11 digits, without spaces, hyphens or country code. A
+ * name or a cadre's id is returned unchanged. */
 const char *sw_call_phone(struct sw_call *c, const char *typed);
 /* Returns the name of a rule that is given by its name or, if `rs` is not NULL, by its label. */
 const char *sw_call_rule(struct sw_call *c, const struct sw_ruleset *rs, const char *typed);
@@ -28,15 +32,19 @@ const char *sw_call_rule(struct sw_call *c, const struct sw_ruleset *rs, const c
  * functions record that error, with the valid words, and return false. An empty word is valid. A
  * label is replaced by its stored word. If the rules do not compile, any word of theirs passes. */
 
-/* Checks the name of a case state. */
+/* Checks that *word is empty or a case state, and replaces a label by the stored name. Returns
+ * false after recording an error. */
 bool sw_filter_state(struct sw_call *c, struct sw_str *word);
-/* Checks the name of a case outcome. */
+/* Checks that *word is empty or a case outcome, and replaces a label by the stored name. Returns
+ * false after recording an error. */
 bool sw_filter_outcome(struct sw_call *c, struct sw_str *word);
-/* Checks the name of a level. */
+/* Checks that *word is empty or a level, and replaces a label by the stored name. Returns false
+ * after recording an error. */
 bool sw_filter_level(struct sw_call *c, struct sw_str *word);
-/* Checks the name of a delivery status. */
+/* Checks that *word is empty or a delivery status. Returns false after recording an error. */
 bool sw_filter_delivery_status(struct sw_call *c, struct sw_str *word);
-/* Checks the name of a reason for rejecting an event. */
+/* Checks that *word is empty or a reason for rejecting an event. Returns false after recording an
+ * error. */
 bool sw_filter_refusal(struct sw_call *c, struct sw_str *word);
 /* Declares the argument that sw_filter_area_arg() reads. */
 #define SW_ARG_AREA                                                                                \

@@ -5,7 +5,8 @@
 #include <shouwang/base/version.h>
 #include <wordexp.h>
 
-/* Writes a member whose value is the JSON text that follows the key in the source code. */
+/* Writes a JSON member with this key. Its value is the remaining macro arguments, taken literally
+ * as JSON text. */
 #define PUT_JSON(w, key, ...) (sw_jw_key(w, key), sw_jw_raw(w, SW_STR(#__VA_ARGS__)))
 
 static void close_to_depth(struct sw_jw *w, uint32_t depth)
@@ -95,7 +96,8 @@ static void put_argument_schema(struct sw_jw *w, const struct sw_arg *arg,
     close_to_depth(w, depth);
 }
 
-/* The server sets "by" itself for every person and token. */
+/* Returns whether an HTTP client must supply the argument. "by" is never required, because the
+ * server sets it for every person and token. */
 static bool is_required(const struct sw_arg *arg)
 {
     return arg->is_required && strcmp(arg->name, "by") != 0;
@@ -119,7 +121,8 @@ static void put_query_parameters(struct sw_jw *w, const struct sw_call *example)
     sw_jw_end(w);
 }
 
-/* Opens the objects down to the properties of the schema of a JSON request or response. */
+/* Begins the OpenAPI description of a JSON request or response body. It writes the nested objects
+ * down to "properties", and leaves them open for the caller to fill. */
 static void open_json_schema(struct sw_jw *w)
 {
     sw_jw_map(w, "content");
@@ -152,7 +155,8 @@ static void put_request_body(struct sw_jw *w, const struct sw_call *example)
 
 /* ---- results ------------------------------------------------------------------------------ */
 
-/* A column has a type only if its format implies one. A text column may also hold an array. */
+/* Writes the operation's result columns as properties of a JSON Schema. A column gets a type only
+ * if its format implies one; a text column gets none, because it may also hold an array. */
 static void put_columns(struct sw_jw *w, const struct sw_operation *op)
 {
     static const char *const types[] = {

@@ -8,9 +8,11 @@
 #include <shouwang/base/clock.h>
 
 #define MINUTE (60 * SW_SECOND)
-enum { COSTLY = 5 }; /* in ordinary requests */
+/* a costly request counts as this many ordinary ones against the rate limit */
+enum { COSTLY = 5 };
 
-/* Uses the monotonic clock, because the county's time may stand still. */
+/* Counts a request against the caller's rate limit, and fails the call if the limit is exceeded. It
+ * uses the monotonic clock, because the county's time may stand still. */
 enum sw_status sw_call_rate_limit(struct sw_call *call, struct sw_str caller, int64_t per_minute,
                                   bool is_costly)
 {

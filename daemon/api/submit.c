@@ -7,7 +7,8 @@
 #include <shouwang/store/query.h>
 #include <stdlib.h>
 
-enum { WAITING_MAX = 200 }; /* calls that wait for a commit; their clients may have left */
+/* the most calls that may wait for a commit, including those whose clients have disconnected */
+enum { WAITING_MAX = 200 };
 
 struct queued_event {
     struct queued_event *next;
@@ -15,7 +16,8 @@ struct queued_event {
     struct sw_str id, subject, body;
 };
 
-/* The events of one call, in the call's arena. */
+/* The events that one call submits to the engine, and their progress. It is allocated in the call's
+ * arena. */
 struct sw_submission {
     struct sw_submission *next;
     struct sw_call *call;
@@ -158,7 +160,8 @@ static void finish_if_done(struct sw_submission *s)
         sw_call_finish(call, status);
 }
 
-/* An event that was stored, but that its case did not accept, is a conflict too. */
+/* Returns the call's status for an event that was refused: conflict, not found or invalid. An event
+ * that was stored, but that its case did not accept, also counts as a conflict. */
 static enum sw_status status_of_refusal(const struct sw_ack *ack)
 {
     if (ack->kind != SW_ACK_REFUSED ||
@@ -191,7 +194,8 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *ack)
 /* Offers the call's remaining events. Returns false if the service has no capacity left. */
 static bool offer_events(struct sw_api *api, struct sw_submission *s)
 {
-    enum sw_language before = sw_language_use(s->call->language); /* for the engine's refusal */
+    /* Switch to the caller's language, so that the engine words a refusal in it. */
+    enum sw_language before = sw_language_use(s->call->language);
 
     for (; s->unsent != NULL; s->unsent = s->unsent->next) {
         const struct sw_offer offer = {.source = &api->calls->source,

@@ -1,7 +1,8 @@
 /* table.c - the list of nouns, and lookups in the operation table. */
 #include <shouwang/api/operation.h>
 
-/* Each noun has a file of its own that defines sw_NOUN_operations. */
+/* All nouns (the first words of commands), each with its section in the help text. Each noun has a
+ * file of its own that defines sw_NOUN_operations. */
 #define NOUNS(NOUN)                                                                                \
     NOUN(N_("Overview"), overview)                                                                 \
     NOUN(N_("Overview"), report)                                                                   \

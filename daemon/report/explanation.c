@@ -54,7 +54,8 @@ static void put_value(const struct sw_json *v, struct sw_str unit, struct sw_buf
 {
     struct sw_str text = sw_json_word(v, "text");
 
-    if (sw_str_is(unit, "比例")) /* the unit "ratio" is not printed */
+    /* Omit the unit 比例 ("ratio"), which is not printed after a number. */
+    if (sw_str_is(unit, "比例"))
         unit.n = 0;
     if (text.n > 0)
         sw_buf_printf(out, "%.*s%.*s", SW_STR_ARG(text), SW_STR_ARG(unit));
@@ -116,7 +117,9 @@ static void add_subexpression(struct sw_text_table *t, const struct sw_json *exp
     if (is(expr, "kind", "relation")) {
         struct sw_str unit = sw_json_word(expr, "unit");
 
-        bool is_list = is(expr, "sign", "in"); /* the last column names the list */
+        /* For a test of membership in a list, the operator and the right side stay empty, because
+         * the last column names the list. */
+        bool is_list = is(expr, "sign", "in");
 
         value_cell(t, sw_json_get(expr, "left"), unit);
         sw_text_table_add(t, is_list ? SW_STR("") : sw_json_word(expr, "sign"));
@@ -429,7 +432,8 @@ static size_t count_section(const struct explanation_page *p, enum section s)
     return n;
 }
 
-/* Adds a cell with the gap of the rule's first comparison that is false. */
+/* Adds a table cell that shows by how much the rule's first false comparison misses its
+ * threshold. */
 static void first_gap(struct sw_text_table *t, const struct sw_json *rule)
 {
     static const struct sw_json none = {.kind = SW_JOBJECT};

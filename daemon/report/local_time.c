@@ -5,7 +5,8 @@
 #include <shouwang/report/local_time.h>
 #include <time.h>
 
-static const char *unread_config; /* NULL once the zone has been looked up */
+/* path of the configuration from which the time zone is still to be read; NULL afterwards */
+static const char *unread_config;
 static struct sw_zone *county_zone;
 
 void sw_local_time_configure(const char *config_path)
@@ -13,7 +14,8 @@ void sw_local_time_configure(const char *config_path)
     unread_config = config_path;
 }
 
-/* Loads the zone. Errors are left to the commands that need more of these files than the zone. */
+/* Loads the county's time zone from the configuration and its schema.yaml. Errors in these files
+ * are ignored here; the commands that need more of them report them. */
 static void load_zone(void)
 {
     struct sw_diag diag = {0};

@@ -1,12 +1,14 @@
-/* milestones.c - finds the milestones that each case reached in each month. */
+/* milestones.c - finds what happened to each case in each month (an alert, a finding, help and so
+ * on), for the monthly report. */
 #include "scan.h"
 #include <shouwang/report/milestones.h>
 #include <stdlib.h>
 
 struct case_progress {
     struct sw_str household, area, rule;
-    int32_t month;        /* of the latest step */
-    unsigned int reached; /* the milestones of that month so far, as BIT()s */
+    int32_t month; /* month of the case's latest step, as year * 12 + month with January as 0 */
+    /* one bit for each enum sw_milestone_kind that the case has reached in `month` */
+    unsigned int reached;
     bool is_cleared;
 };
 
@@ -26,7 +28,8 @@ static int32_t month_of(const struct milestone_scan *r, sw_time at)
     return day.year * 12 + day.month - 1;
 }
 
-/* Outputs the milestones of the case's current month, and clears them. */
+/* Passes each milestone (alert, finding, help and so on) that the case reached in its current month
+ * to the row callback, and clears them. */
 static void end_month(void *ctx, void *state, int64_t number)
 {
     const struct milestone_scan *r = ctx;
@@ -72,8 +75,8 @@ static void take_step(void *ctx, void *state, const struct sw_scanned_step *s)
         c->reached &= ~BIT(SW_MILESTONE_ALERT);
     if (s->kind == STEP_MEASURE || s->kind == STEP_HELPED)
         c->reached |= BIT(SW_MILESTONE_HELPED);
-    if (s->response >=
-        RESPONSE_CONFIRMED) { /* a visit's finding replaces an earlier one of the month */
+    /* Only the last finding of a visit in each month counts. */
+    if (s->response >= RESPONSE_CONFIRMED) {
         c->reached &= ~(BIT(SW_MILESTONE_TRUE) | BIT(SW_MILESTONE_NOT_TRUE));
         c->reached |=
             BIT(s->response == RESPONSE_CONFIRMED ? SW_MILESTONE_TRUE : SW_MILESTONE_NOT_TRUE);

@@ -20,7 +20,7 @@ struct cited_rule {
 struct proof_writer {
     struct sw_query *q;
     struct sw_jw *w;
-    struct sw_arena arena; /* holds the strings of the members below */
+    struct sw_arena arena; /* holds the strings of `causes`, `messages` and `salt` */
     SW_ROWS(struct cited_rule) causes;
     /* The ids of the messages that the steps mention. They are not found by the case's number,
      * because a message about several cases is stored under only one of them. */
@@ -37,7 +37,8 @@ static void on_case(void *ctx, const struct sw_case_row *r)
     sw_jw_map(w, "case");
     sw_jw_member_int(w, "number", r->number);
     sw_case_put_members(w, r, true);
-    /* as a string, because the row's digest covers these exact bytes */
+    /* The causes are written as a string, not as nested JSON, because the digest of the case's row
+     * covers their exact bytes. */
     sw_jw_member(w, "causes", r->causes);
     sw_jw_end(w);
 }
@@ -65,7 +66,8 @@ void sw_proof_step_json(struct sw_jw *w, const struct sw_sealed_step *s)
     sw_jw_member(w, "text", s->step.text);
     sw_jw_member(w, "data", s->step.data);
     if (sw_step_is_blank(&s->step))
-        /* for other steps, a verifier computes this digest from the members above */
+        /* Only a redacted step needs its content hash in the proof. For any other step, a verifier
+         * computes it from the actor, text and data. */
         put_hex(w, "content", s->content);
     put_hex(w, "hash", s->hash);
     put_hex(w, "link", s->link);

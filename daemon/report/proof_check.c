@@ -68,13 +68,16 @@ static void check_link(const struct sw_proof_check *check, const struct sw_json 
 
     if (position != 1 && (previous == NULL || sw_json_int(previous, "position") != position - 1 ||
                           !sw_seal_read(sw_json_text(previous, "link"), &link)))
-        return; /* the preceding step belongs to another case, so its link is not in the proof */
+        /* The preceding step in the chain over all steps belongs to another case and is not in the
+         * proof, so this link cannot be checked. */
+        return;
     want = sw_step_link(&link, position, hash);
     if (!sw_seal_read(sw_json_text(step, "link"), &link) || memcmp(&link, &want, sizeof(link)) != 0)
         report(check, position, 0, _("its link does not match the preceding step of the record"));
 }
 
-/* Computes a step's hash from the proof's contents. `salt` is NULL for PROOF_FORMAT_1. */
+/* Computes a step's hash from the proof's contents. `salt` is NULL for a proof in the old, unsalted
+ * format (PROOF_FORMAT_1). */
 static struct sw_seal hash_of(const struct sw_json *s, const struct sw_step_row *step,
                               const struct sw_str *salt, const struct sw_seal *previous)
 {
@@ -116,7 +119,9 @@ static void check_steps(const struct sw_proof_check *check, const struct sw_json
                    _("it is not as it was written, or the case's step before it is another"));
         check_link(check, s, previous, &hash);
         if (sw_step_is_blank(&step))
-            row[0] = '\0'; /* the step was blanked, so its digest of the row is lost */
+            /* The step was redacted, so the digest that the case's database row should have is no
+             * longer known. */
+            row[0] = '\0';
         else
             check_data(check, proof, s, row);
         previous = s;
@@ -160,7 +165,8 @@ static void check_rules(const struct sw_proof_check *check, const struct sw_json
     }
 }
 
-/* Renders the page again from the JSON and compares the two line by line. */
+/* Checks a proof's printed page by rendering it again from the proof's JSON, and reports the first
+ * line that differs. */
 static void check_page(const struct sw_proof_check *check, const struct sw_json *proof,
                        struct sw_str page)
 {

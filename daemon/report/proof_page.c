@@ -108,7 +108,9 @@ static void put_person(struct sw_buf *out, const char *what, struct sw_str id, s
 static void put_state(struct sw_buf *out, const struct sw_json *data, int32_t offset)
 {
     if (sw_json_word(data, "row").n == 0)
-        return; /* a step about a message records no state */
+        /* Append nothing for a step that does not record the case's state, such as one about a
+         * message. */
+        return;
     sw_buf_printf(out, "     此后：%.*s，%.*s ", SW_STR_ARG(sw_json_word(data, "state_label")),
                   SW_STR_ARG(sw_json_word(data, "level_label")));
     put_points(out, data, "score");

@@ -3,7 +3,8 @@
 #include <shouwang/report/text_table.h>
 #include <stdlib.h>
 
-/* Proofs contain these members too, so a change here changes the format of proofs. */
+/* The columns of a case in lists. Proofs contain these members too, so a change here changes the
+ * format of proofs. */
 #define CASE(COLUMN)                                                                               \
     COLUMN("case", sw_cell_int(r->number), "个案", "CASE", SW_FORMAT_NUMBER)                       \
     COLUMN("household", sw_cell_text(r->household), NULL)                                          \
@@ -43,7 +44,8 @@ const struct sw_column sw_case_columns[] = {CASE(SW_COLUMN)};
 void sw_case_put_members(struct sw_jw *w, const struct sw_case_row *r, bool for_proof)
 {
     const struct sw_cell cells[] = {CASE(SW_VALUE)};
-    size_t skip = for_proof; /* the number is the first column, and the causes are the last */
+    /* For a proof, skip the first and last columns, which are the case number and the causes. */
+    size_t skip = for_proof;
 
     sw_members_put(w, sw_case_columns + skip, cells + skip, SW_CASE_COLUMNS - 2 * skip);
 }

@@ -8,13 +8,13 @@
 #include <shouwang/store/cursor.h>
 #include <stdlib.h>
 
-/* The smallest weight in the draw, so that cases with no expense behind them, such as a household's
- * own report, have a chance too. */
+/* The smallest weight in the random sample of cases to visit. A case's weight is its score, and
+ * this minimum gives low-scoring cases, such as a household's own report, a chance too. */
 #define LIGHTEST 10.0
 
 struct case_ending {
     int64_t area;  /* the village's code */
-    sw_time ended; /* 0 if the case is open */
+    sw_time ended; /* time at which the case was closed; 0 if it is open */
     double score;
     bool visited, copes;
 };
@@ -27,14 +27,17 @@ struct drawn {
 struct drawing {
     sw_time from, until;
     struct sw_hash_key key;
-    struct drawn drawn[SW_SAMPLES][SW_SAMPLE_SIZE]; /* the lowest lots so far, in order */
+    /* for each kind of sample, the cases with the lowest random keys so far, in ascending order */
+    struct drawn drawn[SW_SAMPLES][SW_SAMPLE_SIZE];
     size_t n[SW_SAMPLES];
     void (*row)(void *ctx, enum sw_sample kind, const struct sw_case_row *c);
     void *ctx;
-    enum sw_sample kind; /* of the cases that are being passed to `row` */
+    /* the kind of sample (visit or call) whose cases are now being passed to `row` */
+    enum sw_sample kind;
 };
 
-/* Skips cases about areas and about erased households. */
+/* Stores the case's area code and returns true if it can be sampled. Returns false for cases about
+ * areas and about erased households. */
 static bool take_case(void *ctx, void *state, const struct sw_case_row *c)
 {
     (void)ctx;
@@ -57,7 +60,7 @@ static void take_step(void *ctx, void *state, const struct sw_scanned_step *s)
         c->ended = s->row->at;
     c->copes = sw_str_is(sw_json_text(s->data, "outcome"), "copes");
     if (!sw_double_parse(sw_json_word(s->data, "score"), &c->score))
-        c->score = 0; /* the step's details were erased */
+        c->score = 0; /* the score is unreadable, as when the step's details were erased */
 }
 
 /* Returns a case's random key. The cases with the lowest keys form a weighted sample: Efraimidis
@@ -69,7 +72,8 @@ static double lot_of(const struct drawing *d, int64_t number, double weight)
     return -log(((double)(hash >> 11) + 0.5) * 0x1p-53) / weight;
 }
 
-/* Inserts a case into the sorted list of its kind, if its lot is among the lowest. */
+/* Adds a case to the sample of this kind if its random key (`lot`) is among the lowest so far. A
+ * full sample then loses the case with the highest key. */
 static void draw(struct drawing *d, enum sw_sample kind, struct drawn one)
 {
     struct drawn *at = d->drawn[kind];
@@ -127,7 +131,8 @@ static enum sw_code output_all(struct sw_query *q, struct drawing *d, struct sw_
     return rc;
 }
 
-/* Takes the hash key from the database's id, which is random and is the same in its backups. */
+/* Reads the key from which the sample's random numbers are derived. It is the database's id, which
+ * is random and is the same in its backups. */
 static enum sw_code read_key(struct sw_query *q, struct sw_hash_key *key, struct sw_err *err)
 {
     struct sw_store_cursor u = sw_query_cursor(q, QUERY_META);

@@ -6,8 +6,9 @@
 
 struct scanner {
     const struct sw_scan *scan;
-    SW_ROWS(void *) states; /* by case number; NULL for a case that is skipped */
-    struct sw_arena arena;  /* holds the states */
+    /* each case's block of state, indexed by case number; NULL for a case that is skipped */
+    SW_ROWS(void *) states;
+    struct sw_arena arena; /* holds the blocks that `states` points to */
     struct sw_arena step_arena;
 };
 
@@ -36,7 +37,9 @@ static void take_step(void *ctx, const struct sw_sealed_step *sealed)
     sw_arena_reset(&s->step_arena);
     if (row->data.n > 0 && (s->scan->reads_messages || !is_message) &&
         sw_json_parse(&s->step_arena, row->data, &data, NULL) == SW_OK)
-        step.data = data; /* damaged data is left for `shouwang db verify` to report */
+        /* Unparsable step data stays NULL without an error; `shouwang db verify` reports such
+         * damage. */
+        step.data = data;
     s->scan->on_step(s->scan->ctx, s->states.at[row->number], &step);
 }
 

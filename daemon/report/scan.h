@@ -10,16 +10,20 @@
 /* A step, decoded. Its strings are valid during the callback. */
 struct sw_scanned_step {
     const struct sw_step_row *row;
-    enum sw_step kind;              /* SW_STEP_KINDS if this version does not know the kind */
+    /* the step's kind; SW_STEP_KINDS if this version of the program does not know it */
+    enum sw_step kind;
     enum sw_step_response response; /* the kind of human response that the step records */
-    const struct sw_json *data;     /* NULL if it is absent, unreadable or was not requested */
+    /* the step's parsed JSON data; NULL if it is absent, unreadable or was not requested */
+    const struct sw_json *data;
 };
 
-/* The callbacks of a scan. `state` is a block of `state_size` bytes per case, initially zero. */
+/* The callbacks for one pass over all cases and their steps. Their argument `state` is a block of
+ * `state_size` bytes for each case, initially zero. */
 struct sw_scan {
     void *ctx;
     size_t state_size;
-    bool reads_messages; /* also parse the data of message and delivery steps, the majority */
+    /* also parse the data of the steps about messages and their delivery, which are the majority */
+    bool reads_messages;
     /* Receives every case first. Returns false to skip its steps and its on_end(). */
     bool (*on_case)(void *ctx, void *state, const struct sw_case_row *c);
     /* Receives the steps in the order in which they were recorded. */

@@ -13,7 +13,7 @@ enum { TOWN_DIGITS = 9, KEYS_MAX = 12, VOTES_MAX = 5 };
 
 /* The latest answer from a visit, with the state of the case after that answer. */
 struct last_visit {
-    sw_time at; /* 0 if there was no visit */
+    sw_time at; /* time of the case's latest visit; 0 if there was none */
     uint32_t by, state;
     enum sw_step kind;
 };
@@ -27,12 +27,15 @@ struct counted_vote {
 
 /* The summary of one case's steps. */
 struct case_tally {
-    sw_time answered;       /* the time of the first answer; 0 if there is none */
-    sw_time due;            /* the deadline at the time of that answer; 0 if there was none */
-    uint32_t key[KEYS_MAX]; /* the rows in which the case counts; further causes are left out */
+    /* time of the first answer that a person gave on the case; 0 if there is none */
+    sw_time answered;
+    /* the case's deadline when it was first answered, or its latest one until then; 0 if none */
+    sw_time due;
+    /* indexes of the result rows in which the case counts; any beyond KEYS_MAX are left out */
+    uint32_t key[KEYS_MAX];
     uint8_t n_keys;
     bool is_open, is_unowned, overdue, passed_up, verified, is_true, is_check;
-    bool copes; /* the outcome before the first finding was "copes" */
+    bool copes; /* before any visit, the case had the outcome "copes" (the family can manage) */
     uint8_t n_votes;
     struct counted_vote vote[VOTES_MAX];
     uint32_t visits, texts, undelivered, asked;
@@ -41,8 +44,9 @@ struct case_tally {
 
 struct counting {
     const struct sw_stats_filter *f;
-    struct sw_intern keys;  /* maps a row's key to its index in `rows` */
-    struct sw_intern words; /* numbers the actors and states */
+    struct sw_intern keys; /* maps a row's key to its index in `rows` */
+    /* maps the names of actors and case states to numbers, for cheap comparison */
+    struct sw_intern words;
     SW_ROWS(struct sw_stats_row) rows;
     struct sw_arena labels;
 };
@@ -114,7 +118,8 @@ static void count_in(struct counting *c, struct case_tally *t, struct sw_str key
         t->key[t->n_keys++] = id;
 }
 
-/* Returns the row for a time and area, or SW_NONE if the grouping is by rule, level or role. */
+/* Returns the index of the result row in which a case of this time and area counts, creating the
+ * row if needed. Returns SW_NONE if the statistics are grouped by rule, level or role. */
 static uint32_t row_of(struct counting *c, sw_time at, struct sw_str area, struct sw_str place)
 {
     struct sw_civil day = sw_civil_of(sw_zone_day(c->f->zone, at));
@@ -164,7 +169,8 @@ static void take_answer(struct counting *c, struct case_tally *t, const struct s
         t->is_true = s->response == RESPONSE_CONFIRMED;
 }
 
-/* Records a vote. Each informant's last vote before the first finding counts. */
+/* Records an informant's vote in the case's summary. Each informant's last vote before the first
+ * finding of a visit is the one that counts. */
 static void take_vote(struct counting *c, struct case_tally *t, const struct sw_scanned_step *s)
 {
     uint32_t by = sw_intern_add(&c->words, s->row->actor);
@@ -179,7 +185,8 @@ static void take_vote(struct counting *c, struct case_tally *t, const struct sw_
         t->n_votes++;
 }
 
-/* Adds the case to the rows that depend on the data of its opening step. */
+/* Assigns the case to its result rows if the statistics are grouped by rule, level or role. These
+ * are read from `data`, the data of the step that opened the case. */
 static void take_opening(struct counting *c, struct case_tally *t, const struct sw_json *data)
 {
     if (c->f->by == SW_GROUP_BY_RULE) {
@@ -223,8 +230,8 @@ static void take_step(void *ctx, void *state, const struct sw_scanned_step *s)
 
 /* ---- cases -------------------------------------------------------------------------------- */
 
-/* Checks an area code against the filter. Codes contain no quotes, so a text search in the JSON
- * array is exact. */
+/* Returns true if the area code begins with the filter's prefix or is in its JSON array of codes.
+ * Codes contain no quotes, so a text search in that array is exact. */
 static bool is_within(const struct sw_stats_filter *f, struct sw_str area)
 {
     char quoted[40];

@@ -19,7 +19,7 @@ struct sw_text_table {
     size_t columns;
     enum sw_align align[COLUMNS_MAX];
     size_t width[COLUMNS_MAX];
-    struct sw_str *cell; /* row by row, beginning with the titles */
+    struct sw_str *cell; /* all cells of the table, row by row, beginning with the titles */
     size_t n, cap;
 };
 

@@ -17,9 +17,11 @@ struct sw_gateways *sw_call_load_gateways(struct sw_call *call);
 /* Writes one object per gateway queue, with its counts and state, into the open array. If `page`
  * is not NULL, only the rows on that call's page are written. */
 void sw_gateway_rows_put(const struct sw_api *api, struct sw_call *page, struct sw_jw *w);
-/* Handles a list whose rows are those of sw_gateway_rows_put(). */
+/* Handles `gateway list` and similar lists: writes one row per gateway with its counts and
+ * state. */
 enum sw_status sw_call_gateway_rows(struct sw_call *call);
-/* Appends the state of such a row in words: working, paused, down or not configured. */
+/* Appends a gateway's state in words: working, paused, down or not configured. `row` is an object
+ * that sw_gateway_rows_put() wrote. */
 void sw_gateway_format_state(const struct sw_json *row, struct sw_buf *out);
 
 /* ---- message_render.c --------------------------------------------------------------------- */
@@ -27,7 +29,8 @@ void sw_gateway_format_state(const struct sw_json *row, struct sw_buf *out);
 enum { SW_RENDERED_COLUMNS = 11 };
 extern const struct sw_column sw_rendered_columns[SW_RENDERED_COLUMNS];
 
-/* Handles `message render`. Besides the rows, the result has the totals "segments" and "yuan". */
+/* Handles `message render`: lists messages as their recipients would see them. The result also has
+ * the total number of SMS segments ("segments") and their cost ("yuan"). */
 enum sw_status sw_call_render_messages(struct sw_call *call);
 /* Prints the result of `message render` as a table, followed by its totals. */
 void sw_rendered_print(const struct sw_json *result, FILE *out);

@@ -3,8 +3,9 @@
 #include <shouwang/api/audit.h>
 #include <shouwang/api/daemon.h>
 
-/* Makes the named cadre the call's viewer, so that the audit record carries that cadre's id. With
- * `needs_duties`, the cadre must be responsible for a household or an area today. */
+/* Looks up the cadre that the argument "cadre" names and stores that person in call->viewer, so
+ * that the audit record carries the cadre's id. Fails if there is none or, with `needs_duties`, if
+ * the cadre is not responsible for a household or an area today. */
 static enum sw_status find_cadre(struct sw_call *call, bool needs_duties)
 {
     struct sw_viewer cadre;
@@ -22,7 +23,8 @@ static enum sw_status find_cadre(struct sw_call *call, bool needs_duties)
     return SW_STATUS_OK;
 }
 
-/* The record "code" also lifts the lock that an earlier `cadre logout` put on the phone. */
+/* Handles `cadre login-code`: issues a code with which the cadre can log in to the pages. Its audit
+ * record also lifts the lock that an earlier `cadre logout` put on the phone. */
 static enum sw_status cadre_login_code(struct sw_call *call)
 {
     enum sw_status status = find_cadre(call, true);
@@ -39,7 +41,8 @@ static enum sw_status cadre_login_code(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-/* The pages reject every session that is older than the phone's newest record "logout". */
+/* Handles `cadre logout`: revokes the cadre's login code and stores an audit record of kind
+ * "logout". The pages reject every session that is older than that record. */
 static enum sw_status cadre_logout(struct sw_call *call)
 {
     enum sw_status status = find_cadre(call, false);

@@ -31,8 +31,9 @@ static struct sw_str without_details(struct sw_call *call, struct sw_str causes)
     return sw_buf_move(&text, &call->arena);
 }
 
-/* The text of a cause names illnesses and amounts. A person or token gets it only with a single
- * case, where the view is audited under that case. */
+/* Adds a case to the result of `case list`. For a person or token, the texts of its causes are left
+ * out, because they name illnesses and amounts. Those callers get them only by viewing a single
+ * case, which is audited. */
 static void add_case(void *ctx, const struct sw_case_row *r)
 {
     struct sw_call *call = ctx;
@@ -47,7 +48,8 @@ static void add_case(void *ctx, const struct sw_case_row *r)
     sw_jw_end(&call->rows);
 }
 
-/* Checks and completes the filter. Returns false after recording the error. */
+/* Validates the filter arguments of `case list` and fills in the rest of *f from them. Returns
+ * false after recording an error. */
 static bool read_filter(struct sw_call *call, struct sw_case_filter *f)
 {
     const char *month = sw_arg(call, "month").p;
@@ -85,7 +87,8 @@ static enum sw_status case_list(struct sw_call *call)
     if (f.name.n < sw_arg(call, "name").n)
         sw_call_note(call, _("names are stored masked, so this lists every %.*s*"),
                      SW_STR_ARG(f.name));
-    if (call->n_rows == 0 && f.area.n > 0) /* the code may be mistyped */
+    /* Explain an empty list, because the area code may have been mistyped. */
+    if (call->n_rows == 0 && f.area.n > 0)
         sw_call_note(call, _("no such case in an area whose code begins with %.*s"),
                      SW_STR_ARG(f.area));
     if (call->n_rows == 0 && f.owner.n > 0)
@@ -95,7 +98,8 @@ static enum sw_status case_list(struct sw_call *call)
 
 /* ---- case show and case proof ------------------------------------------------------------- */
 
-/* `data` is included only for the printed page, which takes the names of people from it. */
+/* The columns of a case's steps. `data` is included only for table output, which takes the names of
+ * people from it. */
 #define STEP(COLUMN)                                                                               \
     COLUMN("at_us", sw_cell_int(s->at), "时间", "TIME", SW_FORMAT_CLOCK)                           \
     COLUMN("kind", sw_cell_text(s->kind), "步骤", "STEP", .formatter = format_step)                \
@@ -237,7 +241,8 @@ static enum sw_status case_act(struct sw_call *call)
         return SW_STATUS_INVALID;
     sw_arg_set(call, "act", sw_str(action));
     sw_arg_set(call, "if_state", if_state);
-    sw_arg_set(call, "case", SW_STR("")); /* the other arguments are the event's data */
+    /* Remove the case number, so that the remaining arguments can serve as the event's data. */
+    sw_arg_set(call, "case", SW_STR(""));
     if (call->caller == SW_CALLER_LOCAL) {
         sw_call_submit(call, SW_CASE_ACT, subject, &call->args);
     } else {
@@ -267,13 +272,15 @@ static void print_new_state(const struct sw_json *result, FILE *out)
     COLUMN("case", sw_cell_int(r->number), "个案", "CASE", SW_FORMAT_NUMBER)                       \
     COLUMN("causes", sw_cell_json(r->causes), "原因", "CAUSE", .formatter = format_main_cause)
 
-/* The causes are sorted by points, so the first is the main one. */
+/* Appends the label of a case's main cause. That is the first one, because causes are sorted by
+ * points. */
 static void format_main_cause(const struct sw_json *row, struct sw_buf *out)
 {
     sw_buf_str(out, sw_json_text(sw_json_first(row, "causes"), "label"));
 }
 
-/* No column names a cadre, because the sample checks on households and not on staff. */
+/* The columns of `case sample`. None names a cadre, because the sample checks on households and not
+ * on staff. */
 static const struct sw_column sample_columns[] = {SAMPLE(SW_COLUMN)};
 
 static void add_sampled(void *ctx, enum sw_sample kind, const struct sw_case_row *r)
@@ -345,7 +352,9 @@ const struct sw_operation sw_case_operations[] = {
         .example = "100",
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_ON_DATABASE,
-        .handler = case_show, /* no permission, because the messages have full phone numbers */
+        /* No `permission` is set, so only local callers may run this: it shows full phone
+         * numbers. */
+        .handler = case_show,
         SW_COLUMNS(sw_case_columns),
         .render = print_case,
     },

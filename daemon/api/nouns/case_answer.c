@@ -5,7 +5,8 @@
 #include <shouwang/rules/steps.h>
 #include <shouwang/store/query.h>
 
-enum { STEPS_SEARCHED = 100 }; /* the newest steps of a case, which bounds the time on the loop */
+/* Only this many of a case's newest steps are searched, so that the event loop is not held up. */
+enum { STEPS_SEARCHED = 100 };
 
 /* ---- answers ------------------------------------------------------------------------------ */
 
@@ -72,7 +73,9 @@ enum sw_status sw_case_answer(struct sw_call *call, int64_t number, const struct
                             _("this case does not exist or is not yours"));
     if (reminds && was_reminded_on(call, number, today))
         return sw_call_fail(call, SW_STATUS_CONFLICT, _("a reminder was already sent today"));
-    if (reminds) /* also merges two reminders that arrive before the first is committed */
+    /* With today's date as the idempotency key, a second reminder that arrives before the first is
+     * committed counts as a repeat. */
+    if (reminds)
         call->idempotency_key = today;
     event = SW_OBJECT(call, {"by", author});
     event->first->next = data->first;
@@ -105,8 +108,9 @@ static struct sw_str assignment_id(struct sw_call *call, struct sw_str household
     return sw_call_sign(call, "assignment %.*s", SW_STR_ARG(household));
 }
 
-/* The existing assignment is changed, so the previous cadre loses the household. The register does
- * not record who changed it, so an audit record names the event and its author. */
+/* Handles `workbench assign`: assigns a household to another cadre by changing its current
+ * assignment, so the previous cadre loses it. The register does not record who made the change, so
+ * an audit record names the event and its author. */
 enum sw_status sw_workbench_assign(struct sw_call *call)
 {
     struct sw_str cadre = sw_arg(call, "cadre");

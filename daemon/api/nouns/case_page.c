@@ -68,8 +68,9 @@ static bool is_redundant(const struct sw_json *cause, const struct sw_json *lead
     return false;
 }
 
-/* Writes "why", the cause that set the level, which need not have the most points. The remaining
- * causes follow as "others", and their number as "more". */
+/* Writes a case's causes to the result. The member "why" is the cause that set the level, which
+ * need not have the most points. "others" lists the remaining causes, and "more" is their
+ * number. */
 static void put_causes(struct sw_call *call, int64_t number, struct sw_str leading_rule)
 {
     struct sw_query *q = sw_call_database(call);
@@ -142,7 +143,9 @@ enum sw_status sw_case_page_put(struct sw_call *call, int64_t number, bool with_
     if (visibility < (with_timeline ? SW_SEES_ALL : SW_SEES_BRIEF))
         return sw_call_fail(call, SW_STATUS_NOT_FOUND,
                             _("this case does not exist or is not yours"));
-    if (call->caller != SW_CALLER_LOCAL && call->op->audit == NULL) /* else it is queued already */
+    /* Record that the caller viewed the case, unless the operation declares an audit record, which
+     * is then already queued. */
+    if (call->caller != SW_CALLER_LOCAL && call->op->audit == NULL)
         sw_audit_view(call, subject);
     leading_rule = sw_viewer_case(engine, call->viewer, number, &call->w);
     sw_jw_flag(&call->w, "has_story", visibility == SW_SEES_ALL);

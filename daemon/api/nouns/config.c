@@ -30,7 +30,8 @@ static void check_declared(const struct sw_schema *s, struct sw_str name, struct
  * the key files, and the feeds in schema.yaml. */
 static void check_endpoints(struct sw_config *c, struct sw_place at, struct sw_diag *diag)
 {
-    struct sw_diag of_schema = {0}; /* discarded, because `rules check` reports these */
+    /* errors in schema.yaml are discarded here, because `rules check` reports them */
+    struct sw_diag of_schema = {0};
     struct sw_schema *schema =
         sw_schema_load(sw_arena_printf(&c->arena, "%s/schema.yaml", c->rules).p, &of_schema);
     struct sw_err err;
@@ -55,7 +56,8 @@ static void check_endpoints(struct sw_config *c, struct sw_place at, struct sw_d
 static void check_channels(const char *rules, const struct sw_gateways *g, struct sw_diag *diag)
 {
     const struct sw_place at = {.file = SW_STR("people.yaml")};
-    struct sw_diag of_rules = {0}; /* discarded, because `rules check` reports these */
+    /* errors in the rule files are discarded here, because `rules check` reports them */
+    struct sw_diag of_rules = {0};
     struct sw_ruleset *rs = sw_rules_compile(rules, &of_rules);
     const struct sw_channel *c;
 

@@ -13,9 +13,11 @@ enum { SHOWN_MAX = 20, PROOF_MAX = 64 << 20 };
 /* The state of one `db verify`. */
 struct verification {
     struct sw_call *call;
-    bool is_json;         /* discrepancies go to the open array "wrong", not to call->text */
-    size_t n;             /* number of discrepancies */
-    struct sw_buf erased; /* if is_json: the elements of the array "erased" */
+    /* write discrepancies to the JSON array "wrong" instead of printing them as text */
+    bool is_json;
+    size_t n; /* number of discrepancies */
+    /* for JSON output: the erasures found so far, as comma-separated objects */
+    struct sw_buf erased;
 };
 
 static void put_discrepancy(void *ctx, const struct sw_discrepancy *d)
@@ -113,7 +115,9 @@ static void check_start(struct verification *v, struct sw_query *q, const char *
                                      err.text));
 }
 
-/* `noted` is the value of --head, and `key_file` the database's key. Both may be NULL. */
+/* Runs all checks of `db verify` on the database at `path`, and reports each discrepancy. `noted`
+ * is the end of the hash chain given with --head, and `key_file` is the file with the pseudonym
+ * key. Both may be NULL. */
 static enum sw_code check_database(struct verification *v, const char *path,
                                    const struct sw_record_head *noted, const char *key_file,
                                    struct sw_err *err)
@@ -269,7 +273,9 @@ const struct sw_operation sw_db_operations[] = {
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_LOCALLY,
         .handler = db_verify,
-        .old_names = "verify", /* must stay, because printed proofs name it */
+        /* The old name must stay valid, because printed proofs give `shouwang verify` as the way to
+         * check them. */
+        .old_names = "verify",
     },
     {NULL},
 };

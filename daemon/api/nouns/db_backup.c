@@ -59,7 +59,7 @@ static const char *format_until(sw_time until, char out[STAMP])
 /* ---- backups in a folder ------------------------------------------------------------------ */
 
 struct path_list {
-    char **path; /* sorted by name, so the oldest backup is first */
+    char **path; /* paths sorted by name, which for backups puts the oldest first */
     size_t n;
 };
 

@@ -6,8 +6,9 @@
 #include <shouwang/model/event.h>
 #include <shouwang/model/registry.h>
 
-/* Checks all ids first, so that one wrong id discards nothing. A repeated id is skipped, because
- * the engine would refuse it after the events were discarded. */
+/* Discards the pending events with the given ids. If any id is unknown, the call fails and nothing
+ * is discarded. An id that is given twice is used once, because the engine would refuse the second
+ * request. */
 static enum sw_status drop_pending(struct sw_call *call)
 {
     for (const struct sw_json *id = sw_arg_values(call, "ids"); id != NULL; id = id->next) {
@@ -29,8 +30,8 @@ static enum sw_status drop_pending(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-/* Replaces a file name by the file's import id. This runs in the CLI, so that the daemon never
- * opens a path that a caller names. */
+/* Runs the CLI's half of `event retract`: replaces a file name by that file's import id, and
+ * forwards the call to the daemon. The daemon thus never opens a path that a caller names. */
 static enum sw_status retract_file(struct sw_call *call)
 {
     struct sw_str typed = sw_arg(call, "import");
@@ -53,7 +54,8 @@ static enum sw_status retract_file(struct sw_call *call)
     return sw_call_forward(call);
 }
 
-/* Writes the retracted file's row, and the later files that may have repeated some of its rows. */
+/* Writes the result of `event retract`: the details of the retracted import, and a note on each
+ * later import of the same type, which may have to be imported again. */
 static enum sw_status report_retraction(struct sw_call *call)
 {
     const struct sw_json *rows = sw_list_read(sw_call_engine(call), &sw_list_imports, &call->arena);

@@ -4,11 +4,12 @@
 
 #include <shouwang/api/call.h>
 
-/* Handles `event publish`. */
+/* Handles `event publish`: sends the events of a file or a pipe, one per line, to the daemon. */
 enum sw_status sw_event_publish(struct sw_call *call);
-/* Handles `event import`. With --watch it runs until a signal arrives. */
+/* Handles `event import`: sends the rows of spreadsheets to the daemon as events. With --watch it
+ * runs until a signal arrives. */
 enum sw_status sw_event_import(struct sw_call *call);
-/* Handles `event end-backfill`. */
+/* Handles `event end-backfill`: asks the daemon to end backfill and go live. */
 enum sw_status sw_event_end_backfill(struct sw_call *call);
 
 /* ---- event_rejected.c --------------------------------------------------------------------- */
@@ -16,13 +17,15 @@ enum sw_status sw_event_end_backfill(struct sw_call *call);
 enum { SW_REJECTED_COLUMNS = 11 };
 extern const struct sw_column sw_rejected_columns[SW_REJECTED_COLUMNS];
 
-/* Handles `event rejected`. */
+/* Handles `event rejected`: lists the inputs that the daemon has rejected. */
 enum sw_status sw_event_list_rejected(struct sw_call *call);
-/* Handles `event show`. */
+/* Handles `event show`: shows one rejected input with its full text. */
 enum sw_status sw_event_show_rejected(struct sw_call *call);
-/* Handles `event retry` and `event drop` in the daemon, for one batch of numbers. */
+/* Handles `event retry` and `event drop` in the daemon: retries or drops the rejected inputs with
+ * the given numbers. */
 enum sw_status sw_event_submit_rejected(struct sw_call *call);
-/* Handles the same commands in the CLI: selects the inputs and sends their numbers in batches. */
+/* Handles `event retry` and `event drop` in the CLI: selects the rejected inputs and sends their
+ * numbers to the daemon in batches. */
 enum sw_status sw_event_select_rejected(struct sw_call *call);
 
 #endif

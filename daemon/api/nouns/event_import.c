@@ -15,10 +15,12 @@ enum { WAIT_SECONDS = 10 };
 struct importer {
     struct sw_call *call;
     struct sw_upload upload;
-    struct sw_schema *schema; /* NULL if there is no configuration or the schema has errors */
+    /* the county's schema.yaml; NULL if there is no configuration or the schema has errors */
+    struct sw_schema *schema;
     struct sw_layouts layouts;
     bool has_layouts;
-    sw_time as_of; /* 0 if --as-of was not given */
+    /* the time given with --as-of, at which the tables' data was valid; 0 if it was not given */
+    sw_time as_of;
 };
 
 /* Loads the schema of the configured rule folder and prints its diagnostics. */
@@ -36,7 +38,8 @@ static void load_schema(struct importer *im)
     sw_buf_free(&path);
 }
 
-/* Loads the layouts on first use and prints their diagnostics. Returns whether they are usable. */
+/* Loads the descriptions of departments' spreadsheets (layouts) on first use, and prints their
+ * diagnostics. Returns whether they are usable. */
 static bool load_layouts(struct importer *im)
 {
     struct sw_diag diag = {0};
@@ -54,9 +57,9 @@ static void free_importer(struct importer *im)
     sw_schema_free(im->schema);
 }
 
-/* Returns false, after printing the error, if the daemon distrusts this machine's clock. Register
- * rows would then get a wrong date. The answer goes into a temporary arena, because the inbox calls
- * this for as long as it runs. */
+/* Asks the daemon whether it trusts this machine's clock. Returns false, after printing an error,
+ * if it does not, because imported register rows would get a wrong date. The daemon's answer goes
+ * into a temporary arena, because `event import --watch` calls this for as long as it runs. */
 static bool is_clock_trusted(struct sw_call *call)
 {
     struct sw_arena saved = call->arena;
@@ -120,7 +123,8 @@ static bool import_file(struct importer *im, const char *path)
     sw_buf_free(&bytes);
     if (outcome == SW_IMPORT_UNUSABLE || outcome == SW_IMPORT_REFUSED)
         call->exit_code = 1;
-    /* Later tables refer to the rows of a register table. */
+    /* Stop after an interruption, and after an unusable register table, because later tables refer
+     * to its rows. */
     return outcome != SW_IMPORT_INTERRUPTED && !(is_register && outcome == SW_IMPORT_UNUSABLE);
 }
 
@@ -201,7 +205,8 @@ static enum sw_status import_paths(struct sw_call *call, const struct sw_json *p
 
 /* ---- the inbox ---------------------------------------------------------------------------- */
 
-/* Loads the schema and layouts for each file, so that changes to them need no restart. */
+/* Imports one file from the watched inbox folder and returns the outcome. It loads the schema and
+ * the spreadsheet layouts each time, so that changes to them need no restart. */
 static enum sw_import_outcome import_from_inbox(void *call, struct sw_import_job *job)
 {
     struct importer im = {.call = call};
@@ -220,7 +225,9 @@ static enum sw_import_outcome import_from_inbox(void *call, struct sw_import_job
     return outcome;
 }
 
-/* Ignores an old restore: importing old tables again would undo what was registered since. */
+/* Stores the times of a restore that the daemon reports, so that the files imported since the
+ * backup can be imported again. An old restore is ignored, because importing old tables again would
+ * undo what was registered since. */
 static void on_restored(void *ctx, sw_time at, sw_time from)
 {
     sw_time **out = ctx;

@@ -64,8 +64,9 @@ static void begin_file(struct sw_upload *u, const char *path, bool backfill)
     sw_buf_free(&text);
 }
 
-/* Flushes whenever no input is ready, because the program that writes to the pipe may be waiting
- * for its events to be stored. */
+/* Sends each line of `in` to the daemon as an event, and returns false on an error. Whenever no
+ * more input is ready, it waits for the daemon's answers, because the program that writes to the
+ * pipe may be waiting for its events to be stored. */
 static bool publish_lines(struct sw_upload *u, struct sw_line_reader *in, bool backfill)
 {
     struct sw_str line;

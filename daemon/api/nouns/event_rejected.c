@@ -17,8 +17,10 @@
 #include <unistd.h>
 
 enum {
-    BATCH_MAX = 200,   /* inputs per call, which take the daemon's loop a few milliseconds */
-    PAUSE_US = 100000, /* between attempts while the daemon is at capacity */
+    /* rejected inputs to retry or drop per request; this many take the daemon a few milliseconds */
+    BATCH_MAX = 200,
+    /* microseconds to wait before sending a batch again while the daemon is at capacity */
+    PAUSE_US = 100000,
     PAUSES_MAX = 300
 };
 
@@ -35,7 +37,8 @@ static void format_end(const struct sw_json *row, struct sw_buf *out)
     sw_buf_str(out, dropped.n > 0 ? dropped : sw_str(_("accepted on retry")));
 }
 
-/* The column "id" is the event's own id, by which the department finds it in its system. */
+/* The columns of a rejected input. "number" is its row number, and "id" is the event's own id, by
+ * which the department finds it in its system. */
 #define REJECTED(COLUMN)                                                                           \
     COLUMN("number", sw_cell_int(r->id), "序号", "NUMBER", SW_FORMAT_NUMBER)                       \
     COLUMN("at_us", sw_cell_int(r->at), "时间", "TIME", SW_FORMAT_CLOCK)                           \
@@ -52,7 +55,8 @@ static void format_end(const struct sw_json *row, struct sw_buf *out)
 
 const struct sw_column sw_rejected_columns[] = {REJECTED(SW_COLUMN)};
 
-/* Writes the columns as members of the open object. */
+/* Writes a rejected input's columns as members of the open JSON object. The input's text is
+ * included only if `with_body` is set and it is valid UTF-8. */
 static void put_members(struct sw_jw *w, const struct sw_rejected_row *r, bool with_body)
 {
     struct sw_arena arena = {0};
@@ -66,7 +70,8 @@ static void put_members(struct sw_jw *w, const struct sw_rejected_row *r, bool w
     sw_arena_free(&arena);
 }
 
-/* A rejected text may contain personal data, so the list has it only under the CLI's --json. */
+/* Adds a rejected input to the list. Its text may contain personal data, so it is included only
+ * with the CLI's --json. */
 static void list_row(void *ctx, const struct sw_rejected_row *r)
 {
     struct sw_call *call = ctx;
@@ -162,15 +167,16 @@ enum sw_status sw_event_show_rejected(struct sw_call *call)
 /* ---- one batch, in the daemon ------------------------------------------------------------- */
 
 struct totals {
-    int64_t done;    /* numbers that were processed; the others must be sent again */
-    int64_t ended;   /* inputs that were accepted or dropped */
+    /* how many of the requested inputs were processed; the CLI sends the others again */
+    int64_t done;
+    int64_t ended;   /* rejected inputs that were now accepted or dropped */
     int64_t refused; /* inputs that were rejected again */
     int64_t unfit;   /* inputs that cannot be retried */
 };
 
 struct batch {
     struct sw_call *call;
-    struct sw_str note; /* the author and reason of a drop; empty for a retry */
+    struct sw_str note; /* who drops the rejected inputs and why; empty if they are retried */
     struct totals totals;
     uint32_t awaited; /* outstanding acknowledgements, plus one while the handler runs */
     bool is_at_capacity;
@@ -299,13 +305,18 @@ enum sw_status sw_event_submit_rejected(struct sw_call *call)
 struct selected {
     int64_t number;
     sw_time at;
-    uint32_t key; /* an index into selection.keys; SW_NONE if the input is not an event */
+    /* index in selection.keys of the key that a correction would share; SW_NONE if the input is not
+     * an event */
+    uint32_t key;
 };
 
 struct selection {
-    struct sw_intern keys;  /* see key_of() */
-    sw_time *last_accepted; /* for each key, the time of the newest event in the log */
-    struct selected *row;   /* the remaining inputs; the last is processed first */
+    /* keys by which a corrected version of a selected event is recognised; see key_of() */
+    struct sw_intern keys;
+    /* for each entry of `keys`, when an event with that key was last accepted */
+    sw_time *last_accepted;
+    /* the rejected inputs still to retry or drop; the last is processed first */
+    struct selected *row;
     size_t n, cap;
 };
 
@@ -391,7 +402,8 @@ static enum sw_status select_numbers(struct sw_call *call, struct selection *s)
     return SW_STATUS_OK;
 }
 
-/* Selecting everything takes --all, so that a forgotten argument cannot have that effect. */
+/* Fills `s` with the rejected inputs that the arguments select: by number, by feed or reason, or
+ * all. Selecting all needs --all, so that a forgotten argument cannot have that effect. */
 static enum sw_status select_inputs(struct sw_call *call, struct selection *s)
 {
     struct sw_rejected_filter filter = {.open_only = true, .limit = INT32_MAX};

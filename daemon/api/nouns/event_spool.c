@@ -14,24 +14,38 @@
 #include <sysexits.h>
 
 enum {
-    BROADCAST_AHEAD = 20000, /* events that may be broadcast beyond `next` */
-    BROADCAST_BATCH = 1000   /* events per turn of the loop */
+    /* how far broadcasting on the PUB socket may run ahead of the events that were confirmed or
+     * sent directly */
+    BROADCAST_AHEAD = 20000,
+    /* the most events that are broadcast on the PUB socket in one turn of the loop */
+    BROADCAST_BATCH = 1000
 };
 
-#define POLL_TIME    (SW_SECOND / 50)
-#define TRANSIT_TIME (SW_SECOND / 5) /* after this, a missing broadcast event is sent again */
+#define POLL_TIME (SW_SECOND / 50)
+/* The time that an event broadcast on the PUB socket is given to arrive, before the daemon is asked
+ * whether it is missing. */
+#define TRANSIT_TIME (SW_SECOND / 5)
 
 struct spooling {
     struct sw_upload *upload;
     struct sw_spool *spool;
     struct sw_spool_reader router_reader, pub_reader, refusal_reader;
-    int64_t next, asked, broadcast; /* sequence numbers; see the diagram above */
-    /* The remaining members are used with --pub only. */
+    /* Sequence numbers in the spool: `next` is the next event to send directly if the daemon lacks
+     * it, `asked` the last one that the daemon was asked about, and `broadcast` the last one sent
+     * on the PUB socket. */
+    int64_t next, asked, broadcast;
+    /* The ZeroMQ context of the PUB socket. This member and those after it are used only with
+     * --pub. */
     void *zmq;
     struct sw_pub *pub;
-    int64_t first_end; /* one past the daemon's highest number at the start; 0 until it answers */
-    int64_t end;       /* one past its highest number in its latest answer */
-    int64_t to_ask;    /* the value of `broadcast` at the time `since` */
+    /* one past the highest sequence number that the daemon had when this run began; 0 until it
+     * answers */
+    int64_t first_end;
+    /* one past the highest sequence number that the daemon had in its latest answer */
+    int64_t end;
+    /* the last event that had been broadcast at the time `since`; the next question to the daemon
+     * covers events up to it */
+    int64_t to_ask;
     sw_time since;
 };
 
@@ -44,14 +58,16 @@ static enum sw_code spool_input(struct spooling *s, struct sw_line_reader *in, s
     while (rc == SW_OK && sw_lines_next(in, &line)) {
         if (sw_spool_add(s->spool, line, now, err))
             continue;
-        /* This is printed even with --quiet, because the daemon has no record of the line. */
+        /* Report a line that cannot be spooled even with --quiet, because the daemon has no record
+         * of it. */
         s->upload->refused++;
         fprintf(stderr, "%s:%llu: %s\n", in->name, (unsigned long long)in->number, err->text);
     }
     return rc == SW_OK ? sw_spool_sync(s->spool, err) : rc;
 }
 
-/* Prints a refusal with the event's id, because the file that it came from may no longer exist. */
+/* Prints why the daemon refused a spooled event. The event is identified by its id, because the
+ * file that it came from may no longer exist. */
 static void on_refused(void *ctx, uint64_t number, struct sw_str reason, struct sw_str text)
 {
     struct spooling *s = ctx;
@@ -89,8 +105,9 @@ static enum sw_code broadcast_next(struct spooling *s, struct sw_err *err)
     return rc;
 }
 
-/* Records the end of the daemon's numbers. While that end advances through the subscription, the
- * events beyond it are late rather than lost, and are not sent to the ROUTER yet. */
+/* Records `end`, which is one past the highest sequence number that the daemon has received. While
+ * it is still rising, the broadcast events beyond it are late rather than lost, so sending them
+ * directly is put off. */
 static void follow_end(struct spooling *s, int64_t end)
 {
     if (s->first_end == 0)
@@ -100,8 +117,9 @@ static void follow_end(struct spooling *s, int64_t end)
     s->end = end;
 }
 
-/* Broadcasts more events. Once all events that the last answer covered are handled, it also asks
- * the daemon about those that were broadcast at least TRANSIT_TIME ago. */
+/* Broadcasts more spooled events on the PUB socket. Once the events that the daemon last reported
+ * missing have been resent, it also asks which of those broadcast at least TRANSIT_TIME ago are
+ * missing. */
 static enum sw_code broadcast_and_ask(struct spooling *s, struct sw_err *err)
 {
     const struct sw_ranges *missing = sw_publisher_missing(s->upload->publisher);
@@ -122,8 +140,9 @@ static enum sw_code broadcast_and_ask(struct spooling *s, struct sw_err *err)
     return broadcast_next(s, err);
 }
 
-/* Returns whether the daemon received an event through the PUB socket. A number that it had before
- * this run proves nothing, because the spool may be an old copy that gave it to another event. */
+/* Returns whether the daemon received the event with this sequence number through the PUB socket. A
+ * number that the daemon already had before this run does not count, because the spool may be an
+ * old copy that reuses the number for a different event. */
 static bool was_received(const struct spooling *s, int64_t number)
 {
     return s->first_end != 0 && number >= s->first_end &&

@@ -17,14 +17,19 @@ enum { LINES_REPORTED = 1000 };
 struct table_run {
     struct sw_upload *upload;
     struct sw_import_job *job;
-    struct sw_table *table;                   /* a department's table, or NULL */
-    struct sw_register_table *register_table; /* a register table, or NULL */
+    /* the department's table that is being imported; NULL for a register table */
+    struct sw_table *table;
+    /* the register table that is being imported; NULL for a department's table */
+    struct sw_register_table *register_table;
     struct sw_arena arena;
     uint64_t rows; /* data rows read so far */
     struct sw_refused_row *refused;
     size_t n_refused, cap;
-    struct sw_publisher_counts counts; /* of the rows only; set once all are answered */
-    bool are_rows_answered;            /* any further event is generated, not a row */
+    /* how many of the table's rows the daemon stored, already had or refused; set after the last
+     * row */
+    struct sw_publisher_counts counts;
+    /* the daemon has answered all rows; later events, such as the end of the batch, are not rows */
+    bool are_rows_answered;
 };
 
 bool sw_job_is_register(const struct sw_import_job *job)
@@ -69,7 +74,8 @@ static void on_refused(void *ctx, uint64_t line, struct sw_str reason, struct sw
     sw_buf_free(&why);
 }
 
-/* Returns true if all rows were sent and answered. */
+/* Sends the table's rows to the daemon as events, and counts the outcomes. Returns true if all rows
+ * were sent and answered. */
 static bool send_rows(struct table_run *r)
 {
     struct sw_publisher_counts start;
@@ -115,7 +121,8 @@ static void begin_feed_event(struct table_run *r, struct sw_jw *w, struct sw_str
                         sw_str(type), sw_arena_printf(&r->arena, "feed/%.*s", SW_STR_ARG(feed)));
 }
 
-/* Ends the event, sends it and waits for the answer. */
+/* Closes the JSON of the event that is being written to `w`, sends it to the daemon and waits for
+ * the answer. Returns false on an error. */
 static bool send_feed_event(struct table_run *r, struct sw_jw *w)
 {
     struct sw_upload *u = r->upload;
@@ -132,8 +139,9 @@ static bool send_feed_event(struct table_run *r, struct sw_jw *w)
     return good;
 }
 
-/* Reports the end of the batch, if the layout asks for that. The event's id is a hash of the file,
- * so importing the same file again does not count as another batch. */
+/* Sends the event that marks the end of a department's delivery, if the spreadsheet's layout asks
+ * for one. Returns false on an error. The event's id is a hash of the file, so importing the same
+ * file again does not count as another delivery. */
 static bool close_batch(struct table_run *r)
 {
     const struct sw_table_facts *facts = sw_table_facts(r->table);
@@ -157,7 +165,9 @@ static bool close_batch(struct table_run *r)
     if (is_list)
         sw_buf_printf(&text, "-%lld", (long long)(facts->stated / SW_SECOND));
     begin_feed_event(r, &w, sw_buf_move(&text, &r->arena), SW_BATCH_CLOSED);
-    if (is_list) { /* a day in the list's period, and the time when the list was drawn up */
+    /* For a complete list, "time" is a day in the period that it covers, and "recordedtime" is when
+     * it was drawn up. */
+    if (is_list) {
         sw_cloudevent_time(&w, "time", facts->time, sw_zone_offset(zone, facts->time));
         sw_cloudevent_time(&w, "recordedtime", facts->stated, sw_zone_offset(zone, facts->stated));
     }
@@ -165,13 +175,14 @@ static bool close_batch(struct table_run *r)
     sw_jw_member_int(&w, "rows", (int64_t)(facts->rows - facts->repeats));
     if (is_list)
         sw_jw_member(&w, "list", facts->layout->stream->name);
-    else /* the table may repeat rows of an earlier one */
+    else /* "known" counts the rows that the daemon already had from an earlier table */
         sw_jw_member_int(&w, "known", (int64_t)r->counts.repeated);
     return send_feed_event(r, &w);
 }
 
-/* After a restore, sends a heartbeat with the time of the first import. It shows the daemon that
- * the feed has resent the lost period; the rows cannot, because their own times may be older. */
+/* If this file is being imported again after a restore, sends a heartbeat event dated at its first
+ * import. This shows the daemon that the feed has resent the lost period; the rows cannot show
+ * that, because their own times may be older. Returns false on an error. */
 static bool confirm_resent(struct table_run *r)
 {
     char time[SW_RFC3339_SIZE];
@@ -261,8 +272,9 @@ static enum sw_import_outcome report_rows(struct table_run *r)
     return r->n_refused < r->rows ? SW_IMPORT_PARTIAL : SW_IMPORT_REFUSED;
 }
 
-/* Opens the table and sets the import id of its events. Register tables other than events.csv get
- * no import id, because they are corrected by importing the right table, not by a retraction. */
+/* Opens the file to import as a register table or a department's table, and returns false on an
+ * error. It also sets the import id by which the file's events can be retracted. Register tables
+ * other than events.csv get none, because they are corrected by importing the right table. */
 static bool open_table(struct table_run *r, const struct sw_schema *schema,
                        const struct sw_layouts *layouts, struct sw_err *err)
 {
@@ -277,7 +289,8 @@ static bool open_table(struct table_run *r, const struct sw_schema *schema,
         r->register_table = sw_register_table_open(
             kind, schema, job->bytes, time != 0 ? time : sw_realtime() / SW_SECOND * SW_SECOND,
             job->backfill, err);
-        if (r->register_table != NULL && job->rejected_path != NULL) { /* the report is a file */
+        /* Describe the register table only if the import's report is written to a file. */
+        if (r->register_table != NULL && job->rejected_path != NULL) {
             sw_buf_printf(&job->report, "%s: ", job->path);
             sw_register_table_describe(r->register_table, &job->report);
             sw_buf_char(&job->report, '\n');

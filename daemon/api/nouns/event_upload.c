@@ -9,7 +9,8 @@
 
 enum {
     BAR_WIDTH = 24,
-    REFUSALS_PRINTED = 20 /* the daemon stores the others for `event rejected` */
+    /* only this many refused events are printed; `shouwang event rejected` lists the rest */
+    REFUSALS_PRINTED = 20
 };
 
 /* ---- the progress bar --------------------------------------------------------------------- */
@@ -54,7 +55,9 @@ bool sw_upload_end_bar(struct sw_upload *u, bool is_complete)
 {
     if (u->bar.title == NULL)
         return false;
-    if (is_complete) /* the estimate also counted titles and footers */
+    /* Correct the total so that the bar ends full. It was estimated from all lines, including
+     * titles and footers. */
+    if (is_complete)
         u->bar.total = bar_done(u);
     draw_bar(u);
     fputc('\n', stderr);
@@ -107,7 +110,8 @@ static void on_stored(void *ctx, uint64_t mark)
     u->stored++;
 }
 
-/* Warns the user, because this process does not have the events that earlier runs sent. */
+/* Prints a warning that the daemon was recently restored from a backup, so events sent after `from`
+ * must be sent again. This process cannot resend those of earlier runs itself. */
 static void on_restored(void *ctx, sw_time at, sw_time from)
 {
     struct sw_upload *u = ctx;

@@ -15,22 +15,30 @@
 struct sw_upload {
     struct sw_call *call;
     struct sw_publisher *publisher;
-    const char *file;                  /* the input's name in messages */
-    char import[SW_MATCH_SIZE];        /* the import id that events are marked with; may be empty */
-    uint64_t stored, refused;          /* `stored` includes repeats */
-    uint64_t own_stored, own_repeated; /* generated events, which the summary leaves out */
-    uint64_t unprinted;                /* refusals that were only counted */
-    uint64_t subscribed;               /* events that reached the daemon through the PUB socket */
+    const char *file; /* name of the input file, as printed in error messages */
+    /* id of the imported file, added to each event so that the file can be retracted; may be
+     * empty */
+    char import[SW_MATCH_SIZE];
+    /* events that the daemon has stored (including duplicates), and events that were refused */
+    uint64_t stored, refused;
+    /* stored and duplicate events that the importer generated itself, which the summary leaves
+     * out */
+    uint64_t own_stored, own_repeated;
+    uint64_t unprinted;  /* refused events that were counted but not printed */
+    uint64_t subscribed; /* events that reached the daemon through the PUB socket */
     bool has_printed_waiting;
-    bool is_quiet;     /* refusals are counted but not printed */
-    bool resends_lost; /* the caller handles a restore itself, so no warning is printed */
+    bool is_quiet; /* do not print refused events, only count them */
+    /* the caller resends events lost in a restore of the daemon, so no warning about that is
+     * printed */
+    bool resends_lost;
     /* Receives the daemon's refusals. If it is NULL, the first few are printed. */
     void (*refuse)(void *ctx, uint64_t mark, struct sw_str reason, struct sw_str text);
     void *refuse_ctx;
     struct {
-        const char *title;          /* NULL while no bar is shown */
-        uint64_t total;             /* the expected number of events */
-        uint64_t answered, refused; /* the upload's counts when the bar began */
+        const char *title; /* title of the progress bar; NULL while no bar is shown */
+        uint64_t total;    /* the expected number of events */
+        /* the upload's numbers of answered and refused events when the progress bar began */
+        uint64_t answered, refused;
         sw_time begun, drawn;
     } bar;
 };
@@ -65,7 +73,7 @@ struct sw_line_reader {
     bool has_ended;
     struct sw_buf text;
     size_t at;       /* the offset of the first unread byte in `text` */
-    uint64_t number; /* of the line that was returned last, from 1 */
+    uint64_t number; /* line number of the line that was returned last, from 1 */
 };
 
 /* Returns whether sw_lines_read() would return without blocking. */

@@ -21,7 +21,9 @@ int32_t sw_feed_days_arg(struct sw_call *call)
 
 /* ---- differences between a feed's lists and the register ---------------------------------- */
 
-/* Stores the first unresolved difference of the feed that the argument names, or NULL. */
+/* Compares the register with the complete lists sent by the feed that the argument "feed" names.
+ * Sets *first to the first unresolved difference, or to NULL if there is none. Fails if the feed is
+ * unknown or has sent no such list. */
 static enum sw_status read_differences(struct sw_call *call, const struct sw_json **first)
 {
     const struct sw_engine *engine = sw_call_engine(call);

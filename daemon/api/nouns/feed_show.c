@@ -17,24 +17,28 @@
 #define HOUR (3600 * SW_SECOND)
 #define DAY  (24 * HOUR)
 
-enum { LATE_MAX = 3 * 366 * 24 }; /* hours; longer delays are counted as this one */
+/* the longest delay of an event, in hours, that the histogram distinguishes; longer ones count as
+ * this */
+enum { LATE_MAX = 3 * 366 * 24 };
 
 struct feed_stats {
     const struct sw_ruleset *rules;
     const struct sw_schema *schema;
     const struct sw_feed *feed;
-    struct sw_arena arena;       /* reset for each event */
-    sw_time since, now;          /* the period that is examined */
-    sw_time begun;               /* the time of the log's first input */
-    sw_time last;                /* the arrival of the feed's newest event; 0 if there is none */
-    sw_time silence;             /* the longest interval between two of its events */
-    int64_t events, dated;       /* all its events, and those that have a "time" */
+    struct sw_arena arena; /* scratch memory for parsing, reset for each event */
+    sw_time since, now;    /* start and end of the period in which the feed's events are counted */
+    sw_time begun;         /* the time of the log's first input */
+    sw_time last;          /* the arrival of the feed's newest event; 0 if there is none */
+    sw_time silence;       /* the longest interval between two events of the feed */
+    /* the number of the feed's events, and of those that have a "time" attribute */
+    int64_t events, dated;
     uint32_t late[LATE_MAX + 1]; /* a histogram of the hours from an event's time to its arrival */
     struct {
         int64_t events;
         uint64_t fields; /* one bit for each field that any event of the type had */
     } type[SW_STREAMS_MAX + 1];
-    int64_t refused[SW_REFUSALS], open[SW_REFUSALS]; /* rejected inputs by reason: all, and open */
+    /* the feed's rejected inputs by reason: all of them, and those not yet retried or dropped */
+    int64_t refused[SW_REFUSALS], open[SW_REFUSALS];
 };
 
 /* ---- counting ----------------------------------------------------------------------------- */
@@ -143,8 +147,8 @@ static int64_t lateness(const struct feed_stats *stats, int64_t percent)
     COLUMN("never_read", names_of(stats, st, sent & ~read), "报了却没有规则读", "SENT, NEVER READ")
 static const struct sw_column type_columns[] = {TYPE(SW_COLUMN)};
 
-/* Returns the names of the fields as a JSON array. The person field is omitted, because an event's
- * subject can take its place. */
+/* Returns, as a JSON array, the names of the event type's fields whose bits are set in `fields`.
+ * The field that identifies a person is omitted, because an event's subject can take its place. */
 static struct sw_cell names_of(struct feed_stats *stats, const struct sw_stream *st,
                                uint64_t fields)
 {
@@ -192,8 +196,9 @@ static void put_refused(const struct feed_stats *stats, struct sw_jw *w)
     sw_jw_end(w);
 }
 
-/* Adds the feed's problems and gaps, or a note if the daemon does not answer. Both operations run
- * on the daemon's loop; a worker must not wait for another child process. */
+/* Asks the daemon for the feed's current problems and missing sequence numbers, and writes them to
+ * the result. Records a note instead if the daemon does not answer. It uses only operations that
+ * need no child process, because this code may itself be running in one. */
 static void put_live(struct sw_call *call, const struct feed_stats *stats, struct sw_jw *w)
 {
     const struct sw_json *feed;

@@ -20,16 +20,17 @@ enum kind { AREA, HOUSEHOLD, PERSON, EVENT, KINDS };
 struct tap {
     const struct sw_schema *schema;
     const struct sw_registry *registry;
-    uint32_t feed; /* SW_NONE records all feeds */
+    uint32_t feed; /* index of the feed whose events are recorded; SW_NONE for all feeds */
     FILE *out;
     struct sw_intern seen[KINDS];
-    struct sw_arena arena; /* reset for each event */
+    struct sw_arena arena; /* scratch memory, reset for each event */
     size_t written, left_out;
 };
 
 /* ---- substitutes -------------------------------------------------------------------------- */
 
-/* Returns the substitute id of a real object. *is_new is set on its first appearance. */
+/* Returns the made-up id that replaces a real area, household, person or event in the recording.
+ * *is_new is set on its first appearance. */
 static const char *substitute(struct tap *t, enum kind kind, uint64_t real, bool *is_new)
 {
     static const char *const prefixes[KINDS] = {"990000", "H", "P", "E"};
@@ -47,8 +48,9 @@ static void print_event(struct tap *t, struct sw_jw *w)
     sw_buf_free(w->out);
 }
 
-/* Prints the event that registers a substitute. Unless `parent` is NULL, it is the value of the
- * field `key`, and names the area or household that the substitute belongs to. */
+/* Prints a register event for a made-up area, household or person, so that the recording can be
+ * published to an empty county. Unless `parent` is NULL, it is written as the field `key`, and
+ * names the area or household that the new one belongs to. */
 static void put_registration(struct tap *t, const char *entity, const char *id, const char *key,
                              const char *parent)
 {
@@ -184,7 +186,8 @@ static void on_input(void *ctx, const struct sw_input *in)
 
 /* ---- the command -------------------------------------------------------------------------- */
 
-/* Prints the events after a position in the log. The daemon does no extra work for a tap. */
+/* Prints the events logged after `position`, with made-up ids. `feed` selects one feed, or all if
+ * it is NULL. They are read from the database, so the daemon does no extra work. */
 static enum sw_status print_since(struct sw_call *call, int64_t position, const char *feed)
 {
     const struct sw_engine *engine = sw_call_engine(call);

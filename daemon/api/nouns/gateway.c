@@ -28,7 +28,8 @@ void sw_gateway_format_state(const struct sw_json *row, struct sw_buf *out)
         sw_buf_cstr(out, _("works"));
 }
 
-/* P50 and P99 are percentiles of the time from an event's arrival to the gateway's acceptance. */
+/* The columns of `gateway list`. P50 and P99 are percentiles of the time from an event's arrival
+ * until the gateway accepts the message. */
 const struct sw_column sw_gateway_columns[SW_GATEWAY_COLUMNS] = {
     {.key = "name", "网关", "GATEWAY"},
     {.key = "waiting", "待发送", "WAITING", SW_FORMAT_NUMBER, .none = "-"},
@@ -248,7 +249,8 @@ static void print_setup(const struct sw_json *result, FILE *out)
     }
 }
 
-/* The engine does not know the configuration, and would accept a misspelt name. */
+/* Submits the command's event after checking that the named gateway is configured. The engine does
+ * not know the configuration, and would accept a misspelt name. */
 static enum sw_status gateway_pause(struct sw_call *call)
 {
     return find_gateway(call, call->api->gateways) == NULL ? SW_STATUS_NOT_FOUND

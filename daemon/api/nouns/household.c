@@ -15,13 +15,17 @@ enum { FILE_MAX = 1 << 20, COLUMNS_MAX = 64 };
 
 struct household_listing {
     struct sw_call *call;
-    struct sw_str area;          /* a code prefix; empty matches all */
-    struct sw_csv_row cells;     /* the second line of roll.csv */
-    struct sw_text_table *table; /* NULL if the output is JSON */
-    struct sw_str unknown;       /* a placeholder in roll.csv that names no field; NULL if none */
+    /* list only households whose area code begins with this; empty matches all */
+    struct sw_str area;
+    /* the template for each household's row: the second line of roll.csv in the rule folder */
+    struct sw_csv_row cells;
+    /* the table of households being built; NULL if the output is JSON */
+    struct sw_text_table *table;
+    struct sw_str unknown; /* a placeholder in roll.csv that names no field; NULL if none */
 };
 
-/* Returns the value for a cell of roll.csv: a field for "{{name}}", or else the cell's own text. */
+/* Fills in one cell of the row template (roll.csv) for a household. Returns the household's field
+ * for a placeholder such as "{{name}}", and otherwise the cell's own text. */
 static struct sw_str fill_cell(struct household_listing *l, struct sw_str cell,
                                const struct sw_named_text *text, size_t n)
 {
@@ -113,7 +117,8 @@ static enum sw_status household_list(struct sw_call *call)
 
 /* ---- household erase ---------------------------------------------------------------------- */
 
-/* The written answer to the applicant. It is always in Chinese and contains no erased detail. */
+/* The written answer to a person who asked for their data to be erased. It is always in Chinese and
+ * contains no erased detail. */
 static const char answer[] =
     "关于删除个人信息的答复\n"
     "\n"
@@ -165,7 +170,8 @@ static void warn_of_copies(struct sw_call *call)
     globfree(&found);
 }
 
-/* Runs right after the commit, so the newest erasure in the database is this call's. */
+/* Writes the answer that confirms an erasure to the applicant, with its date and number. It runs
+ * right after the commit, so the newest erasure in the database is this call's. */
 static enum sw_status put_answer(struct sw_call *call)
 {
     struct sw_erased_row done = {0};
@@ -184,14 +190,16 @@ static enum sw_status put_answer(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-/* The first argument's name, "household" or "person", is the kind of an id that has no prefix. */
+/* Submits the order to erase the household or person that the first argument identifies. If the id
+ * has no prefix such as "person/", the argument's name gives its kind. */
 static enum sw_status erase(struct sw_call *call)
 {
     const char *name = call->op->args[0].name;
     struct sw_named_id named = sw_call_named(call, sw_arg(call, name).p);
     const char *kind = named.kind[0] == '\0' ? name : named.kind;
 
-    sw_arg_set(call, name, SW_STR("")); /* the other arguments are the event's data */
+    /* Remove the id, so that the remaining arguments can serve as the event's data. */
+    sw_arg_set(call, name, SW_STR(""));
     sw_call_submit(call, SW_PERSON_ERASE, sw_arena_printf(&call->arena, "%s/%s", kind, named.id),
                    &call->args);
     sw_call_then(call, put_answer);

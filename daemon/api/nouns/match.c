@@ -30,7 +30,8 @@ static const struct sw_json *find_mismatch(struct sw_call *call)
     return row;
 }
 
-/* Submits the decision. An empty `person` declines, and an empty `idno` assigns no number. */
+/* Submits the decision on which registered person an unmatched event is about. An empty `person`
+ * declines the match. `idno` is an identity number to assign to that person, or empty. */
 static enum sw_status decide(struct sw_call *call, struct sw_str person, struct sw_str idno)
 {
     const char *id = sw_arg(call, "match").p;
@@ -42,8 +43,9 @@ static enum sw_status decide(struct sw_call *call, struct sw_str person, struct 
     return SW_STATUS_OK;
 }
 
-/* The reported identity number is assigned to the person only if nobody or several persons are
- * registered with it. A number that belongs to exactly one person stays with that person. */
+/* Handles `match accept`: confirms that an unmatched event is about the given person. The reported
+ * identity number is assigned to that person only if nobody or several persons are registered with
+ * it. A number that belongs to exactly one person stays with that person. */
 static enum sw_status match_accept(struct sw_call *call)
 {
     struct sw_str id = sw_arg(call, "person");

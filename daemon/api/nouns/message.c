@@ -23,13 +23,16 @@ static enum sw_status message_list(struct sw_call *call)
 
     if (!sw_filter_delivery_status(call, &filter.status))
         return SW_STATUS_INVALID;
-    if (sw_arg_number(call, "case", 1) == 0) /* the filter would read 0 as "every case" */
+    /* There is no case 0, so return an empty list. The query's filter would read 0 as "every
+     * case". */
+    if (sw_arg_number(call, "case", 1) == 0)
         return SW_STATUS_OK;
     if (sw_call_database(call) == NULL)
         return SW_STATUS_FAILED;
     if (sw_query_queue(call->query, &filter, put_message, call, &err) != SW_OK)
         return sw_call_error(call, &err);
-    if (call->n_rows == 0 && filter.to.n > 0) /* nothing was sent, or the name is unknown */
+    /* Explain an empty list: either nothing was sent to this recipient, or the name is unknown. */
+    if (call->n_rows == 0 && filter.to.n > 0)
         sw_call_note(call, _("no such message to %.*s"), SW_STR_ARG(filter.to));
     return SW_STATUS_OK;
 }

@@ -10,7 +10,8 @@
 struct rendering {
     struct sw_call *call;
     struct sw_gateways *gateways;
-    /* If not NULL, replaces the gateway of every message of its kind (SMS or webhook). */
+    /* If not NULL, this gateway is used instead of a message's own, provided that both are of the
+     * same kind (SMS or webhook). */
     const struct sw_gateway *substitute;
     SW_ROWS(struct sw_str) ids;
     size_t segments;
@@ -106,7 +107,8 @@ static enum sw_status render_case(struct rendering *r, int64_t number)
     for (uint32_t i = 0; i < r->ids.n && (rc == SW_OK || rc == SW_ENOTFOUND); i++)
         rc = sw_query_message(query, r->ids.at[i], on_message, r, &err);
     free(r->ids.at);
-    if (rc != SW_OK && rc != SW_ENOTFOUND) /* old messages are purged, which is not an error */
+    /* A message that is not found is skipped, because old messages are purged. */
+    if (rc != SW_OK && rc != SW_ENOTFOUND)
         return sw_call_error(r->call, &err);
     if (r->call->n_rows == 0)
         return sw_call_fail(r->call, SW_STATUS_NOT_FOUND,

@@ -1,7 +1,8 @@
 /* register.c - lookups in the register of areas and staff. */
 #include <shouwang/api/call.h>
 
-/* Produces a row for each element of the JSON array that `lookup` writes for an argument. */
+/* Calls `lookup` with the value of the call's argument named `argument`, and adds each element of
+ * the resulting JSON array to the call's rows. */
 static enum sw_status list_matches(struct sw_call *call, const char *argument,
                                    void (*lookup)(const struct sw_engine *e, struct sw_str value,
                                                   struct sw_buf *out))

@@ -11,7 +11,7 @@
 #include <shouwang/report/text_table.h>
 #include <stdlib.h>
 
-/* Percentages of one count in another. */
+/* The percentages in `report stats`. Each is the count `of` divided by the count `in`. */
 static const struct {
     const char *name;
     enum sw_stat of, in;
@@ -30,12 +30,14 @@ enum {
     VOTES_LEAST = 5
 };
 
-/* Table cells beyond enum sw_stat: the three shares[], and the visits per confirmed case. */
+/* Ids of the computed table columns, numbered after enum sw_stat: the three percentages in
+ * shares[], and the visits per confirmed case. */
 enum { IN_TIME = SW_STATS, PRECISION, AGREED, VISITS_EACH };
 
 struct stats_column {
     const char *title;
-    int cell; /* an enum sw_stat or one of the values above */
+    /* what the column shows: an enum sw_stat, or IN_TIME, PRECISION, AGREED or VISITS_EACH */
+    int cell;
 };
 
 static const struct stats_column stats_columns[] = {
@@ -74,9 +76,11 @@ struct stats_output {
     struct sw_intern town_codes;
     SW_ROWS(struct sw_str) town_names;
     const struct stats_column *columns;
-    struct sw_text_table *table; /* NULL if the output is CSV or JSON */
-    struct sw_buf text;          /* the whole CSV, or one cell of the table */
-    uint64_t others[SW_STATS];   /* with --worth, the sum of the areas with too few visits */
+    struct sw_text_table *table; /* the table being built; NULL if the output is CSV or JSON */
+    struct sw_buf text;          /* buffer for the whole CSV output, or for one cell of the table */
+    /* for `report stats --worth`: summed counts of the areas with too few visits for their own
+     * row */
+    uint64_t others[SW_STATS];
     unsigned int n_others;
 };
 
@@ -107,7 +111,9 @@ static void put_visits_each(struct sw_buf *out, const uint64_t n[SW_STATS], bool
 static void start_table(struct stats_output *o)
 {
     struct sw_heading headings[SW_COUNTOF(stats_columns) + 1] = {{N_("OF"), SW_ALIGN_LEFT}};
-    size_t n = o->columns == stats_columns; /* the --worth table has no column for the key */
+    /* The ordinary table begins with a column for the group's key; the table of --worth does
+     * not. */
+    size_t n = o->columns == stats_columns;
 
     headings[n++] = (struct sw_heading){N_("LABEL"), SW_ALIGN_LEFT};
     for (const struct stats_column *c = o->columns; c->title != NULL; c++)
@@ -130,7 +136,8 @@ static void add_cells(struct stats_output *o, struct sw_str label, const uint64_
     }
 }
 
-/* Adds a row to the --worth table. Areas with too few visits for a result are summed in one row. */
+/* Adds a group to the table of `report stats --worth`, which shows how many visits each confirmed
+ * case took. Areas with too few visits for a result are summed up for one common row instead. */
 static void add_worth_row(struct stats_output *o, const struct sw_stats_row *r)
 {
     bool is_area = o->by == SW_GROUP_BY_TOWN || o->by == SW_GROUP_BY_VILLAGE;

@@ -13,7 +13,8 @@
 
 enum { YEAR = 12, ANY = -1, UNREGISTERED = 0 };
 
-/* The JSON key and the column title of each milestone. */
+/* The JSON key and the column title for each count of the monthly report (enum
+ * sw_milestone_kind). */
 static const struct {
     const char *key, *title;
 } columns[SW_MILESTONE_KINDS] = {
@@ -26,31 +27,34 @@ static const struct {
     [SW_MILESTONE_MISSED] = {"missed", "漏报"},
 };
 
-/* A household. The one at index UNREGISTERED represents all that are no longer in the register. */
+/* A household in the monthly report. The entry at index UNREGISTERED stands for all households that
+ * are no longer in the register. */
 struct home {
     int32_t town, kind, persons; /* `town` and `kind` are indexes into month_report.names */
     bool monitored, owned;
-    uint32_t mark; /* set by count(), so that it counts the household once */
+    uint32_t mark; /* a stamp that count() sets so that it counts this household only once */
 };
 
 struct fact {
     int32_t month, cause; /* `cause` is an index into month_report.names */
     uint32_t home;
-    uint8_t what; /* an enum sw_milestone_kind */
+    uint8_t what; /* what happened to the household: an enum sw_milestone_kind */
 };
 
-/* The page, the CSV and the JSON are all built, and only the requested one is output. */
+/* The state of one monthly report while it is built. The page, the CSV and the JSON are all built,
+ * and only the requested one is output. */
 struct month_report {
     const struct sw_ruleset *rules;
     struct sw_str area;
-    struct sw_intern ids;   /* maps a household id to its index in `homes` */
-    struct sw_intern names; /* of townships, household kinds and causes */
+    struct sw_intern ids; /* maps a household id to its index in `homes` */
+    /* the names of townships, household kinds and causes, each stored once */
+    struct sw_intern names;
     SW_ROWS(struct home) homes;
     SW_ROWS(struct fact) facts;
-    uint32_t mark; /* the last value that count() used for marking households */
+    uint32_t mark; /* the last stamp that count() has put on households (home.mark) */
     uint32_t bad_phones;
-    int32_t month; /* year * 12 + month, with January as 0 */
-    FILE *page;    /* NULL unless the page is requested */
+    int32_t month; /* the month reported on, as year * 12 + month, with January as 0 */
+    FILE *page;    /* receives the report as text for people; NULL for CSV or JSON output */
     struct sw_text_table *table;
     struct sw_buf csv;
     struct sw_jw *w;
@@ -109,9 +113,10 @@ static void take_fact(void *ctx, const struct sw_milestone *h)
 
 /* ---- counting ----------------------------------------------------------------------------- */
 
-/* The milestones that one line of the report counts. ANY matches every value. */
+/* Selects the households that one line of the monthly report counts: by month, cause, township and
+ * household kind. ANY matches every value. */
 struct selection {
-    int32_t from, until; /* the first and the last month */
+    int32_t from, until; /* the first and the last month to count, both inclusive */
     int32_t cause, town, kind;
 };
 
@@ -128,8 +133,9 @@ static bool is_in(const struct month_report *r, const struct selection *c, const
            (c->kind == ANY || c->kind == h->kind);
 }
 
-/* Counts the households that reached both the milestones `what` and `with`. A registered household
- * counts once, even if it has several cases. */
+/* Counts the selected households, and their persons, to which both `what` and `with` happened, such
+ * as a confirmed alert and help. A registered household counts once, even if it has several
+ * cases. */
 static struct sum count(struct month_report *r, const struct selection *c,
                         enum sw_milestone_kind what, enum sw_milestone_kind with)
 {
@@ -226,8 +232,9 @@ static void put_totals(struct month_report *r)
     end(r);
 }
 
-/* Writes a section with one line per cause, township or household kind that has a milestone in the
- * month. `member` is the offset of that field in struct selection. */
+/* Writes a section of the monthly report, with one line for each cause, township or household kind
+ * that has anything to count in the month. `member` chooses among the three: it is the offset of
+ * that field in struct selection. */
 static void put_names(struct month_report *r, const char *section, size_t member)
 {
     begin(r, section);

@@ -6,26 +6,29 @@
 #include <shouwang/api/call.h>
 #include <shouwang/rules/ruleset.h>
 
-/* The values of `number` that select an activation without naming it. */
+/* Special values for the number of a ruleset activation: the newest one, and the one before it. */
 enum { SW_ACTIVATION_NEWEST = 0, SW_ACTIVATION_PREVIOUS = -1 };
 
 /* The rule files of one activation, as stored in the database. */
 struct sw_stored_rules {
     struct sw_bundle *bundle; /* the caller frees it; NULL if the files could not be read */
-    int64_t number;           /* of the activation */
-    const char *title;        /* its number, time, author and reason in Chinese; the call owns it */
+    int64_t number;           /* number of the activation that made these rules active */
+    /* the activation's number, time, author and reason, in Chinese; allocated in the call's
+     * arena */
+    const char *title;
 };
 
 /* Returns `given` or, if that is NULL, the configured rule folder. Returns NULL after recording
  * that the configuration is invalid. */
 const char *sw_call_rule_folder(struct sw_call *call, const char *given);
-/* Reads the rule files of an activation. If that fails, it records the error. */
+/* Reads from the database the rule files of the ruleset activation with this number. If that fails,
+ * it records the error and the result's `bundle` is NULL. */
 struct sw_stored_rules sw_call_stored_rules(struct sw_call *call, int64_t number);
 /* Returns the values that are currently tuned in the workbench (rules/tuned.h). Returns an empty
  * string, without recording an error, if the database cannot be read. */
 struct sw_str sw_call_tuned(struct sw_call *call);
-/* Returns whether `typed` is a number from 1 and not the name of a folder, and stores the number.
- */
+/* Returns whether the argument `typed` means a ruleset activation, that is, it is a positive number
+ * and no folder has that name. If so, stores it in *number. */
 bool sw_is_activation_number(const char *typed, int64_t *number);
 /* Compiles the rules of the activation or folder that `typed` names. A folder gets the currently
  * tuned values. NULL selects the newest activation if `newest`, and otherwise the configured

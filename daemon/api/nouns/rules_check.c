@@ -13,7 +13,7 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
-enum { EXIT_LINT = 3 }; /* for warnings under --lint-fatal */
+enum { EXIT_LINT = 3 }; /* exit code if there are warnings and --lint-fatal was given */
 
 /* ---- rules check -------------------------------------------------------------------------- */
 
@@ -56,7 +56,8 @@ static void print_years(const struct sw_ruleset *rs, FILE *out)
  */
 static size_t check_feeds(struct sw_call *call, const char *dir, struct sw_diag *diag)
 {
-    struct sw_diag repeated = {0}; /* compiling the rules has reported these already */
+    /* errors in schema.yaml are discarded, because compiling the rules has reported them */
+    struct sw_diag repeated = {0};
     struct sw_schema *schema =
         sw_schema_load(sw_arena_printf(&call->arena, "%s/schema.yaml", dir).p, &repeated);
     struct sw_layouts all = {0};
@@ -103,8 +104,10 @@ enum sw_status sw_rules_check(struct sw_call *call)
 struct session {
     struct sw_call *call;
     bool verbose;
-    const char *run; /* text that a test's name or its rule's name or label must contain, or NULL */
-    FILE *out;       /* receives the report; stderr if the XML goes to standard output */
+    /* run only tests whose name, or whose rule's name or label, contains this text; NULL runs
+     * all */
+    const char *run;
+    FILE *out; /* stream for the test report; stderr if the JUnit XML goes to standard output */
     struct sw_junit *junit;
     struct sw_test_report report;
     sw_time mark;    /* monotonic time at which the current test began */

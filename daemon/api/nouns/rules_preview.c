@@ -13,8 +13,8 @@
 #include <unistd.h>
 
 enum {
-    LISTED = 20,     /* households that are listed without --limit */
-    AHEAD_DAYS = 366 /* how far ahead --date may be */
+    LISTED = 20,     /* how many affected households the preview lists if --limit is not given */
+    AHEAD_DAYS = 366 /* how many days in the future the value of --date may be */
 };
 
 /* ---- printing the preview ----------------------------------------------------------------- */
@@ -251,7 +251,8 @@ static bool has_effect(const struct sw_json *root)
     return any;
 }
 
-/* Returns whether the date `ahead` is near enough to `day` to be a value of --date. */
+/* Returns whether the date `ahead` is at most AHEAD_DAYS after `day`, so that `rules preview
+ * --date` would accept it. */
 static bool can_show(struct sw_str day, struct sw_str ahead)
 {
     sw_day now;
@@ -289,7 +290,9 @@ static void print_preview(FILE *out, const struct sw_json *root, const char *fol
         print_levels(out, areas, N_("PLACES"));
         print_rules(out, root);
         print_list(out, root);
-        if (!on_a_day) /* the approval code only covers cases that close at once */
+        /* List the orange and red cases that would close, with the code for approving that, only
+         * without --date. The code covers only cases that close at once. */
+        if (!on_a_day)
             print_ending(out, root);
     }
     if (can_show(day, ahead))
@@ -332,7 +335,8 @@ static enum sw_status preview(struct sw_call *call, const struct sw_preview *set
     return SW_STATUS_OK;
 }
 
-/* Reports failing tests, because the daemon would refuse the rules that were just previewed. */
+/* Runs the tests of the previewed rules and fails the call if any test fails, because the daemon
+ * would refuse those rules. */
 static void run_tests(struct sw_call *call, struct sw_ruleset *rules, const char *folder)
 {
     struct sw_buf text = {0};
@@ -372,7 +376,8 @@ enum sw_status sw_rules_preview(struct sw_call *call)
                          _("--date: expected a day like 2026-08-01, within a year from today"));
     else
         status = preview(call, &settings, title);
-    /* The rules of an earlier activation passed their tests at that time. */
+    /* Run the tests only for a rule folder. The rules of an earlier activation passed theirs at
+     * that time. */
     if (status == SW_STATUS_OK && !sw_is_activation_number(typed, &number))
         run_tests(call, settings.rules, title);
     sw_ruleset_free(settings.rules);

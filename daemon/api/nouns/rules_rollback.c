@@ -23,7 +23,9 @@ struct rollback {
     struct sw_buf staging; /* the staging folder; it holds the replaced files after the exchange */
     struct sw_bundle *present; /* the files now in the rule folder; NULL if they cannot be read */
     struct sw_bundle *wanted;  /* the rule files to restore */
-    int lock;                  /* a locked descriptor of the two folders' parent, or -1 */
+    /* locked descriptor of the folder that contains the rule folder and the staging folder, or
+     * -1 */
+    int lock;
 };
 
 static enum sw_code fail_errno(const char *path, struct sw_err *err)
@@ -168,7 +170,9 @@ static bool may_replace(struct sw_call *call, struct rollback *r)
     sw_bundle_free(whole);
     strftime(stamp, sizeof(stamp), "%Y%m%d-%H%M%S", localtime(&now));
     sw_buf_printf(&r->staging, "%s.%s", r->folder, was_active ? "rollback" : stamp);
-    if (was_active) /* a killed rollback may have left it; the database has its rules */
+    /* Remove a staging folder left by a killed rollback. Any rules in it are also in the
+     * database. */
+    if (was_active)
         sw_file_remove_tree(r->staging.p);
     if (!was_active && !force)
         sw_call_fail(call, SW_STATUS_CONFLICT,
@@ -201,7 +205,8 @@ static enum sw_status activate(struct sw_call *call, int64_t number)
     struct sw_err err;
     enum sw_status status;
 
-    sw_arg_set(call, "activation", SW_STR("")); /* leaves the arguments of `rules reload` */
+    /* Remove the arguments that `rules reload` does not take. */
+    sw_arg_set(call, "activation", SW_STR(""));
     sw_arg_set(call, "force", SW_STR(""));
     sw_call_add_arg(call, SW_STR("restored"),
                     sw_arena_printf(&call->arena, "%lld", (long long)number));
@@ -229,7 +234,8 @@ static enum sw_status restore_folder(struct sw_call *call, struct rollback *r, i
         sw_file_remove_tree(r->staging.p);
         return sw_call_error(call, &err);
     }
-    if (swap(r, &err) != SW_OK) /* the staging folder stays, so that it can be copied by hand */
+    /* If the exchange fails, the staging folder stays so that its files can be copied by hand. */
+    if (swap(r, &err) != SW_OK)
         return sw_call_error(call, &err);
     status = activate(call, number);
     if (status != SW_STATUS_OK && swap(r, &err) != SW_OK)

@@ -9,14 +9,16 @@
 #include <shouwang/store/query.h>
 #include <unistd.h>
 
-/* The last row of a query for activations. */
+/* The ruleset activation that a database query has found. */
 struct found {
-    struct sw_arena *arena; /* holds the strings */
-    int64_t number;         /* 0 if there was no row */
+    struct sw_arena *arena; /* holds the strings `digest` and `title` */
+    int64_t number;         /* number of the activation; 0 if none was found */
     struct sw_str digest, title;
 };
 
-/* The title reads like "第3次启用（2026-12-22 10:00:00，李主任：按第3次会议）". */
+/* Stores an activation's number, digest and title in the struct found at `ctx`. The title gives its
+ * number, time, author and reason in Chinese, as in "第3次启用（2026-12-22
+ * 10:00:00，李主任：按第3次会议）". */
 static void on_found(void *ctx, const struct sw_activation *a)
 {
     struct found *f = ctx;
@@ -159,7 +161,8 @@ static void put_version(const char *title, const char *name, const struct sw_rul
     sw_buf_char(out, '\n');
 }
 
-/* Appends the change form. It is in Chinese regardless of LANG, because officials sign it. */
+/* Appends a form that lists the differences between two rulesets, with blanks for signatures. It is
+ * in Chinese regardless of LANG, because officials sign it. */
 static void put_page(struct sw_ruleset *const rs[2], const char *const title[2], struct sw_buf *out)
 {
     struct sw_buf changes = {0};

@@ -26,7 +26,8 @@ static const struct {
     {"messages", &sw_messages_keys, N_("Shouwang: messages.yaml, the texts of messages")},
 };
 
-/* Prints a JSON text as it is for people, and makes its members the result for programs. */
+/* Makes the JSON Schema in `text` the call's result. For table output the text is printed
+ * unchanged; otherwise its members become those of the result. */
 static enum sw_status put_schema(struct sw_call *call, struct sw_buf *text)
 {
     struct sw_str json = sw_buf_move(text, &call->arena);
@@ -42,7 +43,7 @@ static enum sw_status put_schema(struct sw_call *call, struct sw_buf *text)
     return SW_STATUS_OK;
 }
 
-/* The schema of events is derived from the county's own schema.yaml. */
+/* Writes the JSON Schema of the county's events, which is derived from its schema.yaml. */
 static enum sw_status events_schema(struct sw_call *call)
 {
     const char *folder = sw_call_rule_folder(call, sw_arg(call, "folder").p);
@@ -62,7 +63,8 @@ static enum sw_status events_schema(struct sw_call *call)
     return put_schema(call, &text);
 }
 
-/* The schemas of files are generated from the same key tables that their loaders use. */
+/* Handles `schema`: writes the JSON Schema of the requested kind of file, or of events. The schemas
+ * of files are generated from the same key tables that their loaders use. */
 static enum sw_status schema_of_kind(struct sw_call *call)
 {
     struct sw_buf text = {0};
@@ -100,7 +102,9 @@ const struct sw_operation sw_schema_operations[] = {
         .summary = N_("Print the OpenAPI 3.1 description of the HTTP API"),
         .example = "",
         .kind = SW_OP_DOCUMENT,
-        .place = SW_RUNS_ON_DATABASE, /* needs no daemon, and stays off the daemon's loop */
+        /* This uses no database. The place is chosen because it works without a daemon, and keeps
+         * the work off the daemon's event loop. */
+        .place = SW_RUNS_ON_DATABASE,
         .permission = SW_PERMISSION_WORKBENCH,
         .filters_by_area = true,
         .handler = sw_call_openapi,

@@ -25,8 +25,9 @@ void sw_audit_put(struct sw_call *call, const struct sw_audit_row *record, struc
     sw_jw_end(w);
 }
 
-/* The cursor is the seq of the previous page's last record, so that every page is one index lookup.
- * There is deliberately no filter by author: the records must not serve to rank staff. */
+/* Lists the audit records of one kind, newest first. The paging cursor is the log position of the
+ * previous page's last record, so that every page is one index lookup. There is deliberately no
+ * filter by author: the records must not serve to rank staff. */
 static enum sw_status audit_list(struct sw_call *call)
 {
     uint32_t limit = call->limit < RECORDS_PER_PAGE_MAX ? call->limit : RECORDS_PER_PAGE_MAX;
@@ -49,7 +50,8 @@ static struct sw_str area_of(struct sw_call *call, const struct sw_audit_row *pa
     return sw_json_text(sw_call_parse(call, pass->data), "area");
 }
 
-/* Returns the record that issued a pass, or NULL if the pass was never issued or is revoked. */
+/* Returns the audit record that issued a wall screen's access pass, or NULL if the pass was never
+ * issued or is revoked. */
 static const struct sw_audit_row *find_pass(struct sw_call *call, struct sw_str subject)
 {
     const struct sw_audit_row *pass = sw_audit_find(call, "pass", subject, 0, 1);

@@ -18,7 +18,8 @@ static enum sw_status read_matchers(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-/* A silence that would be refused is still previewed, so that the caller can narrow it. */
+/* Handles `silence preview`: writes the households that a new silence would cover. A silence that
+ * would be refused is still previewed, with exit code 1, so that the caller can narrow it. */
 static enum sw_status silence_preview(struct sw_call *call)
 {
     enum sw_status status = read_matchers(call);

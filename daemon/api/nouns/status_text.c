@@ -40,8 +40,9 @@ static void print_activation(void *out, const struct sw_activation *a)
             SW_STR_ARG(a->by), a->reason.n > 0 ? _(": ") : "", SW_STR_ARG(a->reason));
 }
 
-/* The author of the active rules comes from the database, because the status document is public.
- * That line is left out if the account may use the control socket but not read the database. */
+/* Prints the lines of `shouwang status` about the active rules. Who activated them is read from the
+ * database, because the daemon's status document is public and omits it. That line is left out if
+ * this account cannot read the database. */
 static void print_rules(const struct sw_json *rules, const char *database, FILE *out)
 {
     struct sw_str held = sw_json_text(rules, "held");
@@ -71,7 +72,8 @@ static void print_rules(const struct sw_json *rules, const char *database, FILE 
 
 static void print_county(const struct sw_json *county, FILE *out)
 {
-    /* Counts that are printed only if they are not zero. Serious pending events come first. */
+    /* The backlogs that `shouwang status` lists if their count is not zero, each with its key in
+     * the status document, a label and a hint. */
     static const struct {
         const char *key, *label, *text;
     } backlogs[] = {

@@ -9,7 +9,8 @@ static const struct sw_column level_columns[] = {
     {.key = "stay", "继续扣住", "STAY HELD", SW_FORMAT_NUMBER},
 };
 
-/* Writes the storm's row of `storm list`, whose "levels" say how a discard would affect it. */
+/* Writes the named storm's row of `storm list` as the result, to show what discarding its held
+ * alerts would affect at each level. Fails if the storm is unknown or holds nothing. */
 static enum sw_status storm_preview(struct sw_call *call)
 {
     const struct sw_json *rows = sw_list_read(sw_call_engine(call), &sw_list_storms, &call->arena);

@@ -18,8 +18,10 @@ struct counted_task {
 
 struct task_search {
     struct sw_call *call;
-    struct sw_str area, rule; /* a code prefix and a rule name; empty matches all */
-    struct sw_intern ids;     /* maps a household id to its index in `households` */
+    /* list only tasks whose area code begins with `area` and that `rule` raised; empty matches
+     * all */
+    struct sw_str area, rule;
+    struct sw_intern ids; /* maps a household id to its index in `households` */
     SW_ROWS(struct task_household) households;
     SW_ROWS(struct counted_task) counted;
 };

@@ -13,12 +13,15 @@
 #include <shouwang/api/token.h>
 #include <shouwang/base/crypt.h>
 
-#define PREFIX  "swt_"
-#define QUERIES "queries" /* the pattern that matches every list and document */
+#define PREFIX "swt_"
+/* In a token's list of allowed operations, this word stands for all queries. */
+#define QUERIES "queries"
 enum {
     SECRET_BYTES = 24,
     NAME_LENGTH_MAX = 32,
-    NAME_DIGITS_MAX = 6, /* the log would pseudonymise a name that looks like a phone number */
+    /* the most digits in a token's name; more could look like a phone number and be
+     * pseudonymised */
+    NAME_DIGITS_MAX = 6,
     DAYS_MAX = 731,
     REQUESTS_PER_MINUTE = 600
 };
@@ -45,7 +48,8 @@ static bool pattern_allows(const char *pattern, const struct sw_operation *op)
            (strcmp(pattern, QUERIES) == 0 && op->kind != SW_OP_COMMAND);
 }
 
-/* Every token may read the description of the API. */
+/* Returns true if one of the token's comma-separated `patterns` allows the call's operation.
+ * `schema openapi`, the description of the API, is always allowed. */
 static bool allows_call(struct sw_call *call, struct sw_str patterns)
 {
     bool is_allowed = strcmp(call->op->name, "schema openapi") == 0;
@@ -103,8 +107,9 @@ static struct token find_token(struct sw_call *call, struct sw_str name)
 
 /* ---- authentication ----------------------------------------------------------------------- */
 
-/* Gives the caller, in the token's area, only the permission that this one operation needs. The
- * permissions of county roles require a token for the whole county. */
+/* Sets call->viewer to the token, with only the permission that this one operation needs, and only
+ * in the token's area. Permissions of county roles are granted only to a token for the whole
+ * county. Returns false if the area does not exist. */
 static bool set_viewer(struct sw_call *call, const struct token *t)
 {
     struct sw_viewer viewer;
@@ -137,7 +142,8 @@ enum sw_status sw_token_authenticate(struct sw_call *call, struct sw_str text)
                             _("a valid API token is required: Authorization: Bearer TOKEN"));
     if (strcmp(t.state, "valid") != 0)
         return sw_call_fail(call, SW_STATUS_UNAUTHORIZED, _("this token is expired or revoked"));
-    /* A backup lacks later revocations, so the administrator gets time to repeat them. */
+    /* After a restore, refuse all tokens until messages are released. The backup lacks later
+     * revocations, and the administrator needs time to repeat them. */
     if (sw_engine_restored(sw_call_engine(call)).holds)
         return sw_call_fail(call, SW_STATUS_UNAVAILABLE,
                             _("a backup was restored; tokens work again after `shouwang message "

@@ -18,7 +18,8 @@
 #include <shouwang/rules/tuned.h>
 #include <shouwang/store/query.h>
 
-/* A proposal is valid, and a change can be reverted, for this long. */
+/* A proposed change of parameters is valid for this long, and an approved one can be reverted for
+ * this long. */
 #define WEEK (7 * 86400 * SW_SECOND)
 enum {
     HOUSEHOLDS_LISTED = 200,
@@ -47,9 +48,10 @@ static struct sw_str tuned_after(struct sw_call *call, struct sw_str changes, st
 
 struct history {
     struct sw_call *call;
-    struct sw_jw *w;        /* receives each activation; may be NULL */
+    /* if not NULL, each past ruleset activation is written to this JSON writer */
+    struct sw_jw *w;
     bool can_revert;        /* the active rules were approved on the workbench within a week */
-    struct sw_str previous; /* digest of the rules that were active before */
+    struct sw_str previous; /* digest of the ruleset that was active before the current one */
 };
 
 static void read_activation(void *ctx, const struct sw_activation *a)
@@ -78,7 +80,9 @@ static struct history read_history(struct sw_call *call, struct sw_jw *w)
     return h;
 }
 
-/* Stores the values that were tuned before `activation`, which must be the newest one. */
+/* Sets *tuned to the parameter overrides that were in force before `activation`, so that it can be
+ * reverted. Fails unless that is the newest activation and was made in the workbench within the
+ * last week. */
 static enum sw_status find_previous_tuned(struct sw_call *call, struct sw_str activation,
                                           struct sw_str *tuned)
 {
@@ -97,7 +101,8 @@ static enum sw_status find_previous_tuned(struct sw_call *call, struct sw_str ac
 
 /* ---- previews ----------------------------------------------------------------------------- */
 
-/* Returns the signature that proves that these changes were previewed with this result. */
+/* Returns the signature that proves that the call's parameter changes were previewed, that they
+ * affect `concerned` households, and that they close the list of cases with the code `ending`. */
 static struct sw_str preview_seal(struct sw_call *call, int64_t concerned, struct sw_str ending)
 {
     return sw_call_sign(call, "preview %s %lld %.*s/%.*s", current_activation(call).p,
@@ -105,15 +110,16 @@ static struct sw_str preview_seal(struct sw_call *call, int64_t concerned, struc
                         SW_STR_ARG(sw_arg(call, "changes")));
 }
 
-/* Returns the proof that the caller was sent the list of closing cases with the code `ending`. */
+/* Returns a signature that proves that this caller was shown the orange and red cases that a change
+ * would close. `ending` is the code of that list. */
 static struct sw_str seen_proof(struct sw_call *call, struct sw_str ending)
 {
     return sw_call_sign(call, "ending %s %.*s %.*s", current_activation(call).p, SW_STR_ARG(ending),
                         SW_STR_ARG(sw_call_viewer(call)->id));
 }
 
-/* Returns `ending` if the argument "seen" proves that the caller was sent that list, and otherwise
- * an empty string. */
+/* Returns `ending`, the code of the list of cases that a change would close, if the argument "seen"
+ * proves that the caller was shown that list. Otherwise returns an empty string. */
 static struct sw_str ending_if_seen(struct sw_call *call, struct sw_str ending)
 {
     return sw_is_same_secret(sw_arg(call, "seen"), seen_proof(call, ending)) ? ending : SW_STR("");
@@ -143,8 +149,9 @@ static enum sw_status put_preview(struct sw_call *call, struct sw_ruleset *rules
     return SW_STATUS_OK;
 }
 
-/* Runs in a child process, so nothing needs to be freed. A revert is not tested again, because
- * those values were active before. */
+/* Applies the requested parameter changes to a copy of the rules, runs their tests and writes a
+ * preview of the effect. A revert is not tested, because those values were active before. This runs
+ * in a child process, so nothing needs to be freed. */
 static enum sw_status run_preview(struct sw_call *call)
 {
     const struct sw_bundle *active = sw_ruleset_bundle(sw_call_rules(call));
@@ -246,7 +253,8 @@ static enum sw_status tuning_show(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-/* Returns the open proposal that the call names, or NULL after recording the error. */
+/* Returns the undecided proposal of a parameter change that the argument "proposal" names, or NULL
+ * after recording the error. */
 static const struct sw_audit_row *named_proposal(struct sw_call *call)
 {
     int64_t seq = sw_arg_number(call, "proposal", 0);
@@ -271,7 +279,9 @@ static enum sw_status tuning_decline(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-/* The changes are appended to the reason, so that the history shows what a revert would undo. */
+/* Handles `tuning approve`: activates a proposed change of parameters on a second person's
+ * approval. The changes are appended to the recorded reason, so that the history shows what a
+ * revert would undo. */
 static enum sw_status tuning_approve(struct sw_call *call)
 {
     const struct sw_audit_row *proposal = named_proposal(call);

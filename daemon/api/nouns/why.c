@@ -33,8 +33,8 @@ static struct sw_ruleset *explained_rules(struct sw_call *call)
     return *cached;
 }
 
-/* Appends the explanation. An id without a kind is tried as a household, person or area first, and
- * then as a case number. */
+/* Appends to `out` the JSON that explains how the rules evaluate for the named subject. An id
+ * without a kind is tried as a household, person or area first, and then as a case number. */
 static enum sw_code explain(struct sw_call *call, struct sw_named_id named, struct sw_buf *out,
                             struct sw_err *err)
 {
@@ -71,7 +71,8 @@ enum sw_status sw_call_explain(struct sw_call *call)
     struct sw_err err;
     enum sw_code rc;
 
-    /* Staff may see the details of households with a case, but not of every household. */
+    /* Only a local caller may name any household. Others must name a case, because staff may see
+     * the details only of households that have one. */
     if (named.id == NULL && call->caller == SW_CALLER_LOCAL && sw_arg(call, "household").n > 0)
         named = sw_call_named(call, sw_arg(call, "household").p);
     if (named.id == NULL)
@@ -91,13 +92,15 @@ enum sw_status sw_call_explain(struct sw_call *call)
 
 /* ---- why: the input behind a step --------------------------------------------------------- */
 
-/* The state of one `why`. The page and the JSON are both written, and one of them is discarded. */
+/* The state of one run of the command `why`. Its text page and its JSON are both written, and the
+ * one that was not requested is discarded. */
 struct why {
     struct sw_call *call;
     struct sw_query *q;
     struct sw_jw *w;
     struct sw_buf page;
-    struct sw_str subject;     /* a household id or area code; empty if it is not known */
+    /* the household id or area code that is being explained; empty if it is not known */
+    struct sw_str subject;
     int64_t number[CASES_MAX]; /* the cases to show, newest first */
     size_t n_numbers, n_rejected;
     int64_t last_input; /* the log position of the input that was printed last */
@@ -223,7 +226,8 @@ static void put_cases(struct why *y)
 
 /* ---- why: the current state --------------------------------------------------------------- */
 
-/* Prints the state of a rule's hit, which shows why a true condition may not count yet. */
+/* Adds a line to the page on a rule's hit: whether it counts, lingers after its condition ended, is
+ * still waiting, or is held because a feed is silent. */
 static void put_hit(struct why *y, const struct sw_json *rule)
 {
     static const struct {
@@ -405,7 +409,8 @@ static const char *guess_kind(struct why *y, const char *id)
     return y->n_numbers > 0 ? "cadre" : "";
 }
 
-/* Fails with the name of the command that shows objects of this kind, if there is one. */
+/* Records an error that points to the command for objects of this kind, such as `storm list`,
+ * because `why` cannot explain them. Does nothing if there is no such command. */
 static void suggest_command(struct why *y, const char *kind, const char *id)
 {
     static const struct {

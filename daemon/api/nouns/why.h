@@ -1,10 +1,12 @@
-/* why.h - the handlers in why.c, whose rows are in overview.c. Private to api/nouns/. */
+/* why.h - the handlers of the commands `explain` and `why`, which overview.c declares as
+ * operations. Private to api/nouns/. */
 #ifndef API_NOUNS_WHY_H
 #define API_NOUNS_WHY_H
 
 #include <shouwang/api/call.h>
 
-/* Handles `explain`: writes the JSON of sw_engine_explain(). Runs only in the daemon. */
+/* Handles `explain`: writes how each rule evaluates for one subject, as the JSON of
+ * sw_engine_explain(). Runs only in the daemon. */
 enum sw_status sw_call_explain(struct sw_call *call);
 /* Handles `why`: writes the history of a case, message, household or area as a page or as JSON. */
 enum sw_status sw_call_why(struct sw_call *call);

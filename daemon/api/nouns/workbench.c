@@ -2,7 +2,9 @@
  * are ready for display, and only for the caller's areas. */
 #include "workbench.h"
 
-enum { CASES_PER_PAGE_MAX = 100 }; /* `workbench cases` runs on the loop */
+/* The most rows per page of `workbench cases`. It is small because that query runs on the daemon's
+ * event loop. */
+enum { CASES_PER_PAGE_MAX = 100 };
 
 struct sw_str sw_call_local_minute(struct sw_call *call, sw_time at)
 {
@@ -81,8 +83,9 @@ static enum sw_status put_totals(struct sw_call *call)
 
 enum sw_status sw_area_totals_put(struct sw_call *call)
 {
-    if ((sw_call_viewer(call)->can & SW_PERMISSION_TUNE) !=
-        0) /* the child cannot read the database */
+    /* Count the proposed parameter changes here, because the child process that writes the
+     * other totals cannot read the database. */
+    if ((sw_call_viewer(call)->can & SW_PERMISSION_TUNE) != 0)
         sw_jw_member_int(&call->w, "proposals", sw_tuning_awaiting_approval(call));
     return sw_call_in_child(call, put_totals);
 }
@@ -116,7 +119,8 @@ static enum sw_status workbench_cases(struct sw_call *call)
     return list_cases(call, sw_call_viewer(call));
 }
 
-/* Leaves out the areas in which the caller may view cases but not export them. */
+/* Handles `workbench export`: lists the caller's cases, leaving out the areas in which the caller
+ * may view cases but not export them. */
 static enum sw_status workbench_export(struct sw_call *call)
 {
     struct sw_viewer viewer;

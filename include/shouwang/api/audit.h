@@ -20,7 +20,8 @@ void sw_audit_view(struct sw_call *call, struct sw_str subject);
  * the store does not answer, this returns no rows and sets call->has_store_failed. */
 const struct sw_audit_row *sw_audit_find(struct sw_call *call, const char *kind,
                                          struct sw_str subject, int64_t before, uint32_t limit);
-/* Returns the subject of the records about a phone's logins. It does not reveal the number. */
+/* Returns the subject under which the audit records of a phone's logins are stored. It is a keyed
+ * hash, so it does not reveal the number. */
 struct sw_str sw_audit_phone(struct sw_call *call, struct sw_str phone);
 /* Returns an HMAC of the formatted text as 32 letters, with a key that is derived from the
  * database's. The text's first word must name the purpose, so that a signature cannot be reused for

@@ -17,24 +17,29 @@ struct sw_query;
 struct sw_submission;
 
 enum sw_caller_kind {
-    SW_CALLER_LOCAL,  /* has access to the control socket or the database, and may do everything */
-    SW_CALLER_PERSON, /* is logged in to the pages */
+    /* a local user with access to the control socket or the database, who may do everything */
+    SW_CALLER_LOCAL,
+    SW_CALLER_PERSON, /* a person who is logged in to the web pages */
     SW_CALLER_TOKEN   /* another system, with an API token */
 };
 
 struct sw_call {
     const struct sw_operation *op;
     struct sw_arena arena;
-    struct sw_json args; /* an object of strings, and of arrays of strings */
+    /* the call's arguments: a JSON object whose values are strings or arrays of strings */
+    struct sw_json args;
     enum sw_caller_kind caller;
     const struct sw_viewer
-        *viewer;          /* name, areas and permissions; NULL for a local caller and in a worker */
-    bool has_fresh_login; /* see needs_fresh_login in struct sw_operation */
-    struct sw_str idempotency_key; /* if set, repeating a command with it changes nothing */
-    enum sw_output output;         /* the format in which the client will show the result */
-    enum sw_language language;     /* of messages */
+        *viewer; /* the caller's name, areas and permissions; NULL if local or in a worker */
+    /* the person entered a login code within the last 15 minutes, as some operations require */
+    bool has_fresh_login;
+    /* optional key from the client; repeating a command with the same key changes nothing */
+    struct sw_str idempotency_key;
+    enum sw_output output;     /* the format in which the client will show the result */
+    enum sw_language language; /* the language of the call's error messages and other texts */
 
-    /* The environment. Handlers use sw_call_config(), sw_call_engine() and their relatives. */
+    /* The members from here to `child_input` are the call's environment. Handlers reach it through
+     * sw_call_config(), sw_call_engine() and similar functions. */
     struct sw_api *api; /* the running daemon; NULL in any other process */
     bool has_console;   /* true in the CLI, where errors and notes are printed at once */
     const char *config_path;
@@ -43,31 +48,40 @@ struct sw_call {
     bool has_compiled_rules;
     struct sw_query *query;
     struct sw_engine *engine;
-    struct sw_str child_input; /* data that a handler has read for sw_call_in_child() */
+    /* data that a handler has read from the database for its continuation in a child process
+     * (sw_call_in_child()) */
+    struct sw_str child_input;
 
-    /* The result. */
-    struct sw_jw w;        /* the result object, already open */
-    struct sw_jw rows;     /* the array of a list's rows, already open */
-    FILE *text;            /* for operations whose result is text; becomes the member "text" */
-    int exit_code;         /* the CLI's, if a successful call found faults; normally 0 */
-    bool has_store_failed; /* a query failed, so the call ends with 503 whatever its handler says */
-    bool is_unfinished;    /* the outcome of a command is "running" instead of "done" */
+    /* The members from here to `out` hold the call's result. */
+    /* writer for the members of the JSON result object, which is already open */
+    struct sw_jw w;
+    struct sw_jw rows; /* writer for the JSON array of a list's rows, which is already open */
+    FILE *text;        /* for operations whose result is text; becomes the member "text" */
+    int exit_code;     /* exit code for the CLI; nonzero if the call succeeded but found faults */
+    /* a database query failed, so the call ends with status 503 whatever its handler returns */
+    bool has_store_failed;
+    /* the command is still in progress, so its outcome is "running" instead of "done" */
+    bool is_unfinished;
     enum sw_status status;
-    struct sw_buf out; /* after sw_call_finish(): the result or the problem, as JSON */
+    /* the final JSON of the call, either its result or an error document; set by
+     * sw_call_finish() */
+    struct sw_buf out;
 
     /* Receives the finished call, at most once per client. `client` is NULL while none waits. */
     void (*respond)(void *client, struct sw_call *call);
     void *client;
 
-    /* Private to api/. */
+    /* Buffers for a list's rows, the error messages and the notes for the user. These members and
+     * those after them are private to api/. */
     struct sw_buf row_text, detail, notes;
     struct sw_json *last_parent,
-        *last_value; /* the repeated argument that grew last, and its end */
+        *last_value; /* the repeated argument added to last, and its last value */
     char *captured;
     size_t captured_size;
     uint32_t offset, limit, n_rows;
     struct sw_submission *submission;
-    enum sw_status (*continuation)(struct sw_call *call); /* see sw_call_in_child() */
+    /* the function that sw_call_in_child() runs in the child process instead of the handler */
+    enum sw_status (*continuation)(struct sw_call *call);
 };
 
 /* ---- for clients -------------------------------------------------------------------------- */
@@ -119,7 +133,8 @@ const struct sw_config *sw_call_config(struct sw_call *call);
 /* Returns the active rules in the daemon, and elsewhere those of the configured folder. Returns
  * NULL, without recording an error, if they do not compile. */
 const struct sw_ruleset *sw_call_rules(struct sw_call *call);
-/* Returns the same rules, or NULL after recording that they do not compile. */
+/* Returns the rules like sw_call_rules(), but records an error before returning NULL if they do not
+ * compile. */
 const struct sw_ruleset *sw_call_valid_rules(struct sw_call *call);
 /* Returns a read-only connection to the database, or NULL after recording the error. Do not close
  * it. In the daemon all calls share one connection, which is only for quick queries on an index. */
@@ -151,10 +166,12 @@ enum sw_status sw_call_forward(struct sw_call *call);
 
 /* ---- for handlers: the result ------------------------------------------------------------- */
 
-/* Records an error message as one line of the problem's detail, and returns `status`. */
+/* Adds an error message as one line to the "detail" of the call's error document, and returns
+ * `status`. */
 enum sw_status sw_call_fail(struct sw_call *call, enum sw_status status, const char *fmt, ...)
     SW_PRINTF(3, 4);
-/* Records the text of `err` in the same way, and returns the status that matches its code. */
+/* Adds the text of `err` to the call's error messages, and returns the status that matches its
+ * code. */
 enum sw_status sw_call_error(struct sw_call *call, const struct sw_err *err);
 /* Records a confirmation or hint. It becomes an entry of "notes", which the CLI prints to stderr.
  */
@@ -164,7 +181,8 @@ void sw_call_note(struct sw_call *call, const char *fmt, ...) SW_PRINTF(2, 3);
 bool sw_call_next_row(struct sw_call *call);
 /* Returns how many rows, counted from the first, a handler needs to produce at most. */
 uint32_t sw_call_rows_needed(const struct sw_call *call);
-/* Produces one row of a list from a ROW macro, as described in engine/lists.h. */
+/* Adds one row to a list's result if it is on the requested page. `ROW` is a macro that lists the
+ * columns with their values, as described in engine/lists.h. */
 #define SW_CALL_ROW(call, columns, ROW)                                                            \
     (sw_call_next_row(call) ? SW_PUT_ROW(&(call)->rows, columns, ROW) : (void)0)
 
@@ -203,9 +221,10 @@ enum sw_status sw_call_activate(struct sw_call *call, struct sw_activation_reque
 /* Handles a command that is a single event of type op->event. The first argument, which has a kind,
  * is its subject, and all other arguments are its data. */
 enum sw_status sw_call_event_command(struct sw_call *call);
-/* Handles a query that returns the rows of op->list. Finished rows are left out, unless the
- * operation has a flag "all" and it is set. With op->filters_by_area, a row is returned only if its
- * "area" or one of its "cases" lies in the caller's areas. */
+/* Handles a query that returns the rows of op->list, one of the engine's lists such as storms or
+ * silences. Rows in the list's finished state are left out, unless the operation has a flag "all"
+ * and it is set. With op->filters_by_area, a row is returned only if its "area" or one of its
+ * "cases" lies in the caller's areas. */
 enum sw_status sw_call_county_list(struct sw_call *call);
 
 /* ---- for the daemon ----------------------------------------------------------------------- */

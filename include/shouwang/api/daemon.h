@@ -18,12 +18,13 @@ struct sw_api {
     struct sw_service *service;
     struct sw_outbox *outbox;
     const struct sw_gateways *gateways;
-    const struct sw_router *router, *secure; /* NULL if not configured */
+    /* the plain and the encrypted ZeroMQ endpoint; each is NULL if it is not configured */
+    const struct sw_router *router, *secure;
     struct sw_credentials *credentials;
     struct sw_sub *const *subs;
     size_t n_subs;
-    struct sw_calls *calls;          /* see sw_calls_start() */
-    const char *database, *snapshot; /* paths */
+    struct sw_calls *calls; /* the state of the unfinished calls, created by sw_calls_start() */
+    const char *database, *snapshot; /* paths of the database and of its snapshot */
     sw_time started;
 
     /* Queues a change of rules (service/activate.h). A request with the origin "reload" first
@@ -31,9 +32,12 @@ struct sw_api {
     void (*reload)(void *ctx, const struct sw_activation_request *request);
     void *ctx;
     bool last_reload_good;
-    struct sw_str held; /* why the newest rule files wait for a release; empty if they do not */
+    /* why the edited rule files need an operator's approval to become active; empty if they do
+     * not */
+    struct sw_str held;
 
-    struct sw_pages *pages; /* holds the login codes; NULL if no pages are configured */
+    /* the web pages, which hold the login codes; NULL if they are not configured */
+    struct sw_pages *pages;
     /* Returns a phone's six-digit login code, valid for 10 minutes from `now`. `pages` owns it. */
     const char *(*issue_login_code)(struct sw_pages *pages, struct sw_str phone, sw_time now);
     /* Invalidates a phone's login code, if it has one. */

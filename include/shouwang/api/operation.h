@@ -17,14 +17,16 @@ struct sw_call;
 enum sw_status {
     SW_STATUS_PENDING = 0, /* the handler will call sw_call_finish() later */
     SW_STATUS_OK = 200,
-    SW_STATUS_STILL_RUNNING = 202, /* the client is to repeat the request */
-    SW_STATUS_BAD_ARGUMENTS = 400, /* missing, unknown or malformed; the CLI exits with 2 */
+    /* a slow query has not finished yet, and the client should repeat the request */
+    SW_STATUS_STILL_RUNNING = 202,
+    /* an argument is missing, unknown or malformed; the CLI exits with 2 */
+    SW_STATUS_BAD_ARGUMENTS = 400,
     SW_STATUS_UNAUTHORIZED = 401,
     SW_STATUS_FORBIDDEN = 403,
     SW_STATUS_NOT_FOUND = 404,
     SW_STATUS_WRONG_METHOD = 405,
-    SW_STATUS_CONFLICT = 409, /* not possible in the current state */
-    SW_STATUS_INVALID = 422,  /* well-formed, but a value is not acceptable */
+    SW_STATUS_CONFLICT = 409, /* the command is not possible in the current state */
+    SW_STATUS_INVALID = 422,  /* the request is well-formed, but a value is not acceptable */
     SW_STATUS_TOO_MANY_REQUESTS = 429,
     SW_STATUS_FAILED = 500,
     SW_STATUS_UNAVAILABLE = 503 /* the same call may succeed later */
@@ -34,8 +36,8 @@ enum sw_arg_type {
     SW_ARG_TEXT,
     SW_ARG_NUMBER, /* a whole number, not negative */
     SW_ARG_FLAG,
-    SW_ARG_DATE, /* 2026-11-21 */
-    SW_ARG_MONTH /* 2026-11 */
+    SW_ARG_DATE, /* a date such as 2026-11-21 */
+    SW_ARG_MONTH /* a month such as 2026-11 */
 };
 
 /* One argument of an operation. */
@@ -43,7 +45,7 @@ struct sw_arg {
     /* The name in a query string or JSON body. "if_state" is the option --if-state. */
     const char *name;
     const char *placeholder; /* stands for the value in help texts: "NUMBER"; NULL for a flag */
-    const char *help;        /* marked with N_() */
+    const char *help;        /* the argument's help text, marked for translation with N_() */
     enum sw_arg_type type;
     /* If set, the value identifies an object of this kind, such as "case" or "area". It may be
      * pasted as a list or message prints it, and reaches the handler as a bare id. */
@@ -51,20 +53,21 @@ struct sw_arg {
     const char *choices; /* the allowed values, as in "month|rule|town"; NULL allows any */
     bool is_required;
     bool is_positional;   /* given without an option name on the command line */
-    bool is_repeated;     /* takes several values */
+    bool is_repeated;     /* the argument takes several values */
     char short_name;      /* a one-letter option; 0 if there is none */
     const char *old_name; /* the option's name in version 0.2, if it was different */
 };
 
-/* Defines the argument list of a table row. */
+/* Defines the list of an operation's arguments, and adds the terminating entry. */
 #define SW_ARGS(...) ((const struct sw_arg[]){__VA_ARGS__, {NULL}})
 /* A required positional argument that identifies one object. */
 #define SW_ARG_ID(object, placeholder, help)                                                       \
     {                                                                                              \
         object, placeholder, help, .kind = (object), .is_required = true, .is_positional = true    \
     }
-/* The author and the reason that are recorded with a change. If the author is not required, the CLI
- * fills in the login name. For a person or token, the server always sets the author itself. */
+/* These macros declare the arguments "by" and "reason", the author and the reason that are recorded
+ * with a change. If the author is not required, the CLI fills in the login name. For a person or
+ * token, the server always sets the author itself. */
 #define SW_ARG_BY(required)                                                                        \
     {                                                                                              \
         "by", "NAME", N_("the person who makes this change"), .is_required = (required)            \
@@ -76,44 +79,55 @@ struct sw_arg {
 #define SW_ARGS_SIGNED SW_ARG_BY(true), SW_ARG_REASON(true)
 
 enum sw_operation_kind {
-    SW_OP_LIST, /* GET; returns {"items": […], "next_cursor": …} and takes limit and cursor */
-    SW_OP_DOCUMENT, /* GET; returns one object */
-    SW_OP_COMMAND   /* POST; returns {"outcome": "done", …}, or fails and changes nothing */
+    /* a query for rows: GET; takes limit and cursor, and returns "items" and "next_cursor" */
+    SW_OP_LIST,
+    SW_OP_DOCUMENT, /* a query that returns one JSON object: GET */
+    /* a change: POST, and returns {"outcome": "done", …} or fails and changes nothing */
+    SW_OP_COMMAND
 };
 
 /* The process in which the handler of an operation runs. */
 enum sw_operation_place {
-    /* On the daemon's loop, so the handler must be quick. It fails while the daemon is down. */
+    /* The handler runs on the daemon's event loop, so it must be quick. The operation fails while
+     * the daemon is down. */
     SW_RUNS_IN_DAEMON,
-    /* In a forked copy of the daemon, which has the current engine but must not use the database
-     * or _(). While the daemon is down, the CLI loads the engine from the database instead. */
+    /* The handler runs in a forked copy of the daemon, which has the current engine but must not
+     * use the database or _(). While the daemon is down, the CLI loads the engine from the database
+     * instead. */
     SW_RUNS_ON_ENGINE,
-    /* In a process that opens the database for reading: the CLI, or a worker of the daemon. */
+    /* The handler runs in a process that opens the database for reading: the CLI, or a worker of
+     * the daemon. */
     SW_RUNS_ON_DATABASE,
-    /* In the CLI only, because it works on local files. It has no HTTP route. */
+    /* The handler runs only in the CLI, because it works on local files. The operation has no HTTP
+     * route. */
     SW_RUNS_LOCALLY
 };
 
 struct sw_operation {
-    const char *name;    /* a noun and a verb, or a single word: "storm release" */
-    const char *summary; /* one line, marked with N_() */
-    const char *details; /* further help, marked with N_(); may be NULL */
+    const char *name; /* a noun and a verb, or a single word: "storm release" */
+    /* one-line description for help texts, marked for translation with N_() */
+    const char *summary;
+    const char *details; /* longer help text, marked for translation with N_(); may be NULL */
     const struct sw_arg *args;
-    const char *example; /* the words after the name on a command line; a test runs it */
+    /* example arguments for the help text, as typed after the command's name; a test runs them */
+    const char *example;
     enum sw_operation_kind kind;
     enum sw_operation_place place;
 
-    /* The enum sw_permission bit that a caller needs. With 0, only the control socket is served. */
+    /* The enum sw_permission bit that a person or token needs. With 0, the operation is open only
+     * to local callers, on the control socket. */
     unsigned int permission;
-    /* The argument that names the case, area, household or silence where the caller needs that
-     * permission. If it is NULL or not given, the permission must hold for the whole county. */
+    /* The name of the argument that identifies the case, area, household or silence for which the
+     * caller needs `permission`. If it is NULL or not given, the permission must hold for the whole
+     * county. */
     const char *scope;
     /* The handler returns only what lies in the caller's areas. If no `scope` argument is given,
      * the permission is then sufficient wherever the caller has it. */
     bool filters_by_area;
     /* A person must have entered a login code within the last 15 minutes. */
     bool needs_fresh_login;
-    /* Only a logged-in person may call it. Tokens and the CLI are refused, so it has no example. */
+    /* Only a logged-in person may call the operation. Tokens and the CLI are refused, so it has no
+     * example. */
     bool needs_person;
     /* If set, a person or token gets the result only after an audit record with this subject is on
      * disk. "list/NAME" is recorded once an hour per caller, and "export/NAME" every time; an
@@ -121,7 +135,8 @@ struct sw_operation {
      * recorded once an hour. */
     const char *audit;
 
-    /* No token may call it, because it speaks for a cadre or hands out a credential. */
+    /* No API token may call the operation, because it acts in a cadre's name or hands out a
+     * credential. */
     bool refuses_tokens;
     bool may_be_anonymous; /* the CLI does not fill in the login name for a missing --by */
 
@@ -130,31 +145,36 @@ struct sw_operation {
     /* If set, the CLI runs this function instead of sending the call to the daemon. It does the
      * local share of the work, and then uses sw_call_forward() or sw_call_daemon(). */
     enum sw_status (*cli_handler)(struct sw_call *call);
-    const char *event;                 /* for sw_call_event_command(): the event type */
-    const struct sw_county_list *list; /* for sw_call_county_list(): the rows and columns */
+    const char *event; /* type of the event that the handler sw_call_event_command() submits */
+    /* the engine's list whose rows the handler sw_call_county_list() returns */
+    const struct sw_county_list *list;
 
-    const struct sw_column *columns; /* of a list's rows, or of a document's members */
+    /* the columns of a list's rows, or the members of a single result object */
+    const struct sw_column *columns;
     size_t n_columns;
     uint32_t default_limit; /* rows that the CLI prints without --limit; 0 prints all */
     /* Prints a result for people. If NULL, the columns or the result's "text" are printed. */
     void (*render)(const struct sw_json *result, FILE *out);
-    /* The handler writes CSV, and for a list also the table, to call->text if that is wanted. */
+    /* The handler itself writes the CSV output, and for a list also the table output, to
+     * call->text. Otherwise both are generated from the JSON result. */
     bool has_own_csv;
 
-    /* Spellings of version 0.2, separated by '|'. A spelling may end with '=' and an argument that
-     * it implies: "rules explain=--technical". */
+    /* The command's names in version 0.2, which still work, separated by '|'. A name may end with
+     * '=' and an argument that it implies: "rules explain=--technical". */
     const char *old_names;
-    const char *old_path; /* the path on the control socket in version 0.2 */
+    const char *old_path; /* the operation's HTTP path on the control socket in version 0.2 */
 };
 #define SW_COLUMNS(array) .columns = (array), .n_columns = SW_COUNTOF(array)
 
 /* A group of operations. The array ends with a row whose name is NULL. */
 struct sw_noun {
-    const char *section; /* its heading in the top-level help, marked with N_() */
+    /* heading under which the top-level help lists these commands, marked with N_() */
+    const char *section;
     const struct sw_operation *operations;
 };
 
-/* Returns the i-th noun in the order of the help text, or NULL after the last. */
+/* Returns the i-th noun, that is, group of commands such as "case", in the order of the help text.
+ * Returns NULL after the last. */
 const struct sw_noun *sw_noun_at(size_t i);
 /* Returns the i-th operation of all nouns, or NULL after the last. */
 const struct sw_operation *sw_operation_at(size_t i);

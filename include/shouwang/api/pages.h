@@ -8,7 +8,7 @@
 
 #include <shouwang/api/call.h>
 
-/* The path of a wall screen's link. The screen's pass follows the '#'. */
+/* The path of the link that opens a wall screen. The screen's access pass follows the '#'. */
 #define SW_SCREEN_LINK "/screen#"
 
 /* Returns an instant as local time in the county, such as "2026-12-19 10:32". */
@@ -21,9 +21,10 @@ struct sw_str sw_call_local_date(struct sw_call *call, sw_time at);
 struct sw_str sw_call_csrf_token(struct sw_call *call);
 
 /* Writes as much of a case as the caller may see, and queues the audit record of that view. With
- * `with_timeline` it adds the "steps" and the recent "looks", and needs full visibility. Returns
- * SW_STATUS_NOT_FOUND if the case does not exist or is hidden from the caller, and
- * SW_STATUS_FORBIDDEN if the caller has handed the case over. */
+ * `with_timeline` it adds the case's steps ("steps") and who viewed it recently ("looks"); the
+ * caller must then be allowed to see the whole case. Returns SW_STATUS_NOT_FOUND if the case does
+ * not exist or is hidden from the caller, and SW_STATUS_FORBIDDEN if the caller has handed the case
+ * over. */
 enum sw_status sw_case_page_put(struct sw_call *call, int64_t number, bool with_timeline);
 /* Queues a logged-in person's answer to a case. `data` holds the fields of a case.act event except
  * "by". Two answers with the same content and call->idempotency_key count once and get the same

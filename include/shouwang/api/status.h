@@ -12,15 +12,16 @@ void sw_status_put(const struct sw_api *api, struct sw_jw *w);
 
 enum { SW_STATUS_ENDPOINTS = 3 };
 struct sw_named_endpoint {
-    const char *name; /* "router", "secure" or "sub" */
+    const char *name; /* the kind of ZeroMQ endpoint: "router", "secure" or "sub" */
     struct sw_endpoint_counts counts;
 };
 /* Stores the counts of the configured ZeroMQ endpoints in `out`, and returns how many there are.
  * All subscriptions together count as one endpoint. */
 size_t sw_status_endpoints(const struct sw_api *api,
                            struct sw_named_endpoint out[SW_STATUS_ENDPOINTS]);
-/* Returns the sums of `open` and `lost` over the publishers of one feed, or of all feeds if `feed`
- * is NULL. The other members are zero. */
+/* Returns the numbers of events that are still missing (`open`) or were given up (`lost`), summed
+ * over the publishers of one feed, or of all feeds if `feed` is NULL. The other members are
+ * zero. */
 struct sw_gaps_row sw_status_gaps(const struct sw_api *api, const struct sw_str *feed);
 
 #endif

@@ -6,9 +6,12 @@
 #include <shouwang/api/call.h>
 
 enum sw_token_access {
-    SW_TOKEN_NEVER,     /* no token may call the operation */
-    SW_TOKEN_IF_NAMED,  /* the token's list of operations must have its exact name */
-    SW_TOKEN_IF_MATCHED /* a wildcard in that list is sufficient */
+    SW_TOKEN_NEVER, /* no token may call the operation */
+    /* a token may call the operation only if its list of allowed operations has the exact name */
+    SW_TOKEN_IF_NAMED,
+    /* a token may call the operation if a name or a wildcard in its list of allowed operations
+     * matches */
+    SW_TOKEN_IF_MATCHED
 };
 
 /* Returns how a token can be allowed to call an operation. */

@@ -7,7 +7,8 @@
 #include <shouwang/base/zone.h>
 #include <shouwang/store/query.h>
 
-/* A case reaches each milestone at most once per month. */
+/* The things that can happen to a household and that the monthly report counts. A case reaches each
+ * of these milestones at most once per month. */
 enum sw_milestone_kind {
     SW_MILESTONE_ALERT,    /* the case opened, and was not withdrawn in the same month */
     SW_MILESTONE_TRUE,     /* the month's last visit confirmed the alert */
@@ -15,16 +16,19 @@ enum sw_milestone_kind {
     SW_MILESTONE_HELPED,   /* a measure was taken, or a visit found the household already helped */
     SW_MILESTONE_CLEARED,  /* one person proposed that the risk is over, and another agreed */
     SW_MILESTONE_RELAPSED, /* the risk returned after it was cleared */
-    SW_MILESTONE_MISSED,   /* registered as monitored, with no case in the preceding year */
+    /* the household was registered as monitored without having had a case in the preceding year */
+    SW_MILESTONE_MISSED,
     SW_MILESTONE_KINDS
 };
 
 struct sw_milestone {
     enum sw_milestone_kind kind;
-    int32_t month;           /* year * 12 + month, with January as 0 */
+    /* month in which the milestone was reached, as year * 12 + month, with January as 0 */
+    int32_t month;
     struct sw_str household; /* the household's id */
     struct sw_str area;      /* the village's code when the case was last stored */
-    struct sw_str rule;      /* the alert's cause with the most points; empty if unknown */
+    /* name of the rule that gave the alert the most points; empty if unknown */
+    struct sw_str rule;
 };
 
 /* Passes the milestones of all households to `row`, in no particular order. Strings are valid

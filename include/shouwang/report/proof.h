@@ -14,9 +14,10 @@
 #include <stdio.h>
 
 #define PROOF_FORMAT "shouwang proof 2"
-/* The earlier format, whose hashes have no salt and no content digest; see store/record.h. */
+/* The name of the earlier format of proofs, whose hashes have no salt and no content digest; see
+ * store/record.h. */
 #define PROOF_FORMAT_1 "shouwang proof 1"
-/* The first line of the page begins with this title. */
+/* The title with which the printed page of a proof begins. */
 #define PROOF_TITLE "防返贫预警个案台账"
 /* The line that separates the page from the JSON in a printed proof. */
 #define PROOF_MARK "-----以下为机读记录，请勿改动-----"
@@ -40,9 +41,11 @@ struct sw_proof_check {
     void (*report)(void *ctx,
                    const struct sw_discrepancy *discrepancy); /* called for each mismatch */
     void *ctx;
-    /* Results. */
+    /* Set by sw_proof_check(): the parsed JSON of the proof. */
     const struct sw_json *proof;
-    bool is_page_skipped; /* another version printed the page, so only the JSON was checked */
+    /* another version of the program printed the proof, so only its JSON was checked, not its
+     * page */
+    bool is_page_skipped;
 };
 
 /* Checks a printed proof, or its JSON alone, against the hashes in it. check->proof is allocated in

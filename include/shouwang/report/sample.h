@@ -11,10 +11,11 @@
 #include <shouwang/store/query.h>
 
 enum sw_sample {
-    /* To visit: the case ended because informants said that the household copes. A higher score
-     * makes it more likely to be drawn. */
+    /* The sample of households to visit, drawn from the cases that ended because informants said
+     * that the household copes. A case with a higher score is more likely to be drawn. */
     SW_SAMPLE_VISIT,
-    SW_SAMPLE_CALL, /* to telephone: the case ended after a visit */
+    /* the sample of households to telephone, drawn from the cases that ended after a visit */
+    SW_SAMPLE_CALL,
     SW_SAMPLES
 };
 enum { SW_SAMPLE_SIZE = 10 }; /* the most cases drawn of each kind */

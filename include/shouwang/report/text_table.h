@@ -12,7 +12,7 @@ struct sw_text_table;
 enum sw_align { SW_ALIGN_LEFT, SW_ALIGN_RIGHT };
 
 struct sw_heading {
-    const char *title; /* marked with N_() */
+    const char *title; /* the column's title, marked for translation with N_() */
     enum sw_align align;
 };
 
@@ -32,10 +32,11 @@ void sw_text_table_print_csv(struct sw_text_table *t, FILE *to);
 void sw_rows_print(const struct sw_column *column, size_t n, const struct sw_json *rows, FILE *to);
 
 /* Returns the label of a stored word in the current language: "open" becomes 待核实. An unknown
- * word is returned as it is. It must be NUL-terminated or lie inside a parsed JSON text; in the
+ * word is returned as it is. `word` must be NUL-terminated or lie inside a parsed JSON text; in the
  * latter case the result is a copy that lasts for three more calls. Not thread-safe. */
 const char *sw_label(struct sw_str word);
-/* Returns the label of a kind of step in the same way: "raised" becomes 预警. */
+/* Returns the label of a kind of step in the current language: "raised" becomes 预警. See
+ * sw_label() for unknown words and the lifetime of the result. */
 const char *sw_step_label(struct sw_str word);
 
 #endif
