@@ -26,7 +26,7 @@ my $LOCAL = qr{^(token|db|config|clock)/|^cadre/(login-code|logout)|^household/e
     |^rules/(reload|rollback)|^event/publish}x;
 # These speak for a person or hand out a credential, so no token may call them.
 my $HUMAN = qr{^case/(act|answer)|^tuning/(propose|approve|decline|revert)|^screen/add};
-sub is_sensitive { $_[0]{permission} =~ /export|tune|audit/ || $_[0]{'x-fresh-login'} }
+sub is_sensitive { $_[0]{permission} =~ /export|tune|audit|settle/ || $_[0]{'x-fresh-login'} }
 
 my $ALL = 'desk steer export settle tune audit';
 my @callers = (

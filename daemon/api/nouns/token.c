@@ -30,12 +30,16 @@ enum {
 
 enum sw_token_access sw_token_access(const struct sw_operation *op)
 {
+    /* The lists for resolving problems hold phone numbers, free text and parts of identity numbers.
+     */
+    const unsigned int sensitive =
+        SW_PERMISSION_EXPORT | SW_PERMISSION_TUNE | SW_PERMISSION_AUDIT | SW_PERMISSION_RESOLVE;
+
     if (op->permission == 0 || op->place == SW_RUNS_LOCALLY || op->refuses_tokens ||
         op->needs_person ||
         (op->kind == SW_OP_COMMAND && (op->permission & SW_PERMISSION_TUNE) != 0))
         return SW_TOKEN_NEVER;
-    if ((op->permission & (SW_PERMISSION_EXPORT | SW_PERMISSION_TUNE | SW_PERMISSION_AUDIT)) != 0 ||
-        op->needs_fresh_login)
+    if ((op->permission & sensitive) != 0 || op->needs_fresh_login)
         return SW_TOKEN_IF_NAMED;
     return SW_TOKEN_IF_MATCHED;
 }
@@ -291,9 +295,10 @@ const struct sw_operation sw_token_operations[] = {
     {
         .name = "token create",
         .summary = N_("Create an API token for another system, and print it once"),
-        .details = N_("No wildcard covers exports, parameters, audit records or operations for "
-                      "which a person must log in again; name each of these. A token can never "
-                      "answer for a cadre, change parameters or create tokens."),
+        .details = N_(
+            "No wildcard covers exports, parameters, audit records or the county office's own "
+            "lists and commands, such as replies and storms; name each of these. A token can never "
+            "answer for a cadre, change parameters or create tokens."),
         .args = SW_ARGS(NAME,
                         {"area", "AREA", N_("the full code or name of the area that it may access"),
                          .kind = "area", .is_required = true},
