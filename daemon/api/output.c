@@ -80,13 +80,13 @@ void sw_operation_print(const struct sw_operation *op, const struct sw_json *res
     } else if (output == SW_OUTPUT_JSON || output == SW_OUTPUT_JSON_LINES) {
         print_json(result, out);
     } else if (output == SW_OUTPUT_CSV && op->has_own_csv) {
-        fwrite(text.p, 1, text.n, out);
+        fprintf(out, "%.*s", SW_STR_ARG(text));
     } else if (output == SW_OUTPUT_CSV) {
         sw_text_table_print_csv(table_of(op, result), out);
     } else if (op->render != NULL) {
         op->render(result, out);
     } else if (text.n > 0 || (op->kind == SW_OP_LIST && op->has_own_csv)) {
-        fwrite(text.p, 1, text.n, out);
+        fprintf(out, "%.*s", SW_STR_ARG(text));
     } else if (op->kind == SW_OP_LIST || (op->kind == SW_OP_DOCUMENT && has_values)) {
         sw_text_table_print(table_of(op, result), out);
     }
