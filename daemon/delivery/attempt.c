@@ -147,8 +147,9 @@ static void on_done(void *ctx, const struct sw_outcome *each)
             best = &each[i];
     }
     sw_gateway_queue_end(attempt->queue);
-    /* A failure of class "batch" may be due to one recipient, so it does not count against the
-     * gateway. */
+    /* Update the gateway's failure count, unless the gateways were reloaded during the request or a
+     * whole batch of messages was rejected (class "batch"), which may be the fault of one
+     * recipient. */
     if (is_current && strcmp(best->class, "batch") != 0)
         sw_gateway_queue_record_outcome(
             attempt->queue,

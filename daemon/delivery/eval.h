@@ -30,7 +30,8 @@ struct eval {
     struct lazy step[STEPS_MAX], body;
 };
 
-/* Records a failure in e->err unless there is one already. Returns ABSENT. */
+/* Records the formatted message as the reason why building a request or reading a callback failed,
+ * unless e->err already holds one. Returns ABSENT, the string {NULL, 0} that means "no value". */
 struct sw_str sw_eval_fail(struct eval *e, const char *fmt, ...) SW_PRINTF(2, 3);
 /* Returns the value of a name that a gateway profile declares: a parameter, secret, message input
  * or signing step. A step is computed if necessary. Returns ABSENT if the name has no value. */
@@ -38,8 +39,9 @@ struct sw_str sw_eval_symbol(struct eval *e, const struct symbol *s);
 /* Substitutes the names in a template string. Returns ABSENT if the string was not given or any of
  * its names is absent. */
 struct sw_str sw_eval_string(struct eval *e, const struct template_string *t);
-/* Substitutes a template string that uses only ${gateway}, parameters and secrets. The result is in
- * `arena` or borrowed from the gateway. */
+/* Substitutes the names in a template string that is the same for every message, because it uses
+ * only ${gateway}, parameters and secrets. The result is in `arena` or borrowed from the
+ * gateway. */
 struct sw_str sw_eval_constant(const struct sw_gateway *gw, const struct template_string *t,
                                struct sw_arena *arena);
 /* Returns the bytes of the input of a signing step, or ABSENT if any piece of that input has no
@@ -82,7 +84,8 @@ struct sw_str sw_canon_query(struct eval *e, const struct step *s);
  * Records a failure if the request lacks one of them. Returns ABSENT for a callback. */
 struct sw_str sw_canon_headers(struct eval *e, const struct step *s);
 
-/* Classifies a response as a failure by the profile's `classes`, without checking for success. */
+/* Returns the outcome for a gateway's response that is already known to be a failure. The rules
+ * under `classes` in the gateway's profile determine the kind of failure. */
 struct sw_outcome sw_classify_failure(const struct sw_gateway *gw,
                                       const struct sw_http_result *result, struct sw_arena *arena);
 /* Checks whether an outcome means that the gateway rejected the access token. */
@@ -103,10 +106,12 @@ bool sw_read_polled(const struct sw_gateway *gw, const struct inbound_endpoint *
  * will refuse. Operators then find the text in the list of refused inputs. Returns that input. */
 struct sw_str sw_unread_input(const struct sw_gateway *gw, struct sw_str text,
                               struct sw_arena *arena);
-/* Verifies a callback's signature and decrypts it, as far as the endpoint requires. Returns the
- * NUL-terminated payload, or ABSENT if verification fails. */
+/* Verifies the signature of an HTTP callback from a gateway and decrypts its content, if the
+ * gateway's profile requires that. Returns the NUL-terminated payload, or ABSENT if verification
+ * fails. */
 struct sw_str sw_guard_open(struct eval *e, const struct inbound_endpoint *d);
-/* Returns true if the endpoint has a usable token and AES key, or does not use encryption. */
+/* Checks that a gateway whose callbacks are encrypted has the token and the AES key that are needed
+ * to verify and decrypt them. Returns true if its callbacks are not encrypted. */
 bool sw_guard_has_key(struct eval *e, const struct inbound_endpoint *d);
 /* Returns the text of the first XML element called `name`, which must have no children, or ABSENT
  * if there is none. Handles CDATA but no entities. */
@@ -119,8 +124,9 @@ struct sw_str sw_scalar_text(const struct sw_json *v);
 /* Returns the decoded value of a query or form parameter, in `arena`, or ABSENT if it is
  * missing. */
 struct sw_str sw_query_text(struct sw_str query, const char *name, struct sw_arena *arena);
-/* Evaluates a condition. `v` is the value at the condition's path, or NULL if there is none. `body`
- * is the whole NUL-terminated body, which the regular expression is matched against. */
+/* Checks whether a gateway's response or callback meets one condition of the profile. `v` is the
+ * value at the condition's JSON path, or NULL if there is none. `body` is the whole NUL-terminated
+ * body, which the condition's regular expression is matched against. */
 bool sw_condition_holds(const struct condition *c, const struct sw_json *v, const char *body);
 /* Checks whether any value in the list is written as `text`, regardless of its JSON type. */
 bool sw_scalars_have_text(const struct scalars *list, struct sw_str text);

@@ -109,7 +109,8 @@ static void on_soon(struct ev_loop *loop, ev_timer *timer, int events)
         end(t, NULL, &t->failure);
 }
 
-/* Writes the body to a file for a modem's daemon. The two syncs block the event loop, which is
+/* Writes a request's body to a file instead of sending it over HTTP, for gateways that are a local
+ * SMS modem whose software reads such files. Syncing to disk blocks the event loop, which is
  * acceptable because a modem sends only about ten messages a minute. */
 static void write_file(struct exchange *t, const struct sw_http_request *r)
 {

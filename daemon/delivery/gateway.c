@@ -139,8 +139,9 @@ static void check_path(struct gateways_loader *b, const struct sw_yaml *entry,
     gw->path[endpoint] = path;
 }
 
-/* Builds a trial request. Returns false after reporting an error. Also evaluates the steps that the
- * request does not use, to find circular definitions. */
+/* Checks a gateway's configuration by building the request `r` without sending it. Also computes
+ * the signing steps that the request does not use, to find circular definitions. Returns false
+ * after reporting an error. */
 static bool try_request(struct gateways_loader *b, const struct sw_yaml *entry, struct eval e,
                         const struct request *r)
 {

@@ -185,7 +185,8 @@ void sw_gateway_queue_record_outcome(struct sw_gateway_queue *queue,
         queue->refusals = 0;
         mark_healthy(queue, now);
         break;
-    /* Count a gateway's "unfit" as a rejection, since it may have revoked a template. */
+    /* If the gateway itself answers that it cannot carry the message (SW_ANSWER_UNFIT), count that
+     * as a rejection, since the provider may have revoked an approved SMS template. */
     case SW_ANSWER_UNFIT:
     case SW_ANSWER_PERMANENT:
         if (outcome->end != SW_HTTP_ANSWERED)

@@ -11,7 +11,9 @@
 #include <shouwang/base/intern.h>
 #include <shouwang/delivery/outbox.h>
 
-#define SW_QUEUE_CLOSED INT64_MAX /* a time meaning "not until the state changes" */
+/* a time that means "never": no request can start until something changes, such as a running
+ * request ending */
+#define SW_QUEUE_CLOSED INT64_MAX
 
 /* The start times of recent requests. This enforces a rate limit exactly over any window, whereas a
  * token bucket can let twice the count through within one window. */
@@ -30,8 +32,7 @@ struct sw_recipient_queue {
     struct sw_heap ready[SW_RANKS];
     struct sw_rate_log started;
     sw_time paused_until;
-    /* when this recipient is scheduled to resume: the time of its newest entry in
-     * sw_gateway_queue.asleep */
+    /* when this paused or rate-limited recipient is scheduled to be sent messages again */
     sw_time wakes;
     /* identifies the last request to this recipient, by the handle of that request's first
      * message */
@@ -50,8 +51,8 @@ struct sw_gateway_queue {
 
     const struct sw_items *items;
     struct sw_intern receivers;
-    /* one queue per recipient, indexed by the number that the table `receivers` gives the phone
-     * number */
+    /* one queue of waiting messages for each phone number; the table `receivers` maps a phone
+     * number to its index here */
     SW_ROWS(struct sw_recipient_queue) recipients;
     /* for each urgency, a heap of (turn number, recipient index) that serves the recipients in
      * round-robin order */
@@ -81,8 +82,9 @@ struct sw_gateway_queue {
     char why[400]; /* description of the last failure */
     bool is_disabled;
     struct sw_rate_log started, of_account;
-    /* The first queue whose gateway uses the same provider account. That queue's `of_account` logs
-     * the requests of all such queues, for the account's rate limits. */
+    /* The first of the queues whose gateways use the same account at an SMS provider as this one.
+     * Its member `of_account` logs the requests of all those queues, to enforce the account's rate
+     * limits. */
     struct sw_gateway_queue *account;
 
     struct sw_hist taken;
@@ -136,11 +138,12 @@ uint32_t sw_recipient_index(struct sw_gateway_queue *queue, struct sw_str receiv
 sw_time sw_recipient_open_at(const struct sw_gateway_queue *queue, uint32_t recipient);
 /* Counts a starting request against the recipient's rate limits. */
 void sw_recipient_begin(struct sw_gateway_queue *queue, uint32_t recipient, sw_time now);
-/* Updates the recipient's failure count and pause when the item's request has ended. `outcome` is
- * NULL if the request was not sent or its result cannot be attributed to this item. */
+/* Updates the failure count and the pause of a message's recipient after the request for that
+ * message has ended. `outcome` is NULL if the request was not sent or its result cannot be
+ * attributed to this message. */
 void sw_recipient_end(const struct sw_item *it, const struct sw_outcome *outcome, sw_time now);
 
-/* Queues an item, which becomes eligible for sending at `due`. */
+/* Adds a message to its gateway's queue. It becomes eligible for sending at the time `due`. */
 void sw_gateway_queue_put(struct sw_item *it, sw_time due, sw_time now);
 /* Removes and returns the next item to send, or NULL if none is eligible. Takes amortised
  * logarithmic time in the number of waiting items. */
@@ -149,8 +152,8 @@ struct sw_item *sw_gateway_queue_take(struct sw_gateway_queue *queue, sw_time no
  * so that both can be sent in one request. `first` must just have been taken from the queue.
  * Returns NULL if there is no such message. */
 struct sw_item *sw_gateway_queue_take_twin(struct sw_item *first, sw_time now);
-/* Returns a lower bound for the time at which an item becomes eligible: 0 if one may be eligible
- * now, or SW_QUEUE_CLOSED if nothing is scheduled. */
+/* Returns a lower bound for the time at which a message in the queue becomes eligible for sending:
+ * 0 if one may be eligible now, or SW_QUEUE_CLOSED if nothing is scheduled. */
 sw_time sw_gateway_queue_due(const struct sw_gateway_queue *queue);
 /* Cancels all retry delays and the pauses of failing recipients. */
 void sw_gateway_queue_cancel_delays(struct sw_gateway_queue *queue, sw_time now);

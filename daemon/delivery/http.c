@@ -27,9 +27,10 @@
 #define TIMEOUT         (20 * SW_SECOND)
 
 enum {
-    IDLE_HANDLES = 64,     /* most easy handles cached for reuse */
-    IDLE_CONNECTIONS = 64, /* most connections that the multi handle leaves open */
-    DNS_CACHE = 300,       /* lifetime of a cached DNS entry in seconds */
+    /* most idle curl request handles ("easy handles") that are cached for reuse */
+    IDLE_HANDLES = 64,
+    IDLE_CONNECTIONS = 64, /* most idle connections that curl leaves open for reuse */
+    DNS_CACHE = 300,       /* seconds for which curl caches the result of a DNS lookup */
 };
 
 struct transfer {
@@ -62,7 +63,8 @@ struct sw_http {
     struct ev_loop *loop;
     CURLM *multi;
     char *ca_file;
-    ev_timer timer; /* the timer that curl asked for */
+    /* timer that calls curl when the time-out that curl has requested is over */
+    ev_timer timer;
     /* timer that reports malformed requests to their callbacks after sw_http_send() has returned */
     ev_timer soon;
     LIST_HEAD(transfers, transfer) active;
@@ -501,7 +503,9 @@ static void on_soon(struct ev_loop *loop, ev_timer *timer, int events)
     deliver(h, t,
             &(struct sw_http_result){.end = SW_HTTP_NOT_SENT,
                                      .error = _("the address or a header is malformed")});
-    ev_timer_set(timer, 0., 0.); /* report one malformed request per loop iteration */
+    /* Restart the timer, so that the next malformed request is reported in the next loop
+     * iteration. */
+    ev_timer_set(timer, 0., 0.);
     ev_timer_start(loop, timer);
 }
 

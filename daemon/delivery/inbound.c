@@ -36,7 +36,9 @@ struct call {
     const struct sw_json *item;
     /* number of delivery reports or replies in the payload that could not be read */
     size_t unread;
-    size_t n_unread_inputs; /* number of inputs that were added to report unreadable entries */
+    /* number of entries that were passed to the engine only so that it refuses them, which shows
+     * operators that they were unreadable */
+    size_t n_unread_inputs;
     bool is_final;
 };
 
@@ -140,8 +142,8 @@ static bool is_listed(const struct call *c, const struct paths *lists)
     return false;
 }
 
-/* Returns the most advanced delivery state that the current delivery report gives, or the value
- * STATES if the state is missing or unknown. */
+/* Returns the most advanced delivery state that the current delivery report gives. If the state is
+ * missing or unknown, returns STATES, which is the count of enum state and not a valid state. */
 static enum state state_of(struct call *c)
 {
     const struct inbound_endpoint *d = c->endpoint;
@@ -154,8 +156,9 @@ static enum state state_of(struct call *c)
             (c->about != NULL && is_listed(c, &d->lists[i])))
             return i;
     }
-    /* No state matched. A gateway that lists recipients by state has not listed this one yet, so
-     * the message is still only accepted. */
+    /* No delivery state matched. If the profile has no status field, the gateway instead returns a
+     * list of phone numbers for each state. This recipient is on none yet, so the message is still
+     * only accepted. */
     return d->state.is_given ? d->otherwise : STATE_ACCEPTED;
 }
 
@@ -385,9 +388,9 @@ static void take_call(struct call *c, const struct sw_inbound_request *r)
     c->out->gateway = c->gw->name;
 }
 
-/* Checks whether the request path `asked` is this endpoint's path followed by the right secret. A
- * wrong secret sets a 403 result, but the search continues, because another endpoint's path may
- * extend this one. */
+/* Checks whether the requested URL path `asked` is the gateway's callback path `path` followed by
+ * the gateway's secret. If only the secret is wrong, also prepares a 403 response. The caller still
+ * tries the other callback paths, because one of them may begin with this one. */
 static bool is_for(struct call *c, struct sw_str path, struct sw_str asked)
 {
     if (path.p == NULL || !sw_str_starts(asked, path) ||

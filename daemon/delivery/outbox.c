@@ -170,9 +170,9 @@ static void renew_expiry(struct sw_outbox *o)
     }
 }
 
-/* Ends waiting messages that have expired. A message in flight may still be accepted; otherwise it
- * expires instead of being retried. The heap is rebuilt when most of its entries belong to finished
- * messages. */
+/* Ends the waiting messages whose expiry time has passed, at most EXPIRIES_PER_TURN per call. A
+ * message that is being sent is skipped, because the gateway may still accept it. Rebuilds the heap
+ * of expiry times when most of its entries belong to finished messages. */
 static void expire_due(struct sw_outbox *o, sw_time now)
 {
     for (int left = EXPIRIES_PER_TURN; left > 0; left--) {

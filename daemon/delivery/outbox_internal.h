@@ -27,8 +27,8 @@ struct sw_outbox {
     ev_timer timer;
     bool is_woken; /* the scheduler's timer is already set to fire immediately */
     struct sw_intern names;
-    /* one queue per gateway, indexed by the number that the table `names` gives the gateway's
-     * name */
+    /* one queue of waiting messages for each gateway; the table `names` maps a gateway's name to
+     * its index here */
     SW_ROWS(struct sw_gateway_queue *) queues;
     uint32_t turn; /* round-robin counter that selects the next gateway queue */
     struct sw_items items;
@@ -60,11 +60,13 @@ bool sw_message_is_expired(const struct sw_outbox *o, const struct sw_message_ro
  * must already have been taken off its queue. */
 bool sw_item_expire_if_due(struct sw_outbox *o, struct sw_item *it, sw_time now);
 
-/* Creates an attempt for the item `first`, with capacity for `most` items. The caller counts the
- * request against the gateway's and the recipients' limits. */
+/* Creates an attempt, which is one request to a gateway, for the message `first`, with capacity for
+ * `most` messages. The caller counts the request against the gateway's and the recipients'
+ * limits. */
 struct sw_outbox_attempt *sw_outbox_attempt_new(struct sw_outbox *o, struct sw_item *first,
                                                 uint32_t most);
-/* Adds an item to an attempt, marks it as taken and increments its attempt count. */
+/* Adds a message to a request that is being prepared, marks the message as being sent (ITEM_TAKEN),
+ * and increments its number of attempts. */
 void sw_outbox_attempt_add(struct sw_outbox_attempt *attempt, struct sw_item *it);
 /* Sends the request for an attempt whose messages have been committed as `sending`. The attempt
  * frees itself when it ends. The outbox's `change` and `finish` callbacks are never called from

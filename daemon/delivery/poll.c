@@ -17,7 +17,8 @@ struct polled_message {
     /* three NUL-terminated strings: the message's id, its phone number, and the gateway's id for
      * it */
     struct sw_buf texts;
-    size_t polls; /* number of polls scheduled so far */
+    /* how many polls for this message's delivery status have been scheduled so far */
+    size_t polls;
 };
 
 struct poller {
@@ -27,7 +28,8 @@ struct poller {
     size_t endpoint;
     ev_timer timer;
     bool is_polling;
-    /* an unreadable response was recorded, and no good one has arrived since */
+    /* a poll response could not be read and was listed for operators, and no readable one has
+     * arrived since */
     bool is_garbled;
     sw_time rests_until;           /* monotonic time before which no poll starts */
     struct sw_heap schedule;       /* messages to poll, ordered by due time */
@@ -71,7 +73,8 @@ static struct polled_message *take_polled(struct poller *p)
     uintptr_t who = (uintptr_t)sw_heap_top(&p->schedule)->who;
 
     sw_heap_pop(&p->schedule);
-    return (struct polled_message *)who; /* the heap stores the pointer as an integer */
+    /* The heap holds only integers, so the message's address was stored in it as one. */
+    return (struct polled_message *)who;
 }
 
 static void put_polled(struct exchange *t, const struct polled_message *q)
@@ -90,8 +93,8 @@ static void put_polled(struct exchange *t, const struct polled_message *q)
 
 /* ---- polling ------------------------------------------------------------------------------ */
 
-/* Passes the fetched inputs to the sender's callback. Returns false if it did not take all of
- * them. */
+/* Passes the delivery reports or replies that the last poll fetched to the sender's `on_polled`
+ * callback. Returns false if the callback did not take all of them. */
 static bool hand_over(struct poller *p)
 {
     enum sw_input_kind kind = p->endpoint == ENDPOINT_REPLIES ? SW_IN_REPLY : SW_IN_DELIVERY_REPORT;

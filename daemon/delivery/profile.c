@@ -11,8 +11,9 @@ enum { FOR_SMS = 1, FOR_WEBHOOK = 2, FOR_BOTH = 3 };
 static const struct {
     const char *name;
     enum shape shape;
-    /* Bit mask of the kinds of profile (SMS, webhook) that may list this value under `input`. 0 if
-     * another block of the profile declares the value. */
+    /* Bit mask (FOR_SMS, FOR_WEBHOOK) of the kinds of gateway profile that may request this message
+     * value in their `input` block. 0 if the value is requested in a different block of the
+     * profile. */
     unsigned int kinds;
 } inputs[INPUTS] = {
     [INPUT_TEXT] = {"text", SHAPE_TEXT, FOR_BOTH},
@@ -123,8 +124,9 @@ static void load_params(struct profile_loader *l, const struct sw_yaml *y)
     }
 }
 
-/* Declares the message value `which` as a name in the profile, unless `y`, the YAML node that asks
- * for it, is NULL. */
+/* Makes one value of the message being sent, such as its text, available as a ${name} in the
+ * profile. `which` selects the value, and `y` is the YAML node that requests it. Does nothing if
+ * `y` is NULL. */
 static void declare_input(struct profile_loader *l, const struct sw_yaml *y, enum input which)
 {
     struct symbol *s =

@@ -47,14 +47,15 @@ struct symbol {
     enum shape shape;
     bool is_optional;
     struct sw_str fallback; /* default value of a parameter; absent if it has none */
-    /* position of this symbol among the profile's parameters, secrets or steps; for a message
-     * input, its enum input */
+    /* position of this symbol among the profile's parameters, secrets or signing steps; for a value
+     * of the message, such as its text, the matching constant of enum input */
     uint32_t index;
 };
 
 struct piece {
     struct sw_str literal;
-    /* the name to substitute, or NULL if this piece is `literal` */
+    /* the ${name} that this piece of a template string stands for, or NULL if the piece is the
+     * fixed text `literal` */
     const struct symbol *symbol;
 };
 
@@ -110,9 +111,11 @@ struct step {
     /* the argument written after the name of the step's operation, such as "unix_s" in `now:
      * unix_s` */
     struct sw_str word;
-    /* the step runs only if this symbol has a value; NULL means always */
+    /* the signing step runs only if this parameter, secret or other name has a value; if NULL, it
+     * always runs */
     const struct symbol *when;
-    const struct symbol *input; /* the argument of a `join` or `json` step */
+    /* the named value that a `join` signing step joins, or that a `json` step writes as JSON */
+    const struct symbol *input;
     struct operand data, key;
     struct template_string algorithm, otherwise;
     struct pairs values;
@@ -137,7 +140,9 @@ struct node {
     struct sw_str key;
     /* the value of a JSON leaf; for NODE_WORD, the literal true, false, null or number */
     struct template_string text;
-    const struct symbol *input; /* the symbol that a NODE_LIST or NODE_VALUE inserts */
+    /* the named list or value that this node inserts into the JSON body, if it is a NODE_LIST or
+     * NODE_VALUE */
+    const struct symbol *input;
     /* text to put before each item of the JSON array that a NODE_LIST produces, such as "+86" */
     struct sw_str prefix;
     struct node *first, *next;
@@ -264,8 +269,8 @@ struct inbound_endpoint {
     struct path id, gateway_id, to, part, parts, state, detail;
     struct scalars words[STATES];
     struct paths lists[STATES];
-    /* the delivery state to assume if a report has an unknown status word; the value STATES rejects
-     * such a report */
+    /* the delivery state to assume if a delivery report has an unknown status word; if this is
+     * STATES, which is not a real state, such a report is rejected */
     enum state otherwise;
     enum state last;        /* the most advanced delivery state that this gateway can report */
     struct path from, text; /* paths of the sender and the text of a reply */
@@ -294,7 +299,8 @@ struct profile {
     struct path token_value, token_ttl;
     struct response response;
     struct limits limits;
-    /* delay before each attempt; entry 0 is for the first and is always 0 */
+    /* the delays before each attempt to send a message; entry 0 is for the first attempt and is
+     * always 0 */
     struct pauses retry;
     double jitter;
     struct inbound_endpoint endpoint[ENDPOINTS];

@@ -30,8 +30,9 @@ sw_time sw_recipient_open_at(const struct sw_gateway_queue *queue, uint32_t reci
     return at > l->paused_until ? at : l->paused_until;
 }
 
-/* Puts a recipient with due messages into the rotation, or schedules its wake-up if it is paused.
- * Must be called after every change to the recipient's queue. */
+/* Adds a recipient who has due messages to the gateway's round-robin order of recipients or, if the
+ * recipient is paused or rate-limited, schedules the time to resume. Must be called after every
+ * change to the recipient's queue. */
 static void schedule_recipient(struct sw_gateway_queue *queue, uint32_t recipient, sw_time now)
 {
     struct sw_recipient_queue *l = &queue->recipients.at[recipient];
@@ -86,8 +87,9 @@ static void make_ready(struct sw_item *it, sw_time now)
     schedule_recipient(it->queue, it->recipient, now);
 }
 
-/* Links an item with the previous one if both have the same text, so that they can share a request.
- * The recipients of one alert are queued consecutively, so no other item is compared. */
+/* Links a message with the one that was queued just before it if both have the same text, so that
+ * they can be sent in one request. The recipients of one alert are queued consecutively, so no
+ * other message is compared. */
 static void find_twin(struct sw_item *it)
 {
     struct sw_item *before = sw_item_find(it->queue->items, it->queue->newest);

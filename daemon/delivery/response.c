@@ -36,7 +36,8 @@ const char *const sw_class_words[CLASSES + 1] = {
     "stale_token", "recipient_limited", "rate_limited", "retry",    "clock",
     "renonce",     "disabled",          "unfit",        "permanent"};
 static const enum sw_answer answers[CLASSES] = {
-    /* reached only if a freshly fetched access token was rejected too */
+    /* A rejected access token is normally replaced at once. This entry applies only if the gateway
+     * rejects the new token too. */
     [STALE_TOKEN] = SW_ANSWER_RETRY,
     [RECIPIENT_LIMITED] = SW_ANSWER_RECIPIENT_LIMITED,
     [RATE_LIMITED] = SW_ANSWER_RATE_LIMITED,
@@ -200,8 +201,9 @@ static size_t count_holding(const struct conditions *list, const struct answer *
     return n;
 }
 
-/* Returns the WORD_* flags that describe a missing, empty or unreadable response, or 0 for a
- * response with a usable body. */
+/* Returns WORD_* flags that say what is wrong with a gateway's response: the request was not sent
+ * (WORD_REFUSED), no response came (WORD_TIMEOUT), or the body is empty or not the expected JSON.
+ * Returns 0 if there is a usable body. */
 static unsigned int words_of(const struct answer *a)
 {
     if (a->result->end != SW_HTTP_ANSWERED)

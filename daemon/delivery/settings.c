@@ -27,7 +27,8 @@ static void read_param(struct profile_loader *l, const struct sw_yaml *map, cons
     gw->params[s->index] = sw_arena_str(l->keep, value);
 }
 
-/* Checks whether a missing file is a systemd credential, which exists only while the unit runs. */
+/* Checks whether reading a secret file failed only because it is missing under /run/credentials/,
+ * where systemd provides files only while the daemon's service runs. */
 static bool is_credential_to_come(const char *path, enum sw_code rc)
 {
     return rc == SW_ENOTFOUND && sw_str_starts(sw_str(path), SW_STR("/run/credentials/"));
@@ -171,7 +172,8 @@ static void read_users(struct profile_loader *l, const struct sw_yaml *y, struct
 
 /* ---- all settings ------------------------------------------------------------------------- */
 
-/* Reports the keys of `map` that are not the name of a symbol with origin `from`. */
+/* Reports an error for each key of `map` that the gateway's profile does not declare as a parameter
+ * or as a secret; `from` selects which of the two. A secret's name may have the suffix "_file". */
 static void check_names(struct profile_loader *l, const struct sw_yaml *map,
                         const struct profile *p, enum origin from)
 {

@@ -100,7 +100,8 @@ static void load_now(struct profile_loader *l, struct step *s, const struct sw_y
         LOAD_ERROR(l, y->at, _("now: expected unix_s, unix_ms or a form such as \"%%Y-%%m-%%d\""));
 }
 
-/* Formats one of the six strftime() conversions that load_now() allows. */
+/* Appends one field of the time `tm` to `out`. `letter` selects the field as in strftime(), and is
+ * one of Y, m, d, H, M and S. */
 static void put_time(struct sw_buf *out, char letter, const struct tm *tm)
 {
     switch (letter) {
@@ -168,7 +169,8 @@ static void put_item(struct sw_buf *out, const struct step *s, struct sw_str ite
     sw_buf_str(out, item);
 }
 
-/* Joins the items, omitting absent ones. Returns ABSENT if no item remains. */
+/* Runs a `join` step of a request's signature: returns the step's listed values joined into one
+ * string. Absent values are omitted. Returns ABSENT if no value remains. */
 static struct sw_str run_join(struct eval *e, const struct step *s)
 {
     struct sw_str list = s->input == NULL ? ABSENT : sw_eval_symbol(e, s->input);
@@ -209,8 +211,8 @@ static struct sw_str run_json(struct eval *e, const struct step *s)
 
 #define NO_SUCH_DIGEST _("no such digest; there are md5, sha1, sha256 and sm3")
 
-/* Loads a `digest` or `hmac` step. If the algorithm's name is a parameter, it is checked later by
- * the trial request. */
+/* Loads a `digest` or `hmac` signing step. If the algorithm is given by a ${name}, it is checked
+ * only later, when a request is built to test the gateway's configuration. */
 static void load_digest(struct profile_loader *l, struct step *s, const struct sw_yaml *y)
 {
     unsigned char out[SW_DIGEST_MAX];

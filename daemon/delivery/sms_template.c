@@ -162,8 +162,9 @@ static bool occurs_at(struct chars text, size_t at, struct chars part)
     return true;
 }
 
-/* Checks whether the text from position `at` matches the template from fixed[k] on, and records the
- * values of the variables. `tried` has a bit for each (position, k) that was tried already. */
+/* Checks whether the message text from position `at` matches the SMS template from its fixed text
+ * number `k` on, with at most `max` characters in each variable. Stores the variables' values in
+ * f->value. `tried` has a bit for each pair of position and `k` that was tried already. */
 static bool matches_from(struct fit *f, size_t k, size_t at, size_t max, uint32_t *tried)
 {
     if ((tried[at] >> k & 1) != 0 || !occurs_at(f->text, at, f->t->fixed[k]))

@@ -77,8 +77,9 @@ struct sw_yaml *sw_tree_copy_secret(struct sw_arena *arena, const struct sw_yaml
 
 /* ---- variants ----------------------------------------------------------------------------- */
 
-/* Returns the node whose key names an entry: the entry itself in a map, or the inner node of a step
- * written as `- name: …`. */
+/* Returns the YAML node whose key is the name of `entry`, a child of `parent`. In a map that is
+ * `entry` itself. In a list, whose entries are written as `- name: …`, it is the first child of
+ * `entry`. */
 static const struct sw_yaml *named(const struct sw_yaml *parent, const struct sw_yaml *entry)
 {
     return parent->kind == SW_YLIST && entry->first != NULL ? entry->first : entry;

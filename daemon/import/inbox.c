@@ -125,7 +125,8 @@ static void note_file(struct inbox *in, const char *name, const struct stat *st)
     w->is_present = true;
 }
 
-/* Sorts register tables first, in the order of their dependencies, and otherwise by name. */
+/* Compares two waiting files for qsort(). Tables of the register (areas, households and so on) come
+ * first, each kind after those that it refers to. Files of equal rank are sorted by name. */
 static int by_import_order(const void *a, const void *b)
 {
     const char *x = ((const struct waiting *)a)->name;
@@ -215,8 +216,9 @@ static bool remove_leftover(const char *path)
     return unlink(path) == 0 || errno == ENOENT;
 }
 
-/* Moves a file to done/ or failed/. The report and the refused rows go first, so that a file in
- * those folders is always finished. */
+/* Moves an imported file to done/ or failed/. Its report and its file of refused rows are put there
+ * first, so that a file in those folders always has both beside it if they exist. Returns false
+ * after printing an error. */
 static bool move_finished(const struct inbox *in, const char *folder, const char *from,
                           const char *rejected, const struct sw_import_job *job, const char *name)
 {
@@ -437,8 +439,8 @@ static bool ask(struct inbox *in)
     return good;
 }
 
-/* Imports the files that a restore lost. Returns false if some remain or the daemon does not
- * answer. */
+/* Imports again the files whose rows were lost when the database was restored from a backup.
+ * Returns false if some remain or the daemon does not answer. */
 static bool catch_up(struct inbox *in)
 {
     if (in->n == 0 && in->asked != 0 && monotonic_seconds() - in->asked < ASK_SECONDS)
@@ -452,7 +454,7 @@ static bool catch_up(struct inbox *in)
 
 /* ---- the folder --------------------------------------------------------------------------- */
 
-/* Creates the folders and takes the lock. */
+/* Creates the subfolders of the watched folder, and locks it against a second watching process. */
 static enum sw_code open_folder(struct inbox *in, struct sw_err *err)
 {
     static const char *const folders[] = {"", "done", "failed"};
@@ -473,8 +475,8 @@ static enum sw_code open_folder(struct inbox *in, struct sw_err *err)
     return rc;
 }
 
-/* Imports the complete files in their order. A register table waits while an earlier register table
- * is still being written. */
+/* Imports, in order, the waiting files that have been unchanged for conf.wait seconds. A table of
+ * the register is held back while one that must precede it is still being written. */
 static void import_complete_files(struct inbox *in, time_t now)
 {
     bool waits = false;

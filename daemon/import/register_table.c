@@ -20,7 +20,9 @@ static const struct register_kind {
     /* the kind of register entry that each row describes; SW_ENTITIES for events.csv, whose rows
      * are events */
     enum sw_entity entity;
-    const char *id; /* the title of the column that gives the subject */
+    /* the title of the column that holds the id of each row's area, household or other register
+     * entry */
+    const char *id;
 } kinds[] = {
     {"areas", SW_EAREA, "code"},     {"cadres", SW_ECADRE, "id"},
     {"teams", SW_ETEAM, "id"},       {"households", SW_EHOUSEHOLD, "id"},
@@ -149,7 +151,8 @@ static bool is_attribute(const struct sw_register_table *t, struct sw_str name)
                                         "source", "recordedtime", "reverses"};
 
     if (table_is_own_title(name))
-        /* These two columns were added to a table of refused rows, and are not event data. */
+        /* A table of refused rows has two extra columns, for the line number and the reason. They
+         * are not event data when that table is imported again. */
         return true;
     if (t->kind->entity != SW_ENTITIES)
         return sw_str_is(name, t->kind->id) || sw_str_is(name, "time");
@@ -182,8 +185,9 @@ static const struct sw_field *field_of(const struct sw_register_table *t, struct
     return NULL;
 }
 
-/* Returns a 128-bit hash of the row and a date. Importing a register table twice on one day changes
- * nothing, but on another day its rows count again, even if they restore older values. */
+/* Returns the id for a row's event: a 128-bit hash of the row's cells and the date `day`. Importing
+ * a register table twice on one day therefore changes nothing, but on another day its rows are
+ * applied again, even if they restore older values. */
 static struct sw_str row_id(struct sw_register_table *t, const struct sw_csv_row *row,
                             struct sw_str day)
 {

@@ -100,7 +100,8 @@ const char *sw_table_text(struct sw_str bytes, struct sw_buf *out, struct sw_err
         struct sw_buf text = {0};
 
         if (sw_workbook_csv(w, i, &text, err) != SW_OK)
-            /* This impossible count of sheets marks a failure whose message is already in *err. */
+            /* Record the failure by setting the count of non-empty sheets to an impossible value.
+             * The error message is already in *err. */
             held = SIZE_MAX / 2;
         else if (sw_str_trim(sw_buf_view(&text)).n > 0 && ++held == 1)
             sw_buf_str(out, sw_buf_view(&text));
@@ -163,8 +164,8 @@ static bool is_footer_word(struct sw_table *t, struct sw_str cell)
     return false;
 }
 
-/* Checks whether the current row is a repeated header or a footer. A footer starts with a word such
- * as 合计 and has no subject. */
+/* Checks whether the current row is a repeated header or a footer instead of data. A footer starts
+ * with a word such as 合计 (total) and names no person, household or area. */
 static bool is_no_data(struct sw_table *t)
 {
     size_t subject = t->cell[t->facts.layout->subject_column];
@@ -272,8 +273,8 @@ static bool is_own_column(const struct sw_table *t, struct sw_arena *arena, size
     return i < t->head.n && table_is_own_title(sw_layout_normalise(arena, t->head.field[i]));
 }
 
-/* Appends a row, padded to the width of the header. Omits the line and reason columns that an
- * earlier rejection added. */
+/* Appends a row to the CSV table of refused rows, padded to the width of the header. If the source
+ * is itself such a table, its old columns for the line number and the reason are omitted. */
 static void put_row(const struct sw_table *t, struct sw_arena *arena, const struct sw_csv_row *row,
                     struct sw_buf *out)
 {

@@ -186,8 +186,8 @@ static bool take_mark(struct sw_str *s)
            take_front(s, "RMB") || take_front(s, "CNY");
 }
 
-/* Removes a unit from the end of *s and stores its power of ten in *shift, overriding the column's
- * unit. Returns false if there is none. */
+/* Removes a unit such as 万元 (10 000 yuan) or % from the end of the amount *s, and stores its
+ * power of ten in *shift. Returns false, changing nothing, if the amount has no unit. */
 static bool take_unit(struct sw_str *s, int64_t *shift)
 {
     static const struct {
@@ -274,7 +274,8 @@ static bool put_digits(struct sw_str s, struct amount *a)
 }
 
 /* Rewrites a cell such as "¥1,234.50", "(500)", "３万元" or "12.5%" as a JSON number in a->text.
- * `shift` is the column's unit. Returns false if the cell is not a number. */
+ * `shift` is the power of ten by which to scale a cell that has no unit of its own. Returns false
+ * if the cell is not a number. */
 static bool read_amount(struct sw_str cell, int64_t shift, struct amount *a)
 {
     char buffer[SW_NUMBER_SIZE];

@@ -15,7 +15,8 @@ static enum sw_code fail_no_layout(const struct sw_layouts *layouts, const char 
                 _("no tables of departments are described in the rule folder (feeds/*.yaml)"));
     else if (feed != NULL)
         sw_fail(err, SW_EINVALID, _("no feed %s; there are %s"), feed, names.p);
-    /* The file is not a table at all, so say that instead of suggesting --feed. */
+    /* The file has an unsupported type, such as PDF. Report that, instead of advising the user to
+     * choose a layout with the option --feed. */
     else if (other_type != NULL)
         sw_fail(err, SW_EINVALID, "%s", _(other_type));
     else

@@ -94,7 +94,8 @@ static void read_birth(struct row *r, struct sw_str cell)
         refuse_date(r, c, cell);
 }
 
-/* Reads the village. An area code is normalised, and a name is passed on unchanged. */
+/* Reads the cell with the village of the row's person into r->who. An area code is normalised, and
+ * a village name is stored unchanged. Refuses the row if the cell is damaged. */
 static void read_village(struct row *r, struct sw_str cell)
 {
     const struct sw_layout_column *c = &r->l->column[r->l->who_column[SW_WHO_AREA]];
@@ -308,8 +309,8 @@ static void read_key(struct row *r)
     sw_buf_free(&key);
 }
 
-/* Reads the `takes_back:` column, which holds the key of the row to retract, and computes that
- * row's event id. */
+/* Reads the cell in which a row may name the key of an earlier row that it retracts (the layout's
+ * `takes_back:` column), and stores that earlier row's event id in r->takes_back. */
 static void read_takes_back(struct row *r)
 {
     struct sw_str cell = cell_of(r, r->l->takes_back_column);
@@ -382,8 +383,8 @@ static void check_seen(struct row *r)
     }
 }
 
-/* Clears facts.one_list unless this row has the same statement time as the table's first row and is
- * about the same period. Only such rows can form one complete list. */
+/* Tracks in facts.one_list whether the table can be a single full list. That requires every row to
+ * have the same date of drawing up as the first row, and to be about the same reporting period. */
 static void check_list(struct row *r)
 {
     struct sw_table_facts *f = &r->t->facts;

@@ -37,7 +37,9 @@ struct sw_table {
     struct sw_buf text; /* the whole table, converted to UTF-8 */
     struct sw_csv rest; /* CSV reader positioned at the next row */
     struct sw_arena head_arena, row_arena;
-    struct sw_csv_row upper, head; /* the two header lines; upper.n is 0 if there is only one */
+    /* the table's header line (`head`), and the line above it if the header has two lines;
+     * otherwise upper.n is 0 */
+    struct sw_csv_row upper, head;
     /* a line of units below the header; units.n is 0 if there is none */
     struct sw_csv_row units;
     struct sw_csv_row row;

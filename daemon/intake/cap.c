@@ -64,8 +64,8 @@ static enum sw_refusal read_time(struct cap_reader *r, const char *element, stru
                : bad(r, element, _("a time such as 2026-11-21T09:40:00+08:00"), text);
 }
 
-/* Hashes a text to lower-case letters. Identifiers contain long runs of digits, which would be
- * pseudonymised if they were stored as they are. */
+/* Hashes a text, such as the identifier of a CAP alert, to lower-case letters. Stored as it is, an
+ * identifier with a long run of digits would be mistaken for personal data and pseudonymised. */
 static void digest_of(struct sw_str text, char out[NAME_LETTERS + 1])
 {
     unsigned char digest[SW_DIGEST_MAX];
@@ -230,8 +230,9 @@ static struct sw_str stem_of(struct sw_str code)
     return code;
 }
 
-/* Checks whether a code's stem denotes `area`. Codes have 6, 9 or 12 digits, and the code of the
- * city or province denotes the whole county. */
+/* Checks whether an area code from a CAP alert denotes the registered area `area`. `stem` is that
+ * code without its trailing levels of zeros. The code of the enclosing city or province denotes the
+ * county itself. */
 static bool has_code(const struct sw_registry *reg, uint32_t area, struct sw_str stem)
 {
     struct sw_str own = sw_intern_text(&reg->area_code, area);
@@ -240,8 +241,8 @@ static bool has_code(const struct sw_registry *reg, uint32_t area, struct sw_str
            (reg->area[reg->area[area].is].parent == SW_NONE || stem_of(own).n == stem.n);
 }
 
-/* Checks whether a code is well-formed and belongs to another county. A malformed code is not
- * foreign, so that it is not ignored silently. */
+/* Checks whether an area code from a CAP alert is well-formed and belongs to another county.
+ * Returns false for a malformed code, so that it is not ignored silently. */
 static bool is_foreign(const struct sw_registry *reg, struct sw_str code)
 {
     enum { COUNTY = 6, TOWNSHIP = 9, VILLAGE = 12 };
@@ -285,9 +286,10 @@ static void mark_code(struct cap_reader *r, const struct xml *info, struct sw_st
     }
 }
 
-/* Marks the registered areas that an <area> element names. Unknown codes are skipped, as they
- * belong to neighbours. An element without codes might mean this county, so it is refused unless
- * its name matches exactly one area. */
+/* Records which registered areas one <area> element of a CAP alert names, by pointing their entries
+ * in r->area to `info`. Unknown codes are skipped, as they belong to neighbouring counties. An
+ * element without codes might mean this county, so it is refused unless its name matches exactly
+ * one area. */
 static enum sw_refusal mark_areas(struct cap_reader *r, const struct xml *info,
                                   const struct xml *area)
 {
@@ -312,7 +314,8 @@ static enum sw_refusal mark_areas(struct cap_reader *r, const struct xml *info,
     return SW_ACCEPTED;
 }
 
-/* Adds a warning for each area of an <info> block. For a Cancel, only counts the areas. */
+/* Adds one warning event for each registered area that an <info> block of a CAP alert names. If the
+ * alert is a cancellation (`cancels`), adds no events and only counts them for each area. */
 static enum sw_refusal read_info(struct cap_reader *r, const struct xml *info, bool cancels)
 {
     enum sw_refusal why = SW_ACCEPTED;
@@ -369,11 +372,13 @@ static bool is_known(const struct cap_reader *r, uint32_t area, struct sw_str id
     return sw_history_has(&reg->area[area].history, sw_event_key(reg, r->in->source, id));
 }
 
-/* Retracts the events of the alert `name` in one area. If the current alert names the area, events
- * that have not arrived yet are retracted too, since messages can overtake each other.
+/* Adds retractions for the events that the earlier CAP alert `name` produced in one area. If the
+ * current alert names the area, events that have not arrived yet are retracted too, since alerts
+ * can overtake each other.
  *
- * Each Update refers to all earlier alerts, so retractions that are already known are skipped. One
- * event is always submitted, so that the response waits for the commit. */
+ * An updating alert refers to all its predecessors, so retractions that were already made are
+ * skipped. One is still repeated if there would be no event at all, so that the HTTP response waits
+ * for a commit. */
 static enum sw_refusal retract(struct cap_reader *r, const char *name, uint32_t area)
 {
     enum sw_refusal why = SW_ACCEPTED;
@@ -442,8 +447,8 @@ static enum sw_refusal put_unmatched(struct cap_reader *r, bool is_ambiguous)
     return end_event(r, &w);
 }
 
-/* Retracts each warning that is the only match of a reference. Lists the message for review if
- * a reference matches none or several. */
+/* Retracts the earlier warnings that a CAP alert lists in its <references>. If a reference matches
+ * no known warning or several, adds an event that lists the alert for a person to review. */
 static enum sw_refusal read_references(struct cap_reader *r)
 {
     struct sw_str rest = xml_text(r->alert, "references");

@@ -149,9 +149,10 @@ static void on_monitor(void *ctx)
 /* ---- limit on memory ---------------------------------------------------------------------- */
 
 /* Returns the bytes that ZeroMQ is buffering for a connection, or -1 if it is not TCP. That is the
- * difference between the kernel's byte counts and this module's. The latter overestimate frame
- * headers and ignore heartbeats, so they are clamped to the kernel's; otherwise the error would
- * grow and hide buffered bytes. */
+ * difference between what the kernel has transferred on the connection and what the daemon has
+ * received from or given to ZeroMQ. The daemon's counts overestimate frame headers and ignore
+ * heartbeats, so they are clamped to the kernel's; otherwise the error would grow and hide buffered
+ * bytes. */
 static int64_t held_for(struct connection *one, int fd)
 {
     struct tcp_info info = {0};

@@ -16,7 +16,9 @@ struct connection {
     uint64_t serial; /* increases with each new connection; 0 marks an unused entry */
     /* wire size in bytes of the messages received from and given to ZeroMQ */
     int64_t taken, given;
-    uint8_t client;  /* hash of the client's address or, after its first message, of its key */
+    /* identifies the client: a hash of its network address or, once it has sent a message, of its
+     * public key */
+    uint8_t client;
     bool has_spoken; /* a message has arrived, so the client has passed authentication */
 };
 
@@ -35,7 +37,9 @@ struct connections {
     struct sw_hash_key key;
     uint64_t serial;
     uint32_t n;
-    uint64_t cut, failed; /* counts of connections closed here and of failed handshakes */
+    /* numbers of connections that the daemon has closed for exceeding a limit, and of failed
+     * handshakes */
+    uint64_t cut, failed;
 };
 
 /* Starts monitoring `socket`, which belongs to the ZeroMQ context `ctx`. Must be called before the

@@ -140,8 +140,9 @@ static bool offer(struct fair_queue *q, struct queued_message *msg, uint32_t n)
     return true;
 }
 
-/* Submits up to EVENTS_PER_TURN events of the feed's first peer, and moves that peer to the end of
- * the queue. Returns false if the service has no capacity for this feed. */
+/* Submits up to EVENTS_PER_TURN events from the first client connection in a feed's queue, and
+ * moves that connection to the end of the queue. Returns false if the service cannot take more
+ * events of this feed now. */
 static bool take_turn(struct fair_queue *q, struct feed_queue *feed_queue)
 {
     struct peer *peer = feed_queue->first;

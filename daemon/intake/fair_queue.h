@@ -14,8 +14,8 @@
 #include <shouwang/base/ranges.h>
 #include <shouwang/service/service.h>
 
-/* Most refusals per message that are explained individually. This equals the default batch size of
- * publisher.c. */
+/* The most refused events of one message for which the answer gives a reason. This equals the
+ * default number of events that publisher.c puts in one message. */
 enum { EXPLAINED = 200 };
 
 struct refusal {
@@ -36,7 +36,9 @@ struct queued_message {
     uint32_t stored, repeated, refused, waiting;
     SW_ROWS(struct refusal) explained;
     struct sw_ranges unexplained;
-    char *later;     /* reason why an event cannot be taken now, or NULL if none was deferred */
+    /* why the service could not take one of this message's events for now, so that the sender must
+     * resend the message; NULL if that has not happened */
+    char *later;
     uint32_t number; /* index of this message in fair_queue.messages */
     bool backfill;
 };

@@ -19,8 +19,8 @@ enum {
  * send HELLO again, and then resend its unanswered messages in order before any new one. */
 struct peer {
     struct peer *next; /* next peer in the same hash bucket */
-    /* the next peer of the same feed that has events to submit; valid only while this peer has some
-     * too */
+    /* the next client in its feed's round-robin queue; valid only while this client has events to
+     * submit */
     struct peer *behind;
     /* messages that have not been completely submitted to the service */
     struct queued_message *first, *last;
@@ -32,7 +32,9 @@ struct peer {
     /* a message of this peer was turned away for lack of memory, so no more are taken until it
      * sends HELLO again */
     bool is_deferred;
-    bool was_active; /* the peer was active since the eviction scan last passed it */
+    /* the client has sent a message since the search for an idle client to evict last examined
+     * it */
+    bool was_active;
     uint8_t n;
     char identity[PEER_IDENTITY];
 };

@@ -34,7 +34,9 @@ struct batch {
     struct sw_str *event; /* copies of the events, owned by the batch */
     uint64_t *mark;
     size_t n, cap, cap_mark, bytes;
-    bool is_late; /* the daemon answered LATER, so the batch is resent after a pause */
+    /* the daemon could not take this batch for now and answered LATER, so it is resent after a
+     * pause */
+    bool is_late;
 };
 
 struct sw_publisher {
@@ -47,9 +49,10 @@ struct sw_publisher {
     uint64_t next_tag;
     uint64_t credit, outstanding, outstanding_bytes;
     bool greeted, live;
-    /* monotonic time of the last response, or of the start of the current wait */
+    /* monotonic time of the daemon's last response, or of when the publisher began to wait for one
+     * if that is later */
     sw_time last_response;
-    sw_time asked; /* monotonic time of the last HELLO */
+    sw_time asked; /* monotonic time at which the greeting HELLO was last sent to the daemon */
     bool warned_of_silence;
     /* time of the latest restore from a backup that the daemon has reported */
     sw_time restored;
@@ -110,7 +113,7 @@ void sw_publisher_ask(struct sw_publisher *p)
         hello[n++] = sw_str(oldest);
     }
     p->greeted = false;
-    /* If HELLO cannot be sent now, `asked` stays unchanged, so that it is soon tried again. */
+    /* Record the time only if HELLO was sent, so that a failed send is soon tried again. */
     if (zframe_send_all(p->socket, hello, n))
         p->asked = sw_monotonic();
 }
@@ -312,8 +315,9 @@ static enum sw_code check_timeout(struct sw_publisher *p, sw_time now, struct sw
     return SW_OK;
 }
 
-/* Waits up to `wait` for responses or for input on `fd`, and handles the responses. Sends HELLO
- * again after a silence or a LATER. */
+/* Waits up to `wait` microseconds for responses from the daemon or for input on `fd`, and handles
+ * the responses. Greets the daemon again with HELLO, which leads to a resend, if it has not
+ * responded for a while or has postponed a batch. */
 static enum sw_code turn(struct sw_publisher *p, int fd, sw_time wait, struct sw_err *err)
 {
     zmq_pollitem_t items[] = {{p->socket, 0, ZMQ_POLLIN, 0}, {NULL, fd, ZMQ_POLLIN, 0}};

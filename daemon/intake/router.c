@@ -17,7 +17,8 @@ enum {
     EVENTS_MAX = 1000, /* most events in one message */
     TAG_MAX = 64,
     FRAMES_PER_TURN = 200,
-    /* most answers queued for a peer; it resends if later ones are dropped */
+    /* most answers that ZeroMQ queues for one client; further answers are dropped, and the client
+     * then resends those messages */
     SEND_QUEUE_MAX = 250,
     RECEIVE_QUEUE_MAX = 32, /* most messages of one peer that ZeroMQ queues between reads */
     CONNECTIONS_WAITING = 1000

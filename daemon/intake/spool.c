@@ -83,8 +83,9 @@ static enum sw_code list_files(struct sw_spool *s, struct sw_err *err)
     return rc;
 }
 
-/* Initialises an empty spool. Numbering restarts at 1, so the publisher needs a new name. The name
- * has only letters, because digits could be mistaken for a phone number. */
+/* Initialises an empty spool and gives it a new random name. The daemon tracks sequence numbers
+ * under that name, which must be new because they restart at 1. The name has only letters, because
+ * digits could be mistaken for a phone number. */
 static enum sw_code init_empty(struct sw_spool *s, const char *name_file, struct sw_err *err)
 {
     unsigned char random[NAME_LETTERS];

@@ -97,8 +97,9 @@ enum sw_code sw_sub_open(struct sw_sub **out, const struct sw_endpoint_conf *con
     s->zmq = conf->zmq;
     s->socket = zframe_socket(conf->zmq, ZMQ_SUB, ZFRAME_MAX);
     zframe_option(s->socket, ZMQ_RCVHWM, RECEIVE_QUEUE_MAX);
-    /* A feed may hold only as much memory as is still free, so this queue's single feed gets half
-     * of conf->memory. The other half is for ZeroMQ's buffers. */
+    /* The queue lets a feed hold only as much memory as is still free. A subscription has one feed,
+     * so its messages can fill half of conf->memory, which leaves the other half for ZeroMQ's
+     * buffers. */
     s->queue = (struct fair_queue){.loop = conf->loop,
                                    .service = conf->service,
                                    .memory = conf->memory,

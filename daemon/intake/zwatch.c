@@ -57,8 +57,9 @@ void zwatch_start(struct zwatch *w, struct ev_loop *loop, void *socket, void (*r
     ev_check_init(&w->check, on_check);
     ev_idle_init(&w->idle, on_idle);
     ev_io_init(&w->io, on_io, fd, EV_READ);
-    /* Run after the service's prepare watcher. That watcher may send on the socket, which can
-     * consume the edge on ZMQ_FD, so readiness must be read afterwards. */
+    /* Check the socket's readiness last before the loop sleeps. The service's own ev_prepare
+     * watcher may send on the socket, and a send can consume the edge-triggered signal on
+     * ZMQ_FD. */
     ev_set_priority(&w->prepare, EV_MINPRI);
     ev_set_priority(&w->check, EV_MAXPRI);
     ev_prepare_start(loop, &w->prepare);

@@ -19,14 +19,16 @@
  * these inputs are committed. */
 struct callback {
     struct callback *next; /* the next entry in the list of unused callbacks */
-    /* this entry's index in `callbacks`; acknowledgements of its inputs carry this number as their
-     * token */
+    /* This callback's index in the array `callbacks`. It is passed to the service with each input
+     * and comes back with the acknowledgement, to identify the callback. */
     uint32_t number;
     struct sw_exchange *exchange;
     enum sw_input_kind kind;
     /* the delivery reports or replies in the gateway's request, each followed by a NUL */
     struct sw_buf inputs;
-    size_t offered; /* bytes of `inputs` that the service has taken */
+    /* how many bytes of the gateway's reports or replies, in `inputs`, have been passed to the
+     * service so far */
+    size_t offered;
     /* how many of the request's inputs are not yet acknowledged, and how many were not refused */
     size_t awaited, taken;
     /* an input could not be stored for now, so the gateway must repeat its whole request */
@@ -259,7 +261,8 @@ static void on_inbound(void *ctx, struct sw_exchange *x, const struct sw_http_in
                                          wall_clock(), header_of, x};
     struct sw_inbound inbound;
 
-    /* Only browsers send these headers. Refusing them stops a web page from forging a reply. */
+    /* Refuse a request with a Sec-Fetch-Site or Origin header, which only browsers send. This stops
+     * a web page from forging a cadre's SMS reply. */
     if (sw_exchange_get(x, "Sec-Fetch-Site").p != NULL || sw_exchange_get(x, "Origin").p != NULL) {
         answer_text(x, 403, "for gateways, not for browsers\n");
         return;

@@ -4,8 +4,9 @@
 
 #include <shouwang/web/api.h>
 
-/* Adds the routes of all operations to the server on the control socket and, for tokens, to the
- * server `open` unless that is NULL. */
+/* Adds the routes /api/v1/… of all API operations to the server on the control socket. Also adds
+ * them to `open`, the server on the monitoring port, unless that is NULL; callers there need an API
+ * token. */
 void sw_operations_install(struct sw_httpd *control, struct sw_httpd *open, struct sw_api *api);
 /* Appends all metrics to the empty buffer `out`, as OpenMetrics or in Prometheus' text format
  * 0.0.4. */

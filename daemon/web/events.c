@@ -58,8 +58,8 @@ struct sw_events {
 
 /* ---- responses and RFC 9457 problems ------------------------------------------------------ */
 
-/* The title and extra header of each error status. A problem without a `type` must use the status
- * phrase as its title. */
+/* The title and the extra response header for each HTTP error status. The title is the standard
+ * status phrase, as RFC 9457 requires for an error document without a `type`. */
 static const struct {
     int status;
     const char *title, *header, *value;
@@ -439,8 +439,9 @@ static void put_time(struct sw_jw *w, const char *key, sw_time at, bool is_known
         sw_jw_raw(w, SW_STR("null"));
 }
 
-/* Handles GET /events/last, which reports what a feed has to send again. The ZeroMQ endpoint gives
- * the same information in its CREDIT message. */
+/* Handles GET /events/last, which reports what a feed has to send again: its missing sequence
+ * numbers and, if the database was restored from a backup, the time from which its events were
+ * lost. */
 static void on_last(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
 {
     struct sw_events *endpoint = ctx;

@@ -288,8 +288,8 @@ void sw_exchange_answer(struct sw_exchange *x, int status, const char *type, str
 
 /* ---- callbacks of libmicrohttpd ----------------------------------------------------------- */
 
-/* Creates the exchange. This is the first callback of a request, and the only one that gets the raw
- * query string. */
+/* Creates the struct sw_exchange for a new request and saves its raw query string. libmicrohttpd
+ * calls this first for each request, and passes the raw query string to no other callback. */
 static void *on_uri(void *ctx, const char *uri, struct MHD_Connection *connection)
 {
     struct sw_exchange *x = sw_calloc(1, sizeof(*x));

@@ -242,8 +242,9 @@ static void put_latency(struct page *p, struct sw_str gateway, const struct sw_h
                   (unsigned long long)h->n);
 }
 
-/* Merges the queues of all gateways that are not configured into one named "", and returns the new
- * number of queues. Such names come from imported tables, so they could be any text. */
+/* Merges the statistics of all gateways that have messages but are not configured into one entry
+ * named "", and returns the new number of entries. Such gateway names come from imported tables and
+ * could be any text, so they must not become metric labels. */
 static size_t merge_unconfigured(struct sw_gateway_counts *queue, size_t n)
 {
     struct sw_gateway_counts merged = {.gateway = SW_STR("")};

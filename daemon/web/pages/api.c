@@ -3,8 +3,9 @@
 #include "request.h"
 #include <shouwang/base/crypt.h>
 
-/* Sets call->caller and call->viewer from the request's credentials, or fails the call. A command
- * must repeat the session's token in a header, which a page of another site cannot do. */
+/* Identifies the logged-in user who makes an API call, and fails the call if there is none or the
+ * login is too old. A call that changes data must also carry the session's CSRF token in the header
+ * X-CSRF-Token, which a page of another site cannot do. */
 static enum sw_status authenticate(struct sw_request *r, struct sw_call *call)
 {
     sw_session_read(r);

@@ -89,8 +89,9 @@ static enum sw_status report_refusal(struct sw_call *call)
     return SW_STATUS_CONFLICT;
 }
 
-/* Prepares the page that confirms a posted form, or returns an error if no answer was queued. The
- * page is sent only after every answer is committed and accepted by its case. */
+/* Prepares the page that confirms a cadre's posted answers to cases, or returns an error if none of
+ * them could be queued. The page is sent only after the queued answers are committed and
+ * accepted. */
 static enum sw_status confirm(const struct answers *a)
 {
     struct sw_request *r = a->request;

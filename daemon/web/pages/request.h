@@ -38,7 +38,8 @@ struct sw_request {
 
     /* HTTP status of the response if the call succeeds; 200 unless the handler changes it */
     int status;
-    /* the HTML template into which the call's JSON result is filled for browsers */
+    /* the file name of the HTML template that is filled with the handler's JSON result to make the
+     * page */
     const char *page;
     /* if set, the response is `body` with this MIME type, instead of the call's result */
     const char *type;
@@ -57,7 +58,8 @@ struct sw_pages {
     struct sw_http *http;
     bool is_stopping;
     struct sw_buf policy; /* the Content-Security-Policy header */
-    /* the secret with which an external login platform signs its headers; may be empty */
+    /* the secret with which an external login platform signs the HTTP headers that identify a user;
+     * empty if none is configured */
     struct sw_buf platform;
     struct sw_sender *sender; /* sends login codes */
     struct sw_login *logins;
@@ -66,7 +68,8 @@ struct sw_pages {
 
 /* ---- request.c ---------------------------------------------------------------------------- */
 
-/* Creates the request for `call`, and makes r->viewer the call's viewer. */
+/* Creates the state of a request to the web pages, in the arena of `call`. Points call->viewer to
+ * the request's `viewer`, which will hold the logged-in user. */
 struct sw_request *sw_request_new(struct sw_pages *p, struct sw_call *call, struct sw_exchange *x,
                                   const struct sw_http_incoming *in);
 /* Returns a form field, trimmed and NUL-terminated. It is empty if absent or not UTF-8 text. */
@@ -97,11 +100,12 @@ void sw_page_respond(void *request, struct sw_call *call);
 void sw_session_read(struct sw_request *r);
 /* Sets the session cookie of r->viewer, or clears the cookie if the viewer's id is empty. */
 void sw_session_write(struct sw_request *r);
-/* Queues an audit record of kind "logout" or "code" about the phone of the call's viewer. */
+/* Queues an audit record about the phone of the call's user. `kind` is "logout" when all the user's
+ * sessions are ended, or "code" when an administrator issues a login code. */
 void sw_phone_audit(struct sw_call *call, const char *kind);
-/* Returns whether a user's phone counts as lost, which it does from a "logout" record until an
- * administrator issues a login code. A lost phone is sent no code, and platform logins are refused.
- */
+/* Returns whether a user's phone is presumed lost. That is so from when all the user's sessions are
+ * ended (the audit record "logout") until an administrator issues a login code. No code is sent to
+ * a lost phone, and logins through an external platform are refused. */
 bool sw_phone_is_lost(struct sw_call *call, const struct sw_viewer *user);
 
 /* Counts a request of the call's viewer; a posted form counts as several. Returns SW_STATUS_OK, or

@@ -67,8 +67,9 @@ static const struct route *find_route(const struct sw_http_incoming *in)
     return NULL;
 }
 
-/* Checks the origin of any request, and that the county is ready. Old browsers send no Origin
- * header and are protected by the CSRF token alone. httpd.c has already checked the Host header. */
+/* Fails the request if the daemon is stopping, the Origin header names another site, the register
+ * is empty or a backfill is running. Old browsers send no Origin header and are protected by the
+ * CSRF token alone. httpd.c has already checked the Host header. */
 static enum sw_status check_server(struct sw_request *r)
 {
     struct sw_str origin = sw_exchange_get(r->x, "Origin");
@@ -116,7 +117,9 @@ static enum sw_status serve_page(struct sw_request *r, const struct route *route
     return route->handler(r);
 }
 
-/* Creates the request for a page. Its call has a placeholder operation that is not in the table. */
+/* Creates the request for an HTML page, together with the struct sw_call that collects its result.
+ * Every sw_call needs an API operation, but a page is not one, so the call gets a dummy: a command
+ * for a POST, and otherwise a read-only document. */
 static struct sw_request *page_request_new(struct sw_pages *p, struct sw_exchange *x,
                                            const struct sw_http_incoming *in)
 {

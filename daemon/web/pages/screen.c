@@ -72,8 +72,9 @@ static void on_summary(void *ctx, const struct sw_http_result *result)
     sw_buf_str(&c->summary, result->body);
 }
 
-/* Writes each county's last summary and requests a new one. The summary is passed on as a string,
- * so that a slow or faulty county can neither delay nor corrupt the response. */
+/* Writes the JSON list "counties" with the last totals received from each other county, and
+ * requests fresh ones in the background. Each county's JSON is embedded as a string, so a slow or
+ * faulty county can neither delay nor corrupt the response. */
 static void put_counties(struct sw_pages *p, struct sw_jw *w)
 {
     sw_jw_list(w, "counties");

@@ -40,8 +40,9 @@ static struct sw_str cookie_name(const struct sw_request *r)
     return sw_str(has_tls(r) ? "__Host-sw=" : "sw=");
 }
 
-/* Signs a session. The signature covers the log position of the last logout and not its time, so
- * that setting the clock back cannot revive a session. */
+/* Returns the signature for the session cookie of r->viewer, who logged in at `since`. It also
+ * covers the position in the log of the user's last logout, so a logout invalidates all earlier
+ * cookies even if the clock is set back. */
 static struct sw_str signature(struct sw_request *r, sw_time since)
 {
     return sw_call_sign(r->call, "session %lld %lld %s %s", (long long)since,
@@ -100,9 +101,10 @@ static const char *header(const struct sw_request *r, const char *name)
     return value == NULL ? "" : value;
 }
 
-/* Verifies headers that are signed in the way of the provinces' TIF gateways, such as 粤政易. Any
- * other proxy can sign in the same way. Such a login never counts as fresh, so actions that cannot
- * be undone still need a login code. */
+/* Identifies the user from HTTP headers that an external login platform has signed, and sets
+ * r->viewer. Returns false if they are missing or invalid. The format is that of provincial
+ * government portals (TIF) such as 粤政易, but any proxy can use it. Actions that cannot be undone
+ * still need a login by SMS code. */
 static bool read_platform(struct sw_request *r)
 {
     struct sw_str given = sw_exchange_get(r->x, "x-tif-signature");

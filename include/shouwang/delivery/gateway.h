@@ -71,8 +71,8 @@ bool sw_gateway_has_receipts(const struct sw_gateway *gw);
 uint32_t sw_gateway_concurrency(const struct sw_gateway *gw);
 /* Returns the maximum number of recipients in one request, at least 1. */
 uint32_t sw_gateway_batch(const struct sw_gateway *gw);
-/* Returns the key of the provider account. Gateways with equal keys share their rate limits of
- * scope SW_SCOPE_ACCOUNT. */
+/* Returns a string that identifies the gateway's account at its provider. Gateways for which it is
+ * equal share their rate limits of scope SW_SCOPE_ACCOUNT. */
 struct sw_str sw_gateway_account(const struct sw_gateway *gw);
 
 enum sw_rate_scope { SW_SCOPE_ENDPOINT, SW_SCOPE_ACCOUNT, SW_SCOPE_RECIPIENT };
@@ -109,10 +109,12 @@ struct sw_rendered {
     /* the message's link to a web page, and the id of the approved SMS template used; each is empty
      * if there is none */
     struct sw_str link, template_id;
-    bool is_link_dropped; /* a link was removed because template variables may not hold one */
-    bool is_shortened;    /* the text was shortened to fit the template */
-    size_t segments;      /* number of SMS segments; 0 if the message is not an SMS */
-    double yuan;          /* cost for one recipient; 0 if no price is configured */
+    /* a web link was removed from the text, because the SMS provider does not allow one in a
+     * template's variables */
+    bool is_link_dropped;
+    bool is_shortened; /* the text was shortened to fit the template */
+    size_t segments;   /* number of SMS segments; 0 if the message is not an SMS */
+    double yuan;       /* cost for one recipient; 0 if no price is configured */
 };
 
 /* Builds the HTTP request for an attempt, without sending it (see sender.h). The strings in *out
@@ -148,7 +150,9 @@ enum sw_answer {
 /* The result of an attempt for one message. */
 struct sw_outcome {
     enum sw_answer answer;
-    const char *class; /* static label for metrics: "accepted", "clock", "unfit" … */
+    /* a static string that names the kind of outcome in metrics, such as "accepted" or
+     * "rate_limited" */
+    const char *class;
     /* how the HTTP request ended; after SW_HTTP_UNKNOWN the message may have arrived */
     enum sw_http_end end;
     /* Microseconds to wait before the next attempt, or 0 if no delay was given. At most an hour, or
@@ -190,7 +194,8 @@ struct sw_inbound_request {
     /* the parts of the HTTP request; `query` is still percent-encoded and has no leading '?' */
     struct sw_str method, path, query, body;
     sw_time now;
-    /* Looks up a request header. NULL if the request has no headers. */
+    /* Returns the value of the callback's HTTP header `name`. This pointer is NULL if the callback
+     * has no headers. */
     struct sw_str (*header)(const void *ctx, const char *name);
     const void *ctx;
 };

@@ -56,12 +56,13 @@ void sw_outbox_use(struct sw_outbox *o, const struct sw_gateways *gateways);
  * messages remain marked as `sending` in the store. */
 void sw_outbox_free(struct sw_outbox *o);
 
-/* Tries to reserve a send slot for a new message that is not committed yet. This saves one commit
- * before the request is sent. Returns false if the message must wait its turn.
+/* Tries to reserve one of the gateway's concurrent requests for a new message that is not committed
+ * yet, so that the message and its lease need only one commit before it is sent. Returns false if
+ * the message must wait its turn.
  *
  * On true, the caller must commit *lease together with the message and then call sw_outbox_add()
- * with `claimed` set, because the claim counts against the gateway's concurrency. *lease borrows
- * the message's id. */
+ * with `claimed` set, because the reservation counts against the gateway's concurrency. *lease
+ * borrows the message's id. */
 bool sw_outbox_claim(struct sw_outbox *o, const struct sw_message_row *m,
                      struct sw_outbox_change *lease);
 /* Adds a committed message, new or loaded at start-up. The row is copied. If `claimed` is set (see

@@ -26,8 +26,8 @@ struct sw_import_job {
     struct sw_str bytes;
     /* the rows are imported as a backfill, so no `feed.batch.closed` event is sent after them */
     bool backfill;
-    /* the name or the feed of the layouts (descriptions of columns) to try; if NULL, layouts are
-     * chosen by the file's name */
+    /* restricts the layouts that are tried for the table to those with this name or of this feed;
+     * if NULL, the file's name selects them */
     const char *feed;
     /* when the table was drawn up, which dates register rows and complete lists; 0 if it was not
      * given */
@@ -37,7 +37,7 @@ struct sw_import_job {
     sw_time first_imported;
     /* path of the CSV file to write the refused rows to; if NULL, none is written */
     const char *rejected_path;
-    /* the words by which the report refers to the file of refused rows */
+    /* the text that stands for the file of refused rows in the import's report */
     const char *rejected_label;
     const volatile sig_atomic_t *stop; /* interrupts the import when it is set; may be NULL */
     /* receives the human-readable report of the import; the job's creator frees it */

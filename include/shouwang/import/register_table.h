@@ -18,10 +18,11 @@ enum { SW_REGISTER_EVENTS = 7, SW_REGISTER_KINDS };
  * if it is none of them. */
 int sw_register_kind(const char *name);
 
-/* Opens a table of a kind. `time` is the time of register rows that have none, and with `backfill`
- * a register row is also recorded at its own time. If `schema` is NULL, all cells are sent as text;
- * otherwise it must outlive the table. Returns NULL with *err if the file cannot be decoded, lacks
- * a required column or has rounded long numbers. */
+/* Opens one of the county's own tables; `kind` is the result of sw_register_kind(). `time` is the
+ * event time for register rows that have none. With `backfill`, a register row's time is also given
+ * as the time at which it was recorded. If `schema` is NULL, all cells are sent as text; otherwise
+ * it must outlive the table. Returns NULL with *err if the file cannot be decoded, lacks a required
+ * column or has long numbers that a spreadsheet has rounded. */
 struct sw_register_table *sw_register_table_open(int kind, const struct sw_schema *schema,
                                                  struct sw_str bytes, sw_time time, bool backfill,
                                                  struct sw_err *err);

@@ -25,9 +25,10 @@ struct sw_endpoint_conf {
     size_t memory; /* most bytes that the endpoint may hold for unanswered messages */
     /* number of unanswered events that each peer of a router is asked not to exceed */
     uint32_t credit;
-    /* If set, the router is secured: it uses CURVE and admits only these feeds. A context can have
-     * only one secured router. If NULL, the router is the county's own, and any client that can
-     * connect may send any event. */
+    /* The credentials of the feeds that may connect. If set, the router encrypts with ZeroMQ's
+     * CURVE and admits only these feeds; a ZeroMQ context can have only one such router. If NULL,
+     * the router is for the county's own programs, and any client that can connect may send any
+     * event. */
     struct sw_credentials *credentials;
 };
 

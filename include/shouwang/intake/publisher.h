@@ -49,11 +49,12 @@ struct sw_publisher_conf {
  * or this user may not connect to it. */
 enum sw_code sw_publisher_open(struct sw_publisher **out, const struct sw_publisher_conf *conf,
                                struct sw_err *err) SW_MUST_USE;
-/* Waits for the daemon's greeting, by which time any restore has been reported. Fails like
+/* Waits until the daemon has answered the publisher's greeting. If the daemon's database was
+ * restored from a backup, the `restored` callback has been called by then. Fails like
  * sw_publish(). */
 enum sw_code sw_publisher_greet(struct sw_publisher *p, struct sw_err *err) SW_MUST_USE;
-/* Queues a copy of one event. When a batch is full, waits for credit and sends it. `mark`
- * identifies the event in the callbacks.
+/* Queues a copy of one event. When a batch is full, sends it, first waiting if the daemon's limit
+ * on unanswered events would be exceeded. `mark` identifies the event in the callbacks.
  *
  * Returns SW_EUNKNOWN if the daemon does not respond within `patience`. Unanswered events may or
  * may not be stored then, and resending them is safe. Returns SW_EINVALID if the daemon rejects the
@@ -82,9 +83,9 @@ enum sw_code sw_publisher_wait(struct sw_publisher *p, int fd, sw_time most,
 /* Returns the `mark` that was passed to sw_publish() with the oldest unanswered event, or 0 if all
  * events are answered. */
 uint64_t sw_publisher_oldest(const struct sw_publisher *p);
-/* Returns the spool's sequence numbers that the daemon lacked at its last greeting; the last range
- * is open-ended. Returns NULL while a greeting is awaited, as after sw_publisher_ask(). The result
- * belongs to the publisher. */
+/* Returns the sequence numbers of this publisher's events that the daemon did not have when it last
+ * answered a greeting (HELLO); the last range is open-ended. Returns NULL while such an answer is
+ * awaited, as after sw_publisher_ask(). The result belongs to the publisher. */
 const struct sw_ranges *sw_publisher_missing(const struct sw_publisher *p);
 /* Sends the greeting HELLO to the daemon without waiting. When the response arrives, the result of
  * sw_publisher_missing() is updated and all unanswered batches are resent. */

@@ -16,8 +16,9 @@ struct sw_api_state;
  *   GET  /api/v1/status         the status document, which has totals only
  *   GET  /metrics               for Prometheus; as OpenMetrics if the client accepts that
  *   any  /in/…                  delivery reports and replies, as the gateways' profiles define them
+ *   /api/v1/NOUN/VERB           the API operations; the monitoring port requires an API token
  * The control socket also answers:
- *   /api/v1/NOUN/VERB           every operation, also at its `old_path`
+ *   the `old_path` of an operation, which it had in version 0.2
  *   POST /-/reload              `rules reload`, with the result as plain text
  * Free the result with sw_api_free(). */
 struct sw_api_state *sw_api_install(struct sw_httpd *control, struct sw_httpd *open,
@@ -33,8 +34,9 @@ void sw_http_call_respond(void *exchange, struct sw_call *call);
 struct sw_call *sw_http_call_new(struct sw_api *api, struct sw_exchange *x,
                                  const struct sw_http_incoming *in);
 
-/* Authenticates the API token of the request `x`, as sw_token_authenticate() does, and sets the
- * response headers that belong to a refusal. */
+/* Authenticates an API call by the bearer token of the HTTP request `x`, and returns the status of
+ * sw_token_authenticate(). Adds the response header WWW-Authenticate if the token is rejected, and
+ * Retry-After if its rate limit is exceeded. */
 enum sw_status sw_http_admit_token(struct sw_call *call, struct sw_exchange *x);
 
 #endif
