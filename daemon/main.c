@@ -50,7 +50,8 @@ struct daemon {
     struct sw_pages *pages;
     struct sw_api api;
     struct sw_activator *activator;
-    /* why the edited rule files are not being activated, or empty; api.held points here */
+    /* why the edited rule files need an operator's approval before they become active; empty if
+     * they do not */
     struct sw_buf held;
     struct sw_api_state *api_state;
     struct sw_events *events;
@@ -62,8 +63,7 @@ struct daemon {
     ev_signal term, interrupt, hangup;
     ev_timer watchdog, drained;
     bool stopping, failed;
-    bool
-        reported_full; /* the service manager was last sent a status saying that the disk is full */
+    bool reported_full; /* systemd was last sent a status saying that the disk is full */
 };
 
 /* ---- time --------------------------------------------------------------------------------- */
@@ -166,7 +166,9 @@ static void on_progress(void *ctx, int64_t done, int64_t total)
 {
     const struct daemon *d = ctx;
 
-    if (d->service != NULL) /* progress after start-up: keep systemd's watchdog from firing */
+    /* The log is being replayed in the running daemon rather than at start-up, so send systemd's
+     * watchdog a keep-alive. */
+    if (d->service != NULL)
         sw_notify_manager("WATCHDOG=1");
     else
         sw_notify_manager("EXTEND_TIMEOUT_USEC=60000000\nSTATUS=reading the log: %lld of %lld",
@@ -228,7 +230,8 @@ static void reload(void *ctx, const struct sw_activation_request *request)
     struct sw_diag diag = {0};
     struct sw_buf why = {0};
 
-    /* Only a reload reads the configuration, so that a mistake in it cannot block a rollback. */
+    /* Read the configuration file again only for a request to reload. Other changes of rules skip
+     * it, so that a mistake in that file cannot block a rollback. */
     if (!sw_str_is(request->origin, "reload") || reload_gateways(d, &diag)) {
         sw_activator_request(d->activator, request);
     } else {
@@ -407,9 +410,9 @@ static void on_retry(int revents, void *loop)
     ev_break(loop, EVBREAK_ALL);
 }
 
-/* Tries to open the store until there is disk space, and meanwhile answers every HTTP request
- * with that reason. It uses a separate loop, so that no gateway is polled for replies that
- * could not be stored. */
+/* Retries opening the database at start-up until there is disk space, and meanwhile answers every
+ * HTTP request with an error saying that the disk is full. It uses a separate event loop, so that
+ * no gateway is polled for replies that could not be stored. */
 static void wait_for_space(struct daemon *d, struct sw_err *err)
 {
     const struct sw_config *c = d->config;
@@ -588,7 +591,9 @@ static void shut_down(struct daemon *d)
     sw_pages_stop(d->pages);
     sw_activator_stop(d->activator);
     sw_calls_stop(&d->api);
-    sw_service_close(d->service); /* before the endpoints, which send its last acknowledgements */
+    /* Close the service before the endpoints, because they must still send its last
+     * acknowledgements. */
+    sw_service_close(d->service);
     d->service = NULL;
     sw_activator_free(d->activator);
     sw_buf_free(&d->held);

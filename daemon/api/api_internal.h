@@ -14,11 +14,14 @@ struct sw_calls {
     /* the calls whose events wait for a commit, the oldest first */
     struct sw_submission *submissions;
     struct sw_source source;
-    ev_timer full_disk; /* answers waiting commands while the disk is full */
+    /* timer that answers the clients of uncommitted commands while the disk is full, so that their
+     * requests do not time out */
+    ev_timer full_disk;
     /* read-only database connection for all handlers in the daemon; opened on first use */
     struct sw_query *query;
     char key[65]; /* secret key with which sw_call_sign() signs texts */
-    /* the active rules as recompiled for the operation `explain`; NULL until its first use */
+    /* The active rules, compiled again with the subexpressions that the operation `explain` shows.
+     * NULL until that operation is first used. */
     struct sw_ruleset *explained;
     struct sw_intern callers; /* ids of the people and tokens whose request rate is limited */
     /* for each entry of `callers`, the time at which its request allowance is full again
@@ -35,11 +38,13 @@ enum sw_status sw_call_handle(struct sw_call *call);
 /* Sets the call's status and builds its final JSON in call->out: the handler's output, or the
  * recorded errors if `status` is a failure. */
 void sw_call_seal(struct sw_call *call, enum sw_status status);
-/* Passes a call whose result sw_call_seal() has built to its client, if one is waiting. */
+/* Passes a finished call, with the JSON result that sw_call_seal() has built, to the client that
+ * made the request, if that client is still waiting. */
 void sw_call_respond(struct sw_call *call);
 /* Records that the daemon is busy or its disk is full, and returns SW_STATUS_UNAVAILABLE. */
 enum sw_status sw_call_fail_unavailable(struct sw_call *call);
-/* Submits the queued events. The call is finished after they are committed. */
+/* Passes to the service the events that a command's handler queued with sw_call_submit(). The
+ * command's call is finished after they are committed. */
 void sw_submission_start(struct sw_submission *s);
 /* Runs the handler in a child process. The call is finished when the child ends. */
 enum sw_status sw_child_start(struct sw_call *call);

@@ -41,8 +41,8 @@ static const struct sw_arg *find_arg(const struct sw_operation *op, const char *
 }
 
 /* Adds a value for the argument `name` to the call. A repeated argument is stored as an array; any
- * other keeps its last value. Names and values beyond the limits are dropped, except for one, which
- * makes sw_call_check_args() fail later. */
+ * other keeps its last value. At most one name more than NAMES_MAX and one value more than
+ * VALUES_MAX are stored, so that sw_call_check_args() can later report that there were too many. */
 void sw_call_add_arg(struct sw_call *call, struct sw_str name, struct sw_str value)
 {
     struct sw_str key = sw_arena_str(&call->arena, name);
@@ -251,7 +251,8 @@ static enum sw_status read_page(struct sw_call *call)
                             (long long)most);
     call->limit = (uint32_t)limit;
     call->offset = offset < INT32_MAX ? (uint32_t)offset : INT32_MAX;
-    /* Store the effective limit as an argument, so that a worker process uses the same one. */
+    /* Store the page size as the argument "limit", so that it stays the same if the call is passed
+     * on to a worker process. */
     sw_arg_set(call, "limit", sw_arena_printf(&call->arena, "%u", call->limit));
     return SW_STATUS_OK;
 }

@@ -339,8 +339,9 @@ void sw_call_finish(struct sw_call *call, enum sw_status status)
         sw_submission_start(call->submission);
         return;
     }
-    /* Build the final JSON, unless a child process has already done so. Even then, an error
-     * replaces a successful result, as when its audit record could not be stored. */
+    /* Build the call's final JSON, unless the query ran in a child process that has already built
+     * it. That JSON is still replaced if the call has failed since, for example because its audit
+     * record could not be stored. */
     if (call->status == SW_STATUS_PENDING || call->status == SW_STATUS_STILL_RUNNING ||
         (call->status == SW_STATUS_OK && status != SW_STATUS_OK))
         sw_call_seal(call, status);
@@ -363,7 +364,8 @@ enum sw_status sw_call_handle(struct sw_call *call)
     return call->op->handler(call);
 }
 
-/* Queues the audit record of a query. `object` is the object that its scope argument names. */
+/* Queues the audit record that a query's operation declares. `object` is the case, area or other
+ * object for which the caller's permission was checked. */
 static void audit(struct sw_call *call, struct sw_str object)
 {
     struct sw_str subject = sw_str(call->op->audit);

@@ -84,9 +84,9 @@ int sw_worker_main(void)
     return code;
 }
 
-/* Runs the call in the forked child, writes its result to `fd` and returns the exit code. For a
- * query on the database it executes `shouwangd --worker` instead, and passes the request in an
- * in-memory file, because other users could read a command line. */
+/* Runs the call in the forked child process, writes its result to `fd` and returns the exit code.
+ * For a query on the database, the child executes `shouwangd --worker` instead, and passes the
+ * request in an in-memory file, because other users could read a command line. */
 static int run_child(struct sw_child *c, int fd)
 {
     int input;
@@ -105,7 +105,8 @@ static int run_child(struct sw_child *c, int fd)
 
 static void start_queued(struct sw_calls *calls);
 
-/* Removes the child and finishes its call: with its output, or as failed with `error` if set. */
+/* Removes a child process from the list of queries and finishes its call. The call's result is the
+ * child's output or, if `error` is set, a failure with that text. */
 static void finish(struct sw_child *c, const char *error)
 {
     struct sw_call *call = c->call;
@@ -138,7 +139,8 @@ static void finish(struct sw_child *c, const char *error)
     sw_call_finish(call, (enum sw_status)status);
 }
 
-/* Finishes the call once the pipe is closed, the process has ended and a client is attached. */
+/* Finishes the call that a child process ran, provided that the child has closed its output pipe
+ * and exited, and that a client is waiting for the result. */
 static void finish_if_done(struct sw_child *c)
 {
     struct sw_calls *calls = c->call->api->calls;

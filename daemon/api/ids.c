@@ -131,9 +131,10 @@ static const struct sw_json *find_by_name(struct sw_call *c, struct sw_str name)
                : NULL;
 }
 
-/* Returns whether the caller may look up a name of this kind. Otherwise a note or an error would
- * reveal which names and phone numbers belong to the county's staff. A worker looks up nothing for
- * a person or token, because the daemon has done that already. */
+/* Returns whether the caller may identify an object of this kind (area, cadre or team) by its name
+ * instead of its id. The lookup is restricted because its result would reveal which names and phone
+ * numbers belong to the county's staff. In a worker process, only local callers may, because the
+ * daemon has already resolved the names for all others. */
 static bool may_resolve(const struct sw_call *c, const char *kind)
 {
     if (c->caller == SW_CALLER_LOCAL)
@@ -194,8 +195,9 @@ struct sw_named_id sw_call_named(struct sw_call *c, const char *typed)
     return is_name(named.kind, named.id) ? resolve_name(c, named) : named;
 }
 
-/* Returns named.id if the user wrote no kind before it, or the expected `kind`. Otherwise returns
- * "KIND/ID" with the kind as written, so that the lookup fails. */
+/* Returns the id from a parsed argument if the user wrote it without a kind, or with the expected
+ * `kind`, as in "case/107". Otherwise returns "KIND/ID" with the kind that the user wrote, under
+ * which no object will be found. */
 static const char *id_of(struct sw_call *c, const char *kind, struct sw_named_id named)
 {
     if (named.kind[0] == '\0' || strcmp(named.kind, kind) == 0)

@@ -46,7 +46,8 @@ bool sw_filter_delivery_status(struct sw_call *c, struct sw_str *word);
 /* Checks that *word is empty or a reason for rejecting an event. Returns false after recording an
  * error. */
 bool sw_filter_refusal(struct sw_call *c, struct sw_str *word);
-/* Declares the argument that sw_filter_area_arg() reads. */
+/* Declares an operation's argument "area", which restricts a list to one area. sw_filter_area_arg()
+ * reads it. */
 #define SW_ARG_AREA                                                                                \
     {                                                                                              \
         "area", "AREA", N_("only this area: its code, the beginning of its code, or its name"),    \

@@ -191,7 +191,8 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *ack)
     finish_if_done(s);
 }
 
-/* Offers the call's remaining events. Returns false if the service has no capacity left. */
+/* Passes to the service those of a command's events that it has not taken yet. Returns false if the
+ * service is at capacity and some remain. */
 static bool offer_events(struct sw_api *api, struct sw_submission *s)
 {
     /* Switch to the caller's language, so that the engine words a refusal in it. */
@@ -213,8 +214,9 @@ static bool offer_events(struct sw_api *api, struct sw_submission *s)
     return s->unsent == NULL;
 }
 
-/* Offers waiting events in their order of arrival. Finishing a call changes the list, so the search
- * starts again from its head each time. */
+/* Passes the waiting events of all commands to the service, oldest first, when it has capacity
+ * again. Finishing a call changes the list of commands, so the search starts again from its head
+ * each time. */
 static void resume(void *ctx)
 {
     struct sw_api *api = ctx;

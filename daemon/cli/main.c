@@ -17,7 +17,8 @@ enum { EXIT_USAGE = 2 };
 enum {
     OPTIONS_MAX = 64,
     SPELLINGS_MAX = 320,
-    /* points that match() gives for each word of a command's name that was typed */
+    /* the score that match() adds for each word of a command's name that it finds on the command
+     * line */
     WORD_SCORE = 10,
     /* Values that getopt_long() returns. An operation's i-th argument is OPTION_OWN + i. */
     OPTION_POSITIONAL = 1,

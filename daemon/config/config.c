@@ -191,8 +191,9 @@ static bool is_local(struct sw_str endpoint)
     return false;
 }
 
-/* Reports listening addresses that are not protected: as an error, or as a warning if the
- * configuration allows them. `risk` describes the harm that an intruder could do there. */
+/* Reports each ZeroMQ address in `list` that is not a Unix socket file, because other accounts or
+ * machines could connect to it. This is an error, or a warning if the configuration explicitly
+ * allows such addresses. `risk` describes the harm that an intruder could do there. */
 static void check_bound(struct loader *l, const struct sw_yaml *list, const char *risk)
 {
     for (const struct sw_yaml *y = list == NULL ? NULL : list->first; y != NULL; y = y->next) {

@@ -53,7 +53,9 @@ struct sw_config {
     const struct sw_yaml *gateways;
 };
 
-extern const struct sw_keys sw_config_keys; /* the top-level keys of the file */
+/* The definitions of the configuration file's top-level keys, such as their types and help
+ * texts. */
+extern const struct sw_keys sw_config_keys;
 
 /* Reads and validates the configuration file at `path`. Relative paths in it are resolved against
  * the file's folder. Adds errors and warnings to `diag`, and returns NULL if there is an error.

@@ -10,8 +10,8 @@
 
 enum { RULES_MAX = 512 };
 
-/* A rule that does not hold is printed in full if its closeness (0 to 1) is at least NEARLY, or if
- * it will hold within SOON_DAYS. */
+/* The explanation shows a rule that is false in full detail if it is nearly true, meaning that its
+ * closeness (from 0 to 1) is at least NEARLY, or if it will become true within SOON_DAYS. */
 #define NEARLY 0.7
 enum { SOON_DAYS = 60 };
 
@@ -509,7 +509,8 @@ static void print_events(const struct sw_json *root, FILE *out)
     sw_text_table_print(t, stream != NULL ? out : NULL);
 }
 
-/* Prints the households that an area's rules select for checking. */
+/* Prints, in the explanation of an area, the households that its rules have listed for cadres to
+ * check. */
 static void print_lists(const struct sw_json *root, FILE *out)
 {
     for (const struct sw_json *l = sw_json_first(root, "lists"); l != NULL; l = l->next) {

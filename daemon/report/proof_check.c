@@ -32,8 +32,9 @@ static bool has_digest(struct sw_str text, struct sw_str hex)
     return sw_seal_read(hex, &want) && memcmp(hash, want.byte, SW_SEAL_SIZE) == 0;
 }
 
-/* Checks that a message step matches its message. If the step recorded a digest of the case's
- * row, copies it to `row`. */
+/* Checks one step of a case's proof. If the step records the sending of a message, the proof must
+ * contain that message with the same text and recipient. If the step holds a digest of the case's
+ * database row, that digest is copied to `row`. */
 static void check_data(const struct sw_proof_check *check, const struct sw_json *proof,
                        const struct sw_json *step, char row[65])
 {

@@ -11,7 +11,8 @@ enum { TOWN_DIGITS = 9, KEYS_MAX = 12, VOTES_MAX = 5 };
 
 #define SAME_VISIT (3600 * SW_SECOND)
 
-/* The latest answer from a visit, with the state of the case after that answer. */
+/* The latest result of a visit that a cadre reported on a case, and the case's state afterwards. It
+ * serves to recognise a report that was sent twice. */
 struct last_visit {
     sw_time at; /* time of the case's latest visit; 0 if there was none */
     uint32_t by, state;

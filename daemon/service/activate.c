@@ -45,7 +45,9 @@ struct sw_activator {
     struct sw_activator_conf conf;
     struct sw_source source;
     SW_ROWS(struct queued_request) queue;
-    uint32_t n_current; /* how many requests at the head of the queue are being decided */
+    /* how many identical requests at the head of the queue share the activation that is in
+     * progress */
+    uint32_t n_current;
     /* the activation request that is being decided: the first in the queue */
     struct sw_activation_request current;
     struct sw_ruleset *rs; /* the new ruleset that is being tested and previewed, or NULL */
@@ -155,8 +157,8 @@ static void end_with(struct sw_activator *a, bool good, struct sw_str families)
 {
     sw_ruleset_free(a->rs);
     a->rs = NULL;
-    /* This request changed only tuned parameter values, so there is no outcome to report for the
-     * rule folder. */
+    /* This request changed only parameter values set in the workbench, so skip the callback and the
+     * status messages about the rule folder. */
     if (a->current.after != 0) {
         answer(a, good ? SW_ACTIVATION_DONE : SW_ACTIVATION_REFUSED);
         return;
@@ -165,7 +167,8 @@ static void end_with(struct sw_activator *a, bool good, struct sw_str families)
     if (!good)
         log_lines(a->held.n > 0 ? "held, the old ones stay" : "refused, the old ones stay",
                   sw_buf_view(&a->text));
-    /* During start-up the endpoints are not open yet, so main.c sends READY=1 later. */
+    /* Report the outcome to systemd. At start-up, leave out READY=1: the endpoints are not open
+     * yet, and main.c sends it later. */
     sw_notify_manager("%sSTATUS=%s", sw_str_is(a->why.origin, "start") ? "" : "READY=1\n",
                       good ? "running" : "new rules refused, the old ones stay");
     sw_buf_str(&a->text, families);

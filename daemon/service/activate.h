@@ -18,7 +18,8 @@ enum sw_activation_result {
     SW_ACTIVATION_STOPPED /* the daemon began to shut down before the outcome was known */
 };
 
-/* A request to activate rules. */
+/* A request to make a new version of the rules active: the files in the rule folder, or changed
+ * parameter values. */
 struct sw_activation_request {
     /* what caused the request: "start", "reload", "rollback" or "pages" (the workbench) */
     struct sw_str origin;

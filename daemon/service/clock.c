@@ -20,7 +20,8 @@
 #define YEAR (365 * DAY)
 /* the system clock is trusted up to this far ahead of the log's latest time */
 #define AHEAD (7 * DAY)
-/* With an empty log, the system clock is trusted up to this far after `conf.earliest`. */
+/* While the log is empty, the system clock is trusted up to this long after the earliest plausible
+ * date (sw_service_conf.earliest). */
 #define AT_FIRST (10 * YEAR)
 /* The system clock counts as wrong once it is more than this behind the log's latest time. A
  * smaller step back is an ordinary adjustment. */
@@ -75,7 +76,9 @@ static bool confirms_clock(const struct sw_service *p, const struct sw_envelope 
            sw_schema_stream(sw_ruleset_schema(sw_engine_rules(p->engine)), env->type) != NULL;
 }
 
-/* Returns true if the clock is not trusted and the event's time could be the true time. */
+/* Returns true if the system clock is currently distrusted, and the event's time is plausible as
+ * the real time. It must be less than a day after a clock that is far ahead or, if the clock is
+ * behind, less than a year after the log's latest time. */
 static bool may_be_now(const struct sw_service *p, const struct sw_envelope *env)
 {
     sw_time off;

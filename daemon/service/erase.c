@@ -77,8 +77,8 @@ static bool note_waiting(void *ctx, const struct sw_outbox_row *m)
     return true;
 }
 
-/* Commits `c`, and withdraws from delivery every message that the commit made final, because
- * delivery holds its own copies of unsent messages. */
+/* Commits `c`, and then makes the outbox drop every unsent message that this commit has cancelled.
+ * The outbox holds its own copies of unsent messages, and would otherwise still send them. */
 static enum sw_code commit_and_withdraw(struct sw_service *p, const struct sw_commit *c,
                                         struct sw_err *err)
 {

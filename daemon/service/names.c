@@ -49,8 +49,8 @@ static size_t put_name(const struct naming *n, struct sw_str rest, struct sw_buf
                                    sw_service_name_pseudonym(n->service, name, n->arena), out) == 0)
             continue;
         if (sw_str_eq(sw_str_sub(sw_buf_view(out), before, out->n), name))
-            /* The name was its own replacement, as for the head of a household, so do not also skip
-             * a following 家. */
+            /* The name stayed as it was, as happens for the head of a household, so a following 家
+             * ("family") must stay in the text too. */
             return name.n;
         return name.n + (sw_str_starts(sw_str_sub(rest, name.n, 3), SW_STR("家")) ? 3 : 0);
     }

@@ -334,8 +334,9 @@ enum sw_code sw_service_open(struct sw_service **out, const struct sw_service_co
     p->writer = sw_writer_start(conf->loop, conf->backend, p->handle, sw_service_writer_events(p));
     if (redecided)
         sw_engine_persist_all(p->engine, &p->open->fx);
-    /* Only a snapshot records which households are still to be evaluated today. If there is no
-     * current one, log a restart, which evaluates them all again. */
+    /* Only a snapshot records which households still await today's evaluation of the rules. If the
+     * snapshot is missing or older than the log, log a "restart" input, which makes the engine
+     * evaluate all households again. */
     else if (p->snapshot_pos < p->applied_pos)
         sw_service_apply_own(p, SW_IN_OUTAGE, p->now, SW_STR("restart"));
     sw_service_check_marks(p);

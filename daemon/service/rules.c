@@ -67,8 +67,8 @@ void sw_service_activate_waiting(struct sw_service *p, sw_time now)
 
     if (p->next_rules == NULL)
         return;
-    /* Do this first: it may log an input, which changes the log position that the activation
-     * records. */
+    /* Evaluate the postponed households first. Doing so may add an input to the log, and the
+     * activation must record the log position after it. */
     sw_service_evaluate_deferred(p);
     sw_bundle_pack(sw_ruleset_bundle(p->next_rules), &packed);
     row = (struct sw_bundle_row){

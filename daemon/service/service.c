@@ -168,8 +168,9 @@ static void hand_over_messages(struct sw_service *p, struct batch *b)
         p->conf.hooks.published(p->conf.hooks.ctx, &b->fx.published.at[i]);
 }
 
-/* Calls resume() on every source whose input was turned away, so that it offers the input again. A
- * source may be turned away again during that call, so the list is detached first. */
+/* Calls resume() on every source whose input the service could not take earlier, so that it sends
+ * the input again. A source may be put back on the waiting list during that call, so the list is
+ * detached first. */
 void sw_service_resume_sources(struct sw_service *p)
 {
     size_t n = p->turned_away.n;
@@ -363,8 +364,8 @@ static void turn_away(struct sw_service *p, const struct sw_source *s)
         *SW_ADD(p->turned_away) = s;
 }
 
-/* Returns true for an event whose sender never learns the outcome, such as one from a
- * subscription. */
+/* Returns true if `o` is an event whose sender gets no acknowledgement, such as one received
+ * through a ZeroMQ subscription. */
 static bool has_no_ack(const struct sw_offer *o)
 {
     return o->kind == SW_IN_EVENT && o->source != NULL && o->source->ack == NULL;
@@ -400,8 +401,9 @@ static struct sw_str action_refusal(const struct sw_service *p)
     return SW_STR("");
 }
 
-/* Brings the engine up to the time of a pseudonymised offer, applies the offer and queues its
- * answer. Returns false if it was turned away because the engine is still catching up. */
+/* Advances the engine to the time of the input `o`, which is already pseudonymised, applies the
+ * input and queues its acknowledgement. Returns false, without taking the input, if the engine is
+ * still catching up with the clock. */
 static bool take(struct sw_service *p, const struct sw_offer *o)
 {
     struct sw_refused refused = {.why = SW_ACCEPTED};
@@ -458,8 +460,8 @@ static bool is_text(const struct sw_offer *original, const struct sw_offer *pseu
            sw_utf8_check(original->body) == original->body.n;
 }
 
-/* Pseudonymises, authorises and applies an offer, and records its sequence number. Returns false if
- * the offer was turned away. */
+/* Processes one incoming input: pseudonymises it, checks that its feed may send it, applies it and
+ * records its sequence number. Returns false if the service cannot take it yet. */
 static bool process_offer(struct sw_service *p, const struct sw_offer *o, struct sw_arena *arena)
 {
     struct sw_envelope env = {.whole = NULL};

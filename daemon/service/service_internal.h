@@ -33,7 +33,8 @@ struct batch {
     SW_ROWS(uint64_t) tokens;
     /* households whose rules were already evaluated for an event in this batch */
     SW_ROWS(uint32_t) evaluated;
-    /* the evaluation of some households has been postponed until this batch ends */
+    /* some households got several events in this batch, and evaluating their rules again is
+     * postponed until the batch ends */
     bool defers;
     /* for each message in `fx`, whether the outbox has already taken it for immediate sending */
     SW_ROWS(bool) claimed;
@@ -45,8 +46,9 @@ struct batch {
     SW_ROWS(struct sw_gaps_row) gaps;
     bool has_gaps; /* the missing sequence numbers of some publisher changed in this batch */
     int64_t
-        /* If not 0, the marks file (marks.c) must record before this batch's commit that case
-         * numbers below this one may be in use. */
+        /* If not 0, case numbers below this one must be recorded as used before this batch is
+         * committed. They are recorded in a file beside the database (marks.c), so that a restore
+         * cannot reuse them. */
         reserves;
 };
 
@@ -86,7 +88,8 @@ struct sw_service {
     /* Log positions: of the last input applied in memory, handed to the writer, and on disk. */
     int64_t applied_pos, handed_pos, pos;
     sw_time now; /* time of the last input, or of a later confirmation of the clock */
-    /* log position to record in the marks file, by which an older database is detected (marks.c) */
+    /* the log position to write to a file beside the database (marks.c); a database that later has
+     * a shorter log is recognised as an older copy */
     int64_t marked_pos;
     /* case numbers below this one are recorded as used, so that a restore cannot reuse them
      * (marks.c) */
@@ -97,8 +100,11 @@ struct sw_service {
         /* first day of the last month whose retention purge is complete; 0 before the first
          * purge */
         purged_month;
-    int64_t purged_to;          /* log position that the current purge has reached */
-    int64_t purged_rows;        /* rows purged from the database that the engine still holds */
+    /* log position up to which the running retention purge has examined the inputs */
+    int64_t purged_to;
+    /* number of rows that retention has deleted from the database but that the engine still has in
+     * memory */
+    int64_t purged_rows;
     struct sw_rebuild *rebuild; /* the background rebuild of the engine, or NULL */
     /* the engine must be replaced after a retention purge, as soon as all batches are committed */
     bool must_reload;
@@ -117,8 +123,8 @@ struct sw_service {
 
     int child; /* pid of the process that is writing a snapshot, or 0 */
     int64_t child_pos, snapshot_pos;
-    /* the child has written its snapshot, which is put in place once the log on disk reaches
-     * `child_pos` */
+    /* the child process has finished writing a snapshot, which replaces the old one once the
+     * committed log reaches position `child_pos` */
     bool child_done;
     sw_time snapshot_at;
     int64_t snapshot_began; /* start of the last snapshot, in seconds of CLOCK_MONOTONIC */
@@ -126,7 +132,8 @@ struct sw_service {
     /* hands the collected inputs to the writer thread before the event loop sleeps */
     ev_prepare prepare;
     ev_timer second; /* advances the county's time once a second */
-    ev_idle busy;    /* stops the loop from sleeping while work is due */
+    /* idle watcher that stops the event loop from sleeping while the service has work to do */
+    ev_idle busy;
     ev_child reaper;
 };
 
@@ -137,7 +144,8 @@ struct sw_refused {
 
 /* ---- clock.c ------------------------------------------------------------------------------ */
 
-/* Returns the county's time, as sw_service_clock() does. */
+/* Returns the time at which the service applies inputs: the system clock or, while that is
+ * implausible, the log's latest time. See sw_service_clock(). */
 sw_time sw_service_now(const struct sw_service *p);
 /* Sets *now to the time at which the offered input is to be applied: the county's time, or the
  * event's own time during backfill. Returns false, after rejecting the input or asking its sender
@@ -148,9 +156,9 @@ bool sw_service_time_of(struct sw_service *p, const struct sw_offer *o, sw_time 
  * asked to retry later. */
 bool sw_service_is_ahead(struct sw_service *p, const struct sw_offer *o, enum sw_refusal why);
 /* Advances the engine to `now` by running each midnight and timer in order, and then activates a
- * waiting ruleset. Every input thus meets an up-to-date county, and its result does not depend on
- * how often the clock was polled. Returns false if the time slice ran out; call it again after the
- * loop has served its sockets. */
+ * ruleset that is waiting. Because this precedes every input, results do not depend on how often
+ * the clock was polled. Returns false if it stopped early so as not to block the event loop; call
+ * it again after the loop has served its sockets. */
 bool sw_service_catch_up(struct sw_service *p, sw_time now);
 
 /* ---- feeds.c ------------------------------------------------------------------------------ */
@@ -171,8 +179,9 @@ bool sw_service_admits(struct sw_service *p, struct sw_offer *o, struct sw_envel
 
 /* ---- gaps.c ------------------------------------------------------------------------------- */
 
-/* Marks the event's sequence number, if it has one, as received. Call it once the open batch holds
- * the final outcome of the offer. `event` is the parsed, pseudonymised body. */
+/* Marks the event's sequence number, if it has one, as received, so that it no longer counts as
+ * missing. Call it once the event's acceptance or rejection is in the batch to be committed.
+ * `event` is the parsed, pseudonymised body. */
 void sw_service_gaps_note(struct sw_service *p, const struct sw_offer *o,
                           const struct sw_json *event);
 /* Adds a row to the batch for each publisher whose missing sequence numbers have changed. Call it
@@ -189,12 +198,13 @@ void sw_service_gaps_free(struct sw_service *p);
 
 /* ---- rejected.c --------------------------------------------------------------------------- */
 
-/* Counts a rejected offer and adds its row to the open batch. Returns the pseudonymised
- * explanation, which belongs to the batch. */
+/* Counts the input `o` as rejected, and adds a row for it to the batch that will be committed next.
+ * Returns the pseudonymised text that explains the rejection, which belongs to that batch. */
 struct sw_str sw_service_store_rejected(struct sw_service *p, const struct sw_offer *o,
                                         const struct sw_refused *refused);
-/* Records the final outcome of an offer. A successful retry closes its rejected row, and a live
- * event updates its feed's rejection rate. */
+/* Records whether the input `o` was finally accepted or rejected. If it was a successful retry, the
+ * stored rejected input is closed. An event that has just arrived from a feed updates that feed's
+ * rejection rate. */
 void sw_service_note_verdict(struct sw_service *p, const struct sw_offer *o, enum sw_ack_kind kind);
 /* Logs an SW_IN_REFUSALS input for each feed whose rejection rate has become high or has returned
  * to normal. The engine must have caught up with `now`. */
@@ -209,16 +219,19 @@ void sw_service_check_marks(struct sw_service *p);
 /* Writes the current log position and the list of erasures to the marks file (marks.c), which
  * outlives a restore of the database. The writer thread must have no batch to commit. */
 void sw_service_save_marks(struct sw_service *p);
-/* Reserves another block of case numbers if the engine has used up those recorded in the marks file
- * (marks.c). It only notes this in the batch; the writer thread updates the file, because that
- * waits for the disk. */
+/* Reserves another block of case numbers if the engine has used up the previous one. Reserved
+ * numbers are recorded in a file beside the database (marks.c), so that a restore cannot reuse
+ * them. This function only notes the block in the batch; the writer thread updates the file,
+ * because that waits for the disk. */
 void sw_service_reserve(struct sw_service *p, struct batch *b);
-/* Records in the marks file (marks.c) the case numbers that sw_service_reserve() reserved for the
- * batch `job`, if any. The writer thread calls this before each commit. */
+/* Writes the case numbers that sw_service_reserve() reserved for the batch `job`, if any, to the
+ * file that prevents their reuse after a restore (marks.c). The writer thread calls this before
+ * each commit. */
 void sw_service_before_commit(void *ctx, void *job);
 
-/* Repeats the erasures that the marks file lists but the database lacks, as happens after an older
- * backup has been restored. Returns the backend's error if a commit fails. */
+/* Repeats the erasures of persons and households that an older, restored database lacks. They are
+ * known from a file beside the database that a restore does not replace (marks.c). Returns the
+ * backend's error if a commit fails. */
 enum sw_code sw_service_check_erased(struct sw_service *p, struct sw_err *err);
 
 /* ---- erase.c ------------------------------------------------------------------------------ */
@@ -271,19 +284,24 @@ enum sw_code sw_service_load(struct sw_service *p, void *reader, struct sw_engin
 /* Commits the current batch if the service runs without an event loop (synchronous mode). Otherwise
  * does nothing, because the loop takes care of it. */
 void sw_service_flush_if_sync(struct sw_service *p);
-/* Flushes the open batch if the writer is idle or the batch is full. */
+/* Hands the batch of collected inputs to the writer thread if that thread is idle or the batch is
+ * full. */
 void sw_service_flush_in_turn(struct sw_service *p);
-/* Activates the waiting ruleset, if there is one, at time `now`. */
+/* Activates, at time `now`, the ruleset that sw_service_activate() has queued, if there is one. */
 void sw_service_activate_waiting(struct sw_service *p, sw_time now);
-/* Evaluates the households whose evaluation was deferred to the end of the open batch. */
+/* Evaluates the rules for the households that got several events in the current batch, and whose
+ * evaluation was therefore postponed until the batch ends. */
 void sw_service_evaluate_deferred(struct sw_service *p);
-/* Rejects an offer permanently: stores it as a rejected input, and answers it after the commit. */
+/* Rejects the input `o` permanently: stores it in the table of rejected inputs, and informs its
+ * sender after the commit. */
 void sw_service_reject(struct sw_service *p, const struct sw_offer *o,
                        const struct sw_refused *refused);
-/* Answers an offer with SW_ACK_LATER and the explanation `why`. An event whose source cannot
- * acknowledge would never be resent, so it is stored as a rejected input instead. */
+/* Asks the sender of the input `o` to send it again later (SW_ACK_LATER), with the explanation
+ * `why`. If the sender cannot be answered, it would never resend the event, so the event is stored
+ * as a rejected input instead. */
 void sw_service_later(struct sw_service *p, const struct sw_offer *o, const char *why);
-/* Calls resume() on every source whose offer was turned away. */
+/* Calls resume() on every source whose input sw_service_push() could not take, so that it sends the
+ * input again. */
 void sw_service_resume_sources(struct sw_service *p);
 /* Applies an input that the service itself has generated. Aborts if the engine does not accept
  * it. */
@@ -311,7 +329,8 @@ struct sw_str sw_service_name_pseudonym(void *service, struct sw_str name, struc
  * their households (see names.c). The result is `reply` itself or is allocated in `arena`. */
 struct sw_str sw_service_replace_names(struct sw_service *p, struct sw_str reply,
                                        struct sw_arena *arena);
-/* Returns the service's callbacks for sw_writer_start(). */
+/* Returns the callbacks through which the writer thread reports commits and errors to the service.
+ * They are passed to sw_writer_start(). */
 struct sw_writer_events sw_service_writer_events(struct sw_service *p);
 /* Returns an empty batch, reusing a spare one if possible, and resets each feed's count of inputs
  * in the current batch. */
@@ -321,7 +340,7 @@ void sw_batch_free(struct batch *b);
 /* Schedules sw_service_pass_time() for the next loop iteration, or calls it at once in synchronous
  * mode. */
 void sw_service_more_to_do(struct sw_service *p);
-/* Returns true if the open batch has rows to write or offers to acknowledge. */
+/* Returns true if the batch that is being collected has rows to write or inputs to acknowledge. */
 bool sw_service_has_open(const struct sw_service *p);
 /* Puts a finished snapshot file in place once the log on disk has reached its position, and starts
  * writing a new one if it is due. Called after each commit. */

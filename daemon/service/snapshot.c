@@ -16,8 +16,9 @@ enum { EVERY_INPUTS = 3000000 };
 
 #define EVERY_TIME (15 * 60 * SW_SECOND)
 
-/* The minimum real time between periodic snapshots. EVERY_TIME is measured in the county's time,
- * which runs very fast during backfill and while catching up. */
+/* The minimum real time between two periodic snapshots. It is needed because their interval,
+ * EVERY_TIME, is measured on the engine's clock, which runs very fast during backfill and while
+ * catching up with missed days. */
 enum { APART_SECONDS = 10 };
 
 static void publish(struct sw_service *p)

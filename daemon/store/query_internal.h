@@ -11,7 +11,9 @@ struct sw_query {
     char *path;
     bool is_earlier;      /* the database's schema version is older than this program's */
     const char *key_file; /* path of the file with the pseudonym key; NULL if it was not set */
-    bool ignores_key;     /* replay the log with a dummy pseudonym key; see sw_query_try_start() */
+    /* replay the log with a dummy pseudonym key, because the real one is not needed to test whether
+     * the database loads (sw_query_try_start()) */
+    bool ignores_key;
     sw_time limit;
     /* time (CLOCK_MONOTONIC) at which the running query is aborted; 0 for no limit */
     sw_time deadline;

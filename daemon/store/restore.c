@@ -146,8 +146,9 @@ static enum sw_code put_key(struct restoring *s, struct sw_err *err)
     return rc == SW_OK ? sw_file_inherit_owner(r->key_file, 0600, r->database, err) : rc;
 }
 
-/* Checks the backup, copies it to `copy`, deletes the snapshot and installs the key. The key comes
- * last, because the current database cannot start once its key has been replaced. */
+/* Prepares a restore: checks the backup, copies it to `copy`, deletes the snapshot and installs the
+ * backup's pseudonym key. The key comes last, because the daemon cannot start on the current
+ * database once its key has been replaced. */
 static enum sw_code make(void *ctx, const char *copy, struct sw_err *err)
 {
     struct restoring *s = ctx;

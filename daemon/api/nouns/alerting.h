@@ -17,8 +17,8 @@ struct sw_gateways *sw_call_load_gateways(struct sw_call *call);
 /* Writes one object per gateway queue, with its counts and state, into the open array. If `page`
  * is not NULL, only the rows on that call's page are written. */
 void sw_gateway_rows_put(const struct sw_api *api, struct sw_call *page, struct sw_jw *w);
-/* Handles `gateway list` and similar lists: writes one row per gateway with its counts and
- * state. */
+/* Handles `gateway list` and similar lists: writes one row per gateway with its message counts and
+ * its state, such as working or paused. */
 enum sw_status sw_call_gateway_rows(struct sw_call *call);
 /* Appends a gateway's state in words: working, paused, down or not configured. `row` is an object
  * that sw_gateway_rows_put() wrote. */

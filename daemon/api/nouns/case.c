@@ -279,8 +279,8 @@ static void format_main_cause(const struct sw_json *row, struct sw_buf *out)
     sw_buf_str(out, sw_json_text(sw_json_first(row, "causes"), "label"));
 }
 
-/* The columns of `case sample`. None names a cadre, because the sample checks on households and not
- * on staff. */
+/* The columns of `case sample`, which draws closed cases at random for rechecking. No column names
+ * a cadre, because the purpose is to check on households and not on staff. */
 static const struct sw_column sample_columns[] = {SAMPLE(SW_COLUMN)};
 
 static void add_sampled(void *ctx, enum sw_sample kind, const struct sw_case_row *r)

@@ -5,7 +5,8 @@
 #include <shouwang/rules/steps.h>
 #include <shouwang/store/query.h>
 
-/* Only this many of a case's newest steps are searched, so that the event loop is not held up. */
+/* When looking for an earlier answer or reminder, only this many of a case's newest steps are
+ * searched, so that the event loop is not held up. */
 enum { STEPS_SEARCHED = 100 };
 
 /* ---- answers ------------------------------------------------------------------------------ */
@@ -73,8 +74,8 @@ enum sw_status sw_case_answer(struct sw_call *call, int64_t number, const struct
                             _("this case does not exist or is not yours"));
     if (reminds && was_reminded_on(call, number, today))
         return sw_call_fail(call, SW_STATUS_CONFLICT, _("a reminder was already sent today"));
-    /* With today's date as the idempotency key, a second reminder that arrives before the first is
-     * committed counts as a repeat. */
+    /* Use today's date as a reminder's idempotency key. If two reminders for a case arrive before
+     * the first is committed, the engine then treats the second as a duplicate. */
     if (reminds)
         call->idempotency_key = today;
     event = SW_OBJECT(call, {"by", author});

@@ -50,8 +50,9 @@ static void copy_causes(void *ctx, const struct sw_case_row *row)
     reader->causes = sw_call_parse(reader->call, row->causes);
 }
 
-/* Returns whether a cause adds nothing: it has no points, and its text is the beginning of the
- * leading cause's text or of a longer one. */
+/* Returns whether one of a case's causes (a rule that fired) can be left off the page. That is so
+ * if it has no points, and its text is a prefix of the text of `leading`, the cause that set the
+ * level, or of a longer text in `all`. */
 static bool is_redundant(const struct sw_json *cause, const struct sw_json *leading,
                          const struct sw_json *all)
 {

@@ -51,8 +51,9 @@ static void check_endpoints(struct sw_config *c, struct sw_place at, struct sw_d
     sw_diag_free(&of_schema);
 }
 
-/* Checks the channels of people.yaml against the configured gateways. A missing gateway "sms"
- * is skipped here, because loading the gateways reports it. */
+/* Warns about each messaging channel in people.yaml whose gateway is not configured, cannot send
+ * text messages, or lacks the delivery receipts that the channel expects. A missing gateway named
+ * "sms" is not reported here, because loading the gateways reports it. */
 static void check_channels(const char *rules, const struct sw_gateways *g, struct sw_diag *diag)
 {
     const struct sw_place at = {.file = SW_STR("people.yaml")};

@@ -74,7 +74,8 @@ static enum sw_code check_proof(struct verification *v, const char *path, struct
     return rc;
 }
 
-/* Reports an erasure on request. It explains missing data and is not a discrepancy. */
+/* Prints, in the output of `db verify`, that a person or household was erased on request. Such an
+ * erasure explains missing data and does not count as a discrepancy. */
 static void put_erased(void *ctx, const struct sw_erased_row *r)
 {
     struct verification *v = ctx;
@@ -100,8 +101,8 @@ static void put_erased(void *ctx, const struct sw_erased_row *r)
     sw_jw_end(&w);
 }
 
-/* Reports any problem that would prevent the daemon from starting. If this account may not read
- * the key, everything except the key is checked. */
+/* Reports any problem in the database that would prevent the daemon from starting. If this account
+ * may not read `key_file`, which holds the pseudonym key, everything except that key is checked. */
 static void check_start(struct verification *v, struct sw_query *q, const char *key_file)
 {
     struct sw_err err;

@@ -154,8 +154,8 @@ static enum sw_code copy_file(const char *from, const char *to, struct sw_err *e
     return rc;
 }
 
-/* Copies a file or folder into `folder` under the same name. The key file and any folder named
- * "secrets" are skipped. */
+/* Copies the file or folder `from` into `folder` under the same name. The file with the pseudonym
+ * key and any folder named "secrets" are skipped, because a backup must hold no secrets. */
 static enum sw_code copy_into(struct sw_call *call, const char *from, const char *folder,
                               struct sw_err *err)
 {
@@ -396,8 +396,8 @@ static bool is_taken(const char *name, const char *suffix, const char *extension
     return is;
 }
 
-/* Chooses an unused timestamp as the suffix of the replaced files, so that repeated restores
- * never overwrite them. */
+/* Chooses the suffix with which `db restore` renames the old database and key file. It is a
+ * timestamp that is not in use yet, so that repeated restores never overwrite those files. */
 static void choose_suffix(const struct sw_restore *r, char suffix[STAMP])
 {
     sw_time at = r->now;

@@ -225,9 +225,10 @@ static enum sw_import_outcome import_from_inbox(void *call, struct sw_import_job
     return outcome;
 }
 
-/* Stores the times of a restore that the daemon reports, so that the files imported since the
- * backup can be imported again. An old restore is ignored, because importing old tables again would
- * undo what was registered since. */
+/* Stores the times that the daemon reports after its database was restored from a backup: `at`,
+ * when the restore happened, and `from`, since when events may be lost. Files imported since then
+ * can thus be imported again. A restore long ago is ignored, because importing old tables again
+ * would undo newer changes to the register. */
 static void on_restored(void *ctx, sw_time at, sw_time from)
 {
     sw_time **out = ctx;

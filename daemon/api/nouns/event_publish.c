@@ -105,7 +105,9 @@ static const char *usage_error(const struct sw_call *call, int64_t wait)
     return sw_arg(call, "file").n == 0 ? _("name a file, or - for stdin") : NULL;
 }
 
-/* Opens the input and, if the arguments name them, loads the key and opens the spool. */
+/* Opens the input file of `event publish`. If the arguments ask for them, it also loads the
+ * client's key for an encrypted connection, and opens the spool (a queue on disk for events not yet
+ * sent). */
 static enum sw_code open_files(struct sw_call *call, struct sw_line_reader *in,
                                struct sw_publisher_conf *conf, struct sw_curve *key,
                                struct sw_err *err)

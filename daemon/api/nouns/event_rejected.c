@@ -167,18 +167,21 @@ enum sw_status sw_event_show_rejected(struct sw_call *call)
 /* ---- one batch, in the daemon ------------------------------------------------------------- */
 
 struct totals {
-    /* how many of the requested inputs were processed; the CLI sends the others again */
+    /* how many of the rejected inputs in this request were processed; the CLI sends the numbers of
+     * the others again */
     int64_t done;
     int64_t ended;   /* rejected inputs that were now accepted or dropped */
-    int64_t refused; /* inputs that were rejected again */
-    int64_t unfit;   /* inputs that cannot be retried */
+    int64_t refused; /* retried inputs that the service rejected again */
+    int64_t unfit;   /* rejected inputs that are not suitable for a retry and were skipped */
 };
 
 struct batch {
     struct sw_call *call;
     struct sw_str note; /* who drops the rejected inputs and why; empty if they are retried */
     struct totals totals;
-    uint32_t awaited; /* outstanding acknowledgements, plus one while the handler runs */
+    /* The number of retries or drops that the service has not acknowledged yet. It is one higher
+     * while the handler runs, so that the call cannot finish early. */
+    uint32_t awaited;
     bool is_at_capacity;
     enum sw_status status;
 };
@@ -216,8 +219,9 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *ack)
     finish_if_done(b);
 }
 
-/* Returns whether the event reports a fact, which stays true. A command (to erase a household or
- * close a case) or the end of a batch was only valid at its time and must not be retried. */
+/* Returns whether a rejected event of this type reports a fact, which stays true and may therefore
+ * be retried later. A command, such as erasing a household, and the marker that ends an office's
+ * delivery were only valid when they were sent. */
 static bool is_fact(struct sw_call *call, const struct sw_rejected_row *r, struct sw_str type)
 {
     if (sw_str_starts(type, SW_STR("registry.")))
@@ -305,8 +309,8 @@ enum sw_status sw_event_submit_rejected(struct sw_call *call)
 struct selected {
     int64_t number;
     sw_time at;
-    /* index in selection.keys of the key that a correction would share; SW_NONE if the input is not
-     * an event */
+    /* Index into selection.keys of the text by which a corrected version of this rejected event
+     * would be recognised (see key_of()). SW_NONE if the input is not an event. */
     uint32_t key;
 };
 
@@ -320,8 +324,10 @@ struct selection {
     size_t n, cap;
 };
 
-/* Returns the index of the key that a corrected event would share with this one: the subject of a
- * register change, and otherwise the source and id. */
+/* Returns the index in s->keys of a text that this event shares with any corrected version of it.
+ * For a change to the register, that text is the event's subject; otherwise it is its source and
+ * id. A new text is added if `may_add`. Returns SW_NONE if the event is malformed or the text is
+ * not found. */
 static uint32_t key_of(struct selection *s, struct sw_str event, bool may_add)
 {
     struct sw_arena arena = {0};
@@ -360,8 +366,8 @@ static void note_accepted(void *ctx, const struct sw_input *in)
         s->last_accepted[key] = in->now;
 }
 
-/* Removes the inputs that their sender has corrected since. Retrying them would count an event
- * twice or undo the correction. */
+/* Removes from the selection those rejected inputs for which the sender has since sent a corrected
+ * version. Retrying them would count an event twice or undo the correction. */
 static enum sw_status skip_corrected(struct sw_call *call, struct selection *s)
 {
     struct sw_err err;

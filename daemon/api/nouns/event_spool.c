@@ -14,8 +14,8 @@
 #include <sysexits.h>
 
 enum {
-    /* how far broadcasting on the PUB socket may run ahead of the events that were confirmed or
-     * sent directly */
+    /* the most events that may have been broadcast on the PUB socket without yet being confirmed by
+     * the daemon or resent to it directly */
     BROADCAST_AHEAD = 20000,
     /* the most events that are broadcast on the PUB socket in one turn of the loop */
     BROADCAST_BATCH = 1000
@@ -43,8 +43,8 @@ struct spooling {
     int64_t first_end;
     /* one past the highest sequence number that the daemon had in its latest answer */
     int64_t end;
-    /* the last event that had been broadcast at the time `since`; the next question to the daemon
-     * covers events up to it */
+    /* Sequence number of the last event that had been broadcast at the time `since`. After
+     * TRANSIT_TIME, the daemon is asked which events up to this one it lacks. */
     int64_t to_ask;
     sw_time since;
 };

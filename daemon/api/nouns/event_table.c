@@ -45,8 +45,9 @@ static void add_refused(struct table_run *r, uint32_t line, struct sw_str why)
     r->refused[r->n_refused++] = (struct sw_refused_row){line, sw_arena_str(&r->arena, why)};
 }
 
-/* Records a refusal by the daemon. A reused id is explained by the titles of the key columns, such
- * as 户编号、核查日期, because a clerk never sees the id that is computed from them. */
+/* Records that the daemon refused the table row on this line. If the reason is a reused event id,
+ * the explanation names the columns from which the id is computed, such as 户编号、核查日期,
+ * because a clerk never sees the id itself. */
 static void on_refused(void *ctx, uint64_t line, struct sw_str reason, struct sw_str text)
 {
     struct table_run *r = ctx;
@@ -165,8 +166,8 @@ static bool close_batch(struct table_run *r)
     if (is_list)
         sw_buf_printf(&text, "-%lld", (long long)(facts->stated / SW_SECOND));
     begin_feed_event(r, &w, sw_buf_move(&text, &r->arena), SW_BATCH_CLOSED);
-    /* For a complete list, "time" is a day in the period that it covers, and "recordedtime" is when
-     * it was drawn up. */
+    /* The table is a full list, so add two dates to the event that ends it: "time" is a day in the
+     * period that the list covers, and "recordedtime" is when the list was drawn up. */
     if (is_list) {
         sw_cloudevent_time(&w, "time", facts->time, sw_zone_offset(zone, facts->time));
         sw_cloudevent_time(&w, "recordedtime", facts->stated, sw_zone_offset(zone, facts->stated));

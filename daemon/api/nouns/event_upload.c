@@ -55,8 +55,8 @@ bool sw_upload_end_bar(struct sw_upload *u, bool is_complete)
 {
     if (u->bar.title == NULL)
         return false;
-    /* Correct the total so that the bar ends full. It was estimated from all lines, including
-     * titles and footers. */
+    /* Correct the progress bar's total so that the bar ends full. The total was estimated from the
+     * file's number of lines, which includes titles and footers. */
     if (is_complete)
         u->bar.total = bar_done(u);
     draw_bar(u);

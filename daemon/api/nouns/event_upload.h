@@ -15,14 +15,15 @@
 struct sw_upload {
     struct sw_call *call;
     struct sw_publisher *publisher;
-    const char *file; /* name of the input file, as printed in error messages */
+    /* name of the file whose events are being sent, as printed in error messages */
+    const char *file;
     /* id of the imported file, added to each event so that the file can be retracted; may be
      * empty */
     char import[SW_MATCH_SIZE];
     /* events that the daemon has stored (including duplicates), and events that were refused */
     uint64_t stored, refused;
-    /* stored and duplicate events that the importer generated itself, which the summary leaves
-     * out */
+    /* events that the importer generated itself rather than from a row, and that the daemon stored
+     * or already had; the summary leaves them out */
     uint64_t own_stored, own_repeated;
     uint64_t unprinted;  /* refused events that were counted but not printed */
     uint64_t subscribed; /* events that reached the daemon through the PUB socket */
@@ -36,7 +37,7 @@ struct sw_upload {
     void *refuse_ctx;
     struct {
         const char *title; /* title of the progress bar; NULL while no bar is shown */
-        uint64_t total;    /* the expected number of events */
+        uint64_t total;    /* the number of events at which the progress bar is full */
         /* the upload's numbers of answered and refused events when the progress bar began */
         uint64_t answered, refused;
         sw_time begun, drawn;
@@ -46,10 +47,11 @@ struct sw_upload {
 /* Returns the argument "endpoint", or else the first ROUTER address of the configuration. Returns
  * NULL after printing the error. */
 const char *sw_upload_endpoint(struct sw_call *call);
-/* Initialises *u and connects to sw_upload_endpoint(). The endpoint and callbacks of `conf` are
- * ignored. */
+/* Initialises the upload *u and connects it to the daemon, at the address that sw_upload_endpoint()
+ * returns. The endpoint and callbacks in `conf` are ignored. */
 bool sw_upload_open(struct sw_upload *u, struct sw_call *call, struct sw_publisher_conf conf);
-/* Queues one event. `line` identifies it if it is refused. */
+/* Queues one event for sending to the daemon. `line` is its line number in the input, which is
+ * reported if the daemon refuses it. */
 bool sw_upload_send(struct sw_upload *u, struct sw_str event, uint64_t line);
 /* Waits until all queued events are answered. */
 bool sw_upload_flush(struct sw_upload *u);
@@ -82,15 +84,17 @@ bool sw_lines_are_ready(const struct sw_line_reader *in);
 enum sw_code sw_lines_read(struct sw_line_reader *in, struct sw_err *err);
 /* Stores the next complete line that is not blank. Returns false if more input is needed. */
 bool sw_lines_next(struct sw_line_reader *in, struct sw_str *line);
-/* Sends all of `in` through conf->spool and, unless `pub` is NULL, through a PUB socket at that
- * address. Gives up once the input has ended and the daemon has not answered for `wait`
- * microseconds. If events remain in the spool, it sets the call's exit code to 75 (EX_TEMPFAIL). */
+/* Sends all lines of `in` to the daemon by way of conf->spool, a queue on disk. Unless `pub` is
+ * NULL, they are first broadcast on a ZeroMQ PUB socket at that address. Gives up once the input
+ * has ended and the daemon has not answered for `wait` microseconds. If events remain in the spool,
+ * it sets the call's exit code to 75 (EX_TEMPFAIL). */
 bool sw_upload_spooled(struct sw_upload *u, const struct sw_publisher_conf *conf,
                        struct sw_line_reader *in, const char *pub, sw_time wait);
 
 /* ---- event_table.c ------------------------------------------------------------------------ */
 
-/* Returns whether a job's file is one of the county's own tables rather than a department's. */
+/* Returns whether the file of an import job is a table of the county's register, such as its
+ * households, rather than a table of events from a department. */
 bool sw_job_is_register(const struct sw_import_job *job);
 /* Sends the rows of a table and writes the job's report. Valid rows are stored even if others are
  * refused. `schema` may be NULL for a register table. */

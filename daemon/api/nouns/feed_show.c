@@ -35,7 +35,9 @@ struct feed_stats {
     uint32_t late[LATE_MAX + 1]; /* a histogram of the hours from an event's time to its arrival */
     struct {
         int64_t events;
-        uint64_t fields; /* one bit for each field that any event of the type had */
+        /* one bit for each field of this event type, set if any of the feed's events had that
+         * field */
+        uint64_t fields;
     } type[SW_STREAMS_MAX + 1];
     /* the feed's rejected inputs by reason: all of them, and those not yet retried or dropped */
     int64_t refused[SW_REFUSALS], open[SW_REFUSALS];

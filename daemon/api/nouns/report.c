@@ -25,8 +25,9 @@ static const struct {
 enum {
     SHARES = SW_COUNTOF(shares),
     TOWN_DIGITS = 9,
-    /* The fewest votes for which their accuracy is shown. The limit is low because few households
-     * are in need in one month; the confidence interval shows the uncertainty. */
+    /* The fewest informants' votes for which the report shows how often they were right. The limit
+     * is low because few households are in need in one month; a confidence interval shows the
+     * uncertainty. */
     VOTES_LEAST = 5
 };
 
@@ -78,8 +79,8 @@ struct stats_output {
     const struct stats_column *columns;
     struct sw_text_table *table; /* the table being built; NULL if the output is CSV or JSON */
     struct sw_buf text;          /* buffer for the whole CSV output, or for one cell of the table */
-    /* for `report stats --worth`: summed counts of the areas with too few visits for their own
-     * row */
+    /* For the table of visits per confirmed case (`report stats --worth`): the summed counts of all
+     * areas that have too few visits for a row of their own. */
     uint64_t others[SW_STATS];
     unsigned int n_others;
 };
@@ -111,8 +112,9 @@ static void put_visits_each(struct sw_buf *out, const uint64_t n[SW_STATS], bool
 static void start_table(struct stats_output *o)
 {
     struct sw_heading headings[SW_COUNTOF(stats_columns) + 1] = {{N_("OF"), SW_ALIGN_LEFT}};
-    /* The ordinary table begins with a column for the group's key; the table of --worth does
-     * not. */
+    /* Leave the first heading in place only for the ordinary statistics table. Its first column is
+     * the group's key, such as a month or area code; the table of `report stats --worth` has no
+     * such column. */
     size_t n = o->columns == stats_columns;
 
     headings[n++] = (struct sw_heading){N_("LABEL"), SW_ALIGN_LEFT};

@@ -30,13 +30,19 @@ static const struct {
 /* A household in the monthly report. The entry at index UNREGISTERED stands for all households that
  * are no longer in the register. */
 struct home {
-    int32_t town, kind, persons; /* `town` and `kind` are indexes into month_report.names */
+    /* The household's township and kind, both as indexes into month_report.names, and its number of
+     * members. */
+    int32_t town, kind, persons;
     bool monitored, owned;
-    uint32_t mark; /* a stamp that count() sets so that it counts this household only once */
+    /* a number that count() stores here during one count, so that it includes this household only
+     * once */
+    uint32_t mark;
 };
 
 struct fact {
-    int32_t month, cause; /* `cause` is an index into month_report.names */
+    /* The month in which this happened to the household, and the name of its cause as an index into
+     * month_report.names. */
+    int32_t month, cause;
     uint32_t home;
     uint8_t what; /* what happened to the household: an enum sw_milestone_kind */
 };
@@ -51,7 +57,9 @@ struct month_report {
     struct sw_intern names;
     SW_ROWS(struct home) homes;
     SW_ROWS(struct fact) facts;
-    uint32_t mark; /* the last stamp that count() has put on households (home.mark) */
+    /* counter from which count() takes new values for home.mark, to flag the households that it has
+     * already seen */
+    uint32_t mark;
     uint32_t bad_phones;
     int32_t month; /* the month reported on, as year * 12 + month, with January as 0 */
     FILE *page;    /* receives the report as text for people; NULL for CSV or JSON output */

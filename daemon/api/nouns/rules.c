@@ -172,7 +172,8 @@ static enum sw_status rules_export(struct sw_call *call)
 
 enum { EVAL_BUDGET = 100000, ZONES_MAX = 64 };
 
-/* The time zones that an expression has named so far. */
+/* The time zones that were loaded while evaluating an expression, kept here so that they can be
+ * freed afterwards. */
 struct zones {
     struct sw_zone *at[ZONES_MAX];
     size_t n;

@@ -13,8 +13,8 @@ enum { SW_ACTIVATION_NEWEST = 0, SW_ACTIVATION_PREVIOUS = -1 };
 struct sw_stored_rules {
     struct sw_bundle *bundle; /* the caller frees it; NULL if the files could not be read */
     int64_t number;           /* number of the activation that made these rules active */
-    /* the activation's number, time, author and reason, in Chinese; allocated in the call's
-     * arena */
+    /* a heading in Chinese that says when, by whom and why these rules were activated, and the
+     * activation's number; allocated in the call's arena */
     const char *title;
 };
 
@@ -24,16 +24,18 @@ const char *sw_call_rule_folder(struct sw_call *call, const char *given);
 /* Reads from the database the rule files of the ruleset activation with this number. If that fails,
  * it records the error and the result's `bundle` is NULL. */
 struct sw_stored_rules sw_call_stored_rules(struct sw_call *call, int64_t number);
-/* Returns the values that are currently tuned in the workbench (rules/tuned.h). Returns an empty
- * string, without recording an error, if the database cannot be read. */
+/* Returns the parameter values that supervisors have changed in the workbench, as JSON in the
+ * format of rules/tuned.h. Returns an empty string, without recording an error, if the database
+ * cannot be read. */
 struct sw_str sw_call_tuned(struct sw_call *call);
 /* Returns whether the argument `typed` means a ruleset activation, that is, it is a positive number
  * and no folder has that name. If so, stores it in *number. */
 bool sw_is_activation_number(const char *typed, int64_t *number);
-/* Compiles the rules of the activation or folder that `typed` names. A folder gets the currently
- * tuned values. NULL selects the newest activation if `newest`, and otherwise the configured
- * folder. *title receives the folder or the activation's title. The caller frees the rules. Returns
- * NULL after reporting the error. Not for the daemon's own process. */
+/* Compiles the version of the rules that `typed` names: either the number of a past ruleset
+ * activation, or a rule folder. Parameter values changed in the workbench are applied to a folder.
+ * If `typed` is NULL, it uses the newest activation if `newest`, and otherwise the configured
+ * folder. *title receives a description of the version. The caller frees the rules. Returns NULL
+ * after reporting the error. Do not call it in the daemon's own process. */
 struct sw_ruleset *sw_call_named_rules(struct sw_call *call, const char *typed, bool newest,
                                        const char **title);
 /* Appends the version of stored rules by compiling them. This serves activations from before the

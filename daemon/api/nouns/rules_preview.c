@@ -140,8 +140,9 @@ static long long way(const struct sw_json *root, bool then, const char *name)
     return sw_json_int(sw_json_get(root, then ? "ways_then" : "ways_now"), name);
 }
 
-/* Returns whether the change alters how many households need one or more votes before a visit.
- * If not, the counts of levels already show the whole effect. */
+/* Returns whether the previewed rules change the number of households that are visited only after
+ * one informant's vote, or only after several votes. If neither number changes, the preview omits
+ * its line about them. */
 static bool ways_differ(const struct sw_json *root)
 {
     return way(root, false, "one") != way(root, true, "one") ||
@@ -290,8 +291,9 @@ static void print_preview(FILE *out, const struct sw_json *root, const char *fol
         print_levels(out, areas, N_("PLACES"));
         print_rules(out, root);
         print_list(out, root);
-        /* List the orange and red cases that would close, with the code for approving that, only
-         * without --date. The code covers only cases that close at once. */
+        /* List the orange and red cases that the new rules would close, with the confirmation code
+         * that approves closing them. This is left out for a preview of a later day (--date),
+         * because the code covers only cases that close at once. */
         if (!on_a_day)
             print_ending(out, root);
     }

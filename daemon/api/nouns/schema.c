@@ -102,8 +102,9 @@ const struct sw_operation sw_schema_operations[] = {
         .summary = N_("Print the OpenAPI 3.1 description of the HTTP API"),
         .example = "",
         .kind = SW_OP_DOCUMENT,
-        /* This uses no database. The place is chosen because it works without a daemon, and keeps
-         * the work off the daemon's event loop. */
+        /* This operation uses no database. It is declared as if it did, because it then works
+         * without a running daemon, and inside the daemon runs in a worker process instead of on
+         * the event loop. */
         .place = SW_RUNS_ON_DATABASE,
         .permission = SW_PERMISSION_WORKBENCH,
         .filters_by_area = true,

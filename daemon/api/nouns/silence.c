@@ -3,8 +3,10 @@
 #include <shouwang/engine/engine.h>
 #include <shouwang/report/text_table.h>
 
-/* Replaces a rule's label by its name, and checks the permission for a single household. The
- * workbench offers no silence for one household, so a person who is logged in cannot add one. */
+/* Prepares the arguments that say which alerts a new silence covers. It replaces a rule's label by
+ * the rule's name, and fails the call if it names a household that the caller may not silence. A
+ * logged-in person may never silence a single household, because the workbench does not offer
+ * that. */
 static enum sw_status read_matchers(struct sw_call *call)
 {
     struct sw_str household = sw_arg(call, "household");
@@ -44,8 +46,9 @@ static void print_preview(const struct sw_json *preview, FILE *out)
         fprintf(out, _("this silence would be refused: %.*s\n"), SW_STR_ARG(refusal));
 }
 
-/* Adds the new silence's number to the result. The same commit may have added other silences, so
- * this looks for the newest one with the same matchers. */
+/* Adds the number of the silence that was just created to the result. The same commit may have
+ * added other silences, so this looks for the newest one with the call's rule, area, household and
+ * end date. */
 static enum sw_status put_number(struct sw_call *call)
 {
     static const char *const keys[] = {"rule", "area", "household", "until"};

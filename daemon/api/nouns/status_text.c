@@ -130,7 +130,9 @@ static void print_store(const struct sw_json *status, FILE *out)
                 _("store       CANNOT WRITE: nothing is acknowledged until the disk has space\n"));
 }
 
-/* Prints the data that is missing or faulty: holidays, feeds, and numbered events. */
+/* Prints the lines of `shouwang status` that warn about incoming data: a year without official
+ * holidays in the calendar, feeds that are silent or faulty, and gaps in the sequence numbers of
+ * events. */
 static void print_sources(const struct sw_json *status, FILE *out)
 {
     const struct sw_json *gaps = sw_json_get(status, "gaps");

@@ -111,9 +111,10 @@ static struct token find_token(struct sw_call *call, struct sw_str name)
 
 /* ---- authentication ----------------------------------------------------------------------- */
 
-/* Sets call->viewer to the token, with only the permission that this one operation needs, and only
- * in the token's area. Permissions of county roles are granted only to a token for the whole
- * county. Returns false if the area does not exist. */
+/* Makes the API token `t` the call's viewer, which determines what the call may see and do. It gets
+ * the permission that this operation needs, and only in the token's area. A token for part of the
+ * county can get no permissions other than to use the workbench, manage and export. Returns false
+ * if the area does not exist. */
 static bool set_viewer(struct sw_call *call, const struct token *t)
 {
     struct sw_viewer viewer;

@@ -101,8 +101,9 @@ static enum sw_status find_previous_tuned(struct sw_call *call, struct sw_str ac
 
 /* ---- previews ----------------------------------------------------------------------------- */
 
-/* Returns the signature that proves that the call's parameter changes were previewed, that they
- * affect `concerned` households, and that they close the list of cases with the code `ending`. */
+/* Returns a signature that proves that the call's parameter changes were previewed with this
+ * result: they affect `concerned` households, and they close the orange and red cases whose list
+ * has the confirmation code `ending`. */
 static struct sw_str preview_seal(struct sw_call *call, int64_t concerned, struct sw_str ending)
 {
     return sw_call_sign(call, "preview %s %lld %.*s/%.*s", current_activation(call).p,

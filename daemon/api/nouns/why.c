@@ -226,8 +226,9 @@ static void put_cases(struct why *y)
 
 /* ---- why: the current state --------------------------------------------------------------- */
 
-/* Adds a line to the page on a rule's hit: whether it counts, lingers after its condition ended, is
- * still waiting, or is held because a feed is silent. */
+/* Adds a line to the output of `why` with the state of one rule for the subject. The rule may be
+ * true and counting toward the score, no longer true but still retained, true but not yet for long
+ * enough, or suspended because a feed has stopped sending. */
 static void put_hit(struct why *y, const struct sw_json *rule)
 {
     static const struct {
@@ -455,7 +456,9 @@ static void find_subject(struct why *y, const char *kind, const char *id)
         suggest_command(y, guess_kind(y, id), id);
 }
 
-/* Looks the id up as a message or case. Returns true if it is one, or is marked as one. */
+/* Looks up `id` as a message id or a case number, and collects what it finds in *y. `kind` is the
+ * word that the user wrote before the id, or "". Returns true if the search is over: the id was
+ * found, or `kind` says that it is a message or case. */
 static bool find_message_or_case(struct why *y, const char *kind, const char *id)
 {
     bool any = kind[0] == '\0';

@@ -10,8 +10,9 @@
 enum {
     REJECTED_BYTES = 64 << 20,
     REJECTED_BODY = 65536,
-    /* To get below the size limit, one commit deletes at most this many more rejected inputs than
-     * it adds. This bounds the commit's work on an old database with gigabytes of them. */
+    /* When the stored rejected inputs exceed REJECTED_BYTES, a commit deletes old ones: at most as
+     * many as it adds, plus this number. This bounds the commit's work on an old database with
+     * gigabytes of them. */
     DROPS_MORE = 1000,
 };
 

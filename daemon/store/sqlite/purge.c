@@ -185,8 +185,9 @@ static enum sw_code drop_others(struct sw_db *db, struct sw_purge *w, struct sw_
         sw_put_str(&u, w->types.at[i].type);
         sw_put_int(&u, w->types.at[i].before);
         rc = sw_cursor_run(&u, err);
-        /* Count the engine's own events as deleted rows, because memory and the snapshot also hold
-         * them and must be rebuilt. */
+        /* Add the events just deleted, which the engine itself had generated, to the count of
+         * deleted rows. They are also in memory and in the snapshot, and a nonzero count causes
+         * both to be rebuilt. */
         w->deleted += sqlite3_changes(db->handle);
     }
     if (rc != SW_OK)

@@ -28,8 +28,8 @@ struct sw_store {
     bool in_memory; /* the database is ":memory:", as in tests and backtests */
     bool stopped;   /* a failure left the disk in an unknown state, so writes are refused */
     int lock;       /* descriptor of the lock file, or -1 */
-    /* Page counts: the length of the WAL, the pages already checkpointed, and the length at which
-     * the next commit checkpoints first. */
+    /* Counts of pages in the write-ahead log (WAL): its length, how many are already copied to the
+     * database, and the length at which the next commit first runs a checkpoint. */
     int wal, copied, checkpoint_at;
     bool wal_has_erased; /* the WAL may still hold erased or purged data */
     int64_t rejected;    /* total bytes of stored rejected inputs; -1 if it must be recounted */
@@ -42,7 +42,9 @@ struct sw_store {
     } scrub;
     /* device and inode of the open database files, to detect that they were replaced */
     struct sw_store_file file[STORE_FILES];
-    unsigned char head[STORE_HEAD]; /* the database header after the last checkpoint */
+    /* the first bytes of the database file after the last checkpoint, to detect that another file
+     * was copied over it */
+    unsigned char head[STORE_HEAD];
 };
 
 /* Ids of the prepared statements of the writing connection. Their SQL is in sqlite.c. */
@@ -157,8 +159,9 @@ enum sw_code sw_store_open_reader(void **reader, const char *where, const sw_tim
 enum sw_code sw_store_copy(void *reader, const char *to, sw_time restored, struct sw_err *err);
 /* Implements sw_backend.close_reader: closes the connection and frees the reader. */
 void sw_store_close_reader(void *reader);
-/* Runs the erasure's check callback (f->check) with a reader that sees the uncommitted changes of
- * the open transaction. Returns SW_EINVALID if the check fails. */
+/* Runs the callback f->check, which verifies that the database is still usable after an erasure. It
+ * gets a reader that sees the uncommitted changes of the open transaction. Returns SW_EINVALID if
+ * the check fails. */
 enum sw_code sw_store_check_erasure(struct sw_db *db, const struct sw_store_erasure *f,
                                     struct sw_err *err);
 /* Replaces the database at `where` with the file that `make` creates. The old database is renamed
@@ -181,9 +184,10 @@ enum sw_code sw_store_seal_steps(struct sw_db *db, struct sw_err *err);
 /* Gives each case a random salt and recomputes the hashes of its steps with it. A hash that was
  * tampered with is left as it is. Part of the migration to version 8. */
 enum sw_code sw_store_salt_steps(struct sw_db *db, struct sw_err *err);
-/* Returns copies of the `n` statements in `texts`, followed by generated statements for each
- * persisted table: an upsert and a delete if `to_write` is true, otherwise a select. Sets *out_n to
- * the total. The caller frees each string and the array. */
+/* Builds a connection's array of SQL statements. It holds copies of the `n` statements in `texts`,
+ * followed by generated ones for each table of the engine's stored decisions: an upsert and a
+ * delete if `to_write` is true, otherwise a select. Sets *out_n to the total. The caller frees each
+ * string and the array. */
 char **sw_persisted_statements(const char *const *texts, size_t n, bool to_write, size_t *out_n);
 /* Creates the missing tables and columns for the engine's stored decisions, as sw_persisted_shape()
  * describes them. */
@@ -203,8 +207,8 @@ enum sw_code sw_store_erase(struct sw_db *db, const struct sw_store_erasure *f, 
 /* Runs one slice of a retention purge inside the open transaction, and updates the progress in
  * *w. */
 enum sw_code sw_store_purge(struct sw_db *db, struct sw_purge *w, struct sw_err *err);
-/* Records the identities of the database's files and the current header, for
- * sw_store_check_files(). Call it after each checkpoint. */
+/* Records the device and inode of each database file and the current file header, so that
+ * sw_store_check_files() can detect that they were replaced. Call it after each checkpoint. */
 void sw_store_note_files(struct sw_store *s);
 /* Returns SW_EIO if the database's files have been removed, renamed or overwritten since they were
  * opened. Call it before a commit is acknowledged. */

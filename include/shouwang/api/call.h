@@ -30,7 +30,9 @@ struct sw_call {
     struct sw_json args;
     enum sw_caller_kind caller;
     const struct sw_viewer
-        *viewer; /* the caller's name, areas and permissions; NULL if local or in a worker */
+        /* the caller's name, areas and permissions; NULL for a local caller, and in a worker
+         * process */
+        *viewer;
     /* the person entered a login code within the last 15 minutes, as some operations require */
     bool has_fresh_login;
     /* optional key from the client; repeating a command with the same key changes nothing */
@@ -48,8 +50,8 @@ struct sw_call {
     bool has_compiled_rules;
     struct sw_query *query;
     struct sw_engine *engine;
-    /* data that a handler has read from the database for its continuation in a child process
-     * (sw_call_in_child()) */
+    /* data that a handler read from the database and passes to the function that it runs with
+     * sw_call_in_child(), which may not use the database */
     struct sw_str child_input;
 
     /* The members from here to `out` hold the call's result. */
@@ -75,7 +77,9 @@ struct sw_call {
      * those after them are private to api/. */
     struct sw_buf row_text, detail, notes;
     struct sw_json *last_parent,
-        *last_value; /* the repeated argument added to last, and its last value */
+        /* The array of the repeated argument that most recently got a value, and that value. They
+         * make appending the next value fast. */
+        *last_value;
     char *captured;
     size_t captured_size;
     uint32_t offset, limit, n_rows;
@@ -86,8 +90,9 @@ struct sw_call {
 
 /* ---- for clients -------------------------------------------------------------------------- */
 
-/* Creates a call of a local caller. `api` is the daemon, or NULL outside it, where `config_path`
- * (borrowed) is read when it is first needed. */
+/* Creates a call of the operation `op` for a local user, who has every permission. `api` is the
+ * running daemon, or NULL in any other process. In that case the configuration is read from
+ * `config_path` (borrowed) when it is first needed. */
 struct sw_call *sw_call_new(const struct sw_operation *op, struct sw_api *api,
                             const char *config_path);
 /* Sets call->viewer to a copy of `viewer` and its strings. */
@@ -142,15 +147,17 @@ struct sw_query *sw_call_database(struct sw_call *call);
 /* Returns the daemon's engine, or outside the daemon one that is loaded from the database and that
  * the call owns. Returns NULL after recording the error. */
 const struct sw_engine *sw_call_engine(struct sw_call *call);
-/* Returns call->viewer. For a local caller it is first set to a viewer with every permission in the
- * whole county. sw_call_engine() must be able to return an engine. */
+/* Returns the description of the caller's areas and permissions (call->viewer). For a local user,
+ * it is first created with every permission in the whole county. sw_call_engine() must be able to
+ * return an engine. */
 const struct sw_viewer *sw_call_viewer(struct sw_call *call);
 /* Returns whether the caller has one of the `permissions` (enum sw_permission) for an object, such
  * as kind "area" and its code. An empty or unknown id stands for the whole county. */
 bool sw_call_may(struct sw_call *call, unsigned int permissions, const char *kind,
                  struct sw_str id);
-/* Continues a handler on the daemon's loop with `work` in a forked child, which has the engine and
- * the result so far but must not use the database. The handler returns this function's status. */
+/* Runs `work` in a forked child process, so that the slow part of a handler does not block the
+ * daemon's event loop. The child has a copy of the engine and of the result so far, but must not
+ * use the database. The handler must return the status that this function returns. */
 enum sw_status sw_call_in_child(struct sw_call *call, enum sw_status (*work)(struct sw_call *call));
 /* Parses a copy of a JSON text. Returns NULL if the text is malformed. */
 const struct sw_json *sw_call_parse(struct sw_call *call, struct sw_str text);
@@ -179,7 +186,8 @@ void sw_call_note(struct sw_call *call, const char *fmt, ...) SW_PRINTF(2, 3);
 /* Counts one row of a list. Returns true if it is on the requested page, and the handler is then to
  * write it to call->rows. */
 bool sw_call_next_row(struct sw_call *call);
-/* Returns how many rows, counted from the first, a handler needs to produce at most. */
+/* Returns the most rows that a list's handler needs to produce: all rows up to the end of the
+ * requested page, plus one to detect a next page. */
 uint32_t sw_call_rows_needed(const struct sw_call *call);
 /* Adds one row to a list's result if it is on the requested page. `ROW` is a macro that lists the
  * columns with their values, as described in engine/lists.h. */
@@ -218,8 +226,9 @@ void sw_call_then(struct sw_call *call, enum sw_status (*then)(struct sw_call *c
  * an HTTP client may wait, the call succeeds with the outcome "running". Only in the daemon. */
 enum sw_status sw_call_activate(struct sw_call *call, struct sw_activation_request request);
 
-/* Handles a command that is a single event of type op->event. The first argument, which has a kind,
- * is its subject, and all other arguments are its data. */
+/* Handles a command that only submits one event, of the type op->event. The command's first
+ * argument identifies the event's subject, such as a case or household, and all other arguments
+ * become the event's data. */
 enum sw_status sw_call_event_command(struct sw_call *call);
 /* Handles a query that returns the rows of op->list, one of the engine's lists such as storms or
  * silences. Rows in the list's finished state are left out, unless the operation has a flag "all"

@@ -114,31 +114,33 @@ struct sw_operation {
     enum sw_operation_kind kind;
     enum sw_operation_place place;
 
-    /* The enum sw_permission bit that a person or token needs. With 0, the operation is open only
-     * to local callers, on the control socket. */
+    /* The permission (a bit of enum sw_permission) that a logged-in person or an API token needs to
+     * call the operation. With 0, only local users of the CLI or the control socket may call it. */
     unsigned int permission;
     /* The name of the argument that identifies the case, area, household or silence for which the
      * caller needs `permission`. If it is NULL or not given, the permission must hold for the whole
      * county. */
     const char *scope;
-    /* The handler returns only what lies in the caller's areas. If no `scope` argument is given,
-     * the permission is then sufficient wherever the caller has it. */
+    /* The handler itself restricts its result to the caller's areas. Unless the call names a
+     * particular object (see `scope`), it is then enough that the caller has the required
+     * permission in any area. */
     bool filters_by_area;
     /* A person must have entered a login code within the last 15 minutes. */
     bool needs_fresh_login;
     /* Only a logged-in person may call the operation. Tokens and the CLI are refused, so it has no
      * example. */
     bool needs_person;
-    /* If set, a person or token gets the result only after an audit record with this subject is on
-     * disk. "list/NAME" is recorded once an hour per caller, and "export/NAME" every time; an
-     * export is not paginated. "case" stands for the object that the `scope` argument names, and is
-     * recorded once an hour. */
+    /* The subject of the audit record that must be on disk before a person or token gets the
+     * result, or NULL for none. "list/NAME" is recorded once an hour per caller, and "export/NAME"
+     * every time; an export is not paginated. "case" stands for the object that the call is about
+     * (see `scope`), and is recorded once an hour. */
     const char *audit;
 
     /* No API token may call the operation, because it acts in a cadre's name or hands out a
      * credential. */
     bool refuses_tokens;
-    bool may_be_anonymous; /* the CLI does not fill in the login name for a missing --by */
+    /* the CLI does not use the user's login name as the author of the change if --by is missing */
+    bool may_be_anonymous;
 
     /* Reads the arguments, writes the result and returns the outcome. See call.h. */
     enum sw_status (*handler)(struct sw_call *call);
@@ -146,7 +148,7 @@ struct sw_operation {
      * local share of the work, and then uses sw_call_forward() or sw_call_daemon(). */
     enum sw_status (*cli_handler)(struct sw_call *call);
     const char *event; /* type of the event that the handler sw_call_event_command() submits */
-    /* the engine's list whose rows the handler sw_call_county_list() returns */
+    /* for the handler sw_call_county_list(): the list to return, such as the storms or silences */
     const struct sw_county_list *list;
 
     /* the columns of a list's rows, or the members of a single result object */

@@ -32,8 +32,9 @@ enum sw_status sw_case_page_put(struct sw_call *call, int64_t number, bool with_
  * SW_STATUS_CONFLICT for a second reminder on one day. */
 enum sw_status sw_case_answer(struct sw_call *call, int64_t number, const struct sw_json *data);
 
-/* Checks the pass of a wall screen, and makes that screen the call's viewer. Returns false if the
- * pass is forged or revoked, or if its area no longer exists. */
+/* Checks `pass`, the access token in the link of a wall screen (a display of one area's totals),
+ * and restricts the call to that screen's area. Returns false if the pass is forged or revoked, or
+ * if its area no longer exists. */
 bool sw_screen_authenticate(struct sw_call *call, struct sw_str pass);
 /* Writes the totals of the viewer's areas, in a child process. Returns SW_STATUS_PENDING, or
  * SW_STATUS_UNAVAILABLE if too many queries are waiting. */

@@ -14,7 +14,8 @@ enum sw_token_access {
     SW_TOKEN_IF_MATCHED
 };
 
-/* Returns how a token can be allowed to call an operation. */
+/* Returns whether API tokens may call the operation: never, only if their list of allowed
+ * operations names it exactly, or also through a wildcard. */
 enum sw_token_access sw_token_access(const struct sw_operation *op);
 /* Makes the token `text` the caller of a call in the daemon, and checks its list of operations and
  * its rate limit. Returns SW_STATUS_OK if the call may be passed to sw_call_run(), which checks the

@@ -39,7 +39,8 @@ void sw_proof_step(const struct sw_json *step, int32_t offset, bool in_brief,
 
 struct sw_proof_check {
     void (*report)(void *ctx,
-                   const struct sw_discrepancy *discrepancy); /* called for each mismatch */
+                   /* callback for each part of the proof that does not match its hash */
+                   const struct sw_discrepancy *discrepancy);
     void *ctx;
     /* Set by sw_proof_check(): the parsed JSON of the proof. */
     const struct sw_json *proof;

@@ -16,19 +16,22 @@ enum sw_stat {
     SW_STAT_OPENED,   /* cases that were opened */
     SW_STAT_OPEN,     /* cases that are not closed yet */
     SW_STAT_ANSWERED, /* cases with any answer from a person */
-    SW_STAT_TIMED,    /* cases that had a deadline when answered, or passed one unanswered */
-    SW_STAT_IN_TIME,  /* cases that were answered by their deadline */
-    SW_STAT_OVERDUE,  /* cases that passed a deadline at least once */
+    /* cases that count for punctuality: they had a deadline, and were either answered or have
+     * passed it */
+    SW_STAT_TIMED,
+    SW_STAT_IN_TIME, /* cases that were answered by their deadline */
+    SW_STAT_OVERDUE, /* cases that passed a deadline at least once */
     /* Visits, including those that found no one at home. The same answer from the same person
      * within an hour counts as one visit. */
     SW_STAT_VISITS,
     /* cases with a finding from a visit: SW_STAT_TRUE plus SW_STAT_NOT_TRUE */
     SW_STAT_VERIFIED,
-    SW_STAT_TRUE,      /* cases whose last finding was "needs help" or "already helped" */
-    SW_STAT_NOT_TRUE,  /* cases whose last finding was "not true" */
-    SW_STAT_PASSED_UP, /* cases handed to the next higher area */
-    SW_STAT_UNOWNED,   /* open cases that have no owner now */
-    SW_STAT_TEXTS,     /* text messages about the cases */
+    SW_STAT_TRUE,     /* cases whose last finding was "needs help" or "already helped" */
+    SW_STAT_NOT_TRUE, /* cases whose last finding was "not true" */
+    /* cases that were escalated to the next higher area, such as from a village to its township */
+    SW_STAT_PASSED_UP,
+    SW_STAT_UNOWNED, /* open cases that have no owner now */
+    SW_STAT_TEXTS,   /* text messages about the cases */
     /* messages that were rejected, expired or failed at the mobile network operator */
     SW_STAT_UNDELIVERED,
     SW_STAT_MISSED, /* households found in need with no case in the preceding year */

@@ -63,7 +63,9 @@ struct sw_offer {
     uint64_t token;
     enum sw_input_kind kind; /* SW_IN_EVENT, SW_IN_REPLY or SW_IN_DELIVERY_REPORT */
     struct sw_str body;      /* the text of the input; the service copies it */
-    bool backfill; /* a backfill event, applied at its own time instead of the current time */
+    /* the input is a past event loaded during backfill, so it is applied at its own time instead of
+     * the current time */
+    bool backfill;
     /* more inputs follow, so in synchronous mode (no event loop) do not commit yet */
     bool more;
     /* The feed that the endpoint has authenticated. The event is accepted only if the schema
@@ -71,8 +73,8 @@ struct sw_offer {
      * any event. */
     struct sw_str feed;
     int64_t
-        /* For a retry, the id of the rejected input, whose row is updated with the outcome.
-         * Otherwise 0. */
+        /* If this input retries an earlier rejected one, the id of that row in the table of
+         * rejected inputs; the row is updated with the outcome. Otherwise 0. */
         rejected;
 };
 
@@ -88,8 +90,8 @@ struct sw_service_hooks {
      * during sw_service_open(). A row with only an id and the state SW_OUT_FINAL withdraws that
      * message, which must not be sent any more. */
     void (*message)(void *ctx, const struct sw_outbox_row *m, bool claimed);
-    /* Called once the outbox update that was passed to sw_service_outbox() with `token` has been
-     * committed. */
+    /* Called when a change to a message's outbox state has been committed. `token` is the value
+     * that was passed to sw_service_outbox() with that change. */
     void (*changed)(void *ctx, uint64_t token);
     /* Called after the commit for each case update that is to be published to subscribers. May be
      * NULL. */
@@ -138,8 +140,9 @@ bool sw_service_push(struct sw_service *p, const struct sw_offer *offer);
  * any other rejected input. Returns false as sw_service_push() does. */
 bool sw_service_refuse(struct sw_service *p, const struct sw_offer *offer, enum sw_refusal why,
                        const char *text);
-/* Closes the rejected input `offer->rejected` without retrying it. The offer's body names the
- * person who decided this and the reason. Returns false as sw_service_push() does. */
+/* Marks the stored rejected input with the id `offer->rejected` as dropped, without retrying it.
+ * `offer->body` names the person who decided this and the reason. Returns false if the service is
+ * too busy, as sw_service_push() does. */
 bool sw_service_drop(struct sw_service *p, const struct sw_offer *offer);
 /* Adds an outbox update from delivery to the open batch. hooks.changed() is called after the commit
  * unless `token` is 0. If `status` is not empty, it is applied as the body of an
@@ -174,8 +177,8 @@ void sw_service_end_backfill(struct sw_service *p);
  * become due. Call it every few seconds and after the system has resumed from sleep. Returns true
  * if more work is due now. */
 bool sw_service_pass_time(struct sw_service *p);
-/* Hands the open batch to the writer, unless the writer's queue is full. The event loop does this
- * by itself before it sleeps. */
+/* Hands the inputs collected so far to the writer thread as one batch to commit, unless that
+ * thread's queue is full. The event loop does this by itself before it sleeps. */
 void sw_service_flush(struct sw_service *p);
 /* Stops taking inputs, commits and acknowledges all inputs already taken, writes a snapshot and
  * frees the service. `p` may be NULL. */
@@ -224,7 +227,9 @@ struct sw_feed_counts {
     uint64_t accepted, duplicates, rejected, later;
     /* times that this feed's inputs had to wait because the service or an endpoint was full */
     uint64_t waits;
-    uint64_t skipped;  /* sequence numbers that were missing when a later one arrived */
+    /* how many of the feed's sequence numbers were skipped, that is, still missing when a higher
+     * one arrived */
+    uint64_t skipped;
     uint32_t in_batch; /* number of this feed's inputs in the batch that is being collected */
 };
 /* Adds one to the feed's counter of inputs that had to wait. An endpoint calls this when it has no

@@ -49,7 +49,7 @@ struct sw_rejected_row {
     struct sw_str endpoint;
     struct sw_str reason; /* code for why the input was rejected, from sw_refusal_name() */
     struct sw_str text;   /* why the input was rejected, as a sentence for people */
-    struct sw_str body;   /* the input's text, at most 64 KiB; may be invalid UTF-8 */
+    struct sw_str body;   /* the rejected input's text, which may be truncated or invalid UTF-8 */
     struct sw_str sender; /* the authenticated feed that sent the input, as in sw_offer.feed */
     /* the feed that the rejection counts against: `sender`, or else the feed of the event's type;
      * may be empty */
@@ -117,7 +117,8 @@ struct sw_store_erasure {
     struct sw_str households;
     /* placeholder id that replaces an erased household's id; empty if only one person is erased */
     struct sw_str renamed;
-    struct sw_str mark; /* placeholder that replaces a deleted text */
+    /* the placeholder text that is stored in place of each text that the erasure deletes */
+    struct sw_str mark;
     /* Writes the redacted body of a logged input to `out` and returns true, or returns false if the
      * input stays unchanged. `has_step` says that the input caused a step in a case of one of the
      * households. */
@@ -127,9 +128,9 @@ struct sw_store_erasure {
     /* Writes to `out` what may remain of `json`, a step's data or a case's causes, after the
      * erasure. */
     void (*redact)(void *ctx, struct sw_str json, struct sw_buf *out);
-    /* Called just before the commit, with a reader (see `row` and `end` of sw_backend) that sees
-     * the changes. If it fails, nothing is committed and the commit returns SW_EINVALID. May be
-     * NULL. */
+    /* Checks that the database is still usable after the erasure. It is called just before the
+     * commit, with a read-only connection that sees the changes. If it fails, nothing is committed
+     * and the commit returns SW_EINVALID. May be NULL. */
     enum sw_code (*check)(void *ctx, void *reader, struct sw_err *err);
 };
 
@@ -144,10 +145,13 @@ struct sw_purge {
     /* Writes to `out` what may remain of `json`, a step's data or a case's causes, once the case
      * has expired. */
     void (*redact)(struct sw_str json, struct sw_buf *out);
-    struct sw_str month; /* month under which deleted rows are counted, such as "2026-11" */
-    int64_t after;       /* in: log position to continue after; out: last position examined */
-    int64_t deleted;     /* out: number of rows deleted */
-    bool done;           /* out: no expired rows remain */
+    /* the current month, such as "2026-11", under which the database records how many rows this
+     * purge deleted */
+    struct sw_str month;
+    int64_t after;   /* in: log position to continue after; out: last position examined */
+    int64_t deleted; /* out: number of rows deleted */
+    /* set by the backend when the purge is complete, because no expired rows remain */
+    bool done;
 };
 
 /* The contents of one transaction. All pointers are borrowed for the duration of the call. */

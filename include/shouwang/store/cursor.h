@@ -55,10 +55,12 @@ enum sw_query_id {
     QUERY_STATUSES,
     QUERY_WAITING,
     QUERY_TASK_COUNT,
-    /* selects all steps in order, as: position, step, hash, link, content hash, salt
-     * (store/record.h) */
+    /* Selects the steps of all cases in order. Each row has the step's position, its columns, its
+     * hashes in its case's chain and in the overall chain, its content hash and its case's salt
+     * (store/record.h). */
     QUERY_RECORD,
-    /* like QUERY_RECORD, but selects only the steps of the case with the given number */
+    /* selects the steps of the case with the given number, with their hashes, in the same columns
+     * as QUERY_RECORD */
     QUERY_RECORD_CASE,
     /* selects the number of stored steps and the last hash of the chain over all of them */
     QUERY_RECORD_HEAD,
@@ -80,7 +82,9 @@ enum sw_query_id {
     /* Selects audit records, newest first. Takes their kind, a subject (which this query ignores),
      * an exclusive upper bound for their log position, and a row limit. */
     QUERY_AUDIT,
-    QUERY_AUDIT_OF, /* like QUERY_AUDIT, but only the records of the given subject */
+    /* selects the audit records of one subject, newest first; it has the same parameters as
+     * QUERY_AUDIT */
+    QUERY_AUDIT_OF,
     /* selects the value that the table `meta` holds for the given name, such as "id" or "key" */
     QUERY_META,
     QUERY_END,  /* selects the log position of the newest input; 0 if the log is empty */

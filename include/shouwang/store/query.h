@@ -17,10 +17,11 @@ enum sw_code sw_query_open(struct sw_query **out, const char *path, struct sw_er
 /* Closes the connection and frees `q`, which may be NULL. */
 void sw_query_close(struct sw_query *q);
 /* Sets how long one query on this connection may run, in microseconds, before it fails with
- * SW_EBUSY. The default is 30 s. Callers on the event loop use 50 ms. */
+ * SW_EBUSY. The default is 30 s. The connection that the daemon uses on its event loop has a limit
+ * of 1 s. */
 void sw_query_limit(struct sw_query *q, sw_time limit);
-/* Sets the path of the database's key file, which is needed to replay the log. `path` is
- * borrowed. */
+/* Sets the path of the file with the database's pseudonym key, which is needed to replay the log.
+ * `path` is borrowed. */
 void sw_query_key_file(struct sw_query *q, const char *path);
 
 struct sw_case_filter {
@@ -28,9 +29,10 @@ struct sw_case_filter {
     struct sw_str state, outcome, level, area, owner;
     /* JSON array of area codes that match in addition to `area`; may be empty */
     struct sw_str codes;
-    struct sw_str subject; /* household id or area code; empty matches all */
-    bool open_only;        /* exclude cases in the state "closed" */
-    sw_time due_before;    /* only cases with a deadline before this time; 0 matches all */
+    /* only cases about this household id or area code; empty matches all */
+    struct sw_str subject;
+    bool open_only;     /* exclude cases in the state "closed" */
+    sw_time due_before; /* only cases with a deadline before this time; 0 matches all */
     /* only cases opened in [from, until); an `until` of 0 means no upper bound */
     sw_time from, until;
     /* only cases whose stored (masked) name begins with this; empty matches all */
@@ -77,9 +79,9 @@ struct sw_queue_row {
 };
 
 struct sw_queue_filter {
-    struct sw_str gateway; /* gateway name; empty matches all */
-    struct sw_str status;  /* delivery status; empty matches all */
-    int64_t number;        /* case number; 0 matches all */
+    struct sw_str gateway; /* only messages for the gateway with this name; empty matches all */
+    struct sw_str status;  /* only messages with this delivery status; empty matches all */
+    int64_t number;        /* only messages about the case with this number; 0 matches all */
     /* only messages that are still to be sent, and so have no delivery status */
     bool waiting_only;
     /* The recipient: a full phone number, a masked one as lists show it (138****8001), or a cadre's
@@ -168,9 +170,9 @@ void sw_query_end(struct sw_query *q);
 enum sw_code sw_query_engine(struct sw_query *q, const char *snapshot, struct sw_engine **out,
                              int64_t *pos, struct sw_err *err);
 
-/* Loads the county as a start without a snapshot would, discards the result, and returns the error
- * that such a start would give. If no key file was set with sw_query_key_file(), a dummy key is
- * used, which finds the same faults in the database. */
+/* Tests whether the daemon could start from this database: loads the engine without a snapshot,
+ * discards it, and returns any error. If no file with the pseudonym key was set with
+ * sw_query_key_file(), a dummy key is used, which finds the same faults in the database. */
 enum sw_code sw_query_try_start(struct sw_query *q, struct sw_err *err);
 
 /* Checks every page, row and foreign key, and passes a description of each problem to `row`.

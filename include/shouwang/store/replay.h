@@ -36,8 +36,9 @@ enum sw_code sw_replay_run(struct sw_replay *r);
  * the slow first half of sw_replay_county() without a snapshot, and may run on any thread while the
  * daemon continues to write. */
 enum sw_code sw_replay_facts(struct sw_replay *r);
-/* Completes sw_replay_facts(): replays the inputs added since, and loads the stored decisions.
- * Returns SW_EBAD if a stored row refers to an unknown object. */
+/* Completes the engine that sw_replay_facts() built: replays the inputs logged since then, and
+ * loads cases and other decisions from their tables. Returns SW_EBAD if a stored row refers to an
+ * unknown object. */
 enum sw_code sw_replay_decisions(struct sw_replay *r);
 /* Appends to `out` the fingerprint and the version of the program that last ran the county,
  * separated by a space. Appends nothing if the database predates stored decisions. */
