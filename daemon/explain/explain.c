@@ -12,8 +12,9 @@ enum { LISTED_MAX = 50 };
 
 /* ---- score and level ---------------------------------------------------------------------- */
 
-/* Adds the subject's points to `sum`, indexed by category. Uses the stored hits for the current
- * day, and evaluates the score expressions for any other day. */
+/* Adds up the points of the household or area being explained in `sum`, which is indexed by rule
+ * category. Uses the stored hits if the day being explained is the engine's current day, and
+ * otherwise evaluates the rules' score expressions. */
 static void sum_points(struct sw_page *p, double *sum)
 {
     size_t n;
@@ -62,8 +63,9 @@ static double put_categories(struct sw_page *p)
     return round(total * 100) / 100;
 }
 
-/* Returns the subject's level: the stored one for the current day, and otherwise the level that
- * follows from `score` and from rules with a `hard` level. */
+/* Returns the subject's level on the day being explained. For the engine's current day this is the
+ * stored level. For any other day it is the level that `score` reaches, or a higher one if a true
+ * rule imposes a minimum level with its `hard` key. */
 static size_t level_of(const struct sw_page *p, double score)
 {
     size_t level = sw_subject_of(p->view, p->subject)->level;
@@ -194,8 +196,9 @@ static void put_listed(struct sw_page *p, uint32_t rule)
     sw_buf_free(&chosen);
 }
 
-/* Writes the JSON member `lists`: for each true rule about an area, the households that its `list:`
- * condition selects. Must be called last, because it invalidates p->frame. */
+/* Writes the JSON member `lists` for an area: for each true rule, the households that the rule's
+ * `list:` condition selects. Must be called last, because evaluating those households invalidates
+ * the area's evaluation context, p->frame. */
 static void put_lists(struct sw_page *p)
 {
     if (!sw_is_area(p->subject))
@@ -218,8 +221,9 @@ static void put_lists(struct sw_page *p)
 
 /* ---- the whole explanation ---------------------------------------------------------------- */
 
-/* Resets the engine view and the evaluation frame to the day being explained, after sw_look_ahead()
- * has moved them into the future. That includes the results of the rule function fired(). */
+/* Resets the date of the engine copy p->view and the evaluation context p->frame to the day being
+ * explained, after the forecast in sw_look_ahead() has moved them into the future. Also restores
+ * which rules count as true for the rule function fired(). */
 static void restore_day(struct sw_page *p)
 {
     sw_arena_reset(&p->view->arena);

@@ -25,13 +25,14 @@ struct sw_ahead {
     struct sw_hit hit;
     sw_day next_day; /* the next day on which the forecast must evaluate the rule */
     bool is_referenced;
-    /* a feed that could disprove the rule but has gone silent, which keeps its hit from counting;
-     * or SW_NONE */
+    /* the index of a feed that has been silent for too long and whose missing events could make the
+     * rule false, so that a new hit must not add to the score; SW_NONE if there is no such feed */
     uint32_t held_by;
 };
 
-/* Allocates and fills p->ahead by simulating the following days, at most AHEAD_DAYS, and sets
- * p->looked_until. The caller frees p->ahead. Leaves p->frame set to the last simulated day. */
+/* Forecasts when each rule will change for the subject if no new event arrives, by simulating at
+ * most AHEAD_DAYS days. Stores the forecasts in p->ahead, which the caller frees, and the last day
+ * covered in p->looked_until. Leaves p->frame set to the last simulated day. */
 void sw_look_ahead(struct sw_page *p);
 /* Returns true if the rule is enabled and `day` lies within its period of validity. */
 bool sw_rule_in_force(const struct sw_rule *r, sw_day day);
@@ -39,8 +40,9 @@ bool sw_rule_in_force(const struct sw_rule *r, sw_day day);
  * when the result is OF_ERROR, and NULL otherwise. */
 enum sw_verdict_of sw_condition_of(const struct sw_prog *condition, struct sw_frame *f,
                                    const char **error);
-/* Appends to `out` the indexes (uint32_t) of the households that an area rule selects with its
- * `list:` condition, and returns their number. Invalidates the view's current evaluation frame. */
+/* Appends to `out` the indexes (uint32_t) of the households that a rule about an area selects with
+ * its `list:` condition, and returns their number. Any struct sw_frame that was prepared from
+ * `view` is invalid afterwards. */
 size_t sw_listed_households(struct sw_engine *view, uint32_t area, uint32_t rule,
                             struct sw_buf *out);
 /* Writes the JSON object that explains one rule. p->frame must be set to the explained day. */

@@ -7,10 +7,10 @@
 #include "explain.h"
 #include <shouwang/base/mem.h>
 
-/* Limits the work of a forecast, because the daemon is blocked meanwhile. The unit is one bytecode
- * instruction, and WORK_MAX takes about 100 ms. Each evaluation is charged a fixed overhead on top
- * of its instructions; the overhead is higher for an area, since its frame counts all its
- * households. */
+/* Limits the work of forecasting when a subject's rules will change, because the daemon is blocked
+ * meanwhile. The unit is one bytecode instruction, and WORK_MAX takes about 100 ms. Each evaluation
+ * is charged a fixed overhead on top of its instructions; the overhead is higher for an area,
+ * because preparing its evaluation involves counting all its households. */
 enum { WORK_MAX = 10000000, WORK_OF_HOUSEHOLD = 20, WORK_OF_AREA = 20000 };
 
 bool sw_rule_in_force(const struct sw_rule *r, sw_day day)
@@ -175,8 +175,9 @@ static void begin(struct sw_page *p)
     }
 }
 
-/* Returns true if the forecast need not evaluate the rule again: no other rule refers to it, and it
- * either was not requested or both of its change days have been found. */
+/* Returns true if the forecast need not evaluate the rule again. No other rule may refer to it. In
+ * addition, either the user asked about a different rule, or the forecast has found both the day on
+ * which its condition changes and the day on which it starts or stops adding to the score. */
 static bool is_done(const struct sw_page *p, uint32_t rule)
 {
     const struct sw_ahead *a = &p->ahead[rule];
@@ -187,8 +188,8 @@ static bool is_done(const struct sw_page *p, uint32_t rule)
            (a->when_day != SW_DAY_NEVER && a->hit_day != SW_DAY_NEVER);
 }
 
-/* Moves the engine view and the evaluation frame to the simulated `day`. The rule function fired()
- * then returns the state of the simulated hits. */
+/* Sets the date of the engine copy p->view and of the evaluation context p->frame to the simulated
+ * `day`. The rule function fired() then returns the state of the simulated hits. */
 static void set_day(struct sw_page *p, sw_day day)
 {
     sw_arena_reset(&p->view->arena);

@@ -34,8 +34,8 @@ static void put_rule_label(void *ctx, uint32_t index, struct sw_buf *out)
     sw_buf_str(out, rs->rule[index].label);
 }
 
-/* Writes the JSON member `words`, an expression rendered as Chinese prose. Values are left out,
- * since they have their own JSON members. */
+/* Writes the JSON member `words`, an expression rendered as Chinese prose. The values of parameters
+ * are left out of the prose, since they have their own JSON members. */
 static void put_words(struct sw_page *p, const struct sw_prog *prog)
 {
     struct sw_readback_hooks names = {.rule = put_rule_label, .ctx = p->view->rules};

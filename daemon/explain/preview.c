@@ -1,9 +1,10 @@
-/* preview.c - activates a ruleset in a copy of the engine and simulates the following days.
+/* preview.c - predicts the effect of new rules by simulating them in a copy of the engine.
  *
- * Both copies are made by saving and loading a snapshot, as in a restart. They then receive the
- * same ticks as the service would send, in the same order. The second copy therefore reaches
- * exactly the state that the real engine has after the activation. tests/scenario/play.c compares
- * the two at every change of rules. */
+ * A preview makes two copies of the engine: the first keeps the active rules, and the second
+ * activates the new ones. Both are made by saving and loading a snapshot, as in a restart. They
+ * then receive the same clock ticks as the service would send, in the same order. The second copy
+ * therefore reaches exactly the state that the real engine has after the activation.
+ * tests/scenario/play.c checks this at every change of rules. */
 #include "preview.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
@@ -105,7 +106,9 @@ static void apply(struct sw_preview_runs *c, enum sw_input_kind kind, sw_time no
     sw_effects_free(&fx);
 }
 
-/* Calls the progress callback. Each of the two copies simulates the same number of days. */
+/* Passes the number of days simulated so far, and the total, to the preview's progress callback.
+ * Each day counts twice, because it is simulated once with the active rules and once with the new
+ * rules. */
 static void report_progress(const struct sw_preview_runs *c)
 {
     const struct sw_preview *asked = c->asked;
@@ -116,8 +119,8 @@ static void report_progress(const struct sw_preview_runs *c)
                       (uint64_t)(each * RUNS));
 }
 
-/* Runs all work that is due up to `until`. Each tick is applied at its due time, or at `now` if it
- * is already overdue. */
+/* Runs all scheduled work of the simulated engine that is due up to `until`, by sending it clock
+ * ticks. Each tick is applied at its due time, or at `now` if it is already overdue. */
 static void advance(struct sw_preview_runs *c, sw_time now, sw_time until)
 {
     const struct sw_engine *e = c->e[c->which];

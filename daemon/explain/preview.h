@@ -1,4 +1,5 @@
-/* preview.h - the two simulated runs that a preview compares. Private to preview*.c. */
+/* preview.h - the state of a preview, which simulates the engine once with the active rules and
+ * once with new rules and compares the results. Private to preview*.c. */
 #ifndef EXPLAIN_PREVIEW_H
 #define EXPLAIN_PREVIEW_H
 
@@ -8,10 +9,13 @@
 
 enum { RUN_ACTIVE, RUN_NEW, RUNS };
 
-/* For each distinct string, its count with the new rules minus its count with the active rules. */
+/* Counts messages by a string, such as their kind or recipient. For each distinct string, holds the
+ * count under the new rules minus the count under the active rules. */
 struct sw_count_diff {
     struct sw_intern text;
-    int64_t *n; /* the differences, indexed by the string's number in `text` */
+    /* for each string, indexed by its number in `text`: its count under the new rules minus its
+     * count under the active rules */
+    int64_t *n;
     size_t cap;
 };
 
@@ -19,9 +23,12 @@ struct sw_preview_runs {
     const struct sw_preview *asked;
     /* the copies of the engine that run the active rules and the new rules; owned by this struct */
     struct sw_engine *e[RUNS];
-    int which; /* index in `e` of the copy that is being simulated */
-    /* Day of the simulated activation. SW_DAY_NEVER while the copy is still catching up with the
-     * clock; messages and tasks are not counted until then. */
+    /* which simulation is running, as an index into `e`: RUN_ACTIVE (with the active rules) or
+     * RUN_NEW (with the new rules) */
+    int which;
+    /* The day on which the simulation activates the new rules. It is SW_DAY_NEVER while the
+     * simulated engine is still running overdue work; messages and tasks from that work are not
+     * counted. */
     sw_day begun;
     /* how many more or fewer messages the new rules send, by kind of message and by recipient */
     struct sw_count_diff kinds, receivers;
@@ -32,7 +39,8 @@ struct sw_preview_runs {
     int64_t tasks_listed;
 };
 
-/* Writes the differences between the two runs as members of the open JSON object. */
+/* Writes the differences between the simulation with the active rules and the one with the new
+ * rules, as members of the open JSON object. */
 void sw_preview_put(const struct sw_preview_runs *runs, struct sw_jw *w);
 /* Writes the JSON member `ending`: the orange and red cases that the new rules would close. */
 void sw_preview_put_ending(const struct sw_preview_runs *runs, struct sw_jw *w);

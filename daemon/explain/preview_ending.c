@@ -55,9 +55,9 @@ void sw_preview_put_ending(const struct sw_preview_runs *runs, struct sw_jw *w)
             const struct sw_case *c = sw_case_at(from, sw_open_index(from, i));
             uint32_t then = sw_case_find(to, c->number);
 
-            /* Skip the case unless the new rules close it. The subjects are compared too, because
-             * cases opened during the simulation may have different numbers in the two copies of
-             * the engine. */
+            /* Skip the case unless the new rules close it. The subjects are compared too, because a
+             * case number may belong to different subjects in the simulations with the old and with
+             * the new rules. */
             if (c->level != level || then == SW_NONE ||
                 sw_case_at(to, then)->subject != c->subject ||
                 sw_case_at(to, then)->closed == SW_DAY_NEVER)

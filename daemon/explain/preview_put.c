@@ -15,14 +15,16 @@ enum {
     WAITS_NEWLY = COUNTED_BEFORE | WAITED_BEFORE | WAITS_NOW
 };
 
-/* A rule of the old or the new ruleset, with the number of subjects for each combination of the
- * flags COUNTED_BEFORE to WAITS_NOW. */
+/* One rule of the old or the new ruleset in a preview. n[flags] counts the subjects by the state of
+ * their hit under the old and the new rules, where `flags` combines COUNTED_BEFORE, COUNTS,
+ * WAITED_BEFORE and WAITS_NOW. */
 struct row {
     const struct sw_rule *rule;
     int64_t n[MARKS];
 };
 
-/* Totals over all households or over all areas. Levels are numbered as in the new rules. */
+/* Counts how a change of rules affects the levels of all households, or of all areas. Levels are
+ * numbered as in the new rules. */
 struct total {
     /* number of subjects by [old level][new level] */
     int64_t went[LEVELS_MAX + 1][LEVELS_MAX + 1];
@@ -37,11 +39,12 @@ struct comparison {
      * there */
     uint32_t row_of[RUNS][RULES_MAX];
     uint8_t level[LEVELS_MAX + 1]; /* maps an old level number to the new one */
-    /* for each rule in `row`, the flags COUNTED_BEFORE to WAITS_NOW of the subject being
-     * compared */
+    /* for each rule in `row`, the state of the current subject's hit under the old and the new
+     * rules, as a combination of COUNTED_BEFORE, COUNTS, WAITED_BEFORE and WAITS_NOW */
     uint8_t mark[ROWS_MAX];
-    struct total total[2];   /* the totals over all households [0] and over all areas [1] */
-    SW_ROWS(uint32_t) moved; /* subjects with a changed level, score or hit */
+    struct total total[2]; /* the totals over all households [0] and over all areas [1] */
+    /* the subjects whose level, score or hits differ between the old and the new rules */
+    SW_ROWS(uint32_t) moved;
     /* for each township, how many households rise [0] and fall [1] in level */
     int64_t *town[2];
     struct sw_jw *w;
@@ -113,9 +116,9 @@ static bool ends(uint8_t mark)
     return (mark & COUNT_CHANGES) == COUNTED_BEFORE;
 }
 
-/* Adds the subject being compared to each rule's totals, according to c->mark. Returns true if the
- * new rules make any of its hits start or stop contributing to the score, or start waiting to do
- * so. */
+/* Adds one subject, whose hits under the old and the new rules are described by c->mark, to each
+ * rule's totals. Returns true if the new rules make any of its hits start or stop contributing to
+ * the score, or start waiting to do so. */
 static bool count_rules(struct comparison *c)
 {
     bool any = false;
@@ -239,7 +242,9 @@ static void put_total(struct comparison *c, const char *key, const struct total 
     sw_jw_end(c->w);
 }
 
-/* Returns the number of subjects for which the rule's flags, masked with `of`, equal `are`. */
+/* Returns the number of subjects whose hit of this rule is in a given state under the old and the
+ * new rules: of the flags in the mask `of` (COUNTED_BEFORE, COUNTS and so on), exactly those in
+ * `are` must be set. */
 static int64_t marked(const struct row *r, unsigned int of, unsigned int are)
 {
     int64_t n = 0;
@@ -341,8 +346,8 @@ static int direction_of(const struct comparison *c, uint32_t subject)
     return rise > 0 ? 0 : rise < 0 ? 1 : 2;
 }
 
-/* Orders subjects for the list: rising levels first, then falling, then unchanged. Within a group,
- * higher levels come first, then higher scores. */
+/* Compares two subjects to sort the list of those affected by new rules: rising levels first, then
+ * falling, then unchanged. Within a group, higher levels come first, then higher scores. */
 static int compare_moved(const void *a, const void *b, void *comparison)
 {
     const struct comparison *c = comparison;
@@ -420,9 +425,10 @@ static void put_messages(struct comparison *c, const struct sw_preview_runs *run
     sw_jw_end(c->w);
 }
 
-/* Counts the households that have a level by the number of votes that a new case would need before
- * a visit: none, one or more. Existing answers remain valid after a change of rules, so the
- * immediate effects alone would hide the long-term cost of different thresholds. */
+/* Writes the JSON object `key`, which counts the households that have a level by how many
+ * informants' votes a new case would need before a visit: none, one, or more. Existing votes remain
+ * valid after a change of rules, so the immediate effects alone would hide the long-term cost of
+ * different vote thresholds. */
 static void put_votes_needed(struct sw_jw *w, const char *key, const struct sw_engine *e)
 {
     static const char *const names[] = {"go", "one", "more"};

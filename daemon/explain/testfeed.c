@@ -129,8 +129,9 @@ static void register_area(struct sw_trial *t, struct sw_str code, struct sw_str 
     end_event(t);
 }
 
-/* Registers a village and its township, and returns the village's code. The code is the name; if
- * another township already has a village of that name, the township's name is prepended. */
+/* Registers a village and its township for a rule test, and returns the village's area code. Tests
+ * use the village's name as its code; if another township already has a village of that name, the
+ * township's name is prepended. */
 static struct sw_str register_village(struct sw_trial *t, struct sw_str town, struct sw_str name)
 {
     const struct sw_registry *r = &t->e->registry;
@@ -154,8 +155,8 @@ static struct sw_str fact_text(const struct sw_yaml *facts, const char *key,
     return y == NULL ? otherwise : y->text;
 }
 
-/* Registers the village in which `facts` place a household and returns its code. The default is the
- * main household's village. */
+/* Registers the village that the keys `township` and `village` of a test household's `facts` name,
+ * and returns its area code. The default is the village of the test's main household. */
 static struct sw_str place_of(struct sw_trial *t, const struct sw_yaml *facts)
 {
     struct sw_str town = fact_text(facts, "township", t->town);

@@ -35,8 +35,9 @@ static void run_entries(struct sw_trial *t)
     }
 }
 
-/* Returns the values from `test_params`, indexed by parameter. Parameters that `map` does not set
- * are unknown. The caller frees the array. */
+/* Returns the parameter values that a test fixes in `map`, its `test_params:` section, as an array
+ * indexed by parameter. Parameters that `map` does not set get the value "unknown". The caller
+ * frees the array. */
 static struct sw_value *fixed_params(const struct sw_ruleset *rs, const struct sw_yaml *map)
 {
     struct sw_value *value = sw_calloc(rs->n_params, sizeof(*value));
@@ -61,8 +62,8 @@ static void run_trial(struct sw_trial *t, struct sw_ruleset *rs, const struct sw
     t->e->ctx.only = only;
     /* Disabled rules are evaluated too, so that disabling a rule does not break its tests. */
     t->e->ctx.all_enabled = true;
-    /* Evaluate every rule for every household; skipping some does not pay with so few
-     * households. */
+    /* Evaluate each rule even for households that have none of the events that it reads, which the
+     * engine normally skips. */
     t->e->ctx.no_pruning = true;
     run_entries(t);
     free(t->tasks.at);

@@ -15,14 +15,18 @@
 struct sw_trial {
     struct sw_engine *e;
     const struct sw_test *test;
-    struct sw_effects fx; /* effects of the input that is being applied */
+    /* what the engine produces, such as tasks and messages, for the event or clock tick that is
+     * being applied */
+    struct sw_effects fx;
     struct sw_arena arena;
     struct sw_buf failures;
     SW_ROWS(struct sw_task_row) tasks; /* all tasks opened so far */
     struct sw_str town, village;       /* area codes of the main household's township and village */
     struct sw_buf event;               /* JSON text of the event being built */
     struct sw_jw w;                    /* JSON writer that appends to `event` */
-    const struct sw_yaml *at; /* test entry that caused the current input, for error messages */
+    /* the YAML entry of the test from which the current event was built; error messages cite its
+     * line */
+    const struct sw_yaml *at;
     size_t expectations;
 };
 

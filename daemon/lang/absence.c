@@ -79,7 +79,7 @@ static void add_relation(struct emitter *e, const struct node *n, bool negated)
 void sw_collect_absences(struct emitter *e, const struct node *n, bool negated)
 {
     n = sw_skip_alias(n);
-    /* A negated loop, !stream.exists(e, …), is true if the stream has no events. */
+    /* A negated loop over a stream, !stream.exists(e, …), is true if the stream has no events. */
     if (n->kind == N_LOOP && negated)
         add(e, n);
     if (n->kind != N_CALL)

@@ -1,6 +1,7 @@
 /* ast.h - the syntax tree of an expression, including the annotations added by the type checker.
  *
- * Private to lang. Nodes live in the session's arena and are never freed individually. */
+ * Private to lang. Nodes live in the arena of the struct sw_lang that compiles the expression, and
+ * are never freed individually. */
 #ifndef LANG_AST_H
 #define LANG_AST_H
 
@@ -66,8 +67,8 @@ enum binding {
     BIND_LOOP,   /* The name refers to a loop variable, given by node.local. */
     BIND_EVENT,  /* The current event, e.g. e in stream.filter(e, …). */
     BIND_FIELD,  /* Field number `index` of the current event. */
-    /* The name refers to the key, or to an aggregate such as sum(f), of the current group of
-     * events. */
+    /* The name refers to a value of the current group of events: the field by which the events were
+     * grouped, or an aggregate such as sum(f). */
     BIND_GROUP,
     BIND_TODAY,
     /* The name is undeclared, in an expression compiled without type checking. Evaluating it gives
@@ -95,7 +96,8 @@ struct node {
     /* The node is a list element or map entry with a leading '?', which is omitted if its optional
      * value is empty. */
     bool is_optional : 1;
-    /* Set by the checker if the value may change linearly with the date, as `today` does. */
+    /* Set by the type checker if the value may rise or fall by a fixed amount each day, as `today`
+     * does. */
     bool is_linear : 1;
     bool is_bracketed : 1; /* The expression was written in parentheses. */
     /* Byte offset in the source at which errors in this node are reported for plain CEL. It matches
@@ -117,8 +119,8 @@ struct node {
     struct sw_str unit; /* Unit of the value, e.g. 元 or 天; empty if not known. */
     const struct function *fn;
     uint32_t overloads; /* Bit i is set if overload i of `fn` matches the argument types. */
-    /* Depending on the kind of node: the index of the field, rule or tag that it names, or the enum
-     * step that identifies its stream method. */
+    /* Depending on the kind of node: the index of the field, rule or rule tag that it names, or the
+     * constant of enum step that identifies its stream method, such as STEP_WHERE for where(). */
     uint32_t index;
     struct symbol *symbol;
     /* The loop variable that an N_LOOP declares or a BIND_LOOP refers to. */

@@ -296,7 +296,8 @@ const struct sw_type *sw_check_node(struct checker *ck, struct node **slot)
     case N_STRUCT: return check_struct(ck, n);
     case N_LOOP: return check_loop(ck, slot);
     case N_ALIAS:
-    /* The type checker itself creates these nodes, with their types already set. */
+    /* Conversion nodes need no checking: the type checker itself creates them, with their types
+     * already set. */
     case N_CONVERT: break;
     }
     return n->type;
@@ -334,8 +335,8 @@ static void check_want(struct checker *ck, const struct sw_type *want)
     sw_buf_free(&word);
 }
 
-/* Reports an error if the whole expression is a stream, groups, a record or a list of records,
- * since these cannot be the result of a program. */
+/* Reports an error if the whole expression is an event stream, groups of events, a record or a list
+ * of records, since these cannot be the result of a program. */
 static void check_is_value(struct checker *ck)
 {
     const struct sw_type *t = sw_check_type(ck, ck->tree->root);

@@ -37,7 +37,9 @@ struct scope {
     /* The stream being read, for SCOPE_EVENT and SCOPE_GROUP. */
     const struct sw_stream_decl *stream;
     struct sw_str event; /* Name of the event variable, e.g. e in stream.filter(e, …). */
-    int32_t key;         /* For SCOPE_GROUP: index of the key field, or -1 if grouped by month. */
+    /* For a condition on groups of events (SCOPE_GROUP): the index of the field by which the events
+     * are grouped, or -1 if they are grouped by month. */
+    int32_t key;
 };
 
 /* The state of the type checker for one expression. */
@@ -59,8 +61,9 @@ struct checker {
  * type if the definition has errors, which are reported to `diag`. */
 const struct sw_type *sw_check_definition(struct sw_lang *l, struct tree *tree,
                                           struct sw_diag *diag);
-/* Type-checks a complete expression. `want` is the required type, or NULL for any type; `how` may
- * be NULL. Returns false if the expression has errors, which are reported to `diag`. */
+/* Type-checks a complete expression. `want` is the required type, or NULL for any type. `how` holds
+ * the compile options and may be NULL. Returns false if the expression has errors, which are
+ * reported to `diag`. */
 bool sw_check_tree(struct sw_lang *l, struct tree *tree, const struct sw_type *want,
                    const struct sw_compile_options *how, struct sw_diag *diag);
 
@@ -96,7 +99,8 @@ const struct sw_type *sw_check_has(struct checker *ck, struct node **slot);
  * names. */
 bool sw_qualified_name(struct checker *ck, const struct node *n, struct sw_buf *out);
 
-/* Returns the record type of one event of the stream, allocated in the session's arena. */
+/* Returns the record type of one event of the stream. The type belongs to ck->l and is freed with
+ * it. */
 const struct sw_type *sw_record_of(struct checker *ck, const struct sw_stream_decl *stream);
 /* Returns the enclosing per-event or per-group scope, such as that of a where() argument, or NULL
  * if there is none. */
@@ -149,8 +153,9 @@ struct node *sw_rules_list(struct checker *ck, const struct node *n, struct symb
 const struct sw_type *sw_stream_call(struct checker *ck, struct node *n);
 /* Checks the CEL macros filter(), map() and exists() when they are applied to a stream. */
 const struct sw_type *sw_stream_loop(struct checker *ck, struct node **slot);
-/* Checks an aggregate such as sum(f) or count() inside a condition on groups. Returns NULL if the
- * node calls any other function. */
+/* Type-checks an aggregate such as sum(f) or count() inside a condition on groups of events, as in
+ * by(person).exists(count() > 2), and returns its type. Returns NULL if the node calls any other
+ * function. */
 const struct sw_type *sw_group_value(struct checker *ck, struct node *n, struct scope *scope);
 
 /* ---- check_message.c: errors that suggest a similar name ---------------------------------- */
@@ -164,9 +169,11 @@ void sw_unknown_field(struct checker *ck, const struct node *n, const struct sw_
  * show in the message. The caller sets ck->failed. */
 void sw_unknown_item(struct checker *ck, struct sw_place at, const struct sw_type *e,
                      struct sw_str name, struct sw_str owner);
-/* Reports an undeclared period in this("name"). */
+/* Reports that the stream method this("name"), which selects the events of the current yearly
+ * period, names a period that is not declared. */
 void sw_unknown_period(struct checker *ck, const struct node *n, struct sw_str name);
-/* Reports an undeclared tag in count_fired("name"). */
+/* Reports that count_fired("name"), which counts the true rules that have a tag, names a tag that
+ * no rule has. */
 void sw_unknown_tag(struct checker *ck, const struct node *n, struct sw_str name);
 /* Reports an undeclared rule in fired("name"). */
 void sw_unknown_rule(struct checker *ck, const struct node *n, struct sw_str name);

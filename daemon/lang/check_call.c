@@ -86,8 +86,8 @@ static bool is_logic(const struct node *n)
     return n->op == OP_AND || n->op == OP_OR;
 }
 
-/* Checks && and ||. Reports each operand that is not a bool separately, instead of one overload
- * error for the operator. */
+/* Type-checks && and ||. Reports each operand that is not a bool separately, instead of one "no
+ * matching overload" error for the operator. */
 static const struct sw_type *check_logic(struct checker *ck, struct node *n)
 {
     const struct sw_type *t = sw_type_simple(SW_KBOOL);

@@ -34,7 +34,8 @@ static const struct sw_type *known(struct checker *ck, struct node *n)
 }
 
 /* Checks that the argument of fired() or count_fired() is a string literal, and reports the message
- * `what` if it is not. Also rejects the call inside a condition on events. */
+ * `what` if it is not. Also rejects the call inside a per-event condition such as where(). Returns
+ * false after an error. */
 static bool asks_by_name(struct checker *ck, const struct node *n, const char *what)
 {
     if (n->arg[0]->kind != N_LITERAL || n->arg[0]->value.kind != SW_KSTRING) {

@@ -43,8 +43,8 @@ static void report(struct checker *ck, const struct node *n, const char *thing, 
                        SW_STR_ARG(name), SW_STR_ARG(near));
 }
 
-/* Adds every let and global name that starts with `prefix` to `list`. If `cut` is true, the prefix
- * is removed from the names. */
+/* Adds to `list` every declared name that starts with `prefix`, both global names and those local
+ * to the current rule. If `cut` is true, the prefix is removed from the names. */
 static void collect(const struct sw_lang *l, struct sw_str prefix, bool cut, struct names *list)
 {
     for (size_t i = 0; i < l->n_lets; i++) {

@@ -66,13 +66,15 @@ static const struct sw_type *find_in_scope(struct checker *ck, struct node *n,
     if (index < 0 || (s->kind == SCOPE_GROUP && index != s->key))
         return NULL;
     n->bind = s->kind == SCOPE_GROUP ? BIND_GROUP : BIND_FIELD;
-    /* In a group of events, the key field is always value number 0. */
+    /* For one event, store the field's index. For a group of events made by by(field), only that
+     * field is visible, and it is always the first of the group's values. */
     n->index = s->kind == SCOPE_GROUP ? 0 : (uint32_t)index;
     return s->stream->fields[index].type;
 }
 
-/* Rejects an event field that has the same name as a macro, list or let. Otherwise a later change
- * to either declaration could silently change the meaning of the expression. */
+/* Rejects an event field that has the same name as a named list or a named expression (macro or
+ * let). Otherwise a later change to either declaration could silently change the meaning of the
+ * expression. */
 static void refuse_double_meaning(struct checker *ck, const struct node *n)
 {
     const struct symbol *s = sw_session_find(ck->l, n->name);
@@ -90,8 +92,8 @@ static const struct sw_type *find_local(struct checker *ck, struct node *n)
 
     for (const struct scope *s = ck->scope; s != NULL && t == NULL && !n->is_root; s = s->up) {
         t = find_in_scope(ck, n, s);
-        /* A condition on events cannot see the variables of enclosing loops, so that its result
-         * does not depend on where it is used. */
+        /* Stop searching at the scope of a per-event condition such as where(). It must not see the
+         * variables of enclosing loops, so that its result does not depend on where it is used. */
         if (s->kind != SCOPE_LOOP)
             break;
     }
@@ -203,8 +205,9 @@ static const struct sw_type *find_exact(struct checker *ck, struct node **slot, 
     return NULL;
 }
 
-/* Looks up a name in the container and the namespaces around it. For "a.b" in container "x.y" it
- * tries x.y.a.b, x.a.b and a.b. Returns NULL if none is declared. */
+/* Looks up a dotted name in the expression's namespace (CEL's "container") and then in the
+ * enclosing ones: for "a.b" in namespace "x.y" it tries x.y.a.b, x.a.b and a.b. Returns the name's
+ * type, or NULL if none is declared. */
 static const struct sw_type *find_declared(struct checker *ck, struct node **slot)
 {
     struct sw_str in = ck->container;

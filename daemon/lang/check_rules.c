@@ -292,7 +292,8 @@ static void unify_operands(struct checker *ck, struct node *n)
     bool mixed = sw_type_is_number(n->arg[0]->type) && sw_type_is_number(n->arg[1]->type);
     bool ordered = sw_op_precedence(n->op) == 3 && n->op != OP_EQ && n->op != OP_NE;
 
-    /* The evaluator orders ints against doubles exactly, so no conversion is needed. */
+    /* <, <=, > and >= compare an int with a double exactly at run time, so unless one operand is a
+     * literal, neither needs converting. */
     if (mixed && ordered && sw_literal_of(n->arg[0]) == NULL && sw_literal_of(n->arg[1]) == NULL)
         return;
     sw_rules_common(ck, n->arg, 2);
@@ -351,8 +352,9 @@ static struct node *private_list(struct checker *ck, struct node **slot, const s
     for (uint32_t i = 0; i < n->n_args; i++) {
         list->arg[i] = SW_ARENA_NEW(&ck->l->arena, struct node);
         *list->arg[i] = *n->arg[i];
-        /* The offsets of a macro's elements refer to another text, so point diagnostics at the
-         * macro's name instead. */
+        /* If the list came from a macro, the source positions of its elements lie in the macro's
+         * definition. Replace them with the position where the macro is used, so that errors point
+         * into this expression. */
         if (n != *slot)
             list->arg[i]->start = list->arg[i]->at = list->arg[i]->mark = (*slot)->start;
     }

@@ -25,8 +25,9 @@ static const struct sw_type *stream_of(const struct node *n)
 
 /* ---- windows ------------------------------------------------------------------------------ */
 
-/* Checks that a number is a variable, or a whole-number literal from `least` to `most`. Reports an
- * error and returns false otherwise. */
+/* Checks that a numeric argument of a stream method, such as the length of a time window, is a
+ * variable or a whole-number literal from `least` to `most`. Reports an error and returns false
+ * otherwise. */
 static bool is_fixed(struct checker *ck, const struct node *n, int64_t least, int64_t most)
 {
     const struct node *literal = sw_literal_of(n);

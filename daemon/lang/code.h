@@ -21,9 +21,10 @@ struct ins {
     uint16_t b, c, d;
 };
 
-/* The address spaces of value operands. An operand has its space in the low 3 bits and an index in
- * the upper 13 bits. The space selects one of the pointers at the start of struct sw_frame: first
- * the variable banks, then the evaluator's own arrays. */
+/* The arrays from which a bytecode instruction can read an operand. An operand has its enum space
+ * in the low 3 bits and an array index in the upper 13 bits. Each constant selects one of the
+ * pointers at the start of struct sw_frame: first the caller's arrays of variables (`bank`), then
+ * the evaluator's registers, constants, event fields and values of a group of events. */
 enum space { IN_BANK, IN_REGISTER = SW_BANKS, IN_CONSTANT, IN_EVENT, IN_GROUP };
 
 #define SW_OPERAND(space, index) ((uint16_t)((unsigned)(index) << 3 | (unsigned)(space)))
@@ -31,10 +32,10 @@ enum space { IN_BANK, IN_REGISTER = SW_BANKS, IN_CONSTANT, IN_EVENT, IN_GROUP };
 #define SW_OPERAND_SPACE(o)      ((o)&7U)
 #define SW_OPERAND_INDEX(o)      ((unsigned)(o) >> 3)
 
-/* Operands of the loop instructions NEXT and LOOP: b is 1 if the fields of the current element are
- * to be addressable as operands of the space IN_GROUP, which is done for a list of records outside
- * a stream read (a query over events). c is then 1 + the number of the variable or stream to report
- * when a field is missing. */
+/* Operands of the loop instructions NEXT and LOOP: b is 1 if later instructions may address the
+ * fields of the current element directly, as operands of the kind IN_GROUP. This is done for a list
+ * of records, unless the loop is inside a query over events. c is then 1 + the number of the
+ * variable or stream to report as missing data when such a field is unknown. */
 
 /* Gives the frame's pointer to one of the evaluator's own arrays of operands: registers, constants,
  * event fields or group values. */
@@ -88,14 +89,19 @@ struct ending {
 /* An aggregate over events, such as sum(f) or count(). */
 struct folding {
     enum step fold;
-    enum sw_kind kind; /* Kind of the per-event value. */
+    /* The kind of the value that each event contributes to the aggregate, e.g. money for a sum of
+     * amounts. */
+    enum sw_kind kind;
     /* Index of the aggregated field; -1 if `value` is used or there is no argument. */
     int16_t field;
-    struct code *value; /* Code for the per-event value if it is not just a field; else NULL. */
+    /* Bytecode that computes the value that each event contributes to the aggregate. NULL if that
+     * value is simply a field or the aggregate has no argument. */
+    struct code *value;
 };
 
-/* A compiled chain of stream methods, ending in an aggregate. Reads are compared by content, and
- * equal reads are stored once per session. */
+/* A compiled query over the events of one stream (a "stream read"), such as
+ * S.within(days(30)).where(…).sum(f). Programs that are compiled with the same struct sw_lang share
+ * one copy of equal queries. */
 struct read {
     /* Bit mask of the event fields that this query needs. The members that every evaluation uses
      * come first, to share a cache line. */
@@ -105,7 +111,8 @@ struct read {
     /* How the events are grouped: STEP_NONE (not at all), STEP_BY (by a field) or STEP_BY_MONTH. */
     uint8_t by;
     uint8_t n_windows, n_wheres, n_endings, n_group;
-    /* The number under which the stream is reported as missing data when the result is unknown. */
+    /* The stream's index in sw_lang.source. It is added to sw_frame.missing to report the stream as
+     * missing data when the query's result is unknown. */
     uint32_t source;
     /* Shortest retention period of the streams read, in days; 0 for no limit. */
     int32_t retention;
@@ -123,15 +130,15 @@ struct read {
      * 1 of the group; value 0 is the group's key. */
     struct folding group[GROUP_VALUES_MAX];
     struct code *condition;
-    /* Index of this stream read (a query over events) in the session's table, sw_lang.read. */
+    /* Index of this query in sw_lang.read, the table of all distinct queries over events. */
     uint32_t number;
     /* Syntax tree of the first expression that needed this stream read (a query over events), used
      * to display the query. */
     const struct node *fold;
 };
 
-/* The streams, variables, rules and reads that a program depends on. Each array is sorted and has
- * no duplicates. */
+/* The streams, variables, rules and queries over events that a program depends on. Each array is
+ * sorted and has no duplicates. */
 struct uses {
     uint16_t *stream;
     uint16_t *absence;
@@ -162,21 +169,20 @@ struct sw_prog {
 /* Appends a disassembly of the code to `out`, one instruction per line. */
 void sw_code_put(const struct code *code, struct sw_buf *out);
 /* Verifies bytecode: jumps go forward except in loops, registers are written before they are read,
- * and every path ends in RETURN. `n_reads` is the number of stream reads (queries over events) in
- * the session. Returns NULL if the code is valid; otherwise returns a static message and stores the
- * index of the offending instruction in *where. */
+ * and every path ends in RETURN. `n_reads` is the number of compiled queries over events that the
+ * code may refer to. Returns NULL if the code is valid; otherwise returns a static message and
+ * stores the index of the offending instruction in *where. */
 const char *sw_code_verify(const struct code *code, size_t n_reads, uint32_t *where);
 /* Returns the four letters that describe an instruction's operands; see ops.h. */
 const char *sw_op_operands(enum op_code op);
 
 /* ---- evaluation: vm.c, read.c ------------------------------------------------------------- */
 
-/* Executes verified code and returns its result. Returns an error value if the frame's budget runs
- * out. */
+/* Executes verified bytecode and returns its result. Returns an error value if f->budget, the
+ * number of instructions that may still be executed, runs out. */
 struct sw_value sw_vm_run(struct sw_frame *f, const struct code *code);
-/* Returns the result of the session's stream read (a query over events) with this number, computing
- * it unless the frame has cached it. Lowers f->horizon to the first day on which the result may
- * change. */
+/* Returns the result of the query over events with this index in sw_lang.read, computing it unless
+ * it is cached in f->reads. Lowers f->horizon to the first day on which the result may change. */
 struct sw_value sw_vm_read(struct sw_frame *f, uint32_t number);
 
 #endif

@@ -238,8 +238,9 @@ static uint16_t ident_operand(struct emitter *e, const struct node *n)
     return sw_emit_constant(e, sw_value_error(N_("no such variable")));
 }
 
-/* Returns true if the node selects a field of the current loop element, and the loop lets
- * instructions read such fields in place (operand space IN_GROUP). */
+/* Returns true if the node selects a field of the current loop element and instructions can address
+ * that field directly, as an operand of the kind IN_GROUP, without first copying it to a
+ * register. */
 static bool is_element_field(const struct emitter *e, const struct node *n)
 {
     return e->element != NULL && n->kind == N_SELECT && n->arg[0]->kind == N_IDENT &&
@@ -388,8 +389,8 @@ static void end_emitter(struct emitter *e)
     free((void *)e->native);
 }
 
-/* Returns true for the instructions that implement a term of && or ||. In ops.h they come in pairs,
- * with the && variant first. */
+/* Returns true for the instructions that evaluate one operand of && or ||. In ops.h they come in
+ * pairs, with the && variant first. */
 static bool is_term(const struct ins *i)
 {
     return i->op >= I_AND && i->op <= I_OR_NE_F;
@@ -400,9 +401,10 @@ static bool is_or(const struct ins *i)
     return (i->op - I_AND) % 2 == 1;
 }
 
-/* Optimises the jumps taken by terms that decide their && or ||. A jump skips an enclosing term of
- * the opposite operator, which the result cannot affect. A jump to the final RETURN becomes
- * SW_AT_END, or SW_AT_LAST for the last term, so that the VM returns directly. */
+/* Optimises the short-circuit jumps of && and ||. In (a && b) || c, a false `a` jumps straight to
+ * `c`, past the instruction that would test the result of the parentheses. A jump to a RETURN of
+ * the same result is replaced by the special target SW_AT_END (SW_AT_LAST for the last operand),
+ * which makes the interpreter return directly. */
 static void shorten_jumps(struct emitter *e)
 {
     for (size_t n = 0; n < e->n_ins; n++) {
@@ -419,8 +421,8 @@ static void shorten_jumps(struct emitter *e)
     }
 }
 
-/* Ends the code with a RETURN of operand `o`, copies it into the session's arena, verifies it and
- * frees the emitter's buffers. Returns false if an error was reported. */
+/* Ends the bytecode with a RETURN of operand `o`, copies it to *out in memory owned by e->l,
+ * verifies it and frees the emitter's buffers. Returns false if an error was reported. */
 static bool finish(struct emitter *e, uint16_t o, struct code *out)
 {
     uint32_t where = 0;

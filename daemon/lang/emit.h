@@ -24,11 +24,13 @@ struct collector {
 /* A jump target that is not known yet. The jumps to it form linked lists through their target
  * operands until sw_emit_here() patches them. */
 struct label {
-    /* Heads of the lists of unpatched d and c operands: 1 + an instruction index, or 0 if empty. */
+    /* The heads of two linked lists of jumps that still await this label's address: those with the
+     * target in instruction operand d, and those with it in operand c. Each is 1 + an instruction
+     * index, or 0 if the list is empty. */
     uint16_t by_d, by_c;
 };
 
-/* The state of the emitter for one struct code. */
+/* The state of the bytecode generator while it compiles one expression into a struct code. */
 struct emitter {
     struct sw_lang *l;
     /* The expression being compiled; gives the source position for "too large" errors. */
@@ -46,8 +48,8 @@ struct emitter {
     /* True while compiling code that runs for each event or group of a stream read (a query over
      * events), such as a where() condition. */
     bool is_inner;
-    /* The loop variable whose record fields instructions can read in place (operand space
-     * IN_GROUP), or NULL. */
+    /* The variable of the loop whose current record has fields that instructions can address
+     * directly, as operands of the kind IN_GROUP; NULL if there is no such loop. */
     const struct local *element;
     bool failed;
 };
@@ -59,15 +61,18 @@ struct emitter {
 struct ins *sw_emit(struct emitter *e, enum op_code op, uint8_t a, uint16_t b, uint16_t c);
 /* Allocates `n` consecutive registers and returns the first. Restoring e->top frees them. */
 uint8_t sw_emit_register(struct emitter *e, uint32_t n);
-/* Makes operand d of the last instruction jump to the label. */
+/* Makes the last emitted instruction jump to the label, by using its operand d as the jump
+ * target. */
 void sw_emit_jump(struct emitter *e, struct label *to);
-/* Makes operand c of the last instruction jump to the label. */
+/* Makes the last emitted instruction jump to the label, by using its operand c as the jump
+ * target. */
 void sw_emit_jump_c(struct emitter *e, struct label *to);
 /* Places the label at the next instruction and patches all jumps to it. */
 void sw_emit_here(struct emitter *e, struct label *l);
 /* Adds a constant unless it is already present, and returns an operand that refers to it. */
 uint16_t sw_emit_constant(struct emitter *e, struct sw_value v);
-/* Adds a native function unless it is already present, and returns its index. */
+/* Adds a C function that the bytecode calls to the code's table of functions, unless it is already
+ * there, and returns its index. */
 uint16_t sw_emit_native(struct emitter *e, sw_native *f);
 /* Records that an absence of events in `stream` can make the program true. If `of` is not 0, this
  * applies only to subjects that have events in the stream with id `of`. */
@@ -113,22 +118,23 @@ enum sw_kind sw_kind_of(const struct node *n);
 
 /* ---- complete code objects and programs --------------------------------------------------- */
 
-/* Compiles a condition or value inside a stream read (a query over events) into separate code,
- * which the session owns. `groups` is the read if `n` is a condition on groups, otherwise NULL.
- * Returns NULL after an error. */
+/* Compiles an expression that is evaluated for each event or group of a query, such as a where()
+ * condition, into separate bytecode owned by outer->l. `groups` is the query if `n` is a condition
+ * on groups of events, otherwise NULL. Returns NULL after an error. */
 struct code *sw_emit_inner(struct emitter *outer, const struct node *n, struct read *groups);
 /* Adds an aggregate such as sum(f) to those that the stream read (a query over events) e->groups
  * computes for each group of events. Returns its index among the group's values (1 or more), or 0
  * after an error. */
 uint32_t sw_plan_group_value(struct emitter *e, const struct node *n);
-/* Compiles the chain of stream methods that ends in the aggregate `fold`. Returns the number of the
- * shared read, or UINT32_MAX after an error. */
+/* Compiles a query over events: the chain of stream methods that ends in the aggregate `fold`, such
+ * as sum(f). Returns the query's index in sw_lang.read, where equal queries share one entry, or
+ * UINT32_MAX after an error. */
 uint32_t sw_plan_read(struct emitter *e, const struct node *fold);
 /* Returns true if both have the same instructions, constants and functions, or are both NULL. */
 bool sw_code_equal(const struct code *a, const struct code *b);
 /* Inserts a number into the set unless it is already present. */
 void sw_set_add(struct number_set *set, uint32_t number);
-/* Compiles a checked tree into a program, which the session owns. Returns NULL after reporting an
+/* Compiles a type-checked tree into a program, which `l` owns. Returns NULL after reporting an
  * error to `diag`. */
 struct sw_prog *sw_emit_program(struct sw_lang *l, const struct tree *tree, struct sw_diag *diag);
 /* Compiles each subexpression of a condition as a separate program and attaches them to `p`. */
@@ -140,7 +146,7 @@ struct template_part {
     struct sw_str text;
     const struct tree *tree; /* The expression, or NULL for literal text. */
 };
-/* Compiles the parts of a template into a program that concatenates them. The session owns the
+/* Compiles the parts of a text template into a program that concatenates them. `l` owns the
  * program. Returns NULL after reporting an error to `diag`. */
 struct sw_prog *sw_emit_template(struct sw_lang *l, const struct template_part *parts, size_t n,
                                  struct sw_diag *diag);

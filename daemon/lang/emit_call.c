@@ -150,8 +150,9 @@ void sw_emit_read(struct emitter *e, const struct node *n, uint8_t r)
     sw_emit(e, I_READ, r, (uint16_t)(number == UINT32_MAX ? 0 : number), 0);
 }
 
-/* Emits the rule-mode functions that are not called through the table in std.c. Returns false,
- * emitting nothing, for any other function. */
+/* Emits bytecode for a call of known(), orValue(), ramp(), fired() or count_fired(), which need
+ * special handling, with the result in register `r`. Returns false, emitting nothing, for any other
+ * function. */
 static bool emit_own(struct emitter *e, const struct node *n, uint8_t r)
 {
     if (n->fn != NULL && !(n->is_member && sw_str_is(n->name, "orValue")))

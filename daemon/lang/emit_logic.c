@@ -6,12 +6,15 @@
  * evaluated term thus costs one instruction, and unknowns and errors need no extra jumps. */
 #include "lang/emit.h"
 
-/* A comparison, with its specialised instruction if `has_op`. `op` is the && variant; the ||
- * variant is op + 1. */
+/* A comparison that is about to be compiled. If `has_op` is true, there is an instruction
+ * specialised for the operand types: `op` for use as an operand of &&, and op + 1 for use as an
+ * operand of ||. */
 struct relation {
     enum op_code op;
     const struct node *left, *right;
-    struct sw_value set; /* Bit mask of enum items, for I_AND_SET. */
+    /* For a test of an enum value against constant items (instruction I_AND_SET): a mask in which
+     * bit i is set if item i matches. */
+    struct sw_value set;
     bool has_op;
 };
 

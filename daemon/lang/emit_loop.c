@@ -12,14 +12,16 @@ struct loop_state {
     uint8_t first;
     uint8_t result;
     struct label done, again;
-    uint16_t body; /* Index of the first instruction of the body, just after NEXT. */
-    /* True if instructions read the fields of the current element in place (operand space
-     * IN_GROUP). */
+    /* Index of the first instruction of the loop's body, to which each iteration jumps back. */
+    uint16_t body;
+    /* True if instructions address the fields of the loop's current element directly, as operands
+     * of the kind IN_GROUP, instead of copying them to registers. */
     bool binds;
 };
 
-/* Returns true if instructions can read the fields of this loop's records in place, through the
- * operand space IN_GROUP. Only one loop at a time can use that space. */
+/* Returns true if instructions can address the fields of this loop's current record directly, as
+ * operands of the kind IN_GROUP, instead of copying them to registers. Only one loop at a time can
+ * do so. */
 static bool can_bind(const struct emitter *e, const struct node *n)
 {
     return !e->is_inner && e->element == NULL && n->local->type->form == TYPE_RECORD &&

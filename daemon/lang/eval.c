@@ -9,8 +9,8 @@ void sw_frame_begin(struct sw_frame *f)
     f->n_missing = 0;
 }
 
-/* Lowers the frame's horizon (the first day on which the result may change) to the next day on
- * which any of the program's variables changes. This includes variables that the evaluation does
+/* Lowers f->horizon, the first day on which the result may change, to the next day on which any
+ * variable listed in `u` changes. This includes variables of the program that the evaluation does
  * not actually read. */
 static void note_variables(const struct uses *u, struct sw_frame *f)
 {
@@ -72,8 +72,8 @@ static bool differs(struct sw_value a, struct sw_value b)
     return !sw_value_equal(a, b);
 }
 
-/* Evaluates the program for `day` with a fresh budget. The frame's arena is not reset, because
- * strings and lists from the first day are compared with those of later days. */
+/* Evaluates the program for `day` with a fresh limit on the number of instructions. f->arena is not
+ * reset, because strings and lists from the first day are compared with those of later days. */
 static struct sw_value evaluate_on(const struct sw_prog *p, struct sw_frame *f, sw_day day,
                                    uint32_t budget)
 {

@@ -1,4 +1,5 @@
-/* fn_rules.c - native functions that exist only in rule mode, and template rendering. */
+/* fn_rules.c - implements the functions that rule files have in addition to standard CEL, such as
+ * days() and ramp(), and the rendering of {{…}} text templates. */
 #include "lang/native.h"
 #include "lang/session.h"
 #include <math.h>
@@ -64,8 +65,9 @@ struct sw_value sw_fn_years_since(struct native *c, const struct sw_value *arg, 
     return sw_value_int(years);
 }
 
-/* Implements count_fired(tag): returns the number of rule groups in which a rule with the tag has
- * fired. The argument is the tag's index. */
+/* Implements count_fired(tag): returns how many of the rules with this tag are true for the
+ * subject. Rules that were declared with the same group (see sw_lang_tag()) count only once. The
+ * argument is the tag's index. */
 struct sw_value sw_fn_count_fired(struct native *c, const struct sw_value *arg, uint32_t n)
 {
     const struct tag *t = &c->lang->tag[arg[0].i];

@@ -8,8 +8,8 @@
 
 struct group {
     struct sw_value key;
-    /* Bool true once an event definitely belongs to the group; until then the unknown or error
-     * value that makes the group uncertain. */
+    /* Whether this group of events certainly exists: the value true once an event definitely
+     * belongs to it, and until then the unknown or error value that leaves this open. */
     struct sw_value doubt;
     /* One accumulator for each aggregate, such as sum(f), that is computed for this group; NULL if
      * the group has no events. */
@@ -112,7 +112,8 @@ static struct sw_value days_since(const struct reading *g, const struct gather *
     return v;
 }
 
-/* Returns the result of an aggregate over no events. */
+/* Returns the result of an aggregate, such as count() or max(), when there are no events to
+ * aggregate. */
 static struct sw_value empty_result(const struct reading *g, const struct folding *f)
 {
     struct sw_value unknown = sw_value_unknown(g->read->source);
@@ -221,8 +222,9 @@ void sw_fold_add(struct reading *g, const struct sw_cursor *c, struct sw_value d
         gather(g, &r->group[i], &group->of[i], c, doubt);
 }
 
-/* Evaluates the read's condition for one group. If the condition is true but the group's existence
- * is uncertain, returns that unknown or error value. */
+/* Evaluates the condition of exists() or count_if() for one group of events and returns the result.
+ * If the condition is true but it is uncertain whether any event belongs to the group, returns the
+ * unknown or error value that causes the uncertainty. */
 static struct sw_value evaluate_group(struct reading *g, const struct group *group)
 {
     struct sw_value value[GROUP_VALUES_MAX + 1];
@@ -248,8 +250,9 @@ static struct sw_value evaluate_groups(struct reading *g, bool counts)
     for (size_t i = 0; i < g->n_groups; i++) {
         struct sw_value v;
 
-        /* The condition cannot refer to the month itself, so evaluate it only once for all months
-         * without events. */
+        /* With by_month(), the condition on groups gives the same result for every month without
+         * events, because it cannot refer to the month itself. Evaluate it only for the first such
+         * month. */
         if (g->group[i].of != NULL || !has_none)
             v = evaluate_group(g, &g->group[i]);
         else

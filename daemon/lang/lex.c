@@ -281,8 +281,8 @@ static bool lex_sign(struct lexer *l, struct token *out)
             return true;
         }
     }
-    /* '=', '&' and '|' are valid starts of an operator, so the character after them is included in
-     * the error. */
+    /* Report an invalid token. A lone '=', '&' or '|' could have started a two-character operator,
+     * so the character after it is included in the error. */
     refuse(l, c == '=' || c == '&' || c == '|');
     return false;
 }

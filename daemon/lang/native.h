@@ -12,7 +12,9 @@
 struct native {
     struct sw_arena *arena; /* Holds strings, lists and optionals that the function creates. */
     const struct sw_lang *lang;
-    struct sw_frame *frame; /* NULL during constant folding at compile time. */
+    /* The context of the running evaluation; NULL if the function is called at compile time to
+     * compute a constant. */
+    struct sw_frame *frame;
 };
 
 /* Subtracts `cost` from the frame's instruction budget. If the budget is too small, sets it to 0 so
@@ -30,9 +32,12 @@ static inline bool sw_spend(struct sw_frame *f, uint64_t cost)
     return false;
 }
 
-extern const char *const sw_too_long; /* Error message for an exhausted budget. */
+/* The error message for an evaluation that has exceeded its limit on executed instructions
+ * (sw_frame.budget). */
+extern const char *const sw_too_long;
 
-/* A native function. Takes `n` arguments and returns the result or an error value. */
+/* The C implementation of an operator or function of the rule language. Takes `n` arguments and
+ * returns the result or an error value. */
 typedef struct sw_value sw_native(struct native *c, const struct sw_value *arg, uint32_t n);
 
 /* The operators + - * / % and unary - and !; the conversions int(), uint(), double(), bool(), dyn()
@@ -45,7 +50,8 @@ sw_native sw_fn_least, sw_fn_greatest;
 sw_native sw_fn_string, sw_fn_bytes, sw_fn_size;
 sw_native sw_fn_contains, sw_fn_starts_with, sw_fn_ends_with;
 /* Concatenates two strings, bytes values or lists of the same kind, allocating in c->arena. Returns
- * an error value if the result is too long or the budget runs out. */
+ * an error value if the result is too long or the evaluation's limit on work (sw_frame.budget) is
+ * exceeded. */
 struct sw_value sw_concat(struct native *c, struct sw_value a, struct sw_value b);
 /* The comparison operators, `in` and indexing. Defined in fn_list.c. */
 sw_native sw_fn_eq, sw_fn_ne, sw_fn_lt, sw_fn_le, sw_fn_gt, sw_fn_ge, sw_fn_in, sw_fn_index;
@@ -63,8 +69,9 @@ struct sw_value sw_time_add(struct sw_value a, struct sw_value b);
 struct sw_value sw_time_sub(struct sw_value a, struct sw_value b);
 /* Appends a timestamp ("2009-02-13T23:31:30.5Z") or a duration ("1.5s") to `out`. */
 void sw_time_put(struct sw_value v, struct sw_buf *out);
-/* The rule-mode functions days(), date(), years_since(), ramp() and count_fired(), and template
- * rendering (sw_fn_text_of). Defined and documented in fn_rules.c. */
+/* The functions that rule files have in addition to standard CEL: days(), date(), years_since(),
+ * ramp() and count_fired(). sw_fn_text_of renders a text template. Defined and documented in
+ * fn_rules.c. */
 sw_native sw_fn_days, sw_fn_date, sw_fn_years_since, sw_fn_ramp, sw_fn_count_fired, sw_fn_text_of;
 /* The functions optional.of(), optional.none(), optional.ofNonZeroValue(), hasValue(), value(),
  * or() and orValue(), and the [?] operator. Defined in fn_optional.c. */

@@ -93,8 +93,8 @@ bool sw_parse_accept(struct parser *p, enum token_kind kind)
     return true;
 }
 
-/* Returns the CEL spelling of an operator borrowed from other languages ("=", "and", "or"), or NULL
- * for any other text. */
+/* Returns the CEL spelling of an operator that was written as in other languages ("=", "and",
+ * "or"), for use in an error message. Returns NULL for any other text. */
 static const char *correct_spelling(struct sw_str word)
 {
     static const struct {

@@ -91,8 +91,8 @@ static struct node *parse_list(struct parser *p)
     return n;
 }
 
-/* Parses the ": value" of a map or message entry. If the entry was already `refused`, errors in the
- * value are muted. */
+/* Parses the ": value" of an entry in a map or protobuf message literal. `refused` means that an
+ * error has already been reported for this entry; errors in the value are then suppressed. */
 static struct node *parse_entry_value(struct parser *p, bool refused)
 {
     bool muted = p->muted;
@@ -269,10 +269,10 @@ static struct node *parse_bracketed(struct parser *p)
 }
 
 /* Reports a missing operand. Returns NULL if it skipped one token and the caller should try again;
- * otherwise returns an N_BAD node.
+ * otherwise returns a placeholder node (N_BAD).
  *
- * In rule mode the error points at the preceding operator, which is the likely typo. In CEL mode it
- * points at the unexpected token, as CEL's own tools do. */
+ * In rule files the error points at the preceding operator, which is the likely typo. In plain CEL
+ * it points at the unexpected token, as CEL's own tools do. */
 static struct node *parse_missing_value(struct parser *p, const struct token *after_op)
 {
     if (after_op != NULL && p->rules->rules_mode && !p->panic && p->now.kind != T_END) {

@@ -43,7 +43,8 @@ void sw_nodes_add(struct parser *p, struct nodes *list, struct node *n);
 /* Returns an N_BAD node as a placeholder for a missing value. */
 struct node *sw_parse_bad(struct parser *p);
 
-/* Reports an error at byte offset `at`, unless the parser is muted. Parsing continues normally. */
+/* Reports an error at byte offset `at`, unless p->muted is set because the enclosing construct has
+ * already been rejected. Parsing continues normally. */
 void sw_parse_error(struct parser *p, uint32_t at, const char *why);
 /* Reports that a size limit was exceeded (only the first time) and stops the parser. All further
  * tokens are T_END, so every loop of the parser ends. */
@@ -71,8 +72,8 @@ void sw_parse_resynchronise(struct parser *p);
 /* Parses a name, call, literal, list, map or parenthesised expression. `after_op` is the preceding
  * binary operator, for error messages, or NULL. */
 struct node *sw_parse_primary(struct parser *p, const struct token *after_op);
-/* Parses an operand with its prefix operators and member accesses. `after_op` is as for
- * sw_parse_primary(). */
+/* Parses an operand with its prefix operators and member accesses. `after_op` is the preceding
+ * binary operator, for error messages, or NULL. */
 struct node *sw_parse_unary(struct parser *p, const struct token *after_op);
 /* Parses a complete expression, including the ?: operator. */
 struct node *sw_parse_expr(struct parser *p);

@@ -94,15 +94,16 @@ static struct folding folding_of(struct emitter *e, enum step fold, const struct
 
 /* ---- steps -------------------------------------------------------------------------------- */
 
-/* Lowers the read's retention period to that of `stream` if the stream's is shorter. */
+/* Lowers r->retention, the number of days for which all events that the query `r` needs are stored,
+ * to the retention period of `stream` if that is shorter. */
 static void note_retention(struct read *r, const struct sw_stream_decl *stream)
 {
     if (stream->retention > 0 && (r->retention == 0 || stream->retention < r->retention))
         r->retention = stream->retention;
 }
 
-/* Returns an upper bound on the age in days of the events that the read can select, or INT32_MAX if
- * there is no bound. */
+/* Returns an upper bound on the age in days of the events that the query `r` can select, or
+ * INT32_MAX if there is no bound. */
 static int32_t days_back(const struct read *r)
 {
     const int32_t year = 366;
@@ -163,7 +164,8 @@ static void add_ending(struct emitter *e, const struct node *n, struct read *r)
     if (n->n_args > 2) {
         ending->key = (int16_t)sw_stream_field_index(n->type->stream, n->arg[2]->name);
         ending->other_key = (int16_t)sw_stream_field_index(from->symbol->stream, n->arg[2]->name);
-        /* The type checker verified that both fields exist. */
+        /* The type checker has verified that both streams have the field that unless() uses to
+         * match their events. */
         SW_ASSERT(ending->key >= 0 && ending->other_key >= 0);
         r->need |= UINT64_C(1) << ending->key;
         ending->need |= UINT64_C(1) << ending->other_key;
@@ -215,8 +217,8 @@ static void add_stream(struct emitter *e, const struct symbol *s, struct read *r
     sw_set_add(&e->uses->streams, r->stream);
 }
 
-/* Adds all steps that precede the aggregate to the read. If the chain has a .map(), stores its
- * expression in *projected. */
+/* Adds to the query `r` all the stream methods that precede its aggregate, such as within() and
+ * where(). If they include a .map(), stores its expression in *projected. */
 static void add_steps(struct emitter *e, const struct node *n, struct read *r,
                       const struct node **projected)
 {

@@ -24,8 +24,8 @@
 /* ---- spans of days ------------------------------------------------------------------------ */
 
 struct limits {
-    /* For each window, its bounds in days. For a yearly period, the first days of the current and
-     * the next period. */
+    /* For each time window of a query, such as within() or between(), its bounds in days. For a
+     * yearly period, such as this_year(), the first days of the current and the next period. */
     int64_t from[WINDOWS_MAX], to[WINDOWS_MAX];
     int64_t months;
 };
@@ -152,7 +152,8 @@ static struct span span_of(struct reading *g, const struct limits *l, const stru
         case STEP_OPEN: cut(&s, day, end); break;
         case STEP_ENDS: cut(&s, end == SW_DAY_NEVER ? end : end - 1 - l->to[i], end); break;
         default:
-            /* An event outside the current yearly period counts until the end of its own period. */
+            /* For a yearly period such as this_year(), an event counts until the end of the period
+             * that contains it. That end must be computed if it is not the current period. */
             if (day < l->from[i] || day >= l->to[i])
                 cut(&s, day, period_of(day, &r->window[i]).out);
             else
@@ -198,17 +199,19 @@ static struct sw_value holds(struct reading *g, struct code *const *where, uint3
 
 /* ---- unless() ----------------------------------------------------------------------------- */
 
-/* An event of the stream given to unless(). It stops earlier events with the same key from
- * counting. */
+/* An event of the stream T in S.unless(T, key). It cancels the earlier events of S that have the
+ * same value in the field `key`. */
 struct end {
     sw_day day;
     struct sw_value key;
-    /* Bool true if the event's conditions hold; else unknown or an error. */
+    /* The value true if this cancelling event satisfies the where() conditions inside unless(), or
+     * an unknown or error value if that cannot be decided. */
     struct sw_value doubt;
 };
 
 struct ends {
-    struct end *at; /* The events of the unless() stream, sorted by day, oldest first. */
+    /* The cancelling events, that is, those of the stream T in S.unless(T), oldest first. */
+    struct end *at;
     size_t n, cap;
 };
 
@@ -253,9 +256,9 @@ static struct ends collect_ends(struct reading *g, const struct ending *e)
     return out;
 }
 
-/* Applies one unless() to the current event. Ends `s`, the days on which the event counts, at the
- * first event that definitely cancels it. If an earlier match is uncertain, stores the unknown or
- * error value in *doubt. */
+/* Applies one unless() to the current event. Shortens `s`, the days on which the event is included
+ * in the query's result, to end at the first event in `ends` that definitely cancels it. If an
+ * earlier one only possibly cancels it, stores the unknown or error value in *doubt. */
 static void apply_ends(struct reading *g, const struct ending *e, const struct ends *ends,
                        const struct sw_cursor *c, struct span *s, struct sw_value *doubt)
 {
@@ -273,7 +276,8 @@ static void apply_ends(struct reading *g, const struct ending *e, const struct e
             return;
         }
         if (end->day > g->frame->today) {
-            /* This event may cancel the current one, so the result becomes uncertain on its day. */
+            /* A future event of the unless() stream may or may not cancel the current event, so the
+             * query's result can change on that future day. */
             sw_reading_changes_on(g, end->day);
             continue;
         }
@@ -306,8 +310,8 @@ struct sw_value sw_reading_value(struct reading *g, const struct folding *f,
     return v;
 }
 
-/* Processes one event: aggregates it if it counts today, and records the next day on which it
- * starts or stops counting. */
+/* Processes one event of a query: adds it to the aggregate if it passes the time windows and
+ * conditions today, and records the next day on which it starts or stops passing them. */
 static void take(struct reading *g, const struct limits *l, const struct ends *ends,
                  const struct sw_cursor *c)
 {
@@ -334,8 +338,8 @@ static void take(struct reading *g, const struct limits *l, const struct ends *e
     sw_fold_add(g, c, sw_value_worse(v.kind == SW_KBOOL ? doubt : v, doubt));
 }
 
-/* Returns the earliest day whose events can still count. Older events have left a window for good,
- * so the host may skip them. */
+/* Returns the earliest day whose events can still affect the query's result. Older events have left
+ * one of its time windows for good, so the code that supplies the events may skip them. */
 static sw_day first_day(const struct reading *g, const struct limits *l)
 {
     const struct read *r = g->read;
@@ -367,7 +371,8 @@ static struct sw_value read_stream(struct reading *g)
     sw_fold_begin(g, (uint32_t)l.months);
     c = open_stream(g, r->stream, r->need, 0);
     c.since = first_day(g, &l);
-    /* Skip reading the unless() streams in the common case of no events. */
+    /* Load the cancelling events of each unless() only if the queried stream has any events;
+     * usually it has none. */
     if (next_event(g, &c)) {
         struct ends ends[ENDINGS_MAX] = {{0}};
 
@@ -382,9 +387,10 @@ static struct sw_value read_stream(struct reading *g)
     return sw_fold_end(g);
 }
 
-/* Evaluates read `number` and caches the result. The read's conditions run in the caller's frame,
- * with two changes: they allocate in the cache's arena, so that values live as long as the cached
- * result, and they do not report missing values, which the code that uses the result does. */
+/* Evaluates the query over events with index `number` and caches the result in `reads`. The query's
+ * conditions run in the caller's context `f`, with two changes. They allocate in the cache's arena,
+ * so that values live as long as the cached result. They also do not report missing data, which is
+ * left to the code that uses the result. */
 static void read_in_frame(struct sw_frame *f, struct sw_reads *reads, uint32_t number)
 {
     struct reading g = {
@@ -444,8 +450,8 @@ void sw_reads_reset(struct sw_reads *r)
     sw_arena_reset(&r->arena);
     if (++r->epoch != 0)
         return;
-    /* The 32-bit epoch has wrapped around. Clear the old epochs so that no stale entry appears
-     * valid. */
+    /* The counter `epoch`, which marks the valid cache entries, has wrapped around. Clear it in
+     * every entry so that no stale entry appears valid. */
     for (size_t i = 0; i < r->n; i++)
         r->at[i].epoch = 0;
     r->epoch = 1;

@@ -1,5 +1,5 @@
-/* readback.c - the core of the read-back, which describes an expression in Chinese: names,
- * literals, and dispatch by node kind.
+/* readback.c - describes an expression in Chinese (its "read-back"). This file words names and
+ * literals, and passes other kinds of node to the other readback*.c files.
  *
  * The wording is that of a county office: 不低于 (at least), 超过 (exceeds), 是A/B/C (is one of),
  * 并且 (and), 或者 (or). There is no other language, because the rules are approved in Chinese. A

@@ -14,7 +14,8 @@
 #include "lang/session.h"
 #include <shouwang/base/buf.h>
 
-/* The precedence of a Chinese phrase, from loosest to tightest. */
+/* The precedence of a phrase in the Chinese description of an expression, from loosest to tightest.
+ * It decides where parentheses are needed. */
 enum tightness {
     /* The loosest precedence, that of a choice: "…时为…，否则为…" (when … it is …, otherwise …). */
     TIGHT_NOT,
@@ -47,13 +48,19 @@ struct readback {
     struct sw_buf *out;
     /* The stream whose event fields are being described. */
     const struct sw_stream_decl *stream;
-    int32_t key;        /* Index of the current group's key field, or -1 if grouped by month. */
+    /* While a condition on groups of events is described: the index of the field by which they are
+     * grouped, or -1 if they are grouped by month. */
+    int32_t key;
     struct sw_str unit; /* Unit to append to number literals in the current context. */
-    bool is_inside;     /* True inside a nested condition, where commas are omitted. */
-    bool failed;        /* Part of the expression had no Chinese wording. */
+    /* True while describing a condition that is nested in a longer Chinese phrase; such a condition
+     * is written without commas. */
+    bool is_inside;
+    bool failed; /* Part of the expression had no Chinese wording. */
     struct abbrev abbrev[SW_ABBREVS_MAX];
     size_t n_abbrevs, n_placeholders;
-    const struct abbrev *used[SW_ABBREVS_MAX]; /* The abbreviations, in order of first use. */
+    /* The macros that the description has referred to by a short name and must still define, in
+     * order of first use. */
+    const struct abbrev *used[SW_ABBREVS_MAX];
     size_t n_used;
 };
 
@@ -72,14 +79,15 @@ static inline bool sw_is_operation(const struct node *n, enum op op)
     return n->kind == N_CALL && n->op == op;
 }
 
-/* Returns true if the node calls the function or method `name`. Aggregates of a group do not
- * count. */
+/* Returns true if the node calls the function or method `name`. Returns false for an aggregate such
+ * as sum(f) inside a condition on groups of events. */
 static inline bool sw_is_call(const struct node *n, const char *name)
 {
     return sw_is_operation(n, OP_NONE) && n->bind == BIND_NONE && sw_str_is(n->name, name);
 }
 
-/* Returns true if the node is a method or macro applied to a stream or to groups. */
+/* Returns true if the node applies a method, such as where() or exists(), to an event stream or to
+ * groups of events. */
 static inline bool sw_is_on_stream(const struct node *n)
 {
     if (n->kind != N_LOOP && (!sw_is_operation(n, OP_NONE) || !n->is_member))
@@ -128,7 +136,8 @@ void sw_readback_field(struct readback *t, const struct sw_field_decl *fields, s
  * that have no Chinese wording. */
 void sw_readback_source(struct readback *t, const struct node *n);
 
-/* If the node is an abbreviated macro or let, appends its short name and returns true. */
+/* If the node uses a named expression (macro or let) that the Chinese description refers to by a
+ * short name, appends that name and returns true. Otherwise returns false. */
 bool sw_readback_abbreviation(struct readback *t, const struct node *n);
 
 /* Describes a node that applies an operator. */

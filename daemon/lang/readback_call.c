@@ -5,7 +5,8 @@ enum { TAGGED_RULES_SHOWN = 10 };
 
 /* ---- functions ---------------------------------------------------------------------------- */
 
-/* Wordings of simple functions. "$0" and "$1" stand for the arguments. */
+/* The Chinese wordings of simple functions, for describing expressions to officials. "$0" and "$1"
+ * stand for the arguments. */
 static const struct wording {
     const char *name;
     uint32_t n_args;

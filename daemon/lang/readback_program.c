@@ -13,7 +13,8 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
 
-/* Length in characters from which a repeated macro is replaced by a placeholder. */
+/* In the Chinese description of an expression, a macro that is used more than once is replaced by a
+ * placeholder such as 甲 (A) if its own description has at least this many characters. */
 enum { ABBREV_MIN_LENGTH = 30 };
 
 static const char *const placeholders[] = {"甲", "乙", "丙", "丁", "戊", "己", "庚", "辛"};
@@ -29,8 +30,8 @@ static struct abbrev *find_abbrev(struct abbrev *list, size_t n, const struct sy
     return NULL;
 }
 
-/* Counts the uses of each macro and let under `n` in `list`, visiting each definition once. Returns
- * the new length of `list`. */
+/* Counts in `list` how often each named expression (macro or let) is used in the tree `n`, visiting
+ * each definition once. Returns the new length of `list`. */
 static size_t count_aliases(struct abbrev *list, size_t n_list, const struct node *n)
 {
     if (n->kind == N_ALIAS) {
@@ -103,8 +104,8 @@ bool sw_readback_abbreviation(struct readback *t, const struct node *n)
     return true;
 }
 
-/* Passes the definition of a labelled macro, e.g. "家底＝…", to the `named` callback if there is
- * one. */
+/* Passes the Chinese definition of a macro that appears under its label, e.g. "家底＝…" (household
+ * means = …), to the caller's `named` callback if there is one. */
 static void describe_named(struct readback *t, const struct abbrev *a)
 {
     struct sw_buf *sentence = t->out;
@@ -120,8 +121,9 @@ static void describe_named(struct readback *t, const struct abbrev *a)
     t->out = sentence;
 }
 
-/* Writes the definitions of the abbreviations in order of first use. A definition may use further
- * abbreviations, which extends the list during the loop. */
+/* Writes the Chinese definitions of the macros that the description referred to by a short name, in
+ * order of first use. A definition may use further short names, which extends the list during the
+ * loop. */
 static void describe_abbrevs(struct readback *t)
 {
     const char *between = "；其中";
@@ -142,8 +144,9 @@ static void describe_abbrevs(struct readback *t)
 
 /* ---- whole expressions -------------------------------------------------------------------- */
 
-/* Appends the description of a checked tree to `out`, followed by the definitions of its
- * placeholders. Returns the same as sw_prog_describe(). */
+/* Appends the Chinese description of a type-checked tree to `out`, followed by the definitions of
+ * any placeholders such as 甲 (A) that stand for long macros. Returns false if some part has no
+ * Chinese wording or no label. */
 static bool readback_tree(const struct sw_lang *l, const struct node *n,
                           const struct sw_readback_hooks *names, struct sw_buf *out)
 {

@@ -81,8 +81,8 @@ static void describe_stream(struct readback *t, const struct sw_stream_decl *str
     t->failed = true;
 }
 
-/* Returns the noun for a field of type person: 户 (household) if that is its label, as in the
- * events of an area, and otherwise 人 (person). */
+/* Returns the Chinese noun for what a field of type person refers to: 户 (household) if the field's
+ * label is 户, as in the events of an area, and otherwise 人 (person). */
 static const char *person_noun(const struct sw_field_decl *field)
 {
     return sw_str_is(field->label, "户") ? "户" : "人";
@@ -238,8 +238,9 @@ static void describe_existence(struct readback *t, const struct node *n, bool ye
         describe_condition(t, stream, n->arg[1]);
 }
 
-/* Wordings for groups by month, person, household and any other key: the noun, "one such group" and
- * "the number of groups". */
+/* The Chinese words for groups of events that are formed by month, person, household or any other
+ * field. `of` is the noun for such a group, `one` means "one such group" and `number` means "the
+ * number of groups". */
 static const struct group_words {
     const char *of, *one, *number;
 } group_words[] = {

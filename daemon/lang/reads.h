@@ -1,5 +1,5 @@
-/* reads.h - the run-time state of stream reads, shared by read.c, fold.c and eval.c. Private to
- * lang. */
+/* reads.h - the run-time state and the result cache of queries over events ("stream reads"), shared
+ * by read.c, fold.c and eval.c. Private to lang. */
 #ifndef LANG_READS_H
 #define LANG_READS_H
 
@@ -14,13 +14,17 @@ struct cached {
 };
 
 struct sw_reads {
-    struct cached *at; /* Cached results, indexed by read number. */
+    /* The cached result of each query over events, indexed like the table of queries,
+     * sw_lang.read. */
+    struct cached *at;
     size_t n;
     uint32_t epoch;
     /* Space for the fields of one event: [0] for the stream being queried, [1] for the stream given
      * to unless(). */
     struct sw_value *buffer[2];
-    struct sw_arena arena; /* Holds the records and groups created in the current frame. */
+    /* Holds the records and groups of events that queries create, until sw_reads_reset() clears the
+     * cache. */
+    struct sw_arena arena;
 };
 
 /* Invalidates all cached results and releases the memory that they refer to. */
@@ -28,7 +32,9 @@ void sw_reads_reset(struct sw_reads *r);
 
 /* The accumulator of one aggregate. */
 struct gather {
-    uint32_t n;            /* Number of events that definitely count. */
+    /* Number of events that were added to the aggregate, excluding those whose conditions gave
+     * unknown or an error. */
+    uint32_t n;
     struct sw_value value; /* The sum, extreme or latest value so far. */
     /* Bool true while the aggregate is certain; otherwise the unknown or error value that will be
      * its result. */
@@ -52,12 +58,13 @@ struct reading {
     struct gather all;
     struct group *group; /* The groups of events, if the query uses by() or by_month(). */
     size_t n_groups, cap_groups;
-    /* Bool true, or unknown if a selected event has an unknown group key. */
+    /* The value true, or an unknown value if a selected event lacks the field by which the events
+     * are grouped. */
     struct sw_value doubt;
 };
 
-/* Records that the read's result may change on `day`. Days up to and including today are
- * ignored. */
+/* Records that the result of the query being evaluated may change on `day`. Days up to and
+ * including today are ignored. */
 void sw_reading_changes_on(struct reading *g, int64_t day);
 /* Returns the value that the cursor's current event contributes to the aggregate `f`, or bool true
  * if the aggregate has no argument. */
@@ -66,10 +73,12 @@ struct sw_value sw_reading_value(struct reading *g, const struct folding *f,
 
 /* Starts aggregating. `months` is the argument of by_month(), or 0 if it is not used. */
 void sw_fold_begin(struct reading *g, uint32_t months);
-/* Adds the cursor's current event; events must be added in order of day. `doubt` is bool true if
- * the event definitely counts, or else the unknown or error value that makes it uncertain. */
+/* Adds the cursor's current event to the query's aggregate; events must be added in order of day.
+ * `doubt` is the value true if the event definitely satisfies the query's conditions, or else the
+ * unknown or error value that leaves this open. */
 void sw_fold_add(struct reading *g, const struct sw_cursor *c, struct sw_value doubt);
-/* Returns the result of the read, which may be unknown or an error. */
+/* Finishes aggregating and returns the result of the query over events, which may be unknown or an
+ * error. */
 struct sw_value sw_fold_end(struct reading *g);
 
 #endif

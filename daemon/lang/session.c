@@ -1,9 +1,10 @@
-/* session.c - compile sessions and the declarations made in them.
+/* session.c - creates and frees a struct sw_lang (a "compile session"), and declares in it the
+ * variables, streams, lists and named expressions that expressions may use.
  *
  * Names, units and the labels of variables are copied. The declarations of streams, enums and
  * records are borrowed, because callers already hold them in a schema. Declaring a name twice is a
- * bug in the caller, except for macros and lets: rule authors write those, so a duplicate is
- * reported as an error. */
+ * bug in the caller, except for named expressions (macros and lets): rule authors write those, so a
+ * duplicate is reported as an error. */
 #include "lang/session.h"
 #include "lang/check.h"
 #include <shouwang/base/i18n.h>
@@ -88,7 +89,8 @@ const struct sw_type *sw_type_enum(struct sw_lang *l, struct sw_str name,
 {
     struct sw_type *t;
 
-    /* Fields that share an enum must get the same type. */
+    /* Reuse the type that was already created for this array of items, so that fields which share
+     * an enum have the same type. */
     for (size_t i = 0; i < l->n_enums; i++) {
         if (l->enums[i]->items == items && l->enums[i]->n == n)
             return l->enums[i];

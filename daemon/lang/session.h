@@ -1,5 +1,5 @@
-/* session.h - the contents of a compile session: declarations and shared stream reads. Private to
- * lang. */
+/* session.h - defines struct sw_lang (a "compile session"), which holds the declared names and the
+ * queries over events that the compiled programs share. Private to lang. */
 #ifndef LANG_SESSION_H
 #define LANG_SESSION_H
 
@@ -18,20 +18,26 @@ struct symbol {
      * data. */
     uint32_t source;
 
-    unsigned bank; /* For SYM_VAR: the value is in frame->bank[bank][slot]. */
+    /* For a variable (SYM_VAR): which of the caller's arrays of values holds it. At run time the
+     * value is sw_frame.bank[bank][slot]. */
+    unsigned bank;
     uint32_t slot;
     bool optional;
-    /* The host supplies this variable as a plain number of yuan, which expressions see as money. */
+    /* True if the evaluator is given this variable as a plain number of yuan, and must convert it
+     * to the type money. */
     bool is_yuan;
     double max_value; /* Upper bound of the variable, or 0 if none was given. */
 
     const struct sw_stream_decl *stream; /* For SYM_STREAM: the stream's declaration. */
 
-    struct tree *tree; /* For SYM_MACRO, which includes lets: the checked definition. */
+    /* For a named expression (SYM_MACRO), whether global or local to a rule: its type-checked
+     * syntax tree. */
+    struct tree *tree;
     struct sw_text text;
     bool is_used, is_faulty;
 
-    const struct sw_text *entry; /* For SYM_LIST: the texts of the entries. */
+    /* For a named list (SYM_LIST): the source text of each entry. */
+    const struct sw_text *entry;
     size_t n_entries;
     /* For a named list: the list literal that it was last converted to, cached for the next use. */
     struct node *list;
@@ -53,7 +59,8 @@ struct named {
     int32_t month, day; /* For a yearly period: the date on which it starts. */
 };
 
-/* A tag, with the index and group of each rule that carries it. */
+/* A tag by which count_fired("tag") selects rules, with the index and the group of each rule that
+ * has it. Rules of the same group count only once. */
 struct tag {
     struct sw_str name;
     struct tagged {
@@ -74,13 +81,16 @@ struct sw_lang {
     /* True if each subexpression of a condition is also compiled separately, so that results can be
      * explained. */
     bool explains;
-    struct sw_arena arena; /* Holds the session's symbols, types, trees and programs. */
+    /* Holds all symbols, types, syntax trees and programs until sw_lang_free(). */
+    struct sw_arena arena;
     struct sw_intern names;
     struct symbol **symbol; /* Global symbols, indexed by their id in `names`. */
     size_t cap_symbols;
     struct symbol *let[SW_LETS_MAX];
     size_t n_lets;
-    bool has_lets; /* True between sw_lang_begin_rule() and sw_lang_end_rule(). */
+    /* True while a rule's local named expressions (lets) are in scope, which is from
+     * sw_lang_begin_rule() to sw_lang_end_rule(). */
+    bool has_lets;
     struct named *rule, *period;
     size_t n_rules, cap_rules, n_periods, cap_periods;
     struct tag *tag;
@@ -100,8 +110,8 @@ struct sw_lang {
     void *zone_ctx;
 };
 
-/* Returns the let of the current rule or the global symbol with this name, or NULL if there is
- * none. */
+/* Returns the symbol with this name, which is either local to the rule being compiled (a let) or
+ * global. Returns NULL if there is none. */
 struct symbol *sw_session_find(const struct sw_lang *l, struct sw_str name);
 /* Looks up a time zone with the function given to sw_lang_zones(). Returns NULL if it is not found
  * or `l` is NULL. */
@@ -112,7 +122,8 @@ const struct named *sw_session_rule(const struct sw_lang *l, struct sw_str name)
 const struct named *sw_session_period(const struct sw_lang *l, struct sw_str name);
 /* Returns the index of a tag in l->tag, or SW_NONE if no rule carries it. */
 uint32_t sw_session_tag(const struct sw_lang *l, struct sw_str name);
-/* Returns the parser options and size limits for the session's mode. `how` may be NULL. */
+/* Returns the parser options and size limits for `l`, which differ between rule files and plain
+ * CEL. `how` holds the compile options and may be NULL. */
 struct parse_options sw_session_syntax(const struct sw_lang *l,
                                        const struct sw_compile_options *how);
 

@@ -174,7 +174,8 @@ uint32_t sw_overload_args(const struct overload *o)
             continue;
         n = *s == '{' ? n - 1 : n + 1;
     }
-    return n - 1; /* The first type is the result, not an argument. */
+    /* The signature starts with the result type, so subtract one to get the number of arguments. */
+    return n - 1;
 }
 
 /* ---- unsupported extensions --------------------------------------------------------------- */
@@ -182,7 +183,9 @@ uint32_t sw_overload_args(const struct overload *o)
 static const struct {
     /* Name of an unsupported function; a trailing '.' matches a whole namespace. */
     const char *name;
-    char style;      /* '.' for a method, '(' for a plain function. */
+    /* How the unsupported function is called: '.' for a method, x.f(), and '(' for a plain
+     * function, f(x). */
+    char style;
     uint32_t n_args; /* Number of arguments including the receiver, or 0 to match any number. */
     const char *feature;
 } refused[] = {

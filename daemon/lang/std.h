@@ -8,11 +8,12 @@
 /* One overload of a function. `id` is its name in the CEL specification. `sign` is its signature:
  * the result type followed by the argument types, in this notation:
  *
- *   b bool       i int       u uint      d double    s string    y bytes
- *   t timestamp  r duration  m money     z date      n null      * dyn
- *   [X list      {XY map     ?X optional TX type     A, B, C type parameters
+ *     b bool       i int       u uint      d double    s string    y bytes
+ *     t timestamp  r duration  m money     z date      n null      * dyn
+ *     [X list      {XY map     ?X optional TX type     A, B, C type parameters
  *
- * A leading '+' marks an overload for rule mode only. A '.' before the types marks a method. */
+ * A leading '+' marks an overload that exists only in rule files, not in plain CEL. A '.' before
+ * the types marks a method. */
 struct overload {
     const char *id;
     const char *sign;
@@ -49,7 +50,8 @@ static inline bool sw_overload_is_rules(const struct overload *o)
     return o->sign[0] == '+';
 }
 
-/* Returns the overload's signature without the '+' and '.' prefixes. */
+/* Returns the letters of the overload's signature that give its result and argument types, without
+ * the prefixes '+' (rule files only) and '.' (method). */
 static inline const char *sw_overload_types(const struct overload *o)
 {
     return o->sign + sw_overload_is_rules(o) + sw_overload_is_member(o);

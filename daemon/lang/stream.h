@@ -2,10 +2,12 @@
 #ifndef LANG_STREAM_H
 #define LANG_STREAM_H
 
-/* Identifies a stream method. The checker stores it in node->index of the call or macro. */
+/* Identifies a method of event streams, such as within(), where() or sum(). The type checker stores
+ * it in the member `index` of the call's syntax node. */
 enum step {
     STEP_NONE,
-    /* STEP_WITHIN is the first of the methods that select or transform events. */
+    /* The method within(), which selects recent events. It and the constants up to STEP_MAP stand
+     * for methods that select or transform events. */
     STEP_WITHIN,
     STEP_OLDER,
     STEP_BETWEEN,
@@ -16,7 +18,8 @@ enum step {
     STEP_WHERE,
     STEP_UNLESS,
     STEP_MAP, /* .map(e, …): computes the value that the following aggregate uses. */
-    /* STEP_BY is the first of the methods that group events. */
+    /* The method by(field), which groups events by the value of a field. STEP_BY_MONTH groups them
+     * by month. */
     STEP_BY,
     STEP_BY_MONTH,
     /* Aggregates over events. FOLD_COUNT to FOLD_DISTINCT can also be computed per group. */
@@ -29,14 +32,15 @@ enum step {
     FOLD_LATEST,
     FOLD_DAYS_SINCE,
     FOLD_EXISTS,
-    /* FOLD_GROUPS_EXIST is the first of the aggregates over groups of events: exists(), count_if()
-     * and count(). */
+    /* The method exists(condition) on groups of events, which tests whether any group satisfies the
+     * condition. The next two constants stand for count_if() and count() on groups. */
     FOLD_GROUPS_EXIST,
     FOLD_COUNT_IF,
     FOLD_GROUPS
 };
 
-#define SW_WINDOW_DAYS_MAX   1830 /* The longest window is five years. */
+/* The longest time window that a query over events may have, in days: five years. */
+#define SW_WINDOW_DAYS_MAX   1830
 #define SW_WINDOW_MONTHS_MAX 60
 
 #endif

@@ -49,7 +49,8 @@ static struct piece argument(struct piece of, uint32_t i)
 
 static struct sw_str source_of(struct piece p)
 {
-    /* A named list is shared and has no source range. */
+    /* A named list has no position in this expression's text, because its node is shared by all
+     * uses. Return its name instead. */
     if (p.node->kind == N_LIST && p.node->symbol != NULL)
         return p.node->symbol->name;
     return sw_str_trim(sw_str_sub(p.tree->text.text, p.node->from, p.node->to - p.node->from));

@@ -37,7 +37,8 @@ struct sw_type {
     const struct sw_type *projected;
 };
 
-/* Returns the static TYPE_SIMPLE type for a kind. All sessions share these types. */
+/* Returns the type without parameters (TYPE_SIMPLE) for a kind of value, such as int. The result is
+ * static and must not be freed. */
 const struct sw_type *sw_type_simple(enum sw_kind kind);
 extern const struct sw_type sw_dyn, sw_error_type;
 /* Allocates a type in `arena` with the parameters `a` and `b`; unused parameters are NULL. */
@@ -82,7 +83,9 @@ struct unify {
     const struct sw_type **bound;
     uint32_t n;
     size_t cap;
-    struct undo *trail; /* Log of bindings, used to undo a failed unification. */
+    /* A log of the changes to the bindings of type variables, used to undo them if two types turn
+     * out not to match. */
+    struct undo *trail;
     size_t n_trail, cap_trail;
 };
 

@@ -270,8 +270,9 @@ struct sw_value sw_value_span(int64_t seconds, int64_t nanos)
 {
     int64_t all;
 
-    /* The range check below first moves negative seconds towards zero, so that a duration of
-     * INT64_MIN nanoseconds does not overflow in an intermediate result. */
+    /* The duration must fit in 64 bits of nanoseconds. The overflow check below first moves
+     * negative seconds towards zero, so that a duration of INT64_MIN nanoseconds does not overflow
+     * in an intermediate result. */
     if (!normalise(&seconds, &nanos))
         return sw_value_error(N_("duration out of range"));
     if (__builtin_mul_overflow(seconds + (seconds < 0), 1000000000, &all) ||

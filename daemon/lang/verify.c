@@ -78,7 +78,8 @@ static void check_value(struct check *k, uint16_t o, const struct registers *r)
         fail(k, "no such field");
 }
 
-/* Checks the register in operand a, and adds it to `r` if the instruction writes it. */
+/* Verifies the register that the instruction's operand `a` names, and adds it to `r`, the set of
+ * registers that hold a value, if the instruction writes it. */
 static void check_a(struct check *k, const struct ins *i, struct registers *r)
 {
     char how = sw_op_operands((enum op_code)i->op)[0];
@@ -128,8 +129,9 @@ static void check_loop(struct check *k, size_t from, const struct ins *i, const 
     }
 }
 
-/* Checks the operands that the letters in ops.h do not describe: CALL's argument registers, the
- * loop registers, EACH's error register and READ's read number. */
+/* Verifies the operands that the instruction table in ops.h cannot describe: the argument registers
+ * of CALL, the three registers of a loop, the register in which EACH stores an error, and the query
+ * number of READ. */
 static void check_special(struct check *k, const struct ins *i, struct registers *r)
 {
     if (i->op == I_CALL) {
@@ -163,8 +165,9 @@ static void check_one(struct check *k, size_t at)
     check_special(k, i, &r);
     if (k->fault != NULL)
         return;
-    /* A jump normally carries the registers that the instruction wrote. EACH instead jumps with
-     * only its error register written, and NEXT jumps without loading an element. */
+    /* Work out which registers hold a value if the instruction jumps. Normally these include the
+     * ones it writes. However, EACH (start a loop) jumps with only its error register written, and
+     * NEXT (load the first element) jumps without loading one. */
     if (i->op == I_EACH)
         write_register(&leaving, i->c);
     else if (i->op != I_NEXT)

@@ -18,7 +18,8 @@ const char *const sw_too_long = N_("the evaluation takes too long");
 
 #define LIKELY(x) __builtin_expect((x), 1)
 
-/* Bit mask of the kinds that are compared as integers. */
+/* Bit mask of the kinds of value (enum sw_kind) that are stored as an integer in sw_value.i and can
+ * be compared as such. */
 #define WHOLE_KINDS                                                                                \
     (1U << SW_KINT | 1U << SW_KMONEY | 1U << SW_KDATE | 1U << SW_KENUM | 1U << SW_KPERSON)
 #define ARE_WHOLE(x, y)  ((x)->kind == (y)->kind && (WHOLE_KINDS >> (x)->kind & 1) != 0)
@@ -35,8 +36,9 @@ const char *const sw_too_long = N_("the evaluation takes too long");
                                              ((size_t)((o)&0xfff8U) << 1)))
 #define GO_TO(to) (i = code->ins + (to)-1)
 
-/* Executes a leading I_BOOL without going through the switch. Most programs and loop bodies start
- * with one, to initialise the accumulator of && or ||. */
+/* Executes the instruction at `i` without going through the interpreter's switch if it is I_BOOL,
+ * which loads a constant bool. Most programs and loop bodies start with one, to initialise the
+ * result of a chain of && or ||. */
 #define EMPTY_ACCUMULATOR(i)                                                                       \
     do {                                                                                           \
         if ((i)->op == I_BOOL) {                                                                   \
@@ -54,7 +56,8 @@ const char *const sw_too_long = N_("the evaluation takes too long");
         GO_TO(i->d);                                                                               \
     } while (0)
 
-/* Applies a boolean term to its chain. False decides an && chain and true decides an || chain. */
+/* Handles one boolean operand of a chain of && or ||. A false operand ends an && chain, and a true
+ * operand ends an || chain. */
 #define TERM(outcome, is_or)                                                                       \
     do {                                                                                           \
         if ((outcome) == (is_or))                                                                  \
@@ -105,7 +108,9 @@ const char *const sw_too_long = N_("the evaluation takes too long");
             *A = sw_vm_binary(frame, x, y, i, f);                                                  \
         break;
 
-/* Defines the case for an integer operation. On overflow the slow path produces the error. */
+/* Defines the interpreter's switch case for an integer operation such as addition. If the operands
+ * are of other kinds or the result overflows, the general function `f` computes the result or the
+ * error. */
 #define WHOLE_ARITHMETIC(name, fits, builtin, f)                                                   \
     case I_##name:                                                                                 \
         x = VALUE(i->b);                                                                           \
@@ -126,8 +131,9 @@ static inline bool is_in_set(struct sw_value set, int64_t item)
     return (uint64_t)item < 64 && (set.u >> item & 1) != 0;
 }
 
-/* Evaluates a stream read (a query over events). The read's conditions run in the same frame and
- * overwrite its base pointers, so these are saved and restored. */
+/* Evaluates the query over events with this number and returns its result. The query's conditions
+ * run in the same `frame` and overwrite its pointers to the registers and other operand arrays, so
+ * these are saved and restored. */
 static struct sw_value run_read(struct sw_frame *frame, uint32_t number)
 {
     const struct sw_value *own[SW_COUNTOF(frame->own)];
@@ -142,7 +148,7 @@ static struct sw_value run_read(struct sw_frame *frame, uint32_t number)
 }
 
 /* Loads a loop's next element. If the instruction's operand b is set, also lets later instructions
- * read the element's fields in place (operand space IN_GROUP). */
+ * address the element's fields directly, as operands of the kind IN_GROUP. */
 static inline void take_element(struct sw_frame *frame, struct sw_value *loop, const struct ins *i)
 {
     const struct sw_value *element = &loop->list->at[loop[1].i];

@@ -17,8 +17,8 @@
  * the variable or stream that it came from, for reporting which data is missing. */
 struct sw_value sw_vm_with_source(const struct sw_frame *f, struct sw_value v, uint16_t o);
 /* Adds the number of a variable or stream to f->missing, the list of data that made a result
- * unknown. Does nothing inside a stream read (a query over events), for NO_SOURCE, or if the number
- * is already listed or the list is full. */
+ * unknown. Does nothing while the conditions of a query over events are evaluated, for NO_SOURCE,
+ * or if the number is already listed or the list is full. */
 void sw_vm_missing(struct sw_frame *f, int64_t source);
 /* Returns native(x, y). If an operand is unknown or an error, propagates that value instead. */
 struct sw_value sw_vm_binary(struct sw_frame *f, const struct sw_value *x, const struct sw_value *y,
@@ -26,14 +26,16 @@ struct sw_value sw_vm_binary(struct sw_frame *f, const struct sw_value *x, const
 /* Returns native(x). If the operand is unknown or an error, propagates that value instead. */
 struct sw_value sw_vm_unary(struct sw_frame *f, const struct sw_value *x, const struct ins *i,
                             sw_native *native);
-/* Merges a term of any kind into the accumulator of an && or || chain. Returns true if the term
- * decides the result. An unknown or error term is stored in *acc and never decides. */
+/* Combines one operand of a chain of && or || with *acc, the chain's result so far. Returns true if
+ * the operand decides the result, as false does for &&. An unknown or error operand is stored in
+ * *acc and never decides. */
 bool sw_vm_term(struct sw_value *acc, struct sw_value term, bool is_or);
 /* Calls `native` with the i->c arguments at `arg`. If an argument is unknown or an error,
  * propagates that value instead. */
 struct sw_value sw_vm_call(struct sw_frame *f, const struct sw_value *arg, const struct ins *i,
                            sw_native *native);
-/* Implements FIELD: returns field i->c of the record `x`, or an unknown or error value. */
+/* Implements the instruction FIELD: returns field number i->c of the record `x`, or an unknown or
+ * error value. */
 struct sw_value sw_vm_field(struct sw_frame *f, const struct sw_value *x, const struct ins *i);
 /* Implements TO_MONEY: converts a number of yuan to money, or returns an unknown or error value. */
 struct sw_value sw_vm_money(struct sw_frame *f, const struct sw_value *x, const struct ins *i);
@@ -45,8 +47,9 @@ bool sw_vm_push(struct sw_frame *f, struct sw_value *a, const struct sw_value *x
  * replaces *a with an unknown or error value and returns false. */
 bool sw_vm_put(struct sw_frame *f, struct sw_value *a, const struct sw_value *key,
                const struct sw_value *value, const struct ins *i);
-/* Implements EACH: initialises a loop's first two registers for a list or for the keys of a map.
- * For any other `range`, stores an unknown or error value in *fault and returns false. */
+/* Implements the instruction EACH, which starts a loop over a list or over the keys of a map:
+ * stores the list in loop[0] and the first index in loop[1]. For any other `range`, stores an
+ * unknown or error value in *fault and returns false. */
 bool sw_vm_each(struct sw_frame *f, struct sw_value *loop, const struct sw_value *range,
                 const struct ins *i, struct sw_value *fault);
 /* Implements COUNT: increments *a if `x` is true. If `x` is not a bool, *a becomes unknown or an

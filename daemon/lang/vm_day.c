@@ -74,7 +74,7 @@ static void note_crossing(struct sw_frame *f, double gap, int slope)
         return;
     day = ceil(ahead);
     if (day < 1)
-        day = 1; /* The values are equal today, so they differ tomorrow. */
+        day = 1; /* The two compared values are equal today, so they will differ tomorrow. */
     if (day < 4000000)
         may_change_on(f, (int64_t)f->today + (int64_t)day);
 }

@@ -14,12 +14,14 @@ struct sw_explain_request {
     struct sw_str rule; /* name of the only rule to explain; empty for all rules */
 };
 
-/* Appends the explanation to `out` as one JSON object; daemon/explain/README.md lists the keys.
- * `explained` must be the result of sw_ruleset_explained() for the engine's ruleset.
+/* Appends the explanation of a household's or area's score and level to `out` as one JSON object;
+ * daemon/explain/README.md lists the keys. `explained` must be the result of sw_ruleset_explained()
+ * for the engine's ruleset.
  *
- * For a day other than the engine's current day, facts, parameters and windows are those of that
- * day according to the histories as they are now. Only the conditions are evaluated then, because
- * the state of a hit (waiting, kept or held) is known for the current day only.
+ * For a day other than the engine's current day, the rules see the facts, parameters and events of
+ * that day according to what is recorded now. Only their conditions are evaluated then. Whether a
+ * hit is delayed, prolonged after its condition ended, or held back by a silent feed is known for
+ * the current day only.
  *
  * Returns SW_ENOTFOUND if the household, area or rule does not exist or the rule has another kind
  * of subject, and SW_EINVALID if the engine has had no input yet. */

@@ -49,7 +49,9 @@ struct sw_stream_decl {
     struct sw_str label; /* Display label, e.g. "医疗费结算". */
     const struct sw_field_decl *fields;
     size_t n_fields; /* Number of fields; at most 64. */
-    uint16_t id;     /* Identifies the stream to the host, in sw_cursor.stream. */
+    /* A number of the caller's choice. The evaluator passes it back in sw_cursor.stream when it
+     * asks for this stream's events. */
+    uint16_t id;
     /* True if the stream has `coverage: partial`, meaning that events may happen without being
      * recorded. A sum or count over no events is then unknown instead of zero. */
     bool partial;
@@ -68,9 +70,10 @@ enum sw_lang_mode {
     SW_LANG_RULES
 };
 
-/* Creates an empty compile session. Never returns NULL. Free it with sw_lang_free(). */
+/* Creates an empty struct sw_lang, in which names are declared and expressions are compiled. Never
+ * returns NULL. Free it with sw_lang_free(). */
 struct sw_lang *sw_lang_new(enum sw_lang_mode mode);
-/* Frees a session together with its types and programs. Accepts NULL. */
+/* Frees `l` together with all types and programs that were made with it. Accepts NULL. */
 void sw_lang_free(struct sw_lang *l);
 /* Sets the function that looks up time zones by name for timestamp accessors such as
  * getHours("Asia/Shanghai"). `find` returns NULL for an unknown name; the caller owns the zones.
@@ -81,16 +84,16 @@ void sw_lang_zones(struct sw_lang *l, const struct sw_zone *(*find)(void *ctx, s
 /* Returns the type of a scalar kind: SW_KBOOL to SW_KBYTES, SW_KTIMESTAMP, SW_KDURATION, SW_KMONEY,
  * SW_KDATE or SW_KPERSON. */
 const struct sw_type *sw_type_of(struct sw_lang *l, enum sw_kind kind);
-/* Returns the type list(element), owned by the session. */
+/* Returns the type list(element), which `l` owns. */
 const struct sw_type *sw_type_list(struct sw_lang *l, const struct sw_type *element);
-/* Returns the type map(key, value), owned by the session. */
+/* Returns the type map(key, value), which `l` owns. */
 const struct sw_type *sw_type_map(struct sw_lang *l, const struct sw_type *key,
                                   const struct sw_type *value);
-/* Returns an enum type, owned by the session. An item's value is its index in `items`, which is
- * borrowed until sw_lang_free(). Calls with the same array return the same type. */
+/* Returns an enum type, which `l` owns. An item's value is its index in `items`, which is borrowed
+ * until sw_lang_free(). Calls with the same array return the same type. */
 const struct sw_type *sw_type_enum(struct sw_lang *l, struct sw_str name,
                                    const struct sw_enum_item *items, size_t n);
-/* Returns a record type, owned by the session. `fields` is borrowed until sw_lang_free(). */
+/* Returns a record type, which `l` owns. `fields` is borrowed until sw_lang_free(). */
 const struct sw_type *sw_type_record(struct sw_lang *l, struct sw_str name,
                                      const struct sw_field_decl *fields, size_t n);
 /* Returns CEL's dyn type, which is checked only at run time. */
@@ -114,9 +117,11 @@ struct sw_text {
 /* Returns the source text of a YAML scalar. The result borrows from the scalar. */
 struct sw_text sw_text_of(const struct sw_yaml *scalar);
 
-/* Number of variable banks in a frame. A bank is an array of values supplied by the host. */
-#define SW_BANKS     4
-#define SW_SLOTS_MAX 8192 /* Maximum number of variables in one bank. */
+/* Number of arrays of variable values ("banks") that the caller can pass to the evaluator in
+ * sw_frame.bank. */
+#define SW_BANKS 4
+/* Maximum number of variables in each of the arrays of values in sw_frame.bank. */
+#define SW_SLOTS_MAX 8192
 /* Declares a variable. The name may contain dots. At run time the value is read from
  * frame->bank[bank][slot]. `optional` means that the value may be unknown. `label` and `unit` (e.g.
  * "元", "天") are shown to users and may be empty. In rule mode (CEL as extended for rule files), a
@@ -142,32 +147,36 @@ void sw_lang_macro_label(struct sw_lang *l, struct sw_str name, struct sw_str la
 /* Declares a rule name for use in fired("name"). At run time the answer is read from
  * frame->fired[index]. */
 void sw_lang_rule(struct sw_lang *l, struct sw_str name, uint32_t index);
-/* Declares that the rule with index `rule` carries `tag` and belongs to `group` (less than 128).
- * count_fired("tag") counts the groups in which a rule with that tag has fired. */
+/* Declares that the rule with index `rule` has the tag `tag`, for the function count_fired("tag"),
+ * which counts the true rules with that tag. Rules with the same `group`, a number below 128, count
+ * only once. */
 void sw_lang_tag(struct sw_lang *l, struct sw_str tag, uint32_t rule, uint32_t group);
 /* Declares a yearly period for use in stream.this("name"). Each year's period starts on the given
  * month (1-12) and day of the month. */
 void sw_lang_period(struct sw_lang *l, struct sw_str name, int32_t month, int32_t day);
 
-/* Opens the scope of one rule. Add its lets with sw_lang_let(), compile its expressions, then call
- * sw_lang_end_rule(). Scopes cannot be nested. */
+/* Starts compiling one rule. Define its local named expressions with sw_lang_let(), compile its
+ * expressions, then call sw_lang_end_rule(). Calls cannot be nested. */
 void sw_lang_begin_rule(struct sw_lang *l);
-/* Defines a let: a macro that is local to the current rule and may use the lets defined before it.
- * Errors are reported to `diag`. */
+/* Defines a "let": a named expression that only the current rule may use. It may itself use the
+ * lets defined before it. Errors are reported to `diag`. */
 void sw_lang_let(struct sw_lang *l, struct sw_str name, struct sw_text text, struct sw_diag *diag);
-/* Closes the scope of a rule, and adds a warning to `diag` for each let that was never used. */
+/* Finishes the rule that sw_lang_begin_rule() started. The named expressions that sw_lang_let()
+ * defined for it go out of scope, and a warning is added to `diag` for each that was never used. */
 void sw_lang_end_rule(struct sw_lang *l, struct sw_diag *diag);
 
 /* ---- compiling ---------------------------------------------------------------------------- */
 
-struct sw_prog; /* A compiled expression; owned by its session. */
+/* A compiled expression. It belongs to the struct sw_lang that compiled it, and is freed with
+ * it. */
+struct sw_prog;
 
 /* Compiles an expression whose type must be `want` (NULL accepts any type). Returns the program,
- * which the session owns, or NULL after adding errors to `diag`. No new error is added if the only
- * problem is a faulty macro, let or list that has already been reported.
+ * which `l` owns, or NULL after adding errors to `diag`. No new error is added if the only problem
+ * is a faulty named expression or named list that has already been reported.
  *
- * In rule mode, a `want` of double also accepts int and money. The result is then converted to a
- * double (money in yuan). */
+ * If `l` was created with SW_LANG_RULES, a `want` of double also accepts int and money. The result
+ * is then converted to a double (money in yuan). */
 struct sw_prog *sw_lang_compile(struct sw_lang *l, struct sw_text text, const struct sw_type *want,
                                 struct sw_diag *diag);
 /* Options for compiling plain CEL, as needed by the conformance suite. All zero is the default. */
@@ -186,23 +195,25 @@ struct sw_compile_options {
 struct sw_prog *sw_lang_compile_as(struct sw_lang *l, struct sw_text text,
                                    const struct sw_compile_options *how, struct sw_diag *diag);
 /* Compiles a text with {{expression}} placeholders into a program that yields a string. Returns the
- * program, which the session owns, or NULL if there are errors (reported to `diag`). */
+ * program, which `l` owns, or NULL if there are errors (reported to `diag`). */
 struct sw_prog *sw_lang_template(struct sw_lang *l, struct sw_text text, struct sw_diag *diag);
-/* Makes the session immutable. Declaring or compiling afterwards fails an assertion. */
+/* Makes `l` immutable. Declaring or compiling with it afterwards fails an assertion. */
 void sw_lang_seal(struct sw_lang *l);
 
 /* Returns the static type of the program's result. */
 const struct sw_type *sw_prog_type(const struct sw_prog *p);
 /* Points *ids at the ids of the streams that the program may read and returns their count. The ids
- * are sorted, unique and owned by the session. Used to find the rules that an event affects. */
+ * are sorted and unique, and stay valid as long as the program. Used to find the rules that an
+ * event affects. */
 size_t sw_prog_streams(const struct sw_prog *p, const uint16_t **ids);
 /* Returns a mask of the stream's fields that the program reads: bit i stands for field i. */
 uint64_t sw_prog_fields(const struct sw_prog *p, uint16_t stream);
-/* Points *slots at the slots of `bank` that the program may read and returns their count. The slots
- * are sorted, unique and owned by the session. */
+/* Lists the variables in the array sw_frame.bank[bank] that the program may read: points *slots at
+ * their indexes and returns their count. The indexes are sorted and unique, and stay valid as long
+ * as the program. */
 size_t sw_prog_vars(const struct sw_prog *p, unsigned bank, const uint32_t **slots);
 /* Points *indexes at the rules that the program refers to with fired() or count_fired(), and
- * returns their count. The indexes are sorted, unique and owned by the session. */
+ * returns their count. The indexes are sorted and unique, and stay valid as long as the program. */
 size_t sw_prog_rules(const struct sw_prog *p, const uint32_t **indexes);
 /* Like sw_prog_streams(), but lists only the streams where an absence of events can make the result
  * true, as in older_than(), unless(), days_since() or count() == 0. */
@@ -240,15 +251,16 @@ struct sw_readback_hooks {
 /* Appends a Chinese description of the program to `out`, for the officials who approve the rules.
  * Named expressions (macros and lets) without a label are expanded. Returns false if some part has
  * no Chinese wording or no label; that part appears as source text in backquotes. The program must
- * not be a template. */
+ * not come from sw_lang_template(). */
 bool sw_prog_describe(const struct sw_prog *p, const struct sw_readback_hooks *names,
                       struct sw_buf *out);
 /* Like sw_prog_describe(), but words the program as a number of points, such as "10分". */
 bool sw_prog_describe_points(const struct sw_prog *p, const struct sw_readback_hooks *names,
                              struct sw_buf *out);
 
-/* Points *numbers at the numbers of the shared stream reads (queries over events) that the program
- * uses, and returns their count. The numbers are sorted, unique and owned by the session. */
+/* Points *numbers at the numbers of the queries over events, such as S.within(…).sum(f), that the
+ * program uses, and returns their count. Equal queries in different programs have the same number.
+ * The numbers are sorted and unique, and stay valid as long as the program. */
 size_t sw_prog_reads(const struct sw_prog *p, const uint32_t **numbers);
 /* Appends to `out` the source text of a query over events (a "stream read") that the program uses.
  * `number` comes from sw_prog_reads(). */
@@ -281,12 +293,16 @@ struct sw_cursor {
     sw_day day; /* Day of the event that next() found. */
     /* The event's fields, in declaration order. Fields that are not in `need` are undefined. */
     const struct sw_value *field;
-    /* `from`, `to` and `at` are for the host, which supplies the events, to store its position in.
-     * The evaluator sets `buffer`, `need`, `since` and `stream`. */
+    /* `from`, `to` and `at` are for the callbacks that supply the events (struct sw_host) to store
+     * their position in. The evaluator sets `buffer`, `need`, `since` and `stream`. */
     const void *from, *to;
-    struct sw_value *buffer; /* Space for one value per field, for the host to decode into. */
-    uint64_t need;           /* Bit i is set if the caller will read field i. */
-    sw_day since; /* The host may skip events before this day, and should do so for speed. */
+    /* Space for one value per field, into which the callback that supplies the events may decode
+     * the current event. */
+    struct sw_value *buffer;
+    uint64_t need; /* Bit i is set if the caller will read field i. */
+    /* Events before this day cannot affect the result. The callbacks that supply the events may
+     * skip them, and should do so for speed. */
+    sw_day since;
     const void *at;
     uint16_t stream;
 };
@@ -302,7 +318,8 @@ struct sw_host {
 /* Three-valued logic: unknown means that data needed for the answer is missing. */
 enum sw_truth { SW_FALSE, SW_TRUE, SW_TRUTH_UNKNOWN };
 
-/* Maximum number of missing variables and streams that a frame reports. */
+/* Maximum number of variables and streams that sw_frame.missing can list as the missing data behind
+ * unknown results. */
 #define SW_MISSING_MAX 8
 
 /* The context for evaluating any number of programs for one subject on one day. */
@@ -313,8 +330,8 @@ struct sw_frame {
     /* The evaluator's private pointers to its registers, constants, event fields and group values.
      * Must directly follow `bank`, because both are indexed as one array. */
     const struct sw_value *own[4];
-    /* For each bank and slot, the first future day on which the variable may have another value.
-     * NULL for a bank that does not change with time. */
+    /* until[b][slot] is the first future day on which the variable bank[b][slot] may have another
+     * value. until[b] is NULL if the variables in bank[b] do not change with time. */
     const sw_day *until[SW_BANKS];
     /* For each rule index, whether that rule is currently true for the subject, as an enum
      * sw_truth. Read by the function fired(). */
@@ -338,21 +355,22 @@ struct sw_frame {
     /* The variables and streams that made a result unknown; see sw_lang_source_name(). */
     uint32_t missing[SW_MISSING_MAX];
     uint32_t n_missing;
-    /* The session of the program being evaluated. This and the following members are private to the
-     * evaluator. */
+    /* The declarations that the running program was compiled with. This and the following members
+     * are private to the evaluator. */
     const struct sw_lang *lang;
     uint32_t event_source;
     bool is_inner;
 };
 
-/* Allocates a cache for the shared stream reads (queries over events) of a session, after all its
- * programs have been compiled. Each evaluating thread needs its own cache. Free it with
+/* Allocates a cache for the results of the queries over events in the programs of `l`; call it
+ * after all of them have been compiled. Each evaluating thread needs its own cache. Free it with
  * sw_reads_free(). */
 struct sw_reads *sw_reads_new(const struct sw_lang *l);
 /* Frees a cache of stream reads (queries over events). Accepts NULL. */
 void sw_reads_free(struct sw_reads *r);
-/* Prepares a frame for a new subject or a new day by clearing the cached reads, `horizon` and
- * `missing`. The caller sets the inputs, such as `bank`, `host` and `today`. */
+/* Prepares an evaluation context for a new subject or a new day by clearing the cached results of
+ * queries over events and the outputs `horizon` and `missing`. The caller sets the inputs, such as
+ * `bank`, `host` and `today`. */
 void sw_frame_begin(struct sw_frame *f);
 
 /* Evaluates a program and returns its value, which may be SW_KUNKNOWN or SW_KERROR. Updates the
@@ -372,8 +390,8 @@ enum sw_truth sw_eval_truth(const struct sw_prog *p, struct sw_frame *f, const c
 sw_day sw_next_change(const struct sw_prog *p, struct sw_frame *f, sw_day limit,
                       void (*at_day)(void *ctx, struct sw_frame *f, sw_day day), void *ctx);
 
-/* Returns the label, or else the name, of the variable or stream with a number from frame->missing.
- * Returns an empty string for an invalid number. The session owns the string. */
+/* Returns the label, or else the name, of the variable or stream with a number from
+ * sw_frame.missing. Returns an empty string for an invalid number. `l` owns the string. */
 struct sw_str sw_lang_source_name(const struct sw_lang *l, uint32_t source);
 
 /* Appends a value to `out` in human-readable form: money in yuan, an enum item by its label, a date

@@ -18,18 +18,22 @@
 
 #include <shouwang/lang/lang.h>
 
-/* Makes the session also compile the subexpressions of each boolean expression that is compiled
- * after this call. */
+/* Makes `l` also compile each subexpression of every later boolean expression as a separate
+ * program, so that results can be explained; see sw_prog_subexprs(). */
 void sw_lang_explain(struct sw_lang *l);
 
 enum sw_subexpr_kind {
     /* The subexpression is a logical AND of its children, which follow it in the array. */
     SW_SUBEXPR_ALL,
-    SW_SUBEXPR_ANY,    /* Logical OR of the child entries. */
-    SW_SUBEXPR_NOT,    /* Negation of the single child entry. */
+    /* The subexpression is a logical OR of its children, which follow it in the array. */
+    SW_SUBEXPR_ANY,
+    /* The subexpression is the negation of its only child, which follows it in the array. */
+    SW_SUBEXPR_NOT,
     SW_SUBEXPR_CHOICE, /* The ?: operator; the children are condition, then-branch, else-branch. */
     SW_SUBEXPR_RELATION, /* A comparison of `left` with `right`. */
-    SW_SUBEXPR_FACT      /* Any other boolean expression; it has no children. */
+    /* The subexpression is not split further and is not a comparison, e.g. a boolean variable or a
+     * call of fired(). */
+    SW_SUBEXPR_FACT
 };
 
 /* One operand of a comparison. */
@@ -41,8 +45,10 @@ struct sw_subexpr_operand {
 /* One subexpression of a condition. */
 struct sw_subexpr {
     enum sw_subexpr_kind kind;
-    uint32_t depth;              /* Nesting depth; 0 for the whole condition. */
-    uint32_t next;               /* Index of the first entry after this one and its descendants. */
+    uint32_t depth; /* Nesting depth; 0 for the whole condition. */
+    /* Index, in the condition's array of subexpressions, of the first one that is not nested in
+     * this one and comes after it. */
+    uint32_t next;
     const struct sw_prog *truth; /* Boolean program that evaluates this subexpression. */
     struct sw_str source;
     /* This and the following members are set only for a comparison (SW_SUBEXPR_RELATION). */
@@ -52,7 +58,8 @@ struct sw_subexpr {
 };
 
 /* Points *subexprs at the subexpressions of a condition, outermost first, and returns their count.
- * The session owns them. Returns 0 unless sw_lang_explain() was called before compiling. */
+ * They stay valid as long as the program. Returns 0 unless sw_lang_explain() was called before
+ * compiling. */
 size_t sw_prog_subexprs(const struct sw_prog *p, const struct sw_subexpr **subexprs);
 
 #endif

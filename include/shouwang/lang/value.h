@@ -9,7 +9,7 @@
 #include <shouwang/base/str.h>
 
 enum sw_kind {
-    /* SW_KNULL is the first of the kinds of value that standard CEL defines. */
+    /* CEL's null value. It is the first of the kinds of value that standard CEL defines. */
     SW_KNULL,
     SW_KBOOL,
     SW_KINT,
@@ -31,15 +31,16 @@ enum sw_kind {
     SW_KMONEY, /* An amount of money, in fen (0.01 yuan) in sw_value.i. */
     SW_KDATE,  /* A calendar date, as an sw_day in sw_value.i. */
     /* An item of an enum, whose index is in sw_value.i. sw_value.enum_id identifies the enum where
-     * the static type is not available; hosts may leave it 0. */
+     * the static type is not available; code that supplies values to the evaluator may leave it
+     * 0. */
     SW_KENUM,
-    /* A person, identified by a number of the host's choice in sw_value.i. Supports equality and
-     * grouping, but no arithmetic. */
+    /* A person, identified in sw_value.i by a number that the evaluator's caller chooses. Supports
+     * equality and grouping, but no arithmetic. */
     SW_KPERSON,
     SW_KRECORD, /* One event, person or household, whose fields are in sw_value.record. */
     /* Kinds that stand for the lack of a value. They must come last. */
     /* Missing data. In a result, `i` is the number of the variable or stream that was missing; see
-     * sw_lang_source_name(). In a value supplied by the host, `i` is ignored. */
+     * sw_lang_source_name(). In a value that is supplied to the evaluator, `i` is ignored. */
     SW_KUNKNOWN,
     SW_KERROR /* A run-time error. `s` is a static message that can be translated with _(). */
 };
@@ -51,8 +52,8 @@ struct sw_type;
 struct sw_value {
     /* The kind of value, as an enum sw_kind; it selects the member of the union. */
     uint8_t kind;
-    /* Private to the evaluator: the change of the value per day, e.g. 1 for `today`. Hosts leave it
-     * 0. */
+    /* Private to the evaluator: the change of the value per day, e.g. 1 for `today`. Other code
+     * leaves it 0. */
     int8_t slope;
     uint16_t enum_id;
     uint32_t n; /* Length in bytes of a string or bytes value; nanoseconds of a time value. */
