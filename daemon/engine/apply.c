@@ -36,8 +36,8 @@ static uint32_t idno_of(const struct sw_engine *e, const struct sw_envelope *env
     return person == SW_NONE ? SW_NONE : e->registry.person[person].idno;
 }
 
-/* Evaluates the areas around a household after a register event has retracted one of its events, if
- * area rules read that stream. */
+/* Evaluates the areas that contain a household after a change of the register has retracted one of
+ * the household's events. Does nothing unless a rule about areas reads that type of event. */
 static void evaluate_areas_after_retraction(struct sw_engine *e, const struct sw_changed *c)
 {
     const struct sw_household *h = &e->registry.household[c->household];

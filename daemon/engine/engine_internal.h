@@ -82,7 +82,8 @@ struct sw_engine {
     struct sw_subjects *subjects; /* hits and level of each household and area */
     /* The queues of future work: the subjects to evaluate on each day, and the timers. */
     struct sw_schedule *schedule;
-    struct sw_frames *frames; /* the values that rules read, and their caches */
+    /* scratch memory and caches for the facts, parameters and events that rules read */
+    struct sw_frames *frames;
     /* The state of rule evaluation, including the shadow ruleset and the counters. */
     struct sw_evaluator *evaluator;
     struct sw_cases *cases;

@@ -360,8 +360,9 @@ struct sw_str sw_erasure_mark(const struct sw_erasure *x)
 
 /* ---- inputs ------------------------------------------------------------------------------- */
 
-/* Checks whether the county has matched the event's person to the erased subject, although the
- * event identifies the person differently. */
+/* Checks whether the event is about a person being erased although it gives other personal details
+ * than the register does. That is so if the county has matched those details to that person by
+ * hand. */
 static bool is_decided(const struct sw_erasure *x, const struct sw_envelope *env,
                        struct sw_str kind, struct sw_str id)
 {
@@ -602,7 +603,8 @@ bool sw_erasure_names(const struct sw_erasure *x, struct sw_str text)
             at++;
         }
     }
-    /* A message about a lead names the household by its masked name and the end of its id. */
+    /* A message about a lead contains no full id, so look for its way of naming the household: the
+     * masked name of its head together with the end of its id. */
     return contains(text, x->code) && contains(text, x->masked);
 }
 

@@ -29,15 +29,15 @@ struct sw_pipeline {
      * space. */
     char program[SW_PROGRAM_MAX];
     uint64_t last_input; /* a hash of the last accepted input, for sw_engine_ends_with() */
-    /* While ticks evaluate the households that an area event affects, the day of that event;
-     * otherwise SW_DAY_NEVER. `spread_is_statement` holds that event's `is_statement` (see struct
-     * sw_context). */
+    /* An event about an area, such as a flood, has its households evaluated by the ticks that
+     * follow. Until they are done, this is the day of that event, and otherwise SW_DAY_NEVER.
+     * `spread_is_statement` is true if the event is of a type that replaces earlier reports. */
     sw_day spread;
     bool spread_is_statement;
     /* The households whose evaluation is put off until the end of the current commit. */
     SW_ROWS(struct sw_unevaluated) deferred;
-    /* The household that the last input evaluated, if its history is long enough to be worth
-     * putting off further evaluations; otherwise SW_NONE. */
+    /* The household that the last input evaluated, if it has so many events that its next ones
+     * should be evaluated together at the end of the commit; otherwise SW_NONE. */
     uint32_t evaluated;
 };
 

@@ -52,9 +52,9 @@ void sw_timers_drop_stale(struct sw_engine *e)
     next_timer(e);
 }
 
-/* Advances the engine's time to `when`, but not beyond the arrival of the input. Messages of the
- * earlier time are sent first. Returns false, without advancing, if they were too many for one
- * tick. */
+/* Advances the engine's time to `when`, but not beyond the arrival time of the current input. First
+ * sends the messages that are due at the old time. Returns false, without advancing, if there were
+ * more of them than one tick may send. */
 static bool advance_to(struct sw_engine *e, sw_time when)
 {
     if (when > e->ctx.received)
@@ -92,7 +92,8 @@ static bool fire_before(struct sw_engine *e, sw_time end)
         /* Advance the date if the timer lies on a day whose midnight had no tick of its own. */
         if (day > e->today)
             e->today = day;
-        /* Clear the flag that an evaluation earlier in this tick may have left set. */
+        /* A timer's work does not count as caused by a new day or new rules, so clear `by_time`,
+         * which an evaluation earlier in this tick may have left set. */
         e->ctx.by_time = false;
         timers[due.who >> 32].fire(e, (uint32_t)due.who);
         sw_notify_take_requests(e);
@@ -119,8 +120,8 @@ static bool begin_day(struct sw_engine *e, sw_day day)
     if (sw_people_pass_day(e))
         sw_owners_mark_changed(e);
     sw_owners_pass_day(e);
-    /* Write the changed rows first, because the daily counts of alerts are keyed by the day that
-     * ends. */
+    /* Save the changed rows before sw_alerts_pass_day() starts the new day, because the changed
+     * counts of alerts have to be saved under the day that is ending. */
     sw_persist_dirty(e);
     sw_alerts_pass_day(e);
     sw_storm_review_plan(e);
@@ -249,8 +250,8 @@ enum sw_verdict sw_mode_apply(struct sw_engine *e, const struct sw_input *in)
 
     if (in->kind == SW_IN_OUTAGE && sw_str_is(in->body, "restart")) {
         sw_households_due(e);
-        /* If the program was just upgraded, put off these evaluations until the outage has
-         * ended. */
+        /* If the program was just upgraded, put off evaluating the households until the engine has
+         * caught up on the time during which it was not running. */
         sw_upgrade_hold(e);
         return SW_VERDICT_ACCEPTED;
     }

@@ -60,8 +60,8 @@ static void hand_over(struct sw_engine *e, uint32_t index)
     }
     sw_assign_owner(e, index);
     if (st->cleared && c->acting == c->proposer)
-        /* The case is back with the cadre who proposed clearing it. Mark that cadre as notified,
-         * since no handover message is needed. */
+        /* The case is back with the cadre who proposed declaring its household out of risk. Mark
+         * that cadre as notified, since no message about taking over the case is needed. */
         c->notified = c->acting;
     if (!st->asks || c->acting == SW_NONE)
         return;
@@ -96,9 +96,9 @@ static void monitor(struct sw_engine *e, uint32_t index, bool on)
         sw_step(e, index, STEP_MONITORED, on ? "登记为监测户" : "不再是监测户");
 }
 
-/* Records today as the day on which the case was cleared or ended. `said` means that this follows
- * from people's answers, rather than from an event or a change of rules. The household is then
- * remembered as able to cope, which suppresses repeated alerts. */
+/* Records today as the day on which the case ended or its household was declared out of risk.
+ * `said` means that this follows from people's answers, rather than from an event or a change of
+ * rules. The household is then remembered as able to cope, which suppresses repeated alerts. */
 static void mark_cleared(struct sw_engine *e, struct sw_case *c, bool said)
 {
     struct sw_subject *st = sw_subject_of(e, c->subject);
@@ -597,11 +597,12 @@ static enum sw_refusal name_household(struct sw_engine *e, uint32_t index, const
     return SW_ACCEPTED;
 }
 
-/* Sets a->is_vote, and sets a->if_state to the state in which the sender expects the case to be, or
- * to empty if that need not be checked. An answer from a web page may arrive hours late, so three
- * kinds of answer are accepted although the state has changed: a vote after the informants' turn
- * has ended; a finding of need after the case was withdrawn or closed as "not true"; and a finding
- * while another person's "not true" awaits confirmation. */
+/* Decides whether the action `a` is an informant's vote (a->is_vote), and which workflow state the
+ * case must still be in for it to be accepted (a->if_state). That is normally `if_state`, the state
+ * that the sender saw. An answer from a web page may arrive hours late, so three kinds of answer
+ * are accepted in any state: a vote after the informants' turn has ended; a finding of need after
+ * the case was withdrawn or closed as "not true"; and a finding while another person's "not true"
+ * awaits confirmation. */
 static void read_if_state(const struct sw_engine *e, uint32_t index, struct sw_str if_state,
                           struct sw_act *a)
 {

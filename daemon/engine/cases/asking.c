@@ -68,10 +68,11 @@ bool sw_is_dealt_with(const struct sw_engine *e, const struct sw_case *c, const 
     return was != NULL && e->rules->rule[h->rule].again_after == 0 && h->since < was->closed;
 }
 
-/* Returns the number of "needs help" votes that the case requires before a visit: the smallest
- * `ask` setting among the rules that cause it. A rule that the previous case already covered
- * matters only if there is no other. If the household was found to cope with a heavy burden before,
- * one vote is required even where the rule would visit at once. */
+/* Returns how many informants must vote "needs help" before the household is visited, or 0 to visit
+ * without asking. It is the smallest `ask` setting among the rules that cause the case. A rule that
+ * already held in the household's previous case is used only if there is no other. A rule with
+ * `ask: 0` and `again` requires one vote if the previous case found that the household can cope,
+ * either by a visit or although it was above the lowest level. */
 int32_t sw_ask_of(const struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_case *was = earlier(e, c);
@@ -164,8 +165,9 @@ static bool was_asked(const struct sw_engine *e, const struct sw_case *c, uint32
     return false;
 }
 
-/* Checks whether a visit disproved this informant's last checked vote on the household. Such an
- * informant would probably repeat the mistake. */
+/* Checks whether this informant voted wrongly on the household last time, that is, in its newest
+ * earlier case in which the informant was asked and a visit showed the truth. Such an informant
+ * would probably repeat the mistake. */
 static bool was_wrong(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre)
 {
     while ((c = earlier(e, c)) != NULL) {
@@ -269,9 +271,9 @@ static int32_t copes_lacking(const struct sw_engine *e, uint32_t index)
     return COPES_ENOUGH + is_doubtful - sw_vote_count(c, VOTE_COPES);
 }
 
-/* Returns the least number of further answers that could decide the case. For a question about an
- * area, as many informants are heard as its rule says, regardless of their answers, since each
- * knows different households. */
+/* Returns the least number of further answers from informants that could decide the case. If
+ * informants are asked to name the households of an area that need help, as many must answer as the
+ * rule's `ask` setting says, whatever they answer, since each knows different households. */
 static int32_t lacking(const struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases->at[index];

@@ -413,7 +413,8 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_e
     sw_case_edit(e, index)->level = st->level;
     again = relapses(e, index, !asks && (risen || had_coped)) || (is_new && !is_first);
     if (asks || is_known || quiet != NULL)
-        ; /* no new deadline: it is set when an informant is asked, or the old one stays */
+        /* no new deadline: one is set when an informant is asked, or the case keeps its old one */
+        ;
     else if ((risen && !f->is_rollback) || is_new)
         rule = set_deadline(e, index, f->level_before);
     else if (f->new_cause)
@@ -463,8 +464,9 @@ bool sw_has_causes(const struct sw_engine *e, uint32_t subject)
     return false;
 }
 
-/* Checks whether an orange or red household lost its level through a dated change of the rules. No
- * person has approved the end of its case, so it still has to be examined. */
+/* Checks whether an orange or red household lost its level after a rule expired, or a parameter
+ * took a new value, on a preset date. The engine must not close such a case by itself: a person
+ * still has to examine it. */
 static bool awaits_person(const struct sw_engine *e, const struct sw_case *c,
                           const struct sw_evaluation *f)
 {

@@ -10,7 +10,8 @@
 
 enum { FIRST_CASE = 100, DUE_PER_TICK = 500 };
 
-/* The progress of a case towards its deadline. See clocks.c. */
+/* The clock of a case: it measures how much of the time allowed for the case's next action has
+ * passed, so that reminders and escalations can be sent. See clocks.c. */
 struct sw_clock {
     /* When the case's deadline was set, or when its clock last resumed after a pause. */
     sw_time began;
@@ -22,7 +23,8 @@ struct sw_clock {
     sw_time until;
     /* The area to whose team the overdue case was last escalated, or SW_NONE. */
     uint32_t escalated_to;
-    /* The percentage of the allowed time up to which reminders and escalations have been sent. */
+    /* How far the case's reminders and escalations have got, as a percentage of the time allowed
+     * for it (100 is the deadline). Those scheduled up to this point have been sent. */
     int32_t done;
     /* True if the case has a deadline by which a person has to act, even while it is paused. */
     bool runs;
@@ -90,8 +92,8 @@ struct sw_case {
      * `verdict` is an enum sw_visit_finding. `checks` counts the follow-up checks passed since the
      * household was declared out of risk. */
     uint8_t reason, verdict, checks;
-    /* The answer, an enum sw_case_event, for which the cadre `asked_of` still owes a reason or a
-     * measure of help. */
+    /* The answer (an enum sw_case_event) that the cadre `asked_of` gave on this case and was asked
+     * to confirm, or to complete with a reason or a measure of help. */
     uint8_t asked;
     /* True while a task is open that asks the cadre to propose ending the case. */
     bool has_task;
@@ -130,17 +132,18 @@ static inline bool sw_case_waits(const struct sw_engine *e, const struct sw_case
     return e->rules->workflow->state[c->state].waits;
 }
 
-/* The changes that the current input has made to one case. See record.c. */
+/* The bookkeeping for a case that the current input has changed: where its new steps and its
+ * database row are among the results to be stored. See record.c. */
 struct sw_change {
     uint32_t index;
-    /* The position in the input's effects of the first step added since the case's row was last
-     * written, or SW_NONE. */
+    /* The index, among the steps that the current input has produced, of the first one added to
+     * this case since its database row was last written; SW_NONE if there is none. */
     uint32_t step;
-    /* The position in the input's effects of the step that stores the case's state and evidence, or
-     * SW_NONE. */
+    /* The index, among the steps that the current input has produced, of the one that stores this
+     * case's state and the data behind its alert; SW_NONE if there is none yet. */
     uint32_t evidence;
-    /* The position of the case's row in the input's effects, or SW_NONE if it is not written
-     * yet. */
+    /* The index of this case's database row among the case rows that the current input has
+     * produced, or SW_NONE if it is not written yet. */
     uint32_t row;
     bool is_due; /* true if the case has changed since its row was last written */
 };
@@ -176,7 +179,8 @@ struct sw_notice_request {
     uint8_t whom; /* the group of people to notify, an enum sw_audience */
     /* True if the case changed because of a new day or new rules, and not because of an event. */
     bool by_time;
-    /* True if `rule` began to hold because the rules or parameter values changed. */
+    /* True if the rule to be named in the message began to hold because the rules or parameter
+     * values changed, and not the subject's situation. */
     bool by_standard;
     /* True if an earlier message named a reason for the alert that has since been retracted. */
     bool is_wrong;
@@ -305,7 +309,7 @@ void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_evalu
 /* Marks all hits that are in effect for the case's subject as known, so that they raise no further
  * alert. If `alert` is set, also records that people were alerted now, on the case's level. */
 void sw_case_mark_notified(struct sw_engine *e, uint32_t index, bool alert);
-/* Closes the case's task, if it has one. */
+/* Closes the task that asks the case's cadre to propose ending the case, if there is one. */
 void sw_case_task_end(struct sw_engine *e, uint32_t index);
 /* Checks whether any rule currently holds for the subject, other than rules that only create
  * tasks. */
@@ -334,7 +338,8 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
 /* Checks whether the case was closed as "not true" today or yesterday, so that the person who
  * closed it may still correct that answer. */
 bool sw_case_is_fresh(const struct sw_engine *e, const struct sw_case *c);
-/* Checks whether the action lacks a reason or a measure that the workflow requires. */
+/* Checks whether a person's action on a case lacks a reason or a measure of help that the workflow
+ * requires for it. */
 bool sw_case_needs_detail(const struct sw_engine *e, uint32_t index, const struct sw_act *a);
 /* Checks whether the cadre may take the action `event` on the case now, and whether it would have
  * any effect. The workbench uses this to choose which buttons to show. */
@@ -385,8 +390,9 @@ bool sw_case_ended_asking(const struct sw_engine *e, const struct sw_case *c);
 /* Puts a case into `state`, reopening it if it was closed, and discards the answer that the
  * household can cope. */
 void sw_case_resume(struct sw_engine *e, uint32_t index, uint8_t state);
-/* Checks whether the subject's previous case already covered this hit: the hit began before that
- * case closed, and its rule has no `again` setting that would raise it once more. */
+/* Checks whether the hit needs no new attention because the subject's previous case covered it.
+ * That is so if the hit began before that case closed, and its rule has no `again` setting, which
+ * would let it raise repeated alerts. */
 bool sw_is_dealt_with(const struct sw_engine *e, const struct sw_case *c, const struct sw_hit *h);
 /* Returns the number of "needs help" votes that the case's rules require before a visit, or 0 to
  * visit without asking. */
@@ -423,32 +429,36 @@ int32_t sw_vote_count(const struct sw_case *c, enum sw_vote said);
 
 /* ---- clocks.c ----------------------------------------------------------------------------- */
 
-/* Restarts the case's clock with a new deadline. If `due.at` is 0, the case has no deadline. */
+/* Gives the case a new deadline, and schedules its reminders and escalations from the beginning. If
+ * `due.at` is 0, the case has no deadline. */
 void sw_clock_start(struct sw_engine *e, uint32_t index, struct sw_until due);
 /* Returns the case's level. If the risk is gone, returns the level that people were last alerted
  * about, and at least 1. */
 uint8_t sw_case_level(const struct sw_case *c);
-/* Starts, keeps or stops the clock, as the workflow requires for the state that the case has just
- * entered. */
+/* Starts, keeps or stops the countdown to the case's deadline, as the workflow requires for the
+ * state that the case has just entered. */
 void sw_clock_follow(struct sw_engine *e, uint32_t index, uint8_t state_before);
 /* Updates the case's deadline after an answer that leaves its workflow state unchanged. The state's
  * full time starts again if a rise of level had shortened it, or if a further measure of help was
  * logged. */
 void sw_clock_met(struct sw_engine *e, uint32_t index, enum sw_case_event event);
-/* Stops the clock and cancels the case's timer. */
+/* Stops the countdown to the case's deadline, and cancels its reminders and escalations. */
 void sw_clock_stop(struct sw_engine *e, uint32_t index);
-/* Restarts the clock with the deadline that a new alert on the case's level would get now. */
+/* Gives the case the deadline that a new alert on its level would get now, and schedules its
+ * reminders and escalations from the beginning. */
 void sw_clock_restart(struct sw_engine *e, uint32_t index);
-/* Reschedules all running clocks after a change of rules. Deadlines move if the calendar differs
- * from `was`. */
+/* Reschedules the reminders and escalations of the open cases after a change of rules. Their
+ * deadlines move if the holiday calendar differs from the previous one, `was`. */
 void sw_clocks_rules(struct sw_engine *e, const struct sw_calendar *was);
 /* Starts the deadline of every open case, or its questions to informants, when backfill ends.
  * Neither could start earlier, since no messages are sent during backfill. */
 void sw_clocks_end_backfill(struct sw_engine *e);
-/* Pauses the clock until an instant, or with SW_TIME_NEVER until sw_clock_resume(). Returns false
- * if the clock is not running, is paused already, or `until` is not in the future. */
+/* Pauses the countdown to the case's deadline until an instant or, with SW_TIME_NEVER, until
+ * sw_clock_resume(). Returns false if the countdown is not running, is paused already, or `until`
+ * is not in the future. */
 bool sw_clock_pause(struct sw_engine *e, uint32_t index, sw_time until);
-/* Resumes a paused clock with as much time left as it had. Returns false if it was not paused. */
+/* Resumes the paused countdown to the case's deadline, with as much time left as it had. Returns
+ * false if it was not paused. */
 bool sw_clock_resume(struct sw_engine *e, uint32_t index);
 /* Updates the case's clock when a message that states its deadline was sent (`sent`), or will never
  * be sent. `notice` is the message's enum sw_notice_kind. If the clock was paused until that
@@ -461,9 +471,11 @@ enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index,
                              const struct sw_case_act_event *request, uint8_t roles);
 /* Returns the case's deadline, or 0 if its clock is stopped or paused. */
 sw_time sw_clock_due(const struct sw_case *c);
-/* Checks whether the clock is running and has passed its deadline. */
+/* Checks whether the case is overdue: the countdown to its deadline is running, and the deadline
+ * has passed. */
 bool sw_clock_is_late(const struct sw_case *c);
-/* Checks whether the case's clock is paused until its message is sent, rather than until a date. */
+/* Checks whether the countdown to the case's deadline is paused until a message about the case has
+ * been sent, rather than until a date. */
 bool sw_clock_is_held(const struct sw_case *c);
 /* Ensures that an open case cannot wait for ever unnoticed. If the case has no timer, sets one that
  * notifies a person after a number of working days that depends on its level. */
@@ -474,17 +486,19 @@ void sw_clocks_bound(struct sw_engine *e);
 /* Returns the case's deadline; for a paused clock, the deadline it would have if it resumed now.
  * Returns 0 if there is none. */
 sw_time sw_clock_end(const struct sw_engine *e, const struct sw_case *c);
-/* Returns the time left or overdue as text for a message, such as "还剩3个工作日" or
- * "已超时限2小时". The text is static or in the engine's arena. */
+/* Returns the time until or since the case's deadline as text for a message, such as
+ * "还剩3个工作日" (3 working days left) or "已超时限2小时" (2 hours overdue). The text is static or
+ * in the engine's arena. */
 struct sw_str sw_clock_left(struct sw_engine *e, uint32_t index);
-/* Returns the instant of the case's timer, or SW_TIME_NEVER. */
+/* Returns when sw_clock_fire() is next due for the case, for example to send a reminder, or
+ * SW_TIME_NEVER. */
 sw_time sw_clock_wanted(const struct sw_engine *e, uint32_t index);
 /* Handles the case's timer: reminds, escalates, ends a pause, reports a long wait or moves the case
  * to its next state. `is_withheld` means that a storm or silence holds back the case's first
  * message; no message is then sent for the end of a pause or for a long wait. */
 void sw_clock_fire(struct sw_engine *e, uint32_t index, bool is_withheld);
-/* Returns when the case's clock next notifies a person, or SW_TIME_NEVER if there is no person to
- * notify. */
+/* Returns when a person is next due to get a reminder, escalation or similar message about the
+ * case, or SW_TIME_NEVER if there is no person to notify. */
 sw_time sw_clock_next_notice(const struct sw_engine *e, uint32_t index);
 
 /* ---- deadline.c --------------------------------------------------------------------------- */
@@ -509,8 +523,8 @@ struct sw_str sw_deadline_text(const struct sw_engine *e, uint32_t subject, uint
  * supports it and its state allows that. Otherwise corrects its level and deadline. Requests the
  * notices in either case. */
 void sw_case_correct(struct sw_engine *e, uint32_t index, enum sw_removal gone);
-/* Forgets that people were alerted, after they have been notified of a withdrawal. If the risk
- * returns, it is then a new alert rather than a repeat. */
+/* Makes the case and its subject's hits count as never alerted. Call it when people are notified
+ * that the alert is withdrawn. If the risk returns, it is then a new alert rather than a repeat. */
 void sw_case_forget_notified(struct sw_engine *e, uint32_t index);
 /* Checks whether the case was closed as withdrawn, because its causes were retracted. */
 bool sw_case_is_withdrawn(const struct sw_case *c);
@@ -527,8 +541,8 @@ void sw_case_changed(struct sw_engine *e, uint32_t index);
 /* Returns the entry that tracks the current input's changes to the case, creating it if necessary,
  * and marks the case for saving. The pointer is valid until another case changes. */
 struct sw_change *sw_change_of(struct sw_engine *e, uint32_t index);
-/* Updates the case's owner and score, and writes its row to the effects. Attaches the row's digest
- * and the evidence to one of the case's new steps. */
+/* Updates a changed case's owner and score, and adds its database row to the results of the current
+ * input. Stores the row's digest and the data behind the alert in one of the case's new steps. */
 void sw_case_write(struct sw_engine *e, struct sw_change *c);
 /* Calls sw_case_write() for every case that has changed since its row was last written. */
 void sw_cases_write(struct sw_engine *e);

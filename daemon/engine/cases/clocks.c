@@ -190,8 +190,8 @@ void sw_clock_follow(struct sw_engine *e, uint32_t index, uint8_t state_before)
     }
     if (s->clock != CLOCK_KEEP && c->state != state_before)
         sw_clock_start(e, index, due);
-    /* A case that needs an answer again gets an alert's deadline, not the months that were allowed
-     * for helping. */
+    /* If a case returns to a state in which its alert awaits an answer, give it the short deadline
+     * of a new alert. It must not keep the months that were allowed for helping the household. */
     if (!c->clock.runs ||
         (s->clock == CLOCK_KEEP && !e->rules->workflow->state[state_before].waits))
         sw_clock_restart(e, index);
@@ -331,16 +331,16 @@ void sw_clocks_end_backfill(struct sw_engine *e)
         if (sw_case_is_asking(e, &e->cases->at[index])) {
             sw_case_ask(e, index);
             sw_case_changed(e, index);
-            /* If asking closed the case, the next open case has moved to position i, so do not skip
-             * it. */
+            /* If sw_case_ask() has closed the case, the next open case has moved to position i, so
+             * do not skip it. */
             i -= e->cases->at[index].closed != SW_DAY_NEVER;
             continue;
         }
         if (!e->cases->at[index].clock.runs)
             continue;
         sw_clock_restart(e, index);
-        /* The person who handles the case was not alerted during backfill. Pause the deadline until
-         * the handover message is sent. */
+        /* No message was sent during backfill, so the person who handles the case does not know of
+         * it. Pause the deadline until the message that assigns the case to that person is sent. */
         if (e->cases->at[index].acting != SW_NONE) {
             pause_clock(e, index, SW_TIME_NEVER);
             sw_case_edit(e, index)->notified = SW_NONE;

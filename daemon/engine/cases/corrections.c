@@ -25,7 +25,8 @@ void sw_case_forget_notified(struct sw_engine *e, uint32_t index)
 
     sw_subject_mark_dirty(e, c->subject);
     for (size_t i = 0; i < n && sw_subject_of(e, c->subject)->newest_case == index; i++)
-        /* Mark the hit as never notified. The loop does not run if the subject has a later case. */
+        /* Record that people have not been notified of this hit, so that it can raise a new alert.
+         * Hits are left alone if the subject has had a later case. */
         hits[i].noted = 0;
     c->alerted_level = 0;
     c->alerted_at = 0;
@@ -91,8 +92,8 @@ void sw_case_correct(struct sw_engine *e, uint32_t index, enum sw_removal gone)
     if (!ends || level > 0) {
         if (!calm(e, index, level) && !sw_case_waits(e, c))
             return;
-        /* The subject has no level now, but it did have a real risk that no person has examined.
-         * Keep that risk's level on the case. */
+        /* The subject's score has fallen to no level, but even without the retracted data it had an
+         * alert that no person has examined. Keep that alert's level on the case. */
         if (c->level == 0)
             c->alerted_level = level;
         sw_case_request_notice(e, index, NOTICE_CORRECTED, NOTIFY_PREVIOUS, SW_NONE);

@@ -1,5 +1,5 @@
-/* deadline.c - computes the deadline of a case: that of its level or state, or a shorter one that a
- * counting rule sets. */
+/* deadline.c - computes the deadline of a case: that of its level or workflow state, or a shorter
+ * one set by a rule that holds for its subject. */
 #include "engine/cases/cases.h"
 
 /* Checks whether the hit is new to the subject's case: it began after the day on which the case

@@ -36,8 +36,8 @@ static void merge_cases(struct sw_engine *e, uint32_t from, uint32_t into)
         join(e, index, there, id);
         return;
     }
-    /* The case of `into` is only asking informants, so it is merged into the other household's
-     * case. */
+    /* Both merged households have an open case, but that of `into` has only got as far as asking
+     * informants. Close it, and continue with the case of `from`. */
     if (there != SW_NONE)
         join(e, there, index, id);
     sw_step(e, index, STEP_MOVED, "并户：个案随户转到 %.*s", SW_STR_ARG(id));

@@ -206,7 +206,8 @@ uint8_t sw_case_roles(const struct sw_engine *e, uint32_t index, uint32_t cadre)
 
 bool sw_has_charge(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre)
 {
-    /* The `owner` and `acting` of a closed case are no longer updated, so they are not trusted. */
+    /* A closed case's `owner` and `acting` (the owner or a stand-in) are no longer updated. For a
+     * closed case, only the roles that the cadre holds today are therefore checked. */
     bool is_over = e->rules->workflow->state[c->state].end;
 
     if (!is_over && (cadre == c->owner || cadre == c->acting))

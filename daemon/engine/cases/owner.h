@@ -45,15 +45,16 @@ bool sw_search_next(const struct sw_engine *e, struct sw_search *s);
 uint32_t sw_stands_in(const struct sw_engine *e, uint32_t cadre);
 /* Checks whether the cadre holds this role for the subject, or stands in for a person who does. */
 bool sw_works_as(const struct sw_engine *e, uint32_t subject, uint8_t role, uint32_t cadre);
-/* Checks whether the team is one that is responsible for the area, as opposed to a department or
- * another special role. */
+/* Checks whether the team has general responsibility for the area, such as a village's work team,
+ * as opposed to a department or another special role. */
 bool sw_is_usual(const struct sw_engine *e, uint32_t area, uint32_t team);
 /* Checks whether the cadre currently has any role in the case, and so may answer it and be notified
  * of it. */
 bool sw_has_charge(const struct sw_engine *e, const struct sw_case *c, uint32_t cadre);
-/* Returns the next responsible team of the area whose acting leader is neither the case's owner nor
- * its acting person, or SW_NONE. *at is the iteration's position and starts at the area's
- * `assignment`. */
+/* Iterates over the area's teams to which the case could be escalated: those with general
+ * responsibility for the area, whose leader (or stand-in) neither owns nor handles the case.
+ * Returns the next such team, or SW_NONE. *at is the iteration's position, and must start at the
+ * `assignment` member of the area. */
 uint32_t sw_other_team(const struct sw_engine *e, const struct sw_case *c, uint32_t area,
                        uint32_t *at);
 /* Checks whether the cadre leads a team of this area today. */

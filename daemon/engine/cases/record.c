@@ -41,8 +41,8 @@ bool sw_engine_case(const struct sw_engine *e, int64_t number, struct sw_case_ro
 
 /* ---- the evidence in a step --------------------------------------------------------------- */
 
-/* Writes the evidence for one cause: the parameter values, facts and newest events that its rule
- * reads. */
+/* Writes a JSON object with the evidence for one rule that holds: its name, and the parameter
+ * values, facts and newest events that it reads. */
 static void put_evidence(struct sw_page *p, uint32_t rule)
 {
     p->rule = rule;
@@ -136,7 +136,8 @@ static void put_row(const struct sw_engine *e, const struct sw_case *c,
 
 /* ---- the row ------------------------------------------------------------------------------ */
 
-/* Writes the ids of the households that an area rule lists, if it has a `list`. */
+/* Writes the JSON member "households" with the ids of the households in the area that the rule's
+ * `list` condition selects. Writes nothing if the rule has no such condition. */
 static void put_listed(struct sw_engine *e, uint32_t subject, uint32_t rule, struct sw_jw *w)
 {
     sw_day until = SW_DAY_NEVER;

@@ -120,8 +120,9 @@ bool sw_needs_township(const struct sw_engine *e, const struct sw_case *c, enum 
 
 bool sw_waits_for_township(const struct sw_engine *e, const struct sw_case *c)
 {
-    /* An approval that the workflow allows only when the household has no alert level (`calm`) does
-     * not wait for the township, since not even the township could give it. */
+    /* The case waits for the township if only the township may reject its alert or approve its end.
+     * An approval does not count if the workflow allows it only for a household without an alert
+     * level (`calm`): this household has a level, so not even the township could approve. */
     return sw_needs_township(e, c, ON_NOT_TRUE) ||
            (sw_needs_township(e, c, ON_AGREED) &&
             !e->rules->workflow->move[c->state][ON_AGREED].calm);

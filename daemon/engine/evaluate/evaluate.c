@@ -173,9 +173,10 @@ static void set_score(struct evaluation *j, uint32_t rule)
         sw_hit_of(j->e, j->subject, rule)->score = (double)v.i;
 }
 
-/* Checks whether a new event restarts the hit of an `each_time` rule that already holds, which it
- * does if the subject has no open case. Otherwise a second house collapse would go unnoticed once
- * the case about the first had been closed. */
+/* Checks whether a new event should raise the rule's alert again although the rule already holds.
+ * It should if the rule has `each_time` set, reads that event, and the subject has no open case.
+ * Otherwise a second house collapse would go unnoticed once the case about the first had been
+ * closed. */
 static bool begins_again(const struct evaluation *j, uint32_t rule)
 {
     return j->e->rules->rule[rule].each_time && !j->e->ctx.is_shadow && j->read_new != NULL &&
@@ -334,7 +335,8 @@ static bool is_more(struct evaluation *j, const struct sw_subject *st, const str
     if (r->again == NULL)
         return false;
     more = sw_eval(r->again, &j->frame);
-    /* Evaluate the subject again on the day when the value of `more` may change by itself. */
+    /* Evaluate the subject again on the day when the rule's `again.more` expression may change
+     * through the mere passing of time. */
     due_by(j, j->frame.horizon);
     return more.kind == SW_KDOUBLE && st->spent >= round(more.d * 100);
 }
@@ -370,7 +372,8 @@ static bool is_news(struct evaluation *j, const struct sw_subject *st, const str
     if (!sw_is_cause(j->e, h))
         return false;
     if (r->hard == 0 && sw_is_summand(j->e->rules, h->rule))
-        /* Another rule adds up this rule with others, and only that rule raises an alert. */
+        /* This rule only contributes to another rule that adds up several rules. That other rule
+         * raises the alert, and this one raises none by itself. */
         return false;
     if (r->each_time && sw_rules_has(&j->begun, h->rule))
         return true;

@@ -23,7 +23,8 @@ struct sw_evaluation {
     /* True if every rule that newly holds does so because the rules or parameter values changed. */
     bool by_standard;
     bool lost_cause; /* True if a rule that held before this evaluation no longer does. */
-    /* True if a retraction ended the hit of a rule that is the same in the shadow ruleset. */
+    /* True if a retraction ended the hit of a rule that is identical in the active and the shadow
+     * ruleset, so that the shadow ruleset has lost that hit too. */
     bool lost_alike;
     /* True if the rules were just rolled back, and the subject has taken the level that the
      * restored rules had computed. */
@@ -46,8 +47,9 @@ struct sw_occasion {
     enum sw_removal removal;
     /* True if a new day or new rules call for the evaluation, and false if an event does. */
     bool by_time;
-    /* True if a retraction has ended the hit of a rule that is not among those to evaluate. The
-     * shadow ruleset needs this for the hits that it only copies. */
+    /* True if a retraction has ended the hit of a rule that is not evaluated this time. It is set
+     * when the shadow ruleset is evaluated, which skips the rules that it shares with the active
+     * ruleset and copies their hits. */
     bool lost;
     /* The rules that read the newly received event which calls for the evaluation, or NULL. */
     const struct sw_rule_set *read_new;
@@ -173,8 +175,8 @@ sw_day sw_level_step(struct sw_engine *e, uint32_t subject);
  * support now or supported within the level's `hold` days. Returns the day on which the level will
  * fall further if the score stays as it is, or SW_DAY_NEVER. */
 sw_day sw_level_fall(struct sw_engine *e, uint32_t subject);
-/* After a rollback of rules, sets the subject's level to the one that the restored rules had
- * computed in the shadow. */
+/* Sets the subject's level after a rollback of rules. It gets the level that the restored rules had
+ * computed while they were the shadow ruleset. */
 void sw_level_roll_back(struct sw_engine *e, uint32_t subject);
 /* Converts *level from the ruleset `old` to the level of the same name in the active ruleset.
  * Returns true, and sets *level to 0, if that name no longer exists. */
@@ -185,10 +187,11 @@ uint8_t sw_level_since(const struct sw_engine *e, uint32_t subject, sw_day day);
 
 /* ---- shadow.c ----------------------------------------------------------------------------- */
 
-/* Returns a shadow engine for the active ruleset, with its own copy of all hits and levels. Free it
- * with sw_shadow_free(), or pass it to sw_shadow_change_rules(). */
+/* Returns a copy of the engine, with its own hits and levels, that can go on evaluating the
+ * currently active rules as the shadow ruleset once they are replaced. Free it with
+ * sw_shadow_free(), or pass it to sw_shadow_change_rules(). */
 struct sw_engine *sw_shadow_new(const struct sw_engine *e);
-/* Frees a shadow engine and releases its ruleset. `v` may be NULL. */
+/* Frees a copy of the engine from sw_shadow_new(), and releases its ruleset. `v` may be NULL. */
 void sw_shadow_free(struct sw_engine *v);
 /* Updates the hits and the shadow ruleset after a change of rules. `was` is the result of
  * sw_shadow_new() from before the change; this function takes ownership of it, and normally makes
@@ -209,16 +212,18 @@ void sw_shadow_evaluate(struct sw_engine *e, uint32_t subject, const struct sw_o
 /* Checks whether any of these rules applies to areas of this area's kind. `rules` may be NULL for
  * all rules. */
 bool sw_has_rules(const struct sw_engine *e, uint32_t area, const struct sw_rule_set *rules);
-/* Schedules a subject for evaluation today. Unless `gone` is REMOVAL_NONE, records it as the reason
- * for any hit that the evaluation will end. */
+/* Schedules a subject for evaluation today. If some of its data was just removed, `gone` says why,
+ * such as by a retraction, and any hit that the evaluation ends is put down to that. Otherwise
+ * `gone` is REMOVAL_NONE. */
 void sw_due_today(struct sw_engine *e, uint32_t subject, enum sw_removal gone);
 /* Schedules the area, and each area that contains it, for evaluation today, if any of `rules` (NULL
- * for all) applies to that area. `gone` is as for sw_due_today(). */
+ * for all) applies to that area. `gone` says why data was just removed, such as by a retraction, or
+ * is REMOVAL_NONE. */
 void sw_around_due(struct sw_engine *e, uint32_t area, const struct sw_rule_set *rules,
                    enum sw_removal gone);
 /* Schedules for evaluation today the subjects whose rules read an event of the type `stream` in
- * this area: its households, the area itself, and the areas inside and around it. `gone` is as for
- * sw_due_today(). */
+ * this area: its households, the area itself, and the areas inside and around it. `gone` says why
+ * data was just removed, such as by a retraction, or is REMOVAL_NONE. */
 void sw_area_due(struct sw_engine *e, uint32_t area, uint32_t stream, enum sw_removal gone);
 /* Handles the timer for area events that end at this minute, such as hazard warnings: schedules the
  * affected subjects for evaluation. `minute` is counted from 1970. */
@@ -241,8 +246,9 @@ bool sw_lost_cause_by_date(const struct sw_engine *e, uint32_t subject, sw_day s
  * the schema declares no stream for this decision. */
 void sw_record_decision(struct sw_engine *e, uint32_t subject, enum sw_decision what, uint8_t level,
                         struct sw_str outcome);
-/* Retracts the household's alert.raised events above `level` since its last alert.eased. Call it
- * when the level has fallen because a cause was retracted. */
+/* Retracts the events that record the household's alerts (alert.raised) on levels above `level`.
+ * Those from before the household's level last fell normally (alert.eased) stay. Call it when the
+ * level has fallen because the data behind it was retracted. */
 void sw_retract_alerts(struct sw_engine *e, uint32_t subject, uint8_t level);
 /* Adds an event of the type `stream` to the household's history, for a measure of help or a visit
  * in the case `number`. `kind` fills the event's field of that name. A second call with the same

@@ -68,9 +68,9 @@ static void read_row(struct sw_engine *e, const struct sw_stream *st,
     }
 }
 
-/* Adds the row's event to the household's history, or removes it if the row is a retraction.
- * Returns false if the history did not change: the event was a repeat, did not fit, or was not
- * there to remove. */
+/* Adds an event that the engine itself generated (`row`) to the household's history, or removes it
+ * if `row` is a retraction. Returns false if the history did not change: the event was a repeat,
+ * did not fit, or was not there to remove. */
 static bool record(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
                    const struct sw_own_event *row)
 {
@@ -126,7 +126,8 @@ void sw_record_decision(struct sw_engine *e, uint32_t subject, enum sw_decision 
 
     if (stream == 0 || sw_is_area(subject))
         return;
-    /* The id allows one event per type, level and day, so evaluating again adds no second one. */
+    /* The event's id consists of the level or outcome and today's date, so evaluating the household
+     * twice on one day does not record the same decision twice. */
     row.id = sw_arena_printf(&e->arena, "%.*s/%d", SW_STR_ARG(row.word), e->today);
     row.score = sw_score(e, subject);
     record_and_persist(e, subject, &e->rules->schema->streams[stream], &row);

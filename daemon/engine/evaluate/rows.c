@@ -168,7 +168,8 @@ void sw_persist_subject(struct sw_engine *e, const struct sw_subject_copy *was)
     st->is_touched = false;
     if (!is_same(&before, &now))
         sw_persist_level(e, was->subject);
-    /* Hits are only appended or dropped all at once, so they can be compared by position. */
+    /* Write the hits that the input has changed or added. Hits are only appended or dropped all at
+     * once, so the current ones can be compared with their earlier copies by position. */
     for (size_t i = 0; i < n; i++) {
         if (i >= was->is.n_hits || !is_same_hit(&hits[i], &was->is.hits[i]))
             sw_put_row(e, hits_of(e), &hits[i], was->subject, false);

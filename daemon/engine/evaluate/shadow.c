@@ -57,7 +57,8 @@ void sw_shadow_free(struct sw_engine *v)
     if (v == NULL)
         return;
     sw_subjects_free(v->subjects);
-    /* This array belongs to the main engine, so it must not be freed with the shadow engine. */
+    /* The array of the days on which feeds last sent data is borrowed from the main engine, so it
+     * must not be freed with the engine that evaluates the shadow ruleset. */
     v->evaluator->heard.at = NULL;
     sw_evaluator_free(v->evaluator);
     sw_ruleset_free(v->rules);
@@ -113,8 +114,9 @@ static void compare(const struct sw_ruleset *a, const struct sw_ruleset *b, stru
 
 /* ---- evaluating the shadow ---------------------------------------------------------------- */
 
-/* Gives the shadow engine the current register, feeds and time, and a subject for every household
- * and area. Returns the shadow engine. */
+/* Brings the copy of the engine that evaluates the shadow ruleset up to date, and returns it. The
+ * copy gets the main engine's register, time and feed activity, and evaluation state for any new
+ * household or area. */
 static struct sw_engine *catch_up(const struct sw_engine *e)
 {
     struct sw_engine *v = e->evaluator->shadow.engine;
@@ -163,7 +165,8 @@ static void drop_copied_hits(const struct sw_shadow *b, uint32_t subject)
             st->hits[n_left++] = st->hits[i];
     }
     st->n_hits = n_left;
-    /* A subject without hits is saved without `removal`, so clear it here as a restart would. */
+    /* The reason why data was removed (`removal`) is not saved for a subject without hits. Clear it
+     * here too, so that the state is the same as after a restart. */
     if (n_left == 0)
         st->removal = REMOVAL_NONE;
 }

@@ -100,9 +100,9 @@ static bool amount_of(const struct sw_event *ev, int64_t *fen)
     return true;
 }
 
-/* Checks whether an event type is sent as an occasional full list by a feed that otherwise sends
- * only new events. Such events are counted by full_lists.c and not as rows of the feed's next
- * batch. */
+/* Checks whether the event type is one whose reports replace earlier ones, although its feed
+ * otherwise sends only new events. Such events are counted as rows of a full list (full_lists.c),
+ * and not as rows of the feed's next batch. */
 static bool is_apart(const struct sw_engine *e, const struct sw_stream *st)
 {
     return st->replaces != SW_REPLACES_NONE && !e->rules->schema->feeds[st->feed_number].cumulative;
@@ -139,7 +139,8 @@ static uint32_t median(uint32_t *of, uint32_t n)
     return of[n / 2];
 }
 
-/* Returns the median declared size of the batches before the newest, or 0 if there are too few. */
+/* Returns a feed's usual number of rows per batch: the median of the sizes declared for its recent
+ * batches, other than the newest. Returns 0 if there are too few such batches. */
 static uint32_t usual_rows(const struct sw_feed_watch *w)
 {
     uint32_t declared[BATCH_RING_SIZE];
@@ -212,8 +213,9 @@ static void check_amounts(struct sw_engine *e, uint32_t feed)
     w->is_less = most < 0;
     w->times = 1;
     for (int32_t i = AMOUNTS_PER_DECADE; i <= abs(most) + 1; i += AMOUNTS_PER_DECADE)
-        /* The factor is rounded up to the next power of ten if it is one bucket short of it, since
-         * a median is only accurate to one bucket. */
+        /* Compute the power of ten by which the amounts differ from the usual ones. A median is
+         * only accurate to one bucket of the histogram, so a difference that is one bucket short of
+         * a power of ten is rounded up. */
         w->times *= 10;
     set(e, w, SW_FEED_AMOUNTS, w->times > 1);
 }
@@ -251,9 +253,10 @@ static void check_batch(struct sw_engine *e, uint32_t feed)
     check_amounts(e, feed);
 }
 
-/* Sets the number of arrived rows in `b` for a batch that is an office's full list. Such rows name
- * their list, so they count whenever they arrived. A list that is older than a complete one counts
- * as complete. The sum of money is compared only if no other rows arrived with the batch. */
+/* Sets b->rows, the number of rows that have arrived, for a batch that is an office's full list.
+ * Each row says which list it belongs to, so it counts whenever it arrived. A list that is older
+ * than a complete one counts as complete. The declared sum of money is checked only if the feed has
+ * sent exactly that many rows since its previous batch. */
 static void count_by_list(const struct sw_engine *e, const struct sw_batch_report *declared,
                           struct sw_batch *b)
 {

@@ -24,7 +24,9 @@ enum { BATCH_RING_SIZE = 12 };
 /* A batch of events that a feed has reported as complete ("closed"): the totals that its sender
  * declared, and the totals that arrived. */
 struct sw_batch {
-    uint64_t period; /* identifies the period that the batch covers; 0 if it names none */
+    /* a value that identifies the reporting period which the batch covers; 0 if its sender named
+     * none */
+    uint64_t period;
     /* the sum of the batch's amounts of money according to its sender, in fen (0.01 yuan) */
     int64_t declared_sum;
     /* the sum of the amounts of money in the events that arrived, in fen (0.01 yuan) */
@@ -33,8 +35,10 @@ struct sw_batch {
     uint32_t rows;     /* how many new events of the batch have arrived */
     /* how many of the batch's events had, according to its sender, been stored before */
     uint32_t known;
-    sw_day day;   /* the day on which the sender reported the batch as complete */
-    bool has_sum; /* `declared_sum` was declared and can be compared with `sum` */
+    sw_day day; /* the day on which the sender reported the batch as complete */
+    /* true if the sender declared a sum of money for the batch, and it can be compared with the sum
+     * that arrived */
+    bool has_sum;
     uint8_t pad[7];
 };
 
@@ -175,8 +179,9 @@ void sw_pending_withdraw(struct sw_engine *e, const struct sw_envelope *env, uin
  * registered or changed, in order of arrival, and evaluates each household once. `old_idno` is the
  * person's previous identity number, or SW_NONE. */
 void sw_pending_retry(struct sw_engine *e, const struct sw_envelope *env, uint32_t old_idno);
-/* Retries the pending events about one reported person (`changed->match`), after the county has
- * decided whether that is a registered person, and closes their tasks. */
+/* Tries again to apply the pending events about a person whom an office reported with doubtful
+ * details, after the county has decided whether that is a registered person. `changed->match`
+ * identifies those details. Closes the tasks that asked for the decision. */
 void sw_pending_retry_match(struct sw_engine *e, const struct sw_changed *changed);
 /* Applies the command "parked.drop", which discards one pending event, or all that are about one
  * reported person. Refuses the command if no such event is pending. */
@@ -281,17 +286,21 @@ bool sw_warning_is_listed(const struct sw_engine *e, const struct sw_warning *w)
  * pending events. */
 extern const struct sw_persisted_table sw_feed_table, sw_pending_table;
 
-/* Returns an empty module for the feeds of `schema`. Free it with sw_feeds_free(). */
+/* Creates the engine's state for watching the feeds of `schema`, with no batches, pending events,
+ * imports or hazard warnings. Free it with sw_feeds_free(). */
 struct sw_feeds *sw_feeds_new(const struct sw_schema *schema);
-/* Frees the module and everything it owns. */
+/* Frees the state from sw_feeds_new(), including its pending events, imports and hazard
+ * warnings. */
 void sw_feeds_free(struct sw_feeds *m);
-/* Adapts the health records to a new schema. Feeds and event types are matched by name, and a new
- * one starts with an empty record. */
+/* Converts each feed's record of batches and problems, and each event type's statistics of amounts,
+ * from the schema `old` to `now`. They are matched by name, and a new feed or type starts with an
+ * empty record. */
 void sw_feeds_carry(struct sw_engine *e, const struct sw_schema *old, const struct sw_schema *now);
 /* Adds all database rows of the feeds module to the current input's effects, so that they are
  * stored. */
 void sw_feeds_persist_all(struct sw_engine *e);
-/* Clears the troubles and the tasks of pending events, before they are loaded from the store. */
+/* Clears the feeds' current problems and the open tasks about pending events, before both are
+ * loaded from the database. */
 void sw_feeds_clear(struct sw_engine *e);
 /* Writes the module's state to a snapshot, or reads it from one into an empty module, depending on
  * `w`. */

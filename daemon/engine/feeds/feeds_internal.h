@@ -60,9 +60,10 @@ struct sw_feeds {
     uint64_t pending_bytes;                   /* the total length of the bodies in `pending` */
     /* how many pending events could make a household red and therefore have an open task */
     uint32_t pending_red;
-    /* The keys of the pending events that were dropped, of the commands that dropped them, and of
-     * the resolved differences from the register (lists/differences.c). They stop such an entry
-     * from being listed again. */
+    /* The keys of the pending events that an operator has dropped, of the commands that dropped
+     * them, and of the differences between an office's data and the register that were marked as
+     * resolved (lists/differences.c). They stop such an event or difference from being listed
+     * again. */
     struct sw_history dropped;
 
     struct sw_imports imports;

@@ -57,7 +57,8 @@ void sw_full_list_row(struct sw_engine *e, const struct sw_event *ev)
         take_effect(e, whole);
 }
 
-/* Returns how many rows of the declared list are pending events. */
+/* Returns how many rows of the full list that `declared` describes have arrived but are pending,
+ * because their household or person is not registered. */
 static uint32_t count_pending(struct sw_engine *e, const struct sw_batch_report *declared)
 {
     const struct sw_schema *s = e->rules->schema;

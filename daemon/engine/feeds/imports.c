@@ -174,8 +174,9 @@ static uint32_t holder_of(struct sw_engine *e, const struct sw_import_row *row)
     person = sw_history_moved_with(history_of(e, household), row->key);
     if (person == SW_NONE)
         return household;
-    /* The event has moved to another household with its person. The note of that in the old
-     * household is deleted, because it would make a new import of the event look like a repeat. */
+    /* The event has moved to another household with its person. The old household's history still
+     * has a marker with the event's key. Delete it, or a new import of the event would look like a
+     * repeat. */
     if (row->effect == IMPORT_ADDED)
         sw_history_forget(history_of(e, household), row->key);
     return r->person[person].household;
@@ -207,8 +208,9 @@ static void undo_list(struct sw_engine *e, const struct sw_import_list *list)
     uint32_t kind = st != NULL && st->scope == SW_AREA ? AREA_BIT : 0;
 
     for (uint32_t i = 0; i < e->feeds->imports.list.n;
-         /* A later list that would fall back on this one when retracted gets this one's predecessor
-          * instead. */
+         /* Each imported list remembers the list that was in force before it, for its own
+          * retraction. A later list that remembers the one being retracted must remember that one's
+          * predecessor instead. */
          i++) {
         struct sw_import_list *later = &e->feeds->imports.list.at[i];
 
@@ -231,8 +233,9 @@ static void retract(struct sw_engine *e, uint32_t file)
 {
     struct sw_imports *m = &e->feeds->imports;
 
-    /* The events that the file added are undone before its reversals. Otherwise an event that the
-     * same file both added and reversed would leave a reversal behind that waits for it. */
+    /* Undo the events that the file added before undoing its reversals. Otherwise, if the same file
+     * both added and reversed an event, the history would keep a reversal that cancels the event
+     * when it is imported again. */
     for (int effect = IMPORT_ADDED; effect <= IMPORT_CLOSED_BATCH; effect++) {
         for (uint32_t i = 0; i < m->row.n; i++) {
             const struct sw_import_row *row = &m->row.at[i];

@@ -108,8 +108,8 @@ void sw_feeds_fold(uint64_t *digest, const struct sw_engine *e)
         struct sw_pending_event p = m->pending.at[i];
 
         sw_fold(digest, p.body, p.n);
-        /* The task is left out of the hash, because it is loaded from the database and not rebuilt
-         * by a replay. */
+        /* The pending event's `task` is left out of the hash, because it is loaded from the
+         * database and not rebuilt by a replay of the log. */
         p.task = 0;
         sw_fold(digest, &p.key, sizeof(p) - offsetof(struct sw_pending_event, key));
     }

@@ -253,8 +253,9 @@ static bool is_awaited(const struct retry *u, const struct sw_pending_event *p)
     return u->identity != 0 && u->identity == p->identity;
 }
 
-/* Tries to add a pending event to its household's history. Returns true if the event can leave the
- * list. Otherwise it stays pending, possibly for another person or household. */
+/* Tries to add a pending event to its household's history. Returns true if the event is now in the
+ * history and is no longer pending. Otherwise it stays pending, and may now wait for the
+ * registration of a different person or household. */
 static bool take_effect(struct sw_engine *e, struct retry *u, struct sw_pending_event *p)
 {
     struct sw_registry *r = &e->registry;
@@ -274,7 +275,8 @@ static bool take_effect(struct sw_engine *e, struct retry *u, struct sw_pending_
         return false;
     switch (sw_history_add(&r->household[ev.subject].history, &ev)) {
     case SW_RECORDED_REPEAT:
-    /* The source has sent the event again since, and that copy was stored. */
+    /* The history already has an event with this id: its source sent it again while this copy was
+     * pending. */
     case SW_RECORDED_REUSED: return true;
     case SW_RECORDED_FULL: p->refused = SW_REFUSED_TOO_MANY; return false;
     case SW_RECORDED: break;
@@ -447,8 +449,9 @@ enum sw_verdict sw_pending_drop(struct sw_engine *e, const struct sw_envelope *e
         struct sw_pending_event *p = &e->feeds->pending.at[i];
 
         if (sw_pending_number(e, p) != which && (which == 0 || p->identity != which))
-            /* This is not the event or person to drop. `which` must not match as 0, which is the
-             * `identity` of every event about no person. */
+            /* Skip the pending events that the command does not name, either by their number or by
+             * their person's `identity`. An `identity` of 0 never matches, since every event about
+             * no person has that value. */
             continue;
         if (sw_history_note(&e->feeds->dropped, sw_pending_number(e, p), 0) == SW_RECORDED_FULL) {
             e->ctx.why = SW_REFUSED_TOO_MANY;

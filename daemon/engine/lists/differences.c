@@ -84,8 +84,8 @@ static int64_t number_of(struct sw_value v)
     return v.kind == SW_KBOOL ? v.b : v.i;
 }
 
-/* Returns whether the current person has died or moved away, and so is rightly missing from
- * lists. */
+/* Returns whether the person being compared has died or moved away, and so is rightly missing from
+ * a department's full list. */
 static bool has_left(const struct comparison *c)
 {
     const struct sw_schema *s = c->view->rules->schema;
@@ -112,8 +112,8 @@ static bool contradict(const struct comparison *c, struct side theirs, struct si
 
 /* ---- rows --------------------------------------------------------------------------------- */
 
-/* Returns a value as events spell it. Unlike a label or an enum's index, that spelling is
- * stable. */
+/* Returns a field's value as text, with an enum value as the name that events use for it. That name
+ * stays the same when the enum's labels or order change. */
 static struct sw_str word_of(struct sw_engine *e, const struct sw_field *f, struct sw_value v)
 {
     return v.kind == SW_KENUM ? f->of->items[v.i].name : sw_fact_text(e, f, v);

@@ -93,7 +93,8 @@ static bool is_shared(const struct sw_registry *r, uint32_t idno)
            sw_match_of_number(r, sw_intern_text(&r->idno, idno)) == NULL;
 }
 
-/* Allocates the list, and adds one entry for each reported person that has pending events. */
+/* Fills `l`, the list of persons that the county must match with the register, with one entry for
+ * each person that pending events are about. */
 static void gather(struct list *l)
 {
     const struct sw_registry *r = &l->e->registry;
@@ -123,8 +124,8 @@ static void gather(struct list *l)
         read_entry(l, &l->at[i]);
 }
 
-/* Adds an entry for each identity number that several registered persons share and that no pending
- * event mentions yet. */
+/* Adds to the county's list of persons to match an entry for each identity number that several
+ * registered persons share, unless a pending event has already put that number on the list. */
 static void gather_shared(struct list *l)
 {
     const struct sw_registry *r = &l->e->registry;
@@ -180,7 +181,8 @@ static void index_names(struct list *l)
     qsort(l->by_name, l->named, sizeof(*l->by_name), by_name);
 }
 
-/* Returns the index of the first element of by_name whose hash is not less than `name`. */
+/* Returns the position in the sorted array l->by_name of the first reported person whose name has
+ * the hash `name` or a higher one. */
 static size_t first_of(const struct list *l, uint64_t name)
 {
     return SW_FIRST(struct named, name, l->by_name, l->named, name);

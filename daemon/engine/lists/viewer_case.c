@@ -65,8 +65,8 @@ static void put_choice(struct sw_jw *w, struct sw_str label)
         sw_jw_str(w, label);
 }
 
-/* Writes one button. If the answer needs a reason or a measure, "field" names that argument and
- * "choices" suggests values for it. */
+/* Writes one answer button of a case's web page as a JSON object. If the answer needs a reason or a
+ * measure of help, the member "field" says which, and "choices" suggests values for it. */
 static void put_button(const struct page *p, const struct button *b, bool is_vote)
 {
     const struct sw_workflow *l = p->e->rules->workflow;
@@ -160,9 +160,9 @@ static bool waits_for_visit(const struct sw_workflow_state *st)
     return st->waits && !st->votes && !st->asks;
 }
 
-/* Writes the comma-separated states in which this page's answers remain valid. A visit's result may
- * wait in an offline phone for hours, and must not be refused because a colleague has acknowledged
- * the case meanwhile. */
+/* Writes the JSON member "if_state": the comma-separated workflow states in which an answer from
+ * the case's web page is still accepted. A visit's result may wait in an offline phone for hours,
+ * and must not be refused because a colleague has acknowledged the case meanwhile. */
 static void put_if_state(const struct page *p, const struct sw_workflow_state *st)
 {
     const struct sw_workflow *l = p->e->rules->workflow;

@@ -52,7 +52,8 @@ void sw_viewer_row(struct sw_engine *view, uint32_t index, struct sw_jw *w)
     sw_jw_member_int(w, "number", c->number);
     sw_jw_member_int(w, "seen", c->steps);
     sw_jw_member(w, "level", rs->level[level].label);
-    /* "tone" is the level counted from the top: 0 is the highest level. */
+    /* The JSON member "tone" is the case's alert level counted from the top: 0 is the highest
+     * level. */
     sw_jw_member_int(w, "tone", (int64_t)rs->n_levels - level);
     sw_jw_member(w, "state", rs->workflow->state[c->state].name);
     sw_jw_member(w, "state_label", rs->workflow->state[c->state].label);

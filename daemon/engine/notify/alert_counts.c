@@ -123,8 +123,8 @@ void sw_alerts_uncount(struct sw_engine *e, uint32_t index)
         name_of(e, place == SW_NONE ? SW_STR("") : sw_intern_text(&e->registry.area_code, place));
     counted = find(e->notify, &here);
     if (counted == NULL || counted->n == 0)
-        /* No alert was counted for this rule and place today; this one was counted under another
-         * rule. */
+        /* Today's count for this rule and place is zero, so there is nothing to subtract. The
+         * withdrawn alert was counted under another rule. */
         return;
     counted->n--;
     mark_dirty(e, here.rule, here.place);

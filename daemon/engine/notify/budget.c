@@ -109,11 +109,12 @@ bool sw_budget_allows(struct sw_engine *e, uint32_t cadre)
     return m->per_day == 0 || (r->in_day < m->per_day && r->in_month < m->per_month);
 }
 
-/* Checks whether the cadre's monthly allowance permits another low-priority question.
+/* Checks whether the cadre may be sent another low-priority question within the monthly limit. A
+ * question that has waited long (`is_old`) may use the whole limit.
  *
- * The allowance is spread over the month's days. If it were spent in the first week, those messages
- * would be half empty, and a family that fell ill in the second week would wait three weeks. Three
- * eighths of it are reserved for questions that are urgent or have waited long (`is_old`). */
+ * Other questions may use only five eighths of it, spread over the month's days. If the limit were
+ * reached in the first week, those messages would be half empty, and a family that fell ill in the
+ * second week would wait three weeks. */
 bool sw_budget_has_questions(struct sw_engine *e, uint32_t cadre, bool is_old)
 {
     int32_t most = e->rules->sending.questions;

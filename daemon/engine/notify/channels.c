@@ -180,8 +180,8 @@ void sw_channel_fire(struct sw_engine *e, uint32_t index)
         }
         fall_back(e, u);
     }
-    /* The timer is set again even if its time is unchanged, because another message may be due at
-     * the same instant. */
+    /* Set the timer for the next message that has to be tried through another gateway. Do so even
+     * if its time is unchanged, because another message may be due at the same instant. */
     sw_timer_set(e, sw_channel_wanted(e, index), SW_TIMER_CHANNEL, index);
 }
 

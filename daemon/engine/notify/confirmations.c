@@ -15,7 +15,8 @@ void sw_confirmation_owe(struct sw_engine *e, uint32_t cadre, uint32_t index)
 
     if (n == NULL || e->rules->sending.receipts == CONFIRMATIONS_NONE)
         return;
-    /* The answer may have reopened an old case, whose notices had left their receivers' lists. */
+    /* The notices of a long-closed case are removed from each recipient's list of notices. Put them
+     * back, because this answer may have reopened such a case. */
     sw_notices_relink(e, index);
     if (!n->replied)
         sw_notice_mark_dirty(e, n);

@@ -127,8 +127,9 @@ static void advance_status(struct sw_engine *e, int64_t id, struct sw_str state,
         return;
     sw_record_delivery_status(e, id, state, detail, SW_STR("gateway"));
     is_last = sw_channel_on_status(e, id, status);
-    /* A carrier's failure report counts against the phone even if another channel is tried, because
-     * that channel may never report a result. */
+    /* A lost message normally counts as a failure of the phone only if no other gateway is left to
+     * try. A carrier's "failed" report counts at once, because the next gateway may never report a
+     * result. */
     if (phone == SW_NONE || (!is_last && status != SW_DELIVERY_FAILED))
         return;
     sw_phone_on_status(e, phone, status, detail.n > 0 ? detail : state);

@@ -225,8 +225,9 @@ static sw_time next_morning(const struct sw_engine *e)
 
 void sw_ending_schedule(struct sw_engine *e, struct sw_notice *n)
 {
-    /* The quiet hours are looked up for a notice without a case, so that they apply whatever the
-     * case's level is. */
+    /* The highest level ignores quiet hours, but a message that a case has ended must always
+     * respect them. They are therefore looked up for a copy of the notice that has no case, and so
+     * no level. */
     const struct sw_notice plain = {.to = n->to, .index = SW_NONE, .place = n->place};
     const sw_time quiet = sw_quiet_until(e, &plain);
     const bool to_group = (n->to & TEAM_BIT) != 0;

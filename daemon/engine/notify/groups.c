@@ -45,8 +45,8 @@ static uint8_t level_of(const struct sw_engine *e, const struct sw_notice *n)
     return sw_case_level(sw_case_at(e, n->index));
 }
 
-/* Returns the sort key of a notice in a digest: by level, then by deadline, with withdrawals
- * last. */
+/* Returns the key by which a notice is sorted in the morning's summary of delayed notices: the
+ * highest level first, then the earliest deadline, with withdrawals of alerts last. */
 static int64_t place_in_digest(const struct sw_engine *e, const struct sw_notice *n)
 {
     const int64_t latest = (INT64_C(1) << 56) - 1;
@@ -56,8 +56,9 @@ static int64_t place_in_digest(const struct sw_engine *e, const struct sw_notice
            (int64_t)(LEVELS_MAX - level_of(e, n)) << 56 | (due == 0 || due > latest ? latest : due);
 }
 
-/* Selects the notices that may share a message with the notice `ctx`, in order of case. If `ctx` is
- * NULL, selects those that belong in the digest that is due. */
+/* Checks whether the notice `n` may share one message with the notice `ctx`, and sets *key so that
+ * notices are sorted by case. If `ctx` is NULL, checks instead whether `n` was delayed by the
+ * recipient's message limit and is now due in the morning's summary. */
 static bool select_similar(struct sw_engine *e, struct sw_notice *n, const void *ctx, int64_t *key)
 {
     const struct sw_notice *first = ctx;
@@ -70,8 +71,9 @@ static bool select_similar(struct sw_engine *e, struct sw_notice *n, const void 
            (sw_notice_is_ready(e, n) || n->waits == WAIT_GROUP);
 }
 
-/* Returns the notices to send together with `first` or, if `first` is NULL, those of the digest in
- * its order. Obsolete notices are dropped. The array is in the engine's arena. */
+/* Returns the notices for the recipient `to` that go into one message with `first`. If `first` is
+ * NULL, returns those for the morning's summary of delayed notices, the most urgent first. Obsolete
+ * notices are dropped. The array is in the engine's arena. */
 static struct group collect_group(struct sw_engine *e, uint32_t to, const struct sw_notice *first)
 {
     const struct sw_notice_bundle all = sw_notices_collect(e, to, select_similar, first);
@@ -156,8 +158,8 @@ static size_t put_cases(struct sw_engine *e, struct sw_buf *out, const uint32_t 
     return done;
 }
 
-/* Returns how many of `n` cases are listed with a name at the first attempt. fewer_named() lowers
- * that number when the list does not fit. */
+/* Returns how many of the `n` cases in one message are listed with the family's name, rather than
+ * by number only. If the text is then too long, fewer_named() lowers that number. */
 static size_t first_named(size_t n)
 {
     return n <= NAMED_MAX ? n : FIRST_NAMED;

@@ -285,8 +285,9 @@ void sw_notice_finish(struct sw_engine *e, struct sw_notice *n, enum sw_step ste
     if (step != STEP_SENT && n->kind == NOTICE_WITHDRAWN &&
         sw_case_at(e, n->index)->closed != SW_DAY_NEVER)
         sw_ending_queue(e, n);
-    /* If `n` has just become a notice that the case has ended, it is put into the send queue here,
-     * because this input's other new notices are there already. */
+    /* sw_ending_queue() may just have turned `n` into a new notice that the case has ended. Put it
+     * into the send queue here, because the current input's other new notices have been queued
+     * already. */
     if (n->waits == WAIT_NOTHING)
         sw_notice_make_due(e, n);
 }
@@ -438,8 +439,9 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
         cancel_out(e, n, "原因又成立了");
         return true;
     }
-    /* A notice that waits for the daily digest of overdue cases absorbs further reminders,
-     * escalations and copies. Any other news has to be queued. */
+    /* If the unsent notice waits for a supervisor's daily summary of overdue cases, a further
+     * reminder, escalation or copy for information adds nothing. The caller has to queue any other
+     * news. */
     if (n->waits == WAIT_OVERDUE)
         return sw_is_prompt(t->kind) || t->kind == NOTICE_COPY;
     set_content(e, n, t);
@@ -449,7 +451,8 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
         (n->waits == WAIT_MORNING && n->kind != NOTICE_QUESTION) ||
         (n->waits != WAIT_NOTHING && n->waits != WAIT_TURN &&
          sw_level_is_urgent(e, sw_notice_level(e, n)))) {
-        n->waited = false; /* The notice has new content, so it is treated as new. */
+        /* The notice has new content, so it no longer counts as delayed and is scheduled afresh. */
+        n->waited = false;
         sw_notice_renew(e, n);
     }
     return true;

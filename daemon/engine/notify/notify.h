@@ -53,7 +53,8 @@ enum sw_wait {
  * about no case; that kind is deleted once it has been sent. */
 struct sw_notice {
     sw_time since; /* when it was decided to notify the receiver */
-    /* when the delay in `waits` ends; SW_TIME_NEVER if only a command or storm review ends it */
+    /* When the notice's delay (see `waits`) ends. It is SW_TIME_NEVER if the notice is held until a
+     * supervisor's command or the periodic review of storms releases it. */
     sw_time until;
     /* when the receiver was last sent an alert, a rise in level or a correction about the case; 0
      * if never */
@@ -94,8 +95,8 @@ struct sw_notice {
     bool missed;
     /* the receiver has replied about the case and has not been sent a confirmation of that yet */
     bool replied;
-    /* The case was in a question about several families, which said that any family that the reply
-     * does not name is taken to be coping. */
+    /* True if the receiver was asked about this case in a message about several families, and that
+     * message said that any family which the reply does not name is taken to be coping. */
     bool rest_copes;
     /* the notice was dropped when its storm was discarded; "storm.undo" brings it back */
     bool discarded;
@@ -154,16 +155,17 @@ uint32_t sw_respondent_of_phone(const struct sw_engine *e, const struct sw_case 
 /* Returns the vote, cast or outstanding, of the informant with this phone. Returns NULL if the
  * phone was not asked about the case, or has since been sent to visit the household. */
 const struct sw_asked *sw_vote_of_phone(const struct sw_engine *e, uint32_t index, uint32_t phone);
-/* Notes that the cadre's answer on the case was accepted and must be confirmed. Does nothing if
- * confirmations are switched off. */
+/* Records that the cadre is owed an SMS which confirms that an answer on the case was accepted.
+ * Does nothing if such confirmations are switched off. */
 void sw_confirmation_owe(struct sw_engine *e, uint32_t cadre, uint32_t index);
-/* Queues one confirmation for all of the cadre's unconfirmed answers, if there are any. */
+/* Queues one SMS that confirms to the cadre the receipt of all answers that have not been confirmed
+ * yet, if there are any. */
 void sw_confirmation_queue(struct sw_engine *e, uint32_t cadre);
-/* Returns how far the exchange of clarifying messages with a cadre has got, as a DIALOGUE_* value
- * of replies/reply.c. It is 0 initially and after a reply that was accepted. */
+/* Returns the state of the SMS dialogue that clears up a cadre's unclear replies, as a DIALOGUE_*
+ * value of replies/reply.c. It is 0 initially and after a reply that was accepted. */
 uint8_t sw_dialogue_stage(struct sw_engine *e, uint32_t cadre);
-/* Records how far the exchange of clarifying messages with a cadre has got, as a DIALOGUE_* value
- * of replies/reply.c. The value is persisted. */
+/* Sets the state of the SMS dialogue that clears up a cadre's unclear replies, as a DIALOGUE_*
+ * value of replies/reply.c. The value is saved in the database. */
 void sw_dialogue_set_stage(struct sw_engine *e, uint32_t cadre, uint8_t stage);
 
 /* ---- wording ------------------------------------------------------------------------------ */
@@ -225,7 +227,8 @@ struct sw_unconfirmed {
     uint8_t rank; /* the message's priority in the outbox (enum sw_rank) */
     /* whether the message is under way, a dead letter or finished (enum sw_course) */
     uint8_t course;
-    /* how far the message's case had got when the message was created (enum sw_case_stage) */
+    /* whether the message's case was unanswered, answered or ended when the message was created
+     * (enum sw_case_stage) */
     uint8_t stage;
     /* the delivery status with which the message failed; SW_DELIVERY_ACCEPTED if it has not
      * failed */
@@ -331,7 +334,8 @@ struct sw_storm {
     /* who last released, discarded or restored the storm, and why, as ids in registry.texts; or
      * SW_NONE */
     uint32_t by, reason;
-    uint32_t usual; /* the number of alerts on a usual day */
+    /* how many alerts the storm's rule, or the whole county, raises on a usual day */
+    uint32_t usual;
     uint32_t bound; /* the number of alerts up to which there would have been no storm */
     uint32_t held;  /* how many cases or tasks the storm has held in total */
     /* how many of the storm's cases were on the highest level (red) when it began to hold them */
@@ -496,9 +500,10 @@ extern const struct sw_persisted_table sw_notice_table, sw_sent_table, sw_unconf
     sw_ref_table, sw_pause_table, sw_receiver_table, sw_alerts_table, sw_storm_table,
     sw_silence_table, sw_phone_table, sw_visit_count_table;
 
-/* Returns an empty module. Free it with sw_notify_free(). */
+/* Creates the engine's state for notifying people, with no notices, messages, storms or silences.
+ * Free it with sw_notify_free(). */
 struct sw_notify *sw_notify_new(void);
-/* Frees the module and everything it owns. */
+/* Frees the state from sw_notify_new(), with all its notices, messages, storms and silences. */
 void sw_notify_free(struct sw_notify *m);
 /* Copies the module's timers and other single values from `row`, the one row of the database table
  * `county`, if `is_load` is set, and to it otherwise. */
@@ -515,9 +520,11 @@ void sw_notices_carry(struct sw_engine *e, const struct sw_ruleset *old, const u
 /* Adds all database rows of the notify module to the current input's effects, so that they are
  * stored. */
 void sw_notify_persist_all(struct sw_engine *e);
-/* Empties the module's tables, before they are loaded from the store. */
+/* Removes all notices, message records, storms, silences and other notification state from memory,
+ * before they are loaded from the database. */
 void sw_notify_clear(struct sw_engine *e);
-/* Restarts the module's timers and recounts its storms, after all rows have been loaded. */
+/* Restarts the timers for notices and messages, and recounts the cases that each storm holds. Call
+ * it after all database rows have been loaded. */
 void sw_notify_loaded(struct sw_engine *e);
 /* Writes the module's state to a snapshot, or reads it from one into an empty module, depending on
  * `w`. */

@@ -11,7 +11,9 @@
 
 /* The message counters and the list of notices of one cadre or chat group. */
 struct sw_receiver {
-    sw_day day;    /* the day to which the daily counters and flags refer */
+    /* the day for which this receiver's messages are being counted in `in_day`, `digests` and the
+     * `had_` flags */
+    sw_day day;
     int32_t month; /* the month of `in_month`, as year * 12 + month */
     /* how many messages the receiver was sent on `day` and in `month` */
     uint16_t in_day, in_month;
@@ -20,7 +22,8 @@ struct sw_receiver {
     bool had_questions; /* the receiver has been sent the daily message of questions on `day` */
     /* the receiver has been sent the daily digest of overdue cases on `day` */
     bool had_overdue;
-    /* how far the exchange of clarifying messages has got (DIALOGUE_* in replies/reply.c) */
+    /* the state of the SMS dialogue that clears up this cadre's unclear replies (DIALOGUE_* in
+     * replies/reply.c) */
     uint8_t dialogue_stage;
     uint32_t first; /* the index of the first notice addressed to this receiver, or SW_NONE */
 };
@@ -37,7 +40,8 @@ struct sw_alerts {
      * areas */
     uint32_t rule, place;
     uint32_t n, held; /* the number of alerts on the day, and how many of them a storm held */
-    bool released;    /* a supervisor released the storm, so the alerts count as genuine */
+    /* a storm held these alerts and a supervisor released it, so they count as genuine */
+    bool released;
 };
 
 /* How many held-back cases were released for a visit in one township, in the day or week that
@@ -166,7 +170,8 @@ static inline bool sw_is_prompt(uint8_t notice)
 
 /* ---- notices.c ---------------------------------------------------------------------------- */
 
-/* Works like sw_notice_find(), but the notice may be changed after sw_notice_mark_dirty(). */
+/* Returns the notice for the cadre or chat group `to` about the case, or NULL if there is none.
+ * Call sw_notice_mark_dirty() before changing it. */
 struct sw_notice *sw_notice_of(const struct sw_engine *e, uint32_t to, uint32_t index);
 /* Queues the news in request `t` for one receiver. If the receiver's previous notice about the case
  * has not been sent yet, the two are merged or cancel each other. Adding a notice invalidates
@@ -194,7 +199,8 @@ void sw_notice_finish(struct sw_engine *e, struct sw_notice *n, enum sw_step ste
  * storm or silence adds it only once per case. */
 void sw_notice_wait(struct sw_engine *e, struct sw_notice *n, enum sw_wait waits, sw_time until,
                     struct sw_str why);
-/* Checks whether another notice of the same case waits for the same storm or silence. */
+/* Checks whether the storm or silence that holds the notice `n` also holds another notice about the
+ * same case. `waits` is WAIT_STORM or WAIT_SILENCE. */
 bool sw_notice_has_held_sibling(const struct sw_engine *e, const struct sw_notice *n,
                                 enum sw_wait waits);
 /* Puts the notices of a case back into their receivers' lists, as when an old case is reopened. */
@@ -214,7 +220,8 @@ struct sw_notice_bundle {
     size_t n;
 };
 
-/* Decides whether a notice belongs to a bundle. If it does, stores its sort key in *key. */
+/* A callback for sw_notices_collect() that returns whether a notice belongs in the message being
+ * put together. If it does, stores its sort key in *key. */
 typedef bool sw_notice_filter(struct sw_engine *e, struct sw_notice *n, const void *ctx,
                               int64_t *key);
 
@@ -222,7 +229,7 @@ typedef bool sw_notice_filter(struct sw_engine *e, struct sw_notice *n, const vo
  * The filter is called once per notice and may finish that notice. The array is in the arena. */
 struct sw_notice_bundle sw_notices_collect(struct sw_engine *e, uint32_t to,
                                            sw_notice_filter *filter, const void *ctx);
-/* Returns notice `i` of a bundle. */
+/* Returns the i-th of the notices that sw_notices_collect() has gathered for one message. */
 struct sw_notice *sw_bundled_notice(const struct sw_engine *e, const struct sw_notice_bundle *b,
                                     size_t i);
 
@@ -271,7 +278,7 @@ void sw_ending_schedule(struct sw_engine *e, struct sw_notice *n);
 
 /* Returns the end of the quiet hours that apply to the notice now, or 0 if none apply. */
 sw_time sw_quiet_until(const struct sw_engine *e, const struct sw_notice *n);
-/* Returns the time of the next morning digest. */
+/* Returns the next time at which people are sent the morning's summary of their delayed notices. */
 sw_time sw_digest_at(const struct sw_engine *e);
 /* Returns when a notice that goes into a once-a-day message (questions, overdue cases) is due: at
  * the time of the next morning digest or, if it fell due while the daemon was down, as soon as
@@ -290,7 +297,8 @@ const char *sw_budget_text(struct sw_engine *e, uint32_t cadre);
 /* Checks whether the cadre's monthly allowance permits another low-priority question. A question
  * that has waited long (`is_old`) may use the whole allowance, and any other only a share of it. */
 bool sw_budget_has_questions(struct sw_engine *e, uint32_t cadre, bool is_old);
-/* Counts one message against the cadre's budgets. A digest counts only against the daily one. */
+/* Counts one message towards the cadre's daily and monthly limits. A summary of delayed notices
+ * (`digest`) counts only towards the daily limit. */
 void sw_budget_spend(struct sw_engine *e, uint32_t cadre, bool digest);
 
 /* ---- questions.c, overdue.c, confirmations.c ---------------------------------------------- */
@@ -412,8 +420,9 @@ void sw_storms_loaded(struct sw_engine *e);
 /* Checks whether one of two rules is about areas, the other is about households, and both read the
  * same event type. Returns false if either is SW_NONE. */
 bool sw_rules_share(const struct sw_ruleset *rs, uint32_t a, uint32_t b);
-/* Checks whether the place, or an area above it, had an event in the last seven days of a type that
- * the rule reads. */
+/* Checks whether the rule's alerts in the area `place` may be due to a disaster such as a flood:
+ * that area, or one that contains it, had an event in the last seven days of a type that the rule
+ * reads. */
 bool sw_is_disaster(const struct sw_engine *e, uint32_t place, uint32_t rule);
 
 /* ---- visit_budget.c ----------------------------------------------------------------------- */

@@ -24,8 +24,9 @@ static bool select_overdue(struct sw_engine *e, struct sw_notice *n, const void 
     return true;
 }
 
-/* Drops the obsolete notices from a digest, and returns how many of the rest have not been sent
- * yet. They are dropped in sorted order, which a restart does not change. */
+/* Drops the obsolete notices from `d`, a supervisor's daily summary of overdue cases, and returns
+ * how many of the rest have not been sent yet. They are dropped in sorted order, so that the result
+ * is the same after a restart. */
 static size_t drop_obsolete(struct sw_engine *e, struct sw_notice_bundle *d)
 {
     size_t waiting = 0;

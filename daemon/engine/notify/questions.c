@@ -60,7 +60,8 @@ static size_t choose(struct sw_engine *e, struct sw_notice_bundle *q, uint32_t i
                      struct sw_notice *chosen[BUNDLE_MAX])
 {
     const struct sw_notice *first = sw_bundled_notice(e, q, 0);
-    /* A question about an area asks for names, and is sent alone. */
+    /* A question about a whole area asks the informant to name households, and shares its message
+     * with no other case. */
     bool is_open = sw_is_area(sw_case_at(e, first->index)->subject);
     size_t bundle = (size_t)e->rules->sending.bundle;
     size_t most = is_open ? 1 : bundle > 0 ? bundle : BUNDLE_MAX;

@@ -25,8 +25,8 @@ bool sw_notice_is_ready(const struct sw_engine *e, const struct sw_notice *n)
 
 /* ---- scheduling one notice ---------------------------------------------------------------- */
 
-/* Returns when the receiver was last sent an alert with the same cause and place that has not been
- * withdrawn, or 0 if there was none. */
+/* Returns when the recipient of `n` was last sent an alert for the same rule and area as `n`,
+ * ignoring withdrawn alerts. Returns 0 if there was none. */
 static sw_time sent_lately(struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_notice *at = e->notify->notices.at;
@@ -123,8 +123,9 @@ static void schedule(struct sw_engine *e, struct sw_notice *n)
         sw_send_group(e, n);
 }
 
-/* Returns the open case of an enclosing area that reports the same event as the notice, or
- * SW_NONE. */
+/* Returns the open case of an area around the notice's household that reports the same disaster: a
+ * rule that holds for the area reads the same type of event as the notice's rule. Returns SW_NONE
+ * if there is none. */
 static uint32_t area_case(const struct sw_engine *e, const struct sw_notice *n)
 {
     for (uint32_t a = sw_place_of(e, sw_case_at(e, n->index)->subject); a != SW_NONE;

@@ -137,8 +137,9 @@ void sw_tasks_guard(struct sw_engine *e)
     sw_storms_notify(e, storms);
 }
 
-/* Moves a held task of the rule to[0] to the state to[1]. A dropped task is raised again only when
- * its rule is next due to ask. */
+/* Sets the state of the hit's task to to[1], if the hit belongs to the rule to[0] and a storm holds
+ * its task. The new state is TASK_OPEN to release the task or TASK_NONE to drop it. A dropped task
+ * comes back only when its rule is next due to repeat it. */
 static void end(struct sw_engine *e, struct sw_hit *hit, uint32_t subject, uint32_t *to)
 {
     if (hit->rule != to[0] || hit->task != TASK_HELD)
@@ -159,7 +160,8 @@ void sw_tasks_end(struct sw_engine *e, struct sw_storm *s, bool release)
     s->left = 0;
 }
 
-/* Makes a dropped task due again if it belongs to the rule of[0] and was raised on or after the day
+/* Lets the hit's rule create its task again after the discarding of a storm dropped it. This
+ * applies only if the hit belongs to the rule of[0], and its task was created on or after the day
  * of[1]. */
 static void ask_again(struct sw_engine *e, struct sw_hit *hit, uint32_t subject, uint32_t *of)
 {

@@ -55,8 +55,9 @@ struct sw_str sw_rule_cause(struct sw_engine *e, uint32_t rule)
                                           SW_STR_ARG(e->rules->category[r->category].label));
 }
 
-/* Returns the value of the placeholder `count`: for an area, the households to check; for a
- * household, the "needs help" votes. */
+/* Returns the number for the placeholder `count` in a message template: for a case about an area,
+ * how many households are to be checked; for a household, how many informants voted "needs
+ * help". */
 static size_t count_of(struct sw_engine *e, const struct sw_case *c)
 {
     return sw_is_area(c->subject) ? sw_area_listed(e, sw_area_of(c->subject))
@@ -218,7 +219,8 @@ struct sw_str sw_case_text(struct sw_engine *e, uint32_t index, struct sw_str wo
 struct sw_str sw_notice_sms(struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_case *c = sw_case_at(e, n->index);
-    /* A reminder names the level that was alerted, because the deadline was set for that level. */
+    /* A reminder or escalation names the level that people were last alerted about, and not the
+     * current one, because the deadline was set for that level. */
     const struct topic a = {
         .cause = cause_of(e, n),
         .level =
@@ -229,7 +231,8 @@ struct sw_str sw_notice_sms(struct sw_engine *e, const struct sw_notice *n)
     enum sw_template text = of_area ? templates[n->kind].of_area : templates[n->kind].text;
 
     if (n->kind == NOTICE_WITHDRAWN && c->cleared != SW_DAY_NEVER)
-        /* The risk was real and has ended, so the message must not call it a mistake. */
+        /* The alert is withdrawn because a real risk has ended, so use a template that does not
+         * call the alert a mistake. */
         text = of_area ? TEXT_AREA_OVER : TEXT_OVER;
     if (text == TEXT_ALERT && c->verdict_by == SW_NONE && sw_vote_count(c, VOTE_NEEDY) > 0)
         text = TEXT_VISIT;

@@ -138,8 +138,8 @@ void sw_unconfirmed_pass_day(struct sw_engine *e, sw_day oldest)
     struct sw_unconfirmed *at = e->notify->unconfirmed.at;
     uint32_t n = 0;
 
-    /* Remove the entries that were finished earlier, whose rows have been written by now. Entries
-     * that the next loop finishes are removed tomorrow. */
+    /* Remove the messages whose delivery is no longer tracked (COURSE_FINISHED); their database
+     * rows have been written by now. Those that the next loop gives up are removed tomorrow. */
     for (uint32_t i = 0; i < e->notify->unconfirmed.n; i++) {
         if (at[i].course != COURSE_FINISHED)
             at[n++] = at[i];

@@ -36,8 +36,9 @@ static struct sw_str character_at(const struct rewrite *c, size_t at)
     return sw_utf8_prefix(sw_str_sub(c->s, at, c->s.n), 1);
 }
 
-/* Returns the case of the only known family with this surname. Returns SW_NONE if there is none, or
- * if there are several, which also sets *several. */
+/* Returns the case of the only family with this surname among those that the reply's sender was
+ * notified of. Returns SW_NONE if there is none, or if there are several, which also sets
+ * *several. */
 static uint32_t family(const struct rewrite *c, struct sw_str name, bool *several)
 {
     uint32_t found = SW_NONE;
@@ -132,8 +133,9 @@ static size_t put_tail(struct rewrite *c, size_t at)
     return n > 0 ? words + n : 0;
 }
 
-/* Writes the numbers of all waiting cases for a count such as "三户" or "3家" (three families), if
- * exactly that many are waiting. Returns the bytes consumed, or 0. */
+/* Replaces a count in a reply at offset `at`, such as "三户" or "3家" (three families), with the
+ * numbers of all cases that await the sender's answer, if there are exactly that many. Returns the
+ * number of bytes replaced, or 0. */
 static size_t put_count(struct rewrite *c, size_t at)
 {
     static const char *const numerals[] = {"二", "两", "三", "四", "五", "六", "七", "八"};

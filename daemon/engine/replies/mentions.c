@@ -154,7 +154,7 @@ static void note_own(struct scan *c, uint32_t i)
         c->found.own[c->found.n_own++] = c->cases.at[i];
 }
 
-/* Checks whether no other head of household in the same place has this surname. */
+/* Checks whether no head of another household in this household's area has this surname. */
 static bool is_only_of_surname(const struct scan *c, uint32_t household, struct sw_str surname)
 {
     const struct sw_registry *r = &c->e->registry;
@@ -344,7 +344,8 @@ static bool is_stray(const struct scan *c, size_t at)
            !is_unknown(c, at + HAN) && match(c, at + HAN, "家 屋") == 0;
 }
 
-/* Returns the length in bytes of up to `most` unknown characters at `at`. */
+/* Returns the length in bytes of the run of up to `most` unrecognised Chinese characters at offset
+ * `at` of the reply. */
 static size_t unknown_run(const struct scan *c, size_t at, size_t most)
 {
     size_t n = 0;
@@ -384,8 +385,9 @@ static size_t signature_at(const struct scan *c, size_t place, size_t at)
     return (place > 0 && end == c->s.n) || (place == 0 && match(c, end, ":") > 0) ? end - at : 0;
 }
 
-/* Returns the length of a count such as "三户" or "3家" if that many cases are waiting, or of the
- * "组" in "三组" (group three) before the name of one of the sender's families. Otherwise returns
+/* Returns the length in bytes of a count at offset `at` of the reply, such as "三户" or "3家"
+ * (three families), if that many cases await the sender's answer. Also accepts the "组" in "三组"
+ * (village group three) before the name of a family in one of the sender's cases. Otherwise returns
  * 0. */
 static size_t take_count(struct scan *c, size_t at)
 {
@@ -457,7 +459,8 @@ static size_t take_piece(struct scan *c, size_t at)
     if (w.n > 0)
         return take_word(c, at, w);
     if (at >= HAN && (w = word_at(c, at - HAN)).n > HAN && w.is == WORD_ORDINARY)
-        /* Known words may overlap, as "人不在" and "在家" do in "人不在家". */
+        /* Accept the rest of a known word that began with the previous character. Words can
+         * overlap, as "人不在" (the person is away) and "在家" (at home) do in "人不在家". */
         return w.n - HAN;
     /* An unknown character may be the surname before a title, as in "王书记". */
     w = word_at(c, at + HAN);
@@ -517,7 +520,9 @@ static bool *find_areas(const struct scan *c)
     return works;
 }
 
-/* Checks whether a name at `at` lies within the name of a place or of one of the sender's cases. */
+/* Checks whether the `n` bytes at offset `at` of the reply are part of the name of a village,
+ * township, county or head of household that belongs to one of the sender's cases. They then do not
+ * name another family. */
 static bool is_within_own(const struct scan *c, size_t at, size_t n)
 {
     for (size_t from = at > 4 * HAN ? at - 4 * HAN : 0; from <= at; from++) {
@@ -531,8 +536,8 @@ static bool is_within_own(const struct scan *c, size_t at, size_t n)
     return false;
 }
 
-/* Returns the piece of the text that names the household by its head or its number, or an empty
- * string. */
+/* Returns the piece of the reply that refers to the household by its head's name or by its number,
+ * or an empty string if there is none. */
 static struct sw_str naming(const struct scan *c, uint32_t household)
 {
     struct sw_str name = sw_head_name(c->e, household);
@@ -587,7 +592,9 @@ static void find_registered(struct scan *c)
             (name.p == first.p && name.n < first.n))
             continue;
         if (name.p == first.p && name.n > first.n && m->are_namesakes)
-            m->households = 0; /* The longer name wins: "李德福" does not also name "李德". */
+            /* Forget the households found so far, since a longer name matches at the same position:
+             * the name "李德福" in a reply does not also refer to "李德". */
+            m->households = 0;
         if (m->households++ == 0) {
             m->household = h;
             first = name;

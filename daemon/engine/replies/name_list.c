@@ -120,8 +120,8 @@ static bool is_called(const struct sw_registry *r, uint32_t household, uint64_t 
     return p != SW_NONE;
 }
 
-/* Returns the household of the area with the number `end`, or the only one with a number that ends
- * in it. Returns SW_NONE if there is no such household or there are several. */
+/* Returns the household in the area whose id is `end`, or else the only one whose id ends with
+ * `end`. Returns SW_NONE if there is no such household or there are several. */
 static uint32_t household_of(const struct sw_registry *r, uint32_t area, struct sw_str end)
 {
     uint32_t found = SW_NONE;

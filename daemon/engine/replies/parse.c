@@ -31,10 +31,12 @@ struct weighed {
     /* the number of characters after the first answer digit that belong to no known word */
     size_t between;
     bool conflicts; /* the answer has digits that contradict each other */
-    bool near;      /* a word of doubt has occurred since the last separator */
-    bool doubt;     /* doubt was expressed before the digit, or there is doubt and no digit */
-    bool later;     /* doubt was expressed after the digit */
-    bool asked;     /* the answer has a question mark */
+    bool near; /* a word that expresses doubt has occurred in the current clause of the reply */
+    /* the reply expresses doubt before its answer digit, or expresses doubt and has no such
+     * digit */
+    bool doubt;
+    bool later; /* the reply expresses doubt after its answer digit */
+    bool asked; /* the answer has a question mark */
     bool who, yes, all, polite, named;
     bool stated; /* "not true" forms a clause of its own, and is not just mentioned */
 };
@@ -284,8 +286,8 @@ static bool says_nothing(const struct sw_reply_token *p)
     return p->kind == SEPARATOR || (p->kind == WORD && p->means == WORDS_POLITE);
 }
 
-/* Sets the answer's `text`, and its `words` if the free text is substantial enough to be a
- * reason. */
+/* Stores in answer->text the piece of the reply that holds this answer. Stores in answer->words the
+ * free text that comes with it, or an empty string if that is too short to be a reason. */
 static void take_texts(const struct sw_reply_text *r, const struct sw_reply_token *from,
                        const struct sw_reply_token *end, const struct weighed *w,
                        struct sw_reply_answer *answer)

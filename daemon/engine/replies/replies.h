@@ -71,9 +71,10 @@ const struct sw_unhandled_reply *sw_unhandled_get(const struct sw_engine *e, uin
 /* The persisted table of unhandled replies. */
 extern const struct sw_persisted_table sw_unhandled_reply_table;
 
-/* Returns an empty module. Free it with sw_replies_free(). */
+/* Creates the engine's state for handling replies, with an empty list of unhandled replies. Free it
+ * with sw_replies_free(). */
 struct sw_replies *sw_replies_new(void);
-/* Frees the module and everything it owns. */
+/* Frees the state from sw_replies_new(), including the list of unhandled replies. */
 void sw_replies_free(struct sw_replies *m);
 /* Copies the highest number given to an unhandled reply from `row`, the one row of the database
  * table `county`, if `is_load` is set, and to it otherwise. */

@@ -188,16 +188,17 @@ struct sw_mentions sw_mentions_find(struct sw_engine *e, uint32_t phone, struct 
 /* Whether the sender's previous reply was set aside because it may be about another family. */
 enum sw_aside {
     ASIDE_NONE,
-    /* the previous reply was set aside for a person to read, and the last message to the sender
-     * said so */
+    /* the sender's previous reply was listed for a person to read, and the last message to the
+     * sender said so */
     ASIDE_LAST,
     /* The previous reply was set aside for a person to read, but the sender has since been sent a
      * message about a case. A "是" (yes) could answer either. */
     ASIDE_CROSSED
 };
 
-/* Lists a reply for a person to read, without changing any case, and informs the sender. Offers to
- * report the household as a lead if the reply names exactly one registered household. */
+/* Handles a reply that may be about a family outside the sender's cases: lists it for a person to
+ * read, changes no case, and informs the sender. If the reply names exactly one registered
+ * household, offers to report that household as a lead. */
 void sw_reply_set_aside(struct sw_engine *e, uint32_t cadre, struct sw_str text,
                         const struct sw_mentions *m);
 /* Handles a reply such as "上报" (report it), by which a cadre confirms that the household named in

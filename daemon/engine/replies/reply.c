@@ -171,9 +171,10 @@ static uint32_t owed_by(const struct sw_engine *e, uint32_t phone,
     return owed == several ? SW_NONE : owed;
 }
 
-/* Checks whether a reply completes the earlier answer on the case `owed`: with a yes, with the
- * missing words, or with the digit and its reason. If so, turns *answer into the complete answer
- * and returns true. */
+/* Checks whether a reply supplies what the sender was asked for after an earlier answer on the case
+ * `owed`: a "yes" that confirms that answer, its missing reason or measure of help, or the same
+ * answer digit again with a reason. If so, turns *answer into the complete answer and returns
+ * true. */
 static bool fill_in(const struct dialogue *t, uint32_t owed, struct sw_reply_answer *answer)
 {
     const struct sw_case *c = owed == SW_NONE ? NULL : sw_case_at(t->e, owed);
@@ -325,7 +326,8 @@ static void handle_answer(const struct dialogue *t, struct sw_reply_answer *answ
     }
     if (n > 0 && answer->yes && answer->means == ON_ACKNOWLEDGED &&
         sw_owes_vote(e, index[0], t->phone))
-        /* A bare "yes" to a question is ambiguous: yes, they cope, or yes, it is hard. */
+        /* A bare "yes" from an informant who was asked whether a family can cope is ambiguous. It
+         * may mean "yes, they cope" or "yes, they are in difficulty". */
         answer->sure = false;
     if (n == 0 && answer->means == ON_ACKNOWLEDGED && answer->digit == NO_DIGIT) {
         ; /* A thank-you that refers to no case needs no response. */
@@ -395,14 +397,15 @@ static struct sw_str with_numbers(const struct dialogue *t, const struct sw_ment
     for (uint32_t i = sw_sent_last(e, t->phone, CASE_EVENTS, last); i-- > 0;) {
         if (sw_vote_of_phone(e, last[i], t->phone) != NULL &&
             !sw_case_is_asking(e, sw_case_at(e, last[i])))
-            /* An informant may still refer to a case of the last question although it has been
-             * decided since, so that case is included. */
+            /* Also recognise the families that the last message asked this informant about, even if
+             * the voting on their cases has ended since. */
             index[n++] = last[i];
     }
     text = sw_number_families(e, text, &(struct sw_families){index, found.waiting, n}, unsure);
     if (m->n_own == 1 && !m->has_case_number && !sw_has_word(text, "哪 谁") &&
-        /* The reply names exactly one of the sender's families in a form that was not replaced
-         * above, such as the full name in "李四需帮扶". Its case number is put in front. */
+        /* The reply refers to exactly one family among the sender's cases, in a form that
+         * sw_number_families() did not replace with a case number, such as the full name in
+         * "李四需帮扶" (Li Si needs help). Put that case's number in front of the text. */
         !has_number_of(e, text, m->own[0]))
         text =
             sw_arena_printf(&e->arena, "%u %.*s", sw_case_number(e, m->own[0]), SW_STR_ARG(text));

@@ -72,7 +72,8 @@ uint32_t sw_case_of_phone(const struct sw_engine *e, int64_t number, uint32_t ph
     return sw_respondent_of_phone(e, sw_case_at(e, index), phone) == SW_NONE ? SW_NONE : index;
 }
 
-/* Checks whether an answer reports the result of a first visit, which ends the wait for one. */
+/* Checks whether an answer is a possible result of the first visit to a household: needs help,
+ * helped already, not true, or not reached. */
 static bool is_visit_result(uint8_t event)
 {
     return event == ON_NEEDS_HELP || event == ON_HELPED || event == ON_NOT_TRUE ||
@@ -137,10 +138,11 @@ static bool are_asked(const struct sw_engine *e, uint32_t phone, const uint32_t 
     return i == n;
 }
 
-/* Finds which of the `n` cases in `index`, which were asked about in one message, an informant's
- * answer without a case number refers to. Those are the unanswered ones. If there are none and no
- * other case is `waiting`, the answer corrects the earlier one. Leaves the cases in `index` and
- * returns their number, or 0 if the answer is ambiguous. */
+/* Finds the cases that an informant's vote without a case number refers to, among the `n` cases in
+ * `index` that one message asked about. They are the cases that the informant has not voted on yet.
+ * If there are none and no other case awaits the informant's answer (`waiting` is 0), the vote
+ * corrects the earlier votes. Leaves the cases in `index` and returns their number, or 0 if the
+ * vote is ambiguous. */
 static uint32_t resolve_vote(const struct sw_engine *e, const struct sw_reply_answer *answer,
                              uint32_t phone, uint32_t waiting, uint32_t *index, uint32_t n)
 {

@@ -6,9 +6,9 @@
 
 /* ---- frame.c ------------------------------------------------------------------------------ */
 
-/* Prepares *f for evaluating rules about the subject as of today. An engine has storage for one
- * frame only, so this call invalidates the previous frame. The frame also uses the engine's
- * arena. */
+/* Prepares *f, the facts, parameters and events that rules can read, for the subject as of today.
+ * An engine has storage for only one subject at a time, so this call invalidates the result of the
+ * previous one. *f also uses the engine's arena. */
 void sw_frame_for(struct sw_engine *e, uint32_t subject, struct sw_frame *f);
 /* Records whether a rule holds for the subject being evaluated, so that other rules can test it
  * with fired(). */
@@ -47,9 +47,9 @@ void sw_seen_add(struct sw_engine *e, uint32_t stream, uint32_t household);
  * first day on which time alone can change the answer. Invalidates the frame from the last
  * sw_frame_for() call. */
 bool sw_area_chooses(struct sw_engine *e, uint32_t rule, uint32_t household, sw_day *until);
-/* Returns the households of the area that the rule's `list` selects, in the engine's arena, and
- * sets *n to their number. Lowers *until as sw_area_chooses() does. Invalidates the current
- * frame. */
+/* Returns the households of the area that the rule's `list` condition selects, in the engine's
+ * arena, and sets *n to their number. Lowers *until to the first day on which time alone can change
+ * the result. Invalidates the result of the last sw_frame_for() call. */
 const uint32_t *sw_area_list(struct sw_engine *e, uint32_t area, uint32_t rule, uint32_t *n,
                              sw_day *until);
 /* Returns the number of households that an area's alert concerns. That is the most that the `list`

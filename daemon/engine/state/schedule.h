@@ -58,14 +58,16 @@ void sw_set_due(struct sw_engine *e, uint32_t subject, sw_day day);
 
 /* ---- expiry.c ----------------------------------------------------------------------------- */
 
-/* Returns the instant at which an event with these field values ends, or SW_TIME_NEVER if it has no
- * end hour within its last day. */
+/* Returns the instant at which an event of the type `st` with these field values ends, for an event
+ * such as a hazard warning that gives an hour on its last day. Returns SW_TIME_NEVER if the event
+ * gives no such hour. */
 sw_time sw_expiry_of(const struct sw_engine *e, const struct sw_stream *st,
                      const struct sw_value *field);
 /* Makes an event that ended at an earlier hour of today look finished to rules, which count in
  * whole days: changes its last day, among its values `field`, to yesterday. */
 void sw_expiry_apply(const struct sw_engine *e, const struct sw_stream *st, struct sw_value *field);
-/* Sets a timer for the end of one event, if that end lies in the future. */
+/* Sets a timer for the hour at which an area's event, such as a hazard warning, ends, so that the
+ * affected subjects are evaluated then. Does nothing unless that hour lies in the future. */
 void sw_expiry_plan(struct sw_engine *e, const struct sw_stream *st, const struct sw_value *field);
 /* Sets a timer for the end of every area event that ends at a given hour in the future. Called
  * after a start or a change of rules. */

@@ -55,9 +55,9 @@ static inline uint32_t sw_rule_by_text(const struct sw_engine *e, uint32_t text)
 
 /* ---- view.c ------------------------------------------------------------------------------- */
 
-/* Returns a view: a shallow copy of the engine with its own arena and frames, for queries that
+/* Returns a shallow, read-only copy of the engine with its own scratch memory, for queries that
  * evaluate rules but change no state. `day` may differ from today. `rules` is borrowed, and must be
- * the active ruleset or one compiled from the same files. The view is valid until the engine's next
+ * the active ruleset or one compiled from the same files. The copy is valid until the engine's next
  * input. */
 struct sw_engine *sw_view_open(const struct sw_engine *e, struct sw_ruleset *rules, sw_day day);
 /* Frees a read-only copy of the engine from sw_view_open(). The state that it shared with the
@@ -66,17 +66,21 @@ void sw_view_close(struct sw_engine *v);
 
 /* ---- effects.c ---------------------------------------------------------------------------- */
 
-/* Appends a step to the input's effects, repairing invalid UTF-8 in its actor and text. Like the
- * functions below, it does not copy strings, so they must be static or in the arena of the
- * effects. */
+/* Appends a case's step to the results of the current input, which the store commits, and repairs
+ * invalid UTF-8 in its actor and text. Like the other sw_fx_*() functions, it does not copy
+ * strings, so they must be static or in the arena of those results (struct sw_effects). */
 void sw_fx_step(struct sw_engine *e, const struct sw_step_row *row);
-/* Appends a message to the input's effects, repairing invalid UTF-8 in its body. */
+/* Appends an outgoing message to the results of the current input, which the store commits, and
+ * repairs invalid UTF-8 in its body. */
 void sw_fx_message(struct sw_engine *e, const struct sw_message_row *row);
-/* Appends an event for other systems to the input's effects. */
+/* Appends a CloudEvent that is to be published to other systems to the results of the current
+ * input. */
 void sw_fx_published(struct sw_engine *e, const struct sw_published_row *row);
-/* Appends a task to the input's effects, repairing invalid UTF-8 in its text. */
+/* Appends a task to the results of the current input, which the store commits, and repairs invalid
+ * UTF-8 in its text. */
 void sw_fx_task(struct sw_engine *e, const struct sw_task_row *row);
-/* Appends a message's new delivery status to the input's effects. */
+/* Appends a message's new delivery status to the results of the current input, which the store
+ * commits. */
 void sw_fx_delivery_status(struct sw_engine *e, const struct sw_delivery_status_row *row);
 /* Appends a database row to write or delete to the results of the current input. */
 void sw_fx_persisted(struct sw_engine *e, const struct sw_persisted_row *row);

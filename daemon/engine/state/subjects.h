@@ -70,8 +70,9 @@ struct sw_subject {
     /* The day on which the subject is next evaluated, because the passing of time alone can change
      * its result; SW_DAY_NEVER if there is no such day. */
     sw_day due;
-    /* The day of the subject's entry in the schedule, never later than `due`; SW_DAY_NEVER if it
-     * has no entry. */
+    /* The day under which the subject is entered in the queue of evaluations, or SW_DAY_NEVER if it
+     * is not in that queue. It may be earlier than `due`, and the subject is then queued again on
+     * that day. */
     sw_day queued;
     /* The day since which the score has been below the level's `leave` threshold, or
      * SW_DAY_NEVER. */
@@ -159,8 +160,9 @@ uint32_t sw_main_cause(const struct sw_engine *e, uint32_t subject);
 /* Returns the rule to name in a message as the reason for the alert, as sw_main_cause() does. If no
  * rule holds now, chooses among the hits that ended on `day` or later without being retracted. */
 uint32_t sw_main_cause_since(const struct sw_engine *e, uint32_t subject, sw_day day);
-/* Checks whether the rule is a summand: another rule, which has `again`, refers to it. A summand
- * does not raise a new alert by itself; the rule that adds it up does. */
+/* Checks whether the rule only contributes to a total: another rule, which has an `again` setting
+ * for repeated alerts, refers to it. Such a rule does not raise a new alert by itself; the rule
+ * that refers to it does. */
 bool sw_is_summand(const struct sw_ruleset *rs, uint32_t rule);
 /* Returns the subject's hits in order of creation and sets *n to their number. The array is valid
  * until a hit is added to the subject. */

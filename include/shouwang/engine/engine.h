@@ -41,9 +41,10 @@ enum sw_input_kind {
     /* Reports whether many of a feed's recent events were refused. The input's body is "many FEED"
      * or "few FEED". */
     SW_IN_REFUSALS,
-    /* Controls deferred evaluation within one commit. With the body "defer", further events of the
-     * household that the previous input evaluated are only recorded. With "evaluate", all deferred
-     * households are evaluated now, once each. */
+    /* Lets a burst of events about one household be evaluated once instead of after each event.
+     * With the body "defer", further events of the household that the previous input evaluated are
+     * only recorded. With "evaluate", all households that were put off in this way are evaluated
+     * now. Both inputs belong to one commit. */
     SW_IN_BATCH,
     SW_INPUTS
 };
@@ -193,10 +194,11 @@ struct sw_names_asked {
  * message about a case. If so, fills in *out for sw_engine_replace_name(). */
 bool sw_engine_asks_for_names(const struct sw_engine *e, struct sw_str phone, struct sw_str text,
                               struct sw_names_asked *out);
-/* Returns how many households in the area of `asked` have a member with this name, whose pseudonym
- * is `token`. If there are any, appends a replacement for the name to `out`: the case number, the
- * end of the household's id, the head's name, or a masked name for namesakes. Scans all persons of
- * the area. */
+/* Replaces a personal name in a reply, so that the name need not be stored. Returns how many
+ * households in the area of `asked` have a member with this name, whose pseudonym is `token`. If
+ * there are any, appends a replacement for the name to `out`: the case number, the end of the
+ * household's id, the head's name, or a masked name if several households match. Scans all persons
+ * of the area. */
 uint32_t sw_engine_replace_name(const struct sw_engine *e, const struct sw_names_asked *asked,
                                 struct sw_str name, struct sw_str token, struct sw_buf *out);
 
