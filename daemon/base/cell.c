@@ -207,8 +207,9 @@ static bool read_separated(struct sw_str *s, struct timestamp *w)
     return false;
 }
 
-/* Parses a date without separators: 20240301, 202403011015, 20240301101530 or 20240301101530123.
- * Leaves the digits of the time in *s. */
+/* Parses a date without separators, optionally followed by a time: 20240301, 202403011015,
+ * 20240301101530 or 20240301101530123. Stores the date in *w and leaves the digits of the time in
+ * *s. Returns false for any other form. */
 static bool read_compact(struct sw_str *s, struct timestamp *w)
 {
     size_t n = digits_of(*s);

@@ -77,7 +77,8 @@ static struct sw_str quoted_field(struct sw_csv *c, struct sw_arena *arena, cons
     return (struct sw_str){out, length};
 }
 
-/* Checks whether the field has exactly the form ="…", with no quote inside. */
+/* Checks whether the field has exactly the form ="…", with no quote inside. Spreadsheets use this
+ * form to treat digits as text. */
 static bool is_guarded(struct sw_str field)
 {
     return field.n >= 3 && sw_str_starts(field, SW_STR("=\"")) &&

@@ -14,7 +14,7 @@ static size_t bucket_of(uint64_t us)
     return at < SW_HIST_BUCKETS ? at : SW_HIST_BUCKETS - 1;
 }
 
-/* Returns the largest value that falls into bucket `at`. */
+/* Returns the largest duration that falls into the histogram bucket with index `at`. */
 static int64_t top_of(size_t at)
 {
     unsigned power = (unsigned)(at / 4) + 1;

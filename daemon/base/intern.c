@@ -24,8 +24,9 @@ struct sw_str sw_intern_text(const struct sw_intern *t, uint32_t id)
     return (struct sw_str){t->text + from, t->end[id] - from};
 }
 
-/* A slot holds a string's id + 1 in its low 27 bits and a tag from the hash in the rest. The tag
- * rules out most non-matching strings without reading them, which would cost two cache misses. */
+/* A slot of the hash table holds a string's id + 1 in its low 27 bits, and some bits of the
+ * string's hash (its tag) in the rest. The tag rules out most non-matching strings without reading
+ * them, which would cost two cache misses. */
 enum { NUMBER_BITS = 27, NUMBERS = (1 << NUMBER_BITS) - 1 };
 
 static uint32_t number_in(uint32_t slot)
@@ -39,8 +40,8 @@ static uint32_t tag_of(uint64_t hash)
     return (uint32_t)(hash >> 32) & ~(uint32_t)NUMBERS;
 }
 
-/* Returns the index of the slot that holds `s`, or of the free slot where it belongs. Stores the
- * hash tag of `s` in *tag. */
+/* Returns the index of the hash table slot that holds `s`, or of the free slot where it belongs.
+ * Stores in *tag the bits of the string's hash that a slot holds beside the id. */
 static uint32_t probe(const struct sw_intern *t, struct sw_str s, uint32_t *tag)
 {
     uint64_t hash = sw_siphash(t->key, s.p, s.n);

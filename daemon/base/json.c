@@ -257,8 +257,9 @@ static enum sw_code run_yajl(struct builder *b, struct sw_err *err)
     at = status == yajl_status_ok ? b->text.n : yajl_get_bytes_consumed(h);
     if (status == yajl_status_ok)
         status = yajl_complete_parse(h);
-    /* yajl ends the input by feeding itself a space, which an unterminated string after the value
-     * absorbs. A newline is illegal in a string and so exposes this case. */
+    /* Detect an unterminated string after the top-level value, as in `{} "abc`, which yajl would
+     * accept. Feeding yajl one more newline makes it fail there, because a newline is illegal
+     * inside a string. */
     if (status == yajl_status_ok)
         status = yajl_parse(h, (const unsigned char *)"\n", 1);
     if (b->fault != NULL && b->fault_key.p != NULL)

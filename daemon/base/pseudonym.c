@@ -18,9 +18,11 @@
 #include <shouwang/base/utf8.h>
 
 enum {
-    LONG = 15,       /* a run of at least this many digits is always replaced */
-    NUMBER_MAX = 40, /* a longer run of digits is hashed as written, without normalising */
-    HASH = 12,       /* bytes of the HMAC used in a token (96 bits) */
+    LONG = 15, /* a run of at least this many digits is always replaced */
+    /* the most digits of one number that are converted to ASCII before hashing; a longer number is
+     * hashed as it was written */
+    NUMBER_MAX = 40,
+    HASH = 12, /* how many bytes of a value's HMAC are used in its pseudonym (96 bits) */
     PHONE = 11,
 };
 
@@ -35,8 +37,10 @@ struct scan {
     struct sw_buf *out;
     /* offsets in the input: the next byte to scan, and the first byte not yet copied to `out` */
     size_t at, copied;
-    struct sw_str last, key; /* the most recent JSON string, and the key of the current value */
-    size_t begin;            /* offset at which the current JSON string starts */
+    /* the last JSON string that was scanned, and the object key of the JSON value that is being
+     * scanned */
+    struct sw_str last, key;
+    size_t begin; /* offset at which the current JSON string starts */
     bool in_string;
 };
 
@@ -123,7 +127,8 @@ static void put_hash(struct scan *s, const char *kind, struct sw_str number)
     }
 }
 
-/* Copies the input up to offset `from` to the output, and skips ahead to offset `to`. */
+/* Copies the not yet copied input up to offset `from` to the output, and drops the bytes from there
+ * to offset `to`, so that the caller can write a pseudonym in their place. */
 static void cut(struct scan *s, size_t from, size_t to)
 {
     sw_buf_put(s->out, s->in.p + s->copied, from - s->copied);
@@ -141,8 +146,9 @@ static void put_idno(struct scan *s, struct sw_str digits, struct sw_str raw)
         sw_buf_printf(s->out, "~%s", number + 14);
 }
 
-/* Replaces the run `r` with a phone token, or with an identity token if `phone` is NULL. A bare
- * JSON number becomes a string and loses its decimals, since spreadsheets write 13800138000.0. */
+/* Replaces the run of digits `r` with the pseudonym of the phone number `phone`, or with that of an
+ * identity number if `phone` is NULL. A bare JSON number becomes a string and loses its decimals,
+ * since spreadsheets write 13800138000.0. */
 static void replace(struct scan *s, struct run *r, const char *phone)
 {
     size_t from = s->at;
@@ -267,8 +273,9 @@ static size_t end_of_string(struct sw_str in, size_t at)
     return at < in.n ? at : in.n;
 }
 
-/* Replaces the input from `begin` to `end`, which should be an identity number, with a token.
- * Spaces and dashes in the number are ignored. An existing token is left unchanged. */
+/* Replaces the input from `begin` to `end`, which should be an identity number, with its pseudonym.
+ * Spaces and dashes in the number are ignored. A text that is already a pseudonym is left
+ * unchanged. */
 static void take_idno(struct scan *s, size_t begin, size_t end)
 {
     struct sw_str raw = sw_str_sub(s->in, begin, end - begin);
@@ -299,8 +306,8 @@ static void take_idno(struct scan *s, size_t begin, size_t end)
 
 /* ---- names -------------------------------------------------------------------------------- */
 
-/* Replaces the name from `begin` to `end` with a token. The name is normalised first, so that
- * different spellings give the same token. */
+/* Replaces the personal name from offset `begin` to `end` with its pseudonym. The name is
+ * normalised first, so that different spellings give the same pseudonym. */
 static void take_name(struct scan *s, size_t begin, size_t end)
 {
     struct sw_str raw = sw_str_sub(s->in, begin, end - begin);
@@ -318,8 +325,8 @@ static void take_name(struct scan *s, size_t begin, size_t end)
     sw_buf_cstr(s->out, "name");
     put_hash(s, "name", sw_buf_view(&plain));
     first = sw_utf8_prefix(sw_buf_view(&plain), 1);
-    /* The token ends in a masked name, such as 张*. The name's first character is shown only if it
-     * is not ASCII, so that it can never be a digit or a quote. */
+    /* A name's pseudonym ends in a masked name, such as 张*. The name's first character is shown
+     * only if it is not ASCII, so that it can never be a digit or a quote. */
     if (first.n > 1)
         sw_buf_printf(s->out, "~%.*s*", SW_STR_ARG(first));
     else
@@ -336,7 +343,8 @@ static bool is_name_key(const struct scan *s)
            (s->v->of_person != NULL && sw_str_is(s->key, "name") && s->v->of_person(s->v->ctx));
 }
 
-/* Prefixes of subjects that identify a person by number or name. JSON may escape the slash. */
+/* The prefixes of event subjects that identify a person by identity number or by name. JSON may
+ * escape the slash in them. */
 static const struct {
     struct sw_str begins;
     void (*take)(struct scan *s, size_t begin, size_t end);
@@ -413,7 +421,8 @@ static bool is_numeric(char c)
     return (c >= '0' && c <= '9') || c == ' ' || c == '-';
 }
 
-/* Checks whether a run of digits, spaces and dashes contains a number that must be replaced. */
+/* Checks whether a run of digits, spaces and dashes may contain a phone or identity number, which
+ * has to be pseudonymised. */
 static bool holds_number(struct sw_str bytes)
 {
     const struct scan s = {.in = bytes, .in_string = true};
@@ -427,8 +436,9 @@ static bool holds_number(struct sw_str bytes)
     return false;
 }
 
-/* Checks whether the text contains "idno" or "name", as every key and subject with personal data
- * does. Tests only every fourth byte, since a four-letter word must cover one of them. */
+/* Checks whether the text contains "idno" or "name", as every JSON key and event subject that holds
+ * an identity number or a name does. Tests only every fourth byte, since a four-letter word must
+ * cover one of them. */
 static bool holds_word(struct sw_str text)
 {
     static const char words[2][5] = {"idno", "name"};
@@ -448,8 +458,8 @@ static bool holds_word(struct sw_str text)
     return false;
 }
 
-/* Checks whether the text contains an ASCII number that must be replaced. Such a number has at
- * least eleven bytes, so only every eleventh byte is tested. */
+/* Checks whether the text may contain a phone or identity number in ASCII digits. Such a number has
+ * at least eleven bytes, so only every eleventh byte is tested. */
 static bool holds_run(struct sw_str text)
 {
     for (size_t at = PHONE - 1; at < text.n; at += PHONE) {
@@ -481,12 +491,13 @@ static bool holds_wide(struct sw_str text)
     return false;
 }
 
-/* Returns false if the text certainly has nothing to replace, which is true of nearly every event.
- * This is much faster than the full scan. */
+/* Returns false if the text certainly has no identity number, phone number or name to pseudonymise,
+ * which is true of nearly every event. This test is much faster than scanning the text byte by
+ * byte. */
 static bool may_hold(struct sw_str text)
 {
-    /* A backslash may start a JSON escape that hides a digit or a key, so it requires the full
-     * scan. */
+    /* A text with a backslash must be scanned byte by byte, because a JSON escape such as \u0031
+     * can hide a digit or a key from the quick tests here. */
     return text.n > 0 && (memchr(text.p, '\\', text.n) != NULL || holds_wide(text) ||
                           holds_word(text) || holds_run(text));
 }
@@ -531,8 +542,8 @@ static bool strip_hash(struct sw_str s, const char *kind, struct sw_str *rest)
     return true;
 }
 
-/* Checks whether `s` has the form "~1234", the token suffix that shows a number's last four
- * characters. */
+/* Checks whether `s` has the form "~1234", the end of a pseudonym that shows the last four
+ * characters of the original number. */
 static bool is_tail(struct sw_str s)
 {
     return s.n == 5 && s.p[0] == '~';

@@ -12,11 +12,12 @@ struct scan {
     size_t at;
     uint32_t line, column; /* line and column of the character being scanned */
     size_t indent;         /* indentation of the current line */
-    /* lines indented more than this belong to a | or > scalar; SIZE_MAX if none */
+    /* inside a YAML block scalar (| or >), the indentation of the line that opened it, so that
+     * lines indented further belong to it; otherwise SIZE_MAX */
     size_t block;
     char quote; /* the quote character that is open, or 0 */
-    /* true if only spaces were scanned since the start of the line or since one of the YAML
-     * indicators : - , [ { ? */
+    /* True if a YAML value can start here: only spaces were scanned since the start of the line or
+     * since one of the characters : - , [ { ? */
     bool open;
 };
 
@@ -66,8 +67,8 @@ static void begin_line(struct scan *s)
         s->block = SIZE_MAX;
 }
 
-/* Updates the scanner's state for the character `c` outside quotes. `before` is the preceding
- * character. */
+/* Tracks where YAML comments, quoted strings and block scalars begin, by updating the scanner for a
+ * character `c` that lies outside quotes. `before` is the preceding character. */
 static void follow(struct scan *s, int32_t c, int32_t before)
 {
     if (c == '#' && (before == '\n' || sw_utf8_is_blank(before))) {

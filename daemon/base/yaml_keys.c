@@ -225,8 +225,8 @@ static bool is_shaped(const struct sw_key *k, const struct sw_yaml *y)
                                                 : SW_YSCALAR);
 }
 
-/* Converts a value to the key's type and stores it at `into`, if that is not NULL. Returns false if
- * the value does not fit the type. */
+/* Converts the YAML value `y` to the type that `k` declares and stores it at `into`, if that is not
+ * NULL. Returns false if the value does not fit the type. */
 static bool read_value(const struct sw_key *k, const struct sw_yaml *y, void *into)
 {
     if (!is_shaped(k, y) || (k->kind == SW_KEY_LIST && has_bounds(k) && y->count > k->hi))

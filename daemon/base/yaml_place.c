@@ -6,8 +6,8 @@
 #include <shouwang/base/utf8.h>
 #include <shouwang/base/yaml.h>
 
-/* The file's raw text and the scalar's value, with corresponding offsets `at` (raw) and `done`
- * (value). */
+/* The state of a parallel walk through a YAML file's raw text and the parsed value of one scalar.
+ * Offset `at` in the raw text corresponds to offset `done` in the value. */
 struct walk {
     struct sw_str raw, value;
     size_t at, done;

@@ -198,8 +198,8 @@ static void put_choice(struct printer *p, const struct sw_keys *keys)
         sw_jw_end(&p->w);
 }
 
-/* Writes an if/else constraint that requires key `k` unless its unless_key has the value
- * unless_word. */
+/* Writes a JSON Schema if/else constraint that makes the key `k` required, except in maps in which
+ * the key named k->unless_key has the value k->unless_word. */
 static void put_conditional(struct printer *p, const struct sw_key *k)
 {
     sw_jw_object(&p->w);
@@ -306,8 +306,8 @@ void sw_keys_schema(const struct sw_keys *keys, const char *title, struct sw_buf
     put_string(&p, "title", title);
     put_table(&p, keys);
     sw_jw_map(&p.w, "$defs");
-    /* Writing a definition appends its nested key tables to p.seen, so p.n_seen grows during this
-     * loop. */
+    /* Write one JSON Schema definition for each key table that was referred to. A definition can
+     * refer to further tables and append them to p.seen, so p.n_seen grows during this loop. */
     for (size_t i = 0; i < p.n_seen; i++)
         put_definition(&p, p.seen[i]);
     sw_jw_end(&p.w);

@@ -9,8 +9,10 @@
 
 struct sw_zone {
     char *name;
-    size_t n;        /* number of transitions */
-    int64_t *at;     /* transition times in seconds since 1970, ascending */
+    /* number of times that the zone's UTC offset changes, for example for daylight saving */
+    size_t n;
+    /* the times at which the zone's UTC offset changes, in seconds since 1970, ascending */
+    int64_t *at;
     int32_t *offset; /* offset[i] is the UTC offset in seconds from at[i] on */
     int32_t first;   /* UTC offset before at[0], or at all times if n == 0 */
 };
@@ -57,7 +59,8 @@ static int64_t big_endian(const char *p, size_t n)
     return (int64_t)v;
 }
 
-/* The six counts in a TZif header, and the file offset of the data block that follows it. */
+/* The header of a time zone file (TZif, RFC 8536): the six counts that give the sizes of its
+ * tables, and in `data` the file offset at which those tables start. */
 struct block {
     size_t isut, isstd, leap, time, type, chars, data;
 };

@@ -36,10 +36,10 @@ uint32_t sw_feed_find(const struct sw_schema *s, const struct sw_envelope *in, s
     return SW_NONE;
 }
 
-/* Determines whether a batch is a full list, which means that it supersedes all older rows of one
- * event type, and stores that type in out->full_list. It is the type named in `list`, or else the
- * only type with `replaces:` of a feed declared `cumulative`. For an ordinary batch it is NULL.
- * Refuses an unknown or ambiguous type. */
+/* Determines whether a batch is a full list, which supersedes all older rows of one event type, and
+ * stores that type in out->full_list (NULL for an ordinary batch). The sender can name the type in
+ * `list`. If it does not, and schema.yaml declares the feed `cumulative`, the type is the feed's
+ * only one with a `replaces:` setting. Refuses an unknown or ambiguous type. */
 static enum sw_refusal find_list_stream(const struct sw_schema *s, struct sw_value list,
                                         struct sw_batch_report *out, struct sw_err *err)
 {

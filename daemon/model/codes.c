@@ -89,8 +89,8 @@ static void leave_parent(struct sw_registry *r, uint32_t area)
     *link = r->area[area].next_sibling;
 }
 
-/* Adds an entry for a new code and returns its index. The entry starts as a separate area without a
- * parent. */
+/* Appends an entry to r->area for a new area code and returns its index. The entry starts as a
+ * separate area without a parent. */
 static uint32_t add_entry(struct sw_registry *r, struct sw_str code)
 {
     uint32_t n = sw_intern_add(&r->area_code, code);
@@ -113,7 +113,8 @@ static uint32_t add_entry(struct sw_registry *r, struct sw_str code)
 
 /* ---- codes -------------------------------------------------------------------------------- */
 
-/* Returns the entry of the code that an area has on `day`: the newest one that has taken effect. */
+/* Returns the index in r->area of the code that the area `place` has on `day`. An area can be given
+ * new codes over time, and the newest one that has taken effect applies. */
 static uint32_t code_on(const struct sw_registry *r, uint32_t place, sw_day day)
 {
     uint32_t best = place;
@@ -255,7 +256,8 @@ static enum sw_refusal join(struct sw_registry_change *c, uint32_t place, uint32
     return SW_ACCEPTED;
 }
 
-/* Checks whether the code entry `old` already has a successor, either a later code or a merge. */
+/* Checks whether the area code with index `old` in r->area has already been replaced, because its
+ * area was given a later code or was merged into another area. */
 static bool is_replaced(const struct sw_registry *r, uint32_t old)
 {
     uint32_t place = r->area[old].is;

@@ -11,7 +11,8 @@
 
 enum {
     TYPE_MAX = 64,
-    /* total bytes of strings per event, so that a record fits in RECORD_MAX */
+    /* the most bytes that all string fields of one event may have together, so that the stored
+     * event fits in RECORD_MAX bytes */
     STRINGS_MAX = 2000,
 };
 

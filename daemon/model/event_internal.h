@@ -26,7 +26,8 @@ extern const struct sw_field sw_act_fields[SW_ACT_FIELDS];
 enum { SW_DROP_FIELDS = 2 };
 extern const struct sw_field sw_drop_fields[SW_DROP_FIELDS];
 
-/* As the `min` of a string field, rejects a value that is empty or only white space. */
+/* A special value for the `min` of a string field's declaration. It makes the parser refuse a
+ * string that is empty or only white space. */
 #define SW_NOT_BLANK                                                                               \
     {                                                                                              \
         .kind = SW_KINT, .i = 1                                                                    \
@@ -35,9 +36,10 @@ extern const struct sw_field sw_drop_fields[SW_DROP_FIELDS];
 /* Extracts the id from a subject of the form KIND/ID, such as "H1" from "household/H1". Returns
  * false if the subject has another kind or no id. */
 bool sw_subject_split(struct sw_str subject, const char *kind, struct sw_str *id);
-/* Resolves a subject that names a person by id, identity number or name. Returns false if the
- * subject is of another kind. Otherwise returns true and sets *rc; on SW_ACCEPTED, *person is the
- * person's index. Records in *e why a match is uncertain. */
+/* Finds the registered person that an event's subject names by id, identity number or name. Returns
+ * false if the subject does not name a person. Otherwise returns true and sets *rc to SW_ACCEPTED,
+ * with the person's index in *person, or to the reason for refusal. If the person cannot be
+ * identified with certainty, e->doubt says why. */
 bool sw_find_person(const struct sw_registry *r, const struct sw_envelope *in, struct sw_event *e,
                     uint32_t *person, enum sw_refusal *rc, struct sw_err *err);
 /* Sets e->day and e->moment from the event's `time`, or from `now` if it has none. Refuses days

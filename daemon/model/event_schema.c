@@ -141,7 +141,8 @@ static void put_meaning(struct sw_jw *w, const struct sw_field *f)
     sw_buf_free(&text);
 }
 
-/* Checks whether the event's subject can supply this field, so that the data may omit it. */
+/* Checks whether `f` is the field `person`. An event's data may omit that field if its subject,
+ * such as person/ID, already names the person. */
 static bool is_in_subject(const struct sw_field *f)
 {
     return f->type == SW_FPERSON && sw_str_is(f->name, "person");
@@ -289,8 +290,8 @@ static void close_data_rule(struct sw_jw *w)
         sw_jw_end(w);
 }
 
-/* Writes the constraint that an assignment has either a household and a cadre, or an area and a
- * team. */
+/* Writes the JSON Schema constraint that a registry.assignment event has either a household and a
+ * cadre, or an area and a team. */
 static void put_pairs(struct sw_jw *w)
 {
     static const char *const pairs[][3] = {{"household", "cadre", NULL}, {"area", "team", NULL}};
@@ -319,7 +320,8 @@ static void put_text_fields(struct sw_jw *w, const char *const *names)
     sw_jw_end(w);
 }
 
-/* Writes the constraint that registry.area may have `from` only together with `replaces`. */
+/* Writes the JSON Schema constraint that a registry.area event may have the date `from` only
+ * together with `replaces`, the area code that ends on that date. */
 static void put_recoding(struct sw_jw *w)
 {
     static const char *const given[] = {"from", NULL};
@@ -335,7 +337,8 @@ static void put_recoding(struct sw_jw *w)
     close_data_rule(w);
 }
 
-/* Writes the constraint that registry.match must name a person or give a reason for declining. */
+/* Writes the JSON Schema constraint for registry.match events, with which the county decides which
+ * person an event is about: they must name a person or give a reason for declining. */
 static void put_either(struct sw_jw *w)
 {
     static const char *const either[][2] = {{"person", NULL}, {"reason", NULL}};
@@ -439,8 +442,9 @@ static void put_feed_names(struct sw_jw *w, const struct sw_schema *s)
 static const char *const drop_title =
     N_("discards a pending event, with a reason; the subject is parked/ID");
 
-/* Writes the definition of a built-in event type. `subject` is a pattern for the subject; if it is
- * NULL, the subject must be feed/NAME. If `n` is 0, the type needs no data. */
+/* Writes the JSON Schema definition of an event type that is built into Shouwang, with its `n` data
+ * fields. `subject` is a regular expression for the event's subject; if it is NULL, the subject
+ * must be feed/NAME. If `n` is 0, the type needs no data. */
 static void put_own(struct sw_jw *w, const struct sw_schema *s, const char *type, const char *title,
                     const char *subject, const struct sw_field *fields, uint32_t n)
 {

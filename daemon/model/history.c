@@ -205,7 +205,8 @@ void sw_history_free(struct sw_history *h)
     *h = SW_HISTORY_NONE;
 }
 
-/* Prefetch limits, in cache lines. Reading uncached lines one at a time costs about 0.1 µs each. */
+/* The size of a CPU cache line in bytes, and limits on how many lines of a history are prefetched.
+ * Reading uncached lines one at a time costs about 0.1 µs each. */
 enum { LINE = 64, LINES_AHEAD = 4, LINES_MOST = 40 };
 
 void sw_history_prefetch(const struct sw_history *h)
@@ -348,10 +349,10 @@ uint32_t sw_history_stream_of(const struct sw_history *h, uint64_t key)
     return record == NULL || record[AT_STREAM] == NO_STREAM ? SW_NONE : record[AT_STREAM];
 }
 
-/* Checks whether two records with the same event key have the same content. Returns true if one of
- * them has no content to compare. `stated` is the number of trailing timestamp bytes to ignore. The
- * day is compared only if `dated` is set (rows of an imported table), because a program that
- * resends an event may give it a new time. */
+/* Checks whether a stored record and a new one with the same event id have the same content, which
+ * makes the new one a harmless repeat. Returns true if one of them has no content to compare. The
+ * last `stated` bytes, a timestamp, are ignored. The day is compared only if `dated` is set (rows
+ * of an imported table), because a program that resends an event may give it a new time. */
 static bool has_same_content(const unsigned char *old, const unsigned char *now, size_t stated,
                              bool dated)
 {
@@ -590,8 +591,8 @@ static uint32_t convert_record(const unsigned char *record, const struct sw_sche
         return HEADER;
     }
     memcpy(live, record, sw_length_of(record));
-    /* Clear the flags in this copy, because sw_history_next() would skip a reversed or replaced
-     * record. */
+    /* Clear the flags "reversed" and "replaced" in this copy of the record, because the decoder
+     * sw_history_next() skips records that have them. */
     live[AT_LENGTH] &= (unsigned char)~FLAGS;
     SW_ASSERT(sw_history_next(st, &c));
     for (uint32_t i = 0; i < e.stream->n_fields; i++) {

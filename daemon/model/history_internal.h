@@ -5,9 +5,9 @@
 
 #include <shouwang/model/history.h>
 
-/* Offsets and limits of a record. The header is: u8 stream | u8 flags and length | u16 day | u16
- * moment | 6 bytes of key. If the length bits are 63 (LONG), the real length is in two extra bytes
- * after the key. */
+/* Byte offsets and limits of a record, the stored form of one event. Its header is: u8 stream | u8
+ * flags and length | u16 day | u16 time of day | 6 bytes of key (a hash of the event's source and
+ * id). If the length bits are 63 (LONG), the real length is in two extra bytes after the key. */
 enum {
     AT_STREAM = 0,
     AT_LENGTH = 1,
@@ -26,11 +26,13 @@ enum {
     NO_STREAM = 255,
 };
 
-/* Flags in the two upper bits of the length byte. DEAD marks a reversed record, and REPLACED one
- * that a newer statement supersedes (replace.c). In a NO_STREAM record the bits have other
- * meanings. WAITING marks the placeholder of a reversal that arrived before its target. FORWARDING
- * marks the stub left by a record that moved away with a person; it holds the person's index in
- * place of the day and moment. */
+/* Flags in the two upper bits of a record's length byte. DEAD marks an event that was reversed, and
+ * REPLACED one that a newer row supersedes (replace.c).
+ *
+ * In a record without fields (stream NO_STREAM) the bits have other meanings. WAITING marks the
+ * placeholder of a reversal that arrived before the event that it reverses. FORWARDING marks the
+ * stub left by a record that moved to another household with a person; the stub holds the person's
+ * index in place of the day and time. */
 enum {
     DEAD = 1 << 6,
     REPLACED = 1 << 7,
@@ -76,7 +78,7 @@ static inline uint64_t sw_get64(const unsigned char *p)
     return v;
 }
 
-/* Returns a record's 48-bit event key. */
+/* Returns a record's key: the 48-bit hash of the event's source and id. */
 static inline uint64_t sw_key_of(const unsigned char *record)
 {
     return sw_get64(record + AT_MOMENT) >> 16;
@@ -103,13 +105,15 @@ static inline bool sw_has_flag(const unsigned char *record, uint8_t flag)
     return (record[AT_LENGTH] & flag) != 0;
 }
 
-/* Checks whether the record is the placeholder of a reversal that still waits for its target. */
+/* Checks whether the record is a placeholder for a reversal that arrived before the event that it
+ * reverses. */
 static inline bool sw_is_waiting(const unsigned char *record)
 {
     return record[AT_STREAM] == NO_STREAM && (record[AT_LENGTH] & FLAGS) == WAITING;
 }
 
-/* Checks whether the record is the stub of a record that moved away with a person. */
+/* Checks whether the record is a stub, left behind when a person moved to another household and the
+ * person's event moved too. */
 static inline bool sw_is_forwarding(const unsigned char *record)
 {
     return record[AT_STREAM] == NO_STREAM && (record[AT_LENGTH] & FLAGS) == FORWARDING;
@@ -126,12 +130,14 @@ static inline uint32_t sw_note_of(const unsigned char *record)
     return v;
 }
 
-/* In a stream with `replaces:`, each record ends with the time at which its source recorded it.
- * This is the size of that timestamp in bytes. */
+/* The size in bytes of the timestamp at the end of some records, which says when the source
+ * recorded the event. Only streams in which newer rows replace older ones (`replaces:` in
+ * schema.yaml) store it. */
 enum { STATED = sizeof(uint32_t) };
 
-/* Returns the time at which the source recorded the event, in seconds since 1970. Only records of a
- * stream with `replaces:` have this timestamp. */
+/* Returns the time at which the source recorded the event, in seconds since 1970. Only records of
+ * streams in which newer rows replace older ones (`replaces:` in schema.yaml) have this
+ * timestamp. */
 static inline uint32_t sw_stated_of(const unsigned char *record)
 {
     uint32_t v;

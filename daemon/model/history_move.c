@@ -23,8 +23,8 @@ static bool is_about(const unsigned char *record, const struct sw_schema *s, uin
     c.stream = st->id;
     c.need = UINT64_C(1) << field;
     memcpy(live, record, sw_length_of(record));
-    /* Clear the flags in this copy, because sw_history_next() would skip a reversed or replaced
-     * record. */
+    /* Clear the flags "reversed" and "replaced" in this copy of the record, because the decoder
+     * sw_history_next() skips records that have them. */
     live[AT_LENGTH] &= (unsigned char)~FLAGS;
     return sw_history_next(st, &c) && buffer[field].kind == SW_KPERSON && buffer[field].i == person;
 }
@@ -36,8 +36,8 @@ static bool is_of_facts(const unsigned char *record, const struct sw_schema *s)
 
 static bool is_moved(const unsigned char *record, const struct sw_schema *s, uint32_t person)
 {
-    /* SW_NONE means that two households merge. All records then move except the old household's own
-     * facts. */
+    /* If no person is given, two households are merging. All records then move to the remaining
+     * household, except the facts about the old household itself. */
     if (person == SW_NONE)
         return record[AT_STREAM] != SW_FACTS;
     return record[AT_STREAM] != SW_FACTS && record[AT_STREAM] != NO_STREAM &&
@@ -57,9 +57,10 @@ static void leave_forwarding(struct sw_history *from, const unsigned char *recor
     sw_history_insert(from, forwarding, HEADER, false);
 }
 
-/* Merges `note`, a record that holds only an event key, with `there`, the destination history's
- * record with the same key (or NULL). If the note is a reversal that waits for its target, applies
- * it to `there`. Returns true if the note need not be inserted. */
+/* Decides whether `note`, a record that holds only an event's key, must be copied to another
+ * household's history. `there` is that history's record with the same key, or NULL. Returns true if
+ * it exists, so that no copy is needed. If the note stands for a reversal whose event had not
+ * arrived, and `there` is that event, marks it as reversed. */
 static bool merge_note(unsigned char *there, const unsigned char *note)
 {
     if (there != NULL && sw_is_waiting(note) && there[AT_STREAM] != NO_STREAM)

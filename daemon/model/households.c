@@ -191,8 +191,8 @@ enum sw_refusal sw_apply_person(struct sw_registry_change *c)
 
 /* ---- households --------------------------------------------------------------------------- */
 
-/* Returns the index of the registry.household field `into`, which names the target of a merge.
- * schema.c puts `into` and `from` after the declared facts. */
+/* Returns the index of the field `into` of a registry.household event, which names the household to
+ * merge into. The field comes directly after the household facts that schema.yaml declares. */
 static uint32_t field_into(const struct sw_registry_change *c)
 {
     return c->schema->streams[SW_FACTS].n_fields;

@@ -1,4 +1,4 @@
-/* identity.c - indexes persons by identity number. The numbers arrive here as tokens
+/* identity.c - indexes persons by identity number. The numbers arrive here as pseudonyms
  * (base/pseudonym.h).
  *
  * Persons that share a number are linked in a list, in order of arrival. Such a conflict is left

@@ -49,7 +49,8 @@ uint64_t sw_identity_hash(const struct sw_registry *r, struct sw_str subject,
 }
 
 /* Returns the hash under which the county's decision to link an identity number to a person is
- * stored. It depends only on the number's token, not on the name, date of birth or village. */
+ * stored. It depends only on `token`, the number's pseudonym, and not on the name, date of birth or
+ * village. */
 static uint64_t number_key(const struct sw_registry *r, struct sw_str token)
 {
     struct sw_buf text = {0};
@@ -94,8 +95,9 @@ bool sw_match_id_parse(struct sw_str letters, uint64_t *hash)
 
 /* ---- decisions ---------------------------------------------------------------------------- */
 
-/* Returns the index in the sorted array r->match at which the match decision with this hash is
- * stored or would be inserted. */
+/* Returns the index at which the entry with this hash is stored, or would be inserted, in r->match.
+ * That sorted array holds the county's decisions on which person an event's personal details refer
+ * to. */
 static uint32_t place_of(const struct sw_registry *r, uint64_t identity_hash)
 {
     return (uint32_t)SW_FIRST(struct sw_match, identity_hash, r->match, r->matches, identity_hash);
@@ -113,8 +115,9 @@ const struct sw_match *sw_match_of_number(const struct sw_registry *r, struct sw
     return r->matches == 0 ? NULL : sw_match_find(r, number_key(r, token));
 }
 
-/* Checks whether decision `a` was made later than `b`. Ties are broken by event key, so that the
- * order of arrival does not matter. */
+/* Checks whether `a` is the later of two decisions by the county on which person an event is about.
+ * Ties are broken by the hash of the deciding event's id, so that the order of arrival does not
+ * matter. */
 static bool is_newer(const struct sw_match *a, const struct sw_match *b)
 {
     if (a->day != b->day)
@@ -271,8 +274,9 @@ static enum sw_refusal doubt(struct sw_event *e, enum sw_doubt what, const char 
     return SW_REFUSED_UNKNOWN_SUBJECT;
 }
 
-/* Finds the person for a subject person-idno/TOKEN. Succeeds if exactly one person is registered
- * with the number, or if a match decision links the number to a registered person. */
+/* Finds the person with an identity number, given its pseudonym `token`, and stores the index in
+ * *person. Returns SW_ACCEPTED if exactly one person is registered with the number, or if the
+ * county has linked the number to a registered person. Otherwise returns the reason for refusal. */
 static enum sw_refusal find_by_idno(const struct sw_registry *r, struct sw_str token,
                                     const struct sw_person_details *who, struct sw_event *e,
                                     uint32_t *person, struct sw_err *err)

@@ -145,8 +145,9 @@ static const struct sw_field assignment_fields[] = {
     {.name = {"until", 5}, .type = SW_FDATE, .optional = true},
 };
 
-/* Appends a new version of an assignment and marks the previous version as ended. `newest` points
- * to the head of the subject's list of assignments. */
+/* Stores a new version of an assignment (of a cadre to a household, or of a team to an area), and
+ * marks the previous version with the same id as ended. `newest` points to the head of that
+ * household's or area's list of assignments. */
 static void add_assignment(struct sw_registry_change *c, struct sw_assignment a, uint32_t *newest)
 {
     struct sw_registry *r = c->r;
@@ -213,7 +214,8 @@ static const struct sw_field absence_fields[] = {
     {.name = {"cancelled", 9}, .type = SW_FBOOL, .optional = true},
 };
 
-/* Appends a new version of an absence and marks the previous version as ended. */
+/* Stores a new version of a cadre's absence, and marks the previous version with the same id as
+ * ended. */
 static void add_absence(struct sw_registry_change *c, struct sw_absence a)
 {
     struct sw_registry *r = c->r;
@@ -267,7 +269,8 @@ static enum sw_refusal apply_absence(struct sw_registry_change *c)
 #define FIELDS(a) .fields = a, .n_fields = SW_COUNTOF(a)
 
 static const struct {
-    /* the data fields of the entity's registry event; NULL if schema.yaml declares them */
+    /* the data fields of the event that registers this kind of entity, such as registry.cadre; NULL
+     * if schema.yaml declares them */
     const struct sw_field *fields;
     uint32_t n_fields;
     enum sw_refusal (*apply)(struct sw_registry_change *c);

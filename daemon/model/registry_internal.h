@@ -11,9 +11,13 @@ struct sw_registry_change {
     struct sw_arena *arena;
     const struct sw_schema *schema;
     const struct sw_envelope *in;
-    struct sw_str id; /* the entity's id: the ID in the subject KIND/ID */
+    /* the id of the area, household or other entity that the event changes, such as H1 for the
+     * subject household/H1 */
+    struct sw_str id;
     sw_time now;
-    struct sw_event event; /* the parsed event; its stream lists the entity's fields */
+    /* the registry event with its data parsed into typed values; event.stream describes the
+     * fields */
+    struct sw_event event;
     struct sw_changed changed;
     struct sw_err *err;
 };
@@ -27,8 +31,9 @@ enum sw_refusal sw_change_missing(struct sw_registry_change *c, const char *what
 /* Reports that `field` names an unregistered id and returns SW_REFUSED_UNKNOWN_SUBJECT. */
 enum sw_refusal sw_change_unknown_id(struct sw_registry_change *c, const char *field,
                                      struct sw_str id);
-/* Sets c->changed.repeat and c->changed.reused from the result of recording the event. Returns true
- * if the event's key was already known. */
+/* Notes in c->changed whether the event is a repeat, and whether it reuses an earlier event's id
+ * with different content. `was` is the result of adding the event to a history. Returns true if the
+ * event's id was already known. */
 bool sw_change_repeats(struct sw_registry_change *c, enum sw_recorded was);
 /* Records the event's key in the history `h`, for detecting repeats. Returns true if the key was
  * already known, in which case the handler must change nothing. */
@@ -49,10 +54,11 @@ static inline struct sw_str sw_change_text(const struct sw_registry_change *c, u
 
 /* ---- identity.c --------------------------------------------------------------------------- */
 
-/* Stores the token from the event's `idno` field in *token, or an empty string if the field is
- * absent. Returns SW_REFUSED_BAD_FIELD if the identity number is invalid. */
+/* Stores the pseudonym of the identity number in the event's `idno` field in *token, or an empty
+ * string if the field is absent. Returns SW_REFUSED_BAD_FIELD if the identity number is invalid. */
 enum sw_refusal sw_change_idno(struct sw_registry_change *c, struct sw_str *token);
-/* Sets a person's identity number to `token`, unless a more recent event has already set one. */
+/* Sets the pseudonym of a person's identity number to `token`, unless a more recent event has
+ * already set one. */
 void sw_person_update_idno(struct sw_registry_change *c, uint32_t person, struct sw_str token);
 
 /* ---- match.c ------------------------------------------------------------------------------ */
@@ -66,8 +72,8 @@ enum sw_refusal sw_apply_match(struct sw_registry_change *c);
  * them. */
 void sw_person_update_details(struct sw_registry_change *c, uint32_t person);
 
-/* Interns the value of a string field and returns its text id, or SW_NONE if the field is
- * absent. */
+/* Adds the value of one of the event's string fields to sw_registry.texts and returns its id there.
+ * Returns SW_NONE if the field is absent. */
 uint32_t sw_change_text_number(struct sw_registry_change *c, uint32_t field);
 
 /* ---- codes.c ------------------------------------------------------------------------------ */

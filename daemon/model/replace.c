@@ -36,8 +36,9 @@ sw_day sw_period_start(const struct sw_schema *s, const struct sw_stream *st, sw
 
 /* ---- statements --------------------------------------------------------------------------- */
 
-/* A history record, decoded far enough to find the records that it can replace or be replaced by.
- * String values in `key` point into `live`, a copy of the record. */
+/* One stored row of an event type in which newer rows replace older ones. It is decoded far enough
+ * to find its rivals: the rows with the same period and the same values in the identifying fields
+ * (`key`). String values in `key` point into `live`, a copy of the stored record. */
 struct statement {
     unsigned char *record;
     sw_day period;
@@ -57,8 +58,8 @@ static void read_statement(const struct sw_schema *s, const struct sw_stream *st
                           .to = out->live + length};
 
     memcpy(out->live, record, length);
-    /* Clear the flags in this copy, because sw_history_next() would skip a reversed or replaced
-     * record. */
+    /* Clear the flags "reversed" and "replaced" in this copy of the record, because the decoder
+     * sw_history_next() skips records that have them. */
     out->live[AT_LENGTH] &= (unsigned char)~FLAGS;
     SW_ASSERT(sw_history_next(st, &c));
     out->record = record;
@@ -78,8 +79,8 @@ static bool same_value(struct sw_value a, struct sw_value b)
     }
 }
 
-/* Checks whether two rows have the same period and key fields, so that the newer one replaces the
- * older one. */
+/* Checks whether the newer of two rows replaces the older one. It does if they are about the same
+ * period and agree in the fields that schema.yaml lists under the stream's `key:`. */
 static bool compete(const struct sw_stream *st, const struct statement *a,
                     const struct statement *b)
 {
@@ -121,8 +122,8 @@ static unsigned char *next_record(const struct sw_history *h, const struct sw_st
     return NULL;
 }
 
-/* Sets or clears a record's REPLACED flag; a reversed record never has it set. Returns true if the
- * flag changed. */
+/* Sets or clears the flag REPLACED, which says that a newer row supersedes this record. A reversed
+ * record never gets the flag. Returns true if the flag changed. */
 static bool mark(unsigned char *record, bool replaced)
 {
     uint8_t before = record[AT_LENGTH];
@@ -134,9 +135,10 @@ static bool mark(unsigned char *record, bool replaced)
     return record[AT_LENGTH] != before;
 }
 
-/* Returns the record in effect among `one` and the records with the same period and key fields: the
- * newest that is not reversed. Returns NULL if there is none, or if all of them predate the
- * complete list (which supersedes older rows) drawn up at `since`. */
+/* Returns the row that rules should see out of `one` and the rows that can replace it or be
+ * replaced by it: the newest that is not reversed. Returns NULL if there is none. Also returns NULL
+ * if all of these rows were recorded before `since`, the time of the latest complete full list,
+ * because that list then omits them. */
 static unsigned char *find_effective(const struct sw_schema *s, const struct sw_stream *st,
                                      const struct sw_history *h, const struct statement *one,
                                      uint32_t since)
@@ -156,9 +158,9 @@ static unsigned char *find_effective(const struct sw_schema *s, const struct sw_
     return listed ? best : NULL;
 }
 
-/* Updates the REPLACED flags of `one` and of the records with the same period and key fields.
- * Returns true if any flag changed, and sets *others if the flag of a record other than `one`
- * changed. */
+/* Marks as replaced all but the row in effect, out of `one` and the rows that can replace it or be
+ * replaced by it. Rows recorded before `since` are treated as in find_effective(). Returns true if
+ * any mark changed, and sets *others if that of a row other than `one` changed. */
 static bool resolve(const struct sw_schema *s, const struct sw_stream *st,
                     const struct sw_history *h, const struct statement *one, uint32_t since,
                     bool *others)
@@ -179,8 +181,8 @@ static bool resolve(const struct sw_schema *s, const struct sw_stream *st,
 
 /* ---- full lists --------------------------------------------------------------------------- */
 
-/* Returns the index in the sorted array r->full_list at which the entry with this stream, period
- * and time is stored or would be inserted. */
+/* Returns the index in the sorted array r->full_list at which the full list for this stream and
+ * period, drawn up at the time `stated`, is stored or would be inserted. */
 static uint32_t place_of(const struct sw_registry *r, uint32_t stream, sw_day period,
                          uint32_t stated)
 {
@@ -202,8 +204,8 @@ static bool is_of(const struct sw_full_list *l, uint32_t stream, sw_day period)
     return l->stream == stream && l->period == period;
 }
 
-/* Returns the index in r->full_list of the entry with exactly this stream, period and time, or
- * SW_NONE. */
+/* Returns the index in r->full_list of the full list for this stream and period that was drawn up
+ * at the time `stated`, or SW_NONE. */
 static uint32_t find_list(const struct sw_registry *r, uint32_t stream, sw_day period,
                           uint32_t stated)
 {
@@ -273,7 +275,7 @@ static uint32_t count_all(const struct sw_registry *r, const struct sw_schema *s
     return n;
 }
 
-/* Inserts a new list at index `i` of r->full_list. */
+/* Inserts a full list at index `i` of r->full_list. */
 static void insert_list(struct sw_registry *r, uint32_t i, struct sw_full_list full_list)
 {
     r->full_list =
@@ -308,7 +310,8 @@ uint32_t sw_full_list_close(struct sw_registry *r, const struct sw_schema *s,
     }
     l = &r->full_list[i];
     if (needed >= l->needed)
-        /* The same list was closed before and needs no fewer rows now, so nothing changes. */
+        /* The sender has already announced the end of this full list, and the new announcement does
+         * not lower the number of rows required to complete it. Nothing changes. */
         return SW_NONE;
     l->needed = needed;
     l->rows = batch->rows > needed ? batch->rows : needed;
@@ -360,8 +363,8 @@ bool sw_full_list_retract(struct sw_registry *r, const struct sw_stream *st, sw_
         return false;
     if (r->full_list[i].whole && before->whole) {
         r->full_list[i] = *before;
-        /* Use the stream's current id, since a schema change may have renumbered the streams after
-         * `before` was saved. */
+        /* `before` is a saved copy of the earlier full list. Give it the stream's current id, since
+         * a schema change may have renumbered the streams after the copy was made. */
         r->full_list[i].stream = (uint16_t)st->id;
     } else {
         remove_lists(r, i, 1);

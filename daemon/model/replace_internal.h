@@ -5,8 +5,9 @@
 
 #include <shouwang/model/replace.h>
 
-/* Checks whether a stream of schema `from` has the same replacement period and key fields in schema
- * `to`. Also returns true if the stream has no `replaces:` in either schema. */
+/* Checks whether newer rows of a stream replace older ones in the same way in the schemas `from`
+ * and `to`, that is, whether its settings `replaces:` and `key:` agree. `stream` is the id in
+ * `from`. Also returns true if the stream has no `replaces:` in either schema. */
 bool sw_replaces_alike(const struct sw_schema *from, const struct sw_schema *to, uint32_t stream);
 /* Returns the time at which the source recorded an event, in seconds since 1970, for a record that
  * is being converted to a new schema. If the record's old stream `from` did not store that time,

@@ -6,8 +6,9 @@
 #include <shouwang/model/registry.h>
 #include <shouwang/model/rights.h>
 
-/* The built-in event types that a feed can be granted with `types:`. The others (erasure, storms,
- * silences and so on) are accepted only from the county's own endpoint. */
+/* The built-in event types that schema.yaml can allow a feed to send, by listing them under the
+ * feed's `types:`. The others (erasure, storms, silences and so on) are accepted only from the
+ * county's own endpoint. */
 static const struct built_in {
     const char *type;
     bool has_by;
@@ -17,7 +18,8 @@ static const struct built_in {
     {"registry.absence", false}, {"registry.match", true},      {SW_CASE_ACT, true},
 };
 
-/* Sources reserved for Shouwang itself: the command-line tool, its imports and the web pages. */
+/* The values of an event's `source` attribute that no feed may use, because they are reserved for
+ * Shouwang's own command-line tool, imports and web pages. */
 static const char *const own_sources[] = {"shouwang", "import", "table", "pages"};
 
 static const struct built_in *find_built_in(struct sw_str type)
@@ -56,8 +58,9 @@ const struct sw_feed *sw_schema_feed(const struct sw_schema *s, struct sw_str na
 
 /* ---- validating the schema ---------------------------------------------------------------- */
 
-/* Returns the name of another feed that owns this feed's source, or "shouwang" if the source is
- * reserved. Returns an empty string if there is no conflict. */
+/* Checks that the event source declared for feed `f` (`source:` in schema.yaml) is free. Returns
+ * the name of another feed that owns it, "shouwang" if it is reserved for Shouwang itself, or an
+ * empty string if it is free. */
 static struct sw_str shares_source(const struct sw_schema *s, const struct sw_feed *f)
 {
     for (size_t i = 0; i < SW_COUNTOF(own_sources); i++) {

@@ -17,8 +17,8 @@ struct loader {
     struct sw_diag *diag;
 };
 
-/* Returns the value of `key` if it is a map, and NULL otherwise. The key table has already reported
- * a value of the wrong type. */
+/* Returns the value of `key` if it is a map, and NULL otherwise. Reports no error, because
+ * sw_keys_read() has already reported a value of the wrong type. */
 static const struct sw_yaml *map_of(const struct sw_yaml *map, const char *key)
 {
     const struct sw_yaml *y = sw_yaml_get(map, key);
@@ -55,8 +55,9 @@ static void load_enums(struct loader *l, const struct sw_yaml *y)
     }
 }
 
-/* Resolves a field type of the form "enum(bill_kind)". The key table has already read all other
- * types. */
+/* Sets the type of field `f` if schema.yaml declares it as an enum, such as "enum(bill_kind)", and
+ * reports an error if no such enum exists. Does nothing for other types, which sw_keys_read() has
+ * already stored. */
 static void read_enum_type(struct loader *l, const struct sw_yaml *y, struct sw_field *f)
 {
     struct sw_str name;
@@ -275,9 +276,9 @@ static void list_household_fields(struct loader *l, const struct sw_yaml *declar
     s->n_household_fields = facts->n_fields + (uint32_t)SW_COUNTOF(household_others);
 }
 
-/* Builds the list of data fields of the event registry.person. The facts declared in schema.yaml
- * have the same indexes as in the stream that stores them. Field 0 is the household instead of the
- * person, since the event's subject names the person. */
+/* Builds s->person_fields, the data fields of the event registry.person: first `household`, then
+ * the person facts that schema.yaml declares, then the built-in fields. The facts get the same
+ * indexes as in the stream that stores them (s->persons). */
 static void list_person_fields(struct loader *l)
 {
     struct sw_schema *s = l->s;

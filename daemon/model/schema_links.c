@@ -4,8 +4,9 @@
 #include "schema_internal.h"
 #include <shouwang/base/i18n.h>
 
-/* `compare.all` in schema.yaml can name only the values 0 to 63, because they are stored as a
- * 64-bit mask. */
+/* In schema.yaml, `compare.all` lists the values of a registered fact that oblige a household or
+ * person to appear in a department's list. Only the values 0 to 63 can be listed, because they are
+ * stored as a 64-bit mask. */
 enum { VALUES = 64 };
 
 static const struct sw_field *field_named(const struct sw_stream *st, struct sw_str name,

@@ -83,8 +83,9 @@ static void read_stream(struct sw_schema *s, struct sw_stream *st, const struct 
     }
 }
 
-/* Checks that a feed declared `cumulative`, whose batches supersede all older rows, has `replaces:`
- * in each of its event types. */
+/* Checks that every event type of a feed declared `cumulative` in schema.yaml has a `replaces:`
+ * setting. Each batch of such a feed supersedes all older rows, and the setting says which rows a
+ * new row replaces. */
 static void check_feed(const struct sw_schema *s, const struct sw_feed *f, uint32_t number,
                        const struct sw_yaml *mode, struct sw_diag *diag)
 {

@@ -10,7 +10,9 @@
 struct changes {
     const struct sw_ruleset *old, *now;
     struct sw_buf *out;
-    const char *title; /* section title that is still to be printed, or NULL */
+    /* title of the current section of the comparison, until it is printed before the section's
+     * first line; otherwise NULL */
+    const char *title;
     /* the kinds of difference found so far, as bits of enum sw_rules_changed */
     unsigned int found;
 };
@@ -56,7 +58,8 @@ static size_t put_lines(struct changes *c, const char *before, struct sw_str tex
 
 /* ---- YAML trees --------------------------------------------------------------------------- */
 
-/* Returns true if the order of the node's children matters: in lists, `levels` and `categories`. */
+/* Returns true if reordering the children of this YAML node counts as a change. That is so for
+ * lists, and for the maps `levels` and `categories` of a rule file. */
 static bool is_ordered(const struct sw_yaml *y)
 {
     return y->kind == SW_YLIST || sw_str_is(y->key, "levels") || sw_str_is(y->key, "categories");
@@ -70,8 +73,8 @@ static struct sw_str name_of(const struct sw_yaml *y)
     return y->text;
 }
 
-/* Returns the child of `in` that has the same key as `y` (or the same name, if `of_list`), or
- * NULL. */
+/* Returns the child of the YAML node `in` that corresponds to `y`, or NULL. In a map it has the
+ * same key. In a list (`of_list`) it has the same first scalar, which serves as a name. */
 static const struct sw_yaml *counterpart(const struct sw_yaml *y, const struct sw_yaml *in,
                                          bool of_list)
 {
@@ -358,8 +361,8 @@ static void compare_params(struct changes *c)
 
 /* ---- rules -------------------------------------------------------------------------------- */
 
-/* Describes a rule in `text` and returns the description without its last line, the number of
- * tests. */
+/* Writes the Chinese description of a rule to `text`. Returns it without the last line, which gives
+ * the number of the rule's tests and is irrelevant when comparing rules. */
 static struct sw_str read_rule(const struct sw_ruleset *rs, size_t rule, struct sw_buf *text)
 {
     struct sw_str all;
@@ -370,7 +373,8 @@ static struct sw_str read_rule(const struct sw_ruleset *rs, size_t rule, struct 
     return all;
 }
 
-/* Prints the changed keys of a rule and the changed lines of its description. The keys are needed
+/* Prints how a rule differs between the old and the new ruleset, given its index in each: the YAML
+ * keys that changed, and the lines of its Chinese description that changed. The keys are needed
  * because a text or expression can change without changing the description. */
 static void compare_rule(struct changes *c, uint32_t old, uint32_t now)
 {

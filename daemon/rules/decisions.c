@@ -16,12 +16,14 @@ static const char *const decisions[DECISIONS] = {[ALERT_RAISED] = "alert.raised"
                                                  [CASE_CLEARED] = "case.cleared",
                                                  [FAMILY_NAMED] = "family.named"};
 
-/* Measures and visits reported on a case become events of these streams, as if a department had
- * sent them. */
+/* The names of two event streams. When a person reports an assistance measure or a visit on a case,
+ * the engine adds an event to the matching stream, so that rules can read it. */
 #define MEASURE "measure.logged"
 #define VISIT   "visit.done"
 
-/* Returns the name of the decision's enum field ("level" or "outcome"), or "" if it has none. */
+/* Returns the name of the enum field ("level" or "outcome") in the events with which the engine
+ * records the decision `what`, an enum sw_decision. Returns "" if those events have no such
+ * field. */
 static const char *word_of(size_t what)
 {
     return what == CASE_CLEARED ? "outcome" : what == FAMILY_NAMED ? "" : "level";

@@ -129,7 +129,8 @@ static void put_points(struct description *r)
     sw_buf_char(r->out, '\n');
 }
 
-/* Describes how many informants are asked before a visit, and when their answer expires. */
+/* Adds to a rule's description how many informants must say that a household needs help before it
+ * is visited, and when an answer that it can cope expires. */
 static void put_asking(struct description *r)
 {
     const struct sw_readback_hooks names = {on_value, on_rule, on_default, on_named, r};
@@ -197,7 +198,8 @@ static void put_heading(struct description *r)
     sw_buf_char(r->out, '\n');
 }
 
-/* For an area rule, states which kind of area it evaluates. */
+/* Adds to the description of an area rule whether it evaluates villages, townships or the
+ * county. */
 static void put_subject(struct description *r)
 {
     static const char *const units[] = {"户", "村", "乡镇", "县"};

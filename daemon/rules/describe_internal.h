@@ -12,18 +12,19 @@ struct sw_str sw_param_format(struct sw_value v, char out[SW_DOUBLE_SIZE]);
 /* Appends a parameter value followed by its unit. */
 void sw_param_put(const struct sw_param *p, struct sw_value v, struct sw_buf *out);
 
-/* The expressions of a rule other than its message. sw_rule_progs has their keys in the rule
- * file. */
+/* Indexes for the expressions that a rule can have, other than its message, and their number. The
+ * array sw_rule_progs gives the YAML key of each, such as `when`. */
 enum { WHEN, CLEAR, SCORE, AGAIN, LIST, RULE_PROGS };
 extern const char *const sw_rule_progs[RULE_PROGS];
 /* Returns the rule's compiled expression `which` (WHEN … LIST), or NULL if the rule has none. */
 const struct sw_prog *sw_rule_prog(const struct sw_rule *rule, size_t which);
-/* Returns the compiler instance that compiled the rule's expression `which`. There is one for
- * households and one for areas. A `list` expression always uses the one for households, even in an
- * area rule. */
+/* Returns the set of declarations (variables, streams and macros) with which the rule's expression
+ * `which` was compiled: rs->lang for an expression about a household, or rs->area_lang for one
+ * about an area. An area rule's `list` expression selects households and so uses rs->lang. */
 const struct sw_lang *sw_rule_prog_lang(const struct sw_ruleset *rs, const struct sw_rule *rule,
                                         size_t which);
-/* The type of sw_prog_streams() and sw_prog_absences(), which return a program's stream ids. */
+/* The type of a function that points *ids to some of the event streams that a compiled expression
+ * uses, and returns their number. sw_prog_streams() and sw_prog_absences() have this type. */
 typedef size_t sw_ids_of(const struct sw_prog *p, const uint16_t **ids);
 /* Sets has[id] for each stream that `of` returns for any of the rule's expressions, except its
  * message. Other elements are left unchanged. */

@@ -77,8 +77,10 @@ static bool is_among(const struct sw_prog *prog, numbers_of *of, uint32_t number
     return i < n;
 }
 
-/* Returns true if the function `of` lists `number` for any of the rule's first `n` expressions. If
- * `lang` is not NULL, only expressions that were compiled by `lang` are searched. */
+/* Returns true if one of the rule's first `n` expressions uses the item `number`. The function `of`
+ * lists an expression's items, which are either its queries over events or the rules that it refers
+ * to. If `lang` is not NULL, only expressions compiled with those declarations (for households or
+ * for areas) are searched. */
 static bool names(const struct detail *d, const struct sw_rule *rule, size_t n, numbers_of *of,
                   const struct sw_lang *lang, uint32_t number)
 {
@@ -90,7 +92,8 @@ static bool names(const struct detail *d, const struct sw_rule *rule, size_t n, 
     return false;
 }
 
-/* Prints one of the rule's queries over events, and the other rules that use the same query. */
+/* Prints one query over events, such as a sum of recent bills, that the rule's expression `prog`
+ * contains. Also names the other rules that use the same query. */
 static void put_read(struct detail *d, size_t prog, uint32_t number)
 {
     const struct sw_lang *lang = sw_rule_prog_lang(d->rs, d->rule, prog);
@@ -149,8 +152,9 @@ static void put_streams(struct detail *d, sw_ids_of *of, const char *what)
     }
 }
 
-/* Returns true if the rule reads the variable at `slot`, in its household expressions or (if
- * `household` is false) its area expressions. */
+/* Returns true if the rule reads the variable with index `slot`. If `household` is set, this is a
+ * household's variable, such as one of its facts; otherwise it is an area's, such as
+ * `area.name`. */
 static bool reads_variable(const struct detail *d, bool household, uint32_t slot)
 {
     for (size_t p = 0; p < RULE_PROGS; p++) {
@@ -190,8 +194,8 @@ static bool refers_to(const struct detail *d, const struct sw_rule *rule,
     return names(d, rule, RULE_PROGS, sw_prog_rules, NULL, (uint32_t)(other - d->rs->rule));
 }
 
-/* Lists the rules that this rule refers to (if `asked`) or that refer to it, under the title
- * `what`. */
+/* Prints, under the title `what`, the rules whose results the described rule reads with fired() if
+ * `asked` is true, and otherwise the rules that read its result. */
 static void put_rules(struct detail *d, bool asked, const char *what)
 {
     d->has_title = false;

@@ -29,7 +29,8 @@ static const char *const kinds[] = {"risk", "task", NULL};
 const char *const sw_subject_names[SUBJECT_KINDS + 1] = {"household", "village", "township",
                                                          "county"};
 static const char *const receivers[] = {"team", "owner", NULL};
-/* the values of a rule's `unknown:` key, in the order of enum sw_on_unknown */
+/* the values of a rule's `unknown:` key, which says what to do if missing facts leave its condition
+ * undecided, in the order of enum sw_on_unknown */
 static const char *const on_unknown[] = {"task", "true", "false", NULL};
 
 static const struct sw_key own_deadline[] = {

@@ -228,8 +228,8 @@ static void unknown_param(const struct sw_ruleset *rs, const struct sw_yaml *y,
     sw_buf_free(&there);
 }
 
-/* Loads the `set:` map of one entry. Adds one override per parameter, copying the area and dates
- * from `like`. */
+/* Loads the `set:` map of one entry of areas.yaml, which gives parameters different values in one
+ * area. Adds one override per parameter to the ruleset, copying the area and dates from `like`. */
 static void load_set(struct sw_ruleset *rs, const struct sw_yaml *set, struct sw_override like,
                      struct sw_diag *diag)
 {
@@ -349,7 +349,8 @@ bool sw_params_differ(const struct sw_ruleset *rs, const struct sw_registry *r, 
     return false;
 }
 
-/* Applies the overrides from the county down to `area`, so that the most specific one wins. */
+/* Applies the parameter overrides of areas.yaml for each area from the county down to `area`, so
+ * that the value for the smallest area wins. */
 static void apply_overrides(const struct sw_ruleset *rs, const struct sw_registry *r, uint32_t area,
                             sw_day day, struct sw_value *value, sw_day *until)
 {

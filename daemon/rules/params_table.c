@@ -38,7 +38,8 @@ struct table {
     struct sw_csv_row row;
     size_t n_titles, n_rows;
     size_t field[COLUMNS]; /* field index of each column; SW_CSV_FIELDS if it is absent */
-    /* The tree being built. Children are in reverse order until finish() runs. */
+    /* The YAML tree that is being built from params.csv. Each node's children are in reverse order
+     * until finish() runs. */
     struct sw_yaml *root;
 };
 
@@ -371,8 +372,8 @@ struct sw_yaml *sw_params_table(struct sw_arena *arena, struct sw_str file, stru
     struct table *t = SW_ARENA_NEW(arena, struct table);
     size_t bad = sw_utf8_check(text);
 
-    /* bundle.c has converted the text, so invalid UTF-8 means damage; parse only the valid
-     * prefix. */
+    /* Parse only the part of params.csv before the first invalid UTF-8 byte. The file was converted
+     * to UTF-8 when it was loaded, so such a byte means that it is damaged. */
     text = sw_str_sub(text, 0, bad);
     t->arena = arena;
     t->diag = diag;

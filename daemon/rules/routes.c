@@ -105,8 +105,9 @@ static bool has_county(const struct sw_routing *w)
     return false;
 }
 
-/* Sets a role's permissions from its `can:` list. Without a list, the first role of each kind gets
- * the default permissions for that kind, and other roles can only answer their cases. */
+/* Sets a role's permissions from its `can:` list in people.yaml. Without a list, the first role
+ * that the file declares for villages, for townships and for the county gets default permissions,
+ * and other roles can only answer their cases. */
 static void load_permissions(const struct sw_routing *w, struct sw_role *r,
                              const struct sw_yaml *list, struct sw_diag *diag)
 {
@@ -257,8 +258,9 @@ static bool is_for_all(const struct sw_route *r)
     return r->levels == 0 && r->rules == NULL && r->areas == NULL;
 }
 
-/* Fills in a route's default `owner` and notified roles if it has none, and appends the default
- * county role to an owner list that lacks a county role. */
+/* Fills in the defaults of a route in people.yaml, which says which roles own a case and which are
+ * notified. Supplies either list if the file omits it, and appends a county role to the possible
+ * owners if they include none. */
 static void complete(const struct sw_routing *w, struct sw_route *r, bool has_owner,
                      bool has_notify)
 {

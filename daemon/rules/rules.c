@@ -158,7 +158,9 @@ uint8_t sw_find_level(const struct sw_ruleset *rs, const struct sw_yaml *y, cons
 
 /* ---- rules -------------------------------------------------------------------------------- */
 
-/* Resolves the rule's `category` and `hard` level by name. */
+/* Looks up two names in a rule's YAML and stores their indexes in `r`: its `category`, and `hard`,
+ * the minimum alert level of a subject for which the rule is true. Reports an error for an unknown
+ * name. */
 static void read_settings(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw_rule *r,
                           struct sw_diag *diag)
 {
@@ -177,8 +179,8 @@ static void read_settings(struct sw_ruleset *rs, const struct sw_yaml *y, struct
 /* Compiles one expression or, if `want` is SW_KSTRING, a message template. Returns NULL if `y` is
  * absent or invalid.
  *
- * An area rule that uses a household macro fails without a diagnostic from the compiler. This
- * function reports that case if diag->errors still equals `errors`, the count from before the rule.
+ * The compiler fails silently if an area rule uses a macro that is valid only for households. To
+ * report this, the function needs `errors`, the value of diag->errors before the rule was loaded.
  * Pass SIZE_MAX for household expressions. */
 static struct sw_prog *compile(struct sw_lang *lang, const struct sw_yaml *y, enum sw_kind want,
                                size_t errors, struct sw_diag *diag)

@@ -9,7 +9,8 @@
 #include <shouwang/model/registry.h>
 #include <shouwang/rules/ruleset.h>
 
-/* Variable slots of `area.name` and `area.households` in area rules. */
+/* The indexes of the variables `area.name` and `area.households` in the array of values that an
+ * area rule is evaluated with. */
 enum { AREA_NAME, AREA_HOUSEHOLDS };
 
 /* Decisions of the engine that rules can read as events (see decisions.c). */
@@ -26,7 +27,7 @@ enum {
     SMS_CAUSE_MAX = 10,
     QUESTION_MAX = 30,
     STORM_DAYS_MAX = 56,
-    ASKED_MAX = 5, /* most informants that are asked about one household */
+    ASKED_MAX = 5, /* the most informants that are asked about one household */
 };
 
 /* A set of rules, one bit each. */
@@ -68,7 +69,8 @@ struct sw_dated {
     sw_day from;
     struct sw_value value;
     struct sw_str source; /* document or decision behind the value; may be empty */
-    /* the value in the rule folder if it was overridden in the workbench, otherwise NULL */
+    /* if this parameter value was changed in the workbench, the original value in the rule folder;
+     * otherwise NULL */
     const struct sw_value *file_value;
 };
 
@@ -109,8 +111,9 @@ struct sw_category {
 
 struct sw_level {
     struct sw_str name, label;
-    /* Score thresholds for gaining and losing the level. INFINITY if only a rule's `hard` can
-     * assign the level. */
+    /* The score at which a subject gains this alert level, and the score below which it loses the
+     * level. INFINITY if no score leads to the level, so that only a rule that names it as its
+     * minimum level (`hard`) can assign it. */
     double enter, leave;
     /* `hold` is the number of days that the score must stay below `leave` before the level is lost.
      * `cooldown` is the number of days during which an alert of this level is not repeated. */
@@ -125,9 +128,9 @@ enum sw_subject_kind { OF_HOUSEHOLD, OF_VILLAGE, OF_TOWNSHIP, OF_COUNTY, SUBJECT
 /* The names of the subject kinds in YAML, terminated by NULL. */
 extern const char *const sw_subject_names[SUBJECT_KINDS + 1];
 
-/* A feed whose missing events could make a rule true. While the feed is overdue with its reports,
- * the rule starts no new hit for subjects that have events in stream `of`, or for any subject if
- * `of` is 0. */
+/* A feed that a rule depends on, because the absence of the feed's events could make the rule true.
+ * While the feed's reports are overdue, the rule starts no new hits. If `of` is not 0, this applies
+ * only to subjects that have events in the stream with that id. */
 struct sw_awaited {
     uint32_t feed;
     uint16_t of;
@@ -136,7 +139,8 @@ struct sw_awaited {
 struct sw_rule {
     enum sw_subject_kind subject;
     struct sw_str name, label;
-    /* the cause as shown in an SMS: at most 10 characters, nothing sensitive */
+    /* how an SMS names this rule as the cause of an alert: at most 10 characters, nothing
+     * sensitive */
     struct sw_str sms;
     /* For area rules, the question that asks residents to name affected households. May be
      * empty. */
@@ -151,16 +155,20 @@ struct sw_rule {
     /* `tell: owner` in the rule file: alerts of this rule go only to the household's cadre and not
      * to the work team, which a separate village rule notifies. */
     bool owner_alone;
-    /* Alert each time the rule becomes true, and on each new event after the case was closed. */
+    /* If set, the rule raises an alert each time it becomes true, even during the pause between
+     * repeated alerts of one level. It also alerts if a new event for it arrives after the
+     * subject's case was closed. */
     bool each_time;
     /* how many informants must answer "needs help" before the household is visited; 0 to visit
      * without asking */
     int32_t ask;
-    /* Days after which an informant's answer that the household can cope expires. If 0, this rule
-     * is a separate cause that such an answer does not cover. */
+    /* The number of days after which an informant's answer that the household can cope expires, so
+     * that this rule can raise an alert again. If 0, such an answer never suppresses this rule's
+     * alerts. */
     int32_t again_after;
-    /* An expression for the increase in this rule's points at which an informant's answer that the
-     * household can cope expires early. If NULL, only `again_after` applies. */
+    /* An expression that gives a number of points. If the household's score has gained that many
+     * since an informant answered that it can cope, the answer expires early. If NULL, the answer
+     * expires only after `again_after` days. */
     struct sw_prog *again;
     /* Area rules only: evaluate on the day after new events instead of after each event. */
     bool daily;
@@ -178,8 +186,9 @@ struct sw_rule {
     /* Area rules only: the condition that selects which of the area's households are listed with
      * the alert. May be NULL. */
     struct sw_prog *list;
-    /* The feeds whose failure to report could make the rule's condition true. The array ends with
-     * an entry whose `feed` is SW_NONE. */
+    /* The feeds whose failure to report could make the rule's condition true. The rule starts no
+     * new hits while one of them is overdue. The array ends with an entry whose `feed` is
+     * SW_NONE. */
     const struct sw_awaited *waits_for;
     const struct sw_yaml *source; /* the rule's YAML map in its file */
 };
@@ -219,8 +228,9 @@ struct sw_route {
     struct sw_rule_set *rules;
     /* the list of areas whose cases this route applies to; NULL for all */
     const struct sw_yaml *areas;
-    /* The roles that own the case, are notified, and receive a copy. `owner` is in fallback order
-     * and always includes a county role. */
+    /* Three lists of roles for the cases that take this route: those that can own the case, those
+     * that are notified, and those that receive a copy. The owner comes from the first staffed role
+     * in `owner`, which always includes a county role. */
     struct sw_role_list owner, notify, copy;
     struct sw_role_list ask; /* informant roles, in the order in which they are asked */
 };
@@ -242,8 +252,9 @@ struct sw_routing {
     struct sw_prog *needs_owner;
     /* consecutive delivery failures after which a phone number counts as bad */
     int64_t bad_number_after;
-    /* Until this day, a household that needs one informant's vote for a visit is visited whatever
-     * the answer, to measure the informants' accuracy. */
+    /* The last day of the trial period that measures the informants' accuracy. Until then, a
+     * household for which one informant's "needs help" would trigger a visit is visited whatever
+     * the answer. */
     sw_day check_until;
 };
 
@@ -255,16 +266,19 @@ struct sw_ruleset {
     struct sw_bundle *bundle;
     struct sw_arena arena;
     struct sw_schema *schema;
-    struct sw_lang *lang; /* the instance of the expression compiler for household rules */
-    /* the instance of the expression compiler for area rules, which see different variables */
+    /* the declarations (variables, streams and macros) that expressions about a household are
+     * compiled with */
+    struct sw_lang *lang;
+    /* the declarations (variables, streams and macros) that expressions about an area are compiled
+     * with */
     struct sw_lang *area_lang;
     const char *dir; /* folder name shown in diagnostics */
 
     struct sw_rule_file *file; /* the rule files, sorted by name */
     size_t n_files;
     int64_t params_version; /* version of the parameter file; 0 if not given */
-    /* sequence number of the activation that made this ruleset active; see
-     * sw_ruleset_set_activation() */
+    /* A number that counts the times that new rules were put into use in this county, as of this
+     * ruleset. It is 0 if this ruleset was not put into use. */
     int64_t activation;
     struct sw_param *param;
     struct sw_override *override;
@@ -283,15 +297,16 @@ struct sw_ruleset {
     const struct sw_calendar *calendar;
     struct sw_workflow *workflow; /* the case workflow from cases.yaml */
 
-    /* By stream: the household rules to evaluate again after a new event. */
+    /* For each stream id, the household rules to evaluate again after a new event of that
+     * stream. */
     struct sw_rule_set *by_stream;
-    /* By rule: the rule itself and all rules that it refers to with fired(), directly or
-     * indirectly. */
+    /* For each rule index, the rule itself and all rules whose results it reads with fired(),
+     * directly or indirectly. */
     struct sw_rule_set *needs;
-    /* By rule: the rule itself and all rules that refer to it with fired(), directly or
-     * indirectly. */
+    /* For each rule index, the rule itself and all rules that read its result with fired(),
+     * directly or indirectly. */
     struct sw_rule_set *askers;
-    /* By stream: the area rules to evaluate again after a new event. */
+    /* For each stream id, the area rules to evaluate again after a new event of that stream. */
     struct sw_rule_set *area_by_stream;
     struct sw_rule_set of[SUBJECT_KINDS]; /* the rules for each kind of subject */
     struct sw_rule_set daily;
@@ -313,14 +328,15 @@ static inline struct sw_place sw_rule_at(const struct sw_rule *r)
     return sw_yaml_get(r->source, "rule")->at;
 }
 
-/* Returns the compiler instance, for households or for areas, that compiled the rule's
- * condition. */
+/* Returns the declarations that the rule's condition is compiled with: rs->lang for a household
+ * rule, and rs->area_lang for an area rule. */
 static inline struct sw_lang *sw_rule_lang(const struct sw_ruleset *rs, const struct sw_rule *r)
 {
     return r->subject == OF_HOUSEHOLD ? rs->lang : rs->area_lang;
 }
 
-/* Key tables of maps nested inside the files. ruleset.h declares the tables of whole files. */
+/* The allowed YAML keys of a category, a level and a rule inside a rule file. ruleset.h declares
+ * the top-level keys of each file. */
 extern const struct sw_keys sw_category_keys, sw_level_keys, sw_rule_keys;
 extern const struct sw_keys sw_param_keys, sw_dated_keys, sw_override_keys;
 extern const struct sw_keys sw_deadlines_keys, sw_clocks_keys;
@@ -344,8 +360,8 @@ struct sw_yaml *sw_params_table(struct sw_arena *arena, struct sw_str file, stru
 /* Applies the parameter values that were changed in the workbench (tuned.json), and warns about
  * those that have since changed in the rule folder. `root` is NULL if there is no tuned.json. */
 void sw_tune_params(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
-/* Disables the rules listed in tuned.json, and warns about those that no longer exist. `root` is
- * NULL if nothing is tuned. */
+/* Disables the rules that were switched off in the workbench, and warns about those that no longer
+ * exist. `root` is the parsed tuned.json, which records such changes, or NULL if there are none. */
 void sw_tune_rules(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
 /* Loads the per-area parameter overrides from areas.yaml. The parameters must be loaded first. */
 void sw_load_areas(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
@@ -365,8 +381,9 @@ void sw_load_people(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw
 uint8_t sw_route_named(const struct sw_ruleset *rs, struct sw_str name);
 /* Returns the index of the named role, or n_roles if it does not exist. */
 uint8_t sw_role_named(const struct sw_ruleset *rs, struct sw_str name);
-/* Returns true if `r` is the first role for its kind of subject. That role is the default for teams
- * registered without a role. */
+/* Returns true if `r` is the first role that people.yaml declares for its kind of subject
+ * (household, village, township or county). A team that is registered without a role gets that
+ * role. */
 bool sw_role_is_default(const struct sw_routing *w, const struct sw_role *r);
 /* Returns the number of the named level. If it does not exist, reports an error at `at` and returns
  * 0. */
@@ -393,8 +410,9 @@ void sw_load_rule_file(struct sw_ruleset *rs, const struct sw_yaml *root, struct
  * Reports an error if no day remains. */
 void sw_clamp_rule_period(const struct sw_ruleset *rs, const struct sw_yaml *root,
                           struct sw_rule *r, struct sw_diag *diag);
-/* Returns true if the compiled expression reads the variable with index `slot` in the group `bank`,
- * such as BANK_HOUSEHOLD or BANK_PARAMS. Returns false if `p` is NULL. */
+/* Returns true if the compiled expression reads a given variable. `bank` selects an array of
+ * variables, such as a household's facts (BANK_HOUSEHOLD) or the parameters (BANK_PARAMS), and
+ * `slot` is the index in it. Returns false if `p` is NULL. */
 bool sw_prog_reads_var(const struct sw_prog *p, unsigned bank, uint32_t slot);
 /* Warns about each parameter and each event type that no rule reads. */
 void sw_check_unused(const struct sw_ruleset *rs, struct sw_diag *diag);
@@ -403,8 +421,9 @@ bool sw_rule_reads(const struct sw_rule *r, uint32_t param);
 /* Warns about each override in areas.yaml that names an area missing from the registry. Does
  * nothing if the registry has no areas. */
 void sw_check_areas(const struct sw_ruleset *rs, const struct sw_registry *r, struct sw_diag *diag);
-/* Checks the streams declared with `feed: engine` and records their ids, and those of
- * measure.logged and visit.done, in the ruleset. */
+/* Validates the streams in which the engine records its own decisions for rules to read (`feed:
+ * engine` in schema.yaml). Stores their ids in the ruleset, and also those of the streams
+ * measure.logged and visit.done. */
 void sw_check_decisions(struct sw_ruleset *rs, struct sw_diag *diag);
 
 /* Computes all parameter values for an area (or SW_NONE) on a day. value[i] receives the value of
@@ -421,7 +440,8 @@ bool sw_override_concerns(const struct sw_override *o, const struct sw_registry 
 /* Returns true if any override, on any day, names the area or one of its ancestors. */
 bool sw_params_differ(const struct sw_ruleset *rs, const struct sw_registry *r, uint32_t area);
 
-/* Returns true if the program reads events of the stream. `p` must not be NULL. */
+/* Returns true if the compiled expression `p`, which must not be NULL, reads events of the
+ * stream. */
 bool sw_prog_reads_stream(const struct sw_prog *p, uint32_t stream);
 
 #endif

@@ -71,9 +71,9 @@ static void parse_files(struct sw_ruleset *rs, struct sw_diag *diag)
     }
 }
 
-/* Loads params.yaml or params.csv and applies the tuned values. Having both files is an error,
- * since neither would clearly take precedence. Returns false on any error, so that the caller can
- * avoid follow-up errors in areas.yaml. */
+/* Loads params.yaml or params.csv and applies the values that were changed in the workbench. Having
+ * both files is an error, since neither would clearly take precedence. Returns false on any error,
+ * so that the caller can avoid follow-up errors in areas.yaml. */
 static bool load_params(struct sw_ruleset *rs, struct sw_diag *diag)
 {
     const struct sw_bundle_file *yaml = file_named(rs, "params.yaml");
@@ -106,9 +106,9 @@ static void each_rule_file(struct sw_ruleset *rs,
     }
 }
 
-/* Defines a file's macros for both household and area rules. Errors in the area session are
- * dropped, because a household macro is invalid there; an area rule that uses one gets the error
- * instead. */
+/* Defines a rule file's macros (named expressions) twice: for household rules and for area rules.
+ * Errors from the second definition are ignored, because a macro about households is invalid for
+ * areas. An area rule that uses such a macro gets the error instead. */
 static void load_macros(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
 {
     const struct sw_yaml *map = sw_yaml_get(root, "macros");
@@ -164,8 +164,8 @@ static void declare_rule(struct sw_ruleset *rs, const struct sw_yaml *y, uint32_
     }
 }
 
-/* Declares all rule names and tags before any rule is compiled, as fired("name") and
- * count_fired("tag") require. */
+/* Declares the names and tags of all rules to the expression compiler before any rule is compiled,
+ * so that an expression can refer to any rule with fired("name") or count_fired("tag"). */
 static void declare_rules(struct sw_ruleset *rs, struct sw_diag *diag)
 {
     size_t n = 0;
@@ -224,8 +224,8 @@ static const struct sw_type *type_of(struct sw_lang *l, const struct sw_field *f
     return sw_type_of(l, f->type == SW_FAREA ? SW_KPERSON : kinds[f->type]);
 }
 
-/* Declares an event stream to both compiler sessions. In area rules, each event has the additional
- * field `household`. */
+/* Declares an event stream and its fields to the expression compiler, once for household rules and
+ * once for area rules. In area rules, each event has the additional field `household`. */
 static void declare_stream(struct sw_ruleset *rs, const struct sw_stream *st)
 {
     static const struct sw_str household = {"household", 9};
@@ -262,7 +262,8 @@ static uint32_t fact_named(const struct sw_stream *facts, const char *name, enum
     return f == NULL || f->type != type ? SW_NONE : i;
 }
 
-/* Declares `members` as a list of person records, for expressions such as members.exists(m, …). */
+/* Declares the variable `members`, the list of a household's persons, so that rules can contain
+ * expressions such as members.exists(m, …). */
 static void declare_members(struct sw_ruleset *rs)
 {
     const struct sw_stream *st = rs->schema->persons;
@@ -311,7 +312,9 @@ static void declare_params(struct sw_ruleset *rs, struct sw_lang *l)
     }
 }
 
-/* Declares the streams, facts, parameters and periods to both compiler sessions. */
+/* Declares to the expression compiler the names that household rules and area rules can use: event
+ * streams, facts, parameters and periods. Also fills rs->fact with the indexes of the household
+ * facts that the engine itself reads. */
 static void declare_names(struct sw_ruleset *rs)
 {
     const struct sw_schema *s = rs->schema;

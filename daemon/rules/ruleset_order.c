@@ -5,9 +5,12 @@
 
 enum mark { UNSEEN, UNDER_WAY, PLACED };
 
-/* Adds to `out` the rules that `r` refers to with fired(). The expression `again.more` is left out.
- * It is evaluated after all rules, so it needs no order, and a rule that it merely consults must
- * remain able to raise an alert of its own (see sw_is_summand()). */
+/* Adds to `out` the rules whose results `r` reads with fired(), and which must therefore be
+ * evaluated before it.
+ *
+ * References in the rule's `again.more` expression are left out, because it is evaluated after all
+ * rules. Including them would also stop the rules that it reads from raising alerts of their own
+ * (see sw_is_summand()). */
 static void referenced_rules(const struct sw_rule *r, struct sw_rule_set *out)
 {
     const struct sw_prog *progs[] = {r->when, r->clear, r->score, r->message};
@@ -85,7 +88,8 @@ void sw_sort_rules(struct sw_ruleset *rs, struct sw_diag *diag)
 
 /* ---- index from streams to rules ---------------------------------------------------------- */
 
-/* Adds `askers` (the rule and its dependents) to the entry of each stream that the rule reads. */
+/* Records in `by_stream` that a new event of any stream that rule `r` reads requires evaluating the
+ * rules in `askers` again. These are `r` itself and the rules that depend on its result. */
 static void add_streams(struct sw_rule_set *by_stream, const struct sw_rule *r,
                         const struct sw_rule_set *askers)
 {
@@ -125,8 +129,8 @@ static bool reads_members(const struct sw_rule *r)
     return false;
 }
 
-/* Sets r->waits_for to the periodic feeds that could make the rule's condition true by being
- * silent. */
+/* Sets r->waits_for to the feeds that are expected to report regularly and whose missing events
+ * could make the rule's condition true. */
 static void find_feeds(struct sw_ruleset *rs, struct sw_rule *r)
 {
     const uint32_t *pairs = NULL;
@@ -148,7 +152,8 @@ static void find_feeds(struct sw_ruleset *rs, struct sw_rule *r)
     r->waits_for = wait;
 }
 
-/* Makes a rule that reads `members` depend on the streams that remove a member, such as deaths. */
+/* Arranges for a rule that reads a household's list of `members` to be evaluated again after each
+ * event that removes a member, such as a death. */
 static void index_members(struct sw_ruleset *rs, uint32_t rule)
 {
     rs->uses_members = true;

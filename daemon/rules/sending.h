@@ -28,8 +28,8 @@ struct sw_sending {
     /* the most messages that one person may get per day and per month; 0 for no limit */
     int32_t per_day, per_month;
     int32_t digest_at; /* time of the daily digest, in minutes after midnight */
-    /* Once a person has received this many messages in a month, only urgent questions about
-     * households are sent to that person. 0 means no limit. */
+    /* The monthly number of messages to one informant beyond which low-priority questions about
+     * households are not sent (see sw_budget_has_questions()). 0 means no limit. */
     int32_t questions;
     /* the most households that one SMS may ask an informant about; 0 means BUNDLE_MAX */
     int32_t bundle;

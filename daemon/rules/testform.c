@@ -199,8 +199,8 @@ static bool is_key(struct sw_str key)
     return false;
 }
 
-/* Returns true for the metadata keys of an event entry, such as `on`, `id` and `of`. Any other key
- * is the payload. */
+/* Returns true if a key in an event of a rule test only describes the event, such as `on` (its
+ * day), `id` and `of` (its household). Any other key holds the event's data. */
 static bool is_metadata_key(struct sw_str key)
 {
     return is_key(key) && !sw_str_is(key, "household") && !sw_str_is(key, "members");
@@ -344,8 +344,8 @@ static void check_one(struct sw_ruleset *rs, const struct sw_yaml *y, uint32_t r
                     _("a test without rule: expects {score: …, level: …, alert: …}"));
 }
 
-/* Checks one day's entry of `expect:`. Its levels must exist, and expectations about a rule require
- * the test to have a rule. */
+/* Checks what a rule test expects on one day (an entry of `expect:`). The alert levels that it
+ * names must exist, and it can expect a rule's result only if the test is about one rule. */
 static void check_expectation(struct sw_ruleset *rs, const struct sw_yaml *want, uint32_t rule,
                               struct sw_diag *diag)
 {

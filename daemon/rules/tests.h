@@ -10,7 +10,8 @@
 #include "rules/rules.h"
 #include <shouwang/rules/ruleset.h>
 
-/* Id of a test's main household, used when an entry has no `of:`. */
+/* The id of the household that a rule test is about, unless an entry of the test names another one
+ * with `of:`. */
 #define SW_MAIN_HOUSEHOLD "T0001"
 
 enum sw_test_entry_kind { ENTRY_EVENT, ENTRY_FACTS, ENTRY_PERSONS, ENTRY_EXPECTATION };
@@ -27,7 +28,9 @@ struct sw_test_entry {
     const struct sw_yaml *of;
     /* the area of an area event; NULL for the household's village */
     const struct sw_yaml *area;
-    const struct sw_yaml *data;     /* event fields, facts or members; NULL for a pure retraction */
+    /* the YAML map with the fields of the test's event, or with the household's changed facts or
+     * members; NULL if the entry only retracts an earlier event */
+    const struct sw_yaml *data;
     const struct sw_yaml *id;       /* event id that a later entry can retract, or NULL */
     const struct sw_yaml *reverses; /* id of the event that this entry retracts, or NULL */
     const struct sw_stream *stream; /* the event's type */
@@ -35,8 +38,9 @@ struct sw_test_entry {
     const struct sw_yaml *person;
 };
 
-/* One validated test. The runner reads the initial households, members and stale feeds directly
- * from the YAML map `y`. */
+/* One validated rule test. Its initial households, their members and the feeds that count as
+ * overdue are not parsed in advance; the code that runs the test reads them from the test's YAML
+ * map `y`. */
 struct sw_test {
     struct sw_test *next;
     const struct sw_yaml *y;
@@ -61,8 +65,8 @@ enum sw_expectation {
     EXPECT_SCORE,
     EXPECT_LEVEL,
     EXPECT_ALERT,
-    /* Marks the first expectation that is about the tested rule. The preceding ones are about the
-     * household or area as a whole. */
+    /* Not an expectation itself, but a boundary in this enum. The values from here on check the
+     * result of the tested rule, and those before check the household or area as a whole. */
     EXPECT_OF_RULE,
     EXPECT_POINTS = EXPECT_OF_RULE,
     EXPECT_TRUTH,

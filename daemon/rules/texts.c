@@ -49,7 +49,8 @@ static void keep_longer(struct sw_str *longest, struct sw_str text)
         *longest = text;
 }
 
-/* The longest value of each placeholder that the county's own files can supply. */
+/* The longest texts in the county's rule files that can be inserted into an SMS template, such as
+ * the longest label of a level. They are used to check how long a message can become. */
 struct longest {
     struct sw_str level, deadline, cause, question, rule, measure, how;
     /* the workflow state whose label and menu of reply digits are longest together */
@@ -103,7 +104,8 @@ static void find_longest(const struct sw_ruleset *rs, enum sw_template text, str
     }
 }
 
-/* Returns a sample value for {{cases}} in the format that the template uses. */
+/* Returns a sample list of cases for the placeholder {{cases}} of the SMS template `text`, in the
+ * format that real messages of that kind use. */
 static struct sw_str some_cases(enum sw_template text)
 {
     switch ((int)text) {

@@ -134,8 +134,10 @@ static const struct sw_json *change_of(const struct sw_json *changes, const char
     return c;
 }
 
-/* Writes to tuned.json those values of the parameter that differ from the rule folder's, using `to`
- * for the value `changed`. Returns true if it wrote any. */
+/* Writes one parameter's entry in tuned.json, the record of changes made in the workbench. The
+ * entry lists each dated value that differs from the rule folder's. If `changed` is not NULL, that
+ * dated value is being changed to `to` now. Returns false, and writes nothing, if no value
+ * differs. */
 static bool put_values(const struct sw_param *p, const struct sw_dated *changed, struct sw_value to,
                        struct sw_jw *w)
 {
@@ -224,8 +226,9 @@ void sw_tuned_put(const struct sw_ruleset *rs, const struct sw_json *changes, sw
 
 /* ---- listing tunable values for the workbench --------------------------------------------- */
 
-/* Writes `notes`: the parameter's future values and area overrides, which the workbench does not
- * change. */
+/* Writes the JSON member `notes` for parameter `i`. It lists in Chinese the values that start after
+ * `today` and those for single areas, since editing the parameter in the workbench does not affect
+ * them. */
 static void put_notes(const struct sw_ruleset *rs, size_t i, sw_day today, struct sw_jw *w)
 {
     const struct sw_param *p = &rs->param[i];

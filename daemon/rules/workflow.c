@@ -326,9 +326,9 @@ static void load_measures(struct sw_ruleset *rs, const struct sw_yaml *map, stru
 
 /* ---- transitions -------------------------------------------------------------------------- */
 
-/* Reports an error if the transition `m` lets a person close a case without giving a reason. No
- * reason is needed if the case closes by the informants' vote (`asked`) or after its final recheck
- * (the transition's `last` state). */
+/* Reports an error if the transition `m` lets a person close a case without giving a reason.
+ * `asked` is true if the transition leaves the state in which informants vote, where no reason is
+ * needed. */
 static void check_reason(struct sw_ruleset *rs, uint8_t event, const struct sw_workflow_move *m,
                          bool asked, struct sw_diag *diag)
 {
@@ -363,8 +363,8 @@ static const struct sw_yaml *after(const struct sw_yaml *words, const struct sw_
     return words->kind == SW_YLIST ? one->next : NULL;
 }
 
-/* Adds transition `m` from `state` for each event in row `y`. `any` is true if the row has `state:
- * any`. */
+/* Adds the transition `m` from `state` to the workflow, once for each event that `y`, an entry of
+ * `moves` in cases.yaml, names. `any` is true if the entry has `state: any`. */
 static void put_events(struct sw_ruleset *rs, uint8_t state, const struct sw_yaml *y,
                        const struct sw_workflow_move *m, bool any, struct sw_diag *diag)
 {
@@ -397,8 +397,9 @@ static void check_outcome(const struct sw_ruleset *rs, const struct sw_workflow_
                     _("last goes together with action: next_check or ask_next"));
 }
 
-/* Resolves the states, outcome and roles named in row `y` into `m`. Returns false if a name is
- * unknown. For `next: same`, m->next stays WORKFLOW_REFUSED until put_move() knows the state. */
+/* Looks up the states, outcome and roles that `y`, an entry of `moves` in cases.yaml, names, and
+ * stores them in the transition `m`. Returns false if a name is unknown. If the entry says `next:
+ * same`, m->next stays WORKFLOW_REFUSED for put_move() to fill in. */
 static bool find_names(const struct sw_ruleset *rs, const struct sw_yaml *y,
                        struct sw_workflow_move *m, struct sw_diag *diag)
 {
@@ -426,8 +427,9 @@ static bool find_names(const struct sw_ruleset *rs, const struct sw_yaml *y,
     return true;
 }
 
-/* Loads one row. Called twice per row: the first pass handles rows that name states, and the second
- * (`any`) handles rows with `state: any`. */
+/* Loads one entry of `moves` in cases.yaml into the workflow's transition table. It is called twice
+ * for each entry. With `any` false it loads only entries that name their states, and with `any`
+ * true only those with `state: any`. */
 static void load_move(struct sw_ruleset *rs, const struct sw_yaml *y, bool any,
                       struct sw_diag *diag)
 {
@@ -466,8 +468,9 @@ static void load_moves(struct sw_ruleset *rs, const struct sw_yaml *list, struct
     }
 }
 
-/* Gives the event `withdrawn` the same transition as `discarded`, to support older cases.yaml files
- * that do not mention `withdrawn`. */
+/* Supplies transitions for the event `withdrawn` (all causes of a case were retracted) if an older
+ * cases.yaml has none. They copy the start state's transition for `discarded` (an alert was dropped
+ * from a storm). */
 static void add_withdrawn(struct sw_workflow *l)
 {
     const struct sw_workflow_move *discard = &l->move[l->start][ON_DISCARDED];

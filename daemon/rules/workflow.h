@@ -37,7 +37,9 @@ enum sw_case_event {
     ON_UNREACHED,
     ON_PASSED_UP,
     ON_MEASURE, /* an assistance measure was carried out */
-    ON_GREEN,   /* "green channel": help is given before the paperwork */
+    /* help is given at once and the paperwork follows later, which policy calls the "green
+     * channel" */
+    ON_GREEN,
     ON_PAPERS,
     /* a person applies to register the household as monitored; village, township and county review
      * this */
@@ -61,18 +63,21 @@ enum sw_case_event {
 
 enum sw_workflow_action {
     DO_NOTHING,
-    DO_HAND_UP, /* pass the case to the team of the nearest higher area that has one */
+    /* pass the case to the team of the nearest enclosing area that has a team, for example from
+     * village to township */
+    DO_HAND_UP,
     DO_MEASURE, /* check that the reported assistance measure addresses the case's causes */
     /* record which person proposes to clear the case, since a different person must approve */
     DO_PROPOSE,
-    /* schedule the next recheck of a cleared case; if none is left, go to the transition's `last`
-     * state */
+    /* schedule the next follow-up check of a case whose risk was cleared; if none is left, enter
+     * the state in sw_workflow_move.last */
     DO_NEXT_CHECK,
     /* restart the follow-up checks of a cleared case (`rechecks` in cases.yaml) from the first
      * one */
     DO_RETURN,
     DO_MONITOR, /* register the household as monitored */
-    /* ask the next informant; if none is left, go to the transition's `last` state */
+    /* ask the next informant about the household; if none is left, enter the state in
+     * sw_workflow_move.last */
     DO_ASK_NEXT,
     WORKFLOW_ACTIONS
 };
@@ -84,7 +89,9 @@ enum sw_workflow_role {
     ROLE_TEAM,
     ROLE_TOWNSHIP,
     ROLE_COUNTY,
-    ROLE_ABOVE, /* the team of the area above that of the case's current owner acts next */
+    /* the next to act is the team one area higher than the case's current owner, such as the
+     * township's after the village's */
+    ROLE_ABOVE,
     /* a second person acts next: the nearest one up the hierarchy other than the person that made
      * the proposal */
     ROLE_OTHER,
@@ -93,8 +100,9 @@ enum sw_workflow_role {
 
 /* Returns the bit for a role. A person's relation to a case is a set of these bits. */
 #define SW_IS(role) (UINT8_C(1) << (role))
-/* The bit that marks a person as an informant, who only gives opinions on a case. It reuses the bit
- * of ROLE_KEEP, which no transition's list of permitted roles (`by:`) can name. */
+/* The bit that marks a person as an informant, in the set of SW_IS() bits that describes the
+ * person's relation to a case. The bit of ROLE_KEEP is free for this purpose, because ROLE_KEEP is
+ * not a role that a person can have. */
 #define SW_IS_INFORMANT SW_IS(ROLE_KEEP)
 
 /* How the deadline is set when a case enters a state. */
@@ -108,7 +116,8 @@ enum sw_workflow_clock {
 
 struct sw_workflow_state {
     struct sw_str name, label;
-    /* SMS text that explains the reply digits; if empty, `reply` from messages.yaml is used */
+    /* the SMS text that explains which digit to reply with in this state; if empty, the text
+     * `reply` from messages.yaml is used */
     struct sw_str reply;
     /* how the deadline is set when a case enters this state: an enum sw_workflow_clock */
     uint8_t clock;
@@ -128,8 +137,8 @@ struct sw_workflow_state {
 struct sw_workflow_move {
     struct sw_place at;
     uint8_t next; /* the next state; WORKFLOW_REFUSED if the event is not allowed */
-    /* the state to enter instead of `next` if the action finds no further recheck to schedule or
-     * informant to ask */
+    /* The state that the case enters instead of `next` if this transition should schedule a
+     * follow-up check or ask an informant, but none is left. */
     uint8_t last;
     /* what the engine does in addition to changing the state: an enum sw_workflow_action */
     uint8_t action;
@@ -156,10 +165,11 @@ struct sw_workflow_measure {
  * sw_case_event. */
 enum sw_workflow_meaning {
     WORDS_WHO = CASE_EVENTS, /* the reply asks which family the case is about */
-    /* the reply confirms an answer that the daemon suggested; without a suggestion it means
-     * "received" */
+    /* the reply says "yes": it confirms the answer that the daemon has suggested to the sender, or
+     * else just acknowledges the message */
     WORDS_YES,
-    WORDS_ALL,    /* the reply's answer applies to all cases that were sent together */
+    /* the reply says "all": its answer applies to every case that was listed in the same message */
+    WORDS_ALL,
     WORDS_DOUBT,  /* marks the reply as uncertain or as not being an answer */
     WORDS_POLITE, /* a courtesy or filler word, which is ignored */
     WORKFLOW_MEANINGS
@@ -176,8 +186,8 @@ struct sw_workflow_keyword {
     bool hint;
 };
 
-/* The change of a household's `kind` when it becomes monitored. Both are values of that enum in
- * schema.yaml. */
+/* How a household's registered `kind` changes when it is placed under monitoring: the old and the
+ * new value of that enum in schema.yaml. */
 struct sw_workflow_kind {
     struct sw_str before, then;
 };

@@ -3,8 +3,9 @@
 #include "workflow.h"
 #include <shouwang/base/i18n.h>
 
-/* Returns true if an action by a person, a relapse or a deadline leads from `state` to a state
- * marked in `good`. Merging, discarding and other automatic endings do not count. */
+/* Returns true if a case can get from `state` to a state marked in `good` in one transition.
+ * Transitions by which the engine ends a case that needs no more work, such as after a merge of
+ * households or a retraction, do not count. */
 static bool leads_on(const struct sw_workflow *l, size_t state, const bool *good)
 {
     for (size_t v = 0; v < CASE_EVENTS; v++) {

@@ -39,8 +39,8 @@ static const char *const clocks[] = {
     [CLOCK_KEEP] = "keep", [CLOCK_ALERT] = "alert", [CLOCK_CHECKS] = "rechecks", NULL};
 static const char *const persons[] = {"cadre", "team", "township", "county", NULL};
 
-/* The keys of a state's `deadline:` in cases.yaml. It is declared early because the deadline for a
- * single level reuses the first three keys, which are all but `levels`. */
+/* The keys of a state's `deadline:` in cases.yaml: days, hours, work_hours and levels. The array is
+ * declared before its definition because each entry under `levels` reuses the first three keys. */
 static const struct sw_key deadline_keys[4];
 const struct sw_keys sw_workflow_time_keys = {.name = "time", .key = deadline_keys, .n = 3};
 static const struct sw_keys times_by_level = {

@@ -36,10 +36,12 @@ struct sw_phone_candidate {
 struct sw_pseudonymiser {
     struct sw_hash_key key;
     sw_day today; /* a date of birth after this day makes an identity number invalid */
-    /* Returns true to leave a possible phone number unchanged. If NULL, all are replaced. */
+    /* An optional callback that returns true if a number that looks like a phone number must be
+     * left unchanged. If it is NULL, all such numbers are pseudonymised. */
     bool (*spare)(void *ctx, const struct sw_phone_candidate *found);
-    /* Returns true if values of the JSON key `name` in this text are personal names. If NULL, they
-     * are left unchanged. */
+    /* An optional callback that returns true if the JSON key `name` holds a person's name in this
+     * text, so that its value must be pseudonymised. If it is NULL, values of `name` are left
+     * unchanged. */
     bool (*of_person)(void *ctx);
     void *ctx;
 };
@@ -48,15 +50,15 @@ struct sw_pseudonymiser {
  * the text contains nothing to replace. */
 bool sw_pseudonymise(const struct sw_pseudonymiser *v, struct sw_str text, struct sw_buf *out);
 
-/* Checks whether `s` is the token of an identity number, a phone number or a name. */
+/* Checks whether `s` is the pseudonym of an identity number, a phone number or a name. */
 bool sw_is_pseudonym(struct sw_str s);
-/* Checks whether `s` is the token of an identity number, valid or not. If it is, *fault receives
- * the result of validating the original number. */
+/* Checks whether `s` is the pseudonym of an identity number, valid or not. If it is, *fault
+ * receives the result of validating the original number. */
 bool sw_pseudonym_is_idno(struct sw_str s, enum sw_idno_fault *fault);
-/* Returns the last four characters of the original number, given the token of a valid number. */
+/* Returns the last four characters of a valid identity number, given its pseudonym `token`. */
 struct sw_str sw_pseudonym_last_digits(struct sw_str token);
 
-/* Checks whether `s` is the token of a name. If it is, *shown receives the masked name, such as
+/* Checks whether `s` is the pseudonym of a name. If it is, *shown receives the masked name, such as
  * "张*", which points into `s`. */
 bool sw_pseudonym_is_name(struct sw_str s, struct sw_str *shown);
 

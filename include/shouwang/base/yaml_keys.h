@@ -41,14 +41,15 @@ struct sw_key {
     const char *help; /* one line of help for the file's author, marked with N_() */
     enum sw_key_kind kind;
     bool required;
-    /* sw_keys_read() does not check inside this key's map or list, because the file's loader does
-     * so with a separate call */
+    /* If set, sw_keys_read() checks only that this key's value is a map or list, and not its
+     * contents. The file's loader checks those with a separate call. */
     bool later;
     bool choice; /* exactly one of the map's keys with this flag must be present */
-    /* If set, using this key is an error, and this untranslated text says what to write instead. It
-     * is meant for keys that similar tools support but Shouwang does not. */
+    /* If set, the YAML key is forbidden, and this untranslated text is the error's advice on what
+     * to write instead. It is meant for keys that similar tools support but Shouwang does not. */
     const char *refused;
-    /* The key is not required if the key `unless_key` has the value `unless_word`. */
+    /* If set, this YAML key is required except in a map in which the key named `unless_key` has the
+     * value `unless_word`. */
     const char *unless_key, *unless_word;
     /* inclusive limits of the key's numeric value or of its length; there are no limits if both are
      * 0 */
@@ -56,11 +57,14 @@ struct sw_key {
     const char *pattern; /* POSIX extended regular expression that a text must match */
     /* untranslated description of a valid value, which follows "expected" in error messages */
     const char *wanted;
-    const char *usual;         /* default for an absent key, written as in the file; scalars only */
-    const char *const *words;  /* allowed values of SW_KEY_WORD; ends with NULL */
+    const char *usual; /* default for an absent key, written as in the file; scalars only */
+    /* for a key of kind SW_KEY_WORD, the words that are allowed as its value, followed by NULL */
+    const char *const *words;
     const struct sw_keys *of;  /* table of the keys of a nested map */
     const struct sw_key *item; /* type of a list's entries; NULL allows any entry */
-    const struct sw_key *or_else; /* alternative type that the value may have */
+    /* a second type that this key's value may have, tried if the value does not fit the first; or
+     * NULL */
+    const struct sw_key *or_else;
     /* offset and size of the struct member that receives the value (see SW_INTO); if `size` is 0,
      * the value is not stored */
     size_t into, size;
@@ -118,7 +122,8 @@ struct sw_key {
 enum sw_key_names { SW_NAMES_ANY, SW_NAMES_WORDS, SW_NAMES_DOTTED, SW_NAMES_DATES, SW_NAMES_YEARS };
 
 struct sw_keys {
-    const char *name; /* name of the table under $defs in the JSON Schema */
+    /* the name under which this table of keys appears in `$defs` of the generated JSON Schema */
+    const char *name;
     const struct sw_key *key;
     size_t n;
     /* the type of the values under keys that the table does not list; NULL forbids such keys */

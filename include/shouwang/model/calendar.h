@@ -18,7 +18,8 @@
 /* a calendar of working days; opaque, and allocated in the arena passed to sw_calendar_read() */
 struct sw_calendar;
 
-/* The key table of calendar.yaml. */
+/* The keys that are allowed in calendar.yaml, for validating the file and generating its JSON
+ * Schema. */
 extern const struct sw_keys sw_calendar_keys;
 
 /* Builds a calendar in `arena` from the parsed calendar.yaml. Adds any errors to `diag` and never
@@ -31,8 +32,8 @@ const struct sw_calendar *sw_calendar_read(struct sw_arena *arena, const struct 
 size_t sw_calendar_years(const struct sw_calendar *c, const int32_t **years);
 /* Checks whether the calendar defines the holidays of `year`. */
 bool sw_calendar_has(const struct sw_calendar *c, int32_t year);
-/* Checks whether the day's year has no State Council notice, so that the statutory holidays
- * apply. */
+/* Checks whether calendar.yaml lacks the year of `day`, so that its working days can only be
+ * estimated from the statutory holidays. */
 bool sw_calendar_is_provisional(const struct sw_calendar *c, sw_day day);
 /* Returns a year that should be in the calendar by `today` but is not, or 0. This is the current
  * year or, from November on, when its holidays are announced, the next year. */

@@ -20,7 +20,7 @@ struct sw_registry;
 #define SW_BATCH_CLOSED "feed.batch.closed"
 #define SW_TABLE_SOURCE "table/"   /* prefix of the source of rows imported from a table */
 #define SW_CASE_ACT     "case.act" /* event type: a person acts on a case */
-/* prefix of the event types of audit records (engine/effects.h) */
+/* prefix of the event types that record a user's action for the audit log */
 #define SW_PAGE         "page."
 #define SW_PENDING_DROP "parked.drop" /* event type: discard a pending event */
 /* attribute that identifies the file an event came from */
@@ -34,7 +34,8 @@ struct sw_registry;
 /* event type: an update or cancellation of a public (CAP) warning did not match exactly one earlier
  * warning */
 #define SW_WARNING_UNMATCHED "warning.unmatched"
-/* event type: a person has finished reviewing a warning that was listed for review */
+/* event type: a person has finished reviewing a public (CAP) warning that was set aside for a human
+ * check */
 #define SW_WARNING_DONE "warning.done"
 
 /* The reason why an event was refused. sw_refusal_name() gives the `reason` used in metrics and in
@@ -55,11 +56,13 @@ enum sw_refusal {
     SW_REFUSED_TOO_MANY,        /* the subject's history is full */
     SW_REFUSED_NOT_YET,         /* dated after tomorrow; the event can be sent again later */
     SW_REFUSED_REUSED_ID,       /* an earlier event had the same id but different content */
-    SW_REFUSED_ERASED,          /* the subject was erased on request */
-    SW_REFUSED_TOO_OLD,         /* older than the retention period of its type */
-    SW_REFUSED_FOREIGN_SOURCE,  /* the feed may not use this source (rights.h) */
-    SW_REFUSED_FOREIGN_TYPE,    /* the feed may not send this event type */
-    SW_REFUSED_FOREIGN_AREA,    /* the subject is outside the feed's areas */
+    /* the household or person that the event is about was erased on request */
+    SW_REFUSED_ERASED,
+    SW_REFUSED_TOO_OLD, /* older than the retention period of its type */
+    /* the event's `source` attribute is not one that the sending feed may use (rights.h) */
+    SW_REFUSED_FOREIGN_SOURCE,
+    SW_REFUSED_FOREIGN_TYPE, /* the feed may not send this event type */
+    SW_REFUSED_FOREIGN_AREA, /* the subject is outside the feed's areas */
     SW_REFUSALS
 };
 
@@ -137,28 +140,29 @@ struct sw_event {
     const struct sw_stream *stream;
     uint32_t subject; /* index of the household or area in the registry */
     bool is_area;
-    /* the event is a row of an imported table, so its date is compared too when checking whether it
-     * is a repeat */
+    /* True if the event is a row of an imported table. A second event with the same id then counts
+     * as a harmless repeat only if its date is equal too. */
     bool is_row;
     bool has_data;     /* false if the event only reverses another event */
     sw_day day;        /* local day on which the event happened */
     uint16_t moment;   /* time of day, in units of two seconds */
     uint64_t key;      /* hash of (source, id), used to detect repeats */
     uint64_t reverses; /* key of the event that this one reverses, or 0 */
-    /* hash of the event's content (sw_event_content()), for events of which only the key is
-     * stored */
+    /* Hash of the event's content (sw_event_content()). If the event is stored without its fields,
+     * this hash distinguishes a repeat from a different event that reuses the id. */
     uint32_t content;
-    /* when the source recorded the event, in seconds since 1970; used in streams with `replaces:`
-     * to find the newest row */
+    /* When the source recorded the event, in seconds since 1970. In streams in which newer rows
+     * replace older ones, this decides which row is newest. */
     uint32_t stated;
     struct sw_value *value; /* one value per field; SW_KUNKNOWN for an absent field */
-    /* Set if the event was refused only because a household or person is not registered yet.
-     * `missing_kind` is "household", "person", "person-idno" or "person-name", and `missing` is the
-     * id or token. Otherwise `missing` is empty. */
+    /* If the event was refused only because a household or person is not registered yet,
+     * `missing_kind` says how the event names it: "household", "person", "person-idno" (by identity
+     * number) or "person-name". `missing` is then the id or pseudonym, and is otherwise empty. */
     const char *missing_kind;
     struct sw_str missing;
-    /* hash of the event's personal details (sw_identity_hash()), under which the county's decision
-     * on the person is stored; 0 if there are no details */
+    /* A hash of the details by which the event identifies a person, such as identity number and
+     * name, or 0 if there are none. If the county decides by hand which person they refer to, its
+     * decision is stored under this hash. */
     uint64_t identity_hash;
     enum sw_doubt doubt;
     /* if `doubt` is SW_DOUBT_DIFFERS, the index of the registered person whose name or date of
@@ -210,7 +214,9 @@ struct sw_case_act_event {
     /* the household that the sender names when asked which households of an area are affected */
     struct sw_str household;
     int64_t if_step;
-    sw_day until; /* the date in the event's field `until`; SW_DAY_NEVER if absent */
+    /* if the action pauses the case's deadline, the last day of the pause; SW_DAY_NEVER if the
+     * event gives none */
+    sw_day until;
 };
 /* Validates the form of a case.act event and fills *out with strings allocated in `arena`. Does not
  * check that the case exists or that the action is allowed. */
@@ -218,10 +224,10 @@ enum sw_refusal sw_case_act_read(struct sw_arena *arena, const struct sw_registr
                                  const struct sw_envelope *in, struct sw_case_act_event *out,
                                  struct sw_err *err);
 
-/* Validates a `parked.drop` or difference.settle event and stores the id from its subject in
- * *which. For `parked.drop` the id identifies one pending event, or all pending events with the
- * same personal details (sw_identity_hash()). For difference.settle it identifies the difference.
- */
+/* Validates an event that discards pending events (`parked.drop`) or accepts a difference between a
+ * department's list and the register (difference.settle). Stores the id from the event's subject in
+ * *which. It identifies one pending event, all pending events with the same personal details
+ * (sw_identity_hash()), or the difference. */
 enum sw_refusal sw_drop_read(struct sw_arena *arena, const struct sw_registry *registry,
                              const struct sw_envelope *in, uint64_t *which, struct sw_err *err);
 

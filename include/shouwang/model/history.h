@@ -18,8 +18,8 @@
 
 #include <shouwang/model/event.h>
 
-/* Event keys are 48-bit hashes. With 100 events per subject, about one subject in 10^11 has a
- * collision. */
+/* Mask for an event's key, the 48-bit hash of its source and id. With 100 events per subject, about
+ * one subject in 10^11 has a collision. */
 #define SW_KEY_MASK ((UINT64_C(1) << 48) - 1)
 
 struct sw_history {
@@ -41,23 +41,27 @@ enum sw_recorded {
 /* Adds an event to the history. If the event reverses (cancels) an earlier one, marks that one as
  * reversed. */
 enum sw_recorded sw_history_add(struct sw_history *h, const struct sw_event *e);
-/* Records only the key of an input that has no event record of its own, so that a repeat can be
- * detected. `content` is a hash of the input; 0 disables the comparison of content. */
+/* Remembers that an input was seen, without storing its data, so that a repeat can be detected.
+ * `key` is the hash of its source and id. `content` is a hash of its data, which reveals a
+ * different input that reuses the id; 0 disables that check. */
 enum sw_recorded sw_history_note(struct sw_history *h, uint64_t key, uint32_t content);
-/* Checks a key as sw_history_note() would, without changing the history. Returns SW_RECORDED if the
- * key is new. */
+/* Checks whether the input with this key (the hash of its source and id) is new, a repeat, or
+ * reuses an id with a different `content` hash. Returns SW_RECORDED, SW_RECORDED_REPEAT or
+ * SW_RECORDED_REUSED respectively, and does not change the history. */
 enum sw_recorded sw_history_check_key(const struct sw_history *h, uint64_t key, uint32_t content);
 /* Checks whether an input with this key was recorded, even if it has been reversed since. */
 bool sw_history_has(const struct sw_history *h, uint64_t key);
 /* Deletes the record with this key, if there is one. */
 void sw_history_forget(struct sw_history *h, uint64_t key);
-/* Removes an event so that its key can be used again. If the event had been reversed, the
- * reversal's placeholder is restored. */
+/* Removes the event with this key (the hash of its source and id), so that it can be sent again. If
+ * the event had been reversed, leaves a placeholder so that it counts as reversed when it arrives
+ * again. */
 void sw_history_retract(struct sw_history *h, uint64_t key);
 /* Cancels the reversal of the event with this key, whether or not the event has arrived yet. */
 void sw_history_unreverse(struct sw_history *h, uint64_t key);
-/* Checks whether the history holds only the key of this input and no fields, as it does for a pure
- * reversal or a registry change. */
+/* Checks whether the history remembers the input with this key (the hash of its source and id)
+ * without storing any of its data. That is the case for a reversal without data, and for some
+ * changes to the register. */
 bool sw_history_is_note(const struct sw_history *h, uint64_t key);
 /* Returns the stream of the event or fact with this key, even if it was reversed. Returns SW_NONE
  * if there is no such record. */
@@ -86,9 +90,9 @@ void sw_history_index(const struct sw_history *h, const unsigned char **begin, s
  * replaced records and those before c->since. Returns false at the end of the stream. */
 bool sw_history_next(const struct sw_stream *st, struct sw_cursor *c);
 
-/* Computes a household's facts on `day`. For each field i of the facts stream, value[i] is its
- * value (SW_KUNKNOWN if unknown) and until[i] is the next later day on which it is set, or
- * SW_DAY_NEVER. Strings point into the history. */
+/* Computes a household's facts on `day`. For each field i of the stream `facts`, value[i] receives
+ * its value (SW_KUNKNOWN if unknown), and until[i] the first later day for which the history holds
+ * a new value, or SW_DAY_NEVER. Strings point into the history. */
 void sw_history_facts(const struct sw_history *h, const struct sw_stream *facts, sw_day day,
                       struct sw_value *value, sw_day *until);
 

@@ -15,8 +15,8 @@ struct sw_household {
     uint32_t next_in_area; /* next household in the same area, or SW_NONE */
     uint32_t assignment;   /* index of the household's newest assignment of a cadre, or SW_NONE */
     uint32_t first_person; /* first member, or SW_NONE if there are no members */
-    /* The household that this one was merged into, or SW_NONE. The placeholder of an erased
-     * household has its own index here. */
+    /* The household that this one was merged into, or SW_NONE. A household that only stands in for
+     * one erased on request has its own index here, so that no rule evaluates it. */
     uint32_t merged_into;
     uint32_t split_from; /* the household that this one split from, or SW_NONE */
     sw_day split_day;
@@ -28,8 +28,8 @@ struct sw_person {
     uint64_t name; /* hash of the pseudonym of the person's name, or 0 if the name is unknown */
     uint32_t household;
     uint32_t next_in_household;
-    /* Day of the registry event that put the person in the current household; `moment` is its time
-     * of day. An older event that arrives later does not move the person. */
+    /* The day of the registry event that put the person in the current household, with its time of
+     * day in `moment`. An older event that arrives later does not move the person. */
     sw_day since;
     uint16_t moment;
     uint16_t idno_moment;
@@ -44,13 +44,15 @@ struct sw_person {
     uint16_t name_moment, birth_moment;
 };
 
-/* A match decision: the county's ruling on which person some personal details refer to.
- * sw_registry.match is sorted by identity_hash. */
+/* The county's manual decision on which registered person is meant by the identity number, name and
+ * other details in an event. The array sw_registry.match holds these decisions, sorted by
+ * identity_hash. */
 struct sw_match {
     /* hash of the personal details that were decided on (sw_identity_hash()), or of an identity
      * number alone */
     uint64_t identity_hash;
-    uint64_t key; /* key of the event that made the decision */
+    /* hash of the source and id of the registry.match event that recorded this decision */
+    uint64_t key;
     /* the id of the matched person, interned in sw_registry.texts; SW_NONE if the county declined
      * the match */
     uint32_t person;
@@ -69,21 +71,27 @@ struct sw_area {
     struct sw_history history; /* events that affect the whole area */
     /* the area's name under this code, as an id in sw_registry.texts, or SW_NONE */
     uint32_t name;
-    /* index of the area that this code belongs to, which is the entry of the area's first code and
-     * may be this entry */
+    /* The index that identifies the area with this code. An area that changes its code gets one
+     * entry per code, and is identified by the first. For that first entry, `is` is its own
+     * index. */
     uint32_t is;
-    /* in the entry of an area's first code: the index of the entry with its current code and
-     * name */
+    /* If this is the entry of an area's first code, the index of the entry with the code and name
+     * that the area has today. They differ after the area was given a new code. */
     uint32_t shown;
-    uint32_t next_code;   /* next entry in the list of the area's later codes, or SW_NONE */
+    /* index of the entry for another code that the same area was given later, forming a linked
+     * list; SW_NONE at its end */
+    uint32_t next_code;
     uint32_t next_parent; /* the area's parent starting on day `from`, or SW_NONE */
-    /* day on which this entry's code, or the area's move to `next_parent`, takes effect */
+    /* the first day on which this area code is valid, or on which the area moves under the area
+     * `next_parent` */
     sw_day from;
     uint32_t parent; /* the enclosing area; SW_NONE for the county */
     uint32_t first_child, next_sibling;
     uint32_t first_household;
     uint32_t assignment;
-    bool is_part; /* the area was merged into another of the same level, now its parent */
+    /* this area was merged into another of the same level, such as a neighbouring village, and is
+     * now stored as a subarea of it */
+    bool is_part;
     uint8_t pad[7];
 };
 
@@ -149,8 +157,8 @@ struct sw_full_list {
 };
 
 struct sw_registry {
-    /* Keys of applied events that belong to no household or area, such as changes to cadres, teams
-     * and absences, and closed batches. */
+    /* The hashed ids of applied events that belong to no household or area, for detecting repeats.
+     * Examples are changes to cadres, teams and absences, and the ends of batches. */
     struct sw_history keys;
     struct sw_history erased; /* hashes of erased ids, with the time of erasure (erased.c) */
     struct sw_intern household_id, person_id, area_code, cadre_id, team_id, assignment_id,
@@ -188,7 +196,8 @@ struct sw_registry {
     struct sw_full_list *full_list;
     size_t full_list_cap;
     uint32_t full_lists;
-    struct sw_hash_key key; /* hash key for event keys; differs per database */
+    /* the secret key with which event ids are hashed; it differs per database */
+    struct sw_hash_key key;
     /* Set in rule tests. Events may then omit required fields, which read as unknown, and may have
      * types that normally only the engine produces. */
     bool lenient;
@@ -212,20 +221,24 @@ enum sw_refusal sw_event_reused(const struct sw_envelope *in, struct sw_err *err
 
 /* The effects of one registry event, to which the engine has to react. */
 struct sw_changed {
-    bool repeat; /* the event's key was already known, so nothing changed */
+    /* an event with the same source and id was already applied, so nothing changed */
+    bool repeat;
     /* an event with the same source and id was already applied, but had different content */
     bool reused;
     uint32_t household; /* the household with changed facts or members, or SW_NONE */
-    uint32_t left;      /* the household that a person left or that was merged away, or SW_NONE */
-    bool merged;        /* the household `left` was merged into `household` */
-    bool area_changed;  /* a household moved to another area, or left its area in a merge */
-    uint32_t area;      /* if area_changed is set: the previous area, or SW_NONE */
-    uint32_t recoded;   /* an area with a new code, name or parent as of today, or SW_NONE */
-    uint64_t reverses;  /* key of the event that a registry.household event reversed, or 0 */
-    uint32_t assigned;  /* a household with changed cadre assignments, or SW_NONE */
-    bool people;        /* teams, leaders or absences changed, which may affect any household */
-    /* if the event decided which person some personal details refer to, their sw_identity_hash();
-     * otherwise 0 */
+    /* the household that a person moved out of, or that was merged into another one; otherwise
+     * SW_NONE */
+    uint32_t left;
+    bool merged;       /* the household `left` was merged into `household` */
+    bool area_changed; /* a household moved to another area, or left its area in a merge */
+    /* if area_changed is set, the area in which the household lived before the event, or SW_NONE */
+    uint32_t area;
+    uint32_t recoded;  /* an area with a new code, name or parent as of today, or SW_NONE */
+    uint64_t reverses; /* key of the event that a registry.household event reversed, or 0 */
+    uint32_t assigned; /* a household with changed cadre assignments, or SW_NONE */
+    bool people;       /* teams, leaders or absences changed, which may affect any household */
+    /* If the event records the county's decision on which person is meant by an identity number,
+     * name and other details, the sw_identity_hash() of those details. Otherwise 0. */
     uint64_t match;
     /* pseudonym of the identity number that a registry.match event linked to a person, or empty */
     struct sw_str idno;
@@ -249,16 +262,16 @@ uint32_t sw_registry_household(const struct sw_registry *r, struct sw_str id);
 uint32_t sw_registry_person(const struct sw_registry *r, struct sw_str id);
 /* Returns the index of the area with this current, former or future code, or SW_NONE. */
 uint32_t sw_registry_area(const struct sw_registry *r, struct sw_str code);
-/* Calls `each` for the additional area codes that a search for the code prefix `begin` must cover
- * because areas were given new codes. These are the current and former codes, not starting with
- * `begin`, of each area that has a code with the prefix or lies within such an area. */
+/* Finds the area codes that a search by the code prefix `begin` would miss because areas were given
+ * new codes. Calls `each` for every current or former code that lacks the prefix, if its area or an
+ * enclosing area also has a code with the prefix. */
 void sw_area_other_codes(const struct sw_registry *r, struct sw_str begin,
                          void (*each)(void *ctx, struct sw_str code), void *ctx);
-/* Looks up the token of an identity number and stores in *n how many persons have it. Returns the
- * person's index if there is exactly one, and SW_NONE otherwise. */
+/* Looks up an identity number by its pseudonym `token`, and stores in *n how many persons have it.
+ * Returns the person's index if there is exactly one, and SW_NONE otherwise. */
 uint32_t sw_registry_idno(const struct sw_registry *r, struct sw_str token, uint32_t *n);
-/* Returns a translated explanation of why the identity number behind `token` is invalid, or NULL if
- * it is valid. The string is static. */
+/* Returns a translated explanation of why the identity number with the pseudonym `token` is
+ * invalid, or NULL if it is valid. The string is static. */
 const char *sw_idno_fault_text(struct sw_str token);
 
 /* ---- erasure on request (erased.c) -------------------------------------------------------- */
@@ -275,22 +288,25 @@ bool sw_registry_erased_next(const struct sw_registry *r, uint32_t *at, uint64_t
                              sw_time *when);
 /* Checks whether `id` is a placeholder, such as "~412", that replaces an erased id in the log. */
 bool sw_is_erased_name(struct sw_str id);
-/* Returns the index of the placeholder household with this id, creating it if necessary. A
- * placeholder has no members and no area. */
+/* Returns the index of the household that stands in for an erased one under a placeholder id such
+ * as "~412", creating it if necessary. It has no members and no area, and exists so that retained
+ * decisions have a subject. */
 uint32_t sw_registry_placeholder(struct sw_registry *r, struct sw_str id);
 
 /* ---- matching events to persons (match.c) ------------------------------------------------- */
 
-/* Returns the identity hash of an event: a non-zero 48-bit hash of its subject and personal
- * details. Match decisions are stored under this hash. The village is left out if the subject has a
- * valid identity number. */
+/* Returns a non-zero 48-bit hash of the details by which an event identifies a person: its subject,
+ * and the name, date of birth and village. The village is left out if the subject has a valid
+ * identity number. If the county decides by hand which person is meant, the decision is stored
+ * under this hash. */
 uint64_t sw_identity_hash(const struct sw_registry *r, struct sw_str subject,
                           const struct sw_person_details *who);
 /* Buffer size for a 48-bit hash written as 12 letters and a NUL. */
 #define SW_MATCH_SIZE 13
 /* Writes a 48-bit hash as the 12 letters from a to p that users see as an id. */
 void sw_match_id_format(uint64_t hash, char out[SW_MATCH_SIZE]);
-/* Computes the import id of a file from its contents, as 12 letters. */
+/* Computes the id of an imported file from its contents, as 12 letters. The file's events carry
+ * this id, so that they can be retracted together. */
 void sw_import_id(struct sw_str file, char id[SW_MATCH_SIZE]);
 /* Returns the event's JSON text with the attribute SW_IMPORT_ID added, built in `out`. Returns the
  * event unchanged if it is not an object, already has the attribute, or would become too large. */
@@ -300,9 +316,11 @@ bool sw_match_id_parse(struct sw_str letters, uint64_t *hash);
 /* Returns the county's decision on which person the personal details with this hash refer to, or
  * NULL. The pointer is valid until the next decision is added. */
 const struct sw_match *sw_match_find(const struct sw_registry *r, uint64_t identity_hash);
-/* Returns the match decision that links the token of an identity number to a person, or NULL. */
+/* Returns the county's decision that links the identity number with the pseudonym `token` to a
+ * person, or NULL if there is none. */
 const struct sw_match *sw_match_of_number(const struct sw_registry *r, struct sw_str token);
-/* Returns a non-zero hash of a name's token, or 0 if `token` is not the token of a name. */
+/* Returns a non-zero hash of `token`, the pseudonym of a person's name. Returns 0 if `token` is not
+ * such a pseudonym. */
 uint64_t sw_name_hash(const struct sw_registry *r, struct sw_str token);
 
 /* The result of comparing a detail in an event with the registry. It is unknown if either side
@@ -319,8 +337,8 @@ enum sw_fit sw_birth_fits(const struct sw_registry *r, uint32_t person,
 enum sw_fit sw_area_fits(const struct sw_registry *r, uint32_t person,
                          const struct sw_person_details *who);
 
-/* Returns the text with this text id, or an empty string for SW_NONE. It is valid until the next
- * text is added. */
+/* Returns the string with the id `text` in r->texts, such as a name or a phone number, or an empty
+ * string for SW_NONE. It is valid until the next string is added. */
 struct sw_str sw_registry_text(const struct sw_registry *r, uint32_t text);
 /* Returns an area's current name, or its code if it has no name. Returns an empty string for
  * SW_NONE. */

@@ -17,8 +17,9 @@
 
 #include <shouwang/model/registry.h>
 
-/* Returns the first day of the stream's replacement period that contains `day`. Returns 0 for a
- * stream that has no periods. */
+/* Returns the first day of the period, such as the year or month, that contains `day` and within
+ * which newer rows of the stream replace older ones. Returns 0 if the stream's `replaces:` setting
+ * in schema.yaml does not divide time into periods. */
 sw_day sw_period_start(const struct sw_schema *s, const struct sw_stream *st, sw_day day);
 
 /* How a newly recorded event affected the rows that it can replace or be replaced by. */
@@ -28,15 +29,16 @@ struct sw_replace_result {
     bool replaced; /* the event replaced an older row that was in effect */
 };
 
-/* Checks whether sw_replace_resolve() must be called after recording the event. It is not needed
- * for events that only add to a history. */
+/* Checks whether event `e` can change which rows of a history are replaced by newer ones. If so,
+ * the caller must call sw_replace_resolve() after recording the event. */
 static inline bool sw_may_replace(const struct sw_schema *s, const struct sw_event *e)
 {
     return e->stream->replaces != SW_REPLACES_NONE || (e->reverses != 0 && s->any_replaces);
 }
 
-/* Updates which rows of `h` are marked as replaced after event `e` was recorded there. Considers
- * the rows with the same period and key fields as the event, or as the event that it reverses. */
+/* Updates which rows of `h` are marked as replaced by newer ones, after event `e` was recorded
+ * there. Considers only the rows that can replace, or be replaced by, the event or the event that
+ * it reverses. */
 struct sw_replace_result sw_replace_resolve(const struct sw_registry *r, const struct sw_schema *s,
                                             struct sw_history *h, const struct sw_event *e);
 
@@ -55,13 +57,13 @@ bool sw_replace_resolve_stream(const struct sw_registry *r, const struct sw_sche
 uint32_t sw_full_list_close(struct sw_registry *r, const struct sw_schema *s,
                             const struct sw_batch_report *batch, uint32_t needed, uint32_t pending,
                             bool *news);
-/* Counts a recorded or pending row towards the full list (struct sw_full_list) that it belongs to,
- * if that list was already closed. Returns the list's index if enough of its rows have now arrived
- * to make it complete, and SW_NONE otherwise. */
+/* Counts a newly arrived row towards the full list that it belongs to, if the sender has already
+ * announced the end of that list. Returns the list's index in r->full_list if enough of its rows
+ * have now arrived to make it complete, and SW_NONE otherwise. */
 uint32_t sw_full_list_arrived(struct sw_registry *r, const struct sw_schema *s,
                               const struct sw_event *e);
-/* Returns how many rows of a closed full list (struct sw_full_list) have arrived, or SW_NONE if a
- * newer list has superseded it. */
+/* Returns how many rows have arrived of a full list whose end the sender has announced, or SW_NONE
+ * if a newer list has superseded it. */
 uint32_t sw_full_list_rows(const struct sw_registry *r, const struct sw_schema *s,
                            const struct sw_batch_report *batch);
 /* Returns a copy of the complete full list (a batch that supersedes older rows) that is in force

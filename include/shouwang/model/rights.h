@@ -14,9 +14,10 @@
 const struct sw_feed *sw_schema_feed(const struct sw_schema *s, struct sw_str name);
 /* Checks whether `source` is the feed's `source:` or a path below it. */
 bool sw_feed_has_source(const struct sw_feed *f, struct sw_str source);
-/* Returns the index of the feed to which an event is attributed. This is a feed with `types:` that
- * owns `source` and may send the stream, or else the stream's own feed. Also used during replay,
- * with the schema that was active at the time. */
+/* Returns the index of the feed that counts as the sender of an event of stream `st` from `source`.
+ * This is normally the feed that schema.yaml names for the stream. However, a feed that owns
+ * `source` and is allowed to send the stream by its `types:` list takes precedence. Also used
+ * during replay, with the schema that was active at the time. */
 uint32_t sw_feed_of_event(const struct sw_schema *s, const struct sw_stream *st,
                           struct sw_str source);
 /* Checks whether feed `f` is permitted to send the event. Returns SW_ACCEPTED, or one of the
@@ -24,9 +25,10 @@ uint32_t sw_feed_of_event(const struct sw_schema *s, const struct sw_stream *st,
 enum sw_refusal sw_feed_authorise(const struct sw_schema *s, const struct sw_registry *r,
                                   const struct sw_feed *f, const struct sw_envelope *in,
                                   struct sw_err *err);
-/* Makes a feed act under its own name. For case.act and registry.match from a feed with `types:`,
- * returns a copy of the event in `arena` with data.by set to the feed's `by:` (or its name).
- * Otherwise returns `text`, from which `in` was parsed. */
+/* Prevents a feed from acting in another person's name. If a feed with a `types:` list in
+ * schema.yaml sends a case.act or registry.match event, returns a copy of the event in `arena` in
+ * which the actor, data.by, is the feed's configured `by:` or else its name. Otherwise returns
+ * `text`, the JSON from which `in` was parsed. */
 struct sw_str sw_feed_set_actor(struct sw_arena *arena, const struct sw_feed *f,
                                 const struct sw_envelope *in, struct sw_str text);
 

@@ -54,12 +54,12 @@ enum sw_replaces {
 /* A stream's `compare:` setting in schema.yaml. It names the household or person fact in the
  * register against which a department's complete lists are checked for differences. */
 struct sw_compare {
-    /* the stream of household or person facts that rows are compared with; NULL if they are not
-     * compared */
+    /* the stream that holds the register's facts about households or persons, against which a
+     * department's list is checked; NULL if there is no such check */
     const struct sw_stream *facts;
     uint32_t fact; /* index of the compared field in `facts` */
-    /* index of the row's field that is compared with the registered fact; if SW_NONE, appearing in
-     * the list means that the fact is true */
+    /* Index of the field in a department's rows that is compared with a fact in the register. If it
+     * is SW_NONE, the mere presence of a row means that the fact should be true. */
     uint32_t field;
     /* bit v is set if every subject whose registered fact has the value v (0 to 63) must appear in
      * the department's list */
@@ -79,7 +79,8 @@ struct sw_stream {
     struct sw_str name, label, feed;
     uint16_t id;
     enum sw_scope scope;
-    /* `coverage: partial`: a missing event does not prove that nothing happened */
+    /* true if events of this type are reported for only some subjects or occasions (`coverage:
+     * partial` in schema.yaml), so a missing event does not prove that nothing happened */
     bool partial;
     /* size in bytes of the bitmap with which a stored event marks the fields it has, at one bit per
      * field */
@@ -99,9 +100,11 @@ struct sw_stream {
     bool of_engine; /* `feed: engine`: only the engine produces these events */
     /* the period within which a new row replaces an older one: an enum sw_replaces */
     uint8_t replaces;
-    uint8_t period; /* index in sw_schema.periods, for SW_REPLACES_PERIOD */
-    uint64_t key;   /* bitmask of the fields that must be equal for one row to replace another */
-    int32_t keep;   /* retention period in days; 0 means forever */
+    /* if `replaces` is SW_REPLACES_PERIOD, the index in sw_schema.periods of the period within
+     * which newer rows replace older ones */
+    uint8_t period;
+    uint64_t key; /* bitmask of the fields that must be equal for one row to replace another */
+    int32_t keep; /* retention period in days; 0 means forever */
     struct sw_compare compare;
     /* The `cap:` map of schema.yaml, which says how each field is filled from a CAP (Common
      * Alerting Protocol) alert, or NULL. */
@@ -125,7 +128,9 @@ struct sw_feed {
     bool cumulative;
     int32_t rows_min, rows_max; /* expected size of a batch; 0 if not declared */
     double missing;             /* fraction of a batch's rows that may fail to arrive */
-    struct sw_str answers;      /* gateway that returns visit results to the feed, or empty */
+    /* name of the gateway over which the results of household visits are sent back to this
+     * department, or empty */
+    struct sw_str answers;
     /* The event `source` that the feed may use, and the name under which it acts on cases (see
      * rights.h). Each is empty if not declared. */
     struct sw_str source, by;
@@ -151,24 +156,31 @@ struct sw_schema {
     size_t n_enums;
     struct sw_stream *streams; /* streams[0] holds the household facts */
     size_t n_streams;
-    bool any_replaces; /* at least one stream has `replaces:` */
+    /* in at least one stream, newer rows replace older ones (`replaces:` in schema.yaml) */
+    bool any_replaces;
     struct sw_period *periods;
     size_t n_periods;
-    struct sw_feed *feeds; /* every feed that a stream names or that has `types:` */
+    /* the feeds: those that an event type names as its sender, and those that schema.yaml allows to
+     * send further types (`types:`) */
+    struct sw_feed *feeds;
     size_t n_feeds;
     /* The stream of person facts, which are stored in the household's history. Field 0 is the
      * person. NULL if the schema declares no person facts. */
     const struct sw_stream *persons;
-    /* fields of registry.person: `household`, the declared facts, then the built-in fields */
+    /* the data fields of the event registry.person: `household`, then the person facts declared in
+     * schema.yaml, then the built-in fields */
     struct sw_field *person_fields;
     uint32_t n_person_fields;
-    /* fields of registry.household: the facts, then `into` and `from` */
+    /* the data fields of the event registry.household: the household facts, then `into` (for a
+     * merge) and `from` (for a split) */
     struct sw_field *household_fields;
     uint32_t n_household_fields;
     struct sw_intern names; /* maps a stream's name to its id */
 };
 
-extern const struct sw_keys sw_schema_keys; /* the key table of schema.yaml */
+/* the keys that are allowed at the top level of schema.yaml, for validating the file and generating
+ * its JSON Schema */
+extern const struct sw_keys sw_schema_keys;
 
 #define SW_FACTS     0 /* id of the stream of household facts */
 #define SW_FACT_AREA 0 /* index of the area field in the household facts */

@@ -23,8 +23,8 @@ extern const struct sw_keys sw_rule_file_keys, sw_params_keys, sw_areas_keys, sw
 struct sw_bundle_file {
     struct sw_str name; /* file name without folder, such as "params.yaml" */
     struct sw_str text;
-    /* The parsed YAML, set when a ruleset is built and owned by that ruleset. Stays NULL for
-     * schema.yaml and the parameter file. */
+    /* The file's parsed YAML, set when a ruleset is built and owned by that ruleset. It stays NULL
+     * for schema.yaml, params.yaml and params.csv, which are parsed separately. */
     const struct sw_yaml *root;
 };
 
@@ -65,9 +65,9 @@ struct sw_ruleset;
  * and warnings go to `diag`, with `dir` (which may be "") in front of the file names. Takes
  * ownership of the bundle, even on failure. */
 struct sw_ruleset *sw_ruleset_build(struct sw_bundle *b, const char *dir, struct sw_diag *diag);
-/* Compiles the same bundle again, this time keeping the subexpressions that sw_engine_explain()
- * needs. The caller frees the result. Returns NULL only if the bundle no longer compiles, which
- * would be a bug. */
+/* Returns a second compilation of the ruleset's bundle, which keeps the subexpressions of each rule
+ * so that sw_engine_explain() can show their values. The caller frees the result. Returns NULL only
+ * if the bundle no longer compiles, which would be a bug. */
 struct sw_ruleset *sw_ruleset_explained(const struct sw_ruleset *rs);
 /* Adds a reference and returns `rs`. Each reference is released with sw_ruleset_free(). Not
  * thread-safe. */
@@ -103,15 +103,16 @@ size_t sw_ruleset_levels(const struct sw_ruleset *rs);
  * sw_ruleset_levels() is the highest. */
 struct sw_str sw_ruleset_level(const struct sw_ruleset *rs, size_t level);
 
-/* The largest effects that new rules may have without a person confirming the activation. 0 means
- * no limit. */
+/* Limits on how many households may rise in level, and how many cases and tasks may open, when new
+ * rules are put into use. Beyond a limit, a person must confirm the change. 0 means no limit. */
 struct sw_limits {
     /* new rules need confirmation if more households than this gain a level or rise to a higher
      * one */
     int32_t households;
     int32_t cases, tasks;
 };
-/* Returns the limits from `activation:` in messages.yaml. They belong to the ruleset. */
+/* Returns the limits on the effects of new rules beyond which a person must confirm them
+ * (`activation:` in messages.yaml). They belong to the ruleset. */
 const struct sw_limits *sw_ruleset_limits(const struct sw_ruleset *rs);
 
 /* Returns the number of states in the case workflow. */
@@ -139,13 +140,15 @@ size_t sw_ruleset_files(const struct sw_ruleset *rs, const struct sw_rule_file *
 /* Returns the version number of the parameter file, or 0 if it has none. */
 int64_t sw_ruleset_params_version(const struct sw_ruleset *rs);
 /* Appends the names and versions of the rule files and parameters to `out`, such as
- * "防止返贫监测预警规则 2026.2，参数第7版". Authors can forget to raise a version, so from the
- * second activation onwards the activation number is appended to make the text unique. */
+ * "防止返贫监测预警规则 2026.2，参数第7版". Authors can forget to raise a version, so unless this
+ * is the county's first ruleset, its sw_ruleset_activation() number is appended to make the text
+ * unique. */
 void sw_ruleset_version_put(const struct sw_ruleset *rs, struct sw_buf *out);
-/* Sets the sequence number of the activation that makes this ruleset active. Must be called before
- * the engine uses the ruleset. 0 means no activation. */
+/* Records that this ruleset is the n-th to be put into use in the county, where n is `activation`,
+ * or 0 if it is not put into use. Must be called before the engine uses the ruleset. */
 void sw_ruleset_set_activation(struct sw_ruleset *rs, int64_t activation);
-/* Returns the number set by sw_ruleset_set_activation(), or 0. */
+/* Returns n if this ruleset is the n-th that was put into use in the county, or 0 if
+ * sw_ruleset_set_activation() was not called. */
 int64_t sw_ruleset_activation(const struct sw_ruleset *rs);
 
 /* Appends a Chinese description of the case workflow to `out`: each state with its transitions. */

@@ -17,7 +17,8 @@ enum sw_step_response {
     RESPONSE_DENIED     /* a person visited and found the alert untrue */
 };
 
-/* The steps that record a workflow event, in the order of enum sw_case_event. */
+/* Expands STEP once for each kind of case step that records a workflow event, such as an answer or
+ * an approval. The order is that of enum sw_case_event. */
 #define SW_STEPS_OF_EVENTS(STEP)                                                                   \
     STEP(ACKNOWLEDGED, "acknowledged", "收到", "acknowledged", RESPONSE_ANSWERED)                  \
     STEP(NEEDS_HELP, "needs_help", "属实需帮扶", "true, needs help", RESPONSE_CONFIRMED)           \

@@ -20,10 +20,11 @@
  * rule files and is never read from disk. */
 #define SW_TUNED "tuned.json"
 
-/* Returns the bundle's tuned.json, or an empty string if nothing is tuned. */
+/* Returns the text of the bundle's tuned.json, which records the changes made in the workbench, or
+ * an empty string if there are none. */
 struct sw_str sw_bundle_tuned(const struct sw_bundle *b);
-/* Returns a copy of the bundle in which `tuned` replaces tuned.json. An empty text removes the
- * file. The caller owns the copy. */
+/* Returns a copy of the bundle in which `tuned` is the new text of tuned.json, the record of
+ * changes made in the workbench. An empty text removes that file. The caller owns the copy. */
 struct sw_bundle *sw_bundle_tune(const struct sw_bundle *b, struct sw_str tuned);
 /* Compiles a copy of the bundle `b` with `tuned`, the JSON text of the changes made in the
  * workbench, and returns the ruleset like sw_ruleset_build(). The caller keeps `b`. A changed value
@@ -32,17 +33,17 @@ struct sw_bundle *sw_bundle_tune(const struct sw_bundle *b, struct sw_str tuned)
 struct sw_ruleset *sw_ruleset_tune(const struct sw_bundle *b, struct sw_str tuned, const char *dir,
                                    struct sw_diag *diag);
 
-/* Appends to `out` the tuned.json that results from applying `changes` to the tuning of `rs`, or
- * nothing if no tuning remains. `changes` is NULL or has the form {"params": {"ask_line": "15"},
- * "rules": {"water": false}}, and affects the values in force on `today`. Values that are not
- * numbers or are out of range are reported in `diag`. */
+/* Appends to `out` a new tuned.json, which combines the workbench changes already in `rs` with
+ * `changes`. Appends nothing if the result equals the rule folder. `changes` is NULL or has the
+ * form {"params": {"ask_line": "15"}, "rules": {"water": false}}, and affects the values in force
+ * on `today`. Values that are not numbers or are out of range are reported in `diag`. */
 void sw_tuned_put(const struct sw_ruleset *rs, const struct sw_json *changes, sw_day today,
                   struct sw_buf *out, struct sw_diag *diag);
 /* Appends a Chinese description of `changes` (see sw_tuned_put()) to `out`. Each change is preceded
  * by a semicolon. */
 void sw_changes_put(const struct sw_ruleset *rs, const struct sw_json *changes, struct sw_buf *out);
-/* Writes the parameters and rules that can be tuned as the members `params` and `rules` of the open
- * JSON object. */
+/* Writes the parameters that can be changed and the rules that can be switched off in the
+ * workbench, as the members `params` and `rules` of the open JSON object. */
 void sw_tunable_put(const struct sw_ruleset *rs, sw_day today, struct sw_jw *w);
 
 #endif
