@@ -33,11 +33,14 @@ ok $? "the allowance comes back"
 for i in $(seq 500); do
     event "b$i" medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":100}'
 done >"$work/bills"
-before=$(status_of .county.judged)
+read -r before commits <<<"$(status_of '"\(.county.judged) \(.store.commits)"')"
 shouwang publish "$work/bills" >/dev/null 2>&1
 evaluations=$(($(status_of .county.judged) - before))
-echo "# $evaluations evaluations"
-[ "$evaluations" -gt 0 ] && [ "$evaluations" -le 100 ]
+commits=$(($(status_of .store.commits) - commits))
+echo "# $evaluations evaluations in $commits commits"
+# A short history is evaluated after each bill, and a long one at most three times in each commit.
+# The number of commits depends on the machine's speed.
+[ "$evaluations" -gt 0 ] && [ "$evaluations" -le $((30 + 3 * commits)) ]
 ok $? "500 bills of one household are not evaluated one by one"
 is "$(db "select count(*) from cases where household = 'H100422'")" 1 "their case is there when they are acknowledged"
 shouwang verify --log >/dev/null 2>"$work/said-by-verify"
