@@ -46,7 +46,7 @@ static const struct sw_key own_deadline[] = {
 static const struct sw_keys own_deadline_keys = {SW_TABLE("rule_deadline", own_deadline)};
 
 static const struct sw_key again[] = {
-    {"more", N_("the answer expires early when the rule's points have grown by this amount"),
+    {"more", N_("the answer expires early when the household's score has grown by this amount"),
      SW_EXPRESSION},
     {"after", N_("the answer expires after this many days"), SW_DAYS, SW_INTO(sw_rule, again_after),
      SW_MUST},

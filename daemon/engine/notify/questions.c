@@ -72,7 +72,7 @@ static size_t choose(struct sw_engine *e, struct sw_notice_bundle *q, uint32_t i
         struct sw_notice *m = sw_bundled_notice(e, q, i);
 
         if (i == 0 || (n < most && m->place == first->place &&
-                           !sw_is_area(sw_case_at(e, m->index)->subject))) {
+                       !sw_is_area(sw_case_at(e, m->index)->subject))) {
             index[n] = m->index;
             chosen[n++] = m;
         } else {
