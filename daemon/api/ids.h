@@ -61,12 +61,15 @@ bool sw_filter_area_arg(struct sw_call *c, struct sw_str *prefix, struct sw_str 
  * are values of SW_ARG_MONTH arguments. If one is NULL, its output is left unchanged. */
 void sw_filter_months(struct sw_call *c, const char *first, const char *last, sw_time *from,
                       sw_time *until);
-/* Appends, as a JSON array, the rules that have this name, label or category (such as 因病). */
+/* Appends to `out` a JSON array with the names of the rules whose name, label or category is
+ * `typed`. An example of a category is 因病 (illness). Returns false after recording an error if no
+ * rule matches. */
 bool sw_filter_causes(struct sw_call *c, const char *typed, struct sw_buf *out);
 /* Returns the number of the feed with this name, or SW_NONE after recording the error. */
 uint32_t sw_filter_feed(struct sw_call *c, const struct sw_ruleset *rs, const char *name);
-/* Returns the stored word of an action on a case, given as that word or as part of its label, such
- * as 不属实. Returns an unknown word unchanged, and NULL after recording that it is ambiguous. */
+/* Returns the internal name of an action on a case, which the user typed either as that name or as
+ * part of its Chinese label, such as 不属实 (not true). Returns an unknown word unchanged, and NULL
+ * after recording that it is ambiguous. */
 const char *sw_filter_case_action(struct sw_call *c, const char *typed);
 
 #endif

@@ -196,7 +196,8 @@ static void on_token(struct exchange *t, const struct sw_http_result *result,
     if (value.p == NULL)
         why = without_token(
             result == NULL ? *failure : sw_classify_failure(t->gw, result, &t->arena), &t->arena);
-    /* Move the waiting requests to a local list first, because their callbacks may add new ones. */
+    /* Move the requests that were waiting for this access token to a local list before handling
+     * them, because their callbacks may add new waiting requests. */
     STAILQ_CONCAT(&waiting, &token->waiting);
     while (!STAILQ_EMPTY(&waiting)) {
         struct exchange *next = STAILQ_FIRST(&waiting);

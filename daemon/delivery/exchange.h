@@ -54,7 +54,8 @@ struct exchange *exchange_new(struct sw_sender *c, const struct sw_gateway *gw,
                               const struct request *request);
 /* Sends the request, after fetching an access token if it needs one and none is valid. */
 void exchange_begin(struct exchange *t);
-/* Returns the outcome of a message that the gateway cannot carry. `why` is borrowed. */
+/* Returns an outcome of the kind SW_ANSWER_UNFIT, which says that a message was not sent because
+ * this gateway cannot carry it. `why` is the explanation, and is borrowed. */
 struct sw_outcome sw_unfit(struct sw_str why);
 /* Discards the cached access tokens, except those that are being fetched. */
 void sw_tokens_forget(struct sw_sender *c);

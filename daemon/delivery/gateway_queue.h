@@ -19,8 +19,8 @@
  * token bucket can let twice the count through within one window. */
 struct sw_rate_log {
     SW_ROWS(sw_time) times;
-    /* how many request start times the log retains: the highest count of any rate limit that
-     * applies */
+    /* How many start times of recent requests are remembered: the highest number of requests that
+     * any applicable rate limit allows. */
     uint32_t retained;
 };
 
@@ -44,7 +44,7 @@ struct sw_recipient_queue {
 
 struct sw_gateway_queue {
     char *name;
-    uint32_t number; /* index of this queue in the outbox */
+    uint32_t number; /* The index of this queue among the outbox's gateway queues. */
     /* the gateway that this queue sends through; NULL if none with the queue's name is
      * configured */
     const struct sw_gateway *gw;
@@ -70,7 +70,8 @@ struct sw_gateway_queue {
     uint32_t in_flight;
     /* number of concurrent requests currently allowed; a failure halves it, a success adds one */
     uint32_t window;
-    uint32_t failures; /* consecutive failed requests */
+    /* The number of consecutive requests to this gateway that have failed. */
+    uint32_t failures;
     /* number of consecutive failures that are blamed on the gateway; determines how long it is
      * paused */
     uint32_t strikes;
@@ -79,7 +80,7 @@ struct sw_gateway_queue {
     sw_time paused_until;
     /* time at which the gateway's current run of failures or rejections began */
     sw_time failing_since;
-    char why[400]; /* description of the last failure */
+    char why[400]; /* A description of the last failure to send through this gateway. */
     bool is_disabled;
     struct sw_rate_log started, of_account;
     /* The first of the queues whose gateways use the same account at an SMS provider as this one.

@@ -1,4 +1,5 @@
-/* pipeline.h - the state and functions of the files that drive an input through the stages. */
+/* pipeline.h - the state and functions shared by the engine's top-level files, which apply each
+ * input, fire timers, and then produce the resulting messages and database rows. */
 #ifndef ENGINE_PIPELINE_H
 #define ENGINE_PIPELINE_H
 
@@ -28,7 +29,9 @@ struct sw_pipeline {
     /* The code fingerprint and version of the program that last ran this county, separated by a
      * space. */
     char program[SW_PROGRAM_MAX];
-    uint64_t last_input; /* a hash of the last accepted input, for sw_engine_ends_with() */
+    /* A hash of the last input that the engine accepted. sw_engine_ends_with() uses it to detect a
+     * snapshot that belongs to another log. */
+    uint64_t last_input;
     /* An event about an area, such as a flood, has its households evaluated by the ticks that
      * follow. Until they are done, this is the day of that event, and otherwise SW_DAY_NEVER.
      * `spread_is_statement` is true if the event is of a type that replaces earlier reports. */
@@ -57,7 +60,8 @@ void sw_timers_drop_stale(struct sw_engine *e);
 /* Stores the number and arrival time of a new input, and advances the engine's time if the input's
  * kind allows that. */
 void sw_input_begin(struct sw_engine *e, const struct sw_input *in);
-/* Remembers the fingerprint of an accepted input, for sw_engine_ends_with(). */
+/* Stores a hash of an accepted input, with which sw_engine_ends_with() can later check that a
+ * snapshot of the engine belongs to the log. */
 void sw_input_remember(struct sw_engine *e, const struct sw_input *in);
 /* Applies an SW_IN_TICK input. Rejects a malformed tick and one for a past day. */
 enum sw_verdict sw_tick_apply(struct sw_engine *e, const struct sw_input *in);
@@ -66,9 +70,9 @@ enum sw_verdict sw_mode_apply(struct sw_engine *e, const struct sw_input *in);
 
 /* ---- flush.c ------------------------------------------------------------------------------ */
 
-/* Turns the queued notice requests into messages, and writes the rows of changed cases. Called
- * before time advances within a tick, and when an input ends. Returns false if there were too many
- * messages for one input; the next tick then continues. */
+/* Turns the queued requests to notify people into messages, and writes the database rows of changed
+ * cases. Called before time advances within a tick, and when an input ends. Returns false if there
+ * were too many messages for one input; the next tick then continues. */
 bool sw_flush_cases(struct sw_engine *e);
 
 /* ---- rows.c ------------------------------------------------------------------------------- */

@@ -86,21 +86,23 @@ static bool fire_before(struct sw_engine *e, sw_time end)
              * cancelled this one. */
             continue;
         sw_timer_pop(e);
-        /* Count the timer towards this tick's limit, unless it is a notice's timer, which does
-         * little work. */
+        /* One tick fires only a limited number of timers. Count this one towards the limit, unless
+         * it belongs to a notice, because those timers do little work. */
         n += due.who >> 32 != SW_TIMER_NOTICE;
         /* Advance the date if the timer lies on a day whose midnight had no tick of its own. */
         if (day > e->today)
             e->today = day;
-        /* A timer's work does not count as caused by a new day or new rules, so clear `by_time`,
-         * which an evaluation earlier in this tick may have left set. */
+        /* `by_time` records that the last evaluation of rules was caused by a new day or new rules.
+         * Clear it before firing a timer, so that the timer's work is not attributed to an
+         * evaluation earlier in this tick. */
         e->ctx.by_time = false;
         timers[due.who >> 32].fire(e, (uint32_t)due.who);
         sw_notify_take_requests(e);
         sw_arena_reset(&e->arena);
         if (due.who >> 32 == SW_TIMER_EXPIRY && sw_engine_due(e) <= e->today)
-            /* An area event has just ended. Stop, so that the affected subjects are evaluated
-             * before time advances. */
+            /* This timer marked the expiry of an event about an area, which has made subjects due
+             * for evaluation. Stop firing timers, so that they are evaluated before time
+             * advances. */
             return false;
     }
     return true;

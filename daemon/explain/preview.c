@@ -43,7 +43,8 @@ static struct sw_engine *copy(const struct sw_engine *e, struct sw_err *err)
     rest = sw_buf_view(&bytes);
     c = sw_engine_load(e->registry.key, sw_ruleset_ref(e->rules), &seq, get, &rest, err);
     if (c == NULL)
-        /* Loading failed, so release the reference to the ruleset that was taken for the copy. */
+        /* The copy of the engine could not be loaded, so release the reference to the ruleset that
+         * was taken for it. */
         sw_ruleset_free(e->rules);
     sw_buf_free(&bytes);
     return c;
@@ -147,8 +148,8 @@ static enum sw_code simulate(struct sw_preview_runs *c, const struct sw_engine *
         return err->code;
     c->e[c->which] = e;
     c->begun = SW_DAY_NEVER;
-    /* First run any overdue work, which exists if the daemon is stopped, so that it is not counted
-     * as an effect of the rules. */
+    /* Let the simulated engine first run any overdue work, which exists if the daemon is stopped,
+     * so that the preview does not count it as an effect of the new rules. */
     advance(c, now, now);
     c->begun = e->today;
     if (c->which == RUN_NEW) {

@@ -41,8 +41,9 @@ struct sw_str sw_layout_normalise(struct sw_arena *arena, struct sw_str text)
     return (struct sw_str){out, n};
 }
 
-/* Reads a string or a list of strings into an array of *n entries. Normalises them if `plain` is
- * set. */
+/* Reads a YAML string or list of strings into an array in the layout's arena, and stores their
+ * count in *n. If `plain` is set, each string is passed through sw_layout_normalise(). Returns NULL
+ * if `y` is NULL or an empty list. */
 static struct sw_str *texts_of(struct layout_loader *r, const struct sw_yaml *y, bool plain,
                                size_t *n)
 {
@@ -187,7 +188,8 @@ static void read_words(struct layout_loader *r, struct sw_layout_column *c,
 static void read_unit(struct layout_loader *r, struct sw_layout_column *c,
                       const struct sw_yaml *map)
 {
-    /* The power of ten by which each unit scales a number, indexed by enum layout_unit. */
+    /* The power of ten by which a spreadsheet column's unit scales its numbers, indexed by enum
+     * layout_unit: yuan, thousands, tens of thousands and per cent. */
     static const int64_t shifts[] = {0, 3, 4, -2};
     const struct sw_yaml *y = sw_yaml_get(map, "unit");
     struct layout_field read = {.unit = UNIT_YUAN};

@@ -7,13 +7,16 @@
 enum {
     EXCEL_DIGITS = 15,
     ROWS_SEARCHED = 500,
-    /* A column counts as rounded only if its long numbers have this many zeros after the 15th digit
-     * in total. Six occur by chance once in a million tables. */
+    /* Spreadsheets replace the digits after the 15th of a long number with zeros. A column counts
+     * as damaged in this way only if its numbers have at least this many such zeros in total. Six
+     * occur by chance once in a million tables. */
     SURE = 6
 };
 
 struct column {
-    bool is_whole; /* at least one long number in the column was not rounded */
+    /* True if a long number in the column has a non-zero digit after the 15th, or is followed by
+     * other text. Either shows that the spreadsheet did not round the column. */
+    bool is_whole;
     size_t rows, zeros;
 };
 

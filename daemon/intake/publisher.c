@@ -23,8 +23,8 @@ enum { DEFAULT_BATCH = 200, BATCH_MAX = 1000, FRAMES_MAX = 4096 };
 enum {
     BATCH_BYTES = 512 << 10,
     UNANSWERED_BYTES = 2 << 20,
-    /* On a secured connection, a larger event is truncated to this size, so that the daemon refuses
-     * it instead of disconnecting. */
+    /* The most bytes of one event that are sent over an encrypted connection. A larger event is
+     * truncated, so that the daemon refuses that event instead of disconnecting. */
     EVENT_BYTES = ZFRAME_SECURED_MAX - 1024
 };
 
@@ -93,8 +93,8 @@ static void send_batch(struct sw_publisher *p, const struct batch *b)
            zframe_send(p->socket, sw_str(tag), true);
     for (size_t i = 0; i < b->n && sent; i++)
         sent = zframe_send(p->socket, b->event[i], i + 1 < b->n);
-    /* After a failed send, forget the daemon's greeting, so that HELLO and all unanswered batches
-     * are sent again. */
+    /* If sending the batch failed, mark the handshake with the daemon as not done. The client then
+     * sends its HELLO message again, followed by all unanswered batches. */
     p->greeted &= sent;
 }
 
@@ -113,7 +113,8 @@ void sw_publisher_ask(struct sw_publisher *p)
         hello[n++] = sw_str(oldest);
     }
     p->greeted = false;
-    /* Record the time only if HELLO was sent, so that a failed send is soon tried again. */
+    /* Send the handshake message HELLO to the daemon. Record the time of the attempt only if the
+     * send succeeded, so that a failed one is soon repeated. */
     if (zframe_send_all(p->socket, hello, n))
         p->asked = sw_monotonic();
 }
@@ -192,14 +193,16 @@ static void on_answer(struct sw_publisher *p, const struct zframes *f)
     bool *refused;
 
     if (b == NULL)
-        return; /* the batch was sent twice and is answered already */
+        /* Ignore the daemon's answer if no batch of events is waiting for it, as when a batch was
+         * sent twice and is already answered. */
+        return;
     p->outstanding -= b->n;
     p->outstanding_bytes -= b->bytes;
     p->counts.stored += (uint64_t)frame_number(f, 3);
     p->counts.repeated += (uint64_t)frame_number(f, 4);
     p->counts.refused += (uint64_t)frame_number(f, 5);
-    /* An optional last frame, after the three frames of each refusal, counts the events that wait
-     * for their subject's registration. */
+    /* The daemon's answer to a batch has three frames for each refused event, and may have one more
+     * at the end. That frame counts the events that wait for their subject to be registered. */
     if (f->n % 3 == 1)
         p->counts.waiting += (uint64_t)frame_number(f, f->n - 1);
     refused = sw_calloc(b->n, sizeof(*refused));
@@ -436,7 +439,8 @@ enum sw_code sw_publish(struct sw_publisher *p, struct sw_str event, uint64_t ma
     if (p->filling == NULL) {
         p->filling = sw_calloc(1, sizeof(*p->filling));
         if (p->first == NULL)
-            /* Time with nothing to send does not count towards the timeout. */
+            /* No batch was awaiting an answer until now, so restart the timeout for the daemon's
+             * response. Time with nothing to send must not count towards it. */
             p->last_response = sw_monotonic();
     }
     add_event(p->filling, sw_str_sub(event, 0, p->conf.key != NULL ? EVENT_BYTES : ZFRAME_MAX),

@@ -27,7 +27,8 @@ char *sw_double_shortest(double d, char out[SW_SHORTEST_SIZE])
     if (exponent < -4 || exponent >= 6) {
         strcpy(out, digits);
     } else {
-        /* Number of digits after the point in exponent notation. */
+        /* Count the digits after the decimal point in `digits`, which holds the number in exponent
+         * notation, such as "1.25e+02". `e` points to the letter e. */
         int shown = (int)(e - digits) - (digits[0] == '-') - 2;
         int places = (shown < 0 ? 0 : shown) - exponent;
 

@@ -15,8 +15,9 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-/* Test hook. Tests include this file with another definition to inject a wrong expiry day, and
- * check that the fault is detected. */
+/* A test hook, applied to the day on which an event stops counting in a query over events. Tests
+ * include this file with a definition that gives a wrong day, and check that the fault is
+ * detected. */
 #ifndef SW_DROPS_OUT_ON
 #define SW_DROPS_OUT_ON(day) (day)
 #endif
@@ -152,8 +153,9 @@ static struct span span_of(struct reading *g, const struct limits *l, const stru
         case STEP_OPEN: cut(&s, day, end); break;
         case STEP_ENDS: cut(&s, end == SW_DAY_NEVER ? end : end - 1 - l->to[i], end); break;
         default:
-            /* For a yearly period such as this_year(), an event counts until the end of the period
-             * that contains it. That end must be computed if it is not the current period. */
+            /* In a query over a yearly period, such as this_year(), an event counts until the end
+             * of the period that contains its `day`. If that is not the current period, its end has
+             * to be computed. */
             if (day < l->from[i] || day >= l->to[i])
                 cut(&s, day, period_of(day, &r->window[i]).out);
             else
@@ -256,9 +258,10 @@ static struct ends collect_ends(struct reading *g, const struct ending *e)
     return out;
 }
 
-/* Applies one unless() to the current event. Shortens `s`, the days on which the event is included
- * in the query's result, to end at the first event in `ends` that definitely cancels it. If an
- * earlier one only possibly cancels it, stores the unknown or error value in *doubt. */
+/* Applies S.unless(T), by which a later event of stream T cancels an event of stream S, to the
+ * event of S at the cursor `c`. `ends` holds the events of T. Shortens `s`, the days on which the
+ * event counts, to end at the first one that definitely cancels it. If missing data or an error
+ * leaves open whether an earlier one does, stores that unknown or error value in *doubt. */
 static void apply_ends(struct reading *g, const struct ending *e, const struct ends *ends,
                        const struct sw_cursor *c, struct span *s, struct sw_value *doubt)
 {
@@ -276,8 +279,9 @@ static void apply_ends(struct reading *g, const struct ending *e, const struct e
             return;
         }
         if (end->day > g->frame->today) {
-            /* A future event of the unless() stream may or may not cancel the current event, so the
-             * query's result can change on that future day. */
+            /* In S.unless(T), an event of T cancels earlier events of S. This event of T lies in
+             * the future and may or may not cancel the current one, so record that the query's
+             * result can change on its day. */
             sw_reading_changes_on(g, end->day);
             continue;
         }

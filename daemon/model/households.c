@@ -120,7 +120,8 @@ static enum sw_recorded record_person(struct sw_registry_change *c, uint32_t hou
     return sw_history_add(h, &e);
 }
 
-/* Checks whether the event is at least as recent as the one that set the person's household. */
+/* Checks whether the register event being applied is at least as recent as the one that last set
+ * the household of person `p`. */
 static bool is_newer(const struct sw_registry_change *c, const struct sw_person *p)
 {
     return c->event.day > p->since || (c->event.day == p->since && c->event.moment >= p->moment);
@@ -203,8 +204,8 @@ static uint32_t field_from(const struct sw_registry_change *c)
     return field_into(c) + 1;
 }
 
-/* Merges household `h` into the one named by `into`. Moves its members and all its records except
- * its own facts. */
+/* Merges household `h` into the household that the register event names in its field `into`. Moves
+ * the members of `h` and its recorded events, but not its own facts. */
 static enum sw_refusal merge(struct sw_registry_change *c, uint32_t h)
 {
     struct sw_registry *r = c->r;

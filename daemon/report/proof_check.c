@@ -69,8 +69,9 @@ static void check_link(const struct sw_proof_check *check, const struct sw_json 
 
     if (position != 1 && (previous == NULL || sw_json_int(previous, "position") != position - 1 ||
                           !sw_seal_read(sw_json_text(previous, "link"), &link)))
-        /* The preceding step in the chain over all steps belongs to another case and is not in the
-         * proof, so this link cannot be checked. */
+        /* The steps of all cases form one hash chain, but a proof (the exported record of one case)
+         * holds only that case's steps. This step's predecessor in the chain is not among them, so
+         * its link cannot be checked. */
         return;
     want = sw_step_link(&link, position, hash);
     if (!sw_seal_read(sw_json_text(step, "link"), &link) || memcmp(&link, &want, sizeof(link)) != 0)
@@ -120,8 +121,9 @@ static void check_steps(const struct sw_proof_check *check, const struct sw_json
                    _("it is not as it was written, or the case's step before it is another"));
         check_link(check, s, previous, &hash);
         if (sw_step_is_blank(&step))
-            /* The step was redacted, so the digest that the case's database row should have is no
-             * longer known. */
+            /* A step can carry a hash of the case's database row, which is collected in `row` for
+             * checking. This step's contents were erased, so the expected hash is no longer
+             * known. */
             row[0] = '\0';
         else
             check_data(check, proof, s, row);

@@ -44,7 +44,8 @@ const struct sw_column sw_case_columns[] = {CASE(SW_COLUMN)};
 void sw_case_put_members(struct sw_jw *w, const struct sw_case_row *r, bool for_proof)
 {
     const struct sw_cell cells[] = {CASE(SW_VALUE)};
-    /* For a proof, skip the first and last columns, which are the case number and the causes. */
+    /* In a proof (the exported, verifiable record of one case), omit the first and last columns,
+     * which are the case number and the causes. */
     size_t skip = for_proof;
 
     sw_members_put(w, sw_case_columns + skip, cells + skip, SW_CASE_COLUMNS - 2 * skip);

@@ -1,4 +1,5 @@
-/* sample.c - finds how each case had ended by the end of a month, and draws a sample of them. */
+/* sample.c - finds how each case had ended by the end of a month, and draws random samples of the
+ * closed cases, whose households are then visited or telephoned as a check. */
 #include "scan.h"
 #include <math.h>
 #include <shouwang/base/crypt.h>
@@ -13,7 +14,7 @@
 #define LIGHTEST 10.0
 
 struct case_ending {
-    int64_t area;  /* the village's code */
+    int64_t area;  /* the code of the area in which the case's household lives */
     sw_time ended; /* time at which the case was closed; 0 if it is open */
     double score;
     bool visited, copes;
@@ -32,12 +33,14 @@ struct drawing {
     size_t n[SW_SAMPLES];
     void (*row)(void *ctx, enum sw_sample kind, const struct sw_case_row *c);
     void *ctx;
-    /* the kind of sample (visit or call) whose cases are now being passed to `row` */
+    /* The sample whose cases are now being passed to the callback `row`: the households to visit,
+     * or those to telephone. */
     enum sw_sample kind;
 };
 
-/* Stores the case's area code and returns true if it can be sampled. Returns false for cases about
- * areas and about erased households. */
+/* Checks whether a case may be drawn for the random sample of households to visit or telephone, and
+ * stores its area code in `state`. Returns false for cases about areas and about erased
+ * households. */
 static bool take_case(void *ctx, void *state, const struct sw_case_row *c)
 {
     (void)ctx;
@@ -60,7 +63,8 @@ static void take_step(void *ctx, void *state, const struct sw_scanned_step *s)
         c->ended = s->row->at;
     c->copes = sw_str_is(sw_json_text(s->data, "outcome"), "copes");
     if (!sw_double_parse(sw_json_word(s->data, "score"), &c->score))
-        c->score = 0; /* the score is unreadable, as when the step's details were erased */
+        /* Use 0 if the case's step holds no readable score, as when its details were erased. */
+        c->score = 0;
 }
 
 /* Returns a case's random key. The cases with the lowest keys form a weighted sample: Efraimidis

@@ -285,7 +285,8 @@ static void on_turn(void *ctx, enum sw_time_trigger turn, struct sw_str source)
 
     title(d, _("Days on which it can change without a new event:"));
     sw_buf_printf(&line, "\n  %.*s: %s\n", SW_STR_ARG(source), _(words[turn]));
-    /* `when` and `score` often contain the same subexpression; print it only once. */
+    /* A rule's `when` and `score` expressions often share a subexpression. Print the line about it
+     * only if the output does not contain that line yet. */
     if (strstr(d->out->p, line.p) == NULL)
         sw_buf_cstr(d->out, line.p + 1);
     sw_buf_free(&line);

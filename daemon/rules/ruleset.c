@@ -142,7 +142,9 @@ static uint32_t category_of(const struct sw_ruleset *rs, const struct sw_yaml *r
         if (sw_str_eq(rs->category[i].name, y->text))
             return i;
     }
-    return CATEGORIES_MAX; /* rules without a category form one extra category */
+    /* The rule names no declared category. All such rules share one extra category index, after the
+     * real ones. */
+    return CATEGORIES_MAX;
 }
 
 static void declare_rule(struct sw_ruleset *rs, const struct sw_yaml *y, uint32_t index)

@@ -20,20 +20,26 @@ enum sw_test_entry_kind { ENTRY_EVENT, ENTRY_FACTS, ENTRY_PERSONS, ENTRY_EXPECTA
 struct sw_test_entry {
     /* day on which the test sends this input to the engine or checks this expectation */
     sw_day day;
-    sw_day on; /* day on which the event happened */
+    /* The day on which the event that this entry of a rule test sends is said to have happened. */
+    sw_day on;
     enum sw_test_entry_kind kind;
     const struct sw_yaml *y;
     /* the name, or list of names, of the households that this test entry is about; NULL for the
      * test's main household */
     const struct sw_yaml *of;
-    /* the area of an area event; NULL for the household's village */
+    /* The area that a rule test's event is about, if it is an event about an area; NULL means the
+     * village of the test's household. */
     const struct sw_yaml *area;
     /* the YAML map with the fields of the test's event, or with the household's changed facts or
      * members; NULL if the entry only retracts an earlier event */
     const struct sw_yaml *data;
-    const struct sw_yaml *id;       /* event id that a later entry can retract, or NULL */
-    const struct sw_yaml *reverses; /* id of the event that this entry retracts, or NULL */
-    const struct sw_stream *stream; /* the event's type */
+    /* The id that a rule test gives this event, so that a later entry of the test can retract it;
+     * NULL if it has none. */
+    const struct sw_yaml *id;
+    /* The id of an earlier event of the same rule test that this entry retracts, or NULL. */
+    const struct sw_yaml *reverses;
+    /* The type of the event that this entry of a rule test sends. */
+    const struct sw_stream *stream;
     /* the person that the test event is about, if its event type has one */
     const struct sw_yaml *person;
 };
@@ -48,7 +54,9 @@ struct sw_test {
     uint32_t rule; /* index of the tested rule; SW_NONE for the whole ruleset */
     /* the parameter values that the test's file fixes under `test_params`, or NULL */
     const struct sw_yaml *params;
-    struct sw_test_entry *entry; /* the entries sorted by day; expectations come last in a day */
+    /* The inputs and expectations of this rule test, sorted by day. Within a day, expectations come
+     * last. */
+    struct sw_test_entry *entry;
     size_t n_entries;
 };
 

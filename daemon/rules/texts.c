@@ -6,7 +6,8 @@
 
 /* ---- filling in templates ----------------------------------------------------------------- */
 
-/* Appends the value for a placeholder. If two pairs have the same name, the later one is used. */
+/* Appends the value that `pairs` gives for the placeholder `name` of a message template, or nothing
+ * if there is none. If two pairs have that name, the later one is used. */
 static void put_pair(struct sw_buf *out, struct sw_str name, const struct sw_pair *pairs, size_t n)
 {
     while (n > 0 && (pairs[n - 1].name == NULL || !sw_str_is(name, pairs[n - 1].name)))
@@ -39,7 +40,8 @@ void sw_wording_put(const struct sw_wording *w, struct sw_str wording, const str
 
 /* ---- samples with long names -------------------------------------------------------------- */
 
-/* Unusually long place names from Xinjiang, used as the worst case. */
+/* Unusually long names of a township and a village in Xinjiang. They are filled into message
+ * templates to check how long an SMS can become. */
 #define TOWN    "科克亚尔柯尔克孜族乡"
 #define VILLAGE "库木艾日克村"
 

@@ -36,64 +36,88 @@ enum sw_case_event {
     ON_NOT_TRUE,
     ON_UNREACHED,
     ON_PASSED_UP,
-    ON_MEASURE, /* an assistance measure was carried out */
-    /* help is given at once and the paperwork follows later, which policy calls the "green
-     * channel" */
+    /* Workflow event: a person reports that an assistance measure was carried out for the
+     * household. */
+    ON_MEASURE,
+    /* Workflow event: the household is helped at once and the paperwork follows later, which policy
+     * calls the "green channel". */
     ON_GREEN,
     ON_PAPERS,
-    /* a person applies to register the household as monitored; village, township and county review
-     * this */
+    /* Workflow event: a person applies to register the household as monitored. The village,
+     * township and county review the application. */
     ON_APPLIED,
-    /* a reviewer approves an application, a proposal to clear the case, or a recheck */
+    /* Workflow event: a reviewer approves an application for monitoring, a proposal to declare the
+     * risk cleared, or a follow-up check. */
     ON_AGREED,
-    /* a reviewer rejects an application, a proposal to clear the case, or a recheck */
+    /* Workflow event: a reviewer rejects an application for monitoring, a proposal to declare the
+     * risk cleared, or a follow-up check. */
     ON_DISAGREED,
-    ON_PROPOSED, /* a person proposes to declare the case's risk cleared */
+    ON_PROPOSED, /* Workflow event: a person proposes to declare the case's risk cleared. */
     ON_BY_ENGINE,
-    ON_CONTRADICTED = ON_BY_ENGINE, /* one person confirms the alert and another denies it */
-    ON_RELAPSED,                    /* the risk returned after the case was cleared */
-    ON_DUE,                         /* the state's deadline has passed */
-    ON_MERGED,                      /* the household merged into another one that has a case */
-    ON_DISCARDED, /* the alert was held in a storm and discarded without notification */
-    ON_WITHDRAWN, /* all causes were retracted before anyone answered */
-    ON_PAST,      /* the risk ended during a backfill, when no one could answer */
-    ON_OVER,      /* a later event ended the risk before anyone visited */
+    /* Workflow event, raised by the engine: one person confirms the case's alert and another denies
+     * it. */
+    ON_CONTRADICTED = ON_BY_ENGINE,
+    /* Workflow event, raised by the engine: the household's risk has returned after it was declared
+     * cleared. */
+    ON_RELAPSED,
+    /* Workflow event, raised by the engine: the deadline of the case's current state has passed. */
+    ON_DUE,
+    /* Workflow event, raised by the engine: the case's household was merged into another one that
+     * has a case. */
+    ON_MERGED,
+    /* Workflow event, raised by the engine: the case's alert was held in a storm and then discarded
+     * without notifying anyone. */
+    ON_DISCARDED,
+    /* Workflow event, raised by the engine: the reports that caused the case's alert were all
+     * retracted before anyone answered. */
+    ON_WITHDRAWN,
+    /* Workflow event, raised by the engine: the case's risk ended during a backfill, when no one
+     * could answer. */
+    ON_PAST,
+    /* Workflow event, raised by the engine: a later report ended the case's risk before anyone
+     * visited the household. */
+    ON_OVER,
     CASE_EVENTS
 };
 
 enum sw_workflow_action {
     DO_NOTHING,
-    /* pass the case to the team of the nearest enclosing area that has a team, for example from
-     * village to township */
+    /* Action of a workflow transition: pass the case to the team of the nearest enclosing area that
+     * has one, for example from village to township. */
     DO_HAND_UP,
-    DO_MEASURE, /* check that the reported assistance measure addresses the case's causes */
-    /* record which person proposes to clear the case, since a different person must approve */
+    /* Action of a workflow transition: check that the reported assistance measure addresses the
+     * causes of the case. */
+    DO_MEASURE,
+    /* Action of a workflow transition: record who proposes to declare the case's risk cleared,
+     * since a different person must approve. */
     DO_PROPOSE,
-    /* schedule the next follow-up check of a case whose risk was cleared; if none is left, enter
-     * the state in sw_workflow_move.last */
+    /* Action of a workflow transition: schedule the next follow-up check of a case whose risk was
+     * cleared. If none is left, the case enters the state in sw_workflow_move.last. */
     DO_NEXT_CHECK,
-    /* restart the follow-up checks of a cleared case (`rechecks` in cases.yaml) from the first
-     * one */
+    /* Action of a workflow transition: restart the follow-up checks of a case whose risk was
+     * cleared (`rechecks` in cases.yaml) from the first one. */
     DO_RETURN,
-    DO_MONITOR, /* register the household as monitored */
-    /* ask the next informant about the household; if none is left, enter the state in
-     * sw_workflow_move.last */
+    /* Action of a workflow transition: register the case's household as monitored. */
+    DO_MONITOR,
+    /* Action of a workflow transition: ask the next informant about the household. If none is left,
+     * the case enters the state in sw_workflow_move.last. */
     DO_ASK_NEXT,
     WORKFLOW_ACTIONS
 };
 
-/* The role that must act next in a state. */
+/* Who must act on a case once it enters a workflow state. */
 enum sw_workflow_role {
-    ROLE_KEEP, /* the case's current owner stays responsible in the new state */
+    /* When a case enters a workflow state with this role, its current owner stays responsible. */
+    ROLE_KEEP,
     ROLE_CADRE,
     ROLE_TEAM,
     ROLE_TOWNSHIP,
     ROLE_COUNTY,
-    /* the next to act is the team one area higher than the case's current owner, such as the
-     * township's after the village's */
+    /* When a case enters a workflow state with this role, it goes to the team one area above its
+     * current owner, such as the township's after the village's. */
     ROLE_ABOVE,
-    /* a second person acts next: the nearest one up the hierarchy other than the person that made
-     * the proposal */
+    /* When a case enters a workflow state with this role, it goes to a second person: the nearest
+     * one up the hierarchy who is not the person that proposed to end the case. */
     ROLE_OTHER,
     WORKFLOW_ROLES
 };
@@ -107,11 +131,17 @@ enum sw_workflow_role {
 
 /* How the deadline is set when a case enters a state. */
 enum sw_workflow_clock {
-    CLOCK_KEEP,  /* keep the current deadline */
-    CLOCK_ALERT, /* use the level's alert deadline from messages.yaml */
-    /* the deadline is the case's next follow-up check, from `rechecks` in cases.yaml */
+    /* A case that enters the workflow state keeps the deadline that it already has. */
+    CLOCK_KEEP,
+    /* A case that enters the workflow state gets the deadline that messages.yaml gives for an alert
+     * of its level. */
+    CLOCK_ALERT,
+    /* A case that enters the workflow state gets its next follow-up check, from `rechecks` in
+     * cases.yaml, as its deadline. */
     CLOCK_CHECKS,
-    CLOCK_COUNTED, /* use the state's own number of days or hours */
+    /* A case that enters the workflow state gets a deadline from the number of days or hours that
+     * cases.yaml gives for that state. */
+    CLOCK_COUNTED,
 };
 
 struct sw_workflow_state {
@@ -136,7 +166,9 @@ struct sw_workflow_state {
 
 struct sw_workflow_move {
     struct sw_place at;
-    uint8_t next; /* the next state; WORKFLOW_REFUSED if the event is not allowed */
+    /* The workflow state that a case enters through this transition; WORKFLOW_REFUSED if the event
+     * is not allowed in the case's current state. */
+    uint8_t next;
     /* The state that the case enters instead of `next` if this transition should schedule a
      * follow-up check or ask an informant, but none is left. */
     uint8_t last;
@@ -164,14 +196,19 @@ struct sw_workflow_measure {
 /* Meanings of reply keywords other than workflow events. The numbers continue enum
  * sw_case_event. */
 enum sw_workflow_meaning {
-    WORDS_WHO = CASE_EVENTS, /* the reply asks which family the case is about */
-    /* the reply says "yes": it confirms the answer that the daemon has suggested to the sender, or
-     * else just acknowledges the message */
+    /* Meaning of a keyword in an SMS reply: the sender asks which family the case is about. */
+    WORDS_WHO = CASE_EVENTS,
+    /* Meaning of a keyword in an SMS reply: "yes". It confirms the answer that the daemon has
+     * suggested to the sender, or else just acknowledges the message. */
     WORDS_YES,
-    /* the reply says "all": its answer applies to every case that was listed in the same message */
+    /* Meaning of a keyword in an SMS reply: "all". The answer applies to every case that was listed
+     * in the same message. */
     WORDS_ALL,
-    WORDS_DOUBT,  /* marks the reply as uncertain or as not being an answer */
-    WORDS_POLITE, /* a courtesy or filler word, which is ignored */
+    /* Meaning of a keyword in an SMS reply: the sender is uncertain, or the text is not an
+     * answer. */
+    WORDS_DOUBT,
+    /* Meaning of a keyword in an SMS reply: a courtesy or filler word, which is ignored. */
+    WORDS_POLITE,
     WORKFLOW_MEANINGS
 };
 
@@ -204,8 +241,10 @@ struct sw_workflow {
     struct sw_workflow_kind kind[WORKFLOW_KINDS];
     /* the days after a case's risk was cleared on which it is checked again, in ascending order */
     int32_t check[WORKFLOW_RECHECKS];
-    uint8_t answer[10]; /* enum sw_case_event for each reply digit; CASE_EVENTS if unused */
-    int32_t keep;       /* days to retain the free text of a closed case; 0 for no limit */
+    /* For each digit that a person can send as an SMS reply, the workflow event (enum
+     * sw_case_event) that it stands for; CASE_EVENTS if the digit is unused. */
+    uint8_t answer[10];
+    int32_t keep; /* days to retain the free text of a closed case; 0 for no limit */
     /* the keywords recognised in replies, including the labels of reasons */
     struct sw_workflow_keyword *word;
     size_t n_states, n_outcomes, n_measures, n_checks, n_words, n_kinds;
@@ -243,8 +282,9 @@ uint8_t sw_workflow_event(struct sw_str name);
 uint32_t sw_workflow_measure(const struct sw_workflow *l, struct sw_str name_or_label);
 /* Returns the reply digit that stands for `event`, or 10 if there is none. */
 uint8_t sw_workflow_digit(const struct sw_workflow *l, uint8_t event);
-/* Appends the menu of reasons, each prefixed with the answer `digit`, such as "31信息有误
- * 32已有保障". It is sent when a reply lacks the required reason. */
+/* Appends the numbered list of reasons that is sent when an SMS reply lacks a required reason. Each
+ * reason's number is prefixed with the answer `digit`, as in "31信息有误 32已有保障" (31 the data
+ * is wrong, 32 already provided for). */
 void sw_workflow_reasons_put(const struct sw_workflow *l, uint8_t digit, struct sw_buf *out);
 /* Returns the event's name as written in cases.yaml. */
 const char *sw_case_event_name(enum sw_case_event event);

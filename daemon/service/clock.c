@@ -152,7 +152,9 @@ bool sw_service_catch_up(struct sw_service *p, sw_time now)
             continue;
         }
         if (follow_outage(p, now, off > 0))
-            continue; /* the end of the outage may have made notifications due */
+            /* The engine sends no notifications during an outage (downtime or a wrong system
+             * clock). One has just begun or ended, so check again for work that is due. */
+            continue;
         if (p->next_rules == NULL)
             return true;
         sw_service_activate_waiting(p, now);
@@ -246,7 +248,9 @@ bool sw_service_time_of(struct sw_service *p, const struct sw_offer *o, sw_time 
         return false;
     }
     if (sw_envelope_read(arena, o->body, &env, &refused.err) != SW_ACCEPTED) {
-        *now = p->now; /* The engine will reject this malformed event, so any time will do. */
+        /* A backfill event is normally applied at its own time. This one cannot be parsed and the
+         * engine will reject it, so the service's current time will do. */
+        *now = p->now;
         return true;
     }
     *now = env.has_known ? env.known : env.has_time ? env.time : p->now;

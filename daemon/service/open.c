@@ -90,7 +90,8 @@ static void log_upgrade(struct sw_service *p)
 struct comparison {
     const struct sw_engine *engine;
     int64_t cases, other;
-    struct sw_buf first; /* description of the first case that differs */
+    /* A description of the first stored case that differs from the result of replaying the log. */
+    struct sw_buf first;
 };
 
 static bool is_same_case(void *ctx, const struct sw_case_row *was)
@@ -280,7 +281,8 @@ static enum sw_code check_program(const struct sw_service_conf *conf, struct sw_
 
     if (sw_query_open(&q, conf->where, err) == SW_OK && sw_query_program(q, &last, err) == SW_OK)
         version = last.n == 0 ? NULL : strchr(last.p, ' ');
-    /* An error from this query is ignored here. Opening the database reports it later. */
+    /* A failure to read which program version last used the database is ignored here. It is
+     * reported later, when the service opens the database. */
     sw_query_close(q);
     if (version != NULL && sw_version_is_later(version + 1, sw_version))
         rc = sw_fail(err, SW_EBAD,

@@ -26,7 +26,8 @@ struct sw_rebuild {
     struct sw_err err;
     pthread_t thread;
     enum sw_code rc;
-    /* `cancelled` asks the rebuild thread to stop; the thread sets `finished` when it is done */
+    /* Flags shared with the thread that rebuilds the engine from the log after a purge. `cancelled`
+     * asks it to stop, and it sets `finished` when it is done. */
     atomic_bool cancelled, finished;
 };
 
@@ -43,7 +44,8 @@ static void *read_facts(void *ctx)
 {
     struct sw_rebuild *r = ctx;
 
-    /* Lower the priority of the rebuild. On Linux this affects only the calling thread. */
+    /* Lower the priority of this thread, which rebuilds the engine from the log in the background.
+     * On Linux the call affects only the calling thread. */
     setpriority(PRIO_PROCESS, 0, 10);
     r->rc = sw_replay_facts(&r->replay);
     atomic_store(&r->finished, true);
@@ -164,13 +166,13 @@ bool sw_service_purge(struct sw_service *p)
     sw_day today = sw_engine_day(p->engine);
 
     if (p->rebuild != NULL && atomic_load(&p->rebuild->finished))
-        /* The rebuilt engine is ready. It replaces the current one once all batches are
-         * committed. */
+        /* The background thread has finished rebuilding the engine from the purged log. Ask for the
+         * new engine to replace the current one once all inputs are committed. */
         p->must_reload = true;
     if (today == SW_DAY_NEVER || sw_engine_in_backfill(p->engine) || p->must_reload ||
         p->rebuild != NULL || sw_retention_start(today, 0) == p->purged_month || p->with_writer > 0)
-        /* No purge can run now. If it is only waiting for the writer, this function is called again
-         * after the commit. */
+        /* Expired data cannot or need not be purged now. If the only obstacle is that a database
+         * commit is in progress, this function is called again after that commit. */
         return false;
     add_purge(p, p->open);
     if (!p->open->purges) {

@@ -26,8 +26,8 @@ bool sw_service_activate(struct sw_service *p, struct sw_ruleset *rules,
     p->next.reason =
         sw_arena_str(a, sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, p->next.reason, a));
     p->next.preview = sw_arena_str(a, p->next.preview);
-    /* Schedule the activation. If the log is still empty, it takes place only when the first input
-     * arrives. */
+    /* Schedule the activation of the new ruleset. If the log is still empty, it takes place only
+     * when the first input arrives. */
     sw_service_more_to_do(p);
     return true;
 }
@@ -67,8 +67,9 @@ void sw_service_activate_waiting(struct sw_service *p, sw_time now)
 
     if (p->next_rules == NULL)
         return;
-    /* Evaluate the postponed households first. Doing so may add an input to the log, and the
-     * activation must record the log position after it. */
+    /* Before activating the new ruleset, evaluate the households whose evaluation was put off until
+     * the next commit. That may add an input to the log, and the activation must record the log
+     * position after it. */
     sw_service_evaluate_deferred(p);
     sw_bundle_pack(sw_ruleset_bundle(p->next_rules), &packed);
     row = (struct sw_bundle_row){

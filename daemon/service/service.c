@@ -287,9 +287,10 @@ void sw_service_apply_own(struct sw_service *p, enum sw_input_kind kind, sw_time
 
 /* ---- many events of one household --------------------------------------------------------- */
 
-/* Postpones further evaluations of the household just evaluated until the open batch ends, if this
- * was its second evaluation in the batch. Postponing costs extra log rows, so it is not done after
- * the first. It is never done in backfill, where each event has a time of its own. */
+/* Asks the engine to put off further evaluations of the rules for the household that it just
+ * evaluated, until the current batch of inputs is committed. This is done only on the household's
+ * second evaluation in the batch, because it costs extra log rows. It is never done in backfill,
+ * where each event has a time of its own. */
 static void defer_if_repeated(struct sw_service *p)
 {
     struct batch *b = p->open;
@@ -466,8 +467,10 @@ static bool process_offer(struct sw_service *p, const struct sw_offer *o, struct
 {
     struct sw_envelope env = {.whole = NULL};
     struct sw_offer pseudonymised = *o;
-    /* Points to the counter that rises if the event is postponed, or is rejected without its sender
-     * learning of it. In both cases the event's sequence number must still count as missing. */
+    /* Senders number their events, and the service tracks which numbers are missing. This event's
+     * number must stay missing if the service asks for it to be sent again later, or rejects it
+     * without being able to notify the sender. `unresolved` points to the counter whose increase
+     * reveals that. */
     const uint64_t *unresolved = has_no_ack(o) ? &p->counts.rejected : &p->counts.later;
     uint64_t before = *unresolved;
 

@@ -274,8 +274,8 @@ const struct sw_operation sw_db_operations[] = {
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_LOCALLY,
         .handler = db_verify,
-        /* The old name must stay valid, because printed proofs give `shouwang verify` as the way to
-         * check them. */
+        /* `db verify` must remain available under its old name, because printed case records
+         * (proofs) give `shouwang verify` as the command that checks them. */
         .old_names = "verify",
     },
     {NULL},

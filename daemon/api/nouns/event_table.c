@@ -28,7 +28,8 @@ struct table_run {
     /* how many of the table's rows the daemon stored, already had or refused; set after the last
      * row */
     struct sw_publisher_counts counts;
-    /* the daemon has answered all rows; later events, such as the end of the batch, are not rows */
+    /* True once the daemon has answered all rows of the imported table. A refusal after that
+     * concerns an extra event, such as the one that marks the end of the import, and not a row. */
     bool are_rows_answered;
 };
 
@@ -46,8 +47,8 @@ static void add_refused(struct table_run *r, uint32_t line, struct sw_str why)
 }
 
 /* Records that the daemon refused the table row on this line. If the reason is a reused event id,
- * the explanation names the columns from which the id is computed, such as 户编号、核查日期,
- * because a clerk never sees the id itself. */
+ * the explanation names the columns from which the id is computed, such as the household number and
+ * the date, because a clerk never sees the id itself. */
 static void on_refused(void *ctx, uint64_t line, struct sw_str reason, struct sw_str text)
 {
     struct table_run *r = ctx;
@@ -176,7 +177,9 @@ static bool close_batch(struct table_run *r)
     sw_jw_member_int(&w, "rows", (int64_t)(facts->rows - facts->repeats));
     if (is_list)
         sw_jw_member(&w, "list", facts->layout->stream->name);
-    else /* "known" counts the rows that the daemon already had from an earlier table */
+    /* In the event that marks the end of an import, the member "known" counts the rows that the
+     * daemon already had from an earlier table. */
+    else
         sw_jw_member_int(&w, "known", (int64_t)r->counts.repeated);
     return send_feed_event(r, &w);
 }
@@ -226,7 +229,8 @@ static void report_layout(struct table_run *r)
                       SW_STR_ARG(facts->unused));
 }
 
-/* Sorts the refused rows and writes their file. If there are none, removes an earlier file. */
+/* Writes the rows of the imported table that were refused to the job's file for rejected rows, if
+ * it has one. If no row was refused, removes any such file left by an earlier import. */
 static enum sw_code write_rejected(struct table_run *r, struct sw_err *err)
 {
     const char *path = r->job->rejected_path;
@@ -290,7 +294,8 @@ static bool open_table(struct table_run *r, const struct sw_schema *schema,
         r->register_table = sw_register_table_open(
             kind, schema, job->bytes, time != 0 ? time : sw_realtime() / SW_SECOND * SW_SECOND,
             job->backfill, err);
-        /* Describe the register table only if the import's report is written to a file. */
+        /* If the imported file is a table of the register, add a description of it to the import's
+         * report, but only if the job has a file for rejected rows. */
         if (r->register_table != NULL && job->rejected_path != NULL) {
             sw_buf_printf(&job->report, "%s: ", job->path);
             sw_register_table_describe(r->register_table, &job->report);

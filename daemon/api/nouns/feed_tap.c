@@ -212,7 +212,8 @@ static enum sw_status print_since(struct sw_call *call, int64_t position, const 
     return rc == SW_OK ? SW_STATUS_OK : sw_call_error(call, &err);
 }
 
-/* Does nothing, so that Ctrl-C only interrupts sleep(). */
+/* Handles the signal from Ctrl-C by doing nothing, so that it cuts short the sleep() during which
+ * events are recorded, instead of killing the process. */
 static void on_interrupt(int number)
 {
     (void)number;

@@ -34,17 +34,19 @@ struct home {
      * members. */
     int32_t town, kind, persons;
     bool monitored, owned;
-    /* a number that count() stores here during one count, so that it includes this household only
-     * once */
+    /* Scratch value with which count() flags this household as seen, so that one figure of the
+     * monthly report includes it only once. */
     uint32_t mark;
 };
 
 struct fact {
-    /* The month in which this happened to the household, and the name of its cause as an index into
-     * month_report.names. */
+    /* The month of this counted occurrence, such as a household's confirmed alert, and the name of
+     * its cause as an index into month_report.names. */
     int32_t month, cause;
     uint32_t home;
-    uint8_t what; /* what happened to the household: an enum sw_milestone_kind */
+    /* Which of the occurrences counted in the monthly report this is, such as a confirmed alert or
+     * help given: an enum sw_milestone_kind. */
+    uint8_t what;
 };
 
 /* The state of one monthly report while it is built. The page, the CSV and the JSON are all built,
@@ -247,7 +249,9 @@ static void put_names(struct month_report *r, const char *section, size_t member
 {
     begin(r, section);
     for (uint32_t k = 1; k <= r->names.count; k++) {
-        uint32_t i = k % r->names.count; /* name 0, "其他" (other), comes last */
+        /* Visit the names of townships, household kinds and causes in order, except that index 0,
+         * the catch-all "其他" (other), comes last. */
+        uint32_t i = k % r->names.count;
         struct selection c = {r->month, r->month, ANY, ANY, ANY};
 
         *(int32_t *)((char *)&c + member) = (int32_t)i;

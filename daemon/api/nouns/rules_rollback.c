@@ -19,12 +19,14 @@
 #include <unistd.h>
 
 struct rollback {
-    char *folder;          /* the rule folder, with symbolic links resolved */
-    struct sw_buf staging; /* the staging folder; it holds the replaced files after the exchange */
+    char *folder; /* the rule folder, with symbolic links resolved */
+    /* The path of the temporary folder in which the rule files to restore are assembled. It is then
+     * swapped with the rule folder, and so ends up holding the replaced files. */
+    struct sw_buf staging;
     struct sw_bundle *present; /* the files now in the rule folder; NULL if they cannot be read */
     struct sw_bundle *wanted;  /* the rule files to restore */
-    /* locked descriptor of the folder that contains the rule folder and the staging folder, or
-     * -1 */
+    /* The descriptor of the rule folder's parent directory, which is locked during the rollback; -1
+     * if it is not open. */
     int lock;
 };
 
@@ -105,7 +107,8 @@ static enum sw_code link_folder(const struct rollback *r, const char *from, cons
     return rc;
 }
 
-/* Writes the rule files that were not linked, because they have since been edited or deleted. */
+/* Writes the rule files to restore into the staging folder that will replace the rule folder. Files
+ * that are already there, because they are unchanged and were hard-linked, are skipped. */
 static enum sw_code write_files(const struct rollback *r, struct sw_err *err)
 {
     enum sw_code rc = SW_OK;
@@ -125,7 +128,8 @@ static enum sw_code write_files(const struct rollback *r, struct sw_err *err)
     return rc;
 }
 
-/* Flushes the file system, so that the new links are durable before the folders are exchanged. */
+/* Flushes the file system that contains `path`, so that the restored rule files are on disk before
+ * their folder is swapped with the rule folder. */
 static enum sw_code sync_folder(const char *path, struct sw_err *err)
 {
     int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -170,8 +174,8 @@ static bool may_replace(struct sw_call *call, struct rollback *r)
     sw_bundle_free(whole);
     strftime(stamp, sizeof(stamp), "%Y%m%d-%H%M%S", localtime(&now));
     sw_buf_printf(&r->staging, "%s.%s", r->folder, was_active ? "rollback" : stamp);
-    /* Remove a staging folder left by a killed rollback. Any rules in it are also in the
-     * database. */
+    /* Remove any temporary folder that a killed rollback has left behind. Any rule files in it are
+     * also stored in the database. */
     if (was_active)
         sw_file_remove_tree(r->staging.p);
     if (!was_active && !force)
@@ -234,7 +238,8 @@ static enum sw_status restore_folder(struct sw_call *call, struct rollback *r, i
         sw_file_remove_tree(r->staging.p);
         return sw_call_error(call, &err);
     }
-    /* If the exchange fails, the staging folder stays so that its files can be copied by hand. */
+    /* Swap the rule folder with the staging folder, which holds the restored rule files. If that
+     * fails, the staging folder is left in place so that its files can be copied by hand. */
     if (swap(r, &err) != SW_OK)
         return sw_call_error(call, &err);
     status = activate(call, number);

@@ -104,7 +104,9 @@ struct why {
     int64_t number[CASES_MAX]; /* the cases to show, newest first */
     size_t n_numbers, n_rejected;
     int64_t last_input; /* the log position of the input that was printed last */
-    double score;       /* the case's score after the previous step */
+    /* The case's score after the previous step of its history, remembered to detect whether the
+     * next step changed it. */
+    double score;
     struct sw_err err;
     enum sw_code rc;
 };
@@ -394,7 +396,8 @@ static struct sw_str registered(struct why *y, const char *id)
     return sw_json_word(sw_json_get(ask_explain(y, sw_str(id)), "household"), "id");
 }
 
-/* Guesses the kind of an id that names no case, household or area. Returns "" if it cannot. */
+/* Guesses what an id given to the command `why` refers to, if it names no case, household or area.
+ * Returns "rule", "parked" (a rejected input), "phone" or "cadre", or "" if none fits. */
 static const char *guess_kind(struct why *y, const char *id)
 {
     const struct sw_ruleset *rs = sw_call_rules(y->call);

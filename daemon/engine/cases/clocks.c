@@ -69,7 +69,9 @@ static sw_time moment_of(const struct sw_engine *e, const struct sw_case *c, int
     sw_time far = all > near ? all - near : 0;
     sw_time at;
 
-    /* Assume at least an hour, since a change of the holiday calendar may leave no working time. */
+    /* `all` is the total time allowed until the case's deadline, of which reminders are
+     * percentages. Assume at least an hour, since a change of the holiday calendar may leave no
+     * working time. */
     if (all < HOURS * SW_SECOND)
         all = HOURS * SW_SECOND;
     if (percent >= 100)
@@ -197,7 +199,8 @@ void sw_clock_follow(struct sw_engine *e, uint32_t index, uint8_t state_before)
         sw_clock_restart(e, index);
 }
 
-/* Checks whether the event leads into this state from another state. */
+/* Checks whether the workflow `l` has a transition on `event` that leads to `state` from a
+ * different state. */
 static bool is_reached_by(const struct sw_workflow *l, uint8_t state, enum sw_case_event event)
 {
     for (size_t from = 0; from < l->n_states; from++) {
@@ -207,9 +210,10 @@ static bool is_reached_by(const struct sw_workflow *l, uint8_t state, enum sw_ca
     return false;
 }
 
-/* Restarts the full time of the case's state after an answer that left the state unchanged, but
- * only if a further measure of help was logged or a rise of level had shortened the time. Merely
- * repeating an earlier answer must not gain any time. */
+/* Gives a case a fresh deadline, with the full time that its workflow state allows, after an answer
+ * that left the state unchanged. It does so only if the answer logged a further assistance measure,
+ * or if a rise of the alert level had shortened the time. Merely repeating an earlier answer must
+ * not gain any time. */
 void sw_clock_met(struct sw_engine *e, uint32_t index, enum sw_case_event event)
 {
     const struct sw_case *c = &e->cases->at[index];
@@ -246,8 +250,9 @@ static sw_time recounted(const struct sw_engine *e, const struct sw_case *c,
     sw_time from = c->clock.paused > 0 ? c->clock.paused : c->clock.began;
     sw_day day = sw_zone_day(zone, from);
     sw_day last = sw_zone_day(zone, c->due);
-    /* Count the working days that were allowed. Older versions of the program could set a deadline
-     * on a holiday; one day is added for that, so that it moves later and never earlier. */
+    /* Count the working days that the case was allowed under the previous holiday calendar `was`.
+     * Older versions of the program could set a deadline on a holiday. One day is added in that
+     * event, so that the recalculated deadline moves later and never earlier. */
     int32_t days = sw_calendar_between(was, day, last) + !sw_calendar_is_working(was, last);
 
     if (c->clock.pace == PACE_WALL || c->due <= from)
@@ -331,8 +336,8 @@ void sw_clocks_end_backfill(struct sw_engine *e)
         if (sw_case_is_asking(e, &e->cases->at[index])) {
             sw_case_ask(e, index);
             sw_case_changed(e, index);
-            /* If sw_case_ask() has closed the case, the next open case has moved to position i, so
-             * do not skip it. */
+            /* If sw_case_ask() has closed the case, it has left the list of open cases and the next
+             * one has moved to position i. Step back so that the loop does not skip that one. */
             i -= e->cases->at[index].closed != SW_DAY_NEVER;
             continue;
         }
@@ -410,9 +415,10 @@ bool sw_clock_resume(struct sw_engine *e, uint32_t index)
     return true;
 }
 
-/* Restores the case's earlier deadline when the message about a rise of its level will never be
- * sent. The deadline is that of the last alert, counted from that alert. Reminders and escalations
- * that were due before the clock was paused are not repeated. */
+/* Restores a case's earlier deadline. It is used when the deadline was paused to wait for the
+ * message about a rise of the alert level, and that message will never be sent. The restored
+ * deadline is that of the last alert, counted from that alert. Reminders and escalations that were
+ * due before the pause are not repeated. */
 static void go_back(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_case_edit(e, index);

@@ -109,8 +109,9 @@ static void put_name(const struct sw_engine *e, const char *key, uint32_t cadre,
         sw_jw_member(w, key, sw_registry_text(&e->registry, e->registry.cadre[cadre].name));
 }
 
-/* Writes the state of the case. Labels are included, because the rule files may have changed when
- * the step is read. */
+/* Writes a case's state, level, score, outcome, owner and deadline as JSON members, to be stored
+ * with one of its steps. Display labels are included, because the rule files may have changed by
+ * the time the step is read. */
 static void put_row(const struct sw_engine *e, const struct sw_case *c,
                     const struct sw_case_row *row, struct sw_jw *w)
 {
@@ -169,7 +170,8 @@ static struct sw_str causes_json(struct sw_engine *e, uint32_t subject, struct s
 
         if (!sw_is_cause(e, &hits[i]))
             continue;
-        /* Set up the rule's inputs again for each hit, because put_listed() overwrites them. */
+        /* Set up the context for evaluating the subject's rules again for each hit, because
+         * put_listed() overwrites its variables when it evaluates the households of an area. */
         sw_frame_for(e, subject, &frame);
         v = sw_eval(r->message, &frame);
         sw_jw_object(&w);
@@ -293,7 +295,8 @@ void sw_cases_write(struct sw_engine *e)
 
 void sw_cases_publish(struct sw_engine *e, sw_case_publish_fn *publish)
 {
-    /* Read the count on every pass, because `publish` can add further changed cases. */
+    /* Read the number of changed cases again in each iteration, because the callback `publish` can
+     * change further cases. */
     for (uint32_t i = 0; i < e->cases->changes.n; i++) {
         const struct sw_change c = e->cases->changes.at[i];
 

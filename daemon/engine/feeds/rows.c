@@ -30,7 +30,9 @@ static bool load_feed(struct sw_engine *e, void *object, uint64_t which)
     struct sw_feed_watch *w;
 
     if ((uint32_t)which == SW_NONE)
-        return true; /* The schema no longer has this feed. */
+        /* Ignore a stored row about a feed that schema.yaml no longer declares; it is not an
+         * error. */
+        return true;
     w = &e->feeds->watch[which];
     memcpy(w->trouble, row->trouble, sizeof(w->trouble));
     w->times = row->times;

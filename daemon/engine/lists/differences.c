@@ -8,8 +8,10 @@
 
 /* The value that the department's list, or the register, has for a household or person. */
 struct side {
-    struct sw_value value; /* SW_KUNKNOWN if there is no value */
-    sw_day day;            /* the date of the event that gives the value; 0 if there is none */
+    /* The value according to one of the two sources being compared, a department's list or the
+     * register. Its kind is SW_KUNKNOWN if that source has none. */
+    struct sw_value value;
+    sw_day day; /* the date of the event that gives the value; 0 if there is none */
 };
 
 struct comparison {

@@ -13,8 +13,9 @@ uint32_t sw_respondent_of_phone(const struct sw_engine *e, const struct sw_case 
         if (!at[i].answers || e->registry.cadre[at[i].to].phone != phone ||
             !sw_has_charge(e, c, at[i].to))
             continue;
-        /* An informant that is also the household's cadre answers as the cadre once the visit is
-         * ordered. */
+        /* While informants are being asked about the case, accept any notified person with this
+         * phone. After that, prefer one who was sent more about the case than just an informant's
+         * questions. */
         if (sw_case_is_asking(e, c) || (at[i].knows && !at[i].only_asked))
             return at[i].to;
         first = first == SW_NONE ? at[i].to : first;

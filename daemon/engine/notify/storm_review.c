@@ -32,7 +32,8 @@ sw_time sw_storm_next_review(const struct sw_engine *e, const struct sw_storm *s
 void sw_storm_review_plan(struct sw_engine *e)
 {
     struct sw_notify *m = e->notify;
-    /* A review that fell due while the daemon was down keeps its time, so that it still runs. */
+    /* If a review of the undecided storms is already due, as after downtime, keep its time so that
+     * it still runs. */
     sw_time at = m->review_at <= e->now ? m->review_at : SW_TIME_NEVER;
 
     for (uint32_t i = 0; i < m->storms.n && !e->ctx.is_legacy; i++) {
@@ -169,8 +170,8 @@ void sw_storm_review_fire(struct sw_engine *e, uint32_t index)
 
     (void)index;
     if (e->ctx.outage)
-        /* The engine is catching up after downtime. The review stays due, and
-         * sw_notices_after_outage() restarts its timer. */
+        /* Do not review the undecided storms while the engine is catching up after downtime. The
+         * review stays due, and sw_notices_after_outage() restarts its timer. */
         return;
     overdue = SW_ARENA_ARRAY(&e->arena, bool, m->storms.n + 1);
     for (uint32_t i = 0; i < m->storms.n; i++)

@@ -47,7 +47,8 @@ static size_t longer(const struct scan *c, size_t at, struct sw_str word, size_t
     return word.n > best && sw_str_starts(rest_at(c, at), word) ? word.n : best;
 }
 
-/* Returns the length of the longest of the blank-separated words that begins at `at`, or 0. */
+/* Matches the space-separated `words` against the reply at byte offset `at`. Returns the length in
+ * bytes of the longest one that begins there, or 0 if none does. */
 static size_t match(const struct scan *c, size_t at, const char *words)
 {
     struct sw_str all = sw_str(words), word;
@@ -68,7 +69,9 @@ static bool is_han(const struct scan *c, size_t at)
     return at + HAN <= c->s.n && (c->s.p[at] & 0xf0) == 0xe0;
 }
 
-/* Returns the length of the longest word of the county's rule files that begins at `at`. */
+/* Returns the length in bytes of the longest word from the rule files that begins at offset `at` of
+ * the reply, or 0. These words are the reply keywords and the names of assistance measures, rules
+ * and levels. */
 static size_t rule_word_at(const struct scan *c, size_t at)
 {
     const struct sw_ruleset *rs = c->e->rules;
@@ -168,9 +171,10 @@ static bool is_only_of_surname(const struct scan *c, uint32_t household, struct 
     return true;
 }
 
-/* Returns the length of a name for the household that begins at `at`, such as "张建国", "老张",
- * "张家" or "张*", or 0. "张婶" (Aunt Zhang) counts only if no other household in the place is
- * called 张. */
+/* Returns the length in bytes of a name for the household that begins at offset `at` of the reply,
+ * or 0. The name may be the head's full name, or a form of the surname such as "老张" (Old Zhang),
+ * "张家" (the Zhangs) or the masked "张*". "张婶" (Aunt Zhang) counts only if no other head of
+ * household in the area has that surname. */
 static size_t name_at(const struct scan *c, size_t at, uint32_t household)
 {
     struct sw_str name = sw_head_name(c->e, household);
@@ -191,7 +195,9 @@ static size_t name_at(const struct scan *c, size_t at, uint32_t household)
     return before + n > 0 ? end + n - at : 0;
 }
 
-/* Returns the length of the longest name of one of the sender's households at `at`, or 0. */
+/* Finds the longest name at offset `at` of the reply that fits the household of one of the sender's
+ * cases, and returns its length in bytes, or 0. If only one case fits, records that the reply
+ * refers to it. */
 static size_t take_own_name(struct scan *c, size_t at)
 {
     uint32_t which = SW_NONE;
@@ -256,8 +262,8 @@ static bool follows(const struct scan *c, size_t at, const char *words)
     return at >= 2 * HAN && match(c, at - 2 * HAN, words) > 0;
 }
 
-/* Checks whether the digits at `at` are the first after a word for a household number, as in
- * "户号0421" or "户号后四位是0421". */
+/* Checks whether the digits at offset `at` of the reply are introduced as a household number, as in
+ * "户号0421" (household number 0421) or "户号后四位是0421" (the household number ends in 0421). */
 static bool is_called_code(const struct scan *c, size_t at)
 {
     size_t from = at;
@@ -281,20 +287,23 @@ static bool may_be_code(const struct scan *c, size_t at, size_t n)
            sw_case_of_phone(c->e, sw_number_at(c->s, at, n), c->phone) == SW_NONE;
 }
 
-/* Checks whether digits that match none of the sender's cases refer to another household, house or
- * case. */
+/* Checks whether a number in a reply, which matches none of the sender's cases, refers to another
+ * household, house or case. The number starts at offset `at` and is `digits` long. */
 static bool is_other_number(const struct scan *c, size_t at, size_t digits)
 {
     size_t end = at + digits;
 
     if (is_called_code(c, at))
         return true;
-    /* "12号" is a house number, unless the context makes it a day of the month. */
+    /* In a reply, one or two digits followed by "号" (number) can be a house number or a day of the
+     * month. Take them as a house number unless the word for "month" precedes them, or a word such
+     * as "morning" or "went" follows. */
     if (match(c, end, "号") > 0 && digits < 3)
         return (at < HAN || match(c, at - HAN, "月") == 0) &&
                match(c, end + HAN, "去 早 晚 上午 中午 下午 入户 再 才 已 前 以前 左右") == 0;
     if (digits >= 3 && digits <= TAIL_DIGITS && c->s.p[at] == '0')
-        /* A leading zero marks a household number, unless it is a telephone area code. */
+        /* A short number in a reply that starts with 0 is taken as a household number, unless a
+         * hyphen follows, as after a telephone area code. */
         return match(c, end, "-") == 0;
     return digits >= 3 && c->cases.n > 0 && (at == 0 || follows(c, at, "编号")) &&
            sw_case_find(c->e, sw_number_at(c->s, at, digits)) != SW_NONE;
@@ -309,7 +318,9 @@ static size_t take_code(struct scan *c, size_t at)
     size_t letters = match(c, at, "ok no hi l yes");
     int64_t number = sw_number_at(c->s, at, digits);
 
-    if (match(c, at, "tel-") > 0) /* Skip the pseudonym of a phone number. */
+    /* A phone number in a reply has been replaced by a pseudonym that starts with "tel-". Skip all
+     * of it, so that its digits are not read as a case or household number. */
+    if (match(c, at, "tel-") > 0)
         return strlen("tel-") + code_length(c, at + strlen("tel-")) + strlen("-0000");
     if (digits >= 3 && sw_case_of_phone(c->e, number, c->phone) != SW_NONE) {
         c->own_end = at + digits + match(c, at + digits, "号");
@@ -369,8 +380,10 @@ static size_t take_person(const struct scan *c, size_t at, size_t n)
                : 0;
 }
 
-/* Returns the length of the sender's signature after the name of a village, or 0. Examples are "2
- * 石桥村陈建国" at the end, and "石桥村陈建国:" or "我是石桥村的老陈" at the start. */
+/* Returns the length in bytes of the sender's own name at offset `at` of the reply, or 0 if the
+ * text there is no such signature. It must follow the name of a village, which starts at offset
+ * `place`. Examples are "2 石桥村陈建国" (answer 2, signed Chen Jianguo of Shiqiao village) and
+ * "我是石桥村的老陈" (I am Old Chen of Shiqiao village). */
 static size_t signature_at(const struct scan *c, size_t place, size_t at)
 {
     size_t gap = match(c, at, "的") + (at < c->s.n && c->s.p[at] == ' ');
@@ -399,8 +412,9 @@ static size_t take_count(struct scan *c, size_t at)
     return match(c, at, "组 社 队") > 0 && take_own_name(c, at + HAN) > 0 ? HAN : 0;
 }
 
-/* Checks whether the "的" at `at` ends the description of a person, as in "养猪的扛不住" (the pig
- * farmer cannot cope) or "卖菜的 1". */
+/* Checks whether the particle "的" at offset `at` of the reply means "the one who…", and so refers
+ * to a person without naming them. Examples are "养猪的扛不住" (the one who keeps pigs cannot cope)
+ * and "卖菜的 1" (the one who sells vegetables: answer 1). */
 static bool ends_description(const struct scan *c, size_t at)
 {
     const struct sw_workflow *workflow = c->e->rules->workflow;
@@ -417,8 +431,9 @@ static bool ends_description(const struct scan *c, size_t at)
     return false;
 }
 
-/* Returns the length in bytes of the known word `w` at `at`, plus that of its object if it is a
- * verb. Returns 0 if the word suggests a family outside the sender's cases. */
+/* Consumes the vocabulary word `w`, found at offset `at` of the reply, together with its
+ * grammatical object if it is a verb. Returns the number of bytes consumed, or 0 if the word
+ * suggests a family outside the sender's cases. */
 static size_t take_word(const struct scan *c, size_t at, struct word w)
 {
     size_t object;
@@ -462,7 +477,8 @@ static size_t take_piece(struct scan *c, size_t at)
         /* Accept the rest of a known word that began with the previous character. Words can
          * overlap, as "人不在" (the person is away) and "在家" (at home) do in "人不在家". */
         return w.n - HAN;
-    /* An unknown character may be the surname before a title, as in "王书记". */
+    /* An unrecognised character in a reply may be a surname before a title, as in "王书记"
+     * (Secretary Wang). Look at the next word to find out. */
     w = word_at(c, at + HAN);
     if (is_unknown(c, at) && w.is == WORD_TITLE)
         return take_person(c, at, HAN + w.n);
@@ -563,8 +579,9 @@ static bool is_own(const struct scan *c, uint32_t household)
     return i < c->cases.n;
 }
 
-/* Checks whether `code` fits the number of one of the sender's households. Those take precedence
- * over other households with the same ending. */
+/* Checks whether `code`, taken from a reply, is the id of the household in one of the sender's
+ * cases, or the last characters of that id. Such a match takes precedence over other households
+ * whose ids end the same way. */
 static bool is_own_code(const struct scan *c, struct sw_str code)
 {
     for (uint32_t i = 0; i < c->cases.n; i++) {
@@ -603,8 +620,8 @@ static void find_registered(struct scan *c)
     }
 }
 
-/* Checks whether the text has only answer digits and the sender's case numbers, as most replies
- * do. */
+/* Checks whether a reply consists only of separators and of numbers that cannot be household
+ * numbers, such as answer digits and the sender's case numbers. Most replies do. */
 static bool is_only_figures(const struct scan *c)
 {
     for (size_t at = 0, n; at < c->s.n; at += n + (n == 0)) {

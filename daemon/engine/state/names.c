@@ -11,7 +11,8 @@ struct sw_str sw_place_name(struct sw_engine *e, uint32_t subject, bool with_tow
     uint32_t town = area == SW_NONE ? SW_NONE : r->area[area].parent;
 
     if (town == SW_NONE || r->area[town].parent == SW_NONE)
-        /* The area has no township above it, and the county's name is never prefixed. */
+        /* Do not put the parent area's name before this area's name if there is no parent, or if
+         * the parent is the county rather than a township. */
         with_town = false;
     return sw_arena_printf(&e->arena, "%.*s%.*s",
                            SW_STR_ARG(with_town ? sw_area_name(r, town) : SW_STR("")),

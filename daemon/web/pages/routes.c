@@ -22,8 +22,10 @@ static enum sw_status get_file(struct sw_request *r)
     return sw_send_file(r, sw_str(r->path.p + 1));
 }
 
-#define PUBLIC    0             /* the route needs no login */
-#define ANY_LOGIN SW_TIME_NEVER /* the route accepts a session until it expires */
+#define PUBLIC 0 /* the route needs no login */
+/* The value of a route's `login_age` that accepts any logged-in user, however long ago the login
+ * was. */
+#define ANY_LOGIN SW_TIME_NEVER
 
 static const struct route {
     const char *method, *path; /* a '*' at the end of the path matches any text */

@@ -19,7 +19,8 @@ enum { SW_VIEWER_PLACES = 1024 };
 struct sw_viewer {
     /* the cadre's id, name and phone, and the label of the highest role */
     struct sw_str id, name, phone, role;
-    uint32_t number; /* index of the phone number among the register's strings */
+    /* The index of the user's phone number among the register's interned strings. */
+    uint32_t number;
     /* The permissions (enum sw_permission) that the user has in at least one of the areas in
      * `place`. */
     unsigned int can;
@@ -46,8 +47,9 @@ void sw_viewer_administrator(const struct sw_engine *e, sw_time now, struct sw_v
  * or "silence/N". For any other or unknown subject, returns the permissions in the whole county. */
 unsigned int sw_viewer_permissions(const struct sw_engine *e, const struct sw_viewer *v,
                                    struct sw_str subject);
-/* Writes the viewer's permissions ("can") and areas ("places"), the names and labels of all levels,
- * states, roles and rules, and the year whose holidays are missing ("provisional_year"). */
+/* Writes, as JSON members for the web pages, the user's permissions ("can") and areas ("places"),
+ * the names and labels of all levels, states, roles and rules, and the year for which the holiday
+ * calendar is missing ("provisional_year"). */
 void sw_viewer_put(const struct sw_engine *e, const struct sw_viewer *v, struct sw_jw *w);
 /* Returns the borrowed name of the cadre with this id, or an empty string if there is none. */
 struct sw_str sw_cadre_name(const struct sw_engine *e, struct sw_str id);
@@ -61,7 +63,8 @@ enum sw_visibility {
     /* The user was notified of the case but has since lost that role, and sees only the current
      * owner's name. */
     SW_SEES_OWNER,
-    /* the user was asked or notified, and sees what the SMS said, without amounts or timeline */
+    /* The web user was asked about the case or notified of it, and sees only what the SMS said,
+     * without amounts of money or the case's history. */
     SW_SEES_BRIEF,
     SW_SEES_ALL
 };
@@ -89,7 +92,7 @@ struct sw_viewer_filter {
     struct sw_str only;
     /* selects the cases that the viewer must answer, instead of all in the viewer's areas */
     bool mine;
-    bool by_urgency; /* sorts by deadline instead of newest first */
+    bool by_urgency; /* Sorts the listed cases by deadline instead of newest first. */
     uint32_t storm;  /* selects the cases that this storm holds; 0 matches any case */
     uint32_t skip, most;
 };

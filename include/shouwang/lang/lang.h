@@ -31,24 +31,31 @@ struct sw_type;
 
 /* One item of an enum type. */
 struct sw_enum_item {
-    struct sw_str name;  /* Name used in expressions, e.g. "inpatient". */
-    struct sw_str label; /* Display label, e.g. "住院". */
+    /* The name by which expressions refer to this enum item, e.g. "inpatient". */
+    struct sw_str name;
+    /* The text under which this enum item is shown to users, e.g. "住院" (inpatient). */
+    struct sw_str label;
 };
 
 /* One field of an event or record. */
 struct sw_field_decl {
     struct sw_str name;
-    struct sw_str label; /* Display label; may be empty. */
+    /* The text under which this field of an event or record is shown to users; may be empty. */
+    struct sw_str label;
     const struct sw_type *type;
-    bool optional; /* The field may be missing, and then evaluates to unknown. */
+    /* True if an event or record may lack this field, which then evaluates to unknown. */
+    bool optional;
 };
 
 /* An event stream: all events of one type that belong to a subject, such as a household. */
 struct sw_stream_decl {
-    struct sw_str name;  /* Name used in expressions, e.g. "medical.bill". */
-    struct sw_str label; /* Display label, e.g. "医疗费结算". */
+    /* The name by which expressions refer to this event stream, e.g. "medical.bill". */
+    struct sw_str name;
+    /* The text under which this event stream is shown to users, e.g. "医疗费结算" (medical
+     * bill). */
+    struct sw_str label;
     const struct sw_field_decl *fields;
-    size_t n_fields; /* Number of fields; at most 64. */
+    size_t n_fields; /* The number of fields in each event of this stream; at most 64. */
     /* A number of the caller's choice. The evaluator passes it back in sw_cursor.stream when it
      * asks for this stream's events. */
     uint16_t id;
@@ -110,8 +117,10 @@ void sw_type_put(const struct sw_type *t, struct sw_buf *out);
 /* The source text of an expression and its origin, so that diagnostics can point into the file. */
 struct sw_text {
     struct sw_str text;
-    const struct sw_yaml *scalar; /* The YAML scalar that contains the text, or NULL. */
-    /* File name shown in diagnostics if `scalar` is NULL. Lines are then counted within `text`. */
+    /* The YAML scalar from which the expression's source text comes, or NULL if there is none. */
+    const struct sw_yaml *scalar;
+    /* The file name shown in diagnostics about the expression if it does not come from a YAML
+     * scalar. Line numbers are then counted within the expression's own text. */
     struct sw_str file;
 };
 /* Returns the source text of a YAML scalar. The result borrows from the scalar. */
@@ -123,9 +132,10 @@ struct sw_text sw_text_of(const struct sw_yaml *scalar);
 /* Maximum number of variables in each of the arrays of values in sw_frame.bank. */
 #define SW_SLOTS_MAX 8192
 /* Declares a variable. The name may contain dots. At run time the value is read from
- * frame->bank[bank][slot]. `optional` means that the value may be unknown. `label` and `unit` (e.g.
- * "元", "天") are shown to users and may be empty. In rule mode (CEL as extended for rule files), a
- * number with the unit "元" has type money in expressions. All strings are copied. */
+ * frame->bank[bank][slot]. `optional` means that the value may be unknown. `label` and `unit`, such
+ * as "天" (days), are shown to users and may be empty. In rule mode (CEL as extended for rule
+ * files), a number with the unit "元" (yuan) has type money in expressions. All strings are
+ * copied. */
 void sw_lang_var(struct sw_lang *l, struct sw_str name, const struct sw_type *type, unsigned bank,
                  uint32_t slot, bool optional, struct sw_str label, struct sw_str unit);
 /* Sets the largest value that a declared variable can have. If the variable is used as the length
@@ -183,9 +193,12 @@ struct sw_prog *sw_lang_compile(struct sw_lang *l, struct sw_text text, const st
 struct sw_compile_options {
     /* CEL namespace. Names are looked up in it first, then in the namespaces that enclose it. */
     struct sw_str container;
-    bool unchecked; /* Skip type checking; type errors appear at run time. */
+    /* Compile the expression without type checking, so that type errors appear at run time. */
+    bool unchecked;
     bool no_macros;
-    bool no_optionals; /* Treat a.?b, a[?b], [?a] and {?a: b} as syntax errors. */
+    /* Makes the compiler treat CEL's syntax for optional values (a.?b, a[?b], [?a] and {?a: b}) as
+     * syntax errors. */
+    bool no_optionals;
     /* Optional output. If the text uses a CEL extension that is not implemented, receives the
      * extension's name, such as "regex" or "strings". */
     const char **refused;
@@ -234,16 +247,19 @@ void sw_prog_put(const struct sw_prog *p, struct sw_buf *out);
 /* Callbacks through which sw_prog_describe() gets parameter values and rule labels for its Chinese
  * description, and reports footnotes. Each callback may be NULL. */
 struct sw_readback_hooks {
-    /* If the variable has the same value for all subjects, as a parameter does, appends the value
-     * with its unit (e.g. "5000元") and returns true. Returns false for per-subject variables. */
+    /* Called for a variable while an expression is described in Chinese. If the variable has the
+     * same value for all subjects, as a parameter does, appends the value with its unit, e.g.
+     * "5000元" (5000 yuan), and returns true. Returns false for per-subject variables. */
     bool (*value)(void *ctx, unsigned bank, uint32_t slot, struct sw_buf *out);
-    /* Appends the label of the rule with this index. */
+    /* Called while an expression is described in Chinese, for a rule that the expression refers to.
+     * Appends the label of the rule with this index to `out`. */
     void (*rule)(void *ctx, uint32_t index, struct sw_buf *out);
-    /* Called for each x.orValue(y) with a text such as "x不详时取y" (use y if x is unknown). The
-     * same text may be reported more than once. */
+    /* Receives a footnote for each x.orValue(y) while an expression is described in Chinese, such
+     * as "x不详时取y" (use y if x is unknown). The same text may be reported more than once. */
     void (*defaulted)(void *ctx, struct sw_str text);
-    /* Called for each macro that appears under its label, with a definition such as "家底＝…". The
-     * same text may be reported more than once. */
+    /* Receives a footnote while an expression is described in Chinese. For each macro (named
+     * expression) that the description mentions only by its label, `text` defines that label, in
+     * the form "label＝definition". The same text may be reported more than once. */
     void (*named)(void *ctx, struct sw_str text);
     void *ctx;
 };
@@ -254,7 +270,8 @@ struct sw_readback_hooks {
  * not come from sw_lang_template(). */
 bool sw_prog_describe(const struct sw_prog *p, const struct sw_readback_hooks *names,
                       struct sw_buf *out);
-/* Like sw_prog_describe(), but words the program as a number of points, such as "10分". */
+/* Appends a Chinese description of the program to `out` like sw_prog_describe(), but words its
+ * result as a number of points, such as "10分" (10 points). */
 bool sw_prog_describe_points(const struct sw_prog *p, const struct sw_readback_hooks *names,
                              struct sw_buf *out);
 
@@ -268,16 +285,35 @@ void sw_prog_read_put(const struct sw_prog *p, uint32_t number, struct sw_buf *o
 /* Reasons why a program's value can change through the passage of time alone, with no new events
  * and no change of parameters. */
 enum sw_time_trigger {
-    SW_TRIGGER_OUT,      /* An event becomes too old for a within() window. */
-    SW_TRIGGER_IN,       /* An event becomes old enough for older_than(). */
-    SW_TRIGGER_IN_OUT,   /* An event enters or leaves a between() window. */
-    SW_TRIGGER_END,      /* An event's last day passes or comes near: open(), ends_within(). */
-    SW_TRIGGER_YEAR,     /* A new year begins on 1 January: this_year(). */
-    SW_TRIGGER_PERIOD,   /* A declared period starts again: this("name"). */
-    SW_TRIGGER_MONTH,    /* A new month begins: by_month(). */
-    SW_TRIGGER_TODAY,    /* The expression uses `today`. */
-    SW_TRIGGER_BIRTHDAY, /* The anniversary of a date is reached: years_since(). */
-    SW_TRIGGER_SINCE     /* The days since the latest event increase: days_since(). */
+    /* The expression's value can change with time alone, because an event becomes too old for a
+     * within() window. */
+    SW_TRIGGER_OUT,
+    /* The expression's value can change with time alone, because an event becomes old enough for
+     * older_than(). */
+    SW_TRIGGER_IN,
+    /* The expression's value can change with time alone, because an event enters or leaves a
+     * between() window. */
+    SW_TRIGGER_IN_OUT,
+    /* The expression's value can change with time alone, because an event's last day passes
+     * (open()) or comes near (ends_within()). */
+    SW_TRIGGER_END,
+    /* The expression's value can change with time alone, because it uses this_year() and a new year
+     * begins on 1 January. */
+    SW_TRIGGER_YEAR,
+    /* The expression's value can change with time alone, because it uses this("name") and the
+     * yearly period of that name starts again. */
+    SW_TRIGGER_PERIOD,
+    /* The expression's value can change with time alone, because it uses by_month() and a new month
+     * begins. */
+    SW_TRIGGER_MONTH,
+    /* The expression's value can change with time alone, because it uses `today`. */
+    SW_TRIGGER_TODAY,
+    /* The expression's value can change with time alone, because it uses years_since() and the
+     * anniversary of the date is reached. */
+    SW_TRIGGER_BIRTHDAY,
+    /* The expression's value can change with time alone, because it uses days_since(), the number
+     * of days since the latest event. */
+    SW_TRIGGER_SINCE
 };
 /* Calls `trigger` for each subexpression that can change through the passage of time alone.
  * `source` is the text of the subexpression and is valid only during the call. */
@@ -290,8 +326,10 @@ void sw_prog_time_triggers(const struct sw_prog *p,
 
 /* Iterates over the events of one stream for one subject, in ascending order of day. */
 struct sw_cursor {
-    sw_day day; /* Day of the event that next() found. */
-    /* The event's fields, in declaration order. Fields that are not in `need` are undefined. */
+    /* The day of the event at the cursor's current position, set by the callback sw_host.next. */
+    sw_day day;
+    /* The field values of the event at the cursor's current position, in declaration order. Fields
+     * whose bits are not set in the cursor's mask `need` are undefined. */
     const struct sw_value *field;
     /* `from`, `to` and `at` are for the callbacks that supply the events (struct sw_host) to store
      * their position in. The evaluator sets `buffer`, `need`, `since` and `stream`. */
@@ -299,7 +337,9 @@ struct sw_cursor {
     /* Space for one value per field, into which the callback that supplies the events may decode
      * the current event. */
     struct sw_value *buffer;
-    uint64_t need; /* Bit i is set if the caller will read field i. */
+    /* Bit i is set if the evaluator will read field i of the events that this cursor returns. Other
+     * fields need not be decoded. */
+    uint64_t need;
     /* Events before this day cannot affect the result. The callbacks that supply the events may
      * skip them, and should do so for speed. */
     sw_day since;
@@ -309,7 +349,9 @@ struct sw_cursor {
 
 /* The callbacks through which the evaluator reads events. `ctx` is sw_frame.ctx. */
 struct sw_host {
-    /* Positions `c` before the first event. The caller has set `stream`, `need` and `buffer`. */
+    /* Positions the cursor `c` before the first event of a stream. The evaluator has already set
+     * c->stream, c->need (the fields that it will read) and c->buffer (space to decode them
+     * into). */
     void (*open)(void *ctx, struct sw_cursor *c);
     /* Advances `c` to the next event. Returns false if there are no more. */
     bool (*next)(void *ctx, struct sw_cursor *c);
@@ -340,7 +382,8 @@ struct sw_frame {
     void *ctx;
     const struct sw_zone *zone;
     sw_day today;
-    /* Instructions that may still be executed; 100 000 is a typical start value. */
+    /* The number of bytecode instructions that the evaluator may still execute, which bounds the
+     * cost of an evaluation; 100 000 is a typical start value. */
     uint32_t budget;
     /* Caches the results of shared stream reads (queries over events) until the next
      * sw_frame_begin(). */

@@ -38,8 +38,10 @@ enum sw_subexpr_kind {
 
 /* One operand of a comparison. */
 struct sw_subexpr_operand {
-    const struct sw_prog *value; /* Computes the operand; can be passed to sw_prog_describe(). */
-    struct sw_str source;        /* The operand's text in the rule file. */
+    /* The compiled program that computes this operand of a comparison. sw_prog_describe() can
+     * describe it in Chinese. */
+    const struct sw_prog *value;
+    struct sw_str source; /* The operand's text in the rule file. */
 };
 
 /* One subexpression of a condition. */
@@ -54,7 +56,9 @@ struct sw_subexpr {
     /* This and the following members are set only for a comparison (SW_SUBEXPR_RELATION). */
     const char *sign; /* The operator: "<", "<=", ">=", ">", "==", "!=" or "in". */
     struct sw_subexpr_operand left, right;
-    struct sw_str unit; /* Unit of both operands, e.g. 元, 天 or 次; empty if not known. */
+    /* The unit of both operands of the comparison, e.g. 元 (yuan), 天 (days) or 次 (times); empty
+     * if not known. */
+    struct sw_str unit;
 };
 
 /* Points *subexprs at the subexpressions of a condition, outermost first, and returns their count.
