@@ -135,7 +135,8 @@ enum sw_status sw_call_fail_unavailable(struct sw_call *call)
                                           : _("the daemon is busy; try again in a moment"));
 }
 
-/* Finishes the call once all its events are acknowledged. */
+/* Completes an API call that has submitted events, provided that all of them have been passed to
+ * the service and acknowledged. Otherwise does nothing. */
 static void finish_if_done(struct sw_submission *s)
 {
     struct sw_call *call = s->call;
@@ -191,8 +192,8 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *ack)
     finish_if_done(s);
 }
 
-/* Passes to the service those of a command's events that it has not taken yet. Returns false if the
- * service is at capacity and some remain. */
+/* Passes the unsent events of one API call to the service, which logs and applies them. Returns
+ * false if the service is at capacity and some remain. */
 static bool offer_events(struct sw_api *api, struct sw_submission *s)
 {
     /* Switch to the caller's language, so that the engine words a refusal in it. */

@@ -69,7 +69,8 @@ static int32_t numeral(int32_t c)
     static const int32_t signs[] = {0x3007, 0x4e00, 0x4e8c, 0x4e09, 0x56db, 0x4e94,
                                     0x516d, 0x4e03, 0x516b, 0x4e5d, 0x5341};
 
-    if (c == 0x96f6 || c == 0x25cb) /* 零 and ○ also mean zero */
+    /* Two more ways to write zero: the Chinese character 零 and a plain circle, ○. */
+    if (c == 0x96f6 || c == 0x25cb)
         return 0;
     for (int32_t i = 0; i < (int32_t)SW_COUNTOF(signs); i++) {
         if (c == signs[i])
@@ -78,9 +79,10 @@ static int32_t numeral(int32_t c)
     return -1;
 }
 
-/* Writes a Chinese numeral as ASCII digits and returns the new end of the output. 二〇二四 becomes
- * 2024 and 三十一 becomes 31: 十 yields a 1 only if no digit precedes it, and a 0 only if no
- * numeral follows in `rest`. */
+/* Writes one character of a Chinese number, whose `value` is 0 to 10, as ASCII digits, and returns
+ * the new end of the output. The character for ten yields a 1 only if no digit precedes it, and a 0
+ * only if no numeral follows in `rest`. So 三十一 (three, ten, one) becomes 31, and 二〇二四 (two,
+ * zero, two, four) becomes 2024. */
 static char *put_numeral(char *out, const char *scratch, int32_t value, struct sw_str rest)
 {
     size_t at = 0;
@@ -293,8 +295,8 @@ static void skip_weekday(struct sw_str *s)
         take(s, ")");
 }
 
-/* Parses a time of day such as 8:30:15, 8时30分15秒, 083015 or 8:30:15.5. Fractions of a second are
- * ignored. */
+/* Parses a time of day such as 8:30:15, 083015, 8:30:15.5 or 8时30分15秒 (with the Chinese words
+ * for hour, minute and second). Fractions of a second are ignored. */
 static bool read_clock(struct sw_str *s, struct timestamp *w)
 {
     static const char *const marks[][4] = {{":", NULL}, {"时", "点", ":", NULL}, {"分", ":", NULL}};
@@ -369,8 +371,9 @@ static bool read_offset(struct sw_str *s, struct timestamp *w)
 
 static bool read_time(struct sw_str s, struct timestamp *w)
 {
-    /* These are the words for parts of the day. Those at even indexes mean a.m., and those at odd
-     * indexes p.m. */
+    /* The words that can qualify a time of day: Chinese for morning, afternoon, before dawn, noon,
+     * early morning and evening, and then the English ones. Those at even indexes mean a.m., and
+     * those at odd indexes p.m. */
     static const char *const halves[] = {"上午", "下午", "凌晨", "中午", "早上",
                                          "晚上", "am",   "pm",   NULL};
     int half;

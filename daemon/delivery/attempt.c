@@ -183,9 +183,10 @@ void sw_outbox_attempt_add(struct sw_outbox_attempt *attempt, struct sw_item *it
     it->attempts++;
 }
 
-/* Sends the request for an attempt's messages. Leaves out those that became final while their
- * `sending` state was being committed, and requeues those that no longer fit because a reload
- * removed the gateway or reduced its batch size. */
+/* Sends the gateway one request with the messages of this delivery attempt. Leaves out messages
+ * that got a final status while their state "sending" was being written to the database. Requeues
+ * those that no longer fit because a reload of the configuration removed the gateway or reduced its
+ * batch size. */
 void sw_outbox_attempt_send(struct sw_outbox_attempt *attempt)
 {
     struct sw_outbox *o = attempt->outbox;

@@ -55,12 +55,14 @@ struct sw_yaml *sw_tree_patch(struct sw_arena *arena, const struct sw_yaml *base
  * `root` is NULL because the file could not be read. */
 struct profile *sw_profile_load(struct profile_loader *l, const struct sw_yaml *root,
                                 struct sw_str name);
-/* Declares a parameter, secret, input or step in the profile being loaded, and returns its symbol.
- * Reports an error and returns NULL if the name is malformed or already declared, or if the profile
- * has too many names. */
+/* Declares a name that templates in the gateway profile being loaded can use as ${name}, and
+ * returns its symbol. `from` says whether it is a parameter, a secret, a value of the message or a
+ * step in computing the signature. Reports an error and returns NULL if the name is malformed or
+ * already declared, or if the profile has too many names. */
 struct symbol *sw_load_declare(struct profile_loader *l, struct sw_str name, struct sw_place at,
                                enum origin from);
-/* Returns the symbol with this name, or NULL. */
+/* Returns the symbol that the gateway profile declares under this name, such as a parameter or a
+ * secret, or NULL. */
 struct symbol *sw_profile_symbol(struct profile *p, struct sw_str name);
 /* Reports an error for each key of `map` that is not among the `n` names. */
 void sw_load_keys(struct profile_loader *l, const struct sw_yaml *map, const char *const *names,
@@ -70,7 +72,8 @@ const struct sw_yaml *sw_load_needed(struct profile_loader *l, const struct sw_y
                                      const char *key);
 /* Replaces the rate limits in *out with those in `list`, unless `list` is NULL. */
 void sw_load_rates(const struct sw_yaml *list, struct limits *out);
-/* Loads a delay in seconds, or a list of delays. */
+/* Loads a delay in seconds, or a list of them, from a gateway profile. Such delays separate retries
+ * or polls. */
 void sw_load_pauses(struct profile_loader *l, const struct sw_yaml *y, struct pauses *out);
 
 /* Looks up a name that is used at byte `offset` of the node `y`. Reports an error and returns NULL
@@ -86,26 +89,29 @@ void sw_load_constant(struct profile_loader *l, const struct sw_yaml *y,
                       struct template_string *out);
 /* Loads a map from names to template strings, such as the headers of a request. */
 void sw_load_pairs(struct profile_loader *l, const struct sw_yaml *map, struct pairs *out);
-/* Loads the operand of a signing step: a template string, the body, another step, or a
- * concatenation of these. */
+/* Loads the input of one step in computing a request's signature, from a gateway profile. It is a
+ * template string, the request's body, the result of another step, or a concatenation of these. */
 void sw_load_operand(struct profile_loader *l, const struct sw_yaml *y, struct operand *out);
 
 /* Parses a JSON path such as $.result[0].code. Reports an error if it is malformed. */
 void sw_load_path(struct profile_loader *l, const struct sw_yaml *y, struct path *out);
-/* Loads one JSON path or a non-empty list of them. */
+/* Loads from a gateway profile one JSON path, such as $.result[0].code, or a non-empty list of
+ * them. */
 void sw_load_paths(struct profile_loader *l, const struct sw_yaml *y, struct paths *out);
-/* Loads one scalar or a non-empty list of them, with the JSON type of each. */
+/* Loads from a gateway profile one scalar or a non-empty list of them, with the JSON type of each.
+ * They are values to compare a response with, such as status codes. */
 void sw_load_scalars(struct profile_loader *l, const struct sw_yaml *y, struct scalars *out);
 /* Compiles an extended regular expression, which is freed with the gateways. `flags` are added for
  * regcomp(). Returns NULL if `y` is NULL or after reporting an error. */
 regex_t *sw_load_pattern(struct profile_loader *l, const struct sw_yaml *y, int flags);
 /* Loads one condition on a response or callback. */
 void sw_load_condition(struct profile_loader *l, const struct sw_yaml *map, struct condition *c);
-/* Loads a list of conditions. */
+/* Loads from a gateway profile a list of conditions that test a gateway's response or callback. */
 void sw_load_conditions(struct profile_loader *l, const struct sw_yaml *list,
                         struct conditions *out);
 
-/* Declares and loads the signing steps of the `sign` block. */
+/* Loads a gateway profile's `sign` block, the list of named steps that compute a request's
+ * signature, and declares their names. */
 void sw_load_sign(struct profile_loader *l, const struct sw_yaml *list);
 /* Loads a request description: method, URL, query, headers, body and timeouts. */
 void sw_load_request(struct profile_loader *l, const struct sw_yaml *y, struct request *r);
@@ -120,7 +126,8 @@ void sw_load_settings(struct profile_loader *l, const struct sw_yaml *entry, str
 /* Sets gw->made_token, the generated secret that ends the gateway's callback URL, to the first 16
  * of `bytes` in hexadecimal. */
 void sw_make_path_token(struct sw_gateway *gw, struct sw_str bytes);
-/* Loads the approved SMS templates of a gateway's entry, if its profile needs them. */
+/* Loads the SMS templates that the vendor has approved from `entry`, the gateway's section of the
+ * configuration. Does nothing unless the gateway's profile sends messages by template id. */
 void sw_load_templates(struct profile_loader *l, const struct sw_yaml *entry,
                        struct sw_gateway *gw);
 

@@ -1,5 +1,6 @@
-/* profile.c - loads a profile: declares its names, loads the small blocks (limits, retry, token),
- * and calls the loaders of the other blocks in order. */
+/* profile.c - loads a gateway profile. It declares the names that the profile's templates can use,
+ * such as parameters and secrets, loads the small blocks (limits, retry, token), and calls the
+ * loaders of the other blocks in order. */
 #include "load.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/number.h>
@@ -97,7 +98,8 @@ struct symbol *sw_load_declare(struct profile_loader *l, struct sw_str name, str
     return &p->symbols[p->n_symbols++];
 }
 
-/* Declares the secrets, written as [password] or as {secret: required, old_secret: optional}. */
+/* Declares the names of the secrets that a gateway profile needs. The profile lists them as
+ * [password] or as {secret: required, old_secret: optional}. */
 static void load_secrets(struct profile_loader *l, const struct sw_yaml *y)
 {
     for (const struct sw_yaml *v = y == NULL ? NULL : y->first; v != NULL; v = v->next) {

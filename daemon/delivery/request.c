@@ -31,8 +31,9 @@ static bool is_json_word(struct sw_str s)
 
 static struct node *load_node(struct profile_loader *l, const struct sw_yaml *y);
 
-/* Loads a JSON node of the form {list: mobiles, prefix: "+86"} or {value: event}. Returns false if
- * the map is an ordinary object. */
+/* Loads a placeholder in a gateway profile's template for the JSON request body. {list: mobiles,
+ * prefix: "+86"} inserts a named list, and {value: event} a single named value. Returns false if
+ * the YAML map is neither, and so is an ordinary JSON object. */
 static bool load_directive(struct profile_loader *l, const struct sw_yaml *y, struct node *node)
 {
     static const char *const keys[] = {"list", "value", "prefix"};
@@ -170,7 +171,8 @@ void sw_list_json(struct eval *e, struct sw_jw *w, struct sw_str list, struct sw
     sw_jw_end(w);
 }
 
-/* Writes a leaf of the JSON body. An absent value is omitted together with its key. */
+/* Evaluates a leaf of the template for a gateway request's JSON body, and writes its key and value
+ * to `w`. Writes nothing if the value is absent. */
 static void put_value(struct eval *e, struct sw_jw *w, const struct node *node)
 {
     struct sw_str value =

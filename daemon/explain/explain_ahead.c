@@ -57,8 +57,9 @@ static enum sw_truth taken_as(const struct sw_rule *r, enum sw_verdict_of v)
     return v == OF_TRUE ? SW_TRUE : v == OF_FALSE ? SW_FALSE : SW_TRUTH_UNKNOWN;
 }
 
-/* Updates the simulated hit on a day when the condition is true. Assumes that a feed that is
- * reporting today continues to report. */
+/* Updates a rule's simulated hit in a forecast, for a day on which the rule's condition is true.
+ * The hit starts to add to the score once the rule's waiting period is over. Assumes that a feed
+ * that is reporting today continues to report. */
 static void turn_on(struct sw_ahead *a, const struct sw_rule *r, sw_day day)
 {
     bool counted = sw_hit_counts(&a->hit);
@@ -88,8 +89,9 @@ static void turn_off(struct sw_page *p, struct sw_ahead *a, const struct sw_rule
         a->hit.state = HIT_OFF;
 }
 
-/* Updates the rule's simulated hit for the truth value `t`. If the explained day is not the current
- * day, the earlier state of the hit is unknown, so the hit simply follows the condition. */
+/* Updates a rule's simulated hit in a forecast, given that its condition has the truth value `t` on
+ * the simulated day. If the forecast did not start from the current day, the earlier state of the
+ * hit is unknown, so the hit simply follows the condition. */
 static void move_hit(struct sw_page *p, uint32_t rule, enum sw_truth t)
 {
     const struct sw_rule *r = &p->view->rules->rule[rule];

@@ -1,5 +1,7 @@
-/* preview_put.c - writes the differences between the two runs of a preview as JSON: the hits of
- * each rule, the level of each household and area, and the resulting cases, tasks and messages. */
+/* preview_put.c - writes the result of previewing a change of rules as JSON. A preview runs the
+ * engine once with the active rules and once with the new ones. This file writes the differences:
+ * the hits of each rule, the level of each household and area, and the resulting cases, tasks and
+ * messages. */
 #include "preview.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
@@ -26,7 +28,8 @@ struct row {
 /* Counts how a change of rules affects the levels of all households, or of all areas. Levels are
  * numbered as in the new rules. */
 struct total {
-    /* number of subjects by [old level][new level] */
+    /* went[a][b] is the number of subjects that have alert level a under the old rules and level b
+     * under the new ones */
     int64_t went[LEVELS_MAX + 1][LEVELS_MAX + 1];
     int64_t falls, changed;
 };
@@ -38,11 +41,14 @@ struct comparison {
     /* the position in `row` of each rule, indexed by run (active or new rules) and the rule's index
      * there */
     uint32_t row_of[RUNS][RULES_MAX];
-    uint8_t level[LEVELS_MAX + 1]; /* maps an old level number to the new one */
+    /* maps the number of each alert level in the old rules to its number in the new rules */
+    uint8_t level[LEVELS_MAX + 1];
     /* for each rule in `row`, the state of the current subject's hit under the old and the new
      * rules, as a combination of COUNTED_BEFORE, COUNTS, WAITED_BEFORE and WAITS_NOW */
     uint8_t mark[ROWS_MAX];
-    struct total total[2]; /* the totals over all households [0] and over all areas [1] */
+    /* how the change of rules affects the alert levels of all households [0] and of all areas
+     * [1] */
+    struct total total[2];
     /* the subjects whose level, score or hits differ between the old and the new rules */
     SW_ROWS(uint32_t) moved;
     /* for each township, how many households rise [0] and fall [1] in level */

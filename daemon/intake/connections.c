@@ -22,7 +22,8 @@ enum {
     FAILED = ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL
 };
 
-#define CHECK_INTERVAL 0.02 /* seconds between memory checks */
+/* seconds between checks of how much memory ZeroMQ is buffering for the connections */
+#define CHECK_INTERVAL 0.02
 
 static struct connection *find(struct connections *c, int fd)
 {

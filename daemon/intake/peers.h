@@ -12,7 +12,7 @@
 enum {
     PEERS_MAX = 10000,
     PEER_IDENTITY = 255,
-    PEERS_LISTS = 4096 /* hash buckets, a power of two */
+    PEERS_LISTS = 4096 /* the number of buckets in the hash table of clients; a power of two */
 };
 
 /* The state of one client connection. After either side restarts, the client is a new peer: it must
@@ -22,12 +22,14 @@ struct peer {
     /* the next client in its feed's round-robin queue; valid only while this client has events to
      * submit */
     struct peer *behind;
-    /* messages that have not been completely submitted to the service */
+    /* the queue of this client's messages whose events have not all been submitted to the service
+     * yet */
     struct queued_message *first, *last;
     /* name of the feed that this client authenticated as (borrowed); empty for the county's own
      * clients */
     struct sw_str feed;
-    uint32_t outstanding; /* number of unanswered messages */
+    /* the number of messages from this client that the daemon has not answered yet */
+    uint32_t outstanding;
     bool backfill;
     /* a message of this peer was turned away for lack of memory, so no more are taken until it
      * sends HELLO again */

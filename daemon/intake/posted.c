@@ -80,14 +80,16 @@ static enum sw_refusal read_batch(const struct sw_post *in, struct sw_posted *ou
 
 /* ---- binary mode -------------------------------------------------------------------------- */
 
-/* The headers that become attributes in binary mode (see protocol.md). Others are ignored. */
+/* The HTTP headers that become attributes of the event in the binary mode of CloudEvents, where the
+ * body holds only the event's data (see protocol.md). Other headers are ignored. */
 static const char *const headers[] = {
     "ce-specversion", "ce-id",           "ce-source",   "ce-type",       "ce-subject",
     "ce-time",        "ce-recordedtime", "ce-reverses", "ce-personname", "ce-personbirth",
     "ce-personarea",  "ce-sequence",     "ce-publisher"};
 
-/* Decodes a header value and writes it as an attribute. By section 3.1.3.2 of the binding, the
- * value is percent-encoded UTF-8 and may be quoted. Returns false if it is malformed. */
+/* Decodes the value of an HTTP header and writes it to `w` as the CloudEvents attribute `name`. By
+ * section 3.1.3.2 of the CloudEvents HTTP binding, the value is percent-encoded UTF-8 and may be
+ * quoted. Returns false if it is malformed. */
 static bool put_attribute(struct sw_jw *w, const char *name, struct sw_str value)
 {
     bool is_quoted = value.n >= 2 && value.p[0] == '"' && value.p[value.n - 1] == '"';

@@ -136,10 +136,12 @@ void *zframe_socket(void *ctx, int type, int64_t frame_max)
     SW_ASSERT(socket != NULL);
     SW_ASSERT(zmq_setsockopt(socket, ZMQ_MAXMSGSIZE, &frame_max, sizeof(frame_max)) == 0);
     zframe_option(socket, ZMQ_LINGER, 0);
-    zframe_option(socket, ZMQ_HANDSHAKE_IVL, 10000); /* milliseconds */
+    /* Drop a connection whose handshake takes longer than 10 000 ms. */
+    zframe_option(socket, ZMQ_HANDSHAKE_IVL, 10000);
     zframe_option(socket, ZMQ_TCP_MAXRT, 120000);
     zframe_option(socket, ZMQ_TCP_KEEPALIVE, 1);
-    zframe_option(socket, ZMQ_TCP_KEEPALIVE_IDLE, 30); /* seconds */
+    /* Start TCP keep-alive probes after 30 idle seconds. */
+    zframe_option(socket, ZMQ_TCP_KEEPALIVE_IDLE, 30);
     zframe_option(socket, ZMQ_TCP_KEEPALIVE_INTVL, 10);
     return socket;
 }

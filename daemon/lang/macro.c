@@ -10,7 +10,9 @@
 
 static const struct {
     const char *name;
-    uint32_t n_args; /* Number of arguments, including the receiver. */
+    /* The number of arguments of the macro, counting the value that it is called on: 3 for
+     * list.all(x, test). */
+    uint32_t n_args;
     enum loop loop;
     const char *bad_variable;
 } loops[] = {

@@ -40,7 +40,8 @@ struct node *sw_node_new(struct parser *p, enum node_kind kind, uint32_t at);
 void sw_node_args(struct parser *p, struct node *n, struct node *const *arg, uint32_t n_args);
 /* Appends a node to a growable array. */
 void sw_nodes_add(struct parser *p, struct nodes *list, struct node *n);
-/* Returns an N_BAD node as a placeholder for a missing value. */
+/* Returns a new syntax tree node of kind N_BAD, which stands in for an expression that could not be
+ * parsed. */
 struct node *sw_parse_bad(struct parser *p);
 
 /* Reports an error at byte offset `at`, unless p->muted is set because the enclosing construct has
@@ -53,7 +54,8 @@ void sw_parse_stop(struct parser *p, uint32_t at, const char *fmt, ...) SW_PRINT
 /* Reports an invalid token. This is the lexer's `bad` callback; `ctx` is the parser. */
 void sw_parse_bad_token(void *ctx, struct token t);
 
-/* Consumes the current token as a valid one, which ends the suppression of follow-on errors. */
+/* Consumes the current token as a valid one. This ends error recovery, during which further syntax
+ * errors are not reported. */
 void sw_parse_take(struct parser *p);
 /* Discards the current token during error recovery. */
 void sw_parse_skip(struct parser *p);

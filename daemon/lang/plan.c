@@ -42,7 +42,8 @@ static struct amount days_of(struct emitter *e, const struct node *n)
 
 /* ---- conditions and per-event values ------------------------------------------------------ */
 
-/* Returns a mask of the event fields that the code reads; 0 if `code` is NULL. */
+/* Returns a bit mask of the event fields that the compiled expression `code` reads, with bit i for
+ * field i. Returns 0 if `code` is NULL. */
 static uint64_t fields_of(const struct code *code)
 {
     uint64_t need = 0;

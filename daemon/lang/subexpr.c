@@ -28,7 +28,8 @@ size_t sw_prog_subexprs(const struct sw_prog *p, const struct sw_subexpr **subex
     return p->n_subexprs;
 }
 
-/* A node together with the tree whose source text its offsets refer to. */
+/* A node of an expression's syntax tree, together with that tree, which has the source text that
+ * the node's offsets refer to. */
 struct piece {
     const struct tree *tree;
     struct node *node;
@@ -119,7 +120,8 @@ static struct sw_subexpr relation(struct splitter *c, struct piece p)
 
 static void split(struct splitter *c, struct piece p, uint32_t depth);
 
-/* Adds the terms of an && or || chain as siblings, regardless of how they are parenthesised. */
+/* Splits a chain of `op` operators (&& or ||) into its terms, and adds each as a subexpression at
+ * the same `depth`, regardless of how the chain is parenthesised. */
 static void split_terms(struct splitter *c, struct piece p, uint8_t op, uint32_t depth)
 {
     p = unfold(p);

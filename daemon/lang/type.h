@@ -10,16 +10,26 @@ enum type_form {
     /* The type of a node with a reported error. It is compatible with every type, which prevents
      * follow-on errors. */
     TYPE_ERROR,
-    TYPE_VAR,      /* A type variable of the checker, identified by `number`. */
-    TYPE_LIST,     /* A list with elements of type param[0]. */
-    TYPE_MAP,      /* A map from param[0] to param[1]. */
-    TYPE_TYPE,     /* The type of a value that denotes the type param[0]. */
-    TYPE_WRAPPER,  /* A nullable param[0], like protobuf's wrapper types. */
-    TYPE_OPTIONAL, /* An optional that may contain a param[0]. */
+    TYPE_VAR, /* A type variable of the checker, identified by `number`. */
+    /* A list type of the rule language; sw_type.param[0] is the type of its elements. */
+    TYPE_LIST,
+    /* A map type of the rule language, with keys of type sw_type.param[0] and values of type
+     * param[1]. */
+    TYPE_MAP,
+    /* The type of an expression whose value is itself a type, such as `int`; sw_type.param[0] is
+     * the type that it denotes. */
+    TYPE_TYPE,
+    /* A type whose values are null or of type sw_type.param[0], like protobuf's wrapper types. */
+    TYPE_WRAPPER,
+    /* CEL's optional type, whose values are empty or contain one value of type sw_type.param[0]. */
+    TYPE_OPTIONAL,
     TYPE_ENUM,
     TYPE_RECORD,
-    TYPE_STREAM, /* An event stream, possibly filtered by windows and conditions. */
-    TYPE_GROUPS  /* An event stream grouped by a field or by month. */
+    /* The type of an expression that denotes an event stream, possibly filtered by time windows and
+     * conditions. */
+    TYPE_STREAM,
+    /* The type of an expression that groups the events of a stream by a field or by month. */
+    TYPE_GROUPS
 };
 
 struct sw_type {
@@ -30,7 +40,7 @@ struct sw_type {
     const struct sw_type *param[2];
     const struct sw_enum_item *items;   /* The items of a TYPE_ENUM. */
     const struct sw_field_decl *fields; /* The fields of a TYPE_RECORD. */
-    size_t n;                           /* Number of items or fields. */
+    size_t n; /* The number of `items` of an enum type, or of `fields` of a record type. */
     /* The stream of a TYPE_STREAM, a TYPE_GROUPS or an event's record type. */
     const struct sw_stream_decl *stream;
     /* For TYPE_STREAM: the result type of a preceding .map(), or NULL. */
@@ -102,11 +112,13 @@ bool sw_unify_all(struct unify *u, const struct sw_type *const *to,
 const struct sw_type *sw_unify_apply(struct unify *u, const struct sw_type *t, bool to_dyn);
 /* Returns the more general of two compatible types, e.g. list(dyn) rather than list(int). */
 const struct sw_type *sw_type_general(const struct sw_type *a, const struct sw_type *b);
-/* Frees the bindings and resets `u`. The types in its arena remain valid. */
+/* Frees the type checker's bindings of type variables and resets `u`. The types in its arena remain
+ * valid. */
 void sw_unify_free(struct unify *u);
 
-/* Decodes one type from the signature notation of std.h and advances *sign past it. `param`
- * supplies the type parameters A, B and C. */
+/* Decodes one type from the compact notation in which std.h gives the signatures of built-in
+ * functions, and advances *sign past it. For example, "[A" is a list of A. `param` supplies the
+ * types that the letters A, B and C stand for. */
 const struct sw_type *sw_type_from_sign(struct sw_arena *arena, const char **sign,
                                         const struct sw_type *const param[3]);
 

@@ -41,7 +41,8 @@ static inline struct sw_value sw_value_uint(uint64_t u)
     return (struct sw_value){.kind = SW_KUINT, .u = u};
 }
 
-/* Returns a value that denotes the type `t`. */
+/* Returns a value of the rule language that stands for the type `t` itself, as the expression `int`
+ * does. */
 static inline struct sw_value sw_value_type(const struct sw_type *t)
 {
     return (struct sw_value){.kind = SW_KTYPE, .type = t};

@@ -221,7 +221,8 @@ static void prefetch_rest(const unsigned char *p, uint32_t length)
         __builtin_prefetch(p + at);
 }
 
-/* Searches the records from offset `at` to `length` for a key. Returns the record, or NULL. */
+/* Searches the packed event records in `p`, from byte offset `at` to `length`, for the one with
+ * this event key. Returns the record, or NULL. */
 static unsigned char *find_from(unsigned char *p, uint32_t at, uint32_t length, uint64_t key)
 {
     for (; at < length; at += sw_length_of(p + at)) {
@@ -240,7 +241,8 @@ unsigned char *sw_history_find(const struct sw_history *h, uint64_t key)
     return find_from(p, 0, length, key);
 }
 
-/* Returns a record's stream, day and moment combined into one sort key. */
+/* Returns the key by which an event's record is sorted in a history. It combines the event's
+ * stream, day and time of day, in that order of significance. */
 static uint64_t order_of(const unsigned char *record)
 {
     uint64_t v = sw_get64(record);
@@ -269,7 +271,9 @@ static void insert_at(struct sw_history *h, uint32_t at, const unsigned char *re
     memcpy(p + at, record, length);
 }
 
-/* Returns the offset at which `record` should be inserted, searching from offset `at`. */
+/* Returns the byte offset at which an event's `record` must be inserted to keep the history `h`
+ * sorted, searching from offset `at`. If `facts` is set, the record holds facts and goes after
+ * others of the same time. */
 static uint32_t place_of(const struct sw_history *h, const unsigned char *record, bool facts,
                          uint32_t at)
 {

@@ -28,7 +28,8 @@ extern const struct sw_changed sw_no_change;
 enum sw_refusal sw_change_conflict(struct sw_registry_change *c, const char *why);
 /* Reports that a required field is absent and returns SW_REFUSED_MISSING_FIELD. */
 enum sw_refusal sw_change_missing(struct sw_registry_change *c, const char *what);
-/* Reports that `field` names an unregistered id and returns SW_REFUSED_UNKNOWN_SUBJECT. */
+/* Sets the error message to say that the event's `field` names an `id` that is not in the register,
+ * and returns SW_REFUSED_UNKNOWN_SUBJECT. */
 enum sw_refusal sw_change_unknown_id(struct sw_registry_change *c, const char *field,
                                      struct sw_str id);
 /* Notes in c->changed whether the event is a repeat, and whether it reuses an earlier event's id
@@ -65,8 +66,9 @@ void sw_person_update_idno(struct sw_registry_change *c, uint32_t person, struct
 
 enum { SW_MATCH_FIELDS = 4 };
 extern const struct sw_field sw_match_fields[SW_MATCH_FIELDS];
-/* Applies a registry.match event, which records the county's decision on which person some personal
- * details refer to. Returns SW_ACCEPTED or the reason for refusal. */
+/* Applies a registry.match event. It records the county's decision on which registered person an
+ * office meant by details, such as a name, that could not be matched automatically. Returns
+ * SW_ACCEPTED or the reason for refusal. */
 enum sw_refusal sw_apply_match(struct sw_registry_change *c);
 /* Sets a person's name and date of birth from the event, unless a more recent event has already set
  * them. */

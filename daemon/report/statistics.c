@@ -1,4 +1,5 @@
-/* statistics.c - sums up the steps of each case, and then adds the cases to their groups. */
+/* statistics.c - computes statistics on cases. It summarises the steps of each case, and then adds
+ * the case to the result rows that it belongs to, such as those of its month, township or rule. */
 #include "scan.h"
 #include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>
@@ -19,8 +20,8 @@ struct last_visit {
     enum sw_step kind;
 };
 
-/* An informant's vote. A vote cast after a visit's finding is not independent, and is stored as
- * "unsure". */
+/* An informant's vote on whether a household can cope. A vote cast after a cadre has reported the
+ * result of a visit is not independent, and is stored as "unsure". */
 struct counted_vote {
     uint32_t by;
     enum sw_step answer;
@@ -45,7 +46,9 @@ struct case_tally {
 
 struct counting {
     const struct sw_stats_filter *f;
-    struct sw_intern keys; /* maps a row's key to its index in `rows` */
+    /* maps the key of each row of the statistics, such as a month or an area code, to its index in
+     * `rows` */
+    struct sw_intern keys;
     /* maps the names of actors and case states to numbers, for cheap comparison */
     struct sw_intern words;
     SW_ROWS(struct sw_stats_row) rows;
@@ -96,7 +99,8 @@ const char *sw_grouping_name(enum sw_grouping by)
 
 /* ---- the rows in which a case counts ------------------------------------------------------ */
 
-/* Returns the index of the row with this key. A new row takes `label`; an existing one does not. */
+/* Returns the index of the row of the statistics with this key, such as a month or an area code. If
+ * there is no such row yet, creates it with the display name `label`. */
 static uint32_t row_named(struct counting *c, struct sw_str key, struct sw_str label)
 {
     uint32_t id = sw_intern_add(&c->keys, key);
@@ -271,7 +275,8 @@ static void take_missed(void *ctx, const struct sw_task_row *m)
         f->all[SW_STAT_MISSED]++;
 }
 
-/* Compares the informants' votes with the finding of the visit. */
+/* Adds to the counters `n` how many of the informants' votes on one case can be compared with the
+ * result of a cadre's visit, and how many of those agreed with it. */
 static void count_votes(const struct case_tally *t, uint64_t n[SW_STATS])
 {
     const enum sw_stat found = t->is_true ? SW_STAT_NEEDY : SW_STAT_COPING;

@@ -35,9 +35,9 @@ static void mark_can_finish(const struct sw_workflow *l, bool good[WORKFLOW_STAT
     }
 }
 
-/* Checks two required transitions of state `s`. If it waits for rechecks, the event `due` (deadline
- * passed) must lead to another state. If it means that the risk is cleared, it must accept the
- * event `relapsed`. */
+/* Reports an error if the workflow state `s` lacks a transition that it needs. If cases wait in it
+ * for a scheduled recheck, the event `due` (deadline passed) must lead to another state. If it
+ * means that the household's risk is cleared, it must accept the event `relapsed`. */
 static void check_time(const struct sw_workflow *l, size_t s, struct sw_place at,
                        struct sw_diag *diag)
 {

@@ -152,7 +152,8 @@ static enum sw_code reload_engine(struct sw_service *p, struct sw_err *err)
     return rc;
 }
 
-/* Deletes the snapshot, commits the erasure order and brings the engine into line with the redacted
+/* Carries out the order `x` to erase a person or household: deletes the snapshot, commits the order
+ * together with the redaction of the database, and brings the engine into line with the redacted
  * log. */
 static enum sw_code carry_out_erasure(struct sw_service *p, struct sw_erasure *x,
                                       struct sw_err *err)
@@ -181,8 +182,9 @@ static void answer(struct sw_service *p, enum sw_ack_kind kind, const char *reas
         o->source->ack(o->source->ctx, o->token, &(struct sw_ack){kind, reason, sw_str(text)});
 }
 
-/* Stops the idle writer, carries out the erasure `x`, and restarts the writer. If `x` is NULL,
- * replaces the engine after a purge instead. */
+/* Stops the idle thread that writes the database, carries out the erasure `x` of a person or
+ * household, and restarts the thread. If `x` is NULL, it instead replaces the engine with one that
+ * lacks the data just purged as expired. */
 static enum sw_code with_writer_stopped(struct sw_service *p, struct sw_erasure *x,
                                         struct sw_err *err)
 {

@@ -27,9 +27,9 @@ static const struct sw_schema *schema_of(const struct sw_service *p)
     return sw_ruleset_schema(sw_engine_rules(p->engine));
 }
 
-/* Returns the feed that an offer belongs to. For an event without an authenticated feed, this is
- * the feed of its type. The type is found by a plain text search, because this runs for every
- * event, including malformed ones. */
+/* Returns the name of the feed that the submitted input `o` belongs to. For an event whose sender
+ * did not authenticate as a feed, this is the feed of its type. The type is found by a plain text
+ * search, because this runs for every event, including malformed ones. */
 static struct sw_str feed_of(const struct sw_service *p, const struct sw_offer *o)
 {
     const struct sw_str key = SW_STR("\"type\"");

@@ -50,8 +50,8 @@ bool sw_lines_next(struct sw_line_reader *in, struct sw_str *line)
     return false;
 }
 
-/* Sets the import id of a regular file, so that it can be retracted, and starts the progress bar.
- */
+/* Prepares to send the events in the file `path`. Derives from its contents the import id, by which
+ * all its events can later be retracted together, and starts the progress bar. */
 static void begin_file(struct sw_upload *u, const char *path, bool backfill)
 {
     struct sw_buf text = {0};

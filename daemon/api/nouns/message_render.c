@@ -117,7 +117,8 @@ static enum sw_status render_case(struct rendering *r, int64_t number)
     return SW_STATUS_OK;
 }
 
-/* Renders each line of stdin that begins with an SMS signature such as 【平川县】. */
+/* Reads one SMS text per line from stdin, and shows each as its recipient would see it. Skips lines
+ * that do not begin with the sender's name in brackets, such as 【平川县】 (Pingchuan County). */
 static enum sw_status render_lines(struct rendering *r)
 {
     struct sw_message_row m = {.gateway = SW_STR("sms"), .to = SW_STR("13800138000")};

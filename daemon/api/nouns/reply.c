@@ -3,7 +3,8 @@
 
 static enum sw_status reply_assign(struct sw_call *call)
 {
-    /* The default reason means "found out which household it is". */
+    /* If the clerk gives no reason for assigning the reply to a household, record a Chinese default
+     * that means "found out which household it is". */
     if (sw_arg(call, "reason").n == 0)
         sw_arg_set(call, "reason", SW_STR("查明是哪户"));
     return sw_call_event_command(call);

@@ -144,8 +144,8 @@ static void begin(struct session *s, const char *path)
     s->mark = sw_monotonic();
 }
 
-/* Reports the diagnostics if they include an error, and frees them. Returns true if there was
- * no error. */
+/* If loading the rule folder or test file `path` has produced errors, prints its diagnostics and
+ * adds them to the JUnit report. Frees `diag` in any case. Returns true if there was no error. */
 static bool report_errors(struct session *s, const char *path, struct sw_diag *diag)
 {
     struct sw_buf text = {0};

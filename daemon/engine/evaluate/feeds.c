@@ -30,9 +30,10 @@ bool sw_feed_is_stale(const struct sw_engine *e, uint32_t feed)
     return period > 0 && (heard == 0 || e->today > heard + period);
 }
 
-/* Checks whether the subject has any event of the type `of`. Only then can a silent feed that would
- * cancel such events matter: a household that lost no job does not need the feed of new jobs.
- * Always returns true for an area, for a type of area event, and if `of` is 0. */
+/* Checks whether the subject has any event of the type `of`. This decides whether a rule must wait
+ * for a feed that has stopped sending the events that would cancel those: a household that lost no
+ * job need not wait for the feed of new jobs. Always returns true for an area, for a type of area
+ * event, and if `of` is 0. */
 static bool is_about(const struct sw_engine *e, uint32_t subject, uint16_t of)
 {
     const struct sw_stream *st = &e->rules->schema->streams[of];

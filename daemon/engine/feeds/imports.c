@@ -14,7 +14,8 @@ enum { IMPORTS_MAX = 4096 };
 
 /* ---- recording ---------------------------------------------------------------------------- */
 
-/* Returns the import id of an event, or 0 if it has none. */
+/* Returns the id of the imported file that an event came from, which is in the event's attribute
+ * SW_IMPORT_ID, or 0 if it has none. */
 static uint64_t import_id(const struct sw_envelope *env)
 {
     uint64_t id;
@@ -55,8 +56,8 @@ static void delete_details(struct sw_imports *m, uint32_t from, uint32_t to, uin
     m->list.n = n;
 }
 
-/* Forgets the files that are too old to be retracted. If the table is full, also forgets its oldest
- * eighth. */
+/* Forgets the imported files that are too old to be retracted. If the list of imported files has
+ * reached its limit, IMPORTS_MAX, forgets at least the oldest eighth of them. */
 static void expire(struct sw_engine *e)
 {
     struct sw_imports *m = &e->feeds->imports;
@@ -72,8 +73,9 @@ static void expire(struct sw_engine *e)
     memmove(m->file.at, m->file.at + n, m->file.n * sizeof(*m->file.at));
 }
 
-/* Returns the index of the event's import, which is added if it is new, or SW_NONE if the event has
- * no import id. */
+/* Returns the index, in the list of imported files, of the file that an event came from. The file
+ * is added if it is new or its earlier import was retracted. Returns SW_NONE if the event did not
+ * come from a file. */
 static uint32_t file_of(struct sw_engine *e, const struct sw_envelope *env)
 {
     struct sw_imports *m = &e->feeds->imports;

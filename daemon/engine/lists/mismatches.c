@@ -12,7 +12,8 @@
 
 enum { CANDIDATES_SHOWN = 5 };
 
-/* One reported person, and the pending events about that person. */
+/* One person whom an office has reported but who could not be matched with the register, and the
+ * pending events about that person. */
 struct entry {
     uint64_t identity;
     /* the pending events about this person, in order of arrival */
@@ -195,9 +196,10 @@ static void add_candidate(struct entry *t, uint32_t person)
     t->candidates++;
 }
 
-/* Adds the persons registered with the reported identity number to the possible matches of entry
- * `t`. If there are none, adds the person that the event's subject names, or to which the county
- * has assigned the number. */
+/* Finds registered persons who may be the person `t` that an office has reported, and adds them to
+ * its possible matches. These are the persons with the reported identity number. If there are none,
+ * it is the person whose id is in the event's subject, or to whom the county has assigned that
+ * number. */
 static void add_registered(struct list *l, struct entry *t)
 {
     const struct sw_registry *r = &l->e->registry;
@@ -393,8 +395,9 @@ void sw_person_format(const struct sw_json *person, struct sw_buf *out)
     }
 }
 
-/* Formats the reported person, the sources and the county's decision, followed by one line for each
- * candidate. */
+/* Formats one row of the list of reported persons that the county must match with the register. It
+ * appends the person's details, the sources of the reports and the county's decision, followed by
+ * one line for each registered person who may be meant. */
 static void format_person(const struct sw_json *row, struct sw_buf *out)
 {
     const struct sw_json *first = sw_json_first(row, "told");

@@ -7,7 +7,8 @@
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/utf8.h>
 
-enum { CONFIRMED_CASES_MAX = 64 }; /* the most cases that one confirmation covers */
+/* the most cases that one SMS confirming a cadre's replies can cover */
+enum { CONFIRMED_CASES_MAX = 64 };
 
 void sw_confirmation_owe(struct sw_engine *e, uint32_t cadre, uint32_t index)
 {
@@ -95,8 +96,8 @@ static bool wants_measure(const struct sw_engine *e, const struct sw_case *c)
     return c->closed == SW_DAY_NEVER && next != WORKFLOW_REFUSED && next != c->state;
 }
 
-/* Returns the confirmation for one case. The template depends on whether the case has ended, and on
- * whether the next step is up to this cadre or another. */
+/* Returns the text of the SMS that confirms a cadre's reply about one case. The template depends on
+ * whether the case has ended, and on whether the next step is up to this cadre or another. */
 static struct sw_str text_of_one(struct sw_engine *e, uint32_t cadre, uint32_t index)
 {
     const struct sw_case *c = sw_case_at(e, index);
@@ -133,8 +134,9 @@ static struct sw_str result_text(const struct sw_engine *e, uint32_t phone, uint
                : sw_str(labels[vote->answer][sw_is_area(c->subject)]);
 }
 
-/* Returns the confirmation for several cases, listing as many as fit in one SMS segment:
- * "张*5155属实待帮扶、李*5157未遇到人等". */
+/* Returns the text of the SMS that confirms a person's replies about several cases. It lists as
+ * many as fit in one SMS segment, each as a masked name, a case number and a result, as in
+ * "李*5157未遇到人" (Li, case 5157, nobody met). */
 static struct sw_str text_of_many(struct sw_engine *e, uint32_t phone, const uint32_t *index,
                                   uint32_t n, uint32_t all)
 {

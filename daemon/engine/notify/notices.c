@@ -7,7 +7,8 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-/* The notices of a closed case stay in their receivers' lists for this many days. */
+/* Each cadre and chat group has a list of the notices addressed to it. The notices of a closed case
+ * stay in those lists for this many days. */
 enum { REMEMBERED_DAYS = 183 };
 
 void sw_notice_mark_dirty(struct sw_engine *e, const struct sw_notice *n)
@@ -149,8 +150,9 @@ const struct sw_notice *sw_notice_find(const struct sw_engine *e, uint32_t to, u
     return sw_notice_of(e, to, index);
 }
 
-/* Checks whether a notice that can be the first message about the case, such as an alert or a
- * question, is in the state `waits`. */
+/* Checks whether the case `index` has a notice in the state `waits`, such as being held by a storm.
+ * Only notices that can be the first message about a case count, such as an alert or a question to
+ * an informant. */
 static bool alert_waits(const struct sw_engine *e, uint32_t index, enum sw_wait waits)
 {
     const struct sw_notice *at = e->notify->notices.at;
@@ -416,8 +418,9 @@ static void cancel_out(struct sw_engine *e, struct sw_notice *n, const char *why
                                      SW_STR_ARG(sw_receiver_name(e, n->to)), why));
 }
 
-/* Merges the request `t` into a notice that has not been sent yet. Returns true if that has dealt
- * with the request, and false if the caller still has to queue it. */
+/* Merges further news about a case, the request `t`, into the unsent notice `n` for the same
+ * recipient. Returns true if that has dealt with the request, and false if the caller still has to
+ * queue it. */
 static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_notice_request *t)
 {
     enum sw_notice_kind old = n->kind;
@@ -550,6 +553,7 @@ void sw_notices_carry(struct sw_engine *e, const struct sw_ruleset *old, const u
         sw_mark_dirty(e, TABLE_SILENCE, i);
     }
     m->recheck = true;
-    /* Recount the tasks, so that storms stop holding those of rules that were removed. */
+    /* The rules have changed. Have the tasks that storms hold back counted again, so that those of
+     * removed rules are no longer held. */
     sw_task_recount_request(e);
 }

@@ -14,18 +14,24 @@ struct sw_receiver {
     /* the day for which this receiver's messages are being counted in `in_day`, `digests` and the
      * `had_` flags */
     sw_day day;
-    int32_t month; /* the month of `in_month`, as year * 12 + month */
+    /* the calendar month for which `in_month` counts the messages sent to this cadre or chat group,
+     * as year * 12 + month */
+    int32_t month;
     /* how many messages the receiver was sent on `day` and in `month` */
     uint16_t in_day, in_month;
     /* how many digests (summaries of delayed notices) the receiver was sent on `day` */
     uint16_t digests;
-    bool had_questions; /* the receiver has been sent the daily message of questions on `day` */
+    /* on `day`, this informant has already been sent the daily message that asks whether households
+     * can cope */
+    bool had_questions;
     /* the receiver has been sent the daily digest of overdue cases on `day` */
     bool had_overdue;
     /* the state of the SMS dialogue that clears up this cadre's unclear replies (DIALOGUE_* in
      * replies/reply.c) */
     uint8_t dialogue_stage;
-    uint32_t first; /* the index of the first notice addressed to this receiver, or SW_NONE */
+    /* the index in sw_notify.notices of the first notice in this cadre's or chat group's linked
+     * list, or SW_NONE */
+    uint32_t first;
 };
 
 /* Values that are used in place of a rule's index when counting for the detection of storms.
@@ -36,16 +42,18 @@ enum { OF_CORRECTIONS = RULES_MAX, OF_TASKS };
 /* The number of alerts of one rule on one day. Today's alerts are also counted by place. */
 struct sw_alerts {
     sw_day day;
-    /* the rule's name and the area's code, as ids in registry.texts; "*" stands for all rules or
-     * areas */
+    /* the name of the rule and the code of the area whose alerts are counted, as ids in the string
+     * table registry.texts; "*" stands for all rules or areas */
     uint32_t rule, place;
     uint32_t n, held; /* the number of alerts on the day, and how many of them a storm held */
-    /* a storm held these alerts and a supervisor released it, so they count as genuine */
+    /* a storm held the alerts counted here and a supervisor released it, so they count as
+     * genuine */
     bool released;
 };
 
-/* How many held-back cases were released for a visit in one township, in the day or week that
- * contains `day` (visit_budget.c). */
+/* The use of one township's visit budget, which limits how many held-back cases are released to its
+ * cadres per day or week. `n` cases were released in the period that contains `day`
+ * (visit_budget.c). */
 struct sw_visit_count {
     sw_day day;
     uint32_t n;
@@ -79,20 +87,28 @@ struct sw_ref {
 /* A gateway that an operator has paused. */
 struct sw_pause {
     sw_time since;
-    /* the gateway's name, who paused it and why, as ids in registry.texts */
+    /* the gateway's name, who paused it and why, as ids in the string table registry.texts */
     uint32_t gateway, by, reason;
 };
 
 struct sw_notify {
     /* The members from `restored` to `recheck` are persisted in the database table `county`. A
      * timer that is not running is SW_TIME_NEVER. */
-    struct sw_restored restored; /* the last restore from a backup */
-    sw_time review_at;           /* when undecided storms are reviewed next (storm_review.c) */
+    /* when the database was last restored from a backup, and whether messages are still held back
+     * because of that */
+    struct sw_restored restored;
+    /* the time of the next review of storms that no supervisor has released or discarded; a review
+     * releases some red cases and reminds the county of the others (storm_review.c) */
+    sw_time review_at;
     sw_time count_at; /* when the households without a responsible cadre are counted next */
     /* when the county next gets the report of unreachable phones and dead letters */
     sw_time phones_at;
-    sw_time drill_at; /* when today's monthly test messages are sent (drill.c) */
-    sw_day reviewed;  /* the day on which the county was last reminded of undecided storms */
+    /* when to send the test messages that check unused gateways and phones once a month
+     * (drill.c) */
+    sw_time drill_at;
+    /* the day on which the county was last reminded of storms that no supervisor has released or
+     * discarded */
+    sw_day reviewed;
     /* the day for which `alerts` is currently counting; 0 before the first day */
     sw_day alerts_day;
     /* how many households had no responsible cadre when they were last counted */
@@ -127,7 +143,8 @@ struct sw_notify {
     /* The time limits of the messages in `unconfirmed`, as pairs of time and message id. Outdated
      * pairs stay in the heap, but never at its top. */
     struct sw_heap channel_due;
-    /* the strings to which `kind` and `gateway` of struct sw_unconfirmed refer */
+    /* the table of interned names of message kinds and gateways, to which `kind` and `gateway` of
+     * struct sw_unconfirmed refer */
     struct sw_intern names;
     SW_ROWS(struct sw_ref) refs;
     /* maps a gateway's own id for a message to its position in `refs` */
@@ -184,12 +201,14 @@ void sw_notice_allow_answer(struct sw_engine *e, uint32_t cadre, uint32_t index)
  * can delay it. For a chat group the text is a webhook body. Does nothing during backfill. */
 void sw_notice_queue_text(struct sw_engine *e, uint32_t to, enum sw_notice_kind kind,
                           struct sw_str text);
-/* Marks a notice as dirty, so that its row is written when the input ends. */
+/* Marks a notice as changed, so that its database row is written when the engine has finished
+ * applying the current input. */
 void sw_notice_mark_dirty(struct sw_engine *e, const struct sw_notice *n);
 /* Adds notice `i`, which was just loaded from the store, to the lists of its case and its receiver,
  * and restarts its timer. */
 void sw_notice_loaded(struct sw_engine *e, uint32_t i);
-/* Ends any wait of the notice and has the next sw_notices_flush() treat it as new. */
+/* Ends any delay of the notice and marks it as new, so that the next sw_notices_flush() decides
+ * afresh when to send it. */
 void sw_notice_renew(struct sw_engine *e, struct sw_notice *n);
 /* Finishes a notice. `step` is STEP_SENT if it was sent and STEP_NOT_SENT if it is dropped. Unless
  * `why` is empty, the case gets a step of that kind with that text. */
@@ -203,12 +222,15 @@ void sw_notice_wait(struct sw_engine *e, struct sw_notice *n, enum sw_wait waits
  * same case. `waits` is WAIT_STORM or WAIT_SILENCE. */
 bool sw_notice_has_held_sibling(const struct sw_engine *e, const struct sw_notice *n,
                                 enum sw_wait waits);
-/* Puts the notices of a case back into their receivers' lists, as when an old case is reopened. */
+/* Puts each notice of the case `index` back into the list of notices of its cadre or chat group.
+ * Those lists drop the notices of long-closed cases, so this is needed when such a case is
+ * reopened. */
 void sw_notices_relink(struct sw_engine *e, uint32_t index);
 /* Returns the message counters and notice list of the cadre or chat group `to`, creating them if
  * needed. That may invalidate pointers to the records of other receivers. */
 struct sw_receiver *sw_receiver_of(struct sw_engine *e, uint32_t to);
-/* Returns the name of the cadre or team, borrowed from the register. */
+/* Returns the name of the recipient `to`, which is a cadre's index, or a work team's index with
+ * TEAM_BIT set. The string is borrowed from the register. */
 struct sw_str sw_receiver_name(const struct sw_engine *e, uint32_t to);
 /* Returns the current level of the notice's case, or 0 if the notice is about no case. */
 uint8_t sw_notice_level(const struct sw_engine *e, const struct sw_notice *n);
@@ -248,9 +270,11 @@ void sw_pass_alert_on(struct sw_engine *e, uint32_t index, uint32_t cadre);
 /* Puts a notice into the send queue without changing its state. The queue is ordered by level and
  * then by deadline; notices that a storm holds come before all others. */
 void sw_send_queue_push(struct sw_engine *e, const struct sw_notice *n);
-/* Ends any delay of the notice and puts it into the send queue, without checking it for a storm. */
+/* Ends any delay of the notice and puts it straight into the send queue, skipping the check that
+ * holds back new alerts during a storm. */
 void sw_notice_make_due(struct sw_engine *e, struct sw_notice *n);
-/* Checks whether a notice is in the send queue, or is new and may be put there now. */
+/* Checks whether a notice is in the send queue, or is new and may be put there now. A new notice
+ * that a new day or new rules caused must wait until all of today's evaluations are done. */
 bool sw_notice_is_ready(const struct sw_engine *e, const struct sw_notice *n);
 
 /* ---- obsolete.c --------------------------------------------------------------------------- */
@@ -270,8 +294,9 @@ void sw_endings_queue(struct sw_engine *e, const struct sw_notice_request *t);
 /* Changes `n` into a notice that its case has ended, provided that its receiver was alerted about
  * the case. */
 void sw_ending_queue(struct sw_engine *e, struct sw_notice *n);
-/* Sends the notice `n`, which says that a case has ended, in one message with the receiver's other
- * such notices. Delays it instead if it can wait for the morning, or during quiet hours. */
+/* Sends or delays the notice `n`, which informs a cadre or chat group that a case has ended. It is
+ * delayed during quiet hours, and until the morning if it is not urgent. Otherwise it is sent now,
+ * in one message with the same person's other notices of this kind. */
 void sw_ending_schedule(struct sw_engine *e, struct sw_notice *n);
 
 /* ---- budget.c ----------------------------------------------------------------------------- */
@@ -284,7 +309,8 @@ sw_time sw_digest_at(const struct sw_engine *e);
  * the time of the next morning digest or, if it fell due while the daemon was down, as soon as
  * quiet hours allow. Clears `n->missed`. */
 sw_time sw_daily_text_at(struct sw_engine *e, struct sw_notice *n);
-/* Checks whether a notice is in the state `waits` and its delay ends today or has ended. */
+/* Checks whether a notice is being delayed for the reason `waits`, such as quiet hours, and that
+ * delay ends today or has already ended. */
 bool sw_waits_for_today(const struct sw_engine *e, const struct sw_notice *n, enum sw_wait waits);
 /* Returns the counters of the messages sent to a cadre, after resetting them if a new day or month
  * has begun. */
@@ -294,8 +320,9 @@ bool sw_budget_allows(struct sw_engine *e, uint32_t cadre);
 /* Returns a Chinese sentence for a case's record that says whether the cadre's daily or monthly
  * limit of messages has been reached. */
 const char *sw_budget_text(struct sw_engine *e, uint32_t cadre);
-/* Checks whether the cadre's monthly allowance permits another low-priority question. A question
- * that has waited long (`is_old`) may use the whole allowance, and any other only a share of it. */
+/* Checks whether the cadre's monthly allowance of messages permits another low-priority question on
+ * whether a household can cope. A question that has waited long (`is_old`) may use the whole
+ * allowance, and any other only a share that grows through the month. */
 bool sw_budget_has_questions(struct sw_engine *e, uint32_t cadre, bool is_old);
 /* Counts one message towards the cadre's daily and monthly limits. A summary of delayed notices
  * (`digest`) counts only towards the daily limit. */
@@ -306,8 +333,10 @@ void sw_budget_spend(struct sw_engine *e, uint32_t cadre, bool digest);
 /* Delays a question to an informant until the next morning. The case's deadline is paused until the
  * question is sent. */
 void sw_question_wait(struct sw_engine *e, struct sw_notice *n);
-/* Sends the cadre today's message with questions, if the budget allows. The questions that are not
- * in it wait for the next morning. */
+/* Sends an informant (`cadre`) the daily message that asks whether the listed households can cope.
+ * It is not sent if today's has gone already, or if no question is pressing and the monthly
+ * allowance of messages does not permit it. Questions that are not sent wait for the next
+ * morning. */
 void sw_questions_send(struct sw_engine *e, uint32_t cadre);
 /* Checks whether a notice is a reminder or escalation to a township or county official about an
  * overdue case. Such notices go into one digest a day. */
@@ -319,12 +348,14 @@ void sw_confirmation_send(struct sw_engine *e, uint32_t cadre);
 
 /* ---- groups.c ----------------------------------------------------------------------------- */
 
-/* Sends a notice in one message with the similar notices of the same receiver. */
+/* Sends the notice `first` in one message with the similar notices for the same cadre or chat
+ * group, or alone if there are none. */
 void sw_send_group(struct sw_engine *e, struct sw_notice *first);
 /* Sends the cadre one message that sums up the notices which were delayed because the cadre's limit
  * of messages had been reached. Those that do not fit wait for the next morning. */
 void sw_send_digest(struct sw_engine *e, uint32_t cadre);
-/* Returns a full list of `n` cases in one village, such as "张*因病142、李*因学145". */
+/* Returns the text that lists `n` cases of one village in an SMS, leaving none out. Each appears as
+ * a masked name, a cause and a case number, as in "张*因病142" (Zhang, illness, case 142). */
 struct sw_str sw_list_households(struct sw_engine *e, const uint32_t *index, size_t n);
 
 /* ---- texts.c ------------------------------------------------------------------------------ */
@@ -336,15 +367,19 @@ struct sw_str sw_list_households(struct sw_engine *e, const uint32_t *index, siz
 /* Creates a message that expires after `lifetime`. Every message is created here: the function
  * assigns the id and the times, and copies the strings. Does nothing during backfill. */
 void sw_send(struct sw_engine *e, struct sw_message_row m, sw_time lifetime);
-/* Sends the message for a single notice. The caller finishes the notice. */
+/* Creates the message for a single notice: an SMS for a cadre, or a webhook body for a chat group.
+ * The caller must then mark the notice as done with sw_notice_finish(). */
 void sw_send_notice(struct sw_engine *e, const struct sw_notice *n);
-/* Sends a receiver a ready-made text about a case. An SMS is cut to two segments. */
+/* Sends a ready-made text about the case `index` to the cadre or chat group `to`. An SMS is cut to
+ * two segments. */
 void sw_send_text(struct sw_engine *e, uint32_t to, uint32_t index, const char *kind,
                   struct sw_str text);
-/* Sends an event about a case to the gateway of another system. */
+/* Creates a message that delivers `body`, an event about the case `index`, to another computer
+ * system through the named gateway. */
 void sw_send_event(struct sw_engine *e, uint32_t index, const char *kind, struct sw_str gateway,
                    struct sw_str body);
-/* Queues a notice about no case: `text` for the team's leader and `event` for its chat group. */
+/* Queues a notice that concerns no particular case for a work team. Its leader gets `text`, and its
+ * chat group gets the webhook body `event` with that text added. */
 void sw_notify_team(struct sw_engine *e, uint32_t team, enum sw_notice_kind kind,
                     struct sw_str text, struct sw_str event);
 /* Returns the SMS text for a notice about one case. */
@@ -361,7 +396,8 @@ struct sw_str sw_until_words(struct sw_engine *e, sw_time due);
 /* In the functions sw_alerts_*() and sw_storm_*() below, `rule` is the index of a rule,
  * OF_CORRECTIONS, OF_TASKS plus the index of a rule, or SW_NONE for all alerts of the county. */
 
-/* Returns the name under which the rule's alerts are counted, as an id in registry.texts. */
+/* Returns the name under which a rule's alerts are counted per day to detect storms, as an id in
+ * the string table registry.texts. It is "*" if `rule` is SW_NONE, which stands for all rules. */
 uint32_t sw_alerts_name(struct sw_engine *e, uint32_t rule);
 /* Returns the record that counts today's alerts of the rule, creating it if needed. That may
  * invalidate pointers to other such records. */
@@ -378,7 +414,8 @@ bool sw_alerts_are_local(struct sw_engine *e, uint32_t rule);
 /* Adds the alert that `t` requests to today's counts, which are used to detect storms. Alerts
  * caused by an event about a whole area, such as a flood, are not counted. */
 void sw_alerts_count(struct sw_engine *e, const struct sw_notice_request *t);
-/* Takes a case's alert out of today's counts of alerts, if it is withdrawn before it has been
+/* Takes the alert of the case `index` out of today's counts of alerts, which are used to detect
+ * storms. It is called when an alert is withdrawn, and does nothing if the alert has already been
  * sent. */
 void sw_alerts_uncount(struct sw_engine *e, uint32_t index);
 
@@ -399,11 +436,12 @@ void sw_storms_notify(struct sw_engine *e, uint32_t from);
 /* Puts every notice that a storm holds into the send queue to be checked again, so that those whose
  * cause no longer exists are dropped. */
 void sw_storm_recheck(struct sw_engine *e);
-/* Updates the storm's count of held cases. Call it before a notice changes state; it does nothing
- * unless the notice is the last one of its case that the storm holds. */
+/* Lowers the count of held cases of the storm that holds the notice `n`. Call it before a notice
+ * changes state. It does nothing unless `n` is the last notice of its case that the storm holds. */
 void sw_storm_leave(struct sw_engine *e, const struct sw_notice *n);
-/* Ends the storms that hold nothing any more. A discarded storm that still has serious cases, which
- * a discard does not drop, returns to STORM_HELD. */
+/* Ends the storms that no longer hold back any case. If a supervisor has discarded a storm's alerts
+ * but serious cases remain, which a discard does not drop, the storm returns to the state
+ * STORM_HELD. */
 void sw_storms_end(struct sw_engine *e);
 /* Handles a notice that a storm holds and that was taken from the send queue. Its case is released
  * or discarded if a supervisor has so decided on the storm; otherwise the case's notices are
@@ -412,7 +450,8 @@ void sw_storm_handle_notice(struct sw_engine *e, const struct sw_notice *n);
 /* Releases the notices of one case from the storm with index `number`. If the first message about
  * the case is among them, the case's deadline starts now. */
 void sw_storm_release_case(struct sw_engine *e, uint32_t index, uint32_t number);
-/* Returns the "storm.held" webhook body for the county's chat groups. */
+/* Returns the JSON webhook body of type "storm.held", which warns the county's chat groups that the
+ * storm with index `number` is holding alerts for review. */
 struct sw_str sw_storm_event(struct sw_engine *e, uint32_t number);
 /* Recounts the cases that each storm holds after loading from the store, and resumes a release or
  * discard that was interrupted. */
@@ -438,7 +477,8 @@ bool sw_visit_budget_take(struct sw_engine *e, uint32_t subject);
  * if a rule has raised too many. Does nothing until every subject that is due today has been
  * evaluated. */
 void sw_tasks_guard(struct sw_engine *e);
-/* Recounts the tasks that storms hold, after loading. */
+/* Recounts how many tasks each storm holds back, after the engine's state has been loaded from the
+ * database. */
 void sw_tasks_loaded(struct sw_engine *e);
 /* Puts the tasks that a storm holds on the task list if `release` is set, and drops them otherwise.
  * Does nothing for a storm that holds alerts. */
@@ -446,10 +486,11 @@ void sw_tasks_end(struct sw_engine *e, struct sw_storm *s, bool release);
 /* Undoes the discarding of a storm's tasks by making the rule raise them again. If they are still
  * too many, a new storm holds them. Does nothing for a storm that holds alerts. */
 void sw_tasks_undo(struct sw_engine *e, const struct sw_storm *s);
-/* Returns the rule of the tasks that a storm holds. Returns SW_NONE for a storm of notices, or if
- * the rule no longer exists. */
+/* Returns the index of the rule that raised the tasks which the storm `s` holds back. Returns
+ * SW_NONE if the storm holds alerts instead of tasks, or if the rule no longer exists. */
 uint32_t sw_tasks_rule(const struct sw_engine *e, const struct sw_storm *s);
-/* Returns "task/RULE", the name under which a rule's tasks are counted. */
+/* Returns "task/" followed by the rule's name. The tasks that the rule raises are counted under
+ * this name to detect storms, separately from its alerts. */
 struct sw_str sw_tasks_name(struct sw_engine *e, uint32_t rule);
 
 /* ---- silences.c --------------------------------------------------------------------------- */
@@ -472,7 +513,8 @@ struct sw_sent *sw_sent_of(const struct sw_engine *e, int64_t id, uint32_t i);
 /* Returns the position of the first record of a sent message with this id or a higher one. If there
  * is none, returns the number of records. */
 uint32_t sw_sent_find(const struct sw_engine *e, int64_t id);
-/* Converts a message id "seq-n" to its number. Returns 0 if the text does not have that form. */
+/* Converts a message id from its text form, two numbers joined by a hyphen such as "1234-0", to the
+ * single integer that the engine uses. Returns 0 if the text does not have that form. */
 int64_t sw_sent_id(struct sw_str id);
 /* Returns the first part of the id "seq-n" of the messages that the current input creates. It is
  * the input's position in the log, plus an offset after a restore from a backup. */
@@ -541,7 +583,8 @@ void sw_owners_count(struct sw_engine *e);
 
 /* ---- rows.c ------------------------------------------------------------------------------- */
 
-/* Writes the row of the sw_sent entry at position `i`, or deletes the row if `deleted` is set. */
+/* Adds to the current input's effects the database row for entry `i` of the table of sent messages
+ * (sw_notify.sent), or the deletion of that row if `deleted` is set. */
 void sw_persist_sent(struct sw_engine *e, uint32_t i, bool deleted);
 
 #endif

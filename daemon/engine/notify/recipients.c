@@ -13,13 +13,16 @@ enum { RECEIVERS_MAX = 48 };
 struct fanout {
     struct sw_engine *e;
     struct sw_notice_request is;
-    /* The phones (as text ids) and chat groups (as TEAM_BIT | team) that have been notified. */
+    /* The recipients that have already been notified for this request. A phone is stored as the id
+     * of its number in the register's string table, and a chat group as TEAM_BIT | the team's
+     * index. */
     uint32_t notified[RECEIVERS_MAX];
     size_t n;
 };
 
-/* Records that a phone or chat group has been notified for the current request. Returns false if it
- * had been already or the table is full. */
+/* Adds a phone or chat group to the recipients that have been notified for the current request, so
+ * that none gets the same news twice. Returns false if it is already among them or there is no
+ * space for more. */
 static bool is_new(struct fanout *t, uint32_t receiver)
 {
     for (size_t i = 0; i < t->n; i++) {
@@ -53,9 +56,10 @@ static void record_pass_on(struct fanout *t, uint32_t cadre, const char *then,
                 then, SW_STR_ARG(receiver));
 }
 
-/* Notifies the holder of a role that the search `s` has found, in place of the unreachable `cadre`:
- * the team's chat group if there is one, or else the person, unless that phone is unreachable too.
- * Returns false if neither is possible. */
+/* Passes a notice on to another responsible person, because the phone of `cadre` is unreachable.
+ * `s` is a search for the holders of a role, positioned at that person. The notice goes to the chat
+ * group of the person's team if there is one, and otherwise to the person. Returns false if there
+ * is no group and the person cannot be reached either. */
 static bool pass_to(struct fanout *t, uint32_t cadre, const struct sw_search *s)
 {
     struct sw_engine *e = t->e;
@@ -245,8 +249,8 @@ static void notify_area(struct fanout *t)
     }
 }
 
-/* Notifies every receiver that has a notice about the case, each phone once. Cadres that are no
- * longer responsible for the case are skipped. */
+/* Sends further news about a case to the cadres and chat groups that already have a notice about
+ * it, each phone once. Cadres that are no longer responsible for the case are skipped. */
 static void notify_again(struct fanout *t)
 {
     struct sw_engine *e = t->e;
@@ -280,8 +284,9 @@ static void relink_only(struct fanout *t)
     sw_notices_relink(t->e, t->is.index);
 }
 
-/* Checks whether request `i` is a further question about the same case as the previous request.
- * Asking several people about one household counts as one alert. */
+/* Checks whether entry `i` in the queue of notification requests asks an informant about the same
+ * case as the entry before it. Asking several informants about one household counts as one
+ * alert. */
 static bool asks_again(const struct sw_engine *e, uint32_t i)
 {
     const struct sw_notice_request *t = sw_notice_request_at(e, i);

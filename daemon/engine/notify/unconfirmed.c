@@ -86,8 +86,9 @@ sw_time sw_channel_wanted(const struct sw_engine *e, uint32_t index)
     return top == NULL ? SW_TIME_NEVER : top->when;
 }
 
-/* Adds a message's due time to the heap, and removes outdated entries from its top. One engine
- * timer serves the whole heap, because the messages change position in their array. */
+/* Adds the time at which an undelivered message next needs attention (u->due) to the heap
+ * `channel_due`, and removes outdated entries from the top of that heap. One engine timer serves
+ * the whole heap, because the messages change position in their array. */
 static void plan(struct sw_engine *e, const struct sw_unconfirmed *u)
 {
     const struct sw_due *top;

@@ -11,23 +11,29 @@ enum { ANSWERS_MAX = 64, REPLY_CHARACTERS = 500, NO_DIGIT = 10 };
 struct sw_reply_answer {
     int64_t from, to;   /* the range of case numbers that the answer is for; 0 if it names none */
     struct sw_str text; /* the piece of the normalised reply that holds this answer */
-    /* the free text after the digit, or a reason in the sender's own words */
+    /* the free text that follows the digit with which the sender chose an answer, or a reason in
+     * the sender's own words */
     struct sw_str words;
-    /* An enum sw_case_event, or WORDS_WHO for "which family is that?", or WORKFLOW_MEANINGS if the
-     * answer was not understood. */
+    /* What this answer in an SMS reply means: an enum sw_case_event, or WORDS_WHO for "which family
+     * is that?", or WORKFLOW_MEANINGS if it was not understood. */
     uint8_t means;
     /* the digit with which the sender chose an answer, or NO_DIGIT if the answer was given in
      * words */
     uint8_t digit;
-    /* for the answer "not true", the number of the reason chosen from cases.yaml; otherwise 0 */
+    /* if the reply says that an alert is not true, the number of the reason that the sender chose
+     * from those in cases.yaml; otherwise 0 */
     uint8_t reason;
     /* the answer is unambiguous; if false, `means` is only the likeliest reading and must be
      * confirmed */
     bool sure;
     bool doubt; /* the answer is phrased as a question or with doubt */
-    bool yes;   /* the answer has a word for "yes" */
-    bool all;   /* the answer applies to all cases of the last message */
-    bool bare;  /* the answer consists of a case number alone, without even a question mark */
+    /* this part of the reply contains a word for "yes", which can confirm an answer that the daemon
+     * has suggested to the sender */
+    bool yes;
+    /* the reply says "all", so this answer applies to every case listed in the message that is
+     * being answered */
+    bool all;
+    bool bare; /* the answer consists of a case number alone, without even a question mark */
 };
 
 /* Checks whether the sender may answer for the case with this number. */
@@ -55,11 +61,14 @@ enum sw_reply_token_kind { SEPARATOR, OTHER, CASES, DIGIT, WORD };
 struct sw_reply_token {
     uint8_t kind;
     uint8_t means, digit, reason;
-    bool hint; /* the token only suggests its meaning, and is no sure answer alone */
+    /* this token of the reply only suggests an answer, as "11" does as a typing error for "1", and
+     * is not a sure answer by itself */
+    bool hint;
     /* the token is a digit that directly follows unrecognised text, so it may not be meant as an
      * answer */
     bool glued;
-    size_t at, end; /* the token's byte offsets in the text */
+    /* the byte offsets at which the token starts and ends in the normalised text of the reply */
+    size_t at, end;
     /* in a token of the kind CASES, the range of case numbers that it names */
     int64_t from, to;
 };

@@ -10,7 +10,8 @@
 
 struct sw_replies;
 
-/* The event types of the commands about unhandled replies. */
+/* The event types of the two commands on an SMS reply that a person has to read: marking it as
+ * dealt with, and saying which household it is about. */
 #define SW_REPLY_DONE  "reply.done"
 #define SW_REPLY_PLACE "reply.place"
 
@@ -84,8 +85,8 @@ void sw_replies_copy_county_row(struct sw_replies *m, struct sw_county_row *row,
 void sw_replies_persist_all(struct sw_engine *e);
 /* Empties the list of unhandled replies, before it is loaded from the store. */
 void sw_replies_clear(struct sw_engine *e);
-/* Writes the module's state to a snapshot, or reads it from one into an empty module, depending on
- * `w`. */
+/* Writes the state of reply handling (the unhandled replies and the ids of recent ones) to a
+ * snapshot, or reads it from one into an empty `m`, depending on the direction of `w`. */
 void sw_replies_walk(struct sw_walk *w, struct sw_replies *m);
 /* Adds the ids of recent replies, which a replay of the log rebuilds, to the running hash
  * *digest. */

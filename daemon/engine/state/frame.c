@@ -159,7 +159,8 @@ static const struct gathered *gathered(const struct household *s, const struct s
     return s->around[st->id] = g;
 }
 
-/* Opens a cursor on a stream of the household's own history. */
+/* Positions the cursor `c` on the household's own events of the type c->stream, as opposed to the
+ * events of the areas that contain the household. */
 static void open_own(const struct household *h, struct sw_cursor *c)
 {
     c->at = h->begin[c->stream];
@@ -282,8 +283,9 @@ static struct sw_list *list_members(struct sw_engine *e, const struct sw_stream 
     return list;
 }
 
-/* Removes the members that an event of `st` reports as dead or moved away. Lowers *until to the day
- * of the next such event, if it is dated in the future. */
+/* Removes from a household's list of `members` the persons named by events of the type `st`, which
+ * reports that someone has died or moved away. If such an event is dated in the future, lowers
+ * *until to its day instead. */
 static void leave_out(const struct household *h, const struct sw_stream *st,
                       struct sw_list *members, struct sw_value *record, sw_day *until)
 {
@@ -420,7 +422,8 @@ enum sw_subject_kind sw_subject_kind(const struct sw_engine *e, uint32_t subject
     if (!sw_is_area(subject))
         return OF_HOUSEHOLD;
     if (e->registry.area[sw_area_of(subject)].is != sw_area_of(subject))
-        /* This entry is only an additional code of an area whose code has changed. */
+        /* This area record only holds an additional code of an area whose code has changed. It is
+         * no subject of its own, so return "no kind". */
         return SUBJECT_KINDS;
     for (area = sw_area_of(subject); e->registry.area[area].parent != SW_NONE; depth++)
         area = e->registry.area[area].parent;

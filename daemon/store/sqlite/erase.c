@@ -1,6 +1,7 @@
-/* erase.c - redacts an erased person or household. Every table that may mention them is scanned
- * once, in the transaction that logs the order. The hashes of steps stay, so both chains remain
- * valid without the content.
+/* erase.c - redacts a person or household whose erasure has been ordered. Every table that may
+ * mention them is scanned once, in the transaction that logs the order. The hashes of case steps
+ * stay, so the hash chains that make tampering evident (store/record.h) remain valid without the
+ * content.
  *
  * This takes about half a second for a year of a county with 100 000 households, mostly for the
  * log. Erasures are too rare to justify the write cost of an index. */

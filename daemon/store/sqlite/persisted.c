@@ -5,9 +5,10 @@
 
 /* ---- generating SQL ----------------------------------------------------------------------- */
 
-/* Appends the template `one` for each column in [from, n), separated by `between`. In the template,
- * '@' becomes the column's name and '?' its numbered parameter. Columns that other code writes
- * (`is_there`) are skipped unless `there` is true. */
+/* Builds part of an SQL statement by appending the template `one` for each column of table `s` with
+ * an index in [from, n), separated by `between`. In the template, '@' becomes the column's name and
+ * '?' its numbered parameter. Columns that the store fills from another struct (marked `is_there`)
+ * are skipped unless `there` is true. */
 static void each(struct sw_buf *out, const struct sw_persisted_shape *s, size_t from, size_t n,
                  bool there, const char *one, const char *between)
 {

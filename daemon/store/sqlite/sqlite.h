@@ -100,8 +100,10 @@ enum sw_code sw_directory_sync(const char *path, struct sw_err *err);
 
 /* One migration, from a version of the database to the next (migrate.c). */
 struct sw_migration {
-    const char *const *lines; /* the SQL to run, as strings that end with NULL */
-    /* Runs after the SQL, in the same transaction. May be NULL. */
+    /* the SQL of this migration, as an array of strings that ends with NULL */
+    const char *const *lines;
+    /* An optional function for the part of a migration that is written in C. It runs after the
+     * migration's SQL, in the same transaction. May be NULL. */
     enum sw_code (*then)(struct sw_db *db, struct sw_err *err);
 };
 /* Writes a complete, durable copy of the database to the new file `to`, with mode 0600. Returns
@@ -169,14 +171,16 @@ enum sw_code sw_store_check_erasure(struct sw_db *db, const struct sw_store_eras
 enum sw_code sw_store_replace(const char *where, const char *suffix,
                               enum sw_code (*make)(void *ctx, const char *copy, struct sw_err *err),
                               void *ctx, bool *kept, struct sw_err *err);
-/* Inserts `n` case steps, extends the two hash chains over them (store/record.h), and stores the
- * new end of the overall chain. Call it inside a transaction. */
+/* Inserts `n` case steps, and extends the two hash chains that make tampering evident: one per case
+ * and one over all steps (store/record.h). Stores the new end of the overall chain. Call it inside
+ * a transaction. */
 enum sw_code sw_store_add_steps(struct sw_db *db, const struct sw_step_row *at, size_t n,
                                 struct sw_err *err);
-/* Reads the next column as a hash. A value of the wrong length has been tampered with, and reads as
- * all zeros. */
+/* Reads the cursor's next column as a SHA-256 value from the hash chains over case steps. A value
+ * of the wrong length has been tampered with, and reads as all zeros. */
 void sw_get_seal(struct sw_store_cursor *u, struct sw_seal *out);
-/* Binds a hash as the next parameter. `seal` is borrowed until the cursor ends. */
+/* Binds a SHA-256 value as the next parameter of the cursor's SQL statement. `seal` is borrowed
+ * until the cursor ends. */
 void sw_put_seal(struct sw_store_cursor *u, const struct sw_seal *seal);
 /* Computes the hash chains, in their original unsalted format, over the case steps that are already
  * stored. Part of the migration to version 4. */
@@ -204,8 +208,8 @@ enum sw_code sw_store_put_persisted(struct sw_db *db, const struct sw_persisted_
 /* Redacts all rows that mention the erased subject, inside the open transaction, and deletes the
  * copies made before upgrades. Returns SW_EINVALID if f->check fails. */
 enum sw_code sw_store_erase(struct sw_db *db, const struct sw_store_erasure *f, struct sw_err *err);
-/* Runs one slice of a retention purge inside the open transaction, and updates the progress in
- * *w. */
+/* Deletes one limited portion of the data whose retention period has ended, inside the open
+ * transaction, and records the progress in *w. */
 enum sw_code sw_store_purge(struct sw_db *db, struct sw_purge *w, struct sw_err *err);
 /* Records the device and inode of each database file and the current file header, so that
  * sw_store_check_files() can detect that they were replaced. Call it after each checkpoint. */

@@ -8,7 +8,8 @@
 
 #include <shouwang/api/call.h>
 
-/* The path of the link that opens a wall screen. The screen's access pass follows the '#'. */
+/* The path of the link that opens a wall screen, a page that displays one area's totals. The
+ * screen's access token follows the '#'. */
 #define SW_SCREEN_LINK "/screen#"
 
 /* Returns an instant as local time in the county, such as "2026-12-19 10:32". */

@@ -11,9 +11,11 @@
 /* The present state of a case. The store inserts or replaces it by its number. */
 struct sw_case_row {
     int64_t number;
-    struct sw_str household, area; /* the household's id and the area's code */
-    /* The village and the masked name of the household's head, for display, such as 大溪镇石桥村
-     * and 张*. */
+    /* the id of the household that the case is about, and the code of its area */
+    struct sw_str household, area;
+    /* For display: the village of the case, such as 大溪镇石桥村 (Shiqiao village in Daxi
+     * township), and the masked name of the household's head, such as 张* (the surname Zhang and an
+     * asterisk). */
     struct sw_str place, name;
     struct sw_str state, level, outcome;
     struct sw_str owner; /* the owner's cadre id; empty if there is no owner */
@@ -22,10 +24,12 @@ struct sw_case_row {
     struct sw_str owner_name;
     /* The reasons for the alert, as a JSON array of {rule, label, points, text}. */
     struct sw_str causes;
-    struct sw_str rules; /* the digest of the ruleset under which the row was written */
+    /* the SHA-256 digest that identifies the ruleset which was active when this state of the case
+     * was written */
+    struct sw_str rules;
     double score;
     sw_time opened, updated;
-    sw_time due; /* the deadline for the next action; 0 if there is none */
+    sw_time due; /* the deadline for the next action on the case; 0 if there is none */
     /* True if a storm holds back a message about the case. Only the store's queries fill this
      * in. */
     bool is_held;
@@ -35,7 +39,8 @@ struct sw_case_row {
 struct sw_step_row {
     int64_t number; /* the case's number */
     sw_time at;
-    /* The kind of step, as named in rules/steps.h, such as "raised" or "eased". */
+    /* The kind of step, as named in rules/steps.h, such as "raised" (an alert was raised) or
+     * "eased" (there is no alert level any more). */
     struct sw_str kind;
     struct sw_str actor; /* Who took the step: a cadre's id, "engine" or another source. */
     struct sw_str text;
@@ -57,16 +62,18 @@ struct sw_message_row {
     struct sw_str kind;
     struct sw_str gateway; /* the gateway's name in the configuration */
     struct sw_str to;      /* the recipient's phone number of 11 digits; empty for a webhook */
-    struct sw_str body;    /* the text, or the webhook's JSON */
+    /* the message's content: the text of an SMS, or the JSON for a webhook */
+    struct sw_str body;
     sw_time created, expires;
     uint8_t rank; /* the message's priority in the outbox, an enum sw_rank */
 };
 
-/* A task: work that needs no alert, such as finding out missing data or making an overdue visit.
+/* A change to a task, for the store to write. A task is work that needs no alert, such as finding
+ * out missing data or making an overdue visit.
  *
  * A household has at most one open task per rule. A row with `closed` set closes that task, and its
- * text is ignored. A row without a household applies to all `n` unseen tasks of the rule since
- * `opened`: it closes them, or else makes them visible. */
+ * text is ignored. A row without a household applies to all `n` tasks of the rule since `opened`
+ * that are still hidden from lists (`unseen`): it closes them, or else makes them visible. */
 struct sw_task_row {
     /* The household's id, the code of its area (may be empty), the name of the rule that created
      * the task, and the task's text. */
@@ -94,9 +101,12 @@ struct sw_delivery_status_row {
 /* A CloudEvent that publishes the state of a case to other systems, as of the end of an input. It
  * is not stored; a consumer that needs every change reads the case's record. */
 struct sw_published_row {
-    /* The event's id, "SEQ-CASE": the log number of the input and the case's number. */
+    /* The id of the published CloudEvent, "SEQ-CASE": the log position of the input that caused it,
+     * and the case's number. */
     struct sw_str id;
-    struct sw_str type; /* the event's type, such as "case.step" or "visit.result" */
+    /* the type of the CloudEvent that is published about a case, such as "case.step" or
+     * "visit.result" */
+    struct sw_str type;
     struct sw_str body;
 };
 
@@ -107,7 +117,8 @@ struct sw_audit_row {
     int64_t seq;
     sw_time at;
     struct sw_str kind, subject, by;
-    struct sw_str data; /* the details of the action, as a JSON object */
+    /* the details of the audited action, such as viewing a case, as a JSON object */
+    struct sw_str data;
 };
 
 /* The type of one value in a database row. */
@@ -125,7 +136,8 @@ struct sw_cell {
  * replaces it by its key, or deletes it. sw_persisted_shape() describes the tables and their
  * columns. */
 struct sw_persisted_row {
-    /* The index of the row's table, as for sw_persisted_shape(), and the number of cells. */
+    /* `table` says which database table the row belongs to, as an index for sw_persisted_shape(),
+     * and `n` is the number of its column values in `cell`. */
     size_t table, n;
     bool deleted; /* If true, the row is to be deleted, and the cells hold only its key. */
     const struct sw_cell *cell;

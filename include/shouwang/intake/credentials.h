@@ -9,9 +9,13 @@
 #include <shouwang/service/service.h>
 
 enum sw_credential_kind {
-    SW_CURVE_KEY,   /* a CURVE public key in Z85 encoding */
-    SW_TOKEN,       /* a bearer token, stored as its SHA-256 digest */
-    SW_CERTIFICATE, /* the subject of a client certificate that a proxy has verified */
+    /* the feed authenticates with a public key for ZeroMQ's CURVE encryption, in Z85 encoding */
+    SW_CURVE_KEY,
+    /* the feed authenticates with a bearer token, which is stored as its SHA-256 digest */
+    SW_TOKEN,
+    /* the feed authenticates with a client certificate that a proxy has verified, identified by the
+     * certificate's subject */
+    SW_CERTIFICATE,
     SW_CREDENTIAL_KINDS
 };
 
@@ -32,7 +36,9 @@ struct sw_credentials {
     uint64_t unknown, expired;
 };
 
-extern const struct sw_keys sw_credentials_keys; /* schema of the `feeds:` map */
+/* the allowed keys of `intake: feeds:`, the section of the configuration that lists the feeds'
+ * credentials */
+extern const struct sw_keys sw_credentials_keys;
 
 /* Reads the credentials from `feeds`, a map that was checked against sw_credentials_keys, or NULL
  * for none. Duplicates, malformed keys and tokens without an expiry are reported to `diag`. The

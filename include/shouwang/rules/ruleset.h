@@ -15,8 +15,8 @@
 #include <shouwang/model/calendar.h>
 #include <shouwang/model/schema.h>
 
-/* Key tables that define the format of each file. Those of schema.yaml and calendar.yaml are in
- * model/schema.h and model/calendar.h. */
+/* The tables of allowed YAML keys, which define the format of each kind of file in the rule folder.
+ * Those of schema.yaml and calendar.yaml are in model/schema.h and model/calendar.h. */
 extern const struct sw_keys sw_rule_file_keys, sw_params_keys, sw_areas_keys, sw_messages_keys,
     sw_cases_keys, sw_people_keys, sw_test_file_keys;
 
@@ -30,7 +30,8 @@ struct sw_bundle_file {
 
 struct sw_bundle {
     struct sw_arena arena;
-    /* the files of the rule folder, sorted by name, except that tuned.json comes last */
+    /* the files of the rule folder, sorted by name, except that tuned.json, which holds the changes
+     * made in the workbench, comes last */
     struct sw_bundle_file *file;
     size_t n;
     char digest[65]; /* SHA-256 of the file names and contents, in hex */
@@ -94,8 +95,8 @@ int32_t sw_ruleset_missing_year(const struct sw_ruleset *rs, sw_day today);
 size_t sw_ruleset_rules(const struct sw_ruleset *rs);
 /* Returns the index of the named rule, or SW_NONE if it does not exist. */
 uint32_t sw_rule_find(const struct sw_ruleset *rs, struct sw_str name);
-/* Returns the label of the named rule's category, such as 因病, or an empty string if the rule does
- * not exist. */
+/* Returns the label of the named rule's category of hardship, such as 因病 ("due to illness"), or
+ * an empty string if the rule does not exist. */
 struct sw_str sw_ruleset_category(const struct sw_ruleset *rs, struct sw_str rule);
 /* Returns the number of alert levels, not counting level 0 ("none"). */
 size_t sw_ruleset_levels(const struct sw_ruleset *rs);
@@ -129,9 +130,10 @@ struct sw_str sw_ruleset_outcome(const struct sw_ruleset *rs, size_t outcome, st
 /* The metadata of one rule file. `ruleset` and `version` may be empty. */
 struct sw_rule_file {
     struct sw_str file; /* file name, such as base.yaml */
-    /* the title and version that the rule file declares, such as 防止返贫监测预警规则 and 2026.1 */
+    /* the title and version that the rule file declares, such as 防止返贫监测预警规则 ("Rules for
+     * warning of a return to poverty") and 2026.1 */
     struct sw_str ruleset, version;
-    int64_t schema;     /* schema version that the file expects; 0 if not given */
+    int64_t schema;     /* the version of schema.yaml that this rule file expects; 0 if not given */
     sw_day from, until; /* first and last day on which the file's rules are in force */
     const struct sw_yaml *root;
 };
@@ -139,10 +141,10 @@ struct sw_rule_file {
 size_t sw_ruleset_files(const struct sw_ruleset *rs, const struct sw_rule_file **files);
 /* Returns the version number of the parameter file, or 0 if it has none. */
 int64_t sw_ruleset_params_version(const struct sw_ruleset *rs);
-/* Appends the names and versions of the rule files and parameters to `out`, such as
- * "防止返贫监测预警规则 2026.2，参数第7版". Authors can forget to raise a version, so unless this
- * is the county's first ruleset, its sw_ruleset_activation() number is appended to make the text
- * unique. */
+/* Appends to `out` a Chinese text that identifies the ruleset: the title and version of each rule
+ * file, and the version of the parameters. Authors can forget to raise a version, so unless this is
+ * the county's first ruleset, the text is made unique by adding that it is the n-th to be put into
+ * use (sw_ruleset_activation()). */
 void sw_ruleset_version_put(const struct sw_ruleset *rs, struct sw_buf *out);
 /* Records that this ruleset is the n-th to be put into use in the county, where n is `activation`,
  * or 0 if it is not put into use. Must be called before the engine uses the ruleset. */
