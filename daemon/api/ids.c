@@ -144,8 +144,9 @@ static bool may_resolve(const struct sw_call *c, const char *kind)
             (c->viewer->can & (SW_PERMISSION_MANAGE | SW_PERMISSION_RESOLVE)) != 0);
 }
 
-/* Resolves a name to the id of the one object of that kind, or of any kind if the kind is "". An
- * unknown name is returned unchanged, and so is an ambiguous one after recording an error. */
+/* Resolves the name of an area, cadre or team in `as.id` to the id of the only such object of the
+ * kind `as.kind`, or of any kind if that is "". An unknown name is returned unchanged, and so is an
+ * ambiguous one after recording an error. */
 static struct sw_named_id resolve_name(struct sw_call *c, struct sw_named_id as)
 {
     struct sw_buf all = {0};

@@ -13,7 +13,8 @@ struct reader {
     yaml_parser_t parser;
     struct sw_arena *arena;
     struct sw_diag *diag;
-    /* the position that stands for the whole file: its name and contents, with line 0 */
+    /* the source position that stands for the whole YAML file in error messages: its name and
+     * contents, with line 0 */
     struct sw_place whole;
     bool failed;
 };

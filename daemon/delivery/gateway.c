@@ -254,7 +254,8 @@ struct sw_gateways *sw_gateways_load(const struct sw_yaml *config, const char *p
     b.l = (struct profile_loader){.keep = &g->arena, .diag = diag, .patterns = &g->patterns};
     config = config == NULL ? NULL : sw_tree_copy_secret(&g->arena, config);
     if (config != NULL && config->kind != SW_YMAP) {
-        /* The configuration is not a map; this call only reports that error. */
+        /* The `gateways:` setting is not a YAML map. Validate it anyway, only so that this error is
+         * reported. */
         sw_keys_read(&sw_gateways_keys, config, NULL, diag);
     } else if (config != NULL) {
         g->at = SW_ARENA_ARRAY(&g->arena, struct sw_gateway, config->count);

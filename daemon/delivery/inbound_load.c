@@ -1,12 +1,14 @@
-/* inbound_load.c - loads the `receipts` and `inbound` blocks of a profile, which inbound.c
- * evaluates. */
+/* inbound_load.c - loads the blocks of a gateway's profile that say how delivery reports
+ * (`receipts`) and replies (`inbound`) come back. inbound.c uses the result to read them. */
 #include "load.h"
 #include <shouwang/base/i18n.h>
 
 const char *const sw_state_words[STATES + 1] = {"accepted", "buffered", "failed", "delivered",
                                                 "read"};
 
-/* Reports nested paths in a block that is not parsed as JSON, since only JSON has nested values. */
+/* Reports an error for each nested field path, such as $.a.b, in a block of a gateway's profile. It
+ * is called for blocks that read a query string or form, which unlike JSON have no nested
+ * values. */
 static void check_flat(struct profile_loader *l, const struct sw_yaml *y)
 {
     if (y->kind == SW_YSCALAR && sw_str_starts(y->text, SW_STR("$.")) &&
@@ -56,8 +58,8 @@ static void load_poll(struct profile_loader *l, const struct sw_yaml *y, struct 
         LOAD_ERROR(l, after->at, _("after_s: expected at least one pause, and only for receipts"));
 }
 
-/* Loads the keys that `receipts` and `inbound` have in common. Returns false if the block is
- * "none". */
+/* Loads the keys that are common to a gateway profile's blocks for delivery reports (`receipts`)
+ * and replies (`inbound`). Returns false if the block is just the word "none". */
 static bool load_endpoint(struct profile_loader *l, const struct sw_yaml *y,
                           struct inbound_endpoint *d)
 {
@@ -106,8 +108,8 @@ static void load_receipts(struct profile_loader *l, const struct sw_yaml *y,
     const struct sw_yaml *state = lists == NULL ? sw_load_needed(l, y, "state") : NULL;
     const struct sw_yaml *otherwise = sw_yaml_get(state, "else");
 
-    /* The response to a poll about one message need not identify it, so `match` is not required
-     * then. */
+    /* The profile's `match` block says which message a delivery report is about. It is not required
+     * if the gateway is polled about one message at a time. */
     if (d->how != ENDPOINT_POLLS_EACH)
         load_match(l, sw_load_needed(l, y, "match"), d);
     sw_load_path(l, sw_yaml_get(y, "code"), &d->detail);

@@ -40,9 +40,11 @@ struct sw_erasure {
     /* The full name of the household's head, such as "刘大山". Like `masked` and `code`, it is
      * searched for in stored texts, and is empty unless a whole household is erased. */
     struct sw_str head;
-    /* The household's village and masked head's name as messages show them, such as "石桥村刘*". */
+    /* The village and the masked name of the head of the household being erased, as messages show
+     * them, such as "石桥村刘*" (Shiqiao village, Liu *). */
     struct sw_str masked;
-    /* The end of the household's id as messages show it, such as "户号0102". */
+    /* The end of the id of the household being erased, as messages show it, such as "户号0102"
+     * (household no. 0102). */
     struct sw_str code;
     sw_name_token *token_of;
     void *token_ctx;
@@ -185,8 +187,8 @@ void sw_erasure_free(struct sw_erasure *x)
     free(x);
 }
 
-/* Resolves household/ID or person/ID and collects its identifiers. Returns false if the subject is
- * not registered. */
+/* Looks up the subject to erase, given as household/ID or person/ID, and collects its identifiers
+ * in *x. Returns false if the subject is not registered. */
 static bool find(struct sw_erasure *x, struct sw_str subject)
 {
     const struct sw_registry *r = &x->e->registry;
@@ -458,8 +460,8 @@ static void put_remainder(struct sw_erasure *x, const struct sw_envelope *env, i
     sw_jw_end(&w);
 }
 
-/* Copies a JSON value, with the placeholder for the household's id, without the erased head's name,
- * and without free text. */
+/* Copies the JSON value `v` to `w` without what identifies an erased household: its id becomes a
+ * placeholder, the name of its head becomes null, and free text becomes "-". */
 static void put_renamed(const struct sw_erasure *x, const struct sw_envelope *env,
                         const struct sw_json *v, struct sw_jw *w)
 {

@@ -20,7 +20,8 @@ void sw_trial_fail(struct sw_trial *t, const struct sw_yaml *at, const char *fmt
 static void run_entries(struct sw_trial *t)
 {
     sw_trial_setup(t);
-    /* If the setup has failed, the expectations are meaningless and are not checked. */
+    /* If setting up the rule test has failed, its expected results are meaningless and are not
+     * checked. */
     if (t->failures.n > 0)
         return;
     for (size_t i = 0; i < t->test->n_entries; i++) {

@@ -43,7 +43,8 @@ struct cap_reader {
     char name[NAME_LETTERS + 1], full[NAME_LETTERS + 1], identifier[NAME_LETTERS + 1];
     struct {
         uint32_t events;
-        const struct xml *info; /* the last <info> block that named this area */
+        /* the last <info> block of the CAP alert being read that named this registered area */
+        const struct xml *info;
         /* the state of each registered area while this alert is read, indexed by area number */
     } * area;
 };
@@ -145,7 +146,8 @@ static enum sw_refusal put_time(struct cap_reader *r, const struct xml *info, co
     bool is_end = strcmp(element, "expires") == 0;
     sw_time at = r->sent + (is_end ? DEFAULT_VALIDITY : 0);
     enum sw_refusal why = text.n == 0 ? SW_ACCEPTED : read_time(r, element, text, &at);
-    /* a warning that ends at midnight belongs to the day before */
+    /* An expiry time counts as one microsecond earlier, so that a warning that ends at midnight has
+     * the day before as its last day. */
     sw_day day = sw_zone_day(zone, at - is_end);
     int64_t minutes = ((at - sw_zone_midnight(zone, day)) / SW_SECOND + 59) / 60;
     /* The time of day in hundredths of an hour. */
@@ -154,7 +156,7 @@ static enum sw_refusal put_time(struct cap_reader *r, const struct xml *info, co
 
     if (f->type == SW_FDATE)
         sw_jw_cstr(w, sw_date_format(day, date));
-    else /* two decimals are enough to distinguish minutes */
+    else /* write the time of day in hours; two decimals are enough to distinguish minutes */
         sw_jw_double(w, (double)hundredths / 100);
     return why;
 }
@@ -169,7 +171,9 @@ static bool is_over_unnoticed(const struct cap_reader *r, const struct xml *info
            at <= r->in->now;
 }
 
-/* Writes one field of the event's data. `how` is the field's entry under `cap:` in the schema. */
+/* Writes one data field of the event that is made from the <info> block of a CAP alert. `how` is
+ * the field's entry under `cap:` in schema.yaml, which names the XML element to read and maps its
+ * words to values. */
 static enum sw_refusal put_field(struct cap_reader *r, const struct xml *info,
                                  const struct sw_yaml *how, struct sw_jw *w)
 {

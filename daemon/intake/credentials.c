@@ -80,7 +80,8 @@ struct sw_str sw_credentials_feed(struct sw_credentials *all, const struct sw_se
                                   enum sw_credential_kind kind, struct sw_str shown,
                                   struct sw_str from, struct sw_err *err)
 {
-    /* Tokens are compared as digests, so the time taken reveals nothing about them. */
+    /* A client's token is compared with the configured ones by its SHA-256 digest, so that the time
+     * taken reveals nothing about them. */
     char digest[65];
     struct sw_str text = kind == SW_TOKEN ? sw_sha256_hex(shown, digest) : shown;
     const struct sw_credential *c = find(all, kind, text);

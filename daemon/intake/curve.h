@@ -16,10 +16,12 @@ void curve_server(void *socket, const struct sw_curve *own);
  * afterwards. */
 void curve_client(void *socket, const struct sw_curve *own, const char *server);
 
-/* Opens the context's ZAP handler socket. Close it with zmq_close(). */
+/* Opens the socket on which the ZeroMQ context `ctx` asks whether to admit a client (ZAP, the
+ * ZeroMQ Authentication Protocol). Close it with zmq_close(). */
 void *curve_zap_open(void *ctx);
-/* Answers a bounded number of pending ZAP requests. `admits` receives the client's proven public
- * key and its address, and returns whether to admit the client. */
+/* Answers a bounded number of ZeroMQ's pending questions whether to admit a client, on the socket
+ * from curve_zap_open(). `admits` receives the client's proven public key and its address, and
+ * returns whether to admit the client. */
 void curve_zap_answer(void *zap, bool (*admits)(void *ctx, struct sw_str key, struct sw_str from),
                       void *ctx);
 

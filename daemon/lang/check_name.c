@@ -42,8 +42,8 @@ const struct sw_type *sw_record_of(struct checker *ck, const struct sw_stream_de
     return t;
 }
 
-/* Looks up an identifier in one scope. Binds the node and returns its type, or returns NULL if the
- * scope does not declare the name. */
+/* Looks up the identifier `n` in one scope. Records in the node what the name refers to and returns
+ * its type, or returns NULL if the scope does not declare the name. */
 static const struct sw_type *find_in_scope(struct checker *ck, struct node *n,
                                            const struct scope *s)
 {
@@ -66,8 +66,9 @@ static const struct sw_type *find_in_scope(struct checker *ck, struct node *n,
     if (index < 0 || (s->kind == SCOPE_GROUP && index != s->key))
         return NULL;
     n->bind = s->kind == SCOPE_GROUP ? BIND_GROUP : BIND_FIELD;
-    /* For one event, store the field's index. For a group of events made by by(field), only that
-     * field is visible, and it is always the first of the group's values. */
+    /* Record where the named event field is found at run time. In a single event, that is the
+     * field's index. In a group of events that a rule made with by(field), only that field is
+     * visible, and it is always the group's first value. */
     n->index = s->kind == SCOPE_GROUP ? 0 : (uint32_t)index;
     return s->stream->fields[index].type;
 }
@@ -182,8 +183,8 @@ static const struct sw_type *as_symbol(struct checker *ck, struct node **slot, s
     return sw_check_set(n, s->type);
 }
 
-/* Looks up a fully qualified name and binds the node. Returns its type, or NULL if the name is not
- * declared. */
+/* Looks up a fully qualified name, and records in the node at *slot what it refers to. Returns its
+ * type, or NULL if the name is not declared. */
 static const struct sw_type *find_exact(struct checker *ck, struct node **slot, struct sw_str name)
 {
     struct symbol *s = sw_session_find(ck->l, name);
@@ -280,7 +281,8 @@ static const struct sw_type *record_field(struct checker *ck, struct node *n,
     }
     n->index = (uint32_t)index;
     if (n->arg[0]->bind == BIND_EVENT && n->kind == N_SELECT) {
-        /* Turn a selection from the current event, such as e.kind, into the bare field name. */
+        /* Rewrite a field access on the variable that stands for the event being tested, such as
+         * e.kind, as the bare field name `kind`, which means the same. */
         n->kind = N_IDENT;
         n->bind = BIND_FIELD;
     }

@@ -19,8 +19,9 @@ void sw_readback_source(struct readback *t, const struct node *n)
 
 /* ---- names -------------------------------------------------------------------------------- */
 
-/* Returns a generic label such as 金额 (amount) for an unlabelled field, if it is the only field of
- * its kind. Returns NULL otherwise, or if the kind has no generic label. */
+/* Returns a generic Chinese label, such as 金额 (amount), by which the description of a rule can
+ * name a field that has no label, if no other field has the same kind of type. Returns NULL
+ * otherwise, or if the kind has no generic label. */
 static const char *implied_label(const struct sw_field_decl *fields, size_t n, size_t index)
 {
     static const struct {
@@ -58,8 +59,9 @@ void sw_readback_field(struct readback *t, const struct sw_field_decl *fields, s
     t->failed = true;
 }
 
-/* Describes a variable by its label. A parameter is quoted and followed by its value, e.g.
- * “年自付医疗费预警线”(5000元). */
+/* Appends the Chinese description of a variable in a rule's expression, which is its label. A
+ * parameter's label is quoted and followed by its value, as in “年自付医疗费预警线”(5000元), that
+ * is, "warning line for yearly medical costs paid" (5000 yuan). */
 static void describe_variable(struct readback *t, const struct node *n)
 {
     const struct symbol *s = n->symbol;
@@ -93,8 +95,9 @@ static void describe_ident(struct readback *t, const struct node *n)
     }
 }
 
-/* Describes a field of a record, such as an event or a person. The record is named first unless it
- * is a plain identifier, e.g. 〔房屋鉴定〕最近一次的鉴定等级. */
+/* Appends the Chinese description of an expression that selects a field of a record, such as an
+ * event or a person. The record is described first unless it is a plain identifier, as in
+ * 〔房屋鉴定〕最近一次的鉴定等级 (the latest house inspection's grade). */
 static void describe_select(struct readback *t, const struct node *n)
 {
     const struct node *of = sw_skip_implicit(n->arg[0]);
@@ -167,8 +170,8 @@ void sw_readback_days(struct readback *t, const struct node *n)
     t->unit = SW_STR("天");
     sw_readback_node(t, number, TIGHT_WORD);
     t->unit = outer;
-    /* Add the unit 天 (days) unless it was already printed with a literal or a parameter's
-     * value. */
+    /* In the Chinese description of a duration, add the unit 天 (days) unless it was already
+     * printed with a literal or a parameter's value. */
     if (number->kind != N_LITERAL && (number->unit.n == 0 || number->kind != N_IDENT))
         sw_readback_text(t, "天");
 }

@@ -14,15 +14,18 @@ enum { SW_ID_MAX = 256, SW_STRING_MAX = 1000 };
 #define SW_FEN_MAX INT64_C(999999999999)
 #define SW_INT_MAX INT64_C(9999999999)
 
-/* The number of data fields of the event feed.batch.closed, and their declarations. */
+/* The number of data fields, and their declarations, of the event "feed.batch.closed", by which a
+ * feed says that it has sent all rows of a batch. */
 enum { SW_BATCH_FIELDS = 5 };
 extern const struct sw_field sw_batch_fields[SW_BATCH_FIELDS];
 
-/* The number of data fields of the event case.act, and their declarations. */
+/* The number of data fields, and their declarations, of the event "case.act", by which a person
+ * acts on a case. */
 enum { SW_ACT_FIELDS = 8 };
 extern const struct sw_field sw_act_fields[SW_ACT_FIELDS];
-/* The number of data fields of the events `parked.drop` and difference.settle, and their
- * declarations. */
+/* The number of data fields, and their declarations, of two events: "parked.drop", which discards a
+ * pending event, and "difference.settle", which accepts a difference between an office's list and
+ * the register. */
 enum { SW_DROP_FIELDS = 2 };
 extern const struct sw_field sw_drop_fields[SW_DROP_FIELDS];
 

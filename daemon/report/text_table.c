@@ -206,7 +206,7 @@ void sw_rows_print(const struct sw_column *column, size_t n, const struct sw_jso
 static const struct {
     const char *word, *label;
 } labels[] = {
-    /* case states, levels and outcomes */
+    /* display labels for the states, levels and outcomes of cases */
     {"open", N_("open")},
     {"acknowledged", N_("acknowledged")},
     {"helping", N_("helping")},
@@ -225,7 +225,8 @@ static const struct {
     {"copes", N_("the family copes")},
     {"unanswered", N_("nobody answered")},
     {"named", N_("families were named")},
-    /* delivery statuses, kinds of replies and messages, later case states, and storms */
+    /* display labels for delivery statuses, kinds of replies and messages, further states of cases,
+     * and states of storms */
     {"pending", N_("waiting")},
     {"sending", N_("sending")},
     {"accepted", N_("accepted")},
@@ -288,10 +289,10 @@ static const struct {
     {"storm", N_("storm")},
     {"engine", N_("engine")},
     {"gateway", N_("gateway")},
-    /* how a sampled household is checked */
+    /* display labels for the ways of rechecking a household that was drawn at random */
     {"visit", N_("visit")},
     {"call", N_("telephone")},
-    /* the subjects of rules */
+    /* display labels for the kinds of subject that a rule can be about */
     {"household", N_("household")},
     {"village", N_("village")},
     {"township", N_("township")},

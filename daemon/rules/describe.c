@@ -4,6 +4,9 @@
  *       当：近365天〔医疗费结算〕自付费用合计不低于…
  *       加分：从8分起，…
  *
+ * That is: "[High medical costs in the last 12 months] counts under 'illness' (at most 35 points).
+ * When: the costs paid in the last 365 days total at least … Points: from 8, …".
+ *
  * The description covers everything that affects the result for a household: parameter values with
  * their dates, area overrides, durations, the handling of missing data, and the feeds that the rule
  * depends on. There is no English version. */
@@ -44,8 +47,9 @@ static void put_date(sw_day day, struct sw_buf *out)
     sw_buf_cstr(out, sw_date_format(day, date));
 }
 
-/* Appends all dated values of a parameter, such as "5000元" or
- * "2023-01-01起7800、2024-03-14起8800元". */
+/* Appends, in Chinese, all values of a parameter with their start dates and its unit, such as
+ * "5000元" (5000 yuan) or "2023-01-01起7800、2024-03-14起8800元" (7800 from the first date, 8800
+ * yuan from the second). */
 static void put_values(const struct sw_param *p, struct sw_buf *out)
 {
     char text[SW_DOUBLE_SIZE];
@@ -152,7 +156,8 @@ static void put_asking(struct description *r)
     sw_buf_printf(r->out, "满%d天，再问\n", r->rule->again_after);
 }
 
-/* Appends the definitions of the named macros that the description has used. */
+/* Appends to a rule's Chinese description the definitions of the macros (named expressions) that it
+ * has mentioned. */
 static void put_named(struct description *r)
 {
     struct sw_str rest = sw_buf_view(&r->named);
@@ -353,7 +358,8 @@ static void put_partial(struct description *r)
         sw_buf_cstr(r->out, "没有记录时按不详处理\n");
 }
 
-/* Lists the areas that override a parameter used by the rule. */
+/* Appends to a rule's Chinese description a line for each area that has its own value for a
+ * parameter used by the rule. */
 static void put_overrides(struct description *r)
 {
     for (size_t i = 0; i < r->rs->n_overrides; i++) {

@@ -58,7 +58,8 @@ static void put_rows(const struct sw_param *p, struct sw_buf *out)
     }
 }
 
-/* Writes the CSV file. It starts with a byte order mark, which makes Excel read it as UTF-8. */
+/* Writes the ruleset's parameters to `out` as a CSV file. It starts with a byte order mark, which
+ * makes Excel read it as UTF-8. */
 static void put_table(const struct sw_ruleset *rs, struct sw_buf *out)
 {
     sw_buf_cstr(out, "\xef\xbb\xbf"

@@ -126,8 +126,9 @@ static void load_quiet(struct sw_ruleset *rs, const struct sw_yaml *map, struct 
 
     if (!sw_keys_read(&sw_quiet_keys, map, &usual, diag))
         return;
-    /* Set bit 0, so that messages without an alert level always wait for the end of the quiet
-     * hours. An example is a correction about a household that has lost its level. */
+    /* The mask has a bit for each alert level whose messages wait for the end of the quiet hours.
+     * Always set bit 0, which stands for messages without a level, such as a correction about a
+     * household that has lost its level. */
     m->quiet_levels = 1;
     for (uint32_t l = 1; l < rs->n_levels && levels == NULL; l++)
         m->quiet_levels |= UINT32_C(1) << l;

@@ -38,7 +38,7 @@ enum {
 
 struct queued_request {
     struct sw_activation_request request;
-    struct sw_arena arena; /* holds the request's strings */
+    struct sw_arena arena; /* holds the strings of this queued request to activate rules */
 };
 
 struct sw_activator {
@@ -56,8 +56,9 @@ struct sw_activator {
     /* Fingerprint of the orange and red cases (sw_engine_serious_cases()) when the preview began.
      * It reveals whether they changed during the preview. */
     uint64_t serious;
-    int tries;             /* number of previews started for the current activation request */
-    struct sw_arena arena; /* holds the strings of `why` */
+    int tries; /* number of previews started for the current activation request */
+    /* holds the strings of `why`, the record of who activates the new rules and for what reason */
+    struct sw_arena arena;
     /* parameter values set in the workbench, which override those of the rule files */
     struct sw_str tuned;
     /* human-readable report that is returned to the requests being decided */
@@ -119,7 +120,8 @@ static void warn_of_calendar(struct sw_activator *a, const struct sw_ruleset *ru
 static void on_calendar(struct ev_loop *loop, ev_timer *w, int revents)
 {
     struct sw_activator *a = w->data;
-    /* The warning's text is discarded; this periodic check only writes to the log. */
+    /* This periodic check for a year missing from the holiday calendar only writes to the log, so
+     * the warning text that it collects here is discarded. */
     struct sw_buf text = {0};
 
     (void)loop;
@@ -157,8 +159,8 @@ static void end_with(struct sw_activator *a, bool good, struct sw_str families)
 {
     sw_ruleset_free(a->rs);
     a->rs = NULL;
-    /* This request changed only parameter values set in the workbench, so skip the callback and the
-     * status messages about the rule folder. */
+    /* This activation request changed only parameter values set in the workbench. The folder of
+     * rule files was not read, so do not report the outcome as a reload of that folder. */
     if (a->current.after != 0) {
         answer(a, good ? SW_ACTIVATION_DONE : SW_ACTIVATION_REFUSED);
         return;
@@ -205,9 +207,9 @@ static void on_stored(void *ctx, uint64_t token, const struct sw_ack *ack)
     end(ctx, true);
 }
 
-/* Hands the new ruleset to the service for activation. If `waits` is true, the request is finished
- * only after the activation is committed. Otherwise it is finished at once, because an empty county
- * commits nothing before its first input. */
+/* Hands the new ruleset to the service for activation. If `waits` is true, the activation request
+ * is answered only after the activation is committed. Otherwise it is answered at once, because
+ * nothing is committed to an empty log before its first input. */
 static void activate(struct sw_activator *a, bool waits)
 {
     struct sw_ruleset *rs = a->rs;
@@ -325,8 +327,8 @@ static bool is_outdated(const struct sw_activator *a)
     return sw_engine_serious_cases(sw_service_engine(a->conf.service)) != a->serious;
 }
 
-/* Returns true if the change ends a rule's hit for any subject today, or leaves a household
- * without a level. */
+/* Returns true if, according to the preview of their effect, the new rules would end a hit for any
+ * subject today, or leave a household without a level. */
 static bool lowers_any(const struct sw_json *preview)
 {
     for (const struct sw_json *r = sw_json_first(preview, "by_rule"); r != NULL; r = r->next) {
@@ -645,7 +647,9 @@ struct sw_activator *sw_activator_new(const struct sw_activator_conf *conf)
     a->source = (struct sw_source){"rules", a, on_stored, NULL};
     ev_init(&a->reads, on_readable);
     ev_timer_init(&a->turn, on_turn, 0.,
-                  0.); /* zero delay: the loop serves other work between two requests */
+                  /* this timer starts the next activation request; with no delay, the event loop
+                   * still serves other work first */
+                  0.);
     ev_timer_init(&a->calendar, on_calendar, CALENDAR_SECONDS, CALENDAR_SECONDS);
     a->reads.data = a->turn.data = a->calendar.data = a;
     ev_timer_start(conf->loop, &a->calendar);

@@ -1,4 +1,4 @@
-/* api.c - the HTTP paths outside the operation table: health checks, metrics, the public status,
+/* api.c - the HTTP paths that are not API operations: health checks, metrics, the public status,
  * and the gateways' callbacks with delivery reports and replies.
  *
  * There are two servers. These paths are on the monitoring port only if they reveal no personal
@@ -18,7 +18,8 @@
 /* An HTTP request in which a gateway posts delivery reports or replies. Its response waits until
  * these inputs are committed. */
 struct callback {
-    struct callback *next; /* the next entry in the list of unused callbacks */
+    /* the next in the list of these structs that hold no gateway's request and can be reused */
+    struct callback *next;
     /* This callback's index in the array `callbacks`. It is passed to the service with each input
      * and comes back with the acknowledgement, to identify the callback. */
     uint32_t number;
@@ -203,8 +204,8 @@ static void offer(struct sw_api_state *s, struct callback *p)
 {
     struct sw_offer o = {.source = &s->source, .token = p->number, .kind = p->kind};
 
-    /* Count one extra unacknowledged input, so that the response cannot be sent while the loop
-     * below runs. */
+    /* A gateway's request is answered when all its inputs are acknowledged. Count one extra input,
+     * so that this cannot happen while the inputs are still being passed to the service. */
     p->awaited++;
     for (; p->offered < p->inputs.n; p->offered += o.body.n + 1) {
         o.body = sw_str(p->inputs.p + p->offered);

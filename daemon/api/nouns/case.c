@@ -161,7 +161,8 @@ static enum sw_status case_show(struct sw_call *call)
     return rc == SW_OK ? SW_STATUS_OK : sw_call_error(call, &err);
 }
 
-/* Appends the owner's id and name, from the newest step that records an owner. */
+/* Appends the id and name of the person responsible for the case `c`, taken from the case's newest
+ * step that records an owner. */
 static void put_owner(const struct sw_json *c, struct sw_buf *out)
 {
     const struct sw_json *newest = NULL;
@@ -241,7 +242,8 @@ static enum sw_status case_act(struct sw_call *call)
         return SW_STATUS_INVALID;
     sw_arg_set(call, "act", sw_str(action));
     sw_arg_set(call, "if_state", if_state);
-    /* Remove the case number, so that the remaining arguments can serve as the event's data. */
+    /* Remove the case number from the API call's arguments, so that the rest can serve as the data
+     * of the "case.act" event that is submitted. */
     sw_arg_set(call, "case", SW_STR(""));
     if (call->caller == SW_CALLER_LOCAL) {
         sw_call_submit(call, SW_CASE_ACT, subject, &call->args);
@@ -352,8 +354,8 @@ const struct sw_operation sw_case_operations[] = {
         .example = "100",
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_ON_DATABASE,
-        /* No `permission` is set, so only local callers may run this: it shows full phone
-         * numbers. */
+        /* `case show` sets no `permission`, so only local callers may run it, because it shows full
+         * phone numbers. */
         .handler = case_show,
         SW_COLUMNS(sw_case_columns),
         .render = print_case,

@@ -11,8 +11,9 @@
 
 /* The ruleset activation that a database query has found. */
 struct found {
-    struct sw_arena *arena; /* holds the strings `digest` and `title` */
-    int64_t number;         /* number of the activation; 0 if none was found */
+    /* the memory for the digest and title of the ruleset activation that was found */
+    struct sw_arena *arena;
+    int64_t number; /* number of the activation; 0 if none was found */
     struct sw_str digest, title;
 };
 

@@ -1,4 +1,5 @@
-/* evaluate_internal.h - the state of the evaluate stage, shared by the files of this folder. */
+/* evaluate_internal.h - the state of the part of the engine that evaluates rules for subjects,
+ * shared by the files of this folder. */
 #ifndef ENGINE_EVALUATE_INTERNAL_H
 #define ENGINE_EVALUATE_INTERNAL_H
 

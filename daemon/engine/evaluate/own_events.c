@@ -92,8 +92,8 @@ static bool record(struct sw_engine *e, uint32_t household, const struct sw_stre
     return true;
 }
 
-/* Returns the engine's present instant if it lies on the engine's day, and else the start of that
- * day. */
+/* Returns the time to give an event that the engine itself generates. That is e->now if it falls on
+ * the day being processed (e->today), and otherwise the start of that day. */
 static sw_time moment_of(const struct sw_engine *e)
 {
     const struct sw_zone *zone = e->rules->schema->zone;
@@ -126,14 +126,16 @@ void sw_record_decision(struct sw_engine *e, uint32_t subject, enum sw_decision 
 
     if (stream == 0 || sw_is_area(subject))
         return;
-    /* The event's id consists of the level or outcome and today's date, so evaluating the household
-     * twice on one day does not record the same decision twice. */
+    /* Give the event that records the engine's decision an id made of the alert level or case
+     * outcome and today's date, so that evaluating the household twice on one day does not record
+     * the same decision twice. */
     row.id = sw_arena_printf(&e->arena, "%.*s/%d", SW_STR_ARG(row.word), e->today);
     row.score = sw_score(e, subject);
     record_and_persist(e, subject, &e->rules->schema->streams[stream], &row);
 }
 
-/* The level and day of one alert.raised or alert.eased event. */
+/* The level and day of one event by which the engine recorded that a household's alert was raised
+ * or eased. */
 struct raised {
     uint8_t level;
     sw_day day;
@@ -271,8 +273,9 @@ void sw_own_event_load(struct sw_engine *e, const struct sw_own_event *row)
     const struct sw_stream *st =
         sw_str_eq(row->type, facts->name) ? facts : sw_schema_stream(e->rules->schema, row->type);
 
-    /* Add the event to the household that the row names, even if that household was merged into
-     * another: the event may record that its case ended with the merge. */
+    /* Add the stored event, which the engine itself generated, to the household that it names, even
+     * if that household was merged into another: the event may record that its case ended with the
+     * merge. */
     if (row->household != SW_NONE && st != NULL && st->scope == SW_HOUSEHOLD)
         record(e, row->household, st, row);
 }

@@ -22,8 +22,8 @@ static void put(struct sw_engine *e, struct sw_jw *w)
         uint32_t cadre = sw_registry_phone(r, sw_str(u->phone));
         struct sw_str name =
             cadre == SW_NONE ? SW_STR("") : sw_registry_text(r, r->cadre[cadre].name);
-        /* For a sender who is no cadre, this is a pseudonym that ends in the number's last four
-         * digits. */
+        /* The number from which the reply came. If the sender is no cadre, it is a pseudonym that
+         * ends in the number's last four digits. */
         struct sw_str phone = sw_str(u->phone);
         struct sw_str masked =
             sw_arena_printf(&e->arena, "****%.*s", SW_STR_ARG(sw_utf8_suffix(phone, 4)));

@@ -4,7 +4,8 @@
 
 /* ---- quiet hours -------------------------------------------------------------------------- */
 
-/* Returns the county that contains the notice's place, or SW_NONE if the notice has no place. */
+/* Returns the index of the county that contains the area which the notice is about, or SW_NONE if
+ * the notice has no area. */
 static uint32_t county_of(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_registry *r = &e->registry;

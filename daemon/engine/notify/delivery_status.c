@@ -66,8 +66,9 @@ static bool read_report(const struct sw_engine *e, const struct sw_json *body, s
     return true;
 }
 
-/* Returns the status of the whole message, given this report and the `segments` that were delivered
- * before. A partly delivered message counts as accepted. */
+/* Returns the delivery status of a whole SMS, given the report `r` on it and the bit mask of its
+ * `segments` that were delivered before. A partly delivered message counts only as accepted by the
+ * gateway. */
 static enum sw_delivery_status whole_status(const struct report *r, uint16_t segments)
 {
     return ((segments | r->arrived) & r->all) == r->all ? r->status : SW_DELIVERY_ACCEPTED;
@@ -154,8 +155,8 @@ static void store_early(struct sw_engine *e, const struct report *r)
              SW_STR_ARG(sw_utf8_prefix(r->detail, sizeof(ref->detail) / 4)));
 }
 
-/* Links a gateway's id to our message, and applies the reports that arrived under that id
- * earlier. */
+/* Records which of our messages the gateway's own message id in the report `r` stands for. Then
+ * applies the delivery reports that arrived under that id before this was known. */
 static void link_ref(struct sw_engine *e, const struct report *r)
 {
     struct sw_ref *ref = sw_ref_of(e, r->ref);

@@ -42,7 +42,8 @@ enum sw_wait {
     WAIT_OVERDUE, /* The notice waits for a supervisor's daily digest of overdue cases. */
     WAIT_STORM,   /* A storm holds the notice until the storm is released or discarded. */
     WAIT_SILENCE, /* A silence holds the notice until the silence ends. */
-    /* The notice is in the send queue, of which each input handles only a limited number. */
+    /* The notice waits for its turn in the send queue, because the engine sends only a limited
+     * number of notices per input. */
     WAIT_TURN,
     WAIT_FINISHED, /* The notice waits for nothing any more: it was sent or dropped. */
     WAITS
@@ -72,12 +73,14 @@ struct sw_notice {
     uint32_t rule;
     /* the rule that was named as the cause in the last alert or correction sent to this receiver */
     uint32_t alerted;
-    /* the index of the subject's area; alerts with the same rule and area share one message */
+    /* the index of the area of the subject that the notice is about; alerts with the same rule and
+     * area share one message */
     uint32_t place;
     uint32_t holder; /* the index of the storm or silence that holds the notice */
     uint8_t kind;    /* the kind of news, such as an alert or a reminder (enum sw_notice_kind) */
     uint8_t waits;   /* why the notice has not been sent yet, or WAIT_FINISHED (enum sw_wait) */
-    /* the case's level when the receiver was last sent an alert, rise or correction */
+    /* the case's level when the notice's receiver was last sent an alert, a rise in level or a
+     * correction */
     uint8_t level;
     /* The receiver may reply with a result for the case. False if the receiver was only sent a copy
      * for information. */
@@ -86,7 +89,8 @@ struct sw_notice {
     bool by_standard; /* the notice was caused by a change of a rule or of its parameters */
     /* the notice was caused by a recent event about the household's whole area, such as a flood */
     bool of_disaster;
-    /* the receiver is a chat group, or is neither the case's owner nor a cadre of the household */
+    /* the notice's receiver is addressed as part of a team: it is a chat group, or is neither the
+     * case's owner nor a cadre of the household */
     bool as_team;
     /* the notice was delayed, so before it is sent it must be checked that it is still needed */
     bool waited;
@@ -100,8 +104,10 @@ struct sw_notice {
     bool rest_copes;
     /* the notice was dropped when its storm was discarded; "storm.undo" brings it back */
     bool discarded;
-    bool knows;      /* the receiver was sent a message about the case, and no withdrawal since */
-    bool only_asked; /* the receiver has been sent only questions about the case */
+    bool knows; /* the receiver was sent a message about the case, and no withdrawal since */
+    /* the notice's receiver has so far only been asked, as an informant, whether the case's family
+     * can cope */
+    bool only_asked;
 };
 
 /* Returns the number of notices, including the finished ones. */
@@ -126,7 +132,8 @@ bool sw_level_is_urgent(const struct sw_engine *e, uint8_t level);
  * informant has had this month's allowance of questions. */
 bool sw_question_is_pressing(const struct sw_engine *e, const struct sw_notice *n);
 
-/* Turns the notification requests that cases/ has queued into notices, and empties that queue. */
+/* Creates notices from the requests to notify people that the case workflow (the folder cases/) has
+ * queued, and empties that queue. */
 void sw_notify_take_requests(struct sw_engine *e);
 /* Sends or delays the notices that are new or have finished waiting, the most urgent first. Returns
  * false if more are ready than one input may handle; the next tick continues with the rest. Does
@@ -180,9 +187,10 @@ struct sw_str sw_case_text(struct sw_engine *e, uint32_t index, struct sw_str wo
 /* Returns the SMS that asks an informant whether the families of the `n` cases in `index`, which
  * lie in one village, can cope. */
 struct sw_str sw_question_text(struct sw_engine *e, const uint32_t *index, size_t n);
-/* Returns a list of cases such as "石桥村张*因病142、143", of at most `capacity` characters. `*n`
- * is the number of cases on entry and the number listed on return. A shortened list ends with "等".
- */
+/* Returns a list of cases for an SMS, of at most `capacity` characters, such as
+ * "石桥村张*因病142、143" (village, masked name and cause, then the case numbers). `*n` is the
+ * number of cases on entry and the number listed on return. A shortened list ends with "等" (and
+ * others). */
 struct sw_str sw_list_cases(struct sw_engine *e, const uint32_t *index, size_t *n, size_t capacity);
 /* Returns the rule that messages name as the cause of a case: one that sets the case's level by
  * itself, or else the one with the most points. If no rule is true any more, returns one that was,
@@ -204,8 +212,8 @@ struct sw_sent {
      * number */
     uint32_t phone;
     sw_day day; /* the day on which the message was created */
-    /* How far delivery has got, as sw_delivery_statuses[].rank. It is 0 until a gateway has
-     * reported on the message. */
+    /* How far the message's delivery has got, as the rank of its delivery status in
+     * sw_delivery_statuses[]. It is 0 until a gateway has reported on the message. */
     uint8_t rank;
     /* one bit for each SMS segment that was delivered; set only in the first sw_sent of a
      * message */
@@ -222,7 +230,8 @@ struct sw_unconfirmed {
     sw_time due;
     /* the message's text, owned by this entry; NULL once it can no longer be sent again */
     char *body;
-    /* the message's kind and its gateway's name, as ids in sw_message_names() */
+    /* The kind of the message and the name of its gateway, as ids in the string table that
+     * sw_message_names() returns. */
     uint32_t kind, gateway;
     uint8_t rank; /* the message's priority in the outbox (enum sw_rank) */
     /* whether the message is under way, a dead letter or finished (enum sw_course) */
@@ -255,7 +264,8 @@ uint32_t sw_n_unconfirmed(const struct sw_engine *e);
 /* Returns entry `i` of the table of messages that are not known to have arrived, which is in
  * ascending order of message id. */
 const struct sw_unconfirmed *sw_unconfirmed_get(const struct sw_engine *e, uint32_t i);
-/* Returns the string table for the `kind` and `gateway` of unconfirmed messages. */
+/* Returns the table of interned strings that holds the kinds and gateway names of the messages not
+ * known to have arrived (struct sw_unconfirmed). */
 const struct sw_intern *sw_message_names(const struct sw_engine *e);
 /* Checks whether every channel has failed for a message that is still worth sending. */
 bool sw_is_dead_letter(const struct sw_engine *e, const struct sw_unconfirmed *u);
@@ -343,8 +353,8 @@ struct sw_storm {
     uint32_t left; /* how many cases or tasks the storm still holds */
     /* how many cases or tasks "storm.discard" has dropped; "storm.undo" resets it to 0 */
     uint32_t discarded;
-    /* An enum sw_storm_state. It returns to STORM_HELD after "storm.discard" if serious cases
-     * remain, which a discard does not drop. */
+    /* The storm's state (enum sw_storm_state). After a supervisor discards the storm, it returns to
+     * STORM_HELD if orange or red cases remain, which a discard does not drop. */
     uint8_t state;
 };
 
@@ -378,7 +388,8 @@ const struct sw_storm *sw_storm_get(const struct sw_engine *e, uint32_t i);
 /* Counts, by level, the cases held by the storm with the index `number`. It scans all notices. The
  * counts are 0 for a storm that holds tasks. */
 struct sw_storm_counts sw_storm_count(const struct sw_engine *e, uint32_t number);
-/* Returns the label of the storm's rule, or "全县" for a storm of the whole county. */
+/* Returns the label of the rule that caused the storm, or "全县" (whole county) if the storm is in
+ * the total of all rules. */
 struct sw_str sw_storm_label(struct sw_engine *e, const struct sw_storm *s);
 /* Returns when a storm on which no supervisor has decided will next have its red cases released and
  * the county reminded (storm_review.c). */
@@ -433,9 +444,10 @@ enum sw_verdict sw_storm_apply(struct sw_engine *e, const struct sw_envelope *en
 /* Applies "silence.add" or "silence.end". Refuses a silence that is invalid or too broad, and the
  * end of one that has ended already. */
 enum sw_verdict sw_silence_apply(struct sw_engine *e, const struct sw_envelope *env);
-/* Applies "message.retry" or "message.drop" to message/ID, or to all dead letters if the subject is
- * message/dead. Refuses to retry a message whose case has moved on, and to drop one that a gateway
- * has accepted. */
+/* Applies the command "message.retry" or "message.drop" to the message that the subject message/ID
+ * names, or to all dead letters if the subject is message/dead. Refuses to retry a message that is
+ * out of date because its case has progressed or passed to another person, and to drop one that a
+ * gateway has accepted. */
 enum sw_verdict sw_message_apply(struct sw_engine *e, const struct sw_envelope *env);
 /* Applies "gateway.pause" or "gateway.resume". Refuses a command that would change nothing. */
 enum sw_verdict sw_pause_apply(struct sw_engine *e, const struct sw_envelope *env);
@@ -458,13 +470,15 @@ void sw_storm_review_plan(struct sw_engine *e);
  * message. */
 void sw_notices_after_outage(struct sw_engine *e);
 
-/* The functions below are rows of the engine's timer table. Each "wanted" function returns the time
- * at which its timer is due, or SW_TIME_NEVER. `index` is unused unless a comment mentions it. */
+/* The functions below come in pairs, one pair for each timer of the notify module. sw_…_wanted()
+ * returns the time at which the timer is due, or SW_TIME_NEVER, and sw_…_fire() does the work at
+ * that time. `index` is unused unless a comment mentions it. */
 
 /* Returns when the delay of notice `i` ends, or SW_TIME_NEVER if it needs no timer. */
 sw_time sw_notice_wanted(const struct sw_engine *e, uint32_t i);
-/* Ends the delay of notice `i`: sends the daily message for which it was waiting, or decides again
- * whether it can be sent. */
+/* Handles the end of the delay of notice `i`. If it was waiting to be combined with others into one
+ * message a day, such as a digest, sends that message. Otherwise decides again whether the notice
+ * can be sent. */
 void sw_notice_fire(struct sw_engine *e, uint32_t i);
 /* Returns when one of two jobs is due: notifying cadres of the cases that they have taken over
  * (PEOPLE_HANDOVER), or counting the households without a responsible cadre (PEOPLE_COUNT). */
@@ -526,8 +540,8 @@ void sw_notify_clear(struct sw_engine *e);
 /* Restarts the timers for notices and messages, and recounts the cases that each storm holds. Call
  * it after all database rows have been loaded. */
 void sw_notify_loaded(struct sw_engine *e);
-/* Writes the module's state to a snapshot, or reads it from one into an empty module, depending on
- * `w`. */
+/* Writes the notification state (notices, messages, storms and so on) to a snapshot of the engine,
+ * or reads it from one into an empty `m`. `w` sets the direction. */
 void sw_notify_walk(struct sw_walk *w, struct sw_notify *m);
 
 #endif

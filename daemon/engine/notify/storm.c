@@ -18,8 +18,9 @@
 
 enum {
     DISASTER_DAYS = 7,
-    COUNTY_LEAST = 5 /* The smallest storm in the total of all rules is this many times the smallest
-                        storm of one rule. */
+    /* A storm can be in the alerts of one rule or in the total of all rules. The minimum number of
+     * alerts for the second kind is this many times that for the first. */
+    COUNTY_LEAST = 5
 };
 
 static uint32_t bound_of(const struct sw_engine *e, uint32_t rule, uint32_t usual)
@@ -152,8 +153,8 @@ static bool is_guarded(const struct sw_engine *e, const struct sw_notice *n)
                                  : sw_is_correction(n->kind) && n->by_time);
 }
 
-/* Counts, once per case, the new withdrawals and corrections that a new day or new rules have
- * caused. */
+/* Adds to today's alert counts the cases that have a new notice which withdraws or corrects an
+ * earlier message because of a new day or new rules. Each case counts once. */
 static void count_corrections(struct sw_engine *e)
 {
     struct sw_notify *m = e->notify;
@@ -215,8 +216,8 @@ void sw_storm_guard(struct sw_engine *e)
     /* Caches for each rule whether its alerts nearly all lie in one village or township. Such
      * alerts are a local disaster and are not held. */
     uint8_t *local = NULL;
-    /* The case whose notice was held last. Holding it may bring the county's total back below the
-     * threshold for a storm, but the case's other notices must be held too. */
+    /* The case whose notice a storm held last. Holding it may bring the county's total of alerts
+     * back below the threshold for a storm, but the case's other notices must be held too. */
     uint32_t held = SW_NONE;
 
     count_corrections(e);
@@ -387,7 +388,8 @@ static bool is_spared(const struct sw_engine *e, uint32_t index, uint32_t number
            (level > 1 || sw_level_is_urgent(e, level)) && sw_has_causes(e, c->subject);
 }
 
-/* Adds a step that records a supervisor's decision about the storm, with its reason. */
+/* Adds a step to the case `index` that records a supervisor's decision about the storm `number`,
+ * with the supervisor's reason. */
 static void note_decision(struct sw_engine *e, uint32_t index, uint32_t number, enum sw_step step,
                           const char *decision)
 {

@@ -1,4 +1,5 @@
-/* frame_internal.h - the storage behind a frame, shared by the files that build frames. */
+/* frame_internal.h - the storage behind a frame, which is the facts, parameters and events of one
+ * subject as rules read them. It is shared by the files that build frames. */
 #ifndef ENGINE_STATE_FRAME_INTERNAL_H
 #define ENGINE_STATE_FRAME_INTERNAL_H
 
@@ -8,8 +9,8 @@
 struct sw_seen {
     bool is_indexed;
     SW_ROWS(uint32_t) household;
-    /* A bitmap with one bit per household, which is set if the household is in the list
-     * `household`. */
+    /* A bitmap with one bit per household, which is set if the household has ever had an event of
+     * this stream and so is in the list `household`. */
     SW_ROWS(uint64_t) bit;
 };
 
@@ -28,12 +29,13 @@ struct sw_param_cache {
     bool own, changes;
     struct sw_value *value;
     sw_day *until;
-    /* The rules that, with these parameter values, are false for every household that has none of
-     * the events they read. */
+    /* The rules that need not be evaluated for a household that has none of the events they read,
+     * because with this cache's parameter values they are then always false. */
     struct sw_rule_set pruned;
 };
 
-/* Scratch memory and caches. All of it can be rebuilt from the register and the rules. */
+/* The scratch memory and caches from which rules read a subject's facts, parameters and events. All
+ * of it can be rebuilt from the register and the rules. */
 struct sw_frames {
     /* The caches of event reads, for rules about households and for rules about areas. */
     struct sw_reads *reads, *area_reads;
@@ -52,14 +54,16 @@ struct sw_frames {
     SW_ROWS(struct sw_param_cache) area_params;
     /* For each type of event, the households that have such events. Area rules use this index. */
     struct sw_seen *seen;
-    /* The number of elements of `seen`, or 0 if that array belongs to another engine. */
+    /* The number of event types in `seen`, the index of households by type of event. It is 0 if
+     * that index is borrowed from another engine. */
     size_t n_seen;
 };
 
 /* ---- prune.c ------------------------------------------------------------------------------ */
 
-/* Finds the rules that, with these parameter values, are false for every household that has none of
- * the events they read. Stores them in the cache. Invalidates the current frame. */
+/* Finds the rules that, with the parameter values in `c`, are false for every household that has
+ * none of the events they read, and stores them in c->pruned so that they can be skipped.
+ * Invalidates the data that sw_frame_for() last prepared for evaluating a subject. */
 void sw_prune_rules(struct sw_engine *e, struct sw_param_cache *c);
 /* Computes which rules have to be evaluated for the subject, for sw_frame_candidates(). `present`
  * says, for each type of event, whether the household has any. It is NULL for an area, for which no

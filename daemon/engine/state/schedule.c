@@ -50,8 +50,8 @@ void sw_set_due(struct sw_engine *e, uint32_t subject, sw_day day)
     if (sw_is_area(subject))
         sw_subject_mark_dirty(e, subject);
     st->due = day;
-    /* The subject is already queued for that day or an earlier one. sw_take_due() queues it again
-     * if that entry comes up too early. */
+    /* The subject is already queued for evaluation on `day` or earlier, so add no entry. If the
+     * existing entry comes up too early, sw_take_due() queues the subject again. */
     if (day >= st->queued)
         return;
     st->queued = day;

@@ -311,7 +311,8 @@ static enum sw_code put_effects(struct sw_db *db, const struct sw_effects *fx, s
 {
     enum sw_code rc = SW_OK;
 
-    EACH(rc, db, fx->cases, add_case, err); /* first, since steps and messages refer to cases */
+    /* Write the rows of cases first, because steps and messages refer to them. */
+    EACH(rc, db, fx->cases, add_case, err);
     if (rc == SW_OK)
         rc = sw_store_add_steps(db, fx->steps.at, fx->steps.n, err);
     EACH(rc, db, fx->messages, add_message, err);

@@ -1,5 +1,5 @@
-/* template.c - fills a template in one pass. A section that is not shown is still parsed, but
- * writes nothing. */
+/* template.c - fills the {{…}} tags of a web page's template with JSON values, in one pass. A
+ * section ({{#name}}…{{/name}}) that is not shown is still parsed, but writes nothing. */
 #include "template.h"
 
 enum { DEPTH_MAX = 12 };
@@ -72,8 +72,9 @@ static bool fill_section(struct filling f, struct sw_str *rest, const struct sw_
     return good;
 }
 
-/* Fills the template up to the end of the section `until`, or to the end of the text if `until` is
- * empty. If `s` is NULL, the text is parsed but not written. */
+/* Writes the page template in *rest with its tags filled from the values in `s`. Stops at the
+ * closing tag {{/NAME}} whose name is `until`, or at the end of the text if `until` is empty. If
+ * `s` is NULL, the text is parsed but not written. Returns false if the template is malformed. */
 static bool fill(struct filling f, struct sw_str *rest, const struct sw_section *s,
                  struct sw_str until)
 {

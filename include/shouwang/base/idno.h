@@ -10,11 +10,14 @@
 /* The result of validating an identity number. Only the first fault found is reported. */
 enum sw_idno_fault {
     SW_IDNO_GOOD,
-    SW_IDNO_LENGTH,   /* neither 15 digits, nor 17 digits followed by a digit or X */
-    SW_IDNO_REGION,   /* the first two digits are not a province code */
-    SW_IDNO_DATE,     /* the date of birth does not exist or is in the future */
-    SW_IDNO_SEQUENCE, /* the three-digit sequence number is 000 */
-    SW_IDNO_CHECK,    /* wrong check character: a digit is mistyped or two are swapped */
+    /* the identity number is neither 15 digits, nor 17 digits followed by a digit or X */
+    SW_IDNO_LENGTH,
+    SW_IDNO_REGION, /* the identity number's first two digits are not a province code */
+    /* the date of birth in the identity number does not exist or is in the future */
+    SW_IDNO_DATE,
+    /* the identity number's three-digit sequence number is 000, which is invalid */
+    SW_IDNO_SEQUENCE,
+    SW_IDNO_CHECK, /* wrong check character: a digit is mistyped or two are swapped */
     SW_IDNO_FAULTS
 };
 

@@ -87,8 +87,8 @@ struct sw_rate {
 /* Returns the gateway's rate limits and stores their number in *n. */
 const struct sw_rate *sw_gateway_rates(const struct sw_gateway *gw, size_t *n);
 
-/* The inputs of one request. The time and the random bytes are passed in, so that tests can
- * reproduce a signature. */
+/* Everything needed to build one HTTP request that sends messages through a gateway. The time and
+ * the random bytes are passed in, so that tests can reproduce the request's signature. */
 struct sw_attempt {
     /* the `n` messages to send, which have the same body; a profile's ${msg_id} is the id of the
      * first */
@@ -112,9 +112,11 @@ struct sw_rendered {
     /* a web link was removed from the text, because the SMS provider does not allow one in a
      * template's variables */
     bool is_link_dropped;
-    bool is_shortened; /* the text was shortened to fit the template */
-    size_t segments;   /* number of SMS segments; 0 if the message is not an SMS */
-    double yuan;       /* cost for one recipient; 0 if no price is configured */
+    /* the message's text was shortened to fit the template that the SMS provider has approved */
+    bool is_shortened;
+    size_t segments; /* number of SMS segments; 0 if the message is not an SMS */
+    /* cost in yuan of sending the message to one recipient; 0 if no price is configured */
+    double yuan;
 };
 
 /* Builds the HTTP request for an attempt, without sending it (see sender.h). The strings in *out
@@ -134,20 +136,22 @@ struct sw_str sw_gateway_sample(const struct sw_gateway *gw, struct sw_str text,
 
 enum sw_answer {
     SW_ANSWER_ACCEPTED,
-    /* a temporary failure: retry with backoff, but not before sw_outcome.wait has passed */
+    /* sending failed temporarily: retry the message with backoff, but not before sw_outcome.wait
+     * has passed */
     SW_ANSWER_RETRY,
     /* the gateway's rate limit was hit: pause the whole gateway for sw_outcome.wait */
     SW_ANSWER_RATE_LIMITED,
-    SW_ANSWER_PERMANENT, /* this message will never be accepted */
+    SW_ANSWER_PERMANENT, /* the gateway rejected the message and will never accept it */
     SW_ANSWER_DISABLED,  /* the gateway is out of order until an administrator fixes it */
-    /* a limit for this recipient was hit: pause only this recipient for sw_outcome.wait */
+    /* the gateway's limit on messages to this recipient was hit: pause only this recipient for
+     * sw_outcome.wait */
     SW_ANSWER_RECIPIENT_LIMITED,
     /* The gateway cannot carry this message. Neither the gateway nor the phone number is at
      * fault. */
     SW_ANSWER_UNFIT
 };
 
-/* The result of an attempt for one message. */
+/* The result, for one message, of an attempt to send it through a gateway. */
 struct sw_outcome {
     enum sw_answer answer;
     /* a static string that names the kind of outcome in metrics, such as "accepted" or
@@ -155,11 +159,12 @@ struct sw_outcome {
     const char *class;
     /* how the HTTP request ended; after SW_HTTP_UNKNOWN the message may have arrived */
     enum sw_http_end end;
-    /* Microseconds to wait before the next attempt, or 0 if no delay was given. At most an hour, or
-     * a day for a single recipient. */
+    /* Microseconds to wait before trying to send again, or 0 if no delay was given. At most an
+     * hour, or a day if only one recipient is paused. */
     sw_time wait;
     sw_time took;
-    struct sw_str detail; /* description for logs, free of secrets and phone numbers */
+    /* description of the sending attempt's result for logs, free of secrets and phone numbers */
+    struct sw_str detail;
     /* A 16-letter hash by which this message is found when a delivery report carries only the
      * gateway's own id for it. Empty if the gateway's reports need none. */
     struct sw_str ref;
@@ -219,8 +224,10 @@ struct sw_inbound {
     struct sw_str gateway;
     /* the callback's replies or delivery reports, as NUL-terminated JSON texts for the engine */
     struct sw_str *input;
-    size_t n;   /* number of replies or delivery reports in the array `input`; may be 0 */
-    int status; /* HTTP status to send, with `body`, once all inputs are committed */
+    size_t n; /* number of replies or delivery reports in the array `input`; may be 0 */
+    /* HTTP status with which to answer the gateway's callback, along with `body`, once its replies
+     * or delivery reports are committed */
+    int status;
     struct sw_str body;
 };
 /* Finds the gateway that a callback is addressed to, authenticates the callback, and converts it to

@@ -22,7 +22,9 @@ struct sw_endpoint_conf {
     struct ev_loop *loop;
     void *zmq; /* a context from sw_endpoints_context() */
     struct sw_service *service;
-    size_t memory; /* most bytes that the endpoint may hold for unanswered messages */
+    /* most bytes that the endpoint may hold for received ZeroMQ messages that it has not
+     * acknowledged yet */
+    size_t memory;
     /* number of unanswered events that each peer of a router is asked not to exceed */
     uint32_t credit;
     /* The credentials of the feeds that may connect. If set, the router encrypts with ZeroMQ's
@@ -34,9 +36,11 @@ struct sw_endpoint_conf {
 
 struct sw_endpoint_counts {
     uint64_t messages, events, bad_frames, answers, unreachable;
-    uint64_t over_quota;          /* times that a feed had used up its share of memory */
+    /* how many times a feed had used up its share of the endpoint's memory for queued events */
+    uint64_t over_quota;
     uint64_t cut, bad_handshakes; /* connections closed by the daemon, and failed handshakes */
-    /* gauges: open connections, and bytes of unanswered messages */
+    /* the current number of open connections, and the current size of the received ZeroMQ messages
+     * that are not acknowledged yet */
     uint64_t connections, bytes;
 };
 

@@ -14,7 +14,8 @@ struct sw_household {
     uint32_t area;         /* index of the area in which the household lives; SW_NONE until known */
     uint32_t next_in_area; /* next household in the same area, or SW_NONE */
     uint32_t assignment;   /* index of the household's newest assignment of a cadre, or SW_NONE */
-    uint32_t first_person; /* first member, or SW_NONE if there are no members */
+    /* index of the household's first member among the persons, or SW_NONE if it has no members */
+    uint32_t first_person;
     /* The household that this one was merged into, or SW_NONE. A household that only stands in for
      * one erased on request has its own index here, so that no rule evaluates it. */
     uint32_t merged_into;
@@ -53,13 +54,14 @@ struct sw_match {
     uint64_t identity_hash;
     /* hash of the source and id of the registry.match event that recorded this decision */
     uint64_t key;
-    /* the id of the matched person, interned in sw_registry.texts; SW_NONE if the county declined
-     * the match */
+    /* The id of the registered person whom the county decided an event's personal details refer to,
+     * as an id in sw_registry.texts. It is SW_NONE if the county declined to match them. */
     uint32_t person;
-    /* the author of the decision and its reason, as ids in sw_registry.texts; `reason` is SW_NONE
-     * if none was given */
+    /* Who decided by hand which person an event refers to, and why, as ids in sw_registry.texts.
+     * `reason` is SW_NONE if none was given. */
     uint32_t by, reason;
-    sw_day day; /* day of the decision */
+    /* the day on which the county decided by hand which person an event refers to */
+    sw_day day;
     uint16_t moment;
     uint8_t pad[6];
 };
@@ -81,7 +83,9 @@ struct sw_area {
     /* index of the entry for another code that the same area was given later, forming a linked
      * list; SW_NONE at its end */
     uint32_t next_code;
-    uint32_t next_parent; /* the area's parent starting on day `from`, or SW_NONE */
+    /* index of the area under which this area moves on day `from`, or SW_NONE if no move is
+     * recorded */
+    uint32_t next_parent;
     /* the first day on which this area code is valid, or on which the area moves under the area
      * `next_parent` */
     sw_day from;
@@ -103,7 +107,7 @@ struct sw_cadre {
 
 struct sw_team {
     uint32_t name;
-    uint32_t leader; /* index of the leading cadre, or SW_NONE */
+    uint32_t leader; /* index of the cadre who leads the team, or SW_NONE */
     /* name of the gateway to the team's group chat, as an id in sw_registry.texts, or SW_NONE */
     uint32_t gateway;
     /* name of the team's role in people.yaml, as an id in sw_registry.texts; SW_NONE for the
@@ -113,9 +117,15 @@ struct sw_team {
 
 /* Makes a cadre responsible for a household, or a team for an area, for a range of days. */
 struct sw_assignment {
-    uint32_t who;     /* index of the cadre, or of the team if of_area is set */
-    uint32_t subject; /* index of the household, or of the area if of_area is set */
-    uint32_t older;   /* the subject's previous assignment, or SW_NONE */
+    /* index of the cadre who is assigned to a household or, if of_area is set, of the team that is
+     * assigned to an area */
+    uint32_t who;
+    /* index of the household to which a cadre is assigned or, if of_area is set, of the area to
+     * which a team is assigned */
+    uint32_t subject;
+    /* index of the previous assignment of a cadre or team to the same household or area, or
+     * SW_NONE */
+    uint32_t older;
     /* first and last day of the assignment; `until` is SW_DAY_NEVER if open-ended */
     sw_day from, until;
     bool of_area;
@@ -147,11 +157,13 @@ struct sw_full_list {
     uint16_t stream;
     bool whole;
     uint8_t pad;
-    sw_day period; /* first day of the period that the list covers */
-    /* when the department drew up the list, in seconds since 1970; its rows carry the same time */
+    /* first day of the period, such as a year or month, that the full list covers */
+    sw_day period;
+    /* when the office drew up the full list, in seconds since 1970; the list's rows carry the same
+     * time */
     uint32_t stated;
-    /* how many rows the department announced, and how many must arrive before the list takes
-     * effect */
+    /* how many rows the office announced for the full list, and how many must arrive before the
+     * list takes effect */
     uint32_t rows, needed;
     uint32_t arrived;
 };
@@ -160,7 +172,9 @@ struct sw_registry {
     /* The hashed ids of applied events that belong to no household or area, for detecting repeats.
      * Examples are changes to cadres, teams and absences, and the ends of batches. */
     struct sw_history keys;
-    struct sw_history erased; /* hashes of erased ids, with the time of erasure (erased.c) */
+    /* hashes of the ids of the households and persons that were erased on request, each with the
+     * time of erasure */
+    struct sw_history erased;
     struct sw_intern household_id, person_id, area_code, cadre_id, team_id, assignment_id,
         absence_id;
     struct sw_intern texts; /* names, phone numbers, gateway names and other texts */
@@ -188,8 +202,9 @@ struct sw_registry {
     size_t household_cap, person_cap, area_cap, cadre_cap, team_cap, assignment_cap, current_cap,
         phone_cap, idno_cap, absence_cap, current_absence_cap, match_cap;
     uint32_t matches;
-    uint32_t recodes;             /* number of area code and parent changes not yet in effect */
-    uint32_t assignments, phones; /* lengths of the arrays `assignment` and cadre_of_phone */
+    uint32_t recodes; /* number of area code and parent changes not yet in effect */
+    /* number of elements in the registry's arrays `assignment` and `cadre_of_phone` */
+    uint32_t assignments, phones;
     uint32_t absences;
     /* the batches that supersede older rows (see replace.h), sorted by stream, period and the time
      * they were drawn up */
@@ -225,18 +240,27 @@ struct sw_changed {
     bool repeat;
     /* an event with the same source and id was already applied, but had different content */
     bool reused;
-    uint32_t household; /* the household with changed facts or members, or SW_NONE */
+    /* index of the household whose facts or members the registry event changed, or SW_NONE */
+    uint32_t household;
     /* the household that a person moved out of, or that was merged into another one; otherwise
      * SW_NONE */
     uint32_t left;
-    bool merged;       /* the household `left` was merged into `household` */
+    /* the registry event merged one household (`left`) into another (`household`) */
+    bool merged;
     bool area_changed; /* a household moved to another area, or left its area in a merge */
     /* if area_changed is set, the area in which the household lived before the event, or SW_NONE */
     uint32_t area;
-    uint32_t recoded;  /* an area with a new code, name or parent as of today, or SW_NONE */
-    uint64_t reverses; /* key of the event that a registry.household event reversed, or 0 */
-    uint32_t assigned; /* a household with changed cadre assignments, or SW_NONE */
-    bool people;       /* teams, leaders or absences changed, which may affect any household */
+    /* index of an area to which the registry event gave a new code, name or parent as of today, or
+     * SW_NONE */
+    uint32_t recoded;
+    /* if the registry event reverses an earlier event about a household, the sw_event_key() of that
+     * event; otherwise 0 */
+    uint64_t reverses;
+    /* index of a household whose assigned cadres the registry event changed, or SW_NONE */
+    uint32_t assigned;
+    /* the registry event changed teams, their leaders or cadres' absences, which may affect any
+     * household */
+    bool people;
     /* If the event records the county's decision on which person is meant by an identity number,
      * name and other details, the sw_identity_hash() of those details. Otherwise 0. */
     uint64_t match;
@@ -280,10 +304,13 @@ const char *sw_idno_fault_text(struct sw_str token);
  * sw_event_key() of its kind and id, such as "household" and "H1", so the id itself is not
  * stored. */
 sw_time sw_registry_erased(const struct sw_registry *r, uint64_t key);
-/* Records that the subject with this key was erased at time `at`, with a precision of one second.
- * Replaces any earlier record for the key. */
+/* Records that a household or person was erased on request at time `at`, with a precision of one
+ * second. `key` is the sw_event_key() of its kind and id. Replaces any earlier record for the
+ * key. */
 void sw_registry_erase(struct sw_registry *r, uint64_t key, sw_time at);
-/* Iterates over the erasure records. Start with *at = 0. Returns false when none are left. */
+/* Iterates over the households and persons that were erased on request, and stores the next one's
+ * hashed id in *key and its time of erasure in *when. Start with *at = 0. Returns false when none
+ * are left. */
 bool sw_registry_erased_next(const struct sw_registry *r, uint32_t *at, uint64_t *key,
                              sw_time *when);
 /* Checks whether `id` is a placeholder, such as "~412", that replaces an erased id in the log. */
@@ -308,8 +335,9 @@ void sw_match_id_format(uint64_t hash, char out[SW_MATCH_SIZE]);
 /* Computes the id of an imported file from its contents, as 12 letters. The file's events carry
  * this id, so that they can be retracted together. */
 void sw_import_id(struct sw_str file, char id[SW_MATCH_SIZE]);
-/* Returns the event's JSON text with the attribute SW_IMPORT_ID added, built in `out`. Returns the
- * event unchanged if it is not an object, already has the attribute, or would become too large. */
+/* Marks an event as coming from the imported file with this id, by adding the attribute "importid"
+ * to its JSON text. Returns the new text, built in `out`. Returns the event unchanged if it is not
+ * an object, already has the attribute, or would become too large. */
 struct sw_str sw_import_mark(struct sw_str event, const char *id, struct sw_buf *out);
 /* Parses an id written by sw_match_id_format(). Returns false if it is malformed. */
 bool sw_match_id_parse(struct sw_str letters, uint64_t *hash);

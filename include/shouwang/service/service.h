@@ -29,17 +29,20 @@ struct sw_service;
 enum sw_ack_kind {
     SW_ACK_STORED,
     SW_ACK_REPEATED, /* a duplicate of an input that is already stored */
-    SW_ACK_REFUSED,  /* rejected permanently, and stored in the table of rejected inputs */
-    SW_ACK_LATER     /* not accepted now; nothing was stored, so the sender must offer it again */
+    /* the input was rejected permanently, and stored in the table of rejected inputs */
+    SW_ACK_REFUSED,
+    /* the input cannot be accepted now; nothing was stored, so the sender must offer it again */
+    SW_ACK_LATER
 };
 
 struct sw_ack {
     enum sw_ack_kind kind;
-    /* The sw_refusal_name() of the reason why the input was rejected, or why a stored event is
-     * pending. Otherwise "". */
+    /* A short code, from sw_refusal_name(), for why the input was rejected, or why a stored event
+     * is pending. Otherwise "". */
     const char *reason;
-    /* An explanation for people, valid during the callback. With SW_ACK_STORED it is empty, unless
-     * the input was an action that its case did not accept; then it gives the reason. */
+    /* An explanation, for people, of the input's outcome. It is valid during the acknowledgement
+     * callback. For a stored input it is empty, unless the input was an action on a case that the
+     * case did not accept; then it gives the reason. */
     struct sw_str text;
 };
 
@@ -144,9 +147,9 @@ bool sw_service_refuse(struct sw_service *p, const struct sw_offer *offer, enum 
  * `offer->body` names the person who decided this and the reason. Returns false if the service is
  * too busy, as sw_service_push() does. */
 bool sw_service_drop(struct sw_service *p, const struct sw_offer *offer);
-/* Adds an outbox update from delivery to the open batch. hooks.changed() is called after the commit
- * unless `token` is 0. If `status` is not empty, it is applied as the body of an
- * SW_IN_DELIVERY_REPORT input in the same commit. */
+/* Adds a change of a message's state in the outbox to the batch that is committed next.
+ * hooks.changed() is called after the commit unless `token` is 0. If `status` is not empty, it is
+ * applied as the body of an SW_IN_DELIVERY_REPORT input in the same commit. */
 void sw_service_outbox(struct sw_service *p, const struct sw_outbox_change *c, uint64_t token,
                        struct sw_str status);
 /* Makes `rules` the active ruleset before the next input, and takes ownership of it. The members
@@ -168,7 +171,8 @@ sw_time sw_service_clock(const struct sw_service *p, sw_time *off);
 /* Accepts the system clock as correct, on a person's confirmation, and starts catching up with
  * it. */
 void sw_service_confirm_clock(struct sw_service *p);
-/* Allows messages to be sent again after a restore. Does nothing if they are not being held. */
+/* Allows messages to be sent again after the database was restored from a backup, which holds them
+ * back. Does nothing if they are not being held. */
 void sw_service_release(struct sw_service *p);
 /* Ends backfill, so that the county follows the system clock from now on. Does nothing outside
  * backfill. */
@@ -206,10 +210,14 @@ struct sw_service_counts {
     uint64_t commits, inputs;        /* batches and inputs committed since the start */
     sw_time commit_last, commit_max; /* durations of the latest and the slowest commit, in µs */
     int64_t pos;                     /* log position of the last input that is committed to disk */
-    int64_t snapshot_pos;            /* log position of the snapshot; 0 if there is none */
-    size_t waiting;                  /* batches that the writer has not committed yet */
-    bool store_full;                 /* the store cannot write at the moment */
-    bool store_damaged;              /* old data in the store is unreadable */
+    /* log position up to which the saved snapshot of the engine's state reaches; 0 if there is
+     * none */
+    int64_t snapshot_pos;
+    /* number of batches of inputs that the writer thread has not committed yet */
+    size_t waiting;
+    bool store_full; /* the store cannot write at the moment */
+    /* some data that was stored in the database earlier can no longer be read */
+    bool store_damaged;
     /* how far a distrusted system clock is ahead of the county's time (negative: behind), else 0 */
     sw_time clock_off;
     /* The time (CLOCK_MONOTONIC) at which the oldest uncommitted batch went to the writer, or 0 if
@@ -227,8 +235,8 @@ struct sw_feed_counts {
     uint64_t accepted, duplicates, rejected, later;
     /* times that this feed's inputs had to wait because the service or an endpoint was full */
     uint64_t waits;
-    /* how many of the feed's sequence numbers were skipped, that is, still missing when a higher
-     * one arrived */
+    /* how many of the sequence numbers that the feed gives its events were skipped, that is, still
+     * missing when a higher one arrived */
     uint64_t skipped;
     uint32_t in_batch; /* number of this feed's inputs in the batch that is being collected */
 };
@@ -243,12 +251,13 @@ const struct sw_feed_counts *sw_service_feeds(const struct sw_service *p, size_t
  * numbers its events, or NULL if there are no more. A publisher is named by an event's `publisher`
  * attribute, or else by its `source`. The row is valid until the next offer or commit. */
 const struct sw_gaps_row *sw_service_gaps(const struct sw_service *p, size_t i);
-/* Returns the committed ranges of missing sequence numbers of a publisher, in the format of
- * sw_gaps_row.missing. An unknown publisher gives "1-". */
+/* Returns which events of a publisher that numbers its events have not arrived, as of the last
+ * commit. The result is ranges of sequence numbers, such as "3,17-19,501-". An unknown publisher
+ * gives "1-". */
 struct sw_str sw_service_missing(const struct sw_service *p, struct sw_str feed,
                                  struct sw_str publisher);
-/* Stops waiting for the publisher's missing sequence numbers below `before`. They are counted and
- * logged as lost. */
+/* Stops waiting for the missing events of a publisher that numbers its events, if their sequence
+ * numbers are below `before`. They are counted and logged as lost. */
 void sw_service_give_up(struct sw_service *p, struct sw_str feed, struct sw_str publisher,
                         int64_t before);
 

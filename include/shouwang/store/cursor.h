@@ -47,17 +47,17 @@ enum sw_query_id {
     /* selects the tasks for households found in need without a case (SW_TASK_MISSED), oldest
      * first */
     QUERY_MISSED,
-    /* This query and the next five select the totals of sw_query_counts(), as rows of a name and a
-     * count. */
+    /* Selects how many inputs of each kind were ever accepted, as rows of a name and a count. The
+     * next five queries select the other totals of sw_query_counts() in the same form. */
     QUERY_INPUTS,
     QUERY_REFUSALS,
     QUERY_CASE_STATES,
     QUERY_STATUSES,
     QUERY_WAITING,
     QUERY_TASK_COUNT,
-    /* Selects the steps of all cases in order. Each row has the step's position, its columns, its
-     * hashes in its case's chain and in the overall chain, its content hash and its case's salt
-     * (store/record.h). */
+    /* Selects the steps of all cases in order, with what is needed to detect tampering
+     * (store/record.h). Each row has the step's position, its columns, its hashes in its case's
+     * hash chain and in the chain over all steps, the hash of its content, and its case's salt. */
     QUERY_RECORD,
     /* selects the steps of the case with the given number, with their hashes, in the same columns
      * as QUERY_RECORD */
@@ -73,7 +73,8 @@ enum sw_query_id {
     QUERY_ERASURES,
     /* selects the position at which the log ended when retention last purged rows; 0 if never */
     QUERY_LAST_PURGE,
-    QUERY_BUNDLE, /* selects the packed rule files with the given digest */
+    /* selects the bundle (the text of all rule files) that has the given digest */
+    QUERY_BUNDLE,
     /* Selects ruleset activations, newest first, as the members of struct sw_activation. Takes an
      * exclusive upper bound for their number, and a row limit. */
     QUERY_ACTIVATIONS,
@@ -85,7 +86,8 @@ enum sw_query_id {
     /* selects the audit records of one subject, newest first; it has the same parameters as
      * QUERY_AUDIT */
     QUERY_AUDIT_OF,
-    /* selects the value that the table `meta` holds for the given name, such as "id" or "key" */
+    /* selects the value with the given name, such as "id" or "key", from `meta`, the table of named
+     * values about the database itself */
     QUERY_META,
     QUERY_END,  /* selects the log position of the newest input; 0 if the log is empty */
     QUERY_HOLD, /* starts a read transaction, which QUERY_RELEASE ends */
@@ -94,8 +96,8 @@ enum sw_query_id {
      * QUERY_INTEGRITY_EARLIER does the same for a database of an earlier version. */
     QUERY_INTEGRITY,
     QUERY_INTEGRITY_EARLIER,
-    /* QUERY_PERSISTED + t selects all rows of table t of the engine's stored decisions (see
-     * sw_persisted_shape()), ordered by its key. */
+    /* QUERY_PERSISTED + t selects all rows, ordered by key, of table number t among those in which
+     * the engine stores its state. sw_persisted_shape() describes these tables. */
     QUERY_PERSISTED
 };
 
@@ -115,9 +117,13 @@ struct sw_store_cursor {
     sw_time deadline;
     /* points to the connection's deadline, at which the backend aborts the query; may be NULL */
     sw_time *active_deadline;
-    void *answer;   /* the backend's statement; NULL before the first row */
-    int result;     /* the backend's last result code; initially 0 */
-    size_t n, next; /* number of cells in use; index of the next cell to read */
+    /* the database backend's own handle for the running SQL statement; NULL before the first row is
+     * fetched */
+    void *answer;
+    int result; /* the backend's last result code; initially 0 */
+    /* how many of the cursor's cells hold a parameter or a column, and the index of the next column
+     * to read */
+    size_t n, next;
     /* holds the query's parameters until it starts, and then the columns of the current row */
     struct sw_cell cell[SW_CELLS];
 };

@@ -27,7 +27,8 @@ void sw_query_key_file(struct sw_query *q, const char *path);
 struct sw_case_filter {
     /* Values to match; an empty value matches all cases. `area` is a prefix of the area code. */
     struct sw_str state, outcome, level, area, owner;
-    /* JSON array of area codes that match in addition to `area`; may be empty */
+    /* JSON array of further area codes whose cases match the filter, besides those with the code
+     * prefix `area`; may be empty */
     struct sw_str codes;
     /* only cases about this household id or area code; empty matches all */
     struct sw_str subject;

@@ -1,5 +1,6 @@
-/* api.h - what the daemon serves over HTTP besides the pages: the operation table, health checks,
- * metrics, and the gateways' callbacks with delivery reports and replies.
+/* api.h - what the daemon serves over HTTP besides the web pages: the API operations, health
+ * checks, metrics, and the gateways' callbacks with delivery reports and replies.
+ *
  * Layer: web. */
 #ifndef SHOUWANG_WEB_API_H
 #define SHOUWANG_WEB_API_H
@@ -23,7 +24,8 @@ struct sw_api_state;
  * Free the result with sw_api_free(). */
 struct sw_api_state *sw_api_install(struct sw_httpd *control, struct sw_httpd *open,
                                     struct sw_api *api);
-/* Frees the state of the routes, after the service and the servers are closed. Accepts NULL. */
+/* Frees the state of the HTTP routes that sw_api_install() added. Call it after the service and the
+ * HTTP servers are closed. Accepts NULL. */
 void sw_api_free(struct sw_api_state *s);
 
 /* Sends a finished API call's result over HTTP as JSON, CSV or text, or its error as an RFC 9457
