@@ -245,8 +245,9 @@ static void on_timeout(struct ev_loop *loop, ev_timer *w, int events)
     }
 }
 
-/* Returns true if two calls come from the same caller. All local callers count as one. Others are
- * compared by id, and also by area because wall screens have no id. */
+/* Returns true if two API calls come from the same caller. All local callers count as one. Others
+ * are compared by id and by area, because a public display of an area's totals (a "wall screen")
+ * has no id. */
 static bool is_same_caller(const struct sw_call *a, const struct sw_call *b)
 {
     return a->caller == b->caller &&

@@ -295,7 +295,8 @@ static void abandon(struct sw_http *h, CURLM *old, const char *why)
         struct transfer *t = first;
         struct sw_http_result r = {.end = SW_HTTP_UNKNOWN, .error = why};
 
-        /* Transfers that callbacks start are inserted at the head, so this loop skips them. */
+        /* Fetch the next transfer before this one is freed. New transfers that its callback starts
+         * are inserted at the head of the list, so this loop does not visit them. */
         first = LIST_NEXT(t, link);
         deliver(h, t, &r);
     }
@@ -325,7 +326,9 @@ static size_t on_body(char *bytes, size_t size, size_t n, void *ctx)
     sw_buf_put(&t->answer, bytes, got < space ? got : space);
     if (got <= space)
         return got;
-    t->is_cut = true; /* returning 0 makes curl discard the rest and close the connection */
+    /* The response is too long. Returning 0 from this write callback makes curl discard the rest
+     * and close the connection. */
+    t->is_cut = true;
     return 0;
 }
 

@@ -65,8 +65,8 @@ struct template_string {
     size_t n;
 };
 
-/* The input of a signing step: a template string, the body, another step, or a concatenation of
- * operands. */
+/* The input of one step in computing a request's signature: a template string, the request's body,
+ * the result of another step, or a concatenation of operands. */
 struct operand {
     enum { OPERAND_TEXT, OPERAND_BODY, OPERAND_STEP, OPERAND_CONCAT } kind;
     struct template_string text;
@@ -89,7 +89,8 @@ struct pairs {
 struct path {
     bool is_given;
     struct {
-        /* object key; if name.p is NULL, `index` selects an array element */
+        /* the object key that this part of a JSON path selects; if name.p is NULL, the part selects
+         * the array element `index` instead */
         struct sw_str name;
         uint32_t index;
     } at[PATH_MAX_PARTS];
@@ -108,8 +109,8 @@ enum encoding { OUT_RAW, OUT_HEX, OUT_HEX_UPPER, OUT_BASE64 };
 struct step {
     const struct sw_yaml *written;
     const struct primitive *how;
-    /* the argument written after the name of the step's operation, such as "unix_s" in `now:
-     * unix_s` */
+    /* the argument that a profile gives after the name of a signing step's operation, such as the
+     * time format "unix_s" in `now: unix_s` */
     struct sw_str word;
     /* the signing step runs only if this parameter, secret or other name has a value; if NULL, it
      * always runs */
@@ -153,7 +154,9 @@ enum body_kind { BODY_NONE, BODY_JSON, BODY_FORM, BODY_RAW, BODY_JSON_VALUE };
 struct request {
     struct sw_str method;
     struct template_string url, pinned_key;
-    bool is_file; /* the body is written to the file named by `url` instead of being sent */
+    /* instead of being sent over HTTP, the request's body is written to the file that its `url`
+     * names */
+    bool is_file;
     struct pairs query, headers;
     struct pairs members; /* the fields of a form, or the top-level members of a JSON body */
     enum body_kind body;
@@ -183,7 +186,8 @@ struct condition {
     struct path path;
     enum { TEST_IN, TEST_EXISTS, TEST_MISSING } test;
     struct scalars values;
-    /* regular expression that is searched for in the whole body; NULL if the condition has none */
+    /* regular expression that this condition on a gateway's response searches for in the whole
+     * body; NULL if it has none */
     regex_t *match;
 };
 
@@ -315,7 +319,8 @@ struct pattern {
 
 struct sw_gateway {
     struct sw_str name;
-    const struct sw_gateways *all; /* the set that this gateway belongs to */
+    /* the collection of all configured gateways, which includes this one */
+    const struct sw_gateways *all;
     const struct profile *profile;
     /* the values of the gateway's parameters and secrets, indexed by symbol.index; ABSENT where
      * none is configured */

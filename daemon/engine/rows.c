@@ -224,8 +224,8 @@ bool sw_engine_load_row(struct sw_engine *e, size_t table, const struct sw_cell 
     if (is_shadow && sw_shadow_engine(e) == NULL)
         return true; /* Skip the rows of the shadow ruleset if that ruleset was not loaded. */
     e = is_shadow ? sw_shadow_engine(e) : e;
-    /* Start from the engine's current county-wide state, so that a NULL text column changes
-     * nothing. */
+    /* Before the row of the table `county` is loaded, fill it with the engine's current county-wide
+     * state, so that a text column that is NULL changes nothing. */
     if (t->id == TABLE_COUNTY)
         sw_county_row_copy(e, object, false);
     for (size_t i = 0; i < t->n; i++)

@@ -327,8 +327,9 @@ static void expect_entry(struct target *l, const struct sw_yaml *want)
     }
 }
 
-/* Sets l->subject for an area rule. Starts at the named area, or else at the household's area, and
- * goes up to the kind of area that the rule is about. Returns false if there is none. */
+/* Sets l->subject to the area against which a test of an area rule is checked. It starts at the
+ * area that the expectation names, or else at the household's area, and goes up to the kind of area
+ * that the rule is about. Returns false if there is none. */
 static bool find_area(struct target *l, uint32_t household)
 {
     const struct sw_registry *r = &l->t->e->registry;

@@ -197,7 +197,8 @@ static enum reading read_whole(const char *path, struct waiting *w, struct sw_bu
     return good ? READ_WHOLE : READ_FAILED;
 }
 
-/* Stores the first path that is unused in the folder: NAME, NAME.2, NAME.3 and so on. */
+/* Stores in `path` a file name that is not yet taken in the subfolder `folder` of the watched
+ * folder. It tries `name`, and then `name` followed by .2, .3 and so on. */
 static void find_unused_path(const struct inbox *in, const char *folder, const char *name,
                              struct sw_buf *path)
 {
@@ -353,8 +354,9 @@ static bool list_lost(const struct inbox *in, struct lost **out, size_t *n)
     return true;
 }
 
-/* Returns a file's original name. If NAME exists next to NAME.2, both were originally called NAME.
- */
+/* Returns the name that an imported file had before it was moved out of the watched folder. A
+ * numeric suffix, as in a.csv.2, was added to avoid a clash, and is removed if a.csv exists beside
+ * the file. */
 static struct sw_str original_name(const char *path)
 {
     const char *name = sw_file_name(path);

@@ -237,7 +237,8 @@ static void put_id(const struct row *r, struct sw_str key, char id[ID_SIZE])
     sw_buf_free(&text);
 }
 
-/* Appends the identity of the row's subject, for hashing: the number, or the normalised name with
+/* Appends to `out` the text that identifies whom a table row is about, so that it can be hashed.
+ * That is the subject's id or, if the row identifies a person by name, the normalised name with
  * date of birth and village. */
 static void put_person(const struct row *r, struct sw_buf *out)
 {
@@ -296,7 +297,8 @@ static void read_key(struct row *r)
     if (r->l->n_keys == 0)
         put_content(r, &key);
     if (r->takes_back[0] != '\0')
-        /* A row that retracts another may have the same key, so hash the retracted id too. */
+        /* A row that retracts an earlier row may have the same values in its key columns. Include
+         * the retracted event's id in the hash, so that the two events get different ids. */
         sw_buf_cstr(&key, r->takes_back);
     put_id(r, sw_buf_view(&key), r->key);
     /* If newer rows supersede older ones, a row with a new date or content must get a new event
@@ -379,7 +381,9 @@ static void check_seen(struct row *r)
                 before->line);
         refuse(r, NULL, why.text);
     } else if (r->l->stream->replaces != SW_REPLACES_NONE) {
-        t->facts.repeats++; /* Count the duplicate, which will be stored only once. */
+        /* Count this row as a duplicate of an earlier row of the table. It will be stored only
+         * once. */
+        t->facts.repeats++;
     }
 }
 

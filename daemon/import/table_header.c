@@ -27,10 +27,10 @@ static struct sw_str cell_of(const struct sw_csv_row *row, size_t i)
     return i < row->n ? row->field[i] : SW_STR("");
 }
 
-/* Stores the names of table column `i` in `name` and returns their number, at most 2. Under a
- * merged title these are the full name, such as 医疗费用/总额, and the short one, 总额. Call it for
- * the columns from left to right: a merged cell leaves the cells to its right empty, so *upper
- * carries its title along. */
+/* Stores the names of table column `i` in `name` and returns their number, at most 2. In a header
+ * of two lines these are the full name, such as 医疗费用/总额 (medical costs/total), and the short
+ * one, 总额 (total). Call it for the columns from left to right: a merged cell in the upper line
+ * leaves the cells to its right empty, so *upper carries its title along. */
 static size_t names_of(struct sw_arena *arena, const struct found *f, size_t i,
                        struct sw_str *upper, struct sw_str name[2])
 {
@@ -49,8 +49,9 @@ static size_t names_of(struct sw_arena *arena, const struct found *f, size_t i,
     return 2;
 }
 
-/* Returns 2 if `name` is one of the column's titles, 1 if it differs only in the unit, as
- * 个人负担(万元) does from 个人负担, and otherwise 0. */
+/* Compares a title from a table's header with the titles that the layout column `c` accepts.
+ * Returns 2 if `name` is one of them, 1 if it differs only in the unit of money, as 个人负担(万元)
+ * (own share, in 10 000 yuan) does from 个人负担 (own share), and otherwise 0. */
 static size_t answers(const struct sw_layout_column *c, struct sw_str name)
 {
     bool is_money = c->field != NULL && c->field->type == SW_FMONEY;
@@ -73,8 +74,10 @@ static size_t width_of(const struct found *f)
     return f->upper.n > f->head.n ? f->upper.n : f->head.n;
 }
 
-/* Scores how well a table column's `n` names match a layout column; 0 means no match. An exact
- * match beats one that ignores the unit, and the full name beats the short one. */
+/* Scores how well a column of the imported table matches the layout column `c`; 0 means no match.
+ * `name` holds the column's `n` names: its full title and, in a header of two lines, its lower
+ * title alone. An exact match beats one that ignores the unit, and the full title beats the lower
+ * one. */
 static size_t rank_of(const struct sw_layout_column *c, const struct sw_str *name, size_t n)
 {
     size_t best = 0;

@@ -50,7 +50,9 @@ struct sw_table {
     /* for each layout column, the power of ten that converts this table's unit to the schema's: 4
      * for 万元 (10 000 yuan) */
     int64_t shift[SW_LAYOUT_COLUMNS];
-    const char *unit; /* the unit from a note above or below the table, such as 万元, or NULL */
+    /* the unit of money that a note above or below the table declares, such as 万元 (10 000 yuan);
+     * NULL if there is none */
+    const char *unit;
     struct sw_buf data, unused;
     bool has_as_of;
     /* when the table was drawn up, if the caller gave that time with sw_table_set_as_of() */
@@ -74,8 +76,8 @@ enum sw_code table_find_units(struct sw_table *t, struct sw_err *err);
 /* Returns SW_EINVALID if a spreadsheet has rounded all long numbers in a column that identifies
  * subjects or rows. */
 enum sw_code table_check_codes(struct sw_table *t, struct sw_err *err);
-/* Strips the unit from a normalised title: 个人负担(万元) becomes 个人负担. Other titles are
- * returned unchanged. */
+/* Strips the unit from a normalised column title: 个人负担(万元) (own share, in 10 000 yuan)
+ * becomes 个人负担 (own share). Titles without a unit are returned unchanged. */
 struct sw_str table_without_unit(struct sw_str title);
 
 /* Sorts refused rows by line number. */

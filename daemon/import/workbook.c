@@ -215,7 +215,8 @@ static void XMLCALL on_workbook(void *ctx, const XML_Char *name, const XML_Char 
     sheet = SW_ADD(r->w->sheets);
     *sheet =
         (struct archive_entry){.name = sw_arena_str(&r->w->arena, attribute(attributes, "name"))};
-    /* The attribute is r:id, but any namespace prefix is accepted. */
+    /* Read the id that links this sheet to its file in the archive. The XML attribute is normally
+     * r:id, but any namespace prefix is accepted. */
     sheet->id = sw_arena_str(&r->w->arena, attribute(attributes, "id"));
     for (size_t i = 0; i < r->w->relations.n; i++) {
         if (sw_str_eq(r->w->relations.at[i].id, sheet->id))

@@ -11,7 +11,8 @@ struct synonym {
     const char *theirs, *ours;
 };
 
-/* The national system's event codes. A county can add more under `words:` in schema.yaml. */
+/* Maps the hazard codes of China's national warning system to the Chinese names of the hazards,
+ * such as 台风 (typhoon). A county can add more under `words:` in schema.yaml. */
 static const struct synonym events[] = {
     {"11B01", "台风"},     {"11B03", "暴雨"},     {"11B04", "暴雪"}, {"11B05", "寒潮"},
     {"11B06", "大风"},     {"11B07", "沙尘暴"},   {"11B09", "高温"}, {"11B14", "雷电"},
@@ -82,7 +83,8 @@ bool cap_time(struct sw_str text, const struct sw_zone *zone, sw_time *at)
 
 /* ---- references --------------------------------------------------------------------------- */
 
-/* Returns the offset of the first separator at or after `at`, or the length of the text. */
+/* Returns the offset of the first white space or semicolon at or after `at`, or the length of the
+ * text if there is none. */
 static size_t end_of_word(struct sw_str s, size_t at)
 {
     while (at < s.n && strchr(" \t\r\n;", s.p[at]) == NULL)
@@ -96,7 +98,8 @@ static size_t comma_length(struct sw_str s)
     return sw_str_starts(s, SW_STR("，")) ? strlen("，") : sw_str_starts(s, SW_STR(","));
 }
 
-/* Returns the length of a comma and a time at the beginning of `s`, and 0 if there are none. */
+/* Returns the length of the ",timestamp" that `s` begins with, or 0 if it begins otherwise. Such a
+ * timestamp ends a hazard warning's reference to an earlier warning. */
 static size_t time_length(struct sw_str s)
 {
     enum { DATE = 10 };
@@ -124,8 +127,8 @@ struct sw_str cap_next_reference(struct sw_str *rest)
 
     while (s.n > 0 && (end_of_word(s, 0) == 0 || s.p[0] == ','))
         s = sw_str_sub(s, 1, s.n);
-    /* A reference is "sender,identifier,time". The sender may contain commas and blanks, so find
-     * the end by searching for the time. */
+    /* A hazard warning refers to an earlier one as "sender,identifier,time". The sender may contain
+     * commas and blanks, so find the end of the reference by searching for the time. */
     for (size_t at = 1; at < s.n; at++) {
         size_t n = time_length(sw_str_sub(s, at, s.n));
 
@@ -137,7 +140,8 @@ struct sw_str cap_next_reference(struct sw_str *rest)
     word = sw_str_sub(s, 0, end_of_word(s, 0));
     *rest = sw_str_sub(s, word.n, s.n);
     comma = word.n == 0 ? NULL : memrchr(word.p, ',', word.n);
-    /* If the reference has a third part, it is a time in an unknown format; drop it. */
+    /* A reference to an earlier hazard warning has the form "sender,identifier,time". If this one
+     * has a third part, that is a time in an unknown format; drop it. */
     if (comma != NULL && comma != memchr(word.p, ',', word.n))
         word.n = (size_t)(comma - word.p);
     return word;

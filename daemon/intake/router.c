@@ -260,7 +260,9 @@ static const char *dispatch(struct sw_router *r, const struct zframes *m, struct
 {
     struct sw_str feed = SW_STR("");
 
-    if (r->zap != NULL) { /* check every message, since a key can expire during a connection */
+    /* On an authenticated socket, look up the client's key for every message, because a key can
+     * expire during a connection. */
+    if (r->zap != NULL) {
         feed = sw_credentials_feed(r->conf.credentials, r->conf.service, SW_CURVE_KEY,
                                    sw_str(m->key), SW_STR("-"), err);
         if (feed.n == 0)

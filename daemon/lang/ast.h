@@ -39,15 +39,27 @@ enum op {
 };
 
 enum node_kind {
-    N_BAD,     /* Placeholder for text that had a syntax error. */
-    N_LITERAL, /* A constant, stored in `value`. */
-    N_IDENT,   /* The identifier `name`; a leading dot sets `is_root`. */
-    N_SELECT,  /* Field selection: arg[0].name */
-    N_HAS,     /* Presence test: has(arg[0].name) */
-    N_CALL,    /* An operator, name(arg…), or arg[0].name(arg[1]…) if `is_member`. */
-    N_LIST,    /* List literal: [arg…] */
-    N_MAP,     /* Map literal: {arg[0]: arg[1], …} */
-    /* Protobuf message literal: name{field[0]: arg[0], …}. Parsed only to give a clear error. */
+    N_BAD,     /* A syntax node that stands in for text with a syntax error. */
+    N_LITERAL, /* A syntax node for a literal, whose value is in node.value. */
+    /* A syntax node for the identifier in node.name. If it was written with a leading dot,
+     * node.is_root is set. */
+    N_IDENT,
+    /* A syntax node that selects a field, as in x.f. Its operand arg[0] is x, and its `name` is
+     * f. */
+    N_SELECT,
+    /* A syntax node that tests whether a field is present, as in has(x.f). Its operand arg[0] is x,
+     * and its `name` is f. */
+    N_HAS,
+    /* A syntax node that applies an operator or calls the function node.name. If node.is_member is
+     * set, it is a method call on the first operand. */
+    N_CALL,
+    /* A syntax node for a list literal, such as [1, 2]. Its operands are the elements. */
+    N_LIST,
+    /* A syntax node for a map literal, such as {"a": 1}. Its operands are keys and values in
+     * turn. */
+    N_MAP,
+    /* A syntax node for a Protobuf message literal, such as Name{field: 1}. It is parsed only to
+     * give a clear error. */
     N_STRUCT,
     /* A loop over a list, such as exists() or map(); see enum loop. arg[0] is the list and arg[1]
      * the condition or mapped value. In map() with a filter, arg[1] is the filter and arg[2] the
@@ -56,7 +68,9 @@ enum node_kind {
     /* A use of a named expression (macro or let), whose tree is arg[0]. The type checker creates
      * these nodes. */
     N_ALIAS,
-    N_CONVERT /* Added by the checker: converts arg[0] to `type`. */
+    /* A syntax node that converts its operand to the type node.type. Only the type checker creates
+     * these nodes. */
+    N_CONVERT
 };
 
 /* The meaning of an identifier or dotted name, as resolved by the checker. */
@@ -65,10 +79,14 @@ enum binding {
     BIND_VAR,    /* The name refers to a declared variable, given by node.symbol. */
     BIND_STREAM, /* The name refers to an event stream, given by node.symbol. */
     BIND_LOOP,   /* The name refers to a loop variable, given by node.local. */
-    BIND_EVENT,  /* The current event, e.g. e in stream.filter(e, …). */
-    BIND_FIELD,  /* Field number `index` of the current event. */
-    /* The name refers to a value of the current group of events: the field by which the events were
-     * grouped, or an aggregate such as sum(f). */
+    /* The name refers to the event that a stream method is examining, as e does in stream.filter(e,
+     * …). */
+    BIND_EVENT,
+    /* The name refers to a field of the event that a stream method is examining. node.index is the
+     * number of the field. */
+    BIND_FIELD,
+    /* The name refers to a value of one group in a condition on grouped events: the field by which
+     * the events were grouped, or an aggregate such as sum(f). */
     BIND_GROUP,
     BIND_TODAY,
     /* The name is undeclared, in an expression compiled without type checking. Evaluating it gives
@@ -88,11 +106,15 @@ struct function;
 
 struct node {
     uint8_t kind; /* The kind of syntax node, as an enum node_kind. */
-    uint8_t op;   /* An enum op for N_CALL, or an enum loop for N_LOOP. */
+    /* Which operator a call node (N_CALL) applies, as an enum op, or which kind of loop a loop node
+     * (N_LOOP) is, as an enum loop. */
+    uint8_t op;
     /* The kind of thing that a name refers to, as an enum binding. Set by the type checker. */
     uint8_t bind;
     bool is_member : 1; /* The call has method syntax: arg[0].name(…). */
-    bool is_root : 1;   /* The name was written with a leading dot. */
+    /* The identifier was written with a leading dot, as in .x, so it is looked up only among the
+     * global names. */
+    bool is_root : 1;
     /* The node is a list element or map entry with a leading '?', which is omitted if its optional
      * value is empty. */
     bool is_optional : 1;
@@ -110,20 +132,26 @@ struct node {
     uint16_t height;   /* Height of the subtree, used to limit nesting. */
     uint32_t n_args;
     struct node **arg;
-    struct sw_str name;    /* Name of the identifier, field, function or loop variable. */
-    struct sw_str *field;  /* Field names of an N_STRUCT. */
-    struct sw_value value; /* Value of an N_LITERAL. */
+    struct sw_str name; /* Name of the identifier, field, function or loop variable. */
+    /* The field names, if this syntax node is a Protobuf message literal (N_STRUCT). */
+    struct sw_str *field;
+    /* The constant's value, if this syntax node is a literal (N_LITERAL). */
+    struct sw_value value;
 
     /* The node's static type. The type checker sets this and the following members. */
     const struct sw_type *type;
-    struct sw_str unit; /* Unit of the value, e.g. 元 or 天; empty if not known. */
+    /* Unit of this subexpression's value, e.g. 元 (yuan) or 天 (days); empty if not known. */
+    struct sw_str unit;
     const struct function *fn;
-    uint32_t overloads; /* Bit i is set if overload i of `fn` matches the argument types. */
+    /* The overloads of the called function that match this call's argument types: bit i is set for
+     * overload i. */
+    uint32_t overloads;
     /* Depending on the kind of node: the index of the field, rule or rule tag that it names, or the
      * constant of enum step that identifies its stream method, such as STEP_WHERE for where(). */
     uint32_t index;
     struct symbol *symbol;
-    /* The loop variable that an N_LOOP declares or a BIND_LOOP refers to. */
+    /* The loop variable that this syntax node declares, if it is a loop such as exists(x, …), or
+     * refers to, if it is a use of x. */
     struct local *local;
 };
 
@@ -139,7 +167,9 @@ static inline const struct node *sw_skip_alias(const struct node *n)
 /* A parsed expression together with its source text. */
 struct tree {
     struct sw_text text;
-    struct node *root; /* Never NULL, even after a syntax error. */
+    /* The root of the parsed expression's syntax tree. It is never NULL, even after a syntax
+     * error. */
+    struct node *root;
     uint32_t nodes;
     bool failed; /* A syntax error was reported, so the tree must not be type-checked. */
 };
@@ -167,7 +197,8 @@ struct parse_job {
     struct sw_text text;
     uint32_t from, to; /* Byte range [from, to) of `text` that contains the expression. */
     const struct parse_options *rules;
-    /* Receives the tree and its strings. The source text must outlive the tree. */
+    /* The arena in which the parser allocates the syntax tree and its strings. The source text must
+     * outlive the tree. */
     struct sw_arena *arena;
     struct sw_diag *diag; /* Receives all syntax errors that can be found in one pass. */
 };

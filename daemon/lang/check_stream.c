@@ -13,7 +13,9 @@
 struct step_rule {
     const char *name;
     enum step step;
-    uint32_t least, most; /* Allowed number of arguments, not counting the receiver. */
+    /* The fewest and the most arguments that this stream method accepts, not counting the stream on
+     * which it is called. */
+    uint32_t least, most;
     bool of_groups;
     const struct sw_type *(*check)(struct checker *ck, struct node *n);
 };
@@ -278,8 +280,9 @@ static const struct sw_type *fold_type(enum step fold, const struct sw_type *of)
     }
 }
 
-/* Checks the per-event value of an aggregate and returns the aggregate's type. The value is the
- * argument *slot, or the result of a preceding .map() if `slot` is NULL. */
+/* Type-checks the value that an aggregate such as sum() takes from each event of a stream, and
+ * returns the aggregate's result type. That value is the argument *slot, or the result of a
+ * preceding .map() if `slot` is NULL. */
 static const struct sw_type *fold_over(struct checker *ck, struct node *n, enum step fold,
                                        struct node **slot, const struct sw_type *stream)
 {

@@ -116,7 +116,8 @@ static int unescape(struct sw_str s, size_t *at, bool is_bytes, char *to)
         *to = (char)(unsigned char)v;
         return 1;
     }
-    /* sw_utf8_put() writes one byte for U+0000, and returns 0 for a surrogate. */
+    /* Encode the escape's code point as UTF-8. The resulting length is 0 for a surrogate, which is
+     * not allowed, and 1 for U+0000. */
     v = (uint32_t)sw_utf8_put(to, v);
     return v == 0 ? -1 : (int)v;
 }

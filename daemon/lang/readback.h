@@ -17,25 +17,38 @@
 /* The precedence of a phrase in the Chinese description of an expression, from loosest to tightest.
  * It decides where parentheses are needed. */
 enum tightness {
-    /* The loosest precedence, that of a choice: "…时为…，否则为…" (when … it is …, otherwise …). */
+    /* The loosest precedence of a phrase in the Chinese description of an expression. A conditional
+     * has it: "…时为…，否则为…" (when … it is …, otherwise …). */
     TIGHT_NOT,
-    TIGHT_OR,      /* Logical OR: "…或者…". */
-    TIGHT_AND,     /* Logical AND: "…并且…". */
-    TIGHT_CLAUSE,  /* A comparison or other clause: "…不低于…". */
-    TIGHT_SUM,     /* A sum or difference: "…加…". */
-    TIGHT_SHARE,   /* A quotient or remainder: "…除以…". */
-    TIGHT_PRODUCT, /* A product: "…的…倍". */
+    /* The precedence of a logical OR in the Chinese description of an expression: "…或者…" (… or
+     * …). */
+    TIGHT_OR,
+    /* The precedence of a logical AND in the Chinese description of an expression: "…并且…" (… and
+     * …). */
+    TIGHT_AND,
+    /* The precedence of a comparison or other clause in the Chinese description of an expression:
+     * "…不低于…" (… is at least …). */
+    TIGHT_CLAUSE,
+    /* The precedence of a sum or difference in the Chinese description of an expression: "…加…" (…
+     * plus …). */
+    TIGHT_SUM,
+    /* The precedence of a quotient or remainder in the Chinese description of an expression:
+     * "…除以…" (… divided by …). */
+    TIGHT_SHARE,
+    /* The precedence of a product in the Chinese description of an expression: "A的B倍" (B times
+     * A). */
+    TIGHT_PRODUCT,
     TIGHT_WORD
 };
 
-/* A named expression (macro or let) that appears under a short name and is defined separately,
- * instead of being expanded in the sentence. */
+/* A named expression (macro or let) that the Chinese description of a rule expression mentions by a
+ * short name and defines separately, instead of spelling it out in the sentence. */
 struct abbrev {
     const struct symbol *symbol;
     const struct node *node;
     uint32_t count; /* How often this macro or let is used in the expression being described. */
-    /* The short name under which the macro appears: its label, or a placeholder such as 甲 (A).
-     * Empty until first used. */
+    /* The short name that stands for the macro in the Chinese description of an expression: its
+     * label, or a placeholder such as 甲 (A). Empty until first used. */
     struct sw_str name;
 };
 
@@ -46,20 +59,23 @@ struct readback {
     const struct sw_lang *l;
     const struct sw_readback_hooks *names;
     struct sw_buf *out;
-    /* The stream whose event fields are being described. */
+    /* The event stream to which field names belong in the part of the expression that is now being
+     * put into Chinese. */
     const struct sw_stream_decl *stream;
-    /* While a condition on groups of events is described: the index of the field by which they are
-     * grouped, or -1 if they are grouped by month. */
+    /* While a condition on groups of events is being put into Chinese: the index of the field by
+     * which the events are grouped, or -1 if they are grouped by month. */
     int32_t key;
-    struct sw_str unit; /* Unit to append to number literals in the current context. */
+    /* The unit, such as 天 (days), to write after number literals in the part of the expression
+     * that is now being put into Chinese. */
+    struct sw_str unit;
     /* True while describing a condition that is nested in a longer Chinese phrase; such a condition
      * is written without commas. */
     bool is_inside;
     bool failed; /* Part of the expression had no Chinese wording. */
     struct abbrev abbrev[SW_ABBREVS_MAX];
     size_t n_abbrevs, n_placeholders;
-    /* The macros that the description has referred to by a short name and must still define, in
-     * order of first use. */
+    /* The macros that the Chinese description of an expression has mentioned by a short name and
+     * must still define, in order of first use. */
     const struct abbrev *used[SW_ABBREVS_MAX];
     size_t n_used;
 };
@@ -95,19 +111,22 @@ static inline bool sw_is_on_stream(const struct node *n)
     return n->arg[0]->type->form == TYPE_STREAM || n->arg[0]->type->form == TYPE_GROUPS;
 }
 
-/* Returns true if the node is boolean, and is therefore worded as a clause. */
+/* Returns true if the syntax node has the type bool. The Chinese description of an expression words
+ * such a node as a clause instead of a noun phrase. */
 static inline bool sw_is_clause(const struct node *n)
 {
     return sw_type_is(n->type, SW_KBOOL);
 }
 
-/* Appends literal text. */
+/* Appends `words` unchanged to the Chinese description of an expression that is being built in
+ * t->out. */
 static inline void sw_readback_text(struct readback *t, const char *words)
 {
     sw_buf_cstr(t->out, words);
 }
 
-/* Appends the particle 的, unless the output already ends with it. */
+/* Appends the Chinese particle 的 (like the English "'s") to the description in t->out, unless that
+ * already ends with it. */
 static inline void sw_readback_particle(struct readback *t)
 {
     size_t n = strlen("的");
@@ -116,20 +135,27 @@ static inline void sw_readback_particle(struct readback *t)
         sw_readback_text(t, "的");
 }
 
-/* Describes any node, in parentheses if its phrase binds more loosely than `least`. */
+/* Appends the Chinese description of any syntax node to t->out. It is put in parentheses if its
+ * precedence is lower than `least`. */
 void sw_readback_node(struct readback *t, const struct node *n, enum tightness least);
-/* Describes a condition, or its negation if `yes` is false. */
+/* Appends the Chinese description of the condition `n` to t->out, or that of its negation if `yes`
+ * is false. */
 void sw_readback_truth(struct readback *t, const struct node *n, bool yes);
-/* Describes a condition that is nested in a longer phrase, and therefore has no commas. */
+/* Appends the Chinese description of the condition `n` to t->out without commas, so that it can
+ * stand inside a longer phrase. */
 void sw_readback_inside(struct readback *t, const struct node *n);
-/* Describes one operand of a comparison. Number literals in it get the given unit. */
+/* Appends the Chinese description of one operand of a comparison to t->out. Number literals in the
+ * operand are followed by `unit`. */
 void sw_readback_side(struct readback *t, const struct node *n, struct sw_str unit);
-/* Describes a duration. days(n) is worded as a number of days, e.g. "30天". */
+/* Appends the Chinese description of a duration to t->out. A call such as days(30) is worded as a
+ * number of days: "30天" (30 days). */
 void sw_readback_days(struct readback *t, const struct node *n);
-/* Describes the elements of a list literal, separated by slashes. */
+/* Appends the Chinese descriptions of the elements of a list literal to t->out, separated by
+ * slashes. */
 void sw_readback_list(struct readback *t, const struct node *n);
-/* Appends the label of fields[index]. Without a label, uses a generic word for its type if that is
- * unambiguous; otherwise appends its name in backquotes and sets t->failed. */
+/* Appends the Chinese label of fields[index] to the description of an expression in t->out. If the
+ * field has no label, uses a generic word for its type if that is unambiguous; otherwise appends
+ * its name in backquotes and sets t->failed. */
 void sw_readback_field(struct readback *t, const struct sw_field_decl *fields, size_t n,
                        size_t index);
 /* Appends the node's source text in backquotes and sets t->failed. This is the fallback for nodes
@@ -140,34 +166,42 @@ void sw_readback_source(struct readback *t, const struct node *n);
  * short name, appends that name and returns true. Otherwise returns false. */
 bool sw_readback_abbreviation(struct readback *t, const struct node *n);
 
-/* Describes a node that applies an operator. */
+/* Appends to t->out the Chinese description of a syntax node that applies an operator, such as + or
+ * &&. */
 void sw_readback_operator(struct readback *t, const struct node *n);
-/* Describes the negation of a comparison, `in` or `!`. Returns false, appending nothing, for other
- * operators. */
+/* Appends to t->out the Chinese description of the negation of `n`, which applies a comparison
+ * operator, `in` or `!`. Returns false, appending nothing, for other operators. */
 bool sw_readback_opposite_operator(struct readback *t, const struct node *n);
-/* Returns the precedence of the phrase that describes an operator. */
+/* Returns the precedence of the Chinese phrase for the operator `op`, which decides whether the
+ * phrase needs parentheses in the description of an expression. */
 enum tightness sw_tightness_of_operator(enum op op);
 
-/* Describes any N_CALL node: a function, a stream method or an operator. */
+/* Appends to t->out the Chinese description of a syntax node that calls a function, a stream method
+ * or an operator. */
 void sw_readback_call(struct readback *t, const struct node *n);
-/* Describes the negation of a function call. Returns false, appending nothing, if the function has
- * no negated wording. */
+/* Appends to t->out the Chinese description of the negation of the function call `n`. Returns
+ * false, appending nothing, if the function has no negated wording. */
 bool sw_readback_opposite_call(struct readback *t, const struct node *n);
-/* Returns the precedence of the phrase that describes a function call. */
+/* Returns the precedence of the Chinese phrase for the function call `n`, which decides whether the
+ * phrase needs parentheses in the description of an expression. */
 enum tightness sw_tightness_of_call(const struct node *n);
-/* Describes a macro such as exists() or map() over a list or a stream. */
+/* Appends to t->out the Chinese description of a loop, such as exists() or map(), over a list or a
+ * stream. If `yes` is false, the negation is described. */
 void sw_readback_loop(struct readback *t, const struct node *n, bool yes);
-/* Describes the comparison `years op n`, where `years` is a years_since() call, e.g. "年满60周岁"
- * (aged 60 or over). Returns false, appending nothing, if the ordinary wording for numbers must be
- * used. */
+/* Appends to t->out the Chinese description of the comparison `years op n`, where `years` is a
+ * years_since() call, e.g. "年满60周岁" (aged 60 or over). Returns false, appending nothing, if the
+ * ordinary wording for numbers must be used. */
 bool sw_readback_years_relation(struct readback *t, const struct node *years, enum op op,
                                 const struct node *n);
 /* Returns true if the node calls math.least() or math.greatest(). */
 bool sw_is_extreme(const struct node *n);
 
-/* Describes a whole chain of stream methods, given the aggregate at its end. */
+/* Appends to t->out the Chinese description of a whole chain of stream methods, such as
+ * S.within(…).where(…).sum(f). `n` is the last call in the chain. If `yes` is false, a condition
+ * such as exists() is described as negated. */
 void sw_readback_fold(struct readback *t, const struct node *n, bool yes);
-/* Describes an aggregate such as sum(f) inside a condition on groups. */
+/* Appends to t->out the Chinese description of an aggregate, such as sum(f), that is computed for
+ * each group in a condition on groups of events. */
 void sw_readback_group_value(struct readback *t, const struct node *n);
 
 /* Appends source text for a checked node to `out`. The text is generated from the tree, so it may

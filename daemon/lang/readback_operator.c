@@ -36,8 +36,9 @@ static enum style style_of(const struct node *n)
     return sw_type_is(n->type, SW_KDATE) ? STYLE_DATE : STYLE_NUMBER;
 }
 
-/* Returns true if the node is an unlabelled enum field of an event. A comparison with such a field
- * names only the item, e.g. 属于住院 (is inpatient). */
+/* Returns true if the node refers to an enum field of an event, and the field has no Chinese label.
+ * The Chinese description of a comparison with such a field leaves the field out and gives only the
+ * enum value, e.g. 属于住院 (is inpatient). */
 static bool is_nameless_kind(const struct readback *t, const struct node *n)
 {
     n = sw_skip_implicit(n);
@@ -45,8 +46,9 @@ static bool is_nameless_kind(const struct readback *t, const struct node *n)
            t->stream->fields[n->index].label.n == 0;
 }
 
-/* Describes a comparison of `a` with a bool literal as `a` or its negation. `same` is true for ==
- * and false for !=. Returns false, appending nothing, if `b` is not a bool literal. */
+/* Appends the Chinese description of a comparison between `a` and a bool literal `b`, worded simply
+ * as `a` or its negation. `same` is true for == and false for !=. Returns false, appending nothing,
+ * if `b` is not a bool literal. */
 static bool describe_with_truth(struct readback *t, const struct node *a, const struct node *b,
                                 bool same)
 {
@@ -174,8 +176,9 @@ static void describe_share(struct readback *t, const struct node *n)
         sw_readback_text(t, "的余数");
 }
 
-/* Describes date arithmetic: the days between two dates, e.g. 纳入监测日期至今的天数, or a date
- * moved by a duration, e.g. 出生日期之后30天. */
+/* Appends the Chinese description of date arithmetic: either the days between two dates, e.g.
+ * 纳入监测日期至今的天数 (days from the start of monitoring until today), or a date moved by a
+ * duration, e.g. 出生日期之后30天 (30 days after the date of birth). */
 static void describe_dates(struct readback *t, const struct node *n)
 {
     const struct node *a = sw_skip_implicit(n->arg[0]);

@@ -146,8 +146,8 @@ static inline uint32_t sw_stated_of(const unsigned char *record)
     return v;
 }
 
-/* Returns the record with this key, or NULL. The pointer is valid until the history changes
- * size. */
+/* Returns the history's record with this key (the hash of an event's source and id), or NULL. The
+ * pointer is valid until the history changes size. */
 unsigned char *sw_history_find(const struct sw_history *h, uint64_t key);
 /* Inserts a copy of a record at its sorted position. `facts` is true if the record holds household
  * or person facts. Returns false if the history is full. */

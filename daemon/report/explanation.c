@@ -72,7 +72,8 @@ static void value_cell(struct sw_text_table *t, const struct sw_json *v, struct 
     sw_buf_free(&text);
 }
 
-/* Adds a cell with the distance between the two sides of a comparison. */
+/* Adds a table cell that shows by how much a comparison in a rule is over or short of its
+ * threshold. The cell is empty if there is no difference. */
 static void gap_cell(struct sw_text_table *t, const struct sw_json *expr)
 {
     struct sw_str gap = sw_json_word(expr, "gap");
@@ -138,8 +139,8 @@ static void add_subexpression(struct sw_text_table *t, const struct sw_json *exp
     sw_buf_free(&cell);
 }
 
-/* Prints a condition as a table with one row per subexpression. The row of an outermost "all of
- * these" is left out. */
+/* Prints the condition that is stored under `key` in a rule's JSON explanation, as a table with one
+ * row per subexpression. If the whole condition is an AND, only its operands get rows. */
 static void print_condition(const struct sw_json *rule, const char *key, const char *title,
                             FILE *out)
 {

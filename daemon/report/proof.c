@@ -16,7 +16,8 @@ struct cited_rule {
     struct sw_str digest, rule;
 };
 
-/* The state of sw_proof_make(). */
+/* The state of sw_proof_make() while it writes the proof of a case: a JSON document with the case's
+ * steps, messages and rules that can be verified without the database. */
 struct proof_writer {
     struct sw_query *q;
     struct sw_jw *w;

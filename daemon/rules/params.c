@@ -93,7 +93,8 @@ static bool has_fraction(const struct sw_yaml *y)
     return found;
 }
 
-/* Trims a text and reports control characters in it, which could not be exported to both YAML and
+/* Trims *text, a parameter's label, unit or source that was read from `key` of `map`. Reports an
+ * error if it contains control characters, because those could not be exported to both YAML and
  * CSV. */
 static void tidy(struct sw_str *text, const struct sw_yaml *map, const char *key,
                  struct sw_diag *diag)

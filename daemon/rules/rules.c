@@ -83,8 +83,8 @@ static void load_lists(struct sw_ruleset *rs, const struct sw_yaml *map)
     }
 }
 
-/* Returns the map under `key`, or NULL if the key is absent or is not a map. The key table check
- * has already reported the latter. */
+/* Returns the YAML map under `key`, or NULL if the key is absent or its value is not a map. The
+ * latter is not reported here, because the earlier validation of the file's keys has done so. */
 static const struct sw_yaml *map_of(const struct sw_yaml *root, const char *key)
 {
     const struct sw_yaml *y = sw_yaml_get(root, key);

@@ -28,7 +28,9 @@ static const struct sw_keys stage_keys = {SW_TABLE("stage", stage)};
 const struct sw_keys sw_clocks_keys = {
     SW_EACH("clocks", SW_LIST(SW_MAP(stage_keys), SW_LATER), SW_LATER)};
 
-/* Validates one stage and appends it to the list that starts at `first`. */
+/* Reads from `y` one stage of a case's deadline, that is, a point at which a reminder is sent or
+ * the case is escalated. If it is valid, appends it to the array of stages that starts at
+ * `first`. */
 static void load_stage(struct sw_stage *first, const struct sw_yaml *y, struct sw_diag *diag)
 {
     struct sw_stage *s = first;

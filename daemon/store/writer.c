@@ -32,7 +32,9 @@ struct entry {
 /* The state of the thread that commits batches. The event loop's thread owns it, and shares the
  * members after `lock` with the writer thread. */
 struct sw_writer {
-    struct ev_loop *loop; /* NULL in synchronous mode */
+    /* the event loop that is notified of commits; NULL in synchronous mode, in which batches are
+     * committed on the caller's thread */
+    struct ev_loop *loop;
     const struct sw_backend *backend;
     void *handle;
     struct sw_writer_events events;

@@ -32,10 +32,12 @@ struct request {
     struct request *next;
     struct sw_exchange *x; /* the HTTP exchange to answer; NULL after the response was sent */
     uint64_t number;
-    /* the request's body and the feed that sent it; allocated in the arena of `posted` */
+    /* the request's body and the feed that sent it; allocated in the same arena as the events that
+     * are read from the body */
     struct sw_post post;
     /* The body has at most SMALL bytes, so the request is served before large ones. Also true for
-     * every CAP alert, so that alerts stay in order. */
+     * every hazard warning in the Common Alerting Protocol (CAP), so that warnings stay in
+     * order. */
     bool is_small;
     ev_timer deadline;
     enum sw_refusal why; /* why the whole body was rejected, or SW_ACCEPTED */
@@ -215,8 +217,9 @@ static void end_reading(struct request *r, enum sw_refusal why)
 {
     r->why = why;
     if (why != SW_ACCEPTED) {
-        /* A rejected CAP alert is stored, because alerts are public. Any other unreadable body is
-         * dropped, because names in it could not be found and pseudonymised. */
+        /* A rejected body is stored only if it looks like a hazard warning in the Common Alerting
+         * Protocol (CAP), because those are public. Any other is dropped, because names in it could
+         * not be found and pseudonymised. */
         bool is_alert = strstr(r->post.body.p, ":emergency:cap:") != NULL ||
                         strstr(r->post.body.p, "<msgType>") != NULL;
 
@@ -227,8 +230,9 @@ static void end_reading(struct request *r, enum sw_refusal why)
         send_verdicts(r);
 }
 
-/* Converts a CAP alert to events. This happens only when its turn comes, because it may cancel an
- * alert that was ahead of it in the queue. */
+/* Converts a request's hazard warning, an XML document in the Common Alerting Protocol (CAP), to
+ * events. This happens only when the request's turn in the queue comes, because it may cancel a
+ * warning that was ahead of it. */
 static void read_alert(const struct sw_events *endpoint, struct request *r)
 {
     r->posted.is_alert = false;

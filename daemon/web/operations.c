@@ -7,8 +7,8 @@
 #include <shouwang/base/url.h>
 #include <stdlib.h>
 
-/* Returns the operation that a request asks for, or NULL. *is_old is set for a path of version 0.2.
- */
+/* Returns the API operation that an HTTP request's path names, or NULL. Sets *is_old if the request
+ * uses the deprecated path that the operation had in version 0.2 of this program. */
 static const struct sw_operation *find_operation(const struct sw_http_incoming *in, bool *is_old)
 {
     const struct sw_operation *op;

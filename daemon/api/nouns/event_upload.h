@@ -25,12 +25,14 @@ struct sw_upload {
     /* events that the importer generated itself rather than from a row, and that the daemon stored
      * or already had; the summary leaves them out */
     uint64_t own_stored, own_repeated;
-    uint64_t unprinted;  /* refused events that were counted but not printed */
-    uint64_t subscribed; /* events that reached the daemon through the PUB socket */
+    uint64_t unprinted; /* refused events that were counted but not printed */
+    /* how many events did not have to be sent, because the daemon had already received them by
+     * subscribing to this sender's ZeroMQ PUB socket */
+    uint64_t subscribed;
     bool has_printed_waiting;
     bool is_quiet; /* do not print refused events, only count them */
-    /* the caller resends events lost in a restore of the daemon, so no warning about that is
-     * printed */
+    /* The caller itself resends the events that were lost when the daemon's database was restored
+     * from a backup, so the warning about such a loss is not printed. */
     bool resends_lost;
     /* Receives the daemon's refusals. If it is NULL, the first few are printed. */
     void (*refuse)(void *ctx, uint64_t mark, struct sw_str reason, struct sw_str text);
@@ -82,7 +84,8 @@ struct sw_line_reader {
 bool sw_lines_are_ready(const struct sw_line_reader *in);
 /* Reads more input, and sets has_ended at its end. Returns SW_EIO on a read error. */
 enum sw_code sw_lines_read(struct sw_line_reader *in, struct sw_err *err);
-/* Stores the next complete line that is not blank. Returns false if more input is needed. */
+/* Points *line to the next complete line that the reader has buffered, trimmed and skipping blank
+ * lines. Returns false if there is none until more input is read. */
 bool sw_lines_next(struct sw_line_reader *in, struct sw_str *line);
 /* Sends all lines of `in` to the daemon by way of conf->spool, a queue on disk. Unless `pub` is
  * NULL, they are first broadcast on a ZeroMQ PUB socket at that address. Gives up once the input

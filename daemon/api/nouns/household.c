@@ -21,7 +21,10 @@ struct household_listing {
     struct sw_csv_row cells;
     /* the table of households being built; NULL if the output is JSON */
     struct sw_text_table *table;
-    struct sw_str unknown; /* a placeholder in roll.csv that names no field; NULL if none */
+    /* A placeholder, such as "{{twon}}", that names no field of a household; NULL if there is none.
+     * The placeholders come from roll.csv, the file in the rule folder that defines the columns of
+     * the household list. */
+    struct sw_str unknown;
 };
 
 /* Fills in one cell of the row template (roll.csv) for a household. Returns the household's field
@@ -62,7 +65,9 @@ static void add_household(void *ctx, const struct sw_named_text *text, size_t n)
     sw_jw_end(&l->call->rows);
 }
 
-/* Reads roll.csv, and creates the table with its titles. Records an error if that fails. */
+/* Creates the empty output table of `household list`. Its columns are defined by roll.csv in the
+ * rule folder, whose first line has the titles and whose second line has placeholders such as
+ * "{{town}}". Records an error if that file is unreadable or malformed. */
 static enum sw_status start_table(struct household_listing *l)
 {
     struct sw_arena *arena = &l->call->arena;
@@ -150,7 +155,8 @@ static void note_erasure(void *newest, const struct sw_erased_row *r)
         (struct sw_erased_row){.seq = r->seq, .at = r->at, .household = r->household};
 }
 
-/* Lists the files that a restore left beside the database. Only the operator may delete them. */
+/* Warns, after a person's data was erased, about copies of the database that still hold the data,
+ * such as those that a restore left beside it. Only the operator may delete them. */
 static void warn_of_copies(struct sw_call *call)
 {
     const char *database = sw_call_config(call)->database;
@@ -198,7 +204,8 @@ static enum sw_status erase(struct sw_call *call)
     struct sw_named_id named = sw_call_named(call, sw_arg(call, name).p);
     const char *kind = named.kind[0] == '\0' ? name : named.kind;
 
-    /* Remove the id, so that the remaining arguments can serve as the event's data. */
+    /* Clear the argument that identifies whom to erase, so that the call's other arguments can
+     * serve as the data of the erasure event. */
     sw_arg_set(call, name, SW_STR(""));
     sw_call_submit(call, SW_PERSON_ERASE, sw_arena_printf(&call->arena, "%s/%s", kind, named.id),
                    &call->args);

@@ -37,7 +37,8 @@ enum { IN_TIME = SW_STATS, PRECISION, AGREED, VISITS_EACH };
 
 struct stats_column {
     const char *title;
-    /* what the column shows: an enum sw_stat, or IN_TIME, PRECISION, AGREED or VISITS_EACH */
+    /* What this column of `report stats` shows: a count (enum sw_stat), a percentage (IN_TIME,
+     * PRECISION or AGREED), or the visits per confirmed case (VISITS_EACH). */
     int cell;
 };
 
@@ -85,7 +86,8 @@ struct stats_output {
     unsigned int n_others;
 };
 
-/* Appends a percentage, or nothing if its denominator is too small. */
+/* Appends one percentage of `report stats`, computed from the counts `n`. `share` selects which
+ * one. Appends nothing if its denominator is too small. */
 static void put_share(struct sw_buf *out, const uint64_t n[SW_STATS], int share)
 {
     if (n[shares[share].in] >= shares[share].least)

@@ -12,8 +12,9 @@
 #include <shouwang/rules/tuned.h>
 #include <shouwang/store/query.h>
 
-/* Compiles `folder` or, if that is NULL, the configured folder with the currently tuned values. The
- * call owns the result. Returns NULL after printing the errors. */
+/* Compiles the rule files in `folder`. If that is NULL, compiles the configured rule folder with
+ * the parameter values that supervisors have changed in the workbench. The call owns the result.
+ * Returns NULL after printing the errors. */
 static const struct sw_ruleset *compile(struct sw_call *call, const char *folder)
 {
     const char *dir = sw_call_rule_folder(call, folder);

@@ -11,8 +11,10 @@ enum { SW_ACTIVATION_NEWEST = 0, SW_ACTIVATION_PREVIOUS = -1 };
 
 /* The rule files of one activation, as stored in the database. */
 struct sw_stored_rules {
-    struct sw_bundle *bundle; /* the caller frees it; NULL if the files could not be read */
-    int64_t number;           /* number of the activation that made these rules active */
+    /* the text of the activation's rule files, which the caller frees; NULL if it could not be read
+     * from the database */
+    struct sw_bundle *bundle;
+    int64_t number; /* number of the activation that made these rules active */
     /* a heading in Chinese that says when, by whom and why these rules were activated, and the
      * activation's number; allocated in the call's arena */
     const char *title;
@@ -38,8 +40,9 @@ bool sw_is_activation_number(const char *typed, int64_t *number);
  * after reporting the error. Do not call it in the daemon's own process. */
 struct sw_ruleset *sw_call_named_rules(struct sw_call *call, const char *typed, bool newest,
                                        const char **title);
-/* Appends the version of stored rules by compiling them. This serves activations from before the
- * database recorded versions. Appends nothing if the rules cannot be read. */
+/* Appends to `out` the version text of the ruleset that the database stores under `digest` and that
+ * was activated as number `number`. It compiles the rules to get the version, because older
+ * databases did not record it. Appends nothing if the rules cannot be read. */
 void sw_stored_version_put(struct sw_query *q, struct sw_str digest, int64_t number,
                            struct sw_buf *out);
 

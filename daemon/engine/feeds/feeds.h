@@ -93,7 +93,8 @@ void sw_feeds_pass_day(struct sw_engine *e);
 /* Notifies the county, in one message, of the problems with feeds that have begun since the last
  * call. */
 void sw_feeds_notify(struct sw_engine *e);
-/* Returns a Chinese description of one trouble of a feed, allocated in `arena`. */
+/* Returns a Chinese description of one of a feed's problems, such as having sent nothing for too
+ * long. It is allocated in `arena`. */
 struct sw_str sw_feed_trouble_text(const struct sw_engine *e, uint32_t feed,
                                    enum sw_feed_trouble trouble, struct sw_arena *arena);
 
@@ -113,9 +114,9 @@ bool sw_feed_note_resent(struct sw_engine *e, uint32_t feed, const struct sw_env
 /* Returns the date by which a case refers to an event: the day on which it happened or, for an
  * event type whose rows replace earlier ones, the day on which the office stated it. */
 sw_day sw_event_case_day(const struct sw_engine *e, const struct sw_event *ev);
-/* Marks the older records in history `h` that the new event `ev` replaces as superseded. If there
- * are any, and *removal is REMOVAL_NONE, sets it to REMOVAL_REPLACED. Returns false if no data that
- * rules can read has changed. */
+/* Marks the older records in the subject's history `h` that the new event `ev` replaces as
+ * superseded. If there are any, records that in *removal as the reason why data was removed, unless
+ * it already holds a reason. Returns false if no data that rules can read has changed. */
 bool sw_replace(struct sw_engine *e, const struct sw_event *ev, struct sw_history *h,
                 enum sw_removal *removal);
 /* Counts a new event, stored or pending, as a row of an office's full list, which names everybody
@@ -152,8 +153,8 @@ struct sw_pending_event {
     uint64_t identity;
     sw_time arrived;
     uint32_t n; /* the length of `body` in bytes */
-    /* why the event was refused when it was retried after the registration (enum sw_refusal);
-     * otherwise 0 */
+    /* Why this pending event was refused when it was tried again after its household or person had
+     * been registered (enum sw_refusal). It is 0 if that has not happened. */
     uint8_t refused;
     bool withdrawn; /* a later event has retracted this pending event */
     /* why the event's person could not be matched with the register (enum sw_doubt) */
@@ -190,7 +191,8 @@ enum sw_verdict sw_pending_drop(struct sw_engine *e, const struct sw_envelope *e
  * the body cannot be parsed, which would be a bug. */
 bool sw_pending_read(struct sw_engine *e, const struct sw_pending_event *p,
                      struct sw_envelope *env);
-/* Returns the number by which lists and "parked.drop" refer to a pending event. It is never 0. */
+/* Returns the number that identifies a pending event in lists and in the command that discards it
+ * ("parked.drop"). It is never 0. */
 uint64_t sw_pending_number(const struct sw_engine *e, const struct sw_pending_event *p);
 /* Checks whether a pending event is about a person whom the county has yet to match with the
  * register or to decline. */
@@ -238,18 +240,23 @@ enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope 
 
 /* The reason why a person has to review a hazard warning. */
 enum sw_warning_why {
-    /* the warning has values that `review:` of its event type lists in schema.yaml */
+    /* a person must review the hazard warning because it has one of the values that schema.yaml
+     * lists under `review:` for its event type */
     WARNING_REVIEW,
-    WARNING_UNKNOWN, /* the warning updates or cancels an earlier one that is not on record */
-    /* the warning updates or cancels an earlier one, and its reference fits several */
+    /* a person must review the hazard warning because it updates or cancels an earlier one that is
+     * not on record */
+    WARNING_UNKNOWN,
+    /* a person must review the hazard warning because it updates or cancels an earlier one, and its
+     * reference fits several */
     WARNING_AMBIGUOUS
 };
 
 /* A hazard warning that arrived recently. */
 struct sw_warning {
-    /* Hashes (sw_event_key()) of the warning's source with its name, its SW_WARNING_FULL attribute
-     * and its SW_WARNING_SHORT attribute. A later update finds the warning by one of the last
-     * two. */
+    /* Three hashes that identify this hazard warning, each of which includes its source. `key`
+     * covers the warning's sender and identifier, `full` the same without punctuation, and
+     * `identifier` only the identifier without punctuation. A later update finds the warning by one
+     * of the last two. */
     uint64_t key, full, identifier;
     sw_time at;
     sw_day day;

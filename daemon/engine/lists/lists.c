@@ -1,4 +1,5 @@
-/* lists.c - writes cells and rows as JSON, and produces the rows of a county list. */
+/* lists.c - the code shared by the engine's lists, such as those of silences and pending events. It
+ * formats their cells and writes their rows as JSON. */
 #include "engine/lists/cells.h"
 
 void sw_members_put(struct sw_jw *w, const struct sw_column *column, const struct sw_cell *cell,
@@ -85,8 +86,8 @@ struct sw_json *sw_list_read(const struct sw_engine *e, const struct sw_county_l
 
     sw_list_put(e, l, &w);
     if (sw_json_parse(arena, sw_arena_str(arena, sw_buf_view(&text)), &list, &err) != SW_OK)
-        /* The JSON can fail to parse only if a text in it is not valid UTF-8. The result is then an
-         * empty value. */
+        /* Return an empty value if the list's own JSON cannot be parsed. That can happen only if a
+         * text in the list is not valid UTF-8. */
         list = SW_ARENA_ARRAY(arena, struct sw_json, 1);
     sw_buf_free(&text);
     return list;

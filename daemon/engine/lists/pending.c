@@ -47,8 +47,9 @@ static void format_state(const struct sw_json *row, struct sw_buf *out)
 
 static const struct sw_column columns[] = {ROW(SW_COLUMN)};
 
-/* Returns why the event's person is uncertain, or "declined" if the county has declined the match.
- * Returns an empty string if the person is certain or simply not registered. */
+/* Returns a keyword, such as "differs", for why the person in a pending event could not be matched
+ * with the register, or "declined" if the county has rejected the match. Returns an empty string if
+ * the person is certain or simply not registered. */
 static const char *doubt_of(const struct sw_engine *e, const struct sw_pending_event *p)
 {
     static const char *const names[SW_DOUBTS] = {

@@ -1,5 +1,5 @@
-/* viewer_cases.c - the case list and the per-area totals of the pages. Both are computed from the
- * engine's memory, so no filter needs a database index. */
+/* viewer_cases.c - the list of cases and the totals per area that the web pages show to a user.
+ * Both are computed from the engine's memory, so no filter needs a database index. */
 #include "engine/lists/viewer.h"
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
@@ -130,7 +130,8 @@ static int sooner(const void *a, const void *b)
     return x->index < y->index ? -1 : 1;
 }
 
-/* Stores the matching cases in `found`, newest first, and returns their number. */
+/* Stores in `found` the cases that the web user `v` may see and that match the filter `a`, newest
+ * first. Returns their number. */
 static uint32_t find(const struct sw_engine *e, const struct sw_viewer *v,
                      const struct sw_viewer_filter *a, struct found *found)
 {

@@ -14,7 +14,9 @@ enum { NAMED_MAX = 8, FIRST_NAMED = 4 };
 struct naming {
     size_t capacity; /* the most characters that the whole list of cases may have */
     uint32_t place;  /* the village that the message already names, or SW_NONE */
-    size_t named;    /* how many cases are listed with a name; the rest get only a number */
+    /* how many cases at the start of a message's list are given with the family's name; the rest
+     * get only their case number */
+    size_t named;
     bool causes;
 };
 
@@ -98,9 +100,9 @@ static struct group collect_group(struct sw_engine *e, uint32_t to, const struct
 
 /* ---- lists of cases ----------------------------------------------------------------------- */
 
-/* Appends one case as village, masked name, cause and number: "石桥村张*因病102". The village is
- * left out if it is the same as that of the `previous` case, and the cause unless `how` asks for
- * it. */
+/* Appends one case to the list of cases in an SMS, as village, masked name, cause and case number:
+ * "石桥村张*因病102" (Shiqiao village, Zhang *, illness, 102). The village is left out if it is
+ * that of the preceding case `before`, and the cause unless `how` asks for it. */
 static void put_case(struct sw_engine *e, struct sw_buf *out, uint32_t index,
                      const struct naming *how, uint32_t before)
 {
@@ -410,8 +412,9 @@ static bool is_same_section(const struct sw_engine *e, const struct sw_notice *a
            (a->kind == NOTICE_WITHDRAWN) == (b->kind == NOTICE_WITHDRAWN);
 }
 
-/* Appends the digest's cases under a heading for each level, as in
- * "橙色石桥村张*因病142、143;黄色160;撤销139". Returns how many cases fit. */
+/* Appends the cases of a digest message under a heading for each level, and returns how many fit.
+ * An example is "橙色石桥村张*因病142、143;黄色160;撤销139" (orange: Shiqiao village, Zhang *,
+ * illness, 142, 143; yellow: 160; withdrawn: 139). */
 static size_t put_sections(struct sw_engine *e, struct sw_buf *out, const struct group *g,
                            const uint32_t *index, struct naming how)
 {

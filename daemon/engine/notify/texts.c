@@ -163,7 +163,9 @@ struct topic {
     bool is_news;
 };
 
-/* Fills a template with all the placeholders of a case, and with the `n` extra pairs in `more`. */
+/* Returns the message template `wording` with its placeholders, such as level, name and deadline,
+ * replaced by the values of case `index`. `more` supplies `n` further placeholders with their
+ * values. */
 static struct sw_str case_text(struct sw_engine *e, uint32_t index, const struct topic *a,
                                struct sw_str wording, const struct sw_pair *more, size_t n,
                                bool with_town)
@@ -194,8 +196,9 @@ static struct sw_str case_text(struct sw_engine *e, uint32_t index, const struct
     return sw_fill(e, wording, pairs, SW_COUNTOF(pairs));
 }
 
-/* Fills a template like case_text(). The township's name is left out if that brings the text down
- * to one SMS segment, or if the text would exceed two. */
+/* Returns the message template `wording` filled in with the values of case `index`. The township's
+ * name is left out if that brings the text down to one SMS segment, or if the text would exceed
+ * two. */
 static struct sw_str fitting(struct sw_engine *e, uint32_t index, const struct topic *a,
                              struct sw_str wording, const struct sw_pair *more, size_t n)
 {

@@ -108,8 +108,8 @@ uint32_t sw_sent_last(const struct sw_engine *e, uint32_t phone, uint8_t event, 
             !may_answer(e, m->index, phone, event))
             continue;
         id = m->id;
-        /* The message's cases are visited last to first, so each is inserted at the front of
-         * `index`. */
+        /* The loop goes through the cases of a sent message from last to first, so insert each at
+         * the front of the result to restore their order. */
         memmove(index + 1, index, n++ * sizeof(*index));
         index[0] = m->index;
     }
@@ -201,8 +201,8 @@ uint32_t sw_resolve_unnumbered(const struct sw_engine *e, const struct sw_reply_
         /* The reply says "all", but the last message was about one case while several are waiting,
          * so it is ambiguous. */
         return 0;
-    /* The last message's case has been answered and other cases are waiting. This second answer may
-     * be meant for one of those, so it is ambiguous. */
+    /* The case in the last message to this phone has already been answered, and other cases are
+     * waiting for an answer. This reply may be meant for one of those, so it is ambiguous. */
     if (n == 1 && is_visit_result(answer->means) && found->waiting > 0 &&
         !is_waiting(e, sw_case_at(e, index[0]), phone))
         return 0;

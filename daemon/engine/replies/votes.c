@@ -99,7 +99,8 @@ static struct sw_reply_answer unnamed(struct sw_engine *e, uint32_t index, struc
                                     .sure = true};
 }
 
-/* Checks whether the question that was sent said that families left out count as coping. */
+/* Checks whether the question that was sent to this phone about case `index` warned that any family
+ * which the reply does not name will be counted as able to cope. */
 static bool was_warned(const struct sw_engine *e, uint32_t index, uint32_t phone)
 {
     const struct sw_notice *n =
@@ -129,8 +130,9 @@ size_t sw_complete_votes(struct sw_engine *e, uint32_t phone, struct sw_str text
         uint32_t asked = asked_with(e, phone, answer[i].from, index);
 
         if (asked < 2)
-            /* A bare case number means "needs help" only after a question about several families.
-             * Otherwise it asks which family the case is about. */
+            /* A reply that is only a case number means "needs help" only after a question about
+             * several families. Otherwise the sender is taken to be asking which family that case
+             * is about. */
             continue;
         answer[i].means = ON_NEEDS_HELP;
         answer[i].sure = true;

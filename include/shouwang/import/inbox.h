@@ -12,17 +12,21 @@
 enum { SW_IMPORT_FILE_MAX = 1 << 30 };
 
 enum sw_import_outcome {
-    SW_IMPORT_COMPLETE,   /* every row is stored, or was stored earlier */
-    SW_IMPORT_PARTIAL,    /* some rows were refused */
-    SW_IMPORT_REFUSED,    /* all rows were refused */
-    SW_IMPORT_UNUSABLE,   /* the file cannot be read as a table of any known kind */
-    SW_IMPORT_INTERRUPTED /* the daemon did not answer, or a signal arrived; import it again */
+    /* the import succeeded: every row of the file is stored, or was stored earlier */
+    SW_IMPORT_COMPLETE,
+    SW_IMPORT_PARTIAL,  /* the import stored some rows of the file and refused others */
+    SW_IMPORT_REFUSED,  /* the import refused every row of the file */
+    SW_IMPORT_UNUSABLE, /* the file cannot be read as a table of any known kind */
+    /* the import was cut short, because the daemon did not answer or a signal arrived; the file
+     * must be imported again */
+    SW_IMPORT_INTERRUPTED
 };
 
 /* One file that is to be imported. */
 struct sw_import_job {
     const char *path; /* the file's path, as reports show it */
-    const char *name; /* the name without a folder, which selects the kind of table */
+    /* the file's name without its folder, from which the kind of table is recognised */
+    const char *name;
     struct sw_str bytes;
     /* the rows are imported as a backfill, so no `feed.batch.closed` event is sent after them */
     bool backfill;
@@ -37,7 +41,8 @@ struct sw_import_job {
     sw_time first_imported;
     /* path of the CSV file to write the refused rows to; if NULL, none is written */
     const char *rejected_path;
-    /* the text that stands for the file of refused rows in the import's report */
+    /* The words by which the import's report refers to the CSV file of refused rows. They are its
+     * path, or a description of where to find it. */
     const char *rejected_label;
     const volatile sig_atomic_t *stop; /* interrupts the import when it is set; may be NULL */
     /* receives the human-readable report of the import; the job's creator frees it */

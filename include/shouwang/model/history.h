@@ -31,11 +31,12 @@ struct sw_history {
 #define SW_HISTORY_NONE ((struct sw_history){NULL})
 
 enum sw_recorded {
-    SW_RECORDED,        /* the event was added */
+    SW_RECORDED,        /* the event is new and was added to the subject's history */
     SW_RECORDED_REPEAT, /* the history already has an event with this key, so nothing changed */
     /* the history already has an event with this key but different content, so nothing changed */
     SW_RECORDED_REUSED,
-    SW_RECORDED_FULL /* the limit of 1 MiB per subject is reached: nothing changed */
+    /* the event was not added, because the subject's history has reached its limit of 1 MiB */
+    SW_RECORDED_FULL
 };
 
 /* Adds an event to the history. If the event reverses (cancels) an earlier one, marks that one as
@@ -49,9 +50,11 @@ enum sw_recorded sw_history_note(struct sw_history *h, uint64_t key, uint32_t co
  * reuses an id with a different `content` hash. Returns SW_RECORDED, SW_RECORDED_REPEAT or
  * SW_RECORDED_REUSED respectively, and does not change the history. */
 enum sw_recorded sw_history_check_key(const struct sw_history *h, uint64_t key, uint32_t content);
-/* Checks whether an input with this key was recorded, even if it has been reversed since. */
+/* Checks whether the history has recorded an input with this key (the hash of its source and id),
+ * even if it has been reversed since. */
 bool sw_history_has(const struct sw_history *h, uint64_t key);
-/* Deletes the record with this key, if there is one. */
+/* Deletes from the history the record with this key (the hash of an event's source and id), if
+ * there is one. */
 void sw_history_forget(struct sw_history *h, uint64_t key);
 /* Removes the event with this key (the hash of its source and id), so that it can be sent again. If
  * the event had been reversed, leaves a placeholder so that it counts as reversed when it arrives
@@ -63,8 +66,8 @@ void sw_history_unreverse(struct sw_history *h, uint64_t key);
  * without storing any of its data. That is the case for a reversal without data, and for some
  * changes to the register. */
 bool sw_history_is_note(const struct sw_history *h, uint64_t key);
-/* Returns the stream of the event or fact with this key, even if it was reversed. Returns SW_NONE
- * if there is no such record. */
+/* Returns the stream of the event or fact with this key (the hash of its source and id), even if it
+ * was reversed. Returns SW_NONE if the history has no such record. */
 uint32_t sw_history_stream_of(const struct sw_history *h, uint64_t key);
 /* Prefetches the start of the history into the CPU cache. */
 void sw_history_prefetch(const struct sw_history *h);

@@ -11,10 +11,15 @@
 enum sw_step_response {
     /* the step is not a person's response, but an action of the engine, a gateway or the county */
     RESPONSE_NONE,
-    RESPONSE_ANSWERED,  /* a person answered, without the result of a visit */
-    RESPONSE_NOT_HOME,  /* a person visited and found no one at home */
-    RESPONSE_CONFIRMED, /* a person visited and confirmed the alert */
-    RESPONSE_DENIED     /* a person visited and found the alert untrue */
+    /* the case step records that a person answered, but gave no result of a visit to the
+     * household */
+    RESPONSE_ANSWERED,
+    /* the case step records that a person visited the household and found no one at home */
+    RESPONSE_NOT_HOME,
+    /* the case step records that a person visited the household and confirmed the alert */
+    RESPONSE_CONFIRMED,
+    /* the case step records that a person visited the household and found the alert untrue */
+    RESPONSE_DENIED
 };
 
 /* Expands STEP once for each kind of case step that records a workflow event, such as an answer or
