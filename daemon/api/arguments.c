@@ -205,7 +205,8 @@ static enum sw_status check_value(struct sw_call *call, const struct sw_arg *arg
                             spelling(call, arg));
     if (arg->kind != NULL && v->text.n > 0)
         v->text = sw_str(sw_call_id(call, arg->kind, v->text.p));
-    /* Audit records are found by their subject, so case 0107 must be recorded as "case/107". */
+    /* Normalise a case number, because audit records are found by their subject: the argument 0107
+     * must be recorded as "case/107". */
     if (arg->kind != NULL && strcmp(arg->kind, "case") == 0 && sw_str_int(v->text, &n))
         v->text = sw_arena_printf(&call->arena, "%lld", (long long)n);
     expected = expected_form(call, arg->type, v->text);

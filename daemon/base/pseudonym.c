@@ -18,7 +18,9 @@
 #include <shouwang/base/utf8.h>
 
 enum {
-    LONG = 15, /* a run of at least this many digits is always replaced */
+    /* A run of at least this many digits may be an identity or bank card number, and is always
+     * replaced by a pseudonym. */
+    LONG = 15,
     /* the most digits of one number that are converted to ASCII before hashing; a longer number is
      * hashed as it was written */
     NUMBER_MAX = 40,
@@ -44,10 +46,13 @@ struct scan {
     bool in_string;
 };
 
-/* A run of digits found in the text, normalised to ASCII. */
+/* A run of digits found in the text that is being searched for identity and phone numbers,
+ * normalised to ASCII. */
 struct run {
     char digit[NUMBER_MAX + 1];
-    size_t n, end; /* number of digits, and offset of the first byte after the run */
+    /* The number of digits in a run of digits, and the offset in the scanned text of the first byte
+     * after it. */
+    size_t n, end;
 };
 
 /* ---- digits ------------------------------------------------------------------------------- */
@@ -525,8 +530,8 @@ bool sw_pseudonymise(const struct sw_pseudonymiser *v, struct sw_str text, struc
 
 /* ---- recognising tokens ------------------------------------------------------------------- */
 
-/* Checks whether `s` starts with `kind`, '~' and the 24 letters of a hash. If it does, stores the
- * remainder in *rest. */
+/* Checks whether `s` starts like a pseudonym: with the word `kind`, then '~', then the 24 letters
+ * that encode a hash. If it does, stores the remainder of `s` in *rest. */
 static bool strip_hash(struct sw_str s, const char *kind, struct sw_str *rest)
 {
     struct sw_str head = sw_str(kind);

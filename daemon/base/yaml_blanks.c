@@ -15,7 +15,8 @@ struct scan {
     /* inside a YAML block scalar (| or >), the indentation of the line that opened it, so that
      * lines indented further belong to it; otherwise SIZE_MAX */
     size_t block;
-    char quote; /* the quote character that is open, or 0 */
+    /* The character that opened the quoted YAML string being scanned, or 0 outside quotes. */
+    char quote;
     /* True if a YAML value can start here: only spaces were scanned since the start of the line or
      * since one of the characters : - , [ { ? */
     bool open;

@@ -12,7 +12,8 @@ struct lazy {
     struct sw_str value;
 };
 
-/* The state of evaluating one outgoing request or one callback from a gateway. */
+/* The state for evaluating a gateway's profile, either to build one outgoing HTTP request or to
+ * read one callback from the gateway. */
 struct eval {
     const struct sw_gateway *gw;
     const struct sw_attempt *attempt;
@@ -36,19 +37,22 @@ struct sw_str sw_eval_fail(struct eval *e, const char *fmt, ...) SW_PRINTF(2, 3)
 /* Returns the value of a name that a gateway profile declares: a parameter, secret, message input
  * or signing step. A step is computed if necessary. Returns ABSENT if the name has no value. */
 struct sw_str sw_eval_symbol(struct eval *e, const struct symbol *s);
-/* Substitutes the names in a template string. Returns ABSENT if the string was not given or any of
- * its names is absent. */
+/* Returns a template string of a gateway's profile with each placeholder ${name} replaced by its
+ * value. Returns ABSENT (no value) if the profile does not give the string, or if any placeholder
+ * has no value. */
 struct sw_str sw_eval_string(struct eval *e, const struct template_string *t);
 /* Substitutes the names in a template string that is the same for every message, because it uses
  * only ${gateway}, parameters and secrets. The result is in `arena` or borrowed from the
  * gateway. */
 struct sw_str sw_eval_constant(const struct sw_gateway *gw, const struct template_string *t,
                                struct sw_arena *arena);
-/* Returns the bytes of the input of a signing step, or ABSENT if any piece of that input has no
+/* Returns the input bytes of a signing step, which is one step that a gateway's profile declares
+ * for computing a request's signature. Returns ABSENT (no value) if any piece of that input has no
  * value. */
 struct sw_str sw_eval_operand(struct eval *e, const struct operand *o);
-/* Returns the value of signing step number `index`, computing it only once. Records a failure if
- * the step depends on itself. */
+/* Returns the value of step number `index` among those that the gateway's profile declares for
+ * computing a signature. Each step is computed only once. Records a failure if the step depends on
+ * itself. */
 struct sw_str sw_eval_step(struct eval *e, uint32_t index);
 
 /* Appends an item to a list. A list is stored as one string in which each item ends with a NUL. */
@@ -65,11 +69,13 @@ const char *sw_recipient_error(const struct sw_gateway *gw, const struct sw_mess
 /* Returns the phone number for a gateway's user id, or ABSENT if `users_file` has none. For a
  * gateway without user ids, returns the normalised number. */
 struct sw_str sw_phone_of_user(const struct sw_gateway *gw, struct sw_str receiver);
-/* Fits `text` into the best approved SMS template and sets the template inputs in `e`. Returns the
- * text that the phone will show, or records a failure and returns ABSENT. */
+/* Fits `text` into the best of the SMS templates that the provider has approved, and stores the
+ * chosen template and its variables' values in `e`, for use in the request. Returns the text that
+ * the phone will show, or records a failure and returns ABSENT (no value). */
 struct sw_str sw_eval_template(struct eval *e, struct sw_str text);
 
-/* Returns the request body, which is serialised only once, or the body of the callback. */
+/* Returns the body of the HTTP request that is being built for a gateway, serialising it only once.
+ * While a callback from the gateway is evaluated, returns the callback's body instead. */
 struct sw_str sw_eval_body(struct eval *e);
 /* Returns the request's URL without its query string. */
 struct sw_str sw_eval_address(struct eval *e);
@@ -80,8 +86,10 @@ bool sw_eval_request(struct eval *e, struct sw_http_request *out);
 /* Implements the signing step `canon_query`: returns the request's query or body parameters, sorted
  * by name and joined. Returns ABSENT while a gateway's callback is evaluated. */
 struct sw_str sw_canon_query(struct eval *e, const struct step *s);
-/* Implements the step `canon_headers`: returns one "name:value" line for each listed header.
- * Records a failure if the request lacks one of them. Returns ABSENT for a callback. */
+/* Implements `canon_headers`, a step that a gateway's profile can use to compute a request's
+ * signature. Returns one "name:value" line for each HTTP header that the step lists, and records a
+ * failure if the request lacks one. Returns ABSENT (no value) while a gateway's callback is
+ * evaluated. */
 struct sw_str sw_canon_headers(struct eval *e, const struct step *s);
 
 /* Returns the outcome for a gateway's response that is already known to be a failure. The rules

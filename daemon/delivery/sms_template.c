@@ -127,7 +127,8 @@ void sw_load_templates(struct profile_loader *l, const struct sw_yaml *entry, st
 struct fit {
     const struct approved *t;
     struct chars text;
-    size_t max; /* maximum number of characters in a variable */
+    /* The most characters that the value of one variable of an SMS template may have. */
+    size_t max;
     struct chars value[VARIABLES_MAX];
     bool is_shortened;
     /* how often the text had to be split in mid-clause, not at punctuation, to spread it over the
@@ -141,8 +142,9 @@ static int32_t narrow(int32_t c)
     return c > 0xff00 && c < 0xff5f ? c - 0xfee0 : c;
 }
 
-/* Checks for ASCII or its full-width form. Such characters make up numbers, addresses and
- * punctuation, and are never removed. */
+/* Checks whether `c` is an ASCII character or the full-width form of one. Such characters make up
+ * numbers, addresses and punctuation, so they are kept when a text is shortened to fit an SMS
+ * template. */
 static bool is_ascii(int32_t c)
 {
     return narrow(c) < 0x80;
@@ -193,9 +195,9 @@ static bool is_clean_cut(struct chars text, size_t n)
     return n == text.n || is_pause(text.at[n - 1]) || text.at[n - 1] == ' ';
 }
 
-/* Returns the length of the first piece when `rest` is split into `left` pieces of at most `max`
- * characters, or 0 if that is impossible. Prefers to split at punctuation and near an even
- * share. */
+/* Chooses where to cut the text `rest`, which has to be spread over `left` variables of an SMS
+ * template with at most `max` characters each. Returns the length of the first piece, or 0 if that
+ * is impossible. Prefers to cut at punctuation and near an even share. */
 static size_t first_piece(struct chars rest, size_t left, size_t max)
 {
     size_t share = rest.n / left;
@@ -233,8 +235,8 @@ static bool spreads(struct fit *f)
     return rest.n == 0;
 }
 
-/* Shortens a value to `max` characters by ending its longest runs of Chinese text with an ellipsis.
- * Returns false if it is still too long. */
+/* Shortens the value of an SMS template's variable to `max` characters, by cutting its longest runs
+ * of Chinese text and ending them with an ellipsis. Returns false if it is still too long. */
 static bool shorten(struct chars *value, size_t max, struct sw_arena *arena)
 {
     const struct chars whole = *value;

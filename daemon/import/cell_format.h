@@ -6,9 +6,12 @@
 
 struct cell_format {
     enum { CELL_NUMBER, CELL_DATE, CELL_SHARE } kind;
-    /* the displayed number is the value divided by 10^shift: 4 if 12500 shows as 1.25 */
+    /* The spreadsheet displays a cell's value divided by 10^shift. For example, it is 4 if 12500 is
+     * displayed as 1.25. */
     int shift;
-    const char *unit; /* the unit displayed after the number, such as "万元", or NULL */
+    /* The unit that the spreadsheet displays after the number, such as "万元" (10 000 yuan), or
+     * NULL. */
+    const char *unit;
 };
 
 /* A custom number format that the workbook defines: its id and its format code. */

@@ -50,7 +50,8 @@ void connections_took(struct connections *c, const struct zframes *m);
 /* Accounts for a message of `frames` frames and `bytes` bytes that was given to ZeroMQ for the
  * connection `fd`. */
 void connections_gave(struct connections *c, int fd, size_t frames, size_t bytes);
-/* Stops monitoring and frees the table. Must be called before the socket is closed. */
+/* Stops monitoring a ZeroMQ socket's connections, and frees the records about them. Must be called
+ * before the socket is closed. */
 void connections_stop(struct connections *c);
 
 #endif

@@ -10,7 +10,8 @@ enum {
     /* The engine prefetches the memory for an upcoming event in several steps. This many events are
      * submitted between two steps. */
     HINT_EVERY = 3,
-    /* how many events before its submission the prefetching of an event's memory starts */
+    /* The engine starts to prefetch the memory that an event needs this many events before that
+     * event is submitted to it. */
     HINT_AHEAD = HINT_EVERY * (SW_HINT_STEPS + 1),
     /* The service returns a token with each event's result. These low bits of the token hold the
      * event's index in its message, and the higher bits the message's number. */
@@ -132,8 +133,9 @@ static bool offer(struct fair_queue *q, struct queued_message *msg, uint32_t n)
         o.body = event_at(msg, msg->offered);
         if (!sw_service_push(q->service, &o))
             return false;
-        /* Count the event as submitted only now. Otherwise a result delivered inside
-         * sw_service_push() could free the message. */
+        /* Count the event as submitted only after sw_service_push() has returned. That call may
+         * deliver the event's result at once, which could otherwise free `msg`, the client's
+         * message that holds the event. */
         msg->offered++;
         q->events++;
     }
@@ -161,7 +163,8 @@ static bool take_turn(struct fair_queue *q, struct feed_queue *feed_queue)
             answer_if_done(q, msg);
         }
     }
-    /* Move the peer to the end of the feed's queue, unless it could submit nothing. */
+    /* Move this client connection (peer) to the end of its feed's round-robin queue. It keeps its
+     * place if the service had no capacity for any of its events. */
     if (has_capacity || q->events > before) {
         feed_queue->first = peer->behind;
         if (peer->first != NULL)

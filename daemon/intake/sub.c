@@ -61,8 +61,8 @@ static void on_again(struct ev_loop *loop, ev_timer *w, int revents)
     (void)revents;
     if (s->connections.n > 0 || (zframe_events(s->socket) & ZMQ_POLLIN) != 0)
         return;
-    /* Restart the monitoring, because ZeroMQ reports no end for a connection that is still being
-     * made. */
+    /* Restart the monitoring of the socket's connections around the reconnect, because ZeroMQ
+     * reports no end for a connection that is still being made. */
     connections_stop(&s->connections);
     zmq_disconnect(s->socket, s->endpoint);
     connections_start(&s->connections, loop, s->zmq, s->socket);

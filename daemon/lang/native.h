@@ -10,7 +10,9 @@
 #include "lang/values.h"
 
 struct native {
-    struct sw_arena *arena; /* Holds strings, lists and optionals that the function creates. */
+    /* The arena for the strings, lists and optionals that a built-in function of the rule language
+     * creates. */
+    struct sw_arena *arena;
     const struct sw_lang *lang;
     /* The context of the running evaluation; NULL if the function is called at compile time to
      * compute a constant. */

@@ -30,7 +30,8 @@ struct registers {
 
 struct check {
     const struct code *code;
-    /* For each instruction, the registers that are written before it runs. */
+    /* For each bytecode instruction, the set of registers that have been written on every path to
+     * it. */
     struct registers *at;
     size_t n_reads;
     const char *fault;

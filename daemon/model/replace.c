@@ -91,7 +91,7 @@ static bool compete(const struct sw_stream *st, const struct statement *a,
     return same;
 }
 
-/* Returns a record's day and time of day combined into one sort key. */
+/* Returns the day and time of day of a stored event's record, combined into one sort key. */
 static uint32_t when_of(const unsigned char *record)
 {
     return (uint32_t)sw_get16(record + AT_DAY) << 16 | sw_get16(record + AT_MOMENT);

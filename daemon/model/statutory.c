@@ -22,46 +22,46 @@ enum { LONGEST_BREAK = 7 };
 static const struct {
     int16_t new_year, qingming, dragon_boat, mid_autumn;
 } movable[] = {
-    {129, 404, 531, 1006}, /* movable holidays of 2025, as MMDD */
-    {217, 405, 619, 925},  /* movable holidays of 2026, as MMDD */
-    {206, 405, 609, 915},  /* movable holidays of 2027, as MMDD */
-    {126, 404, 528, 1003}, /* movable holidays of 2028, as MMDD */
-    {213, 404, 616, 922},  /* movable holidays of 2029, as MMDD */
-    {203, 405, 605, 912},  /* movable holidays of 2030, as MMDD */
-    {123, 405, 624, 1001}, /* movable holidays of 2031, as MMDD */
-    {211, 404, 612, 919},  /* movable holidays of 2032, as MMDD */
-    {131, 404, 601, 908},  /* movable holidays of 2033, as MMDD */
-    {219, 405, 620, 927},  /* movable holidays of 2034, as MMDD */
-    {208, 405, 610, 916},  /* movable holidays of 2035, as MMDD */
-    {128, 404, 530, 1004}, /* movable holidays of 2036, as MMDD */
-    {215, 404, 618, 924},  /* movable holidays of 2037, as MMDD */
-    {204, 405, 607, 913},  /* movable holidays of 2038, as MMDD */
-    {124, 405, 527, 1002}, /* movable holidays of 2039, as MMDD */
-    {212, 404, 614, 920},  /* movable holidays of 2040, as MMDD */
-    {201, 404, 603, 910},  /* movable holidays of 2041, as MMDD */
-    {122, 404, 622, 928},  /* movable holidays of 2042, as MMDD */
-    {210, 405, 611, 917},  /* movable holidays of 2043, as MMDD */
-    {130, 404, 531, 1005}, /* movable holidays of 2044, as MMDD */
-    {217, 404, 619, 925},  /* movable holidays of 2045, as MMDD */
-    {206, 404, 608, 915},  /* movable holidays of 2046, as MMDD */
-    {126, 405, 529, 1004}, /* movable holidays of 2047, as MMDD */
-    {214, 404, 615, 922},  /* movable holidays of 2048, as MMDD */
-    {202, 404, 604, 911},  /* movable holidays of 2049, as MMDD */
-    {123, 404, 623, 930},  /* movable holidays of 2050, as MMDD */
-    {211, 405, 613, 919},  /* movable holidays of 2051, as MMDD */
-    {201, 404, 601, 907},  /* movable holidays of 2052, as MMDD */
-    {219, 404, 620, 926},  /* movable holidays of 2053, as MMDD */
-    {208, 404, 610, 916},  /* movable holidays of 2054, as MMDD */
-    {128, 405, 530, 1005}, /* movable holidays of 2055, as MMDD */
-    {215, 404, 617, 924},  /* movable holidays of 2056, as MMDD */
-    {204, 404, 606, 913},  /* movable holidays of 2057, as MMDD */
-    {124, 404, 625, 1002}, /* movable holidays of 2058, as MMDD */
-    {212, 405, 614, 921},  /* movable holidays of 2059, as MMDD */
-    {202, 404, 603, 909},  /* movable holidays of 2060, as MMDD */
-    {121, 404, 622, 928},  /* movable holidays of 2061, as MMDD */
-    {209, 404, 611, 917},  /* movable holidays of 2062, as MMDD */
-    {129, 405, 601, 1006}, /* movable holidays of 2063, as MMDD */
-    {217, 404, 619, 925},  /* movable holidays of 2064, as MMDD */
+    {129, 404, 531, 1006}, /* 2025: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {217, 405, 619, 925},  /* 2026: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {206, 405, 609, 915},  /* 2027: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {126, 404, 528, 1003}, /* 2028: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {213, 404, 616, 922},  /* 2029: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {203, 405, 605, 912},  /* 2030: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {123, 405, 624, 1001}, /* 2031: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {211, 404, 612, 919},  /* 2032: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {131, 404, 601, 908},  /* 2033: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {219, 405, 620, 927},  /* 2034: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {208, 405, 610, 916},  /* 2035: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {128, 404, 530, 1004}, /* 2036: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {215, 404, 618, 924},  /* 2037: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {204, 405, 607, 913},  /* 2038: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {124, 405, 527, 1002}, /* 2039: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {212, 404, 614, 920},  /* 2040: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {201, 404, 603, 910},  /* 2041: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {122, 404, 622, 928},  /* 2042: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {210, 405, 611, 917},  /* 2043: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {130, 404, 531, 1005}, /* 2044: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {217, 404, 619, 925},  /* 2045: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {206, 404, 608, 915},  /* 2046: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {126, 405, 529, 1004}, /* 2047: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {214, 404, 615, 922},  /* 2048: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {202, 404, 604, 911},  /* 2049: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {123, 404, 623, 930},  /* 2050: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {211, 405, 613, 919},  /* 2051: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {201, 404, 601, 907},  /* 2052: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {219, 404, 620, 926},  /* 2053: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {208, 404, 610, 916},  /* 2054: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {128, 405, 530, 1005}, /* 2055: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {215, 404, 617, 924},  /* 2056: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {204, 404, 606, 913},  /* 2057: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {124, 404, 625, 1002}, /* 2058: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {212, 405, 614, 921},  /* 2059: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {202, 404, 603, 909},  /* 2060: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {121, 404, 622, 928},  /* 2061: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {209, 404, 611, 917},  /* 2062: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {129, 405, 601, 1006}, /* 2063: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
+    {217, 404, 619, 925},  /* 2064: Lunar New Year, Qingming, Dragon Boat, Mid-Autumn (MMDD) */
 };
 
 static bool is_in_table(int32_t year)

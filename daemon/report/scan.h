@@ -7,7 +7,8 @@
 #include <shouwang/rules/steps.h>
 #include <shouwang/store/query.h>
 
-/* A step, decoded. Its strings are valid during the callback. */
+/* A case's step as sw_scan_cases() passes it to the callback on_step(), with its kind and data
+ * decoded. Its strings are valid only during that call. */
 struct sw_scanned_step {
     const struct sw_step_row *row;
     /* the step's kind; SW_STEP_KINDS if this version of the program does not know it */
@@ -22,13 +23,16 @@ struct sw_scanned_step {
 struct sw_scan {
     void *ctx;
     size_t state_size;
-    /* also parse the data of the steps about messages and their delivery, which are the majority */
+    /* If set, the scan of all cases also parses the JSON data of the steps about messages and their
+     * delivery, which are the majority. */
     bool reads_messages;
-    /* Receives every case first. Returns false to skip its steps and its on_end(). */
+    /* Is called for each stored case before any step is read. Returning false skips the case's
+     * steps and its call of on_end(). */
     bool (*on_case)(void *ctx, void *state, const struct sw_case_row *c);
-    /* Receives the steps in the order in which they were recorded. */
+    /* Is called for each step of the scanned cases, in the order in which the steps were recorded.
+     * `state` is the caller's data for the step's case. */
     void (*on_step)(void *ctx, void *state, const struct sw_scanned_step *s);
-    /* Receives each case again after all steps, in order of number. */
+    /* Is called for each scanned case after all steps have been read, in order of case number. */
     void (*on_end)(void *ctx, void *state, int64_t number);
     /* Receives the households found in need without an alert. May be NULL. */
     void (*on_missed)(void *ctx, const struct sw_task_row *m);

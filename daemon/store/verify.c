@@ -19,10 +19,11 @@
  * stops such a number from causing a huge allocation. */
 enum { AHEAD_MAX = 10000 };
 
-/* The state of one case after the steps verified so far. */
+/* What the check for tampering remembers about one case from those of its steps that it has
+ * verified so far. */
 struct case_state {
     struct sw_seal hash; /* hash of the case's latest step */
-    /* the latest step's hash in the unsalted format used before database version 8 */
+    /* The hash of the case's latest step, in the unsalted format used before database version 8. */
     struct sw_seal hash_1;
     /* digest of the case's database row, as its latest step recorded it; empty if unknown */
     char row[65];
@@ -47,7 +48,7 @@ struct verify {
     /* log positions of the erasure orders, plus an entry 0 if retention has purged any rows */
     SW_ROWS(int64_t) erased;
     struct sw_intern rules; /* digests of the rulesets that have already been checked */
-    struct sw_arena arena;  /* scratch memory for the current step */
+    struct sw_arena arena;  /* Scratch memory for verifying one step of a case. */
     enum sw_code rc;
     struct sw_err *err;
 };
@@ -161,8 +162,8 @@ static void on_erased(void *ctx, const struct sw_erased_row *r)
  * the difference, or NULL if they agree. */
 static const char *message_fault(const struct sw_queue_row *r, const struct sw_json *data)
 {
-    /* The step's member "case" names the case that the message's row must refer to. For a message
-     * about several cases, this is the first. */
+    /* A step that records a message names a case in its JSON member "case", and the stored message
+     * must refer to the same one. For a message about several cases, this is the first of them. */
     const struct sw_json *number = sw_json_get(data, "case");
     int64_t first = 0;
     const struct sw_message_row *m = &r->out.message;
@@ -284,8 +285,8 @@ static void check_hash(struct verify *v, const struct sw_sealed_step *s, const s
               _("what it said was deleted; its place, time and kind are as they were written"));
 }
 
-/* Checks the message and the ruleset that the step's JSON data refers to, and remembers the digest
- * of the case's row. */
+/* Verifies the message and the ruleset that a step's JSON data refers to. Stores in `k` the digest
+ * that the step recorded of its case's database row, for comparison with that row later. */
 static void check_data(struct verify *v, const struct sw_sealed_step *s, struct case_state *k)
 {
     struct sw_json *data = NULL;
@@ -426,8 +427,8 @@ static void check_case(struct verify *v, const struct sw_case_row *c)
     sw_case_row_digest(c, digest);
     if (k->row[0] != '\0' && memcmp(k->row, digest, 64) != 0)
         wrong(v, 0, c->number, _("the case is not as its last step left it"));
-    /* Use the byte after the digest as a flag that this case's row was found. check_cases() reports
-     * the cases without it. */
+    /* Mark that this case has a row in the database, using the spare byte after the row's 64-digit
+     * digest. check_cases() reports the cases that lack this mark. */
     k->row[64] = 'x';
 }
 

@@ -23,8 +23,9 @@ static void match_input(void *ctx, const struct sw_input *input)
     s->is_found = memmem(input->body.p, input->body.n, s->event_id.p, s->event_id.n) != NULL;
 }
 
-/* Returns the reason why the case refused this event when it was first sent, or an empty string.
- * The acknowledgement of a repeated event does not carry the first outcome. */
+/* Returns the reason why a case refused the event `event_id` when it was first sent, or an empty
+ * string. The reason is looked up in the case's steps, because a repeated event is acknowledged
+ * without the first outcome. `subject` has the form "case/NUMBER". */
 static struct sw_str first_refusal(struct sw_call *call, struct sw_str subject,
                                    struct sw_str event_id)
 {

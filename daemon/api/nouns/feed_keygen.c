@@ -20,7 +20,8 @@ static enum sw_code write_new(const char *path, const char *secret, struct sw_er
         close(fd);
     if (fd >= 0 && rc != SW_OK)
         unlink(path);
-    /* If root creates the file for a service, the folder's group must be able to read it. */
+    /* If root creates the file with the secret for a service that runs as another user, the group
+     * of the file's folder must be able to read it. */
     return rc == SW_OK && geteuid() == 0 ? sw_file_inherit_owner(path, 0640, path, err) : rc;
 }
 

@@ -1,4 +1,5 @@
-/* report.h - the handler in report_month.c. Private to api/nouns/. */
+/* report.h - declares the handler of the command `report month`, the monthly report, which
+ * report_month.c implements. Private to api/nouns/. */
 #ifndef API_NOUNS_REPORT_H
 #define API_NOUNS_REPORT_H
 

@@ -6,7 +6,8 @@
 #include <shouwang/report/text_table.h>
 #include <shouwang/store/query.h>
 
-/* The arguments for "%.*s" that print a string or number member of a JSON object. */
+/* Expands to the two printf() arguments for "%.*s" that print the string or number under `key` in a
+ * JSON object. */
 #define WORD(object, key) SW_STR_ARG(sw_json_word(object, key))
 
 /* Prints the reasons why nothing is being sent: a clock that is not trusted, or a restore. */

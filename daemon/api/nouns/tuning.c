@@ -34,7 +34,8 @@ static struct sw_str current_activation(struct sw_call *call)
                            (long long)sw_ruleset_activation(sw_call_rules(call)));
 }
 
-/* Returns all tuned values after applying `changes`, in the format of rules/tuned.h. */
+/* Returns, as the JSON that rules/tuned.h describes, all changes to parameters and rules that will
+ * have been made in the workbench once `changes` is added to the earlier ones. */
 static struct sw_str tuned_after(struct sw_call *call, struct sw_str changes, struct sw_diag *diag)
 {
     struct sw_buf text = {0};
@@ -112,15 +113,17 @@ static struct sw_str preview_seal(struct sw_call *call, int64_t concerned, struc
 }
 
 /* Returns a signature that proves that this caller was shown the orange and red cases that a change
- * would close. `ending` is the code of that list. */
+ * of parameters would close. `ending` is the confirmation code, a short hash of that list of
+ * cases. */
 static struct sw_str seen_proof(struct sw_call *call, struct sw_str ending)
 {
     return sw_call_sign(call, "ending %s %.*s %.*s", current_activation(call).p, SW_STR_ARG(ending),
                         SW_STR_ARG(sw_call_viewer(call)->id));
 }
 
-/* Returns `ending`, the code of the list of cases that a change would close, if the argument "seen"
- * proves that the caller was shown that list. Otherwise returns an empty string. */
+/* Returns `ending` if the call's argument "seen" proves that the caller was shown the cases that a
+ * change of parameters would close. Otherwise returns an empty string. `ending` is the confirmation
+ * code, a short hash of that list of cases. */
 static struct sw_str ending_if_seen(struct sw_call *call, struct sw_str ending)
 {
     return sw_is_same_secret(sw_arg(call, "seen"), seen_proof(call, ending)) ? ending : SW_STR("");

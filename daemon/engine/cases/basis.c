@@ -20,9 +20,9 @@ static bool is_read_by_causes(const struct sw_engine *e, uint32_t subject, uint3
     return false;
 }
 
-/* Appends to `out` the description of a parameter value that applies in one area only, with its
- * period, its reason and who decided it. Example: "青山镇
- * 医疗费预警线=15000元（2024-01-01起，高寒山区，县专班第12次会议）". */
+/* Appends to `out` a Chinese description of a parameter value that applies in one area only. It has
+ * the form "AREA PARAMETER=VALUE (from DATE, until DATE, reason, who decided it)". The dates and
+ * the decider are left out if they are not given. */
 static void put_override(const struct sw_ruleset *rs, const struct sw_override *o,
                          struct sw_buf *out)
 {

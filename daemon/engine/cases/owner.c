@@ -118,7 +118,8 @@ static struct sw_case charge_but(const struct sw_engine *e, const struct sw_case
         struct sw_search s = sw_search_for(e, c->subject, roles->role[i]);
 
         if (s.role->of < c->nearest)
-            /* The case has been passed up to a higher administrative level than this role's. */
+            /* Skip this role as a candidate for owning the case, because the case has been passed
+             * up to a higher administrative level than the role's. */
             continue;
         while (charge.acting == SW_NONE && sw_search_next(e, &s)) {
             if (sw_is_same_person(e, s.cadre, but) ||

@@ -10,15 +10,17 @@ struct sw_case;
 /* An iterator over the people who hold one role for a subject. */
 struct sw_search {
     const struct sw_role *role;
-    /* The area whose teams are being searched. It is SW_NONE if the role is that of a household's
-     * own cadre, or if no area is left. */
+    /* The area whose teams are being searched for people who hold a role. It is SW_NONE if the role
+     * is that of a household's own cadre, or if no area is left to search. */
     uint32_t area;
-    /* The index of the next assignment of a cadre or team to examine in the register. */
+    /* The register's index of the next assignment (of a cadre to a household, or of a team to an
+     * area) that the search for holders of a role examines. */
     uint32_t at;
-    /* The team that the search found last, or SW_NONE if it found none or looks for a household's
-     * own cadre. */
+    /* The team found last by the search for holders of a role, or SW_NONE if it found none or looks
+     * for a household's own cadre. */
     uint32_t team;
-    /* The person that the search found last, or SW_NONE if it found a team without a leader. */
+    /* The person found last by the search for holders of a role, or SW_NONE if it found a team
+     * without a leader. */
     uint32_t cadre;
 };
 
@@ -27,7 +29,8 @@ struct sw_search {
 /* Returns the cadre's roles in the case, as a set of SW_IS(role) and SW_IS_INFORMANT bits. Returns
  * 0 if the cadre has no role in it. */
 uint8_t sw_case_roles(const struct sw_engine *e, uint32_t index, uint32_t cadre);
-/* Returns true if a set of roles includes the township's or the county's. */
+/* Returns true if `roles`, a bit set from sw_case_roles(), includes a role at township or county
+ * level. */
 bool sw_is_above_village(uint8_t roles);
 /* Returns true if two registered cadres have one phone, and so count as one person. Returns false
  * if either is SW_NONE. */
@@ -37,8 +40,9 @@ bool sw_is_same_person(const struct sw_engine *e, uint32_t a, uint32_t b);
 struct sw_case sw_charge_of(const struct sw_engine *e, const struct sw_case *c);
 /* Starts an iteration over the people who hold a role of people.yaml for the subject today. */
 struct sw_search sw_search_for(const struct sw_engine *e, uint32_t subject, uint8_t role);
-/* Advances to the next holder of the role, and returns false if there is none. Teams are taken from
- * one area only: the nearest that has a team in this role. */
+/* Advances a search that sw_search_for() started to the next person who holds its role, and returns
+ * false if there is none. Teams are taken from one area only: the nearest that has a team in this
+ * role. */
 bool sw_search_next(const struct sw_engine *e, struct sw_search *s);
 /* Returns the person who does this cadre's work today: the cadre, or a stand-in during an absence.
  * Returns SW_NONE if the cadre is absent and no stand-in is available. */

@@ -1,4 +1,5 @@
-/* evaluator.c - creates, saves and reports the state of the evaluate stage. */
+/* evaluator.c - creates, saves and reports the state of the part of the engine that evaluates
+ * rules, such as its counters and the shadow ruleset. */
 #include "engine/evaluate/evaluate_internal.h"
 #include <stdlib.h>
 

@@ -20,9 +20,9 @@ static uint8_t held_level(const struct sw_engine *e, uint32_t subject, sw_day da
     return level;
 }
 
-/* Returns the highest level, up to `most`, that the score reaches or that the minimum level `hard`
- * imposes. The score is compared with each level's `leave` threshold if `to_stay` is set, and else
- * with its `enter` threshold. */
+/* Returns the highest alert level, up to `most`, that the score reaches, or that `hard`, a minimum
+ * level imposed by rules, demands. Each level has a threshold for entering it and one for leaving
+ * it. The score is compared with the latter if `to_stay` is set, and otherwise with the former. */
 static uint8_t reached(const struct sw_ruleset *rs, double score, uint8_t hard, uint8_t most,
                        bool to_stay)
 {

@@ -24,7 +24,8 @@ bool sw_warning_is_listed(const struct sw_engine *e, const struct sw_warning *w)
     return w->number != 0 && !w->is_done && is_recent(e, w);
 }
 
-/* Returns the warning with this source and name, which is added if it is new. */
+/* Returns the engine's record of the hazard warning with this event source and name, and adds the
+ * record if there is none. */
 static struct sw_warning *entry_of(struct sw_engine *e, struct sw_str source, struct sw_str name)
 {
     struct sw_feeds *all = e->feeds;
@@ -38,7 +39,7 @@ static struct sw_warning *entry_of(struct sw_engine *e, struct sw_str source, st
     while (all->warnings.n == WARNINGS_MAX ||
            (all->warnings.n > 0 && !is_recent(e, all->warnings.at)))
         memmove(all->warnings.at, all->warnings.at + 1, --all->warnings.n * sizeof(*w));
-    /* The entry is cleared with memset() because the hash of the engine's state includes its
+    /* The new warning is cleared with memset() because the hash of the engine's state includes its
      * padding bytes. */
     w = memset(SW_ADD(all->warnings), 0, sizeof(*w));
     w->key = key;

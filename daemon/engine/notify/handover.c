@@ -12,8 +12,9 @@
 
 enum { NEW_A_DAY = 4 };
 
-/* Returns the cadre of an entry made by queue_handovers(). The entry's `when` holds the cadre above
- * eight bits of urgency, and its `who` holds the case. */
+/* Returns the cadre who is to be notified of taking over a case. `t` is the sort record that
+ * queue_handovers() made for this: its `when` holds the cadre above eight bits of urgency, and its
+ * `who` holds the case. */
 static uint32_t cadre_of(const struct sw_due *t)
 {
     return (uint32_t)(t->when >> 8);
@@ -37,7 +38,8 @@ static size_t choose(struct sw_engine *e, struct sw_due *t, size_t n)
     return chosen;
 }
 
-/* Queues handover notices for the `n` cases of one cadre. groups.c merges them into one message. */
+/* Queues a notice to one cadre for each of the `n` cases in `t`, which the cadre has taken over.
+ * groups.c later merges these notices into one message. */
 static void queue_handover(struct sw_engine *e, struct sw_due *t, size_t n)
 {
     uint32_t cadre = cadre_of(t);

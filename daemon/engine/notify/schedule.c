@@ -80,7 +80,8 @@ static bool hold_if_silenced(struct sw_engine *e, struct sw_notice *n)
 }
 
 /* Delays a notice until `until`, and adds a step to its case with the reason, the receiver and the
- * new time, such as "免打扰时段，给王干部的消息推迟到2026-03-02 07:00". */
+ * new time. An example is "免打扰时段，给王干部的消息推迟到2026-03-02 07:00" (quiet hours: the
+ * message to Cadre Wang is postponed until that time). */
 static void delay(struct sw_engine *e, struct sw_notice *n, enum sw_wait waits, sw_time until,
                   const char *why)
 {
@@ -258,8 +259,8 @@ bool sw_notices_flush(struct sw_engine *e)
 
         sw_heap_pop(&m->queue);
         if (next->waits != (is_held ? WAIT_STORM : WAIT_TURN))
-            /* Since it was queued, the notice has been sent together with another one, or has
-             * changed state. */
+            /* Skip this stale entry of the send queue. Since its notice was queued, the notice has
+             * been sent together with another one, or has changed state. */
             continue;
         if (is_held)
             sw_storm_handle_notice(e, next);

@@ -16,9 +16,12 @@ enum { REASON_MIN = 4, BETWEEN_MAX = 2 };
 
 /* ---- one answer --------------------------------------------------------------------------- */
 
-/* A summary of the tokens that make up one answer. */
+/* A summary of the digits, known words and other text in one answer of an SMS reply, from which the
+ * answer's meaning and certainty are decided. */
 struct weighed {
-    const struct sw_reply_token *digit; /* the first answer digit, or NULL */
+    /* The first digit in the reply that selects an answer, such as the 1 in "142 1" (case 142,
+     * answer 1), or NULL if there is none. */
+    const struct sw_reply_token *digit;
     /* one bit for each answer (enum sw_case_event) that the reply's words clearly state */
     uint32_t words;
     /* the last answer (enum sw_case_event) that the words clearly state, other than an
@@ -27,18 +30,23 @@ struct weighed {
     /* the answer (enum sw_case_event) that the words only suggest, or WORKFLOW_MEANINGS if none */
     uint8_t hint;
     uint8_t reason;
-    size_t rest; /* the number of characters that belong to no known word */
+    /* The number of characters in this answer of a reply that belong to no word that the parser
+     * knows. */
+    size_t rest;
     /* the number of characters after the first answer digit that belong to no known word */
     size_t between;
-    bool conflicts; /* the answer has digits that contradict each other */
+    /* True if the reply gives contradictory digits as its answer about one case, as in "1 or 2". */
+    bool conflicts;
     bool near; /* a word that expresses doubt has occurred in the current clause of the reply */
     /* the reply expresses doubt before its answer digit, or expresses doubt and has no such
      * digit */
     bool doubt;
     bool later; /* the reply expresses doubt after its answer digit */
-    bool asked; /* the answer has a question mark */
+    bool asked; /* True if this answer in a reply contains a question mark. */
     bool who, yes, all, polite, named;
-    bool stated; /* "not true" forms a clause of its own, and is not just mentioned */
+    /* True if the reply's words for "the alert is not true" form a clause of their own, and are not
+     * just mentioned within a sentence. */
+    bool stated;
 };
 
 #define BIT(event) (UINT32_C(1) << (event))
@@ -49,21 +57,29 @@ static void weigh_digit(struct weighed *w, const struct sw_reply_text *r,
     if (w->digit == NULL) {
         w->digit = p;
         if (p->means != ON_NOT_TRUE)
-            /* Only doubt in the digit's own clause counts. "按错了,是1" (wrong key, it is 1) is a
-             * sure answer. */
+            /* Words of doubt before the digit that selects an answer make it unsure only if they
+             * are in the same clause. So the reply "按错了,是1" (wrong key, it is 1) is a sure
+             * answer. */
             w->doubt = w->near;
         w->reason = p->reason;
         w->doubt = w->doubt || p->hint;
     } else if (p->digit == w->digit->digit && p->reason == w->digit->reason) {
-        return; /* The same answer digit is repeated, which is no contradiction. */
+        /* The reply repeats the digit with which it has already answered, which is no
+         * contradiction. */
+        return;
     } else if (p->hint) {
-        return; /* The second digit is negated, as in "2,不是1" (2, not 1). */
+        /* The reply has a second answer digit but negates it, as in "2,不是1" (2, not 1), so it is
+         * ignored. */
+        return;
     } else if (w->between > BETWEEN_MAX && w->digit->means != ON_NOT_TRUE) {
-        return; /* The second digit is an ordinary number within a sentence. */
+        /* This second digit in the reply is far from the one that gave the answer. It is taken as
+         * an ordinary number within a sentence, and ignored. */
+        return;
     } else if (w->digit->means == ON_NOT_TRUE && w->reason == 0 && p->reason == 0 &&
                r->workflow->reason[p->digit].n > 0 && w->digit->end + 2 >= p->at &&
                memchr(r->s.p + w->digit->end, ',', p->at - w->digit->end) == NULL) {
-        /* "3 2" is read like "32": the answer 3 (not true) with the listed reason 2. */
+        /* The reply "3 2" is read like "32": the answer 3 (the alert is not true), for the reason
+         * that has number 2 in the workflow's list of reasons. */
         w->reason = p->digit;
     } else {
         w->conflicts = true;
@@ -89,8 +105,8 @@ static void weigh_word(struct weighed *w, const struct sw_reply_token *p)
     }
     w->words |= BIT(p->means);
     if (p->means == ON_NOT_TRUE && p->end - p->at >= REASON_MIN * strlen("字"))
-        /* A long phrase for "not true", such as "没有的事" (no such thing), also counts as the
-         * reason that this answer needs. */
+        /* The answer that an alert is not true needs a reason. A long phrase for that answer, such
+         * as "没有的事" (no such thing), also counts as its reason. */
         w->hint = ON_NOT_TRUE;
     if (p->means != ON_ACKNOWLEDGED)
         w->last = p->means;
@@ -110,8 +126,9 @@ static bool is_clause(const struct sw_reply_token *p, const struct sw_reply_toke
     return begins && ends;
 }
 
-/* Checks whether unknown text is followed by a title, as in "王干部" or "石桥村王书记". It is then
- * a person's name and does not count as a reason. */
+/* Checks whether the unrecognised text `p` in a reply is followed by a job title, as in "王干部"
+ * (Cadre Wang) or "石桥村王书记" (Secretary Wang of Shiqiao village). It is then a person's name,
+ * and does not count as the reason for an answer. */
 static bool is_name(const struct sw_reply_text *r, const struct sw_reply_token *p)
 {
     static const char *const titles[] = {"干部", "书记", "主任", "队长",
@@ -128,8 +145,8 @@ static struct weighed weigh(const struct sw_reply_text *r, const struct sw_reply
                             const struct sw_reply_token *end)
 {
     struct weighed w = {.last = WORKFLOW_MEANINGS, .hint = WORKFLOW_MEANINGS};
-    /* Set after the first line that has an answer. Unknown text on later lines is taken as a
-     * signature. */
+    /* Becomes true after the first line of the reply that has an answer. Unrecognised text on later
+     * lines is taken as the sender's signature. */
     bool below = false;
 
     for (const struct sw_reply_token *p = from; p < end; p++) {
@@ -153,8 +170,9 @@ static struct weighed weigh(const struct sw_reply_text *r, const struct sw_reply
     return w;
 }
 
-/* Reads an answer that has a digit. The digit decides, but the answer is unsure if the words beside
- * it disagree. An answer that would close a case must be free of any doubt. */
+/* Decides the meaning of a reply's answer that is given as a digit, and stores it in *answer. The
+ * digit decides, but the answer is marked as unsure if the words beside it disagree. An answer that
+ * would close a case must be free of any doubt. */
 static void decide_digit(const struct weighed *w, struct sw_reply_answer *answer)
 {
     uint32_t others = w->words & ~BIT(ON_ACKNOWLEDGED);
@@ -168,8 +186,9 @@ static void decide_digit(const struct weighed *w, struct sw_reply_answer *answer
     if (w->hint == ON_NOT_TRUE && others == 0 && event != ON_NOT_TRUE && event != ON_HELPED)
         fits = false;
     if (event > ON_UNREACHED)
-        /* A digit for a step after the visit, such as an aid measure or an approval, is accepted
-         * whatever words come with it. */
+        /* Accompanying words can contradict only a digit that acknowledges a case or reports the
+         * result of a visit. A digit for any other action, such as an aid measure or an approval,
+         * is accepted whatever the words mean. */
         fits = true;
     answer->sure = fits && !w->conflicts && !w->doubt && !(w->digit->glued && others == 0) &&
                    !(w->asked && event == ON_NOT_TRUE) && !(w->later && event == ON_NOT_TRUE) &&
@@ -178,8 +197,9 @@ static void decide_digit(const struct weighed *w, struct sw_reply_answer *answer
         answer->means = w->last;
 }
 
-/* Reads an answer that has no digit. "属实,已帮扶" (true, and helped) counts as "helped"; any other
- * mix of meanings is unsure. */
+/* Decides the meaning of a reply's answer that is given in words only, and stores it in *answer.
+ * "属实,已帮扶" (true, and helped) counts as "helped"; any other mix of meanings is marked as
+ * unsure. */
 static void decide_words(const struct weighed *w, struct sw_reply_answer *answer)
 {
     uint32_t others = w->words & ~BIT(ON_ACKNOWLEDGED);
@@ -192,9 +212,9 @@ static void decide_words(const struct weighed *w, struct sw_reply_answer *answer
         answer->means = (others & BIT(ON_NEEDS_HELP)) != 0 && !one ? ON_NEEDS_HELP : w->last;
         answer->reason = answer->means == ON_NOT_TRUE ? w->reason : 0;
         answer->sure = answer->sure && (w->hint != ON_NOT_TRUE || answer->means == ON_NOT_TRUE);
-        /* "Not true" in words is sure only as a clause of its own with no other answer. If it is
-         * given as the label of a reason in cases.yaml, no unrecognised text may come with it
-         * either. */
+        /* A reply that says in words that the alert is not true counts as sure only if those words
+         * form a clause of their own and it gives no other answer. If the words are the label of a
+         * reason in cases.yaml, no unrecognised text may come with them either. */
         if (answer->means == ON_NOT_TRUE)
             answer->sure =
                 answer->sure && w->stated && w->words == others && (w->reason == 0 || w->rest == 0);
@@ -306,8 +326,8 @@ static void take_texts(const struct sw_reply_text *r, const struct sw_reply_toke
     answer->words = end[-1].end <= at ? SW_STR("") : sw_str_sub(r->s, at, end[-1].end - at);
     if (!sw_has_content(answer->words) || (w->digit == NULL && w->rest < REASON_MIN) ||
         (answer->means == ON_NOT_TRUE && w->rest < REASON_MIN / 2 &&
-         /* A short remark, as in "3 已核实" (3, checked), does not count as the reason for "not
-          * true". */
+         /* The answer that an alert is not true needs a reason. A short remark, as in the reply "3
+          * 已核实" (3, checked), does not count as one. */
          (w->hint == WORKFLOW_MEANINGS || w->hint == ON_NEEDS_HELP)))
         answer->words = SW_STR("");
 }

@@ -22,8 +22,9 @@ sw_time sw_expiry_of(const struct sw_engine *e, const struct sw_stream *st,
 
 void sw_expiry_apply(const struct sw_engine *e, const struct sw_stream *st, struct sw_value *field)
 {
-    /* Move the event's last day to yesterday if it ended earlier today. The last test keeps a query
-     * about a past day from doing so: there the event lasts for the whole day. */
+    /* Rules count in whole days, so an event that ended earlier today is shown to them as having
+     * ended yesterday. This is not done when a query asks about a past day (e->today is then not
+     * the day of e->now), for which the event lasts the whole day. */
     if (sw_expiry_of(e, st, field) <= e->now && field[st->end - 1].i == e->today &&
         sw_zone_day(e->rules->schema->zone, e->now) == e->today)
         field[st->end - 1].i--;

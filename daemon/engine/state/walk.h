@@ -27,7 +27,8 @@ void sw_walk_bytes(struct sw_walk *w, void *p, size_t n);
 void *sw_walk_array(struct sw_walk *w, void *p, size_t count, size_t size, size_t *cap);
 /* Saves a table of interned strings, or loads it into an empty table. */
 void sw_walk_intern(struct sw_walk *w, struct sw_intern *t);
-/* Saves or loads a history. Loading overwrites *h without freeing it. */
+/* Saves a history, such as the stored events of one household, to a snapshot, or loads it from one.
+ * Loading overwrites *h without freeing it. */
 void sw_walk_history(struct sw_walk *w, struct sw_history *h);
 /* Saves a heap, or loads it into an empty heap. */
 void sw_walk_heap(struct sw_walk *w, struct sw_heap *h);

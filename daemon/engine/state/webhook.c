@@ -40,7 +40,9 @@ struct sw_str sw_webhook_add_text(struct sw_engine *e, struct sw_str body, struc
     struct sw_json *data;
 
     if (sw_json_parse(&e->arena, body, &event, NULL) != SW_OK)
-        return body; /* Pass invalid JSON on unchanged; the gateway will report the error. */
+        /* The webhook's body is not valid JSON, so no text can be added to it. Return it unchanged;
+         * the gateway will report the error. */
+        return body;
     data = sw_json_get(event, "data");
     if (sw_json_get(data, "text") != NULL)
         return body;

@@ -29,12 +29,12 @@ static void put_directory(struct sw_buf *out, const char *path)
 static bool is_remote(int fd)
 {
     static const uint32_t remote[] = {
-        0x6969,     /* NFS */
-        0x517b,     /* SMB */
-        0xfe534d42, /* SMB2 */
-        0xff534d42, /* CIFS */
-        0x5346414f, /* AFS */
-        0x00c36400, /* Ceph */
+        0x6969,     /* statfs(2) type of the network file system NFS */
+        0x517b,     /* statfs(2) type of the network file system SMB */
+        0xfe534d42, /* statfs(2) type of the network file system SMB2 */
+        0xff534d42, /* statfs(2) type of the network file system CIFS */
+        0x5346414f, /* statfs(2) type of the network file system AFS */
+        0x00c36400, /* statfs(2) type of the network file system Ceph */
     };
     struct statfs fs;
 

@@ -1,5 +1,6 @@
-/* request.h - one request to the pages' server, on its way from routes.c to response.c. Private to
- * web/pages/. Returned strings belong to the arena of the request's call. */
+/* request.h - the state of one HTTP request for a web page or an API operation, and the functions
+ * that handle it between routing (routes.c) and responding (response.c). Private to web/pages/.
+ * Returned strings belong to the arena of the request's API call. */
 #ifndef WEB_REQUEST_H
 #define WEB_REQUEST_H
 
@@ -18,14 +19,16 @@
 /* how long after a login the user may take actions that cannot be undone */
 #define FRESH_LOGIN (15 * MINUTE)
 
-/* A request. It is allocated in the arena of its call, and is freed with that call. */
+/* The state of one HTTP request to the web pages. It is allocated in the arena of the API call
+ * (struct sw_call) that serves it, and is freed with that call. */
 struct sw_request {
     struct sw_pages *pages;
     /* the API call that holds this request's result and the events that it has queued */
     struct sw_call *call;
     struct sw_exchange *x;
     struct sw_str path;
-    struct sw_str rest;  /* the end of the path that the route's '*' matched */
+    /* The end of the URL's path that the wildcard '*' of the route matched. */
+    struct sw_str rest;
     struct sw_str form;  /* the URL-encoded body, or else the query string */
     struct sw_str etags; /* the If-None-Match header */
     /* the logged-in user; the id is empty if the request has no valid login */
@@ -41,15 +44,16 @@ struct sw_request {
     /* the file name of the HTML template that is filled with the handler's JSON result to make the
      * page */
     const char *page;
-    /* if set, the response is `body` with this MIME type, instead of the call's result */
+    /* If set, the HTTP response is the request's member `body`, sent with this MIME type, instead
+     * of the result that the handler wrote as JSON. */
     const char *type;
     struct sw_str body;
     bool is_cacheable; /* the browser may store the response and revalidate it */
     size_t n_answers;  /* the number of answers to cases that the request contains */
 };
 
-/* Handles a request: writes members to r->call->w or queues events, and returns the call's status.
- */
+/* Handles an HTTP request for a web page: writes the page's data as JSON members to r->call->w, or
+ * queues events for the engine. Returns the status of the request. */
 typedef enum sw_status sw_page_handler(struct sw_request *r);
 
 struct sw_pages {
@@ -61,7 +65,7 @@ struct sw_pages {
     /* the secret with which an external login platform signs the HTTP headers that identify a user;
      * empty if none is configured */
     struct sw_buf platform;
-    struct sw_sender *sender; /* sends login codes */
+    struct sw_sender *sender; /* Sends login codes to users' phones. */
     struct sw_login *logins;
     struct sw_county *counties;
 };
@@ -74,8 +78,9 @@ struct sw_request *sw_request_new(struct sw_pages *p, struct sw_call *call, stru
                                   const struct sw_http_incoming *in);
 /* Returns a form field, trimmed and NUL-terminated. It is empty if absent or not UTF-8 text. */
 struct sw_str sw_field(struct sw_request *r, const char *name);
-/* Returns the next value of a repeated field and advances *rest, which starts as r->form. Returns
- * an empty string after the last value. */
+/* Returns the next value of the form field `name`, which may occur several times in the request.
+ * Advances *rest, the unread part of the form, which must start as r->form. Returns an empty string
+ * after the last value. */
 struct sw_str sw_field_next(struct sw_request *r, struct sw_str *rest, const char *name);
 /* Parses a number from 1 to INT32_MAX. Returns 0 for any other text. */
 int64_t sw_number(struct sw_str text);
@@ -86,8 +91,8 @@ int64_t sw_number(struct sw_str text);
 void sw_policy_put(struct sw_buf *out);
 /* Makes the response a redirect to `path`, and returns SW_STATUS_OK. */
 enum sw_status sw_redirect(struct sw_request *r, const char *path);
-/* Sets the response to the file `name` from the copy of files/ that is compiled into the program,
- * or fails with 404. */
+/* Sets the response to the static file `name`, which is compiled into the program from the folder
+ * files/. Fails with 404 if there is no such file. */
 enum sw_status sw_send_file(struct sw_request *r, struct sw_str name);
 /* Sends a finished call's result as an HTML page or as JSON. It is the `respond` callback of the
  * calls that serve pages. */
@@ -108,8 +113,8 @@ void sw_phone_audit(struct sw_call *call, const char *kind);
  * a lost phone, and logins through an external platform are refused. */
 bool sw_phone_is_lost(struct sw_call *call, const struct sw_viewer *user);
 
-/* Counts a request of the call's viewer; a posted form counts as several. Returns SW_STATUS_OK, or
- * fails the call with 429 if that caller has made too many requests lately. */
+/* Counts a request against its user's rate limit; a posted form counts as several requests. Returns
+ * SW_STATUS_OK, or fails the request with 429 if that user has made too many lately. */
 enum sw_status sw_rate_limit(struct sw_request *r, bool is_form);
 
 /* ---- api.c -------------------------------------------------------------------------------- */
@@ -131,14 +136,17 @@ void sw_login_code_revoke(struct sw_pages *p, struct sw_str phone);
 /* Responds with the login form and status 403. After logging in, the user returns to the path of
  * this request. */
 enum sw_status sw_require_login(struct sw_request *r);
-/* Frees the login codes. */
+/* Frees the login codes that have been issued to users of the web pages. */
 void sw_logins_free(struct sw_pages *p);
 
 /* ---- phone.c ------------------------------------------------------------------------------ */
 
-/* Handle GET of /, /my, /c/NUMBER, /story/NUMBER and /opinion. */
+/* These handle GET for the cadres' phone pages: / (a redirect to the user's start page), /my (the
+ * user's cases), /c/NUMBER (one case), /story/NUMBER (its timeline) and /opinion (the feedback
+ * form). */
 sw_page_handler sw_get_home, sw_get_my, sw_get_case, sw_get_story, sw_get_opinion;
-/* Handle POST of /my, /c/NUMBER and /opinion. */
+/* These handle the forms that cadres post from their phones: /my (acknowledging cases), /c/NUMBER
+ * (answering one case) and /opinion (feedback). */
 sw_page_handler sw_post_my, sw_post_case, sw_post_opinion;
 
 /* ---- screen.c ----------------------------------------------------------------------------- */
@@ -146,10 +154,12 @@ sw_page_handler sw_post_my, sw_post_case, sw_post_opinion;
 /* Handles GET /api/v1/summary, which returns an area's totals to a wall screen or another county
  * that presents an access token. */
 sw_page_handler sw_get_summary;
-/* Reads the links to other counties' screens from the configured files. Returns the error of
- * reading a file, or SW_EINVALID if a file holds no such link. */
+/* Prepares for fetching other counties' totals. Each configured file holds the link to one county's
+ * wall display, which gives that county's address and an access token. Returns the error of reading
+ * a file, or SW_EINVALID if a file holds no such link. */
 enum sw_code sw_counties_load(struct sw_pages *p, struct sw_err *err);
-/* Frees the links and the summaries received from other counties. */
+/* Frees the addresses and access tokens of other counties that sw_counties_load() read, and the
+ * totals that were fetched from them. */
 void sw_counties_free(struct sw_pages *p);
 
 #endif

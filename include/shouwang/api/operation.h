@@ -15,7 +15,9 @@ struct sw_call;
 
 /* The outcome of a call. The values are HTTP status codes (RFC 9110, section 15). */
 enum sw_status {
-    SW_STATUS_PENDING = 0, /* the handler will call sw_call_finish() later */
+    /* The call has no outcome yet: its handler continues asynchronously and will call
+     * sw_call_finish(). */
+    SW_STATUS_PENDING = 0,
     SW_STATUS_OK = 200,
     /* a slow query has not finished yet, and the client should repeat the request */
     SW_STATUS_STILL_RUNNING = 202,
@@ -29,32 +31,42 @@ enum sw_status {
     SW_STATUS_INVALID = 422,  /* the request is well-formed, but a value is not acceptable */
     SW_STATUS_TOO_MANY_REQUESTS = 429,
     SW_STATUS_FAILED = 500,
-    SW_STATUS_UNAVAILABLE = 503 /* the same call may succeed later */
+    /* The operation is unavailable for now, and the same call may succeed later. */
+    SW_STATUS_UNAVAILABLE = 503
 };
 
 enum sw_arg_type {
     SW_ARG_TEXT,
-    SW_ARG_NUMBER, /* a whole number, not negative */
+    SW_ARG_NUMBER, /* The argument's value must be a whole number that is not negative. */
     SW_ARG_FLAG,
-    SW_ARG_DATE, /* a date such as 2026-11-21 */
-    SW_ARG_MONTH /* a month such as 2026-11 */
+    SW_ARG_DATE, /* The argument's value must be a date, such as 2026-11-21. */
+    SW_ARG_MONTH /* The argument's value must be a month, such as 2026-11. */
 };
 
-/* One argument of an operation. */
+/* Declares one argument of an operation, which is a query or command of the CLI and the HTTP
+ * API. */
 struct sw_arg {
-    /* The name in a query string or JSON body. "if_state" is the option --if-state. */
+    /* The argument's name in a query string or JSON body. On the command line, the name "if_state"
+     * becomes the option --if-state. */
     const char *name;
-    const char *placeholder; /* stands for the value in help texts: "NUMBER"; NULL for a flag */
-    const char *help;        /* the argument's help text, marked for translation with N_() */
+    /* The word that stands for the argument's value in help texts, such as "NUMBER"; NULL for a
+     * flag. */
+    const char *placeholder;
+    const char *help; /* the argument's help text, marked for translation with N_() */
     enum sw_arg_type type;
-    /* If set, the value identifies an object of this kind, such as "case" or "area". It may be
-     * pasted as a list or message prints it, and reaches the handler as a bare id. */
+    /* If set, the argument's value identifies an object of this kind, such as "case" or "area".
+     * Users may paste the id as a list or message prints it; the operation's handler gets the bare
+     * id. */
     const char *kind;
-    const char *choices; /* the allowed values, as in "month|rule|town"; NULL allows any */
+    /* The values that the argument allows, separated as in "month|rule|town"; NULL allows any
+     * value. */
+    const char *choices;
     bool is_required;
-    bool is_positional;   /* given without an option name on the command line */
-    bool is_repeated;     /* the argument takes several values */
-    char short_name;      /* a one-letter option; 0 if there is none */
+    /* True if the argument is given without an option name on the command line. */
+    bool is_positional;
+    bool is_repeated; /* the argument takes several values */
+    /* The letter of the argument's short command-line option, or 0 if it has none. */
+    char short_name;
     const char *old_name; /* the option's name in version 0.2, if it was different */
 };
 
@@ -79,10 +91,13 @@ struct sw_arg {
 #define SW_ARGS_SIGNED SW_ARG_BY(true), SW_ARG_REASON(true)
 
 enum sw_operation_kind {
-    /* a query for rows: GET; takes limit and cursor, and returns "items" and "next_cursor" */
+    /* The operation is a query that returns rows page by page. It uses HTTP GET, takes the
+     * arguments "limit" and "cursor", and returns "items" and "next_cursor". */
     SW_OP_LIST,
-    SW_OP_DOCUMENT, /* a query that returns one JSON object: GET */
-    /* a change: POST, and returns {"outcome": "done", …} or fails and changes nothing */
+    /* The operation is a query that returns one JSON object. It uses HTTP GET. */
+    SW_OP_DOCUMENT,
+    /* The operation changes something. It uses HTTP POST, and either returns {"outcome": "done", …}
+     * or fails and changes nothing. */
     SW_OP_COMMAND
 };
 
@@ -104,7 +119,9 @@ enum sw_operation_place {
 };
 
 struct sw_operation {
-    const char *name; /* a noun and a verb, or a single word: "storm release" */
+    /* The operation's name as typed on the command line: a noun and a verb, such as "storm
+     * release", or a single word. */
+    const char *name;
     /* one-line description for help texts, marked for translation with N_() */
     const char *summary;
     const char *details; /* longer help text, marked for translation with N_(); may be NULL */
@@ -125,10 +142,10 @@ struct sw_operation {
      * particular object (see `scope`), it is then enough that the caller has the required
      * permission in any area. */
     bool filters_by_area;
-    /* A person must have entered a login code within the last 15 minutes. */
+    /* If set, a person may call the operation only within 15 minutes of entering a login code. */
     bool needs_fresh_login;
-    /* Only a logged-in person may call the operation. Tokens and the CLI are refused, so it has no
-     * example. */
+    /* If set, only a logged-in person may call the operation. API tokens and the CLI are refused,
+     * so the operation has no command-line example in its help. */
     bool needs_person;
     /* The subject of the audit record that must be on disk before a person or token gets the
      * result, or NULL for none. "list/NAME" is recorded once an hour per caller, and "export/NAME"
@@ -142,20 +159,25 @@ struct sw_operation {
     /* the CLI does not use the user's login name as the author of the change if --by is missing */
     bool may_be_anonymous;
 
-    /* Reads the arguments, writes the result and returns the outcome. See call.h. */
+    /* Carries out the operation: reads the arguments from `call`, writes the result to it and
+     * returns the outcome. See call.h. */
     enum sw_status (*handler)(struct sw_call *call);
     /* If set, the CLI runs this function instead of sending the call to the daemon. It does the
      * local share of the work, and then uses sw_call_forward() or sw_call_daemon(). */
     enum sw_status (*cli_handler)(struct sw_call *call);
-    const char *event; /* type of the event that the handler sw_call_event_command() submits */
+    /* For an operation whose handler is the generic sw_call_event_command(): the type of the event
+     * that the operation submits. */
+    const char *event;
     /* for the handler sw_call_county_list(): the list to return, such as the storms or silences */
     const struct sw_county_list *list;
 
     /* the columns of a list's rows, or the members of a single result object */
     const struct sw_column *columns;
     size_t n_columns;
-    uint32_t default_limit; /* rows that the CLI prints without --limit; 0 prints all */
-    /* Prints a result for people. If NULL, the columns or the result's "text" are printed. */
+    /* The number of result rows that the CLI prints if --limit is not given; 0 prints all. */
+    uint32_t default_limit;
+    /* Prints the operation's JSON result as text for people. If NULL, the CLI prints the
+     * operation's declared columns or the result's member "text". */
     void (*render)(const struct sw_json *result, FILE *out);
     /* The handler itself writes the CSV output, and for a list also the table output, to
      * call->text. Otherwise both are generated from the JSON result. */
@@ -168,7 +190,8 @@ struct sw_operation {
 };
 #define SW_COLUMNS(array) .columns = (array), .n_columns = SW_COUNTOF(array)
 
-/* A group of operations. The array ends with a row whose name is NULL. */
+/* A group of operations that the help lists together, such as the commands that start with "case".
+ * Its array `operations` ends with a row whose name is NULL. */
 struct sw_noun {
     /* heading under which the top-level help lists these commands, marked with N_() */
     const char *section;
@@ -178,12 +201,13 @@ struct sw_noun {
 /* Returns the i-th noun, that is, group of commands such as "case", in the order of the help text.
  * Returns NULL after the last. */
 const struct sw_noun *sw_noun_at(size_t i);
-/* Returns the i-th operation of all nouns, or NULL after the last. */
+/* Returns the i-th of all the program's operations (queries and commands), or NULL after the
+ * last. */
 const struct sw_operation *sw_operation_at(size_t i);
 /* Returns the operation with exactly this name, or NULL. */
 const struct sw_operation *sw_operation_find(struct sw_str name);
-/* Returns the i-th argument, or NULL after the last. A list's own arguments are followed by "limit"
- * and "cursor". */
+/* Returns the operation's i-th argument, or NULL after the last. If the operation lists rows, the
+ * paging arguments "limit" and "cursor" follow those that it declares. */
 const struct sw_arg *sw_operation_arg(const struct sw_operation *op, size_t i);
 /* Returns the output columns and stores their number in *n, which is 0 if none are declared. */
 const struct sw_column *sw_operation_columns(const struct sw_operation *op, size_t *n);
@@ -193,10 +217,16 @@ void sw_operation_path(const struct sw_operation *op, struct sw_buf *out);
 const char *sw_operation_method(const struct sw_operation *op);
 
 enum sw_output {
-    SW_OUTPUT_JSON,      /* the result as the HTTP API returns it */
-    SW_OUTPUT_TABLE,     /* text for people, in the current language */
-    SW_OUTPUT_CSV,       /* RFC 4180 with a byte order mark, for spreadsheets */
-    SW_OUTPUT_JSON_LINES /* one row per line: the --json option of version 0.2 */
+    /* The CLI prints an operation's result as JSON, as the HTTP API returns it. */
+    SW_OUTPUT_JSON,
+    /* The CLI prints an operation's result as text for people, in the current language. */
+    SW_OUTPUT_TABLE,
+    /* The CLI prints an operation's result as CSV (RFC 4180) with a byte order mark, for
+     * spreadsheets. */
+    SW_OUTPUT_CSV,
+    /* The CLI prints each row of a result as one line of JSON, as the option --json did in version
+     * 0.2. */
+    SW_OUTPUT_JSON_LINES
 };
 
 /* Parses "json", "table" or "csv". Returns false, leaving *out unchanged, for any other word. */

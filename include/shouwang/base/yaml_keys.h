@@ -75,39 +75,49 @@ struct sw_key {
 
 /* Declares a YAML key that accepts any text and stores a struct sw_str. */
 #define SW_TEXT .kind = SW_KEY_TEXT
-/* Accepts a text that is not empty. */
+/* Declares a YAML key that accepts a text that is not empty. */
 #define SW_FILLED .kind = SW_KEY_TEXT, .lo = 1
-/* Accepts a text of 1 to n characters. */
+/* Declares a YAML key that accepts a text of 1 to n characters. */
 #define SW_FILLED_TO(n) .kind = SW_KEY_TEXT, .lo = 1, .hi = (n)
-/* Accepts a text that matches the regular expression `re`; `what` describes it in errors. */
+/* Declares a YAML key that accepts a text that matches the regular expression `re`; `what`
+ * describes it in errors. */
 #define SW_PATTERN(re, what) .kind = SW_KEY_TEXT, .pattern = (re), .wanted = (what)
-/* Accepts the source text of an expression and stores its node, a const struct sw_yaml *. */
+/* Declares a YAML key that accepts the source text of an expression and stores its parsed node, a
+ * const struct sw_yaml *. */
 #define SW_EXPRESSION .kind = SW_KEY_EXPRESSION
-/* Accepts a text, number or boolean and stores its node, a const struct sw_yaml *. */
+/* Declares a YAML key that accepts a text, number or boolean and stores its parsed node, a const
+ * struct sw_yaml *. */
 #define SW_SCALAR .kind = SW_KEY_SCALAR
-/* Accepts any number and stores a double. */
+/* Declares a YAML key that accepts any number and stores a double. */
 #define SW_ANY_NUMBER .kind = SW_KEY_NUMBER
-/* Accepts a number from `min` to `max` and stores a double. */
+/* Declares a YAML key that accepts a number from `min` to `max` and stores a double. */
 #define SW_NUMBER(min, max) .kind = SW_KEY_NUMBER, .lo = (min), .hi = (max)
-/* Accepts an integer from `min` to `max` and stores an int64_t or int32_t. */
+/* Declares a YAML key that accepts an integer from `min` to `max` and stores an int64_t or
+ * int32_t. */
 #define SW_INT(min, max) .kind = SW_KEY_INT, .lo = (min), .hi = (max)
-/* Accepts a duration such as 30d, 30 or 3y and stores the days in an int32_t. */
+/* Declares a YAML key that accepts a duration such as 30d, 30 or 3y and stores the days in an
+ * int32_t. */
 #define SW_DAYS .kind = SW_KEY_DAYS
-/* Accepts a date such as 2024-03-14 and stores an sw_day. */
+/* Declares a YAML key that accepts a date such as 2024-03-14 and stores an sw_day. */
 #define SW_DATE .kind = SW_KEY_DATE
-/* Accepts a time such as "21:00" and stores the minutes since midnight in an int32_t. */
+/* Declares a YAML key that accepts a time such as "21:00" and stores the minutes since midnight in
+ * an int32_t. */
 #define SW_CLOCK .kind = SW_KEY_CLOCK
-/* Accepts true or false and stores a bool. */
+/* Declares a YAML key that accepts true or false and stores a bool. */
 #define SW_BOOL .kind = SW_KEY_BOOL
-/* Accepts one word of `list` and stores its index in a bool, uint8_t or enum. */
+/* Declares a YAML key that accepts one word of `list` and stores its index in a bool, uint8_t or
+ * enum. */
 #define SW_WORD(list) .kind = SW_KEY_WORD, .words = (list)
-/* Accepts a map with the given key table and stores its node, a const struct sw_yaml *. */
+/* Declares a YAML key that accepts a map, whose own keys are declared in `keys`, and stores its
+ * parsed node, a const struct sw_yaml *. */
 #define SW_MAP(keys) .kind = SW_KEY_MAP, .of = &(keys)
-/* Accepts a list of the given type and stores its node, a const struct sw_yaml *. */
+/* Declares a YAML key that accepts a list of the given type and stores its parsed node, a const
+ * struct sw_yaml *. */
 #define SW_LIST(...) .kind = SW_KEY_LIST, .item = SW_SHAPE(__VA_ARGS__)
-/* Accepts a list like SW_LIST(), with at most `n` entries. */
+/* Declares a YAML key that accepts a list like SW_LIST(), with at most `n` entries. */
 #define SW_LIST_TO(n, ...) .kind = SW_KEY_LIST, .item = SW_SHAPE(__VA_ARGS__), .hi = (n)
-/* Adds an alternative type that the value may have. */
+/* Lets a YAML key's value have a second type, which is given as another type macro such as
+ * SW_BOOL. */
 #define SW_OR(...)    .or_else = SW_SHAPE(__VA_ARGS__)
 #define SW_SHAPE(...) (&(const struct sw_key){__VA_ARGS__})
 

@@ -39,7 +39,8 @@ struct sw_outbox_sink {
     /* Checks whether an operator has paused the gateway. Called at least once a second. May be
      * NULL. */
     bool (*is_paused)(void *ctx, struct sw_str gateway);
-    /* receives polled delivery reports and replies; NULL disables polling */
+    /* Receives the delivery reports and replies that the outbox fetches by polling gateways. NULL
+     * disables polling. */
     sw_sender_polled on_polled;
 };
 

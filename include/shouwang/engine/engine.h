@@ -66,7 +66,8 @@ enum sw_verdict {
     SW_VERDICT_DUPLICATE,
     /* The input is refused, and sending it again will not help. Nothing has changed. */
     SW_VERDICT_REJECTED,
-    SW_VERDICT_ERASES /* an erasure request, which the store carries out; see erase.h */
+    /* The input asks for personal data to be erased, which the store carries out; see erase.h. */
+    SW_VERDICT_ERASES
 };
 
 struct sw_engine;
@@ -184,14 +185,18 @@ bool sw_engine_case(const struct sw_engine *e, int64_t number, struct sw_case_ro
  * is about. */
 struct sw_names_asked {
     uint32_t phone, area;
-    /* True if the sender was asked, as an informant, about the case that the reply concerns. */
+    /* True if the sender of a reply was asked, as an informant, about the case that the reply
+     * concerns. */
     bool is_question;
-    bool is_open; /* True if the sender was asked which households of a whole area need help. */
+    /* True if the sender of a reply was asked the open question of which households in an area need
+     * help. */
+    bool is_open;
     /* True if the reply answers a question about a whole area and begins with the case's number. */
     bool is_numbered;
 };
-/* Checks whether a reply from this phone (11 digits) may name people, because the phone was sent a
- * message about a case. If so, fills in *out for sw_engine_replace_name(). */
+/* Checks whether personal names should be looked up in the reply `text` from this phone (11
+ * digits), because the phone was sent a message about a case. If so, fills in *out for
+ * sw_engine_replace_name(). */
 bool sw_engine_asks_for_names(const struct sw_engine *e, struct sw_str phone, struct sw_str text,
                               struct sw_names_asked *out);
 /* Replaces a personal name in a reply, so that the name need not be stored. Returns how many
@@ -211,8 +216,11 @@ bool sw_engine_is_own_code(const struct sw_engine *e, struct sw_str begin);
 
 struct sw_engine_counts {
     uint64_t households, persons, areas, cadres, teams;
-    uint64_t evaluations; /* evaluations of a household or area since the start */
-    uint64_t rule_errors; /* conditions that failed at run time since the start */
+    /* The number of times that the rules were evaluated for a household or area since start-up. */
+    uint64_t evaluations;
+    /* The number of run-time errors, such as a division by zero, in rules' conditions since
+     * start-up. */
+    uint64_t rule_errors;
     uint64_t open_cases, cases;
     uint64_t without_owner; /* the number of open cases that have no owner */
     /* The number of households that should have a cadre and have none, as of the last count. */
@@ -223,9 +231,11 @@ struct sw_engine_counts {
     /* The number of pending events that could put a household on the red level once it is
      * registered. */
     uint64_t pending_red;
-    uint64_t notices;  /* notices that are waiting to be sent */
-    uint64_t storms;   /* storms that await a supervisor's decision */
-    uint64_t doubtful; /* pending events whose person is not identified with certainty */
+    uint64_t notices; /* notices that are waiting to be sent */
+    uint64_t storms;  /* storms that await a supervisor's decision */
+    /* The number of pending events that could not be matched to a registered person with
+     * certainty. */
+    uint64_t doubtful;
     /* The number of households on each alert level; index 0 counts those without a level. */
     uint64_t by_level[8];
     bool evaluating; /* True if some households or areas still have to be evaluated today. */
@@ -277,19 +287,23 @@ uint32_t sw_engine_evaluated(const struct sw_engine *e);
 
 enum { SW_PERSISTED_COLUMNS = 64 };
 
-/* The name and columns of a table in which decisions are persisted. */
+/* The name and columns of a database table in which the engine's decisions, such as cases, are
+ * stored. */
 struct sw_persisted_shape {
     const char *name;
-    size_t n, keys; /* the number of columns; the first `keys` are the primary key */
+    /* The number of columns in the database table, and how many of them, counted from the first,
+     * form its primary key. */
+    size_t n, keys;
     struct {
         const char *name;
         /* The type of the column's values. Any column other than a key may also be NULL. */
         enum sw_cell_kind kind;
-        /* True if the store writes this column from struct sw_case_row, so that the engine only
-         * loads it. */
+        /* True if the store itself writes this database column, from a case's row (struct
+         * sw_case_row). The engine then never writes the column, and only loads it. */
         bool is_there;
-        /* If the column can name a household, the text before the id: "" or "household/". Otherwise
-         * NULL. Erasure uses it to find a household's rows. */
+        /* If this database column can hold a household's id, the text that precedes the id in it:
+         * "" or "household/". Otherwise NULL. It is used to find a household's rows when its data
+         * is erased. */
         const char *household_prefix;
     } column[SW_PERSISTED_COLUMNS];
 };
@@ -304,7 +318,8 @@ enum {
     /* The table of events that the engine itself recorded, keyed by `seq` (the first column) and
      * `n`. During replay, each row is loaded right after the input with that `seq`. */
     SW_PERSISTED_EVENTS,
-    SW_PERSISTED_COUNTY /* the table with one row of county-wide state */
+    /* The index of the database table whose single row holds the engine's county-wide state. */
+    SW_PERSISTED_COUNTY
 };
 /* Discards all decisions, such as those loaded from a snapshot, and keeps the facts. To load
  * decisions after replaying the log, call this function, then sw_engine_load_row() for every row of

@@ -19,17 +19,27 @@
 
 struct sw_engine;
 
-/* How a value is shown in a table. */
+/* The ways in which a column's values are displayed when a list is printed as a table for
+ * people. */
 enum sw_column_format {
-    /* The value is shown unchanged; the elements of an array are joined by spaces. */
+    /* The table column shows its values unchanged, and joins the elements of an array with
+     * spaces. */
     SW_FORMAT_TEXT,
-    SW_FORMAT_NUMBER, /* a number, aligned to the right */
-    SW_FORMAT_WORD,   /* a stored word, shown by its label: "open" becomes 待核实 */
-    SW_FORMAT_DAY,    /* an RFC 3339 time, cut after the date */
-    SW_FORMAT_MINUTE, /* an RFC 3339 time, cut after the minutes */
-    SW_FORMAT_COUNT,  /* a number that is left blank if 0, so that other values stand out */
-    SW_FORMAT_CLOCK,  /* microseconds since 1970, shown in the county's time; blank if 0 */
-    SW_FORMAT_MS      /* a duration in microseconds, shown in milliseconds; blank if 0 */
+    SW_FORMAT_NUMBER, /* The table column shows numbers, aligned to the right. */
+    /* The table column holds stored keywords and shows their labels for people. For example, the
+     * case state "open" becomes 待核实 (to be verified). */
+    SW_FORMAT_WORD,
+    SW_FORMAT_DAY, /* The table column holds RFC 3339 times and shows only their dates. */
+    /* The table column holds RFC 3339 times and shows them up to the minute. */
+    SW_FORMAT_MINUTE,
+    /* The table column shows numbers and leaves 0 blank, so that the other values stand out. */
+    SW_FORMAT_COUNT,
+    /* The table column holds microseconds since 1970 and shows them as the county's local time. It
+     * leaves 0 blank. */
+    SW_FORMAT_CLOCK,
+    /* The table column holds durations in microseconds and shows them in milliseconds. It leaves 0
+     * blank. */
+    SW_FORMAT_MS
 };
 
 struct sw_column {
@@ -37,11 +47,16 @@ struct sw_column {
     /* The column's title in each language. If they are NULL, the column appears only in JSON. */
     const char *chinese, *english;
     enum sw_column_format format;
-    uint8_t order;    /* tables sort columns by this number (below 64), then as declared */
-    bool is_rare;     /* tables show the column only if at least one row has a value */
-    const char *none; /* the text for an empty cell, marked with N_(); may be NULL */
-    /* If set, appends the cell's text in place of the value, and may use the whole row. Only the
-     * last column's text may have several lines. */
+    /* The column's position in a printed table (below 64). Columns with the same number appear in
+     * the order of their declaration. */
+    uint8_t order;
+    bool is_rare; /* tables show the column only if at least one row has a value */
+    /* The text that a printed table shows for an empty cell of this column, marked for translation
+     * with N_(); may be NULL. */
+    const char *none;
+    /* If set, this function appends to `out` the text that a printed table shows in this column,
+     * instead of the plain value. It may use the whole row. Only the last column's text may have
+     * several lines. */
     void (*formatter)(const struct sw_json *row, struct sw_buf *out);
 };
 /* A macro to pass to a list's ROW macro, which then expands to the list's column declarations. With
@@ -84,7 +99,8 @@ void sw_members_put(struct sw_jw *w, const struct sw_column *column, const struc
  * are left out. */
 void sw_row_put(struct sw_jw *w, const struct sw_column *column, const struct sw_cell *cell,
                 size_t n);
-/* Writes one row whose values come from a ROW macro. */
+/* Writes one row of a list to `w` as a JSON object. `ROW` is the list's X-macro, which names each
+ * column together with the expression for its value. */
 #define SW_PUT_ROW(w, columns, ROW)                                                                \
     sw_row_put(w, columns, (const struct sw_cell[]){ROW(SW_VALUE)}, SW_COUNTOF(columns))
 
@@ -97,8 +113,8 @@ struct sw_county_list {
     /* Writes all rows of the list into the JSON array that is open in `w`. `view` is a read-only
      * copy of the engine, whose arena may be used. */
     void (*put)(struct sw_engine *view, struct sw_jw *w);
-    /* Rows whose "state" has this value are listed only with --all. NULL if there is no such state.
-     */
+    /* The value of a row's member "state" that marks the row as finished. The CLI lists such rows
+     * only with the option --all. NULL if the list has no such state. */
     const char *finished_state;
 };
 

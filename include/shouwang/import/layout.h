@@ -10,26 +10,32 @@
 
 #define SW_LAYOUT_COLUMNS 96
 
-/* Maps a word in the table to an enum item, or to "true" or "false". */
+/* Maps a word that may appear in a cell of an imported spreadsheet to the value of an event's
+ * field: an enum item, "true" or "false". */
 struct sw_layout_word {
     struct sw_str word, item;
 };
 
 /* A column that the layout reads. Two columns may read the same cell. */
 struct sw_layout_column {
-    struct sw_str *header; /* the accepted titles, normalised by sw_layout_normalise() */
-    /* number of accepted titles; 0 if the table has no such column and every row gets the value
-     * `constant` */
+    /* The titles by which this column is recognised in a spreadsheet's header, normalised by
+     * sw_layout_normalise(). */
+    struct sw_str *header;
+    /* The number of titles by which this column is recognised in a spreadsheet. It is 0 if the
+     * column is not read from the spreadsheet, and every row gets the fixed value `constant`. */
     size_t n_headers;
     /* the column's first title as the layout file spells it, for error messages */
     struct sw_str label;
     struct sw_str constant;
-    /* the event field to fill; NULL for other columns, such as subject, time or key */
+    /* The event field that this spreadsheet column fills. It is NULL for a column with another
+     * purpose, such as giving the event's subject, time or key. */
     const struct sw_field *field;
     const struct sw_layout_word *word;
     size_t n_words;
-    int64_t shift; /* power of ten that converts the table's unit to the schema's: 4 for 万元 */
-    bool required; /* a table without this column is rejected */
+    /* The power of ten that converts the numbers in this spreadsheet column to the unit of the
+     * event's field. For example, it is 4 for a column in 万元 (10 000 yuan). */
+    int64_t shift;
+    bool required; /* If set, a spreadsheet that lacks this column is rejected. */
 };
 
 /* The optional columns that identify a person in addition to the identity number: name, date of
@@ -66,7 +72,8 @@ struct sw_layout {
     size_t n_ignore, n_footer, n_blank, n_files;
 };
 
-extern const struct sw_keys sw_layout_keys; /* schema of a layout file */
+/* The YAML keys that are allowed at the top level of a layout file. */
+extern const struct sw_keys sw_layout_keys;
 
 /* Loads a layout file and checks it against `schema`. Returns NULL if an error was added to `diag`.
  * Free the result with sw_layout_free(). */

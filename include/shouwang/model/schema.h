@@ -11,15 +11,21 @@
 #include <shouwang/lang/lang.h>
 
 enum sw_field_type {
-    /* an amount of money, written in yuan and stored as an int64_t number of fen (0.01 yuan) */
+    /* The event field holds an amount of money, written in yuan and stored as an int64_t number of
+     * fen (0.01 yuan). */
     SW_FMONEY,
     SW_FINT,
-    SW_FNUMBER, /* a number that may have a fraction, stored as a double */
+    /* The event field holds a number that may have a fraction, stored as a double. */
+    SW_FNUMBER,
     SW_FBOOL,
     SW_FDATE,
     SW_FSTRING,
-    SW_FPERSON, /* written as a registered person's id, stored as the person's index */
-    SW_FAREA,   /* written as a registered area's code, stored as the area's index */
+    /* The event field refers to a registered person. It is written as the person's id, and stored
+     * as the person's index in the register. */
+    SW_FPERSON,
+    /* The event field refers to a registered area. It is written as the area's code, and stored as
+     * the area's index in the register. */
+    SW_FAREA,
     SW_FENUM
 };
 
@@ -33,7 +39,7 @@ struct sw_field {
     struct sw_str name, label;
     enum sw_field_type type;
     bool optional;
-    const struct sw_enum *of; /* the allowed values, for SW_FENUM */
+    const struct sw_enum *of; /* The values that an event field of type SW_FENUM may have. */
     struct sw_value min, max; /* limits of a numeric field; SW_KUNKNOWN if not declared */
 };
 
@@ -42,12 +48,14 @@ enum sw_scope { SW_HOUSEHOLD, SW_PERSON, SW_AREA };
 /* A stream's `replaces:` setting: the period within which a row replaces an older row with the same
  * subject and key (see replace.h). */
 enum sw_replaces {
-    SW_REPLACES_NONE, /* rows accumulate and never replace each other */
+    /* Events of this type accumulate: a newer one never replaces an older one. */
+    SW_REPLACES_NONE,
     SW_REPLACES_ALL,
     SW_REPLACES_YEAR,
     SW_REPLACES_MONTH,
     SW_REPLACES_DAY,
-    /* a row replaces older rows within a period that schema.yaml declares under `periods:` */
+    /* An event of this type replaces older ones with the same subject and key within a custom
+     * period, which schema.yaml declares under `periods:`. */
     SW_REPLACES_PERIOD
 };
 
@@ -57,7 +65,9 @@ struct sw_compare {
     /* the stream that holds the register's facts about households or persons, against which a
      * department's list is checked; NULL if there is no such check */
     const struct sw_stream *facts;
-    uint32_t fact; /* index of the compared field in `facts` */
+    /* Index, among the fields of the stream `facts`, of the registered fact against which a
+     * department's list is checked. */
+    uint32_t fact;
     /* Index of the field in a department's rows that is compared with a fact in the register. If it
      * is SW_NONE, the mere presence of a row means that the fact should be true. */
     uint32_t field;
@@ -97,13 +107,17 @@ struct sw_stream {
     bool facts;
     /* an event of this type means that the person it names leaves the household on that day */
     bool leaves;
-    bool of_engine; /* `feed: engine`: only the engine produces these events */
+    /* True if only the engine itself produces events of this type (`feed: engine` in
+     * schema.yaml). */
+    bool of_engine;
     /* the period within which a new row replaces an older one: an enum sw_replaces */
     uint8_t replaces;
     /* if `replaces` is SW_REPLACES_PERIOD, the index in sw_schema.periods of the period within
      * which newer rows replace older ones */
     uint8_t period;
-    uint64_t key; /* bitmask of the fields that must be equal for one row to replace another */
+    /* A bitmask of the event type's fields that must be equal in two events for the newer to
+     * replace the older. */
+    uint64_t key;
     int32_t keep; /* retention period in days; 0 means forever */
     struct sw_compare compare;
     /* The `cap:` map of schema.yaml, which says how each field is filled from a CAP (Common
@@ -126,8 +140,12 @@ struct sw_feed {
     bool batch;
     /* each of the feed's batches lists all current rows and supersedes the older ones */
     bool cumulative;
-    int32_t rows_min, rows_max; /* expected size of a batch; 0 if not declared */
-    double missing;             /* fraction of a batch's rows that may fail to arrive */
+    /* The least and the most rows that one batch from this feed is expected to have; 0 if
+     * schema.yaml does not declare them. */
+    int32_t rows_min, rows_max;
+    /* The fraction of the rows announced for one of the feed's batches that may be refused or lost
+     * without this counting as a problem. */
+    double missing;
     /* name of the gateway over which the results of household visits are sent back to this
      * department, or empty */
     struct sw_str answers;
@@ -150,11 +168,15 @@ struct sw_schema {
     /* `unknown: refuse`: refuse events about unregistered subjects instead of holding them as
      * pending */
     bool refuse_unknown;
-    uint64_t digest; /* hash of the file; a snapshot made with a different hash is not used */
+    /* The hash of schema.yaml. An engine snapshot that was made with a different hash is not
+     * used. */
+    uint64_t digest;
     struct sw_zone *zone;
     struct sw_enum *enums;
     size_t n_enums;
-    struct sw_stream *streams; /* streams[0] holds the household facts */
+    /* The event types, indexed by stream id. streams[0] holds the facts registered about
+     * households. */
+    struct sw_stream *streams;
     size_t n_streams;
     /* in at least one stream, newer rows replace older ones (`replaces:` in schema.yaml) */
     bool any_replaces;
@@ -186,7 +208,8 @@ extern const struct sw_keys sw_schema_keys;
 #define SW_FACT_AREA 0 /* index of the area field in the household facts */
 
 #define SW_PERSON_FACTS "registry.person" /* name of the stream of person facts */
-#define SW_FACT_PERSON  0                 /* index of the person field in the person facts */
+/* The index of the field that says which person is meant, in the stream of facts about persons. */
+#define SW_FACT_PERSON 0
 
 /* Reads and validates the schema file at `path`. Returns NULL if it added any error to `diag`. Free
  * the result with sw_schema_free(). */

@@ -10,13 +10,26 @@
 /* The things that can happen to a household and that the monthly report counts. A case reaches each
  * of these milestones at most once per month. */
 enum sw_milestone_kind {
-    SW_MILESTONE_ALERT,    /* the case opened, and was not withdrawn in the same month */
-    SW_MILESTONE_TRUE,     /* the month's last visit confirmed the alert */
-    SW_MILESTONE_NOT_TRUE, /* the month's last visit found the alert untrue */
-    SW_MILESTONE_HELPED,   /* a measure was taken, or a visit found the household already helped */
-    SW_MILESTONE_CLEARED,  /* one person proposed that the risk is over, and another agreed */
-    SW_MILESTONE_RELAPSED, /* the risk returned after it was cleared */
-    /* the household was registered as monitored without having had a case in the preceding year */
+    /* For the monthly report: a household's case opened, and was not withdrawn in the same
+     * month. */
+    SW_MILESTONE_ALERT,
+    /* For the monthly report: the month's last visit to a household confirmed the alert about
+     * it. */
+    SW_MILESTONE_TRUE,
+    /* For the monthly report: the month's last visit to a household found the alert about it
+     * untrue. */
+    SW_MILESTONE_NOT_TRUE,
+    /* For the monthly report: a household received an aid measure, or a visit found that it had
+     * already been helped. */
+    SW_MILESTONE_HELPED,
+    /* For the monthly report: one person proposed that a household is no longer at risk, and
+     * another agreed. */
+    SW_MILESTONE_CLEARED,
+    /* For the monthly report: a household is at risk again after it had been declared no longer at
+     * risk. */
+    SW_MILESTONE_RELAPSED,
+    /* For the monthly report: the alerts missed a household. It was registered as monitored without
+     * having had a case in the preceding year. */
     SW_MILESTONE_MISSED,
     SW_MILESTONE_KINDS
 };
@@ -26,7 +39,8 @@ struct sw_milestone {
     /* month in which the milestone was reached, as year * 12 + month, with January as 0 */
     int32_t month;
     struct sw_str household; /* the household's id */
-    struct sw_str area;      /* the village's code when the case was last stored */
+    /* The code of the household's village at the time when its case was last stored. */
+    struct sw_str area;
     /* name of the rule that gave the alert the most points; empty if unknown */
     struct sw_str rule;
 };
