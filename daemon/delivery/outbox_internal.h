@@ -23,7 +23,9 @@ struct sw_outbox {
     struct sw_sender *sender;
     struct sw_outbox_sink sink;
     uint64_t seed;
-    uint32_t uses; /* number of calls to sw_outbox_use(), to detect a reload during a request */
+    /* How often the outbox has been given a new set of gateways by sw_outbox_use(). It shows
+     * whether the gateways were reloaded while a request was in flight. */
+    uint32_t uses;
     ev_timer timer;
     bool is_woken; /* the scheduler's timer is already set to fire immediately */
     struct sw_intern names;

@@ -20,7 +20,8 @@ enum { WORD_TIMEOUT = 1, WORD_REFUSED = 2, WORD_EMPTY = 4, WORD_UNREADABLE = 8, 
 const char *const sw_result_words[] = {"timeout",    "refused", "empty_body",
                                        "unreadable", "any",     NULL};
 
-/* The failure classes, in the order in which they are matched. */
+/* The classes into which a profile sorts a gateway's error responses, in the order in which a
+ * response is tested against them. */
 enum {
     STALE_TOKEN,
     RECIPIENT_LIMITED,
@@ -44,7 +45,8 @@ static const enum sw_answer answers[CLASSES] = {
     [RETRY] = SW_ANSWER_RETRY,
     /* the gateway rejects our timestamp, so an administrator must correct the server's clock */
     [CLOCK] = SW_ANSWER_DISABLED,
-    /* the gateway rejects the nonce, and a retry will have a new one */
+    /* The gateway rejected the request's nonce (a random value for one use). A retry will have a
+     * new one. */
     [RENONCE] = SW_ANSWER_RETRY,
     [DISABLED] = SW_ANSWER_DISABLED,
     [UNFIT] = SW_ANSWER_UNFIT,
@@ -370,8 +372,8 @@ static struct sw_outcome classify_one(struct answer a, struct sw_str phone, bool
                                       : accepted(&a, phone, arena);
     o = failure(&a, arena);
     if (!is_alone && (o.answer == SW_ANSWER_PERMANENT || o.answer == SW_ANSWER_RECIPIENT_LIMITED))
-        /* The batch failed and the recipient at fault is unknown, so each message is retried
-         * alone. */
+        /* The gateway rejected a request with several messages without saying which recipient is at
+         * fault, so each message is retried alone. */
         return outcome(&a, SW_ANSWER_RETRY, "batch", arena);
     return o;
 }

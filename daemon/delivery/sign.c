@@ -312,7 +312,8 @@ static void declare_step(struct profile_loader *l, const struct sw_yaml *map)
 
     if (symbol == NULL)
         return;
-    /* Find the step's operation. The profile was validated, so the table has a match. */
+    /* Find the operation, such as `hmac`, that this signing step names as one of its YAML keys. The
+     * profile was validated, so the array `primitives` has a match. */
     while (sw_yaml_get(map, how->word) == NULL)
         how++;
     l->p->steps[symbol->index] = (struct step){

@@ -13,7 +13,8 @@
 struct local {
     struct sw_str name;
     const struct sw_type *type;
-    uint8_t reg; /* Register that holds the variable; set by the emitter. */
+    /* The bytecode register that holds the loop variable; it is assigned when code is generated. */
+    uint8_t reg;
     /* Identifies the variable or stream that the iterated list comes from, for reporting missing
      * data. The bytecode emitter sets it with sw_emit_source(). */
     uint32_t source;
@@ -34,7 +35,8 @@ struct scope {
     struct scope *up;
     enum scope_kind kind;
     struct local *local;
-    /* The stream being read, for SCOPE_EVENT and SCOPE_GROUP. */
+    /* The event stream whose fields or groups this scope makes visible; set for SCOPE_EVENT and
+     * SCOPE_GROUP. */
     const struct sw_stream_decl *stream;
     struct sw_str event; /* Name of the event variable, e.g. e in stream.filter(e, …). */
     /* For a condition on groups of events (SCOPE_GROUP): the index of the field by which the events

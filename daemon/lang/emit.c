@@ -279,7 +279,8 @@ uint16_t sw_emit_plain(struct emitter *e, const struct node *n)
     return SW_REGISTER(r);
 }
 
-/* Implements target.name as a native function; the arguments are the target and the name. */
+/* Evaluates the selection of a field or map entry, written target.name, in the form of a C function
+ * that bytecode can call. arg[0] is the target and arg[1] the name. */
 static struct sw_value fn_select(struct native *c, const struct sw_value *arg, uint32_t n)
 {
     (void)n;

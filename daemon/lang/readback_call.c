@@ -59,8 +59,9 @@ static void describe_fired(struct readback *t, const struct node *n, bool yes)
     sw_readback_text(t, yes ? "】成立" : "】不成立");
 }
 
-/* Describes count_fired(tag). Lists the tagged rules by label if there are few of them, e.g.
- * 规则【甲】【乙】中已成立的类数, and otherwise names the tag. */
+/* Describes count_fired(tag), the number of true rules with that tag, in Chinese. The wording is
+ * "the number of kinds that hold among the rules A and B" if few rules have the tag, and otherwise
+ * names the tag instead of the rules. */
 static void describe_count_fired(struct readback *t, const struct node *n)
 {
     const struct tag *tag = &t->l->tag[n->index];
@@ -78,8 +79,8 @@ static void describe_count_fired(struct readback *t, const struct node *n)
     sw_readback_text(t, "中已成立的类数");
 }
 
-/* Describes ramp(x, lo, hi, a, b) as "starting at a points, rising in proportion to b points as x
- * rises from lo to hi". */
+/* Describes the scoring function ramp(x, lo, hi, a, b) in Chinese, as "starting at a points, rising
+ * in proportion to b points as x rises from lo to hi". */
 static void describe_ramp(struct readback *t, const struct node *n)
 {
     struct sw_str outer = t->unit;
@@ -129,8 +130,9 @@ static void note_default(struct readback *t, struct sw_str value, const char *in
     sw_buf_free(&text);
 }
 
-/* Describes the negation of x.orValue(literal), e.g. 不满足“x”（不详时按满足）. Returns false,
- * appending nothing, unless x is a name or field and the default is a literal. */
+/* Describes the negation of the condition x.orValue(literal) in Chinese, for example as "x is not
+ * met (taken as met if unknown)". Returns false, appending nothing, unless x is a name or field and
+ * the default is a literal. */
 static bool describe_opposite_default(struct readback *t, const struct node *n)
 {
     const struct node *value = sw_skip_implicit(n->arg[0]);
@@ -165,7 +167,8 @@ static void describe_default(struct readback *t, const struct node *n)
     sw_readback_text(t, "）");
 }
 
-/* Describes size(x) as a number of people (for a list of records), of characters or of elements. */
+/* Describes a call of size(x) in Chinese, as a number of people (for a list of records), of
+ * characters (for a string) or of elements. */
 static void describe_size(struct readback *t, const struct node *n)
 {
     const struct node *of = sw_skip_implicit(n->arg[0]);

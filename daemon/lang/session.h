@@ -14,8 +14,8 @@ struct symbol {
     enum symbol_kind kind;
     struct sw_str name, label, unit;
     const struct sw_type *type; /* The type that the name has in expressions. */
-    /* For a variable or stream: its index in sw_lang.source, by which it is reported as missing
-     * data. */
+    /* For a variable or stream: its index in the table sw_lang.source. An evaluation that lacks its
+     * data reports it by this index. */
     uint32_t source;
 
     /* For a variable (SYM_VAR): which of the caller's arrays of values holds it. At run time the
@@ -26,7 +26,9 @@ struct symbol {
     /* True if the evaluator is given this variable as a plain number of yuan, and must convert it
      * to the type money. */
     bool is_yuan;
-    double max_value; /* Upper bound of the variable, or 0 if none was given. */
+    /* The largest value that this declared variable can have, or 0 if its declaration gives
+     * none. */
+    double max_value;
 
     const struct sw_stream_decl *stream; /* For SYM_STREAM: the stream's declaration. */
 
@@ -39,23 +41,29 @@ struct symbol {
     /* For a named list (SYM_LIST): the source text of each entry. */
     const struct sw_text *entry;
     size_t n_entries;
-    /* For a named list: the list literal that it was last converted to, cached for the next use. */
+    /* For a named list: the syntax node of the list literal that the type checker last built from
+     * its entries, cached for the next use of the name. */
     struct node *list;
-    /* Element type of the list literal that is cached in the member `list`. */
+    /* For a named list: the element type for which the cached list literal in the member `list` was
+     * built. */
     const struct sw_type *list_type;
     /* For a named list: the enum type that all its entries were found to be items of, or NULL. */
     const struct sw_type *fits;
 };
 
-/* A variable or stream that can be reported as missing. Its index is its "source number". */
+/* The name and label of a variable or stream, for saying which data was missing when an
+ * expression's result is unknown. The index of such an entry is called a "source number". */
 struct source {
     struct sw_str name, label;
 };
 
-/* A declared rule or yearly period. */
+/* A name that expressions can give as a string: a rule, as in fired("name"), or a yearly period, as
+ * in this("name"). */
 struct named {
     struct sw_str name;
-    uint32_t index;     /* For a rule: its index in sw_frame.fired. */
+    /* For a rule: its index in sw_frame.fired, from which fired("name") reads whether the rule
+     * holds. */
+    uint32_t index;
     int32_t month, day; /* For a yearly period: the date on which it starts. */
 };
 
@@ -97,8 +105,8 @@ struct sw_lang {
     size_t n_tags, cap_tags;
     struct source *source;
     size_t n_sources, cap_sources;
-    /* For each array (bank) of variables and each slot in it, the variable's index in the table
-     * `source`. */
+    /* Maps a variable's storage place, given as an array of values (bank) and a slot in it, to its
+     * index in sw_lang.source, by which it is reported if its value is missing. */
     uint32_t *slot_source[SW_BANKS];
     size_t n_slots[SW_BANKS], cap_slots[SW_BANKS];
     const struct sw_type **enums; /* Enum types, indexed by sw_type.number - 1. */

@@ -17,12 +17,15 @@ enum step {
     STEP_ENDS,
     STEP_WHERE,
     STEP_UNLESS,
-    STEP_MAP, /* .map(e, …): computes the value that the following aggregate uses. */
+    /* The stream method map(e, …), which computes from each event the value that a following
+     * aggregate, such as sum(), uses. */
+    STEP_MAP,
     /* The method by(field), which groups events by the value of a field. STEP_BY_MONTH groups them
      * by month. */
     STEP_BY,
     STEP_BY_MONTH,
-    /* Aggregates over events. FOLD_COUNT to FOLD_DISTINCT can also be computed per group. */
+    /* The stream method count(), the first of the methods that aggregate events into one value.
+     * Those from FOLD_COUNT to FOLD_DISTINCT can also be computed per group of events. */
     FOLD_COUNT,
     FOLD_SUM,
     FOLD_MAX,

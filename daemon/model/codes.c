@@ -195,8 +195,8 @@ static enum sw_refusal check_place(struct sw_registry_change *c, uint32_t place,
     return SW_ACCEPTED;
 }
 
-/* Registers the event's code as an additional code of the area `place`, effective from the event's
- * `from` date. */
+/* Applies a registry.area event that gives the area `place` a new code: registers that code as an
+ * additional one of the area, effective from the event's `from` date. */
 static enum sw_refusal add_code(struct sw_registry_change *c, uint32_t place)
 {
     struct sw_registry *r = c->r;
@@ -235,7 +235,8 @@ static bool will_lie_in(const struct sw_registry *r, uint32_t area, uint32_t pla
     return false;
 }
 
-/* Schedules the area `place` to be merged into `whole` on the event's `from` date. */
+/* Applies a registry.area event that merges two areas: schedules the area `place` to become part of
+ * `whole` on the event's `from` date. */
 static enum sw_refusal join(struct sw_registry_change *c, uint32_t place, uint32_t whole)
 {
     struct sw_area *a = &c->r->area[place];
@@ -250,7 +251,8 @@ static enum sw_refusal join(struct sw_registry_change *c, uint32_t place, uint32
     if (rc != SW_ACCEPTED || sw_change_seen(c, &a->history))
         return rc;
     if (is_joining(c->r, place, whole))
-        return SW_ACCEPTED; /* an earlier event already announced this merge */
+        /* an earlier event has already announced that these two areas merge */
+        return SW_ACCEPTED;
     a->next_parent = whole;
     a->from = from_of(c);
     return SW_ACCEPTED;

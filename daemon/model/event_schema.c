@@ -43,7 +43,8 @@ static void put_types(struct sw_jw *w, const char *type, const char *other, bool
     sw_jw_end(w);
 }
 
-/* Returns a field's declared limit (money in yuan), or `otherwise` if it declares none. */
+/* Returns `v`, the minimum or maximum declared for an event's field, as a number for the JSON
+ * Schema; money is converted to yuan. Returns `otherwise` if no limit is declared. */
 static double bound_of(struct sw_value v, double otherwise)
 {
     if (v.kind == SW_KMONEY)
@@ -275,7 +276,8 @@ static const char *const entity_titles[SW_ENTITIES] = {
            "decline"),
 };
 
-/* Opens a schema for constraints between the fields of `data`. Close it with close_data_rule(). */
+/* Writes the opening of a JSON Schema constraint between the fields of an event's `data`. The
+ * caller writes the constraint and then calls close_data_rule(). */
 static void open_data_rule(struct sw_jw *w)
 {
     sw_jw_list(w, "allOf");

@@ -12,16 +12,21 @@
 struct sw_activator;
 
 enum sw_activation_result {
-    SW_ACTIVATION_DONE, /* the requested rules are active */
+    /* the outcome of a request to change the rules if it succeeded: the requested rules are
+     * active */
+    SW_ACTIVATION_DONE,
     /* the new rules are invalid or need an approval, so the old rules stay active */
     SW_ACTIVATION_REFUSED,
-    SW_ACTIVATION_STOPPED /* the daemon began to shut down before the outcome was known */
+    /* the outcome of a request to change the rules if the daemon began to shut down before deciding
+     * it */
+    SW_ACTIVATION_STOPPED
 };
 
 /* A request to make a new version of the rules active: the files in the rule folder, or changed
  * parameter values. */
 struct sw_activation_request {
-    /* what caused the request: "start", "reload", "rollback" or "pages" (the workbench) */
+    /* what caused this request to change the rules: "start", "reload", "rollback" or "pages" (the
+     * workbench) */
     struct sw_str origin;
     /* the person responsible and the reason, stored with the activation; may be empty */
     struct sw_str by, reason;
@@ -42,7 +47,8 @@ struct sw_activation_request {
      * -1 accepts any number. */
     int64_t concerned;
 
-    /* Receives the outcome and a report for people, which is valid during the call. May be NULL. */
+    /* Called with the outcome of the request to change the rules, and a report for people that is
+     * valid only during the call. May be NULL. */
     void (*done)(void *ctx, enum sw_activation_result result, struct sw_str text);
     void *ctx;
 };
@@ -69,17 +75,19 @@ void sw_activator_begin(struct sw_activator *a);
 /* Queues a copy of the request. Requests are decided in order, and request->done is called exactly
  * once, from the loop or from sw_activator_stop(). */
 void sw_activator_request(struct sw_activator *a, const struct sw_activation_request *request);
-/* Ends all requests with SW_ACTIVATION_STOPPED. Call this before the service is closed. `a` may be
- * NULL. */
+/* Ends all undecided requests to change the rules, with the outcome SW_ACTIVATION_STOPPED. Call
+ * this before the service is closed. `a` may be NULL. */
 void sw_activator_stop(struct sw_activator *a);
 /* Frees the activator, which may be NULL. Call this after the service is closed. */
 void sw_activator_free(struct sw_activator *a);
 
 /* Appends a one-line summary of how a change of rules affects households, cases, tasks and
- * messages, such as "新增预警40户，…". `totals` is the parsed JSON of sw_activation.preview. */
+ * messages, such as "households newly on a level 40, cases opened 38", in the user's language.
+ * `totals` is the parsed JSON of sw_activation.preview. */
 void sw_activation_totals_put(const struct sw_json *totals, struct sw_buf *out);
-/* Appends the orange and red cases that a preview would close, one per line, and the command that
- * approves this. Appends nothing if there are none. */
+/* Appends the orange and red cases that new rules would close, one per line, and the command that
+ * approves this. `preview` is the JSON that describes the effects of those rules. Appends nothing
+ * if there are no such cases. */
 void sw_ending_put(const struct sw_json *preview, struct sw_buf *out);
 
 #endif

@@ -24,7 +24,8 @@ struct batch {
     struct sw_service *service;
     struct batch *next; /* next batch in the list of spare batches */
     struct sw_commit commit;
-    struct sw_arena arena; /* holds the strings of all rows in this batch */
+    /* holds the strings of all the rows that this batch (one database transaction) writes */
+    struct sw_arena arena;
     struct sw_effects fx;
     SW_ROWS(struct sw_input) inputs;
     SW_ROWS(struct sw_outbox_change) outbox;
@@ -36,15 +37,19 @@ struct batch {
     /* some households got several events in this batch, and evaluating their rules again is
      * postponed until the batch ends */
     bool defers;
-    /* for each message in `fx`, whether the outbox has already taken it for immediate sending */
+    /* for each message that this batch stores (in `fx`), whether the outbox has already taken it
+     * for immediate sending */
     SW_ROWS(bool) claimed;
     SW_ROWS(struct sw_bundle_row) bundles;
     struct sw_purge purge;
     bool purges;
     SW_ROWS(struct sw_activation) activations;
-    /* publishers' missing sequence numbers to store; filled in just before the commit */
+    /* The rows to store that list, for each sender that numbers its events, the sequence numbers
+     * that have not arrived. They are filled in just before the commit. */
     SW_ROWS(struct sw_gaps_row) gaps;
-    bool has_gaps; /* the missing sequence numbers of some publisher changed in this batch */
+    /* true if this batch changed which sequence numbers are missing from a sender that numbers its
+     * events */
+    bool has_gaps;
     int64_t
         /* If not 0, case numbers below this one must be recorded as used before this batch is
          * committed. They are recorded in a file beside the database (marks.c), so that a restore
@@ -52,22 +57,28 @@ struct batch {
         reserves;
 };
 
-/* The missing sequence numbers of one publisher. */
+/* The sequence numbers that have not arrived from one publisher, that is, a sender that numbers its
+ * events. */
 struct gaps {
-    /* the missing numbers as last committed; `row.missing` points into `text` */
+    /* the database row with the sequence numbers that are missing from a sender's events, as last
+     * committed; `row.missing` points into `text` */
     struct sw_gaps_row row;
     struct sw_buf text;
-    /* the sequence numbers that are missing now, including changes not yet committed */
+    /* the sequence numbers of the sender's events that have not arrived, including changes not yet
+     * committed */
     struct sw_ranges missing;
     int64_t lost;
-    bool is_changed; /* `missing` has changed and must be stored with the next commit */
+    /* true if the set of missing event sequence numbers has changed and must be stored with the
+     * next commit */
+    bool is_changed;
 };
 
 /* Tracks how many of a feed's recent events were rejected. */
 struct reject_rate {
     struct sw_str feed;
     uint64_t events;
-    uint64_t refused; /* one bit for each of the last 64 events, set if it was rejected */
+    /* one bit for each of the feed's last 64 events, set if it was rejected */
+    uint64_t refused;
     /* the feed's recent rejections have reached the alarm threshold since they were last checked */
     bool has_jumped;
 };
@@ -79,7 +90,8 @@ struct sw_service {
     struct sw_writer *writer;
     struct sw_engine *engine;
     struct sw_ruleset *next_rules; /* ruleset to activate before the next input, or NULL */
-    struct sw_activation next;     /* the activation record for `next_rules` */
+    /* the record of who activates the waiting ruleset `next_rules`, and why */
+    struct sw_activation next;
     const struct sw_source *next_source;
     /* holds the strings of `next`, the record of the ruleset that waits to be activated */
     struct sw_arena next_texts;
@@ -87,14 +99,18 @@ struct sw_service {
     size_t with_writer;
     /* Log positions: of the last input applied in memory, handed to the writer, and on disk. */
     int64_t applied_pos, handed_pos, pos;
-    sw_time now; /* time of the last input, or of a later confirmation of the clock */
+    /* the service's current time: that of the last input, or of a later moment at which the system
+     * clock was confirmed to be right */
+    sw_time now;
     /* the log position to write to a file beside the database (marks.c); a database that later has
      * a shorter log is recognised as an older copy */
     int64_t marked_pos;
     /* case numbers below this one are recorded as used, so that a restore cannot reuse them
      * (marks.c) */
     int64_t reserved;
-    int clock_state; /* clock state as last logged: behind (-1), correct (0), far ahead (1) */
+    /* how the system clock compared with the service's time when that was last logged: behind (-1),
+     * correct (0) or far ahead (1) */
+    int clock_state;
     bool closing, dead;
     sw_day
         /* first day of the last month whose retention purge is complete; 0 before the first
@@ -105,7 +121,9 @@ struct sw_service {
     /* number of rows that retention has deleted from the database but that the engine still has in
      * memory */
     int64_t purged_rows;
-    struct sw_rebuild *rebuild; /* the background rebuild of the engine, or NULL */
+    /* the job that rebuilds the engine in a background thread after expired data was purged, or
+     * NULL */
+    struct sw_rebuild *rebuild;
     /* the engine must be replaced after a retention purge, as soon as all batches are committed */
     bool must_reload;
     /* JSON of a request to erase a person or household that waits to be carried out, or NULL */
@@ -116,7 +134,8 @@ struct sw_service {
     SW_ROWS(struct reject_rate) reject_rates;
     SW_ROWS(struct sw_feed_counts) feeds;
     SW_ROWS(struct gaps) gaps;
-    /* holds the names of feeds and publishers in `reject_rates`, `feeds` and `gaps` */
+    /* holds the name strings of the feeds and event senders for which the service keeps statistics
+     * (`reject_rates`, `feeds` and `gaps`) */
     struct sw_arena names;
     /* scratch memory for the input that sw_service_push() is processing */
     struct sw_arena offer;
@@ -166,14 +185,17 @@ bool sw_service_catch_up(struct sw_service *p, sw_time now);
 /* Returns the counters of the feed `name`, adding them if needed. The pointer is valid until
  * another feed is added. */
 struct sw_feed_counts *sw_service_feed(struct sw_service *p, struct sw_str name);
-/* Returns true if the feed has added fewer inputs to the current batch than every feed is
- * guaranteed, so that it may add another even if the batch is full. */
+/* Returns true if the feed has added fewer inputs to the current batch (the next database
+ * transaction) than every feed is guaranteed, so that it may add another even if the batch is
+ * full. */
 bool sw_service_has_share(const struct sw_feed_counts *f);
-/* Resets each feed's count of inputs in the current batch. Called when a new batch is started. */
+/* Resets each feed's count of the inputs that it has added to the current batch (the next database
+ * transaction). Called when a new batch is started. */
 void sw_service_reset_shares(struct sw_service *p);
-/* Checks that the offer's feed is permitted to send this event. Returns false, after answering the
- * offer, if it is not. The offer's body may be replaced by a copy in `arena` (see
- * sw_feed_set_actor()). *env is filled in if the event has a feed or a sequence number. */
+/* Checks that the feed from which the incoming event `o` came is permitted to send it. If not,
+ * rejects the event or asks for it again later, and returns false. o->body may be replaced by a
+ * copy in `arena` (see sw_feed_set_actor()). *env receives the parsed event if it has a feed or a
+ * sequence number. */
 bool sw_service_admits(struct sw_service *p, struct sw_offer *o, struct sw_envelope *env,
                        struct sw_arena *arena);
 
@@ -184,16 +206,16 @@ bool sw_service_admits(struct sw_service *p, struct sw_offer *o, struct sw_envel
  * `event` is the parsed, pseudonymised body. */
 void sw_service_gaps_note(struct sw_service *p, const struct sw_offer *o,
                           const struct sw_json *event);
-/* Adds a row to the batch for each publisher whose missing sequence numbers have changed. Call it
- * just before the batch goes to the writer. */
+/* Adds a row to the batch for each sender of numbered events whose set of missing sequence numbers
+ * has changed. Call it just before the batch goes to the writer thread. */
 void sw_service_gaps_put(struct sw_service *p, struct batch *b);
-/* Makes the missing sequence numbers that a committed batch has stored visible to sw_service_gaps()
- * and sw_service_missing(). */
+/* Publishes which event sequence numbers are missing from each sender, once the batch `b` has
+ * committed them. sw_service_gaps() and sw_service_missing() report only this committed state. */
 void sw_service_gaps_committed(struct sw_service *p, const struct batch *b);
-/* Starts tracking a publisher's missing sequence numbers from its stored row. This is the callback
- * for sw_backend.read_gaps. */
+/* Loads the stored list of the sequence numbers that have not arrived from one sender of numbered
+ * events, and goes on tracking them. This is the callback for sw_backend.read_gaps. */
 void sw_service_gaps_load(void *service, const struct sw_gaps_row *row);
-/* Frees the records of all publishers' missing sequence numbers. */
+/* Frees the lists of the sequence numbers that have not arrived from senders of numbered events. */
 void sw_service_gaps_free(struct sw_service *p);
 
 /* ---- rejected.c --------------------------------------------------------------------------- */
@@ -262,10 +284,12 @@ bool sw_service_purge(struct sw_service *p);
 /* Records the progress of the retention purge after one part of it was committed. After the last
  * part, starts rebuilding the engine if any rows were deleted. */
 void sw_service_purge_committed(struct sw_service *p, const struct sw_purge *w);
-/* Completes the background rebuild and replaces the engine with the result. On failure, returns the
- * replay's error and leaves the old engine in place. */
+/* Waits for the thread that rebuilds the engine after a purge of expired data, and replaces the
+ * engine with the result. On failure, returns the error from replaying the log and leaves the old
+ * engine in place. */
 enum sw_code sw_service_finish_rebuild(struct sw_service *p, struct sw_err *err);
-/* Cancels the background rebuild, if there is one, and waits for its thread. */
+/* Cancels the rebuilding of the engine that follows a purge of expired data, if it is running, and
+ * waits for its thread. */
 void sw_service_cancel_rebuild(struct sw_service *p);
 
 /* ---- open.c ------------------------------------------------------------------------------- */
@@ -311,11 +335,14 @@ void sw_service_apply_own(struct sw_service *p, enum sw_input_kind kind, sw_time
  * SW_TEXT_PLAIN, none are. */
 enum sw_text_kind {
     SW_TEXT_PLAIN,
-    /* an event: household ids and the phone of a cadre being registered are left unchanged */
+    /* The text to pseudonymise is an event. Household ids and the phone number of a cadre being
+     * registered are left unchanged. */
     SW_TEXT_EVENT,
-    /* a household id on its own: left unchanged even if it looks like a phone number */
+    /* The text to pseudonymise is a household id on its own. It is left unchanged even if it looks
+     * like a phone number. */
     SW_TEXT_HOUSEHOLD_ID,
-    /* a reply: the sender's phone is left unchanged if it belongs to a registered cadre */
+    /* The text to pseudonymise is a reply. The sender's phone number is left unchanged if it
+     * belongs to a registered cadre. */
     SW_TEXT_REPLY
 };
 /* Returns `text` with identity numbers, phone numbers and persons' names replaced by pseudonyms.

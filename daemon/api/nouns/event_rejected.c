@@ -95,7 +95,8 @@ static enum sw_status query(struct sw_call *call, const struct sw_rejected_filte
                                                                  : sw_call_error(call, &err);
 }
 
-/* Reads the arguments "feed" and "for". Returns false after recording an unknown value. */
+/* Fills the filter for rejected inputs from the call's arguments "feed" and "for" (the reason of
+ * the rejection). Returns false, after recording an error, if the feed or reason is unknown. */
 static bool read_filter(struct sw_call *call, struct sw_rejected_filter *filter)
 {
     filter->feed = sw_arg(call, "feed");
@@ -170,8 +171,9 @@ struct totals {
     /* how many of the rejected inputs in this request were processed; the CLI sends the numbers of
      * the others again */
     int64_t done;
-    int64_t ended;   /* rejected inputs that were now accepted or dropped */
-    int64_t refused; /* retried inputs that the service rejected again */
+    /* how many of the rejected inputs were accepted on this retry, or were dropped */
+    int64_t ended;
+    int64_t refused; /* how many of the retried inputs were rejected again */
     int64_t unfit;   /* rejected inputs that are not suitable for a retry and were skipped */
 };
 
@@ -230,8 +232,8 @@ static bool is_fact(struct sw_call *call, const struct sw_rejected_row *r, struc
            sw_str_is(r->reason, sw_refusal_name(SW_REFUSED_UNKNOWN_TYPE));
 }
 
-/* Returns the event to retry, or an empty string if the input cannot be retried. An event without a
- * time gets the time at which it first arrived. */
+/* Returns the JSON of a rejected event, ready to be submitted again, or an empty string if the
+ * input cannot be retried. An event without a time gets the time at which it first arrived. */
 static struct sw_str event_to_retry(struct sw_call *call, const struct sw_rejected_row *r,
                                     struct sw_arena *arena)
 {
@@ -309,15 +311,18 @@ enum sw_status sw_event_submit_rejected(struct sw_call *call)
 struct selected {
     int64_t number;
     sw_time at;
-    /* Index into selection.keys of the text by which a corrected version of this rejected event
-     * would be recognised (see key_of()). SW_NONE if the input is not an event. */
+    /* The index in selection.keys of a text that this rejected event shares with any corrected
+     * version of it, such as its source and id (see key_of()). SW_NONE if the input is not an
+     * event. */
     uint32_t key;
 };
 
 struct selection {
-    /* keys by which a corrected version of a selected event is recognised; see key_of() */
+    /* The texts, such as source and id, that the rejected events selected for a retry share with
+     * any corrected versions of them; see key_of(). */
     struct sw_intern keys;
-    /* for each entry of `keys`, when an event with that key was last accepted */
+    /* For each text in `keys`, which identifies a rejected event, when an event with the same text
+     * was last accepted. Such an event may be a corrected version. */
     sw_time *last_accepted;
     /* the rejected inputs still to retry or drop; the last is processed first */
     struct selected *row;
@@ -389,7 +394,8 @@ static enum sw_status skip_corrected(struct sw_call *call, struct selection *s)
     return SW_STATUS_OK;
 }
 
-/* Selects the inputs with the given numbers, so that they are processed in the given order. */
+/* Adds to `s` the rejected inputs that the call's argument "numbers" names, so that they are
+ * retried or dropped in the given order. */
 static enum sw_status select_numbers(struct sw_call *call, struct selection *s)
 {
     struct sw_rejected_filter filter = {.open_only = true};

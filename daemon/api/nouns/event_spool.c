@@ -38,10 +38,11 @@ struct spooling {
      * --pub. */
     void *zmq;
     struct sw_pub *pub;
-    /* one past the highest sequence number that the daemon had when this run began; 0 until it
-     * answers */
+    /* One past the highest event sequence number that the daemon had received from this spool when
+     * the command began; 0 until the daemon has reported it. */
     int64_t first_end;
-    /* one past the highest sequence number that the daemon had in its latest answer */
+    /* One past the highest event sequence number that the daemon has received from this spool,
+     * according to its latest answer. */
     int64_t end;
     /* Sequence number of the last event that had been broadcast at the time `since`. After
      * TRANSIT_TIME, the daemon is asked which events up to this one it lacks. */

@@ -46,7 +46,9 @@ enum sw_vote { VOTE_NONE, VOTE_LATE, VOTE_NEEDY, VOTE_COPES, VOTE_UNSURE };
 enum { VOTE_DAYS = 14 };
 
 struct sw_asked {
-    uint32_t cadre; /* the informant who was asked, or SW_NONE if this slot is empty */
+    /* the informant who was asked whether the household can cope, or SW_NONE if this slot is
+     * empty */
+    uint32_t cadre;
     uint8_t answer; /* the informant's answer, an enum sw_vote */
     uint8_t pad[3];
 };
@@ -145,7 +147,7 @@ struct sw_change {
     /* The index of this case's database row among the case rows that the current input has
      * produced, or SW_NONE if it is not written yet. */
     uint32_t row;
-    bool is_due; /* true if the case has changed since its row was last written */
+    bool is_due; /* true if the case has changed since its database row was last written */
 };
 
 /* The recipients of a notice request:
@@ -189,15 +191,16 @@ struct sw_notice_request {
 struct sw_act {
     /* The action to take, as one of the workflow events that people may trigger. */
     enum sw_case_event event;
-    uint32_t by;          /* the cadre who acts */
-    struct sw_str text;   /* the person's own words, which the step records */
+    uint32_t by; /* the cadre who takes this action on the case */
+    /* the words with which the person gave this action on the case; they are recorded in a step */
+    struct sw_str text;
     struct sw_str reason; /* the reason that the person gave for the action, as free text */
     /* The number of the reason that the person chose from the workflow's list, or 0 for none. */
     uint8_t reason_digit;
     /* The name or label of the measure of help that the person reports, or empty. */
     struct sw_str measure;
-    /* True if this is an informant's vote, and not the result of a visit or a decision on the
-     * case. */
+    /* True if this action on a case is an informant's vote, and not the result of a visit or a
+     * decision on the case. */
     bool is_vote;
     /* True if one reply gave this answer for a range of case numbers, or for "all" cases. */
     bool is_bulk;
@@ -215,23 +218,27 @@ enum sw_notice_kind {
     NOTICE_RISE,
     NOTICE_CAUSE,
     NOTICE_WITHDRAWN,
-    NOTICE_CORRECTED, /* an earlier message was wrong, but the case stays open */
+    /* a notice that an earlier message about the case was wrong, although the case stays open */
+    NOTICE_CORRECTED,
     NOTICE_REMIND,
     NOTICE_ESCALATE,
     NOTICE_COPY,
     NOTICE_HANDOVER,
-    NOTICE_ASK,      /* asks a person to take the next action */
-    NOTICE_QUESTION, /* asks an informant whether the household can cope */
-    /* Says that the case was closed, or that its household was declared out of risk. */
+    NOTICE_ASK,      /* a notice that asks a person to take the next action on a case */
+    NOTICE_QUESTION, /* a notice that asks an informant whether the household can cope */
+    /* A notice that the case was closed, or that its household was declared out of risk. */
     NOTICE_ENDED,
-    /* Reports a storm. This kind and all later ones are not about a single case. */
+    /* A notice that reports a storm. This kind of notice and all later ones in the enum are not
+     * about a single case. */
     NOTICE_STORM,
     NOTICE_OWNERS,
     NOTICE_PHONES,
     NOTICE_FEED,
-    /* Alerts the county about a hazard warning, and is sent even during the quiet hours. */
+    /* A notice that alerts the county to a hazard warning. It is sent even during the quiet
+     * hours. */
     NOTICE_WARNING,
-    NOTICE_CONFIRMATION /* confirms a reply to its sender: notify/confirmations.c */
+    /* A notice that confirms to a cadre that an answer has arrived; see notify/confirmations.c. */
+    NOTICE_CONFIRMATION
 };
 
 /* ---- dry_run.c ---------------------------------------------------------------------------- */
@@ -259,7 +266,8 @@ extern const struct sw_persisted_table sw_case_table;
 struct sw_cases *sw_cases_new(void);
 /* Frees the table of cases. */
 void sw_cases_free(struct sw_cases *all);
-/* Empties the table before cases are loaded from the database. Deletes no persisted row. */
+/* Empties the in-memory table of cases before they are loaded from the database. Deletes no
+ * database row. */
 void sw_cases_clear(struct sw_cases *all);
 /* Saves the cases to a snapshot, or loads them into a new table. */
 void sw_cases_walk(struct sw_walk *w, struct sw_cases *all);
@@ -320,8 +328,9 @@ void sw_case_close(struct sw_engine *e, uint32_t index);
 void sw_case_reopen(struct sw_engine *e, uint32_t index);
 /* Adds a case to the list of open cases, and makes it its subject's open case. */
 void sw_case_list(struct sw_engine *e, uint32_t index);
-/* Converts the levels, state and outcome of every case from the ruleset `old`, by name. An open
- * case whose state no longer exists starts again like a new alert. */
+/* Adapts every case to a new ruleset: its levels, workflow state and outcome, which are indexes
+ * into the previous ruleset `old`, are looked up again by name. An open case whose state no longer
+ * exists starts again like a new alert. */
 void sw_case_carry(struct sw_engine *e, const struct sw_ruleset *old);
 /* Appends a step by the engine to the case's record. The text is formatted as by printf(). */
 void sw_step(struct sw_engine *e, uint32_t index, enum sw_step kind, const char *format, ...)
@@ -350,11 +359,12 @@ bool sw_measure_fits(struct sw_engine *e, uint32_t subject, const struct sw_work
 /* Triggers a workflow event on the engine's behalf. The caller must know that the case's state
  * allows the event. */
 void sw_case_by_engine(struct sw_engine *e, uint32_t index, enum sw_case_event event);
-/* Ends the asking of informants when none is left to ask. Moves the case to the state that the
- * workflow's transition for `event` names as `last`, and sets that transition's outcome. */
+/* Moves the case on when no informant is left to ask. The workflow's transition for `event` has a
+ * fallback state for this (`last`); the case enters that state and gets the transition's
+ * outcome. */
 void sw_case_to_last(struct sw_engine *e, uint32_t index, enum sw_case_event event);
-/* Moves the case on when its state's time has run out. Returns false, and does nothing, if the
- * workflow has no such transition. */
+/* Moves the case to its next workflow state because the time allowed for the current one has run
+ * out. Returns false, and changes no state, if the workflow has no such transition. */
 bool sw_case_due(struct sw_engine *e, uint32_t index);
 /* Applies a "case.act" event about case/NUMBER. An action that the workflow refuses is still
  * accepted as an input, and leaves a step. An unknown case, cadre or action, or a missing field, is
@@ -397,12 +407,12 @@ bool sw_is_dealt_with(const struct sw_engine *e, const struct sw_case *c, const 
 /* Returns the number of "needs help" votes that the case's rules require before a visit, or 0 to
  * visit without asking. */
 int32_t sw_ask_of(const struct sw_engine *e, const struct sw_case *c);
-/* Returns the number of "needs help" votes required before a visit. It is the result of
- * sw_ask_of(), except that 1 becomes 2 if an informant, or the previous case, has found that the
- * household can cope. */
+/* Returns how many informants must vote "needs help" before the household is visited. This is the
+ * number that the case's rules require (sw_ask_of()), except that 1 becomes 2 if an informant, or
+ * the previous case, has found that the household can cope. */
 int32_t sw_votes_needed(const struct sw_engine *e, uint32_t index);
-/* Asks as many further informants as could decide the case. Decides it if the votes suffice or no
- * answer is awaited. */
+/* Asks further informants whether the case's household can cope, as many as could decide the case
+ * with their votes. Decides the case if the votes already suffice or no answer is awaited. */
 void sw_case_ask(struct sw_engine *e, uint32_t index);
 /* Stops waiting for the informants who have not answered, and asks further ones or decides the
  * case. The former may still answer. */
@@ -410,8 +420,8 @@ void sw_case_ask_others(struct sw_engine *e, uint32_t index);
 /* Stops waiting for one informant, to whom the question cannot be delivered, and asks another or
  * decides the case. Does nothing unless that informant's answer is awaited. */
 void sw_case_pass_over(struct sw_engine *e, uint32_t index, uint32_t cadre);
-/* Records a vote, which may decide or reopen the case. Returns false if the action is not a valid
- * vote. */
+/* Records an informant's vote on the case, which may decide or reopen it. Returns false if the
+ * action `a` is not a valid vote. */
 bool sw_case_vote(struct sw_engine *e, uint32_t index, const struct sw_act *a);
 /* Records that an informant who was asked about an area has named `n` households that need help.
  * The caller records an event for each of them. */
@@ -421,8 +431,8 @@ const struct sw_asked *sw_vote_of(const struct sw_case *c, uint32_t cadre);
 /* Returns the rule with a `question` for residents that most recently began to hold for the
  * subject, or SW_NONE if no such rule holds. */
 uint32_t sw_open_question(const struct sw_engine *e, uint32_t subject);
-/* Clears the list of informants. With `keeps_answers`, removes only those whose answer is still
- * awaited. */
+/* Clears the case's list of the informants who were asked, with their votes. With `keeps_answers`,
+ * removes only those whose answer is still awaited. */
 void sw_votes_clear(struct sw_engine *e, uint32_t index, bool keeps_answers);
 /* Returns the number of informants with this vote. */
 int32_t sw_vote_count(const struct sw_case *c, enum sw_vote said);
@@ -538,8 +548,9 @@ void sw_case_revive(struct sw_engine *e, uint32_t index);
 
 /* Marks the case as changed, so that the next sw_cases_write() writes its row. */
 void sw_case_changed(struct sw_engine *e, uint32_t index);
-/* Returns the entry that tracks the current input's changes to the case, creating it if necessary,
- * and marks the case for saving. The pointer is valid until another case changes. */
+/* Returns the struct sw_change that tracks which steps and database row the current input has
+ * produced for the case, creating it if necessary, and marks the case for saving. The pointer is
+ * valid until another case changes. */
 struct sw_change *sw_change_of(struct sw_engine *e, uint32_t index);
 /* Updates a changed case's owner and score, and adds its database row to the results of the current
  * input. Stores the row's digest and the data behind the alert in one of the case's new steps. */
@@ -572,9 +583,9 @@ void sw_notice_requests_clear(struct sw_engine *e);
 
 /* ---- basis.c ------------------------------------------------------------------------------ */
 
-/* Returns a text with the versions of the rules and parameters, and the local parameter values
- * behind the subject's hits, such as "规则集 2026.1，参数第7版，青山镇 灾损线=1（…）". The text is
- * in the engine's arena. */
+/* Returns a Chinese text for a case's record that says which rules were applied: the versions of
+ * the rule files and of the parameters, and each parameter value that is overridden for the
+ * subject's area and read by a rule that holds for it. The text is in the engine's arena. */
 struct sw_str sw_versions_of(struct sw_engine *e, uint32_t subject);
 
 /* ---- missed.c ----------------------------------------------------------------------------- */
@@ -589,9 +600,9 @@ void sw_check_missed(struct sw_engine *e, uint32_t household, bool is_new);
 /* Updates subjects, cases and the surrounding areas after a person or household has moved, or two
  * households have merged. */
 void sw_follow_moves(struct sw_engine *e, const struct sw_changed *c);
-/* Updates the household's area and its case's owner after an event has retracted facts from the
- * register. `also` is the type of the retracted event; nothing is done if it is NULL or another
- * type. Call it before the household is evaluated. */
+/* Updates the household's area and its case's owner after a reversal has retracted registered facts
+ * about it. `also` is the type of the retracted event; nothing is done if it is NULL or a type that
+ * holds no facts. Call it before the household is evaluated. */
 void sw_follow_retraction(struct sw_engine *e, uint32_t household, const struct sw_stream *also);
 /* Updates the engine after an area's code, name or parent has changed: drops cached parameter
  * values, schedules the affected subjects for evaluation, and adds a step to the area's open

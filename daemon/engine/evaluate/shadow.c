@@ -23,7 +23,8 @@ static struct sw_engine *begin(const struct sw_engine *e, struct sw_ruleset *rul
     v->ctx.is_shadow = true;
     v->ctx.no_pruning = false;
     v->ctx.fx = NULL;
-    /* The shadow engine tracks no changes, since sw_shadow_evaluate() writes its rows directly. */
+    /* The copy of the engine that evaluates the shadow ruleset needs no list of changed data to
+     * save, since sw_shadow_evaluate() writes its database rows directly. */
     v->ctx.dirty = NULL;
     v->subjects = sw_subjects_new();
     v->evaluator = sw_evaluator_new();
@@ -67,15 +68,16 @@ void sw_shadow_free(struct sw_engine *v)
 
 /* ---- comparing rulesets ------------------------------------------------------------------- */
 
-/* The comparison of two rulesets. Two rules are equivalent if they have the same name and
- * fingerprint. */
+/* The result of comparing two rulesets rule by rule. Two rules are equivalent if they have the same
+ * name and the same fingerprint, a hash of the rule's definition. */
 struct comparison {
-    /* For each rule of the first ruleset, the index of the equivalent rule in the second, or
-     * SW_NONE. */
+    /* For each rule of the first of two compared rulesets, the index of the equivalent rule in the
+     * second, or SW_NONE. */
     uint32_t there[RULES_MAX];
-    /* The rules of the second ruleset that have no equivalent in the first. */
+    /* The rules of the second of two compared rulesets that have no equivalent in the first. */
     struct sw_rule_set others;
-    bool is_same; /* True if the two rulesets have equivalent rules and the same levels. */
+    /* True if the two compared rulesets have equivalent rules and the same levels. */
+    bool is_same;
 };
 
 static bool are_levels_alike(const struct sw_ruleset *a, const struct sw_ruleset *b)
@@ -165,8 +167,9 @@ static void drop_copied_hits(const struct sw_shadow *b, uint32_t subject)
             st->hits[n_left++] = st->hits[i];
     }
     st->n_hits = n_left;
-    /* The reason why data was removed (`removal`) is not saved for a subject without hits. Clear it
-     * here too, so that the state is the same as after a restart. */
+    /* A subject's `removal`, the reason why some of its data was removed, is not saved in the
+     * database if the subject has no hits. Clear it in memory too, so that the state is the same as
+     * after a restart. */
     if (n_left == 0)
         st->removal = REMOVAL_NONE;
 }
@@ -252,8 +255,8 @@ struct change {
     sw_case_time_fn *opened_at;
     /* The new ruleset compared with the ruleset being replaced, and with the old shadow ruleset. */
     struct comparison to_was, to_then;
-    /* For each rule of the old shadow ruleset, the index of the new rule that brings it back, or
-     * SW_NONE. */
+    /* For each rule of the shadow ruleset from before this change of rules, the index of the rule
+     * in the new ruleset that restores it, or SW_NONE. */
     uint32_t back[RULES_MAX];
     /* True if this change is a full rollback: it undoes everything that the previous change of
      * rules did. */

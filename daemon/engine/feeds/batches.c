@@ -100,9 +100,9 @@ static bool amount_of(const struct sw_event *ev, int64_t *fen)
     return true;
 }
 
-/* Checks whether the event type is one whose reports replace earlier ones, although its feed
- * otherwise sends only new events. Such events are counted as rows of a full list (full_lists.c),
- * and not as rows of the feed's next batch. */
+/* Checks whether events of this type are counted as rows of a full list (full_lists.c) instead of
+ * as rows of the feed's next batch of data. That is so if each delivery of the type replaces the
+ * previous one, while the rest of the feed sends only new events. */
 static bool is_apart(const struct sw_engine *e, const struct sw_stream *st)
 {
     return st->replaces != SW_REPLACES_NONE && !e->rules->schema->feeds[st->feed_number].cumulative;
@@ -182,8 +182,8 @@ static int32_t close_amounts(struct sw_amounts *a)
     for (size_t s = 0; s < AMOUNT_STEPS; s++)
         n += a->seen[s];
     if (n < AMOUNTS_NEEDED)
-        /* There are too few amounts for a median, so they stay in the histogram for the next
-         * batch. */
+        /* The batch had too few amounts of money for a meaningful median, so they stay in the
+         * histogram and are counted with the feed's next batch. */
         return 0;
     now = median_step(a, n);
     for (uint32_t i = 0; i < n_medians; i++)
@@ -253,10 +253,11 @@ static void check_batch(struct sw_engine *e, uint32_t feed)
     check_amounts(e, feed);
 }
 
-/* Sets b->rows, the number of rows that have arrived, for a batch that is an office's full list.
- * Each row says which list it belongs to, so it counts whenever it arrived. A list that is older
- * than a complete one counts as complete. The declared sum of money is checked only if the feed has
- * sent exactly that many rows since its previous batch. */
+/* Sets b->rows to the number of rows that have arrived of the full list whose end an office has
+ * announced in `declared`. Rows count whenever they arrived, because each names its list. A list
+ * that a newer one has superseded counts as complete. Also turns off the check of the declared sum
+ * of money (b->has_sum), unless the feed has sent exactly that many rows since its previous
+ * batch. */
 static void count_by_list(const struct sw_engine *e, const struct sw_batch_report *declared,
                           struct sw_batch *b)
 {
@@ -393,8 +394,8 @@ struct sw_str sw_feed_trouble_text(const struct sw_engine *e, uint32_t feed,
     return SW_STR("");
 }
 
-/* Returns the descriptions of one feed's new troubles, such as
- * "一批应有300条，只到290条；金额约为…". */
+/* Returns a Chinese text that lists the newly found problems with a feed's data, such as
+ * "一批应有300条，只到290条" (a batch should have 300 rows, but only 290 arrived). */
 static struct sw_str fresh_text(struct sw_engine *e, uint32_t feed)
 {
     struct sw_buf out = {0};
@@ -437,8 +438,9 @@ static struct sw_str group_text(struct sw_engine *e)
     return sw_webhook_end(e, &hook);
 }
 
-/* Returns the SMS about `n` feeds with new troubles, of which `first` is the first. One feed is
- * named with its troubles. Of several, as after a network failure, only the first few are named. */
+/* Returns the SMS that reports new problems, such as silence or missing rows, in `n` feeds. `first`
+ * is the index of the first such feed. A single feed is named with its problems. If there are
+ * several, as after a network failure, only the first few names are given. */
 static struct sw_str phone_text(struct sw_engine *e, uint32_t first, uint32_t n)
 {
     const struct sw_schema *s = e->rules->schema;

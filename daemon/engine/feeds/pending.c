@@ -230,7 +230,7 @@ struct late {
      * NULL. */
     const struct sw_stream *stream, *also;
     sw_time arrived;
-    sw_day day; /* the day on which the event happened or was stated */
+    sw_day day; /* the day on which the formerly pending event happened or was stated */
 };
 
 struct retry {
@@ -329,8 +329,9 @@ static void retry_matching(struct sw_engine *e, struct retry *u)
     close_gaps(e);
 }
 
-/* Adds a step to the household's open case that says when the event arrived and how late it took
- * effect: "住院结算：2026-03-01收到，当时人或户没有登记，迟到12天". */
+/* Adds a step to the household's open case that says when a formerly pending event arrived, why it
+ * had to wait, and how many days late it took effect. The text is Chinese, and reads like "Hospital
+ * bill: received 2026-03-01, person or household not registered then, 12 days late". */
 static void add_late_step(struct sw_engine *e, const struct retry *u, const struct late *l)
 {
     uint32_t index = sw_open_case(e, l->household);
@@ -414,8 +415,9 @@ void sw_pending_retry_match(struct sw_engine *e, const struct sw_changed *change
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
         if (e->feeds->pending.at[i].identity == changed->match)
             detach_task(e,
-                        /* The county has decided who the person is, so the task that asked for that
-                         * is closed. */
+                        /* The county has decided which registered person this pending event is
+                         * about, so the event no longer needs the task that asked for that
+                         * decision. */
                         &e->feeds->pending.at[i]);
     }
     evaluate_late(e, &u);

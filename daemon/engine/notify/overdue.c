@@ -13,7 +13,8 @@ bool sw_is_for_overdue_digest(const struct sw_engine *e, const struct sw_notice 
            (sw_case_roles(e, n->index, n->to) & (SW_IS(ROLE_TOWNSHIP) | SW_IS(ROLE_COUNTY))) != 0;
 }
 
-/* Selects the notices about overdue cases: the highest level first, then the earliest deadline. */
+/* Checks whether a notice belongs in a supervisor's daily digest of overdue cases. If so, sets *key
+ * so that the notices sort by highest level first, and then by earliest deadline. */
 static bool select_overdue(struct sw_engine *e, struct sw_notice *n, const void *ctx, int64_t *key)
 {
     (void)ctx;
@@ -61,8 +62,8 @@ static struct sw_str levels_text(struct sw_engine *e, const struct sw_notice_bun
     return sw_buf_move(&out, &e->arena);
 }
 
-/* Appends one overdue case with the cadre in charge and the time by which it is late:
- * "红色石桥村张*因灾101(王干部,已超时限24小时)". */
+/* Appends one case to the Chinese text of a digest of overdue cases: its level, its short
+ * description, and in brackets the cadre in charge and how long it is overdue. */
 static void put_case(struct sw_engine *e, struct sw_buf *out, uint32_t index)
 {
     const struct sw_case *c = sw_case_at(e, index);
@@ -77,8 +78,8 @@ static void put_case(struct sw_engine *e, struct sw_buf *out, uint32_t index)
     sw_buf_char(out, ')');
 }
 
-/* Returns the text of the digest, naming as many cases as two SMS segments hold but at least one.
- * Stores that number in *named. */
+/* Returns the text of a supervisor's daily digest of the overdue cases in `d`. It names as many
+ * cases as two SMS segments hold, but at least one, and stores that number in *named. */
 static struct sw_str digest_text(struct sw_engine *e, const struct sw_notice_bundle *d,
                                  size_t *named)
 {

@@ -104,8 +104,9 @@ static bool follow_report(struct sw_engine *e, uint32_t household, struct sw_str
     return has_active_case(e, household);
 }
 
-/* Checks whether the text has only punctuation, words of agreement or politeness, and "上报".
- * Returns how often "上报" occurs, or -1 if there is any other word or no agreement at all. */
+/* Checks whether a reply only confirms a lead: it may hold nothing but punctuation, words of
+ * agreement or politeness, and the keyword "上报" (report it). Returns how often that keyword
+ * occurs, or -1 if there is any other word or no agreement at all. */
 static int count_confirmations(struct sw_engine *e, struct sw_str text)
 {
     static const char *const words[] = {"上报", "确认", "确定", "没错", "谢谢", "是", "的",
@@ -127,7 +128,9 @@ static int count_confirmations(struct sw_engine *e, struct sw_str text)
     return agrees ? count : -1;
 }
 
-/* Returns the position of the phone's newest recent report about another family, or SW_NONE. */
+/* Searches the replies that wait for a person to read them for the newest one in which this phone
+ * reported a family outside the sender's cases. Returns its position in e->replies->unhandled, or
+ * SW_NONE if none came within the time RECENT. */
 static uint32_t newest_report(const struct sw_engine *e, struct sw_str phone)
 {
     for (uint32_t i = e->replies->unhandled.n;
@@ -171,8 +174,9 @@ bool sw_lead_confirm(struct sw_engine *e, uint32_t cadre, struct sw_str text, en
 
 /* ---- a clerk assigns a listed reply to a household ---------------------------------------- */
 
-/* Checks that the schema has the household event type self.report (`st`), and that `kind` is a
- * value of its field "kind". Returns SW_ACCEPTED, or a refusal with the input's error set. */
+/* Checks the kind of hardship given for a household's report about itself. `st`, the event type
+ * self.report, must be declared for households, and `kind` must be a value of its field "kind".
+ * Returns SW_ACCEPTED, or a refusal with the input's error set. */
 static enum sw_refusal check_kind(struct sw_engine *e, const struct sw_stream *st,
                                   struct sw_str kind)
 {
@@ -193,15 +197,19 @@ static enum sw_refusal check_kind(struct sw_engine *e, const struct sw_stream *s
     return SW_REFUSED_BAD_FIELD;
 }
 
-/* The report about a household that the command "reply.place" makes out of an unhandled reply. */
+/* A report that a household is in difficulty. It is made when a clerk assigns an SMS reply, which
+ * the engine could not handle, to that household with the command "reply.place". */
 struct report {
     uint32_t household;
-    bool is_lead;                   /* a cadre reported the family; otherwise it is a self-report */
-    const struct sw_stream *stream; /* the event type self.report */
-    struct sw_str kind;             /* the kind of hardship, for a self-report */
+    /* true if a cadre reported the family's hardship, and false if the family reported it itself */
+    bool is_lead;
+    /* the event type self.report, which records that a family has reported its own hardship */
+    const struct sw_stream *stream;
+    struct sw_str kind; /* the kind of hardship, if the family has reported it itself */
 };
 
-/* Adds the report to the household's history, as family.named or as self.report. */
+/* Adds a report of hardship to the household's history as an event: family.named if a cadre
+ * reported the family and the rules have that type, and otherwise self.report. */
 static void record_report(struct sw_engine *e, const struct report *r)
 {
     if (r->is_lead && e->rules->decision[FAMILY_NAMED] != 0)

@@ -47,8 +47,9 @@ bool sw_unhandled_add(struct sw_engine *e, struct sw_str phone, struct sw_str te
 bool sw_unhandled_is_listed(const struct sw_engine *e, struct sw_str phone, struct sw_str text);
 /* Removes the reply at `position` from the list of unhandled replies and from the database. */
 void sw_unhandled_remove(struct sw_engine *e, uint32_t position);
-/* Returns the position of the reply/NUMBER that a command is about. Returns SW_NONE, with the
- * input's refusal set, if the command is malformed or the reply is not listed. */
+/* Finds the reply that an operator's command names in its subject, reply/NUMBER, and returns its
+ * position in the list of replies that a person has to read. Returns SW_NONE, with the input's
+ * refusal set, if the command is malformed or the reply is not listed. */
 uint32_t sw_unhandled_of_command(struct sw_engine *e, const struct sw_envelope *env);
 /* Removes from the list of unhandled replies those of this phone that were not understood or were
  * refused. Call it after an accepted answer. Replies about other families stay listed. */
@@ -62,10 +63,11 @@ enum { ANSWER_CASES_MAX = 64 };
 /* The open cases that a phone may answer for. Those that wait for its answer come first. Within
  * each of the two groups the newest comes first, because the sender has read about it last. */
 struct sw_answerable {
-    /* the indexes of the cases, those waiting for an answer first; allocated in the engine's
-     * arena */
+    /* the indexes of the open cases that a phone may answer for, first those that wait for its
+     * answer; allocated in the engine's arena */
     uint32_t *index;
-    /* how many of the cases wait for this phone's answer, and how many do not */
+    /* how many of the open cases that a phone may answer for are waiting for its answer, and how
+     * many are not */
     uint32_t waiting, others;
 };
 
@@ -82,8 +84,8 @@ uint32_t sw_sent_last(const struct sw_engine *e, uint32_t phone, uint8_t event, 
  * returns their number, or 0 if the answer is ambiguous. */
 uint32_t sw_resolve_unnumbered(const struct sw_engine *e, const struct sw_reply_answer *answer,
                                uint32_t phone, const struct sw_answerable *found, uint32_t *index);
-/* Stores in `index` those of the answer's numbered cases that the phone may answer for, and returns
- * their number. */
+/* Looks up the case numbers that an answer in an SMS reply gives. Stores in `index` the indexes of
+ * those cases that the phone may answer for, and returns how many there are. */
 uint32_t sw_resolve_numbered(const struct sw_engine *e, const struct sw_reply_answer *answer,
                              uint32_t phone, uint32_t *index);
 /* Guesses which of the cases in `found` an answer is meant for: the only one whose number differs
@@ -100,9 +102,10 @@ struct sw_families {
     size_t waiting, n;
 };
 
-/* Returns the text with case numbers in place of the surnames, household numbers and counts
- * ("三户") that refer to these families. A text that has one of their case numbers is returned
- * unchanged. *unsure is set if a surname fits several of them. */
+/* Rewrites an SMS reply so that it refers to the sender's cases, `known`, by case number. It
+ * replaces surnames, household numbers and counts such as "三户" (three households). A text that
+ * already has one of these case numbers is returned unchanged. *unsure is set if a surname fits
+ * several of the families. */
 struct sw_str sw_number_families(struct sw_engine *e, struct sw_str text,
                                  const struct sw_families *known, bool *unsure);
 
@@ -124,7 +127,8 @@ uint32_t sw_question_owed(const struct sw_engine *e, uint32_t phone, uint32_t *i
  * are fine) is removed and sets *rest_copes. */
 struct sw_str sw_vote_to_digits(struct sw_engine *e, uint32_t phone, struct sw_str text,
                                 bool *rest_copes);
-/* Checks whether each of the `n` answers only names a case, or says that it needs help. */
+/* Checks whether a reply merely picks out families in need: each of its `n` answers is either a
+ * bare case number or says clearly that the family needs help. */
 bool sw_picks_families(const struct sw_reply_answer *answer, size_t n);
 /* Completes the `n` answers of a reply to a question about several families. The families that the
  * reply names need help. An answer "copes" is appended for the others, but only if the question
@@ -146,26 +150,37 @@ bool sw_reply_names(struct sw_engine *e, uint32_t phone, struct sw_str text);
  * another family. Where two words of the same length match, the later class wins. */
 enum sw_word_class {
     WORD_ORDINARY,
-    WORD_MEMBER, /* a member of the household: "儿子" (son), but "儿子家" is another household */
-    WORD_TITLE, /* the title of an official, which may follow a surname */
-    /* a verb that may be followed by any short unknown word, as in "养了蜜蜂" (keeps bees) */
+    /* The class of the words in a reply that denote a member of the household, such as "儿子"
+     * (son). In contrast, "儿子家" (the son's family) is another household. */
+    WORD_MEMBER,
+    /* the class of the words in a reply that are an official's title, which may follow a surname */
+    WORD_TITLE,
+    /* The class of the verbs after which a short unknown word in a reply is not taken for a
+     * person's name, as in "养了蜜蜂" (keeps bees). */
     WORD_VERB,
-    WORD_OPENER,    /* introduces a new person at the start of a clause: "有个…" (there is a) */
-    WORD_ELSEWHERE, /* points to another household: "另一" (another), "我家" (my family) */
+    /* The class of the words that introduce a new person at the start of a clause in a reply, such
+     * as "有个" (there is a). */
+    WORD_OPENER,
+    /* The class of the words by which a reply points to a household other than that of the case,
+     * such as "另一" (another) or "我家" (my family). */
+    WORD_ELSEWHERE,
     WORD_CLASSES
 };
 
 /* The known words of each enum sw_word_class, as a NULL-terminated array of strings of
  * blank-separated words. */
 extern const char *const *const sw_vocabulary[WORD_CLASSES];
-/* Characters that suggest a person or another household when they are not part of a known word. */
+/* The Chinese characters that suggest, when they are not part of a known word, that an SMS reply is
+ * about a person or a household outside the sender's cases. */
 extern const char sw_name_characters[];
 
 /* ---- mentions.c --------------------------------------------------------------------------- */
 
 /* The families that a reply mentions. */
 struct sw_mentions {
-    bool has_other; /* the text names another family, or has words that could be a name */
+    /* true if the reply names a family outside the sender's cases, or has words that could be such
+     * a name */
+    bool has_other;
     /* how many registered households outside the sender's cases the reply names */
     uint32_t households;
     /* the first household outside the sender's cases that the reply names, or SW_NONE */

@@ -15,8 +15,9 @@
 
 enum { WHO_MAX = 3, LIST_CHARACTERS = 80 };
 
-/* The stages of the dialogue with a cadre, as stored by sw_dialogue_set_stage(). Each reply that is
- * not understood advances the stage, and an accepted answer resets it. */
+/* How far the SMS exchange with a cadre has got in clarifying replies that were not understood.
+ * Each such reply advances the stage, and an accepted answer resets it. sw_dialogue_set_stage()
+ * stores the stage. */
 enum {
     DIALOGUE_CLEAR,
     DIALOGUE_OFFERED,
@@ -72,9 +73,10 @@ static struct sw_str which_text(struct sw_engine *e, const struct sw_answerable 
     return sw_fill(e, e->rules->wording.text[TEXT_CLARIFY_MANY], pairs, SW_COUNTOF(pairs));
 }
 
-/* Repeats the question that the sender was asked about the case `about`, or in the last message if
- * `about` is SW_NONE. Informants have other answers to choose from than visitors do. Returns false
- * if there was no such question. */
+/* Sends an informant the question whether a family can cope once more: the one about the case
+ * `about`, or the one in the last message if `about` is SW_NONE. The general help text would not
+ * do, because informants answer differently from cadres who visit. Returns false if there was no
+ * such question. */
 static bool ask_again(const struct dialogue *t, uint32_t about)
 {
     uint32_t index[ANSWER_CASES_MAX] = {about};
@@ -397,8 +399,9 @@ static struct sw_str with_numbers(const struct dialogue *t, const struct sw_ment
     for (uint32_t i = sw_sent_last(e, t->phone, CASE_EVENTS, last); i-- > 0;) {
         if (sw_vote_of_phone(e, last[i], t->phone) != NULL &&
             !sw_case_is_asking(e, sw_case_at(e, last[i])))
-            /* Also recognise the families that the last message asked this informant about, even if
-             * the voting on their cases has ended since. */
+            /* An informant's reply may name any family that the last message asked about. Add those
+             * cases to the ones looked for in the reply, even if the voting on them has ended
+             * since. */
             index[n++] = last[i];
     }
     text = sw_number_families(e, text, &(struct sw_families){index, found.waiting, n}, unsure);
@@ -448,9 +451,10 @@ static bool answers_all_named(const struct dialogue *t, const struct sw_mentions
     return true;
 }
 
-/* Sets a reply aside for a person to read. A repeated text gets no response, unless there is a
- * household to offer as a lead, because an automatic reply would otherwise keep the exchange going
- * for ever. */
+/* Lists a reply that may be about a family outside the sender's cases for a person to read, and
+ * informs the sender. A repeated text gets no response, unless it names a household that could be
+ * reported as a lead, because a phone that replies automatically would otherwise keep the exchange
+ * going for ever. */
 static void set_aside(const struct dialogue *t, const struct sw_mentions *m, enum sw_aside aside)
 {
     if (aside != ASIDE_LAST || m->households > 0 ||

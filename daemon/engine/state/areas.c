@@ -93,7 +93,8 @@ struct row {
     /* The household that the event is about, or SW_NONE for an event about an area. Events of one
      * day are sorted by it. */
     uint32_t household;
-    /* The position at which the event was collected, which keeps the sort stable. */
+    /* The position at which this event was added to an area's collected events. It breaks ties, so
+     * that sorting them is stable. */
     uint32_t order;
     const struct sw_value *field;
 };
@@ -202,7 +203,8 @@ static bool next_of_area(void *ctx, struct sw_cursor *c)
     struct rows *g;
 
     (void)ctx;
-    /* The cursor stores this pointer as const, but open_area() allocated it as writable. */
+    /* Copy the pointer to the area's collected events with memcpy() to drop its const. The cursor
+     * stores it as const, but open_area() allocated the memory as writable. */
     memcpy(&g, &c->from, sizeof(g));
     if (g->next == g->n)
         return false;

@@ -121,7 +121,7 @@ static inline bool sw_is_cause(const struct sw_engine *e, const struct sw_hit *h
 
 /* Creates an empty table of subjects. */
 struct sw_subjects *sw_subjects_new(void);
-/* Frees the table and the hits of its subjects. */
+/* Frees the table of all subjects, and their hits. */
 void sw_subjects_free(struct sw_subjects *all);
 /* Saves the subjects and their hits to a snapshot, or replaces them with those of a snapshot. */
 void sw_subjects_walk(struct sw_walk *w, struct sw_subjects *all);

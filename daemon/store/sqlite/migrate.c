@@ -11,7 +11,8 @@
 #include <shouwang/base/log.h>
 #include <unistd.h>
 
-/* The lines of migration_1.sql, which the Makefile turns into C strings. */
+/* Migration to version 1, which creates the first tables. The Makefile turns the lines of
+ * migration_1.sql into these C strings. */
 static const char *const schema_1[] = {
 #include "migration_1.inc"
     NULL};
@@ -170,8 +171,9 @@ static enum sw_code add_columns_15(struct sw_db *db, struct sw_err *err)
         rc = sw_db_query_int(
             db, "SELECT count(*) FROM pragma_table_info('message') WHERE name = 'course'", &has,
             err);
-    /* Fill in the new tracking columns for messages that have no delivery status yet, so that they
-     * are tracked like new ones. */
+    /* Set the newly added columns `course` and `case_stage`, which track whether a delivery is
+     * confirmed, for existing messages that have no delivery status yet. They are then tracked like
+     * new messages. */
     if (rc == SW_OK && has > 0)
         rc = sw_db_exec(db,
                         "UPDATE message SET course = 'under_way', case_stage = iif(number IS NULL, "

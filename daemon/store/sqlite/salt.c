@@ -35,12 +35,15 @@ struct salted {
 };
 
 struct salter {
-    struct sw_db db;      /* the store's connection, with the SQL statements of this migration */
-    struct salted *cases; /* each case's new salt and latest hash, sorted by case number */
+    struct sw_db db; /* the store's connection, with the SQL statements of this migration */
+    /* for each case, sorted by number: its new random salt, and the latest hash in the chain of its
+     * steps */
+    struct salted *cases;
     size_t n, cap;
     struct hash_pair link;
-    int64_t id;         /* id of the last step processed */
-    int64_t mismatches; /* number of stored hashes that failed verification */
+    int64_t id; /* the row id of the last case step whose hashes the migration has recomputed */
+    /* how many of the stored hashes of case steps did not match when the migration verified them */
+    int64_t mismatches;
     struct sw_err *err;
 };
 
@@ -109,7 +112,8 @@ static void chain_step(struct salter *s, struct salted *c, const struct sw_step_
 static enum sw_code salt_next(struct salter *s, bool *more)
 {
     struct sw_store_cursor u = sw_db_cursor(&s->db, SALT_NEXT);
-    struct salted no_case = {0}; /* used for a step whose case is missing */
+    /* stands in for the salt and hash chain of a step's case if that case is not in the database */
+    struct salted no_case = {0};
     struct salted *c = &no_case;
     struct sw_seal content = {{0}};
     struct sw_seal stored[2];

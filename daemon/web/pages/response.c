@@ -1,5 +1,6 @@
-/* response.c - sends the result of a page's call, filled into its template or as JSON, and serves
- * the embedded copies of files/. Compression is left to the reverse proxy. */
+/* response.c - sends the response for a web page: the result of the API call behind it, either
+ * filled into an HTML template or as JSON. It also serves the static files that are compiled in
+ * from files/. Compression is left to the reverse proxy. */
 #include "request.h"
 #include "template.h"
 #include <shouwang/base/crypt.h>
@@ -65,8 +66,8 @@ enum sw_status sw_redirect(struct sw_request *r, const char *path)
     return SW_STATUS_OK;
 }
 
-/* Returns the sentence that explains a failed call to a cadre. The problem's detail has one line
- * per error, and the last one is shown. */
+/* Returns the sentence that explains to a cadre why an API call failed. The "detail" of the call's
+ * error document has one line per error, and the last line is shown. */
 static struct sw_str failure_text(struct sw_request *r, struct sw_call *call)
 {
     struct sw_str detail = sw_json_text(sw_call_parse(call, sw_buf_view(&call->out)), "detail");
@@ -86,8 +87,8 @@ static struct sw_str failure_text(struct sw_request *r, struct sw_call *call)
                            r->n_answers > 0 ? "没有办成。" : "", SW_STR_ARG(last));
 }
 
-/* Replaces a failed call's error document by {"says": message, "back": path}, the form that
- * phone.js and says.html expect. */
+/* Replaces a failed API call's error document by {"says": message, "back": path to return to}. The
+ * cadres' mobile pages show this form, through their script phone.js or the template says.html. */
 static void put_failure(struct sw_request *r, struct sw_call *call)
 {
     const struct sw_json *document = SW_OBJECT(call, {"says", failure_text(r, call)},

@@ -19,8 +19,10 @@ struct sw_submission;
 enum sw_caller_kind {
     /* a local user with access to the control socket or the database, who may do everything */
     SW_CALLER_LOCAL,
-    SW_CALLER_PERSON, /* a person who is logged in to the web pages */
-    SW_CALLER_TOKEN   /* another system, with an API token */
+    /* the caller of the operation is a person who is logged in to the web pages */
+    SW_CALLER_PERSON,
+    /* the caller of the operation is another system, identified by an API token */
+    SW_CALLER_TOKEN
 };
 
 struct sw_call {
@@ -58,8 +60,10 @@ struct sw_call {
     /* writer for the members of the JSON result object, which is already open */
     struct sw_jw w;
     struct sw_jw rows; /* writer for the JSON array of a list's rows, which is already open */
-    FILE *text;        /* for operations whose result is text; becomes the member "text" */
-    int exit_code;     /* exit code for the CLI; nonzero if the call succeeded but found faults */
+    /* the stream to which a handler writes a plain-text result; it becomes the member "text" of the
+     * JSON result */
+    FILE *text;
+    int exit_code; /* exit code for the CLI; nonzero if the call succeeded but found faults */
     /* a database query failed, so the call ends with status 503 whatever its handler returns */
     bool has_store_failed;
     /* the command is still in progress, so its outcome is "running" instead of "done" */
@@ -77,8 +81,8 @@ struct sw_call {
      * those after them are private to api/. */
     struct sw_buf row_text, detail, notes;
     struct sw_json *last_parent,
-        /* The array of the repeated argument that most recently got a value, and that value. They
-         * make appending the next value fast. */
+        /* The JSON array of the multi-valued argument to which a value was last added, and that
+         * value. They are remembered so that the next value can be appended without a search. */
         *last_value;
     char *captured;
     size_t captured_size;
@@ -126,7 +130,7 @@ struct sw_str sw_arg(const struct sw_call *call, const char *name);
 const struct sw_json *sw_arg_values(const struct sw_call *call, const char *name);
 /* Returns a numeric argument, or `fallback` if it was not given. */
 int64_t sw_arg_number(const struct sw_call *call, const char *name, int64_t fallback);
-/* Returns whether a flag was set. */
+/* Returns whether the call's boolean argument `name` was set. */
 bool sw_arg_flag(const struct sw_call *call, const char *name);
 /* Replaces an argument's value by a copy of `value`, or removes it if `value` is empty. */
 void sw_arg_set(struct sw_call *call, const char *name, struct sw_str value);
@@ -183,8 +187,8 @@ enum sw_status sw_call_error(struct sw_call *call, const struct sw_err *err);
 /* Records a confirmation or hint. It becomes an entry of "notes", which the CLI prints to stderr.
  */
 void sw_call_note(struct sw_call *call, const char *fmt, ...) SW_PRINTF(2, 3);
-/* Counts one row of a list. Returns true if it is on the requested page, and the handler is then to
- * write it to call->rows. */
+/* Counts one more row of the paginated list that the call returns. Returns true if the row is on
+ * the requested page, and the handler is then to write it to call->rows. */
 bool sw_call_next_row(struct sw_call *call);
 /* Returns the most rows that a list's handler needs to produce: all rows up to the end of the
  * requested page, plus one to detect a next page. */
@@ -212,8 +216,9 @@ struct sw_json *sw_call_object(struct sw_call *call, const struct sw_member_text
  * engine's reason. Returns the event's id. Only in the daemon. */
 struct sw_str sw_call_submit(struct sw_call *call, const char *type, struct sw_str subject,
                              const struct sw_json *data);
-/* Sets a function that is called for each queued event that repeats an earlier one. It returns why
- * the earlier event was refused, which then fails this call too, or an empty string. */
+/* Sets a callback for events from sw_call_submit() that turn out to repeat an earlier event. The
+ * callback returns why the earlier event was refused, which then fails this call too, or an empty
+ * string if it was not. */
 void sw_call_on_repeat(struct sw_call *call,
                        struct sw_str (*first_refusal)(struct sw_call *call, struct sw_str subject,
                                                       struct sw_str event_id));
@@ -230,10 +235,10 @@ enum sw_status sw_call_activate(struct sw_call *call, struct sw_activation_reque
  * argument identifies the event's subject, such as a case or household, and all other arguments
  * become the event's data. */
 enum sw_status sw_call_event_command(struct sw_call *call);
-/* Handles a query that returns the rows of op->list, one of the engine's lists such as storms or
- * silences. Rows in the list's finished state are left out, unless the operation has a flag "all"
- * and it is set. With op->filters_by_area, a row is returned only if its "area" or one of its
- * "cases" lies in the caller's areas. */
+/* Handles a query that returns the rows of one of the engine's lists, such as storms or silences;
+ * the operation's member `list` says which. Entries that have ended are left out, unless the
+ * operation has a flag "all" and it is set. If the operation has `filters_by_area`, a row is
+ * returned only if its "area" or one of its "cases" lies in the caller's areas. */
 enum sw_status sw_call_county_list(struct sw_call *call);
 
 /* ---- for the daemon ----------------------------------------------------------------------- */

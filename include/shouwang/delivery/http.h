@@ -42,7 +42,9 @@ struct sw_http_result {
     enum sw_http_end end;
     int status;
     struct sw_str body; /* the first `answer_max` bytes of the response body */
-    bool is_cut;        /* the body was longer than `answer_max` */
+    /* true if the response body was cut off, because it was longer than the request's
+     * `answer_max` */
+    bool is_cut;
     /* the Retry-After header converted to seconds; empty if absent */
     struct sw_str retry_after;
     const char *error; /* description of the failure, or NULL if a response arrived */

@@ -14,26 +14,33 @@
 #include <stdio.h>
 
 #define PROOF_FORMAT "shouwang proof 2"
-/* The name of the earlier format of proofs, whose hashes have no salt and no content digest; see
- * store/record.h. */
+/* The format name in older proofs (printed, verifiable records of a case), whose hashes have no
+ * salt and no content digest; see store/record.h. */
 #define PROOF_FORMAT_1 "shouwang proof 1"
-/* The title with which the printed page of a proof begins. */
+/* The title with which a proof, the printed and verifiable record of a case, begins. It means "case
+ * ledger of early warnings against a return to poverty". */
 #define PROOF_TITLE "防返贫预警个案台账"
-/* The line that separates the page from the JSON in a printed proof. */
+/* The line that separates the readable page from the JSON in a proof, the printed and verifiable
+ * record of a case. It means "machine-readable record below, do not alter". */
 #define PROOF_MARK "-----以下为机读记录，请勿改动-----"
 
-/* Writes the proof of a case as members of the open object. Returns SW_ENOTFOUND if there is no
- * such case, and SW_EBAD if stored rule files do not match their digest. */
+/* Writes the proof of the case `number`, a verifiable record of its steps, messages and rules, as
+ * members of the JSON object that is open in `w`. Returns SW_ENOTFOUND if there is no such case,
+ * and SW_EBAD if stored rule files do not match their digest. */
 enum sw_code sw_proof_make(struct sw_query *q, int64_t number, struct sw_jw *w, struct sw_err *err);
-/* Writes one step with its hashes as an object, as it appears in a proof's "steps". */
+/* Writes one step of a case, with its hashes, as a JSON object. This is the form that it has in the
+ * array "steps" of a proof, the verifiable record of a case. */
 void sw_proof_step_json(struct sw_jw *w, const struct sw_sealed_step *s);
-/* Appends the page of a proof, in Chinese, to `out`. */
+/* Renders a proof, the verifiable JSON record of a case, as a readable Chinese page, and appends
+ * that to `out`. */
 void sw_proof_page(const struct sw_json *proof, struct sw_buf *out);
-/* Prints a complete proof: the page, PROOF_MARK and the JSON. */
+/* Prints a proof, the verifiable record of a case, in full: the readable page, the separator line
+ * PROOF_MARK and the JSON. */
 void sw_proof_print(const struct sw_json *proof, FILE *out);
-/* Appends one step, given as sw_proof_step_json() writes it, in the wording of the page. `in_brief`
- * leaves out the parameters and facts that its rules read. `offset` is the time zone in seconds
- * east of UTC, and `arena` is used for parsing. */
+/* Appends one step of a case as readable Chinese text, worded as on the case's printed proof.
+ * `step` is the JSON from sw_proof_step_json(). `in_brief` leaves out the parameters and facts that
+ * its rules read. `offset` is the time zone in seconds east of UTC, and `arena` is used for
+ * parsing. */
 void sw_proof_step(const struct sw_json *step, int32_t offset, bool in_brief,
                    struct sw_arena *arena, struct sw_buf *out);
 
@@ -44,8 +51,8 @@ struct sw_proof_check {
     void *ctx;
     /* Set by sw_proof_check(): the parsed JSON of the proof. */
     const struct sw_json *proof;
-    /* another version of the program printed the proof, so only its JSON was checked, not its
-     * page */
+    /* true if another version of the program printed the case's proof, so that only its JSON was
+     * checked, and not the readable page above it */
     bool is_page_skipped;
 };
 
