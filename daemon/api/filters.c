@@ -71,7 +71,8 @@ bool sw_filter_level(struct sw_call *c, struct sw_str *word)
     while (rs != NULL && n < WORDS_MAX && n <= sw_ruleset_levels(rs)) {
         names[n] = sw_ruleset_level(rs, n);
         labels[n] = sw_str(sw_label(names[n]));
-        /* Drop a label that only repeats the level's name, as in English. */
+        /* Drop a translated label that is the same as the level's name, as happens when the user's
+         * language is English. */
         if (sw_str_eq(labels[n], names[n]))
             labels[n].n = 0;
         n++;

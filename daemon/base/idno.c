@@ -26,9 +26,9 @@ static int number(const char *p, int n)
     return v;
 }
 
-/* Checks whether the number starts with a province code, or with 81 to 83 for residents of Hong
- * Kong, Macao and Taiwan. A foreigner's number starts with 9, then the province and a three-digit
- * country code (GA 2102-2023). */
+/* Checks whether the identity number `p` starts with a province code, or with 81 to 83 for
+ * residents of Hong Kong, Macao and Taiwan. A foreigner's number starts with 9, then the province
+ * and a three-digit country code (standard GA 2102-2023). */
 static bool is_region(const char *p)
 {
     int two = number(p[0] == '9' ? p + 1 : p, 2);

@@ -18,7 +18,9 @@ struct builder {
     struct sw_str text; /* the whole JSON text that is being parsed */
     struct sw_json *root;
     struct sw_json *open[SW_JSON_DEPTH]; /* stack of the arrays and objects being parsed */
-    struct sw_json *last[SW_JSON_DEPTH]; /* last child added to each entry of `open` */
+    /* For each array or object that is still being parsed (the stack `open`), the child that was
+     * added last. */
+    struct sw_json *last[SW_JSON_DEPTH];
     uint32_t depth;
     struct sw_str key;
     const char *fault;

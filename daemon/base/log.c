@@ -101,8 +101,9 @@ static void begin_line(struct sw_buf *line, sw_time at, enum sw_log_level level,
     sw_buf_printf(line, "level=%s component=%s msg=\"%s\"", level_names[level], component, msg);
 }
 
-/* Applies the rate limit and returns true if the message may be logged. If earlier lines were
- * suppressed and their minute is over, first appends a line with their count. */
+/* Applies the limit on log lines per minute for this pair of `component` and `msg`, and returns
+ * true if the message may be logged. If lines were suppressed in an earlier minute, first appends
+ * to `line` a log line with their count. */
 static bool admit(const char *component, const char *msg, sw_time at, struct sw_buf *line)
 {
     struct repeat *r = &repeats[((uintptr_t)component * 31 + (uintptr_t)msg) / 8 % REMEMBERED];

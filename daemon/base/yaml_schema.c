@@ -1,9 +1,10 @@
-/* yaml_schema.c - generates JSON Schema (draft 2020-12) from a key table.
+/* yaml_schema.c - generates JSON Schema (draft 2020-12) from a key table, the struct sw_keys that
+ * lists the keys which a YAML map may have.
  *
- * Every table becomes its own definition under $defs, so tables can refer to each other and the
- * output stays flat. The schema is applied to the values that an editor's YAML 1.2 parser produces,
- * so it accepts several JSON types where the loader does; a text may look like a number, for
- * example. */
+ * Every key table becomes its own definition under $defs, so that they can refer to each other and
+ * the output stays flat. The schema is applied to the values that an editor's YAML 1.2 parser
+ * produces, so it accepts several JSON types where the loader does; a text may look like a number,
+ * for example. */
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
@@ -179,7 +180,8 @@ static void put_only(struct printer *p, const char *word, const char *name)
     sw_jw_end(&p->w);
 }
 
-/* Writes a oneOf constraint that requires exactly one of the keys marked SW_ONE_OF. */
+/* Writes a JSON Schema oneOf constraint, which requires a YAML map to have exactly one of those
+ * `keys` that are marked SW_ONE_OF. Writes nothing if none is marked. */
 static void put_choice(struct printer *p, const struct sw_keys *keys)
 {
     bool begun = false;
@@ -233,8 +235,8 @@ static void put_conditionals(struct printer *p, const struct sw_keys *keys)
         sw_jw_end(&p->w);
 }
 
-/* Writes a schema for key names that accepts the names in the table and any that match
- * `pattern`. */
+/* Writes a JSON Schema for the key names of a YAML map. It accepts the names that `keys` lists, and
+ * any name that matches the regular expression `pattern`. */
 static void put_names(struct printer *p, const struct sw_keys *keys, const char *pattern)
 {
     sw_jw_object(&p->w);
@@ -306,8 +308,9 @@ void sw_keys_schema(const struct sw_keys *keys, const char *title, struct sw_buf
     put_string(&p, "title", title);
     put_table(&p, keys);
     sw_jw_map(&p.w, "$defs");
-    /* Write one JSON Schema definition for each key table that was referred to. A definition can
-     * refer to further tables and append them to p.seen, so p.n_seen grows during this loop. */
+    /* Write one JSON Schema definition for each description of a YAML map (struct sw_keys) that the
+     * schema has referred to. A definition can refer to further ones and append them to p.seen, so
+     * p.n_seen grows during this loop. */
     for (size_t i = 0; i < p.n_seen; i++)
         put_definition(&p, p.seen[i]);
     sw_jw_end(&p.w);

@@ -155,7 +155,8 @@ static void drop_command(struct words *w, struct sw_str spelling)
     }
 }
 
-/* Prints the summaries of the commands of one noun. Returns false if there is no such noun. */
+/* Prints a summary of each command whose first word is `noun`, such as "gateway" in `gateway list`.
+ * Returns false if no command begins with that word. */
 static bool print_noun(const char *noun, FILE *to)
 {
     const struct sw_operation *op;
@@ -193,8 +194,8 @@ static void collect_candidates(struct candidates *c, const char *noun)
         struct sw_str first;
 
         do {
-            /* An old name may have the form "NAME=ARGUMENT". The split leaves ARGUMENT in
-             * `rest`. */
+            /* A command's former name may have the form "NAME=ARGUMENT", if it implies an argument.
+             * Only NAME is wanted here; the split leaves ARGUMENT in `rest`. */
             sw_str_split(&rest, '=', &name);
             sw_str_split(&(struct sw_str){name.p, name.n}, ' ', &first);
             if ((noun != NULL && !is_same_word(first, sw_str(noun))) ||
@@ -374,7 +375,8 @@ static enum sw_status parse_arguments(struct sw_call *call, const struct words *
             break;
         status = take_option(call, option, typed);
     }
-    while (status == SW_STATUS_OK && optind <= w->argc) /* the words after "--" */
+    /* Take the words after "--", which getopt_long() leaves unparsed, as positional arguments. */
+    while (status == SW_STATUS_OK && optind <= w->argc)
         status = add_positional(call, argv[optind++]);
     sw_buf_free(&letters);
     return status;
@@ -398,7 +400,8 @@ static void add_defaults(struct sw_call *call)
         sw_arg_set(call, "limit", sw_arena_printf(&call->arena, "%u", op->default_limit));
     if (call->output == SW_OUTPUT_JSON_LINES && op->list != NULL &&
         op->list->finished_state != NULL)
-        /* In version 0.2, lists printed with --json included finished items. That stays so. */
+        /* Imply --all for a list printed with --json, because version 0.2 included finished items
+         * in such lists. */
         sw_arg_set(call, "all", SW_STR("true"));
 }
 

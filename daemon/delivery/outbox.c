@@ -128,8 +128,9 @@ static void start(struct sw_outbox *o, struct sw_item *first, struct sw_outbox_t
         ask_lease(o, it, 0, now);
     }
     sw_item_twin(first, NULL);
-    /* Mark the first message as `sending` last, and ask to be notified only of that commit. Commits
-     * are ordered, so it confirms the whole batch. */
+    /* Request the lease for the batch's first message after those for all the others, and ask to be
+     * notified only when this one is committed to the database. Commits are ordered, so it confirms
+     * the leases of the whole batch. */
     ask_lease(o, first, first->handle, now);
 }
 
@@ -208,9 +209,10 @@ static void on_timer(struct ev_loop *loop, ev_timer *timer, int events)
 
 /* ---- public functions --------------------------------------------------------------------- */
 
-/* Reserves a request for a new message and fills *lease, if the message can be sent at once. Always
- * returns false for a gateway that sends batches, because the messages for the other recipients are
- * created a moment later and should share the request. */
+/* Checks whether the new message `m` can be sent at once. If so, counts it against the limits of
+ * its gateway and its recipient, fills *lease and returns true. Always returns false for a gateway
+ * that sends batches, because the messages for the other recipients are created a moment later and
+ * should share the request. */
 bool sw_outbox_claim(struct sw_outbox *o, const struct sw_message_row *m,
                      struct sw_outbox_change *lease)
 {

@@ -11,19 +11,23 @@ enum sw_verdict_of { OF_FALSE, OF_TRUE, OF_UNKNOWN, OF_ERROR };
 
 /* The forecast for one rule: how its condition and its hit change if no new event arrives. */
 struct sw_ahead {
-    /* result of the condition on the explained day; false if the rule is not in force */
+    /* The result of the rule's condition on the day being explained, from which the forecast
+     * starts. It is false if the rule is not in force. */
     enum sw_verdict_of first;
     bool counted; /* the rule contributes to the score and level on the day being explained */
-    /* the first later day on which the rule's condition has a different result, or SW_DAY_NEVER */
+    /* The first future day on which the rule's condition will have a different result if no new
+     * event arrives, or SW_DAY_NEVER. */
     sw_day when_day;
     enum sw_verdict_of when_to;
     /* the first later day on which the rule starts or stops contributing to the score, or
      * SW_DAY_NEVER */
     sw_day hit_day;
-    /* The simulated state of the rule's hit. This member and those below are filled in by
-     * sw_look_ahead(). */
+    /* The state of the rule's hit while future days are simulated to forecast it. sw_look_ahead()
+     * fills in this member and the following ones. */
     struct sw_hit hit;
-    sw_day next_day; /* the next day on which the forecast must evaluate the rule */
+    /* The next simulated day on which the rule must be evaluated, while forecasting how its result
+     * will change. */
+    sw_day next_day;
     bool is_referenced;
     /* the index of a feed that has been silent for too long and whose missing events could make the
      * rule false, so that a new hit must not add to the score; SW_NONE if there is no such feed */

@@ -12,7 +12,7 @@
 
 enum { NEAR_DAYS = 365 };
 
-/* Returns "false", "true", "unknown" or "error". */
+/* Returns the name of the result of a rule's condition: "false", "true", "unknown" or "error". */
 static const char *verdict_name(enum sw_verdict_of v)
 {
     static const char *const names[] = {
@@ -64,7 +64,8 @@ static bool as_number(struct sw_value v, double *out)
 
 /* ---- subexpressions ----------------------------------------------------------------------- */
 
-/* The result of one subexpression on the explained day. */
+/* The result of one subexpression of a rule's condition, on the day for which the rule is being
+ * explained. */
 struct subexpr_result {
     enum sw_verdict_of truth;
     struct sw_value left, right; /* the operands, if the subexpression is a comparison */

@@ -62,8 +62,8 @@ void sw_trial_advance_to(struct sw_trial *t, sw_day day)
 
 /* ---- one CloudEvent ----------------------------------------------------------------------- */
 
-/* Starts a CloudEvent in t->event. `at` is the test entry to cite in errors. If `id` is NULL, an id
- * is generated. */
+/* Starts writing, into t->event, a CloudEvent that a rule test will send to the engine. `at` is the
+ * place in the test's YAML to cite in errors. If `id` is NULL, an id is generated. */
 static void begin_event(struct sw_trial *t, const struct sw_yaml *at, struct sw_str type,
                         const struct sw_yaml *id, sw_day day, const char *kind,
                         struct sw_str subject)
@@ -166,7 +166,8 @@ static struct sw_str place_of(struct sw_trial *t, const struct sw_yaml *facts)
                             fact_text(facts, "village", is_near ? t->village : SW_STR("某村")));
 }
 
-/* Sends a registry.household event. An empty `area` leaves the household's area unchanged. */
+/* Sends the household facts that the entry `m` of a rule test gives to the engine, as a
+ * registry.household event. An empty `area` leaves the household's area unchanged. */
 static void feed_facts(struct sw_trial *t, const struct sw_test_entry *m, struct sw_str household,
                        struct sw_str area)
 {
@@ -192,7 +193,8 @@ static void feed_facts(struct sw_trial *t, const struct sw_test_entry *m, struct
     end_event(t);
 }
 
-/* Sends a registry.person event with the person's facts. `facts` may be NULL. */
+/* Registers a person of a rule test as a member of `household`, by sending the engine a
+ * registry.person event with the person's `facts`, which may be NULL. */
 static void feed_person(struct sw_trial *t, struct sw_str name, const struct sw_yaml *facts,
                         sw_day on, struct sw_str household)
 {
@@ -221,8 +223,9 @@ static void register_person(struct sw_trial *t, struct sw_str name, struct sw_st
         feed_person(t, name, NULL, t->e->today, household);
 }
 
-/* Registers the persons and areas that an event refers to, unless they exist. Persons join the
- * event's household, and areas are placed in the main household's township. */
+/* Registers the persons and areas that the event `m` of a rule test refers to, unless they exist.
+ * Persons join `household`, and areas are placed in the township of the household that the test is
+ * about. */
 static void register_named(struct sw_trial *t, const struct sw_test_entry *m,
                            struct sw_str household)
 {
@@ -320,7 +323,8 @@ static void register_household(struct sw_trial *t, const struct sw_test_entry *m
         feed_facts(t, m, id, place_of(t, m->data));
 }
 
-/* Registers a household unless it exists. If `facts` is NULL, only its village is set. */
+/* Registers the household `id` of a rule test, with the facts that the test gives for it, unless it
+ * exists. If `facts` is NULL, only its village is set. */
 static void register_with_facts(struct sw_trial *t, const struct sw_yaml *facts, struct sw_str id)
 {
     struct sw_test_entry m = {.kind = ENTRY_FACTS, .y = facts, .data = facts, .on = t->e->today};
@@ -336,7 +340,8 @@ static void register_mentioned(struct sw_trial *t, const struct sw_test_entry *m
     register_with_facts(t, NULL, id);
 }
 
-/* Marks every feed as always up to date, except those that the test lists under `stale:`. */
+/* Marks every feed as always up to date for a rule test, except those that the test lists under
+ * `stale:` in order to simulate an office that has stopped sending data. */
 static void setup_feeds(struct sw_trial *t)
 {
     const struct sw_schema *s = t->e->rules->schema;

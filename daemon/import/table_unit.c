@@ -1,6 +1,7 @@
-/* table_unit.c - finds the unit of a table's amounts. A table can declare it in a line of units
- * below the header, in a column's title, or in a note above or below the table ("单位：万元"), in
- * this order of precedence. The layout's `unit:` applies only if the table declares none. */
+/* table_unit.c - finds the unit of the amounts of money in an imported table. A table can declare
+ * it in a line of units below the header, in a column's title, or in a note above or below the
+ * table, in this order of precedence. A typical note is "单位：万元" (unit: 10 000 yuan). The
+ * layout's `unit:` applies only if the table declares none. */
 #include "table_internal.h"
 #include <shouwang/base/i18n.h>
 
@@ -30,8 +31,8 @@ static bool drop_to(struct sw_str *s, const char *word)
     return there;
 }
 
-/* Returns the text before the next punctuation mark or 和, and advances *rest past that
- * separator. */
+/* Returns the text of *rest up to the next punctuation mark or 和 ("and"), and advances *rest past
+ * that separator. */
 static struct sw_str next_word(struct sw_str *rest)
 {
     static const char *const signs[] = {"(", ")", "[", "]",  ":",  ",",  ";",  "/",
@@ -49,8 +50,9 @@ static struct sw_str next_word(struct sw_str *rest)
     return all;
 }
 
-/* Strips the words around a unit, as in "单位万元" or "金额均以万元为单位". Returns true if those
- * words announce a unit. */
+/* Strips from *s the Chinese words around a unit of money, leaving for example 万元 (10 000 yuan)
+ * of "单位万元" (unit: 10 000 yuan) or "金额均以万元为单位" (all amounts are in units of 10 000
+ * yuan). Returns true if the stripped words announce a unit. */
 static bool strip_words(struct sw_str *s)
 {
     static const char *const ends[] = {"为单位", "计", "计算", "计量", "填列", "填报", "列示"};
@@ -95,8 +97,9 @@ static bool is_foreign(struct sw_str word)
 
 /* ---- titles ------------------------------------------------------------------------------- */
 
-/* Removes the unit from the end of a title such as 金额(万元), 金额(单位:万元) or 金额/万元, and
- * returns it. Returns NULL if there is none. */
+/* Removes the unit of money from the end of a column's title and returns it, or returns NULL if
+ * there is none. Examples are 金额(万元), 金额(单位:万元) and 金额/万元, which all mean "amount in
+ * 10 000 yuan". */
 static const struct unit *take_unit(struct sw_str *title)
 {
     struct sw_str rest = *title;
@@ -160,8 +163,9 @@ static enum sw_code read_note(struct sw_table *t, const struct sw_csv_row *row, 
     return SW_OK;
 }
 
-/* Searches the last lines for a note such as "注：金额单位为万元". A note differs from a data row
- * by its empty time column. */
+/* Searches the last lines of an imported table for a note that declares its unit of money, such as
+ * "注：金额单位为万元" (note: amounts are in 10 000 yuan). A note differs from a data row in that
+ * its time column is empty. */
 static enum sw_code read_notes_below(struct sw_table *t, struct sw_err *err)
 {
     enum { LINES = 12 };

@@ -21,10 +21,15 @@ int zframe_events(void *socket);
  * buffer and this copy are wiped after use. Initialise it to zero. */
 struct zframes {
     struct sw_buf bytes;
-    size_t *end; /* offset in `bytes` of the end of each frame */
+    /* For each frame of a received ZeroMQ message, the offset in `bytes` at which it ends. */
+    size_t *end;
     size_t n, cap;
-    size_t dropped;          /* number of excess frames that were discarded */
-    size_t size;             /* total bytes of all frames, including the discarded ones */
+    /* The number of frames that were discarded because the received message had more than the
+     * caller allowed. */
+    size_t dropped;
+    /* The total size in bytes of the received message's frames, including any that were discarded
+     * because there were too many. */
+    size_t size;
     int fd;                  /* descriptor of the connection that delivered the message, or -1 */
     char key[SW_CURVE_SIZE]; /* the sender's authenticated CURVE key, or empty */
 };

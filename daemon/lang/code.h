@@ -32,10 +32,11 @@ enum space { IN_BANK, IN_REGISTER = SW_BANKS, IN_CONSTANT, IN_EVENT, IN_GROUP };
 #define SW_OPERAND_SPACE(o)      ((o)&7U)
 #define SW_OPERAND_INDEX(o)      ((unsigned)(o) >> 3)
 
-/* Operands of the loop instructions NEXT and LOOP: b is 1 if later instructions may address the
- * fields of the current element directly, as operands of the kind IN_GROUP. This is done for a list
- * of records, unless the loop is inside a query over events. c is then 1 + the number of the
- * variable or stream to report as missing data when such a field is unknown. */
+/* Notes on the operands b and c of NEXT and LOOP, the bytecode instructions that loop over a list.
+ * b is 1 if the loop's body may address the fields of the current list element directly, as
+ * operands of the kind IN_GROUP. This is done for a list of records, unless the loop is inside a
+ * query over events. c is then 1 + the number of the variable or stream to report as missing data
+ * when such a field is unknown. */
 
 /* Gives the frame's pointer to one of the evaluator's own arrays of operands: registers, constants,
  * event fields or group values. */
@@ -65,10 +66,13 @@ struct amount {
 /* One time window that selects events from a stream, such as within(days(30)). */
 struct window {
     enum step step;
-    /* Days before today: within() sets `to`, older_than() sets `from`, and between() sets both. For
-     * ends_within(), `to` is days after today. */
+    /* The bounds of a time window that selects events, in days before today. The rule language's
+     * within() sets `to`, older_than() sets `from`, and between() sets both. For ends_within(),
+     * `to` is in days after today. */
     struct amount from, to;
-    int32_t month, day; /* First day of the yearly period, for STEP_PERIOD and STEP_YEAR. */
+    /* The month and day on which a yearly period begins, if this time window selects the events of
+     * the current period, as this_year() and this("period") do in a rule. */
+    int32_t month, day;
 };
 
 enum { WINDOWS_MAX = 6, ENDINGS_MAX = 3, WHERES_MAX = 6 };
@@ -78,8 +82,9 @@ enum { WINDOWS_MAX = 6, ENDINGS_MAX = 3, WHERES_MAX = 6 };
 struct ending {
     uint16_t stream;
     uint32_t source;
-    /* Indexes of the field that must be equal in an event and in the event that cancels it through
-     * unless(), each in its own stream. Both are -1 if unless() has no key. */
+    /* In the rule language, S.unless(T, key) drops an event of the stream S once an event of T with
+     * the same value in the field `key` follows. These are the indexes of that field in S and in T.
+     * Both are -1 if no key is given. */
     int16_t key, other_key;
     uint64_t need;
     struct code *where[WHERES_MAX];
@@ -92,7 +97,9 @@ struct folding {
     /* The kind of the value that each event contributes to the aggregate, e.g. money for a sum of
      * amounts. */
     enum sw_kind kind;
-    /* Index of the aggregated field; -1 if `value` is used or there is no argument. */
+    /* The index of the event field that this aggregate, such as sum(f), is computed over. It is -1
+     * if the argument is an expression, which is then compiled into `value`, or if there is no
+     * argument. */
     int16_t field;
     /* Bytecode that computes the value that each event contributes to the aggregate. NULL if that
      * value is simply a field or the aggregate has no argument. */
@@ -114,17 +121,21 @@ struct read {
     /* The stream's index in sw_lang.source. It is added to sw_frame.missing to report the stream as
      * missing data when the query's result is unknown. */
     uint32_t source;
-    /* Shortest retention period of the streams read, in days; 0 for no limit. */
+    /* The shortest retention period of the streams that this query over events reads, in days; 0
+     * for no limit. */
     int32_t retention;
     uint32_t n_fields;
-    /* Index of the event field with the end date if a time window uses that date, otherwise -1. */
+    /* The index of the field that holds an event's last day, if this query selects events by that
+     * day, as open() and ends_within() do. Otherwise -1. */
     int16_t end;
-    int16_t key; /* Index of the field to group by, for STEP_BY. */
+    /* The index of the event field by which this query groups its events, if it uses by(). */
+    int16_t key;
     struct folding folding;
     struct code *where[WHERES_MAX];
     struct window window[WINDOWS_MAX];
     struct ending ending[ENDINGS_MAX];
-    /* The number of months given to by_month(). Used only if the events are grouped. */
+    /* The number of months over which this query groups its events, as given to by_month() in the
+     * rule. It is unused if the events are not grouped. */
     struct amount months;
     /* The aggregates to compute for each group of events. Bytecode addresses group[i] as value i +
      * 1 of the group; value 0 is the group's key. */
@@ -142,9 +153,9 @@ struct read {
 struct uses {
     uint16_t *stream;
     uint16_t *absence;
-    /* The streams whose lack of events can make the program true, each paired with a stream in
-     * which the subject must have events for that to apply. sw_prog_absence_pairs() gives the
-     * encoding. */
+    /* The streams in which a lack of events can make the compiled expression true. Each entry is
+     * (precondition << 16 | stream id). The precondition is 0, or the id of another stream in which
+     * the subject must have events for the lack to matter. */
     uint32_t *wait;
     uint32_t *slot[SW_BANKS];
     uint32_t *rule;
@@ -161,7 +172,9 @@ struct sw_prog {
     const struct node *root;
     struct uses uses;
     bool is_daily;
-    /* Subexpressions of a condition; see sw_lang_explain(). */
+    /* If this program is a rule's condition, its separately compiled subexpressions, which are
+     * evaluated to explain the condition's result. They are compiled only after
+     * sw_lang_explain(). */
     const struct sw_subexpr *subexpr;
     size_t n_subexprs;
 };
@@ -173,7 +186,8 @@ void sw_code_put(const struct code *code, struct sw_buf *out);
  * code may refer to. Returns NULL if the code is valid; otherwise returns a static message and
  * stores the index of the offending instruction in *where. */
 const char *sw_code_verify(const struct code *code, size_t n_reads, uint32_t *where);
-/* Returns the four letters that describe an instruction's operands; see ops.h. */
+/* Returns four letters that give the kinds of a bytecode instruction's operands, in the notation
+ * that ops.h defines. */
 const char *sw_op_operands(enum op_code op);
 
 /* ---- evaluation: vm.c, read.c ------------------------------------------------------------- */

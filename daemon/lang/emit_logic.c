@@ -110,8 +110,9 @@ static void emit_relation(struct emitter *e, const struct relation *r, uint8_t a
     e->top = top;
 }
 
-/* Emits a comparison into register `r`, as an && chain with a single term. Returns false, emitting
- * nothing, if there is no specialised instruction for the operand types. */
+/* Emits bytecode that stores the result of the comparison `n` in register `r`. It reuses the
+ * instructions for operands of &&, as if the comparison were the only such operand. Returns false,
+ * emitting nothing, if there is no specialised instruction for the compared types. */
 bool sw_emit_relation(struct emitter *e, const struct node *n, uint8_t r)
 {
     struct relation relation = relation_of(e, n);

@@ -17,8 +17,9 @@ struct sw_value sw_fn_ne(struct native *c, const struct sw_value *arg, uint32_t 
     return sw_value_bool(!sw_value_equal(arg[0], arg[1]));
 }
 
-/* Returns true if the two arguments compare as `one` or `other`. Comparisons with NaN are false,
- * and kinds that have no ordering give a "no such overload" error. */
+/* Compares arg[0] with arg[1], and returns the value true if their order is either `one` or
+ * `other`, such as "less" or "equal" for <=. Comparisons with NaN are false, and kinds that have no
+ * ordering give a "no such overload" error. */
 static struct sw_value ordered(const struct sw_value *arg, enum order one, enum order other)
 {
     enum order o = sw_value_order(arg[0], arg[1]);

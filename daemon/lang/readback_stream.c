@@ -1,17 +1,20 @@
-/* readback_stream.c - the Chinese read-back of method chains on event streams.
+/* readback_stream.c - describes a rule's queries over events in Chinese prose, so that officials
+ * can check the rule. For example:
  *
- *   近365天〔医疗费结算〕中属于住院的自付费用合计
- *   window   stream       condition   aggregate
+ *     近365天〔医疗费结算〕中属于住院的自付费用合计
  *
- * Time windows such as within() come before the stream. Steps that filter events follow it in
- * source order. The aggregate comes last, as the noun that all the rest qualifies. */
+ * This reads "in the last 365 days, of the [medical bills] that are inpatient stays, the sum of the
+ * patient's own costs". Time windows such as within() come before the stream's name. Conditions on
+ * the events follow it in source order. The aggregate comes last, as the noun that all the rest
+ * qualifies. */
 #include "lang/readback.h"
 #include "lang/stream.h"
 
 /* ---- windows ------------------------------------------------------------------------------ */
 
-/* Describes this("period"), followed by the period's start date. Periods have no labels, so common
- * names have fixed wordings and all others are called 本期 (this period). */
+/* Appends the Chinese prose for a rule's time window this("period"), which means the current yearly
+ * period of that name, followed by the period's start date. Periods have no labels, so common names
+ * such as school_year have fixed wordings and all others are called 本期 (this period). */
 static void describe_period(struct readback *t, const struct node *n)
 {
     static const struct {
@@ -88,7 +91,8 @@ static const char *person_noun(const struct sw_field_decl *field)
     return sw_str_is(field->label, "户") ? "户" : "人";
 }
 
-/* Appends the name of a field that is used as a key in by() or unless(). */
+/* Appends, to the Chinese prose that describes a rule, the name of the stream's field `index`. The
+ * rule uses that field to group events, in by(), or to pair them, in unless(). */
 static void describe_by(struct readback *t, const struct sw_stream_decl *stream, size_t index)
 {
     if (sw_type_is(stream->fields[index].type, SW_KPERSON))
@@ -97,7 +101,8 @@ static void describe_by(struct readback *t, const struct sw_stream_decl *stream,
         sw_readback_field(t, stream->fields, stream->n_fields, index);
 }
 
-/* Describes the key of unless(), e.g. （同一人） (same person). */
+/* Appends the Chinese prose for the field `key`, which must be equal in an event and in the later
+ * event that cancels it through a rule's unless(). An example is （同一人） (the same person). */
 static void describe_same(struct readback *t, const struct sw_stream_decl *stream,
                           struct sw_str key)
 {
@@ -109,7 +114,8 @@ static void describe_same(struct readback *t, const struct sw_stream_decl *strea
     sw_readback_text(t, "）");
 }
 
-/* Describes a condition on the events of `stream` as 中…的 (those which …). */
+/* Appends the Chinese prose for the condition `n`, by which a rule selects events of `stream`. It
+ * has the form 中…的 (those which …). */
 static void describe_condition(struct readback *t, const struct sw_stream_decl *stream,
                                const struct node *n)
 {
@@ -122,8 +128,9 @@ static void describe_condition(struct readback *t, const struct sw_stream_decl *
     t->stream = outer;
 }
 
-/* Describes the stream of a chain with its filters and grouping, but without the leading time
- * windows, e.g. 〔失业登记〕中…的. */
+/* Appends the Chinese prose for the events that the query `n` in a rule selects: the stream's name,
+ * its conditions and its grouping, but not the leading time windows. An example is
+ * 〔失业登记〕中…的 (those unemployment registrations which …). */
 static void describe_chosen(struct readback *t, const struct node *n);
 
 static void describe_unless(struct readback *t, const struct node *n)
@@ -179,8 +186,9 @@ static bool is_date(const struct node *n)
     return n != NULL && sw_type_is(n->type, SW_KDATE);
 }
 
-/* Returns the per-event value of an aggregate: its argument, or the expression of a preceding
- * .map(). Returns NULL if there is neither. */
+/* Returns the expression that the aggregate call `n` in a rule, such as sum(), computes for each
+ * event: its argument, or else the expression of a preceding .map(). Returns NULL if there is
+ * neither. */
 static const struct node *folded(const struct node *n)
 {
     const struct node *from;
@@ -225,8 +233,8 @@ void sw_readback_group_value(struct readback *t, const struct node *n)
     describe_value(t, (enum step)n->index, n->n_args > 0 ? sw_skip_implicit(n->arg[0]) : NULL);
 }
 
-/* Describes exists() on a stream, e.g. 有〔医疗费结算〕中属于住院的 (there is an inpatient
- * bill). */
+/* Appends the Chinese prose for a rule's call of exists() on a stream, negated unless `yes` is set.
+ * An example is 有〔医疗费结算〕中属于住院的 (there is a medical bill for an inpatient stay). */
 static void describe_existence(struct readback *t, const struct node *n, bool yes)
 {
     const struct sw_stream_decl *stream = first_of(n)->symbol->stream;

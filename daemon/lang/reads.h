@@ -8,7 +8,9 @@
 /* The cached result of one stream read (a query over events), and the first day on which it may
  * change. */
 struct cached {
-    uint32_t epoch; /* The cached result is valid if this equals sw_reads.epoch. */
+    /* The value of sw_reads.epoch when this result of a query over events was cached. The result is
+     * valid only while the two are equal. */
+    uint32_t epoch;
     sw_day horizon;
     struct sw_value value;
 };
@@ -19,8 +21,9 @@ struct sw_reads {
     struct cached *at;
     size_t n;
     uint32_t epoch;
-    /* Space for the fields of one event: [0] for the stream being queried, [1] for the stream given
-     * to unless(). */
+    /* Space for the decoded fields of one event while a query runs: [0] for an event of the queried
+     * stream, and [1] for an event that may cancel it, from the stream given to the rule language's
+     * unless(). */
     struct sw_value *buffer[2];
     /* Holds the records and groups of events that queries create, until sw_reads_reset() clears the
      * cache. */
@@ -30,16 +33,20 @@ struct sw_reads {
 /* Invalidates all cached results and releases the memory that they refer to. */
 void sw_reads_reset(struct sw_reads *r);
 
-/* The accumulator of one aggregate. */
+/* The running state of one aggregate over events, such as sum() or count(), while events are added
+ * to it. */
 struct gather {
     /* Number of events that were added to the aggregate, excluding those whose conditions gave
      * unknown or an error. */
     uint32_t n;
-    struct sw_value value; /* The sum, extreme or latest value so far. */
+    /* The aggregate's result over the events added so far: their sum, minimum, maximum or latest
+     * value. */
+    struct sw_value value;
     /* Bool true while the aggregate is certain; otherwise the unknown or error value that will be
      * its result. */
     struct sw_value doubt;
-    struct sw_value *seen; /* The different values seen so far, for distinct(). */
+    /* The different values that the events have had so far, if the aggregate is distinct(). */
+    struct sw_value *seen;
     size_t n_seen, cap_seen;
     sw_day last;
 };
@@ -52,14 +59,15 @@ struct reading {
     struct sw_reads *reads;
     const struct read *read;
     sw_day horizon;
-    /* For by_month(): the months of today and of the current event, as year * 12 + month - 1. */
+    /* If the query groups its events by month: the month of today, and that of the event being
+     * added, each as year * 12 + month - 1. */
     int32_t month, month_then;
     /* The accumulator for all selected events, used if the query does not group them. */
     struct gather all;
     struct group *group; /* The groups of events, if the query uses by() or by_month(). */
     size_t n_groups, cap_groups;
-    /* The value true, or an unknown value if a selected event lacks the field by which the events
-     * are grouped. */
+    /* Says whether the query could put all selected events into groups. It is the value true, or an
+     * unknown value if an event lacks the field by which they are grouped. */
     struct sw_value doubt;
 };
 
@@ -71,7 +79,8 @@ void sw_reading_changes_on(struct reading *g, int64_t day);
 struct sw_value sw_reading_value(struct reading *g, const struct folding *f,
                                  const struct sw_cursor *c);
 
-/* Starts aggregating. `months` is the argument of by_month(), or 0 if it is not used. */
+/* Prepares the query `g` for adding events to its aggregate, such as a sum or a count. `months` is
+ * the number of months if the query groups its events with by_month(), and otherwise 0. */
 void sw_fold_begin(struct reading *g, uint32_t months);
 /* Adds the cursor's current event to the query's aggregate; events must be added in order of day.
  * `doubt` is the value true if the event definitely satisfies the query's conditions, or else the

@@ -167,8 +167,9 @@ uint32_t sw_overload_args(const struct overload *o)
 {
     uint32_t n = 0;
 
-    /* Count the types in the signature. Each scalar letter adds one, the prefixes '[', '?' and 'T'
-     * add none, and '{' combines two types into one. */
+    /* Count the types in the overload's signature, whose notation is explained in std.h. Each
+     * letter for a scalar type adds one. The prefixes '[' (list), '?' (optional) and 'T' (type) add
+     * none, and '{' (map) combines two types into one. */
     for (const char *s = sw_overload_types(o); *s != '\0'; s++) {
         if (strchr("[?T", *s) != NULL)
             continue;

@@ -32,8 +32,9 @@ struct sw_value sw_vm_day_sum(struct sw_frame *f, const struct sw_value *x,
     int slope = minus ? x->slope - y->slope : x->slope + y->slope;
     struct sw_value v = sw_vm_binary(f, x, y, i, minus ? sw_fn_sub : sw_fn_add);
 
-    /* Only changes of -1, 0 or 1 per day are tracked. For a faster change or an undefined result,
-     * evaluate again tomorrow. */
+    /* A value's `slope` is its change per day, from which the day on which a rule's result changes
+     * is predicted. Only slopes of -1, 0 and 1 are supported. For any other, or an unknown or error
+     * result, request a new evaluation tomorrow. */
     if (sw_value_undefined(v) || slope < -1 || slope > 1) {
         may_change_on(f, (int64_t)f->today + 1);
         slope = 0;

@@ -10,7 +10,8 @@
 #include <stdlib.h>
 
 enum { YEAR_MIN = 1950, YEAR_MAX = 2199, LONG_HOLIDAY = 12, DECEMBER_DAYS = 7 };
-enum { WORK_BEGINS = 8 * 60 + 30, WORK_ENDS = 17 * 60 + 30 }; /* minutes since midnight */
+/* The default start and end of working hours, in minutes since midnight. */
+enum { WORK_BEGINS = 8 * 60 + 30, WORK_ENDS = 17 * 60 + 30 };
 
 struct span {
     sw_day from, to;
@@ -78,8 +79,8 @@ struct reading {
     int32_t year;
 };
 
-/* Checks that a day belongs to the year being read or to the last week of the previous year.
- * Otherwise adds an error and returns false. */
+/* Checks that a day which calendar.yaml lists under the year r->year lies in that year or in the
+ * last week of the previous one. Otherwise adds an error and returns false. */
 static bool check_year(const struct reading *r, sw_day day, struct sw_place at)
 {
     sw_day first = sw_day_of(r->year, 1, 1) - DECEMBER_DAYS;
@@ -197,7 +198,8 @@ static void report_overlaps(const struct reading *r)
     }
 }
 
-/* Counts the holiday and workday entries of all years. */
+/* Counts the holidays and extra working days, or ranges of them, that calendar.yaml (`root`) lists
+ * under all of its years. */
 static size_t entries_of(const struct sw_yaml *root)
 {
     size_t n = 0;

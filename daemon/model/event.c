@@ -476,8 +476,8 @@ static enum sw_refusal check_persons(const struct sw_registry *r, struct sw_even
     return SW_ACCEPTED;
 }
 
-/* Redirects a reversal to another household if the event it reverses has moved there with a
- * person. */
+/* Sets the subject of the reversal `e` to a person's new household, if the event that it reverses
+ * has moved there together with that person. */
 static void follow_moved(const struct sw_registry *r, struct sw_event *e)
 {
     const struct sw_history *h = &r->household[e->subject].history;

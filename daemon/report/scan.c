@@ -1,4 +1,5 @@
-/* scan.c - reads all cases and their steps once, and holds a block of state for each case. */
+/* scan.c - reads all cases and their steps from the database in one pass, and hands them to a
+ * report's callbacks. It gives the callbacks a block of working memory for each case. */
 #include "scan.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/store/record.h>
@@ -6,9 +7,11 @@
 
 struct scanner {
     const struct sw_scan *scan;
-    /* each case's block of state, indexed by case number; NULL for a case that is skipped */
+    /* For each case number, the block of working memory in which a report's callbacks collect data
+     * on that case; NULL for a case that the report skips. */
     SW_ROWS(void *) states;
-    struct sw_arena arena; /* holds the blocks that `states` points to */
+    /* Holds the report's working memory for each case, which `states` points to. */
+    struct sw_arena arena;
     struct sw_arena step_arena;
 };
 

@@ -65,7 +65,8 @@ static bool is_ordered(const struct sw_yaml *y)
     return y->kind == SW_YLIST || sw_str_is(y->key, "levels") || sw_str_is(y->key, "categories");
 }
 
-/* Returns the first scalar inside a list entry, which serves as the entry's name. */
+/* Returns the first scalar inside `y`, an entry of a YAML list. It serves as the name by which the
+ * entry is matched between the old and the new rule files. */
 static struct sw_str name_of(const struct sw_yaml *y)
 {
     while (y->kind != SW_YSCALAR && y->first != NULL)
@@ -279,7 +280,8 @@ static void put_range(const struct sw_param *p, struct sw_buf *out)
     sw_param_put(p, p->max, out);
 }
 
-/* Prints changes to a parameter's label and allowed range. */
+/* Prints how the label and the allowed range of a rule parameter differ between the old and the new
+ * ruleset. Prints nothing if both are unchanged. */
 static void compare_rest(struct changes *c, const struct sw_param *old, const struct sw_param *now)
 {
     struct sw_buf was = {0};
@@ -310,7 +312,9 @@ static void compare_param(struct changes *c, const struct sw_param *old, const s
         compare_rest(c, old, now);
 }
 
-/* Appends one line per override, with all of its fields. */
+/* Appends one line of Chinese text for each override in the ruleset, that is, each value of a rule
+ * parameter that applies only in one area. The line gives the area, parameter, value, dates, reason
+ * and author. */
 static void put_overrides(const struct sw_ruleset *rs, struct sw_buf *out)
 {
     for (size_t i = 0; i < rs->n_overrides; i++) {
@@ -525,8 +529,8 @@ unsigned int sw_ruleset_compare(const struct sw_ruleset *old, const struct sw_ru
     return c.found;
 }
 
-/* Returns the first rule file that has a version, normally base.yaml, or NULL. Its version
- * represents all rules. */
+/* Returns the first rule file that declares a version, normally base.yaml, or NULL. Its version
+ * stands for that of the whole ruleset. */
 static const struct sw_rule_file *versioned(const struct sw_ruleset *rs)
 {
     for (size_t i = 0; i < rs->n_files; i++) {

@@ -14,17 +14,20 @@ struct sw_quiet_hours {
     int32_t from, until;
 };
 
-/* The replies that get a confirmation message: all, all except "received", or none. */
+/* Says which of people's replies are confirmed by a message back: all, all except a mere
+ * acknowledgement of receipt, or none. */
 enum sw_confirmations { CONFIRMATIONS_ALL, CONFIRMATIONS_ANSWERS, CONFIRMATIONS_NONE };
 
 enum sw_visit_period { VISITS_PER_DAY, VISITS_PER_WEEK };
 
 struct sw_sending {
     struct sw_limits limits;
-    /* quiet hours by county; the last entry is the default */
+    /* The quiet hours of each county, during which messages are deferred. The last entry is the
+     * default for all other counties. */
     const struct sw_quiet_hours *quiet;
     struct sw_quiet_hours group_quiet;
-    uint32_t quiet_levels; /* one bit for each level that is deferred during quiet hours */
+    /* One bit for each alert level whose messages are deferred until the quiet hours are over. */
+    uint32_t quiet_levels;
     /* the most messages that one person may get per day and per month; 0 for no limit */
     int32_t per_day, per_month;
     int32_t digest_at; /* time of the daily digest, in minutes after midnight */
@@ -38,7 +41,8 @@ struct sw_sending {
     int32_t group_minutes;
     bool group_first_waits;
     uint8_t receipts; /* which replies get a confirmation message: an enum sw_confirmations */
-    /* Multiple of a rule's usual daily alerts that starts a storm. 0 disables storm detection. */
+    /* A storm starts when a rule raises this many times its usual daily number of alerts. 0
+     * disables storm detection. */
     double storm_factor;
     int32_t storm_least, storm_days;
     /* If this share of a storm's alerts lies in one village or township, they count as a real local

@@ -1,9 +1,10 @@
 /* names.c - replaces residents' names in a reply before the reply is stored.
  *
  * An informant who was asked for names answers with names. Each name is replaced by the end of the
- * household's code: "张三、李四家" becomes "户号0421、户号0533". For a household that the informant
- * was asked about, the number of its case is used instead. In other replies, a member is described
- * by the head of the household: "刘翠花" becomes "李四家人". */
+ * household's code: "张三、李四家" (Zhang San, Li Si's family) becomes "户号0421、户号0533"
+ * (household no. 0421, household no. 0533). For a household that the informant was asked about, the
+ * number of its case is used instead. In other replies, a member is described by the head of the
+ * household: "刘翠花" (Liu Cuihua) becomes "李四家人" (a member of Li Si's family). */
 #include "service_internal.h"
 #include <shouwang/base/utf8.h>
 
@@ -49,8 +50,8 @@ static size_t put_name(const struct naming *n, struct sw_str rest, struct sw_buf
                                    sw_service_name_pseudonym(n->service, name, n->arena), out) == 0)
             continue;
         if (sw_str_eq(sw_str_sub(sw_buf_view(out), before, out->n), name))
-            /* The name stayed as it was, as happens for the head of a household, so a following 家
-             * ("family") must stay in the text too. */
+            /* The name in the reply was not replaced, as happens for the head of a household.
+             * Consume only the name, so that a 家 ("family") after it stays in the text too. */
             return name.n;
         return name.n + (sw_str_starts(sw_str_sub(rest, name.n, 3), SW_STR("家")) ? 3 : 0);
     }

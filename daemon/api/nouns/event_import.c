@@ -135,7 +135,8 @@ static bool has_table_extension(const char *path)
     return dot != NULL && (strcmp(dot, ".csv") == 0 || strcasecmp(dot, ".xlsx") == 0);
 }
 
-/* Imports a folder's register tables in the order of their dependencies. */
+/* Imports the tables in the folder `dir` that fill the register, in an order in which each table
+ * follows those that it refers to. */
 static bool import_folder(struct importer *im, const char *dir)
 {
     struct sw_err err;
@@ -162,7 +163,9 @@ static bool import_folder(struct importer *im, const char *dir)
     return good && any;
 }
 
-/* Reads --as-of or, without it, checks the clock. Returns false after printing the error. */
+/* Stores the value of --as-of, the time at which the imported tables were valid, in im->as_of.
+ * Without that option, checks instead that the daemon trusts this machine's clock. Returns false
+ * after printing an error. */
 static bool choose_time(struct importer *im)
 {
     const struct sw_zone *zone = im->schema == NULL ? NULL : im->schema->zone;

@@ -249,8 +249,9 @@ static void print_setup(const struct sw_json *result, FILE *out)
     }
 }
 
-/* Submits the command's event after checking that the named gateway is configured. The engine does
- * not know the configuration, and would accept a misspelt name. */
+/* Handles a command such as `gateway pause` by submitting its event to the engine, after checking
+ * that the named gateway is configured. The engine does not know the configuration, and would
+ * accept a misspelt name. */
 static enum sw_status gateway_pause(struct sw_call *call)
 {
     return find_gateway(call, call->api->gateways) == NULL ? SW_STATUS_NOT_FOUND

@@ -17,7 +17,9 @@ static const struct sw_json *find_person(struct sw_call *call, struct sw_str id)
     return NULL;
 }
 
-/* Returns the row of `match list` that the argument names, or NULL after recording the error. */
+/* Returns the row of `match list`, the list of events that could not be matched to one registered
+ * person, whose id is the call's argument "match". Returns NULL after failing the call if there is
+ * no such row. */
 static const struct sw_json *find_mismatch(struct sw_call *call)
 {
     const struct sw_json *rows =

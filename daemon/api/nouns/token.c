@@ -30,8 +30,9 @@ enum {
 
 enum sw_token_access sw_token_access(const struct sw_operation *op)
 {
-    /* The lists for resolving problems hold phone numbers, free text and parts of identity numbers.
-     */
+    /* The permissions whose operations count as sensitive for an API token. SW_PERMISSION_RESOLVE
+     * is among them because the lists of problems to resolve hold phone numbers, free text and
+     * parts of identity numbers. */
     const unsigned int sensitive =
         SW_PERMISSION_EXPORT | SW_PERMISSION_TUNE | SW_PERMISSION_AUDIT | SW_PERMISSION_RESOLVE;
 
@@ -204,7 +205,9 @@ static bool is_valid_name(struct sw_str name)
            strspn(name.p, "abcdefghijklmnopqrstuvwxyz0123456789-") == name.n;
 }
 
-/* Joins the values of "allow" with commas. A pattern that allows nothing is an error. */
+/* Sets *allow to the values of the call's argument "allow", joined by commas. Each is a pattern for
+ * the operations that a new API token may call. Fails the call if a pattern contains a comma or
+ * matches no such operation. */
 static enum sw_status read_patterns(struct sw_call *call, struct sw_str *allow)
 {
     for (const struct sw_json *v = sw_arg_values(call, "allow"); v != NULL; v = v->next) {

@@ -34,8 +34,9 @@ static enum sw_visit_finding verdict_of(enum sw_case_event event)
                                                         : VERDICT_NONE;
 }
 
-/* Checks whether the event is an approval in a workflow state that belongs to the work team, the
- * township or the county. Approving an application for help implies that the alert was true. */
+/* Checks whether `event` is an approval that is given in a workflow state `st` for which the work
+ * team, the township or the county is responsible. Such an approval grants an application for help,
+ * which implies that the alert was true. */
 static bool grants(const struct sw_workflow_state *st, enum sw_case_event event)
 {
     return event == ON_AGREED && st->role >= ROLE_TEAM && st->role <= ROLE_COUNTY;
@@ -156,7 +157,8 @@ static void enter(struct sw_engine *e, uint32_t index, enum sw_case_event event,
         hand_over(e, index);
 }
 
-/* Carries out the workflow's transition for the event, which the case's state must allow. */
+/* Carries out the transition that the workflow defines for `event` in the current state of the case
+ * with this index. The state must allow that event. */
 static void move(struct sw_engine *e, uint32_t index, enum sw_case_event event, uint32_t who)
 {
     struct sw_case *c = sw_case_edit(e, index);
@@ -193,7 +195,8 @@ void sw_case_by_engine(struct sw_engine *e, uint32_t index, enum sw_case_event e
     struct sw_case *c = sw_case_edit(e, index);
 
     if (e->rules->workflow->state[e->rules->workflow->move[c->state][event].next].end)
-        /* The reason for closing is in the text of the step that the caller has just added. */
+        /* Mark the case's reason for closing as free text. The text itself is in the step that the
+         * caller has just added to the case. */
         c->reason = REASON_FREE_TEXT;
     move(e, index, event, SW_NONE);
 }
@@ -238,7 +241,9 @@ bool sw_measure_fits(struct sw_engine *e, uint32_t subject, const struct sw_work
         if (m->categories >> r->category & 1)
             return true;
     }
-    return !has_cause; /* If no rule currently flags the subject, any measure is acceptable. */
+    /* No rule currently flags the subject, so there is no category of need that the measure of help
+     * would have to match. Any measure is acceptable. */
+    return !has_cause;
 }
 
 static void log_measure(struct sw_engine *e, uint32_t index, struct sw_str named)
@@ -275,8 +280,9 @@ static enum sw_case_event effective_event(const struct sw_engine *e, const struc
         l->move[c->state][ON_CONTRADICTED].next == WORKFLOW_REFUSED)
         return a->event;
     if (l->state[c->state].end && (c->verdict != VERDICT_FALSE || !is_newest(e, c)))
-        /* A contradiction reopens only the subject's newest case, and only if it was closed as "not
-         * true". */
+        /* The case is closed, so the action is not treated as contradicting the earlier finding. A
+         * contradiction would reopen the case, which is allowed only for the subject's newest case,
+         * and only if it was closed as "not true". */
         return a->event;
     return ON_CONTRADICTED;
 }
@@ -324,7 +330,8 @@ static struct sw_str not_in_this_state(struct sw_engine *e, const struct sw_case
                    : sw_arena_printf(&e->arena, "现在是“%.*s”，不能这样办", SW_STR_ARG(st->label));
 }
 
-/* Returns the reason why the action is not allowed, or an empty string if it is. */
+/* Returns a Chinese sentence that says why a person with these `roles` may not take the action `a`
+ * on the case with this index, or an empty string if the workflow allows it. */
 static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct sw_act *a,
                              enum sw_case_event event, uint8_t roles)
 {
@@ -390,8 +397,8 @@ bool sw_case_offers(struct sw_engine *e, uint32_t index, uint32_t cadre, enum sw
 
 /* ---- acting ------------------------------------------------------------------------------- */
 
-/* Returns the text for the action's step: the person's words, followed by the label of a reason
- * that was given as a digit. */
+/* Returns the text of the step that records a person's action on a case. That is what the person
+ * wrote, followed in brackets by the label of the reason that they chose by its number, if any. */
 static struct sw_str words_of(struct sw_engine *e, const struct sw_act *a)
 {
     struct sw_str label = e->rules->workflow->reason[a->reason_digit];
@@ -478,8 +485,8 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
 {
     struct sw_case *c = sw_case_edit(e, index);
     uint8_t roles = sw_case_roles(e, index, a->by);
-    /* If informants' votes have closed the case already, a "not true" needs no second person to
-     * confirm it. */
+    /* True if the case was closed by the informants' votes or their silence, without a visit. An
+     * answer that the alert is not true then needs no second person to confirm it. */
     bool was_voted_closed = sw_case_ended_asking(e, c);
     struct sw_str why = has_changed(e, c, a);
     enum sw_case_event event;
@@ -523,8 +530,8 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
 
 /* ---- the event "case.act" ----------------------------------------------------------------- */
 
-/* Checks whether the action is "pause", "resume" or "remind". These affect the clock and not the
- * case's state. */
+/* Checks whether the requested action on a case is "pause", "resume" or "remind". These affect the
+ * case's clock and not its workflow state. */
 static bool is_of_clock(const struct sw_case_act_event *request)
 {
     return sw_str_is(request->act, "pause") || sw_str_is(request->act, "resume") ||

@@ -120,8 +120,9 @@ uint32_t sw_case_withdrawn(const struct sw_engine *e, uint32_t subject)
 
     if (c == NULL || !sw_case_is_withdrawn(c))
         return SW_NONE;
-    /* Reopen the withdrawn case if a hit dates from before it closed, as after a rollback of
-     * rules. */
+    /* Return the subject's withdrawn case, so that it is reopened, if a current hit began on or
+     * before the day on which the case closed. That happens after a rollback of rules, for
+     * example. */
     for (size_t i = 0; i < n; i++) {
         if (sw_is_cause(e, &hits[i]) && hits[i].since <= c->closed)
             return index;

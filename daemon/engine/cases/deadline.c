@@ -9,9 +9,10 @@ static bool is_news(const struct sw_hit *h)
     return h->noted < h->since;
 }
 
-/* Returns the earliest of `due` and the deadlines that the rules which hold for the subject set
- * themselves, counted from `from`. If `news` is set, only rules that are new to the case are
- * considered. Sets *rule to the rule whose deadline is returned, or to SW_NONE. */
+/* Returns the deadline for a subject's case: `due`, or an earlier one if a rule that holds for the
+ * subject has its own time limit, which is counted from `from`. If `news` is set, only rules that
+ * are new to the case are considered. Sets *rule to the rule whose deadline is returned, or to
+ * SW_NONE. */
 static struct sw_until nearest(const struct sw_engine *e, uint32_t subject, bool news, sw_time from,
                                struct sw_until due, uint32_t *rule)
 {

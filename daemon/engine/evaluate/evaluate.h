@@ -9,11 +9,13 @@
  * had never been true, unlike a hit that ends naturally, through time or a new event. */
 enum sw_removal {
     REMOVAL_NONE,
-    REMOVAL_RETRACTED, /* an event was retracted */
-    REMOVAL_REPLACED,  /* a newer report from the same office has replaced the event */
-    /* An office has sent a new complete list, which no longer contains the entry. */
+    REMOVAL_RETRACTED, /* A hit may have ended because an event was retracted. */
+    /* A hit may have ended because a newer report from the same office has replaced an event. */
+    REMOVAL_REPLACED,
+    /* A hit may have ended because an office has sent a new full list, which lacks a row that its
+     * previous list had. */
     REMOVAL_UNLISTED,
-    REMOVAL_RULES /* the rule was changed or deleted */
+    REMOVAL_RULES /* A hit may have ended because its rule was changed or deleted. */
 };
 
 /* The result of evaluating a subject, from which its case is updated. */
@@ -41,33 +43,38 @@ static inline bool sw_cause_was_retracted(const struct sw_evaluation *f)
 
 /* The reason for an evaluation, and the rules to evaluate. */
 struct sw_occasion {
-    /* The rules to evaluate, or NULL for all. For an area, it is set only if the cause is an event
-     * of one of its households. */
+    /* The rules to evaluate for the subject, or NULL for all. If the subject is an area, this is
+     * non-NULL only when an event of one of the area's households has triggered the evaluation. */
     const struct sw_rule_set *rules;
     enum sw_removal removal;
-    /* True if a new day or new rules call for the evaluation, and false if an event does. */
+    /* True if the subject is being evaluated because a new day has begun or the rules have changed,
+     * and false if it is because of an event. */
     bool by_time;
     /* True if a retraction has ended the hit of a rule that is not evaluated this time. It is set
      * when the shadow ruleset is evaluated, which skips the rules that it shares with the active
      * ruleset and copies their hits. */
     bool lost;
-    /* The rules that read the newly received event which calls for the evaluation, or NULL. */
+    /* If a newly received event has triggered this evaluation of a subject, the rules that read
+     * events of its type. It may be NULL. */
     const struct sw_rule_set *read_new;
 };
 
 /* The context for writing the evidence about one subject as JSON, for an explanation or a case
  * step. */
 struct sw_page {
-    /* The engine, or a read-only copy of it from sw_view_open(), whose state is described. */
+    /* The engine whose state is being written as JSON evidence for a rule's result. It may be a
+     * read-only copy from sw_view_open(). */
     struct sw_engine *view;
-    /* The household or area to describe, and the rule to describe, or SW_NONE for all rules. */
+    /* The household or area whose evidence is written as JSON, and the rule for which it is
+     * written, or SW_NONE for all rules. */
     uint32_t subject, rule;
     /* Whether the subject is a household, village, township or county; SUBJECT_KINDS if no rules
      * apply to it. */
     enum sw_subject_kind kind;
     uint32_t budget; /* The limit on the work that evaluating one rule may take. */
     sw_day day;
-    /* True if `day` is the engine's current day, so that the stored hits describe it. */
+    /* True if `day`, the day for which a subject's score is being explained, is the engine's
+     * current day. Only then do the stored hits apply to it. */
     bool is_today;
     struct sw_frame frame;
     /* For each rule, the forecast of how its result will change. Only explain/ fills this in. */
@@ -96,13 +103,17 @@ static inline struct sw_lang *sw_page_lang(const struct sw_page *p)
 struct sw_own_event {
     int64_t seq;
     sw_time at;
-    /* For a decision, the household's score at the time. For a change of monitoring, 1 if the
-     * household is now monitored. Otherwise 0. */
+    /* If this event records a decision of the engine, such as an alert, the household's score at
+     * the time. If it records the start or end of the household's monitoring, 1 for the start.
+     * Otherwise 0. */
     double score;
-    struct sw_str id;   /* unique among the household's events of this type */
+    /* The id of this event, which the engine itself has generated. It is unique among the
+     * household's events of the same type. */
+    struct sw_str id;
     struct sw_str type; /* The event's type, such as alert.raised or measure.logged. */
-    /* The name that the event carries, depending on its type: an alert level, a case's outcome, a
-     * measure of help or a category of household. It may be empty. */
+    /* The name that this engine-generated event carries. Depending on the event's type, it is that
+     * of an alert level, a case's outcome, a measure of help or a category of household. It may be
+     * empty. */
     struct sw_str word;
     uint32_t n, household;
     /* True if this is not a new event, but retracts the earlier one with the same type and id. */

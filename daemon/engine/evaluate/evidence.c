@@ -156,7 +156,9 @@ static void put_fact(struct sw_page *p, const struct sw_field *f, struct sw_valu
     const struct sw_enum_item *item;
 
     if (v.kind == SW_KUNKNOWN)
-        /* Suppress the JSON member "missing", which would only repeat the name of this fact. */
+        /* Clear the unknown value's reference to the data that is missing. Otherwise sw_put_value()
+         * would write a JSON member "missing", which would only repeat the name of the fact being
+         * written. */
         v.i = -1;
     if (f->type != SW_FENUM || v.kind != SW_KENUM || v.i < 0 || (size_t)v.i >= f->of->n) {
         sw_put_value(p, v);
@@ -183,7 +185,8 @@ static void put_facts(struct sw_page *p, const struct sw_rule *r)
         const struct sw_field *f = &facts->fields[slot[i]];
 
         if (slot[i] == p->view->rules->fact[FACT_NAME] || slot[i] >= facts->n_fields)
-            /* Skip the head's name, and the built-in fact `members`, which schema.yaml does not
+            /* Leave two facts out of the evidence: the name of the head of the household, which may
+             * only be shown masked, and the built-in fact `members`, which schema.yaml does not
              * declare. */
             continue;
         sw_jw_object(&p->w);
@@ -210,7 +213,8 @@ enum { NEWEST = 6 };
 /* A ring buffer with the days and descriptions of a subject's newest events of one type, up to the
  * day being explained. */
 struct newest {
-    /* The number of events added so far, including those that have been overwritten. */
+    /* The number of events that were added to this ring buffer so far, including those that have
+     * since been overwritten. */
     size_t n;
     sw_day day[NEWEST];
     struct sw_str text[NEWEST];
@@ -231,8 +235,9 @@ static void put_field(struct sw_page *p, const struct sw_field *f, struct sw_val
         sw_buf_cstr(out, "元");
 }
 
-/* Describes an event by its amounts, dates and kinds, such as "住院，自付费用6000元". Persons,
- * areas and free text are left out, because they were not reported for display here. */
+/* Describes an event in Chinese by its amounts, dates and kinds, such as "住院，自付费用6000元"
+ * (inpatient stay, 6000 yuan paid by the patient), as evidence for a rule's result. Persons, areas
+ * and free text are left out, because offices did not report them for such display. */
 static struct sw_str describe(struct sw_page *p, const struct sw_stream *st,
                               const struct sw_value *field)
 {

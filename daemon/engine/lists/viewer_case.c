@@ -137,8 +137,9 @@ static void put_question(const struct page *p, const struct sw_asked *vote)
     put_acts(p, of_place ? of_a_place : of_a_household, true);
 }
 
-/* Returns the sentence that says what the user is asked to do. States are recognised by their
- * properties, because a county may rename them. */
+/* Returns the Chinese sentence on a case's web page that says what the user should do while the
+ * case is in the workflow state `st`. States are recognised by their properties, because a county
+ * may rename them. */
 static const char *request_text(const struct page *p, const struct sw_workflow_state *st)
 {
     if (st->end)

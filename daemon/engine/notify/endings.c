@@ -31,8 +31,9 @@ static bool is_on_duty(const struct sw_engine *e, uint32_t cadre)
     return false;
 }
 
-/* Checks whether the receiver was sent more than a question about the case, and can still be
- * written to. */
+/* Checks whether the recipient of the notice `n` should be notified that its case has ended. That
+ * is so if they were alerted about the case, rather than only asked for a vote, and are still a
+ * cadre on duty, a person with a role in the case, or a work team with a gateway. */
 static bool was_alerted(const struct sw_engine *e, const struct sw_notice *n)
 {
     uint8_t roles;
@@ -43,8 +44,9 @@ static bool was_alerted(const struct sw_engine *e, const struct sw_notice *n)
         return e->registry.team[n->to & ~TEAM_BIT].gateway != SW_NONE;
     roles = sw_case_roles(e, n->index, n->to);
     if (roles == SW_IS_INFORMANT && n->kind == NOTICE_QUESTION)
-        /* An informant whose last notice was a question was not alerted. This check is needed for
-         * notices stored before version 0.3, which lack `only_asked`. */
+        /* An informant whose last notice only asked for a vote was never alerted about the case,
+         * and so is not notified of its end. This check is needed for notices stored before version
+         * 0.3, which lack the flag `only_asked`. */
         return false;
     return roles != 0 || is_on_duty(e, n->to);
 }
@@ -127,8 +129,9 @@ static bool select_ending(struct sw_engine *e, struct sw_notice *n, const void *
     return true;
 }
 
-/* Appends one case to a list that is grouped by outcome, such as
- * "不属实:石桥村张*100、李*101;并户:王*103". */
+/* Appends the i-th ended case in `b` to the text of an SMS that lists cases by outcome. An example
+ * is "不属实:石桥村张*100、李*101;并户:王*103" ("not true: Shiqiao village, Zhang* 100, Li* 101;
+ * households merged: Wang* 103"), where the numbers are case numbers. */
 static void put_case(struct sw_engine *e, const struct sw_notice_bundle *b, size_t i,
                      bool with_name, struct sw_buf *out)
 {

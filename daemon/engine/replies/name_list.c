@@ -67,9 +67,9 @@ static uint32_t question_to(const struct sw_engine *e, uint32_t phone, struct sw
     return has_figure ? SW_NONE : asked_lately(e, phone);
 }
 
-/* Returns the household's newest case if the phone may answer for it or was last sent a message
- * about it. Returns SW_NONE otherwise, and always if the last message asked the phone to name
- * households of an area. */
+/* Returns the household's newest case if the person with this phone may answer it, or if the last
+ * message to the phone was about it. Returns SW_NONE otherwise, and always if that message asked
+ * which households of an area need help. */
 static uint32_t case_of(const struct sw_engine *e, uint32_t phone, uint32_t household)
 {
     uint32_t last[ANSWER_CASES_MAX];
@@ -102,8 +102,9 @@ bool sw_engine_asks_for_names(const struct sw_engine *e, struct sw_str phone, st
         return false;
     out->is_question = out->is_open || sw_vote_of_phone(e, index[0], out->phone) != NULL;
     if (!out->is_question && sw_is_area(sw_case_at(e, index[0])->subject))
-        /* The last message was about an area and asked no question. Names are not looked up,
-         * because the area may be a whole county, with too many people to search. */
+        /* The last message to this phone was about an area's case and asked no question. Names in
+         * the reply are then not looked up in the register, because the area may be a whole county,
+         * with too many people to search. */
         return false;
     number = sw_number_at(text, 0, sw_digits_at(text, 0));
     out->is_numbered = out->is_open && number == sw_case_number(e, index[0]);
@@ -177,7 +178,8 @@ uint32_t sw_engine_replace_name(const struct sw_engine *e, const struct sw_names
         return 0;
     if (!asked->is_open &&
         sw_str_eq(name, sw_registry_text(r, r->cadre[sw_number_cadre(e, asked->phone)].name))) {
-        /* The name is the sender's own, as a signature, so it is left as it is. */
+        /* This name in the reply is the sender's own, written as a signature, so it is copied
+         * unchanged instead of being replaced by a household's number. */
         sw_buf_str(out, name);
         return n;
     }
@@ -189,8 +191,9 @@ uint32_t sw_engine_replace_name(const struct sw_engine *e, const struct sw_names
          tail.n < id.n && household_of(r, asked->area, tail) != household; length++)
         tail = sw_utf8_suffix(id, length);
     if (!asked->is_open && sw_str_eq(head, name) && (n > 1 || index == SW_NONE))
-        /* The name of a head of household is left as it is: the register stores it unhashed anyway,
-         * and mentions.c looks for it. */
+        /* Copy the name of a head of household unchanged into the reply that will be stored. The
+         * register holds that name in plain text anyway, and mentions.c needs it to find which
+         * household the reply is about. */
         sw_buf_str(out, name);
     else if (n > 1)
         sw_buf_printf(out, "同名的%.*s*", SW_STR_ARG(sw_utf8_prefix(name, 1)));
@@ -203,9 +206,10 @@ uint32_t sw_engine_replace_name(const struct sw_engine *e, const struct sw_names
     return n;
 }
 
-/* Records a family.named event for each household of the area that the text names, unless the next
- * words say that it is fine. Returns the number recorded. Sets *is_unclear if a household number
- * matches no single household. */
+/* Records a family.named event for each household of the area that an informant's reply `text`
+ * names as needing help. A household is skipped if the words after it say that it is fine. Returns
+ * the number of events. Sets *is_unclear if a household number in the text matches no single
+ * household. */
 static uint32_t record_named(struct sw_engine *e, uint32_t area, struct sw_str text,
                              bool *is_unclear)
 {
@@ -228,8 +232,8 @@ static uint32_t record_named(struct sw_engine *e, uint32_t area, struct sw_str t
     return n;
 }
 
-/* Checks whether the text has two or three characters that stand alone and are no known word. They
- * are probably a misspelt name. */
+/* Checks whether a reply that should list households contains a separate run of two or three
+ * Chinese characters that is no known word. Such a run is probably a misspelt name. */
 static bool has_stranger(struct sw_engine *e, struct sw_str text)
 {
     struct sw_reply_text w = {.workflow = e->rules->workflow,
@@ -263,8 +267,9 @@ bool sw_reply_names(struct sw_engine *e, uint32_t phone, struct sw_str text)
 
     if (by == SW_NONE)
         return false;
-    /* sw_engine_replace_name() has masked with "*" any name that several households share, so a "*"
-     * makes the list unclear. */
+    /* Before the reply was stored, sw_engine_replace_name() masked with "*" any name that occurs in
+     * several households. A "*" therefore means that it is unclear which households the reply
+     * names. */
     is_unclear = memchr(text.p, '*', text.n) != NULL;
     n = record_named(e, sw_area_of(sw_case_at(e, index)->subject), text, &is_unclear);
     if (n == 0 &&

@@ -8,7 +8,8 @@
 #include "engine/replies/replies_internal.h"
 
 static const char *const ordinary[] = {
-    /* Function words and numerals, which do not suggest another family. */
+    /* Chinese function words and numerals. In a reply about one household, they are not taken for
+     * the name of another. */
     "我 俺 额 咱 你 您 他 她 它 们 的 地 得 了 着 过 是 在 有 没 不 无 未 非 莫 冇 别 很 太 挺 蛮 "
     "最 更 较 比 就 才 都 还 又 再 已 己 巳 以 经 正 刚 要 需 须 该 应 能 会 可 想 请 让 叫 把 被 "
     "给 对 从 到 往 跟 和 与 及 或 而 但 却 并 且 因 为 由 所 其 此 这 每 只 仅 共 总 先 后 前 上 "
@@ -17,14 +18,16 @@ static const char *const ordinary[] = {
     "多 少 百 千 万 个 些 点 次 趟 遍 件 条 项 份 块 元 斤 亩 岁 年 月 日 天 号 时 分 级 类 间 套 "
     "辆 袋 桶 床 口 人 位 第 楼 层 期 倍 角 "
     "至 加 如 若 则 虽 仍 尚 各 每人 将 向他 像 及时 整 俩 剩余 左右 以上 以下 以前 以后 之前 之后",
-    /* Verbs and adjectives of one character. */
+    /* Chinese verbs and adjectives of one character. In a reply about one household, they are not
+     * taken for the name of another. */
     "说 讲 问 答 看 瞧 瞅 见 听 找 查 核 访 喊 敲 打 接 发 收 送 拿 掏 带 交 付 借 欠 赔 补 报 批 "
     "办 做 干 搞 弄 帮 扶 救 管 用 花 挣 赚 买 卖 种 养 吃 喝 穿 住 搬 走 跑 赶 等 开 关 锁 修 盖 "
     "建 拆 塌 垮 倒 漏 裂 烧 淹 冲 断 坏 停 通 摔 跌 撞 伤 病 死 瘫 治 医 读 写 填 选 改 算 够 缺 "
     "差 剩 靠 供 扛 抗 撑 顶 熬 愿 怕 忙 急 难 穷 苦 紧 重 轻 好 行 错 真 假 实 准 快 慢 早 晚 久 "
     "远 近 大 全 完 掉 清 懂 知 记 忘 领 退 转 换 遇 碰 遭 受 致 离 属 当 考 活 药 债 账 钱 款 费 "
     "房 车 门 水 电 路 米 面 油 粮 饭 菜 事 话 信 字 灾 雨 火 腿 脚 手 腰 眼 村 镇 乡 县 市 省",
-    /* Other characters that occur in descriptions but hardly ever in names. */
+    /* Single Chinese characters, such as parts of the body, that occur in descriptions but hardly
+     * ever in names. In a reply about one household, they are not taken for the name of another. */
     "身 体 肢 背 肩 颈 椎 骨 肉 血 皮 肤 脸 嘴 牙 耳 鼻 喉 胸 腹 肠 胆 胰 脾 尿 便 脑 颅 神 膝 "
     "臂 指 趾 筋 脉 瘤 疮 炎 疾 疼 痛 痒 肿 咳 喘 晕 昏 吐 泻 聋 盲 痴 呆 抑 郁 癫 痫 梗 塞 衰 "
     "竭 萎 缩 硬 化 感 染 毒 疗 诊 疫 防 控 输 液 针 灸 剂 服 敷 切 割 移 植 架 支 缝 挂 护 恶 "
@@ -43,8 +46,9 @@ static const char *const ordinary[] = {
     "迁 居 宿 留 守 候 约 爱 心 情 意 思 念 觉 认 识 悉 晓 忆 怀 疑 虚 伪 细 详 简 略 概 般 似 "
     "同 异 企 团 集 众 民 政 府 局 站 部 街 道 域 境 址 处 场 矿 保 障 助 益 型 码 版 网 线 餐 "
     "食 衣 裤 鞋 煤 柴 气 暖 冷 热 晴 阴 夜 晨",
-    /* Harmless words that contain a character which is not listed alone because it also occurs in
-     * names. */
+    /* Everyday Chinese words that contain a character which also occurs in names, such as 金 (gold,
+     * also a surname) in 金额 (amount). In a reply, the whole word is not taken for a name,
+     * although that character alone may be. */
     "金额 奖金 押金 租金 基金 金融 商业 商品 商店 商量 协商 计划 统计 合计 共计 预计 生计 任务 "
     "责任 "
     "担任 任何 如何 何时 经常 常年 日常 异常 其余 余额 多余 地区 社区 山区 小区 单位 单独 名单 "
@@ -71,13 +75,15 @@ static const char *const ordinary[] = {
     "红包 "
     "组织 哪个组 墙壁 老板 小本 多头 不齐 肇事方 新 工 民政办 "
     "钱不 钱紧 钱都 钱已 钱还 钱花 钱够 钱也 万一 于是 叶子 烟叶 茶叶 秋收 春耕 过冬 冬天 夏天",
-    /* Words for the household that the reply is about. */
+    /* Chinese words by which a reply refers to the household that it is about, such as 他家 (his
+     * family). They are not taken for the name of another household. */
     "他家 她家 他们家 她们家 其家 这家 这户 这一户 这一家 该户 此户 本户 此人 本人 户主 农户 全家 "
     "一家人 一家子 整户 人家 家里 家中 家庭 家人 家属 家境 家底 家访 屋里 屋头 家里头 在家 在屋 "
     "回家 到家 居家 搬家 入户 到户 上户 户口 户号 尾号 门户 国家 两口子 老两口 这个人 自己 自家 "
     "自身 主人 一家4口 一家3口 一家5口 一家三口 一家四口 一家五口 是贫困户 是困难户 困难户 "
     "是低保户 是监测户 是脱贫户 是五保户 那么 那样 那里 那边",
-    /* Words about visits and answers, and polite phrases. */
+    /* Chinese words about visits and answers, and polite phrases. In a reply about one household,
+     * they are not taken for the name of another. */
     "今天 明天 昨天 前天 后天 今日 昨日 昨晚 今晚 今早 明早 上午 下午 中午 晚上 早上 一早 白天 "
     "今年 "
     "去年 前年 明年 上周 下周 本周 这周 周末 周一 周二 周三 周四 周五 周六 周日 星期 礼拜 小时 "
@@ -100,7 +106,8 @@ static const char *const ordinary[] = {
     "也没人接 也不接 也不在 也没在 也没接 也打不通 也关机 也锁 也没钱 邻居说 邻居讲 听邻居 问邻居 "
     "问了邻居 没见上 着落 包村 在屋头 在屋里 村里人 村上 村委 村委会 政府 民政 民政局 医保局 部门 "
     "上级 镇上 乡镇 单位 微信 图片 语音",
-    /* Words about health and medical care. */
+    /* Chinese words about health and medical care. In a reply about one household, they are not
+     * taken for the name of another. */
     "住院 出院 院 医院 卫生院 医生 医药 医疗 医保 新农合 合作医疗 看病 生病 大病 重病 慢性病 慢病 "
     "手术 化疗 放疗 透析 治疗 康复 恢复 痊愈 好转 复发 复查 检查 门诊 癌 肿瘤 脑梗 心梗 中风 "
     "脑溢血 "
@@ -108,7 +115,8 @@ static const char *const ordinary[] = {
     "自理 身体 健康 去世 过世 死亡 已故 病故 车祸 事故 意外 工伤 照顾 照料 护理 拉扯 年纪 年龄 "
     "年迈 "
     "怀孕 报销 自费 自付 费用 花费 花销 开销 开支 支出 超线",
-    /* Words about income, work, school and aid. */
+    /* Chinese words about income, work, school and aid. In a reply about one household, they are
+     * not taken for the name of another. */
     "收入 收入高 工资 工资高 退休 退休金 养老 养老金 存款 积蓄 贷款 银行 外债 欠亲戚 借了亲戚 "
     "找亲戚借 跟亲戚借 向亲戚借 走亲戚 经济 生活 日子 负担 承担 应付 压力 能力 来源 固定 稳定 不愁 "
     "宽裕 富裕 不错 劳动 劳力 劳动力 工作 上班 打工 务工 零工 就业 失业 公益 岗位 保洁 护林员 培训 "
@@ -117,7 +125,8 @@ static const char *const ordinary[] = {
     "上学 读书 学校 学费 学 大学 高中 初中 小学 幼儿园 毕业 辍学 返校 复学 助学 助学金 教育 资助 "
     "低保 五保 特困 兜底 保障 保险 理赔 救助 救助金 临时 补助 补贴 慰问 慰问金 资金 现金 物资 捐款 "
     "分红 产业 小额 信贷 棉被 被子 衣服 化肥 种子 饲料 轮椅 赡养 抚养 离婚 结婚",
-    /* Words about houses, land, disasters and places. */
+    /* Chinese words about houses, land, disasters and places. In a reply about one household, they
+     * are not taken for the name of another. */
     "房子 房屋 住房 新房 楼房 危房 土房 老房 屋顶 墙 瓦 厨房 厕所 平米 改造 维修 加固 重建 鉴定 "
     "安全 "
     "安置 搬迁 迁出 迁走 转移 撤离 受损 损失 损坏 毁 洪水 暴雨 冰雹 干旱 旱 滑坡 泥石流 地震 雪 "
@@ -161,7 +170,8 @@ const char *const *const sw_vocabulary[WORD_CLASSES] = {
     [WORD_VERB] = verbs,        [WORD_ELSEWHERE] = elsewhere, [WORD_OPENER] = openers};
 
 const char sw_name_characters[] =
-    /* Characters that are common in surnames and given names. */
+    /* Characters that are common in Chinese surnames and given names. Outside a known word, they
+     * suggest that a reply names a person. */
     "王李张刘陈杨黄赵吴周徐孙马朱胡郭何高林罗郑梁谢宋唐许韩冯邓曹彭曾肖田董袁潘蒋蔡余杜叶程苏"
     "魏吕丁任沈姚卢姜崔钟谭陆汪范金石廖贾夏韦傅方白邹孟熊秦邱江尹薛闫段雷侯龙史陶黎贺顾毛郝龚"
     "邵覃武戴孔汤常温康施文牛樊葛邢安齐易乔伍庞颜倪庄聂章鲁岳翟殷詹耿兰焦俞左柳甘祝包宁尚符舒"
@@ -172,7 +182,9 @@ const char sw_name_characters[] =
     "赫杭那宿鲜印逯隆茹诸战慕玉银亢嵇公湛宾戎勾茅呼揭尉冶斯檀衣展阴昝智幸奉植衡富尧闭欧洪赖萧"
     "阎尼扎吐建军英秀芳贵福财德志永光春秋冬红山河云凤菊伟勇兵民庆根宝喜旺顺兴珍莲香娟霞丽翠桃"
     "琴萍芬娥波涛东西北生长"
-    /* Characters that are common in nicknames. */
+    /* Characters that are common in Chinese nicknames. Outside a known word, they suggest that a
+     * reply names a person. */
     "老小阿子头儿娃仔崽伢狗蛋柱栓墩铁黑胖瘦矮秃瘸跛瞎哑傻憨寡棍幺妞丫妮猴虎"
-    /* Characters that refer to households, places and relatives. */
+    /* Chinese characters that refer to households, places and relatives. Outside a known word, they
+     * suggest that a reply speaks of another household than the one it was asked about. */
     "家户屋那也另姓名组社队湾寨屯坡坎邻隔壁旁哥弟兄姐妹叔婶伯舅姑姨嫂侄甥爷奶婆爹娘妇汉亲";

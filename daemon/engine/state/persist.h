@@ -40,28 +40,38 @@ enum sw_table_id {
 /* The type of a persisted member, which determines how it is stored. Indexes in memory depend on
  * the order in which the log was read, so an index is stored as the name that it stands for. */
 enum sw_member_type {
-    IS_INT,   /* an integer of any size, or a bool */
-    IS_ORDER, /* an integer that only orders rows, and that sw_engine_digest() ignores */
+    IS_INT, /* The member to be saved in the database is an integer of any size, or a bool. */
+    /* The member to be saved in the database is an integer that only orders rows.
+     * sw_engine_digest(), the hash by which tests compare engine states, ignores it. */
+    IS_ORDER,
     IS_REAL,
-    IS_DAY,     /* an sw_day; SW_DAY_NEVER is stored as NULL */
-    IS_TIME,    /* an sw_time; SW_TIME_NEVER is stored as NULL */
-    IS_STR,     /* a struct sw_str, stored as text */
-    IS_CHARS,   /* a NUL-terminated char array, stored as text */
-    IS_TEXT_OF, /* a malloc'ed char *; NULL is stored as "" */
-    /* An index, stored as an integer. For this and all later types, SW_NONE is stored as NULL. */
+    /* The member to be saved in the database is an sw_day. SW_DAY_NEVER is stored as NULL. */
+    IS_DAY,
+    /* The member to be saved in the database is an sw_time. SW_TIME_NEVER is stored as NULL. */
+    IS_TIME,
+    /* The member to be saved in the database is a struct sw_str, which is stored as text. */
+    IS_STR,
+    /* The member to be saved in the database is a NUL-terminated char array, stored as text. */
+    IS_CHARS,
+    /* The member to be saved in the database is a malloc'ed char *. NULL is stored as "". */
+    IS_TEXT_OF,
+    /* The member to be saved in the database is an index, which is stored as an integer. For this
+     * and all later types of member, SW_NONE is stored as NULL. */
     IS_INDEX,
-    IS_CASE, /* a case's index, stored as its number */
+    /* The member to be saved in the database is a case's index, stored as the case number. */
+    IS_CASE,
     IS_NAMED,
-    /* A household's index, stored as its id. The types up to IS_TEXT are likewise indexes into the
-     * register, stored as ids or texts. */
+    /* The member to be saved in the database is a household's index, which is stored as the
+     * household's id. The types of member up to IS_TEXT are likewise indexes into the register,
+     * stored as ids or texts. */
     IS_HOUSEHOLD = IS_NAMED,
     IS_AREA,
     IS_CADRE,
     IS_TEAM,
     IS_TEXT,
     IS_RULED,
-    /* A rule's index, stored as its name. The types up to IS_FEED are likewise indexes into the
-     * ruleset, stored as names. */
+    /* The member to be saved in the database is a rule's index, which is stored as the rule's name.
+     * The types of member up to IS_FEED are likewise indexes into the ruleset, stored as names. */
     IS_RULE = IS_RULED,
     IS_LEVEL,
     IS_STATE,
@@ -69,9 +79,15 @@ enum sw_member_type {
     IS_ROUTE,
     IS_ROLE,
     IS_FEED,
-    IS_SUBJECT,  /* a subject, stored as household/ID or area/CODE */
-    IS_RECEIVER, /* a message's recipient, stored as cadre/ID or team/ID */
-    IS_WORD,     /* an enum, stored as one of the column's `words` */
+    /* The member to be saved in the database is a subject's index, which is stored as the text
+     * household/ID or area/CODE. */
+    IS_SUBJECT,
+    /* The member to be saved in the database is a message's recipient, which is stored as the text
+     * cadre/ID or team/ID. */
+    IS_RECEIVER,
+    /* The member to be saved in the database is an enum. It is stored as the name of its value,
+     * taken from the array sw_member.words. */
+    IS_WORD,
     MEMBER_KINDS
 };
 
@@ -81,9 +97,10 @@ struct sw_member {
     /* The offset and size of the struct member that this column stores. An offset of OF_WHICH means
      * that the column stores the object's key, which is passed separately as `which`. */
     uint16_t at, size;
-    uint8_t is; /* how the member is stored, an enum sw_member_type */
-    /* True if the store writes this column from struct sw_case_row, so that the engine only loads
-     * it. */
+    /* The type of the struct member that this database column stores, as an enum sw_member_type. */
+    uint8_t is;
+    /* True if the store already writes this database column from struct sw_case_row. The engine
+     * then only loads the column, and does not write it. */
     bool is_there;
 };
 
@@ -106,17 +123,23 @@ enum { OF_WHICH = UINT16_MAX, SW_PROGRAM_MAX = 96 };
         name, NULL, OF_WHICH, sizeof(uint64_t), is, false                                          \
     }
 
-/* Describes how one kind of object is persisted. */
+/* Describes the database table in which one kind of the engine's objects, such as cases or hits, is
+ * saved. */
 struct sw_persisted_table {
     const char *name;
     enum sw_table_id id;
     const struct sw_member *column;
-    uint16_t n, keys; /* the number of columns; the first `keys` are the primary key */
-    uint32_t size;    /* the size of the object in bytes */
+    /* `n` is the number of the database table's columns. The first `keys` of them are its primary
+     * key. */
+    uint16_t n, keys;
+    /* The size in bytes of the struct that one row of this database table is saved from and loaded
+     * into. */
+    uint32_t size;
     /* Writes the row of the changed object with the key `which`. It is NULL if the table's rows are
      * written without sw_mark_dirty(). */
     void (*persist)(struct sw_engine *e, uint64_t which);
-    /* Hands a loaded row to its module. Returns false if the row is unusable, for example because
+    /* A callback that puts `object`, which was just loaded from the database row with the key
+     * `which`, into the engine's state. Returns false if the row is unusable, for example because
      * it names an unregistered household. */
     bool (*load)(struct sw_engine *e, void *object, uint64_t which);
 };
@@ -125,7 +148,8 @@ struct sw_persisted_table {
 
 /* A copy of a subject from before the current input, to find out which rows have changed. */
 struct sw_subject_copy {
-    /* The subject's state before the input. Its `hits` point to a copy of the hits. */
+    /* The subject's state before the current input was applied. Its `hits` point to a copy of the
+     * hits. */
     struct sw_subject is;
     uint32_t subject;
 };
@@ -137,7 +161,8 @@ struct sw_case_lookup {
     uint32_t (*find)(const struct sw_engine *e, int64_t number);
 };
 
-/* The single row of the table `county`, which holds the scalar state of all modules. */
+/* The single row of the database table `county`, which holds the engine's values that exist only
+ * once rather than per case or subject. */
 struct sw_county_row {
     char program[SW_PROGRAM_MAX];
     char shadow_digest[65];

@@ -20,7 +20,9 @@
 struct sw_db {
     sqlite3 *handle;
     char *path;
-    const char *const *text; /* the SQL of each statement, indexed by id */
+    /* The SQL text of each statement that this connection can run, indexed by the statement's
+     * id. */
+    const char *const *text;
     /* the array of SQL texts if this struct owns and must free it; NULL if it is borrowed */
     char **own;
     sqlite3_stmt **stmt;
@@ -37,7 +39,8 @@ void sw_db_close(struct sw_db *db);
 /* Returns a view of the connection `db` that has its own `n` statements, `text`. Both must outlive
  * the view, which is released with sw_db_end_view(). */
 struct sw_db sw_db_view(const struct sw_db *db, const char *const *text, size_t n);
-/* Finalises the statements of a view. The connection stays open. */
+/* Finalises the statements of a view from sw_db_view(), which runs its own statements on a borrowed
+ * connection. The connection stays open. */
 void sw_db_end_view(struct sw_db *view);
 /* Runs SQL statements once, ignoring any rows. */
 enum sw_code sw_db_exec(struct sw_db *db, const char *sql, struct sw_err *err);

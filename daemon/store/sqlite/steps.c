@@ -58,7 +58,8 @@ static enum sw_code read_chained(struct sw_db *db, int64_t number, struct chaine
     return sw_cursor_end(&u, err);
 }
 
-/* Generates and stores a random salt for a case that has none, normally with its first step. */
+/* Generates and stores the random salt for the hash chain that makes a case's steps tamper-evident.
+ * It is called for a case that has no salt yet, normally with its first step. */
 static enum sw_code make_salt(struct sw_db *db, int64_t number, unsigned char salt[SW_SALT_SIZE],
                               struct sw_err *err)
 {

@@ -116,8 +116,9 @@ static bool read_platform(struct sw_request *r)
     char ours[65];
     int64_t at;
 
-    /* Reject a nonce with a comma, which would let an attacker shift signed fields into the user
-     * id. */
+    /* Reject a login platform's signed headers if they are malformed or not recent. That includes a
+     * nonce with a comma: commas separate the signed fields, so it would let an attacker shift them
+     * into the user id. */
     if (r->pages->platform.n == 0 || given.n != sizeof(theirs) || !sw_str_int(sw_str(time), &at) ||
         at < r->now / SW_SECOND - PLATFORM_SECONDS || at > r->now / SW_SECOND + PLATFORM_SECONDS ||
         strchr(nonce, ',') != NULL)

@@ -11,9 +11,11 @@
 
 struct sw_csv {
     struct sw_str rest; /* unread input; set it to the whole text before the first call */
-    uint32_t line;      /* number of lines consumed; start with 0 */
-    size_t fields;      /* required number of fields per record; 0 allows any number */
-    char separator;     /* field separator; 0 means a comma */
+    /* The number of lines that the reader has consumed. Set it to 0 before reading the first
+     * record. */
+    uint32_t line;
+    size_t fields;  /* required number of fields per record; 0 allows any number */
+    char separator; /* field separator; 0 means a comma */
     /* Accept fields of the form ="…", which spreadsheets use to treat digits as text. Such a field
      * is returned unchanged, including the = and the quotes. */
     bool guarded;

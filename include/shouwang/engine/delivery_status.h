@@ -38,7 +38,9 @@ enum sw_delivery_status {
 #define STATUS(name, ...) SW_DELIVERY_##name,
     SW_DELIVERY_STATUSES(STATUS)
 #undef STATUS
-        SW_DELIVERY_OTHER /* an unknown status, which is stored as it was reported */
+    /* A delivery status that a gateway has reported but that is none of the known ones. It is
+     * stored as it was reported. */
+    SW_DELIVERY_OTHER
 };
 
 struct sw_delivery_status_info {
@@ -68,7 +70,8 @@ struct sw_reply_counts {
      * daemon started. */
     uint64_t dropped;
 };
-/* Returns the counts of the list of unhandled replies. */
+/* Returns counts of the replies that the engine could not handle and has listed for a person to
+ * read. */
 struct sw_reply_counts sw_engine_replies(const struct sw_engine *e);
 
 #endif

@@ -65,7 +65,9 @@ struct sw_table_facts {
     uint64_t rows;        /* data rows read so far */
     uint64_t skipped;     /* footers and repeated headers skipped so far */
     bool is_other_unit;   /* the table declares a different unit of money than the layout */
-    bool is_rest;         /* the table is a file of rejected rows, made by sw_table_rejected() */
+    /* True if the imported table is a file of previously refused rows, as written by
+     * sw_table_rejected() for a clerk to correct. */
+    bool is_rest;
     /* These four members apply to event types whose newer rows supersede older ones (`replaces:` in
      * the schema). `repeats` counts duplicate rows. `stated` and `time` are the first row's
      * `recordedtime` and `time`. `one_list` is true if all rows so far have the same `recordedtime`

@@ -52,8 +52,8 @@ struct sw_type;
 struct sw_value {
     /* The kind of value, as an enum sw_kind; it selects the member of the union. */
     uint8_t kind;
-    /* Private to the evaluator: the change of the value per day, e.g. 1 for `today`. Other code
-     * leaves it 0. */
+    /* By how much this value changes from one day to the next, such as 1 for `today`. The evaluator
+     * uses it to predict when a comparison will change its result. Other code leaves it 0. */
     int8_t slope;
     uint16_t enum_id;
     uint32_t n; /* Length in bytes of a string or bytes value; nanoseconds of a time value. */
@@ -68,7 +68,8 @@ struct sw_value {
         const struct sw_type *type;
         /* The fields of a record: one value per declared field. */
         const struct sw_value *record;
-        const struct sw_value *optional; /* The wrapped value; NULL for optional.none(). */
+        /* The value that a CEL optional holds, or NULL if it is empty (optional.none()). */
+        const struct sw_value *optional;
     };
 };
 

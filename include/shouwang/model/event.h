@@ -18,7 +18,9 @@ struct sw_registry;
 #define SW_HEARTBEAT       "feed.heartbeat" /* event type: a feed is alive but has no news */
 /* event type: a feed has sent all rows of a batch */
 #define SW_BATCH_CLOSED "feed.batch.closed"
-#define SW_TABLE_SOURCE "table/"   /* prefix of the source of rows imported from a table */
+/* The prefix of the attribute `source` in events that were made from the rows of an imported
+ * spreadsheet. */
+#define SW_TABLE_SOURCE "table/"
 #define SW_CASE_ACT     "case.act" /* event type: a person acts on a case */
 /* prefix of the event types that record a user's action for the audit log */
 #define SW_PAGE         "page."
@@ -43,26 +45,37 @@ struct sw_registry;
 enum sw_refusal {
     SW_ACCEPTED,
     SW_REFUSED_TOO_LARGE,
-    SW_REFUSED_NOT_JSON, /* bad syntax or UTF-8, nested too deep, or a duplicate key */
+    /* The event is refused because its JSON has bad syntax or UTF-8, is nested too deep, or has a
+     * duplicate key. */
+    SW_REFUSED_NOT_JSON,
     SW_REFUSED_ENVELOPE, /* a CloudEvents attribute is missing or malformed */
     SW_REFUSED_UNKNOWN_TYPE,
     SW_REFUSED_MISSING_FIELD,
     SW_REFUSED_UNKNOWN_FIELD,
     /* a data field has the wrong type, an unknown enum value or a value out of range */
     SW_REFUSED_BAD_FIELD,
-    SW_REFUSED_BAD_DATE,        /* dated before 1990, or recorded before 1970 */
-    SW_REFUSED_UNKNOWN_SUBJECT, /* no such household, person, area, cadre or team */
-    SW_REFUSED_CONFLICT,        /* the event contradicts the registry */
-    SW_REFUSED_TOO_MANY,        /* the subject's history is full */
-    SW_REFUSED_NOT_YET,         /* dated after tomorrow; the event can be sent again later */
-    SW_REFUSED_REUSED_ID,       /* an earlier event had the same id but different content */
+    /* The event is refused for an unacceptable date: for example, it happened before 1990 or was
+     * recorded before 1970. */
+    SW_REFUSED_BAD_DATE,
+    /* The event is refused because it names a household, person, area, cadre or team that is not
+     * registered. */
+    SW_REFUSED_UNKNOWN_SUBJECT,
+    SW_REFUSED_CONFLICT, /* the event contradicts the registry */
+    /* The event is refused because there is no capacity for it, in its subject's history of events
+     * or among the pending events. */
+    SW_REFUSED_TOO_MANY,
+    /* The event is refused because it is dated after tomorrow. It can be sent again later. */
+    SW_REFUSED_NOT_YET,
+    SW_REFUSED_REUSED_ID, /* an earlier event had the same id but different content */
     /* the household or person that the event is about was erased on request */
     SW_REFUSED_ERASED,
-    SW_REFUSED_TOO_OLD, /* older than the retention period of its type */
+    /* The event is refused because it is older than the retention period of its type. */
+    SW_REFUSED_TOO_OLD,
     /* the event's `source` attribute is not one that the sending feed may use (rights.h) */
     SW_REFUSED_FOREIGN_SOURCE,
     SW_REFUSED_FOREIGN_TYPE, /* the feed may not send this event type */
-    SW_REFUSED_FOREIGN_AREA, /* the subject is outside the feed's areas */
+    /* The event is refused because its subject is outside the areas that the feed may report on. */
+    SW_REFUSED_FOREIGN_AREA,
     SW_REFUSALS
 };
 
@@ -111,7 +124,8 @@ struct sw_envelope {
     sw_time known;
     bool has_time, has_known;
     struct sw_person_details who;
-    const struct sw_json *data; /* the `data` object, or NULL */
+    /* The event's JSON attribute `data`, which holds its fields, or NULL if it is absent. */
+    const struct sw_json *data;
     /* The complete event, including extension attributes. Also set for a refused event, provided
      * that it is a JSON object. */
     const struct sw_json *whole;
@@ -128,11 +142,21 @@ void sw_events_schema(const struct sw_schema *schema, struct sw_buf *out);
 /* The reason why an event cannot be matched to one registered person. */
 enum sw_doubt {
     SW_DOUBT_NONE,
-    SW_DOUBT_UNKNOWN,    /* the identity number is not registered, or not yet */
-    SW_DOUBT_DIFFERS,    /* the registered person has a different name or date of birth */
-    SW_DOUBT_SHARED,     /* several persons are registered with the identity number */
-    SW_DOUBT_WRONG,      /* the identity number is invalid, but a name was given */
-    SW_DOUBT_UNNUMBERED, /* only a name was given */
+    /* The event cannot be matched to a person, because its identity number is not registered, or
+     * not yet. */
+    SW_DOUBT_UNKNOWN,
+    /* The event cannot be matched to a person, because its name or date of birth differs from that
+     * of the registered person. */
+    SW_DOUBT_DIFFERS,
+    /* The event cannot be matched to one person, because several are registered with its identity
+     * number. */
+    SW_DOUBT_SHARED,
+    /* The event cannot be matched to a person, because its identity number is invalid. It does give
+     * a name. */
+    SW_DOUBT_WRONG,
+    /* The event cannot be matched to a person, because it gives only a name and no identity
+     * number. */
+    SW_DOUBT_UNNUMBERED,
     SW_DOUBTS
 };
 
@@ -143,18 +167,23 @@ struct sw_event {
     /* True if the event is a row of an imported table. A second event with the same id then counts
      * as a harmless repeat only if its date is equal too. */
     bool is_row;
-    bool has_data;     /* false if the event only reverses another event */
-    sw_day day;        /* local day on which the event happened */
-    uint16_t moment;   /* time of day, in units of two seconds */
-    uint64_t key;      /* hash of (source, id), used to detect repeats */
-    uint64_t reverses; /* key of the event that this one reverses, or 0 */
+    bool has_data;   /* false if the event only reverses another event */
+    sw_day day;      /* local day on which the event happened */
+    uint16_t moment; /* The time of day at which the event happened, in units of two seconds. */
+    /* A hash of the event's attributes `source` and `id`, used to detect an event that is sent
+     * twice. */
+    uint64_t key;
+    /* The `key` (hash of source and id) of the earlier event that this one retracts, or 0. */
+    uint64_t reverses;
     /* Hash of the event's content (sw_event_content()). If the event is stored without its fields,
      * this hash distinguishes a repeat from a different event that reuses the id. */
     uint32_t content;
     /* When the source recorded the event, in seconds since 1970. In streams in which newer rows
      * replace older ones, this decides which row is newest. */
     uint32_t stated;
-    struct sw_value *value; /* one value per field; SW_KUNKNOWN for an absent field */
+    /* The event's data: one value for each field of its type, with the kind SW_KUNKNOWN for an
+     * absent field. */
+    struct sw_value *value;
     /* If the event was refused only because a household or person is not registered yet,
      * `missing_kind` says how the event names it: "household", "person", "person-idno" (by identity
      * number) or "person-name". `missing` is then the id or pseudonym, and is otherwise empty. */
@@ -182,11 +211,13 @@ enum sw_refusal sw_event_read(struct sw_arena *arena, const struct sw_schema *sc
  * the schema has no such feed. */
 uint32_t sw_feed_find(const struct sw_schema *s, const struct sw_envelope *in, struct sw_err *err);
 
-/* The contents of a feed.batch.closed event. */
+/* The contents of a feed.batch.closed event, by which an office reports that it has sent all rows
+ * of one batch of data. */
 struct sw_batch_report {
     uint32_t feed;
     uint32_t rows;
-    /* how many of the batch's rows were acknowledged as repeats of earlier rows */
+    /* How many rows of the feed's batch the daemon acknowledged as repeats of rows that it already
+     * had. */
     uint32_t known;
     uint64_t key; /* hash of the event's (source, id), used to detect repeats */
     /* hash of the name that the feed gave the batch's reporting period, or 0 if it gave none */
@@ -201,17 +232,21 @@ struct sw_batch_report {
     /* if the batch is a full list (see replace.h), when it was drawn up, in seconds since 1970 */
     uint32_t stated;
 };
-/* Validates a feed.batch.closed event and fills *out. Such an event cannot reverse another. */
+/* Validates a feed.batch.closed event, by which an office reports that it has sent all rows of a
+ * batch, and fills *out. Such an event cannot reverse another. */
 enum sw_refusal sw_batch_read(struct sw_arena *arena, const struct sw_schema *schema,
                               const struct sw_registry *registry, const struct sw_envelope *in,
                               sw_time now, struct sw_batch_report *out, struct sw_err *err);
 
-/* The contents of a case.act event. Absent texts are empty, and an absent if_step is 0. */
+/* The contents of a case.act event, which reports a person's action on a case. Absent texts are
+ * empty. `if_step` is the number of steps that the case must still have for the action to be
+ * accepted, or 0 if the event gives none. */
 struct sw_case_act_event {
     int64_t number;
     uint64_t key;
     struct sw_str act, by, reason, measure, if_state;
-    /* the household that the sender names when asked which households of an area are affected */
+    /* If the action answers the question which households of an area need help, the household that
+     * it names. */
     struct sw_str household;
     int64_t if_step;
     /* if the action pauses the case's deadline, the last day of the pause; SW_DAY_NEVER if the

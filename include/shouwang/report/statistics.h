@@ -16,8 +16,8 @@ enum sw_stat {
     SW_STAT_OPENED,   /* cases that were opened */
     SW_STAT_OPEN,     /* cases that are not closed yet */
     SW_STAT_ANSWERED, /* cases with any answer from a person */
-    /* cases that count for punctuality: they had a deadline, and were either answered or have
-     * passed it */
+    /* The number of cases for which punctuality is measured: they had a deadline, and were either
+     * answered or have passed it. */
     SW_STAT_TIMED,
     SW_STAT_IN_TIME, /* cases that were answered by their deadline */
     SW_STAT_OVERDUE, /* cases that passed a deadline at least once */
@@ -26,30 +26,39 @@ enum sw_stat {
     SW_STAT_VISITS,
     /* cases with a finding from a visit: SW_STAT_TRUE plus SW_STAT_NOT_TRUE */
     SW_STAT_VERIFIED,
-    SW_STAT_TRUE,     /* cases whose last finding was "needs help" or "already helped" */
-    SW_STAT_NOT_TRUE, /* cases whose last finding was "not true" */
+    /* The number of cases in which the last visit confirmed the alert: the household "needs help"
+     * or is "already helped". */
+    SW_STAT_TRUE,
+    /* The number of cases in which the last visit found the alert to be "not true". */
+    SW_STAT_NOT_TRUE,
     /* cases that were escalated to the next higher area, such as from a village to its township */
     SW_STAT_PASSED_UP,
     SW_STAT_UNOWNED, /* open cases that have no owner now */
-    SW_STAT_TEXTS,   /* text messages about the cases */
+    SW_STAT_TEXTS,   /* The number of text messages about the counted cases. */
     /* messages that were rejected, expired or failed at the mobile network operator */
     SW_STAT_UNDELIVERED,
-    SW_STAT_MISSED, /* households found in need with no case in the preceding year */
-    SW_STAT_ASKED,  /* questions sent to informants on whether a household copes */
-    SW_STAT_VOTES,  /* informants' votes, one per person and case, including "unsure" */
+    /* The number of households that the rules missed: they were found in need, but had no case in
+     * the preceding year. */
+    SW_STAT_MISSED,
+    SW_STAT_ASKED, /* questions sent to informants on whether a household copes */
+    SW_STAT_VOTES, /* informants' votes, one per person and case, including "unsure" */
     /* informants' votes, other than "unsure", that can be compared with a later visit's finding */
     SW_STAT_COMPARED,
     SW_STAT_AGREED, /* informants' votes that matched the finding of a later visit */
-    /* This count and the next three measure the informants' accuracy. They include only spot
-     * checks, where the household was visited regardless of the votes. */
-    /* in spot checks, informants' votes on households that the visit found in need */
+    /* The number of informants' votes on households that a spot check found in need. A spot check
+     * is a visit that is made regardless of the votes. */
     SW_STAT_NEEDY,
-    /* in spot checks, votes that correctly said that a household is in need */
+    /* The number of informants' votes that a household is in need which a spot check confirmed. A
+     * spot check is a visit that is made regardless of the votes. */
     SW_STAT_NEEDY_SEEN,
-    /* in spot checks, informants' votes on households that the visit found to cope */
+    /* The number of informants' votes on households that a spot check found able to cope. A spot
+     * check is a visit that is made regardless of the votes. */
     SW_STAT_COPING,
-    SW_STAT_COPING_SEEN, /* in spot checks, votes that correctly said that a household copes */
-    /* cases that were visited after informants' votes that the household copes had closed them */
+    /* The number of informants' votes that a household can cope which a spot check confirmed. A
+     * spot check is a visit that is made regardless of the votes. */
+    SW_STAT_COPING_SEEN,
+    /* The number of cases that were closed because informants voted that the household can cope,
+     * and whose household was visited afterwards nevertheless. */
     SW_STAT_SAMPLED,
     /* cases closed by votes that the household copes, in which a later visit found need */
     SW_STAT_OVERLOOKED,
@@ -61,11 +70,14 @@ const char *sw_stat_name(enum sw_stat stat);
 enum sw_grouping {
     SW_GROUP_ALL,      /* no grouping: all cases count in a single row */
     SW_GROUP_BY_MONTH, /* by the month in which the case opened, with keys such as "2026-11" */
-    SW_GROUP_BY_LEVEL, /* by the level with which the case opened */
-    SW_GROUP_BY_RULE,  /* by rule: a case counts under each cause with which it opened */
-    /* by the role of the case's first owner in people.yaml; the key is empty for no owner */
+    SW_GROUP_BY_LEVEL, /* Group the statistics by the level with which each case opened. */
+    /* Group the statistics by rule. A case counts under each rule that held when it opened. */
+    SW_GROUP_BY_RULE,
+    /* Group the statistics by the role, in people.yaml, of each case's first owner. The group's key
+     * is empty for cases without an owner. */
     SW_GROUP_BY_ROLE,
-    SW_GROUP_BY_TOWN, /* by township, which is the first nine digits of the area code */
+    /* Group the statistics by township, which is the first nine digits of the area code. */
+    SW_GROUP_BY_TOWN,
     SW_GROUP_BY_VILLAGE,
     SW_GROUPINGS
 };
@@ -74,23 +86,30 @@ const char *sw_grouping_name(enum sw_grouping by);
 
 struct sw_stats_filter {
     enum sw_grouping by;
-    sw_time from, until; /* only cases opened in [from, until) */
-    struct sw_str area;  /* only cases whose area code begins with this; empty matches all */
+    /* Only cases that were opened at or after `from`, and before `until`, are counted. */
+    sw_time from, until;
+    struct sw_str area; /* only cases whose area code begins with this; empty matches all */
     /* JSON array of area codes that match in addition to the prefix `area`; may be empty */
     struct sw_str codes;
     const struct sw_zone *zone;
     sw_time now;
-    uint64_t *all; /* receives SW_STATS totals, with each case counted once; may be NULL */
+    /* Unless NULL, an array that receives the total of each enum sw_stat over all groups of cases,
+     * with each case counted once. */
+    uint64_t *all;
 };
 
 struct sw_stats_row {
-    /* the group's month, level, rule, role or area code; empty for SW_GROUP_ALL or if unknown */
+    /* The month, level, rule, role or area code whose cases this row of statistics counts. It is
+     * empty if the cases are not grouped, or if that value is unknown. */
     struct sw_str key;
-    struct sw_str label; /* the name of the village, rule, level or role; may be empty */
+    /* The display name of the village, rule, level or role whose cases this row of statistics
+     * counts. It may be empty. */
+    struct sw_str label;
     uint64_t n[SW_STATS];
 };
 
-/* Passes one row per group to `row`, in order of key. Strings are valid during the callback. On a
+/* Counts the stored cases that `f` selects, in groups such as months or rules, and passes each
+ * group's statistics to `row`, in order of key. Strings are valid during the callback. On a
  * database error it passes no rows and returns the error. */
 enum sw_code sw_query_stats(struct sw_query *q, const struct sw_stats_filter *f,
                             void (*row)(void *ctx, const struct sw_stats_row *r), void *ctx,

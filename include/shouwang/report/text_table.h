@@ -31,12 +31,14 @@ void sw_text_table_print_csv(struct sw_text_table *t, FILE *to);
 /* Prints a JSON array of objects as a table. */
 void sw_rows_print(const struct sw_column *column, size_t n, const struct sw_json *rows, FILE *to);
 
-/* Returns the label of a stored word in the current language: "open" becomes 待核实. An unknown
- * word is returned as it is. `word` must be NUL-terminated or lie inside a parsed JSON text; in the
- * latter case the result is a copy that lasts for three more calls. Not thread-safe. */
+/* Translates a word that the database stores, such as a case's state, into a label in the user's
+ * language: in Chinese, "open" becomes 待核实 (to be verified). An unknown word is returned as it
+ * is. `word` must be NUL-terminated or lie inside a parsed JSON text; in the latter case the result
+ * is a copy that lasts for three more calls. Not thread-safe. */
 const char *sw_label(struct sw_str word);
-/* Returns the label of a kind of step in the current language: "raised" becomes 预警. See
- * sw_label() for unknown words and the lifetime of the result. */
+/* Translates the stored name of a kind of step in a case into a label in the user's language: in
+ * Chinese, "raised" becomes 预警 (alert). See sw_label() for unknown words and the lifetime of the
+ * result. */
 const char *sw_step_label(struct sw_str word);
 
 #endif
