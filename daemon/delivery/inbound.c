@@ -36,8 +36,8 @@ struct call {
     const struct sw_json *item;
     /* number of delivery reports or replies in the payload that could not be read */
     size_t unread;
-    /* number of entries that were passed to the engine only so that it refuses them, which shows
-     * operators that they were unreadable */
+    /* number of unreadable delivery reports or replies that were passed to the engine anyway, so
+     * that operators see them in the list of refused inputs */
     size_t n_unread_inputs;
     bool is_final;
 };
@@ -156,9 +156,10 @@ static enum state state_of(struct call *c)
             (c->about != NULL && is_listed(c, &d->lists[i])))
             return i;
     }
-    /* No delivery state matched. If the profile has no status field, the gateway instead returns a
-     * list of phone numbers for each state. This recipient is on none yet, so the message is still
-     * only accepted. */
+    /* The gateway's report matches none of the delivery states in its profile. If the profile names
+     * a status field, use the profile's default state. Otherwise the gateway lists phone numbers
+     * under each state, and since this recipient is on no list yet, the message counts as accepted
+     * but not yet delivered. */
     return d->state.is_given ? d->otherwise : STATE_ACCEPTED;
 }
 
@@ -375,7 +376,8 @@ static void take_call(struct call *c, const struct sw_inbound_request *r)
         refuse(c, 405, _("another method is expected\n"));
     else if (c->text.p == NULL)
         refuse(c, 403, _("the signature is missing, wrong or more than an hour off\n"));
-    /* WeCom tests a callback URL with a GET and expects the decrypted text back. */
+    /* WeCom, Tencent's workplace chat service, tests a callback URL with an encrypted GET request
+     * and expects the decrypted text back. */
     else if (is_get && parse == PARSE_XML)
         *c->out = (struct sw_inbound){SW_INBOUND_REPLY, .status = 200, .body = c->text};
     else

@@ -1,8 +1,8 @@
-/* items.h - the outbox's in-memory messages, indexed by handle and by id in constant time. Private
- * to delivery/.
+/* items.h - the outbox's in-memory messages, called items. Each can be found in constant time by
+ * its message id or by its handle, a number that is assigned on arrival. Private to delivery/.
  *
- * Heaps store handles instead of pointers, so an item can be freed without removing its heap
- * entries. */
+ * The queues of waiting messages store handles instead of pointers, so an item can be freed without
+ * removing it from them. */
 #ifndef DELIVERY_ITEMS_H
 #define DELIVERY_ITEMS_H
 
@@ -31,7 +31,9 @@ struct sw_item {
     uint32_t recipient;
     uint32_t attempts;
     uint8_t state;
-    bool may_have_arrived; /* an earlier request was sent but got no response */
+    /* an earlier attempt to send this message got no response from the gateway, so it may have been
+     * delivered */
+    bool may_have_arrived;
     /* the message got a final status in the store while it was being sent, so it must not be
      * retried */
     bool is_ended;
@@ -46,19 +48,20 @@ struct sw_items {
     uint64_t arrivals;
 };
 
-/* Creates an item with a copy of `m` and indexes it. The item belongs to `all`. */
+/* Adds a copy of the message `m` to the in-memory outbox `all`, which owns the returned item. */
 struct sw_item *sw_item_new(struct sw_items *all, const struct sw_message_row *m);
 /* Removes a message from the indexes and from its list of messages with the same text, and frees
  * it. */
 void sw_item_free(struct sw_items *all, struct sw_item *it);
-/* Returns the item with this handle, or NULL if it has been freed. */
+/* Returns the outbox message whose `handle` number is the given one, or NULL if it has been
+ * freed. */
 struct sw_item *sw_item_find(const struct sw_items *all, uint64_t handle);
 /* Returns the item with this message id, or NULL. */
 struct sw_item *sw_item_find_by_id(const struct sw_items *all, struct sw_str id);
 /* Removes `it` from its circular list of messages with the same text and, unless `other` is NULL,
  * adds it to the list of `other`. */
 void sw_item_twin(struct sw_item *it, struct sw_item *other);
-/* Frees all items and the indexes. */
+/* Frees all messages of the in-memory outbox, and its indexes. */
 void sw_items_free(struct sw_items *all);
 
 #endif

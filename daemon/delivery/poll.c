@@ -73,7 +73,8 @@ static struct polled_message *take_polled(struct poller *p)
     uintptr_t who = (uintptr_t)sw_heap_top(&p->schedule)->who;
 
     sw_heap_pop(&p->schedule);
-    /* The heap holds only integers, so the message's address was stored in it as one. */
+    /* The queue of messages to poll holds only integers, so the message's address was stored in it
+     * as an integer. */
     return (struct polled_message *)who;
 }
 
@@ -144,7 +145,9 @@ static void on_answer(struct exchange *t, const struct sw_http_result *result,
         p->is_garbled = false;
     }
     if (p->fetched.n > 1 && rest > SW_SECOND)
-        rest = SW_SECOND; /* poll again soon, since more entries may be waiting */
+        /* the gateway returned several reports or replies and may have more, so poll it again in a
+         * second */
+        rest = SW_SECOND;
     if (p->polled != NULL && !is_final)
         poll_later(p, d, p->polled);
     else

@@ -35,8 +35,9 @@ const struct symbol *sw_load_symbol(struct profile_loader *l, const struct sw_ya
     return s;
 }
 
-/* Checks that a symbol's value is text, which a template string requires. Otherwise reports how the
- * symbol can be used. */
+/* Checks that the variable `s`, which a gateway profile uses as ${name} inside a string, holds
+ * text. If it holds bytes, a list or JSON, reports an error that says how to use it instead, and
+ * returns false. */
 static bool is_text(struct profile_loader *l, const struct symbol *s, struct sw_place at)
 {
     struct sw_str name = s->name;
@@ -207,7 +208,8 @@ struct sw_str sw_eval_symbol(struct eval *e, const struct symbol *s)
     return ABSENT;
 }
 
-/* Concatenates `n` strings. Returns ABSENT if any of them is absent. */
+/* Concatenates `n` strings in e->arena. Returns ABSENT, a string with a NULL pointer, if any of
+ * them is ABSENT. */
 static struct sw_str put_together(struct eval *e, const struct sw_str *parts, size_t n)
 {
     struct sw_str whole = ABSENT;
@@ -232,7 +234,8 @@ struct sw_str sw_eval_string(struct eval *e, const struct template_string *t)
 {
     struct sw_str *parts = SW_ARENA_ARRAY(e->arena, struct sw_str, t->n);
 
-    if (t->at == NULL) /* The string has no pieces if its key was not written in the profile. */
+    /* The gateway's profile omits this setting, so there is no template to fill in. */
+    if (t->at == NULL)
         return ABSENT;
     for (size_t i = 0; i < t->n; i++)
         parts[i] = t->at[i].symbol == NULL ? t->at[i].literal : sw_eval_symbol(e, t->at[i].symbol);

@@ -377,7 +377,8 @@ static bool handle_erased(struct sw_engine *e, const struct sw_envelope *env,
         return erases;
     }
     if (erases && !sw_is_repeated_event(e, &e->registry.keys, env, verdict))
-        /* The store carries out an erasure request, and only then writes it to the log. */
+        /* This is a new request to erase personal data. The engine only reports that in its
+         * verdict; the store then carries out the erasure and writes the request to the log. */
         *verdict = SW_VERDICT_ERASES;
     if (erases || !sw_is_about_erased(e, env))
         return erases;
@@ -390,12 +391,15 @@ static bool handle_erased(struct sw_engine *e, const struct sw_envelope *env,
 /* ---- dispatch by event type --------------------------------------------------------------- */
 
 enum handler_flag {
-    IS_PREFIX = 1, /* The handler is for every event type that begins with its `type`. */
-    /* The handler's results are saved in the database. When the log is replayed, the handler is
-     * therefore not called, and only the event's id is recorded. */
+    /* Flag of an event handler: it handles every event type that begins with its `type` string, and
+     * not only that exact type. */
+    IS_PREFIX = 1,
+    /* Flag of an event handler: its results are saved in the database. When the log is replayed,
+     * the handler is therefore not called, and only the event's id is recorded. */
     IS_DECISION = 2,
-    /* The event is a supervisor's command. Before its handler is called, apply_command() checks
-     * that it is not a repeat and has the fields `by` and `reason`. */
+    /* Flag of an event handler: its events are supervisors' commands. Before the handler is called,
+     * apply_command() checks that the event is not a repeat and has the fields `by` and
+     * `reason`. */
     IS_COMMAND = 4 | IS_DECISION
 };
 

@@ -26,13 +26,15 @@ struct sw_context {
     /* Tracks the objects that the current input has changed and that have to be saved. */
     struct sw_dirty *dirty;
     enum sw_refusal why; /* the reason if the input is refused, else SW_ACCEPTED */
-    struct sw_err *err;  /* receives the text of a refusal */
+    struct sw_err *err;  /* receives the error message if the current input is refused */
     /* The number of messages that the current input has created so far, which is used in their
      * ids. */
     uint32_t n_messages;
     /* The number of events that the engine itself has recorded during the current input. */
     uint32_t n_own_events;
-    sw_day event_day; /* when the event being evaluated happened; SW_DAY_NEVER if there is none */
+    /* the day on which the event being evaluated happened; SW_DAY_NEVER if no event caused the
+     * evaluation */
+    sw_day event_day;
     /* True if the event being evaluated is of a type that replaces earlier reports. `event_day` is
      * then the day on which the office made the report. */
     bool is_statement;
@@ -47,8 +49,8 @@ struct sw_context {
     /* True while the engine catches up on time during which it was not running. Messages wait until
      * it has caught up. */
     bool outage;
-    /* True while replaying a log from before version 0.3.0, whose cases must end as they did then.
-     * See sw_engine_set_legacy(). */
+    /* True while replaying a log that a version before 0.3.0 wrote. Cases are then ended by that
+     * version's logic, so that the replay gives the same results. */
     bool is_legacy;
     /* True in the copy of the engine that evaluates the shadow ruleset, which creates no task or
      * case. */
@@ -87,9 +89,10 @@ struct sw_engine {
     /* The state of rule evaluation, including the shadow ruleset and the counters. */
     struct sw_evaluator *evaluator;
     struct sw_cases *cases;
-    struct sw_notify *notify;   /* notices, storms, silences and messages */
-    struct sw_replies *replies; /* unhandled replies, and the ids of recent ones */
-    struct sw_feeds *feeds;     /* the health of feeds, pending events, imports and warnings */
+    struct sw_notify *notify; /* notices, storms, silences and messages */
+    /* the replies that a person still has to read, and the ids of recent replies */
+    struct sw_replies *replies;
+    struct sw_feeds *feeds; /* the health of feeds, pending events, imports and warnings */
     /* The state that is carried from one input to the next, such as evaluations that were put
      * off. */
     struct sw_pipeline *pipeline;

@@ -49,9 +49,10 @@ static bool take_shown(struct sw_str code, size_t *at, struct sw_str *shown)
     return true;
 }
 
-/* Parses the first section of a format code, which applies to positive numbers. Each comma after
- * the last digit divides by 1000, and each digit after a literal point divides by 10. For example,
- * 0!.0, displays 12500 in units of 万. */
+/* Parses the first section of an Excel number format, which applies to positive numbers, to find
+ * out whether it shows a date, a percentage or a scaled amount. Each comma after the last digit
+ * divides by 1000, and each digit after a literal point divides by 10. For example, the format
+ * "0!.0," displays a value in units of 10 000. */
 static struct cell_format read_code(struct sw_str code)
 {
     struct cell_format f = {.kind = CELL_NUMBER};

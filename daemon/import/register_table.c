@@ -163,7 +163,8 @@ static bool is_attribute(const struct sw_register_table *t, struct sw_str name)
     return false;
 }
 
-/* Returns the schema's field for a column, or NULL if it is unknown. */
+/* Returns the field that schema.yaml declares for the column titled `name`, or NULL if there is
+ * none. In a table of events, the field is looked up in the event type `type`. */
 static const struct sw_field *field_of(const struct sw_register_table *t, struct sw_str type,
                                        struct sw_str name)
 {
@@ -221,7 +222,9 @@ static void begin_register_event(struct sw_register_table *t, const struct sw_cs
         sw_jw_member(w, "recordedtime", time.n > 0 ? time : sw_str(t->time));
 }
 
-/* Begins the event of a row of events.csv, whose attributes come from its own columns. */
+/* Starts writing the CloudEvent for a row of events.csv, the table that lists one arbitrary event
+ * per row. The event's id, source, type, subject and times come from the row's columns of those
+ * names. */
 static void begin_listed_event(struct sw_register_table *t, const struct sw_csv_row *row,
                                struct sw_jw *w)
 {

@@ -1,4 +1,6 @@
-/* curve.c - CURVE keys and socket options, and the ZAP handler that admits clients. */
+/* curve.c - secures ZeroMQ sockets with CURVE, ZeroMQ's public-key encryption. It handles the keys
+ * and socket options, and admits clients by their public key through ZAP, the ZeroMQ Authentication
+ * Protocol. */
 #include "curve.h"
 #include "zframe.h"
 #include <shouwang/base/file.h>
@@ -54,7 +56,8 @@ enum sw_code sw_curve_load(struct sw_curve *out, const char *path, struct sw_err
     return rc;
 }
 
-/* Sets a key option, and aborts on failure because the socket would otherwise send unencrypted. */
+/* Sets one of the encryption keys of a ZeroMQ socket. Aborts on failure, because the socket would
+ * otherwise send unencrypted. */
 static void set_key(void *socket, int option, const char *key)
 {
     SW_ASSERT(zmq_setsockopt(socket, option, key, SW_CURVE_SIZE) == 0);
@@ -95,8 +98,9 @@ void curve_zap_answer(void *zap, bool (*admits)(void *ctx, struct sw_str key, st
         bool may = sw_str_is(zframes_at(&q, ZAP_MECHANISM), "CURVE") && bytes.n == KEY_BYTES &&
                    zmq_z85_encode(key, (const uint8_t *)bytes.p, bytes.n) != NULL &&
                    admits(ctx, sw_str(key), zframes_at(&q, ZAP_ADDRESS));
-        /* The frames of a ZAP reply: version, request id, status code, status text, user id and
-         * metadata. ZeroMQ attaches the user id to each later message of this client. */
+        /* The frames of the reply to ZeroMQ's question whether to admit a connecting client:
+         * version, request id, status code, status text, user id and metadata. ZeroMQ attaches the
+         * user id to each later message of this client. */
         const struct sw_str answer[] = {SW_STR("1.0"),
                                         zframes_at(&q, ZAP_ID),
                                         sw_str(may ? "200" : "400"),

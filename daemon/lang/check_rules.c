@@ -1,10 +1,11 @@
-/* check_rules.c - the implicit conversions and unit checks of rule mode.
+/* check_rules.c - the implicit conversions and unit checks that the type checker applies to
+ * expressions in rule files, beyond standard CEL (Common Expression Language).
  *
  * The conversions only accept more expressions than CEL does; they never change the meaning of a
- * valid one. A literal takes the type of the other operand: 5000 next to
- * money is an amount in yuan, "C" next to an enum is one of its items, and "2024-01-01" next to a
- * date is a date. An int next to a double is converted to a double. Units are tracked so that, for
- * example, years are not compared with days. */
+ * valid one. A literal takes the type of the other operand: 5000 next to money is an amount in
+ * yuan, "C" next to an enum is one of its items, and "2024-01-01" next to a date is a date. An int
+ * next to a double is converted to a double. Units are tracked so that, for example, years are not
+ * compared with days. */
 #include "lang/check.h"
 #include "lang/stream.h"
 #include <math.h>

@@ -14,8 +14,8 @@ struct number_set {
     size_t n, cap;
 };
 
-/* Collects the dependencies of a program, including those of its stream reads (queries over
- * events), during emission. */
+/* Collects what an expression depends on (event streams, variables and other rules) while it is
+ * compiled to bytecode, including the dependencies of its queries over events. */
 struct collector {
     struct number_set streams, absences, waits, rules, reads, slots[SW_BANKS];
     bool is_daily;
@@ -42,8 +42,8 @@ struct emitter {
     sw_native **native;
     size_t n_ins, cap_ins, n_constants, cap_constants, n_natives, cap_natives;
     uint32_t top, most; /* Number of registers in use now, and the maximum so far. */
-    /* While a condition on groups of events is compiled: the stream read (a query over events) that
-     * collects the aggregates it uses. */
+    /* While a condition on groups of events is being compiled, this is the query that forms the
+     * groups. The aggregates that the condition uses, such as sum(f), are added to that query. */
     struct read *groups;
     /* True while compiling code that runs for each event or group of a stream read (a query over
      * events), such as a where() condition. */
@@ -56,8 +56,8 @@ struct emitter {
 
 /* ---- instructions ------------------------------------------------------------------------- */
 
-/* Appends an instruction and returns it, so that the caller can set operand d. The pointer is valid
- * until the next instruction is appended. */
+/* Appends a bytecode instruction with the operands a, b and c. Returns it, so that the caller can
+ * set its fourth operand, d. The pointer is valid until the next instruction is appended. */
 struct ins *sw_emit(struct emitter *e, enum op_code op, uint8_t a, uint16_t b, uint16_t c);
 /* Allocates `n` consecutive registers and returns the first. Restoring e->top frees them. */
 uint8_t sw_emit_register(struct emitter *e, uint32_t n);
@@ -74,18 +74,19 @@ uint16_t sw_emit_constant(struct emitter *e, struct sw_value v);
 /* Adds a C function that the bytecode calls to the code's table of functions, unless it is already
  * there, and returns its index. */
 uint16_t sw_emit_native(struct emitter *e, sw_native *f);
-/* Records that an absence of events in `stream` can make the program true. If `of` is not 0, this
- * applies only to subjects that have events in the stream with id `of`. */
+/* Records that the expression being compiled can become true because `stream` has no events. If
+ * `of` is not 0, this applies only to subjects that have events in the stream with id `of`. */
 void sw_emit_absence(struct emitter *e, uint32_t stream, uint32_t of);
 
 /* ---- nodes -------------------------------------------------------------------------------- */
 
-/* Emits code that computes a node into register `r`. A value that depends on `today` retains its
- * slope, which is its change per day (see vm_day.c). */
+/* Emits code that computes the syntax tree node `n` into register `r`. A value that depends on
+ * `today` keeps a record of how much it changes per day, from which the interpreter predicts the
+ * day on which a comparison will change. */
 void sw_emit_into(struct emitter *e, const struct node *n, uint8_t r);
-/* Returns an operand for a node's value. Constants, variables and fields are used in place; other
- * nodes are computed into a new register. A value that depends on `today` retains its slope, which
- * is its change per day. */
+/* Returns an instruction operand that refers to the value of the syntax tree node `n`. Constants,
+ * variables and fields are used in place; other nodes are computed into a new register. A value
+ * that depends on `today` keeps a record of how much it changes per day. */
 uint16_t sw_emit_value(struct emitter *e, const struct node *n);
 /* Returns an operand for a node's value, like sw_emit_value(), for an instruction that cannot
  * predict how its result changes with the date. If the value changes from day to day, the emitted
@@ -122,9 +123,9 @@ enum sw_kind sw_kind_of(const struct node *n);
  * condition, into separate bytecode owned by outer->l. `groups` is the query if `n` is a condition
  * on groups of events, otherwise NULL. Returns NULL after an error. */
 struct code *sw_emit_inner(struct emitter *outer, const struct node *n, struct read *groups);
-/* Adds an aggregate such as sum(f) to those that the stream read (a query over events) e->groups
- * computes for each group of events. Returns its index among the group's values (1 or more), or 0
- * after an error. */
+/* Adds the aggregate `n`, such as sum(f), to those that the query e->groups computes for each of
+ * its groups of events. Returns its index among a group's values (1 or more), or 0 after an
+ * error. */
 uint32_t sw_plan_group_value(struct emitter *e, const struct node *n);
 /* Compiles a query over events: the chain of stream methods that ends in the aggregate `fold`, such
  * as sum(f). Returns the query's index in sw_lang.read, where equal queries share one entry, or
@@ -137,14 +138,18 @@ void sw_set_add(struct number_set *set, uint32_t number);
 /* Compiles a type-checked tree into a program, which `l` owns. Returns NULL after reporting an
  * error to `diag`. */
 struct sw_prog *sw_emit_program(struct sw_lang *l, const struct tree *tree, struct sw_diag *diag);
-/* Compiles each subexpression of a condition as a separate program and attaches them to `p`. */
+/* Compiles each subexpression of the condition `tree` as a separate program, and attaches them to
+ * the condition's program `p`, so that an explanation of a rule can show their values. */
 void sw_subexprs_build(struct sw_lang *l, const struct tree *tree, struct sw_prog *p,
                        struct sw_diag *diag);
 
-/* One part of a template: either literal text or an expression. */
+/* One part of a text template, such as a rule's message: either literal text or an embedded
+ * expression. */
 struct template_part {
     struct sw_str text;
-    const struct tree *tree; /* The expression, or NULL for literal text. */
+    /* The expression whose value is inserted at this point of a text template, or NULL if this part
+     * is literal text. */
+    const struct tree *tree;
 };
 /* Compiles the parts of a text template into a program that concatenates them. `l` owns the
  * program. Returns NULL after reporting an error to `diag`. */

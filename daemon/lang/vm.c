@@ -29,8 +29,10 @@ const char *const sw_too_long = N_("the evaluation takes too long");
     ((x)->kind == (y)->kind && ((x)->kind == SW_KINT || (x)->kind == SW_KMONEY))
 
 #define A (&reg[i->a])
-/* Returns a pointer to the value of operand `o`; see enum space. The index is stored shifted left
- * by 3, so one more shift gives the byte offset of a 16-byte value. */
+/* Returns a pointer to the value that the 16-bit instruction operand `o` refers to. Its low 3 bits
+ * select an array, such as the registers or the constants, and its other bits are the index. The
+ * index is thus already shifted left by 3, so one more shift gives the byte offset of a 16-byte
+ * value. */
 #define VALUE(o)                                                                                   \
     ((const struct sw_value *)(const void *)((const char *)space[(o)&7U] +                         \
                                              ((size_t)((o)&0xfff8U) << 1)))
@@ -47,7 +49,9 @@ const char *const sw_too_long = N_("the evaluation takes too long");
         }                                                                                          \
     } while (0)
 
-/* Ends an && or || chain with the result `outcome`: returns it, or stores it and jumps. */
+/* Short-circuits a chain of && or || with the result `outcome`. Returns that from the interpreter
+ * if nothing follows the chain; otherwise stores it in the result register and jumps past the
+ * chain. */
 #define DECIDE(outcome)                                                                            \
     do {                                                                                           \
         if (i->d >= SW_AT_LAST)                                                                    \
@@ -66,7 +70,8 @@ const char *const sw_too_long = N_("the evaluation takes too long");
             return *A;                                                                             \
     } while (0)
 
-/* Applies a term that may be unknown or an error to its && or || chain. */
+/* Combines the operand `v`, which may be unknown or an error, with the result so far of a chain of
+ * && (or of ||, if `is_or`). Skips the rest of the chain if this decides it. */
 #define SLOW_TERM(v, is_or)                                                                        \
     do {                                                                                           \
         if (sw_vm_term(A, (v), (is_or)))                                                           \
@@ -147,8 +152,9 @@ static struct sw_value run_read(struct sw_frame *frame, uint32_t number)
     return v;
 }
 
-/* Loads a loop's next element. If the instruction's operand b is set, also lets later instructions
- * address the element's fields directly, as operands of the kind IN_GROUP. */
+/* Advances a bytecode loop over a list: copies the next element into the loop's variable, loop[2].
+ * If the instruction's operand b is set, also points the frame at the element's fields, so that
+ * later instructions can read them in place. */
 static inline void take_element(struct sw_frame *frame, struct sw_value *loop, const struct ins *i)
 {
     const struct sw_value *element = &loop->list->at[loop[1].i];

@@ -25,10 +25,10 @@ struct sw_value sw_vm_with_source(const struct sw_frame *f, struct sw_value v, u
         return v;
     if (space < SW_BANKS)
         return sw_value_unknown(f->lang->slot_source[space][SW_OPERAND_INDEX(o)]);
-    /* An unknown field of an event, or of a loop's list element, is blamed on the stream or list
-     * that it came from (f->event_source). Inside a query over events (f->is_inner), IN_GROUP
-     * operands are instead aggregates of a group, whose unknown value already identifies the
-     * missing data. */
+    /* Record where the unknown value came from, so that the missing data can be named. For a field
+     * of an event or of a loop's element, that is the stream or list in f->event_source. Inside a
+     * query over events (f->is_inner), an IN_GROUP operand is no loop element but an aggregate,
+     * which already records its source. */
     if (space == IN_EVENT || (space == IN_GROUP && !f->is_inner))
         return sw_value_unknown(f->event_source);
     return v;

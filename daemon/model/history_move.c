@@ -44,8 +44,9 @@ static bool is_moved(const unsigned char *record, const struct sw_schema *s, uin
            is_about(record, s, person);
 }
 
-/* Leaves a stub in the history `from` that says with which person `record` moved to another
- * household, so that a later reversal can follow it. The stub is omitted if the history is full. */
+/* Leaves a forwarding record in the household history `from`, in place of an event `record` that
+ * moves to another household together with `person`. A later reversal that still names the old
+ * household can then find the event. Nothing is left if the history is full. */
 static void leave_forwarding(struct sw_history *from, const unsigned char *record, uint32_t person)
 {
     unsigned char forwarding[HEADER];
@@ -57,10 +58,10 @@ static void leave_forwarding(struct sw_history *from, const unsigned char *recor
     sw_history_insert(from, forwarding, HEADER, false);
 }
 
-/* Decides whether `note`, a record that holds only an event's key, must be copied to another
- * household's history. `there` is that history's record with the same key, or NULL. Returns true if
- * it exists, so that no copy is needed. If the note stands for a reversal whose event had not
- * arrived, and `there` is that event, marks it as reversed. */
+/* Merges `note`, a history record that holds only an event's key, into another household's record
+ * with the same key, `there`. Returns false if `there` is NULL, and the caller must then copy the
+ * note. If the note stands for a reversal that arrived before its event, and `there` is that event,
+ * marks the event as reversed. */
 static bool merge_note(unsigned char *there, const unsigned char *note)
 {
     if (there != NULL && sw_is_waiting(note) && there[AT_STREAM] != NO_STREAM)

@@ -1,5 +1,9 @@
-/* proof_page.c - renders a proof as a page for the paper file. The page is in Chinese in every
- * locale, because county offices read it and it must be identical wherever it is verified. */
+/* proof_page.c - renders the proof of a case as a printable page for the paper file. A proof is a
+ * document with the case's steps, messages and rules, whose hashes allow it to be checked without
+ * the database.
+ *
+ * The page is in Chinese in every locale, because county offices read it and it must be identical
+ * wherever it is verified. */
 #include <shouwang/engine/delivery_status.h>
 #include <shouwang/report/proof.h>
 #include <shouwang/rules/steps.h>
@@ -56,7 +60,7 @@ static void put_value(struct sw_buf *out, const char *indent, const char *what,
     sw_buf_char(out, '\n');
 }
 
-/* Appends a member's value as points, such as "28.25分". */
+/* Appends the number in the JSON member `key` of `v` as a score, followed by "分" (points). */
 static void put_points(struct sw_buf *out, const struct sw_json *v, const char *key)
 {
     char text[64];
@@ -98,7 +102,7 @@ static void put_causes(struct sw_buf *out, const struct sw_json *data, bool in_b
     }
 }
 
-/* Appends a prefix, a person's id and, if the step recorded one, the name. */
+/* Appends the text `what`, then a person's id, and then the person's name unless it is empty. */
 static void put_person(struct sw_buf *out, const char *what, struct sw_str id, struct sw_str name)
 {
     sw_buf_printf(out, "%s%.*s%s%.*s", what, SW_STR_ARG(id), name.n > 0 ? " " : "",

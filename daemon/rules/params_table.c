@@ -177,7 +177,8 @@ static bool read_titles(struct table *t)
 
 /* ---- data rows ---------------------------------------------------------------------------- */
 
-/* Returns a cell of the current row as a scalar node, or NULL if the cell is empty. */
+/* Returns the cell in column `c` of the current row of params.csv as a scalar YAML node, or NULL if
+ * the cell is empty. */
 static struct sw_yaml *node_of(struct table *t, enum column c)
 {
     struct sw_str text = cell(t, c);
@@ -209,8 +210,8 @@ static void check_shared(struct table *t, struct sw_yaml *param)
     }
 }
 
-/* Finds or creates the node for the current row's parameter. Returns NULL if there are too many
- * parameters; params.c reports that error. */
+/* Finds or creates the YAML node for the parameter that the current row of params.csv names.
+ * Returns NULL if there are too many parameters; params.c reports that error. */
 static struct sw_yaml *param_of(struct table *t)
 {
     struct sw_str name = cell(t, NAME);

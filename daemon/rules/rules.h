@@ -68,7 +68,8 @@ struct sw_dated {
     /* first day on which this parameter value applies; INT32_MIN if it has always applied */
     sw_day from;
     struct sw_value value;
-    struct sw_str source; /* document or decision behind the value; may be empty */
+    /* the official document or decision that set this parameter value; may be empty */
+    struct sw_str source;
     /* if this parameter value was changed in the workbench, the original value in the rule folder;
      * otherwise NULL */
     const struct sw_value *file_value;
@@ -77,7 +78,8 @@ struct sw_dated {
 struct sw_param {
     struct sw_place at;
     struct sw_str name, label, unit;
-    /* document or decision behind those of the parameter's values that do not name their own */
+    /* the official document or decision that set this parameter; a dated value may name its own
+     * instead */
     struct sw_str source;
     enum sw_kind kind; /* type of the values: money, int or double */
     struct sw_value min, max;
@@ -87,15 +89,17 @@ struct sw_param {
 };
 
 struct sw_override {
-    const struct sw_yaml *source; /* the override's entry in areas.yaml */
+    /* the entry of areas.yaml that defines this per-area value of a parameter */
+    const struct sw_yaml *source;
     struct sw_str area; /* code or name of the area in which the parameter is overridden */
-    sw_day from, until; /* first and last day on which the override applies */
+    /* first and last day on which this per-area value of a parameter applies */
+    sw_day from, until;
     uint32_t param;
     struct sw_value value;
 };
 
-/* Returns the text of `key` ("reason" or "by") in the override's entry, or an empty string if the
- * key is absent. */
+/* Returns why (`key` is "reason") or by whom (`key` is "by") a parameter was overridden for an
+ * area, as written in areas.yaml. Returns an empty string if that is not given. */
 static inline struct sw_str sw_override_text(const struct sw_override *o, const char *key)
 {
     const struct sw_yaml *y = sw_yaml_get(o->source, key);
@@ -180,7 +184,8 @@ struct sw_rule {
     /* First and last day on which the rule is in force, limited to the `effective` period of its
      * file. */
     sw_day from, until;
-    /* Optional deadline of the rule. It applies if it is earlier than the level's deadline. */
+    /* The time that this rule allows for responding to its alerts, if it sets one. It applies if it
+     * ends earlier than the deadline of the alert's level. */
     struct sw_term deadline;
     struct sw_prog *when, *clear, *score, *message;
     /* Area rules only: the condition that selects which of the area's households are listed with
@@ -197,7 +202,8 @@ struct sw_wording {
     struct sw_str text[TEXTS];
     /* time allowed for responding to an alert, by level */
     struct sw_term deadline[LEVELS_MAX + 1];
-    /* Reminder and escalation stages by level. Each list ends with a stage that has at == 0. */
+    /* For each alert level, the stages at which an unanswered case causes a reminder or is
+     * escalated. Each list ends with a stage that has at == 0. */
     struct sw_stage stage[LEVELS_MAX + 1][STAGES_MAX + 1];
 };
 
@@ -209,7 +215,8 @@ enum { ROLES_MAX = 16, ROUTES_MAX = 64, ROLE_LIST_MAX = 8 };
 struct sw_role {
     struct sw_str name, label;
     enum sw_subject_kind of;
-    unsigned int can; /* permissions: bits of enum sw_permission */
+    /* what people in this role are allowed to do, as bits of enum sw_permission */
+    unsigned int can;
 };
 
 struct sw_role_list {
@@ -221,12 +228,13 @@ struct sw_role_list {
 
 struct sw_route {
     struct sw_str name;
-    /* the alert levels of the cases that this route applies to, one bit each; 0 for all */
+    /* the alert levels of the cases that this route (a choice of people to notify) applies to, one
+     * bit each; 0 for all */
     uint8_t levels;
-    /* The route applies only to cases that have one of these rules as a cause. NULL means any
-     * cause. */
+    /* This route (a choice of people to notify) applies only to cases that one of these rules has
+     * caused. NULL means any rule. */
     struct sw_rule_set *rules;
-    /* the list of areas whose cases this route applies to; NULL for all */
+    /* the areas whose cases this route (a choice of people to notify) applies to; NULL for all */
     const struct sw_yaml *areas;
     /* Three lists of roles for the cases that take this route: those that can own the case, those
      * that are notified, and those that receive a copy. The owner comes from the first staffed role
@@ -238,7 +246,9 @@ struct sw_route {
 enum { CHANNELS_MAX = 4 };
 
 struct sw_routing {
-    struct sw_channel channel[CHANNELS_MAX]; /* gateways in fallback order; at least one */
+    /* the gateways through which a person is tried, each after the previous one has failed; at
+     * least one */
+    struct sw_channel channel[CHANNELS_MAX];
     size_t n_channels;
     /* day of the month on which test messages check the channels and phones; 0 for none */
     int32_t drill_day;
@@ -272,7 +282,8 @@ struct sw_ruleset {
     /* the declarations (variables, streams and macros) that expressions about an area are compiled
      * with */
     struct sw_lang *area_lang;
-    const char *dir; /* folder name shown in diagnostics */
+    /* name of the folder that the rule files came from, as shown in error messages */
+    const char *dir;
 
     struct sw_rule_file *file; /* the rule files, sorted by name */
     size_t n_files;
@@ -313,7 +324,8 @@ struct sw_ruleset {
     /* For each enum sw_decision, the id of the event stream in which the engine records that
      * decision, or 0 if schema.yaml does not declare the stream. */
     uint16_t decision[DECISIONS];
-    /* Stream ids of measure.logged and visit.done, or 0 if not declared. */
+    /* The ids of the event streams that record assistance measures (measure.logged) and visits to
+     * households (visit.done). Each is 0 if schema.yaml does not declare the stream. */
     uint16_t measure, visit;
     bool uses_members;
     /* For FACT_NAME and the other facts that the engine uses, the index of the household field that
@@ -365,8 +377,9 @@ void sw_tune_params(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw
 void sw_tune_rules(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
 /* Loads the per-area parameter overrides from areas.yaml. The parameters must be loaded first. */
 void sw_load_areas(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
-/* Computes the evaluation order and the fired() dependencies (`order`, `needs`, `askers`). Reports
- * an error for a cycle or for a reference to a rule with another kind of subject. */
+/* Finds which rules read the results of other rules with fired(), and orders the rules so that each
+ * is evaluated after those that it reads. Fills rs->order, rs->needs and rs->askers. Reports an
+ * error for a cycle or for a reference to a rule with another kind of subject. */
 void sw_sort_rules(struct sw_ruleset *rs, struct sw_diag *diag);
 /* Builds the indexes from streams and subject kinds to rules, and finds the feeds that each rule
  * depends on. Must be called after sw_sort_rules(). */
@@ -377,7 +390,8 @@ void sw_load_wording(struct sw_ruleset *rs, const struct sw_yaml *root, struct s
 /* Loads people.yaml: roles, routes and channels. If `root` is NULL, the defaults apply. The rules
  * must be loaded first. */
 void sw_load_people(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
-/* Returns the index of the named route, or n_routes if it does not exist. */
+/* Returns the index of the route with this name, or the number of routes if there is none. A route
+ * is an entry of people.yaml that chooses the people to notify about a case. */
 uint8_t sw_route_named(const struct sw_ruleset *rs, struct sw_str name);
 /* Returns the index of the named role, or n_roles if it does not exist. */
 uint8_t sw_role_named(const struct sw_ruleset *rs, struct sw_str name);
@@ -393,7 +407,8 @@ uint32_t sw_level_named(const struct sw_ruleset *rs, struct sw_str name, struct 
  * that starts with `what`, such as _("no role"), and suggests valid names. */
 int64_t sw_find_name(const struct sw_yaml *y, const char *what, const struct sw_str *names,
                      const struct sw_str *labels, size_t n, struct sw_diag *diag);
-/* Returns the index of the category named by `y`, or reports an error and returns -1. */
+/* Returns the index of the category of rules that the YAML scalar `y` names, or reports an error
+ * and returns -1. */
 int64_t sw_find_category(const struct sw_ruleset *rs, const struct sw_yaml *y,
                          struct sw_diag *diag);
 /* Returns the number of the level named by `y`, or reports an error that starts with `what` and
@@ -406,8 +421,8 @@ void sw_load_declarations(struct sw_ruleset *rs, const struct sw_yaml *root, str
 void sw_load_rules(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
 /* Checks the top-level keys of a rule file and appends its metadata to rs->file. */
 void sw_load_rule_file(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
-/* Limits the rule's period to the `effective` period of its file, which has the tree `root`.
- * Reports an error if no day remains. */
+/* Narrows the days on which the rule `r` is in force to the `effective` period that its rule file
+ * declares. `root` is that file's YAML tree. Reports an error if no day remains. */
 void sw_clamp_rule_period(const struct sw_ruleset *rs, const struct sw_yaml *root,
                           struct sw_rule *r, struct sw_diag *diag);
 /* Returns true if the compiled expression reads a given variable. `bank` selects an array of
@@ -435,9 +450,11 @@ void sw_params_at(const struct sw_ruleset *rs, const struct sw_registry *r, uint
  * value applies. */
 const struct sw_override *sw_override_at(const struct sw_ruleset *rs, const struct sw_registry *r,
                                          uint32_t area, sw_day day, uint32_t param);
-/* Returns true if the override names exactly this area, by code or by name. */
+/* Returns true if `o`, a parameter value that areas.yaml sets for one area, names exactly this
+ * area, by code or by name. */
 bool sw_override_concerns(const struct sw_override *o, const struct sw_registry *r, uint32_t area);
-/* Returns true if any override, on any day, names the area or one of its ancestors. */
+/* Returns true if areas.yaml overrides any parameter, on any day, for this area or for an area that
+ * contains it. */
 bool sw_params_differ(const struct sw_ruleset *rs, const struct sw_registry *r, uint32_t area);
 
 /* Returns true if the compiled expression `p`, which must not be NULL, reads events of the

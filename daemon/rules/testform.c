@@ -425,8 +425,9 @@ static void read_entries(struct sw_ruleset *rs, struct sw_test *test, struct sw_
         sw_diag_add(diag, SW_ERROR, test->y->at, _("a test may span %d years"), SPAN_MAX_YEARS);
 }
 
-/* Returns the index of the tested rule: the enclosing `rule`, or else the one named by the test's
- * `rule:` key, or SW_NONE. */
+/* Returns the index of the rule that a rule test is about. That is `rule` if the test is written
+ * inside a rule's definition; otherwise `rule` is SW_NONE, and the test's `rule:` key decides.
+ * Returns SW_NONE if the test names no known rule. */
 static uint32_t rule_of(struct sw_ruleset *rs, const struct sw_yaml *test, uint32_t rule,
                         struct sw_diag *diag)
 {

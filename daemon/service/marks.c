@@ -19,7 +19,9 @@
 enum { RESERVED = 1000, ELSEWHERE = 10000, BYTES_MAX = 1 << 20 };
 
 struct marks {
-    char id[33]; /* id of the database for which the marks file was written */
+    /* id of the database whose progress (openings, log length and case numbers) this record
+     * describes */
+    char id[33];
     long long epoch, pos, cases;
 };
 
@@ -125,8 +127,9 @@ void sw_service_check_marks(struct sw_service *p)
     sw_buf_free(&text);
     if (has_marks && (m.epoch >= p->lease.epoch || m.pos > p->lease.pos) &&
         restored <= sw_engine_restored(p->engine).at)
-        /* The marks file is ahead of the database, so an older database was copied in by hand.
-         * Treat that as a restore made now. */
+        /* The file beside the database that records its progress shows a later state than the
+         * database has, so an older database was copied in by hand. Treat that as a restore from a
+         * backup, made now. */
         restored = p->conf.hooks.now(p->conf.hooks.ctx);
     if (p->pos > 0 && restored > sw_engine_restored(p->engine).at) {
         if (!has_marks)

@@ -34,8 +34,8 @@ struct head {
     uint32_t version, block;
     int64_t seq;
     uint64_t length;   /* bytes of content, without the header and the checksums */
-    char database[32]; /* id of the database (sw_lease.id) */
-    char rules[64];    /* digest of the active ruleset */
+    char database[32]; /* id of the database that this snapshot was taken from */
+    char rules[64];    /* digest of the ruleset that was active when the snapshot was taken */
     uint64_t sum;
 };
 _Static_assert(sizeof(struct head) == 136, "the head is written as it is");
@@ -83,8 +83,9 @@ struct sink {
     unsigned char *block;
     size_t n; /* bytes used in `block` */
     uint64_t length, sum;
-    off_t at;     /* current offset in the file */
-    off_t synced; /* offset up to which writeback has been started */
+    off_t at; /* current offset in the file */
+    /* file offset up to which the kernel has been asked to start writing the snapshot to disk */
+    off_t synced;
     enum sw_code rc;
     /* receives a write error; NULL in a forked child, which must not format messages */
     struct sw_err *err;

@@ -34,7 +34,9 @@
 #define NEVER 1e9 /* a number of seconds that means "no deadline" */
 
 enum {
-    SPARE = 16, /* extra connection slots for evicted clients that are still being closed */
+    /* the number of connections allowed beyond the server's limit, for idle clients that were
+     * disconnected in favour of new ones but are not closed yet */
+    SPARE = 16,
     /* excess body bytes that are read and dropped, so that the client can still receive a 413 */
     OVERRUN_MAX = 8 << 20,
     /* how often libmicrohttpd is run at shutdown, for at most 5 ms each, to send the last
@@ -59,7 +61,9 @@ struct client {
     /* the time-out queue that this connection waits in; NULL after the client was disconnected */
     struct queue *queue;
     struct client *prev, *next;
-    ev_tstamp since; /* monotonic time at which the client entered its queue */
+    /* monotonic time at which this connection began its current wait; its time-out runs from
+     * then */
+    ev_tstamp since;
     struct sw_exchange *exchange;
 };
 
@@ -71,12 +75,16 @@ struct sw_exchange {
     struct client *client;
     char *query;
     struct sw_buf body;
-    size_t dropped;        /* number of body bytes beyond SW_HTTPD_BODY_MAX */
+    /* number of bytes of the request's body that were discarded because they exceeded
+     * SW_HTTPD_BODY_MAX */
+    size_t dropped;
     struct sw_buf headers; /* extra response headers, as NUL-terminated names and values */
     struct MHD_Response *response;
     int status;
     bool has_begun;
-    bool is_owned; /* a handler holds the exchange and has not responded yet */
+    /* the request has been passed to its handler, which has not responded yet, so this struct must
+     * not be freed */
+    bool is_owned;
 };
 
 struct sw_httpd {
@@ -86,7 +94,8 @@ struct sw_httpd {
     ev_timer timer;
     struct route *routes;
     size_t n_routes, cap_routes;
-    const char *const *names; /* accepted host names; see sw_httpd_names() */
+    /* the host names under which this server accepts requests, as set by sw_httpd_names() */
+    const char *const *names;
     /* connections that wait for their client to send or read, and connections that wait for a
      * handler to respond */
     struct queue clients, handlers;
@@ -204,8 +213,8 @@ static void resume(struct sw_exchange *x)
     ev_timer_start(h->loop, &h->timer);
 }
 
-/* Builds the response. Browsers must not guess its type, and must not cache it unless the handler
- * has set Cache-Control. */
+/* Builds the HTTP response to the request `x`, without sending it. Its headers forbid browsers to
+ * guess the content type, and to cache it unless the handler has set Cache-Control. */
 static void put_response(struct sw_exchange *x, int status, const char *type, struct sw_str body)
 {
     union {
@@ -307,7 +316,8 @@ static void *on_uri(void *ctx, const char *uri, struct MHD_Connection *connectio
     return x;
 }
 
-/* Releases libmicrohttpd's hold on the exchange. This is the last callback of every request. */
+/* Detaches a finished request from its connection, and frees the request's state unless its handler
+ * has yet to respond. This is libmicrohttpd's last callback for every request. */
 static void on_completed(void *ctx, struct MHD_Connection *connection, void **slot,
                          enum MHD_RequestTerminationCode why)
 {

@@ -1,17 +1,19 @@
-/* feed.h - handlers of the noun "feed" that have files of their own. Private to api/nouns/. */
+/* feed.h - handlers of the `feed …` commands that are implemented outside feed.c. Private to
+ * api/nouns/. */
 #ifndef API_NOUNS_FEED_H
 #define API_NOUNS_FEED_H
 
 #include <shouwang/api/call.h>
 
-/* Returns the argument "days", by default 90, or 0 after recording that it is out of range. */
+/* Returns the "days" argument of a `feed` command, which is the length of the period to examine and
+ * defaults to 90. If it is out of range, fails the call and returns 0. */
 int32_t sw_feed_days_arg(struct sw_call *call);
 /* Handles `feed show`: compares what a feed really sends with what the rules read. */
 enum sw_status sw_feed_show(struct sw_call *call);
 /* Prints the result of `feed show` for people. */
 void sw_feed_show_print(const struct sw_json *result, FILE *out);
-/* Handles `feed tap`: records the events of the next seconds and prints them with substitute
- * ids. */
+/* Handles `feed tap`: records the events that arrive during the next seconds, and prints them with
+ * their ids replaced by substitutes. */
 enum sw_status sw_feed_tap(struct sw_call *call);
 /* Handles `feed keygen`: creates a key pair for a secured ZeroMQ endpoint, or a token for HTTP. */
 enum sw_status sw_feed_keygen(struct sw_call *call);

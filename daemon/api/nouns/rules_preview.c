@@ -140,9 +140,9 @@ static long long way(const struct sw_json *root, bool then, const char *name)
     return sw_json_int(sw_json_get(root, then ? "ways_then" : "ways_now"), name);
 }
 
-/* Returns whether the previewed rules change the number of households that are visited only after
- * one informant's vote, or only after several votes. If neither number changes, the preview omits
- * its line about them. */
+/* Returns whether the previewed rules change either of two counts: the households whose visit needs
+ * one informant's vote, and those whose visit needs several votes. `root` is the preview's result.
+ * If neither count changes, the preview omits its line about them. */
 static bool ways_differ(const struct sw_json *root)
 {
     return way(root, false, "one") != way(root, true, "one") ||

@@ -233,7 +233,8 @@ static void forget_soon(struct sw_engine *e, uint32_t subject)
             lasts = after;
     }
     if (lasts > SILENT_DAYS)
-        /* There is no need to mark the subject for saving, since closing its case has done that. */
+        /* Backdate the record that the household can cope, so that it expires in SILENT_DAYS.
+         * Closing the case has already marked the household for saving to the database. */
         st->coping_since -= lasts - SILENT_DAYS;
 }
 
@@ -434,7 +435,9 @@ bool sw_case_vote(struct sw_engine *e, uint32_t index, const struct sw_act *a)
     enum sw_vote said = says[a->event];
 
     if (said == VOTE_NONE || (said == VOTE_NEEDY && sw_is_area(e->cases->at[index].subject)))
-        /* Not a valid vote. For an area, "needs help" is valid only if it names the households. */
+        /* This answer does not count as an informant's vote: either it is not one of the voting
+         * answers, or it is a bare "needs help" about a whole area, which does not say which
+         * households are meant. */
         return false;
     admit_voter(e, index, a->by);
     record_vote(e, index, a->by, said, a->text);

@@ -18,8 +18,9 @@ void sw_step_by(struct sw_engine *e, uint32_t index, enum sw_step kind, struct s
     struct sw_change *c = sw_change_of(e, index);
 
     if (c->step == SW_NONE && kind != STEP_MESSAGE && kind != STEP_RECEIPT)
-        /* Remember this step as the one that will store the case's state. Steps about messages are
-         * not used for that, because they have data of their own. */
+        /* Remember the position of the first step that the current input adds to this case, because
+         * the case's new state will be stored in that step's data. Steps about messages are
+         * skipped, since they have data of their own. */
         c->step = e->ctx.fx->steps.n;
     e->cases->at[index].steps++;
     sw_fx_step(e, &(struct sw_step_row){
@@ -44,8 +45,9 @@ void sw_step(struct sw_engine *e, uint32_t index, enum sw_step kind, const char 
     sw_buf_free(&text);
 }
 
-/* Describes the subject's level, score and causes, such as
- * "橙色 48.14分：近12个月自付医疗费过高、失业后长期未再就业". */
+/* Returns a Chinese text with the subject's level, its score and the labels of the rules that cause
+ * the alert. Translated, an example is "orange, 48.14 points: high medical costs, long
+ * unemployment". */
 static struct sw_str describe(struct sw_engine *e, uint32_t subject)
 {
     const struct sw_subject *st = sw_subject_of(e, subject);
@@ -137,8 +139,9 @@ static uint32_t closed_before(const struct sw_engine *e, uint32_t subject)
                                                                                      : SW_NONE;
 }
 
-/* Prepares a new or reopened case: it starts by asking informants if its rules require votes, and
- * otherwise as an alert. */
+/* Prepares a new or reopened case: resets its votes and gives it its subject's level. If its rules
+ * require informants' votes before a visit, also puts it in the workflow state in which informants
+ * are asked. */
 static void begin(struct sw_engine *e, uint32_t index, bool keeps_answers)
 {
     struct sw_case *c = sw_case_edit(e, index);
@@ -207,8 +210,8 @@ void sw_case_reopen(struct sw_engine *e, uint32_t index)
     sw_case_request_notice(e, index, NOTICE_CONFIRMATION, NOTIFY_NONE, SW_NONE);
 }
 
-/* Links a new case and the subject's previous case with a step in each, so that the earlier outcome
- * is considered. */
+/* Adds a step to a new case and another to the same subject's previous case. Each names the other
+ * case, so that the cadre who handles the new one sees how the earlier one ended. */
 static void link_earlier(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases->at[index];
@@ -307,8 +310,8 @@ static bool relapses(struct sw_engine *e, uint32_t index, bool risen)
     return true;
 }
 
-/* Opens a task for the case's household, with the text "个案NUMBER的" followed by `what`. Does
- * nothing if the case has such a task already or is about an area. */
+/* Opens a task for the case's household. The task's text is the Chinese for "case NUMBER's",
+ * followed by `what`. Does nothing if the case already has a task or is about an area. */
 static void open_case_task(struct sw_engine *e, uint32_t index, const char *what)
 {
     struct sw_case *c = sw_case_edit(e, index);
@@ -407,13 +410,13 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_e
     uint32_t rule = SW_NONE;
     bool again;
 
-    /* Forget any "can cope" answer. The evaluation has already marked the subject for saving. */
+    /* A new alert cancels any earlier answer that the household can cope. */
     st->coping_since = SW_DAY_NEVER;
     st->spent = 0;
     sw_case_edit(e, index)->level = st->level;
     again = relapses(e, index, !asks && (risen || had_coped)) || (is_new && !is_first);
     if (asks || is_known || quiet != NULL)
-        /* no new deadline: one is set when an informant is asked, or the case keeps its old one */
+        /* The case keeps its deadline, or gets one later when an informant is asked. */
         ;
     else if ((risen && !f->is_rollback) || is_new)
         rule = set_deadline(e, index, f->level_before);
@@ -446,7 +449,7 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_e
     } else {
         sw_step(e, index, STEP_NOT_SENT, "已经通知过，不再重复发送");
     }
-    /* A new rule's question for residents is asked in whatever state the case is. */
+    /* Ask informants if the case awaits votes, or a newly true rule has a question for them. */
     if (asks || (news & NEW_QUESTION) != 0)
         follow_question(e, index, (news & NEW_QUESTION) != 0);
     sw_case_changed(e, index);
@@ -554,8 +557,8 @@ static uint8_t state_instead(const struct sw_workflow *l, bool end)
     return s;
 }
 
-/* Restarts the case like a new alert, because its owner and deadline belonged to a state that no
- * longer exists. */
+/* Ends the case's task and restarts its deadline and its choice of owner, as for a new alert. This
+ * is needed when a change of the workflow has removed the state that the case was in. */
 static void restart_case(struct sw_engine *e, uint32_t index)
 {
     sw_case_task_end(e, index);

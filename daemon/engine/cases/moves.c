@@ -36,8 +36,9 @@ static void merge_cases(struct sw_engine *e, uint32_t from, uint32_t into)
         join(e, index, there, id);
         return;
     }
-    /* Both merged households have an open case, but that of `into` has only got as far as asking
-     * informants. Close it, and continue with the case of `from`. */
+    /* Two households are merging and both have an open case, but the case of the remaining
+     * household (`there`) has only got as far as asking informants. Close it, and continue with the
+     * other household's case. */
     if (there != SW_NONE)
         join(e, there, index, id);
     sw_step(e, index, STEP_MOVED, "并户：个案随户转到 %.*s", SW_STR_ARG(id));
@@ -61,7 +62,8 @@ static void note_place(struct sw_engine *e, uint32_t index, enum sw_step step, c
     sw_case_changed(e, index);
 }
 
-/* Adds a step with the new code and name to every open case in the area. */
+/* Adds a step to every open case in an area whose code, name or parent has changed. The step
+ * records the new code and name. */
 static void note_recode(struct sw_engine *e, uint32_t area)
 {
     for (uint32_t i = 0; i < e->cases->open.n; i++) {

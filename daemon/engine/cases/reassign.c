@@ -22,9 +22,10 @@ static struct sw_str role_label(const struct sw_engine *e, uint8_t role)
     return e->rules->routing.role[role].label;
 }
 
-/* Returns the reason why the case goes to `role` and not to the first role that people.yaml lists
- * for it, such as "没有帮扶责任人，由驻村工作队负责". The first role may be vacant, or another
- * person may have to approve a proposal. Returns an empty string if `role` is the first. */
+/* Returns a Chinese sentence that explains why the case goes to `role` and not to the first role
+ * that people.yaml lists for it, such as "there is no cadre, so the work team is responsible". The
+ * first role may be vacant, or a second person or a higher office may have to approve a proposal.
+ * Returns an empty string if there is nothing to explain. */
 static struct sw_str vacancy(struct sw_engine *e, const struct sw_case *c, uint8_t role)
 {
     const struct sw_role_list *roles = &e->rules->routing.route[c->route].owner;
@@ -97,7 +98,8 @@ void sw_handover_clear(struct sw_engine *e)
     e->cases->handover_at = SW_TIME_NEVER;
 }
 
-/* Records the steps for a change of the owner or the acting person. */
+/* Adds steps to the case `index` that record a change of its owner, or of the stand-in who handles
+ * it while the owner is absent. `now` is a copy of the case with the new people. */
 static void note_change(struct sw_engine *e, uint32_t index, const struct sw_case *now)
 {
     const struct sw_case *c = &e->cases->at[index];

@@ -59,7 +59,8 @@ bool sw_is_bulk_denial(const struct sw_engine *e, uint32_t index, const struct s
            is_red(e, c);
 }
 
-/* Checks whether a measure was logged for the household since the day its case opened. */
+/* Checks whether an assistance measure (a measure.logged event) was recorded for the case's
+ * household on or after the day on which the case opened. */
 static bool has_measure(const struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_schema *s = e->rules->schema;
@@ -97,8 +98,9 @@ bool sw_needs_confirmation(const struct sw_engine *e, const struct sw_case *c, u
     if (l->confirming == WORKFLOW_REFUSED || c->state == l->confirming ||
         !would_end(l, c->state, ON_NOT_TRUE))
         return false;
-    /* Two people disagreed, so a ruling of "not true" already has a second supporter, unless it
-     * comes from the same person who said "not true" before. */
+    /* The case is disputed: one person has called its alert true and another has called it false. A
+     * further answer of "not true" therefore needs no confirmation by a second person, unless the
+     * case is red and the answer comes from the same person who called the alert false before. */
     if (is_disputed(l, c->state))
         return is_red(e, c) && c->verdict == VERDICT_FALSE &&
                sw_is_same_person(e, by, c->verdict_by);
@@ -120,9 +122,10 @@ bool sw_needs_township(const struct sw_engine *e, const struct sw_case *c, enum 
 
 bool sw_waits_for_township(const struct sw_engine *e, const struct sw_case *c)
 {
-    /* The case waits for the township if only the township may reject its alert or approve its end.
-     * An approval does not count if the workflow allows it only for a household without an alert
-     * level (`calm`): this household has a level, so not even the township could approve. */
+    /* A case waits for a township officer if only the township may reject its alert as untrue or
+     * approve ending it. The approval is disregarded if the workflow allows it only for households
+     * without an alert level (`calm`), because this household has a level and so not even the
+     * township could approve. */
     return sw_needs_township(e, c, ON_NOT_TRUE) ||
            (sw_needs_township(e, c, ON_AGREED) &&
             !e->rules->workflow->move[c->state][ON_AGREED].calm);

@@ -88,8 +88,9 @@ static bool may_ask(const struct evaluation *j, const struct sw_hit *hit, int32_
     return hit->asked == NEVER_ASKED || j->e->today - hit->asked >= again;
 }
 
-/* Returns the text of a task that asks for the facts which the condition lacked, such as
- * "请核实：近12个月家庭总收入". */
+/* Returns the Chinese text of a task that asks for the facts which were missing when the condition
+ * of rule `r` was evaluated. Translated, an example is "Please verify: household income of the last
+ * 12 months". */
 static struct sw_str question(const struct evaluation *j, const struct sw_rule *r)
 {
     const struct sw_lang *lang = sw_rule_lang(j->e->rules, r);
@@ -189,7 +190,8 @@ static void turn_on(struct evaluation *j, uint32_t rule)
     const struct sw_rule *r = &j->e->rules->rule[rule];
     bool was_counting = sw_hit_counts(hit);
     /* A rule that forces a minimum level (`hard`), such as one for a house collapse, takes effect
-     * at once on a new event. It does not wait for a silent feed that might report the repair. */
+     * at once on a new event. Unlike other rules, it does not wait for an overdue feed whose data
+     * might disprove it. */
     bool is_emergency = hit->state == HIT_OFF && r->hard > 0 && !j->by_time;
 
     if (hit->state == HIT_OFF) {
@@ -201,7 +203,8 @@ static void turn_on(struct evaluation *j, uint32_t rule)
         return;
     }
     if (!was_counting && !is_emergency && sw_rule_held_by(j->e, j->subject, r) != SW_NONE) {
-        /* Suspend the hit until the silent feed that could disprove it sends data again. */
+        /* A feed whose data could disprove this rule is overdue, so the hit does not take effect
+         * until that feed reports again. */
         hit->state = HIT_HELD;
         return;
     }
@@ -275,8 +278,8 @@ static void close_task_if_done(struct evaluation *j, uint32_t rule, enum sw_trut
     struct sw_hit *hit = sw_hit_of(j->e, j->subject, rule);
     bool is_open = t == SW_TRUTH_UNKNOWN || (j->e->rules->rule[rule].task && sw_hit_counts(hit));
 
-    /* Close the task if it is no longer needed. The tasks of an area rule are closed by
-     * ask_lists(). */
+    /* Close the task that this rule opened for the household if it is no longer needed. The tasks
+     * of a rule about an area are closed by ask_lists() instead. */
     if (hit->task != TASK_NONE && !is_open && !sw_is_area(j->subject))
         end_task(j, j->subject, hit);
 }
@@ -335,8 +338,9 @@ static bool is_more(struct evaluation *j, const struct sw_subject *st, const str
     if (r->again == NULL)
         return false;
     more = sw_eval(r->again, &j->frame);
-    /* Evaluate the subject again on the day when the rule's `again.more` expression may change
-     * through the mere passing of time. */
+    /* The expression just evaluated gives the number of extra points that make a "can cope" answer
+     * expire. Evaluate the subject again on the first day on which time alone may change its
+     * value. */
     due_by(j, j->frame.horizon);
     return more.kind == SW_KDOUBLE && st->spent >= round(more.d * 100);
 }
@@ -477,7 +481,9 @@ static void ask_lists(struct evaluation *j, bool of_household)
             (counts && of_household && !sw_rules_has(&j->begun, rule)))
             continue;
         if (counts) {
-            /* Set up the area's rule inputs again, because evaluating a `list` overwrites them. */
+            /* Load the area's facts, parameters and events again before building the rule's
+             * message. The engine holds them for one subject at a time, and checking the area's
+             * households for an earlier rule may have overwritten them. */
             sw_frame_for(j->e, j->subject, &j->frame);
             text = message_of(j, r);
         }
@@ -545,7 +551,8 @@ bool sw_evaluate_subject(struct sw_engine *e, uint32_t subject, const struct sw_
     if (e->ctx.replaying)
         return false;
     if (kind == SUBJECT_KINDS)
-        return false; /* no rules apply to an area below village level, or to an alias code */
+        /* no rules apply to areas below village level, or to code aliases */
+        return false;
     if (!sw_is_area(subject) && e->registry.household[subject].merged_into != SW_NONE)
         return false; /* this household no longer exists: it was merged into another */
     e->evaluator->evaluations++;

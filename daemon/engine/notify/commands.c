@@ -41,8 +41,9 @@ enum sw_refusal sw_command_read_numbered(const struct sw_envelope *env, const ch
     return sw_command_read_author(env, by, reason, err);
 }
 
-/* Initialises *s from the rule, area and household that a silence names. Refuses unknown names; the
- * breadth of the silence is checked later. */
+/* Initialises the silence *s from the rule, area and household that a supervisor's command `data`
+ * names, and stores the rule's index in *rule. Refuses unknown names. Does not check whether the
+ * silence would cover too much. */
 static enum sw_refusal read_matchers(const struct sw_engine *e, const struct sw_json *data,
                                      struct sw_silence *s, uint32_t *rule, struct sw_err *err)
 {

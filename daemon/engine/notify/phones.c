@@ -94,8 +94,9 @@ static void turn_bad(struct sw_engine *e, uint32_t phone)
 
     for (uint32_t cadre = sw_number_cadre(e, phone); cadre != SW_NONE;
          cadre = e->registry.cadre[cadre].next_same_phone) {
-        /* The cases are collected first, because alerting other people adds notices and may
-         * reallocate their array. */
+        /* Collect the unanswered cases of the unreachable cadre before passing any of them on,
+         * because alerting other people adds notices and may reallocate the array of notices that
+         * is being searched. */
         uint32_t *index = NULL;
         size_t cap = 0;
         size_t n = 0;
@@ -109,7 +110,8 @@ static void turn_bad(struct sw_engine *e, uint32_t phone)
             index = sw_grow(index, &cap, n + 1, sizeof(*index));
             index[n++] = at[i].index;
         }
-        /* The list is walked backwards, so that the oldest case is passed on first. */
+        /* Pass the unreachable cadre's alerts on to other people, oldest first. They were collected
+         * newest first. */
         while (n-- > 0)
             sw_pass_alert_on(e, index[n], cadre);
         free(index);
@@ -179,8 +181,8 @@ void sw_phones_prune(struct sw_engine *e)
 
 /* ---- the county's weekly report ----------------------------------------------------------- */
 
-/* Returns the names of the first few cadres whose phone is unreachable, such as
- * "王干部、李干部、赵干部等". */
+/* Returns the names of the first few cadres whose phone is unreachable, as a Chinese list that ends
+ * in "等" (and others) if there are more. */
 static struct sw_str names(struct sw_engine *e)
 {
     struct sw_buf out = {0};

@@ -9,19 +9,19 @@
 
 #define PATIENCE (4 * 86400 * SW_SECOND)
 
-/* Checks whether a "needs help" vote from this receiver would be enough to order a visit. */
+/* Checks whether one more "needs help" vote, from the informant whom the notice `n` asks, would be
+ * enough to order a visit to the household. */
 static bool vote_may_order_visit(const struct sw_engine *e, const struct sw_notice *n)
 {
     return sw_votes_needed(e, n->index) - sw_vote_count(sw_case_at(e, n->index), VOTE_NEEDY) < 2;
 }
 
-/* Checks whether a question to an informant is sent even if the month's allowance of questions is
- * used up.
+/* Checks whether a question to an informant is urgent enough to be sent even if the month's
+ * allowance of questions is used up.
  *
- * Until it has waited for PATIENCE, that holds only if its case is above the lowest level and no
- * informant has said that the family copes; other questions wait in the hope of sharing a message.
- * After that it holds if the case is above the lowest level, concerns an area, or needs only one
- * more vote for a visit. */
+ * For its first four days (PATIENCE), a question is urgent only if its case is above the lowest
+ * level and no informant has said that the family copes. After that it is urgent if the case is
+ * above the lowest level, concerns an area, or needs only one more vote for a visit. */
 bool sw_question_is_pressing(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_case *c = sw_case_at(e, n->index);
@@ -54,8 +54,9 @@ static bool select_question(struct sw_engine *e, struct sw_notice *n, const void
     return true;
 }
 
-/* Chooses the questions for one message: the first, and others about the same village. Removes them
- * from `q`, stores their cases and notices in the arrays, and returns their number. */
+/* Chooses which of an informant's waiting questions `q` go into one SMS: the first, and others
+ * about the same village. Removes them from `q`, stores their cases in `index` and their notices in
+ * `chosen`, and returns their number. */
 static size_t choose(struct sw_engine *e, struct sw_notice_bundle *q, uint32_t index[BUNDLE_MAX],
                      struct sw_notice *chosen[BUNDLE_MAX])
 {

@@ -48,7 +48,9 @@ static void count(struct sw_engine *e, struct sw_hit *hit, uint32_t subject, uin
     n[e->rules->n_rules + hit->rule] += hit->task == TASK_HELD;
 }
 
-/* Moves a new task to the state `to[rule]`, which is TASK_OPEN or TASK_HELD. */
+/* If the hit's task is new and still hidden, sets its state to the element of `to` for the hit's
+ * rule: TASK_OPEN to show it on the task list, or TASK_HELD to hold it for review as part of a
+ * storm. */
 static void set_new_state(struct sw_engine *e, struct sw_hit *hit, uint32_t subject, uint32_t *to)
 {
     if (hit->task != TASK_NEW)
@@ -82,8 +84,8 @@ static void hold(struct sw_engine *e, uint32_t rule, uint32_t n)
     s->left += n;
 }
 
-/* Updates the number of tasks that each storm holds from `held`, which is indexed by rule. Tasks
- * may have ended by themselves meanwhile. */
+/* Updates each storm of tasks with the number of tasks that it still holds for review, since some
+ * may have ended by themselves. `held` gives that number for each rule index. */
 static void recount(struct sw_engine *e, const uint32_t *held)
 {
     struct sw_notify *m = e->notify;
@@ -105,7 +107,8 @@ void sw_tasks_loaded(struct sw_engine *e)
 
     each_hit(e, count, n);
     recount(e, n + e->rules->n_rules);
-    /* Some loaded tasks may still be hidden (TASK_NEW), so sw_tasks_guard() has to look at them. */
+    /* Tasks that were loaded from the database may still be hidden, awaiting the check whether
+     * their rule has raised far more than usual. Request that check. */
     sw_task_recount_request(e);
 }
 
@@ -160,9 +163,9 @@ void sw_tasks_end(struct sw_engine *e, struct sw_storm *s, bool release)
     s->left = 0;
 }
 
-/* Lets the hit's rule create its task again after the discarding of a storm dropped it. This
- * applies only if the hit belongs to the rule of[0], and its task was created on or after the day
- * of[1]. */
+/* Lets a hit create its task again, after the task was dropped because a supervisor discarded a
+ * storm of tasks. Does nothing unless the hit's rule has the index of[0] and its task was created
+ * on or after the day of[1]. */
 static void ask_again(struct sw_engine *e, struct sw_hit *hit, uint32_t subject, uint32_t *of)
 {
     if (hit->rule != of[0] || hit->task != TASK_NONE || hit->asked < (sw_day)of[1])

@@ -14,8 +14,9 @@ struct rewrite {
     const struct sw_families *known;
     struct sw_str s;
     struct sw_buf out;
-    uint32_t last; /* the case whose number was last written to `out`, or SW_NONE */
-    bool unsure;   /* a surname in the reply fits more than one of the sender's families */
+    /* the case whose number was last written to the rewritten reply, or SW_NONE */
+    uint32_t last;
+    bool unsure; /* a surname in the reply fits more than one of the sender's families */
 };
 
 static const char *const suffixes[] = {"家",   "*",    "某",   "姓",   "大爷", "大娘", "大叔",
@@ -57,8 +58,9 @@ static uint32_t family(const struct rewrite *c, struct sw_str name, bool *severa
     return found;
 }
 
-/* Returns the length in bytes of the suffix at `at` that makes a surname refer to a family, such as
- * "家" or "大爷". Returns 0 if there is none. */
+/* Returns the length in bytes of the word at offset `at` of a reply that makes the preceding
+ * surname refer to a family, such as "家" (family) or "大爷" (uncle). Returns 0 if there is
+ * none. */
 static size_t name_end(const struct rewrite *c, size_t at)
 {
     for (size_t i = 0; i < SW_COUNTOF(suffixes); i++) {
@@ -85,7 +87,9 @@ static size_t title_before(const struct rewrite *c, size_t at)
     return 0;
 }
 
-/* Writes a case number unless it was just written. "张*(户号0421)" refers to one family twice. */
+/* Appends the number of the case `index` to the rewritten reply, unless it was the last number
+ * appended. A reply may refer to one family twice in a row, by surname and then by household
+ * number. */
 static void put_number(struct rewrite *c, uint32_t index)
 {
     if (index != c->last)
@@ -93,8 +97,9 @@ static void put_number(struct rewrite *c, uint32_t index)
     c->last = index;
 }
 
-/* Writes the case number for a family name that begins at `at`. Returns the length of the name in
- * bytes, or 0 if there is none. */
+/* If a reply refers to a family by surname at offset `at`, appends that family's case number to the
+ * rewritten reply. Returns the length of the reference in bytes, or 0 if it does not identify
+ * exactly one of the sender's families. */
 static size_t put_name(struct rewrite *c, size_t at)
 {
     size_t title = title_before(c, at);
@@ -110,8 +115,10 @@ static size_t put_name(struct rewrite *c, size_t at)
     return title + name.n + end;
 }
 
-/* Writes the case number for the last four digits of a household number at `at`, as in "0422" or
- * "户号0422". Other digits are copied. Returns the bytes consumed, or 0 if there are no digits. */
+/* Rewrites the digits at offset `at` of a reply, which may follow the word "户号" (household
+ * number). If they are the last four digits of the id of one of the sender's households, appends
+ * that household's case number to the output; otherwise copies them. Returns the bytes consumed, or
+ * 0 if there are no digits. */
 static size_t put_tail(struct rewrite *c, size_t at)
 {
     size_t words = begins(c, at, "户号") || begins(c, at, "尾号") ? strlen("户号") : 0;
@@ -140,8 +147,9 @@ static size_t put_count(struct rewrite *c, size_t at)
 {
     static const char *const numerals[] = {"二", "两", "三", "四", "五", "六", "七", "八"};
     static const char *const units[] = {"户", "家", "条", "件"};
-    /* Characters that make "家" or "户" part of another word: "3家里有存款" is answer 3 and "the
-     * family has savings". */
+    /* Characters that turn a preceding "家" (family) or "户" (household) into part of a longer
+     * word, so that a digit before it does not count families. For example, the reply "3家里有存款"
+     * is answer 3 followed by "the family has savings", and does not begin with "3 families". */
     static const char within[] = "里庭人中属长口务";
     struct sw_str first = character_at(c, at);
     size_t count =

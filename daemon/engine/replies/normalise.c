@@ -42,7 +42,8 @@ static void put_plain(struct sw_buf *out, struct sw_str s, size_t from, size_t e
     for (size_t i = 0; i < SW_COUNTOF(signs); i++) {
         if (cp < signs[i].first || cp > signs[i].last)
             continue;
-        /* A circled digit is set apart from the number before it, as in "5157①". */
+        /* Put a space before a circled digit, so that it does not merge with a preceding number:
+         * the reply "5157①" must become "5157 1". */
         if (cp >= 0x2460 && cp < 0x2800)
             sw_buf_char(out, ' ');
         if (signs[i].counts)
@@ -84,8 +85,8 @@ static struct sw_str joined(struct sw_arena *arena, struct sw_str s)
     return sw_buf_move(&out, arena);
 }
 
-/* Writes a number that is spelt digit by digit, such as "五一五五", in ASCII digits. Returns the
- * bytes consumed, or 0 if there are fewer than three numerals at `at`. */
+/* Appends in ASCII digits a number that is spelt in Chinese numerals at offset `at`, such as
+ * "五一五五" (5155). Returns the bytes consumed, or 0 if there are fewer than three numerals. */
 static size_t put_spoken(struct sw_buf *out, struct sw_str text, size_t at)
 {
     static const char figures[] = "零一二三四五六七八九";
@@ -136,8 +137,9 @@ static struct sw_str unsigned_text(struct sw_str s)
     return sw_str_trim(s);
 }
 
-/* Returns the case reference ("编号142") in a quotation of our own message, or an empty string. It
- * is the only piece of a quotation that the sender can have meant. */
+/* Returns the case reference, such as "编号142" (number 142), from the part of a reply that quotes
+ * one of our own messages, or an empty string if it has none. The rest of such a quotation is not
+ * the sender's answer. */
 static struct sw_str quoted_case(struct sw_str quoted)
 {
     const struct sw_str number = SW_STR("编号");

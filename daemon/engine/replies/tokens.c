@@ -90,7 +90,8 @@ static const struct sw_workflow_keyword *word_at(const struct sw_reply_text *r, 
     return best;
 }
 
-/* Returns the three-byte character that ends at `at`, or an empty string if there is none. */
+/* Returns the three-byte UTF-8 character, such as a Chinese one, that ends at offset `at` of `s`,
+ * or an empty string if there is none. */
 static struct sw_str character_before(struct sw_str s, size_t at)
 {
     return at < 3 || (s.p[at - 3] & 0xf0) != 0xe0 ? SW_STR("") : sw_str_sub(s, at - 3, 3);
@@ -135,8 +136,10 @@ static void add_word(struct sw_reply_text *r, size_t at, const struct sw_workflo
 
 /* ---- digits ------------------------------------------------------------------------------- */
 
-/* Checks whether the number that ends at `end` is followed by a unit, as in "2人" or "3天", and so
- * is no answer digit. In "4人不在" and "1家里困难" the character begins a word instead. */
+/* Checks whether the number that ends at offset `end` of a reply is a quantity, as in "2人" (2
+ * people) or "3天" (3 days), and therefore not a digit that selects an answer. A character that
+ * begins a longer word is no unit: "1家里困难" is answer 1 followed by "the family is in
+ * difficulty". */
 static bool is_counted(const struct sw_reply_text *r, size_t end)
 {
     static const char units[] = "个人口户家天日月年号元块万千百亿斤亩次回点岁名位间头只季周星小时分"
@@ -157,8 +160,8 @@ static bool is_money(struct sw_str s, size_t end)
     return sw_is_one_of(sw_utf8_prefix(sw_str_sub(s, end, s.n), 1), "元块万千百斤亩人天岁年");
 }
 
-/* Returns the length in bytes of a time, amount or date at `at`, such as "8:30", "3.5万" or
- * "12-23", or 0 if there is none. */
+/* Returns the length in bytes of the time, amount or date that begins at offset `at` of a reply,
+ * such as "8:30", "3.5万" (35 000) or "12-23". Returns 0 if there is none. */
 static size_t figure_at(const struct sw_reply_text *r, size_t at)
 {
     size_t n = sw_digits_at(r->s, at);
@@ -171,8 +174,9 @@ static size_t figure_at(const struct sw_reply_text *r, size_t at)
     return m == 2 || is_counted(r, next + m) ? n + 1 + m : 0;
 }
 
-/* Fills *p if the number is an answer digit such as "1", or "not true" with a listed reason such as
- * "31". Returns false otherwise. */
+/* Interprets a number in a reply as one of the workflow's numbered answers, and fills the token *p.
+ * One digit selects an answer. Two digits, such as "31", are the answer "not true" followed by the
+ * number of a reason. Returns false for any other number. */
 static bool read_answer(const struct sw_workflow *l, int64_t number, size_t digits,
                         struct sw_reply_token *p)
 {
@@ -207,8 +211,10 @@ static void add_digit(struct sw_reply_text *r, size_t at, size_t n)
              !read_answer(r->workflow, sw_number_at(r->s, at, n), n, &p) && n == 2 &&
              (r->s.p[at] == r->s.p[at + 1] || r->s.p[at] == '0') &&
              read_answer(r->workflow, r->s.p[at + 1] - '0', 1, &p))
-        p.hint = true; /* "11" and "01" are probably typing errors for "1". */
-    /* A negated digit, as in "不是1", is no sure answer. */
+        /* A reply of "11" or "01" is probably a typing error for "1", so mark the answer as
+         * uncertain. */
+        p.hint = true;
+    /* Mark an answer digit as uncertain if the reply negates it, as in "不是1" (not 1). */
     p.hint = p.hint || is_denied(r->s, at);
     add(r, p);
 }
@@ -217,9 +223,9 @@ static void add_digit(struct sw_reply_text *r, size_t at, size_t n)
  * first, or 0 if there is no range. */
 static size_t range_at(struct sw_str s, size_t end)
 {
-    static const char *const between[] = {
-        "-",  " - ", "--",
-        "到", "至",  "一" /* the numeral "一" (one) is often typed in place of a dash */};
+    /* The texts that may stand between the two numbers of a range in a reply. "到" and "至" mean
+     * "to", and "一" (one) is often typed in place of a dash. */
+    static const char *const between[] = {"-", " - ", "--", "到", "至", "一"};
 
     for (size_t i = 0; i < SW_COUNTOF(between); i++) {
         size_t at = end + strlen(between[i]);
@@ -235,8 +241,9 @@ static bool is_own_case(const struct sw_reply_text *r, int64_t number)
     return r->is_own_case(r->ctx, number);
 }
 
-/* Splits digits such as "51571" into one of the sender's case numbers and an answer ("5157 1"), and
- * adds both tokens. Returns false if they cannot be split that way. */
+/* Splits `n` digits at offset `at` of a reply, such as "51571", into the number of one of the
+ * sender's cases (5157) and a numbered answer (1), and adds a token for each. Returns false if they
+ * cannot be split that way. */
 static bool add_stuck(struct sw_reply_text *r, size_t at, size_t n)
 {
     for (size_t k = 1; k <= 2 && n - k >= 3; k++) {
@@ -254,15 +261,16 @@ static bool add_stuck(struct sw_reply_text *r, size_t at, size_t n)
     return false;
 }
 
-/* Checks whether the token before position `token` is unknown text that ends exactly at offset
- * `at`. */
+/* Checks whether offset `at` of a reply directly follows unrecognised text, with no separator. That
+ * text must be the token at index `token` - 1. */
 static bool is_glued(const struct sw_reply_text *r, size_t token, size_t at)
 {
     return token > 0 && r->token[token - 1].kind == OTHER && r->token[token - 1].end == at;
 }
 
-/* Checks whether the reply lists families with each number behind a name, either as our messages do
- * ("李*因灾5156") or as in "李四5156,王五5157". */
+/* Checks whether a reply is a list of families in which each case number follows a name. It may
+ * copy the form of our own messages (masked name, cause, number, as in "李*因灾5156"), or give
+ * plain names, as in "李四5156,王五5157" (Li Si 5156, Wang Wu 5157). */
 static bool is_listed(const struct sw_reply_text *r)
 {
     const struct sw_reply_token *before = r->n < 2 ? NULL : &r->token[r->n - 2];
@@ -317,8 +325,9 @@ static size_t add_cases(struct sw_reply_text *r, size_t at, size_t n)
 
 /* ---- the tokenizer ------------------------------------------------------------------------ */
 
-/* Adds an answer digit that is written as a Chinese numeral, as in "一" or "回二". Returns false
- * unless the numeral stands alone or ends the text after a polite word. */
+/* Adds a token for a numbered answer that a reply writes as a Chinese numeral at offset `at`, as in
+ * "一" (one) or "回二" (reply two). Returns false unless the numeral stands alone or ends the text
+ * after a polite word. */
 static bool add_numeral(struct sw_reply_text *r, size_t at)
 {
     const struct sw_reply_token *last = r->n == 0 ? NULL : &r->token[r->n - 1];

@@ -15,8 +15,9 @@ enum { UNHANDLED_DAYS = 30 };
 const char *const sw_unhandled_reason_names[] = {
     "unclear", "refused", "other_family", "lead", "stranger", "help", NULL};
 
-/* The limits for one kind of reply, in total and per phone. At a limit the oldest reply is dropped
- * if the matching `replaces` flag is set; otherwise the new one is refused. */
+/* The limits on how many replies of one kind may wait for a person to read them, in total and per
+ * phone. At a limit the oldest reply is dropped if the matching `replaces` flag is set; otherwise
+ * the new one is refused. */
 static const struct quota {
     uint32_t most, most_of_phone;
     bool replaces, replaces_of_phone;

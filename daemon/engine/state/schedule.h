@@ -17,8 +17,9 @@ enum sw_timer_kind {
     SW_TIMER_KINDS
 };
 
-/* The two timers of SW_TIMER_PEOPLE: notify new owners of their cases, and count the households
- * that have no owner. */
+/* The indexes of the two timers of the kind SW_TIMER_PEOPLE. PEOPLE_HANDOVER notifies cadres of the
+ * cases that were reassigned to them, and PEOPLE_COUNT counts the households that have no
+ * responsible cadre. */
 enum { PEOPLE_HANDOVER, PEOPLE_COUNT };
 
 /* ---- schedule.c --------------------------------------------------------------------------- */
@@ -39,8 +40,9 @@ uint32_t sw_take_due(struct sw_engine *e);
 /* Cancels the scheduled evaluation of every subject. */
 void sw_nothing_due(struct sw_engine *e);
 /* Returns the i-th entry of the timer queue, or NULL past the end. Entry 0 is the earliest; the
- * others are unordered. `who` is the enum sw_timer_kind shifted left by 32 bits, plus the index. An
- * entry may be stale: see sw_timer_set(). */
+ * others are unordered. An entry's `who` holds the enum sw_timer_kind in its upper 32 bits, and the
+ * index given to sw_timer_set() in the lower. The queue may still contain timers that have since
+ * been moved or cancelled. */
 const struct sw_due *sw_timer_at(const struct sw_engine *e, size_t i);
 /* Removes the earliest entry of the timer queue, which must not be empty. */
 void sw_timer_pop(struct sw_engine *e);
@@ -78,7 +80,8 @@ sw_time sw_expiry_wanted(const struct sw_engine *e, uint32_t minute);
 /* Receives the field values of one event of the stream `st` in the history of `area`. */
 typedef void sw_expiry_visit(struct sw_engine *e, uint32_t area, const struct sw_stream *st,
                              const struct sw_value *field);
-/* Calls `visit` for every area event of a type that declares `end_hour:`. */
+/* Calls `visit` for every stored event about an area, such as a hazard warning, whose type can give
+ * an hour at which the event ends (`end_hour:` in schema.yaml). */
 void sw_expiries_each(struct sw_engine *e, sw_expiry_visit *visit);
 
 #endif

@@ -20,9 +20,11 @@ struct sw_login {
     struct sw_login *next;
     char phone[SW_PHONE_SIZE], code[8], id[16];
     sw_time made;
-    int tries;                   /* how many more attempts to enter the login code are allowed */
-    sw_time sent[TEXTS_PER_DAY]; /* when the last codes were sent, newest first */
-    struct sw_buf text;          /* the SMS that is being sent, or empty */
+    int tries; /* how many more attempts to enter the login code are allowed */
+    /* the times at which the latest login codes were sent to this phone, newest first */
+    sw_time sent[TEXTS_PER_DAY];
+    /* the text of the SMS with the login code while it is being sent; otherwise empty */
+    struct sw_buf text;
     size_t channel; /* index of the SMS channel over which the last login code was sent */
     struct sw_message_row message;
 };

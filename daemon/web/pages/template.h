@@ -13,7 +13,8 @@
 
 struct sw_section {
     const struct sw_json *value;
-    const struct sw_section *outer; /* the enclosing section, or NULL */
+    /* the {{#name}} section of the template that encloses this one, or NULL */
+    const struct sw_section *outer;
 };
 
 /* Appends the filled template `text` to `out`. `file` returns an included template by name, or

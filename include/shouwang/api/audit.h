@@ -1,9 +1,10 @@
-/* audit.h - audit records: what people and tokens did that changes nothing in the county, such as
- * viewing a case, proposing a parameter or issuing a pass for a wall screen.
+/* audit.h - audit records: actions of people and API clients that do not change the engine's state,
+ * such as viewing a case, proposing a parameter value or granting access to a wall display.
  *
  * A record is an event of type "page.KIND". The store keeps it in the table `trace`.
+ *
  * Layer: api. These functions work only in the daemon, and not in its child processes. Returned
- * values belong to the call's arena. */
+ * values belong to the arena of the API call. */
 #ifndef SHOUWANG_API_AUDIT_H
 #define SHOUWANG_API_AUDIT_H
 
@@ -23,9 +24,9 @@ const struct sw_audit_row *sw_audit_find(struct sw_call *call, const char *kind,
 /* Returns the subject under which the audit records of a phone's logins are stored. It is a keyed
  * hash, so it does not reveal the number. */
 struct sw_str sw_audit_phone(struct sw_call *call, struct sw_str phone);
-/* Returns an HMAC of the formatted text as 32 letters, with a key that is derived from the
- * database's. The text's first word must name the purpose, so that a signature cannot be reused for
- * another purpose. */
+/* Signs a printf-formatted text and returns the HMAC as 32 letters. The signing key is derived from
+ * the database's secret key. The text's first word must name the purpose, so that a signature
+ * cannot be reused for another purpose. */
 struct sw_str sw_call_sign(struct sw_call *call, const char *format, ...) SW_PRINTF(2, 3);
 
 #endif

@@ -17,25 +17,31 @@
 #include <shouwang/base/hash.h>
 #include <shouwang/base/idno.h>
 
-#define SW_IDNO_SUBJECT "person-idno" /* subject prefix for a person given by identity number */
-#define SW_NAME_SUBJECT "person-name" /* subject prefix for a person given only by name */
-#define SW_NAME_KEY     "personname"  /* event attribute that holds the person's name */
+/* prefix of an event's `subject` attribute when it identifies a person by national identity
+ * number */
+#define SW_IDNO_SUBJECT "person-idno"
+/* prefix of an event's `subject` attribute when it identifies a person only by name */
+#define SW_NAME_SUBJECT "person-name"
+#define SW_NAME_KEY     "personname" /* event attribute that holds the person's name */
 
 /* A possible 11-digit phone number found in the text, with its context. */
 struct sw_phone_candidate {
-    struct sw_str key; /* the JSON key under which the number appears */
-    /* text before the number in its JSON string; p is NULL outside strings */
+    struct sw_str key; /* the JSON key under which the possible phone number appears */
+    /* the text that precedes the possible phone number in its JSON string; p is NULL if the number
+     * is not in a string */
     struct sw_str before;
     struct sw_str phone;
     /* the phone number is written as exactly 11 ASCII digits, without a 0 or 86 prefix or
      * separators */
     bool is_bare;
-    bool is_last; /* the number is at the end of its string or of the text */
+    /* the possible phone number is at the end of its JSON string or of the whole text */
+    bool is_last;
 };
 
 struct sw_pseudonymiser {
     struct sw_hash_key key;
-    sw_day today; /* a date of birth after this day makes an identity number invalid */
+    /* the current day; an identity number that contains a later date of birth is invalid */
+    sw_day today;
     /* An optional callback that returns true if a number that looks like a phone number must be
      * left unchanged. If it is NULL, all such numbers are pseudonymised. */
     bool (*spare)(void *ctx, const struct sw_phone_candidate *found);

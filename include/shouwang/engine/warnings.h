@@ -8,12 +8,12 @@
 
 struct sw_engine;
 
-/* Extension attributes of the events that are made from a CAP alert. The first three are digests of
- * SW_WARNING_LETTERS letters.
- *   SW_WARNING_NAME   the alert's sender and identifier; the events' ids begin with it
- *   SW_WARNING_FULL   the same two fields without punctuation
- *   SW_WARNING_SHORT  the identifier alone, without punctuation
- *   SW_WARNING_TITLE  the alert's own name for the hazard, as plain text
+/* The names of extra attributes on the events that are made from a hazard warning in CAP (Common
+ * Alerting Protocol) format. The first three hold hashes of SW_WARNING_LETTERS letters.
+ *     SW_WARNING_NAME   the warning's sender and identifier; the events' ids begin with it
+ *     SW_WARNING_FULL   the same two fields without punctuation
+ *     SW_WARNING_SHORT  the identifier alone, without punctuation
+ *     SW_WARNING_TITLE  the warning's own name for the hazard, as plain text
  */
 #define SW_WARNING_NAME  "capname"
 #define SW_WARNING_FULL  "capfull"
@@ -22,9 +22,10 @@ struct sw_engine;
 
 enum { SW_WARNING_LETTERS = 24 };
 
-/* Looks up the hazard warning that another alert refers to. Returns the number of recent warnings
- * from `source` (normally those of the last 90 days) whose SW_WARNING_FULL or SW_WARNING_SHORT
- * attribute equals `digest`, not counting the one named `own`. If there are any, writes the
+/* Finds the earlier hazard warning that a new one, such as an update, refers to. `digest` is the
+ * hash of the reference, and is compared with the hashed identifiers (SW_WARNING_FULL and
+ * SW_WARNING_SHORT) of the warnings from `source`, normally those of the last 90 days. The warning
+ * named `own` is skipped. Returns the number of matches and, if there are any, writes the
  * SW_WARNING_NAME of the newest to `name`. */
 size_t sw_engine_find_warning(const struct sw_engine *e, struct sw_str source, struct sw_str digest,
                               const char *own, char name[SW_WARNING_LETTERS + 1]);

@@ -1,4 +1,5 @@
-/* publisher.h - a client of the ROUTER endpoint that resends events until they are acknowledged.
+/* publisher.h - a client that sends events to the daemon's ZeroMQ ROUTER socket, and resends them
+ * until they are acknowledged.
  *
  * Layer: intake. Blocking and single-threaded; used by the command-line tool, imports and tests. */
 #ifndef SHOUWANG_INTAKE_PUBLISHER_H
@@ -23,11 +24,13 @@ struct sw_publisher_conf {
     /* If not NULL, the on-disk queue that the numbered events come from. The daemon is then asked
      * which of its sequence numbers are missing. */
     struct sw_spool *spool;
-    bool backfill;  /* send a backfill, in which each event counts at its own time */
-    uint32_t batch; /* events per message; 0 selects 200 */
+    bool backfill; /* send a backfill, in which each event counts at its own time */
+    /* the most events that are sent to the daemon in one ZeroMQ message; 0 selects 200 */
+    uint32_t batch;
     /* microseconds to wait for any response from the daemon before giving up; 0 selects 60 s */
     sw_time patience;
-    /* microseconds without a response before sending HELLO again; 0 selects 1 s */
+    /* microseconds without a response from the daemon after which the publisher repeats its
+     * greeting (HELLO); 0 selects 1 s */
     sw_time silence;
     void *ctx;
     /* Called when an event is refused permanently. `mark` is the value given to sw_publish(). May
@@ -63,8 +66,8 @@ enum sw_code sw_publish(struct sw_publisher *p, struct sw_str event, uint64_t ma
                         struct sw_err *err) SW_MUST_USE;
 /* Sends the queued events and waits until all are answered. Fails like sw_publish(). */
 enum sw_code sw_publisher_flush(struct sw_publisher *p, struct sw_err *err) SW_MUST_USE;
-/* Flushes, then ends the backfill and waits until the daemon confirms that it is live. Fails like
- * sw_publish(). */
+/* Sends all queued events, then notifies the daemon that the backfill is over and waits until it
+ * confirms that. Fails like sw_publish(). */
 enum sw_code sw_publisher_end_backfill(struct sw_publisher *p, struct sw_err *err) SW_MUST_USE;
 /* Stores the publisher's counters in *out. */
 void sw_publisher_count(const struct sw_publisher *p, struct sw_publisher_counts *out);

@@ -1,4 +1,5 @@
-/* explanation.h - prints the explanation of a household or area for people. Layer: report. */
+/* explanation.h - prints, as readable text, why a household or area has its score and level. Layer:
+ * report. */
 #ifndef SHOUWANG_REPORT_EXPLANATION_H
 #define SHOUWANG_REPORT_EXPLANATION_H
 

@@ -18,10 +18,13 @@ enum sw_sample {
     SW_SAMPLE_CALL,
     SW_SAMPLES
 };
-enum { SW_SAMPLE_SIZE = 10 }; /* the most cases drawn of each kind */
+/* the most closed cases that are drawn for each monthly spot check: one by visit and one by
+ * telephone */
+enum { SW_SAMPLE_SIZE = 10 };
 
-/* Draws from the cases that ended in [from, until), and passes them to `row` in order of kind and
- * area code. Strings are valid during the callback. Returns the database's error on failure. */
+/* Draws random samples of the cases that ended in [from, until), one to check by a visit and one by
+ * telephone. Passes the cases to `row` in order of sample and area code. Strings are valid during
+ * the callback. Returns the database's error on failure. */
 enum sw_code sw_query_sample(struct sw_query *q, sw_time from, sw_time until,
                              void (*row)(void *ctx, enum sw_sample kind,
                                          const struct sw_case_row *c),

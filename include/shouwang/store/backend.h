@@ -50,13 +50,17 @@ struct sw_rejected_row {
     struct sw_str reason; /* code for why the input was rejected, from sw_refusal_name() */
     struct sw_str text;   /* why the input was rejected, as a sentence for people */
     struct sw_str body;   /* the rejected input's text, which may be truncated or invalid UTF-8 */
-    struct sw_str sender; /* the authenticated feed that sent the input, as in sw_offer.feed */
+    /* the feed as which the sender of the rejected input authenticated itself */
+    struct sw_str sender;
     /* the feed that the rejection counts against: `sender`, or else the feed of the event's type;
      * may be empty */
     struct sw_str feed;
-    bool is_whole; /* `body` is the complete, unchanged event, so it can be retried */
-    /* Row number, from 1. In a commit, 0 inserts a new row. Any other id updates `ended` and `note`
-     * of that row, and also `reason` and `text` unless they are empty. */
+    /* the stored `body` of this rejected input is the complete, unchanged event, so it can be
+     * retried */
+    bool is_whole;
+    /* The rejected input's row number, from 1. In a commit, 0 inserts a new row. Any other id
+     * updates `ended` and `note` of that row, and also `reason` and `text` unless they are
+     * empty. */
     int64_t id;
     /* time at which the rejected input was retried successfully or dropped; 0 if neither */
     sw_time ended;
@@ -64,7 +68,8 @@ struct sw_rejected_row {
     struct sw_str note;
 };
 
-/* The packed rule files of a ruleset that becomes active with the batch, and their digest. */
+/* The packed rule files of a ruleset that is activated in the current transaction, and their
+ * digest. */
 struct sw_bundle_row {
     struct sw_str digest, packed;
 };
@@ -82,16 +87,18 @@ struct sw_gaps_row {
 
 /* The record of one activation of a ruleset. `version` and all later members may be empty. */
 struct sw_activation {
-    int64_t number; /* number of the activation, from 1 */
-    int64_t seq;    /* log position of the input that activated the ruleset */
+    /* the number of this activation of a ruleset; the county's first activation is 1 */
+    int64_t number;
+    int64_t seq; /* log position of the input that activated the ruleset */
     sw_time at;
     struct sw_str digest;  /* digest of the activated rule files */
     struct sw_str version; /* the version that the rule files declare */
-    /* what caused the activation: "start", "reload", "rollback" or "pages" (the workbench) */
+    /* what caused the ruleset to be activated: "start", "reload", "rollback" or "pages" (the
+     * workbench) */
     struct sw_str origin;
-    struct sw_str by, reason; /* the person responsible and the reason, as entered */
-    /* JSON with the predicted numbers of households, cases, tasks and messages that the change
-     * affects */
+    struct sw_str by, reason; /* who activated the ruleset and why, as that person entered it */
+    /* JSON with the predicted numbers of households, cases, tasks and messages that activating this
+     * ruleset affects */
     struct sw_str preview;
 };
 
@@ -113,15 +120,16 @@ struct sw_retention_limit {
  * the file. */
 struct sw_store_erasure {
     void *ctx;
-    /* JSON array of the ids of the households whose cases are redacted */
+    /* JSON array of the ids of the households from whose cases this erasure removes personal
+     * data */
     struct sw_str households;
     /* placeholder id that replaces an erased household's id; empty if only one person is erased */
     struct sw_str renamed;
     /* the placeholder text that is stored in place of each text that the erasure deletes */
     struct sw_str mark;
-    /* Writes the redacted body of a logged input to `out` and returns true, or returns false if the
-     * input stays unchanged. `has_step` says that the input caused a step in a case of one of the
-     * households. */
+    /* Removes an erased person's or household's data from one logged input. Writes the remaining
+     * body to `out` and returns true, or returns false if the input stays unchanged. `has_step`
+     * says that the input caused a step in a case of an affected household. */
     bool (*input)(void *ctx, const struct sw_input *in, bool has_step, struct sw_buf *out);
     /* Returns true if `text` mentions the erased person or household. */
     bool (*mentions)(void *ctx, struct sw_str text);
@@ -138,18 +146,22 @@ struct sw_store_erasure {
  * number of expired rows and reports its progress in the last three members. */
 struct sw_purge {
     /* The event types to purge, each with the arrival time before which its events expire. The
-     * names "reply", "fate", "outage", "batch" and "tick" select those kinds of input. The log's
-     * first tick is never purged. */
+     * names "reply", "fate" (a delivery report), "outage", "batch" and "tick" select those kinds of
+     * input instead of an event type. The log's first tick is never purged. */
     SW_VIEW(struct sw_retention_limit) types;
-    sw_time cases; /* redact closed cases last updated before this time; 0 redacts none */
+    /* the purge removes the personal data from closed cases that were last updated before this
+     * time; 0 for none */
+    sw_time cases;
     /* Writes to `out` what may remain of `json`, a step's data or a case's causes, once the case
      * has expired. */
     void (*redact)(struct sw_str json, struct sw_buf *out);
     /* the current month, such as "2026-11", under which the database records how many rows this
      * purge deleted */
     struct sw_str month;
-    int64_t after;   /* in: log position to continue after; out: last position examined */
-    int64_t deleted; /* out: number of rows deleted */
+    /* the log position after which the purge of expired inputs continues; the backend advances it
+     * to the last position examined */
+    int64_t after;
+    int64_t deleted; /* set by the backend to the number of expired rows that it deleted */
     /* set by the backend when the purge is complete, because no expired rows remain */
     bool done;
 };
@@ -175,11 +187,13 @@ struct sw_commit {
     SW_VIEW(struct sw_rejected_row) rejected;
     /* rule files of newly activated rulesets; those that are already stored are skipped */
     SW_VIEW(struct sw_bundle_row) bundles;
-    const struct sw_store_erasure *erasure; /* the erasure to carry out, or NULL */
+    /* the erasure of a person's or household's data to carry out in this transaction, or NULL */
+    const struct sw_store_erasure *erasure;
     /* the part of a retention purge to run in this transaction, or NULL */
     struct sw_purge *purge;
     SW_VIEW(struct sw_activation) activations;
-    /* missing sequence numbers; each row replaces the stored one of its feed and publisher */
+    /* updated lists of the event sequence numbers that are missing from each publisher; each row
+     * replaces the stored one of its feed and publisher */
     SW_VIEW(struct sw_gaps_row) gaps;
 };
 
@@ -189,9 +203,12 @@ struct sw_lease {
     int64_t epoch;
     int64_t pos;            /* position of the last input in the log; 0 if it is empty */
     struct sw_hash_key key; /* secret key for pseudonyms, generated with the database */
-    /* `key` was read from the database; if false, call move_key() to read it from its file */
+    /* the pseudonym key was read from the database into `key`; if false, call move_key() to read it
+     * from its separate file */
     bool has_key;
-    char id[33];      /* random hex id of the database; ties a snapshot to it */
+    /* random hex id of the database; a snapshot file records it, so that it is never loaded with
+     * another database */
+    char id[33];
     sw_time restored; /* time at which this file was restored from a backup; 0 if never */
 };
 
@@ -213,12 +230,13 @@ struct sw_backend {
      * if the file holds another database's key, or if it is needed but missing or NULL. */
     enum sw_code (*move_key)(void *handle, const char *file, struct sw_lease *lease,
                              struct sw_err *err);
-    /* Commits the batch atomically. The batch is durable when this returns SW_OK.
+    /* Writes everything in `c` to the database in one transaction, which is durable when this
+     * returns SW_OK.
      *
      * SW_EFULL and SW_EBUSY mean that nothing was written and that the caller may try again.
-     * SW_EFENCED means that another process has become the owner. After SW_EIO or SW_EBAD, the disk
-     * holds either all of the batch or none of it, and only reopening shows which. After any of
-     * these last three errors the handle refuses to write, with SW_EIO. */
+     * SW_EFENCED means that another process has become the database's owner. After SW_EIO or
+     * SW_EBAD, the disk holds either all of the transaction or none of it, and only reopening shows
+     * which. After any of these last three errors the handle refuses to write, with SW_EIO. */
     enum sw_code (*commit)(void *handle, const struct sw_commit *c, struct sw_err *err);
     /* Passes the inputs with seq > `after` to `row` in order, until `row` returns false. Returns
      * SW_EBAD if an input is missing from the log. */

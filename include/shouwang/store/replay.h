@@ -20,7 +20,8 @@ struct sw_replay {
     struct sw_err *err;
     /* only rebuild the register and the histories; do not evaluate rules or make decisions again */
     bool facts_only;
-    /* the database predates the tables of stored decisions, so they are made again from the log */
+    /* the database is from an old version that did not store cases and other decisions in tables,
+     * so the replay makes those decisions again from the log */
     bool is_legacy;
     /* log position of the snapshot that the replay started from; 0 if none was used */
     int64_t from;
@@ -29,8 +30,9 @@ struct sw_replay {
     struct sw_store_cursor events;
     bool has_event;
 };
-/* Replays the inputs after `r->pos` through the engine. Returns SW_EBAD if the log does not begin
- * with a ruleset, a stored ruleset no longer compiles, or the key is unavailable. */
+/* Replays the logged inputs after position `r->pos` through the engine. Returns SW_EBAD if the log
+ * does not begin with a ruleset, a stored ruleset no longer compiles, or the pseudonym key is
+ * unavailable. */
 enum sw_code sw_replay_run(struct sw_replay *r);
 /* Rebuilds the register and the households' histories from the log, without any decisions. This is
  * the slow first half of sw_replay_county() without a snapshot, and may run on any thread while the
@@ -40,8 +42,9 @@ enum sw_code sw_replay_facts(struct sw_replay *r);
  * loads cases and other decisions from their tables. Returns SW_EBAD if a stored row refers to an
  * unknown object. */
 enum sw_code sw_replay_decisions(struct sw_replay *r);
-/* Appends to `out` the fingerprint and the version of the program that last ran the county,
- * separated by a space. Appends nothing if the database predates stored decisions. */
+/* Appends to `out` the source code fingerprint (sw_code_fingerprint) and the version of the program
+ * that last made decisions in this database, separated by a space. Appends nothing if the database
+ * is from an old version that did not store its decisions. */
 enum sw_code sw_query_program(struct sw_query *q, struct sw_buf *out, struct sw_err *err);
 /* Loads the county's state at the end of the log, within one read transaction. `snapshot` is the
  * path of a snapshot to start from if it is usable, or NULL.
