@@ -16,6 +16,8 @@ for area in 610999101201 610999102201; do # silences 1 and 2
 done
 is "$(db 'select count(*) from cases') $(shouwang silence list --json | wc -l)" "2 2" \
     "each township has a case and a silence"
+is "$(for c in C1 C2 C3 C4; do shouwang cadre areas $c --format json | jq -c '[.items[].area]'; done | xargs)" \
+    "[] [610999101201] [610999101000] [610999000000]" "the four people have no area, a village, a township and the county"
 shouwang schema openapi >"$work/openapi.json"
 
 for n in 1 2 3 4; do log_in C$n 1380013800$n; done

@@ -55,6 +55,30 @@ static enum sw_status cadre_logout(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
+#define AREA(COLUMN)                                                                               \
+    COLUMN("area", sw_cell_text(sw_area_code(r, cadre.place[i].area)), "代码", "AREA")             \
+    COLUMN("name", sw_cell_text(sw_area_name(r, cadre.place[i].area)), "地区", "NAME")
+
+static const struct sw_column area_columns[] = {AREA(SW_COLUMN)};
+
+/* Handles `cadre areas`: lists the areas in which a role gives the cadre the workbench today. */
+static enum sw_status cadre_areas(struct sw_call *call)
+{
+    const struct sw_engine *e = sw_call_engine(call);
+    const struct sw_registry *r = sw_engine_registry(e);
+    struct sw_viewer cadre;
+
+    if (!sw_viewer_find(e, sw_arg(call, "cadre"), sw_call_viewer(call)->now, &call->arena, &cadre))
+        return sw_call_fail(
+            call, SW_STATUS_NOT_FOUND,
+            _("no cadre with this id or phone is responsible for a household or area today"));
+    for (size_t i = 0; i < cadre.n_places; i++) {
+        if ((cadre.place[i].can & SW_PERMISSION_WORKBENCH) != 0)
+            SW_CALL_ROW(call, area_columns, AREA);
+    }
+    return SW_STATUS_OK;
+}
+
 #define CADRE SW_ARG_ID("cadre", "CADRE", N_("the cadre's id, name or phone number"))
 
 const struct sw_operation sw_cadre_operations[] = {
@@ -82,6 +106,14 @@ const struct sw_operation sw_cadre_operations[] = {
         .list = &sw_list_phones,
         .old_names = "phones bad|cadre list --unreachable",
         .old_path = "/api/v1/phones",
+    },
+    {
+        .name = "cadre areas",
+        .summary = N_("List the areas that a cadre can see on the workbench today"),
+        .args = SW_ARGS(CADRE),
+        .example = "C2",
+        .handler = cadre_areas,
+        SW_COLUMNS(area_columns),
     },
     {
         .name = "cadre login-code",
