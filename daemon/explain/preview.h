@@ -27,8 +27,8 @@ struct sw_preview_runs {
      * RUN_NEW (with the new rules) */
     int which;
     /* The day on which the simulation activates the new rules. It is SW_DAY_NEVER while the
-     * simulated engine is still running overdue work; messages and tasks from that work are not
-     * counted. */
+     * simulated engine is catching up to the present, as it must if the daemon is stopped. Messages
+     * and tasks from that time are not counted as effects of the new rules. */
     sw_day begun;
     /* how many more or fewer messages the new rules send, by kind of message and by recipient */
     struct sw_count_diff kinds, receivers;

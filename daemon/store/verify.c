@@ -42,8 +42,8 @@ struct verify {
      * recomputed from the steps. */
     struct sw_record_head before;
     struct sw_seal link_1;
-    /* a step from before database version 8 was redacted, so the unsalted chain cannot be
-     * recomputed */
+    /* True if erasure or retention removed the text of a step from before database version 8. The
+     * hash chain of those versions was computed from that text, so it can no longer be checked. */
     bool blank;
     /* log positions of the erasure orders, plus an entry 0 if retention has purged any rows */
     SW_ROWS(int64_t) erased;
