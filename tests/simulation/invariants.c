@@ -214,16 +214,21 @@ static void check_question(const struct view *v, struct case_memory *m, const st
     const struct sw_engine *e = v->engine;
     const struct sw_notice *n = urgent_question(e, c);
     sw_time midnight = sw_zone_midnight(v->play->zone, e->today);
-    bool is_daytime = v->play->now >= midnight + 8 * HOUR && v->play->now < midnight + 21 * HOUR;
+    /* If the machine's clock was put back, the county's time stands still until it catches up. */
+    sw_time now = v->play->now > e->now ? v->play->now : e->now;
+    bool is_daytime = now >= midnight + 8 * HOUR && now < midnight + 21 * HOUR;
+    struct sw_str phone = n == NULL ? SW_STR("") : phone_of(e, n->to);
+    /* Today's one question may have gone to the informant's previous number. */
+    bool has_new_phone = phone.n > 0 && starts(v->line, "event registry.cadre") &&
+                         memmem(v->line, strlen(v->line), phone.p, phone.n) != NULL;
 
-    if (n == NULL || n->id != m->question || starts(v->line, "restore")) {
+    if (n == NULL || n->id != m->question || starts(v->line, "restore") || has_new_phone) {
         m->question = n == NULL ? 0 : n->id;
         m->question_day = e->today;
     } else if (m->question_day < e->today && is_daytime && !e->ctx.outage &&
-               !was_asked_since(v->play, phone_of(e, n->to), midnight)) {
+               !was_asked_since(v->play, phone, midnight)) {
         violated(v->checker, "no question waits without bound",
-                 "%.*s has still not been asked about case %u", SW_STR_ARG(phone_of(e, n->to)),
-                 c->number);
+                 "%.*s has still not been asked about case %u", SW_STR_ARG(phone), c->number);
     }
 }
 
@@ -487,6 +492,12 @@ static struct case_memory *memory_of(struct checker *c, uint32_t number)
     return NULL;
 }
 
+static bool is_erased(const struct sw_engine *e, const struct sw_case *c)
+{
+    return !sw_is_area(c->subject) &&
+           sw_is_erased_name(sw_intern_text(&e->registry.household_id, c->subject));
+}
+
 /* Compares each case with its state before the step, then remembers the new state. */
 static void check_cases(const struct view *v)
 {
@@ -505,7 +516,7 @@ static void check_cases(const struct view *v)
             m->closed_at = v->checker->n_sent;
             find_actor(v, m->closed_by);
         }
-        if (starts(v->line, "restore") && c->outcome == 0)
+        if (starts(v->line, "restore") && (c->outcome == 0 || is_erased(v->engine, c)))
             m->closed_at = 0; /* a repeated erasure closed it without notice: see README.md */
         m->is_open = c->closed == SW_DAY_NEVER;
         m->state = c->state;
