@@ -364,6 +364,10 @@ static void restore_subject(const struct change *c, uint32_t subject)
     struct sw_subject *st = sw_subject_of(c->e, subject);
     const struct sw_subject *then = c->is_back ? sw_subject_of(c->then, subject) : NULL;
 
+    /* The shadow may still have hits of a household that has since been merged into another. That
+     * household is never evaluated again, so nothing would end them if they were restored. */
+    if (!sw_is_area(subject) && c->e->registry.household[subject].merged_into != SW_NONE)
+        return;
     sw_subject_mark_dirty(c->e, subject);
     if (restore_hits(c, subject) ||
         (then != NULL && (then->removal != REMOVAL_NONE || has_stray_case(c, subject))))
