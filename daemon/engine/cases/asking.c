@@ -64,8 +64,12 @@ static bool has_coped(const struct sw_case *was)
 bool sw_is_dealt_with(const struct sw_engine *e, const struct sw_case *c, const struct sw_hit *h)
 {
     const struct sw_case *was = earlier(e, c);
+    const struct sw_rule *r = &e->rules->rule[h->rule];
 
-    return was != NULL && e->rules->rule[h->rule].again_after == 0 && h->since < was->closed;
+    /* A case that ended in silence below the level that the rule forces did not cover the hit. */
+    if (was == NULL || (r->hard > was->level && was->verdict == VERDICT_NONE && !has_coped(was)))
+        return false;
+    return r->again_after == 0 && h->since < was->closed;
 }
 
 /* Returns how many informants must vote "needs help" before the household is visited, or 0 to visit

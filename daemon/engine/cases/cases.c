@@ -528,13 +528,32 @@ static void follow_fall(struct sw_engine *e, uint32_t subject, const struct sw_e
     sw_case_changed(e, index);
 }
 
+/* Checks whether a cause forces a higher level than the one at which the subject's last case ended.
+ * That case did not cover the cause, for example because its rule was switched off at the time. */
+static bool has_uncovered_cause(const struct sw_engine *e, uint32_t subject)
+{
+    const struct sw_subject *st = sw_subject_of(e, subject);
+    size_t n;
+    const struct sw_hit *hits = sw_hits(e, subject, &n);
+
+    if (st->has_open_case || st->newest_case == SW_NONE)
+        return false;
+    for (size_t i = 0; i < n; i++) {
+        if (sw_is_cause(e, &hits[i]) &&
+            e->rules->rule[hits[i].rule].hard > e->cases->at[st->newest_case].level)
+            return true;
+    }
+    return false;
+}
+
 void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f)
 {
     const struct sw_subject *st = sw_subject_of(e, subject);
 
     if (st->level < f->level_before && sw_cause_was_retracted(f))
         sw_retract_alerts(e, subject, st->level);
-    if ((st->level > f->level_before && !sw_answer_holds(e, subject)) || f->new_cause)
+    if (f->new_cause || (st->level > f->level_before &&
+                         (!sw_answer_holds(e, subject) || has_uncovered_cause(e, subject))))
         follow_rise(e, subject, f);
     else if (sw_open_case(e, subject) == SW_NONE)
         return;
