@@ -497,7 +497,7 @@ static bool is_over(const struct sw_engine *e, const struct sw_case *c,
 
 /* Updates the subject's open case after an evaluation that brought nothing to alert about: the
  * level fell, a rule stopped holding, only the score changed, or a merge brought the case from a
- * household with another level. */
+ * household with a lower level. */
 static void follow_fall(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f)
 {
     struct sw_subject *st = sw_subject_of(e, subject);
@@ -558,7 +558,7 @@ void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_evalu
     else if (sw_open_case(e, subject) == SW_NONE)
         return;
     else if (st->level < f->level_before || f->lost_cause ||
-             st->level != e->cases->at[sw_open_case(e, subject)].level ||
+             st->level > e->cases->at[sw_open_case(e, subject)].level ||
              sw_score(e, subject) != e->cases->at[sw_open_case(e, subject)].score)
         follow_fall(e, subject, f);
 }
