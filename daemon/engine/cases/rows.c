@@ -62,6 +62,18 @@ static void persist_case(struct sw_engine *e, uint64_t index)
     sw_put_row(e, &sw_case_table, &e->cases->at[index], 0, false);
 }
 
+/* Checks whether the closed case `c` ended after `other`, a case of the same subject with a lower
+ * number. On the same day the higher number counts as later, unless that case was merged into
+ * another one, which went on after it. */
+static bool is_newer(const struct sw_engine *e, const struct sw_case *c,
+                     const struct sw_case *other)
+{
+    if (c->closed != other->closed)
+        return c->closed > other->closed;
+    return c->outcome >= e->rules->workflow->n_outcomes ||
+           !sw_str_is(e->rules->workflow->outcome[c->outcome].name, "merged");
+}
+
 static bool load_case(struct sw_engine *e, void *object, uint64_t which)
 {
     struct sw_case *row = object;
@@ -78,7 +90,7 @@ static bool load_case(struct sw_engine *e, void *object, uint64_t which)
     newest = sw_subject_of(e, row->subject)->newest_case;
     if (row->closed == SW_DAY_NEVER)
         sw_case_list(e, e->cases->n - 1);
-    else if (newest == SW_NONE || e->cases->at[newest].closed <= row->closed)
+    else if (newest == SW_NONE || is_newer(e, row, &e->cases->at[newest]))
         sw_subject_of(e, row->subject)->newest_case = e->cases->n - 1;
     return true;
 }
