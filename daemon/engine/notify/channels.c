@@ -85,10 +85,34 @@ static void give_up(struct sw_engine *e, struct sw_unconfirmed *u, enum sw_deliv
         sw_step_by(e, s->index, status == SW_DELIVERY_DROPPED ? STEP_NOT_SENT : STEP_SENT, by, why);
 }
 
+/* Notifies the receiver again that the case of `s` has ended, if it has. A message about several
+ * cases is sent again as long as one of them is open, and its unchanged text would otherwise be the
+ * last that the receiver hears of the others. */
+static void repeat_ending(struct sw_engine *e, const struct sw_sent *s)
+{
+    if (s->index == SW_NONE || s->phone == SW_NONE ||
+        sw_case_at(e, s->index)->closed == SW_DAY_NEVER)
+        return;
+    for (uint32_t cadre = sw_number_cadre(e, s->phone); cadre != SW_NONE;
+         cadre = e->registry.cadre[cadre].next_same_phone) {
+        struct sw_notice *n = sw_notice_of(e, cadre, s->index);
+
+        if (n == NULL || n->only_asked)
+            continue;
+        if (n->waits == WAIT_FINISHED) {
+            sw_notice_mark_dirty(e, n);
+            n->knows = true;
+            sw_ending_queue(e, n);
+        }
+        return;
+    }
+}
+
 static void send_again(struct sw_engine *e, struct sw_unconfirmed *u, struct sw_str gateway,
                        struct sw_str by, struct sw_str why)
 {
     const int64_t id = u->id;
+    const bool was_open = u->stage != CASE_ENDED;
     const struct sw_sent *s = sw_sent_at(e, id, 0);
     const struct sw_message_row m = {
         .number = s->index == SW_NONE ? 0 : sw_case_number(e, s->index),
@@ -102,6 +126,8 @@ static void send_again(struct sw_engine *e, struct sw_unconfirmed *u, struct sw_
     sw_send(e, m, ALERT_LIFETIME);
     for (uint32_t i = 1; (s = sw_sent_at(e, id, i)) != NULL; i++)
         sw_message_add_case(e, s->index);
+    for (uint32_t i = 0; was_open && (s = sw_sent_at(e, id, i)) != NULL; i++)
+        repeat_ending(e, s);
 }
 
 /* Returns the time before which an undelivered message may not be sent again, or 0 if it may go
