@@ -56,6 +56,11 @@ enums:
   post_kind: {welfare: 公益岗, workshop: 帮扶车间, other: 其他}
   measure: {relief: 临时救助, medical: 医疗救助, school: 教育资助, job: 就业帮扶, industry: 产业帮扶, housing: 住房改造, dibao: 低保兜底, insurance: 防贫保险, other: 其他}
   student: {none: 不在学, primary: 义务教育, senior: 高中中职, college: 大专以上}
+  schooling: {none: 文盲或半文盲, preschool: 学龄前儿童, primary: 小学, junior: 初中, senior: 高中, college: 大专, degree: 本科及以上}
+  skill: {skilled: 技能劳动力, ordinary: 普通劳动力, weak: 弱劳动力或半劳动力, lost: 丧失劳动力, none: 无劳动力}
+  health: {well: 健康, chronic: 长期慢性病, severe: 患有大病, disabled: 残疾}
+  risk: {ill: 因病, school: 因学, disabled: 因残, disaster: 因自然灾害, accident: 因意外事故, farm: 因产业项目失败, jobless: 因务工就业不稳,
+         labor: 缺劳动力, housing: 因住房, water: 因饮水, other: 其他}
   job: {none: 没有工作, local: 本地务工, away: 外出务工, welfare: 公益岗, farm: 务农, other: 其他}
   level: {none: 无, yellow: 黄色, orange: 橙色, red: 红色}
   case_outcome: {needs_help: 需帮扶, helped: 已帮扶, not_true: 不属实, cleared: 风险消除, merged: 并户, discarded: 预警作废, eased: 补录期间消除, copes: 家里扛得住, unanswered: 无人答复, over: 已自行消除, named: 已指出户}
@@ -87,6 +92,16 @@ household: # 户的当前状态，规则里用 hh. 读取
   business: {type: bool, optional: true, label: 有经商办企业}
   public_salary: {type: bool, optional: true, label: 有财政供养人员}
   cushion: {type: int, min: 0, max: 4, optional: true, label: 积蓄档次} # 0几千元 1约一万 2约两万 3约五万 4十万以上
+  # 全国防止返贫监测信息系统导出的表里还有这些，供联系、入户和导出名册用
+  group: {type: string, optional: true, label: 自然村(组)}
+  address: {type: string, optional: true, label: 家庭住址}
+  phone: {type: string, optional: true, label: 户联系电话}
+  lifted: {type: bool, optional: true, label: 是脱贫户} # 纳入监测以后，kind 写监测对象类别，原来是不是脱贫户看这一项
+  risk: {type: enum(risk), optional: true, label: 致贫返贫风险}
+  risk_cleared: {type: date, optional: true, label: 风险消除日期}
+  income_per_head: {type: money, optional: true, label: 人均纯收入}
+  unsafe_house: {type: bool, optional: true, label: 危房户}
+  safe_water: {type: bool, optional: true, label: 已解决安全饮用水}
 
 person: # 户里每个人的情况，规则里用 members 读取，如 members.exists(m, m.labor)；没登记就是不详
   birth: {type: date, label: 出生日期}
@@ -97,6 +112,12 @@ person: # 户里每个人的情况，规则里用 members 读取，如 members.e
   insured: {type: enum(insured_state), label: 医保参保状态}
   pension: {type: bool, label: 领养老金}
   disabled: {type: int, min: 1, max: 4, label: 残疾等级}
+  relation: {type: string, label: 与户主关系} # 户主、配偶、之子……
+  skill: {type: enum(skill), label: 劳动技能}
+  schooling: {type: enum(schooling), label: 文化程度}
+  health: {type: enum(health), label: 健康状况}
+  work_months: {type: int, min: 0, max: 12, label: 务工时间(月)}
+  phone: {type: string, label: 联系电话}
 
 # 各部门最长多久该有一次消息（事件，或者没有数据时报一声平安的 feed.heartbeat）。
 # 超过了，靠“某事没有发生”成立的规则先不新报，等消息恢复再判；已经成立的照旧。静默超过周期的一倍半，报县里一次。

@@ -21,7 +21,10 @@ struct sw_registry;
 /* The prefix of the attribute `source` in events that were made from the rows of an imported
  * spreadsheet. */
 #define SW_TABLE_SOURCE "table/"
-#define SW_CASE_ACT     "case.act" /* event type: a person acts on a case */
+/* The attribute `source` of the rows of an imported register or staff table. Such a row is compared
+ * with the register by its values, not by its id, and null in its data clears a fact. */
+#define SW_REGISTER_SOURCE "import/register"
+#define SW_CASE_ACT        "case.act" /* event type: a person acts on a case */
 /* prefix of the event types that record a user's action for the audit log */
 #define SW_PAGE         "page."
 #define SW_PENDING_DROP "parked.drop" /* event type: discard a pending event */

@@ -1,0 +1,57 @@
+/* register_diff.h - compares an imported table with the register before anything is stored: what
+ * it adds, changes and no longer lists, which numbers it has twice, and whether a person should
+ * look at it first.
+ * Layer: engine. The engine is only read. It may apply other inputs between two calls, and no call
+ * takes longer than a few milliseconds, so a large table can be compared on the event loop.
+ *
+ *     new, [cover…], add for each row, finish until false, put or describe, is_suspicious
+ *     then send: the opening event, the rows that add accepted, the closing events */
+#ifndef SHOUWANG_ENGINE_REGISTER_DIFF_H
+#define SHOUWANG_ENGINE_REGISTER_DIFF_H
+
+#include <shouwang/base/json.h>
+#include <shouwang/engine/engine.h>
+
+struct sw_register_diff;
+
+/* Creates the comparison of one table. Free it with sw_register_diff_free(). */
+struct sw_register_diff *sw_register_diff_new(void);
+/* Frees a comparison. Accepts NULL. */
+void sw_register_diff_free(struct sw_register_diff *d);
+
+/* Declares that the table is the whole register of `area`, given by code or name, so that imported
+ * households and persons there which it omits are gone. May be called for several areas. An empty
+ * `area` stands for the villages and household types that occur in the table; it is ignored if an
+ * area is named too. Returns false and sets *err if no area, or more than one, is called so. */
+bool sw_register_diff_cover(struct sw_register_diff *d, const struct sw_engine *e,
+                            struct sw_str area, struct sw_err *err);
+/* Compares one pseudonymised event, which comes from this line of the table. Events that are not
+ * rows of the register are ignored. Returns false and sets *err if the row must not be sent,
+ * because an earlier line says something else under the same number. */
+bool sw_register_diff_add(struct sw_register_diff *d, const struct sw_engine *e,
+                          struct sw_str event, uint32_t line, struct sw_err *err);
+/* Searches a part of the register for entries that are gone. Call it after the last row, until it
+ * returns false. `unread` is the number of rows that gave no event because they were refused. */
+bool sw_register_diff_finish(struct sw_register_diff *d, const struct sw_engine *e,
+                             uint32_t unread);
+
+/* Checks whether the change is so large, or so risky, that a person has to confirm it. */
+bool sw_register_diff_is_suspicious(const struct sw_register_diff *d);
+/* Writes the result as one JSON object, which daemon/engine/register/README.md describes. */
+void sw_register_diff_put(const struct sw_register_diff *d, const struct sw_engine *e,
+                          struct sw_jw *w);
+/* Appends the result as lines of text in the current language. Appends nothing if the table had no
+ * row of the register. */
+void sw_register_diff_describe(const struct sw_register_diff *d, const struct sw_engine *e,
+                               struct sw_buf *out);
+
+/* Replaces the contents of `out` by the event to send before the rows of the table with this
+ * import id. It makes a table that is loaded again after another one an import of its own. */
+void sw_register_opening(const char *import, struct sw_buf *out);
+/* Replaces the contents of `out` by the event that ends the gone household or person number `i`,
+ * counted from 0. Returns false if there are no more. `time` is that of the table's rows, or 0 for
+ * the time of arrival. The caller marks the event with the import id, like a row. */
+bool sw_register_diff_closing(const struct sw_register_diff *d, const struct sw_engine *e,
+                              uint32_t i, sw_time time, struct sw_buf *out);
+
+#endif
