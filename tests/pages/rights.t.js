@@ -22,7 +22,7 @@ const command = (who, path, args) => [who, api(path), args];
 const isRefusal = status => [401, 403, 404].includes(status);
 // The pages, and the operations that the workbench uses with an object of one area.
 const table = [
-  ...['/login', '/screen', '/desk/shell.js', '/vendor/standalone.module.js'].map(url => [ALL, url]),
+  ...['/login', '/screen', '/desk/shell.js'].map(url => [ALL, url]),
   [ALL, '/login', { phone: '13900000000' }],
   ['screen', '/api/v1/summary'],
   ...['/', '/my', '/opinion'].map(url => [PEOPLE, url]),

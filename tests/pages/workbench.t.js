@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { browser, complaints, inspect, sees, settled, slowDown, tap, visit } from './browser.js';
-import { County, EVIL, TOWN, VILLAGE, phoneOf, top, until } from './county.js';
+import { County, EVIL, TOWN, VILLAGE, phoneOf, until } from './county.js';
 import { done, note, test } from './tap.js';
 
 const county = await new County().open({ households: Number(process.env.HOUSEHOLDS) || 4000, days: 120 });
@@ -313,9 +313,7 @@ await test('names are never markup', async () => {
   }
 });
 
-await test("the one file that is not ours is npm's, and no console had anything to say", async () => {
-  assert.deepEqual(fs.readFileSync(`${top}/daemon/web/pages/files/vendor/standalone.module.js`),
-    fs.readFileSync(`${top}/tests/pages/node_modules/htm/preact/standalone.module.js`));
+await test('no browser console reported an error', async () => {
   assert.deepEqual(complaints, []);
 });
 

@@ -37,7 +37,6 @@ static const struct route {
     {"GET", "/login", PUBLIC, 0, sw_get_login},
     {"POST", "/login", PUBLIC, 0, sw_post_login},
     {"GET", "/desk/*", PUBLIC, 0, get_file},
-    {"GET", "/vendor/*", PUBLIC, 0, get_file},
     {"GET", "/screen", PUBLIC, 0, get_screen},
     /* This route needs no login, because its handler checks the access token of a wall screen. */
     {"GET", "/api/v1/summary", PUBLIC, 0, sw_get_summary},

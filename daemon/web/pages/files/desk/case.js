@@ -1,5 +1,5 @@
 // case.js - one case: its state, answers, timeline, rule explanation and printable record.
-import { html } from '../vendor/standalone.module.js';
+import { html } from './view.js';
 import { ManageButtons, actOn } from './cases.js';
 import { me, query, useData } from './data.js';
 import { Bar, Card, Chips, Action, Level, Loaded, Table } from './components.js';

@@ -1,5 +1,5 @@
 // cases.js - the filtered case list, with commands for all ticked cases.
-import { html, useState } from '../vendor/standalone.module.js';
+import { html, useState } from './view.js';
 import { act, can, download, me, query, useData } from './data.js';
 import { Card, Choice, Action, Level, Loaded, Pager, ROWS, Table, options } from './components.js';
 

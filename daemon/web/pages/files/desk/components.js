@@ -1,5 +1,5 @@
 // components.js - the components that all workbench pages share.
-import { html, useState } from '../vendor/standalone.module.js';
+import { html, useState } from './view.js';
 import { refresh } from './data.js';
 
 export const Card = ({ title, note, children }) => html`

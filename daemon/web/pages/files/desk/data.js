@@ -1,5 +1,5 @@
 // data.js - the client of the daemon's API, and links to the workbench's own pages.
-import { useEffect, useState } from '../vendor/standalone.module.js';
+import { useEffect, useState } from './view.js';
 
 export const me = {}; // the result of `workbench session`, loaded before any page is drawn
 export const can = permission => me.can.includes(permission);

@@ -1,5 +1,5 @@
 // lists.js - the pages that show the county's lists, each with the commands for its rows.
-import { html, useState } from '../vendor/standalone.module.js';
+import { html, useState } from './view.js';
 import { act, can, download, labelOf, link, me, query, request, useData } from './data.js';
 import { Card, Choice, Action, Loaded, Pager, ROWS, Table, notify } from './components.js';
 

@@ -1,6 +1,6 @@
 // map.js - a schematic map with a block for each area and a tile for each sub-area. It draws no borders, so it
 // needs no map approval number (审图号).
-import { html } from '../vendor/standalone.module.js';
+import { html } from './view.js';
 
 export const inside = (areas, area) => areas.filter(a => a.parent === area.code);
 export const outermost = areas => areas.filter(a => !areas.some(b => b.code === a.parent));

@@ -1,5 +1,5 @@
 // overview.js - the start page: decisions that are waiting, a map of the cases, and the cases of the chosen area.
-import { html } from '../vendor/standalone.module.js';
+import { html } from './view.js';
 import { CaseRows } from './cases.js';
 import { labelOf, link, me } from './data.js';
 import { Tiles, outermost, sum } from './map.js';

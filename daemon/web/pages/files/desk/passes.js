@@ -1,5 +1,5 @@
 // passes.js - issues, lists and revokes the passes of wall screens.
-import { html, useState } from '../vendor/standalone.module.js';
+import { html, useState } from './view.js';
 import { labelOf, me, post, useData } from './data.js';
 import { Card, Choice, Action, Loaded, Table } from './components.js';
 

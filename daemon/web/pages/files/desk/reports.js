@@ -1,5 +1,5 @@
 // reports.js - statistics on the outcomes of alerts, and the monthly report. Neither is ever broken down by person.
-import { html } from '../vendor/standalone.module.js';
+import { html } from './view.js';
 import { can, download, labelOf, link, me, query, useData } from './data.js';
 import { Action, Bar, Card, Chips, Choice, Loaded, Table } from './components.js';
 

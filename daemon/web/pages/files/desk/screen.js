@@ -1,5 +1,5 @@
 // screen.js - the wall screen: the same totals for each tier of areas, without any names. The pass follows the # of its URL.
-import { html, render, useLayoutEffect, useState } from '../vendor/standalone.module.js';
+import { html, render, useEffect, useState } from './view.js';
 import { refresh, useData } from './data.js';
 import { Tiles, inside, outermost, sum } from './map.js';
 import { Figure, Table } from './components.js';
@@ -21,7 +21,7 @@ function Wall() {
   const { data, error } = useData('summary', { headers: { Authorization: `Bearer ${location.hash.slice(1)}` } });
   const [code, choose] = useState();
   const [tooLarge, setTooLarge] = useState(null); // the area whose two tiers do not fit, since a wall screen cannot scroll
-  useLayoutEffect(() => {
+  useEffect(() => {
     if (innerWidth > innerHeight && document.documentElement.scrollHeight > innerHeight) setTooLarge(code);
   });
   if (!data || (error && error.status === 403)) return html`<main aria-busy=${!error}><h1>${error ? error.message : '正在取……'}</h1></main>`;
@@ -54,5 +54,4 @@ function Wall() {
 addEventListener('hashchange', () => location.reload());
 addEventListener('online', refresh);
 setTimeout(refresh, 3000); // by then the daemon has the other counties' summaries
-document.body.textContent = '';
 render(html`<${Wall} />`, document.body);

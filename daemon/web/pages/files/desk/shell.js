@@ -1,5 +1,5 @@
 // shell.js - the workbench's frame: its pages, the permission that each needs, and the navigation.
-import { html, render, useEffect, useState } from '../vendor/standalone.module.js';
+import { html, render, useEffect, useState } from './view.js';
 import { Case } from './case.js';
 import { Cases } from './cases.js';
 import { can, link, me, useData } from './data.js';
@@ -78,5 +78,4 @@ function watermark() {
 const Start = () => html`
   <${Loaded} from=${useData('workbench/session', { live: false })} show=${data => Object.assign(me, data) && html`<${Shell} />`} />`;
 
-document.body.textContent = '';
 render(html`<${Start} />`, document.body);

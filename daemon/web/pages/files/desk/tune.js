@@ -1,5 +1,5 @@
 // tune.js - changes parameters: preview the effect and cost, propose, have a second person approve, or revert.
-import { html, useState } from '../vendor/standalone.module.js';
+import { html, useState } from './view.js';
 import { labelOf, me, post, query, request, useData } from './data.js';
 import { noisierFirst, useFigures, visitsPerTrue } from './reports.js';
 import { Bar, Card, Action, Figure, Level, Loaded, Pager, ROWS, Table } from './components.js';
