@@ -17,7 +17,7 @@ export async function visit(county, who, url, { width = 360, ...options } = {}) 
   const context = await browser.newContext({
     baseURL: county.address, viewport: { width, height: heights[width] }, locale: 'zh-CN', timezoneId: 'America/Los_Angeles', ...options,
   });
-  context.setDefaultTimeout(120000);
+  context.setDefaultTimeout(Number(process.env.PAGE_TIMEOUT_MS) || 120000);
   const page = await context.newPage();
   page.on('console', m => /Failed to load resource|Clear-Site-Data/.test(m.text()) || complaints.push(m.text()));
   page.on('pageerror', e => complaints.push(e.stack));

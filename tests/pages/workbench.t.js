@@ -70,7 +70,7 @@ await test("one case: its story, an answer, every rule's verdict, the paper", as
 await test('a town sees its own: gives a household a cadre, silences a rule for a while', async () => {
   const town = await visit(county, 'town', '/desk#tune', { width: 1440 });
   await sees(town, '这一页归县专班看');
-  assert.doesNotMatch(await town.innerText('nav'), /调数字|部门/);
+  assert.doesNotMatch(await town.innerText('header nav'), /数据比对/);
   await open('nobodys', town);
   await inspect(town, 'nobodys');
   await say(town, '指定责任人', '没有此人');

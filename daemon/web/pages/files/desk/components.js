@@ -80,3 +80,45 @@ export function Action({ label, asks, choices = [], run, main, disabled }) {
 function focus(input) {
   if (input) requestAnimationFrame(() => input.focus());
 }
+
+// A labelled field of a Form. With `options`, each {name, label}, it is a drop-down list, and with `rows` a text area.
+// The other properties go to the input element.
+export const Field = ({ label, hint, options, any, initial, ...input }) => html`
+  <label class=${input.rows && 'wide'}>${label}${input.required || '（选填）'}
+    ${options ? html`<select ...${input}>
+      ${any && html`<option value="">${any}</option>`}
+      ${options.map(o => html`<option value=${o.name} selected=${o.name === initial}>${o.label}</option>`)}
+    </select>` : html`<${input.rows ? 'textarea' : 'input'} defaultValue=${initial} ...${input} />`}
+    ${hint && html`<small>${hint}</small>`}
+  </label>`;
+
+const newKey = () => crypto.getRandomValues(new Uint32Array(3)).join('-');
+
+// A form with one primary button. `run` receives the values of the fields that are not empty, and `once`, which makes a
+// double click or a repeat after a lost response count as one request. It returns the message to show. If it throws, the
+// error is shown in the form and the user's input stays.
+export function Form({ label, run, close, children }) {
+  const [{ once, isBusy, error }, set] = useState(() => ({ once: newKey() }));
+  async function submit(event) {
+    const form = event.target;
+    event.preventDefault();
+    if (isBusy) return;
+    set({ once, isBusy: true });
+    try {
+      notify(await run({ ...Object.fromEntries([...new FormData(form)].filter(([, value]) => value !== '')), once }));
+    } catch (error) {
+      set({ once, error });
+      return;
+    }
+    set({ once: newKey() });
+    form.reset();
+    refresh();
+    if (close) close();
+  }
+  return html`<form onSubmit=${submit} aria-busy=${!!isBusy}>
+    <div class="fields">${children}</div>
+    ${error && html`<p role="alert" class="bad">${error.message} ${error.needsLogin && html`<${LogIn} />`}</p>`}
+    <div class="row"><button class="main" disabled=${isBusy}>${label}</button>
+      ${close && html`<button type="button" onClick=${close}>取消</button>`}</div>
+  </form>`;
+}

@@ -1,30 +1,42 @@
 // shell.js - the workbench's frame: its pages, the permission that each needs, and the navigation.
 import { html, render, useEffect, useState } from './view.js';
-import { Case } from './case.js';
-import { Cases } from './cases.js';
 import { can, link, me, useData } from './data.js';
-import { Figures, Report } from './reports.js';
-import { Feeds, Messages, Mismatches, Unowned, Quiet, Audit } from './lists.js';
-import { Overview } from './overview.js';
 import { Loaded, LogIn } from './components.js';
-import { Passes } from './passes.js';
-import { Tune } from './tune.js';
 
+// Each page has a title, the permission that it needs, its component as FILE.EXPORT, and its section of the menu. A page
+// without a section is reached only by links.
 const pages = {
-  overview: ['总览', 'desk', Overview],
-  cases: ['个案', 'desk', Cases],
-  nobodys: ['没人管', 'desk', Unowned],
-  tune: ['调数字', 'tune', Tune],
-  quiet: ['安静与激增', 'steer', Quiet],
-  mismatches: ['对不上的人', 'settle', Mismatches],
-  feeds: ['部门', 'settle', Feeds],
-  letters: ['短信', 'settle', Messages],
-  figures: ['数字', 'desk', Figures],
-  report: ['月报', 'desk', Report],
-  passes: ['大屏', 'steer', Passes],
-  traces: ['谁看过', 'audit', Audit],
-  case: ['一个个案', 'desk', Case],
+  overview: ['总览', 'desk', 'overview.Overview', '待办'],
+
+  cases: ['预警列表', 'desk', 'cases.Cases', '预警核查'],
+  nobodys: ['无人负责', 'desk', 'lists.Unowned', '预警核查'],
+  quiet: ['激增与静默', 'steer', 'lists.Quiet', '预警核查'],
+  letters: ['短信处理', 'settle', 'lists.Messages', '预警核查'],
+  case: ['预警详情', 'desk', 'case.Case'],
+
+  mismatches: ['人员核对', 'settle', 'lists.Mismatches', '数据比对'],
+  feeds: ['部门报送', 'settle', 'lists.Feeds', '数据比对'],
+
+  figures: ['核查成效', 'desk', 'reports.Figures', '统计分析'],
+  report: ['月报', 'desk', 'reports.Report', '统计分析'],
+  passes: ['大屏', 'steer', 'passes.Passes', '统计分析'],
+
+  tune: ['预警标准', 'tune', 'tune.Tune', '系统管理'],
+  traces: ['审计记录', 'audit', 'lists.Audit', '系统管理'],
 };
+
+const permitted = section => Object.keys(pages).filter(name => pages[name][3] === section && can(pages[name][1]));
+const sections = () => [...new Set(Object.values(pages).map(page => page[3]))].filter(section => section && permitted(section).length > 0);
+
+// Draws a page's component. Its file is fetched on first use, so that the first screen stays small.
+function Page({ component, ...props }) {
+  const [file, name] = component.split('.');
+  const [module, set] = useState({});
+  useEffect(() => {
+    import(`./${file}.js`).then(data => set({ data }), () => set({ error: new Error('连不上'), reload: () => location.reload() }));
+  }, []);
+  return module.data ? html`<${module.data[name]} ...${props} />` : html`<${Loaded} from=${{ ...module, isLoading: !module.error }} />`;
+}
 
 function Shell() {
   const [hash, setHash] = useState(location.hash);
@@ -38,7 +50,7 @@ function Shell() {
   const [path, search] = hash.slice(1).split('?');
   const [first, id] = path.split('/');
   const name = Object.keys(pages).includes(first) ? first : 'overview';
-  const [title, right, Page] = pages[name];
+  const [title, right, component, section] = pages[name];
   const at = Object.fromEntries(new URLSearchParams(search));
   const go = changes => { location.hash = link(path || name, { ...at, skip: 0, ...changes }); };
   const areas = map.data ? map.data.areas : [];
@@ -50,13 +62,15 @@ function Shell() {
   return html`
     <header>
       <b>守望 · ${me.places[0].label}${me.places.length > 1 && '等'}</b>
-      <nav>${Object.entries(pages).map(([page, [label, needs]]) => page !== 'case' && can(needs) && html`
-        <a href="#${page}" aria-current=${page === name ? 'page' : undefined}>${label}</a>`)}</nav>
+      <nav aria-label="栏目">${sections().map(label => html`
+        <a href="#${permitted(label)[0]}" aria-current=${label === section ? 'true' : undefined}>${label}</a>`)}</nav>
       <span>${me.role} ${me.name}</span>
     </header>
+    ${section && permitted(section).length > 1 && html`<nav class="pages" aria-label=${section}>${permitted(section).map(page => html`
+      <a href="#${page}" aria-current=${page === name ? 'page' : undefined}>${pages[page][0]}</a>`)}</nav>`}
     <main data-page=${name}>
       <h1 class="unseen">${title}</h1>
-      ${can(right) ? html`<${Page} key=${path} ...${{ id, at, go, map, places }} />` : html`<p class="card">这一页归县专班看。</p>`}
+      ${can(right) ? html`<${Page} key=${path} ...${{ component, id, at, go, map, places }} />` : html`<p class="card">这一页归县专班看。</p>`}
       <div class="notice" role="status">${notice.words && html`<p class=${notice.error && 'failed'}>${notice.words}${' '}
         ${notice.error && notice.error.needsLogin && html`<${LogIn} />`} <button onClick=${() => setNotice({})}>知道了</button></p>`}</div>
     </main>
