@@ -29,10 +29,10 @@ static const unsigned char *bytes_of(struct sw_str s)
     return (const unsigned char *)s.p;
 }
 
-struct sw_key sw_key_derive(struct sw_str secret, const char *purpose)
+struct sw_cipher_key sw_key_derive(struct sw_str secret, const char *purpose)
 {
     EVP_PKEY_CTX *ctx = EVP_PKEY_CTX_new_id(EVP_PKEY_HKDF, NULL);
-    struct sw_key key;
+    struct sw_cipher_key key;
     size_t n = sizeof(key.bytes);
 
     SW_ASSERT(ctx != NULL && EVP_PKEY_derive_init(ctx) == 1 &&
@@ -55,7 +55,7 @@ static void watch_forks(void)
     SW_ASSERT(pthread_atfork(NULL, NULL, count_fork) == 0);
 }
 
-struct sw_cipher *sw_cipher_new(const struct sw_key *key)
+struct sw_cipher *sw_cipher_new(const struct sw_cipher_key *key)
 {
     static CRYPTO_ONCE once = CRYPTO_ONCE_STATIC_INIT;
     struct sw_cipher *c = sw_calloc(1, sizeof(*c));

@@ -9,20 +9,20 @@
 
 enum { SW_KEY_SIZE = 32, SW_SEAL_OVERHEAD = 28 /* bytes that sealing adds to a text */ };
 
-struct sw_key {
+struct sw_cipher_key {
     unsigned char bytes[SW_KEY_SIZE];
 };
 
 /* Derives the key for one `purpose`, such as "inbox files", from a `secret` with at least 128
  * random bits. Keys for different purposes reveal nothing about each other or about the secret. */
-struct sw_key sw_key_derive(struct sw_str secret, const char *purpose);
+struct sw_cipher_key sw_key_derive(struct sw_str secret, const char *purpose);
 
 /* A key that is prepared for many calls. Only one thread at a time may use it. It stays safe to use
  * on both sides of a fork(). */
 struct sw_cipher;
 
 /* Prepares a copy of `key`. The caller frees the result with sw_cipher_free(). */
-struct sw_cipher *sw_cipher_new(const struct sw_key *key);
+struct sw_cipher *sw_cipher_new(const struct sw_cipher_key *key);
 /* Erases the key and frees the cipher, which may be NULL. */
 void sw_cipher_free(struct sw_cipher *c);
 /* Seals `text` and appends the result to `out`, which must not contain `text`. `context` (the
