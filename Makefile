@@ -22,12 +22,13 @@ ALL_LDFLAGS = -pie -Wl,-z,relro,-z,now $(LDFLAGS)
 # their own; the edge folders form libedge.a.
 stages = state evaluate cases notify replies feeds lists
 pure = base lang model rules $(stages:%=engine/%) engine explain
-edge = store store/sqlite import delivery service intake config report api api/nouns web web/pages
+edge = store store/sqlite import import/grid delivery service intake config report api api/nouns web web/pages
 LIBS_pure = -lyaml -lyajl -lcrypto -lm
 LIBS_sqlite = -lsqlite3
-LIBS = -lev -lzmq $(LIBS_sqlite) -lcurl -lmicrohttpd -lexpat -lzip $(LIBS_pure) -lpthread -ldl
+LIBS_tables = -lexpat -lzip -lxml2 -lfreexl -lxlsxwriter
+LIBS = -lev -lzmq $(LIBS_sqlite) -lcurl -lmicrohttpd $(LIBS_tables) $(LIBS_pure) -lpthread -ldl
 headers = ev.h zmq.h store/sqlite/sql.h curl/curl.h microhttpd.h yaml.h yajl/yajl_parse.h openssl/evp.h \
-          expat.h zip.h
+          expat.h zip.h libxml/HTMLparser.h freexl.h xlsxwriter.h
 
 src = $(foreach d,$(1),$(wildcard daemon/$(d)/*.c))
 obj = $(patsubst %.c,$(B)/%.o,$(1))
@@ -163,6 +164,10 @@ $(B)/daemon/rules/cases.inc: rules/cases.yaml
 
 $(B)/daemon/rules/workflow.o: $(B)/daemon/rules/cases.inc
 $(B)/daemon/rules/workflow.o: ALL_CFLAGS += -I$(B)/daemon/rules
+
+# libxml2 keeps its headers in a folder of their own, below the compiler's sysroot if it has one.
+$(B)/daemon/import/grid/html.o $(B)/libraries: ALL_CFLAGS += \
+    -isystem $(shell $(CC) -print-sysroot 2>/dev/null)/usr/include/libxml2
 
 # The web pages' files are embedded unchanged, so there is no build step and none can go missing.
 page_files := $(sort $(wildcard $(addprefix daemon/web/pages/files/,*.html */*.html */*.css */*.js)))

@@ -75,7 +75,7 @@ struct sw_grid_facts {
     const char *format;
     char separator; /* of delimited text: a comma, tab, semicolon or |. Otherwise 0. */
     size_t n_sheets;
-    const struct sw_grid_sheet *sheets; /* in HTML, one for each outermost table */
+    const struct sw_grid_sheet *sheets; /* in HTML, one for each table */
 };
 
 struct sw_grid;
