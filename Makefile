@@ -109,6 +109,10 @@ $(simulation): $(call obj,$(wildcard tests/simulation/*.c)) $(player)
 $(B)/tests/e2e/%: $(B)/tests/e2e/%.o $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
+# Prints the cells of a spreadsheet. Its allocator is that of the programs, for bench-grid.
+cells := $(B)/tests/e2e/cells
+$(cells): $(wipe)
+
 # An LD_PRELOAD library that shifts the system clock.
 $(B)/tests/e2e/clock.so: tests/e2e/clock.c
 	@mkdir -p $(@D)
@@ -229,7 +233,7 @@ scenarios := $(wildcard tests/scenario/*.scn)
 scripts := $(wildcard tests/e2e/*.t tests/crash/*.t tests/fuzz/*.t)
 fuzz_prog := $(patsubst %.c,$(B)/%,$(wildcard tests/fuzz/*.c))
 test_prog := $(unit_prog) $(scenario) $(simulation) $(B)/tests/e2e/sink $(B)/tests/e2e/listen $(B)/tests/e2e/rogue \
-             $(B)/tests/crash/flaky_gateways $(B)/tests/e2e/kannel $(B)/tests/e2e/clock.so $(other)/shouwangd \
+             $(B)/tests/crash/flaky_gateways $(B)/tests/e2e/kannel $(B)/tests/e2e/clock.so $(other)/shouwangd $(cells) \
              $(B)/tests/crash/shouwangd $(B)/tests/crash/kill $(fuzz_prog)
 
 slow := tests/e2e/worth.t $(simulation) $(addprefix $(B)/tests/unit/,store_faults year record) \
@@ -267,13 +271,13 @@ golden: $(scenario)
 
 test-peers:
 	@.ci/packages test peers
-	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(B)/tests/peers/post_webhook
+	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(cells) $(B)/tests/peers/post_webhook
 	cd tests/peers && npm ci --no-fund --no-audit
 	SHOUWANG_BUILD=$(abspath $(B)) prove --timer tests/peers/*.t
 
 test-pages:
 	@.ci/packages test pages
-	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(B)/tests/e2e/clock.so
+	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(cells) $(B)/tests/e2e/clock.so
 	cd tests/pages && npm ci --no-fund --no-audit
 	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --comments -j2 --exec node tests/pages/*.t.js
 # Regenerates the handbooks' screenshots after a visible change.

@@ -48,6 +48,9 @@ enum sw_status sw_call_fail_unavailable(struct sw_call *call);
 void sw_submission_start(struct sw_submission *s);
 /* Runs the handler in a child process. The call is finished when the child ends. */
 enum sw_status sw_child_start(struct sw_call *call);
+/* Converts the final JSON in call->out to a workbook in a child process, then responds and frees
+ * the call. Returns false, with an error as the call's result, if no child can be queued. */
+bool sw_child_write_workbook(struct sw_call *call);
 /* Kills all child processes that run queries, and fails their calls. */
 void sw_children_fail(struct sw_calls *calls);
 /* Handles `schema openapi`: writes the OpenAPI document as the call's result. */

@@ -345,6 +345,9 @@ void sw_call_finish(struct sw_call *call, enum sw_status status)
     if (call->status == SW_STATUS_PENDING || call->status == SW_STATUS_STILL_RUNNING ||
         (call->status == SW_STATUS_OK && status != SW_STATUS_OK))
         sw_call_seal(call, status);
+    if (call->is_workbook && call->api != NULL && call->client != NULL &&
+        call->status == SW_STATUS_OK && sw_child_write_workbook(call))
+        return;
     sw_call_respond(call);
     sw_call_free(call);
 }

@@ -4,6 +4,9 @@
  * the parent's writer thread, so for a query on the database the child executes `shouwangd
  * --worker`. Either way it writes a three-digit status and the result's JSON to a pipe.
  *
+ * A result that is wanted as a workbook is converted by a second child, which writes the status and
+ * the workbook's bytes.
+ *
  * A client that has waited a few seconds gets status 202. When it repeats the request, it is
  * attached to the same child again. A child whose client does not return is killed. */
 #include "api_internal.h"
@@ -35,6 +38,8 @@ struct sw_child {
     struct sw_call *call;
     /* JSON with the operation and its arguments, which `shouwangd --worker` reads */
     struct sw_str request;
+    /* The call has its result already, and the child converts that to a workbook. */
+    bool writes_workbook;
     pid_t pid; /* the child's process id; 0 while the call is still queued */
     struct sw_buf output;
     ev_io reader;
@@ -44,14 +49,34 @@ struct sw_child {
 
 /* ---- in the child ------------------------------------------------------------------------- */
 
-static int handle_and_write(struct sw_call *call, enum sw_status status, int fd)
+static int write_result(const struct sw_call *call, int fd)
 {
     char digits[STATUS_DIGITS + 1];
 
-    sw_call_seal(call, status == SW_STATUS_OK ? sw_call_handle(call) : status);
     snprintf(digits, sizeof(digits), "%03u", (unsigned int)call->status % 1000);
     return sw_file_write_all(fd, digits, STATUS_DIGITS, NULL) != SW_OK ||
            sw_file_write_all(fd, call->out.p, call->out.n, NULL) != SW_OK;
+}
+
+static int handle_and_write(struct sw_call *call, enum sw_status status, int fd)
+{
+    sw_call_seal(call, status == SW_STATUS_OK ? sw_call_handle(call) : status);
+    return write_result(call, fd);
+}
+
+static int write_workbook(struct sw_call *call, int fd)
+{
+    const struct sw_json *result = sw_call_parse(call, sw_buf_view(&call->out));
+    struct sw_err err;
+
+    if (result == NULL)
+        return 1;
+    sw_language_use(call->language);
+    sw_buf_clear(&call->out);
+    call->status = SW_STATUS_OK;
+    if (sw_call_workbook(call, result, &call->out, &err) != SW_OK)
+        sw_call_seal(call, sw_call_error(call, &err));
+    return write_result(call, fd);
 }
 
 int sw_worker_main(void)
@@ -92,6 +117,8 @@ static int run_child(struct sw_child *c, int fd)
     int input;
 
     alarm(RUN_SECONDS);
+    if (c->writes_workbook)
+        return write_workbook(c->call, fd);
     if (c->call->op->place != SW_RUNS_ON_DATABASE)
         return handle_and_write(c->call, SW_STATUS_OK, fd);
     input = memfd_create("request", MFD_CLOEXEC);
@@ -134,9 +161,16 @@ static void finish(struct sw_child *c, const char *error)
         sw_buf_clear(&call->out);
         sw_buf_str(&call->out, sw_str_sub(output, STATUS_DIGITS, output.n));
     }
+    if (c->writes_workbook && error != NULL)
+        sw_call_seal(call, SW_STATUS_UNAVAILABLE);
     sw_language_use(before);
     sw_buf_free(&c->output);
-    sw_call_finish(call, (enum sw_status)status);
+    if (c->writes_workbook) {
+        sw_call_respond(call);
+        sw_call_free(call);
+    } else {
+        sw_call_finish(call, (enum sw_status)status);
+    }
 }
 
 /* Finishes the call that a child process ran, provided that the child has closed its output pipe
@@ -268,19 +302,21 @@ static struct sw_str describe(struct sw_call *call)
     sw_jw_member(&w, "args", sw_buf_move(&args, &call->arena));
     sw_jw_member_int(&w, "caller", call->caller);
     sw_jw_member_int(&w, "output", call->output);
+    sw_jw_member_int(&w, "is_workbook", call->is_workbook);
     sw_jw_member_int(&w, "language",
                      sw_speaks_chinese() ? SW_LANGUAGE_CHINESE : SW_LANGUAGE_ENGLISH);
     sw_jw_end(&w);
     return sw_buf_move(&text, &call->arena);
 }
 
-enum sw_status sw_child_start(struct sw_call *call)
+static enum sw_status start(struct sw_call *call, bool writes_workbook)
 {
     struct sw_calls *calls = call->api->calls;
     struct sw_child *c = SW_ARENA_NEW(&call->arena, struct sw_child);
     struct sw_child **end = &calls->children;
 
     c->call = call;
+    c->writes_workbook = writes_workbook;
     c->request = describe(call);
     for (int queued = 0, own = 0; *end != NULL; end = &(*end)->next) {
         struct sw_child *earlier = *end;
@@ -304,6 +340,25 @@ enum sw_status sw_child_start(struct sw_call *call)
     restart_timer(c);
     start_queued(calls);
     return SW_STATUS_PENDING;
+}
+
+enum sw_status sw_child_start(struct sw_call *call)
+{
+    return start(call, false);
+}
+
+bool sw_child_write_workbook(struct sw_call *call)
+{
+    enum sw_language before = sw_language_use(call->language);
+    enum sw_status status =
+        call->api->calls->is_stopping
+            ? sw_call_fail(call, SW_STATUS_UNAVAILABLE, _("the daemon is stopping"))
+            : start(call, true);
+
+    if (status != SW_STATUS_PENDING)
+        sw_call_seal(call, status);
+    sw_language_use(before);
+    return status == SW_STATUS_PENDING;
 }
 
 enum sw_status sw_call_in_child(struct sw_call *call, enum sw_status (*work)(struct sw_call *call))

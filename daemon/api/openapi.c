@@ -252,8 +252,8 @@ static void put_components(struct sw_jw *w)
             "description": "An API token from `shouwang token create`."}},
         "parameters": {
             "Format": {"name": "format", "in": "query",
-                "description": "csv answers with text/csv, and table with text/plain.",
-                "schema": {"type": "string", "enum": ["json", "csv", "table"]}},
+                "description": "csv answers with text/csv, xlsx with a workbook, and table with text/plain.",
+                "schema": {"type": "string", "enum": ["json", "csv", "xlsx", "table"]}},
             "IdempotencyKey": {"name": "Idempotency-Key", "in": "header",
                 "description": "A command repeated with the same key takes effect only once.",
                 "schema": {"type": "string"}}},

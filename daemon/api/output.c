@@ -1,19 +1,27 @@
-/* output.c - prints the result of an operation as a table, JSON or CSV. */
-#include <shouwang/api/operation.h>
+/* output.c - prints the result of an operation as a table, JSON, CSV or a workbook. */
+#include <shouwang/api/call.h>
+#include <shouwang/base/mem.h>
 #include <shouwang/report/text_table.h>
+#include <shouwang/report/xlsx.h>
+#include <stdlib.h>
 
-bool sw_output_parse(struct sw_str word, enum sw_output *out)
+enum sw_status sw_call_set_format(struct sw_call *call, struct sw_str word)
 {
     static const char *const names[] = {
         [SW_OUTPUT_JSON] = "json", [SW_OUTPUT_TABLE] = "table", [SW_OUTPUT_CSV] = "csv"};
 
+    call->is_workbook = sw_str_is(word, "xlsx");
+    if (call->is_workbook && call->op->kind == SW_OP_COMMAND)
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
+                            _("only the result of a query can be a workbook"));
     for (size_t i = 0; i < SW_COUNTOF(names); i++) {
-        if (sw_str_is(word, names[i])) {
-            *out = (enum sw_output)i;
-            return true;
+        if (sw_str_is(call->is_workbook ? SW_STR("csv") : word, names[i])) {
+            call->output = (enum sw_output)i;
+            return SW_STATUS_OK;
         }
     }
-    return false;
+    return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
+                        _("format must be table, json, csv or xlsx"));
 }
 
 static void print_json(const struct sw_json *value, FILE *out)
@@ -90,4 +98,20 @@ void sw_operation_print(const struct sw_operation *op, const struct sw_json *res
     } else if (op->kind == SW_OP_LIST || (op->kind == SW_OP_DOCUMENT && has_values)) {
         sw_text_table_print(table_of(op, result), out);
     }
+}
+
+enum sw_code sw_call_workbook(const struct sw_call *call, const struct sw_json *result,
+                              struct sw_buf *out, struct sw_err *err)
+{
+    char *csv = NULL;
+    size_t size = 0;
+    FILE *stream = open_memstream(&csv, &size);
+    enum sw_code rc;
+
+    SW_ASSERT(stream != NULL);
+    sw_operation_print(call->op, result, SW_OUTPUT_CSV, stream);
+    fclose(stream);
+    rc = sw_xlsx_from_csv((struct sw_str){csv, size}, out, err);
+    free(csv);
+    return rc;
 }

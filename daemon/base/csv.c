@@ -179,13 +179,74 @@ void sw_csv_put(struct sw_buf *out, struct sw_str field, bool first)
     sw_buf_char(out, '"');
 }
 
+/* ---- fields that a spreadsheet will open -------------------------------------------------- */
+
+/* Returns the number of bytes at the start of `s` that are among `set`. */
+static size_t span(struct sw_str s, const char *set)
+{
+    size_t n = 0;
+
+    while (n < s.n && s.p[n] != '\0' && strchr(set, s.p[n]) != NULL)
+        n++;
+    return n;
+}
+
+/* Checks whether a spreadsheet might run a field as a formula. The list of first characters is
+ * OWASP's. A sign that only a number follows is harmless. */
+static bool is_formula(struct sw_str field)
+{
+    static const char *const starts[] = {"=", "@", "+", "-", "＝", "＠", "＋", "－"};
+    struct sw_str text = sw_str_trim(field);
+    struct sw_str rest = sw_str_sub(text, 1, text.n);
+
+    if (span(field, "\t\r\n") > 0)
+        return true;
+    if (span(text, "+-") > 0 && span(rest, "0123456789.%") == rest.n)
+        return false;
+    for (size_t i = 0; i < SW_COUNTOF(starts); i++) {
+        if (sw_str_starts(text, sw_str(starts[i])))
+            return true;
+    }
+    return false;
+}
+
+/* Checks whether a spreadsheet would change a code by reading it as a number or date: 000421,
+ * 610999101201, 3-12 or 1E5. Amounts, and dates that start with their year, are no codes. */
+static bool is_code(struct sw_str field)
+{
+    size_t digits = span(field, "0123456789");
+    struct sw_str rest = sw_str_sub(field, digits, field.n);
+
+    if (digits == 0 || span(rest, "0123456789-/Ee") < rest.n)
+        return false;
+    if (rest.n == 0)
+        return digits > 11 || (digits > 1 && field.p[0] == '0');
+    return !(digits == 4 && rest.p[0] == '-' && (rest.n == 3 || rest.n == 6) &&
+             (sw_str_starts(field, SW_STR("19")) || sw_str_starts(field, SW_STR("20"))));
+}
+
 void sw_csv_put_text(struct sw_buf *out, struct sw_str field, bool first)
 {
     struct sw_buf text = {0};
 
-    sw_buf_printf(&text, "'%.*s", SW_STR_ARG(field));
-    if (text.n > 2 && strchr("=@+-\t\r", text.p[1]) != NULL && strpbrk(text.p, "=(|!") != NULL)
+    if (is_code(field)) {
+        sw_buf_printf(out, "%s=\"%.*s\"", first ? "" : ",", SW_STR_ARG(field));
+        return;
+    }
+    if (is_formula(field)) {
+        sw_buf_char(&text, '\'');
+        sw_buf_str(&text, field);
         field = sw_buf_view(&text);
+    }
     sw_csv_put(out, field, first);
     sw_buf_free(&text);
+}
+
+struct sw_str sw_csv_text(struct sw_str field)
+{
+    struct sw_str rest = sw_str_sub(field, 1, field.n);
+
+    if (is_guarded(field))
+        return sw_str_sub(field, 2, field.n - 3);
+    return sw_str_starts(field, SW_STR("'")) && is_formula(rest) ? rest : field;
 }

@@ -139,7 +139,8 @@ static size_t print_section(size_t i, FILE *to)
 
 void cli_print_overview(FILE *to)
 {
-    fprintf(to, "%s\n", _("usage: shouwang [--config FILE] COMMAND [--format table|json|csv]"));
+    fprintf(to, "%s\n",
+            _("usage: shouwang [--config FILE] COMMAND [--format table|json|csv|xlsx]"));
     for (size_t i = 0; sw_noun_at(i) != NULL;)
         i = print_section(i, to);
     fprintf(to, "%s\n%s\n",

@@ -30,7 +30,7 @@ enum {
 };
 
 const struct sw_arg cli_common_options[] = {
-    {"format", "FORMAT", N_("how to print the result"), .choices = "table|json|csv"},
+    {"format", "FORMAT", N_("how to print the result"), .choices = "table|json|csv|xlsx"},
     {"config", "FILE",
      N_("the configuration; by default $SHOUWANG_CONFIG or /etc/shouwang/shouwang.yaml"),
      .type = SW_ARG_TEXT},
@@ -330,21 +330,31 @@ static enum sw_status set_output(struct sw_call *call, enum sw_output output)
     return SW_STATUS_OK;
 }
 
+static enum sw_status set_format(struct sw_call *call, const char *word)
+{
+    enum sw_output before = call->output;
+    enum sw_output output;
+
+    if (sw_call_set_format(call, sw_str(word)) != SW_STATUS_OK)
+        return SW_STATUS_BAD_ARGUMENTS;
+    if (call->is_workbook && isatty(STDOUT_FILENO))
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
+                            _("a workbook cannot be shown in a terminal; add > FILE.xlsx"));
+    output = call->output;
+    call->output = before;
+    return set_output(call, output);
+}
+
 static enum sw_status take_option(struct sw_call *call, int option, const char *typed)
 {
     const struct sw_arg *arg;
-    enum sw_output output;
 
     switch (option) {
     case OPTION_POSITIONAL: return add_positional(call, optarg);
     case OPTION_JSON: return set_output(call, SW_OUTPUT_JSON_LINES);
     case OPTION_CSV: return set_output(call, SW_OUTPUT_CSV);
     case OPTION_ENDPOINT: return check_endpoint(call, optarg);
-    case OPTION_FORMAT:
-        return sw_output_parse(sw_str(optarg), &output)
-                   ? set_output(call, output)
-                   : sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
-                                  _("format must be table, json or csv"));
+    case OPTION_FORMAT: return set_format(call, optarg);
     case ':': return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("%s needs a value"), typed);
     default: break;
     }
@@ -407,11 +417,28 @@ static void add_defaults(struct sw_call *call)
 
 /* ---- printing the outcome ----------------------------------------------------------------- */
 
+static void print_workbook(struct sw_call *call, const struct sw_json *result)
+{
+    struct sw_buf bytes = {0};
+    struct sw_err err;
+
+    if (sw_call_workbook(call, result, &bytes, &err) == SW_OK) {
+        fwrite(bytes.p, 1, bytes.n, stdout);
+    } else {
+        sw_call_error(call, &err);
+        call->exit_code = EXIT_FAILURE;
+    }
+    sw_buf_free(&bytes);
+}
+
 static void print_result(struct sw_call *call, const struct sw_json *result)
 {
     const struct sw_json *note = sw_json_first(result, "notes");
 
-    sw_operation_print(call->op, result, call->output, stdout);
+    if (call->is_workbook)
+        print_workbook(call, result);
+    else
+        sw_operation_print(call->op, result, call->output, stdout);
     fflush(stdout);
     if (call->output == SW_OUTPUT_JSON)
         return;

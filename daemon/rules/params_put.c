@@ -32,7 +32,7 @@ static bool is_dated(const struct sw_param *p)
 static void put_row(struct sw_buf *out, const struct sw_str *cells, size_t n)
 {
     for (size_t i = 0; i < n; i++)
-        sw_csv_put(out, cells[i], i == 0);
+        sw_csv_put_text(out, cells[i], i == 0);
     sw_buf_cstr(out, "\r\n");
 }
 

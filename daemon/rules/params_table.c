@@ -68,7 +68,7 @@ static struct sw_str cell(const struct table *t, enum column c)
 {
     size_t i = t->field[c];
 
-    return i < t->row.n ? sw_str_trim(t->row.field[i]) : (struct sw_str){NULL, 0};
+    return i < t->row.n ? sw_str_trim(sw_csv_text(t->row.field[i])) : (struct sw_str){NULL, 0};
 }
 
 static struct sw_place cell_place(const struct table *t, enum column c)
@@ -379,6 +379,7 @@ struct sw_yaml *sw_params_table(struct sw_arena *arena, struct sw_str file, stru
     t->arena = arena;
     t->diag = diag;
     t->csv.rest = sw_arena_str(arena, text);
+    t->csv.guarded = true;
     t->root = new_node(
         t, SW_YMAP, (struct sw_place){.file = sw_arena_str(arena, file), .text = t->csv.rest}, "");
     if (!next_row(t)) {

@@ -1,10 +1,12 @@
 /* operations.c - serves the operation table over HTTP, under /api/v1.
  *
  * A query takes its arguments from the query string, and a command from a JSON body. Errors are
- * RFC 9457 problems. The parameter "format" selects JSON (the default), CSV or a text table. */
+ * RFC 9457 problems. The parameter "format" selects JSON (the default), CSV, a workbook or a text
+ * table. */
 #include "api_internal.h"
 #include <shouwang/api/token.h>
 #include <shouwang/base/url.h>
+#include <shouwang/report/xlsx.h>
 #include <stdlib.h>
 
 /* Returns the API operation that an HTTP request's path names, or NULL. Sets *is_old if the request
@@ -48,11 +50,21 @@ static void send_formatted(struct sw_exchange *x, struct sw_call *call)
     free(text);
 }
 
+static void send_workbook(struct sw_exchange *x, struct sw_call *call)
+{
+    sw_exchange_set(
+        x, "Content-Disposition",
+        sw_arena_printf(&call->arena, "attachment; filename=\"%s.xlsx\"", call->op->name).p);
+    sw_exchange_answer(x, SW_STATUS_OK, SW_XLSX_MEDIA_TYPE, sw_buf_view(&call->out));
+}
+
 void sw_http_call_respond(void *exchange, struct sw_call *call)
 {
     if (call->status == SW_STATUS_STILL_RUNNING) {
         sw_exchange_set(exchange, "Retry-After", "0");
         sw_exchange_answer(exchange, (int)call->status, "application/json", SW_STR("{}"));
+    } else if (call->status == SW_STATUS_OK && call->is_workbook) {
+        send_workbook(exchange, call);
     } else if (call->status == SW_STATUS_OK && call->output != SW_OUTPUT_JSON) {
         send_formatted(exchange, call);
     } else {
@@ -99,9 +111,8 @@ static enum sw_status read_query(struct sw_call *call, struct sw_str rest)
         value = sw_buf_move(&decoded, &call->arena);
         if (!sw_str_is(name, "format"))
             sw_call_add_arg(call, name, value);
-        else if (!sw_output_parse(value, &call->output))
-            return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
-                                _("format must be table, json or csv"));
+        else if (sw_call_set_format(call, value) != SW_STATUS_OK)
+            return SW_STATUS_BAD_ARGUMENTS;
     }
     return SW_STATUS_OK;
 }

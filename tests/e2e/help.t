@@ -38,7 +38,7 @@ done | grep -cxFf <(printf '%s\n' "${commands[@]}"))" "$(printf '%s\n' "${comman
     "completion offers every verb of every noun"
 is "$(completions sto)" storm "it completes a noun"
 is "$(completions case list --ov)" --overdue "an option"
-is "$(completions case list --format "")" "table json csv" "and an option's values"
+is "$(completions case list --format "")" "table json csv xlsx" "and an option's values"
 
 is "$(completions tuning "")" "show preview" "operations that need a logged-in person are not offered"
 like "$(shouwang tuning approve --help)" "in the workbench" "and their help says where to go"

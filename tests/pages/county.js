@@ -137,6 +137,11 @@ gateways:
     fs.writeFileSync(this.env.CLOCK_OFF, new BigInt64Array([BigInt(this.#ahead)]), { flag: 'r+' });
   }
 
+  workbook(file) { // returns the rows of a workbook as lines, with commas between the cells
+    const rows = execFileSync(`${build}/tests/e2e/cells`, [file], { encoding: 'utf8' });
+    return rows.trim().split('\n').map(row => JSON.parse(row).slice(2).join()).join('\n');
+  }
+
   tool(...words) { // runs the CLI and returns its output
     return new Promise((good, bad) => execFile(`${build}/shouwang`, words, { env: this.env, maxBuffer: 1e8 },
       (error, out, said) => error ? bad(error) : good(out + said)));

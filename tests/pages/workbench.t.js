@@ -1,6 +1,5 @@
 // Tests the workbench and the wall screen on a county with a history.
 import assert from 'node:assert/strict';
-import fs from 'node:fs';
 import { browser, complaints, inspect, sees, settled, slowDown, tap, visit } from './browser.js';
 import { County, EVIL, TOWN, VILLAGE, phoneOf, until } from './county.js';
 import { done, note, test } from './tap.js';
@@ -19,7 +18,8 @@ const say = async (within, button, word) => {
   await within.locator('[name=word]').press('Enter');
 };
 const row = text => page.getByRole('row').filter({ hasText: text }).first();
-const saved = async button => fs.readFileSync(await (await Promise.all([page.waitForEvent('download'), tap(page, button)]))[0].path(), 'utf8');
+// Taps a button and returns the rows of the workbook that it saves, with commas between the cells.
+const saved = async button => county.workbook(await (await Promise.all([page.waitForEvent('download'), tap(page, button)]))[0].path());
 
 await test('a year without a holiday notice is marked provisional', async () => {
   await sees(page, '2027年的放假安排还没有录入');

@@ -386,6 +386,43 @@ static void test_keys_findings(void)
     sw_arena_free(&arena);
 }
 
+static void test_csv_for_spreadsheets(void)
+{
+    static const char *const cases[][2] = {
+        {"+A1", "'+A1"},
+        {"-2+3", "'-2+3"},
+        {" =A1", "' =A1"},
+        {"\tx", "'\tx"},
+        {"＝A1", "'＝A1"},
+        {"=\"1\"", "\"'=\"\"1\"\"\""},
+        {"-", "-"},
+        {"-3.5%", "-3.5%"},
+        {"'a", "'a"},
+        {"0", "0"},
+        {"0.5", "0.5"},
+        {"007", "=\"007\""},
+        {"1E5", "=\"1E5\""},
+        {"3/12", "=\"3/12\""},
+        {"610999101201", "=\"610999101201\""},
+        {"2026-11", "2026-11"},
+        {"2026-11-03", "2026-11-03"},
+        {"13800138001", "13800138001"},
+    };
+    struct sw_arena arena = {0};
+    struct sw_buf out = {0};
+    struct sw_csv_row row;
+
+    for (size_t i = 0; i < SW_COUNTOF(cases); i++) {
+        sw_buf_clear(&out);
+        sw_csv_put_text(&out, sw_str(cases[i][0]), true);
+        is_str_named(sw_buf_view(&out), cases[i][1], cases[i][0]);
+        sw_csv_next(&(struct sw_csv){.rest = sw_buf_view(&out), .guarded = true}, &arena, &row);
+        is_str_named(sw_csv_text(row.field[0]), cases[i][0], "and it is read back");
+    }
+    sw_buf_free(&out);
+    sw_arena_free(&arena);
+}
+
 static void test_csv(void)
 {
     static const char text[] = "\xef\xbb\xbfid,name\r\n1,\"a,\"\"b\"\"\nc\"\n\n2,x\"y\n3,\"open";
@@ -435,5 +472,6 @@ int main(void)
     test_keys_read();
     test_keys_findings();
     test_csv();
+    test_csv_for_spreadsheets();
     return done_testing();
 }

@@ -175,7 +175,7 @@ static struct sum count(struct month_report *r, const struct selection *c,
 static void put_line(struct month_report *r, const char *section, struct sw_str name,
                      const struct selection *c)
 {
-    sw_csv_put(&r->csv, sw_str(section), true);
+    sw_csv_put_text(&r->csv, sw_str(section), true);
     sw_csv_put_text(&r->csv, name, false);
     sw_text_table_add(r->table, name);
     sw_jw_object(r->w);
@@ -281,11 +281,11 @@ static void put_indicator(struct month_report *r, const char *name, const char *
 {
     const char *const cells[][2] = {{"name", name}, {"value", value}, {"method", how}};
 
-    sw_csv_put(&r->csv, SW_STR("指标"), true);
+    sw_csv_put_text(&r->csv, SW_STR("指标"), true);
     sw_jw_object(r->w);
     for (size_t i = 0; i < SW_COUNTOF(cells); i++) {
         sw_text_table_add(r->table, sw_str(cells[i][1]));
-        sw_csv_put(&r->csv, sw_str(cells[i][1]), false);
+        sw_csv_put_text(&r->csv, sw_str(cells[i][1]), false);
         sw_jw_member(r->w, cells[i][0], sw_str(cells[i][1]));
     }
     sw_jw_end(r->w);

@@ -40,6 +40,7 @@ struct sw_call {
     /* optional key from the client; repeating a command with the same key changes nothing */
     struct sw_str idempotency_key;
     enum sw_output output;     /* the format in which the client will show the result */
+    bool is_workbook;          /* `output` is CSV, which the client gets as a workbook */
     enum sw_language language; /* the language of the call's error messages and other texts */
 
     /* The members from here to `child_input` are the call's environment. Handlers reach it through
@@ -254,5 +255,13 @@ void sw_calls_free(struct sw_api *api);
  * `shouwangd --worker`. Reads the request from stdin, writes the outcome to stdout and returns the
  * exit code. */
 int sw_worker_main(void);
+
+/* Sets the format of the call's result: "json", "table", "csv" or, for a query, "xlsx". Returns
+ * SW_STATUS_BAD_ARGUMENTS, with the reason recorded, for any other word. */
+enum sw_status sw_call_set_format(struct sw_call *call, struct sw_str word);
+/* Appends the result of a finished call with `is_workbook` to `out`, as a workbook. Fails like
+ * sw_xlsx_from_csv(). It takes too long for the daemon's loop. */
+enum sw_code sw_call_workbook(const struct sw_call *call, const struct sw_json *result,
+                              struct sw_buf *out, struct sw_err *err) SW_MUST_USE;
 
 #endif

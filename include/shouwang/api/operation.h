@@ -229,8 +229,6 @@ enum sw_output {
     SW_OUTPUT_JSON_LINES
 };
 
-/* Parses "json", "table" or "csv". Returns false, leaving *out unchanged, for any other word. */
-bool sw_output_parse(struct sw_str word, enum sw_output *out);
 /* Prints the successful result of an operation. A result without columns becomes, in CSV, one row
  * per value with its path and the value. */
 void sw_operation_print(const struct sw_operation *op, const struct sw_json *result,

@@ -37,10 +37,15 @@ struct sw_csv_row {
  * `arena`. */
 bool sw_csv_next(struct sw_csv *c, struct sw_arena *arena, struct sw_csv_row *row);
 struct sw_buf;
-/* Appends one field, quoted if necessary. Writes a comma before it unless `first` is set. */
+/* Appends one field, quoted if necessary. Writes a comma before it unless `first` is set. For a
+ * file that a person may open, use sw_csv_put_text(). */
 void sw_csv_put(struct sw_buf *out, struct sw_str field, bool first);
-/* Appends a field like sw_csv_put(), but with an apostrophe in front if a spreadsheet might run it
- * as a formula (CSV injection). Use it for text that came from outside. Numbers are unchanged. */
+/* Appends a field like sw_csv_put(), in a form that is safe to open in a spreadsheet. A field that
+ * might be run as a formula (CSV injection) gets an apostrophe in front. A code that would be
+ * changed, such as 000421 or a number of 12 digits, is written as ="000421". */
 void sw_csv_put_text(struct sw_buf *out, struct sw_str field, bool first);
+/* Returns the original of a field that sw_csv_put_text() wrote and sw_csv_next() read with
+ * `guarded` set. The result points into `field`. */
+struct sw_str sw_csv_text(struct sw_str field);
 
 #endif

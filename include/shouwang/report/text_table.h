@@ -25,8 +25,8 @@ struct sw_text_table *sw_text_table_of(const struct sw_column *column, size_t n,
                                        const struct sw_json *rows);
 /* Prints the table with aligned columns and frees it. If `to` is NULL, it only frees it. */
 void sw_text_table_print(struct sw_text_table *t, FILE *to);
-/* Prints the table as CSV (RFC 4180) with a byte order mark, and frees it. A cell that a
- * spreadsheet would run as a formula gets an apostrophe in front. */
+/* Prints the table as CSV (RFC 4180) with a byte order mark, and frees it. Formulas and codes are
+ * protected as by sw_csv_put_text(). */
 void sw_text_table_print_csv(struct sw_text_table *t, FILE *to);
 /* Prints a JSON array of objects as a table. */
 void sw_rows_print(const struct sw_column *column, size_t n, const struct sw_json *rows, FILE *to);

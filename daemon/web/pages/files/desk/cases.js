@@ -45,8 +45,8 @@ export function CaseRows({ filter, go, ticks }) {
 }
 
 async function save(filter) {
-  const lines = await download(`个案-${me.name}-${me.today}`, 'workbench/export', filtersOf(filter));
-  return `导出了${lines - 1}个，已记下是你导出的。`;
+  await download(`个案-${me.name}-${me.today}`, 'workbench/export', filtersOf(filter));
+  return '导出了，已记下是你导出的。';
 }
 
 export function Cases({ at, go, places }) {

@@ -8,14 +8,15 @@ export const labelOf = (list, name) => (list.find(e => e.name === name) || { lab
 export const query = values => String(new URLSearchParams(Object.entries(values).filter(([, v]) => v)));
 export const link = (page, values = {}) => `#${page}?${query(values)}`.replace(/\?$/, '');
 
-// Sends a request and returns the response as JSON or text. Throws an Error whose message is meant for the user.
+// Sends a request and returns the response as JSON, text or a Blob. Throws an Error whose message is meant for the user.
 export async function request(path, options = {}) {
   const timeout = new AbortController();
   let response, body;
   setTimeout(() => timeout.abort(), 40000); // the daemon always responds within 30 s
   try {
     response = await fetch(`/api/v1/${path}`, { ...options, headers: { 'Accept-Language': 'zh-CN', ...options.headers }, signal: timeout.signal });
-    body = await (/json$/.test(response.headers.get('Content-Type')) ? response.json() : response.text());
+    const type = response.headers.get('Content-Type');
+    body = await (/json$/.test(type) ? response.json() : /sheet$/.test(type) ? response.blob() : response.text());
   } catch (e) {
     throw new Error('连不上');
   }
@@ -64,12 +65,9 @@ export function useData(path, { live = true, headers } = {}) {
   return { ...state, isLoading: state.path !== path };
 }
 
-// Saves a query's CSV as a file, and returns its number of lines. The byte order mark, which spreadsheets
-// need, is added again because fetch() removes it.
+// Saves a query's result as a workbook.
 export async function download(name, path, args) {
-  const csv = await request(`${path}?${query({ ...args, format: 'csv' })}`);
-  const href = URL.createObjectURL(new Blob(['\ufeff', csv], { type: 'text/csv' }));
-  Object.assign(document.createElement('a'), { href, download: `${name}.csv` }).click();
+  const href = URL.createObjectURL(await request(`${path}?${query({ ...args, format: 'xlsx' })}`));
+  Object.assign(document.createElement('a'), { href, download: `${name}.xlsx` }).click();
   setTimeout(() => URL.revokeObjectURL(href), 60000);
-  return csv.split('\n').length - 1;
 }

@@ -1,0 +1,124 @@
+/* xlsx.c - writes a table as a workbook, using libxlsxwriter. */
+#include <errno.h>
+#include <shouwang/base/csv.h>
+#include <shouwang/base/file.h>
+#include <shouwang/base/i18n.h>
+#include <shouwang/base/number.h>
+#include <shouwang/base/utf8.h>
+#include <shouwang/report/xlsx.h>
+#include <sys/mman.h>
+#include <unistd.h>
+#include <xlsxwriter.h>
+
+enum {
+    WIDTH_MIN = 6, /* in characters */
+    WIDTH_MAX = 60,
+    CHARACTERS_MAX = 32767, /* in one cell */
+    NUMBER_DIGITS = 10      /* A phone number has 11. */
+};
+
+struct writer {
+    lxw_worksheet *sheet;
+    lxw_format *heading, *text;
+    struct sw_arena arena;
+    size_t width[SW_CSV_FIELDS];
+    size_t columns;
+};
+
+/* Returns true, and stores the number, if a field is a number rather than a code. */
+static bool is_number(struct sw_str field, double *number)
+{
+    const char *point = field.n == 0 ? NULL : memchr(field.p, '.', field.n);
+    size_t whole = point == NULL ? field.n : (size_t)(point - field.p);
+
+    return whole <= NUMBER_DIGITS && field.n <= 16 && !sw_str_has(field, "e") &&
+           !sw_str_has(field, "E") && sw_double_parse(field, number);
+}
+
+static lxw_error write_cell(struct writer *w, lxw_row_t row, lxw_col_t column, struct sw_str field)
+{
+    struct sw_str text = sw_utf8_prefix(sw_csv_text(field), CHARACTERS_MAX);
+    size_t width = sw_utf8_width(text) + (row == 0 ? 4 : 2);
+    double number;
+
+    if (width > w->width[column])
+        w->width[column] = width;
+    if (text.n == 0)
+        return LXW_NO_ERROR;
+    if (row > 0 && is_number(field, &number))
+        return worksheet_write_number(w->sheet, row, column, number, NULL);
+    return worksheet_write_string(w->sheet, row, column, sw_arena_str(&w->arena, text).p,
+                                  row == 0 ? w->heading : w->text);
+}
+
+static lxw_error write_sheet(struct writer *w, struct sw_str text)
+{
+    struct sw_csv csv = {.rest = text, .guarded = true};
+    struct sw_csv_row record;
+    lxw_error rc = LXW_NO_ERROR;
+
+    for (lxw_row_t row = 0; rc == LXW_NO_ERROR && sw_csv_next(&csv, &w->arena, &record); row++) {
+        for (lxw_col_t i = 0; i < record.n && rc == LXW_NO_ERROR; i++)
+            rc = write_cell(w, row, i, record.field[i]);
+        if (record.n > w->columns)
+            w->columns = record.n;
+        sw_arena_reset(&w->arena);
+    }
+    for (lxw_col_t i = 0; i < w->columns; i++) {
+        size_t width = w->width[i] < WIDTH_MIN ? WIDTH_MIN : w->width[i];
+
+        worksheet_set_column(w->sheet, i, i, (double)(width < WIDTH_MAX ? width : WIDTH_MAX), NULL);
+    }
+    worksheet_freeze_panes(w->sheet, 1, 0);
+    return rc;
+}
+
+static lxw_error write_workbook(const char *path, struct sw_str csv)
+{
+    /* The library keeps the rows in temporary files, which it unlinks as soon as they are open. */
+    char in_memory[] = "/dev/shm";
+    lxw_workbook_options options = {.constant_memory = LXW_TRUE, .tmpdir = in_memory};
+    lxw_workbook *book = workbook_new_opt(path, &options);
+    struct writer w = {.sheet = book == NULL ? NULL : workbook_add_worksheet(book, NULL)};
+    lxw_error rc;
+
+    if (w.sheet == NULL) {
+        lxw_workbook_free(book);
+        return LXW_ERROR_CREATING_TMPFILE;
+    }
+    /* The format "@" keeps a cell a text when it is edited. */
+    w.text = workbook_add_format(book);
+    format_set_num_format(w.text, "@");
+    w.heading = workbook_add_format(book);
+    format_set_num_format(w.heading, "@");
+    format_set_bold(w.heading);
+    format_set_bottom(w.heading, LXW_BORDER_THIN);
+    rc = write_sheet(&w, csv);
+    sw_arena_free(&w.arena);
+    if (rc == LXW_NO_ERROR)
+        return workbook_close(book);
+    workbook_close(book);
+    return rc;
+}
+
+enum sw_code sw_xlsx_from_csv(struct sw_str csv, struct sw_buf *out, struct sw_err *err)
+{
+    int fd = memfd_create("workbook", MFD_CLOEXEC); /* The library only writes to a path. */
+    char path[32];
+    lxw_error written;
+    enum sw_code rc;
+
+    if (fd < 0)
+        return sw_fail(err, SW_EIO, "memfd_create: %s", strerror(errno));
+    snprintf(path, sizeof(path), "/proc/self/fd/%d", fd);
+    written = write_workbook(path, csv);
+    if (written == LXW_NO_ERROR)
+        rc = sw_file_read(path, SIZE_MAX / 2, out, err);
+    else if (written == LXW_ERROR_WORKSHEET_INDEX_OUT_OF_RANGE)
+        rc = sw_fail(err, SW_EINVALID,
+                     _("there are more rows than a workbook can hold; export one area at a time"));
+    else
+        rc = sw_fail(err, SW_EIO, "libxlsxwriter: %s", lxw_strerror(written));
+    close(fd);
+    return rc;
+}

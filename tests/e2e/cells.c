@@ -1,0 +1,67 @@
+/* cells [--count [--select]] FILE - prints each row of a spreadsheet file as a line of JSON: the
+ * sheet's number, the row's number, and then its cells. A number is a JSON number with its stored
+ * value, an empty or merged cell is null, and any other cell is a string.
+ *
+ * With --count it prints only the numbers of rows and of cells with a value. --select limits that
+ * to the first 16 columns. */
+#include <shouwang/base/file.h>
+#include <shouwang/base/json.h>
+#include <shouwang/base/number.h>
+#include <shouwang/import/grid.h>
+#include <stdio.h>
+
+static void print_row(size_t sheet, const struct sw_grid_row *row)
+{
+    struct sw_buf line = {0};
+    struct sw_jw w = {.out = &line};
+    char number[SW_DOUBLE_SIZE];
+
+    sw_jw_array(&w);
+    sw_jw_int(&w, (int64_t)sheet);
+    sw_jw_int(&w, row->line);
+    for (const struct sw_grid_cell *c = row->cells; c < row->cells + row->n; c++) {
+        if (c->kind == SW_GRID_EMPTY || c->is_merged_down || c->is_merged_right)
+            sw_jw_raw(&w, SW_STR("null"));
+        else if (c->kind == SW_GRID_NUMBER)
+            sw_jw_raw(&w, sw_str(sw_double_format(c->number, number)));
+        else
+            sw_jw_str(&w, c->text);
+    }
+    sw_jw_end(&w);
+    puts(line.p);
+    sw_buf_free(&line);
+}
+
+int main(int argc, char **argv)
+{
+    static const size_t selected[] = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15};
+    struct sw_buf bytes = {0};
+    struct sw_grid *g = NULL;
+    struct sw_err err;
+    size_t rows = 0;
+    size_t values = 0;
+    enum sw_code rc = sw_file_read(argv[argc - 1], SIZE_MAX / 2, &bytes, &err);
+
+    if (rc == SW_OK)
+        rc = sw_grid_open(&g, sw_buf_view(&bytes), &err);
+    for (size_t sheet = 0; rc == SW_OK && sheet < sw_grid_facts(g)->n_sheets; sheet++) {
+        rc = sw_grid_start(g, sheet, &err);
+        if (argc > 3)
+            sw_grid_select(g, selected, SW_COUNTOF(selected));
+        for (const struct sw_grid_row *row; rc == SW_OK && (row = sw_grid_next(g)) != NULL;
+             rows++) {
+            for (size_t i = 0; i < row->n; i++)
+                values += row->cells[i].kind != SW_GRID_EMPTY;
+            if (argc == 2)
+                print_row(sheet, row);
+        }
+        rc = sw_grid_status(g, &err);
+    }
+    if (rc != SW_OK)
+        fprintf(stderr, "cells: %s\n", err.text);
+    else if (argc > 2)
+        printf("%zu %zu\n", rows, values);
+    sw_grid_close(g);
+    sw_buf_free(&bytes);
+    return rc != SW_OK;
+}

@@ -1,0 +1,44 @@
+#!/bin/bash
+# Exports lists as workbooks and as CSV: codes stay what they are, and no cell is a formula.
+. "$(dirname "$0")/lib.sh"
+
+write_config
+use_shipped_rules
+printf '户编号,户主,人数\n{{household}},{{town}},{{members_n}}\n' >"$work/rules/roll.csv"
+start_daemon || exit 1
+cd "$work" || exit 1
+printf 'code,name,parent\n610999000000,平川县,\n610999101000,=1+1,610999000000\n610999101201,石桥村,610999101000\n' >areas.csv
+cat >households.csv <<END
+id,area,name,kind,members_n
+100000123456,610999101201,孙七,unstable,4
+000421,610999101201,周八,unstable,3
+3-12,610999101201,吴九,unstable,12
+END
+shouwang import areas.csv 2>import.log && shouwang import households.csv 2>>import.log
+ok $? "three households are registered"
+
+cells() { "$build/tests/e2e/cells" "$1" | jq -c '.[2:]' | xargs -d '\n'; }
+part() { perl -MIO::Uncompress::Unzip=unzip -e 'unzip $ARGV[0] => "-", Name => $ARGV[1]' "$@"; }
+roll='["户编号","户主","人数"] ["100000123456","=1+1",4] ["000421","=1+1",3] ["3-12","=1+1",12]'
+
+is "$(shouwang household list --format csv | tail -3 | tr -d '\r' | xargs -d '\n')" \
+    "=\"100000123456\",'=1+1,4 =\"000421\",'=1+1,3 =\"3-12\",'=1+1,12" "CSV guards codes and disarms formulas"
+shouwang household list --format xlsx >roll.xlsx
+is "$(cells roll.xlsx)" "$roll" "a workbook has codes as text and counts as numbers"
+sheet=$(part roll.xlsx xl/worksheets/sheet1.xml)
+like "$sheet" 'ySplit="1" topLeftCell="A2" activePane="bottomLeft" state="frozen"' "its heading is frozen"
+like "$sheet" '<col min="1" max="1" width="14.7' "its first column fits twelve digits"
+is "$(grep -c '<f[ >]' <<<"$sheet")" 0 "and it has no formula"
+
+fetch() { control -o got.xlsx -w '%{http_code} %{content_type}' "http://localhost/api/v1/$1"; }
+becomes "200 application/vnd.openxmlformats-officedocument.spreadsheetml.sheet" \
+    "HTTP serves a query of the database as a workbook" fetch 'household/list?format=xlsx'
+is "$(cells got.xlsx)" "$roll" "with the same cells"
+
+hostile='<r><t>a</t></r></is><f>1+1</f><is><r></r>'
+shouwang silence add --household 000421 --until "$(county_date -d '3 days' +%F)" --by 王芳 --reason "$hostile" 2>>import.log
+wait_for prints 200 eval "fetch 'silence/list?format=xlsx' | cut -c1-3"
+like "$(cells got.xlsx)" "\"$hostile\"" "a list of the engine is a workbook too, and XML in a text stays text"
+like "$(fetch 'case/show?case=999&format=xlsx')" "404 application/problem+json" "an error is no workbook"
+like "$(shouwang rules reload --format xlsx 2>&1)" "only the result of a query" "nor is the outcome of a command"
+done_testing
