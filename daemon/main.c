@@ -8,6 +8,7 @@
  *          acknowledged, and a snapshot is written
  *
  * `kill -9` is safe at any point. It only makes the next start slower. */
+#include "api/backups.h"
 #include "config/config.h"
 #include "service/activate.h"
 #include "service/rulecheck.h"
@@ -54,6 +55,7 @@ struct daemon {
      * they do not */
     struct sw_buf held;
     struct sw_api_state *api_state;
+    struct sw_backup_watch *backup_watch;
     struct sw_events *events;
     void *zmq;
     struct sw_router *router, *secure;
@@ -588,6 +590,7 @@ static void shut_down(struct daemon *d)
 {
     sw_router_drain(d->router);
     sw_router_drain(d->secure);
+    sw_backup_watch_stop(d->backup_watch);
     sw_pages_stop(d->pages);
     sw_activator_stop(d->activator);
     sw_calls_stop(&d->api);
@@ -628,6 +631,7 @@ static int run(struct daemon *d)
     if (!open_delivery(d) || !open_service(d) || !open_endpoints(d) || !open_web(d) ||
         !open_pages(d))
         return 1;
+    d->backup_watch = sw_backup_watch_start(&d->api);
     start_signals(d);
     sw_notify_manager("READY=1\nSTATUS=running");
     sw_log(SW_LOG_INFO, "main", "ready", "version=%s pid=%ld", sw_version, (long)getpid());

@@ -44,6 +44,7 @@ owners_missing: "责任人缺位:{{count}}户没有帮扶责任人,{{cases}}件�
 # 每周一早上发给县里：count 几个手机号连续送不到，names 是谁的（前三个）
 phones_bad: "号码失效:{{count}}个手机号连续送不到({{names}}),请核对更正。"
 dead_letters: "有{{count}}条消息哪个渠道都没送到,请登录查看,重发或另行通知。"
+backup_alert: "备份报警:{{trouble}}。机器坏了数据会丢,请找管机器的人处理。"
 drill: "每月一次的通道测试,不是预警,不用回复。"
 # 发到群里的：news 是预警、升级、催办等；只能用 level place cause count until case，写不进姓名和户号。链接由网关加在后面
 team: "{{news}}({{level}}):{{place}}{{cause}},涉及{{count}}户,请{{until}}办理。编号{{case}}"

@@ -2,7 +2,7 @@
 # 改完运行 shouwang config check；规则另在 rules 目录，改规则用 shouwang rules reload，不必重启。
 
 data: /var/lib/shouwang # 数据库和快照所在的目录
-# 身份证号、电话、姓名代号的密钥，第一次启动时生成；要与数据库分开备份、分开保管，丢了就启动不了
+# 身份证号、电话、姓名代号的密钥，第一次启动时生成；不在备份里，在恢复包里，丢了就启动不了
 # key_file: /etc/shouwang/secrets/shouwang.key # 默认是 data 目录里的 shouwang.key
 rules: /etc/shouwang/rules # 规则文件
 # profiles: /etc/shouwang/rules/gateways # 网关说明文件，默认在规则目录下的 gateways
@@ -59,6 +59,14 @@ http:
 #   requests_per_minute: 300 # 每人每分钟最多请求多少次；手机页提交一次算五次
 #   platform_file: secrets/platform.token # 政务平台给用户身份签名的令牌
 #   county_files: [secrets/qingling.link] # 大屏上还要显示的县
+
+# 备份（systemd/README.md 第六节）。改了下一次备份就照新的办；stale_hours 要重启
+backup:
+  folder: /var/backups/shouwang
+  # 异地副本：别的机器上的目录，先挂载好（NFS、SMB、sshfs）。每份备份和删除记录都拷一份过去
+  # offsite: /mnt/nas/shouwang
+  stale_hours: 36 # 这么多小时没有成功的备份，就通知县里
+  # state: /var/lib/shouwang-backup # 备份的公钥和结果；默认是 data 目录的名字加上 -backup
 
 delivery: {}
   # ca_file: /etc/shouwang/county-ca.pem # 网关用本地证书时

@@ -1,5 +1,6 @@
 /* status.c - builds the status document. It is public on the monitoring port, so it holds totals
  * only, and nothing about a household or a person. */
+#include "api/backups.h"
 #include "api/nouns/alerting.h"
 #include <shouwang/api/status.h>
 #include <shouwang/base/version.h>
@@ -212,6 +213,9 @@ void sw_status_put(const struct sw_api *api, struct sw_jw *w)
     sw_jw_key(w, "feeds");
     sw_list_put(sw_service_engine(api->service), &sw_list_feeds, w);
     put_service(w, api);
+    sw_jw_map(w, "backup");
+    sw_api_backups_put(api, w);
+    sw_jw_end(w);
     sw_jw_list(w, "gateways");
     sw_gateway_rows_put(api, NULL, w);
     sw_jw_end(w);

@@ -26,6 +26,7 @@
     NOUN(N_("Workbench"), screen)                                                                  \
     NOUN(N_("Service"), config)                                                                    \
     NOUN(N_("Service"), db)                                                                        \
+    NOUN(N_("Service"), kit)                                                                       \
     NOUN(N_("Service"), clock)                                                                     \
     NOUN(N_("Service"), token)                                                                     \
     NOUN(N_("Service"), schema)

@@ -18,6 +18,13 @@ struct sw_config_secure {
     const char *listen, *key_file;
 };
 
+struct sw_config_backup {
+    /* the folder of the backups, and a folder on another machine for their copies; may be NULL */
+    const char *folder, *offsite;
+    const char *state;   /* folder of the backups' public key and of the record of their outcome */
+    int64_t stale_hours; /* the age from which the newest backup is too old */
+};
+
 struct sw_config {
     struct sw_arena arena;
     const char *path; /* absolute path of the configuration file */
@@ -50,6 +57,7 @@ struct sw_config {
     /* file of CA certificates to trust for gateways; NULL uses the system's */
     const char *ca_file;
     struct sw_pages_conf pages;
+    struct sw_config_backup backup;
     const struct sw_yaml *gateways;
 };
 

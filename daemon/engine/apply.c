@@ -433,6 +433,7 @@ static const struct handler {
     {TYPE("message.drop"), sw_message_apply, IS_COMMAND},
     {TYPE("gateway.pause"), sw_pause_apply, IS_COMMAND},
     {TYPE("gateway.resume"), sw_pause_apply, IS_COMMAND},
+    {TYPE("backup.trouble"), sw_backup_trouble_apply, IS_COMMAND},
     {TYPE(SW_REPLY_DONE), sw_reply_done, IS_COMMAND},
     {TYPE(SW_REPLY_PLACE), sw_reply_place, IS_COMMAND},
 #undef TYPE

@@ -136,6 +136,7 @@ enum sw_template {
     TEXT_FEED_ALERT,
     TEXT_FEEDS_ALERT,
     TEXT_WARNING,
+    TEXT_BACKUP,
     TEXTS
 };
 

@@ -131,6 +131,8 @@ static const struct sw_key messages_file[] = {
      TEXT(FEEDS_ALERT, "数据报警:{{count}}个部门数据异常:{{feed}}。请登录查看,恢复后自动解除。")},
     {"warning_review", N_("a hazard warning has to be reviewed by a person; {{feed}}, {{trouble}}"),
      TEXT(WARNING, "预警信号待核对:{{feed}}{{trouble}}。请登录,在部门一页处理。")},
+    {"backup_alert", N_("a backup has failed or is too old; {{trouble}}"),
+     TEXT(BACKUP, "备份报警:{{trouble}}。机器坏了数据会丢,请找管机器的人处理。")},
     {"login", N_("the login code for the web pages; {{code}}: six digits"),
      TEXT(LOGIN, "验证码{{code}},10分钟内有效,不要告诉别人。")},
     {"clarify", N_("a reply that was not understood"),

@@ -22,6 +22,7 @@ struct marks {
     /* id of the database whose progress (openings, log length and case numbers) this record
      * describes */
     char id[33];
+    /* all 0 if `db restore` has rebuilt the file from the erasure marks of a backup folder */
     long long epoch, pos, cases;
 };
 
@@ -132,7 +133,7 @@ void sw_service_check_marks(struct sw_service *p)
          * backup, made now. */
         restored = p->conf.hooks.now(p->conf.hooks.ctx);
     if (p->pos > 0 && restored > sw_engine_restored(p->engine).at) {
-        if (!has_marks)
+        if (!has_marks || m.cases == 0)
             m.cases = (next / ELSEWHERE + 1) * ELSEWHERE;
         next = m.cases > next ? m.cases : next;
         log_restore(p, restored, next);

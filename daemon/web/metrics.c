@@ -1,6 +1,7 @@
 /* metrics.c - writes the daemon's metrics for Prometheus, in OpenMetrics or in the older text
  * format 0.0.4. The formats differ in the name of a family: OpenMetrics omits the suffix, such as
  * "_total", that the type adds to the name of each sample. metrics.md lists all metrics. */
+#include "api/backups.h"
 #include "api_internal.h"
 #include <shouwang/api/status.h>
 #include <shouwang/base/version.h>
@@ -84,6 +85,22 @@ static void put_service(struct page *p, const struct sw_api *api)
     single(p, "shouwang_clock_off_seconds", GAUGE,
            "Offset of the machine's clock from the log's time, while the clock is not trusted.",
            c.clock_off / SW_SECOND);
+}
+
+static void put_backups(struct page *p, const struct sw_api *api)
+{
+    const struct sw_backup_health h = sw_api_backups(api);
+
+    single(p, "shouwang_backup_timestamp_seconds", GAUGE,
+           "Time of the last good backup; 0 if there is none.", h.backup_at / SW_SECOND);
+    single(p, "shouwang_backup_offsite_timestamp_seconds", GAUGE,
+           "Time of the last copy off site; 0 if there is none.", h.offsite_at / SW_SECOND);
+    family(p, "shouwang_backup_trouble", GAUGE, "1 for the most serious problem of the backups.");
+    for (enum sw_backup_trouble t = SW_BACKUP_FAILED; t < SW_BACKUP_TROUBLES; t++)
+        sample(p, "trouble", sw_str(sw_backup_trouble_names[t]), h.trouble == t);
+    single(p, "shouwang_recovery_kit_confirmed", GAUGE,
+           "1 while an up-to-date recovery kit is kept off the machine.",
+           h.kit == SW_KIT_CONFIRMED);
 }
 
 /* Describes a Prometheus metric whose value is read from the 64-bit struct member at `offset`. */
@@ -371,6 +388,7 @@ void sw_api_metrics(const struct sw_api *api, bool is_openmetrics, struct sw_buf
     single(&p, "shouwang_config_last_reload_successful", GAUGE, "1 if the last reload succeeded.",
            api->last_reload_good);
     put_service(&p, api);
+    put_backups(&p, api);
     put_intake(&p, api);
     put_county(&p, sw_service_engine(api->service));
     put_feeds(&p, sw_service_engine(api->service));

@@ -1,19 +1,20 @@
 #!/bin/bash
 # Tests backup and restore. A backup made while events arrive is either complete or absent, and
-# identifies no person. A restore replaces the database only if the backup and its key are valid,
-# and preserves the previous files.
+# leaves no unencrypted copy. A restore replaces the database only if the backup and its key are
+# valid, and preserves the previous files. recovery.t tests the loss of the machine.
 . "$(dirname "$0")/lib.sh"
 
 write_config
 sed -i 's,^rules: rules$,&/,' "$SHOUWANG_CONFIG" # with a trailing slash, as users often write it
 small_county
 data=$work/data
-mkdir -p "$work/backups" "$work/secrets" "$work/rules/secrets"
+export TMPDIR=$work/tmp
+mkdir -p "$TMPDIR" "$work/backups" "$work/secrets" "$work/rules/secrets"
 echo hidden-word | tee "$work/secrets/password" >"$work/rules/secrets/password"
 start_daemon
 shouwang import "$work/county"
 event e1 accident.report household/H100421 '{"person":"P1","outcome":"death"}' | shouwang publish -
-backups() { (cd "$work/backups" && ls -A); }
+backups() { (cd "$work/backups" && ls -A -I "*.erasures"); }
 newest() { echo "$work/backups/$(backups | tail -n 1)"; }
 whole() { shouwang verify "$1/shouwang.db" 2>&1 | head -n 1 | cut -d: -f1; }
 good="the record is as it was written"
@@ -31,12 +32,15 @@ wait "$publisher"
 is $? 0 "which are all taken"
 first=$(newest)
 like "$output" "$first: the county until 20" "it says what it made"
-like "$output" "the key $data/shouwang.key" "and that the key is to be kept apart"
-is "$(whole "$first")" "$good" "it is whole"
-is "$(ls "$first" | tr '\n' ' ')" "rules shouwang.db shouwang.yaml " "it has database and settings"
-is "$(diff -r -x secrets "$work/rules" "$first/rules")$(diff "$SHOUWANG_CONFIG" "$first/shouwang.yaml")" "" "as they are"
-is "$(grep -r -l -e hidden-word -e "$(cat "$data/shouwang.key")" "$first")" "" "no password and no key"
-is "$(find "$first" -type f ! -perm 600 -o -type d ! -perm 700)" "" "and is for nobody else to read"
+like "$output" "The recovery kit is $work/data-backup/recovery-kit.txt" "and that the recovery kit is to be taken away"
+plain_copy=$work/2026-01-01T0230 # unpacked, it is a backup as version 0.2 made them
+unpack "$first" "$plain_copy"
+is "$(whole "$plain_copy")" "$good" "age and tar open it, and it is whole"
+is "$(ls "$plain_copy" | xargs)" "rules shouwang.db shouwang.yaml" "it has database and settings"
+is "$(diff -r -x secrets "$work/rules" "$plain_copy/rules")" "" "the rules are as they were"
+is "$(grep -r -l -e hidden-word -e "$(head -n 1 "$data/shouwang.key")" "$plain_copy")" "" "no password and no key"
+ok $(($(stat -c %s "$first") * 2 > $(stat -c %s "$plain_copy/shouwang.db"))) "it is compressed"
+is "$(stat -c %a "$first" "$work/data-backup/recovery-kit.txt" | xargs)" "600 600" "backup and kit are for no other account"
 
 for old in 2025-01-01T0200 2025-01-02T0200 2099-01-01T0200; do
     mkdir "$work/backups/$old"
@@ -50,7 +54,7 @@ is "$(backups | grep -e 2025 -e 2099 -e photos | tr '\n' ' ')" "2025-01-03T0200 
 rm -r "$work"/backups/{2099*,2025*,photos}
 mkdir "$work/often"
 for _ in 1 2 3; do shouwang backup "$work/often/" >/dev/null; done
-is "$(find "$work/often" -name shouwang.db | wc -l)" 3 "several within a second have names of their own"
+is "$(find "$work/often" -name "*.tar.zst.age" | wc -l)" 3 "several within a second have names of their own"
 
 # ---- failed backups ------------------------------------------------------------------------------
 before=$(backups)
@@ -58,16 +62,33 @@ before=$(backups)
 [ $? -gt 128 ]
 ok $? "one is killed while it is written"
 is "$(backups | grep -v unfinished)" "$before" "it does not look like a backup, and older ones stay"
-like "$(backups)" .unfinished "what it left says so"
+becomes "" "it leaves no unencrypted copy" ls -A "$TMPDIR"
+
+# This age records the scratch folder's contents, and kills the backup while it is being encrypted.
+mkdir "$work/bin"
+printf '#!/bin/sh\nls "$TMPDIR"/* >"%s"\necho partial\nkill -KILL $PPID\n' "$work/scratch" >"$work/bin/age"
+chmod +x "$work/bin/age"
+{ PATH=$work/bin:$PATH shouwang backup "$work/backups"; } >/dev/null 2>&1
+like "$(cat "$work/scratch")" shouwang.db "one gets SIGKILL while the unencrypted copy exists"
+becomes "" "the copy is removed all the same" ls -A "$TMPDIR"
+like "$(backups)" .unfinished "the remains of the archive say what they are"
+mkdir "$TMPDIR/shouwang-scratch-powercut" && cp "$plain_copy/shouwang.db" "$TMPDIR/shouwang-scratch-powercut"
 output=$(trap '' XFSZ && ulimit -f 200 && shouwang backup --keep 1 "$work/backups" 2>&1)
 is $? 1 "one fails half-way"
 like "$output" "no backup was made: " "and says why"
 is "$(backups)" "$before" "nothing is left of either"
+is "$(ls -A "$TMPDIR")" "" "nor of one whose cleaner died with it"
+like "$(PATH=$work/nowhere shouwang backup "$work/backups" 2>&1)" "install the packages age" "a missing program is named"
+sqlite3 "$data/shouwang.db" ".backup $work/changed.db" && mkdir "$work/changed" && mv "$work/changed.db" "$work/changed/shouwang.db"
+sqlite3 "$work/changed/shouwang.db" "update step set text = 'nothing happened' where id = 1"
+sed 's/^data: data/data: changed/' "$SHOUWANG_CONFIG" >"$work/changed.yaml"
+like "$(shouwang --config "$work/changed.yaml" backup "$work/backups" 2>&1)" "damaged" "a damaged database is not encrypted"
+is "$(backups)" "$before" "and gives no backup"
 if [ "$(id -u)" -eq 0 ] && unshare -m true 2>/dev/null; then
     mkdir "$work/small"
-    output=$(unshare -m sh -c 'mount -t tmpfs -o size=300k none "$1/small" && "$0" backup "$1/small"; ls -A "$1/small"' \
+    output=$(unshare -m sh -c 'mount -t tmpfs -o size=20k none "$1/small" && "$0" backup "$1/small"; ls -A "$1/small"' \
         "$build/shouwang" "$work" 2>&1)
-    like "$output" "there is no room for $work/small/20" "a full disk is reported"
+    like "$output" "space left on device" "a full disk is reported"
     is "$(echo "$output" | wc -l)" 1 "and has nothing of it"
 fi
 like "$(shouwang backup "$work/none" 2>&1)" "there is no folder $work/none" "a folder that is not there is not made"
@@ -89,10 +110,14 @@ event e2 accident.report household/H100422 '{"person":"P2","outcome":"death"}' |
 is "$(db 'select count(*) from cases')" 2 "after the backup there is another case"
 stop_daemon KILL
 inputs=$(db 'select count(*) from event')
-cp -r "$first" "$work/bad"
+head -c -1 "$first" >"$work/cut"
+refused "$work/cut is damaged" "none of an archive that was cut short" "$work/cut"
+perl -0777 -pe 'substr($_, length() / 2, 1) ^= "\1"' "$first" >"$work/flipped"
+refused "$work/flipped is damaged" "nor of one with a changed bit" "$work/flipped"
+cp -r "$plain_copy" "$work/bad"
 sqlite3 "$work/bad/shouwang.db" "update step set text = 'nothing happened' where id = 1"
 refused "$work/bad/shouwang.db is damaged" "none of a backup that was changed" "$work/bad"
-cp "$first/shouwang.db" "$work/bad"
+cp "$plain_copy/shouwang.db" "$work/bad"
 dd if=/dev/urandom of="$work/bad/shouwang.db" bs=8192 seek=20 count=30 conv=notrunc status=none
 refused "damaged" "nor of one whose disk was bad" "$work/bad"
 : >"$work/bad/shouwang.db"
@@ -133,11 +158,11 @@ stop_daemon
 mv "$data/shouwang.db" "$work/away.db"
 echo "of another" >"$data/shouwang.db-wal"
 output=$(shouwang restore "$work/backups/")
-like "$output" "from $(newest)/shouwang.db" "of a folder of backups the newest is taken"
+like "$output" "from $(newest)" "of a folder of backups the newest is taken"
 is "$(cat "$data"/shouwang.db.20*-wal | tail -n 1) $(db 'select count(*) from cases')" "of another 1" \
     "also after one that was killed"
 rm "$data/shouwang.key"
-like "$(shouwang restore "$first")" "THE KEY IS MISSING" "a key that is missing is reported"
+like "$(shouwang restore "$plain_copy")" "THE KEY IS MISSING" "an unencrypted backup restores, and a missing key is reported"
 for old in "$top"/tests/data/lived/*.db.gz; do
     name=$(basename "$old" .db.gz)
     gunzip -c "$old" >"$work/$name.db"
@@ -147,4 +172,9 @@ for old in "$top"/tests/data/lived/*.db.gz; do
     is "$? $(db 'pragma user_version')" "0 $(sqlite3 "$work/$name.db" 'pragma user_version')" \
         "one of an earlier version, too: $name"
 done
+rm -r "$work/data-backup"
+shouwang backup "$work/often" >/dev/null && unpack "$(ls "$work"/often/*.age | tail -n 1)" "$work/upgraded"
+is "$(sqlite3 "$work/upgraded/shouwang.db" 'pragma user_version')" "$(db 'pragma user_version')" \
+    "an upgraded installation is backed up even before the new version has started"
+is "$(ls -A "$TMPDIR")" "" "no restore has left a decrypted copy"
 done_testing

@@ -79,7 +79,8 @@ ok $? "lists and answers go without them"
 like "$(bill b-31415 H100421 P770001 31415.92)" "erased" "what their department sends again is not taken"
 mkdir "$work/backups"
 shouwang backup "$work/backups" >/dev/null 2>&1
-is "$(traces; grep -la 'H100421\|欧阳雪梅' "$work"/backups/*/*.db)" "" "nor is it in what was refused, or in a new backup"
+unpack "$work"/backups/*.age "$work/unpacked"
+is "$(traces; grep -la 'H100421\|欧阳雪梅' "$work/unpacked/shouwang.db" 2>&1)" "" "nor is it in what was refused, or in a new backup"
 
 stop_daemon
 is "$(traces)" "" "nor when the service has ended"

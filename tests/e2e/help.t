@@ -148,6 +148,7 @@ before_match_accept() { use_id_from match list; }
 before_match_decline() { use_id_from match list; }
 before_screen_revoke() { example=$(shouwang screen list --format json | jq -r '.items[0].subject'); }
 before_db_backup() { mkdir backups; }
+before_kit_confirm() { example=${example/3f9a1c07/$(awk 'END { print $NF }' data-backup/recovery-kit.txt)}; }
 before_db_restore() { stop_daemon; }
 after_db_restore() { up=/-/healthy start_daemon; }
 
@@ -158,7 +159,7 @@ after_db_restore() { up=/-/healthy start_daemon; }
 changes=$(
     shouwang schema openapi | jq -r '.paths | to_entries[] | select(.value.post) | .key | sub("^(/api/v1)?/"; "") | gsub("/"; " ")'
     printf '%s\n' "event publish" "event import" "event end-backfill" "event retract" "gateway test" \
-        "feed keygen" "rules rollback" "db backup" "db restore"
+        "feed keygen" "rules rollback" "db backup" "db restore" "db copy-marks" "kit create" "kit confirm"
 )
 
 call_hook() { ! declare -F "$1" >/dev/null || "$1"; }

@@ -146,6 +146,9 @@ call_in() { curl -fs "$(in_url "$1")?$2" >/dev/null; } # call_in dlr|mo QUERY
 sqlite3() { command sqlite3 -cmd ".timeout ${patience}000" "$@"; } # waits for the daemon's locks
 db() { sqlite3 -readonly "$work/data/shouwang.db" "$1"; }
 
+# unpack BACKUP FOLDER [KIT]: opens a backup with the ordinary tools, by default with the machine's kit.
+unpack() { mkdir -p "$2" && age -d -i "${3:-$work/data-backup/recovery-kit.txt}" "$1" | tar -x -I zstd -C "$2"; }
+
 start_sink() { # starts a fake gateway on $sink_port that logs requests to $work/sink.jsonl
     : >"$work/sink.jsonl"
     "$build/tests/e2e/sink" "$work/sink.jsonl" >"$work/sink.port" 2>"$work/sink.log" &

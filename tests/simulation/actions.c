@@ -636,6 +636,13 @@ static void back_up_or_restore(struct generator *g)
     g->has_backup = true;
 }
 
+static void report_backup_trouble(struct generator *g)
+{
+    static const char *const troubles[] = {"failed", "stale", "offsite", "marks"};
+
+    emit(g, "event backup.trouble backup/county by=shouwang reason=%s\n", PICK(g, troubles));
+}
+
 static void fail_disk(struct generator *g)
 {
     static const char *const faults[] = {"write", "sync", "full", "cut"};
@@ -710,6 +717,7 @@ static const struct {
     {fail_disk, 2},
     {change_gateway, 2},
     {handle_dead_letters, 2},
+    {report_backup_trouble, 1},
 };
 
 void generate_step(struct generator *g, unsigned steps_left)

@@ -1,5 +1,6 @@
 /* db.c - operations on the database file. They run in the CLI, so they have no time limit. */
 #include "db.h"
+#include "api/backups.h"
 #include "config/config.h"
 #include <errno.h>
 #include <shouwang/base/file.h>
@@ -222,17 +223,24 @@ static enum sw_status db_verify(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
+static enum sw_status db_status(struct sw_call *call)
+{
+    sw_api_backups_put(call->api, &call->w);
+    return SW_STATUS_OK;
+}
+
 const struct sw_operation sw_db_operations[] = {
     {
         .name = "db backup",
-        .summary = N_("Write a checked copy of the database and settings to a folder"),
-        .details = N_("The daemon may keep running. The backup contains neither the key nor the "
-                      "gateways' passwords; store those in another place."),
-        .args = SW_ARGS({"folder", "FOLDER",
-                         N_("an existing folder, in which the backup becomes a subfolder"),
-                         .is_required = true, .is_positional = true},
-                        {"keep", "N", N_("delete all but the newest N backups in the folder"),
-                         .type = SW_ARG_NUMBER}),
+        .summary = N_("Write a checked, encrypted backup of the database and settings"),
+        .details = N_("The daemon may keep running. The backup contains no key or password, and "
+                      "only the recovery kit opens it. It is also copied to backup: offsite: of "
+                      "the configuration."),
+        .args =
+            SW_ARGS({"folder", "FOLDER", N_("an existing folder; by default the configured one"),
+                     .is_positional = true},
+                    {"keep", "N", N_("delete all but the newest N backups in the folder"),
+                     .type = SW_ARG_NUMBER}),
         .example = "backups --keep 30",
         .kind = SW_OP_COMMAND,
         .place = SW_RUNS_LOCALLY,
@@ -246,13 +254,36 @@ const struct sw_operation sw_db_operations[] = {
             {"backup", "BACKUP",
              N_("a database file, one backup, or a folder of backups, of which the newest is used"),
              .is_required = true, .is_positional = true},
-            {"key", "FILE", N_("the backup's key, which is installed with it"),
+            {"kit", "FILE", N_("a recovery kit; after a change of keys, name the earlier ones too"),
+             .is_repeated = true},
+            {"settings", NULL, N_("also restore the configuration and rules, as on a new machine"),
+             .type = SW_ARG_FLAG},
+            {"key", "FILE", N_("the county's key file, for a backup that has no recovery kit"),
              .type = SW_ARG_TEXT}),
         .example = "backups",
         .kind = SW_OP_COMMAND,
         .place = SW_RUNS_LOCALLY,
         .handler = sw_db_restore_command,
         .old_names = "restore",
+    },
+    {
+        .name = "db status",
+        .summary = N_("Show the condition of the backups and of the recovery kit"),
+        .example = "",
+        .kind = SW_OP_DOCUMENT,
+        .permission = SW_PERMISSION_WORKBENCH,
+        .handler = db_status,
+        .render = sw_api_backups_print,
+    },
+    {
+        .name = "db copy-marks",
+        .summary = N_("Copy the erasure marks to the backup folders"),
+        .details = N_("A restore repeats later erasures from these marks. This runs by itself "
+                      "after every erasure and every backup."),
+        .example = "",
+        .kind = SW_OP_COMMAND,
+        .place = SW_RUNS_LOCALLY,
+        .handler = sw_db_copy_marks_command,
     },
     {
         .name = "db verify",

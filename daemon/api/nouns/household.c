@@ -1,6 +1,6 @@
 /* household.c - operations on registered households: listing them, and erasing them on request. */
 #include "api/ids.h"
-#include "config/config.h"
+#include "backup/backup.h"
 #include <glob.h>
 #include <shouwang/base/charset.h>
 #include <shouwang/base/csv.h>
@@ -8,6 +8,7 @@
 #include <shouwang/engine/erase.h>
 #include <shouwang/report/text_table.h>
 #include <shouwang/store/record.h>
+#include <unistd.h>
 
 enum { FILE_MAX = 1 << 20, COLUMNS_MAX = 64 };
 
@@ -213,6 +214,20 @@ static enum sw_status erase(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
+/* Has the daemon erase, and then copies the erasure marks to the backup folders, which the daemon's
+ * account cannot reach. For accounts other than that of the backups, shouwang-marks.path does it.
+ */
+static enum sw_status erase_from_cli(struct sw_call *call)
+{
+    enum sw_status status = sw_call_forward(call);
+    struct sw_err err;
+
+    if (status == SW_STATUS_OK && access(call->config->backup.state, W_OK) == 0 &&
+        sw_marks_copy(call->config, NULL, &call->arena, &err) != SW_OK)
+        sw_call_note(call, _("the erasure marks are not in every backup folder: %s"), err.text);
+    return status;
+}
+
 #define ERASURE N_("This cannot be undone. It prints the written answer to hand to the applicant.")
 
 const struct sw_operation sw_household_operations[] = {
@@ -251,6 +266,7 @@ const struct sw_operation sw_household_operations[] = {
         .example = "P9 --by 王芳 --reason 本人书面申请",
         .kind = SW_OP_COMMAND,
         .handler = erase,
+        .cli_handler = erase_from_cli,
         .old_names = "person erase",
     },
     {
@@ -263,6 +279,7 @@ const struct sw_operation sw_household_operations[] = {
         .example = "H100429 --by 王芳 --reason 户主书面申请",
         .kind = SW_OP_COMMAND,
         .handler = erase,
+        .cli_handler = erase_from_cli,
     },
     {NULL},
 };

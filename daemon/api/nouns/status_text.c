@@ -1,5 +1,6 @@
 /* status_text.c - the command `status`: prints the status document (api/status.c) for people. */
 #include "alerting.h"
+#include "api/backups.h"
 #include "config/config.h"
 #include <shouwang/model/calendar.h>
 #include <shouwang/report/local_time.h>
@@ -175,6 +176,7 @@ static void print_status(const struct sw_json *status, const char *database, FIL
     print_rules(sw_json_get(status, "rules"), database, out);
     print_county(sw_json_get(status, "county"), out);
     print_store(status, out);
+    sw_api_backups_print(sw_json_get(status, "backup"), out);
     print_sources(status, out);
     if (sw_json_first(status, "gateways") != NULL)
         sw_rows_print(sw_gateway_columns, SW_GATEWAY_COLUMNS, sw_json_get(status, "gateways"), out);

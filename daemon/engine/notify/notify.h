@@ -451,6 +451,8 @@ enum sw_verdict sw_silence_apply(struct sw_engine *e, const struct sw_envelope *
 enum sw_verdict sw_message_apply(struct sw_engine *e, const struct sw_envelope *env);
 /* Applies "gateway.pause" or "gateway.resume". Refuses a command that would change nothing. */
 enum sw_verdict sw_pause_apply(struct sw_engine *e, const struct sw_envelope *env);
+/* Applies "backup.trouble" by notifying the county. Refuses a `reason` that names no trouble. */
+enum sw_verdict sw_backup_trouble_apply(struct sw_engine *e, const struct sw_envelope *env);
 
 /* ---- days and timers ---------------------------------------------------------------------- */
 

@@ -1,10 +1,18 @@
-/* backup.h - checks a backup and restores it. Backups are made by sw_query_backup().
+/* backup.h - copies a database for a backup, checks the copy and restores it.
  *
  * Layer: store. */
 #ifndef SHOUWANG_STORE_BACKUP_H
 #define SHOUWANG_STORE_BACKUP_H
 
 #include <shouwang/store/query.h>
+
+/* Writes a copy of the last commit of `database`, which may be in use, to the new file `to`. */
+enum sw_code sw_backup_copy(const char *database, const char *to, struct sw_err *err) SW_MUST_USE;
+
+enum { SW_DATABASE_ID_SIZE = 33 };
+/* Reads the id that a database shares with all its backups, as 32 hex digits and a NUL. */
+enum sw_code sw_backup_database_id(const char *database, char id[SW_DATABASE_ID_SIZE],
+                                   struct sw_err *err) SW_MUST_USE;
 
 /* Checks every page, row and step of the backup at `path`, and sets *until to the time of its
  * newest input. Returns SW_EBAD, with the first problem in *err, if the backup is damaged. */

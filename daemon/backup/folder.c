@@ -1,0 +1,195 @@
+/* folder.c - lists, adds, copies and deletes the backups in a folder.
+ *
+ * A backup is named after the minute in which it was made, so the order of names is the order of
+ * time. Its name ends in ".unfinished" until it is complete, so the remains of a killed run or a
+ * full disk are never mistaken for a backup. Files with other names are left alone. */
+#include "backup.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <shouwang/base/file.h>
+#include <shouwang/base/i18n.h>
+#include <stdlib.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+struct path_list {
+    char **path; /* sorted by name, which for backups puts the oldest first */
+    size_t n;
+};
+
+enum sw_code sw_backup_fail_errno(const char *path, struct sw_err *err)
+{
+    return sw_fail(err, errno == ENOSPC || errno == EDQUOT ? SW_EFULL : SW_EIO, "%s: %s", path,
+                   strerror(errno));
+}
+
+static bool is_named_by_time(const char *path)
+{
+    static const char pattern[] = "dddd-dd-ddTdddd";
+    const char *name = sw_file_name(path);
+
+    for (size_t i = 0; pattern[i] != '\0'; i++) {
+        if (pattern[i] == 'd' ? name[i] < '0' || name[i] > '9' : name[i] != pattern[i])
+            return false;
+    }
+    return true;
+}
+
+static bool is_archive(const char *path)
+{
+    return sw_str_ends(sw_str(path), SW_STR(SW_BACKUP_SUFFIX));
+}
+
+static bool is_unfinished(const char *path)
+{
+    return sw_str_ends(sw_str(path), SW_STR(SW_BACKUP_UNFINISHED));
+}
+
+/* Checks whether `path` is an archive, or a folder with a database as version 0.2 wrote it. */
+static bool is_backup(const char *path)
+{
+    struct sw_buf database = {0};
+    bool is;
+
+    sw_buf_printf(&database, "%s/" SW_BACKUP_DATABASE, path);
+    is = is_archive(path) || (!is_unfinished(path) && access(database.p, F_OK) == 0);
+    sw_buf_free(&database);
+    return is;
+}
+
+/* Lists the entries of `folder` that are named by a time and for which `is_wanted` is true. */
+static enum sw_code list(const char *folder, bool (*is_wanted)(const char *path),
+                         struct path_list *out, struct sw_err *err)
+{
+    enum sw_code rc = sw_file_list(folder, "", &out->path, &out->n, err);
+    size_t n = 0;
+
+    for (size_t i = 0; i < out->n; i++) {
+        if (is_named_by_time(out->path[i]) && is_wanted(out->path[i]))
+            out->path[n++] = out->path[i];
+        else
+            free(out->path[i]);
+    }
+    out->n = n;
+    return rc;
+}
+
+/* Deletes a backup. It is first renamed as unfinished, so that an interrupted deletion of a folder
+ * leaves nothing that looks like a valid backup. */
+static enum sw_code remove_backup(const char *path, struct sw_err *err)
+{
+    struct sw_buf name = {0};
+    enum sw_code rc = SW_OK;
+
+    sw_buf_printf(&name, "%s%s", path, is_unfinished(path) ? "" : SW_BACKUP_UNFINISHED);
+    if (rename(path, name.p) != 0 || !sw_file_remove_tree(name.p))
+        rc = sw_backup_fail_errno(path, err);
+    sw_buf_free(&name);
+    return rc;
+}
+
+enum sw_code sw_backups_lock(const char *folder, int *lock, struct sw_err *err)
+{
+    struct path_list left;
+    enum sw_code rc;
+
+    *lock = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (*lock < 0 && errno == ENOENT)
+        return sw_fail(err, SW_ENOTFOUND,
+                       _("there is no folder %s; make it first, or is its disk missing?"), folder);
+    if (*lock < 0)
+        return sw_backup_fail_errno(folder, err);
+    if (flock(*lock, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK)
+        return sw_fail(err, SW_EBUSY, _("another backup is being written to %s"), folder);
+    rc = list(folder, is_unfinished, &left, err);
+    for (size_t i = 0; rc == SW_OK && i < left.n; i++)
+        rc = remove_backup(left.path[i], err);
+    sw_file_list_free(left.path, left.n);
+    return rc;
+}
+
+enum sw_code sw_backups_add(const char *path,
+                            enum sw_code (*fill)(const void *ctx, int fd, struct sw_err *err),
+                            const void *ctx, struct sw_err *err)
+{
+    struct sw_buf unfinished = {0};
+    enum sw_code rc;
+    int fd;
+
+    sw_buf_printf(&unfinished, "%s" SW_BACKUP_UNFINISHED, path);
+    unlink(unfinished.p);
+    fd = open(unfinished.p, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+    rc = fd < 0 ? sw_backup_fail_errno(path, err) : fill(ctx, fd, err);
+    if (fd >= 0 && rc != SW_OK)
+        sw_fail_prefix(err, "%s", path);
+    if (rc == SW_OK && fsync(fd) != 0)
+        rc = sw_backup_fail_errno(path, err);
+    if (fd >= 0 && close(fd) != 0 && rc == SW_OK)
+        rc = sw_backup_fail_errno(path, err);
+    if (rc == SW_OK && rename(unfinished.p, path) != 0)
+        rc = sw_backup_fail_errno(path, err);
+    if (rc != SW_OK)
+        unlink(unfinished.p);
+    sw_buf_free(&unfinished);
+    return rc == SW_OK ? sw_file_sync_folder(path, err) : rc;
+}
+
+const char *sw_backups_newest(const char *folder, struct sw_arena *arena)
+{
+    struct path_list all;
+    const char *newest = NULL;
+
+    if (list(folder, is_backup, &all, NULL) == SW_OK && all.n > 0)
+        newest = sw_arena_str(arena, sw_str(all.path[all.n - 1])).p;
+    sw_file_list_free(all.path, all.n);
+    return newest;
+}
+
+enum sw_code sw_backups_prune(const char *folder, int64_t keep, const char *spare,
+                              struct sw_err *err)
+{
+    struct path_list all;
+    enum sw_code rc = list(folder, is_backup, &all, err);
+    int64_t surplus = keep == 0 ? 0 : (int64_t)all.n - keep;
+
+    for (size_t i = 0; rc == SW_OK && surplus > 0 && i < all.n; i++) {
+        if (strcmp(sw_file_name(all.path[i]), sw_file_name(spare)) == 0)
+            continue;
+        rc = remove_backup(all.path[i], err);
+        surplus--;
+    }
+    sw_file_list_free(all.path, all.n);
+    return rc;
+}
+
+static enum sw_code fill_from_file(const void *path, int to, struct sw_err *err)
+{
+    char block[1 << 16];
+    int from = open(path, O_RDONLY | O_CLOEXEC);
+    enum sw_code rc = SW_OK;
+    ssize_t n;
+
+    if (from < 0)
+        return sw_backup_fail_errno(path, err);
+    while (rc == SW_OK && (n = read(from, block, sizeof(block))) != 0)
+        rc = n < 0 ? sw_backup_fail_errno(path, err) : sw_file_write_all(to, block, (size_t)n, err);
+    close(from);
+    return rc;
+}
+
+enum sw_code sw_backups_copy(const char *folder, const char *offsite, struct sw_err *err)
+{
+    struct sw_buf to = {0};
+    struct path_list all;
+    enum sw_code rc = list(folder, is_archive, &all, err);
+
+    for (size_t i = all.n; rc == SW_OK && i-- > 0;) {
+        sw_buf_clear(&to);
+        sw_buf_printf(&to, "%s/%s", offsite, sw_file_name(all.path[i]));
+        if (access(to.p, F_OK) != 0)
+            rc = sw_backups_add(to.p, fill_from_file, all.path[i], err);
+    }
+    sw_file_list_free(all.path, all.n);
+    sw_buf_free(&to);
+    return rc;
+}

@@ -1,0 +1,36 @@
+/* backup.c - copies a database for a backup, and reads its id. Neither needs the key, and both
+ * accept earlier database versions, so backups go on between an upgrade and the next start. */
+#include "query_internal.h"
+#include <shouwang/base/i18n.h>
+#include <shouwang/store/backup.h>
+
+enum sw_code sw_backup_copy(const char *database, const char *to, struct sw_err *err)
+{
+    struct sw_query *q = NULL;
+    enum sw_code rc = sw_query_open_any(&q, database, err);
+
+    if (rc == SW_OK)
+        rc = sw_query_backup(q, to, err);
+    sw_query_close(q);
+    return rc;
+}
+
+enum sw_code sw_backup_database_id(const char *database, char id[SW_DATABASE_ID_SIZE],
+                                   struct sw_err *err)
+{
+    struct sw_query *q = NULL;
+    struct sw_store_cursor u;
+    bool found = false;
+    enum sw_code rc = sw_query_open_any(&q, database, err);
+
+    if (rc != SW_OK)
+        return rc;
+    u = sw_query_cursor(q, QUERY_META);
+    rc = sw_cursor_read_meta(&u, "id", id, SW_DATABASE_ID_SIZE - 1, &found, err);
+    id[SW_DATABASE_ID_SIZE - 1] = '\0';
+    if (rc == SW_OK && !found)
+        rc = sw_fail(err, SW_EBAD, _("database %s is damaged: meta has no proper %s"), database,
+                     "id");
+    sw_query_close(q);
+    return rc;
+}
