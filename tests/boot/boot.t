@@ -53,18 +53,27 @@ ok $? "a bare Debian boots"
 
 # ---- phones, outside the container, connected to the trial carrier -------------------------------
 
-phones_on() {
-    nsenter -t "$init" -n /usr/lib/kannel/test/fakesmsc -H 127.0.0.1 -r 10000 -i 1 -m 0 "1 2 text x" \
+phones_on() { # phones_on [1 MESSAGE]: receives texts, and sends the message if one is given
+    nsenter -t "$init" -n /usr/lib/kannel/test/fakesmsc -H 127.0.0.1 -r 10000 -i 1 -m "${1:-0}" "${2:-1 2 text x}" \
         >>"$work/inbox" 2>&1 </dev/null &
     phones=$!
     pids="$pids $phones"
 }
-answer() { # answer PHONE TEXT; the fake carrier accepts one handset at a time
+phones_off() {
     kill "$phones"
     wait "$phones" 2>/dev/null
-    echo 10000 >"$work/reply-port"
-    nsenter -t "$init" -n "$kannel" reply "$work" "$1" "$2"
+}
+# answer PHONE TEXT COMMAND…: sends a reply, and waits until the command shows its effect. The fake
+# carrier accepts one handset at a time.
+answer() {
+    coded=$(printf %s "$2" | iconv -f UTF-8 -t UTF-16BE | perl -0777 -pe 's/(.)/sprintf "%%%02X", ord $1/sge')
+    phones_off
+    phones_on 1 "$1 10690000 ucs2 $coded"
+    wait_for "${@:3}"
+    answered=$?
+    phones_off
     phones_on
+    return $answered
 }
 has_text() { "$kannel" inbox "$work" | grep "^$1" | grep -q "$2"; }
 case_is() { inside "shouwang cases show $1" | grep -q "$2"; }
@@ -76,6 +85,9 @@ like "$output" "条生效" "it runs, and speaks Chinese"
 is "$(inside 'journalctl -b -q --no-pager -p warning _PID=1 UNIT=shouwangd.service')" "" \
     "systemd has nothing to say against the unit"
 [ $failed -eq 0 ] || exit 1 # everything below would only time out
+kit=$machine/var/lib/shouwang-backup/recovery-kit.txt
+is "$(stat -c '%u %a' "$kit")" "0 600" "the installation has made a recovery kit, for root alone"
+like "$output" "恢复包只在这台机器上" "status asks for it to be taken away"
 follow 二
 printf '%s\n' "$output" >"$work/inbox"
 has_text 13800138001 "红色预警.*编号100"
@@ -97,8 +109,7 @@ passes $? "the county is there" "$output"
 collapse 1 610999100201-0001
 wait_for has_text 1 "红色预警.*0001)"
 read -r phone number <<<"$("$kannel" inbox "$work" | sed -n 's/\t.*0001).*编号\([0-9]*\).*/ \1/p')"
-answer "$phone" "$number 1" # the cadre may have several cases
-wait_for case_is "$number" 属实待帮扶
+answer "$phone" "$number 1" case_is "$number" 属实待帮扶 # the cadre may have several cases
 passes $? "somebody answers there, too" "$(inside "shouwang cases show $number")"
 
 printf 'id,household,name,idno\nP1,610999100201-0001,张三,11010519491231002X\n' >"$home/persons.csv"
@@ -178,10 +189,27 @@ wait_for is_new
 passes $? "so is one that died"
 known=$(cases)
 like "$known" 610999100201-0002 "with what it had just acknowledged"
-follow 六
+
+# ---- backups -------------------------------------------------------------------------------------
+
+mkdir -p "$machine/media/usb" "$machine/mnt/nas" # these stand for a stick and a distant disk
+archives() { (cd "$machine/$1" && ls ./*.tar.zst.age); }
+follow 六 1
 like "$output" "已核对" "a backup is good"
-inside 'systemctl start shouwang-backup'
-passes $? "so is that of every night" "$(inside 'systemctl status --no-pager shouwang-backup')"
+follow 六 2
+[ ! -e "$kit" ] && status_is .backup.kit confirmed
+passes $? "the confirmed recovery kit is gone from the machine" "$output"
+follow 六 3
+is "$(archives mnt/nas/shouwang | wc -l) $(archives mnt/nas/shouwang)" "2 $(archives var/backups/shouwang)" \
+    "the nightly unit makes another backup, and copies both off site"
+output=$(inside 'cat "$(ls /mnt/nas/shouwang/*.age | tail -n 1)" | age -d -i /media/usb/恢复包1.txt | tar -t -I zstd')
+like "$output" ./shouwang.db "age and tar open it"
+mv "$machine"/mnt/nas/{shouwang,away}
+! inside 'systemctl start shouwang-backup' >/dev/null && status_is .backup.trouble offsite
+passes $? "status reports a distant disk that is missing" "$(inside 'shouwang status')"
+mv "$machine"/mnt/nas/{away,shouwang}
+inside 'systemctl start shouwang-backup' >/dev/null && status_is .backup.trouble none
+passes $? "until a backup gets there again" "$(inside 'shouwang status')"
 inside 'systemctl stop shouwangd; mv /var/lib/shouwang/shouwang.key /etc/shouwang/secrets/
     echo "key_file: secrets/shouwang.key" >>/etc/shouwang/shouwang.yaml; systemctl start shouwangd'
 passes $? "the key may be kept apart from the data"
@@ -238,7 +266,18 @@ database "=$version"
 
 # ---- removal -------------------------------------------------------------------------------------
 
-inside 'systemctl reset-failed shouwangd; systemctl start shouwangd; systemctl start shouwang-backup'
+inside 'systemctl reset-failed shouwangd; systemctl start shouwangd'
+
+# A family is erased after the last backup, by an account that cannot reach the backups.
+is_registered() { inside 'shouwang household list --format json' | grep -q LEAVES1; }
+event r1 registry.household household/LEAVES1 '{"area":"610999100201","name":"钱七"}' >"$machine/srv/event"
+output=$(inside 'shouwang event publish /srv/event && systemctl start shouwang-backup') && is_registered
+passes $? "the last backup has one more family" "$output"
+output=$(as zhang "shouwang household erase LEAVES1 --by 王芳 --reason 户主书面申请")
+passes $? "which is then erased" "$output"
+has_marks() { cat "$machine"/mnt/nas/shouwang/*.erasures | grep -q .; }
+wait_for has_marks
+passes $? "the erasure's marks go off site at once" "$(inside 'systemctl status --no-pager "shouwang-marks.*"')"
 known=$(cases)
 follow 十一
 [ ! -e "$machine/usr/bin/shouwangd" ] && [ -s "$machine/var/lib/shouwang/shouwang.db" ]
@@ -257,10 +296,16 @@ machine=$work/spare home=$work/spare/root
 ok $? "another bare Debian boots"
 follow 一
 cp "$lost"/etc/shouwang/secrets/{kannel.*,door.key} "$machine/etc/shouwang/secrets"
-cp "$lost/etc/shouwang/secrets/shouwang.key" "$home"
-cp -r "$(ls -d "$lost"/var/backups/shouwang/2* | tail -n 1)" "$home/备份"
+mkdir -p "$machine/media" "$machine/mnt"
+cp -r "$lost/media/usb" "$machine/media"
+cp -r "$lost/mnt/nas" "$machine/mnt"
 follow 七 2
-is "$(cases)" "$known" "of backup and key it has the county"
+is "$(cases)" "$known" "from the encrypted backup and the recovery kit it has the county"
+is "$(grep -c '^med_line_other:.*value: 18000' "$machine/etc/shouwang/rules/params.yaml")" 1 "with its rules"
+inside 'shouwang household list --format json' | grep -q 610999100201-0001 && ! is_registered
+passes $? "but without the erased family" "$output"
+inside 'systemctl start shouwang-backup' >/dev/null && status_is '.backup | .kit + " " + .trouble' "confirmed none"
+passes $? "backups go on, for the same recovery kit" "$(inside 'shouwang status')"
 collapse 5 610999100201-0005
 like "$(cases)" 610999100201-0005 "and goes on with it"
 is "$(sort -u <<<"$followed" | grep -c .)" "$(grep -c '^```sh$' "$guide")" "nothing in the guide was left out"
