@@ -143,8 +143,7 @@ void cli_print_overview(FILE *to)
             _("usage: shouwang [--config FILE] COMMAND [--format table|json|csv|xlsx]"));
     for (size_t i = 0; sw_noun_at(i) != NULL;)
         i = print_section(i, to);
-    fprintf(to, "%s\n%s\n",
-            _("Most commands are a noun and one of its verbs, as in `shouwang case list`."),
+    fprintf(to, "%s\n",
             _("More help: `shouwang case`, `shouwang case list --help`, `man shouwang`"));
 }
 
