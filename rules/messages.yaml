@@ -45,6 +45,7 @@ owners_missing: "责任人缺位:{{count}}户没有帮扶责任人,{{cases}}件�
 phones_bad: "号码失效:{{count}}个手机号连续送不到({{names}}),请核对更正。"
 dead_letters: "有{{count}}条消息哪个渠道都没送到,请登录查看,重发或另行通知。"
 backup_alert: "备份报警:{{trouble}}。机器坏了数据会丢,请找管机器的人处理。"
+login_alert: "登录异常:有人反复试验证码,已自动限制。登录过的手机不受影响。请告知管理员。"
 drill: "每月一次的通道测试,不是预警,不用回复。"
 # 发到群里的：news 是预警、升级、催办等；只能用 level place cause count until case，写不进姓名和户号。链接由网关加在后面
 team: "{{news}}({{level}}):{{place}}{{cause}},涉及{{count}}户,请{{until}}办理。编号{{case}}"

@@ -10,6 +10,7 @@ roles:
   keeper: {label: 管护员, of: village} # 管村里的路、电、水、网；没有登记的，由乡镇专干办
   township: {label: 乡镇专干, of: township}
   county: {label: 县专干, of: county}
+  auditor: {label: 审计员, of: county, can: [audit]} # 只看审计记录，不看个案；不要由县专干兼任
 
 # routes：自上而下，第一条合适的算数；都不合适就按最后这条。
 #   levels 等级  categories 类别  tags 标签  rules 规则  areas 地方     什么样的预警走这一条

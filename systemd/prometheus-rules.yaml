@@ -85,6 +85,10 @@ groups:
         for: 1h
         labels: {severity: ticket}
         annotations: {summary: "严重事件涉及的人没有登记，没有人收到预警：shouwang event pending"}
+      - alert: ShouwangLoginLimited
+        expr: increase(shouwang_login_limited_total{limit!="phone"}[15m]) > 0
+        labels: {severity: ticket}
+        annotations: {summary: "有人反复试验证码，新设备登录受限：shouwang audit list login_failed"}
       - alert: ShouwangStormHeld
         expr: shouwang_storms_held > 0
         for: 30m

@@ -57,6 +57,12 @@ http:
 #   address: https://sw.example.gov.cn # 人们打开的网址
 #   reply_to: "10690000" # 收短信回复的号码：没有网络时可以改发短信
 #   requests_per_minute: 300 # 每人每分钟最多请求多少次；手机页提交一次算五次
+#   trusted_proxies: [127.0.0.1, "::1"] # 只信这些地址上的 nginx 报来的来源地址（X-Forwarded-For）
+#   failures_per_address: 50 # 没登录过的设备，一个来源地址一天最多输错多少次验证码
+#   failures_per_county: 300 # 同上，全县合计
+#   idle_minutes: 30 # 工作台多少分钟不用就要重新登录
+#   phone_idle_hours: 168 # 手机页多少小时不用就要重新登录
+#   totp: [export, tune] # 导出、调数字还要输动态口令；不写就不要
 #   platform_file: secrets/platform.token # 政务平台给用户身份签名的令牌
 #   county_files: [secrets/qingling.link] # 大屏上还要显示的县
 

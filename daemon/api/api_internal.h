@@ -8,6 +8,13 @@
 #include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>
 
+/* A table of named allowances (rate.c). A zeroed struct is an empty table. */
+struct sw_allowances {
+    struct sw_intern keys;
+    SW_ROWS(sw_time) due; /* for each key, the time at which its allowance is full again */
+    uint32_t prune_at;    /* the number of keys at which those with full allowances are removed */
+};
+
 /* The daemon's calls that are not finished yet. */
 struct sw_calls {
     struct sw_child *children; /* the calls that run in a child process or are queued for one */
@@ -23,10 +30,12 @@ struct sw_calls {
     /* The active rules, compiled again with the subexpressions that the operation `explain` shows.
      * NULL until that operation is first used. */
     struct sw_ruleset *explained;
-    struct sw_intern callers; /* ids of the people and tokens whose request rate is limited */
-    /* for each entry of `callers`, the time at which its request allowance is full again
-     * (rate.c) */
-    SW_ROWS(sw_time) due;
+    /* the request rates of people and tokens, by the monotonic clock, and the allowances of
+     * api/limit.h, by the county's clock */
+    struct sw_allowances requests, limits;
+    /* audit records that wait to be submitted, one per line, and the timer that submits them */
+    struct sw_buf records;
+    ev_timer flush;
     bool is_stopping;
 };
 
@@ -59,5 +68,37 @@ enum sw_status sw_call_openapi(struct sw_call *call);
 void sw_openapi_print(const struct sw_json *document, FILE *out);
 /* Returns whether the daemon accepts connections on its control socket. If not, *err says why. */
 bool sw_daemon_is_up(const struct sw_config *config, struct sw_err *err);
+/* Frees the memory of a table of allowances. */
+void sw_allowances_free(struct sw_allowances *table);
+/* Returns the JSON text of a CloudEvent from the call's caller, and stores its id in *id unless
+ * that is NULL. */
+struct sw_str sw_call_event(struct sw_call *call, const char *type, struct sw_str subject,
+                            const struct sw_json *data, struct sw_str *id);
+
+/* ---- audit records for which no caller waits ---------------------------------------------- */
+
+/* Records a call that has its final status, if it was a refusal, a command or a local read. Does
+ * nothing outside the daemon. */
+void sw_audit_finished(struct sw_call *call);
+/* Records that the caller ran `op` on `object`, which may be empty. An export is recorded every
+ * time, and anything else once an hour. */
+void sw_audit_use(struct sw_call *call, const struct sw_operation *op, struct sw_str object);
+/* Records a call that the CLI runs in its own process, through the daemon if that answers. */
+void sw_audit_from_cli(struct sw_call *call);
+/* Appends a record that was made at the time `at` to `out`, as one line. */
+void sw_audit_line_put(struct sw_buf *out, const char *kind, struct sw_str subject,
+                       const struct sw_json *data, sw_time at);
+/* Appends lines to the file of records that are not in the log yet. Returns false if it cannot be
+ * written. */
+bool sw_audit_file_append(const struct sw_config *config, struct sw_str lines);
+/* Queues a copy of a line for the log, or counts it as skipped if the queue is full. */
+void sw_audit_queue_add(struct sw_api *api, struct sw_str line);
+/* Returns whether queued records go to the log now, and not to the file. Sets *now to the county's
+ * time. */
+bool sw_audit_queue_is_live(const struct sw_api *api, sw_time *now);
+/* Starts submitting queued records, and those in the file. */
+void sw_audit_queue_start(struct sw_api *api);
+/* Stops submitting records, and moves the remaining ones to the file. */
+void sw_audit_queue_stop(struct sw_api *api);
 
 #endif

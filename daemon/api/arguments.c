@@ -241,8 +241,7 @@ static enum sw_status check_arg(struct sw_call *call, const struct sw_arg *arg)
 
 static enum sw_status read_page(struct sw_call *call)
 {
-    bool is_unlimited = call->caller == SW_CALLER_LOCAL ||
-                        sw_str_starts(sw_str(call->op->audit), SW_STR("export/"));
+    bool is_unlimited = call->caller == SW_CALLER_LOCAL || sw_operation_is_export(call->op);
     int64_t most = is_unlimited ? INT32_MAX : PAGE_MAX;
     int64_t limit = sw_arg_number(call, "limit", is_unlimited ? INT32_MAX : PAGE_DEFAULT);
     int64_t offset = sw_arg_number(call, "cursor", 0);

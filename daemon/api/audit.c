@@ -31,13 +31,54 @@ struct sw_str sw_audit_phone(struct sw_call *call, struct sw_str phone)
     return sw_arena_printf(&call->arena, "phone/%s", sw_call_sign(call, "phone %s", phone.p).p);
 }
 
+struct sw_str sw_audit_author(struct sw_call *call)
+{
+    if (call->account.n > 0)
+        return call->account;
+    return sw_str(call->caller == SW_CALLER_LOCAL ? "shouwang" : "anonymous");
+}
+
+struct sw_str sw_audit_subject(struct sw_call *call, struct sw_str subject)
+{
+    struct sw_str id = subject;
+    struct sw_str kind = SW_STR("");
+
+    sw_str_split(&id, '/', &kind);
+    if (id.n == 0 || (!sw_str_is(kind, "household") && !sw_str_is(kind, "person")))
+        return subject;
+    id = sw_service_pseudonymise_household(call->api->service, id, &call->arena);
+    return sw_arena_printf(&call->arena, "%.*s-hash/%s", SW_STR_ARG(kind),
+                           sw_call_sign(call, "subject %.*s", SW_STR_ARG(id)).p);
+}
+
+/* Returns the data of a record: the member "by", and then the members of `data`. */
+static struct sw_json *with_author(struct sw_call *call, const struct sw_json *data)
+{
+    struct sw_json *record = SW_OBJECT(call, {"by", sw_audit_author(call)});
+
+    record->first->next = data == NULL ? NULL : data->first;
+    return record;
+}
+
 void sw_audit_add(struct sw_call *call, const char *kind, struct sw_str subject,
                   const struct sw_json *data)
 {
-    struct sw_json *record = SW_OBJECT(call, {"by", sw_call_viewer(call)->id});
+    call->is_audited = true;
+    sw_call_submit(call, sw_arena_printf(&call->arena, SW_PAGE "%s", kind).p, subject,
+                   with_author(call, data));
+}
 
-    record->first->next = data == NULL ? NULL : data->first;
-    sw_call_submit(call, sw_arena_printf(&call->arena, SW_PAGE "%s", kind).p, subject, record);
+void sw_audit_note(struct sw_call *call, const char *kind, struct sw_str subject,
+                   const struct sw_json *data)
+{
+    struct sw_buf line = {0};
+    sw_time offset;
+    sw_time now = sw_service_clock(call->api->service, &offset);
+
+    sw_audit_line_put(&line, kind, sw_audit_subject(call, subject), with_author(call, data),
+                      now + offset);
+    sw_audit_queue_add(call->api, sw_buf_view(&line));
+    sw_buf_free(&line);
 }
 
 struct record_reader {
@@ -51,6 +92,7 @@ static void copy_record(void *ctx, const struct sw_audit_row *record)
 
     *reader->next++ = (struct sw_audit_row){.seq = record->seq,
                                             .at = record->at,
+                                            .kind = sw_arena_str(reader->arena, record->kind),
                                             .subject = sw_arena_str(reader->arena, record->subject),
                                             .by = sw_arena_str(reader->arena, record->by),
                                             .data = sw_arena_str(reader->arena, record->data)};
@@ -74,9 +116,11 @@ void sw_audit_view(struct sw_call *call, struct sw_str subject)
 {
     const struct sw_viewer *viewer = sw_call_viewer(call);
 
+    call->is_audited = true;
+    subject = sw_audit_subject(call, subject);
     for (const struct sw_audit_row *t = sw_audit_find(call, "viewed", subject, 0, VIEWS_SEARCHED);
          t->at > viewer->now - VIEW_INTERVAL; t++) {
-        if (sw_str_eq(t->by, viewer->id))
+        if (sw_str_eq(t->by, sw_audit_author(call)))
             return;
     }
     sw_audit_add(call, "viewed", subject, NULL);

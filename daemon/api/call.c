@@ -3,6 +3,7 @@
 #include "config/config.h"
 #include "service/rulecheck.h"
 #include <shouwang/api/audit.h>
+#include <shouwang/api/totp.h>
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/store/query.h>
@@ -269,6 +270,8 @@ static void put_problem(struct sw_call *call)
     sw_jw_member(&call->w, "title", sw_str(title_of(call->status)));
     sw_jw_member_int(&call->w, "status", call->status);
     sw_jw_member(&call->w, "detail", sw_str_trim(sw_buf_view(&call->detail)));
+    if (call->needs_totp)
+        sw_jw_member(&call->w, "needs", SW_STR("totp"));
 }
 
 static void put_result(struct sw_call *call)
@@ -348,6 +351,7 @@ void sw_call_finish(struct sw_call *call, enum sw_status status)
     if (call->is_workbook && call->api != NULL && call->client != NULL &&
         call->status == SW_STATUS_OK && sw_child_write_workbook(call))
         return;
+    sw_audit_finished(call);
     sw_call_respond(call);
     sw_call_free(call);
 }
@@ -373,9 +377,10 @@ static void audit(struct sw_call *call, struct sw_str object)
 {
     struct sw_str subject = sw_str(call->op->audit);
 
-    if (sw_str_starts(subject, SW_STR("export/")))
+    if (sw_operation_is_export(call->op))
         sw_audit_add(call, "viewed", subject,
-                     SW_OBJECT(call, {"area", sw_json_text(&call->args, "area")}));
+                     SW_OBJECT(call, {"area", sw_json_text(&call->args, "area")},
+                               {"address", call->address}));
     else if (strchr(subject.p, '/') != NULL)
         sw_audit_view(call, subject);
     else
@@ -427,6 +432,19 @@ static enum sw_status authorize(struct sw_call *call)
                         _("this needs a permission for the whole county"));
 }
 
+/* Returns whether the configuration requires a code from an authenticator app for this call. */
+static bool requires_totp(const struct sw_call *call)
+{
+    const struct sw_operation *op = call->op;
+    unsigned int used = op->permission & SW_PERMISSION_EXPORT;
+
+    if (sw_operation_is_export(op))
+        used |= SW_PERMISSION_EXPORT;
+    if (op->kind == SW_OP_COMMAND)
+        used |= op->permission & SW_PERMISSION_TUNE;
+    return call->caller == SW_CALLER_PERSON && (call->api->config->pages.totp & used) != 0;
+}
+
 static enum sw_status run_in_daemon(struct sw_call *call)
 {
     enum sw_status status;
@@ -441,7 +459,9 @@ static enum sw_status run_in_daemon(struct sw_call *call)
                             _("only a person who is logged in to the workbench may do this"));
     if (call->caller == SW_CALLER_PERSON && call->op->needs_fresh_login && !call->has_fresh_login)
         return sw_call_fail(call, SW_STATUS_UNAUTHORIZED, _("verify your phone again to do this"));
-    status = sw_call_check_args(call);
+    status = requires_totp(call) ? sw_totp_require(call) : SW_STATUS_OK;
+    if (status == SW_STATUS_OK)
+        status = sw_call_check_args(call);
     if (status == SW_STATUS_OK)
         status = authorize(call);
     if (status != SW_STATUS_OK)
@@ -460,7 +480,15 @@ enum sw_status sw_call_forward(struct sw_call *call)
     sw_buf_clear(&call->out);
     sw_jw_value(&(struct sw_jw){.out = &call->out}, result);
     call->exit_code = (int)sw_json_int(result, "exit_code");
+    call->is_audited = true;
     return call->status = status;
+}
+
+/* Runs a call that the daemon does not see, and so cannot record by itself. */
+static enum sw_status handle_in_cli(struct sw_call *call)
+{
+    sw_audit_from_cli(call);
+    return sw_call_handle(call);
 }
 
 static enum sw_status run_outside_daemon(struct sw_call *call)
@@ -470,12 +498,14 @@ static enum sw_status run_outside_daemon(struct sw_call *call)
 
     if (status != SW_STATUS_OK)
         return status;
-    if (place == SW_RUNS_ON_DATABASE || place == SW_RUNS_LOCALLY)
+    if (place == SW_RUNS_LOCALLY && call->op->kind != SW_OP_COMMAND && call->op->audit == NULL)
         return sw_call_handle(call);
+    if (place == SW_RUNS_ON_DATABASE || place == SW_RUNS_LOCALLY)
+        return handle_in_cli(call);
     if (sw_call_config(call) == NULL)
         return SW_STATUS_FAILED;
     if (place == SW_RUNS_ON_ENGINE && !sw_daemon_is_up(call->config, NULL))
-        return sw_call_handle(call);
+        return handle_in_cli(call);
     return call->op->cli_handler != NULL ? sw_call_handle(call) : sw_call_forward(call);
 }
 

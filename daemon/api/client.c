@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <shouwang/base/url.h>
 #include <shouwang/delivery/http.h>
+#include <stdlib.h>
 #include <sys/socket.h>
 #include <sys/un.h>
 #include <unistd.h>
@@ -81,6 +82,14 @@ static void exchange(const struct sw_http_request *request, struct response *r)
     ev_loop_destroy(r->loop);
 }
 
+/* Returns the user that ran this program through sudo, or an empty string. */
+static struct sw_str sudo_user(void)
+{
+    struct sw_str name = sw_str(getenv("SUDO_USER"));
+
+    return name.n > 0 && strpbrk(name.p, "\r\n") == NULL ? name : SW_STR("");
+}
+
 enum sw_status sw_call_daemon(struct sw_call *call, const char *name, const struct sw_json *args,
                               struct sw_json **result, struct sw_err *err)
 {
@@ -88,7 +97,8 @@ enum sw_status sw_call_daemon(struct sw_call *call, const char *name, const stru
     const struct sw_config *config = sw_call_config(call);
     const struct sw_http_header headers[] = {
         {SW_STR("Accept-Language"), sw_speaks_chinese() ? SW_STR("zh-CN") : SW_STR("en")},
-        {SW_STR("Content-Type"), SW_STR("application/json")}};
+        {SW_STR("Content-Type"), SW_STR("application/json")},
+        {SW_STR("X-Sudo-User"), sudo_user()}};
     struct sw_http_request request = {.method = sw_str(sw_operation_method(op)),
                                       .headers = headers,
                                       .n_headers = SW_COUNTOF(headers),

@@ -1,33 +1,129 @@
-/* rate.c - limits the requests of each person and token, so that one phone or script cannot occupy
- * the loop or fill a case with steps.
+/* rate.c - rate limits: on the requests of each person and token, so that one phone or script
+ * cannot occupy the loop or fill a case with steps, and the allowances of api/limit.h.
  *
- * Each request moves the caller's due time ahead by its share of a minute. A request that would
- * move it more than a minute past now is refused. So a whole minute's allowance may be used at
- * once, and it comes back evenly. */
+ * Each use moves an allowance's due time ahead by its share of the span. A use that would move it
+ * more than one span past now is refused. */
 #include "api_internal.h"
+#include <arpa/inet.h>
+#include <shouwang/api/audit.h>
+#include <shouwang/api/limit.h>
 #include <shouwang/base/clock.h>
+#include <stdlib.h>
 
-#define MINUTE (60 * SW_SECOND)
-/* a costly request counts as this many ordinary ones against the rate limit */
-enum { COSTLY = 5 };
+enum {
+    COSTLY = 5, /* a costly request counts as this many ordinary ones against the rate limit */
+    PRUNE_MIN = 1024,
+    NETWORK_LETTERS = 4
+};
+
+void sw_allowances_free(struct sw_allowances *table)
+{
+    sw_intern_free(&table->keys);
+    free(table->due.at);
+}
+
+/* Rebuilds the table without the allowances that are full again. */
+static void prune(struct sw_allowances *table, sw_time now)
+{
+    struct sw_allowances kept = {.prune_at = 0};
+
+    for (uint32_t i = 0; i < table->due.n; i++) {
+        if (table->due.at[i] <= now)
+            continue;
+        sw_intern_add(&kept.keys, sw_intern_text(&table->keys, i));
+        *SW_ADD(kept.due) = table->due.at[i];
+    }
+    kept.prune_at = 2 * kept.due.n + PRUNE_MIN;
+    sw_allowances_free(table);
+    *table = kept;
+}
+
+/* Returns the time at which an allowance would be full again after `uses` more uses. */
+static sw_time due_after(const struct sw_allowances *table, struct sw_limit limit, int uses,
+                         sw_time now)
+{
+    uint32_t i = sw_intern_find(&table->keys, limit.key);
+
+    return (i != SW_NONE && table->due.at[i] > now ? table->due.at[i] : now) +
+           limit.span / limit.count * uses;
+}
+
+/* Counts `uses` against an allowance, or gives them back if negative. Returns false, changing
+ * nothing, if the allowance does not cover them. */
+static bool take(struct sw_allowances *table, struct sw_limit limit, int uses, sw_time now)
+{
+    sw_time due = due_after(table, limit, uses, now);
+    uint32_t i;
+
+    if (due > now + limit.span)
+        return false;
+    if (table->due.n >= table->prune_at)
+        prune(table, now);
+    i = sw_intern_add(&table->keys, limit.key);
+    if (i == table->due.n)
+        *SW_ADD(table->due) = due;
+    table->due.at[i] = due;
+    return true;
+}
 
 /* Counts a request against the caller's rate limit, and fails the call if the limit is exceeded. It
  * uses the monotonic clock, because the county's time may stand still. */
 enum sw_status sw_call_rate_limit(struct sw_call *call, struct sw_str caller, int64_t per_minute,
                                   bool is_costly)
 {
-    struct sw_calls *calls = call->api->calls;
-    uint32_t i = sw_intern_add(&calls->callers, caller);
-    sw_time cost = MINUTE / per_minute * (is_costly ? COSTLY : 1);
-    sw_time now = sw_monotonic();
-    sw_time due;
+    return take(&call->api->calls->requests, (struct sw_limit){caller, per_minute, SW_MINUTE},
+                is_costly ? COSTLY : 1, sw_monotonic())
+               ? SW_STATUS_OK
+               : sw_call_fail(call, SW_STATUS_TOO_MANY_REQUESTS,
+                              _("too many requests; try again in a minute"));
+}
 
-    if (i == calls->due.n)
-        *SW_ADD(calls->due) = now;
-    due = (calls->due.at[i] > now ? calls->due.at[i] : now) + cost;
-    if (due > now + MINUTE)
-        return sw_call_fail(call, SW_STATUS_TOO_MANY_REQUESTS,
-                            _("too many requests; try again in a minute"));
-    calls->due.at[i] = due;
-    return SW_STATUS_OK;
+static sw_time county_time(const struct sw_call *call)
+{
+    sw_time offset;
+
+    return sw_service_clock(call->api->service, &offset);
+}
+
+struct sw_limit sw_limit(struct sw_call *call, int64_t count, sw_time span, const char *format, ...)
+{
+    struct sw_buf key = {0};
+    va_list ap;
+
+    va_start(ap, format);
+    sw_buf_vprintf(&key, format, ap);
+    va_end(ap);
+    return (struct sw_limit){sw_buf_move(&key, &call->arena), count, span};
+}
+
+bool sw_limit_allows(struct sw_call *call, struct sw_limit limit)
+{
+    sw_time now = county_time(call);
+
+    return due_after(&call->api->calls->limits, limit, 1, now) <= now + limit.span;
+}
+
+bool sw_limit_take(struct sw_call *call, struct sw_limit limit)
+{
+    return take(&call->api->calls->limits, limit, 1, county_time(call));
+}
+
+void sw_limit_refund(struct sw_call *call, struct sw_limit limit)
+{
+    take(&call->api->calls->limits, limit, -1, county_time(call));
+}
+
+const char *sw_limit_network(struct sw_call *call)
+{
+    const char *network = sw_arena_str(&call->arena, call->address).p;
+    char prefix[INET6_ADDRSTRLEN];
+    struct in6_addr v6;
+
+    if (inet_pton(AF_INET6, network, &v6) == 1 && !IN6_IS_ADDR_V4MAPPED(&v6)) {
+        memset(v6.s6_addr + sizeof(v6) / 2, 0, sizeof(v6) / 2);
+        network = inet_ntop(AF_INET6, &v6, prefix, sizeof(prefix));
+    }
+    return sw_arena_printf(&call->arena, "%.*s", NETWORK_LETTERS,
+                           sw_call_sign(call, "network %s", network).p)
+        .p;
 }

@@ -69,15 +69,14 @@ struct sw_json *sw_call_object(struct sw_call *call, const struct sw_member_text
     return object;
 }
 
-struct sw_str sw_call_submit(struct sw_call *call, const char *type, struct sw_str subject,
-                             const struct sw_json *data)
+struct sw_str sw_call_event(struct sw_call *call, const char *type, struct sw_str subject,
+                            const struct sw_json *data, struct sw_str *id)
 {
     static const char *const sources[] = {
         [SW_CALLER_LOCAL] = "shouwang", [SW_CALLER_PERSON] = "pages", [SW_CALLER_TOKEN] = "api"};
-    struct sw_submission *s = submission_of(call);
-    struct queued_event *event = SW_ARENA_NEW(&call->arena, struct queued_event);
     struct sw_buf body = {0};
     struct sw_jw w = {.out = &body};
+    struct sw_str own_id;
 
     sw_jw_object(&w);
     sw_jw_member(&w, "specversion", SW_STR("1.0"));
@@ -86,12 +85,23 @@ struct sw_str sw_call_submit(struct sw_call *call, const char *type, struct sw_s
     sw_jw_member(&w, "subject", subject);
     sw_jw_key(&w, "data");
     sw_jw_value(&w, data);
+    own_id = event_id(call, sw_buf_view(&body));
+    sw_jw_member(&w, "id", own_id);
+    sw_jw_end(&w);
+    if (id != NULL)
+        *id = own_id;
+    return sw_buf_move(&body, &call->arena);
+}
+
+struct sw_str sw_call_submit(struct sw_call *call, const char *type, struct sw_str subject,
+                             const struct sw_json *data)
+{
+    struct sw_submission *s = submission_of(call);
+    struct queued_event *event = SW_ARENA_NEW(&call->arena, struct queued_event);
+
     event->submission = s;
     event->subject = sw_arena_str(&call->arena, subject);
-    event->id = event_id(call, sw_buf_view(&body));
-    sw_jw_member(&w, "id", event->id);
-    sw_jw_end(&w);
-    event->body = sw_buf_move(&body, &call->arena);
+    event->body = sw_call_event(call, type, subject, data, &event->id);
     *s->end = event;
     s->end = &event->next;
     return event->id;
@@ -295,6 +305,7 @@ void sw_calls_start(struct sw_api *api)
     ev_timer_init(&calls->full_disk, on_full_disk_timer, 1., 1.);
     calls->full_disk.data = api;
     ev_timer_start(api->loop, &calls->full_disk);
+    sw_audit_queue_start(api);
 }
 
 void sw_calls_stop(struct sw_api *api)
@@ -303,6 +314,7 @@ void sw_calls_stop(struct sw_api *api)
         return;
     api->calls->is_stopping = true;
     ev_timer_stop(api->loop, &api->calls->full_disk);
+    sw_audit_queue_stop(api);
     sw_children_fail(api->calls);
     resume(api);
     sw_query_close(api->calls->query);
@@ -314,7 +326,8 @@ void sw_calls_free(struct sw_api *api)
     if (api->calls == NULL)
         return;
     sw_ruleset_free(api->calls->explained);
-    sw_intern_free(&api->calls->callers);
-    free(api->calls->due.at);
+    sw_allowances_free(&api->calls->requests);
+    sw_allowances_free(&api->calls->limits);
+    sw_buf_free(&api->calls->records);
     free(api->calls);
 }

@@ -24,11 +24,13 @@
     NOUN(N_("Rules"), tuning)                                                                      \
     NOUN(N_("Workbench"), workbench)                                                               \
     NOUN(N_("Workbench"), screen)                                                                  \
+    NOUN(N_("Workbench"), audit)                                                                   \
     NOUN(N_("Service"), config)                                                                    \
     NOUN(N_("Service"), db)                                                                        \
     NOUN(N_("Service"), kit)                                                                       \
     NOUN(N_("Service"), clock)                                                                     \
     NOUN(N_("Service"), token)                                                                     \
+    NOUN(N_("Service"), totp)                                                                      \
     NOUN(N_("Service"), schema)
 
 #define DECLARE(section, noun) extern const struct sw_operation sw_##noun##_operations[];
@@ -88,6 +90,11 @@ void sw_operation_path(const struct sw_operation *op, struct sw_buf *out)
     sw_buf_cstr(out, "/api/v1/");
     for (const char *p = op->name; *p != '\0'; p++)
         sw_buf_char(out, (char)(*p == ' ' ? '/' : *p));
+}
+
+bool sw_operation_is_export(const struct sw_operation *op)
+{
+    return sw_str_starts(sw_str(op->audit), SW_STR("export/"));
 }
 
 const char *sw_operation_method(const struct sw_operation *op)

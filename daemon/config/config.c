@@ -6,6 +6,7 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/delivery/gateway.h>
 #include <shouwang/intake/endpoints.h>
+#include <shouwang/rules/permission.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -75,6 +76,7 @@ static const struct sw_key http_keys[] = {
 };
 static const struct sw_keys http_map = {SW_TABLE("http", http_keys)};
 
+static const char *const totp_uses[] = {"export", "tune", NULL};
 static const struct sw_key pages_keys[] = {
     {"listen", N_("address and port of the pages, behind a reverse proxy"), SW_FILLED,
      SW_INTO(sw_config, pages.listen), SW_MUST},
@@ -86,6 +88,20 @@ static const struct sw_key pages_keys[] = {
     {"requests_per_minute",
      N_("the most requests of one caller per minute; a phone page's form counts as five"),
      SW_INT(5, 1000000), SW_INTO(sw_config, pages.requests_per_minute), .usual = "300"},
+    {"trusted_proxies",
+     N_("addresses of the proxies whose X-Forwarded-For is believed; else this machine"),
+     SW_LIST_TO(SW_PAGES_PROXIES,
+                SW_PATTERN("^[0-9a-f:.]+$", N_("a numeric address, such as 10.0.0.8")))},
+    {"failures_per_address", N_("failed logins allowed per day from new devices of one network"),
+     SW_INT(5, 1000000), SW_INTO(sw_config, pages.failures_per_address), .usual = "50"},
+    {"failures_per_county", N_("failed logins allowed per day from all new devices together"),
+     SW_INT(5, 1000000), SW_INTO(sw_config, pages.failures_per_county), .usual = "300"},
+    {"idle_minutes", N_("minutes without use after which the workbench needs a new login"),
+     SW_INT(5, 720), SW_INTO(sw_config, pages.idle_minutes), .usual = "30"},
+    {"phone_idle_hours", N_("hours without use after which the phone pages need a new login"),
+     SW_INT(1, 720), SW_INTO(sw_config, pages.phone_idle_hours), .usual = "168"},
+    {"totp", N_("the actions that also need a code from an authenticator app"),
+     SW_LIST(SW_WORD(totp_uses))},
     {"platform_file", N_("file with the token by which a platform signs who its user is"),
      SW_FILLED},
     {"county_files", N_("files with a screen's link each: other counties, for the wall screen"),
@@ -295,6 +311,22 @@ static void read_address(struct loader *l, const struct sw_yaml *y)
                       "answer as a cadre"));
 }
 
+static void read_login(struct sw_pages_conf *p, const struct sw_yaml *map)
+{
+    const struct sw_yaml *proxies = sw_yaml_get(map, "trusted_proxies");
+    const struct sw_yaml *totp = sw_yaml_get(map, "totp");
+    size_t n = 0;
+
+    if (proxies == NULL) {
+        p->trusted_proxy[0] = "127.0.0.1";
+        p->trusted_proxy[1] = "::1";
+    }
+    for (const struct sw_yaml *y = proxies == NULL ? NULL : proxies->first; y != NULL; y = y->next)
+        p->trusted_proxy[n++] = y->text.p;
+    for (const struct sw_yaml *y = totp == NULL ? NULL : totp->first; y != NULL; y = y->next)
+        p->totp |= sw_str_is(y->text, "tune") ? SW_PERMISSION_TUNE : SW_PERMISSION_EXPORT;
+}
+
 static void read_pages(struct loader *l, const struct sw_yaml *map)
 {
     const struct sw_yaml *files = sw_yaml_get(map, "county_files");
@@ -304,6 +336,7 @@ static void read_pages(struct loader *l, const struct sw_yaml *map)
     if (sw_yaml_get(map, "address") == NULL)
         return;
     read_address(l, sw_yaml_get(map, "address"));
+    read_login(p, map);
     p->platform = path_at(l, map, "platform_file");
     for (const struct sw_yaml *y = files == NULL ? NULL : files->first; y != NULL; y = y->next)
         p->county[n++] = beside(l, y->text);

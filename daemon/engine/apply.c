@@ -363,6 +363,22 @@ static enum sw_verdict apply_audit(struct sw_engine *e, const struct sw_envelope
     return SW_VERDICT_ACCEPTED;
 }
 
+/* Records that a login limit was reached. Notifies the county if it is the limit of a network or of
+ * the county ("limit/…"), and not that of one phone. */
+static enum sw_verdict apply_login_limit(struct sw_engine *e, const struct sw_envelope *env)
+{
+    enum sw_verdict verdict = apply_audit(e, env);
+    struct sw_str limit = env->subject;
+    struct sw_webhook hook;
+
+    if (verdict != SW_VERDICT_ACCEPTED || e->ctx.replaying || !sw_str_drop_front(&limit, "limit/"))
+        return verdict;
+    sw_jw_member(sw_webhook_begin(e, &hook, "login.limited"), "limit", limit);
+    sw_notify_county(e, NOTICE_FEED, sw_fill(e, e->rules->wording.text[TEXT_LOGIN_ALERT], NULL, 0),
+                     sw_webhook_end(e, &hook));
+    return verdict;
+}
+
 /* Handles erasure requests and events about erased subjects. Returns true, and sets *verdict, if
  * the input needs no further handling. */
 static bool handle_erased(struct sw_engine *e, const struct sw_envelope *env,
@@ -415,6 +431,7 @@ static const struct handler {
         name, sizeof(name) - 1                                                                     \
     }
     {TYPE("registry."), apply_registry, IS_PREFIX},
+    {TYPE(SW_PAGE "login_limit"), apply_login_limit, 0},
     {TYPE(SW_PAGE), apply_audit, IS_PREFIX},
     {TYPE(SW_HEARTBEAT), apply_heartbeat, 0},
     {TYPE(SW_BATCH_CLOSED), apply_batch, 0},

@@ -114,7 +114,7 @@ static void load_permissions(const struct sw_routing *w, struct sw_role *r,
     enum { OF_A_PLACE = SW_PERMISSION_WORKBENCH | SW_PERMISSION_MANAGE | SW_PERMISSION_EXPORT };
     static const unsigned int usual[] = {0, SW_PERMISSION_WORKBENCH,
                                          SW_PERMISSION_WORKBENCH | SW_PERMISSION_MANAGE,
-                                         SW_PERMISSION_ALL};
+                                         SW_PERMISSION_ALL & ~SW_PERMISSION_AUDIT};
     static const unsigned int most[] = {0, OF_A_PLACE, OF_A_PLACE, SW_PERMISSION_ALL};
 
     r->can = list == NULL && sw_role_is_default(w, r) ? usual[r->of] : 0;
@@ -123,8 +123,10 @@ static void load_permissions(const struct sw_routing *w, struct sw_role *r,
 
         while (sw_permission_names[bit] != NULL && !sw_str_is(y->text, sw_permission_names[bit]))
             bit++;
-        /* Every permission implies access to the workbench, which is where permissions are used. */
-        r->can |= 1U << bit | SW_PERMISSION_WORKBENCH;
+        r->can |= 1U << bit;
+        /* Every permission but auditing works on cases, so it implies seeing them. */
+        if (1U << bit != SW_PERMISSION_AUDIT)
+            r->can |= SW_PERMISSION_WORKBENCH;
         if ((most[r->of] >> bit & 1) == 0)
             sw_diag_add(diag, SW_ERROR, y->at, _("can: %s is for roles of a larger place"),
                         y->text.p);

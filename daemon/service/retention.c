@@ -134,8 +134,24 @@ static void redact_json(struct sw_str json, struct sw_buf *out)
  * same retention period as cases. */
 static void add_purge(struct sw_service *p, struct batch *b)
 {
-    static const char *const of_cases[] = {"reply", "fate",      "tick",        "outage",
-                                           "batch", SW_CASE_ACT, "page.viewed", SW_HEARTBEAT};
+    static const char *const of_cases[] = {"reply",
+                                           "fate",
+                                           "tick",
+                                           "outage",
+                                           "batch",
+                                           SW_CASE_ACT,
+                                           SW_HEARTBEAT,
+                                           "page.viewed",
+                                           "page.command",
+                                           "page.refused",
+                                           "page.login",
+                                           "page.login_failed",
+                                           "page.login_limit",
+                                           "page.device",
+                                           "page.active",
+                                           "page.session_ended",
+                                           "page.totp_used",
+                                           "page.totp_failed"};
     const struct sw_ruleset *rules = sw_engine_rules(p->engine);
     const struct sw_schema *s = sw_ruleset_schema(rules);
     sw_day today = sw_engine_day(p->engine);

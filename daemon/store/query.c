@@ -371,8 +371,9 @@ enum sw_code sw_query_audit(struct sw_query *q, const struct sw_audit_row *like,
                             void (*row)(void *ctx, const struct sw_audit_row *t), void *ctx,
                             struct sw_err *err)
 {
-    struct sw_store_cursor u =
-        sw_query_cursor(q, like->subject.n == 0 ? QUERY_AUDIT : QUERY_AUDIT_OF);
+    struct sw_store_cursor u = sw_query_cursor(q, like->kind.n == 0      ? QUERY_AUDIT_ALL
+                                                  : like->subject.n == 0 ? QUERY_AUDIT
+                                                                         : QUERY_AUDIT_OF);
     struct sw_audit_row t;
     struct sw_str *const text[] = {&t.kind, &t.subject, &t.by, &t.data};
 

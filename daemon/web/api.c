@@ -96,7 +96,7 @@ static void on_reload(void *ctx, struct sw_exchange *x, const struct sw_http_inc
     struct sw_call *call;
 
     request.path = SW_STR("/api/v1/rules/reload");
-    call = sw_http_call_new(s->api, x, &request);
+    call = sw_control_call_new(s->api, x, &request);
     if (call != NULL) {
         call->output = SW_OUTPUT_TABLE;
         sw_call_run(call);

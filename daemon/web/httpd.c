@@ -273,6 +273,15 @@ struct sw_str sw_exchange_from(const struct sw_exchange *x, char out[SW_ADDRESS_
     return sw_peer_address(x->client->fd, out, SW_ADDRESS_SIZE);
 }
 
+uid_t sw_exchange_uid(const struct sw_exchange *x)
+{
+    struct ucred peer;
+    socklen_t n = sizeof(peer);
+
+    return getsockopt(x->client->fd, SOL_SOCKET, SO_PEERCRED, &peer, &n) == 0 ? peer.uid
+                                                                              : (uid_t)-1;
+}
+
 void sw_exchange_set(struct sw_exchange *x, const char *name, const char *value)
 {
     sw_buf_put(&x->headers, name, strlen(name) + 1);

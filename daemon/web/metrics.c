@@ -103,6 +103,23 @@ static void put_backups(struct page *p, const struct sw_api *api)
            h.kit == SW_KIT_CONFIRMED);
 }
 
+static void put_access(struct page *p, const struct sw_access_counts *c)
+{
+    static const char *const limits[SW_LOGIN_LIMITS] = {"phone", "address", "county"};
+
+    family(p, "shouwang_logins", COUNTER, "Logins to the pages, by result.");
+    sample(p, "result", SW_STR("succeeded"), c->logins);
+    sample(p, "result", SW_STR("failed"), c->login_failures);
+    single(p, "shouwang_login_codes", COUNTER, "Login codes sent.", (int64_t)c->codes_sent);
+    family(p, "shouwang_login_limited", COUNTER, "Login requests that a rate limit stopped.");
+    for (size_t i = 0; i < SW_LOGIN_LIMITS; i++)
+        sample(p, "limit", sw_str(limits[i]), c->limited[i]);
+    single(p, "shouwang_access_refused", COUNTER,
+           "Requests refused for lack of a permission or credential.", (int64_t)c->refusals);
+    single(p, "shouwang_audit_skipped", COUNTER, "Audit records left out to protect the disk.",
+           (int64_t)c->records_skipped);
+}
+
 /* Describes a Prometheus metric whose value is read from the 64-bit struct member at `offset`. */
 struct member {
     const char *name;
@@ -389,6 +406,7 @@ void sw_api_metrics(const struct sw_api *api, bool is_openmetrics, struct sw_buf
            api->last_reload_good);
     put_service(&p, api);
     put_backups(&p, api);
+    put_access(&p, &api->access);
     put_intake(&p, api);
     put_county(&p, sw_service_engine(api->service));
     put_feeds(&p, sw_service_engine(api->service));

@@ -4,6 +4,7 @@
  * RFC 9457 problems. The parameter "format" selects JSON (the default), CSV, a workbook or a text
  * table. */
 #include "api_internal.h"
+#include <shouwang/api/audit.h>
 #include <shouwang/api/token.h>
 #include <shouwang/base/url.h>
 #include <shouwang/report/xlsx.h>
@@ -163,9 +164,20 @@ struct sw_call *sw_http_call_new(struct sw_api *api, struct sw_exchange *x,
     return call;
 }
 
-static void on_control_request(void *api, struct sw_exchange *x, const struct sw_http_incoming *in)
+struct sw_call *sw_control_call_new(struct sw_api *api, struct sw_exchange *x,
+                                    const struct sw_http_incoming *in)
 {
     struct sw_call *call = sw_http_call_new(api, x, in);
+
+    if (call != NULL)
+        call->account =
+            sw_audit_local_account(call, sw_exchange_uid(x), sw_exchange_get(x, "X-Sudo-User"));
+    return call;
+}
+
+static void on_control_request(void *api, struct sw_exchange *x, const struct sw_http_incoming *in)
+{
+    struct sw_call *call = sw_control_call_new(api, x, in);
 
     if (call != NULL)
         sw_call_run(call);
@@ -188,10 +200,12 @@ enum sw_status sw_http_admit_token(struct sw_call *call, struct sw_exchange *x)
 static void on_token_request(void *api, struct sw_exchange *x, const struct sw_http_incoming *in)
 {
     struct sw_call *call = sw_http_call_new(api, x, in);
+    char address[SW_ADDRESS_SIZE];
     enum sw_status status;
 
     if (call == NULL)
         return;
+    call->address = sw_arena_str(&call->arena, sw_exchange_from(x, address));
     status = sw_http_admit_token(call, x);
     if (status == SW_STATUS_OK)
         sw_call_run(call);

@@ -41,7 +41,8 @@ is "$(echo "$page" | rule med_oop_12m '.when_changes | .day + " " + .to')" "$(da
     "the day on which the bill leaves the window"
 is "$(echo "$page" | jq -r .household.case.number)" \
     "$(shouwang cases list --json | jq -r 'select(.household == "H100421") | .case')" "its case"
-before=$(status_of .store.position)
+inputs() { db "select count(*) from event where kind = 1 and body not like '%\"page.viewed\"%'"; }
+before=$(inputs)
 text=$(shouwang explain H100421)
 like "$text" "✓ 近12个月自付医疗费过高  holds" "a page for people"
 like "$text" "6000元  >=  5000元  1000元 over" "with the values side by side"
@@ -55,7 +56,7 @@ rest=$(echo "$text" | grep -n '^== the rest' | cut -d: -f1)
 [ "${holds:-0}" -gt 0 ] && [ "$holds" -lt "${rest:-0}" ]
 ok $? "what holds comes first"
 is "$(shouwang explain H100421 --rule med_oop_12m --json | jq '.rules | length')" 1 "one rule alone"
-is "$(status_of .store.position)" "$before" "looking leaves nothing in the log"
+is "$(inputs)" "$before" "looking leaves nothing in the log but its audit record"
 
 # ---- a household with unknown income -------------------------------------------------------------
 page=$(shouwang explain H100422 --json)

@@ -23,18 +23,22 @@ sub login {
 
 # These need the control socket, whatever their rows say.
 my $LOCAL = qr{^(token|db|config|clock)/|^cadre/(login-code|logout)|^household/erase|^gateway/setup
-    |^rules/(reload|rollback)|^event/publish}x;
-# These speak for a person or hand out a credential, so no token may call them.
-my $HUMAN = qr{^case/(act|answer)|^tuning/(propose|approve|decline|revert)|^screen/add};
-sub is_sensitive { $_[0]{permission} =~ /export|tune|audit|settle/ || $_[0]{'x-fresh-login'} }
+    |^rules/(reload|rollback)|^event/publish|^audit/record}x;
+# These speak for a person, hand out a credential or are the auditor's, so no token may call them.
+my $HUMAN = qr{^case/(act|answer)|^tuning/(propose|approve|decline|revert)|^screen/add
+    |^audit/|^totp/}x;
+# These need a code from an authenticator app first, which login.t covers.
+my $TOTP = qr{^totp/reset};
+sub is_sensitive { $_[0]{permission} =~ /export|tune|settle/ || $_[0]{'x-fresh-login'} }
 
-my $ALL = 'desk steer export settle tune audit';
+my $ALL = 'desk steer export settle tune';
 my @callers = (
     {name => 'anonymous', can => '', headers => {}},
     {name => 'cadre', can => '', login('C1')},
     {name => 'team', can => 'desk', has_one_area => 1, login('C2')},
     {name => 'township', can => 'desk steer', has_one_area => 1, login('C3')},
     {name => 'county', can => $ALL, login('C4')},
+    {name => 'auditor', can => 'audit', login('C6')},
     {name => 'token with default rights', can => $ALL, bearer('default'),
      allows => sub { $_[0]{method} eq 'GET' && !is_sensitive($_[0]) }},
     {name => 'token with a wildcard', can => $ALL, bearer('wildcard'),
@@ -64,6 +68,7 @@ sub operations {
 sub may_call {
     my ($caller, $op) = @_;
     return 0 if $op->{permission} eq '' || $op->{name} =~ $LOCAL;
+    return 0 if $op->{name} =~ $TOTP;
     return 0 if $caller->{token} && $op->{name} =~ $HUMAN;
     return $caller->{can} =~ /$op->{permission}/ && (!$caller->{allows} || $caller->{allows}($op));
 }
@@ -132,7 +137,7 @@ sub fault {
     # An operation that the caller has may also call a foreign object unknown, or require its scope.
     return 'admitted' if defined $is_admitted && !$is_admitted && !$is_refused
         && !(may_call($caller, $op) && ($status == 404 || $text =~ /is required/));
-    return 'reveals the other township' if $caller->{can} ne $ALL
+    return 'reveals the other township' if $caller->{can} ne $ALL && $caller->{can} ne 'audit'
         && grep { index($text, $_) >= 0 && index($asked, $_) < 0 } @secrets;
     return $status == 200 ? wrong_type($op, $json->decode($text)) : ();
 }

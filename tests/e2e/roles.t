@@ -10,6 +10,7 @@ pages_config "requests_per_minute: 10000"
 sed -i 's/^silence: {share: 0.1/silence: {share: 0.9/' "$work/rules/messages.yaml"
 start_daemon || exit 1
 two_townships
+add_auditor
 for area in 610999101201 610999102201; do # silences 1 and 2
     shouwang silence add --area $area --until "$(county_date -d '3 days' +%F)" --by 测试 --reason 测试 \
         >/dev/null 2>&1
@@ -20,7 +21,7 @@ is "$(for c in C1 C2 C3 C4; do shouwang cadre areas $c --format json | jq -c '[.
     "[] [610999101201] [610999101000] [610999000000]" "the four people have no area, a village, a township and the county"
 shouwang schema openapi >"$work/openapi.json"
 
-for n in 1 2 3 4; do log_in C$n 1380013800$n; done
+for n in 1 2 3 4 6; do log_in C$n 1380013800$n; done
 token() { shouwang token create "$1" --days 1 --area "${@:2}" >"$work/$1.bearer" 2>/dev/null; }
 mapfile -t by_name < <(jq -r '.paths | to_entries[] | select(.value[]."x-token" == "named") |
     "--allow=" + (.key | ltrimstr("/api/v1/") | gsub("/"; " "))' "$work/openapi.json")
@@ -38,7 +39,8 @@ check() {
     done <"$work/$1.out"
 }
 stored() { db "select count(*) from event where kind = 1 and body not like '%\"page.viewed\"%'
-               and body not like '%\"page.token_command\"%'"; }
+               and body not like '%\"page.token_command\"%' and body not like '%\"page.refused\"%'
+               and body not like '%\"page.active\"%'"; }
 
 before=$(stored)
 check refused

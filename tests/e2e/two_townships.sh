@@ -19,3 +19,12 @@ two_townships() {
     house_lost H100421
     house_lost H200421
 }
+
+add_team_leader() { # add_team_leader NUMBER NAME ROLE: adds cadre CNUMBER, who leads a team of the county
+    {
+        event "cadre-$1" registry.cadre "cadre/C$1" '{"name":"'"$2"'","phone":"1380013800'"$1"'"}'
+        event "team-$1" registry.team "team/TC$1" '{"name":"县里的组","leader":"C'"$1"'","role":"'"$3"'"}'
+        event "post-$1" registry.assignment "assignment/AC$1" '{"area":"610999000000","team":"TC'"$1"'","from":"2026-01-01"}'
+    } | shouwang publish - >/dev/null 2>&1
+}
+add_auditor() { add_team_leader 6 郑审计 auditor; } # C6

@@ -19,7 +19,7 @@ export const people = {
   cadre: ['王建国'], colleague: ['程敬堂'], idle: ['钱多闲'],
   team: ['赵明远', VILLAGE], neighbour: ['李会计', VILLAGE, 'village'],
   town: ['苏慧梦', TOWN], stranger: ['何远山', OTHER_TOWN],
-  county: ['周正', COUNTY], deputy: ['吴晓岚', COUNTY],
+  county: ['周正', COUNTY], deputy: ['吴晓岚', COUNTY], auditor: ['郑审计', COUNTY, 'auditor'],
 };
 export const phoneOf = who => String(13800138001 + Object.keys(people).indexOf(who));
 
@@ -81,7 +81,8 @@ export class County {
 rules: rules
 intake: {router: ["ipc://events"]}
 http: {listen: "127.0.0.1:${gateways}"}
-pages: {listen: "127.0.0.1:${own}", address: "${this.address}", reply_to: "10690000", platform_file: secret, requests_per_minute: 1000000}
+pages: {listen: "127.0.0.1:${own}", address: "${this.address}", reply_to: "10690000", platform_file: secret, requests_per_minute: 1000000,
+  idle_minutes: 720, phone_idle_hours: 720}
 gateways:
   sms: {profile: kannel, params: {base: "http://127.0.0.1:${gateway.address().port}", our_base: "http://127.0.0.1:${gateways}"}, secrets: {password_file: secret}}
 `);
@@ -188,7 +189,7 @@ gateways:
 
   async login(who) { // returns a session for ask()
     const answer = await this.ask({}, '/login', { phone: phoneOf(who), code: await this.codeFor(who) });
-    const headers = { cookie: answer.headers['set-cookie'][0].split(';')[0] };
+    const headers = { cookie: answer.headers['set-cookie'].find(cookie => cookie.startsWith('__Host-sw=')).split(';')[0] };
     return { headers, token: (await this.ask({ headers }, '/my')).text.match(/data-token="(\w+)"/)[1] };
   }
 }

@@ -196,11 +196,11 @@ await test('names are never markup', async () => {
   }
 });
 
-await test('logged out, nothing is left on the phone', async () => {
+await test('logged out, only the mark of a known device is left on the phone', async () => {
   await tap(page, '退出');
   await tap(page, '在这里退出');
   await sees(page, '给我发验证码');
-  assert.deepEqual([await page.context().cookies(), await page.evaluate(() => localStorage.length)], [[], 0]);
+  assert.deepEqual([(await page.context().cookies()).map(cookie => cookie.name), await page.evaluate(() => localStorage.length)], [['__Host-sw-browser'], 0]);
 });
 
 await test('the script is ES5, and no console had anything to say', async () => {

@@ -2,7 +2,7 @@
 // would not. Every role is tried against every operation by a test that is generated from the table.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
+import { createHash, randomUUID } from 'node:crypto';
 import fs from 'node:fs';
 import { COUNTY, County, OTHER_TOWN, TOWN, VILLAGE, phoneOf, top, until } from './county.js';
 import { done, note, test } from './tap.js';
@@ -11,12 +11,12 @@ const county = await new County().open();
 const status = async (...request) => (await county.ask(...request)).status;
 const N = await county.collapse('H1000');
 const as = { nobody: {} };
-for (const who of ['cadre', 'colleague', 'neighbour', 'team', 'town', 'stranger', 'county']) as[who] = await county.login(who);
+for (const who of ['cadre', 'colleague', 'neighbour', 'team', 'town', 'stranger', 'county', 'auditor']) as[who] = await county.login(who);
 const pass = (await county.ask(as.town, '/api/v1/screen/add', { area: TOWN })).json.link.split('#')[1];
 as.screen = { headers: { authorization: `Bearer ${pass}` } };
 
-const PEOPLE = 'cadre colleague neighbour team town stranger county', ALL = `${PEOPLE} nobody screen`;
-const DESK = 'team town stranger county', HERE = 'team town county', STEER = 'town county';
+const PEOPLE = 'cadre colleague neighbour team town stranger county auditor', ALL = `${PEOPLE} nobody screen`;
+const DESK = 'team town stranger county', HERE = 'team town county', STEER = 'town county', OFFICE = `${DESK} auditor`;
 const api = path => encodeURI(`/api/v1/${path}`);
 const command = (who, path, args) => [who, api(path), args];
 const isRefusal = status => [401, 403, 404].includes(status);
@@ -30,14 +30,16 @@ const table = [
   [`cadre ${HERE}`, `/c/${N}`], [`cadre ${HERE}`, `/story/${N}`],
   [`cadre ${HERE}`, `/c/${N}`, { act: 'acknowledged' }], [`cadre ${HERE}`, '/my', { case: `${N}.1.open` }],
   [STEER, `/c/${N}`, { act: 'remind' }],
-  [DESK, '/desk'],
+  [OFFICE, '/desk'], [OFFICE, '/totp'], [OFFICE, '/totp', { code: '1' }],
   ...Object.entries({
-    [DESK]: ['workbench/session', 'workbench/map', 'workbench/cases', 'household/unowned', 'cadre/unreachable', 'silence/list'],
+    [OFFICE]: ['workbench/session'],
+    auditor: ['audit/list?kind=viewed', 'audit/export?from=2026-01-01'],
+    [DESK]: ['workbench/map', 'workbench/cases', 'household/unowned', 'cadre/unreachable', 'silence/list'],
     [HERE]: [`workbench/timeline?case=${N}`, `workbench/cases?area=${VILLAGE}`, `explain?case=${N}`, `case/proof?case=${N}`, `report/month?month=2026-11&area=${VILLAGE}`],
     [STEER]: [`report/stats?group_by=rule&from=2026-01&area=${TOWN}`, `silence/preview?area=${VILLAGE}&until=2026-11-20`],
     'town stranger county': ['screen/list'],
     county: ['storm/list', 'event/imported', 'match/list', 'event/pending', 'feed/list', 'warning/list', 'reply/list', 'message/dead', 'workbench/search?text=张德福',
-      'audit/list?kind=viewed', 'tuning/show', 'tuning/preview', 'workbench/export', 'event/rejected', 'report/month?month=2026-11', 'report/stats?from=2026-01&area=6109'],
+      'opinion/list', 'tuning/show', 'tuning/preview', 'workbench/export', 'event/rejected', 'report/month?month=2026-11', 'report/stats?from=2026-01&area=6109'],
     '': ['why?id=H1000', 'case/show?case=100', 'household/list', 'nothing', 'workbench/timeline?case=99999'],
   }).flatMap(([who, paths]) => paths.map(path => [who, api(path)])),
   command(HERE, 'case/act', { case: N, act: 'acknowledged' }),
@@ -56,7 +58,7 @@ await test('each role by each path: what is not allowed is refused, and reveals 
   const wrong = [];
   for (const [allowed, url, form] of table) {
     for (const who of ALL.split(' ')) {
-      const { status, text } = await county.ask(as[who], url, form);
+      const { status, text } = await county.ask(url === '/logout' && as[who].token ? await county.login(who) : as[who], url, form);
       const isRefused = isRefusal(status);
       if (status >= 500 || isRefused === allowed.split(' ').includes(who) || (isRefused && /石桥|张[*德]/.test(text))) wrong.push(`${who} ${url}: ${status}`);
     }
@@ -100,12 +102,12 @@ await test('each look is kept, once an hour, and shown to the cadre', async () =
 
 await test('another host, origin, token, cookie or author', async () => {
   const number = await county.collapse('H1001'), answer = [`/c/${number}`, { act: 'helped' }];
-  const [id, time, signature] = as.cadre.headers.cookie.split('.');
+  const own = as.cadre.headers.cookie;
   assert.equal(await status(as.cadre, ...answer, { host: 'evil.example' }), 421);
   for (const origin of ['https://evil.example', 'null', `${county.address}0`]) assert.equal(await status(as.cadre, ...answer, { origin }), 403);
   for (const token of ['', as.team.token]) assert.equal(await status({ ...as.cadre, token }, ...answer), 403);
-  for (const cookie of [`__Host-sw=${btoa('county')}.${time}.${signature}`, `${id}.${time - 1}.${signature}`, `${id}.${time}.`, `${id}.${time}`,
-    `${id}.-9223372036854775808.x`, '__Host-sw=', `__Host-sw=.${time}.`, ';;=']) assert.equal(await status({}, '/my', null, { cookie }), 403, cookie);
+  for (const cookie of [own.slice(0, -1), `${own}0`, `__Host-sw=${'0'.repeat(32)}`, own.replace('__Host-', ''), own.replace('sw=', 'sw-browser='),
+    '__Host-sw=', ';;=']) assert.equal(await status({}, '/my', null, { cookie }), 403, cookie);
   const viaApi = [api('case/act'), { case: number, act: 'helped' }];
   assert.equal(await status(as.team, ...viaApi, { origin: 'https://evil.example' }), 403);
   for (const token of ['', as.cadre.token]) assert.equal(await status({ ...as.team, token }, ...viaApi), 403);
@@ -180,7 +182,7 @@ await test('garbage in any field of any path harms nothing', async () => {
       ...operations.flatMap(([path, names, args]) => names.split(' ').map(name => args ? [api(path), { ...args, [name]: value }]
         : [`${api(path)}${path.includes('?') ? '&' : '?'}${new URLSearchParams({ [name]: value })}`])),
     ];
-    for (const request of requests) assert.ok(await status(as.county, ...request) < 500, JSON.stringify(request));
+    for (const request of requests) assert.ok(await status(request[0].startsWith('/logout') ? await county.login('county') : request[0].includes('audit/') ? as.auditor : as.county, ...request) < 500, JSON.stringify(request));
   }
 });
 
@@ -201,7 +203,7 @@ await test('a code: once, five tries, ten minutes, three an hour; strangers read
   let code = await county.codeFor('deputy');
   const { headers } = await attempt(code, '//evil.example');
   assert.equal(headers.location, '/');
-  assert.match(headers['set-cookie'][0], /^__Host-sw=.*HttpOnly; SameSite=Lax; Secure$/);
+  assert.match(headers['set-cookie'].join('\n'), /^__Host-sw=.*HttpOnly; SameSite=Lax; Secure$/m);
   assert.equal((await attempt(code)).status, 403);
   code = await county.codeFor('deputy');
   for (let i = 0; i < 5; i++) await attempt('1');
@@ -218,10 +220,10 @@ await test('a code: once, five tries, ten minutes, three an hour; strangers read
 });
 
 await test('a platform says who it is, with a signature that is new and its own', async () => {
-  const signed = (uid, time = county.now, token = 'geheim') => ({
+  const signed = (uid, time = county.now, token = 'geheim', nonce = randomUUID()) => ({
     headers: {
-      'x-tif-uid': uid, 'x-tif-timestamp': time, 'x-tif-nonce': 'n', 'x-tif-ext': '{}',
-      'x-tif-signature': createHash('sha256').update(`${time}${token}n,${uid},,{}${time}`).digest('hex').toUpperCase(),
+      'x-tif-uid': uid, 'x-tif-timestamp': time, 'x-tif-nonce': nonce, 'x-tif-ext': '{}',
+      'x-tif-signature': createHash('sha256').update(`${time}${token}${nonce},${uid},,{}${time}`).digest('hex').toUpperCase(),
     },
   });
   assert.equal((await county.ask(signed(phoneOf('town')), api('workbench/session'))).json.name, '苏慧梦');
@@ -237,6 +239,8 @@ await test('people.yaml gives and takes rights', async () => {
   await assert.rejects(county.tool('check', 'rules'));
   county.edit('rules/people.yaml', 'can: [tune]', 'can: [export]');
   await county.tool('reload');
+  assert.equal(await status(as.town, api('screen/list')), 401, 'a lost permission ends the login');
+  as.town = await county.login('town');
   assert.equal(await status(as.town, api('screen/list')), 403);
   assert.deepEqual([(await county.ask(await county.login('town'), api('workbench/export'))).json.total > 0,
     (await county.ask(await county.login('stranger'), api('workbench/export'))).text.includes('石桥')], [true, false]);

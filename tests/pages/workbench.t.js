@@ -223,11 +223,14 @@ await test('a red warning of an unknown kind is shown until somebody has reviewe
 await test('departments, letters, the report, who looked', async () => {
   await open('overview');
   await county.reply('colleague', '路断了车进不去咋个整');
-  for (const name of ['letters', 'traces', 'feeds']) {
+  for (const name of ['letters', 'opinions', 'feeds']) {
     await open(name);
-    if (name === 'traces') await sees(row('导出：个案'), '周正');
     await inspect(page, name);
   }
+  const auditor = await visit(county, 'auditor', '/desk#traces?kind=viewed', { width: 1440 });
+  await sees(auditor.getByRole('row').filter({ hasText: '导出：个案' }).first(), '周正');
+  await inspect(auditor, 'traces');
+  await auditor.context().close();
   assert.ok((await saved('导出全部没收下的')).length > (await saved('导出')).length);
   await open('letters');
   await say(row('路断了'), '办完了', '已回电话');
@@ -307,7 +310,7 @@ await test('the first visit is 60 kB at most, with its data', async () => {
 await test('names are never markup', async () => {
   await county.publish(['registry.area', `area/${VILLAGE}`, { name: EVIL, parent: TOWN }], ['registry.cadre', 'cadre/county', { name: EVIL, phone: phoneOf('county') }]);
   await page.reload();
-  for (const name of ['overview', `case/${numbers[1]}`, 'traces']) {
+  for (const name of ['overview', `case/${numbers[1]}`, 'opinions']) {
     await open(name);
     await sees(page.locator('main'), EVIL);
   }

@@ -449,6 +449,13 @@ static void text_from_stranger(struct generator *g)
     emit(g, "reply 1590000000%u \"%s\" " OTHER_FAMILY "\n", below(g, 10), text);
 }
 
+static void reach_login_limit(struct generator *g)
+{
+    static const char *const subjects[] = {"limit/address", "limit/county", "cadre/C1"};
+
+    emit(g, "event page.login_limit %s by=anonymous address=192.0.2.7\n", PICK(g, subjects));
+}
+
 static void handle_listed_reply(struct generator *g)
 {
     uint32_t newest = engine(g)->replies->last_number;
@@ -718,6 +725,7 @@ static const struct {
     {change_gateway, 2},
     {handle_dead_letters, 2},
     {report_backup_trouble, 1},
+    {reach_login_limit, 1},
 };
 
 void generate_step(struct generator *g, unsigned steps_left)

@@ -3,8 +3,8 @@
 #include <shouwang/api/audit.h>
 #include <shouwang/api/daemon.h>
 
-/* Looks up the cadre that the argument "cadre" names and stores that person in call->viewer, so
- * that the audit record carries the cadre's id. Fails if there is none or, with `needs_duties`, if
+/* Looks up the cadre that the argument "cadre" names and stores that person in call->viewer.
+ * Fails if there is none or, with `needs_duties`, if
  * the cadre is not responsible for a household or an area today. */
 static enum sw_status find_cadre(struct sw_call *call, bool needs_duties)
 {
@@ -34,7 +34,8 @@ static enum sw_status cadre_login_code(struct sw_call *call)
     if (status != SW_STATUS_OK)
         return status;
     code = call->api->issue_login_code(call->api->pages, cadre->phone, cadre->now);
-    sw_audit_add(call, "code", sw_audit_phone(call, cadre->phone), NULL);
+    sw_audit_add(call, "code", sw_audit_phone(call, cadre->phone),
+                 SW_OBJECT(call, {"cadre", cadre->id}));
     sw_jw_member(&call->w, "code", sw_str(code));
     fprintf(call->text, _("%.*s/  %s, phone %s, code %s (for 10 minutes)\n"),
             SW_STR_ARG(call->api->config->pages.address), cadre->name.p, cadre->phone.p, code);
@@ -50,7 +51,8 @@ static enum sw_status cadre_logout(struct sw_call *call)
     if (status != SW_STATUS_OK)
         return status;
     call->api->revoke_login_code(call->api->pages, call->viewer->phone);
-    sw_audit_add(call, "logout", sw_audit_phone(call, call->viewer->phone), NULL);
+    sw_audit_add(call, "logout", sw_audit_phone(call, call->viewer->phone),
+                 SW_OBJECT(call, {"cadre", call->viewer->id}));
     fprintf(call->text, _("%s is logged out everywhere\n"), call->viewer->name.p);
     return SW_STATUS_OK;
 }

@@ -1,5 +1,4 @@
-/* screen.c - operations on audit records, and on the passes of wall screens, which are stored as
- * audit records.
+/* screen.c - operations on the passes of wall screens, which are stored as audit records.
  *
  * A pass shows the totals of one area and no personal data, and is valid until it is revoked. The
  * log holds only its id, "pass/ID". The signature of that id appears only in the screen's link. */
@@ -8,42 +7,7 @@
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/utf8.h>
 
-enum { PASSES_PER_DAY = 50, LABEL_CHARACTERS = 30, RECORDS_PER_PAGE_MAX = 1000 };
-
-void sw_audit_put(struct sw_call *call, const struct sw_audit_row *record, struct sw_jw *w)
-{
-    struct sw_str name = sw_cadre_name(sw_call_engine(call), record->by);
-
-    sw_jw_object(w);
-    sw_jw_member_int(w, "seq", record->seq);
-    sw_jw_member(w, "at", sw_call_local_minute(call, record->at));
-    sw_jw_member(w, "who", name.n > 0 ? name : record->by);
-    sw_jw_flag(w, "is_own", sw_str_eq(record->by, sw_call_viewer(call)->id));
-    sw_jw_member(w, "subject", record->subject);
-    sw_jw_key(w, "data");
-    sw_jw_raw(w, record->data);
-    sw_jw_end(w);
-}
-
-/* Lists the audit records of one kind, newest first. The paging cursor is the log position of the
- * previous page's last record, so that every page is one index lookup. There is deliberately no
- * filter by author: the records must not serve to rank staff. */
-static enum sw_status audit_list(struct sw_call *call)
-{
-    uint32_t limit = call->limit < RECORDS_PER_PAGE_MAX ? call->limit : RECORDS_PER_PAGE_MAX;
-    const struct sw_audit_row *records =
-        sw_audit_find(call, sw_arg(call, "kind").p, sw_arg(call, "subject"),
-                      sw_arg_number(call, "cursor", 0), limit + 1);
-
-    for (uint32_t i = 0; i < limit && records[i].seq != 0; i++)
-        sw_audit_put(call, &records[i], &call->rows);
-    if (records[limit].seq != 0)
-        sw_jw_member(&call->w, "next_cursor",
-                     sw_arena_printf(&call->arena, "%lld", (long long)records[limit - 1].seq));
-    return SW_STATUS_OK;
-}
-
-/* ---- passes ------------------------------------------------------------------------------- */
+enum { PASSES_PER_DAY = 50, LABEL_CHARACTERS = 30 };
 
 static struct sw_str area_of(struct sw_call *call, const struct sw_audit_row *pass)
 {
@@ -131,21 +95,6 @@ static enum sw_status screen_revoke(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-static void format_data(const struct sw_json *row, struct sw_buf *out)
-{
-    for (const struct sw_json *m = sw_json_first(row, "data"); m != NULL; m = m->next) {
-        if (!sw_str_is(m->key, "by"))
-            sw_buf_printf(out, "%s%.*s", out->n > 0 ? " " : "", SW_STR_ARG(m->text));
-    }
-}
-
-static const struct sw_column record_columns[] = {
-    {.key = "at", "时间", "TIME"},
-    {.key = "who", "谁", "BY"},
-    {.key = "subject", "对象", "SUBJECT"},
-    {.key = "data", "内容", "DETAILS", .formatter = format_data},
-};
-
 const struct sw_operation sw_screen_operations[] = {
     {
         .name = "screen list",
@@ -154,7 +103,7 @@ const struct sw_operation sw_screen_operations[] = {
         .permission = SW_PERMISSION_MANAGE,
         .filters_by_area = true,
         .handler = screen_list,
-        SW_COLUMNS(record_columns),
+        SW_COLUMNS(sw_audit_columns),
     },
     {
         .name = "screen add",
@@ -181,21 +130,6 @@ const struct sw_operation sw_screen_operations[] = {
         .permission = SW_PERMISSION_MANAGE,
         .filters_by_area = true,
         .handler = screen_revoke,
-    },
-    {
-        .name = "audit list",
-        .summary = N_("List audit records, such as views of cases, newest first"),
-        .args = SW_ARGS(
-            {"kind", "KIND", N_("the kind of record"),
-             .choices = "viewed|opinion|code|logout|assigned|pass|pass_ended|proposed|declined|"
-                        "token|token_revoked|token_command",
-             .is_required = true, .is_positional = true},
-            {"subject", "SUBJECT", N_("only records about this object, such as case/107"),
-             .type = SW_ARG_TEXT}),
-        .example = "viewed --subject case/100",
-        .permission = SW_PERMISSION_AUDIT,
-        .handler = audit_list,
-        SW_COLUMNS(record_columns),
     },
     {NULL},
 };

@@ -34,7 +34,7 @@ enum sw_token_access sw_token_access(const struct sw_operation *op)
      * is among them because the lists of problems to resolve hold phone numbers, free text and
      * parts of identity numbers. */
     const unsigned int sensitive =
-        SW_PERMISSION_EXPORT | SW_PERMISSION_TUNE | SW_PERMISSION_AUDIT | SW_PERMISSION_RESOLVE;
+        SW_PERMISSION_EXPORT | SW_PERMISSION_TUNE | SW_PERMISSION_RESOLVE;
 
     if (op->permission == 0 || op->place == SW_RUNS_LOCALLY || op->refuses_tokens ||
         op->needs_person ||
@@ -146,6 +146,7 @@ enum sw_status sw_token_authenticate(struct sw_call *call, struct sw_str text)
     if (t.state == NULL || !sw_is_same_secret(t.hash, hash_of(call, &t, secret)))
         return sw_call_fail(call, SW_STATUS_UNAUTHORIZED,
                             _("a valid API token is required: Authorization: Bearer TOKEN"));
+    call->account = subject_of(call, t.name);
     if (strcmp(t.state, "valid") != 0)
         return sw_call_fail(call, SW_STATUS_UNAUTHORIZED, _("this token is expired or revoked"));
     /* After a restore, refuse all tokens until messages are released. The backup lacks later
@@ -300,9 +301,9 @@ const struct sw_operation sw_token_operations[] = {
         .name = "token create",
         .summary = N_("Create an API token for another system, and print it once"),
         .details = N_(
-            "No wildcard covers exports, parameters, audit records or the county office's own "
+            "No wildcard covers exports, parameters or the county office's own "
             "lists and commands, such as replies and storms; name each of these. A token can never "
-            "answer for a cadre, change parameters or create tokens."),
+            "answer for a cadre, change parameters, read audit records or create tokens."),
         .args = SW_ARGS(NAME,
                         {"area", "AREA", N_("the full code or name of the area that it may access"),
                          .kind = "area", .is_required = true},

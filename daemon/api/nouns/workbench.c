@@ -184,7 +184,7 @@ const struct sw_operation sw_workbench_operations[] = {
                       "X-CSRF-Token of every command."),
         .example = "",
         .kind = SW_OP_DOCUMENT,
-        .permission = SW_PERMISSION_WORKBENCH,
+        .permission = SW_PERMISSION_WORKBENCH | SW_PERMISSION_AUDIT,
         .filters_by_area = true,
         .handler = workbench_session,
     },

@@ -7,6 +7,7 @@
  * (reassign.c). At every moment a case has one owner, or is on the county's list of cases without
  * one. */
 #include "engine/cases/cases_internal.h"
+#include <shouwang/rules/permission.h>
 
 /* The most cadres to try when an absent cadre's stand-in is absent too, and so on. */
 enum { STAND_INS_MAX = 4 };
@@ -161,6 +162,9 @@ bool sw_works_as(const struct sw_engine *e, uint32_t subject, uint8_t role, uint
 {
     struct sw_search s = sw_search_for(e, subject, role);
 
+    /* An auditor has no part in any case. */
+    if (s.role->can == SW_PERMISSION_AUDIT && !sw_role_is_default(&e->rules->routing, s.role))
+        return false;
     while (sw_search_next(e, &s)) {
         if (s.cadre == cadre || sw_stands_in(e, s.cadre) == cadre)
             return true;

@@ -36,6 +36,10 @@ static const char closed_cases[] =
     "SELECT number, causes FROM cases WHERE state = 'closed' AND updated < ?1"
     " AND length(salt) > 0 AND number NOT IN (SELECT number FROM sent WHERE number IS NOT NULL)"
     " ORDER BY number LIMIT ?2";
+/* Deletes expired audit records of access. Other kinds, such as tokens, stay in force. */
+static const char drop_access_records[] =
+    "DELETE FROM trace WHERE kind IN ('viewed', 'command', 'refused', 'login', 'login_failed',"
+    " 'login_limit', 'device', 'active', 'session_ended', 'totp_used', 'totp_failed') AND at < ?1";
 static const char *const statements[STATEMENTS] = {
     [OLD] = "SELECT seq, now, CASE WHEN kind = 1 AND body <> '' THEN json_extract(body, '$.type')"
             " WHEN kind = 2 THEN 'reply' WHEN kind = 3 THEN 'fate' WHEN kind = 4 AND seq <>"
@@ -46,7 +50,7 @@ static const char *const statements[STATEMENTS] = {
     [DROP_OWN] = "DELETE FROM own_event WHERE type = ?1 AND at < ?2",
     /* Deletes rejected inputs that are too old to be retried. */
     [DROP_REFUSED] = "DELETE FROM rejected WHERE at < ?1",
-    [DROP_VIEWS] = "DELETE FROM trace WHERE kind = 'viewed' AND at < ?1",
+    [DROP_VIEWS] = drop_access_records,
     [COUNT] = count_purged,
     [CASES] = closed_cases,
     [CASE_SET] = "UPDATE cases SET name = '', causes = ?2, salt = x'' WHERE number = ?1",
@@ -172,7 +176,7 @@ static enum sw_code redact_cases(struct sw_db *db, struct sw_purge *w, struct sw
 /* ---- one slice ---------------------------------------------------------------------------- */
 
 /* Deletes expired rows outside the log: rejected inputs, the engine's own events, and audit records
- * of page views. */
+ * of access. */
 static enum sw_code drop_others(struct sw_db *db, struct sw_purge *w, struct sw_err *err)
 {
     struct sw_store_cursor u = sw_db_cursor(db, DROP_REFUSED);

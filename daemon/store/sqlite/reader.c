@@ -61,7 +61,7 @@ struct reader {
                           " ORDER BY id DESC LIMIT ?6"
 #define TASK_COLUMNS "SELECT household, area, rule, text, opened, closed FROM task"
 #define AUDIT(which)                                                                               \
-    "SELECT seq, at, kind, subject, person, data FROM trace WHERE kind = ?1 AND " which            \
+    "SELECT seq, at, kind, subject, person, data FROM trace WHERE " which                          \
     " AND seq < ?3 ORDER BY seq DESC LIMIT ?4"
 #define RECORD(which)                                                                              \
     "SELECT id, number, at, kind, actor, text, seq, data, hash, link, content,"                    \
@@ -130,8 +130,9 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_ACTIVATIONS] = "SELECT number, seq, at, digest, version, origin, person, reason, preview"
                           " FROM activation WHERE number < ?1 ORDER BY number DESC LIMIT ?2",
     [QUERY_ACTIVATION] = "SELECT coalesce(max(number), 0) FROM activation WHERE seq <= ?1",
-    [QUERY_AUDIT] = AUDIT("1"),
-    [QUERY_AUDIT_OF] = AUDIT("subject = ?2"),
+    [QUERY_AUDIT] = AUDIT("kind = ?1"),
+    [QUERY_AUDIT_OF] = AUDIT("kind = ?1 AND subject = ?2"),
+    [QUERY_AUDIT_ALL] = AUDIT("kind NOT IN ('active', 'platform_clock')"),
     [QUERY_META] = "SELECT value FROM meta WHERE name = ?1",
     [QUERY_HOLD] = "SAVEPOINT look",
     [QUERY_RELEASE] = "RELEASE look",

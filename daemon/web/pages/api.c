@@ -17,7 +17,6 @@ static enum sw_status authenticate(struct sw_request *r, struct sw_call *call)
         !sw_is_same_secret(sw_exchange_get(r->x, "X-CSRF-Token"), sw_call_csrf_token(call)))
         return sw_call_fail(call, SW_STATUS_FORBIDDEN,
                             _("this page was opened under another login; open it again"));
-    call->has_fresh_login = r->login_age <= FRESH_LOGIN;
     return SW_STATUS_OK;
 }
 

@@ -1,152 +1,34 @@
-/* login.c - login with a phone number and a six-digit code that is sent by SMS.
+/* login.c - login with a phone number and a code that is sent by SMS, its rate limits, and log-out.
  *
- * Codes are kept only in memory and bypass the log and the outbox. An unregistered number gets the
- * same response as a registered one. No GET request uses up a code, because link previews and virus
- * scanners open every link before the user does. */
+ * Each browser has a random secret in a cookie. A browser in which a user has logged in before is a
+ * known device for that user, and has allowances of its own (OWASP's "device cookies"). All other
+ * browsers share one set of allowances per phone, per network and for the county. Strangers can
+ * therefore use up only the latter.
+ *
+ * An unregistered number gets the same response as a registered one. No GET request uses up a code,
+ * because link previews and virus scanners open every link before the user does. */
 #include "request.h"
-#include <shouwang/base/crypt.h>
 #include <shouwang/base/log.h>
-#include <shouwang/base/number.h>
-#include <shouwang/delivery/sender.h>
 #include <shouwang/model/registry.h>
-#include <stdio.h>
-#include <stdlib.h>
 
-#define CODE_LIFETIME (10 * MINUTE)
-enum { TRIES = 5, TEXTS_PER_HOUR = 3, TEXTS_PER_DAY = 10 };
+#define DEVICE_LIFETIME (365 * SW_DAY)
+enum { TEXTS_PER_HOUR = 3, TEXTS_PER_DAY = 10, FAILURES_PER_DAY = 10 };
+/* A network and the county may leave this many codes unused for each failure that they are
+ * allowed. */
+enum { TEXTS_PER_FAILURE = 2 };
 
-/* The login state of a cadre's phone that has requested a code since the daemon started. */
-struct sw_login {
-    struct sw_login *next;
-    char phone[SW_PHONE_SIZE], code[8], id[16];
-    sw_time made;
-    int tries; /* how many more attempts to enter the login code are allowed */
-    /* the times at which the latest login codes were sent to this phone, newest first */
-    sw_time sent[TEXTS_PER_DAY];
-    /* the text of the SMS with the login code while it is being sent; otherwise empty */
-    struct sw_buf text;
-    size_t channel; /* index of the SMS channel over which the last login code was sent */
-    struct sw_message_row message;
+/* One posted login form. */
+struct attempt {
+    struct sw_request *r;
+    struct sw_call *call;
+    char phone[SW_PHONE_SIZE]; /* the number as typed */
+    struct sw_viewer user;
+    bool is_registered;
+    struct sw_str browser; /* the secret in the browser's cookie */
+    bool is_known;         /* the user has logged in with this browser before */
 };
 
-static struct sw_login *login_of(struct sw_pages *p, struct sw_str phone)
-{
-    struct sw_login *l = p->logins;
-
-    while (l != NULL && !sw_str_is(phone, l->phone))
-        l = l->next;
-    if (l != NULL)
-        return l;
-    l = sw_calloc(1, sizeof(*l));
-    snprintf(l->phone, sizeof(l->phone), "%s", phone.p);
-    l->next = p->logins;
-    p->logins = l;
-    return l;
-}
-
-void sw_logins_free(struct sw_pages *p)
-{
-    while (p->logins != NULL) {
-        struct sw_login *l = p->logins;
-
-        p->logins = l->next;
-        sw_buf_free(&l->text);
-        free(l);
-    }
-}
-
-static bool is_within(sw_time then, sw_time now, sw_time span)
-{
-    return now - then < span && then - now < span;
-}
-
-static bool is_code_valid(const struct sw_login *l, sw_time now)
-{
-    return l->tries > 0 && is_within(l->made, now, CODE_LIFETIME);
-}
-
-/* Creates a login code, or extends one that is still valid, because the first SMS may only be
- * delayed. */
-static void make_code(struct sw_login *l, sw_time now)
-{
-    uint64_t dice;
-
-    if (!is_code_valid(l, now)) {
-        sw_random(&dice, sizeof(dice));
-        snprintf(l->code, sizeof(l->code), "%06u", (unsigned int)(dice % 1000000));
-        l->tries = TRIES;
-    }
-    l->made = now;
-}
-
-static void on_sent(void *ctx, const struct sw_outcome *outcome)
-{
-    struct sw_login *l = ctx;
-
-    /* Log only the class of the failure, because the gateway's error text might quote the login
-     * code. */
-    if (outcome->answer != SW_ANSWER_ACCEPTED)
-        sw_log(SW_LOG_WARN, "pages", "a code was not sent; `shouwang cadre login-code` prints one",
-               "class=%s", outcome->class);
-    sw_buf_free(&l->text);
-}
-
-/* Chooses the gateway over which to send a login code. A second request while the code is still
- * valid means that the first SMS did not arrive, so the next channel is used. */
-static const struct sw_gateway *gateway_for(struct sw_request *r, struct sw_login *l)
-{
-    const struct sw_ruleset *rules = sw_engine_rules(sw_call_engine(r->call));
-
-    if (!is_code_valid(l, r->now) || sw_ruleset_channel(rules, ++l->channel) == NULL)
-        l->channel = 0;
-    return sw_gateway_find(r->pages->api->gateways, sw_ruleset_channel(rules, l->channel)->gateway);
-}
-
-static void send_code(struct sw_request *r, struct sw_login *l)
-{
-    const struct sw_gateway *gw = gateway_for(r, l);
-    const struct sw_message_row *message = &l->message;
-    uint32_t dice;
-
-    if (gw == NULL || l->text.n > 0 || is_within(l->sent[TEXTS_PER_HOUR - 1], r->now, HOUR) ||
-        is_within(l->sent[TEXTS_PER_DAY - 1], r->now, DAY))
-        return;
-    memmove(l->sent + 1, l->sent, sizeof(l->sent) - sizeof(l->sent[0]));
-    l->sent[0] = r->now;
-    make_code(l, r->now);
-    sw_login_text(sw_call_engine(r->call), sw_str(l->code), &l->text);
-    sw_random(&dice, sizeof(dice));
-    /* Give the SMS a random id that no stored message has, so that its delivery report matches
-     * nothing. */
-    snprintf(l->id, sizeof(l->id), "0-%u", dice >> 8);
-    l->message = (struct sw_message_row){.id = sw_str(l->id),
-                                         .kind = SW_STR("login"),
-                                         .gateway = sw_gateway_name(gw),
-                                         .to = sw_str(l->phone),
-                                         .body = sw_buf_view(&l->text),
-                                         .created = r->now,
-                                         .expires = r->now + CODE_LIFETIME};
-    /* Pass the current gateways before each send, because a reload replaces them. */
-    sw_sender_use(r->pages->sender, r->pages->api->gateways);
-    sw_sender_send(r->pages->sender, gw, &message, 1, on_sent, l);
-}
-
-static bool check_code(struct sw_login *l, struct sw_str typed, sw_time now)
-{
-    char digits[SW_NUMBER_SIZE];
-    bool is_right = is_code_valid(l, now) &&
-                    sw_is_same_secret(sw_number_normalise(typed, digits), sw_str(l->code));
-
-    if (!is_right && l->tries == 1)
-        sw_log(SW_LOG_WARN, "pages", "a code was guessed at until it was void", NULL);
-    l->tries = is_right || l->tries == 0 ? 0 : l->tries - 1;
-    return is_right;
-}
-
-/* ---- the page ----------------------------------------------------------------------------- */
-
-/* Returns `to` if it is a path on this server, and otherwise "/". This prevents open redirects. */
-static struct sw_str safe_return_path(struct sw_str to)
+struct sw_str sw_return_path(struct sw_str to)
 {
     static const char plain[] =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789/#?=&%_-";
@@ -162,7 +44,7 @@ static enum sw_status show_form(struct sw_request *r, int status, const char *sa
     r->status = status;
     sw_jw_member(&r->call->w, "says", sw_str(says));
     r->page = "phone/login.html";
-    sw_jw_member(&r->call->w, "to", safe_return_path(to));
+    sw_jw_member(&r->call->w, "to", sw_return_path(to));
     sw_jw_member(&r->call->w, "phone", sw_str(phone));
     sw_jw_member(&r->call->w, "known", r->viewer.phone);
     return SW_STATUS_OK;
@@ -180,55 +62,207 @@ enum sw_status sw_get_login(struct sw_request *r)
     return show_form(r, 200, "", sw_field(r, "to"), "");
 }
 
-enum sw_status sw_post_login(struct sw_request *r)
-{
-    struct sw_str code = sw_field(r, "code");
-    struct sw_str to = sw_field(r, "to");
-    struct sw_login *l = NULL;
-    char phone[SW_PHONE_SIZE];
-    struct sw_viewer user;
+/* ---- limits ------------------------------------------------------------------------------- */
 
-    if (!sw_phone_read(sw_field(r, "phone"), phone))
-        return show_form(r, 422, "手机号是11位数字，请再看一看。", to, "");
-    if (sw_viewer_find(sw_call_engine(r->call), sw_str(phone), r->now, &r->call->arena, &user))
-        l = login_of(r->pages, user.phone);
-    if (code.n == 0 && l != NULL && !sw_phone_is_lost(r->call, &user))
-        send_code(r, l);
-    if (code.n == 0)
-        return show_form(r, 200, "这个号码要是登记过，验证码马上就到，10分钟内有效。", to, phone);
-    if (l == NULL || !check_code(l, code, r->now))
-        return show_form(r, 403, "验证码不对，或者已经过期。", to, phone);
-    r->viewer = user;
-    sw_session_write(r);
-    return sw_redirect(r, safe_return_path(to).p);
+static struct sw_limit of_phone(struct attempt *a, const char *name, int64_t count, sw_time span)
+{
+    return sw_limit(a->call, count, span, "%s %s %s", name, a->user.phone.p,
+                    a->is_known ? a->browser.p : "");
 }
 
-static void end_sessions(struct sw_request *r)
+/* Returns the daily allowance of the request's network or of the county, for unused codes if
+ * `is_for_texts`, and otherwise for failures. */
+static struct sw_limit shared(struct attempt *a, enum sw_login_limit scope, bool is_for_texts)
 {
-    sw_phone_audit(r->call, "logout");
-    login_of(r->pages, r->viewer.phone)->tries = 0;
+    const struct sw_pages_conf *conf = &a->r->pages->conf;
+    int64_t failures =
+        scope == SW_LIMIT_COUNTY ? conf->failures_per_county : conf->failures_per_address;
+
+    return sw_limit(a->call, is_for_texts ? TEXTS_PER_FAILURE * failures : failures, SW_DAY,
+                    "%s %s", is_for_texts ? "texts" : "failures",
+                    scope == SW_LIMIT_COUNTY ? "county" : sw_limit_network(a->call));
+}
+
+/* Counts a request that a limit has stopped. The first of a day, for each phone or kind of limit,
+ * is recorded. For a network or the county, that record makes the engine notify the county. */
+static void report_limit(struct attempt *a, enum sw_login_limit scope)
+{
+    struct sw_call *call = a->call;
+    struct sw_str subject =
+        scope == SW_LIMIT_PHONE
+            ? sw_arena_printf(&call->arena, "cadre/%s", a->user.id.p)
+            : sw_str(scope == SW_LIMIT_COUNTY ? "limit/county" : "limit/address");
+
+    call->api->access.limited[scope]++;
+    if (!sw_limit_take(call, sw_limit(call, 1, SW_DAY, "report %s", subject.p)))
+        return;
+    sw_log(SW_LOG_WARN, "pages", "a login limit was reached", "subject=%s address=%.*s", subject.p,
+           SW_STR_ARG(call->address));
+    sw_audit_note(call, "login_limit", subject, SW_OBJECT(call, {"address", call->address}));
+}
+
+/* Returns true, after reporting it, if a limit of the network or the county stops this attempt. */
+static bool is_stopped(struct attempt *a, enum sw_login_limit scope, bool is_for_texts)
+{
+    /* Without the client's address, all users behind the proxy would count as one network. */
+    if (a->is_known || (scope == SW_LIMIT_ADDRESS && a->call->address.n == 0) ||
+        (sw_limit_allows(a->call, shared(a, scope, false)) &&
+         (!is_for_texts || sw_limit_allows(a->call, shared(a, scope, true)))))
+        return false;
+    report_limit(a, scope);
+    return true;
+}
+
+static void count_shared(struct attempt *a, enum sw_login_limit scope, bool is_for_texts)
+{
+    if (!a->is_known)
+        sw_limit_take(a->call, shared(a, scope, is_for_texts));
+}
+
+static enum sw_status show_limit(struct attempt *a)
+{
+    sw_exchange_set(a->r->x, "Retry-After", "1800");
+    return show_form(a->r, SW_STATUS_TOO_MANY_REQUESTS,
+                     "试的次数太多，暂时不能登录。请用以前登录过的手机或电脑，或者换个网络、"
+                     "过半小时再试；也可以找县里的管理员要一个验证码。",
+                     sw_field(a->r, "to"), a->phone);
+}
+
+/* ---- the two steps ------------------------------------------------------------------------ */
+
+static void send_code(struct attempt *a)
+{
+    struct sw_limit hourly = of_phone(a, "hourly texts", TEXTS_PER_HOUR, SW_HOUR);
+    struct sw_limit daily = of_phone(a, "daily texts", TEXTS_PER_DAY, SW_DAY);
+
+    if (!sw_limit_allows(a->call, hourly) || !sw_limit_allows(a->call, daily)) {
+        report_limit(a, SW_LIMIT_PHONE);
+    } else if (sw_login_code_send(a->r, a->user.phone, a->browser)) {
+        sw_limit_take(a->call, hourly);
+        sw_limit_take(a->call, daily);
+        count_shared(a, SW_LIMIT_COUNTY, true);
+        a->call->api->access.codes_sent++;
+    }
+}
+
+static enum sw_status request_code(struct attempt *a)
+{
+    if (is_stopped(a, SW_LIMIT_ADDRESS, true) || is_stopped(a, SW_LIMIT_COUNTY, true))
+        return show_limit(a);
+    count_shared(a, SW_LIMIT_ADDRESS, true);
+    if (a->is_registered && !sw_phone_is_lost(a->call, &a->user))
+        send_code(a);
+    sw_cookie_set(a->r, "sw-browser", a->browser, DEVICE_LIFETIME);
+    return show_form(a->r, 200, "这个号码要是登记过，验证码马上就到，10分钟内有效。",
+                     sw_field(a->r, "to"), a->phone);
+}
+
+/* Returns the subject of the audit record which shows that the user has logged in with this
+ * browser. It changes when the phone is reported lost. */
+static struct sw_str device_of(struct attempt *a)
+{
+    return sw_arena_printf(&a->call->arena, "device/%s",
+                           sw_user_sign(a->call, &a->user, "device", a->browser).p);
+}
+
+static enum sw_status admit(struct attempt *a, const char *method)
+{
+    sw_session_begin(a->r, &a->user, method);
+    if (!a->is_known)
+        sw_audit_add(a->call, "device", device_of(a),
+                     SW_OBJECT(a->call, {"address", a->call->address}));
+    sw_cookie_set(a->r, "sw-browser", a->browser, DEVICE_LIFETIME);
+    return sw_redirect(a->r, sw_return_path(sw_field(a->r, "to")).p);
+}
+
+/* Checks a code against the one that was sent for this browser, within the limits of the phone and
+ * the county. */
+static enum sw_guess check_sent_code(struct attempt *a, struct sw_str code)
+{
+    struct sw_limit failures = of_phone(a, "failures", FAILURES_PER_DAY, SW_DAY);
+    enum sw_guess guess;
+
+    if (is_stopped(a, SW_LIMIT_COUNTY, false))
+        return SW_GUESS_NO_CODE;
+    if (!sw_limit_allows(a->call, failures)) {
+        report_limit(a, SW_LIMIT_PHONE);
+        return SW_GUESS_NO_CODE;
+    }
+    guess = sw_login_code_check(a->r, a->user.phone, a->browser, code);
+    if (guess == SW_GUESS_WRONG) {
+        sw_limit_take(a->call, failures);
+        count_shared(a, SW_LIMIT_COUNTY, false);
+    } else if (guess == SW_GUESS_RIGHT && !a->is_known) {
+        sw_limit_refund(a->call, shared(a, SW_LIMIT_ADDRESS, true));
+        sw_limit_refund(a->call, shared(a, SW_LIMIT_COUNTY, true));
+    }
+    return guess;
+}
+
+/* Counts and records a failed login. A guess at a valid code is always recorded, since the limits
+ * bound their number. */
+static enum sw_status refuse(struct attempt *a, bool had_code)
+{
+    struct sw_call *call = a->call;
+
+    count_shared(a, SW_LIMIT_ADDRESS, false);
+    call->api->access.login_failures++;
+    if (had_code || sw_audit_may_record_refusal(call))
+        sw_audit_note(call, "login_failed",
+                      a->is_registered ? sw_arena_printf(&call->arena, "cadre/%s", a->user.id.p)
+                                       : sw_audit_phone(call, sw_str(a->phone)),
+                      SW_OBJECT(call, {"reason", sw_str(had_code ? "wrong" : "no_code")},
+                                {"address", call->address}));
+    return show_form(a->r, 403, "验证码不对，或者已经过期。在哪个页面要的验证码，就填在哪个页面。",
+                     sw_field(a->r, "to"), a->phone);
+}
+
+static enum sw_status enter_code(struct attempt *a, struct sw_str code)
+{
+    enum sw_guess sent;
+    enum sw_guess issued;
+
+    if (is_stopped(a, SW_LIMIT_ADDRESS, false))
+        return show_limit(a);
+    if (!a->is_registered)
+        return refuse(a, false);
+    /* An administrator's code works while the county's limit is reached, because it is then the
+     * only way in for a new device. */
+    issued = sw_login_code_check(a->r, a->user.phone, SW_STR(""), code);
+    if (issued == SW_GUESS_RIGHT)
+        return admit(a, "issued");
+    sent = check_sent_code(a, code);
+    if (sent == SW_GUESS_RIGHT)
+        return admit(a, "sms");
+    return refuse(a, sent == SW_GUESS_WRONG || issued == SW_GUESS_WRONG);
+}
+
+enum sw_status sw_post_login(struct sw_request *r)
+{
+    struct attempt a = {.r = r, .call = r->call, .browser = sw_cookie(r, "sw-browser")};
+    struct sw_str code = sw_field(r, "code");
+
+    if (!sw_phone_read(sw_field(r, "phone"), a.phone))
+        return show_form(r, 422, "手机号是11位数字，请再看一看。", sw_field(r, "to"), "");
+    if (a.browser.n == 0)
+        a.browser = sw_cookie_secret(r);
+    a.is_registered =
+        sw_viewer_find(sw_call_engine(a.call), sw_str(a.phone), r->now, &a.call->arena, &a.user);
+    a.is_known = a.is_registered && sw_audit_find(a.call, "device", device_of(&a), 0, 1)->at >
+                                        r->now - DEVICE_LIFETIME;
+    return code.n == 0 ? request_code(&a) : enter_code(&a, code);
 }
 
 enum sw_status sw_post_logout(struct sw_request *r)
 {
-    if (sw_field(r, "everywhere").n > 0)
-        end_sessions(r);
+    sw_session_end(r, "logout");
+    if (sw_field(r, "everywhere").n > 0) {
+        sw_audit_add(r->call, "logout", sw_audit_phone(r->call, r->viewer.phone), NULL);
+        sw_login_code_revoke(r->pages, r->viewer.phone);
+    }
     r->viewer = (struct sw_viewer){.now = r->now};
-    sw_session_write(r);
+    sw_cookie_set(r, "sw", SW_STR(""), 0);
     /* Make the browser delete cached pages at logout, because several people may share a phone. */
     sw_exchange_set(r->x, "Clear-Site-Data", "\"cache\", \"storage\"");
     return sw_redirect(r, "/login");
-}
-
-const char *sw_login_code_issue(struct sw_pages *p, struct sw_str phone, sw_time now)
-{
-    struct sw_login *l = login_of(p, phone);
-
-    make_code(l, now);
-    return l->code;
-}
-
-void sw_login_code_revoke(struct sw_pages *p, struct sw_str phone)
-{
-    login_of(p, phone)->tries = 0;
 }

@@ -26,6 +26,8 @@ enum sw_status sw_get_my(struct sw_request *r)
     uint32_t next = filter.skip + filter.most;
     int64_t n_new = 0;
 
+    if (total > 0)
+        sw_audit_reveal(call);
     sw_jw_end(&call->rows);
     for (const struct sw_json *c = sw_call_parse(call, sw_buf_view(call->rows.out))->first;
          c != NULL; c = c->next)
@@ -178,7 +180,7 @@ enum sw_status sw_post_opinion(struct sw_request *r)
     if (text.n == 0 || sw_utf8_length(text) > OPINION_CHARACTERS)
         return sw_call_fail(call, SW_STATUS_INVALID, "请写几个字，最多%d个", OPINION_CHARACTERS);
     if (sw_audit_find(call, "opinion", author, 0, OPINIONS_PER_DAY)[OPINIONS_PER_DAY - 1].at >
-        r->now - DAY)
+        r->now - SW_DAY)
         return sw_call_fail(call, SW_STATUS_TOO_MANY_REQUESTS, "今天已经提了%d条，请明天再提",
                             OPINIONS_PER_DAY);
     sw_audit_add(call, "opinion", author, SW_OBJECT(call, {"text", text}));

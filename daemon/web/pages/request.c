@@ -1,7 +1,12 @@
-/* request.c - creates a request and reads its form fields as checked UTF-8 text. */
+/* request.c - creates a request and reads its client's address, its cookies and its form fields. */
 #include "request.h"
+#include <arpa/inet.h>
+#include <shouwang/base/crypt.h>
+#include <shouwang/base/log.h>
 #include <shouwang/base/url.h>
 #include <shouwang/base/utf8.h>
+
+enum { COOKIE_BYTES = 16 };
 
 /* Returns a NUL-terminated copy, or an empty string if the bytes contain NUL or are not UTF-8. */
 static struct sw_str text_of(struct sw_request *r, struct sw_str bytes)
@@ -9,6 +14,46 @@ static struct sw_str text_of(struct sw_request *r, struct sw_str bytes)
     struct sw_str s = sw_arena_str(&r->call->arena, bytes);
 
     return strlen(s.p) == s.n && sw_utf8_check(s) == s.n ? s : SW_STR("");
+}
+
+/* Returns whether `address` is that of a trusted reverse proxy. A unix socket has no address, and
+ * only a local proxy can connect to it. */
+static bool is_proxy(const struct sw_pages_conf *conf, struct sw_str address)
+{
+    sw_str_drop_front(&address, "::ffff:");
+    for (const char *const *proxy = conf->trusted_proxy; *proxy != NULL; proxy++) {
+        if (sw_str_is(address, *proxy))
+            return true;
+    }
+    return address.n == 0;
+}
+
+/* Returns the client's address, or an empty string if a proxy does not name it. Each proxy appends
+ * its peer to X-Forwarded-For, so the client is the last entry that is no trusted proxy. Earlier
+ * entries are the client's own claims. */
+static struct sw_str client_address(struct sw_request *r)
+{
+    struct sw_str rest = sw_exchange_get(r->x, "X-Forwarded-For");
+    char peer[SW_ADDRESS_SIZE];
+    struct sw_str client = sw_exchange_from(r->x, peer);
+    struct in6_addr parsed;
+    struct sw_str entry;
+
+    if (!is_proxy(&r->pages->conf, client))
+        return sw_arena_str(&r->call->arena, client);
+    client = SW_STR("");
+    while (sw_str_split(&rest, ',', &entry)) {
+        if (client.n == 0 || !is_proxy(&r->pages->conf, sw_str_trim(entry)))
+            client = sw_str_trim(entry);
+    }
+    client = sw_arena_str(&r->call->arena, client);
+    if (inet_pton(AF_INET, client.p, &parsed) == 1 || inet_pton(AF_INET6, client.p, &parsed) == 1)
+        return client;
+    if (!r->pages->has_warned_of_proxy)
+        sw_log(SW_LOG_INFO, "pages", "a request had no X-Forwarded-For, so its address is unknown",
+               NULL);
+    r->pages->has_warned_of_proxy = true;
+    return SW_STR("");
 }
 
 struct sw_request *sw_request_new(struct sw_pages *p, struct sw_call *call, struct sw_exchange *x,
@@ -25,6 +70,7 @@ struct sw_request *sw_request_new(struct sw_pages *p, struct sw_call *call, stru
     r->now = r->viewer.now = sw_service_clock(p->api->service, &offset);
     call->caller = SW_CALLER_PERSON;
     call->viewer = &r->viewer;
+    call->address = client_address(r);
     return r;
 }
 
@@ -44,6 +90,52 @@ struct sw_str sw_field(struct sw_request *r, const char *name)
     struct sw_str rest = r->form;
 
     return sw_field_next(r, &rest, name);
+}
+
+static bool has_tls(const struct sw_request *r)
+{
+    return sw_str_starts(r->pages->conf.address, SW_STR("https:"));
+}
+
+/* Returns "NAME=". The prefix "__Host-" stops other hosts of the domain from setting the cookie. */
+static struct sw_str cookie_start(struct sw_request *r, const char *name)
+{
+    return sw_arena_printf(&r->call->arena, "%s%s=", has_tls(r) ? "__Host-" : "", name);
+}
+
+struct sw_str sw_cookie(struct sw_request *r, const char *name)
+{
+    struct sw_str rest = sw_exchange_get(r->x, "Cookie");
+    const char *start = cookie_start(r, name).p;
+    unsigned char bytes[COOKIE_BYTES];
+    struct sw_str cookie;
+
+    while (sw_str_split(&rest, ';', &cookie)) {
+        cookie = sw_str_trim(cookie);
+        if (sw_str_drop_front(&cookie, start) && sw_hex_read(cookie, bytes, sizeof(bytes)))
+            return sw_arena_str(&r->call->arena, cookie);
+    }
+    return SW_STR("");
+}
+
+struct sw_str sw_cookie_secret(struct sw_request *r)
+{
+    char bytes[COOKIE_BYTES];
+    struct sw_buf hex = {0};
+
+    sw_random(bytes, sizeof(bytes));
+    sw_hex_put(&hex, (struct sw_str){bytes, sizeof(bytes)});
+    return sw_buf_move(&hex, &r->call->arena);
+}
+
+void sw_cookie_set(struct sw_request *r, const char *name, struct sw_str secret, sw_time lifetime)
+{
+    sw_exchange_set(r->x, "Set-Cookie",
+                    sw_arena_printf(&r->call->arena,
+                                    "%s%.*s; Path=/; Max-Age=%lld; HttpOnly; SameSite=Lax%s",
+                                    cookie_start(r, name).p, SW_STR_ARG(secret),
+                                    (long long)(lifetime / SW_SECOND), has_tls(r) ? "; Secure" : "")
+                        .p);
 }
 
 int64_t sw_number(struct sw_str text)

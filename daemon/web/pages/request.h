@@ -5,19 +5,17 @@
 #define WEB_REQUEST_H
 
 #include <shouwang/api/audit.h>
+#include <shouwang/api/limit.h>
 #include <shouwang/api/pages.h>
 #include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/web/api.h>
 #include <shouwang/web/pages.h>
 
-#define MINUTE (60 * SW_SECOND)
-#define HOUR   (60 * MINUTE)
-#define DAY    (24 * HOUR)
 /* how long a login is valid for the workbench and the API */
-#define WORKBENCH_SESSION (12 * HOUR)
+#define WORKBENCH_SESSION (12 * SW_HOUR)
 /* how long after a login the user may take actions that cannot be undone */
-#define FRESH_LOGIN (15 * MINUTE)
+#define FRESH_LOGIN (15 * SW_MINUTE)
 
 /* The state of one HTTP request to the web pages. It is allocated in the arena of the API call
  * (struct sw_call) that serves it, and is freed with that call. */
@@ -34,6 +32,7 @@ struct sw_request {
     /* the logged-in user; the id is empty if the request has no valid login */
     struct sw_viewer viewer;
     sw_time now; /* the time of the request, by the county service's clock */
+    /* the time since the login; more than WORKBENCH_SESSION once the session has been idle */
     sw_time login_age;
     bool wants_json;
     /* the pages cannot be used yet, because the register is empty or a backfill is running */
@@ -56,6 +55,13 @@ struct sw_request {
  * queues events for the engine. Returns the status of the request. */
 typedef enum sw_status sw_page_handler(struct sw_request *r);
 
+/* The part of a session's state that changes while it is used. */
+struct sw_session {
+    sw_time used, stored; /* the time of its last use, and of the last record of a use */
+    bool was_idle;        /* it was unused for so long that it no longer opens the workbench */
+    bool has_ended;
+};
+
 struct sw_pages {
     struct sw_pages_conf conf;
     struct sw_api *api;
@@ -66,7 +72,14 @@ struct sw_pages {
      * empty if none is configured */
     struct sw_buf platform;
     struct sw_sender *sender; /* Sends login codes to users' phones. */
-    struct sw_login *logins;
+    struct sw_login_code *codes;
+    /* the subjects of the sessions that were used since the start, and the state of each */
+    struct sw_intern session_ids;
+    SW_ROWS(struct sw_session) sessions;
+    /* The platform's headers must be signed after `platform_since`, in seconds since 1970; it is 0
+     * until first needed. `platform_lead` is the most seconds that its clock was ahead of ours. */
+    int64_t platform_since, platform_lead;
+    bool has_warned_of_proxy; /* a proxy that does not name the client has been logged */
     struct sw_county *counties;
 };
 
@@ -82,6 +95,12 @@ struct sw_str sw_field(struct sw_request *r, const char *name);
  * Advances *rest, the unread part of the form, which must start as r->form. Returns an empty string
  * after the last value. */
 struct sw_str sw_field_next(struct sw_request *r, struct sw_str *rest, const char *name);
+/* Returns the secret in the cookie `name`, or an empty string if it is absent or malformed. */
+struct sw_str sw_cookie(struct sw_request *r, const char *name);
+/* Returns a new random secret for a cookie. */
+struct sw_str sw_cookie_secret(struct sw_request *r);
+/* Sets a cookie that scripts cannot read, for `lifetime` microseconds; 0 deletes it. */
+void sw_cookie_set(struct sw_request *r, const char *name, struct sw_str secret, sw_time lifetime);
 /* Parses a number from 1 to INT32_MAX. Returns 0 for any other text. */
 int64_t sw_number(struct sw_str text);
 
@@ -100,14 +119,19 @@ void sw_page_respond(void *request, struct sw_call *call);
 
 /* ---- session.c ---------------------------------------------------------------------------- */
 
-/* Sets r->viewer and r->login_age from the session cookie, or from the signed headers of an
- * external login platform. */
+/* Sets r->viewer, r->login_age and the call's account from the session cookie, or from the signed
+ * headers of an external login platform. Call it at most once for a request. */
 void sw_session_read(struct sw_request *r);
-/* Sets the session cookie of r->viewer, or clears the cookie if the viewer's id is empty. */
-void sw_session_write(struct sw_request *r);
-/* Queues an audit record about the phone of the call's user. `kind` is "logout" when all the user's
- * sessions are ended, or "code" when an administrator issues a login code. */
-void sw_phone_audit(struct sw_call *call, const char *kind);
+/* Logs `user` in: queues the record of a new session, sets its cookie, and ends the browser's
+ * earlier session. The caller has checked the user's credential, which `method` names for the audit
+ * record, such as "sms". */
+void sw_session_begin(struct sw_request *r, const struct sw_viewer *user, const char *method);
+/* Ends the request's session, if it has one, and queues the record of that with the `reason`. */
+void sw_session_end(struct sw_request *r, const char *reason);
+/* Signs a cookie's `secret` together with a user. The signature changes when the user's phone
+ * number does, or when all the user's sessions are ended. `purpose` is as for sw_call_sign(). */
+struct sw_str sw_user_sign(struct sw_call *call, const struct sw_viewer *user, const char *purpose,
+                           struct sw_str secret);
 /* Returns whether a user's phone is presumed lost. That is so from when all the user's sessions are
  * ended (the audit record "logout") until an administrator issues a login code. No code is sent to
  * a lost phone, and logins through an external platform are refused. */
@@ -123,21 +147,35 @@ enum sw_status sw_rate_limit(struct sw_request *r, bool is_form);
  * SW_STATUS_OK, the call may be run. */
 enum sw_status sw_api_admit(struct sw_request *r);
 
-/* ---- login.c ------------------------------------------------------------------------------ */
+/* ---- codes.c ------------------------------------------------------------------------------ */
 
-/* Handle GET /login, POST /login and POST /logout. */
-sw_page_handler sw_get_login, sw_post_login, sw_post_logout;
-/* Returns a six-digit login code for the phone, valid for 10 minutes from `now`. `p` owns the
- * string. This is the hook issue_login_code of struct sw_api. */
+enum sw_guess { SW_GUESS_NO_CODE, SW_GUESS_WRONG, SW_GUESS_RIGHT };
+
+/* Sends a login code to `phone` that works only with the secret `browser`. Returns false if there
+ * is no gateway, or if the previous SMS is still being sent. */
+bool sw_login_code_send(struct sw_request *r, struct sw_str phone, struct sw_str browser);
+/* Compares `typed` with the valid code of a phone and browser. An empty `browser` selects the code
+ * that an administrator has issued. A right guess, or the fifth wrong one, uses the code up. */
+enum sw_guess sw_login_code_check(struct sw_request *r, struct sw_str phone, struct sw_str browser,
+                                  struct sw_str typed);
+/* Returns a six-digit login code for the phone and any browser, valid for 10 minutes from `now`.
+ * `p` owns the string. This is the hook issue_login_code of struct sw_api. */
 const char *sw_login_code_issue(struct sw_pages *p, struct sw_str phone, sw_time now);
-/* Invalidates the phone's login code, if it has one. This is the hook revoke_login_code of struct
- * sw_api. */
+/* Invalidates all login codes of the phone. This is the hook revoke_login_code of struct sw_api. */
 void sw_login_code_revoke(struct sw_pages *p, struct sw_str phone);
+/* Frees the login codes that have been issued to users of the web pages. */
+void sw_login_codes_free(struct sw_pages *p);
+
+/* ---- login.c and totp.c ------------------------------------------------------------------- */
+
+/* Handle GET /login, POST /login, POST /logout, GET /totp and POST /totp. */
+sw_page_handler sw_get_login, sw_post_login, sw_post_logout, sw_get_totp, sw_post_totp;
 /* Responds with the login form and status 403. After logging in, the user returns to the path of
  * this request. */
 enum sw_status sw_require_login(struct sw_request *r);
-/* Frees the login codes that have been issued to users of the web pages. */
-void sw_logins_free(struct sw_pages *p);
+/* Returns the NUL-terminated `to` if it is a path on this server, and otherwise "/". This prevents
+ * open redirects. */
+struct sw_str sw_return_path(struct sw_str to);
 
 /* ---- phone.c ------------------------------------------------------------------------------ */
 

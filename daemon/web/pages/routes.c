@@ -26,12 +26,14 @@ static enum sw_status get_file(struct sw_request *r)
 /* The value of a route's `login_age` that accepts any logged-in user, however long ago the login
  * was. */
 #define ANY_LOGIN SW_TIME_NEVER
+#define OFFICE    (SW_PERMISSION_WORKBENCH | SW_PERMISSION_AUDIT)
 
 static const struct route {
     const char *method, *path; /* a '*' at the end of the path matches any text */
     /* the longest time since login that the route accepts, or PUBLIC if it needs no login */
     sw_time login_age;
-    unsigned int permission; /* enum sw_permission, which the user must have in at least one area */
+    /* enum sw_permission; if not 0, the user must have one of these in at least one area */
+    unsigned int permission;
     sw_page_handler *handler;
 } routes[] = {
     {"GET", "/login", PUBLIC, 0, sw_get_login},
@@ -51,7 +53,9 @@ static const struct route {
     {"POST", "/opinion", ANY_LOGIN, 0, sw_post_opinion},
     {"POST", "/logout", ANY_LOGIN, 0, sw_post_logout},
 
-    {"GET", "/desk", WORKBENCH_SESSION, SW_PERMISSION_WORKBENCH, get_workbench},
+    {"GET", "/desk", WORKBENCH_SESSION, OFFICE, get_workbench},
+    {"GET", "/totp", WORKBENCH_SESSION, OFFICE, sw_get_totp},
+    {"POST", "/totp", WORKBENCH_SESSION, OFFICE, sw_post_totp},
 };
 
 static const struct route *find_route(const struct sw_http_incoming *in)
@@ -103,10 +107,12 @@ static enum sw_status serve_page(struct sw_request *r, const struct route *route
     if (route == NULL || r->path.n == 0)
         return sw_call_fail(call, SW_STATUS_NOT_FOUND, "没有这一页");
     r->rest = sw_str(r->path.p + strcspn(route->path, "*"));
+    if (sw_number(r->rest) > 0)
+        sw_arg_set(call, "case", r->rest);
     if (route->login_age == PUBLIC)
         return route->handler(r);
     sw_session_read(r);
-    if (r->viewer.id.n > 0 && (r->viewer.can & route->permission) != route->permission)
+    if (r->viewer.id.n > 0 && route->permission != 0 && (r->viewer.can & route->permission) == 0)
         return sw_call_fail(call, SW_STATUS_FORBIDDEN, "这一页不归你看");
     if (r->viewer.id.n == 0 || r->login_age > route->login_age || call->has_store_failed)
         return sw_require_login(r);
@@ -120,12 +126,13 @@ static enum sw_status serve_page(struct sw_request *r, const struct route *route
 
 /* Creates the request for an HTML page, together with the struct sw_call that collects its result.
  * Every sw_call needs an API operation, but a page is not one, so the call gets a dummy: a command
- * for a POST, and otherwise a read-only document. */
+ * for a POST, and otherwise a read-only document. Its argument names the case for audit records. */
 static struct sw_request *page_request_new(struct sw_pages *p, struct sw_exchange *x,
                                            const struct sw_http_incoming *in)
 {
-    static const struct sw_operation page = {"page", .kind = SW_OP_DOCUMENT};
-    static const struct sw_operation form = {"form", .kind = SW_OP_COMMAND};
+    static const struct sw_arg args[] = {{"case", .kind = "case"}, {NULL}};
+    static const struct sw_operation page = {"page", .args = args, .kind = SW_OP_DOCUMENT};
+    static const struct sw_operation form = {"form", .args = args, .kind = SW_OP_COMMAND};
     struct sw_call *call = sw_call_new(sw_str_is(in->method, "POST") ? &form : &page, p->api, NULL);
 
     call->language = SW_LANGUAGE_CHINESE;
@@ -203,7 +210,9 @@ void sw_pages_free(struct sw_pages *p)
 {
     if (p == NULL)
         return;
-    sw_logins_free(p);
+    sw_login_codes_free(p);
+    sw_intern_free(&p->session_ids);
+    free(p->sessions.at);
     sw_counties_free(p);
     sw_buf_free(&p->policy);
     sw_buf_free(&p->platform);

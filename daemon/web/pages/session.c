@@ -1,21 +1,24 @@
 /* session.c - identifies the user of a request, by a session cookie or a platform's signed headers.
  *
- * Sessions are not stored. The cookie holds the cadre's id, the time of the login and a signature.
- * The signature covers the phone number, so the session ends when the register changes that number.
- * It also ends when the cadre has no household or area any more, after 30 days, and at an audit
- * record "logout". */
+ * The cookie is a random secret. The session is on the server, in audit records whose subject is a
+ * keyed hash of that secret: "login" begins it, "active" notes its use now and then, and
+ * "session_ended" ends it. The exact time of its last use is only in memory, so after a restart a
+ * session may count as idle a little early, and never late.
+ *
+ * A session ends at log-out, after 30 days, after the configured idle time, when the user's phone
+ * number changes or a permission is lost, and at an audit record "logout" about the phone. */
 #include "request.h"
 #include <ctype.h>
 #include <shouwang/base/crypt.h>
 
-#define SESSION (30 * DAY)
-/* seconds by which the timestamp in a login platform's signed headers may differ from our clock */
-enum { PLATFORM_SECONDS = 180 };
-
-void sw_phone_audit(struct sw_call *call, const char *kind)
-{
-    sw_audit_add(call, kind, sw_audit_phone(call, call->viewer->phone), NULL);
-}
+#define SESSION (30 * SW_DAY)
+enum {
+    /* seconds by which the timestamp in a login platform's signed headers may differ from our
+     * clock */
+    PLATFORM_SECONDS = 180,
+    /* a session's use is stored this many times within its idle time */
+    RECORDS_PER_IDLE_TIME = 4
+};
 
 /* Returns the log position of the newest audit record of this kind about a user's phone, or 0. */
 static int64_t newest(struct sw_call *call, const struct sw_viewer *user, const char *kind)
@@ -28,71 +31,148 @@ bool sw_phone_is_lost(struct sw_call *call, const struct sw_viewer *user)
     return newest(call, user, "logout") > newest(call, user, "code");
 }
 
-/* ---- the cookie --------------------------------------------------------------------------- */
-
-static bool has_tls(const struct sw_request *r)
+struct sw_str sw_user_sign(struct sw_call *call, const struct sw_viewer *user, const char *purpose,
+                           struct sw_str secret)
 {
-    return sw_str_starts(r->pages->conf.address, SW_STR("https:"));
+    return sw_call_sign(call, "%s %lld %.*s %s %s", purpose,
+                        (long long)newest(call, user, "logout"), SW_STR_ARG(secret), user->phone.p,
+                        user->id.p);
 }
 
-static struct sw_str cookie_name(const struct sw_request *r)
+/* Finds the user that an id names today. This is the only place where a session becomes a viewer.
+ */
+static bool find_user(struct sw_request *r, struct sw_str id, struct sw_viewer *user)
 {
-    return sw_str(has_tls(r) ? "__Host-sw=" : "sw=");
+    return sw_viewer_find(sw_call_engine(r->call), id, r->now, &r->call->arena, user);
 }
 
-/* Returns the signature for the session cookie of r->viewer, who logged in at `since`. It also
- * covers the position in the log of the user's last logout, so a logout invalidates all earlier
- * cookies even if the clock is set back. */
-static struct sw_str signature(struct sw_request *r, sw_time since)
+/* ---- stored sessions ---------------------------------------------------------------------- */
+
+static struct sw_str subject_of(struct sw_request *r, struct sw_str secret)
 {
-    return sw_call_sign(r->call, "session %lld %lld %s %s", (long long)since,
-                        (long long)newest(r->call, &r->viewer, "logout"), r->viewer.phone.p,
-                        r->viewer.id.p);
+    return sw_arena_printf(&r->call->arena, "session/%s",
+                           sw_call_sign(r->call, "session-id %.*s", SW_STR_ARG(secret)).p);
 }
 
-void sw_session_write(struct sw_request *r)
+/* Returns the state of the session that the record `login` began, loading it on first use. Returns
+ * NULL if the store does not answer. */
+static struct sw_session *session_of(struct sw_request *r, const struct sw_audit_row *login)
 {
-    struct sw_buf cookie = {0};
-    bool begins = r->viewer.id.n > 0;
+    struct sw_pages *p = r->pages;
+    uint32_t i = sw_intern_find(&p->session_ids, login->subject);
+    const struct sw_audit_row *active;
+    struct sw_session s;
 
-    sw_buf_str(&cookie, cookie_name(r));
-    if (begins) {
-        sw_base64_put(&cookie, r->viewer.id);
-        sw_buf_printf(&cookie, ".%lld.%s", (long long)r->now, signature(r, r->now).p);
-    }
-    sw_buf_printf(&cookie, "; Path=/; Max-Age=%lld; HttpOnly; SameSite=Lax%s",
-                  (long long)(begins ? SESSION / SW_SECOND : 0), has_tls(r) ? "; Secure" : "");
-    sw_exchange_set(r->x, "Set-Cookie", cookie.p);
-    sw_buf_free(&cookie);
+    if (i != SW_NONE)
+        return &p->sessions.at[i];
+    active = sw_audit_find(r->call, "active", login->subject, 0, 1);
+    s.used = s.stored = active->seq != 0 ? active->at : login->at;
+    s.was_idle = sw_json_text(sw_call_parse(r->call, active->data), "idle").n > 0;
+    s.has_ended = sw_audit_find(r->call, "session_ended", login->subject, 0, 1)->seq != 0;
+    if (r->call->has_store_failed)
+        return NULL;
+    i = sw_intern_add(&p->session_ids, login->subject);
+    *SW_ADD(p->sessions) = s;
+    return &p->sessions.at[i];
+}
+
+/* Sets r->viewer to the user of a session. Returns why the session must end now, or NULL. */
+static const char *reason_to_end(struct sw_request *r, const struct sw_audit_row *login,
+                                 const struct sw_session *s, struct sw_str secret)
+{
+    const struct sw_json *data = sw_call_parse(r->call, login->data);
+    int64_t permissions = 0;
+
+    sw_str_int(sw_json_text(data, "permissions"), &permissions);
+    if (r->now - login->at > SESSION)
+        return "expired";
+    if (r->now - s->used > r->pages->conf.phone_idle_hours * SW_HOUR)
+        return "idle";
+    if (!find_user(r, login->by, &r->viewer) || (permissions & ~(int64_t)r->viewer.can) != 0)
+        return "role";
+    if (!sw_is_same_secret(sw_json_text(data, "proof"),
+                           sw_user_sign(r->call, &r->viewer, "session", secret)))
+        return "phone";
+    return NULL;
+}
+
+/* Notes that the session is being used, unless the page made the request by itself. */
+static void touch(struct sw_request *r, struct sw_session *s)
+{
+    const struct sw_pages_conf *conf = &r->pages->conf;
+    bool becomes_idle = !s->was_idle && r->now - s->used > conf->idle_minutes * SW_MINUTE;
+    sw_time idle_time = s->was_idle || r->viewer.can == 0 ? conf->phone_idle_hours * SW_HOUR
+                                                          : conf->idle_minutes * SW_MINUTE;
+
+    s->was_idle |= becomes_idle;
+    if (sw_exchange_get(r->x, "X-Background").n > 0)
+        return;
+    s->used = r->now;
+    if (r->now - s->stored < idle_time / RECORDS_PER_IDLE_TIME)
+        return;
+    s->stored = r->now;
+    sw_audit_note(r->call, "active", r->call->session,
+                  SW_OBJECT(r->call, {"idle", sw_str(s->was_idle ? "true" : "")}));
 }
 
 static bool read_cookie(struct sw_request *r)
 {
-    struct sw_str all = sw_exchange_get(r->x, "Cookie");
-    struct sw_str cookie;
-    struct sw_str id;
-    struct sw_str time;
-    struct sw_buf cadre = {0};
-    sw_time since;
+    struct sw_call *call = r->call;
+    struct sw_str secret = sw_cookie(r, "sw");
+    const struct sw_audit_row *login =
+        secret.n == 0 ? NULL : sw_audit_find(call, "login", subject_of(r, secret), 0, 1);
+    struct sw_session *s = login == NULL || login->seq == 0 ? NULL : session_of(r, login);
+    const char *reason;
 
-    while (sw_str_split(&all, ';', &cookie) &&
-           !sw_str_starts(sw_str_trim(cookie), cookie_name(r))) {}
-    if (cookie.n == 0)
+    if (s == NULL || s->has_ended)
         return false;
-    cookie = sw_str_sub(sw_str_trim(cookie), cookie_name(r).n, cookie.n);
-    if (!sw_str_split(&cookie, '.', &id) || !sw_str_split(&cookie, '.', &time) ||
-        !sw_str_int(time, &since) || since < r->now - SESSION || since > r->now + FRESH_LOGIN)
+    reason = reason_to_end(r, login, s, secret);
+    if (call->has_store_failed)
         return false;
-    r->login_age = r->now - since;
-    sw_base64_decode(&cadre, id);
-    id = sw_buf_move(&cadre, &r->call->arena);
-    return sw_viewer_find(sw_call_engine(r->call), id, r->now, &r->call->arena, &r->viewer) &&
-           sw_is_same_secret(cookie, signature(r, since));
+    call->account = login->by;
+    if (reason != NULL) {
+        s->has_ended = true;
+        sw_audit_note(call, "session_ended", login->subject,
+                      SW_OBJECT(call, {"reason", sw_str(reason)}));
+        return false;
+    }
+    call->session = login->subject;
+    touch(r, s);
+    r->login_age = r->now - login->at;
+    if (s->was_idle && r->login_age <= WORKBENCH_SESSION)
+        r->login_age = WORKBENCH_SESSION + 1;
+    return true;
 }
 
-/* ---- login through a government platform
- * -------------------------------------------------------------
- */
+void sw_session_end(struct sw_request *r, const char *reason)
+{
+    uint32_t i = sw_intern_find(&r->pages->session_ids, r->call->session);
+
+    if (i == SW_NONE)
+        return;
+    r->pages->sessions.at[i].has_ended = true;
+    sw_audit_add(r->call, "session_ended", r->call->session,
+                 SW_OBJECT(r->call, {"reason", sw_str(reason)}));
+}
+
+void sw_session_begin(struct sw_request *r, const struct sw_viewer *user, const char *method)
+{
+    struct sw_call *call = r->call;
+    struct sw_str secret = sw_cookie_secret(r);
+
+    if (read_cookie(r))
+        sw_session_end(r, "replaced");
+    r->viewer = *user;
+    call->account = user->id;
+    call->api->access.logins++;
+    sw_audit_add(call, "login", subject_of(r, secret),
+                 SW_OBJECT(call, {"method", sw_str(method)}, {"address", call->address},
+                           {"permissions", sw_arena_printf(&call->arena, "%u", user->can)},
+                           {"proof", sw_user_sign(call, user, "session", secret)}));
+    sw_cookie_set(r, "sw", secret, SESSION);
+}
+
+/* ---- login through a government platform -------------------------------------------------- */
 
 static const char *header(const struct sw_request *r, const char *name)
 {
@@ -101,48 +181,114 @@ static const char *header(const struct sw_request *r, const char *name)
     return value == NULL ? "" : value;
 }
 
-/* Identifies the user from HTTP headers that an external login platform has signed, and sets
- * r->viewer. Returns false if they are missing or invalid. The format is that of provincial
- * government portals (TIF) such as 粤政易, but any proxy can use it. Actions that cannot be undone
- * still need a login by SMS code. */
-static bool read_platform(struct sw_request *r)
+/* Returns whether the platform's headers have a valid signature and a recent timestamp, which is
+ * stored in *at as seconds since 1970. The format is that of provincial government portals (TIF)
+ * such as 粤政易, but any proxy can use it. */
+static bool is_signed(struct sw_request *r, int64_t *at)
 {
     struct sw_str given = sw_exchange_get(r->x, "x-tif-signature");
     const char *time = header(r, "x-tif-timestamp");
-    const char *user = header(r, "x-tif-uid");
     const char *nonce = header(r, "x-tif-nonce");
     struct sw_str signed_text;
     char theirs[64];
     char ours[65];
-    int64_t at;
 
-    /* Reject a login platform's signed headers if they are malformed or not recent. That includes a
-     * nonce with a comma: commas separate the signed fields, so it would let an attacker shift them
+    /* Commas separate the signed fields, so a comma in the nonce would let an attacker shift them
      * into the user id. */
-    if (r->pages->platform.n == 0 || given.n != sizeof(theirs) || !sw_str_int(sw_str(time), &at) ||
-        at < r->now / SW_SECOND - PLATFORM_SECONDS || at > r->now / SW_SECOND + PLATFORM_SECONDS ||
+    if (given.n != sizeof(theirs) || !sw_str_int(sw_str(time), at) ||
+        *at < r->now / SW_SECOND - PLATFORM_SECONDS ||
+        *at > r->now / SW_SECOND + PLATFORM_SECONDS || nonce[0] == '\0' ||
         strchr(nonce, ',') != NULL)
         return false;
     for (size_t i = 0; i < given.n; i++)
         theirs[i] = (char)tolower((unsigned char)given.p[i]);
     signed_text = sw_arena_printf(&r->call->arena, "%s%.*s%s,%s,%s,%s%s", time,
-                                  SW_STR_ARG(r->pages->platform), nonce, user,
+                                  SW_STR_ARG(r->pages->platform), nonce, header(r, "x-tif-uid"),
                                   header(r, "x-tif-uinfo"), header(r, "x-tif-ext"), time);
+    return sw_is_same_secret((struct sw_str){theirs, given.n}, sw_sha256_hex(signed_text, ours));
+}
+
+/* Uses up the nonce of headers that were signed at `at` seconds. Returns false if it may have been
+ * used before. Nonces are kept in memory, so headers from before this start are refused. To know
+ * which those are, the largest lead of the platform's clock over ours is stored. */
+static bool use_nonce(struct sw_request *r, int64_t at)
+{
+    struct sw_call *call = r->call;
+    struct sw_pages *p = r->pages;
+
+    if (p->platform_since == 0) {
+        const struct sw_audit_row *known = sw_audit_find(call, "platform_clock", SW_STR(""), 0, 1);
+
+        if (call->has_store_failed)
+            return false;
+        sw_str_int(sw_json_text(sw_call_parse(call, known->data), "lead"), &p->platform_lead);
+        p->platform_since = p->api->started / SW_SECOND + p->platform_lead;
+    }
+    if (at <= p->platform_since ||
+        !sw_limit_take(call, sw_limit(call, 1, (2 * PLATFORM_SECONDS + 1) * SW_SECOND, "nonce %s",
+                                      header(r, "x-tif-nonce"))))
+        return false;
+    if (at - r->now / SW_SECOND > p->platform_lead) {
+        p->platform_lead = at - r->now / SW_SECOND;
+        sw_audit_note(call, "platform_clock", SW_STR("platform"),
+                      SW_OBJECT(call, {"lead", sw_arena_printf(&call->arena, "%lld",
+                                                               (long long)p->platform_lead)}));
+    }
+    return true;
+}
+
+/* Finds the user that an external login platform has named in signed headers. Returns false if
+ * there are none, or after recording that they were refused. */
+static bool read_platform(struct sw_request *r, struct sw_viewer *user)
+{
+    struct sw_call *call = r->call;
+    const char *fault;
+    int64_t at;
+
+    if (r->pages->platform.n == 0 || sw_exchange_get(r->x, "x-tif-signature").n == 0)
+        return false;
+    if (!is_signed(r, &at))
+        fault = "signature";
+    else if (!use_nonce(r, at))
+        fault = "nonce";
+    else if (!find_user(r, sw_str(header(r, "x-tif-uid")), user) || sw_phone_is_lost(call, user))
+        fault = "user";
+    else
+        return true;
+    call->api->access.login_failures++;
+    if (sw_audit_may_record_refusal(call))
+        sw_audit_note(call, "login_failed", SW_STR("platform"),
+                      SW_OBJECT(call, {"reason", sw_str(fault)}, {"address", call->address}));
+    return false;
+}
+
+/* Makes the platform's `user` the viewer. Actions that cannot be undone still need a login by SMS
+ * code. */
+static void admit_from_platform(struct sw_request *r, const struct sw_viewer *user)
+{
+    struct sw_call *call = r->call;
+
+    r->viewer = *user;
     r->login_age = FRESH_LOGIN + 1;
-    return sw_is_same_secret((struct sw_str){theirs, given.n}, sw_sha256_hex(signed_text, ours)) &&
-           sw_viewer_find(sw_call_engine(r->call), sw_str(user), r->now, &r->call->arena,
-                          &r->viewer) &&
-           !sw_phone_is_lost(r->call, &r->viewer);
+    call->account = user->id;
+    call->session = SW_STR("");
+    if (!sw_limit_take(call, sw_limit(call, 1, SW_HOUR, "platform login %s", user->id.p)))
+        return;
+    call->api->access.logins++;
+    sw_audit_note(call, "login", SW_STR("platform"),
+                  SW_OBJECT(call, {"method", SW_STR("platform")}, {"address", call->address}));
 }
 
 void sw_session_read(struct sw_request *r)
 {
-    bool has_cookie = read_cookie(r);
-    struct sw_viewer by_cookie = has_cookie ? r->viewer : (struct sw_viewer){.now = r->now};
-    sw_time age = r->login_age;
+    struct sw_viewer user;
 
-    if (read_platform(r) && !(sw_str_eq(r->viewer.id, by_cookie.id) && age < r->login_age))
-        return;
-    r->viewer = by_cookie;
-    r->login_age = age;
+    if (!read_cookie(r)) {
+        r->viewer = (struct sw_viewer){.now = r->now};
+        r->call->account = SW_STR("");
+    }
+    if (read_platform(r, &user) &&
+        !(sw_str_eq(user.id, r->viewer.id) && r->login_age <= WORKBENCH_SESSION))
+        admit_from_platform(r, &user);
+    r->call->has_fresh_login = r->viewer.id.n > 0 && r->login_age <= FRESH_LOGIN;
 }

@@ -35,6 +35,12 @@ struct sw_call {
         /* the caller's name, areas and permissions; NULL for a local caller, and in a worker
          * process */
         *viewer;
+    /* The real account for audit records: a cadre's id, "token/NAME" or "unix/NAME". It is empty
+     * until the caller has been identified. */
+    struct sw_str account;
+    struct sw_str address; /* the numeric address of an HTTP client; empty if it is unknown */
+    /* the subject of the audit records of a person's session; empty without a session cookie */
+    struct sw_str session;
     /* the person entered a login code within the last 15 minutes, as some operations require */
     bool has_fresh_login;
     /* optional key from the client; repeating a command with the same key changes nothing */
@@ -69,6 +75,8 @@ struct sw_call {
     bool has_store_failed;
     /* the command is still in progress, so its outcome is "running" instead of "done" */
     bool is_unfinished;
+    bool needs_totp; /* the call was refused for lack of a code from an authenticator app */
+    bool is_audited; /* the call has left its audit record, or needs none */
     enum sw_status status;
     /* the final JSON of the call, either its result or an error document; set by
      * sw_call_finish() */

@@ -12,6 +12,16 @@ struct sw_calls;
 struct sw_config;
 struct sw_pages;
 
+enum sw_login_limit { SW_LIMIT_PHONE, SW_LIMIT_ADDRESS, SW_LIMIT_COUNTY, SW_LOGIN_LIMITS };
+
+/* Counters of logins and refusals since the daemon started. */
+struct sw_access_counts {
+    uint64_t logins, login_failures, codes_sent;
+    uint64_t limited[SW_LOGIN_LIMITS]; /* login requests that each kind of limit has stopped */
+    uint64_t refusals;                 /* requests refused for lack of a permission or credential */
+    uint64_t records_skipped;          /* audit records that were left out to protect the disk */
+};
+
 struct sw_api {
     const struct sw_config *config;
     struct ev_loop *loop;
@@ -35,6 +45,8 @@ struct sw_api {
     /* why the edited rule files need an operator's approval to become active; empty if they do
      * not */
     struct sw_str held;
+
+    struct sw_access_counts access;
 
     /* the web pages, which hold the login codes; NULL if they are not configured */
     struct sw_pages *pages;

@@ -150,7 +150,8 @@ struct sw_operation {
     /* The subject of the audit record that must be on disk before a person or token gets the
      * result, or NULL for none. "list/NAME" is recorded once an hour per caller, and "export/NAME"
      * every time; an export is not paginated. "case" stands for the object that the call is about
-     * (see `scope`), and is recorded once an hour. */
+     * (see `scope`), and is recorded once an hour. Local callers are recorded too, without
+     * waiting for the disk. */
     const char *audit;
 
     /* No API token may call the operation, because it acts in a cadre's name or hands out a
@@ -213,6 +214,8 @@ const struct sw_arg *sw_operation_arg(const struct sw_operation *op, size_t i);
 const struct sw_column *sw_operation_columns(const struct sw_operation *op, size_t *n);
 /* Appends the HTTP path, such as "/api/v1/storm/release", to `out`. */
 void sw_operation_path(const struct sw_operation *op, struct sw_buf *out);
+/* Returns whether the operation is an export, that is, its `audit` begins with "export/". */
+bool sw_operation_is_export(const struct sw_operation *op);
 /* Returns the HTTP method: "POST" for a command, and "GET" for a query. */
 const char *sw_operation_method(const struct sw_operation *op);
 

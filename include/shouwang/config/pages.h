@@ -9,6 +9,7 @@
 /* the most other counties that can appear on a wall screen, a page that displays an area's
  * totals */
 enum { SW_PAGES_COUNTIES = 32 };
+enum { SW_PAGES_PROXIES = 8 }; /* the most trusted reverse proxies */
 
 /* Settings for sw_pages_install(). All strings are borrowed and must outlive the pages. */
 struct sw_pages_conf {
@@ -20,6 +21,15 @@ struct sw_pages_conf {
     const char *host[2];
     struct sw_str reply_to;      /* phone number for replies by SMS; empty if there is none */
     int64_t requests_per_minute; /* rate limit per user; a posted form counts as five requests */
+    /* the numeric addresses of the proxies whose X-Forwarded-For is believed; NULL-terminated */
+    const char *trusted_proxy[SW_PAGES_PROXIES + 1];
+    /* failed logins allowed per day from unknown devices, in one network and in the whole county */
+    int64_t failures_per_address, failures_per_county;
+    /* how long a login may be unused before it ends for the workbench, and before it ends
+     * altogether */
+    int64_t idle_minutes, phone_idle_hours;
+    /* the permissions (enum sw_permission) whose use needs a code from an authenticator app */
+    unsigned int totp;
     /* File with the token of an external platform that authenticates users, or NULL. */
     const char *platform;
     /* Paths of files that each hold the link to another county's wall screen (the page that

@@ -16,7 +16,8 @@ enum sw_permission {
     SW_PERMISSION_RESOLVE = 8,
     /* county roles only: propose parameter changes and approve those of other people */
     SW_PERMISSION_TUNE = 16,
-    /* county roles only: read the audit log of access to household data */
+    /* county roles only: list and export the audit records. No role has it by default, and it does
+     * not imply the workbench. */
     SW_PERMISSION_AUDIT = 32,
     SW_PERMISSION_ALL = 63
 };

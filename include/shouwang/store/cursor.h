@@ -86,6 +86,9 @@ enum sw_query_id {
     /* selects the audit records of one subject, newest first; it has the same parameters as
      * QUERY_AUDIT */
     QUERY_AUDIT_OF,
+    /* selects the audit records of all kinds except the bookkeeping of sessions, newest first; it
+     * has the same parameters as QUERY_AUDIT */
+    QUERY_AUDIT_ALL,
     /* selects the value with the given name, such as "id" or "key", from `meta`, the table of named
      * values about the database itself */
     QUERY_META,

@@ -6,6 +6,7 @@
 
 #include <shouwang/base/buf.h>
 #include <shouwang/base/err.h>
+#include <sys/types.h>
 
 struct ev_loop;
 struct sw_httpd;
@@ -53,6 +54,9 @@ struct sw_str sw_exchange_bearer(const struct sw_exchange *x);
 /* Writes the client's numeric address to `out` and returns it; it is empty on a unix socket. Call
  * this only before the handler returns. */
 struct sw_str sw_exchange_from(const struct sw_exchange *x, char out[SW_ADDRESS_SIZE]);
+/* Returns the user id of the process at the other end of a unix socket (SO_PEERCRED), or (uid_t)-1
+ * on any other socket. Call this only before the handler returns. */
+uid_t sw_exchange_uid(const struct sw_exchange *x);
 /* Adds a response header; both strings are copied. Call this before sw_exchange_answer(). A
  * response without Cache-Control gets "no-store". */
 void sw_exchange_set(struct sw_exchange *x, const char *name, const char *value);

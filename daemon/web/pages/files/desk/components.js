@@ -14,12 +14,12 @@ export function Figure({ n, label, href, calls }) {
   return html`<${href ? 'a' : 'div'} class="figure ${calls && n > 0 ? 'calls' : ''}" href=${href}><b>${n}</b>${label}<//>`;
 }
 
-export const LogIn = () => html`<a href="/login?to=${encodeURIComponent(`/desk${location.hash}`)}">去验证</a>`;
+export const LogIn = ({ error }) => html`<a href="/${error.needs || 'login'}?to=${encodeURIComponent(`/desk${location.hash}`)}">去验证</a>`;
 
 // Shows the state `from` of useData(): a progress note, an error, or the data as drawn by `show`.
 export const Loaded = ({ from: { data, error, reload, isLoading }, show }) => html`
   ${error && html`<p role="alert" class="bad">没有取到数据（${error.message}）${' '}
-    ${error.needsLogin ? html`<${LogIn} />` : html`<button onClick=${reload}>再试</button>`}</p>`}
+    ${error.needsLogin ? html`<${LogIn} error=${error} />` : html`<button onClick=${reload}>再试</button>`}</p>`}
   <div class=${error && 'stale'} aria-busy=${isLoading}>
     ${data === undefined ? !error && html`<p class="loading">正在取……</p>` : show(data)}
   </div>`;
@@ -117,7 +117,7 @@ export function Form({ label, run, close, children }) {
   }
   return html`<form onSubmit=${submit} aria-busy=${!!isBusy}>
     <div class="fields">${children}</div>
-    ${error && html`<p role="alert" class="bad">${error.message} ${error.needsLogin && html`<${LogIn} />`}</p>`}
+    ${error && html`<p role="alert" class="bad">${error.message} ${error.needsLogin && html`<${LogIn} error=${error} />`}</p>`}
     <div class="row"><button class="main" disabled=${isBusy}>${label}</button>
       ${close && html`<button type="button" onClick=${close}>取消</button>`}</div>
   </form>`;

@@ -22,7 +22,7 @@ export async function request(path, options = {}) {
   }
   if (response.status === 202) return request(path, options); // a slow query is still running
   if (response.ok) return body;
-  throw Object.assign(new Error(body.detail || '系统没有答复，请刷新看看办成了没有'), { needsLogin: response.status === 401, status: response.status });
+  throw Object.assign(new Error(body.detail || '系统没有答复，请刷新看看办成了没有'), { needsLogin: response.status === 401, needs: body.needs, status: response.status });
 }
 
 // Runs a command. Two requests with the same arguments and `once` count as one.
@@ -42,18 +42,21 @@ export async function act(path, ...calls) {
 }
 
 // Loads a query. A `live` one is reloaded after every command, and every 30 s while the tab is visible.
-// After an error, the previous data stays available.
+// After an error, the previous data stays available. Without a path, nothing is loaded.
 export function useData(path, { live = true, headers } = {}) {
   const [state, set] = useState({});
   useEffect(() => {
+    if (!path) return;
     let newest = 0, answered = 0;
-    const reload = () => {
+    const load = more => {
       const turn = ++newest;
-      request(path, { headers }).finally(() => answered++).then(
+      request(path, { headers: { ...headers, ...more } }).finally(() => answered++).then(
         data => turn === newest && set({ path, data, from: path }),
         error => turn === newest && set(old => ({ ...(old.from === path && old), path, error, reload })));
     };
-    const timer = setInterval(() => live && answered === newest && !document.hidden && reload(), 30000);
+    const reload = () => load();
+    // X-Background keeps an unattended page from counting as use of the login.
+    const timer = setInterval(() => live && answered === newest && !document.hidden && load({ 'X-Background': '1' }), 30000);
     if (live) addEventListener('changed', reload);
     reload();
     return () => {

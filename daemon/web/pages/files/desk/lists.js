@@ -140,7 +140,7 @@ export const Mismatches = () => html`
     '办理…': p => withReason('不再等', 'event/drop-pending', { ids: [p.handle] }),
   }} />`;
 
-// ---- feeds, messages and audit records ----
+// ---- feeds and messages ----
 
 const saveRefused = feed => () => download(`${feed}没收下的-${me.today}`, 'event/rejected', { feed, limit: 5000 }).then(() => '');
 
@@ -203,34 +203,3 @@ export const Messages = () => html`
   }} />
   <${List} path="reply/list" title="等人看的短信" note="说某一户有困难的，点“记到一户”；“办完了”只是从单子上去掉，不会立案"
     show=${rows => html`<${Replies} rows=${rows} />`} />`;
-
-function AuditList({ kind, of, title, note, columns, children }) {
-  const [cursor, setCursor] = useState(0);
-  return html`<${Card} title=${title} note=${note}>${children}
-    <${Loaded} from=${useData(`audit/list?${query({ kind, subject: of, limit: ROWS, cursor })}`)} show=${({ items, next_cursor }) => html`
-      <${Table} label=${title} rows=${items} columns=${{ '时间': 'at', '谁': 'who', ...columns }} />
-      <p class="row">${cursor > 0 && html`<button onClick=${() => setCursor(0)}>最新的</button>`}
-        ${next_cursor && html`<button onClick=${() => setCursor(next_cursor)}>更早的</button>`}</p>`} />
-  <//>`;
-}
-
-const lists = {
-  cases: '个案', owners: '没有责任人的户', phones: '送不到的人', storms: '激增', silences: '静默', mismatches: '对不上的人',
-  'parked': '等登记的事件', feeds: '部门', warnings: '预警信号', imports: '导入的文件', replies: '短信', households: '查找农户', dead: '没送到的消息', preview: '试算', rejected: '没收下的数据',
-};
-
-function lookedAt({ subject }) {
-  const [kind, id] = subject.split('/');
-  return kind === 'case' ? html`个案 ${toCase(id)}` : `${kind === 'export' ? '导出' : '名单'}：${lists[id] || '其他'}`;
-}
-
-export const Audit = ({ at, go }) => html`<div class="beside">
-  <div>
-    <${AuditList} kind="opinion" title="大家提的意见" columns=${{ '意见…': t => t.data.text }} />
-    <${AuditList} kind="code" title="管理员替谁取过验证码" />
-  </div>
-  <${AuditList} key=${at.case} kind="viewed" of=${at.case && `case/${at.case}`} title="谁看过什么"
-    note="用来保护农户，不用来考核" columns=${{ '看了…': lookedAt }}>
-    <label class="row">只看一个编号 <input type="number" defaultValue=${at.case} onChange=${e => go({ case: e.target.value })} /></label>
-  <//>
-</div>`;

@@ -22,7 +22,8 @@ const pages = {
   passes: ['大屏', 'steer', 'passes.Passes', '统计分析'],
 
   tune: ['预警标准', 'tune', 'tune.Tune', '系统管理'],
-  traces: ['审计记录', 'audit', 'lists.Audit', '系统管理'],
+  opinions: ['意见建议', 'settle', 'audit.Opinions', '系统管理'],
+  traces: ['审计记录', 'audit', 'audit.Audit', '系统管理'],
 };
 
 const permitted = section => Object.keys(pages).filter(name => pages[name][3] === section && can(pages[name][1]));
@@ -41,7 +42,7 @@ function Page({ component, ...props }) {
 function Shell() {
   const [hash, setHash] = useState(location.hash);
   const [notice, setNotice] = useState({});
-  const map = useData('workbench/map');
+  const map = useData(can('desk') && 'workbench/map');
   useEffect(() => {
     addEventListener('hashchange', () => { setHash(location.hash); setNotice({}); });
     addEventListener('notice', e => setNotice(e.detail));
@@ -49,7 +50,7 @@ function Shell() {
   }, []);
   const [path, search] = hash.slice(1).split('?');
   const [first, id] = path.split('/');
-  const name = Object.keys(pages).includes(first) ? first : 'overview';
+  const name = Object.keys(pages).includes(first) ? first : can('desk') ? 'overview' : 'traces';
   const [title, right, component, section] = pages[name];
   const at = Object.fromEntries(new URLSearchParams(search));
   const go = changes => { location.hash = link(path || name, { ...at, skip: 0, ...changes }); };
@@ -70,13 +71,13 @@ function Shell() {
       <a href="#${page}" aria-current=${page === name ? 'page' : undefined}>${pages[page][0]}</a>`)}</nav>`}
     <main data-page=${name}>
       <h1 class="unseen">${title}</h1>
-      ${can(right) ? html`<${Page} key=${path} ...${{ component, id, at, go, map, places }} />` : html`<p class="card">这一页归县专班看。</p>`}
+      ${can(right) ? html`<${Page} key=${path} ...${{ component, id, at, go, map, places }} />` : html`<p class="card">这一页不归你看。</p>`}
       <div class="notice" role="status">${notice.words && html`<p class=${notice.error && 'failed'}>${notice.words}${' '}
-        ${notice.error && notice.error.needsLogin && html`<${LogIn} />`} <button onClick=${() => setNotice({})}>知道了</button></p>`}</div>
+        ${notice.error && notice.error.needsLogin && html`<${LogIn} error=${notice.error} />`} <button onClick=${() => setNotice({})}>知道了</button></p>`}</div>
     </main>
     <footer class="row">
       <span>${map.data && `数据截至 ${map.data.at} · `}${me.name} 查看 · 请勿外传</span>
-      <a href="/my">我的事</a><a href="/opinion">提意见</a>
+      <a href="/my">我的事</a><a href="/opinion">提意见</a><a href="/totp">动态口令</a>
       <form method="post" action="/logout"><button name="token" value=${me.token}>退出</button></form>
     </footer>
     <div class="watermark" style=${{ backgroundImage: watermark() }}></div>`;

@@ -1,0 +1,179 @@
+/* codes.c - six-digit login codes: creating, sending and checking them.
+ *
+ * A code belongs to one phone and to the browser that asked for it. Only a code that an
+ * administrator issues works in any browser. Codes are kept only in memory and bypass the log and
+ * the outbox. */
+#include "request.h"
+#include <shouwang/base/crypt.h>
+#include <shouwang/base/log.h>
+#include <shouwang/base/number.h>
+#include <shouwang/delivery/sender.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#define CODE_LIFETIME (10 * SW_MINUTE)
+enum { TRIES = 5 };
+
+struct sw_login_code {
+    struct sw_login_code *next;
+    char *phone;
+    char *
+        browser; /* the secret in the browser's cookie; empty if an administrator issued the code */
+    char digits[8];
+    sw_time made;
+    int tries;      /* how many more attempts to enter the code are allowed */
+    size_t channel; /* index of the SMS channel over which the code was last sent */
+    /* the SMS with the code while it is being sent; `text` is otherwise empty */
+    struct sw_message_row message;
+    struct sw_buf text;
+    char id[16];
+};
+
+static bool is_valid(const struct sw_login_code *c, sw_time now)
+{
+    return c->tries > 0 && now - c->made < CODE_LIFETIME && c->made - now < CODE_LIFETIME;
+}
+
+static void remove_code(struct sw_login_code **link)
+{
+    struct sw_login_code *c = *link;
+
+    *link = c->next;
+    free(c->phone);
+    free(c->browser);
+    sw_buf_free(&c->text);
+    free(c);
+}
+
+void sw_login_codes_free(struct sw_pages *p)
+{
+    while (p->codes != NULL)
+        remove_code(&p->codes);
+}
+
+/* Returns the code of a phone and a browser that is valid or still being sent, or NULL. Frees all
+ * other codes that are neither. */
+static struct sw_login_code *find_code(struct sw_pages *p, struct sw_str phone,
+                                       struct sw_str browser, sw_time now)
+{
+    struct sw_login_code *found = NULL;
+
+    for (struct sw_login_code **link = &p->codes; *link != NULL;) {
+        struct sw_login_code *c = *link;
+
+        if (!is_valid(c, now) && c->text.n == 0) {
+            remove_code(link);
+            continue;
+        }
+        if (sw_str_is(phone, c->phone) && sw_str_is(browser, c->browser))
+            found = c;
+        link = &c->next;
+    }
+    return found;
+}
+
+/* Creates a code, or extends one that is still valid, because the first SMS may only be delayed. */
+static struct sw_login_code *make_code(struct sw_pages *p, struct sw_str phone,
+                                       struct sw_str browser, sw_time now)
+{
+    struct sw_login_code *c = find_code(p, phone, browser, now);
+    uint64_t dice;
+
+    if (c == NULL) {
+        c = sw_calloc(1, sizeof(*c));
+        c->phone = sw_str_dup(phone);
+        c->browser = sw_str_dup(browser);
+        c->next = p->codes;
+        p->codes = c;
+    }
+    if (!is_valid(c, now)) {
+        sw_random(&dice, sizeof(dice));
+        snprintf(c->digits, sizeof(c->digits), "%06u", (unsigned int)(dice % 1000000));
+        c->tries = TRIES;
+    }
+    c->made = now;
+    return c;
+}
+
+static void on_sent(void *ctx, const struct sw_outcome *outcome)
+{
+    struct sw_login_code *c = ctx;
+
+    /* Log only the class of the failure, because the gateway's error text might quote the login
+     * code. */
+    if (outcome->answer != SW_ANSWER_ACCEPTED)
+        sw_log(SW_LOG_WARN, "pages", "a code was not sent; `shouwang cadre login-code` prints one",
+               "class=%s", outcome->class);
+    sw_buf_free(&c->text);
+}
+
+bool sw_login_code_send(struct sw_request *r, struct sw_str phone, struct sw_str browser)
+{
+    const struct sw_ruleset *rules = sw_engine_rules(sw_call_engine(r->call));
+    struct sw_login_code *c = find_code(r->pages, phone, browser, r->now);
+    /* A second request while the code is valid means that the first SMS did not arrive, so the next
+     * channel is used. */
+    size_t channel =
+        c != NULL && sw_ruleset_channel(rules, c->channel + 1) != NULL ? c->channel + 1 : 0;
+    const struct sw_gateway *gw =
+        sw_gateway_find(r->pages->api->gateways, sw_ruleset_channel(rules, channel)->gateway);
+    const struct sw_message_row *message;
+    uint32_t dice;
+
+    if (c != NULL && c->text.n > 0)
+        return false;
+    if (c != NULL)
+        c->channel = channel;
+    if (gw == NULL)
+        return false;
+    c = make_code(r->pages, phone, browser, r->now);
+    sw_login_text(sw_call_engine(r->call), sw_str(c->digits), &c->text);
+    sw_random(&dice, sizeof(dice));
+    /* Give the SMS a random id that no stored message has, so that its delivery report matches
+     * nothing. */
+    snprintf(c->id, sizeof(c->id), "0-%u", dice >> 8);
+    c->message = (struct sw_message_row){.id = sw_str(c->id),
+                                         .kind = SW_STR("login"),
+                                         .gateway = sw_gateway_name(gw),
+                                         .to = sw_str(c->phone),
+                                         .body = sw_buf_view(&c->text),
+                                         .created = r->now,
+                                         .expires = r->now + CODE_LIFETIME};
+    message = &c->message;
+    /* Pass the current gateways before each send, because a reload replaces them. */
+    sw_sender_use(r->pages->sender, r->pages->api->gateways);
+    sw_sender_send(r->pages->sender, gw, &message, 1, on_sent, c);
+    return true;
+}
+
+enum sw_guess sw_login_code_check(struct sw_request *r, struct sw_str phone, struct sw_str browser,
+                                  struct sw_str typed)
+{
+    struct sw_login_code *c = find_code(r->pages, phone, browser, r->now);
+    char digits[SW_NUMBER_SIZE];
+
+    if (c == NULL || !is_valid(c, r->now))
+        return SW_GUESS_NO_CODE;
+    if (!sw_is_same_secret(sw_number_normalise(typed, digits), sw_str(c->digits))) {
+        c->tries--;
+        return SW_GUESS_WRONG;
+    }
+    c->tries = 0;
+    return SW_GUESS_RIGHT;
+}
+
+const char *sw_login_code_issue(struct sw_pages *p, struct sw_str phone, sw_time now)
+{
+    struct sw_login_code *c = make_code(p, phone, SW_STR(""), now);
+
+    c->tries = TRIES;
+    return c->digits;
+}
+
+void sw_login_code_revoke(struct sw_pages *p, struct sw_str phone)
+{
+    for (struct sw_login_code *c = p->codes; c != NULL; c = c->next) {
+        if (sw_str_is(phone, c->phone))
+            c->tries = 0;
+    }
+}
