@@ -2,7 +2,7 @@
 #
 # roles：有哪些人。of 是派给谁的：household 户（帮扶责任人），village 村、township 乡镇、county 县（登记表里的工作队）。
 # 同一级可以有几种，工作队登记时用 role 写明是哪一种；不写的就是这一级的第一种。
-# can 是在网页上还能做什么（desk steer export settle tune audit），见 systemd/pages/README.md。
+# can 是在网页上还能做什么（desk steer export settle tune audit details），见 systemd/pages/README.md。
 roles:
   cadre: {label: 帮扶责任人, of: household}
   team: {label: 驻村工作队, of: village}

@@ -5,6 +5,7 @@
 #             person 人员编号  area 地区编码  enum(名) 取值见 enums
 #   min、max: 允许的范围，超出的事件会被拒绝（多半是录错或单位错，如把元当万元）
 #   optional: true 可以没有；没有时按“不详”处理，不当作 0
+#   personal: name 姓名  phone 电话  text 住址等：文字字段是个人信息，加密保存，只给有权限的人看；规则里读到的是假名
 #   scope:    area 表示按地区发生（一条覆盖整个村或乡镇），不写则按户
 #   leaves:   true 表示从这天起这个人不再算家庭成员（撤销后恢复）
 #   end:      哪个日期字段是最后一天，规则里才能用 open()、ends_within()
@@ -69,7 +70,7 @@ enums:
   report_kind: {ill: 因病, school: 因学, disabled: 因残, disaster: 因灾, jobless: 失业, other: 其他}
 
 household: # 户的当前状态，规则里用 hh. 读取
-  name: {type: string, optional: true, label: 户主姓名}
+  name: {type: string, optional: true, personal: name, label: 户主姓名}
   township: {type: string, optional: true, label: 乡镇}
   village: {type: string, optional: true, label: 村}
   kind: {type: enum(hh_kind), label: 户类型}
@@ -93,9 +94,9 @@ household: # 户的当前状态，规则里用 hh. 读取
   public_salary: {type: bool, optional: true, label: 有财政供养人员}
   cushion: {type: int, min: 0, max: 4, optional: true, label: 积蓄档次} # 0几千元 1约一万 2约两万 3约五万 4十万以上
   # 全国防止返贫监测信息系统导出的表里还有这些，供联系、入户和导出名册用
-  group: {type: string, optional: true, label: 自然村(组)}
-  address: {type: string, optional: true, label: 家庭住址}
-  phone: {type: string, optional: true, label: 户联系电话}
+  group: {type: string, optional: true, personal: text, label: 自然村(组)}
+  address: {type: string, optional: true, personal: text, label: 家庭住址}
+  phone: {type: string, optional: true, personal: phone, label: 户联系电话}
   lifted: {type: bool, optional: true, label: 是脱贫户} # 纳入监测以后，kind 写监测对象类别，原来是不是脱贫户看这一项
   risk: {type: enum(risk), optional: true, label: 致贫返贫风险}
   risk_cleared: {type: date, optional: true, label: 风险消除日期}
@@ -117,7 +118,7 @@ person: # 户里每个人的情况，规则里用 members 读取，如 members.e
   schooling: {type: enum(schooling), label: 文化程度}
   health: {type: enum(health), label: 健康状况}
   work_months: {type: int, min: 0, max: 12, label: 务工时间(月)}
-  phone: {type: string, label: 联系电话}
+  phone: {type: string, personal: phone, label: 联系电话}
 
 # 各部门最长多久该有一次消息（事件，或者没有数据时报一声平安的 feed.heartbeat）。
 # 超过了，靠“某事没有发生”成立的规则先不新报，等消息恢复再判；已经成立的照旧。静默超过周期的一倍半，报县里一次。

@@ -50,6 +50,10 @@ void sw_call_seal(struct sw_call *call, enum sw_status status);
 /* Passes a finished call, with the JSON result that sw_call_seal() has built, to the client that
  * made the request, if that client is still waiting. */
 void sw_call_respond(struct sw_call *call);
+/* Replaces the pseudonyms in the call's final JSON, once; see sw_call_reveal(). */
+void sw_call_reveal_result(struct sw_call *call);
+/* Opens a stream that writes to stdout, with pseudonyms replaced as by sw_call_reveal(). */
+FILE *sw_call_open_console(struct sw_call *call);
 /* Records that the daemon is busy or its disk is full, and returns SW_STATUS_UNAVAILABLE. */
 enum sw_status sw_call_fail_unavailable(struct sw_call *call);
 /* Passes to the service the events that a command's handler queued with sw_call_submit(). The

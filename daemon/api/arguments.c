@@ -197,12 +197,17 @@ static enum sw_status check_value(struct sw_call *call, const struct sw_arg *arg
     /* Only arguments that may be sent to the daemon must be UTF-8. Local file names may be in any
      * encoding. */
     bool is_sent = call->op->place != SW_RUNS_LOCALLY;
+    struct sw_buf disarmed = {0};
     const char *expected;
     int64_t n;
 
     if (strlen(v->text.p) != v->text.n || (is_sent && sw_utf8_check(v->text) != v->text.n))
         return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("%s is not UTF-8 text"),
                             spelling(call, arg));
+    /* A pseudonym in a text would come back as its value, wherever that text is shown later. */
+    if (call->caller != SW_CALLER_LOCAL && arg->kind == NULL &&
+        sw_pseudonyms_disarm(v->text, NULL, NULL, &disarmed))
+        v->text = sw_buf_move(&disarmed, &call->arena);
     if (arg->kind != NULL && v->text.n > 0)
         v->text = sw_str(sw_call_id(call, arg->kind, v->text.p));
     /* Normalise a case number, because audit records are found by their subject: the argument 0107

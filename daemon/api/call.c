@@ -39,7 +39,7 @@ void sw_call_set_viewer(struct sw_call *call, const struct sw_viewer *viewer)
 
 static void close_text(struct sw_call *call)
 {
-    if (call->text != NULL && call->text != stdout)
+    if (call->text != NULL)
         fclose(call->text);
     call->text = NULL;
 }
@@ -53,6 +53,7 @@ void sw_call_free(struct sw_call *call)
     /* In the daemon all calls share one database connection, which must stay open. */
     if (call->api == NULL)
         sw_query_close(call->query);
+    sw_directory_free(call->directory);
     sw_ruleset_free(call->rules);
     sw_config_free(call->config);
     sw_buf_free(&call->out);
@@ -348,6 +349,12 @@ void sw_call_finish(struct sw_call *call, enum sw_status status)
     if (call->status == SW_STATUS_PENDING || call->status == SW_STATUS_STILL_RUNNING ||
         (call->status == SW_STATUS_OK && status != SW_STATUS_OK))
         sw_call_seal(call, status);
+    sw_call_reveal_result(call);
+    if (call->submission != NULL && status == SW_STATUS_OK) {
+        /* Hold the result back until the audit record of this read is on disk. */
+        sw_submission_start(call->submission);
+        return;
+    }
     if (call->is_workbook && call->api != NULL && call->client != NULL &&
         call->status == SW_STATUS_OK && sw_child_write_workbook(call))
         return;
@@ -364,7 +371,8 @@ enum sw_status sw_call_handle(struct sw_call *call)
 
     if (call->continuation != NULL)
         return call->continuation(call);
-    call->text = streams ? stdout : open_memstream(&call->captured, &call->captured_size);
+    call->text = streams ? sw_call_open_console(call)
+                         : open_memstream(&call->captured, &call->captured_size);
     SW_ASSERT(call->text != NULL);
     if (call->api == NULL && call->op->cli_handler != NULL)
         return call->op->cli_handler(call);
@@ -481,6 +489,7 @@ enum sw_status sw_call_forward(struct sw_call *call)
     sw_jw_value(&(struct sw_jw){.out = &call->out}, result);
     call->exit_code = (int)sw_json_int(result, "exit_code");
     call->is_audited = true;
+    call->is_revealed = true;
     return call->status = status;
 }
 

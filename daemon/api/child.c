@@ -60,6 +60,7 @@ static int write_result(const struct sw_call *call, int fd)
 
 static int handle_and_write(struct sw_call *call, enum sw_status status, int fd)
 {
+    call->is_in_child = true;
     sw_call_seal(call, status == SW_STATUS_OK ? sw_call_handle(call) : status);
     return write_result(call, fd);
 }

@@ -62,6 +62,18 @@ void sw_log_text(enum sw_log_level level, struct sw_str text)
     sw_buf_free(&out);
 }
 
+/* Overwrites the middle of every number that may be a phone or identity number. A gateway's error
+ * text or a file's name can have one. */
+static void mask_numbers(struct sw_buf *text)
+{
+    for (size_t at = 0, n; at < text->n; at += n + 1) {
+        n = strspn(text->p + at, "0123456789");
+        if ((n >= 15 && n <= 20) || (n == 11 && text->p[at] == '1') ||
+            (n == 13 && strncmp(text->p + at, "861", 3) == 0))
+            memset(text->p + at + 3, '*', n - (n < 15 ? 7 : 3));
+    }
+}
+
 static void put_pairs(struct sw_buf *line, const char *pairs, va_list ap) SW_PRINTF(2, 0);
 
 /* Appends the formatted key=value pairs. Replaces control characters with spaces and escapes the
@@ -75,6 +87,7 @@ static void put_pairs(struct sw_buf *line, const char *pairs, va_list ap)
         return;
     sw_buf_vprintf(&text, pairs, ap);
     sw_utf8_repair(text.p, text.n);
+    mask_numbers(&text);
     quoted = strchr(pairs, '"') == NULL ? NULL : strstr(text.p, "=\"");
     sw_buf_char(line, ' ');
     for (const char *p = text.p; p < text.p + text.n; p++) {

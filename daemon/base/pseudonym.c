@@ -6,13 +6,14 @@
  *   - An 11-digit mobile number, with or without +86, also if written as 138 0013 8000.
  *   - The value of the key `idno` and the id in a subject person-idno/…, in any form, so that a
  *     mistyped number is not stored either.
- *   - Names, which are recognised by position: the value of `personname`, the value of `name` in a
- *     person's registration, and the id in a subject person-name/….
+ *   - Names, addresses and similar details, which are recognised by position: the value of
+ *     `personname`, the id in a subject person-name/…, and the fields that the caller names.
  *
  * Digits may be ASCII, full-width or JSON escapes (\u0031). Digits after the decimal point of a
  * JSON number are left unchanged, because ratios often have many. */
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/json.h>
+#include <shouwang/base/mem.h>
 #include <shouwang/base/name.h>
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/base/utf8.h>
@@ -26,12 +27,19 @@ enum {
     NUMBER_MAX = 40,
     HASH = 12, /* how many bytes of a value's HMAC are used in its pseudonym (96 bits) */
     PHONE = 11,
+    IDNO = SW_IDNO_SIZE - 1,
 };
 
 static const char *const fault_words[SW_IDNO_FAULTS] = {
     [SW_IDNO_GOOD] = "id",      [SW_IDNO_LENGTH] = "no-length",     [SW_IDNO_REGION] = "no-region",
     [SW_IDNO_DATE] = "no-date", [SW_IDNO_SEQUENCE] = "no-sequence", [SW_IDNO_CHECK] = "no-check",
 };
+
+/* The word with which each kind of token begins. Identity numbers use `fault_words` instead. */
+static const char *const kind_words[] = {[SW_PERSONAL_NAME] = "name",
+                                         [SW_PERSONAL_PHONE] = "tel",
+                                         [SW_PERSONAL_TEXT] = "text",
+                                         [SW_PERSONAL_STAFF] = "staff"};
 
 struct scan {
     const struct sw_pseudonymiser *v;
@@ -115,21 +123,109 @@ static void read_run(struct sw_str s, size_t at, struct run *r)
 
 /* ---- tokens ------------------------------------------------------------------------------- */
 
-static void put_hash(struct scan *s, const char *kind, struct sw_str number)
+static void put_letters(const unsigned char hash[HASH], struct sw_buf *out)
+{
+    char letters[1 + 2 * HASH] = "~";
+
+    for (size_t i = 0; i < HASH; i++) {
+        letters[1 + 2 * i] = (char)('a' + (hash[i] >> 4));
+        letters[2 + 2 * i] = (char)('a' + (hash[i] & 15));
+    }
+    sw_buf_put(out, letters, sizeof(letters));
+}
+
+static void put_hash(struct sw_hash_key key, const char *kind, struct sw_str value,
+                     struct sw_buf *out)
 {
     unsigned char bytes[SW_DIGEST_MAX];
     struct sw_buf text = {0};
 
-    sw_buf_printf(&text, "%s/", kind);
-    sw_buf_str(&text, number);
-    sw_hmac("sha256", (struct sw_str){(const char *)&s->v->key, sizeof(s->v->key)},
-            sw_buf_view(&text), bytes);
+    sw_buf_cstr(&text, kind);
+    sw_buf_char(&text, '/');
+    sw_buf_str(&text, value);
+    sw_hmac("sha256", (struct sw_str){(const char *)&key, sizeof(key)}, sw_buf_view(&text), bytes);
     sw_buf_free(&text);
-    sw_buf_char(s->out, '~');
-    for (size_t i = 0; i < HASH; i++) {
-        sw_buf_char(s->out, (char)('a' + (bytes[i] >> 4)));
-        sw_buf_char(s->out, (char)('a' + (bytes[i] & 15)));
+    put_letters(bytes, out);
+}
+
+/* Appends the end of a token, such as ~8000 or ~张*. A name's first character is shown only if it
+ * is not ASCII, so that it can never be a digit or a quote. */
+static void put_hint(enum sw_personal kind, struct sw_str value, struct sw_buf *out)
+{
+    struct sw_buf normalised = {0};
+    struct sw_str first;
+
+    if (kind == SW_PERSONAL_PHONE)
+        sw_buf_printf(out, "~%.*s", SW_STR_ARG(sw_utf8_suffix(value, 4)));
+    if (kind != SW_PERSONAL_NAME && kind != SW_PERSONAL_STAFF)
+        return;
+    sw_name_normalise(value, &normalised);
+    first = sw_utf8_prefix(sw_buf_view(&normalised), 1);
+    sw_buf_char(out, '~');
+    if (first.n > 1)
+        sw_buf_str(out, first);
+    sw_buf_char(out, '*');
+    sw_buf_free(&normalised);
+}
+
+/* Appends the token of a long number. `digits` is the number in ASCII, and `raw` as it was written.
+ * Returns the value that the token stands for, which is in `number` if it is an identity number. */
+static struct sw_str put_number(struct sw_hash_key key, sw_day today, struct sw_str digits,
+                                struct sw_str raw, char number[SW_IDNO_SIZE], struct sw_buf *out)
+{
+    enum sw_idno_fault fault = sw_idno_read(digits, today, number);
+    struct sw_str value = fault == SW_IDNO_GOOD ? sw_str(number) : raw;
+
+    sw_buf_cstr(out, fault_words[fault]);
+    put_hash(key, "idno", value, out);
+    if (fault == SW_IDNO_GOOD)
+        sw_buf_printf(out, "~%s", number + 14);
+    return value;
+}
+
+void sw_pseudonym_of(struct sw_hash_key key, enum sw_personal kind, struct sw_str value,
+                     struct sw_buf *out)
+{
+    struct sw_buf normalised = {0};
+    char number[SW_IDNO_SIZE];
+
+    if (kind == SW_PERSONAL_NUMBER) {
+        put_number(key, SW_DAY_NEVER, value, value, number, out);
+        return;
     }
+    /* Offices spell a resident's name in different ways, which must give the same token. */
+    if (kind == SW_PERSONAL_NAME)
+        sw_name_normalise(value, &normalised);
+    sw_buf_cstr(out, kind_words[kind]);
+    put_hash(key, kind_words[kind], kind == SW_PERSONAL_NAME ? sw_buf_view(&normalised) : value,
+             out);
+    put_hint(kind, value, out);
+    sw_buf_free(&normalised);
+}
+
+void sw_pseudonym_of_key(const char key[SW_IDENTITY_KEY], struct sw_str value, struct sw_buf *out)
+{
+    enum sw_personal kind = (enum sw_personal)key[0];
+
+    SW_ASSERT(kind > SW_PERSONAL_NONE && kind < SW_PERSONAL_NUMBER);
+    sw_buf_cstr(out, kind_words[kind]);
+    put_letters((const unsigned char *)key + 1, out);
+    put_hint(kind, value, out);
+}
+
+/* Reports the token that the output has from offset `from` on, and the value that it replaces. */
+static void report(const struct scan *s, size_t from, struct sw_str value)
+{
+    if (s->v->replaced != NULL)
+        s->v->replaced(s->v->ctx, sw_str_sub(sw_buf_view(s->out), from, s->out->n), value);
+}
+
+static void put_value(struct scan *s, enum sw_personal kind, struct sw_str value)
+{
+    size_t from = s->out->n;
+
+    sw_pseudonym_of(s->v->key, kind, value, s->out);
+    report(s, from, value);
 }
 
 /* Copies the not yet copied input up to offset `from` to the output, and drops the bytes from there
@@ -143,12 +239,9 @@ static void cut(struct scan *s, size_t from, size_t to)
 static void put_idno(struct scan *s, struct sw_str digits, struct sw_str raw)
 {
     char number[SW_IDNO_SIZE];
-    enum sw_idno_fault fault = sw_idno_read(digits, s->v->today, number);
+    size_t from = s->out->n;
 
-    sw_buf_cstr(s->out, fault_words[fault]);
-    put_hash(s, "idno", fault == SW_IDNO_GOOD ? sw_str(number) : raw);
-    if (fault == SW_IDNO_GOOD)
-        sw_buf_printf(s->out, "~%s", number + 14);
+    report(s, from, put_number(s->v->key, s->v->today, digits, raw, number, s->out));
 }
 
 /* Replaces the run of digits `r` with the pseudonym of the phone number `phone`, or with that of an
@@ -170,13 +263,10 @@ static void replace(struct scan *s, struct run *r, const char *phone)
     cut(s, from, r->end);
     if (!s->in_string)
         sw_buf_char(s->out, '"');
-    if (phone != NULL) {
-        sw_buf_cstr(s->out, "tel");
-        put_hash(s, "tel", (struct sw_str){phone, PHONE});
-        sw_buf_printf(s->out, "~%.4s", phone + 7);
-    } else {
+    if (phone != NULL)
+        put_value(s, SW_PERSONAL_PHONE, (struct sw_str){phone, PHONE});
+    else
         put_idno(s, raw, raw);
-    }
     if (!s->in_string)
         sw_buf_char(s->out, '"');
 }
@@ -278,6 +368,20 @@ static size_t end_of_string(struct sw_str in, size_t at)
     return at < in.n ? at : in.n;
 }
 
+/* Checks whether a number is that of a disability card (残疾人证): an identity number followed by
+ * the kind (1 to 7) and the grade (1 to 4) of the disability. `rest` is the text after the digits,
+ * which is B1, B2 and so on for a card that was issued again. */
+static bool is_card_number(const struct scan *s, const struct run *r, struct sw_str rest)
+{
+    char number[SW_IDNO_SIZE];
+
+    return r->n == IDNO + 2 && r->digit[IDNO] >= '1' && r->digit[IDNO] <= '7' &&
+           r->digit[IDNO + 1] >= '1' && r->digit[IDNO + 1] <= '4' &&
+           (rest.n == 0 || (rest.n == 2 && (rest.p[0] == 'B' || rest.p[0] == 'b') &&
+                            rest.p[1] >= '1' && rest.p[1] <= '9')) &&
+           sw_idno_read((struct sw_str){r->digit, IDNO}, s->v->today, number) == SW_IDNO_GOOD;
+}
+
 /* Replaces the input from `begin` to `end`, which should be an identity number, with its pseudonym.
  * Spaces and dashes in the number are ignored. A text that is already a pseudonym is left
  * unchanged. */
@@ -306,46 +410,61 @@ static void take_idno(struct scan *s, size_t begin, size_t end)
         r.end = at + length;
     }
     cut(s, begin, end);
-    put_idno(s, (struct sw_str){r.digit, r.end == raw.n ? r.n : 0}, raw);
+    if (is_card_number(s, &r, sw_str_sub(raw, r.end, raw.n)))
+        put_idno(s, (struct sw_str){r.digit, IDNO}, raw);
+    else
+        put_idno(s, (struct sw_str){r.digit, r.end == raw.n ? r.n : 0}, raw);
 }
 
-/* ---- names -------------------------------------------------------------------------------- */
+/* ---- whole strings ------------------------------------------------------------------------ */
 
-/* Replaces the personal name from offset `begin` to `end` with its pseudonym. The name is
- * normalised first, so that different spellings give the same pseudonym. */
-static void take_name(struct scan *s, size_t begin, size_t end)
+/* Reduces a text to its last eleven ASCII digits. */
+static void keep_phone(struct sw_buf *text)
+{
+    size_t n = 0;
+
+    for (size_t i = 0; i < text->n; i++) {
+        if (text->p[i] >= '0' && text->p[i] <= '9')
+            text->p[n++] = text->p[i];
+    }
+    text->n = n < PHONE ? n : PHONE;
+    memmove(text->p, text->p + n - text->n, text->n);
+}
+
+/* Replaces the input from offset `begin` to `end`, a value of this kind, with its pseudonym. A
+ * blank value and a pseudonym are left unchanged. */
+static void take_value(struct scan *s, enum sw_personal kind, size_t begin, size_t end)
 {
     struct sw_str raw = sw_str_sub(s->in, begin, end - begin);
     struct sw_buf text = {0};
-    struct sw_buf plain = {0};
-    struct sw_str first;
 
-    if (raw.n == 0 || sw_is_pseudonym(raw)) {
+    if ((kind == SW_PERSONAL_NAME ? raw : sw_str_trim(raw)).n == 0 || sw_is_pseudonym(raw)) {
         s->at = end;
         return;
     }
     sw_json_unescape(raw, &text);
-    sw_name_normalise(sw_buf_view(&text), &plain);
+    if (kind == SW_PERSONAL_PHONE)
+        keep_phone(&text);
     cut(s, begin, end);
-    sw_buf_cstr(s->out, "name");
-    put_hash(s, "name", sw_buf_view(&plain));
-    first = sw_utf8_prefix(sw_buf_view(&plain), 1);
-    /* A name's pseudonym ends in a masked name, such as 张*. The name's first character is shown
-     * only if it is not ASCII, so that it can never be a digit or a quote. */
-    if (first.n > 1)
-        sw_buf_printf(s->out, "~%.*s*", SW_STR_ARG(first));
-    else
-        sw_buf_cstr(s->out, "~*");
+    put_value(s, kind,
+              kind == SW_PERSONAL_NAME ? sw_buf_view(&text) : sw_str_trim(sw_buf_view(&text)));
     sw_buf_free(&text);
-    sw_buf_free(&plain);
 }
 
-/* ---- strings ------------------------------------------------------------------------------ */
-
-static bool is_name_key(const struct scan *s)
+static void take_name(struct scan *s, size_t begin, size_t end)
 {
-    return sw_str_is(s->key, SW_NAME_KEY) ||
-           (s->v->of_person != NULL && sw_str_is(s->key, "name") && s->v->of_person(s->v->ctx));
+    take_value(s, SW_PERSONAL_NAME, begin, end);
+}
+
+/* Returns the kind of personal data that the JSON string at the scanner's position is. */
+static enum sw_personal kind_of_string(const struct scan *s)
+{
+    if (sw_str_is(s->key, SW_NAME_KEY))
+        return SW_PERSONAL_NAME;
+    if (s->v->field == NULL || s->key.n == 0)
+        return SW_PERSONAL_NONE;
+    return s->v->field(s->v->ctx, s->key,
+                       sw_str_sub(s->in, s->at, end_of_string(s->in, s->at) - s->at));
 }
 
 /* The prefixes of event subjects that identify a person by identity number or by name. JSON may
@@ -362,6 +481,7 @@ static const struct {
 
 static void open_string(struct scan *s)
 {
+    enum sw_personal kind;
     struct sw_str rest;
 
     s->in_string = true;
@@ -371,8 +491,9 @@ static void open_string(struct scan *s)
         take_idno(s, s->at, end_of_string(s->in, s->at));
         return;
     }
-    if (is_name_key(s)) {
-        take_name(s, s->at, end_of_string(s->in, s->at));
+    kind = kind_of_string(s);
+    if (kind != SW_PERSONAL_NONE) {
+        take_value(s, kind, s->at, end_of_string(s->in, s->at));
         return;
     }
     for (size_t i = 0; i < SW_COUNTOF(subjects) && rest.n > 0 && rest.p[0] == 'p'; i++) {
@@ -512,7 +633,7 @@ bool sw_pseudonymise(const struct sw_pseudonymiser *v, struct sw_str text, struc
     struct scan s = {.v = v, .in = text, .out = out};
     size_t length;
 
-    if (!may_hold(text))
+    if (v->field == NULL && !may_hold(text))
         return false;
     while (s.at < text.n) {
         if (is_plain((unsigned char)text.p[s.at]))
@@ -586,9 +707,149 @@ struct sw_str sw_pseudonym_last_digits(struct sw_str token)
 
 bool sw_is_pseudonym(struct sw_str s)
 {
-    enum sw_idno_fault fault;
-    struct sw_str rest;
+    struct sw_pseudonym found;
 
-    return sw_pseudonym_is_name(s, &rest) || sw_pseudonym_is_idno(s, &fault) ||
-           (strip_hash(s, "tel", &rest) && is_tail(rest));
+    return s.n < SW_PSEUDONYM_SIZE && sw_pseudonym_next(&s, &found) && found.before.n == 0 &&
+           s.n == 0;
+}
+
+/* Returns the word of a token with which `text` ends, or NULL. Stores its kind in *kind. */
+static const char *word_at_end(struct sw_str text, enum sw_personal *kind)
+{
+    for (size_t k = SW_PERSONAL_NAME; k < SW_COUNTOF(kind_words); k++) {
+        *kind = (enum sw_personal)k;
+        if (sw_str_ends(text, sw_str(kind_words[k])))
+            return kind_words[k];
+    }
+    *kind = SW_PERSONAL_NUMBER;
+    for (size_t f = 0; f < SW_IDNO_FAULTS; f++) {
+        if (sw_str_ends(text, sw_str(fault_words[f])))
+            return fault_words[f];
+    }
+    return NULL;
+}
+
+/* Returns the hint of a token that begins with `word`, given the text after its hash. Returns an
+ * empty string if such a token has none, or if it was cut off. */
+static struct sw_str hint_at(struct sw_str rest, const char *word, enum sw_personal kind)
+{
+    size_t n = 0;
+
+    if (!sw_str_drop_front(&rest, "~") || rest.n == 0)
+        return SW_STR("");
+    if (kind == SW_PERSONAL_NAME || kind == SW_PERSONAL_STAFF) {
+        n = (unsigned char)rest.p[0] < 0x80 ? 0 : sw_utf8_prefix(rest, 1).n;
+        return sw_str_sub(rest, 0, n < rest.n && rest.p[n] == '*' ? n + 1 : 0);
+    }
+    while (n < 4 && n < rest.n && ((rest.p[n] >= '0' && rest.p[n] <= '9') || rest.p[n] == 'X'))
+        n++;
+    return sw_str_sub(rest, 0,
+                      kind == SW_PERSONAL_PHONE || word == fault_words[SW_IDNO_GOOD] ? n : 0);
+}
+
+bool sw_pseudonym_next(struct sw_str *rest, struct sw_pseudonym *out)
+{
+    const char *end = rest->n == 0 ? NULL : rest->p + rest->n;
+
+    for (const char *p = rest->p; end != NULL && (p = memchr(p, '~', (size_t)(end - p))) != NULL;
+         p++) {
+        struct sw_str head = {rest->p, (size_t)(p - rest->p)};
+        const char *word = word_at_end(head, &out->kind);
+        struct sw_str after;
+
+        if (word == NULL || !strip_hash(sw_str_sub(*rest, head.n, rest->n), "", &after))
+            continue;
+        out->key[0] = (char)out->kind;
+        for (size_t i = 0; i < HASH; i++)
+            out->key[1 + i] = (char)((p[1 + 2 * i] - 'a') << 4 | (p[2 + 2 * i] - 'a'));
+        out->hint = hint_at(after, word, out->kind);
+        out->before = sw_str_sub(head, 0, head.n - strlen(word));
+        out->token = sw_str_sub(*rest, out->before.n,
+                                strlen(word) + 1 + 2 * HASH + (out->hint.n > 0) + out->hint.n);
+        *rest = sw_str_sub(*rest, out->before.n + out->token.n, rest->n);
+        return true;
+    }
+    return false;
+}
+
+/* ---- tokens from outside ------------------------------------------------------------------ */
+
+/* Returns the byte at offset `at`, or the ASCII character that a JSON escape there stands for, and
+ * stores the length of either in *length. */
+static char decoded_at(struct sw_str s, size_t at, size_t *length)
+{
+    unsigned char byte = 0;
+    char hex[2];
+
+    *length = 1;
+    if (s.n - at < 6 || memcmp(s.p + at, "\\u00", 4) != 0)
+        return s.p[at];
+    for (size_t i = 0; i < sizeof(hex); i++)
+        hex[i] = (char)(s.p[at + 4 + i] | 0x20); /* in lower case */
+    if (!sw_hex_read((struct sw_str){hex, sizeof(hex)}, &byte, 1))
+        return s.p[at];
+    *length = 6;
+    return (char)byte;
+}
+
+static bool begins_with_hash(struct sw_str s)
+{
+    size_t n = 0;
+
+    for (size_t at = 0, length; at < s.n && n < 2 * HASH; at += length, n++) {
+        char c = decoded_at(s, at, &length);
+
+        if (c < 'a' || c > 'p')
+            break;
+    }
+    return n == 2 * HASH;
+}
+
+/* Returns the offset after the token whose first tilde is at offset `at`, if that token may stay.
+ * Otherwise returns 0. */
+static size_t end_of_exempt(struct sw_str text, size_t at,
+                            bool (*may_stay)(void *ctx, const struct sw_pseudonym *found),
+                            void *ctx)
+{
+    size_t from = at > SW_PSEUDONYM_SIZE / 4 ? at - SW_PSEUDONYM_SIZE / 4 : 0;
+    struct sw_str rest = sw_str_sub(text, from, 2 * SW_PSEUDONYM_SIZE);
+    struct sw_pseudonym found;
+
+    if (may_stay == NULL || !sw_pseudonym_next(&rest, &found) ||
+        memchr(found.token.p, '~', found.token.n) != text.p + at)
+        return 0;
+    found.before = sw_str_sub(text, 0, (size_t)(found.token.p - text.p));
+    return may_stay(ctx, &found) ? found.before.n + found.token.n : 0;
+}
+
+bool sw_pseudonyms_disarm(struct sw_str text,
+                          bool (*may_stay)(void *ctx, const struct sw_pseudonym *found), void *ctx,
+                          struct sw_buf *out)
+{
+    char recent[12] = {0}; /* the last characters, with their escapes decoded */
+    enum sw_personal kind;
+    size_t copied = 0;
+
+    if (text.n == 0 || (memchr(text.p, '~', text.n) == NULL && !sw_str_has(text, "\\u007")))
+        return false;
+    for (size_t at = 0, length, end; at < text.n; at += length) {
+        char c = decoded_at(text, at, &length);
+
+        /* Half a token counts too, because two fields may be joined in one text later. */
+        if (c == '~' && (word_at_end((struct sw_str){recent, sizeof(recent)}, &kind) != NULL ||
+                         begins_with_hash(sw_str_sub(text, at + length, text.n)))) {
+            end = end_of_exempt(text, at, may_stay, ctx);
+            if (end == 0) {
+                sw_buf_put(out, text.p + copied, at - copied);
+                sw_buf_char(out, '-');
+                copied = at + length;
+            }
+            length = end == 0 ? length : end - at;
+        }
+        memmove(recent, recent + 1, sizeof(recent) - 1);
+        recent[sizeof(recent) - 1] = c;
+    }
+    if (copied > 0)
+        sw_buf_put(out, text.p + copied, text.n - copied);
+    return copied > 0;
 }

@@ -6,9 +6,41 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/log.h>
+#include <shouwang/base/utf8.h>
 #include <stdlib.h>
 
 /* ---- final statuses and retries ----------------------------------------------------------- */
+
+/* Appends a gateway's explanation for the log, without the Chinese words that it quotes from the
+ * message, since those may be a name. */
+static void put_unquoted(struct sw_str detail, struct sw_str body, struct sw_buf *out)
+{
+    size_t quoted = 0; /* offset at which the last quotation ends */
+
+    for (size_t at = 0; at < detail.n;) {
+        struct sw_str pair = sw_utf8_prefix(sw_str_sub(detail, at, detail.n), 2);
+        struct sw_str first = sw_str_sub(detail, at, pair.n == 0 ? 1 : sw_utf8_prefix(pair, 1).n);
+
+        if (pair.n >= strlen("张三") && body.n > 0 &&
+            memmem(body.p, body.n, pair.p, pair.n) != NULL)
+            quoted = at + pair.n;
+        sw_buf_str(out, at < quoted ? SW_STR("*") : first);
+        at += first.n;
+    }
+}
+
+static void log_outcome(enum sw_log_level level, const char *what, const struct sw_item *it,
+                        const char *status, struct sw_str detail)
+{
+    struct sw_buf text = {0};
+
+    if (level < sw_log_level)
+        return;
+    put_unquoted(detail, it->m.body, &text);
+    sw_log(level, "outbox", what, "message=%.*s gateway=%s status=%s detail=\"%s\"",
+           SW_STR_ARG(it->m.id), it->queue->name, status, text.n > 0 ? text.p : "");
+    sw_buf_free(&text);
+}
 
 /* Reports the final delivery status of a queued message through the outbox's `finish` callback, and
  * frees the message's item. */
@@ -22,9 +54,7 @@ static void finish(struct sw_outbox *o, struct sw_item *it, enum sw_delivery_sta
 
     it->queue->counts.ended[status]++;
     if (sw_delivery_statuses[status].is_lost)
-        sw_log(SW_LOG_WARN, "outbox", "message not sent",
-               "message=%.*s gateway=%s status=%s detail=\"%.*s\"", SW_STR_ARG(it->m.id),
-               it->queue->name, sw_delivery_status_names[status], SW_STR_ARG(detail));
+        log_outcome(SW_LOG_WARN, "message not sent", it, sw_delivery_status_names[status], detail);
     sw_jw_object(&w);
     sw_jw_member(&w, "message", it->m.id);
     sw_jw_member(&w, "state", sw_str(sw_delivery_status_names[status]));
@@ -79,9 +109,7 @@ static void retry(struct sw_outbox *o, struct sw_item *it, sw_time wait, struct 
         sw_item_free(&o->items, it);
     } else if (!sw_item_expire_if_due(o, it, now.log)) {
         it->queue->counts.retried++;
-        sw_log(SW_LOG_DEBUG, "outbox", "message is tried again later",
-               "message=%.*s gateway=%s attempts=%u detail=\"%.*s\"", SW_STR_ARG(it->m.id),
-               it->queue->name, it->attempts, SW_STR_ARG(detail));
+        log_outcome(SW_LOG_DEBUG, "message is tried again later", it, "pending", detail);
         sw_gateway_queue_put(it, now.steady + wait, now.steady);
         o->sink.change(o->sink.ctx, &c, 0);
     }

@@ -10,6 +10,7 @@ struct sw_engine *sw_engine_new(struct sw_hash_key key, struct sw_ruleset *rules
 
     sw_registry_init(&e->registry, key);
     e->rules = rules;
+    e->directory = sw_directory_new();
     e->today = SW_DAY_NEVER;
     e->ctx.dirty = sw_dirty_new(&sw_case_lookup);
     e->subjects = sw_subjects_new();
@@ -33,6 +34,7 @@ void sw_engine_free(struct sw_engine *e)
     if (e == NULL)
         return;
     sw_registry_free(&e->registry);
+    sw_directory_free(e->directory);
     sw_arena_free(&e->arena);
     sw_ruleset_free(e->rules);
     sw_ruleset_free(e->pipeline->next_rules);
@@ -176,6 +178,11 @@ bool sw_engine_is_cadre(const struct sw_engine *e, struct sw_str phone)
 const struct sw_registry *sw_engine_registry(const struct sw_engine *e)
 {
     return &e->registry;
+}
+
+struct sw_directory *sw_engine_directory(const struct sw_engine *e)
+{
+    return e->directory;
 }
 
 bool sw_engine_is_own_code(const struct sw_engine *e, struct sw_str begin)

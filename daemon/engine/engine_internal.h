@@ -71,8 +71,9 @@ struct sw_context {
 };
 
 struct sw_engine {
-    struct sw_registry registry; /* households, persons, areas and staff, with their histories */
-    struct sw_ruleset *rules;    /* the active ruleset */
+    struct sw_registry registry;    /* households, persons, areas and staff, with their histories */
+    struct sw_ruleset *rules;       /* the active ruleset */
+    struct sw_directory *directory; /* the values of the pseudonyms in the register and in texts */
     /* The engine's current day, which ticks advance; SW_DAY_NEVER before the first tick. */
     sw_day today;
     /* The engine's current time. During a tick, it is the instant at which the work in hand was

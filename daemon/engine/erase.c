@@ -396,7 +396,7 @@ static bool is_head(const struct sw_erasure *x, const struct sw_envelope *env, s
         !sw_str_split(&id, '/', &kind) || sw_registry_household(r, id) != x->household)
         return false;
     shown = sw_registry_text(r, r->person[x->person].shown);
-    return shown.n == 0 || sw_str_eq(sw_utf8_prefix(shown, 1), sw_utf8_prefix(name, 1));
+    return shown.n == 0 || sw_str_eq(shown, name);
 }
 
 /* Classifies an event by one member of its data: whether that member makes it an event about the
@@ -524,8 +524,11 @@ static bool begins_with_name(struct sw_erasure *x, const struct sw_person *p, st
 
 static bool names_person(struct sw_erasure *x, const struct sw_person *p, struct sw_str text)
 {
-    struct sw_str surname = sw_utf8_prefix(sw_registry_text(&x->e->registry, p->shown), 1);
+    struct sw_str masked = SW_STR("");
+    struct sw_str surname;
 
+    sw_pseudonym_is_name(sw_registry_text(&x->e->registry, p->shown), &masked);
+    surname = sw_utf8_prefix(masked, 1);
     for (size_t at = 0; x->token_of != NULL && p->name != 0 && surname.n > 1 && at < text.n; at++) {
         struct sw_str rest = sw_str_sub(text, at, text.n);
 

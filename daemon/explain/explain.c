@@ -148,7 +148,7 @@ static void put_subject(struct sw_page *p)
     sw_jw_member(w, "id",
                  sw_is_area(p->subject) ? sw_area_code(r, area)
                                         : sw_intern_text(&r->household_id, p->subject));
-    sw_jw_member(w, "name", sw_masked_name(p->view, p->subject));
+    sw_jw_member(w, "name", sw_head_pseudonym(p->view, p->subject));
     if (area != SW_NONE) {
         sw_jw_member(w, "place", sw_place_name(p->view, p->subject, true));
         sw_jw_member(w, "area", sw_area_code(r, area));
@@ -188,7 +188,7 @@ static void put_listed(struct sw_page *p, uint32_t rule)
         sw_jw_object(w);
         sw_jw_member(w, "household", sw_intern_text(&p->view->registry.household_id, household[i]));
         sw_jw_member(w, "place", sw_place_name(p->view, household[i], true));
-        sw_jw_member(w, "name", sw_masked_name(p->view, household[i]));
+        sw_jw_member(w, "name", sw_head_pseudonym(p->view, household[i]));
         sw_jw_end(w);
     }
     sw_jw_end(w);

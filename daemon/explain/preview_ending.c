@@ -32,7 +32,7 @@ static void put_case(struct sw_engine *e, uint32_t index, struct sw_jw *w)
     sw_jw_member_int(w, "case", c->number);
     sw_jw_member(w, "household", row.household);
     sw_jw_member(w, "place", row.area.n == 0 ? SW_STR("") : sw_place_name(e, c->subject, true));
-    sw_jw_member(w, "name", sw_masked_name(e, c->subject));
+    sw_jw_member(w, "name", sw_head_pseudonym(e, c->subject));
     sw_jw_member(w, "level", e->rules->level[c->level].label);
     sw_jw_member(w, "cause", rule == SW_NONE ? SW_STR("") : e->rules->rule[rule].label);
     sw_jw_end(w);

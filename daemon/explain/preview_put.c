@@ -331,7 +331,7 @@ static void put_moved(struct comparison *c, uint32_t subject)
                                      : sw_intern_text(&e->registry.household_id, subject));
     sw_jw_member(w, "area", area == SW_NONE ? SW_STR("") : sw_area_code(&e->registry, area));
     sw_jw_member(w, "place", area == SW_NONE ? SW_STR("") : sw_place_name(e, subject, true));
-    sw_jw_member(w, "name", sw_masked_name(e, subject));
+    sw_jw_member(w, "name", sw_head_pseudonym(e, subject));
     sw_jw_member(w, "before", e->rules->level[level_before(c, subject)].name);
     sw_jw_member(w, "after", after->name);
     sw_put_number(w, "score_before", sw_score(c->from, subject));

@@ -201,7 +201,7 @@ void sw_person_update_details(struct sw_registry_change *c, uint32_t person)
         sw_pseudonym_is_name(sw_change_text(c, name), &shown) &&
         (p->name == 0 || !is_older(c, p->name_since, p->name_moment))) {
         p->name = sw_name_hash(c->r, sw_change_text(c, name));
-        p->shown = sw_intern_add(&c->r->texts, shown);
+        p->shown = sw_intern_add(&c->r->texts, sw_change_text(c, name));
         p->name_since = c->event.day;
         p->name_moment = c->event.moment;
     }

@@ -2,9 +2,12 @@
  * registry_apply.c. */
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/base/pseudonym.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/model/registry.h>
 #include <stdlib.h>
+
+#define KEYED_ID "row~" /* the beginning of an id from sw_event_keyed_id() */
 
 void sw_registry_init(struct sw_registry *r, struct sw_hash_key key)
 {
@@ -50,11 +53,30 @@ void sw_registry_free(struct sw_registry *r)
     *r = (struct sw_registry){0};
 }
 
+/* Returns the number with which an event's key is hidden in a keyed id. It differs from source to
+ * source, so that no feed can write the id of another feed's event. */
+static uint64_t mask_of(const struct sw_registry *r, struct sw_str source)
+{
+    return sw_siphash(r->key, source.p, source.n) & SW_KEY_MASK;
+}
+
+void sw_event_keyed_id(const struct sw_registry *r, struct sw_str source, struct sw_str id,
+                       struct sw_buf *out)
+{
+    char letters[SW_MATCH_SIZE];
+
+    sw_match_id_format(sw_event_key(r, source, id) ^ mask_of(r, source), letters);
+    sw_buf_printf(out, KEYED_ID "%s", letters);
+}
+
 uint64_t sw_event_key(const struct sw_registry *r, struct sw_str source, struct sw_str id)
 {
+    struct sw_str letters = id;
     unsigned char text[1024];
     uint64_t key;
 
+    if (sw_str_drop_front(&letters, KEYED_ID) && sw_match_id_parse(letters, &key))
+        return key == mask_of(r, source) ? 1 : key ^ mask_of(r, source);
     SW_ASSERT(source.n + id.n + 1 <= sizeof(text));
     memcpy(text, source.p, source.n);
     text[source.n] = '\0'; /* a separator, so that ("a", "bc") and ("ab", "c") differ */
@@ -237,6 +259,18 @@ bool sw_phone_read(struct sw_str s, char out[SW_PHONE_SIZE])
 uint32_t sw_registry_phone(const struct sw_registry *r, struct sw_str phone)
 {
     uint32_t text = sw_intern_find(&r->texts, phone);
+    char digits[SW_PHONE_SIZE];
 
+    if (text >= r->phones || r->cadre_of_phone[text] == SW_NONE) {
+        struct sw_buf token = {0};
+
+        if (!sw_phone_read(phone, digits))
+            return SW_NONE;
+        sw_pseudonym_of(r->key, SW_PERSONAL_PHONE, sw_str(digits), &token);
+        text = sw_intern_find(&r->texts, sw_buf_view(&token));
+        sw_buf_free(&token);
+        if (text == SW_NONE)
+            text = sw_intern_find(&r->texts, sw_str(digits));
+    }
     return text == SW_NONE || text >= r->phones ? SW_NONE : r->cadre_of_phone[text];
 }

@@ -8,6 +8,7 @@
 #include "registry_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/base/pseudonym.h>
 #include <shouwang/model/registry.h>
 
 enum sw_refusal sw_change_conflict(struct sw_registry_change *c, const char *why)
@@ -80,14 +81,17 @@ static enum sw_refusal apply_cadre(struct sw_registry_change *c)
 {
     struct sw_registry *r = c->r;
     uint32_t cadre = sw_intern_find(&r->cadre_id, c->id);
-    char phone[SW_PHONE_SIZE];
+    struct sw_str phone = sw_change_text(c, CADRE_PHONE);
+    char digits[SW_PHONE_SIZE];
     bool is_new = cadre == SW_NONE;
 
     if (!sw_change_given(c, CADRE_NAME))
         return sw_change_missing(c, "name");
     if (!sw_change_given(c, CADRE_PHONE))
         return sw_change_missing(c, "phone");
-    if (!sw_phone_read(sw_change_text(c, CADRE_PHONE), phone)) {
+    if (sw_phone_read(phone, digits)) {
+        phone = sw_str(digits);
+    } else if (!sw_is_pseudonym(phone) || !sw_str_starts(phone, SW_STR("tel~"))) {
         sw_fail(c->err, SW_EINVALID, _("phone must be a mobile number of 11 digits"));
         return SW_REFUSED_BAD_FIELD;
     }
@@ -100,7 +104,7 @@ static enum sw_refusal apply_cadre(struct sw_registry_change *c)
     else
         leave_phone(r, cadre);
     r->cadre[cadre].name = sw_change_text_number(c, CADRE_NAME);
-    take_phone(r, cadre, sw_intern_add(&r->texts, sw_str(phone)));
+    take_phone(r, cadre, sw_intern_add(&r->texts, phone));
     return SW_ACCEPTED;
 }
 

@@ -7,6 +7,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/number.h>
+#include <shouwang/base/pseudonym.h>
 #include <shouwang/model/rights.h>
 #include <stdlib.h>
 
@@ -102,6 +103,28 @@ static void load_bound(struct loader *l, const struct sw_yaml *map, const char *
         sw_diag_add(l->diag, SW_ERROR, y->at, _("%s: expected a number of the field's type"), key);
 }
 
+/* Checks a field's `personal:` key. Facts with the usual names are personal even without it, as
+ * in the rule folders of versions before 0.4.0. */
+static void load_personal(struct loader *l, const struct sw_yaml *y, const struct sw_stream *st,
+                          struct sw_field *f)
+{
+    static const struct {
+        const char *name;
+        enum sw_personal kind;
+    } usual[] = {{"name", SW_PERSONAL_NAME},
+                 {"phone", SW_PERSONAL_PHONE},
+                 {"address", SW_PERSONAL_TEXT},
+                 {"group", SW_PERSONAL_TEXT}};
+
+    if (f->personal != SW_PERSONAL_NONE && f->type != SW_FSTRING)
+        sw_diag_add(l->diag, SW_ERROR, sw_yaml_get(y, "personal")->at,
+                    _("personal: is only for fields of type string"));
+    for (size_t i = 0; i < SW_COUNTOF(usual) && st->facts && f->type == SW_FSTRING; i++) {
+        if (sw_str_is(f->name, usual[i].name))
+            f->personal = (uint8_t)usual[i].kind;
+    }
+}
+
 static void load_field(struct loader *l, const struct sw_yaml *y, struct sw_stream *st)
 {
     struct sw_field *f = &st->fields[st->n_fields];
@@ -115,6 +138,7 @@ static void load_field(struct loader *l, const struct sw_yaml *y, struct sw_stre
     if (!sw_keys_read(&sw_field_keys, y, f, l->diag))
         return;
     read_enum_type(l, sw_yaml_get(y, "type"), f);
+    load_personal(l, y, st, f);
     load_bound(l, y, "min", f, &f->min);
     load_bound(l, y, "max", f, &f->max);
     st->n_fields++;
@@ -242,7 +266,7 @@ static void load_streams(struct loader *l, const struct sw_yaml *y, const struct
 /* The built-in fields of registry.person. The facts declared under `person:` are added to them. */
 static const struct sw_field person_household = {.name = {"household", 9}, .type = SW_FSTRING};
 static const struct sw_field person_others[] = {
-    {.name = {"name", 4}, .type = SW_FSTRING, .optional = true},
+    {.name = {"name", 4}, .type = SW_FSTRING, .optional = true, .personal = SW_PERSONAL_NAME},
     {.name = {"sex", 3}, .type = SW_FSTRING, .optional = true},
     {.name = {"birth", 5}, .type = SW_FDATE, .optional = true},
     {.name = {"relation", 8}, .type = SW_FSTRING, .optional = true},

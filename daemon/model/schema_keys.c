@@ -10,6 +10,9 @@
 static const char *const types[] = {"money",  "int",    "number", "bool", "date",
                                     "string", "person", "area",   NULL};
 
+/* the values of `personal:`, in the order of enum sw_personal */
+static const char *const personal[] = {"none", "name", "phone", "text", NULL};
+
 static const struct sw_key field[] = {
     {"type", N_("money (yuan), int, number, bool, date, string, person, area or enum(NAME)"),
      SW_WORD(types), SW_OR(SW_PATTERN("^enum\\([a-z][a-z0-9_]*\\)$", N_("enum(NAME)"))),
@@ -17,6 +20,9 @@ static const struct sw_key field[] = {
     {"label", N_("what people read"), SW_TEXT, SW_INTO(sw_field, label)},
     {"optional", N_("true: may be absent, and is unknown then"), SW_BOOL,
      SW_INTO(sw_field, optional)},
+    {"personal",
+     N_("name, phone or text: the value is kept encrypted, and shown only to those responsible"),
+     SW_WORD(personal), SW_INTO(sw_field, personal)},
     {"source", N_("where the value comes from"), SW_TEXT},
     {"unit", N_("for people"), SW_TEXT},
     {"min", N_("the least that is possible; an event with less is refused"), SW_ANY_NUMBER},

@@ -2,6 +2,7 @@
  */
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/i18n.h>
+#include <shouwang/base/utf8.h>
 #include <shouwang/base/version.h>
 #include <shouwang/report/proof.h>
 #include <shouwang/rules/steps.h>
@@ -53,7 +54,8 @@ static void check_data(const struct sw_proof_check *check, const struct sw_json 
             memcpy(row, digest.p, 64);
         if (sw_step_by_name(sw_json_text(step, "kind")) == STEP_MESSAGE &&
             (m == NULL || !has_digest(sw_json_text(m, "body"), sw_json_text(data, "sha256")) ||
-             !sw_str_eq(sw_json_text(m, "to"), sw_json_text(data, "to"))))
+             !sw_str_eq(sw_utf8_suffix(sw_json_text(m, "to"), 4),
+                        sw_utf8_suffix(sw_json_text(data, "to"), 4))))
             report(check, position, 0, _("message %.*s is not the one that was sent"),
                    SW_STR_ARG(sw_json_text(data, "message")));
     }

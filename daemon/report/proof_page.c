@@ -234,11 +234,24 @@ static void put_foot(struct sw_buf *out, const struct sw_json *proof)
 
 void sw_proof_page(const struct sw_json *proof, struct sw_buf *out)
 {
+    const struct sw_json *values = sw_json_get(proof, "pseudonyms");
     int32_t offset = (int32_t)sw_json_int(proof, "utc_offset_s");
+    struct sw_buf page = {0};
+    struct sw_pseudonym p;
+    struct sw_str rest;
 
-    put_head(out, proof, offset);
-    put_steps(out, proof, offset);
-    put_messages(out, proof, offset);
-    put_rules(out, proof);
-    put_foot(out, proof);
+    put_head(&page, proof, offset);
+    put_steps(&page, proof, offset);
+    put_messages(&page, proof, offset);
+    put_rules(&page, proof);
+    put_foot(&page, proof);
+    for (rest = sw_buf_view(&page); sw_pseudonym_next(&rest, &p);) {
+        char token[SW_PSEUDONYM_SIZE];
+
+        snprintf(token, sizeof(token), "%.*s", SW_STR_ARG(p.token));
+        sw_buf_str(out, p.before);
+        sw_buf_str(out, sw_json_get(values, token) == NULL ? p.hint : sw_json_text(values, token));
+    }
+    sw_buf_str(out, rest);
+    sw_buf_free(&page);
 }

@@ -11,8 +11,8 @@
 
 /* ---- key tables --------------------------------------------------------------------------- */
 
-const char *const sw_permission_names[] = {"desk", "steer", "export", "settle",
-                                           "tune", "audit", NULL};
+const char *const sw_permission_names[] = {"desk", "steer", "export",  "settle",
+                                           "tune", "audit", "details", NULL};
 
 static const struct sw_key role[] = {
     {"label", N_("the name shown to users"), SW_TEXT, SW_INTO(sw_role, label), SW_MUST},
@@ -111,9 +111,13 @@ static bool has_county(const struct sw_routing *w)
 static void load_permissions(const struct sw_routing *w, struct sw_role *r,
                              const struct sw_yaml *list, struct sw_diag *diag)
 {
-    enum { OF_A_PLACE = SW_PERMISSION_WORKBENCH | SW_PERMISSION_MANAGE | SW_PERMISSION_EXPORT };
-    static const unsigned int usual[] = {0, SW_PERMISSION_WORKBENCH,
-                                         SW_PERMISSION_WORKBENCH | SW_PERMISSION_MANAGE,
+    enum {
+        OF_A_PLACE = SW_PERMISSION_WORKBENCH | SW_PERMISSION_MANAGE | SW_PERMISSION_EXPORT |
+                     SW_PERMISSION_DETAILS
+    };
+    static const unsigned int usual[] = {0, SW_PERMISSION_WORKBENCH | SW_PERMISSION_DETAILS,
+                                         SW_PERMISSION_WORKBENCH | SW_PERMISSION_MANAGE |
+                                             SW_PERMISSION_DETAILS,
                                          SW_PERMISSION_ALL & ~SW_PERMISSION_AUDIT};
     static const unsigned int most[] = {0, OF_A_PLACE, OF_A_PLACE, SW_PERMISSION_ALL};
 

@@ -219,8 +219,8 @@ static void activate(struct sw_activator *a, bool waits)
         warn_of_versions(a, rs);
     sw_buf_printf(&a->text, _("%zu rules are active (%.12s)\n"), sw_ruleset_rules(rs),
                   sw_ruleset_digest(rs));
-    sw_log(SW_LOG_INFO, "rules", "active", "count=%zu digest=%.12s by=\"%.*s\"",
-           sw_ruleset_rules(rs), sw_ruleset_digest(rs), SW_STR_ARG(a->why.by));
+    sw_log(SW_LOG_INFO, "rules", "active", "count=%zu digest=%.12s", sw_ruleset_rules(rs),
+           sw_ruleset_digest(rs));
     if (!sw_service_activate(a->conf.service, rs, &a->why, waits ? &a->source : NULL) || !waits)
         end(a, true);
 }

@@ -123,11 +123,13 @@ static enum sw_code commit(struct sw_service *p, struct sw_erasure *x, const str
                                 .old_pos = p->pos,
                                 .new_pos = p->pos + (in != NULL),
                                 .inputs = {in, in != NULL},
-                                .erasure = f.households.n > 0 ? &f : NULL};
+                                .erasure = f.households.n > 0 ? &f : NULL,
+                                .unused = &p->unused};
     enum sw_code rc;
 
     sw_erasure_set_tokens(x, sw_service_name_pseudonym, p);
     rc = commit_and_withdraw(p, &c, err);
+    sw_buf_free(&p->unused);
     if (rc != SW_OK || g.loaded == NULL) {
         sw_engine_free(g.loaded);
         return rc;
@@ -198,6 +200,8 @@ static enum sw_code with_writer_stopped(struct sw_service *p, struct sw_erasure 
     rc = x != NULL            ? carry_out_erasure(p, x, err)
          : p->rebuild != NULL ? sw_service_finish_rebuild(p, err)
                               : reload_engine(p, err);
+    if (rc == SW_OK)
+        rc = sw_service_delete_unused(p, err);
     p->writer =
         sw_writer_start(p->conf.loop, p->conf.backend, p->handle, sw_service_writer_events(p));
     if (rc == SW_OK && x == NULL)

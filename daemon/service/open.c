@@ -35,7 +35,8 @@ static bool on_input(void *ctx, bool accepted, const struct sw_effects *fx)
 enum sw_code sw_service_read_county(struct sw_service *p, bool *redecided, struct sw_err *err)
 {
     struct opening o = {.p = p};
-    struct sw_replay r = {.err = err, .each = on_input, .ctx = &o};
+    struct sw_replay r = {
+        .err = err, .each = on_input, .ctx = &o, .unused = p->purged_rows > 0 ? &p->unused : NULL};
     enum sw_code rc = sw_query_open(&r.q, p->conf.where, err);
 
     if (rc != SW_OK)
@@ -60,7 +61,7 @@ enum sw_code sw_service_load(struct sw_service *p, void *reader, struct sw_engin
                              struct sw_err *err)
 {
     struct opening o = {.p = p};
-    struct sw_replay r = {.err = err, .each = on_input, .ctx = &o};
+    struct sw_replay r = {.err = err, .each = on_input, .ctx = &o, .unused = &p->unused};
     enum sw_code rc =
         sw_replay_reader(&r, p->conf.backend, reader, p->conf.where, p->conf.key_file);
 
@@ -155,9 +156,7 @@ static enum sw_code use_initial_rules(struct sw_service *p, struct sw_err *err)
 
 static bool hand_over(void *ctx, const struct sw_outbox_row *m)
 {
-    struct sw_service *p = ctx;
-
-    p->conf.hooks.message(p->conf.hooks.ctx, m, false);
+    sw_service_hand_over(ctx, m, false);
     return true;
 }
 
@@ -243,6 +242,7 @@ static void free_service(struct sw_service *p)
     free(p->turned_away.at);
     free(p->reject_rates.at);
     free(p->erase_order);
+    sw_buf_free(&p->unused);
     free(p);
 }
 
@@ -309,6 +309,8 @@ enum sw_code sw_service_open(struct sw_service **out, const struct sw_service_co
         rc = conf->backend->open(&p->handle, conf->where, &p->lease, err);
     if (rc == SW_OK)
         rc = take_key(p, err);
+    if (rc == SW_OK && p->lease.has_clear_names)
+        rc = sw_service_upgrade_identities(p, err);
     if (rc == SW_OK && p->lease.pos > 0)
         rc = sw_service_read_county(p, &redecided, err);
     if (rc == SW_EBAD && p->engine != NULL && !redecided && p->applied_pos == p->lease.pos)

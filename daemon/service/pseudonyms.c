@@ -1,22 +1,27 @@
-/* pseudonyms.c - replaces identity numbers, households' phone numbers and persons' names in inputs.
+/* pseudonyms.c - replaces identity numbers, phone numbers, names and addresses in inputs.
  *
  * Every text from outside passes through here before any other code reads it. The engine, the log
  * and all data derived from them (snapshot, cases, outbox, rejected inputs, acknowledgements, log
  * lines) therefore contain only pseudonyms (base/pseudonym.h), and replaying the log does not have
- * to pseudonymise again. */
+ * to pseudonymise again. identities.c stores the values. */
 #include "service_internal.h"
 #include <shouwang/base/crypt.h>
 
-struct exceptions {
+/* One text that is being pseudonymised. */
+struct scan {
     const struct sw_service *service;
     enum sw_text_kind what;
     struct sw_str text;
+    struct sw_arena *arena;
+    const struct sw_field *field[SW_FIELDS_MAX]; /* the personal fields that the text may have */
+    size_t n_fields;
+    const struct sw_new_identity *identities;
 };
 
 /* Returns true if an apparent phone number is really a household id. An id of 11 digits begins with
  * the county's code, so it looks like a mobile number where that code begins with 13 to 19, as in
  * Hebei or Shanxi. It counts as an id only in the fields where a household id is expected. */
-static bool is_household_id(const struct exceptions *s, const struct sw_phone_candidate *f)
+static bool is_household_id(const struct scan *s, const struct sw_phone_candidate *f)
 {
     static const char *const keys[] = {"household", "from", "into"};
     bool is_id_field = s->what == SW_TEXT_HOUSEHOLD_ID && f->before.p == NULL && f->key.n == 0;
@@ -31,43 +36,182 @@ static bool is_household_id(const struct exceptions *s, const struct sw_phone_ca
 
 static bool may_stay(void *ctx, const struct sw_phone_candidate *f)
 {
-    const struct exceptions *s = ctx;
+    const struct scan *s = ctx;
 
-    switch (s->what) {
-    case SW_TEXT_EVENT:
-        return (sw_str_is(f->key, "phone") && sw_str_has(s->text, "\"registry.cadre\"")) ||
-               is_household_id(s, f);
-    case SW_TEXT_HOUSEHOLD_ID: return is_household_id(s, f);
-    case SW_TEXT_REPLY:
-        return sw_str_is(f->key, "from") && sw_engine_is_cadre(s->service->engine, f->phone);
-    case SW_TEXT_PLAIN: break;
+    return (s->what == SW_TEXT_EVENT || s->what == SW_TEXT_HOUSEHOLD_ID) && is_household_id(s, f);
+}
+
+/* ---- personal fields ---------------------------------------------------------------------- */
+
+/* Checks whether a text has this word in quotes, as an event has its type. A plain search is used
+ * because the text may be malformed JSON. */
+static bool has_quoted(struct sw_str text, struct sw_str word)
+{
+    for (const char *p; text.n > 0 && (p = memmem(text.p, text.n, word.p, word.n)) != NULL;) {
+        bool is_opened = p > text.p && p[-1] == '"';
+
+        text = sw_str_sub(text, (size_t)(p - text.p) + word.n, text.n);
+        if (is_opened && text.n > 0 && text.p[0] == '"')
+            return true;
     }
     return false;
 }
 
-static bool is_of_person(void *ctx)
+static void add_fields(struct scan *s, struct sw_str type, const struct sw_field *f, size_t n)
 {
-    const struct exceptions *s = ctx;
+    size_t first = 0;
 
-    return s->what == SW_TEXT_EVENT && sw_str_has(s->text, "\"registry.person\"");
+    while (first < n && f[first].personal == SW_PERSONAL_NONE)
+        first++;
+    if (first == n || !has_quoted(s->text, type))
+        return;
+    for (size_t i = first; i < n && s->n_fields < SW_COUNTOF(s->field); i++) {
+        if (f[i].personal != SW_PERSONAL_NONE)
+            s->field[s->n_fields++] = &f[i];
+    }
 }
 
-struct sw_str sw_service_pseudonymise_as(struct sw_service *p, enum sw_text_kind what,
-                                         struct sw_str text, struct sw_arena *arena)
+/* Lists the personal fields of the type of event that the text is, according to the schema that
+ * will be active when it is applied. */
+static void find_fields(struct scan *s)
 {
-    struct exceptions exceptions = {p, what, text};
+    static const struct sw_field sender = {.name = {"from", 4}, .personal = SW_PERSONAL_PHONE};
+    static const struct sw_field staff[] = {{.name = {"name", 4}, .personal = SW_PERSONAL_STAFF},
+                                            {.name = {"phone", 5}, .personal = SW_PERSONAL_PHONE}};
+    const struct sw_service *p = s->service;
+    const struct sw_schema *schema =
+        sw_ruleset_schema(p->next_rules != NULL ? p->next_rules : sw_engine_rules(p->engine));
+
+    if (s->what == SW_TEXT_REPLY) {
+        s->field[s->n_fields++] = &sender;
+        return;
+    }
+    if (sw_str_has(s->text, "\"registry.")) {
+        add_fields(s, SW_STR("registry.cadre"), staff, SW_COUNTOF(staff));
+        add_fields(s, SW_STR("registry.household"), schema->household_fields,
+                   schema->n_household_fields);
+        add_fields(s, SW_STR("registry.person"), schema->person_fields, schema->n_person_fields);
+    }
+    for (size_t i = 0; i < schema->n_streams; i++) {
+        const struct sw_stream *st = &schema->streams[i];
+
+        if (!st->facts)
+            add_fields(s, st->name, st->fields, st->n_fields);
+    }
+}
+
+static enum sw_personal kind_of_field(void *ctx, struct sw_str key, struct sw_str value)
+{
+    const struct scan *s = ctx;
+    char phone[SW_PHONE_SIZE];
+    size_t i = 0;
+
+    while (i < s->n_fields && !sw_str_eq(s->field[i]->name, key))
+        i++;
+    if (i == s->n_fields)
+        return SW_PERSONAL_NONE;
+    if (s->field[i]->personal != SW_PERSONAL_PHONE || sw_phone_read(value, phone))
+        return (enum sw_personal)s->field[i]->personal;
+    /* A landline, or several numbers, are kept as text. The number of a reply's sender stays, since
+     * it is then a carrier's service number. */
+    return s->what == SW_TEXT_REPLY ? SW_PERSONAL_NONE : SW_PERSONAL_TEXT;
+}
+
+/* ---- texts -------------------------------------------------------------------------------- */
+
+static void note_value(void *ctx, struct sw_str token, struct sw_str value)
+{
+    struct scan *s = ctx;
+    struct sw_new_identity *entry;
+    struct sw_pseudonym found;
+
+    if (!sw_pseudonym_next(&token, &found) ||
+        sw_directory_find(sw_engine_directory(s->service->engine), &found).n > 0)
+        return;
+    entry = SW_ARENA_NEW(s->arena, struct sw_new_identity);
+    entry->row.key = sw_arena_str(s->arena, (struct sw_str){found.key, sizeof(found.key)});
+    entry->row.value = sw_arena_str(s->arena, value);
+    entry->next = s->identities;
+    s->identities = entry;
+}
+
+/* Returns the pseudonymised text, and lists the values that are new in s->identities. */
+static struct sw_str pseudonymise(struct scan *s)
+{
+    const struct sw_service *p = s->service;
     sw_time now = p->conf.hooks.now(p->conf.hooks.ctx);
     struct sw_pseudonymiser options = {
-        .key = p->lease.key, .spare = may_stay, .of_person = is_of_person, .ctx = &exceptions};
+        .key = p->lease.key, .spare = may_stay, .ctx = s, .replaced = note_value};
     struct sw_buf out = {0};
 
     /* Identity numbers are recognised by a birth date that is not after `today`. Add one day,
      * because the local date may be ahead of UTC and clocks can be wrong. */
     options.today = (sw_day)sw_floor_div(now, 86400 * SW_SECOND) + 1;
-    if (sw_pseudonymise(&options, text, &out))
-        text = sw_arena_str(arena, sw_buf_view(&out));
-    sw_buf_free(&out);
-    return text;
+    find_fields(s);
+    options.field = s->n_fields > 0 ? kind_of_field : NULL;
+    return sw_pseudonymise(&options, s->text, &out) ? sw_buf_move(&out, s->arena) : s->text;
+}
+
+struct sw_str sw_service_pseudonymise_as(struct sw_service *p, enum sw_text_kind what,
+                                         struct sw_str text, struct sw_arena *arena)
+{
+    return pseudonymise(&(struct scan){.service = p, .what = what, .text = text, .arena = arena});
+}
+
+/* Checks whether a pseudonym in an input from outside may stay. That is so for the name of a member
+ * of staff, which the API writes as a command's author; for the number that the county assigns to a
+ * person; and for the id of a registered household or person, where an id belongs. */
+static bool is_harmless(void *ctx, const struct sw_pseudonym *found)
+{
+    static const char *const id_places[] = {"\"subject\":\"household/",
+                                            "\"subject\":\"person/",
+                                            "\"subject\":\"cadre/",
+                                            "\"household\":\"",
+                                            "\"person\":\"",
+                                            "\"cadre\":\"",
+                                            "\"by\":\"",
+                                            "\"from\":\"",
+                                            "\"into\":\""};
+    const struct scan *s = ctx;
+    const struct sw_registry *r = sw_engine_registry(s->service->engine);
+    bool is_id = false;
+
+    if (s->what != SW_TEXT_EVENT)
+        return false;
+    if (found->kind == SW_PERSONAL_STAFF || (sw_str_ends(found->before, SW_STR("\"idno\":\"")) &&
+                                             has_quoted(s->text, SW_STR("registry.match"))))
+        return true;
+    for (size_t i = 0; i < SW_COUNTOF(id_places); i++)
+        is_id |= sw_str_ends(found->before, sw_str(id_places[i]));
+    return is_id && (sw_intern_find(&r->household_id, found->token) != SW_NONE ||
+                     sw_intern_find(&r->person_id, found->token) != SW_NONE ||
+                     sw_intern_find(&r->cadre_id, found->token) != SW_NONE);
+}
+
+void sw_service_pseudonymise_offer(struct sw_service *p, struct sw_offer *o, struct sw_arena *arena)
+{
+    struct scan s = {.service = p,
+                     .what = o->kind == SW_IN_REPLY ? SW_TEXT_REPLY : SW_TEXT_EVENT,
+                     .text = o->body,
+                     .arena = arena,
+                     .identities = o->identities};
+    struct sw_buf disarmed = {0};
+
+    if (!o->has_pseudonyms && o->rejected == 0 &&
+        sw_pseudonyms_disarm(o->body, is_harmless, &s, &disarmed))
+        s.text = sw_buf_move(&disarmed, arena);
+    o->body = pseudonymise(&s);
+    o->identities = s.identities;
+    o->has_pseudonyms = true;
+}
+
+struct sw_str sw_service_pseudonymise_event(struct sw_service *p, struct sw_str event,
+                                            struct sw_arena *arena)
+{
+    struct sw_offer o = {.kind = SW_IN_EVENT, .body = event};
+
+    sw_service_pseudonymise_offer(p, &o, arena);
+    return o.body;
 }
 
 struct sw_str sw_service_pseudonymise(struct sw_service *p, struct sw_str text,

@@ -71,6 +71,7 @@ struct sw_str sw_service_store_rejected(struct sw_service *p, const struct sw_of
 {
     struct sw_arena *arena = &p->open->arena;
     struct sw_rejected_row *row = SW_ADD(p->open->rejected);
+    struct sw_offer kept = *o;
 
     *row = (struct sw_rejected_row){
         .id = o->rejected,
@@ -86,14 +87,19 @@ struct sw_str sw_service_store_rejected(struct sw_service *p, const struct sw_of
     row->endpoint = sw_str(o->source == NULL ? "" : o->source->name);
     row->sender = sw_arena_str(arena, o->feed);
     row->feed = sw_arena_str(arena, feed_of(p, o));
+    sw_service_pseudonymise_offer(p, &kept, arena);
     /* Do not store the body of an input that was rejected for naming an erased person. */
-    row->body = refused->why == SW_REFUSED_ERASED
-                    ? SW_STR("")
-                    : shorten(arena, sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, o->body, arena));
+    row->body =
+        refused->why == SW_REFUSED_ERASED
+            ? SW_STR("")
+            : shorten(arena, sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, kept.body, arena));
     /* The input can be retried only if it is an event whose body is stored unchanged. Input that
      * was not JSON is excluded, because pseudonymising may have hidden its invalid UTF-8. */
     row->is_whole = o->kind == SW_IN_EVENT && refused->why != SW_REFUSED_NOT_JSON &&
                     sw_str_eq(row->body, o->body);
+    /* Keep the values that a person needs to correct an event. Anybody can send other inputs. */
+    if (o->kind == SW_IN_EVENT && row->body.n > 0 && kept.body.n <= REFUSED_BYTES)
+        sw_service_keep_identities(p, &kept);
     p->counts.rejected++;
     sw_service_feed(p, o->feed)->rejected++;
     p->counts.by_reason[refused->why]++;

@@ -66,7 +66,8 @@ static void begin_rebuild(struct sw_service *p)
     sigset_t before;
     int rc;
 
-    r->replay = (struct sw_replay){.err = &r->err, .each = should_continue, .ctx = r};
+    r->replay =
+        (struct sw_replay){.err = &r->err, .each = should_continue, .ctx = r, .unused = &p->unused};
     r->rc = sw_query_open(&r->replay.q, p->conf.where, &r->err);
     if (r->rc != SW_OK) {
         sw_log(SW_LOG_WARN, "store", "purged data stays in memory", "error=\"%s\"", r->err.text);

@@ -41,6 +41,7 @@ void sw_batch_free(struct batch *b)
     free(b->inputs.at);
     free(b->outbox.at);
     free(b->rejected.at);
+    free(b->identities.at);
     free(b->waiters.at);
     free(b->tokens.at);
     free(b->evaluated.at);
@@ -53,7 +54,8 @@ void sw_batch_free(struct batch *b)
 
 static bool has_rows(const struct batch *b)
 {
-    return b->inputs.n + b->outbox.n + b->rejected.n > 0 || b->purges || b->has_gaps;
+    return b->inputs.n + b->outbox.n + b->rejected.n + b->identities.n > 0 || b->purges ||
+           b->has_gaps;
 }
 
 /* Returns true if the batch has reached its size limit. Rejected inputs are counted separately,
@@ -79,7 +81,7 @@ static void recycle_batch(struct sw_service *p, struct batch *b)
     sw_arena_reset(&b->arena);
     sw_effects_reset(&b->fx);
     b->inputs.n = b->outbox.n = b->rejected.n = b->waiters.n = b->tokens.n = b->claimed.n = 0;
-    b->bundles.n = b->activations.n = b->gaps.n = b->evaluated.n = 0;
+    b->bundles.n = b->activations.n = b->gaps.n = b->evaluated.n = b->identities.n = 0;
     b->reserves = 0;
     b->purges = b->has_gaps = false;
     b->next = p->spare;
@@ -133,6 +135,7 @@ void sw_service_flush(struct sw_service *p)
         .purge = b->purges ? &b->purge : NULL,
         .activations = {b->activations.at, b->activations.n},
         .gaps = {b->gaps.at, b->gaps.n},
+        .identities = {b->identities.at, b->identities.n},
     };
     p->handed_pos = b->commit.new_pos;
     p->with_writer++;
@@ -158,14 +161,19 @@ static void hand_over_messages(struct sw_service *p, struct batch *b)
                                     .state = SW_OUT_PENDING,
                                     .next_at = b->fx.messages.at[i].created};
 
-        p->conf.hooks.message(p->conf.hooks.ctx, &row, b->claimed.at[i]);
+        sw_service_hand_over(p, &row, b->claimed.at[i]);
     }
     for (size_t i = 0; i < b->fx.statuses.n; i++)
         sw_service_withdraw(p, b->fx.statuses.at[i].message);
     for (size_t i = 0; i < b->tokens.n; i++)
         p->conf.hooks.changed(p->conf.hooks.ctx, b->tokens.at[i]);
-    for (size_t i = 0; i < b->fx.published.n && p->conf.hooks.published != NULL; i++)
-        p->conf.hooks.published(p->conf.hooks.ctx, &b->fx.published.at[i]);
+    for (size_t i = 0; i < b->fx.published.n && p->conf.hooks.published != NULL; i++) {
+        struct sw_published_row row = b->fx.published.at[i];
+
+        row.body = sw_directory_reveal(sw_engine_directory(p->engine), SW_SHOWN_NOTHING, row.body,
+                                       &b->arena);
+        p->conf.hooks.published(p->conf.hooks.ctx, &row);
+    }
 }
 
 /* Calls resume() on every source whose input the service could not take earlier, so that it sends
@@ -241,10 +249,12 @@ static void claim_messages(struct sw_service *p, size_t from)
     struct batch *b = p->open;
 
     for (size_t i = from; i < b->fx.messages.n; i++) {
+        const struct sw_message_row m =
+            sw_message_reveal(sw_engine_directory(p->engine), &b->fx.messages.at[i], &b->arena);
         struct sw_outbox_change lease;
         bool *claimed = SW_ADD(b->claimed);
 
-        *claimed = p->conf.hooks.claim(p->conf.hooks.ctx, &b->fx.messages.at[i], &lease);
+        *claimed = p->conf.hooks.claim(p->conf.hooks.ctx, &m, &lease);
         if (*claimed)
             *SW_ADD(b->outbox) = lease;
     }
@@ -402,6 +412,21 @@ static struct sw_str action_refusal(const struct sw_service *p)
     return SW_STR("");
 }
 
+/* Applies an offered input like apply_input(), and stores the values of its pseudonyms. They are
+ * stored for a duplicate too, because earlier versions kept only the pseudonyms. */
+static enum sw_verdict apply_offer(struct sw_service *p, const struct sw_offer *o, sw_time now,
+                                   struct sw_refused *refused)
+{
+    uint32_t identities = p->open->identities.n;
+    enum sw_verdict verdict;
+
+    sw_service_keep_identities(p, o);
+    verdict = apply_input(p, o->kind, now, o->body, refused);
+    if (verdict == SW_VERDICT_REJECTED || verdict == SW_VERDICT_ERASES)
+        sw_service_drop_identities(p, identities);
+    return verdict;
+}
+
 /* Advances the engine to the time of the input `o`, which is already pseudonymised, applies the
  * input and queues its acknowledgement. Returns false, without taking the input, if the engine is
  * still catching up with the clock. */
@@ -426,7 +451,7 @@ static bool take(struct sw_service *p, const struct sw_offer *o)
         return false;
     }
     dropped = sw_engine_replies(p->engine).dropped;
-    verdict = apply_input(p, o->kind, now, o->body, &refused);
+    verdict = apply_offer(p, o, now, &refused);
     if (dropped % 100 == 0 && sw_engine_replies(p->engine).dropped > dropped)
         sw_log(SW_LOG_WARN, "store", "the list of replies to read is full, one was dropped",
                "dropped=%llu", (unsigned long long)dropped + 1);
@@ -474,8 +499,7 @@ static bool process_offer(struct sw_service *p, const struct sw_offer *o, struct
     const uint64_t *unresolved = has_no_ack(o) ? &p->counts.rejected : &p->counts.later;
     uint64_t before = *unresolved;
 
-    pseudonymised.body = sw_service_pseudonymise_as(
-        p, o->kind == SW_IN_REPLY ? SW_TEXT_REPLY : SW_TEXT_EVENT, o->body, arena);
+    sw_service_pseudonymise_offer(p, &pseudonymised, arena);
     if (!is_text(o, &pseudonymised)) {
         struct sw_refused refused = {.why = SW_REFUSED_NOT_JSON};
 
@@ -483,6 +507,8 @@ static bool process_offer(struct sw_service *p, const struct sw_offer *o, struct
         sw_service_reject(p, &pseudonymised, &refused);
         return true;
     }
+    pseudonymised.body =
+        sw_with_keyed_ids(sw_engine_registry(p->engine), o->kind, pseudonymised.body, arena);
     if (o->kind == SW_IN_REPLY)
         pseudonymised.body = sw_service_replace_names(p, pseudonymised.body, arena);
     if (sw_service_admits(p, &pseudonymised, &env, arena) &&
@@ -573,9 +599,10 @@ void sw_service_outbox(struct sw_service *p, const struct sw_outbox_change *c, u
     struct sw_refused refused;
 
     if (status.n > 0 && !p->dead) {
-        apply_input(p, SW_IN_DELIVERY_REPORT, sw_service_now(p),
-                    sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, status, &p->open->arena),
-                    &refused);
+        status = sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, status, &b->arena);
+        status = sw_with_keyed_ids(sw_engine_registry(p->engine), SW_IN_DELIVERY_REPORT, status,
+                                   &b->arena);
+        apply_input(p, SW_IN_DELIVERY_REPORT, sw_service_now(p), status, &refused);
         b = p->open;
     }
     row = SW_ADD(b->outbox);

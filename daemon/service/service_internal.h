@@ -30,6 +30,7 @@ struct batch {
     SW_ROWS(struct sw_input) inputs;
     SW_ROWS(struct sw_outbox_change) outbox;
     SW_ROWS(struct sw_rejected_row) rejected;
+    SW_ROWS(struct sw_identity) identities;
     SW_ROWS(struct waiter) waiters;
     SW_ROWS(uint64_t) tokens;
     /* households whose rules were already evaluated for an event in this batch */
@@ -126,6 +127,8 @@ struct sw_service {
     struct sw_rebuild *rebuild;
     /* the engine must be replaced after a retention purge, as soon as all batches are committed */
     bool must_reload;
+    /* the keys of the values that the last erasure or purge has left without any use */
+    struct sw_buf unused;
     /* JSON of a request to erase a person or household that waits to be carried out, or NULL */
     char *erase_order;
     struct sw_offer erase_offer;
@@ -232,6 +235,31 @@ void sw_service_note_verdict(struct sw_service *p, const struct sw_offer *o, enu
  * to normal. The engine must have caught up with `now`. */
 void sw_service_report_reject_rates(struct sw_service *p, sw_time now);
 
+/* ---- identities.c ------------------------------------------------------------------------- */
+
+/* A value that pseudonymising has taken out of an input, and that the directory lacks. */
+struct sw_new_identity {
+    struct sw_identity row;
+    const struct sw_new_identity *next;
+};
+
+/* Adds the values of the pseudonymised offer `o` to the engine's directory and the open batch. */
+void sw_service_keep_identities(struct sw_service *p, const struct sw_offer *o);
+/* Removes the open batch's values from number `from` on, from the directory too. */
+void sw_service_drop_identities(struct sw_service *p, uint32_t from);
+/* Returns a pseudonymised input without plain hashes of personal data: the ids of imported rows and
+ * of replies, and the references in delivery reports, are replaced by keyed ones. Only the key of
+ * `r` is used. The result is `body` itself or is allocated in `arena`. */
+struct sw_str sw_with_keyed_ids(const struct sw_registry *r, enum sw_input_kind kind,
+                                struct sw_str body, struct sw_arena *arena);
+/* Passes a stored message to delivery, with values in place of its pseudonyms. */
+void sw_service_hand_over(struct sw_service *p, const struct sw_outbox_row *m, bool claimed);
+/* Replaces the clear names and phones of a database from before version 0.4.0 by pseudonyms, in
+ * one transaction. Call it before the engine is loaded. Returns the backend's error. */
+enum sw_code sw_service_upgrade_identities(struct sw_service *p, struct sw_err *err);
+/* Deletes the stored values with the keys in p->unused. The writer thread must be stopped. */
+enum sw_code sw_service_delete_unused(struct sw_service *p, struct sw_err *err);
+
 /* ---- marks.c ------------------------------------------------------------------------------ */
 
 /* Detects at a start whether an older database has been restored, by comparing it with the marks
@@ -298,8 +326,9 @@ void sw_service_cancel_rebuild(struct sw_service *p);
  * stored decisions, so that they had to be made again from the log. After a failure, p->engine may
  * be partly loaded. */
 enum sw_code sw_service_read_county(struct sw_service *p, bool *redecided, struct sw_err *err);
-/* Loads the county from the backend's `reader` into a new engine, without a snapshot. The caller
- * owns *out, which is NULL on failure. */
+/* Loads the county from the backend's `reader` into a new engine, without a snapshot, and lists
+ * the values that are no longer needed in p->unused. The caller owns *out, which is NULL on
+ * failure. */
 enum sw_code sw_service_load(struct sw_service *p, void *reader, struct sw_engine **out,
                              struct sw_err *err);
 
@@ -335,20 +364,22 @@ void sw_service_apply_own(struct sw_service *p, enum sw_input_kind kind, sw_time
  * SW_TEXT_PLAIN, none are. */
 enum sw_text_kind {
     SW_TEXT_PLAIN,
-    /* The text to pseudonymise is an event. Household ids and the phone number of a cadre being
-     * registered are left unchanged. */
+    /* The text to pseudonymise is an event. Household ids are left unchanged. */
     SW_TEXT_EVENT,
     /* The text to pseudonymise is a household id on its own. It is left unchanged even if it looks
      * like a phone number. */
     SW_TEXT_HOUSEHOLD_ID,
-    /* The text to pseudonymise is a reply. The sender's phone number is left unchanged if it
-     * belongs to a registered cadre. */
+    /* The text to pseudonymise is a reply. The sender's number is recognised in any spelling. */
     SW_TEXT_REPLY
 };
 /* Returns `text` with identity numbers, phone numbers and persons' names replaced by pseudonyms.
  * The result is `text` itself or is allocated in `arena`. */
 struct sw_str sw_service_pseudonymise_as(struct sw_service *p, enum sw_text_kind what,
                                          struct sw_str text, struct sw_arena *arena);
+/* Pseudonymises the body of the offer *o, unless that was done already, and disarms the pseudonyms
+ * that its sender wrote. The new body and o->identities are allocated in `arena`. */
+void sw_service_pseudonymise_offer(struct sw_service *p, struct sw_offer *o,
+                                   struct sw_arena *arena);
 /* Returns the pseudonym under which the register would hold a person's name, allocated in `arena`.
  * Returns an empty string if the name is not valid inside a JSON string. */
 struct sw_str sw_service_name_pseudonym(void *service, struct sw_str name, struct sw_arena *arena);

@@ -90,6 +90,46 @@ static enum sw_code number_rules(struct sw_query *q, struct sw_ruleset *rules, i
     return sw_cursor_end(&u, err);
 }
 
+/* ---- identities --------------------------------------------------------------------------- */
+
+/* Adds the values that were stored since the last call to the engine's directory. */
+static enum sw_code load_identities(struct sw_replay *r)
+{
+    return r->engine == NULL || r->q->ignores_key
+               ? SW_OK
+               : sw_query_identities(r->q, sw_engine_directory(r->engine), &r->last_identity,
+                                     r->err);
+}
+
+static void mark_identities(const struct sw_replay *r, struct sw_str text)
+{
+    if (r->unused != NULL)
+        sw_directory_mark(sw_engine_directory(r->engine), text);
+}
+
+static void mark_rejected(void *replay, const struct sw_rejected_row *row)
+{
+    mark_identities(replay, row->body);
+}
+
+/* Finds the values that are no longer needed, once the whole log has been replayed. A pseudonym in
+ * a step or an old message does not keep its value, and is shown masked from then on. */
+static enum sw_code find_unused_identities(struct sw_replay *r)
+{
+    const struct sw_rejected_filter all = {.limit = UINT32_MAX};
+    sw_time limit = r->q->limit;
+    enum sw_code rc;
+
+    if (r->unused == NULL || r->from > 0)
+        return SW_OK;
+    sw_query_limit(r->q, 3600 * SW_SECOND);
+    rc = sw_query_rejected(r->q, &all, mark_rejected, r, r->err);
+    sw_query_limit(r->q, limit);
+    if (rc == SW_OK)
+        sw_directory_sweep(sw_engine_directory(r->engine), r->unused);
+    return rc;
+}
+
 /* ---- the log ------------------------------------------------------------------------------ */
 
 static enum sw_code take_rules(struct sw_replay *r, const struct sw_input *in)
@@ -106,10 +146,12 @@ static enum sw_code take_rules(struct sw_replay *r, const struct sw_input *in)
         sw_ruleset_free(rules);
         return rc;
     }
-    if (r->engine == NULL)
+    if (r->engine == NULL) {
         r->engine = sw_engine_new(key, sw_ruleset_ref(rules));
+        rc = load_identities(r);
+    }
     sw_engine_set_rules(r->engine, rules);
-    return SW_OK;
+    return rc;
 }
 
 /* Loads into the households' histories the stored events that the engine itself generated while it
@@ -134,6 +176,7 @@ static enum sw_code apply(struct sw_replay *r, const struct sw_input *in, bool *
         return rc;
     if (r->engine == NULL)
         return sw_fail(r->err, SW_EBAD, _("the log does not begin with a ruleset"));
+    mark_identities(r, in->body);
     if (r->facts_only) {
         accepted = sw_engine_replay(r->engine, in);
         load_own_events(r, in->seq);
@@ -179,8 +222,14 @@ static enum sw_code load_table(struct sw_replay *r, size_t table, const char *na
     int64_t unknown = 0;
     enum sw_code rc;
 
-    while (sw_cursor_next(&u))
+    while (sw_cursor_next(&u)) {
         unknown += !sw_engine_load_row(r->engine, table, u.cell);
+        /* A call for help stays listed even after its reply has been purged from the log. */
+        for (size_t i = 0; r->unused != NULL && strcmp(name, "letter") == 0 && i < u.n; i++) {
+            if (u.cell[i].kind == SW_CELL_TEXT)
+                mark_identities(r, u.cell[i].s);
+        }
+    }
     rc = sw_cursor_end(&u, r->err);
     if (rc == SW_OK && unknown > 0)
         rc = sw_fail(r->err, SW_EBAD,
@@ -215,7 +264,7 @@ static enum sw_code load_decisions(struct sw_replay *r)
     }
     if (rc == SW_OK)
         sw_engine_load_done(r->engine);
-    return rc;
+    return rc == SW_OK ? find_unused_identities(r) : rc;
 }
 
 /* Sets *is to whether the database stores decisions, which is so if the table `county` has a
@@ -341,6 +390,8 @@ static enum sw_code replay_to_end(struct sw_replay *r)
 
     r->from = r->pos;
     if (rc == SW_OK)
+        rc = load_identities(r);
+    if (rc == SW_OK)
         rc = has_stored_decisions(r, &r->facts_only);
     if (rc != SW_OK || (r->engine != NULL && r->pos == end))
         return rc; /* Stop on an error, or if the snapshot already covers the whole log. */
@@ -393,6 +444,8 @@ enum sw_code sw_replay_decisions(struct sw_replay *r)
 {
     enum sw_code rc = sw_query_begin(r->q, r->err);
 
+    if (rc == SW_OK)
+        rc = load_identities(r);
     if (rc == SW_OK)
         rc = sw_replay_run(r); /* replay the inputs logged since sw_replay_facts() */
     if (rc == SW_OK)

@@ -124,8 +124,8 @@ enum sw_code sw_query_record_head(struct sw_query *q, struct sw_record_head *out
 static bool is_masked(struct sw_str to, struct sw_str masked)
 {
     return to.n < 8 ? sw_str_eq(to, masked)
-                    : sw_utf8_length(masked) == 11 &&
-                          sw_str_eq(sw_utf8_prefix(to, 3), sw_utf8_prefix(masked, 3)) &&
+                    : (sw_is_pseudonym(to) ||
+                       sw_str_eq(sw_utf8_prefix(to, 3), sw_utf8_prefix(masked, 3))) &&
                           sw_str_eq(sw_utf8_suffix(to, 4), sw_utf8_suffix(masked, 4));
 }
 

@@ -61,7 +61,7 @@ like "$(shouwang rejected list)" unknown_type "with their reason"
 
 # ---- listing -------------------------------------------------------------------------------------
 case=$(shouwang cases list --json)
-is "$(echo "$case" | jq -r '.level + " " + .state + " " + .name + " " + .owner')" "orange open 张* C1" \
+is "$(echo "$case" | jq -r '.level + " " + .state + " " + .name + " " + .owner')" "orange open 张三 C1" \
     "the case"
 like "$(echo "$case" | jq -r '.causes[].rule')" med_ytd_poor "and its cause"
 like "$(shouwang cases show 100)" "近12个月自付医疗费6000元" "the case in words"

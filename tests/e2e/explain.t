@@ -25,7 +25,7 @@ rule() { jq -r --arg r "$1" ".rules[] | select(.rule == \$r) | $2"; } # rule NAM
 page=$(shouwang explain H100421 --json)
 ok $? "a page for programs"
 is "$(echo "$page" | jq -r '.household.name + " " + .household.place + " " + .day')" \
-    "张* 大溪镇石桥村 $today" "whose it is, and of which day"
+    "张三 大溪镇石桥村 $today" "whose it is, and of which day"
 pages=0
 for id in H100421 610999101201 610999101000 610999000000; do
     pages=$((pages + $(shouwang explain $id --json | jq '.rules | length')))

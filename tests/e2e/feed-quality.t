@@ -117,7 +117,7 @@ is "$(db 'select count(*) from cases')" "$cases" "lists alert nobody"
 is "$(differ 民政局)" "1:不在名单上/是 2:是/否" "低保, both ways"
 is "$(differ 残联)" "1P1:3/2 2P2:1/未登记" "残疾, but for who has left"
 is "$(differ 医保局), $(differ 教育局), $(differ 住建局)" "1P1:暂停参保/已参保, 2P2:不在名单上/义务教育, 1:D级危房/B级" "参保, 在学, 危房"
-like "$(shouwang feeds compare 残联 --csv)" "大溪镇,石桥村,H100421,P1,张*,残疾等级,3,$(ago 9),2,$(ago 20)" "a table with both values and dates"
+like "$(shouwang feeds compare 残联 --csv)" "大溪镇,石桥村,H100421,P1,张三,残疾等级,3,$(ago 9),2,$(ago 20)" "a table with both values and dates"
 shouwang feeds settle 残联 "$(shouwang feeds compare 残联 --json | jq -rs '.[0].id')" --reason 换证中 2>/dev/null
 { fact person/P2 '{"household":"H100422","disabled":1}' 1; list 残联 disability.listed 5 2 person/P1 '{"grade":3}' person/P2 '{"grade":1}'; } | own
 is "$(differ 残联)" "" "what was settled or corrected does not come back with the next list"

@@ -1,6 +1,6 @@
 #!/bin/bash
 # Tests people whose identity number, name or birth date does not match the register: the mismatch
-# list, the county's decisions, and the pending events. Their names must not be stored anywhere.
+# list, the county's decisions, and the pending events. No name may be stored in clear.
 . "$(dirname "$0")/lib.sh"
 
 write_config
@@ -23,43 +23,43 @@ is "$(status_of .county.parked) $(status_of .county.doubtful)" "3 2" "they wait"
 like "$(shouwang status)" "2 of them are about somebody to be decided on" "status says so"
 list=$(shouwang mismatch list --json)
 is "$(echo "$list" | jq -r '[.kind, .number, .name, (.candidates | map(.person) | join(","))] | join(" ")')" \
-    "differs known 章* P1
-candidate unknown 欧* P2
-nobody none 孙* " "the county's list"
-is "$(echo "$list" | jq -r 'select(.name == "欧*") | [.last_four, .birth_year, .area, .candidates[0].agrees[]] | map(tostring) | join(" ")')" \
+    "differs known 章三丰 P1
+candidate unknown 欧阳修远 P2
+nobody none 孙七妹 " "the county's list"
+is "$(echo "$list" | jq -r 'select(.name == "欧阳修远") | [.last_four, .birth_year, .area, .candidates[0].agrees[]] | map(tostring) | join(" ")')" \
     "0014 1980 石桥村 name birth area" "with what is known of them"
 like "$(LANGUAGE=zh_CN shouwang mismatch list)" "姓名或出生日期不一致" "in Chinese by LANGUAGE"
 id_of() { shouwang mismatch list --json | jq -r --arg n "$1" 'select(.name == $n) | .id'; }
 
-shouwang mismatch accept "$(id_of '欧*')" 2>/dev/null
+shouwang mismatch accept "$(id_of '欧阳修远')" 2>/dev/null
 is $? 2 "nobody is accepted without --as"
-out=$(shouwang mismatch accept "$(id_of '欧*')" --as P99 2>&1)
+out=$(shouwang mismatch accept "$(id_of '欧阳修远')" --as P99 2>&1)
 is $? 1 "nor as somebody who is not registered"
 like "$out" "no person P99 is registered" "which is reported"
 out=$(shouwang mismatch accept abcdefghijkl --as P2 2>&1)
 like "$out" "no mismatch abcdefghijkl" "an id that is not in the list"
-out=$(shouwang mismatch accept "$(id_of '欧*')" --as P2 --by 专干刘 2>&1)
+out=$(shouwang mismatch accept "$(id_of '欧阳修远')" --as P2 --by 专干刘 2>&1)
 ok $? "the county says who it is"
-like "$out" "P2: 欧* 1980 大溪镇石桥村, household H100422" "and sees whom it means"
+like "$out" "P2: 欧阳修远 1980 大溪镇石桥村, household H100422" "and sees whom it means"
 is "$(shouwang cases list --json | jq -r .household)" H100422 "the bill takes effect"
 like "$(shouwang cases show 100 2>&1)" 专干刘 "the case says who decided"
 event a4 medical.bill person-idno/440524188001010014 "$bill" | shouwang publish -
 is "$(status_of .county.parked)" 2 "the number is theirs from now on"
 
-shouwang mismatch decline "$(id_of '章*')" 2>/dev/null
+shouwang mismatch decline "$(id_of '章三丰')" 2>/dev/null
 is $? 2 "declining needs a reason"
-shouwang mismatch decline "$(id_of '章*')" --reason 外县同名 --by 专干刘 2>/dev/null
+shouwang mismatch decline "$(id_of '章三丰')" --reason 外县同名 --by 专干刘 2>/dev/null
 ok $? "the county says that it is nobody here"
-is "$(shouwang mismatch list --json | jq -r 'select(.name == "章*") | .state + " " + .by + " " + .reason')" \
+is "$(shouwang mismatch list --json | jq -r 'select(.name == "章三丰") | .state + " " + .by + " " + .reason')" \
     "declined 专干刘 外县同名" "which stays to be seen"
 like "$(shouwang mismatch list)" 孙 "the list shows what is open"
 ok $(($(shouwang mismatch list | grep -c 章) != 0)) "and not what was declined"
 like "$(shouwang mismatch list --all)" 外县同名 "but for --all"
 
-out=$(shouwang parked drop "$(id_of '孙*')" 2>&1)
+out=$(shouwang parked drop "$(id_of '孙七妹')" 2>&1)
 is $? 2 "dropping needs a reason"
 handle=$(shouwang parked list --json | jq -r 'select(.id == "a3") | .handle')
-shouwang parked drop "$handle" "$(id_of '章*')" --reason 不是我县的人 --by 专干刘 2>/dev/null
+shouwang parked drop "$handle" "$(id_of '章三丰')" --reason 不是我县的人 --by 专干刘 2>/dev/null
 ok $? "one event and all of a person are dropped"
 is "$(status_of .county.parked) $(shouwang mismatch list --all | grep -c 章)" "0 0" "nothing waits"
 out=$(shouwang parked drop "$handle" --reason 再来一次 2>&1)
@@ -77,7 +77,7 @@ shouwang parked drop $(shouwang parked list --json | jq -r .handle) --reason 测
 is "$(status_of .county.parked)" 0 "it can be dropped like the others"
 is "$(control -o /dev/null -w '%{http_code}' "http://localhost/api/v1/mismatches?person=P77")" 404 "nobody"
 
-# ---- no name is stored ---------------------------------------------------------------------------
+# ---- no name is stored in clear ------------------------------------------------------------------
 printf '张三丰\n欧阳修远\n欧阳·修远\n章三丰\n孙七妹\n' >"$work/names.txt"
 none_in() { cat "$@" | LC_ALL=C grep -a -o -F -f "$work/names.txt" | sort -u | wc -l; }
 state=$(status_of .county)

@@ -78,7 +78,7 @@ like "$(shouwang households list 2>&1)" "roll.csv: one line of titles, and one" 
 # ---- tasks, for one village and grouped by village -----------------------------------------------
 is "$(shouwang tasks list --area 610999101201 --rule 已脱贫户该走访了 --csv | cut -d, -f2- | tr -d '\r')" \
     "TOWN,VILLAGE,NAME,HOUSEHOLD,OWNER,RULE,TEXT
-大溪镇,石桥村,李*,H100422,王干部,visit_former,已脱贫户满365天没有人走访或打电话" "whom to visit in a village"
+大溪镇,石桥村,李四,H100422,王干部,visit_former,已脱贫户满365天没有人走访或打电话" "whom to visit in a village"
 is "$(shouwang tasks list --area 610999102 --json)" "" "nobody in another town"
 is "$(shouwang tasks list --limit 1 --json | wc -l)" 1 "no more than were asked for"
 is "$(shouwang tasks areas --rule visit_former --csv | tail -1 | tr -d '\r')" \

@@ -20,9 +20,9 @@ ok $? "the daemon runs and a registry loads"
 alert() { # alert ID HOUSEHOLD PERSON NUMBER AMOUNT: sets $message to the message id
     event "$1" medical.bill "household/$2" "{\"person\":\"$3\",\"kind\":\"inpatient\",\"self_paid\":$5}" |
         shouwang publish -
-    sent() { [ "$(db "select count(*) from message where receiver = '13800138001' and fate is not null")" -eq "$4" ]; }
+    sent() { [ "$(db "select count(*) from message where receiver like 'tel~%~8001' and fate is not null")" -eq "$4" ]; }
     wait_for sent "$@"
-    message=$(db "select (id >> 20) || '-' || (id & 1048575) from message where receiver = '13800138001' order by id desc limit 1")
+    message=$(db "select (id >> 20) || '-' || (id & 1048575) from message where receiver like 'tel~%~8001' order by id desc limit 1")
 }
 failed_receipt() { call_in dlr "id=$message&type=2"; }
 receipts() { [ "$(db "select count(*) from step where kind = 'receipt' and json_extract(data, '$.state') = 'failed'")" -eq "$1" ]; }

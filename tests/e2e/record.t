@@ -21,7 +21,7 @@ shouwang import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
 accepted() { [ "$(db "select count(*) from message where fate = 'accepted'")" -eq 3 ]; }
 wait_for accepted
 ok $? "an alert to a cadre, a leader and a group"
-first=$(db "select (id >> 20) || '-' || (id & 1048575) from message where receiver = '13800138001'")
+first=$(db "select (id >> 20) || '-' || (id & 1048575) from message where receiver like 'tel~%~8001'")
 call_in dlr "id=$first&type=1"
 call_in dlr "id=$first&type=1"
 wait_for sh -c "$build/shouwang cases show 100 | grep -q delivered"

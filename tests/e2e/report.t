@@ -56,12 +56,12 @@ is "$(shouwang cases list --month "$month" --cause 因病 --json | jq -s length)
 is "$(shouwang cases list --month 2020-01 --json | jq -s length)" 0 "none of another month"
 is "$(shouwang cases list --all --name 李四 --json | jq .case)" "$second" "by the name of the family's head"
 is "$(shouwang cases list --all --name 李 --csv | tail -1 | tr -d '\r' | cut -d, -f1,6,7,8)" \
-    "$second,大溪镇石桥村,李*,王干部" "for spreadsheets, with the owner's name"
+    "$second,大溪镇石桥村,李四,王干部" "for spreadsheets, with the owner's name"
 like "$(shouwang cases list --cause 因并 2>&1)" "no rule and no kind of cause is called 因并" "a slip"
 like "$(shouwang figures --by town --csv)" "610999101,大溪镇," "a town by its name"
 like "$(shouwang figures --worth --by town)" "too few to tell" "two visits prove nothing"
 is "$(shouwang cases sample "$month" --csv 2>/dev/null | tail -1 | cut -d, -f1-5)" \
-    "telephone,大溪镇石桥村,李*,H100422,$second" "whom the county office rings up"
+    "telephone,大溪镇石桥村,李四,H100422,$second" "whom the county office rings up"
 like "$(shouwang cases sample "$month" 2>&1 >/dev/null)" "$month is not over" "there may be others yet"
 is "$(shouwang feeds areas --days 30 --csv | wc -l)" 1 "no feed skips only this village"
 done_testing

@@ -28,7 +28,7 @@ is "$(state_of 100) $(db 'select count(*) from message')" "asking 0" "a large bi
 clock_at "2026-11-23 08:01"
 wait_for has_text $informant 扛
 like "$(inbox $informant)" "张*" "in the morning the informant is asked about the family"
-is "$(db "select count(*) from message where receiver = '$cadre'")" 0 "the cadre is not sent there yet"
+is "$(db "select count(*) from message where receiver like 'tel~%~${cadre: -4}'")" 0 "the cadre is not sent there yet"
 
 reply $informant 扛不住
 wait_for has_text $cadre 编号100

@@ -50,7 +50,7 @@ listed() { shouwang replies list --json | jq -r '.reply, .why, .phone, .text' | 
 asked() { listed | grep -q help; }
 wait_for asked
 is "$(shouwang replies list --json | jq -r 'select(.why == "help") | .phone + " " + .text')" \
-    "****0001 家里没钱看病，求助" "the county reads who asks for help"
+    "13900000001 家里没钱看病，求助" "the county reads who asks for help"
 inputs=$(db "select count(*) from event where body like '%H100421%'")
 shouwang replies place 999 H100421 --by 李主任 2>/dev/null
 is "$? $(db "select count(*) from event where body like '%H100421%'")" "1 $inputs" "placing a reply that is not listed changes nothing"

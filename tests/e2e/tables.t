@@ -22,7 +22,7 @@ shouwang import "$work/persons-gb.csv" 2>"$work/import.txt"
 like "$(cat "$work/import.txt")" "2 stored, 0 known already, 0 refused" "a registry's table in GB18030, with blanks around cells"
 shouwang import "$work/persons-utf8.csv" 2>"$work/import.txt"
 like "$(cat "$work/import.txt")" "0 stored, 2 known already, 0 refused" "the same in UTF-8 is the same"
-is "$(db "select count(*) from event where body like '%~赵*%' or body like '%person/P72\"%'")" 2 "names and numbers are as they should be"
+is "$(db "select count(*) from event where body like '%person/%~赵*%' or body like '%person/P72\"%'")" 2 "names and numbers are as they should be"
 cp "$work/persons-utf8.csv" "$work/persons-odd.csv"
 printf 'P89,H100421,\xff赵,1950-01-01\n' >>"$work/persons-odd.csv"
 shouwang import "$work/persons-odd.csv" 2>"$work/import.txt"
@@ -114,16 +114,16 @@ is "$(sed -n 's/.*县医院.csv:\([0-9]*\): .*nor is there a name.*/\1/p' "$work
 is "$(status_of .county.parked) $(status_of .county.doubtful)" "2 2" "the others wait"
 list=$(shouwang mismatch list --json)
 is "$(echo "$list" | jq -r '[.kind, .number, .name, .birth_year, .area, (.candidates | map(.person) | join(","))] | join(" ")')" \
-    "candidate none 欧* 1980 大溪镇石桥村 P2
-nobody none 孙* 1990  " "for the county, with whom they could be"
+    "candidate none 欧阳修远 1980 大溪镇石桥村 P2
+nobody none 孙七妹 1990  " "for the county, with whom they could be"
 is "$(shouwang cases list --json | jq -r 'select(.household == "H100422") | .id')" "" "no household is evaluated on a name alone"
-shouwang mismatch accept "$(echo "$list" | jq -r 'select(.name == "欧*") | .id')" --as P2 --by 专干刘 2>/dev/null
+shouwang mismatch accept "$(echo "$list" | jq -r 'select(.name == "欧阳修远") | .id')" --as P2 --by 专干刘 2>/dev/null
 ok $? "the county says who it is"
 is "$(shouwang cases list --json | jq -r 'select(.household == "H100422") | .level')" orange "the household is evaluated"
 shouwang import "$work/县医院.csv" 2>"$work/import.txt"
 like "$(cat "$work/import.txt")" "0 stored, 2 known already, 2 refused" "the same list again is nothing new"
 printf '欧阳修远\n欧阳·修远\n孙七妹\n钱八斤\n' >"$work/names.txt"
-is "$(cat "$work"/data/shouwang* "$work/daemon.log" | LC_ALL=C grep -a -c -F -f "$work/names.txt")" 0 "no name of them is kept"
+is "$(cat "$work"/data/shouwang* "$work/daemon.log" | LC_ALL=C grep -a -c -F -f "$work/names.txt")" 0 "no name of them is kept in clear"
 stop_daemon TERM
 is $daemon_status 0 "a clean end"
 done_testing

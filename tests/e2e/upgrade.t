@@ -32,7 +32,7 @@ cases() {
     db "select number, household, area, state, level, outcome, owner, iif(due = $new_year, $next_working_day, due), opened
         from cases where ${1:-1}"
 }
-messages() { db "select id, number, kind, gateway, receiver, fate, fate_at from message where ${1:-1}"; }
+messages() { db "select id, number, kind, gateway, substr(receiver, -4), fate, fate_at from message where ${1:-1}"; }
 same() { is "$(diff <(echo "$1") <(echo "$2"))" "" "$3"; } # like `is`, for multi-line text
 settled() { [ "$(db "select count(*) from message where state <> 2")" = 0 ]; }
 rested() { # checks that no notice is overdue
@@ -64,8 +64,8 @@ goes_on() { # checks that cases and messages are unchanged and only waiting ones
     is "$(db "select count(*) from message")" "$(($(echo "$statuses" | wc -l) + waited))" "$1: and there is no other"
 }
 answer() { # answer NUMBER: the owner of the case replies "helped"
-    phone=$(db "select json_extract(body, '\$.data.phone') from event where kind = 1 and
-        body like '%\"registry.cadre\"%\"cadre/' || (select owner from cases where number = $1) || '\"%' order by seq desc limit 1")
+    phone=$(jq -r --arg id "cadre/$(db "select owner from cases where number = $1")" \
+        'select(.type == "registry.cadre" and .subject == $id) | .data.phone' "$work/events.jsonl" | tail -n 1)
     call_in mo "id=u$1&from=$phone&text=$1%202"
 }
 moves() { # moves NAME NUMBER: checks that a reply moves that case and no other
@@ -86,6 +86,7 @@ stop_daemon
 
 for name in 0.2.0 65e5d55 tables 3f42a21; do
     take "$name"
+    db "select body from event where kind = 1 order by seq" >"$work/events.jsonl"
     before=$(cases)
     sent="id <= $(db "select max(id) from message") and id not in (0$(db "select ',' || id from message where state <> 2" | tr -d '\n'))"
     statuses=$(messages "$sent")
@@ -113,13 +114,12 @@ for name in 0.2.0 65e5d55 tables 3f42a21; do
     shouwang backup "$work/backups" >/dev/null
     household=$(db "select json_extract(body, '\$.subject') s from event where kind = 1 and
         body like '%\"registry.household\"%' and substr(s, 11) not in (select household from cases) limit 1")
-    event late house.lost "$household" '{"cause":"flood","damage":"collapsed"}' | shouwang publish -
+    event late house.lost "$household" '{"cause":"flood","damage":"collapsed"}' | tee -a "$work/events.jsonl" | shouwang publish -
     answer "$2"
     n_requests=$(n_requests)
     [ "$n_requests" -gt "$waited" ]
     ok $? "$name: people are notified of what happens after a backup"
     lost=$(db "select max(number) from cases")
-    db "select body from event where kind = 1 order by seq" >"$work/events.jsonl"
     stop_daemon
     shouwang restore "$work/backups" >/dev/null
     start_daemon

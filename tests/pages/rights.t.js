@@ -34,11 +34,11 @@ const table = [
   ...Object.entries({
     [OFFICE]: ['workbench/session'],
     auditor: ['audit/list?kind=viewed', 'audit/export?from=2026-01-01'],
-    [DESK]: ['workbench/map', 'workbench/cases', 'household/unowned', 'cadre/unreachable', 'silence/list'],
+    [DESK]: ['workbench/map', 'workbench/cases', 'workbench/search?text=张德福', 'household/unowned', 'cadre/unreachable', 'silence/list'],
     [HERE]: [`workbench/timeline?case=${N}`, `workbench/cases?area=${VILLAGE}`, `explain?case=${N}`, `case/proof?case=${N}`, `report/month?month=2026-11&area=${VILLAGE}`],
     [STEER]: [`report/stats?group_by=rule&from=2026-01&area=${TOWN}`, `silence/preview?area=${VILLAGE}&until=2026-11-20`],
     'town stranger county': ['screen/list'],
-    county: ['storm/list', 'event/imported', 'match/list', 'event/pending', 'feed/list', 'warning/list', 'reply/list', 'message/dead', 'workbench/search?text=张德福',
+    county: ['storm/list', 'event/imported', 'match/list', 'event/pending', 'feed/list', 'warning/list', 'reply/list', 'message/dead',
       'opinion/list', 'tuning/show', 'tuning/preview', 'workbench/export', 'event/rejected', 'report/month?month=2026-11', 'report/stats?from=2026-01&area=6109'],
     '': ['why?id=H1000', 'case/show?case=100', 'household/list', 'nothing', 'workbench/timeline?case=99999'],
   }).flatMap(([who, paths]) => paths.map(path => [who, api(path)])),

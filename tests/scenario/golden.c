@@ -95,14 +95,21 @@ static void put_task(void *ctx, const struct sw_task_row *t)
     sw_buf_cstr(&r->text, "\n");
 }
 
+/* Reads the record into r->text, with values in place of the pseudonyms, which depend on the key.
+ */
 static void read_database(const char *path, struct record *r)
 {
+    struct sw_directory *directory = sw_directory_new();
+    struct sw_arena arena = {0};
+    struct sw_str text;
+    int64_t last = 0;
     const struct sw_case_filter all_cases = {.limit = UINT32_MAX};
     const struct sw_queue_filter all_messages = {.limit = UINT32_MAX};
     struct sw_query *q;
     struct sw_err err;
 
     if (sw_query_open(&q, path, &err) != SW_OK ||
+        sw_query_identities(q, directory, &last, &err) != SW_OK ||
         sw_query_cases(q, &all_cases, put_case, r, &err) != SW_OK ||
         sw_query_record(q, 0, put_step, r, &err) != SW_OK ||
         sw_query_queue(q, &all_messages, put_message, r, &err) != SW_OK ||
@@ -111,6 +118,10 @@ static void read_database(const char *path, struct record *r)
         exit(1);
     }
     sw_query_close(q);
+    text = sw_directory_reveal(directory, SW_SHOWN_ALL, sw_buf_move(&r->text, &arena), &arena);
+    sw_buf_str(&r->text, text);
+    sw_arena_free(&arena);
+    sw_directory_free(directory);
 }
 
 static void note_first_difference(const char *path, struct sw_str want, struct sw_str got)

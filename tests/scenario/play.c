@@ -308,11 +308,18 @@ static bool local_time(const struct play *p, struct sw_str text, sw_time *at)
     return true;
 }
 
+/* Appends a list as JSON, with values in place of pseudonyms. */
 static void put_list(const struct play *p, const struct sw_county_list *l, struct sw_buf *out)
 {
-    struct sw_jw w = {.out = out};
+    const struct sw_engine *e = sw_service_engine(p->service);
+    struct sw_arena arena = {0};
+    struct sw_buf list = {0};
 
-    sw_list_put(sw_service_engine(p->service), l, &w);
+    sw_list_put(e, l, &(struct sw_jw){.out = &list});
+    sw_buf_str(
+        out, sw_directory_reveal(sw_engine_directory(e), SW_SHOWN_ALL, sw_buf_view(&list), &arena));
+    sw_buf_free(&list);
+    sw_arena_free(&arena);
 }
 
 /* Returns the mismatch entry for a masked name or for the last four digits of an identity
@@ -328,7 +335,10 @@ static struct sw_json *find_mismatch(struct play *p, struct sw_arena *arena, str
     if (sw_json_parse(arena, sw_arena_str(arena, sw_buf_view(&text)), &list, &err) != SW_OK)
         bail(p, err.text);
     for (struct sw_json *m = list->first; m != NULL && found == NULL; m = m->next) {
-        if (sw_str_eq(sw_json_text(m, "name"), who) || sw_str_eq(sw_json_text(m, "last_four"), who))
+        struct sw_str surname = sw_utf8_prefix(sw_json_text(m, "name"), 1);
+
+        if (sw_str_eq(sw_arena_printf(arena, "%.*s*", SW_STR_ARG(surname)), who) ||
+            sw_str_eq(sw_json_text(m, "last_four"), who))
             found = m;
     }
     if (found == NULL)
@@ -972,6 +982,8 @@ static bool expect_reached(struct play *p, struct sw_str *word, size_t n)
 /* ---- steps -------------------------------------------------------------------------------- */
 
 struct step_wanted {
+    const struct sw_directory *directory;
+    struct sw_arena arena;
     const struct sw_zone *zone;
     struct sw_str part, at;
     bool found;
@@ -982,9 +994,10 @@ static void on_step(void *ctx, const struct sw_step_row *r)
     struct step_wanted *w = ctx;
 
     char at[SW_RFC3339_SIZE];
+    struct sw_str text = sw_directory_reveal(w->directory, SW_SHOWN_ALL, r->text, &w->arena);
 
     sw_rfc3339_format(r->at, sw_zone_offset(w->zone, r->at), at);
-    if (r->text.n == 0 || memmem(r->text.p, r->text.n, w->part.p, w->part.n) == NULL)
+    if (text.n == 0 || memmem(text.p, text.n, w->part.p, w->part.n) == NULL)
         return;
     if (sw_str_starts(sw_str(at), w->at))
         w->found = true;
@@ -1001,12 +1014,14 @@ static bool expect_step(struct play *p, struct sw_str *word, size_t n)
 
     if (n < 4)
         bail(p, "of whose case, and what?");
+    w.directory = sw_engine_directory(sw_service_engine(p->service));
     w.part = word[3];
     if (n > 4 && sw_str_starts(word[4], SW_STR("at=")))
         w.at = sw_str_sub(word[4], 3, word[4].n);
     if (sw_query_open(&q, p->database, &err) != SW_OK ||
         sw_query_steps(q, find_case(p, word[2]).number, on_step, &w, &err) != SW_OK)
         bail(p, err.text);
+    sw_arena_free(&w.arena);
     sw_query_close(q);
     return w.found;
 }

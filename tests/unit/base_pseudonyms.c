@@ -103,17 +103,19 @@ static bool spare_phone(void *ctx, const struct sw_phone_candidate *f)
             f->is_last);
 }
 
-static bool is_person(void *ctx)
+static enum sw_personal name_field(void *ctx, struct sw_str key, struct sw_str value)
 {
     (void)ctx;
-    return true;
+    (void)value;
+    return sw_str_is(key, "name") ? SW_PERSONAL_NAME : SW_PERSONAL_NONE;
 }
 
 static const char *pseudonymised(const char *text)
 {
     static char buffer[2000];
     static char own[] = "13800138001";
-    struct sw_pseudonymiser v = {{1, 2}, sw_day_of(2026, 11, 21), spare_phone, is_person, own};
+    struct sw_pseudonymiser v = {{1, 2}, sw_day_of(2026, 11, 21), spare_phone, name_field, own,
+                                 NULL};
     struct sw_buf out = {0};
 
     if (!sw_pseudonymise(&v, sw_str(text), &out))

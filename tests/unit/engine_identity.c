@@ -30,17 +30,19 @@ struct seen {
 };
 #include "county_fixture.h"
 
-static bool always(void *ctx)
+static enum sw_personal name_field(void *ctx, struct sw_str key, struct sw_str value)
 {
-    return ctx != NULL;
+    (void)ctx;
+    (void)value;
+    return sw_str_is(key, "name") ? SW_PERSONAL_NAME : SW_PERSONAL_NONE;
 }
 
 static struct sw_str pseudonymised(const char *text, struct sw_buf *out)
 {
-    struct sw_pseudonymiser v = {.key = {1, 2}, .today = 20778, .of_person = always, .ctx = out};
+    struct sw_pseudonymiser v = {.key = {1, 2}, .today = 20778, .field = name_field};
 
     if (strstr(text, "registry.person") == NULL)
-        v.of_person = NULL;
+        v.field = NULL;
     sw_buf_clear(out);
     if (!sw_pseudonymise(&v, sw_str(text), out))
         sw_buf_cstr(out, text);

@@ -85,7 +85,7 @@ static enum sw_status case_list(struct sw_call *call)
     if (sw_query_cases(call->query, &f, add_case, call, &err) != SW_OK)
         return sw_call_error(call, &err);
     if (f.name.n < sw_arg(call, "name").n)
-        sw_call_note(call, _("names are stored masked, so this lists every %.*s*"),
+        sw_call_note(call, _("only the surname is compared, so this lists every %.*s*"),
                      SW_STR_ARG(f.name));
     /* Explain an empty list, because the area code may have been mistyped. */
     if (call->n_rows == 0 && f.area.n > 0)
@@ -393,6 +393,7 @@ const struct sw_operation sw_case_operations[] = {
         .permission = SW_PERMISSION_WORKBENCH,
         .scope = "case",
         .audit = "case",
+        .keeps_pseudonyms = true,
         .handler = case_proof,
         .render = sw_proof_print,
     },

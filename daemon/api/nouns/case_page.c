@@ -110,7 +110,11 @@ static void put_step(struct sw_call *call, const struct sw_step_row *step)
     sw_jw_member(w, "what",
                  kind == SW_STEP_KINDS ? step->kind : sw_str(sw_step_kinds[kind].chinese));
     sw_jw_member(w, "who", sw_cadre_name(sw_call_engine(call), step->actor));
-    sw_jw_member(w, "text", step->text);
+    /* A message to somebody else may list other families, whose names are not for this reader. */
+    sw_jw_member(w, "text",
+                 kind != STEP_MESSAGE ? step->text
+                                      : sw_directory_reveal(sw_call_directory(call), SW_SHOWN_STAFF,
+                                                            step->text, &call->arena));
     sw_jw_member(w, "score", sw_json_word(sw_call_parse(call, step->data), "score"));
     sw_jw_flag(w, "of_message", kind == STEP_MESSAGE || kind == STEP_RECEIPT);
     sw_jw_end(w);
@@ -149,6 +153,7 @@ enum sw_status sw_case_page_put(struct sw_call *call, int64_t number, bool with_
     if (call->caller != SW_CALLER_LOCAL && call->op->audit == NULL)
         sw_audit_view(call, subject);
     leading_rule = sw_viewer_case(engine, call->viewer, number, &call->w);
+    call->is_responsible = sw_viewer_is_responsible(engine, call->viewer, number);
     sw_jw_flag(&call->w, "has_story", visibility == SW_SEES_ALL);
     if (visibility == SW_SEES_ALL)
         put_causes(call, number, leading_rule);

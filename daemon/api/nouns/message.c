@@ -11,13 +11,36 @@ static void put_message(void *ctx, const struct sw_queue_row *message)
         sw_message_put_row(&call->rows, message);
 }
 
+/* Returns the pseudonym of the staff member's name or of the phone that `typed` gives, which may be
+ * masked as in 138****8000. Returns `typed` if there is none, since it may be a cadre's id. */
+static struct sw_str stored_receiver(struct sw_call *call, struct sw_str typed)
+{
+    const struct sw_directory *d = typed.n == 0 ? NULL : sw_call_directory(call);
+    struct sw_buf token = {0};
+    struct sw_identity is;
+
+    for (uint32_t next = 0; d != NULL && sw_directory_next(d, &next, &is);) {
+        char masked[16] = "";
+
+        if (is.key.p[0] == SW_PERSONAL_PHONE)
+            sw_mask_phone(is.value, masked);
+        else if (is.key.p[0] != SW_PERSONAL_STAFF)
+            continue;
+        if (sw_str_eq(typed, is.value) || sw_str_is(typed, masked)) {
+            sw_pseudonym_of_key(is.key.p, is.value, &token);
+            return sw_buf_move(&token, &call->arena);
+        }
+    }
+    return typed;
+}
+
 static enum sw_status message_list(struct sw_call *call)
 {
+    struct sw_str to = sw_str(sw_call_phone(call, sw_arg(call, "to").p));
     struct sw_queue_filter filter = {.gateway = sw_arg(call, "gateway"),
                                      .status = sw_arg(call, "status"),
                                      .number = sw_arg_number(call, "case", 0),
                                      .waiting_only = sw_arg_flag(call, "waiting"),
-                                     .to = sw_str(sw_call_phone(call, sw_arg(call, "to").p)),
                                      .limit = sw_call_rows_needed(call)};
     struct sw_err err;
 
@@ -29,11 +52,12 @@ static enum sw_status message_list(struct sw_call *call)
         return SW_STATUS_OK;
     if (sw_call_database(call) == NULL)
         return SW_STATUS_FAILED;
+    filter.to = stored_receiver(call, to);
     if (sw_query_queue(call->query, &filter, put_message, call, &err) != SW_OK)
         return sw_call_error(call, &err);
     /* Explain an empty list: either nothing was sent to this recipient, or the name is unknown. */
     if (call->n_rows == 0 && filter.to.n > 0)
-        sw_call_note(call, _("no such message to %.*s"), SW_STR_ARG(filter.to));
+        sw_call_note(call, _("no such message to %.*s"), SW_STR_ARG(to));
     return SW_STATUS_OK;
 }
 

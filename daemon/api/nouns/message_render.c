@@ -92,7 +92,13 @@ static void on_step(void *ctx, const struct sw_step_row *step)
 
 static void on_message(void *ctx, const struct sw_queue_row *row)
 {
-    render(ctx, &row->out.message);
+    struct rendering *r = ctx;
+    const struct sw_directory *d = sw_call_directory(r->call);
+    struct sw_message_row m = row->out.message;
+
+    if (d != NULL)
+        m = sw_message_reveal(d, &m, &r->call->arena);
+    render(r, &m);
 }
 
 static enum sw_status render_case(struct rendering *r, int64_t number)

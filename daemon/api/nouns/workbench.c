@@ -144,7 +144,8 @@ static enum sw_status workbench_search(struct sw_call *call)
 {
     if (sw_call_engine(call) == NULL)
         return SW_STATUS_FAILED;
-    sw_engine_find_households(sw_call_engine(call), sw_str_trim(sw_arg(call, "text")), &call->w);
+    sw_engine_find_households(sw_call_engine(call), sw_call_viewer(call),
+                              sw_str_trim(sw_arg(call, "text")), &call->w);
     return SW_STATUS_OK;
 }
 
@@ -235,14 +236,16 @@ const struct sw_operation sw_workbench_operations[] = {
     },
     {
         .name = "workbench search",
-        .summary = N_("Find up to 50 households by the head's full name or by id"),
+        .summary = N_("Find up to 50 households by name, phone, identity number or id"),
         .args = SW_ARGS({"text", "TEXT",
-                         N_("a full name, or at least the last four characters of an id"),
+                         N_("a name or part of one, a whole number, or the last four or more "
+                            "characters of an id"),
                          .is_required = true, .is_positional = true}),
         .example = "张三",
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_ON_ENGINE,
-        .permission = SW_PERMISSION_RESOLVE,
+        .permission = SW_PERMISSION_WORKBENCH,
+        .filters_by_area = true,
         .audit = "list/households",
         .handler = workbench_search,
     },

@@ -199,7 +199,7 @@ static struct sw_case_row row_of(struct sw_engine *e, uint32_t index)
         .household = sw_arena_str(a, is.household),
         .area = sw_arena_str(a, is.area),
         .place = sw_arena_str(a, sw_place_name(e, c->subject, true)),
-        .name = sw_arena_str(a, sw_masked_name(e, c->subject)),
+        .name = sw_arena_str(a, sw_head_pseudonym(e, c->subject)),
         .state = sw_arena_str(a, is.state),
         .level = sw_arena_str(a, e->rules->level[c->level].name),
         .outcome = sw_arena_str(a, e->rules->workflow->outcome[c->outcome].name),

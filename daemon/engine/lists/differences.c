@@ -147,7 +147,7 @@ static struct sw_cell name_of(const struct comparison *c)
 {
     const struct sw_registry *r = &c->view->registry;
 
-    return sw_cell_text(c->person == SW_NONE ? sw_masked_name(c->view, c->household)
+    return sw_cell_text(c->person == SW_NONE ? sw_head_pseudonym(c->view, c->household)
                                              : sw_registry_text(r, r->person[c->person].shown));
 }
 

@@ -1,9 +1,10 @@
 /* households.c - describes households in words, for spreadsheet exports and for the search. */
 #include "engine/lists/cells.h"
+#include "engine/lists/viewer.h"
 #include <shouwang/base/date.h>
 #include <shouwang/engine/lists.h>
 
-enum { TEXTS_MAX = 16 + SW_FIELDS_MAX, TAIL_MIN = 4, FOUND_MAX = 50 };
+enum { TEXTS_MAX = 16 + SW_FIELDS_MAX, FOUND_MAX = 50 };
 
 struct description {
     struct sw_engine *view;
@@ -125,7 +126,7 @@ void sw_engine_households(const struct sw_engine *e,
         add_text(&s, SW_STR("county"), area_above(e, h, 2));
         add_text(&s, SW_STR("town"), area_above(e, h, 1));
         add_text(&s, SW_STR("village"), area_above(e, h, 0));
-        add_text(&s, SW_STR("name"), sw_masked_name(s.view, h));
+        add_text(&s, SW_STR("name"), sw_head_pseudonym(s.view, h));
         add_text(&s, SW_STR("persons"), count_persons(s.view, h));
         add_case(&s, h);
         add_facts(&s, h);
@@ -137,38 +138,38 @@ void sw_engine_households(const struct sw_engine *e,
 
 /* ---- search ------------------------------------------------------------------------------- */
 
-static bool matches(const struct sw_engine *e, uint32_t household, struct sw_str text)
+static void put_found(struct description *s, struct sw_found found, struct sw_jw *w)
 {
-    struct sw_str id = sw_intern_text(&e->registry.household_id, household);
+    const struct sw_registry *r = &s->view->registry;
+    uint32_t h = found.household;
 
-    return sw_str_eq(id, text) ||
-           (text.n >= TAIL_MIN && id.n > text.n &&
-            sw_str_eq(sw_str_sub(id, id.n - text.n, id.n), text)) ||
-           sw_str_eq(sw_head_name(e, household), text);
+    s->n = 0;
+    add_text(s, SW_STR("household"), sw_intern_text(&r->household_id, h));
+    add_text(s, SW_STR("place"), sw_place_name(s->view, h, true));
+    add_text(s, SW_STR("group"), sw_group_pseudonym(s->view, h));
+    add_text(s, SW_STR("name"), sw_head_pseudonym(s->view, h));
+    add_text(s, SW_STR("member"),
+             found.person == SW_NONE ? SW_STR("")
+                                     : sw_registry_text(r, r->person[found.person].shown));
+    add_text(s, SW_STR("persons"), count_persons(s->view, h));
+    add_case(s, h);
+    sw_jw_object(w);
+    for (size_t i = 0; i < s->n; i++)
+        sw_jw_member(w, s->text[i].name.p, s->text[i].value);
+    sw_jw_end(w);
 }
 
-void sw_engine_find_households(const struct sw_engine *e, struct sw_str text, struct sw_jw *w)
+void sw_engine_find_households(const struct sw_engine *e, const struct sw_viewer *v,
+                               struct sw_str text, struct sw_jw *w)
 {
     struct description s = {.view = sw_view_open(e, e->rules, e->today)};
-    const struct sw_registry *r = &e->registry;
-    int64_t found = 0;
+    struct sw_found found[FOUND_MAX];
+    uint32_t n = sw_search_households(e, v, text, found, FOUND_MAX);
 
     sw_jw_list(w, "rows");
-    for (uint32_t h = 0; h < sw_household_count(e) && text.n > 0; h++) {
-        if (r->household[h].merged_into != SW_NONE || !matches(e, h, text) || ++found > FOUND_MAX)
-            continue;
-        s.n = 0;
-        add_text(&s, SW_STR("household"), sw_intern_text(&r->household_id, h));
-        add_text(&s, SW_STR("place"), sw_place_name(s.view, h, true));
-        add_text(&s, SW_STR("name"), sw_masked_name(s.view, h));
-        add_text(&s, SW_STR("persons"), count_persons(s.view, h));
-        add_case(&s, h);
-        sw_jw_object(w);
-        for (size_t i = 0; i < s.n; i++)
-            sw_jw_member(w, s.text[i].name.p, s.text[i].value);
-        sw_jw_end(w);
-    }
+    for (uint32_t i = 0; i < n && i < FOUND_MAX; i++)
+        put_found(&s, found[i], w);
     sw_jw_end(w);
-    sw_jw_member_int(w, "of", found);
+    sw_jw_member_int(w, "of", n);
     sw_view_close(s.view);
 }

@@ -3,7 +3,7 @@
  *
  * The list is computed on each request from the pending events, the register and the county's
  * decisions, and is never stored. All events that describe a person in the same way form one entry.
- * Names are compared by their hashes and are shown as their first character only. */
+ * Names are compared by their hashes. */
 #include "engine/lists/cells.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
@@ -427,7 +427,7 @@ static void format_person(const struct sw_json *row, struct sw_buf *out)
            NULL)                                                                                   \
     COLUMN("by", SW_CELL_IF(m != NULL, sw_cell_name(&r->texts, m->by)), NULL)                      \
     COLUMN("reason", SW_CELL_IF(m != NULL, sw_cell_name(&r->texts, m->reason)), NULL)              \
-    COLUMN("name", sw_cell_text(shown), "报来的人，可能是谁", "WHO, AND WHO IT COULD BE",          \
+    COLUMN("name", sw_cell_text(t->who.name), "报来的人，可能是谁", "WHO, AND WHO IT COULD BE",    \
            .order = 4, .formatter = format_person)                                                 \
     COLUMN("last_four",                                                                            \
            SW_CELL_IF(t->number.n > 0, sw_cell_text(sw_pseudonym_last_digits(t->number))), NULL)   \
@@ -457,11 +457,9 @@ static void put_entry(struct list *l, struct sw_jw *w, const struct entry *t)
     struct sw_str state = m == NULL              ? SW_STR("open")
                           : m->person == SW_NONE ? SW_STR("declined")
                                                  : SW_STR("accepted");
-    struct sw_str shown = {NULL, 0};
     char id[SW_MATCH_SIZE];
 
     sw_match_id_format(t->identity, id);
-    sw_pseudonym_is_name(t->who.name, &shown);
     SW_PUT_ROW(w, columns, ROW);
 }
 

@@ -9,7 +9,7 @@ enum { ROWS_MAX = 10000 };
            "户", "HOUSEHOLD")                                                                      \
     COLUMN("area", sw_cell_text(place == SW_NONE ? SW_STR("") : sw_area_code(r, place)), NULL)     \
     COLUMN("place", sw_cell_text(sw_place_name(e, subject, true)), "地点", "PLACE")                \
-    COLUMN("name", sw_cell_text(sw_masked_name(e, subject)), "户主", "NAME")                       \
+    COLUMN("name", sw_cell_text(sw_head_pseudonym(e, subject)), "户主", "NAME")                    \
     COLUMN("level", sw_cell_text(e->rules->level[st->level].name), "等级", "LEVEL",                \
            SW_FORMAT_WORD)                                                                         \
     COLUMN("owner", sw_cell_name(&r->cadre_id, charge.owner), NULL)                                \

@@ -1,6 +1,5 @@
 /* replies.c - the list of unhandled replies, which a person has to read, newest first. */
 #include "engine/lists/cells.h"
-#include <shouwang/base/utf8.h>
 
 #define ROW(COLUMN)                                                                                \
     COLUMN("reply", sw_cell_int(u->number), "短信号", "REPLY", SW_FORMAT_NUMBER)                   \
@@ -8,7 +7,7 @@
     COLUMN("why", sw_cell_text(sw_str(sw_unhandled_reason_names[u->why])), "为什么", "WHY",        \
            SW_FORMAT_WORD)                                                                         \
     COLUMN("name", sw_cell_text(name), "姓名", "NAME")                                             \
-    COLUMN("phone", sw_cell_text(masked), "手机号", "PHONE")                                       \
+    COLUMN("phone", sw_cell_text(sw_str(u->phone)), "手机号", "PHONE")                             \
     COLUMN("text", sw_cell_text(sw_str(u->text)), "写了什么", "TEXT")
 
 static const struct sw_column columns[] = {ROW(SW_COLUMN)};
@@ -22,11 +21,6 @@ static void put(struct sw_engine *e, struct sw_jw *w)
         uint32_t cadre = sw_registry_phone(r, sw_str(u->phone));
         struct sw_str name =
             cadre == SW_NONE ? SW_STR("") : sw_registry_text(r, r->cadre[cadre].name);
-        /* The number from which the reply came. If the sender is no cadre, it is a pseudonym that
-         * ends in the number's last four digits. */
-        struct sw_str phone = sw_str(u->phone);
-        struct sw_str masked =
-            sw_arena_printf(&e->arena, "****%.*s", SW_STR_ARG(sw_utf8_suffix(phone, 4)));
 
         SW_PUT_ROW(w, columns, ROW);
     }

@@ -81,7 +81,7 @@ bool sw_viewer_find(const struct sw_engine *e, struct sw_str who, sw_time now,
     has_work = role != NULL || has_households(e, out);
     out->id = sw_arena_str(arena, has_work ? out->id : sw_intern_text(&r->cadre_id, first));
     out->name = sw_arena_str(arena, sw_cadre_name(e, out->id));
-    out->phone = sw_arena_str(arena, phone);
+    out->phone = sw_arena_str(arena, sw_revealed(e, sw_registry_text(r, out->number)));
     out->role = role == NULL ? SW_STR("") : sw_arena_str(arena, role->label);
     return has_work;
 }
@@ -279,4 +279,13 @@ struct sw_engine *sw_viewer_view(const struct sw_engine *e, const struct sw_view
 
     view->now = v->now;
     return view;
+}
+
+bool sw_viewer_is_responsible(const struct sw_engine *e, const struct sw_viewer *v, int64_t number)
+{
+    uint32_t index = sw_case_find(e, number);
+    const struct sw_case *c = index == SW_NONE ? NULL : sw_case_at(e, index);
+
+    return c != NULL && !e->rules->workflow->state[c->state].end &&
+           (sw_viewer_is(e, v, c->acting) || sw_viewer_asked(e, v, c) != SW_NONE);
 }

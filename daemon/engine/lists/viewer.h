@@ -33,4 +33,14 @@ struct sw_str sw_viewer_tail(struct sw_str id);
  * that is open in `w`. */
 void sw_viewer_row(struct sw_engine *view, uint32_t index, struct sw_jw *w);
 
+/* A household that a search has found. */
+struct sw_found {
+    uint32_t household;
+    uint32_t person; /* the member who matched, or SW_NONE if the household itself did */
+};
+/* Searches as sw_engine_find_households() describes. Stores the first `most` results in `found`,
+ * and returns the number of all. */
+uint32_t sw_search_households(const struct sw_engine *e, const struct sw_viewer *v,
+                              struct sw_str text, struct sw_found *found, uint32_t most);
+
 #endif

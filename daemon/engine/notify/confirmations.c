@@ -146,7 +146,7 @@ static struct sw_str text_of_many(struct sw_engine *e, uint32_t phone, const uin
     struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%u", all)},
                               {"cases", SW_STR("")}};
     size_t capacity =
-        SMS_CHARACTERS - sw_utf8_length(sw_fill(e, wording, pairs, 2)) - strlen("等") / 3;
+        SMS_CHARACTERS - sw_sms_length(e, sw_fill(e, wording, pairs, 2)) - strlen("等") / 3;
     struct sw_buf cases = {0};
     struct sw_str text;
     uint32_t i = 0;
@@ -157,7 +157,7 @@ static struct sw_str text_of_many(struct sw_engine *e, uint32_t phone, const uin
         sw_buf_printf(&cases, "%s%.*s%u%.*s", i == 0 ? "" : "、",
                       SW_STR_ARG(sw_masked_name(e, sw_case_at(e, index[i])->subject)),
                       sw_case_number(e, index[i]), SW_STR_ARG(result_text(e, phone, index[i])));
-        if (sw_utf8_length(sw_buf_view(&cases)) > capacity) {
+        if (sw_sms_length(e, sw_buf_view(&cases)) > capacity) {
             cases.n = before;
             break;
         }

@@ -168,14 +168,14 @@ static struct sw_str fill(struct sw_engine *e, size_t count, struct sw_str cases
 static struct sw_str text_of(struct sw_engine *e, const struct sw_notice_bundle *b, bool with_names,
                              size_t *listed)
 {
-    size_t frame = sw_utf8_length(fill(e, b->n, SW_STR("")));
+    size_t frame = sw_sms_length(e, fill(e, b->n, SW_STR("")));
     struct sw_buf cases = {0};
 
     for (*listed = 0; *listed < b->n; ++*listed) {
         size_t before = cases.n;
 
         put_case(e, b, *listed, with_names, &cases);
-        if (*listed > 0 && frame + sw_utf8_length(sw_buf_view(&cases)) > SMS_TWO) {
+        if (*listed > 0 && frame + sw_sms_length(e, sw_buf_view(&cases)) > SMS_TWO) {
             cases.n = before;
             break;
         }

@@ -151,7 +151,7 @@ static size_t put_cases(struct sw_engine *e, struct sw_buf *out, const uint32_t 
                 last++;
             put_numbers(e, out, &index[done], last + 1 - done);
         }
-        if (sw_utf8_length(sw_buf_view(out)) > how->capacity) {
+        if (sw_sms_length(e, sw_buf_view(out)) > how->capacity) {
             out->n = before;
             break;
         }
@@ -210,7 +210,7 @@ struct sw_str sw_list_households(struct sw_engine *e, const uint32_t *index, siz
 static size_t capacity_beside(struct sw_engine *e, enum sw_template text,
                               const struct sw_pair *pairs, size_t n)
 {
-    size_t used = sw_utf8_length(sw_fill(e, e->rules->wording.text[text], pairs, n));
+    size_t used = sw_sms_length(e, sw_fill(e, e->rules->wording.text[text], pairs, n));
 
     return used < SMS_TWO ? SMS_TWO - used : 0;
 }

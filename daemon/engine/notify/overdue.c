@@ -97,7 +97,7 @@ static struct sw_str digest_text(struct sw_engine *e, const struct sw_notice_bun
         pairs[2].value = sw_arena_printf(&e->arena, "%.*s%s", SW_STR_ARG(sw_buf_view(&cases)),
                                          *named + 1 < d->n ? "等" : "");
         longer = sw_fill(e, e->rules->wording.text[TEXT_OVERDUE], pairs, SW_COUNTOF(pairs));
-        if (*named > 0 && sw_utf8_length(longer) > SMS_TWO)
+        if (*named > 0 && sw_sms_length(e, longer) > SMS_TWO)
             break;
         text = longer;
     }

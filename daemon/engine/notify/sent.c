@@ -44,10 +44,12 @@ struct sw_str sw_sent_name(struct sw_arena *arena, int64_t id)
 
 struct sw_str sw_masked_phone(struct sw_engine *e, struct sw_str phone)
 {
-    return phone.n < 8
-               ? phone
-               : sw_arena_printf(&e->arena, "%.*s****%.*s", SW_STR_ARG(sw_utf8_prefix(phone, 3)),
-                                 SW_STR_ARG(sw_utf8_suffix(phone, 4)));
+    struct sw_str number = sw_revealed(e, phone);
+
+    return number.n < 8
+               ? number
+               : sw_arena_printf(&e->arena, "%.*s****%.*s", SW_STR_ARG(sw_utf8_prefix(number, 3)),
+                                 SW_STR_ARG(sw_utf8_suffix(number, 4)));
 }
 
 /* Adds the step for a new message to a case. The step's data has the SHA-256 of the text, which

@@ -203,11 +203,12 @@ static struct sw_str fitting(struct sw_engine *e, uint32_t index, const struct t
                              struct sw_str wording, const struct sw_pair *more, size_t n)
 {
     struct sw_str whole = case_text(e, index, a, wording, more, n, true);
-    struct sw_str less = sw_utf8_length(whole) <= SMS_CHARACTERS
+    struct sw_str less = sw_sms_length(e, whole) <= SMS_CHARACTERS
                              ? whole
                              : case_text(e, index, a, wording, more, n, false);
 
-    return sw_utf8_length(less) <= SMS_CHARACTERS || sw_utf8_length(whole) > SMS_TWO ? less : whole;
+    return sw_sms_length(e, less) <= SMS_CHARACTERS || sw_sms_length(e, whole) > SMS_TWO ? less
+                                                                                         : whole;
 }
 
 struct sw_str sw_case_text(struct sw_engine *e, uint32_t index, struct sw_str wording,
@@ -386,7 +387,7 @@ static void send_to(struct sw_engine *e, uint32_t to, int64_t number, const char
              text, ALERT_LIFETIME);
     else
         send(e, number, kind, e->rules->routing.channel[0].gateway,
-             sw_registry_text(r, r->cadre[to].phone), sw_utf8_prefix(text, SMS_TWO),
+             sw_registry_text(r, r->cadre[to].phone), sw_sms_prefix(e, text, SMS_TWO),
              ALERT_LIFETIME);
 }
 
@@ -425,6 +426,6 @@ void sw_send_to_phone(struct sw_engine *e, struct sw_str phone, uint32_t index, 
                       struct sw_str body)
 {
     send(e, index == SW_NONE ? 0 : sw_case_number(e, index), kind,
-         e->rules->routing.channel[0].gateway, phone, sw_utf8_prefix(body, SMS_TWO),
+         e->rules->routing.channel[0].gateway, phone, sw_sms_prefix(e, body, SMS_TWO),
          ANSWER_LIFETIME);
 }

@@ -177,7 +177,8 @@ uint32_t sw_engine_replace_name(const struct sw_engine *e, const struct sw_names
     if (n == 0)
         return 0;
     if (!asked->is_open &&
-        sw_str_eq(name, sw_registry_text(r, r->cadre[sw_number_cadre(e, asked->phone)].name))) {
+        sw_str_eq(name, sw_revealed(e, sw_registry_text(
+                                           r, r->cadre[sw_number_cadre(e, asked->phone)].name)))) {
         /* This name in the reply is the sender's own, written as a signature, so it is copied
          * unchanged instead of being replaced by a household's number. */
         sw_buf_str(out, name);
@@ -191,8 +192,8 @@ uint32_t sw_engine_replace_name(const struct sw_engine *e, const struct sw_names
          tail.n < id.n && household_of(r, asked->area, tail) != household; length++)
         tail = sw_utf8_suffix(id, length);
     if (!asked->is_open && sw_str_eq(head, name) && (n > 1 || index == SW_NONE))
-        /* Copy the name of a head of household unchanged into the reply that will be stored. The
-         * register holds that name in plain text anyway, and mentions.c needs it to find which
+        /* Copy the name of a head of household unchanged into the reply that will be stored,
+         * encrypted, because mentions.c needs it to find which
          * household the reply is about. */
         sw_buf_str(out, name);
     else if (n > 1)

@@ -11,9 +11,8 @@ static enum sw_verdict expects_reply(const struct sw_engine *e, struct sw_arena 
                                      struct sw_err *err)
 {
     struct sw_str from = sw_json_text(reply, "from");
-    char phone[SW_PHONE_SIZE];
 
-    if (sw_phone_read(from, phone) && sw_registry_phone(&e->registry, sw_str(phone)) != SW_NONE)
+    if (sw_registry_phone(&e->registry, from) != SW_NONE)
         return SW_VERDICT_ACCEPTED;
     if (sw_is_pseudonym(from) &&
         sw_unhandled_has_capacity(

@@ -41,7 +41,7 @@ struct sw_unhandled_reply {
      * reply */
     uint32_t number;
     uint8_t why; /* why a person has to read the reply (enum sw_unhandled_reason) */
-    /* the sender's phone number if it is a cadre's, and otherwise its pseudonym */
+    /* the pseudonym of the sender's phone number */
     char phone[40];
     char text[UNHANDLED_CHARACTERS * 4 +
               1]; /* the reply's first UNHANDLED_CHARACTERS characters, in UTF-8 */

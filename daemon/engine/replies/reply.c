@@ -362,7 +362,7 @@ static bool is_own_case(const void *ctx, int64_t number)
 static struct sw_str unsigned_text(const struct dialogue *t)
 {
     const struct sw_registry *r = &t->e->registry;
-    struct sw_str name = sw_registry_text(r, r->cadre[t->cadre].name);
+    struct sw_str name = sw_revealed(t->e, sw_registry_text(r, r->cadre[t->cadre].name));
     const char *at = name.n == 0 ? NULL : memmem(t->text.p, t->text.n, name.p, name.n);
     size_t before = at == NULL ? t->text.n : (size_t)(at - t->text.p);
     struct sw_str rest = sw_str_sub(t->text, before + name.n, t->text.n);
@@ -550,7 +550,6 @@ static bool is_repeated(struct sw_engine *e, const struct sw_json *body)
 enum sw_verdict sw_reply_apply(struct sw_engine *e, const struct sw_input *in)
 {
     struct sw_json *body;
-    char phone[SW_PHONE_SIZE];
     struct sw_str from;
     uint32_t cadre;
 
@@ -565,8 +564,8 @@ enum sw_verdict sw_reply_apply(struct sw_engine *e, const struct sw_input *in)
      * from the database. */
     if (e->ctx.replaying)
         return SW_VERDICT_ACCEPTED;
-    cadre = sw_phone_read(from, phone) ? sw_registry_phone(&e->registry, sw_str(phone)) : SW_NONE;
-    /* An unknown number is stored only as a pseudonym, so no response can be sent. */
+    cadre = sw_registry_phone(&e->registry, from);
+    /* An unknown number gets no response, since anybody can write. A person can call back. */
     if (cadre == SW_NONE) {
         struct sw_str text = sw_json_text(body, "text");
 

@@ -19,18 +19,45 @@ struct sw_str sw_place_name(struct sw_engine *e, uint32_t subject, bool with_tow
                            SW_STR_ARG(sw_area_name(r, area)));
 }
 
-struct sw_str sw_head_name(const struct sw_engine *e, uint32_t subject)
+static struct sw_str string_fact(const struct sw_engine *e, uint32_t subject, uint32_t field)
 {
-    const struct sw_registry *r = &e->registry;
     struct sw_value value[SW_FIELDS_MAX];
     sw_day until[SW_FIELDS_MAX];
-    uint32_t name = e->rules->fact[FACT_NAME];
 
-    if (name == SW_NONE || sw_is_area(subject))
+    if (field == SW_NONE || sw_is_area(subject))
         return SW_STR("");
-    sw_history_facts(&r->household[subject].history, &e->rules->schema->streams[SW_FACTS], e->today,
-                     value, until);
-    return value[name].kind == SW_KSTRING ? sw_value_text(value[name]) : SW_STR("");
+    sw_history_facts(&e->registry.household[subject].history, &e->rules->schema->streams[SW_FACTS],
+                     e->today, value, until);
+    return value[field].kind == SW_KSTRING ? sw_value_text(value[field]) : SW_STR("");
+}
+
+struct sw_str sw_household_text(const struct sw_engine *e, uint32_t subject, const char *field)
+{
+    uint32_t index;
+
+    return sw_stream_field(&e->rules->schema->streams[SW_FACTS], sw_str(field), &index) == NULL
+               ? SW_STR("")
+               : string_fact(e, subject, index);
+}
+
+struct sw_str sw_head_pseudonym(const struct sw_engine *e, uint32_t subject)
+{
+    return string_fact(e, subject, e->rules->fact[FACT_NAME]);
+}
+
+struct sw_str sw_group_pseudonym(const struct sw_engine *e, uint32_t subject)
+{
+    return sw_household_text(e, subject, "group");
+}
+
+struct sw_str sw_revealed(const struct sw_engine *e, struct sw_str token)
+{
+    return sw_directory_value(e->directory, token);
+}
+
+struct sw_str sw_head_name(const struct sw_engine *e, uint32_t subject)
+{
+    return sw_revealed(e, sw_head_pseudonym(e, subject));
 }
 
 struct sw_str sw_masked_name(struct sw_engine *e, uint32_t subject)
@@ -39,6 +66,59 @@ struct sw_str sw_masked_name(struct sw_engine *e, uint32_t subject)
 
     return name.n == 0 ? SW_STR("")
                        : sw_arena_printf(&e->arena, "%.*s*", SW_STR_ARG(sw_utf8_prefix(name, 1)));
+}
+
+/* ---- texts as a phone gets them ----------------------------------------------------------- */
+
+#define SHOWN_IN_SMS SW_SHOWN_CONTACT
+
+struct sw_message_row sw_message_reveal(const struct sw_directory *d,
+                                        const struct sw_message_row *m, struct sw_arena *arena)
+{
+    struct sw_message_row revealed = *m;
+
+    revealed.to = sw_directory_reveal(d, SHOWN_IN_SMS, m->to, arena);
+    revealed.body =
+        sw_directory_reveal(d, m->to.n > 0 ? SHOWN_IN_SMS : SW_SHOWN_NOTHING, m->body, arena);
+    return revealed;
+}
+
+static size_t length_in_sms(const struct sw_engine *e, const struct sw_pseudonym *p)
+{
+    struct sw_buf text = {0};
+    size_t n;
+
+    sw_directory_put(e->directory, p, sw_is_shown(SHOWN_IN_SMS, p->kind), &text);
+    n = sw_utf8_length(sw_buf_view(&text));
+    sw_buf_free(&text);
+    return n;
+}
+
+size_t sw_sms_length(const struct sw_engine *e, struct sw_str text)
+{
+    struct sw_pseudonym p;
+    size_t n = 0;
+
+    while (sw_pseudonym_next(&text, &p))
+        n += sw_utf8_length(p.before) + length_in_sms(e, &p);
+    return n + sw_utf8_length(text);
+}
+
+struct sw_str sw_sms_prefix(const struct sw_engine *e, struct sw_str text, size_t most)
+{
+    struct sw_str rest = text;
+    struct sw_pseudonym p;
+    size_t whole = 0; /* bytes up to the end of the last pseudonym that fits */
+
+    while (sw_pseudonym_next(&rest, &p)) {
+        size_t n = sw_utf8_length(p.before) + length_in_sms(e, &p);
+
+        if (n > most)
+            return sw_str_sub(text, 0, whole + sw_utf8_prefix(p.before, most).n);
+        most -= n;
+        whole = text.n - rest.n;
+    }
+    return sw_str_sub(text, 0, whole + sw_utf8_prefix(rest, most).n);
 }
 
 /* ---- from names to ids -------------------------------------------------------------------- */
@@ -82,8 +162,8 @@ void sw_engine_find_by_name(const struct sw_engine *e, struct sw_str name, struc
             put_called(&w, "area", sw_area_code(r, i));
     }
     for (uint32_t i = 0; i < r->cadre_id.count; i++) {
-        if (sw_str_eq(sw_registry_text(r, r->cadre[i].name), name) ||
-            sw_str_eq(sw_registry_text(r, r->cadre[i].phone), name))
+        if (sw_str_eq(sw_revealed(e, sw_registry_text(r, r->cadre[i].name)), name) ||
+            sw_str_eq(sw_revealed(e, sw_registry_text(r, r->cadre[i].phone)), name))
             put_called(&w, "cadre", sw_intern_text(&r->cadre_id, i));
     }
     for (uint32_t i = 0; i < r->team_id.count; i++) {

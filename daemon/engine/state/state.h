@@ -38,10 +38,25 @@ const struct sw_stream *sw_other_stream_retracted(const struct sw_engine *e,
 /* Returns the name of the subject's area, in the engine's arena. If `with_town` is set, a village's
  * name is preceded by its township's. */
 struct sw_str sw_place_name(struct sw_engine *e, uint32_t subject, bool with_town);
-/* Returns the full name of the household's head, borrowed from its history. Returns an empty string
- * for an area or if the name is unknown. Use sw_masked_name() in texts, and this name only for a
- * person who has to find the house. */
+/* Returns the household's string fact `field` as it is stored, which for personal data is a
+ * pseudonym. It is borrowed from the history, and empty for an area or an unknown fact. */
+struct sw_str sw_household_text(const struct sw_engine *e, uint32_t subject, const char *field);
+/* Returns the pseudonym of the name of the household's head, or an empty string. Texts, rows and
+ * JSON hold pseudonyms; the service and the API replace them for those who may read the values. */
+struct sw_str sw_head_pseudonym(const struct sw_engine *e, uint32_t subject);
+/* Returns the pseudonym of the household's village group, or an empty string. */
+struct sw_str sw_group_pseudonym(const struct sw_engine *e, uint32_t subject);
+/* Returns the value that a pseudonym stands for, or any other text unchanged. Use it only for
+ * comparing, and never put it into a text or row. */
+struct sw_str sw_revealed(const struct sw_engine *e, struct sw_str token);
+/* Returns the full name of the household's head, or an empty string. See sw_revealed(). */
 struct sw_str sw_head_name(const struct sw_engine *e, uint32_t subject);
+/* Returns the number of characters that a text will have on a phone, with values in place of its
+ * pseudonyms. */
+size_t sw_sms_length(const struct sw_engine *e, struct sw_str text);
+/* Returns the longest beginning of a text that has at most `most` characters on a phone. It never
+ * ends inside a pseudonym. */
+struct sw_str sw_sms_prefix(const struct sw_engine *e, struct sw_str text, size_t most);
 /* Returns the first character of the head's name followed by "*", in the engine's arena. Returns an
  * empty string for an area or if the name is unknown. */
 struct sw_str sw_masked_name(struct sw_engine *e, uint32_t subject);

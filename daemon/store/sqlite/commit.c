@@ -356,6 +356,7 @@ static enum sw_code put_all(struct sw_store *s, const struct sw_commit *c, struc
     enum sw_code rc = pass_fence(db, c, err);
 
     EACH(rc, db, c->inputs, add_event, err);
+    EACH(rc, db, c->identities, sw_store_add_identity, err);
     if (rc == SW_OK && c->fx != NULL)
         rc = put_effects(db, c->fx, err);
     EACH(rc, db, c->outbox, change_outbox, err);
@@ -374,6 +375,10 @@ static enum sw_code put_all(struct sw_store *s, const struct sw_commit *c, struc
         rc = sw_store_purge(db, c->purge, err);
         s->rejected = -1;
     }
+    if (rc == SW_OK && c->unused != NULL && c->unused->n > 0)
+        rc = sw_store_drop_identities(db, sw_buf_view(c->unused), err);
+    if (rc == SW_OK && c->upgrade != NULL)
+        rc = sw_store_pseudonymise(db, c->upgrade, err);
     EACH(rc, db, c->activations, add_activation, err);
     EACH(rc, db, c->gaps, put_gaps, err);
     return rc;
@@ -413,7 +418,8 @@ enum sw_code sw_store_commit(void *handle, const struct sw_commit *c, struct sw_
      * have unused space. */
     if (rc == SW_OK || rc == SW_EFULL)
         rc = transact(s, c, err);
-    if (rc == SW_OK && (c->erasure != NULL || (c->purge != NULL && c->purge->done))) {
+    if (rc == SW_OK && (c->erasure != NULL || c->unused != NULL || c->upgrade != NULL ||
+                        (c->purge != NULL && c->purge->done))) {
         s->wal_has_erased = true;
         rc = sw_store_truncate_wal(s, c->erasure != NULL, err);
     } else if (rc == SW_OK) {

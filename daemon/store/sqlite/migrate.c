@@ -185,6 +185,13 @@ static enum sw_code add_columns_15(struct sw_db *db, struct sw_err *err)
 static const char *const safeguards_16[] = {"-- the tables and columns of 0.3.0: persisted.c\n",
                                             NULL};
 
+/* Adds the table of the values that pseudonyms stand for. The names and phones that are already in
+ * the log can be replaced only once the key has been read; see identity.c. */
+static const char *const identities[] = {
+    "CREATE TABLE IF NOT EXISTS identity (\n",
+    "    id INTEGER PRIMARY KEY, token BLOB NOT NULL, value TEXT NOT NULL) STRICT;\n",
+    "INSERT OR IGNORE INTO meta SELECT '" CLEAR_NAMES "', '1' FROM part WHERE pos > 0;\n", NULL};
+
 const struct sw_migration sw_migrations[] = {
     {schema_1, make_identity},
     {deadlines_2, NULL},
@@ -202,6 +209,7 @@ const struct sw_migration sw_migrations[] = {
     {votes_14, sw_store_create_persisted},
     {live_15, add_columns_15},
     {safeguards_16, sw_store_create_persisted},
+    {identities, NULL},
 };
 const size_t sw_schema_version = SW_COUNTOF(sw_migrations);
 

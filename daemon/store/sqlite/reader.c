@@ -38,7 +38,7 @@ struct reader {
         " json_each(?9))) AND (?5 = '' OR owner = ?5)"                                             \
         " AND (?7 = '' OR household = ?7 OR (household = '' AND area = ?7))"                       \
         " AND (?8 = 0 OR (due > 0 AND due < ?8)) AND opened >= ?10 AND opened < ?11"               \
-        " AND (?12 = '' OR instr(name, ?12) = 1) AND (?13 = '' OR EXISTS (SELECT 1 FROM"           \
+        " AND (?12 = '' OR instr(name, ?12 || '*') > 0) AND (?13 = '' OR EXISTS (SELECT 1 FROM"    \
         " json_each(causes) AS c JOIN json_each(?13) AS r"                                         \
         " ON json_extract(c.value, '$.rule') = r.value))"                                          \
         " AND (?14 = '' OR outcome = ?14) ORDER BY number DESC LIMIT ?6"
@@ -125,6 +125,7 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_INPUT] = "SELECT seq, now, kind, body FROM event WHERE seq = ?1",
     [QUERY_ERASURES] = "SELECT seq, now, kind, body FROM event WHERE seq > ?1"
                        " AND kind = 1 AND instr(body, '\"person.erase\"') > 0 ORDER BY seq",
+    [QUERY_IDENTITIES] = "SELECT id, token, value FROM identity WHERE id > ?1 ORDER BY id",
     [QUERY_LAST_PURGE] = "SELECT coalesce(max(pos), 0) FROM forgotten",
     [QUERY_BUNDLE] = "SELECT body FROM bundle WHERE digest = ?1",
     [QUERY_ACTIVATIONS] = "SELECT number, seq, at, digest, version, origin, person, reason, preview"

@@ -16,7 +16,7 @@
 -- marks file to the database. `key_print` is the fingerprint of the pseudonym key; `key` is the key
 -- itself, until it has been moved to its own file. `restored` is the time at which this file was
 -- restored from a backup. `record_before` is the head of the record of steps before the migration
--- to version 8.
+-- to version 8. `clear_names` marks a log whose names and phones are yet to become pseudonyms.
 CREATE TABLE meta (
     name  TEXT PRIMARY KEY,
     value ANY NOT NULL
@@ -50,6 +50,16 @@ CREATE TABLE event (
     now  INTEGER NOT NULL,    -- the county's time at which the input was applied
     kind INTEGER NOT NULL,    -- enum sw_input_kind, which also describes `body`
     body TEXT NOT NULL        -- pseudonymised text
+) STRICT;
+
+-- The names, identity numbers, phones, addresses and village groups that pseudonyms stand for. A row
+-- is written with the first input that has the value, and deleted by the erasure or purge that
+-- removes the last one. The index on `token` is in memory (base/directory.h): on disk, its random
+-- keys would make an import rewrite one page for every value.
+CREATE TABLE identity (
+    id    INTEGER PRIMARY KEY,
+    token BLOB NOT NULL, -- the kind (enum sw_personal) and the 12 bytes of the pseudonym's HMAC
+    value TEXT NOT NULL
 ) STRICT;
 
 -- The retention purges, one row per month in which rows were deleted. It accounts for the gaps in
@@ -272,7 +282,7 @@ CREATE TABLE cases (
     household    TEXT NOT NULL,              -- household id; empty for a case about an area
     area         TEXT NOT NULL,              -- area code
     place        TEXT NOT NULL,              -- name of the place, for lists
-    name         TEXT NOT NULL,              -- masked name, for lists
+    name         TEXT NOT NULL,              -- pseudonym of the head's name, for lists
     state        TEXT NOT NULL,
     level        TEXT NOT NULL,
     outcome      TEXT NOT NULL,
@@ -470,7 +480,7 @@ CREATE TABLE message (
     number        INTEGER REFERENCES cases(number), -- the first case that it is about, or NULL
     kind          TEXT NOT NULL,             -- such as alert, rise or withdrawn
     gateway       TEXT NOT NULL,
-    receiver      TEXT NOT NULL,             -- phone number; empty for a webhook
+    receiver      TEXT NOT NULL,             -- pseudonym of a phone; empty for a webhook
     body          TEXT NOT NULL,             -- text, or a webhook's JSON; "~N" once redacted
     created       INTEGER NOT NULL,
     expires       INTEGER NOT NULL,
@@ -541,7 +551,7 @@ CREATE TABLE phone (
 CREATE TABLE letter (
     number INTEGER NOT NULL,
     at     INTEGER,
-    phone  TEXT, -- a cadre's number, or the pseudonym of any other number
+    phone  TEXT, -- pseudonym of the sender's number
     text   TEXT,
     why    TEXT, -- the reason why the reply was not handled automatically
     PRIMARY KEY (number)

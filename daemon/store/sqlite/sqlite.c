@@ -48,6 +48,7 @@ static const char *const texts[STORE_TEXTS] = {
                    " n_refusals = n_refusals + ?13 WHERE part = 0 AND epoch = ?1 AND pos = ?2",
     [TEXT_OWNER] = "SELECT epoch, pos FROM part WHERE part = 0",
     [TEXT_EVENT] = "INSERT INTO event (seq, now, kind, body) VALUES (?1, ?2, ?3, ?4)",
+    [TEXT_IDENTITY] = "INSERT INTO identity (token, value) VALUES (?1, ?2)",
     [TEXT_BUNDLE] = "INSERT INTO bundle (digest, body) VALUES (?1, ?2) ON CONFLICT DO NOTHING",
     [TEXT_ACTIVATION] = "INSERT INTO activation (number, seq, at, digest, version, origin, person,"
                         " reason, preview) VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9)",
@@ -316,6 +317,7 @@ static enum sw_code read_identity(struct sw_store *s, struct sw_lease *lease, st
     char restored[16];
     bool has_restored = false;
     bool has_id;
+    char flag;
     bool has_fingerprint = false;
     enum sw_code rc = read_meta(s, "id", lease->id, sizeof(lease->id) - 1, &has_id, err);
 
@@ -323,6 +325,8 @@ static enum sw_code read_identity(struct sw_store *s, struct sw_lease *lease, st
         rc = read_meta(s, "restored", restored, sizeof(restored), &has_restored, err);
     if (has_restored && !sw_str_int((struct sw_str){restored, sizeof(restored)}, &lease->restored))
         lease->restored = 0;
+    if (rc == SW_OK)
+        rc = read_meta(s, CLEAR_NAMES, &flag, sizeof(flag), &lease->has_clear_names, err);
     if (rc == SW_OK)
         rc = read_meta(s, "key", &lease->key, sizeof(lease->key), &lease->has_key, err);
     if (rc == SW_OK && !lease->has_key)

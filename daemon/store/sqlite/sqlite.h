@@ -55,6 +55,7 @@ enum sw_store_text {
     TEXT_FENCE,
     TEXT_OWNER,
     TEXT_EVENT,
+    TEXT_IDENTITY,
     TEXT_BUNDLE,
     TEXT_ACTIVATION,
     TEXT_AUDIT,
@@ -208,6 +209,16 @@ enum sw_code sw_store_put_persisted(struct sw_db *db, const struct sw_persisted_
 /* Redacts all rows that mention the erased subject, inside the open transaction, and deletes the
  * copies made before upgrades. Returns SW_EINVALID if f->check fails. */
 enum sw_code sw_store_erase(struct sw_db *db, const struct sw_store_erasure *f, struct sw_err *err);
+/* The name in the table `meta` that marks a database whose log has clear names and phones. */
+#define CLEAR_NAMES "clear_names"
+/* Stores the value of one pseudonym. */
+enum sw_code sw_store_add_identity(struct sw_db *db, const struct sw_identity *row,
+                                   struct sw_err *err);
+/* Deletes the values whose keys follow one another in `keys`, inside the open transaction. */
+enum sw_code sw_store_drop_identities(struct sw_db *db, struct sw_str keys, struct sw_err *err);
+/* Replaces clear names and phones by pseudonyms, inside the open transaction. */
+enum sw_code sw_store_pseudonymise(struct sw_db *db, const struct sw_store_upgrade *f,
+                                   struct sw_err *err);
 /* Deletes one limited portion of the data whose retention period has ended, inside the open
  * transaction, and records the progress in *w. */
 enum sw_code sw_store_purge(struct sw_db *db, struct sw_purge *w, struct sw_err *err);

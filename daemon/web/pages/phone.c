@@ -28,6 +28,7 @@ enum sw_status sw_get_my(struct sw_request *r)
 
     if (total > 0)
         sw_audit_reveal(call);
+    call->is_responsible = true;
     sw_jw_end(&call->rows);
     for (const struct sw_json *c = sw_call_parse(call, sw_buf_view(call->rows.out))->first;
          c != NULL; c = c->next)

@@ -105,8 +105,8 @@ static void put_failure(struct sw_request *r, struct sw_call *call)
 static void fill_template(struct sw_request *r, struct sw_call *call)
 {
     const struct sw_section common = {
-        SW_OBJECT(call, {"me", r->viewer.name}, {"token", sw_call_csrf_token(call)},
-                  {"today", sw_call_local_date(call, r->now)},
+        SW_OBJECT(call, {"me", sw_directory_value(sw_call_directory(call), r->viewer.name)},
+                  {"token", sw_call_csrf_token(call)}, {"today", sw_call_local_date(call, r->now)},
                   {"desk", sw_str((r->viewer.can & SW_PERMISSION_WORKBENCH) != 0 ? "/desk" : "")},
                   {"reply_to", r->pages->conf.reply_to}),
         NULL};

@@ -77,6 +77,9 @@ struct sw_call {
     bool is_unfinished;
     bool needs_totp; /* the call was refused for lack of a code from an authenticator app */
     bool is_audited; /* the call has left its audit record, or needs none */
+    /* Set by a handler whose result is only about families that the caller is responsible for, or
+     * was asked about. The caller then gets their names, phones and addresses. */
+    bool is_responsible;
     enum sw_status status;
     /* the final JSON of the call, either its result or an error document; set by
      * sw_call_finish() */
@@ -97,6 +100,10 @@ struct sw_call {
     size_t captured_size;
     uint32_t offset, limit, n_rows;
     struct sw_submission *submission;
+    /* the values of pseudonyms, if they had to be loaded from the database for this call */
+    struct sw_directory *directory;
+    bool is_in_child; /* the handler runs in a child process or worker of the daemon */
+    bool is_revealed; /* the pseudonyms in `out` have been replaced */
     /* the function that sw_call_in_child() runs in the child process instead of the handler */
     enum sw_status (*continuation)(struct sw_call *call);
 };
@@ -196,6 +203,14 @@ enum sw_status sw_call_error(struct sw_call *call, const struct sw_err *err);
 /* Records a confirmation or hint. It becomes an entry of "notes", which the CLI prints to stderr.
  */
 void sw_call_note(struct sw_call *call, const char *fmt, ...) SW_PRINTF(2, 3);
+/* Returns `text` with each pseudonym replaced by its value, if the caller may read that, or else by
+ * its mask, and has the read audited. sw_call_finish() does this to every result, so a handler
+ * needs it only to measure or convert a text. In a child of the daemon it returns `text` as it is.
+ */
+struct sw_str sw_call_reveal(struct sw_call *call, struct sw_str text);
+/* Returns the values of all pseudonyms, for comparing them with an argument. Outside the daemon
+ * they are loaded from the database. Returns NULL after recording the error. */
+const struct sw_directory *sw_call_directory(struct sw_call *call);
 /* Counts one more row of the paginated list that the call returns. Returns true if the row is on
  * the requested page, and the handler is then to write it to call->rows. */
 bool sw_call_next_row(struct sw_call *call);

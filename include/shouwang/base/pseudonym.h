@@ -2,12 +2,14 @@
  * names with keyed tokens.
  * Layer: base. Works on raw bytes, so malformed JSON and plain text are pseudonymised too. Equal
  * values give equal tokens, so tokens can be compared, looked up and counted in place of the
- * values. Recovering a value requires the key and a brute-force search.
+ * values. A directory (base/directory.h) turns tokens back into values.
  *
  *     110101199003078515  id~kfojmhcbaadpnglmebkiohcd~8515   valid; ends in its last four digits
  *     110101199003078516  no-check~bfcgjoamdihpklenfabcolgj  invalid; the prefix names the fault
  *     13800138000         tel~clnmabohgfedpkijbmacgond~8000
  *     阿卜杜拉·买买提     name~bhdoapmkfcnjgeilmbdpahco~阿*  normalised first (base/name.h)
+ *     王芳                staff~ofcbjmhaalpdnegkmibkcohd~王* the name of a member of staff
+ *     三组                text~gpaibdmkcnofjehlabmdkcop      an address, village group or the like
  *
  * A token never has more than four digits in a row, so pseudonymising twice changes nothing. */
 #ifndef SHOUWANG_BASE_PSEUDONYM_H
@@ -23,6 +25,31 @@
 /* prefix of an event's `subject` attribute when it identifies a person only by name */
 #define SW_NAME_SUBJECT "person-name"
 #define SW_NAME_KEY     "personname" /* event attribute that holds the person's name */
+
+/* The kinds of personal data. The numbers are stored in the database. */
+enum sw_personal {
+    SW_PERSONAL_NONE,
+    SW_PERSONAL_NAME,  /* a resident's name */
+    SW_PERSONAL_PHONE, /* a mobile number */
+    SW_PERSONAL_TEXT,  /* any other detail, such as an address */
+    SW_PERSONAL_STAFF, /* the name of a member of staff */
+    SW_PERSONAL_NUMBER /* an identity number, valid or not, or another long number */
+};
+
+enum {
+    SW_PSEUDONYM_SIZE = 48, /* bytes that hold any token and a NUL */
+    SW_IDENTITY_KEY = 13    /* bytes of the key under which a token's value is stored */
+};
+
+/* A token that was found in a text. */
+struct sw_pseudonym {
+    struct sw_str token;  /* the whole token, inside that text */
+    struct sw_str before; /* the text that was skipped to reach it */
+    /* the part that discloses a little of the value, such as "张*" or "8000"; may be empty */
+    struct sw_str hint;
+    enum sw_personal kind;
+    char key[SW_IDENTITY_KEY]; /* the kind, followed by the 12 bytes of the hash */
+};
 
 /* A possible 11-digit phone number found in the text, with its context. */
 struct sw_phone_candidate {
@@ -45,18 +72,39 @@ struct sw_pseudonymiser {
     /* An optional callback that returns true if a number that looks like a phone number must be
      * left unchanged. If it is NULL, all such numbers are pseudonymised. */
     bool (*spare)(void *ctx, const struct sw_phone_candidate *found);
-    /* An optional callback that returns true if the JSON key `name` holds a person's name in this
-     * text, so that its value must be pseudonymised. If it is NULL, values of `name` are left
-     * unchanged. */
-    bool (*of_person)(void *ctx);
+    /* An optional callback that returns the kind of personal data that the JSON string `value`
+     * under `key` is as a whole, or SW_PERSONAL_NONE. It may return SW_PERSONAL_PHONE only for a
+     * value whose last 11 ASCII digits are the number. Setting it makes every text slower. */
+    enum sw_personal (*field)(void *ctx, struct sw_str key, struct sw_str value);
     void *ctx;
+    /* An optional callback that receives each new token with the value that it replaces. Both are
+     * valid only during the call. */
+    void (*replaced)(void *ctx, struct sw_str token, struct sw_str value);
 };
 
 /* Appends the pseudonymised text to `out` and returns true. Returns false and appends nothing if
  * the text contains nothing to replace. */
 bool sw_pseudonymise(const struct sw_pseudonymiser *v, struct sw_str text, struct sw_buf *out);
 
-/* Checks whether `s` is the pseudonym of an identity number, a phone number or a name. */
+/* Appends the token of one value of this kind, for looking it up. A phone number is given as 11
+ * digits. */
+void sw_pseudonym_of(struct sw_hash_key key, enum sw_personal kind, struct sw_str value,
+                     struct sw_buf *out);
+/* Appends the token of a value whose key (sw_pseudonym.key) is known, which needs no secret. The
+ * value must not be of the kind SW_PERSONAL_NUMBER. */
+void sw_pseudonym_of_key(const char key[SW_IDENTITY_KEY], struct sw_str value, struct sw_buf *out);
+/* Finds the first token in *rest, describes it in *out and advances *rest to the text after it.
+ * Returns false, leaving *rest unchanged, if there is none. */
+bool sw_pseudonym_next(struct sw_str *rest, struct sw_pseudonym *out);
+/* Appends `text` with a dash in place of each tilde that could belong to a token, and returns true.
+ * Use it on text from outside, whose author could otherwise have a known token turned into its
+ * value. JSON escapes do not hide a token. `may_stay`, unless it is NULL, exempts a token. Returns
+ * false and appends nothing if there is nothing to replace. */
+bool sw_pseudonyms_disarm(struct sw_str text,
+                          bool (*may_stay)(void *ctx, const struct sw_pseudonym *found), void *ctx,
+                          struct sw_buf *out);
+
+/* Checks whether `s` is one whole token, of any kind. */
 bool sw_is_pseudonym(struct sw_str s);
 /* Checks whether `s` is the pseudonym of an identity number, valid or not. If it is, *fault
  * receives the result of validating the original number. */

@@ -14,8 +14,8 @@ struct sw_case_row {
     /* the id of the household that the case is about, and the code of its area */
     struct sw_str household, area;
     /* For display: the village of the case, such as 大溪镇石桥村 (Shiqiao village in Daxi
-     * township), and the masked name of the household's head, such as 张* (the surname Zhang and an
-     * asterisk). */
+     * township), and the pseudonym of the name of the household's head. Rows from before version
+     * 0.4.0 have a masked name, such as 张*. */
     struct sw_str place, name;
     struct sw_str state, level, outcome;
     struct sw_str owner; /* the owner's cadre id; empty if there is no owner */
@@ -53,7 +53,8 @@ struct sw_step_row {
  * that a person is waiting for. Alerts come next, then reminders and all others. */
 enum sw_rank { SW_RANK_URGENT, SW_RANK_ALERT, SW_RANK_REMINDER, SW_RANKS };
 
-/* One text to one recipient. Its id is derived from the input's `seq`, so it is the same whenever
+/* One text to one recipient. `to` and `body` hold pseudonyms until sw_message_reveal() is called.
+ * Its id is derived from the input's `seq`, so it is the same whenever
  * the input is applied again. */
 struct sw_message_row {
     struct sw_str id;
@@ -61,7 +62,7 @@ struct sw_message_row {
     /* What the message is about, such as "alert", "rise", "cause" or "withdrawn". */
     struct sw_str kind;
     struct sw_str gateway; /* the gateway's name in the configuration */
-    struct sw_str to;      /* the recipient's phone number of 11 digits; empty for a webhook */
+    struct sw_str to;      /* the recipient's phone; empty for a webhook */
     /* the message's content: the text of an SMS, or the JSON for a webhook */
     struct sw_str body;
     sw_time created, expires;
@@ -154,6 +155,12 @@ struct sw_effects {
     SW_ROWS(struct sw_persisted_row) persisted;
     SW_ROWS(struct sw_audit_row) audit;
 };
+
+struct sw_directory;
+/* Returns the message as a gateway gets it, with new strings in `arena`. A text to one phone has
+ * real names, phones and addresses, but no identity number. A webhook or group gets only masks. */
+struct sw_message_row sw_message_reveal(const struct sw_directory *d,
+                                        const struct sw_message_row *m, struct sw_arena *arena);
 
 /* Writes to `out` the SHA-256, in hex, of the stored members of a case's row. The step that records
  * a change of the row contains this digest. */

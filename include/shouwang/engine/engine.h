@@ -10,6 +10,7 @@
 #define SHOUWANG_ENGINE_ENGINE_H
 
 #include <shouwang/base/date.h>
+#include <shouwang/base/directory.h>
 #include <shouwang/engine/effects.h>
 #include <shouwang/model/event.h>
 #include <shouwang/model/replace.h>
@@ -140,6 +141,10 @@ void sw_engine_set_rules(struct sw_engine *e, struct sw_ruleset *rules);
 const struct sw_ruleset *sw_engine_rules(const struct sw_engine *e);
 /* Returns the register. It is borrowed, and every input may change it. */
 const struct sw_registry *sw_engine_registry(const struct sw_engine *e);
+/* Returns the engine's directory, which holds the values of pseudonyms. It starts empty and is in
+ * no snapshot: the engine's owner adds each value before applying the input that has its pseudonym.
+ * The engine only reads it, to measure messages and to recognise names in replies. */
+struct sw_directory *sw_engine_directory(const struct sw_engine *e);
 /* Adds a warning to `diag` for each override in `rules` whose area is not in the register. Adds
  * none while the register is empty. */
 void sw_engine_check_areas(const struct sw_engine *e, const struct sw_ruleset *rules,
@@ -194,9 +199,8 @@ struct sw_names_asked {
     /* True if the reply answers a question about a whole area and begins with the case's number. */
     bool is_numbered;
 };
-/* Checks whether personal names should be looked up in the reply `text` from this phone (11
- * digits), because the phone was sent a message about a case. If so, fills in *out for
- * sw_engine_replace_name(). */
+/* Checks whether personal names should be looked up in the reply `text` from this phone, because
+ * the phone was sent a message about a case. If so, fills in *out for sw_engine_replace_name(). */
 bool sw_engine_asks_for_names(const struct sw_engine *e, struct sw_str phone, struct sw_str text,
                               struct sw_names_asked *out);
 /* Replaces a personal name in a reply, so that the name need not be stored. Returns how many
@@ -207,7 +211,8 @@ bool sw_engine_asks_for_names(const struct sw_engine *e, struct sw_str phone, st
 uint32_t sw_engine_replace_name(const struct sw_engine *e, const struct sw_names_asked *asked,
                                 struct sw_str name, struct sw_str token, struct sw_buf *out);
 
-/* Checks whether the phone (11 digits) belongs to a registered cadre. */
+/* Checks whether the phone, given as a number or as its pseudonym, belongs to a registered cadre.
+ */
 bool sw_engine_is_cadre(const struct sw_engine *e, struct sw_str phone);
 
 /* Checks whether the code of the county, or of any other area without a parent, starts with

@@ -167,9 +167,13 @@ const struct sw_named_text *sw_text_named(const struct sw_named_text *text, size
 void sw_engine_households(const struct sw_engine *e,
                           void (*each)(void *ctx, const struct sw_named_text *text, size_t n),
                           void *ctx);
-/* Finds households by the head's full name, by id, or by the last four or more characters of the
- * id. Writes the members "rows" (the first 50, names masked) and "of" (how many match). */
-void sw_engine_find_households(const struct sw_engine *e, struct sw_str text, struct sw_jw *w);
+struct sw_viewer;
+/* Finds households in the viewer's areas by id, or by its last four or more characters. Where the
+ * viewer may read personal details, it also finds them by a member's name or a part of it, phone or
+ * identity number. Writes the members "rows" (the first 50, exact matches first) and "of" (how many
+ * match). Scans the register. */
+void sw_engine_find_households(const struct sw_engine *e, const struct sw_viewer *v,
+                               struct sw_str text, struct sw_jw *w);
 
 enum { SW_DIFFERENCE_COLUMNS = 13 };
 extern const struct sw_column sw_difference_columns[SW_DIFFERENCE_COLUMNS];

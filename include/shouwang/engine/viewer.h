@@ -17,7 +17,8 @@ enum { SW_VIEWER_PLACES = 1024 };
 /* A user, identified by phone number as in SMS replies. All cadres that are registered with the
  * same phone count as one user. */
 struct sw_viewer {
-    /* the cadre's id, name and phone, and the label of the highest role */
+    /* The cadre's id, the pseudonym of the name, the real phone number, which must never be stored
+     * or logged, and the label of the highest role. */
     struct sw_str id, name, phone, role;
     /* The index of the user's phone number among the register's interned strings. */
     uint32_t number;
@@ -105,5 +106,7 @@ uint32_t sw_viewer_cases(const struct sw_engine *e, const struct sw_viewer *v,
  * label of the highest level. No personal data is included. This evaluates every household that has
  * no cadre, so it is too slow for the event loop. */
 void sw_viewer_map(const struct sw_engine *e, const struct sw_viewer *v, struct sw_jw *w);
+/* Checks whether the viewer does the owner's work in an open case, or was asked about it. */
+bool sw_viewer_is_responsible(const struct sw_engine *e, const struct sw_viewer *v, int64_t number);
 
 #endif

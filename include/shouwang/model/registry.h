@@ -38,9 +38,9 @@ struct sw_person {
     /* id in sw_registry.idno of the pseudonym of the person's identity number, or SW_NONE */
     uint32_t idno;
     uint32_t next_same_idno; /* next person with the same identity number, or SW_NONE */
-    uint32_t shown;    /* the person's masked name, such as 张*, as an id in sw_registry.texts */
-    sw_day name_since; /* day of the registry event that set the person's name */
-    sw_day birth;      /* date of birth, or SW_DAY_NEVER if unknown */
+    uint32_t shown;          /* the pseudonym of the person's name, as an id in sw_registry.texts */
+    sw_day name_since;       /* day of the registry event that set the person's name */
+    sw_day birth;            /* date of birth, or SW_DAY_NEVER if unknown */
     sw_day birth_since;
     uint16_t name_moment, birth_moment;
 };
@@ -226,6 +226,10 @@ void sw_registry_free(struct sw_registry *r);
 /* Returns an event's key: a non-zero hash of (source, id) within SW_KEY_MASK. The two strings
  * together must be shorter than 1024 bytes. */
 uint64_t sw_event_key(const struct sw_registry *r, struct sw_str source, struct sw_str id);
+/* Appends an id for which sw_event_key() returns the same as for `id`, but which cannot be computed
+ * without the secret key. It is stored in place of an id that is a plain hash of personal data. */
+void sw_event_keyed_id(const struct sw_registry *r, struct sw_str source, struct sw_str id,
+                       struct sw_buf *out);
 
 /* Returns a non-zero hash of an event's type, subject, `reverses` and data. Timestamps are
  * excluded, so an event that is resent with a new time still counts as a repeat. */
@@ -389,8 +393,8 @@ uint32_t sw_area_next(const struct sw_registry *r, uint32_t area, uint32_t house
 /* Normalises a mobile number such as "+86 138-0013-8000" to 11 digits and a NUL. Returns false if
  * the text is not a Chinese mobile number. */
 bool sw_phone_read(struct sw_str s, char out[SW_PHONE_SIZE]);
-/* Returns the first cadre with this 11-digit phone number, or SW_NONE. Follow next_same_phone for
- * further cadres. */
+/* Returns the first cadre with this phone, given as a number or as its pseudonym, or SW_NONE. The
+ * others follow through sw_cadre.next_same_phone. */
 uint32_t sw_registry_phone(const struct sw_registry *r, struct sw_str phone);
 
 /* Iterates over the cadres of a household, or the teams of an area, that are assigned on `day`,

@@ -39,6 +39,9 @@ struct sw_field {
     struct sw_str name, label;
     enum sw_field_type type;
     bool optional;
+    /* The kind of personal data in a string field (enum sw_personal), or 0. Events and rules then
+     * hold a pseudonym in place of the value. */
+    uint8_t personal;
     const struct sw_enum *of; /* The values that an event field of type SW_FENUM may have. */
     struct sw_value min, max; /* limits of a numeric field; SW_KUNKNOWN if not declared */
 };

@@ -19,7 +19,9 @@ enum sw_permission {
     /* county roles only: list and export the audit records. No role has it by default, and it does
      * not imply the workbench. */
     SW_PERMISSION_AUDIT = 32,
-    SW_PERMISSION_ALL = 63
+    /* within the role's area: read residents' full names, phones, addresses and identity numbers */
+    SW_PERMISSION_DETAILS = 64,
+    SW_PERMISSION_ALL = 127
 };
 /* The permissions' names in people.yaml, indexed by bit number and terminated by NULL. */
 extern const char *const sw_permission_names[];

@@ -23,6 +23,7 @@
 
 #define SW_BATCH_INPUTS 1000
 
+struct sw_new_identity;
 struct sw_service;
 
 /* The outcome of an offered input. */
@@ -71,6 +72,11 @@ struct sw_offer {
     bool backfill;
     /* more inputs follow, so in synchronous mode (no event loop) do not commit yet */
     bool more;
+    /* The body was pseudonymised before, so its pseudonyms stay; a retried input need not say so.
+     * Otherwise they are disarmed, so that a sender cannot have them turned into values. */
+    bool has_pseudonyms;
+    /* private to the service: the values that pseudonymising has taken out of the body */
+    const struct sw_new_identity *identities;
     /* The feed that the endpoint has authenticated. The event is accepted only if the schema
      * permits this feed to send it (model/rights.h). Empty means the county itself, which may send
      * any event. */
@@ -89,9 +95,9 @@ struct sw_service_hooks {
      * message right after the commit. It then fills in *lease, the change that marks the message as
      * being sent, which goes into the same commit. */
     bool (*claim)(void *ctx, const struct sw_message_row *m, struct sw_outbox_change *lease);
-    /* Hands a stored message to delivery: a new message after its commit, and every unsent message
-     * during sw_service_open(). A row with only an id and the state SW_OUT_FINAL withdraws that
-     * message, which must not be sent any more. */
+    /* Hands a stored message to delivery, with values in place of its pseudonyms: a new message
+     * after its commit, and every unsent message during sw_service_open(). A row with only an id
+     * and the state SW_OUT_FINAL withdraws that message, which must not be sent any more. */
     void (*message)(void *ctx, const struct sw_outbox_row *m, bool claimed);
     /* Called when a change to a message's outbox state has been committed. `token` is the value
      * that was passed to sw_service_outbox() with that change. */
@@ -193,6 +199,10 @@ void sw_service_close(struct sw_service *p);
  * be pseudonyms. The result is `text` itself or is allocated in `arena`. */
 struct sw_str sw_service_pseudonymise(struct sw_service *p, struct sw_str text,
                                       struct sw_arena *arena);
+/* Returns an event from outside as the service would store it, without storing anything. The
+ * result is `event` itself or is allocated in `arena`. */
+struct sw_str sw_service_pseudonymise_event(struct sw_service *p, struct sw_str event,
+                                            struct sw_arena *arena);
 /* Pseudonymises a household id from a request like sw_service_pseudonymise(), but leaves unchanged
  * an id that merely looks like a phone number. */
 struct sw_str sw_service_pseudonymise_household(struct sw_service *p, struct sw_str id,

@@ -166,6 +166,20 @@ struct sw_purge {
     bool done;
 };
 
+/* Describes how the clear names and phones of a database from before version 0.4.0 become
+ * pseudonyms. Steps stay as they are, so their hash chains remain valid. */
+struct sw_store_upgrade {
+    void *ctx;
+    /* Returns the new body of a logged input, valid until the next call of any of these three. */
+    struct sw_str (*input)(void *ctx, const struct sw_input *in);
+    /* Returns the pseudonym of a phone number, or any other text unchanged. */
+    struct sw_str (*phone)(void *ctx, struct sw_str phone);
+    /* Returns the keyed form of the hash by which delivery reports refer to a message. */
+    struct sw_str (*ref)(void *ctx, struct sw_str ref);
+    /* receives the values from those functions; they are all stored at the end */
+    const struct sw_directory *directory;
+};
+
 /* The contents of one transaction. All pointers are borrowed for the duration of the call. */
 struct sw_commit {
     /* These protect against a second writer: the commit fails unless the database still has this
@@ -195,6 +209,12 @@ struct sw_commit {
     /* updated lists of the event sequence numbers that are missing from each publisher; each row
      * replaces the stored one of its feed and publisher */
     SW_VIEW(struct sw_gaps_row) gaps;
+    /* values of the pseudonyms in the inputs and rejected inputs, unless they are stored already */
+    SW_VIEW(struct sw_identity) identities;
+    /* The keys of the values to delete, one after the other, or NULL. They are read after the
+     * erasure, whose check may therefore append to them. */
+    const struct sw_buf *unused;
+    const struct sw_store_upgrade *upgrade; /* NULL unless sw_lease.has_clear_names is set */
 };
 
 /* The identity and position of a database, returned to the process that becomes its owner. */
@@ -206,6 +226,8 @@ struct sw_lease {
     /* the pseudonym key was read from the database into `key`; if false, call move_key() to read it
      * from its separate file */
     bool has_key;
+    /* the database still has clear names and phones, until a commit with `upgrade` replaces them */
+    bool has_clear_names;
     /* random hex id of the database; a snapshot file records it, so that it is never loaded with
      * another database */
     char id[33];

@@ -71,6 +71,8 @@ enum sw_query_id {
     /* Selects the erasure orders after the given log position. The result may include other inputs
      * that merely contain the name of that event type. */
     QUERY_ERASURES,
+    /* selects the id, key and value of the stored identities after the given id, in order */
+    QUERY_IDENTITIES,
     /* selects the position at which the log ended when retention last purged rows; 0 if never */
     QUERY_LAST_PURGE,
     /* selects the bundle (the text of all rule files) that has the given digest */

@@ -186,4 +186,9 @@ enum sw_code sw_query_check(struct sw_query *q, void (*row)(void *ctx, struct sw
  * file exists. */
 enum sw_code sw_query_backup(struct sw_query *q, const char *to, struct sw_err *err);
 
+/* Adds the values of all pseudonyms to `d`. *last is the id of the last row that `d` has already,
+ * or 0, and is advanced. */
+enum sw_code sw_query_identities(struct sw_query *q, struct sw_directory *d, int64_t *last,
+                                 struct sw_err *err);
+
 #endif

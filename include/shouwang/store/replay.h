@@ -25,6 +25,10 @@ struct sw_replay {
     bool is_legacy;
     /* log position of the snapshot that the replay started from; 0 if none was used */
     int64_t from;
+    /* If this is set and no snapshot is used, the engine's directory loses the values to which no
+     * logged or rejected input and no listed reply refers. Their keys are appended here. */
+    struct sw_buf *unused;
+    int64_t last_identity; /* id of the last row of the table `identity` that was loaded */
     /* the rows (cases, steps, messages …) that the engine produced for the current input */
     struct sw_effects fx;
     struct sw_store_cursor events;
