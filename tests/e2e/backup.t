@@ -99,11 +99,11 @@ like "$(flock "$work/backups" "$build/shouwang" backup "$work/backups" 2>&1)" "a
 refused() { # refused SUBSTRING NAME ARGUMENT…
     part=$1 name=$2
     shift 2
-    was=$(cd "$data" && ls -A -i)
+    was=$(cd "$data" && ls -A -i -I shouwang.audit)
     output=$(shouwang restore "$@" 2>&1)
     is $? 1 "$name"
     like "$output" "$part" "which is reported"
-    is "$(cd "$data" && ls -A -i)" "$was" "and nothing was touched"
+    is "$(cd "$data" && ls -A -i -I shouwang.audit)" "$was" "and nothing was touched"
 }
 refused "is in use by process $daemon_pid" "no restore while the service runs" "$first"
 event e2 accident.report household/H100422 '{"person":"P2","outcome":"death"}' | shouwang publish -

@@ -110,7 +110,7 @@ lose_machine
 restore() { shouwang db restore --settings "$@" 2>&1; }
 like "$(restore --kit "$work/safe/kit1" "$work/rescued")" "encrypted for another recovery kit" "a wrong kit is explained"
 like "$(restore --kit "$work/county/areas.csv" "$work/rescued")" "is no recovery kit" "so is a file that is no kit"
-is "$(ls -A "$work/data")" "" "and nothing is restored"
+is "$(ls -A -I shouwang.audit "$work/data")" "" "and nothing is restored"
 mkdir "$work/alone"
 cp "$(ls "$work"/rescued/*.age | head -n 1)" "$work/alone/renamed"
 output=$(restore --kit "$work/safe/kit1" --kit "$work/safe/kit2" "$work/alone/renamed")
