@@ -216,6 +216,7 @@ help:
 	@echo 'make bench-rules  benchmark the rule language, rule changes and a county-wide storm'
 	@echo 'make bench-queue  benchmark 100 000 queued messages, and the effect of a dead gateway'
 	@echo 'make bench-load   benchmark importing 106 000 households and a month-end list'
+	@echo 'make bench-grid   benchmark reading a workbook of ROWS=300000 rows against openpyxl'
 	@echo 'make bench-pages  benchmark each page request with 100 000 households'
 	@echo 'make bench-smoke  run bench and bench-rules at a small size, to check that they work'
 	@echo 'make deb          build a Debian package in $(B)/'
@@ -413,7 +414,11 @@ bench-load:
 	@.ci/packages test
 	@$(MAKE) -s --no-print-directory all
 	SHOUWANG_BUILD=$(abspath $(B)) tests/bench/load
-.PHONY: bench bench-rules bench-smoke bench-load
+bench-grid:
+	@.ci/packages test bench
+	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(cells)
+	SHOUWANG_BUILD=$(abspath $(B)) tests/bench/grid $(ROWS)
+.PHONY: bench bench-rules bench-smoke bench-load bench-grid
 
 # Generates a synthetic county from a seed; see tests/data/county/README.md.
 county_prog := $(B)/tests/data/county/county

@@ -9,6 +9,7 @@
 #include <shouwang/base/number.h>
 #include <shouwang/import/grid.h>
 #include <stdio.h>
+#include <sys/stat.h>
 
 static void print_row(size_t sheet, const struct sw_grid_row *row)
 {
@@ -40,8 +41,13 @@ int main(int argc, char **argv)
     struct sw_err err;
     size_t rows = 0;
     size_t values = 0;
-    enum sw_code rc = sw_file_read(argv[argc - 1], SIZE_MAX / 2, &bytes, &err);
+    struct stat file;
+    enum sw_code rc;
 
+    /* Reserve the whole size, since a growing buffer would be copied. */
+    if (stat(argv[argc - 1], &file) == 0)
+        sw_buf_reserve(&bytes, (size_t)file.st_size + 65536);
+    rc = sw_file_read(argv[argc - 1], SIZE_MAX / 2, &bytes, &err);
     if (rc == SW_OK)
         rc = sw_grid_open(&g, sw_buf_view(&bytes), &err);
     for (size_t sheet = 0; rc == SW_OK && sheet < sw_grid_facts(g)->n_sheets; sheet++) {
