@@ -22,13 +22,13 @@ ALL_LDFLAGS = -pie -Wl,-z,relro,-z,now $(LDFLAGS)
 # their own; the edge folders form libedge.a.
 stages = state evaluate cases notify replies feeds lists
 pure = base lang model rules $(stages:%=engine/%) engine explain
-edge = store store/sqlite import import/grid delivery service intake config backup report api api/nouns web web/pages
+edge = store store/sqlite import import/grid delivery service intake config backup report api api/uploads api/nouns web web/pages
 LIBS_pure = -lyaml -lyajl -lcrypto -lm
 LIBS_sqlite = -lsqlite3
 LIBS_tables = -lexpat -lzip -lxml2 -lfreexl -lxlsxwriter
-LIBS = -lev -lzmq $(LIBS_sqlite) -lcurl -lmicrohttpd $(LIBS_tables) $(LIBS_pure) -lpthread -ldl
+LIBS = -lev -lzmq $(LIBS_sqlite) -lcurl -lmicrohttpd -lseccomp $(LIBS_tables) $(LIBS_pure) -lpthread -ldl
 headers = ev.h zmq.h store/sqlite/sql.h curl/curl.h microhttpd.h yaml.h yajl/yajl_parse.h openssl/evp.h \
-          expat.h zip.h libxml/HTMLparser.h freexl.h xlsxwriter.h
+          expat.h zip.h seccomp.h libxml/HTMLparser.h freexl.h xlsxwriter.h
 
 src = $(foreach d,$(1),$(wildcard daemon/$(d)/*.c))
 obj = $(patsubst %.c,$(B)/%.o,$(1))

@@ -18,6 +18,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/notify.h>
 #include <shouwang/base/version.h>
+#include <shouwang/import/parser.h>
 #include <shouwang/report/local_time.h>
 #include <shouwang/web/api.h>
 #include <shouwang/web/events.h>
@@ -47,7 +48,7 @@ struct daemon {
     struct sw_http *http;
     struct sw_outbox *outbox;
     struct sw_service *service;
-    struct sw_httpd *control, *httpd, *pages_httpd;
+    struct sw_httpd *control, *inbox, *httpd, *pages_httpd;
     struct sw_pages *pages;
     struct sw_api api;
     struct sw_activator *activator;
@@ -540,6 +541,25 @@ static bool open_web(struct daemon *d)
     return true;
 }
 
+/* Opens the socket of the inbox process for the group of its account. Where there is no such group,
+ * the inbox runs under the daemon's own account. */
+static bool open_inbox(struct daemon *d)
+{
+    const char *path = d->config->inbox_socket;
+    struct sw_err err;
+    gid_t group;
+
+    if (path == NULL)
+        return true;
+    if (!listen_http(d, &d->inbox, sw_str(path)))
+        return false;
+    sw_api_install_inbox(d->inbox, &d->api);
+    if (sw_endpoint_group("shouwang-inbox", &group, &err) == SW_OK &&
+        chown(path, (uid_t)-1, group) != 0)
+        sw_log(SW_LOG_WARN, "web", "the daemon's account is not in the group shouwang-inbox", NULL);
+    return true;
+}
+
 static bool open_pages(struct daemon *d)
 {
     if (d->config->pages.listen.n == 0)
@@ -603,6 +623,7 @@ static void shut_down(struct daemon *d)
     sw_calls_free(&d->api);
     sw_httpd_stop(d->pages_httpd);
     sw_httpd_stop(d->httpd);
+    sw_httpd_stop(d->inbox);
     sw_httpd_stop(d->control);
     sw_api_free(d->api_state);
     sw_events_close(d->events);
@@ -629,7 +650,7 @@ static int run(struct daemon *d)
     }
     d->loop = ev_default_loop(EVFLAG_AUTO);
     if (!open_delivery(d) || !open_service(d) || !open_endpoints(d) || !open_web(d) ||
-        !open_pages(d))
+        !open_inbox(d) || !open_pages(d))
         return 1;
     d->backup_watch = sw_backup_watch_start(&d->api);
     start_signals(d);
@@ -659,6 +680,8 @@ int main(int argc, char **argv)
     sw_language_enable();
     if (argc == 2 && strcmp(argv[1], "--worker") == 0)
         return sw_worker_main();
+    if (argc == 2 && strcmp(argv[1], "--parser") == 0)
+        return sw_parser_main();
     for (int i = 1; i < argc; i++) {
         if (strcmp(argv[i], "--config") == 0 && i + 1 < argc)
             path = argv[++i];

@@ -36,6 +36,7 @@ struct sw_calls {
     /* audit records that wait to be submitted, one per line, and the timer that submits them */
     struct sw_buf records;
     ev_timer flush;
+    struct sw_uploads *uploads; /* the files that are being imported, or were recently */
     bool is_stopping;
 };
 

@@ -1,5 +1,6 @@
 /* submit.c - turns commands into events. A command is answered only after its events are committed,
  * and its outcome is the engine's acknowledgement of them. */
+#include "api/uploads/uploads.h"
 #include "api_internal.h"
 #include <shouwang/api/audit.h>
 #include <shouwang/base/crypt.h>
@@ -306,6 +307,7 @@ void sw_calls_start(struct sw_api *api)
     calls->full_disk.data = api;
     ev_timer_start(api->loop, &calls->full_disk);
     sw_audit_queue_start(api);
+    calls->uploads = sw_uploads_start(api);
 }
 
 void sw_calls_stop(struct sw_api *api)
@@ -316,6 +318,7 @@ void sw_calls_stop(struct sw_api *api)
     ev_timer_stop(api->loop, &api->calls->full_disk);
     sw_audit_queue_stop(api);
     sw_children_fail(api->calls);
+    sw_uploads_stop(api->calls->uploads);
     resume(api);
     sw_query_close(api->calls->query);
     api->calls->query = NULL;
@@ -325,6 +328,7 @@ void sw_calls_free(struct sw_api *api)
 {
     if (api->calls == NULL)
         return;
+    sw_uploads_free(api->calls->uploads);
     sw_ruleset_free(api->calls->explained);
     sw_allowances_free(&api->calls->requests);
     sw_allowances_free(&api->calls->limits);

@@ -17,6 +17,7 @@
     NOUN(N_("Alerting"), message)                                                                  \
     NOUN(N_("Alerting"), gateway)                                                                  \
     NOUN(N_("Data"), event)                                                                        \
+    NOUN(N_("Data"), upload)                                                                       \
     NOUN(N_("Data"), feed)                                                                         \
     NOUN(N_("Data"), match)                                                                        \
     NOUN(N_("Data"), register)                                                                     \

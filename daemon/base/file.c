@@ -132,9 +132,12 @@ enum sw_code sw_file_sync_folder(const char *path, struct sw_err *err)
 
 static enum sw_code write_new(const char *path, struct sw_str text, struct sw_err *err)
 {
-    int fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0640);
     enum sw_code rc;
+    int fd;
 
+    /* Never write through what is already there: it may be a link that somebody has planted. */
+    unlink(path);
+    fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0640);
     if (fd < 0)
         return fail_errno(err, path);
     rc = sw_file_write_all(fd, text.p, text.n, err);

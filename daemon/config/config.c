@@ -410,6 +410,8 @@ static void derive(struct sw_config *c)
         c->key_file = sw_arena_printf(&c->arena, "%s/" KEY_NAME, c->data).p;
     if (c->control == NULL)
         c->control = sw_arena_printf(&c->arena, "%s/control", c->data).p;
+    if (c->inbox != NULL)
+        c->inbox_socket = sw_arena_printf(&c->arena, "%s.inbox", c->control).p;
     if (c->profiles == NULL)
         c->profiles = sw_arena_printf(&c->arena, "%s/gateways", c->rules).p;
 }

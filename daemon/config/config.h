@@ -35,6 +35,7 @@ struct sw_config {
     const char *key_file;
     const char *rules, *profiles; /* folders of the rule files and of the gateway profiles */
     const char *inbox;            /* folder watched for spreadsheets to import, or NULL */
+    const char *inbox_socket;     /* Unix socket for the process that watches it, or NULL */
     const char *control;          /* Unix socket on which the CLI reaches the daemon */
     enum sw_log_level log_level;
     const char *router[SW_CONFIG_ENDPOINTS];

@@ -1,14 +1,9 @@
-/* inbox.c - watches a folder for tables, for `shouwang event import --watch`.
+/* inbox.c - watches the departments' folders, for `shouwang event import --watch`.
  *
- * A file is imported once it has been unchanged for a while. As the last step it is moved to done/
- * or failed/, next to its report. If the process is killed earlier, the file is imported again, and
- * every row still counts once. A lock file keeps out a second process. The folder is polled,
- * because change notification does not work on network shares.
- *
- * A restored backup lacks the files that were imported after it was made. They are still in done/,
- * and the modification time of a report is the time of the import. Files imported between the
- * backup and the restore are imported again in place, ahead of any new file, and get new reports.
- */
+ * A file is offered to the daemon once it has been unchanged for a while. As the last step its
+ * report is written and the file is deleted. If the process is killed earlier, the file is offered
+ * again, and the daemon recognises it. This process never looks into a file. The folders are
+ * polled, because change notification does not work on network shares. */
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -17,45 +12,42 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/base/utf8.h>
 #include <shouwang/import/inbox.h>
 #include <shouwang/import/register_table.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/file.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 enum {
-    NAMES_TRIED = 100000,
-    /* while the folder is empty, seconds between asking the daemon whether a backup was restored */
-    ASK_SECONDS = 60
+    ASK_SECONDS = 60,            /* between asking the daemon for the list of folders */
+    REPORT_SECONDS = 31 * 86400, /* for which a report is kept */
+    NAME_BYTES = 200,            /* of a file's name that are used in its report's name */
+    FOLDER_FILES = 1000,         /* the most files of one folder that are tracked at once */
+    TURN_FILES = 20              /* the most files of one folder before the others get a turn */
 };
 
-#define REPORT ".report.txt"
+#define REPORTS   "reports"
+#define TEMPORARY ".report.new"
 
 static volatile sig_atomic_t stopped;
 
-/* A file in the folder that has not been imported yet. */
+/* A file that has not been imported yet. */
 struct waiting {
-    char *name;
+    char *folder, *name;
     struct stat st;
-    time_t since;    /* when the file last changed, in seconds of the monotonic clock */
-    bool is_present; /* the current scan of the folder has found this file */
+    time_t since;     /* when the file last changed, in seconds of the monotonic clock */
+    bool is_present;  /* the current scan has found this file */
+    bool is_reported; /* it was refused, and is not tried again until it changes */
 };
 
 struct inbox {
     struct sw_inbox_conf conf;
-    int lock;
-    struct waiting *file;
-    size_t n, cap;
-    time_t asked; /* when the daemon last answered the question whether a backup was restored */
-    /* when the database was last restored from a backup, and the time of that backup; 0 if it never
-     * was */
-    sw_time restored, from;
-    /* the time of the latest database restore after which all the files that it lost were imported
-     * again */
-    sw_time caught_up;
-    bool is_daemon_down; /* the daemon is not answering, and this has been printed */
+    int top;               /* the open folder conf.dir, which also carries the lock */
+    struct sw_buf folders; /* the names of the folders, each followed by a newline */
+    time_t asked;          /* when the daemon last listed them; 0 if it never did */
+    SW_ROWS(struct waiting) files;
 };
 
 static void on_signal(int number)
@@ -68,16 +60,26 @@ static time_t monotonic_seconds(void)
     return sw_monotonic() / SW_SECOND;
 }
 
-static void print_error(const struct sw_err *err)
+static void print_errno(const struct inbox *in, const char *folder, const char *name)
 {
-    fprintf(stderr, "%sshouwang: %s\n", sw_log_priority(SW_LOG_ERROR), err->text);
+    fprintf(stderr, "%sshouwang: %s/%s/%s: %s\n", sw_log_priority(SW_LOG_ERROR), in->conf.dir,
+            folder, name, strerror(errno));
 }
 
-static void path_in(const struct inbox *in, const char *folder, const char *name,
-                    struct sw_buf *out)
+/* Opens the folder `name` in the open folder `parent`, and creates it if necessary. Returns -1 if
+ * that fails or if it is a link. */
+static int open_folder(int parent, const char *name, mode_t mode)
 {
-    sw_buf_clear(out);
-    sw_buf_printf(out, "%s/%s%s%s", in->conf.dir, folder, folder[0] == '\0' ? "" : "/", name);
+    mkdirat(parent, name, mode);
+    return openat(parent, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+}
+
+/* Returns a stream of the entries in an open folder, which stays open, or NULL. */
+static DIR *list_folder(int fd)
+{
+    int copy = openat(fd, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+
+    return copy < 0 ? NULL : fdopendir(copy);
 }
 
 /* ---- finding complete files --------------------------------------------------------------- */
@@ -100,405 +102,302 @@ static bool is_unfinished(const char *name)
     return false;
 }
 
-static bool is_same(const struct stat *a, const struct stat *b)
+bool sw_inbox_is_same(const struct stat *a, const struct stat *b)
 {
-    return a->st_ino == b->st_ino && a->st_size == b->st_size &&
-           a->st_mtim.tv_sec == b->st_mtim.tv_sec && a->st_mtim.tv_nsec == b->st_mtim.tv_nsec;
+    return a->st_dev == b->st_dev && a->st_ino == b->st_ino && a->st_size == b->st_size &&
+           a->st_mtim.tv_sec == b->st_mtim.tv_sec && a->st_mtim.tv_nsec == b->st_mtim.tv_nsec &&
+           a->st_mode == b->st_mode && a->st_gid == b->st_gid && a->st_nlink == b->st_nlink;
 }
 
-static void note_file(struct inbox *in, const char *name, const struct stat *st)
+static void note_file(struct inbox *in, const char *folder, const char *name, const struct stat *st)
 {
     struct waiting *w = NULL;
 
-    for (size_t i = 0; i < in->n; i++) {
-        if (strcmp(in->file[i].name, name) == 0)
-            w = &in->file[i];
+    for (size_t i = 0; i < in->files.n && w == NULL; i++) {
+        if (strcmp(in->files.at[i].name, name) == 0 && strcmp(in->files.at[i].folder, folder) == 0)
+            w = &in->files.at[i];
     }
     if (w == NULL) {
-        in->file = sw_grow(in->file, &in->cap, in->n + 1, sizeof(*in->file));
-        w = &in->file[in->n++];
-        *w = (struct waiting){.name = sw_strdup(name), .st = *st, .since = monotonic_seconds()};
-    } else if (!is_same(&w->st, st)) {
+        w = SW_ADD(in->files);
+        *w = (struct waiting){.folder = sw_strdup(folder), .name = sw_strdup(name)};
+    }
+    if (!sw_inbox_is_same(&w->st, st)) {
         w->st = *st;
         w->since = monotonic_seconds();
+        w->is_reported = false;
     }
     w->is_present = true;
 }
 
-/* Compares two waiting files for qsort(). Tables of the register (areas, households and so on) come
- * first, each kind after those that it refers to. Files of equal rank are sorted by name. */
+static void scan_folder(struct inbox *in, const char *folder, int fd)
+{
+    DIR *d = list_folder(fd);
+    size_t n = 0;
+
+    if (d == NULL)
+        return;
+    for (struct dirent *e = readdir(d); e != NULL && n < FOLDER_FILES; e = readdir(d)) {
+        struct stat st;
+
+        if (is_unfinished(e->d_name) || fstatat(fd, e->d_name, &st, AT_SYMLINK_NOFOLLOW) != 0 ||
+            S_ISDIR(st.st_mode))
+            continue;
+        note_file(in, folder, e->d_name, &st);
+        n++;
+    }
+    closedir(d);
+}
+
+static void expire_reports(int folder)
+{
+    int fd = open_folder(folder, REPORTS, 0755);
+    DIR *d = fd < 0 ? NULL : list_folder(fd);
+
+    for (struct dirent *e = d == NULL ? NULL : readdir(d); e != NULL; e = readdir(d)) {
+        struct stat st;
+
+        if (fstatat(fd, e->d_name, &st, AT_SYMLINK_NOFOLLOW) == 0 &&
+            sw_realtime() / SW_SECOND - st.st_mtime > REPORT_SECONDS)
+            unlinkat(fd, e->d_name, 0);
+    }
+    if (d != NULL)
+        closedir(d);
+    if (fd >= 0)
+        close(fd);
+}
+
+/* Compares two waiting files for qsort(). The county's folder comes first. Within a folder, tables
+ * of the register come first, each kind after those that it refers to. */
 static int by_import_order(const void *a, const void *b)
 {
-    const char *x = ((const struct waiting *)a)->name;
-    const char *y = ((const struct waiting *)b)->name;
-    int rank = sw_register_kind(x) - sw_register_kind(y);
+    const struct waiting *x = a;
+    const struct waiting *y = b;
+    int order =
+        (strcmp(y->folder, SW_INBOX_COUNTY) == 0) - (strcmp(x->folder, SW_INBOX_COUNTY) == 0);
 
-    return rank != 0 ? rank : strcmp(x, y);
+    if (order == 0)
+        order = strcmp(x->folder, y->folder);
+    if (order == 0)
+        order = sw_register_kind(x->name) - sw_register_kind(y->name);
+    return order != 0 ? order : strcmp(x->name, y->name);
 }
 
 static void remove_missing(struct inbox *in)
 {
-    size_t n = 0;
+    uint32_t n = 0;
 
-    for (size_t i = 0; i < in->n; i++) {
-        if (in->file[i].is_present)
-            in->file[n++] = in->file[i];
-        else
-            free(in->file[i].name);
+    for (size_t i = 0; i < in->files.n; i++) {
+        if (in->files.at[i].is_present) {
+            in->files.at[i].is_present = false;
+            in->files.at[n++] = in->files.at[i];
+        } else {
+            free(in->files.at[i].folder);
+            free(in->files.at[i].name);
+        }
     }
-    in->n = n;
-    if (in->n > 1)
-        qsort(in->file, in->n, sizeof(*in->file), by_import_order);
+    in->files.n = n;
+    if (n > 1)
+        qsort(in->files.at, n, sizeof(*in->files.at), by_import_order);
 }
 
-/* Updates the sorted list of waiting files from the folder. */
-static enum sw_code scan(struct inbox *in, struct sw_err *err)
+/* Updates the sorted list of waiting files. Files that lie in no folder are listed under ".". With
+ * `is_thorough`, also deletes old reports and prints which folders cannot be opened. */
+static void scan(struct inbox *in, bool is_thorough)
 {
-    DIR *d = opendir(in->conf.dir);
-    struct sw_buf path = {0};
+    struct sw_str rest = sw_buf_view(&in->folders);
+    struct sw_str line;
 
-    if (d == NULL)
-        return sw_fail(err, SW_EIO, "%s: %s", in->conf.dir, strerror(errno));
-    for (size_t i = 0; i < in->n; i++)
-        in->file[i].is_present = false;
-    for (struct dirent *e = readdir(d); e != NULL; e = readdir(d)) {
-        struct stat st;
+    scan_folder(in, ".", in->top);
+    while (sw_str_split(&rest, '\n', &line)) {
+        char *name = sw_str_dup(line);
+        bool is_plain = line.n > 0 && name[0] != '.' && strchr(name, '/') == NULL;
+        int fd = is_plain ? open_folder(in->top, name, 0770) : -1;
 
-        path_in(in, "", e->d_name, &path);
-        if (!is_unfinished(e->d_name) && lstat(path.p, &st) == 0 && S_ISREG(st.st_mode))
-            note_file(in, e->d_name, &st);
+        if (fd >= 0) {
+            scan_folder(in, name, fd);
+            if (is_thorough)
+                expire_reports(fd);
+            close(fd);
+        } else if (is_plain && is_thorough) {
+            print_errno(in, name, "");
+        }
+        free(name);
     }
-    closedir(d);
-    sw_buf_free(&path);
     remove_missing(in);
-    return SW_OK;
 }
 
 /* ---- one file ----------------------------------------------------------------------------- */
 
-enum reading { READ_WHOLE, READ_CHANGED, READ_FAILED };
-
-/* Reads a file. Returns READ_CHANGED if it was modified or removed since the last scan. */
-static enum reading read_whole(const char *path, struct waiting *w, struct sw_buf *out,
-                               struct sw_err *err)
+/* Writes a file's report as reports/NAME.UPLOAD.txt, or as reports/NAME.txt if the daemon did not
+ * take the file. Returns false after printing an error. */
+static bool write_report(const struct inbox *in, int folder, const struct sw_inbox_file *file)
 {
-    bool fits = w->st.st_size <= SW_IMPORT_FILE_MAX;
-    bool good = fits && sw_file_read(path, SW_IMPORT_FILE_MAX, out, err) == SW_OK;
-    struct stat st;
+    int reports = open_folder(folder, REPORTS, 0755);
+    struct sw_buf name = {0};
+    bool good = false;
+    int fd = -1;
 
-    if (lstat(path, &st) != 0)
-        return READ_CHANGED;
-    if (!is_same(&st, &w->st)) {
-        w->st = st;
-        return READ_CHANGED;
+    sw_buf_str(&name, sw_utf8_cut(sw_str(file->name), NAME_BYTES));
+    if (file->upload != 0)
+        sw_buf_printf(&name, ".%lld", (long long)file->upload);
+    sw_buf_cstr(&name, ".txt");
+    if (reports >= 0) {
+        unlinkat(reports, TEMPORARY, 0);
+        fd = openat(reports, TEMPORARY, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0644);
     }
-    if (!fits)
-        sw_fail(err, SW_EINVALID, _("%s: it is larger than 1 GiB; send it in parts"), w->name);
-    return good ? READ_WHOLE : READ_FAILED;
-}
-
-/* Stores in `path` a file name that is not yet taken in the subfolder `folder` of the watched
- * folder. It tries `name`, and then `name` followed by .2, .3 and so on. */
-static void find_unused_path(const struct inbox *in, const char *folder, const char *name,
-                             struct sw_buf *path)
-{
-    struct stat st;
-
-    path_in(in, folder, name, path);
-    for (int i = 2; lstat(path->p, &st) == 0 && i < NAMES_TRIED; i++) {
-        path_in(in, folder, name, path);
-        sw_buf_printf(path, ".%d", i);
+    if (fd >= 0) {
+        good = sw_file_write_all(fd, file->report.p, file->report.n, NULL) == SW_OK &&
+               fsync(fd) == 0 && renameat(reports, TEMPORARY, reports, name.p) == 0;
     }
-}
-
-/* Removes a file that a killed process may have left. Returns true if it does not exist now. */
-static bool remove_leftover(const char *path)
-{
-    return unlink(path) == 0 || errno == ENOENT;
-}
-
-/* Moves an imported file to done/ or failed/. Its report and its file of refused rows are put there
- * first, so that a file in those folders always has both beside it if they exist. Returns false
- * after printing an error. */
-static bool move_finished(const struct inbox *in, const char *folder, const char *from,
-                          const char *rejected, const struct sw_import_job *job, const char *name)
-{
-    struct sw_buf to = {0};
-    struct sw_buf beside = {0};
-    struct sw_err err;
-    bool good;
-
-    find_unused_path(in, folder, name, &to);
-    sw_buf_printf(&beside, "%s" REPORT, to.p);
-    good = sw_file_replace(beside.p, sw_buf_view(&job->report), &err) == SW_OK;
-    sw_buf_clear(&beside);
-    sw_buf_printf(&beside, "%s.rejected.csv", to.p);
-    if (good && rename(rejected, beside.p) != 0 && (errno != ENOENT || !remove_leftover(beside.p)))
-        good = sw_fail(&err, SW_EIO, "%s: %s", beside.p, strerror(errno)) == SW_OK;
-    if (good && rename(from, to.p) != 0)
-        good = sw_fail(&err, SW_EIO, "%s: %s", to.p, strerror(errno)) == SW_OK;
-    if (good)
-        good = sw_file_sync_folder(to.p, &err) == SW_OK && sw_file_sync_folder(from, &err) == SW_OK;
     if (!good)
-        print_error(&err);
-    sw_buf_free(&to);
-    sw_buf_free(&beside);
+        print_errno(in, file->folder, REPORTS);
+    if (fd >= 0)
+        close(fd);
+    if (reports >= 0)
+        close(reports);
+    sw_buf_free(&name);
     return good;
 }
 
-/* Reads and imports a file. An unreadable file counts as unusable, so that it blocks no others. */
-static enum sw_import_outcome read_and_import(struct inbox *in, struct waiting *w, const char *path,
-                                              struct sw_import_job *job)
+/* Opens a waiting file and offers it to the daemon. A second hard link is refused like a symbolic
+ * one, since it may lead to another feed's file. */
+static enum sw_inbox_outcome offer(struct inbox *in, int folder, struct sw_inbox_file *file)
 {
-    struct sw_buf bytes = {0};
-    enum sw_import_outcome outcome = SW_IMPORT_INTERRUPTED;
-    struct sw_err err;
+    enum sw_inbox_outcome outcome = SW_INBOX_LATER;
+    struct stat st;
 
-    switch (read_whole(path, w, &bytes, &err)) {
-    case READ_WHOLE:
-        job->bytes = sw_buf_view(&bytes);
-        outcome = in->conf.import(in->conf.ctx, job);
-        break;
-    case READ_FAILED:
-        sw_buf_printf(&job->report, "%s\n", err.text);
-        outcome = SW_IMPORT_UNUSABLE;
-        break;
-    case READ_CHANGED: break;
+    if (!S_ISREG(file->st.st_mode) || file->st.st_nlink > 1) {
+        sw_buf_printf(&file->report, "%s\n",
+                      _("links and special files are not read; put a copy of the table here"));
+        return SW_INBOX_REFUSED;
     }
-    sw_buf_free(&bytes);
+    file->fd = openat(folder, file->name, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+    if (file->fd < 0 && errno == EACCES) {
+        sw_buf_printf(&file->report, "%s\n",
+                      _("the inbox may not read this file; let the folder's group read it"));
+        return SW_INBOX_REFUSED;
+    }
+    if (file->fd < 0)
+        return SW_INBOX_LATER;
+    if (fstat(file->fd, &st) == 0 && sw_inbox_is_same(&st, &file->st))
+        outcome = in->conf.offer(in->conf.ctx, file);
+    close(file->fd);
     return outcome;
 }
 
-/* Imports a file and moves it away. Returns false if it stays in the folder for another attempt. */
+/* Imports a file, reports on it and deletes it. Returns false if it is to be offered again. */
 static bool import_waiting(struct inbox *in, struct waiting *w)
 {
-    struct sw_buf path = {0};
-    struct sw_buf rejected = {0};
-    struct sw_import_job job = {.path = w->name, .name = w->name, .stop = &stopped};
-    enum sw_import_outcome outcome;
-    const char *folder;
-    bool good = false;
+    struct sw_inbox_file file = {
+        .folder = w->folder, .name = w->name, .st = w->st, .stop = &stopped};
+    int folder = open_folder(in->top, w->folder, 0770);
+    enum sw_inbox_outcome outcome = folder < 0 ? SW_INBOX_LATER : offer(in, folder, &file);
+    struct stat st;
 
-    path_in(in, "", w->name, &path);
-    sw_buf_printf(&rejected, "%s/.%s.rejected", in->conf.dir, w->name);
-    job.rejected_path = rejected.p;
-    job.rejected_label = _("the file beside this report that ends in .rejected.csv");
-    outcome = read_and_import(in, w, path.p, &job);
-    folder = outcome == SW_IMPORT_REFUSED || outcome == SW_IMPORT_UNUSABLE ? "failed" : "done";
-    /* Log the report only for an interrupted import. A finished report may quote cells with
-     * personal data. */
-    if (outcome == SW_IMPORT_INTERRUPTED)
-        sw_log_text(SW_LOG_WARN, sw_buf_view(&job.report));
-    else
-        fprintf(stderr, "%s%s → %s/\n",
-                sw_log_priority(outcome == SW_IMPORT_COMPLETE ? SW_LOG_INFO : SW_LOG_WARN), w->name,
-                folder);
-    if (outcome != SW_IMPORT_INTERRUPTED)
-        good = move_finished(in, folder, path.p, rejected.p, &job, w->name);
-    w->since = monotonic_seconds();
-    sw_buf_free(&job.report);
-    sw_buf_free(&rejected);
-    sw_buf_free(&path);
-    return good;
-}
-
-/* ---- after a restore ---------------------------------------------------------------------- */
-
-struct lost {
-    char *path;       /* path of the file in the folder done/ */
-    sw_time imported; /* when the file was first imported */
-};
-
-static int by_time(const void *a, const void *b)
-{
-    sw_time x = ((const struct lost *)a)->imported;
-    sw_time y = ((const struct lost *)b)->imported;
-
-    return (x > y) - (x < y);
-}
-
-/* Lists the files whose rows a database restore has lost, which are those imported between the
- * backup and the restore, oldest first. */
-static bool list_lost(const struct inbox *in, struct lost **out, size_t *n)
-{
-    struct sw_buf done = {0};
-    struct sw_err err;
-    char **report;
-    size_t reports;
-    bool good;
-
-    *n = 0;
-    *out = NULL;
-    path_in(in, "", "done", &done);
-    good = sw_file_list(done.p, REPORT, &report, &reports, &err) == SW_OK;
-    sw_buf_free(&done);
-    if (!good) {
-        print_error(&err);
-        return false;
+    if (outcome != SW_INBOX_LATER) {
+        write_report(in, folder, &file);
+        w->is_reported = true;
     }
-    *out = sw_calloc(reports + 1, sizeof(**out));
-    for (size_t i = 0; i < reports; i++) {
-        struct stat st;
-        sw_time imported = 0;
-
-        if (stat(report[i], &st) == 0)
-            imported = st.st_mtim.tv_sec * SW_SECOND + st.st_mtim.tv_nsec / 1000;
-        report[i][strlen(report[i]) - strlen(REPORT)] = '\0';
-        if (imported >= in->from && imported < in->restored)
-            (*out)[(*n)++] = (struct lost){report[i], imported};
-        else
-            free(report[i]);
-    }
-    free(report);
-    qsort(*out, *n, sizeof(**out), by_time);
-    return true;
+    if (outcome == SW_INBOX_REFUSED)
+        fprintf(stderr, _("%s%s: a file was not taken; see its report\n"),
+                sw_log_priority(SW_LOG_WARN), w->folder);
+    /* The department may have replaced the file by a newer one meanwhile. */
+    if (outcome == SW_INBOX_TAKEN && fstatat(folder, w->name, &st, AT_SYMLINK_NOFOLLOW) == 0 &&
+        sw_inbox_is_same(&st, &w->st) && unlinkat(folder, w->name, 0) != 0)
+        print_errno(in, w->folder, "");
+    if (folder >= 0)
+        close(folder);
+    sw_buf_free(&file.report);
+    return outcome != SW_INBOX_LATER;
 }
 
-/* Returns the name that an imported file had before it was moved out of the watched folder. A
- * numeric suffix, as in a.csv.2, was added to avoid a clash, and is removed if a.csv exists beside
- * the file. */
-static struct sw_str original_name(const char *path)
-{
-    const char *name = sw_file_name(path);
-    const char *dot = strrchr(name, '.');
-    struct sw_buf other = {0};
-    int64_t number;
-    bool is_numbered = dot != NULL && sw_str_int(sw_str(dot + 1), &number);
-
-    sw_buf_str(&other, (struct sw_str){path, is_numbered ? (size_t)(dot - path) : 0});
-    is_numbered = is_numbered && access(other.p, F_OK) == 0;
-    sw_buf_free(&other);
-    return (struct sw_str){name, is_numbered ? (size_t)(dot - name) : strlen(name)};
-}
-
-/* Imports a file again whose rows a database restore has lost, and replaces its report. Returns
- * false if this must be retried later. */
-static bool import_again(struct inbox *in, const struct lost *lost)
-{
-    struct sw_buf report = {0};
-    struct sw_buf rejected = {0};
-    struct sw_buf name = {0};
-    struct waiting w = {.name = (char *)(uintptr_t)sw_file_name(lost->path)};
-    struct sw_import_job job = {.path = w.name, .stop = &stopped, .first_imported = lost->imported};
-    enum sw_import_outcome outcome = SW_IMPORT_INTERRUPTED;
-    struct sw_err err;
-
-    if (lstat(lost->path, &w.st) != 0) {
-        sw_fail(&err, SW_EIO,
-                _("%s: %s; a restore lost it, and it has to be put into the folder again"),
-                lost->path, strerror(errno));
-        print_error(&err);
-        return true;
-    }
-    sw_buf_str(&name, original_name(lost->path));
-    sw_buf_printf(&rejected, "%s.rejected.csv", lost->path);
-    sw_buf_printf(&report, "%s" REPORT, lost->path);
-    job.name = name.p;
-    job.rejected_path = rejected.p;
-    job.rejected_label = _("the file beside this report that ends in .rejected.csv");
-    outcome = read_and_import(in, &w, lost->path, &job);
-    if (outcome != SW_IMPORT_INTERRUPTED &&
-        sw_file_replace(report.p, sw_buf_view(&job.report), &err) != SW_OK) {
-        print_error(&err);
-        outcome = SW_IMPORT_INTERRUPTED;
-    }
-    sw_buf_free(&job.report);
-    sw_buf_free(&name);
-    sw_buf_free(&rejected);
-    sw_buf_free(&report);
-    return outcome != SW_IMPORT_INTERRUPTED;
-}
-
-static bool import_lost(struct inbox *in)
-{
-    struct lost *lost;
-    size_t n;
-    size_t done = 0;
-    bool good = list_lost(in, &lost, &n);
-
-    if (n > 0)
-        in->conf.announce_lost(in->conf.ctx, in->restored, in->from, n);
-    while (good && done < n && stopped == 0 && import_again(in, &lost[done]))
-        done++;
-    for (size_t i = 0; i < n; i++)
-        free(lost[i].path);
-    free(lost);
-    return good && done == n;
-}
-
-/* Asks the daemon when its database was last restored from a backup. Returns false, printing the
- * error only once, if the daemon does not answer. */
-static bool ask(struct inbox *in)
-{
-    struct sw_err err;
-    bool good = in->conf.find_restore(in->conf.ctx, &in->restored, &in->from, &err);
-
-    if (!good && !in->is_daemon_down)
-        print_error(&err);
-    in->is_daemon_down = !good;
-    if (good)
-        in->asked = monotonic_seconds();
-    return good;
-}
-
-/* Imports again the files whose rows were lost when the database was restored from a backup.
- * Returns false if some remain or the daemon does not answer. */
-static bool catch_up(struct inbox *in)
-{
-    if (in->n == 0 && in->asked != 0 && monotonic_seconds() - in->asked < ASK_SECONDS)
-        return true;
-    if (!ask(in))
-        return false;
-    if (in->caught_up != in->restored && import_lost(in))
-        in->caught_up = in->restored;
-    return in->caught_up == in->restored;
-}
-
-/* ---- the folder --------------------------------------------------------------------------- */
-
-/* Creates the subfolders of the watched folder, and locks it against a second watching process. */
-static enum sw_code open_folder(struct inbox *in, struct sw_err *err)
-{
-    static const char *const folders[] = {"", "done", "failed"};
-    struct sw_buf path = {0};
-    enum sw_code rc = SW_OK;
-
-    for (size_t i = 0; i < SW_COUNTOF(folders) && rc == SW_OK; i++) {
-        path_in(in, "", folders[i], &path);
-        if (mkdir(path.p, 0770) != 0 && errno != EEXIST)
-            rc = sw_fail(err, SW_EIO, "%s: %s", path.p, strerror(errno));
-    }
-    path_in(in, "", ".lock", &path);
-    if (rc == SW_OK && (in->lock = open(path.p, O_RDWR | O_CREAT | O_CLOEXEC, 0640)) < 0)
-        rc = sw_fail(err, SW_EIO, "%s: %s", path.p, strerror(errno));
-    if (rc == SW_OK && flock(in->lock, LOCK_EX | LOCK_NB) != 0)
-        rc = sw_fail(err, SW_EIO, _("%s: another process is watching this folder"), in->conf.dir);
-    sw_buf_free(&path);
-    return rc;
-}
-
-/* Imports, in order, the waiting files that have been unchanged for conf.wait seconds. A table of
- * the register is held back while one that must precede it is still being written. */
-static void import_complete_files(struct inbox *in, time_t now)
+/* Imports, in order, the files of one folder that have been unchanged for conf.wait seconds. They
+ * lie from `w` to just before `end`. A table of the register is held back while one that must
+ * precede it is still being written. */
+static void import_folder(struct inbox *in, struct waiting *w, const struct waiting *end,
+                          time_t now)
 {
     bool waits = false;
 
-    for (size_t i = 0; i < in->n && stopped == 0; i++) {
-        bool is_register = sw_register_kind(in->file[i].name) != SW_REGISTER_KINDS;
+    for (int n = 0; w < end && n < TURN_FILES && stopped == 0; w++) {
+        bool is_register = sw_register_kind(w->name) != SW_REGISTER_KINDS;
 
-        if (now - in->file[i].since < in->conf.wait)
+        if (w->is_reported)
+            continue;
+        if (strcmp(w->folder, ".") == 0) {
+            fprintf(stderr,
+                    _("%s%s: a file lies outside the feeds' folders and is not imported; move it "
+                      "into the folder of its feed\n"),
+                    sw_log_priority(SW_LOG_WARN), in->conf.dir);
+            w->is_reported = true;
+        } else if (now - w->since < in->conf.wait) {
             waits |= is_register;
-        else if (!(waits && is_register) && !import_waiting(in, &in->file[i]))
-            break;
+        } else if (!(waits && is_register)) {
+            if (!import_waiting(in, w))
+                return;
+            n++;
+        }
     }
+}
+
+static void import_complete_files(struct inbox *in, time_t now)
+{
+    for (size_t first = 0, end = 0; first < in->files.n; first = end) {
+        while (end < in->files.n &&
+               strcmp(in->files.at[end].folder, in->files.at[first].folder) == 0)
+            end++;
+        import_folder(in, &in->files.at[first], &in->files.at[end], now);
+    }
+}
+
+/* ---- the inbox ---------------------------------------------------------------------------- */
+
+/* Opens the inbox, and locks it against a second watching process. */
+static enum sw_code open_inbox(struct inbox *in, struct sw_err *err)
+{
+    const char *dir = in->conf.dir;
+
+    mkdir(dir, 0755);
+    in->top = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (in->top < 0 && errno == EACCES)
+        return sw_fail(err, SW_EIO,
+                       _("%s: the inbox's account may not open this folder; set inbox: "
+                         "/var/lib/shouwang-inbox in the configuration, as NEWS.md describes"),
+                       dir);
+    if (in->top < 0)
+        return sw_fail(err, SW_EIO, "%s: %s", dir, strerror(errno));
+    if (flock(in->top, LOCK_EX | LOCK_NB) != 0)
+        return sw_fail(err, SW_EIO, _("%s: another process is watching this folder"), dir);
+    if (faccessat(in->top, "done", F_OK, 0) == 0 || faccessat(in->top, "failed", F_OK, 0) == 0)
+        fprintf(stderr,
+                _("%s%s: done/ and failed/ hold unencrypted tables from an earlier version; make a "
+                  "backup of the database, then delete both folders\n"),
+                sw_log_priority(SW_LOG_WARN), dir);
+    return SW_OK;
+}
+
+/* Asks the daemon for the list of folders if that is due. Returns whether it was renewed. */
+static bool renew_folders(struct inbox *in, time_t now)
+{
+    struct sw_buf folders = {0};
+
+    if ((in->asked != 0 && now - in->asked < ASK_SECONDS) ||
+        !in->conf.list_folders(in->conf.ctx, &folders))
+        return false;
+    sw_buf_free(&in->folders);
+    in->folders = folders;
+    in->asked = now;
+    return true;
 }
 
 enum sw_code sw_inbox_watch(const struct sw_inbox_conf *conf, struct sw_err *err)
 {
     struct sigaction action = {.sa_handler = on_signal};
-    struct inbox in = {.conf = *conf, .lock = -1};
-    enum sw_code rc = open_folder(&in, err);
+    struct inbox in = {.conf = *conf};
+    enum sw_code rc;
 
+    umask(0); /* every mode here is given exactly */
+    rc = open_inbox(&in, err);
     sigaction(SIGTERM, &action, NULL);
     sigaction(SIGINT, &action, NULL);
     if (rc == SW_OK)
@@ -508,16 +407,15 @@ enum sw_code sw_inbox_watch(const struct sw_inbox_conf *conf, struct sw_err *err
          * as time without change. */
         time_t now = monotonic_seconds();
 
-        rc = scan(&in, err);
-        if (rc == SW_OK && catch_up(&in))
-            import_complete_files(&in, now);
-        if (rc == SW_OK && stopped == 0)
+        scan(&in, renew_folders(&in, now));
+        import_complete_files(&in, now);
+        if (stopped == 0)
             sleep(1);
     }
-    for (size_t i = 0; i < in.n; i++)
-        free(in.file[i].name);
-    free(in.file);
-    if (in.lock >= 0)
-        close(in.lock);
+    remove_missing(&in);
+    free(in.files.at);
+    sw_buf_free(&in.folders);
+    if (in.top >= 0)
+        close(in.top);
     return rc;
 }

@@ -47,6 +47,11 @@ bool sw_feed_has_source(const struct sw_feed *f, struct sw_str source)
     return is_under(source, f->source);
 }
 
+bool sw_feed_has_table_source(const struct sw_feed *f, struct sw_str source)
+{
+    return sw_str_drop_front(&source, SW_TABLE_SOURCE) && sw_str_eq(source, f->name);
+}
+
 const struct sw_feed *sw_schema_feed(const struct sw_schema *s, struct sw_str name)
 {
     for (size_t i = 0; i < s->n_feeds && name.n > 0; i++) {
@@ -229,7 +234,7 @@ enum sw_refusal sw_feed_authorise(const struct sw_schema *s, const struct sw_reg
 {
     const struct sw_stream *st = sw_schema_stream(s, in->type);
 
-    if (!sw_feed_has_source(f, in->source)) {
+    if (!sw_feed_has_source(f, in->source) && !sw_feed_has_table_source(f, in->source)) {
         sw_fail(err, SW_EINVALID, _("the source of %.*s is %.*s or lies under it, not %.*s"),
                 SW_STR_ARG(f->name), SW_STR_ARG(f->source), SW_STR_ARG(in->source));
         return SW_REFUSED_FOREIGN_SOURCE;

@@ -72,7 +72,8 @@ bool sw_service_admits(struct sw_service *p, struct sw_offer *o, struct sw_envel
     why = sw_envelope_read(arena, o->body, env, &err);
     if (o->feed.n == 0)
         return true;
-    if (feed == NULL || feed->source.n == 0) {
+    if (feed == NULL || (feed->source.n == 0 &&
+                         (why != SW_ACCEPTED || !sw_feed_has_table_source(feed, env->source)))) {
         defer_undeclared(p, o);
         return false;
     }

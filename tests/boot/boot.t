@@ -117,9 +117,15 @@ printf '%s\n' 平川县2026年3月住院结算清单,,,,, 姓名,证件号码,�
     "张三,11010519491231002X,普通住院,$(county_date +%F),800,JS001" >"$home/医保局3月.csv"
 inside 'shouwang import persons.csv' >/dev/null
 follow 四
-wait_for test -e "$machine/var/lib/shouwang/inbox/done/医保局3月.csv"
-passes $? "the list in the inbox is worked through" "$(ls -R "$machine/var/lib/shouwang/inbox")"
-like "$(cat "$machine"/var/lib/shouwang/inbox/done/*.report.txt)" "存入 1 条" "its row counts"
+folder=$machine/var/lib/shouwang-inbox/医保局
+wait_for test ! -e "$folder/医保局3月.csv"
+passes $? "the list in the inbox is worked through" "$(ls -R "$folder/..")"
+like "$(cat "$folder"/reports/*.txt)" "存入 1 条" "its row counts"
+is "$(inside 'systemctl show -P User shouwang-inbox')" shouwang-inbox "the inbox has an account of its own"
+is "$(inside 'for file in /var/lib/shouwang/shouwang.db /var/lib/shouwang/shouwang.key /run/shouwang/control /run/shouwang/events; do
+    setpriv --reuid shouwang-inbox --regid shouwang-inbox --init-groups find $file -readable 2>/dev/null; done; true')" "" \
+    "which cannot reach the key, the database or the county's sockets"
+is "$(inside 'journalctl -u shouwangd | grep -c "cannot filter"; true')" 0 "the parser can confine itself under the unit"
 
 # Other accounts on the machine are given access as the guide describes.
 event b1 visit.done household/610999100201-0004 '{}' >"$machine/srv/event"

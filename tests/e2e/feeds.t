@@ -3,13 +3,11 @@
 #   - a GB18030 table with title and footer rows is imported, and its bad rows (one in a hundred)
 #     are reported by line and saved;
 #   - importing a list again counts once, even if the daemon is killed in the middle;
-#   - the inbox takes only complete files, and resumes after a kill;
 #   - a year-to-date list replaces the previous one.
 . "$(dirname "$0")/lib.sh"
 rows=${ROWS:-20000}
 
 write_config
-echo "inbox: inbox" >>"$SHOUWANG_CONFIG"
 small_county
 for n in $(seq 1 200); do echo "H9$n,610999101201,户$n,none,3,60000,true"; done >>"$work/county/households.csv"
 printf 'id,household,name,idno\nP1,H100421,张三,11010519491231002X\nP2,H100422,李四,440524188001010014\n' >"$work/county/persons.csv"
@@ -82,30 +80,29 @@ like "$(cat "$work/import.txt")" "no feed 医保; there are " "an unknown feed i
 block() { awk -v want="$1" '/^```/ { on = on ? 0 : substr($0, 4) == want && !seen[want]++; next } on' "$top/rules/feeds/README.md"; }
 mkdir "$work/page"
 block csv | iconv -f UTF-8 -t GB18030 >"$work/page/医保局3月.csv"
-cp -r "$work/rules" "$work/page/rules"
-block yaml >"$work/page/rules/feeds/医保局.yaml"
-sed 's#^rules: .*#rules: page/rules#' "$SHOUWANG_CONFIG" >"$work/page.yaml"
-shouwang --config "$work/page.yaml" import "$work/page/医保局3月.csv" 2>"$work/import.txt"
+cp "$work/rules/feeds/医保局.yaml" "$work/first-layout.yaml"
+block yaml >"$work/rules/feeds/医保局.yaml"
+shouwang import "$work/page/医保局3月.csv" 2>"$work/import.txt"
 is "$(sums "$work/import.txt")" "2 stored, 0 known already, 2 refused" "the page's example does what the page says"
 like "$(cat "$work/import.txt")" "医保局3月.csv:7: column 医疗类别: " "with its reasons"
 shown=$(block console | sed -n 's/^医保局3月.csv:\([0-9]*\):.*/\1/p' | tr '\n' ' ')
 is "$(sed -n 's/.*3月.csv:\([0-9]*\):.*/\1/p' "$work/import.txt" | tr '\n' ' ')" "$shown" "in the lines it shows"
 
 is "$(db "select count(*) from event where body like '%feed.batch.closed%'")" 0 "no batch is reported where none is declared"
-echo "batch: true" >>"$work/page/rules/feeds/医保局.yaml"
+echo "batch: true" >>"$work/rules/feeds/医保局.yaml"
 sed -i 's/JS00/BS00/' "$work/page/医保局3月.csv"
-shouwang --config "$work/page.yaml" import "$work/page/医保局3月.csv" "$work/page/医保局3月.csv" "$work/page/医保局3月.csv.rejected.csv" 2>"$work/import.txt"
+shouwang import "$work/page/医保局3月.csv" "$work/page/医保局3月.csv" "$work/page/医保局3月.csv.rejected.csv" 2>"$work/import.txt"
 is "$(sums "$work/import.txt")" "2 stored, 2 known already, 6 refused" "a batch is no row"
 is "$(db "select json_extract(body, '$.subject'), json_extract(body, '$.data.rows') from event where body like '%feed.batch.closed%'")" "feed/医保局|4" "it is reported once, when its rows are in"
 
 # A list that repeats rows of the previous list, or one of its own rows, is not reported as short.
 { sed '6,$d' "$work/page/医保局3月.csv"; sed -n '5{s/BS002/BS009/;p;p}' "$work/page/医保局3月.csv"; } >"$work/page/医保局4月.csv"
-shouwang --config "$work/page.yaml" import "$work/page/医保局4月.csv" 2>"$work/import.txt"
+shouwang import "$work/page/医保局4月.csv" 2>"$work/import.txt"
 is "$(sums "$work/import.txt")" "1 stored, 3 known already, 0 refused" "a list with rows of the one before"
 is "$(status_of '.feeds[] | select(.name == "医保局") | .troubles | length')" 0 "is whole"
 
-sed -i 's/self_paid:/self_payed:/' "$work/page/rules/feeds/医保局.yaml"
-shouwang check rules "$work/page/rules" >"$work/check.txt"
+sed -i 's/self_paid:/self_payed:/' "$work/rules/feeds/医保局.yaml"
+shouwang check rules "$work/rules" >"$work/check.txt"
 is $? 1 "a mistake in a feed's file is found with the rules'"
 like "$(cat "$work/check.txt")" "feeds/医保局.yaml:11:3: error: medical.bill has no field self_payed; did you mean self_paid?" "with its place"
 
@@ -115,10 +112,10 @@ last=$(($(county_date +%Y) - 1))
 year_list() { # year_list DAY ROW…: writes the totals paid up to that day
     printf '证件号码,截止日期,年初至今自付\n' >"$work/page/累计$1.csv"
     for row in "${@:2}"; do echo "${row%,*},$last-$1,${row#*,}" >>"$work/page/累计$1.csv"; done
-    shouwang --config "$work/page.yaml" import --feed 累计 "$work/page/累计$1.csv" 2>"$work/import.txt"
+    shouwang import --feed 累计 "$work/page/累计$1.csv" 2>"$work/import.txt"
 }
 case_of() { db "select round(score, 2) from cases where household = '$1'"; }
-cat >"$work/page/rules/feeds/累计.yaml" <<'END'
+cat >"$work/rules/feeds/累计.yaml" <<'END'
 feed: 医保局
 event: medical.year
 subject: {person: [证件号码]}
@@ -127,9 +124,8 @@ key: [证件号码]
 batch: true
 fields: {self_paid: {header: 年初至今自付}}
 END
-for rules in "$work/rules" "$work/page/rules"; do
-    perl -0pi -e 's/\nevents:\n/\nevents:\n  medical.year: {label: 年初至今自付, feed: 医保局, replaces: year, fields: {person: {type: person}, self_paid: {type: money, label: 自付}}}\n/' "$rules/schema.yaml"
-    cat >"$rules/year.yaml" <<'END'
+perl -0pi -e 's/\nevents:\n/\nevents:\n  medical.year: {label: 年初至今自付, feed: 医保局, replaces: year, fields: {person: {type: person}, self_paid: {type: money, label: 自付}}}\n/' "$work/rules/schema.yaml"
+cat >"$work/rules/year.yaml" <<'END'
 rules:
   - rule: year_bills
     label: 一年自付过线
@@ -139,8 +135,7 @@ rules:
     score: medical.year.within(days(800)).sum(self_paid) / 750
     message: "自付{{medical.year.within(days(800)).sum(self_paid)}}元"
 END
-done
-sed -i 's/self_payed:/self_paid:/' "$work/page/rules/feeds/医保局.yaml"
+sed -i 's/self_payed:/self_paid:/' "$work/rules/feeds/医保局.yaml"
 shouwang reload >"$work/reload.txt" 2>&1
 ok $? "rules about a list that replaces become active"
 mkdir "$work/more"
@@ -168,6 +163,7 @@ like "$(status_of '.feeds[] | select(.name == "医保局") | .troubles | tostrin
 
 # ---- killed in the middle ------------------------------------------------------------------------
 
+cp "$work/first-layout.yaml" "$work/rules/feeds/医保局.yaml"
 month_end "$rows" KS >"$work/医保局5月.csv"
 shouwang import "$work/医保局5月.csv" 2>"$work/import.txt" &
 tool=$!
@@ -180,99 +176,6 @@ wait $tool
 is "$(grep -c 'csv: .*rows: ' "$work/import.txt")" 1 "the list goes on to its end"
 is "$(db "select count(*) from event where body like '%table/医保局%' and body like '%medical.bill%'")" $((6 + rows + rows - bad)) "each row counts once"
 
-# ---- the inbox -----------------------------------------------------------------------------------
-
-watch() {
-    "$build/shouwang" import --watch --settle 1 2>>"$work/inbox.log" &
-    watcher=$!
-    pids="$pids $watcher"
-}
-watch
-wait_for test -d "$work/inbox/failed"
-ok $? "the folder is made where there is none"
-kill -TERM $watcher
-wait $watcher
-month_end 1000 A | iconv -f UTF-8 -t GB18030 >"$work/inbox/医保局a.csv"
-month_end 1000 B >"$work/inbox/医保局b.csv"
-echo "nobody knows this" >"$work/inbox/都不认识.csv"
-month_end 1000 D >"$work/inbox/医保局d.csv.part"
-watch
-wait_for test -e "$work/inbox/failed/都不认识.csv"
-ok $? "an inbox is worked through in order of name"
-ok $([ -e "$work/inbox/done/医保局a.csv" ] && [ -e "$work/inbox/done/医保局b.csv" ]; echo $?) "good lists go to done/"
-like "$(cat "$work/inbox/done/医保局a.csv.report.txt")" "1000 rows: 990 stored, 0 known already, 10 refused" "with a report"
-is "$(wc -l <"$work/inbox/done/医保局b.csv.rejected.csv")" 11 "and the refused rows"
-like "$(cat "$work/inbox/failed/都不认识.csv.report.txt")" "no feed is for files of this name" "others go to failed/ with the reason"
-ok $([ -e "$work/inbox/医保局d.csv.part" ]; echo $?) "a file that is still being written stays"
-shouwang import --watch --settle 1 2>"$work/second.txt"
-is $? 1 "a second process is refused"
-like "$(cat "$work/second.txt")" "another process" "and given the reason"
-
-month_end "$rows" E >"$work/inbox/.医保局e.csv"
-before=$(db 'select max(seq) from event')
-has_begun() { # runs the watcher in short bursts, so that it cannot finish unobserved
-    kill -CONT $watcher
-    sleep 0.01
-    kill -STOP $watcher
-    [ "$(db 'select max(seq) from event')" -gt "$before" ]
-}
-mv "$work/inbox/.医保局e.csv" "$work/inbox/医保局e.csv"
-wait_for has_begun
-kill -9 $watcher
-wait $watcher 2>/dev/null
-ok $([ -e "$work/inbox/医保局e.csv" ]; echo $?) "killed in the middle, the file is still there"
-watch
-wait_for test -e "$work/inbox/done/医保局e.csv"
-ok $? "and is worked through again"
-is "$(db "select count(*) from event where seq > $before and body like '%table/医保局%'")" $((rows - bad)) "each row counts once"
-
-# A file that is still growing is imported only once it has stopped.
-month_end 400 F >"$work/f.csv"
-# The file grows byte by byte until a later, complete file has been imported.
-month_end 10 G >"$work/g.csv"
-perl -e 'my ($work, $inbox) = @ARGV;
-    my $rest = do { local $/; <STDIN> };
-    open my $out, ">", "$inbox/医保局f.csv" or die;
-    rename "$work/g.csv", "$inbox/医保局g.csv" or die;
-    until (-e "$inbox/done/医保局g.csv" or $rest eq "") {
-        syswrite $out, substr $rest, 0, 1, "";
-        select undef, undef, undef, 0.01;
-    }
-    syswrite $out, $rest' "$work" "$work/inbox" <"$work/f.csv"
-wait_for test -e "$work/inbox/done/医保局f.csv"
-like "$(cat "$work/inbox/done/医保局f.csv.report.txt")" "400 rows: 396 stored, 0 known already, 4 refused" "a growing file is taken when it is whole"
-month_end 400 F >"$work/inbox/医保局f.csv"
-wait_for test -e "$work/inbox/done/医保局f.csv.2"
-ok $? "the same name again overwrites nothing"
-like "$(cat "$work/inbox/done/医保局f.csv.2.report.txt")" "400 rows: 0 stored, 396 known already, 4 refused" "and counts nothing twice"
-# An unreadable file does not block the others.
-truncate -s 1025M "$work/inbox/cadres-big.csv"
-printf 'id,name,phone\nC76,李干部,13800138076\n' >"$work/inbox/cadres-small.csv"
-wait_for test -e "$work/inbox/done/cadres-small.csv"
-ok $? "a file behind one that is too large is worked through"
-like "$(cat "$work/inbox/failed/cadres-big.csv.report.txt" 2>&1)" "larger than 1 GiB" "which goes to failed/ with the reason"
-rm -f "$work/inbox/failed/cadres-big.csv"
-# Register tables are imported in dependency order, regardless of their names.
-{
-    echo "id,household,area,cadre,team,from,until"
-    echo "A77,H77,,C77,,2026-01-01,"
-    echo "A78,H7777,,C77,,2026-01-01,"
-} >"$work/inbox/assignments-new.csv"
-printf 'id,name,phone\nC77,孙干部,13800138077\n' | iconv -f UTF-8 -t GB18030 >"$work/inbox/cadres-new.csv"
-printf 'id,area,name,members_n\nH77,610999101201,吴七,3\nH78,610999101299,无此村,3\nH79,610999101201,"吴九,3\n' >"$work/inbox/households-new.csv"
-wait_for test -e "$work/inbox/done/assignments-new.csv"
-ok $? "tables of the registry are worked through"
-like "$(cat "$work/inbox/done/cadres-new.csv.report.txt")" "the registry's cadres, GB18030" "in any encoding"
-like "$(cat "$work/inbox/done/assignments-new.csv.report.txt")" "2 rows: 1 stored, 0 known already, 1 refused" "those last that need the others"
-like "$(cat "$work/inbox/done/households-new.csv.report.txt")" "3 rows: 1 stored, 0 known already, 2 refused" "with a report"
-like "$(cat "$work/inbox/done/households-new.csv.report.txt")" "households-new.csv:3: " "by line"
-is "$(grep -c 'H78\|H79' "$work/inbox/done/households-new.csv.rejected.csv")" 2 "and the refused rows"
-sed 's/610999101299/610999101201/; 3d' "$work/inbox/done/households-new.csv.rejected.csv" >"$work/inbox/households-again.csv"
-wait_for test -e "$work/inbox/done/households-again.csv"
-like "$(cat "$work/inbox/done/households-again.csv.report.txt")" "1 rows: 1 stored" "which go in when they are corrected"
-kill -TERM $watcher
-wait $watcher
-is $? 0 "a clean end of the watching"
 stop_daemon TERM
-is $daemon_status 0 "and of the daemon"
+is $daemon_status 0 "a clean end of the daemon"
 done_testing

@@ -120,6 +120,16 @@ before_event_import() {
     printf '结算单号,身份证号,结算日期,医疗类别,医疗费总额,个人负担\nJS1,11010519491231002X,2026-10-20,普通住院,900,300\n' \
         >医保局10月.csv
 }
+last_upload() { example=$(shouwang upload list --format json | jq -r '.items[0].upload'); }
+upload() { # upload [OPTION]: sends a list with a bad row, and makes it the example's upload
+    sed '$p; s/JS1,.*,300$/JS2,,,,,/' 医保局10月.csv >医保局11月.csv
+    shouwang event import "$@" 医保局11月.csv 2>>setup.log
+    last_upload
+}
+before_upload_confirm() { upload --dry-run; }
+before_upload_cancel() { upload --dry-run; }
+before_upload_retry() { upload --feed 没有; }
+before_upload_refused() { upload; }
 before_event_pending() { bill b2 person/P404 300 | publish; }
 before_event_drop_pending() { use_id_from event pending; }
 before_event_rejected() { bill b3 person/P3 6000000 | publish; } # above the schema's limit

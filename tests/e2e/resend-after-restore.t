@@ -1,6 +1,6 @@
 #!/bin/bash
 # A restored backup lacks all later events. The daemon gives senders the point from which to resend:
-# the inbox resends by itself, other publishers are informed, and the feed list shows which data is
+# the inbox's files are imported again, other publishers are informed, and the feed list shows which data is
 # missing. Resent events count once.
 . "$(dirname "$0")/lib.sh"
 
@@ -8,7 +8,7 @@ write_config
 echo "inbox: inbox" >>"$SHOUWANG_CONFIG"
 small_county
 sed -i 's/^subject: .*/subject: {person: 人员编号}/' "$work/rules/feeds/医保局.yaml"
-inbox=$work/inbox
+inbox=$work/inbox/医保局
 bills() { # bills NAME MARK: puts a list of old bills into the inbox atomically
     {
         echo "序号,姓名,人员编号,医疗类别,结算日期,医疗总费用,个人负担,结算单号"
@@ -16,8 +16,8 @@ bills() { # bills NAME MARK: puts a list of old bills into the inbox atomically
     } >"$inbox/.$1"
     mv "$inbox/.$1" "$inbox/$1"
 }
-taken() { wait_for test -e "$inbox/done/$1"; }
-report() { cat "$inbox/done/$1.report.txt"; }
+taken() { wait_for test ! -e "$inbox/$1"; }
+counts() { shouwang upload list --format json | jq -r '[.items[] | select(.by != "operator") | "\(.stored)+\(.repeated)"] | reverse | join(" ")'; }
 lost_job() { event "$1" work.lost household/H100422 '{"person":"P2","reason":"cut"}' ",\"time\":\"$2\"" | shouwang publish - 2>&1; }
 events() { db "select count(*) from event where body like '%$1%'"; }
 has_event() { [ "$(events "$1")" = 1 ]; }
@@ -27,10 +27,10 @@ start_daemon
 shouwang import "$work/county"
 "$build/shouwang" import --watch --settle 0 2>"$work/inbox.log" &
 pids="$pids $!"
-wait_for test -d "$inbox/failed"
+wait_for test -d "$inbox/reports"
 bills 医保局1.csv A
 taken 医保局1.csv
-like "$(report 医保局1.csv)" "3 stored" "a list before the backup"
+is "$(counts)" 3+0 "a list before the backup"
 like "$(lost_job w1 "$(date -u +%FT%TZ)")" "1 stored, 0 known already" "and an event of another department"
 wait_for_next_second # the times of files and inputs are compared
 mkdir "$work/backups"
@@ -38,11 +38,12 @@ shouwang backup "$work/backups" >/dev/null
 ok $? "a backup"
 
 bills 医保局1.csv B
-taken 医保局1.csv.2
-like "$(report 医保局1.csv.2)" "3 stored" "a list after it"
-printf 'id,area,name,members_n\nH77,610999101201,吴七,3\n' >"$inbox/households-new.csv"
-taken households-new.csv
-like "$(report households-new.csv)" "1 stored" "a household"
+taken 医保局1.csv
+is "$(counts)" "3+0 3+0" "a list after it"
+printf 'id,area,name,members_n\nH77,610999101201,吴七,3\n' >"$work/households-new.csv"
+mv "$work/households-new.csv" "$inbox/../county/"
+taken ../county/households-new.csv
+is "$(counts)" "3+0 3+0 1+0" "a household"
 late=$(date -u +%FT%TZ)
 lost_job w2 "$late" >/dev/null
 mkfifo "$work/pipe"
@@ -62,13 +63,11 @@ bills 医保局3.csv C
 start_daemon
 taken 医保局3.csv
 ok $? "the inbox goes on"
-like "$(report 医保局1.csv.2)" "3 stored, 0 known" "what was lost was taken again"
-like "$(report households-new.csv)" "1 stored, 0 known" "the registry's too"
-like "$(report 医保局1.csv)" "3 stored, 0 known" "what the backup has was left alone"
+is "$(counts)" "3+0 3+0 1+0 3+0" "what was lost was taken again, and what the backup has was left alone"
 is "$(events table/医保局%medical.bill) $(events H77)" "9 1" "each row counts once"
 is "$(db "select group_concat(substr(json_extract(body, '\$.data.self_paid'), 1, 1), '') from event where body like '%table/医保局%medical.bill%'")" \
     123123123 "in their order"
-like "$(cat "$work/inbox.log")" "2 files that came between are taken again" "its log says so"
+is "$(grep -c "a restore lost an import, which is repeated" "$work/daemon.log")" 2 "the log says so"
 
 is "$(missing)" 人社局 "whose data are missing is reported, and not of whom the inbox has sent again"
 like "$(shouwang feeds list)" "SEND AGAIN FROM" "in the list, too"

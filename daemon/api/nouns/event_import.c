@@ -1,138 +1,173 @@
-/* event_import.c - `event import`: imports the tables that are named, or watches an inbox. */
+/* event_import.c - `event import`: sends the files that are named to the daemon, and prints what
+ * became of their rows. */
+#include "event_import.h"
 #include "config/config.h"
 #include "event_upload.h"
-#include <shouwang/base/cell.h>
-#include <shouwang/base/clock.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <shouwang/base/crypt.h>
 #include <shouwang/base/file.h>
-#include <shouwang/base/log.h>
-#include <shouwang/engine/engine.h>
+#include <shouwang/import/parser.h>
 #include <shouwang/import/register_table.h>
-#include <shouwang/report/local_time.h>
-#include <sys/stat.h>
+#include <sys/mman.h>
+#include <unistd.h>
 
-enum { WAIT_SECONDS = 10 };
+enum { PATIENCE_SECONDS = 60 };
 
 struct importer {
     struct sw_call *call;
-    struct sw_upload upload;
-    /* the county's schema.yaml; NULL if there is no configuration or the schema has errors */
-    struct sw_schema *schema;
-    struct sw_layouts layouts;
-    bool has_layouts;
-    /* the time given with --as-of, at which the tables' data was valid; 0 if it was not given */
-    sw_time as_of;
+    struct sw_publisher_counts total;
 };
 
-/* Loads the schema of the configured rule folder and prints its diagnostics. */
-static void load_schema(struct importer *im)
-{
-    struct sw_diag diag = {0};
-    struct sw_buf path = {0};
+/* ---- the report --------------------------------------------------------------------------- */
 
-    if (sw_call_config(im->call) == NULL)
+static void draw_progress(const struct sw_json *record)
+{
+    bool is_receiving = sw_str_is(sw_json_text(record, "state"), "receiving");
+    int64_t done = sw_json_int(record, "stored") + sw_json_int(record, "repeated") +
+                   sw_json_int(record, "refused");
+
+    sw_upload_draw_bar(sw_json_text(record, "name"),
+                       (uint64_t)(is_receiving ? sw_json_int(record, "received") : done),
+                       (uint64_t)sw_json_int(record, is_receiving ? "size" : "rows"));
+}
+
+/* Fetches the upload's refused rows into PATH.rejected.csv. If there are none, removes any such
+ * file that an earlier import has left. */
+static void save_refused(struct sw_call *call, const char *path, const struct sw_json *record,
+                         struct sw_buf *report)
+{
+    const char *target = sw_arena_printf(&call->arena, "%s.rejected.csv", path).p;
+    struct sw_str id = sw_json_word(record, "upload");
+    struct sw_json *result;
+
+    if (sw_json_int(record, "refused") == 0)
+        unlink(target);
+    else if (!sw_json_is_true(record, "is_register") &&
+             !sw_str_starts(sw_str(path), SW_STR("/dev/")) &&
+             sw_call_daemon(call, "upload refused", SW_OBJECT(call, {"upload", id}), &result,
+                            &(struct sw_err){SW_OK}) == SW_STATUS_OK &&
+             sw_file_replace(target, sw_json_text(result, "text"), NULL) == SW_OK)
+        sw_buf_printf(report, _("%s: the refused rows are in %s\n"), path, target);
+    else
+        sw_buf_printf(report, _("%s: the refused rows: shouwang upload refused %.*s\n"), path,
+                      SW_STR_ARG(id));
+}
+
+static void put_report(struct sw_call *call, const char *path, const struct sw_json *record,
+                       struct sw_buf *report)
+{
+    long long unlisted = sw_json_int(record, "refused");
+
+    for (const struct sw_json *r = sw_json_first(record, "remarks"); r != NULL; r = r->next)
+        sw_buf_printf(report, "%s: %.*s\n", path, SW_STR_ARG(r->text));
+    for (const struct sw_json *r = sw_json_first(record, "refusals"); r != NULL; r = r->next) {
+        sw_buf_printf(report, "%s:%lld: %.*s\n", path, (long long)sw_json_int(r, "line"),
+                      SW_STR_ARG(sw_json_text(r, "reason")));
+        unlisted--;
+    }
+    if (unlisted > 0)
+        sw_buf_printf(report, _("%s: … and %zu more\n"), path, (size_t)unlisted);
+    if (sw_str_is(sw_json_text(record, "state"), "ready")) {
+        sw_buf_printf(report,
+                      _("%s: %lld rows, of which %lld cannot be read. Nothing is stored yet; to "
+                        "import them: shouwang upload confirm %lld\n"),
+                      path, (long long)sw_json_int(record, "rows"),
+                      (long long)sw_json_int(record, "refused"),
+                      (long long)sw_json_int(record, "upload"));
         return;
-    sw_buf_printf(&path, "%s/schema.yaml", im->call->config->rules);
-    im->schema = sw_schema_load(path.p, &diag);
-    sw_diag_print(&diag, stderr);
-    sw_diag_free(&diag);
-    sw_buf_free(&path);
+    }
+    sw_transfer_put_counts(report, path, record);
+    save_refused(call, path, record, report);
 }
 
-/* Loads the descriptions of departments' spreadsheets (layouts) on first use, and prints their
- * diagnostics. Returns whether they are usable. */
-static bool load_layouts(struct importer *im)
+/* Prints what became of a file and adds it to the totals. Returns false if it was not imported. */
+static bool report(struct importer *im, const char *path, const struct sw_json *record)
 {
-    struct sw_diag diag = {0};
+    struct sw_call *call = im->call;
+    struct sw_str state = sw_json_text(record, "state");
+    struct sw_str error = sw_json_text(record, "error");
+    bool is_done = sw_str_is(state, "done");
+    struct sw_buf text = {0};
 
-    if (!im->has_layouts && im->schema != NULL)
-        im->has_layouts = sw_layouts_load(im->call->config->rules, im->schema, &im->layouts, &diag);
-    sw_diag_print(&diag, stderr);
-    sw_diag_free(&diag);
-    return im->has_layouts;
+    if (is_done || sw_str_is(state, "ready"))
+        put_report(call, path, record, &text);
+    else
+        sw_buf_printf(&text, "%s: %.*s\n", path, SW_STR_ARG(error.n > 0 ? error : state));
+    if (!is_done || !sw_arg_flag(call, "quiet"))
+        fwrite(text.p, 1, text.n, stderr);
+    sw_buf_free(&text);
+    im->total.stored += (uint64_t)sw_json_int(record, "stored");
+    im->total.waiting += (uint64_t)sw_json_int(record, "pending");
+    im->total.repeated += (uint64_t)sw_json_int(record, "repeated");
+    im->total.refused += (uint64_t)sw_json_int(record, "refused");
+    is_done |= sw_str_is(state, "ready") && sw_arg_flag(call, "dry_run");
+    if (!is_done)
+        call->exit_code = 1;
+    return is_done;
 }
 
-static void free_importer(struct importer *im)
+/* ---- files and folders -------------------------------------------------------------------- */
+
+/* Opens a file for a transfer. A pipe is copied into memory first, since its size must be known. */
+static enum sw_code open_file(const char *path, struct sw_transfer *t)
 {
-    sw_layouts_free(&im->layouts);
-    sw_schema_free(im->schema);
+    struct sw_buf bytes = {0};
+    enum sw_code rc = SW_OK;
+
+    t->fd = sw_file_is_regular(path) ? open(path, O_RDONLY | O_CLOEXEC)
+                                     : memfd_create("table", MFD_CLOEXEC);
+    if (t->fd >= 0 && !sw_file_is_regular(path) &&
+        (rc = sw_file_read(path, SW_IMPORT_FILE_MAX, &bytes, &t->err)) == SW_OK)
+        rc = sw_file_write_all(t->fd, bytes.p, bytes.n, &t->err);
+    sw_buf_free(&bytes);
+    if (t->fd < 0 || fstat(t->fd, &t->st) != 0)
+        return sw_fail(&t->err, SW_EIO, "%s: %s", path, strerror(errno));
+    return S_ISDIR(t->st.st_mode) ? sw_fail(&t->err, SW_EIO, "%s: %s", path, strerror(EISDIR)) : rc;
 }
 
-/* Asks the daemon whether it trusts this machine's clock. Returns false, after printing an error,
- * if it does not, because imported register rows would get a wrong date. The daemon's answer goes
- * into a temporary arena, because `event import --watch` calls this for as long as it runs. */
-static bool is_clock_trusted(struct sw_call *call)
+static struct sw_str random_key(struct sw_call *call)
 {
-    struct sw_arena saved = call->arena;
-    struct sw_json *status = NULL;
-    struct sw_err err;
-    int64_t offset = 0;
-    char now[32];
+    struct sw_buf key = {0};
+    char dice[16];
 
-    call->arena = (struct sw_arena){0};
-    if (call->config != NULL && sw_call_daemon(call, "status", NULL, &status, &err) == SW_STATUS_OK)
-        sw_str_int(sw_json_word(sw_json_get(status, "store"), "clock_off_s"), &offset);
-    sw_arena_free(&call->arena);
-    call->arena = saved;
-    if (offset != 0)
-        sw_call_fail(call, SW_STATUS_CONFLICT,
-                     _("this machine's clock says %s, which the daemon does not believe; set the "
-                       "clock and try again, or, if it is right, `shouwang clock confirm`"),
-                     sw_local_time(sw_realtime(), now));
-    return offset == 0;
+    sw_random(dice, sizeof(dice));
+    sw_hex_put(&key, (struct sw_str){dice, sizeof(dice)});
+    return sw_buf_move(&key, &call->arena);
 }
 
-/* ---- files and folders that are named ----------------------------------------------------- */
-
-/* Imports one file. Returns false if the remaining files should not be tried. */
+/* Imports one file. Returns false if the remaining files should not be tried: after an error, or
+ * after a register table that was not imported, because later tables refer to its rows. */
 static bool import_file(struct importer *im, const char *path)
 {
     struct sw_call *call = im->call;
-    struct sw_import_job job = {.path = path,
-                                .name = sw_file_name(path),
-                                .feed = sw_arg(call, "feed").p,
-                                .as_of = im->as_of,
-                                .backfill = sw_arg_flag(call, "backfill")};
-    bool is_register = sw_job_is_register(&job);
-    enum sw_import_outcome outcome;
-    struct sw_buf bytes = {0};
-    struct sw_err err;
-    bool had_bar;
+    struct sw_transfer t = {
+        .args = SW_OBJECT(call, {"key", random_key(call)}, {"name", sw_transfer_name(call, path)},
+                          {"feed", sw_arg(call, "feed")}, {"as_of", sw_arg(call, "as_of")},
+                          {"backfill", sw_arg(call, "backfill")},
+                          {"confirm", sw_str(sw_arg_flag(call, "dry_run") ? "false" : "true")}),
+        .patience = PATIENCE_SECONDS,
+        .progress = isatty(STDERR_FILENO) != 0 ? draw_progress : NULL};
+    bool good = open_file(path, &t) == SW_OK && sw_transfer_run(call, &t) == SW_STATUS_OK;
 
-    if (!is_register && call->config == NULL)
-        sw_call_fail(
-            call, SW_STATUS_FAILED,
-            _("%s: a department's table needs the configuration, which names the rule folder"),
-            path);
-    if (!is_register && !load_layouts(im))
-        return false;
-    if (sw_file_read(path, SW_IMPORT_FILE_MAX, &bytes, &err) != SW_OK) {
-        sw_call_error(call, &err);
+    if (t.fd >= 0)
+        close(t.fd);
+    if (t.progress != NULL)
+        fputs("\r\033[K", stderr);
+    if (!good) {
+        sw_call_fail(call, SW_STATUS_FAILED, "%s", t.err.text);
         return false;
     }
-    if (!is_register)
-        job.rejected_path = job.rejected_label =
-            sw_arena_printf(&call->arena, "%s.rejected.csv", path).p;
-    job.bytes = sw_buf_view(&bytes);
-    sw_upload_begin_bar(&im->upload, job.name, job.bytes);
-    outcome = sw_upload_table(&im->upload, im->schema, &im->layouts, &job);
-    had_bar = sw_upload_end_bar(&im->upload, outcome != SW_IMPORT_INTERRUPTED);
-    if (outcome == SW_IMPORT_UNUSABLE ||
-        !(im->upload.is_quiet || (had_bar && is_register && outcome == SW_IMPORT_COMPLETE)))
-        fwrite(job.report.p, 1, job.report.n, stderr);
-    sw_buf_free(&job.report);
-    sw_buf_free(&bytes);
-    if (outcome == SW_IMPORT_UNUSABLE || outcome == SW_IMPORT_REFUSED)
-        call->exit_code = 1;
-    /* Stop after an interruption, and after an unusable register table, because later tables refer
-     * to its rows. */
-    return outcome != SW_IMPORT_INTERRUPTED && !(is_register && outcome == SW_IMPORT_UNUSABLE);
+    return report(im, path, t.record) || sw_arg(call, "feed").n > 0 ||
+           sw_register_kind(sw_file_name(path)) == SW_REGISTER_KINDS;
 }
 
 static bool has_table_extension(const char *path)
 {
     const char *dot = strrchr(path, '.');
 
-    return dot != NULL && (strcmp(dot, ".csv") == 0 || strcasecmp(dot, ".xlsx") == 0);
+    return dot != NULL && (strcmp(dot, ".csv") == 0 || strcasecmp(dot, ".xlsx") == 0 ||
+                           strcasecmp(dot, ".xls") == 0);
 }
 
 /* Imports the tables in the folder `dir` that fill the register, in an order in which each table
@@ -163,135 +198,42 @@ static bool import_folder(struct importer *im, const char *dir)
     return good && any;
 }
 
-/* Stores the value of --as-of, the time at which the imported tables were valid, in im->as_of.
- * Without that option, checks instead that the daemon trusts this machine's clock. Returns false
- * after printing an error. */
-static bool choose_time(struct importer *im)
+/* Checks that --endpoint, if it is given, is an address of the daemon that is configured here.
+ * Files go through the control socket, so they would not reach any other. */
+static bool check_endpoint(struct sw_call *call, const struct sw_config *config)
 {
-    const struct sw_zone *zone = im->schema == NULL ? NULL : im->schema->zone;
-    struct sw_str typed = sw_arg(im->call, "as_of");
-    sw_time time_of_day;
-    sw_day day;
+    struct sw_str endpoint = sw_arg(call, "endpoint");
+    bool good = endpoint.n == 0;
 
-    if (typed.n == 0)
-        return is_clock_trusted(im->call);
-    if (sw_cell_date(typed, zone, &day, &time_of_day)) {
-        im->as_of = sw_zone_midnight(zone, day) + time_of_day;
-        return true;
-    }
-    sw_call_fail(im->call, SW_STATUS_INVALID,
-                 _("--as-of takes a date such as 2024-03-14, or 2024-03-14T15:00:00+08:00"));
-    return false;
-}
-
-static enum sw_status import_paths(struct sw_call *call, const struct sw_json *path)
-{
-    struct importer im = {.call = call};
-    bool good;
-
-    if (!sw_upload_open(&im.upload, call,
-                        (struct sw_publisher_conf){.backfill = sw_arg_flag(call, "backfill")}))
-        return SW_STATUS_FAILED;
-    im.upload.is_quiet = sw_arg_flag(call, "quiet");
-    load_schema(&im);
-    for (good = choose_time(&im); good && path != NULL; path = path->next) {
-        struct stat st;
-        bool is_folder =
-            sw_arg(call, "feed").n == 0 && stat(path->text.p, &st) == 0 && S_ISDIR(st.st_mode);
-
-        good = (is_folder ? import_folder : import_file)(&im, path->text.p);
-    }
-    sw_upload_finish(&im.upload);
-    free_importer(&im);
-    return good ? SW_STATUS_OK : SW_STATUS_FAILED;
-}
-
-/* ---- the inbox ---------------------------------------------------------------------------- */
-
-/* Imports one file from the watched inbox folder and returns the outcome. It loads the schema and
- * the spreadsheet layouts each time, so that changes to them need no restart. */
-static enum sw_import_outcome import_from_inbox(void *call, struct sw_import_job *job)
-{
-    struct importer im = {.call = call};
-    enum sw_import_outcome outcome = SW_IMPORT_INTERRUPTED;
-
-    if (sw_job_is_register(job) && !is_clock_trusted(call))
-        return outcome;
-    load_schema(&im);
-    if (load_layouts(&im) &&
-        sw_upload_open(&im.upload, call, (struct sw_publisher_conf){.backfill = false})) {
-        im.upload.resends_lost = true;
-        outcome = sw_upload_table(&im.upload, im.schema, &im.layouts, job);
-        sw_publisher_close(im.upload.publisher);
-    }
-    free_importer(&im);
-    return outcome;
-}
-
-/* Stores the times that the daemon reports after its database was restored from a backup: `at`,
- * when the restore happened, and `from`, since when events may be lost. Files imported since then
- * can thus be imported again. A restore long ago is ignored, because importing old tables again
- * would undo newer changes to the register. */
-static void on_restored(void *ctx, sw_time at, sw_time from)
-{
-    sw_time **out = ctx;
-
-    if (sw_realtime() - at < SW_RESTORE_REMINDER_PERIOD) {
-        *out[0] = at;
-        *out[1] = from;
-    }
-}
-
-static bool find_restore(void *call, sw_time *at, sw_time *from, struct sw_err *err)
-{
-    const struct sw_publisher_conf conf = {.endpoint = sw_upload_endpoint(call),
-                                           .patience = 5 * SW_SECOND,
-                                           .ctx = (sw_time *[]){at, from},
-                                           .restored = on_restored};
-    struct sw_publisher *p = NULL;
-    bool good = sw_publisher_open(&p, &conf, err) == SW_OK && sw_publisher_greet(p, err) == SW_OK;
-
-    sw_publisher_close(p);
+    for (size_t i = 0; i < config->n_routers; i++)
+        good |= sw_str_is(endpoint, config->router[i]);
+    if (!good)
+        sw_call_fail(call, SW_STATUS_FAILED,
+                     _("files are imported on the daemon's own machine; name its configuration "
+                       "with --config instead of --endpoint"));
     return good;
-}
-
-static void announce_lost(void *call, sw_time at, sw_time from, size_t n)
-{
-    char text[2][32];
-
-    (void)call;
-    fputs(sw_log_priority(SW_LOG_WARN), stderr);
-    fprintf(stderr,
-            _("a backup of %s was restored on %s: %zu files that came between are taken again\n"),
-            sw_local_time(from, text[0]), sw_local_time(at, text[1]), n);
-}
-
-static enum sw_status watch(struct sw_call *call, const struct sw_json *dir)
-{
-    struct sw_inbox_conf conf = {.wait = sw_arg_number(call, "wait", WAIT_SECONDS),
-                                 .ctx = call,
-                                 .import = import_from_inbox,
-                                 .find_restore = find_restore,
-                                 .announce_lost = announce_lost};
-    struct sw_err err;
-
-    if (sw_call_config(call) == NULL || sw_upload_endpoint(call) == NULL)
-        return SW_STATUS_FAILED;
-    conf.dir = dir != NULL ? dir->text.p : call->config->inbox;
-    if (conf.dir == NULL)
-        return sw_call_fail(call, SW_STATUS_FAILED,
-                            _("which folder? name one, or set inbox: in the configuration"));
-    return sw_inbox_watch(&conf, &err) == SW_OK ? SW_STATUS_OK : sw_call_error(call, &err);
 }
 
 enum sw_status sw_event_import(struct sw_call *call)
 {
     const struct sw_json *path = sw_arg_values(call, "paths");
     bool watches = sw_arg_flag(call, "watch");
+    struct importer im = {.call = call};
+    bool good = true;
 
     if (watches ? path != NULL && path->next != NULL : path == NULL)
         return sw_call_fail(
             call, SW_STATUS_BAD_ARGUMENTS,
             _("name at least one file or folder, or --watch and at most one folder"));
-    return watches ? watch(call, path) : import_paths(call, path);
+    if (watches)
+        return sw_event_watch_inbox(call, path == NULL ? NULL : path->text.p);
+    if (sw_call_config(call) == NULL || !check_endpoint(call, call->config))
+        return SW_STATUS_FAILED;
+    for (; good && path != NULL; path = path->next) {
+        bool is_folder = sw_arg(call, "feed").n == 0 && sw_file_is_folder(path->text.p);
+
+        good = (is_folder ? import_folder : import_file)(&im, path->text.p);
+    }
+    sw_upload_summarise(call, &im.total);
+    return good ? SW_STATUS_OK : SW_STATUS_FAILED;
 }

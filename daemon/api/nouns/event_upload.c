@@ -20,21 +20,27 @@ static uint64_t bar_done(const struct sw_upload *u)
     return u->stored + u->refused - u->bar.answered;
 }
 
+void sw_upload_draw_bar(struct sw_str title, uint64_t done, uint64_t total)
+{
+    double share = total == 0 ? 1 : (double)done / (double)total;
+
+    fprintf(stderr, "\r\033[K%-18.*s ", SW_STR_ARG(title));
+    for (int i = 0; i < BAR_WIDTH; i++)
+        fputs(i < (int)(share * BAR_WIDTH) ? "█" : "░", stderr);
+    fprintf(stderr, " %3d%%  %llu/%llu", (int)(share * 100), (unsigned long long)done,
+            (unsigned long long)total);
+}
+
 static void draw_bar(struct sw_upload *u)
 {
     unsigned long long done = bar_done(u);
-    double share = u->bar.total == 0 ? 1 : (double)done / (double)u->bar.total;
 
     u->bar.drawn = sw_monotonic();
-    fprintf(stderr, "\r%-18s ", u->bar.title);
-    for (int i = 0; i < BAR_WIDTH; i++)
-        fputs(i < (int)(share * BAR_WIDTH) ? "█" : "░", stderr);
-    fprintf(stderr, " %3d%%  %llu/%llu  %llu/s", (int)(share * 100), done,
-            (unsigned long long)u->bar.total,
+    sw_upload_draw_bar(sw_str(u->bar.title), done, u->bar.total);
+    fprintf(stderr, "  %llu/s",
             done * SW_SECOND / (unsigned long long)(u->bar.drawn - u->bar.begun + 1));
     if (u->refused > u->bar.refused)
         fprintf(stderr, _("  refused %llu"), (unsigned long long)(u->refused - u->bar.refused));
-    fputs("\033[K", stderr);
 }
 
 void sw_upload_begin_bar(struct sw_upload *u, const char *title, struct sw_str text)
@@ -117,7 +123,7 @@ static void on_restored(void *ctx, sw_time at, sw_time from)
     struct sw_upload *u = ctx;
     char text[2][32];
 
-    if (!u->resends_lost && sw_realtime() - at < SW_RESTORE_REMINDER_PERIOD)
+    if (sw_realtime() - at < SW_RESTORE_REMINDER_PERIOD)
         print_warning(u,
                       _("a backup was restored there on %s: what was sent after %s has to be "
                         "sent again; what is known already counts once"),
@@ -195,16 +201,28 @@ void sw_upload_put_counts(struct sw_buf *out, const struct sw_publisher_counts *
                   (unsigned long long)counts->refused);
 }
 
+void sw_upload_summarise(struct sw_call *call, const struct sw_publisher_counts *counts)
+{
+    struct sw_buf summary = {0};
+
+    sw_upload_put_counts(&summary, counts);
+    fprintf(stderr, "%s\n", sw_buf_move(&summary, &call->arena).p);
+    if (counts->waiting > 0)
+        fprintf(stderr, _("`shouwang event pending` lists the pending events\n"));
+    sw_jw_member_int(&call->w, "stored", (int64_t)counts->stored);
+    sw_jw_member_int(&call->w, "pending", (int64_t)counts->waiting);
+    sw_jw_member_int(&call->w, "repeated", (int64_t)counts->repeated);
+    sw_jw_member_int(&call->w, "refused", (int64_t)counts->refused);
+    if (counts->refused > 0)
+        call->exit_code = 1;
+}
+
 void sw_upload_finish(struct sw_upload *u)
 {
-    struct sw_call *call = u->call;
     struct sw_publisher_counts counts;
-    struct sw_buf summary = {0};
 
     sw_publisher_count(u->publisher, &counts);
     sw_publisher_close(u->publisher);
-    counts.stored -= u->own_stored;
-    counts.repeated -= u->own_repeated;
     counts.refused = u->refused;
     if (!u->is_quiet && u->unprinted > 0)
         fprintf(stderr, _("… and %llu more refusals; see `shouwang event rejected`\n"),
@@ -212,15 +230,6 @@ void sw_upload_finish(struct sw_upload *u)
     if (u->subscribed > 0)
         fprintf(stderr, _("%llu came by subscription; of the others:\n"),
                 (unsigned long long)u->subscribed);
-    sw_upload_put_counts(&summary, &counts);
-    fprintf(stderr, "%s\n", sw_buf_move(&summary, &call->arena).p);
-    if (counts.waiting > 0)
-        fprintf(stderr, _("`shouwang event pending` lists the pending events\n"));
-    sw_jw_member_int(&call->w, "stored", (int64_t)counts.stored);
-    sw_jw_member_int(&call->w, "pending", (int64_t)counts.waiting);
-    sw_jw_member_int(&call->w, "repeated", (int64_t)counts.repeated);
-    sw_jw_member_int(&call->w, "refused", (int64_t)counts.refused);
-    sw_jw_member_int(&call->w, "subscribed", (int64_t)u->subscribed);
-    if (u->refused > 0)
-        call->exit_code = 1;
+    sw_upload_summarise(u->call, &counts);
+    sw_jw_member_int(&u->call->w, "subscribed", (int64_t)u->subscribed);
 }

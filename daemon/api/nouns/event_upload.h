@@ -1,5 +1,5 @@
 /* event_upload.h - sends many events to the daemon over ZeroMQ, with a progress bar and a summary.
- * Shared by `event publish` and `event import`. Private to api/nouns/.
+ * `event import` shares the bar and the summary. Private to api/nouns/.
  *
  * These functions run in the CLI only. Those that return a bool return false after printing the
  * error. */
@@ -7,8 +7,6 @@
 #define API_NOUNS_EVENT_UPLOAD_H
 
 #include "event.h"
-#include <shouwang/import/inbox.h>
-#include <shouwang/import/layout.h>
 #include <shouwang/intake/publisher.h>
 #include <shouwang/model/registry.h>
 
@@ -22,18 +20,12 @@ struct sw_upload {
     char import[SW_MATCH_SIZE];
     /* events that the daemon has stored (including duplicates), and events that were refused */
     uint64_t stored, refused;
-    /* events that the importer generated itself rather than from a row, and that the daemon stored
-     * or already had; the summary leaves them out */
-    uint64_t own_stored, own_repeated;
     uint64_t unprinted; /* refused events that were counted but not printed */
     /* how many events did not have to be sent, because the daemon had already received them by
      * subscribing to this sender's ZeroMQ PUB socket */
     uint64_t subscribed;
     bool has_printed_waiting;
     bool is_quiet; /* do not print refused events, only count them */
-    /* The caller itself resends the events that were lost when the daemon's database was restored
-     * from a backup, so the warning about such a loss is not printed. */
-    bool resends_lost;
     /* Receives the daemon's refusals. If it is NULL, the first few are printed. */
     void (*refuse)(void *ctx, uint64_t mark, struct sw_str reason, struct sw_str text);
     void *refuse_ctx;
@@ -60,9 +52,14 @@ bool sw_upload_flush(struct sw_upload *u);
 /* Closes the connection, prints the summary and writes it to the call's result. Sets the call's
  * exit code to 1 if an event was refused. */
 void sw_upload_finish(struct sw_upload *u);
+/* Prints the counts and writes them to the call's result. Sets the call's exit code to 1 if
+ * anything was refused. */
+void sw_upload_summarise(struct sw_call *call, const struct sw_publisher_counts *counts);
 /* Appends "12 stored, 3 known already, 0 refused", and the number of pending events if any. */
 void sw_upload_put_counts(struct sw_buf *out, const struct sw_publisher_counts *counts);
 
+/* Draws a progress bar over the current line of stderr. */
+void sw_upload_draw_bar(struct sw_str title, uint64_t done, uint64_t total);
 /* Starts a progress bar for the lines of `text`, if stderr is a terminal. */
 void sw_upload_begin_bar(struct sw_upload *u, const char *title, struct sw_str text);
 /* Ends the progress bar, and shows it as full if `is_complete`. Returns whether there was one. */
@@ -93,15 +90,5 @@ bool sw_lines_next(struct sw_line_reader *in, struct sw_str *line);
  * it sets the call's exit code to 75 (EX_TEMPFAIL). */
 bool sw_upload_spooled(struct sw_upload *u, const struct sw_publisher_conf *conf,
                        struct sw_line_reader *in, const char *pub, sw_time wait);
-
-/* ---- event_table.c ------------------------------------------------------------------------ */
-
-/* Returns whether the file of an import job is a table of the county's register, such as its
- * households, rather than a table of events from a department. */
-bool sw_job_is_register(const struct sw_import_job *job);
-/* Sends the rows of a table and writes the job's report. Valid rows are stored even if others are
- * refused. `schema` may be NULL for a register table. */
-enum sw_import_outcome sw_upload_table(struct sw_upload *u, const struct sw_schema *schema,
-                                       const struct sw_layouts *layouts, struct sw_import_job *job);
 
 #endif

@@ -14,6 +14,9 @@
 const struct sw_feed *sw_schema_feed(const struct sw_schema *s, struct sw_str name);
 /* Checks whether `source` is the feed's `source:` or a path below it. */
 bool sw_feed_has_source(const struct sw_feed *f, struct sw_str source);
+/* Checks whether `source` is that of the rows of the feed's own spreadsheets, which it may send
+ * even if it has no `source:`. */
+bool sw_feed_has_table_source(const struct sw_feed *f, struct sw_str source);
 /* Returns the index of the feed that counts as the sender of an event of stream `st` from `source`.
  * This is normally the feed that schema.yaml names for the stream. However, a feed that owns
  * `source` and is allowed to send the stream by its `types:` list takes precedence. Also used

@@ -24,6 +24,9 @@ struct sw_api_state;
  * Free the result with sw_api_free(). */
 struct sw_api_state *sw_api_install(struct sw_httpd *control, struct sw_httpd *open,
                                     struct sw_api *api);
+/* Adds the routes to the server on the inbox's socket. They are `upload folders`, and `upload send`
+ * for a file of an inbox folder; nothing else can be read or done there. */
+void sw_api_install_inbox(struct sw_httpd *inbox, struct sw_api *api);
 /* Frees the state of the HTTP routes that sw_api_install() added. Call it after the service and the
  * HTTP servers are closed. Accepts NULL. */
 void sw_api_free(struct sw_api_state *s);

@@ -1,0 +1,121 @@
+/* event_transfer.c - sends one file to the daemon with `upload send`, and waits for the outcome. */
+#include "event_import.h"
+#include "event_upload.h"
+#include <shouwang/base/charset.h>
+#include <shouwang/base/clock.h>
+#include <shouwang/base/crypt.h>
+#include <shouwang/base/file.h>
+#include <shouwang/base/utf8.h>
+#include <unistd.h>
+
+enum { PIECE = 180000, RETRY_MICROSECONDS = 200000 };
+
+struct sw_str sw_transfer_name(struct sw_call *call, const char *path)
+{
+    struct sw_str name = sw_str(sw_file_name(path));
+    struct sw_buf text = {0};
+
+    if (sw_utf8_check(name) == name.n || sw_charset_utf8(name, &text, NULL) != SW_OK) {
+        sw_buf_str(&text, name);
+        sw_utf8_repair(text.p, text.n);
+    }
+    return sw_buf_move(&text, &call->arena);
+}
+
+static bool is_at_rest(const struct sw_json *record)
+{
+    struct sw_str state = sw_json_text(record, "state");
+
+    return sw_str_is(state, "done") || sw_str_is(state, "failed") ||
+           sw_str_is(state, "cancelled") ||
+           (sw_str_is(state, "ready") && !sw_json_is_true(record, "confirmed"));
+}
+
+/* Sends the piece at `offset`, which is empty at the end of the file, and sets t->record. */
+static enum sw_status send_piece(struct sw_call *call, struct sw_transfer *t, int64_t offset)
+{
+    size_t wanted = t->st.st_size - offset < PIECE ? (size_t)(t->st.st_size - offset) : PIECE;
+    char *piece = sw_arena_alloc(&call->arena, wanted + 1);
+    struct sw_buf data = {0};
+    struct sw_json *result;
+    struct sw_json *args;
+    struct sw_json **end;
+    enum sw_status status;
+    struct stat st;
+
+    t->record = NULL;
+    if (wanted > 0 && (pread(t->fd, piece, wanted, offset) != (ssize_t)wanted ||
+                       fstat(t->fd, &st) != 0 || !sw_inbox_is_same(&st, &t->st))) {
+        sw_fail(&t->err, SW_EIO, _("the file changed while it was being sent"));
+        return SW_STATUS_CONFLICT;
+    }
+    sw_base64_put(&data, (struct sw_str){piece, wanted});
+    args =
+        SW_OBJECT(call, {"size", sw_arena_printf(&call->arena, "%lld", (long long)t->st.st_size)},
+                  {"offset", sw_arena_printf(&call->arena, "%lld", (long long)offset)},
+                  {"data", sw_buf_move(&data, &call->arena)});
+    for (end = &args->first; *end != NULL; end = &(*end)->next) {}
+    *end = t->args->first;
+    status = sw_call_daemon(call, "upload send", args, &result, &t->err);
+    t->record = result;
+    if (result == NULL)
+        sw_fail(&t->err, SW_EIO, _("the daemon does not answer: %s"),
+                sw_arena_str(&call->arena, sw_str(t->err.text)).p);
+    else if (status != SW_STATUS_OK)
+        sw_fail(&t->err, SW_EINVALID, "%.*s", SW_STR_ARG(sw_json_text(result, "detail")));
+    return status;
+}
+
+enum sw_status sw_transfer_run(struct sw_call *call, struct sw_transfer *t)
+{
+    struct sw_arena saved = call->arena;
+    sw_time answered = sw_monotonic();
+    struct sw_buf record = {0};
+    enum sw_status status;
+    int64_t offset = 0;
+
+    /* Each request gets a temporary arena, because a large file takes thousands. */
+    call->arena = (struct sw_arena){0};
+    for (;; sw_arena_reset(&call->arena)) {
+        status = send_piece(call, t, offset);
+        if (status == SW_STATUS_OK && is_at_rest(t->record))
+            break;
+        if (t->stop != NULL && *t->stop != 0) {
+            sw_fail(&t->err, SW_EBUSY, "%s", strsignal(*t->stop));
+            status = SW_STATUS_UNAVAILABLE;
+            break;
+        }
+        if (status == SW_STATUS_OK) {
+            answered = sw_monotonic();
+            offset = sw_json_int(t->record, "received");
+            if (t->progress != NULL)
+                t->progress(t->record);
+        } else if (status == SW_STATUS_UNAVAILABLE &&
+                   sw_monotonic() - answered < t->patience * SW_SECOND) {
+            usleep(RETRY_MICROSECONDS);
+        } else {
+            break;
+        }
+    }
+    if (t->record != NULL)
+        sw_jw_value(&(struct sw_jw){.out = &record}, t->record);
+    sw_arena_free(&call->arena);
+    call->arena = saved;
+    t->record = sw_call_parse(call, sw_buf_view(&record));
+    sw_buf_free(&record);
+    return status;
+}
+
+void sw_transfer_put_counts(struct sw_buf *out, const char *name, const struct sw_json *record)
+{
+    const struct sw_publisher_counts counts = {.stored = (uint64_t)sw_json_int(record, "stored"),
+                                               .repeated =
+                                                   (uint64_t)sw_json_int(record, "repeated"),
+                                               .refused = (uint64_t)sw_json_int(record, "refused"),
+                                               .waiting = (uint64_t)sw_json_int(record, "pending")};
+
+    sw_buf_printf(out, _("%s: %llu rows: "), name, (unsigned long long)sw_json_int(record, "rows"));
+    sw_upload_put_counts(out, &counts);
+    sw_buf_printf(out, _(", %llu other lines skipped\n"),
+                  (unsigned long long)sw_json_int(record, "skipped"));
+}

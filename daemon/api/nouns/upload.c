@@ -1,0 +1,413 @@
+/* upload.c - operations on uploads: sending a file, reading its dry run, confirming it and fetching
+ * its refused rows. `event import`, the inbox and the workbench are their clients. */
+#include "api/api_internal.h"
+#include "api/uploads/uploads.h"
+#include "config/config.h"
+#include <fcntl.h>
+#include <shouwang/base/cell.h>
+#include <shouwang/base/clock.h>
+#include <shouwang/base/crypt.h>
+#include <shouwang/base/utf8.h>
+#include <shouwang/import/inbox.h>
+#include <shouwang/import/register_table.h>
+#include <shouwang/model/rights.h>
+#include <shouwang/report/local_time.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+enum { UNFINISHED_MAX = 20 /* per sender */, TEXT_MAX = 1024 /* bytes of a name or key */ };
+
+/* ---- sending ------------------------------------------------------------------------------ */
+
+/* Returns the identity under which the caller's keys are looked up. */
+static struct sw_str sender_of(struct sw_call *call)
+{
+    if (call->caller != SW_CALLER_LOCAL)
+        return sw_arena_printf(&call->arena, "account/%s", call->viewer->id.p);
+    return sw_arg(call, "folder").n == 0
+               ? SW_STR("operator")
+               : sw_arena_printf(&call->arena, "inbox/%s", sw_arg(call, "folder").p);
+}
+
+/* Stores in *as_of the time at which the table was drawn up, or 0 if the caller did not say. The
+ * rows then get today's date, so the clock must be trusted. */
+static enum sw_status read_date(struct sw_call *call, sw_time *as_of)
+{
+    const struct sw_zone *zone = sw_ruleset_schema(sw_call_rules(call))->zone;
+    sw_time time_of_day;
+    sw_time offset;
+    char now[32];
+    sw_day day;
+
+    *as_of = 0;
+    sw_service_clock(call->api->service, &offset);
+    if (sw_arg(call, "as_of").n == 0)
+        return offset == 0
+                   ? SW_STATUS_OK
+                   : sw_call_fail(
+                         call, SW_STATUS_CONFLICT,
+                         _("this machine's clock says %s, which the daemon does not believe; set "
+                           "the clock and try again, or, if it is right, `shouwang clock confirm`"),
+                         sw_local_time(sw_realtime(), now));
+    if (!sw_cell_date(sw_arg(call, "as_of"), zone, &day, &time_of_day))
+        return sw_call_fail(
+            call, SW_STATUS_INVALID,
+            _("--as-of takes a date such as 2024-03-14, or 2024-03-14T15:00:00+08:00"));
+    *as_of = sw_zone_midnight(zone, day) + time_of_day;
+    return SW_STATUS_OK;
+}
+
+static enum sw_status check_new_file(struct sw_call *call)
+{
+    const struct sw_engine *engine = sw_call_engine(call);
+    struct sw_str folder = sw_arg(call, "folder");
+
+    if (sw_arg_number(call, "size", 0) > SW_IMPORT_FILE_MAX)
+        return sw_call_fail(call, SW_STATUS_INVALID,
+                            _("the file is larger than %d MiB; send it in parts"),
+                            SW_IMPORT_FILE_MAX >> 20);
+    if (sw_arg(call, "name").n > TEXT_MAX || sw_arg(call, "key").n > TEXT_MAX ||
+        sw_arg(call, "feed").n > TEXT_MAX)
+        return sw_call_fail(call, SW_STATUS_INVALID, _("the name, key or feed is too long"));
+    if (folder.n > 0 && call->caller != SW_CALLER_LOCAL)
+        return sw_call_fail(call, SW_STATUS_INVALID, _("only the inbox names a folder"));
+    if (folder.n > 0 && !sw_str_is(folder, SW_INBOX_COUNTY)) {
+        if (sw_schema_feed(sw_ruleset_schema(sw_call_rules(call)), folder) == NULL)
+            return sw_call_fail(call, SW_STATUS_INVALID, _("schema.yaml has no feed %s"), folder.p);
+        if (sw_register_kind(sw_arg(call, "name").p) < SW_REGISTER_EVENTS)
+            return sw_call_fail(call, SW_STATUS_INVALID,
+                                _("the register is taken only from the county's own folder"));
+        sw_arg_set(call, "feed", folder);
+    }
+    if (sw_arg_flag(call, "backfill") && sw_engine_day(engine) != SW_DAY_NEVER &&
+        !sw_engine_in_backfill(engine))
+        return sw_call_fail(call, SW_STATUS_CONFLICT,
+                            _("this county is live already; a backfill needs an empty one"));
+    return SW_STATUS_OK;
+}
+
+/* Stores in *out the caller's upload with the given key, which is created if it is new. */
+static enum sw_status find_or_add(struct sw_call *call, struct sw_uploads *all,
+                                  struct sw_upload_job **out)
+{
+    struct sw_str sender = sender_of(call);
+    struct sw_upload_job *job;
+    enum sw_status status;
+    int unfinished = 0;
+    sw_time as_of;
+
+    for (job = all->first; job != NULL; job = job->next) {
+        if (!sw_str_eq(job->sender, sender))
+            continue;
+        if (sw_str_eq(job->key, sw_arg(call, "key"))) {
+            *out = job;
+            call->is_audited = true; /* the first piece has left the record */
+            return job->size == sw_arg_number(call, "size", 0)
+                       ? SW_STATUS_OK
+                       : sw_call_fail(call, SW_STATUS_CONFLICT,
+                                      _("this key belongs to another file"));
+        }
+        unfinished += job->state < SW_UPLOAD_DONE;
+    }
+    if (unfinished >= UNFINISHED_MAX)
+        return sw_call_fail(call, SW_STATUS_TOO_MANY_REQUESTS,
+                            _("too many of your uploads are unfinished; confirm or cancel some"));
+    if ((status = check_new_file(call)) != SW_STATUS_OK ||
+        (status = read_date(call, &as_of)) != SW_STATUS_OK)
+        return status;
+    *out = job = sw_upload_add(all);
+    job->sender = sw_arena_str(&job->arena, sender);
+    job->key = sw_arena_str(&job->arena, sw_arg(call, "key"));
+    job->name = sw_arena_str(&job->arena, sw_arg(call, "name"));
+    job->feed = sw_arena_str(&job->arena, sw_arg(call, "feed"));
+    job->folder = sw_arena_str(&job->arena, sw_arg(call, "folder"));
+    job->by = call->caller == SW_CALLER_LOCAL ? job->sender
+                                              : sw_arena_str(&job->arena, call->viewer->name);
+    job->caller = call->caller;
+    job->language = sw_speaks_chinese() ? SW_LANGUAGE_CHINESE : SW_LANGUAGE_ENGLISH;
+    job->size = sw_arg_number(call, "size", 0);
+    job->as_of = as_of;
+    job->is_backfill = sw_arg_flag(call, "backfill");
+    job->is_confirmed = sw_arg_flag(call, "confirm");
+    return SW_STATUS_OK;
+}
+
+/* Appends the call's data to the upload's file, and queues the upload once the file is whole. */
+static enum sw_status receive(struct sw_call *call, struct sw_uploads *all,
+                              struct sw_upload_job *job)
+{
+    struct sw_buf decoded = {0};
+    bool is_valid = sw_base64_decode(&decoded, sw_arg(call, "data"));
+    struct sw_str piece = sw_buf_move(&decoded, &call->arena);
+    struct sw_sealed_file file;
+    struct sw_err err;
+    enum sw_code rc;
+
+    if (!is_valid || (int64_t)piece.n > job->size - job->received)
+        return sw_call_fail(call, SW_STATUS_INVALID,
+                            _("data must be base64, and end within the file's size"));
+    rc = sw_sealed_open(&file, all, job->id, SW_PART_FILE, O_WRONLY | O_APPEND, &err);
+    if (rc == SW_OK && piece.n > 0)
+        rc = sw_sealed_append(&file, piece, &err);
+    if (rc == SW_OK)
+        job->received += (int64_t)piece.n;
+    if (rc == SW_OK && job->received == job->size)
+        fdatasync(file.fd);
+    sw_sealed_close(&file);
+    if (rc != SW_OK)
+        return sw_call_error(call, &err);
+    job->changed = sw_realtime();
+    if (job->received == job->size)
+        sw_upload_move(all, job, SW_UPLOAD_QUEUED);
+    return SW_STATUS_OK;
+}
+
+static enum sw_status upload_send(struct sw_call *call)
+{
+    struct sw_uploads *all = sw_call_uploads(call);
+    struct sw_upload_job *job = NULL;
+    enum sw_status status = find_or_add(call, all, &job);
+
+    if (status == SW_STATUS_OK && job->state == SW_UPLOAD_RECEIVING &&
+        sw_arg_number(call, "offset", 0) == job->received)
+        status = receive(call, all, job);
+    return status == SW_STATUS_OK ? sw_upload_answer(call, job, true) : status;
+}
+
+/* ---- the other operations ----------------------------------------------------------------- */
+
+/* Returns the upload that the call names, or NULL after recording the error. */
+static struct sw_upload_job *find(struct sw_call *call)
+{
+    struct sw_upload_job *job = sw_call_uploads(call)->first;
+
+    while (job != NULL && job->id != sw_arg_number(call, "upload", 0))
+        job = job->next;
+    if (job == NULL)
+        sw_call_fail(call, SW_STATUS_NOT_FOUND, _("there is no upload %s"),
+                     sw_arg(call, "upload").p);
+    return job;
+}
+
+static enum sw_status upload_show(struct sw_call *call)
+{
+    struct sw_upload_job *job = find(call);
+
+    return job == NULL ? SW_STATUS_NOT_FOUND
+                       : sw_upload_answer(call, job, sw_arg_flag(call, "wait"));
+}
+
+static enum sw_status upload_list(struct sw_call *call)
+{
+    SW_ROWS(const struct sw_upload_job *) jobs = {0};
+
+    for (const struct sw_upload_job *job = sw_call_uploads(call)->first; job != NULL;
+         job = job->next)
+        *SW_ADD(jobs) = job;
+    while (jobs.n-- > 0) {
+        if (!sw_call_next_row(call))
+            continue;
+        sw_jw_object(&call->rows);
+        sw_upload_put_columns(call, &call->rows, jobs.at[jobs.n]);
+        sw_jw_end(&call->rows);
+    }
+    free(jobs.at);
+    return SW_STATUS_OK;
+}
+
+static enum sw_status upload_confirm(struct sw_call *call)
+{
+    struct sw_upload_job *job = find(call);
+
+    if (job == NULL)
+        return SW_STATUS_NOT_FOUND;
+    if (job->state > SW_UPLOAD_DONE || (!job->is_confirmed && job->state != SW_UPLOAD_READY))
+        return sw_call_fail(call, SW_STATUS_CONFLICT,
+                            _("only an upload whose dry run is complete can be confirmed"));
+    if (!job->is_confirmed) {
+        job->is_confirmed = true;
+        sw_upload_move(call->api->calls->uploads, job, SW_UPLOAD_READY);
+    }
+    return sw_upload_answer(call, job, true);
+}
+
+static enum sw_status upload_cancel(struct sw_call *call)
+{
+    struct sw_upload_job *job = find(call);
+
+    if (job == NULL)
+        return SW_STATUS_NOT_FOUND;
+    if (job->state == SW_UPLOAD_APPLYING || job->state == SW_UPLOAD_DONE)
+        return sw_call_fail(call, SW_STATUS_CONFLICT,
+                            _("rows of this file are stored already; retract the import instead"));
+    if (job->state < SW_UPLOAD_DONE)
+        sw_upload_move(call->api->calls->uploads, job, SW_UPLOAD_CANCELLED);
+    return sw_upload_answer(call, job, false);
+}
+
+static enum sw_status upload_retry(struct sw_call *call)
+{
+    struct sw_upload_job *job = find(call);
+
+    if (job == NULL)
+        return SW_STATUS_NOT_FOUND;
+    if (job->state != SW_UPLOAD_FAILED || !job->has_file)
+        return sw_call_fail(call, SW_STATUS_CONFLICT,
+                            _("only a failed upload whose file is still kept can be retried"));
+    if (sw_arg(call, "feed").n > 0)
+        job->feed = sw_arena_str(&job->arena, sw_utf8_cut(sw_arg(call, "feed"), TEXT_MAX));
+    /* The rights of a person or token are narrower than the operator's, and must not widen. */
+    if (call->caller != SW_CALLER_LOCAL)
+        job->caller = call->caller;
+    job->error = SW_STR("");
+    job->starts = 0;
+    sw_upload_move(call->api->calls->uploads, job, SW_UPLOAD_QUEUED);
+    return sw_upload_answer(call, job, true);
+}
+
+static enum sw_status upload_refused(struct sw_call *call)
+{
+    struct sw_upload_job *job = find(call);
+    struct sw_buf text = {0};
+    enum sw_code rc;
+
+    if (job == NULL)
+        return SW_STATUS_NOT_FOUND;
+    rc = job->state == SW_UPLOAD_DONE
+             ? sw_sealed_read_all(call->api->calls->uploads, job->id, SW_PART_REFUSED, &text, NULL)
+             : SW_ENOTFOUND;
+    if (rc == SW_OK && text.n > 0) {
+        sw_utf8_repair(text.p, text.n);
+        fwrite(text.p, 1, text.n, call->text);
+    }
+    sw_buf_free(&text);
+    return rc == SW_OK ? SW_STATUS_OK
+                       : sw_call_fail(call, SW_STATUS_NOT_FOUND,
+                                      _("no refused rows of this upload are kept"));
+}
+
+static enum sw_status upload_folders(struct sw_call *call)
+{
+    const struct sw_schema *schema = sw_ruleset_schema(sw_call_rules(call));
+
+    sw_jw_member(&call->w, "inbox", sw_str(sw_call_config(call)->inbox));
+    sw_jw_list(&call->w, "folders");
+    sw_jw_cstr(&call->w, SW_INBOX_COUNTY);
+    fprintf(call->text, "%s\n", SW_INBOX_COUNTY);
+    for (const struct sw_feed *f = schema->feeds; f < schema->feeds + schema->n_feeds; f++) {
+        sw_jw_str(&call->w, f->name);
+        fprintf(call->text, "%.*s\n", SW_STR_ARG(f->name));
+    }
+    sw_jw_end(&call->w);
+    return SW_STATUS_OK;
+}
+
+/* clang-format off */
+#define UPLOAD                                                                                     \
+    {"upload", "NUMBER", N_("a number in `upload list`"), SW_ARG_NUMBER, .is_required = true,      \
+     .is_positional = true}
+/* clang-format on */
+
+const struct sw_operation sw_upload_operations[] = {
+    {
+        .name = "upload list",
+        .summary = N_("List the files that were sent for import, newest first"),
+        .example = "",
+        .permission = SW_PERMISSION_RESOLVE,
+        .handler = upload_list,
+        SW_COLUMNS(sw_upload_columns),
+        .default_limit = 50,
+    },
+    {
+        .name = "upload send",
+        .summary = N_("Send one piece of a file for import"),
+        .details = N_("This is for programs; people use `event import`. Send pieces of at most "
+                      "180 000 bytes, each at the offset `received` of the last result. Sending a "
+                      "piece again is harmless. A whole file is read in a dry run, and then waits "
+                      "for `upload confirm`."),
+        .args = SW_ARGS(
+            {"key", "KEY", N_("a word that you choose anew for each file"), .is_required = true},
+            {"name", "NAME", N_("the file's name"), .is_required = true},
+            {"size", "BYTES", N_("the size of the whole file"), SW_ARG_NUMBER, .is_required = true},
+            {"offset", "BYTES", N_("where in the file this piece starts"), .type = SW_ARG_NUMBER},
+            {"data", "BASE64", N_("the piece"), .type = SW_ARG_TEXT},
+            {"feed", "FEED", N_("the feed or layout, if the file name does not identify it"),
+             .kind = "feed"},
+            {"as_of", "DATE", N_("the date of register rows and full lists"), .type = SW_ARG_TEXT},
+            {"backfill", NULL,
+             N_("load past data: each event counts at its own time, nothing is sent"),
+             .type = SW_ARG_FLAG},
+            {"confirm", NULL, N_("store the rows right after the dry run"), .type = SW_ARG_FLAG},
+            {"folder", "FOLDER", N_("the inbox folder whose permissions apply"),
+             .type = SW_ARG_TEXT}),
+        .example = "--key k1 --name cadres.csv --size 3 --data aWQK",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_RESOLVE,
+        .handler = upload_send,
+        SW_COLUMNS(sw_upload_columns),
+    },
+    {
+        .name = "upload show",
+        .summary = N_("Show the dry run, progress or outcome of an upload"),
+        .args = SW_ARGS(UPLOAD, {"wait", NULL, N_("wait up to a second for the work to end"),
+                                 .type = SW_ARG_FLAG}),
+        .example = "1",
+        .kind = SW_OP_DOCUMENT,
+        .permission = SW_PERMISSION_RESOLVE,
+        .audit = "list/imports",
+        .handler = upload_show,
+        SW_COLUMNS(sw_upload_columns),
+    },
+    {
+        .name = "upload confirm",
+        .summary = N_("Store the rows of an upload after its dry run"),
+        .args = SW_ARGS(UPLOAD),
+        .example = "1",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_RESOLVE,
+        .handler = upload_confirm,
+        SW_COLUMNS(sw_upload_columns),
+    },
+    {
+        .name = "upload cancel",
+        .summary = N_("Discard an upload whose rows are not stored yet"),
+        .args = SW_ARGS(UPLOAD),
+        .example = "1",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_RESOLVE,
+        .handler = upload_cancel,
+        SW_COLUMNS(sw_upload_columns),
+    },
+    {
+        .name = "upload retry",
+        .summary = N_("Read a failed upload again, for example after adding its layout"),
+        .args = SW_ARGS(UPLOAD, {"feed", "FEED",
+                                 N_("the feed or layout, if the file name does not identify it"),
+                                 .kind = "feed"}),
+        .example = "1",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_RESOLVE,
+        .handler = upload_retry,
+        SW_COLUMNS(sw_upload_columns),
+    },
+    {
+        .name = "upload refused",
+        .summary = N_("Print an upload's refused rows as a table to correct and import again"),
+        .args = SW_ARGS(UPLOAD),
+        .example = "1",
+        .kind = SW_OP_DOCUMENT,
+        .permission = SW_PERMISSION_RESOLVE,
+        .needs_fresh_login = true,
+        .audit = "export/rejected",
+        .handler = upload_refused,
+        .has_own_csv = true,
+    },
+    {
+        .name = "upload folders",
+        .summary = N_("List the folders of the inbox: the county's own, and one for each feed"),
+        .example = "",
+        .kind = SW_OP_DOCUMENT,
+        .handler = upload_folders,
+    },
+    {NULL},
+};

@@ -1,0 +1,140 @@
+/* files.c - the encrypted files of uploads, named like uploads/17.file.
+ *
+ * A file is a series of pieces, each with its length in front. A piece is sealed together with its
+ * upload, file and offset, so it cannot be moved elsewhere. No piece is large, so reading or
+ * writing one does not hold up the loop. */
+#include "uploads.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <shouwang/base/file.h>
+#include <shouwang/base/seal.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+enum { LENGTH_BYTES = 4, PIECE_MAX = 4 * SW_PACKET_MAX, CONTEXT_SIZE = 64 };
+
+static const char *const suffixes[SW_PARTS] = {"record", "file", "rows", "refused"};
+
+static const char *path_of(const struct sw_sealed_file *f, struct sw_buf *out)
+{
+    sw_buf_printf(out, "%s/%lld.%s", f->all->folder, (long long)f->id, suffixes[f->part]);
+    return out->p;
+}
+
+static struct sw_str context_of(const struct sw_sealed_file *f, char out[CONTEXT_SIZE])
+{
+    snprintf(out, CONTEXT_SIZE, "%lld %s %lld", (long long)f->id, suffixes[f->part],
+             (long long)f->at);
+    return sw_str(out);
+}
+
+enum sw_code sw_sealed_open(struct sw_sealed_file *f, struct sw_uploads *all, int64_t id,
+                            enum sw_upload_part part, int flags, struct sw_err *err)
+{
+    struct sw_buf path = {0};
+    enum sw_code rc = SW_OK;
+
+    *f = (struct sw_sealed_file){.all = all, .id = id, .part = part};
+    if (flags != O_RDONLY)
+        mkdir(all->folder, 0700);
+    f->fd = open(path_of(f, &path), flags | O_CLOEXEC | (flags == O_RDONLY ? 0 : O_CREAT), 0600);
+    if (f->fd < 0)
+        rc = sw_fail(err, errno == ENOSPC ? SW_EFULL : SW_EIO, "%s: %s", path.p, strerror(errno));
+    else if (flags != O_RDONLY)
+        f->at = lseek(f->fd, 0, SEEK_END);
+    sw_buf_free(&path);
+    return rc;
+}
+
+static void put_piece(const struct sw_sealed_file *f, struct sw_str piece, struct sw_buf *out)
+{
+    char context[CONTEXT_SIZE];
+
+    for (int i = 0; i < LENGTH_BYTES; i++)
+        sw_buf_char(out, (char)((piece.n + SW_SEAL_OVERHEAD) >> (8 * i)));
+    sw_cipher_seal(f->all->cipher, context_of(f, context), piece, out);
+}
+
+enum sw_code sw_sealed_append(struct sw_sealed_file *f, struct sw_str piece, struct sw_err *err)
+{
+    struct sw_buf sealed = {0};
+    enum sw_code rc;
+
+    put_piece(f, piece, &sealed);
+    rc = sw_file_write_all(f->fd, sealed.p, sealed.n, err);
+    if (rc == SW_OK) {
+        /* Start writing to the disk now, so that no later sync has much to wait for. */
+        sync_file_range(f->fd, f->at, (off_t)sealed.n, SYNC_FILE_RANGE_WRITE);
+        f->at += (off_t)sealed.n;
+    } else if (ftruncate(f->fd, f->at) != 0) {
+        rc = SW_EIO;
+    }
+    sw_buf_free(&sealed);
+    return rc;
+}
+
+enum sw_code sw_sealed_read(struct sw_sealed_file *f, struct sw_buf *out, struct sw_err *err)
+{
+    unsigned char length[LENGTH_BYTES] = {0};
+    ssize_t n = pread(f->fd, length, sizeof(length), f->at);
+    char context[CONTEXT_SIZE];
+    struct sw_buf sealed = {0};
+    bool good;
+
+    if (n == 0)
+        return SW_ENOTFOUND;
+    for (int i = 0; i < LENGTH_BYTES; i++)
+        sealed.n |= (size_t)length[i] << (8 * i);
+    good = n == LENGTH_BYTES && sealed.n <= PIECE_MAX;
+    if (good) {
+        sealed.p = sw_malloc(sealed.n);
+        good = pread(f->fd, sealed.p, sealed.n, f->at + LENGTH_BYTES) == (ssize_t)sealed.n &&
+               sw_cipher_unseal(f->all->cipher, context_of(f, context), sw_buf_view(&sealed), out);
+    }
+    f->at += LENGTH_BYTES + (off_t)sealed.n;
+    sw_buf_free(&sealed);
+    return good ? SW_OK
+                : sw_fail(err, SW_EBAD, _("the stored copy of the file is damaged; send it again"));
+}
+
+void sw_sealed_close(struct sw_sealed_file *f)
+{
+    if (f->all != NULL && f->fd >= 0)
+        close(f->fd);
+    f->fd = -1;
+}
+
+enum sw_code sw_sealed_replace(struct sw_uploads *all, int64_t id, enum sw_upload_part part,
+                               struct sw_str piece, struct sw_err *err)
+{
+    const struct sw_sealed_file f = {.all = all, .id = id, .part = part};
+    struct sw_buf sealed = {0};
+    struct sw_buf path = {0};
+    enum sw_code rc;
+
+    put_piece(&f, piece, &sealed);
+    rc = sw_file_replace(path_of(&f, &path), sw_buf_view(&sealed), err);
+    sw_buf_free(&sealed);
+    sw_buf_free(&path);
+    return rc;
+}
+
+enum sw_code sw_sealed_read_all(struct sw_uploads *all, int64_t id, enum sw_upload_part part,
+                                struct sw_buf *out, struct sw_err *err)
+{
+    struct sw_sealed_file f;
+    enum sw_code rc = sw_sealed_open(&f, all, id, part, O_RDONLY, err);
+
+    while (rc == SW_OK)
+        rc = sw_sealed_read(&f, out, err);
+    sw_sealed_close(&f);
+    return rc == SW_ENOTFOUND ? SW_OK : rc;
+}
+
+void sw_sealed_delete(struct sw_uploads *all, int64_t id, enum sw_upload_part part)
+{
+    struct sw_buf path = {0};
+
+    unlink(path_of(&(struct sw_sealed_file){.all = all, .id = id, .part = part}, &path));
+    sw_buf_free(&path);
+}

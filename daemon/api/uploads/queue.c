@@ -1,0 +1,359 @@
+/* queue.c - the life cycle of uploads: what is worked on next, what continues after a start or a
+ * restore, and when files are deleted. */
+#include "api/api_internal.h"
+#include "config/config.h"
+#include "uploads.h"
+#include <shouwang/base/clock.h>
+#include <shouwang/base/log.h>
+#include <shouwang/base/seal.h>
+#include <shouwang/engine/erase.h>
+#include <stdlib.h>
+
+/* An upload is deleted this long after its last change. A restore that is older is not resent. */
+#define KEPT SW_RESTORE_REMINDER_PERIOD
+/* An upload is given up if no bytes arrive, or if nobody confirms it, for this long. */
+#define RECEIVING_PATIENCE (3600 * SW_SECOND)
+#define READY_PATIENCE     (14 * 86400 * SW_SECOND)
+#define RETRY              (5 * SW_SECOND)
+/* Beyond these totals, the oldest finished uploads are deleted early. */
+#define KEPT_BYTES ((int64_t)4 << 30)
+enum { KEPT_UPLOADS = 2000, STARTS_MAX = 5 };
+
+static void advance(struct sw_uploads *all);
+
+/* ---- waiting calls ------------------------------------------------------------------------ */
+
+static bool is_at_rest(const struct sw_upload_job *job)
+{
+    return job->state == SW_UPLOAD_RECEIVING || job->state >= SW_UPLOAD_DONE ||
+           (job->state == SW_UPLOAD_READY && !job->is_confirmed);
+}
+
+enum sw_status sw_upload_answer(struct sw_call *call, struct sw_upload_job *job, bool waits)
+{
+    struct sw_uploads *all = call->api->calls->uploads;
+
+    if (waits && !is_at_rest(job)) {
+        *SW_ADD(all->waiters) = (struct sw_upload_waiter){call, job};
+        return SW_STATUS_PENDING;
+    }
+    sw_upload_put(call, job);
+    return SW_STATUS_OK;
+}
+
+/* Answers the calls that wait for `job`, or all waiting calls if it is NULL. */
+static void answer_waiters(struct sw_uploads *all, const struct sw_upload_job *job)
+{
+    for (uint32_t i = all->waiters.n; i-- > 0;) {
+        struct sw_upload_waiter w = all->waiters.at[i];
+
+        if (job != NULL && w.job != job)
+            continue;
+        all->waiters.at[i] = all->waiters.at[--all->waiters.n];
+        sw_call_finish(w.call, sw_upload_answer(w.call, w.job, false));
+    }
+}
+
+/* ---- states ------------------------------------------------------------------------------- */
+
+void sw_upload_move(struct sw_uploads *all, struct sw_upload_job *job, enum sw_upload_state state)
+{
+    job->state = state;
+    job->changed = sw_realtime();
+    if (all->current == job) {
+        sw_parsing_stop(all);
+        all->current = NULL;
+    }
+    if (state >= SW_UPLOAD_DONE) {
+        sw_buf_free(&job->refused);
+        sw_sealed_delete(all, job->id, SW_PART_ROWS);
+        sw_log(state == SW_UPLOAD_FAILED ? SW_LOG_WARN : SW_LOG_INFO, "upload", "finished",
+               "upload=%lld state=%s rows=%lld refused=%lld", (long long)job->id,
+               sw_upload_states[state], (long long)job->rows,
+               (long long)job->count[SW_OUTCOME_REFUSED]);
+    }
+    if (state == SW_UPLOAD_CANCELLED) {
+        sw_sealed_delete(all, job->id, SW_PART_FILE);
+        job->has_file = false;
+        job->refusals = SW_STR("");
+        /* Release the key of a file that never arrived, so that its sender can start again. */
+        if (job->received < job->size)
+            job->key = SW_STR("");
+    }
+    sw_upload_save(all, job);
+    if (is_at_rest(job))
+        answer_waiters(all, job);
+    advance(all);
+}
+
+void sw_upload_fail(struct sw_uploads *all, struct sw_upload_job *job, struct sw_str why)
+{
+    job->error = sw_arena_str(&job->arena, why);
+    sw_upload_move(all, job, SW_UPLOAD_FAILED);
+}
+
+static void forget_rows(struct sw_upload_job *job)
+{
+    job->rows = 0;
+    memset(job->count, 0, sizeof(job->count));
+    sw_buf_free(&job->refused);
+    job->refusals = SW_STR("");
+}
+
+static void on_dry_run_done(struct sw_uploads *all, struct sw_str error)
+{
+    struct sw_upload_job *job = all->current;
+
+    if (error.n > 0) {
+        forget_rows(job);
+        sw_upload_fail(all, job, error);
+        return;
+    }
+    job->parser_refused_bytes = job->refused.n;
+    sw_upload_list_refusals(job);
+    sw_upload_move(all, job, SW_UPLOAD_READY);
+}
+
+static void on_refused_table_done(struct sw_uploads *all, struct sw_str error)
+{
+    if (error.n > 0)
+        sw_sealed_delete(all, all->current->id, SW_PART_REFUSED);
+    sw_upload_move(all, all->current, SW_UPLOAD_DONE);
+}
+
+void sw_upload_applied(struct sw_uploads *all, struct sw_str later)
+{
+    struct sw_upload_job *job = all->current;
+
+    sw_upload_list_refusals(job);
+    if (later.n > 0 && job->folder.n == 0) {
+        /* Somebody is watching this upload, and is better served by the reason than by waiting. */
+        sw_upload_fail(
+            all, job,
+            sw_arena_printf(&job->arena, _("%s; not finished, import it again"), later.p));
+    } else if (later.n > 0) {
+        job->waiting = later;
+        job->not_before = sw_monotonic() + RETRY;
+        sw_upload_move(all, job, SW_UPLOAD_READY);
+    } else if (job->count[SW_OUTCOME_REFUSED] > 0) {
+        sw_parsing_start(all, SW_PART_REFUSED, on_refused_table_done);
+    } else {
+        sw_upload_move(all, job, SW_UPLOAD_DONE);
+    }
+}
+
+/* Starts work on the oldest upload that needs some, unless one is in progress. */
+static void advance(struct sw_uploads *all)
+{
+    for (struct sw_upload_job *job = all->first;
+         job != NULL && all->current == NULL && !all->is_stopping; job = job->next) {
+        if (job->state == SW_UPLOAD_QUEUED) {
+            all->current = job;
+            job->state = SW_UPLOAD_READING;
+            forget_rows(job);
+            sw_parsing_start(all, SW_PART_ROWS, on_dry_run_done);
+        } else if (job->state == SW_UPLOAD_READY && job->is_confirmed &&
+                   job->not_before <= sw_monotonic()) {
+            all->current = job;
+            job->state = SW_UPLOAD_APPLYING;
+            sw_apply_start(all);
+        }
+    }
+}
+
+/* ---- expiry and erasure ------------------------------------------------------------------- */
+
+/* Returns a number that changes with every erasure. */
+static int64_t digest_erasures(const struct sw_uploads *all)
+{
+    const struct sw_engine *engine = sw_service_engine(all->api->service);
+    uint64_t sum = 0;
+    uint32_t at = 0;
+    uint64_t key;
+    sw_time when;
+
+    while (sw_engine_erased(engine, &at, &key, &when))
+        sum += key + (uint64_t)(when / SW_SECOND);
+    return (int64_t)(sum >> 1);
+}
+
+static void free_job(struct sw_upload_job *job)
+{
+    sw_buf_free(&job->refused);
+    sw_arena_free(&job->arena);
+    free(job);
+}
+
+/* Deletes everything that may quote the file of an upload that is at rest. A file cannot be
+ * searched for one family reliably, so an erasure removes all that arrived before it. */
+static void erase_contents(struct sw_uploads *all, struct sw_upload_job *job)
+{
+    if (job->state < SW_UPLOAD_DONE) {
+        sw_upload_move(all, job, SW_UPLOAD_CANCELLED);
+        return;
+    }
+    sw_sealed_delete(all, job->id, SW_PART_FILE);
+    sw_sealed_delete(all, job->id, SW_PART_REFUSED);
+    job->has_file = false;
+    job->refusals = job->error = SW_STR("");
+    sw_upload_save(all, job);
+}
+
+static bool is_abandoned(const struct sw_upload_job *job, sw_time now)
+{
+    return job->state < SW_UPLOAD_DONE && is_at_rest(job) &&
+           now - job->changed >
+               (job->state == SW_UPLOAD_RECEIVING ? RECEIVING_PATIENCE : READY_PATIENCE);
+}
+
+static void sweep(struct sw_uploads *all)
+{
+    int64_t erasures = all->first == NULL ? 0 : digest_erasures(all);
+    sw_time now = sw_realtime();
+    int64_t bytes = 0;
+    int64_t n = 0;
+
+    for (struct sw_upload_job *job = all->first; job != NULL; job = job->next, n++) {
+        if (is_abandoned(job, now))
+            sw_upload_move(all, job, SW_UPLOAD_CANCELLED);
+        if (job->has_file && job->erasures != erasures && is_at_rest(job))
+            erase_contents(all, job);
+        bytes += job->has_file ? job->received : 0;
+    }
+    for (struct sw_upload_job **link = &all->first; *link != NULL;) {
+        struct sw_upload_job *job = *link;
+
+        if (job->state < SW_UPLOAD_DONE ||
+            (now - job->changed < KEPT && n <= KEPT_UPLOADS && bytes <= KEPT_BYTES)) {
+            link = &job->next;
+            continue;
+        }
+        for (int part = SW_PARTS; part-- > 0;)
+            sw_sealed_delete(all, job->id, (enum sw_upload_part)part);
+        n--;
+        bytes -= job->has_file ? job->received : 0;
+        *link = job->next;
+        free_job(job);
+    }
+}
+
+static void on_tick(struct ev_loop *loop, ev_timer *w, int events)
+{
+    struct sw_uploads *all = SW_CONTAINER(w, struct sw_uploads, tick);
+
+    (void)loop;
+    (void)events;
+    answer_waiters(all, NULL);
+    sweep(all);
+    advance(all);
+}
+
+struct sw_uploads *sw_call_uploads(struct sw_call *call)
+{
+    sweep(call->api->calls->uploads);
+    return call->api->calls->uploads;
+}
+
+struct sw_upload_job *sw_upload_add(struct sw_uploads *all)
+{
+    struct sw_upload_job **end = &all->first;
+
+    while (*end != NULL)
+        end = &(*end)->next;
+    *end = sw_calloc(1, sizeof(**end));
+    (*end)->id = ++all->last_id;
+    (*end)->created = (*end)->changed = sw_realtime();
+    (*end)->erasures = digest_erasures(all);
+    (*end)->has_file = true;
+    return *end;
+}
+
+/* ---- starting and stopping ---------------------------------------------------------------- */
+
+/* Queues a finished upload again if the last restore of a backup has lost its rows. An operator's
+ * own imports are left out: the operator has the files, and may have restored to be rid of one. */
+static void resend_if_lost(struct sw_uploads *all, struct sw_upload_job *job)
+{
+    const struct sw_engine *engine = sw_service_engine(all->api->service);
+    sw_time restored = sw_engine_restored(engine).at;
+
+    if (job->state != SW_UPLOAD_DONE || (job->caller == SW_CALLER_LOCAL && job->folder.n == 0) ||
+        job->changed >= restored || job->changed < sw_engine_resend_from(engine))
+        return;
+    if (!job->has_file) {
+        sw_log(SW_LOG_WARN, "upload", "a restore lost an import whose file must be sent again",
+               "upload=%lld", (long long)job->id);
+        return;
+    }
+    sw_log(SW_LOG_WARN, "upload", "a restore lost an import, which is repeated", "upload=%lld",
+           (long long)job->id);
+    job->first_imported = job->first_imported != 0 ? job->first_imported : job->changed;
+    job->starts = 0;
+    job->state = SW_UPLOAD_QUEUED;
+}
+
+/* Queues the uploads that the last run left unfinished; their rows count once. The one that was
+ * being worked on is given up if it keeps coinciding with the daemon's end. */
+static void resume(struct sw_uploads *all)
+{
+    struct sw_upload_job *suspect = NULL;
+
+    for (struct sw_upload_job *job = all->first; job != NULL; job = job->next) {
+        if (suspect == NULL && !is_at_rest(job))
+            suspect = job;
+        if (job->state < SW_UPLOAD_DONE)
+            job->state = SW_UPLOAD_QUEUED;
+        resend_if_lost(all, job);
+    }
+    if (suspect != NULL && ++suspect->starts >= STARTS_MAX)
+        sw_upload_fail(all, suspect,
+                       sw_str(_("the service stopped several times while it imported this file; "
+                                "rows may be missing, so import it again")));
+    else if (suspect != NULL)
+        sw_upload_save(all, suspect);
+}
+
+struct sw_uploads *sw_uploads_start(struct sw_api *api)
+{
+    struct sw_uploads *all = sw_calloc(1, sizeof(*all));
+    struct sw_buf folder = {0};
+    struct sw_cipher_key key;
+    char secret[65];
+
+    sw_service_secret(api->service, "uploads", secret);
+    key = sw_key_derive(sw_str(secret), "uploads");
+    sw_buf_printf(&folder, "%s/uploads", api->config->data);
+    all->api = api;
+    all->folder = folder.p;
+    all->cipher = sw_cipher_new(&key);
+    all->source = sw_apply_source(all);
+    sw_uploads_load(all);
+    sweep(all);
+    resume(all);
+    ev_timer_init(&all->tick, on_tick, 0., 1.);
+    ev_timer_start(api->loop, &all->tick);
+    return all;
+}
+
+void sw_uploads_stop(struct sw_uploads *all)
+{
+    all->is_stopping = true;
+    ev_timer_stop(all->api->loop, &all->tick);
+    sw_parsing_stop(all);
+    sw_apply_stop(all);
+    answer_waiters(all, NULL);
+}
+
+void sw_uploads_free(struct sw_uploads *all)
+{
+    while (all->first != NULL) {
+        struct sw_upload_job *job = all->first;
+
+        all->first = job->next;
+        free_job(job);
+    }
+    sw_cipher_free(all->cipher);
+    free(all->waiters.at);
+    free(all->folder);
+    free(all);
+}

@@ -1,0 +1,200 @@
+/* record.c - an upload's record, as it is stored and as the API shows it.
+ *
+ * Records are files beside the database and not rows in it, because they must survive the restore
+ * of a backup: they say which imports that restore has lost. */
+#include "uploads.h"
+#include <shouwang/base/file.h>
+#include <shouwang/base/log.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+enum { REFUSALS_LISTED = 1000 };
+
+const char *const sw_upload_states[] = {"receiving", "queued", "reading", "ready",
+                                        "applying",  "done",   "failed",  "cancelled"};
+
+/* ---- in the API --------------------------------------------------------------------------- */
+
+static void format_state(const struct sw_json *row, struct sw_buf *out)
+{
+    static const char *const chinese[] = {"上传中", "排队中", "读取中", "待确认",
+                                          "导入中", "已导入", "未导入", "已取消"};
+
+    for (size_t i = 0; i < SW_COUNTOF(chinese); i++) {
+        if (sw_str_is(sw_json_text(row, "state"), sw_upload_states[i]))
+            sw_buf_cstr(out, sw_speaks_chinese() ? chinese[i] : sw_upload_states[i]);
+    }
+}
+
+#define TEXT(text)     SW_CELL_IF((text).n > 0, sw_cell_text(text))
+#define COUNT(outcome) job->count[SW_OUTCOME_##outcome]
+#define ROW(COLUMN)                                                                                \
+    COLUMN("upload", sw_cell_int(job->id), "编号", "UPLOAD", SW_FORMAT_NUMBER)                     \
+    COLUMN("created_us", sw_cell_int(job->created), "时间", "TIME", SW_FORMAT_CLOCK)               \
+    COLUMN("name", TEXT(job->name), "文件", "FILE")                                                \
+    COLUMN("by", TEXT(job->by), "报送方", "BY")                                                    \
+    COLUMN("layout", TEXT(sw_json_text(summary, "layout")), "表格格式", "LAYOUT")                  \
+    COLUMN("state", sw_cell_text(sw_str(sw_upload_states[job->state])), "状态", "STATE",           \
+           .formatter = format_state)                                                              \
+    COLUMN("rows", sw_cell_int(job->rows), "行数", "ROWS", SW_FORMAT_NUMBER)                       \
+    COLUMN("stored", sw_cell_int(COUNT(STORED) + COUNT(PENDING)), "存入", "STORED",                \
+           SW_FORMAT_NUMBER)                                                                       \
+    COLUMN("repeated", sw_cell_int(COUNT(REPEATED)), "重复", "REPEATED", SW_FORMAT_NUMBER)         \
+    COLUMN("refused", sw_cell_int(COUNT(REFUSED)), "拒收", "REFUSED", SW_FORMAT_NUMBER)            \
+    COLUMN("import", TEXT(sw_json_text(summary, "import")), "撤回用编号", "IMPORT")                \
+    COLUMN("error", TEXT(job->error), "原因", "ERROR", .is_rare = true)                            \
+    COLUMN("pending", sw_cell_int(COUNT(PENDING)), NULL)                                           \
+    COLUMN("skipped", sw_cell_int(sw_json_int(summary, "skipped")), NULL)                          \
+    COLUMN("size", sw_cell_int(job->size), NULL)                                                   \
+    COLUMN("received", sw_cell_int(job->received), NULL)                                           \
+    COLUMN("confirmed", sw_cell_bool(job->is_confirmed != 0), NULL)                                \
+    COLUMN("is_register", sw_cell_bool(sw_json_is_true(summary, "is_register")), NULL)
+const struct sw_column sw_upload_columns[SW_UPLOAD_COLUMNS] = {ROW(SW_COLUMN)};
+
+void sw_upload_put_columns(struct sw_call *call, struct sw_jw *w, const struct sw_upload_job *job)
+{
+    const struct sw_json *summary = sw_call_parse(call, job->summary);
+
+    sw_members_put(w, sw_upload_columns, (const struct sw_cell[]){ROW(SW_VALUE)},
+                   SW_UPLOAD_COLUMNS);
+}
+
+void sw_upload_put(struct sw_call *call, const struct sw_upload_job *job)
+{
+    struct sw_str remarks = sw_str_trim(sw_json_text(sw_call_parse(call, job->summary), "remarks"));
+    struct sw_str line;
+
+    sw_upload_put_columns(call, &call->w, job);
+    if (job->waiting.n > 0 && job->state < SW_UPLOAD_DONE)
+        sw_jw_member(&call->w, "waiting", job->waiting);
+    sw_jw_list(&call->w, "remarks");
+    while (remarks.n > 0 && sw_str_split(&remarks, '\n', &line))
+        sw_jw_str(&call->w, line);
+    sw_jw_end(&call->w);
+    sw_jw_key(&call->w, "refusals");
+    sw_jw_raw(&call->w, job->refusals.n > 0 ? job->refusals : SW_STR("[]"));
+}
+
+static int by_line(const void *a, const void *b)
+{
+    uint32_t x = ((const struct sw_packet *)a)->line;
+    uint32_t y = ((const struct sw_packet *)b)->line;
+
+    return (x > y) - (x < y);
+}
+
+void sw_upload_list_refusals(struct sw_upload_job *job)
+{
+    struct sw_packet *rows = sw_calloc(REFUSALS_LISTED, sizeof(*rows));
+    struct sw_str rest = sw_buf_view(&job->refused);
+    struct sw_buf text = {0};
+    struct sw_jw w = {.out = &text};
+    size_t n = 0;
+
+    while (n < REFUSALS_LISTED && sw_packet_take(&rest, &rows[n]) == SW_OK)
+        n++;
+    qsort(rows, n, sizeof(*rows), by_line);
+    sw_jw_array(&w);
+    for (size_t i = 0; i < n && text.n < SW_PACKET_MAX / 2; i++) {
+        sw_jw_object(&w);
+        sw_jw_member_int(&w, "line", rows[i].line);
+        sw_jw_member(&w, "reason", rows[i].text);
+        sw_jw_end(&w);
+    }
+    sw_jw_end(&w);
+    job->refusals = sw_buf_move(&text, &job->arena);
+    free(rows);
+}
+
+/* ---- on disk ------------------------------------------------------------------------------ */
+
+struct member {
+    const char *key;
+    size_t offset;
+};
+/* clang-format off */
+#define MEMBER(name)         {#name, offsetof(struct sw_upload_job, name)}
+#define OUTCOME(key, name)   {key, offsetof(struct sw_upload_job, count[SW_OUTCOME_##name])}
+static const struct member texts[] = {
+    MEMBER(sender), MEMBER(key), MEMBER(by), MEMBER(name), MEMBER(feed), MEMBER(folder),
+    MEMBER(error), MEMBER(summary), MEMBER(refusals),
+};
+static const struct member numbers[] = {
+    MEMBER(caller), MEMBER(language), MEMBER(size), MEMBER(received), MEMBER(state), MEMBER(as_of),
+    MEMBER(is_backfill), MEMBER(is_confirmed), MEMBER(created), MEMBER(changed),
+    MEMBER(first_imported), MEMBER(starts), MEMBER(erasures), MEMBER(has_file), MEMBER(rows),
+    OUTCOME("repeated", REPEATED), OUTCOME("stored", STORED), OUTCOME("pending", PENDING),
+    OUTCOME("refused", REFUSED),
+};
+/* clang-format on */
+
+void sw_upload_save(struct sw_uploads *all, const struct sw_upload_job *job)
+{
+    struct sw_buf text = {0};
+    struct sw_jw w = {.out = &text};
+    struct sw_err err;
+
+    sw_jw_object(&w);
+    for (const struct member *m = texts; m < texts + SW_COUNTOF(texts); m++)
+        sw_jw_member(&w, m->key,
+                     *(const struct sw_str *)(const void *)((const char *)job + m->offset));
+    for (const struct member *m = numbers; m < numbers + SW_COUNTOF(numbers); m++)
+        sw_jw_member_int(&w, m->key,
+                         *(const int64_t *)(const void *)((const char *)job + m->offset));
+    sw_jw_end(&w);
+    if (sw_sealed_replace(all, job->id, SW_PART_RECORD, sw_buf_view(&text), &err) != SW_OK)
+        sw_log(SW_LOG_ERROR, "upload", "a record was not saved", "upload=%lld error=\"%s\"",
+               (long long)job->id, err.text);
+    sw_buf_free(&text);
+}
+
+/* Reads the record of the upload `id`. Returns NULL if it is missing or cannot be decrypted. */
+static struct sw_upload_job *load(struct sw_uploads *all, int64_t id)
+{
+    struct sw_upload_job *job = sw_calloc(1, sizeof(*job));
+    struct sw_buf text = {0};
+    struct sw_json *record;
+
+    if (sw_sealed_read_all(all, id, SW_PART_RECORD, &text, NULL) != SW_OK ||
+        sw_json_parse(&job->arena, sw_buf_move(&text, &job->arena), &record, NULL) != SW_OK) {
+        sw_buf_free(&text);
+        sw_arena_free(&job->arena);
+        free(job);
+        return NULL;
+    }
+    job->id = id;
+    for (const struct member *m = texts; m < texts + SW_COUNTOF(texts); m++)
+        *(struct sw_str *)(void *)((char *)job + m->offset) =
+            sw_arena_str(&job->arena, sw_json_text(record, m->key));
+    for (const struct member *m = numbers; m < numbers + SW_COUNTOF(numbers); m++)
+        *(int64_t *)(void *)((char *)job + m->offset) = sw_json_int(record, m->key);
+    return job;
+}
+
+void sw_uploads_load(struct sw_uploads *all)
+{
+    char **paths;
+    size_t n;
+
+    if (sw_file_list(all->folder, "", &paths, &n, NULL) != SW_OK)
+        return;
+    for (size_t i = 0; i < n; i++) {
+        struct sw_upload_job **link = &all->first;
+        int64_t id = strtoll(sw_file_name(paths[i]), NULL, 10);
+        struct sw_upload_job *job;
+
+        all->last_id = id > all->last_id ? id : all->last_id;
+        while (*link != NULL && (*link)->id < id)
+            link = &(*link)->next;
+        if (*link != NULL && (*link)->id == id)
+            continue;
+        job = load(all, id);
+        if (job == NULL) {
+            unlink(paths[i]);
+            continue;
+        }
+        job->next = *link;
+        *link = job;
+    }
+    sw_file_list_free(paths, n);
+}

@@ -1,0 +1,196 @@
+/* uploads.h - files that are being imported, or were imported recently. Private to api/.
+ *
+ *     receiving ─► queued ─► reading ─► ready ─► applying ─► done
+ *                               └─► failed   └─► cancelled
+ *
+ * README.md in this folder explains the design. */
+#ifndef API_UPLOADS_UPLOADS_H
+#define API_UPLOADS_UPLOADS_H
+
+#include <ev.h>
+#include <shouwang/api/call.h>
+#include <shouwang/api/daemon.h>
+#include <shouwang/base/mem.h>
+#include <shouwang/import/parser.h>
+
+enum sw_upload_state {
+    SW_UPLOAD_RECEIVING,
+    SW_UPLOAD_QUEUED,
+    SW_UPLOAD_READING, /* the parser is reading the file; nothing is stored yet */
+    SW_UPLOAD_READY,   /* the dry run is complete; the rows are stored once somebody confirms */
+    SW_UPLOAD_APPLYING,
+    SW_UPLOAD_DONE, /* this state and those after it are final */
+    SW_UPLOAD_FAILED,
+    SW_UPLOAD_CANCELLED
+};
+/* The states' names in the API, indexed by enum sw_upload_state. */
+extern const char *const sw_upload_states[];
+
+/* What became of a row. A row with several events counts under the last outcome in this list that
+ * one of them had. */
+enum sw_row_outcome {
+    SW_OUTCOME_NONE,
+    SW_OUTCOME_REPEATED,
+    SW_OUTCOME_STORED,
+    SW_OUTCOME_PENDING, /* stored, but its household or person is not registered yet */
+    SW_OUTCOME_REFUSED,
+    SW_OUTCOMES
+};
+
+/* One file. All times are in microseconds of the system clock. */
+struct sw_upload_job {
+    struct sw_upload_job *next; /* the next newer upload */
+    struct sw_arena arena;
+    int64_t id;
+    /* who sent the file, and the word by which that sender recognises it */
+    struct sw_str sender, key;
+    struct sw_str by; /* the sender's name, for people */
+    struct sw_str name;
+    struct sw_str feed;       /* the feed or layout that the sender named; may be empty */
+    struct sw_str folder;     /* the inbox folder that held the file; empty for other senders */
+    int64_t caller, language; /* an enum sw_caller_kind and an enum sw_language */
+    int64_t size, received;   /* bytes of the file in all, and so far */
+    int64_t state;            /* an enum sw_upload_state */
+    int64_t as_of;            /* when the table was drawn up; 0 if the sender did not say */
+    int64_t is_backfill;
+    int64_t is_confirmed;
+    int64_t created, changed; /* when the upload began, and when it last made progress */
+    /* when the file was first imported, if a restore lost that import; otherwise 0 */
+    int64_t first_imported;
+    int64_t starts;   /* how often the daemon was started while this file was being worked on */
+    int64_t erasures; /* a digest of the erasures that had been made when the upload began */
+    int64_t has_file; /* the encrypted copy of the file still exists */
+    int64_t rows, count[SW_OUTCOMES];
+    struct sw_str error;    /* why the upload failed */
+    struct sw_str summary;  /* JSON, as in SW_PACKET_SUMMARY; empty before the dry run */
+    struct sw_str refusals; /* JSON array of the first refused rows, with `line` and `reason` */
+    /* The remaining members are not stored. */
+    struct sw_buf refused;       /* SW_PACKET_REFUSED packets for all refused rows so far */
+    size_t parser_refused_bytes; /* how much of `refused` comes from the dry run */
+    sw_time not_before;          /* no attempt to store the rows is made before this time */
+    struct sw_str waiting;       /* why the last attempt to store the rows was put off */
+};
+
+struct sw_uploads {
+    struct sw_api *api;
+    char *folder; /* where the files are kept */
+    struct sw_cipher *cipher;
+    struct sw_upload_job *first; /* all uploads, the oldest first */
+    int64_t last_id;
+    /* the upload that is being read or applied; one at a time, so that files keep their order */
+    struct sw_upload_job *current;
+    struct sw_parsing *parse; /* the running parser process, or NULL */
+    struct sw_apply *apply;   /* the progress of storing the current upload's rows, or NULL */
+    struct sw_source source;
+    SW_ROWS(struct sw_upload_waiter) waiters;
+    ev_timer tick;
+    bool is_stopping;
+};
+
+/* A call that is answered when its upload comes to rest, or after a second at the latest. */
+struct sw_upload_waiter {
+    struct sw_call *call;
+    struct sw_upload_job *job;
+};
+
+/* ---- queue.c ------------------------------------------------------------------------------ */
+
+/* Loads the stored uploads and continues the unfinished ones. Free the result with
+ * sw_uploads_free() after the service is closed. */
+struct sw_uploads *sw_uploads_start(struct sw_api *api);
+/* Stops all work and fails the waiting calls. Unfinished uploads continue at the next start. */
+void sw_uploads_stop(struct sw_uploads *all);
+/* Frees the uploads' memory. Their files stay. */
+void sw_uploads_free(struct sw_uploads *all);
+/* Returns the daemon's uploads, after deleting what has expired or was erased. */
+struct sw_uploads *sw_call_uploads(struct sw_call *call);
+/* Adds a new upload in the state "receiving". The caller fills in what the sender said. */
+struct sw_upload_job *sw_upload_add(struct sw_uploads *all);
+/* Moves an upload to a new state, stores its record, answers the calls that wait for it and starts
+ * the next piece of work. */
+void sw_upload_move(struct sw_uploads *all, struct sw_upload_job *job, enum sw_upload_state state);
+/* Ends an upload as failed, with a copy of `why` as the reason. */
+void sw_upload_fail(struct sw_uploads *all, struct sw_upload_job *job, struct sw_str why);
+/* Ends the storing of the current upload's rows. If `later` is not empty, the service could not
+ * take them for that reason. */
+void sw_upload_applied(struct sw_uploads *all, struct sw_str later);
+/* Writes the upload's record as the call's result. With `waits`, returns SW_STATUS_PENDING while
+ * the daemon is working on it, and finishes the call later. */
+enum sw_status sw_upload_answer(struct sw_call *call, struct sw_upload_job *job, bool waits);
+
+/* ---- record.c ----------------------------------------------------------------------------- */
+
+enum { SW_UPLOAD_COLUMNS = 18 };
+extern const struct sw_column sw_upload_columns[SW_UPLOAD_COLUMNS];
+
+/* Writes the columns of an upload as members of the open JSON object. */
+void sw_upload_put_columns(struct sw_call *call, struct sw_jw *w, const struct sw_upload_job *job);
+/* Writes the columns, remarks and refusals of an upload into the call's result. */
+void sw_upload_put(struct sw_call *call, const struct sw_upload_job *job);
+/* Lists the first refused rows of job->refused in job->refusals, by line. */
+void sw_upload_list_refusals(struct sw_upload_job *job);
+/* Stores an upload's record durably. A failure is logged; the upload goes on in memory. */
+void sw_upload_save(struct sw_uploads *all, const struct sw_upload_job *job);
+/* Loads all records into all->first, and deletes the files that belong to none. */
+void sw_uploads_load(struct sw_uploads *all);
+
+/* ---- files.c ------------------------------------------------------------------------------ */
+
+/* The files of one upload. Each is a series of separately encrypted pieces. */
+enum sw_upload_part {
+    SW_PART_RECORD,
+    SW_PART_FILE,    /* the bytes as they were sent */
+    SW_PART_ROWS,    /* the packets of the dry run, until they are applied */
+    SW_PART_REFUSED, /* the table of refused rows */
+    SW_PARTS
+};
+
+/* An open file of an upload. */
+struct sw_sealed_file {
+    struct sw_uploads *all;
+    int64_t id;
+    enum sw_upload_part part;
+    int fd;
+    off_t at; /* the offset of the next piece */
+};
+
+/* Opens a file of the upload `id` with the flags of open(2): O_RDONLY, or O_WRONLY with O_APPEND or
+ * O_TRUNC. Returns SW_EIO on failure. Close it with sw_sealed_close() in either case. */
+enum sw_code sw_sealed_open(struct sw_sealed_file *f, struct sw_uploads *all, int64_t id,
+                            enum sw_upload_part part, int flags, struct sw_err *err);
+/* Encrypts and appends one piece. Returns SW_EFULL or SW_EIO, and appends nothing, on failure. */
+enum sw_code sw_sealed_append(struct sw_sealed_file *f, struct sw_str piece, struct sw_err *err);
+/* Appends the next piece to `out`. Returns SW_ENOTFOUND at the end of the file, and SW_EBAD if the
+ * file was changed or belongs to another key. */
+enum sw_code sw_sealed_read(struct sw_sealed_file *f, struct sw_buf *out, struct sw_err *err);
+/* Closes the file, if it is open. */
+void sw_sealed_close(struct sw_sealed_file *f);
+/* Replaces a file atomically and durably by one that holds a single piece. */
+enum sw_code sw_sealed_replace(struct sw_uploads *all, int64_t id, enum sw_upload_part part,
+                               struct sw_str piece, struct sw_err *err);
+/* Appends all pieces of a file to `out`. Fails like sw_sealed_open() and sw_sealed_read(). */
+enum sw_code sw_sealed_read_all(struct sw_uploads *all, int64_t id, enum sw_upload_part part,
+                                struct sw_buf *out, struct sw_err *err);
+/* Deletes a file, if it exists. */
+void sw_sealed_delete(struct sw_uploads *all, int64_t id, enum sw_upload_part part);
+
+/* ---- parse.c ------------------------------------------------------------------------------ */
+
+/* Starts the parser process for the current upload. It writes the file `output`: SW_PART_ROWS for
+ * the dry run, which also fills in the upload's summary, rows and refusals, or SW_PART_REFUSED.
+ * `done` is called later with the reason of a failure, or with an empty text. */
+void sw_parsing_start(struct sw_uploads *all, enum sw_upload_part output,
+                      void (*done)(struct sw_uploads *all, struct sw_str error));
+/* Kills the parser process, if there is one, without calling `done`. */
+void sw_parsing_stop(struct sw_uploads *all);
+
+/* ---- apply.c ------------------------------------------------------------------------------ */
+
+/* Returns the source through which the service acknowledges the uploads' events. */
+struct sw_source sw_apply_source(struct sw_uploads *all);
+/* Starts storing the rows of the current upload. sw_upload_applied() is called at the end. */
+void sw_apply_start(struct sw_uploads *all);
+/* Stops storing rows, if that is in progress. Later acknowledgements are ignored. */
+void sw_apply_stop(struct sw_uploads *all);
+
+#endif
