@@ -350,11 +350,6 @@ void sw_call_finish(struct sw_call *call, enum sw_status status)
         (call->status == SW_STATUS_OK && status != SW_STATUS_OK))
         sw_call_seal(call, status);
     sw_call_reveal_result(call);
-    if (call->submission != NULL && status == SW_STATUS_OK) {
-        /* Hold the result back until the audit record of this read is on disk. */
-        sw_submission_start(call->submission);
-        return;
-    }
     if (call->is_workbook && call->api != NULL && call->client != NULL &&
         call->status == SW_STATUS_OK && sw_child_write_workbook(call))
         return;

@@ -165,7 +165,7 @@ void sw_call_reveal_result(struct sw_call *call)
     if (call->is_revealed)
         return;
     call->is_revealed = true;
-    if (call->op->keeps_pseudonyms && call->status == SW_STATUS_OK) {
+    if (call->status == SW_STATUS_OK && call->op->keeps_pseudonyms) {
         add_glossary(call);
     } else if (put_revealed(call, sw_buf_view(&call->out), &out)) {
         sw_buf_free(&call->out);

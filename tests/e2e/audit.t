@@ -38,6 +38,7 @@ is "$(records viewed "select(.data.by | startswith(\"C\")) | select(.subject != 
     "C6:list/audit C6:export/audit C1:case/100 C4:export/cases C4:export/cases" "reads and every export are recorded"
 becomes "C4:list/audit C4:export/audit C6:list/cases C6:case/100 C6:case/100 C1:case/101" \
     "so are refusals, including another area's case" records refused "$line"
+is "$(visit stranger /api/v1/no/such)" 404 "a path that is no operation needs no record"
 
 # ---- the command line ----------------------------------------------------------------------------
 by_wang() { records "$1" "select(.data.by | contains(\"wang\")) | $2"; }
