@@ -350,10 +350,10 @@ void sw_call_finish(struct sw_call *call, enum sw_status status)
         (call->status == SW_STATUS_OK && status != SW_STATUS_OK))
         sw_call_seal(call, status);
     sw_call_reveal_result(call);
+    sw_audit_finished(call);
     if (call->is_workbook && call->api != NULL && call->client != NULL &&
         call->status == SW_STATUS_OK && sw_child_write_workbook(call))
         return;
-    sw_audit_finished(call);
     sw_call_respond(call);
     sw_call_free(call);
 }

@@ -1,5 +1,6 @@
 /* output.c - prints the result of an operation as a table, JSON, CSV or a workbook. */
 #include <shouwang/api/call.h>
+#include <shouwang/base/csv.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/report/text_table.h>
 #include <shouwang/report/xlsx.h>
@@ -75,6 +76,28 @@ static struct sw_text_table *table_of(const struct sw_operation *op, const struc
     return table;
 }
 
+/* Prints the CSV that a handler wrote, and protects each field again. The handler saw pseudonyms
+ * where the text now has long numbers. */
+static void print_own_csv(struct sw_str text, FILE *out)
+{
+    struct sw_csv csv = {.rest = text, .guarded = true};
+    struct sw_arena arena = {0};
+    struct sw_buf line = {0};
+    struct sw_csv_row row;
+
+    fputs("\xef\xbb\xbf", out);
+    while (sw_csv_next(&csv, &arena, &row)) {
+        for (size_t i = 0; i < row.n; i++)
+            sw_csv_put_text(&line, sw_csv_text(row.field[i]), i == 0);
+        sw_buf_cstr(&line, "\r\n");
+        fwrite(line.p, 1, line.n, out);
+        sw_buf_clear(&line);
+        sw_arena_reset(&arena);
+    }
+    sw_buf_free(&line);
+    sw_arena_free(&arena);
+}
+
 void sw_operation_print(const struct sw_operation *op, const struct sw_json *result,
                         enum sw_output output, FILE *out)
 {
@@ -87,6 +110,8 @@ void sw_operation_print(const struct sw_operation *op, const struct sw_json *res
             print_json(row, out);
     } else if (output == SW_OUTPUT_JSON || output == SW_OUTPUT_JSON_LINES) {
         print_json(result, out);
+    } else if (output == SW_OUTPUT_CSV && op->has_own_csv && op->kind == SW_OP_LIST) {
+        print_own_csv(text, out);
     } else if (output == SW_OUTPUT_CSV && op->has_own_csv) {
         fprintf(out, "%.*s", SW_STR_ARG(text));
     } else if (output == SW_OUTPUT_CSV) {

@@ -13,21 +13,23 @@ id,area,name,kind,members_n
 100000123456,610999101201,孙七,unstable,4
 000421,610999101201,周八,unstable,3
 3-12,610999101201,吴九,unstable,12
+610999195001010014,610999101201,郑十,unstable,1
 END
 shouwang import areas.csv 2>import.log && shouwang import households.csv 2>>import.log
-ok $? "three households are registered"
+ok $? "four households are registered"
 
 cells() { "$build/tests/e2e/cells" "$1" | jq -c '.[2:]' | xargs -d '\n'; }
 part() { perl -MIO::Uncompress::Unzip=unzip -e 'unzip $ARGV[0] => "-", Name => $ARGV[1]' "$@"; }
-roll='["户编号","户主","人数"] ["100000123456","=1+1",4] ["000421","=1+1",3] ["3-12","=1+1",12]'
+roll='["户编号","户主","人数"] ["100000123456","=1+1",4] ["000421","=1+1",3] ["3-12","=1+1",12] ["610999195001010014","=1+1",1]'
 
-is "$(shouwang household list --format csv | tail -3 | tr -d '\r' | xargs -d '\n')" \
-    "=\"100000123456\",'=1+1,4 =\"000421\",'=1+1,3 =\"3-12\",'=1+1,12" "CSV guards codes and disarms formulas"
+is "$(shouwang household list --format csv | tail -4 | tr -d '\r' | xargs -d '\n')" \
+    "=\"100000123456\",'=1+1,4 =\"000421\",'=1+1,3 =\"3-12\",'=1+1,12 =\"610999195001010014\",'=1+1,1" \
+    "CSV guards codes and disarms formulas"
 shouwang household list --format xlsx >roll.xlsx
 is "$(cells roll.xlsx)" "$roll" "a workbook has codes as text and counts as numbers"
 sheet=$(part roll.xlsx xl/worksheets/sheet1.xml)
 like "$sheet" 'ySplit="1" topLeftCell="A2" activePane="bottomLeft" state="frozen"' "its heading is frozen"
-like "$sheet" '<col min="1" max="1" width="14.7' "its first column fits twelve digits"
+like "$sheet" '<col min="1" max="1" width="20.7' "its first column fits 18 digits"
 is "$(grep -c '<f[ >]' <<<"$sheet")" 0 "and it has no formula"
 
 fetch() { control -o got.xlsx -w '%{http_code} %{content_type}' "http://localhost/api/v1/$1"; }
