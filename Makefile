@@ -106,6 +106,7 @@ $(simulation): ALL_LDFLAGS += -Wl,--wrap=sw_random
 $(simulation): $(call obj,$(wildcard tests/simulation/*.c)) $(player)
 	$(link) $(LIBS)
 
+sql := $(B)/tests/e2e/sql # lets test scripts query an encrypted database
 $(B)/tests/e2e/%: $(B)/tests/e2e/%.o $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
@@ -227,14 +228,14 @@ help:
 
 demo:
 	@.ci/packages demo
-	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(B)/tests/e2e/sink $(B)/tests/e2e/clock.so
+	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(B)/tests/e2e/sink $(sql) $(B)/tests/e2e/clock.so
 	@tests/demo.sh $(B)
 
 scenarios := $(wildcard tests/scenario/*.scn)
 scripts := $(wildcard tests/e2e/*.t tests/crash/*.t tests/fuzz/*.t)
 fuzz_prog := $(patsubst %.c,$(B)/%,$(wildcard tests/fuzz/*.c))
 test_prog := $(unit_prog) $(scenario) $(simulation) $(B)/tests/e2e/sink $(B)/tests/e2e/listen $(B)/tests/e2e/rogue \
-             $(B)/tests/crash/flaky_gateways $(B)/tests/e2e/kannel $(B)/tests/e2e/clock.so $(other)/shouwangd $(cells) \
+             $(B)/tests/crash/flaky_gateways $(B)/tests/e2e/kannel $(B)/tests/e2e/clock.so $(other)/shouwangd $(cells) $(sql) \
              $(B)/tests/crash/shouwangd $(B)/tests/crash/kill $(fuzz_prog)
 
 slow := tests/e2e/worth.t $(simulation) $(addprefix $(B)/tests/unit/,store_faults year record) \
@@ -272,20 +273,20 @@ golden: $(scenario)
 
 test-peers:
 	@.ci/packages test peers
-	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(cells) $(B)/tests/peers/post_webhook
+	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(cells) $(sql) $(B)/tests/peers/post_webhook
 	cd tests/peers && npm ci --no-fund --no-audit
 	SHOUWANG_BUILD=$(abspath $(B)) prove --timer tests/peers/*.t
 
 test-pages:
 	@.ci/packages test pages
-	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(cells) $(B)/tests/e2e/clock.so
+	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(cells) $(sql) $(B)/tests/e2e/clock.so
 	cd tests/pages && npm ci --no-fund --no-audit
 	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --comments -j2 --exec node tests/pages/*.t.js
 # Regenerates the handbooks' screenshots after a visible change.
 pictures: export HOUSEHOLDS = 18490
 pictures: test-pages
 	for picture in systemd/pages/*.png; do cp $(B)/pages/$${picture##*/} $$picture; done
-bench-pages: all county $(B)/tests/e2e/clock.so
+bench-pages: all county $(sql) $(B)/tests/e2e/clock.so
 	@.ci/packages test pages
 	SHOUWANG_BUILD=$(abspath $(B)) node tests/pages/bench.js
 .PHONY: test-pages pictures bench-pages
@@ -293,11 +294,11 @@ bench-pages: all county $(B)/tests/e2e/clock.so
 # Needs root: builds a Debian system and boots it in a container.
 test-boot:
 	@.ci/packages deb boot
-	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(B)/tests/e2e/clock.so
+	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(sql) $(B)/tests/e2e/clock.so
 	@$(MAKE) -s --no-print-directory deb
 	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --comments tests/boot/boot.t
 
-soak: all county $(addprefix $(B)/tests/,unit/rule_rollback unit/mutants crash/kill crash/shouwangd e2e/sink e2e/clock.so)
+soak: all county $(sql) $(addprefix $(B)/tests/,unit/rule_rollback unit/mutants crash/kill crash/shouwangd e2e/sink e2e/clock.so)
 	$(B)/tests/unit/rule_rollback $${COUNTIES:-3000}
 	MUTANTS=10000 $(B)/tests/unit/mutants
 	KILLS=200 EVENTS=20000 SHOUWANG_BUILD=$(abspath $(B)) tests/crash/kill.t
@@ -316,16 +317,16 @@ soak: simulate
 .PHONY: simulate
 
 soak: soak-endpoints
-soak-endpoints: all
+soak-endpoints: all $(sql)
 	EVENTS=$${EVENTS:-2000000} KILLS=$${KILLS:-20} SHOUWANG_BUILD=$(abspath $(B)) tests/crash/endpoints.t
 .PHONY: soak-endpoints
 
 .PHONY: soak-queue bench-queue
 soak: soak-queue
-soak-queue: all $(B)/tests/crash/flaky_gateways $(B)/tests/e2e/clock.so
+soak-queue: all $(B)/tests/crash/flaky_gateways $(sql) $(B)/tests/e2e/clock.so
 	SHOUWANG_BUILD=$(abspath $(B)) MESSAGES=20000 CHAOS_KILLS=50 tests/crash/chaos.t
 
-bench-queue: all $(B)/tests/e2e/sink $(B)/tests/e2e/clock.so
+bench-queue: all $(B)/tests/e2e/sink $(sql) $(B)/tests/e2e/clock.so
 	SHOUWANG_BUILD=$(abspath $(B)) tests/bench/queue
 
 unit: $(unit_prog)
@@ -412,7 +413,7 @@ bench-smoke: bench bench-rules
 # Loads 106 000 households and a month-end list: reference scenario 10 at full size.
 bench-load:
 	@.ci/packages test
-	@$(MAKE) -s --no-print-directory all
+	@$(MAKE) -s --no-print-directory all $(sql)
 	SHOUWANG_BUILD=$(abspath $(B)) tests/bench/load
 bench-grid:
 	@.ci/packages test bench
@@ -439,7 +440,7 @@ $(B)/tests/worth/live: $(call obj,$(wildcard tests/worth/*.c)) $(B)/libedge.a $(
 	$(link) $(LIBS)
 worth:
 	@.ci/packages test
-	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(worth_prog) $(B)/tests/e2e/clock.so >/dev/null
+	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(worth_prog) $(sql) $(B)/tests/e2e/clock.so >/dev/null
 	@tests/worth/years $(B) $(or $(if $(ABLATION),ablation),$(if $(SCORECARD),scorecard),$(if $(UPGRADE),upgrade),check)
 .PHONY: worth
 

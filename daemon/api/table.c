@@ -28,6 +28,7 @@
     NOUN(N_("Workbench"), audit)                                                                   \
     NOUN(N_("Service"), config)                                                                    \
     NOUN(N_("Service"), db)                                                                        \
+    NOUN(N_("Service"), key)                                                                       \
     NOUN(N_("Service"), kit)                                                                       \
     NOUN(N_("Service"), clock)                                                                     \
     NOUN(N_("Service"), token)                                                                     \

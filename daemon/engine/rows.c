@@ -190,6 +190,7 @@ size_t sw_persisted_shape(size_t table, struct sw_persisted_shape *out)
 
         out->column[i].name = t->column[i].name;
         out->column[i].is_there = t->column[i].is_there;
+        out->column[i].is_sealed = t->column[i].is_sealed;
         out->column[i].household_prefix = is == IS_SUBJECT     ? "household/"
                                           : is == IS_HOUSEHOLD ? ""
                                                                : NULL;

@@ -307,8 +307,9 @@ enum sw_code sw_service_finish_erasure(struct sw_service *p, struct sw_err *err)
     struct sw_err why;
     int64_t seq = 0;
 
-    if (sw_query_open(&q, p->conf.where, &why) == SW_OK &&
-        sw_query_erased(q, 0, note_newest, &seq, &why) == SW_OK && seq > 0 &&
+    if (sw_query_open(&q, p->conf.where, &why) == SW_OK)
+        sw_query_key_file(q, p->conf.key_file);
+    if (q != NULL && sw_query_erased(q, 0, note_newest, &seq, &why) == SW_OK && seq > 0 &&
         collect_households(q, &ids, &why) == SW_OK)
         x = sw_erasure_of_leftovers(p->engine, seq, &ids);
     sw_query_close(q);

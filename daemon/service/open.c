@@ -350,6 +350,19 @@ enum sw_code sw_service_open(struct sw_service **out, const struct sw_service_co
     return SW_OK;
 }
 
+enum sw_code sw_service_rotate_key(struct sw_service *p, struct sw_err *err)
+{
+    enum sw_code rc = sw_key_file_extend(p->conf.key_file, p->conf.where, &p->lease, err);
+
+    if (rc != SW_OK)
+        return rc;
+    p->open->rotates = true;
+    p->open->new_key = p->lease.newest_key;
+    sw_log(SW_LOG_INFO, "store", "the key is rotated", NULL);
+    sw_service_flush_if_sync(p);
+    return sw_service_snapshot_drop(p, err); /* the old key opens it */
+}
+
 /* Commits and acknowledges all inputs taken so far. Gives up if the store cannot write, since
  * senders will offer unacknowledged inputs again. */
 static void finish(struct sw_service *p)

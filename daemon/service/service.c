@@ -55,7 +55,7 @@ void sw_batch_free(struct batch *b)
 static bool has_rows(const struct batch *b)
 {
     return b->inputs.n + b->outbox.n + b->rejected.n + b->identities.n > 0 || b->purges ||
-           b->has_gaps;
+           b->has_gaps || b->rotates;
 }
 
 /* Returns true if the batch has reached its size limit. Rejected inputs are counted separately,
@@ -83,7 +83,7 @@ static void recycle_batch(struct sw_service *p, struct batch *b)
     b->inputs.n = b->outbox.n = b->rejected.n = b->waiters.n = b->tokens.n = b->claimed.n = 0;
     b->bundles.n = b->activations.n = b->gaps.n = b->evaluated.n = b->identities.n = 0;
     b->reserves = 0;
-    b->purges = b->has_gaps = false;
+    b->purges = b->has_gaps = b->rotates = false;
     b->next = p->spare;
     p->spare = b;
 }
@@ -136,6 +136,7 @@ void sw_service_flush(struct sw_service *p)
         .activations = {b->activations.at, b->activations.n},
         .gaps = {b->gaps.at, b->gaps.n},
         .identities = {b->identities.at, b->identities.n},
+        .new_key = b->rotates ? &b->new_key : NULL,
     };
     p->handed_pos = b->commit.new_pos;
     p->with_writer++;

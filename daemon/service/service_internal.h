@@ -44,6 +44,8 @@ struct batch {
     SW_ROWS(struct sw_bundle_row) bundles;
     struct sw_purge purge;
     bool purges;
+    bool rotates; /* the database is to follow the key file to `new_key` */
+    struct sw_cipher_key new_key;
     SW_ROWS(struct sw_activation) activations;
     /* The rows to store that list, for each sender that numbers its events, the sequence numbers
      * that have not arrived. They are filled in just before the commit. */

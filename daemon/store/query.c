@@ -14,6 +14,16 @@ enum { DEFAULT_LIMIT = 100 };
 
 /* ---- connection --------------------------------------------------------------------------- */
 
+static char *key_file_beside(const char *database)
+{
+    const char *dot = strrchr(database, '.');
+    struct sw_buf path = {0};
+
+    if (dot != NULL && strcmp(dot, ".db") == 0)
+        sw_buf_printf(&path, "%.*s.key", (int)(dot - database), database);
+    return path.p;
+}
+
 static enum sw_code open_at(struct sw_query **out, const char *path, bool any, struct sw_err *err)
 {
     struct sw_query *q = sw_calloc(1, sizeof(*q));
@@ -23,7 +33,10 @@ static enum sw_code open_at(struct sw_query **out, const char *path, bool any, s
     q->path = sw_strdup(path);
     q->limit = 30 * SW_SECOND;
     rc = q->backend->open_reader(&q->reader, path, &q->deadline, any ? &q->is_earlier : NULL, err);
-    if (rc != SW_OK) {
+    q->default_key_file = key_file_beside(path);
+    if (rc == SW_OK) {
+        sw_query_key_file(q, NULL);
+    } else {
         sw_query_close(q);
         q = NULL;
     }
@@ -48,6 +61,7 @@ void sw_query_close(struct sw_query *q)
     if (q->reader != NULL)
         q->backend->close_reader(q->reader);
     free(q->path);
+    free(q->default_key_file);
     free(q);
 }
 
@@ -67,7 +81,8 @@ void sw_query_end(struct sw_query *q)
 
 void sw_query_key_file(struct sw_query *q, const char *path)
 {
-    q->key_file = path;
+    q->key_file = path != NULL ? path : q->default_key_file;
+    q->backend->use_key_file(q->reader, q->key_file);
 }
 
 void sw_query_limit(struct sw_query *q, sw_time limit)

@@ -9,11 +9,9 @@ struct sw_query {
     const struct sw_backend *backend;
     void *reader;
     char *path;
-    bool is_earlier;      /* the database's schema version is older than this program's */
-    const char *key_file; /* path of the file with the pseudonym key; NULL if it was not set */
-    /* replay the log with a dummy pseudonym key, because the real one is not needed to test whether
-     * the database loads (sw_query_try_start()) */
-    bool ignores_key;
+    bool is_earlier;        /* the database's schema version is older than this program's */
+    const char *key_file;   /* path of the key file, or NULL */
+    char *default_key_file; /* "NAME.key" for the database "NAME.db"; otherwise NULL */
     sw_time limit;
     /* time (CLOCK_MONOTONIC) at which the running query is aborted; 0 for no limit */
     sw_time deadline;

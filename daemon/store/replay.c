@@ -30,11 +30,11 @@ static enum sw_code fail_meta(const struct sw_query *q, const char *name, struct
 
 /* Reads the key for pseudonyms from the database if it is still stored there, and otherwise from
  * the key file. */
-static enum sw_code read_key(struct sw_query *q, struct sw_hash_key *key, struct sw_err *err)
+static enum sw_code read_key_file(struct sw_query *q, struct sw_key_file *keys, struct sw_err *err)
 {
     char fingerprint[SW_FINGERPRINT_SIZE];
     bool found;
-    enum sw_code rc = read_meta(q, "key", key, sizeof(*key), &found, err);
+    enum sw_code rc = read_meta(q, "key", &keys->county, sizeof(keys->county), &found, err);
 
     if (rc != SW_OK || found)
         return rc;
@@ -43,9 +43,19 @@ static enum sw_code read_key(struct sw_query *q, struct sw_hash_key *key, struct
         return rc;
     if (!found)
         return fail_meta(q, "key", err);
-    if (q->ignores_key)
-        return SW_OK;
-    return sw_key_read(q->key_file, fingerprint, q->path, key, err);
+    return sw_key_read(q->key_file, fingerprint, q->path, keys, err);
+}
+
+/* Fills in the keys of *lease. */
+static enum sw_code read_keys(struct sw_query *q, struct sw_lease *lease, struct sw_err *err)
+{
+    struct sw_key_file keys = {0};
+    enum sw_code rc = read_key_file(q, &keys, err);
+
+    lease->key = keys.county;
+    lease->newest_key = sw_key_file_at(&keys, keys.added.n);
+    sw_key_file_free(&keys);
+    return rc;
 }
 
 /* Compiles the packed rule files of a ruleset that the database stores. Returns NULL with *err set
@@ -95,10 +105,9 @@ static enum sw_code number_rules(struct sw_query *q, struct sw_ruleset *rules, i
 /* Adds the values that were stored since the last call to the engine's directory. */
 static enum sw_code load_identities(struct sw_replay *r)
 {
-    return r->engine == NULL || r->q->ignores_key
-               ? SW_OK
-               : sw_query_identities(r->q, sw_engine_directory(r->engine), &r->last_identity,
-                                     r->err);
+    return r->engine == NULL ? SW_OK
+                             : sw_query_identities(r->q, sw_engine_directory(r->engine),
+                                                   &r->last_identity, r->err);
 }
 
 static void mark_identities(const struct sw_replay *r, struct sw_str text)
@@ -135,19 +144,19 @@ static enum sw_code find_unused_identities(struct sw_replay *r)
 static enum sw_code take_rules(struct sw_replay *r, const struct sw_input *in)
 {
     struct sw_ruleset *rules;
-    struct sw_hash_key key = {0, 0};
+    struct sw_lease lease = {0};
     enum sw_code rc = read_rules(r->q, in->body, &rules, r->err);
 
     if (rc == SW_OK)
         rc = number_rules(r->q, rules, in->seq, r->err);
     if (rc == SW_OK && r->engine == NULL)
-        rc = read_key(r->q, &key, r->err);
+        rc = read_keys(r->q, &lease, r->err);
     if (rc != SW_OK) {
         sw_ruleset_free(rules);
         return rc;
     }
     if (r->engine == NULL) {
-        r->engine = sw_engine_new(key, sw_ruleset_ref(rules));
+        r->engine = sw_engine_new(lease.key, sw_ruleset_ref(rules));
         rc = load_identities(r);
     }
     sw_engine_set_rules(r->engine, rules);
@@ -310,7 +319,7 @@ static enum sw_code load_snapshot(struct sw_replay *r, const char *path)
     if (rc == SW_OK && !found)
         rc = fail_meta(r->q, "id", r->err);
     if (rc == SW_OK)
-        rc = read_key(r->q, &lease.key, r->err);
+        rc = read_keys(r->q, &lease, r->err);
     if (rc == SW_OK)
         rc = sw_snapshot_peek(path, &lease, digest, &seq, r->err);
     if (rc == SW_OK)
@@ -474,11 +483,8 @@ enum sw_code sw_query_engine(struct sw_query *q, const char *snapshot, struct sw
 enum sw_code sw_query_try_start(struct sw_query *q, struct sw_err *err)
 {
     struct sw_replay r = {.q = q, .err = err};
-    enum sw_code rc;
+    enum sw_code rc = sw_replay_county(&r, NULL);
 
-    q->ignores_key = q->key_file == NULL;
-    rc = sw_replay_county(&r, NULL);
-    q->ignores_key = false;
     sw_engine_free(r.engine);
     return rc;
 }

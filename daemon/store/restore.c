@@ -26,29 +26,23 @@ static void keep_first_wrong(void *ctx, const struct sw_discrepancy *wrong)
     keep_first(ctx, wrong->what);
 }
 
-static void take_time(void *ctx, const struct sw_input *in)
-{
-    *(sw_time *)ctx = in->now;
-}
-
 static enum sw_code read_until(struct sw_query *q, sw_time *until, struct sw_err *err)
 {
-    int64_t end;
-    enum sw_code rc = sw_query_pos(q, &end, err);
+    struct sw_store_cursor u = sw_query_scan(q, QUERY_END);
 
-    *until = 0;
-    return rc == SW_OK && end > 0 ? sw_query_input(q, end, take_time, until, err) : rc;
+    *until = sw_cursor_next(&u) && sw_get_int(&u) > 0 ? sw_get_int(&u) : 0;
+    return sw_cursor_end(&u, err);
 }
 
-/* Checks the backup's database pages and the hash chains of its case steps, and sets *until to the
- * time of its newest input. The chains are not checked in a backup from an earlier database
- * version, because they are still in that version's format. */
-static enum sw_code check(struct sw_query *q, sw_time *until, struct sw_err *err)
+/* Checks the backup's pages, and sets *until to the time of its newest input. If `has_key` is set,
+ * it also checks the encrypted values and the hash chains of the steps, unless the backup is from
+ * an earlier version and has them in that version's format. */
+static enum sw_code check(struct sw_query *q, bool has_key, sw_time *until, struct sw_err *err)
 {
     struct sw_buf first = {0};
     enum sw_code rc = sw_query_check(q, keep_first, &first, err);
 
-    if (rc == SW_OK && first.n == 0 && !q->is_earlier)
+    if (rc == SW_OK && first.n == 0 && has_key && !q->is_earlier)
         rc = sw_query_verify(q, NULL, keep_first_wrong, &first, err);
     if (rc == SW_OK && first.n > 0)
         rc = sw_fail(err, SW_EBAD, _("%s is damaged: %s"), q->path, first.p);
@@ -65,7 +59,7 @@ enum sw_code sw_backup_check(const char *path, sw_time *until, struct sw_err *er
 
     if (rc != SW_OK)
         return rc;
-    rc = check(q, until, err);
+    rc = check(q, false, until, err);
     sw_query_close(q);
     return rc;
 }
@@ -100,8 +94,8 @@ struct restoring {
     const struct sw_restore *r;
     struct sw_restore_done *out;
     char fingerprint[SW_FINGERPRINT_SIZE];
-    /* the backup's pseudonym key, if the caller named a file for it (sw_restore.key) */
-    struct sw_hash_key key;
+    /* the contents of the backup's key file */
+    struct sw_key_file keys;
 };
 
 static enum sw_code find_key(struct restoring *s, struct sw_query *q, struct sw_err *err)
@@ -113,14 +107,14 @@ static enum sw_code find_key(struct restoring *s, struct sw_query *q, struct sw_
 
     if (rc != SW_OK)
         return rc;
+    sw_query_key_file(q, r->key != NULL ? r->key : r->key_file);
     if (r->key != NULL)
-        return sw_key_read(r->key, s->fingerprint, r->backup, &s->key, err);
+        return sw_key_read(r->key, s->fingerprint, r->backup, &s->keys, err);
     if (access(r->key_file, F_OK) != 0 && errno == ENOENT) {
         s->out->no_key = !holds_key;
         return SW_OK;
     }
-    rc = sw_key_read(r->key_file, s->fingerprint, r->backup, &s->key, &why);
-    explicit_bzero(&s->key, sizeof(s->key));
+    rc = sw_key_read(r->key_file, s->fingerprint, r->backup, &s->keys, &why);
     return rc == SW_OK ? rc
                        : sw_fail(err, rc, _("%s; name the backup's own with --key FILE"), why.text);
 }
@@ -130,7 +124,7 @@ static enum sw_code find_key(struct restoring *s, struct sw_query *q, struct sw_
 static enum sw_code put_key(struct restoring *s, struct sw_err *err)
 {
     const struct sw_restore *r = s->r;
-    struct sw_hash_key there;
+    struct sw_key_file there = {0};
     struct sw_buf aside = {0};
     enum sw_code rc = SW_OK;
 
@@ -139,10 +133,10 @@ static enum sw_code put_key(struct restoring *s, struct sw_err *err)
     sw_buf_printf(&aside, "%s.%s", r->key_file, r->suffix);
     if (sw_key_read(r->key_file, s->fingerprint, r->backup, &there, NULL) != SW_OK)
         rc = sw_file_set_aside(r->key_file, aside.p, &s->out->kept_key, err);
-    explicit_bzero(&there, sizeof(there));
+    sw_key_file_free(&there);
     sw_buf_free(&aside);
     if (rc == SW_OK)
-        rc = sw_key_store(r->key_file, s->fingerprint, &s->key, err);
+        rc = sw_key_store(r->key_file, &s->keys, err);
     return rc == SW_OK ? sw_file_inherit_owner(r->key_file, 0600, r->database, err) : rc;
 }
 
@@ -156,9 +150,9 @@ static enum sw_code make(void *ctx, const char *copy, struct sw_err *err)
     enum sw_code rc = sw_query_open_any(&q, s->r->backup, err);
 
     if (rc == SW_OK)
-        rc = check(q, &s->out->until, err);
-    if (rc == SW_OK)
         rc = find_key(s, q, err);
+    if (rc == SW_OK)
+        rc = check(q, !s->out->no_key, &s->out->until, err);
     if (rc == SW_OK)
         rc = q->backend->copy(q->reader, copy, s->r->now, err);
     sw_query_close(q);
@@ -174,6 +168,6 @@ enum sw_code sw_restore(const struct sw_restore *r, struct sw_restore_done *out,
 
     *out = (struct sw_restore_done){0};
     rc = SW_BACKEND->replace(r->database, r->suffix, make, &s, &out->kept, err);
-    explicit_bzero(&s.key, sizeof(s.key));
+    sw_key_file_free(&s.keys);
     return rc;
 }

@@ -1,14 +1,15 @@
 /* snapshot.c - the format of the snapshot file, and how it is written and read.
  *
- *     header | block | sum | block | sum | …       each block has BLOCK bytes; the last is shorter
+ *     header | block | block | …       each block seals BLOCK bytes; the last is shorter
  *
- * Each block's checksum is seeded with the previous one, and the first with the header's database
- * id and position. Blocks from another snapshot or in another order therefore fail the check. The
- * header is written last and holds the length. A block fits in the CPU's cache, so checksumming it
- * right after reading it needs no extra memory access. */
+ * A block's context (base/seal.h) is the header's random id and the block's offset, so blocks from
+ * another snapshot or in another order cannot be unsealed. The header is written last and holds the
+ * length. A block fits in the CPU's cache, so decrypting it right after reading it needs no extra
+ * memory access. */
 #include "checksum.h"
 #include <errno.h>
 #include <fcntl.h>
+#include <shouwang/base/crypt.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
@@ -18,13 +19,11 @@
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
-#include <sys/uio.h>
 #include <unistd.h>
 
 enum {
-    VERSION = 1,
+    VERSION = 2, /* version 1 was not encrypted */
     BLOCK = 256 << 10,
-    SUM = sizeof(uint64_t),
     WRITE_BEHIND = 32, /* number of blocks after which writeback to disk is started */
 };
 
@@ -33,12 +32,13 @@ struct head {
     char magic[8];
     uint32_t version, block;
     int64_t seq;
-    uint64_t length;   /* bytes of content, without the header and the checksums */
+    uint64_t length;   /* bytes of content, without the header and what sealing adds */
     char database[32]; /* id of the database that this snapshot was taken from */
     char rules[64];    /* digest of the ruleset that was active when the snapshot was taken */
+    uint64_t id;       /* random; distinguishes this snapshot from all others */
     uint64_t sum;
 };
-_Static_assert(sizeof(struct head) == 136, "the head is written as it is");
+_Static_assert(sizeof(struct head) == 144, "the head is written as it is");
 
 static const char magic[8] = {'S', 'W', 's', 'n', 'a', 'p', '\r', '\n'};
 
@@ -47,11 +47,14 @@ static uint64_t head_sum(const struct head *h)
     return sw_checksum(VERSION, h, offsetof(struct head, sum));
 }
 
-/* Returns the seed of the first block's checksum. The header's own checksum cannot be used, because
- * it is not yet known when that block is written. */
-static uint64_t first_seed(const struct head *h)
+static struct sw_cipher *cipher_of(const struct sw_lease *lease)
 {
-    return sw_checksum((uint64_t)h->seq, h->database, sizeof(h->database));
+    struct sw_cipher_key key = sw_key_derive(
+        (struct sw_str){(const char *)lease->newest_key.bytes, SW_KEY_SIZE}, "snapshot");
+    struct sw_cipher *c = sw_cipher_new(&key);
+
+    explicit_bzero(&key, sizeof(key));
+    return c;
 }
 
 static char *temporary(const char *path)
@@ -79,10 +82,9 @@ static enum sw_code fail_errno(const char *path, struct sw_err *err)
 
 struct sink {
     int fd;
-    /* buffer for one block of the snapshot and its checksum (BLOCK + SUM bytes) */
-    unsigned char *block;
-    size_t n; /* bytes used in `block` */
-    uint64_t length, sum;
+    struct sw_cipher *cipher;
+    struct sw_buf block, sealed; /* one block before and after sealing */
+    uint64_t id, length;
     off_t at; /* current offset in the file */
     /* file offset up to which the kernel has been asked to start writing the snapshot to disk */
     off_t synced;
@@ -93,16 +95,19 @@ struct sink {
 
 static bool write_block(struct sink *s)
 {
-    if (s->n == 0)
+    const uint64_t context[] = {s->id, s->length};
+
+    if (s->block.n == 0)
         return true;
-    s->sum = sw_checksum(s->sum, s->block, s->n);
-    memcpy(s->block + s->n, &s->sum, SUM);
-    s->rc = sw_file_write_all(s->fd, s->block, s->n + SUM, s->err);
+    sw_buf_clear(&s->sealed);
+    sw_cipher_seal(s->cipher, (struct sw_str){(const char *)context, sizeof(context)},
+                   sw_buf_view(&s->block), &s->sealed);
+    s->rc = sw_file_write_all(s->fd, s->sealed.p, s->sealed.n, s->err);
     if (s->rc != SW_OK)
         return false;
-    s->length += s->n;
-    s->at += (off_t)(s->n + SUM);
-    s->n = 0;
+    s->length += s->block.n;
+    s->at += (off_t)s->sealed.n;
+    sw_buf_clear(&s->block);
     /* Start writeback early, so that the final fsync does not delay the log's own fsync for
      * seconds. */
     if (s->at - s->synced >= (off_t)WRITE_BEHIND * BLOCK) {
@@ -118,13 +123,12 @@ static bool put(void *ctx, const void *bytes, size_t n)
     const unsigned char *p = bytes;
 
     while (n > 0) {
-        size_t fits = BLOCK - s->n < n ? BLOCK - s->n : n;
+        size_t fits = BLOCK - s->block.n < n ? BLOCK - s->block.n : n;
 
-        memcpy(s->block + s->n, p, fits);
-        s->n += fits;
+        sw_buf_put(&s->block, p, fits);
         p += fits;
         n -= fits;
-        if (s->n == BLOCK && !write_block(s))
+        if (s->block.n == BLOCK && !write_block(s))
             return false;
     }
     return true;
@@ -136,6 +140,7 @@ static void make_head(struct head *h, const struct sw_engine *e, int64_t seq,
     const char *rules = sw_ruleset_digest(sw_engine_rules(e));
 
     *h = (struct head){.version = VERSION, .block = BLOCK, .seq = seq};
+    sw_random(&h->id, sizeof(h->id));
     memcpy(h->magic, magic, sizeof(magic));
     memcpy(h->database, lease->id, sizeof(h->database));
     memcpy(h->rules, rules, strnlen(rules, sizeof(h->rules)));
@@ -146,7 +151,7 @@ static void make_head(struct head *h, const struct sw_engine *e, int64_t seq,
 static enum sw_code write_to(struct sink *s, struct head *h, const struct sw_engine *e)
 {
     s->at = s->synced = (off_t)sizeof(*h);
-    s->sum = first_seed(h);
+    s->id = h->id;
     if (lseek(s->fd, (off_t)sizeof(*h), SEEK_SET) < 0)
         return fail_errno("lseek", s->err);
     if (!sw_engine_save(e, h->seq, put, s) || !write_block(s))
@@ -159,20 +164,25 @@ static enum sw_code write_to(struct sink *s, struct head *h, const struct sw_eng
 }
 
 /* Creates the temporary file, with the same permissions as the database, and allocates the
- * buffer. */
-static enum sw_code open_sink(struct sink *s, const char *tmp, struct sw_err *err)
+ * cipher and the buffers. */
+static enum sw_code open_sink(struct sink *s, const char *tmp, const struct sw_lease *lease,
+                              struct sw_err *err)
 {
     *s = (struct sink){.fd = open(tmp, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0640), .err = err};
     if (s->fd < 0)
         return fail_errno(tmp, err);
-    s->block = sw_malloc(BLOCK + SUM);
+    s->cipher = cipher_of(lease);
+    sw_buf_reserve(&s->block, BLOCK);
+    sw_buf_reserve(&s->sealed, BLOCK + SW_SEAL_OVERHEAD);
     return SW_OK;
 }
 
 static void close_sink(struct sink *s)
 {
     close(s->fd);
-    free(s->block);
+    sw_cipher_free(s->cipher);
+    sw_buf_free(&s->block);
+    sw_buf_free(&s->sealed);
 }
 
 enum sw_code sw_snapshot_write(const char *path, const struct sw_engine *e, int64_t seq,
@@ -181,7 +191,7 @@ enum sw_code sw_snapshot_write(const char *path, const struct sw_engine *e, int6
     char *tmp = temporary(path);
     struct head h;
     struct sink s;
-    enum sw_code rc = open_sink(&s, tmp, err);
+    enum sw_code rc = open_sink(&s, tmp, lease, err);
 
     if (rc == SW_OK) {
         make_head(&h, e, seq, lease);
@@ -231,7 +241,7 @@ pid_t sw_snapshot_fork(const char *path, const struct sw_engine *e, int64_t seq,
     struct head h;
     struct sink s;
 
-    if (open_sink(&s, tmp, err) != SW_OK)
+    if (open_sink(&s, tmp, lease, err) != SW_OK)
         goto out;
     make_head(&h, e, seq, lease);
     child = fork();
@@ -262,11 +272,11 @@ enum sw_code sw_snapshot_publish(const char *path, struct sw_err *err)
 
 struct source {
     int fd;
-    /* buffer for one block of the snapshot and its checksum (BLOCK + SUM bytes) */
-    unsigned char *block;
-    size_t n, at;  /* bytes in `block`, and how many of them have been consumed */
-    uint64_t left; /* bytes of content not yet read from the file */
-    uint64_t sum;
+    const struct head *head;
+    struct sw_cipher *cipher;
+    struct sw_buf sealed, block; /* one block before and after unsealing */
+    size_t at;                   /* bytes of `block` that have been consumed */
+    uint64_t done;               /* bytes of content that have been read from the file */
     bool damaged;
 };
 
@@ -285,61 +295,43 @@ static bool read_all(int fd, unsigned char *p, size_t n)
     return true;
 }
 
-/* Reads the next block of `n` bytes into `to`, and its checksum into the end of `s->block`. Returns
- * false if reading fails or the checksum is wrong. */
-static bool read_block(struct source *s, unsigned char *to, size_t n)
+/* Reads and unseals the next block. Returns false at the end of the file, and also sets s->damaged
+ * if the block cannot be read or was changed. */
+static bool read_block(struct source *s)
 {
-    struct iovec part[2] = {{to, n}, {s->block + BLOCK, SUM}};
-    ssize_t got = readv(s->fd, part, 2);
-    size_t done = got < 0 ? 0 : (size_t)got;
-    uint64_t sum;
+    const uint64_t context[] = {s->head->id, s->done};
+    uint64_t left = s->head->length - s->done;
+    size_t n = left < BLOCK ? (size_t)left : BLOCK;
 
-    /* If readv() returned less than was asked for, read the rest of the block and of its
-     * checksum. */
-    if (done < n && !read_all(s->fd, to + done, n - done))
+    if (n == 0 || s->damaged)
         return false;
-    done = done > n ? done - n : 0;
-    if (!read_all(s->fd, s->block + BLOCK + done, SUM - done))
-        return false;
-    s->sum = sw_checksum(s->sum, to, n);
-    memcpy(&sum, s->block + BLOCK, SUM);
-    s->left -= n;
-    return sum == s->sum;
+    sw_buf_clear(&s->block);
+    s->at = 0;
+    s->done += n;
+    s->sealed.n = n + SW_SEAL_OVERHEAD;
+    s->damaged =
+        !read_all(s->fd, (unsigned char *)s->sealed.p, s->sealed.n) ||
+        !sw_cipher_unseal(s->cipher, (struct sw_str){(const char *)context, sizeof(context)},
+                          sw_buf_view(&s->sealed), &s->block);
+    return !s->damaged;
 }
 
-static size_t next_length(const struct source *s)
-{
-    return s->left < BLOCK ? (size_t)s->left : BLOCK;
-}
-
-/* Supplies `n` verified bytes to the engine's loader. Whole blocks are read directly into the
- * destination, without a copy. Returns false if the file is damaged or too short. */
+/* Supplies `n` verified bytes to the engine's loader. Returns false if the file is damaged or too
+ * short. */
 static bool get(void *ctx, void *bytes, size_t n)
 {
     struct source *s = ctx;
     unsigned char *p = bytes;
 
-    while (n > 0 && !s->damaged) {
-        size_t take = s->n - s->at < n ? s->n - s->at : n;
-        size_t next = next_length(s);
+    while (n > 0 && (s->at < s->block.n || read_block(s))) {
+        size_t take = s->block.n - s->at < n ? s->block.n - s->at : n;
 
-        if (take > 0) {
-            memcpy(p, s->block + s->at, take);
-            s->at += take;
-        } else if (next == 0) {
-            break;
-        } else if (n >= next) {
-            s->damaged = !read_block(s, p, next);
-            take = next;
-        } else {
-            s->damaged = !read_block(s, s->block, next);
-            s->n = next;
-            s->at = 0;
-        }
+        memcpy(p, s->block.p + s->at, take);
+        s->at += take;
         p += take;
         n -= take;
     }
-    return n == 0 && !s->damaged;
+    return n == 0;
 }
 
 static enum sw_code fail_unusable(const char *path, const char *why, struct sw_err *err)
@@ -350,7 +342,17 @@ static enum sw_code fail_unusable(const char *path, const char *why, struct sw_e
 /* Returns the size in bytes that a file with this header must have. */
 static uint64_t file_length(const struct head *h)
 {
-    return sizeof(*h) + h->length + (h->length + BLOCK - 1) / BLOCK * SUM;
+    return sizeof(*h) + h->length + (h->length + BLOCK - 1) / BLOCK * SW_SEAL_OVERHEAD;
+}
+
+/* Deletes a snapshot of an earlier version, which is not encrypted, and any unfinished one. */
+static void remove_plain(const char *path)
+{
+    char *tmp = temporary(path);
+
+    unlink(tmp);
+    unlink(path);
+    free(tmp);
 }
 
 static enum sw_code check_head(const char *path, int fd, const struct head *h,
@@ -358,6 +360,8 @@ static enum sw_code check_head(const char *path, int fd, const struct head *h,
 {
     struct stat st;
 
+    if (memcmp(h->magic, magic, sizeof(magic)) == 0 && h->version < VERSION)
+        remove_plain(path);
     if (memcmp(h->magic, magic, sizeof(magic)) != 0 || h->version != VERSION || h->block != BLOCK)
         return fail_unusable(path, _("it is of another version"), err);
     if (h->sum != head_sum(h) || fstat(fd, &st) != 0 || (uint64_t)st.st_size != file_length(h))
@@ -415,13 +419,15 @@ struct sw_engine *sw_snapshot_load(const char *path, const struct sw_lease *leas
     if (open_source(path, lease, &s.fd, &h, err) != SW_OK)
         return NULL;
     posix_fadvise(s.fd, 0, 0, POSIX_FADV_SEQUENTIAL);
-    s.block = sw_malloc(BLOCK + SUM);
-    s.left = h.length;
-    s.sum = first_seed(&h);
+    s.head = &h;
+    s.cipher = cipher_of(lease);
+    sw_buf_reserve(&s.sealed, BLOCK + SW_SEAL_OVERHEAD);
     e = sw_engine_load(lease->key, rules, seq, get, &s, err);
     if (e == NULL && s.damaged)
         fail_unusable(path, _("it is damaged"), err);
-    free(s.block);
+    sw_cipher_free(s.cipher);
+    sw_buf_free(&s.sealed);
+    sw_buf_free(&s.block);
     close(s.fd);
     return e;
 }

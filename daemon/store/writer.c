@@ -137,10 +137,10 @@ static void do_housekeeping(struct sw_writer *w)
     struct sw_err err = {0};
     enum sw_code rc;
 
-    w->idled = true;
     pthread_mutex_unlock(&w->lock);
     rc = w->backend->idle(w->handle, &err);
     pthread_mutex_lock(&w->lock);
+    w->idled = rc != SW_EBUSY;
     if (rc == SW_EUNKNOWN) {
         w->found = err;
         wake_loop(w);

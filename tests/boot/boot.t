@@ -261,14 +261,14 @@ collapse 4 610999100201-0004
 wait_for has_text 1 "红色预警.*0004)"
 passes $? "and alerts go out"
 
-database() { inside "systemctl stop shouwangd; sqlite3 /var/lib/shouwang/shouwang.db 'PRAGMA user_version$1'"; }
-version=$(database "")
-database "=99"
+database=/var/lib/shouwang/shouwang.db
+inside "systemctl stop shouwangd; mv $database $database.kept
+    sqlite3 $database 'PRAGMA application_id = $((0x53576462)); PRAGMA user_version = 99'; chown shouwang: $database"
 ! inside 'systemctl start shouwangd' >/dev/null
 passes $? "a database of a later version is refused"
 like "$(inside 'journalctl -u shouwangd -p err --no-pager -n 20')" "版本是 99" "with the reason, among the errors"
 inside 'systemctl stop shouwangd'
-database "=$version"
+inside "mv $database.kept $database"
 
 # ---- removal -------------------------------------------------------------------------------------
 

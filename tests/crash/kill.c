@@ -9,6 +9,7 @@
  *   - every acknowledged event is in the log, and no event is there twice;
  *   - cases and messages equal those of the undisturbed run;
  *   - every message reached its gateway, and a repeated message has the same id and text. */
+#include "../plain_db.h"
 #include "../tap.h"
 #include <dirent.h>
 #include <errno.h>
@@ -20,7 +21,6 @@
 #include <shouwang/intake/publisher.h>
 #include <shouwang/store/record.h>
 #include <signal.h>
-#include <sqlite3.h>
 #include <stdatomic.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
@@ -299,15 +299,15 @@ static void forget_answers(void)
 
 /* ---- checking the results ----------------------------------------------------------------- */
 
-static sqlite3 *open_database(const struct trial *t)
+static struct sw_db open_database(const struct trial *t)
 {
-    char path[400];
-    sqlite3 *db;
+    char path[2][400];
+    struct sw_db db;
 
-    path_in(path, t, "data/shouwang.db");
-    if (sqlite3_open_v2(path, &db, SQLITE_OPEN_READONLY, NULL) != SQLITE_OK)
+    path_in(path[0], t, "data/shouwang.db");
+    path_in(path[1], t, "data/shouwang.key");
+    if (plain_open_views(&db, path[0], path[1], NULL) != SW_OK)
         die("database");
-    sqlite3_busy_timeout(db, TAP_PATIENCE * 1000);
     return db;
 }
 
@@ -354,8 +354,10 @@ static const char steps_sql[] = "SELECT number, kind, actor, text FROM step "
 
 static void compare(struct trial *a, struct trial *b, const char *sql, const char *name)
 {
-    sqlite3 *da = open_database(a);
-    sqlite3 *db = open_database(b);
+    struct sw_db open_a = open_database(a);
+    sqlite3 *da = open_a.handle;
+    struct sw_db open_b = open_database(b);
+    sqlite3 *db = open_b.handle;
     struct sw_buf ta = {0};
     struct sw_buf tb = {0};
     struct sw_str ra;
@@ -383,8 +385,8 @@ static void compare(struct trial *a, struct trial *b, const char *sql, const cha
     }
     sw_buf_free(&ta);
     sw_buf_free(&tb);
-    sqlite3_close(da);
-    sqlite3_close(db);
+    sw_db_close(&open_a);
+    sw_db_close(&open_b);
 }
 
 /* Returns the event id in a line of the stream, or an empty string if the line is malformed. */
@@ -399,7 +401,8 @@ static struct sw_str id_of(struct sw_arena *arena, const char *text)
 
 static void check_log(struct trial *t)
 {
-    sqlite3 *db = open_database(t);
+    struct sw_db open_t = open_database(t);
+    sqlite3 *db = open_t.handle;
     struct sw_buf out = {0};
     struct sw_arena arena = {0};
     sqlite3_stmt *st;
@@ -413,8 +416,6 @@ static void check_log(struct trial *t)
                  0, "no event is in the log twice");
     is_int_named(query_number(db, "SELECT max(seq) - count(*) FROM event"), 0,
                  "the log has no holes");
-    sqlite3_close(db);
-    db = open_database(t);
     sqlite3_exec(db,
                  "CREATE TEMP TABLE ids AS SELECT json_extract(body, '$.id') AS id FROM event "
                  "WHERE kind = 1; CREATE INDEX temp.by_id ON ids (id)",
@@ -434,7 +435,7 @@ static void check_log(struct trial *t)
     }
     sqlite3_finalize(st);
     is_int_named(missing, 0, "every acknowledged event is in the log");
-    sqlite3_close(db);
+    sw_db_close(&open_t);
     sw_arena_free(&arena);
     sw_buf_free(&out);
 }
@@ -442,7 +443,8 @@ static void check_log(struct trial *t)
 /* Checks the deliveries that the sink recorded. Each message id must always have the same text. */
 static void check_deliveries(struct trial *t)
 {
-    sqlite3 *db = open_database(t);
+    struct sw_db open_t = open_database(t);
+    sqlite3 *db = open_t.handle;
     struct sw_arena arena = {0};
     struct sw_buf text = {0};
     struct sw_str rest;
@@ -488,7 +490,7 @@ static void check_deliveries(struct trial *t)
     note("%lld messages, %lld deliveries",
          (long long)query_number(db, "SELECT count(*) FROM message"),
          (long long)query_number(db, "SELECT count(*) FROM sent"));
-    sqlite3_close(db);
+    sw_db_close(&open_t);
     sw_buf_free(&text);
     sw_arena_free(&arena);
 }
@@ -497,10 +499,11 @@ static void check_deliveries(struct trial *t)
 static bool wait_delivered(struct trial *t)
 {
     for (int i = 0; i < TAP_PATIENCE * 10; i++) {
-        sqlite3 *db = open_database(t);
+        struct sw_db open_t = open_database(t);
+        sqlite3 *db = open_t.handle;
         int64_t waiting = query_number(db, "SELECT count(*) FROM message WHERE state <> 2");
 
-        sqlite3_close(db);
+        sw_db_close(&open_t);
         if (waiting == 0)
             return true;
         usleep(100000);

@@ -23,7 +23,7 @@ closed() { [ "$(db "select count(*) from cases where number = 100 and outcome = 
 settled() { [ "$(db "select count(*) from message where state <> 2")" = 0 ]; }
 token=欧阳雪梅
 traces() { # lists the files that contain a trace, including the marks and the lock file
-    grep -rlaE "欧阳雪梅|H100421|P770001|31415|$token" "$work/data" | sort | tr '\n' ' '
+    files_with "欧阳雪梅|H100421|P770001|31415|$token" | sort | tr '\n' ' '
 }
 erase() { shouwang person erase "$@" --by 孙主任 --reason 本人书面申请; }
 
@@ -44,7 +44,6 @@ like "$(traces)" "shouwang.db" "they are in the database"
 figures=$(shouwang figures --by village --csv)
 
 # An unloadable row simulates any damage that an erasure might leave behind.
-change_db() { sqlite3 "$work/data/shouwang.db" "$1"; }
 change_db "insert into receiver (cadre) values ('nobody')"
 like "$(erase household/H100421 2>&1)" "nothing was erased" "an erasure after which the county cannot be loaded is refused"
 is "$(db "select household from cases where number = 100")" H100421 "it changes nothing"
@@ -52,7 +51,7 @@ like "$(bill b-4 H100422 P2 1)" "1 stored" "and the service goes on"
 like "$(shouwang verify)" "could not start" "verify finds what would stop the next start"
 sqlite3 "$work/data/shouwang.db" ".backup $work/unloadable.db"
 shouwang verify "$work/unloadable.db" >/dev/null
-is $? 1 "also in a copy, without its key"
+is $? 1 "also in a copy"
 change_db "delete from receiver where cadre = 'nobody'"
 
 letter=$(erase household/H100421 2>&1)
@@ -104,15 +103,15 @@ for i in 1 2 3 4 5 6 7 8; do
     stop_daemon KILL
     start_daemon
     wait "$order" || erase "household/$id" >/dev/null 2>&1 # an unanswered command fails; repeat it
-    grep -rqa "$id" "$work/data" && break
+    [ -n "$(files_with "$id")" ] && break
 done
-is "$i$(grep -rla H88800 "$work/data")" 8 "killed at any moment, it is done in the end"
+is "$i$(files_with H88800)" 8 "killed at any moment, it is done in the end"
 shouwang verify >/dev/null
 ok $? "and the record is whole"
 
 # Earlier versions freed database pages without zeroing them.
 stop_daemon
-sqlite3 "$work/data/shouwang.db" "pragma secure_delete = off; create table junk (a); insert into junk
+change_db "pragma secure_delete = off; create table junk (a); insert into junk
     select printf('%.3000c欧阳雪梅', 'x') from event; drop table junk; drop table forgotten; pragma user_version = 11" >/dev/null
 like "$(traces)" "shouwang.db" "what was deleted long ago is still in the file"
 start_daemon

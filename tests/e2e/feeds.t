@@ -167,7 +167,8 @@ cp "$work/first-layout.yaml" "$work/rules/feeds/医保局.yaml"
 month_end "$rows" KS >"$work/医保局5月.csv"
 shouwang import "$work/医保局5月.csv" 2>"$work/import.txt" &
 tool=$!
-wait_for sh -c "[ \$(sqlite3 -readonly '$work/data/shouwang.db' \"select count(*) from event where body like '%KS%' or seq > $((rows + 2000))\") -gt 0 ]"
+has_begun() { [ "$(db "select count(*) from event where body like '%KS%' or seq > $((rows + 2000))")" -gt 0 ]; }
+wait_for has_begun
 kill -9 "$daemon_pid"
 wait "$daemon_pid" 2>/dev/null
 start_daemon

@@ -67,18 +67,18 @@ mv "$work/kept" "$key"
 again "with its own it goes on"
 
 # ---- a database of an earlier version ------------------------------------------------------------
-put_key() { sqlite3 "$base" "insert into meta values ('key', x'$1')"; }
+put_key() { change_db "insert into meta values ('key', x'$1')"; }
 columns() { sqlite3 "$base" "select name from pragma_table_info('cases') where cid >= 15"; } # since version 8
-put_key "$kept" && sqlite3 "$base" "delete from meta where name = 'key_print'; alter table part drop column n_outage;
+put_key "$kept" && change_db "delete from meta where name = 'key_print'; alter table part drop column n_outage;
     alter table part drop column n_restored; alter table part drop column n_program;
     alter table step drop column content; alter table task drop column unseen;
     alter table message drop column rank; pragma user_version = 5; drop table county; delete from own_event"
-for column in $(columns); do sqlite3 "$base" "alter table cases drop column $column"; done
+for column in $(columns); do change_db "alter table cases drop column $column"; done
 rm "$key"
 again "the key is taken out of an old database"
 is "$(cat "$key") $(meta)" "$kept id key_print" "into the file"
 is "$(places "$work"/data/shouwang*)" "$key " "and stays nowhere else"
-put_key "$kept" && sqlite3 "$base" "delete from meta where name = 'key_print'"
+put_key "$kept" && change_db "delete from meta where name = 'key_print'"
 printf 0011 >"$key.new"
 again "killed when the file was there: it is the same key"
 is "$(cat "$key") $(meta)" "$kept id key_print" "and the database lets go of it"

@@ -144,7 +144,13 @@ in_url() { # in_url dlr|mo: prints the callback URL of gateway sms for delivery 
 }
 call_in() { curl -fs "$(in_url "$1")?$2" >/dev/null; } # call_in dlr|mo QUERY
 sqlite3() { command sqlite3 -cmd ".timeout ${patience}000" "$@"; } # waits for the daemon's locks
-db() { sqlite3 -readonly "$work/data/shouwang.db" "$1"; }
+sql() { "$build/tests/e2e/sql" "$1" "$work/data/shouwang.key" "${@:2}"; } # sql read|write|dump DATABASE [SQL]
+db() { sql read "$work/data/shouwang.db" "$1"; }
+files_with() { # files_with REGEX: lists the data files that contain it, also in an encrypted column
+    grep -rlaE "$1" "$work/data"
+    if sql dump "$work/data/shouwang.db" | grep -aE "$1" >/dev/null; then echo "$work/data/shouwang.db"; fi
+}
+change_db() { sql write "$work/data/shouwang.db" "$1"; }
 
 # unpack BACKUP FOLDER [KIT]: opens a backup with the ordinary tools, by default with the machine's kit.
 unpack() { mkdir -p "$2" && age -d -i "${3:-$work/data-backup/recovery-kit.txt}" "$1" | tar -x -I zstd -C "$2"; }

@@ -120,7 +120,7 @@ shouwang queue list --json >>"$work/output.txt" 2>&1
 shouwang status --json >>"$work/output.txt"
 curl -s "http://127.0.0.1:$http_port/metrics" >>"$work/output.txt"
 shouwang explain H100421 >>"$work/output.txt"
-db "select body from event" >>"$work/output.txt"
+sql dump "$work/data/shouwang.db" >>"$work/output.txt"
 is "$(none_in "$work"/output.txt)" 0 "nothing in the CLI's output"
 is "$(none_in "$work"/daemon.log)" 0 "nothing in the log"
 is "$(none_in "$work"/data/shouwang*)" 0 "nothing in the database and its WAL"

@@ -150,7 +150,7 @@ shouwang verify "$work/copy.db" >/dev/null
 is $? 0 "a copy is as good"
 spoil() { # spoil SQL NAME: checks that the change is detected and the step is named
     cp "$work/data/shouwang.db" "$work/copy.db"
-    sqlite3 "$work/copy.db" "$1"
+    sql write "$work/copy.db" "$1"
     out=$(shouwang verify "$work/copy.db" 2>&1)
     is $? 1 "$2"
 }

@@ -15,7 +15,7 @@ refund() { refund_event "$@" | shouwang publish - 2>&1; } # refund ID AMOUNT
 start_daemon
 shouwang import "$work/county"
 for i in $(seq 1 40); do refund_event "old-$i" "31415.$((10 + i))"; done | shouwang publish -
-like "$(grep -la 31415 "$work"/data/shouwang.*)" shouwang.db "refunds are in the log"
+like "$(files_with 31415)" shouwang.db "refunds are in the log"
 old() { db "select count(*) from event where body like '%31415%'"; }
 clock $((430 * 86400))
 wait_for shouwang clock confirm
@@ -29,7 +29,7 @@ ok $? "memory forgets them, too"
 like "$(refund old-1 1.5)" "1 stored, 0 known already" "an id of theirs is a new one"
 like "$(refund old-1 1.5)" "1 known already" "once"
 like "$(refund new-1 27182.81)" "1 known already" "what came meanwhile is known"
-is_nowhere() { ! grep -qa 31415 "$work"/data/shouwang.*; }
+is_nowhere() { [ -z "$(files_with 31415)" ]; }
 wait_for is_nowhere # the snapshot is rewritten in the background
 ok $? "no file has them"
 is "$(status_of '.county | .households, .persons' | tr '\n' ' ')" "2 2 " "everybody is still registered"

@@ -4,7 +4,6 @@
 . "$(dirname "$0")/lib.sh"
 . "$top/tests/e2e/pages.sh"
 
-change_db() { sqlite3 "$work/data/shouwang.db" "$1"; }
 pages_config
 start_daemon
 pages_county
@@ -21,7 +20,7 @@ like "$(shouwang verify)" "could not start" "a row like those of 0.2.0 damages t
 start_daemon
 ok $? "the service starts all the same"
 like "$(cat "$work/daemon.log")" "an unfinished erasure was completed" "and says what it did"
-is "$(grep -rla H100422 "$work/data")" "" "nothing of the household is left"
+is "$(files_with H100422)" "" "nothing of the household is left"
 is "$(db "select household, state from cases")" "H100421|open" "other cases are untouched"
 shouwang verify >/dev/null
 ok $? "verify is content"

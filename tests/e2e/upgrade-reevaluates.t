@@ -29,7 +29,7 @@ later() { # later DAYS: sets the clock that many days after the last day of the 
 }
 keep() { rm -rf "$work/$1" && cp -r "$work/data" "$work/$1"; } # keep NAME: saves the data
 back() { rm -rf "$work/data" && cp -r "$work/$1" "$work/data"; }
-ask() { sqlite3 -readonly "$work/$1/shouwang.db" "$2"; } # ask NAME SQL: queries saved data
+ask() { sql read "$work/$1/shouwang.db" "$2"; } # ask NAME SQL: queries saved data
 evaluated() { [ "$(db "select program like '% 9.%' and program_since is null and not rules_changed from county")" = 1 ]; }
 passed() { # checks that the engine has caught up with today
     [ "$(status_of .county.judging) $(db "select today = julianday('$today') - 2440587.5 and not outage from county")" = "false 1" ]
@@ -61,7 +61,7 @@ wait_for evaluated
 ok $? "another program re-evaluates every household"
 is "$(db "select $same from cases where number <= $last")" "$(ask ordinary "select $same from cases")" \
     "each case keeps its number, household, state, outcome and owner"
-is "$(sqlite3 "$work/data/shouwang.db" "attach '$work/ordinary/shouwang.db' as was;
+is "$(db "attach '$work/ordinary/shouwang.db' as was;
     select count(*) from cases c join was.cases w using (number) where (c.due, c.level) is not (w.due, w.level)
     and number not in (select number from step where seq > $pos and kind = 'risen')")" 0 \
     "no deadline and no level moves without a step"
@@ -89,7 +89,7 @@ for changes in 150 100 200 250 300; do # disk operations before the power fails
     SW_FAULT=cut:$changes start_daemon
     wait_for is_cut_or_evaluated
     has_ended "$daemon_pid" || stop_daemon KILL
-    half=$(sqlite3 "$work/data/shouwang.db" "select count(*) from step, county where seq > $pos and rules_changed")
+    half=$(db "select count(*) from step, county where seq > $pos and rules_changed")
     [ "$half" -gt 0 ] && break
 done
 [ "$half" -gt 0 ]
@@ -126,12 +126,12 @@ start_daemon
 set -- $(db "select number, owner from cases where state = 'open' and number <= $last limit 1" | tr '|' ' ')
 phone=$(db "select json_extract(body, '$.data.phone') from event where body like '%registry.cadre%' and body like '%cadre/$2\"%'")
 call_in mo "id=after&from=$phone&text=$1%202%20%E5%B7%B2%E7%9C%8B"
-is "$(sqlite3 "$work/data/shouwang.db" "attach '$work/evaluated/shouwang.db' as was;
+is "$(db "attach '$work/evaluated/shouwang.db' as was;
     select number, c.state from cases c join was.cases w using (number) where c.state <> w.state")" "$1|helped" \
     "an answer by number moves that case and no other"
 later 1
 wait_for passed
-is "$(sqlite3 "$work/data/shouwang.db" "attach '$work/evaluated/shouwang.db' as was;
+is "$(db "attach '$work/evaluated/shouwang.db' as was;
     select number from was.notice where waits = 'storm' and number not in (select number from notice where waits = 'storm')
     except select number from step where kind = 'cause' and seq > (select pos from was.part)")" "" \
     "a day later all is held still for which nothing new came"

@@ -77,7 +77,7 @@ moves() { # moves NAME NUMBER: checks that a reply moves that case and no other
 
 take 0.2.0
 number=$(db "select min(number) from cases where state = 'open' and level = 'orange'")
-sqlite3 "$work/data/shouwang.db" "update cases set due = $new_year, deadline = $new_year where number = $number"
+change_db "update cases set due = $new_year, deadline = $new_year where number = $number"
 start_daemon
 has_moved() { [ "$(db "select due from cases where number = $number")" != "$new_year" ]; }
 wait_for has_moved
@@ -95,6 +95,7 @@ for name in 0.2.0 65e5d55 tables 3f42a21; do
     open=$(db "select number from cases where state = 'open' and owner <> '' order by number limit 2" | tr '\n' ' ')
     set -- $open
     goes_on "$name"
+    is "$(grep -rla 'registry.cadre' "$work/data")" "" "$name: no file holds the log in plain text any more"
     for head in $noted; do
         shouwang verify --head "$head" >/dev/null
         is $? 0 "$name: the record is as it was, and the end noted at step ${head%:*} is met"
@@ -149,7 +150,7 @@ done
 take a491a24
 refuses a491a24 "a past that this program would have decided otherwise" "3 of 3"
 take 65e5d55
-sqlite3 "$work/data/shouwang.db" "update cases set household = (select household from cases where number = 101)
+change_db "update cases set household = (select household from cases where number = 101)
     where number = 100"
 refuses 65e5d55 "a case of another household" "1 of $(db "select count(*) from cases")"
 done_testing

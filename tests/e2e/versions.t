@@ -171,7 +171,7 @@ start_daemon
 # ---- a database of an earlier version ------------------------------------------------------------
 before=$(history '"\(.number) \(.digest) \(.input) \(.at) \(.version)"')
 stop_daemon
-sqlite3 "$work/data/shouwang.db" "drop table activation; pragma user_version = 11"
+change_db "drop table activation; pragma user_version = 11"
 start_daemon
 is "$(history '"\(.number) \(.digest) \(.input) \(.at) \(.version)"')" "$before" "has its history from the log"
 stop_daemon

@@ -98,6 +98,16 @@ void do_restore(struct play *p, struct sw_str *word, size_t n)
     while (sw_service_pass_time(p->service)) {}
 }
 
+void do_rotate(struct play *p, struct sw_str *word, size_t n)
+{
+    struct sw_err err;
+
+    (void)word;
+    (void)n;
+    if (sw_service_rotate_key(p->service, &err) != SW_OK)
+        bail(p, err.text);
+}
+
 void do_release(struct play *p, struct sw_str *word, size_t n)
 {
     (void)word;

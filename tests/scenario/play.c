@@ -1,6 +1,7 @@
 /* play.c - the commands and expectations of the scenario language: see play.h. */
 #include "play.h"
 #include "../../daemon/store/query_internal.h"
+#include "../plain_db.h"
 #include "../tap.h"
 #include "../unit/service_help.h"
 #include "warning.h"
@@ -86,6 +87,7 @@ void open_service(struct play *p)
         .backend = &sw_backend_sqlite,
         .where = p->database,
         .marks = play_path(p, "s.marks", p->marks),
+        .key_file = play_path(p, "s.key", p->key_file),
         .snapshot = is_cached ? p->snapshot : NULL,
         .hooks = {p, on_now, claim_none, on_message, keep_change, NULL, on_fatal},
         .rules = sw_ruleset_ref(p->ruleset),
@@ -1583,8 +1585,24 @@ static size_t count_words(const char *path, const struct sw_str *word, size_t n)
     return found;
 }
 
-/* expect gone WORD …: the words appear nowhere in the database, its write-ahead log, the snapshot
- * or a fresh backup. expect there WORD …: they appear in the database or its log. */
+/* Returns how many of the words appear in the encrypted columns of the database. */
+static size_t count_encrypted_words(struct play *p, const struct sw_str *word, size_t n)
+{
+    struct sw_buf text = {0};
+    struct sw_db db;
+    size_t found = 0;
+
+    if (plain_open_views(&db, p->database, p->key_file, NULL) != SW_OK || !plain_dump(&db, &text))
+        bail(p, "the database cannot be decrypted");
+    sw_db_close(&db);
+    for (size_t i = 0; i < n; i++)
+        found += text.n > 0 && memmem(text.p, text.n, word[i].p, word[i].n) != NULL;
+    sw_buf_free(&text);
+    return found;
+}
+
+/* expect gone WORD …: the words appear nowhere in the decrypted database, its write-ahead log, the
+ * snapshot or a fresh backup. expect there WORD …: they appear in the database or its log. */
 static bool expect_gone(struct play *p, struct sw_str *word, size_t n)
 {
     char path[2][300];
@@ -1595,6 +1613,7 @@ static bool expect_gone(struct play *p, struct sw_str *word, size_t n)
     snprintf(path[0], sizeof(path[0]), "%s-wal", p->database);
     snprintf(path[1], sizeof(path[1]), "%s-backup", p->database);
     found = count_words(p->database, word + 2, n - 2) + count_words(path[0], word + 2, n - 2);
+    found += count_encrypted_words(p, word + 2, n - 2);
     if (sw_str_is(word[1], "there"))
         return found >= n - 2;
     if (sw_query_open(&q, p->database, &err) != SW_OK || sw_query_backup(q, path[1], &err) != SW_OK)
@@ -1690,23 +1709,18 @@ static const struct {
     size_t least;
     void (*run)(struct play *p, struct sw_str *word, size_t n);
 } commands[] = {
-    {"gateway", 2, do_gateway},     {"backup", 1, do_backup},
-    {"restore", 1, do_restore},     {"release", 1, do_release},
-    {"upgrade", 1, do_upgrade},     {"rollback", 1, do_rollback},
-    {"fault", 5, do_fault},         {"table", 3, do_table},
-    {"event", 3, do_event},         {"area", 3, do_register},
-    {"household", 2, do_register},  {"person", 3, do_register},
-    {"cadre", 3, do_register},      {"team", 3, do_register},
-    {"assignment", 3, do_register}, {"pass", 2, do_pass},
-    {"until", 2, do_pass},          {"reply", 3, do_reply},
-    {"crash", 1, do_crash},         {"rules", 2, do_reload},
-    {"expect", 2, do_expect},       {"down", 2, do_down},
-    {"back", 2, do_back},           {"amend", 4, do_amend},
-    {"absence", 3, do_register},    {"act", 4, do_act},
-    {"accept", 3, do_decide},       {"decline", 2, do_decide},
-    {"drop", 2, do_drop},           {"fate", 3, do_delivery_status},
-    {"import", 2, do_import},       {"confirm", 1, do_confirm},
-    {"warning", 3, do_warning},     {"retract", 2, do_retract},
+    {"gateway", 2, do_gateway},      {"backup", 1, do_backup},    {"restore", 1, do_restore},
+    {"release", 1, do_release},      {"upgrade", 1, do_upgrade},  {"rollback", 1, do_rollback},
+    {"rotate", 1, do_rotate},        {"fault", 5, do_fault},      {"table", 3, do_table},
+    {"event", 3, do_event},          {"area", 3, do_register},    {"household", 2, do_register},
+    {"person", 3, do_register},      {"cadre", 3, do_register},   {"team", 3, do_register},
+    {"assignment", 3, do_register},  {"pass", 2, do_pass},        {"until", 2, do_pass},
+    {"reply", 3, do_reply},          {"crash", 1, do_crash},      {"rules", 2, do_reload},
+    {"expect", 2, do_expect},        {"down", 2, do_down},        {"back", 2, do_back},
+    {"amend", 4, do_amend},          {"absence", 3, do_register}, {"act", 4, do_act},
+    {"accept", 3, do_decide},        {"decline", 2, do_decide},   {"drop", 2, do_drop},
+    {"fate", 3, do_delivery_status}, {"import", 2, do_import},    {"confirm", 1, do_confirm},
+    {"warning", 3, do_warning},      {"retract", 2, do_retract},
 };
 
 /* ---- lines -------------------------------------------------------------------------------- */

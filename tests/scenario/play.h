@@ -30,7 +30,7 @@ struct type_count {
 
 struct play {
     const char *file, *rules;
-    char folder[64], database[80], marks[PATH_SIZE];
+    char folder[64], database[80], marks[PATH_SIZE], key_file[PATH_SIZE];
     char *snapshot;  /* path; NULL: no snapshot is kept, as after kill -9 */
     unsigned starts; /* every third start ignores the snapshot, so the next finds an older one */
     bool is_cached;  /* the service was started with the snapshot */
@@ -91,6 +91,7 @@ void remove_folder(const char *path);
 /* Each of these plays the scenario line of the same name. */
 void do_gateway(struct play *p, struct sw_str *word, size_t n);
 void do_backup(struct play *p, struct sw_str *word, size_t n);
+void do_rotate(struct play *p, struct sw_str *word, size_t n);
 void do_restore(struct play *p, struct sw_str *word, size_t n);
 void do_release(struct play *p, struct sw_str *word, size_t n);
 void do_upgrade(struct play *p, struct sw_str *word, size_t n);

@@ -650,6 +650,15 @@ static void report_backup_trouble(struct generator *g)
     emit(g, "event backup.trouble backup/county by=shouwang reason=%s\n", PICK(g, troubles));
 }
 
+/* Rotates the key. In a third of the cases the power fails meanwhile. */
+static void rotate_key(struct generator *g)
+{
+    if (one_in(g, 3))
+        emit(g, "fault cut %d rotate\n", one_in(g, 2) ? 1 : 5);
+    else
+        emit(g, "rotate\n");
+}
+
 static void fail_disk(struct generator *g)
 {
     static const char *const faults[] = {"write", "sync", "full", "cut"};
@@ -721,6 +730,7 @@ static const struct {
     {crash, 2},
     {upgrade, 1},
     {back_up_or_restore, 3},
+    {rotate_key, 2},
     {fail_disk, 2},
     {change_gateway, 2},
     {handle_dead_letters, 2},

@@ -448,6 +448,7 @@ static void check_restart(const struct view *v)
         .backend = &sw_backend_sqlite,
         .where = copy[0],
         .marks = copy[2],
+        .key_file = p->key_file,
         .snapshot = p->line % 2 == 0 ? copy[3] : NULL,
         .hooks = {p, on_now, claim_none, keep_message, keep_change, NULL, bail_out},
         .rules = sw_ruleset_ref(p->ruleset)};

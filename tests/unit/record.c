@@ -2,7 +2,9 @@
  * any removed, added, moved or truncated step. The same log gives the same steps however it is
  * batched. The text of steps can be erased without breaking either hash chain. */
 #include "../../daemon/store/sqlite/sqlite.h"
+#include "../plain_db.h"
 #include "service_help.h"
+#include "store/query_internal.h"
 #include "store_fixture.h"
 #include <ev.h>
 #include <shouwang/base/json.h>
@@ -128,6 +130,13 @@ static struct found verify_query(struct sw_query *q, const struct sw_record_head
     return f;
 }
 
+static void leave_as_it_is(sqlite3_context *call, int n, sqlite3_value **arg)
+{
+    (void)n;
+    sqlite3_result_value(call, arg[1]);
+}
+
+/* Opens the copy, which is stored decrypted: the chains must hold against somebody with the key. */
 static struct sw_query *open_copy(void)
 {
     struct sw_query *q = NULL;
@@ -137,6 +146,9 @@ static struct sw_query *open_copy(void)
         note("%s", err.text);
         exit(2);
     }
+    for (int n = 2; n <= 3; n++)
+        sqlite3_create_function(((struct sw_db *)q->reader)->handle, "unseal", n, SQLITE_UTF8, NULL,
+                                leave_as_it_is, NULL, NULL);
     return q;
 }
 
@@ -162,18 +174,29 @@ static struct sw_record_head head_of(const char *path)
     return head;
 }
 
+static struct sw_db connection;
 static sqlite3 *copy; /* a writable copy of the database to tamper with */
+
+static void decrypt_copy(void)
+{
+    if (plain_open(&connection, copy_path, NULL, SQLITE_OPEN_READWRITE, NULL) != SW_OK ||
+        sw_db_exec(&connection, "PRAGMA synchronous = OFF; PRAGMA foreign_keys = OFF", NULL) !=
+            SW_OK ||
+        sw_store_apply_to_sealed(&connection, "unseal", NULL) != SW_OK)
+        exit(2);
+    copy = connection.handle;
+}
 
 static void fresh_copy(void)
 {
     char command[2000];
 
-    sqlite3_close(copy);
+    sw_db_close(&connection);
     snprintf(command, sizeof(command), "rm -f '%s'* && cp '%s' '%s'", copy_path, db_path,
              copy_path);
-    if (system(command) != 0 || sqlite3_open(copy_path, &copy) != SQLITE_OK)
+    if (system(command) != 0)
         exit(2);
-    sqlite3_exec(copy, "PRAGMA synchronous = OFF; PRAGMA foreign_keys = OFF;", NULL, NULL, NULL);
+    decrypt_copy();
 }
 
 static bool spoil(const char *sql)
@@ -470,8 +493,9 @@ static void test_one_batch(void)
     void *h = NULL;
 
     fresh_copy();
-    sqlite3_close(copy);
-    copy = NULL;
+    snprintf(sql, sizeof(sql), "VACUUM INTO '%s.many'", db_path);
+    ok(sqlite3_exec(copy, sql, NULL, NULL, NULL) == SQLITE_OK);
+    sw_db_close(&connection);
     is_int(sw_backend_sqlite.open(&h, db_path, &lease, &err), SW_OK);
     is_int(sw_backend_sqlite.read_log(h, 0, refold_input, &r, &err), SW_OK);
     sw_backend_sqlite.close(h);
@@ -491,15 +515,16 @@ static void test_one_batch(void)
     sw_ruleset_free(rules);
     sw_buf_free(&packed);
     is_int(head_of(copy_path).steps, head_of(db_path).steps);
-    ok(sqlite3_open(copy_path, &copy) == SQLITE_OK);
-    snprintf(sql, sizeof(sql), "ATTACH '%s' AS many", db_path);
+    decrypt_copy();
+    snprintf(sql, sizeof(sql), "ATTACH '%s.many' AS many", db_path);
     ok(sqlite3_exec(copy, sql, NULL, NULL, NULL) == SQLITE_OK);
     is_int_named(ask("SELECT count(*) FROM (SELECT " STEP " FROM many.step EXCEPT SELECT " STEP
                      " FROM main.step)"),
                  0, "one batch gives the steps that many gave");
     is_int_named(ask("SELECT count(*) FROM main.cases JOIN many.cases USING (salt)"), 0,
                  "each database has salts of its own");
-    is_int(ask("SELECT count(DISTINCT salt) FROM main.cases WHERE length(salt) = 16"), 2);
+    is_int(ask("SELECT count(DISTINCT salt) FROM main.cases WHERE length(CAST(salt AS BLOB)) = 16"),
+           2);
     is_int(look(NULL, false).n, 0);
     sw_engine_free(r.engine);
     sw_effects_free(&r.fx);
@@ -744,15 +769,14 @@ static void test_go_on(void)
 
     fresh_copy();
     steps = (size_t)ask("SELECT count(*) FROM step WHERE number = 100");
-    sqlite3_close(copy);
-    ok(sqlite3_open(db_path, &copy) == SQLITE_OK && spoil(FORGET));
+    is_int(plain_edit(db_path, NULL, FORGET, NULL), SW_OK);
     p = open_service();
     push_event(p, "medical.bill", "household/H1",
                "{\"person\":\"P1\",\"kind\":\"inpatient\",\"self_paid\":30000}");
     sw_service_close(p);
     fresh_copy();
     ok((size_t)ask("SELECT count(*) FROM step WHERE number = 100") > steps);
-    is_int(ask("SELECT length(salt) FROM cases WHERE number = 100"), SW_SALT_SIZE);
+    is_int(ask("SELECT length(CAST(salt AS BLOB)) FROM cases WHERE number = 100"), SW_SALT_SIZE);
     f = look(NULL, false);
     ok_named(f.n == steps && f.blank == steps, "new steps of it are chained with a new salt");
 }
@@ -811,6 +835,6 @@ int main(void)
     test_forget();
     test_go_on();
     test_cut_off();
-    sqlite3_close(copy);
+    sw_db_close(&connection);
     return done_testing();
 }

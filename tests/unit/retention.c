@@ -1,10 +1,10 @@
 /* Tests retention. A county runs for three years and retains events for one. The database must stop
  * growing, a start must read no more in the third year than in the second, and each start must give
  * the same state. */
+#include "../plain_db.h"
 #include "service_help.h"
 #include "store_fixture.h"
 #include <shouwang/base/date.h>
-#include <sqlite3.h>
 
 enum { HOUSEHOLDS = 40, A_DAY = 12, YEARS = 3 };
 
@@ -135,17 +135,12 @@ static void trace(struct sw_service *p, const char *kind)
 
 static int64_t ask(const char *sql)
 {
-    sqlite3 *db;
-    sqlite3_stmt *stmt;
+    struct sw_db db;
     int64_t out = -1;
 
-    if (sqlite3_open_v2(db_path, &db, SQLITE_OPEN_READONLY, NULL) == SQLITE_OK &&
-        sqlite3_prepare_v2(db, sql, -1, &stmt, NULL) == SQLITE_OK) {
-        if (sqlite3_step(stmt) == SQLITE_ROW)
-            out = sqlite3_column_int64(stmt, 0);
-        sqlite3_finalize(stmt);
-    }
-    sqlite3_close(db);
+    if (plain_open_views(&db, db_path, NULL, NULL) == SW_OK)
+        (void)sw_db_query_int(&db, sql, &out, NULL);
+    sw_db_close(&db);
     return out;
 }
 
@@ -167,12 +162,9 @@ static enum sw_code scrub(void)
 
 static void test_scrub(void)
 {
-    sqlite3 *db;
-
     is_int_named(scrub(), SW_OK, "the gaps that retention leaves in the log are no damage");
-    sqlite3_open(db_path, &db);
-    sqlite3_exec(db, "UPDATE trace SET person = CAST(x'ff' AS TEXT)", NULL, NULL, NULL);
-    sqlite3_close(db);
+    is_int(plain_edit(db_path, NULL, "UPDATE trace SET subject = CAST(x'ff' AS TEXT)", NULL),
+           SW_OK);
     is_int_named(scrub(), SW_EUNKNOWN, "damage in a table of a later version is found");
 }
 

@@ -1,5 +1,6 @@
 /* Tests the SQLite backend: reading back commits, write ownership, and rejected files. */
 #include "../../daemon/store/sqlite/sqlite.h"
+#include "../plain_db.h"
 #include "store_fixture.h"
 #include <fcntl.h>
 #include <sys/wait.h>
@@ -22,7 +23,9 @@ static int64_t ask(const char *sql)
     struct sw_err err;
     int64_t answer = -1;
 
-    if (sw_db_open(&db, db_path, SQLITE_OPEN_READWRITE, NULL, 0, &err) == SW_OK) {
+    if ((strncmp(sql, "SELECT", 6) == 0
+             ? plain_open_views(&db, db_path, NULL, &err)
+             : plain_open(&db, db_path, NULL, SQLITE_OPEN_READWRITE, &err)) == SW_OK) {
         (void)sw_db_query_int(&db, sql, &answer, &err);
         sw_db_close(&db);
     }
@@ -265,7 +268,7 @@ static void test_rejected_are_bounded(void)
 /* Only the newest 64 MiB of large rejected inputs are retained, even across reopening. */
 static void test_rejected_bytes(void)
 {
-    enum { ROWS = 100, LARGE = 65536, KEPT = (64 << 20) / LARGE };
+    enum { ROWS = 100, LARGE = 65536, KEPT = (64 << 20) / (LARGE + SW_STORED_OVERHEAD) };
     static struct sw_rejected_row row[ROWS];
     static char body[LARGE];
     struct sw_commit c = {0};
@@ -362,7 +365,7 @@ static void test_lock_dies_with_its_owner(void)
 
 static const char *const to_next[] = {
     "ALTER TABLE cases ADD COLUMN village TEXT NOT NULL DEFAULT '';\n",
-    "UPDATE cases SET village = place;\n", NULL};
+    "UPDATE cases SET village = unseal('cases.place', place);\n", NULL};
 static const char *const to_after[] = {"CREATE TABLE later (id INTEGER PRIMARY KEY) STRICT;\n",
                                        NULL};
 static const char *const broken[] = {"CREATE TABLE half (id INTEGER PRIMARY KEY) STRICT;\n",

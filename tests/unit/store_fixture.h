@@ -59,18 +59,19 @@ static inline void remove_database(void)
  * the previous batch's row. The second stays empty; it exists because the case query reads it. */
 __attribute__((weak)) size_t sw_persisted_shape(size_t table, struct sw_persisted_shape *out)
 {
-    static const struct sw_persisted_shape shapes[] = {{"thing",
-                                                        3,
-                                                        1,
-                                                        {{"id", SW_CELL_INT, false, NULL},
-                                                         {"word", SW_CELL_TEXT, false, NULL},
-                                                         {"share", SW_CELL_REAL, false, NULL}}},
-                                                       {"notice",
-                                                        3,
-                                                        1,
-                                                        {{"id", SW_CELL_INT, false, NULL},
-                                                         {"number", SW_CELL_INT, false, NULL},
-                                                         {"waits", SW_CELL_TEXT, false, NULL}}}};
+    static const struct sw_persisted_shape shapes[] = {
+        {"thing",
+         3,
+         1,
+         {{"id", SW_CELL_INT, false, false, NULL},
+          {"word", SW_CELL_TEXT, false, true, NULL},
+          {"share", SW_CELL_REAL, false, false, NULL}}},
+        {"notice",
+         3,
+         1,
+         {{"id", SW_CELL_INT, false, false, NULL},
+          {"number", SW_CELL_INT, false, false, NULL},
+          {"waits", SW_CELL_TEXT, false, false, NULL}}}};
 
     if (table >= SW_COUNTOF(shapes))
         return 0;

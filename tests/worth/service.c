@@ -1,12 +1,12 @@
 /* service.c - runs the daemon for a simulated county; see service.h. */
 #include "service.h"
+#include "../plain_db.h"
 #include <ev.h>
 #include <fcntl.h>
 #include <shouwang/delivery/http.h>
 #include <shouwang/intake/publisher.h>
 #include <shouwang/web/httpd.h>
 #include <signal.h>
-#include <sqlite3.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/prctl.h>
@@ -27,7 +27,7 @@ static struct {
     struct sw_http *http;
     struct sw_publisher *publisher;
     const char *port; /* path of the socket that takes replies */
-    sqlite3 *db;
+    struct sw_db db;
     sqlite3_stmt *texts, *matter;
     int64_t last_text, made, arrived, replies;
     struct sw_err err;
@@ -126,7 +126,7 @@ static sqlite3_stmt *prepared(const char *sql)
 {
     sqlite3_stmt *q = NULL;
 
-    must(sqlite3_prepare_v2(s.db, sql, -1, &q, NULL) == SQLITE_OK, sql);
+    must(sqlite3_prepare_v2(s.db.handle, sql, -1, &q, NULL) == SQLITE_OK, sql);
     return q;
 }
 
@@ -232,9 +232,8 @@ void service_start(const char *build, const char *folder, const char *rules, sw_
     for (; access(s.port, F_OK) != 0; usleep(10000))
         must(s.pid > 0 && waitpid(s.pid, NULL, WNOHANG) == 0, "starting the daemon");
     open_publisher(history);
-    must(sqlite3_open_v2(path_of("shouwang.db"), &s.db, SQLITE_OPEN_READONLY, NULL) == SQLITE_OK,
+    must(plain_open_views(&s.db, path_of("shouwang.db"), path_of("shouwang.key"), NULL) == SW_OK,
          "opening the database");
-    sqlite3_busy_timeout(s.db, PATIENCE * 1000);
     s.texts = prepared("select id, number, kind, receiver, body from message where id > ?");
     s.matter = prepared("select household, state, level, owner from cases where number = ?");
 }
@@ -245,7 +244,7 @@ void service_stop(void)
 
     sqlite3_finalize(s.texts);
     sqlite3_finalize(s.matter);
-    sqlite3_close(s.db);
+    sw_db_close(&s.db);
     sw_publisher_close(s.publisher);
     sw_http_free(s.http);
     sw_httpd_stop(s.gateway);

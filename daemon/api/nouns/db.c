@@ -2,12 +2,10 @@
 #include "db.h"
 #include "api/backups.h"
 #include "config/config.h"
-#include <errno.h>
 #include <shouwang/base/file.h>
 #include <shouwang/report/local_time.h>
 #include <shouwang/report/proof.h>
 #include <stdlib.h>
-#include <unistd.h>
 
 enum { SHOWN_MAX = 20, PROOF_MAX = 64 << 20 };
 
@@ -102,24 +100,38 @@ static void put_erased(void *ctx, const struct sw_erased_row *r)
     sw_jw_end(&w);
 }
 
-/* Reports any problem in the database that would prevent the daemon from starting. If this account
- * may not read `key_file`, which holds the pseudonym key, everything except that key is checked. */
-static void check_start(struct verification *v, struct sw_query *q, const char *key_file)
+/* Reports a check that could not be made. It counts like a discrepancy, so that success always
+ * means that everything was checked. */
+static void not_checked(struct verification *v, const char *why)
 {
-    struct sw_err err;
+    on_damage(v, sw_arena_printf(&v->call->arena, _("not checked: %s"), why));
+}
 
-    if (key_file != NULL && access(key_file, R_OK) != 0 && errno == EACCES)
-        key_file = NULL;
-    sw_query_key_file(q, key_file);
-    if (sw_query_try_start(q, &err) != SW_OK)
+/* Runs the checks that need the key: the encrypted values, the hash chains, the log if asked, and
+ * whether the daemon could start. */
+static enum sw_code check_contents(struct verification *v, struct sw_query *q,
+                                   const struct sw_record_head *noted, struct sw_err *err)
+{
+    struct sw_err why;
+    enum sw_code rc = sw_query_verify(q, noted, put_discrepancy, v, err);
+
+    if (rc == SW_OK)
+        rc = sw_query_erased(q, 0, put_erased, v, err);
+    if (rc == SW_OK && sw_arg_flag(v->call, "log"))
+        rc = sw_query_recompute(q, put_discrepancy, v, err);
+    if (rc == SW_ENOTFOUND)
+        not_checked(v, err->text);
+    else if (rc != SW_OK)
+        return rc;
+    if (sw_query_try_start(q, &why) != SW_OK)
         on_damage(v, sw_arena_printf(&v->call->arena,
                                      _("the service could not start from this database: %s"),
-                                     err.text));
+                                     why.text));
+    return SW_OK;
 }
 
 /* Runs all checks of `db verify` on the database at `path`, and reports each discrepancy. `noted`
- * is the end of the hash chain given with --head, and `key_file` is the file with the pseudonym
- * key. Both may be NULL. */
+ * is the end of the hash chain given with --head, or NULL. */
 static enum sw_code check_database(struct verification *v, const char *path,
                                    const struct sw_record_head *noted, const char *key_file,
                                    struct sw_err *err)
@@ -131,20 +143,10 @@ static enum sw_code check_database(struct verification *v, const char *path,
 
     if (rc != SW_OK)
         return rc;
-    rc = sw_query_verify(q, noted, put_discrepancy, v, err);
-    if (rc == SW_OK)
-        rc = sw_query_erased(q, 0, put_erased, v, err);
     sw_query_key_file(q, key_file);
-    if (rc == SW_OK && sw_arg_flag(v->call, "log"))
-        rc = sw_query_recompute(q, put_discrepancy, v, err);
-    if (rc == SW_ENOTFOUND) {
-        sw_call_note(v->call, "%s", err->text);
-        rc = SW_OK;
-    }
-    if (rc == SW_OK)
-        rc = sw_query_check(q, on_damage, v, err);
-    if (rc == SW_OK)
-        check_start(v, q, key_file);
+    rc = sw_query_check(q, on_damage, v, err);
+    if (rc == SW_OK && (rc = check_contents(v, q, noted, err)) != SW_OK)
+        not_checked(v, _("the rest of the encrypted values and of the record"));
     if (rc == SW_OK)
         rc = sw_query_record_head(q, &head, err);
     sw_query_close(q);
@@ -200,7 +202,7 @@ static enum sw_status db_verify(struct sw_call *call)
     if (head.n > 0 && !sw_record_head_read(head, &noted))
         return sw_call_fail(call, SW_STATUS_INVALID,
                             _("--head: expected STEPS:LINK as a proof prints it"));
-    if (path == NULL || (with_log && key_file == NULL)) {
+    if (path == NULL || (key_file == NULL && is_database(path))) {
         const struct sw_config *config = sw_call_config(call);
 
         if (config == NULL)
@@ -288,8 +290,11 @@ const struct sw_operation sw_db_operations[] = {
     {
         .name = "db verify",
         .summary = N_("Check that the record of cases, or a printed proof, is unaltered"),
-        .details = N_("A database is checked by its hash chains and by loading it as the daemon "
-                      "would. A proof is checked by the hashes that it contains."),
+        .details =
+            N_("A database is checked by the checksum of every page, by decrypting every "
+               "value, by its hash chains and by loading it as the daemon would. A check that "
+               "cannot be made counts as a failure. A proof is checked by the hashes that it "
+               "contains."),
         .args = SW_ARGS(
             {"file", "FILE", N_("a database or a proof; by default the configured database"),
              .is_positional = true},

@@ -95,6 +95,7 @@ struct sw_str sw_call_tuned(struct sw_call *call)
 
     if (config == NULL || sw_query_open(&q, config->database, &err) != SW_OK)
         return tuned;
+    sw_query_key_file(q, config->key_file);
     if (find_activation(q, SW_ACTIVATION_NEWEST, &f, &err) == SW_OK)
         b = read_bundle(q, f.digest, &err);
     if (b != NULL)

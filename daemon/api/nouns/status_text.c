@@ -45,7 +45,7 @@ static void print_activation(void *out, const struct sw_activation *a)
 /* Prints the lines of `shouwang status` about the active rules. Who activated them is read from the
  * database, because the daemon's status document is public and omits it. That line is left out if
  * this account cannot read the database. */
-static void print_rules(const struct sw_json *rules, const char *database, FILE *out)
+static void print_rules(const struct sw_json *rules, const struct sw_config *config, FILE *out)
 {
     struct sw_str held = sw_json_text(rules, "held");
     struct sw_query *query;
@@ -59,7 +59,8 @@ static void print_rules(const struct sw_json *rules, const char *database, FILE 
                                                           : "");
     while (held.n > 0 && sw_str_split(&held, '\n', &line))
         fprintf(out, "            %.*s\n", SW_STR_ARG(line));
-    if (sw_query_open(&query, database, &err) == SW_OK) {
+    if (sw_query_open(&query, config->database, &err) == SW_OK) {
+        sw_query_key_file(query, config->key_file);
         sw_query_activations(query, 0, 1, print_activation, out, &err);
         sw_query_close(query);
     }
@@ -168,12 +169,12 @@ static void print_sources(const struct sw_json *status, FILE *out)
                 WORD(gaps, "open"), WORD(gaps, "lost"));
 }
 
-static void print_status(const struct sw_json *status, const char *database, FILE *out)
+static void print_status(const struct sw_json *status, const struct sw_config *config, FILE *out)
 {
     fprintf(out, _("shouwangd %.*s, running for %.*s s\n"), WORD(status, "version"),
             WORD(status, "uptime_s"));
     print_holds(sw_json_get(status, "store"), out);
-    print_rules(sw_json_get(status, "rules"), database, out);
+    print_rules(sw_json_get(status, "rules"), config, out);
     print_county(sw_json_get(status, "county"), out);
     print_store(status, out);
     sw_api_backups_print(sw_json_get(status, "backup"), out);
@@ -218,7 +219,7 @@ enum sw_status sw_call_status(struct sw_call *call)
                                 ? err.text
                                 : sw_arena_str(&call->arena, sw_json_text(result, "detail")).p);
     if (call->output == SW_OUTPUT_TABLE)
-        print_status(result, call->config->database, call->text);
+        print_status(result, call->config, call->text);
     else
         sw_jw_members(&call->w, result);
     return SW_STATUS_OK;

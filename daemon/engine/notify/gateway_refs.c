@@ -67,7 +67,7 @@ static const struct sw_member columns[] = {
     REF("day", day, IS_DAY),
     REF("segments", segments, IS_INT),
     WORDS("fate", struct sw_ref, status, sw_delivery_status_names),
-    REF("detail", detail, IS_CHARS),
+    REF("detail", detail, IS_CHARS | SEALED),
 };
 
 static void persist_row(struct sw_engine *e, uint64_t i)

@@ -53,8 +53,8 @@ enum sw_verdict sw_pause_apply(struct sw_engine *e, const struct sw_envelope *en
 static const struct sw_member columns[] = {
     PAUSE("gateway", gateway, IS_TEXT),
     PAUSE("since", since, IS_TIME),
-    PAUSE("by", by, IS_TEXT),
-    PAUSE("reason", reason, IS_TEXT),
+    PAUSE("by", by, IS_TEXT | SEALED),
+    PAUSE("reason", reason, IS_TEXT | SEALED),
 };
 
 static void persist_row(struct sw_engine *e, uint64_t i)

@@ -169,7 +169,7 @@ static const struct sw_member columns[] = {
     REPLY("number", number, IS_INT),
     REPLY("at", at, IS_TIME),
     REPLY("phone", phone, IS_CHARS),
-    REPLY("text", text, IS_CHARS),
+    REPLY("text", text, IS_CHARS | SEALED),
     WORDS("why", struct sw_unhandled_reply, why, sw_unhandled_reason_names),
 };
 

@@ -102,25 +102,32 @@ struct sw_member {
     /* True if the store already writes this database column from struct sw_case_row. The engine
      * then only loads the column, and does not write it. */
     bool is_there;
+    bool is_sealed;
 };
+
+/* A flag for the type in COLUMN() and THERE(), as in IS_TEXT | SEALED: the text can hold free text
+ * or personal details, so the store encrypts it. A key column cannot have it. */
+#define SEALED 0x80
 
 enum { OF_WHICH = UINT16_MAX, SW_PROGRAM_MAX = 96 };
 
 #define COLUMN(name, type, m, is)                                                                  \
     {                                                                                              \
-        name, NULL, offsetof(type, m), sizeof(((type *)0)->m), is, false                           \
+        name, NULL, offsetof(type, m), sizeof(((type *)0)->m), (is) & ~SEALED, false,              \
+            ((is)&SEALED) != 0                                                                     \
     }
 #define THERE(name, type, m, is)                                                                   \
     {                                                                                              \
-        name, NULL, offsetof(type, m), sizeof(((type *)0)->m), is, true                            \
+        name, NULL, offsetof(type, m), sizeof(((type *)0)->m), (is) & ~SEALED, true,               \
+            ((is)&SEALED) != 0                                                                     \
     }
 #define WORDS(name, type, m, words)                                                                \
     {                                                                                              \
-        name, words, offsetof(type, m), sizeof(((type *)0)->m), IS_WORD, false                     \
+        name, words, offsetof(type, m), sizeof(((type *)0)->m), IS_WORD, false, false              \
     }
 #define WHICH(name, is)                                                                            \
     {                                                                                              \
-        name, NULL, OF_WHICH, sizeof(uint64_t), is, false                                          \
+        name, NULL, OF_WHICH, sizeof(uint64_t), is, false, false                                   \
     }
 
 /* Describes the database table in which one kind of the engine's objects, such as cases or hits, is

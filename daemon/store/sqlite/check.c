@@ -63,7 +63,7 @@ static enum sw_code check_newest(struct sw_store *s, struct sw_err *err)
 
     last = pos > NEWEST ? pos - NEWEST : 0;
     if (rc == SW_OK)
-        rc = sw_store_read_log(s, last, note_seq, &last, err);
+        rc = sw_store_read_positions(s, last, note_seq, &last, err);
     if (rc == SW_OK && last != pos)
         rc = sw_fail(err, SW_EBAD,
                      _("database %s is damaged: its log ends at %lld instead of %lld; restore a "

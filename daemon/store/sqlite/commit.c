@@ -5,6 +5,7 @@
  * process's lock or a failed erasure check. After any other error it is unknown which data would
  * survive a power cut, so the handle refuses to write until the database is reopened. */
 #include "sqlite.h"
+#include "store/keyring.h"
 #include <shouwang/base/i18n.h>
 
 enum {
@@ -355,14 +356,19 @@ static enum sw_code put_all(struct sw_store *s, const struct sw_commit *c, struc
     struct sw_db *db = &s->db;
     enum sw_code rc = pass_fence(db, c, err);
 
+    if (rc == SW_OK && c->new_key != NULL)
+        rc = sw_store_rotate(s, c->new_key, err);
     EACH(rc, db, c->inputs, add_event, err);
     EACH(rc, db, c->identities, sw_store_add_identity, err);
     if (rc == SW_OK && c->fx != NULL)
         rc = put_effects(db, c->fx, err);
     EACH(rc, db, c->outbox, change_outbox, err);
     EACH(rc, db, c->rejected, put_rejected, err);
-    for (size_t i = 0; i < c->rejected.n && s->rejected >= 0; i++)
-        s->rejected += (int64_t)sw_str_sub(c->rejected.at[i].body, 0, REJECTED_BODY).n;
+    for (size_t i = 0; i < c->rejected.n && s->rejected >= 0; i++) {
+        size_t n = sw_str_sub(c->rejected.at[i].body, 0, REJECTED_BODY).n;
+
+        s->rejected += n == 0 ? 0 : (int64_t)n + SW_STORED_OVERHEAD;
+    }
     if (rc == SW_OK && c->rejected.n > 0)
         rc = trim_rejected(s, c->rejected.n, err);
     EACH(rc, db, c->bundles, add_bundle, err);
@@ -397,6 +403,8 @@ static enum sw_code transact(struct sw_store *s, const struct sw_commit *c, stru
     if (rc != SW_OK)
         /* The batch is rolled back, so the total size of rejected inputs must be recounted. */
         s->rejected = -1;
+    if (rc != SW_OK && c->new_key != NULL)
+        sw_store_restart_rotation(s);
     /* No rollback is needed if the commit succeeded or no transaction is open. */
     if (rc == SW_OK || sqlite3_get_autocommit(db->handle) != 0)
         return rc;
@@ -418,10 +426,15 @@ enum sw_code sw_store_commit(void *handle, const struct sw_commit *c, struct sw_
      * have unused space. */
     if (rc == SW_OK || rc == SW_EFULL)
         rc = transact(s, c, err);
-    if (rc == SW_OK && (c->erasure != NULL || c->unused != NULL || c->upgrade != NULL ||
-                        (c->purge != NULL && c->purge->done))) {
+    /* The copy from before an upgrade is needed only if the new version cannot start. */
+    if (rc == SW_OK && c->inputs.n > 0 && !s->has_logged && !s->in_memory) {
+        sw_store_drop_copies(&s->db, FIRST_ENCRYPTED_VERSION);
+        s->has_logged = true;
+    }
+    if (rc == SW_OK && (c->erasure != NULL || c->new_key != NULL || c->unused != NULL ||
+                        c->upgrade != NULL || (c->purge != NULL && c->purge->done))) {
         s->wal_has_erased = true;
-        rc = sw_store_truncate_wal(s, c->erasure != NULL, err);
+        rc = sw_store_truncate_wal(s, c->erasure != NULL || c->new_key != NULL, err);
     } else if (rc == SW_OK) {
         rc = sw_store_check_files(s, err);
     }

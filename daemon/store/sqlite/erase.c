@@ -6,7 +6,6 @@
  * This takes about half a second for a year of a county with 100 000 households, mostly for the
  * log. Erasures are too rare to justify the write cost of an index. */
 #include "sqlite.h"
-#include <unistd.h>
 
 enum statements {
     LOG,
@@ -31,33 +30,38 @@ enum statements {
 
 #define THEIR_IDS   "(SELECT value FROM json_each(?1))"
 #define THEIR_CASES "(SELECT number FROM cases WHERE household IN " THEIR_IDS ")"
-#define ITS_MESSAGE "CASE kind WHEN 'message' THEN json_extract(data, '$.message') ELSE '' END"
+#define ITS_MESSAGE                                                                                \
+    "CASE kind WHEN 'message' THEN json_extract(" STEP_DATA ", '$.message') ELSE '' END"
 
 static const char *const statements[STATEMENTS] = {
-    [LOG] = "SELECT seq, now, kind, body, seq IN (SELECT seq FROM step WHERE number IN " THEIR_CASES
+    [LOG] = "SELECT seq, now, kind, " EVENT_BODY
+            ", seq IN (SELECT seq FROM step WHERE number IN " THEIR_CASES
             /* input kinds 1 and 2 are events and replies */
             ") FROM event WHERE kind <= 2 ORDER BY seq",
-    [LOG_SET] = "UPDATE event SET body = ?2 WHERE seq = ?1",
+    [LOG_SET] = "UPDATE event SET body = seal('event.body', ?2, seq) WHERE seq = ?1",
     /* Selects every step, with a flag that is true if it belongs to an erased household's case or
      * records a message that was also sent about such a case. SQLite evaluates the subquery for
      * those messages once, before any row has been changed. */
-    [STEPS] = "SELECT id, text, data, " ITS_MESSAGE " IN (SELECT " ITS_MESSAGE " FROM step"
+    [STEPS] = "SELECT id, " STEP_TEXT ", " STEP_DATA ", " ITS_MESSAGE " IN (SELECT " ITS_MESSAGE
+              " FROM step"
               " WHERE kind = 'message' AND number IN " THEIR_CASES ") OR number IN " THEIR_CASES
               ", " ITS_MESSAGE " FROM step ORDER BY id",
-    [STEP_SET] = "UPDATE step SET text = '', data = ?2 WHERE id = ?1",
-    [MESSAGES] = "SELECT id, body, number IN " THEIR_CASES " FROM message",
-    [MESSAGE_SET] = "UPDATE message SET body = ?2, detail = '', state = 2 WHERE id = ?1",
-    [CASES] = "SELECT number, causes, household IN " THEIR_IDS " FROM cases",
-    [CASE_SET] = "UPDATE cases SET name = '', causes = ?2 WHERE number = ?1",
-    [CASE_LAST] = "SELECT id, data FROM step WHERE number = ?1 AND instr(data, '\"row\"') > 0"
-                  " ORDER BY id DESC LIMIT 1",
-    [TASKS] = "SELECT id, household, text FROM task",
+    [STEP_SET] = "UPDATE step SET text = '', data = seal('step.data', ?2) WHERE id = ?1",
+    [MESSAGES] = "SELECT id, unseal('message.body', body), number IN " THEIR_CASES " FROM message",
+    [MESSAGE_SET] = "UPDATE message SET body = seal('message.body', ?2), detail = '', state = 2"
+                    " WHERE id = ?1",
+    [CASES] = "SELECT number, " CASE_CAUSES ", household IN " THEIR_IDS " FROM cases",
+    [CASE_SET] = "UPDATE cases SET name = '', causes = seal('cases.causes', ?2) WHERE number = ?1",
+    [CASE_LAST] = "SELECT id, " STEP_DATA " FROM step WHERE number = ?1"
+                  " AND instr(" STEP_DATA ", '\"row\"') > 0 ORDER BY id DESC LIMIT 1",
+    [TASKS] = "SELECT id, household, unseal('task.text', text) FROM task",
     [TASK_SET] = "UPDATE task SET household = ?2, text = '', closed = coalesce(closed, opened)"
                  " WHERE id = ?1",
-    [REFUSED] = "SELECT id, text, body FROM rejected",
+    [REFUSED] =
+        "SELECT id, unseal('rejected.text', text), unseal('rejected.body', body) FROM rejected",
     [REFUSED_DROP] = "DELETE FROM rejected WHERE id = ?1",
-    [REPLIES] = "SELECT number, json_object('text', text) FROM letter",
-    [REPLY_SET] = "UPDATE letter SET text = ?2 WHERE number = ?1",
+    [REPLIES] = "SELECT number, json_object('text', unseal('letter.text', text)) FROM letter",
+    [REPLY_SET] = "UPDATE letter SET text = seal('letter.text', ?2) WHERE number = ?1",
     [NOTICES] = "UPDATE notice SET text = '' WHERE number IN " THEIR_CASES,
     /* Deletes the salts of the erased households' cases. Without the salt, a step's deleted content
      * cannot be guessed from its hash. */
@@ -293,19 +297,6 @@ static enum sw_code erase_household(struct eraser *g)
     return rc == SW_OK ? erase_ids(g) : rc;
 }
 
-/* Deletes the copies of the database that were made before upgrades (migrate.c), since they still
- * hold the erased data. */
-static void drop_older(const struct sw_db *db)
-{
-    for (size_t version = 1; version < sw_schema_version; version++) {
-        struct sw_buf path = {0};
-
-        sw_buf_printf(&path, "%s.v%zu", db->path, version);
-        unlink(path.p);
-        sw_buf_free(&path);
-    }
-}
-
 enum sw_code sw_store_erase(struct sw_db *db, const struct sw_store_erasure *f, struct sw_err *err)
 {
     struct eraser g = {.db = sw_db_view(db, statements, STATEMENTS), .f = f, .err = err};
@@ -323,8 +314,8 @@ enum sw_code sw_store_erase(struct sw_db *db, const struct sw_store_erasure *f, 
         rc = erase_household(&g);
     if (rc == SW_OK && f->check != NULL)
         rc = sw_store_check_erasure(db, f, err);
-    if (rc == SW_OK)
-        drop_older(db);
+    if (rc == SW_OK) /* the copies from before upgrades still hold the erased data */
+        sw_store_drop_copies(db, sw_schema_version);
     sw_db_end_view(&g.db);
     sw_buf_free(&g.rest);
     return rc;

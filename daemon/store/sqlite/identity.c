@@ -8,8 +8,8 @@ static const char *const statements[STATEMENTS] = {
     [KEYS] = "SELECT id, token FROM identity",
     [DROP] = "DELETE FROM identity WHERE id = ?1",
     /* input kinds 1 to 3 are events, replies and delivery reports */
-    [LOG] = "SELECT seq, now, kind, body FROM event WHERE kind <= 3 ORDER BY seq",
-    [LOG_SET] = "UPDATE event SET body = ?2 WHERE seq = ?1",
+    [LOG] = "SELECT seq, now, kind, " EVENT_BODY " FROM event WHERE kind <= 3 ORDER BY seq",
+    [LOG_SET] = "UPDATE event SET body = seal('event.body', ?2, seq) WHERE seq = ?1",
 };
 
 enum sw_code sw_store_add_identity(struct sw_db *db, const struct sw_identity *row,
@@ -106,7 +106,8 @@ static enum sw_code rewrite_columns(struct sw_db *db, const struct sw_store_upgr
     if (rc == SW_OK)
         rc = sw_db_exec(
             db,
-            "UPDATE message SET receiver = upgraded('phone', receiver) WHERE receiver <> '';"
+            "UPDATE message SET receiver = seal('message.receiver',"
+            " upgraded('phone', unseal('message.receiver', receiver))) WHERE receiver <> '';"
             "UPDATE sent SET phone = upgraded('phone', phone) WHERE phone <> '';"
             "UPDATE letter SET phone = upgraded('phone', phone) WHERE phone <> '';"
             "UPDATE OR REPLACE phone SET phone = upgraded('phone', phone);"

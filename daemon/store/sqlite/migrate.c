@@ -192,6 +192,12 @@ static const char *const identities[] = {
     "    id INTEGER PRIMARY KEY, token BLOB NOT NULL, value TEXT NOT NULL) STRICT;\n",
     "INSERT OR IGNORE INTO meta SELECT '" CLEAR_NAMES "', '1' FROM part WHERE pos > 0;\n", NULL};
 
+/* Migration to version 18: adds the table of data keys, and lets the encrypted columns hold bytes.
+ * See encrypt.c. */
+static const char *const encryption_18[] = {
+    "CREATE TABLE IF NOT EXISTS data_key (id INTEGER PRIMARY KEY, wrapped BLOB NOT NULL) STRICT;\n",
+    NULL};
+
 const struct sw_migration sw_migrations[] = {
     {schema_1, make_identity},
     {deadlines_2, NULL},
@@ -210,6 +216,7 @@ const struct sw_migration sw_migrations[] = {
     {live_15, add_columns_15},
     {safeguards_16, sw_store_create_persisted},
     {identities, NULL},
+    {encryption_18, sw_store_retype_sealed},
 };
 const size_t sw_schema_version = SW_COUNTOF(sw_migrations);
 
@@ -282,6 +289,17 @@ static enum sw_code back_up_before_upgrade(struct sw_db *db, int64_t version, st
         sw_log(SW_LOG_INFO, "store", "the database was copied before its upgrade", "file=%s", to.p);
     sw_buf_free(&to);
     return rc;
+}
+
+void sw_store_drop_copies(const struct sw_db *db, size_t version)
+{
+    for (size_t v = 1; v < version; v++) {
+        struct sw_buf path = {0};
+
+        sw_buf_printf(&path, "%s.v%zu", db->path, v);
+        unlink(path.p);
+        sw_buf_free(&path);
+    }
 }
 
 enum sw_code sw_migrate(struct sw_db *db, const struct sw_migration *steps, size_t n,

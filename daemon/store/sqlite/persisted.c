@@ -6,9 +6,10 @@
 /* ---- generating SQL ----------------------------------------------------------------------- */
 
 /* Builds part of an SQL statement by appending the template `one` for each column of table `s` with
- * an index in [from, n), separated by `between`. In the template, '@' becomes the column's name and
- * '?' its numbered parameter. Columns that the store fills from another struct (marked `is_there`)
- * are skipped unless `there` is true. */
+ * an index in [from, n), separated by `between`. In the template, '@' becomes the column's name,
+ * '?' its numbered parameter and '$' its value, with encryption where the column has it. Columns
+ * that the store fills from another struct (marked `is_there`) are skipped unless `there` is true.
+ */
 static void each(struct sw_buf *out, const struct sw_persisted_shape *s, size_t from, size_t n,
                  bool there, const char *one, const char *between)
 {
@@ -20,8 +21,13 @@ static void each(struct sw_buf *out, const struct sw_persisted_shape *s, size_t 
         if (any)
             sw_buf_cstr(out, between);
         for (const char *c = one; *c != '\0'; c++) {
-            if (*c == '@')
+            if (*c == '@' || (*c == '$' && !s->column[i].is_sealed))
                 sw_buf_cstr(out, s->column[i].name);
+            else if (*c == '?' && s->column[i].is_sealed)
+                sw_buf_printf(out, "seal('%s.%s', ?%zu)", s->name, s->column[i].name, i + 1);
+            else if (*c == '$' && s->column[i].is_sealed)
+                sw_buf_printf(out, "unseal('%s.%s', %s)", s->name, s->column[i].name,
+                              s->column[i].name);
             else if (*c == '?')
                 sw_buf_printf(out, "?%zu", i + 1);
             else
@@ -56,7 +62,7 @@ static void put_text(struct sw_buf *out, const struct sw_persisted_shape *s)
     sw_buf_cstr(out, ") VALUES (");
     each(out, s, 0, s->n, false, "?", ", ");
     sw_buf_cstr(out, ") ON CONFLICT DO UPDATE SET ");
-    each(out, s, s->keys, s->n, false, "@ = ?", ", ");
+    each(out, s, s->keys, s->n, false, "@ = excluded.@", ", ");
 }
 
 static void drop_text(struct sw_buf *out, const struct sw_persisted_shape *s)
@@ -68,7 +74,7 @@ static void drop_text(struct sw_buf *out, const struct sw_persisted_shape *s)
 static void read_text(struct sw_buf *out, const struct sw_persisted_shape *s)
 {
     sw_buf_cstr(out, "SELECT ");
-    each(out, s, 0, s->n, true, "@", ", ");
+    each(out, s, 0, s->n, true, "$", ", ");
     sw_buf_printf(out, " FROM %s ORDER BY ", s->name);
     each(out, s, 0, s->keys, false, "@", ", ");
 }
@@ -133,7 +139,7 @@ static enum sw_code add_columns(struct sw_db *db, const struct sw_persisted_shap
 
         rc = has_column(db, s->name, s->column[i].name, &has, err);
         sw_buf_printf(&sql, "ALTER TABLE %s ADD COLUMN %s %s", s->name, s->column[i].name,
-                      types[s->column[i].kind]);
+                      s->column[i].is_sealed ? "ANY" : types[s->column[i].kind]);
         /* Skip columns marked `is_there`, which the SQL in migrate.c creates. */
         if (rc == SW_OK && !has && !s->column[i].is_there)
             rc = sw_db_exec(db, sql.p, err);

@@ -33,7 +33,7 @@ static const char count_purged[] =
  * outbox and the engine may still hold that text in order to send it. An expired case can have such
  * a message after a long outage. */
 static const char closed_cases[] =
-    "SELECT number, causes FROM cases WHERE state = 'closed' AND updated < ?1"
+    "SELECT number, " CASE_CAUSES " FROM cases WHERE state = 'closed' AND updated < ?1"
     " AND length(salt) > 0 AND number NOT IN (SELECT number FROM sent WHERE number IS NOT NULL)"
     " ORDER BY number LIMIT ?2";
 /* Deletes expired audit records of access. Other kinds, such as tokens, stay in force. */
@@ -41,7 +41,8 @@ static const char drop_access_records[] =
     "DELETE FROM trace WHERE kind IN ('viewed', 'command', 'refused', 'login', 'login_failed',"
     " 'login_limit', 'device', 'active', 'session_ended', 'totp_used', 'totp_failed') AND at < ?1";
 static const char *const statements[STATEMENTS] = {
-    [OLD] = "SELECT seq, now, CASE WHEN kind = 1 AND body <> '' THEN json_extract(body, '$.type')"
+    [OLD] = "SELECT seq, now, CASE WHEN kind = 1"
+            " THEN json_extract(nullif(" EVENT_BODY ", ''), '$.type')"
             " WHEN kind = 2 THEN 'reply' WHEN kind = 3 THEN 'fate' WHEN kind = 4 AND seq <>"
             " (SELECT seq FROM event WHERE kind = 4 ORDER BY seq LIMIT 1) THEN 'tick'"
             " WHEN kind = 7 THEN 'outage' WHEN kind = 11 THEN 'batch'"
@@ -53,10 +54,12 @@ static const char *const statements[STATEMENTS] = {
     [DROP_VIEWS] = drop_access_records,
     [COUNT] = count_purged,
     [CASES] = closed_cases,
-    [CASE_SET] = "UPDATE cases SET name = '', causes = ?2, salt = x'' WHERE number = ?1",
-    [STEPS] = "SELECT id, data FROM step WHERE number = ?1 ORDER BY id",
-    [STEP_SET] = "UPDATE step SET text = '', data = ?2 WHERE id = ?1",
-    [MESSAGES_SET] = "UPDATE message SET body = '~0', detail = '' WHERE number = ?1",
+    [CASE_SET] = "UPDATE cases SET name = '', causes = seal('cases.causes', ?2), salt = x''"
+                 " WHERE number = ?1",
+    [STEPS] = "SELECT id, " STEP_DATA " FROM step WHERE number = ?1 ORDER BY id",
+    [STEP_SET] = "UPDATE step SET text = '', data = seal('step.data', ?2) WHERE id = ?1",
+    [MESSAGES_SET] = "UPDATE message SET body = seal('message.body', '~0'), detail = ''"
+                     " WHERE number = ?1",
 };
 
 static sw_time cutoff_of(const struct sw_purge *w, struct sw_str type)

@@ -12,12 +12,11 @@ static enum sw_code fail_gap(const struct sw_db *db, int64_t found, int64_t want
                    db->path, (long long)found, (long long)wanted);
 }
 
-enum sw_code sw_store_read_log(void *handle, int64_t after,
-                               bool (*row)(void *ctx, const struct sw_input *in), void *ctx,
-                               struct sw_err *err)
+static enum sw_code read_log(struct sw_store *s, enum sw_store_text text, int64_t after,
+                             bool (*row)(void *ctx, const struct sw_input *in), void *ctx,
+                             struct sw_err *err)
 {
-    struct sw_store *s = handle;
-    struct sw_store_cursor u = sw_db_cursor(&s->db, TEXT_READ_LOG);
+    struct sw_store_cursor u = sw_db_cursor(&s->db, (int)text);
     int64_t next = after + 1;
     /* log rows up to this position may be missing because retention purged them */
     int64_t until = 0;
@@ -37,6 +36,20 @@ enum sw_code sw_store_read_log(void *handle, int64_t after,
     }
     rc = sw_cursor_end(&u, err);
     return rc == SW_OK && !dense ? fail_gap(&s->db, in.seq, next - 1, err) : rc;
+}
+
+enum sw_code sw_store_read_log(void *handle, int64_t after,
+                               bool (*row)(void *ctx, const struct sw_input *in), void *ctx,
+                               struct sw_err *err)
+{
+    return read_log(handle, TEXT_READ_LOG, after, row, ctx, err);
+}
+
+enum sw_code sw_store_read_positions(struct sw_store *s, int64_t after,
+                                     bool (*row)(void *ctx, const struct sw_input *in), void *ctx,
+                                     struct sw_err *err)
+{
+    return read_log(s, TEXT_READ_POSITIONS, after, row, ctx, err);
 }
 
 enum sw_code sw_store_read_cases(void *handle, bool (*row)(void *ctx, const struct sw_case_row *c),

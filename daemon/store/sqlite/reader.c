@@ -3,6 +3,7 @@
  * WAL mode gives each query a consistent view without blocking the writer, but the writer cannot
  * reuse the WAL while a view is open. Filters are parameters of fixed statements. A selective
  * filter has a separate statement, written so that SQLite can use an index. */
+#include "sealed.h"
 #include "sqlite.h"
 #include <errno.h>
 #include <shouwang/base/buf.h>
@@ -20,14 +21,15 @@ struct reader {
 };
 
 #define CASE_MEMBERS                                                                               \
-    "SELECT number, household, area, place, name, state, level, outcome, owner, causes, rules,"    \
-    " score, opened, updated, due"
+    "SELECT number, household, area, unseal('cases.place', place), unseal('cases.name', name),"    \
+    " state, level, outcome, owner, " CASE_CAUSES ", rules, score, opened, updated, due"
 #define CASE_COLUMNS CASE_MEMBERS " FROM cases WHERE "
 /* SQL for the name of a case's owner. It is taken from the latest step that names the owner,
  * because the register is not stored in tables. */
 #define OWNER_NAME                                                                                 \
-    ", coalesce((SELECT json_extract(data, '$.owner_name') FROM step WHERE number = cases.number"  \
-    " AND CASE data WHEN '' THEN '' ELSE json_extract(data, '$.owner') END = cases.owner"          \
+    ", coalesce((SELECT json_extract(" STEP_DATA ", '$.owner_name') FROM step"                     \
+    " WHERE number = cases.number"                                                                 \
+    " AND CASE data WHEN '' THEN '' ELSE json_extract(" STEP_DATA ", '$.owner') END = cases.owner" \
     " AND data <> '' ORDER BY id DESC LIMIT 1), '')"
 #define CASES(which)                                                                               \
     CASE_MEMBERS OWNER_NAME                                                                        \
@@ -38,35 +40,43 @@ struct reader {
         " json_each(?9))) AND (?5 = '' OR owner = ?5)"                                             \
         " AND (?7 = '' OR household = ?7 OR (household = '' AND area = ?7))"                       \
         " AND (?8 = 0 OR (due > 0 AND due < ?8)) AND opened >= ?10 AND opened < ?11"               \
-        " AND (?12 = '' OR instr(name, ?12 || '*') > 0) AND (?13 = '' OR EXISTS (SELECT 1 FROM"    \
-        " json_each(causes) AS c JOIN json_each(?13) AS r"                                         \
+        " AND (?12 = '' OR instr(unseal('cases.name', name), ?12 || '*') > 0)"                     \
+        " AND (?13 = '' OR EXISTS (SELECT 1 FROM"                                                  \
+        " json_each(" CASE_CAUSES ") AS c JOIN json_each(?13) AS r"                                \
         " ON json_extract(c.value, '$.rule') = r.value))"                                          \
         " AND (?14 = '' OR outcome = ?14) ORDER BY number DESC LIMIT ?6"
+#define RECEIVER "unseal('message.receiver', receiver)"
 #define MESSAGE_COLUMNS                                                                            \
-    "SELECT id, number, kind, gateway, receiver, body, created, expires, state, attempts,"         \
-    " next_at, fate, detail, fate_at FROM message WHERE "
+    "SELECT id, number, kind, gateway, " RECEIVER ", unseal('message.body', body),"                \
+    " created, expires, state, attempts,"                                                          \
+    " next_at, fate, unseal('message.detail', detail), fate_at FROM message WHERE "
 /* SQL for the phone numbers of the cadre whose id or name is ?7, found through the steps that
  * record messages. The message id "17-2" has the row id (17 << 20) + 2. */
-#define PHONES_OF                                                                                     \
-    "SELECT m.receiver FROM (SELECT json_extract(data, '$.message') AS id FROM step"                  \
-    " WHERE kind = 'message' AND (json_extract(data, '$.cadre') = ?7"                                 \
-    " OR instr(text, '→' || ?7 || '（') > 0 OR instr(text, '→' || ?7 || '：') > 0)) AS sent_to" \
-    " JOIN message AS m"                                                                              \
-    " ON m.id = (CAST(sent_to.id AS INTEGER) << 20)"                                                  \
+#define PHONES_OF                                                                                  \
+    "SELECT " RECEIVER " FROM (SELECT json_extract(" STEP_DATA ", '$.message') AS id FROM step"    \
+    " WHERE kind = 'message' AND (json_extract(" STEP_DATA ", '$.cadre') = ?7"                     \
+    " OR instr(" STEP_TEXT ", '→' || ?7 || '（') > 0"                                           \
+    " OR instr(" STEP_TEXT ", '→' || ?7 || '：') > 0)) AS sent_to"                              \
+    " JOIN message AS m"                                                                           \
+    " ON m.id = (CAST(sent_to.id AS INTEGER) << 20)"                                               \
     " + CAST(substr(sent_to.id, instr(sent_to.id, '-') + 1) AS INTEGER) WHERE m.receiver <> ''"
 #define QUEUE(which)                                                                               \
     MESSAGE_COLUMNS which " AND id < ?1 AND (?2 = '' OR gateway = ?2) AND (?3 = '' OR fate = ?3)"  \
                           " AND (?4 = 0 OR number = ?4) AND (?5 = 0 OR state <> 2)"                \
-                          " AND (?7 = '' OR receiver GLOB ?7 OR receiver IN (" PHONES_OF "))"      \
+                          " AND (?7 = '' OR " RECEIVER " GLOB ?7"                                  \
+                          " OR " RECEIVER " IN (" PHONES_OF "))"                                   \
                           " ORDER BY id DESC LIMIT ?6"
-#define TASK_COLUMNS "SELECT household, area, rule, text, opened, closed FROM task"
+#define TASK_COLUMNS                                                                               \
+    "SELECT household, area, rule, unseal('task.text', text), opened, closed FROM task"
 #define AUDIT(which)                                                                               \
-    "SELECT seq, at, kind, subject, person, data FROM trace WHERE " which                          \
-    " AND seq < ?3 ORDER BY seq DESC LIMIT ?4"
+    "SELECT seq, at, kind, subject, unseal('trace.person', person), unseal('trace.data', data)"    \
+    " FROM trace WHERE " which " AND seq < ?3 ORDER BY seq DESC LIMIT ?4"
+#define STEP_COLUMNS "number, at, kind, unseal('step.actor', actor), " STEP_TEXT ", seq, " STEP_DATA
+#define INPUTS       "SELECT seq, now, kind, " EVENT_BODY " FROM event WHERE "
 #define RECORD(which)                                                                              \
-    "SELECT id, number, at, kind, actor, text, seq, data, hash, link, content,"                    \
-    " (SELECT salt FROM cases WHERE cases.number = step.number) FROM step WHERE " which            \
-    " ORDER BY id"
+    "SELECT id, " STEP_COLUMNS ", hash, link, content,"                                            \
+    " (SELECT unseal('cases.salt', salt) FROM cases WHERE cases.number = step.number)"             \
+    " FROM step WHERE " which " ORDER BY id"
 
 /* SQL that checks the database's pages and foreign keys, and that no row of the log is missing. The
  * subquery `forgotten` gives the number of rows that retention has purged (`gone`) and the last log
@@ -84,16 +94,16 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_CASES] = CASES("1"),
     [QUERY_CASES_OPEN] = CASES("state <> 'closed'"),
     [QUERY_CASE] = CASE_COLUMNS "number = ?1",
-    [QUERY_STEPS] =
-        "SELECT number, at, kind, actor, text, seq, data FROM step WHERE number = ?1 ORDER BY id",
-    [QUERY_STEPS_NEWEST] = ("SELECT number, at, kind, actor, text, seq, data FROM step"
+    [QUERY_STEPS] = "SELECT " STEP_COLUMNS " FROM step WHERE number = ?1 ORDER BY id",
+    [QUERY_STEPS_NEWEST] = ("SELECT " STEP_COLUMNS " FROM step"
                             " WHERE number = ?1 ORDER BY id DESC LIMIT ?2"),
     [QUERY_QUEUE] = QUEUE("1"),
     [QUERY_QUEUE_CASE] = QUEUE("number = ?4"),
     [QUERY_QUEUE_WAITING] = QUEUE("state <> 2"),
     [QUERY_QUEUE_STATUS] = QUEUE("fate = ?3"),
     [QUERY_REJECTED] =
-        "SELECT at, door, reason, text, body, sender, feed, is_whole, id, ended, note FROM rejected"
+        "SELECT at, door, reason, unseal('rejected.text', text), unseal('rejected.body', body),"
+        " sender, feed, is_whole, id, ended, unseal('rejected.note', note) FROM rejected"
         " WHERE id BETWEEN ?2 AND ?3 AND (?4 = '' OR feed = ?4) AND (?5 = '' OR reason = ?5)"
         " AND at >= ?6 AND (NOT ?7 OR ended = 0) ORDER BY id DESC LIMIT ?1",
     [QUERY_TASKS] =
@@ -121,14 +131,18 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_RECORD_HEAD] = "SELECT n_step, head FROM part WHERE part = 0",
     [QUERY_ALL_CASES] = CASE_COLUMNS "1 ORDER BY number",
     [QUERY_MESSAGE] = MESSAGE_COLUMNS "id = ?1",
-    [QUERY_LOG] = "SELECT seq, now, kind, body FROM event WHERE seq > ?1 ORDER BY seq",
-    [QUERY_INPUT] = "SELECT seq, now, kind, body FROM event WHERE seq = ?1",
-    [QUERY_ERASURES] = "SELECT seq, now, kind, body FROM event WHERE seq > ?1"
-                       " AND kind = 1 AND instr(body, '\"person.erase\"') > 0 ORDER BY seq",
-    [QUERY_IDENTITIES] = "SELECT id, token, value FROM identity WHERE id > ?1 ORDER BY id",
+    [QUERY_LOG] = INPUTS "seq > ?1 ORDER BY seq",
+    [QUERY_INPUT] = INPUTS "seq = ?1",
+    [QUERY_ERASURES] =
+        INPUTS "seq > ?1"
+               " AND kind = 1 AND instr(" EVENT_BODY ", '\"person.erase\"') > 0 ORDER BY seq",
+    [QUERY_IDENTITIES] = "SELECT id, token, unseal('identity.value', value, token) FROM identity"
+                         " WHERE id > ?1 ORDER BY id",
     [QUERY_LAST_PURGE] = "SELECT coalesce(max(pos), 0) FROM forgotten",
-    [QUERY_BUNDLE] = "SELECT body FROM bundle WHERE digest = ?1",
-    [QUERY_ACTIVATIONS] = "SELECT number, seq, at, digest, version, origin, person, reason, preview"
+    [QUERY_BUNDLE] = "SELECT unseal('bundle.body', body) FROM bundle WHERE digest = ?1",
+    [QUERY_ACTIVATIONS] = "SELECT number, seq, at, digest, version, origin,"
+                          " unseal('activation.person', person),"
+                          " unseal('activation.reason', reason), preview"
                           " FROM activation WHERE number < ?1 ORDER BY number DESC LIMIT ?2",
     [QUERY_ACTIVATION] = "SELECT coalesce(max(number), 0) FROM activation WHERE seq <= ?1",
     [QUERY_AUDIT] = AUDIT("kind = ?1"),
@@ -138,9 +152,11 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_HOLD] = "SAVEPOINT look",
     [QUERY_RELEASE] = "RELEASE look",
     [QUERY_INTEGRITY] = PROBLEMS("(SELECT coalesce(sum(n), 0) AS gone, coalesce(max(until), 0) AS"
-                                 " until FROM forgotten)"),
+                                 " until FROM forgotten)") " UNION ALL SELECT 'the pages have no "
+                                                           "checksums' WHERE NOT has_checksums()",
     [QUERY_INTEGRITY_EARLIER] = PROBLEMS("(SELECT 0 AS gone, 0 AS until)"),
-    [QUERY_END] = "SELECT pos FROM part WHERE part = 0",
+    [QUERY_SEALED] = "", /* generated by sw_sealed_check_sql() */
+    [QUERY_END] = "SELECT pos, (SELECT now FROM event WHERE seq = pos) FROM part WHERE part = 0",
 };
 
 /* Returns nonzero once the deadline has passed, which makes SQLite stop with SQLITE_INTERRUPT. */
@@ -163,6 +179,22 @@ static enum sw_code check_version(struct sw_db *db, bool *earlier, struct sw_err
         rc = sw_fail(err, SW_EBAD, _("%s is empty"), db->path);
     *earlier = (size_t)version < sw_schema_version;
     return rc;
+}
+
+static void has_checksums(sqlite3_context *call, int n, sqlite3_value **arg)
+{
+    const struct reader *r = sqlite3_user_data(call);
+
+    (void)n;
+    (void)arg;
+    sqlite3_result_int(call, sw_page_sums_are_checked(r->db.pages));
+}
+
+void sw_store_use_key_file(void *reader, const char *file)
+{
+    struct reader *r = reader;
+
+    sw_sealer_use_file(r->db.sealer, file);
 }
 
 void sw_store_close_reader(void *reader)
@@ -189,6 +221,8 @@ enum sw_code sw_store_open_reader(void **reader, const char *where, const sw_tim
     r = sw_calloc(1, sizeof(*r));
     r->deadline = deadline;
     text = sw_persisted_statements(texts, QUERY_PERSISTED, false, &n);
+    free(text[QUERY_SEALED]);
+    text[QUERY_SEALED] = sw_sealed_check_sql();
     rc = sw_db_open(&r->db, where, SQLITE_OPEN_READONLY, text, n, err);
     if (rc == SW_OK)
         rc = sw_db_exec(&r->db, "PRAGMA busy_timeout = 2000; PRAGMA trusted_schema = OFF;", err);
@@ -198,6 +232,8 @@ enum sw_code sw_store_open_reader(void **reader, const char *where, const sw_tim
         sw_store_close_reader(r);
         return rc;
     }
+    sqlite3_create_function(r->db.handle, "has_checksums", 0, SQLITE_UTF8, r, has_checksums, NULL,
+                            NULL);
     sqlite3_progress_handler(r->db.handle, OPS_PER_CHECK, on_progress, r);
     *reader = r;
     return SW_OK;

@@ -9,6 +9,10 @@
 -- zone. A flag is 0 or 1. In the engine's columns, NULL means "never" or "none", or that the row is
 -- older than the column. Some names are older than the project's vocabulary; the comments give the
 -- current terms. The log has no index, because every index would slow down ingestion.
+--
+-- Except in `meta`, a column of type ANY is encrypted (../keyring.h), and the comments describe its
+-- decrypted value. Every page has a checksum (page_sums.c), so another program may read this database,
+-- but whatever it writes counts as damage.
 
 -- ---- The log and the database itself ------------------------------------------------------------
 
@@ -21,6 +25,13 @@ CREATE TABLE meta (
     name  TEXT PRIMARY KEY,
     value ANY NOT NULL
 ) STRICT, WITHOUT ROWID;
+
+-- The keys that encrypt columns, each wrapped by a key of the key file. There is more than one only
+-- while a rotation is encrypting older values again.
+CREATE TABLE data_key (
+    id      INTEGER PRIMARY KEY, -- new values are encrypted with the highest
+    wrapped BLOB NOT NULL
+) STRICT;
 
 -- A single row with the database's owner and the end of the log. Every commit updates it on the
 -- condition that `epoch` and `pos` have the expected values. This is the fence that stops a former
@@ -49,7 +60,7 @@ CREATE TABLE event (
     seq  INTEGER PRIMARY KEY, -- position in the log, from 1
     now  INTEGER NOT NULL,    -- the county's time at which the input was applied
     kind INTEGER NOT NULL,    -- enum sw_input_kind, which also describes `body`
-    body TEXT NOT NULL        -- pseudonymised text
+    body ANY NOT NULL         -- pseudonymised text
 ) STRICT;
 
 -- The names, identity numbers, phones, addresses and village groups that pseudonyms stand for. A row
@@ -59,7 +70,7 @@ CREATE TABLE event (
 CREATE TABLE identity (
     id    INTEGER PRIMARY KEY,
     token BLOB NOT NULL, -- the kind (enum sw_personal) and the 12 bytes of the pseudonym's HMAC
-    value TEXT NOT NULL
+    value ANY NOT NULL
 ) STRICT;
 
 -- The retention purges, one row per month in which rows were deleted. It accounts for the gaps in
@@ -74,7 +85,7 @@ CREATE TABLE forgotten (
 -- The packed rule files of every ruleset that was ever active, by digest.
 CREATE TABLE bundle (
     digest TEXT PRIMARY KEY,
-    body   TEXT NOT NULL
+    body   ANY NOT NULL
 ) STRICT;
 
 -- One row for each time that a ruleset became active.
@@ -85,8 +96,8 @@ CREATE TABLE activation (
     digest  TEXT NOT NULL,            -- refers to `bundle`
     version TEXT NOT NULL DEFAULT '', -- as declared by the rule files
     origin  TEXT NOT NULL DEFAULT '', -- start, reload or rollback
-    person  TEXT NOT NULL DEFAULT '', -- the person responsible
-    reason  TEXT NOT NULL DEFAULT '',
+    person  ANY NOT NULL DEFAULT '',  -- the person responsible
+    reason  ANY NOT NULL DEFAULT '',
     preview TEXT NOT NULL DEFAULT ''  -- totals of the preview
 ) STRICT;
 
@@ -130,13 +141,13 @@ CREATE TABLE rejected (
     at       INTEGER NOT NULL,
     door     TEXT NOT NULL,              -- the endpoint that received the input
     reason   TEXT NOT NULL,              -- reason code
-    text     TEXT NOT NULL,              -- explanation for people
-    body     BLOB NOT NULL,              -- the pseudonymised input, possibly shortened
+    text     ANY NOT NULL,               -- explanation for people
+    body     ANY NOT NULL,               -- the pseudonymised input, possibly shortened
     sender   TEXT NOT NULL DEFAULT '',   -- the authenticated feed, if any
     feed     TEXT NOT NULL DEFAULT '',   -- the sender, or else the feed of the event's type
     is_whole INTEGER NOT NULL DEFAULT 0, -- flag: `body` is complete and can be retried
     ended    INTEGER NOT NULL DEFAULT 0, -- time of the successful retry or the drop; 0 while open
-    note     TEXT NOT NULL DEFAULT ''    -- the person who dropped it, and the reason
+    note     ANY NOT NULL DEFAULT ''     -- the person who dropped it, and the reason
 ) STRICT;
 CREATE INDEX rejected_feed ON rejected(feed);
 
@@ -250,8 +261,8 @@ CREATE TABLE own_event (
     n          INTEGER NOT NULL, -- order within that input
     household  TEXT,
     type       TEXT,             -- such as alert.raised, case.cleared or measure.logged
-    id         TEXT,             -- distinguishes events of one type
-    word       TEXT,             -- the level, outcome, measure or kind of household
+    id         ANY,              -- distinguishes events of one type
+    word       ANY,              -- the level, outcome, measure or kind of household
     score      REAL,
     at         INTEGER,
     taken_back INTEGER,          -- flag: retracts the event with this type and id
@@ -264,7 +275,7 @@ CREATE TABLE task (
     id        INTEGER PRIMARY KEY,
     household TEXT NOT NULL,
     rule      TEXT NOT NULL,
-    text      TEXT NOT NULL,
+    text      ANY NOT NULL,
     opened    INTEGER NOT NULL,
     closed    INTEGER,                   -- NULL while the task is open
     area      TEXT NOT NULL DEFAULT '',  -- area code; empty if unknown
@@ -281,20 +292,20 @@ CREATE TABLE cases (
     number       INTEGER PRIMARY KEY,        -- the number by which people refer to the case
     household    TEXT NOT NULL,              -- household id; empty for a case about an area
     area         TEXT NOT NULL,              -- area code
-    place        TEXT NOT NULL,              -- name of the place, for lists
-    name         TEXT NOT NULL,              -- pseudonym of the head's name, for lists
+    place        ANY NOT NULL,               -- name of the place, for lists
+    name         ANY NOT NULL,               -- pseudonym of the head's name, for lists
     state        TEXT NOT NULL,
     level        TEXT NOT NULL,
     outcome      TEXT NOT NULL,
     owner        TEXT NOT NULL,              -- cadre id; empty if there is no owner
-    causes       TEXT NOT NULL,              -- JSON array of {rule, label, points, text}
+    causes       ANY NOT NULL,               -- JSON array of {rule, label, points, text}
     rules        TEXT NOT NULL,              -- digest of the ruleset that evaluated it last
     score        REAL NOT NULL,
     opened       INTEGER NOT NULL,
     updated      INTEGER NOT NULL,
     due          INTEGER NOT NULL DEFAULT 0, -- the deadline shown in lists; 0 if there is none
     -- for the content hashes of its steps; deleted with their content
-    salt         BLOB NOT NULL DEFAULT x'',
+    salt         ANY NOT NULL DEFAULT x'',
     subject      TEXT,                       -- household/ID or area/CODE
     deadline     INTEGER,                    -- the engine's own copy of the deadline
     wakes        INTEGER,                    -- next time at which the case's timer fires
@@ -347,10 +358,10 @@ CREATE TABLE step (
     number  INTEGER NOT NULL REFERENCES cases(number),
     at      INTEGER NOT NULL,
     kind    TEXT NOT NULL,              -- such as raised, risen, eased or replied
-    actor   TEXT NOT NULL,              -- cadre, feed or "engine"
-    text    TEXT NOT NULL,
+    actor   ANY NOT NULL,               -- cadre, feed or "engine"
+    text    ANY NOT NULL,
     seq     INTEGER NOT NULL DEFAULT 0, -- the input that caused the step; 0 if unknown
-    data    TEXT NOT NULL DEFAULT '',   -- evidence as a JSON object; may be empty
+    data    ANY NOT NULL DEFAULT '',    -- evidence as a JSON object; may be empty
     hash    BLOB NOT NULL DEFAULT x'',  -- chains the steps of one case
     link    BLOB NOT NULL DEFAULT x'',  -- chains all steps
     content BLOB NOT NULL DEFAULT x''   -- salted hash of actor, text and data
@@ -371,8 +382,8 @@ CREATE TABLE trace (
     at      INTEGER NOT NULL,
     kind    TEXT NOT NULL,       -- KIND of the event type page.KIND
     subject TEXT NOT NULL,
-    person  TEXT NOT NULL,       -- the user
-    data    TEXT NOT NULL        -- a JSON object
+    person  ANY NOT NULL,        -- the user
+    data    ANY NOT NULL         -- a JSON object
 ) STRICT;
 CREATE INDEX trace_kind ON trace(kind);
 CREATE INDEX trace_subject ON trace(kind, subject);
@@ -396,7 +407,7 @@ CREATE TABLE notice (
     rule        TEXT,    -- the cause to be named
     sent_rule   TEXT,    -- the cause that was named in the alert
     place       TEXT,    -- notices with one cause and place are merged into one message
-    text        TEXT,    -- the text of a notice that is about no case
+    text        ANY,     -- the text of a notice that is about no case
     by_time     INTEGER, -- flag: caused by time passing or a rule change, not an event
     by_standard INTEGER, -- flag: caused by a change of parameters
     of_disaster INTEGER, -- flag: caused by an event over an area
@@ -442,8 +453,8 @@ CREATE TABLE storm (
     at        INTEGER,
     ended     INTEGER,
     rule      TEXT,    -- NULL for a storm over all rules
-    by        TEXT,    -- the person who ended it
-    reason    TEXT,
+    by        ANY,     -- the person who ended it
+    reason    ANY,
     usual     INTEGER, -- alerts on a usual day
     bound     INTEGER, -- alerts that would have been sent without review
     held      INTEGER, -- cases held
@@ -462,9 +473,9 @@ CREATE TABLE silence (
     rule      TEXT,
     area      TEXT,
     household TEXT,
-    by        TEXT,    -- the person who added it
-    reason    TEXT,
-    ended_by  TEXT,
+    by        ANY,     -- the person who added it
+    reason    ANY,
+    ended_by  ANY,
     hushed    INTEGER, -- notices held back so far
     until     INTEGER, -- last day
     level     TEXT,    -- highest level that it holds back
@@ -480,15 +491,15 @@ CREATE TABLE message (
     number        INTEGER REFERENCES cases(number), -- the first case that it is about, or NULL
     kind          TEXT NOT NULL,             -- such as alert, rise or withdrawn
     gateway       TEXT NOT NULL,
-    receiver      TEXT NOT NULL,             -- pseudonym of a phone; empty for a webhook
-    body          TEXT NOT NULL,             -- text, or a webhook's JSON; "~N" once redacted
+    receiver      ANY NOT NULL,              -- pseudonym of a phone; empty for a webhook
+    body          ANY NOT NULL,              -- text, or a webhook's JSON; "~N" once redacted
     created       INTEGER NOT NULL,
     expires       INTEGER NOT NULL,
     -- 0 pending, 1 sending, 2 final
     state         INTEGER NOT NULL DEFAULT 0 CHECK (state IN (0, 1, 2)),
     attempts      INTEGER NOT NULL DEFAULT 0,
     next_at       INTEGER NOT NULL,          -- time of the next attempt, or end of the lease
-    detail        TEXT NOT NULL DEFAULT '',  -- latest text from the gateway or a delivery report
+    detail        ANY NOT NULL DEFAULT '',   -- latest text from the gateway or a delivery report
     fate          TEXT,                      -- delivery status; NULL if there is none yet
     fate_at       INTEGER,                   -- time of that status
     course        TEXT,                      -- under_way, settled or dead (a dead letter)
@@ -522,7 +533,7 @@ CREATE TABLE message_ref (
     day      INTEGER,
     segments INTEGER,       -- bit set of the segments reported meanwhile
     fate     TEXT,          -- delivery status reported meanwhile
-    detail   TEXT,
+    detail   ANY,
     PRIMARY KEY (name)
 ) STRICT, WITHOUT ROWID;
 
@@ -530,8 +541,8 @@ CREATE TABLE message_ref (
 CREATE TABLE gateway_pause (
     gateway TEXT NOT NULL,
     since   INTEGER,
-    by      TEXT,
-    reason  TEXT,
+    by      ANY,
+    reason  ANY,
     PRIMARY KEY (gateway)
 ) STRICT, WITHOUT ROWID;
 
@@ -541,7 +552,7 @@ CREATE TABLE phone (
     since     INTEGER, -- time of the first of the consecutive failures; 0 if none
     failures  INTEGER, -- consecutive delivery failures
     reached   INTEGER, -- flag: a message has ever been delivered or answered
-    word      TEXT,    -- the carrier's code for the latest failure
+    word      ANY,     -- the carrier's code for the latest failure
     delivered INTEGER, -- time of the latest delivery; 0 if never
     answered  INTEGER, -- time of the latest reply; 0 if never
     PRIMARY KEY (phone)
@@ -552,7 +563,7 @@ CREATE TABLE letter (
     number INTEGER NOT NULL,
     at     INTEGER,
     phone  TEXT, -- pseudonym of the sender's number
-    text   TEXT,
+    text   ANY,
     why    TEXT, -- the reason why the reply was not handled automatically
     PRIMARY KEY (number)
 ) STRICT, WITHOUT ROWID;

@@ -1,6 +1,7 @@
 /* sql.c - a thin wrapper around SQLite: connections, cached statements, parameters, columns and
  * error codes. */
 #include "sql.h"
+#include "sealed.h"
 #include <errno.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
@@ -37,6 +38,8 @@ static const struct outcome *outcome_of(const struct sw_db *db, int rc)
      * remain SW_EIO. */
     if (rc == SQLITE_IOERR_WRITE && sqlite3_system_errno(db->handle) == EDQUOT)
         return &outcomes[0];
+    if (rc == SQLITE_IOERR_DATA) /* a page does not match its checksum */
+        rc = SQLITE_CORRUPT;
     for (size_t i = 0; i < SW_COUNTOF(outcomes); i++) {
         if (outcomes[i].rc == (rc & 0xff))
             return &outcomes[i];
@@ -48,8 +51,12 @@ enum sw_code sw_db_fail(const struct sw_db *db, int rc, struct sw_err *err)
 {
     const struct outcome *o = outcome_of(db, rc);
 
+    if (rc == SQLITE_AUTH) /* the keys could not be loaded (sealed.c) */
+        return sw_fail(err, SW_EBAD, "%s", sqlite3_errmsg(db->handle));
     return sw_fail(err, o->code, _("database %s: %s (SQLite %d: %s)"), db->path, _(o->text), rc,
-                   db->handle != NULL ? sqlite3_errmsg(db->handle) : sqlite3_errstr(rc));
+                   rc == SQLITE_IOERR_DATA ? _("a page does not match its checksum")
+                   : db->handle != NULL    ? sqlite3_errmsg(db->handle)
+                                           : sqlite3_errstr(rc));
 }
 
 /* ---- connection --------------------------------------------------------------------------- */
@@ -57,6 +64,7 @@ enum sw_code sw_db_fail(const struct sw_db *db, int rc, struct sw_err *err)
 enum sw_code sw_db_open(struct sw_db *db, const char *path, int flags, char **text, size_t n,
                         struct sw_err *err)
 {
+    const char *vfs;
     enum sw_code code;
     int rc;
 
@@ -68,11 +76,14 @@ enum sw_code sw_db_open(struct sw_db *db, const char *path, int flags, char **te
         return sw_fail(err, SW_EBAD, _("SQLite %s is too old, 3.37 or later is needed"),
                        sqlite3_libversion());
     }
+    db->pages = sw_page_sums_new(&vfs);
     /* One thread at a time uses a connection, so SQLite's own mutexes would be pure cost. */
     rc = sqlite3_open_v2(path, &db->handle, flags | SQLITE_OPEN_NOMUTEX | SQLITE_OPEN_EXRESCODE,
-                         NULL);
-    if (rc == SQLITE_OK)
+                         vfs);
+    if (rc == SQLITE_OK) {
+        db->sealer = sw_sealer_new(db);
         return SW_OK;
+    }
     code = sw_db_fail(db, rc, err);
     sw_db_close(db);
     return code;
@@ -84,7 +95,9 @@ void sw_db_close(struct sw_db *db)
         sqlite3_finalize(db->stmt[i]);
         free(db->own[i]);
     }
-    sqlite3_close(db->handle);
+    SW_ASSERT(sqlite3_close(db->handle) == SQLITE_OK);
+    sw_sealer_free(db->sealer);
+    sw_page_sums_free(db->pages);
     free(db->stmt);
     free(db->own);
     free(db->path);
@@ -93,7 +106,11 @@ void sw_db_close(struct sw_db *db)
 
 struct sw_db sw_db_view(const struct sw_db *db, const char *const *text, size_t n)
 {
-    return (struct sw_db){db->handle, db->path, text, NULL, sw_calloc(n, sizeof(*db->stmt)), n};
+    return (struct sw_db){.handle = db->handle,
+                          .path = db->path,
+                          .text = text,
+                          .stmt = sw_calloc(n, sizeof(*db->stmt)),
+                          .n = n};
 }
 
 void sw_db_end_view(struct sw_db *view)

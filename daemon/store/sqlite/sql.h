@@ -27,6 +27,9 @@ struct sw_db {
     char **own;
     sqlite3_stmt **stmt;
     size_t n;
+    /* the connection's page checksums and its keys; NULL in a view */
+    struct sw_page_sums *pages;
+    struct sw_sealer *sealer;
 };
 
 /* Opens a connection with the flags of sqlite3_open_v2(), and takes ownership of `text`, an array
@@ -51,6 +54,23 @@ enum sw_code sw_db_query_int(struct sw_db *db, const char *sql, int64_t *out, st
  * its code: SW_EFULL for a full disk or quota, SW_EBUSY for a lock or timeout, SW_EIO for an I/O,
  * permission or memory error, and SW_EBAD otherwise. */
 enum sw_code sw_db_fail(const struct sw_db *db, int rc, struct sw_err *err);
+
+/* ---- page checksums (page_sums.c) --------------------------------------------------------------
+ */
+
+enum { PAGE_TRAILER = 16 }; /* bytes at the end of each page that are reserved for its checksum */
+
+/* Registers a checksum layer for one connection, and sets *name to the name of its VFS. */
+struct sw_page_sums *sw_page_sums_new(const char **name);
+/* Unregisters and frees the layer, which may be NULL, after its connection was closed. */
+void sw_page_sums_free(struct sw_page_sums *p);
+/* Returns true if the database's pages have checksums. It is valid after the first query. */
+bool sw_page_sums_are_checked(const struct sw_page_sums *p);
+/* Gives checksums to a database without them. `sql` must write all of its pages: VACUUM, or the
+ * first write to an empty file. Close the connection after a failure. */
+enum sw_code sw_page_sums_add(struct sw_db *db, const char *sql, struct sw_err *err);
+
+/* ---- cursors ------------------------------------------------------------------------------ */
 
 /* Returns a cursor (store/cursor.h) for the statement with this id. */
 struct sw_store_cursor sw_db_cursor(struct sw_db *db, int id);

@@ -47,45 +47,57 @@ static const char *const texts[STORE_TEXTS] = {
                    " n_restored = n_restored + ?11, n_program = n_program + ?12,"
                    " n_refusals = n_refusals + ?13 WHERE part = 0 AND epoch = ?1 AND pos = ?2",
     [TEXT_OWNER] = "SELECT epoch, pos FROM part WHERE part = 0",
-    [TEXT_EVENT] = "INSERT INTO event (seq, now, kind, body) VALUES (?1, ?2, ?3, ?4)",
-    [TEXT_IDENTITY] = "INSERT INTO identity (token, value) VALUES (?1, ?2)",
-    [TEXT_BUNDLE] = "INSERT INTO bundle (digest, body) VALUES (?1, ?2) ON CONFLICT DO NOTHING",
+    [TEXT_EVENT] = "INSERT INTO event (seq, now, kind, body) "
+                   "VALUES (?1, ?2, ?3, seal('event.body', ?4, ?1))",
+    [TEXT_BUNDLE] = "INSERT INTO bundle (digest, body) VALUES (?1, seal('bundle.body', ?2))"
+                    " ON CONFLICT DO NOTHING",
+    [TEXT_IDENTITY] =
+        "INSERT INTO identity (token, value) VALUES (?1, seal('identity.value', ?2, ?1))",
     [TEXT_ACTIVATION] = "INSERT INTO activation (number, seq, at, digest, version, origin, person,"
-                        " reason, preview) VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9)",
-    [TEXT_AUDIT] = "INSERT INTO trace VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
+                        " reason, preview) VALUES (?1, ?2, ?3, ?4, ?5, ?6,"
+                        " seal('activation.person', ?7), seal('activation.reason', ?8), ?9)",
+    [TEXT_AUDIT] = "INSERT INTO trace VALUES (?1, ?2, ?3, ?4, seal('trace.person', ?5),"
+                   " seal('trace.data', ?6))",
     [TEXT_CASE] =
         "INSERT INTO cases (number, household, area, place, name, state, level, outcome, owner,"
         " causes, rules, score, opened, updated, due)"
-        " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15)"
-        " ON CONFLICT (number) DO UPDATE SET household = ?2, area = ?3, place = ?4, name = ?5,"
-        " state = ?6, level = ?7, outcome = ?8, owner = ?9, causes = ?10, rules = ?11,"
+        " VALUES (?1, ?2, ?3, seal('cases.place', ?4), seal('cases.name', ?5), ?6, ?7, ?8, ?9,"
+        " seal('cases.causes', ?10), ?11, ?12, ?13, ?14, ?15)"
+        " ON CONFLICT (number) DO UPDATE SET household = ?2, area = ?3, place = excluded.place,"
+        " name = excluded.name, state = ?6, level = ?7, outcome = ?8, owner = ?9,"
+        " causes = excluded.causes, rules = ?11,"
         " score = ?12, opened = ?13, updated = ?14, due = ?15",
     [TEXT_STEP] = "INSERT INTO step (number, at, kind, actor, text, seq, data, content, hash, link)"
-                  " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)",
-    [TEXT_STEP_BEFORE] = "SELECT salt, (SELECT hash FROM step WHERE number = ?1"
-                         " ORDER BY id DESC LIMIT 1) FROM cases WHERE number = ?1",
-    [TEXT_SALT] = "UPDATE cases SET salt = ?2 WHERE number = ?1",
+                  " VALUES (?1, ?2, ?3, seal('step.actor', ?4), seal('step.text', ?5), ?6,"
+                  " seal('step.data', ?7), ?8, ?9, ?10)",
+    [TEXT_STEP_BEFORE] =
+        "SELECT unseal('cases.salt', salt), (SELECT hash FROM step WHERE number = ?1"
+        " ORDER BY id DESC LIMIT 1) FROM cases WHERE number = ?1",
+    [TEXT_SALT] = "UPDATE cases SET salt = seal('cases.salt', ?2) WHERE number = ?1",
     [TEXT_HEAD] = "SELECT n_step, head FROM part WHERE part = 0",
     [TEXT_HEAD_SET] = "UPDATE part SET n_step = ?1, head = ?2 WHERE part = 0",
     [TEXT_MESSAGE] = "INSERT INTO message (id, number, kind, gateway, receiver, body, created,"
-                     " expires, next_at, rank) VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?7, ?9)",
+                     " expires, next_at, rank) VALUES (?1, ?2, ?3, ?4,"
+                     " seal('message.receiver', ?5), seal('message.body', ?6), ?7, ?8, ?7, ?9)",
     [TEXT_TASK] = "INSERT INTO task (household, area, rule, text, opened, unseen)"
-                  " VALUES (?1, ?2, ?3, ?4, ?5, ?6)"
+                  " VALUES (?1, ?2, ?3, seal('task.text', ?4), ?5, ?6)"
                   " ON CONFLICT (household, rule) WHERE closed IS NULL"
                   " DO UPDATE SET text = excluded.text",
     [TEXT_TASK_END] = "UPDATE task SET closed = ?3 WHERE household = ?1 AND rule = ?2"
                       " AND closed IS NULL",
     [TEXT_TASKS_SEEN] = "UPDATE task SET unseen = 0, closed = nullif(?3, 0) WHERE rule = ?1"
                         " AND opened >= ?2 AND unseen AND closed IS NULL",
-    [TEXT_STATUS] =
-        "UPDATE message SET state = 2, fate = ?2, detail = ?3, fate_at = ?4 WHERE id = ?1",
+    [TEXT_STATUS] = "UPDATE message SET state = 2, fate = ?2, detail = seal('message.detail', ?3),"
+                    " fate_at = ?4 WHERE id = ?1",
     [TEXT_OUTBOX] = "UPDATE message SET state = iif(state = 2, 2, ?2), attempts = ?3, next_at = ?4,"
-                    " detail = iif(state = 2, detail, coalesce(?5, detail)) WHERE id = ?1",
+                    " detail = iif(state = 2, detail,"
+                    " coalesce(seal('message.detail', ?5), detail)) WHERE id = ?1",
     [TEXT_REJECTED] = "INSERT INTO rejected (at, door, reason, text, body, sender, feed, is_whole)"
-                      " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)",
-    [TEXT_CHANGE_REJECTED] =
-        "UPDATE rejected SET reason = coalesce(?2, reason), text = coalesce(?3, text),"
-        " ended = ?4, note = ?5 WHERE id = ?1 AND ended = 0",
+                      " VALUES (?1, ?2, ?3, seal('rejected.text', ?4),"
+                      " seal('rejected.body', ?5), ?6, ?7, ?8)",
+    [TEXT_CHANGE_REJECTED] = "UPDATE rejected SET reason = coalesce(?2, reason),"
+                             " text = coalesce(seal('rejected.text', ?3), text), ended = ?4,"
+                             " note = seal('rejected.note', ?5) WHERE id = ?1 AND ended = 0",
     [TEXT_REFUSAL] = "INSERT INTO refusal (reason, n) VALUES (?1, 1)"
                      " ON CONFLICT (reason) DO UPDATE SET n = n + 1",
     [TEXT_TRIM_REJECTED] =
@@ -103,12 +115,14 @@ static const char *const texts[STORE_TEXTS] = {
     [TEXT_SCRUB_NEXT] = "SELECT name FROM pragma_table_list WHERE schema = 'main' AND NOT wr"
                         " AND type = 'table' AND name NOT LIKE 'sqlite%' AND name <> 'rejected'"
                         " ORDER BY name <= ?1, name LIMIT 1",
-    [TEXT_READ_LOG] = "SELECT seq, now, kind, body FROM event WHERE seq > ?1 ORDER BY seq",
+    [TEXT_READ_LOG] = "SELECT seq, now, kind, unseal('event.body', body, seq) FROM event"
+                      " WHERE seq > ?1 ORDER BY seq",
+    [TEXT_READ_POSITIONS] = "SELECT seq FROM event WHERE seq > ?1 ORDER BY seq",
     [TEXT_READ_CASES] = "SELECT number, household, area, state FROM cases ORDER BY number",
-    [TEXT_READ_OUTBOX] =
-        "SELECT id, number, kind, gateway, receiver, body, created, expires, state, attempts,"
-        " next_at, rank FROM message WHERE state <> 2 ORDER BY id",
-    [TEXT_READ_BUNDLE] = "SELECT body FROM bundle WHERE digest = ?1",
+    [TEXT_READ_OUTBOX] = "SELECT id, number, kind, gateway, unseal('message.receiver', receiver),"
+                         " unseal('message.body', body), created, expires, state, attempts,"
+                         " next_at, rank FROM message WHERE state <> 2 ORDER BY id",
+    [TEXT_READ_BUNDLE] = "SELECT unseal('bundle.body', body) FROM bundle WHERE digest = ?1",
     [TEXT_GAPS] =
         "REPLACE INTO gaps (feed, publisher, missing, open, lost) VALUES (?1, ?2, ?3, ?4, ?5)",
     [TEXT_READ_GAPS] = "SELECT feed, publisher, missing, open, lost FROM gaps",
@@ -184,7 +198,16 @@ static enum sw_code idle(void *handle, struct sw_err *err)
     rc = s->wal_has_erased               ? sw_store_truncate_wal(s, false, err)
          : s->wal - s->copied < WAL_IDLE ? sw_store_check_files(s, err)
                                          : sw_store_checkpoint(s, err);
-    return rc == SW_OK ? sw_store_scrub(s, err) : sw_store_stop_on_error(s, rc);
+    if (rc != SW_OK)
+        return sw_store_stop_on_error(s, rc);
+    if (!s->rotation.is_running || s->scrub.found)
+        return sw_store_scrub(s, err);
+    rc = sw_store_continue_rotation(s, err);
+    if (rc != SW_EBAD)
+        return rc == SW_OK ? SW_EBUSY : sw_store_stop_on_error(s, rc);
+    /* An old row is damaged. That ends the rotation's slices, but new rows can still be written. */
+    s->scrub.found = true;
+    return err->code = SW_EUNKNOWN;
 }
 
 /* ---- the steps of opening, in order ------------------------------------------------------- */
@@ -233,8 +256,16 @@ static enum sw_code check_owner_program(struct sw_store *s, const char *where, s
 static enum sw_code begin_wal(struct sw_store *s, const char *where, struct sw_err *err)
 {
     int64_t is_wal = 0;
-    enum sw_code rc = sw_db_exec(&s->db, PAGE_SIZE_PRAGMA "PRAGMA journal_mode = WAL;", err);
+    int64_t pages = 0;
+    const char *wal = "PRAGMA journal_mode = WAL";
+    enum sw_code rc = sw_db_exec(&s->db, PAGE_SIZE_PRAGMA, err);
 
+    if (rc == SW_OK)
+        rc = sw_db_query_int(&s->db, "PRAGMA page_count", &pages, err);
+    if (rc == SW_OK && pages == 0 && !s->in_memory)
+        rc = sw_page_sums_add(&s->db, wal, err);
+    else if (rc == SW_OK)
+        rc = sw_db_exec(&s->db, wal, err);
     if (rc == SW_OK)
         rc = sw_db_query_int(&s->db, "SELECT journal_mode = 'wal' FROM pragma_journal_mode",
                              &is_wal, err);
@@ -262,22 +293,10 @@ static enum sw_code configure(struct sw_store *s, const char *where, struct sw_e
                       err);
 }
 
-/* Migrates the database to the current version. Before version 12, freed pages were not zeroed and
- * could still hold personal data, so such a file is vacuumed once. If the disk is too full for
- * that, the pages are overwritten as they are reused. */
 static enum sw_code bring_up_to_date(struct sw_store *s, const char *where, struct sw_err *err)
 {
-    const int64_t wipes = 12;
-    int64_t before = 0;
-    enum sw_code rc = sw_db_query_int(&s->db, "PRAGMA user_version", &before, err);
-
     (void)where;
-    if (rc == SW_OK)
-        rc = sw_migrate(&s->db, sw_migrations, sw_schema_version, err);
-    if (rc != SW_OK || before == 0 || before >= wipes)
-        return rc;
-    rc = sw_db_exec(&s->db, "VACUUM", err);
-    return rc == SW_EFULL ? SW_OK : rc;
+    return sw_migrate(&s->db, sw_migrations, sw_schema_version, err);
 }
 
 static enum sw_code check(struct sw_store *s, const char *where, struct sw_err *err)
@@ -366,20 +385,20 @@ static enum sw_code move_key(void *handle, const char *file, struct sw_lease *le
 {
     struct sw_store *s = handle;
     char fingerprint[SW_FINGERPRINT_SIZE];
-    bool has_fingerprint;
+    struct sw_key_file keys = {.county = lease->key};
     enum sw_code rc;
 
-    if (!lease->has_key) {
-        rc = read_meta(s, SW_FINGERPRINT_NAME, fingerprint, sizeof(fingerprint), &has_fingerprint,
-                       err);
-        return rc == SW_OK ? sw_key_read(file, fingerprint, s->db.path, &lease->key, err) : rc;
-    }
+    if (!lease->has_key)
+        return sw_store_unlock(s, file, lease, err);
     sw_key_fingerprint(&lease->key, fingerprint);
-    rc = sw_key_store(file, fingerprint, &lease->key, err);
+    rc = sw_key_store(file, &keys, err);
+    sw_key_file_free(&keys);
     if (rc == SW_OK)
         rc = replace_key_by_fingerprint(&s->db, fingerprint, err);
     lease->has_key = rc != SW_OK;
-    return rc == SW_OK ? sw_store_truncate_wal(s, true, err) : rc;
+    if (rc == SW_OK)
+        rc = sw_store_truncate_wal(s, true, err);
+    return rc == SW_OK ? sw_store_unlock(s, file, lease, err) : rc;
 }
 
 static enum sw_code take_over(struct sw_store *s, struct sw_lease *out, struct sw_err *err)
@@ -410,6 +429,7 @@ static void close_store(void *handle)
      * meanwhile. Check that first. */
     if (!s->stopped)
         (void)sw_store_stop_on_error(s, sw_store_check_files(s, NULL));
+    sqlite3_value_free(s->rotation.after);
     sw_db_close(&s->db);
     if (s->lock >= 0)
         close(s->lock);
@@ -430,6 +450,8 @@ static enum sw_code open_store(void **handle, const char *where, struct sw_lease
         rc = opening[i](s, where, err);
     if (rc == SW_OK)
         rc = take_over(s, out, err);
+    if (rc == SW_OK && out->has_key)
+        rc = sw_store_unlock(s, NULL, out, err);
     /* Check for a full disk, which SQLite reports as a plain I/O error when it cannot create or
      * extend the WAL or shared-memory file. */
     if (rc == SW_EIO && !s->in_memory && sw_directory_is_full(where))
@@ -454,6 +476,7 @@ const struct sw_backend sw_backend_sqlite = {
     .idle = idle,
     .close = close_store,
     .open_reader = sw_store_open_reader,
+    .use_key_file = sw_store_use_key_file,
     .row = sw_db_row,
     .end = sw_db_end,
     .copy = sw_store_copy,

@@ -40,12 +40,25 @@ struct sw_store {
         /* damage has been found and reported, so the background check has stopped */
         bool found;
     } scrub;
+    /* the progress of encrypting older values with the newest data key */
+    struct {
+        bool is_running;
+        size_t column;        /* index for sw_sealed_column() */
+        sqlite3_value *after; /* primary key of the last row done in that column, or NULL */
+    } rotation;
+    bool has_logged; /* an input has been logged since the database was opened */
     /* device and inode of the open database files, to detect that they were replaced */
     struct sw_store_file file[STORE_FILES];
     /* the first bytes of the database file after the last checkpoint, to detect that another file
      * was copied over it */
     unsigned char head[STORE_HEAD];
 };
+
+/* SQL for the text of the encrypted columns that many statements read (sealed.c). */
+#define EVENT_BODY  "unseal('event.body', body, seq)"
+#define STEP_TEXT   "unseal('step.text', text)"
+#define STEP_DATA   "unseal('step.data', data)"
+#define CASE_CAUSES "unseal('cases.causes', causes)"
 
 /* Ids of the prepared statements of the writing connection. Their SQL is in sqlite.c. */
 enum sw_store_text {
@@ -80,6 +93,7 @@ enum sw_store_text {
     TEXT_META,
     TEXT_SCRUB_NEXT,
     TEXT_READ_LOG,
+    TEXT_READ_POSITIONS,
     TEXT_READ_CASES,
     TEXT_READ_OUTBOX,
     TEXT_READ_BUNDLE,
@@ -136,6 +150,10 @@ enum sw_code sw_store_commit(void *handle, const struct sw_commit *c, struct sw_
 enum sw_code sw_store_read_log(void *handle, int64_t after,
                                bool (*row)(void *ctx, const struct sw_input *in), void *ctx,
                                struct sw_err *err);
+/* Works like sw_store_read_log(), but fills in only each input's `seq`, and so needs no key. */
+enum sw_code sw_store_read_positions(struct sw_store *s, int64_t after,
+                                     bool (*row)(void *ctx, const struct sw_input *in), void *ctx,
+                                     struct sw_err *err);
 /* Passes the number, household, area and state of every case to `row`, until `row` returns false.
  * Implements sw_backend.read_cases. */
 enum sw_code sw_store_read_cases(void *handle, bool (*row)(void *ctx, const struct sw_case_row *c),
@@ -160,6 +178,8 @@ enum sw_code sw_store_open_reader(void **reader, const char *where, const sw_tim
 /* Copies the reader's database to the new file `to`. A nonzero `restored` is recorded in the copy
  * as the time of a restore. Implements sw_backend.copy. */
 enum sw_code sw_store_copy(void *reader, const char *to, sw_time restored, struct sw_err *err);
+/* Sets the reader's key file. Implements sw_backend.use_key_file. */
+void sw_store_use_key_file(void *reader, const char *file);
 /* Implements sw_backend.close_reader: closes the connection and frees the reader. */
 void sw_store_close_reader(void *reader);
 /* Runs the callback f->check, which verifies that the database is still usable after an erasure. It
@@ -222,6 +242,30 @@ enum sw_code sw_store_pseudonymise(struct sw_db *db, const struct sw_store_upgra
 /* Deletes one limited portion of the data whose retention period has ended, inside the open
  * transaction, and records the progress in *w. */
 enum sw_code sw_store_purge(struct sw_db *db, struct sw_purge *w, struct sw_err *err);
+/* Deletes the copies that were made before upgrades from a version below `version`. */
+void sw_store_drop_copies(const struct sw_db *db, size_t version);
+
+enum { FIRST_ENCRYPTED_VERSION = 18 };
+/* Gives each encrypted column the type ANY. Part of the migration to version
+ * 18. The values are encrypted later, by sw_store_unlock(), because that needs the key. */
+enum sw_code sw_store_retype_sealed(struct sw_db *db, struct sw_err *err);
+/* Replaces every value of every encrypted column with the result of the SQL function `function`,
+ * which takes the arguments of seal(). */
+enum sw_code sw_store_apply_to_sealed(struct sw_db *db, const char *function, struct sw_err *err);
+/* Loads the keys, from `key_file` unless the database still holds the county key, and fills in
+ * those of *lease. Then encrypts a database of an earlier version and gives it checksums, or
+ * rotates to a newer key in the file. Returns SW_EBAD if the file does not open the database. */
+enum sw_code sw_store_unlock(struct sw_store *s, const char *key_file, struct sw_lease *lease,
+                             struct sw_err *err);
+/* Rotates to the key `added`, or to the newest loaded key if it is NULL, inside the open
+ * transaction, and encrypts a first slice of the older values again. */
+enum sw_code sw_store_rotate(struct sw_store *s, const struct sw_cipher_key *added,
+                             struct sw_err *err);
+/* Encrypts the next slice of older values again, in a transaction of its own. */
+enum sw_code sw_store_continue_rotation(struct sw_store *s, struct sw_err *err);
+/* Discards the loaded data keys and the progress of a rotation, as is needed after a rollback. */
+void sw_store_restart_rotation(struct sw_store *s);
+
 /* Records the device and inode of each database file and the current file header, so that
  * sw_store_check_files() can detect that they were replaced. Call it after each checkpoint. */
 void sw_store_note_files(struct sw_store *s);

@@ -306,6 +306,7 @@ struct sw_persisted_shape {
         /* True if the store itself writes this database column, from a case's row (struct
          * sw_case_row). The engine then never writes the column, and only loads it. */
         bool is_there;
+        bool is_sealed; /* the column can hold free text or personal details, and is encrypted */
         /* If this database column can hold a household's id, the text that precedes the id in it:
          * "" or "household/". Otherwise NULL. It is used to find a household's rows when its data
          * is erased. */

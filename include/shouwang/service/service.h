@@ -210,6 +210,10 @@ struct sw_str sw_service_pseudonymise_household(struct sw_service *p, struct sw_
 /* Derives a secret for `purpose` from the database's key with HMAC-SHA-256, and writes it to `out`
  * as 64 hex digits and a NUL. */
 void sw_service_secret(const struct sw_service *p, const char *purpose, char out[65]);
+/* Adds a new key to the key file, and encrypts the database with it from the next commit on. Older
+ * rows follow in the background. Pseudonyms and sw_service_secret() do not change. Returns the
+ * errors of sw_key_file_extend(). */
+enum sw_code sw_service_rotate_key(struct sw_service *p, struct sw_err *err) SW_MUST_USE;
 /* Returns the engine. Do not store the pointer, because an erasure or a retention purge replaces
  * the engine. */
 const struct sw_engine *sw_service_engine(const struct sw_service *p);

@@ -12,6 +12,7 @@
 #define SHOUWANG_STORE_BACKEND_H
 
 #include <shouwang/base/hash.h>
+#include <shouwang/base/seal.h>
 #include <shouwang/engine/engine.h>
 
 /* The state of a message in the outbox. Only delivery moves a message between pending and sending.
@@ -215,6 +216,9 @@ struct sw_commit {
      * erasure, whose check may therefore append to them. */
     const struct sw_buf *unused;
     const struct sw_store_upgrade *upgrade; /* NULL unless sw_lease.has_clear_names is set */
+    /* a key that sw_key_file_extend() has added to the key file, or NULL. The database gets a new
+     * data key, and from this commit on only a key file with this key opens it. */
+    const struct sw_cipher_key *new_key;
 };
 
 /* The identity and position of a database, returned to the process that becomes its owner. */
@@ -228,11 +232,21 @@ struct sw_lease {
     bool has_key;
     /* the database still has clear names and phones, until a commit with `upgrade` replaces them */
     bool has_clear_names;
+    /* the newest key-encryption key of the key file, which also protects the snapshot; it is known
+     * as soon as `key` is */
+    struct sw_cipher_key newest_key;
     /* random hex id of the database; a snapshot file records it, so that it is never loaded with
      * another database */
     char id[33];
     sw_time restored; /* time at which this file was restored from a backup; 0 if never */
 };
+
+/* Begins a rotation: adds a random key durably to the key file of `database`, and stores it in
+ * lease->newest_key. Pass it to the next commit as `new_key`; after a crash, the next start
+ * completes the rotation. Returns SW_EBAD if the file is missing or is another database's, and
+ * SW_EIO or SW_EFULL if it cannot be written. */
+enum sw_code sw_key_file_extend(const char *file, const char *database, struct sw_lease *lease,
+                                struct sw_err *err) SW_MUST_USE;
 
 struct sw_store_cursor;
 
@@ -248,8 +262,9 @@ struct sw_backend {
     enum sw_code (*open)(void **handle, const char *where, struct sw_lease *out,
                          struct sw_err *err);
     /* Moves the pseudonym key from the database into `file`, or reads it from `file` into
-     * lease->key if it was moved earlier. Call it after open(). Returns SW_EBAD and changes nothing
-     * if the file holds another database's key, or if it is needed but missing or NULL. */
+     * lease->key if it was moved earlier. Call it after open(). It encrypts a database of an
+     * earlier version, and completes a rotation. Returns SW_EBAD and changes nothing if the file
+     * does not open this database, or if it is needed but missing or NULL. */
     enum sw_code (*move_key)(void *handle, const char *file, struct sw_lease *lease,
                              struct sw_err *err);
     /* Writes everything in `c` to the database in one transaction, which is durable when this
@@ -282,7 +297,7 @@ struct sw_backend {
                                 struct sw_err *err);
     /* Does a bounded amount of housekeeping, such as checkpointing the WAL or checking old rows.
      * The writer calls it when idle. Returns SW_EUNKNOWN if old data is damaged but writing can
-     * continue. */
+     * continue, and SW_EBUSY if it should be called again soon. */
     enum sw_code (*idle)(void *handle, struct sw_err *err);
     /* Closes the database, gives up its ownership and frees the handle. */
     void (*close)(void *handle);
@@ -297,6 +312,9 @@ struct sw_backend {
      * *deadline (CLOCK_MONOTONIC; 0 for no limit) ends with SW_EBUSY. */
     enum sw_code (*open_reader)(void **reader, const char *where, const sw_time *deadline,
                                 bool *earlier, struct sw_err *err);
+    /* Sets the path of the key file, which the reader opens when it first meets an encrypted value.
+     * A query that needs a key which the file lacks fails with SW_EBAD. */
+    void (*use_key_file)(void *reader, const char *file);
     /* `row` fetches the cursor's next row and returns false if there is none; its first call starts
      * the query. `end` releases the cursor and returns its error, if any. They implement
      * sw_cursor_next() and sw_cursor_end() of store/cursor.h. */

@@ -14,8 +14,9 @@ enum { SW_DATABASE_ID_SIZE = 33 };
 enum sw_code sw_backup_database_id(const char *database, char id[SW_DATABASE_ID_SIZE],
                                    struct sw_err *err) SW_MUST_USE;
 
-/* Checks every page, row and step of the backup at `path`, and sets *until to the time of its
- * newest input. Returns SW_EBAD, with the first problem in *err, if the backup is damaged. */
+/* Checks the checksum of every page, and the structure, of the backup at `path`, which needs no
+ * key. Sets *until to the time of its newest input. Returns SW_EBAD, with the first problem in
+ * *err, if the backup is damaged. */
 enum sw_code sw_backup_check(const char *path, sw_time *until, struct sw_err *err) SW_MUST_USE;
 
 struct sw_restore {
@@ -24,7 +25,7 @@ struct sw_restore {
      * new files */
     const char *database, *snapshot;
     const char *key_file; /* path at which the service expects the pseudonym key */
-    /* file with the backup's pseudonym key, to be copied to `key_file`; or NULL */
+    /* the backup's key file, or NULL. Those of its keys that `key_file` lacks are added there. */
     const char *key;
     const char *suffix; /* suffix with which the old database and key file are renamed */
     sw_time now;

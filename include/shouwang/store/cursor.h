@@ -94,13 +94,14 @@ enum sw_query_id {
     /* selects the value with the given name, such as "id" or "key", from `meta`, the table of named
      * values about the database itself */
     QUERY_META,
-    QUERY_END,  /* selects the log position of the newest input; 0 if the log is empty */
+    QUERY_END,  /* selects the log position and time of the newest input; 0 if there is none */
     QUERY_HOLD, /* starts a read transaction, which QUERY_RELEASE ends */
     QUERY_RELEASE,
     /* Checks all pages, rows and foreign keys, and selects one text for each problem found.
      * QUERY_INTEGRITY_EARLIER does the same for a database of an earlier version. */
     QUERY_INTEGRITY,
     QUERY_INTEGRITY_EARLIER,
+    QUERY_SEALED, /* decrypts every encrypted value, and fails if one was changed */
     /* QUERY_PERSISTED + t selects all rows, ordered by key, of table number t among those in which
      * the engine stores its state. sw_persisted_shape() describes these tables. */
     QUERY_PERSISTED

@@ -20,8 +20,8 @@ void sw_query_close(struct sw_query *q);
  * SW_EBUSY. The default is 30 s. The connection that the daemon uses on its event loop has a limit
  * of 1 s. */
 void sw_query_limit(struct sw_query *q, sw_time limit);
-/* Sets the path of the file with the database's pseudonym key, which is needed to replay the log.
- * `path` is borrowed. */
+/* Sets the path of the key file, without which a query of encrypted values fails with SW_EBAD.
+ * `path` is borrowed. NULL restores the default, which is NAME.key for a database NAME.db. */
 void sw_query_key_file(struct sw_query *q, const char *path);
 
 struct sw_case_filter {
@@ -173,13 +173,12 @@ enum sw_code sw_query_engine(struct sw_query *q, const char *snapshot, struct sw
                              int64_t *pos, struct sw_err *err);
 
 /* Tests whether the daemon could start from this database: loads the engine without a snapshot,
- * discards it, and returns any error. If no file with the pseudonym key was set with
- * sw_query_key_file(), a dummy key is used, which finds the same faults in the database. */
+ * discards it, and returns any error. */
 enum sw_code sw_query_try_start(struct sw_query *q, struct sw_err *err);
 
-/* Checks every page, row and foreign key, and passes a description of each problem to `row`.
- * Returns SW_OK even if there are problems. There is no time limit; a province's data for one year
- * takes minutes. */
+/* Checks every page's checksum, every row and every foreign key, and passes a description of each
+ * problem to `row`. It needs no key. Returns SW_OK even if there are problems. There is no time
+ * limit; a province's data for one year takes minutes. */
 enum sw_code sw_query_check(struct sw_query *q, void (*row)(void *ctx, struct sw_str finding),
                             void *ctx, struct sw_err *err);
 /* Writes a complete, durable copy of the last commit to the file `to`. Returns SW_EINVALID if that

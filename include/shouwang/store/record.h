@@ -124,7 +124,7 @@ struct sw_discrepancy {
  * earlier (possibly before database version 8) and that the chain must still contain.
  *
  * Passes each discrepancy to `row`, earliest first. Returns SW_OK even if there are
- * discrepancies. */
+ * discrepancies, but SW_EBAD if any encrypted value in the database cannot be decrypted. */
 enum sw_code sw_query_verify(struct sw_query *q, const struct sw_record_head *noted,
                              void (*row)(void *ctx, const struct sw_discrepancy *w), void *ctx,
                              struct sw_err *err);

@@ -5,8 +5,8 @@
  * fsyncs it, while the event loop continues. The caller renames the file once the log on disk has
  * reached the snapshot's position, because a snapshot must never be ahead of its log.
  *
- * Every byte of the file is covered by a checksum that detects any change of up to eight
- * consecutive bytes, and the engine receives no byte before its checksum has been verified. A
+ * The content is encrypted with a key derived from the lease's newest key, so a rotation makes the
+ * file unusable. The engine receives no byte before it has been authenticated. A
  * snapshot that is ahead of its log (because an older database was restored) is deleted, since the
  * log will grow past that position with different inputs. */
 #ifndef SHOUWANG_STORE_SNAPSHOT_H

@@ -1,0 +1,30 @@
+/* key.c - rotates the key that encrypts the database. */
+#include <shouwang/api/audit.h>
+#include <shouwang/api/daemon.h>
+
+static enum sw_status key_rotate(struct sw_call *call)
+{
+    struct sw_err err;
+
+    if (sw_service_rotate_key(call->api->service, &err) != SW_OK)
+        return sw_call_error(call, &err);
+    sw_audit_add(call, "key_rotated", SW_STR("key/database"), NULL);
+    sw_jw_member_bool(&call->w, "rotated", true);
+    fprintf(call->text, _("the key was rotated, and older copies of the key file no longer open "
+                          "the database\nrun `shouwang kit create` now: later backups need the new "
+                          "key\n"));
+    return SW_STATUS_OK;
+}
+
+const struct sw_operation sw_key_operations[] = {
+    {
+        .name = "key rotate",
+        .summary = N_("Encrypt the database with a new key"),
+        .details = N_("The new key is added to the key file. The earlier ones stay there, so "
+                      "earlier backups can still be restored. Pseudonyms do not change."),
+        .example = "",
+        .kind = SW_OP_COMMAND,
+        .handler = key_rotate,
+    },
+    {NULL},
+};
