@@ -10,6 +10,16 @@ void sw_import_id(struct sw_str file, char id[SW_MATCH_SIZE])
                        id);
 }
 
+void sw_import_id_key(const struct sw_registry *r, char id[SW_MATCH_SIZE])
+{
+    uint64_t number;
+
+    /* Plain ids are odd. Keyed ones are even, and never 0. */
+    if (sw_match_id_parse(sw_str(id), &number) && number % 2 == 1)
+        sw_match_id_format((sw_event_key(r, SW_STR("import id"), sw_str(id)) & ~UINT64_C(3)) | 2,
+                           id);
+}
+
 struct sw_str sw_import_mark(struct sw_str event, const char *id, struct sw_buf *out)
 {
     static const char key[] = "\"" SW_IMPORT_ID "\"";

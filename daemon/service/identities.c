@@ -81,40 +81,64 @@ static void put_keyed_ref(struct sw_hash_key key, struct sw_str ref, struct sw_b
     sw_buf_free(&text);
 }
 
-/* Checks whether a member of an input is a plain hash, and was parsed without being copied. */
-static bool is_plain_hash(enum sw_input_kind kind, const struct sw_json *m, struct sw_str body)
+/* Appends the keyed form of an import's id, after `prefix`. Returns false if `text` is not that
+ * prefix and such an id. */
+static bool put_keyed_import(const struct sw_registry *r, const char *prefix, struct sw_str text,
+                             struct sw_buf *out)
 {
-    if (m->kind != SW_JSTRING || m->text.n > ID_MAX ||
-        (uintptr_t)m->text.p - (uintptr_t)body.p >= body.n)
+    char id[SW_MATCH_SIZE] = "";
+
+    if (!sw_str_drop_front(&text, prefix) || text.n != sizeof(id) - 1)
         return false;
-    if (kind == SW_IN_DELIVERY_REPORT)
-        return sw_str_is(m->key, "ref") && m->text.n >= HASH_DIGITS;
-    return (sw_str_is(m->key, "id") || sw_str_is(m->key, "reverses")) &&
-           is_hashed_id(kind, m->text);
+    memcpy(id, text.p, text.n);
+    sw_import_id_key(r, id);
+    sw_buf_printf(out, "%s%s", prefix, id);
+    return true;
+}
+
+/* Appends the keyed form of the member `m` of an input. Returns false if it is no plain hash. */
+static bool put_keyed(const struct sw_registry *r, enum sw_input_kind kind, struct sw_str source,
+                      const struct sw_json *m, struct sw_buf *out)
+{
+    if (kind == SW_IN_DELIVERY_REPORT) {
+        if (sw_str_is(m->key, "ref") && m->text.n >= HASH_DIGITS)
+            put_keyed_ref(r->key, m->text, out);
+        return out->n > 0;
+    }
+    if (sw_str_is(m->key, SW_IMPORT_ID) || sw_str_is(m->key, "subject"))
+        return put_keyed_import(r, sw_str_is(m->key, "subject") ? "import/" : "", m->text, out);
+    if ((sw_str_is(m->key, "id") || sw_str_is(m->key, "reverses")) && is_hashed_id(kind, m->text))
+        sw_event_keyed_id(r, source, m->text, out);
+    return out->n > 0;
 }
 
 struct sw_str sw_with_keyed_ids(const struct sw_registry *r, enum sw_input_kind kind,
                                 struct sw_str body, struct sw_arena *arena)
 {
+    struct sw_buf keyed = {0};
     struct sw_buf out = {0};
     struct sw_str source;
     struct sw_json *root;
     size_t copied = 0;
 
-    if ((kind == SW_IN_EVENT && !sw_str_has(body, "\"row-") && !sw_str_has(body, "\"batch-")) ||
+    if ((kind == SW_IN_EVENT && !sw_str_has(body, "\"import") && !sw_str_has(body, "\"row-") &&
+         !sw_str_has(body, "\"batch-")) ||
         sw_json_parse(arena, body, &root, NULL) != SW_OK || root->kind != SW_JOBJECT)
         return body;
     source = sw_json_text(root, kind == SW_IN_EVENT ? "source" : "gateway");
     for (const struct sw_json *m = root->first; m != NULL && source.n <= ID_MAX; m = m->next) {
-        if (!is_plain_hash(kind, m, body))
+        /* A string without escapes, as every hash is, points into the body. */
+        size_t at = (uintptr_t)m->text.p - (uintptr_t)body.p;
+
+        sw_buf_clear(&keyed);
+        if (m->kind != SW_JSTRING || at >= body.n || m->text.n > ID_MAX ||
+            !put_keyed(r, kind, source, m, &keyed))
             continue;
-        sw_buf_put(&out, body.p + copied, (size_t)(m->text.p - body.p) - copied);
-        copied = (size_t)(m->text.p - body.p) + m->text.n;
-        if (kind == SW_IN_DELIVERY_REPORT)
-            put_keyed_ref(r->key, m->text, &out);
-        else
-            sw_event_keyed_id(r, source, m->text, &out);
+        sw_buf_put(&out, body.p + copied, at - copied);
+        sw_buf_str(&out, sw_buf_view(&keyed));
+        copied = at + m->text.n;
     }
+    sw_buf_free(&keyed);
     if (copied == 0)
         return body;
     sw_buf_put(&out, body.p + copied, body.n - copied);

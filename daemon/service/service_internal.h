@@ -249,8 +249,8 @@ struct sw_new_identity {
 void sw_service_keep_identities(struct sw_service *p, const struct sw_offer *o);
 /* Removes the open batch's values from number `from` on, from the directory too. */
 void sw_service_drop_identities(struct sw_service *p, uint32_t from);
-/* Returns a pseudonymised input without plain hashes of personal data: the ids of imported rows and
- * of replies, and the references in delivery reports, are replaced by keyed ones. Only the key of
+/* Returns a pseudonymised input without plain hashes of personal data: the ids of imports, rows
+ * and replies, and the references in delivery reports, are replaced by keyed ones. Only the key of
  * `r` is used. The result is `body` itself or is allocated in `arena`. */
 struct sw_str sw_with_keyed_ids(const struct sw_registry *r, enum sw_input_kind kind,
                                 struct sw_str body, struct sw_arena *arena);

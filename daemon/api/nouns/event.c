@@ -89,6 +89,7 @@ static enum sw_status retract(struct sw_call *call)
 
     if (sw_match_id_parse(sw_arg(call, "import"), &number)) {
         sw_match_id_format(number, id);
+        sw_import_id_key(sw_engine_registry(sw_call_engine(call)), id);
         sw_arg_set(call, "import", sw_str(id));
     }
     sw_call_submit(call, SW_IMPORT_RETRACT,

@@ -5,6 +5,7 @@
 #include "uploads.h"
 #include <shouwang/base/file.h>
 #include <shouwang/base/log.h>
+#include <shouwang/model/registry.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -41,7 +42,7 @@ static void format_state(const struct sw_json *row, struct sw_buf *out)
            SW_FORMAT_NUMBER)                                                                       \
     COLUMN("repeated", sw_cell_int(COUNT(REPEATED)), "重复", "REPEATED", SW_FORMAT_NUMBER)         \
     COLUMN("refused", sw_cell_int(COUNT(REFUSED)), "拒收", "REFUSED", SW_FORMAT_NUMBER)            \
-    COLUMN("import", TEXT(sw_json_text(summary, "import")), "撤回用编号", "IMPORT")                \
+    COLUMN("import", TEXT(import_of(call, summary)), "撤回用编号", "IMPORT")                       \
     COLUMN("error", TEXT(job->error), "原因", "ERROR", .is_rare = true)                            \
     COLUMN("pending", sw_cell_int(COUNT(PENDING)), NULL)                                           \
     COLUMN("skipped", sw_cell_int(sw_json_int(summary, "skipped")), NULL)                          \
@@ -50,6 +51,16 @@ static void format_state(const struct sw_json *row, struct sw_buf *out)
     COLUMN("confirmed", sw_cell_bool(job->is_confirmed != 0), NULL)                                \
     COLUMN("is_register", sw_cell_bool(sw_json_is_true(summary, "is_register")), NULL)
 const struct sw_column sw_upload_columns[SW_UPLOAD_COLUMNS] = {ROW(SW_COLUMN)};
+
+/* Returns the id under which the file's import is listed; the parser knows only the plain one. */
+static struct sw_str import_of(struct sw_call *call, const struct sw_json *summary)
+{
+    char id[SW_MATCH_SIZE];
+
+    snprintf(id, sizeof(id), "%.*s", SW_STR_ARG(sw_json_text(summary, "import")));
+    sw_import_id_key(sw_engine_registry(sw_call_engine(call)), id);
+    return sw_arena_str(&call->arena, sw_str(id));
+}
 
 void sw_upload_put_columns(struct sw_call *call, struct sw_jw *w, const struct sw_upload_job *job)
 {

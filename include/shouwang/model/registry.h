@@ -339,6 +339,9 @@ void sw_match_id_format(uint64_t hash, char out[SW_MATCH_SIZE]);
 /* Computes the id of an imported file from its contents, as 12 letters. The file's events carry
  * this id, so that they can be retracted together. */
 void sw_import_id(struct sw_str file, char id[SW_MATCH_SIZE]);
+/* Replaces an id from sw_import_id(), which anybody who guesses the file can compute, by the keyed
+ * id under which the import is stored and listed. Any other text, such as a keyed id, stays. */
+void sw_import_id_key(const struct sw_registry *r, char id[SW_MATCH_SIZE]);
 /* Marks an event as coming from the imported file with this id, by adding the attribute "importid"
  * to its JSON text. Returns the new text, built in `out`. Returns the event unchanged if it is not
  * an object, already has the attribute, or would become too large. */
