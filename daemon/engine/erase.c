@@ -46,6 +46,8 @@ struct sw_erasure {
     /* The end of the id of the household being erased, as messages show it, such as "户号0102"
      * (household no. 0102). */
     struct sw_str code;
+    /* The pseudonym of that household's phone; empty if it is unknown or also a cadre's. */
+    struct sw_str phone;
     sw_name_token *token_of;
     void *token_ctx;
 };
@@ -126,6 +128,9 @@ static void describe_household(struct sw_erasure *x)
     x->masked = sw_arena_printf(&x->arena, "%.*s%.*s%s",
                                 SW_STR_ARG(sw_area_name(r, sw_place_of(x->e, x->household))),
                                 SW_STR_ARG(sw_utf8_prefix(x->head, 1)), x->head.n > 0 ? "*" : "");
+    x->phone = sw_arena_str(&x->arena, sw_household_text(x->e, x->household, "phone"));
+    if (sw_engine_is_cadre(x->e, x->phone))
+        x->phone = SW_STR("");
     x->code = sw_arena_printf(&x->arena, "户号%.*s", SW_STR_ARG(sw_utf8_suffix(id, TAIL_DIGITS)));
 }
 
@@ -460,8 +465,13 @@ static void put_remainder(struct sw_erasure *x, const struct sw_envelope *env, i
     sw_jw_end(&w);
 }
 
+static bool is_their_phone(const struct sw_erasure *x, struct sw_str phone)
+{
+    return x->phone.n > 0 && sw_str_eq(phone, x->phone);
+}
+
 /* Copies the JSON value `v` to `w` without what identifies an erased household: its id becomes a
- * placeholder, the name of its head becomes null, and free text becomes "-". */
+ * placeholder, the name of its head becomes null, and free text and its phone become "-". */
 static void put_renamed(const struct sw_erasure *x, const struct sw_envelope *env,
                         const struct sw_json *v, struct sw_jw *w)
 {
@@ -477,7 +487,7 @@ static void put_renamed(const struct sw_erasure *x, const struct sw_envelope *en
             put_renamed(x, env, m, w);
         }
         sw_jw_end(w);
-    } else if (is_word) {
+    } else if (is_word || (v->kind == SW_JSTRING && is_their_phone(x, v->text))) {
         sw_jw_str(w, SW_STR("-"));
     } else if (v->kind == SW_JSTRING && has_id(x, SW_STR("household"), v->text)) {
         sw_jw_cstr(w, x->name);
@@ -565,7 +575,8 @@ bool sw_erasure_input(struct sw_erasure *x, const struct sw_input *in, bool in_c
     if (sw_json_parse(&x->text, in->body, &body, &err) != SW_OK)
         return false;
     in_case =
-        in_case || (in->kind == SW_IN_REPLY && reply_names_them(x, sw_json_text(body, "text")));
+        in_case || (in->kind == SW_IN_REPLY && (is_their_phone(x, sw_json_text(body, "from")) ||
+                                                reply_names_them(x, sw_json_text(body, "text"))));
     if (in->kind == SW_IN_REPLY && in_case)
         put_renamed(x, NULL, body, &w);
     if (in->kind != SW_IN_EVENT || sw_envelope_read(&x->text, in->body, &env, &err) != SW_ACCEPTED)

@@ -60,8 +60,11 @@ static const char *const statements[STATEMENTS] = {
     [REFUSED] =
         "SELECT id, unseal('rejected.text', text), unseal('rejected.body', body) FROM rejected",
     [REFUSED_DROP] = "DELETE FROM rejected WHERE id = ?1",
-    [REPLIES] = "SELECT number, json_object('text', unseal('letter.text', text)) FROM letter",
-    [REPLY_SET] = "UPDATE letter SET text = seal('letter.text', ?2) WHERE number = ?1",
+    [REPLIES] = "SELECT number, json_object('text', unseal('letter.text', text), 'from', phone)"
+                " FROM letter",
+    /* The sender's number goes too, unless it is a cadre's, which the table `phone` lists. */
+    [REPLY_SET] = "UPDATE letter SET text = seal('letter.text', ?2),"
+                  " phone = iif(phone IN (SELECT phone FROM phone), phone, '-') WHERE number = ?1",
     [NOTICES] = "UPDATE notice SET text = '' WHERE number IN " THEIR_CASES,
     /* Deletes the salts of the erased households' cases. Without the salt, a step's deleted content
      * cannot be guessed from its hash. */
