@@ -13,7 +13,7 @@ take() { shouwang import "$@" 2>&1 | tail -1; } # imports and prints the summary
 printf 'id,area,name,kind,members_n,income_12m,house_lived\nH9,610999101201,谢伟,unstable,4,60000,true\n' |
     iconv -f UTF-8 -t GBK >"$work/households-9.csv"
 is "$(take "$work/households-9.csv")" "1 stored, 0 known already, 0 refused" "one row in GBK"
-like "$(shouwang explain H9)" "谢*" "and a name whose bytes are letters of other languages, too"
+like "$(shouwang explain H9)" "谢伟" "and a name whose bytes are letters of other languages, too"
 
 # ---- unset attributes as programs write them -----------------------------------------------------
 cat >"$work/null.jsonl" <<'END'
@@ -54,7 +54,7 @@ cat >"$work/医保局3月.csv" <<'END'
 END
 like "$(shouwang import "$work/医保局3月.csv" 2>&1)" "2 stored (2 of them pending until registration), 0 known already, 0 refused" \
     "days of birth as Excel counts them, before 1950, too"
-like "$(shouwang mismatch list)" "李* 1948" "and the county sees them"
+like "$(shouwang mismatch list)" "李四 1948" "and the county sees them"
 
 # ---- rule files copied from a page or chat -------------------------------------------------------
 cp -rL "$plain" "$work/copied"

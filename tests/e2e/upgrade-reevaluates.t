@@ -124,7 +124,7 @@ sed -i 's/^storm: {factor: 3/storm: {factor: 2/' "$work/rules/messages.yaml"
 back evaluated
 start_daemon
 set -- $(db "select number, owner from cases where state = 'open' and number <= $last limit 1" | tr '|' ' ')
-phone=$(db "select json_extract(body, '$.data.phone') from event where body like '%registry.cadre%' and body like '%cadre/$2\"%'")
+phone=$(sqlite3 "$work/lived.db" "select json_extract(body, '$.data.phone') from event where body like '%registry.cadre%' and body like '%cadre/$2\"%'")
 call_in mo "id=after&from=$phone&text=$1%202%20%E5%B7%B2%E7%9C%8B"
 is "$(db "attach '$work/evaluated/shouwang.db' as was;
     select number, c.state from cases c join was.cases w using (number) where c.state <> w.state")" "$1|helped" \

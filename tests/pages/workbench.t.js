@@ -134,7 +134,7 @@ await test('who it is, by a key', async () => {
   await county.publish(['registry.person', 'person/P1030', { household: 'H1030', name: '张三丰', idno: '11010519491231002X' }],
     ['medical.bill', 'person-idno/11010519491231002X', { kind: 'inpatient', self_paid: 30000 }, { personname: '章三丰' }]);
   await open('mismatches');
-  await sees(page, '张*（不一样）');
+  await sees(page, '张三丰（不一样）');
   await inspect(page, 'mismatches');
   await page.getByLabel('是不是同一个人').press('1');
   await sees(page, '都对得上');

@@ -145,6 +145,14 @@ static void change_register(struct generator *g)
     }
 }
 
+/* Households share groups and phones, and some of these phones write to the county as strangers. */
+static void change_contact(struct generator *g)
+{
+    unsigned h = any_household(g);
+
+    emit(g, "event registry.household H%u group=第%u组 phone=1590000000%u\n", h, 1 + h % 3, h % 10);
+}
+
 static void merge_households(struct generator *g)
 {
     unsigned h = any_household(g);
@@ -715,6 +723,7 @@ static const struct {
     {strike_village, 2},
     {warn_of_weather, 2},
     {change_register, 4},
+    {change_contact, 2},
     {merge_households, 2},
     {change_staff, 3},
     {erase, 2},

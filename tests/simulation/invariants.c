@@ -529,6 +529,41 @@ static void check_cases(const struct view *v)
     }
 }
 
+static void check_value(const struct view *v, struct sw_str token)
+{
+    struct sw_pseudonym p;
+
+    if (token.n > 0 &&
+        (!sw_pseudonym_next(&token, &p) || sw_directory_find(v->engine->directory, &p).n == 0))
+        violated(v->checker, "the register has only pseudonyms, and each has its value", "%.*s",
+                 SW_STR_ARG(token));
+}
+
+static void check_identities(const struct view *v)
+{
+    const struct sw_registry *r = &v->engine->registry;
+
+    for (uint32_t h = 0; h < r->household_id.count; h++) {
+        check_value(v, sw_head_pseudonym(v->engine, h));
+        check_value(v, sw_group_pseudonym(v->engine, h));
+        check_value(v, sw_household_text(v->engine, h, "phone"));
+    }
+    for (uint32_t i = 0; i < r->person_id.count; i++)
+        check_value(v, sw_registry_text(r, r->person[i].shown));
+    for (uint32_t i = 0; i < r->cadre_id.count; i++) {
+        check_value(v, sw_registry_text(r, r->cadre[i].name));
+        check_value(v, sw_registry_text(r, r->cadre[i].phone));
+    }
+    for (size_t i = v->checker->n_sent; i < v->play->n_sent; i++) {
+        const struct sent *m = &v->play->sent[i];
+        struct sw_pseudonym p;
+
+        if (sw_is_pseudonym(sw_str(m->to)) ||
+            sw_pseudonym_next(&(struct sw_str){m->body, strlen(m->body)}, &p))
+            violated(v->checker, "no pseudonym reaches a gateway", "%s %s", m->to, m->body);
+    }
+}
+
 bool check_step(struct checker *c, struct play *p, const char *line)
 {
     struct view v = {c, p, sw_service_engine(p->service), line};
@@ -541,6 +576,7 @@ bool check_step(struct checker *c, struct play *p, const char *line)
         violated(c, "an erasure leaves a county that loads", "%s", p->ack_text);
     check_cases(&v);
     check_rows(&v);
+    check_identities(&v);
     if (!v.engine->ctx.outage) { /* time is frozen while the clock is in doubt */
         check_households(&v);
         check_heavy_event(&v);

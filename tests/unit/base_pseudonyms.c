@@ -1,7 +1,10 @@
 /* base_pseudonyms.c - tests identity numbers against the standard's examples and by changing each
  * digit, and checks that pseudonymisation removes them from a text in any context. */
 #include "../tap.h"
-#include <shouwang/base/pseudonym.h>
+#include <shouwang/base/arena.h>
+#include <shouwang/base/directory.h>
+#include <shouwang/base/json.h>
+#include <shouwang/base/mem.h>
 
 static sw_day today(void)
 {
@@ -340,6 +343,102 @@ static void test_anything(struct tap_random *r)
     is_int_named(changed, 0, "veiling again changes nothing");
 }
 
+static void test_disability_cards(void)
+{
+    static const char *const same[] = {"11010519491231002X44", "11010519491231002x72B1"};
+    static const char *const other[] = {"11010519491231002X84", "11010519491231002X45",
+                                        "11010519491231002X44C1", "11010519491231002144"};
+    char number[80];
+    char text[80];
+
+    snprintf(number, sizeof(number), "%s", pseudonymised("\"person-idno/11010519491231002X\""));
+    for (size_t i = 0; i < SW_COUNTOF(same); i++) {
+        snprintf(text, sizeof(text), "\"person-idno/%s\"", same[i]);
+        ok_named(strcmp(pseudonymised(text), number) == 0, same[i]);
+    }
+    for (size_t i = 0; i < SW_COUNTOF(other); i++) {
+        snprintf(text, sizeof(text), "\"person-idno/%s\"", other[i]);
+        ok_named(strstr(pseudonymised(text), "/no-") != NULL, other[i]);
+    }
+}
+
+/* ---- the directory ------------------------------------------------------------------------ */
+
+static void add_value(void *directory, struct sw_str token, struct sw_str value)
+{
+    struct sw_pseudonym p;
+
+    SW_ASSERT(sw_pseudonym_next(&token, &p) && token.n == 0);
+    sw_directory_add(directory, (struct sw_identity){{p.key, sizeof(p.key)}, value});
+}
+
+static void test_directory(void)
+{
+    struct sw_directory *d = sw_directory_new();
+    const struct sw_pseudonymiser v = {{1, 2}, 20778, NULL, name_field, d, add_value};
+    struct sw_arena arena = {0};
+    struct sw_buf unused = {0};
+    struct sw_buf out = {0};
+    struct sw_str text;
+
+    ok(sw_pseudonymise(&v,
+                       SW_STR("{\"name\":\"=张\\\"三,<\\u0007\",\"x\":\"138 0013 8000，"
+                              "110105491231002，6222020200112233\"}"),
+                       &out));
+    text = sw_buf_move(&out, &arena);
+    is_str(
+        sw_directory_reveal(d, SW_SHOWN_ALL, text, &arena),
+        "{\"name\":\"＝张＂三，＜\",\"x\":\"13800138000，11010519491231002X，6222020200112233\"}");
+    is_str(sw_directory_reveal(d, SW_SHOWN_CONTACT, text, &arena),
+           "{\"name\":\"＝张＂三，＜\",\"x\":\"13800138000，****002X，****\"}");
+    is_str(sw_directory_reveal(d, SW_SHOWN_NOTHING, text, &arena),
+           "{\"name\":\"*\",\"x\":\"138****8000，****002X，****\"}");
+    sw_directory_mark(d, sw_str(strstr(text.p, "tel~")));
+    sw_directory_sweep(d, &unused);
+    is_int_named((int64_t)unused.n, SW_IDENTITY_KEY, "only the value that was not marked goes");
+    is_str(sw_directory_reveal(d, SW_SHOWN_CONTACT, text, &arena),
+           "{\"name\":\"*\",\"x\":\"13800138000，****002X，****\"}");
+    sw_buf_free(&unused);
+    sw_arena_free(&arena);
+    sw_directory_free(d);
+}
+
+/* A token from outside is no token any more, however it is escaped, and also if it comes in two
+ * pieces that are joined later. */
+static void test_disarming(struct tap_random *r)
+{
+    const struct sw_str token = SW_STR("name~kfojmhcbaadpnglmebkiohcd~*");
+    struct sw_buf joined = {0};
+    struct sw_buf piece = {0};
+    struct sw_buf out = {0};
+    struct sw_pseudonym found;
+    int survivors = 0;
+
+    for (int round = 0; round < 500; round++) {
+        size_t cut = tap_below(r, (uint32_t)token.n);
+
+        sw_buf_clear(&joined);
+        for (size_t i = 0; i < token.n; i++) {
+            sw_buf_printf(&piece, tap_below(r, 4) == 0 ? "\\u%04X" : "%c", token.p[i]);
+            if (i != cut && i + 1 < token.n)
+                continue;
+            sw_buf_clear(&out);
+            sw_json_unescape(sw_buf_view(sw_pseudonyms_disarm(sw_buf_view(&piece), NULL, NULL, &out)
+                                             ? &out
+                                             : &piece),
+                             &joined);
+            sw_buf_clear(&piece);
+        }
+        survivors += sw_pseudonym_next(&(struct sw_str){joined.p, joined.n}, &found);
+    }
+    is_int_named(survivors, 0, "no token survives");
+    ok_named(!sw_pseudonyms_disarm(SW_STR("好的~ 3~5天 household/~12"), NULL, NULL, &out),
+             "other tildes stay");
+    sw_buf_free(&joined);
+    sw_buf_free(&piece);
+    sw_buf_free(&out);
+}
+
 int main(void)
 {
     struct tap_random r = tap_seed();
@@ -350,5 +449,8 @@ int main(void)
     test_tokens();
     test_names();
     test_anything(&r);
+    test_disability_cards();
+    test_directory();
+    test_disarming(&r);
     return done_testing();
 }
