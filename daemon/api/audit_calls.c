@@ -120,11 +120,13 @@ static void note_command(struct sw_call *call)
                   SW_OBJECT(call, {"operation", sw_str(call->op->name)}, {"remark", remark}));
 }
 
-/* Returns whether a call over HTTP was refused for lack of a permission or a valid credential. That
+/* Returns whether a call was refused for lack of a permission or a valid credential. That
  * includes "not found" for a known caller, which is the answer about another area's objects. A
  * browser that is merely not logged in yet is not counted. */
 static bool is_refusal(const struct sw_call *call)
 {
+    if (call->caller == SW_CALLER_LOCAL)
+        return call->status == SW_STATUS_FORBIDDEN;
     return call->status == SW_STATUS_FORBIDDEN ||
            (call->status == SW_STATUS_NOT_FOUND && call->account.n > 0) ||
            (call->status == SW_STATUS_UNAUTHORIZED &&
@@ -138,7 +140,7 @@ void sw_audit_finished(struct sw_call *call)
 
     if (call->api == NULL || op == NULL || call->api->calls->is_stopping)
         return;
-    if (!is_local && is_refusal(call))
+    if (is_refusal(call))
         note_refusal(call);
     if (call->status != SW_STATUS_OK || call->is_audited)
         return;

@@ -38,6 +38,7 @@ is "$(records viewed "select(.data.by | startswith(\"C\")) | select(.subject != 
     "C6:list/audit C6:export/audit C1:case/100 C4:export/cases C4:export/cases" "reads and every export are recorded"
 becomes "C4:list/audit C4:export/audit C6:list/cases C6:case/100 C6:case/100 C1:case/101" \
     "so are refusals, including another area's case" records refused "$line"
+becomes "C4 C1" "and a page that shows names without being about one case" records viewed 'select(.subject == "list/page") | .data.by'
 is "$(visit stranger /api/v1/no/such)" 404 "a path that is no operation needs no record"
 
 # ---- the command line ----------------------------------------------------------------------------
@@ -57,6 +58,8 @@ is "$(shouwang audit list --subject household/H100421 --format json | jq -r '.it
     "household-hash/ explain" "a household's records can be found, but do not name it"
 control -o /dev/null -d '{}' http://localhost/api/v1/clock/confirm
 becomes "$me" "the account comes from the socket, whatever the client" records command 'select(.data.operation == "clock confirm") | .data.by'
+control -o /dev/null -d '{}' http://localhost/api/v1/tuning/approve
+becomes "$me" "a local refusal is recorded too" records refused 'select(.data.operation == "tuning approve") | .data.by'
 
 stop_daemon
 SUDO_USER=wang shouwang case show 100 >/dev/null
@@ -82,7 +85,8 @@ becomes C1 "which does not crowd out the records of real accounts" records refus
 # ---- rule folders from before the auditor's role -------------------------------------------------
 sed -i '/auditor:/d; s/of: county}/of: county, can: [desk, steer, export, settle, tune, audit]}/' "$work/rules/people.yaml"
 shouwang rules reload >/dev/null 2>&1
-is "$? $(visit chief /api/v1/audit/list)" "0 200" "a folder that names the permission for another role keeps working"
+sign_in chief 4
+is "$(visit chief /api/v1/audit/list)" 200 "a folder that names the permission for another role keeps working"
 stop_daemon
 is $daemon_status 0 "the daemon ends cleanly"
 done_testing
