@@ -35,7 +35,7 @@ function Records({ path, filter, title, note, columns, children }) {
 
 export const Opinions = () => html`<${Records} path="opinion/list" title="大家提的意见" columns=${{ '意见…': t => t.data.text }} />`;
 
-const save = ({ from, to }) => download(`审计记录-${me.today}`, 'audit/export', { from, to }).then(lines => `导出了${lines - 1}条。`);
+const save = ({ from, to }) => download(`审计记录-${me.today}`, 'audit/export', { from, to }).then(() => '已经导出。');
 
 export const Audit = ({ at, go }) => html`
   <${Records} key=${`${at.kind} ${at.case}`} path="audit/list" filter=${{ kind: at.kind, subject: at.case && `case/${at.case}` }}
