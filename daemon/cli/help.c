@@ -109,6 +109,18 @@ static const struct sw_operation *put_verbs(const struct sw_operation *op, struc
     return op;
 }
 
+/* Returns the column at which the commands `text` end when print_entry() has wrapped them. */
+static size_t end_column(struct sw_str text)
+{
+    size_t column = SECTION_WIDTH;
+
+    for (size_t n; text.n > 0; text = sw_str_sub(text, n, text.n)) {
+        n = next_piece(text);
+        column = (column + n > WIDTH ? SECTION_WIDTH : column) + n;
+    }
+    return column;
+}
+
 /* Prints one section of the command overview: the commands of the i-th noun (sw_noun_at()) and of
  * the following nouns that have the same section heading. A noun starts a new line unless all its
  * verbs fit on the current one. Returns the index of the next section's first noun. */
@@ -123,7 +135,7 @@ static size_t print_section(size_t i, FILE *to)
         for (const struct sw_operation *op = sw_noun_at(i)->operations; op->name != NULL;) {
             sw_buf_clear(&verbs);
             op = put_verbs(op, &verbs);
-            if (line.n > 0 && SECTION_WIDTH + line.n + strlen(", ") + verbs.n > WIDTH) {
+            if (line.n > 0 && end_column(sw_buf_view(&line)) + strlen(", ") + verbs.n > WIDTH) {
                 print_entry(label, SECTION_WIDTH, sw_buf_view(&line), to);
                 sw_buf_clear(&line);
                 label = SW_STR("");
