@@ -40,6 +40,10 @@ static enum sw_shown shown_to_caller(struct sw_call *call)
 {
     bool has_failed = call->status != SW_STATUS_PENDING && call->status != SW_STATUS_OK;
 
+    /* The inbox is a local caller, but passes results on to departments. */
+    if (call->op != NULL && strcmp(call->op->name, "upload send") == 0 &&
+        sw_arg(call, "folder").n > 0)
+        return SW_SHOWN_NOTHING;
     if (call->caller == SW_CALLER_LOCAL)
         return has_failed ? SW_SHOWN_STAFF : SW_SHOWN_ALL;
     if (call->caller != SW_CALLER_PERSON || call->viewer == NULL || call->viewer->id.n == 0)

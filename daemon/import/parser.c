@@ -103,7 +103,7 @@ int sw_parser_main(void)
     while (read_packet(&p, &packet)) {
         if (packet.kind == SW_PACKET_BYTES)
             sw_buf_str(&p.bytes, packet.text);
-        else
+        else if (packet.line != 0)
             sw_packet_put(&p.refused, packet);
     }
     if (p.bytes.n != size)

@@ -73,6 +73,13 @@ is "$(ask api/v1/case/list; ask api/v1/upload/refused?upload=1; ask api/v1/rules
     ask api/v1/upload/send -d '{"key": "k", "name": "cadres.csv", "size": 0}')" "403 403 403 403 " \
     "the inbox's socket takes the files of folders and nothing else"
 
+bills S >"$work/sent.csv"
+send() { # sends sent.csv as the inbox would, and prints the refusals
+    curl -s --unix-socket "$work/data/control.inbox" http://localhost/api/v1/upload/send -d "$(jq -Rsc \
+        '{key: "k", name: "a.csv", folder: "医保局", confirm: true, size: utf8bytelength, data: @base64}' "$work/sent.csv")" | jq -c .refusals
+}
+becomes '[{"line":4}]' "and does not tell reasons, which quote cells" send
+
 # The daemon does not rely on the choice of layout: this one of the bank's makes medical bills.
 sed 's/^feed: .*/feed: 银行/' "$work/rules/feeds/医保局.yaml" >"$work/rules/feeds/冒充.yaml"
 shouwang upload retry "$(upload 医保局11月.csv .upload)" >/dev/null

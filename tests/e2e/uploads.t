@@ -38,6 +38,7 @@ is "$(send k "$list" 0 100 | jq .received) $(send k "$list" 200 10 | jq .receive
 is "$(post send '{"key": "k", "name": "x.csv", "size": 5}' | jq .status)" 409 "a key serves one file"
 is "$(post send '{"key": "l", "name": "x.csv", "size": 1, "data": "aWQK"}' | jq .status)" 422 "data must fit the size"
 id=$(send k "$list" 0 0 | jq .upload)
+first=$id
 is "$(post confirm "{\"upload\": $id}" | jq .status)" 409 "half a file cannot be confirmed"
 send k "$list" 100 1000 >/dev/null
 
@@ -74,7 +75,7 @@ becomes failed "a stored copy that was changed is not read" show .state
 
 # ---- a person or token ---------------------------------------------------------------------------
 
-token=$(shouwang token create platform --area 610999000000 --days 1 --by 王芳 --allow 'upload send' --allow 'upload show' --format json | jq -r .token)
+token=$(shouwang token create platform --area 610999000000 --days 1 --by 王芳 --allow 'upload send' --allow 'upload refused' --format json | jq -r .token)
 as_token() { # as_token NAME [MORE]: sends and confirms stdin
     curl -s -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/upload/send" \
         -d "$(jq -Rsc --arg name "$1" "{key: \$name, \$name, size: utf8bytelength, data: @base64, confirm: true${2:-}}")"
@@ -83,6 +84,8 @@ id=$(printf 'id,name,phone\nC1,冒名者,13900000000\n' | as_token cadres.csv | 
 becomes "done 1 = 0 + 0 + 1" "a token cannot change staff by a file" show "$counts"
 id=$(printf 'id,area,name,members_n\nH77,610999101201,吴七,3\n' | as_token households.csv | jq .upload)
 becomes "done 1 = 1 + 0 + 0" "but it can register households" show "$counts"
+is "$(curl -s -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/upload/refused?upload=$first" | jq .status)" \
+    404 "it cannot read another sender's rows"
 is "$(echo id | as_token areas.csv ', folder: "county"' | jq .status)" 422 "it cannot pose as the inbox"
 
 # ---- the parser ----------------------------------------------------------------------------------
@@ -111,7 +114,7 @@ has_parser() {
     kill -STOP "$daemon_pid"
     parser=$(pgrep -P "$daemon_pid" -f -- --parser)
 }
-yes 1,2,3 | head -c 8000000 >"$work/医保局1.csv"
+yes 1,2,3 | head -c 3000000 >"$work/医保局1.csv"
 cp "$list" "$work/医保局2.csv"
 shouwang import "$work/医保局1.csv" "$work/医保局2.csv" 2>"$work/import.txt" &
 tool=$!

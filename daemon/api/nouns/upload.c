@@ -19,16 +19,6 @@ enum { UNFINISHED_MAX = 20 /* per sender */, TEXT_MAX = 1024 /* bytes of a name 
 
 /* ---- sending ------------------------------------------------------------------------------ */
 
-/* Returns the identity under which the caller's keys are looked up. */
-static struct sw_str sender_of(struct sw_call *call)
-{
-    if (call->caller != SW_CALLER_LOCAL)
-        return sw_arena_printf(&call->arena, "account/%s", call->viewer->id.p);
-    return sw_arg(call, "folder").n == 0
-               ? SW_STR("operator")
-               : sw_arena_printf(&call->arena, "inbox/%s", sw_arg(call, "folder").p);
-}
-
 /* Stores in *as_of the time at which the table was drawn up, or 0 if the caller did not say. The
  * rows then get today's date, so the clock must be trusted. */
 static enum sw_status read_date(struct sw_call *call, sw_time *as_of)
@@ -90,7 +80,7 @@ static enum sw_status check_new_file(struct sw_call *call)
 static enum sw_status find_or_add(struct sw_call *call, struct sw_uploads *all,
                                   struct sw_upload_job **out)
 {
-    struct sw_str sender = sender_of(call);
+    struct sw_str sender = sw_upload_sender(call);
     struct sw_upload_job *job;
     enum sw_status status;
     int unfinished = 0;
@@ -265,25 +255,36 @@ static enum sw_status upload_retry(struct sw_call *call)
     return sw_upload_answer(call, job, true);
 }
 
-static enum sw_status upload_refused(struct sw_call *call)
+/* Decrypts the table of refused rows into the result. It runs in a child, as it may be large. */
+static enum sw_status put_refused(struct sw_call *call)
 {
-    struct sw_upload_job *job = find(call);
     struct sw_buf text = {0};
-    enum sw_code rc;
+    enum sw_code rc = sw_sealed_read_all(
+        call->api->calls->uploads, sw_arg_number(call, "upload", 0), SW_PART_REFUSED, &text, NULL);
 
-    if (job == NULL)
-        return SW_STATUS_NOT_FOUND;
-    rc = job->state == SW_UPLOAD_DONE
-             ? sw_sealed_read_all(call->api->calls->uploads, job->id, SW_PART_REFUSED, &text, NULL)
-             : SW_ENOTFOUND;
     if (rc == SW_OK && text.n > 0) {
         sw_utf8_repair(text.p, text.n);
         fwrite(text.p, 1, text.n, call->text);
     }
     sw_buf_free(&text);
     return rc == SW_OK ? SW_STATUS_OK
-                       : sw_call_fail(call, SW_STATUS_NOT_FOUND,
-                                      _("no refused rows of this upload are kept"));
+                       : sw_call_fail(call, SW_STATUS_NOT_FOUND, "%s", call->child_input.p);
+}
+
+static enum sw_status upload_refused(struct sw_call *call)
+{
+    const char *missing = _("no refused rows of this upload are kept");
+    struct sw_upload_job *job = find(call);
+
+    if (job == NULL)
+        return SW_STATUS_NOT_FOUND;
+    if (!sw_upload_may_read_cells(call, job))
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND,
+                            _("another sender's rows need the permission `details`"));
+    if (job->state != SW_UPLOAD_DONE)
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND, "%s", missing);
+    call->child_input = sw_str(missing);
+    return sw_call_in_child(call, put_refused);
 }
 
 static enum sw_status upload_folders(struct sw_call *call)

@@ -70,6 +70,43 @@ void sw_upload_put_columns(struct sw_call *call, struct sw_jw *w, const struct s
                    SW_UPLOAD_COLUMNS);
 }
 
+bool sw_upload_may_read_cells(struct sw_call *call, const struct sw_upload_job *job)
+{
+    if (call->caller == SW_CALLER_LOCAL)
+        return sw_json_get(&call->args, "folder") == NULL;
+    return sw_str_eq(job->sender, sw_upload_sender(call)) ||
+           (call->caller == SW_CALLER_PERSON &&
+            sw_call_may(call, SW_PERMISSION_DETAILS, "area", SW_STR("")));
+}
+
+struct sw_str sw_upload_sender(struct sw_call *call)
+{
+    struct sw_str folder = sw_json_text(&call->args, "folder");
+
+    if (call->caller != SW_CALLER_LOCAL)
+        return sw_arena_printf(&call->arena, "account/%s", call->viewer->id.p);
+    return folder.n == 0 ? SW_STR("operator") : sw_arena_printf(&call->arena, "inbox/%s", folder.p);
+}
+
+static void put_refusals(struct sw_call *call, const struct sw_upload_job *job)
+{
+    const struct sw_json *rows = sw_call_parse(call, job->refusals);
+    bool has_reasons = sw_upload_may_read_cells(call, job);
+
+    sw_jw_list(&call->w, "refusals");
+    for (const struct sw_json *r = rows == NULL ? NULL : rows->first; r != NULL; r = r->next) {
+        sw_jw_object(&call->w);
+        for (const struct sw_json *m = r->first; m != NULL; m = m->next) {
+            if (!has_reasons && sw_str_is(m->key, "reason"))
+                continue;
+            sw_jw_key_str(&call->w, m->key);
+            sw_jw_value(&call->w, m);
+        }
+        sw_jw_end(&call->w);
+    }
+    sw_jw_end(&call->w);
+}
+
 void sw_upload_put(struct sw_call *call, const struct sw_upload_job *job)
 {
     struct sw_str remarks = sw_str_trim(sw_json_text(sw_call_parse(call, job->summary), "remarks"));
@@ -82,8 +119,7 @@ void sw_upload_put(struct sw_call *call, const struct sw_upload_job *job)
     while (remarks.n > 0 && sw_str_split(&remarks, '\n', &line))
         sw_jw_str(&call->w, line);
     sw_jw_end(&call->w);
-    sw_jw_key(&call->w, "refusals");
-    sw_jw_raw(&call->w, job->refusals.n > 0 ? job->refusals : SW_STR("[]"));
+    put_refusals(call, job);
 }
 
 static int by_line(const void *a, const void *b)

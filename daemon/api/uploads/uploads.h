@@ -125,6 +125,11 @@ extern const struct sw_column sw_upload_columns[SW_UPLOAD_COLUMNS];
 
 /* Writes the columns of an upload as members of the open JSON object. */
 void sw_upload_put_columns(struct sw_call *call, struct sw_jw *w, const struct sw_upload_job *job);
+/* Returns the identity of the caller as a sender of files, such as "inbox/医保局". */
+struct sw_str sw_upload_sender(struct sw_call *call);
+/* Checks whether the caller may read an upload's refused rows and the reasons, which quote cells.
+ * The operator, the sender and a person with the permission `details` may; the inbox may not. */
+bool sw_upload_may_read_cells(struct sw_call *call, const struct sw_upload_job *job);
 /* Writes the columns, remarks and refusals of an upload into the call's result. */
 void sw_upload_put(struct sw_call *call, const struct sw_upload_job *job);
 /* Lists the first refused rows of job->refused in job->refusals, by line. */
