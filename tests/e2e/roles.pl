@@ -22,7 +22,7 @@ sub login {
 }
 
 # These need the control socket, whatever their rows say.
-my $LOCAL = qr{^(token|db|config|clock)/|^cadre/(login-code|logout)|^household/erase|^gateway/setup
+my $LOCAL = qr{^(token|config|clock)/|^db/(?!status)|^cadre/(login-code|logout)|^household/erase|^gateway/setup
     |^rules/(reload|rollback)|^event/publish|^audit/record}x;
 # These speak for a person, hand out a credential or are the auditor's, so no token may call them.
 my $HUMAN = qr{^case/(act|answer)|^tuning/(propose|approve|decline|revert)|^screen/add
