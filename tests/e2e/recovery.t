@@ -54,7 +54,8 @@ is "$(grep -rl AGE-SECRET-KEY "$work"/data*)" "" "the private key is gone from t
 
 # ---- secrets -------------------------------------------------------------------------------------
 
-like "$(shouwang db backup)" "copied off site" "a backup needs no private key"
+sed 's/^data: data$/&\nkey_file: unreachable/' "$SHOUWANG_CONFIG" >"$work/keyless.yaml" # as the nightly unit runs
+like "$(shouwang --config "$work/keyless.yaml" db backup)" "copied off site" "a backup needs neither of the two keys"
 first=$(newest "$work/nas/shouwang")
 unpack "$first" "$work/unpacked" "$work/safe/kit1"
 ok $? "the kit opens the copy off site"
@@ -88,7 +89,10 @@ like "$(shouwang db status)" "NO RECENT BACKUP" "as status says"
 
 # ---- a change of keys ----------------------------------------------------------------------------
 
-shouwang kit create --force >/dev/null
+shouwang key rotate >/dev/null
+like "$(shouwang status)" "THE RECOVERY KIT LACKS THE PRESENT KEY" "after a rotation, status warns again"
+like "$(shouwang kit confirm "$(code "$work/safe/kit1")" 2>&1)" "run shouwang kit create" "the stale kit cannot be confirmed"
+shouwang kit create >/dev/null
 cp "$kit" "$work/safe/kit2"
 ! shouwang kit confirm "$(code "$work/safe/kit1")" 2>/dev/null && shouwang kit confirm "$(code "$work/safe/kit2")" >/dev/null
 ok $? "a new kit is confirmed only by its own code"
@@ -113,9 +117,12 @@ like "$(restore --kit "$work/county/areas.csv" "$work/rescued")" "is no recovery
 is "$(ls -A -I shouwang.audit "$work/data")" "" "and nothing is restored"
 mkdir "$work/alone"
 cp "$(ls "$work"/rescued/*.age | head -n 1)" "$work/alone/renamed"
-output=$(restore --kit "$work/safe/kit1" --kit "$work/safe/kit2" "$work/alone/renamed")
-ok $? "a backup from before the change of keys restores"
+output=$(restore --kit "$work/safe/kit1" "$work/alone/renamed")
+is "$? $(households)" "0 H100421 H100422" "a backup from before the rotation restores with the kit of its time"
 like "$output" "THE ERASURE MARKS ARE MISSING" "with a warning if its marks are missing"
+lose_machine
+restore --kit "$work/safe/kit2" --kit "$work/safe/kit1" "$work/alone/renamed" >/dev/null
+is "$? $(households)" "0 H100421 H100422" "and with all kits, in any order"
 
 lose_machine
 { printf '\xef\xbb\xbf' && sed 's/$/\r/' "$work/safe/kit2"; } >"$work/safe/notepad"
@@ -134,4 +141,7 @@ ok $(($(db "select max(number) from cases") <= lost_case)) "no case number is us
 mkdir -p "$work/backups" "$work/nas/shouwang"
 shouwang db backup >/dev/null && unpack "$(newest "$work/backups")" "$work/again" "$work/safe/kit2"
 is "$? $(status_of .backup.kit)" "0 confirmed" "backups go on, for the same kit"
+shouwang kit create --force >/dev/null && shouwang db backup >/dev/null
+! unpack "$(newest "$work/backups")" "$work/leaked" "$work/safe/kit2" 2>/dev/null && unpack "$(newest "$work/backups")" "$work/safer"
+ok $? "a kit that was replaced opens no later backup"
 done_testing
