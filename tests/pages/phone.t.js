@@ -188,11 +188,11 @@ await test('one request of 6 kB at most; the next time nothing', async () => {
 
 await test('names are never markup', async () => {
   await county.publish(['registry.household', 'household/H1007', { name: EVIL }], ['registry.cadre', 'cadre/cadre', { name: EVIL, phone: phoneOf('cadre') }]);
-  const number = await open('H1007');
-  assert.equal(await page.innerText('h1'), `大溪镇石桥村 ${EVIL}`);
+  const number = await open('H1007'), stored = '＜script＞alert(1)＜/script＞＂＇＆'; // names are stored with full-width signs
+  assert.equal(await page.innerText('h1'), `大溪镇石桥村 ${stored}`);
   for (const url of [`/story/${number}`, '/opinion', '/my']) {
     await page.goto(url);
-    await sees(page, EVIL);
+    await sees(page, stored);
   }
 });
 
