@@ -116,7 +116,9 @@ none_in() { # none_in FILE…: counts the strings that contain a number, and sho
 }
 shouwang status --json >>"$work/output.txt"
 curl -s "http://127.0.0.1:$http_port/metrics" >>"$work/output.txt"
-sql dump "$work/data/shouwang.db" >>"$work/output.txt"
+for rows in "body from event" "text, body from rejected" "text, data from step" "phone, text from letter"; do
+    db "select $rows" # decrypted: only the table `identity` may have the numbers
+done >>"$work/output.txt"
 is "$(none_in "$work"/output.txt)" 0 "nothing in the answers, the metrics or the decrypted log"
 is "$(none_in "$work"/daemon.log)" 0 "nothing in the log"
 is "$(none_in "$work"/data/shouwang*)" 0 "nothing in the database and its WAL"

@@ -86,7 +86,8 @@ stop_daemon
 
 for name in 0.2.0 65e5d55 tables 3f42a21; do
     take "$name"
-    db "select body from event where kind = 1 order by seq" >"$work/events.jsonl"
+    # Events with pseudonyms are left out: their senders wrote the values, which the log lacks.
+    db "select body from event where kind = 1 order by seq" | grep -v '~[a-p]\{24\}' >"$work/events.jsonl"
     before=$(cases)
     sent="id <= $(db "select max(id) from message") and id not in (0$(db "select ',' || id from message where state <> 2" | tr -d '\n'))"
     statuses=$(messages "$sent")
