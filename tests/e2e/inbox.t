@@ -123,10 +123,9 @@ like "$(report 医保局/1-bomb.xlsx)" "NOT IMPORTED" "24 kB that unpack to 4 GB
 like "$(report 医保局/2-large.csv)" "larger than 512 MiB" "and a file that is too large is not read"
 rm "$inbox/医保局/2-large.csv"
 
-# ---- a file that is still growing, and a kill ----------------------------------------------------
+# ---- a file that is still growing ----------------------------------------------------------------
 
-kill -9 $watcher
-wait $watcher 2>/dev/null
+{ kill -9 $watcher; wait $watcher; } 2>/dev/null
 watch 2
 bills G | put 医保局/complete.csv
 bills F >"$work/growing"
