@@ -9,6 +9,7 @@
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/engine/erase.h>
+#include <shouwang/model/imported.h>
 #include <shouwang/model/rights.h>
 
 /* The size in bytes (about 25 bills) up to which a household's event history is cheap to evaluate.
@@ -227,6 +228,17 @@ static void credit_feed(struct sw_engine *e, const struct sw_envelope *env,
         sw_batch_count(e, ev);
 }
 
+/* Withdraws the event that a household's reversal names, if it is pending. If the history lacks
+ * that event although the sender expects it, lets the acknowledgement say so. */
+static void follow_reversal(struct sw_engine *e, const struct sw_envelope *env,
+                            const struct sw_event *ev)
+{
+    sw_pending_withdraw(e, env, ev->reverses);
+    if (sw_json_is_true(env->whole, SW_NEEDS_ORIGINAL) &&
+        !sw_history_has(&e->registry.household[ev->subject].history, ev->reverses))
+        e->ctx.why = SW_REFUSED_CONFLICT;
+}
+
 static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
                                    const struct sw_envelope *env)
 {
@@ -280,7 +292,7 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
         return SW_VERDICT_ACCEPTED;
     }
     if (ev.reverses != 0)
-        sw_pending_withdraw(e, env, ev.reverses);
+        follow_reversal(e, env, &ev);
     sw_seen_add(e, ev.stream->id, ev.subject);
     sw_follow_retraction(e, ev.subject, also);
     if (is_new)

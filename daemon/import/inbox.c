@@ -14,7 +14,7 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/import/inbox.h>
-#include <shouwang/import/register_table.h>
+#include <shouwang/import/table.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/file.h>

@@ -1,5 +1,4 @@
-/* layout.c - loads rules/feeds/NAME.yaml, which maps the columns of a department's table to an
- * event.
+/* layout.c - loads rules/feeds/NAME.yaml, which maps the columns of a table to events.
  *
  * The whole layout is checked against the schema at load time, so any later error in a row is due
  * to the row's content. */
@@ -10,15 +9,11 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
+#include <shouwang/model/event.h>
 #include <stdlib.h>
 #include <strings.h>
 
 enum { FULL_WIDTH = 0xff01 - '!' };
-
-struct layout_loader {
-    struct sw_layout *l;
-    struct sw_diag *diag;
-};
 
 /* ---- texts -------------------------------------------------------------------------------- */
 
@@ -41,6 +36,25 @@ struct sw_str sw_layout_normalise(struct sw_arena *arena, struct sw_str text)
     return (struct sw_str){out, n};
 }
 
+bool sw_layout_matches(struct sw_str pattern, struct sw_str text)
+{
+    struct sw_str part;
+    bool is_first = true;
+
+    while (pattern.n > 0 && memchr(pattern.p, '*', pattern.n) != NULL) {
+        const char *at;
+
+        sw_str_split(&pattern, '*', &part);
+        at = part.n == 0 || text.n == 0 ? text.p : memmem(text.p, text.n, part.p, part.n);
+        if (part.n > text.n || (part.n > 0 && (at == NULL || (is_first && at != text.p))))
+            return false;
+        if (part.n > 0)
+            text = sw_str_sub(text, (size_t)(at - text.p) + part.n, text.n);
+        is_first = false;
+    }
+    return is_first ? sw_str_eq(pattern, text) : sw_str_ends(text, pattern);
+}
+
 /* Reads a YAML string or list of strings into an array in the layout's arena, and stores their
  * count in *n. If `plain` is set, each string is passed through sw_layout_normalise(). Returns NULL
  * if `y` is NULL or an empty list. */
@@ -61,7 +75,7 @@ static struct sw_str *texts_of(struct layout_loader *r, const struct sw_yaml *y,
 
 /* ---- columns ------------------------------------------------------------------------------ */
 
-static struct sw_layout_column *add_column(struct layout_loader *r, const struct sw_yaml *header)
+struct sw_layout_column *layout_add_column(struct layout_loader *r, const struct sw_yaml *header)
 {
     struct sw_layout_column *c = &r->l->column[r->l->n_columns];
 
@@ -83,7 +97,16 @@ static size_t column_of(struct layout_loader *r, const struct sw_yaml *header)
 {
     if (header == NULL)
         return SIZE_MAX;
-    return (size_t)(add_column(r, header) - r->l->column);
+    return (size_t)(layout_add_column(r, header) - r->l->column);
+}
+
+static size_t optional_column_of(struct layout_loader *r, const struct sw_yaml *header)
+{
+    size_t c = column_of(r, header);
+
+    if (c != SIZE_MAX)
+        r->l->column[c].required = false;
+    return c;
 }
 
 static void read_subject(struct layout_loader *r, const struct sw_yaml *map)
@@ -115,13 +138,8 @@ static void read_who(struct layout_loader *r, const struct sw_yaml *map)
     /* The keys under a layout's `who:`, in the order of enum sw_layout_who. */
     static const char *const names[] = {"name", "birth", "area"};
 
-    for (size_t i = 0; i < SW_COUNTOF(names); i++) {
-        size_t c = column_of(r, sw_yaml_get(map, names[i]));
-
-        r->l->who_column[i] = c;
-        if (c != SIZE_MAX)
-            r->l->column[c].required = false;
-    }
+    for (size_t i = 0; i < SW_COUNTOF(names); i++)
+        r->l->who_column[i] = optional_column_of(r, sw_yaml_get(map, names[i]));
     if (map != NULL && r->l->subject > SW_BY_PERSON)
         sw_diag_add(r->diag, SW_ERROR, map->key_at,
                     _("who: is for rows about a person: subject: {idno: …} or {person: …}"));
@@ -144,116 +162,55 @@ static void read_key(struct layout_loader *r, const struct sw_yaml *list)
         }
         if (found == SIZE_MAX)
             found = column_of(r, y);
-        r->l->column[found].required = true;
+        r->l->column[found].required |= found != r->l->time_column;
         r->l->key_column[r->l->n_keys++] = found;
     }
 }
 
+/* ---- conditions and roles ----------------------------------------------------------------- */
+
+static struct sw_layout_condition read_condition(struct layout_loader *r, const struct sw_yaml *map,
+                                                 size_t column)
+{
+    const struct sw_yaml *is = sw_yaml_get(map, "is");
+    struct sw_layout_condition c = {.column = column, .is_negated = is == NULL};
+
+    c.word = texts_of(r, is != NULL ? is : sw_yaml_get(map, "is_not"), true, &c.n_words);
+    return c;
+}
+
+/* Reads a list of conditions, which may be NULL, and stores their number in *n. */
+static struct sw_layout_condition *read_conditions(struct layout_loader *r,
+                                                   const struct sw_yaml *list, size_t *n)
+{
+    struct sw_layout_condition *c;
+
+    if (list == NULL)
+        return NULL;
+    c = SW_ARENA_ARRAY(&r->l->arena, struct sw_layout_condition, list->count + 1);
+    for (const struct sw_yaml *y = list->first; y != NULL; y = y->next)
+        c[(*n)++] = read_condition(r, y, optional_column_of(r, sw_yaml_get(y, "header")));
+    return c;
+}
+
+static void read_roles(struct layout_loader *r, const struct sw_yaml *list)
+{
+    struct sw_layout *l = r->l;
+
+    if (list == NULL)
+        return;
+    l->role = SW_ARENA_ARRAY(&l->arena, struct sw_layout_role, list->count + 1);
+    for (const struct sw_yaml *y = list->first; y != NULL; y = y->next) {
+        struct sw_layout_role *role = &l->role[l->n_roles++];
+
+        role->titles = read_condition(r, y, l->staff_column[SW_STAFF_ROLE]);
+        role->role = sw_yaml_get(y, "role")->text;
+        while (!sw_str_is(sw_yaml_get(y, "of")->text, layout_levels[role->level]))
+            role->level++;
+    }
+}
+
 /* ---- fields ------------------------------------------------------------------------------- */
-
-static bool is_item(const struct sw_field *f, struct sw_str item)
-{
-    if (f->type == SW_FBOOL)
-        return sw_str_is(item, "true") || sw_str_is(item, "false");
-    return sw_enum_find(f->of, item) >= 0;
-}
-
-static void read_words(struct layout_loader *r, struct sw_layout_column *c,
-                       const struct sw_yaml *map)
-{
-    const struct sw_field *f = c->field;
-    struct sw_layout_word *w;
-
-    if (map == NULL)
-        return;
-    if (f->type != SW_FENUM && f->type != SW_FBOOL) {
-        sw_diag_add(r->diag, SW_ERROR, map->key_at,
-                    _("words: is for fields that are enum(…) or bool; %.*s is neither"),
-                    SW_STR_ARG(f->name));
-        return;
-    }
-    w = SW_ARENA_ARRAY(&r->l->arena, struct sw_layout_word, map->count);
-    for (const struct sw_yaml *y = map->first; y != NULL; y = y->next) {
-        if (!is_item(f, y->text))
-            sw_diag_add(r->diag, SW_ERROR, y->at, _("%.*s has no value \"%.*s\" in schema.yaml"),
-                        SW_STR_ARG(f->name), SW_STR_ARG(y->text));
-        w[c->n_words++] = (struct sw_layout_word){
-            .word = sw_layout_normalise(&r->l->arena, y->key),
-            .item = y->text,
-        };
-    }
-    c->word = w;
-}
-
-static void read_unit(struct layout_loader *r, struct sw_layout_column *c,
-                      const struct sw_yaml *map)
-{
-    /* The power of ten by which a spreadsheet column's unit scales its numbers, indexed by enum
-     * layout_unit: yuan, thousands, tens of thousands and per cent. */
-    static const int64_t shifts[] = {0, 3, 4, -2};
-    const struct sw_yaml *y = sw_yaml_get(map, "unit");
-    struct layout_field read = {.unit = UNIT_YUAN};
-    bool is_money = c->field->type == SW_FMONEY;
-
-    if (!sw_keys_read(&sw_layout_field_keys, map, &read, r->diag) || y == NULL)
-        return;
-    if (!is_money && (c->field->type != SW_FNUMBER || read.unit != UNIT_PERCENT))
-        sw_diag_add(r->diag, SW_ERROR, y->at,
-                    _("unit: is 元, 千元 or 万元 for a field of type money, %% for one of type "
-                      "number"));
-    else if (is_money && read.unit == UNIT_PERCENT)
-        sw_diag_add(r->diag, SW_ERROR, y->at, _("an amount is not counted in %%"));
-    c->shift = shifts[read.unit];
-}
-
-static void check_constant(struct layout_loader *r, const struct sw_layout_column *c,
-                           const struct sw_yaml *value)
-{
-    struct sw_json json;
-    struct sw_err why;
-
-    if (!table_value(&r->l->arena, r->l, c, value->text, &json, &why))
-        sw_diag_add(r->diag, SW_ERROR, value->at, "%s", why.text);
-}
-
-static void read_field(struct layout_loader *r, const struct sw_yaml *y)
-{
-    const struct sw_yaml *header = sw_yaml_get(y, "header");
-    const struct sw_yaml *value = sw_yaml_get(y, "value");
-    const struct sw_field *f = sw_stream_field(r->l->stream, y->key, NULL);
-    struct sw_str names[SW_FIELDS_MAX];
-    struct sw_layout_column *c;
-    struct sw_str near;
-
-    if (f == NULL) {
-        for (uint32_t i = 0; i < r->l->stream->n_fields; i++)
-            names[i] = r->l->stream->fields[i].name;
-        near = sw_str_nearest(y->key, names, r->l->stream->n_fields);
-        if (near.n > 0)
-            sw_diag_add(r->diag, SW_ERROR, y->key_at,
-                        _("%.*s has no field %.*s; did you mean %.*s?"),
-                        SW_STR_ARG(r->l->stream->name), SW_STR_ARG(y->key), SW_STR_ARG(near));
-        else
-            sw_diag_add(r->diag, SW_ERROR, y->key_at, _("%.*s has no field %.*s"),
-                        SW_STR_ARG(r->l->stream->name), SW_STR_ARG(y->key));
-        return;
-    }
-    if (y->kind != SW_YMAP || (header == NULL) == (value == NULL)) {
-        sw_keys_read(&sw_layout_field_keys, y, NULL, r->diag);
-        return;
-    }
-    c = add_column(r, header == NULL ? value : header);
-    c->field = f;
-    c->required = !f->optional;
-    if (value != NULL) {
-        c->constant = value->text;
-        c->n_headers = 0;
-    }
-    read_unit(r, c, y);
-    read_words(r, c, sw_yaml_get(y, "words"));
-    if (value != NULL)
-        check_constant(r, c, value);
-}
 
 /* Checks that each required field of the event has a column. The field `person` needs none if the
  * row's subject is a person. */
@@ -297,27 +254,27 @@ static bool find_stream(struct layout_loader *r, const struct sw_yaml *root, str
     return true;
 }
 
-static void check_takes_back(struct layout_loader *r, const struct sw_yaml *y)
+/* Checks a key of the layout, which may be absent, that makes rows retract others. */
+static void check_retracting(struct layout_loader *r, const struct sw_yaml *y)
 {
     if (y != NULL && r->l->n_keys != 1)
+        sw_diag_add(r->diag, SW_ERROR, y->key_at, _("%.*s: goes with a key of exactly one column"),
+                    SW_STR_ARG(y->key));
+    if (y != NULL && r->l->stream->replaces != SW_REPLACES_NONE)
         sw_diag_add(r->diag, SW_ERROR, y->key_at,
-                    _("takes_back: goes with a key of exactly one column"));
+                    _("%.*s: rows of %.*s are corrected by a newer list"), SW_STR_ARG(y->key),
+                    SW_STR_ARG(r->l->stream->name));
 }
 
 /* Reads a layout's `stated:`, the column with the date on which the table was drawn up. Also checks
  * the layout if the event type has `replaces:` in the schema, meaning that a newer row supersedes
- * an older one: the layout then needs a key to match rows across tables, and cannot use
- * `takes_back:`. */
+ * an older one: the layout then needs a key to match rows across tables. */
 static void read_stated(struct layout_loader *r, const struct sw_yaml *root)
 {
     const struct sw_yaml *y = sw_yaml_get(root, "stated");
-    const struct sw_yaml *back = sw_yaml_get(root, "takes_back");
 
-    r->l->stated_column = column_of(r, y);
-    if (y != NULL)
-        /* The column with the table's date is optional, because the option --as-of can supply the
-         * date. */
-        r->l->column[r->l->stated_column].required = false;
+    /* The column is optional, because the option --as-of can supply the date. */
+    r->l->stated_column = optional_column_of(r, y);
     if (r->l->stream->replaces == SW_REPLACES_NONE) {
         if (y != NULL)
             sw_diag_add(
@@ -332,14 +289,85 @@ static void read_stated(struct layout_loader *r, const struct sw_yaml *root)
             _("key: names the columns by which a row is found again in the next list, since "
               "%.*s replaces"),
             SW_STR_ARG(r->l->stream->name));
-    if (back != NULL)
-        sw_diag_add(r->diag, SW_ERROR, back->key_at,
-                    _("takes_back: rows of %.*s are corrected by a newer list"),
-                    SW_STR_ARG(r->l->stream->name));
+}
+
+static void read_events(struct layout_loader *r, const struct sw_yaml *root)
+{
+    struct sw_layout *l = r->l;
+
+    l->time_column = (l->is_undated ? optional_column_of : column_of)(r, sw_yaml_get(root, "time"));
+    if (l->time_column == SIZE_MAX)
+        sw_diag_add(r->diag, SW_ERROR, root->at, _("time: must name the column with the date"));
+    layout_read_fields(r, sw_yaml_get(root, "fields"), l->stream->fields, l->stream->n_fields);
+    read_key(r, sw_yaml_get(root, "key"));
+    l->takes_back_column = optional_column_of(r, sw_yaml_get(root, "takes_back"));
+    l->cancelled = read_conditions(r, sw_yaml_get(root, "cancelled"), &l->n_cancelled);
+    check_retracting(r, sw_yaml_get(root, "takes_back"));
+    check_retracting(r, sw_yaml_get(root, "cancelled"));
+    check_retracting(r, l->has_refunds ? sw_yaml_get(root, "refunds") : NULL);
+    read_stated(r, root);
+    check_fields(r, root);
+}
+
+static void read_residents(struct layout_loader *r, const struct sw_yaml *root)
+{
+    struct sw_layout *l = r->l;
+    const struct sw_schema *s = l->schema;
+    size_t first;
+
+    if (l->subject != SW_BY_HOUSEHOLD)
+        sw_diag_add(r->diag, SW_ERROR, root->at,
+                    _("a table of residents needs subject: {household: …}"));
+    if (l->place_column[SW_AT_VILLAGE] != SIZE_MAX)
+        l->column[l->place_column[SW_AT_VILLAGE]].required = true;
+    l->member_column = optional_column_of(r, sw_yaml_get(root, "member"));
+    l->head = read_conditions(r, sw_yaml_get(root, "head"), &l->n_head);
+    layout_read_fields(r, sw_yaml_get(root, "fields"), s->household_fields, s->n_household_fields);
+    first = l->n_columns;
+    layout_read_fields(r, sw_yaml_get(root, "members"), s->person_fields, s->n_person_fields);
+    while (first < l->n_columns)
+        l->column[first++].is_of_member = true;
+}
+
+static void read_staff(struct layout_loader *r, const struct sw_yaml *root)
+{
+    const struct sw_yaml *map = sw_yaml_get(root, "staff");
+
+    if (map == NULL)
+        sw_diag_add(r->diag, SW_ERROR, root->at,
+                    _("a staff list needs staff: {name: …, phone: …}"));
+    for (size_t i = 0; i < SW_STAFF_COLUMNS; i++)
+        r->l->staff_column[i] = (i <= SW_STAFF_PHONE ? column_of : optional_column_of)(
+            r, sw_yaml_get(map, layout_staff_keys[i]));
+    r->l->subject_column = r->l->staff_column[SW_STAFF_PHONE];
+    read_roles(r, sw_yaml_get(root, "roles"));
+}
+
+/* Adds an error for each key that has no meaning in this kind of layout. */
+static void check_kind(struct layout_loader *r, const struct sw_yaml *root)
+{
+    static const char *const foreign[] = {
+        [SW_LAYOUT_EVENTS] = " member members head whole staff roles ",
+        [SW_LAYOUT_RESIDENTS] = " who time undated stated key takes_back refunds cancelled batch "
+                                "staff roles ",
+        [SW_LAYOUT_STAFF] = " subject who time undated stated key takes_back refunds cancelled "
+                            "batch fields member members head whole "};
+
+    for (const struct sw_yaml *y = root->first; y != NULL; y = y->next) {
+        if (strstr(foreign[r->l->kind],
+                   sw_arena_printf(&r->l->arena, " %.*s ", SW_STR_ARG(y->key)).p) != NULL)
+            sw_diag_add(r->diag, SW_ERROR, y->key_at, _("%.*s: does not apply here"),
+                        SW_STR_ARG(y->key));
+    }
 }
 
 static void read_all(struct layout_loader *r, const struct sw_yaml *root)
 {
+    static void (*const read_kind[])(struct layout_loader *, const struct sw_yaml *) = {
+        [SW_LAYOUT_EVENTS] = read_events,
+        [SW_LAYOUT_RESIDENTS] = read_residents,
+        [SW_LAYOUT_STAFF] = read_staff};
+    const struct sw_yaml *needs = sw_yaml_get(root, "needs");
     struct layout_file file = {.header_rows = 1};
     struct sw_layout *l = r->l;
 
@@ -348,26 +376,30 @@ static void read_all(struct layout_loader *r, const struct sw_yaml *root)
     l->feed = file.feed;
     l->header_rows = file.header_rows;
     l->batch = file.batch;
-    if (!find_stream(r, root, file.event))
+    l->is_whole = file.whole;
+    l->has_refunds = file.refunds;
+    l->is_undated = file.undated;
+    l->has_months = file.months;
+    l->kind = sw_str_is(file.event, LAYOUT_RESIDENTS) ? SW_LAYOUT_RESIDENTS
+              : sw_str_is(file.event, LAYOUT_STAFF)   ? SW_LAYOUT_STAFF
+                                                      : SW_LAYOUT_EVENTS;
+    l->stream = &l->schema->streams[SW_FACTS];
+    if (l->kind == SW_LAYOUT_EVENTS && !find_stream(r, root, file.event))
         return;
+    check_kind(r, root);
     read_subject(r, sw_yaml_get(root, "subject"));
     read_who(r, sw_yaml_get(root, "who"));
-    l->time_column = column_of(r, sw_yaml_get(root, "time"));
-    if (sw_yaml_get(root, "fields") != NULL) {
-        for (const struct sw_yaml *y = sw_yaml_get(root, "fields")->first; y != NULL; y = y->next)
-            read_field(r, y);
-    }
-    read_key(r, sw_yaml_get(root, "key"));
-    l->takes_back_column = column_of(r, sw_yaml_get(root, "takes_back"));
-    check_takes_back(r, sw_yaml_get(root, "takes_back"));
-    read_stated(r, root);
-    if (l->takes_back_column != SIZE_MAX)
-        l->column[l->takes_back_column].required = false;
+    for (size_t i = 0; i < SW_PLACE_LEVELS; i++)
+        l->place_column[i] =
+            optional_column_of(r, sw_yaml_get(sw_yaml_get(root, "place"), layout_levels[i]));
+    read_kind[l->kind](r, root);
+    for (const struct sw_yaml *y = needs == NULL ? NULL : needs->first; y != NULL; y = y->next)
+        layout_add_column(r, y);
+    l->skip = read_conditions(r, sw_yaml_get(root, "skip"), &l->n_skip);
     l->ignore = texts_of(r, sw_yaml_get(root, "ignore"), true, &l->n_ignore);
     l->footer = texts_of(r, sw_yaml_get(root, "footer"), true, &l->n_footer);
     l->blank = texts_of(r, sw_yaml_get(root, "blank"), true, &l->n_blank);
     l->file = texts_of(r, sw_yaml_get(root, "files"), false, &l->n_files);
-    check_fields(r, root);
 }
 
 static struct sw_layout *finish(struct layout_loader *r, const struct sw_yaml *root, size_t errors)
@@ -391,6 +423,7 @@ static struct layout_loader begin(struct sw_str path, const struct sw_schema *sc
     if (l->name.n > strlen(".yaml"))
         sw_str_drop_end(&l->name, ".yaml");
     l->subject_column = l->time_column = l->takes_back_column = l->stated_column = SIZE_MAX;
+    l->member_column = SIZE_MAX;
     return (struct layout_loader){l, diag};
 }
 
@@ -465,7 +498,7 @@ bool sw_layout_is_for(const struct sw_layout *l, const char *file)
     struct sw_buf csv = {0};
     bool found = false;
 
-    if (point != NULL && (strcasecmp(point, ".xlsx") == 0 || strcasecmp(point, ".xlsm") == 0))
+    if (point != NULL && strncasecmp(point, ".xls", 4) == 0)
         sw_buf_printf(&csv, "%.*s.csv", (int)(point - file), file);
     for (size_t i = 0; i < l->n_files && !found; i++)
         found = fnmatch(l->file[i].p, file, 0) == 0 ||

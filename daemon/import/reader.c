@@ -3,8 +3,10 @@
 #include <shouwang/base/hash.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/import/matching.h>
 #include <shouwang/import/parser.h>
-#include <shouwang/import/register_table.h>
+#include <shouwang/import/refused.h>
+#include <shouwang/import/table.h>
 #include <shouwang/model/cloudevent.h>
 #include <shouwang/model/event.h>
 #include <shouwang/model/registry.h>
@@ -13,10 +15,7 @@
 struct reader {
     const struct sw_reading *in;
     struct sw_arena arena;
-    /* the open table: either one with a layout, or one that is recognised by its file name */
     struct sw_table *table;
-    struct sw_register_table *register_table;
-    bool is_register;
     /* the id that marks the file's events, so that they can be retracted; may be empty */
     char import[SW_MATCH_SIZE];
     struct sw_buf remarks; /* lines for the report */
@@ -35,72 +34,41 @@ static bool is_backfill(const struct reader *r)
 
 /* ---- opening ------------------------------------------------------------------------------ */
 
-static void describe_layout(struct reader *r)
+/* Emits the columns and first rows of a file that no layout fits, so that a clerk can match them.
+ */
+static void emit_sample(const struct reader *r)
 {
-    const struct sw_table_facts *facts = sw_table_facts(r->table);
-    const char *separator = facts->separator == '\t'  ? _("tabs")
-                            : facts->separator == ';' ? _("semicolons")
-                                                      : _("commas");
+    struct sw_buf text = {0};
 
-    if (facts->sheet.n > 0)
-        sw_buf_printf(&r->remarks, _("%.*s (%.*s), sheet %.*s, titles in line %u\n"),
-                      SW_STR_ARG(facts->layout->name), SW_STR_ARG(facts->layout->stream->name),
-                      SW_STR_ARG(facts->sheet), facts->header_line);
-    else
-        sw_buf_printf(&r->remarks, _("%.*s (%.*s), %s, %s, titles in line %u\n"),
-                      SW_STR_ARG(facts->layout->name), SW_STR_ARG(facts->layout->stream->name),
-                      facts->encoding, separator, facts->header_line);
-    if (facts->is_other_unit)
-        sw_buf_printf(&r->remarks,
-                      _("amounts are read in the unit that the table names, not in that of %.*s\n"),
-                      SW_STR_ARG(facts->layout->path));
-    if (facts->unused.n > 0)
-        sw_buf_printf(&r->remarks, _("columns not read: %.*s\n"), SW_STR_ARG(facts->unused));
-}
-
-/* Opens a table that is recognised by its file name, such as households.csv. Of these, only
- * events.csv can be retracted; the others are corrected by importing the right table. */
-static bool open_register_table(struct reader *r, int kind, struct sw_err *err)
-{
-    sw_time as_of = sw_json_int(r->in->request, "as_of");
-    sw_time received = sw_json_int(r->in->request, "received") / SW_SECOND * SW_SECOND;
-
-    r->is_register = kind != SW_REGISTER_EVENTS;
-    if (r->is_register)
-        r->import[0] = '\0';
-    r->register_table = sw_register_table_open(kind, r->in->schema, r->in->bytes,
-                                               as_of != 0 ? as_of : received, is_backfill(r), err);
-    if (r->register_table == NULL)
-        return false;
-    sw_register_table_describe(r->register_table, &r->remarks);
-    sw_buf_char(&r->remarks, '\n');
-    return true;
+    sw_table_sample(r->in->bytes, &(struct sw_jw){.out = &text});
+    if (text.n < SW_PACKET_MAX / 4)
+        emit(r, SW_PACKET_SAMPLE, 0, sw_buf_view(&text));
+    sw_buf_free(&text);
 }
 
 /* Opens the file as a table. Returns false after emitting the failure. */
 static bool open_table(struct reader *r)
 {
     const struct sw_reading *in = r->in;
-    const char *name = sw_arena_str(&r->arena, sw_json_text(in->request, "name")).p;
     struct sw_str feed = sw_arena_str(&r->arena, sw_json_text(in->request, "feed"));
-    int kind = feed.n > 0 ? SW_REGISTER_KINDS : sw_register_kind(name);
+    const struct sw_table_request request = {
+        .schema = in->schema,
+        .layouts = in->layouts,
+        .name = sw_arena_str(&r->arena, sw_json_text(in->request, "name")).p,
+        .feed = feed.n > 0 ? feed.p : NULL,
+        .as_of = sw_json_int(in->request, "as_of"),
+        .now = sw_json_int(in->request, "received") / SW_SECOND * SW_SECOND,
+        .backfill = is_backfill(r)};
     struct sw_err err;
+    enum sw_code rc = sw_table_choose(&r->table, &request, in->bytes, &err);
+    bool blames_layouts = rc == SW_ENOTFOUND && in->layouts == NULL;
 
     sw_import_id(in->bytes, r->import);
-    if (kind != SW_REGISTER_KINDS) {
-        if (open_register_table(r, kind, &err))
-            return true;
-    } else if (in->layouts == NULL) {
-        emit(r, SW_PACKET_FAILURE, 0, in->layout_errors);
-        return false;
-    } else if (sw_table_choose(&r->table, in->layouts, name, feed.n > 0 ? feed.p : NULL, in->bytes,
-                               &err) == SW_OK) {
-        if (sw_json_int(in->request, "as_of") != 0)
-            sw_table_set_as_of(r->table, sw_json_int(in->request, "as_of"));
-        describe_layout(r);
+    if (rc == SW_OK)
         return true;
-    }
-    emit(r, SW_PACKET_FAILURE, 0, sw_str(err.text));
+    if (rc == SW_ENOTFOUND)
+        emit_sample(r);
+    emit(r, SW_PACKET_FAILURE, 0, blames_layouts ? in->layout_errors : sw_str(err.text));
     return false;
 }
 
@@ -111,12 +79,6 @@ static struct sw_str with_import_id(const struct reader *r, struct sw_str event,
     return r->import[0] == '\0' ? event : sw_import_mark(event, r->import, out);
 }
 
-static enum sw_row next_row(struct reader *r, uint32_t *line, struct sw_buf *text)
-{
-    return r->table != NULL ? sw_table_next(r->table, line, text)
-                            : sw_register_table_next(r->register_table, line, text);
-}
-
 static void emit_rows(struct reader *r)
 {
     struct sw_buf text = {0};
@@ -124,7 +86,7 @@ static void emit_rows(struct reader *r)
     enum sw_row row;
     uint32_t line;
 
-    while ((row = next_row(r, &line, &text)) != SW_ROW_END) {
+    while ((row = sw_table_next(r->table, &line, &text)) != SW_ROW_END) {
         if (text.n > SW_PACKET_MAX / 2)
             emit(r, SW_PACKET_REFUSED, line, sw_str(_("this row is too long")));
         else if (row == SW_ROW_EVENT)
@@ -136,22 +98,35 @@ static void emit_rows(struct reader *r)
     sw_buf_free(&marked);
 }
 
-/* Emits the rows that the request lists as refused, as a table for a clerk to correct. */
+/* Emits the rows that the request lists as refused: the record of each with its reason in the
+ * table's own words, and then all as a table for a clerk to correct. */
 static void emit_refused_table(struct reader *r)
 {
     SW_ROWS(struct sw_refused_row) rows = {0};
     struct sw_str rest = r->in->refused;
+    struct sw_buf records = {0};
     struct sw_buf text = {0};
     struct sw_packet packet;
+    struct sw_str record;
 
-    while (sw_packet_take(&rest, &packet) == SW_OK)
-        *SW_ADD(rows) = (struct sw_refused_row){packet.line, packet.text};
-    if (r->table != NULL)
-        sw_table_rejected(r->table, rows.at, rows.n, &text);
-    else
-        sw_register_table_rejected(r->register_table, rows.at, rows.n, &text);
+    while (sw_packet_take(&rest, &packet) == SW_OK) {
+        struct sw_str code = sw_packet_take_code(&packet);
+
+        *SW_ADD(rows) = (struct sw_refused_row){packet.line, packet.text, code};
+    }
+    sw_table_records(r->table, rows.at, rows.n, &records);
+    for (rest = sw_str_trim(sw_buf_view(&records));
+         rest.n > 0 && sw_str_split(&rest, '\n', &record);) {
+        if (record.n < SW_PACKET_MAX / 2)
+            emit(r, SW_PACKET_EVENT, 0, with_import_id(r, record, &text));
+    }
+    for (size_t i = 0; i < rows.n; i++)
+        emit(r, SW_PACKET_REFUSED, rows.at[i].line, rows.at[i].why);
+    sw_buf_clear(&text);
+    sw_refused_table(sw_buf_view(&records), &text);
     for (size_t at = 0; at < text.n; at += SW_PACKET_MAX)
         emit(r, SW_PACKET_BYTES, 0, sw_str_sub(sw_buf_view(&text), at, SW_PACKET_MAX));
+    sw_buf_free(&records);
     sw_buf_free(&text);
     free(rows.at);
 }
@@ -161,9 +136,8 @@ static void emit_refused_table(struct reader *r)
 /* Returns the event that marks the end of a department's delivery, or an empty text if the table is
  * not a whole delivery. The event's id is a hash of the file, so importing the same file again does
  * not count as another delivery. */
-static struct sw_str closing_event(struct reader *r)
+static struct sw_str closing_event(struct reader *r, const struct sw_table_facts *facts)
 {
-    const struct sw_table_facts *facts = sw_table_facts(r->table);
     const struct sw_stream *stream = facts->layout->stream;
     const struct sw_zone *zone = facts->layout->schema->zone;
     bool is_list = stream->replaces != SW_REPLACES_NONE;
@@ -181,6 +155,8 @@ static struct sw_str closing_event(struct reader *r)
     sw_buf_printf(
         &text, "batch-%016llx",
         (unsigned long long)sw_siphash((struct sw_hash_key){1, 2}, r->in->bytes.p, r->in->bytes.n));
+    if (facts != sw_table_facts(r->table))
+        sw_buf_printf(&text, "-%.*s", SW_STR_ARG(stream->name));
     if (is_list)
         sw_buf_printf(&text, "-%lld", (long long)(facts->stated / SW_SECOND));
     sw_cloudevent_begin(
@@ -201,24 +177,36 @@ static struct sw_str closing_event(struct reader *r)
     return sw_buf_move(&text, &r->arena);
 }
 
-static void summarise_layout(struct reader *r, struct sw_jw *w)
+/* Writes the members of the summary that come from the layouts of all sheets. */
+static void summarise_layouts(struct reader *r, struct sw_jw *w)
 {
-    const struct sw_table_facts *facts = sw_table_facts(r->table);
-    const struct sw_layout *l = facts->layout;
-    struct sw_str closing = closing_event(r);
+    const struct sw_layout *first = sw_table_facts(r->table)->layout;
+    struct sw_buf names = {0};
     struct sw_buf text = {0};
+    bool is_register = false;
+    bool is_whole = false;
+    uint64_t skipped = 0;
 
-    sw_jw_member(w, "layout", l->name);
-    sw_jw_member(w, "feed", l->stream->feed);
-    sw_jw_member_int(w, "skipped", (int64_t)facts->skipped);
-    for (size_t i = 0; i < l->n_keys; i++)
-        sw_buf_printf(&text, "%s%.*s", i == 0 ? "" : "、",
-                      SW_STR_ARG(l->column[l->key_column[i]].label));
-    sw_jw_member(w, "key", sw_buf_view(&text));
-    if (closing.n > 0) {
-        sw_jw_key(w, "closing");
-        sw_jw_raw(w, with_import_id(r, closing, &text));
+    sw_jw_list(w, "closings");
+    for (const struct sw_table_facts *f = sw_table_facts(r->table); f != NULL; f = f->next) {
+        struct sw_str closing = f->layout == NULL ? SW_STR("") : closing_event(r, f);
+
+        if (closing.n > 0)
+            sw_jw_raw(w, with_import_id(r, closing, &text));
+        if (f->layout != NULL)
+            sw_buf_printf(&names, "%s%.*s", names.n == 0 ? "" : "、", SW_STR_ARG(f->layout->name));
+        is_register |= f->is_register;
+        is_whole |= f->is_whole;
+        skipped += f->skipped;
     }
+    sw_jw_end(w);
+    sw_jw_flag(w, "is_register", is_register);
+    sw_jw_flag(w, "is_whole", is_whole);
+    sw_jw_member_int(w, "skipped", (int64_t)skipped);
+    sw_jw_member(w, "layout", sw_buf_view(&names));
+    if (first != NULL && first->kind == SW_LAYOUT_EVENTS)
+        sw_jw_member(w, "feed", first->stream->feed);
+    sw_buf_free(&names);
     sw_buf_free(&text);
 }
 
@@ -229,9 +217,12 @@ static void emit_summary(struct reader *r)
 
     sw_jw_object(&w);
     sw_jw_member(&w, "import", sw_str(r->import));
-    sw_jw_flag(&w, "is_register", r->is_register);
-    if (r->table != NULL)
-        summarise_layout(r, &w);
+    sw_table_describe(r->table, &r->remarks);
+    summarise_layouts(r, &w);
+    sw_jw_list(&w, "sheets");
+    for (size_t i = 0; i < sw_table_sheets(r->table); i++)
+        sw_jw_str(&w, sw_table_sheet_name(r->table, i));
+    sw_jw_end(&w);
     sw_jw_member(&w, "remarks", sw_buf_view(&r->remarks));
     sw_jw_end(&w);
     emit(r, SW_PACKET_SUMMARY, 0, sw_buf_view(&text));
@@ -241,16 +232,19 @@ static void emit_summary(struct reader *r)
 void sw_read_table(const struct sw_reading *reading)
 {
     struct reader r = {.in = reading};
+    struct sw_err err;
 
     if (open_table(&r)) {
         if (reading->refused.n > 0)
             emit_refused_table(&r);
         else
             emit_rows(&r);
-        emit_summary(&r);
+        if (sw_table_status(r.table, &err) == SW_OK)
+            emit_summary(&r);
+        else
+            emit(&r, SW_PACKET_FAILURE, 0, sw_str(err.text));
     }
     sw_table_close(r.table);
-    sw_register_table_close(r.register_table);
     sw_buf_free(&r.remarks);
     sw_arena_free(&r.arena);
 }

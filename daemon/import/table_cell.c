@@ -95,7 +95,7 @@ static bool is_decimal(struct sw_str s)
 }
 
 /* Checks for a spreadsheet error: #REF!, #VALUE!, the ######## of a narrow column, or the "=?" that
- * workbook.c writes for a formula without a result. */
+ * grid.h returns for a formula without a result. */
 static bool is_error(struct sw_str s)
 {
     size_t marks = 0;
@@ -296,18 +296,28 @@ static bool read_amount(struct sw_str cell, int64_t shift, struct amount *a)
     return true;
 }
 
-static bool read_money(struct sw_arena *arena, const struct sw_layout_column *c, struct sw_str cell,
-                       struct sw_json *out, struct sw_err *why)
+bool table_fen(struct sw_str cell, int64_t shift, int64_t *fen, struct sw_err *why)
 {
+    /* A bound far above any real amount, so that a sum of columns cannot overflow. */
+    const int64_t most = INT64_MAX / 1024;
     struct amount a;
-    char text[SW_FEN_SIZE];
-    int64_t fen;
 
     if (sw_cell_is_scientific(cell))
         return fail_rounded(why, cell);
-    if (is_share(cell) || !read_amount(cell, c->shift, &a) ||
-        !sw_fen_parse((struct sw_str){a.text, a.n}, &fen))
+    if (is_share(cell) || !read_amount(cell, shift, &a) ||
+        !sw_fen_parse((struct sw_str){a.text, a.n}, fen) || *fen > most || *fen < -most)
         return fail(why, _("an amount is expected, fen the smallest"), cell);
+    return true;
+}
+
+static bool read_money(struct sw_arena *arena, const struct sw_layout_column *c, struct sw_str cell,
+                       struct sw_json *out, struct sw_err *why)
+{
+    char text[SW_FEN_SIZE];
+    int64_t fen = 0;
+
+    if (!table_fen(cell, c->shift, &fen, why))
+        return false;
     out->kind = SW_JNUMBER;
     out->text = sw_arena_str(arena, sw_str(sw_fen_format(fen, text)));
     return true;
@@ -355,8 +365,10 @@ static struct sw_str find_item(struct sw_arena *arena, const struct sw_enum *e, 
     return (struct sw_str){NULL, 0};
 }
 
-static struct sw_str word_of(struct sw_arena *arena, const struct sw_layout_column *c,
-                             struct sw_str cell)
+/* Returns the value that a word stands for, or an empty string. Patterns are tried last and in the
+ * layout's order, and not on a word for "no value". */
+static struct sw_str word_of(struct sw_arena *arena, const struct sw_layout *l,
+                             const struct sw_layout_column *c, struct sw_str cell)
 {
     struct sw_str plain = sw_layout_normalise(arena, cell);
     struct sw_str item = find_word(c->word, c->n_words, plain);
@@ -365,6 +377,12 @@ static struct sw_str word_of(struct sw_arena *arena, const struct sw_layout_colu
         item = find_item(arena, c->field->of, plain);
     if (item.n == 0 && c->field->type == SW_FBOOL)
         item = find_word(truths, SW_COUNTOF(truths), plain);
+    if (item.n > 0 || c->n_words == 0 || table_is_blank(l, arena, cell) || is_error(plain))
+        return item;
+    for (size_t i = 0; i < c->n_words && item.n == 0; i++) {
+        if (sw_layout_matches(c->word[i].word, plain))
+            item = c->word[i].item;
+    }
     return item;
 }
 
@@ -387,14 +405,31 @@ static bool fail_unknown_word(struct sw_arena *arena, const struct sw_layout_col
     return false;
 }
 
-static bool read_date(struct sw_arena *arena, const struct sw_zone *zone, struct sw_str cell,
+bool table_date(const struct sw_layout *l, struct sw_str cell, sw_day *day, sw_time *of_day)
+{
+    /* The first day as it follows 202306, 2023-06, 2023/6, 2023.06, 2023年6月 and 2023年6. */
+    static const char *const firsts[] = {"01", "-01", "/01", ".01", "1日", "月1日"};
+    char text[40];
+
+    if (sw_cell_date(cell, l->schema->zone, day, of_day))
+        return true;
+    for (size_t i = cell.n == 6 && is_digit(cell.p[4]) ? 0 : 1;
+         l->has_months && cell.n < 20 && i < SW_COUNTOF(firsts); i++) {
+        snprintf(text, sizeof(text), "%.*s%s", SW_STR_ARG(cell), firsts[i]);
+        if (cell.n >= 6 && sw_cell_date(sw_str(text), l->schema->zone, day, of_day))
+            return true;
+    }
+    return false;
+}
+
+static bool read_date(struct sw_arena *arena, const struct sw_layout *l, struct sw_str cell,
                       struct sw_json *out, struct sw_err *why)
 {
     char text[SW_DATE_SIZE];
     sw_day day;
     sw_time of_day;
 
-    if (!sw_cell_date(cell, zone, &day, &of_day))
+    if (!table_date(l, cell, &day, &of_day))
         return fail(why, _("a date such as 2024-03-01 is expected"), cell);
     out->text = sw_arena_str(arena, sw_str(sw_date_format(day, text)));
     return true;
@@ -409,15 +444,17 @@ static bool convert(struct sw_arena *arena, const struct sw_layout *l,
     switch (c->field->type) {
     case SW_FMONEY: return read_money(arena, c, cell, out, why);
     case SW_FINT:
+        out->text = word_of(arena, l, c, cell);
+        return read_number(arena, c, out->text.n > 0 ? out->text : cell, out, why);
     case SW_FNUMBER: return read_number(arena, c, cell, out, why);
-    case SW_FDATE: return read_date(arena, l->schema->zone, cell, out, why);
+    case SW_FDATE: return read_date(arena, l, cell, out, why);
     case SW_FPERSON:
     case SW_FAREA: return table_code(arena, c->field->type, cell, &out->text, why);
     case SW_FENUM:
-        out->text = word_of(arena, c, cell);
+        out->text = word_of(arena, l, c, cell);
         return out->text.n > 0 || fail_unknown_word(arena, c, cell, why);
     case SW_FBOOL:
-        out->text = word_of(arena, c, cell);
+        out->text = word_of(arena, l, c, cell);
         out->kind = sw_str_is(out->text, "true") ? SW_JTRUE : SW_JFALSE;
         return out->text.n > 0 || fail_unknown_word(arena, c, cell, why);
     case SW_FSTRING: break;
@@ -434,11 +471,12 @@ bool table_value(struct sw_arena *arena, const struct sw_layout *l,
 {
     bool is_amount =
         c->field->type == SW_FMONEY || c->field->type == SW_FINT || c->field->type == SW_FNUMBER;
+    struct sw_field labelled = *c->field;
     struct sw_value typed;
-    bool worded = (c->field->type == SW_FENUM || c->field->type == SW_FBOOL) && cell.n > 0 &&
+    bool worded = table_has_words(c->field) && cell.n > 0 &&
                   /* A word that usually means "blank", such as 无 (none), may be a valid value of
                    * this column. */
-                  word_of(arena, c, cell).n > 0;
+                  word_of(arena, l, c, cell).n > 0;
 
     *out = (struct sw_json){.kind = SW_JSTRING};
     cell = is_amount && is_accounting_zero(cell) ? SW_STR("0") : sw_cell_clean(cell);
@@ -450,6 +488,8 @@ bool table_value(struct sw_arena *arena, const struct sw_layout *l,
     }
     if (!convert(arena, l, c, cell, out, why))
         return false;
+    /* Let an error name the field as the clerk knows it. */
+    labelled.name = c->label.n > 0 ? c->label : labelled.name;
     return c->field->type == SW_FPERSON || c->field->type == SW_FAREA ||
-           sw_field_read(arena, c->field, NULL, out, &typed, why) == SW_ACCEPTED;
+           sw_field_read(arena, &labelled, NULL, out, &typed, why) == SW_ACCEPTED;
 }

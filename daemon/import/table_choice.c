@@ -1,59 +1,304 @@
-/* table_choice.c - chooses the layout of a department's table. */
+/* table_choice.c - opens a file, and chooses the layout of each sheet by its column titles.
+ *
+ * Among the layouts whose required columns a sheet has, one whose `files:` match the file's name is
+ * preferred, and then the one that reads the most columns. A tie is an error, not a guess. */
+#include "table_internal.h"
 #include <shouwang/base/i18n.h>
-#include <shouwang/import/table.h>
+#include <stdlib.h>
 
-static enum sw_code fail_no_layout(const struct sw_layouts *layouts, const char *feed,
-                                   struct sw_str bytes, struct sw_err *err)
+enum { SHEETS_MAX = 1 << (32 - SW_LINE_BITS) };
+
+/* ---- layouts ------------------------------------------------------------------------------ */
+
+static bool is_candidate(const struct sw_table_request *rq, const struct sw_layout *l)
 {
-    const char *other_type = sw_table_unsupported_type(bytes);
-    struct sw_buf names = {0};
-
-    for (size_t i = 0; i < layouts->n; i++)
-        sw_buf_printf(&names, "%s%.*s", i == 0 ? "" : ", ", SW_STR_ARG(layouts->layout[i]->name));
-    if (names.n == 0)
-        sw_fail(err, SW_EINVALID,
-                _("no tables of departments are described in the rule folder (feeds/*.yaml)"));
-    else if (feed != NULL)
-        sw_fail(err, SW_EINVALID, _("no feed %s; there are %s"), feed, names.p);
-    /* The file has an unsupported type, such as PDF. Report that, instead of advising the user to
-     * choose a layout with the option --feed. */
-    else if (other_type != NULL)
-        sw_fail(err, SW_EINVALID, "%s", _(other_type));
-    else
-        sw_fail(err, SW_EINVALID, _("no feed is for files of this name; name one with --feed: %s"),
-                names.p);
-    sw_buf_free(&names);
-    return SW_EINVALID;
+    return rq->feed == NULL || sw_str_is(l->name, rq->feed) || sw_str_is(l->feed, rq->feed);
 }
 
-enum sw_code sw_table_choose(struct sw_table **out, const struct sw_layouts *layouts,
-                             const char *name, const char *feed, struct sw_str bytes,
-                             struct sw_err *err)
+static bool is_named(const struct sw_table_request *rq, const struct sw_layout *l)
 {
-    struct sw_err ignored;
-    size_t tried = 0;
+    return rq->feed != NULL ? sw_str_is(l->name, rq->feed)
+                            : rq->name != NULL && sw_layout_is_for(l, rq->name);
+}
 
-    *out = NULL;
-    for (size_t i = 0; i < layouts->n; i++) {
-        const struct sw_layout *l = layouts->layout[i];
-        bool is_candidate = feed == NULL ? sw_layout_is_for(l, name)
-                                         : sw_str_is(l->name, feed) || sw_str_is(l->feed, feed);
-        struct sw_table *t;
+/* Returns a number that is higher for a better match. Complete matches beat all others. Of the
+ * others, the nearest has the most columns and lacks the fewest. */
+static size_t score_of(const struct sw_table_request *rq, const struct table_match *m)
+{
+    const size_t step = 4 * SW_LAYOUT_COLUMNS;
 
-        if (!is_candidate || sw_table_open(&t, l, bytes, tried++ == 0 ? err : &ignored) != SW_OK)
+    if (m->lacks == 0)
+        return (is_named(rq, m->layout) ? 4 : 3) * step + m->fits;
+    return m->fits == 0 ? 1 : step + 2 * m->fits - 2 * m->lacks + is_named(rq, m->layout);
+}
+
+static enum sw_code fail_no_feed(const struct sw_table_request *rq, struct sw_err *err)
+{
+    struct sw_buf names = {0};
+
+    for (size_t i = 0; rq->layouts != NULL && i < rq->layouts->n; i++)
+        sw_buf_printf(&names, "%s%.*s", i == 0 ? "" : ", ",
+                      SW_STR_ARG(rq->layouts->layout[i]->name));
+    if (names.n == 0)
+        sw_fail(err, SW_ENOTFOUND,
+                _("no tables of departments are described in the rule folder (feeds/*.yaml)"));
+    else
+        sw_fail(err, SW_EINVALID, _("no feed %s; there are %s"), rq->feed, names.p);
+    sw_buf_free(&names);
+    return err->code;
+}
+
+static enum sw_code fail_nearest(const struct table_sheet *t, const struct table_match *m,
+                                 struct sw_err *err)
+{
+    struct sw_buf names = {0};
+
+    if (m->fits == 0)
+        return sw_fail(err, SW_ENOTFOUND,
+                       _("no line of titles is found that a layout in feeds/ knows"));
+    table_put_missing(m, &names);
+    sw_fail(
+        err, SW_ENOTFOUND,
+        _("the nearest layout is %.*s, but the line of titles (%u) lacks %s; if they are called "
+          "otherwise here, add the spelling to %.*s"),
+        SW_STR_ARG(m->layout->name), t->top[m->to - 1].line, names.p, SW_STR_ARG(m->layout->path));
+    sw_buf_free(&names);
+    return SW_ENOTFOUND;
+}
+
+/* Gives the sheet the layout that fits it best. Returns SW_ENOTFOUND if none fits. */
+static enum sw_code choose_layout(struct table_sheet *t, struct sw_err *err)
+{
+    const struct sw_table_request *rq = &t->file->request;
+    const struct sw_layout *rival = NULL;
+    struct table_match best = {.layout = NULL};
+    size_t most = 0;
+
+    for (size_t i = 0; rq->layouts != NULL && i < rq->layouts->n; i++) {
+        struct table_match m;
+
+        if (!is_candidate(rq, rq->layouts->layout[i]))
             continue;
-        if (*out == NULL) {
-            *out = t;
-            continue;
+        table_find_header(t, rq->layouts->layout[i], &m);
+        if (score_of(rq, &m) == most) {
+            rival = m.layout;
+        } else if (score_of(rq, &m) > most) {
+            most = score_of(rq, &m);
+            best = m;
+            rival = NULL;
         }
-        sw_fail(err, SW_EINVALID, _("both %.*s and %.*s fit this table; name one with --feed"),
-                SW_STR_ARG(sw_table_facts(*out)->layout->name), SW_STR_ARG(l->name));
-        sw_table_close(t);
-        sw_table_close(*out);
-        *out = NULL;
-        return SW_EINVALID;
     }
-    if (tried == 0)
-        return fail_no_layout(layouts, feed, bytes, err);
-    return *out == NULL ? SW_EINVALID : SW_OK;
+    if (best.layout == NULL)
+        return fail_no_feed(rq, err);
+    if (best.lacks > 0)
+        return fail_nearest(t, &best, err);
+    if (rival != NULL)
+        return sw_fail(err, SW_EINVALID,
+                       _("both %.*s and %.*s fit this table; name one with --feed"),
+                       SW_STR_ARG(best.layout->name), SW_STR_ARG(rival->name));
+    return table_take_header(t, &best, err);
+}
+
+/* Recognises a sheet as a register table or by a layout. Returns SW_ENOTFOUND if it is neither. */
+static enum sw_code recognise(struct table_sheet *t, struct sw_err *err)
+{
+    const struct sw_table_request *rq = &t->file->request;
+    int named =
+        rq->feed == NULL && rq->name != NULL ? sw_register_kind(rq->name) : SW_REGISTER_KINDS;
+    const char *lacks = named == SW_REGISTER_KINDS ? NULL : table_register_lacks(t, named);
+    enum sw_code rc;
+
+    t->kind = named;
+    if (named == SW_REGISTER_KINDS || lacks != NULL) {
+        rc = choose_layout(t, err);
+        if (rc != SW_ENOTFOUND)
+            return rc == SW_OK ? table_find_units(t, err) : rc;
+        if (lacks != NULL)
+            return sw_fail(err, rc, _("the first line names no column %s"), lacks);
+        t->kind = rq->feed == NULL ? table_register_kind(t) : SW_REGISTER_KINDS;
+        if (t->kind == SW_REGISTER_KINDS)
+            return rc;
+    }
+    t->head_to = 1;
+    table_read_titles(t);
+    return SW_OK;
+}
+
+/* ---- sheets ------------------------------------------------------------------------------- */
+
+static void free_sheet(struct table_sheet *t)
+{
+    sw_arena_free(&t->head_arena);
+    sw_arena_free(&t->row_arena);
+    free(t->skipped.at);
+    free(t);
+}
+
+static struct table_part *add_part(struct sw_table *file, const struct table_sheet *t)
+{
+    struct table_part *p = SW_ARENA_NEW(&file->arena, struct table_part);
+    const struct sw_layout *l = t->layout;
+
+    p->facts = (struct sw_table_facts){.layout = l,
+                                       .kind = t->kind,
+                                       .is_register = l == NULL ? t->kind != SW_REGISTER_EVENTS
+                                                                : l->kind != SW_LAYOUT_EVENTS,
+                                       .is_whole = l != NULL && l->is_whole,
+                                       .encoding = sw_grid_facts(file->grid)->format,
+                                       .sheet = t->name,
+                                       .header_line = t->top[t->head_to - 1].line,
+                                       .unused = t->unused};
+    sw_intern_init(&p->names, (struct sw_hash_key){5, 6});
+    sw_intern_init(&p->places, (struct sw_hash_key){5, 6});
+    if (file->parts.n > 0)
+        file->parts.at[file->parts.n - 1]->facts.next = &p->facts;
+    *SW_ADD(file->parts) = p;
+    return p;
+}
+
+static void add_sheet(struct sw_table *file, struct table_sheet *t)
+{
+    for (size_t i = 0; i < file->parts.n; i++) {
+        const struct sw_table_facts *f = &file->parts.at[i]->facts;
+
+        if (f->layout == t->layout && (t->layout != NULL || f->kind == t->kind))
+            t->part = file->parts.at[i];
+    }
+    if (t->part == NULL)
+        t->part = add_part(file, t);
+    t->part->facts.is_rest |= t->is_rest;
+    t->part->facts.is_whole &= !t->is_rest;
+    t->part->facts.is_other_unit |= t->is_other_unit;
+    t->base = file->sheets.n << SW_LINE_BITS;
+    *SW_ADD(file->sheets) = t;
+}
+
+/* Opens one sheet of the grid, and adds it to the file if it is recognised. Returns SW_ENOTFOUND
+ * with the reason if it is not, and SW_OK also for an empty sheet. */
+static enum sw_code open_sheet(struct sw_table *file, size_t index, struct sw_err *err)
+{
+    const struct sw_grid_sheet *sheet = &sw_grid_facts(file->grid)->sheets[index];
+    struct table_sheet *t;
+    enum sw_code rc;
+
+    if (sheet->is_hidden)
+        return sw_fail(err, SW_ENOTFOUND, _("it is hidden"));
+    if (file->sheets.n == SHEETS_MAX)
+        return sw_fail(err, SW_EFULL, _("the workbook has too many sheets; split it"));
+    t = sw_calloc(1, sizeof(*t));
+    t->file = file;
+    t->index = index;
+    t->name = sheet->name;
+    rc = table_read_top(t, err);
+    if (rc == SW_OK && t->n_top > 0)
+        rc = recognise(t, err);
+    if (rc == SW_OK && t->n_top > 0)
+        rc = table_check_codes(t, err);
+    if (rc == SW_OK && t->n_top > 0)
+        add_sheet(file, t);
+    else
+        free_sheet(t);
+    return rc;
+}
+
+static enum sw_code open_sheets(struct sw_table *t, struct sw_err *err)
+{
+    const struct sw_grid_facts *grid = sw_grid_facts(t->grid);
+    struct sw_buf reasons = {0};
+    enum sw_code rc = SW_OK;
+
+    for (size_t i = 0; i < grid->n_sheets && (rc == SW_OK || rc == SW_ENOTFOUND); i++) {
+        struct sw_str name = grid->sheets[i].name;
+        struct sw_str why;
+
+        rc = open_sheet(t, i, err);
+        if (rc == SW_OK)
+            continue;
+        why = grid->n_sheets == 1 ? sw_arena_str(&t->arena, sw_str(err->text))
+                                  : sw_arena_printf(&t->arena, _("sheet %.*s is not read: %s"),
+                                                    SW_STR_ARG(name), err->text);
+        *SW_ADD(t->unread) = why;
+        if (rc != SW_ENOTFOUND)
+            sw_buf_clear(&reasons);
+        sw_buf_printf(&reasons, "%s%s", reasons.n > 0 ? "; " : "", why.p);
+    }
+    if (rc == SW_OK || rc == SW_ENOTFOUND)
+        rc = t->sheets.n > 0 ? SW_OK : reasons.n > 0 ? SW_ENOTFOUND : SW_EINVALID;
+    if (rc != SW_OK)
+        sw_fail(err, rc, "%s", reasons.n > 0 ? reasons.p : _("it is empty"));
+    sw_buf_free(&reasons);
+    return rc;
+}
+
+/* ---- the survey --------------------------------------------------------------------------- */
+
+/* Checks whether the meaning of a row can depend on other rows of its table. */
+static bool needs_survey(const struct table_sheet *t)
+{
+    const struct sw_layout *l = t->layout;
+
+    return l != NULL && (l->kind == SW_LAYOUT_RESIDENTS || l->has_refunds || l->n_cancelled > 0 ||
+                         l->takes_back_column != SIZE_MAX);
+}
+
+static enum sw_code survey(struct table_sheet *t, struct sw_err *err)
+{
+    const struct sw_layout *l = t->layout;
+    enum sw_code rc = table_rewind(t, err);
+
+    while (rc == SW_OK && table_next_row(t)) {
+        if (table_why_no_data(t) != NULL || table_shape_fault(t) != NULL ||
+            table_meets(t, l->skip, l->n_skip) != NULL)
+            continue;
+        (l->kind == SW_LAYOUT_RESIDENTS ? table_survey_resident : table_survey_event)(t);
+    }
+    return rc == SW_OK ? sw_grid_status(t->file->grid, err) : rc;
+}
+
+enum sw_code sw_table_choose(struct sw_table **out, const struct sw_table_request *request,
+                             struct sw_str bytes, struct sw_err *err)
+{
+    struct sw_table *t = sw_calloc(1, sizeof(*t));
+    enum sw_code rc = sw_grid_open(&t->grid, bytes, err);
+
+    t->request = *request;
+    if (rc == SW_OK)
+        rc = open_sheets(t, err);
+    for (size_t i = 0; rc == SW_OK && i < t->sheets.n; i++)
+        rc = needs_survey(t->sheets.at[i]) ? survey(t->sheets.at[i], err) : SW_OK;
+    for (size_t i = 0; rc == SW_OK && i < t->parts.n; i++)
+        table_pair_refunds(t->parts.at[i]);
+    if (rc == SW_OK)
+        rc = sw_table_status(t, err);
+    *out = rc == SW_OK ? t : NULL;
+    if (rc != SW_OK)
+        sw_table_close(t);
+    return rc;
+}
+
+void sw_table_close(struct sw_table *t)
+{
+    if (t == NULL)
+        return;
+    for (size_t i = 0; i < t->sheets.n; i++)
+        free_sheet(t->sheets.at[i]);
+    for (size_t i = 0; i < t->parts.n; i++) {
+        struct table_part *p = t->parts.at[i];
+
+        free(p->seen);
+        free(p->groups);
+        sw_intern_free(&p->names);
+        sw_intern_free(&p->places);
+        table_refunds_free(p->refunds);
+    }
+    free(t->sheets.at);
+    free(t->parts.at);
+    free(t->unread.at);
+    free(t->results.at);
+    sw_buf_free(&t->why);
+    sw_buf_free(&t->data);
+    sw_buf_free(&t->text);
+    sw_arena_free(&t->arena);
+    sw_grid_close(t->grid);
+    free(t);
 }

@@ -36,50 +36,12 @@ static void count_cell(struct column *c, struct sw_str cell)
     c->rows++;
 }
 
-static void find_cut(const struct sw_csv *rest, bool cut[SW_CSV_FIELDS])
-{
-    struct column column[SW_CSV_FIELDS] = {{.is_whole = false}};
-    struct sw_arena arena = {0};
-    struct sw_csv csv = *rest;
-    struct sw_csv_row row;
-
-    for (size_t n = 0; n < ROWS_SEARCHED && sw_csv_next(&csv, &arena, &row); n++) {
-        for (size_t i = 0; i < row.n; i++)
-            count_cell(&column[i], sw_cell_clean(row.field[i]));
-        sw_arena_reset(&arena);
-    }
-    sw_arena_free(&arena);
-    for (size_t i = 0; i < SW_CSV_FIELDS; i++)
-        cut[i] = column[i].zeros >= SURE && column[i].rows > 1 && !column[i].is_whole;
-}
-
-static enum sw_code fail_cut(struct sw_str title, struct sw_err *err)
-{
-    return sw_fail(err, SW_EINVALID,
-                   _("column %.*s: all long numbers end in 0 from the 16th digit on: Excel has cut "
-                     "them; set the column to text (文本) in the original and export it again"),
-                   SW_STR_ARG(title));
-}
-
-enum sw_code sw_table_check_rounding(const struct sw_csv *rest, const struct sw_csv_row *head,
-                                     struct sw_err *err)
-{
-    bool cut[SW_CSV_FIELDS];
-
-    find_cut(rest, cut);
-    for (size_t i = 0; i < head->n; i++) {
-        if (cut[i])
-            return fail_cut(head->field[i], err);
-    }
-    return SW_OK;
-}
-
 /* Checks whether a column identifies rows or subjects, so that the whole table must be rejected if
  * a spreadsheet has rounded its numbers. The subject column is exempt if the layout has a name
  * column, because each row can then fall back on the name. */
 static bool is_code(const struct sw_layout *l, size_t column)
 {
-    bool found = column == l->takes_back_column;
+    bool found = column == l->takes_back_column || column == l->member_column;
 
     if (column == l->subject_column)
         return l->who_column[SW_WHO_NAME] == SIZE_MAX;
@@ -88,15 +50,34 @@ static bool is_code(const struct sw_layout *l, size_t column)
     return found;
 }
 
-enum sw_code table_check_codes(struct sw_table *t, struct sw_err *err)
+/* Checks whether a sheet's column identifies rows or subjects. In a register table with field names
+ * as titles, any column may. */
+static bool is_code_cell(const struct table_sheet *t, size_t cell)
 {
-    const struct sw_layout *l = t->facts.layout;
-    bool cut[SW_CSV_FIELDS];
+    bool found = t->layout == NULL;
 
-    find_cut(&t->rest, cut);
-    for (size_t i = 0; i < l->n_columns; i++) {
-        if (is_code(l, i) && t->cell[i] < SW_CSV_FIELDS && cut[t->cell[i]])
-            return fail_cut(l->column[i].label, err);
+    for (size_t i = 0; !found && i < t->layout->n_columns; i++)
+        found = t->cell[i] == cell && is_code(t->layout, i);
+    return found;
+}
+
+enum sw_code table_check_codes(struct table_sheet *t, struct sw_err *err)
+{
+    struct column *column = SW_ARENA_ARRAY(&t->head_arena, struct column, t->width + 1);
+    enum sw_code rc = table_rewind(t, err);
+
+    for (size_t n = 0; rc == SW_OK && n < ROWS_SEARCHED && table_next_row(t); n++) {
+        for (size_t i = 0; i < t->row.n && i < t->width; i++)
+            count_cell(&column[i], sw_cell_clean(t->row.field[i]));
     }
-    return SW_OK;
+    for (size_t i = 0; rc == SW_OK && i < t->width; i++) {
+        if (column[i].zeros >= SURE && column[i].rows > 1 && !column[i].is_whole &&
+            is_code_cell(t, i))
+            rc = sw_fail(
+                err, SW_EINVALID,
+                _("column %.*s: all long numbers end in 0 from the 16th digit on: Excel has cut "
+                  "them; set the column to text (文本) in the original and export it again"),
+                SW_STR_ARG(t->title[i]));
+    }
+    return rc == SW_OK ? sw_grid_status(t->file->grid, err) : rc;
 }

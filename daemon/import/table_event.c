@@ -13,13 +13,11 @@
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/model/cloudevent.h>
+#include <shouwang/model/imported.h>
 #include <shouwang/model/replace.h>
-#include <stdlib.h>
-
-enum { ID_SIZE = 40 };
 
 struct row {
-    struct sw_table *t;
+    struct table_sheet *t;
     const struct sw_layout *l;
     struct sw_str subject;
     /* the name, date of birth and village of the row's person; each is empty if not given */
@@ -30,60 +28,21 @@ struct row {
     /* when the row's event happened, and when the table was drawn up; needed for event types with
      * `replaces:` in the schema */
     sw_time at, stated;
-    char key[ID_SIZE], id[ID_SIZE], takes_back[ID_SIZE];
+    char key[TABLE_ID_SIZE], id[TABLE_ID_SIZE], takes_back[TABLE_ID_SIZE];
     struct sw_buf *why; /* collects the reasons for refusal, separated by semicolons */
 };
 
-/* Returns the column's title as written in this table, or else the layout's first title. */
-static struct sw_str title_of(const struct row *r, const struct sw_layout_column *c)
+static void refuse_date(struct row *r, size_t column, struct sw_str cell)
 {
-    size_t i = r->t->cell[c - r->l->column];
-    struct sw_str title =
-        i < r->t->head.n ? sw_cell_clean(r->t->head.field[i]) : (struct sw_str){NULL, 0};
-
-    return title.n > 0 ? title : c->label;
-}
-
-static void refuse(struct row *r, const struct sw_layout_column *c, const char *why)
-{
-    struct sw_str title = c == NULL ? (struct sw_str){NULL, 0} : title_of(r, c);
-
-    if (r->why->n > 0)
-        sw_buf_cstr(r->why, "; ");
-    if (c != NULL)
-        sw_buf_printf(r->why, _("column %.*s: "), SW_STR_ARG(title));
-    sw_buf_cstr(r->why, why);
-}
-
-/* Returns the untrimmed cell of a layout column, or an empty string if the table lacks the
- * column. */
-static struct sw_str whole_cell(const struct row *r, size_t column)
-{
-    size_t i = column == SIZE_MAX ? SIZE_MAX : r->t->cell[column];
-
-    return i < r->t->row.n ? r->t->row.field[i] : (struct sw_str){NULL, 0};
-}
-
-static struct sw_str cell_of(const struct row *r, size_t column)
-{
-    return sw_cell_clean(whole_cell(r, column));
-}
-
-static void refuse_date(struct row *r, const struct sw_layout_column *c, struct sw_str cell)
-{
-    struct sw_str shown = sw_utf8_cut(cell, 60);
-    struct sw_err why;
-
-    sw_fail(&why, SW_EINVALID, _("a date such as 2024-03-01 is expected, not \"%.*s\""),
-            SW_STR_ARG(shown));
-    refuse(r, c, why.text);
+    table_refuse(r->t, column, _("a date such as 2024-03-01 is expected, not \"%.*s\""),
+                 SW_STR_ARG(sw_utf8_cut(cell, 60)));
 }
 
 /* ---- subject and time --------------------------------------------------------------------- */
 
 static void read_birth(struct row *r, struct sw_str cell)
 {
-    const struct sw_layout_column *c = &r->l->column[r->l->who_column[SW_WHO_BIRTH]];
+    size_t column = r->l->who_column[SW_WHO_BIRTH];
     char text[SW_DATE_SIZE];
     sw_day day;
     sw_time of_day;
@@ -91,19 +50,19 @@ static void read_birth(struct row *r, struct sw_str cell)
     if (sw_cell_date(cell, r->l->schema->zone, &day, &of_day))
         r->who[SW_WHO_BIRTH] = sw_arena_str(&r->t->row_arena, sw_str(sw_date_format(day, text)));
     else
-        refuse_date(r, c, cell);
+        refuse_date(r, column, cell);
 }
 
 /* Reads the cell with the village of the row's person into r->who. An area code is normalised, and
  * a village name is stored unchanged. Refuses the row if the cell is damaged. */
 static void read_village(struct row *r, struct sw_str cell)
 {
-    const struct sw_layout_column *c = &r->l->column[r->l->who_column[SW_WHO_AREA]];
+    size_t column = r->l->who_column[SW_WHO_AREA];
     struct sw_str code;
     struct sw_err why;
 
     if (!table_code(&r->t->row_arena, SW_FAREA, cell, &code, &why))
-        refuse(r, c, why.text);
+        table_refuse(r->t, column, "%s", why.text);
     else
         r->who[SW_WHO_AREA] = code.p[0] >= '0' && code.p[0] <= '9' ? code : cell;
 }
@@ -111,7 +70,7 @@ static void read_village(struct row *r, struct sw_str cell)
 static void read_who(struct row *r)
 {
     for (size_t i = 0; i < SW_WHO_COLUMNS; i++) {
-        struct sw_str cell = cell_of(r, r->l->who_column[i]);
+        struct sw_str cell = table_cell(r->t, r->l->who_column[i]);
 
         if (table_is_blank(r->l, &r->t->row_arena, cell))
             continue;
@@ -137,33 +96,39 @@ static void read_subject(struct row *r)
                                                [SW_BY_PERSON] = SW_FPERSON,
                                                [SW_BY_HOUSEHOLD] = SW_FSTRING,
                                                [SW_BY_AREA] = SW_FAREA};
-    const struct sw_layout_column *c = &r->l->column[r->l->subject_column];
-    struct sw_str cell = cell_of(r, r->l->subject_column);
+    size_t column = r->l->subject_column;
+    struct sw_str cell = table_cell(r->t, r->l->subject_column);
     bool is_blank = table_is_blank(r->l, &r->t->row_arena, cell);
     struct sw_err why;
 
-    if (!is_blank && table_code(&r->t->row_arena, types[r->l->subject], cell, &r->subject, &why))
+    if (!is_blank && table_code(&r->t->row_arena, types[r->l->subject], cell, &r->subject, &why)) {
+        /* An area may be named instead of given by its code. */
+        if (r->l->subject == SW_BY_AREA && (unsigned char)r->subject.p[0] >= 0x80)
+            r->subject = table_place(r->t, SW_AT_VILLAGE, cell);
         return;
+    }
     if (is_identified_by_name(r)) {
         r->subject = r->who[SW_WHO_NAME];
         r->by_name = true;
         return;
     }
-    refuse(r, c, is_blank ? _("the cell is empty") : why.text);
+    table_refuse(r->t, column, "%s", is_blank ? _("the cell is empty") : why.text);
     if (r->l->who_column[SW_WHO_NAME] != SIZE_MAX)
-        refuse(r, NULL, _("nor is there a name with a day of birth or a village"));
+        table_refuse(r->t, SIZE_MAX, _("nor is there a name with a day of birth or a village"));
 }
 
 static sw_time read_instant(struct row *r, size_t column, char text[SW_RFC3339_SIZE])
 {
-    const struct sw_layout_column *c = &r->l->column[column];
-    struct sw_str cell = cell_of(r, column);
+    struct sw_str cell = table_cell(r->t, column);
     sw_day day;
     sw_time of_day;
     sw_time at;
 
-    if (!sw_cell_date(cell, r->l->schema->zone, &day, &of_day)) {
-        refuse_date(r, c, cell);
+    if (!table_has(r->t, column)) {
+        day = sw_zone_day(r->l->schema->zone, table_time(r->t));
+        of_day = 0;
+    } else if (!table_date(r->l, cell, &day, &of_day)) {
+        refuse_date(r, column, cell);
         return 0;
     }
     at = sw_zone_midnight(r->l->schema->zone, day) + of_day;
@@ -177,12 +142,12 @@ static void read_stated(struct row *r)
 
     if (r->l->stream->replaces == SW_REPLACES_NONE)
         return;
-    if (r->t->has_as_of) {
-        r->stated = r->t->as_of;
+    if (r->t->file->request.as_of != 0) {
+        r->stated = r->t->file->request.as_of;
         sw_rfc3339_format(r->stated, sw_zone_offset(r->l->schema->zone, r->stated), r->recorded);
-    } else if (r->t->cell[column] == SIZE_MAX) {
-        refuse(r, &r->l->column[column],
-               _("it is not in this table: say when the list was drawn up with --as-of"));
+    } else if (!table_has(r->t, column) && !r->l->is_undated) {
+        table_refuse(r->t, column,
+                     _("it is not in this table: say when the list was drawn up with --as-of"));
     } else {
         r->stated = read_instant(r, column, r->recorded);
     }
@@ -190,28 +155,22 @@ static void read_stated(struct row *r)
 
 /* ---- data --------------------------------------------------------------------------------- */
 
+static bool is_field(const struct sw_layout_column *c)
+{
+    return c->field != NULL && !c->is_auxiliary;
+}
+
 static void read_fields(struct row *r)
 {
-    struct sw_jw w = {.out = &r->t->data};
+    struct sw_jw w = {.out = &r->t->file->data};
 
-    sw_buf_clear(&r->t->data);
     sw_jw_object(&w);
     for (size_t i = 0; i < r->l->n_columns; i++) {
-        const struct sw_layout_column *c = &r->l->column[i];
-        /* Copy the layout's column, so that its unit can be replaced by the one that this table
-         * declares. */
-        struct sw_layout_column here = *c;
+        size_t source = is_field(&r->l->column[i]) ? table_source(r->t, i) : SIZE_MAX;
         struct sw_json v;
-        struct sw_err why;
 
-        if (c->field == NULL || (c->n_headers > 0 && r->t->cell[i] == SIZE_MAX))
-            continue;
-        here.shift = r->t->shift[i];
-        if (!table_value(&r->t->row_arena, r->l, &here,
-                         c->n_headers == 0 ? c->constant : whole_cell(r, i), &v, &why)) {
-            refuse(r, c, why.text);
-        } else if (v.kind != SW_JNULL) {
-            sw_jw_key_str(&w, c->field->name);
+        if (source != SIZE_MAX && table_field(r->t, source, &v) && v.kind != SW_JNULL) {
+            sw_jw_key_str(&w, r->l->column[i].field->name);
             sw_jw_value(&w, &v);
         }
     }
@@ -220,20 +179,14 @@ static void read_fields(struct row *r)
 
 /* ---- key ---------------------------------------------------------------------------------- */
 
-static uint64_t hash_of(struct sw_str text, uint64_t which)
-{
-    return sw_siphash((struct sw_hash_key){which, which + 1}, text.p, text.n);
-}
-
-static void put_id(const struct row *r, struct sw_str key, char id[ID_SIZE])
+static void put_id(const struct row *r, struct sw_str key, char id[TABLE_ID_SIZE])
 {
     struct sw_buf text = {0};
 
     sw_buf_str(&text, r->l->stream->name);
     sw_buf_char(&text, '\0');
     sw_buf_str(&text, key);
-    snprintf(id, ID_SIZE, "row-%016llx%016llx", (unsigned long long)hash_of(sw_buf_view(&text), 1),
-             (unsigned long long)hash_of(sw_buf_view(&text), 3));
+    table_id(sw_buf_view(&text), id);
     sw_buf_free(&text);
 }
 
@@ -261,13 +214,13 @@ static void put_content(const struct row *r, struct sw_buf *out)
     sw_buf_char(out, '\0');
     sw_buf_cstr(out, r->time);
     sw_buf_char(out, '\0');
-    sw_buf_str(out, sw_buf_view(&r->t->data));
+    sw_buf_str(out, sw_buf_view(&r->t->file->data));
     sw_buf_cstr(out, r->takes_back);
 }
 
 static void put_key_cell(struct row *r, size_t column, struct sw_buf *key)
 {
-    struct sw_str cell = cell_of(r, column);
+    struct sw_str cell = table_cell(r->t, column);
     struct sw_str plain = {NULL, 0};
     struct sw_err why;
     sw_day day;
@@ -275,15 +228,15 @@ static void put_key_cell(struct row *r, size_t column, struct sw_buf *key)
 
     if (r->by_name && r->t->cell[column] == r->t->cell[r->l->subject_column]) {
         put_person(r, key);
-    } else if (table_is_blank(r->l, &r->t->row_arena, cell)) {
-        refuse(r, &r->l->column[column], _("the cell is empty, and it is part of the key"));
     } else if (column == r->l->time_column &&
-               sw_cell_date(cell, r->l->schema->zone, &day, &of_day)) {
+               (!table_has(r->t, column) || table_date(r->l, cell, &day, &of_day))) {
         sw_buf_cstr(key, r->time);
+    } else if (table_is_blank(r->l, &r->t->row_arena, cell)) {
+        table_refuse(r->t, column, _("the cell is empty, and it is part of the key"));
     } else if (table_code(&r->t->row_arena, SW_FSTRING, cell, &plain, &why)) {
         sw_buf_str(key, sw_layout_normalise(&r->t->row_arena, plain));
     } else {
-        refuse(r, &r->l->column[column], why.text);
+        table_refuse(r->t, column, "%s", why.text);
     }
     sw_buf_char(key, '\0');
 }
@@ -311,87 +264,91 @@ static void read_key(struct row *r)
     sw_buf_free(&key);
 }
 
+/* ---- retractions -------------------------------------------------------------------------- */
+
 /* Reads the cell in which a row may name the key of an earlier row that it retracts (the layout's
  * `takes_back:` column), and stores that earlier row's event id in r->takes_back. */
 static void read_takes_back(struct row *r)
 {
-    struct sw_str cell = cell_of(r, r->l->takes_back_column);
+    size_t column = r->l->takes_back_column;
     struct sw_buf key = {0};
 
-    if (table_is_blank(r->l, &r->t->row_arena, cell))
+    if (table_filled(r->t, column).n == 0)
         return;
-    if (sw_cell_is_scientific(cell)) {
-        refuse(r, &r->l->column[r->l->takes_back_column],
-               _("Excel has spoilt this long number; set the column to text (文本)"));
-        return;
-    }
-    sw_buf_str(&key, sw_layout_normalise(&r->t->row_arena, cell));
+    sw_buf_str(&key, sw_layout_normalise(&r->t->row_arena, table_number(r->t, column, SW_FSTRING)));
     sw_buf_char(&key, '\0');
     put_id(r, sw_buf_view(&key), r->takes_back);
     sw_buf_free(&key);
 }
 
-/* ---- rows with the same key --------------------------------------------------------------- */
-
-static struct table_seen *slot_of(struct table_seen *seen, size_t size, uint64_t key)
+/* Stores in *b the hash of the row's subject and amounts, and whether the row is a refund: some
+ * amount is negative and none is positive. Adds no reason for refusal. */
+static void read_amounts(struct row *r, struct table_bill *b)
 {
-    size_t i = key & (size - 1);
+    size_t reasons = r->why->n;
+    struct sw_buf all = {0};
+    bool is_positive = false;
 
-    while (seen[i].line != 0 && seen[i].key != key)
-        i = (i + 1) & (size - 1);
-    return &seen[i];
-}
+    put_person(r, &all);
+    for (size_t i = 0; r->l->has_refunds && i < r->l->n_columns; i++) {
+        const struct sw_layout_column *c = &r->l->column[i];
+        size_t source =
+            is_field(c) && c->field->type == SW_FMONEY ? table_source(r->t, i) : SIZE_MAX;
+        int64_t fen;
 
-static void grow_seen(struct sw_table *t)
-{
-    size_t size = t->seen_size == 0 ? 1024 : t->seen_size * 2;
-    struct table_seen *seen = sw_calloc(size, sizeof(*seen));
-
-    for (size_t i = 0; i < t->seen_size; i++) {
-        if (t->seen[i].line != 0)
-            *slot_of(seen, size, t->seen[i].key) = t->seen[i];
+        if (source == SIZE_MAX)
+            continue;
+        is_positive |= !table_sum(r->t, source, &fen) || fen > 0;
+        b->is_refund |= fen < 0;
+        fen = fen < 0 ? -fen : fen;
+        sw_buf_put(&all, &fen, sizeof(fen));
     }
-    free(t->seen);
-    t->seen = seen;
-    t->seen_size = size;
+    b->is_refund &= !is_positive;
+    b->amounts = sw_siphash((struct sw_hash_key){5, 6}, all.p, all.n);
+    r->why->n = reasons;
+    sw_buf_free(&all);
 }
+
+/* Makes a refund retract the bill with which the survey paired it. Without one, it retracts the row
+ * of an earlier table that has its own key. */
+static void follow_refund(struct row *r)
+{
+    struct sw_str bill = table_refunded_bill(r->t);
+    bool is_valid;
+
+    read_key(r);
+    if (bill.n == 0 && r->why->n == 0 && table_has_bill(r->t, r->key, &is_valid))
+        table_refuse(r->t, SIZE_MAX,
+                     _("this refund has the key of a bill, but not the opposite amounts"));
+    snprintf(r->takes_back, sizeof(r->takes_back), "%.*s",
+             SW_STR_ARG(bill.n > 0 ? bill : sw_str(r->key)));
+}
+
+/* ---- rows with the same key --------------------------------------------------------------- */
 
 /* Refuses a row that has the key of an earlier row but different content. Both would get the same
  * id, and the second row's content would be lost. */
 static void check_seen(struct row *r)
 {
-    struct sw_table *t = r->t;
     struct sw_buf content = {0};
-    struct table_seen now = {.line = t->row.line};
-    struct table_seen *before;
-    struct sw_err why;
+    uint32_t before;
+    bool is_same;
 
-    if (t->n_seen * 2 >= t->seen_size)
-        grow_seen(t);
     put_content(r, &content);
-    now.key = hash_of(sw_str(r->key), 5);
-    now.content = hash_of(sw_buf_view(&content), 7);
+    before = table_seen(r->t, sw_str(r->key), sw_buf_view(&content), &is_same);
     sw_buf_free(&content);
-    before = slot_of(t->seen, t->seen_size, now.key);
-    if (before->line == 0) {
-        *before = now;
-        t->n_seen++;
-    } else if (before->content != now.content) {
-        sw_fail(&why, SW_EINVALID, _("line %u has the same key and says something else"),
-                before->line);
-        refuse(r, NULL, why.text);
-    } else if (r->l->stream->replaces != SW_REPLACES_NONE) {
-        /* Count this row as a duplicate of an earlier row of the table. It will be stored only
-         * once. */
-        t->facts.repeats++;
-    }
+    if (!is_same)
+        table_refuse(r->t, SIZE_MAX, _("line %s has the same key and says something else"),
+                     table_line_text(r->t, before));
+    else if (before != 0 && r->l->stream->replaces != SW_REPLACES_NONE)
+        r->t->part->facts.repeats++;
 }
 
 /* Tracks in facts.one_list whether the table can be a single full list. That requires every row to
  * have the same date of drawing up as the first row, and to be about the same reporting period. */
 static void check_list(struct row *r)
 {
-    struct sw_table_facts *f = &r->t->facts;
+    struct sw_table_facts *f = &r->t->part->facts;
     const struct sw_schema *s = r->l->schema;
     const struct sw_stream *st = r->l->stream;
 
@@ -431,40 +388,93 @@ static void put_event(const struct row *r, struct sw_buf *out)
 
     sw_cloudevent_begin(&w, sw_str(r->id), source, r->l->stream->name, subject);
     put_who(r, &w);
+    sw_jw_flag(&w, SW_BY_NAMES, r->l->subject == SW_BY_AREA && sw_str_has(r->subject, "/"));
     sw_jw_member(&w, "time", sw_str(r->time));
     if (r->recorded[0] != '\0')
         sw_jw_member(&w, "recordedtime", sw_str(r->recorded));
     if (r->takes_back[0] != '\0') {
+        bool is_valid;
+
+        sw_jw_flag(&w, SW_NEEDS_ORIGINAL, !table_has_bill(r->t, r->takes_back, &is_valid));
         sw_jw_member(&w, "reverses", sw_str(r->takes_back));
     } else {
         sw_jw_key(&w, "data");
-        sw_jw_raw(&w, sw_buf_view(&r->t->data));
+        sw_jw_raw(&w, sw_buf_view(&r->t->file->data));
     }
     sw_jw_end(&w);
 }
 
-bool table_event(struct sw_table *t, struct sw_buf *out)
+/* Reads the parts of the current row that say whom it is about, when it happened, and whether it is
+ * a bill, a refund or cancelled. */
+static void begin_row(struct row *r, struct table_sheet *t, struct table_bill *b)
 {
-    struct row r = {.t = t, .l = t->facts.layout, .why = out};
+    *r = (struct row){.t = t, .l = t->layout, .why = &t->file->why};
+    *b = (struct table_bill){.id = r->key};
+    sw_buf_clear(&t->file->data);
+    read_who(r);
+    read_subject(r);
+    r->at = read_instant(r, r->l->time_column, r->time);
+    if (r->why->n == 0)
+        read_stated(r);
+    read_takes_back(r);
+    if (r->takes_back[0] != '\0')
+        return;
+    read_amounts(r, b);
+    b->is_cancelled = !b->is_refund && table_meets(t, r->l->cancelled, r->l->n_cancelled) != NULL;
+}
 
-    sw_buf_clear(out);
-    read_who(&r);
-    read_subject(&r);
-    r.at = read_instant(&r, r.l->time_column, r.time);
-    if (out->n == 0)
-        read_stated(&r);
-    read_takes_back(&r);
-    if (r.takes_back[0] == '\0')
-        read_fields(&r);
-    else
-        sw_buf_clear(&t->data);
+void table_survey_event(struct table_sheet *t)
+{
+    struct table_bill b;
+    struct row r;
+
+    begin_row(&r, t, &b);
+    if (r.takes_back[0] != '\0')
+        return;
     read_key(&r);
-    if (out->n == 0)
-        check_seen(&r);
-    if (out->n > 0)
+    if (r.why->n == 0)
+        table_note_bill(t, &b);
+}
+
+/* Skips a cancelled row. An earlier table may have listed it as valid, so it is also retracted,
+ * unless this table has a valid row with the same key. */
+static void cancel(struct row *r)
+{
+    bool is_valid;
+
+    table_skip(r->t, table_meets(r->t, r->l->cancelled, r->l->n_cancelled), NULL);
+    read_key(r);
+    if (r->why->n > 0 || !table_has_bill(r->t, r->key, &is_valid) || is_valid)
+        return;
+    memcpy(r->takes_back, r->key, sizeof(r->key));
+    read_key(r);
+    put_event(r, &r->t->file->text);
+    table_emit(r->t, false);
+}
+
+bool table_convert_event(struct table_sheet *t)
+{
+    struct table_bill b;
+    struct row r;
+
+    begin_row(&r, t, &b);
+    if (b.is_cancelled) {
+        cancel(&r);
         return false;
+    }
+    if (b.is_refund)
+        follow_refund(&r);
+    else if (r.takes_back[0] == '\0')
+        read_fields(&r);
+    if (!b.is_refund || r.why->n == 0)
+        read_key(&r);
+    if (r.why->n == 0)
+        check_seen(&r);
+    if (r.why->n > 0)
+        return true;
     if (r.l->stream->replaces != SW_REPLACES_NONE)
         check_list(&r);
-    put_event(&r, out);
+    put_event(&r, &t->file->text);
+    table_emit(t, true);
     return true;
 }

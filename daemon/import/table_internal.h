@@ -3,9 +3,15 @@
 #define IMPORT_TABLE_INTERNAL_H
 
 #include <shouwang/base/cell.h>
-#include <shouwang/base/csv.h>
 #include <shouwang/base/json.h>
+#include <shouwang/base/mem.h>
+#include <shouwang/import/grid.h>
 #include <shouwang/import/table.h>
+
+enum {
+    TABLE_TOP_ROWS = 32, /* the rows at the top of a sheet that are searched for its header */
+    TABLE_ID_SIZE = 40   /* size of an event's id: "row-", 32 hexadecimal digits and a NUL */
+};
 
 /* ---- cells (table_cell.c) ----------------------------------------------------------------- */
 
@@ -22,8 +28,26 @@ bool table_code(struct sw_arena *arena, enum sw_field_type type, struct sw_str c
 bool table_value(struct sw_arena *arena, const struct sw_layout *l,
                  const struct sw_layout_column *c, struct sw_str cell, struct sw_json *out,
                  struct sw_err *why);
+/* Converts a cell to fen, with any sign and size; `shift` is as in struct sw_layout_column. Returns
+ * false with the reason in *why. */
+bool table_fen(struct sw_str cell, int64_t shift, int64_t *fen, struct sw_err *why);
+/* Parses a date like sw_cell_date(), and also a month if the layout allows that. */
+bool table_date(const struct sw_layout *l, struct sw_str cell, sw_day *day, sw_time *of_day);
+/* Checks whether a layout may give `words:` for a field. */
+static inline bool table_has_words(const struct sw_field *f)
+{
+    return f->type == SW_FENUM || f->type == SW_FBOOL || f->type == SW_FINT;
+}
 
-/* ---- tables ------------------------------------------------------------------------------- */
+/* ---- files, sheets and rows --------------------------------------------------------------- */
+
+/* A row as text. A cell that continues a merged range to the right is empty. */
+struct table_row {
+    uint32_t line;
+    size_t n;
+    struct sw_str *field;
+    const char *fault; /* as in struct sw_grid_row */
+};
 
 /* An entry of the hash table that detects rows with the same key but different content. The table
  * uses open addressing and its size is a power of two. `line` is 0 in a free slot. */
@@ -32,59 +56,280 @@ struct table_seen {
     uint32_t line;
 };
 
-struct sw_table {
+/* The state that all sheets with the same layout share, because together they form one table. */
+struct table_part {
     struct sw_table_facts facts;
-    struct sw_buf text; /* the whole table, converted to UTF-8 */
-    struct sw_csv rest; /* CSV reader positioned at the next row */
-    struct sw_arena head_arena, row_arena;
-    /* the table's header line (`head`), and the line above it if the header has two lines;
-     * otherwise upper.n is 0 */
-    struct sw_csv_row upper, head;
-    /* a line of units below the header; units.n is 0 if there is none */
-    struct sw_csv_row units;
-    struct sw_csv_row row;
-    /* width of the table: the number of header cells up to the last one with a title */
-    size_t width;
-    /* position in the table of each layout column, or SIZE_MAX if it is missing */
-    size_t cell[SW_LAYOUT_COLUMNS];
-    /* for each layout column, the power of ten that converts this table's unit to the schema's: 4
-     * for 万元 (10 000 yuan) */
-    int64_t shift[SW_LAYOUT_COLUMNS];
-    /* the unit of money that a note above or below the table declares, such as 万元 (10 000 yuan);
-     * NULL if there is none */
-    const char *unit;
-    struct sw_buf data, unused;
-    bool has_as_of;
-    /* when the table was drawn up, if the caller gave that time with sw_table_set_as_of() */
-    sw_time as_of;
     struct table_seen *seen;
     size_t n_seen, seen_size;
+    /* The keys by which the layout groups rows: bills, households or posts. The elements of
+     * `groups` have the same indexes, and a type that depends on the kind of layout. */
+    struct sw_intern names;
+    void *groups;
+    size_t groups_cap;
+    struct sw_intern places;       /* the places that have been registered so far */
+    struct table_refunds *refunds; /* NULL unless some row retracts another */
 };
 
-/* Replaces `out` with the event for the row in t->row. If the row is refused, puts the reasons
- * there instead and returns false. */
-bool table_event(struct sw_table *t, struct sw_buf *out);
-/* Finds the separator and the header, and locates the layout's columns. Returns SW_EINVALID if a
- * required column is missing or a title is ambiguous. */
-enum sw_code table_find_header(struct sw_table *t, struct sw_err *err);
-/* Checks whether a normalised column title is that of the line number or the reason, the two
- * columns that are added to a table of refused rows. */
-bool table_is_own_title(struct sw_str plain);
-/* Determines the unit of each money column. Must follow table_find_header(). Returns SW_EINVALID if
- * the table declares two different units or a foreign currency. */
-enum sw_code table_find_units(struct sw_table *t, struct sw_err *err);
-/* Returns SW_EINVALID if a spreadsheet has rounded all long numbers in a column that identifies
- * subjects or rows. */
-enum sw_code table_check_codes(struct sw_table *t, struct sw_err *err);
+/* The number of a sheet's rows that were skipped for one reason. */
+struct table_skipped {
+    const struct sw_layout_condition *condition; /* NULL if `why` gives the reason */
+    const char *why;                             /* untranslated */
+    uint64_t rows;
+    uint32_t first;
+};
+
+struct table_sheet {
+    struct sw_table *file;
+    struct table_part *part;
+    const struct sw_layout *layout; /* NULL for a register table with field names as titles */
+    int kind;                       /* the kind of that register table */
+    size_t index;                   /* the sheet's number in the grid */
+    uint32_t base;                  /* added to a row's number, it gives the row's line */
+    struct sw_str name;
+    struct sw_arena head_arena, row_arena;
+    /* The first rows, with long cells cut, and the same rows normalised for comparison. */
+    struct table_row top[TABLE_TOP_ROWS], plain[TABLE_TOP_ROWS];
+    size_t n_top;
+    /* The header is top[head_from] to top[head_to - 1], followed by a line of units if `has_units`.
+     */
+    size_t head_from, head_to;
+    bool has_units;
+    /* Each column's title as written; the two lines of a header are joined by a slash. `width` is
+     * the number of columns up to the last one with a title. */
+    struct sw_str *title;
+    size_t width;
+    /* position in the sheet of each layout column, or SIZE_MAX if it is missing */
+    size_t cell[SW_LAYOUT_COLUMNS];
+    /* for each layout column, the power of ten that converts this sheet's unit to the schema's: 4
+     * for 万元 (10 000 yuan) */
+    int64_t shift[SW_LAYOUT_COLUMNS];
+    /* the unit of money that a note above or below the table declares, such as 万元; NULL if none
+     */
+    const char *unit;
+    struct sw_str unused; /* titles of the columns that are neither read nor ignored */
+    size_t key_cell;      /* position of the column SW_KEY_TITLE, or SIZE_MAX */
+    bool is_rest, is_other_unit;
+    struct table_row row;            /* the current row */
+    const struct sw_grid_row *typed; /* the current row as the grid returned it */
+    uint64_t hidden;
+    uint32_t first_hidden;
+    SW_ROWS(struct table_skipped) skipped;
+};
+
+/* One result of sw_table_next(). */
+struct table_result {
+    enum sw_row kind;
+    uint32_t line;
+    struct sw_str text;
+};
+
+struct sw_table {
+    struct sw_table_request request;
+    struct sw_grid *grid;
+    struct sw_arena arena;
+    SW_ROWS(struct table_sheet *) sheets; /* the sheets that are read */
+    SW_ROWS(struct table_part *) parts;
+    SW_ROWS(struct sw_str) unread;        /* for each other sheet, a sentence that says why */
+    size_t current;                       /* index in `sheets` of the sheet that is being read */
+    bool has_started;                     /* the grid is positioned in that sheet */
+    SW_ROWS(struct table_result) results; /* of the current row; the texts are in its arena */
+    size_t next_result;
+    struct sw_buf why;  /* the reasons for refusing the current row, separated by semicolons */
+    struct sw_buf data; /* scratch space for the data of an event */
+    struct sw_buf text; /* scratch space for an event */
+    struct sw_err err;
+};
+
+/* ---- rows (table_row.c) ------------------------------------------------------------------- */
+
+/* Reads the sheet's first rows into t->top and t->plain. */
+enum sw_code table_read_top(struct table_sheet *t, struct sw_err *err);
+/* Moves to the top of the sheet, so that table_next_row() returns the first row below the header.
+ */
+enum sw_code table_rewind(struct table_sheet *t, struct sw_err *err);
+/* Reads the next row that is not blank into t->row, and clears the reasons for refusal. Returns
+ * false at the end of the sheet or on failure; see sw_grid_status(). */
+bool table_next_row(struct table_sheet *t);
+/* Returns the text of a workbook's number in a money column whose unit is 10^shift yuan. An amount
+ * that has fractions of a fen or a unit of its own is converted to yuan and rounded. */
+struct sw_str table_money_text(struct sw_arena *arena, const struct sw_grid_cell *cell,
+                               int64_t shift);
+/* Returns why the current row is no data, as an untranslated text, or NULL if it is data. */
+const char *table_why_no_data(struct table_sheet *t);
+/* Returns why the current row cannot be split into the header's columns, or NULL if it can. */
+const char *table_shape_fault(const struct table_sheet *t);
+
+/* Returns cell `i` of a row, or an empty string beyond its end. */
+static inline struct sw_str table_at(const struct table_row *row, size_t i)
+{
+    return i < row->n ? row->field[i] : SW_STR("");
+}
+
+/* Checks whether the sheet has a column of the layout. `column` may be SIZE_MAX. */
+static inline bool table_has(const struct table_sheet *t, size_t column)
+{
+    return column != SIZE_MAX && t->cell[column] != SIZE_MAX;
+}
+
+/* Returns the current row's cleaned cell in a column of the layout; empty if there is none. */
+static inline struct sw_str table_cell(const struct table_sheet *t, size_t column)
+{
+    return table_has(t, column) ? sw_cell_clean(table_at(&t->row, t->cell[column])) : SW_STR("");
+}
+
+/* ---- fields (table_field.c) --------------------------------------------------------------- */
+
+/* Returns a layout column's title as written in this sheet, or else as in the layout. */
+struct sw_str table_title(const struct table_sheet *t, size_t column);
+/* Adds a reason for refusing the current row. `column` is the layout column at fault, or SIZE_MAX.
+ */
+void table_refuse(struct table_sheet *t, size_t column, const char *fmt, ...) SW_PRINTF(3, 4);
+/* Returns the current row's cell like table_cell(), but empty if it is a word for "no value". */
+struct sw_str table_filled(struct table_sheet *t, size_t column);
+/* Returns the cell normalised by table_code(). If it is blank or damaged, refuses the row and
+ * returns an empty string. */
+struct sw_str table_number(struct table_sheet *t, size_t column, enum sw_field_type type);
+/* Returns the first of `n` conditions that holds for the current row, or NULL. */
+const struct sw_layout_condition *table_meets(struct table_sheet *t,
+                                              const struct sw_layout_condition *c, size_t n);
+/* Checks whether `cell`, the positions of a layout's columns, has a column and all its terms. */
+bool table_is_complete(const struct sw_layout *l, const size_t *cell, size_t column);
+/* Returns the alternative of a field's column that applies to the current row: the first with a
+ * value, or else the last that the sheet has. Returns SIZE_MAX if the sheet has none. */
+size_t table_source(struct table_sheet *t, size_t column);
+/* Computes the amount of a money column and its terms, with blank cells as 0. Returns false, and
+ * refuses the row, if a cell is no amount. */
+bool table_sum(struct table_sheet *t, size_t column, int64_t *fen);
+/* Converts the column that table_source() returned to a JSON value, which is SW_JNULL if it is
+ * blank. Returns false, and refuses the row, if the value does not fit the field. */
+bool table_field(struct table_sheet *t, size_t column, struct sw_json *out);
+/* Returns the path of names of the current row's place, from the county to `level`, such as
+ * 平川县/大溪镇. An unnamed county is *. Unless `last` is empty, it is the name at `level`. */
+struct sw_str table_place(struct table_sheet *t, enum sw_layout_level level, struct sw_str last);
+
+/* ---- results (table.c) -------------------------------------------------------------------- */
+
+/* Returns the time of rows that have none. */
+static inline sw_time table_time(const struct table_sheet *t)
+{
+    return t->file->request.as_of != 0 ? t->file->request.as_of : t->file->request.now;
+}
+
+/* Writes an event's id, a 128-bit hash of `text`. Changing it would make old rows count again. */
+void table_id(struct sw_str text, char id[TABLE_ID_SIZE]);
+/* Moves the event in t->file->text to the results, for the current row if `is_of_row`. */
+void table_emit(struct table_sheet *t, bool is_of_row);
+/* Counts the current row as skipped, because `condition` holds or, if that is NULL, for `why`. */
+void table_skip(struct table_sheet *t, const struct sw_layout_condition *condition,
+                const char *why);
+/* Records that the current row has this key and content. If an earlier row had the key, returns its
+ * line and sets *is_same to whether it had the content too. Otherwise returns 0. */
+uint32_t table_seen(struct table_sheet *t, struct sw_str key, struct sw_str content, bool *is_same);
+/* Returns the element of t->part->groups for a key. A new element has `size` zero bytes. */
+void *table_group(struct table_sheet *t, struct sw_str key, size_t size);
+/* Returns a line as a person finds it, such as "7" or "7 (住院)". The text is in the row's arena.
+ */
+const char *table_line_text(struct table_sheet *t, uint32_t line);
+
+/* ---- recognising a sheet ------------------------------------------------------------------ */
+
+/* A candidate header, and how well it matches a layout. */
+struct table_match {
+    const struct sw_layout *layout;
+    size_t from, to; /* the header's rows, as in struct table_sheet */
+    size_t cell[SW_LAYOUT_COLUMNS];
+    /* `fits` counts the sheet's columns that the layout reads, and `lacks` the required ones that
+     * are missing. `twice` is 1 + the index of a layout column whose title occurs twice, or 0. */
+    size_t fits, lacks, twice;
+};
+
+/* Finds the rows at the top of a sheet that best match a layout's header. */
+void table_find_header(struct table_sheet *t, const struct sw_layout *l, struct table_match *best);
+/* Appends the titles of the required columns that a match lacks. */
+void table_put_missing(const struct table_match *m, struct sw_buf *out);
+/* Sets t->title and t->width from the rows t->head_from to t->head_to. */
+void table_read_titles(struct table_sheet *t);
+/* Makes a match the sheet's header. Returns SW_EINVALID if a title is ambiguous. */
+enum sw_code table_take_header(struct table_sheet *t, const struct table_match *m,
+                               struct sw_err *err);
+/* Checks whether a column title is one of those that are added to a table of refused rows. */
+bool table_is_own_title(struct sw_str title);
+/* Determines the unit of each money column. Must follow table_take_header(). Returns SW_EINVALID if
+ * the sheet declares two different units or a foreign currency. */
+enum sw_code table_find_units(struct table_sheet *t, struct sw_err *err);
 /* Strips the unit from a normalised column title: 个人负担(万元) (own share, in 10 000 yuan)
  * becomes 个人负担 (own share). Titles without a unit are returned unchanged. */
 struct sw_str table_without_unit(struct sw_str title);
+/* Returns the name of the unit that is 10^shift yuan, such as 万元 for 4, or NULL if there is none.
+ */
+const char *table_unit_name(int64_t shift);
+/* Returns SW_EINVALID if a spreadsheet has rounded all long numbers in a column that identifies
+ * subjects or rows. */
+enum sw_code table_check_codes(struct table_sheet *t, struct sw_err *err);
 
-/* Sorts refused rows by line number. */
-void table_sort_refused(struct sw_refused_row *rows, size_t n);
+/* ---- converting rows ---------------------------------------------------------------------- */
 
-/* Titles of the columns that sw_table_rejected() adds: original line number and reason. */
-#define TABLE_LINE_TITLE   "原行号"
-#define TABLE_REASON_TITLE "拒收原因"
+/* Each table_convert_* function emits the events of the current row, and adds any reasons for
+ * refusing it. A table_survey_* function sees every row of all sheets before the first is
+ * converted. */
+
+/* Converts a row of a department's table. Returns false if it counted the row as skipped instead.
+ */
+bool table_convert_event(struct table_sheet *t);
+/* Notes a bill or a refund, so that the two can be paired. */
+void table_survey_event(struct table_sheet *t);
+/* Converts a row of residents: its place and household, unless an earlier row had them, and a
+ * person. */
+void table_convert_resident(struct table_sheet *t);
+/* Notes a member of a household, and the household's facts if the member is its head. */
+void table_survey_resident(struct table_sheet *t);
+/* Returns the layout column for the number of members if the sheet lacks it, and stores the number
+ * of rows of the current row's household in *n. Otherwise returns SIZE_MAX. */
+size_t table_counted_members(struct table_sheet *t, int64_t *n);
+/* Converts a row of a staff list: a cadre, with posts and assigned households. */
+void table_convert_staff(struct table_sheet *t);
+/* Converts a row of a register table with field names as titles. */
+void table_convert_register(struct table_sheet *t);
+
+/* ---- refunds (table_refund.c) ------------------------------------------------------------- */
+
+/* A row that may be refunded, or a refund. `amounts` is a hash of the subject and of the amounts
+ * without their signs. */
+struct table_bill {
+    const char *id; /* the id that the row's key gives */
+    uint64_t amounts;
+    bool is_refund, is_cancelled;
+};
+
+/* Notes the current row during the survey. */
+void table_note_bill(struct table_sheet *t, const struct table_bill *b);
+/* Pairs each refund with a bill, after the survey. */
+void table_pair_refunds(struct table_part *p);
+/* Frees the notes. Accepts NULL. */
+void table_refunds_free(struct table_refunds *r);
+/* Checks whether the file has a bill with this id. *is_valid is set if one is not cancelled. */
+bool table_has_bill(const struct table_sheet *t, const char *id, bool *is_valid);
+/* Returns the id of the bill that the current row refunds, or an empty string if the file has none.
+ */
+struct sw_str table_refunded_bill(const struct table_sheet *t);
+
+/* ---- events of the register (register_table.c) -------------------------------------------- */
+
+/* Returns the value of a register's field whose cell is blank. "无" (none) gives false or the
+ * enum's item `none`. Anything else gives null, which clears the field. */
+struct sw_json table_cleared(const struct sw_field *f, struct sw_str cell);
+/* Returns the name of a kind of register table, such as "households". */
+const char *table_register_name(int kind);
+/* Returns the title of a column that this kind of register table needs and the sheet's first row
+ * lacks, or NULL. */
+const char *table_register_lacks(const struct table_sheet *t, int kind);
+/* Returns the only kind of register table whose fields are the titles in the sheet's first row, or
+ * SW_REGISTER_KINDS. */
+int table_register_kind(const struct table_sheet *t);
+/* Emits an event for the current row that sets the JSON object `data` on an entity ("household" …)
+ * with this id. Its references may be names (model/references.h). `head` and `village` identify a
+ * household by its head, and may be empty. */
+void table_emit_entry(struct table_sheet *t, const char *entity, struct sw_str id,
+                      struct sw_str data, struct sw_str head, struct sw_str village);
 
 #endif

@@ -4,6 +4,7 @@
  * layout's `unit:` applies only if the table declares none. */
 #include "table_internal.h"
 #include <shouwang/base/i18n.h>
+#include <shouwang/base/utf8.h>
 
 static const struct unit {
     /* The name of a unit of money, such as 万元 (10 000 yuan), and its short form, such as 万. The
@@ -129,16 +130,26 @@ struct sw_str table_without_unit(struct sw_str title)
     return title;
 }
 
+const char *table_unit_name(int64_t shift)
+{
+    for (size_t i = 0; i < SW_COUNTOF(units); i++) {
+        if (units[i].shift == shift)
+            return units[i].word;
+    }
+    return NULL;
+}
+
 /* ---- notes and lines of units ------------------------------------------------------------- */
 
-static enum sw_code read_note(struct sw_table *t, const struct sw_csv_row *row, struct sw_err *err)
+static enum sw_code read_note(struct table_sheet *t, const struct table_row *row,
+                              struct sw_err *err)
 {
     /* True if the previous word, possibly in the previous cell, was 单位 (unit), so that a unit
      * follows. */
     bool is_announced = false;
 
     for (size_t i = 0; i < row->n; i++) {
-        struct sw_str rest = sw_layout_normalise(&t->head_arena, row->field[i]);
+        struct sw_str rest = sw_layout_normalise(&t->row_arena, row->field[i]);
 
         while (rest.n > 0) {
             struct sw_str word = next_word(&rest);
@@ -163,38 +174,52 @@ static enum sw_code read_note(struct sw_table *t, const struct sw_csv_row *row, 
     return SW_OK;
 }
 
-/* Searches the last lines of an imported table for a note that declares its unit of money, such as
- * "注：金额单位为万元" (note: amounts are in 10 000 yuan). A note differs from a data row in that
- * its time column is empty. */
-static enum sw_code read_notes_below(struct sw_table *t, struct sw_err *err)
+/* Checks whether the current row may be a note: its time column is empty or, in a sheet without
+ * one, it has no subject. */
+static bool may_be_note(const struct table_sheet *t)
 {
-    enum { LINES = 12 };
-    struct sw_str text = t->rest.rest;
-    struct sw_csv csv = {.separator = t->facts.separator, .guarded = true};
-    size_t when = t->cell[t->facts.layout->time_column];
-    size_t lines = 0;
-    size_t at = text.n;
+    const struct sw_layout *l = t->layout;
 
-    while (at > 0 && lines < LINES)
-        lines += text.p[--at] == '\n';
-    csv.rest = sw_str_sub(text, at, text.n);
-    while (sw_csv_next(&csv, &t->head_arena, &t->row)) {
-        if ((when >= t->row.n || sw_cell_clean(t->row.field[when]).n == 0) &&
-            read_note(t, &t->row, err) != SW_OK)
-            return SW_EINVALID;
+    return table_cell(t, table_has(t, l->time_column) ? l->time_column : l->subject_column).n == 0;
+}
+
+/* Searches the last rows of a sheet for a note that declares its unit of money, such as
+ * "注：金额单位为万元" (note: amounts are in 10 000 yuan). */
+static enum sw_code read_notes_below(struct table_sheet *t, struct sw_err *err)
+{
+    enum { ROWS = 12, CELL_BYTES = 600 };
+    struct sw_arena arena[ROWS] = {{0}};
+    struct table_row last[ROWS] = {{0}};
+    enum sw_code rc = table_rewind(t, err);
+
+    for (size_t n = 0; rc == SW_OK && table_next_row(t); n = (n + 1) % ROWS) {
+        last[n] = (struct table_row){.line = t->row.line, .n = may_be_note(t) ? t->row.n : 0};
+        sw_arena_reset(&arena[n]);
+        if (last[n].n > 0)
+            last[n].field = SW_ARENA_ARRAY(&arena[n], struct sw_str, last[n].n);
+        for (size_t i = 0; i < last[n].n; i++)
+            last[n].field[i] =
+                sw_arena_str(&arena[n], sw_utf8_cut(sw_grid_at(t->typed, i)->text, CELL_BYTES));
     }
-    return SW_OK;
+    if (rc == SW_OK)
+        rc = sw_grid_status(t->file->grid, err);
+    for (size_t n = 0; n < ROWS; n++) {
+        if (rc == SW_OK)
+            rc = read_note(t, &last[n], err);
+        sw_arena_free(&arena[n]);
+    }
+    return rc;
 }
 
 /* Checks whether the row below the header is a line of units: it has no digits, no subject, and at
  * least one unit of money. */
-static bool is_line_of_units(struct sw_table *t, const struct sw_csv_row *row)
+static bool is_line_of_units(struct table_sheet *t, const struct table_row *row)
 {
-    size_t subject = t->cell[t->facts.layout->subject_column];
+    size_t subject = t->cell[t->layout->subject_column];
     bool any = false;
 
     for (size_t i = 0; i < row->n; i++) {
-        struct sw_str plain = sw_layout_normalise(&t->head_arena, row->field[i]);
+        struct sw_str plain = sw_layout_normalise(&t->row_arena, row->field[i]);
 
         any |= plain.n > 0 && take_unit(&plain) != NULL && plain.n == 0;
         for (size_t k = 0; k < plain.n; k++) {
@@ -205,21 +230,20 @@ static bool is_line_of_units(struct sw_table *t, const struct sw_csv_row *row)
     return any && (subject >= row->n || sw_cell_clean(row->field[subject]).n == 0);
 }
 
-static const struct unit *unit_in(struct sw_table *t, const struct sw_csv_row *row, size_t i)
+static const struct unit *unit_in(struct table_sheet *t, const struct table_row *row, size_t i)
 {
     struct sw_str plain =
-        i < row->n ? sw_layout_normalise(&t->head_arena, row->field[i]) : (struct sw_str){NULL, 0};
+        i < row->n ? sw_layout_normalise(&t->row_arena, row->field[i]) : (struct sw_str){NULL, 0};
 
     return take_unit(&plain);
 }
 
-static int64_t shift_of(struct sw_table *t, size_t column)
+static int64_t shift_of(struct table_sheet *t, size_t column)
 {
-    const struct sw_csv_row *const lines[] = {&t->units, &t->head, &t->upper};
     size_t cell = t->cell[column];
 
-    for (size_t i = 0; i < SW_COUNTOF(lines); i++) {
-        const struct unit *unit = unit_in(t, lines[i], cell);
+    for (size_t i = t->head_to + t->has_units; i > t->head_from; i--) {
+        const struct unit *unit = unit_in(t, &t->top[i - 1], cell);
 
         if (unit != NULL)
             return unit->shift;
@@ -228,36 +252,37 @@ static int64_t shift_of(struct sw_table *t, size_t column)
         if (strcmp(units[i].word, t->unit) == 0)
             return units[i].shift;
     }
-    return t->facts.layout->column[column].shift;
+    return t->layout->column[column].shift;
 }
 
-enum sw_code table_find_units(struct sw_table *t, struct sw_err *err)
+static bool is_amount(const struct table_sheet *t, size_t column)
 {
-    struct sw_csv csv = {
-        .rest = sw_buf_view(&t->text), .separator = t->facts.separator, .guarded = true};
-    const struct sw_layout *l = t->facts.layout;
-    struct sw_csv_row *row = &t->row;
-    uint32_t first = t->upper.n > 0 ? t->upper.line : t->head.line;
+    const struct sw_field *f = t->layout->column[column].field;
 
-    while (sw_csv_next(&csv, &t->head_arena, row) && row->line < first) {
-        if (read_note(t, row, err) != SW_OK)
-            return SW_EINVALID;
-    }
-    csv = t->rest;
-    if (sw_csv_next(&csv, &t->head_arena, row) && is_line_of_units(t, row)) {
-        t->units = *row;
-        t->rest = csv;
-    }
-    if (read_notes_below(t, err) != SW_OK)
-        return SW_EINVALID;
+    return f != NULL && f->type == SW_FMONEY && table_has(t, column);
+}
+
+enum sw_code table_find_units(struct table_sheet *t, struct sw_err *err)
+{
+    const struct sw_layout *l = t->layout;
+    enum sw_code rc = SW_OK;
+    bool has_amounts = false;
+
     for (size_t i = 0; i < l->n_columns; i++) {
-        const struct sw_field *f = l->column[i].field;
-
         t->shift[i] = l->column[i].shift;
-        if (f == NULL || f->type != SW_FMONEY || l->column[i].n_headers == 0)
-            continue;
-        t->shift[i] = shift_of(t, i);
-        t->facts.is_other_unit |= t->cell[i] != SIZE_MAX && t->shift[i] != l->column[i].shift;
+        has_amounts |= is_amount(t, i);
     }
-    return SW_OK;
+    t->has_units = t->head_to < t->n_top && is_line_of_units(t, &t->top[t->head_to]);
+    for (size_t i = 0; rc == SW_OK && has_amounts && i < t->head_from; i++)
+        rc = read_note(t, &t->top[i], err);
+    /* An export of the register has no notes below, and is too long to be read once more for them.
+     */
+    if (rc == SW_OK && has_amounts && l->kind == SW_LAYOUT_EVENTS)
+        rc = read_notes_below(t, err);
+    for (size_t i = 0; rc == SW_OK && i < l->n_columns; i++) {
+        if (is_amount(t, i))
+            t->shift[i] = shift_of(t, i);
+        t->is_other_unit |= t->shift[i] != l->column[i].shift;
+    }
+    return rc;
 }

@@ -6,11 +6,13 @@
 #include "service_internal.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
+#include <shouwang/model/imported.h>
 #include <shouwang/model/rights.h>
 #include <stdio.h>
 
 enum {
     REFUSED_BYTES = 4096, /* the most bytes of a rejected input that are stored */
+    ROW_BYTES = 60000,    /* the same for the record of a table's row */
     NOTE_BYTES = 40,
     /* A feed is reported as faulty when at least MANY of its last 64 events were rejected, and as
      * recovered when at most FEW were. With a normal rate of three rejections per hundred, the
@@ -104,6 +106,47 @@ struct sw_str sw_service_store_rejected(struct sw_service *p, const struct sw_of
     sw_service_feed(p, o->feed)->rejected++;
     p->counts.by_reason[refused->why]++;
     return row->text;
+}
+
+/* Returns the number under which a table's row is listed. The key in a notice is an unkeyed hash of
+ * the row's cells, from which they could be guessed. */
+static int64_t row_key(const struct sw_service *p, const struct sw_json *notice)
+{
+    return (int64_t)(sw_siphash(p->lease.key, notice->first->text.p, notice->first->text.n) >> 1 |
+                     1);
+}
+
+void sw_service_store_row(struct sw_service *p, const struct sw_offer *o)
+{
+    struct sw_arena *arena = &p->open->arena;
+    struct sw_offer kept = *o;
+    enum sw_refusal why = SW_REFUSED_BAD_FIELD;
+    struct sw_rejected_row *row;
+    struct sw_json *notice;
+
+    sw_service_pseudonymise_offer(p, &kept, arena);
+    if (sw_json_parse(arena, kept.body, &notice, NULL) != SW_OK || notice->first == NULL)
+        return;
+    row = SW_ADD(p->open->rejected);
+    *row = (struct sw_rejected_row){.row_key = row_key(p, notice), .ended = sw_service_now(p)};
+    if (sw_is_row_notice(o->body, SW_ROW_RESUBMITTED))
+        return;
+    for (enum sw_refusal r = SW_ACCEPTED + 1; r < SW_REFUSALS; r++)
+        why = sw_str_is(sw_json_text(notice, "code"), sw_refusal_name(r)) ? r : why;
+    row->ended = 0;
+    row->at = sw_service_now(p);
+    row->endpoint = sw_str(o->source->name);
+    row->reason = sw_str(sw_refusal_name(why));
+    row->text = sw_arena_str(arena, sw_json_text(notice, "why"));
+    row->sender = sw_arena_str(arena, o->feed);
+    row->feed = sw_arena_str(arena, o->feed.n > 0 ? o->feed : sw_json_text(notice, "feed"));
+    row->is_whole = why != SW_REFUSED_ERASED && kept.body.n <= ROW_BYTES;
+    row->body = row->is_whole ? sw_arena_str(arena, kept.body) : SW_STR("");
+    if (row->is_whole)
+        sw_service_keep_identities(p, &kept);
+    p->counts.rejected++;
+    sw_service_feed(p, o->feed)->rejected++;
+    p->counts.by_reason[why]++;
 }
 
 /* ---- rejection rates ---------------------------------------------------------------------- */

@@ -12,6 +12,7 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/engine/delivery_status.h>
+#include <shouwang/model/references.h>
 #include <shouwang/rules/steps.h>
 #include <stdlib.h>
 
@@ -342,7 +343,8 @@ static void wait_for_commit(struct sw_service *p, const struct sw_offer *o, enum
 void sw_service_reject(struct sw_service *p, const struct sw_offer *o,
                        const struct sw_refused *refused)
 {
-    struct sw_str text = sw_service_store_rejected(p, o, refused);
+    struct sw_str text =
+        o->is_row ? sw_str(refused->err.text) : sw_service_store_rejected(p, o, refused);
 
     wait_for_commit(p, o, SW_ACK_REFUSED, sw_refusal_name(refused->why), text);
 }
@@ -487,6 +489,21 @@ static bool is_text(const struct sw_offer *original, const struct sw_offer *pseu
            sw_utf8_check(original->body) == original->body.n;
 }
 
+/* Replaces the names in the event of a table's row by ids. Returns false after rejecting the event.
+ */
+static bool resolve_names(struct sw_service *p, struct sw_offer *o, struct sw_arena *arena)
+{
+    struct sw_refused refused = {.why = SW_ACCEPTED};
+
+    if (o->is_row)
+        refused.why = sw_registry_resolve(sw_engine_registry(p->engine), arena,
+                                          sw_ruleset_schema(sw_engine_rules(p->engine)), &o->body,
+                                          &refused.err);
+    if (refused.why != SW_ACCEPTED)
+        sw_service_reject(p, o, &refused);
+    return refused.why == SW_ACCEPTED;
+}
+
 /* Processes one incoming input: pseudonymises it, checks that its feed may send it, applies it and
  * records its sequence number. Returns false if the service cannot take it yet. */
 static bool process_offer(struct sw_service *p, const struct sw_offer *o, struct sw_arena *arena)
@@ -512,7 +529,8 @@ static bool process_offer(struct sw_service *p, const struct sw_offer *o, struct
         sw_with_keyed_ids(sw_engine_registry(p->engine), o->kind, pseudonymised.body, arena);
     if (o->kind == SW_IN_REPLY)
         pseudonymised.body = sw_service_replace_names(p, pseudonymised.body, arena);
-    if (sw_service_admits(p, &pseudonymised, &env, arena) &&
+    if (resolve_names(p, &pseudonymised, arena) &&
+        sw_service_admits(p, &pseudonymised, &env, arena) &&
         !answer_if_ineffective(p, &pseudonymised) && !take(p, &pseudonymised))
         return false;
     if (env.whole != NULL && *unresolved == before)
@@ -586,6 +604,17 @@ bool sw_service_drop(struct sw_service *p, const struct sw_offer *o)
         .id = o->rejected,
         .ended = sw_service_now(p),
         .note = sw_arena_str(arena, sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, o->body, arena))};
+    *SW_ADD(p->open->waiters) =
+        (struct waiter){o->source, o->token, {SW_ACK_STORED, "", SW_STR("")}};
+    end_offer(p, o);
+    return true;
+}
+
+bool sw_service_note_row(struct sw_service *p, const struct sw_offer *o)
+{
+    if (!has_capacity(p, o))
+        return false;
+    sw_service_store_row(p, o);
     *SW_ADD(p->open->waiters) =
         (struct waiter){o->source, o->token, {SW_ACK_STORED, "", SW_STR("")}};
     end_offer(p, o);

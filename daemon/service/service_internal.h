@@ -229,6 +229,8 @@ void sw_service_gaps_free(struct sw_service *p);
  * Returns the pseudonymised text that explains the rejection, which belongs to that batch. */
 struct sw_str sw_service_store_rejected(struct sw_service *p, const struct sw_offer *o,
                                         const struct sw_refused *refused);
+/* Adds the change that sw_service_note_row() describes to the open batch. */
+void sw_service_store_row(struct sw_service *p, const struct sw_offer *o);
 /* Records whether the input `o` was finally accepted or rejected. If it was a successful retry, the
  * stored rejected input is closed. An event that has just arrived from a feed updates that feed's
  * rejection rate. */

@@ -6,6 +6,7 @@
   holds: ["/open-apis/bot/v2/hook/h-1\n", '{"timestamp":"1599360473","sign":"l1N0gAcBjdwBvGm1xMjOF0XSyaLRpR7tuO5dHfhAYc8=","msg_type":"text"']
   answers:
     - [rate_limited 60s, 200, '{"code":9499,"msg":"Too Many Requests"}']
+    - [rate_limited 60s, 400, '{"code":9499,"msg":"too many request","data":{}}']
     - [retry, 400, '{"code":77001}']
     - [accepted, 200, '{"code":0,"msg":"success","data":{}}']
     - [accepted, 200, '{"StatusCode":0,"StatusMessage":"success"}']

@@ -565,13 +565,12 @@ static void do_import(struct play *p, struct sw_str *word, size_t n)
         sw_file_resolve(p->file, word[2], &dir);
     if (!sw_layouts_load(n > 2 ? dir.p : p->rules, sw_ruleset_schema(p->ruleset), &all, &diag))
         bail(p, "the layouts of tables do not load");
-    for (size_t i = 0; i < all.n && t == NULL; i++) {
-        if (sw_layout_is_for(all.layout[i], strrchr(path.p, '/') + 1) &&
-            sw_table_open(&t, all.layout[i], sw_buf_view(&bytes), &err) != SW_OK)
-            bail(p, err.text);
-    }
-    if (t == NULL)
-        bail(p, "no layout is for such a file");
+    if (sw_table_choose(&t,
+                        &(struct sw_table_request){.schema = sw_ruleset_schema(p->ruleset),
+                                                   .layouts = &all,
+                                                   .name = strrchr(path.p, '/') + 1},
+                        sw_buf_view(&bytes), &err) != SW_OK)
+        bail(p, err.text);
     take_rows(p, t, word[1]);
     sw_table_close(t);
     sw_layouts_free(&all);

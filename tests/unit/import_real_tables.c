@@ -2,6 +2,7 @@
  * reason. */
 #include "import/table_internal.h"
 #include "model_help.h"
+#include "table_help.h"
 #include <iconv.h>
 #include <shouwang/base/charset.h>
 
@@ -34,7 +35,7 @@ static void first_row(struct sw_str text, struct sw_buf *out)
     uint32_t line;
 
     sw_buf_clear(out);
-    if (sw_table_open(&t, layout, text, &err) != SW_OK)
+    if (open_with(&t, layout, 0, text, &err) != SW_OK)
         sw_buf_cstr(out, err.text);
     else if (sw_table_next(t, &line, out) == SW_ROW_END)
         sw_buf_cstr(out, "no row");
@@ -107,9 +108,9 @@ static void test_units_of_refused(void)
         struct sw_err err;
         char *date;
 
-        is_int(sw_table_open(&t, layout, sw_str(tables[i]), &err), SW_OK);
+        is_int(open_with(&t, layout, 0, sw_str(tables[i]), &err), SW_OK);
         is_int(sw_table_next(t, &refused.line, &text), SW_ROW_REFUSED);
-        sw_table_rejected(t, &refused, 1, &again);
+        put_refused(t, &refused, 1, &again);
         sw_buf_char(&again, '\0');
         date = strstr(again.p, "三月");
         ok_named(date != NULL, "the refused row is there");

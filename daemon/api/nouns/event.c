@@ -275,6 +275,39 @@ const struct sw_operation sw_event_operations[] = {
         .old_names = "rejected show",
     },
     {
+        .name = "event refused-rows",
+        .summary = N_("Export refused rows of tables, to be corrected and imported again"),
+        .details =
+            N_("The rows have their original titles. One export holds the open rows of one kind "
+               "of table: that of the given number, or else of the newest row."),
+        .args = SW_ARGS({"number", "NUMBER", N_("a number in `event rejected`"), SW_ARG_NUMBER,
+                         .is_positional = true},
+                        {"feed", "FEED", N_("only inputs of this feed"), .kind = "feed"}),
+        .example = "--feed 医保局",
+        .kind = SW_OP_DOCUMENT,
+        .place = SW_RUNS_ON_DATABASE,
+        .permission = SW_PERMISSION_RESOLVE,
+        .needs_fresh_login = true,
+        .audit = "export/rejected",
+        .handler = sw_event_export_rows,
+        .has_own_csv = true,
+    },
+    {
+        .name = "event correct",
+        .summary = N_("Correct cells of a refused row of a table, and import it"),
+        .details =
+            N_("If the row is refused again, the error gives the reason and nothing changes."),
+        .args = SW_ARGS({"number", "NUMBER", N_("a number in `event rejected`"), SW_ARG_NUMBER,
+                         .is_required = true, .is_positional = true},
+                        {"cells", "TITLE=VALUE", N_("a column's title and the cell's new value"),
+                         .is_positional = true, .is_repeated = true}),
+        .example = "3 个人负担=120",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_RESOLVE,
+        .needs_fresh_login = true,
+        .handler = sw_event_correct_row,
+    },
+    {
         .name = "event retry",
         .summary = N_("Retry rejected events after fixing the schema or the register"),
         .details = N_("Commands are never retried. An event that its sender has corrected since is "

@@ -3,6 +3,8 @@
 #define API_NOUNS_EVENT_H
 
 #include <shouwang/api/call.h>
+#include <shouwang/import/layout.h>
+#include <shouwang/store/query.h>
 
 /* Handles `event publish`: sends the events of a file or a pipe, one per line, to the daemon. */
 enum sw_status sw_event_publish(struct sw_call *call);
@@ -14,7 +16,7 @@ enum sw_status sw_event_end_backfill(struct sw_call *call);
 
 /* ---- event_rejected.c --------------------------------------------------------------------- */
 
-enum { SW_REJECTED_COLUMNS = 11 };
+enum { SW_REJECTED_COLUMNS = 14 };
 extern const struct sw_column sw_rejected_columns[SW_REJECTED_COLUMNS];
 
 /* Handles `event rejected`: lists the inputs that the daemon has rejected. */
@@ -27,5 +29,36 @@ enum sw_status sw_event_submit_rejected(struct sw_call *call);
 /* Handles `event retry` and `event drop` in the CLI: selects the rejected inputs and sends their
  * numbers to the daemon in batches. */
 enum sw_status sw_event_select_rejected(struct sw_call *call);
+/* Calls `row` for each rejected input that passes the filter, the newest first. */
+enum sw_status sw_event_query_rejected(struct sw_call *call,
+                                       const struct sw_rejected_filter *filter,
+                                       void (*row)(void *ctx, const struct sw_rejected_row *r),
+                                       void *ctx);
+
+/* ---- event_rows.c ------------------------------------------------------------------------- */
+
+/* Handles `event refused-rows`: writes the refused rows of one kind of table under their own
+ * titles. */
+enum sw_status sw_event_export_rows(struct sw_call *call);
+/* Handles `event correct`: changes cells of one refused row, and imports it. */
+enum sw_status sw_event_correct_row(struct sw_call *call);
+
+/* The context in which one call submits refused rows again. Set `call` and `done`; zero the rest.
+ */
+struct sw_resubmission {
+    struct sw_call *call;
+    /* Receives a row's outcome, possibly before sw_event_resubmit() returns. `why` is empty if the
+     * row was imported, and NULL if the service had no capacity. */
+    void (*done)(struct sw_resubmission *b, const char *why);
+    struct sw_schema *schema;
+    struct sw_layouts layouts;
+};
+
+/* Imports the refused row `r` again, and closes its entry if it is accepted. `changes` is the first
+ * of a list of texts TITLE=VALUE, or NULL. Returns false if the service had no capacity. */
+bool sw_event_resubmit(struct sw_resubmission *b, const struct sw_rejected_row *r,
+                       const struct sw_json *changes);
+/* Frees the schema and layouts, after the last outcome. */
+void sw_resubmission_free(struct sw_resubmission *b);
 
 #endif

@@ -8,7 +8,7 @@
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/file.h>
 #include <shouwang/import/parser.h>
-#include <shouwang/import/register_table.h>
+#include <shouwang/import/table.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
@@ -62,7 +62,10 @@ static void put_report(struct sw_call *call, const char *path, const struct sw_j
     for (const struct sw_json *r = sw_json_first(record, "remarks"); r != NULL; r = r->next)
         sw_buf_printf(report, "%s: %.*s\n", path, SW_STR_ARG(r->text));
     for (const struct sw_json *r = sw_json_first(record, "refusals"); r != NULL; r = r->next) {
-        sw_buf_printf(report, "%s:%lld: %.*s\n", path, (long long)sw_json_int(r, "line"),
+        struct sw_str sheet = sw_json_text(r, "sheet");
+
+        sw_buf_printf(report, "%s:%.*s%s%lld: %.*s\n", path, SW_STR_ARG(sheet),
+                      sheet.n > 0 ? ":" : "", (long long)sw_json_int(r, "line"),
                       SW_STR_ARG(sw_json_text(r, "reason")));
         unlisted--;
     }

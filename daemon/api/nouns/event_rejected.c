@@ -9,7 +9,9 @@
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/utf8.h>
+#include <shouwang/import/refused.h>
 #include <shouwang/model/cloudevent.h>
+#include <shouwang/model/imported.h>
 #include <shouwang/report/local_time.h>
 #include <shouwang/report/text_table.h>
 #include <shouwang/store/query.h>
@@ -37,16 +39,86 @@ static void format_end(const struct sw_json *row, struct sw_buf *out)
     sw_buf_str(out, dropped.n > 0 ? dropped : sw_str(_("accepted on retry")));
 }
 
+/* The reasons in the words of an office, indexed by enum sw_refusal. */
+static const char *const chinese_reasons[SW_REFUSALS] = {
+    [SW_REFUSED_TOO_LARGE] = "太长",
+    [SW_REFUSED_NOT_JSON] = "格式不对",
+    [SW_REFUSED_ENVELOPE] = "缺基本项",
+    [SW_REFUSED_UNKNOWN_TYPE] = "没有这种事件",
+    [SW_REFUSED_MISSING_FIELD] = "缺项",
+    [SW_REFUSED_UNKNOWN_FIELD] = "多了一项",
+    [SW_REFUSED_BAD_FIELD] = "填写有误",
+    [SW_REFUSED_BAD_DATE] = "日期不对",
+    [SW_REFUSED_UNKNOWN_SUBJECT] = "名册里没有",
+    [SW_REFUSED_CONFLICT] = "同已有的对不上",
+    [SW_REFUSED_TOO_MANY] = "存不下",
+    [SW_REFUSED_NOT_YET] = "日期还没到",
+    [SW_REFUSED_REUSED_ID] = "单号重复",
+    [SW_REFUSED_ERASED] = "已依申请删除",
+    [SW_REFUSED_TOO_OLD] = "超过保存期限",
+    [SW_REFUSED_FOREIGN_SOURCE] = "不是本部门的",
+    [SW_REFUSED_FOREIGN_TYPE] = "无权报这种事件",
+    [SW_REFUSED_FOREIGN_AREA] = "不在本部门的地区"};
+
+/* Returns a reason's code in English, where it is also what --for takes, and words in Chinese. */
+static struct sw_str reason_label(struct sw_str code)
+{
+    for (enum sw_refusal r = SW_ACCEPTED; r < SW_REFUSALS && sw_speaks_chinese(); r++) {
+        if (chinese_reasons[r] != NULL && sw_str_is(code, sw_refusal_name(r)))
+            return sw_str(chinese_reasons[r]);
+    }
+    return code;
+}
+
+static struct sw_str endpoint_label(struct sw_str endpoint)
+{
+    if (!sw_speaks_chinese() || endpoint.n == 0)
+        return endpoint;
+    return sw_str_is(endpoint, "upload") ? SW_STR("表格") : SW_STR("系统对接");
+}
+
+/* Returns the name of a refused row's layout or, in Chinese, the label of an event's type. */
+static struct sw_str type_label(struct sw_call *call, const struct sw_json *event)
+{
+    struct sw_str type = sw_json_text(event, "type");
+    const struct sw_stream *st;
+
+    if (sw_json_get(event, SW_ROW_REFUSED_KEY) != NULL && type.n == 0)
+        return sw_json_text(event, sw_json_get(event, "layout") != NULL ? "layout" : "register");
+    if (!sw_speaks_chinese() || sw_call_rules(call) == NULL)
+        return type;
+    st = sw_schema_stream(sw_ruleset_schema(sw_call_rules(call)), type);
+    return st != NULL && st->label.n > 0              ? st->label
+           : sw_str_starts(type, SW_STR("registry.")) ? SW_STR("名册")
+                                                      : type;
+}
+
+/* Returns the id by which the sender finds an input: the event's own, or the row's file and line.
+ */
+static struct sw_str id_of(struct sw_arena *arena, const struct sw_json *event)
+{
+    struct sw_str sheet = sw_json_text(event, "sheet");
+
+    if (sw_json_get(event, SW_ROW_REFUSED_KEY) == NULL)
+        return sw_json_text(event, "id");
+    return sw_arena_printf(arena, "%.*s:%.*s%s%lld", SW_STR_ARG(sw_json_text(event, "file")),
+                           SW_STR_ARG(sheet), sheet.n > 0 ? ":" : "",
+                           (long long)sw_json_int(event, "line"));
+}
+
 /* The columns of a rejected input. "number" is its row number, and "id" is the event's own id, by
  * which the department finds it in its system. */
 #define REJECTED(COLUMN)                                                                           \
     COLUMN("number", sw_cell_int(r->id), "序号", "NUMBER", SW_FORMAT_NUMBER)                       \
     COLUMN("at_us", sw_cell_int(r->at), "时间", "TIME", SW_FORMAT_CLOCK)                           \
     COLUMN("feed", sw_cell_text(r->feed), "部门", "FEED")                                          \
-    COLUMN("door", sw_cell_text(r->endpoint), "入口", "ENDPOINT")                                  \
-    COLUMN("type", sw_cell_text(sw_json_text(event, "type")), "事件", "EVENT")                     \
-    COLUMN("id", sw_cell_text(sw_json_text(event, "id")), "部门的编号", "ITS ID")                  \
-    COLUMN("reason", sw_cell_text(r->reason), "原因", "REASON")                                    \
+    COLUMN("door", sw_cell_text(r->endpoint), NULL)                                                \
+    COLUMN("endpoint_label", sw_cell_text(endpoint_label(r->endpoint)), "入口", "ENDPOINT")        \
+    COLUMN("type", sw_cell_text(sw_json_text(event, "type")), NULL)                                \
+    COLUMN("type_label", sw_cell_text(type_label(call, event)), "事件", "EVENT")                   \
+    COLUMN("id", sw_cell_text(id_of(&arena, event)), "部门的编号", "ITS ID")                       \
+    COLUMN("reason", sw_cell_text(r->reason), NULL)                                                \
+    COLUMN("reason_label", sw_cell_text(reason_label(r->reason)), "原因", "REASON")                \
     COLUMN("ended_us", SW_CELL_IF(r->ended != 0, sw_cell_int(r->ended)), "了结", "ENDED",          \
            .is_rare = true, .formatter = format_end)                                               \
     COLUMN("dropped", SW_CELL_IF(r->note.n > 0, sw_cell_text(r->note)), NULL)                      \
@@ -55,9 +127,29 @@ static void format_end(const struct sw_json *row, struct sw_buf *out)
 
 const struct sw_column sw_rejected_columns[] = {REJECTED(SW_COLUMN)};
 
+/* Writes the member "cells" for the record of a refused row: each column's `title` and `value`. */
+static void put_cells(struct sw_jw *w, const struct sw_json *record)
+{
+    const struct sw_json *title = sw_json_first(record, "titles");
+
+    if (record == NULL)
+        return;
+    sw_jw_list(w, "cells");
+    for (struct sw_json *cell = sw_json_get(record, "cells")->first; cell != NULL;
+         cell = cell->next) {
+        sw_jw_object(w);
+        sw_jw_member(w, "title", title->text);
+        sw_jw_member(w, "value", sw_refused_cell(cell)->text);
+        sw_jw_end(w);
+        title = title->next;
+    }
+    sw_jw_end(w);
+}
+
 /* Writes a rejected input's columns as members of the open JSON object. The input's text is
  * included only if `with_body` is set and it is valid UTF-8. */
-static void put_members(struct sw_jw *w, const struct sw_rejected_row *r, bool with_body)
+static void put_members(struct sw_call *call, struct sw_jw *w, const struct sw_rejected_row *r,
+                        bool with_body)
 {
     struct sw_arena arena = {0};
     bool has_body = with_body && sw_utf8_check(r->body) == r->body.n;
@@ -67,6 +159,7 @@ static void put_members(struct sw_jw *w, const struct sw_rejected_row *r, bool w
         event = NULL;
     sw_members_put(w, sw_rejected_columns, (const struct sw_cell[]){REJECTED(SW_VALUE)},
                    SW_REJECTED_COLUMNS);
+    put_cells(w, sw_refused_parse(&arena, r->body));
     sw_arena_free(&arena);
 }
 
@@ -79,12 +172,14 @@ static void list_row(void *ctx, const struct sw_rejected_row *r)
     if (!sw_call_next_row(call))
         return;
     sw_jw_object(&call->rows);
-    put_members(&call->rows, r, call->output == SW_OUTPUT_JSON_LINES);
+    put_members(call, &call->rows, r, call->output == SW_OUTPUT_JSON_LINES);
     sw_jw_end(&call->rows);
 }
 
-static enum sw_status query(struct sw_call *call, const struct sw_rejected_filter *filter,
-                            void (*row)(void *ctx, const struct sw_rejected_row *r), void *ctx)
+enum sw_status sw_event_query_rejected(struct sw_call *call,
+                                       const struct sw_rejected_filter *filter,
+                                       void (*row)(void *ctx, const struct sw_rejected_row *r),
+                                       void *ctx)
 {
     struct sw_query *q = sw_call_database(call);
     struct sw_err err;
@@ -111,7 +206,8 @@ enum sw_status sw_event_list_rejected(struct sw_call *call)
     struct sw_rejected_filter filter = {.open_only = !sw_arg_flag(call, "all"),
                                         .limit = sw_call_rows_needed(call)};
 
-    return read_filter(call, &filter) ? query(call, &filter, list_row, call) : SW_STATUS_INVALID;
+    return read_filter(call, &filter) ? sw_event_query_rejected(call, &filter, list_row, call)
+                                      : SW_STATUS_INVALID;
 }
 
 /* Prints untrusted bytes with control characters escaped, so that no terminal interprets them. */
@@ -136,12 +232,12 @@ static void show_row(void *ctx, const struct sw_rejected_row *r)
 
     call->n_rows++;
     if (call->output != SW_OUTPUT_TABLE) {
-        put_members(&call->w, r, true);
+        put_members(call, &call->w, r, true);
         return;
     }
     sw_jw_array(&w);
     sw_jw_object(&w);
-    put_members(&w, r, false);
+    put_members(call, &w, r, false);
     sw_jw_end(&w);
     sw_jw_end(&w);
     if (sw_json_parse(&call->arena, sw_buf_move(&text, &call->arena), &rows, NULL) == SW_OK)
@@ -160,7 +256,8 @@ static enum sw_status fail_no_number(struct sw_call *call, int64_t number)
 enum sw_status sw_event_show_rejected(struct sw_call *call)
 {
     struct sw_rejected_filter filter = {.id = sw_arg_number(call, "number", 0), .limit = 1};
-    enum sw_status status = filter.id > 0 ? query(call, &filter, show_row, call) : SW_STATUS_OK;
+    enum sw_status status =
+        filter.id > 0 ? sw_event_query_rejected(call, &filter, show_row, call) : SW_STATUS_OK;
 
     return status == SW_STATUS_OK && call->n_rows == 0 ? fail_no_number(call, filter.id) : status;
 }
@@ -179,6 +276,7 @@ struct totals {
 
 struct batch {
     struct sw_call *call;
+    struct sw_resubmission rows; /* for those inputs that are rows of tables */
     struct sw_str note; /* who drops the rejected inputs and why; empty if they are retried */
     struct totals totals;
     /* The number of retries or drops that the service has not acknowledged yet. It is one higher
@@ -205,6 +303,7 @@ static void finish_if_done(struct batch *b)
 {
     if (--b->awaited > 0)
         return;
+    sw_resubmission_free(&b->rows);
     put_totals(b->call, &b->totals);
     sw_call_finish(b->call, b->status);
 }
@@ -218,6 +317,15 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *ack)
         b->status = sw_call_fail(b->call, SW_STATUS_UNAVAILABLE, "%.*s", SW_STR_ARG(ack->text));
     b->totals.ended += ack->kind == SW_ACK_STORED || ack->kind == SW_ACK_REPEATED;
     b->totals.refused += ack->kind == SW_ACK_REFUSED;
+    finish_if_done(b);
+}
+
+static void on_row_done(struct sw_resubmission *rows, const char *why)
+{
+    struct batch *b = SW_CONTAINER(rows, struct batch, rows);
+
+    b->totals.ended += why != NULL && why[0] == '\0';
+    b->totals.refused += why != NULL && why[0] != '\0';
     finish_if_done(b);
 }
 
@@ -267,7 +375,10 @@ static void offer_row(void *ctx, const struct sw_rejected_row *r)
                                    .rejected = r->id,
                                    .body = drops ? b->note : event_to_retry(b->call, r, &arena)};
 
-    if (offer.body.n == 0) {
+    if (!drops && sw_is_row_notice(r->body, SW_ROW_REFUSED_KEY)) {
+        b->awaited++;
+        b->is_at_capacity = !sw_event_resubmit(&b->rows, r, NULL);
+    } else if (offer.body.n == 0) {
         b->totals.unfit++;
     } else {
         b->awaited++;
@@ -286,13 +397,16 @@ enum sw_status sw_event_submit_rejected(struct sw_call *call)
     if (number == NULL || sw_arg(call, "feed").n + sw_arg(call, "for").n > 0)
         return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS,
                             _("the HTTP API selects rejected inputs by their numbers only"));
-    *b = (struct batch){.call = call, .awaited = 1, .status = SW_STATUS_OK};
+    *b = (struct batch){.call = call,
+                        .rows = {.call = call, .done = on_row_done},
+                        .awaited = 1,
+                        .status = SW_STATUS_OK};
     if (is_drop(call))
         b->note = sw_arena_printf(&call->arena, "%.*s: %s", SW_STR_ARG(sw_arg(call, "by")),
                                   sw_arg(call, "reason").p);
     for (; number != NULL && b->totals.done < BATCH_MAX; number = number->next) {
         enum sw_status status = sw_str_int(number->text, &filter.id) && filter.id > 0
-                                    ? query(call, &filter, offer_row, b)
+                                    ? sw_event_query_rejected(call, &filter, offer_row, b)
                                     : SW_STATUS_OK;
 
         if (status != SW_STATUS_OK)
@@ -404,7 +518,7 @@ static enum sw_status select_numbers(struct sw_call *call, struct selection *s)
         size_t n = s->n;
 
         if (sw_str_int(v->text, &filter.id) && filter.id > 0 &&
-            query(call, &filter, select_row, s) != SW_STATUS_OK)
+            sw_event_query_rejected(call, &filter, select_row, s) != SW_STATUS_OK)
             return SW_STATUS_FAILED;
         if (s->n == n)
             return fail_no_number(call, filter.id);
@@ -429,7 +543,7 @@ static enum sw_status select_inputs(struct sw_call *call, struct selection *s)
                             _("give either numbers, or --feed, --for or --all"));
     if (has_numbers)
         return select_numbers(call, s);
-    status = query(call, &filter, select_row, s);
+    status = sw_event_query_rejected(call, &filter, select_row, s);
     return status == SW_STATUS_OK && !is_drop(call) && s->n > 0 ? skip_corrected(call, s) : status;
 }
 

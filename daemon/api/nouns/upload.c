@@ -9,7 +9,8 @@
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/import/inbox.h>
-#include <shouwang/import/register_table.h>
+#include <shouwang/import/matching.h>
+#include <shouwang/import/table.h>
 #include <shouwang/model/rights.h>
 #include <shouwang/report/local_time.h>
 #include <stdlib.h>
@@ -287,6 +288,72 @@ static enum sw_status upload_refused(struct sw_call *call)
     return sw_call_in_child(call, put_refused);
 }
 
+static enum sw_status upload_columns(struct sw_call *call)
+{
+    struct sw_upload_job *job = find(call);
+
+    if (job == NULL)
+        return SW_STATUS_NOT_FOUND;
+    if (!sw_upload_may_read_cells(call, job))
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND,
+                            _("another sender's rows need the permission `details`"));
+    if (job->sample.n == 0)
+        return sw_call_fail(call, SW_STATUS_CONFLICT,
+                            _("this upload is no table of an unknown layout"));
+    sw_jw_key(&call->w, "sheets");
+    sw_jw_raw(&call->w, job->sample);
+    for (const struct sw_json *s = sw_call_parse(call, job->sample)->first; s != NULL;
+         s = s->next) {
+        for (const struct sw_json *t = sw_json_first(s, "titles"); t != NULL; t = t->next)
+            fprintf(call->text, "%.*s%s", SW_STR_ARG(t->text), t->next == NULL ? "\n" : "、");
+    }
+    return SW_STATUS_OK;
+}
+
+static void put_table_type(struct sw_call *call, struct sw_str name, struct sw_str label,
+                           struct sw_str feed)
+{
+    sw_jw_object(&call->w);
+    sw_jw_member(&call->w, "event", name);
+    sw_jw_member(&call->w, "label", label);
+    sw_jw_member(&call->w, "feed", feed);
+    sw_jw_key(&call->w, "targets");
+    sw_layout_targets(sw_ruleset_schema(sw_call_rules(call)), name, &call->w);
+    sw_jw_end(&call->w);
+    fprintf(call->text, "%.*s  %.*s\n", SW_STR_ARG(name), SW_STR_ARG(label));
+}
+
+static enum sw_status upload_targets(struct sw_call *call)
+{
+    const struct sw_schema *schema = sw_ruleset_schema(sw_call_rules(call));
+
+    sw_jw_list(&call->w, "types");
+    put_table_type(call, SW_STR("registry.household"), SW_STR("农户名册"), SW_STR(""));
+    for (const struct sw_stream *st = schema->streams; st < schema->streams + schema->n_streams;
+         st++) {
+        if (!st->of_engine && !st->facts)
+            put_table_type(call, st->name, st->label, st->feed);
+    }
+    sw_jw_end(&call->w);
+    return SW_STATUS_OK;
+}
+
+static enum sw_status upload_layout(struct sw_call *call)
+{
+    struct sw_buf text = {0};
+    struct sw_json *matching;
+    struct sw_err err;
+
+    if (sw_json_parse(&call->arena, sw_arg(call, "matching"), &matching, &err) != SW_OK ||
+        sw_layout_write(sw_ruleset_schema(sw_call_rules(call)), SW_STR("layout.yaml"), matching,
+                        &text, &err) != SW_OK)
+        return sw_call_fail(call, SW_STATUS_INVALID, "%s", err.text);
+    sw_jw_member(&call->w, "layout", sw_buf_view(&text));
+    fputs(text.p, call->text);
+    sw_buf_free(&text);
+    return SW_STATUS_OK;
+}
+
 static enum sw_status upload_folders(struct sw_call *call)
 {
     const struct sw_schema *schema = sw_ruleset_schema(sw_call_rules(call));
@@ -402,6 +469,36 @@ const struct sw_operation sw_upload_operations[] = {
         .audit = "export/rejected",
         .handler = upload_refused,
         .has_own_csv = true,
+    },
+    {
+        .name = "upload columns",
+        .summary = N_("Show the titles and first rows of an upload that no layout fits"),
+        .args = SW_ARGS(UPLOAD),
+        .example = "1",
+        .kind = SW_OP_DOCUMENT,
+        .permission = SW_PERMISSION_RESOLVE,
+        .needs_fresh_login = true,
+        .audit = "export/rejected",
+        .handler = upload_columns,
+    },
+    {
+        .name = "upload targets",
+        .summary = N_("List the kinds of table, and what their columns can fill"),
+        .example = "",
+        .kind = SW_OP_DOCUMENT,
+        .permission = SW_PERMISSION_RESOLVE,
+        .handler = upload_targets,
+    },
+    {
+        .name = "upload layout",
+        .summary = N_("Print the layout file for a matching of columns"),
+        .args = SW_ARGS({"matching", "JSON", N_("the event, and the column for each target"),
+                         .is_required = true, .is_positional = true}),
+        .example = "'{\"event\":\"visit.done\",\"columns\":{\"subject.idno\":\"号码\",\"time\":"
+                   "\"日期\"}}'",
+        .kind = SW_OP_DOCUMENT,
+        .permission = SW_PERMISSION_RESOLVE,
+        .handler = upload_layout,
     },
     {
         .name = "upload folders",

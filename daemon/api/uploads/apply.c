@@ -7,6 +7,7 @@
 #include <shouwang/import/inbox.h>
 #include <shouwang/model/cloudevent.h>
 #include <shouwang/model/event.h>
+#include <shouwang/model/imported.h>
 #include <stdlib.h>
 
 #define SLICE (SW_SECOND / 100)
@@ -23,6 +24,7 @@ struct sw_apply {
     uint8_t *outcome;   /* each row's enum sw_row_outcome so far, by its number */
     size_t unanswered;
     bool has_read_rows, has_queued_closing;
+    bool lists_records;  /* the packets are the records of refused rows, not events */
     struct sw_str later; /* why the service cannot take the events now; empty while it can */
     ev_timer slice;
 };
@@ -46,26 +48,30 @@ static void set_outcome(struct sw_apply *a, uint32_t row, enum sw_row_outcome ou
     a->outcome[row] = (uint8_t)outcome;
 }
 
-/* Records why the service refused an event. For a reused event id it names the columns from which
- * the id is computed, because a clerk never sees the id itself. */
-static void note_refusal(struct sw_apply *a, uint32_t line, const struct sw_ack *ack)
+/* Records why the service refused an event, or remarks on a reversal that it stored. */
+static void note_refusal(struct sw_apply *a, uint32_t line, const char *code, struct sw_str why)
 {
-    enum sw_language before = sw_language_use((enum sw_language)a->job->language);
-    struct sw_str key = sw_json_text(a->summary, "key");
-    struct sw_buf why = {0};
+    struct sw_buf text = {0};
 
-    if (key.n > 0 && strcmp(ack->reason, "reused_id") == 0)
-        sw_buf_printf(
-            &why,
-            _("a row with the same %.*s came in an earlier list and said something else; a "
-              "correction takes the old row back and has a key of its own, and long "
-              "numbers that Excel has cut are to be exported as text (文本)"),
-            SW_STR_ARG(key));
-    else
-        sw_buf_printf(&why, "%.*s (%s)", SW_STR_ARG(ack->text), ack->reason);
-    sw_packet_put(&a->job->refused, (struct sw_packet){SW_PACKET_REFUSED, line, sw_buf_view(&why)});
-    sw_buf_free(&why);
+    sw_buf_printf(&text, "\t%s\t%.*s", code, SW_STR_ARG(why));
+    sw_packet_put(&a->job->refused,
+                  (struct sw_packet){SW_PACKET_REFUSED, line, sw_buf_view(&text)});
+    sw_buf_free(&text);
+}
+
+static void count_stored(struct sw_apply *a, uint32_t row, uint32_t line, const struct sw_ack *ack)
+{
+    bool lacks_original = strcmp(ack->reason, sw_refusal_name(SW_REFUSED_CONFLICT)) == 0;
+    enum sw_language before = sw_language_use((enum sw_language)a->job->language);
+
+    if (lacks_original && row != 0)
+        note_refusal(
+            a, line, ack->reason,
+            sw_str(_("this reversal matches no bill; it is stored, and takes effect if the "
+                     "bill arrives later")));
     sw_language_use(before);
+    set_outcome(a, row,
+                ack->reason[0] == '\0' || lacks_original ? SW_OUTCOME_STORED : SW_OUTCOME_PENDING);
 }
 
 /* Counts the service's answer. `token` holds the row's number and its line, both 0 for an event
@@ -78,13 +84,11 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *ack)
     if (a == NULL)
         return;
     switch (ack->kind) {
-    case SW_ACK_STORED:
-        set_outcome(a, row, ack->reason[0] == '\0' ? SW_OUTCOME_STORED : SW_OUTCOME_PENDING);
-        break;
+    case SW_ACK_STORED: count_stored(a, row, (uint32_t)token, ack); break;
     case SW_ACK_REPEATED: set_outcome(a, row, SW_OUTCOME_REPEATED); break;
     case SW_ACK_REFUSED:
         if (a->outcome[row] != SW_OUTCOME_REFUSED)
-            note_refusal(a, (uint32_t)token, ack);
+            note_refusal(a, (uint32_t)token, ack->reason, ack->text);
         set_outcome(a, row, SW_OUTCOME_REFUSED);
         break;
     case SW_ACK_LATER: a->later = sw_arena_str(&a->arena, ack->text); break;
@@ -111,37 +115,51 @@ static struct sw_str feed_of(const struct sw_upload_job *job)
     return sw_str_is(job->folder, SW_INBOX_COUNTY) ? SW_STR("") : job->folder;
 }
 
-/* Returns why the upload's sender may not send this event, or NULL if the service is to decide. A
- * file may hold reports and register entries. Commands, such as an erasure or an answer in a
+/* A file may hold reports and register entries. Commands, such as an erasure or an answer in a
  * cadre's name, are taken only from an operator on the machine itself. Staff and their assignments
  * grant permissions, so one person or token cannot import them. */
-static const char *objection(struct sw_apply *a, struct sw_str event)
+const char *sw_apply_objection(const struct sw_engine *engine, bool is_local, bool is_operator,
+                               struct sw_str event, struct sw_arena *arena)
 {
-    const struct sw_engine *engine = sw_service_engine(a->all->api->service);
     const struct sw_stream *stream;
     struct sw_envelope env;
     struct sw_err err;
 
-    if (a->job->caller == SW_CALLER_LOCAL && a->job->folder.n == 0)
+    if (is_operator)
         return NULL;
-    sw_arena_reset(&a->scratch);
-    if (sw_envelope_read(&a->scratch, event, &env, &err) != SW_ACCEPTED)
-        return sw_arena_str(&a->scratch, sw_str(err.text)).p;
+    if (sw_envelope_read(arena, event, &env, &err) != SW_ACCEPTED)
+        return sw_arena_str(arena, sw_str(err.text)).p;
     stream = sw_schema_stream(sw_ruleset_schema(sw_engine_rules(engine)), env.type);
     if ((stream != NULL && !stream->of_engine) || sw_str_is(env.type, SW_BATCH_CLOSED) ||
         sw_str_is(env.type, SW_HEARTBEAT))
         return NULL;
     if (!sw_str_drop_front(&env.type, "registry.") || sw_str_is(env.type, "match"))
         return _("a file may hold reports and register entries, but no commands");
-    if (a->job->caller != SW_CALLER_LOCAL &&
-        (sw_str_is(env.type, "cadre") || sw_str_is(env.type, "team") ||
-         sw_str_is(env.type, "assignment")))
+    if (!is_local && (sw_str_is(env.type, "cadre") || sw_str_is(env.type, "team") ||
+                      sw_str_is(env.type, "assignment")))
         return _("staff and their assignments are imported by the operator, or through the "
                  "county's own inbox folder");
     return NULL;
 }
 
 /* ---- offering ----------------------------------------------------------------------------- */
+
+static bool push(struct sw_apply *a, const struct sw_offer *o)
+{
+    struct sw_service *service = a->all->api->service;
+    bool is_local = a->job->caller == SW_CALLER_LOCAL;
+    const char *why;
+
+    if (sw_is_row_notice(o->body, a->lists_records ? SW_ROW_REFUSED_KEY : SW_ROW_RESUBMITTED))
+        return sw_service_note_row(service, o);
+    sw_arena_reset(&a->scratch);
+    why = a->lists_records
+              ? _("a file may hold reports and register entries, but no commands")
+              : sw_apply_objection(sw_service_engine(service), is_local,
+                                   is_local && a->job->folder.n == 0, o->body, &a->scratch);
+    return why == NULL ? sw_service_push(service, o)
+                       : sw_service_refuse(service, o, SW_REFUSED_FOREIGN_TYPE, why);
+}
 
 /* Passes one packet to the service. Returns false if the service cannot take it yet. */
 static bool offer(struct sw_apply *a, struct sw_packet packet)
@@ -152,17 +170,14 @@ static bool offer(struct sw_apply *a, struct sw_packet packet)
                                .kind = SW_IN_EVENT,
                                .body = packet.text,
                                .backfill = a->job->is_backfill != 0,
+                               .is_row = packet.line != 0,
                                .feed = feed_of(a->job)};
 
     if (packet.kind == SW_PACKET_REFUSED) {
         set_outcome(a, row, SW_OUTCOME_REFUSED);
     } else {
-        struct sw_service *service = a->all->api->service;
-        const char *why = objection(a, packet.text);
-
         a->unanswered++;
-        if (!(why == NULL ? sw_service_push(service, &o)
-                          : sw_service_refuse(service, &o, SW_REFUSED_FOREIGN_TYPE, why))) {
+        if (!push(a, &o)) {
             a->unanswered--;
             return false;
         }
@@ -224,7 +239,7 @@ static void queue_resent(struct sw_apply *a, struct sw_str feed)
  * answered, the events that follow them. Returns false if there are none now. */
 static bool refill(struct sw_apply *a)
 {
-    const struct sw_json *closing = sw_json_get(a->summary, "closing");
+    const struct sw_json *closing = sw_json_first(a->summary, "closings");
     struct sw_str feed = sw_json_text(a->summary, "feed");
     struct sw_err err;
 
@@ -240,9 +255,11 @@ static bool refill(struct sw_apply *a)
     if (a->unanswered > 0 || a->has_queued_closing)
         return false;
     a->has_queued_closing = true;
-    if (closing != NULL && closing->kind == SW_JOBJECT &&
-        a->job->count[SW_OUTCOME_REFUSED] < a->job->rows)
-        queue_closing(a, closing);
+    for (; closing != NULL && a->job->count[SW_OUTCOME_REFUSED] < a->job->rows;
+         closing = closing->next) {
+        if (closing->kind == SW_JOBJECT)
+            queue_closing(a, closing);
+    }
     if (a->job->first_imported != 0 && feed.n > 0)
         queue_resent(a, feed);
     return true;
@@ -286,8 +303,13 @@ static void on_slice(struct ev_loop *loop, ev_timer *w, int events)
                                   ? a->job->waiting
                                   : sw_arena_str(&a->job->arena, a->later);
 
+        bool is_done = a->lists_records;
+
         sw_apply_stop(all);
-        sw_upload_applied(all, later);
+        if (is_done)
+            sw_upload_move(all, all->current, SW_UPLOAD_DONE);
+        else
+            sw_upload_applied(all, later);
     }
     sw_language_use(before);
 }
@@ -308,6 +330,24 @@ void sw_apply_start(struct sw_uploads *all)
         sw_sealed_open(&a->rows, all, job->id, SW_PART_ROWS, O_RDONLY, &err) != SW_OK)
         a->later = sw_arena_str(&a->arena, sw_str(err.text));
     a->summary = summary;
+    ev_init(&a->slice, on_slice);
+    all->apply = a;
+    schedule(a);
+}
+
+void sw_apply_records(struct sw_uploads *all)
+{
+    struct sw_apply *a = sw_calloc(1, sizeof(*a));
+
+    *a = (struct sw_apply){.all = all,
+                           .job = all->current,
+                           .rows.fd = -1,
+                           .packets = all->current->records,
+                           .outcome = sw_calloc(1, 1),
+                           .has_read_rows = true,
+                           .has_queued_closing = true,
+                           .lists_records = true};
+    a->job->records = (struct sw_buf){0};
     ev_init(&a->slice, on_slice);
     all->apply = a;
     schedule(a);

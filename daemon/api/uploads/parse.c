@@ -143,14 +143,30 @@ static void count_row(struct sw_parsing *p, struct sw_packet packet)
     sw_packet_put(&job->refused, packet);
 }
 
-static bool is_json_object(struct sw_str text)
+static bool is_json(struct sw_str text, enum sw_json_kind kind)
 {
     struct sw_arena arena = {0};
     struct sw_json *value;
-    bool good = sw_json_parse(&arena, text, &value, NULL) == SW_OK && value->kind == SW_JOBJECT;
+    bool good = sw_json_parse(&arena, text, &value, NULL) == SW_OK && value->kind == kind;
 
     sw_arena_free(&arena);
     return good;
+}
+
+/* Takes the record or the reworded reason of a refused row. Records beyond the limit are not listed
+ * as rejected inputs; they remain in the upload's table of refused rows. */
+static bool take_record(struct sw_upload_job *job, struct sw_packet packet)
+{
+    char reason[REASON_MAX];
+
+    if (packet.kind == SW_PACKET_REFUSED) {
+        packet.text = clean(packet.text, reason);
+        sw_packet_put(&job->refused, packet);
+    } else if (job->records.n <= REFUSED_MAX) {
+        packet.line = 0;
+        sw_packet_put(&job->records, packet);
+    }
+    return job->refused.n <= 2 * REFUSED_MAX;
 }
 
 /* Takes note of one packet, and appends to `keep` what belongs into the output file. Returns false
@@ -166,13 +182,18 @@ static bool take_packet(struct sw_parsing *p, struct sw_packet packet, struct sw
     case SW_PACKET_EVENT:
     case SW_PACKET_REFUSED:
         if (!is_dry_run)
-            return false;
+            return take_record(p->job, packet);
         count_row(p, packet);
         sw_packet_put(keep, packet);
         return p->job->refused.n <= REFUSED_MAX;
+    case SW_PACKET_SAMPLE:
+        if (p->job->sample.n > 0 || !is_json(packet.text, SW_JARRAY))
+            return false;
+        p->job->sample = sw_arena_str(&p->job->arena, packet.text);
+        return true;
     case SW_PACKET_BYTES: sw_buf_str(keep, packet.text); return !is_dry_run;
     case SW_PACKET_SUMMARY:
-        p->has_summary = packet.text.n < SW_PACKET_MAX / 4 && is_json_object(packet.text);
+        p->has_summary = packet.text.n < SW_PACKET_MAX / 4 && is_json(packet.text, SW_JOBJECT);
         if (p->has_summary && is_dry_run)
             p->job->summary = sw_arena_str(&p->job->arena, packet.text);
         return p->has_summary;
@@ -357,6 +378,7 @@ void sw_parsing_start(struct sw_uploads *all, enum sw_upload_part output,
                              .allowance = allowance < OUTPUT_MAX ? allowance : OUTPUT_MAX};
     all->parse = p;
     put_request(p);
+    sw_buf_clear(&job->refused);
     if (sw_sealed_open(&p->input, all, job->id, SW_PART_FILE, O_RDONLY, &err) != SW_OK ||
         sw_sealed_open(&p->output, all, job->id, output, O_WRONLY | O_TRUNC, &err) != SW_OK ||
         spawn(p, &err) != SW_OK)

@@ -118,7 +118,9 @@ static void on_refused_table_done(struct sw_uploads *all, struct sw_str error)
 {
     if (error.n > 0)
         sw_sealed_delete(all, all->current->id, SW_PART_REFUSED);
-    sw_upload_move(all, all->current, SW_UPLOAD_DONE);
+    else
+        sw_upload_list_refusals(all->current);
+    sw_apply_records(all);
 }
 
 void sw_upload_applied(struct sw_uploads *all, struct sw_str later)
@@ -135,7 +137,7 @@ void sw_upload_applied(struct sw_uploads *all, struct sw_str later)
         job->waiting = later;
         job->not_before = sw_monotonic() + RETRY;
         sw_upload_move(all, job, SW_UPLOAD_READY);
-    } else if (job->count[SW_OUTCOME_REFUSED] > 0) {
+    } else if (job->refused.n > 0) {
         sw_parsing_start(all, SW_PART_REFUSED, on_refused_table_done);
     } else {
         sw_upload_move(all, job, SW_UPLOAD_DONE);
@@ -150,6 +152,7 @@ static void advance(struct sw_uploads *all)
         if (job->state == SW_UPLOAD_QUEUED) {
             all->current = job;
             job->state = SW_UPLOAD_READING;
+            job->sample = SW_STR("");
             forget_rows(job);
             sw_parsing_start(all, SW_PART_ROWS, on_dry_run_done);
         } else if (job->state == SW_UPLOAD_READY && job->is_confirmed &&
@@ -180,6 +183,7 @@ static int64_t digest_erasures(const struct sw_uploads *all)
 static void free_job(struct sw_upload_job *job)
 {
     sw_buf_free(&job->refused);
+    sw_buf_free(&job->records);
     sw_arena_free(&job->arena);
     free(job);
 }
@@ -195,7 +199,7 @@ static void erase_contents(struct sw_uploads *all, struct sw_upload_job *job)
     sw_sealed_delete(all, job->id, SW_PART_FILE);
     sw_sealed_delete(all, job->id, SW_PART_REFUSED);
     job->has_file = false;
-    job->refusals = job->error = SW_STR("");
+    job->refusals = job->error = job->sample = SW_STR("");
     sw_upload_save(all, job);
 }
 

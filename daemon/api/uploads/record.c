@@ -5,6 +5,7 @@
 #include "uploads.h"
 #include <shouwang/base/file.h>
 #include <shouwang/base/log.h>
+#include <shouwang/import/table.h>
 #include <shouwang/model/registry.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -130,12 +131,29 @@ static int by_line(const void *a, const void *b)
     return (x > y) - (x < y);
 }
 
+/* Writes the number of a row and, if several sheets are read, the name of its sheet. */
+static void put_line(struct sw_jw *w, const struct sw_json *sheet, uint32_t line)
+{
+    bool has_several = sheet != NULL && sheet->next != NULL;
+
+    for (uint32_t i = SW_LINE_SHEET(line); i > 0 && sheet != NULL; i--)
+        sheet = sheet->next;
+    if (has_several && sheet != NULL)
+        sw_jw_member(w, "sheet", sheet->text);
+    sw_jw_member_int(w, "line", SW_LINE_ROW(line));
+}
+
 void sw_upload_list_refusals(struct sw_upload_job *job)
 {
     struct sw_packet *rows = sw_calloc(REFUSALS_LISTED, sizeof(*rows));
     struct sw_str rest = sw_buf_view(&job->refused);
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
+    struct sw_arena arena = {0};
+    struct sw_json *summary = NULL;
+    const struct sw_json *sheets = sw_json_parse(&arena, job->summary, &summary, NULL) == SW_OK
+                                       ? sw_json_first(summary, "sheets")
+                                       : NULL;
     size_t n = 0;
 
     while (n < REFUSALS_LISTED && sw_packet_take(&rest, &rows[n]) == SW_OK)
@@ -144,12 +162,14 @@ void sw_upload_list_refusals(struct sw_upload_job *job)
     sw_jw_array(&w);
     for (size_t i = 0; i < n && text.n < SW_PACKET_MAX / 2; i++) {
         sw_jw_object(&w);
-        sw_jw_member_int(&w, "line", rows[i].line);
+        sw_packet_take_code(&rows[i]);
+        put_line(&w, sheets, rows[i].line);
         sw_jw_member(&w, "reason", rows[i].text);
         sw_jw_end(&w);
     }
     sw_jw_end(&w);
     job->refusals = sw_buf_move(&text, &job->arena);
+    sw_arena_free(&arena);
     free(rows);
 }
 
@@ -164,7 +184,7 @@ struct member {
 #define OUTCOME(key, name)   {key, offsetof(struct sw_upload_job, count[SW_OUTCOME_##name])}
 static const struct member texts[] = {
     MEMBER(sender), MEMBER(key), MEMBER(by), MEMBER(name), MEMBER(feed), MEMBER(folder),
-    MEMBER(error), MEMBER(summary), MEMBER(refusals),
+    MEMBER(error), MEMBER(summary), MEMBER(refusals), MEMBER(sample),
 };
 static const struct member numbers[] = {
     MEMBER(caller), MEMBER(language), MEMBER(size), MEMBER(received), MEMBER(state), MEMBER(as_of),

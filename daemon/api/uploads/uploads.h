@@ -64,7 +64,11 @@ struct sw_upload_job {
     struct sw_str error;    /* why the upload failed */
     struct sw_str summary;  /* JSON, as in SW_PACKET_SUMMARY; empty before the dry run */
     struct sw_str refusals; /* JSON array of the first refused rows, with `line` and `reason` */
+    struct sw_str sample;   /* JSON, as in SW_PACKET_SAMPLE, if no layout fits the file */
     /* The remaining members are not stored. */
+    /* SW_PACKET_EVENT packets with the records of refused rows, until they are listed as rejected
+     */
+    struct sw_buf records;
     struct sw_buf refused;       /* SW_PACKET_REFUSED packets for all refused rows so far */
     size_t parser_refused_bytes; /* how much of `refused` comes from the dry run */
     sw_time not_before;          /* no attempt to store the rows is made before this time */
@@ -193,6 +197,13 @@ void sw_parsing_stop(struct sw_uploads *all);
 
 /* Returns the source through which the service acknowledges the uploads' events. */
 struct sw_source sw_apply_source(struct sw_uploads *all);
+/* Returns why a file may not hold this event, or NULL if the service is to decide. The result is in
+ * `arena` or static. `is_local` is true for the operator and the inbox, `is_operator` only for the
+ * first. */
+const char *sw_apply_objection(const struct sw_engine *engine, bool is_local, bool is_operator,
+                               struct sw_str event, struct sw_arena *arena);
+/* Starts listing the current upload's `records` as rejected inputs. Ends the upload afterwards. */
+void sw_apply_records(struct sw_uploads *all);
 /* Starts storing the rows of the current upload. sw_upload_applied() is called at the end. */
 void sw_apply_start(struct sw_uploads *all);
 /* Stops storing rows, if that is in progress. Later acknowledgements are ignored. */

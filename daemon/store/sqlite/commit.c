@@ -168,6 +168,7 @@ static enum sw_code add_rejected(struct sw_db *db, const struct sw_rejected_row 
     sw_put_str(&u, r->sender);
     sw_put_str(&u, r->feed);
     sw_put_int(&u, r->is_whole);
+    sw_put_int(&u, r->row_key);
     rc = sw_cursor_run(&u, err);
     if (rc != SW_OK)
         return rc;
@@ -181,7 +182,7 @@ static enum sw_code put_rejected(struct sw_db *db, const struct sw_rejected_row 
 {
     struct sw_store_cursor u;
 
-    if (r->id == 0)
+    if (r->id == 0 && r->ended == 0)
         return add_rejected(db, r, err);
     u = sw_db_cursor(db, TEXT_CHANGE_REJECTED);
     sw_put_int(&u, r->id);
@@ -189,6 +190,7 @@ static enum sw_code put_rejected(struct sw_db *db, const struct sw_rejected_row 
     sw_put_str_or_null(&u, r->text);
     sw_put_int(&u, r->ended);
     sw_put_str(&u, r->note);
+    sw_put_int(&u, r->row_key);
     return sw_cursor_run(&u, err);
 }
 
@@ -369,6 +371,10 @@ static enum sw_code put_all(struct sw_store *s, const struct sw_commit *c, struc
 
         s->rejected += n == 0 ? 0 : (int64_t)n + SW_STORED_OVERHEAD;
     }
+    /* A table's row that was listed already has added nothing, so count again before deleting any.
+     */
+    if (s->rejected > REJECTED_BYTES && c->rejected.n > 0 && c->rejected.at[0].row_key != 0)
+        s->rejected = -1;
     if (rc == SW_OK && c->rejected.n > 0)
         rc = trim_rejected(s, c->rejected.n, err);
     EACH(rc, db, c->bundles, add_bundle, err);

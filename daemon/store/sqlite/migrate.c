@@ -198,6 +198,26 @@ static const char *const encryption_18[] = {
     "CREATE TABLE IF NOT EXISTS data_key (id INTEGER PRIMARY KEY, wrapped BLOB NOT NULL) STRICT;\n",
     NULL};
 
+/* Migration to version 19: lets a refused row of a table be listed once, and be found when it is
+ * corrected.
+ */
+static const char *const row_keys[] = {"-- rejected.row_key: add_row_keys()\n", NULL};
+
+static enum sw_code add_row_keys(struct sw_db *db, struct sw_err *err)
+{
+    int64_t has = 0;
+    enum sw_code rc = sw_db_query_int(
+        db, "SELECT count(*) FROM pragma_table_info('rejected') WHERE name = 'row_key'", &has, err);
+
+    if (rc != SW_OK || has > 0)
+        return rc;
+    return sw_db_exec(db,
+                      "ALTER TABLE rejected ADD COLUMN row_key INTEGER NOT NULL DEFAULT 0;"
+                      "CREATE UNIQUE INDEX rejected_row ON rejected(row_key)"
+                      " WHERE row_key <> 0 AND ended = 0;",
+                      err);
+}
+
 const struct sw_migration sw_migrations[] = {
     {schema_1, make_identity},
     {deadlines_2, NULL},
@@ -217,6 +237,7 @@ const struct sw_migration sw_migrations[] = {
     {safeguards_16, sw_store_create_persisted},
     {identities, NULL},
     {encryption_18, sw_store_retype_sealed},
+    {row_keys, add_row_keys},
 };
 const size_t sw_schema_version = SW_COUNTOF(sw_migrations);
 

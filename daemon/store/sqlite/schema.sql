@@ -147,9 +147,11 @@ CREATE TABLE rejected (
     feed     TEXT NOT NULL DEFAULT '',   -- the sender, or else the feed of the event's type
     is_whole INTEGER NOT NULL DEFAULT 0, -- flag: `body` is complete and can be retried
     ended    INTEGER NOT NULL DEFAULT 0, -- time of the successful retry or the drop; 0 while open
-    note     ANY NOT NULL DEFAULT ''     -- the person who dropped it, and the reason
+    note     ANY NOT NULL DEFAULT '',    -- the person who dropped it, and the reason
+    row_key  INTEGER NOT NULL DEFAULT 0  -- of a table's row: a keyed hash of its cells
 ) STRICT;
 CREATE INDEX rejected_feed ON rejected(feed);
+CREATE UNIQUE INDEX rejected_row ON rejected(row_key) WHERE row_key <> 0 AND ended = 0;
 
 -- The number of inputs ever rejected, by reason code.
 CREATE TABLE refusal (

@@ -1,4 +1,4 @@
-/* layout.h - layouts, which map the columns of a department's table to an event. Each kind of table
+/* layout.h - layouts, which map the columns of a table to events. Each kind of table
  * has one layout file, rules/feeds/NAME.yaml.
  *
  * Layer: import. A layout is immutable after loading, and borrows the schema that it was checked
@@ -8,10 +8,10 @@
 
 #include <shouwang/model/schema.h>
 
-#define SW_LAYOUT_COLUMNS 96
+#define SW_LAYOUT_COLUMNS 128
 
 /* Maps a word that may appear in a cell of an imported spreadsheet to the value of an event's
- * field: an enum item, "true" or "false". */
+ * field: an enum item, a whole number, "true" or "false". In `word`, * stands for any text. */
 struct sw_layout_word {
     struct sw_str word, item;
 };
@@ -35,7 +35,56 @@ struct sw_layout_column {
     /* The power of ten that converts the numbers in this spreadsheet column to the unit of the
      * event's field. For example, it is 4 for a column in 万元 (10 000 yuan). */
     int64_t shift;
+    /* The next `n_terms` columns of the layout are amounts that are added to this one, or
+     * subtracted from it if they have `is_subtracted` set. */
+    size_t n_terms;
+    /* Index of the column that fills the field if this one is missing or blank, or 0 if none. */
+    size_t alternative;
+    /* The value of a blank cell, written as in a cell. If it is empty, the value is unknown. */
+    struct sw_str if_blank;
     bool required; /* If set, a spreadsheet that lacks this column is rejected. */
+    /* The column is a term or an alternative, and is only read through the column that it serves.
+     */
+    bool is_auxiliary;
+    bool is_subtracted;
+    bool is_of_member; /* in a table of residents: the field is a person's, not a household's */
+    bool is_per_head;  /* the amount is multiplied by the number of the household's members */
+};
+
+/* A condition on one cell of a row. It never holds in a table that lacks the column. */
+struct sw_layout_condition {
+    size_t column;       /* index into the layout's columns */
+    struct sw_str *word; /* normalised words, in which * stands for any text */
+    size_t n_words;
+    bool is_negated; /* the condition holds if the cell is filled and matches none of the words */
+};
+
+/* The administrative levels, from the top. A place is named by the first SW_PLACE_LEVELS of them.
+ */
+enum sw_layout_level { SW_AT_COUNTY, SW_AT_TOWNSHIP, SW_AT_VILLAGE, SW_AT_HOUSEHOLD };
+enum { SW_PLACE_LEVELS = SW_AT_HOUSEHOLD };
+
+/* Maps the job titles of a staff list to a role of people.yaml. */
+struct sw_layout_role {
+    struct sw_layout_condition titles;
+    struct sw_str role;
+    enum sw_layout_level level;
+};
+
+enum sw_layout_kind {
+    SW_LAYOUT_EVENTS,    /* each row is one event of a department */
+    SW_LAYOUT_RESIDENTS, /* each row is a person or household of the register */
+    SW_LAYOUT_STAFF      /* each row is a member of staff, with a role or assigned households */
+};
+
+/* The columns of a staff list. The last two name assigned households, by number or by head. */
+enum sw_layout_staff {
+    SW_STAFF_NAME,
+    SW_STAFF_PHONE,
+    SW_STAFF_ROLE,
+    SW_STAFF_HOUSEHOLD,
+    SW_STAFF_HEAD,
+    SW_STAFF_COLUMNS
 };
 
 /* The optional columns that identify a person in addition to the identity number: name, date of
@@ -49,11 +98,18 @@ struct sw_layout {
     struct sw_str name; /* the layout's name: its file name without the folder and ".yaml" */
     struct sw_str path;
     const struct sw_schema *schema;
+    enum sw_layout_kind kind;
+    /* the type of a row's event; in a layout of residents or staff, the stream of household facts
+     */
     const struct sw_stream *stream;
     struct sw_str feed;
     int64_t header_rows;
     /* each file is a complete batch, so a `feed.batch.closed` event is sent after its rows */
     bool batch;
+    bool is_whole;    /* a file lists all households of the villages that occur in it */
+    bool has_refunds; /* a row with negative amounts retracts the row with the opposite amounts */
+    bool is_undated;  /* a table may lack the time column; its rows then have the import's day */
+    bool has_months;  /* a month, such as 202306, stands for its first day */
     enum sw_layout_subject subject;
     struct sw_layout_column column[SW_LAYOUT_COLUMNS];
     size_t n_columns;
@@ -64,6 +120,15 @@ struct sw_layout {
     /* Indexes into the array `column` of a person's name, date of birth and village; SIZE_MAX where
      * the layout has no such column. */
     size_t who_column[SW_WHO_COLUMNS];
+    /* Indexes into `column` of the names of a row's place, of a staff list's columns and of a
+     * resident's number; SIZE_MAX where the layout has no such column. */
+    size_t place_column[SW_PLACE_LEVELS], staff_column[SW_STAFF_COLUMNS], member_column;
+    /* Rows that meet a condition of `skip` are not imported. Nor are those that meet one of
+     * `cancelled`, but they also retract an earlier table's row with the same key. `head` marks the
+     * row of a household's head. */
+    struct sw_layout_condition *skip, *cancelled, *head;
+    struct sw_layout_role *role;
+    size_t n_skip, n_cancelled, n_head, n_roles;
     size_t key_column[SW_LAYOUT_COLUMNS];
     /* number of columns that together identify a row; if 0, a row is identified by its whole
      * content */
@@ -103,5 +168,7 @@ bool sw_layout_is_for(const struct sw_layout *l, const char *file);
 /* Normalises a title or word for comparison: removes blanks, and maps full-width characters to
  * ASCII and ASCII letters to lower case. The result is in `arena`. */
 struct sw_str sw_layout_normalise(struct sw_arena *arena, struct sw_str text);
+/* Checks whether a normalised text matches a pattern, in which * stands for any text. */
+bool sw_layout_matches(struct sw_str pattern, struct sw_str text);
 
 #endif

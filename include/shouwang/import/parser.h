@@ -3,8 +3,9 @@
  *
  *     to the parser     REQUEST, REFUSED…, BYTES…, then the end of the input
  *     from the parser   EVENT or REFUSED for each row, then SUMMARY
- *                       or, if the request came with REFUSED packets: BYTES…, then SUMMARY
- *                       or, at any point: FAILURE
+ *                       or, if the request came with REFUSED packets: EVENT with each row's record
+ *                       (refused.h), REFUSED with the reason reworded, BYTES…, then SUMMARY
+ *                       or, at any point: FAILURE, which a SAMPLE may precede
  *
  * The parser holds no key, database or socket, and cannot open any. The daemon does not trust what
  * it returns. Layer: import. */
@@ -31,11 +32,15 @@ enum sw_packet_kind {
     /* A CloudEvent that was made from the row `line`. The packets of one row are consecutive. An
      * event with line 0 belongs to no row. */
     SW_PACKET_EVENT,
-    SW_PACKET_REFUSED, /* why the row `line` is refused */
+    /* Why the row `line` is refused. The daemon's code for the refusal may precede it, between
+       tabs. */
+    SW_PACKET_REFUSED,
+    SW_PACKET_SAMPLE, /* the result of sw_table_sample() for a file that no layout fits */
     /* A JSON object. `import` is the id by which the file can be retracted, `layout` and `feed` say
      * what was recognised, `is_register` is true for a table of the register, `remarks` are lines
-     * for the report, `skipped` counts footers, `key` names the columns that identify a row, and
-     * `closing` is the event that ends a department's delivery. Each may be absent. */
+     * for the report, `skipped` counts the rows that are no data, `sheets` names the sheets that
+     * are read, `is_whole` is as in table.h, and `closings` are the events that end a department's
+     * delivery. Each may be absent. */
     SW_PACKET_SUMMARY,
     SW_PACKET_FAILURE /* why the file as a whole cannot be used */
 };
@@ -51,6 +56,17 @@ void sw_packet_put(struct sw_buf *out, struct sw_packet packet);
 /* Removes the first packet from *rest and stores it in *out; its text points into *rest. Returns
  * SW_ENOTFOUND if *rest holds no whole packet yet, and SW_EINVALID if it starts with no packet. */
 enum sw_code sw_packet_take(struct sw_str *rest, struct sw_packet *out);
+
+/* Removes the daemon's code from the text of a SW_PACKET_REFUSED and returns it; empty if it has
+ * none. */
+static inline struct sw_str sw_packet_take_code(struct sw_packet *packet)
+{
+    struct sw_str code = SW_STR("");
+
+    if (sw_str_drop_front(&packet->text, "\t"))
+        sw_str_split(&packet->text, '\t', &code);
+    return code;
+}
 
 /* A file to be read, and the receiver of the resulting packets. Everything is borrowed. */
 struct sw_reading {

@@ -1,72 +1,89 @@
-/* table.h - converts a department's table, row by row, into CloudEvents. Reads XLSX, and CSV or TSV
- * in UTF-8, GB18030 or UTF-16.
+/* table.h - converts a spreadsheet file, row by row, into CloudEvents or refusals.
  *
- * Layer: import. Pure: the caller reads the file and sends the events. */
+ * Each visible sheet is recognised by its column titles, either through a layout (layout.h) or as a
+ * register table whose titles are field names, such as households.csv.
+ *
+ *     sw_table_choose(&t, &request, bytes, err);
+ *     while ((row = sw_table_next(t, &line, &text)) != SW_ROW_END)
+ *         send or refuse;
+ *     rc = sw_table_status(t, err);
+ *     sw_table_close(t);
+ *
+ * Layer: import. Pure: the caller reads the file and sends the events. Messages are translated. */
 #ifndef SHOUWANG_IMPORT_TABLE_H
 #define SHOUWANG_IMPORT_TABLE_H
 
-#include <shouwang/base/csv.h>
 #include <shouwang/base/err.h>
 #include <shouwang/base/json.h>
 #include <shouwang/import/layout.h>
 
+/* A `line` identifies a row of a file: the row's number in the low 24 bits, and above them the
+ * index of its sheet among those that are read. */
+#define SW_LINE_BITS        24
+#define SW_LINE_ROW(line)   ((line) & ((UINT32_C(1) << SW_LINE_BITS) - 1))
+#define SW_LINE_SHEET(line) ((line) >> SW_LINE_BITS)
+
+/* The kinds of register table with field names as titles (areas.csv, households.csv and so on) are
+ * numbered in the order in which they must be imported, because later ones refer to earlier ones.
+ * SW_REGISTER_EVENTS is the last kind, events.csv, which holds events of any type. */
+enum { SW_REGISTER_EVENTS = 7, SW_REGISTER_KINDS };
+
+/* Returns the kind of register table that a file name (without its folder) stands for, or
+ * SW_REGISTER_KINDS if it is none of them. */
+int sw_register_kind(const char *name);
+
+/* Says how a file is to be read. Everything it points to must outlive the table. */
+struct sw_table_request {
+    /* If it is NULL, only register tables are read, and all their cells are sent as text. */
+    const struct sw_schema *schema;
+    const struct sw_layouts *layouts; /* may be NULL */
+    /* The file's name without its folder, or NULL. It only decides between layouts that all fit. */
+    const char *name;
+    const char *feed; /* if not NULL, only the layouts of this name or feed are tried */
+    /* When the table was drawn up, or 0. It overrides the layout's `stated:` column. */
+    sw_time as_of;
+    sw_time now;   /* the time of rows that have none, unless `as_of` is set */
+    bool backfill; /* a register row's time is also given as the time at which it was recorded */
+};
+
 struct sw_table;
 
-/* Returns NULL if the bytes may be a text file or an XLSX workbook. Otherwise returns a static
- * message that names the file type and gives advice; translate it with _(). */
-const char *sw_table_unsupported_type(struct sw_str bytes);
-
-/* Appends the text of a table to `out` in UTF-8, without using a layout. A workbook must have
- * exactly one sheet with content, which is converted to CSV. Returns the name of the original
- * encoding or "XLSX", or NULL with *err. */
-const char *sw_table_text(struct sw_str bytes, struct sw_buf *out, struct sw_err *err) SW_MUST_USE;
-
-/* Checks for a column in which a spreadsheet has rounded all long numbers to 15 digits. `rest` is
- * positioned after the header `head`, and is not advanced. Returns SW_EINVALID with the column's
- * title in *err if there is one. */
-enum sw_code sw_table_check_rounding(const struct sw_csv *rest, const struct sw_csv_row *head,
-                                     struct sw_err *err) SW_MUST_USE;
-
-/* Opens a table: detects its encoding, separator, header and units. `layout` must outlive the
- * table, but `bytes` may be freed after the call.
+/* Opens a file and recognises its sheets. `bytes` must outlive the table.
  *
- * On failure sets *out to NULL and puts advice in *err. Returns SW_EINVALID if the bytes are not a
- * table (Word, ZIP, PDF …), lack the layout's columns, have conflicting units or have rounded key
- * numbers. Other codes come from sw_workbook_open() or mean that the text could not be decoded. */
-enum sw_code sw_table_open(struct sw_table **out, const struct sw_layout *layout,
-                           struct sw_str bytes, struct sw_err *err) SW_MUST_USE;
-/* Opens a table with the one layout whose header it has. The candidates are the layouts whose name
- * or feed is `feed` or, if that is NULL, those whose `files:` match the file name `name`. Returns
- * SW_EINVALID with advice in *err, and sets *out to NULL, if no layout or more than one fits. */
-enum sw_code sw_table_choose(struct sw_table **out, const struct sw_layouts *layouts,
-                             const char *name, const char *feed, struct sw_str bytes,
-                             struct sw_err *err) SW_MUST_USE;
+ * On failure sets *out to NULL and puts advice in *err. Returns SW_ENOTFOUND if no layout fits, and
+ * then names the nearest one and the missing columns. Returns SW_EINVALID if two layouts fit
+ * equally well, or a sheet has conflicting units or rounded key numbers. Other codes are those of
+ * grid.h. */
+enum sw_code sw_table_choose(struct sw_table **out, const struct sw_table_request *request,
+                             struct sw_str bytes, struct sw_err *err) SW_MUST_USE;
 /* Frees a table. Accepts NULL. */
 void sw_table_close(struct sw_table *t);
-/* Sets the time at which the table was drawn up, overriding the table's own column. Affects only
- * event types whose newer rows supersede older ones (`replaces:` in the schema). Call it before the
- * first row. */
-void sw_table_set_as_of(struct sw_table *t, sw_time as_of);
 
 enum sw_row { SW_ROW_END, SW_ROW_EVENT, SW_ROW_REFUSED };
 
-/* Reads the next data row and stores its line number in *line. Replaces `text` with the row's event
- * (SW_ROW_EVENT) or with all reasons for refusing the row (SW_ROW_REFUSED). Returns SW_ROW_END
- * after the last row. Blank rows, footers and repeated headers are skipped. */
+/* Replaces `text` with the next event (SW_ROW_EVENT) or with all reasons for refusing a row
+ * (SW_ROW_REFUSED), and stores the row's line in *line. The results of one row are consecutive, and
+ * a refusal is the last of them. An event that counts for no row has the line 0. Returns SW_ROW_END
+ * after the last row, or if the file turns out to be damaged. */
 enum sw_row sw_table_next(struct sw_table *t, uint32_t *line, struct sw_buf *text);
+/* Returns SW_OK, or the error that made sw_table_next() stop before the end of the file. */
+enum sw_code sw_table_status(const struct sw_table *t, struct sw_err *err) SW_MUST_USE;
 
-/* The detected properties of a table, and counters that sw_table_next() updates. */
+/* The properties of all sheets that have the same layout. sw_table_next() updates the counters. */
 struct sw_table_facts {
-    const struct sw_layout *layout;
-    const char *encoding;
-    struct sw_str sheet; /* name of the workbook's sheet; empty for a text file */
-    char separator;
-    uint32_t header_line; /* line number of the last line of the header */
-    uint64_t rows;        /* data rows read so far */
-    uint64_t skipped;     /* footers and repeated headers skipped so far */
-    bool is_other_unit;   /* the table declares a different unit of money than the layout */
-    /* True if the imported table is a file of previously refused rows, as written by
-     * sw_table_rejected() for a clerk to correct. */
+    const struct sw_table_facts *next; /* the sheets with the next layout, or NULL */
+    const struct sw_layout *layout;    /* NULL for a register table with field names as titles */
+    int kind;                          /* the kind of that register table, if `layout` is NULL */
+    bool is_register;                  /* the rows change the register */
+    bool is_whole;                     /* the rows are all households of their villages */
+    const char *encoding;              /* as `format` in grid.h */
+    struct sw_str sheet;               /* name of the first of the sheets; empty for a text file */
+    uint32_t header_line;              /* number of the last row of that sheet's header */
+    uint64_t rows;                     /* data rows read so far */
+    uint64_t skipped; /* other rows so far: footers, repeated headers, rows that the layout skips */
+    uint64_t hidden;  /* data rows that are hidden in the sheet; they are imported too */
+    bool is_other_unit; /* a sheet declares a different unit of money than the layout */
+    /* The table consists of rows that were refused before, as written by sw_refused_table(). */
     bool is_rest;
     /* These four members apply to event types whose newer rows supersede older ones (`replaces:` in
      * the schema). `repeats` counts duplicate rows. `stated` and `time` are the first row's
@@ -75,21 +92,35 @@ struct sw_table_facts {
     uint64_t repeats;
     sw_time stated, time;
     bool one_list;
-    /* titles of the columns that the layout neither reads nor lists under `ignore:` */
+    /* titles of the first sheet's columns that the layout neither reads nor lists under `ignore:`
+     */
     struct sw_str unused;
 };
-/* Returns the table's properties and counters, which are valid until the table is closed. */
+/* Returns the facts of the file's first layout, which are valid until the table is closed. */
 const struct sw_table_facts *sw_table_facts(const struct sw_table *t);
+/* Returns the number of sheets that are read. */
+size_t sw_table_sheets(const struct sw_table *t);
+/* Returns the name of one of those sheets, by its SW_LINE_SHEET(). */
+struct sw_str sw_table_sheet_name(const struct sw_table *t, size_t index);
+
+/* Appends lines for a report: how each sheet was recognised or why it was not read, the columns
+ * that are not read, and the hidden and skipped rows so far. */
+void sw_table_describe(const struct sw_table *t, struct sw_buf *out);
 
 /* A row that was refused by sw_table_next() or by the daemon. */
 struct sw_refused_row {
     uint32_t line;
     struct sw_str why;
+    /* the daemon's code for the refusal, from sw_refusal_name(); empty if sw_table_next() refused
+     */
+    struct sw_str code;
 };
 
-/* Appends the refused rows to `out` as a CSV table that a clerk can correct and import again. Two
- * extra columns hold the original line number and the reason. Sorts `rows` by line. */
-void sw_table_rejected(const struct sw_table *t, struct sw_refused_row *rows, size_t n,
-                       struct sw_buf *out);
+/* Reads the refused rows again and appends one line for each to `out`: its record, as described in
+ * refused.h. Rewrites each `why` with the table's own titles in place of field names; the new text
+ * lives as long as the table. Sorts `rows` by line. sw_table_next() must not be called afterwards.
+ */
+void sw_table_records(struct sw_table *t, struct sw_refused_row *rows, size_t n,
+                      struct sw_buf *out);
 
 #endif

@@ -70,6 +70,10 @@ struct sw_offer {
     /* the input is a past event loaded during backfill, so it is applied at its own time instead of
      * the current time */
     bool backfill;
+    /* The event was made from a row of a table, and may have names for references (references.h).
+     * If it is refused, it is not stored as rejected: the caller passes the row to
+     * sw_service_note_row(). */
+    bool is_row;
     /* more inputs follow, so in synchronous mode (no event loop) do not commit yet */
     bool more;
     /* The body was pseudonymised before, so its pseudonyms stay; a retried input need not say so.
@@ -153,6 +157,10 @@ bool sw_service_refuse(struct sw_service *p, const struct sw_offer *offer, enum 
  * `offer->body` names the person who decided this and the reason. Returns false if the service is
  * too busy, as sw_service_push() does. */
 bool sw_service_drop(struct sw_service *p, const struct sw_offer *offer);
+/* Updates the list of rejected inputs from a notice about a row of a table (model/imported.h),
+ * which is o->body: adds a refused row unless it is listed already, or closes the entry of a
+ * resubmitted row. Returns false, like sw_service_push(), if there is no capacity. */
+bool sw_service_note_row(struct sw_service *p, const struct sw_offer *o);
 /* Adds a change of a message's state in the outbox to the batch that is committed next.
  * hooks.changed() is called after the commit unless `token` is 0. If `status` is not empty, it is
  * applied as the body of an SW_IN_DELIVERY_REPORT input in the same commit. */

@@ -63,6 +63,10 @@ struct sw_rejected_row {
      * updates `ended` and `note` of that row, and also `reason` and `text` unless they are
      * empty. */
     int64_t id;
+    /* Identifies a refused row of a table; otherwise 0. In a commit with `id` 0, the open entry
+     * with this key is closed if `ended` is set, and otherwise gets the new reason instead of a
+     * second entry. */
+    int64_t row_key;
     /* time at which the rejected input was retried successfully or dropped; 0 if neither */
     sw_time ended;
     /* if an operator dropped the rejected input, that person and the reason; otherwise empty */

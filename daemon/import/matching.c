@@ -1,0 +1,288 @@
+/* matching.c - samples an unknown table, and writes the layout for a clerk's choice of columns. */
+#include "layout_internal.h"
+#include "table_internal.h"
+#include <shouwang/base/i18n.h>
+#include <shouwang/base/utf8.h>
+#include <shouwang/import/matching.h>
+#include <stdlib.h>
+
+enum { SAMPLE_SHEETS = 4, SAMPLE_ROWS = 5, SAMPLE_COLUMNS = 200, SAMPLE_CELL_BYTES = 90 };
+
+/* ---- the sample --------------------------------------------------------------------------- */
+
+static size_t count_filled(const struct table_row *row)
+{
+    size_t n = 0;
+
+    for (size_t i = 0; i < row->n; i++)
+        n += row->field[i].n > 0;
+    return n;
+}
+
+/* Returns the index of the likely header: the first row that is nearly as full as the fullest. */
+static size_t guess_header(const struct table_sheet *t)
+{
+    size_t most = 0;
+    size_t i = 0;
+
+    for (size_t k = 0; k < t->n_top; k++)
+        most = count_filled(&t->top[k]) > most ? count_filled(&t->top[k]) : most;
+    while (4 * count_filled(&t->top[i]) < 3 * most)
+        i++;
+    return i;
+}
+
+static void put_row(struct sw_jw *w, const struct table_row *row, size_t width, size_t bytes)
+{
+    sw_jw_array(w);
+    for (size_t i = 0; i < width && i < SAMPLE_COLUMNS; i++)
+        sw_jw_str(w, sw_utf8_cut(table_at(row, i), bytes));
+    sw_jw_end(w);
+}
+
+static void put_sheet(struct sw_jw *w, const struct table_sheet *t)
+{
+    size_t head = guess_header(t);
+
+    sw_jw_object(w);
+    sw_jw_member(w, "sheet", t->name);
+    sw_jw_member_int(w, "line", t->top[head].line);
+    sw_jw_key(w, "titles");
+    put_row(w, &t->top[head], t->top[head].n, 3 * SAMPLE_CELL_BYTES);
+    sw_jw_list(w, "rows");
+    for (size_t i = head + 1; i < t->n_top && i <= head + SAMPLE_ROWS; i++)
+        put_row(w, &t->top[i], t->top[head].n, SAMPLE_CELL_BYTES);
+    sw_jw_end(w);
+    sw_jw_end(w);
+}
+
+void sw_table_sample(struct sw_str bytes, struct sw_jw *w)
+{
+    struct sw_table file = {.grid = NULL};
+    struct sw_err err;
+    size_t n =
+        sw_grid_open(&file.grid, bytes, &err) == SW_OK ? sw_grid_facts(file.grid)->n_sheets : 0;
+
+    sw_jw_array(w);
+    for (size_t i = 0, shown = 0; i < n && shown < SAMPLE_SHEETS; i++) {
+        const struct sw_grid_sheet *sheet = &sw_grid_facts(file.grid)->sheets[i];
+        struct table_sheet t = {.file = &file, .index = i, .name = sheet->name};
+
+        if (!sheet->is_hidden && table_read_top(&t, &err) == SW_OK && t.n_top > 0) {
+            put_sheet(w, &t);
+            shown++;
+        }
+        sw_arena_free(&t.head_arena);
+    }
+    sw_jw_end(w);
+    sw_grid_close(file.grid);
+}
+
+/* ---- targets ------------------------------------------------------------------------------ */
+
+static void begin_target(struct sw_jw *w, struct sw_str target, struct sw_str label,
+                         const char *type, bool is_required)
+{
+    sw_jw_object(w);
+    sw_jw_member(w, "target", target);
+    sw_jw_member(w, "label", label);
+    sw_jw_member(w, "type", sw_str(type));
+    sw_jw_member_bool(w, "required", is_required);
+}
+
+static void put_target(struct sw_jw *w, const char *target, const char *label, bool is_required)
+{
+    begin_target(w, sw_str(target), sw_str(label), strcmp(target, "time") == 0 ? "date" : "string",
+                 is_required);
+    sw_jw_flag(w, "is_subject", sw_str_starts(sw_str(target), SW_STR("subject.")));
+    sw_jw_end(w);
+}
+
+/* Returns a field's label. The fields that the register has built in have none of their own. */
+static struct sw_str label_of(const struct sw_field *f)
+{
+    return sw_str_is(f->name, "idno")                        ? SW_STR("身份证号")
+           : f->label.n > 0 && !sw_str_eq(f->label, f->name) ? f->label
+           : sw_str_is(f->name, "name")                      ? SW_STR("姓名")
+           : sw_str_is(f->name, "kind")                      ? SW_STR("种类")
+                                                             : f->name;
+}
+
+static void put_fields(struct sw_jw *w, const char *section, const struct sw_field *f, uint32_t n,
+                       bool may_be_required)
+{
+    static const char *const types[] = {
+        [SW_FMONEY] = "money",   [SW_FINT] = "int",   [SW_FNUMBER] = "number",
+        [SW_FBOOL] = "bool",     [SW_FDATE] = "date", [SW_FSTRING] = "string",
+        [SW_FPERSON] = "person", [SW_FAREA] = "area", [SW_FENUM] = "enum"};
+    /* The fields that the subject or the place fills, and those that merge or split households. */
+    static const char implied[] = " person household area into from ";
+    struct sw_arena arena = {0};
+
+    for (; n > 0; n--, f++) {
+        if (strstr(implied, sw_arena_printf(&arena, " %.*s ", SW_STR_ARG(f->name)).p) != NULL)
+            continue;
+        begin_target(w, sw_arena_printf(&arena, "%s.%.*s", section, SW_STR_ARG(f->name)),
+                     label_of(f), types[f->type], may_be_required && !f->optional);
+        if (f->type == SW_FENUM) {
+            sw_jw_map(w, "values");
+            for (size_t i = 0; i < f->of->n; i++) {
+                sw_jw_key_str(w, f->of->items[i].name);
+                sw_jw_str(w, f->of->items[i].label);
+            }
+            sw_jw_end(w);
+        }
+        sw_jw_end(w);
+    }
+    sw_arena_free(&arena);
+}
+
+static void put_resident_targets(struct sw_jw *w, const struct sw_schema *s)
+{
+    put_target(w, "subject.household", "户编号", true);
+    put_target(w, "place.county", "县", false);
+    put_target(w, "place.township", "乡镇", false);
+    put_target(w, "place.village", "村", true);
+    put_target(w, "member", "人员编号", false);
+    put_fields(w, "fields", s->household_fields, s->n_household_fields, false);
+    put_fields(w, "members", s->person_fields, s->n_person_fields, false);
+}
+
+static void put_event_targets(struct sw_jw *w, const struct sw_stream *st)
+{
+    bool is_list = st->replaces != SW_REPLACES_NONE;
+
+    if (st->scope == SW_AREA) {
+        put_target(w, "subject.area", "村名或地区编码", true);
+    } else {
+        put_target(w, "subject.idno", "身份证号", false);
+        put_target(w, "subject.person", "人员编号", false);
+    }
+    if (st->scope == SW_HOUSEHOLD && sw_stream_field(st, SW_STR("person"), NULL) == NULL)
+        put_target(w, "subject.household", "户编号", false);
+    put_target(w, "time", "发生日期", true);
+    put_target(w, "key", "单号（哪几列相同就是同一条）", is_list);
+    put_target(w, is_list ? "stated" : "takes_back", is_list ? "报送日期" : "被冲销的原单号",
+               false);
+    put_fields(w, "fields", st->fields, st->n_fields, true);
+}
+
+bool sw_layout_targets(const struct sw_schema *schema, struct sw_str event, struct sw_jw *w)
+{
+    const struct sw_stream *st = sw_schema_stream(schema, event);
+    bool is_residents = sw_str_is(event, LAYOUT_RESIDENTS);
+
+    if (!is_residents && (st == NULL || st->of_engine || st->facts))
+        return false;
+    sw_jw_array(w);
+    if (is_residents)
+        put_resident_targets(w, schema);
+    else
+        put_event_targets(w, st);
+    sw_jw_end(w);
+    return true;
+}
+
+/* ---- writing a layout --------------------------------------------------------------------- */
+
+/* Appends a value. JSON is valid YAML, and its quoting keeps any title from being read as syntax.
+ */
+static void put_value(struct sw_buf *out, const struct sw_json *v)
+{
+    sw_jw_value(&(struct sw_jw){.out = out}, v);
+}
+
+static void put_text(struct sw_buf *out, struct sw_str text)
+{
+    sw_jw_str(&(struct sw_jw){.out = out}, text);
+}
+
+/* Appends the map `section`, with all columns whose target is section.NAME. */
+static void put_section(struct sw_buf *out, const struct sw_json *columns, const char *section,
+                        bool has_fields)
+{
+    bool is_open = false;
+
+    for (const struct sw_json *m = columns->first; m != NULL; m = m->next) {
+        bool is_title = has_fields && m->kind == SW_JSTRING;
+        struct sw_str name = m->key;
+
+        if (!sw_str_drop_front(&name, section) || !sw_str_drop_front(&name, "."))
+            continue;
+        sw_buf_printf(out, "%s%s  %.*s: %s", is_open ? "" : section, is_open ? "" : ":\n",
+                      SW_STR_ARG(name), is_title ? "{header: " : "");
+        put_value(out, m);
+        sw_buf_cstr(out, is_title ? "}\n" : "\n");
+        is_open = true;
+    }
+}
+
+static void put_layout(struct sw_buf *out, const struct sw_schema *schema,
+                       const struct sw_json *matching, const struct sw_json *columns)
+{
+    const struct sw_json *relation = sw_json_get(columns, "members.relation");
+    struct sw_str event = sw_json_text(matching, "event");
+    const struct sw_stream *st = sw_schema_stream(schema, event);
+
+    sw_buf_cstr(out, "# 由对应表头生成，写法见 README.md。\nfeed: ");
+    put_text(out, st != NULL && !st->facts ? st->feed : SW_STR("农业农村局"));
+    sw_buf_cstr(out, "\nevent: ");
+    put_text(out, event);
+    sw_buf_char(out, '\n');
+    put_section(out, columns, "subject", false);
+    put_section(out, columns, "place", false);
+    for (const struct sw_json *m = columns->first; m != NULL; m = m->next) {
+        bool is_one_key = sw_str_is(m->key, "key") && m->kind == SW_JSTRING;
+
+        if (sw_str_has(m->key, "."))
+            continue;
+        sw_buf_printf(out, "%.*s: %s", SW_STR_ARG(m->key), is_one_key ? "[" : "");
+        put_value(out, m);
+        sw_buf_cstr(out, is_one_key ? "]\n" : "\n");
+    }
+    if (relation != NULL && relation->kind == SW_JSTRING && sw_json_get(columns, "head") == NULL) {
+        sw_buf_cstr(out, "head: [{header: ");
+        put_value(out, relation);
+        sw_buf_cstr(out, ", is: [户主, 本人]}]\n");
+    }
+    put_section(out, columns, "fields", true);
+    put_section(out, columns, "members", true);
+}
+
+/* Checks that a key under `columns` has the form of a target, so that it can be written unquoted.
+ */
+static bool is_target(struct sw_str key)
+{
+    struct sw_str section;
+
+    if (!sw_is_name(key, true) || !sw_str_has(key, "."))
+        return sw_is_name(key, false);
+    sw_str_split(&key, '.', &section);
+    return sw_str_is(section, "subject") || sw_str_is(section, "place") ||
+           sw_str_is(section, "fields") || sw_str_is(section, "members");
+}
+
+enum sw_code sw_layout_write(const struct sw_schema *schema, struct sw_str name,
+                             const struct sw_json *matching, struct sw_buf *out, struct sw_err *err)
+{
+    const struct sw_json *columns = sw_json_get(matching, "columns");
+    struct sw_diag diag = {0};
+    struct sw_buf text = {0};
+    enum sw_code rc = SW_OK;
+
+    if (columns == NULL || columns->kind != SW_JOBJECT)
+        return sw_fail(err, SW_EINVALID, _("the matching needs an object \"columns\""));
+    for (const struct sw_json *m = columns->first; m != NULL; m = m->next) {
+        if (!is_target(m->key))
+            return sw_fail(err, SW_EINVALID, _("no column can fill %.*s"), SW_STR_ARG(m->key));
+    }
+    put_layout(&text, schema, matching, columns);
+    sw_layout_free(sw_layout_parse(name, sw_buf_view(&text), schema, &diag));
+    if (diag.errors + diag.warnings > 0)
+        rc = sw_fail(err, SW_EINVALID, "%s", diag.first->message.p);
+    else
+        sw_buf_str(out, sw_buf_view(&text));
+    sw_diag_free(&diag);
+    sw_buf_free(&text);
+    return rc;
+}

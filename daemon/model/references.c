@@ -1,0 +1,342 @@
+/* references.c - finds places, cadres, households and persons by the names that offices use. */
+#include <shouwang/base/i18n.h>
+#include <shouwang/model/imported.h>
+#include <shouwang/model/references.h>
+#include <stdio.h>
+
+/* ---- places ------------------------------------------------------------------------------- */
+
+/* The endings of a village's name that different offices use for the same village, longest first.
+ */
+static const char *const endings[] = {"村村民委员会", "村民委员会", "村村委会", "村委会", "村"};
+
+/* The ids in the registry's texts of all spellings of a name; SW_NONE for those that do not occur.
+ */
+struct spellings {
+    uint32_t text[SW_COUNTOF(endings) + 1];
+};
+
+static struct spellings spellings_of(const struct sw_registry *r, struct sw_str name)
+{
+    struct spellings s = {{sw_intern_find(&r->texts, name)}};
+    bool is_village = false;
+    char text[200];
+
+    for (size_t i = 0; i < SW_COUNTOF(endings) && !is_village; i++)
+        is_village = sw_str_drop_end(&name, endings[i]);
+    for (size_t i = 0; i < SW_COUNTOF(endings); i++) {
+        snprintf(text, sizeof(text), "%.*s%s", SW_STR_ARG(name), endings[i]);
+        s.text[i + 1] = is_village ? sw_intern_find(&r->texts, sw_str(text)) : SW_NONE;
+    }
+    return s;
+}
+
+static bool is_spelt(const struct spellings *s, uint32_t text)
+{
+    bool found = false;
+
+    for (size_t i = 0; i < SW_COUNTOF(s->text); i++)
+        found |= s->text[i] == text;
+    return found && text != SW_NONE;
+}
+
+/* Removes the last name from a path and returns it. */
+static struct sw_str take_last(struct sw_str *path)
+{
+    const char *slash = path->n == 0 ? NULL : memrchr(path->p, '/', path->n);
+    size_t at = slash == NULL ? 0 : (size_t)(slash - path->p) + 1;
+    struct sw_str last = sw_str_sub(*path, at, path->n);
+
+    path->n = at == 0 ? 0 : at - 1;
+    return last;
+}
+
+/* Checks whether each name of a path is that of an area around `area`, in order. */
+static bool lies_in(const struct sw_registry *r, uint32_t area, struct sw_str path)
+{
+    while (path.n > 0 && !sw_str_is(path, "*")) {
+        struct sw_str name = take_last(&path);
+
+        do
+            area = r->area[area].parent;
+        while (area != SW_NONE && !sw_area_is_called(r, area, name));
+        if (area == SW_NONE)
+            return false;
+    }
+    return true;
+}
+
+/* Returns an area that a path fits, or SW_NONE, and sets *is_ambiguous if there are several. */
+static uint32_t find_place(const struct sw_registry *r, struct sw_str path, bool *is_ambiguous)
+{
+    bool is_county = sw_str_is(path, "*");
+    const struct spellings name = spellings_of(r, take_last(&path));
+    uint32_t found = SW_NONE;
+
+    *is_ambiguous = false;
+    for (uint32_t a = 0; a < r->area_code.count; a++) {
+        uint32_t area = r->area[a].is;
+
+        if (is_county ? r->area[area].parent != SW_NONE
+                      : !is_spelt(&name, r->area[a].name) || !lies_in(r, area, path))
+            continue;
+        /* A village that was merged into one of the same name is meant as the whole. */
+        if (found != SW_NONE && sw_area_within(r, area, found))
+            continue;
+        *is_ambiguous |= found != SW_NONE && !sw_area_within(r, found, area);
+        found = area;
+    }
+    return found;
+}
+
+uint32_t sw_registry_place(const struct sw_registry *r, struct sw_str path)
+{
+    bool is_ambiguous;
+    uint32_t area = find_place(r, path, &is_ambiguous);
+
+    return is_ambiguous ? SW_NONE : area;
+}
+
+/* ---- rewriting an event ------------------------------------------------------------------- */
+
+struct rewrite {
+    const struct sw_registry *r;
+    struct sw_arena *arena;
+    const struct sw_schema *schema;
+    const struct sw_envelope *in;
+    struct sw_json *data; /* the event's data, which may be changed */
+    struct sw_str id;     /* the id in the event's subject */
+    struct sw_err *err;
+};
+
+static void set(struct rewrite *w, const char *key, struct sw_str text)
+{
+    struct sw_json *m = sw_json_get(w->data, key);
+
+    if (m == NULL) {
+        m = SW_ARENA_NEW(w->arena, struct sw_json);
+        *m = (struct sw_json){.key = sw_str(key), .next = w->data->first};
+        w->data->first = m;
+        w->data->count++;
+    }
+    m->kind = SW_JSTRING;
+    m->text = sw_arena_str(w->arena, text);
+}
+
+static bool fail_place(struct rewrite *w, struct sw_str path, bool is_ambiguous)
+{
+    sw_str_drop_front(&path, "*/");
+    if (sw_str_is(path, "*"))
+        sw_fail(w->err, SW_ENOTFOUND,
+                _("the table does not name the county, and the register has "
+                  "none or several"));
+    else if (is_ambiguous)
+        sw_fail(w->err, SW_ENOTFOUND, _("several places are called %.*s; name the township too"),
+                SW_STR_ARG(path));
+    else
+        sw_fail(w->err, SW_ENOTFOUND, _("no place in the register is called %.*s"),
+                SW_STR_ARG(path));
+    return false;
+}
+
+/* Stores the code of a place in *code, which is provisional if the place is new and `may_be_new`.
+ */
+static bool code_of(struct rewrite *w, struct sw_str path, bool may_be_new, struct sw_str *code)
+{
+    bool is_ambiguous;
+    uint32_t area = find_place(w->r, path, &is_ambiguous);
+    uint64_t hash = sw_siphash((struct sw_hash_key){1, 2}, path.p, path.n);
+
+    if (is_ambiguous || (area == SW_NONE && (!may_be_new || sw_str_is(path, "*"))))
+        return fail_place(w, path, is_ambiguous);
+    /* The last digit is never 0, because zeros at the end of a code mean a higher level. */
+    *code = area != SW_NONE
+                ? sw_area_code(w->r, area)
+                : sw_arena_printf(w->arena, "99%09u%u", (unsigned int)(hash % 1000000000),
+                                  (unsigned int)(hash >> 32) % 9 + 1);
+    return true;
+}
+
+static bool resolve_area(struct rewrite *w)
+{
+    struct sw_str parent = w->id;
+    uint32_t area = sw_registry_place(w->r, w->id);
+
+    take_last(&parent);
+    if (area != SW_NONE) {
+        set(w, "name", sw_area_name(w->r, area));
+        if (w->r->area[area].parent != SW_NONE)
+            set(w, "parent", sw_area_code(w->r, w->r->area[area].parent));
+    } else if (parent.n > 0) {
+        if (!code_of(w, parent, true, &parent))
+            return false;
+        set(w, "parent", parent);
+    }
+    return code_of(w, w->id, true, &w->id);
+}
+
+static bool resolve_household(struct rewrite *w)
+{
+    struct sw_str area = sw_json_text(w->data, "area");
+
+    if (area.n == 0 || !sw_str_has(area, "/"))
+        return true;
+    if (!code_of(w, area, true, &area))
+        return false;
+    set(w, "area", area);
+    return true;
+}
+
+static bool resolve_person(struct rewrite *w)
+{
+    uint32_t n;
+    uint32_t person = sw_registry_idno(w->r, sw_json_text(w->data, "idno"), &n);
+
+    if (person != SW_NONE && sw_registry_person(w->r, w->id) == SW_NONE)
+        w->id = sw_intern_text(&w->r->person_id, person);
+    return true;
+}
+
+/* Returns the id of the cadre with this phone, or the id that a new cadre with it gets. */
+static struct sw_str cadre_of(struct rewrite *w, struct sw_str phone)
+{
+    uint32_t cadre = sw_registry_phone(w->r, phone);
+    char id[SW_MATCH_SIZE];
+
+    if (cadre != SW_NONE)
+        return sw_intern_text(&w->r->cadre_id, cadre);
+    sw_match_id_format(sw_siphash(w->r->key, phone.p, phone.n) & SW_KEY_MASK, id);
+    return sw_arena_str(w->arena, sw_str(id));
+}
+
+static bool resolve_cadre(struct rewrite *w)
+{
+    w->id = cadre_of(w, w->id);
+    return true;
+}
+
+/* Resolves the subject of a department's event about an area. */
+static bool resolve_event(struct rewrite *w)
+{
+    return code_of(w, w->id, false, &w->id);
+}
+
+/* Checks whether a household is registered under the name with this pseudonym. */
+static bool has_head(const struct rewrite *w, uint32_t household, struct sw_str name, uint32_t text)
+{
+    const struct sw_stream *facts = &w->schema->streams[SW_FACTS];
+    const struct sw_household *h = &w->r->household[household];
+    struct sw_value value[SW_FIELDS_MAX];
+    sw_day until[SW_FIELDS_MAX];
+    uint32_t person = h->first_person;
+    uint32_t field;
+
+    /* Reading the facts is slow, so first look for a member of that name. */
+    while (person != SW_NONE && w->r->person[person].shown != text)
+        person = w->r->person[person].next_in_household;
+    if ((h->first_person != SW_NONE && person == SW_NONE) ||
+        sw_stream_field(facts, SW_STR("name"), &field) == NULL)
+        return false;
+    sw_history_facts(&h->history, facts, SW_DAY_NEVER - 1, value, until);
+    return value[field].kind != SW_KUNKNOWN && sw_str_eq(sw_value_text(value[field]), name);
+}
+
+/* Stores in *id the number of the only household in the area `code` with the event's head. */
+static bool find_head(struct rewrite *w, struct sw_str code, struct sw_str *id)
+{
+    const struct sw_registry *r = w->r;
+    uint32_t area = sw_registry_area(r, code);
+    uint32_t text = sw_intern_find(&r->texts, w->in->who.name);
+    uint32_t n = 0;
+
+    for (uint32_t h = sw_area_next(r, area, SW_NONE); h != SW_NONE; h = sw_area_next(r, area, h)) {
+        if (has_head(w, h, w->in->who.name, text)) {
+            *id = sw_intern_text(&r->household_id, h);
+            n++;
+        }
+    }
+    if (n != 1)
+        sw_fail(
+            w->err, SW_ENOTFOUND,
+            n == 0
+                ? _("no household in %.*s has the head %.*s")
+                : _("several households in %.*s have the head %.*s; give the household's number"),
+            SW_STR_ARG(sw_area_name(r, area)), SW_STR_ARG(w->in->who.name));
+    return n == 1;
+}
+
+/* Resolves a team or an assignment. */
+static bool resolve_post(struct rewrite *w)
+{
+    static const char *const cadres[] = {"cadre", "leader"};
+    struct sw_str subject = sw_json_text(w->data, "household");
+
+    if (subject.n == 0 && !code_of(w, w->in->who.area, false, &subject))
+        return false;
+    if (w->in->who.name.n > 0 && sw_json_get(w->data, "household") == NULL) {
+        if (!find_head(w, subject, &subject))
+            return false;
+        set(w, "household", subject);
+    }
+    if (sw_str_drop_front(&w->id, "@"))
+        w->id = sw_arena_printf(w->arena, "%.*s%.*s", SW_STR_ARG(subject), SW_STR_ARG(w->id));
+    if (sw_json_get(w->data, "team") != NULL) {
+        set(w, "team", w->id);
+        set(w, "area", subject);
+    }
+    for (size_t i = 0; i < SW_COUNTOF(cadres); i++) {
+        if (sw_json_get(w->data, cadres[i]) != NULL)
+            set(w, cadres[i], cadre_of(w, sw_json_text(w->data, cadres[i])));
+    }
+    return true;
+}
+
+/* Returns the text of the event with the id that was found, and without the names. */
+static struct sw_str rewritten(const struct rewrite *w, struct sw_str kind)
+{
+    struct sw_buf text = {0};
+    struct sw_jw out = {.out = &text};
+
+    sw_jw_object(&out);
+    for (const struct sw_json *m = w->in->whole->first; m != NULL; m = m->next) {
+        if (sw_str_is(m->key, SW_BY_NAMES) || sw_str_starts(m->key, SW_STR("person")))
+            continue;
+        sw_jw_key_str(&out, m->key);
+        if (sw_str_is(m->key, "subject"))
+            sw_jw_str(&out,
+                      sw_arena_printf(w->arena, "%.*s/%.*s", SW_STR_ARG(kind), SW_STR_ARG(w->id)));
+        else
+            sw_jw_value(&out, m);
+    }
+    sw_jw_end(&out);
+    return sw_buf_move(&text, w->arena);
+}
+
+enum sw_refusal sw_registry_resolve(const struct sw_registry *r, struct sw_arena *arena,
+                                    const struct sw_schema *schema, struct sw_str *event,
+                                    struct sw_err *err)
+{
+    static bool (*const resolve[SW_ENTITIES])(struct rewrite *) = {
+        [SW_EAREA] = resolve_area,     [SW_EHOUSEHOLD] = resolve_household,
+        [SW_EPERSON] = resolve_person, [SW_ECADRE] = resolve_cadre,
+        [SW_ETEAM] = resolve_post,     [SW_EASSIGNMENT] = resolve_post};
+    struct sw_envelope in;
+    struct rewrite w = {.r = r, .arena = arena, .schema = schema, .in = &in, .err = err};
+    struct sw_str kind;
+
+    /* An event that cannot be read is left to the engine, which reports why. */
+    if (!sw_str_has(*event, "\"" SW_BY_NAMES "\":true") ||
+        sw_envelope_read(arena, *event, &in, err) != SW_ACCEPTED)
+        return SW_ACCEPTED;
+    w.data = in.data != NULL ? sw_json_get(in.whole, "data") : SW_ARENA_NEW(arena, struct sw_json);
+    w.id = in.subject;
+    sw_str_split(&w.id, '/', &kind);
+    for (size_t e = 0; e < SW_ENTITIES && w.id.n > 0; e++) {
+        if (resolve[e] == NULL || !sw_str_is(kind, sw_entity_name((enum sw_entity)e)))
+            continue;
+        if (!(sw_str_starts(in.type, SW_STR("registry.")) ? resolve[e] : resolve_event)(&w))
+            return SW_REFUSED_UNKNOWN_SUBJECT;
+        *event = rewritten(&w, kind);
+    }
+    return SW_ACCEPTED;
+}

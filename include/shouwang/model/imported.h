@@ -1,0 +1,25 @@
+/* imported.h - the markers that the importer of tables puts into its output for the daemon.
+ * Layer: model. */
+#ifndef SHOUWANG_MODEL_IMPORTED_H
+#define SHOUWANG_MODEL_IMPORTED_H
+
+#include <shouwang/base/str.h>
+
+/* A boolean attribute of an event: its references are names (references.h). */
+#define SW_BY_NAMES "bynames"
+/* A boolean attribute of a reversal: the event that it reverses should have arrived before. If it
+ * has not, the reversal is stored all the same, and is also listed with the refused rows. */
+#define SW_NEEDS_ORIGINAL "needsoriginal"
+
+/* The first keys of two JSON objects that are no events. One is the record of a refused row
+ * (import/refused.h). The other says that the row with this key has been submitted again. */
+#define SW_ROW_REFUSED_KEY "refusedrow"
+#define SW_ROW_RESUBMITTED "resubmittedrow"
+
+/* Checks whether `text` is a JSON object that begins with `key`, one of the two above. */
+static inline bool sw_is_row_notice(struct sw_str text, const char *key)
+{
+    return sw_str_drop_front(&text, "{\"") && sw_str_starts(text, sw_str(key));
+}
+
+#endif

@@ -1,0 +1,343 @@
+/* Tests the shipped layouts on their samples, and what a layout can do beyond mapping one column to
+ * one field: sums, skipped rows, refunds, households, staff, and the cells of workbooks. */
+#include "../tap.h"
+#include <shouwang/base/file.h>
+#include <shouwang/import/matching.h>
+#include <shouwang/import/refused.h>
+#include <shouwang/import/table.h>
+
+#define A "610999195001010014"
+#define B "610999194803120026"
+
+static struct sw_schema *schema;
+static struct sw_layouts layouts;
+static struct sw_arena arena;
+
+static struct sw_str file(const char *folder, struct sw_str name, const char *extension)
+{
+    struct sw_buf bytes = {0};
+    struct sw_err err;
+
+    if (sw_file_read(
+            sw_arena_printf(&arena, "tests/data/%s/%.*s%s", folder, SW_STR_ARG(name), extension).p,
+            1 << 20, &bytes, &err) != SW_OK)
+        sw_buf_cstr(&bytes, err.text);
+    return sw_buf_move(&bytes, &arena);
+}
+
+/* Appends an event as "TYPE SUBJECT DAY DATA". A reversal shows the line of its bill instead of
+ * data, or "earlier" if the table lacks the bill, or "cancelled" if the bill was skipped. */
+static void put_event(struct sw_str text, uint32_t line, struct sw_str ids[100], struct sw_buf *out)
+{
+    struct sw_json *e = NULL;
+    uint32_t bill = 0;
+
+    if (sw_json_parse(&arena, sw_arena_str(&arena, text), &e, NULL) != SW_OK)
+        return;
+    ids[line % 100] = sw_json_text(e, "id");
+    sw_buf_printf(out, "%.*s %.*s %.10s ", SW_STR_ARG(sw_json_text(e, "type")),
+                  SW_STR_ARG(sw_json_text(e, "subject")),
+                  sw_json_get(e, "time") == NULL ? "" : sw_json_text(e, "time").p);
+    if (sw_json_get(e, "personarea") != NULL)
+        sw_buf_printf(out, "(%.*s%.*s) ", SW_STR_ARG(sw_json_text(e, "personarea")),
+                      SW_STR_ARG(sw_json_text(e, "personname")));
+    while (bill < 100 && !(ids[bill].n > 0 && sw_str_eq(ids[bill], sw_json_text(e, "reverses"))))
+        bill++;
+    if (sw_json_get(e, "data") != NULL)
+        sw_jw_value(&(struct sw_jw){.out = out}, sw_json_get(e, "data"));
+    else if (bill < 100)
+        sw_buf_printf(out, "reverses %u", bill);
+    else
+        sw_buf_cstr(out,
+                    sw_json_is_true(e, "needsoriginal") ? "reverses earlier" : "reverses here");
+}
+
+/* Imports a file under a name that says nothing. Returns its description and one line per result,
+ * or the error. If `rest` is not NULL, stores the table of refused rows there. */
+static struct sw_str import(struct sw_str bytes, struct sw_str *rest)
+{
+    const struct sw_table_request request = {.schema = schema,
+                                             .layouts = &layouts,
+                                             .name = "新建表格",
+                                             .now = INT64_C(1797818400) * SW_SECOND};
+    struct sw_refused_row refused[20];
+    struct sw_str ids[100] = {{0}};
+    struct sw_buf text = {0};
+    struct sw_buf out = {0};
+    struct sw_table *t;
+    struct sw_err err;
+    enum sw_row row;
+    uint32_t line;
+    size_t n = 0;
+
+    if (sw_table_choose(&t, &request, bytes, &err) != SW_OK)
+        return sw_arena_str(&arena, sw_str(err.text));
+    while ((row = sw_table_next(t, &line, &text)) != SW_ROW_END) {
+        sw_buf_printf(&out, "%u ", SW_LINE_SHEET(line) * 1000 + SW_LINE_ROW(line));
+        if (row == SW_ROW_EVENT) {
+            put_event(sw_buf_view(&text), SW_LINE_ROW(line), ids, &out);
+        } else {
+            sw_buf_printf(&out, "refused: %s", text.p);
+            refused[n++] = (struct sw_refused_row){.line = line, .why = SW_STR("x")};
+        }
+        sw_buf_char(&out, '\n');
+    }
+    sw_table_describe(t, &out);
+    if (rest != NULL) {
+        struct sw_buf table = {0};
+
+        sw_buf_clear(&text);
+        sw_table_records(t, refused, n, &text);
+        sw_refused_table(sw_buf_view(&text), &table);
+        *rest = sw_buf_move(&table, &arena);
+    }
+    sw_table_close(t);
+    sw_buf_free(&text);
+    return sw_buf_move(&out, &arena);
+}
+
+static void has(struct sw_str got, const char *part)
+{
+    ok_named(sw_str_has(got, part), part);
+    if (!sw_str_has(got, part))
+        note("%s", got.p);
+}
+
+/* Every shipped layout has a sample NAME.csv, which gives the results in NAME.txt. */
+static void test_samples(void)
+{
+    for (size_t i = 0; i < layouts.n; i++) {
+        struct sw_str name = layouts.layout[i]->name;
+
+        is_str_named(import(file("layouts", name, ".csv"), NULL), file("layouts", name, ".txt").p,
+                     layouts.layout[i]->path.p);
+    }
+}
+
+static void test_workbooks(void)
+{
+    static const char *const cases[][2] = {
+        {"last-cell-empty", "2 medical.bill person-idno/" A
+                            " 2026-12-01 {\"kind\":\"inpatient\",\"self_paid\":20000,"},
+        {"empty-text-cell", "\"self_paid\":50000,"},
+        {"difference-of-amounts", "\"self_paid\":12.31,"},
+        {"escaped-line-break", "\"self_paid\":20000,"},
+        {"zip64", "\"self_paid\":20000,"},
+        {"merged-down",
+         "4 medical.bill person-idno/" A " 2026-12-01 {\"kind\":\"inpatient\",\"self_paid\":9000,"},
+        {"password", "password"},
+        {"amount-read-wrong", "\"self_paid\":300,"},
+        {"amount-read-wrong", "\"self_paid\":25000,"},
+        {"small-file-much-text", "too "},
+        {"national-register", "\"income_12m\":19600,"},
+        {"national-register", "\"idno\":\"610999196001010019\""},
+    };
+
+    for (size_t i = 0; i < SW_COUNTOF(cases); i++)
+        has(import(file("workbooks", sw_str(cases[i][0]), ".xlsx"), NULL), cases[i][1]);
+}
+
+/* Workbooks in the XML format of Excel 2003, which is easy to write by hand. */
+#define BOOK(sheets)                                                                               \
+    SW_STR(                                                                                        \
+        "<?xml version=\"1.0\"?><Workbook xmlns=\"urn:schemas-microsoft-com:office:spreadsheet\" " \
+        "xmlns:ss=\"urn:schemas-microsoft-com:office:spreadsheet\">" sheets "</Workbook>")
+#define SHEET(name, rows)     "<Worksheet ss:Name=\"" name "\"><Table>" rows "</Table></Worksheet>"
+#define CELL(how, type, text) "<Cell " how "><Data ss:Type=\"" type "\">" text "</Data></Cell>"
+#define T(text)               CELL("", "String", text)
+#define N(number)             CELL("", "Number", number)
+#define ROW(cells)            "<Row>" cells "</Row>"
+#define TITLES(amount)        ROW(T("结算单号") T("证件号码") T("医疗类别") T("结算日期") T(amount))
+#define BILL(number)          T(number) T(A) T("住院") T("2026-03-01")
+
+static void test_cells(void)
+{
+    struct sw_str got = import(
+        BOOK(SHEET("一月", TITLES("个人负担(万元)") ROW(BILL("J1") N(
+                               "1.2345675")) "<Row ss:Hidden=\"1\">" BILL("J2") N("0.5") "</Row>")),
+        NULL);
+
+    has(got, "\"self_paid\":12345.68,");
+    has(got, "3 medical.bill");
+    has(got, "1 rows are hidden, the first in line 3");
+    got = import(BOOK(SHEET("一月", TITLES("个人负担") ROW(BILL("J1") CELL(
+                                        "ss:MergeDown=\"1\"", "Number", "700")) ROW(BILL("J2")))),
+                 NULL);
+    has(got, "\"self_paid\":700,\"insured\":true}\n3 medical.bill person-idno/" A
+             " 2026-03-01 {\"kind\":\"inpatient\",\"self_paid\":0,");
+    got = import(
+        BOOK(SHEET("说明", ROW(T("按月分表")))
+                 SHEET("一月", TITLES("个人负担") ROW(BILL("J1") N("1")))
+                     SHEET("二月", TITLES("个人自付") ROW(BILL("J2") N("2")) ROW(BILL("J1") N("3")))
+                         SHEET("救助", ROW(T("身份证号") T("救助金额") T("发放日期"))
+                                           ROW(T(B) N("4") T("2026-03-02")))),
+        NULL);
+    has(got, "1002 medical.bill");
+    has(got, "1003 refused: line 2 (一月) has the same key");
+    has(got, "2002 aid.paid");
+    has(got, "sheet 说明 is not read");
+}
+
+#define BILLS                     "结算单号,证件号码,医疗类别,结算日期,个人负担\n"
+#define PAID(number, who, amount) number "," who ",住院,2026-03-01," amount "\n"
+#define REVERSES(line, who, bill)                                                                  \
+#line " medical.bill person-idno/" who " 2026-03-01 reverses " #bill "\n"
+
+static void test_refunds(void)
+{
+    struct sw_str got =
+        import(SW_STR(BILLS PAID("J1", A, "100") PAID("J2", B, "100") PAID("J3", A, "100")
+                          PAID("T1", A, "-100") PAID("T1", A, "-100") PAID("T2", A, "(100)")
+                              PAID("T3", A, "-100") PAID("J2", B, "-40") PAID("J4", B, "-7")
+                                  PAID("J4", B, "7")),
+               NULL);
+
+    has(got, REVERSES(5, A, 4) REVERSES(6, A, 4) REVERSES(7, A, 2) REVERSES(8, A, earlier));
+    has(got, "9 refused: this refund has the key of a bill, but not the opposite amounts");
+    has(got, REVERSES(10, B, here));
+    got = import(SW_STR("结算ID,证件号码,结算日期,总费用,基金支付总额,医疗类别,是否有效\n"
+                        "S1," A ",2026-03-01,90,#N/A,住院,是\nS2," A ",2026-03-01,90,30,住院,否\n"
+                        "S2," A ",2026-03-01,90,20,住院,是\n"),
+                 NULL);
+    has(got, "2 refused: column 基金支付总额: an amount is expected");
+    has(got, "\n4 medical.bill person-idno/" A
+             " 2026-03-01 {\"kind\":\"inpatient\",\"total\":90,\"self_paid\":70,");
+    ok_named(!sw_str_has(got, "reverses"),
+             "a cancelled row does not retract a valid one with its key");
+}
+
+#define RESIDENTS "县,乡,村,户编号,姓名,证件号码,与户主关系,人均纯收入\n"
+
+static void test_residents(void)
+{
+    struct sw_str rest;
+    struct sw_str got = import(
+        SW_STR(RESIDENTS "甲县,乙镇,丙村,H1,张三," A ",户主,100\n"
+                         "甲县,乙镇,丁村,H1,李四," B ",户主,100\n甲县,乙镇,丙村,H2,王五," A
+                         ",户主,100\n"
+                         "甲县,乙镇,丙村,H3,赵六,,户主,100\n甲县,乙镇,丙村,H3,赵七," B ",之子,\n"
+                         "甲县,乙镇,丙村,H4,孙八,610999197006070031,之子,\n甲县,乙镇,丙村,H4,孙九,"
+                         "610999197506070054,户主,很多\n"),
+        &rest);
+
+    has(got, "2 registry.person person/" A);
+    has(got, "3 refused: column 户编号: line 2 has the same number, but another village");
+    has(got, "4 refused: column 证件号码: line 2 has the same number");
+    has(got, "household/H3 2026-12-21 "
+             "{\"members_n\":2,\"name\":\"赵六\",\"income_per_head\":100,\"income_12m\":200,");
+    has(got, "5 refused: the person has neither");
+    has(got, "7 refused: the household's facts in line 8 are refused: column 人均纯收入");
+    /* The head's row comes back alone, and must not make a household of one. */
+    has(import(rest, NULL),
+        "household/H3 2026-12-21 "
+        "{\"name\":\"赵六\",\"members_n\":2,\"income_per_head\":100,\"income_12m\":200,");
+}
+
+static void test_staff(void)
+{
+    struct sw_str got = import(
+        SW_STR("姓名,手机号,角色,村,户主姓名\n甲,13900000001,会计,丙村,\n乙,0917-1234567,信息员,"
+               "丙村,\n"
+               "丙,13900000003,信息员,,\n丁,13900000003,信息员,丙村,\n戊,13900000005,,,张三\n"
+               "己,13900000006,信息员,丙村,\n庚,13900000007,信息员,丙村,\n"),
+        NULL);
+
+    has(got, "2 refused: column 角色: \"会计\" is none of the roles");
+    has(got, "3 refused: column 手机号: a mobile number");
+    has(got, "4 refused: column 村: the cell is empty");
+    has(got, "5 refused: column 手机号: line 4 has the same number");
+    has(got, "6 refused: column 户主姓名: a household is found by its head only");
+    has(got, "8 registry.team team/@-村级信息员-2 2026-12-21 (*/丙村)");
+}
+
+static void test_recognition(void)
+{
+    has(import(SW_STR("证件号码,医疗类别,结算日期,结算单号,医疗总费用\n"), NULL),
+        "the nearest layout is 医保局, but the line of titles (1) lacks 个人负担");
+    has(import(SW_STR("姓名,联系电话,户编号\n张三,13900000001,H1\n"), NULL),
+        "the nearest layout is");
+    has(import(SW_STR("id,name,phone\nC1,王干部,13900000001\n"), NULL),
+        "2 registry.cadre cadre/C1");
+    has(import(SW_STR("id,area,car,land_mu\nH1,610999101201,无,-\n"), NULL),
+        "\"car\":false,\"land_mu\":null}");
+    has(import(SW_STR("乡镇,村编码,受灾日期,报送日期,灾种\n乙镇,丙村,2026-07-10,2026-07-10,洪灾\n"),
+               NULL),
+        "area/*/丙村");
+}
+
+static void test_patterns(void)
+{
+    static const char *const yes[][2] = {
+        {"*", ""}, {"14*", "140104"}, {"*住院*", "住院"}, {"a*b*b", "abb"}, {"*级", "一级"}};
+    static const char *const no[][2] = {
+        {"14*", "214"}, {"a*a", "a"}, {"*住院", "住院费"}, {"11", "110"}, {"*a*", ""}};
+
+    for (size_t i = 0; i < SW_COUNTOF(yes); i++) {
+        ok_named(sw_layout_matches(sw_str(yes[i][0]), sw_str(yes[i][1])), yes[i][0]);
+        ok_named(!sw_layout_matches(sw_str(no[i][0]), sw_str(no[i][1])), no[i][0]);
+    }
+}
+
+static void test_matching(void)
+{
+    const struct sw_str table =
+        SW_STR("卫生院三月\n号码,\"日: #期\",现金,账户,单号\n" A ",2026-03-01,1,2,W1\n");
+    const struct sw_layouts shipped = layouts;
+    struct sw_diag diag = {0};
+    struct sw_buf text = {0};
+    struct sw_json *matching = NULL;
+    struct sw_layout *l;
+    struct sw_err err;
+
+    sw_table_sample(table, &(struct sw_jw){.out = &text});
+    has(sw_buf_move(&text, &arena),
+        "\"line\":2,\"titles\":[\"号码\",\"日: #期\",\"现金\",\"账户\",\"单号\"],\"rows\":[[\"" A);
+    ok(sw_layout_targets(schema, SW_STR("medical.bill"), &(struct sw_jw){.out = &text}));
+    has(sw_buf_move(&text, &arena), "{\"target\":\"fields.self_paid\",\"label\":\"自付费用\","
+                                    "\"type\":\"money\",\"required\":true}");
+    is_int(sw_json_parse(&arena,
+                         SW_STR("{\"event\":\"medical.bill\",\"columns\":{\"subject.idno\":"
+                                "\"号码\",\"time\":\"日: #期\","
+                                "\"key\":\"单号\",\"fields.kind\":{\"value\":\"门诊\"},\"fields."
+                                "self_paid\":{\"header\":\"现金\",\"add\":[\"账户\"]}}}"),
+                         &matching, NULL),
+           SW_OK);
+    is_int(sw_layout_write(schema, SW_STR("x"), matching, &text, &err), SW_OK);
+    l = sw_layout_parse(SW_STR("x.yaml"), sw_buf_move(&text, &arena), schema, &diag);
+    layouts = (struct sw_layouts){&l, 1};
+    has(import(table, NULL), "{\"kind\":\"outpatient\",\"self_paid\":3}");
+    layouts = shipped;
+    sw_json_get(sw_json_get(matching, "columns"), "fields.kind")->next = NULL;
+    is_int(sw_layout_write(schema, SW_STR("x"), matching, &text, &err), SW_EINVALID);
+    has(sw_str(err.text), "needs the field self_paid");
+    sw_layout_free(l);
+    sw_diag_free(&diag);
+}
+
+int main(int argc, char **argv)
+{
+    struct sw_diag diag = {0};
+
+    schema = sw_schema_load("rules/schema.yaml", &diag);
+    ok(sw_layouts_load("rules", schema, &layouts, &diag));
+    sw_diag_print(&diag, stdout);
+    /* With a sample's name as its argument, the program prints that sample's results. */
+    if (argc > 1) {
+        fputs(import(file("layouts", sw_str(argv[1]), ".csv"), NULL).p, stderr);
+    } else {
+        test_samples();
+        test_workbooks();
+        test_cells();
+        test_refunds();
+        test_residents();
+        test_staff();
+        test_recognition();
+        test_patterns();
+        test_matching();
+    }
+    sw_layouts_free(&layouts);
+    sw_schema_free(schema);
+    sw_diag_free(&diag);
+    sw_arena_free(&arena);
+    return done_testing();
+}
