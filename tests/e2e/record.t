@@ -157,6 +157,7 @@ spoil() { # spoil SQL NAME: checks that the change is detected and the step is n
 spoil "update step set actor = '', text = '', data = ''; update cases set salt = x''" "what steps said is deleted"
 is "$(grep -c "what it said was deleted" <<<"$out")" "$(db 'select count(*) from step')" "each is reported as such, and still proved"
 mkdir -p "$work/blank/data" && cp "$work/copy.db" "$work/blank/data/shouwang.db" && cp "$SHOUWANG_CONFIG" "$work/blank/config.yaml"
+cp "$work/data/shouwang.key" "$work/blank/data"
 SHOUWANG_CONFIG=$work/blank/config.yaml shouwang case proof 100 >"$work/blank.txt"
 like "$(cat "$work/blank.txt")" "预警（内容已删除）" "a proof says so as well"
 shouwang verify "$work/blank.txt" >/dev/null
