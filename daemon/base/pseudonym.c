@@ -159,8 +159,13 @@ static void put_hint(enum sw_personal kind, struct sw_str value, struct sw_buf *
         sw_buf_printf(out, "~%.*s", SW_STR_ARG(sw_utf8_suffix(value, 4)));
     if (kind != SW_PERSONAL_NAME && kind != SW_PERSONAL_STAFF)
         return;
-    sw_name_normalise(value, &normalised);
-    first = sw_utf8_prefix(sw_buf_view(&normalised), 1);
+    /* Normalising leaves the common Chinese characters, U+5000 to U+9FFF, as they are. */
+    if (value.n == 0 || (unsigned char)value.p[0] < 0xe5 || (unsigned char)value.p[0] > 0xe9 ||
+        sw_utf8_check(value) < value.n) {
+        sw_name_normalise(value, &normalised);
+        value = sw_buf_view(&normalised);
+    }
+    first = sw_utf8_prefix(value, 1);
     sw_buf_char(out, '~');
     if (first.n > 1)
         sw_buf_str(out, first);

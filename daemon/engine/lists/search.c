@@ -9,17 +9,24 @@ enum { TAIL_MIN = 4 };
 
 enum match { MATCH_NONE, MATCH_PART, MATCH_WHOLE };
 
+/* A field of the facts about households or persons; `stream` is NULL if it is not declared. */
+struct fact {
+    const struct sw_stream *stream;
+    uint32_t field;
+};
+
 struct search {
     const struct sw_engine *e;
     struct sw_str text;
     struct sw_arena arena;
     struct sw_str name, phone, number; /* the pseudonyms that `text` would have as each of these */
     bool has_digits;                   /* `text` is a number or an id, and so no name */
-    bool is_known_phone;               /* the directory has a value for `phone` */
-    struct sw_intern names;            /* the pseudonyms of the names that contain `text` */
-    uint8_t *can;                      /* for each area, whether to search it: an enum access */
-    uint8_t *match;                    /* for each household, an enum match */
-    uint32_t *member;                  /* for each household, 1 + the member who matched, or 0 */
+    struct fact head, own_phone, member_phone;
+    struct sw_intern phones; /* `phone`, or nothing if the directory does not know it */
+    struct sw_intern names;  /* the pseudonyms of the names that contain `text` */
+    uint8_t *can;            /* for each area, whether to search it: an enum access */
+    uint8_t *match;          /* for each household, an enum match */
+    uint32_t *member;        /* for each household, 1 + the member who matched, or 0 */
 };
 
 enum access { ACCESS_NONE, ACCESS_IDS, ACCESS_DETAILS };
@@ -40,6 +47,7 @@ static void find_names(struct search *s)
     sw_intern_add(&s->names, s->name);
     for (uint32_t next = 0; sw_directory_next(s->e->directory, &next, &is);) {
         if (is.key.p[0] != SW_PERSONAL_NAME ||
+            memchr(is.value.p, s->text.p[s->text.n - 1], is.value.n) == NULL ||
             memmem(is.value.p, is.value.n, s->text.p, s->text.n) == NULL)
             continue;
         sw_buf_clear(&token);
@@ -49,8 +57,18 @@ static void find_names(struct search *s)
     sw_buf_free(&token);
 }
 
+static struct fact fact_named(const struct sw_stream *stream, const char *name)
+{
+    struct fact fact = {stream, 0};
+
+    if (stream != NULL && sw_stream_field(stream, sw_str(name), &fact.field) == NULL)
+        fact.stream = NULL;
+    return fact;
+}
+
 static void prepare(struct search *s, const struct sw_viewer *v)
 {
+    const struct sw_schema *schema = s->e->rules->schema;
     uint32_t areas = sw_area_count(s->e);
     char digits[SW_PHONE_SIZE];
 
@@ -60,7 +78,11 @@ static void prepare(struct search *s, const struct sw_viewer *v)
     s->number = pseudonym_of(s, SW_PERSONAL_NUMBER, s->text);
     s->phone = sw_phone_read(s->text, digits) ? pseudonym_of(s, SW_PERSONAL_PHONE, sw_str(digits))
                                               : pseudonym_of(s, SW_PERSONAL_TEXT, s->text);
-    s->is_known_phone = sw_revealed(s->e, s->phone).n > TAIL_MIN;
+    if (sw_revealed(s->e, s->phone).n > TAIL_MIN)
+        sw_intern_add(&s->phones, s->phone);
+    s->head = fact_named(&schema->streams[SW_FACTS], "name");
+    s->own_phone = fact_named(&schema->streams[SW_FACTS], "phone");
+    s->member_phone = fact_named(schema->persons, "phone");
     if (!s->has_digits)
         find_names(s);
     /* The last element is for households without an area. */
@@ -93,20 +115,24 @@ static void note(struct search *s, uint32_t household, uint32_t person, enum mat
     s->member[household] = person == SW_NONE ? 0 : person + 1;
 }
 
-/* Checks whether the wanted phone is, or once was, among a household's facts of this kind. */
-static bool has_phone(const struct search *s, uint32_t household, const struct sw_stream *facts)
+/* Checks whether a string fact of a household or its members has, or once had, a value that
+ * `wanted` lists. Only that one field is decoded, because this runs for every household. */
+static bool has_fact(const struct search *s, uint32_t household, struct fact fact,
+                     const struct sw_intern *wanted)
 {
     struct sw_value value[SW_FIELDS_MAX];
     struct sw_cursor c = {.buffer = value};
-    uint32_t field;
 
-    if (facts == NULL || sw_stream_field(facts, SW_STR("phone"), &field) == NULL)
+    if (fact.stream == NULL || wanted->count == 0)
         return false;
-    c.stream = facts->id;
-    c.need = UINT64_C(1) << field;
+    c.stream = fact.stream->id;
+    c.need = UINT64_C(1) << fact.field;
     sw_history_open(&s->e->registry.household[household].history, &c);
-    while (sw_history_next(facts, &c)) {
-        if (value[field].kind == SW_KSTRING && sw_str_eq(sw_value_text(value[field]), s->phone))
+    while (sw_history_next(fact.stream, &c)) {
+        struct sw_str text =
+            value[fact.field].kind == SW_KSTRING ? sw_value_text(value[fact.field]) : SW_STR("");
+
+        if (text.n > 0 && sw_intern_find(wanted, text) != SW_NONE)
             return true;
     }
     return false;
@@ -114,7 +140,6 @@ static bool has_phone(const struct search *s, uint32_t household, const struct s
 
 static enum match match_household(const struct search *s, uint32_t household, enum access access)
 {
-    const struct sw_schema *schema = s->e->rules->schema;
     struct sw_str id = sw_intern_text(&s->e->registry.household_id, household);
     struct sw_str head;
 
@@ -122,16 +147,16 @@ static enum match match_household(const struct search *s, uint32_t household, en
         return MATCH_WHOLE;
     if (access == ACCESS_DETAILS && s->has_digits &&
         (sw_str_eq(id, s->number) || sw_str_eq(id, s->phone) ||
-         (s->is_known_phone && (has_phone(s, household, &schema->streams[SW_FACTS]) ||
-                                has_phone(s, household, schema->persons)))))
+         has_fact(s, household, s->own_phone, &s->phones) ||
+         has_fact(s, household, s->member_phone, &s->phones)))
         return MATCH_WHOLE;
     if (s->text.n >= TAIL_MIN && sw_str_ends(id, s->text))
         return MATCH_PART;
-    if (access < ACCESS_DETAILS || s->has_digits)
+    if (access < ACCESS_DETAILS || !has_fact(s, household, s->head, &s->names))
         return MATCH_NONE;
     head = sw_head_pseudonym(s->e, household);
     if (sw_intern_find(&s->names, head) == SW_NONE)
-        return MATCH_NONE;
+        return MATCH_NONE; /* a former head has the name */
     return sw_str_eq(head, s->name) ? MATCH_WHOLE : MATCH_PART;
 }
 
@@ -181,6 +206,7 @@ uint32_t sw_search_households(const struct sw_engine *e, const struct sw_viewer 
         }
     }
     sw_intern_free(&s.names);
+    sw_intern_free(&s.phones);
     sw_arena_free(&s.arena);
     return n;
 }
