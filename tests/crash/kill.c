@@ -299,6 +299,24 @@ static void forget_answers(void)
 
 /* ---- checking the results ----------------------------------------------------------------- */
 
+/* Implements the SQL function keyless(TEXT), which removes the keyed part of every pseudonym, since
+ * each run has a key of its own. */
+static void keyless(sqlite3_context *call, int n, sqlite3_value **arg)
+{
+    enum { HASH = 24 };
+    const char *c = (const char *)sqlite3_value_text(arg[0]);
+    struct sw_buf out = {0};
+
+    (void)n;
+    for (; c != NULL && *c != '\0'; c++) {
+        sw_buf_char(&out, *c);
+        if (*c == '~' && strspn(c + 1, "abcdefghijklmnop") >= HASH)
+            c += HASH;
+    }
+    sqlite3_result_text(call, out.p, (int)out.n, SQLITE_TRANSIENT);
+    sw_buf_free(&out);
+}
+
 static struct sw_db open_database(const struct trial *t)
 {
     char path[2][400];
@@ -308,6 +326,7 @@ static struct sw_db open_database(const struct trial *t)
     path_in(path[1], t, "data/shouwang.key");
     if (plain_open_views(&db, path[0], path[1], NULL) != SW_OK)
         die("database");
+    sqlite3_create_function(db.handle, "keyless", 1, SQLITE_UTF8, NULL, keyless, NULL, NULL);
     return db;
 }
 
@@ -342,13 +361,12 @@ static int64_t query_number(sqlite3 *db, const char *sql)
 
 /* These queries must give equal results in both runs. They omit times and log positions. */
 static const char cases_sql[] =
-    "SELECT number, household, area, place, name, state, level, outcome, owner, score, causes "
-    "FROM cases ORDER BY number";
+    "SELECT number, household, area, keyless(place), keyless(name), state, level, outcome, owner, "
+    "score, keyless(causes) FROM cases ORDER BY number";
 static const char messages_sql[] =
-    "SELECT number, kind, gateway, receiver, "
-    "CASE WHEN gateway = 'sms' THEN body ELSE json_remove(body, '$.timestamp', '$.data.due') END "
-    "FROM message ORDER BY number, kind, gateway, receiver, body";
-static const char steps_sql[] = "SELECT number, kind, actor, text FROM step "
+    "SELECT number, kind, gateway, keyless(receiver), keyless(CASE WHEN gateway = 'sms' THEN body "
+    "ELSE json_remove(body, '$.timestamp', '$.data.due') END) FROM message ORDER BY 1, 2, 3, 4, 5";
+static const char steps_sql[] = "SELECT number, kind, keyless(actor), keyless(text) FROM step "
                                 /* the timing of delivery reports varies */
                                 "WHERE kind <> 'receipt' ORDER BY number, id";
 
