@@ -336,11 +336,15 @@ static bool is_fraction(const struct scan *s)
            s->in.p[at - 2] <= '9';
 }
 
+/* Checks whether the caller spares the run `r`, which has the phone number `phone` or, if that is
+ * NULL, is a long number. */
 static bool is_exempt(const struct scan *s, const struct run *r, const char *phone)
 {
     struct sw_phone_candidate f = {.key = s->key, .phone = {phone, PHONE}};
 
-    f.is_bare = r->n == PHONE && r->end == s->at + PHONE;
+    if (phone == NULL)
+        f.phone = (struct sw_str){r->digit, r->n < NUMBER_MAX ? r->n : NUMBER_MAX};
+    f.is_bare = r->n == f.phone.n && r->end == s->at + r->n;
     if (s->in_string)
         f.before = sw_str_sub(s->in, s->begin, s->at - s->begin);
     f.is_last = r->end == s->in.n || s->in.p[r->end] == '"';
@@ -358,8 +362,7 @@ static void take_digits(struct scan *s)
     phone = is_idno ? NULL : phone_in(&r);
     if (phone == NULL && !is_idno && grouped_phone(s, &r))
         phone = r.digit;
-    if (is_fraction(s) || (phone != NULL && is_exempt(s, &r, phone)) ||
-        (phone == NULL && r.n < LONG && !is_idno))
+    if (is_fraction(s) || (!is_idno && ((phone == NULL && r.n < LONG) || is_exempt(s, &r, phone))))
         s->at = r.end;
     else
         replace(s, &r, phone);

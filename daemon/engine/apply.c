@@ -37,6 +37,21 @@ static uint32_t idno_of(const struct sw_engine *e, const struct sw_envelope *env
     return person == SW_NONE ? SW_NONE : e->registry.person[person].idno;
 }
 
+/* Checks whether an event's subject is a household that is not registered, or only was by an import
+ * that has been retracted. */
+static bool is_new_household(const struct sw_engine *e, const struct sw_envelope *env)
+{
+    struct sw_str id = env->subject;
+    struct sw_str kind;
+    uint32_t household;
+
+    if (!sw_str_split(&id, '/', &kind) || !sw_str_is(kind, "household"))
+        return false;
+    household = sw_registry_household(&e->registry, id);
+    return household == SW_NONE ||
+           e->registry.household[household].standing.ended == SW_END_RETRACTED;
+}
+
 /* Evaluates the areas that contain a household after a change of the register has retracted one of
  * the household's events. Does nothing unless a rule about areas reads that type of event. */
 static void evaluate_areas_after_retraction(struct sw_engine *e, const struct sw_changed *c)
@@ -48,11 +63,31 @@ static void evaluate_areas_after_retraction(struct sw_engine *e, const struct sw
         sw_review_around(e, c->household, st->id, REMOVAL_RETRACTED);
 }
 
+/* Evaluates the households that a change of the register has affected. */
+static void review_changed(struct sw_engine *e, const struct sw_changed *c, bool is_new)
+{
+    const struct sw_occasion occasion = {.removal =
+                                             c->reverses != 0 ? REMOVAL_RETRACTED : REMOVAL_NONE};
+
+    if (c->household == SW_NONE)
+        return;
+    if (c->left != SW_NONE)
+        sw_follow_members(e, c->left);
+    sw_follow_members(e, c->household);
+    sw_check_missed(e, c->household, is_new);
+    sw_review(e, c->household, &occasion);
+    if (c->left != SW_NONE && !c->merged) {
+        sw_review(e, c->left, &occasion);
+        sw_evaluate_lists(e, c->left);
+    }
+    evaluate_areas_after_retraction(e, c);
+    sw_evaluate_lists(e, c->household);
+}
+
 static enum sw_verdict apply_registry(struct sw_engine *e, const struct sw_envelope *env)
 {
-    struct sw_occasion occasion = {.removal = REMOVAL_NONE};
     uint32_t areas = e->registry.area_code.count;
-    uint32_t households = e->registry.household_id.count;
+    bool is_new = is_new_household(e, env);
     uint32_t idno = idno_of(e, env);
     struct sw_changed changed;
 
@@ -61,7 +96,11 @@ static enum sw_verdict apply_registry(struct sw_engine *e, const struct sw_envel
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     if (changed.repeat)
-        return SW_VERDICT_DUPLICATE;
+        /* An erasure can leave a logged row with nothing to change. */
+        return e->ctx.replaying && sw_is_register_row(env) ? SW_VERDICT_ACCEPTED
+                                                           : SW_VERDICT_DUPLICATE;
+    if (sw_is_register_row(env))
+        sw_register_import_record(e, env, changed.undo);
     if (changed.match != 0) {
         sw_pending_retry_match(e, &changed);
         return SW_VERDICT_ACCEPTED;
@@ -72,22 +111,9 @@ static enum sw_verdict apply_registry(struct sw_engine *e, const struct sw_envel
     if (changed.recoded != SW_NONE)
         sw_follow_recode(e, changed.recoded);
     sw_follow_moves(e, &changed);
-    if (changed.reverses != 0) {
-        occasion.removal = REMOVAL_RETRACTED;
+    if (changed.reverses != 0)
         sw_pending_withdraw(e, env, changed.reverses);
-    }
-    if (changed.household != SW_NONE) {
-        sw_check_missed(e, changed.household, changed.household >= households);
-        sw_review(e, changed.household, &occasion);
-    }
-    if (changed.left != SW_NONE && !changed.merged) {
-        sw_review(e, changed.left, &occasion);
-        sw_evaluate_lists(e, changed.left);
-    }
-    if (changed.household != SW_NONE) {
-        evaluate_areas_after_retraction(e, &changed);
-        sw_evaluate_lists(e, changed.household);
-    }
+    review_changed(e, &changed, is_new);
     if (sw_people_follow(e, &changed))
         sw_owners_mark_changed(e);
     if (sw_str_is(env->type, "registry.cadre"))
@@ -153,7 +179,7 @@ static void follow_event(struct sw_engine *e, const struct sw_event *ev,
     u->happened = e->ctx.event_day;
     u->is_statement = e->ctx.is_statement;
     u->removal = gone != REMOVAL_NONE ? gone : u->removal;
-    u->all_rules |= also != NULL && also->facts;
+    u->all_rules |= ev->stream->leaves || (also != NULL && (also->facts || also->leaves));
     if (gone == REMOVAL_NONE)
         sw_rules_add_all(&u->read_new, &e->rules->by_stream[ev->stream->id]);
     add_stream(u, ev->stream);
@@ -239,6 +265,16 @@ static void follow_reversal(struct sw_engine *e, const struct sw_envelope *env,
         e->ctx.why = SW_REFUSED_CONFLICT;
 }
 
+/* Updates what the register derives from a household's history, after an event that reports a death
+ * or departure, or that retracts one of the type `also`. */
+static void follow_register(struct sw_engine *e, const struct sw_event *ev,
+                            const struct sw_stream *also)
+{
+    sw_follow_retraction(e, ev->subject, also);
+    if (ev->stream->leaves)
+        sw_follow_members(e, ev->subject);
+}
+
 static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
                                    const struct sw_envelope *env)
 {
@@ -294,7 +330,7 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
     if (ev.reverses != 0)
         follow_reversal(e, env, &ev);
     sw_seen_add(e, ev.stream->id, ev.subject);
-    sw_follow_retraction(e, ev.subject, also);
+    follow_register(e, &ev, also);
     if (is_new)
         follow_event(e, &ev, also, gone);
     return SW_VERDICT_ACCEPTED;
@@ -450,6 +486,7 @@ static const struct handler {
     {TYPE(SW_PENDING_DROP), sw_pending_drop, 0},
     {TYPE(SW_WARNING_UNMATCHED), sw_warning_apply, 0},
     {TYPE(SW_WARNING_DONE), sw_warning_apply, 0},
+    {TYPE(SW_IMPORT_BEGIN), sw_import_begin, 0},
     {TYPE(SW_IMPORT_RETRACT), sw_import_retract, 0},
     {TYPE(SW_DIFFERENCE_RESOLVE), sw_difference_resolve, 0},
     {TYPE(SW_CASE_ACT), sw_case_act_apply, IS_DECISION},

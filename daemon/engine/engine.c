@@ -200,10 +200,8 @@ bool sw_engine_is_own_code(const struct sw_engine *e, struct sw_str begin)
 void sw_engine_count(const struct sw_engine *e, struct sw_engine_counts *out)
 {
     *out = (struct sw_engine_counts){
-        .households = e->registry.household_id.count,
-        .persons = e->registry.person_id.count,
-        .cadres = e->registry.cadre_id.count,
-        .teams = e->registry.team_id.count,
+        .households = e->registry.household_id.count - e->registry.ended_households,
+        .persons = e->registry.person_id.count - e->registry.former_persons,
         .open_cases = sw_open_count(e),
         .ownerless = sw_n_ownerless(e),
         .pending = sw_n_pending(e),
@@ -213,6 +211,10 @@ void sw_engine_count(const struct sw_engine *e, struct sw_engine_counts *out)
     };
     for (uint32_t a = 0; a < e->registry.area_code.count; a++)
         out->areas += e->registry.area[a].is == a;
+    for (uint32_t i = 0; i < e->registry.cadre_id.count; i++)
+        out->cadres += !e->registry.cadre[i].is_retracted;
+    for (uint32_t i = 0; i < e->registry.team_id.count; i++)
+        out->teams += !e->registry.team[i].is_retracted;
     sw_evaluator_count(e, out);
     out->notices = sw_notices_waiting(e);
     for (uint32_t i = 0; i < sw_n_storms(e); i++)
@@ -229,4 +231,8 @@ void sw_engine_count(const struct sw_engine *e, struct sw_engine_counts *out)
     }
     for (size_t l = 0; l <= LEVELS_MAX; l++)
         out->by_level[l] = sw_level_count(e, l);
+    for (uint32_t h = 0; e->registry.ended_households > 0 && h < sw_household_count(e); h++) {
+        if (sw_subject_has_ended(e, h))
+            out->by_level[sw_subject_of(e, h)->level]--;
+    }
 }

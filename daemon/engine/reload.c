@@ -83,6 +83,9 @@ enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in)
     sw_upgrade_hold(e);
     sw_clocks_rules(e, old->calendar);
     sw_people_carry(e, old);
+    for (uint32_t h = 0;
+         old->schema->digest != e->rules->schema->digest && h < sw_household_count(e); h++)
+        sw_follow_members(e, h); /* the new schema may mark other events with `leaves` */
     sw_owners_mark_changed(e);
     sw_expiries_plan(e);
     /* Check the feeds again, since the new rules may change how often each must send data. */

@@ -24,6 +24,8 @@ static void walk_registry(struct sw_walk *w, struct sw_registry *r)
     WALK_FIELD(w, r->recodes);
     WALK_FIELD(w, r->absences);
     WALK_FIELD(w, r->full_lists);
+    WALK_FIELD(w, r->ended_households);
+    WALK_FIELD(w, r->former_persons);
     WALK_ARRAY(w, r->household, r->household_id.count, r->household_cap);
     WALK_ARRAY(w, r->person, r->person_id.count, r->person_cap);
     WALK_ARRAY(w, r->area, r->area_code.count, r->area_cap);
@@ -181,7 +183,7 @@ static void fold_people(uint64_t *digest, const struct sw_registry *r)
 {
     for (uint32_t i = 0; i < r->cadre_id.count; i++) {
         const struct sw_cadre *c = &r->cadre[i];
-        const uint32_t numbers[] = {c->next_same_phone, c->absence,
+        const uint32_t numbers[] = {c->next_same_phone, c->absence, c->is_retracted,
                                     c->phone == SW_NONE ? SW_NONE : r->cadre_of_phone[c->phone]};
 
         sw_fold_text(digest, r, c->name);
@@ -193,6 +195,7 @@ static void fold_people(uint64_t *digest, const struct sw_registry *r)
         sw_fold_text(digest, r, r->team[i].gateway);
         sw_fold_text(digest, r, r->team[i].role);
         sw_fold(digest, &r->team[i].leader, sizeof(r->team[i].leader));
+        sw_fold(digest, &r->team[i].is_retracted, sizeof(r->team[i].is_retracted));
     }
     FOLD(digest, r->assignment, r->assignments);
     FOLD(digest, r->current_assignment, r->assignment_id.count);
@@ -222,8 +225,8 @@ static void fold_places(uint64_t *digest, const struct sw_engine *e)
 uint64_t sw_engine_facts(const struct sw_engine *e)
 {
     const struct sw_registry *r = &e->registry;
-    const int64_t numbers[] = {e->today, sw_rules_since(e), e->ctx.backfill, e->ctx.outage,
-                               r->recodes};
+    const int64_t numbers[] = {e->today,   sw_rules_since(e),   e->ctx.backfill,  e->ctx.outage,
+                               r->recodes, r->ended_households, r->former_persons};
     uint64_t digest = 0;
 
     sw_fold(&digest, numbers, sizeof(numbers));

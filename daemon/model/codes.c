@@ -216,8 +216,7 @@ static enum sw_refusal add_code(struct sw_registry_change *c, uint32_t place)
     return SW_ACCEPTED;
 }
 
-/* Checks whether the area `place` has been merged into `whole` or is scheduled to be. */
-static bool is_joining(const struct sw_registry *r, uint32_t place, uint32_t whole)
+bool sw_area_is_joining(const struct sw_registry *r, uint32_t place, uint32_t whole)
 {
     return r->area[place].next_parent == whole ||
            (r->area[place].is_part && r->area[place].parent == whole);
@@ -244,13 +243,13 @@ static enum sw_refusal join(struct sw_registry_change *c, uint32_t place, uint32
 
     if (rc == SW_ACCEPTED && will_lie_in(c->r, whole, place))
         return sw_change_conflict(c, _("an area cannot lie inside itself"));
-    if (rc == SW_ACCEPTED && !is_joining(c->r, place, whole) &&
+    if (rc == SW_ACCEPTED && !sw_area_is_joining(c->r, place, whole) &&
         depth_of(c->r, place) != depth_of(c->r, whole))
         return sw_change_conflict(
             c, _("replaces: a village becomes part of a village, a town of a town"));
     if (rc != SW_ACCEPTED || sw_change_seen(c, &a->history))
         return rc;
-    if (is_joining(c->r, place, whole))
+    if (sw_area_is_joining(c->r, place, whole))
         /* an earlier event has already announced that these two areas merge */
         return SW_ACCEPTED;
     a->next_parent = whole;
@@ -293,7 +292,7 @@ static enum sw_refusal apply_replacing(struct sw_registry_change *c, uint32_t en
     } else if (r->area[old].is != old && from_of(c) <= r->area[old].from) {
         return sw_change_conflict(c, _("from: lies before the date of the code it replaces"));
     } else if (is_replaced(r, old) &&
-               !(entry != SW_NONE && is_joining(r, place, r->area[entry].is))) {
+               !(entry != SW_NONE && sw_area_is_joining(r, place, r->area[entry].is))) {
         return sw_change_conflict(
             c, _("replaces: that code was replaced already; register the households that moved "
                  "here again"));

@@ -137,6 +137,11 @@ static uint32_t pack(unsigned char record[RECORD_MAX], const struct sw_event *e)
         bits[i / 8] |= (unsigned char)(1U << i % 8);
         p = put_field(p, &st->fields[i], e->value[i]);
     }
+    if (st->facts) {
+        uint64_t marks = (e->cleared & ~UINT64_C(1)) | e->is_imported;
+
+        memcpy(bits + st->presence / 2, &marks, st->presence / 2);
+    }
     if (st->replaces != SW_REPLACES_NONE) {
         memcpy(p, &e->stated, STATED);
         p += STATED;
@@ -496,15 +501,23 @@ void sw_history_index(const struct sw_history *h, const unsigned char **begin, s
         begin[stream++] = end;
 }
 
-bool sw_history_next(const struct sw_stream *st, struct sw_cursor *c)
+/* Returns the first record from the cursor on that sw_history_next() does not skip. */
+static inline const unsigned char *next_live(const struct sw_stream *st, const struct sw_cursor *c)
 {
     const unsigned char *p = c->at;
-    const unsigned char *record;
-    const unsigned char *bits;
 
     while (p != c->to && p[AT_STREAM] == st->id &&
            (sw_has_flag(p, FLAGS) || sw_get16(p + AT_DAY) < c->since))
         p += sw_length_of(p);
+    return p;
+}
+
+bool sw_history_next(const struct sw_stream *st, struct sw_cursor *c)
+{
+    const unsigned char *p = next_live(st, c);
+    const unsigned char *record;
+    const unsigned char *bits;
+
     c->at = p;
     if (p == c->to || p[AT_STREAM] != st->id)
         return false;
@@ -523,20 +536,59 @@ bool sw_history_next(const struct sw_stream *st, struct sw_cursor *c)
     return true;
 }
 
+bool sw_history_next_marked(const struct sw_stream *st, struct sw_cursor *c,
+                            struct sw_record_marks *marks)
+{
+    const unsigned char *record = next_live(st, c);
+    uint64_t bits = 0;
+
+    c->at = record;
+    if (!sw_history_next(st, c))
+        return false;
+    if (st->facts)
+        memcpy(&bits, sw_content_of(record) + st->presence / 2, st->presence / 2);
+    *marks = (struct sw_record_marks){.at = sw_stamp(c->day, sw_get16(record + AT_MOMENT)),
+                                      .is_imported = (bits & 1) != 0,
+                                      .cleared = bits & ~UINT64_C(1)};
+    return true;
+}
+
+void sw_history_stated(const struct sw_history *h, const struct sw_stream *facts,
+                       struct sw_fact_filter filter, struct sw_value *value)
+{
+    struct sw_value buffer[SW_FIELDS_MAX];
+    struct sw_cursor c = {.stream = facts->id, .buffer = buffer, .need = UINT64_MAX};
+    struct sw_record_marks marks;
+
+    for (uint32_t i = 0; i < facts->n_fields; i++)
+        value[i] = sw_value_unknown(i);
+    sw_history_open(h, &c);
+    while (sw_history_next_marked(facts, &c, &marks) && marks.at <= filter.last) {
+        if ((filter.only_imported && !marks.is_imported) ||
+            (filter.person != SW_NONE && buffer[SW_FACT_PERSON].i != filter.person))
+            continue;
+        for (uint32_t i = 0; i < facts->n_fields; i++) {
+            if (buffer[i].kind != SW_KUNKNOWN || (marks.cleared >> i & 1) != 0)
+                value[i] = buffer[i];
+        }
+    }
+}
+
 void sw_history_facts(const struct sw_history *h, const struct sw_stream *facts, sw_day day,
                       struct sw_value *value, sw_day *until)
 {
     struct sw_value buffer[SW_FIELDS_MAX];
     struct sw_cursor c = {.stream = SW_FACTS, .buffer = buffer, .need = UINT64_MAX};
+    struct sw_record_marks marks;
 
     for (uint32_t i = 0; i < facts->n_fields; i++) {
         value[i] = sw_value_unknown(i);
         until[i] = SW_DAY_NEVER;
     }
     sw_history_open(h, &c);
-    while (sw_history_next(facts, &c)) {
+    while (sw_history_next_marked(facts, &c, &marks)) {
         for (uint32_t i = 0; i < facts->n_fields; i++) {
-            if (buffer[i].kind == SW_KUNKNOWN)
+            if (buffer[i].kind == SW_KUNKNOWN && (marks.cleared >> i & 1) == 0)
                 continue;
             if (c.day <= day)
                 value[i] = buffer[i];
@@ -587,6 +639,7 @@ static uint32_t convert_record(const unsigned char *record, const struct sw_sche
     struct sw_event e = {
         .stream = matching_stream(to, st), .key = sw_key_of(record), .value = value};
     uint8_t flags = sw_replaces_alike(from, to, st->id) ? FLAGS : DEAD;
+    struct sw_record_marks marks;
     uint32_t length;
 
     *facts = e.stream != NULL && e.stream->facts;
@@ -598,14 +651,16 @@ static uint32_t convert_record(const unsigned char *record, const struct sw_sche
     /* Clear the flags "reversed" and "replaced" in this copy of the record, because the decoder
      * sw_history_next() skips records that have them. */
     live[AT_LENGTH] &= (unsigned char)~FLAGS;
-    SW_ASSERT(sw_history_next(st, &c));
+    SW_ASSERT(sw_history_next_marked(st, &c, &marks));
     for (uint32_t i = 0; i < e.stream->n_fields; i++) {
         uint32_t there;
         const struct sw_field *f = sw_stream_field(st, e.stream->fields[i].name, &there);
 
         value[i] =
             f == NULL ? sw_value_unknown(0) : convert_value(f, &e.stream->fields[i], old[there]);
+        e.cleared |= f == NULL ? 0 : (marks.cleared >> there & 1) << i;
     }
+    e.is_imported = marks.is_imported;
     e.day = c.day;
     e.moment = sw_get16(live + AT_MOMENT);
     e.stated = sw_convert_stated(st, live, to);

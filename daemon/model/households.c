@@ -46,7 +46,9 @@ static void update_area(struct sw_registry *r, const struct sw_schema *schema, u
     sw_history_facts(&r->household[household].history, facts, sw_zone_day(schema->zone, now) + 1,
                      value, until);
     area = value[SW_FACT_AREA].kind == SW_KUNKNOWN ? SW_NONE : (uint32_t)value[SW_FACT_AREA].i;
-    if (area == r->household[household].area)
+    /* A retracted household keeps its last area, so that a case about it still finds an owner. */
+    if (area == r->household[household].area ||
+        (area == SW_NONE && r->household[household].standing.ended == SW_END_RETRACTED))
         return;
     changed->area_changed = true;
     changed->area = r->household[household].area;
@@ -60,6 +62,39 @@ void sw_registry_update_area(struct sw_registry *r, const struct sw_schema *sche
     *changed = sw_no_change;
     changed->household = household;
     update_area(r, schema, household, now, changed);
+}
+
+/* ---- ending and returning ----------------------------------------------------------------- */
+
+/* Returns the event's built-in field `ended`, which is unknown if it is absent. */
+static struct sw_value ended_of(const struct sw_registry_change *c)
+{
+    uint32_t facts = c->entity == SW_EPERSON ? sw_person_fact_count(c->schema)
+                                             : c->schema->streams[SW_FACTS].n_fields;
+    uint32_t i = 0;
+
+    sw_stream_field(c->event.stream, SW_STR("ended"), &i);
+    return i < facts ? sw_value_unknown(0) : c->event.value[i];
+}
+
+void sw_change_standing(const struct sw_registry_change *c, struct sw_standing *s)
+{
+    struct sw_value ended = ended_of(c);
+    bool ends = ended.kind == SW_KBOOL && ended.b;
+
+    if (c->event.is_imported) {
+        if (s->listed == (ends ? SW_UNLISTED : SW_LISTED))
+            return;
+        s->listed = ends ? SW_UNLISTED : SW_LISTED;
+    } else if (ended.kind == SW_KUNKNOWN &&
+               /* Field 0 is the area or household, so the event registers the entry again. */
+               !(s->ended == SW_END_RETRACTED && sw_change_given(c, 0))) {
+        return;
+    }
+    if (ends == (s->ended != SW_END_NONE))
+        return;
+    s->ended = !ends ? SW_END_NONE : c->event.is_imported ? SW_END_UNLISTED : SW_END_BY_HAND;
+    s->ended_at = ends ? sw_change_stamp(c) : 0;
 }
 
 /* ---- persons ------------------------------------------------------------------------------ */
@@ -85,10 +120,8 @@ static void join_household(struct sw_registry *r, uint32_t person, uint32_t hous
     r->person[person].next_in_household = SW_NONE;
 }
 
-/* Moves a person and the person's records to household `to`. Returns false and changes nothing if
- * that household's history is full. */
-static bool move_person(struct sw_registry *r, const struct sw_schema *schema, uint32_t person,
-                        uint32_t to)
+bool sw_person_move(struct sw_registry *r, const struct sw_schema *schema, uint32_t person,
+                    uint32_t to)
 {
     uint32_t from = r->person[person].household;
 
@@ -110,6 +143,8 @@ static enum sw_recorded record_person(struct sw_registry_change *c, uint32_t hou
     const struct sw_stream *facts = c->schema->persons;
     struct sw_event e = c->event;
 
+    if (c->has_no_facts)
+        return SW_RECORDED;
     if (facts == NULL)
         return sw_history_note(h, c->event.key, c->event.content);
     e.stream = facts;
@@ -144,9 +179,30 @@ static uint32_t add_person(struct sw_registry_change *c, uint32_t household)
                                            .idno = SW_NONE,
                                            .next_same_idno = SW_NONE,
                                            .shown = SW_NONE,
+                                           .listed_in = SW_NONE,
                                            .birth = SW_DAY_NEVER};
     join_household(r, person, household);
     return person;
+}
+
+/* Puts a registered person in the household that the event names, unless a newer event has named
+ * one. */
+static void place_person(struct sw_registry_change *c, uint32_t person, uint32_t household)
+{
+    struct sw_person *p = &c->r->person[person];
+    uint32_t from = p->household;
+
+    if (!is_newer(c, p))
+        return;
+    if (from != household && sw_person_move(c->r, c->schema, person, household)) {
+        c->changed.left = from;
+        c->changed.household = household;
+        p->joined = c->event.day;
+    }
+    p->since = c->event.day;
+    p->moment = c->event.moment;
+    if (c->event.is_imported)
+        p->listed_in = household;
 }
 
 enum sw_refusal sw_apply_person(struct sw_registry_change *c)
@@ -155,14 +211,15 @@ enum sw_refusal sw_apply_person(struct sw_registry_change *c)
     uint32_t household = sw_registry_household(r, sw_change_text(c, PERSON_HOUSEHOLD));
     uint32_t person = sw_registry_person(r, c->id);
     bool is_new = person == SW_NONE;
+    bool is_named = sw_change_given(c, PERSON_HOUSEHOLD);
     struct sw_str idno;
     enum sw_recorded was;
     enum sw_refusal rc;
     uint32_t now;
 
-    if (!sw_change_given(c, PERSON_HOUSEHOLD))
+    if (!is_named && (is_new || (ended_of(c).kind == SW_KUNKNOWN && !c->is_row)))
         return sw_change_missing(c, "household");
-    if (household == SW_NONE)
+    if (is_named && household == SW_NONE)
         return sw_change_unknown_id(c, "household", sw_change_text(c, PERSON_HOUSEHOLD));
     rc = sw_change_idno(c, &idno);
     if (rc != SW_ACCEPTED)
@@ -174,16 +231,11 @@ enum sw_refusal sw_apply_person(struct sw_registry_change *c)
     if (was == SW_RECORDED_FULL)
         return full(c);
     c->changed.household = now;
-    if (is_new) {
+    if (is_new)
         person = add_person(c, household);
-    } else if (is_newer(c, &r->person[person])) {
-        if (now != household && move_person(r, c->schema, person, household)) {
-            c->changed.left = now;
-            c->changed.household = household;
-        }
-        r->person[person].since = c->event.day;
-        r->person[person].moment = c->event.moment;
-    }
+    if (is_named && !c->keeps_household)
+        place_person(c, person, household);
+    sw_change_standing(c, &r->person[person].standing);
     if (idno.n > 0)
         sw_person_update_idno(c, person, idno);
     sw_person_update_details(c, person);
@@ -249,7 +301,8 @@ uint32_t sw_add_household(struct sw_registry *r, struct sw_str id)
                                             .assignment = SW_NONE,
                                             .first_person = SW_NONE,
                                             .merged_into = SW_NONE,
-                                            .split_from = SW_NONE};
+                                            .split_from = SW_NONE,
+                                            .successor = SW_NONE};
     return h;
 }
 
@@ -258,12 +311,17 @@ enum sw_refusal sw_apply_household(struct sw_registry_change *c)
     struct sw_registry *r = c->r;
     uint32_t h = sw_registry_household(r, c->id);
     uint32_t from = sw_registry_household(r, sw_change_text(c, field_from(c)));
+    struct sw_event facts = c->event;
     enum sw_recorded was;
 
     if (sw_change_given(c, field_into(c)))
         return merge(c, h);
-    if (h == SW_NONE && !sw_change_given(c, SW_FACT_AREA))
+    if (h != SW_NONE && r->household[h].standing.ended == SW_END_RETRACTED && c->is_row &&
+        sw_json_text(c->in->data, "area").n == 0)
         return sw_change_missing(c, "area");
+    if (h == SW_NONE && !sw_change_given(c, SW_FACT_AREA))
+        return ended_of(c).kind == SW_KUNKNOWN ? sw_change_missing(c, "area")
+                                               : sw_change_unknown_id(c, "household", c->id);
     if (sw_change_given(c, field_from(c)) && from == SW_NONE)
         return sw_change_unknown_id(c, "from", sw_change_text(c, field_from(c)));
     if (h != SW_NONE && c->event.reverses != 0 &&
@@ -272,8 +330,8 @@ enum sw_refusal sw_apply_household(struct sw_registry_change *c)
             c, _("only facts of households can be taken back; send the right values"));
     if (h == SW_NONE)
         h = sw_add_household(r, c->id);
-    c->event.stream = &c->schema->streams[SW_FACTS];
-    was = sw_history_add(&r->household[h].history, &c->event);
+    facts.stream = &c->schema->streams[SW_FACTS];
+    was = c->has_no_facts ? SW_RECORDED : sw_history_add(&r->household[h].history, &facts);
     if (sw_change_repeats(c, was))
         return SW_ACCEPTED;
     if (was == SW_RECORDED_FULL)
@@ -282,8 +340,9 @@ enum sw_refusal sw_apply_household(struct sw_registry_change *c)
         r->household[h].split_from = from;
         r->household[h].split_day = c->event.day;
     }
-    if (sw_may_replace(c->schema, &c->event))
-        sw_replace_resolve(r, c->schema, &r->household[h].history, &c->event);
+    if (sw_may_replace(c->schema, &facts))
+        sw_replace_resolve(r, c->schema, &r->household[h].history, &facts);
+    sw_change_standing(c, &r->household[h].standing);
     update_area(r, c->schema, h, c->now, &c->changed);
     c->changed.household = h;
     c->changed.reverses = c->event.reverses;

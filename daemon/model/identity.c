@@ -66,6 +66,23 @@ static uint32_t number_of(struct sw_registry *r, struct sw_str token)
     return idno;
 }
 
+void sw_person_set_idno(struct sw_registry *r, uint32_t person, uint32_t idno)
+{
+    uint32_t *link;
+
+    if (r->person[person].idno == idno)
+        return;
+    drop(r, person);
+    r->person[person].idno = idno;
+    r->person[person].next_same_idno = SW_NONE;
+    if (idno == SW_NONE)
+        return;
+    link = &r->person_of_idno[idno];
+    while (*link != SW_NONE)
+        link = &r->person[*link].next_same_idno;
+    *link = person;
+}
+
 void sw_person_update_idno(struct sw_registry_change *c, uint32_t person, struct sw_str token)
 {
     struct sw_registry *r = c->r;
@@ -73,19 +90,10 @@ void sw_person_update_idno(struct sw_registry_change *c, uint32_t person, struct
     bool is_older = c->event.day < p->idno_since ||
                     (c->event.day == p->idno_since && c->event.moment < p->idno_moment);
     uint32_t idno = number_of(r, token);
-    uint32_t *link;
 
     if (is_older && p->idno != SW_NONE)
         return;
     p->idno_since = c->event.day;
     p->idno_moment = c->event.moment;
-    if (p->idno == idno)
-        return;
-    drop(r, person);
-    link = &r->person_of_idno[idno];
-    while (*link != SW_NONE)
-        link = &r->person[*link].next_same_idno;
-    *link = person;
-    p->idno = idno;
-    p->next_same_idno = SW_NONE;
+    sw_person_set_idno(r, person, idno);
 }

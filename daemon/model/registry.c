@@ -135,11 +135,20 @@ uint32_t sw_registry_idno(const struct sw_registry *r, struct sw_str token, uint
 {
     uint32_t idno = sw_intern_find(&r->idno, token);
     uint32_t first = idno == SW_NONE ? SW_NONE : r->person_of_idno[idno];
+    uint32_t current = 0;
+    uint32_t found = first;
 
     *n = 0;
-    for (uint32_t p = first; p != SW_NONE; p = r->person[p].next_same_idno)
+    for (uint32_t p = first; p != SW_NONE; p = r->person[p].next_same_idno) {
         ++*n;
-    return *n == 1 ? first : SW_NONE;
+        if (r->person[p].standing.ended == SW_END_NONE &&
+            r->household[r->person[p].household].standing.ended == SW_END_NONE) {
+            current++;
+            found = p;
+        }
+    }
+    *n = current > 0 ? current : *n;
+    return *n == 1 ? found : SW_NONE;
 }
 
 struct sw_str sw_registry_text(const struct sw_registry *r, uint32_t text)
@@ -187,7 +196,7 @@ bool sw_area_within(const struct sw_registry *r, uint32_t area, uint32_t of)
     return area == of;
 }
 
-uint32_t sw_area_next(const struct sw_registry *r, uint32_t area, uint32_t household)
+static uint32_t next_in_tree(const struct sw_registry *r, uint32_t area, uint32_t household)
 {
     uint32_t a = household == SW_NONE ? area : r->household[household].area;
     uint32_t next =
@@ -206,6 +215,14 @@ uint32_t sw_area_next(const struct sw_registry *r, uint32_t area, uint32_t house
         next = r->area[a].first_household;
     }
     return next;
+}
+
+uint32_t sw_area_next(const struct sw_registry *r, uint32_t area, uint32_t household)
+{
+    do
+        household = next_in_tree(r, area, household);
+    while (household != SW_NONE && sw_household_has_ended(&r->household[household]));
+    return household;
 }
 
 uint32_t sw_assigned_next(const struct sw_registry *r, sw_day day, uint32_t *from)

@@ -39,7 +39,7 @@ bool sw_change_repeats(struct sw_registry_change *c, enum sw_recorded was)
 
 bool sw_change_seen(struct sw_registry_change *c, struct sw_history *h)
 {
-    return sw_change_repeats(c, sw_history_note(h, c->event.key, c->event.content));
+    return !c->is_row && sw_change_repeats(c, sw_history_note(h, c->event.key, c->event.content));
 }
 
 uint32_t sw_change_text_number(struct sw_registry_change *c, uint32_t field)
@@ -77,6 +77,30 @@ static void take_phone(struct sw_registry *r, uint32_t cadre, uint32_t phone)
     r->cadre_of_phone[phone] = cadre;
 }
 
+void sw_cadre_set_phone(struct sw_registry *r, uint32_t cadre, uint32_t phone, bool is_retracted)
+{
+    if (!r->cadre[cadre].is_retracted)
+        leave_phone(r, cadre);
+    r->cadre[cadre].is_retracted = is_retracted;
+    r->cadre[cadre].phone = phone;
+    r->cadre[cadre].next_same_phone = SW_NONE;
+    if (!is_retracted)
+        take_phone(r, cadre, phone);
+}
+
+static void reinstate_cadre(struct sw_registry *r, uint32_t cadre)
+{
+    if (cadre != SW_NONE && r->cadre[cadre].is_retracted)
+        sw_cadre_set_phone(r, cadre, r->cadre[cadre].phone, false);
+}
+
+void sw_staff_reinstate(struct sw_registry *r, const struct sw_assignment *a)
+{
+    if (a->of_area)
+        r->team[a->who].is_retracted = false;
+    reinstate_cadre(r, a->of_area ? r->team[a->who].leader : a->who);
+}
+
 static enum sw_refusal apply_cadre(struct sw_registry_change *c)
 {
     struct sw_registry *r = c->r;
@@ -99,12 +123,10 @@ static enum sw_refusal apply_cadre(struct sw_registry_change *c)
         return SW_ACCEPTED;
     cadre = sw_intern_add(&r->cadre_id, c->id);
     r->cadre = sw_grow(r->cadre, &r->cadre_cap, cadre + 1, sizeof(*r->cadre));
-    if (is_new)
-        r->cadre[cadre].absence = SW_NONE;
-    else
-        leave_phone(r, cadre);
+    if (is_new) /* Like a retracted cadre, a new one is not yet listed under any phone number. */
+        r->cadre[cadre] = (struct sw_cadre){.absence = SW_NONE, .is_retracted = true};
     r->cadre[cadre].name = sw_change_text_number(c, CADRE_NAME);
-    take_phone(r, cadre, sw_intern_add(&r->texts, phone));
+    sw_cadre_set_phone(r, cadre, sw_intern_add(&r->texts, phone), false);
     return SW_ACCEPTED;
 }
 
@@ -131,9 +153,11 @@ static enum sw_refusal apply_team(struct sw_registry_change *c)
         return SW_ACCEPTED;
     team = sw_intern_add(&r->team_id, c->id);
     r->team = sw_grow(r->team, &r->team_cap, team + 1, sizeof(*r->team));
-    r->team[team] = (struct sw_team){sw_change_text_number(c, TEAM_NAME), leader,
-                                     sw_change_text_number(c, TEAM_GATEWAY),
-                                     sw_change_text_number(c, TEAM_ROLE)};
+    r->team[team] = (struct sw_team){.name = sw_change_text_number(c, TEAM_NAME),
+                                     .leader = leader,
+                                     .gateway = sw_change_text_number(c, TEAM_GATEWAY),
+                                     .role = sw_change_text_number(c, TEAM_ROLE)};
+    reinstate_cadre(r, leader);
     c->changed.people = true;
     return SW_ACCEPTED;
 }
@@ -169,6 +193,7 @@ static void add_assignment(struct sw_registry_change *c, struct sw_assignment a,
     }
     a.older = *newest;
     r->assignment[n] = a;
+    sw_staff_reinstate(r, &a);
     *newest = n;
     id = sw_intern_add(&r->assignment_id, c->id);
     r->current_assignment =
@@ -264,6 +289,7 @@ static enum sw_refusal apply_absence(struct sw_registry_change *c)
     if (sw_change_seen(c, &r->keys))
         return SW_ACCEPTED;
     add_absence(c, a);
+    reinstate_cadre(r, a.stand_in);
     c->changed.people = true;
     return SW_ACCEPTED;
 }
@@ -301,20 +327,39 @@ const struct sw_field *sw_entity_fields(const struct sw_schema *s, enum sw_entit
                                       : s->household_fields;
 }
 
-static enum sw_refusal read_change(struct sw_registry_change *c, size_t entity,
-                                   struct sw_stream *st)
+/* Marks as cleared the facts of a household or person that are null in an imported row. */
+static void read_cleared(struct sw_registry_change *c)
 {
+    uint32_t n = c->entity == SW_EPERSON      ? sw_person_fact_count(c->schema)
+                 : c->entity == SW_EHOUSEHOLD ? c->schema->streams[SW_FACTS].n_fields
+                                              : 0;
+
+    for (const struct sw_json *m = c->in->data->first; m != NULL; m = m->next) {
+        uint32_t i;
+
+        if (m->kind == SW_JNULL && sw_stream_field(c->event.stream, m->key, &i) != NULL && i > 0 &&
+            i < n)
+            c->event.cleared |= UINT64_C(1) << i;
+    }
+}
+
+static enum sw_refusal read_data(struct sw_registry_change *c)
+{
+    struct sw_stream *st = SW_ARENA_NEW(c->arena, struct sw_stream);
     uint32_t n;
-    const struct sw_field *field = sw_entity_fields(c->schema, (enum sw_entity)entity, &n);
+    const struct sw_field *field = sw_entity_fields(c->schema, c->entity, &n);
     enum sw_refusal rc;
 
     *st = (struct sw_stream){.name = c->in->type, .n_fields = n};
     st->fields = SW_ARENA_ARRAY(c->arena, struct sw_field, n);
     memcpy(st->fields, field, n * sizeof(*field));
     c->event = (struct sw_event){.stream = st, .has_data = true};
+    /* Earlier versions gave the rows of each table a source of its own, such as import/persons. */
+    c->event.is_imported = sw_str_starts(c->in->source, SW_STR("import/")) &&
+                           !sw_str_is(c->in->source, "import/events");
     c->event.key = sw_event_key(c->r, c->in->source, c->in->id);
     c->event.content = sw_event_content(c->r, c->in);
-    if (c->in->reverses.n > 0 && entity != SW_EHOUSEHOLD)
+    if (c->in->reverses.n > 0 && c->entity != SW_EHOUSEHOLD)
         return sw_change_conflict(
             c, _("only facts of households can be taken back; send the right values"));
     if (c->in->reverses.n > 0) {
@@ -325,7 +370,42 @@ static enum sw_refusal read_change(struct sw_registry_change *c, size_t entity,
     rc = sw_event_when(c->schema, c->in, c->now, &c->event, c->err);
     if (rc == SW_ACCEPTED)
         rc = sw_event_read_fields(c->arena, st, c->r, c->in->data, c->event.value, c->err);
+    if (rc == SW_ACCEPTED && c->in->data != NULL && sw_is_register_row(c->in))
+        read_cleared(c);
     return rc;
+}
+
+enum sw_refusal sw_change_read(struct sw_registry_change *c)
+{
+    struct sw_str type = c->in->type;
+
+    c->entity = SW_ENTITIES;
+    for (enum sw_entity e = 0; e < SW_ENTITIES; e++) {
+        if (!sw_str_is(sw_str_sub(type, strlen("registry."), type.n), sw_entity_name(e)))
+            continue;
+        if (!sw_subject_split(c->in->subject, sw_entity_name(e), &c->id)) {
+            sw_fail(c->err, SW_EINVALID, _("the subject of %.*s must be %s/ID"), SW_STR_ARG(type),
+                    sw_entity_name(e));
+            return SW_REFUSED_ENVELOPE;
+        }
+        c->entity = e;
+        return read_data(c);
+    }
+    sw_fail(c->err, SW_EINVALID,
+            _("no event type %.*s; registry. has area, household, person, cadre, "
+              "team, assignment, absence and match"),
+            SW_STR_ARG(type));
+    return SW_REFUSED_UNKNOWN_TYPE;
+}
+
+bool sw_change_is_permanent(const struct sw_registry_change *c)
+{
+    uint32_t i;
+
+    return (c->entity == SW_EHOUSEHOLD || c->entity == SW_EAREA) &&
+           sw_stream_field(c->event.stream, sw_str(c->entity == SW_EAREA ? "replaces" : "into"),
+                           &i) != NULL &&
+           sw_change_given(c, i);
 }
 
 const struct sw_changed sw_no_change = {.household = SW_NONE,
@@ -345,30 +425,13 @@ enum sw_refusal sw_registry_apply(struct sw_registry *r, struct sw_arena *arena,
                                    .now = now,
                                    .changed = sw_no_change,
                                    .err = err};
-    struct sw_stream st;
-    enum sw_refusal rc = SW_REFUSED_UNKNOWN_TYPE;
+    enum sw_refusal rc = sw_change_read(&c);
 
+    if (rc == SW_ACCEPTED)
+        rc = sw_is_register_row(in) ? sw_row_apply(&c, entities[c.entity].apply)
+                                    : entities[c.entity].apply(&c);
+    if (rc == SW_ACCEPTED && c.changed.reused)
+        rc = sw_event_reused(in, err);
     *changed = c.changed;
-    for (size_t e = 0; e < SW_ENTITIES; e++) {
-        if (!sw_str_is(sw_str_sub(in->type, strlen("registry."), in->type.n),
-                       sw_entity_name((enum sw_entity)e)))
-            continue;
-        if (!sw_subject_split(in->subject, sw_entity_name((enum sw_entity)e), &c.id)) {
-            sw_fail(err, SW_EINVALID, _("the subject of %.*s must be %s/ID"), SW_STR_ARG(in->type),
-                    sw_entity_name((enum sw_entity)e));
-            return SW_REFUSED_ENVELOPE;
-        }
-        rc = read_change(&c, e, &st);
-        if (rc == SW_ACCEPTED)
-            rc = entities[e].apply(&c);
-        if (rc == SW_ACCEPTED && c.changed.reused)
-            rc = sw_event_reused(in, err);
-        *changed = c.changed;
-        return rc;
-    }
-    sw_fail(err, SW_EINVALID,
-            _("no event type %.*s; registry. has area, household, person, cadre, "
-              "team, assignment, absence and match"),
-            SW_STR_ARG(in->type));
     return rc;
 }

@@ -3,7 +3,7 @@
 #ifndef MODEL_REGISTRY_INTERNAL_H
 #define MODEL_REGISTRY_INTERNAL_H
 
-#include <shouwang/model/registry.h>
+#include <shouwang/model/register_rows.h>
 
 /* The context in which one registry event is applied. */
 struct sw_registry_change {
@@ -14,7 +14,13 @@ struct sw_registry_change {
     /* the id of the area, household or other entity that the event changes, such as H1 for the
      * subject household/H1 */
     struct sw_str id;
+    enum sw_entity entity; /* its kind; SW_ENTITIES until the event's type and subject are read */
     sw_time now;
+    /* The event is an imported row that was found to be new by its values, so its id is not kept.
+     */
+    bool is_row;
+    /* for such a row: it has no new facts; it leaves the person in their current household */
+    bool has_no_facts, keeps_household;
     /* the registry event with its data parsed into typed values; event.stream describes the
      * fields */
     struct sw_event event;
@@ -40,6 +46,28 @@ bool sw_change_repeats(struct sw_registry_change *c, enum sw_recorded was);
  * already known, in which case the handler must change nothing. */
 bool sw_change_seen(struct sw_registry_change *c, struct sw_history *h);
 
+/* Reads the type, subject, time and data of c->in into *c. Returns SW_ACCEPTED or the reason for
+ * refusal. */
+enum sw_refusal sw_change_read(struct sw_registry_change *c);
+/* Checks whether the event merges households or gives an area a new code, which is never undone. */
+bool sw_change_is_permanent(const struct sw_registry_change *c);
+/* Sets a cadre's phone number, an id in sw_registry.texts, and whether the cadre is retracted. */
+void sw_cadre_set_phone(struct sw_registry *r, uint32_t cadre, uint32_t phone, bool is_retracted);
+/* Puts the retracted cadre or team of an assignment, and the team's leader, back in service. */
+void sw_staff_reinstate(struct sw_registry *r, const struct sw_assignment *a);
+
+/* Returns the event's day and moment, from sw_stamp(). */
+static inline uint32_t sw_change_stamp(const struct sw_registry_change *c)
+{
+    return sw_stamp(c->event.day, c->event.moment);
+}
+
+/* Returns how many of the first fields of registry.person are `household` and declared facts. */
+static inline uint32_t sw_person_fact_count(const struct sw_schema *schema)
+{
+    return schema->persons == NULL ? 1 : schema->persons->n_fields;
+}
+
 /* Checks whether the event has a value for the field with this index. */
 static inline bool sw_change_given(const struct sw_registry_change *c, uint32_t field)
 {
@@ -61,6 +89,8 @@ enum sw_refusal sw_change_idno(struct sw_registry_change *c, struct sw_str *toke
 /* Sets the pseudonym of a person's identity number to `token`, unless a more recent event has
  * already set one. */
 void sw_person_update_idno(struct sw_registry_change *c, uint32_t person, struct sw_str token);
+/* Gives a person the identity number with this id in sw_registry.idno, or none for SW_NONE. */
+void sw_person_set_idno(struct sw_registry *r, uint32_t person, uint32_t idno);
 
 /* ---- match.c ------------------------------------------------------------------------------ */
 
@@ -85,6 +115,8 @@ extern const struct sw_field sw_area_fields[SW_AREA_FIELDS];
 /* Applies a registry.area event, which adds, renames, recodes or merges an area. Returns
  * SW_ACCEPTED or the reason for refusal. */
 enum sw_refusal sw_apply_area(struct sw_registry_change *c);
+/* Checks whether the area `place` has been merged into `whole` or is scheduled to be. */
+bool sw_area_is_joining(const struct sw_registry *r, uint32_t place, uint32_t whole);
 
 /* ---- households.c ------------------------------------------------------------------------- */
 
@@ -96,5 +128,23 @@ enum sw_refusal sw_apply_household(struct sw_registry_change *c);
 /* Applies a registry.person event, which adds, updates or moves a person. Returns SW_ACCEPTED or
  * the reason for refusal. */
 enum sw_refusal sw_apply_person(struct sw_registry_change *c);
+/* Moves a person and the person's records to household `to`. Returns false and changes nothing if
+ * that household's history is full. */
+bool sw_person_move(struct sw_registry *r, const struct sw_schema *schema, uint32_t person,
+                    uint32_t to);
+/* Updates the standing of a household or person from an event about it. An import ends or returns
+ * it only if it says something else than the previous import did. */
+void sw_change_standing(const struct sw_registry_change *c, struct sw_standing *s);
+
+/* ---- row_compare.c and row_apply.c -------------------------------------------------------- */
+
+/* Returns the index of the entry of this kind and id, following merges, or SW_NONE. */
+uint32_t sw_entry_find(const struct sw_registry *r, enum sw_entity entity, struct sw_str id);
+/* Compares the imported row in *c with the registry. */
+void sw_change_compare(const struct sw_registry_change *c, struct sw_row_change *d);
+/* Applies the imported row in *c through the handler `apply`, unless it changes nothing, which
+ * counts as a repeat. Returns SW_ACCEPTED or the reason for refusal. */
+enum sw_refusal sw_row_apply(struct sw_registry_change *c,
+                             enum sw_refusal (*apply)(struct sw_registry_change *c));
 
 #endif

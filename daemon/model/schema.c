@@ -156,7 +156,7 @@ static void load_fields(struct loader *l, const struct sw_yaml *y, struct sw_str
                 load_field(l, f, st);
         }
     }
-    st->presence = (uint8_t)((st->n_fields + 7) / 8);
+    st->presence = (uint8_t)((st->n_fields + 7) / 8 * (st->facts ? 2 : 1));
 }
 
 static void load_facts(struct loader *l, const struct sw_yaml *y)
@@ -272,12 +272,17 @@ static const struct sw_field person_others[] = {
     {.name = {"relation", 8}, .type = SW_FSTRING, .optional = true},
     /* the identity number, which is stored only as a pseudonym */
     {.name = {"idno", 4}, .type = SW_FSTRING, .optional = true},
+    {.name = {"ended", 5}, .type = SW_FBOOL, .optional = true},
 };
 
-/* The built-in fields of registry.household: `into` for a merge and `from` for a split. */
+/* The built-in fields of registry.household: `into` for a merge, `from` for a split, and `ended`
+ * to end a household or take it back, with who decided that and why. */
 static const struct sw_field household_others[] = {
     {.name = {"into", 4}, .type = SW_FSTRING, .optional = true},
     {.name = {"from", 4}, .type = SW_FSTRING, .optional = true},
+    {.name = {"ended", 5}, .type = SW_FBOOL, .optional = true},
+    {.name = {"by", 2}, .type = SW_FSTRING, .optional = true},
+    {.name = {"reason", 6}, .type = SW_FSTRING, .optional = true},
 };
 
 static void list_household_fields(struct loader *l, const struct sw_yaml *declared)
@@ -286,18 +291,21 @@ static void list_household_fields(struct loader *l, const struct sw_yaml *declar
     const struct sw_stream *facts = &s->streams[SW_FACTS];
     struct sw_field *f =
         SW_ARENA_ARRAY(&s->arena, struct sw_field, facts->n_fields + SW_COUNTOF(household_others));
+    uint32_t n = facts->n_fields;
 
     memcpy(f, facts->fields, facts->n_fields * sizeof(*f));
     for (size_t i = 0; i < SW_COUNTOF(household_others); i++) {
         const struct sw_field *other = &household_others[i];
 
-        f[facts->n_fields + i] = *other;
-        if (sw_stream_field(facts, other->name, NULL) != NULL)
+        if (sw_stream_field(facts, other->name, NULL) == NULL)
+            f[n++] = *other;
+        /* Older schemas were free to declare facts under the later built-in names. */
+        else if (sw_str_is(other->name, "into") || sw_str_is(other->name, "from"))
             sw_diag_add(l->diag, SW_ERROR, declared->at,
                         _("%.*s is built in and not declared here"), SW_STR_ARG(other->name));
     }
     s->household_fields = f;
-    s->n_household_fields = facts->n_fields + (uint32_t)SW_COUNTOF(household_others);
+    s->n_household_fields = n;
 }
 
 /* Builds s->person_fields, the data fields of the event registry.person: first `household`, then

@@ -18,9 +18,59 @@ struct scan {
     const struct sw_new_identity *identities;
 };
 
-/* Returns true if an apparent phone number is really a household id. An id of 11 digits begins with
- * the county's code, so it looks like a mobile number where that code begins with 13 to 19, as in
- * Hebei or Shanxi. It counts as an id only in the fields where a household id is expected. */
+/* ---- household numbers -------------------------------------------------------------------- */
+
+static sw_day latest_birth(const struct sw_service *p)
+{
+    /* Add one day, because the local date may be ahead of UTC and clocks can be wrong. */
+    return (sw_day)sw_floor_div(p->conf.hooks.now(p->conf.hooks.ctx), 86400 * SW_SECOND) + 1;
+}
+
+/* Checks whether a long number is somebody's identity number, perhaps mistyped or followed by the
+ * two digits of a disability card. A village's code and a serial number can look like one, but not
+ * like one with a valid check digit. */
+static bool is_identity_number(const struct scan *s, struct sw_str number)
+{
+    enum { AREA_CODE = 12, OLD_FORM = 15, NEW_FORM = 18, CARD = 20 };
+    char digits[SW_IDNO_SIZE];
+    enum sw_idno_fault fault =
+        sw_idno_read(number.n == CARD ? sw_str_sub(number, 0, NEW_FORM) : number,
+                     latest_birth(s->service), digits);
+
+    if (fault == SW_IDNO_GOOD && number.n != OLD_FORM)
+        return true;
+    return (fault == SW_IDNO_GOOD || fault == SW_IDNO_CHECK) &&
+           sw_registry_area(sw_engine_registry(s->service->engine),
+                            sw_str_sub(number, 0, AREA_CODE)) == SW_NONE;
+}
+
+/* Checks whether an 11-digit number is a phone's. A household number of that length begins with the
+ * county's code, so it looks like one where that code begins with 13 to 19, as in Hebei or Shanxi.
+ */
+static bool is_phone_number(const struct scan *s, struct sw_str number)
+{
+    return !sw_engine_is_own_code(s->service->engine, sw_str_sub(number, 0, 6)) ||
+           sw_str_has(s->text, sw_arena_printf(s->arena, "\"phone\":\"%.*s", SW_STR_ARG(number)).p);
+}
+
+/* Checks whether a household is registered, or was erased, under the pseudonym of this number. */
+static bool has_pseudonymous_household(const struct scan *s, struct sw_str number)
+{
+    const struct sw_pseudonymiser plain = {.key = s->service->lease.key,
+                                           .today = latest_birth(s->service)};
+    const struct sw_registry *r = sw_engine_registry(s->service->engine);
+    struct sw_buf quoted = {0};
+    struct sw_str token;
+
+    sw_pseudonymise(&plain, number, &quoted);
+    token = sw_buf_move(&quoted, s->arena);
+    return sw_str_drop_front(&token, "\"") && sw_str_drop_end(&token, "\"") &&
+           (sw_intern_find(&r->household_id, token) != SW_NONE ||
+            sw_registry_erased(r, sw_event_key(r, SW_STR("household"), token)) != 0);
+}
+
+/* Returns true if a number stands where a household's belongs, and is not personal data. A
+ * registered household keeps the form in which it was first stored. */
 static bool is_household_id(const struct scan *s, const struct sw_phone_candidate *f)
 {
     static const char *const keys[] = {"household", "from", "into"};
@@ -30,8 +80,12 @@ static bool is_household_id(const struct scan *s, const struct sw_phone_candidat
         is_id_field = sw_str_is(f->before, "household/");
     for (size_t i = 0; i < SW_COUNTOF(keys) && f->before.p != NULL && f->before.n == 0; i++)
         is_id_field |= sw_str_is(f->key, keys[i]);
-    return is_id_field && f->is_bare && f->is_last &&
-           sw_engine_is_own_code(s->service->engine, sw_str_sub(f->phone, 0, 6));
+    if (!is_id_field || !f->is_bare || !f->is_last)
+        return false;
+    if (sw_intern_find(&sw_engine_registry(s->service->engine)->household_id, f->phone) != SW_NONE)
+        return true;
+    return !(f->phone.n == SW_PHONE_SIZE - 1 ? is_phone_number : is_identity_number)(s, f->phone) &&
+           !has_pseudonymous_household(s, f->phone);
 }
 
 static bool may_stay(void *ctx, const struct sw_phone_candidate *f)
@@ -139,14 +193,11 @@ static void note_value(void *ctx, struct sw_str token, struct sw_str value)
 static struct sw_str pseudonymise(struct scan *s)
 {
     const struct sw_service *p = s->service;
-    sw_time now = p->conf.hooks.now(p->conf.hooks.ctx);
     struct sw_pseudonymiser options = {
         .key = p->lease.key, .spare = may_stay, .ctx = s, .replaced = note_value};
     struct sw_buf out = {0};
 
-    /* Identity numbers are recognised by a birth date that is not after `today`. Add one day,
-     * because the local date may be ahead of UTC and clocks can be wrong. */
-    options.today = (sw_day)sw_floor_div(now, 86400 * SW_SECOND) + 1;
+    options.today = latest_birth(p);
     find_fields(s);
     options.field = s->n_fields > 0 ? kind_of_field : NULL;
     return sw_pseudonymise(&options, s->text, &out) ? sw_buf_move(&out, s->arena) : s->text;

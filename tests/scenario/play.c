@@ -139,14 +139,15 @@ static const struct sw_stream *stream_named(const struct play *p, struct sw_str 
 }
 
 /* Writes a field's value with its JSON type. Outside the schema, only feed.batch.closed and
- * case.act have numbers, and only registry.absence has a boolean. */
+ * case.act have numbers, and only registry events have booleans. */
 static void put_value(struct sw_jw *w, const char *type, const struct sw_field *f, struct sw_str v)
 {
     double d;
     bool number = f == NULL ? strcmp(type, SW_BATCH_CLOSED) == 0 || strcmp(type, SW_CASE_ACT) == 0
                             : f->type == SW_FMONEY || f->type == SW_FINT || f->type == SW_FNUMBER;
 
-    bool truth = f == NULL ? strcmp(type, "registry.absence") == 0 && sw_str_is(v, "true")
+    bool truth = f == NULL ? sw_str_starts(sw_str(type), SW_STR("registry.")) &&
+                                 (sw_str_is(v, "true") || sw_str_is(v, "false"))
                            : f->type == SW_FBOOL;
 
     if ((number && sw_double_parse(v, &d)) || truth)
@@ -1098,6 +1099,7 @@ static bool expect_pending(struct play *p, struct sw_str *word, size_t n)
 /* expect ownerless H1 H2 | expect ownerless none: exactly these households have no cadre */
 /* The key=value words of an `expect facts` line, and the state of their comparison. */
 struct facts_wanted {
+    const struct sw_directory *directory;
     struct sw_str *word;
     size_t n;
     size_t met;
@@ -1114,8 +1116,9 @@ static void compare_facts(void *ctx, const struct sw_named_text *text, size_t n)
 
         sw_str_split(&value, '=', &name);
         fact = sw_text_named(text, n, name);
-        want->met += fact != NULL && sw_str_eq(fact->value, value);
-        if (fact != NULL && !sw_str_eq(fact->value, value))
+        if (fact != NULL && sw_str_eq(sw_directory_value(want->directory, fact->value), value))
+            want->met++;
+        else if (fact != NULL)
             note("%.*s is %.*s", SW_STR_ARG(name), SW_STR_ARG(fact->value));
     }
 }
@@ -1123,9 +1126,10 @@ static void compare_facts(void *ctx, const struct sw_named_text *text, size_t n)
 /* expect facts H1 kind=脱贫不稳定户 monitored=是: the household's facts, as displayed */
 static bool expect_facts(struct play *p, struct sw_str *word, size_t n)
 {
-    struct facts_wanted want = {word, n, 0};
+    struct facts_wanted want = {sw_engine_directory(sw_service_engine(p->service)), word, n, 0};
 
     sw_engine_households(sw_service_engine(p->service), compare_facts, &want);
+    sw_engine_ended_households(sw_service_engine(p->service), compare_facts, &want);
     return want.met == n - 3;
 }
 
@@ -1681,7 +1685,7 @@ static const struct {
     {"gone", expect_gone},           {"there", expect_gone},        {"erased", expect_erased},
     {"receipts", expect_messages},   {"warnings", expect_warnings}, {"work", expect_work},
     {"endings", expect_messages},    {"next", expect_next},         {"listed", expect_listed},
-    {"storm", expect_storm},
+    {"storm", expect_storm},         {"register", expect_register},
 };
 
 static void do_expect(struct play *p, struct sw_str *word, size_t n)
@@ -1708,18 +1712,42 @@ static const struct {
     size_t least;
     void (*run)(struct play *p, struct sw_str *word, size_t n);
 } commands[] = {
-    {"gateway", 2, do_gateway},      {"backup", 1, do_backup},    {"restore", 1, do_restore},
-    {"release", 1, do_release},      {"upgrade", 1, do_upgrade},  {"rollback", 1, do_rollback},
-    {"rotate", 1, do_rotate},        {"fault", 5, do_fault},      {"table", 3, do_table},
-    {"event", 3, do_event},          {"area", 3, do_register},    {"household", 2, do_register},
-    {"person", 3, do_register},      {"cadre", 3, do_register},   {"team", 3, do_register},
-    {"assignment", 3, do_register},  {"pass", 2, do_pass},        {"until", 2, do_pass},
-    {"reply", 3, do_reply},          {"crash", 1, do_crash},      {"rules", 2, do_reload},
-    {"expect", 2, do_expect},        {"down", 2, do_down},        {"back", 2, do_back},
-    {"amend", 4, do_amend},          {"absence", 3, do_register}, {"act", 4, do_act},
-    {"accept", 3, do_decide},        {"decline", 2, do_decide},   {"drop", 2, do_drop},
-    {"fate", 3, do_delivery_status}, {"import", 2, do_import},    {"confirm", 1, do_confirm},
-    {"warning", 3, do_warning},      {"retract", 2, do_retract},
+    {"gateway", 2, do_gateway},
+    {"backup", 1, do_backup},
+    {"restore", 1, do_restore},
+    {"release", 1, do_release},
+    {"upgrade", 1, do_upgrade},
+    {"rollback", 1, do_rollback},
+    {"rotate", 1, do_rotate},
+    {"fault", 4, do_fault},
+    {"table", 3, do_table},
+    {"event", 3, do_event},
+    {"area", 3, do_register},
+    {"household", 2, do_register},
+    {"person", 3, do_register},
+    {"cadre", 3, do_register},
+    {"team", 3, do_register},
+    {"assignment", 3, do_register},
+    {"pass", 2, do_pass},
+    {"until", 2, do_pass},
+    {"reply", 3, do_reply},
+    {"crash", 1, do_crash},
+    {"rules", 2, do_reload},
+    {"expect", 2, do_expect},
+    {"down", 2, do_down},
+    {"back", 2, do_back},
+    {"amend", 4, do_amend},
+    {"absence", 3, do_register},
+    {"act", 4, do_act},
+    {"accept", 3, do_decide},
+    {"decline", 2, do_decide},
+    {"drop", 2, do_drop},
+    {"fate", 3, do_delivery_status},
+    {"import", 2, do_import},
+    {"confirm", 1, do_confirm},
+    {"warning", 3, do_warning},
+    {"retract", 2, do_retract},
+    {"register", 4, do_register_table},
 };
 
 /* ---- lines -------------------------------------------------------------------------------- */
@@ -1960,6 +1988,7 @@ void play_end(struct play *p)
         free(p->type_count[i].type);
     free(p->type_count);
     sw_buf_free(&p->bad_rows);
+    sw_buf_free(&p->register_diff);
     sw_buf_free(&p->preview);
     sw_buf_free(&p->ahead);
     free(p->snapshot);

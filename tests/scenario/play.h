@@ -49,6 +49,7 @@ struct play {
     char ack_text[400];
     size_t rows[SW_ACK_LATER + 1]; /* row counts of the last import, by result */
     struct sw_buf bad_rows;        /* its refused rows, one per line: "52: the reason" */
+    struct sw_buf register_diff;   /* the dry run of the last `register` line, as JSON */
     bool in_batch;                 /* inputs share one commit */
     uint64_t evaluations;          /* evaluations that the last batch took */
     unsigned int serial;
@@ -103,6 +104,13 @@ void report_deliveries(struct play *p);
 _Noreturn void end_by_power_cut(struct play *p);
 /* Writes the path of a file in the temporary folder to `out`, and returns it. */
 const char *play_path(const struct play *p, const char *name, char out[PATH_SIZE]);
+
+/* ---- register_lines.c --------------------------------------------------------------------- */
+
+/* Plays the scenario line `register`. */
+void do_register_table(struct play *p, struct sw_str *word, size_t n);
+/* Checks the scenario line `expect register`. */
+bool expect_register(struct play *p, struct sw_str *word, size_t n);
 
 /* ---- program.c ---------------------------------------------------------------------------- */
 

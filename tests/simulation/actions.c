@@ -86,8 +86,8 @@ static void emit_household(struct generator *g, unsigned h)
 {
     static const char *const kinds[] = {"none", "none", "out", "unstable"};
 
-    emit(g, "event registry.household H%u area=%s name=%s kind=%s income_12m=40000 cushion=1%s\n",
-         h, villages[h % VILLAGES], names[h - 1], kinds[h % 4],
+    emit(g, "event registry.household H%u area=%s name=%s kind=%s income_12m=40000 cushion=1%s%s\n",
+         h, villages[h % VILLAGES], names[h - 1], kinds[h % 4], h % 3 == 0 ? " members_n=1" : "",
          h % 5 == 0 ? " hazard_site=true" : "");
     emit(g, "event registry.person person/P%u household=H%u name=%s idno=", h, h, names[h - 1]);
     emit_identity_number(g, h);
@@ -151,6 +151,70 @@ static void change_contact(struct generator *g)
     unsigned h = any_household(g);
 
     emit(g, "event registry.household H%u group=第%u组 phone=1590000000%u\n", h, 1 + h % 3, h % 10);
+}
+
+/* Emits a table of the households, and often the persons, of one village or of all. It leaves a few
+ * out, changes a few, and sometimes adds one or has a number twice. */
+static void emit_list(struct generator *g, unsigned list)
+{
+    unsigned step = one_in(g, 2) ? 1 : VILLAGES;
+    unsigned first = 1 + below(g, step);
+
+    emit(g, "register 名册%u %s household,area,name,kind,income_12m,car", list,
+         one_in(g, 4)   ? ""
+         : one_in(g, 3) ? "whole=平川县"
+                        : "whole");
+    for (unsigned h = first; h <= HOUSEHOLDS; h += step) {
+        if (!one_in(g, 5))
+            emit(g, " H%u,%s,%s,out,%u,%s", h, villages[(h + one_in(g, 20)) % VILLAGES],
+                 names[h - 1], one_in(g, 6) ? 15000 : 40000, one_in(g, 4) ? "true" : "-");
+    }
+    if (one_in(g, 3))
+        emit(g, " H%u,%s,钱新来,out,9000,", one_in(g, 3) ? first : 99, PICK(g, villages));
+    if (step > 1)
+        emit(g, " person,household,name,idno");
+    for (unsigned h = first; step > 1 && h <= HOUSEHOLDS; h += step) {
+        emit(g, " P%u,H%u,%s,", one_in(g, 6) ? 100 + h : h, one_in(g, 8) ? any_household(g) : h,
+             names[h - 1]);
+        emit_identity_number(g, h);
+    }
+    emit(g, "\n");
+}
+
+static void emit_staff_list(struct generator *g, unsigned list)
+{
+    unsigned cadre = 1 + below(g, CADRES + 2);
+    unsigned h = any_household(g);
+
+    emit(g, "register 名册%u cadre,name,phone C%u,干部,136001360%02u", list, cadre, list);
+    emit(g, " assignment,household,cadre A%u,H%u,C%u\n", h, h, cadre);
+}
+
+static void retract_list(struct generator *g)
+{
+    if (g->lists > 0)
+        emit(g, "retract 名册%u by=X1 reason=导错了\n", g->lists - below(g, g->lists > 2 ? 3 : 1));
+}
+
+static void import_register(struct generator *g)
+{
+    struct sw_buf line = {0};
+
+    (one_in(g, 5) ? emit_staff_list : emit_list)(g, ++g->lists);
+    sw_buf_str(&line, sw_buf_view(&g->lines));
+    if (one_in(g, 4))
+        emit(g, "%s", line.p);
+    else if (one_in(g, 4))
+        emit(g, "retract 名册%u by=X1 reason=导错了\n", g->lists);
+    sw_buf_free(&line);
+}
+
+static void end_or_restore(struct generator *g)
+{
+    unsigned h = any_household(g);
+
+    emit(g, "event registry.%s%u ended=%s\n", one_in(g, 4) ? "person person/P" : "household H", h,
+         one_in(g, 2) ? "true" : "false");
 }
 
 static void merge_households(struct generator *g)
@@ -745,6 +809,9 @@ static const struct {
     {handle_dead_letters, 2},
     {report_backup_trouble, 1},
     {reach_login_limit, 1},
+    {import_register, 5},
+    {retract_list, 2},
+    {end_or_restore, 2},
 };
 
 void generate_step(struct generator *g, unsigned steps_left)

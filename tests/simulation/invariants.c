@@ -6,6 +6,7 @@
 #include "simulation.h"
 #include <ctype.h>
 #include <shouwang/base/file.h>
+#include <shouwang/engine/lists.h>
 #include <sqlite3.h>
 #include <sys/stat.h>
 
@@ -371,6 +372,42 @@ static void check_rows(const struct view *v)
         violated(v->checker, "every row is accounted for", "%zu of %zu are", counted, rows - 2);
 }
 
+/* ---- a table of the register counts once, and can be retracted ---------------------------- */
+
+static void hash_household(void *hash, const struct sw_named_text *text, size_t n)
+{
+    uint64_t *sum = hash;
+
+    for (size_t i = 0; i < n; i++) {
+        /* These depend on decisions, which a retraction corrects but does not erase. */
+        if (!sw_str_has(SW_STR("owner level case cause"), text[i].name.p) && text[i].value.n > 0)
+            *sum = sw_siphash((struct sw_hash_key){*sum, i}, text[i].value.p, text[i].value.n);
+    }
+}
+
+static void check_register(const struct view *v)
+{
+    struct checker *c = v->checker;
+    uint64_t line = sw_siphash((struct sw_hash_key){0, 0}, v->line, strlen(v->line));
+    uint64_t roll = 0;
+    char file[sizeof(c->imported)];
+
+    sw_engine_households(v->engine, hash_household, &roll);
+    if (starts(v->line, "register ") && line == c->line &&
+        (v->play->rows[SW_ACK_STORED] > 0 || roll != c->roll))
+        violated(c, "the same table twice changes nothing", "%zu rows were stored",
+                 v->play->rows[SW_ACK_STORED]);
+    if (sscanf(v->line, "retract %31s", file) == 1 && strcmp(file, c->imported) == 0 &&
+        v->play->ack.kind == SW_ACK_STORED && roll != c->roll_before)
+        violated(c, "a retraction restores the register", "the roll differs");
+    if (line == c->line || v->play->rows[SW_ACK_STORED] == 0 ||
+        sscanf(v->line, "register %31s", c->imported) != 1)
+        c->imported[0] = '\0';
+    c->roll_before = c->roll;
+    c->roll = roll;
+    c->line = line;
+}
+
 /* ---- a restart gives the same state ------------------------------------------------------- */
 
 static sw_time on_now(void *ctx)
@@ -577,6 +614,7 @@ bool check_step(struct checker *c, struct play *p, const char *line)
     check_cases(&v);
     check_rows(&v);
     check_identities(&v);
+    check_register(&v);
     if (!v.engine->ctx.outage) { /* time is frozen while the clock is in doubt */
         check_households(&v);
         check_heavy_event(&v);

@@ -16,9 +16,9 @@
 struct generator {
     struct play *play;
     struct tap_random random;
-    struct sw_buf lines;                /* the lines of the current step, each with a newline */
-    uint64_t disabled;                  /* one bit for each action that this seed leaves out */
-    unsigned events, tables, additions; /* counters for ids */
+    struct sw_buf lines; /* the lines of the current step, each with a newline */
+    uint64_t disabled;   /* one bit for each action that this seed leaves out */
+    unsigned events, tables, additions, lists; /* counters for ids */
     struct {
         const char *type;
         unsigned household;
@@ -52,7 +52,10 @@ struct checker {
     const char *invariant; /* name of the first that failed; NULL: all hold */
     char detail[400];
     int64_t restarted_at; /* the last input before the newest restart check */
-    bool skips_restarts;  /* leave out the slowest check */
+    /* hashes of the last line, and of the roll after it and before it */
+    uint64_t line, roll, roll_before;
+    char imported[32];   /* the file of the last line if that was a `register` line, or empty */
+    bool skips_restarts; /* leave out the slowest check */
 };
 
 /* Checks every invariant after `line` was played. Returns false and fills in `c->invariant` and

@@ -71,6 +71,9 @@ static enum sw_status report_retraction(struct sw_call *call)
                    "now."),
                  id.p, SW_STR_ARG(sw_json_word(file, "events")),
                  SW_STR_ARG(sw_json_text(file, "label")));
+    if (sw_json_get(file, "permanent") != NULL)
+        sw_call_note(call, _("%.*s rows merged households or gave areas new codes; that stays"),
+                     SW_STR_ARG(sw_json_word(file, "permanent")));
     for (const struct sw_json *later = rows->first; later != file; later = later->next) {
         if (sw_json_get(later, "retracted") == NULL &&
             sw_str_eq(sw_json_text(later, "type"), sw_json_text(file, "type")))
@@ -158,6 +161,9 @@ const struct sw_operation sw_event_operations[] = {
             {"feed", "FEED", N_("the feed or layout, if the file name does not identify it"),
              .kind = "feed"},
             {"as_of", "DATE", N_("the date of register rows and full lists"), .type = SW_ARG_TEXT},
+            {"whole", "AREAS",
+             N_("the file is the whole register of these areas, with commas: what it omits ends"),
+             .type = SW_ARG_TEXT},
             UPLOAD_OPTIONS,
             {"dry_run", NULL, N_("only read the file and report; `upload confirm` then stores it"),
              .type = SW_ARG_FLAG},

@@ -61,6 +61,8 @@ static void put_report(struct sw_call *call, const char *path, const struct sw_j
 
     for (const struct sw_json *r = sw_json_first(record, "remarks"); r != NULL; r = r->next)
         sw_buf_printf(report, "%s: %.*s\n", path, SW_STR_ARG(r->text));
+    for (const struct sw_json *r = sw_json_first(record, "examples"); r != NULL; r = r->next)
+        sw_buf_printf(report, "%.*s\n", SW_STR_ARG(r->text));
     for (const struct sw_json *r = sw_json_first(record, "refusals"); r != NULL; r = r->next) {
         struct sw_str sheet = sw_json_text(r, "sheet");
 
@@ -147,7 +149,7 @@ static bool import_file(struct importer *im, const char *path)
     struct sw_transfer t = {
         .args = SW_OBJECT(call, {"key", random_key(call)}, {"name", sw_transfer_name(call, path)},
                           {"feed", sw_arg(call, "feed")}, {"as_of", sw_arg(call, "as_of")},
-                          {"backfill", sw_arg(call, "backfill")},
+                          {"backfill", sw_arg(call, "backfill")}, {"whole", sw_arg(call, "whole")},
                           {"confirm", sw_str(sw_arg_flag(call, "dry_run") ? "false" : "true")}),
         .patience = PATIENCE_SECONDS,
         .progress = isatty(STDERR_FILENO) != 0 ? draw_progress : NULL};

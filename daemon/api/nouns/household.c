@@ -1,11 +1,14 @@
-/* household.c - operations on registered households: listing them, and erasing them on request. */
+/* household.c - operations on registered households: listing, ending and erasing them on request.
+ */
 #include "api/ids.h"
 #include "backup/backup.h"
 #include <glob.h>
+#include <shouwang/api/daemon.h>
 #include <shouwang/base/charset.h>
 #include <shouwang/base/csv.h>
 #include <shouwang/base/file.h>
 #include <shouwang/engine/erase.h>
+#include <shouwang/model/registry.h>
 #include <shouwang/report/text_table.h>
 #include <shouwang/store/record.h>
 #include <unistd.h>
@@ -109,7 +112,8 @@ static enum sw_status household_list(struct sw_call *call)
         ((call->output == SW_OUTPUT_TABLE || call->output == SW_OUTPUT_CSV) &&
          start_table(&l) != SW_STATUS_OK))
         return SW_STATUS_FAILED;
-    sw_engine_households(call->engine, add_household, &l);
+    (sw_arg_flag(call, "ended") ? sw_engine_ended_households
+                                : sw_engine_households)(call->engine, add_household, &l);
     if (call->output == SW_OUTPUT_CSV)
         sw_text_table_print_csv(l.table, call->text);
     else if (l.table != NULL)
@@ -120,6 +124,48 @@ static enum sw_status household_list(struct sw_call *call)
                         _("roll.csv: nothing is called %.*s; `shouwang household list --format "
                           "json` shows the fields"),
                         SW_STR_ARG(l.unknown));
+}
+
+/* ---- household end and restore ------------------------------------------------------------ */
+
+static enum sw_status set_ended(struct sw_call *call, bool ends)
+{
+    const struct sw_registry *r = sw_engine_registry(sw_call_engine(call));
+    const char *id = sw_arg(call, "household").p;
+    struct sw_str known =
+        sw_service_pseudonymise_household(call->api->service, sw_str(id), &call->arena);
+    uint32_t h = sw_registry_household(r, known);
+    struct sw_json *data =
+        SW_OBJECT(call, {"by", sw_arg(call, "by")}, {"reason", sw_arg(call, "reason")});
+    struct sw_json ended = {
+        .kind = ends ? SW_JTRUE : SW_JFALSE, .key = SW_STR("ended"), .next = data->first};
+
+    if (h == SW_NONE)
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("%s: no such household"), id);
+    if (!ends && r->household[h].is_empty)
+        return sw_call_fail(call, SW_STATUS_CONFLICT,
+                            _("%s has no member left: register one, or reverse the report of the "
+                              "death or departure"),
+                            id);
+    if (!ends && r->household[h].standing.ended == SW_END_RETRACTED)
+        return sw_call_fail(call, SW_STATUS_CONFLICT,
+                            _("%s came with an import that was retracted: import it again"), id);
+    data->first = &ended;
+    data->count++;
+    sw_call_submit(call, "registry.household", sw_arena_printf(&call->arena, "household/%s", id),
+                   data);
+    sw_call_note(call, ends ? _("%s has ended") : _("%s is back in the register"), id);
+    return SW_STATUS_OK;
+}
+
+static enum sw_status household_end(struct sw_call *call)
+{
+    return set_ended(call, true);
+}
+
+static enum sw_status household_restore(struct sw_call *call)
+{
+    return set_ended(call, false);
 }
 
 /* ---- household erase ---------------------------------------------------------------------- */
@@ -229,7 +275,8 @@ static enum sw_status erase_from_cli(struct sw_call *call)
     return status;
 }
 
-#define ERASURE N_("This cannot be undone. It prints the written answer to hand to the applicant.")
+#define HOUSEHOLD SW_ARG_ID("household", "HOUSEHOLD", N_("the household's id"))
+#define ERASURE   N_("This cannot be undone. It prints the written answer to hand to the applicant.")
 
 const struct sw_operation sw_household_operations[] = {
     {
@@ -238,7 +285,9 @@ const struct sw_operation sw_household_operations[] = {
         .details = N_("Tables and CSV have the columns that roll.csv in the rule folder defines. "
                       "JSON has every field."),
         .args = SW_ARGS(SW_ARG_AREA,
-                        {"monitored", NULL, N_("only monitored households"), .type = SW_ARG_FLAG}),
+                        {"monitored", NULL, N_("only monitored households"), .type = SW_ARG_FLAG},
+                        {"ended", NULL, N_("list the households that have ended instead"),
+                         .type = SW_ARG_FLAG}),
         .example = "--monitored --format csv",
         .place = SW_RUNS_ON_DATABASE,
         .handler = household_list,
@@ -256,6 +305,29 @@ const struct sw_operation sw_household_operations[] = {
         .list = &sw_list_owners,
         .old_names = "owners missing|household list --unowned",
         .old_path = "/api/v1/owners",
+    },
+    {
+        .name = "household end",
+        .summary = N_("Take a household off the roll, and keep its history"),
+        .details = N_("An orange or red case stays open until a person closes it. An import that "
+                      "still lists the household does not bring it back."),
+        .args = SW_ARGS(HOUSEHOLD, SW_ARGS_SIGNED),
+        .scope = "household",
+        .example = "H100007 --by 王芳 --reason 整户迁出本县",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_RESOLVE,
+        .needs_fresh_login = true,
+        .handler = household_end,
+    },
+    {
+        .name = "household restore",
+        .summary = N_("Put an ended household back on the roll"),
+        .args = SW_ARGS(HOUSEHOLD, SW_ARGS_SIGNED),
+        .scope = "household",
+        .example = "H100007 --by 王芳 --reason 又迁回来了",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_RESOLVE,
+        .handler = household_restore,
     },
     {
         .name = "household erase-member",

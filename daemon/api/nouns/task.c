@@ -140,6 +140,7 @@ static enum sw_status search(struct sw_call *call, bool all,
     s.rule = sw_str(sw_call_rule(call, sw_engine_rules(engine), sw_arg(call, "rule").p));
     sw_intern_init(&s.ids, (struct sw_hash_key){0, 0});
     sw_engine_households(engine, add_household, &s);
+    sw_engine_ended_households(engine, add_household, &s);
     rc = sw_query_tasks(call->query, all, UINT32_MAX, each, &s, &err);
     if (s.counted.n > 0)
         list_villages(&s, sw_engine_rules(engine));

@@ -8,6 +8,7 @@
 #include <shouwang/base/clock.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/utf8.h>
+#include <shouwang/engine/register_diff.h>
 #include <shouwang/import/inbox.h>
 #include <shouwang/import/matching.h>
 #include <shouwang/import/table.h>
@@ -77,6 +78,21 @@ static enum sw_status check_new_file(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
+/* Checks that each area in the argument "whole" is registered and unambiguous. */
+static enum sw_status check_whole(struct sw_call *call)
+{
+    struct sw_register_diff *trial = sw_register_diff_new();
+    struct sw_str rest = sw_arg(call, "whole");
+    struct sw_str area;
+    struct sw_err err;
+    bool good = true;
+
+    while (good && rest.n > 0 && sw_str_split(&rest, ',', &area))
+        good = sw_register_diff_cover(trial, sw_call_engine(call), area, &err);
+    sw_register_diff_free(trial);
+    return good ? SW_STATUS_OK : sw_call_fail(call, SW_STATUS_INVALID, "%s", err.text);
+}
+
 /* Stores in *out the caller's upload with the given key, which is created if it is new. */
 static enum sw_status find_or_add(struct sw_call *call, struct sw_uploads *all,
                                   struct sw_upload_job **out)
@@ -104,6 +120,7 @@ static enum sw_status find_or_add(struct sw_call *call, struct sw_uploads *all,
         return sw_call_fail(call, SW_STATUS_TOO_MANY_REQUESTS,
                             _("too many of your uploads are unfinished; confirm or cancel some"));
     if ((status = check_new_file(call)) != SW_STATUS_OK ||
+        (status = check_whole(call)) != SW_STATUS_OK ||
         (status = read_date(call, &as_of)) != SW_STATUS_OK)
         return status;
     *out = job = sw_upload_add(all);
@@ -118,6 +135,7 @@ static enum sw_status find_or_add(struct sw_call *call, struct sw_uploads *all,
     job->language = sw_speaks_chinese() ? SW_LANGUAGE_CHINESE : SW_LANGUAGE_ENGLISH;
     job->size = sw_arg_number(call, "size", 0);
     job->as_of = as_of;
+    job->whole = sw_arena_str(&job->arena, sw_arg(call, "whole"));
     job->is_backfill = sw_arg_flag(call, "backfill");
     job->is_confirmed = sw_arg_flag(call, "confirm");
     return SW_STATUS_OK;
@@ -183,9 +201,15 @@ static struct sw_upload_job *find(struct sw_call *call)
 static enum sw_status upload_show(struct sw_call *call)
 {
     struct sw_upload_job *job = find(call);
+    const struct sw_json *changes;
 
-    return job == NULL ? SW_STATUS_NOT_FOUND
-                       : sw_upload_answer(call, job, sw_arg_flag(call, "wait"));
+    if (job == NULL)
+        return SW_STATUS_NOT_FOUND;
+    changes = sw_call_parse(call, job->changes);
+    if (changes != NULL && call->caller == SW_CALLER_LOCAL)
+        sw_call_note(call, "%.*s%.*s", SW_STR_ARG(sw_json_text(changes, "remarks")),
+                     SW_STR_ARG(sw_json_text(changes, "examples")));
+    return sw_upload_answer(call, job, sw_arg_flag(call, "wait"));
 }
 
 static enum sw_status upload_list(struct sw_call *call)
@@ -216,8 +240,15 @@ static enum sw_status upload_confirm(struct sw_call *call)
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("only an upload whose dry run is complete can be confirmed"));
     if (!job->is_confirmed) {
+        /* If the register has changed since the dry run, that is repeated, and a suspicious result
+         * has to be confirmed again. */
+        job->is_reviewed = job->changes.n == 0 ||
+                           job->register_version == sw_register_version(sw_call_engine(call));
         job->is_confirmed = true;
-        sw_upload_move(call->api->calls->uploads, job, SW_UPLOAD_READY);
+        sw_upload_move(call->api->calls->uploads, job,
+                       job->is_reviewed ? SW_UPLOAD_READY : SW_UPLOAD_QUEUED);
+        if (!job->is_reviewed)
+            sw_call_note(call, _("the register has changed since the dry run, which is repeated"));
     }
     return sw_upload_answer(call, job, true);
 }
@@ -402,10 +433,15 @@ const struct sw_operation sw_upload_operations[] = {
             {"feed", "FEED", N_("the feed or layout, if the file name does not identify it"),
              .kind = "feed"},
             {"as_of", "DATE", N_("the date of register rows and full lists"), .type = SW_ARG_TEXT},
+            {"whole", "AREAS",
+             N_("the file is the whole register of these areas, with commas: what it omits ends"),
+             .type = SW_ARG_TEXT},
             {"backfill", NULL,
              N_("load past data: each event counts at its own time, nothing is sent"),
              .type = SW_ARG_FLAG},
-            {"confirm", NULL, N_("store the rows right after the dry run"), .type = SW_ARG_FLAG},
+            {"confirm", NULL,
+             N_("store the rows right after the dry run, unless the register changes suspiciously"),
+             .type = SW_ARG_FLAG},
             {"folder", "FOLDER", N_("the inbox folder whose permissions apply"),
              .type = SW_ARG_TEXT}),
         .example = "--key k1 --name cadres.csv --size 3 --data aWQK",

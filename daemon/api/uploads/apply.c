@@ -4,6 +4,7 @@
 #include "uploads.h"
 #include <fcntl.h>
 #include <shouwang/base/clock.h>
+#include <shouwang/engine/register_diff.h>
 #include <shouwang/import/inbox.h>
 #include <shouwang/model/cloudevent.h>
 #include <shouwang/model/event.h>
@@ -131,7 +132,7 @@ const char *sw_apply_objection(const struct sw_engine *engine, bool is_local, bo
         return sw_arena_str(arena, sw_str(err.text)).p;
     stream = sw_schema_stream(sw_ruleset_schema(sw_engine_rules(engine)), env.type);
     if ((stream != NULL && !stream->of_engine) || sw_str_is(env.type, SW_BATCH_CLOSED) ||
-        sw_str_is(env.type, SW_HEARTBEAT))
+        sw_str_is(env.type, SW_HEARTBEAT) || sw_str_is(env.type, SW_IMPORT_BEGIN))
         return NULL;
     if (!sw_str_drop_front(&env.type, "registry.") || sw_str_is(env.type, "match"))
         return _("a file may hold reports and register entries, but no commands");
@@ -330,6 +331,12 @@ void sw_apply_start(struct sw_uploads *all)
         sw_sealed_open(&a->rows, all, job->id, SW_PART_ROWS, O_RDONLY, &err) != SW_OK)
         a->later = sw_arena_str(&a->arena, sw_str(err.text));
     a->summary = summary;
+    if (job->changes.n > 0 && !job->is_backfill) {
+        struct sw_buf opening = {0};
+
+        sw_register_opening(sw_arena_str(&a->arena, sw_json_text(summary, "import")).p, &opening);
+        queue_event(a, &opening);
+    }
     ev_init(&a->slice, on_slice);
     all->apply = a;
     schedule(a);

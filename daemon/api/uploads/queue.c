@@ -62,6 +62,7 @@ void sw_upload_move(struct sw_uploads *all, struct sw_upload_job *job, enum sw_u
     job->changed = sw_realtime();
     if (all->current == job) {
         sw_parsing_stop(all);
+        sw_comparing_stop(all);
         all->current = NULL;
     }
     if (state >= SW_UPLOAD_DONE) {
@@ -75,7 +76,7 @@ void sw_upload_move(struct sw_uploads *all, struct sw_upload_job *job, enum sw_u
     if (state == SW_UPLOAD_CANCELLED) {
         sw_sealed_delete(all, job->id, SW_PART_FILE);
         job->has_file = false;
-        job->refusals = SW_STR("");
+        job->refusals = job->changes = SW_STR("");
         /* Release the key of a file that never arrived, so that its sender can start again. */
         if (job->received < job->size)
             job->key = SW_STR("");
@@ -112,6 +113,14 @@ static void on_dry_run_done(struct sw_uploads *all, struct sw_str error)
     job->parser_refused_bytes = job->refused.n;
     sw_upload_list_refusals(job);
     sw_upload_move(all, job, SW_UPLOAD_READY);
+}
+
+static void on_rows_read(struct sw_uploads *all, struct sw_str error)
+{
+    if (error.n > 0)
+        on_dry_run_done(all, error);
+    else
+        sw_comparing_finish(all, on_dry_run_done);
 }
 
 static void on_refused_table_done(struct sw_uploads *all, struct sw_str error)
@@ -154,7 +163,8 @@ static void advance(struct sw_uploads *all)
             job->state = SW_UPLOAD_READING;
             job->sample = SW_STR("");
             forget_rows(job);
-            sw_parsing_start(all, SW_PART_ROWS, on_dry_run_done);
+            sw_comparing_start(all);
+            sw_parsing_start(all, SW_PART_ROWS, on_rows_read);
         } else if (job->state == SW_UPLOAD_READY && job->is_confirmed &&
                    job->not_before <= sw_monotonic()) {
             all->current = job;
@@ -199,7 +209,7 @@ static void erase_contents(struct sw_uploads *all, struct sw_upload_job *job)
     sw_sealed_delete(all, job->id, SW_PART_FILE);
     sw_sealed_delete(all, job->id, SW_PART_REFUSED);
     job->has_file = false;
-    job->refusals = job->error = job->sample = SW_STR("");
+    job->refusals = job->changes = job->error = job->sample = SW_STR("");
     sw_upload_save(all, job);
 }
 
@@ -344,6 +354,7 @@ void sw_uploads_stop(struct sw_uploads *all)
     all->is_stopping = true;
     ev_timer_stop(all->api->loop, &all->tick);
     sw_parsing_stop(all);
+    sw_comparing_stop(all);
     sw_apply_stop(all);
     answer_waiters(all, NULL);
 }

@@ -108,18 +108,47 @@ static void put_refusals(struct sw_call *call, const struct sw_upload_job *job)
     sw_jw_end(&call->w);
 }
 
+/* Writes each line of a text as an element of the open JSON array. */
+static void put_lines(struct sw_jw *w, struct sw_str text)
+{
+    struct sw_str line;
+
+    while (text.n > 0 && sw_str_split(&text, '\n', &line))
+        sw_jw_str(w, line);
+}
+
+/* Writes what the file changes in the register. Only those who may read its cells get examples. */
+static void put_changes(struct sw_call *call, const struct sw_upload_job *job,
+                        const struct sw_json *changes)
+{
+    bool has_examples = sw_upload_may_read_cells(call, job);
+
+    sw_jw_list(&call->w, "examples");
+    put_lines(&call->w, has_examples ? sw_json_text(changes, "examples") : SW_STR(""));
+    sw_jw_end(&call->w);
+    sw_jw_map(&call->w, "register");
+    for (const struct sw_json *m = sw_json_first(changes, "register"); m != NULL; m = m->next) {
+        if (!has_examples && sw_str_is(m->key, "examples"))
+            continue;
+        sw_jw_key_str(&call->w, m->key);
+        sw_jw_value(&call->w, m);
+    }
+    sw_jw_end(&call->w);
+}
+
 void sw_upload_put(struct sw_call *call, const struct sw_upload_job *job)
 {
-    struct sw_str remarks = sw_str_trim(sw_json_text(sw_call_parse(call, job->summary), "remarks"));
-    struct sw_str line;
+    const struct sw_json *changes = sw_call_parse(call, job->changes);
 
     sw_upload_put_columns(call, &call->w, job);
     if (job->waiting.n > 0 && job->state < SW_UPLOAD_DONE)
         sw_jw_member(&call->w, "waiting", job->waiting);
     sw_jw_list(&call->w, "remarks");
-    while (remarks.n > 0 && sw_str_split(&remarks, '\n', &line))
-        sw_jw_str(&call->w, line);
+    put_lines(&call->w, sw_json_text(sw_call_parse(call, job->summary), "remarks"));
+    put_lines(&call->w, sw_json_text(changes, "remarks"));
     sw_jw_end(&call->w);
+    if (changes != NULL)
+        put_changes(call, job, changes);
     put_refusals(call, job);
 }
 
@@ -185,10 +214,12 @@ struct member {
 static const struct member texts[] = {
     MEMBER(sender), MEMBER(key), MEMBER(by), MEMBER(name), MEMBER(feed), MEMBER(folder),
     MEMBER(error), MEMBER(summary), MEMBER(refusals), MEMBER(sample),
+    MEMBER(whole), MEMBER(changes),
 };
 static const struct member numbers[] = {
     MEMBER(caller), MEMBER(language), MEMBER(size), MEMBER(received), MEMBER(state), MEMBER(as_of),
-    MEMBER(is_backfill), MEMBER(is_confirmed), MEMBER(created), MEMBER(changed),
+    MEMBER(is_backfill), MEMBER(is_confirmed), MEMBER(is_reviewed), MEMBER(register_version),
+    MEMBER(created), MEMBER(changed),
     MEMBER(first_imported), MEMBER(starts), MEMBER(erasures), MEMBER(has_file), MEMBER(rows),
     OUTCOME("repeated", REPEATED), OUTCOME("stored", STORED), OUTCOME("pending", PENDING),
     OUTCOME("refused", REFUSED),

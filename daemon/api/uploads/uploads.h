@@ -53,7 +53,11 @@ struct sw_upload_job {
     int64_t state;            /* an enum sw_upload_state */
     int64_t as_of;            /* when the table was drawn up; 0 if the sender did not say */
     int64_t is_backfill;
+    /* the codes or names, with commas, of the areas whose whole register the file is */
+    struct sw_str whole;
     int64_t is_confirmed;
+    int64_t is_reviewed;      /* the confirmation was given after the dry run */
+    int64_t register_version; /* sw_register_version() at the dry run */
     int64_t created, changed; /* when the upload began, and when it last made progress */
     /* when the file was first imported, if a restore lost that import; otherwise 0 */
     int64_t first_imported;
@@ -65,6 +69,9 @@ struct sw_upload_job {
     struct sw_str summary;  /* JSON, as in SW_PACKET_SUMMARY; empty before the dry run */
     struct sw_str refusals; /* JSON array of the first refused rows, with `line` and `reason` */
     struct sw_str sample;   /* JSON, as in SW_PACKET_SAMPLE, if no layout fits the file */
+    /* JSON with the members `remarks`, `examples` and `register`: what the file changes in the
+     * register. Empty if it has no rows of the register. */
+    struct sw_str changes;
     /* The remaining members are not stored. */
     /* SW_PACKET_EVENT packets with the records of refused rows, until they are listed as rejected
      */
@@ -83,8 +90,9 @@ struct sw_uploads {
     int64_t last_id;
     /* the upload that is being read or applied; one at a time, so that files keep their order */
     struct sw_upload_job *current;
-    struct sw_parsing *parse; /* the running parser process, or NULL */
-    struct sw_apply *apply;   /* the progress of storing the current upload's rows, or NULL */
+    struct sw_parsing *parse;     /* the running parser process, or NULL */
+    struct sw_comparing *compare; /* the dry run's comparison with the register, or NULL */
+    struct sw_apply *apply;       /* the progress of storing the current upload's rows, or NULL */
     struct sw_source source;
     SW_ROWS(struct sw_upload_waiter) waiters;
     ev_timer tick;
@@ -192,6 +200,20 @@ void sw_parsing_start(struct sw_uploads *all, enum sw_upload_part output,
                       void (*done)(struct sw_uploads *all, struct sw_str error));
 /* Kills the parser process, if there is one, without calling `done`. */
 void sw_parsing_stop(struct sw_uploads *all);
+
+/* ---- register.c --------------------------------------------------------------------------- */
+
+/* Starts comparing the current upload with the register, as part of its dry run. */
+void sw_comparing_start(struct sw_uploads *all);
+/* Compares one packet from the parser. Returns it, or a refusal in its place that is valid until
+ * the next call. */
+struct sw_packet sw_comparing_add(struct sw_uploads *all, struct sw_packet packet);
+/* Completes the comparison after the last packet, in short slices of the loop. Then calls `done`
+ * with the reason of a failure, or with an empty text. */
+void sw_comparing_finish(struct sw_uploads *all,
+                         void (*done)(struct sw_uploads *all, struct sw_str error));
+/* Abandons the comparison, if there is one, without calling `done`. */
+void sw_comparing_stop(struct sw_uploads *all);
 
 /* ---- apply.c ------------------------------------------------------------------------------ */
 

@@ -310,9 +310,7 @@ static bool relapses(struct sw_engine *e, uint32_t index, bool risen)
     return true;
 }
 
-/* Opens a task for the case's household. The task's text is the Chinese for "case NUMBER's",
- * followed by `what`. Does nothing if the case already has a task or is about an area. */
-static void open_case_task(struct sw_engine *e, uint32_t index, const char *what)
+void sw_case_task_open(struct sw_engine *e, uint32_t index, const char *what)
 {
     struct sw_case *c = sw_case_edit(e, index);
 
@@ -337,7 +335,7 @@ void sw_case_task_end(struct sw_engine *e, uint32_t index)
 static void propose_clearance(struct sw_engine *e, uint32_t index)
 {
     if (e->rules->workflow->move[e->cases->at[index].state][ON_PROPOSED].next != WORKFLOW_REFUSED)
-        open_case_task(e, index, "风险已消除，请核实后提出解除");
+        sw_case_task_open(e, index, "风险已消除，请核实后提出解除");
 }
 
 /* Asks informants about the case, after discarding earlier votes if `is_new` is set. During
@@ -549,9 +547,13 @@ static bool has_uncovered_cause(const struct sw_engine *e, uint32_t subject)
 void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f)
 {
     const struct sw_subject *st = sw_subject_of(e, subject);
+    bool is_dormant = sw_subject_has_ended(e, subject) && sw_open_case(e, subject) == SW_NONE;
 
     if (st->level < f->level_before && sw_cause_was_retracted(f))
         sw_retract_alerts(e, subject, st->level);
+    if (is_dormant &&
+        (e->registry.household[subject].is_empty || !sw_level_is_serious(e, st->level)))
+        return;
     if (f->new_cause || (st->level > f->level_before &&
                          (!sw_answer_holds(e, subject) || has_uncovered_cause(e, subject))))
         follow_rise(e, subject, f);
@@ -561,6 +563,8 @@ void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_evalu
              st->level > e->cases->at[sw_open_case(e, subject)].level ||
              sw_score(e, subject) != e->cases->at[sw_open_case(e, subject)].score)
         follow_fall(e, subject, f);
+    if (is_dormant && sw_open_case(e, subject) != SW_NONE)
+        sw_case_note_ended(e, sw_open_case(e, subject));
 }
 
 /* ---- a change of rules -------------------------------------------------------------------- */

@@ -600,13 +600,21 @@ void sw_check_missed(struct sw_engine *e, uint32_t household, bool is_new);
 /* Updates subjects, cases and the surrounding areas after a person or household has moved, or two
  * households have merged. */
 void sw_follow_moves(struct sw_engine *e, const struct sw_changed *c);
-/* Updates the household's area and its case's owner after a reversal has retracted registered facts
- * about it. `also` is the type of the retracted event; nothing is done if it is NULL or a type that
- * holds no facts. Call it before the household is evaluated. */
+/* Updates the household's members, area and case's owner after registered facts, a death or a
+ * departure have been retracted. `also` is the type of the retracted event; nothing is done if it
+ * is NULL or any other type. Call it before the household is evaluated. */
 void sw_follow_retraction(struct sw_engine *e, uint32_t household, const struct sw_stream *also);
 /* Updates the engine after an area's code, name or parent has changed: drops cached parameter
  * values, schedules the affected subjects for evaluation, and adds a step to the area's open
  * cases. */
 void sw_follow_recode(struct sw_engine *e, uint32_t area);
+
+/* ---- ended_households.c ------------------------------------------------------------------- */
+
+/* Finds out again who belongs to the household, and follows up with its case and tasks if it has
+ * ended, come back or lost its head. Call it before the household is evaluated. */
+void sw_follow_members(struct sw_engine *e, uint32_t household);
+/* Checks whether an open case would stay open, and wait for a person, if its household ended. */
+bool sw_case_outlasts_household(const struct sw_engine *e, uint32_t index);
 
 #endif

@@ -21,4 +21,10 @@ struct sw_cases {
     SW_ROWS(struct sw_notice_request) requests;
 };
 
+/* Opens a task for the case's household. The task's text is the Chinese for "case NUMBER's",
+ * followed by `what`. Does nothing if the case already has a task or is about an area. */
+void sw_case_task_open(struct sw_engine *e, uint32_t index, const char *what);
+/* Records in an open case, and in a task, that its household has ended. */
+void sw_case_note_ended(struct sw_engine *e, uint32_t index);
+
 #endif

@@ -136,6 +136,8 @@ void sw_follow_retraction(struct sw_engine *e, uint32_t household, const struct 
 {
     struct sw_changed changed;
 
+    if (also != NULL && (also->leaves || also->facts))
+        sw_follow_members(e, household);
     if (also == NULL || !also->facts)
         return;
     sw_registry_update_area(&e->registry, e->rules->schema, household, e->now, &changed);

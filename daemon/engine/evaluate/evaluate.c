@@ -107,7 +107,7 @@ static struct sw_str question(const struct evaluation *j, const struct sw_rule *
  * ASK_AGAIN_DAYS while they are unknown. */
 static void ask_for_missing(struct evaluation *j, uint32_t rule)
 {
-    if (j->e->ctx.is_shadow)
+    if (j->e->ctx.is_shadow || sw_subject_has_ended(j->e, j->subject))
         return;
     if (may_ask(j, sw_hit_of(j->e, j->subject, rule), ASK_AGAIN_DAYS))
         add_task(j, j->subject, rule, question(j, &j->e->rules->rule[rule]));
@@ -136,13 +136,27 @@ static bool in_force(struct evaluation *j, const struct sw_rule *r)
     return today >= r->from && today <= r->until;
 }
 
+/* Checks whether the rule cannot hold because the household has ended. Such a household has no
+ * tasks. If it has no member left, only the causes of its open case remain. */
+static bool is_moot(const struct evaluation *j, uint32_t rule)
+{
+    const struct sw_hit *hit;
+
+    if (!sw_subject_has_ended(j->e, j->subject))
+        return false;
+    hit = sw_hit_find(j->e, j->subject, rule);
+    return j->e->rules->rule[rule].task ||
+           (j->e->registry.household[j->subject].is_empty &&
+            (hit == NULL || !sw_hit_counts(hit) || sw_open_case(j->e, j->subject) == SW_NONE));
+}
+
 static enum sw_truth condition(struct evaluation *j, uint32_t rule)
 {
     const struct sw_rule *r = &j->e->rules->rule[rule];
     const char *error = NULL;
     enum sw_truth t;
 
-    if (!in_force(j, r))
+    if (!in_force(j, r) || is_moot(j, rule))
         return SW_FALSE;
     j->frame.n_missing = 0;
     t = sw_eval_truth(r->when, &j->frame, &error);
@@ -280,7 +294,8 @@ static void close_task_if_done(struct evaluation *j, uint32_t rule, enum sw_trut
 
     /* Close the task that this rule opened for the household if it is no longer needed. The tasks
      * of a rule about an area are closed by ask_lists() instead. */
-    if (hit->task != TASK_NONE && !is_open && !sw_is_area(j->subject))
+    if (hit->task != TASK_NONE && !sw_is_area(j->subject) &&
+        (!is_open || sw_subject_has_ended(j->e, j->subject)))
         end_task(j, j->subject, hit);
 }
 
@@ -498,7 +513,7 @@ static void ask_if_listed(struct evaluation *j, uint32_t rule, uint32_t househol
 
     if (r->list == NULL)
         return;
-    if (sw_area_chooses(j->e, rule, household, &j->due)) {
+    if (!sw_subject_has_ended(j->e, household) && sw_area_chooses(j->e, rule, household, &j->due)) {
         sw_frame_for(j->e, j->subject, &j->frame);
         ask_listed(j, rule, household, true, message_of(j, r));
     } else {

@@ -14,6 +14,7 @@
 #include "engine/state/persist.h"
 #include "engine/state/walk.h"
 #include <shouwang/engine/warnings.h>
+#include <shouwang/model/register_rows.h>
 
 struct sw_feeds;
 
@@ -208,7 +209,14 @@ struct sw_import {
     /* when the file was imported, and when it was retracted (0 if it was not) */
     sw_time at, retracted;
     uint32_t events; /* the number of new events in the file, including pending ones */
-    uint32_t type;   /* the type of the file's first event, as an id in registry.texts */
+    /* how many of its rows merged households or recoded areas, which a retraction does not undo */
+    uint32_t permanent;
+    uint8_t entities; /* bit n is set if its rows changed register entries of enum sw_entity n */
+    bool is_complete; /* the same file is being imported again, as an import of its own */
+    uint8_t pad[2];
+    /* the type of the file's first event, or "registry" for a table of the register, as an id in
+     * registry.texts */
+    uint32_t type;
     /* who retracted the file and why, as ids in registry.texts; SW_NONE if it was not retracted */
     uint32_t by, reason;
 };
@@ -218,9 +226,16 @@ uint32_t sw_n_imports(const struct sw_engine *e);
 /* Returns imported file `i`, counting from the oldest. The pointer is valid until the next input.
  */
 const struct sw_import *sw_import_get(const struct sw_engine *e, uint32_t i);
-/* Counts a new event, stored or pending, for the imported file that it came in. Does nothing for an
- * event without an import id. */
-void sw_import_count(struct sw_engine *e, const struct sw_envelope *env);
+/* Counts a new event, stored or pending, for the imported file that it came in. Returns the file's
+ * index, or SW_NONE for an event without an import id. */
+uint32_t sw_import_count(struct sw_engine *e, const struct sw_envelope *env);
+/* Counts an applied row of a register table for its file, and keeps `undo`, which may be NULL, for
+ * a retraction. Does nothing for a row without an import id. */
+void sw_register_import_record(struct sw_engine *e, const struct sw_envelope *env,
+                               const struct sw_row_undo *undo);
+/* Applies "import.begin" for the register table import/ID. If another one was imported since that
+ * table last was, its rows from now on count as a new import. Otherwise this is a repeat. */
+enum sw_verdict sw_import_begin(struct sw_engine *e, const struct sw_envelope *env);
 /* Records that an imported event was added to a household's or area's history, so that retracting
  * its file can remove it. Does nothing for an event without an import id. */
 void sw_import_record(struct sw_engine *e, const struct sw_envelope *env,

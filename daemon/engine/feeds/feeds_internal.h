@@ -44,11 +44,31 @@ struct sw_import_list {
     struct sw_full_list before;
 };
 
+/* What a row of a register table did to its entry, besides adding any facts to its history. */
+enum sw_entry_effect { ENTRY_GOT_FACTS, ENTRY_ADDED, ENTRY_CHANGED };
+
+/* One row of an imported register table, with what is needed to undo it (struct sw_row_undo). */
+struct sw_import_entry {
+    uint64_t key;
+    uint32_t entry;
+    uint16_t file;  /* an index into sw_imports.file */
+    uint8_t entity; /* an enum sw_entity */
+    uint8_t what;   /* an enum sw_entry_effect */
+};
+
+/* The state of an entry before and after a row of an imported register table. */
+struct sw_entry_change {
+    union sw_entry_state before, after;
+};
+
 /* The recently imported files, with the details that are needed to retract them. */
 struct sw_imports {
     SW_ROWS(struct sw_import) file; /* the imported files, the oldest first */
     SW_ROWS(struct sw_import_row) row;
     SW_ROWS(struct sw_import_list) list;
+    SW_ROWS(struct sw_import_entry) entry; /* in order of arrival */
+    /* one for each element of `entry` with ENTRY_CHANGED, in the same order */
+    SW_ROWS(struct sw_entry_change) change;
 };
 
 struct sw_feeds {
@@ -91,6 +111,17 @@ uint32_t sw_rows_needed(const struct sw_feed *f, uint32_t declared);
 
 /* Removes the pending events that came in the file with this import id. */
 void sw_pending_retract(struct sw_engine *e, struct sw_str import);
+
+/* ---- register_imports.c ------------------------------------------------------------------- */
+
+/* Deletes the register rows of the imported files with indexes from `from` to `to` - 1, and lowers
+ * the file index in the remaining ones by `shift`. */
+void sw_register_imports_delete(struct sw_imports *m, uint32_t from, uint32_t to, uint32_t shift);
+/* Returns the newest later file that changed an entry of the register which this file changed too,
+ * or SW_NONE. */
+uint32_t sw_register_import_obstacle(struct sw_engine *e, uint32_t file);
+/* Undoes the register rows of an imported file, and makes the affected households due. */
+void sw_register_import_undo(struct sw_engine *e, uint32_t file);
 
 /* ---- rows.c ------------------------------------------------------------------------------- */
 

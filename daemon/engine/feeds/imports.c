@@ -23,14 +23,32 @@ static uint64_t import_id(const struct sw_envelope *env)
     return sw_match_id_parse(sw_json_text(env->whole, SW_IMPORT_ID), &id) ? id : 0;
 }
 
-/* Returns the index of the newest import with this id, retracted or not, or SW_NONE. */
+/* Returns the id in an event's subject import/ID, or 0 if the subject has another form. */
+static uint64_t subject_id(const struct sw_envelope *env)
+{
+    struct sw_str letters = env->subject;
+    struct sw_str kind;
+    uint64_t id;
+
+    return sw_str_split(&letters, '/', &kind) && sw_str_is(kind, "import") &&
+                   sw_match_id_parse(letters, &id)
+               ? id
+               : 0;
+}
+
+/* Returns the index of the newest import with this id that is not retracted, or else of the newest
+ * retracted one, or SW_NONE. */
 static uint32_t find(const struct sw_imports *m, uint64_t id)
 {
+    uint32_t retracted = SW_NONE;
+
     for (uint32_t i = m->file.n; id != 0 && i-- > 0;) {
-        if (m->file.at[i].id == id)
+        if (m->file.at[i].id == id && m->file.at[i].retracted == 0)
             return i;
+        if (m->file.at[i].id == id && retracted == SW_NONE)
+            retracted = i;
     }
-    return SW_NONE;
+    return retracted;
 }
 
 /* Deletes the undo records of the imported files with indexes from `from` to `to` - 1, and lowers
@@ -54,6 +72,7 @@ static void delete_details(struct sw_imports *m, uint32_t from, uint32_t to, uin
         m->list.at[n++].file -= shift;
     }
     m->list.n = n;
+    sw_register_imports_delete(m, from, to, shift);
 }
 
 /* Forgets the imported files that are too old to be retracted. If the list of imported files has
@@ -74,15 +93,15 @@ static void expire(struct sw_engine *e)
 }
 
 /* Returns the index, in the list of imported files, of the file that an event came from. The file
- * is added if it is new or its earlier import was retracted. Returns SW_NONE if the event did not
- * come from a file. */
+ * is added if it is new or its earlier import is retracted or complete. Returns SW_NONE if the
+ * event did not come from a file. */
 static uint32_t file_of(struct sw_engine *e, const struct sw_envelope *env)
 {
     struct sw_imports *m = &e->feeds->imports;
     uint64_t id = import_id(env);
     uint32_t i = find(m, id);
 
-    if (id == 0 || (i != SW_NONE && m->file.at[i].retracted == 0))
+    if (id == 0 || (i != SW_NONE && m->file.at[i].retracted == 0 && !m->file.at[i].is_complete))
         return i;
     expire(e);
     *SW_ADD(m->file) = (struct sw_import){.id = id,
@@ -99,12 +118,28 @@ static void add_row(struct sw_imports *m, uint32_t file, enum sw_import_effect e
     *SW_ADD(m->row) = (struct sw_import_row){key, subject, (uint16_t)file, (uint16_t)effect};
 }
 
-void sw_import_count(struct sw_engine *e, const struct sw_envelope *env)
+uint32_t sw_import_count(struct sw_engine *e, const struct sw_envelope *env)
 {
     uint32_t file = file_of(e, env);
 
     if (file != SW_NONE)
         e->feeds->imports.file.at[file].events++;
+    return file;
+}
+
+enum sw_verdict sw_import_begin(struct sw_engine *e, const struct sw_envelope *env)
+{
+    struct sw_imports *m = &e->feeds->imports;
+    uint32_t file = find(m, subject_id(env));
+
+    for (uint32_t i = m->file.n; file != SW_NONE && --i > file;) {
+        if (m->file.at[i].entities != 0 && m->file.at[i].retracted == 0 &&
+            m->file.at[file].retracted == 0 && !m->file.at[file].is_complete) {
+            m->file.at[file].is_complete = true;
+            return SW_VERDICT_ACCEPTED;
+        }
+    }
+    return e->ctx.replaying ? SW_VERDICT_ACCEPTED : SW_VERDICT_DUPLICATE;
 }
 
 void sw_import_record(struct sw_engine *e, const struct sw_envelope *env, const struct sw_event *ev)
@@ -254,6 +289,7 @@ static void retract(struct sw_engine *e, uint32_t file)
         if (m->list.at[i].file == file)
             undo_list(e, &m->list.at[i]);
     }
+    sw_register_import_undo(e, file);
     delete_details(m, file, file + 1, 0);
     if (!e->ctx.replaying)
         /* A hazard warning that the retracted file had cancelled is in force again, so the timers
@@ -261,32 +297,46 @@ static void retract(struct sw_engine *e, uint32_t file)
         sw_expiries_plan(e);
 }
 
+/* Refuses the retraction of the file with the index `i`, which may be SW_NONE, if it is not
+ * possible. Returns SW_VERDICT_ACCEPTED otherwise. */
+static enum sw_verdict check_retraction(struct sw_engine *e, uint32_t i)
+{
+    const struct sw_imports *m = &e->feeds->imports;
+    char later[SW_MATCH_SIZE];
+
+    if (i == SW_NONE)
+        return sw_refuse(
+            e, SW_REFUSED_UNKNOWN_SUBJECT,
+            _("no events are on record for this file: it was changed after the import, "
+              "brought nothing new, or is older than %d days; see shouwang event imported"),
+            IMPORT_DAYS);
+    if (m->file.at[i].retracted != 0)
+        return sw_refuse(e, SW_REFUSED_CONFLICT, _("this file is retracted already"));
+    i = sw_register_import_obstacle(e, i);
+    if (i == SW_NONE)
+        return SW_VERDICT_ACCEPTED;
+    sw_match_id_format(m->file.at[i].id, later);
+    return sw_refuse(e, SW_REFUSED_CONFLICT,
+                     _("the later import %s has changed some of the same entries of the register: "
+                       "retract it first, or import the right table, which then wins"),
+                     later);
+}
+
 enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope *env)
 {
-    struct sw_str digits = env->subject;
-    struct sw_str kind, by, reason;
+    uint32_t i = find(&e->feeds->imports, subject_id(env));
+    struct sw_str by, reason;
     enum sw_verdict verdict;
     struct sw_import *file;
-    uint32_t i = SW_NONE;
-    uint64_t id;
 
     if (sw_is_repeated_event(e, &e->registry.keys, env, &verdict))
         return verdict;
     e->ctx.why = sw_command_read_author(env, &by, &reason, e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
-    if (sw_str_split(&digits, '/', &kind) && sw_str_is(kind, "import") &&
-        sw_match_id_parse(digits, &id))
-        i = find(&e->feeds->imports, id);
+    if (!e->ctx.replaying && check_retraction(e, i) != SW_VERDICT_ACCEPTED)
+        return SW_VERDICT_REJECTED;
     file = i == SW_NONE ? NULL : &e->feeds->imports.file.at[i];
-    if (file == NULL && !e->ctx.replaying)
-        return sw_refuse(
-            e, SW_REFUSED_UNKNOWN_SUBJECT,
-            _("no events are on record for this file: it was changed after the import, "
-              "brought nothing new, or is older than %d days; see shouwang event imported"),
-            IMPORT_DAYS);
-    if (file != NULL && file->retracted != 0 && !e->ctx.replaying)
-        return sw_refuse(e, SW_REFUSED_CONFLICT, _("this file is retracted already"));
     sw_history_note(&e->registry.keys, sw_event_key(&e->registry, env->source, env->id),
                     sw_event_content(&e->registry, env));
     if (file == NULL)
@@ -296,7 +346,7 @@ enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope 
     file->retracted = e->ctx.received;
     file->by = sw_intern_add(&e->registry.texts, by);
     file->reason = sw_intern_add(&e->registry.texts, reason);
-    sw_pending_retract(e, digits);
+    sw_pending_retract(e, sw_str_sub(env->subject, strlen("import/"), env->subject.n));
     retract(e, i);
     return SW_VERDICT_ACCEPTED;
 }

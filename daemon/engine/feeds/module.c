@@ -24,6 +24,8 @@ void sw_feeds_free(struct sw_feeds *m)
     free(m->imports.file.at);
     free(m->imports.row.at);
     free(m->imports.list.at);
+    free(m->imports.entry.at);
+    free(m->imports.change.at);
     free(m->warnings.at);
     free(m->watch);
     free(m->amounts);
@@ -79,6 +81,8 @@ void sw_feeds_walk(struct sw_walk *w, struct sw_feeds *m, const struct sw_schema
     WALK_ROWS(w, m->imports.file);
     WALK_ROWS(w, m->imports.row);
     WALK_ROWS(w, m->imports.list);
+    WALK_ROWS(w, m->imports.entry);
+    WALK_ROWS(w, m->imports.change);
     WALK_ROWS(w, m->warnings);
     WALK_FIELD(w, m->last_warning);
 }
@@ -92,6 +96,8 @@ static void fold_imports(uint64_t *digest, const struct sw_registry *r, const st
     }
     if (m->row.n > 0)
         FOLD(digest, m->row.at, m->row.n);
+    if (m->entry.n > 0)
+        FOLD(digest, m->entry.at, m->entry.n);
     for (uint32_t i = 0; i < m->list.n; i++)
         FOLD(digest, &m->list.at[i].before, 1);
 }

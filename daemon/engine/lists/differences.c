@@ -67,9 +67,10 @@ static struct side newest(const struct comparison *c, const struct sw_stream *st
     struct sw_cursor at = {.stream = st->id, .buffer = values, .need = UINT64_MAX};
     struct side found = {sw_value_unknown(0), 0};
     uint32_t person = sw_stream_person(st);
+    struct sw_record_marks marks;
 
     sw_history_open(&c->view->registry.household[c->household].history, &at);
-    while (sw_history_next(st, &at)) {
+    while (sw_history_next_marked(st, &at, &marks)) {
         if (!is_relevant(c, st, at.day))
             continue;
         if (c->person != SW_NONE &&
@@ -77,6 +78,8 @@ static struct side newest(const struct comparison *c, const struct sw_stream *st
             continue;
         if (field == SW_NONE || values[field].kind != SW_KUNKNOWN || !st->facts)
             found = (struct side){field == SW_NONE ? sw_value_bool(true) : values[field], at.day};
+        else if ((marks.cleared >> field & 1) != 0)
+            found = (struct side){sw_value_unknown(0), 0};
     }
     return found;
 }
@@ -90,13 +93,7 @@ static int64_t number_of(struct sw_value v)
  * a department's full list. */
 static bool has_left(const struct comparison *c)
 {
-    const struct sw_schema *s = c->view->rules->schema;
-
-    for (size_t i = 1; i < s->n_streams && c->person != SW_NONE; i++) {
-        if (s->streams[i].leaves && newest(c, &s->streams[i], SW_NONE).day != 0)
-            return true;
-    }
-    return false;
+    return c->person != SW_NONE && !sw_person_is_member(&c->view->registry.person[c->person]);
 }
 
 static bool contradict(const struct comparison *c, struct side theirs, struct side ours)
@@ -185,7 +182,7 @@ static void compare_all(struct comparison *c)
     const struct sw_registry *r = &c->view->registry;
 
     for (uint32_t h = 0; h < r->household_id.count; h++) {
-        if (r->household[h].merged_into != SW_NONE)
+        if (!sw_household_is_current(&r->household[h]))
             continue;
         if (c->st->compare.facts->id == SW_FACTS) {
             compare(c, h, SW_NONE);

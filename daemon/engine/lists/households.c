@@ -3,6 +3,7 @@
 #include "engine/lists/viewer.h"
 #include <shouwang/base/date.h>
 #include <shouwang/engine/lists.h>
+#include <shouwang/model/members.h>
 
 enum { TEXTS_MAX = 16 + SW_FIELDS_MAX, FOUND_MAX = 50 };
 
@@ -42,13 +43,18 @@ static struct sw_str area_above(const struct sw_engine *e, uint32_t household, i
 
 static struct sw_str count_persons(struct sw_engine *e, uint32_t household)
 {
-    const struct sw_registry *r = &e->registry;
-    uint32_t n = 0;
+    return sw_arena_printf(&e->arena, "%u", sw_members_count(&e->registry, household));
+}
 
-    for (uint32_t p = r->household[household].first_person; p != SW_NONE;
-         p = r->person[p].next_in_household)
-        n++;
-    return sw_arena_printf(&e->arena, "%u", n);
+/* Returns, in Chinese, why the household has ended, or an empty text if it has not. */
+static struct sw_str why_ended(const struct sw_household *h)
+{
+    static const char *const words[] = {[SW_END_NONE] = "",
+                                        [SW_END_UNLISTED] = "不在新名册里",
+                                        [SW_END_BY_HAND] = "手工销户",
+                                        [SW_END_RETRACTED] = "导入已撤回"};
+
+    return h->is_empty ? SW_STR("成员都已去世或迁出") : sw_str(words[h->standing.ended]);
 }
 
 struct sw_str sw_fact_text(struct sw_engine *e, const struct sw_field *f, struct sw_value v)
@@ -78,7 +84,7 @@ static void add_facts(struct description *s, uint32_t household)
     struct sw_value value[SW_FIELDS_MAX];
     sw_day until[SW_FIELDS_MAX];
 
-    sw_history_facts(&e->registry.household[household].history, facts, e->today, value, until);
+    sw_household_facts(&e->registry, e->rules->schema, household, e->today, value, until);
     for (uint32_t i = 1; i < facts->n_fields; i++) {
         if (i != e->rules->fact[FACT_NAME])
             add_text(s, facts->fields[i].name, sw_fact_text(e, &facts->fields[i], value[i]));
@@ -108,9 +114,9 @@ static void add_case(struct description *s, uint32_t household)
                               : e->rules->category[e->rules->rule[cause].category].label);
 }
 
-void sw_engine_households(const struct sw_engine *e,
-                          void (*each)(void *ctx, const struct sw_named_text *text, size_t n),
-                          void *ctx)
+static void each_household(const struct sw_engine *e, bool ended,
+                           void (*each)(void *ctx, const struct sw_named_text *text, size_t n),
+                           void *ctx)
 {
     struct description s = {.view = sw_view_open(e, e->rules, e->today)};
     const struct sw_registry *r = &e->registry;
@@ -118,7 +124,7 @@ void sw_engine_households(const struct sw_engine *e,
     for (uint32_t h = 0; h < sw_household_count(e); h++) {
         uint32_t area = sw_place_of(e, h);
 
-        if (r->household[h].merged_into != SW_NONE)
+        if (r->household[h].merged_into != SW_NONE || sw_subject_has_ended(e, h) != ended)
             continue;
         s.n = 0;
         add_text(&s, SW_STR("household"), sw_intern_text(&r->household_id, h));
@@ -128,12 +134,27 @@ void sw_engine_households(const struct sw_engine *e,
         add_text(&s, SW_STR("village"), area_above(e, h, 0));
         add_text(&s, SW_STR("name"), sw_head_pseudonym(s.view, h));
         add_text(&s, SW_STR("persons"), count_persons(s.view, h));
+        add_text(&s, SW_STR("ended"), why_ended(&r->household[h]));
         add_case(&s, h);
         add_facts(&s, h);
         each(ctx, s.text, s.n);
         sw_arena_reset(&s.view->arena);
     }
     sw_view_close(s.view);
+}
+
+void sw_engine_households(const struct sw_engine *e,
+                          void (*each)(void *ctx, const struct sw_named_text *text, size_t n),
+                          void *ctx)
+{
+    each_household(e, false, each, ctx);
+}
+
+void sw_engine_ended_households(const struct sw_engine *e,
+                                void (*each)(void *ctx, const struct sw_named_text *text, size_t n),
+                                void *ctx)
+{
+    each_household(e, true, each, ctx);
 }
 
 /* ---- search ------------------------------------------------------------------------------- */
@@ -152,6 +173,8 @@ static void put_found(struct description *s, struct sw_found found, struct sw_jw
              found.person == SW_NONE ? SW_STR("")
                                      : sw_registry_text(r, r->person[found.person].shown));
     add_text(s, SW_STR("persons"), count_persons(s->view, h));
+    if (sw_subject_has_ended(s->view, h))
+        add_text(s, SW_STR("ended"), why_ended(&r->household[h]));
     add_case(s, h);
     sw_jw_object(w);
     for (size_t i = 0; i < s->n; i++)

@@ -9,11 +9,29 @@ static struct sw_cell id_of(struct sw_engine *e, const struct sw_import *f)
     return sw_cell_text(sw_arena_str(&e->arena, sw_str(letters)));
 }
 
-static struct sw_str label_of(const struct sw_engine *e, const struct sw_import *f)
+/* Returns the Chinese names of the kinds of entry that a register table changed. */
+static struct sw_str entities_of(struct sw_engine *e, const struct sw_import *f)
+{
+    static const char *const names[SW_ENTITIES] = {
+        [SW_EAREA] = "区划",   [SW_EHOUSEHOLD] = "户", [SW_EPERSON] = "人员",
+        [SW_ECADRE] = "干部",  [SW_ETEAM] = "工作队",  [SW_EASSIGNMENT] = "帮扶安排",
+        [SW_EABSENCE] = "请假"};
+    struct sw_buf out = {0};
+
+    for (size_t i = 0; i < SW_ENTITIES; i++) {
+        if ((f->entities >> i & 1) != 0)
+            sw_buf_printf(&out, "%s%s", out.n == 0 ? "名册：" : "、", names[i]);
+    }
+    return sw_buf_move(&out, &e->arena);
+}
+
+static struct sw_str label_of(struct sw_engine *e, const struct sw_import *f)
 {
     struct sw_str type = sw_registry_text(&e->registry, f->type);
     const struct sw_stream *st = sw_schema_stream(e->rules->schema, type);
 
+    if (f->entities != 0)
+        return entities_of(e, f);
     return st != NULL && st->label.n > 0 ? st->label : type;
 }
 
@@ -23,6 +41,7 @@ static struct sw_str label_of(const struct sw_engine *e, const struct sw_import 
     COLUMN("type", sw_cell_name(texts, f->type), NULL)                                             \
     COLUMN("label", sw_cell_text(label_of(e, f)), "内容", "CONTENT")                               \
     COLUMN("events", sw_cell_int(f->events), "新增条数", "EVENTS", SW_FORMAT_NUMBER)               \
+    COLUMN("permanent", SW_CELL_IF(f->permanent != 0, sw_cell_int(f->permanent)), NULL)            \
     COLUMN("retracted", SW_CELL_IF(f->retracted != 0, sw_cell_time(e, f->retracted)), "撤回时间",  \
            "RETRACTED", SW_FORMAT_MINUTE)                                                          \
     COLUMN("by", sw_cell_name(texts, f->by), "操作人", "BY")                                       \

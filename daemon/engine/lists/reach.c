@@ -22,7 +22,8 @@ static void put(struct sw_engine *e, struct sw_jw *w)
         const struct sw_phone *p = sw_phone_find(e, r->cadre[i].phone);
         struct sw_str phone = sw_registry_text(r, r->cadre[i].phone);
 
-        SW_PUT_ROW(w, columns, ROW);
+        if (!r->cadre[i].is_retracted)
+            SW_PUT_ROW(w, columns, ROW);
     }
 }
 

@@ -45,7 +45,7 @@ static uint32_t households_in(const struct sw_engine *e, uint32_t area)
 
     for (uint32_t i = e->registry.area[area].first_household; i != SW_NONE;
          i = e->registry.household[i].next_in_area)
-        n++;
+        n += !sw_subject_has_ended(e, i);
     return n;
 }
 

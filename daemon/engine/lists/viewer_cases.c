@@ -192,7 +192,7 @@ static void add(const struct sw_engine *e, int64_t (*sum)[SUMS], uint32_t subjec
 static void count(struct sw_engine *e, int64_t (*sum)[SUMS])
 {
     for (uint32_t h = 0; h < sw_household_count(e); h++) {
-        add(e, sum, h, HOUSEHOLDS, e->registry.household[h].merged_into == SW_NONE);
+        add(e, sum, h, HOUSEHOLDS, sw_household_is_current(&e->registry.household[h]));
         add(e, sum, h, OWNERLESS, sw_owner_is_missing(e, h));
         sw_arena_reset(&e->arena);
     }

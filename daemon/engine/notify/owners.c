@@ -31,7 +31,8 @@ bool sw_owner_is_missing(struct sw_engine *e, uint32_t household)
         return false;
     if (sw_is_ownerless(e, household))
         return true;
-    if (e->rules->routing.needs_owner == NULL || has_cadre(e, household))
+    if (e->rules->routing.needs_owner == NULL || sw_subject_has_ended(e, household) ||
+        has_cadre(e, household))
         return false;
     sw_frame_for(e, household, &f);
     return sw_eval_truth(e->rules->routing.needs_owner, &f, NULL) == SW_TRUE;

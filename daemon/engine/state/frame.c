@@ -5,6 +5,7 @@
  * streams of the areas that contain it. The streams of an area are read in areas.c. */
 #include "engine/state/frame_internal.h"
 #include <shouwang/base/mem.h>
+#include <shouwang/model/members.h>
 #include <stdlib.h>
 
 enum { HOUSEHOLD_BUDGET = 100000, AREA_BUDGET = 20000000 };
@@ -258,7 +259,8 @@ static struct sw_value *member_of(const struct sw_list *members, struct sw_value
     return NULL;
 }
 
-/* Returns a list of the household's registered persons, with all their facts unknown. */
+/* Returns a list of the household's persons whom the register has not ended, with all their facts
+ * unknown. */
 static struct sw_list *list_members(struct sw_engine *e, const struct sw_stream *facts,
                                     uint32_t household, struct sw_value **record)
 {
@@ -272,8 +274,11 @@ static struct sw_list *list_members(struct sw_engine *e, const struct sw_stream 
     *record = SW_ARENA_ARRAY(&e->arena, struct sw_value, n + 1);
     for (uint32_t p = r->household[household].first_person; p != SW_NONE;
          p = r->person[p].next_in_household) {
-        struct sw_value *field = SW_ARENA_ARRAY(&e->arena, struct sw_value, facts->n_fields);
+        struct sw_value *field;
 
+        if (r->person[p].standing.ended != SW_END_NONE)
+            continue;
+        field = SW_ARENA_ARRAY(&e->arena, struct sw_value, facts->n_fields);
         field[SW_FACT_PERSON] = (struct sw_value){.kind = SW_KPERSON, .i = p};
         for (uint32_t i = 1; i < facts->n_fields; i++)
             field[i] = sw_value_unknown(0);
@@ -302,7 +307,8 @@ static void leave_out(const struct household *h, const struct sw_stream *st,
             return;
         }
         for (uint32_t i = 0; i < members->n; i++) {
-            if (record[i].record[SW_FACT_PERSON].i != fields[field].i)
+            if (record[i].record[SW_FACT_PERSON].i != fields[field].i ||
+                !sw_departure_applies(&e->registry, st, (uint32_t)fields[field].i, c.day))
                 continue;
             memmove(&record[i], &record[i + 1], (members->n - i - 1) * sizeof(*record));
             members->n--;
@@ -321,6 +327,7 @@ static void fill_members(struct sw_engine *e, const struct household *h)
     struct sw_value fields[SW_FIELDS_MAX];
     struct sw_cursor c = {.buffer = fields, .need = UINT64_MAX};
     struct sw_value *record;
+    struct sw_record_marks marks;
     struct sw_list *members;
 
     *value = sw_value_unknown(0);
@@ -328,10 +335,12 @@ static void fill_members(struct sw_engine *e, const struct household *h)
     if (!e->rules->uses_members || e->registry.household[household].first_person == SW_NONE)
         return;
     members = list_members(e, facts, household, &record);
+    if (members->n == 0)
+        return;
     *value = (struct sw_value){.kind = SW_KLIST, .list = members};
     c.stream = facts->id;
     open_own(h, &c);
-    while (sw_history_next(facts, &c)) {
+    while (sw_history_next_marked(facts, &c, &marks)) {
         struct sw_value *field = member_of(members, record, fields[SW_FACT_PERSON].i);
 
         if (field != NULL && c.day > e->today) {
@@ -339,7 +348,7 @@ static void fill_members(struct sw_engine *e, const struct household *h)
             break;
         }
         for (uint32_t i = 1; field != NULL && i < facts->n_fields; i++) {
-            if (fields[i].kind != SW_KUNKNOWN)
+            if (fields[i].kind != SW_KUNKNOWN || (marks.cleared >> i & 1) != 0)
                 field[i] = fields[i];
         }
     }
@@ -368,8 +377,8 @@ static bool fill_facts(struct sw_engine *e, const struct household *h)
     uint32_t area = r->household[household].area;
     uint32_t up = area == SW_NONE ? SW_NONE : r->area[area].parent;
 
-    sw_history_facts(&r->household[household].history, &rs->schema->streams[SW_FACTS], e->today,
-                     e->frames->facts, e->frames->facts_until);
+    sw_household_facts(r, rs->schema, household, e->today, e->frames->facts,
+                       e->frames->facts_until);
     /* Take the village's and township's names from the register. An area that is two levels below
      * the county is a village, and an area one level below is a township. */
     if (up != SW_NONE && r->area[up].parent != SW_NONE) {

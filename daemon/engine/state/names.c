@@ -42,6 +42,10 @@ struct sw_str sw_household_text(const struct sw_engine *e, uint32_t subject, con
 
 struct sw_str sw_head_pseudonym(const struct sw_engine *e, uint32_t subject)
 {
+    const struct sw_registry *r = &e->registry;
+
+    if (!sw_is_area(subject) && r->household[subject].successor != SW_NONE)
+        return sw_registry_text(r, r->person[r->household[subject].successor].shown);
     return string_fact(e, subject, e->rules->fact[FACT_NAME]);
 }
 
@@ -132,9 +136,7 @@ static bool drop_end(struct sw_str *s, struct sw_str end)
     return there;
 }
 
-/* Checks whether `name` is the area's name, optionally preceded by the names of the areas that
- * contain it: 东沟村, 大溪镇东沟村 or 平川县大溪镇东沟村. */
-static bool is_called(const struct sw_registry *r, uint32_t area, struct sw_str name)
+bool sw_area_has_name(const struct sw_registry *r, uint32_t area, struct sw_str name)
 {
     for (; area != SW_NONE && drop_end(&name, sw_area_name(r, area)); area = r->area[area].parent) {
         if (name.n == 0)
@@ -158,16 +160,18 @@ void sw_engine_find_by_name(const struct sw_engine *e, struct sw_str name, struc
 
     sw_jw_array(&w);
     for (uint32_t i = 0; i < r->area_code.count; i++) {
-        if (r->area[i].is == i && !r->area[i].is_part && is_called(r, i, name))
+        if (r->area[i].is == i && !r->area[i].is_part && sw_area_has_name(r, i, name))
             put_called(&w, "area", sw_area_code(r, i));
     }
     for (uint32_t i = 0; i < r->cadre_id.count; i++) {
+        if (r->cadre[i].is_retracted)
+            continue;
         if (sw_str_eq(sw_revealed(e, sw_registry_text(r, r->cadre[i].name)), name) ||
             sw_str_eq(sw_revealed(e, sw_registry_text(r, r->cadre[i].phone)), name))
             put_called(&w, "cadre", sw_intern_text(&r->cadre_id, i));
     }
     for (uint32_t i = 0; i < r->team_id.count; i++) {
-        if (sw_str_eq(sw_registry_text(r, r->team[i].name), name))
+        if (!r->team[i].is_retracted && sw_str_eq(sw_registry_text(r, r->team[i].name), name))
             put_called(&w, "team", sw_intern_text(&r->team_id, i));
     }
     sw_jw_end(&w);

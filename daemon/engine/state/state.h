@@ -61,6 +61,10 @@ struct sw_str sw_sms_prefix(const struct sw_engine *e, struct sw_str text, size_
  * empty string for an area or if the name is unknown. */
 struct sw_str sw_masked_name(struct sw_engine *e, uint32_t subject);
 
+/* Checks whether `name` is the area's name, optionally preceded by the names of the areas that
+ * contain it: 东沟村, 大溪镇东沟村 or 平川县大溪镇东沟村. */
+bool sw_area_has_name(const struct sw_registry *r, uint32_t area, struct sw_str name);
+
 /* Returns the active rule whose name is the register's interned text `text`. Returns SW_NONE if
  * `text` is SW_NONE or no rule has that name. */
 static inline uint32_t sw_rule_by_text(const struct sw_engine *e, uint32_t text)

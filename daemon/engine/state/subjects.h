@@ -22,6 +22,12 @@ static inline uint32_t sw_area_of(uint32_t subject)
     return subject & ~AREA_BIT;
 }
 
+/* Checks whether a subject is a household that has ended (model/members.h). */
+static inline bool sw_subject_has_ended(const struct sw_engine *e, uint32_t subject)
+{
+    return !sw_is_area(subject) && sw_household_has_ended(&e->registry.household[subject]);
+}
+
 /* The state of one rule for one subject:
  *
  *     HIT_OFF      the condition is false

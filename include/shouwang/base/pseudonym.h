@@ -51,14 +51,15 @@ struct sw_pseudonym {
     char key[SW_IDENTITY_KEY]; /* the kind, followed by the 12 bytes of the hash */
 };
 
-/* A possible 11-digit phone number found in the text, with its context. */
+/* A possible 11-digit phone number, or a run of 15 or more digits, found in the text, with its
+ * context. */
 struct sw_phone_candidate {
     struct sw_str key; /* the JSON key under which the possible phone number appears */
     /* the text that precedes the possible phone number in its JSON string; p is NULL if the number
      * is not in a string */
     struct sw_str before;
-    struct sw_str phone;
-    /* the phone number is written as exactly 11 ASCII digits, without a 0 or 86 prefix or
+    struct sw_str phone; /* the 11 digits, or the long number */
+    /* the phone number is written as exactly these ASCII digits, without a 0 or 86 prefix or
      * separators */
     bool is_bare;
     /* the possible phone number is at the end of its JSON string or of the whole text */
@@ -69,8 +70,8 @@ struct sw_pseudonymiser {
     struct sw_hash_key key;
     /* the current day; an identity number that contains a later date of birth is invalid */
     sw_day today;
-    /* An optional callback that returns true if a number that looks like a phone number must be
-     * left unchanged. If it is NULL, all such numbers are pseudonymised. */
+    /* An optional callback that returns true if a long number, or one that looks like a phone
+     * number, must be left unchanged. If it is NULL, all such numbers are pseudonymised. */
     bool (*spare)(void *ctx, const struct sw_phone_candidate *found);
     /* An optional callback that returns the kind of personal data that the JSON string `value`
      * under `key` is as a whole, or SW_PERSONAL_NONE. It may return SW_PERSONAL_PHONE only for a

@@ -159,14 +159,19 @@ struct sw_named_text {
 const struct sw_named_text *sw_text_named(const struct sw_named_text *text, size_t n,
                                           struct sw_str name);
 
-/* Calls `each` for every household that was not merged into another, in order of registration. The
- * texts are named household (its id), area, county, town, village, name (masked), persons (the
- * number registered), owner, level, case and cause, followed by every fact of schema.yaml. An
- * unknown or absent value is empty. The texts are valid only during the callback. This takes about
- * 5 µs per household, which is too slow for the daemon's loop. */
+/* Calls `each` for every household that has neither ended nor been merged, in order of
+ * registration. The texts are named household (its id), area, county, town, village, name (masked),
+ * persons (the number of registered members), ended (why), owner, level, case and cause, followed
+ * by every fact of schema.yaml. An unknown or absent value is empty. The texts are valid only
+ * during the callback. This takes about 5 µs per household, which is too slow for the daemon's
+ * loop. */
 void sw_engine_households(const struct sw_engine *e,
                           void (*each)(void *ctx, const struct sw_named_text *text, size_t n),
                           void *ctx);
+/* Calls `each` like sw_engine_households(), but for every household that has ended. */
+void sw_engine_ended_households(const struct sw_engine *e,
+                                void (*each)(void *ctx, const struct sw_named_text *text, size_t n),
+                                void *ctx);
 struct sw_viewer;
 /* Finds households in the viewer's areas by id, or by its last four or more characters. Where the
  * viewer may read personal details, it also finds them by a member's name or a part of it, phone or

@@ -37,20 +37,22 @@ bool sw_register_diff_finish(struct sw_register_diff *d, const struct sw_engine 
 
 /* Checks whether the change is so large, or so risky, that a person has to confirm it. */
 bool sw_register_diff_is_suspicious(const struct sw_register_diff *d);
-/* Writes the result as one JSON object, which daemon/engine/register/README.md describes. */
-void sw_register_diff_put(const struct sw_register_diff *d, const struct sw_engine *e,
-                          struct sw_jw *w);
-/* Appends the result as lines of text in the current language. Appends nothing if the table had no
- * row of the register. */
-void sw_register_diff_describe(const struct sw_register_diff *d, const struct sw_engine *e,
-                               struct sw_buf *out);
+/* Writes the result as one JSON object, which daemon/engine/lists/README.md describes. */
+void sw_register_diff_put(const struct sw_register_diff *d, struct sw_jw *w);
+/* Appends lines of text in the current language: the counts and doubts, which have no personal
+ * data, or else some `examples`, which do. Appends nothing if the table had no row of the register.
+ */
+void sw_register_diff_describe(const struct sw_register_diff *d, bool examples, struct sw_buf *out);
+/* Returns a number that changes whenever a table of the register is imported or retracted, after
+ * which an earlier comparison is out of date. */
+int64_t sw_register_version(const struct sw_engine *e);
 
 /* Replaces the contents of `out` by the event to send before the rows of the table with this
  * import id. It makes a table that is loaded again after another one an import of its own. */
 void sw_register_opening(const char *import, struct sw_buf *out);
 /* Replaces the contents of `out` by the event that ends the gone household or person number `i`,
- * counted from 0. Returns false if there are no more. `time` is that of the table's rows, or 0 for
- * the time of arrival. The caller marks the event with the import id, like a row. */
+ * counted from 0. Returns false if there are no more. `time` dates the event, unless it is 0. The
+ * event is pseudonymised already. The caller marks the event with the import id, like a row. */
 bool sw_register_diff_closing(const struct sw_register_diff *d, const struct sw_engine *e,
                               uint32_t i, sw_time time, struct sw_buf *out);
 

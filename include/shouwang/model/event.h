@@ -32,6 +32,8 @@ struct sw_registry;
 #define SW_IMPORT_ID "importid"
 /* event type: remove all events of one imported file */
 #define SW_IMPORT_RETRACT "import.retract"
+/* event type: the rows of a register table follow, which may have been imported before */
+#define SW_IMPORT_BEGIN "import.begin"
 /* event type: an operator accepts a difference between a department's list of households or persons
  * and the register */
 #define SW_DIFFERENCE_RESOLVE "difference.settle"
@@ -170,9 +172,10 @@ struct sw_event {
     /* True if the event is a row of an imported table. A second event with the same id then counts
      * as a harmless repeat only if its date is equal too. */
     bool is_row;
-    bool has_data;   /* false if the event only reverses another event */
-    sw_day day;      /* local day on which the event happened */
-    uint16_t moment; /* The time of day at which the event happened, in units of two seconds. */
+    bool is_imported; /* the event holds facts from an imported table of the register */
+    bool has_data;    /* false if the event only reverses another event */
+    sw_day day;       /* local day on which the event happened */
+    uint16_t moment;  /* The time of day at which the event happened, in units of two seconds. */
     /* A hash of the event's attributes `source` and `id`, used to detect an event that is sent
      * twice. */
     uint64_t key;
@@ -187,6 +190,8 @@ struct sw_event {
     /* The event's data: one value for each field of its type, with the kind SW_KUNKNOWN for an
      * absent field. */
     struct sw_value *value;
+    /* For facts of a household or person: bit i is set if field i becomes unknown again. */
+    uint64_t cleared;
     /* If the event was refused only because a household or person is not registered yet,
      * `missing_kind` says how the event names it: "household", "person", "person-idno" (by identity
      * number) or "person-name". `missing` is then the id or pseudonym, and is otherwise empty. */

@@ -8,6 +8,9 @@
  * day, moment, key), so the same set of events gives the same bytes in any order of arrival. The
  * exception is that facts with the same moment stay in order of arrival.
  *
+ * A record of facts has a second set of bits after the presence bits: the fields that it clears,
+ * and in bit 0 whether it came from an imported table.
+ *
  * A note is a record that has only a key, with a content hash in place of the day and moment.
  * Repeated events are detected by their key. A reversed event remains as a record marked dead. A
  * reversal that arrives before its target leaves a placeholder under the target's key.
@@ -93,6 +96,40 @@ void sw_history_index(const struct sw_history *h, const unsigned char **begin, s
  * replaced records and those before c->since. Returns false at the end of the stream. */
 bool sw_history_next(const struct sw_stream *st, struct sw_cursor *c);
 
+/* Returns a day and a moment within it as one number, which sorts by time and is never 0. */
+static inline uint32_t sw_stamp(sw_day day, uint16_t moment)
+{
+    return (uint32_t)day << 16 | moment;
+}
+
+/* Returns the day of a number from sw_stamp(). */
+static inline sw_day sw_stamp_day(uint32_t stamp)
+{
+    return (sw_day)(stamp >> 16);
+}
+
+/* What a record holds besides its fields. */
+struct sw_record_marks {
+    uint32_t at;      /* its day and moment, from sw_stamp() */
+    bool is_imported; /* as in struct sw_event */
+    uint64_t cleared; /* as in struct sw_event */
+};
+
+/* Decodes the next record like sw_history_next(), and also fills *marks. */
+bool sw_history_next_marked(const struct sw_stream *st, struct sw_cursor *c,
+                            struct sw_record_marks *marks);
+
+/* Selects records of facts for sw_history_stated(). */
+struct sw_fact_filter {
+    uint32_t person; /* the person whose facts are wanted, or SW_NONE for the household's own */
+    uint32_t last;   /* the latest time, from sw_stamp() */
+    bool only_imported;
+};
+
+/* Sets value[i], for each field of the stream `facts`, to its newest value among the selected
+ * records, or to unknown. Strings point into the history. */
+void sw_history_stated(const struct sw_history *h, const struct sw_stream *facts,
+                       struct sw_fact_filter filter, struct sw_value *value);
 /* Computes a household's facts on `day`. For each field i of the stream `facts`, value[i] receives
  * its value (SW_KUNKNOWN if unknown), and until[i] the first later day for which the history holds
  * a new value, or SW_DAY_NEVER. Strings point into the history. */

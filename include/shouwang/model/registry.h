@@ -9,6 +9,27 @@
 
 #include <shouwang/model/history.h>
 
+/* What the imported tables last said about a household or person. */
+enum sw_listed { SW_NEVER_LISTED, SW_LISTED, SW_UNLISTED };
+
+/* Why the register has ended a household or person. */
+enum sw_end {
+    SW_END_NONE,
+    SW_END_UNLISTED, /* an import said so, usually by leaving it out of a whole list */
+    SW_END_BY_HAND,  /* another source said so, such as an operator or a visit */
+    SW_END_RETRACTED /* the import that added it was retracted */
+};
+
+/* Whether a household or person is still in the register. */
+struct sw_standing {
+    uint32_t ended_at; /* when the register ended it, from sw_stamp(); 0 if it has not */
+    uint8_t listed;    /* an enum sw_listed */
+    uint8_t ended;     /* an enum sw_end */
+    /* It is left out of the roll and the figures, for any reason. Set by sw_members_update(). */
+    bool is_left_out;
+    uint8_t pad;
+};
+
 struct sw_household {
     struct sw_history history;
     uint32_t area;         /* index of the area in which the household lives; SW_NONE until known */
@@ -21,7 +42,27 @@ struct sw_household {
     uint32_t merged_into;
     uint32_t split_from; /* the household that this one split from, or SW_NONE */
     sw_day split_day;
+    struct sw_standing standing;
+    /* The remaining members are derived by sw_members_update(). `successor` is the person who
+     * stands in for a head who has died or left, and otherwise SW_NONE. */
+    uint32_t successor;
+    bool needs_head;         /* the head has gone, and the register names no new one */
+    bool has_former_members; /* some of its persons no longer count */
+    bool is_empty;           /* all its members have died or left */
+    uint8_t pad[5];
 };
+
+/* Checks whether a household has ended: the register says so, or it has no member left. */
+static inline bool sw_household_has_ended(const struct sw_household *h)
+{
+    return h->standing.is_left_out;
+}
+
+/* Checks whether a household has neither ended nor been merged into another. */
+static inline bool sw_household_is_current(const struct sw_household *h)
+{
+    return h->merged_into == SW_NONE && !sw_household_has_ended(h);
+}
 
 /* A person belongs to one household. The person's events are stored in that household's history and
  * move with the person. */
@@ -43,7 +84,19 @@ struct sw_person {
     sw_day birth;            /* date of birth, or SW_DAY_NEVER if unknown */
     sw_day birth_since;
     uint16_t name_moment, birth_moment;
+    struct sw_standing standing;
+    uint32_t listed_in; /* the household that an import last named for the person, or SW_NONE */
+    sw_day joined;      /* the day on which the person came from another household, or 0 */
+    /* when the person died or left according to an event, from sw_stamp(); otherwise 0 */
+    uint32_t left_at;
+    uint32_t pad;
 };
+
+/* Checks whether a person still counts as a member of their household. */
+static inline bool sw_person_is_member(const struct sw_person *p)
+{
+    return p->left_at == 0 && p->standing.ended == SW_END_NONE;
+}
 
 /* The county's manual decision on which registered person is meant by the identity number, name and
  * other details in an event. The array sw_registry.match holds these decisions, sorted by
@@ -103,6 +156,9 @@ struct sw_cadre {
     uint32_t name, phone;     /* the cadre's name and phone number, as ids in sw_registry.texts */
     uint32_t next_same_phone; /* next cadre with the same phone number, or SW_NONE */
     uint32_t absence;         /* index of the cadre's newest absence, or SW_NONE */
+    /* The import that added the cadre was retracted, so the phone number does not lead here. */
+    bool is_retracted;
+    uint8_t pad[3];
 };
 
 struct sw_team {
@@ -113,6 +169,8 @@ struct sw_team {
     /* name of the team's role in people.yaml, as an id in sw_registry.texts; SW_NONE for the
      * default role */
     uint32_t role;
+    bool is_retracted; /* the import that added the team was retracted */
+    uint8_t pad[3];
 };
 
 /* Makes a cadre responsible for a household, or a team for an area, for a range of days. */
@@ -206,6 +264,8 @@ struct sw_registry {
     /* number of elements in the registry's arrays `assignment` and `cadre_of_phone` */
     uint32_t assignments, phones;
     uint32_t absences;
+    /* how many households and persons are left out of the figures (struct sw_standing) */
+    uint32_t ended_households, former_persons;
     /* the batches that supersede older rows (see replace.h), sorted by stream, period and the time
      * they were drawn up */
     struct sw_full_list *full_list;
@@ -237,6 +297,8 @@ uint32_t sw_event_content(const struct sw_registry *r, const struct sw_envelope 
 /* Sets *err to explain that the event's id was already used with different content, and returns
  * SW_REFUSED_REUSED_ID. */
 enum sw_refusal sw_event_reused(const struct sw_envelope *in, struct sw_err *err);
+
+struct sw_row_undo;
 
 /* The effects of one registry event, to which the engine has to react. */
 struct sw_changed {
@@ -270,6 +332,8 @@ struct sw_changed {
     uint64_t match;
     /* pseudonym of the identity number that a registry.match event linked to a person, or empty */
     struct sw_str idno;
+    /* for an imported row that can be undone, what it did (register_rows.h); otherwise NULL */
+    const struct sw_row_undo *undo;
 };
 
 /* Validates and applies a registry event, such as registry.household. Returns SW_ACCEPTED and
@@ -296,6 +360,7 @@ uint32_t sw_registry_area(const struct sw_registry *r, struct sw_str code);
 void sw_area_other_codes(const struct sw_registry *r, struct sw_str begin,
                          void (*each)(void *ctx, struct sw_str code), void *ctx);
 /* Looks up an identity number by its pseudonym `token`, and stores in *n how many persons have it.
+ * Persons whom the register has ended count only if nobody else has it.
  * Returns the person's index if there is exactly one, and SW_NONE otherwise. */
 uint32_t sw_registry_idno(const struct sw_registry *r, struct sw_str token, uint32_t *n);
 /* Returns a translated explanation of why the identity number with the pseudonym `token` is
@@ -387,7 +452,8 @@ bool sw_area_is_called(const struct sw_registry *r, uint32_t area, struct sw_str
 uint32_t sw_registry_recode(struct sw_registry *r, sw_day day);
 /* Checks whether `area` is the area `of` or lies within it. */
 bool sw_area_within(const struct sw_registry *r, uint32_t area, uint32_t of);
-/* Iterates over the households of an area and its subareas, area by area. Pass SW_NONE as
+/* Iterates over the households of an area and its subareas that have not ended, area by area.
+ * Pass SW_NONE as
  * `household` to get the first, and the previous result to get the next. Returns SW_NONE at the
  * end. */
 uint32_t sw_area_next(const struct sw_registry *r, uint32_t area, uint32_t household);

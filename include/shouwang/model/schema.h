@@ -96,7 +96,7 @@ struct sw_stream {
      * partial` in schema.yaml), so a missing event does not prove that nothing happened */
     bool partial;
     /* size in bytes of the bitmap with which a stored event marks the fields it has, at one bit per
-     * field */
+     * field; doubled for facts, which also mark the fields that they clear */
     uint8_t presence;
     struct sw_field *fields;
     uint32_t n_fields;

@@ -65,6 +65,8 @@ enum sw_step_response {
     STEP(STATE_GONE, "state_gone", "状态取消", "state no longer there", RESPONSE_NONE)             \
     STEP(MOVED, "moved", "随户转移", "moved", RESPONSE_NONE)                                       \
     STEP(MEMBER_GONE, "member_gone", "成员转走", "a member moved away", RESPONSE_NONE)             \
+    STEP(HOUSEHOLD_ENDED, "household_ended", "户已不在名册", "household ended", RESPONSE_NONE)     \
+    STEP(HOUSEHOLD_BACK, "household_back", "户回到名册", "household is back", RESPONSE_NONE)       \
     STEP(JOINED, "joined", "他案并入", "joined", RESPONSE_NONE)                                    \
     STEP(RECODED, "recoded", "区划调整", "place recoded", RESPONSE_NONE)                           \
     STEP(NO_OWNER, "no_owner", "无人负责", "nobody is responsible", RESPONSE_NONE)                 \

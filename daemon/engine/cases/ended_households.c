@@ -1,0 +1,79 @@
+/* endings.c - follows a household that ends, comes back or loses its head.
+ *
+ * An ended household leaves the roll, but not the watch. Its open case is withdrawn only if it is
+ * at the lowest level and no person has examined it; any other waits for a person. As long as it
+ * has members, it also gets a new case when it reaches orange or red, since the list that dropped
+ * it may have been wrong. */
+#include "engine/cases/cases_internal.h"
+#include <shouwang/model/members.h>
+
+#define HEAD_TASK "new_head"
+
+/* Returns, in Chinese, why the household has ended. */
+static const char *why_ended(const struct sw_household *h)
+{
+    return h->is_empty                             ? "全户成员都已去世或迁出"
+           : h->standing.ended == SW_END_UNLISTED  ? "新导入的名册里已没有这户"
+           : h->standing.ended == SW_END_RETRACTED ? "登记这户的那次导入已撤回"
+                                                   : "这户已销户";
+}
+
+bool sw_case_outlasts_household(const struct sw_engine *e, uint32_t index)
+{
+    const struct sw_case *c = &e->cases->at[index];
+
+    return sw_level_is_serious(e, c->level) || sw_level_is_serious(e, c->alerted_level) ||
+           c->verdict_by != SW_NONE || sw_vote_count(c, VOTE_NEEDY) > 0 || !sw_case_waits(e, c) ||
+           e->rules->workflow->move[c->state][ON_WITHDRAWN].next == WORKFLOW_REFUSED;
+}
+
+void sw_case_note_ended(struct sw_engine *e, uint32_t index)
+{
+    sw_step(e, index, STEP_HOUSEHOLD_ENDED, "%s。个案不自动办结，请核实后处理",
+            why_ended(&e->registry.household[e->cases->at[index].subject]));
+    sw_case_task_open(e, index, "对象已不在名册里，请核实去向后处理");
+}
+
+static void follow_end(struct sw_engine *e, uint32_t index)
+{
+    if (sw_case_outlasts_household(e, index)) {
+        sw_case_note_ended(e, index);
+    } else {
+        sw_step(e, index, STEP_HOUSEHOLD_ENDED, "%s，不用再去",
+                why_ended(&e->registry.household[e->cases->at[index].subject]));
+        sw_case_request_notice(e, index, NOTICE_WITHDRAWN, NOTIFY_PREVIOUS, SW_NONE);
+        sw_case_by_engine(e, index, ON_WITHDRAWN);
+        /* The causes still hold, and must raise the alert again if the household comes back. */
+        sw_case_forget_notified(e, index);
+    }
+    sw_case_changed(e, index);
+}
+
+static void follow_return(struct sw_engine *e, uint32_t index)
+{
+    sw_step(e, index, STEP_HOUSEHOLD_BACK, "这户又回到名册里");
+    sw_case_task_end(e, index);
+    sw_case_changed(e, index);
+}
+
+void sw_follow_members(struct sw_engine *e, uint32_t household)
+{
+    const struct sw_household *h = &e->registry.household[household];
+    const struct sw_household was = *h;
+    uint32_t index = sw_open_case(e, household);
+
+    sw_members_update(&e->registry, e->rules->schema, household);
+    if (e->ctx.replaying)
+        return;
+    if (h->needs_head && !was.needs_head)
+        sw_task_put(e, household, SW_STR(HEAD_TASK),
+                    SW_STR("户主已去世或迁出，请核实家里还有谁，并在名册里登记新户主"), 0);
+    else if (was.needs_head && !h->needs_head)
+        sw_task_end(e, household, SW_STR(HEAD_TASK));
+    if (sw_household_has_ended(h) == sw_household_has_ended(&was) && h->is_empty == was.is_empty)
+        return;
+    sw_set_due(e, household, e->today);
+    sw_around_due(e, h->area, NULL, REMOVAL_NONE);
+    if (index != SW_NONE)
+        (sw_household_has_ended(h) ? follow_end : follow_return)(e, index);
+}

@@ -1,0 +1,511 @@
+/* register_diff.c - compares the rows of a table with the register, and finds the households and
+ * persons that a whole list omits. See <shouwang/engine/register_diff.h>. */
+#include "engine/lists/register_diff_internal.h"
+#include <shouwang/base/i18n.h>
+#include <shouwang/model/cloudevent.h>
+#include <stdlib.h>
+
+enum {
+    EXAMPLES_MAX = 100,  /* for each kind of entry and finding */
+    SEARCH_SLICE = 2000, /* households that one call of sw_register_diff_finish() looks at */
+};
+
+/* Returns a pointer to element `i` of a list, first extending the list with zeros if necessary. */
+#define ELEMENT(list, i)                                                                           \
+    ((list).at = extend((list).at, &(list).cap, &(list).n, i, sizeof(*(list).at)), &(list).at[i])
+
+static void *extend(void *at, size_t *cap, uint32_t *n, uint32_t i, size_t size)
+{
+    if (i < *n)
+        return at;
+    at = sw_grow(at, cap, (size_t)i + 1, size);
+    memset((char *)at + *n * size, 0, (i + 1 - *n) * size);
+    *n = i + 1;
+    return at;
+}
+
+struct sw_register_diff *sw_register_diff_new(void)
+{
+    return sw_calloc(1, sizeof(struct sw_register_diff));
+}
+
+void sw_register_diff_free(struct sw_register_diff *d)
+{
+    if (d == NULL)
+        return;
+    sw_arena_free(&d->arena);
+    sw_arena_free(&d->scratch);
+    sw_intern_free(&d->keys);
+    free(d->examples.at);
+    free(d->covered.at);
+    free(d->first.at);
+    free(d->household_mark.at);
+    free(d->person_mark.at);
+    free(d->area.at);
+    free(d->gone_households.at);
+    free(d->gone_persons.at);
+    free(d);
+}
+
+bool sw_register_diff_cover(struct sw_register_diff *d, const struct sw_engine *e,
+                            struct sw_str area, struct sw_err *err)
+{
+    const struct sw_registry *r = &e->registry;
+    uint32_t found = sw_registry_area(r, area);
+    uint32_t named = 0;
+
+    for (uint32_t a = 0; area.n > 0 && a < r->area_code.count && named <= 1; a++) {
+        if (r->area[a].is == a && !r->area[a].is_part && sw_area_has_name(r, a, area)) {
+            found = a;
+            named++;
+        }
+    }
+    if (area.n > 0 && (found == SW_NONE || named > 1)) {
+        sw_fail(err, SW_EINVALID,
+                named > 1 ? _("several areas are called %.*s; give its code")
+                          : _("no area has the code or name %.*s"),
+                SW_STR_ARG(area));
+        return false;
+    }
+    d->is_whole = true;
+    if (area.n > 0)
+        *SW_ADD(d->covered) = found;
+    return true;
+}
+
+/* Counts a finding. Returns its example for the caller to complete, or NULL if there are enough. */
+static struct sw_diff_example *add_finding(struct sw_register_diff *d, enum sw_entity entity,
+                                           enum sw_finding finding, struct sw_str id, uint32_t line)
+{
+    if (++d->count[entity][finding] > EXAMPLES_MAX || finding == FINDING_SAME)
+        return NULL;
+    *SW_ADD(d->examples) = (struct sw_diff_example){
+        .finding = finding, .entity = entity, .line = line, .id = sw_arena_str(&d->arena, id)};
+    return &d->examples.at[d->examples.n - 1];
+}
+
+/* ---- rows --------------------------------------------------------------------------------- */
+
+/* One row that is being compared. */
+struct row {
+    struct sw_engine *view;
+    struct sw_envelope env;
+    struct sw_row_change change;
+    uint32_t line;
+    uint32_t key; /* the id of its subject in sw_register_diff.keys */
+};
+
+static struct sw_str value_text(struct sw_engine *view, const struct sw_field *f, struct sw_value v)
+{
+    if (v.kind == SW_KUNKNOWN)
+        return SW_STR("不详");
+    if (f->type == SW_FAREA)
+        return sw_area_name(&view->registry, (uint32_t)v.i);
+    return v.kind == SW_KSTRING ? sw_value_text(v) : sw_fact_text(view, f, v);
+}
+
+/* Returns the Chinese name of a field. The built-in fields have no label in schema.yaml. */
+static struct sw_str label_of(const struct sw_field *f)
+{
+    static const char *const labels[][2] = {
+        {"area", "所在地"},     {"household", "户号"}, {"name", "姓名或名称"},
+        {"idno", "证件号码"},   {"phone", "电话"},     {"parent", "上级"},
+        {"leader", "队长"},     {"role", "角色"},      {"gateway", "群"},
+        {"cadre", "干部"},      {"team", "工作队"},    {"from", "开始"},
+        {"until", "结束"},      {"into", "并入"},      {"replaces", "原代码"},
+        {"stand_in", "代办人"}, {"birth", "出生日期"}, {"cancelled", "取消"}};
+
+    for (size_t i = 0; i < SW_COUNTOF(labels) && f->label.n == 0; i++) {
+        if (sw_str_is(f->name, labels[i][0]))
+            return sw_str(labels[i][1]);
+    }
+    return f->label.n > 0 ? f->label : f->name;
+}
+
+/* Describes the row's fields that have this effect, with the values in force and in the row. */
+static struct sw_str describe_fields(struct sw_register_diff *d, const struct row *row,
+                                     enum sw_field_effect effect)
+{
+    const struct sw_row_change *c = &row->change;
+    struct sw_buf out = {0};
+
+    for (uint32_t i = 0; i < c->fields->n_fields; i++) {
+        const struct sw_field *f = &c->fields->fields[i];
+        struct sw_str before, after;
+
+        if (c->field[i] != effect)
+            continue;
+        before = value_text(row->view, f, c->before[i]);
+        after = value_text(row->view, f, c->after[i]);
+        sw_buf_printf(
+            &out,
+            effect == SW_FIELD_KEPT ? "%s%.*s：仍是 %.*s，表里是 %.*s" : "%s%.*s：%.*s → %.*s",
+            out.n == 0 ? "" : "；", SW_STR_ARG(label_of(f)), SW_STR_ARG(before), SW_STR_ARG(after));
+    }
+    return sw_buf_move(&out, &d->arena);
+}
+
+static void note_gone(struct sw_register_diff *d, struct sw_engine *view, uint32_t household,
+                      uint32_t line)
+{
+    struct sw_str id = sw_intern_text(&view->registry.household_id, household);
+    struct sw_diff_example *x = add_finding(d, SW_EHOUSEHOLD, FINDING_GONE, id, line);
+    uint32_t index = sw_open_case(view, household);
+    uint32_t area = view->registry.household[household].area;
+
+    if (area != SW_NONE)
+        ELEMENT(d->area, area)->gone++;
+    if (x != NULL)
+        x->detail =
+            sw_arena_printf(&d->arena, "%.*s%.*s", SW_STR_ARG(sw_area_name(&view->registry, area)),
+                            SW_STR_ARG(sw_head_pseudonym(view, household)));
+    if (index == SW_NONE || !sw_case_outlasts_household(view, index))
+        return;
+    x = add_finding(d, SW_EHOUSEHOLD, FINDING_OPEN_CASE, id, line);
+    if (x != NULL)
+        x->detail = sw_arena_printf(&d->arena, "个案%u", sw_case_number(view, index));
+}
+
+static void count_change(struct sw_register_diff *d, const struct row *row)
+{
+    const struct sw_row_change *c = &row->change;
+    struct sw_diff_example *x = NULL;
+    bool overwrites = false;
+    bool keeps = c->stays_ended;
+
+    for (uint32_t i = 0; i < c->fields->n_fields; i++) {
+        overwrites |= c->field[i] == SW_FIELD_CHANGED && c->before[i].kind != SW_KUNKNOWN;
+        keeps |= c->field[i] == SW_FIELD_KEPT;
+    }
+    d->overwritten[c->entity] += overwrites && c->effect != SW_ROW_ADDS;
+    if (c->entity == SW_EHOUSEHOLD && c->effect == SW_ROW_ENDS)
+        note_gone(d, row->view, c->entry, row->line);
+    else
+        x = add_finding(d, c->entity, (enum sw_finding)c->effect, c->id, row->line);
+    if (x != NULL && c->effect != SW_ROW_ADDS)
+        x->detail = describe_fields(d, row, SW_FIELD_CHANGED);
+    x = keeps ? add_finding(d, c->entity, FINDING_KEPT, c->id, row->line) : NULL;
+    if (x != NULL)
+        x->detail = c->stays_ended ? SW_STR("已销户或已不是成员，不因这张表恢复")
+                                   : describe_fields(d, row, SW_FIELD_KEPT);
+}
+
+/* Returns the element of d->has_type for a household with the facts `value`, and sets
+ * *is_monitored. */
+static bool *type_of(struct sw_register_diff *d, const struct sw_engine *e,
+                     const struct sw_value *value, bool *is_monitored)
+{
+    uint32_t kind = e->rules->fact[FACT_KIND];
+    uint32_t monitored = e->rules->fact[FACT_MONITORED];
+
+    *is_monitored = monitored != SW_NONE && value[monitored].kind == SW_KBOOL && value[monitored].b;
+    return &d->has_type[*is_monitored][kind != SW_NONE && value[kind].kind == SW_KENUM
+                                           ? value[kind].i
+                                           : DIFF_KINDS - 1];
+}
+
+/* Notes the village and the type of the household in a row. */
+static void note_coverage(struct sw_register_diff *d, const struct row *row)
+{
+    const struct sw_row_change *c = &row->change;
+    struct sw_value value[SW_FIELDS_MAX];
+    bool is_monitored;
+
+    for (uint32_t i = 0; i < row->view->rules->schema->streams[SW_FACTS].n_fields; i++)
+        value[i] = c->after[i].kind != SW_KUNKNOWN || c->field[i] == SW_FIELD_CHANGED
+                       ? c->after[i]
+                       : c->before[i];
+    *type_of(d, row->view, value, &is_monitored) = true;
+    d->has_unmonitored |= !is_monitored;
+    if (value[SW_FACT_AREA].kind != SW_KUNKNOWN)
+        ELEMENT(d->area, (uint32_t)value[SW_FACT_AREA].i)->is_in_table = true;
+}
+
+/* Marks the entries that a row names as being in the table, even if the row is faulty. */
+static void mark_seen(struct sw_register_diff *d, const struct row *row)
+{
+    const struct sw_row_change *c = &row->change;
+    uint32_t household =
+        sw_registry_household(&row->view->registry, sw_json_text(row->env.data, "household"));
+
+    if (c->entity == SW_EHOUSEHOLD && c->entry != SW_NONE)
+        *ELEMENT(d->household_mark, c->entry) |= MARK_SEEN;
+    if (c->entity == SW_EPERSON && c->entry != SW_NONE)
+        *ELEMENT(d->person_mark, c->entry) |= MARK_SEEN;
+    if (c->entity == SW_EPERSON && household != SW_NONE)
+        *ELEMENT(d->household_mark, household) |= MARK_SEEN | MARK_HAS_PERSONS;
+}
+
+/* Returns what was noted for the first row with this key. If there was none, notes `now` for it and
+ * returns NULL. Stores the key's id in *id. */
+static const struct sw_diff_first *first_with(struct sw_register_diff *d, struct sw_str key,
+                                              struct sw_diff_first now, uint32_t *id)
+{
+    *id = sw_intern_add(&d->keys, key);
+    if (*id < d->first.n)
+        return &d->first.at[*id];
+    *SW_ADD(d->first) = now;
+    return NULL;
+}
+
+/* Reports a person whose identity number an earlier row, or another registered person, has too. The
+ * row is stored all the same, since only the county can know which of them is wrong. */
+static void check_idno(struct sw_register_diff *d, const struct row *row)
+{
+    const struct sw_registry *r = &row->view->registry;
+    struct sw_str token = sw_json_text(row->env.data, "idno");
+    const struct sw_diff_first *first;
+    struct sw_diff_example *x;
+    uint32_t other;
+    uint32_t n;
+
+    if (row->change.entity != SW_EPERSON || sw_idno_fault_text(token) != NULL)
+        return;
+    first = first_with(d, token, (struct sw_diff_first){row->line, row->key}, &n);
+    other = sw_registry_idno(r, token, &n);
+    if (other != SW_NONE && (other == row->change.entry || r->person[other].standing.is_left_out))
+        n = 0;
+    if (first == NULL ? n == 0 : first->content == row->key)
+        return;
+    x = add_finding(d, SW_EPERSON, FINDING_SHARED_IDNO, row->change.id, row->line);
+    if (x != NULL && first != NULL)
+        x->detail = sw_arena_printf(&d->arena, "与第%u行相同", first->line);
+    else if (x != NULL && other != SW_NONE)
+        x->detail = sw_arena_printf(&d->arena, "与已登记的 %.*s 相同",
+                                    SW_STR_ARG(sw_intern_text(&r->person_id, other)));
+}
+
+/* Compares a row whose subject no earlier row had. `rc` says whether its data could be read. */
+static void add_row(struct sw_register_diff *d, const struct row *row, enum sw_refusal rc)
+{
+    const struct sw_row_change *c = &row->change;
+
+    d->rows[c->entity]++;
+    check_idno(d, row);
+    if (rc == SW_ACCEPTED)
+        count_change(d, row);
+    /* The row is in an area that is not registered, which an earlier row probably adds. */
+    else if (rc == SW_REFUSED_UNKNOWN_SUBJECT && d->count[SW_EAREA][FINDING_ADDED] > 0)
+        add_finding(d, c->entity, c->entry == SW_NONE ? FINDING_ADDED : FINDING_CHANGED, c->id,
+                    row->line);
+    else
+        d->faulty++;
+    if (rc == SW_ACCEPTED && c->entity == SW_EHOUSEHOLD)
+        note_coverage(d, row);
+}
+
+/* Reports a row as a duplicate of the one in line `first`, and returns false. */
+static bool refuse_duplicate(struct sw_register_diff *d, const struct row *row, uint32_t first,
+                             struct sw_err *err)
+{
+    struct sw_diff_example *x =
+        add_finding(d, row->change.entity, FINDING_DUPLICATE, row->change.id, row->line);
+
+    if (x != NULL)
+        x->detail = sw_arena_printf(&d->arena, "与第%u行相同", first);
+    if (row->change.entity == SW_EHOUSEHOLD) {
+        d->refused_household = sw_arena_str(&d->arena, row->change.id);
+        d->refused_line = first;
+    }
+    sw_fail(err, SW_EINVALID, _("line %u has the same number and says something else"), first);
+    return false;
+}
+
+static bool compare_row(struct sw_register_diff *d, struct row *row, struct sw_err *err)
+{
+    struct sw_engine *e = row->view;
+    /* The engine's time stands still between inputs, so the row's own time may be later. */
+    sw_time at = row->env.time > e->ctx.received ? row->env.time : e->ctx.received;
+    enum sw_refusal rc =
+        sw_row_compare(&e->registry, &e->arena, e->rules->schema, &row->env, at, &row->change, err);
+    struct sw_diff_first now = {row->line, sw_event_content(&e->registry, &row->env)};
+    const struct sw_diff_first *first;
+
+    if (row->change.entity == SW_ENTITIES)
+        return true;
+    mark_seen(d, row);
+    if (row->change.entity == SW_EHOUSEHOLD)
+        d->refused_line = 0;
+    if (d->refused_line != 0 &&
+        sw_str_eq(sw_json_text(row->env.data, "household"), d->refused_household))
+        return refuse_duplicate(d, row, d->refused_line, err);
+    /* Rows of different times are the entry's history, not duplicates. */
+    first = first_with(d,
+                       sw_arena_printf(&e->arena, "%.*s %lld", SW_STR_ARG(row->env.subject),
+                                       (long long)(row->env.time / SW_SECOND)),
+                       now, &row->key);
+    if (first == NULL)
+        add_row(d, row, rc);
+    return first == NULL || first->content == now.content ||
+           refuse_duplicate(d, row, first->line, err);
+}
+
+bool sw_register_diff_add(struct sw_register_diff *d, const struct sw_engine *e,
+                          struct sw_str event, uint32_t line, struct sw_err *err)
+{
+    /* A shallow copy with an arena of its own is enough, since no rule is evaluated. */
+    struct sw_engine view = *e;
+    struct row row = {.view = &view, .line = line};
+    bool good = true;
+
+    if (!sw_str_has(event, SW_REGISTER_SOURCE))
+        return true;
+    view.arena = d->scratch;
+    d->keys.key = e->registry.key;
+    if (sw_envelope_read(&view.arena, event, &row.env, err) == SW_ACCEPTED &&
+        sw_is_register_row(&row.env))
+        good = compare_row(d, &row, err);
+    sw_arena_reset(&view.arena);
+    d->scratch = view.arena;
+    return good;
+}
+
+/* ---- what a whole list omits -------------------------------------------------------------- */
+
+static bool is_in_covered_area(struct sw_register_diff *d, const struct sw_registry *r,
+                               uint32_t area)
+{
+    for (uint32_t i = 0; i < d->covered.n; i++) {
+        if (sw_area_within(r, area, d->covered.at[i]))
+            return true;
+    }
+    return d->covered.n == 0 && ELEMENT(d->area, area)->is_in_table;
+}
+
+/* Checks whether the table would have a household of this one's type. If the areas were named, it
+ * has every type, unless all its households are monitored. */
+static bool is_of_covered_type(struct sw_register_diff *d, const struct sw_engine *e,
+                               uint32_t household)
+{
+    struct sw_value value[SW_FIELDS_MAX];
+    bool is_monitored;
+    bool has_type;
+
+    /* The imported type counts: a household that the county has since taken under monitoring is
+     * not yet expected in an export of the monitored. */
+    sw_history_stated(
+        &e->registry.household[household].history, &e->rules->schema->streams[SW_FACTS],
+        (struct sw_fact_filter){.person = SW_NONE, .last = UINT32_MAX, .only_imported = true},
+        value);
+    has_type = *type_of(d, e, value, &is_monitored);
+    return d->covered.n == 0 ? has_type : is_monitored || d->has_unmonitored;
+}
+
+static bool is_omitted(const struct sw_standing *s, uint8_t mark)
+{
+    return s->listed == SW_LISTED && !s->is_left_out && (mark & MARK_SEEN) == 0;
+}
+
+static void search_members(struct sw_register_diff *d, const struct sw_registry *r,
+                           uint32_t household)
+{
+    for (uint32_t p = r->household[household].first_person; p != SW_NONE;
+         p = r->person[p].next_in_household) {
+        struct sw_diff_example *x;
+
+        if (!is_omitted(&r->person[p].standing, *ELEMENT(d->person_mark, p)))
+            continue;
+        *SW_ADD(d->gone_persons) = p;
+        x = add_finding(d, SW_EPERSON, FINDING_GONE, sw_intern_text(&r->person_id, p), 0);
+        if (x != NULL)
+            x->detail = sw_arena_printf(&d->arena, "%.*s，户号 %.*s",
+                                        SW_STR_ARG(sw_registry_text(r, r->person[p].shown)),
+                                        SW_STR_ARG(sw_intern_text(&r->household_id, household)));
+    }
+}
+
+static void search_household(struct sw_register_diff *d, struct sw_engine *view, uint32_t household)
+{
+    const struct sw_household *h = &view->registry.household[household];
+    uint8_t mark = *ELEMENT(d->household_mark, household);
+    bool is_covered;
+
+    if (!sw_household_is_current(h) || h->area == SW_NONE)
+        return;
+    is_covered = is_in_covered_area(d, &view->registry, h->area);
+    if (is_covered && d->rows[SW_EHOUSEHOLD] > 0 && is_omitted(&h->standing, mark)) {
+        if (!is_of_covered_type(d, view, household)) {
+            d->outside++;
+            return;
+        }
+        *SW_ADD(d->gone_households) = household;
+        note_gone(d, view, household, 0);
+        return;
+    }
+    ELEMENT(d->area, h->area)->staying += (mark & MARK_SEEN) != 0;
+    /* A table of persons alone covers every household of the areas that were named. */
+    if (((mark & MARK_HAS_PERSONS) != 0 && (is_covered || d->covered.n == 0)) ||
+        (is_covered && d->rows[SW_EPERSON] > 0 && d->rows[SW_EHOUSEHOLD] == 0))
+        search_members(d, &view->registry, household);
+}
+
+bool sw_register_diff_finish(struct sw_register_diff *d, const struct sw_engine *e, uint32_t unread)
+{
+    struct sw_engine view = *e;
+    uint32_t end = d->is_whole ? sw_household_count(e) : 0;
+
+    d->unread = unread;
+    view.arena = d->scratch;
+    for (uint32_t n = 0; n < SEARCH_SLICE && d->searched < end; n++)
+        search_household(d, &view, d->searched++);
+    sw_arena_reset(&view.arena);
+    d->scratch = view.arena;
+    return d->searched < end;
+}
+
+int64_t sw_register_version(const struct sw_engine *e)
+{
+    int64_t sum = 0;
+
+    for (uint32_t i = 0; i < sw_n_imports(e); i++) {
+        const struct sw_import *file = sw_import_get(e, i);
+
+        if (file->entities != 0)
+            sum += file->events + file->retracted / SW_SECOND;
+    }
+    return sum;
+}
+
+/* ---- the events around the rows ----------------------------------------------------------- */
+
+void sw_register_opening(const char *import, struct sw_buf *out)
+{
+    struct sw_jw w = {.out = out};
+    char subject[32];
+
+    snprintf(subject, sizeof(subject), "import/%s", import);
+    sw_buf_clear(out);
+    sw_cloudevent_begin(&w, SW_STR("begin"), SW_STR(SW_REGISTER_SOURCE), SW_STR(SW_IMPORT_BEGIN),
+                        sw_str(subject));
+    sw_jw_end(&w);
+}
+
+bool sw_register_diff_closing(const struct sw_register_diff *d, const struct sw_engine *e,
+                              uint32_t i, sw_time time, struct sw_buf *out)
+{
+    const struct sw_registry *r = &e->registry;
+    bool is_household = i < d->gone_households.n;
+    struct sw_jw w = {.out = out};
+    struct sw_buf subject = {0};
+
+    if (i >= d->gone_households.n + d->gone_persons.n)
+        return false;
+    sw_buf_cstr(&subject, is_household ? "household/" : "person/");
+    sw_buf_str(&subject,
+               is_household
+                   ? sw_intern_text(&r->household_id, d->gone_households.at[i])
+                   : sw_intern_text(&r->person_id, d->gone_persons.at[i - d->gone_households.n]));
+    sw_buf_clear(out);
+    sw_cloudevent_begin(&w, SW_STR("gone"), SW_STR(SW_REGISTER_SOURCE),
+                        sw_str(is_household ? "registry.household" : "registry.person"),
+                        sw_buf_view(&subject));
+    if (time != 0) {
+        sw_cloudevent_time(&w, "time", time, 0);
+        sw_cloudevent_time(&w, "recordedtime", time, 0);
+    }
+    sw_cloudevent_data(&w);
+    sw_jw_member_bool(&w, "ended", true);
+    sw_cloudevent_end(&w);
+    sw_buf_free(&subject);
+    return true;
+}

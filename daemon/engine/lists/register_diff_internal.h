@@ -1,0 +1,87 @@
+/* register_diff_internal.h - the state of a comparison between a table and the register. Shared by
+ * register_diff.c, which computes it, and register_diff_report.c, which writes it out. */
+#ifndef ENGINE_REGISTER_DIFF_INTERNAL_H
+#define ENGINE_REGISTER_DIFF_INTERNAL_H
+
+#include "engine/lists/cells.h"
+#include <shouwang/engine/register_diff.h>
+#include <shouwang/model/register_rows.h>
+
+/* The kinds of finding. The first are those of enum sw_row_effect. */
+enum sw_finding {
+    FINDING_SAME = SW_ROW_SAME,
+    FINDING_ADDED = SW_ROW_ADDS,
+    FINDING_CHANGED = SW_ROW_CHANGES,
+    FINDING_BACK = SW_ROW_RETURNS,
+    FINDING_GONE = SW_ROW_ENDS,
+    FINDING_KEPT,        /* another source's value, or the entry's end, stays despite the row */
+    FINDING_DUPLICATE,   /* an earlier line says something else under the same number */
+    FINDING_SHARED_IDNO, /* another person has the same identity number */
+    FINDING_OPEN_CASE,   /* a gone household has a case that stays open */
+    FINDINGS
+};
+
+/* One example of a finding. The strings lie in the comparison's arena. */
+struct sw_diff_example {
+    enum sw_finding finding;
+    enum sw_entity entity;
+    uint32_t line; /* 0 for an entry that the table does not have */
+    struct sw_str id;
+    struct sw_str detail; /* in Chinese, such as "有小汽车：是 → 否"; may be empty */
+};
+
+/* What the table says about one household or person of the register. */
+enum sw_diff_mark {
+    MARK_SEEN = 1,       /* the table has it */
+    MARK_HAS_PERSONS = 2 /* the table has persons of this household */
+};
+
+/* The households of one area, not counting those in its subareas. */
+struct sw_diff_area {
+    uint32_t staying, gone; /* registered households that the table has, and that are gone */
+    bool is_in_table;       /* a row puts a household there */
+};
+
+/* The first row that had a subject or an identity number. */
+struct sw_diff_first {
+    uint32_t line;
+    uint32_t content; /* sw_event_content() of a subject's row; for a number, its subject's index */
+};
+
+/* The number of values that the fact `kind` can have, with "unknown". */
+enum { DIFF_KINDS = 256 };
+
+struct sw_register_diff {
+    struct sw_arena arena;
+    struct sw_arena scratch; /* reset after each call */
+    uint32_t count[SW_ENTITIES][FINDINGS];
+    uint32_t rows[SW_ENTITIES];
+    uint32_t overwritten[SW_ENTITIES]; /* changed rows that replace a known value */
+    uint32_t faulty;                   /* rows whose data the engine will refuse */
+    uint32_t unread;                   /* rows that gave no event */
+    SW_ROWS(struct sw_diff_example) examples;
+
+    bool is_whole;
+    SW_ROWS(uint32_t) covered; /* the areas of a whole list; if none, those in the table */
+    /* which types of household the table has, by whether they are monitored and by `kind` */
+    bool has_type[2][DIFF_KINDS];
+    bool has_unmonitored;
+    uint32_t outside; /* households in the covered areas that stay, being of another type */
+
+    struct sw_intern keys; /* the subjects and identity numbers of the rows so far */
+    SW_ROWS(struct sw_diff_first) first;
+    /* If the last household's row was refused as a duplicate: its id, and the line of the first.
+     * The rows of its persons, which follow it, must not add them to the other family. */
+    struct sw_str refused_household;
+    uint32_t refused_line;
+    /* These three are indexed like the registry's arrays, and may be shorter. */
+    SW_ROWS(uint8_t) household_mark;
+    SW_ROWS(uint8_t) person_mark;
+    SW_ROWS(struct sw_diff_area) area;
+
+    uint32_t searched; /* the next household that sw_register_diff_finish() looks at */
+    SW_ROWS(uint32_t) gone_households;
+    SW_ROWS(uint32_t) gone_persons;
+};
+
+#endif

@@ -1,0 +1,191 @@
+/* register_diff_report.c - decides whether a table changes the register suspiciously much, and
+ * writes the comparison as JSON and as text. */
+#include "engine/lists/register_diff_internal.h"
+#include <shouwang/base/i18n.h>
+
+enum {
+    /* More entries than this, or than this share of those listed, are suspiciously many to go. A
+     * county loses about one household in a hundred in a year, and more members. */
+    GONE_MAX = 50,
+    GONE_HOUSEHOLDS_PERCENT = 2,
+    GONE_PERSONS_PERCENT = 5,
+    /* Known values change in suspiciously many rows if both of these are exceeded. */
+    CHANGED_MAX = 20,
+    CHANGED_PERCENT = 30,
+    LINES_MAX = 10, /* examples in the text for each kind of entry and finding */
+};
+
+static const struct {
+    const char *key, *label;
+} findings[FINDINGS] = {
+    [FINDING_SAME] = {"unchanged", N_("unchanged")},
+    [FINDING_ADDED] = {"added", N_("added")},
+    [FINDING_CHANGED] = {"changed", N_("changed")},
+    [FINDING_BACK] = {"back", N_("back in the register")},
+    [FINDING_GONE] = {"gone", N_("gone from the register")},
+    [FINDING_KEPT] = {"kept", N_("corrections that stay")},
+    [FINDING_DUPLICATE] = {"duplicate", N_("duplicate number")},
+    [FINDING_SHARED_IDNO] = {"shared_idno", N_("duplicate identity number")},
+    [FINDING_OPEN_CASE] = {"open_case", N_("gone with a case that stays open")},
+};
+
+static const char *const entity_labels[SW_ENTITIES] = {
+    [SW_EAREA] = N_("areas"),       [SW_EHOUSEHOLD] = N_("households"),
+    [SW_EPERSON] = N_("persons"),   [SW_ECADRE] = N_("cadres"),
+    [SW_ETEAM] = N_("teams"),       [SW_EASSIGNMENT] = N_("assignments"),
+    [SW_EABSENCE] = N_("absences"),
+};
+
+/* ---- reasons to ask ----------------------------------------------------------------------- */
+
+static bool loses_many(const struct sw_register_diff *d, enum sw_entity entity, uint32_t most,
+                       uint32_t percent)
+{
+    const uint32_t *n = d->count[entity];
+    uint64_t listed = (uint64_t)n[FINDING_SAME] + n[FINDING_CHANGED] + n[FINDING_GONE];
+
+    return n[FINDING_GONE] > most || (uint64_t)n[FINDING_GONE] * 100 > listed * percent;
+}
+
+static uint32_t emptied_villages(const struct sw_register_diff *d)
+{
+    uint32_t n = 0;
+
+    for (uint32_t a = 0; a < d->area.n; a++)
+        n += d->area.at[a].gone > d->area.at[a].staying;
+    return n;
+}
+
+/* Appends one line for each reason why a person should confirm the table. */
+static void put_doubts(const struct sw_register_diff *d, struct sw_buf *out)
+{
+    const uint32_t *households = d->count[SW_EHOUSEHOLD];
+    const uint32_t *persons = d->count[SW_EPERSON];
+
+    if (loses_many(d, SW_EHOUSEHOLD, GONE_MAX, GONE_HOUSEHOLDS_PERCENT))
+        sw_buf_printf(out, _("%u households would end; is this really the whole register?\n"),
+                      households[FINDING_GONE]);
+    else if (emptied_villages(d) > 0)
+        sw_buf_printf(out, _("%u villages would lose most of their households\n"),
+                      emptied_villages(d));
+    if (loses_many(d, SW_EPERSON, 10 * GONE_MAX, GONE_PERSONS_PERCENT))
+        sw_buf_printf(out, _("%u persons would stop counting as members\n"), persons[FINDING_GONE]);
+    if (households[FINDING_OPEN_CASE] > 0)
+        sw_buf_printf(out, _("%u of the households that would end have an open case\n"),
+                      households[FINDING_OPEN_CASE]);
+    if (d->unread > 0 && d->gone_households.n + d->gone_persons.n > 0)
+        sw_buf_printf(out, _("%u rows could not be read, and may be among those that seem gone\n"),
+                      d->unread);
+    for (size_t i = 0; i < SW_ENTITIES; i++) {
+        if (d->overwritten[i] > CHANGED_MAX &&
+            (uint64_t)d->overwritten[i] * 100 > (uint64_t)d->rows[i] * CHANGED_PERCENT)
+            sw_buf_printf(out, _("%s: %u of %u rows replace values that are registered\n"),
+                          _(entity_labels[i]), d->overwritten[i], d->rows[i]);
+    }
+}
+
+bool sw_register_diff_is_suspicious(const struct sw_register_diff *d)
+{
+    struct sw_buf doubts = {0};
+    bool any;
+
+    put_doubts(d, &doubts);
+    any = doubts.n > 0;
+    sw_buf_free(&doubts);
+    return any;
+}
+
+/* ---- JSON --------------------------------------------------------------------------------- */
+
+static void put_examples(const struct sw_register_diff *d, struct sw_jw *w)
+{
+    sw_jw_list(w, "examples");
+    for (uint32_t i = 0; i < d->examples.n; i++) {
+        const struct sw_diff_example *x = &d->examples.at[i];
+
+        sw_jw_object(w);
+        sw_jw_member(w, "entity", sw_str(sw_entity_name(x->entity)));
+        sw_jw_member(w, "finding", sw_str(findings[x->finding].key));
+        sw_jw_member(w, "id", x->id);
+        if (x->line > 0)
+            sw_jw_member_int(w, "line", x->line);
+        if (x->detail.n > 0)
+            sw_jw_member(w, "detail", x->detail);
+        sw_jw_end(w);
+    }
+    sw_jw_end(w);
+}
+
+void sw_register_diff_put(const struct sw_register_diff *d, struct sw_jw *w)
+{
+    struct sw_buf doubts = {0};
+    struct sw_str line;
+
+    sw_jw_object(w);
+    sw_jw_member_bool(w, "whole", d->is_whole);
+    for (enum sw_entity i = 0; i < SW_ENTITIES; i++) {
+        if (d->rows[i] == 0)
+            continue;
+        sw_jw_map(w, sw_entity_name(i));
+        for (size_t f = 0; f < FINDINGS; f++)
+            sw_jw_member_int(w, findings[f].key, d->count[i][f]);
+        sw_jw_end(w);
+    }
+    sw_jw_member_int(w, "faulty", d->faulty);
+    sw_jw_member_int(w, "other_types", d->outside);
+    put_doubts(d, &doubts);
+    sw_jw_list(w, "doubts");
+    for (struct sw_str rest = sw_buf_view(&doubts); sw_str_split(&rest, '\n', &line) && line.n > 0;)
+        sw_jw_str(w, line);
+    sw_jw_end(w);
+    put_examples(d, w);
+    sw_jw_end(w);
+    sw_buf_free(&doubts);
+}
+
+/* ---- text --------------------------------------------------------------------------------- */
+
+static void describe_examples(const struct sw_register_diff *d, enum sw_entity entity,
+                              enum sw_finding finding, struct sw_buf *out)
+{
+    uint32_t shown = 0;
+
+    for (uint32_t i = 0; i < d->examples.n && shown < LINES_MAX; i++) {
+        const struct sw_diff_example *x = &d->examples.at[i];
+
+        if (x->entity != entity || x->finding != finding)
+            continue;
+        shown++;
+        sw_buf_printf(out, "  %s, %s: %.*s", _(entity_labels[entity]), _(findings[finding].label),
+                      SW_STR_ARG(x->id));
+        if (x->line > 0)
+            sw_buf_printf(out, _(" (line %u)"), x->line);
+        if (x->detail.n > 0)
+            sw_buf_printf(out, "  %.*s", SW_STR_ARG(x->detail));
+        sw_buf_char(out, '\n');
+    }
+    if (d->count[entity][finding] > shown)
+        sw_buf_printf(out, _("  … and %u more\n"), d->count[entity][finding] - shown);
+}
+
+void sw_register_diff_describe(const struct sw_register_diff *d, bool examples, struct sw_buf *out)
+{
+    for (enum sw_entity i = 0; i < SW_ENTITIES; i++) {
+        const uint32_t *n = d->count[i];
+
+        if (d->rows[i] > 0 && !examples)
+            sw_buf_printf(out, _("%s: %u added, %u changed, %u back, %u gone, %u unchanged\n"),
+                          _(entity_labels[i]), n[FINDING_ADDED], n[FINDING_CHANGED],
+                          n[FINDING_BACK], n[FINDING_GONE], n[FINDING_SAME]);
+        /* In a first import everything is added, and examples of that would say nothing. */
+        for (enum sw_finding f = n[FINDING_ADDED] == d->rows[i] ? FINDING_CHANGED : FINDING_ADDED;
+             f < FINDINGS && examples; f++)
+            describe_examples(d, i, f, out);
+    }
+    if (examples)
+        return;
+    if (d->outside > 0)
+        sw_buf_printf(out, _("%u households stay, because the table has none of their type\n"),
+                      d->outside);
+    put_doubts(d, out);
+}

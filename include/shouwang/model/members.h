@@ -1,0 +1,23 @@
+/* members.h - who still belongs to a household, who heads it, and whether it has ended.
+ * Layer: model. A member stops counting when the register ends the person, or when an event of a
+ * type with `leaves: true` reports a death or a departure. */
+#ifndef SHOUWANG_MODEL_MEMBERS_H
+#define SHOUWANG_MODEL_MEMBERS_H
+
+#include <shouwang/model/registry.h>
+
+/* Recomputes, from the register and the household's history, which members count, who stands in as
+ * head, and whether the household has ended. Call it after any of these may have changed. */
+void sw_members_update(struct sw_registry *r, const struct sw_schema *schema, uint32_t household);
+/* Checks whether an event of the type `st`, dated `day`, removes the person from their current
+ * household. A departure does not if the person has joined that household since. */
+bool sw_departure_applies(const struct sw_registry *r, const struct sw_stream *st, uint32_t person,
+                          sw_day day);
+/* Returns the number of the household's registered persons who still count. */
+uint32_t sw_members_count(const struct sw_registry *r, uint32_t household);
+/* Computes a household's facts on `day` like sw_history_facts(), but lowers the fact `members_n` by
+ * the members who have died or left since it was stated. */
+void sw_household_facts(const struct sw_registry *r, const struct sw_schema *schema,
+                        uint32_t household, sw_day day, struct sw_value *value, sw_day *until);
+
+#endif
