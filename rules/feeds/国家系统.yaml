@@ -40,7 +40,9 @@ fields:
     words: {"*病*": ill, "*学*": school, "*残*": disabled, "*灾*": disaster, "*意外*": accident, "*产业*": farm, "*务工*": jobless,
             "*就业*": jobless, "*劳动力*": labor, "*住房*": housing, "*饮水*": water, "*": other}
   income_per_head: {header: 人均纯收入, unit: 元}
-  income_12m: {header: 人均纯收入, unit: 元, per_head: true} # 乘以家庭人口
+  income_12m:
+    - {header: 近12个月家庭总收入, unit: 元} # 只有本系统导出的名册才有这一列
+    - {header: 人均纯收入, unit: 元, per_head: true} # 乘以家庭人口
   land_mu: {header: "耕地面积(亩)"}
   unsafe_house: {header: [是否危房户, 危房户]}
   safe_water: {header: 是否解决安全饮用水}

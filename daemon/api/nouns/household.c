@@ -2,6 +2,7 @@
  */
 #include "api/ids.h"
 #include "backup/backup.h"
+#include "household_export.h"
 #include <glob.h>
 #include <shouwang/api/daemon.h>
 #include <shouwang/base/charset.h>
@@ -292,6 +293,21 @@ const struct sw_operation sw_household_operations[] = {
         .place = SW_RUNS_ON_DATABASE,
         .handler = household_list,
         .has_own_csv = true,
+    },
+    {
+        .name = "household export",
+        .summary = N_("Export the roll in the columns of the national system"),
+        .details = N_("There is one row for each person. The file can be corrected and imported."),
+        .args = SW_ARGS(SW_ARG_AREA,
+                        {"monitored", NULL, N_("only monitored households"), .type = SW_ARG_FLAG}),
+        .example = "--monitored --format csv",
+        .place = SW_RUNS_ON_ENGINE,
+        .permission = SW_PERMISSION_EXPORT,
+        .scope = "area",
+        .needs_fresh_login = true,
+        .audit = "export/roll",
+        .handler = sw_household_export,
+        SW_COLUMNS(sw_resident_columns),
     },
     {
         .name = "household unowned",

@@ -2,10 +2,11 @@
 #include "engine/lists/cells.h"
 #include "engine/lists/viewer.h"
 #include <shouwang/base/date.h>
+#include <shouwang/base/number.h>
 #include <shouwang/engine/lists.h>
 #include <shouwang/model/members.h>
 
-enum { TEXTS_MAX = 16 + SW_FIELDS_MAX, FOUND_MAX = 50 };
+enum { TEXTS_MAX = 20 + 2 * SW_FIELDS_MAX, FOUND_MAX = 50 };
 
 struct description {
     struct sw_engine *view;
@@ -77,6 +78,15 @@ struct sw_str sw_fact_text(struct sw_engine *e, const struct sw_field *f, struct
     return sw_buf_move(&out, &e->arena);
 }
 
+/* Returns a fact like sw_fact_text(), but does not round a number. */
+static struct sw_str exact_text(struct sw_engine *e, const struct sw_field *f, struct sw_value v)
+{
+    char number[SW_DOUBLE_SIZE];
+
+    return v.kind == SW_KDOUBLE ? sw_arena_str(&e->arena, sw_str(sw_double_format(v.d, number)))
+                                : sw_fact_text(e, f, v);
+}
+
 static void add_facts(struct description *s, uint32_t household)
 {
     struct sw_engine *e = s->view;
@@ -87,7 +97,7 @@ static void add_facts(struct description *s, uint32_t household)
     sw_household_facts(&e->registry, e->rules->schema, household, e->today, value, until);
     for (uint32_t i = 1; i < facts->n_fields; i++) {
         if (i != e->rules->fact[FACT_NAME])
-            add_text(s, facts->fields[i].name, sw_fact_text(e, &facts->fields[i], value[i]));
+            add_text(s, facts->fields[i].name, exact_text(e, &facts->fields[i], value[i]));
     }
 }
 
@@ -114,7 +124,53 @@ static void add_case(struct description *s, uint32_t household)
                               : e->rules->category[e->rules->rule[cause].category].label);
 }
 
-static void each_household(const struct sw_engine *e, bool ended,
+static void add_person(struct description *s, uint32_t person)
+{
+    struct sw_engine *e = s->view;
+    const struct sw_registry *r = &e->registry;
+    const struct sw_person *p = &r->person[person];
+    const struct sw_stream *facts = e->rules->schema->persons;
+    struct sw_str id = sw_intern_text(&r->person_id, person);
+    struct sw_str idno = p->idno == SW_NONE ? SW_STR("") : sw_intern_text(&r->idno, p->idno);
+    struct sw_fact_filter filter = {.person = person, .last = sw_stamp(e->today, UINT16_MAX)};
+    struct sw_value value[SW_FIELDS_MAX];
+
+    add_text(s, SW_STR("person"), sw_str_eq(id, idno) ? SW_STR("") : id);
+    add_text(s, SW_STR("person_name"), sw_registry_text(r, p->shown));
+    add_text(s, SW_STR("person_idno"), idno);
+    if (facts == NULL)
+        return;
+    sw_history_stated(&r->household[p->household].history, facts, filter, value);
+    for (uint32_t i = 1; i < facts->n_fields; i++)
+        add_text(s, sw_arena_printf(&e->arena, "person_%.*s", SW_STR_ARG(facts->fields[i].name)),
+                 exact_text(e, &facts->fields[i], value[i]));
+}
+
+static void each_member(struct description *s, uint32_t household,
+                        void (*each)(void *ctx, const struct sw_named_text *text, size_t n),
+                        void *ctx)
+{
+    const struct sw_registry *r = &s->view->registry;
+    size_t shared = s->n;
+
+    for (uint32_t p = r->household[household].first_person; p != SW_NONE;
+         p = r->person[p].next_in_household) {
+        if (!sw_person_is_member(&r->person[p]))
+            continue;
+        s->n = shared;
+        add_person(s, p);
+        each(ctx, s->text, s->n);
+    }
+    if (s->n > shared)
+        return;
+    add_text(s, SW_STR("person_name"), sw_head_pseudonym(s->view, household));
+    add_text(s, SW_STR("person_relation"), SW_STR("户主"));
+    each(ctx, s->text, s->n);
+}
+
+enum listing { CURRENT, ENDED, MEMBERS };
+
+static void each_household(const struct sw_engine *e, enum listing listing,
                            void (*each)(void *ctx, const struct sw_named_text *text, size_t n),
                            void *ctx)
 {
@@ -124,7 +180,8 @@ static void each_household(const struct sw_engine *e, bool ended,
     for (uint32_t h = 0; h < sw_household_count(e); h++) {
         uint32_t area = sw_place_of(e, h);
 
-        if (r->household[h].merged_into != SW_NONE || sw_subject_has_ended(e, h) != ended)
+        if (r->household[h].merged_into != SW_NONE ||
+            sw_subject_has_ended(e, h) != (listing == ENDED))
             continue;
         s.n = 0;
         add_text(&s, SW_STR("household"), sw_intern_text(&r->household_id, h));
@@ -137,7 +194,10 @@ static void each_household(const struct sw_engine *e, bool ended,
         add_text(&s, SW_STR("ended"), why_ended(&r->household[h]));
         add_case(&s, h);
         add_facts(&s, h);
-        each(ctx, s.text, s.n);
+        if (listing == MEMBERS)
+            each_member(&s, h, each, ctx);
+        else
+            each(ctx, s.text, s.n);
         sw_arena_reset(&s.view->arena);
     }
     sw_view_close(s.view);
@@ -147,14 +207,21 @@ void sw_engine_households(const struct sw_engine *e,
                           void (*each)(void *ctx, const struct sw_named_text *text, size_t n),
                           void *ctx)
 {
-    each_household(e, false, each, ctx);
+    each_household(e, CURRENT, each, ctx);
 }
 
 void sw_engine_ended_households(const struct sw_engine *e,
                                 void (*each)(void *ctx, const struct sw_named_text *text, size_t n),
                                 void *ctx)
 {
-    each_household(e, true, each, ctx);
+    each_household(e, ENDED, each, ctx);
+}
+
+void sw_engine_residents(const struct sw_engine *e,
+                         void (*each)(void *ctx, const struct sw_named_text *text, size_t n),
+                         void *ctx)
+{
+    each_household(e, MEMBERS, each, ctx);
 }
 
 /* ---- search ------------------------------------------------------------------------------- */

@@ -168,6 +168,13 @@ const struct sw_named_text *sw_text_named(const struct sw_named_text *text, size
 void sw_engine_households(const struct sw_engine *e,
                           void (*each)(void *ctx, const struct sw_named_text *text, size_t n),
                           void *ctx);
+/* Calls `each` like sw_engine_households(), but once for each member of a household, and once for
+ * the head of a household without registered members. The additional texts are named person (the
+ * id, unless that is the identity number), person_name, person_idno, and person_ followed by each
+ * fact about persons in schema.yaml. */
+void sw_engine_residents(const struct sw_engine *e,
+                         void (*each)(void *ctx, const struct sw_named_text *text, size_t n),
+                         void *ctx);
 /* Calls `each` like sw_engine_households(), but for every household that has ended. */
 void sw_engine_ended_households(const struct sw_engine *e,
                                 void (*each)(void *ctx, const struct sw_named_text *text, size_t n),

@@ -1,0 +1,35 @@
+#!/bin/bash
+# Exports the roll in the national system's columns, and imports it again.
+. "$(dirname "$0")/lib.sh"
+
+write_config
+use_shipped_rules
+start_daemon || exit 1
+cd "$work" || exit 1
+cat >national.csv <<END
+县,乡,村,自然村,户编号,人编号,姓名,证件号码,与户主关系,性别,出生日期,文化程度,在校生状况,健康状况,劳动技能,务工时间（月）,是否参加城乡居民基本医疗保险,户类型,监测对象类别,致贫/返贫风险1,识别监测时间,风险是否已消除,消除监测时间,是否危房户,是否解决安全饮用水,耕地面积（亩）,人均纯收入（元）,户联系电话
+平川县,大溪镇,石桥村,三组,100000123456,200000000001,张三,610999195001010014,户主,男,19500101,小学,,患有大病,丧失劳动力,0,是,脱贫户,脱贫不稳定户,因病,202306,否,,否,是,3.456,8123.45,13900000001
+平川县,大溪镇,石桥村,三组,100000123456,200000000002,王芳,610999194803120026,配偶,女,19480312,文盲或半文盲,,健康,普通劳动力,6,否,脱贫户,脱贫不稳定户,因病,202306,否,,否,是,3.456,8123.45,13900000001
+平川县,大溪镇,柳湾村,3-12,000421,,李四,610999198001010018,户主,男,19800101,初中,,残疾,技能劳动力,,是,一般农户,边缘易致贫户,因残,202201,是,202312,是,否,,9000,
+平川县,大溪镇,柳湾村,,000422,200000000004,赵五,,户主,,,,高中一年级,,,,,脱贫户,,,,,,,,0,,0912-1234567
+END
+shouwang import national.csv 2>import.log
+ok $? "a national export is imported"
+
+shouwang household export --format xlsx >roll.xlsx
+cells() { "$build/tests/e2e/cells" "$1"; }
+before=$(cells roll.xlsx)
+like "$before" '[0,1,"县(市、区、旗)","乡(镇)","行政村","自然村","户编号","人编号","姓名","证件号码"' "the roll has the national headings"
+like "$before" '"石桥村","三组","100000123456","200000000001","张三","610999195001010014",2,"户主"' "and whole names and numbers"
+like "$before" '"一般农户","边缘易致贫户","因残"' "with the type and the category of a household"
+is "$(shouwang household export --monitored --format json | jq -r '.items[].person_name' | sort | xargs)" "张三 王芳" \
+    "it can be limited to monitored households"
+
+for format in xlsx csv; do
+    shouwang household export --format $format >again.$format
+    is "$(shouwang import again.$format 2>&1 | tee -a import.log | tail -1)" "0 stored, 4 known already, 0 refused" \
+        "importing it as $format stores nothing"
+done
+shouwang household export --format xlsx >after.xlsx
+is "$(cells after.xlsx)" "$before" "and the roll is unchanged"
+done_testing
