@@ -208,7 +208,10 @@ const char *table_shape_fault(const struct table_sheet *t)
             return _("more cells than the header has titles");
     }
     for (size_t i = 0; i < t->row.n; i++) {
-        if (t->row.field[i].n > 2 && sw_str_has(t->row.field[i], SW_REPLACEMENT_CHAR))
+        struct sw_str cell = t->row.field[i];
+
+        if (cell.n > 0 &&
+            (sw_str_has(cell, SW_REPLACEMENT_CHAR) || memchr(cell.p, '\0', cell.n) != NULL))
             return _("bytes that do not fit the file's encoding");
     }
     return NULL;

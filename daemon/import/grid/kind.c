@@ -50,6 +50,19 @@ static const struct grid_reader *reader_of_text(struct sw_str text)
     return &grid_delimited;
 }
 
+/* Checks whether a text has a NUL in its first line, or many. A stray one spoils only its row. */
+static bool is_binary(struct sw_str text)
+{
+    const char *nul = memchr(text.p, '\0', text.n);
+    size_t count = 0;
+
+    if (nul == NULL || memchr(text.p, '\n', (size_t)(nul - text.p)) == NULL)
+        return nul != NULL;
+    for (size_t i = 0; i < text.n; i++)
+        count += text.p[i] == '\0';
+    return count > 1 + text.n / 100;
+}
+
 bool grid_choose_reader(struct sw_grid *g)
 {
     struct sw_str text;
@@ -66,7 +79,7 @@ bool grid_choose_reader(struct sw_grid *g)
         return false;
     if (sw_str_trim(text).n == 0)
         return grid_fail(g, SW_EINVALID, N_("it is empty"));
-    if (memchr(text.p, '\0', text.n) != NULL)
+    if (is_binary(text))
         return grid_fail(g, SW_EINVALID,
                          N_("it is not a table; import a workbook (.xlsx, .xls) or a CSV file"));
     g->reader = reader_of_text(text);
