@@ -152,7 +152,12 @@ static struct sw_str explain(struct table_sheet *t, const struct sw_refused_row 
             if (c >= 0x80 || !(isalnum(c) || c == '_' || c == '.' || c == '-'))
                 break;
         }
-        sw_buf_str(&out, n == 0 ? sw_str_sub(why, at, ++n) : own_words(t, sw_str_sub(why, at, n)));
+        if (n == 0) {
+            sw_buf_char(&out, why.p[at]);
+            n = 1;
+        } else {
+            sw_buf_str(&out, own_words(t, sw_str_sub(why, at, n)));
+        }
     }
     return sw_buf_move(&out, &t->file->arena);
 }

@@ -46,7 +46,7 @@ is "$(grep -c "3月.csv:[0-9]*: " "$work/import.txt")" "$bad" "every bad row is 
 like "$(grep "3月.csv:53:" "$work/import.txt")" "column 人员编号: Excel has turned a long number into 1.1E+17" "with column and reason"
 like "$(grep "3月.csv:353:" "$work/import.txt")" "2036-03-05" "the daemon's reasons too"
 is "$(wc -l <"$list.rejected.csv")" $((bad + 1)) "and kept beside the list"
-like "$(sed -n 2p "$list.rejected.csv")" '50,人50,1.1E+17,门诊,2026/3/5,"1,200.50",500,JS50,53,column' "with its line and the reason behind its cells"
+like "$(sed -n 2p "$list.rejected.csv")" '50,人50,1.1E+17,门诊,="2026/3/5","1,200.50",500,JS50,53,column' "with its line and the reason behind its cells"
 is "$(db "select count(*) from event where body like '%table/医保局%'")" $((rows - bad)) "the log has as many events"
 
 shouwang import "$list" 2>"$work/import.txt"
@@ -67,12 +67,12 @@ like "$(shouwang parked list)" "person/Q777" "and the list of those that wait ha
 printf 'PK\003\004..xl/workbook.xml' >"$work/医保局4月.csv"
 shouwang import "$work/医保局4月.csv" 2>"$work/import.txt"
 is $? 1 "half a workbook is refused whatever its name"
-like "$(cat "$work/import.txt")" "the workbook is damaged, or was not copied whole" "with the reason"
-printf 'PK\003\004..word/document.xml' >"$work/四月.docx"
-shouwang import "$work/四月.docx" 2>"$work/import.txt"
+like "$(cat "$work/import.txt")" "the file is damaged or incomplete" "with the reason"
+printf '%%PDF-1.4' >"$work/四月.pdf"
+shouwang import "$work/四月.pdf" 2>"$work/import.txt"
 is $? 1 "so is what is no table"
-like "$(cat "$work/import.txt")" "save it as CSV" "with what to do, not which feed to name"
-shouwang import --feed 医保 "$work/医保局4月.csv" 2>"$work/import.txt"
+like "$(cat "$work/import.txt")" "it is a PDF" "with what to do, not which feed to name"
+shouwang import --feed 医保 "$list" 2>"$work/import.txt"
 like "$(cat "$work/import.txt")" "no feed 医保; there are " "an unknown feed is reported with those that there are"
 
 # ---- the example in rules/feeds/README.md --------------------------------------------------------

@@ -107,7 +107,7 @@ printf 'id,household,name,idno\nP1,H7,张三,610999195001010014\nP2,H7,李四,61
 shouwang import "$work/persons-7.csv"
 cp "$books/医保局3月.xlsx" "$work/"
 out=$(shouwang import "$work/医保局3月.xlsx" 2>&1)
-like "$out" "医保局 (medical.bill), sheet 3月结算, titles in line 3" "a department's list is found on its sheet"
+like "$out" "医保局 (医疗费结算), sheet 3月结算, titles in line 3" "a department's list is found on its sheet"
 like "$out" "医保局3月.xlsx:8: column 证件号码: Excel has turned a long number into 6.1" "a number that was cut is reported by its row"
 like "$out" "4 rows: 3 stored, 0 known already, 1 refused" "the others go in"
 bills() { # prints the time, total and self-paid amount of each bill
