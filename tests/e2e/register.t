@@ -11,7 +11,7 @@ load() { shouwang event import "$work/$1" "${@:2}" 2>&1; }
 roll() { shouwang household list --format json "${@:2}" | jq -r ".items[] | $1" | xargs; }
 fact() { roll "select(.household == \"$1\") | $2"; }
 newest_upload() { shouwang upload list --format json | jq -r '.items[0].upload'; }
-logged() { db "select count(*) from event"; }
+logged() { db "select body from event" | grep -c '"type":"registry\.'; }
 
 table county/areas.csv code,name,parent 610999000000,平川县, 610999101000,大溪镇,610999000000 \
     610999102000,青山镇,610999000000 610999101201,石桥村,610999101000 610999102201,东沟村,610999102000
@@ -27,7 +27,7 @@ table county/assignments.csv id,household,area,cadre,team A1,H1,,C1, A2,H2,,C1, 
 like "$(load county)" "households: 3 added, 0 changed" "an import says what it adds"
 before=$(logged)
 like "$(load county)" "0 stored, 18 known already" "the same tables again change nothing"
-is "$(($(logged) - before <= 7))" 1 "and leave only an audit record each in the log"
+is "$before $(logged)" "18 18" "and none of their rows is logged again"
 
 # "无" replaces "是" (report 53).
 table no/households.csv id,car,hazard_site,income_12m H2,无,,- H1,,无,
