@@ -30,7 +30,7 @@ start_daemon
 unchanged 1 "nor does a restart"
 out=$(shouwang reload --release "${who[@]}" 2>&1)
 is $? 1 "nor --release"
-like "$out" "100  红色  大溪镇石桥村张三  H100421  住房大火" "which is answered with the list of families"
+like "$out" "100  红色  大溪镇石桥村张*  H100421  住房大火" "which is answered with the list of families"
 code=$(code_in "$out")
 is "$(code_in "$(shouwang rules preview)")" "$code" "the preview shows the same list and code"
 is "$(shouwang status | cat - "$work/daemon.log" | grep -c -e "$code" -e H100421)" 0 "status and log show neither"

@@ -12,7 +12,8 @@ static void put_message(void *ctx, const struct sw_queue_row *message)
 }
 
 /* Returns the pseudonym of the staff member's name or of the phone that `typed` gives, which may be
- * masked as in 138****8000. Returns `typed` if there is none, since it may be a cadre's id. */
+ * masked as in 138****8000 or 王芳（138****8000）. Returns `typed` if there is none, since it may
+ * be a cadre's id. */
 static struct sw_str stored_receiver(struct sw_call *call, struct sw_str typed)
 {
     const struct sw_directory *d = typed.n == 0 ? NULL : sw_call_directory(call);
@@ -26,7 +27,7 @@ static struct sw_str stored_receiver(struct sw_call *call, struct sw_str typed)
             sw_mask_phone(is.value, masked);
         else if (is.key.p[0] != SW_PERSONAL_STAFF)
             continue;
-        if (sw_str_eq(typed, is.value) || sw_str_is(typed, masked)) {
+        if (sw_str_eq(typed, is.value) || (masked[0] != '\0' && sw_str_has(typed, masked))) {
             sw_pseudonym_of_key(is.key.p, is.value, &token);
             return sw_buf_move(&token, &call->arena);
         }
