@@ -1,6 +1,7 @@
 /* table_report.c - describes how a file was read, and writes the records of its refused rows. */
 #include "table_internal.h"
 #include <ctype.h>
+#include <shouwang/base/charset.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/base/utf8.h>
@@ -207,6 +208,16 @@ static bool find_implied(struct table_sheet *t, struct pair *out)
     return column != SIZE_MAX;
 }
 
+/* Returns a cell with each NUL marked as a damaged character, since a record cannot hold one. */
+static struct sw_str without_nul(struct sw_arena *arena, struct sw_str cell)
+{
+    struct sw_buf text = {0};
+
+    for (size_t i = 0; i < cell.n; i++)
+        sw_buf_str(&text, cell.p[i] == '\0' ? SW_STR(SW_REPLACEMENT_CHAR) : sw_str_sub(cell, i, 1));
+    return sw_buf_move(&text, arena);
+}
+
 /* Returns the current row's titles and cells, and stores their number in *n. Cells beyond the
  * header are appended to the last one, so that none is lost. */
 static struct pair *pairs_of(struct table_sheet *t, size_t *n)
@@ -215,6 +226,8 @@ static struct pair *pairs_of(struct table_sheet *t, size_t *n)
     struct sw_buf last = {0};
 
     *n = 0;
+    for (size_t i = 0; i < t->row.n; i++)
+        t->row.field[i] = without_nul(&t->row_arena, t->row.field[i]);
     for (size_t i = 0; i < t->width; i++) {
         if (!table_is_own_title(t->title[i]))
             p[(*n)++] = (struct pair){title_with_unit(t, i), sw_cell_clean(table_at(&t->row, i))};
