@@ -65,15 +65,20 @@ struct sw_packet sw_comparing_add(struct sw_uploads *all, struct sw_packet packe
     struct sw_comparing *c = all->compare;
     enum sw_language before;
     struct sw_str event;
+    bool has_id;
 
     if (c == NULL || packet.kind != SW_PACKET_EVENT || !sw_str_has(packet.text, SW_REGISTER_SOURCE))
         return packet;
     before = sw_language_use((enum sw_language)c->job->language);
     event = sw_service_pseudonymise_event(all->api->service, packet.text, &c->scratch);
-    /* A row with an unknown place is compared as it is, so that its household is not gone. */
-    sw_registry_resolve(sw_engine_registry(engine_of(c)), &c->scratch,
-                        sw_ruleset_schema(sw_engine_rules(engine_of(c))), &event, &c->refusal);
-    if (!sw_register_diff_add(c->diff, engine_of(c), event, SW_LINE_ROW(packet.line), &c->refusal)) {
+    /* A household with an unknown place is compared as it is, so that it is not gone. A post or an
+     * assignment has no id without its place, and is left for the service to refuse. */
+    has_id = sw_registry_resolve(sw_engine_registry(engine_of(c)), &c->scratch,
+                                 sw_ruleset_schema(sw_engine_rules(engine_of(c))), &event,
+                                 &c->refusal) == SW_ACCEPTED ||
+             sw_str_has(event, "\"registry.household\"");
+    if (has_id && !sw_register_diff_add(c->diff, engine_of(c), event, SW_LINE_ROW(packet.line),
+                                        &c->refusal)) {
         packet = (struct sw_packet){SW_PACKET_REFUSED, packet.line, sw_str(c->refusal.text)};
         c->duplicates++;
     }
