@@ -130,6 +130,21 @@ before_upload_confirm() { upload --dry-run; }
 before_upload_cancel() { upload --dry-run; }
 before_upload_retry() { upload --feed 没有; }
 before_upload_refused() { upload; }
+before_upload_columns() {
+    printf '号码,日期\n1,2\n' >unknown.csv
+    shouwang event import unknown.csv 2>>setup.log
+    last_upload
+}
+before_event_refused_rows() {
+    sed 's/^JS1/JS3/; s/,300$/,12x/' 医保局10月.csv >医保局12月.csv
+    shouwang event import 医保局12月.csv 2>>setup.log
+}
+before_event_drop() {
+    example=${example/2/$(shouwang event rejected --format json | jq -r '.items[0].number')}
+}
+before_event_correct() {
+    example=${example/3/$(shouwang event rejected --format json | jq -r '.items[0].number')}
+}
 before_event_pending() { bill b2 person/P404 300 | publish; }
 before_event_drop_pending() { use_id_from event pending; }
 before_event_rejected() { bill b3 person/P3 6000000 | publish; } # above the schema's limit
