@@ -26,7 +26,7 @@ def cells(values, first=0):
 
 
 def identity_number(person):
-    digits = f'610999{1940 + person % 80}{1 + person // 80 % 12:02}{1 + person // 960 % 28:02}{person // 26880:03}'
+    digits = f'610999{1940 + person % 80}{1 + person // 80 % 12:02}{1 + person // 960 % 28:02}{1 + person // 26880:03}'
     return digits + '10X98765432'[sum(int(d) << 17 - i for i, d in enumerate(digits)) % 11]
 
 
