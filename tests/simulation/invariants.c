@@ -400,7 +400,8 @@ static void check_register(const struct view *v)
     if (sscanf(v->line, "retract %31s", file) == 1 && strcmp(file, c->imported) == 0 &&
         v->play->ack.kind == SW_ACK_STORED && roll != c->roll_before)
         violated(c, "a retraction restores the register", "the roll differs");
-    if (line == c->line || v->play->rows[SW_ACK_STORED] == 0 ||
+    /* The county's first lines are not checked, so the roll before the first step is unknown. */
+    if (c->line == 0 || line == c->line || v->play->rows[SW_ACK_STORED] == 0 ||
         sscanf(v->line, "register %31s", c->imported) != 1)
         c->imported[0] = '\0';
     c->roll_before = c->roll;
