@@ -142,6 +142,8 @@ static enum sw_recorded record_person(struct sw_registry_change *c, uint32_t hou
     struct sw_history *h = &c->r->household[household].history;
     const struct sw_stream *facts = c->schema->persons;
     struct sw_event e = c->event;
+    enum sw_recorded was;
+    uint32_t relation;
 
     if (c->has_no_facts)
         return SW_RECORDED;
@@ -152,6 +154,12 @@ static enum sw_recorded record_person(struct sw_registry_change *c, uint32_t hou
     e.value[SW_FACT_PERSON] = (struct sw_value){.kind = SW_KPERSON, .i = person};
     for (uint32_t i = 1; i < facts->n_fields; i++)
         e.value[i] = c->event.value[i];
+    was = sw_history_add(h, &e);
+    if (was != SW_RECORDED_REUSED || sw_stream_field(facts, SW_STR("relation"), &relation) == NULL)
+        return was;
+    /* A schema that does not declare `relation` accepts it without storing it, so the record of an
+     * event from that time lacks it. The id is known, so this only compares. */
+    e.value[relation] = sw_value_unknown(relation);
     return sw_history_add(h, &e);
 }
 
