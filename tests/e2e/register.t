@@ -89,5 +89,14 @@ like "$(shouwang why 6109991012010002)" "房屋因灾倒塌" "and are found by t
 is "$(db "select household from cases where length(household) > 2" | cut -d'~' -f1 | xargs)" \
     "6109991012010002 id" "an identity number is stored only as a pseudonym"
 
+# The national export is a whole list by itself, of its own villages only.
+cp "$top/tests/data/layouts/国家系统.csv" "$work/一月.csv"
+load 一月.csv >/dev/null
+grep -v 5700001013 "$work/一月.csv" >"$work/二月.csv"
+like "$(load 二月.csv)" "gone from the register: 5700001013" "a member whom the next export omits is gone"
+shouwang upload confirm "$(newest_upload)" >/dev/null 2>&1
+becomes 22 "and stops counting" fact 5700000101 '.persons + .members_n'
+is "$(fact H1 .persons)" 1 "while other villages stay as they are"
+
 stop_daemon
 done_testing

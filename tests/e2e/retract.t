@@ -14,7 +14,7 @@ write_bills() {
 }
 event p2 registry.person person/P2 '{"household":"H100422","idno":"11010519491231002X"}' |
     shouwang publish - >/dev/null 2>&1
-is "$(shouwang imports list --json | wc -l)" 0 "register tables and pipes are not listed as imports"
+is "$(shouwang imports list --json | jq -r .type | sort -u)" registry "register tables are listed as imports, and pipes are not"
 
 write_bills 90000
 shouwang import "$bills" >/dev/null 2>&1
@@ -28,7 +28,7 @@ wait_for has_open 0
 ok $? "its case is withdrawn"
 stop_daemon
 start_daemon
-is "$(shouwang imports list --json | jq -r '.by + " " + .reason')" "李主任 多了两个零" \
+is "$(shouwang imports list --json | jq -r 'select(.retracted) | .by + " " + .reason')" "李主任 多了两个零" \
     "who retracted it, and why, survives a restart"
 write_bills 900
 like "$(shouwang import "$bills" 2>&1)" "1 stored" "the corrected table has the same key and is accepted"
