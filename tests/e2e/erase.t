@@ -108,13 +108,4 @@ done
 is "$i$(files_with H88800)" 8 "killed at any moment, it is done in the end"
 shouwang verify >/dev/null
 ok $? "and the record is whole"
-
-# Earlier versions freed database pages without zeroing them.
-stop_daemon
-change_db "pragma secure_delete = off; create table junk (a); insert into junk
-    select printf('%.3000c欧阳雪梅', 'x') from event; drop table junk; drop table forgotten; pragma user_version = 11" >/dev/null
-like "$(traces)" "shouwang.db" "what was deleted long ago is still in the file"
-start_daemon
-rm -f "$work"/data/shouwang.db.v*
-is "$(traces)" "" "until this version has it"
 done_testing

@@ -154,4 +154,12 @@ take 65e5d55
 change_db "update cases set household = (select household from cases where number = 101)
     where number = 100"
 refuses 65e5d55 "a case of another household" "1 of $(db "select count(*) from cases")"
+
+# Earlier versions freed database pages without zeroing them.
+take 0.2.0
+sqlite3 "$work/data/shouwang.db" "pragma secure_delete = off; create table junk (a); insert into junk
+    select printf('%.3000c欧阳雪梅', 'x') from event; drop table junk" >/dev/null
+like "$(files_with 欧阳雪梅)" "shouwang.db" "what was deleted long ago is still in an old file"
+start_daemon
+is "$(files_with 欧阳雪梅)" "" "until this version has it"
 done_testing

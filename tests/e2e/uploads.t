@@ -82,6 +82,8 @@ as_token() { # as_token NAME [MORE]: sends and confirms stdin
 }
 id=$(printf 'id,name,phone\nC1,冒名者,13900000000\n' | as_token cadres.csv | jq .upload)
 becomes "done 1 = 0 + 0 + 1" "a token cannot change staff by a file" show "$counts"
+id=$(printf 'id,cadre,stand_in,from\nA1,C1,C2,2026-01-01\n' | as_token absences.csv | jq .upload)
+becomes "done 1 = 0 + 0 + 1" "nor name a stand-in, who would inherit permissions" show "$counts"
 id=$(printf 'id,area,name,members_n\nH77,610999101201,吴七,3\n' | as_token households.csv | jq .upload)
 becomes "done 1 = 1 + 0 + 0" "but it can register households" show "$counts"
 is "$(curl -s -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/upload/refused?upload=$first" | jq .status)" \

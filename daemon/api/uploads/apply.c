@@ -137,7 +137,7 @@ const char *sw_apply_objection(const struct sw_engine *engine, bool is_local, bo
     if (!sw_str_drop_front(&env.type, "registry.") || sw_str_is(env.type, "match"))
         return _("a file may hold reports and register entries, but no commands");
     if (!is_local && (sw_str_is(env.type, "cadre") || sw_str_is(env.type, "team") ||
-                      sw_str_is(env.type, "assignment")))
+                      sw_str_is(env.type, "assignment") || sw_str_is(env.type, "absence")))
         return _("staff and their assignments are imported by the operator, or through the "
                  "county's own inbox folder");
     return NULL;
