@@ -466,8 +466,15 @@ static bool refold_input(void *ctx, const struct sw_input *in)
     enum sw_refusal why;
     struct sw_err err;
 
-    if (r->engine == NULL)
+    if (r->engine == NULL) {
+        struct sw_query *q;
+        int64_t last = 0;
+
         r->engine = sw_engine_new(r->lease->key, plain_rules());
+        is_int(sw_query_open(&q, db_path, &err), SW_OK);
+        is_int(sw_query_identities(q, sw_engine_directory(r->engine), &last, &err), SW_OK);
+        sw_query_close(q);
+    }
     if (in->kind == SW_IN_RULES)
         sw_engine_set_rules(r->engine, plain_rules());
     is_int(sw_engine_apply(r->engine, in, &r->fx, &why, &err), SW_VERDICT_ACCEPTED);

@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <shouwang/delivery/http.h>
 #include <shouwang/intake/publisher.h>
+#include <shouwang/store/query.h>
 #include <shouwang/web/httpd.h>
 #include <signal.h>
 #include <stdio.h>
@@ -28,6 +29,9 @@ static struct {
     struct sw_publisher *publisher;
     const char *port; /* path of the socket that takes replies */
     struct sw_db db;
+    struct sw_query *query;
+    struct sw_directory *directory; /* the values of the pseudonyms in texts */
+    int64_t last_identity;
     sqlite3_stmt *texts, *matter;
     int64_t last_text, made, arrived, replies;
     struct sw_err err;
@@ -143,13 +147,20 @@ void service_texts(void (*read)(void *ctx, const struct sw_message_row *m), void
     service_publish(SW_STR("{\"specversion\":\"1.0\",\"source\":\"clock\",\"id\":\"1\","
                            "\"type\":\"feed.heartbeat\",\"subject\":\"feed/乡镇\"}"));
     must(sw_publisher_flush(s.publisher, &s.err) == SW_OK, "publishing");
+    must(sw_query_identities(s.query, s.directory, &s.last_identity, &s.err) == SW_OK,
+         "reading names");
     sqlite3_bind_int64(s.texts, 1, s.last_text);
     for (; sqlite3_step(s.texts) == SQLITE_ROW; s.made++) {
+        struct sw_arena arena = {0};
+        struct sw_message_row m = {.number = sqlite3_column_int64(s.texts, 1),
+                                   .kind = sw_str(column(s.texts, 2)),
+                                   .to = sw_str(column(s.texts, 3)),
+                                   .body = sw_str(column(s.texts, 4))};
+
         s.last_text = sqlite3_column_int64(s.texts, 0);
-        read(ctx, &(struct sw_message_row){.number = sqlite3_column_int64(s.texts, 1),
-                                           .kind = sw_str(column(s.texts, 2)),
-                                           .to = sw_str(column(s.texts, 3)),
-                                           .body = sw_str(column(s.texts, 4))});
+        m = sw_message_reveal(s.directory, &m, &arena);
+        read(ctx, &m);
+        sw_arena_free(&arena);
     }
     must(sqlite3_reset(s.texts) == SQLITE_OK, "reading texts");
     while (s.arrived < s.made)
@@ -234,6 +245,9 @@ void service_start(const char *build, const char *folder, const char *rules, sw_
     open_publisher(history);
     must(plain_open_views(&s.db, path_of("shouwang.db"), path_of("shouwang.key"), NULL) == SW_OK,
          "opening the database");
+    must(sw_query_open(&s.query, path_of("shouwang.db"), &s.err) == SW_OK, "opening the database");
+    s.directory = sw_directory_new();
+    s.last_identity = 0;
     s.texts = prepared("select id, number, kind, receiver, body from message where id > ?");
     s.matter = prepared("select household, state, level, owner from cases where number = ?");
 }
@@ -245,6 +259,8 @@ void service_stop(void)
     sqlite3_finalize(s.texts);
     sqlite3_finalize(s.matter);
     sw_db_close(&s.db);
+    sw_query_close(s.query);
+    sw_directory_free(s.directory);
     sw_publisher_close(s.publisher);
     sw_http_free(s.http);
     sw_httpd_stop(s.gateway);
