@@ -56,7 +56,7 @@ publisher=$!
 wait $publisher
 is "$? $(xargs <"$work/answered") $(cat "$work/output")" "0 0 2 stored, 0 known already, 0 refused" \
     "a slow writer is not kept waiting; the last line needs no end"
-is "$(shouwang rejected list --json | wc -l)" 4 "refused inputs are kept"
+is "$(shouwang rejected list --json | wc -l)" 5 "refused inputs are kept, also the rows of a table"
 like "$(shouwang rejected list)" unknown_type "with their reason"
 
 # ---- listing -------------------------------------------------------------------------------------

@@ -27,7 +27,7 @@ is $? 2 "nothing means all by being left out"
 sed -i 's/bill_kind: {\(.*\)}/bill_kind: {\1, dental: 牙科}/' "$work/rules/schema.yaml"
 shouwang reload --by 县 --reason 牙科 --release >"$work/reload.log" 2>&1
 { event n1 registry.area area/610999101203 '{"name":"新村"}'; event n2 registry.person person/P9 '{"household":"H100422"}'; } | own
-is "$(shouwang rejected retry --all)" "2 taken, 2 refused again, 2 that only their sender can send again" "schema and registry are fixed"
+is "$(shouwang rejected retry --all)" "2 taken, 3 refused again, 1 that only their sender can send again" "schema and registry are fixed"
 stop_daemon KILL
 start_daemon
 is "$(ids) $(db 'select sum(n) from refusal')" "c1 e1 t1 =cmd|x 6" "no feed gained a right, no old order was carried out, nothing is counted twice"
