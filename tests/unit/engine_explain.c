@@ -231,7 +231,7 @@ static void test_head(void)
 
     is_str(at(page, "day"), "2025-02-10");
     is_str(at(page, "today"), "2025-02-10");
-    is_str(at(page, "household.name"), "张*");
+    is_str(at(page, "household.name"), "张三");
     is_str(at(page, "household.place"), "大溪镇石桥村");
     is_str(at(page, "household.score"), "0");
     is_str(at(page, "household.level"), "none");
