@@ -382,7 +382,7 @@ static enum sw_code migrate_with(const struct sw_migration *steps, size_t n, str
     return rc;
 }
 
-enum { STEPS_MAX = 20 };
+enum { STEPS_MAX = 64 };
 
 /* Fills `steps` with the current migrations plus two more, and returns their number. */
 static size_t steps_of_later(struct sw_migration steps[STEPS_MAX], const char *const *last)
