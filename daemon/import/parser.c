@@ -31,7 +31,7 @@ static bool read_packet(struct parser *p, struct sw_packet *packet)
         p->taken = p->input.n - rest.n;
         if (rc != SW_ENOTFOUND)
             return rc == SW_OK;
-        if (p->taken > 0)
+        if (p->taken > 0 && p->input.p != NULL)
             memmove(p->input.p, rest.p, rest.n);
         p->input.n = rest.n;
         p->taken = 0;

@@ -98,8 +98,10 @@ enum sw_refusal sw_row_apply(struct sw_registry_change *c,
     undo->key = has_facts(c->entity) && !c->has_no_facts ? c->event.key : 0;
     undo->after = state_of(c->r, c->entity, undo->entry);
     undo->is_added = d.entry == SW_NONE;
-    undo->has_state =
-        !undo->is_added && memcmp(&undo->before, &undo->after, sizeof(undo->after)) != 0;
+    /* state_of() zeroes the whole union first, so its bytes can be compared. */
+    undo->has_state = !undo->is_added &&
+                      !sw_str_eq((struct sw_str){(const char *)&undo->before, sizeof(undo->before)},
+                                 (struct sw_str){(const char *)&undo->after, sizeof(undo->after)});
     c->changed.undo = undo;
     return SW_ACCEPTED;
 }

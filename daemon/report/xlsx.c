@@ -64,7 +64,8 @@ static lxw_error write_sheet(struct writer *w, struct sw_str text)
             w->columns = record.n;
         sw_arena_reset(&w->arena);
     }
-    for (lxw_col_t i = 0; i < w->columns; i++) {
+    for (size_t column = 0; column < w->columns; column++) {
+        const lxw_col_t i = (lxw_col_t)column;
         size_t width = w->width[i] < WIDTH_MIN ? WIDTH_MIN : w->width[i];
 
         worksheet_set_column(w->sheet, i, i, (double)(width < WIDTH_MAX ? width : WIDTH_MAX), NULL);

@@ -208,7 +208,7 @@ static bool *type_of(struct sw_register_diff *d, const struct sw_engine *e,
 static void note_coverage(struct sw_register_diff *d, const struct row *row)
 {
     const struct sw_row_change *c = &row->change;
-    struct sw_value value[SW_FIELDS_MAX];
+    struct sw_value value[SW_FIELDS_MAX] = {0};
     bool is_monitored;
 
     for (uint32_t i = 0; i < row->view->rules->schema->streams[SW_FACTS].n_fields; i++)

@@ -50,7 +50,9 @@ static enum sw_code allow_bytes(struct sw_db *db, const struct sw_sealed_column 
     rc = sw_cursor_end(&u, err);
     type = sql.n == 0 ? NULL : find_type(sql.p, c->name);
     if (rc == SW_OK && type != NULL) {
-        memcpy(type, "ANY ", 4);
+        static const char any[] = {'A', 'N', 'Y', ' '}; /* as long as the word it replaces */
+
+        memcpy(type, any, sizeof(any));
         u = sw_db_cursor(&own, 1);
         sw_put_str(&u, sw_str(c->table));
         sw_put_str(&u, sw_buf_view(&sql));
