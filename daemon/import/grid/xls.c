@@ -266,7 +266,8 @@ static bool open_xls(struct sw_grid *g)
         read_part(&x, 0, read_global_record);
     else
         grid_is_document(g);
-    for (; x.at.sheet < x.offsets.n && g->err.code == SW_OK; x.at.sheet++)
+    for (; x.at.sheet < x.offsets.n && x.at.sheet < g->sheets.n && g->err.code == SW_OK;
+         x.at.sheet++)
         read_part(&x, x.offsets.at[x.at.sheet], read_sheet_record);
     if (x.freexl != NULL)
         freexl_close(x.freexl);
