@@ -75,7 +75,7 @@ becomes failed "a stored copy that was changed is not read" show .state
 
 # ---- a person or token ---------------------------------------------------------------------------
 
-token=$(shouwang token create platform --area 610999000000 --days 1 --by 王芳 --allow 'upload send' --allow 'upload refused' --format json | jq -r .token)
+token=$(shouwang token create platform --area 610999000000 --days 1 --by 王芳 --allow 'upload send' --allow 'upload refused' --allow 'upload confirm' --allow 'event retract' --format json | jq -r .token)
 as_token() { # as_token NAME [MORE]: sends and confirms stdin
     curl -s -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/upload/send" \
         -d "$(jq -Rsc --arg name "$1" "{key: \$name, \$name, size: utf8bytelength, data: @base64, confirm: true${2:-}}")"
@@ -89,6 +89,15 @@ becomes "done 1 = 1 + 0 + 0" "but it can register households" show "$counts"
 is "$(curl -s -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/upload/refused?upload=$first" | jq .status)" \
     404 "it cannot read another sender's rows"
 is "$(echo id | as_token areas.csv ', folder: "county"' | jq .status)" 422 "it cannot pose as the inbox"
+call() { curl -s -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/$1" "${@:2}"; }
+printf 'id,name,phone\nC7,新来的,13900000007\n' >"$work/cadres.csv"
+shouwang event import --dry-run "$work/cadres.csv" 2>/dev/null
+id=$(shouwang upload list --format json | jq '.items[0].upload')
+call upload/confirm -d "{\"upload\": $id}" >/dev/null
+becomes "done 1 = 0 + 0 + 1" "confirming the operator's staff list does not borrow the operator's rights" show "$counts"
+shouwang event import "$work/cadres.csv" 2>/dev/null
+staff=$(shouwang event imported --format json | jq '.items[0].import')
+is "$(call event/retract -d "{\"import\": $staff, \"reason\": \"试试\"}" | jq .status)" 403 "nor can it retract one"
 
 # ---- the parser ----------------------------------------------------------------------------------
 

@@ -85,6 +85,14 @@ static enum sw_status report_retraction(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
+static bool has_changed_staff(struct sw_call *call, struct sw_str id)
+{
+    const struct sw_json *rows = sw_list_read(sw_call_engine(call), &sw_list_imports, &call->arena);
+    const struct sw_json *file = sw_json_find(rows->first, "import", id);
+
+    return file != NULL && sw_json_int(file, "staff") != 0;
+}
+
 static enum sw_status retract(struct sw_call *call)
 {
     char id[SW_MATCH_SIZE];
@@ -95,6 +103,10 @@ static enum sw_status retract(struct sw_call *call)
         sw_import_id_key(sw_engine_registry(sw_call_engine(call)), id);
         sw_arg_set(call, "import", sw_str(id));
     }
+    /* Retracting a staff list brings back earlier phones and posts, and with them permissions. */
+    if (call->caller != SW_CALLER_LOCAL && has_changed_staff(call, sw_arg(call, "import")))
+        return sw_call_fail(call, SW_STATUS_FORBIDDEN,
+                            _("only the operator can retract a list of staff"));
     sw_call_submit(call, SW_IMPORT_RETRACT,
                    sw_arena_printf(&call->arena, "import/%s", sw_arg(call, "import").p),
                    SW_OBJECT(call, {"by", sw_arg(call, "by")}, {"reason", sw_arg(call, "reason")}));

@@ -230,6 +230,14 @@ static enum sw_status upload_list(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
+/* Lets the upload continue with the caller's rights. Those of a person or token are narrower than
+ * the operator's, and must not widen by taking over the operator's file. */
+static void take_over(const struct sw_call *call, struct sw_upload_job *job)
+{
+    if (call->caller != SW_CALLER_LOCAL)
+        job->caller = call->caller;
+}
+
 static enum sw_status upload_confirm(struct sw_call *call)
 {
     struct sw_upload_job *job = find(call);
@@ -245,6 +253,7 @@ static enum sw_status upload_confirm(struct sw_call *call)
         job->is_reviewed = job->changes.n == 0 ||
                            job->register_version == sw_register_version(sw_call_engine(call));
         job->is_confirmed = true;
+        take_over(call, job);
         sw_upload_move(call->api->calls->uploads, job,
                        job->is_reviewed ? SW_UPLOAD_READY : SW_UPLOAD_QUEUED);
         if (!job->is_reviewed)
@@ -278,9 +287,8 @@ static enum sw_status upload_retry(struct sw_call *call)
                             _("only a failed upload whose file is still kept can be retried"));
     if (sw_arg(call, "feed").n > 0)
         job->feed = sw_arena_str(&job->arena, sw_utf8_cut(sw_arg(call, "feed"), TEXT_MAX));
-    /* The rights of a person or token are narrower than the operator's, and must not widen. */
-    if (call->caller != SW_CALLER_LOCAL)
-        job->caller = call->caller;
+    take_over(call, job);
+    job->is_reviewed = false;
     job->error = SW_STR("");
     job->starts = 0;
     sw_upload_move(call->api->calls->uploads, job, SW_UPLOAD_QUEUED);

@@ -302,6 +302,7 @@ static void resend_if_lost(struct sw_uploads *all, struct sw_upload_job *job)
     sw_log(SW_LOG_WARN, "upload", "a restore lost an import, which is repeated", "upload=%lld",
            (long long)job->id);
     job->first_imported = job->first_imported != 0 ? job->first_imported : job->changed;
+    job->is_reviewed = false; /* a suspicious change may have been retracted since */
     job->starts = 0;
     job->state = SW_UPLOAD_QUEUED;
 }

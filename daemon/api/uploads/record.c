@@ -71,13 +71,20 @@ void sw_upload_put_columns(struct sw_call *call, struct sw_jw *w, const struct s
                    SW_UPLOAD_COLUMNS);
 }
 
+/* Checks whether the caller may read personal details in any table: the operator, or a person with
+ * the permission `details` for the whole county. */
+static bool may_read_any_row(struct sw_call *call)
+{
+    return call->caller == SW_CALLER_LOCAL ||
+           (call->caller == SW_CALLER_PERSON &&
+            sw_call_may(call, SW_PERMISSION_DETAILS, "area", SW_STR("")));
+}
+
 bool sw_upload_may_read_cells(struct sw_call *call, const struct sw_upload_job *job)
 {
     if (call->caller == SW_CALLER_LOCAL)
         return sw_json_get(&call->args, "folder") == NULL;
-    return sw_str_eq(job->sender, sw_upload_sender(call)) ||
-           (call->caller == SW_CALLER_PERSON &&
-            sw_call_may(call, SW_PERMISSION_DETAILS, "area", SW_STR("")));
+    return sw_str_eq(job->sender, sw_upload_sender(call)) || may_read_any_row(call);
 }
 
 struct sw_str sw_upload_sender(struct sw_call *call)
@@ -117,11 +124,12 @@ static void put_lines(struct sw_jw *w, struct sw_str text)
         sw_jw_str(w, line);
 }
 
-/* Writes what the file changes in the register. Only those who may read its cells get examples. */
+/* Writes what the file changes in the register. Examples show what the register holds now, so
+ * having sent the file is not enough to get them. */
 static void put_changes(struct sw_call *call, const struct sw_upload_job *job,
                         const struct sw_json *changes)
 {
-    bool has_examples = sw_upload_may_read_cells(call, job);
+    bool has_examples = sw_upload_may_read_cells(call, job) && may_read_any_row(call);
 
     sw_jw_list(&call->w, "examples");
     put_lines(&call->w, has_examples ? sw_json_text(changes, "examples") : SW_STR(""));

@@ -35,12 +35,20 @@ static struct sw_str label_of(struct sw_engine *e, const struct sw_import *f)
     return st != NULL && st->label.n > 0 ? st->label : type;
 }
 
+/* Checks whether the file changed staff, teams, assignments or leave, which decide permissions. */
+static bool changed_staff(const struct sw_import *f)
+{
+    return (f->entities &
+            (1 << SW_ECADRE | 1 << SW_ETEAM | 1 << SW_EASSIGNMENT | 1 << SW_EABSENCE)) != 0;
+}
+
 #define ROW(COLUMN)                                                                                \
     COLUMN("import", id_of(e, f), "导入编号", "IMPORT")                                            \
     COLUMN("at", sw_cell_time(e, f->at), "导入时间", "IMPORTED", SW_FORMAT_MINUTE)                 \
     COLUMN("type", sw_cell_name(texts, f->type), NULL)                                             \
     COLUMN("label", sw_cell_text(label_of(e, f)), "内容", "CONTENT")                               \
     COLUMN("events", sw_cell_int(f->events), "新增条数", "EVENTS", SW_FORMAT_NUMBER)               \
+    COLUMN("staff", SW_CELL_IF(changed_staff(f), sw_cell_int(1)), NULL)                            \
     COLUMN("permanent", SW_CELL_IF(f->permanent != 0, sw_cell_int(f->permanent)), NULL)            \
     COLUMN("retracted", SW_CELL_IF(f->retracted != 0, sw_cell_time(e, f->retracted)), "撤回时间",  \
            "RETRACTED", SW_FORMAT_MINUTE)                                                          \
