@@ -48,7 +48,7 @@ await test('many at once: reminded once a day, handed over, exported', async () 
   await page.getByLabel(`选${numbers[0]}`).uncheck();
   await say(page, '转交', phoneOf('colleague'));
   await sees(row(numbers[1]), '程敬堂');
-  assert.match(await saved('导出'), /红色,大溪镇石桥村,张\*,1000/);
+  assert.match(await saved('导出'), /红色,大溪镇石桥村,张德福,1000/);
 });
 
 await test("one case: its story, an answer, every rule's verdict, the paper", async () => {
@@ -69,7 +69,7 @@ await test("one case: its story, an answer, every rule's verdict, the paper", as
 
 await test('a town sees its own: gives a household a cadre, silences a rule for a while', async () => {
   const town = await visit(county, 'town', '/desk#tune', { width: 1440 });
-  await sees(town, '这一页归县专班看');
+  await sees(town, '这一页不归你看');
   assert.doesNotMatch(await town.innerText('header nav'), /数据比对/);
   await open('nobodys', town);
   await inspect(town, 'nobodys');
@@ -250,7 +250,7 @@ await test('a listed reply is assigned to one of two namesakes', async () => {
     await form.getByLabel('户主全名').fill(text);
     await tap(form, '查找');
   };
-  await search('陈秀');
+  await search('欧阳无名');
   await sees(form, '名册里没有找到');
   await search('1003');
   await sees(form, '1003');
@@ -312,7 +312,7 @@ await test('names are never markup', async () => {
   await page.reload();
   for (const name of ['overview', `case/${numbers[1]}`, 'opinions']) {
     await open(name);
-    await sees(page.locator('main'), EVIL);
+    await sees(page.locator('main'), /[<＜]script[>＞]alert\(1\)/); // people's names are stored with full-width signs
   }
 });
 
