@@ -27,7 +27,7 @@ function Records({ path, filter, title, note, columns, children }) {
   const [cursor, setCursor] = useState(0);
   return html`<${Card} title=${title} note=${note}>${children}
     <${Loaded} from=${useData(`${path}?${query({ ...filter, limit: ROWS, cursor })}`)} show=${({ items, next_cursor }) => html`
-      <${Table} label=${title} rows=${items} columns=${{ '时间': 'at', '谁': t => t.who === 'anonymous' ? '未登录' : t.who, ...columns }} />
+      <${Table} label=${title} rows=${items} columns=${{ '时间': 'at', '谁': t => t.who === 'anonymous' ? '未登录' : t.who.replace(/^unix\//, '本机账号 '), ...columns }} />
       <p class="row">${cursor > 0 && html`<button onClick=${() => setCursor(0)}>最新的</button>`}
         ${next_cursor && html`<button onClick=${() => setCursor(next_cursor)}>更早的</button>`}</p>`} />
   <//>`;
