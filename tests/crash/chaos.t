@@ -56,13 +56,13 @@ shouwang queue dead --json | jq -r '[.id, .owner] | @csv' >"$work/dead.csv"
 stop_daemon
 is $daemon_status 0 "a clean end after $kills kills"
 
-db "select id || ',' || hex(body) from message" >"$work/bodies.csv" # the column is encrypted
+db "select id || ',' || receiver || ',' || hex(body) from message" >"$work/bodies.csv" # both are encrypted
 sqlite3 "$work/all.db" <<END
 attach '$work/data/shouwang.db' as d;
 create table m as select (id >> 20) || '-' || (id & 1048575) as name, * from d.message;
-create table plain (id integer primary key, body text);
+create table plain (id integer primary key, receiver text, body text);
 .import --csv $work/bodies.csv plain
-update m set body = (select body from plain where plain.id = m.id);
+update m set (receiver, body) = (select receiver, body from plain where plain.id = m.id);
 create table seen (gateway, name, what, mood, took integer);
 create table dead (name primary key, owner);
 .import --csv $work/seen.csv seen
