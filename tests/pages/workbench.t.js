@@ -310,10 +310,13 @@ await test('the first visit is 60 kB at most, with its data', async () => {
 await test('names are never markup', async () => {
   await county.publish(['registry.area', `area/${VILLAGE}`, { name: EVIL, parent: TOWN }], ['registry.cadre', 'cadre/county', { name: EVIL, phone: phoneOf('county') }]);
   await page.reload();
-  for (const name of ['overview', `case/${numbers[1]}`, 'opinions']) {
+  for (const name of ['overview', `case/${numbers[1]}`]) {
     await open(name);
-    await sees(page.locator('main'), /[<＜]script[>＞]alert\(1\)/); // people's names are stored with full-width signs
+    await sees(page.locator('main'), EVIL);
   }
+  const auditor = await visit(county, 'auditor', '/desk#traces?kind=viewed', { width: 1440 });
+  await sees(auditor.locator('main'), '＜script＞alert(1)'); // people's names are stored with full-width signs
+  await auditor.context().close();
 });
 
 await test('no browser console reported an error', async () => {
