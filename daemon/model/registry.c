@@ -4,6 +4,7 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/base/utf8.h>
+#include <shouwang/model/members.h>
 #include <shouwang/model/registry.h>
 #include <stdlib.h>
 
@@ -196,7 +197,7 @@ bool sw_area_within(const struct sw_registry *r, uint32_t area, uint32_t of)
     return area == of;
 }
 
-static uint32_t next_in_tree(const struct sw_registry *r, uint32_t area, uint32_t household)
+uint32_t sw_area_next_any(const struct sw_registry *r, uint32_t area, uint32_t household)
 {
     uint32_t a = household == SW_NONE ? area : r->household[household].area;
     uint32_t next =
@@ -220,7 +221,7 @@ static uint32_t next_in_tree(const struct sw_registry *r, uint32_t area, uint32_
 uint32_t sw_area_next(const struct sw_registry *r, uint32_t area, uint32_t household)
 {
     do
-        household = next_in_tree(r, area, household);
+        household = sw_area_next_any(r, area, household);
     while (household != SW_NONE && sw_household_has_ended(&r->household[household]));
     return household;
 }

@@ -20,4 +20,8 @@ uint32_t sw_members_count(const struct sw_registry *r, uint32_t household);
 void sw_household_facts(const struct sw_registry *r, const struct sw_schema *schema,
                         uint32_t household, sw_day day, struct sw_value *value, sw_day *until);
 
+/* Iterates over the households of an area like sw_area_next(), but includes those that have ended.
+ */
+uint32_t sw_area_next_any(const struct sw_registry *r, uint32_t area, uint32_t household);
+
 #endif
