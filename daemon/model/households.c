@@ -64,7 +64,7 @@ void sw_registry_update_area(struct sw_registry *r, const struct sw_schema *sche
     update_area(r, schema, household, now, changed);
 }
 
-/* ---- ending and returning ----------------------------------------------------------------- */
+/* ---- ending a household or person, and restoring one ----------------------------------------- */
 
 /* Returns the event's built-in field `ended`, which is unknown if it is absent. */
 static struct sw_value ended_of(const struct sw_registry_change *c)

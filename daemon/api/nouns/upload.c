@@ -433,7 +433,8 @@ const struct sw_operation sw_upload_operations[] = {
                       "piece again is harmless. A whole file is read in a dry run, and then waits "
                       "for `upload confirm`."),
         .args = SW_ARGS(
-            {"key", "KEY", N_("a word that you choose anew for each file"), .is_required = true},
+            {"key", "KEY", N_("a word of your choice, different for each file"),
+             .is_required = true},
             {"name", "NAME", N_("the file's name"), .is_required = true},
             {"size", "BYTES", N_("the size of the whole file"), SW_ARG_NUMBER, .is_required = true},
             {"offset", "BYTES", N_("where in the file this piece starts"), .type = SW_ARG_NUMBER},

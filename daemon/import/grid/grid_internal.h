@@ -218,7 +218,9 @@ void grid_archive_close(struct grid_archive *a);
 int64_t grid_archive_find(struct grid_archive *a, struct sw_str base, struct sw_str path);
 /* Returns the normalised path of a file, valid as long as the grid. */
 struct sw_str grid_archive_path(const struct grid_archive *a, int64_t file);
-/* Starts to unpack a file, instead of any earlier one. File -1 counts as damage. */
+/* Opens the archive's member with the index `file` for unpacking, and closes the member that was
+ * open. Returns false if it cannot be opened; the index -1, for a missing member, is reported as a
+ * damaged workbook. */
 bool grid_archive_select(struct grid_archive *a, int64_t file);
 /* Unpacks the next bytes of the selected file, as `read` of struct grid_xml. */
 int64_t grid_archive_read(void *archive, char *to, size_t size);

@@ -62,7 +62,8 @@ static const char *const statements[STATEMENTS] = {
     [REFUSED_DROP] = "DELETE FROM rejected WHERE id = ?1",
     [REPLIES] = "SELECT number, json_object('text', unseal('letter.text', text), 'from', phone)"
                 " FROM letter",
-    /* The sender's number goes too, unless it is a cadre's, which the table `phone` lists. */
+    /* Replaces the text of an unhandled reply, and erases its sender's phone number unless the
+     * table `phone` lists it as a cadre's. */
     [REPLY_SET] = "UPDATE letter SET text = seal('letter.text', ?2),"
                   " phone = iif(phone IN (SELECT phone FROM phone), phone, '-') WHERE number = ?1",
     [NOTICES] = "UPDATE notice SET text = '' WHERE number IN " THEIR_CASES,
