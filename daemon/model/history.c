@@ -487,6 +487,18 @@ void sw_history_open(const struct sw_history *h, struct sw_cursor *c)
     c->field = c->buffer;
 }
 
+bool sw_history_may_state(const struct sw_history *h, struct sw_str text)
+{
+    struct sw_cursor facts = {.stream = SW_FACTS};
+    struct sw_cursor next = {.stream = SW_FACTS + 1};
+
+    sw_history_open(h, &facts);
+    sw_history_open(h, &next);
+    return facts.at != next.at &&
+           memmem(facts.at, (size_t)((const char *)next.at - (const char *)facts.at), text.p,
+                  text.n) != NULL;
+}
+
 void sw_history_index(const struct sw_history *h, const unsigned char **begin, size_t n)
 {
     const unsigned char *p = sw_history_records(h);

@@ -18,6 +18,9 @@ struct sw_quiet_hours {
  * acknowledgement of receipt, or none. */
 enum sw_confirmations { CONFIRMATIONS_ALL, CONFIRMATIONS_ANSWERS, CONFIRMATIONS_NONE };
 
+/* How an SMS names a family: by village group and full name, or by surname alone. */
+enum sw_names { NAMES_FULL, NAMES_MASKED };
+
 enum sw_visit_period { VISITS_PER_DAY, VISITS_PER_WEEK };
 
 struct sw_sending {
@@ -40,7 +43,9 @@ struct sw_sending {
      * disables this */
     int32_t group_minutes;
     bool group_first_waits;
-    uint8_t receipts; /* which replies get a confirmation message: an enum sw_confirmations */
+    uint8_t names;      /* an enum sw_names */
+    struct sw_str link; /* the web address that follows every SMS, or empty */
+    uint8_t receipts;   /* which replies get a confirmation message: an enum sw_confirmations */
     /* A storm starts when a rule raises this many times its usual daily number of alerts. 0
      * disables storm detection. */
     double storm_factor;
@@ -69,6 +74,7 @@ void sw_load_sending(struct sw_ruleset *rs, const struct sw_yaml *root, struct s
 enum sw_template {
     TEXT_SIGNATURE,
     TEXT_REPLY,
+    TEXT_INTRODUCTION,
     TEXT_ALERT,
     TEXT_RISE,
     TEXT_CAUSE,

@@ -186,12 +186,13 @@ static size_t put_fitting(struct sw_engine *e, struct sw_buf *out, const uint32_
     }
 }
 
-struct sw_str sw_list_cases(struct sw_engine *e, const uint32_t *index, size_t *n, size_t capacity)
+struct sw_str sw_list_cases(struct sw_engine *e, const uint32_t *index, size_t *n, size_t capacity,
+                            bool with_causes)
 {
     struct sw_buf out = {0};
     size_t all = *n;
 
-    *n = put_fitting(e, &out, index, all, (struct naming){capacity - 1, SW_NONE, 0, true});
+    *n = put_fitting(e, &out, index, all, (struct naming){capacity - 1, SW_NONE, 0, with_causes});
     if (*n < all)
         sw_buf_cstr(&out, "等");
     return sw_buf_move(&out, &e->arena);
@@ -359,8 +360,9 @@ static void send_handover(struct sw_engine *e, const struct group *g)
                               {"until", soonest(e, g)},
                               {"cases", SW_STR("")}};
 
-    pairs[2].value = sw_list_cases(
-        e, cases_of(e, g), &n, capacity_beside(e, TEXT_HANDOVER_MANY, pairs, SW_COUNTOF(pairs)));
+    pairs[2].value =
+        sw_list_cases(e, cases_of(e, g), &n,
+                      capacity_beside(e, TEXT_HANDOVER_MANY, pairs, SW_COUNTOF(pairs)), true);
     /* Append "等" (and others) if the list was cut at NAMED_MAX cases. If it was cut for lack of
      * space, sw_list_cases() has appended it already. */
     if (n == NAMED_MAX && g->n > n)

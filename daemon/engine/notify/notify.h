@@ -188,10 +188,14 @@ struct sw_str sw_case_text(struct sw_engine *e, uint32_t index, struct sw_str wo
  * lie in one village, can cope. */
 struct sw_str sw_question_text(struct sw_engine *e, const uint32_t *index, size_t n);
 /* Returns a list of cases for an SMS, of at most `capacity` characters, such as
- * "石桥村张*因病142、143" (village, masked name and cause, then the case numbers). `*n` is the
- * number of cases on entry and the number listed on return. A shortened list ends with "等" (and
- * others). */
-struct sw_str sw_list_cases(struct sw_engine *e, const uint32_t *index, size_t *n, size_t capacity);
+ * "石桥村张三因病142、143" (village, family and, if `with_causes`, cause; then case numbers). `*n`
+ * is the number of cases on entry and the number listed on return. A shortened list ends with "等"
+ * (and others). */
+struct sw_str sw_list_cases(struct sw_engine *e, const uint32_t *index, size_t *n, size_t capacity,
+                            bool with_causes);
+/* The cause that an informant is given, whatever the real one is. If only illness and disability
+ * were withheld, their absence would give them away. */
+#define SW_CAUSE_FOR_INFORMANTS SW_STR("遇到难处")
 /* Returns the rule that messages name as the cause of a case: one that sets the case's level by
  * itself, or else the one with the most points. If no rule is true any more, returns one that was,
  * or SW_NONE. */
@@ -288,6 +292,7 @@ struct sw_phone {
     uint32_t phone;    /* the phone number, as an id in registry.texts */
     uint32_t failures; /* how many deliveries to this phone have failed in a row */
     bool reached;      /* this phone has received a message or sent a reply at least once */
+    bool introduced;   /* this phone was sent the county's introduction */
     char detail[FAILURE_DETAIL_MAX]; /* the carrier's explanation of the last failure */
 };
 

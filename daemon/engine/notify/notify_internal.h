@@ -355,7 +355,7 @@ void sw_send_group(struct sw_engine *e, struct sw_notice *first);
  * of messages had been reached. Those that do not fit wait for the next morning. */
 void sw_send_digest(struct sw_engine *e, uint32_t cadre);
 /* Returns the text that lists `n` cases of one village in an SMS, leaving none out. Each appears as
- * a masked name, a cause and a case number, as in "张*因病142" (Zhang, illness, case 142). */
+ * the family and the case number, without a cause: "三组张三142" (group 3, Zhang San, case 142). */
 struct sw_str sw_list_households(struct sw_engine *e, const uint32_t *index, size_t n);
 
 /* ---- texts.c ------------------------------------------------------------------------------ */

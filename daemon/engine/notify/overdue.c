@@ -70,7 +70,7 @@ static void put_case(struct sw_engine *e, struct sw_buf *out, uint32_t index)
     size_t one = 1;
 
     sw_buf_str(out, e->rules->level[sw_case_level(c)].label);
-    sw_buf_str(out, sw_list_cases(e, &index, &one, SMS_TWO));
+    sw_buf_str(out, sw_list_cases(e, &index, &one, SMS_TWO, true));
     sw_buf_char(out, '(');
     sw_buf_str(out, c->acting == SW_NONE ? SW_STR("无人负责") : sw_receiver_name(e, c->acting));
     sw_buf_char(out, ',');

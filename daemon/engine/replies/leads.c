@@ -58,7 +58,7 @@ static void respond_listed(struct sw_engine *e, uint32_t cadre)
     struct sw_pair cases = {"cases", SW_STR("")};
 
     if (n > 0)
-        cases.value = sw_list_cases(e, open.index, &n, LIST_CHARACTERS);
+        cases.value = sw_list_cases(e, open.index, &n, LIST_CHARACTERS, true);
     respond(e, cadre, cases.value.n > 0 ? TEXT_SET_ASIDE : TEXT_LISTED, &cases, 1);
 }
 

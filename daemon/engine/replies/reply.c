@@ -69,7 +69,7 @@ static struct sw_str which_text(struct sw_engine *e, const struct sw_answerable 
         {"count", sw_arena_printf(&e->arena, "%zu", n)}, {"case", {NULL, 0}}, {"cases", {NULL, 0}}};
 
     pairs[1].value = sw_arena_printf(&e->arena, "%u", sw_case_number(e, found->index[0]));
-    pairs[2].value = sw_list_cases(e, found->index, &n, LIST_CHARACTERS);
+    pairs[2].value = sw_list_cases(e, found->index, &n, LIST_CHARACTERS, true);
     return sw_fill(e, e->rules->wording.text[TEXT_CLARIFY_MANY], pairs, SW_COUNTOF(pairs));
 }
 

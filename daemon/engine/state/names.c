@@ -49,6 +49,16 @@ struct sw_str sw_head_pseudonym(const struct sw_engine *e, uint32_t subject)
     return string_fact(e, subject, e->rules->fact[FACT_NAME]);
 }
 
+bool sw_is_headed_by(const struct sw_engine *e, uint32_t household, struct sw_str name)
+{
+    const struct sw_household *h = &e->registry.household[household];
+
+    /* Searching the history's bytes is much quicker than reading its facts, and rules out nearly
+     * every household of a village. */
+    return (h->successor != SW_NONE || sw_history_may_state(&h->history, name)) &&
+           sw_str_eq(sw_head_pseudonym(e, household), name);
+}
+
 struct sw_str sw_group_pseudonym(const struct sw_engine *e, uint32_t subject)
 {
     return sw_household_text(e, subject, "group");

@@ -44,6 +44,8 @@ struct sw_str sw_household_text(const struct sw_engine *e, uint32_t subject, con
 /* Returns the pseudonym of the name of the household's head, or an empty string. Texts, rows and
  * JSON hold pseudonyms; the service and the API replace them for those who may read the values. */
 struct sw_str sw_head_pseudonym(const struct sw_engine *e, uint32_t subject);
+/* Checks whether the head of the household has the name with this pseudonym. */
+bool sw_is_headed_by(const struct sw_engine *e, uint32_t household, struct sw_str name);
 /* Returns the pseudonym of the household's village group, or an empty string. */
 struct sw_str sw_group_pseudonym(const struct sw_engine *e, uint32_t subject);
 /* Returns the value that a pseudonym stands for, or any other text unchanged. Use it only for
@@ -71,6 +73,23 @@ static inline uint32_t sw_rule_by_text(const struct sw_engine *e, uint32_t text)
 {
     return text == SW_NONE ? SW_NONE : sw_rule_find(e->rules, sw_registry_text(&e->registry, text));
 }
+
+/* ---- family.c ----------------------------------------------------------------------------- */
+
+/* Returns the words that identify a household within its village, with pseudonyms, in the engine's
+ * arena: "三组张大山" (group 3, Zhang Dashan). If that fits two households, another member's name
+ * or the end of the household's number follows in brackets. Returns an empty string for an area
+ * or an erased household. */
+struct sw_str sw_family_name(struct sw_engine *e, uint32_t subject);
+/* Returns sw_family_name(), or sw_masked_name() if the county has chosen masked names. If the
+ * template `wording`, which may be empty, gives the end of the household's number itself, nothing
+ * is added in brackets. */
+struct sw_str sw_name_in_sms(struct sw_engine *e, uint32_t subject, struct sw_str wording);
+/* Returns the last four characters of the household's id, or as many more as are needed to
+ * distinguish it from the others in its village. The string is borrowed from the register. */
+struct sw_str sw_household_tail(const struct sw_engine *e, uint32_t household);
+/* Checks whether a person of the household has the name with this sw_name_hash(). */
+bool sw_has_member_called(const struct sw_registry *r, uint32_t household, uint64_t name);
 
 /* ---- view.c ------------------------------------------------------------------------------- */
 

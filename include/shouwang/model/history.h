@@ -33,6 +33,10 @@ struct sw_history {
 
 #define SW_HISTORY_NONE ((struct sw_history){NULL})
 
+/* Checks quickly whether any of the household's facts, past or present, may be the string `text`.
+ * True has to be confirmed with sw_history_facts(). */
+bool sw_history_may_state(const struct sw_history *h, struct sw_str text);
+
 enum sw_recorded {
     SW_RECORDED,        /* the event is new and was added to the subject's history */
     SW_RECORDED_REPEAT, /* the history already has an event with this key, so nothing changed */
