@@ -292,7 +292,6 @@ struct sw_phone {
     uint32_t phone;    /* the phone number, as an id in registry.texts */
     uint32_t failures; /* how many deliveries to this phone have failed in a row */
     bool reached;      /* this phone has received a message or sent a reply at least once */
-    bool introduced;   /* this phone was sent the county's introduction */
     char detail[FAILURE_DETAIL_MAX]; /* the carrier's explanation of the last failure */
 };
 
