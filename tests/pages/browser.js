@@ -1,12 +1,14 @@
 // browser.js - starts Chromium and provides the checks that every page must pass.
-import axe from 'axe-core';
 import assert from 'node:assert/strict';
 import { execSync } from 'node:child_process';
+import fs from 'node:fs';
 import { chromium } from 'playwright-core';
 import { build } from './county.js';
 
+const axeSource = fs.readFileSync(new URL('node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
+// The headless shell is Chromium's engine without its user interface, and takes less than half the time.
 export const browser = await chromium.launch({
-  executablePath: process.env.CHROMIUM || String(execSync('command -v chromium')).trim(),
+  executablePath: process.env.CHROMIUM || String(execSync('command -v chromium-headless-shell || command -v chromium')).trim(),
   args: ['--disable-gpu', '--ignore-certificate-errors'],
 });
 const heights = { 360: 740, 768: 1024, 1440: 900, 1920: 1080 };
@@ -34,18 +36,18 @@ export const tap = (within, name) => within.getByText(name, { exact: true }).fil
 export const sees = (within, text) => within.getByText(text).filter({ visible: true }).first().waitFor();
 export const settled = page => page.waitForFunction(() => document.querySelector('main') && !document.querySelector('[aria-busy=true]'));
 
-// At each width, checks for overflow and takes a screenshot. Also checks that axe reports nothing
-// and that no word is English.
+// At each width, checks for overflow and, unless SCREENSHOTS is 0, takes a screenshot. Also checks
+// that axe reports nothing and that no word is English.
 export async function inspect(page, name, widths = Object.keys(heights).map(Number)) {
   const own = page.viewportSize();
   await settled(page);
   for (const width of widths) {
     await page.setViewportSize({ width, height: heights[width] });
-    await page.screenshot({ path: `${build}/pages/${name}-${width}.png`, caret: 'initial' });
+    if (process.env.SCREENSHOTS !== '0') await page.screenshot({ path: `${build}/pages/${name}-${width}.png`, caret: 'initial' });
     assert.ok(await page.evaluate(() => [...document.querySelectorAll('html, .scrolls')].every(e => e.scrollWidth <= e.clientWidth)), `${name} is cut at ${width}`);
   }
   await page.setViewportSize(own);
-  if (await page.evaluate(() => !window.axe)) await page.evaluate(axe.source);
+  if (await page.evaluate(() => !window.axe)) await page.evaluate(axeSource);
   const found = await page.evaluate(() => axe.run({ preload: false, resultTypes: ['violations'], rules: { 'target-size': { enabled: true } } })
     .then(({ violations }) => violations.map(v => `${v.id}: ${v.nodes[0].html}`)));
   assert.deepEqual(found, [], `${name}: ${found}`);
