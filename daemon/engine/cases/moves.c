@@ -5,6 +5,7 @@
  * another loses its hits and level. Its open case moves to the other household, or is absorbed if
  * that household has one too. */
 #include "engine/cases/cases_internal.h"
+#include <shouwang/model/members.h>
 #include <stdlib.h>
 
 /* ---- merged households -------------------------------------------------------------------- */
@@ -152,8 +153,8 @@ void sw_follow_retraction(struct sw_engine *e, uint32_t household, const struct 
 void sw_follow_recode(struct sw_engine *e, uint32_t area)
 {
     sw_forget_params(e);
-    for (uint32_t h = sw_area_next(&e->registry, area, SW_NONE); h != SW_NONE;
-         h = sw_area_next(&e->registry, area, h))
+    for (uint32_t h = sw_area_next_any(&e->registry, area, SW_NONE); h != SW_NONE;
+         h = sw_area_next_any(&e->registry, area, h))
         sw_set_due(e, h, e->today);
     for (uint32_t a = 0; a < sw_area_count(e); a++)
         sw_around_due(e, a, NULL, REMOVAL_NONE);
