@@ -298,9 +298,12 @@ test-boot:
 	@$(MAKE) -s --no-print-directory deb
 	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --comments tests/boot/boot.t
 
-soak: all county $(sql) $(addprefix $(B)/tests/,unit/rule_rollback unit/mutants crash/kill crash/shouwangd e2e/sink e2e/clock.so)
+soak: all county $(sql) $(addprefix $(B)/tests/,unit/rule_rollback unit/mutants unit/year unit/store_faults \
+                                   crash/kill crash/shouwangd e2e/sink e2e/clock.so)
 	$(B)/tests/unit/rule_rollback $${COUNTIES:-3000}
 	MUTANTS=10000 $(B)/tests/unit/mutants
+	HOUSEHOLDS=900 $(B)/tests/unit/year
+	EVERY=1 $(B)/tests/unit/store_faults
 	KILLS=200 EVENTS=20000 SHOUWANG_BUILD=$(abspath $(B)) tests/crash/kill.t
 	KILLS=100 SHOUWANG_BUILD=$(abspath $(B)) tests/crash/kill-shipped-rules.t
 	KILLS=40 EVENTS=8000 SHOUWANG_BUILD=$(abspath $(B)) tests/crash/disk.t

@@ -1,11 +1,14 @@
 /* Tests the SQLite backend on a failing disk: every write, every sync, every disk size, and power
  * cuts. After each fault the database is reopened on a good disk. It must hold every batch reported
- * as committed in full, and nothing of any other batch unless its result was "unknown". */
+ * as committed in full, and nothing of any other batch unless its result was "unknown".
+ *
+ * Most disk operations belong to the creation of the tables, so only a random sample of those gets
+ * a fault. EVERY=1 tries them all, as `make soak` does. */
 #include "../../daemon/store/sqlite/sqlite.h"
 #include "../crash/fault_vfs.h"
 #include "store_fixture.h"
 
-enum { BATCHES = 9, LIMIT = 5000 };
+enum { BATCHES = 9, LIMIT = 5000, SAMPLE_STEP_MAX = 12 };
 
 static const struct sw_backend *const sqlite = &sw_backend_sqlite;
 
@@ -79,17 +82,23 @@ static bool survives(const struct outcome *out)
     return good;
 }
 
+/* Returns how many fault positions to advance after a run with the given outcome. */
+static uint64_t next_step(struct tap_random *r, const struct outcome *out)
+{
+    return out->opened || getenv("EVERY") != NULL ? 1 : 1 + tap_below(r, SAMPLE_STEP_MAX);
+}
+
 /* Injects a fault of `kind` at positions first, first + by, … until a run sees none. Returns the
  * number of faults. */
-static int every(enum sw_fault_kind kind, bool lasting, uint64_t first, uint64_t by,
-                 uint32_t wanted, bool *all)
+static int every(struct tap_random *r, enum sw_fault_kind kind, bool lasting, uint64_t first,
+                 uint64_t by, uint32_t wanted, bool *all)
 {
+    uint64_t n = first;
     struct outcome out;
     bool fired;
 
     for (int i = 0; i < LIMIT; i++) {
-        sw_fault_set(
-            (struct sw_fault){.kind = kind, .n = first + by * (uint64_t)i, .lasting = lasting});
+        sw_fault_set((struct sw_fault){.kind = kind, .n = n, .lasting = lasting});
         out = run(0);
         fired = sw_fault_fired();
         sw_fault_set((struct sw_fault){0});
@@ -99,12 +108,13 @@ static int every(enum sw_fault_kind kind, bool lasting, uint64_t first, uint64_t
         remove_database();
         if (!fired)
             return i;
+        n += by * (kind == SW_FAULT_SYNC ? 1 : next_step(r, &out));
     }
     *all = false;
     return LIMIT;
 }
 
-static void test_every_fault(void)
+static void test_every_fault(struct tap_random *r)
 {
     static const struct {
         const char *name;
@@ -122,7 +132,7 @@ static void test_every_fault(void)
 
     for (size_t i = 0; i < SW_COUNTOF(faults); i++) {
         bool all = true;
-        int n = every(faults[i].kind, faults[i].lasting, faults[i].first, faults[i].by,
+        int n = every(r, faults[i].kind, faults[i].lasting, faults[i].first, faults[i].by,
                       faults[i].wanted, &all);
 
         ok_named(all && n > 5, faults[i].name);
@@ -185,7 +195,7 @@ static void test_power_cuts(struct tap_random *r)
     int cuts = 0;
     bool all = true;
 
-    for (uint64_t n = 1;; n++) {
+    for (uint64_t n = 1, step = 1;; n += step) {
         struct outcome out;
         struct outcome before;
 
@@ -193,6 +203,7 @@ static void test_power_cuts(struct tap_random *r)
         out = run(n % 2 * 5000);
         if (!sw_fault_fired())
             break;
+        step = next_step(r, &out);
         out.unknown = true;
         before = out;
         for (uint64_t again = 1; again <= 2; again++) {
@@ -273,7 +284,7 @@ int main(void)
 
     make_folder();
     sw_fault_vfs_register();
-    test_every_fault();
+    test_every_fault(&r);
     test_full_then_space();
     test_stopped_is_quiet();
     test_power_cuts(&r);

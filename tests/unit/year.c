@@ -2,7 +2,7 @@
  * answer late, wrongly, twice or never, and the engine is repeatedly restored from its last
  * snapshot and the log. After every input, each open case must have one owner and one timer, each
  * closed case must have an outcome and a reason, and only red alerts may exceed a person's budget.
- * SEED=n repeats a run. */
+ * SEED=n repeats a run, and HOUSEHOLDS=n sets the size of the county. */
 #include "../replica.h"
 #include "../tap.h"
 #include "county_help.h"
@@ -11,9 +11,9 @@
 #include <shouwang/base/file.h>
 #include <shouwang/base/mem.h>
 
-enum { FILE_MAX = 64 << 20, SAVE_EVERY = 1500, COMPARE_EVERY = 25 * TAP_SLOW, KILL_ONCE_IN = 600 };
+enum { FILE_MAX = 64 << 20, SAVE_EVERY = 1500, COMPARE_EVERY = 25 * TAP_SLOW, KILL_ONCE_IN = 400 };
 
-static char households[] = "900";
+static char default_households[] = "400";
 static const char first_day[] = "2025-11-21"; /* one year before the generator's live day */
 static char live_day[] = "2026-11-21";
 
@@ -376,6 +376,7 @@ static char tables_at[] = "/tmp/year-XXXXXX";
 
 static void make_county(const char *self, uint64_t seed)
 {
+    char *households = getenv("HOUSEHOLDS") != NULL ? getenv("HOUSEHOLDS") : default_households;
     char number[24];
 
     find_county(self);
@@ -513,7 +514,7 @@ int main(int argc, char **argv)
          "relapses, %u kills",
          y.inputs, y.replies, y.alerts, sw_case_count(y.e), y.ended, y.cleared, y.relapsed,
          y.kills);
-    ok_named(sw_case_count(y.e) > 100 && y.ended > 50, "cases were opened and ended in that year");
+    ok_named(sw_case_count(y.e) > 40 && y.ended > 20, "cases were opened and ended in that year");
     is_int_named(y.unowned, 0, "each open case has one owner at every moment");
     is_int_named(y.unclocked, 0, "each open case has one next deadline, or a pause with an end");
     is_int_named(y.nameless, 0, "no case ends without an outcome and a reason");
