@@ -9,6 +9,7 @@
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/engine/erase.h>
+#include <shouwang/engine/setup.h>
 #include <shouwang/model/imported.h>
 #include <shouwang/model/rights.h>
 
@@ -493,6 +494,9 @@ static const struct handler {
     {TYPE(SW_STORM_RELEASE), sw_storm_apply, IS_COMMAND},
     {TYPE(SW_STORM_DISCARD), sw_storm_apply, IS_COMMAND},
     {TYPE(SW_STORM_UNDO), sw_storm_apply, IS_COMMAND},
+    {TYPE(SW_BACKLOG_RELEASE), sw_backlog_apply, IS_COMMAND},
+    {TYPE(SW_SETUP_BEGIN), sw_setup_apply, 0},
+    {TYPE(SW_SETUP_FINISH), sw_setup_apply, 0},
     {TYPE(SW_SILENCE_ADD), sw_silence_apply, IS_COMMAND},
     {TYPE(SW_SILENCE_END), sw_silence_apply, IS_COMMAND},
     {TYPE("message.retry"), sw_message_apply, IS_COMMAND},

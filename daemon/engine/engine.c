@@ -162,7 +162,7 @@ void sw_engine_check_areas(const struct sw_engine *e, const struct sw_ruleset *r
 
 bool sw_engine_in_backfill(const struct sw_engine *e)
 {
-    return e->ctx.backfill;
+    return e->ctx.backfill && !e->ctx.setup;
 }
 
 bool sw_engine_in_outage(const struct sw_engine *e)
@@ -218,7 +218,7 @@ void sw_engine_count(const struct sw_engine *e, struct sw_engine_counts *out)
     sw_evaluator_count(e, out);
     out->notices = sw_notices_waiting(e);
     for (uint32_t i = 0; i < sw_n_storms(e); i++)
-        out->storms += sw_storm_get(e, i)->state == STORM_HELD;
+        out->storms += sw_storm_get(e, i)->state == STORM_HELD && i != sw_backlog_find(e);
     for (uint32_t i = 0; i < sw_n_pending(e); i++)
         out->doubtful += sw_pending_get(e, i)->doubt > SW_DOUBT_UNKNOWN &&
                          sw_pending_is_undecided(e, sw_pending_get(e, i));

@@ -46,6 +46,8 @@ struct sw_context {
     bool replaying;
     /* True during backfill: past events are being loaded, and no message is sent. */
     bool backfill;
+    /* True if the backfill is that of a guided go-live, which runs at the present time. */
+    bool setup;
     /* True while the engine catches up on time during which it was not running. Messages wait until
      * it has caught up. */
     bool outage;

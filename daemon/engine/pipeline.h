@@ -68,6 +68,14 @@ enum sw_verdict sw_tick_apply(struct sw_engine *e, const struct sw_input *in);
 /* Applies an SW_IN_BACKFILL or SW_IN_OUTAGE input, which begins or ends backfill or an outage. */
 enum sw_verdict sw_mode_apply(struct sw_engine *e, const struct sw_input *in);
 
+/* ---- setup.c ------------------------------------------------------------------------------ */
+
+/* Begins or ends a backfill. Its end also ends a guided go-live, and forms the backlog. */
+void sw_backfill_set(struct sw_engine *e, bool begins);
+/* Applies "setup.begin" or "setup.finish". Refuses to begin in a county that has a register, and to
+ * finish in one that has no supervisor. */
+enum sw_verdict sw_setup_apply(struct sw_engine *e, const struct sw_envelope *env);
+
 /* ---- flush.c ------------------------------------------------------------------------------ */
 
 /* Turns the queued requests to notify people into messages, and writes the database rows of changed

@@ -45,7 +45,10 @@ void sw_county_row_copy(struct sw_engine *e, struct sw_county_row *row, bool is_
     COUNTY_COPY(is_load, row->today, e->today);
     COUNTY_COPY(is_load, row->program, e->pipeline->program);
     COUNTY_COPY(is_load, row->upgrade_day, e->ctx.upgrade_day);
-    COUNTY_COPY(is_load, row->backfill, e->ctx.backfill);
+    if (!is_load)
+        row->backfill = (uint8_t)(e->ctx.backfill + e->ctx.setup);
+    e->ctx.backfill = row->backfill > 0;
+    e->ctx.setup = row->backfill > 1;
     COUNTY_COPY(is_load, row->outage, e->ctx.outage);
     COUNTY_COPY(is_load, row->spread, e->pipeline->spread);
     COUNTY_COPY(is_load, row->spread_is_statement, e->pipeline->spread_is_statement);

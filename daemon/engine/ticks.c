@@ -266,11 +266,7 @@ enum sw_verdict sw_mode_apply(struct sw_engine *e, const struct sw_input *in)
             sw_notices_after_outage(e);
         return SW_VERDICT_ACCEPTED;
     }
-    e->ctx.backfill = begins;
-    if (!begins)
-        sw_clocks_end_backfill(e);
-    sw_feeds_pass_day(e);
-    sw_feeds_notify(e);
+    sw_backfill_set(e, begins);
     return SW_VERDICT_ACCEPTED;
 }
 

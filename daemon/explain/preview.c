@@ -258,7 +258,7 @@ enum sw_code sw_engine_preview(const struct sw_engine *e, const struct sw_previe
 
     if (e->today == SW_DAY_NEVER)
         return sw_fail(err, SW_EINVALID, _("nothing is known of the county yet"));
-    if (e->ctx.backfill)
+    if (sw_engine_in_backfill(e))
         return sw_fail(err, SW_EINVALID,
                        _("a backfill is in progress; rules can be previewed after it has ended"));
     sw_intern_init(&c.kinds.text, (struct sw_hash_key){0, 0});

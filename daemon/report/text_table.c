@@ -260,6 +260,7 @@ static const struct {
     {"copy", N_("copy")},
     {"handover", N_("handed over")},
     {"receipt", N_("confirmation")},
+    {"backlog", N_("backlog")},
     {"owners", N_("without owner")},
     {"phones", N_("dead numbers")},
     {"feed", N_("data of departments")},

@@ -125,6 +125,10 @@ static const struct sw_key messages_file[] = {
      N_("each working day while a storm holds cases; {{count}}, {{red}}, {{number}}"),
      TEXT(STORM_REMINDER,
           "预警激增仍有{{count}}户扣着未发,其中{{level}}{{red}}户。请核对处理,激增号{{number}}")},
+    {"backlog", N_("each week while the backlog of go-live holds cases; {{count}}, {{red}}"),
+     TEXT(
+         BACKLOG,
+         "存量预警还有{{count}}户,其中{{level}}{{red}}户,正按各乡镇的入户名额分批发出,急的在前。")},
     {"feed_alert", N_("a department is silent, or its data look wrong; {{feed}}, {{trouble}}"),
      TEXT(FEED_ALERT, "数据报警:{{feed}}{{trouble}}。请联系核实,恢复后自动解除。")},
     {"feeds_alert", N_("several departments at once; {{count}}, {{feed}}: their names"),

@@ -231,6 +231,7 @@ enum sw_notice_kind {
     /* A notice that reports a storm. This kind of notice and all later ones in the enum are not
      * about a single case. */
     NOTICE_STORM,
+    NOTICE_BACKLOG,
     NOTICE_OWNERS,
     NOTICE_PHONES,
     NOTICE_FEED,

@@ -345,8 +345,12 @@ void sw_clocks_end_backfill(struct sw_engine *e)
             continue;
         sw_clock_restart(e, index);
         /* No message was sent during backfill, so the person who handles the case does not know of
-         * it. Pause the deadline until the message that assigns the case to that person is sent. */
-        if (e->cases->at[index].acting != SW_NONE) {
+         * it. An unanswered case gets its alert, which joins the backlog. Any other is handed over,
+         * and its deadline is paused until then. */
+        if (e->ctx.setup && e->cases->at[index].state == e->rules->workflow->start) {
+            sw_case_request_notice(e, index, NOTICE_ALERT, NOTIFY_ALL, SW_NONE);
+            sw_case_mark_notified(e, index, true);
+        } else if (e->cases->at[index].acting != SW_NONE) {
             pause_clock(e, index, SW_TIME_NEVER);
             sw_case_edit(e, index)->notified = SW_NONE;
             sw_handover_at(e, e->now);

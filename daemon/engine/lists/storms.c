@@ -55,6 +55,8 @@ static void put(struct sw_engine *e, struct sw_jw *w)
         bool is_held = s->state == STORM_HELD;
         struct sw_storm_counts counts = {.held = {0}};
 
+        if (sw_is_backlog(e, s))
+            continue;
         if (is_held)
             counts = sw_storm_count(e, i);
         SW_PUT_ROW(w, columns, ROW);

@@ -117,7 +117,8 @@ void sw_viewer_administrator(const struct sw_engine *e, sw_time now, struct sw_v
 unsigned int sw_viewer_permissions_in(const struct sw_engine *e, const struct sw_viewer *v,
                                       uint32_t area)
 {
-    unsigned int can = 0;
+    /* Only an administrator has permissions before the first area is registered. */
+    unsigned int can = sw_area_count(e) == 0 ? v->can : 0;
 
     for (size_t i = 0; i < v->n_places; i++) {
         if (area == SW_NONE ? e->registry.area[v->place[i].area].parent == SW_NONE

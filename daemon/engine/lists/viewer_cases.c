@@ -60,6 +60,7 @@ void sw_viewer_row(struct sw_engine *view, uint32_t index, struct sw_jw *w)
     if (c->closed != SW_DAY_NEVER)
         sw_jw_member(w, "outcome", rs->workflow->outcome[c->outcome].label);
     sw_jw_flag(w, "is_held", sw_case_waits(view, c) && waits_for(view, c, WAIT_STORM, 0));
+    sw_jw_flag(w, "in_backlog", sw_case_waits(view, c) && sw_is_in_backlog(view, index));
     sw_jw_flag(w, "is_new", c->state == rs->workflow->start);
     if (sw_place_of(view, c->subject) != SW_NONE)
         sw_jw_member(w, "place", sw_place_name(view, c->subject, true));

@@ -4,9 +4,9 @@
  * replaces the old staff with new staff therefore results in one message to each newcomer. People
  * that have left get no message.
  *
- * Cases that a backfill left open are handled here too, because no message has been sent about
- * them. Their clocks are paused until their cadres are notified, of a few cases a day, the most
- * urgent first. */
+ * Cases that were answered during a backfill and are still open are handled here too, because no
+ * message has been sent about them. Their clocks are paused until their cadres are notified, of a
+ * few cases a day, the most urgent first. */
 #include "engine/notify/notify_internal.h"
 #include <stdlib.h>
 

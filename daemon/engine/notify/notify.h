@@ -399,6 +399,19 @@ struct sw_str sw_storm_label(struct sw_engine *e, const struct sw_storm *s);
  * the county reminded (storm_review.c). */
 sw_time sw_storm_next_review(const struct sw_engine *e, const struct sw_storm *s);
 
+/* Puts the first messages about cases that have just been requested into the backlog (backlog.c).
+ * Call it at the end of a backfill. */
+void sw_backlog_begin(struct sw_engine *e);
+/* Checks whether an entry of the table of storms is the backlog. */
+bool sw_is_backlog(const struct sw_engine *e, const struct sw_storm *s);
+/* Returns the backlog's index in the table of storms, or SW_NONE if it holds no cases. */
+uint32_t sw_backlog_find(const struct sw_engine *e);
+/* Checks whether the backlog holds a message about the case. */
+bool sw_is_in_backlog(const struct sw_engine *e, uint32_t index);
+/* Returns the area whose visit budget pays for the subject: its township, or else the county.
+ * Returns SW_NONE if no area is registered. */
+uint32_t sw_township_of(const struct sw_engine *e, uint32_t subject);
+
 /* Returns the number of silences, including those that have ended. */
 uint32_t sw_n_silences(const struct sw_engine *e);
 /* Returns silence `i`, which must exist. Silences are in the order in which they were added. */
@@ -445,6 +458,8 @@ enum sw_refusal sw_command_read_numbered(const struct sw_envelope *env, const ch
 /* Applies "storm.release", "storm.discard" or "storm.undo". Refuses to end a storm that is not
  * held, and to undo one that has discarded nothing. */
 enum sw_verdict sw_storm_apply(struct sw_engine *e, const struct sw_envelope *env);
+/* Applies "backlog.release", which sends the whole backlog at once. Refuses it if there is none. */
+enum sw_verdict sw_backlog_apply(struct sw_engine *e, const struct sw_envelope *env);
 /* Applies "silence.add" or "silence.end". Refuses a silence that is invalid or too broad, and the
  * end of one that has ended already. */
 enum sw_verdict sw_silence_apply(struct sw_engine *e, const struct sw_envelope *env);

@@ -257,6 +257,9 @@ struct sw_notice *sw_bundled_notice(const struct sw_engine *e, const struct sw_n
 
 /* ---- recipients.c ------------------------------------------------------------------------- */
 
+/* Works like sw_notify_take_requests(), but leaves the alerts out of the counts that detect storms.
+ */
+void sw_notify_take_uncounted(struct sw_engine *e);
 /* Sends a notice of this kind to the next responsible person or chat group, in the order of the
  * roles in people.yaml, because messages do not reach `cadre`. The case gets a step that says
  * so. */
@@ -430,6 +433,11 @@ void sw_storm_guard(struct sw_engine *e);
 bool sw_storm_is_too_much(struct sw_engine *e, uint32_t rule);
 /* Returns the index of the storm that holds today's alerts of the rule, starting one if needed. */
 uint32_t sw_storm_of(struct sw_engine *e, uint32_t rule);
+/* Holds a notice in the storm with index `number`, and gives its case a step with the text `why`.
+ * Returns true if the storm held no notice of that case yet. */
+bool sw_storm_hold(struct sw_engine *e, struct sw_notice *n, uint32_t number, struct sw_str why);
+/* Releases or discards all that the storm with index `number` holds. */
+void sw_storm_end(struct sw_engine *e, uint32_t number, bool release);
 /* Notifies the county of every storm whose index is `from` or higher, and sets the timer for
  * reviewing them. */
 void sw_storms_notify(struct sw_engine *e, uint32_t from);
@@ -469,7 +477,14 @@ bool sw_is_disaster(const struct sw_engine *e, uint32_t place, uint32_t rule);
 /* Charges one visit to the limit (`visit_budget` in messages.yaml) on how many held-back cases the
  * subject's township is given in a day or week. Returns false, and changes nothing, if the limit
  * has been reached. */
-bool sw_visit_budget_take(struct sw_engine *e, uint32_t subject);
+bool sw_visit_budget_take(struct sw_engine *e, uint32_t subject, bool is_red);
+/* Returns the Monday of the week that contains `day`. */
+sw_day sw_monday(sw_day day);
+
+/* ---- backlog.c ---------------------------------------------------------------------------- */
+
+/* Notifies the county of the number of cases that the backlog still holds, if there are any. */
+void sw_backlog_report(struct sw_engine *e);
 
 /* ---- tasks.c ------------------------------------------------------------------------------ */
 

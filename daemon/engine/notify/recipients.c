@@ -295,7 +295,7 @@ static bool asks_again(const struct sw_engine *e, uint32_t i)
            t[-1].index == t->index;
 }
 
-void sw_notify_take_requests(struct sw_engine *e)
+static void take_requests(struct sw_engine *e, bool counts)
 {
     static void (*const handlers[])(struct fanout * t) = {
         [NOTIFY_ALL] = notify_route,       [NOTIFY_CADRE] = notify_one,
@@ -307,11 +307,22 @@ void sw_notify_take_requests(struct sw_engine *e)
     for (uint32_t i = 0; sw_notice_request_at(e, i) != NULL; i++) {
         struct fanout t = {.e = e, .is = *sw_notice_request_at(e, i)};
 
-        if (sw_is_alert(t.is.kind) && !asks_again(e, i))
+        if (counts && sw_is_alert(t.is.kind) && !asks_again(e, i))
             sw_alerts_count(e, &t.is);
         handlers[t.is.whom](&t);
     }
     sw_notice_requests_clear(e);
+}
+
+void sw_notify_take_requests(struct sw_engine *e)
+{
+    /* A go-live loads a whole year in a day, which says nothing about a usual day. */
+    take_requests(e, !e->ctx.setup);
+}
+
+void sw_notify_take_uncounted(struct sw_engine *e)
+{
+    take_requests(e, false);
 }
 
 uint32_t sw_county_cadre(const struct sw_engine *e, uint32_t index)

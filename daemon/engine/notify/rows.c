@@ -6,8 +6,8 @@
 
 const char *const sw_notice_kinds[] = {"alert",    "rise",     "cause",   "withdrawn", "corrected",
                                        "remind",   "escalate", "copy",    "handover",  "ask",
-                                       "question", "ended",    "storm",   "owners",    "phones",
-                                       "feed",     "warning",  "receipt", NULL};
+                                       "question", "ended",    "storm",   "backlog",   "owners",
+                                       "phones",   "feed",     "warning", "receipt",   NULL};
 static const char *const waits[] = {"nothing", "quiet",   "group", "budget",  "morning", "overdue",
                                     "storm",   "silence", "turn",  "settled", NULL};
 

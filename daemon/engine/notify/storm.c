@@ -110,31 +110,40 @@ uint32_t sw_storm_of(struct sw_engine *e, uint32_t rule)
     return m->storms.n - 1;
 }
 
-/* Holds a notice in today's storm for the rule. The storm counts each case once, however many
- * notices the case has. */
-static void hold(struct sw_engine *e, struct sw_notice *n, uint32_t rule)
+bool sw_storm_hold(struct sw_engine *e, struct sw_notice *n, uint32_t number, struct sw_str why)
 {
-    uint32_t number = sw_storm_of(e, rule);
     struct sw_storm *s = &e->notify->storms.at[number];
+    bool is_new;
 
     n->holder = number;
     sw_mark_dirty(e, TABLE_STORM, number);
-    if (!sw_notice_has_held_sibling(e, n, WAIT_STORM)) {
+    is_new = !sw_notice_has_held_sibling(e, n, WAIT_STORM);
+    if (is_new) {
         s->left++;
         s->held++;
         s->red += sw_level_is_urgent(e, sw_notice_level(e, n));
-        sw_alerts_edit(e, rule)->held++;
-        if (rule < OF_CORRECTIONS)
-            sw_alerts_edit(e, SW_NONE)->held++;
     }
     if (sw_is_first(n->kind) || n->kind == NOTICE_RISE)
         /* Pause the case's deadline, which must not run before a cadre has been notified of it. */
         sw_clock_pause(e, n->index, SW_TIME_NEVER);
-    sw_notice_wait(e, n, WAIT_STORM, SW_TIME_NEVER,
-                   sw_arena_printf(&e->arena,
-                                   "预警激增%u：%.*s今日%u户，平常一天%u户，暂扣待县里放行",
-                                   number + 1, SW_STR_ARG(sw_storm_label(e, s)),
-                                   sw_alerts_of(e, rule)->n, s->usual));
+    sw_notice_wait(e, n, WAIT_STORM, SW_TIME_NEVER, why);
+    return is_new;
+}
+
+/* Holds a notice in today's storm for the rule. */
+static void hold(struct sw_engine *e, struct sw_notice *n, uint32_t rule)
+{
+    uint32_t number = sw_storm_of(e, rule);
+    const struct sw_storm *s = &e->notify->storms.at[number];
+    struct sw_str why = sw_arena_printf(
+        &e->arena, "预警激增%u：%.*s今日%u户，平常一天%u户，暂扣待县里放行", number + 1,
+        SW_STR_ARG(sw_storm_label(e, s)), sw_alerts_of(e, rule)->n, s->usual);
+
+    if (!sw_storm_hold(e, n, number, why))
+        return;
+    sw_alerts_edit(e, rule)->held++;
+    if (rule < OF_CORRECTIONS)
+        sw_alerts_edit(e, SW_NONE)->held++;
 }
 
 bool sw_storm_is_too_much(struct sw_engine *e, uint32_t rule)
@@ -369,6 +378,10 @@ void sw_storm_release_case(struct sw_engine *e, uint32_t index, uint32_t number)
     }
     if (is_unknown)
         end_case(e, index, false);
+    /* The cadre may have changed while the case was held. The new one has no notice yet. */
+    if (sw_case_at(e, index)->acting != sw_case_at(e, index)->notified &&
+        sw_is_backlog(e, sw_storm_get(e, number)))
+        sw_handover_at(e, e->now);
 }
 
 /* Checks whether discarding the storm `number` must leave this case held: it is above the lowest
@@ -394,9 +407,11 @@ static void note_decision(struct sw_engine *e, uint32_t index, uint32_t number, 
                           const char *decision)
 {
     const struct sw_storm *s = &e->notify->storms.at[number];
+    const char *name =
+        sw_is_backlog(e, s) ? "存量预警" : sw_arena_printf(&e->arena, "预警激增%u", number + 1).p;
 
     sw_step_by(e, index, step, sw_registry_text(&e->registry, s->by),
-               sw_arena_printf(&e->arena, "预警激增%u%s：%.*s", number + 1, decision,
+               sw_arena_printf(&e->arena, "%s%s：%.*s", name, decision,
                                SW_STR_ARG(sw_registry_text(&e->registry, s->reason))));
 }
 
@@ -479,7 +494,7 @@ void sw_storms_loaded(struct sw_engine *e)
     sw_tasks_loaded(e);
 }
 
-static void end_storm(struct sw_engine *e, uint32_t number, bool release)
+void sw_storm_end(struct sw_engine *e, uint32_t number, bool release)
 {
     struct sw_storm *s = &e->notify->storms.at[number];
     uint32_t rule = sw_rule_by_text(e, s->rule);
@@ -580,6 +595,9 @@ enum sw_verdict sw_storm_apply(struct sw_engine *e, const struct sw_envelope *en
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     s = &e->notify->storms.at[number];
+    if (sw_is_backlog(e, s))
+        return sw_refuse(e, SW_REFUSED_UNKNOWN_SUBJECT, _("there is no %.*s"),
+                         SW_STR_ARG(env->subject));
     if (undo && s->discarded == 0)
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("storm %u has no discarded cases to bring back"),
                          number + 1);
@@ -591,6 +609,6 @@ enum sw_verdict sw_storm_apply(struct sw_engine *e, const struct sw_envelope *en
     if (undo)
         undo_discard(e, number);
     else
-        end_storm(e, number, sw_str_is(env->type, SW_STORM_RELEASE));
+        sw_storm_end(e, number, sw_str_is(env->type, SW_STORM_RELEASE));
     return SW_VERDICT_ACCEPTED;
 }

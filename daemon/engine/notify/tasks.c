@@ -127,8 +127,9 @@ void sw_tasks_guard(struct sw_engine *e)
         if (n[r] == 0)
             continue;
         sw_alerts_edit(e, OF_TASKS + r)->n += n[r];
-        to[r] = e->rules->rule[r].storm && sw_storm_is_too_much(e, OF_TASKS + r) ? TASK_HELD
-                                                                                 : TASK_OPEN;
+        to[r] = e->rules->rule[r].storm && !e->ctx.setup && sw_storm_is_too_much(e, OF_TASKS + r)
+                    ? TASK_HELD
+                    : TASK_OPEN;
         if (to[r] == TASK_HELD)
             hold(e, r, n[r]);
         else

@@ -5,8 +5,9 @@
  * budget per township and day or week. */
 #include "engine/notify/notify_internal.h"
 
-/* Returns the subject's township. Subjects outside any township share the county's budget. */
-static uint32_t township_of(const struct sw_engine *e, uint32_t subject)
+enum { WORKDAYS = 5 };
+
+uint32_t sw_township_of(const struct sw_engine *e, uint32_t subject)
 {
     const struct sw_area *area = e->registry.area;
     uint32_t a = sw_place_of(e, subject);
@@ -18,11 +19,27 @@ static uint32_t township_of(const struct sw_engine *e, uint32_t subject)
     return a;
 }
 
-/* Returns the first day of the budget period that contains `day`. Weeks begin on Monday. */
+sw_day sw_monday(sw_day day)
+{
+    return day - (sw_weekday(day) + 6) % 7;
+}
+
+/* Returns the first day of the budget period that contains `day`. */
 static sw_day period_of(const struct sw_engine *e, sw_day day)
 {
-    return e->rules->sending.visit_period == VISITS_PER_WEEK ? day - (sw_weekday(day) + 6) % 7
-                                                             : day;
+    return e->rules->sending.visit_period == VISITS_PER_WEEK ? sw_monday(day) : day;
+}
+
+/* Returns how many visits of the current period may have been used by today. Cases that are not red
+ * get a week's budget a fifth at a time, so that some is left for a red case later in the week. */
+static uint32_t allowed(const struct sw_engine *e, bool is_red)
+{
+    int64_t budget = e->rules->sending.visits_per_township;
+    int32_t days = e->today - sw_monday(e->today) + 1;
+
+    if (is_red || e->rules->sending.visit_period != VISITS_PER_WEEK || days >= WORKDAYS)
+        return (uint32_t)budget;
+    return (uint32_t)((budget * days + WORKDAYS - 1) / WORKDAYS);
 }
 
 static struct sw_visit_count *count_of(struct sw_engine *e, uint32_t township)
@@ -34,9 +51,9 @@ static struct sw_visit_count *count_of(struct sw_engine *e, uint32_t township)
     return &m->visits.at[township];
 }
 
-bool sw_visit_budget_take(struct sw_engine *e, uint32_t subject)
+bool sw_visit_budget_take(struct sw_engine *e, uint32_t subject, bool is_red)
 {
-    uint32_t township = township_of(e, subject);
+    uint32_t township = sw_township_of(e, subject);
     struct sw_visit_count *count;
     uint32_t used;
 
@@ -44,7 +61,7 @@ bool sw_visit_budget_take(struct sw_engine *e, uint32_t subject)
         return true;
     count = count_of(e, township);
     used = count->day >= period_of(e, e->today) ? count->n : 0;
-    if (used >= (uint32_t)e->rules->sending.visits_per_township)
+    if (used >= allowed(e, is_red))
         return false;
     *count = (struct sw_visit_count){.day = e->today, .n = used + 1};
     sw_mark_dirty(e, TABLE_VISITS, township);

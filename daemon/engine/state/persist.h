@@ -173,7 +173,8 @@ struct sw_case_lookup {
 struct sw_county_row {
     char program[SW_PROGRAM_MAX];
     char shadow_digest[65];
-    bool backfill, outage, spread_is_statement;
+    uint8_t backfill; /* 1 during a backfill, 2 during a guided go-live, and otherwise 0 */
+    bool outage, spread_is_statement;
     sw_day today, upgrade_day, rules_since, shadow_since, spread;
     uint32_t next_case;
     struct sw_restored restored;

@@ -111,7 +111,7 @@ CREATE TABLE county (
     rules_before        TEXT,    -- digest of the previous (shadow) ruleset
     replaced            INTEGER, -- day on which that ruleset was replaced
     next_case           INTEGER, -- lower bound of the next case number
-    history             INTEGER, -- flag: backfill is in progress
+    history             INTEGER, -- 1 during a backfill, 2 during a guided go-live
     outage              INTEGER, -- flag: an outage is in progress, so no notifications are sent
     restored            INTEGER, -- time of the latest restore
     restored_from       INTEGER, -- inputs after this time were lost by the restore

@@ -54,6 +54,11 @@ struct sw_api {
     const char *(*issue_login_code)(struct sw_pages *pages, struct sw_str phone, sw_time now);
     /* Invalidates a phone's login code, if it has one. */
     void (*revoke_login_code)(struct sw_pages *pages, struct sw_str phone);
+    /* Tests whether login codes reach a phone. If `typed` is empty, sends a code that opens no
+     * session, and returns false if that is impossible now. Otherwise returns whether `typed` is
+     * that code. */
+    bool (*test_login_code)(struct sw_pages *pages, struct sw_str phone, struct sw_str typed,
+                            sw_time now);
 };
 
 #endif

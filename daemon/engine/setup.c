@@ -1,0 +1,71 @@
+/* setup.c - begins and finishes the guided go-live.
+ *
+ * To the engine's modules, go-live is a backfill: cases open, but no message is sent, no informant
+ * is asked and no deadline runs. Unlike a backfill it happens at the present time, so the service
+ * takes logins, audit records and changes of rules as usual. */
+#include "engine/pipeline.h"
+#include <shouwang/base/i18n.h>
+#include <shouwang/engine/setup.h>
+
+bool sw_engine_in_setup(const struct sw_engine *e)
+{
+    return e->ctx.setup;
+}
+
+bool sw_engine_may_set_up(const struct sw_engine *e)
+{
+    const struct sw_registry *r = &e->registry;
+
+    return e->ctx.setup || (!e->ctx.backfill && r->area_code.count == 0 &&
+                            r->household_id.count == 0 && r->cadre_id.count == 0);
+}
+
+bool sw_is_first_administrator(const struct sw_engine *e, struct sw_str account)
+{
+    return e->ctx.setup && sw_str_is(account, SW_FIRST_ADMINISTRATOR);
+}
+
+void sw_backfill_set(struct sw_engine *e, bool begins)
+{
+    e->ctx.backfill = begins;
+    if (!begins) {
+        sw_clocks_end_backfill(e);
+        if (e->ctx.setup)
+            sw_backlog_begin(e);
+        e->ctx.setup = false;
+    }
+    sw_feeds_pass_day(e);
+    sw_feeds_notify(e);
+}
+
+/* Checks a command that is not being replayed. Returns SW_VERDICT_ACCEPTED if it may be applied. */
+static enum sw_verdict check(struct sw_engine *e, const struct sw_envelope *env, bool begins)
+{
+    struct sw_str ids[SW_SUPERVISORS_MAX];
+    struct sw_str by;
+    struct sw_str reason;
+
+    e->ctx.why = sw_command_read_author(env, &by, &reason, e->ctx.err);
+    if (e->ctx.why != SW_ACCEPTED)
+        return SW_VERDICT_REJECTED;
+    if (begins && e->ctx.setup)
+        return SW_VERDICT_DUPLICATE;
+    if (begins ? !sw_engine_may_set_up(e) : !e->ctx.setup)
+        return sw_refuse(e, SW_REFUSED_CONFLICT, _("this county is not being set up"));
+    if (!begins && sw_setup_supervisors(e, ids) == 0)
+        return sw_refuse(e, SW_REFUSED_CONFLICT,
+                         _("no county supervisor is registered, so nobody could log in"));
+    return SW_VERDICT_ACCEPTED;
+}
+
+enum sw_verdict sw_setup_apply(struct sw_engine *e, const struct sw_envelope *env)
+{
+    bool begins = sw_str_is(env->type, SW_SETUP_BEGIN);
+    enum sw_verdict verdict = e->ctx.replaying ? SW_VERDICT_ACCEPTED : check(e, env, begins);
+
+    if (verdict == SW_VERDICT_ACCEPTED) {
+        e->ctx.setup = true;
+        sw_backfill_set(e, begins);
+    }
+    return verdict;
+}

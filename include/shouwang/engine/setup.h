@@ -1,0 +1,50 @@
+/* setup.h - the guided go-live of a new county, and the backlog that it leaves. Layer: engine.
+ *
+ * Go-live lasts from the event "setup.begin" to "setup.finish". Meanwhile the county runs on the
+ * real clock and opens cases, but sends no message and counts no deadline. The unanswered cases at
+ * its end, or at the end of a backfill, form the backlog. Functions that take a JSON writer add
+ * members to the object that is open. */
+#ifndef SHOUWANG_ENGINE_SETUP_H
+#define SHOUWANG_ENGINE_SETUP_H
+
+#include <shouwang/engine/viewer.h>
+
+/* The event types of the commands. All need the fields "by" and "reason". */
+#define SW_SETUP_BEGIN     "setup.begin"
+#define SW_SETUP_FINISH    "setup.finish"
+#define SW_BACKLOG_RELEASE "backlog.release"
+
+/* The account and viewer id of the person who has opened the installer's link. */
+#define SW_FIRST_ADMINISTRATOR "setup"
+
+/* Checks whether go-live has begun and is not finished. */
+bool sw_engine_in_setup(const struct sw_engine *e);
+/* Checks whether go-live may begin or continue. It may begin only while no backfill runs and no
+ * area, household or cadre has ever been registered. */
+bool sw_engine_may_set_up(const struct sw_engine *e);
+/* Checks whether `account` is the first administrator and go-live is unfinished. That person needs
+ * no second person for any change. */
+bool sw_is_first_administrator(const struct sw_engine *e, struct sw_str account);
+/* Makes the viewer of the first administrator, who has no phone and may do everything except export
+ * lists and read audit records. Returns false unless go-live is unfinished. */
+bool sw_viewer_first_administrator(const struct sw_engine *e, sw_time now, struct sw_viewer *out);
+
+enum { SW_SUPERVISORS_MAX = 20 };
+/* Stores in `ids` the borrowed cadre ids of the people who can log in today and decide for the
+ * whole county, one for each phone. Returns their number. */
+size_t sw_setup_supervisors(const struct sw_engine *e, struct sw_str ids[SW_SUPERVISORS_MAX]);
+/* Writes what has been loaded ("county", "households", "cadres", "townships", "villages"), the
+ * "signature" and whether it "names_county", the "provisional_year" of the calendar, and the areas
+ * "without_officer" and "without_informant", each as {"count", "first": [{"code", "name"}]}. */
+void sw_setup_put(const struct sw_engine *e, struct sw_jw *w);
+
+/* Returns the number of cases that the backlog still holds. */
+uint32_t sw_backlog_size(const struct sw_engine *e);
+/* Writes the backlog or, during go-live, the cases that would form it now: "held" of "total",
+ * "levels" as [{"label", "held"}], "townships" as [{"name", "held", "red"}] with the fullest first,
+ * the rate ("per_township", "period"), and the time of the next release ("next_us"). Takes O(open
+ * cases).
+ */
+void sw_backlog_put(const struct sw_engine *e, struct sw_jw *w);
+
+#endif
