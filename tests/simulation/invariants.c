@@ -42,11 +42,14 @@ static bool starts(const char *text, const char *prefix)
     return sw_str_starts(sw_str(text), sw_str(prefix));
 }
 
+/* Returns the digits of a cadre's phone, as a gateway gets them, or an empty string. */
 static struct sw_str phone_of(const struct sw_engine *e, uint32_t cadre)
 {
     uint32_t phone = e->registry.cadre[cadre].phone;
 
-    return phone == SW_NONE ? SW_STR("") : sw_registry_text(&e->registry, phone);
+    return phone == SW_NONE
+               ? SW_STR("")
+               : sw_directory_value(e->directory, sw_registry_text(&e->registry, phone));
 }
 
 /* Returns true if the text holds the case number, alone or within a range such as "142-155".
