@@ -23,6 +23,7 @@
     NOUN(N_("Data"), register)                                                                     \
     NOUN(N_("Rules"), rules)                                                                       \
     NOUN(N_("Rules"), tuning)                                                                      \
+    NOUN(N_("Rules"), wording)                                                                     \
     NOUN(N_("Workbench"), workbench)                                                               \
     NOUN(N_("Workbench"), screen)                                                                  \
     NOUN(N_("Workbench"), audit)                                                                   \
@@ -31,6 +32,7 @@
     NOUN(N_("Service"), key)                                                                       \
     NOUN(N_("Service"), kit)                                                                       \
     NOUN(N_("Service"), clock)                                                                     \
+    NOUN(N_("Service"), holiday)                                                                   \
     NOUN(N_("Service"), token)                                                                     \
     NOUN(N_("Service"), totp)                                                                      \
     NOUN(N_("Service"), schema)

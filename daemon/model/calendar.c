@@ -189,7 +189,12 @@ static void report_overlaps(const struct reading *r)
         const struct span *s = &r->c->span[i];
         char text[SW_DATE_SIZE];
 
-        if (s->from <= longest->to)
+        /* A year from a form in the workbench has no lines to refer to. */
+        if (s->from <= longest->to && (s->at.file.n == 0 || longest->at.file.n == 0))
+            sw_diag_add(r->diag, SW_ERROR, s->at,
+                        _("%s is entered twice, as a holiday or as a working day"),
+                        sw_date_format(s->from, text));
+        else if (s->from <= longest->to)
             sw_diag_add(r->diag, SW_ERROR, s->at,
                         _("%s is said to be off or worked in line %u too"),
                         sw_date_format(s->from, text), longest->at.line);

@@ -4,6 +4,7 @@
  * categories, levels and lists of all rule files, then all macros, and then the rules, so a rule
  * can use declarations from any file. Finally the rules are sorted and indexed
  * (ruleset_order.c). */
+#include "settings.h"
 #include "tests.h"
 #include "workflow.h"
 #include <math.h>
@@ -359,6 +360,7 @@ static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
     if (!load_schema(rs, diag))
         return;
     parse_files(rs, diag);
+    sw_settings_apply(rs, diag);
     areas = tree_of(rs, "areas.yaml");
     if (load_params(rs, diag) && areas != NULL)
         sw_load_areas(rs, areas, diag);
@@ -376,8 +378,8 @@ static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
     if (rs->n_levels == 0 && diag->errors == 0)
         sw_diag_add(diag, SW_ERROR, (struct sw_place){0}, _("no rule file has levels:"));
     sw_check_decisions(rs, diag);
-    sw_load_wording(rs, tree_of(rs, "messages.yaml"), diag);
-    sw_load_calendar(rs, tree_of(rs, "calendar.yaml"), diag);
+    sw_load_wording(rs, sw_settings_of(rs, SW_MESSAGES_FILE), diag);
+    sw_load_calendar(rs, sw_settings_of(rs, SW_CALENDAR_FILE), diag);
     sw_load_workflow(rs, tree_of(rs, "cases.yaml"), diag);
     declare_rules(rs, diag);
     if (diag->errors > 0)
@@ -397,7 +399,7 @@ static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
         return;
     sw_index_rules(rs);
     sw_check_unused(rs, diag);
-    sw_check_texts(rs, tree_of(rs, "messages.yaml"), diag);
+    sw_check_texts(rs, sw_settings_of(rs, SW_MESSAGES_FILE), diag);
     sw_lang_seal(rs->lang);
     sw_lang_seal(rs->area_lang);
 }

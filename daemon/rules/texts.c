@@ -1,5 +1,6 @@
 /* texts.c - fills in message templates. Also renders every template with long sample values, so
  * that authors can check its length. */
+#include "settings.h"
 #include "workflow.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
@@ -78,11 +79,15 @@ static const struct sw_workflow_state *longest_state(const struct sw_workflow *l
     return longest;
 }
 
+static bool is_of_area(enum sw_template text)
+{
+    return (text >= TEXT_AREA_ALERT && text <= TEXT_AREA_ASK) || text == TEXT_AREA_WHO ||
+           text == TEXT_AREA_QUESTION || text == TEXT_AREA_OVER;
+}
+
 static void find_longest(const struct sw_ruleset *rs, enum sw_template text, struct longest *l)
 {
     const struct sw_workflow *workflow = rs->workflow;
-    bool of_area = (text >= TEXT_AREA_ALERT && text <= TEXT_AREA_ASK) || text == TEXT_AREA_WHO ||
-                   text == TEXT_AREA_QUESTION || text == TEXT_AREA_OVER;
 
     l->state = longest_state(workflow, text == TEXT_ASK || text == TEXT_AREA_ASK);
     for (size_t i = 1; i <= rs->n_levels; i++) {
@@ -101,7 +106,7 @@ static void find_longest(const struct sw_ruleset *rs, enum sw_template text, str
     for (size_t i = 0; i < rs->n_rules; i++) {
         keep_longer(&l->rule, rs->rule[i].label);
         keep_longer(&l->question, rs->rule[i].question);
-        if ((rs->rule[i].subject != OF_HOUSEHOLD) == of_area)
+        if ((rs->rule[i].subject != OF_HOUSEHOLD) == is_of_area(text))
             keep_longer(&l->cause, rs->rule[i].sms);
     }
 }
@@ -122,9 +127,40 @@ static struct sw_str some_cases(enum sw_template text)
     }
 }
 
-/* Appends a template filled in with long sample values. If the result exceeds one SMS, the
- * township's name is dropped, as it is in real messages. */
-static void put_sample(const struct sw_ruleset *rs, enum sw_template text, struct sw_buf *out)
+/* Replaces the long names in `out`, from byte `at` on, by ordinary ones. None of these is longer
+ * than the name that it replaces. */
+static void use_ordinary_names(struct sw_buf *out, size_t at)
+{
+    static const char *const names[][2] = {{TOWN, "大溪镇"},
+                                           {VILLAGE, "石桥村"},
+                                           {"十二组阿卜杜拉·买买提", "三组张大山"},
+                                           {"阿卜杜热合曼", "王建国"},
+                                           {"吐尔逊", "李秀英"},
+                                           {"买买提", "赵明远"},
+                                           {"艾力", "刘芳"}};
+    size_t n = at;
+
+    while (at < out->n) {
+        struct sw_str rest = sw_str_sub(sw_buf_view(out), at, out->n);
+        size_t i = 0;
+
+        while (i < SW_COUNTOF(names) && !sw_str_starts(rest, sw_str(names[i][0])))
+            i++;
+        if (i == SW_COUNTOF(names)) {
+            out->p[n++] = out->p[at++];
+            continue;
+        }
+        memcpy(out->p + n, names[i][1], strlen(names[i][1]));
+        n += strlen(names[i][1]);
+        at += strlen(names[i][0]);
+    }
+    out->n = n;
+}
+
+/* Appends a template filled in with sample values. If the result exceeds one SMS, the township's
+ * name is dropped, as it is in real messages. */
+void sw_text_sample_put(const struct sw_ruleset *rs, enum sw_template text, bool is_longest,
+                        struct sw_buf *out)
 {
     static const char *const place[] = {TOWN VILLAGE, VILLAGE};
     struct longest l = {.level = SW_STR("")};
@@ -135,6 +171,8 @@ static void put_sample(const struct sw_ruleset *rs, enum sw_template text, struc
     bool fits = false;
 
     find_longest(rs, text, &l);
+    if (!is_longest && !is_of_area(text))
+        l.cause = SW_STR("因灾");
     sw_workflow_reasons_put(rs->workflow, sw_workflow_digit(rs->workflow, ON_NOT_TRUE), &reasons);
     for (size_t i = 0; i < SW_COUNTOF(place) && !fits; i++) {
         const struct sw_pair pairs[] = {
@@ -175,6 +213,8 @@ static void put_sample(const struct sw_ruleset *rs, enum sw_template text, struc
 
         out->n = before;
         sw_wording_put(&rs->wording, rs->wording.text[text], pairs, SW_COUNTOF(pairs), out);
+        if (!is_longest)
+            use_ordinary_names(out, before);
         fits = sw_utf8_length(sw_str_sub(sw_buf_view(out), before, out->n)) <= SMS_CHARACTERS;
     }
     sw_buf_free(&reasons);
@@ -185,7 +225,7 @@ static size_t characters(const struct sw_ruleset *rs, enum sw_template text)
     struct sw_buf out = {0};
     size_t n;
 
-    put_sample(rs, text, &out);
+    sw_text_sample_put(rs, text, true, &out);
     n = sw_utf8_length(sw_buf_view(&out));
     sw_buf_free(&out);
     return n;
@@ -201,7 +241,7 @@ void sw_ruleset_texts_put(const struct sw_ruleset *rs, struct sw_buf *out)
 
         sw_buf_printf(out, "%s  %s（%zu字%s）\n    ", key->name, _(key->help), n,
                       n > SMS_CHARACTERS ? "，分两条" : "");
-        put_sample(rs, text, out);
+        sw_text_sample_put(rs, text, true, out);
         sw_buf_char(out, '\n');
     }
 }

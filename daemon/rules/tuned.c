@@ -1,7 +1,7 @@
 /* tuned.c - applies the changes made in the workbench (tuned.json) on top of the rule folder, and
  * writes that file. */
-#include "rules.h"
 #include "rules/describe_internal.h"
+#include "settings.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/number.h>
@@ -217,6 +217,7 @@ void sw_tuned_put(const struct sw_ruleset *rs, const struct sw_json *changes, sw
         any |= is_off;
     }
     sw_jw_end(&w);
+    any |= sw_settings_write(rs, NULL, 0, &w);
     sw_jw_end(&w);
     /* If nothing was changed in the workbench, discard the output. Without a tuned.json, the
      * ruleset has the same digest as the rule folder. */

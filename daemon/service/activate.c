@@ -572,12 +572,14 @@ static void apply_tuned(struct sw_activator *a)
         a->rs =
             sw_ruleset_tune(sw_ruleset_bundle(active_rules(a)), a->tuned, a->conf.folder, &diag);
     sw_diag_free(&diag);
-    if (a->rs != NULL) {
+    if (a->rs == NULL) {
+        sw_buf_cstr(&a->text, _("other rules have become active meanwhile\n"));
+        end(a, false);
+    } else if (sw_str_is(a->why.origin, SW_ORIGIN_SETTINGS)) {
+        activate(a, true);
+    } else {
         try_rules(a);
-        return;
     }
-    sw_buf_cstr(&a->text, _("other rules have become active meanwhile\n"));
-    end(a, false);
 }
 
 /* ---- the queue of requests ---------------------------------------------------------------- */

@@ -9,6 +9,10 @@
 #include <shouwang/base/json.h>
 #include <shouwang/service/service.h>
 
+/* The origin of a change of texts, holidays or other settings (rules/settings.h). It is not
+ * previewed, because no rule reads a setting. */
+#define SW_ORIGIN_SETTINGS "settings"
+
 struct sw_activator;
 
 enum sw_activation_result {
@@ -25,8 +29,8 @@ enum sw_activation_result {
 /* A request to make a new version of the rules active: the files in the rule folder, or changed
  * parameter values. */
 struct sw_activation_request {
-    /* what caused this request to change the rules: "start", "reload", "rollback" or "pages" (the
-     * workbench) */
+    /* what caused this request to change the rules: "start", "reload", "rollback", "pages"
+     * (parameters in the workbench) or SW_ORIGIN_SETTINGS */
     struct sw_str origin;
     /* the person responsible and the reason, stored with the activation; may be empty */
     struct sw_str by, reason;

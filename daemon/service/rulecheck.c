@@ -3,6 +3,7 @@
 #include <glob.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
+#include <shouwang/rules/settings.h>
 #include <shouwang/rules/tuned.h>
 
 static void complain(struct sw_diag *diag, const char *path, const char *text)
@@ -48,6 +49,7 @@ static void warn_unread(const char *dir, const char *within, struct sw_diag *dia
 
 struct sw_ruleset *sw_rules_tuned(const char *dir, struct sw_str tuned, struct sw_diag *diag)
 {
+    const size_t errors = diag->errors;
     struct sw_ruleset *rs;
     struct sw_err err;
     struct sw_bundle *bundle = sw_bundle_load(dir, &err);
@@ -60,7 +62,12 @@ struct sw_ruleset *sw_rules_tuned(const char *dir, struct sw_str tuned, struct s
     }
     rs = sw_ruleset_tune(bundle, tuned, dir, diag);
     sw_bundle_free(bundle);
-    return rs;
+    if (rs != NULL)
+        sw_message_texts_check(rs, diag);
+    if (diag->errors == errors)
+        return rs;
+    sw_ruleset_free(rs);
+    return NULL;
 }
 
 struct sw_ruleset *sw_rules_compile(const char *dir, struct sw_diag *diag)

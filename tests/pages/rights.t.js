@@ -39,7 +39,7 @@ const table = [
     [STEER]: [`report/stats?group_by=rule&from=2026-01&area=${TOWN}`, `silence/preview?area=${VILLAGE}&until=2026-11-20`],
     'town stranger county': ['screen/list'],
     county: ['storm/list', 'event/imported', 'match/list', 'event/pending', 'feed/list', 'warning/list', 'reply/list', 'message/dead',
-      'opinion/list', 'tuning/show', 'tuning/preview', 'workbench/export', 'event/rejected', 'report/month?month=2026-11', 'report/stats?from=2026-01&area=6109'],
+      'wording/list', 'wording/show?name=alert', 'holiday/show', 'opinion/list', 'tuning/show', 'tuning/preview', 'workbench/export', 'event/rejected', 'report/month?month=2026-11', 'report/stats?from=2026-01&area=6109'],
     '': ['why?id=H1000', 'case/show?case=100', 'household/list', 'nothing', 'workbench/timeline?case=99999'],
   }).flatMap(([who, paths]) => paths.map(path => [who, api(path)])),
   command(HERE, 'case/act', { case: N, act: 'acknowledged' }),
@@ -50,6 +50,7 @@ const table = [
   command(STEER, 'silence/expire', { silence: 1, reason: '试' }),
   command('', 'household/erase', { household: 'H1000', reason: '试' }),
   command(STEER, 'screen/add', { area: VILLAGE }), command('county', 'screen/add', { area: COUNTY }),
+  command('county', 'wording/set', { name: 'alert' }), command('county', 'holiday/set', { year: 2027 }),
   ...['propose', 'decline', 'approve', 'revert'].map(verb => command('county', `tuning/${verb}`, {})),
   ['', '/metrics'], ['', '/-/login?cadre=county', {}], ['', '/-/reload', {}], ['', '/desk/%2e%2e/phone/case.html'],
 ];

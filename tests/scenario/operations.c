@@ -2,6 +2,8 @@
  * restore, upgrades, rollbacks and disk faults. */
 #include "../crash/fault_vfs.h"
 #include "play.h"
+#include <shouwang/rules/settings.h>
+#include <shouwang/rules/tuned.h>
 #include <shouwang/store/backup.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -134,6 +136,32 @@ void do_rollback(struct play *p, struct sw_str *word, size_t n)
         bail(p, "the rules have not been changed yet");
     sw_ruleset_free(p->ruleset);
     p->ruleset = sw_ruleset_ref(p->previous);
+    p->zone = sw_ruleset_schema(p->ruleset)->zone;
+    activate(p);
+}
+
+void do_set(struct play *p, struct sw_str *word, size_t n)
+{
+    char *file = sw_str_dup(word[1]);
+    const struct sw_setting change = {file, word[2], .value = n > 3 ? word[3] : SW_STR("")};
+    const struct sw_bundle *active = sw_ruleset_bundle(p->ruleset);
+    struct sw_ruleset *changed = NULL;
+    struct sw_diag diag = {0};
+    struct sw_buf tuned = {0};
+
+    sw_setting_check(p->ruleset, &change, &diag);
+    if (diag.errors == 0) {
+        sw_settings_put(p->ruleset, sw_bundle_tuned(active), &change, 1, &tuned);
+        changed = sw_ruleset_tune(active, sw_buf_view(&tuned), "", &diag);
+    }
+    sw_diag_print(&diag, stdout);
+    if (changed == NULL)
+        bail(p, "the setting is refused");
+    sw_diag_free(&diag);
+    sw_buf_free(&tuned);
+    free(file);
+    sw_ruleset_free(p->ruleset);
+    p->ruleset = changed;
     p->zone = sw_ruleset_schema(p->ruleset)->zone;
     activate(p);
 }

@@ -1718,6 +1718,7 @@ static const struct {
     {"release", 1, do_release},
     {"upgrade", 1, do_upgrade},
     {"rollback", 1, do_rollback},
+    {"set", 3, do_set},
     {"rotate", 1, do_rotate},
     {"fault", 4, do_fault},
     {"table", 3, do_table},

@@ -97,6 +97,7 @@ void do_restore(struct play *p, struct sw_str *word, size_t n);
 void do_release(struct play *p, struct sw_str *word, size_t n);
 void do_upgrade(struct play *p, struct sw_str *word, size_t n);
 void do_rollback(struct play *p, struct sw_str *word, size_t n);
+void do_set(struct play *p, struct sw_str *word, size_t n);
 void do_fault(struct play *p, struct sw_str *word, size_t n);
 /* Lets the fake gateway report the delivery status of all new messages. */
 void report_deliveries(struct play *p);

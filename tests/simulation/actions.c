@@ -647,6 +647,37 @@ static void switch_rule_off(struct generator *g)
              rule[1]);
 }
 
+static void change_wording(struct generator *g)
+{
+    static const char *const changes[] = {
+        "signature 清岭县防返贫", "signature", "ended",
+        "ended \"'以下{{count}}件已了结,不用再去,谢谢您:{{cases}}。有异议请找乡镇。'\"",
+        "questions \"'{{place}}哪户扛不住?{{cases}}。请回编号'\""};
+
+    emit(g, "set messages.yaml %s\n", PICK(g, changes));
+}
+
+/* Enters or resets this year's holidays. They begin within a week, so open deadlines move. */
+static void enter_holidays(struct generator *g)
+{
+    const sw_day first = sw_zone_day(g->play->zone, g->play->now) + (sw_day)below(g, 7);
+    const int year = sw_civil_of(first).year;
+    sw_day workday = first + 7;
+    char date[3][SW_DATE_SIZE];
+
+    while (!sw_is_weekend(workday))
+        workday++;
+    /* Leave out the end of December, which the next year's entry may cover. */
+    if (one_in(g, 4) || workday > sw_day_of(year, 12, 24))
+        emit(g, "set calendar.yaml %d\n", year);
+    else
+        emit(g,
+             "set calendar.yaml %d \"{holidays: [{name: 放假, from: %s, to: %s}], workdays: "
+             "[%s]}\"\n",
+             year, sw_date_format(first, date[0]), sw_date_format(first + 6, date[1]),
+             sw_date_format(workday, date[2]));
+}
+
 static void roll_back(struct generator *g)
 {
     emit(g, "rollback\n");
@@ -812,6 +843,8 @@ static const struct {
     {import_register, 5},
     {retract_list, 2},
     {end_or_restore, 2},
+    {change_wording, 1},
+    {enter_holidays, 1},
 };
 
 void generate_step(struct generator *g, unsigned steps_left)

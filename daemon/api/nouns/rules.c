@@ -261,7 +261,8 @@ static void format_origin(const struct sw_json *row, struct sw_buf *out)
     static const char *const words[][2] = {{"start", N_("at a start")},
                                            {"reload", N_("reload")},
                                            {"rollback", N_("rollback")},
-                                           {"pages", N_("workbench")}};
+                                           {"pages", N_("workbench")},
+                                           {SW_ORIGIN_SETTINGS, N_("workbench")}};
     struct sw_str origin = sw_json_text(row, "origin");
 
     for (size_t i = 0; i < SW_COUNTOF(words); i++)

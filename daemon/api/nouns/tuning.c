@@ -5,6 +5,7 @@
  *
  * A preview runs the rule tests and signs its result, and only a signed change can be proposed. A
  * proposal is an audit record about the current activation, so any other activation ends it.
+ * Changes of texts and holidays do not count as activations here.
  *
  * A change that closes orange or red cases takes effect only if each person involved has received
  * the list of these cases from their own preview, and the list is still the same. */
@@ -15,6 +16,7 @@
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/explain/preview.h>
+#include <shouwang/rules/settings.h>
 #include <shouwang/rules/tuned.h>
 #include <shouwang/store/query.h>
 
@@ -28,10 +30,33 @@ enum {
     REASON_CHARACTERS = 120
 };
 
+/* Steps the activation number at `ctx` back, if it is that of `a` and `a` changed only settings. */
+static void skip_settings(void *ctx, const struct sw_activation *a)
+{
+    int64_t *number = ctx;
+
+    *number -= a->number == *number && sw_str_is(a->origin, SW_ORIGIN_SETTINGS);
+}
+
+/* Returns the number of the newest activation that changed more than settings. It reads the
+ * database, so a child process cannot call it. */
+static int64_t current_number(struct sw_call *call)
+{
+    int64_t number = sw_ruleset_activation(sw_call_rules(call));
+    struct sw_query *q = sw_call_database(call);
+    struct sw_err err;
+
+    for (int64_t asked = 0; number != asked && !call->has_store_failed;) {
+        asked = number;
+        call->has_store_failed = q == NULL || sw_query_activations(q, asked + 1, 1, skip_settings,
+                                                                   &number, &err) != SW_OK;
+    }
+    return number;
+}
+
 static struct sw_str current_activation(struct sw_call *call)
 {
-    return sw_arena_printf(&call->arena, "activation/%lld",
-                           (long long)sw_ruleset_activation(sw_call_rules(call)));
+    return sw_arena_printf(&call->arena, "activation/%lld", (long long)current_number(call));
 }
 
 /* Returns, as the JSON that rules/tuned.h describes, all changes to parameters and rules that will
@@ -51,6 +76,7 @@ struct history {
     struct sw_call *call;
     /* if not NULL, each past ruleset activation is written to this JSON writer */
     struct sw_jw *w;
+    int64_t current;        /* see current_number() */
     bool can_revert;        /* the active rules were approved on the workbench within a week */
     struct sw_str previous; /* digest of the ruleset that was active before the current one */
 };
@@ -59,36 +85,37 @@ static void read_activation(void *ctx, const struct sw_activation *a)
 {
     struct history *h = ctx;
     struct sw_call *call = h->call;
-    int64_t ago = sw_ruleset_activation(sw_call_rules(call)) - a->number;
+    int64_t ago = h->current - a->number;
 
     h->can_revert |=
         ago == 0 && sw_str_is(a->origin, "pages") && a->at > sw_call_viewer(call)->now - WEEK;
     if (ago == 1)
         h->previous = sw_arena_str(&call->arena, a->digest);
-    if (h->w != NULL)
+    if (h->w != NULL && !sw_str_is(a->origin, SW_ORIGIN_SETTINGS))
         sw_jw_value(h->w, SW_OBJECT(call, {"at", sw_call_local_minute(call, a->at)},
                                     {"origin", a->origin}, {"by", a->by}, {"reason", a->reason}));
 }
 
 static struct history read_history(struct sw_call *call, struct sw_jw *w)
 {
-    struct history h = {.call = call, .w = w};
+    struct history h = {.call = call, .w = w, .current = current_number(call)};
     struct sw_query *q = sw_call_database(call);
     struct sw_err err;
 
-    call->has_store_failed |= q == NULL || sw_query_activations(q, 0, ACTIVATIONS_SHOWN,
+    call->has_store_failed |= q == NULL || sw_query_activations(q, h.current + 1, ACTIVATIONS_SHOWN,
                                                                 read_activation, &h, &err) != SW_OK;
     return h;
 }
 
 /* Sets *tuned to the parameter overrides that were in force before `activation`, so that it can be
  * reverted. Fails unless that is the newest activation and was made in the workbench within the
- * last week. */
+ * last week. The settings stay as they are now. */
 static enum sw_status find_previous_tuned(struct sw_call *call, struct sw_str activation,
                                           struct sw_str *tuned)
 {
     struct history h = read_history(call, NULL);
     struct sw_buf bundle = {0};
+    struct sw_buf text = {0};
     struct sw_err err;
     enum sw_code rc;
 
@@ -96,7 +123,10 @@ static enum sw_status find_previous_tuned(struct sw_call *call, struct sw_str ac
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("only the newest change can be reverted, and only within 7 days"));
     rc = sw_query_bundle(sw_call_database(call), h.previous, &bundle, &err);
-    *tuned = sw_json_text(sw_call_parse(call, sw_buf_move(&bundle, &call->arena)), SW_TUNED);
+    sw_settings_put(sw_call_rules(call),
+                    sw_json_text(sw_call_parse(call, sw_buf_move(&bundle, &call->arena)), SW_TUNED),
+                    NULL, 0, &text);
+    *tuned = sw_buf_move(&text, &call->arena);
     return rc == SW_OK ? SW_STATUS_OK : sw_call_error(call, &err);
 }
 
@@ -107,9 +137,9 @@ static enum sw_status find_previous_tuned(struct sw_call *call, struct sw_str ac
  * has the confirmation code `ending`. */
 static struct sw_str preview_seal(struct sw_call *call, int64_t concerned, struct sw_str ending)
 {
-    return sw_call_sign(call, "preview %s %lld %.*s/%.*s", current_activation(call).p,
-                        (long long)concerned, SW_STR_ARG(ending),
-                        SW_STR_ARG(sw_arg(call, "changes")));
+    return sw_call_sign(call, "preview %lld %lld %.*s/%.*s",
+                        (long long)sw_ruleset_activation(sw_call_rules(call)), (long long)concerned,
+                        SW_STR_ARG(ending), SW_STR_ARG(sw_arg(call, "changes")));
 }
 
 /* Returns a signature that proves that this caller was shown the orange and red cases that a change
@@ -117,7 +147,8 @@ static struct sw_str preview_seal(struct sw_call *call, int64_t concerned, struc
  * cases. */
 static struct sw_str seen_proof(struct sw_call *call, struct sw_str ending)
 {
-    return sw_call_sign(call, "ending %s %.*s %.*s", current_activation(call).p, SW_STR_ARG(ending),
+    return sw_call_sign(call, "ending %lld %.*s %.*s",
+                        (long long)sw_ruleset_activation(sw_call_rules(call)), SW_STR_ARG(ending),
                         SW_STR_ARG(sw_call_viewer(call)->id));
 }
 

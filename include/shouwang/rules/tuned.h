@@ -9,7 +9,7 @@
  *     {"params": {"ask_line": [{"value": "15", "was": "12", "from": ""}]}, "off": ["water"]}
  *
  * Each tuned value records in `was` the value from the folder that it replaces. If the folder's
- * value changes later, the folder takes precedence. */
+ * value changes later, the folder takes precedence. settings.h describes two further members. */
 #ifndef SHOUWANG_RULES_TUNED_H
 #define SHOUWANG_RULES_TUNED_H
 

@@ -7,7 +7,7 @@ const kinds = {
   viewed: '查看、导出', command: '操作', refused: '被拒绝', login: '登录', login_failed: '登录失败', login_limit: '登录受限', device: '新设备',
   session_ended: '登录结束', code: '管理员代取验证码', logout: '挂失手机', totp: '绑定动态口令', totp_used: '输入动态口令', totp_failed: '动态口令不对',
   totp_reset: '解除动态口令', opinion: '意见', assigned: '转交', pass: '发大屏通行证', pass_ended: '收回通行证', proposed: '提议调数字',
-  declined: '不同意调数字', token: '发令牌', token_revoked: '收回令牌', token_command: '令牌操作',
+  declined: '不同意调数字', setting: '修改设置', token: '发令牌', token_revoked: '收回令牌', token_command: '令牌操作',
 };
 
 const lists = {
@@ -18,6 +18,7 @@ const lists = {
 
 function objectOf({ subject, data }) {
   const [kind, id] = subject.split('/');
+  if (kind === 'setting') return data.what;
   if (kind === 'case') return `个案 ${id}`;
   if (kind === 'export' || kind === 'list') return `${kind === 'export' ? '导出' : '名单'}：${lists[id] || id}`;
   return data.cadre || (kind === 'cadre' || kind === 'token' ? id : data.operation || '');

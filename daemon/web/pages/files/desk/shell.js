@@ -22,6 +22,8 @@ const pages = {
   passes: ['大屏', 'steer', 'passes.Passes', '统计分析'],
 
   tune: ['预警标准', 'tune', 'tune.Tune', '系统管理'],
+  wording: ['短信模板', 'tune', 'settings.Wording', '系统管理'],
+  holidays: ['节假日', 'tune', 'settings.Holidays', '系统管理'],
   opinions: ['意见建议', 'settle', 'audit.Opinions', '系统管理'],
   traces: ['审计记录', 'audit', 'audit.Audit', '系统管理'],
 };

@@ -1,0 +1,25 @@
+/* settings.h - the functions that apply, store and check the settings of
+ * include/shouwang/rules/settings.h. Private to rules/. */
+#ifndef RULES_SETTINGS_H
+#define RULES_SETTINGS_H
+
+#include "rules.h"
+#include <shouwang/rules/settings.h>
+
+/* Lays the settings of tuned.json over the parsed files of the bundle. Drops, with a warning, those
+ * whose key has since changed in the rule folder. */
+void sw_settings_apply(struct sw_ruleset *rs, struct sw_diag *diag);
+/* Writes the settings of `rs`, with `n` changes, as the members "settings" and "replaced" of the
+ * open JSON object. Returns false, and writes nothing, if there are none. */
+bool sw_settings_write(const struct sw_ruleset *rs, const struct sw_setting *changes, size_t n,
+                       struct sw_jw *w);
+/* Appends the template `text` of `rs` filled in with sample values: the longest that occur if
+ * `is_longest`, and otherwise ordinary ones. */
+void sw_text_sample_put(const struct sw_ruleset *rs, enum sw_template text, bool is_longest,
+                        struct sw_buf *out);
+/* Adds an error to `diag` for each reason not to replace the text `name` of `rs` by `draft` in the
+ * workbench. Does nothing if messages.yaml has no text of that name. */
+void sw_text_check_edit(const struct sw_ruleset *rs, struct sw_str name, struct sw_str draft,
+                        struct sw_diag *diag);
+
+#endif

@@ -1,0 +1,122 @@
+#!/bin/bash
+# Tests texts and holidays that are changed without editing the rule folder: what is refused, the
+# history, and how the changes live together with the folder and with tuning.
+. "$(dirname "$0")/lib.sh"
+. "$top/tests/e2e/pages.sh"
+. "$top/tests/e2e/two_townships.sh"
+. "$top/tests/e2e/login.sh"
+
+echo pw >"$work/secret" && chmod 600 "$work/secret"
+gateways='  sms:
+    profile: aliyun
+    params: {base: "http://127.0.0.1:1", access_key_id: id, sign_name: 平川县防返贫}
+    secrets: {access_key_secret_file: secret}
+    templates: [{id: SMS_1, text: "每月一次的通道测试,${what},不用回复。"}]'
+pages_config
+sed -i 's/ask: \[village, team, cadre\]/ask: []/' "$work/rules/people.yaml" # so that a bill gets a deadline
+clock_at "2026-12-29 10:00"
+start_daemon || exit 1
+like "$(shouwang wording set signature 清岭县防返贫 2>&1)" "still empty" "nothing is accepted that could not be stored"
+two_townships
+add_team_leader 7 冯专干 county
+
+get() { control -G "http://localhost/api/v1/$1" | jq -r "$2"; }            # get PATH FILTER
+post() { control -d "$2" "http://localhost/api/v1/$1" | jq -r '.detail // .outcome'; } # post PATH JSON
+wording() { get "wording/show?name=$1" "${2:-.wording}"; }
+word() { post wording/set "$(jq -n '{name: $ARGS.positional[0], text: $ARGS.positional[1], version: $ARGS.positional[2]}' --args "$@")"; }
+activations() { db "select count(*) from activation"; }
+
+# ---- texts ---------------------------------------------------------------------------------------
+
+alert=$(wording alert) question=$(wording question) before=$(activations)
+while IFS='|' read -r name text problem why; do
+    like "$(word "$name" "$text")" "$problem" "refused: $why"
+done <<END
+alert|$alert{{nmae}}|{{nmae}} cannot be used|a misspelt placeholder
+alert|$alert{{cases}}|{{cases}} cannot be used|a placeholder of another text
+alert|$alert{case}|two half-width braces|single braces
+alert|${alert/\{\{name\}\}/}|keep "{{name}}"|an alert that does not say which family is meant
+alert|$alert补助5000元|amount|an amount
+alert|${alert}11010519491231002X|identity number|an identity number
+alert|$alert$alert|shorten it|a text that would be cut off
+question|${question}是不是生病了|illness|illness in a question to an informant
+question|${question/1扛不住,3扛得住/3扛不住,1扛得住}|keep "1扛不住"|swapped reply digits
+over|$(wording over){{cause}}|{{cause}} cannot be used|the cause in another text that informants get
+reply|$(wording reply) 5残疾|illness|illness in the menu, which a question can include
+team|$(wording team){{name}}|{{name}} cannot be used|a name in a group message
+signature|{{name}}|no placeholders|a name in the signature
+signature|【清岭县】|black brackets|a signature with its brackets
+login|请登录|keep "{{code}}"|a login message without the code
+drill|这是测试|approve a template|a text that the provider has no template for
+link|https://example.com|there is no text|a key that is no text
+END
+is "$(activations)" "$before" "none of them has changed the rules"
+is "$(get wording/list '[.items[].title | select(length == 0)] | length')" 0 "every text has a title"
+is "$(control -H 'Accept-Language: zh-CN' http://localhost/api/v1/wording/list | jq -c '[.items[] | .title, .sample | select(test("[a-z{]"))]')" \
+    "[]" "no title or sample shows an identifier"
+
+version=$(wording signature .version)
+is "$(word signature 清岭县防返贫 "$version") $(word signature 清岭县防返贫 "$version")" "done done" "a repeated change succeeds"
+like "$(word signature 别的县 "$version")" "changed this meanwhile" "another change from the same version is refused"
+is "$(($(activations) - before)) $(wording signature '[.history[] | .who, .data.value] | join(" ")')" \
+    "1 unix/$(id -un) \"清岭县防返贫\"" "there is one activation and one audit record, with the real account"
+like "$(wording drill '.sample.text + .delivered')" "【清岭县防返贫】每月一次的通道测试,不是预警,不用回复。【平川县防返贫】" \
+    "the preview shows that the provider still signs with the old name"
+
+# ---- holidays ------------------------------------------------------------------------------------
+
+is "$(get holiday/show '[.missing, (.calendar.holidays[] | .name + .from[5:] + "/" + (.to // "")[5:])] | join(" ")')" \
+    "2027 元旦01-01/01-03 春节02-05/02-10 清明节04-03/04-05 劳动节05-01/05-04 端午节06-09/ 中秋节09-15/ 国庆节10-01/10-05" \
+    "next year is offered with its statutory holidays"
+while IFS='|' read -r args problem why; do
+    like "$(post holiday/set "{\"year\":2027,$args}")" "$problem" "refused: $why"
+done <<END
+"holiday":["春节,2027-02-12,2027-02-05"]|ends before it begins|dates in the wrong order
+"holiday":["春节,2027-02-05,2027-03-12"]|compare it with the notice|a wrong month
+"holiday":["春节,2028-02-05"]|no day of 2027|a wrong year
+"holiday":["春节,2月5日"]|expected a holiday's name|a malformed date
+"holiday":["春节,2027-02-05,2027-02-12"],"workday":["2027-02-06"]|entered twice|a working day within a holiday
+"holiday":[$(printf '"假,2027-0%d-01,2027-0%d-12",' 3 3 4 4 5 5 6 6)"假,2027-01-01"]|at most 45 days|too many days off
+END
+event bill medical.bill person/P2 '{"kind":"inpatient","self_paid":20000}' | shouwang publish - >/dev/null 2>&1
+due() { db "select date(due / 1000000 + 8 * 3600, 'unixepoch') from cases where household = 'H100422'"; }
+was=$(due)
+shouwang holiday set 2027 --holiday 元旦,2027-01-01,2027-01-05 --workday 2027-01-09 >/dev/null
+is "$(status_of .calendar.provisional) $(get holiday/show .missing)" "null 0" "the year is entered"
+[[ $(due) > $was ]]
+ok $? "and the deadline of an open case has moved from $was to $(due)"
+
+# ---- with tuning ---------------------------------------------------------------------------------
+
+sign_in first 4
+sign_in second 7
+changes='{"params":{"water_days":"9"}}'
+visit first /api/v1/tuning/preview -G --data-urlencode "changes=$changes" >/dev/null
+command_of first tuning/propose "$(jq -c --arg changes "$changes" '{$changes, seal, seen, reason: "试"}' "$work/body")" >/dev/null
+word alert "$alert,谢谢" >/dev/null
+is "$(command_of second tuning/approve "{\"proposal\":$(get tuning/show '.proposals[0].seq')}")" 200 "a proposal outlasts the change of a text"
+word question "请问,$question" >/dev/null
+water() { get tuning/show '.params[] | select(.name == "water_days") | .value'; }
+is "$(water) $(wording alert)" "9 $alert,谢谢" "parameters and texts keep each other"
+is "$(command_of first tuning/revert "{\"active\":\"$(get tuning/show .active)\",\"reason\":\"试\"}") $(wording question)" \
+    "200 请问,$question" "the tuning is reverted after a later change of a text, which stays"
+[ "$(water)" != 9 ]
+ok $? "and the parameter is back"
+
+# ---- with the rule folder ------------------------------------------------------------------------
+
+sed -i 's/^signature: .*/signature: 文件里的县/' "$work/rules/messages.yaml"
+like "$(shouwang reload 2>&1)" "signature was changed here" "a later edit of the folder is reported"
+is "$(wording signature) $(wording alert)" "文件里的县 $alert,谢谢" "it takes precedence, for that text only"
+shouwang wording set alert --reset >/dev/null
+is "$(wording alert) $(wording alert .is_edited)" "$alert null" "a text is reset"
+
+sed -i '/^alert:/s/{{name}}/{{nmae}}/; /^questions:/s/哪户/哪户有病人,哪户/; /^team:/s/{{place}}/{{tail}}/' "$work/rules/messages.yaml"
+output=$(shouwang check rules 2>&1)
+is "$? $(grep -c 'messages.yaml:[0-9:]* error' <<<"$output")" "1 3" "check rules finds the same faults in the folder"
+stop_daemon KILL
+start_daemon
+is "$(wording alert) $(wording question) $(get holiday/show .is_provisional)" "$alert 请问,$question false" \
+    "after a crash the daemon starts with the texts and holidays that were active"
+stop_daemon
+done_testing

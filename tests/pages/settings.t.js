@@ -1,0 +1,72 @@
+// Does the clerk's jobs "edit a text" and "add 2027's holidays" in a browser.
+import assert from 'node:assert/strict';
+import { browser, complaints, inspect, sees, tap, visit } from './browser.js';
+import { County, until } from './county.js';
+import { done, test } from './tap.js';
+
+const county = await new County().open({ households: 30 });
+const page = await visit(county, 'county', '/desk#wording', { width: 1440 });
+const deputy = await county.login('deputy');
+const WIDTHS = [360, 1440];
+
+await test('edit a text: the signature, then an alert with a preview, and the phone gets both', async () => {
+  const wording = page.getByLabel('写法');
+  await sees(page, '【平川县防返贫】');
+  await inspect(page, 'wording', WIDTHS);
+  await tap(page, '修改落款');
+  await wording.fill('清岭县防返贫');
+  await sees(page, /^【清岭县防返贫】.*石桥村/);
+  await page.getByRole('button', { name: '保存并启用' }).dblclick();
+  await sees(page, '已保存');
+
+  await tap(page, '← 全部短信');
+  await tap(page, '新预警');
+  await sees(page, '手机上的样子');
+  const before = await wording.inputValue();
+  await wording.fill(`${before}{{责任入}}`);
+  await sees(page, /不能保存.*责任入.*责任人/);
+  await wording.fill(`${before},有劳`);
+  await tap(page, '责任人');
+  await sees(page, /有劳王建国$/);
+  await sees(page, /\d+个字，按\d条短信收费/);
+  await tap(page, '保存并启用');
+  await sees(page, '修改记录');
+  await inspect(page, 'wording-edit', WIDTHS);
+  await county.collapse('H1000');
+  await until('the alert', () => county.texts.some(({ text }) => /^【清岭县防返贫】.*预警.*有劳王建国$/.test(text)));
+});
+
+await test('two clerks edit the same text: the second is stopped and keeps the draft; an earlier version comes back', async () => {
+  const wording = page.getByLabel('写法'), show = async () => (await county.ask(deputy, '/api/v1/wording/show?name=alert')).json;
+  const { filed } = await show(), draft = `${await wording.inputValue()}了`;
+  await wording.fill(draft);
+  await county.ask(deputy, '/api/v1/wording/set', { name: 'alert', text: `${filed},谢谢` });
+  await tap(page, '保存并启用');
+  await sees(page, /别人刚改成.*谢谢/);
+  assert.deepEqual([await wording.inputValue(), (await show()).wording], [draft, `${filed},谢谢`]);
+  await page.getByRole('row', { name: /最初/ }).getByRole('button').click();
+  await tap(page, '保存并启用');
+  await until('the first version', async () => (await show()).wording === filed);
+});
+
+await test("add 2027's holidays, starting from the provisional ones", async () => {
+  const spring = page.getByRole('group', { name: '春节' });
+  await page.goto('/desk#holidays');
+  await sees(page, '还没有录入');
+  assert.equal(await spring.getByLabel('第一天').inputValue(), '2027-02-05');
+  await page.getByLabel('通知文号').fill('国办发明电〔2026〕7号');
+  await spring.getByLabel('最后一天').fill('2027-02-12');
+  await tap(page, '添加上班日');
+  await page.getByLabel('上班日').fill('2027-02-15');
+  await tap(page, '保存并启用');
+  await sees(page, /2027-02-15 不是周六/);
+  await page.getByLabel('上班日').fill('2027-02-14');
+  await tap(page, '保存并启用');
+  await sees(page, /春节2月5日至2月12日.*2月14日上班/);
+  await inspect(page, 'holidays', WIDTHS);
+  assert.doesNotMatch(await county.tool('status'), /暂定/);
+  assert.deepEqual(complaints, []);
+});
+
+await browser.close();
+await done(county);
