@@ -9,6 +9,7 @@
 #include <shouwang/store/query.h>
 #include <stdlib.h>
 #include <time.h>
+#include <unistd.h>
 
 struct sw_call *sw_call_new(const struct sw_operation *op, struct sw_api *api,
                             const char *config_path)
@@ -279,7 +280,7 @@ static void put_result(struct sw_call *call)
 {
     if (call->op->kind == SW_OP_COMMAND)
         sw_jw_member(&call->w, "outcome", sw_str(call->is_unfinished ? "running" : "done"));
-    if (call->api != NULL && call->exit_code != 0)
+    if ((call->api != NULL || call->is_in_child) && call->exit_code != 0)
         sw_jw_member_int(&call->w, "exit_code", call->exit_code);
     if (call->captured_size > 0)
         sw_jw_member(&call->w, "text", (struct sw_str){call->captured, call->captured_size});
@@ -495,6 +496,20 @@ static enum sw_status handle_in_cli(struct sw_call *call)
     return sw_call_handle(call);
 }
 
+/* Checks whether this account cannot read the key, but can ask the running daemon to read the
+ * database for it. That is so for the members of the service's group. */
+static bool needs_daemon_for_key(struct sw_call *call)
+{
+    struct sw_diag diag = {0};
+
+    /* Load the configuration without reporting errors, because some queries need none. */
+    if (call->config == NULL)
+        call->config = sw_config_load(call->config_path, &diag);
+    sw_diag_free(&diag);
+    return call->config != NULL && access(call->config->key_file, R_OK) != 0 &&
+           sw_daemon_is_up(call->config, NULL);
+}
+
 static enum sw_status run_outside_daemon(struct sw_call *call)
 {
     enum sw_operation_place place = call->op->place;
@@ -504,6 +519,8 @@ static enum sw_status run_outside_daemon(struct sw_call *call)
         return status;
     if (place == SW_RUNS_LOCALLY && call->op->kind != SW_OP_COMMAND && call->op->audit == NULL)
         return sw_call_handle(call);
+    if (place == SW_RUNS_ON_DATABASE && needs_daemon_for_key(call))
+        return sw_call_forward(call);
     if (place == SW_RUNS_ON_DATABASE || place == SW_RUNS_LOCALLY)
         return handle_in_cli(call);
     if (sw_call_config(call) == NULL)

@@ -131,8 +131,10 @@ struct sw_str sw_call_reveal(struct sw_call *call, struct sw_str text)
 {
     struct sw_buf out = {0};
 
-    /* Only the daemon itself can audit a read, so a child leaves the pseudonyms to its parent. */
-    if (call->is_in_child || !put_revealed(call, text, &out))
+    /* Only the daemon itself can audit a read, so a child leaves the pseudonyms to its parent. A
+     * local caller's query of the database is audited in any case. */
+    if ((call->is_in_child && (call->api != NULL || call->caller != SW_CALLER_LOCAL)) ||
+        !put_revealed(call, text, &out))
         return text;
     return sw_buf_move(&out, &call->arena);
 }

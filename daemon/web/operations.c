@@ -59,21 +59,27 @@ static void send_workbook(struct sw_exchange *x, struct sw_call *call)
     sw_exchange_answer(x, SW_STATUS_OK, SW_XLSX_MEDIA_TYPE, sw_buf_view(&call->out));
 }
 
-void sw_http_call_respond(void *exchange, struct sw_call *call)
+static void respond_with_json(void *exchange, struct sw_call *call)
 {
     if (call->status == SW_STATUS_STILL_RUNNING) {
         sw_exchange_set(exchange, "Retry-After", "0");
         sw_exchange_answer(exchange, (int)call->status, "application/json", SW_STR("{}"));
-    } else if (call->status == SW_STATUS_OK && call->is_workbook) {
-        send_workbook(exchange, call);
-    } else if (call->status == SW_STATUS_OK && call->output != SW_OUTPUT_JSON) {
-        send_formatted(exchange, call);
     } else {
         sw_exchange_answer(exchange, (int)call->status,
                            call->status == SW_STATUS_OK ? "application/json"
                                                         : "application/problem+json",
                            sw_buf_view(&call->out));
     }
+}
+
+void sw_http_call_respond(void *exchange, struct sw_call *call)
+{
+    if (call->status == SW_STATUS_OK && call->is_workbook)
+        send_workbook(exchange, call);
+    else if (call->status == SW_STATUS_OK && call->output != SW_OUTPUT_JSON)
+        send_formatted(exchange, call);
+    else
+        respond_with_json(exchange, call);
 }
 
 /* Answers a request to a path of version 0.2, where a list in JSON was a bare array. */
@@ -168,10 +174,18 @@ struct sw_call *sw_control_call_new(struct sw_api *api, struct sw_exchange *x,
                                     const struct sw_http_incoming *in)
 {
     struct sw_call *call = sw_http_call_new(api, x, in);
+    int64_t output;
 
-    if (call != NULL)
-        call->account =
-            sw_audit_local_account(call, sw_exchange_uid(x), sw_exchange_get(x, "X-Sudo-User"));
+    if (call == NULL)
+        return NULL;
+    call->account =
+        sw_audit_local_account(call, sw_exchange_uid(x), sw_exchange_get(x, "X-Sudo-User"));
+    /* The CLI prints a result itself, but the handler has to know the format (api/client.c). */
+    if (sw_str_int(sw_exchange_get(x, "X-Output"), &output) && output > SW_OUTPUT_JSON &&
+        output <= SW_OUTPUT_JSON_LINES) {
+        call->output = (enum sw_output)output;
+        call->respond = respond_with_json;
+    }
     return call;
 }
 

@@ -152,11 +152,10 @@ like "$(inside 'shouwang rejected list')" "visit.done" "but no visit"
 passes $? "and sees nobody" "$output"
 
 inside "$(grep -o "usermod -aG [a-z,-]* 谁" "$guide" | sed s/谁/zhang/)"
-for verb in status "test rules" reload "publish /srv/event"; do
+for verb in status "cases list" "why $number" "queue show" "test rules" reload "publish /srv/event"; do
     output=$(as zhang "shouwang $verb")
     passes $? "a colleague may: shouwang $verb" "$output"
 done
-like "$(as zhang "shouwang cases list")" "shouwang.key" "but cannot read the key, which a list of cases needs"
 
 # ---- rules ------------------------------------------------------------------------------------------
 
