@@ -4,12 +4,14 @@
  * event can affect many households, so it only makes them due. Ticks then evaluate a bounded number
  * each, and no single input takes long. The table `handlers` at the end lists the event types that
  * the engine handles itself. */
+#include "engine/evaluate/tasks.h"
 #include "engine/pipeline.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/engine/erase.h>
 #include <shouwang/engine/setup.h>
+#include <shouwang/engine/worklist.h>
 #include <shouwang/model/imported.h>
 #include <shouwang/model/rights.h>
 
@@ -499,6 +501,7 @@ static const struct handler {
     {TYPE(SW_SETUP_FINISH), sw_setup_apply, 0},
     {TYPE(SW_SILENCE_ADD), sw_silence_apply, IS_COMMAND},
     {TYPE(SW_SILENCE_END), sw_silence_apply, IS_COMMAND},
+    {TYPE(SW_TASK_DONE), sw_task_done, IS_COMMAND},
     {TYPE("message.retry"), sw_message_apply, IS_COMMAND},
     {TYPE("message.drop"), sw_message_apply, IS_COMMAND},
     {TYPE("gateway.pause"), sw_pause_apply, IS_COMMAND},

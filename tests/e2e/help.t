@@ -96,6 +96,7 @@ before_household_restore() { before_household_end; }
 before_household_erase_member() { # P9 is not the only member of H100429, which is erased next
     event member registry.person person/P99 '{"household":"H100429"}' | publish
 }
+before_task_close() { event loan loan.overdue household/H100430 '{"amount":30000}' | publish; }
 before_reply_list() {
     call_in mo "id=r1&from=13900139001&text=$(jq -rn '"请问低保怎么办" | @uri')"
     call_in mo "id=r2&from=13900139002&text=$(jq -rn '"家里没钱看病，求助" | @uri')"

@@ -463,6 +463,25 @@ static void silence(struct generator *g)
     emit(g, "\n");
 }
 
+/* Closes a household's first open task, or else tries to close one that it does not have. */
+static void close_task(struct generator *g)
+{
+    const struct sw_engine *e = engine(g);
+    struct sw_str rule = SW_STR("loan");
+    const struct sw_hit *hits = NULL;
+    uint32_t household;
+    char id[16];
+    size_t n = 0;
+
+    snprintf(id, sizeof(id), "H%u", any_household(g));
+    household = sw_registry_household(&e->registry, sw_str(id));
+    if (household != SW_NONE)
+        hits = sw_hits(e, household, &n);
+    while (n-- > 0)
+        rule = hits[n].task == TASK_OPEN ? e->rules->rule[hits[n].rule].name : rule;
+    emit(g, "event task.done %s rule=%.*s by=X1 reason=办过了\n", id, SW_STR_ARG(rule));
+}
+
 /* ---- people's answers --------------------------------------------------------------------- */
 
 /* Returns one of the latest messages to a phone, or NULL. */
@@ -845,6 +864,7 @@ static const struct {
     {end_or_restore, 2},
     {change_wording, 1},
     {enter_holidays, 1},
+    {close_task, 2},
 };
 
 void generate_step(struct generator *g, unsigned steps_left)

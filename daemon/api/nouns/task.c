@@ -3,6 +3,7 @@
 #include "api/ids.h"
 #include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/engine/worklist.h>
 #include <shouwang/rules/describe.h>
 #include <shouwang/store/query.h>
 #include <stdlib.h>
@@ -186,6 +187,22 @@ const struct sw_operation sw_task_operations[] = {
         .handler = task_summary,
         SW_COLUMNS(village_columns),
         .old_names = "tasks areas",
+    },
+    {
+        .name = "task close",
+        .summary = N_("Record that a task was done"),
+        .details = N_("If the rule still holds after its cooldown, by default 30 days, the task is "
+                      "listed again."),
+        .args = SW_ARGS(SW_ARG_ID("household", "HOUSEHOLD", N_("the household's id")),
+                        {"rule", "RULE", N_("the rule's name in `task list`"), .is_required = true,
+                         .is_positional = true},
+                        SW_ARGS_SIGNED),
+        .example = "H100430 loan --by 王芳 --reason 已提醒还款",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_WORKBENCH,
+        .scope = "household",
+        .handler = sw_call_event_command,
+        .event = SW_TASK_DONE,
     },
     {NULL},
 };

@@ -7,7 +7,9 @@
  * hold period. The next day on which time alone can change any of this becomes the subject's due
  * day. */
 #include "engine/evaluate/evaluate_internal.h"
+#include "engine/evaluate/tasks.h"
 #include <math.h>
+#include <shouwang/base/i18n.h>
 
 enum { ASK_AGAIN_DAYS = 30, NEVER_ASKED = 0 };
 
@@ -119,6 +121,44 @@ static struct sw_str message_of(struct evaluation *j, const struct sw_rule *r)
     struct sw_value v = sw_eval(r->message, &j->frame);
 
     return v.kind == SW_KSTRING ? sw_value_text(v) : r->label;
+}
+
+struct sw_str sw_task_text(struct sw_engine *e, uint32_t household, uint32_t rule)
+{
+    const struct sw_rule *r = &e->rules->rule[rule];
+    struct evaluation j = {.e = e, .subject = household};
+
+    for (uint32_t a = sw_place_of(e, household); r->list != NULL && a != SW_NONE;
+         a = e->registry.area[a].parent) {
+        if (sw_subject_kind(e, AREA_BIT | a) == r->subject)
+            j.subject = AREA_BIT | a;
+    }
+    if (sw_subject_kind(e, j.subject) != r->subject)
+        return r->label;
+    sw_frame_for(e, j.subject, &j.frame);
+    j.frame.n_missing = 0;
+    return r->list == NULL && sw_eval_truth(r->when, &j.frame, NULL) == SW_TRUTH_UNKNOWN
+               ? question(&j, r)
+               : message_of(&j, r);
+}
+
+enum sw_verdict sw_task_done(struct sw_engine *e, const struct sw_envelope *env)
+{
+    struct sw_str id = env->subject;
+    uint32_t household =
+        sw_str_drop_front(&id, "household/") ? sw_registry_household(&e->registry, id) : SW_NONE;
+    uint32_t rule = sw_rule_find(e->rules, sw_json_text(env->data, "rule"));
+    struct sw_hit *hit =
+        household == SW_NONE || rule == SW_NONE ? NULL : sw_hit_find(e, household, rule);
+
+    if (hit == NULL || hit->task != TASK_OPEN)
+        return sw_refuse(e, SW_REFUSED_CONFLICT,
+                         _("the household has no such open task; somebody may have closed it"));
+    end_task(&(struct evaluation){.e = e}, household, hit);
+    hit->asked = e->today;
+    /* An area's rule has to schedule the day on which it lists the household again. */
+    sw_evaluate_lists(e, household);
+    return SW_VERDICT_ACCEPTED;
 }
 
 /* ---- one rule ----------------------------------------------------------------------------- */

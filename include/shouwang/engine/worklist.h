@@ -1,0 +1,35 @@
+/* worklist.h - the progress of cases and the open tasks, as the workbench shows them.
+ * Layer: engine. */
+#ifndef SHOUWANG_ENGINE_WORKLIST_H
+#define SHOUWANG_ENGINE_WORKLIST_H
+
+#include <shouwang/engine/viewer.h>
+
+/* The stages into which the workflow's states are grouped for people, in their usual order. A case
+ * may skip stages, or return to an earlier one. */
+enum sw_case_stage {
+    SW_STAGE_ALERT, /* the alert was raised; informants may be asked before anybody visits */
+    SW_STAGE_VISIT,
+    SW_STAGE_REVIEW, /* the village, township and county decide whether to monitor the household */
+    SW_STAGE_HELP,
+    SW_STAGE_CLEARANCE, /* ending the help was proposed or approved, and is checked again later */
+    SW_STAGE_CLOSED,
+    SW_STAGES
+};
+/* Returns the stage of the workflow state with this name, or SW_STAGES if there is no such state.
+ */
+enum sw_case_stage sw_case_stage_of(const struct sw_engine *e, struct sw_str state);
+
+/* Event type: a person has done a task of household/ID. The data has `rule`, the name of the rule
+ * that raised the task, `by` and `reason`. */
+#define SW_TASK_DONE "task.done"
+
+/* Writes one page of the open tasks in the viewer's areas to the open array `rows`, oldest first,
+ * and returns the number of all. Of the filter, `area`, `rule`, `skip` and `most` apply. Adds the
+ * member "kinds" to the open object `w`: the "name", "label" and number ("n") of each kind of task
+ * in the area, whatever `rule` is. Visits every household, so it is too slow for the event loop. */
+uint32_t sw_viewer_tasks(const struct sw_engine *e, const struct sw_viewer *v,
+                         const struct sw_viewer_filter *filter, struct sw_jw *rows,
+                         struct sw_jw *w);
+
+#endif
