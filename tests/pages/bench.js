@@ -19,7 +19,7 @@ console.log(`${total} open cases; the middle of five, in ms\n   loop  in all   c
 for (const [who, url, form] of [
   [cadre, `/c/${number}`], [cadre, `/story/${number}`], [cadre, '/my'],
   ...['', '&sort=due&cursor=9000', `&area=${OTHER_TOWN}&level=orange`, '&rule=house_broken&only=held'].map(filter => [chief, `/api/v1/workbench/cases?limit=50${filter}`]),
-  ...['tuning/show', 'workbench/map', 'household/unowned', 'match/list', 'feed/list', 'workbench/export', 'report/stats?group_by=rule&from=2026-01',
+  ...['tuning/show', 'workbench/map', 'workbench/tasks', 'household/unowned', 'match/list', 'feed/list', 'workbench/export', 'report/stats?group_by=rule&from=2026-01',
     'report/month?month=2026-11', 'tuning/preview?changes={"params":{"ask_line":"9"}}'].map(path => [chief, encodeURI(`/api/v1/${path}`)]),
   [chief, '/api/v1/case/act', { case: items[0].number, act: 'acknowledged' }],
 ]) {

@@ -34,8 +34,8 @@ const table = [
   ...Object.entries({
     [OFFICE]: ['workbench/session'],
     auditor: ['audit/list?kind=viewed', 'audit/export?from=2026-01-01'],
-    [DESK]: ['workbench/map', 'workbench/cases', 'workbench/search?text=张德福', 'household/unowned', 'cadre/unreachable', 'silence/list'],
-    [HERE]: [`workbench/timeline?case=${N}`, `workbench/cases?area=${VILLAGE}`, `explain?case=${N}`, `case/proof?case=${N}`, `report/month?month=2026-11&area=${VILLAGE}`],
+    [DESK]: ['workbench/map', 'workbench/tasks', 'workbench/cases', 'workbench/search?text=张德福', 'household/unowned', 'cadre/unreachable', 'silence/list'],
+    [HERE]: [`workbench/timeline?case=${N}`, `workbench/tasks?area=${VILLAGE}`, `workbench/cases?area=${VILLAGE}`, `explain?case=${N}`, `case/proof?case=${N}`, `report/month?month=2026-11&area=${VILLAGE}`],
     [STEER]: [`report/stats?group_by=rule&from=2026-01&area=${TOWN}`, `silence/preview?area=${VILLAGE}&until=2026-11-20`],
     'town stranger county': ['screen/list'],
     county: ['storm/list', 'event/imported', 'match/list', 'event/pending', 'feed/list', 'warning/list', 'reply/list', 'message/dead',
@@ -43,6 +43,7 @@ const table = [
     '': ['why?id=H1000', 'case/show?case=100', 'household/list', 'nothing', 'workbench/timeline?case=99999'],
   }).flatMap(([who, paths]) => paths.map(path => [who, api(path)])),
   command(HERE, 'case/act', { case: N, act: 'acknowledged' }),
+  command(HERE, 'task/close', { household: 'H1000', rule: 'loan', reason: '试' }),
   command(STEER, 'case/act', { case: N, act: 'remind' }),
   command(STEER, 'workbench/assign', { household: 'H1059', cadre: '程敬堂' }),
   command(STEER, 'silence/add', { area: VILLAGE, rule: 'absence', until: '2026-11-20', reason: '试' }),

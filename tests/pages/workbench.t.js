@@ -23,22 +23,24 @@ const saved = async button => county.workbook(await (await Promise.all([page.wai
 
 await test('a year without a holiday notice is marked provisional', async () => {
   await sees(page, '2027年的放假安排还没有录入');
+  await inspect(page, 'todo');
 });
 
 await test('the map counts what the database has, and a tile links to its rows', async () => {
-  await sees(page, `共${county.sql("select count(*) from cases where state <> 'closed'")}个`);
+  await open('overview');
+  await sees(page, `共${county.sql("select count(*) from cases where state <> 'closed'")}条`);
   await inspect(page, 'overview');
   await page.getByRole('button', { name: '2 石桥', exact: true }).last().press('Enter');
-  await sees(page, '共2个');
+  await sees(page, '共2条');
   assert.match(page.url(), RegExp(`area=${VILLAGE}`));
 });
 
 await test('many at once: reminded once a day, handed over, exported', async () => {
   await open(`cases?area=${TOWN}`);
   await page.getByLabel('等级').selectOption('黄色');
-  await sees(page, '没有这样的个案');
+  await sees(page, '没有符合条件的预警');
   await page.getByLabel('等级').selectOption('红色');
-  await page.getByLabel('这一页全选').check();
+  await page.getByLabel('全选本页').check();
   await tap(page, '催办');
   await sees(page, '办好了2件');
   await until('the reminder', () => county.texts.some(t => t.to.endsWith(phoneOf('cadre')) && t.text.includes('催办')));
@@ -59,9 +61,9 @@ await test("one case: its story, an answer, every rule's verdict, the paper", as
   await inspect(page, 'case');
   await tap(page, '信息有误');
   await sees(page, '已办结：不属实');
-  await tap(page, '逐条规则看');
+  await page.getByLabel('研判依据').check();
   await sees(page.locator('pre'), 'H1000');
-  await tap(page, '台账');
+  await page.getByLabel('完整台账和存证').check();
   await sees(page.locator('pre'), '信息有误');
   await open(`cases?area=${TOWN}&state=closed`);
   await sees(row(numbers[0]), '不属实');
@@ -69,7 +71,7 @@ await test("one case: its story, an answer, every rule's verdict, the paper", as
 
 await test('a town sees its own: gives a household a cadre, silences a rule for a while', async () => {
   const town = await visit(county, 'town', '/desk#tune', { width: 1440 });
-  await sees(town, '这一页不归你看');
+  await sees(town, '您没有查看这一页的权限');
   assert.doesNotMatch(await town.innerText('header nav'), /数据比对/);
   await open('nobodys', town);
   await inspect(town, 'nobodys');
@@ -79,8 +81,8 @@ await test('a town sees its own: gives a household a cadre, silences a rule for 
   await town.getByText('1059').waitFor({ state: 'detached' });
   await open('quiet', town);
   await town.getByLabel('原因').selectOption('absence');
-  await tap(town, '先看看影响谁');
-  await say(town, '就这样静默', '学校停课');
+  await tap(town, '预览影响范围');
+  await say(town, '确认静默', '学校停课');
   await sees(town, '快到期了');
   await town.context().close();
 });
@@ -90,12 +92,12 @@ await test('a storm is looked into and released; a silence is ended', async () =
   await county.publish(...homes.map(h => ['house.lost', `household/${h.split(',')[0]}`, { cause: 'wind', damage: 'severe' }]));
   await open('quiet');
   await inspect(page, 'quiet');
-  const held = await page.getByText('看是谁').first().innerText();
+  const held = await page.getByText('看名单').first().innerText();
   await tap(page, held);
-  await sees(page, `共${parseInt(held)}个`);
+  await sees(page, `共${parseInt(held)}条`);
   const number = county.sql("select max(number) from step where kind = 'held'");
   await open(`case/${number}`);
-  await sees(page, '消息扣着没有发');
+  await sees(page, '责任人还没有收到短信');
   await open('quiet');
   await say(page, '放行', '确实刮了大风');
   await sees(page, '周正 确实刮了大风');
@@ -110,10 +112,10 @@ await test('a discard is previewed, spares red and is undone; the wrong file is 
     (select number from notice where waits = 'storm' and holder + 1 in (select number from storm where ${storms}))`));
   const [red, yellow, allRed] = [held('red'), held('yellow'), held('red', 'true')];
   assert.ok(red > 0 && yellow > 0);
-  await open('overview');
-  await page.getByRole('link', { name: RegExp(`^${allRed} ?红色被扣住`) }).click();
-  await sees(page, `共${allRed}个`);
-  await row('激增扣住').waitFor();
+  await open('todo');
+  await page.getByRole('link', { name: RegExp(`^红色预警暂缓发送 ?${allRed}$`) }).click();
+  await sees(page, `共${allRed}条`);
+  await row('暂缓发送').waitFor();
   await open('quiet');
   await tap(row('受灾损失'), '作废');
   await sees(page, '不能作废');
@@ -137,7 +139,7 @@ await test('who it is, by a key', async () => {
   await sees(page, '张三丰（不一样）');
   await inspect(page, 'mismatches');
   await page.getByLabel('是不是同一个人').press('1');
-  await sees(page, '都对得上');
+  await sees(page, '没有待核对的人员');
   assert.notEqual(county.caseOf('H1030'), '');
 });
 
@@ -148,9 +150,9 @@ await test('the noisiest rule: changed, tried, agreed by another, taken back', a
     await county.tool('case', 'act', county.caseOf(`H${n}`), n === 1040 ? 'helped' : 'not_true', '--by', 'town', '--reason', '看过');
   }
   await open('figures');
-  await sees(page, '4.0次（1.6～17.3，数还少）');
+  await sees(page, '4.0次（1.6～17.3，样本少）');
   await inspect(page, 'figures');
-  await tap(page.getByRole('row').nth(1), '调数字');
+  await tap(page.getByRole('row').nth(1), '调整标准');
   await page.getByLabel('先问的线').fill('1');
   await tap(page, '试算：影响哪些户');
   await sees(page.getByRole('status'), /5.*100/);
@@ -160,9 +162,9 @@ await test('the noisiest rule: changed, tried, agreed by another, taken back', a
   assert.ok(more > 0);
   await inspect(page, 'tune');
   await say(page, '提交审批', '入冬了，早点问');
-  await sees(page, '不提了');
+  await sees(page, '撤销申请');
   const deputy = await visit(county, 'deputy', '/desk', { width: 1440 });
-  await deputy.getByText('改数字等你同意').click();
+  await deputy.getByText('预警标准调整').click();
   await inspect(deputy, 'agree', [1440]);
   await tap(deputy, '同意，马上生效');
   await sees(deputy, '周正提出，吴晓岚同意');
@@ -181,14 +183,14 @@ await test('switching a rule off is approved below the list of the red cases tha
   await open('tune?rule=house_fire');
   await page.getByLabel('使用这条规则').uncheck();
   await tap(page, '试算：影响哪些户');
-  await sees(page.getByLabel('会被撤销的个案'), 'H1050');
+  await sees(page.getByLabel('会被撤销的预警'), 'H1050');
   await say(page, '提交审批', '消防另有办法');
-  await sees(page, '不提了');
+  await sees(page, '撤销申请');
   const deputy = await visit(county, 'deputy', '/desk#tune', { width: 1440 });
   await sees(deputy, '看过名单才能同意');
   assert.equal(await deputy.getByText('同意，马上生效').count(), 0);
   await tap(deputy, '看影响哪些户');
-  await sees(deputy.getByLabel('会被撤销的个案'), 'H1050');
+  await sees(deputy.getByLabel('会被撤销的预警'), 'H1050');
   await tap(deputy, '名单看过了，同意生效');
   await until('it is closed', () => county.stateOf(number) === 'closed');
   await sees(deputy, '消防另有办法；');
@@ -211,7 +213,7 @@ await test('a message that did not arrive is sent again', async () => {
 await test('a red warning of an unknown kind is shown until somebody has reviewed it', async () => {
   await county.publish(['hazard.warning', `area/${VILLAGE}`, { kind: 'other', level: 'red', until: '2099-01-01' }]);
   await page.reload();
-  await open('overview');
+  await open('todo');
   await sees(page, '预警信号待核对');
   await open('feeds');
   await sees(row('灾害预警信号(其他,红色)'), '石桥村');
@@ -221,14 +223,14 @@ await test('a red warning of an unknown kind is shown until somebody has reviewe
 });
 
 await test('departments, letters, the report, who looked', async () => {
-  await open('overview');
+  await open('todo');
   await county.reply('colleague', '路断了车进不去咋个整');
   for (const name of ['letters', 'opinions', 'feeds']) {
     await open(name);
     await inspect(page, name);
   }
   const auditor = await visit(county, 'auditor', '/desk#traces?kind=viewed', { width: 1440 });
-  await sees(auditor.getByRole('row').filter({ hasText: '导出：个案' }).first(), '周正');
+  await sees(auditor.getByRole('row').filter({ hasText: '导出：预警' }).first(), '周正');
   await inspect(auditor, 'traces');
   await auditor.context().close();
   assert.ok((await saved('导出全部没收下的')).length > (await saved('导出')).length);
@@ -301,7 +303,7 @@ await test('the wall needs no login, says when it stands still, and ends with it
 await test('the first visit is 60 kB at most, with its data', async () => {
   const slow = await visit(county, 'county', null, { width: 1440 });
   const traffic = await slowDown(slow, 400, 400);
-  await open('overview', slow);
+  await open('todo', slow);
   note(`workbench on 3G: ${traffic().bytes} bytes, ready after ${Math.round(await slow.evaluate(() => performance.now()))} ms`);
   assert.ok(traffic().bytes <= 60000);
   await slow.context().close();

@@ -1,8 +1,8 @@
 /* case_page.c - the page of one case: its current state from the engine, and its causes and
  * timeline from the database. The phone page and the workbench show the same document. */
+#include "case_timeline.h"
 #include "workbench.h"
 #include <shouwang/base/mem.h>
-#include <shouwang/rules/steps.h>
 #include <shouwang/store/query.h>
 #include <stdlib.h>
 
@@ -100,32 +100,9 @@ static void put_causes(struct sw_call *call, int64_t number, struct sw_str leadi
     sw_jw_member_int(&call->w, "more", more);
 }
 
-static void put_step(struct sw_call *call, const struct sw_step_row *step)
-{
-    enum sw_step kind = sw_step_by_name(step->kind);
-    struct sw_jw *w = &call->w;
-
-    sw_jw_object(w);
-    sw_jw_member(w, "at", sw_call_local_minute(call, step->at));
-    sw_jw_member(w, "what",
-                 kind == SW_STEP_KINDS ? step->kind : sw_str(sw_step_kinds[kind].chinese));
-    sw_jw_member(w, "who", sw_cadre_name(sw_call_engine(call), step->actor));
-    /* A message to somebody else may list other families, whose names are not for this reader. */
-    sw_jw_member(w, "text",
-                 kind != STEP_MESSAGE ? step->text
-                                      : sw_directory_reveal(sw_call_directory(call), SW_SHOWN_STAFF,
-                                                            step->text, &call->arena));
-    sw_jw_member(w, "score", sw_json_word(sw_call_parse(call, step->data), "score"));
-    sw_jw_flag(w, "of_message", kind == STEP_MESSAGE || kind == STEP_RECEIPT);
-    sw_jw_end(w);
-}
-
 static void put_timeline(struct sw_call *call, int64_t number, struct sw_str subject)
 {
-    sw_jw_list(&call->w, "steps");
-    for (const struct sw_step_row *s = sw_case_steps(call, number, 0); s->number != 0; s++)
-        put_step(call, s);
-    sw_jw_end(&call->w);
+    sw_case_timeline_put(call, number);
     sw_jw_list(&call->w, "looks");
     for (const struct sw_audit_row *t = sw_audit_find(call, "viewed", subject, 0, VIEWS_SHOWN);
          t->seq != 0; t++)

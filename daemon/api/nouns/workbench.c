@@ -1,6 +1,7 @@
 /* workbench.c - the operations behind the workbench's own views. They return labels and dates that
  * are ready for display, and only for the caller's areas. */
 #include "workbench.h"
+#include <shouwang/engine/worklist.h>
 
 /* The most rows per page of `workbench cases`. It is small because that query runs on the daemon's
  * event loop. */
@@ -135,6 +136,23 @@ static enum sw_status workbench_export(struct sw_call *call)
     return list_cases(call, &viewer);
 }
 
+static enum sw_status workbench_tasks(struct sw_call *call)
+{
+    const struct sw_viewer_filter filter = {
+        .area = sw_arg(call, "area"),
+        .rule = sw_arg(call, "rule"),
+        .skip = call->offset,
+        .most = call->limit,
+    };
+
+    if (sw_call_engine(call) == NULL)
+        return SW_STATUS_FAILED;
+    call->n_rows =
+        sw_viewer_tasks(sw_call_engine(call), sw_call_viewer(call), &filter, &call->rows, &call->w);
+    sw_jw_member_int(&call->w, "total", call->n_rows);
+    return SW_STATUS_OK;
+}
+
 static enum sw_status workbench_timeline(struct sw_call *call)
 {
     return sw_case_page_put(call, sw_arg_number(call, "case", 0), true);
@@ -162,6 +180,12 @@ static const struct sw_column case_columns[] = {
     {.key = "due", "最晚", "DUE"},
 };
 
+static const struct sw_column task_columns[] = {
+    {.key = "since", "从哪天起", "SINCE"}, {.key = "place", "地点", "PLACE"},
+    {.key = "name", "户主", "HEAD"},       {.key = "household", "户", "HOUSEHOLD"},
+    {.key = "owner", "责任人", "OWNER"},   {.key = "text", "内容", "TEXT"},
+};
+
 static const struct sw_arg case_filters[] = {
     {"area", "AREA", N_("only cases in this area, given by its full code"), .kind = "area"},
     {"level", "LEVEL", N_("only cases at this level"), .type = SW_ARG_TEXT},
@@ -169,8 +193,8 @@ static const struct sw_arg case_filters[] = {
      .type = SW_ARG_TEXT},
     {"rule", "RULE", N_("only cases that this rule is a cause of"), .type = SW_ARG_TEXT},
     {"role", "ROLE", N_("only cases whose owner has this role"), .type = SW_ARG_TEXT},
-    {"only", "KIND", N_("only cases that are late, have no owner, or are held or silenced"),
-     .choices = "late|ownerless|held|silenced"},
+    {"only", "KIND", N_("only cases of this kind; mine and approval wait for the caller"),
+     .choices = "late|unverified|ownerless|held|silenced|mine|approval"},
     {"storm", "STORM", N_("only cases that this storm holds"), .type = SW_ARG_NUMBER},
     {"sort", "ORDER", N_("newest first, which is the default, or by deadline"),
      .choices = "new|due"},
@@ -222,6 +246,21 @@ const struct sw_operation sw_workbench_operations[] = {
         .audit = "export/cases",
         .handler = workbench_export,
         SW_COLUMNS(case_columns),
+    },
+    {
+        .name = "workbench tasks",
+        .summary = N_("List the open tasks in the caller's areas, oldest first"),
+        .args = SW_ARGS(
+            {"area", "AREA", N_("only tasks in this area, given by its full code"), .kind = "area"},
+            {"rule", "RULE", .help = N_("only the tasks of the rule with this name")}),
+        .example = "--rule visit_monitored",
+        .place = SW_RUNS_ON_ENGINE,
+        .permission = SW_PERMISSION_WORKBENCH,
+        .scope = "area",
+        .filters_by_area = true,
+        .audit = "list/tasks",
+        .handler = workbench_tasks,
+        SW_COLUMNS(task_columns),
     },
     {
         .name = "workbench timeline",

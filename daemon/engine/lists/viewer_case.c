@@ -230,6 +230,7 @@ struct sw_str sw_viewer_case(const struct sw_engine *e, const struct sw_viewer *
     vote = sw_vote_of(p.c, p.cadre);
     sw_viewer_row(p.e, index, w);
     put_if_state(&p, st);
+    sw_jw_flag(w, "is_approval", sw_viewer_approves(p.e, v, index));
     if (!st->end && (vote != NULL || sw_viewer_is(e, v, p.c->acting)))
         sw_jw_member(w, "head", sw_head_pseudonym(e, p.c->subject));
     if (st->votes && vote != NULL) {

@@ -2,7 +2,31 @@
  * Both are computed from the engine's memory, so no filter needs a database index. */
 #include "engine/lists/viewer.h"
 #include <shouwang/base/utf8.h>
+#include <shouwang/engine/worklist.h>
 #include <stdlib.h>
+
+/* ---- stages ------------------------------------------------------------------------------- */
+
+/* Returns the stage of a state by its properties, because a county may rename states. */
+static enum sw_case_stage stage_of(const struct sw_workflow_state *st)
+{
+    if (st->end)
+        return SW_STAGE_CLOSED;
+    if (st->votes)
+        return SW_STAGE_ALERT;
+    if (st->waits)
+        return SW_STAGE_VISIT;
+    if (st->cleared || st->role == ROLE_OTHER)
+        return SW_STAGE_CLEARANCE;
+    return st->asks ? SW_STAGE_REVIEW : SW_STAGE_HELP;
+}
+
+enum sw_case_stage sw_case_stage_of(const struct sw_engine *e, struct sw_str state)
+{
+    uint8_t i = sw_workflow_state(e->rules->workflow, state);
+
+    return i == WORKFLOW_REFUSED ? SW_STAGES : stage_of(&e->rules->workflow->state[i]);
+}
 
 /* ---- one row ------------------------------------------------------------------------------ */
 
@@ -76,9 +100,29 @@ void sw_viewer_row(struct sw_engine *view, uint32_t index, struct sw_jw *w)
 
 /* ---- filters ------------------------------------------------------------------------------ */
 
+bool sw_viewer_approves(struct sw_engine *view, const struct sw_viewer *v, uint32_t index)
+{
+    const struct sw_case *c = sw_case_at(view, index);
+    const struct sw_workflow_state *st = &view->rules->workflow->state[c->state];
+    struct sw_str as;
+    uint32_t cadre;
+    bool is_at_level;
+
+    if (!st->asks || st->cleared || sw_viewer_visibility(view, v, c->number, &as) != SW_SEES_ALL)
+        return false;
+    cadre = sw_intern_find(&view->registry.cadre_id, as);
+    if (cadre == SW_NONE)
+        return false;
+    is_at_level = c->acting == SW_NONE || sw_viewer_is(view, v, c->acting) ||
+                  (sw_case_roles(view, index, cadre) &
+                   SW_IS(ROLE_CADRE + sw_role_at(view, c->role)->of - OF_HOUSEHOLD)) != 0;
+    return is_at_level && sw_case_offers(view, index, cadre, st->waits ? ON_NOT_TRUE : ON_AGREED);
+}
+
 static bool is_only(const struct sw_engine *e, const struct sw_case *c, struct sw_str only)
 {
     return only.n == 0 || (sw_str_is(only, "late") && sw_clock_is_late(c)) ||
+           (sw_str_is(only, "unverified") && sw_case_waits(e, c)) ||
            (sw_str_is(only, "ownerless") && c->owner == SW_NONE) ||
            (sw_str_is(only, "held") && waits_for(e, c, WAIT_STORM, 0)) ||
            (sw_str_is(only, "silenced") && waits_for(e, c, WAIT_SILENCE, 0));
@@ -113,7 +157,7 @@ static bool fits(const struct sw_engine *e, const struct sw_viewer_filter *a, ui
             (c->owner != SW_NONE && sw_str_eq(a->role, sw_role_at(e, c->role)->name))) &&
            (a->rule.n == 0 || (hit != NULL && (sw_hit_counts(hit) ||
                                                (c->closed != SW_DAY_NEVER && hit->noted != 0)))) &&
-           (a->storm == 0 || waits_for(e, c, WAIT_STORM, a->storm)) && is_only(e, c, a->only);
+           (a->storm == 0 || waits_for(e, c, WAIT_STORM, a->storm));
 }
 
 struct found {
@@ -131,9 +175,19 @@ static int sooner(const void *a, const void *b)
     return x->index < y->index ? -1 : 1;
 }
 
+/* Checks whether the case is of the kind `only`, which may depend on the user `v`. */
+static bool is_kind(struct sw_engine *view, const struct sw_viewer *v, uint32_t index,
+                    struct sw_str only)
+{
+    if (sw_str_is(only, "approval"))
+        return sw_viewer_approves(view, v, index);
+    return sw_str_is(only, "mine") ? is_mine(view, v, sw_case_at(view, index))
+                                   : is_only(view, sw_case_at(view, index), only);
+}
+
 /* Stores in `found` the cases that the web user `v` may see and that match the filter `a`, newest
  * first. Returns their number. */
-static uint32_t find(const struct sw_engine *e, const struct sw_viewer *v,
+static uint32_t find(struct sw_engine *e, const struct sw_viewer *v,
                      const struct sw_viewer_filter *a, struct found *found)
 {
     uint8_t state = sw_workflow_state(e->rules->workflow, a->state);
@@ -151,7 +205,8 @@ static uint32_t find(const struct sw_engine *e, const struct sw_viewer *v,
             continue;
         if (fits(e, a, rule, c) &&
             (a->mine ? is_mine(e, v, c)
-                     : (sw_viewer_permissions_in(e, v, place) & SW_PERMISSION_WORKBENCH) != 0))
+                     : (sw_viewer_permissions_in(e, v, place) & SW_PERMISSION_WORKBENCH) != 0) &&
+            is_kind(e, v, index, a->only))
             found[n++] = (struct found){sw_clock_due(c) == 0 ? SW_TIME_NEVER : c->due, index};
     }
     return n;
@@ -162,7 +217,7 @@ uint32_t sw_viewer_cases(const struct sw_engine *e, const struct sw_viewer *v,
 {
     struct sw_engine *view = sw_viewer_view(e, v);
     struct found *found = sw_calloc((size_t)sw_case_count(e) + 1, sizeof(*found));
-    uint32_t n = find(e, v, filter, found);
+    uint32_t n = find(view, v, filter, found);
 
     if (filter->by_urgency)
         qsort(found, n, sizeof(*found), sooner);
@@ -178,9 +233,9 @@ uint32_t sw_viewer_cases(const struct sw_engine *e, const struct sw_viewer *v,
 
 /* ---- totals per area ---------------------------------------------------------------------- */
 
-enum { HOUSEHOLDS, OWNERLESS, OPEN, HIGHEST, HIGHEST_HELD, LATE, SUMS };
-static const char *const sum_keys[SUMS] = {"households", "ownerless",    "open",
-                                           "highest",    "highest_held", "late"};
+enum { HOUSEHOLDS, MONITORED, OWNERLESS, OPEN, HELPED, HIGHEST, HIGHEST_HELD, LATE, SUMS };
+static const char *const sum_keys[SUMS] = {"households", "monitored", "ownerless",    "open",
+                                           "helped",     "highest",   "highest_held", "late"};
 
 static void add(const struct sw_engine *e, int64_t (*sum)[SUMS], uint32_t subject, int which,
                 bool counts)
@@ -194,6 +249,8 @@ static void count(struct sw_engine *e, int64_t (*sum)[SUMS])
 {
     for (uint32_t h = 0; h < sw_household_count(e); h++) {
         add(e, sum, h, HOUSEHOLDS, sw_household_is_current(&e->registry.household[h]));
+        add(e, sum, h, MONITORED,
+            sw_household_is_current(&e->registry.household[h]) && sw_subject_of(e, h)->monitored);
         add(e, sum, h, OWNERLESS, sw_owner_is_missing(e, h));
         sw_arena_reset(&e->arena);
     }
@@ -201,6 +258,8 @@ static void count(struct sw_engine *e, int64_t (*sum)[SUMS])
         const struct sw_case *c = sw_case_at(e, sw_open_index(e, i));
 
         add(e, sum, c->subject, OPEN, true);
+        add(e, sum, c->subject, HELPED,
+            stage_of(&e->rules->workflow->state[c->state]) == SW_STAGE_HELP);
         add(e, sum, c->subject, HIGHEST, sw_case_level(c) == e->rules->n_levels);
         add(e, sum, c->subject, HIGHEST_HELD,
             sw_level_is_urgent(e, c->level) && waits_for(e, c, WAIT_STORM, 0));

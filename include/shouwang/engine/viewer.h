@@ -88,8 +88,8 @@ struct sw_viewer_filter {
     /* Selects the cases in the workflow state with this name. An empty string selects all open
      * cases. */
     struct sw_str state;
-    /* Selects only the cases that are "late", "ownerless", "held" or "silenced". An empty string
-     * matches any case. */
+    /* Selects only the cases that are "late", "unverified", "ownerless", "held", "silenced", the
+     * viewer's to answer ("mine") or to decide ("approval"). An empty string matches any case. */
     struct sw_str only;
     /* selects the cases that the viewer must answer, instead of all in the viewer's areas */
     bool mine;

@@ -1,53 +1,79 @@
-// case.js - one case: its state, answers, timeline, rule explanation and printable record.
+// case.js - one case: its stage, what to do next and its timeline. Printed, it is the case's record for the files.
 import { html } from './view.js';
 import { ManageButtons, actOn } from './cases.js';
-import { me, query, useData } from './data.js';
-import { Bar, Card, Chips, Action, Level, Loaded, Table } from './components.js';
+import { can, me, query, useData } from './data.js';
+import { Card, Action, Level, Loaded, Table } from './components.js';
+
+const Stages = ({ stages }) => html`<ol class="stages" aria-label="办理阶段">${stages.map(s => html`
+  <li class=${s.day && 'reached'} aria-current=${s.is_current ? 'step' : undefined}>${s.label}<small>${s.day}</small></li>`)}</ol>`;
+
+const Timeline = ({ steps }) => html`<ol class="timeline" aria-label="办理经过">${steps.map(s => html`
+  <li class=${s.who && 'by-person'}><time>${s.at}</time>
+    <p><b>${s.what}</b>${s.times && `（${s.times}次）`} ${s.who && html`<span class="who">${s.who}</span>`} ${s.text}</p></li>`)}</ol>`;
+
+// A cause's first sentence says what happened, and the others how that was calculated.
+function Cause({ cause }) {
+  const [what, ...how] = (cause.text || cause.label).split('。');
+  return html`<li>${what}${how.length > 0 && html`<small class="below">${how.join('。')}</small>`}</li>`;
+}
+
+const Head = ({ c }) => html`
+  <${Card} title=${html`<${Level} ...${c} /> ${c.place} ${c.head || c.name}`} actions=${html`
+    ${c.household && html`<a href="#household/${encodeURIComponent(c.household)}">农户档案</a>`}<button onClick=${() => print()}>打印</button>`}>
+    <dl class="facts">${Object.entries({
+      '预警编号': c.number, '户尾号': c.tail, '责任人': c.owner || '没有', '办理状态': `${c.state_label}${c.outcome ? `：${c.outcome}` : ''}`,
+      '办理时限': c.due && html`${c.due} 周${c.weekday}<span class=${c.late && 'bad'}>（${c.left}）</span>${c.provisional && '暂定'}`,
+    }).map(([label, value]) => value && html`<div><dt>${label}</dt><dd>${value}</dd></div>`)}</dl>
+    <${Stages} stages=${c.stages} />
+  <//>`;
+
+// The primary action is the approval if there is one. Else it is the reminder for a supervisor, and the first answer for others.
+function Next({ c }) {
+  const acts = c.acts || [], last = c.steps.filter(s => s.who).pop();
+  const supervises = can('steer') && c.owner !== me.name && !c.is_approval;
+  const primary = !supervises && (acts.find(a => a.act === 'agreed') || acts[0]);
+  const button = a => html`<${Action} key=${a.act} main=${a === primary} label=${a.label} choices=${a.choices}
+    asks=${a.field && (a.field === 'measure' ? '其他措施' : '原因')} run=${word => actOn([c], { act: a.act, [a.field]: word })} />`;
+  const manage = !c.outcome && can('steer') && html`<div class="row"><${ManageButtons} main=${supervises} cases=${[c]} /></div>`;
+  return html`<${Card} title="下一步">
+    <p><b>${supervises && !c.outcome && c.owner && `等${c.owner}办理：`}${c.asks}</b></p>
+    ${c.is_held && html`<p class="bad">这条预警暂缓发送，责任人还没有收到短信。</p>`}
+    ${last && html`<p class="dim">最新进展：${last.who} ${last.what} ${last.text}</p>`}
+    ${supervises && manage}
+    <div class="row">${c.ticks && html`<a class="main" href="/c/${c.number}">去勾选农户</a>`}${acts.map(button)}</div>
+    ${!supervises && manage}
+    ${(c.contacts || []).map(p => html`<p class="dim">${p.role} ${p.name} <a href="tel:${p.phone}">${p.phone}</a></p>`)}
+  <//>`;
+}
 
 // Shows the printable text of a query unchanged.
 const Printout = ({ path, args }) => html`<${Loaded} from=${useData(`${path}?${query({ ...args, format: 'table' })}`, { live: false })} show=${text => html`<pre>${text}</pre>`} />`;
 
-function Story({ c }) {
-  const points = s => Math.round(s.score);
-  const most = Math.max(...c.steps.map(points));
-  return html`<${Table} label="经过" rows=${c.steps} columns=${{
-    '时间': 'at', '什么事': 'what', '谁': 'who', '说明…': 'text',
-    '分数': most > 0 && (s => s.score && html`<${Bar} n=${points(s)} of=${most} />`),
-  }} />`;
+function Annexes({ number, at, go }) {
+  const tick = (key, label) => html`<label><input type="checkbox" checked=${!!at[key]} onChange=${e => go({ [key]: e.target.checked })} /> ${label}</label>`;
+  return html`<div class=${at.why || at.proof ? 'annex' : 'unprinted'}><${Card} title="附件" note="供审计和复核；勾选的才显示和打印">
+    <div class="row">${tick('why', '研判依据')}${tick('proof', '完整台账和存证')}</div>
+    ${at.why && html`
+      <label class="row">按哪一天看 <input type="date" value=${at.day || me.today} onChange=${e => go({ day: e.target.value })} /></label>
+      <${Printout} path="explain" args=${{ case: number, date: at.day }} />`}
+    ${at.proof && html`<${Printout} path="case/proof" args=${{ case: number }} />`}
+  <//></div>`;
 }
 
-const Head = ({ c }) => html`
-  <${Card} title=${html`<${Level} ...${c} /> ${c.place} ${c.head || c.name}`}
-    note="编号${c.number}${c.tail ? ` · 户尾号${c.tail}` : ''}">
-    <p><b>${c.state_label}${c.outcome && `：${c.outcome}`}</b> · 责任人：${c.owner || '没有'}${c.is_held && ' · 激增，消息扣着没有发'}</p>
-    <p>${c.asks}${c.due && html` · 最晚${c.due} 周${c.weekday}<b class=${c.late && 'bad'}>（${c.left}）</b>${c.provisional && '暂定，放假安排还没定'}`}</p>
-    <${Table} label="原因" rows=${c.why ? [c.why, ...c.others] : []} none="现在没有原因了。"
-      columns=${{ '为什么…': w => w.text || w.label, '分数': w => Math.round(w.points) }} />
-    <div class="row">
-      ${c.ticks && html`<a href="/c/${c.number}">去勾选农户</a>`}
-      ${(c.acts || []).map(a => html`<${Action} key=${a.act} label=${a.label} asks=${a.field && '自己写几个字'} choices=${a.choices}
-        run=${word => actOn([c], { act: a.act, [a.field]: word })} />`)}
-    </div>
-    ${!c.outcome && html`<div class="row"><${ManageButtons} cases=${[c]} /></div>`}
-    ${(c.contacts || []).map(p => html`<p>${p.role} ${p.name} <a href="tel:${p.phone}">${p.phone}</a></p>`)}
-  <//>`;
-
-export function Case({ id, at, go }) {
-  const number = Number(id), show = at.show || 'story';
-  return html`<${Loaded} from=${useData(`workbench/timeline?case=${number}`)} show=${c => html`<div class="beside">
-    <div class="unprinted">
-      <${Head} c=${c} />
-      <${Card} title="谁看过">
-        <${Table} label="谁看过" rows=${c.looks} columns=${{ '时间': 'at', '谁': 'who' }} none="你是第一个。" />
+export const Case = ({ id, at, go }) => html`<${Loaded} from=${useData(`workbench/timeline?case=${Number(id)}`)} show=${c => html`
+  <p class="printed title">防止返贫监测预警核查记录</p>
+  <${Head} c=${c} />
+  <div class="beside">
+    <div>
+      <div class="unprinted"><${Next} c=${c} /></div>
+      <${Card} title="风险原因">
+        ${c.why ? html`<ul class="causes">${[c.why, ...c.others].map(cause => html`<${Cause} cause=${cause} />`)}</ul>` : html`<p class="dim">原因已经消除。</p>`}
       <//>
+      <details class="card unprinted"><summary>查阅记录</summary>
+        <${Table} label="查阅记录" rows=${c.looks} columns=${{ '时间': 'at', '查阅人': 'who' }} none="还没有别人查阅过。" />
+      </details>
     </div>
-    <${Card} title="来龙去脉">
-      <${Chips} labels=${{ story: '经过', why: '逐条规则看', proof: '台账' }} value=${show} set=${show => go({ show })} />
-      ${show === 'story' && html`<${Story} c=${c} />`}
-      ${show === 'why' && html`
-        <label class="row">按哪一天看 <input type="date" value=${at.day || me.today} onChange=${e => go({ day: e.target.value })} /></label>
-        <${Printout} path="explain" args=${{ case: number, date: at.day }} />`}
-      ${show === 'proof' && html`<p class="row"><button onClick=${() => print()}>打印台账</button></p><${Printout} path="case/proof" args=${{ case: number }} />`}
-    <//>
-  </div>`} />`;
-}
+    <${Card} title="办理经过"><${Timeline} steps=${c.steps} /><//>
+  </div>
+  <div class="printed signatures">${['核查人', '村（工作队）', '乡镇'].map(who => html`<p>${who}签字：<span>年　　月　　日</span></p>`)}</div>
+  <${Annexes} number=${c.number} ...${{ at, go }} />`} />`;

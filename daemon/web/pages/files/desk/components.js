@@ -2,8 +2,11 @@
 import { html, useState } from './view.js';
 import { refresh } from './data.js';
 
-export const Card = ({ title, note, children }) => html`
-  <section class="card"><h2>${title} ${note && html`<small>${note}</small>`}</h2>${children}</section>`;
+// `actions` are links or buttons beside the title. A card that fills its page needs no title.
+export const Card = ({ title, note, actions, children }) => html`<section class="card">
+  ${title && html`<div class="heading"><h2>${title} ${note && html`<small>${note}</small>`}</h2>${actions && html`<div class="row">${actions}</div>`}</div>`}
+  ${children}
+</section>`;
 
 export const Level = ({ level, tone }) => html`<b class="level t${tone}">${'■▲'[tone] || '●'} ${level}</b>`;
 
@@ -19,9 +22,9 @@ export const LogIn = ({ error }) => html`<a href="/${error.needs || 'login'}?to=
 // Shows the state `from` of useData(): a progress note, an error, or the data as drawn by `show`.
 export const Loaded = ({ from: { data, error, reload, isLoading }, show }) => html`
   ${error && html`<p role="alert" class="bad">没有取到数据（${error.message}）${' '}
-    ${error.needsLogin ? html`<${LogIn} error=${error} />` : html`<button onClick=${reload}>再试</button>`}</p>`}
+    ${error.needsLogin ? html`<${LogIn} error=${error} />` : html`<button onClick=${reload}>重试</button>`}</p>`}
   <div class=${error && 'stale'} aria-busy=${isLoading}>
-    ${data === undefined ? !error && html`<p class="loading">正在取……</p>` : show(data)}
+    ${data === undefined ? !error && html`<p class="loading">正在加载……</p>` : show(data)}
   </div>`;
 
 // `columns` maps each title to a key of the row or to a function of the row. A column whose title ends in … may wrap.
@@ -37,8 +40,8 @@ export function Table({ label, columns, rows, id, none = '没有。' }) {
 
 export const ROWS = 50;
 export const Pager = ({ of, skip, go }) => (of > ROWS || skip > 0) && html`<p class="row">
-  ${skip > 0 && html`<button onClick=${() => go(Math.max(0, skip - ROWS))}>前${ROWS}个</button>`}
-  ${of > skip + ROWS && html`<button onClick=${() => go(skip + ROWS)}>往后看，还有${of - skip - ROWS}个</button>`}</p>`;
+  ${skip > 0 && html`<button onClick=${() => go(Math.max(0, skip - ROWS))}>上一页</button>`}
+  ${of > skip + ROWS && html`<button onClick=${() => go(skip + ROWS)}>下一页（还有${of - skip - ROWS}条）</button>`}</p>`;
 
 // A drop-down list of `options`, each {name, label}. `any` is the label of the empty choice, if there is one.
 export const Choice = ({ label, name, options, any, value, set }) => html`
@@ -73,7 +76,7 @@ export function Action({ label, asks, choices = [], run, main, disabled }) {
   return html`<form class="row action" onSubmit=${e => { e.preventDefault(); go(e.target.word.value); }}>
     ${choices.map(c => html`<button type="button" onClick=${() => go(c)}>${c}</button>`)}
     <label>${asks} <input name="word" required maxlength="60" ref=${focus} /></label>
-    <button class="main">${label}</button><button type="button" onClick=${() => set('')}>算了</button>
+    <button class="main">${label}</button><button type="button" onClick=${() => set('')}>取消</button>
   </form>`;
 }
 

@@ -4,7 +4,7 @@ import { html } from './view.js';
 
 export const inside = (areas, area) => areas.filter(a => a.parent === area.code);
 export const outermost = areas => areas.filter(a => !areas.some(b => b.code === a.parent));
-export const sum = (areas, key) => areas.reduce((n, a) => n + a[key], 0);
+export const sum = (areas, key) => areas.reduce((n, a) => n + (a[key] || 0), 0); // another county's older version may lack the key
 
 // Shades each tile by the quintile of its `measure` among the non-zero ones. With `isFlat`, only one tier of areas is shown.
 export function Tiles({ areas, within, measure, chosen, choose, isFlat }) {

@@ -15,11 +15,11 @@ export function useFigures(by, months, area) {
 
 // Returns the visits needed to find one household in need, with the 90 % Wilson interval as in base/share.c.
 export function visitsPerTrue({ visits: n, true: found }) {
-  if (!n || !found) return n ? `跑了${n}次，没有一户属实` : '还没有入户';
+  if (!n || !found) return n ? `入户${n}次，均不属实` : '还没有入户';
   const z = 1.645, p = Math.min(1, found / n);
   const middle = p + z * z / (2 * n), half = z * Math.sqrt(p * (1 - p) / n + z * z / (4 * n * n));
   const visits = share => ((1 + z * z / n) / share).toFixed(1);
-  return `${(1 / p).toFixed(1)}次（${visits(middle + half)}～${visits(middle - half)}${n < 30 ? '，数还少' : ''}）`;
+  return `${(1 / p).toFixed(1)}次（${visits(middle + half)}～${visits(middle - half)}${n < 30 ? '，样本少' : ''}）`;
 }
 
 // Sorts rules by their fruitless visits, and then by the cases that they opened.
@@ -31,28 +31,28 @@ export function Figures({ at, go, places }) {
   const place = f => f.key.padEnd(12, '0');
   const title = f => by === 'town' ? labelOf(places, place(f)) : f.label || f.key || '其他';
   const cases = f => link('cases', by === 'rule' ? { rule: f.key, area } : { area: place(f) });
-  return html`<${Card} title="预警后来怎么样了" note="近12个月；不按人统计">
+  return html`<${Card} title="预警核查结果" note="近12个月；不按人统计" actions=${html`<button class="main" onClick=${() => print()}>打印</button>`}>
     <div class="row"><${Chips} labels=${labels} value=${by} set=${by => go({ by })} />
       <${Choice} label="地点" options=${places} value=${area} set=${area => go({ area })} /></div>
     <${Loaded} from=${useFigures(by, 11, area)} show=${rows => html`
-      <${Table} label="数字" rows=${by === 'rule' ? rows.sort(noisierFirst) : rows} none="还没有预警。" columns=${{
+      <${Table} label="核查成效" rows=${by === 'rule' ? rows.sort(noisierFirst) : rows} none="还没有预警。" columns=${{
         [`${labels[by]}…`]: title,
-        '立案': f => html`<${Bar} n=${f.opened} of=${Math.max(...rows.map(r => r.opened))} />`,
-        '未结': f => by === 'month' ? f.open : html`<a href=${cases(f)}>${f.open}</a>`,
-        '按时答复': f => `${f.in_time}/${f.timed}`, '问了': 'asked', '入户': 'visits', '属实': 'true', '不属实': 'not_true',
-        '漏报': by !== 'rule' && 'missed', '找到一户要跑': visitsPerTrue,
-        '调整': by === 'rule' && can('tune') && (f => html`<a href=${link('tune', { rule: f.key })}>调数字</a>`),
+        '预警数': f => html`<${Bar} n=${f.opened} of=${Math.max(...rows.map(r => r.opened))} />`,
+        '在办': f => by === 'month' ? f.open : html`<a href=${cases(f)}>${f.open}</a>`,
+        '按时答复': f => `${f.in_time}/${f.timed}`, '先行了解': 'asked', '入户': 'visits', '属实': 'true', '不属实': 'not_true',
+        '漏报': by !== 'rule' && 'missed', '每查实一户入户': visitsPerTrue,
+        '调整': by === 'rule' && can('tune') && (f => html`<a href=${link('tune', { rule: f.key })}>调整标准</a>`),
       }} />`} />
   <//>`;
 }
 
 function Sections({ titles, rows, indicators }) {
   const counts = Object.fromEntries(Object.entries(titles).map(([key, title]) =>
-    [title, r => r[key].households > 0 && `${r[key].households}户${r[key].persons}人`]));
+    [title, r => r[key].households > 0 ? `${r[key].households}户${r[key].persons}人` : '0']));
   return html`${[...new Set(rows.map(r => r.section))].map(section => html`<h3>${section}</h3>
-      <${Table} label=${section} rows=${rows.filter(r => r.section === section)} columns=${{ '名称': 'name', ...counts }} />`)}
+      <div class="aligned"><${Table} label=${section} rows=${rows.filter(r => r.section === section)} columns=${{ '名称': 'name', ...counts }} /></div>`)}
     <h3>指标</h3><${Table} label="指标" rows=${indicators} columns=${{
-      '名称': 'name', '数值': 'value', '怎么算的…': r => r.method.includes('shouwang') ? '名单见“没人管”' : r.method,
+      '名称': 'name', '数值': 'value', '统计口径…': r => r.method.includes('shouwang') ? '名单见“无人负责”' : r.method,
     }} />`;
 }
 
@@ -65,8 +65,8 @@ export function Report({ at, go, places }) {
     <div class="row">
       <${Choice} label="月份" options=${months} value=${month} set=${month => go({ month })} />
       <${Choice} label="地点" options=${places} value=${area} set=${area => go({ area })} />
-      <button onClick=${() => print()}>打印</button>
-      <${Action} label="存成表格" run=${() => download(title, 'report/month', { month, area }).then(() => '')} />
+      <button class="main" onClick=${() => print()}>打印</button>
+      <${Action} label="导出表格" run=${() => download(title, 'report/month', { month, area }).then(() => '')} />
     </div>
     <${Loaded} from=${report} show=${Sections} />
   <//>`;

@@ -6,7 +6,8 @@ import { Loaded, LogIn } from './components.js';
 // Each page has a title, the permission that it needs, its component as FILE.EXPORT, and its section of the menu. A page
 // without a section is reached only by links.
 const pages = {
-  overview: ['总览', 'desk', 'overview.Overview', '待办'],
+  todo: ['我的待办', 'desk', 'todo.Todo', '待办'],
+  tasks: ['走访和任务', 'desk', 'tasks.Tasks', '待办'],
 
   cases: ['预警列表', 'desk', 'cases.Cases', '预警核查'],
   nobodys: ['无人负责', 'desk', 'lists.Unowned', '预警核查'],
@@ -17,6 +18,7 @@ const pages = {
   mismatches: ['人员核对', 'settle', 'lists.Mismatches', '数据比对'],
   feeds: ['部门报送', 'settle', 'lists.Feeds', '数据比对'],
 
+  overview: ['预警分布', 'desk', 'overview.Overview', '统计分析'],
   figures: ['核查成效', 'desk', 'reports.Figures', '统计分析'],
   report: ['月报', 'desk', 'reports.Report', '统计分析'],
   passes: ['大屏', 'steer', 'passes.Passes', '统计分析'],
@@ -52,7 +54,7 @@ function Shell() {
   }, []);
   const [path, search] = hash.slice(1).split('?');
   const [first, id] = path.split('/');
-  const name = Object.keys(pages).includes(first) ? first : can('desk') ? 'overview' : 'traces';
+  const name = Object.keys(pages).includes(first) ? first : can('desk') ? 'todo' : 'traces';
   const [title, right, component, section] = pages[name];
   const at = Object.fromEntries(new URLSearchParams(search));
   const go = changes => { location.hash = link(path || name, { ...at, skip: 0, ...changes }); };
@@ -64,22 +66,22 @@ function Shell() {
   document.title = `守望 · ${title}`;
   return html`
     <header>
-      <b>守望 · ${me.places[0].label}${me.places.length > 1 && '等'}</b>
+      <b><i aria-hidden="true">守</i>${me.places[0].label}${me.places.length > 1 && '等'}防止返贫监测帮扶</b>
       <nav aria-label="栏目">${sections().map(label => html`
         <a href="#${permitted(label)[0]}" aria-current=${label === section ? 'true' : undefined}>${label}</a>`)}</nav>
       <span>${me.role} ${me.name}</span>
     </header>
-    ${section && permitted(section).length > 1 && html`<nav class="pages" aria-label=${section}>${permitted(section).map(page => html`
+    ${section && html`<nav class="pages" aria-label=${section}>${permitted(section).map(page => html`
       <a href="#${page}" aria-current=${page === name ? 'page' : undefined}>${pages[page][0]}</a>`)}</nav>`}
     <main data-page=${name}>
-      <h1 class="unseen">${title}</h1>
-      ${can(right) ? html`<${Page} key=${path} ...${{ component, id, at, go, map, places }} />` : html`<p class="card">这一页不归你看。</p>`}
+      <h1>${title}</h1>
+      ${can(right) ? html`<${Page} key=${path} ...${{ component, id, at, go, map, places }} />` : html`<p class="card">您没有查看这一页的权限。</p>`}
       <div class="notice" role="status">${notice.words && html`<p class=${notice.error && 'failed'}>${notice.words}${' '}
         ${notice.error && notice.error.needsLogin && html`<${LogIn} error=${notice.error} />`} <button onClick=${() => setNotice({})}>知道了</button></p>`}</div>
     </main>
     <footer class="row">
       <span>${map.data && `数据截至 ${map.data.at} · `}${me.name} 查看 · 请勿外传</span>
-      <a href="/my">我的事</a><a href="/opinion">提意见</a><a href="/totp">动态口令</a>
+      <a href="/my">手机版</a><a href="/opinion">提意见</a><a href="/totp">动态口令</a>
       <form method="post" action="/logout"><button name="token" value=${me.token}>退出</button></form>
     </footer>
     <div class="watermark" style=${{ backgroundImage: watermark() }}></div>`;

@@ -31,7 +31,7 @@ function Cost({ preview: { ways_now: now, ways_then: then, households, messages 
   return html`
     <div class="figures">
       <${Figure} n="${households.new}户" label="新进入预警" /><${Figure} n="${households.out + households.falls}户" label="不再预警或将降级" />
-      <${Figure} n="${signed(one + 2 * more)}人次" label="先问熟人" /><${Figure} n="${visits.map(signed).join('～')}次" label="入户（估计）" />
+      <${Figure} n="${signed(one + 2 * more)}人次" label="先行了解" /><${Figure} n="${visits.map(signed).join('～')}次" label="入户（估计）" />
     </div>
     <p>直接入户的${moreOrFewer(go)}，先问的${moreOrFewer(asked)}。${messages.more > 0 && `马上多发${messages.more}条消息，${messages.receivers}人收。`}</p>
     <p class="dim">${isKnown ? '入户按近三个月的比例估，约' : '入户记录还少，说不准问过以后要去几户；最多'}${visits.some(n => n > 0) ? '增加' : '省下'}${days}个工作日（一天${VISITS_A_DAY}户）。</p>`;
@@ -39,8 +39,8 @@ function Cost({ preview: { ways_now: now, ways_then: then, households, messages 
 
 // Lists all orange and red cases that a change closes, above the button that approves the change.
 const Ending = ({ ending }) => ending.n > 0 && html`
-  <p class="bad">这${ending.n}个橙色、红色个案会被撤销，不再有人入户。请逐户看过：</p>
-  <${Table} label="会被撤销的个案" rows=${ending.list} id="case" columns=${{
+  <p class="bad">这${ending.n}个橙色、红色预警会被撤销，不再有人入户。请逐户看过：</p>
+  <${Table} label="会被撤销的预警" rows=${ending.list} id="case" columns=${{
     '编号': 'case', '等级': 'level', '地点、户主…': c => `${c.place} ${c.name} ${c.household}`, '原因…': 'cause',
   }} />`;
 const seenIn = ({ seen, preview }) => ({ seen, ending: preview.ending.code });
@@ -52,7 +52,7 @@ function Preview({ preview, record }) {
   const level = name => name === 'none' ? '无' : labelOf(me.levels, name);
   return html`
     <${Cost} preview=${preview} record=${record} />
-    ${preview.storms.map(s => html`<p class="bad">“${s.label}”一次要发${s.held}户，平常一天${s.usual}户：会先扣住，等人放行。</p>`)}
+    ${preview.storms.map(s => html`<p class="bad">“${s.label}”一次要发${s.held}户，平常一天${s.usual}户：会暂缓发送，等县里放行。</p>`)}
     <${Table} label="各等级户数" rows=${levels} columns=${{
       '等级': l => html`<${Level} level=${l.label} tone=${levels.indexOf(l)} />`,
       '现在': l => html`<${Bar} n=${l.before} of=${most} />`, '改了以后': l => html`<${Bar} n=${l.after} of=${most} />`,
@@ -61,7 +61,7 @@ function Preview({ preview, record }) {
     <p class="dim">${preview.towns.map(t => `${t.place} 升${t.up}降${t.down}`).join(' · ')}</p>
     <${Table} label="哪些户" rows=${preview.list.slice(skip, skip + ROWS)} none="今天没有哪一户因此变化。" columns=${{
       '地点、户主': h => `${h.place} ${h.name}`, '等级': h => `${level(h.before)} → ${level(h.after)}`,
-      '为什么…': h => [...h.begins.map(r => `＋${r.label}`), ...h.ends.map(r => `－${r.label}`)].join(' '),
+      '原因…': h => [...h.begins.map(r => `＋${r.label}`), ...h.ends.map(r => `－${r.label}`)].join(' '),
     }} />
     <${Pager} of=${preview.list.length} skip=${skip} go=${go} />`;
 }
@@ -80,12 +80,12 @@ function Form({ all, rule, changes, setChanges, children }) {
   const change = (key, name, value, was) => setChanges({ ...changes, [key]: { ...changes[key], [name]: value === was ? undefined : value } });
   const valueOf = (key, name, was) => changes[key][name] === undefined ? was : changes[key][name];
   const params = all.params.filter(p => rule ? rule.params.includes(p.name) : p.label.includes(word));
-  return html`<${Card} title=${rule ? rule.label : '全部数字'} note=${rule && html`<a href="#tune">看全部数字</a>`}>
+  return html`<${Card} title=${rule ? rule.label : '全部标准'} note=${rule && html`<a href="#tune">看全部标准</a>`}>
     ${rule ? html`
-      <details><summary>这条规则怎么说</summary><pre>${rule.words}</pre></details>
+      <details><summary>规则说明</summary><pre>${rule.words}</pre></details>
       <label class="row"><input type="checkbox" checked=${valueOf('rules', rule.name, !!rule.is_on)}
         onChange=${e => change('rules', rule.name, e.target.checked, !!rule.is_on)} />使用这条规则</label>`
-      : html`<label class="row">找 <input type="search" value=${word} onInput=${e => setWord(e.target.value)} /></label>`}
+      : html`<label class="row">查找 <input type="search" value=${word} onInput=${e => setWord(e.target.value)} /></label>`}
     ${params.map(p => html`<${Param} key=${p.name} p=${p} value=${valueOf('params', p.name, p.value)}
       set=${value => change('params', p.name, value, p.value)} />`)}
     ${params.length === 0 && html`<p class="dim">没有可调的数字。</p>`}
@@ -97,11 +97,11 @@ function Form({ all, rule, changes, setChanges, children }) {
 
 function Record({ all, figures, chosen }) {
   const of = (rows, r) => ({ opened: 0, visits: 0, true: 0, ...rows.find(f => f.key === r.name), ...r });
-  return html`<${Card} title=${chosen ? '这条规则的成绩' : '哪条规则最让人白跑'} note="近12个月">
+  return html`<${Card} title=${chosen ? '这条规则的核查结果' : '各条规则的核查结果'} note="近12个月；入户落空多的在前">
     <${Loaded} from=${figures} show=${rows => html`
-      <${Table} label="规则的成绩" rows=${(chosen ? [chosen] : all.rules).map(r => of(rows, r)).sort(noisierFirst)} columns=${{
+      <${Table} label="规则的核查结果" rows=${(chosen ? [chosen] : all.rules).map(r => of(rows, r)).sort(noisierFirst)} columns=${{
         '规则…': r => html`<a href="#tune?rule=${r.name}">${r.label}</a>${!r.is_on && '（已停用）'}`,
-        '立案': 'opened', '入户': 'visits', '属实': 'true', '找到一户要跑': visitsPerTrue,
+        '预警数': 'opened', '入户': 'visits', '属实': 'true', '每查实一户入户': visitsPerTrue,
       }} />`} />
   <//>`;
 }
@@ -127,24 +127,24 @@ function TakeBack({ active }) {
   }
   return tried ? html`<${Ending} ending=${tried.preview.ending} />
     <div class="row"><${Action} main label="名单看过了，撤回" run=${() => takeBack(tried.reason, tried).finally(() => setTried())} />
-      <button onClick=${() => setTried()}>算了</button></div>`
-    : html`<div class="row"><${Action} label="撤回最近这一次" asks="为什么" run=${begin} /></div>`;
+      <button onClick=${() => setTried()}>取消</button></div>`
+    : html`<div class="row"><${Action} label="撤回最近这一次" asks="原因" run=${begin} /></div>`;
 }
 
-const Proposal = ({ p, all, setTried }) => html`<${Card} title="等另一位同意" note="${p.who} ${p.at} 提出，7天内有效">
+const Proposal = ({ p, all, setTried }) => html`<${Card} title="待审批的调整" note="${p.who} ${p.at} 提出，7天内有效">
   <p><b>${describe(p.data.changes, all)}</b></p>
   <p>因为：${p.data.reason}。提出时影响${p.data.concerned}户。</p>
-  ${p.data.ending && html`<p class="bad">会撤销橙色、红色个案，看过名单才能同意。</p>`}
+  ${p.data.ending && html`<p class="bad">会撤销橙色、红色预警，看过名单才能同意。</p>`}
   <div class="row">
     <${Action} label="看影响哪些户" run=${() => tryOut(p.data.changes).then(tried => setTried({ ...tried, proposal: p }))} />
     ${!p.is_own && !p.data.ending && html`<${Action} main label="同意，马上生效" run=${() => agree(p)} />`}
-    <${Action} label=${p.is_own ? '不提了' : '不同意'} run=${() => post('tuning/decline', { proposal: p.seq }).then(() => '这个提议作罢了。')} />
+    <${Action} label=${p.is_own ? '撤销申请' : '不同意'} run=${() => post('tuning/decline', { proposal: p.seq }).then(() => '这个提议作罢了。')} />
   </div>
 <//>`;
 
-const Past = ({ all }) => html`<${Card} title="改过什么">
-  <${Table} label="改过什么" rows=${all.past} columns=${{
-    '时间': 'at', '怎么改的': a => ({ pages: '工作台', rollback: '撤回' })[a.origin] || '规则文件', '谁…': 'by', '为什么…': 'reason',
+const Past = ({ all }) => html`<${Card} title="调整记录">
+  <${Table} label="调整记录" rows=${all.past} columns=${{
+    '时间': 'at', '方式': a => ({ pages: '工作台', rollback: '撤回' })[a.origin] || '规则文件', '经办人…': 'by', '原因…': 'reason',
   }} />
   ${all.can_revert && html`<${TakeBack} active=${all.active} />`}
 <//>`;
@@ -157,7 +157,7 @@ function Tuning({ all, name, byRule, record }) {
   async function propose(reason) {
     await post('tuning/propose', { changes: text, reason, seal: tried.seal, ...seenIn(tried), concerned: tried.preview.households.changed });
     setChanges(nothing);
-    return '已提交。请另一位有权限的人打开“调数字”，同意后生效。';
+    return '已提交。请另一位有权限的人打开“预警标准”，同意后生效。';
   }
   return html`
     ${all.proposals.map(p => html`<${Proposal} key=${p.seq} ...${{ p, all, setTried }} />`)}
@@ -170,7 +170,7 @@ function Tuning({ all, name, byRule, record }) {
         ${(tried.changes === text || tried.proposal) && html`<div key=${tried.seal} ref=${reveal}>
           <${Card} title="如果现在生效" note=${describe(tried.changes, all)}>
             <${Ending} ending=${tried.preview.ending} />
-            ${tried.proposal ? html`<${AgreeToEnding} tried=${tried} />` : html`<div class="row"><${Action} main label="提交审批" asks="为什么改" run=${propose} />
+            ${tried.proposal ? html`<${AgreeToEnding} tried=${tried} />` : html`<div class="row"><${Action} main label="提交审批" asks="调整原因" run=${propose} />
               <span class="dim">另一位有权限的人同意后生效</span></div>`}
             <${Preview} preview=${tried.preview} record=${record} />
           <//></div>`}

@@ -1,0 +1,264 @@
+/* case_timeline.c - condenses the steps of a case into a short timeline in Chinese.
+ *
+ * Everything that a person did is kept. Of the engine's steps, bookkeeping is left out and repeats
+ * are joined. The texts of messages are never shown, because a digest also names other families.
+ * The complete record is `case proof`. */
+#include "case_timeline.h"
+#include "workbench.h"
+#include <shouwang/base/mem.h>
+#include <shouwang/engine/worklist.h>
+#include <shouwang/rules/steps.h>
+#include <shouwang/store/query.h>
+#include <stdlib.h>
+
+enum treatment {
+    AS_STORED,
+    LEFT_OUT,
+    LEVEL, /* the text starts with a level and a score, and may end with the rules' versions */
+    /* Steps with one of the following treatments share an entry until something else happens. */
+    CAUSES, /* like LEVEL; the entry shows the newest text */
+    NAMES,  /* messages; the entry lists their receivers */
+    CHASING /* reminders and escalations; the entry shows their number and the newest text */
+};
+
+/* How each kind of step appears. `what` and `text` replace the stored ones if they are set. */
+static const struct {
+    enum treatment treatment;
+    const char *what, *text;
+} kinds[SW_STEP_KINDS + 1] = {
+    [STEP_RAISED] = {LEVEL, "发出预警"},
+    [STEP_RISEN] = {LEVEL},
+    [STEP_LOWERED] = {LEVEL},
+    [STEP_EASED] = {AS_STORED, "风险降到预警线以下", ""},
+    [STEP_CAUSE] = {CAUSES, "风险原因有变化"},
+    [STEP_CAUSE_GONE] = {CAUSES, "风险原因有变化"},
+    [STEP_MESSAGE] = {NAMES, "短信通知"},
+    [STEP_OVERDUE] = {CHASING, "催办督办"},
+    [STEP_REMINDED] = {CHASING, "催办督办"},
+    [STEP_ESCALATED] = {CHASING, "催办督办"},
+    [STEP_ESCALATION_HELD] = {CHASING, "催办督办"},
+    [STEP_NOBODY_ABOVE] = {CHASING, "催办督办"},
+    [STEP_QUESTION] = {AS_STORED, "了解情况"},
+    [STEP_NEEDS_HELP] = {AS_STORED, "核查属实，需要帮扶"},
+    [STEP_HELPED] = {AS_STORED, "核查属实，已经帮扶"},
+    [STEP_NOT_TRUE] = {AS_STORED, "核查不属实"},
+    [STEP_APPLIED] = {AS_STORED, "申请纳入监测"},
+    [STEP_CONTRADICTED] = {AS_STORED, NULL, "两人的核查结果不一致，由上一级裁定"},
+    [STEP_HANDED_OVER] = {AS_STORED, "转办"},
+    [STEP_HELD] = {AS_STORED, "暂缓发送"},
+    [STEP_CHANGED] = {LEFT_OUT},
+    [STEP_RECEIPT] = {LEFT_OUT},
+    [STEP_DEFERRED] = {LEFT_OUT},
+    [STEP_SENT] = {LEFT_OUT},
+    [STEP_NOT_SENT] = {LEFT_OUT},
+    [STEP_DUE] = {LEFT_OUT},
+    [STEP_NOBODY_TO_REMIND] = {LEFT_OUT},
+};
+
+static const char *const stage_labels[SW_STAGES] = {"发现预警", "入户核查", "评议审批",
+                                                    "落实帮扶", "风险解除", "办结"};
+
+struct entry {
+    sw_time at;
+    enum treatment treatment;
+    struct sw_str what, who, text;
+    int64_t times;
+};
+
+struct timeline {
+    struct sw_call *call;
+    SW_ROWS(struct entry) entries;
+    uint32_t joinable;          /* the index of the first entry that later steps may join */
+    struct sw_str state_label;  /* the case's state before the current step */
+    sw_time reached[SW_STAGES]; /* when the case first reached each stage; 0 if it never did */
+};
+
+/* ---- texts -------------------------------------------------------------------------------- */
+
+/* Returns the offset of `word` in `text`, or the length of `text` if it does not occur. */
+static size_t offset_of(struct sw_str text, const char *word)
+{
+    const char *at = text.n == 0 ? NULL : memmem(text.p, text.n, word, strlen(word));
+
+    return at == NULL ? text.n : (size_t)(at - text.p);
+}
+
+/* Turns "红色 62.5分：看病花销、花销较大，先问。依据：…" into "红色：看病花销、花销较大". What
+ * follows a comma in a rule's label describes the procedure, not the household. */
+static struct sw_str without_score(struct sw_call *call, struct sw_str text)
+{
+    struct sw_str rest = sw_str_sub(text, 0, offset_of(text, "。依据："));
+    struct sw_str notes = sw_str_sub(rest, offset_of(rest, "。"), rest.n);
+    struct sw_buf out = {0};
+
+    rest.n -= notes.n;
+    sw_buf_str(&out, sw_str_sub(rest, 0, offset_of(rest, " ")));
+    rest = sw_str_sub(rest, offset_of(rest, "："), rest.n);
+    while (rest.n > 0) {
+        size_t comma = offset_of(rest, "，");
+
+        sw_buf_str(&out, sw_str_sub(rest, 0, comma));
+        rest = sw_str_sub(rest, comma, rest.n);
+        rest = sw_str_sub(rest, offset_of(rest, "、"), rest.n);
+    }
+    sw_buf_str(&out, notes);
+    return sw_buf_move(&out, &call->arena);
+}
+
+/* Returns an answer without the case number and the answer's code, with which an SMS starts. */
+static struct sw_str without_codes(struct sw_str text, int64_t number)
+{
+    for (int words = 0; words < 2 && text.n > 0; words++) {
+        size_t space = offset_of(text, " ");
+        size_t bracket = offset_of(text, "（");
+        size_t end = space < bracket ? space : bracket;
+        int64_t n;
+
+        if (!sw_str_int(sw_str_sub(text, 0, end), &n) || (n != number && end > 2))
+            break;
+        text = sw_str_trim(sw_str_sub(text, end, text.n));
+        words += n != number;
+    }
+    if (sw_str_ends(text, SW_STR("）")) && sw_str_drop_front(&text, "（"))
+        sw_str_drop_end(&text, "）");
+    return text;
+}
+
+/* Returns the name of the cadre who got a message about the case. Returns an empty string for a
+ * webhook, a confirmation, and a question, which has a step of its own. */
+static struct sw_str receiver_of(struct sw_call *call, const struct sw_json *data)
+{
+    struct sw_str kind = sw_json_text(data, "kind");
+
+    return sw_str_is(kind, "receipt") || sw_str_is(kind, "clarify") || sw_str_is(kind, "question")
+               ? SW_STR("")
+               : sw_cadre_name(sw_call_engine(call), sw_json_text(data, "cadre"));
+}
+
+/* Returns the name of the person who took a step, or an empty string if the engine did. */
+static struct sw_str author_of(struct sw_call *call, const struct sw_step_row *step)
+{
+    struct sw_str name = sw_cadre_name(sw_call_engine(call), step->actor);
+
+    return name.n > 0 || sw_str_is(step->actor, "engine") ? name : step->actor;
+}
+
+/* ---- entries ------------------------------------------------------------------------------ */
+
+static struct entry entry_of(struct timeline *t, const struct sw_step_row *step,
+                             const struct sw_json *data)
+{
+    enum sw_step kind = sw_step_by_name(step->kind);
+    struct entry e = {
+        step->at, kinds[kind].treatment, SW_STR("其他"), author_of(t->call, step), step->text, 1};
+
+    if (kind != SW_STEP_KINDS)
+        e.what = sw_str(sw_step_kinds[kind].chinese);
+    if (e.who.n > 0 && kind != STEP_RECEIPT)
+        e.treatment = AS_STORED;
+    if (kinds[kind].what != NULL && e.treatment == kinds[kind].treatment)
+        e.what = sw_str(kinds[kind].what);
+    if ((kind == STEP_AGREED || kind == STEP_DISAGREED) && t->state_label.n > 0)
+        e.what = sw_arena_printf(&t->call->arena, "%.*s：%.*s", SW_STR_ARG(t->state_label),
+                                 SW_STR_ARG(e.what));
+    if (kinds[kind].text != NULL)
+        e.text = sw_str(kinds[kind].text);
+    else if (e.treatment == LEVEL || e.treatment == CAUSES)
+        e.text = without_score(t->call, e.text);
+    else if (kind == STEP_MESSAGE)
+        e.text = receiver_of(t->call, data);
+    else if (e.who.n > 0)
+        e.text = without_codes(e.text, step->number);
+    return e;
+}
+
+static void join(struct timeline *t, struct entry *earlier, const struct entry *e)
+{
+    if (e->treatment != NAMES) {
+        earlier->text = e->text;
+        earlier->times += e->treatment == CHASING;
+    } else if (memmem(earlier->text.p, earlier->text.n, e->text.p, e->text.n) == NULL) {
+        earlier->text = sw_arena_printf(&t->call->arena, "%.*s、%.*s", SW_STR_ARG(earlier->text),
+                                        SW_STR_ARG(e->text));
+    }
+}
+
+static void add_entry(struct timeline *t, const struct entry *e)
+{
+    if (e->treatment == LEFT_OUT || (e->treatment == NAMES && e->text.n == 0))
+        return;
+    for (uint32_t i = t->joinable; i < t->entries.n; i++) {
+        if (t->entries.at[i].treatment == e->treatment) {
+            join(t, &t->entries.at[i], e);
+            return;
+        }
+    }
+    *SW_ADD(t->entries) = *e;
+    if (e->treatment < CAUSES)
+        t->joinable = t->entries.n;
+}
+
+static void add_step(struct timeline *t, const struct sw_step_row *step)
+{
+    const struct sw_json *data = sw_call_parse(t->call, step->data);
+    const struct entry e = entry_of(t, step, data);
+    enum sw_case_stage stage;
+
+    add_entry(t, &e);
+    if (t->reached[SW_STAGE_ALERT] == 0)
+        t->reached[SW_STAGE_ALERT] = step->at;
+    if (sw_json_text(data, "state_label").n == 0)
+        return;
+    t->state_label = sw_json_text(data, "state_label");
+    stage = sw_case_stage_of(sw_call_engine(t->call), sw_json_text(data, "state"));
+    if (stage != SW_STAGES && t->reached[stage] == 0)
+        t->reached[stage] = step->at;
+}
+
+/* ---- the result --------------------------------------------------------------------------- */
+
+static void put_entries(const struct timeline *t, struct sw_jw *w)
+{
+    sw_jw_list(w, "steps");
+    for (uint32_t i = 0; i < t->entries.n; i++) {
+        const struct entry *e = &t->entries.at[i];
+
+        sw_jw_object(w);
+        sw_jw_member(w, "at", sw_call_local_minute(t->call, e->at));
+        sw_jw_member(w, "what", e->what);
+        sw_jw_member(w, "who", e->who);
+        sw_jw_member(w, "text", e->text);
+        if (e->times > 1)
+            sw_jw_member_int(w, "times", e->times);
+        sw_jw_end(w);
+    }
+    sw_jw_end(w);
+}
+
+static void put_stages(const struct timeline *t, enum sw_case_stage current, struct sw_jw *w)
+{
+    sw_jw_list(w, "stages");
+    for (enum sw_case_stage s = 0; s < SW_STAGES; s++) {
+        sw_jw_object(w);
+        sw_jw_member(w, "label", sw_str(stage_labels[s]));
+        /* A case that has gone back has its later stages ahead of it again. */
+        if (t->reached[s] != 0 && s <= current)
+            sw_jw_member(w, "day", sw_call_local_date(t->call, t->reached[s]));
+        sw_jw_flag(w, "is_current", s == current);
+        sw_jw_end(w);
+    }
+    sw_jw_end(w);
+}
+
+void sw_case_timeline_put(struct sw_call *call, int64_t number)
+{
+    struct timeline t = {.call = call};
+    struct sw_case_row now;
+
+    for (const struct sw_step_row *s = sw_case_steps(call, number, 0); s->number != 0; s++)
+        add_step(&t, s);
+    sw_engine_case(sw_call_engine(call), number, &now);
+    put_entries(&t, &call->w);
+    put_stages(&t, sw_case_stage_of(sw_call_engine(call), now.state), &call->w);
+    free(t.entries.at);
+}

@@ -1,0 +1,13 @@
+/* case_timeline.h - a case's history for the people who work on it. Private to api/nouns/. */
+#ifndef API_NOUNS_CASE_TIMELINE_H
+#define API_NOUNS_CASE_TIMELINE_H
+
+#include <shouwang/api/call.h>
+
+/* Writes two lists about the case with this number to the call's result. "steps" is its timeline,
+ * oldest first: "at", "what", "who", "text", and "times" if an entry stands for several reminders.
+ * "stages" has every stage's "label", the "day" on which the case first reached it, and
+ * "is_current". The caller must have checked that the case exists and may be seen. */
+void sw_case_timeline_put(struct sw_call *call, int64_t number);
+
+#endif

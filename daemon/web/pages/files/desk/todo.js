@@ -1,0 +1,99 @@
+// todo.js - the first screen: what waits for this user, most urgent first.
+import { html } from './view.js';
+import { CaseTable } from './cases.js';
+import { can, link, me, query, useData } from './data.js';
+import { outermost, sum } from './map.js';
+import { Card, Figure, Loaded } from './components.js';
+
+const ROWS_SHOWN = 5;
+
+// Loads the most urgent cases of a filter. `n` is the number of all, and `href` the page that lists them.
+function useCases(filter) {
+  const state = useData(`workbench/cases?${query({ ...filter, sort: 'due', limit: ROWS_SHOWN })}`);
+  return { state, n: state.data ? state.data.total : 0, href: link('cases', { ...filter, sort: 'due' }) };
+}
+
+// Each queue is [number, label, link]. The server leaves out the numbers that are not for this user.
+const approvalsOf = totals => [
+  [totals.staff_proposals, '人员和岗位变更', '#approvals'],
+  [totals.proposals, '预警标准调整', '#tune'],
+];
+
+const othersOf = (totals, own) => [
+  [sum(own, 'highest_held'), `${me.levels[0].label}预警暂缓发送`, link('cases', { only: 'held', level: me.levels[0].name })],
+  [totals.warnings, '灾害预警信号待核对', '#feeds'],
+  [totals.storms, '预警激增待放行', '#quiet'],
+  [totals.dead, '短信未送达', '#letters'],
+  [sum(own, 'ownerless'), '农户没有责任人', '#nobodys'],
+  [totals.mismatches, '人员身份待核对', '#mismatches'],
+  [totals.pending, '部门数据查无此户', '#mismatches'],
+  [totals.feeds, '部门未报送或数据异常', '#feeds'],
+];
+
+const waiting = queues => queues.filter(([n]) => n > 0);
+
+const Queues = ({ queues }) => queues.length > 0 && html`<ul class="queues">${queues.map(([n, label, href]) => html`
+  <li><a href=${href}><span>${label}</span><b>${n}</b></a></li>`)}</ul>`;
+
+const Cases = ({ title, cases: { state, n, href }, none, children }) => html`
+  <${Card} title=${title} actions=${n > ROWS_SHOWN && html`<a href=${href}>全部${n}条</a>`}>
+    ${children}
+    <${Loaded} from=${state} show=${({ items }) => (n > 0 || none) && html`<${CaseTable} label=${title} rows=${items} none=${none} />`} />
+  <//>`;
+
+function today() {
+  const [, month, day] = me.today.split('-').map(Number);
+  return `${month}月${day}日 星期${'日一二三四五六'[new Date(me.today).getUTCDay()]}`;
+}
+
+// The greeting, with a button that leads to the first queue that is not empty.
+function Start({ queues, isLoading }) {
+  const [[, label, href] = []] = isLoading ? [] : waiting(queues);
+  return html`<div class="start">
+    <p><b>${me.name}，您好</b> ${today()}</p>
+    ${label ? html`<a class="main" href=${href}>先办最急的：${label}</a>` : !isLoading && html`<p>今天没有等您办理的事。</p>`}
+  </div>`;
+}
+
+const Area = ({ own }) => html`<${Card} title="辖区概况" actions=${html`<a href="#overview">看分布</a>`}>
+  <dl class="totals">${Object.entries({ households: '农户', monitored: '监测对象', open: '在办预警', helped: '帮扶中' }).map(([key, label]) => html`
+    <div><dt>${label}</dt><dd>${sum(own, key)}</dd></div>`)}</dl>
+<//>`;
+
+export function Todo({ map }) {
+  const highest = me.levels[0], totals = map.data || { areas: [] }, own = outermost(totals.areas);
+  const steps = useCases({ only: 'approval' }), red = useCases({ only: 'unverified', level: highest.name });
+  const late = useCases({ only: 'late' }), mine = useCases({ only: 'mine' });
+  const tasks = useData('workbench/tasks?limit=1'), { total: nTasks = 0, kinds = [] } = tasks.data || {};
+  const approvals = waiting(approvalsOf(totals));
+  const others = waiting(othersOf(totals, own));
+  const allApprovals = waiting([[steps.n, '', steps.href], ...approvals]);
+  const figures = [
+    [red.n, `${highest.label}预警待核查`, red.href, true],
+    [allApprovals.reduce((n, [more]) => n + more, 0), '待我审批', (allApprovals[0] || [])[2] || steps.href, true],
+    [late.n, '逾期未办', late.href, true],
+    can('settle') && [totals.replies || 0, '来信待处理', '#letters', true],
+    [mine.n, '我负责的预警', mine.href],
+    [nTasks, '走访和其他任务', '#tasks'],
+  ].filter(Boolean);
+  const sources = [map, tasks, steps.state, red.state, late.state, mine.state];
+  const isKnown = sources.every(source => source.data); // a number that has not arrived must not read as "nothing waits"
+  return html`
+    <${Start} queues=${[...figures, ...others]} isLoading=${!isKnown} />
+    <${Loaded} from=${{ ...sources.find(source => source.error), data: isKnown || undefined, isLoading: sources.some(source => source.isLoading) }} show=${() => html`
+      <div class="figures">${figures.map(([n, label, href, calls]) => html`<${Figure} ...${{ n, label, href, calls }} />`)}</div>
+      <div class="beside wide-first">
+        <div>
+          <${Cases} title="${highest.label}预警待核查" cases=${red} none="${highest.label}预警都已核查。" />
+          <${Cases} title="待我审批" cases=${steps} none=${approvals.length === 0 && '没有等您审批的事。'}><${Queues} queues=${approvals} /><//>
+          <${Cases} title="逾期未办" cases=${late} none="没有逾期的预警。" />
+        </div>
+        <div>
+          ${others.length > 0 && html`<${Card} title="其他待办"><${Queues} queues=${others} /><//>`}
+          ${kinds.length > 0 && html`<${Card} title="走访和其他任务">
+            <${Queues} queues=${kinds.map(kind => [kind.n, kind.label, link('tasks', { rule: kind.name })])} /><//>`}
+          <${Area} own=${own} />
+          ${me.provisional_year > 0 && html`<p class="card dim">${me.provisional_year}年的放假安排还没有录入，办理时限暂按法定节假日计算。</p>`}
+        </div>
+      </div>`} />`;
+}
