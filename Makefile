@@ -277,11 +277,13 @@ test-peers:
 	cd tests/peers && npm ci --no-fund --no-audit
 	SHOUWANG_BUILD=$(abspath $(B)) prove --timer tests/peers/*.t
 
+# The longest file starts first, so that it does not run alone at the end.
+page_tests := tests/pages/workbench.t.js $(filter-out %/workbench.t.js,$(wildcard tests/pages/*.t.js))
 test-pages:
 	@.ci/packages test pages
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(cells) $(sql) $(B)/tests/e2e/clock.so
 	cd tests/pages && npm ci --no-fund --no-audit
-	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --comments -j2 --exec node tests/pages/*.t.js
+	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --comments -j2 --exec node $(page_tests)
 # Regenerates the handbooks' screenshots after a visible change.
 pictures: export HOUSEHOLDS = 18490
 pictures: test-pages

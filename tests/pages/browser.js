@@ -34,7 +34,8 @@ export async function visit(county, who, url, { width = 360, ...options } = {}) 
 
 export const tap = (within, name) => within.getByText(name, { exact: true }).filter({ visible: true }).first().click();
 export const sees = (within, text) => within.getByText(text).filter({ visible: true }).first().waitFor();
-export const settled = page => page.waitForFunction(() => document.querySelector('main') && !document.querySelector('[aria-busy=true]'));
+// Polls by a timer, because the default of every animation frame makes the browser draw all the time.
+export const settled = page => page.waitForFunction(() => document.querySelector('main') && !document.querySelector('[aria-busy=true]'), null, { polling: 40 });
 
 // At each width, checks for overflow and, unless SCREENSHOTS is 0, takes a screenshot. Also checks
 // that axe reports nothing and that no word is English.
@@ -54,14 +55,14 @@ export async function inspect(page, name, widths = Object.keys(heights).map(Numb
   assert.deepEqual((await page.innerText('body')).replace(/本机账号 [^\t\n]*/g, '').match(/.*([a-z]{3}|NaN|没有取到数据).*/g), null);
 }
 
-// Throttles the network and slows the CPU sixfold. Returns a function that counts the traffic
-// since.
+// Throttles the network, and returns a function that counts the traffic since. For the timings that
+// tests print, SLOW_CPU=6 also imitates an old phone, which Chromium does by keeping a core busy.
 export async function slowDown(page, kbits, latency) {
   const session = await page.context().newCDPSession(page);
   const seen = { requests: 0, bytes: 0 };
   await session.send('Network.enable');
   await session.send('Network.emulateNetworkConditions', { offline: false, latency, downloadThroughput: kbits * 125, uploadThroughput: kbits * 125 });
-  await session.send('Emulation.setCPUThrottlingRate', { rate: 6 });
+  await session.send('Emulation.setCPUThrottlingRate', { rate: Number(process.env.SLOW_CPU) || 1 });
   session.on('Network.loadingFinished', e => { seen.requests += e.encodedDataLength > 0; seen.bytes += e.encodedDataLength; });
   return () => ({ ...seen });
 }

@@ -24,9 +24,10 @@ export const people = {
 export const phoneOf = who => String(13800138001 + Object.keys(people).indexOf(who));
 
 export async function until(what, condition) {
-  for (const end = Date.now() + 120000; Date.now() < end; await new Promise(go => setTimeout(go, 50))) {
+  for (let end = Date.now() + 120000, pause = 20; Date.now() < end; pause = Math.min(2 * pause, 320)) {
     const value = await condition();
     if (value) return value;
+    await new Promise(go => setTimeout(go, pause)); // many conditions start a program
   }
   throw new Error(`waited in vain: ${what}`);
 }
