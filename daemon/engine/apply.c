@@ -5,6 +5,7 @@
  * each, and no single input takes long. The table `handlers` at the end lists the event types that
  * the engine handles itself. */
 #include "engine/evaluate/tasks.h"
+#include "engine/feeds/retraction.h"
 #include "engine/pipeline.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
@@ -380,6 +381,16 @@ static enum sw_verdict apply_batch(struct sw_engine *e, const struct sw_envelope
     return SW_VERDICT_ACCEPTED;
 }
 
+/* Applies "import.retract". In a backfill no ticks follow, so all rows are undone at once. */
+static enum sw_verdict apply_retraction(struct sw_engine *e, const struct sw_envelope *env)
+{
+    enum sw_verdict verdict = sw_import_retract(e, env);
+
+    if (sw_engine_in_backfill(e))
+        sw_retraction_finish(e);
+    return verdict;
+}
+
 /* Records the id of a command, so that a repeat is recognised. Returns SW_VERDICT_DUPLICATE if the
  * id was known. */
 static enum sw_verdict record_id(struct sw_engine *e, const struct sw_envelope *env)
@@ -490,7 +501,7 @@ static const struct handler {
     {TYPE(SW_WARNING_UNMATCHED), sw_warning_apply, 0},
     {TYPE(SW_WARNING_DONE), sw_warning_apply, 0},
     {TYPE(SW_IMPORT_BEGIN), sw_import_begin, 0},
-    {TYPE(SW_IMPORT_RETRACT), sw_import_retract, 0},
+    {TYPE(SW_IMPORT_RETRACT), apply_retraction, 0},
     {TYPE(SW_DIFFERENCE_RESOLVE), sw_difference_resolve, 0},
     {TYPE(SW_CASE_ACT), sw_case_act_apply, IS_DECISION},
     {TYPE(SW_STORM_RELEASE), sw_storm_apply, IS_COMMAND},
@@ -548,6 +559,8 @@ enum sw_verdict sw_cloudevent_apply(struct sw_engine *e, const struct sw_input *
     struct sw_envelope env;
     enum sw_verdict verdict;
 
+    /* The service lets ticks finish a retraction first, but an older log may lack those ticks. */
+    sw_retraction_finish(e);
     if (e->ctx.replaying && in->body.n == 0)
         /* An erasure has emptied this logged event, so there is nothing to replay. */
         return SW_VERDICT_ACCEPTED;

@@ -5,6 +5,7 @@
  * often ticks came nor how long the machine was down. At one instant, a new day comes first, then
  * the subjects due on it, and then the timers. A tick does a bounded amount of work, and
  * sw_engine_next() asks for another tick for the rest. */
+#include "engine/feeds/retraction.h"
 #include "engine/pipeline.h"
 #include <shouwang/base/i18n.h>
 
@@ -217,14 +218,20 @@ static enum sw_verdict replay_tick(struct sw_engine *e, sw_day day, sw_time when
 
 enum sw_verdict sw_tick_apply(struct sw_engine *e, const struct sw_input *in)
 {
+    bool is_retracting = sw_retraction_progress(e) > 0;
     sw_time when;
     sw_day day;
 
     if (!read_tick(e, in->body, &day, &when))
         return sw_refuse(e, SW_REFUSED_BAD_DATE,
                          _("a tick must carry today's date or a later one"));
+    if (day > e->today)
+        sw_retraction_finish(e);
+    sw_retraction_continue(e);
     if (e->ctx.replaying)
         return replay_tick(e, day, when);
+    if (is_retracting && day == e->today)
+        return SW_VERDICT_ACCEPTED;
     if (e->today == SW_DAY_NEVER || day > e->today) {
         if (!fire_before(e, sw_zone_midnight(e->rules->schema->zone, day)) || !begin_day(e, day))
             return SW_VERDICT_ACCEPTED;
@@ -274,8 +281,9 @@ enum sw_verdict sw_mode_apply(struct sw_engine *e, const struct sw_input *in)
 
 sw_time sw_engine_next(const struct sw_engine *e)
 {
-    if (e->today != SW_DAY_NEVER && (sw_engine_due(e) <= e->today || sw_upgrade_is_pending(e) ||
-                                     (sw_notices_are_queued(e) && !e->ctx.outage)))
+    if (e->today != SW_DAY_NEVER &&
+        (sw_engine_due(e) <= e->today || sw_upgrade_is_pending(e) ||
+         sw_retraction_progress(e) > 0 || (sw_notices_are_queued(e) && !e->ctx.outage)))
         return sw_zone_midnight(e->rules->schema->zone, e->today);
     return sw_engine_next_moment(e);
 }

@@ -799,6 +799,23 @@ static void fail_disk(struct generator *g)
     }
 }
 
+/* A file so large that its retraction takes ticks, which a power cut may interrupt. */
+static void retract_large_file(struct generator *g)
+{
+    unsigned file = ++g->additions;
+
+    for (unsigned part = 0; part < 3; part++) {
+        unsigned h = any_household(g);
+
+        emit(g,
+             "batch 180 event medical.bill H%u person=P%u kind=chronic self_paid=%u file=大表%u\n",
+             h, h, 1 + any_amount(g) / 180, file);
+    }
+    if (one_in(g, 2))
+        emit(g, "fault cut %u ", 1 + below(g, 60));
+    emit(g, "retract 大表%u by=X1 reason=导错了\n", file);
+}
+
 static void change_gateway(struct generator *g)
 {
     static const char *const modes[] = {"delivers", "delivers", "delivers",
@@ -865,6 +882,7 @@ static const struct {
     {change_wording, 1},
     {enter_holidays, 1},
     {close_task, 2},
+    {retract_large_file, 1},
 };
 
 void generate_step(struct generator *g, unsigned steps_left)

@@ -1,5 +1,6 @@
 /* Tests many households that are due on the same day. They are spread over several ticks, those
- * whose level is unchanged cause no output, and a restart between two ticks changes nothing. */
+ * whose level is unchanged cause no output, and a restart between two ticks changes nothing.
+ * The retraction of a large import is spread in the same way. */
 #include "../tap.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/mem.h>
@@ -172,10 +173,66 @@ static void test_question(void)
     county_close(&c);
 }
 
+static uint64_t registered(const struct county *c)
+{
+    struct sw_engine_counts counts;
+
+    sw_engine_count(c->e, &counts);
+    return counts.households;
+}
+
+/* Imports a table that adds the households N0, N1 and so on. */
+static void import_households(struct county *c, const char *import)
+{
+    for (int i = 0; i < HOUSEHOLDS; i++) {
+        struct sw_buf text = {0};
+
+        sw_buf_printf(&text,
+                      "{\"specversion\":\"1.0\",\"id\":\"%d\",\"source\":\"import/register\","
+                      "\"type\":\"registry.household\",\"subject\":\"household/N%d\",\"importid\":"
+                      "\"%s\",\"data\":{\"area\":\"610999000000\",\"income\":3000}}",
+                      i, i, import);
+        feed(c, SW_IN_EVENT, sw_buf_view(&text));
+        sw_buf_free(&text);
+    }
+}
+
+static void retract(struct county *c, const char *subject)
+{
+    send_event(c, "import.retract", subject, "\"by\":\"王\",\"reason\":\"导错了\"");
+}
+
+static void test_retraction(void)
+{
+    sw_day day = sw_day_of(2025, 3, 2);
+    struct county c;
+
+    settle(&c, day, 0);
+    import_households(&c, "bbbbbbbbbbbb");
+    retract(&c, "import/bbbbbbbbbbbb");
+    is_int_named(registered(&c), HOUSEHOLDS - PER_TICK,
+                 "a retraction undoes some hundreds of rows");
+    restart(&c);
+    ok_named(sw_engine_next(c.e) <= c.now, "and asks for a tick, also after a restart");
+    tick(&c, day);
+    is_int_named(registered(&c), HOUSEHOLDS - 2 * PER_TICK, "which undoes as many more");
+    pass_to(&c, c.now);
+    is_int_named(registered(&c), 0, "until none is left");
+
+    import_households(&c, "cccccccccccc");
+    retract(&c, "import/cccccccccccc");
+    send_event(&c, "registry.household", "household/N0", "\"area\":\"610999000000\"");
+    pass_to(&c, c.now);
+    is_int_named(registered(&c), 1, "an event that comes before the ticks is not undone by them");
+    is_int_named(c.restarts_differed, 0, "the restart changed nothing");
+    county_close(&c);
+}
+
 int main(void)
 {
     test_new_year();
     test_standard();
     test_question();
+    test_retraction();
     return done_testing();
 }

@@ -61,6 +61,16 @@ struct sw_entry_change {
     union sw_entry_state before, after;
 };
 
+/* How far the retraction of a file has come. It is all zero if none is unfinished. */
+struct sw_retraction {
+    uint32_t slices; /* the number of slices that have begun */
+    uint32_t file;   /* an index into sw_imports.file */
+    /* the enum sw_import_effect that is being undone, and the next index into sw_imports.row */
+    uint32_t effect, row;
+    /* how many elements of sw_imports.entry and .change are left; they are undone from the end */
+    uint32_t entries, changes;
+};
+
 /* The recently imported files, with the details that are needed to retract them. */
 struct sw_imports {
     SW_ROWS(struct sw_import) file; /* the imported files, the oldest first */
@@ -69,6 +79,7 @@ struct sw_imports {
     SW_ROWS(struct sw_import_entry) entry; /* in order of arrival */
     /* one for each element of `entry` with ENTRY_CHANGED, in the same order */
     SW_ROWS(struct sw_entry_change) change;
+    struct sw_retraction retraction;
 };
 
 struct sw_feeds {
@@ -120,8 +131,9 @@ void sw_register_imports_delete(struct sw_imports *m, uint32_t from, uint32_t to
 /* Returns the newest later file that changed an entry of the register which this file changed too,
  * or SW_NONE. */
 uint32_t sw_register_import_obstacle(struct sw_engine *e, uint32_t file);
-/* Undoes the register rows of an imported file, and makes the affected households due. */
-void sw_register_import_undo(struct sw_engine *e, uint32_t file);
+/* Undoes at most `most` register rows of the file that is being retracted, and makes the affected
+ * households due. Returns false if rows are left. */
+bool sw_register_import_undo(struct sw_engine *e, uint32_t most);
 
 /* ---- rows.c ------------------------------------------------------------------------------- */
 

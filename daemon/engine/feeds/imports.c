@@ -5,12 +5,16 @@
  * already brought belongs to that file. A retraction removes the records from the histories instead
  * of marking them as reversed, so the same ids can be imported again.
  *
- * All of this is derived from the log. The retraction is an event of the log as well. */
+ * All of this is derived from the log. The retraction is an event of the log as well. It undoes a
+ * bounded number of rows, and each following tick undoes as many more. No other event is applied
+ * and no rule is evaluated until all are undone. */
 #include "engine/feeds/feeds_internal.h"
+#include "engine/feeds/retraction.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
+#include <shouwang/engine/imports.h>
 
-enum { IMPORTS_MAX = 4096 };
+enum { IMPORTS_MAX = 4096, UNDONE_PER_INPUT = 500 /* rows of a retracted file */ };
 
 /* ---- recording ---------------------------------------------------------------------------- */
 
@@ -266,35 +270,78 @@ static void undo_list(struct sw_engine *e, const struct sw_import_list *list)
         sw_feed_check_short(e, st->feed_number);
 }
 
-static void retract(struct sw_engine *e, uint32_t file)
+/* Undoes the events and lists of the file that is being retracted, and takes one from *budget for
+ * each event. Returns false if the budget does not suffice. */
+static bool undo_events(struct sw_engine *e, uint32_t *budget)
 {
     struct sw_imports *m = &e->feeds->imports;
+    struct sw_retraction *r = &m->retraction;
 
     /* Undo the events that the file added before undoing its reversals. Otherwise, if the same file
      * both added and reversed an event, the history would keep a reversal that cancels the event
      * when it is imported again. */
-    for (int effect = IMPORT_ADDED; effect <= IMPORT_CLOSED_BATCH; effect++) {
-        for (uint32_t i = 0; i < m->row.n; i++) {
-            const struct sw_import_row *row = &m->row.at[i];
+    for (; r->effect <= IMPORT_CLOSED_BATCH; r->effect++, r->row = 0) {
+        for (; r->row < m->row.n; r->row++) {
+            const struct sw_import_row *row = &m->row.at[r->row];
 
-            if (row->file != file || row->effect != effect)
+            if (row->file != r->file || row->effect != r->effect)
                 continue;
-            if (effect == IMPORT_CLOSED_BATCH)
+            if (*budget == 0)
+                return false;
+            --*budget;
+            if (r->effect == IMPORT_CLOSED_BATCH)
                 sw_history_forget(&e->registry.keys, row->key);
             else
                 undo_row(e, row);
         }
+        for (uint32_t i = m->list.n; r->effect == IMPORT_CLOSED_BATCH && i-- > 0;) {
+            if (m->list.at[i].file == r->file)
+                undo_list(e, &m->list.at[i]);
+        }
     }
-    for (uint32_t i = m->list.n; i-- > 0;) {
-        if (m->list.at[i].file == file)
-            undo_list(e, &m->list.at[i]);
-    }
-    sw_register_import_undo(e, file);
+    return true;
+}
+
+static void undo_slice(struct sw_engine *e, uint32_t budget)
+{
+    struct sw_imports *m = &e->feeds->imports;
+    uint32_t file = m->retraction.file;
+
+    m->retraction.slices++;
+    if (!undo_events(e, &budget) || !sw_register_import_undo(e, budget))
+        return;
+    m->retraction = (struct sw_retraction){0};
     delete_details(m, file, file + 1, 0);
     if (!e->ctx.replaying)
         /* A hazard warning that the retracted file had cancelled is in force again, so the timers
          * for expiry are set again. */
         sw_expiries_plan(e);
+}
+
+uint32_t sw_retraction_progress(const struct sw_engine *e)
+{
+    return e->feeds->imports.retraction.slices;
+}
+
+void sw_retraction_continue(struct sw_engine *e)
+{
+    if (sw_retraction_progress(e) > 0)
+        undo_slice(e, UNDONE_PER_INPUT);
+}
+
+void sw_retraction_finish(struct sw_engine *e)
+{
+    if (sw_retraction_progress(e) > 0)
+        undo_slice(e, UINT32_MAX);
+}
+
+enum sw_import_standing sw_import_standing(const struct sw_engine *e, uint64_t id)
+{
+    uint32_t i = find(&e->feeds->imports, id);
+
+    return i == SW_NONE                                  ? SW_IMPORT_UNKNOWN
+           : e->feeds->imports.file.at[i].retracted == 0 ? SW_IMPORT_STANDS
+                                                         : SW_IMPORT_RETRACTED;
 }
 
 /* Refuses the retraction of the file with the index `i`, which may be SW_NONE, if it is not
@@ -324,7 +371,8 @@ static enum sw_verdict check_retraction(struct sw_engine *e, uint32_t i)
 
 enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope *env)
 {
-    uint32_t i = find(&e->feeds->imports, subject_id(env));
+    struct sw_imports *m = &e->feeds->imports;
+    uint32_t i = find(m, subject_id(env));
     struct sw_str by, reason;
     enum sw_verdict verdict;
     struct sw_import *file;
@@ -336,7 +384,7 @@ enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope 
         return SW_VERDICT_REJECTED;
     if (!e->ctx.replaying && check_retraction(e, i) != SW_VERDICT_ACCEPTED)
         return SW_VERDICT_REJECTED;
-    file = i == SW_NONE ? NULL : &e->feeds->imports.file.at[i];
+    file = i == SW_NONE ? NULL : &m->file.at[i];
     sw_history_note(&e->registry.keys, sw_event_key(&e->registry, env->source, env->id),
                     sw_event_content(&e->registry, env));
     if (file == NULL)
@@ -347,6 +395,8 @@ enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope 
     file->by = sw_intern_add(&e->registry.texts, by);
     file->reason = sw_intern_add(&e->registry.texts, reason);
     sw_pending_retract(e, sw_str_sub(env->subject, strlen("import/"), env->subject.n));
-    retract(e, i);
+    m->retraction =
+        (struct sw_retraction){.file = i, .entries = m->entry.n, .changes = m->change.n};
+    undo_slice(e, UNDONE_PER_INPUT);
     return SW_VERDICT_ACCEPTED;
 }

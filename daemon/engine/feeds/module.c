@@ -83,6 +83,7 @@ void sw_feeds_walk(struct sw_walk *w, struct sw_feeds *m, const struct sw_schema
     WALK_ROWS(w, m->imports.list);
     WALK_ROWS(w, m->imports.entry);
     WALK_ROWS(w, m->imports.change);
+    WALK_FIELD(w, m->imports.retraction);
     WALK_ROWS(w, m->warnings);
     WALK_FIELD(w, m->last_warning);
 }

@@ -94,31 +94,35 @@ static void undo(struct sw_engine *e, const struct sw_import_entry *entry,
                               .key = entry->key,
                               .is_added = entry->what == ENTRY_ADDED,
                               .has_state = change != NULL};
+    const struct sw_imports *m = &e->feeds->imports;
     struct sw_changed changed;
 
     if (change != NULL) {
         row.before = change->before;
         row.after = change->after;
     }
-    sw_row_undo(&e->registry, e->rules->schema, &row, e->now, &changed);
+    sw_row_undo(&e->registry, e->rules->schema, &row, m->file.at[entry->file].retracted, &changed);
     sw_follow_moves(e, &changed);
     follow_household(e, changed.left);
     follow_household(e, changed.household);
 }
 
-void sw_register_import_undo(struct sw_engine *e, uint32_t file)
+bool sw_register_import_undo(struct sw_engine *e, uint32_t most)
 {
-    const struct sw_imports *m = &e->feeds->imports;
-    uint32_t change = m->change.n;
+    struct sw_imports *m = &e->feeds->imports;
+    struct sw_retraction *r = &m->retraction;
 
-    if (m->file.at[file].entities == 0)
-        return;
-    for (uint32_t i = m->entry.n; i-- > 0;) {
-        bool has_change = m->entry.at[i].what == ENTRY_CHANGED;
+    if (m->file.at[r->file].entities == 0)
+        return true;
+    for (; r->entries > 0; r->entries--) {
+        const struct sw_import_entry *entry = &m->entry.at[r->entries - 1];
+        bool has_change = entry->what == ENTRY_CHANGED;
 
-        change -= has_change;
-        if (m->entry.at[i].file == file)
-            undo(e, &m->entry.at[i], has_change ? &m->change.at[change] : NULL);
+        if (entry->file == r->file && most-- == 0)
+            return false;
+        r->changes -= has_change;
+        if (entry->file == r->file)
+            undo(e, entry, has_change ? &m->change.at[r->changes] : NULL);
     }
     sw_rows_undone(&e->registry);
     for (uint32_t area = 0; area < sw_area_count(e); area++)
@@ -127,4 +131,5 @@ void sw_register_import_undo(struct sw_engine *e, uint32_t file)
     sw_people_follow(e, &(struct sw_changed){.people = true});
     sw_owners_mark_changed(e);
     sw_phones_prune(e);
+    return true;
 }

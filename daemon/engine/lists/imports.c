@@ -1,5 +1,6 @@
 /* imports.c - lists the recently imported files of events, newest first. */
 #include "engine/lists/cells.h"
+#include <shouwang/engine/imports.h>
 
 static struct sw_cell id_of(struct sw_engine *e, const struct sw_import *f)
 {
@@ -40,6 +41,17 @@ static bool changed_staff(const struct sw_import *f)
 {
     return (f->entities &
             (1 << SW_ECADRE | 1 << SW_ETEAM | 1 << SW_EASSIGNMENT | 1 << SW_EABSENCE)) != 0;
+}
+
+bool sw_import_has_changed_staff(const struct sw_engine *e, uint64_t id)
+{
+    for (uint32_t i = 0; i < sw_n_imports(e); i++) {
+        const struct sw_import *f = sw_import_get(e, i);
+
+        if (f->id == id && f->retracted == 0 && changed_staff(f))
+            return true;
+    }
+    return false;
 }
 
 #define ROW(COLUMN)                                                                                \

@@ -1,5 +1,6 @@
 /* register_diff.c - compares the rows of a table with the register, and finds the households and
  * persons that a whole list omits. See <shouwang/engine/register_diff.h>. */
+#include "engine/feeds/retraction.h"
 #include "engine/lists/register_diff_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/model/cloudevent.h>
@@ -455,7 +456,7 @@ bool sw_register_diff_finish(struct sw_register_diff *d, const struct sw_engine 
 
 int64_t sw_register_version(const struct sw_engine *e)
 {
-    int64_t sum = 0;
+    int64_t sum = sw_retraction_progress(e);
 
     for (uint32_t i = 0; i < sw_n_imports(e); i++) {
         const struct sw_import *file = sw_import_get(e, i);
