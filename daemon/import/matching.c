@@ -286,3 +286,21 @@ enum sw_code sw_layout_write(const struct sw_schema *schema, struct sw_str name,
     sw_buf_free(&text);
     return rc;
 }
+
+void sw_layouts_add_saved(struct sw_layouts *all, const struct sw_schema *schema,
+                          struct sw_str name, struct sw_str text)
+{
+    struct sw_diag diag = {0};
+    struct sw_layout *l;
+
+    for (size_t i = 0; i < all->n; i++) {
+        if (sw_str_eq(all->layout[i]->name, name))
+            return;
+    }
+    l = sw_layout_parse(name, text, schema, &diag);
+    sw_diag_free(&diag);
+    if (l == NULL)
+        return;
+    all->layout = sw_realloc(all->layout, (all->n + 1) * sizeof(struct sw_layout *));
+    all->layout[all->n++] = l;
+}

@@ -4,6 +4,7 @@
 #include <shouwang/base/charset.h>
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
+#include <shouwang/import/matching.h>
 #include <shouwang/import/parser.h>
 #include <time.h>
 #include <unistd.h>
@@ -66,6 +67,9 @@ static void load_rules(struct parser *p)
     if (p->reading.schema != NULL &&
         sw_layouts_load(folder.p, p->reading.schema, &p->layouts, &diag))
         p->reading.layouts = &p->layouts;
+    for (const struct sw_json *saved = sw_json_first(p->reading.request, "layouts");
+         saved != NULL && p->reading.layouts != NULL; saved = saved->next)
+        sw_layouts_add_saved(&p->layouts, p->reading.schema, saved->key, saved->text);
     sw_diag_format(&diag, &errors);
     p->reading.layout_errors = sw_str_trim(sw_buf_move(&errors, &p->arena));
     sw_diag_free(&diag);

@@ -125,6 +125,7 @@ void sw_service_store_row(struct sw_service *p, const struct sw_offer *o)
     struct sw_json *notice;
 
     sw_service_pseudonymise_offer(p, &kept, arena);
+    kept.body = sw_with_keyed_ids(sw_engine_registry(p->engine), SW_IN_EVENT, kept.body, arena);
     if (sw_json_parse(arena, kept.body, &notice, NULL) != SW_OK || notice->first == NULL)
         return;
     row = SW_ADD(p->open->rejected);

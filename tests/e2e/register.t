@@ -98,5 +98,22 @@ shouwang upload confirm "$(newest_upload)" >/dev/null 2>&1
 becomes 22 "and stops counting" fact 5700000101 '.persons + .members_n'
 is "$(fact H1 .persons)" 1 "while other villages stay as they are"
 
+# Two tables are confirmed while a third file keeps the queue busy: its parser waits at a pipe.
+table all/households.csv id,area,name,kind H8,610999102201,周八,unstable H9,610999102201,吴九,unstable
+table moved/households.csv id,area,name,kind H9,610999101201,吴九,unstable
+table rest/households.csv id,area,name,kind H3,610999102201,王五,unstable H8,610999102201,周八,unstable
+load all/households.csv >/dev/null
+load moved/households.csv --dry-run >/dev/null
+moved=$(newest_upload)
+like "$(load rest/households.csv --whole 东沟村)" "gone from the register: H9" "a village's list omits a household"
+rest=$(newest_upload)
+mv "$work/rules/schema.yaml" "$work" && mkfifo "$work/rules/schema.yaml"
+busy=$(shouwang upload send --key busy --name areas.csv --size 3 --data aWQK --format json | jq .upload)
+for id in "$moved" "$rest"; do shouwang upload confirm "$id" >/dev/null 2>&1; done
+mv "$work/schema.yaml" "$work/rules"
+shouwang upload cancel "$busy" >/dev/null 2>&1
+becomes done "both are imported" eval "shouwang upload show $rest --format json 2>/dev/null | jq -r .state"
+is "$(fact H9 .area)" 610999101201 "and the household, which the first has moved away, does not end"
+
 stop_daemon
 done_testing

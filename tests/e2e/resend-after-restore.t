@@ -44,6 +44,10 @@ printf 'id,area,name,members_n\nH77,610999101201,吴七,3\n' >"$work/households-
 mv "$work/households-new.csv" "$inbox/../county/"
 taken ../county/households-new.csv
 is "$(counts)" "3+0 3+0 1+0" "a household"
+bills 医保局2.csv W
+taken 医保局2.csv
+shouwang event retract "$(shouwang upload list --format json | jq -r '.items[0].import')" --by 王芳 --reason 报错了 >/dev/null 2>&1
+ok $? "a wrong list, which is retracted"
 late=$(date -u +%FT%TZ)
 lost_job w2 "$late" >/dev/null
 mkfifo "$work/pipe"
@@ -63,8 +67,8 @@ bills 医保局3.csv C
 start_daemon
 taken 医保局3.csv
 ok $? "the inbox goes on"
-is "$(counts)" "3+0 3+0 1+0 3+0" "what was lost was taken again, and what the backup has was left alone"
-is "$(events table/医保局%medical.bill) $(events H77)" "9 1" "each row counts once"
+is "$(counts)" "3+0 3+0 1+0 3+0 3+0" "what was lost was taken again, and what the backup has was left alone"
+is "$(events table/医保局%medical.bill) $(events H77)" "9 1" "each row counts once, and the retracted list stays away"
 is "$(db "select group_concat(substr(json_extract(body, '\$.data.self_paid'), 1, 1), '') from event where body like '%table/医保局%medical.bill%'")" \
     123123123 "in their order"
 is "$(grep -c "a restore lost an import, which is repeated" "$work/daemon.log")" 2 "the log says so"

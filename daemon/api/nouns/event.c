@@ -3,6 +3,7 @@
 #include "event.h"
 #include <shouwang/base/file.h>
 #include <shouwang/engine/engine.h>
+#include <shouwang/engine/imports.h>
 #include <shouwang/model/event.h>
 #include <shouwang/model/registry.h>
 
@@ -85,14 +86,6 @@ static enum sw_status report_retraction(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-static bool has_changed_staff(struct sw_call *call, struct sw_str id)
-{
-    const struct sw_json *rows = sw_list_read(sw_call_engine(call), &sw_list_imports, &call->arena);
-    const struct sw_json *file = sw_json_find(rows->first, "import", id);
-
-    return file != NULL && sw_json_int(file, "staff") != 0;
-}
-
 static enum sw_status retract(struct sw_call *call)
 {
     char id[SW_MATCH_SIZE];
@@ -104,7 +97,8 @@ static enum sw_status retract(struct sw_call *call)
         sw_arg_set(call, "import", sw_str(id));
     }
     /* Retracting a staff list brings back earlier phones and posts, and with them permissions. */
-    if (call->caller != SW_CALLER_LOCAL && has_changed_staff(call, sw_arg(call, "import")))
+    if (call->caller != SW_CALLER_LOCAL && sw_match_id_parse(sw_arg(call, "import"), &number) &&
+        sw_import_has_changed_staff(sw_call_engine(call), number))
         return sw_call_fail(call, SW_STATUS_FORBIDDEN,
                             _("only the operator can retract a list of staff"));
     sw_call_submit(call, SW_IMPORT_RETRACT,
@@ -267,9 +261,12 @@ const struct sw_operation sw_event_operations[] = {
     {
         .name = "event rejected",
         .summary = N_("List the rejected inputs and the reasons, newest first"),
-        .args = SW_ARGS(REJECTED_FILTER,
-                        {"all", NULL, N_("include inputs that were dropped or accepted on retry"),
-                         .type = SW_ARG_FLAG}),
+        .args =
+            SW_ARGS(REJECTED_FILTER, {"rows", NULL, N_("only rows of tables"), .type = SW_ARG_FLAG},
+                    {"import", "IMPORT", N_("only rows of the file with this id in `upload list`"),
+                     .type = SW_ARG_TEXT},
+                    {"all", NULL, N_("include inputs that were dropped or accepted on retry"),
+                     .type = SW_ARG_FLAG}),
         .example = "--feed 医保局 --format csv",
         .place = SW_RUNS_ON_DATABASE,
         .permission = SW_PERMISSION_RESOLVE,
@@ -307,6 +304,7 @@ const struct sw_operation sw_event_operations[] = {
         .permission = SW_PERMISSION_RESOLVE,
         .needs_fresh_login = true,
         .audit = "export/rejected",
+        .refuses_tokens = true,
         .handler = sw_event_export_rows,
         .has_own_csv = true,
     },
@@ -323,6 +321,7 @@ const struct sw_operation sw_event_operations[] = {
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
         .needs_fresh_login = true,
+        .refuses_tokens = true,
         .handler = sw_event_correct_row,
     },
     {
@@ -344,6 +343,7 @@ const struct sw_operation sw_event_operations[] = {
         .args = SW_ARGS(REJECTED_SELECTION, SW_ARG_BY(false), SW_ARG_REASON(true)),
         .example = "2 --reason 已退回部门",
         .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_RESOLVE,
         .handler = sw_event_submit_rejected,
         .cli_handler = sw_event_select_rejected,
         .old_names = "rejected drop",

@@ -37,6 +37,8 @@ enum sw_status sw_event_query_rejected(struct sw_call *call,
 
 /* ---- event_rows.c ------------------------------------------------------------------------- */
 
+/* Records that the caller lacks the permission to read refused rows, and returns the status. */
+enum sw_status sw_fail_without_details(struct sw_call *call);
 /* Handles `event refused-rows`: writes the refused rows of one kind of table under their own
  * titles. */
 enum sw_status sw_event_export_rows(struct sw_call *call);

@@ -4,6 +4,7 @@
  * log, and the daemon processes their numbers in small batches. The daemon takes the text and the
  * sender from the stored row, so a retry never gives a caller or a feed additional rights. */
 #include "api/ids.h"
+#include "api/uploads/uploads.h"
 #include "event.h"
 #include <shouwang/api/daemon.h>
 #include <shouwang/base/crypt.h>
@@ -12,6 +13,7 @@
 #include <shouwang/import/refused.h>
 #include <shouwang/model/cloudevent.h>
 #include <shouwang/model/imported.h>
+#include <shouwang/model/registry.h>
 #include <shouwang/report/local_time.h>
 #include <shouwang/report/text_table.h>
 #include <shouwang/store/query.h>
@@ -122,7 +124,7 @@ static struct sw_str id_of(struct sw_arena *arena, const struct sw_json *event)
     COLUMN("ended_us", SW_CELL_IF(r->ended != 0, sw_cell_int(r->ended)), "了结", "ENDED",          \
            .is_rare = true, .formatter = format_end)                                               \
     COLUMN("dropped", SW_CELL_IF(r->note.n > 0, sw_cell_text(r->note)), NULL)                      \
-    COLUMN("text", sw_cell_text(r->text), "内容", "TEXT")                                          \
+    COLUMN("text", SW_CELL_IF(has_cells, sw_cell_text(r->text)), "内容", "TEXT")                   \
     COLUMN("body", SW_CELL_IF(has_body, sw_cell_text(r->body)), NULL)
 
 const struct sw_column sw_rejected_columns[] = {REJECTED(SW_COLUMN)};
@@ -147,20 +149,40 @@ static void put_cells(struct sw_jw *w, const struct sw_json *record)
 }
 
 /* Writes a rejected input's columns as members of the open JSON object. The input's text is
- * included only if `with_body` is set and it is valid UTF-8. */
+ * included only if `with_body` is set and it is valid UTF-8. Cells, and the explanation that quotes
+ * them, need the permission `details`. */
 static void put_members(struct sw_call *call, struct sw_jw *w, const struct sw_rejected_row *r,
                         bool with_body)
 {
     struct sw_arena arena = {0};
-    bool has_body = with_body && sw_utf8_check(r->body) == r->body.n;
+    bool has_cells = sw_call_may_read_rows(call);
+    bool has_body = has_cells && with_body && sw_utf8_check(r->body) == r->body.n;
     struct sw_json *event;
 
     if (sw_json_parse(&arena, r->body, &event, NULL) != SW_OK)
         event = NULL;
     sw_members_put(w, sw_rejected_columns, (const struct sw_cell[]){REJECTED(SW_VALUE)},
                    SW_REJECTED_COLUMNS);
-    put_cells(w, sw_refused_parse(&arena, r->body));
+    put_cells(w, has_cells ? sw_refused_parse(&arena, r->body) : NULL);
     sw_arena_free(&arena);
+}
+
+/* Checks whether a rejected input is a row of a table, and came in the file with the id `import`
+ * unless that is empty. */
+static bool is_row_of(const struct sw_rejected_row *r, struct sw_str import)
+{
+    struct sw_arena arena = {0};
+    const struct sw_json *record = sw_refused_parse(&arena, r->body);
+    bool is =
+        record != NULL && (import.n == 0 || sw_str_eq(sw_json_text(record, SW_IMPORT_ID), import));
+
+    sw_arena_free(&arena);
+    return is;
+}
+
+static bool lists_only_rows(const struct sw_call *call)
+{
+    return sw_arg_flag(call, "rows") || sw_arg(call, "import").n > 0;
 }
 
 /* Adds a rejected input to the list. Its text may contain personal data, so it is included only
@@ -169,7 +191,7 @@ static void list_row(void *ctx, const struct sw_rejected_row *r)
 {
     struct sw_call *call = ctx;
 
-    if (!sw_call_next_row(call))
+    if ((lists_only_rows(call) && !is_row_of(r, sw_arg(call, "import"))) || !sw_call_next_row(call))
         return;
     sw_jw_object(&call->rows);
     put_members(call, &call->rows, r, call->output == SW_OUTPUT_JSON_LINES);
@@ -204,10 +226,15 @@ static bool read_filter(struct sw_call *call, struct sw_rejected_filter *filter)
 enum sw_status sw_event_list_rejected(struct sw_call *call)
 {
     struct sw_rejected_filter filter = {.open_only = !sw_arg_flag(call, "all"),
-                                        .limit = sw_call_rows_needed(call)};
+                                        .limit = lists_only_rows(call) ? INT32_MAX
+                                                                       : sw_call_rows_needed(call)};
+    enum sw_status status = read_filter(call, &filter)
+                                ? sw_event_query_rejected(call, &filter, list_row, call)
+                                : SW_STATUS_INVALID;
 
-    return read_filter(call, &filter) ? sw_event_query_rejected(call, &filter, list_row, call)
-                                      : SW_STATUS_INVALID;
+    if (lists_only_rows(call))
+        sw_jw_member_int(&call->w, "total", call->n_rows);
+    return status;
 }
 
 /* Prints untrusted bytes with control characters escaped, so that no terminal interprets them. */

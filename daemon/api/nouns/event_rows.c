@@ -4,12 +4,14 @@
  * read exactly as a corrected file would be. That table is small and is written here, so it needs
  * no parser process. The row keeps the rights of its first sender, limited by those of the caller.
  */
+#include "api/api_internal.h"
 #include "api/uploads/uploads.h"
 #include "config/config.h"
 #include "event.h"
 #include <shouwang/base/clock.h>
 #include <shouwang/base/directory.h>
 #include <shouwang/base/utf8.h>
+#include <shouwang/import/matching.h>
 #include <shouwang/import/refused.h>
 #include <shouwang/import/table.h>
 #include <shouwang/model/imported.h>
@@ -18,6 +20,13 @@
 #include <stdlib.h>
 
 enum { VALUE_BYTES = 1000 };
+
+enum sw_status sw_fail_without_details(struct sw_call *call)
+{
+    return sw_call_fail(call, SW_STATUS_FORBIDDEN,
+                        _("refused rows hold personal details, so this needs the permission "
+                          "`details` for the whole county"));
+}
 
 /* ---- exporting ---------------------------------------------------------------------------- */
 
@@ -54,9 +63,11 @@ enum sw_status sw_event_export_rows(struct sw_call *call)
     struct sw_rejected_filter all = {
         .feed = sw_arg(call, "feed"), .open_only = true, .limit = INT32_MAX};
     struct export x = {.call = call};
-    enum sw_status status =
-        one.id > 0 ? sw_event_query_rejected(call, &one, export_row, &x) : SW_STATUS_OK;
+    enum sw_status status;
 
+    if (!sw_call_may_read_rows(call))
+        return sw_fail_without_details(call);
+    status = one.id > 0 ? sw_event_query_rejected(call, &one, export_row, &x) : SW_STATUS_OK;
     sw_buf_clear(&x.rows);
     if (status == SW_STATUS_OK && (one.id <= 0 || x.first != NULL))
         status = sw_event_query_rejected(call, &all, export_row, &x);
@@ -97,17 +108,19 @@ struct attempt {
     struct sw_str why, code;
 };
 
-static void ignore_ack(void *ctx, uint64_t token, const struct sw_ack *ack)
+static void on_closed(void *ctx, uint64_t token, const struct sw_ack *ack)
 {
+    struct sw_resubmission *b = (struct sw_resubmission *)(uintptr_t)token;
+
     (void)ctx;
-    (void)token;
     (void)ack;
+    b->done(b, "");
 }
 
-/* Reports the outcome once all events are answered, and closes the entry if none was refused. */
+/* Reports the outcome once all events are answered. If none was refused, closes the entry first. */
 static void finish(struct attempt *a)
 {
-    static const struct sw_source closing = {.name = "retry", .ack = ignore_ack};
+    static const struct sw_source closing = {.name = "retry", .ack = on_closed};
     struct sw_call *call = a->batch->call;
     struct sw_refused_row row = {a->line, a->why, a->code};
     struct sw_buf record = {0};
@@ -121,10 +134,11 @@ static void finish(struct attempt *a)
                            sw_service_pseudonymise(call->api->service, row.why, &call->arena));
     sw_buf_free(&record);
     sw_table_close(a->table);
-    if (row.why.n == 0 && !a->is_abandoned)
-        sw_service_drop(call->api->service,
-                        &(struct sw_offer){.source = &closing, .rejected = a->number});
-    a->batch->done(a->batch, a->is_abandoned ? NULL : row.why.p);
+    if (row.why.n > 0 || a->is_abandoned ||
+        !sw_service_drop(call->api->service, &(struct sw_offer){.source = &closing,
+                                                                .token = (uintptr_t)a->batch,
+                                                                .rejected = a->number}))
+        a->batch->done(a->batch, a->is_abandoned ? NULL : row.why.p);
 }
 
 static void on_ack(void *ctx, uint64_t token, const struct sw_ack *ack)
@@ -221,6 +235,9 @@ static bool load_layouts(struct sw_resubmission *b, struct sw_err *err)
         sw_layouts_load(folder, b->schema, &b->layouts, &diag);
     else
         sw_fail(err, SW_EINVALID, "schema.yaml: %s", diag.first->message.p);
+    for (const struct sw_yaml *y = sw_saved_layouts(b->call->api); y != NULL && b->schema != NULL;
+         y = y->next)
+        sw_layouts_add_saved(&b->layouts, b->schema, y->key, y->text);
     sw_diag_free(&diag);
     return b->schema != NULL;
 }
@@ -284,8 +301,14 @@ struct correction {
 
 static void finish_correction(struct correction *c)
 {
+    struct sw_uploads *all = c->batch.call->api->calls->uploads;
+
     if (--c->awaited > 0)
         return;
+    for (uint32_t i = 0; i < all->correcting.n; i++) {
+        if (all->correcting.at[i] == sw_arg_number(c->batch.call, "number", 0))
+            all->correcting.at[i] = all->correcting.at[--all->correcting.n];
+    }
     sw_resubmission_free(&c->batch);
     if (c->status == SW_STATUS_OK)
         sw_call_note(c->batch.call, _("the row is imported"));
@@ -318,8 +341,17 @@ enum sw_status sw_event_correct_row(struct sw_call *call)
     struct sw_rejected_filter filter = {
         .id = sw_arg_number(call, "number", 0), .open_only = true, .limit = 1};
     struct correction *c = SW_ARENA_NEW(&call->arena, struct correction);
+    struct sw_uploads *all = call->api->calls->uploads;
     enum sw_status status = SW_STATUS_OK;
 
+    if (!sw_call_may_read_rows(call))
+        return sw_fail_without_details(call);
+    for (uint32_t i = 0; i < all->correcting.n; i++) {
+        if (all->correcting.at[i] == filter.id)
+            return sw_call_fail(call, SW_STATUS_CONFLICT,
+                                _("this row is being corrected by another request"));
+    }
+    *SW_ADD(all->correcting) = filter.id;
     *c = (struct correction){{.call = call, .done = on_corrected}, 1, SW_STATUS_OK};
     if (filter.id > 0)
         status = sw_event_query_rejected(call, &filter, correct_row, c);

@@ -3,6 +3,8 @@
 #include "api/api_internal.h"
 #include "api/uploads/uploads.h"
 #include "config/config.h"
+#include "event.h"
+#include "setting.h"
 #include <fcntl.h>
 #include <shouwang/base/cell.h>
 #include <shouwang/base/clock.h>
@@ -18,6 +20,8 @@
 #include <unistd.h>
 
 enum { UNFINISHED_MAX = 20 /* per sender */, TEXT_MAX = 1024 /* bytes of a name or key */ };
+/* All saved layouts together must fit into one packet for the parser. */
+enum { LAYOUTS_MAX = 50, LAYOUT_BYTES = 8000, NAME_BYTES = 90 };
 
 /* ---- sending ------------------------------------------------------------------------------ */
 
@@ -247,17 +251,16 @@ static enum sw_status upload_confirm(struct sw_call *call)
     if (job->state > SW_UPLOAD_DONE || (!job->is_confirmed && job->state != SW_UPLOAD_READY))
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("only an upload whose dry run is complete can be confirmed"));
+    if (!job->is_confirmed &&
+        sw_arg_number(call, "version", job->register_version) != job->register_version)
+        return sw_call_fail(call, SW_STATUS_CONFLICT,
+                            _("the dry run was repeated; look at its new result first"));
     if (!job->is_confirmed) {
-        /* If the register has changed since the dry run, that is repeated, and a suspicious result
-         * has to be confirmed again. */
-        job->is_reviewed = job->changes.n == 0 ||
-                           job->register_version == sw_register_version(sw_call_engine(call));
-        job->is_confirmed = true;
-        take_over(call, job);
-        sw_upload_move(call->api->calls->uploads, job,
-                       job->is_reviewed ? SW_UPLOAD_READY : SW_UPLOAD_QUEUED);
-        if (!job->is_reviewed)
+        if (sw_upload_is_stale(call->api->calls->uploads, job))
             sw_call_note(call, _("the register has changed since the dry run, which is repeated"));
+        job->is_confirmed = job->is_reviewed = true;
+        take_over(call, job);
+        sw_upload_move(call->api->calls->uploads, job, SW_UPLOAD_READY);
     }
     return sw_upload_answer(call, job, true);
 }
@@ -282,9 +285,11 @@ static enum sw_status upload_retry(struct sw_call *call)
 
     if (job == NULL)
         return SW_STATUS_NOT_FOUND;
-    if (job->state != SW_UPLOAD_FAILED || !job->has_file)
-        return sw_call_fail(call, SW_STATUS_CONFLICT,
-                            _("only a failed upload whose file is still kept can be retried"));
+    if ((job->state != SW_UPLOAD_FAILED && (job->state != SW_UPLOAD_READY || job->is_confirmed)) ||
+        !job->has_file)
+        return sw_call_fail(
+            call, SW_STATUS_CONFLICT,
+            _("only a failed or unconfirmed upload whose file is still kept can be retried"));
     if (sw_arg(call, "feed").n > 0)
         job->feed = sw_arena_str(&job->arena, sw_utf8_cut(sw_arg(call, "feed"), TEXT_MAX));
     take_over(call, job);
@@ -318,6 +323,8 @@ static enum sw_status upload_refused(struct sw_call *call)
 
     if (job == NULL)
         return SW_STATUS_NOT_FOUND;
+    if (call->caller == SW_CALLER_PERSON && !sw_call_may_read_rows(call))
+        return sw_fail_without_details(call);
     if (!sw_upload_may_read_cells(call, job))
         return sw_call_fail(call, SW_STATUS_NOT_FOUND,
                             _("another sender's rows need the permission `details`"));
@@ -374,10 +381,17 @@ static enum sw_status upload_targets(struct sw_call *call)
             put_table_type(call, st->name, st->label, st->feed);
     }
     sw_jw_end(&call->w);
+    sw_jw_list(&call->w, "saved");
+    for (const struct sw_yaml *y = sw_saved_layouts(call->api); y != NULL; y = y->next) {
+        sw_jw_str(&call->w, y->key);
+        sw_call_note(call, _("saved layout: %.*s"), SW_STR_ARG(y->key));
+    }
+    sw_jw_end(&call->w);
     return SW_STATUS_OK;
 }
 
-static enum sw_status upload_layout(struct sw_call *call)
+/* Returns the layout for the argument "matching", or an empty text after recording the error. */
+static struct sw_str write_layout(struct sw_call *call)
 {
     struct sw_buf text = {0};
     struct sw_json *matching;
@@ -386,11 +400,67 @@ static enum sw_status upload_layout(struct sw_call *call)
     if (sw_json_parse(&call->arena, sw_arg(call, "matching"), &matching, &err) != SW_OK ||
         sw_layout_write(sw_ruleset_schema(sw_call_rules(call)), SW_STR("layout.yaml"), matching,
                         &text, &err) != SW_OK)
-        return sw_call_fail(call, SW_STATUS_INVALID, "%s", err.text);
-    sw_jw_member(&call->w, "layout", sw_buf_view(&text));
+        sw_call_fail(call, SW_STATUS_INVALID, "%s", err.text);
+    return sw_buf_move(&text, &call->arena);
+}
+
+static enum sw_status upload_layout(struct sw_call *call)
+{
+    struct sw_str text = write_layout(call);
+
+    if (text.n == 0)
+        return SW_STATUS_INVALID;
+    sw_jw_member(&call->w, "layout", text);
     fputs(text.p, call->text);
-    sw_buf_free(&text);
     return SW_STATUS_OK;
+}
+
+/* Checks whether a layout with another text than `text` is called `name`. */
+static bool is_name_taken(struct sw_call *call, struct sw_str name, struct sw_str text)
+{
+    for (const struct sw_yaml *y = sw_saved_layouts(call->api); y != NULL; y = y->next) {
+        if (sw_str_eq(y->key, name))
+            return !sw_str_eq(y->text, text);
+    }
+    return access(sw_arena_printf(&call->arena, "%s/feeds/%s.yaml", sw_call_config(call)->rules,
+                                  name.p)
+                      .p,
+                  F_OK) == 0;
+}
+
+static enum sw_status upload_save_layout(struct sw_call *call)
+{
+    struct sw_setting layout = {SW_SAVED_LAYOUTS, sw_arg(call, "name"), write_layout(call), {0}};
+    const struct sw_yaml *saved = sw_settings_of(sw_call_rules(call), SW_SAVED_LAYOUTS);
+
+    if (layout.value.n == 0)
+        return SW_STATUS_INVALID;
+    if (layout.key.n > NAME_BYTES || strpbrk(layout.key.p, "/.~\n") != NULL)
+        return sw_call_fail(call, SW_STATUS_INVALID,
+                            _("give the layout a short name without dots or slashes"));
+    if (is_name_taken(call, layout.key, layout.value))
+        return sw_call_fail(call, SW_STATUS_CONFLICT,
+                            _("another layout is called %s; choose a different name"),
+                            layout.key.p);
+    if (layout.value.n > LAYOUT_BYTES || (saved != NULL && saved->count >= LAYOUTS_MAX))
+        return sw_call_fail(call, SW_STATUS_INVALID,
+                            _("at most %d layouts of %d bytes can be saved; delete one, or match "
+                              "fewer columns"),
+                            LAYOUTS_MAX, LAYOUT_BYTES);
+    layout.value = sw_call_json_string(call, layout.value);
+    return sw_call_change_settings(call, &layout, 1,
+                                   sw_arena_printf(&call->arena, "保存表格格式：%s", layout.key.p));
+}
+
+static enum sw_status upload_forget_layout(struct sw_call *call)
+{
+    const struct sw_setting layout = {.file = SW_SAVED_LAYOUTS, .key = sw_arg(call, "name")};
+
+    if (sw_yaml_get(sw_settings_of(sw_call_rules(call), SW_SAVED_LAYOUTS), layout.key.p) == NULL)
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("no saved layout is called %s"),
+                            layout.key.p);
+    return sw_call_change_settings(call, &layout, 1,
+                                   sw_arena_printf(&call->arena, "删除表格格式：%s", layout.key.p));
 }
 
 static enum sw_status upload_folders(struct sw_call *call)
@@ -413,6 +483,13 @@ static enum sw_status upload_folders(struct sw_call *call)
 #define UPLOAD                                                                                     \
     {"upload", "NUMBER", N_("a number in `upload list`"), SW_ARG_NUMBER, .is_required = true,      \
      .is_positional = true}
+#define MATCHING                                                                                   \
+    {"matching", "JSON", N_("the event, and the column for each target"), .is_required = true,     \
+     .is_positional = true}
+#define MATCHING_EXAMPLE                                                                           \
+    "'{\"event\":\"visit.done\",\"columns\":{\"subject.idno\":\"号码\",\"time\":\"日期\"}}'"
+#define LAYOUT_NAME                                                                                \
+    {"name", "NAME", N_("the layout's name"), .is_required = true, .is_positional = true}
 /* clang-format on */
 
 const struct sw_operation sw_upload_operations[] = {
@@ -474,7 +551,9 @@ const struct sw_operation sw_upload_operations[] = {
     {
         .name = "upload confirm",
         .summary = N_("Store the rows of an upload after its dry run"),
-        .args = SW_ARGS(UPLOAD),
+        .args = SW_ARGS(UPLOAD,
+                        {"version", "NUMBER", N_("confirm only the dry run with this `version`"),
+                         .type = SW_ARG_NUMBER}),
         .example = "1",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
@@ -537,13 +616,30 @@ const struct sw_operation sw_upload_operations[] = {
     {
         .name = "upload layout",
         .summary = N_("Print the layout file for a matching of columns"),
-        .args = SW_ARGS({"matching", "JSON", N_("the event, and the column for each target"),
-                         .is_required = true, .is_positional = true}),
-        .example = "'{\"event\":\"visit.done\",\"columns\":{\"subject.idno\":\"号码\",\"time\":"
-                   "\"日期\"}}'",
+        .args = SW_ARGS(MATCHING),
+        .example = MATCHING_EXAMPLE,
         .kind = SW_OP_DOCUMENT,
         .permission = SW_PERMISSION_RESOLVE,
         .handler = upload_layout,
+    },
+    {
+        .name = "upload save-layout",
+        .summary = N_("Save a matching of columns, so that such tables are recognised"),
+        .details = N_("The layout is stored with the active rules, and not in the rule folder."),
+        .args = SW_ARGS(LAYOUT_NAME, MATCHING),
+        .example = "走访表 " MATCHING_EXAMPLE,
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_RESOLVE,
+        .handler = upload_save_layout,
+    },
+    {
+        .name = "upload forget-layout",
+        .summary = N_("Delete a saved layout; what was imported with it stays"),
+        .args = SW_ARGS(LAYOUT_NAME),
+        .example = "走访表",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_RESOLVE,
+        .handler = upload_forget_layout,
     },
     {
         .name = "upload folders",

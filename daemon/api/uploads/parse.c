@@ -8,6 +8,7 @@
 #include <fcntl.h>
 #include <shouwang/base/log.h>
 #include <shouwang/base/utf8.h>
+#include <shouwang/rules/settings.h>
 #include <spawn.h>
 #include <stdlib.h>
 #include <sys/wait.h>
@@ -286,6 +287,14 @@ static void on_writable(struct ev_loop *loop, ev_io *w, int events)
         close_pipe(loop, w);
 }
 
+const struct sw_yaml *sw_saved_layouts(const struct sw_api *api)
+{
+    const struct sw_yaml *all =
+        sw_settings_of(sw_engine_rules(sw_service_engine(api->service)), SW_SAVED_LAYOUTS);
+
+    return all == NULL ? NULL : all->first;
+}
+
 static void put_request(struct sw_parsing *p)
 {
     const struct sw_upload_job *job = p->job;
@@ -301,6 +310,12 @@ static void put_request(struct sw_parsing *p)
     sw_jw_member_int(&w, "backfill", job->is_backfill);
     sw_jw_member_int(&w, "as_of", job->as_of);
     sw_jw_member_int(&w, "received", job->created);
+    sw_jw_map(&w, "layouts");
+    for (const struct sw_yaml *y = sw_saved_layouts(p->all->api); y != NULL; y = y->next) {
+        sw_jw_key_str(&w, y->key);
+        sw_jw_str(&w, y->text);
+    }
+    sw_jw_end(&w);
     sw_jw_end(&w);
     sw_packet_put(&p->unsent, (struct sw_packet){SW_PACKET_REQUEST, 0, sw_buf_view(&text)});
     sw_buf_str(&p->unsent, sw_buf_view(&job->refused));

@@ -7,6 +7,8 @@
 #include <shouwang/base/log.h>
 #include <shouwang/base/seal.h>
 #include <shouwang/engine/erase.h>
+#include <shouwang/engine/imports.h>
+#include <shouwang/engine/register_diff.h>
 #include <stdlib.h>
 
 /* An upload is deleted this long after its last change. A restore that is older is not resent. */
@@ -153,20 +155,34 @@ void sw_upload_applied(struct sw_uploads *all, struct sw_str later)
     }
 }
 
+bool sw_upload_is_stale(const struct sw_uploads *all, const struct sw_upload_job *job)
+{
+    return job->changes.n > 0 &&
+           job->register_version != sw_register_version(sw_service_engine(all->api->service));
+}
+
 /* Starts work on the oldest upload that needs some, unless one is in progress. */
 static void advance(struct sw_uploads *all)
 {
     for (struct sw_upload_job *job = all->first;
          job != NULL && all->current == NULL && !all->is_stopping; job = job->next) {
+        bool is_due =
+            job->state == SW_UPLOAD_READY && job->is_confirmed && job->not_before <= sw_monotonic();
+
+        if (is_due && sw_upload_is_stale(all, job)) {
+            /* The dry run is repeated, and a suspicious result has to be confirmed again. */
+            job->is_reviewed = false;
+            job->state = SW_UPLOAD_QUEUED;
+            sw_upload_save(all, job);
+        }
         if (job->state == SW_UPLOAD_QUEUED) {
             all->current = job;
             job->state = SW_UPLOAD_READING;
-            job->sample = SW_STR("");
+            job->sample = job->summary = SW_STR("");
             forget_rows(job);
             sw_comparing_start(all);
             sw_parsing_start(all, SW_PART_ROWS, on_rows_read);
-        } else if (job->state == SW_UPLOAD_READY && job->is_confirmed &&
-                   job->not_before <= sw_monotonic()) {
+        } else if (is_due) {
             all->current = job;
             job->state = SW_UPLOAD_APPLYING;
             sw_apply_start(all);
@@ -251,6 +267,29 @@ static void sweep(struct sw_uploads *all)
     }
 }
 
+/* Copies into the records which imports are retracted, because a restore makes the engine forget.
+ */
+static void note_retractions(struct sw_uploads *all)
+{
+    for (struct sw_upload_job *job = all->first; job != NULL; job = job->next) {
+        enum sw_import_standing standing;
+        char id[SW_MATCH_SIZE];
+
+        if (job->state != SW_UPLOAD_DONE)
+            continue;
+        if (job->import == 0) {
+            sw_upload_import_id(all, job, id);
+            if (!sw_match_id_parse(sw_str(id), &job->import))
+                continue;
+        }
+        standing = sw_import_standing(sw_service_engine(all->api->service), job->import);
+        if (standing == SW_IMPORT_UNKNOWN || job->is_retracted == (standing == SW_IMPORT_RETRACTED))
+            continue;
+        job->is_retracted = standing == SW_IMPORT_RETRACTED;
+        sw_upload_save(all, job);
+    }
+}
+
 static void on_tick(struct ev_loop *loop, ev_timer *w, int events)
 {
     struct sw_uploads *all = SW_CONTAINER(w, struct sw_uploads, tick);
@@ -259,6 +298,7 @@ static void on_tick(struct ev_loop *loop, ev_timer *w, int events)
     (void)events;
     answer_waiters(all, NULL);
     sweep(all);
+    note_retractions(all);
     advance(all);
 }
 
@@ -291,8 +331,9 @@ static void resend_if_lost(struct sw_uploads *all, struct sw_upload_job *job)
     const struct sw_engine *engine = sw_service_engine(all->api->service);
     sw_time restored = sw_engine_restored(engine).at;
 
-    if (job->state != SW_UPLOAD_DONE || (job->caller == SW_CALLER_LOCAL && job->folder.n == 0) ||
-        job->changed >= restored || job->changed < sw_engine_resend_from(engine))
+    if (job->state != SW_UPLOAD_DONE || job->is_retracted ||
+        (job->caller == SW_CALLER_LOCAL && job->folder.n == 0) || job->changed >= restored ||
+        job->changed < sw_engine_resend_from(engine))
         return;
     if (!job->has_file) {
         sw_log(SW_LOG_WARN, "upload", "a restore lost an import whose file must be sent again",
@@ -302,7 +343,7 @@ static void resend_if_lost(struct sw_uploads *all, struct sw_upload_job *job)
     sw_log(SW_LOG_WARN, "upload", "a restore lost an import, which is repeated", "upload=%lld",
            (long long)job->id);
     job->first_imported = job->first_imported != 0 ? job->first_imported : job->changed;
-    job->is_reviewed = false; /* a suspicious change may have been retracted since */
+    job->is_reviewed = false; /* the register is not the one of its dry run */
     job->starts = 0;
     job->state = SW_UPLOAD_QUEUED;
 }
@@ -316,6 +357,8 @@ static void resume(struct sw_uploads *all)
     for (struct sw_upload_job *job = all->first; job != NULL; job = job->next) {
         if (suspect == NULL && !is_at_rest(job))
             suspect = job;
+        else if (!is_at_rest(job))
+            job->is_reviewed = false; /* the uploads before it may change the register */
         if (job->state < SW_UPLOAD_DONE)
             job->state = SW_UPLOAD_QUEUED;
         resend_if_lost(all, job);
@@ -357,6 +400,7 @@ void sw_uploads_stop(struct sw_uploads *all)
     sw_parsing_stop(all);
     sw_comparing_stop(all);
     sw_apply_stop(all);
+    note_retractions(all);
     answer_waiters(all, NULL);
 }
 
@@ -370,6 +414,7 @@ void sw_uploads_free(struct sw_uploads *all)
     }
     sw_cipher_free(all->cipher);
     free(all->waiters.at);
+    free(all->correcting.at);
     free(all->folder);
     free(all);
 }

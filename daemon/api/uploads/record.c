@@ -2,11 +2,13 @@
  *
  * Records are files beside the database and not rows in it, because they must survive the restore
  * of a backup: they say which imports that restore has lost. */
+#include "api/api_internal.h"
 #include "uploads.h"
 #include <shouwang/base/file.h>
 #include <shouwang/base/log.h>
 #include <shouwang/import/table.h>
 #include <shouwang/model/registry.h>
+#include <shouwang/report/local_time.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -43,8 +45,9 @@ static void format_state(const struct sw_json *row, struct sw_buf *out)
            SW_FORMAT_NUMBER)                                                                       \
     COLUMN("repeated", sw_cell_int(COUNT(REPEATED)), "重复", "REPEATED", SW_FORMAT_NUMBER)         \
     COLUMN("refused", sw_cell_int(COUNT(REFUSED)), "拒收", "REFUSED", SW_FORMAT_NUMBER)            \
-    COLUMN("import", TEXT(import_of(call, summary)), "撤回用编号", "IMPORT")                       \
+    COLUMN("import", TEXT(sw_str(import)), "撤回用编号", "IMPORT")                                 \
     COLUMN("error", TEXT(job->error), "原因", "ERROR", .is_rare = true)                            \
+    COLUMN("created", sw_cell_text(sw_str(sw_local_time(job->created, created))), NULL)            \
     COLUMN("pending", sw_cell_int(COUNT(PENDING)), NULL)                                           \
     COLUMN("skipped", sw_cell_int(sw_json_int(summary, "skipped")), NULL)                          \
     COLUMN("size", sw_cell_int(job->size), NULL)                                                   \
@@ -53,38 +56,43 @@ static void format_state(const struct sw_json *row, struct sw_buf *out)
     COLUMN("is_register", sw_cell_bool(sw_json_is_true(summary, "is_register")), NULL)
 const struct sw_column sw_upload_columns[SW_UPLOAD_COLUMNS] = {ROW(SW_COLUMN)};
 
-/* Returns the id under which the file's import is listed; the parser knows only the plain one. */
-static struct sw_str import_of(struct sw_call *call, const struct sw_json *summary)
+void sw_upload_import_id(const struct sw_uploads *all, const struct sw_upload_job *job,
+                         char id[SW_MATCH_SIZE])
 {
-    char id[SW_MATCH_SIZE];
+    struct sw_arena arena = {0};
+    struct sw_json *summary;
 
-    snprintf(id, sizeof(id), "%.*s", SW_STR_ARG(sw_json_text(summary, "import")));
-    sw_import_id_key(sw_engine_registry(sw_call_engine(call)), id);
-    return sw_arena_str(&call->arena, sw_str(id));
+    id[0] = '\0';
+    if (sw_json_parse(&arena, job->summary, &summary, NULL) == SW_OK)
+        snprintf(id, SW_MATCH_SIZE, "%.*s", SW_STR_ARG(sw_json_text(summary, "import")));
+    sw_import_id_key(sw_engine_registry(sw_service_engine(all->api->service)), id);
+    sw_arena_free(&arena);
 }
 
 void sw_upload_put_columns(struct sw_call *call, struct sw_jw *w, const struct sw_upload_job *job)
 {
     const struct sw_json *summary = sw_call_parse(call, job->summary);
+    char import[SW_MATCH_SIZE];
+    char created[32];
 
+    sw_upload_import_id(call->api->calls->uploads, job, import);
     sw_members_put(w, sw_upload_columns, (const struct sw_cell[]){ROW(SW_VALUE)},
                    SW_UPLOAD_COLUMNS);
 }
 
-/* Checks whether the caller may read personal details in any table: the operator, or a person with
- * the permission `details` for the whole county. */
-static bool may_read_any_row(struct sw_call *call)
+bool sw_call_may_read_rows(struct sw_call *call)
 {
-    return call->caller == SW_CALLER_LOCAL ||
-           (call->caller == SW_CALLER_PERSON &&
-            sw_call_may(call, SW_PERMISSION_DETAILS, "area", SW_STR("")));
+    if (call->caller != SW_CALLER_PERSON)
+        return call->caller == SW_CALLER_LOCAL;
+    return call->api == NULL ? (call->viewer->can & SW_PERMISSION_DETAILS) != 0
+                             : sw_call_may(call, SW_PERMISSION_DETAILS, "area", SW_STR(""));
 }
 
 bool sw_upload_may_read_cells(struct sw_call *call, const struct sw_upload_job *job)
 {
     if (call->caller == SW_CALLER_LOCAL)
         return sw_json_get(&call->args, "folder") == NULL;
-    return sw_str_eq(job->sender, sw_upload_sender(call)) || may_read_any_row(call);
+    return sw_str_eq(job->sender, sw_upload_sender(call)) || sw_call_may_read_rows(call);
 }
 
 struct sw_str sw_upload_sender(struct sw_call *call)
@@ -129,8 +137,9 @@ static void put_lines(struct sw_jw *w, struct sw_str text)
 static void put_changes(struct sw_call *call, const struct sw_upload_job *job,
                         const struct sw_json *changes)
 {
-    bool has_examples = sw_upload_may_read_cells(call, job) && may_read_any_row(call);
+    bool has_examples = sw_upload_may_read_cells(call, job) && sw_call_may_read_rows(call);
 
+    sw_jw_member_int(&call->w, "version", job->register_version);
     sw_jw_list(&call->w, "examples");
     put_lines(&call->w, has_examples ? sw_json_text(changes, "examples") : SW_STR(""));
     sw_jw_end(&call->w);
@@ -147,12 +156,19 @@ static void put_changes(struct sw_call *call, const struct sw_upload_job *job,
 void sw_upload_put(struct sw_call *call, const struct sw_upload_job *job)
 {
     const struct sw_json *changes = sw_call_parse(call, job->changes);
+    const struct sw_json *summary = sw_call_parse(call, job->summary);
+    const struct sw_yaml *saved = sw_saved_layouts(call->api);
 
     sw_upload_put_columns(call, &call->w, job);
     if (job->waiting.n > 0 && job->state < SW_UPLOAD_DONE)
         sw_jw_member(&call->w, "waiting", job->waiting);
+    sw_jw_flag(&call->w, "is_unknown_table",
+               job->state == SW_UPLOAD_FAILED && job->sample.n > strlen("[]"));
+    while (saved != NULL && !sw_str_eq(saved->key, sw_json_text(summary, "layout")))
+        saved = saved->next;
+    sw_jw_flag(&call->w, "has_saved_layout", saved != NULL);
     sw_jw_list(&call->w, "remarks");
-    put_lines(&call->w, sw_json_text(sw_call_parse(call, job->summary), "remarks"));
+    put_lines(&call->w, sw_json_text(summary, "remarks"));
     put_lines(&call->w, sw_json_text(changes, "remarks"));
     sw_jw_end(&call->w);
     if (changes != NULL)
@@ -227,7 +243,7 @@ static const struct member texts[] = {
 static const struct member numbers[] = {
     MEMBER(caller), MEMBER(language), MEMBER(size), MEMBER(received), MEMBER(state), MEMBER(as_of),
     MEMBER(is_backfill), MEMBER(is_confirmed), MEMBER(is_reviewed), MEMBER(register_version),
-    MEMBER(created), MEMBER(changed),
+    MEMBER(created), MEMBER(changed), MEMBER(is_retracted),
     MEMBER(first_imported), MEMBER(starts), MEMBER(erasures), MEMBER(has_file), MEMBER(rows),
     OUTCOME("repeated", REPEATED), OUTCOME("stored", STORED), OUTCOME("pending", PENDING),
     OUTCOME("refused", REFUSED),

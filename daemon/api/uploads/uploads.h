@@ -11,7 +11,9 @@
 #include <shouwang/api/call.h>
 #include <shouwang/api/daemon.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/base/yaml.h>
 #include <shouwang/import/parser.h>
+#include <shouwang/model/registry.h>
 
 enum sw_upload_state {
     SW_UPLOAD_RECEIVING,
@@ -61,9 +63,10 @@ struct sw_upload_job {
     int64_t created, changed; /* when the upload began, and when it last made progress */
     /* when the file was first imported, if a restore lost that import; otherwise 0 */
     int64_t first_imported;
-    int64_t starts;   /* how often the daemon was started while this file was being worked on */
-    int64_t erasures; /* a digest of the erasures that had been made when the upload began */
-    int64_t has_file; /* the encrypted copy of the file still exists */
+    int64_t starts;       /* how often the daemon was started while this file was being worked on */
+    int64_t erasures;     /* a digest of the erasures that had been made when the upload began */
+    int64_t has_file;     /* the encrypted copy of the file still exists */
+    int64_t is_retracted; /* its import was retracted, so no restore may repeat it */
     int64_t rows, count[SW_OUTCOMES];
     struct sw_str error;    /* why the upload failed */
     struct sw_str summary;  /* JSON, as in SW_PACKET_SUMMARY; empty before the dry run */
@@ -73,6 +76,7 @@ struct sw_upload_job {
      * register. Empty if it has no rows of the register. */
     struct sw_str changes;
     /* The remaining members are not stored. */
+    uint64_t import; /* the keyed import id of a finished upload; 0 until it is needed */
     /* SW_PACKET_EVENT packets with the records of refused rows, until they are listed as rejected
      */
     struct sw_buf records;
@@ -95,6 +99,7 @@ struct sw_uploads {
     struct sw_apply *apply;       /* the progress of storing the current upload's rows, or NULL */
     struct sw_source source;
     SW_ROWS(struct sw_upload_waiter) waiters;
+    SW_ROWS(int64_t) correcting; /* the numbers of the refused rows that are being corrected now */
     ev_timer tick;
     bool is_stopping;
 };
@@ -123,6 +128,9 @@ struct sw_upload_job *sw_upload_add(struct sw_uploads *all);
 void sw_upload_move(struct sw_uploads *all, struct sw_upload_job *job, enum sw_upload_state state);
 /* Ends an upload as failed, with a copy of `why` as the reason. */
 void sw_upload_fail(struct sw_uploads *all, struct sw_upload_job *job, struct sw_str why);
+/* Checks whether a table of the register was imported or retracted since an upload's dry run began,
+ * so that its comparison with the register is out of date. */
+bool sw_upload_is_stale(const struct sw_uploads *all, const struct sw_upload_job *job);
 /* Ends the storing of the current upload's rows. If `later` is not empty, the service could not
  * take them for that reason. */
 void sw_upload_applied(struct sw_uploads *all, struct sw_str later);
@@ -132,14 +140,21 @@ enum sw_status sw_upload_answer(struct sw_call *call, struct sw_upload_job *job,
 
 /* ---- record.c ----------------------------------------------------------------------------- */
 
-enum { SW_UPLOAD_COLUMNS = 18 };
+enum { SW_UPLOAD_COLUMNS = 19 };
 extern const struct sw_column sw_upload_columns[SW_UPLOAD_COLUMNS];
 
 /* Writes the columns of an upload as members of the open JSON object. */
 void sw_upload_put_columns(struct sw_call *call, struct sw_jw *w, const struct sw_upload_job *job);
 /* Returns the identity of the caller as a sender of files, such as "inbox/医保局". */
 struct sw_str sw_upload_sender(struct sw_call *call);
-/* Checks whether the caller may read an upload's refused rows and the reasons, which quote cells.
+/* Stores in `id` the id under which an upload's import is listed; it is empty before the dry run.
+ */
+void sw_upload_import_id(const struct sw_uploads *all, const struct sw_upload_job *job,
+                         char id[SW_MATCH_SIZE]);
+/* Checks whether the caller may read the cells of any table, such as addresses and diagnoses. The
+ * operator may, and a person with the permission `details` for the whole county. */
+bool sw_call_may_read_rows(struct sw_call *call);
+/* Checks whether the caller may read an upload's sample and its reasons, which quote cells.
  * The operator, the sender and a person with the permission `details` may; the inbox may not. */
 bool sw_upload_may_read_cells(struct sw_call *call, const struct sw_upload_job *job);
 /* Writes the columns, remarks and refusals of an upload into the call's result. */
@@ -193,6 +208,10 @@ void sw_sealed_delete(struct sw_uploads *all, int64_t id, enum sw_upload_part pa
 
 /* ---- parse.c ------------------------------------------------------------------------------ */
 
+/* The section of the settings (rules/settings.h) that has the layouts which clerks have saved. */
+#define SW_SAVED_LAYOUTS "feeds"
+/* Returns the first saved layout, or NULL. Its `key` is the name, and its `text` the YAML. */
+const struct sw_yaml *sw_saved_layouts(const struct sw_api *api);
 /* Starts the parser process for the current upload. It writes the file `output`: SW_PART_ROWS for
  * the dry run, which also fills in the upload's summary, rows and refusals, or SW_PART_REFUSED.
  * `done` is called later with the reason of a failure, or with an empty text. */

@@ -97,7 +97,8 @@ static const char *const texts[STORE_TEXTS] = {
         " VALUES (?1, ?2, ?3, seal('rejected.text', ?4),"
         " seal('rejected.body', ?5), ?6, ?7, ?8, ?9)"
         " ON CONFLICT (row_key) WHERE row_key <> 0 AND ended = 0 DO UPDATE"
-        " SET reason = excluded.reason, text = excluded.text",
+        " SET reason = excluded.reason, text = excluded.text, body = excluded.body,"
+        " is_whole = excluded.is_whole",
     [TEXT_CHANGE_REJECTED] =
         "UPDATE rejected SET reason = coalesce(?2, reason),"
         " text = coalesce(seal('rejected.text', ?3), text), ended = ?4,"

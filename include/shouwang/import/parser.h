@@ -26,7 +26,8 @@ enum sw_packet_kind {
     /* A JSON object. `rules` is the rule folder, `name` and `size` describe the file, and
      * `language` is an enum sw_language. `feed` limits the layouts that are tried, and `backfill`
      * is 1 for past data. `as_of` is when the table was drawn up, or 0; `received` dates register
-     * rows in that case. Times are in microseconds. */
+     * rows in that case. Times are in microseconds. `layouts` maps the name of each saved layout to
+     * its text. */
     SW_PACKET_REQUEST,
     SW_PACKET_BYTES, /* the next piece of the file, or of the table of refused rows */
     /* A CloudEvent that was made from the row `line`. The packets of one row are consecutive. An
