@@ -115,7 +115,7 @@ cells := $(B)/tests/e2e/cells
 $(cells): $(wipe)
 
 # An LD_PRELOAD library that shifts the system clock.
-$(B)/tests/e2e/clock.so: tests/e2e/clock.c
+$(B)/tests/e2e/clock.so $(B)/tests/bench/turns.so: $(B)/%.so: %.c
 	@mkdir -p $(@D)
 	$(call q,LD,$@) $(CC) -std=c11 -D_GNU_SOURCE $(WARN) -O2 -fPIC -shared -o $@ $<
 
@@ -219,6 +219,7 @@ help:
 	@echo 'make bench-load   benchmark importing 106 000 households and a month-end list'
 	@echo 'make bench-grid   benchmark reading a workbook of ROWS=300000 rows against openpyxl'
 	@echo 'make bench-pages  benchmark each page request with 100 000 households'
+	@echo 'make bench-upload measure how long uploads of ROWS=100000 hold the loop, at HOUSEHOLDS=200000'
 	@echo 'make bench-smoke  run bench and bench-rules at a small size, to check that they work'
 	@echo 'make deb          build a Debian package in $(B)/'
 	@echo 'make install      install into /usr and /etc/shouwang, keeping local edits (systemd/README.md)'
@@ -291,7 +292,10 @@ pictures: test-pages
 bench-pages: all county $(sql) $(B)/tests/e2e/clock.so
 	@.ci/packages test pages
 	SHOUWANG_BUILD=$(abspath $(B)) node tests/pages/bench.js
-.PHONY: test-pages pictures bench-pages
+bench-upload: all county $(sql) $(B)/tests/e2e/clock.so $(B)/tests/bench/turns.so
+	@.ci/packages test pages
+	SHOUWANG_BUILD=$(abspath $(B)) node tests/pages/bench-upload.js
+.PHONY: test-pages pictures bench-pages bench-upload
 
 # Needs root: builds a Debian system and boots it in a container.
 test-boot:
