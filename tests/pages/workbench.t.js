@@ -126,7 +126,7 @@ await test('a discard is previewed, spares red and is undone; the wrong file is 
   await say(page, '撤回作废', '点错了');
   await sees(page, '周正 点错了');
   assert.equal(held('yellow'), yellow);
-  await open('feeds');
+  await open('upload');
   await say(row('撤回这份文件'), '撤回这份文件', '金额不对');
   await sees(page, '已撤回：周正 金额不对');
   await until('the held cases to be withdrawn', () => held('red') < red);

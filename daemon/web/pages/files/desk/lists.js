@@ -69,7 +69,7 @@ function DiscardPreview({ storm, close }) {
       '等级': l => level(l.level) || '已无等级', '暂缓': 'held', '作废': 'discard', '不作废，继续暂缓': 'stay',
     }} />
     ${total('stay') > 0 && html`<p>等级高、原因还在的${total('stay')}户不能作废。情况属实，请放行。</p>`}
-    <p>是导错了文件？到<a href="#feeds">部门</a>页撤回那份文件，由它引起的预警全部撤销。是写错了数字？改回来就行。</p>
+    <p>是导错了文件？到<a href="#upload">导入表格</a>页撤回那份文件，由它引起的预警全部撤销。是写错了数字？改回来就行。</p>
     <div class="row"><${Action} main label="作废这${discards}户" disabled=${discards === 0} asks="原因" run=${discard} />
       <button onClick=${close}>取消</button><span class="dim">作废以后可以撤回。</span></div>
   </div>`;
@@ -153,11 +153,7 @@ export const Feeds = () => html`
     '没收下的和原因': f => html`<${Action} label="导出" run=${saveRefused(f.name)} />`,
   }}>
     <div class="row"><${Action} label="导出全部没收下的" run=${saveRefused('')} /></div>
-  <//>
-  <${List} path="event/imported" title="导入的文件" note="导错了就撤回：只撤销由它引起的预警。撤回后请导入改好的文件；后来的文件里有相同行的，也请再导一次" columns=${{
-    '导入时间': f => minute(f.at), '内容…': 'label', '新增条数': 'events',
-    '办理…': f => f.retracted ? `${minute(f.retracted)} 已撤回：${f.by} ${f.reason}` : withReason('撤回这份文件', 'event/retract', { import: f.import }),
-  }} />`;
+  <//>`;
 
 const whys = { unclear: '无法识别', refused: '未受理', other_family: '可能说的是别的户', lead: '上报别的户，未确认', stranger: '陌生号码', help: '求助' };
 

@@ -15,6 +15,8 @@ const pages = {
   letters: ['短信处理', 'settle', 'lists.Messages', '预警核查'],
   case: ['预警详情', 'desk', 'case.Case'],
 
+  upload: ['导入表格', 'settle', 'upload.Import', '数据比对'],
+  refused: ['没收下的行', 'settle', 'refused.Refused', '数据比对'],
   mismatches: ['人员核对', 'settle', 'lists.Mismatches', '数据比对'],
   feeds: ['部门报送', 'settle', 'lists.Feeds', '数据比对'],
 

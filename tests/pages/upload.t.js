@@ -1,0 +1,203 @@
+// Tests the clerk's work with tables in the browser, through the shipped nginx configuration.
+import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import { browser, complaints, inspect, sees, settled, tap, visit } from './browser.js';
+import { County, EVIL, top } from './county.js';
+import { done, test } from './tap.js';
+
+const WIDTHS = [360, 1440], TITLES = '姓名,证件号码,医疗类别,结算日期,个人负担,结算单号,备注';
+const LUO = '罗长贵,610999195804120110'; // in the sample of the national export
+const county = await new County().open({ households: 200 });
+county.setClock('2026-12-03T10:30'); // after the dates in the samples
+await county.tool('clock', 'confirm');
+const page = await visit(county, 'county', '/desk#upload', { width: 1440 });
+const other = await visit(county, 'deputy', '/desk#upload', { width: 1440 });
+
+const sample = name => `${top}/tests/data/layouts/${name}.csv`;
+const file = (name, ...lines) => county.write(name, lines.join('\n')) || `${county.work}/${name}`;
+const section = (path, on = page) => on.getByRole('group', { name: path.split('/').pop(), exact: true }).first();
+const choose = (path, on = page) => on.getByLabel('选择文件').setInputFiles(path).then(() => section(path, on));
+const stored = text => Number(county.sql(`select count(*) from event where body like '%${text}%'`));
+const figures = async within => (await within.locator('.figure b').allInnerTexts()).join(' ');
+const reload = on => on.reload().then(() => settled(on));
+async function confirm(within) { // returns the numbers of stored, repeated and refused rows
+  await tap(within, '确认导入');
+  await sees(within, '已导入');
+  return figures(within);
+}
+
+await test('clerk: load the national export as it is', async () => {
+  const dropped = await page.evaluateHandle(text => {
+    const data = new DataTransfer();
+    data.items.add(new File([text], '监测对象信息.csv'));
+    return data;
+  }, fs.readFileSync(sample('国家系统'), 'utf8'));
+  await page.locator('.drop').dispatchEvent('drop', { dataTransfer: dropped });
+  const it = section('监测对象信息.csv');
+  await sees(it, '还没有存入');
+  assert.match(await it.innerText(), /认出是国家系统[^]*新增 ?3/);
+  assert.equal(stored('5700000101'), 0);
+  await inspect(page, 'upload-dry-run', WIDTHS);
+  assert.equal(await confirm(it), '5 0 0');
+  assert.match(await county.tool('household', 'list'), /5700000101/);
+});
+
+await test('clerk: load the cadre list as it is', async () => {
+  const it = await choose(sample('干部名单'));
+  await sees(it, '认出是干部名单');
+});
+
+await test("clerk: load 医保局's workbook, with a double click", async () => {
+  await county.publish(['registry.person', 'person/P1000', { household: 'H1000', idno: '610999195001010014' }]);
+  const it = await choose(`${top}/tests/data/workbooks/last-cell-empty.xlsx`);
+  await it.getByText('确认导入').dblclick();
+  await sees(it, '已导入');
+  assert.equal(await figures(it), '2 0 0');
+  await sees(it, '其中1行的人或户在名册里没有对上');
+  assert.equal(stored('"self_paid":20000'), 1);
+  await reload(page);
+});
+
+await test("clerk: load 民政's and 残联's, both at once", async () => {
+  const paths = [sample('民政局-临时救助'), sample('残联')];
+  await page.getByLabel('选择文件').setInputFiles(paths);
+  for (const path of paths) assert.equal(await confirm(section(path)), '1 0 0');
+  await reload(page);
+});
+
+const faulty = file('十一月.csv', TITLES, `${LUO},普通住院,2026-11-01,101,A1,`, `${LUO},普通住院,2026-11-02,很多,A2,`,
+  `${LUO},不详,2026-11-03,103,A3,"${EVIL.replace('"', '""')}"`, `${LUO},普通住院,十一月,104,A4,`, `${LUO},普通住院,2026-11-05,不详,A5,`);
+const entry = (line, on = page) => on.getByRole('listitem').filter({ hasText: `第${line}行 罗长贵` });
+
+await test('clerk: see refused rows', async () => {
+  const it = await choose(faulty);
+  await sees(it.getByRole('row').filter({ hasText: '第3行' }), '很多');
+  assert.equal(await confirm(it), '1 0 4');
+  await sees(entry(4), '医疗类别');
+  await other.goto('/desk#refused');
+  await sees(entry(3, other), '十一月.csv');
+});
+
+await test('clerk: mend and resend them, beside a second clerk', async () => {
+  for (const on of [page, other]) await tap(entry(3, on), '改这一行');
+  await entry(3).getByLabel('个人负担').fill('还是很多');
+  await tap(entry(3), '改好了，导入这一行');
+  await sees(entry(3).getByRole('alert'), '还是很多');
+  await inspect(page, 'upload-refused', WIDTHS);
+  await entry(3).getByLabel('个人负担').fill('102');
+  await entry(3).getByText('改好了，导入这一行').dblclick();
+  await sees(page, '还有3行没有收下');
+  await entry(3, other).getByLabel('个人负担').fill('999');
+  await tap(entry(3, other), '改好了，导入这一行');
+  await sees(other, '已经有人处理了');
+  assert.deepEqual([stored('"self_paid":102'), stored('"self_paid":999')], [1, 0]);
+
+  await tap(entry(6), '不要这一行');
+  await entry(6).getByLabel('原因').fill('退回医保局');
+  await entry(6).getByLabel('原因').press('Enter');
+  await sees(page, '还有2行没有收下');
+  const [saved] = await Promise.all([page.waitForEvent('download'), tap(page, '导出没收下的行')]);
+  const table = county.workbook(await saved.path()).split('\n');
+  assert.equal(table.length, 3);
+  const fixed = table.map(row => row.replace(',不详,', ',住院,').replace(',十一月,', ',2026-11-04,').split(',')).map(cells => [...cells.slice(0, 6), cells.at(-1)].join());
+  assert.equal(await confirm(await choose(file('改好的.csv', ...fixed))), '2 0 0');
+  await reload(other);
+  await sees(other, '没有等着处理的行了');
+});
+
+await test('an unknown table is matched once, and is recognised from then on', async () => {
+  const titles = '患者姓名,证件号,就诊日期,类别,自己掏的,票号';
+  const it = await choose(file('卫生院11月.csv', titles, `${LUO},2026-11-12,留观,0.03,W1`, `${LUO},2026-11-13,住院,不清楚,W2`));
+  async function match(unit) {
+    await it.getByLabel('这张表记的是').selectOption('医保局：医疗费结算');
+    await it.getByLabel(/^单号/).selectOption('“票号”列');
+    await it.getByLabel(/^种类/).selectOption('“类别”列');
+    await it.getByLabel('表里的“留观”是指').selectOption('门诊');
+    await it.getByLabel(/^自付费用/).selectOption('“自己掏的”列');
+    await it.getByLabel('的单位').selectOption(unit);
+  }
+  await match('元');
+  await it.getByLabel('起个名字').fill('医保局');
+  await tap(it, '记住这种表，试读一遍');
+  await sees(it, '请换一个名字');
+  await inspect(page, 'upload-matching', WIDTHS);
+  await it.getByLabel('起个名字').fill('卫生院');
+  await it.getByText('记住这种表，试读一遍').dblclick();
+  await tap(it, '对应错了，重新对应');
+  await match('万元');
+  await tap(it, '记住这种表，试读一遍');
+  assert.equal(await confirm(it), '1 0 1');
+  assert.equal(stored('"kind":"outpatient","self_paid":300'), 1);
+  await tap(entry(3), '改这一行');
+  await entry(3).getByLabel('自己掏的').fill('0.04');
+  await tap(entry(3), '改好了，导入这一行');
+  await sees(it, '没有等着处理的行了');
+
+  await county.stop();
+  await county.start();
+  await county.tool('rules', 'reload');
+  const next = await choose(file('随便叫什么.csv', titles, `${LUO},2026-12-01,留观,0.05,W3`));
+  await sees(next, '认出是卫生院');
+  assert.equal(await confirm(next), '1 0 0');
+  await sees(await choose(file('别的表.csv', '证件号,就诊日期,类别,自己掏的,票号')), '还不认得这种表');
+});
+
+await test('a bad upload says what to do, and stores nothing', async () => {
+  await reload(page);
+  await sees(await choose(`${top}/tests/data/workbooks/password.xlsx`), '文件设了打开密码');
+  await sees(await choose(file('扫描件.xlsx', '%PDF-1.4', '\0')), '请向部门要');
+  await sees(await choose(file('空的.csv')), '这个文件是空的');
+});
+
+await test('a large upload survives a lost connection, a closed page and a restart', async () => {
+  const large = file('很大.csv', TITLES, ...[...Array(40).keys()].map(n => `${LUO},门诊,2026-11-10,7,L${n},${'长'.repeat(7000)}`));
+  const offsets = [];
+  let cutFrom = 360000;
+  await page.route('**/upload/send', route => {
+    const { offset } = route.request().postDataJSON();
+    if (offset >= cutFrom) return route.abort();
+    if (offset !== undefined) offsets.push(offset);
+    return route.continue();
+  });
+  await sees(await choose(large), '正在自动重试');
+  await reload(page);
+  await sees(page.getByRole('row').filter({ hasText: '很大.csv' }), '没传完');
+  cutFrom = 540000;
+  const it = await choose(large);
+  await sees(it, '正在自动重试');
+  assert.deepEqual(offsets, [0, 180000, 360000], 'it continues where it was');
+  await county.stop();
+  await county.start();
+  cutFrom = Infinity;
+  assert.equal(await confirm(it), '40 0 0');
+  await page.unroute('**/upload/send');
+});
+
+await test('two clerks at one file: the second is told what the first did', async () => {
+  const path = file('十二月.csv', TITLES, `${LUO},门诊,2026-12-01,55,D1,`);
+  await sees(await choose(path), '还没有存入');
+  await other.goto('/desk#upload');
+  await tap(other.getByRole('row').filter({ hasText: '十二月.csv' }), '接着办');
+  await tap(section(path, other), '不导入了');
+  await sees(section(path, other), '已取消');
+  await tap(section(path), '确认导入');
+  await sees(section(path), '已经被别人取消了');
+  assert.equal(stored('"self_paid":55'), 0);
+  assert.equal(await confirm(await choose(path)), '1 0 0');
+});
+
+await test('an import is retracted, and its file can be imported again', async () => {
+  await reload(page);
+  const rows = page.getByRole('row').filter({ hasText: '十二月.csv' });
+  await tap(rows, '撤回这份文件');
+  await rows.getByLabel('原因').fill('月份不对');
+  await rows.getByLabel('原因').press('Enter');
+  await sees(rows, '已撤回：周正 月份不对');
+  assert.equal(await confirm(await choose(`${county.work}/十二月.csv`)), '1 0 0');
+  await sees(rows.first(), '撤回这份文件');
+  assert.equal(await rows.filter({ hasText: '已撤回' }).count(), 1);
+});
+
+await test('no page complained', async () => assert.deepEqual(complaints, []));
+await browser.close();
+await done(county);
