@@ -274,7 +274,12 @@ struct sw_str sw_service_pseudonymise(struct sw_service *p, struct sw_str text,
 struct sw_str sw_service_pseudonymise_household(struct sw_service *p, struct sw_str id,
                                                 struct sw_arena *arena)
 {
-    return sw_service_pseudonymise_as(p, SW_TEXT_HOUSEHOLD_ID, id, arena);
+    struct sw_str known = sw_service_pseudonymise_as(p, SW_TEXT_HOUSEHOLD_ID, id, arena);
+
+    /* A bare number is taken for a JSON value, so its pseudonym comes in quotes. */
+    if (known.p != id.p && sw_str_drop_front(&known, "\"") && sw_str_drop_end(&known, "\""))
+        known = sw_arena_str(arena, known);
+    return known;
 }
 
 void sw_service_secret(const struct sw_service *p, const char *purpose, char out[65])
