@@ -18,7 +18,7 @@
 #   cap:      CAP 1.2 预警报文记成这种事件：每个字段取自 <info> 的哪一项（from），其中有哪个词算哪个值（words），都没有算什么（else）
 #   compare:  它的全名单同台账的哪一项（fact）比：比名单的哪个字段（field，不写就是“在名单上即是”），台账写着哪些值的人应在名单上（all），
 #             台账没登记算不算不一致（unregistered）
-#   不用标个人信息：身份证号、姓名、农户的电话在入口就换成代号，不管写在哪里，事件里也没有随意填写的文字。
+#   不用标个人信息：身份证号、姓名、农户的电话在入口就换成代号，不管写在哪里；随意填写的文字（走访备注）要标 personal: text。
 #   不用标能不能撤回：每种事件都能撤回、更正（reverses），也不用标敏感：短信和推送里从来没有金额、病种和全名。
 #   keep:     来了以后留多久，如 3y、400d，每月第一夜清理；不写就一直留。往回看得更远的规则会被拒绝，比它更旧的事件也不收。
 #             个人信息保护法第十九条：保存期限是实现目的所必要的最短时间。规则往回看至多两年，另留一年给审计和复核。
@@ -523,7 +523,10 @@ events:
     label: 入户走访
     feed: 乡镇
     keep: 3y
-    fields: {changed: {type: bool, optional: true, label: 情况有变化}} # false：无变化
+    fields:
+      changed: {type: bool, optional: true, label: 情况有变化} # false：无变化
+      visitor: {type: string, optional: true, label: 走访人} # 在页面上记的走访，由系统填
+      note: {type: string, optional: true, personal: text, label: 备注}
   measure.logged:
     label: 帮扶措施落实
     feed: 乡镇

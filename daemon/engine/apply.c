@@ -115,6 +115,8 @@ static enum sw_verdict apply_registry(struct sw_engine *e, const struct sw_envel
     if (changed.recoded != SW_NONE)
         sw_follow_recode(e, changed.recoded);
     sw_follow_moves(e, &changed);
+    if (changed.merged)
+        sw_corrections_drop_merged(e);
     if (changed.reverses != 0)
         sw_pending_withdraw(e, env, changed.reverses);
     review_changed(e, &changed, is_new);
@@ -246,7 +248,7 @@ static bool is_too_old(const struct sw_engine *e, const struct sw_event *ev)
 
 /* Records that the feed which sent the event is alive. Counts the event as a row of a batch only if
  * that feed is the usual one for the event's type: a clinic's bills, for example, say nothing about
- * the insurer's feed. */
+ * the insurer's feed. An entry made on a page belongs to no batch. */
 static void credit_feed(struct sw_engine *e, const struct sw_envelope *env,
                         const struct sw_event *ev)
 {
@@ -254,7 +256,7 @@ static void credit_feed(struct sw_engine *e, const struct sw_envelope *env,
 
     sw_feed_heard(e, feed);
     sw_feed_note_resent(e, feed, env);
-    if (feed == ev->stream->feed_number)
+    if (feed == ev->stream->feed_number && !sw_str_is(env->source, "pages"))
         sw_batch_count(e, ev);
 }
 
@@ -520,6 +522,10 @@ static const struct handler {
     {TYPE("backup.trouble"), sw_backup_trouble_apply, IS_COMMAND},
     {TYPE(SW_REPLY_DONE), sw_reply_done, IS_COMMAND},
     {TYPE(SW_REPLY_PLACE), sw_reply_place, IS_COMMAND},
+    {TYPE(SW_LEAD_REPORT), sw_lead_report, IS_COMMAND},
+    {TYPE(SW_CORRECTION_ADD), sw_correction_add, IS_COMMAND},
+    {TYPE(SW_CORRECTION_APPROVE), sw_correction_decide, IS_COMMAND},
+    {TYPE(SW_CORRECTION_DECLINE), sw_correction_decide, IS_COMMAND},
 #undef TYPE
 };
 

@@ -93,6 +93,7 @@ static const struct sw_persisted_table *const tables[PERSISTED_TABLES] = {
     [TABLE_UNHANDLED_REPLY] = &sw_unhandled_reply_table,
     [TABLE_FEED] = &sw_feed_table,
     [TABLE_VISITS] = &sw_visit_count_table,
+    [TABLE_CORRECTION] = &sw_correction_table,
 };
 
 /* Returns a hash of the row. Columns that only record ordering, or that the store writes itself,

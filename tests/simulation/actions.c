@@ -533,6 +533,37 @@ static void report_other_family(struct generator *g)
         emit(g, "reply %s \"是\"\n", s->to);
 }
 
+static void report_on_page(struct generator *g)
+{
+    const char *by = PICK(g, staff);
+
+    if (one_in(g, 3))
+        emit(g, "event lead.report area/%s by=%s reason=田老四房子塌了\n", PICK(g, villages), by);
+    else
+        emit(g, "event lead.report household/H%u by=%s reason=有困难\n", any_household(g), by);
+}
+
+/* Emits a visitor's correction, usually by the household's own cadre, and often the visit too. */
+static void correct_household(struct generator *g)
+{
+    static const char *const facts[] = {"income_12m=9000", "income_12m=400000", "cushion=0",
+                                        "cushion=4", "members_n=3 income_12m=900000"};
+    unsigned h = household_with_case(g);
+    const char *by = one_in(g, 3) ? PICK(g, staff) : staff[h % CADRES];
+
+    emit(g, "event correction.add household/H%u by=%s reason=入户 %s\n", h, by, PICK(g, facts));
+    if (one_in(g, 2))
+        emit(g, "event visit.done H%u note=老伴常年吃药\n", h);
+}
+
+static void decide_correction(struct generator *g)
+{
+    const char *by = one_in(g, 2) ? "X1" : PICK(g, staff);
+
+    if (sw_correction_at(engine(g), 0) != NULL)
+        emit(g, "correction %s by=%s reason=已核对\n", one_in(g, 3) ? "decline" : "approve", by);
+}
+
 static void text_from_stranger(struct generator *g)
 {
     const char *text = one_in(g, 2) ? "老伴住院了，想申请救助" : "100 32";
@@ -883,6 +914,9 @@ static const struct {
     {enter_holidays, 1},
     {close_task, 2},
     {retract_large_file, 1},
+    {report_on_page, 2},
+    {correct_household, 4},
+    {decide_correction, 3},
 };
 
 void generate_step(struct generator *g, unsigned steps_left)

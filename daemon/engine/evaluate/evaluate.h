@@ -113,7 +113,7 @@ struct sw_own_event {
     struct sw_str type; /* The event's type, such as alert.raised or measure.logged. */
     /* The name that this engine-generated event carries. Depending on the event's type, it is that
      * of an alert level, a case's outcome, a measure of help or a category of household. It may be
-     * empty. */
+     * empty. For corrected facts it is a JSON object of their values. */
     struct sw_str word;
     uint32_t n, household;
     /* True if this is not a new event, but retracts the earlier one with the same type and id. */
@@ -271,6 +271,8 @@ void sw_record_case_event(struct sw_engine *e, uint32_t subject, uint16_t stream
  * that name. */
 void sw_record_self_report(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
                            struct sw_str kind);
+/* Records facts of the household as of now. `facts` is a JSON object of fields and their values. */
+void sw_record_facts(struct sw_engine *e, uint32_t household, struct sw_str facts);
 /* Records the county's decision to start or stop monitoring the household, as a fact dated today.
  * The fact holds until the register reports another value. Returns false if the fact has that value
  * already or is not in the schema. */

@@ -18,6 +18,27 @@ static struct sw_value word_of(const struct sw_field *f, struct sw_str word)
     return i < 0 ? sw_value_unknown(0) : (struct sw_value){.kind = SW_KENUM, .i = i};
 }
 
+/* Fills `ev` with the facts in the JSON object `text`, except those that the schema no longer
+ * accepts. */
+static void read_corrected(struct sw_engine *e, struct sw_str text, struct sw_event *ev)
+{
+    struct sw_json *facts;
+    struct sw_err err;
+
+    for (uint32_t i = 0; i < ev->stream->n_fields; i++)
+        ev->value[i] = sw_value_unknown(0);
+    if (sw_json_parse(&e->arena, text, &facts, &err) != SW_OK)
+        return;
+    for (const struct sw_json *m = facts->first; m != NULL; m = m->next) {
+        uint32_t i;
+        const struct sw_field *f = sw_stream_field(ev->stream, m->key, &i);
+        struct sw_value v;
+
+        if (f != NULL && sw_field_read(&e->arena, f, &e->registry, m, &v, &err) == SW_ACCEPTED)
+            ev->value[i] = v;
+    }
+}
+
 /* Fills `ev` with the household facts that change when the county starts or stops monitoring a
  * household: whether it is monitored, since when, and its kind. All other facts are left
  * unknown. */
@@ -54,7 +75,9 @@ static void read_row(struct sw_engine *e, const struct sw_stream *st,
         .day = sw_zone_day(zone, row->at),
     };
     ev->moment = (uint16_t)((row->at - sw_zone_midnight(zone, ev->day)) / (2 * SW_SECOND));
-    if (st->facts)
+    if (st->facts && sw_str_starts(row->word, SW_STR("{")))
+        read_corrected(e, row->word, ev);
+    else if (st->facts)
         read_facts(e, row, ev);
     for (uint32_t i = 0; i < st->n_fields && !st->facts; i++) {
         const struct sw_field *f = &st->fields[i];
@@ -213,6 +236,14 @@ void sw_record_self_report(struct sw_engine *e, uint32_t household, const struct
 
     row.id = sw_arena_printf(&e->arena, "%lld", (long long)e->ctx.seq);
     record_and_persist(e, household, st, &row);
+}
+
+void sw_record_facts(struct sw_engine *e, uint32_t household, struct sw_str facts)
+{
+    struct sw_own_event row = {.word = facts};
+
+    row.id = sw_arena_printf(&e->arena, "%lld", (long long)e->ctx.seq);
+    record_and_persist(e, household, &e->rules->schema->streams[SW_FACTS], &row);
 }
 
 /* ---- monitoring --------------------------------------------------------------------------- */

@@ -6,7 +6,7 @@
 #include <shouwang/engine/lists.h>
 #include <shouwang/model/members.h>
 
-enum { TEXTS_MAX = 20 + 2 * SW_FIELDS_MAX, FOUND_MAX = 50 };
+enum { TEXTS_MAX = 20 + 2 * SW_FIELDS_MAX, FOUND_SHOWN = 50, FOUND_MAX = 500 };
 
 struct description {
     struct sw_engine *view;
@@ -45,6 +45,20 @@ static struct sw_str area_above(const struct sw_engine *e, uint32_t household, i
 static struct sw_str count_persons(struct sw_engine *e, uint32_t household)
 {
     return sw_arena_printf(&e->arena, "%u", sw_members_count(&e->registry, household));
+}
+
+uint32_t sw_household_size(const struct sw_engine *e, uint32_t household)
+{
+    struct sw_value value[SW_FIELDS_MAX];
+    sw_day until[SW_FIELDS_MAX];
+    uint32_t field;
+
+    sw_household_facts(&e->registry, e->rules->schema, household, e->today, value, until);
+    if (sw_stream_field(&e->rules->schema->streams[SW_FACTS], SW_STR("members_n"), &field) !=
+            NULL &&
+        value[field].kind == SW_KINT)
+        return (uint32_t)value[field].i;
+    return sw_members_count(&e->registry, household);
 }
 
 /* Returns, in Chinese, why the household has ended, or an empty text if it has not. */
@@ -191,6 +205,8 @@ static void each_household(const struct sw_engine *e, enum listing listing,
         add_text(&s, SW_STR("village"), area_above(e, h, 0));
         add_text(&s, SW_STR("name"), sw_head_pseudonym(s.view, h));
         add_text(&s, SW_STR("persons"), count_persons(s.view, h));
+        add_text(&s, SW_STR("size"),
+                 sw_arena_printf(&s.view->arena, "%u", sw_household_size(e, h)));
         add_text(&s, SW_STR("ended"), why_ended(&r->household[h]));
         add_case(&s, h);
         add_facts(&s, h);
@@ -236,10 +252,12 @@ static void put_found(struct description *s, struct sw_found found, struct sw_jw
     add_text(s, SW_STR("place"), sw_place_name(s->view, h, true));
     add_text(s, SW_STR("group"), sw_group_pseudonym(s->view, h));
     add_text(s, SW_STR("name"), sw_head_pseudonym(s->view, h));
+    add_text(s, SW_STR("family"), sw_family_name(s->view, h));
     add_text(s, SW_STR("member"),
              found.person == SW_NONE ? SW_STR("")
                                      : sw_registry_text(r, r->person[found.person].shown));
-    add_text(s, SW_STR("persons"), count_persons(s->view, h));
+    add_text(s, SW_STR("persons"),
+             sw_arena_printf(&s->view->arena, "%u", sw_household_size(s->view, h)));
     if (sw_subject_has_ended(s->view, h))
         add_text(s, SW_STR("ended"), why_ended(&r->household[h]));
     add_case(s, h);
@@ -257,7 +275,7 @@ void sw_engine_find_households(const struct sw_engine *e, const struct sw_viewer
     uint32_t n = sw_search_households(e, v, text, found, FOUND_MAX);
 
     sw_jw_list(w, "rows");
-    for (uint32_t i = 0; i < n && i < FOUND_MAX; i++)
+    for (uint32_t i = 0; i < n && i < FOUND_SHOWN; i++)
         put_found(&s, found[i], w);
     sw_jw_end(w);
     sw_jw_member_int(w, "of", n);

@@ -4,7 +4,7 @@
 #define ENGINE_VIEWER_H
 
 #include "engine/lists/cells.h"
-#include <shouwang/engine/viewer.h>
+#include <shouwang/engine/household.h>
 
 /* Returns whether the cadre with this index has the phone number of the web user `v`. */
 static inline bool sw_viewer_is(const struct sw_engine *e, const struct sw_viewer *v,
@@ -36,13 +36,20 @@ struct sw_str sw_viewer_tail(struct sw_str id);
  * that is open in `w`. */
 void sw_viewer_row(struct sw_engine *view, uint32_t index, struct sw_jw *w);
 
+/* Writes the members of sw_viewer_household_row() for the household with this index. */
+void sw_household_row(struct sw_engine *view, uint32_t household, struct sw_jw *w);
+
+/* Returns the number of a household's members as the register states it, or else the number of its
+ * registered persons. */
+uint32_t sw_household_size(const struct sw_engine *e, uint32_t household);
+
 /* A household that a search has found. */
 struct sw_found {
     uint32_t household;
     uint32_t person; /* the member who matched, or SW_NONE if the household itself did */
 };
 /* Searches as sw_engine_find_households() describes. Stores the first `most` results in `found`,
- * and returns the number of all. */
+ * and returns their number. */
 uint32_t sw_search_households(const struct sw_engine *e, const struct sw_viewer *v,
                               struct sw_str text, struct sw_found *found, uint32_t most);
 

@@ -265,3 +265,35 @@ enum sw_verdict sw_reply_place(struct sw_engine *e, const struct sw_envelope *en
         sw_unhandled_remove(e, i);
     return SW_VERDICT_ACCEPTED;
 }
+
+/* ---- a cadre reports a family on a page --------------------------------------------------- */
+
+enum sw_verdict sw_lead_report(struct sw_engine *e, const struct sw_envelope *env)
+{
+    struct sw_str by = sw_json_text(env->data, "by");
+    struct sw_str text = sw_json_text(env->data, "reason");
+    uint32_t cadre = sw_intern_find(&e->registry.cadre_id, by);
+    struct sw_str id = env->subject;
+    uint32_t household =
+        sw_str_drop_front(&id, "household/") ? sw_registry_household(&e->registry, id) : SW_NONE;
+    struct report report = {.household = household, .is_lead = true};
+
+    if (cadre == SW_NONE)
+        return sw_refuse(e, SW_REFUSED_UNKNOWN_SUBJECT, _("there is no %.*s"), SW_STR_ARG(by));
+    if (household != SW_NONE && e->rules->decision[FAMILY_NAMED] != 0 &&
+        (has_active_case(e, household) || would_open_case(e, &report))) {
+        record_report(e, &report);
+        follow_report(e, household, by, text);
+        return SW_VERDICT_ACCEPTED;
+    }
+    if (household != SW_NONE)
+        text = sw_arena_printf(&e->arena, "%.*s户号%.*s：%.*s",
+                               SW_STR_ARG(sw_place_name(e, household, false)),
+                               SW_STR_ARG(sw_utf8_suffix(id, TAIL_DIGITS)), SW_STR_ARG(text));
+    if (sw_utf8_length(text) > UNHANDLED_CHARACTERS)
+        return sw_refuse(e, SW_REFUSED_BAD_FIELD, _("the report is too long; please shorten it"));
+    if (!sw_unhandled_add(e, phone_of(e, cadre), text, UNHANDLED_OTHER))
+        return sw_refuse(e, SW_REFUSED_TOO_MANY,
+                         _("too many reports are waiting; please telephone the county office"));
+    return SW_VERDICT_ACCEPTED;
+}

@@ -12,12 +12,14 @@ struct sw_replies *sw_replies_new(void)
 void sw_replies_free(struct sw_replies *m)
 {
     free(m->unhandled.at);
+    free(m->corrections.at);
     free(m);
 }
 
 void sw_replies_walk(struct sw_walk *w, struct sw_replies *m)
 {
     WALK_ROWS(w, m->unhandled);
+    WALK_ROWS(w, m->corrections);
     WALK_FIELD(w, m->recent);
     WALK_FIELD(w, m->n_recent);
 }
@@ -32,11 +34,14 @@ void sw_replies_persist_all(struct sw_engine *e)
 {
     for (uint32_t i = 0; i < e->replies->unhandled.n; i++)
         sw_put_row(e, &sw_unhandled_reply_table, &e->replies->unhandled.at[i], 0, false);
+    for (uint32_t i = 0; i < e->replies->corrections.n; i++)
+        sw_put_row(e, &sw_correction_table, &e->replies->corrections.at[i], 0, false);
 }
 
 void sw_replies_clear(struct sw_engine *e)
 {
     e->replies->unhandled.n = 0;
+    e->replies->corrections.n = 0;
 }
 
 void sw_replies_copy_county_row(struct sw_replies *m, struct sw_county_row *row, bool is_load)

@@ -5,6 +5,7 @@
 #ifndef ENGINE_REPLIES_INTERNAL_H
 #define ENGINE_REPLIES_INTERNAL_H
 
+#include "engine/replies/fact_corrections.h"
 #include "engine/replies/parse.h"
 #include "engine/replies/replies.h"
 
@@ -13,7 +14,8 @@ enum { REPLIES_REMEMBERED = 4096 };
 struct sw_replies {
     /* the replies that a person has to read, the oldest first */
     SW_ROWS(struct sw_unhandled_reply) unhandled;
-    uint32_t last_number; /* the highest number given to an unhandled reply */
+    SW_ROWS(struct sw_correction) corrections; /* those that wait for approval, oldest first */
+    uint32_t last_number;                      /* the highest number given to an unhandled reply */
     /* how many replies were lost since the daemon started because `unhandled` was full; not
      * persisted */
     uint64_t dropped;

@@ -34,6 +34,7 @@ enum sw_table_id {
     TABLE_UNHANDLED_REPLY,
     TABLE_FEED,
     TABLE_VISITS,
+    TABLE_CORRECTION,
     PERSISTED_TABLES
 };
 

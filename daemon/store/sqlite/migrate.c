@@ -218,6 +218,8 @@ static enum sw_code add_row_keys(struct sw_db *db, struct sw_err *err)
                       err);
 }
 
+static const char *const corrections[] = {"-- the table correction: persisted.c\n", NULL};
+
 const struct sw_migration sw_migrations[] = {
     {schema_1, make_identity},
     {deadlines_2, NULL},
@@ -238,6 +240,7 @@ const struct sw_migration sw_migrations[] = {
     {identities, NULL},
     {encryption_18, sw_store_retype_sealed},
     {row_keys, add_row_keys},
+    {corrections, sw_store_create_persisted},
 };
 const size_t sw_schema_version = SW_COUNTOF(sw_migrations);
 

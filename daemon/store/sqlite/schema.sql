@@ -569,3 +569,13 @@ CREATE TABLE letter (
     why    TEXT, -- the reason why the reply was not handled automatically
     PRIMARY KEY (number)
 ) STRICT, WITHOUT ROWID;
+
+-- Visitors' corrections that would lower an orange or red level, and wait for a second person.
+CREATE TABLE correction (
+    household TEXT NOT NULL,
+    number    INTEGER NOT NULL, -- the input that proposed it
+    at        INTEGER,
+    cadre     TEXT,             -- the visitor
+    facts     ANY,              -- the new values, as a JSON object
+    PRIMARY KEY (household, number)
+) STRICT, WITHOUT ROWID;
