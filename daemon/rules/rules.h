@@ -282,6 +282,8 @@ struct sw_ruleset {
     /* the declarations (variables, streams and macros) that expressions about an area are compiled
      * with */
     struct sw_lang *area_lang;
+    /* the macro `costs`, a household's costs of a year in yuan; NULL if the rules have none */
+    struct sw_prog *costs;
     /* name of the folder that the rule files came from, as shown in error messages */
     const char *dir;
 

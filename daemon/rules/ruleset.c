@@ -353,6 +353,16 @@ static void declare_names(struct sw_ruleset *rs)
 
 /* ---- building a ruleset ------------------------------------------------------------------- */
 
+/* Compiles the macro `costs` for the households' pages. Rules need not have it. */
+static void compile_costs(struct sw_ruleset *rs)
+{
+    struct sw_diag ignored = {0};
+
+    rs->costs = sw_lang_compile(rs->lang, (struct sw_text){.text = SW_STR("costs")},
+                                sw_type_of(rs->lang, SW_KDOUBLE), &ignored);
+    sw_diag_free(&ignored);
+}
+
 static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
 {
     const struct sw_yaml *areas;
@@ -400,6 +410,7 @@ static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
     sw_index_rules(rs);
     sw_check_unused(rs, diag);
     sw_check_texts(rs, sw_settings_of(rs, SW_MESSAGES_FILE), diag);
+    compile_costs(rs);
     sw_lang_seal(rs->lang);
     sw_lang_seal(rs->area_lang);
 }

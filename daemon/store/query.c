@@ -468,6 +468,22 @@ enum sw_code sw_query_tasks(struct sw_query *q, bool all, uint32_t limit,
     return sw_cursor_end(&u, err);
 }
 
+enum sw_code sw_query_tasks_of(struct sw_query *q, struct sw_str ids, uint32_t limit,
+                               void (*row)(void *ctx, const struct sw_task_row *t), void *ctx,
+                               struct sw_err *err)
+{
+    struct sw_store_cursor u = sw_query_cursor(q, QUERY_TASKS_OF);
+
+    sw_put_int(&u, rows_of(limit));
+    sw_put_str(&u, ids);
+    while (sw_cursor_next(&u)) {
+        struct sw_task_row t = sw_query_get_task(&u);
+
+        row(ctx, &t);
+    }
+    return sw_cursor_end(&u, err);
+}
+
 enum sw_code sw_query_counts(struct sw_query *q,
                              void (*row)(void *ctx, struct sw_str name, int64_t count), void *ctx,
                              struct sw_err *err)

@@ -25,17 +25,21 @@ const table = [
   ...['/login', '/screen', '/desk/shell.js'].map(url => [ALL, url]),
   [ALL, '/login', { phone: '13900000000' }],
   ['screen', '/api/v1/summary'],
-  ...['/', '/my', '/opinion'].map(url => [PEOPLE, url]),
+  ...['/', '/my', '/opinion', '/week', '/households', '/savings', '/report'].map(url => [PEOPLE, url]),
   [PEOPLE, '/opinion', { text: '好' }], [PEOPLE, '/logout', {}],
   [`cadre ${HERE}`, `/c/${N}`], [`cadre ${HERE}`, `/story/${N}`],
   [`cadre ${HERE}`, `/c/${N}`, { act: 'acknowledged' }], [`cadre ${HERE}`, '/my', { case: `${N}.1.open` }],
   [STEER, `/c/${N}`, { act: 'remind' }],
+  [`cadre ${HERE}`, '/h/H1040'], [`cadre ${HERE}`, '/events/H1040'], [`cadre ${HERE}`, '/h/H1040', { savings: 1 }],
+  [`cadre ${HERE}`, '/households', { household: 'H1040' }], [`cadre neighbour ${HERE}`, '/savings', { household: 'H1040', savings: 2 }],
+  [`cadre colleague neighbour ${HERE}`, '/report', { village: VILLAGE, name: '田老四', text: '试' }],
+  command(HERE, 'household/visit', { household: 'H1040' }),
   [OFFICE, '/desk'], [OFFICE, '/totp'], [OFFICE, '/totp', { code: '1' }],
   ...Object.entries({
     [OFFICE]: ['workbench/session'],
     auditor: ['audit/list?kind=viewed', 'audit/export?from=2026-01-01'],
-    [DESK]: ['workbench/map', 'workbench/tasks', 'workbench/cases', 'workbench/search?text=张德福', 'household/unowned', 'cadre/unreachable', 'silence/list'],
-    [HERE]: [`workbench/timeline?case=${N}`, `workbench/tasks?area=${VILLAGE}`, `workbench/cases?area=${VILLAGE}`, `explain?case=${N}`, `case/proof?case=${N}`, `report/month?month=2026-11&area=${VILLAGE}`],
+    [DESK]: ['household/roll', 'household/corrections', 'workbench/map', 'workbench/tasks', 'workbench/cases', 'workbench/search?text=张德福', 'household/unowned', 'cadre/unreachable', 'silence/list'],
+    [HERE]: ['household/show?household=H1040', `household/roll?area=${VILLAGE}`, `workbench/timeline?case=${N}`, `workbench/tasks?area=${VILLAGE}`, `workbench/cases?area=${VILLAGE}`, `explain?case=${N}`, `case/proof?case=${N}`, `report/month?month=2026-11&area=${VILLAGE}`],
     [STEER]: [`report/stats?group_by=rule&from=2026-01&area=${TOWN}`, `silence/preview?area=${VILLAGE}&until=2026-11-20`],
     'town stranger county': ['screen/list'],
     county: ['storm/list', 'event/imported', 'upload/list', 'event/rejected?rows=true', 'match/list', 'event/pending', 'feed/list', 'warning/list', 'reply/list', 'message/dead',
@@ -90,7 +94,7 @@ await test('no path of routes.c is missing above', async () => {
 
 await test("lists and figures have nothing of another's town", async () => {
   await county.publish(['registry.household', 'household/H2000', { area: VILLAGE, name: '孙新来', kind: 'out' }]);
-  for (const path of ['workbench/map', 'workbench/cases', 'household/unowned', 'silence/list', 'screen/list',
+  for (const path of ['workbench/map', 'workbench/cases', 'household/roll', 'household/unowned', 'silence/list', 'screen/list',
     'report/stats?group_by=village&from=2026-01&area=OWN', 'report/month?month=2026-11&area=OWN']) {
     assert.match((await county.ask(as.town, `/api/v1/${path.replace('OWN', TOWN)}`)).text, /大溪|石桥|610999900/, path);
     assert.doesNotMatch((await county.ask(as.stranger, `/api/v1/${path.replace('OWN', OTHER_TOWN)}`)).text, /大溪|石桥|610999900/, path);
@@ -172,7 +176,7 @@ await test('who has handed over a household, or a duty phone, has it no more', a
 });
 
 await test('garbage in any field of any path harms nothing', async () => {
-  const fields = 'skip case act household phone code to text number seen'.split(' ');
+  const fields = 'skip case act household phone code to text number seen name income members savings note once revision village'.split(' ');
   const operations = [['workbench/cases', 'area level state rule role only storm cursor'], ['workbench/timeline', 'case'], ['workbench/search', 'text'],
     ['audit/list?kind=viewed', 'subject cursor limit'], ['tuning/preview', 'changes revert'],
     ['case/act', 'case act measure if_state until', { case: N, act: 'papers' }], ['workbench/assign', 'case cadre', { case: N, cadre: '没有此人' }],

@@ -90,6 +90,8 @@ void sw_viewer_row(struct sw_engine *view, uint32_t index, struct sw_jw *w)
         sw_jw_member(w, "place", sw_place_name(view, c->subject, true));
     if (!sw_is_area(c->subject)) {
         sw_jw_member(w, "name", sw_head_pseudonym(view, c->subject));
+        if (r->household[c->subject].merged_into != c->subject) /* not erased */
+            sw_jw_member(w, "household", sw_intern_text(&r->household_id, c->subject));
         sw_jw_member(w, "tail", sw_viewer_tail(sw_intern_text(&r->household_id, c->subject)));
     }
     sw_jw_member(w, "cause", rule == SW_NONE ? SW_STR("原因已消除") : sw_rule_cause(view, rule));

@@ -108,6 +108,9 @@ static const char *const texts[QUERY_PERSISTED] = {
         " AND at >= ?6 AND (NOT ?7 OR ended = 0) ORDER BY id DESC LIMIT ?1",
     [QUERY_TASKS] =
         TASK_COLUMNS " WHERE (closed IS NULL OR ?2) AND NOT unseen ORDER BY id DESC LIMIT ?1",
+    [QUERY_TASKS_OF] =
+        TASK_COLUMNS " WHERE closed IS NULL AND NOT unseen AND household IN"
+                     " (SELECT value FROM json_each(?2)) ORDER BY opened, id LIMIT ?1",
     [QUERY_MISSED] = TASK_COLUMNS " WHERE rule = '" SW_TASK_MISSED "' ORDER BY id",
     [QUERY_INPUTS] = "SELECT 'inputs.event', n_event FROM part"
                      " UNION ALL SELECT 'inputs.reply', n_reply FROM part"

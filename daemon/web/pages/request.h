@@ -187,6 +187,16 @@ sw_page_handler sw_get_home, sw_get_my, sw_get_case, sw_get_story, sw_get_opinio
  * (answering one case) and /opinion (feedback). */
 sw_page_handler sw_post_my, sw_post_case, sw_post_opinion;
 
+/* ---- households.c ------------------------------------------------------------------------- */
+
+/* These handle GET /households (the user's own), /savings (an informant's list), /week (cases and
+ * tasks by date), /h/ID (one household), /events/ID (its events and help) and /report (the form
+ * that reports a family). */
+sw_page_handler sw_get_households, sw_get_savings, sw_get_week, sw_get_household,
+    sw_get_household_events, sw_get_report;
+/* These handle POST /h/ID and /households (both a visit), /savings (estimates) and /report. */
+sw_page_handler sw_post_household, sw_post_savings, sw_post_report;
+
 /* ---- screen.c ----------------------------------------------------------------------------- */
 
 /* Handles GET /api/v1/summary, which returns an area's totals to a wall screen or another county

@@ -49,6 +49,16 @@ static const struct route {
     {"GET", "/c/*", ANY_LOGIN, 0, sw_get_case},
     {"POST", "/c/*", ANY_LOGIN, 0, sw_post_case},
     {"GET", "/story/*", ANY_LOGIN, 0, sw_get_story},
+    {"GET", "/households", ANY_LOGIN, 0, sw_get_households},
+    {"POST", "/households", ANY_LOGIN, 0, sw_post_household},
+    {"GET", "/savings", ANY_LOGIN, 0, sw_get_savings},
+    {"POST", "/savings", ANY_LOGIN, 0, sw_post_savings},
+    {"GET", "/week", ANY_LOGIN, 0, sw_get_week},
+    {"GET", "/h/*", ANY_LOGIN, 0, sw_get_household},
+    {"POST", "/h/*", ANY_LOGIN, 0, sw_post_household},
+    {"GET", "/events/*", ANY_LOGIN, 0, sw_get_household_events},
+    {"GET", "/report", ANY_LOGIN, 0, sw_get_report},
+    {"POST", "/report", ANY_LOGIN, 0, sw_post_report},
     {"GET", "/opinion", ANY_LOGIN, 0, sw_get_opinion},
     {"POST", "/opinion", ANY_LOGIN, 0, sw_post_opinion},
     {"POST", "/logout", ANY_LOGIN, 0, sw_post_logout},
@@ -107,7 +117,9 @@ static enum sw_status serve_page(struct sw_request *r, const struct route *route
     if (route == NULL || r->path.n == 0)
         return sw_call_fail(call, SW_STATUS_NOT_FOUND, "没有这一页");
     r->rest = sw_str(r->path.p + strcspn(route->path, "*"));
-    if (sw_number(r->rest) > 0)
+    if (strcmp(route->path, "/h/*") == 0 || strcmp(route->path, "/events/*") == 0)
+        sw_arg_set(call, "household", r->rest);
+    else if (sw_number(r->rest) > 0)
         sw_arg_set(call, "case", r->rest);
     if (route->login_age == PUBLIC)
         return route->handler(r);
@@ -126,11 +138,13 @@ static enum sw_status serve_page(struct sw_request *r, const struct route *route
 
 /* Creates the request for an HTML page, together with the struct sw_call that collects its result.
  * Every sw_call needs an API operation, but a page is not one, so the call gets a dummy: a command
- * for a POST, and otherwise a read-only document. Its argument names the case for audit records. */
+ * for a POST, and otherwise a read-only document. Its arguments name the object for audit records.
+ */
 static struct sw_request *page_request_new(struct sw_pages *p, struct sw_exchange *x,
                                            const struct sw_http_incoming *in)
 {
-    static const struct sw_arg args[] = {{"case", .kind = "case"}, {NULL}};
+    static const struct sw_arg args[] = {
+        {"case", .kind = "case"}, {"household", .kind = "household"}, {NULL}};
     static const struct sw_operation page = {"page", .args = args, .kind = SW_OP_DOCUMENT};
     static const struct sw_operation form = {"form", .args = args, .kind = SW_OP_COMMAND};
     struct sw_call *call = sw_call_new(sw_str_is(in->method, "POST") ? &form : &page, p->api, NULL);

@@ -8,12 +8,16 @@ import { Loaded, LogIn } from './components.js';
 const pages = {
   todo: ['我的待办', 'desk', 'todo.Todo', '待办'],
   tasks: ['走访和任务', 'desk', 'tasks.Tasks', '待办'],
+  corrections: ['更正复核', 'desk', 'households.Corrections', '待办'],
 
   cases: ['预警列表', 'desk', 'cases.Cases', '预警核查'],
   nobodys: ['无人负责', 'desk', 'lists.Unowned', '预警核查'],
   quiet: ['激增与静默', 'steer', 'lists.Quiet', '预警核查'],
   letters: ['短信处理', 'settle', 'lists.Messages', '预警核查'],
   case: ['预警详情', 'desk', 'case.Case'],
+
+  households: ['农户名册', 'desk', 'households.Households', '监测对象'],
+  household: ['农户详情', 'desk', 'households.Household'],
 
   upload: ['导入表格', 'settle', 'upload.Import', '数据比对'],
   refused: ['没收下的行', 'settle', 'refused.Refused', '数据比对'],

@@ -16,6 +16,7 @@ function useCases(filter) {
 // Each queue is [number, label, link]. The server leaves out the numbers that are not for this user.
 const approvalsOf = totals => [
   [totals.staff_proposals, '人员和岗位变更', '#approvals'],
+  [totals.corrections, '走访更正复核', '#corrections'],
   [totals.proposals, '预警标准调整', '#tune'],
 ];
 

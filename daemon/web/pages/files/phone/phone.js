@@ -26,7 +26,7 @@
   function wait(a, why) {
     var ways = [['再试', send]], to = data(document.body, 'reply');
     if (to && a.sms) ways.push(['改发短信', 'sms:' + to + (/iPhone|iPad/.test(navigator.userAgent) ? '&' : '?') + 'body=' + encodeURIComponent(a.sms)]);
-    say(why + (unsaved.length ? '先别关这一页' : '已记在手机里') + '，通了会自动送出：' + a.says, ways);
+    say(why + (unsaved.length ? '先别关这一页' : '已记在手机里') + (stored().length > 1 ? stored().length + '条' : '') + '，通了会自动送出：' + a.says, ways);
     timer = setTimeout(send, 15000);
   }
 
@@ -48,21 +48,23 @@
       if (x.status == 403 && reply.says) return say('还没有送出，登录以后会送出。', [['登录', '/login?to=' + a.to]]);
       if (!reply.says || x.status > 499 || x.status == 429) return wait(a, reply.says || (x.status ? '系统忙。' : '现在没有网络。'));
       drop(a);
+      if (x.status == 422) offer(true);
       if (x.status == 200 && stored().length) return send();
-      say((a.to == location.pathname ? '' : '先前答的' + a.to.replace(/\D/g, '') + '，') + reply.says + (x.status == 200 ? '：' + a.says : '要是已经用短信答过，就不用再办。'), [['看最新情况', a.to]]);
+      say((a.to == location.pathname ? '' : a.plain ? '先前填的，' : '先前答的' + a.to.replace(/\D/g, '') + '，') + reply.says + (x.status == 200 ? '：' + [a.says].concat(reply.notes || []).join('。') : a.plain ? '' : '要是已经用短信答过，就不用再办。'), [['看最新情况', reply.back || a.to]]);
     };
     x.send(a.body);
   }
 
   function answer(form) {
-    var pairs = [], words = '', sms = data(form, 'sms');
+    var pairs = [], words = '', sms = data(form, 'sms'), plain = data(form, 'plain') !== null;
     each(form.elements, function (e) {
       if (!e.name || (e.type == 'submit' && e != tapped) || (e.type == 'checkbox' && !e.checked)) return;
       pairs.push(e.name + '=' + encodeURIComponent(e.value));
+      if (plain) return;
       if (e.type == 'checkbox') sms = (sms || form.action.split('/').pop()) + ' 户号' + e.value.slice(-4);
       else if (e.type != 'hidden') words = ' ' + e.value;
     });
-    return { to: form.getAttribute('action'), body: pairs.join('&'), sms: sms && sms + words, says: (data(form, 'says') || form.querySelector('button').textContent) + words };
+    return { plain: plain, to: form.getAttribute('action'), body: pairs.join('&'), sms: sms && sms + words, says: (data(form, 'says') || form.querySelector('button').textContent) + words };
   }
 
   document.addEventListener('click', function (e) { tapped = e.target; });
@@ -75,6 +77,7 @@
     var a = answer(e.target);
     e.preventDefault();
     store(stored().concat(a)); // stored now, since the page may close during the undo delay
+    if (e.target.id == 'again') e.target.reset();
     offer(false);
     if (busy) return;
     busy = true;

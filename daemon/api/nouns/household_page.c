@@ -1,0 +1,406 @@
+/* household_page.c - the page of one household, visits and reports, which the phone and the
+ * workbench share, and the operations on corrections that wait for a second person. */
+#include "workbench.h"
+#include <shouwang/api/household.h>
+#include <shouwang/base/number.h>
+#include <shouwang/base/utf8.h>
+#include <shouwang/store/query.h>
+
+enum { TASKS_SHOWN = 30, ROWS_MAX = 100 };
+enum { NOTE_CHARACTERS = 100, NAME_CHARACTERS = 20, REPORT_CHARACTERS = 40, PHONE_BYTES = 20 };
+enum { INCOME_MAX = 10000000, MEMBERS_MAX = 40, SAVINGS_MAX = 4 };
+
+/* ---- tasks -------------------------------------------------------------------------------- */
+
+struct task_list {
+    struct sw_call *call;
+    bool has_rows; /* each task gets the members of its household's row */
+    uint32_t n, most;
+};
+
+static void put_task(void *ctx, const struct sw_task_row *t)
+{
+    struct task_list *list = ctx;
+    struct sw_call *call = list->call;
+
+    if (list->n++ >= list->most)
+        return;
+    sw_jw_object(&call->w);
+    sw_jw_member(&call->w, "day", sw_call_local_date(call, t->opened));
+    sw_jw_member(&call->w, "text", t->text);
+    sw_jw_member(&call->w, "rule", t->rule);
+    if (list->has_rows)
+        sw_viewer_household_row(sw_call_engine(call), call->viewer, t->household, &call->w);
+    sw_jw_end(&call->w);
+}
+
+/* Writes the open tasks of the households in `ids`, a JSON array, and frees that buffer. */
+static void put_tasks(struct task_list list, struct sw_buf *ids)
+{
+    struct sw_call *call = list.call;
+    struct sw_query *q = sw_call_database(call);
+    struct sw_err err;
+
+    sw_jw_list(&call->w, "tasks");
+    call->has_store_failed |= q == NULL || sw_query_tasks_of(q, sw_buf_view(ids), list.most + 1,
+                                                             put_task, &list, &err) != SW_OK;
+    sw_jw_end(&call->w);
+    sw_jw_flag(&call->w, "more_tasks", list.n > list.most);
+    sw_buf_free(ids);
+}
+
+void sw_own_tasks_put(struct sw_call *call, uint32_t most)
+{
+    const struct sw_household_filter own = {
+        .set = SW_HOUSEHOLDS_OWN, .only_ids = true, .most = UINT32_MAX};
+    struct sw_buf ids = {0};
+    struct sw_jw w = {.out = &ids};
+
+    sw_jw_array(&w);
+    sw_viewer_households(sw_call_engine(call), call->viewer, &own, &w);
+    sw_jw_end(&w);
+    put_tasks((struct task_list){.call = call, .has_rows = true, .most = most}, &ids);
+}
+
+/* ---- the page ----------------------------------------------------------------------------- */
+
+/* Returns the register's entry of the household *id, and replaces *id by the form in which the
+ * register has it. Records an error and returns NULL if the caller has less access than `least`. */
+static const struct sw_household *find_household(struct sw_call *call, struct sw_str *id,
+                                                 enum sw_household_access least)
+{
+    const struct sw_registry *r = sw_engine_registry(sw_call_engine(call));
+    uint32_t household;
+
+    *id = sw_service_pseudonymise_household(call->api->service, *id, &call->arena);
+    if (sw_viewer_access(sw_call_engine(call), sw_call_viewer(call), *id) < least) {
+        sw_call_fail(call, SW_STATUS_NOT_FOUND, _("this household does not exist or is not yours"));
+        return NULL;
+    }
+    household = sw_registry_household(r, *id);
+    *id = sw_arena_str(&call->arena, sw_intern_text(&r->household_id, household));
+    return &r->household[household];
+}
+
+static struct sw_str subject_of(struct sw_call *call, struct sw_str id)
+{
+    return sw_arena_printf(&call->arena, "household/%.*s", SW_STR_ARG(id));
+}
+
+static const struct sw_stream *visit_type(struct sw_call *call)
+{
+    return sw_schema_stream(sw_ruleset_schema(sw_call_rules(call)), SW_STR("visit.done"));
+}
+
+/* Checks whether visit.done has this field. Rule folders from before 0.3.0 lack some. */
+static bool visit_has(struct sw_call *call, const char *field)
+{
+    return visit_type(call) != NULL &&
+           sw_stream_field(visit_type(call), sw_str(field), NULL) != NULL;
+}
+
+void sw_visit_form_put(struct sw_call *call)
+{
+    sw_savings_choices_put(&call->w);
+    sw_jw_flag(&call->w, "takes_note", visit_has(call, "note"));
+}
+
+enum sw_status sw_household_page_put(struct sw_call *call, struct sw_str id)
+{
+    struct sw_buf ids = {0};
+    struct sw_jw w = {.out = &ids};
+
+    if (find_household(call, &id, SW_ACCESS_STAFF) == NULL)
+        return SW_STATUS_NOT_FOUND;
+    if (call->caller != SW_CALLER_LOCAL && call->op->audit == NULL)
+        sw_audit_view(call, subject_of(call, id));
+    call->is_responsible = sw_viewer_is_cadre_of(sw_call_engine(call), call->viewer, id) ||
+                           sw_call_may(call, SW_PERMISSION_DETAILS, "household", id);
+    sw_viewer_household(sw_call_engine(call), call->viewer, id, &call->w);
+    sw_jw_array(&w);
+    sw_jw_str(&w, id);
+    sw_jw_end(&w);
+    put_tasks((struct task_list){.call = call, .most = TASKS_SHOWN}, &ids);
+    sw_visit_form_put(call);
+    return SW_STATUS_OK;
+}
+
+/* ---- visits and estimates ----------------------------------------------------------------- */
+
+/* Normalises a typed whole number in *text. Returns false unless it is empty or within bounds. */
+static bool read_number(struct sw_call *call, struct sw_str *text, int64_t least, int64_t most)
+{
+    char scratch[SW_NUMBER_SIZE];
+    int64_t n;
+
+    if (text->n == 0)
+        return true;
+    if (!sw_str_int(sw_number_normalise(*text, scratch), &n) || n < least || n > most)
+        return false;
+    *text = sw_arena_printf(&call->arena, "%lld", (long long)n);
+    return true;
+}
+
+static enum sw_status check_visit(struct sw_call *call, struct sw_visit *v)
+{
+    if (!read_number(call, &v->income, 0, INCOME_MAX))
+        return sw_call_fail(call, SW_STATUS_INVALID,
+                            _("write the income in whole yuan, such as 12000"));
+    if (!read_number(call, &v->members, 1, MEMBERS_MAX))
+        return sw_call_fail(call, SW_STATUS_INVALID, _("a household has 1 to %d members"),
+                            MEMBERS_MAX);
+    if (!read_number(call, &v->savings, 0, SAVINGS_MAX))
+        return sw_call_fail(call, SW_STATUS_INVALID, _("choose one of the estimates of savings"));
+    if (sw_utf8_length(v->note) > NOTE_CHARACTERS)
+        return sw_call_fail(call, SW_STATUS_INVALID, _("a note has at most %d characters"),
+                            NOTE_CHARACTERS);
+    return SW_STATUS_OK;
+}
+
+static void submit_correction(struct sw_call *call, struct sw_str id, const struct sw_visit *v,
+                              struct sw_str reason)
+{
+    sw_call_submit(call, SW_CORRECTION_ADD, subject_of(call, id),
+                   SW_OBJECT(call, {"by", call->viewer->id}, {"reason", reason},
+                             {"income_12m", v->income}, {"members_n", v->members},
+                             {"cushion", v->savings}));
+}
+
+static enum sw_status note_if_waiting(struct sw_call *call)
+{
+    if (sw_viewer_awaits_approval(sw_call_engine(call), call->viewer, sw_arg(call, "household")))
+        sw_call_note(call, _("Your correction would lower the level, so it takes effect once a "
+                             "second person approves it."));
+    return SW_STATUS_OK;
+}
+
+enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id, struct sw_visit visit)
+{
+    const struct sw_household *h = find_household(call, &id, SW_ACCESS_STAFF);
+    int64_t revision;
+
+    if (h == NULL)
+        return SW_STATUS_NOT_FOUND;
+    if (sw_household_has_ended(h))
+        return sw_call_fail(call, SW_STATUS_CONFLICT, _("this household has left the register"));
+    if (check_visit(call, &visit) != SW_STATUS_OK)
+        return SW_STATUS_INVALID;
+    if (visit_type(call) == NULL || (visit.note.n > 0 && !visit_has(call, "note")))
+        return sw_call_fail(call, SW_STATUS_INVALID,
+                            _("the administrator has to update visit.done in schema.yaml"));
+    if (visit.income.n + visit.members.n + visit.savings.n > 0) {
+        /* A form may have waited for the network for days, so a stale one is not refused. */
+        if (sw_str_int(visit.revision, &revision) &&
+            revision != sw_household_revision(sw_call_engine(call), id))
+            sw_call_note(call, _("The household's figures have changed since you opened the page. "
+                                 "Every change is listed there; please check them."));
+        submit_correction(call, id, &visit, SW_STR("入户核实"));
+        sw_arg_set(call, "household", id);
+        sw_call_then(call, note_if_waiting);
+    }
+    sw_call_submit(
+        call, "visit.done", subject_of(call, id),
+        SW_OBJECT(call, {"note", visit.note},
+                  {"visitor", visit_has(call, "visitor") ? call->viewer->name : SW_STR("")}));
+    return SW_STATUS_OK;
+}
+
+enum sw_status sw_household_estimate(struct sw_call *call, struct sw_str id, struct sw_str savings)
+{
+    const struct sw_household *h = find_household(call, &id, SW_ACCESS_INFORMANT);
+    struct sw_visit estimate = {.savings = savings};
+
+    if (h == NULL)
+        return SW_STATUS_NOT_FOUND;
+    if (check_visit(call, &estimate) != SW_STATUS_OK)
+        return SW_STATUS_INVALID;
+    /* A household that has ended meanwhile must not cost the form's other estimates. */
+    if (!sw_household_has_ended(h))
+        submit_correction(call, id, &estimate, SW_STR("信息员估计"));
+    return SW_STATUS_OK;
+}
+
+/* ---- reports ------------------------------------------------------------------------------ */
+
+/* Returns the name of the village with this code, or an empty text if it is not the caller's. */
+static struct sw_str own_village(struct sw_call *call, struct sw_str code)
+{
+    struct sw_buf text = {0};
+    struct sw_jw w = {.out = &text};
+    const struct sw_json *village;
+
+    sw_jw_array(&w);
+    sw_viewer_villages(sw_call_engine(call), call->viewer, &w);
+    sw_jw_end(&w);
+    village = sw_json_find(sw_call_parse(call, sw_buf_view(&text))->first, "code", code);
+    sw_buf_free(&text);
+    return village == NULL ? SW_STR("") : sw_json_text(village, "name");
+}
+
+enum sw_status sw_household_report(struct sw_call *call, struct sw_family_report r)
+{
+    struct sw_str village = own_village(call, r.village);
+    struct sw_str id = SW_STR("");
+
+    if (village.n == 0)
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("choose one of your own villages"));
+    if (r.name.n == 0 || r.text.n == 0 || sw_utf8_length(r.name) > NAME_CHARACTERS ||
+        sw_utf8_length(r.text) > REPORT_CHARACTERS || r.phone.n > PHONE_BYTES)
+        return sw_call_fail(call, SW_STATUS_INVALID,
+                            _("give the head's name, and the difficulty in at most %d characters"),
+                            REPORT_CHARACTERS);
+    if (!r.is_unlisted)
+        id = sw_household_of_head(sw_call_engine(call), r.village, r.name);
+    if (r.phone.n > 0)
+        r.text = sw_arena_printf(&call->arena, "%s，电话%s", r.text.p, r.phone.p);
+    if (id.n == 0)
+        r.text =
+            sw_arena_printf(&call->arena, "%.*s%s：%s", SW_STR_ARG(village), r.name.p, r.text.p);
+    sw_call_submit(call, SW_LEAD_REPORT,
+                   id.n > 0 ? subject_of(call, id)
+                            : sw_arena_printf(&call->arena, "area/%s", r.village.p),
+                   SW_OBJECT(call, {"by", call->viewer->id}, {"reason", r.text}));
+    return SW_STATUS_OK;
+}
+
+/* ---- operations --------------------------------------------------------------------------- */
+
+static enum sw_status household_show(struct sw_call *call)
+{
+    return sw_household_page_put(call, sw_arg(call, "household"));
+}
+
+static enum sw_status household_visit(struct sw_call *call)
+{
+    return sw_household_visit(call, sw_arg(call, "household"),
+                              (struct sw_visit){sw_arg(call, "income"), sw_arg(call, "members"),
+                                                sw_arg(call, "savings"), sw_arg(call, "note"),
+                                                sw_arg(call, "revision")});
+}
+
+static enum sw_status household_roll(struct sw_call *call)
+{
+    call->limit = call->limit < ROWS_MAX ? call->limit : ROWS_MAX;
+    call->n_rows = sw_viewer_households(
+        sw_call_engine(call), sw_call_viewer(call),
+        &(struct sw_household_filter){.area = sw_arg(call, "area"),
+                                      .only_monitored = sw_arg_flag(call, "monitored"),
+                                      .skip = call->offset,
+                                      .most = call->limit},
+        &call->rows);
+    sw_jw_member_int(&call->w, "total", call->n_rows);
+    return SW_STATUS_OK;
+}
+
+static enum sw_status correction_list(struct sw_call *call)
+{
+    uint32_t waiting;
+
+    sw_jw_list(&call->w, "rows");
+    waiting = sw_viewer_corrections(sw_call_engine(call), sw_call_viewer(call), ROWS_MAX, &call->w);
+    sw_jw_end(&call->w);
+    sw_jw_member_int(&call->w, "waiting", waiting);
+    return SW_STATUS_OK;
+}
+
+/* Submits the decision under the person's id, by which the engine checks their roles. */
+static enum sw_status correction_decide(struct sw_call *call)
+{
+    struct sw_str reason = sw_arg(call, "reason");
+
+    sw_call_submit(call, call->op->event,
+                   sw_arena_printf(&call->arena, "correction/%s", sw_arg(call, "correction").p),
+                   SW_OBJECT(call, {"by", call->viewer->id},
+                             {"reason", reason.n > 0 ? reason : SW_STR("属实")}));
+    return SW_STATUS_OK;
+}
+
+static const struct sw_column roll_columns[] = {
+    {.key = "household", "户", "HOUSEHOLD"}, {.key = "place", "地点", "PLACE"},
+    {.key = "family", "户主", "HEAD"},       {.key = "kind", "户类型", "KIND"},
+    {.key = "level", "等级", "LEVEL"},       {.key = "owner", "责任人", "OWNER"},
+};
+
+#define HOUSEHOLD SW_ARG_ID("household", "HOUSEHOLD", N_("the household's id"))
+#define CORRECTION                                                                                 \
+    {                                                                                              \
+        "correction", "NUMBER", N_("the number in `household corrections`"),                       \
+            .type = SW_ARG_NUMBER, .is_required = true, .is_positional = true                      \
+    }
+
+const struct sw_operation sw_household_page_operations[] = {
+    {
+        .name = "household show",
+        .summary = N_("Show a household with its members, events, cases, help and tasks"),
+        .args = SW_ARGS(HOUSEHOLD),
+        .example = "H100421",
+        .kind = SW_OP_DOCUMENT,
+        .permission = SW_PERMISSION_WORKBENCH,
+        .scope = "household",
+        .audit = "case",
+        .handler = household_show,
+    },
+    {
+        .name = "household roll",
+        .summary = N_("List households by falling level, at most 100 at a time"),
+        .args = SW_ARGS({"area", "AREA", N_("only this area, by its full code"), .kind = "area"},
+                        {"monitored", NULL, N_("only monitored households"), .type = SW_ARG_FLAG}),
+        .example = "--monitored",
+        .permission = SW_PERMISSION_WORKBENCH,
+        .scope = "area",
+        .filters_by_area = true,
+        .audit = "list/households",
+        .handler = household_roll,
+        SW_COLUMNS(roll_columns),
+    },
+    {
+        .name = "household visit",
+        .summary = N_("Record a visit, and correct what it found"),
+        .details = N_("A correction that lowers an orange or red level waits for a second person."),
+        .args =
+            SW_ARGS(HOUSEHOLD, {"income", "YUAN", .help = N_("the income of the last 12 months")},
+                    {"members", "N", .help = N_("the number of members")},
+                    {"savings", "N", .help = N_("the estimate of savings, from 0 to 4")},
+                    {"note", "TEXT", .help = N_("a note on the visit")},
+                    {"revision", "N", .help = N_("the revision that `household show` gave")}),
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_WORKBENCH,
+        .scope = "household",
+        .needs_person = true,
+        .handler = household_visit,
+    },
+    {
+        .name = "household corrections",
+        .summary = N_("List the corrections that wait for a second person"),
+        .details = N_("The member \"waiting\" counts those that the caller may approve."),
+        .example = "",
+        .kind = SW_OP_DOCUMENT,
+        .permission = SW_PERMISSION_WORKBENCH,
+        .filters_by_area = true,
+        .audit = "list/households",
+        .handler = correction_list,
+    },
+    {
+        .name = "household approve",
+        .summary = N_("Put another person's correction into effect"),
+        .args = SW_ARGS(CORRECTION, SW_ARG_REASON(false)),
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_WORKBENCH,
+        .filters_by_area = true,
+        .needs_person = true,
+        .handler = correction_decide,
+        .event = SW_CORRECTION_APPROVE,
+    },
+    {
+        .name = "household decline",
+        .summary = N_("Drop a correction that waits for a second person"),
+        .args = SW_ARGS(CORRECTION, SW_ARG_REASON(true)),
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_WORKBENCH,
+        .filters_by_area = true,
+        .needs_person = true,
+        .handler = correction_decide,
+        .event = SW_CORRECTION_DECLINE,
+    },
+    {NULL},
+};

@@ -1,0 +1,155 @@
+/* households.c - the phone pages about households: the user's own, one of them with its visit form,
+ * an informant's estimates of savings, the week's work, and the form that reports a family. The
+ * rules for all of these are in api/nouns/household_page.c. */
+#include "request.h"
+#include <shouwang/api/household.h>
+
+enum { PER_PAGE = 30 };
+
+/* Writes the member "once", which a form sends back so that a repeat of it counts once. */
+static void put_once(struct sw_request *r)
+{
+    sw_jw_member(&r->call->w, "once", sw_cookie_secret(r));
+}
+
+/* Prepares the page that is sent once a form's events are committed. */
+static void confirm(struct sw_request *r, struct sw_str back)
+{
+    r->call->idempotency_key = sw_field(r, "once");
+    sw_jw_member(&r->call->w, "says", SW_STR("县里已收到"));
+    sw_jw_member(&r->call->w, "back", back);
+    r->page = "phone/says.html";
+}
+
+/* ---- lists -------------------------------------------------------------------------------- */
+
+static uint32_t count_households(struct sw_request *r, enum sw_household_set set)
+{
+    return sw_viewer_households(sw_call_engine(r->call), &r->viewer,
+                                &(struct sw_household_filter){.set = set}, &r->call->w);
+}
+
+/* Writes the page of "households" that the fields `name` and `skip` select. */
+static void put_households(struct sw_request *r, enum sw_household_set set)
+{
+    const struct sw_household_filter filter = {.set = set,
+                                               .name = sw_field(r, "name"),
+                                               .skip = (uint32_t)sw_number(sw_field(r, "skip")),
+                                               .most = PER_PAGE};
+    struct sw_call *call = r->call;
+    uint32_t total;
+
+    sw_jw_list(&call->w, "households");
+    total = sw_viewer_households(sw_call_engine(call), &r->viewer, &filter, &call->w);
+    sw_jw_end(&call->w);
+    sw_jw_member_int(&call->w, "of", total);
+    sw_jw_member_int(&call->w, "next", filter.skip + PER_PAGE < total ? filter.skip + PER_PAGE : 0);
+    /* A pasted pseudonym is not repeated, because the result would reveal its value. */
+    sw_jw_member(&call->w, "wanted", sw_str_has(filter.name, "~") ? SW_STR("") : filter.name);
+    sw_visit_form_put(call);
+    put_once(r);
+    sw_audit_view(call, SW_STR("list/households"));
+    call->is_responsible = true;
+}
+
+enum sw_status sw_get_households(struct sw_request *r)
+{
+    bool is_informant = count_households(r, SW_HOUSEHOLDS_INFORMED) > 0;
+
+    if (is_informant && count_households(r, SW_HOUSEHOLDS_OWN) == 0)
+        return sw_get_savings(r);
+    put_households(r, SW_HOUSEHOLDS_OWN);
+    sw_jw_flag(&r->call->w, "is_informant", is_informant);
+    r->page = "phone/households.html";
+    return SW_STATUS_OK;
+}
+
+enum sw_status sw_get_savings(struct sw_request *r)
+{
+    put_households(r, SW_HOUSEHOLDS_INFORMED);
+    r->page = "phone/savings.html";
+    return SW_STATUS_OK;
+}
+
+/* Handles POST /savings, whose fields are pairs of `household` and `savings`. */
+enum sw_status sw_post_savings(struct sw_request *r)
+{
+    enum sw_status status = SW_STATUS_OK;
+    struct sw_str rest = r->form;
+    size_t n_chosen = 0;
+
+    confirm(r, r->path);
+    for (size_t i = 0; i < PER_PAGE && status == SW_STATUS_OK; i++) {
+        struct sw_str id = sw_field_next(r, &rest, "household");
+        struct sw_str savings = sw_field_next(r, &rest, "savings");
+
+        if (savings.n == 0)
+            continue;
+        status = sw_household_estimate(r->call, id, savings);
+        n_chosen++;
+    }
+    return n_chosen > 0 ? status : sw_call_fail(r->call, SW_STATUS_INVALID, "还没有选，至少估一户");
+}
+
+enum sw_status sw_get_week(struct sw_request *r)
+{
+    const struct sw_viewer_filter cases = {.mine = true, .by_urgency = true, .most = PER_PAGE};
+    struct sw_call *call = r->call;
+    uint32_t total;
+
+    sw_jw_list(&call->w, "cases");
+    total = sw_viewer_cases(sw_call_engine(call), &r->viewer, &cases, &call->w);
+    sw_jw_end(&call->w);
+    sw_jw_member_int(&call->w, "next", total > PER_PAGE ? PER_PAGE : 0);
+    sw_own_tasks_put(call, PER_PAGE);
+    sw_audit_view(call, SW_STR("list/households"));
+    call->is_responsible = true;
+    r->page = "phone/week.html";
+    return SW_STATUS_OK;
+}
+
+/* ---- one household ------------------------------------------------------------------------ */
+
+enum sw_status sw_get_household(struct sw_request *r)
+{
+    r->page = "phone/household.html";
+    put_once(r);
+    return sw_household_page_put(r->call, r->rest);
+}
+
+enum sw_status sw_get_household_events(struct sw_request *r)
+{
+    r->page = "phone/events.html";
+    return sw_household_page_put(r->call, r->rest);
+}
+
+enum sw_status sw_post_household(struct sw_request *r)
+{
+    /* An id that is a pseudonym would be masked in the path, which would then lead nowhere. */
+    confirm(r, sw_str_has(r->path, "~") ? SW_STR("/households") : r->path);
+    return sw_household_visit(r->call, r->rest.n > 0 ? r->rest : sw_field(r, "household"),
+                              (struct sw_visit){sw_field(r, "income"), sw_field(r, "members"),
+                                                sw_field(r, "savings"), sw_field(r, "note"),
+                                                sw_field(r, "revision")});
+}
+
+/* ---- reports ------------------------------------------------------------------------------ */
+
+enum sw_status sw_get_report(struct sw_request *r)
+{
+    sw_jw_list(&r->call->w, "villages");
+    sw_viewer_villages(sw_call_engine(r->call), &r->viewer, &r->call->w);
+    sw_jw_end(&r->call->w);
+    put_once(r);
+    r->page = "phone/report.html";
+    return SW_STATUS_OK;
+}
+
+enum sw_status sw_post_report(struct sw_request *r)
+{
+    confirm(r, SW_STR("/week"));
+    return sw_household_report(
+        r->call,
+        (struct sw_family_report){sw_field(r, "village"), sw_field(r, "name"), sw_field(r, "text"),
+                                  sw_field(r, "phone"), sw_field(r, "unlisted").n > 0});
+}

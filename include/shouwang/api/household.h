@@ -1,0 +1,53 @@
+/* household.h - the parts of the household operations that the phone pages share with the API.
+ *
+ * These functions work only in the daemon. They check the caller's access themselves, record an
+ * error in the call if they refuse, and otherwise write to call->w or queue events. A household
+ * that is hidden from the caller gives SW_STATUS_NOT_FOUND, like one that does not exist. Repeats
+ * with the same call->idempotency_key count once. Layer: api. */
+#ifndef SHOUWANG_API_HOUSEHOLD_H
+#define SHOUWANG_API_HOUSEHOLD_H
+
+#include <shouwang/api/call.h>
+#include <shouwang/engine/household.h>
+
+/* Writes the page of the household `id` (sw_viewer_household()) with its open "tasks" and the
+ * members of sw_visit_form_put(), and queues the audit record of that view. */
+enum sw_status sw_household_page_put(struct sw_call *call, struct sw_str id);
+/* Writes the member "tasks": the oldest `most` open tasks of the caller's own households. Each has
+ * "day", "text", "rule" and its household's row. "more_tasks" says that there are further ones. */
+void sw_own_tasks_put(struct sw_call *call, uint32_t most);
+/* Writes what a visit form needs: "savings" (sw_savings_choices_put()), and "takes_note" if the
+ * active schema has a field for the note. */
+void sw_visit_form_put(struct sw_call *call);
+
+/* What a visitor typed, as NUL-terminated texts. Each may be empty. */
+struct sw_visit {
+    struct sw_str income;  /* of the whole household in the last 12 months, in yuan */
+    struct sw_str members; /* the number of members */
+    struct sw_str savings; /* the value of the fact `cushion` */
+    struct sw_str note;
+    struct sw_str revision; /* the "revision" of the page on which the form was filled in */
+};
+/* Queues a logged-in person's visit to the household `id`, and the correction of its facts. The
+ * result's "notes" say if the correction waits for approval, or overwrites a recent change. The
+ * call's operation must declare the argument "household". Returns SW_STATUS_INVALID for a bad value
+ * and SW_STATUS_CONFLICT for a household that has ended. */
+enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id, struct sw_visit visit);
+/* Queues an informant's estimate of the savings of the household `id`, which is no visit. Returns
+ * SW_STATUS_INVALID unless `savings` is one of the choices. */
+enum sw_status sw_household_estimate(struct sw_call *call, struct sw_str id, struct sw_str savings);
+
+/* A report that a family is in difficulty, as NUL-terminated texts. */
+struct sw_family_report {
+    struct sw_str village; /* the code of one of sw_viewer_villages() */
+    struct sw_str name;    /* of the head */
+    struct sw_str text;
+    struct sw_str phone; /* may be empty */
+    bool is_unlisted;    /* the reporter says that the family is not in the register */
+};
+/* Queues a logged-in person's report. It reaches a household only if exactly one head in the
+ * village has that name. The county office reads all others, so that none is booked on the wrong
+ * family. Returns SW_STATUS_INVALID if the name or text is missing or too long. */
+enum sw_status sw_household_report(struct sw_call *call, struct sw_family_report report);
+
+#endif

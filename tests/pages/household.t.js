@@ -1,0 +1,225 @@
+// Tests the pages about households, on the phone and in the workbench. The tests that begin with
+// "cadre:" or "clerk:" are those people's routine jobs.
+import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import { browser, complaints, inspect, sees, slowDown, tap, visit } from './browser.js';
+import { County, VILLAGE, build, until } from './county.js';
+import { done, note, test } from './tap.js';
+
+const county = await new County().open({ households: 200 });
+const as = {};
+for (const who of ['cadre', 'neighbour', 'team', 'town', 'stranger']) as[who] = await county.login(who);
+const api = (who, path, args) => county.ask(as[who], encodeURI(`/api/v1/${path}`), args);
+const show = async id => (await api('town', `household/show?household=${id}`)).json;
+const WIDTHS = [360, 1440];
+await county.publish(
+  ['registry.household', 'household/H1000', { group: '三组', address: '河坝头12号', phone: '15900001234' }],
+  ['registry.household', 'household/H1030', { name: '刘大山' }],
+  ['registry.person', 'person/P1000', { household: 'H1000', idno: '610999195001010014', health: 'chronic' }],
+  county.bill(1000, 9000), ['aid.paid', 'household/H1000', { amount: 600 }]);
+const number = await county.collapse('H1000');
+const page = await visit(county, 'cadre', `/c/${number}`);
+
+await test('cadre: answer an alert, learn which family it is, and telephone or find them', async () => {
+  await tap(page, '收到，我会去看');
+  await sees(page, '县里已收到');
+  assert.equal(county.stateOf(number), 'acknowledged');
+  await tap(page, '这一户的情况、电话');
+  for (const text of ['三组张德福', '河坝头12号', '年收入40000元，人均10000元', '花销、损失9000元，人均2250元', '长期慢性病']) await sees(page, text);
+  assert.equal(await page.getByText('打电话 159').getAttribute('href'), 'tel:15900001234');
+  await inspect(page, 'household-phone', WIDTHS);
+  await tap(page, '发生过的事，得到的帮扶');
+  for (const text of ['张德福，住院，自付费用9000元', '发放金额600元']) await sees(page, text);
+  await inspect(page, 'household-events', WIDTHS);
+});
+
+await test('cadre: see his households and his week', async () => {
+  await tap(page, '我的户');
+  await sees(page, '我的户（58户）');
+  assert.match(await page.locator('a.case').first().innerText(), /红色.*三组张德福/);
+  await inspect(page, 'households', WIDTHS);
+  await page.goto('/households?name=大山');
+  await sees(page, '我的户（1户）');
+  // A visit counts as overdue only once the county has begun to record visits.
+  await county.ask(as.cadre, '/h/H1050', {});
+  await until('the tasks', async () => (await show('H1001')).tasks.length > 0);
+  await tap(page, '本周');
+  for (const text of ['最晚11月19日', '已脱贫户满365天没有人走访']) await sees(page, text);
+  await inspect(page, 'week', WIDTHS);
+});
+
+await test('cadre: record income and a note without network; it counts as the visit, and re-scores', async () => {
+  await county.publish(county.bill(1001, 3000));
+  const before = await show('H1001');
+  assert.deepEqual([before.level, before.tasks.length], [undefined, 1]);
+  await page.goto('/h/H1001');
+  await page.context().setOffline(true);
+  await tap(page, '记一次走访');
+  await page.getByLabel('收入').fill('12000');
+  await page.getByLabel('几口人').fill('3');
+  await page.getByLabel('积蓄').selectOption('几千元');
+  await page.getByLabel('备注').fill('老伴常年吃药');
+  await inspect(page, 'visit', WIDTHS);
+  await tap(page, '记下这次走访');
+  await sees(page, '已记在手机里');
+  await page.context().setOffline(false);
+  await sees(page, '县里已收到');
+  const h = await show('H1001');
+  assert.deepEqual([h.income_per_head, h.cushion, h.level, h.tasks, h.events.find(e => e.label === '入户走访').text],
+    ['4000元', '几千元', '黄色', [], '走访人：王建国，备注：老伴常年吃药']);
+});
+
+await test('a repeated form counts once, and a bad value stores nothing', async () => {
+  for (const [income, status] of [['1万2', 422], ['-5', 422], ['３００００', 200], ['30000', 200]]) {
+    assert.equal((await county.ask(as.cadre, '/h/H1002', { income, once: 'a' })).status, status);
+  }
+  const h = await show('H1002');
+  assert.deepEqual([h.income_12m, h.events.map(e => e.label)], ['30000元', ['户情更正', '入户走访']]);
+});
+
+await test('two people correct the same household: the second is warned, and both changes stay on its page', async () => {
+  const { revision } = await show('H1006');
+  const save = async (who, income) => (await api(who, 'household/visit', { household: 'H1006', income, revision })).json.notes;
+  assert.equal(await save('team', 31000), undefined);
+  assert.match(String(await save('town', 32000)), /changed since|改过/);
+  assert.match((await show('H1006')).events.map(e => e.text).join(), /31000元改为32000元.*40000元改为31000元/);
+});
+
+await test('cadre: record several visits without network, from the list of his households', async () => {
+  await page.goto('/households');
+  await page.context().setOffline(true);
+  await tap(page, '没有网络时，在这里记走访');
+  const ids = await page.getByLabel('哪一户').evaluate(e => [...e.options].slice(-2).map(o => o.value));
+  for (const id of ids) {
+    await page.getByLabel('哪一户').selectOption(id);
+    await page.getByLabel('几口人').fill('5');
+    await tap(page, '记下这次走访');
+  }
+  await sees(page, '已记在手机里2条');
+  await page.context().setOffline(false);
+  await sees(page, '县里已收到');
+  for (const id of ids) assert.equal((await show(id)).size, 5);
+});
+
+await test("an import replaces a visit's value only if its own value has changed", async () => {
+  const load = income => county.publish(['registry.household', 'household/H1001', { area: VILLAGE, income_12m: income }, { source: 'import/register' }]);
+  county.pass(60);
+  await load(40000);
+  assert.equal((await show('H1001')).income_12m, '12000元');
+  await load(41000);
+  assert.equal((await show('H1001')).income_12m, '41000元');
+});
+
+await test('cadre: report a family nobody flagged, registered or not', async () => {
+  await tap(page, '报一户');
+  await page.getByLabel('户主姓名').fill('刘大山');
+  await page.getByLabel('有什么困难').fill('儿子出车祸了');
+  await inspect(page, 'report-family', WIDTHS);
+  await tap(page, '报给县里');
+  await sees(page, '县里已收到');
+  assert.equal(county.stateOf(county.caseOf('H1030')), 'open');
+  for (const name of ['田老四', '李桂兰']) { // unregistered, and one of two namesakes
+    assert.equal((await county.ask(as.cadre, '/report', { village: VILLAGE, name, text: '房子塌了', phone: '15900004321' })).status, 200);
+    assert.match(await county.tool('reply', 'list'), RegExp(`石桥村${name}：房子塌了，电话15900004321`));
+  }
+  assert.equal(county.caseOf('H1043'), '');
+});
+
+await test('an informant estimates savings without JavaScript, and sees and changes nothing else', async () => {
+  for (const url of ['/h/H1000', '/events/H1000', '/households', '/savings']) {
+    const { text } = await county.ask(as.neighbour, url, null, { accept: 'application/json' });
+    assert.doesNotMatch(text.replace(/"once":"\w+"/, ''), /病|住院|9000|40000|红色|脱贫|1234/, url);
+  }
+  assert.equal((await county.ask(as.neighbour, '/h/H1003', { income: 1 })).status, 404);
+  const own = await visit(county, 'neighbour', '/households', { javaScriptEnabled: false });
+  const id = await own.locator('[name=household]').nth(9).inputValue();
+  await own.getByRole('combobox').nth(9).selectOption('约两万');
+  await tap(own, '送出估好的');
+  await sees(own, '县里已收到');
+  await own.context().close();
+  const h = await show(id);
+  assert.deepEqual([h.cushion, h.events.map(e => e.label)], ['约两万', ['户情更正']]);
+  assert.doesNotMatch((await county.ask(as.neighbour, '/savings')).text, RegExp(id)); // it has moved to the end
+  const scripted = await visit(county, 'neighbour', '/savings');
+  await inspect(scripted, 'savings', WIDTHS);
+  await scripted.context().close();
+});
+
+const desk = await visit(county, 'county', null, { width: 1440 });
+
+await test('lowering a red level waits for a second person, also across a restart', async () => {
+  await county.publish(county.bill(1004, 90000));
+  assert.match((await county.ask(as.team, '/h/H1004', { income: 900000 })).text, /另一个人/);
+  await county.stop('SIGKILL');
+  fs.rmSync(`${county.work}/data/shouwang.snapshot`, { force: true });
+  await county.start();
+  const h = await show('H1004'), [{ correction }] = h.corrections;
+  assert.deepEqual([h.level, h.income_12m, (await show('H1002')).income_12m], ['红色', '40000元', '30000元']);
+  for (const [who, waiting] of [['team', 0], ['stranger', 0], ['town', 1]]) assert.equal((await api(who, 'household/corrections')).json.waiting, waiting);
+  for (const who of ['team', 'stranger']) assert.equal((await api(who, 'household/approve', { correction })).status, 409);
+  await desk.goto('/desk?');
+  await tap(desk, '走访更正复核');
+  await sees(desk, '40000元改为900000元');
+  await inspect(desk, 'corrections', WIDTHS);
+  await tap(desk, '属实，同意');
+  await sees(desk, '办好了');
+  const after = await show('H1004');
+  assert.deepEqual([after.income_12m, after.corrections], ['900000元', []]);
+  assert.equal((await api('town', 'household/decline', { correction, reason: '晚了' })).status, 409);
+});
+
+await test('clerk: find a household by name, phone or number, and export the roll with real names', async () => {
+  await desk.goto('/desk?#households');
+  await sees(desk, '等级高的在前');
+  await inspect(desk, 'roll', WIDTHS);
+  const [file] = await Promise.all([desk.waitForEvent('download'), tap(desk, '导出名册')]);
+  assert.match(county.workbook(await file.path()), /张德福.*610999195001010014/);
+  for (const text of ['张德福', '15900001234', '610999195001010014', 'H1000']) {
+    assert.ok((await api('town', `workbench/search?text=${text}`)).json.rows.some(h => h.household === 'H1000'), text);
+    assert.doesNotMatch((await api('stranger', `workbench/search?text=${text}`)).text, /石桥/);
+  }
+  await desk.getByRole('searchbox').fill('15900001234');
+  await tap(desk, '查找');
+  await sees(desk, '找到1户');
+  await desk.getByRole('link', { name: '三组张德福' }).click();
+  await sees(desk, '自付费用9000元');
+  await tap(desk, '记一次走访');
+  await inspect(desk, 'household', WIDTHS);
+  await desk.getByLabel('备注').fill('电话问过');
+  await tap(desk, '记下这次走访');
+  await sees(desk, '走访人：周正，备注：电话问过');
+});
+
+await test('a search follows changes of the register, and a household number may be an identity number', async () => {
+  const found = async text => (await api('town', `workbench/search?text=${text}`)).json.rows.map(h => h.household).join();
+  const id = '11010519491231002X';
+  await county.publish(['registry.person', 'person/P1', { household: 'H1007', name: '欧阳小雪', phone: '15900007777' }],
+    ['registry.household', `household/${id}`, { area: VILLAGE, name: '司马光', members_n: 1 }]);
+  assert.deepEqual([await found('阳小'), await found('15900007777'), await found('司马')], ['H1007', 'H1007', id]);
+  assert.equal((await api('town', 'household/visit', { household: id, members: 2 })).status, 200);
+  assert.equal((await show(id)).size, 2);
+});
+
+await test('an erased household leaves no note or correction', async () => {
+  await county.ask(as.cadre, '/h/H1005', { income: 23456, note: '只此一句' });
+  await county.tool('household', 'erase', 'H1005', '--by', '管理员', '--reason', '本人要求');
+  assert.equal((await county.ask(as.cadre, '/h/H1005')).status, 404);
+  assert.equal(county.sql("select count(*) from identity where value = '只此一句'"), '0');
+  assert.equal(county.sql("select count(*) from identity where value = '电话问过'"), '1');
+  assert.equal(county.sql("select count(*) from own_event where word like '%23456%'"), '0');
+});
+
+await test('each phone page is one request of 6 kB at most', async () => {
+  const traffic = await slowDown(page, 5000, 0);
+  for (const url of ['/h/H1000', '/households', '/week', '/report', `/c/${number}`]) {
+    const before = traffic();
+    await page.goto(url);
+    await until('the page', () => traffic().requests > before.requests);
+    note(`${url}: ${traffic().bytes - before.bytes} bytes`);
+    assert.ok(traffic().requests - before.requests === 1 && traffic().bytes - before.bytes <= 6000, url);
+  }
+  assert.deepEqual(complaints, []);
+});
+
+await browser.close();
+await done(county);
