@@ -24,6 +24,7 @@ struct sw_calls {
     /* timer that answers the clients of uncommitted commands while the disk is full, so that their
      * requests do not time out */
     ev_timer full_disk;
+    ev_timer indexer; /* timer that keeps the search index of households up to date */
     /* read-only database connection for all handlers in the daemon; opened on first use */
     struct sw_query *query;
     char key[65]; /* secret key with which sw_call_sign() signs texts */

@@ -5,6 +5,7 @@
 #include <shouwang/api/audit.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/engine/household.h>
 #include <shouwang/store/query.h>
 #include <stdlib.h>
 
@@ -296,6 +297,20 @@ static void on_full_disk_timer(struct ev_loop *loop, ev_timer *w, int revents)
     }
 }
 
+/* Indexes changed households for the search, a few milliseconds at a time. */
+static void on_indexer_timer(struct ev_loop *loop, ev_timer *w, int revents)
+{
+    enum { HOUSEHOLDS_PER_STEP = 500 };
+    const struct sw_api *api = w->data;
+    uint32_t left =
+        sw_engine_index_households(sw_service_engine(api->service), HOUSEHOLDS_PER_STEP);
+
+    (void)revents;
+    w->repeat = left > 0 ? 0.01 : 1.;
+    ev_now_update(loop);
+    ev_timer_again(loop, w);
+}
+
 void sw_calls_start(struct sw_api *api)
 {
     struct sw_calls *calls = sw_calloc(1, sizeof(*calls));
@@ -306,6 +321,9 @@ void sw_calls_start(struct sw_api *api)
     ev_timer_init(&calls->full_disk, on_full_disk_timer, 1., 1.);
     calls->full_disk.data = api;
     ev_timer_start(api->loop, &calls->full_disk);
+    ev_timer_init(&calls->indexer, on_indexer_timer, 1., 1.);
+    calls->indexer.data = api;
+    ev_timer_start(api->loop, &calls->indexer);
     sw_audit_queue_start(api);
     calls->uploads = sw_uploads_start(api);
 }
@@ -316,6 +334,7 @@ void sw_calls_stop(struct sw_api *api)
         return;
     api->calls->is_stopping = true;
     ev_timer_stop(api->loop, &api->calls->full_disk);
+    ev_timer_stop(api->loop, &api->calls->indexer);
     sw_audit_queue_stop(api);
     sw_children_fail(api->calls);
     sw_uploads_stop(api->calls->uploads);

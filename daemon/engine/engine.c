@@ -1,6 +1,7 @@
 /* engine.c - creates and frees the engine, applies or replays one input, and answers simple
  * queries. */
 #include "engine/pipeline.h"
+#include "engine/state/search_index.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
@@ -21,6 +22,7 @@ struct sw_engine *sw_engine_new(struct sw_hash_key key, struct sw_ruleset *rules
     e->notify = sw_notify_new();
     e->replies = sw_replies_new();
     e->feeds = sw_feeds_new(rules->schema);
+    e->search = sw_search_index_new();
     e->pipeline = sw_calloc(1, sizeof(*e->pipeline));
     e->pipeline->evaluated = SW_NONE;
     e->pipeline->spread = SW_DAY_NEVER;
@@ -40,6 +42,7 @@ void sw_engine_free(struct sw_engine *e)
     sw_ruleset_free(e->pipeline->next_rules);
     free(e->pipeline->deferred.at);
     free(e->pipeline);
+    sw_search_index_free(e->search);
     sw_feeds_free(e->feeds);
     sw_replies_free(e->replies);
     sw_notify_free(e->notify);

@@ -99,6 +99,7 @@ struct sw_engine {
     /* The state that is carried from one input to the next, such as evaluations that were put
      * off. */
     struct sw_pipeline *pipeline;
+    struct sw_search_index *search; /* a cache for finding households; not part of the state */
 };
 
 /* Records why the current input is refused, with a printf-style text, and evaluates to

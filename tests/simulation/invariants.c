@@ -2,10 +2,12 @@
  * restart gives the same state. The checks depend only on the lines played, not on how they were
  * chosen, so a shortened sequence is checked in the same way as the original. */
 #include "../unit/service_help.h"
+#include "engine/lists/viewer.h"
 #include "engine/notify/notify_internal.h"
 #include "simulation.h"
 #include <ctype.h>
 #include <shouwang/base/file.h>
+#include <shouwang/base/utf8.h>
 #include <shouwang/engine/lists.h>
 #include <sqlite3.h>
 #include <sys/stat.h>
@@ -605,6 +607,42 @@ static void check_identities(const struct view *v)
     }
 }
 
+/* Checks that a search for a name without its first character finds the household. */
+static void check_found(const struct view *v, uint32_t household, struct sw_str token)
+{
+    struct sw_str name = sw_revealed(v->engine, token);
+    struct sw_str part = sw_utf8_suffix(name, sw_utf8_length(name) - 1);
+    struct sw_found found[100];
+    struct sw_viewer all;
+    uint32_t n;
+
+    if (part.n == 0 || v->engine->registry.household[household].merged_into != SW_NONE)
+        return;
+    sw_viewer_administrator(v->engine, v->engine->now, &all);
+    n = sw_search_households(v->engine, &all, part, found, SW_COUNTOF(found));
+    while (n > 0 && found[n - 1].household != household)
+        n--;
+    if (n == 0)
+        violated(v->checker, "the search finds every name", "not %.*s", SW_STR_ARG(name));
+}
+
+/* Lets the search index catch up, as the daemon does, and searches after changes of the register.
+ */
+static void check_search(const struct view *v)
+{
+    const struct sw_registry *r = &v->engine->registry;
+
+    sw_engine_index_households(v->engine, UINT32_MAX);
+    if (strstr(v->line, "regist") == NULL && !starts(v->line, "retract"))
+        return;
+    for (uint32_t h = 0; h < r->household_id.count; h++)
+        check_found(v, h, sw_head_pseudonym(v->engine, h));
+    for (uint32_t i = 0; i < r->person_id.count; i++) {
+        if (r->person[i].household != SW_NONE)
+            check_found(v, r->person[i].household, sw_registry_text(r, r->person[i].shown));
+    }
+}
+
 bool check_step(struct checker *c, struct play *p, const char *line)
 {
     struct view v = {c, p, sw_service_engine(p->service), line};
@@ -619,6 +657,7 @@ bool check_step(struct checker *c, struct play *p, const char *line)
     check_rows(&v);
     check_identities(&v);
     check_register(&v);
+    check_search(&v);
     if (!v.engine->ctx.outage) { /* time is frozen while the clock is in doubt */
         check_households(&v);
         check_heavy_event(&v);

@@ -1,6 +1,7 @@
 /* workbench.c - the operations behind the workbench's own views. They return labels and dates that
  * are ready for display, and only for the caller's areas. */
 #include "workbench.h"
+#include <shouwang/engine/household.h>
 #include <shouwang/engine/worklist.h>
 
 /* The most rows per page of `workbench cases`. It is small because that query runs on the daemon's
@@ -77,6 +78,9 @@ static enum sw_status put_totals(struct sw_call *call)
 {
     sw_jw_member(&call->w, "at", sw_call_local_minute(call, call->viewer->now));
     sw_viewer_map(sw_call_engine(call), call->viewer, &call->w);
+    if ((call->viewer->can & SW_PERMISSION_WORKBENCH) != 0)
+        sw_jw_member_int(&call->w, "corrections",
+                         sw_viewer_corrections(sw_call_engine(call), call->viewer, 0, &call->w));
     if (sw_call_may(call, SW_PERMISSION_RESOLVE, "area", SW_STR("")))
         put_backlog(call);
     return SW_STATUS_OK;
@@ -158,13 +162,22 @@ static enum sw_status workbench_timeline(struct sw_call *call)
     return sw_case_page_put(call, sw_arg_number(call, "case", 0), true);
 }
 
-static enum sw_status workbench_search(struct sw_call *call)
+static enum sw_status put_found(struct sw_call *call)
 {
-    if (sw_call_engine(call) == NULL)
-        return SW_STATUS_FAILED;
     sw_engine_find_households(sw_call_engine(call), sw_call_viewer(call),
                               sw_str_trim(sw_arg(call, "text")), &call->w);
     return SW_STATUS_OK;
+}
+
+/* Handles `workbench search`. While the index is far behind, as just after a start, the search has
+ * to examine most households and runs in a child process. */
+static enum sw_status workbench_search(struct sw_call *call)
+{
+    enum { UNINDEXED_MAX = 1000 };
+
+    return sw_engine_index_households(sw_call_engine(call), 0) > UNINDEXED_MAX
+               ? sw_call_in_child(call, put_found)
+               : put_found(call);
 }
 
 static const struct sw_column case_columns[] = {
@@ -282,7 +295,6 @@ const struct sw_operation sw_workbench_operations[] = {
                          .is_required = true, .is_positional = true}),
         .example = "张三",
         .kind = SW_OP_DOCUMENT,
-        .place = SW_RUNS_ON_ENGINE,
         .permission = SW_PERMISSION_WORKBENCH,
         .filters_by_area = true,
         .audit = "list/households",

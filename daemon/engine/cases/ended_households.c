@@ -5,6 +5,7 @@
  * has members, it also gets a new case when it reaches orange or red, since the list that dropped
  * it may have been wrong. */
 #include "engine/cases/cases_internal.h"
+#include "engine/state/search_index.h"
 #include <shouwang/model/members.h>
 
 #define HEAD_TASK "new_head"
@@ -63,6 +64,7 @@ void sw_follow_members(struct sw_engine *e, uint32_t household)
     uint32_t index = sw_open_case(e, household);
 
     sw_members_update(&e->registry, e->rules->schema, household);
+    sw_search_index_invalidate(e->search, household);
     if (e->ctx.replaying)
         return;
     if (h->needs_head && !was.needs_head)

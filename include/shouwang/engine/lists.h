@@ -183,7 +183,7 @@ struct sw_viewer;
 /* Finds households in the viewer's areas by id, or by its last four or more characters. Where the
  * viewer may read personal details, it also finds them by a member's name or a part of it, phone or
  * identity number. Writes the members "rows" (the first 50, exact matches first) and "of" (how many
- * match). Scans the register. */
+ * match, up to 500). It is quick once sw_engine_index_households() has caught up. */
 void sw_engine_find_households(const struct sw_engine *e, const struct sw_viewer *v,
                                struct sw_str text, struct sw_jw *w);
 
