@@ -1,27 +1,33 @@
 # 短信的写法。双花括号里的名字由系统填写，不能增加别的名字：
-#   level 等级  place 乡镇和村  name 户主姓（其余打星号）  tail 户编号后四位  cause 原因  owner 谁负责
+#   level 等级  place 乡镇和村  name 组和户主姓名  tail 户编号后四位  cause 原因  owner 谁负责
 #   deadline 时限  case 预警编号  reply 回复说明  left 还剩（已超）多少时间  until 几月几日前
-# 短信连签名不超过70个字（地名长的先省去乡镇，还长就分成两条，共134个字）；不写全名、金额、病名、证件号。
+# 短信连签名不超过70个字（地名长的先省去乡镇，还长就分成两条，共134个字）；不写金额、病名、证件号。
+# 同组同名的，name 后面自动加上他家另一个人的姓名或户号。问信息员时，cause 一律写成“遇到难处”，免得透露谁家有病人。
 # 改完用 shouwang texts 看每条填上最长的地名、姓名是什么样。
 signature: 平川县防返贫
-alert: "{{level}}预警:{{place}}{{name}}(户号{{tail}}){{cause}},请{{deadline}}入户。编号{{case}},{{reply}}"
-rise: "升为{{level}}:{{place}}{{name}}(户号{{tail}}){{cause}},请{{deadline}}入户。编号{{case}},{{reply}}"
-cause: "新情况({{level}}):{{place}}{{name}}(户号{{tail}}){{cause}}。编号{{case}},{{reply}}"
-withdrawn: "更正:编号{{case}},{{place}}{{name}}(户号{{tail}})的预警原因已不成立,不必再为此入户。"
-corrected: "更正:编号{{case}},{{place}}{{name}}(户号{{tail}})应为{{level}}:{{cause}},请{{until}}办理。"
+# 不想在短信里写全名的县，改成 masked（只写姓），同时必须写 link，收信人点开登录才知道是哪一户。link 会加在每条短信后面
+names_in_sms: full
+# link: https://sw.example.gov.cn/my
+# 第一次给一个手机号发短信，先发这一条
+introduction: "这是县里的防返贫监测短信,今后会请您了解、核实困难户的情况,直接回复即可。不收费,不会索要钱款和密码。"
+alert: "{{level}}预警:{{place}}{{name}}{{cause}},请{{deadline}}入户。编号{{case}},{{reply}}"
+rise: "升为{{level}}:{{place}}{{name}}{{cause}},请{{deadline}}入户。编号{{case}},{{reply}}"
+cause: "新情况({{level}}):{{place}}{{name}}{{cause}}。编号{{case}},{{reply}}"
+withdrawn: "更正:编号{{case}},{{place}}{{name}}的预警原因已不成立,不必再为此入户。"
+corrected: "更正:编号{{case}},{{place}}{{name}}应为{{level}}:{{cause}},请{{until}}办理。"
 # 先问：question 问一户，questions 问几户，area_question 问全村（question 是规则里写的），names 名字对不上时再问，
 # receipt_asked 回执，visit 问过以后请人入户（count 几个人说扛不住），over 还没有人去就过去了
 # questions 里写了“算扛得住”，答话里没有点到的户才记成扛得住；不写，那几户就还等着答复
-question: "{{place}}{{name}}(户号{{tail}})近来{{cause}},家里扛得住吗?回1扛不住,3扛得住,0说不准。编号{{case}}"
+question: "{{place}}{{name}}近来{{cause}},家里扛得住吗?回1扛不住,3扛得住,0说不准。编号{{case}}"
 questions: "{{place}}哪户扛不住?{{cases}}。回编号,其余算扛得住,没有回3"
 area_question: "{{place}}{{cause}}。{{question}}请回户主姓名,没有回3。编号{{case}}"
 names: "已记{{count}}户。有的名字重名或没查到,请回他家另一个人的姓名,或户号加后四位。编号{{case}}"
 receipt_asked: "已记:{{cases}}。错了回编号加数字"
-visit: "{{level}}预警:{{place}}{{name}}(户号{{tail}}){{cause}},{{count}}人说扛不住,{{deadline}}入户。编号{{case}},回1需帮2已帮3不实4未遇"
-over: "{{place}}{{name}}(户号{{tail}})的困难已过去,不用再管。编号{{case}}"
+visit: "{{level}}预警:{{place}}{{name}}{{cause}},{{count}}人说扛不住,{{deadline}}入户。编号{{case}},回1需帮2已帮3不实4未遇"
+over: "{{place}}{{name}}的困难已过去,不用再管。编号{{case}}"
 area_over: "{{place}}{{cause}}已过去,不用再管。编号{{case}}"
 # 没有按时办理：remind 提醒责任人，escalate 报上一级（什么时候发，见下面的 clocks）
-remind: "催办({{level}}):{{place}}{{name}}(户号{{tail}}){{cause}},{{left}}。编号{{case}},{{reply}}"
+remind: "催办({{level}}):{{place}}{{name}}{{cause}},{{left}}。编号{{case}},{{reply}}"
 escalate: "督办:请督促{{owner}},{{place}}{{name}}{{cause}}({{level}}){{left}}。编号{{case}},{{reply}}"
 # 乡镇、县的人一天只收一条督办，红色也在里面（时刻同 budget 的 digest）。不止一件的这样写：levels 各级几件，cases 最急的几件
 overdue: "督办汇总:{{count}}件超时未办({{levels}})。最急:{{cases}}。请督促办理"
@@ -34,9 +40,9 @@ area_corrected: "更正:编号{{case}},{{place}}应为{{level}}:{{cause}},请{{u
 area_remind: "催办({{level}}):{{place}}{{cause}},涉及{{count}}户,{{left}}。编号{{case}},{{reply}}"
 area_escalate: "督办:请督促{{owner}},{{place}}{{cause}}({{level}}){{left}}。编号{{case}},{{reply}}"
 # 抄送（不必回复）；换人或请假后转给新的人办，一件时写户，几件时只写编号（count 几件，cases 编号）
-copy: "抄送({{level}}):{{place}}{{name}}(户号{{tail}}){{cause}},已请责任人{{deadline}}核实。编号{{case}}"
+copy: "抄送({{level}}):{{place}}{{name}}{{cause}},已请责任人{{deadline}}核实。编号{{case}}"
 area_copy: "抄送({{level}}):{{place}}{{cause}},涉及{{count}}户,已请责任人{{deadline}}核实。编号{{case}}"
-handover: "转您负责({{level}}):{{place}}{{name}}(户号{{tail}}){{cause}},{{until}}办理。编号{{case}},{{reply}}"
+handover: "转您负责({{level}}):{{place}}{{name}}{{cause}},{{until}}办理。编号{{case}},{{reply}}"
 area_handover: "转您负责({{level}}):{{place}}{{cause}},涉及{{count}}户,{{until}}办理。编号{{case}},{{reply}}"
 handover_many: "{{count}}件在办预警转由您负责,最急的{{until}}办:{{cases}}。请核实,回编号加数字"
 # 发给县里：count 几户没有帮扶责任人，cases 几件在办预警谁都不负责
@@ -66,7 +72,7 @@ feeds_alert: "数据报警:{{count}}个部门数据异常:{{feed}}。请登录�
 # 气象局的预警信号灾种不明（夜里也发），或者更新、解除对不上原来的预警
 warning_review: "预警信号待核对:{{feed}}{{trouble}}。请登录,在部门一页处理。"
 # 个案轮到下一个人办：state 现在的状态（cases.yaml） until 几月几日前
-ask: "编号{{case}}{{place}}{{name}}(户号{{tail}}){{cause}}:{{state}},请{{until}}办理。{{reply}}"
+ask: "编号{{case}}{{place}}{{name}}{{cause}}:{{state}},请{{until}}办理。{{reply}}"
 area_ask: "编号{{case}}{{place}}{{cause}}:{{state}},请{{until}}办理。{{reply}}"
 # 回执：答了就告诉他记下了、下一步和时限；夜里答的早上一起告诉。receipts 写 all 都回执，answers 只说“收到”的不回执，none 都不回执
 # help 要帮扶，measure 最对路的措施、how 怎么办（cases.yaml），other 下一步是别人的（who），end 不属实、办结了，over 别的办结，many 一次答了几件
@@ -83,7 +89,7 @@ why: "编号{{case}}{{place}}{{name}}不属实的原因请回{{reasons}},或回3
 words: "编号{{case}}{{place}}{{name}}{{cause}}请写明再回一次:{{case}} {{digit}} 后面写几个字。"
 # offer 拿不准时问一次（answer 最像的意思），who 只回编号、问是哪家时告诉他，passed_on 第二次还看不懂
 offer: "您是说编号{{case}}{{place}}{{name}}({{cause}}){{answer}}"
-who: "{{case}}:{{place}}{{name}}(户号{{tail}}){{cause}},{{until}}。{{reply}}"
+who: "{{case}}:{{place}}{{name}}{{cause}},{{until}}。{{reply}}"
 area_who: "{{case}}:{{place}}{{cause}},涉及{{count}}户,{{until}}。{{reply}}"
 passed_on: "抱歉,还是没有看懂,您的话已转给县里的工作人员。"
 # 回复说的是（或可能是）别的户：set_aside 转给县里，listed 同上但名下没有在办的，namesakes 重名，
@@ -91,8 +97,8 @@ passed_on: "抱歉,还是没有看懂,您的话已转给县里的工作人员。
 set_aside: "拿不准说的是哪户,没有记入预警,已转给县里。答在办的请回编号加数字:{{cases}}"
 listed: "您反映的情况已转给县里的工作人员,还没有记入预警。"
 namesakes: "有{{count}}户同名,已转给县里。要上报请回“户号”加后四位。答在办的请回编号加数字"
-lead_offer: "要上报{{place}}{{name}}(户号{{tail}})有困难吗?是请回“上报”。答在办的请回编号加数字"
-lead_done: "已记为干部排查线索:{{place}}{{name}}(户号{{tail}}),编号{{case}}。"
+lead_offer: "要上报{{place}}{{name}}有困难吗?是请回“上报”。答在办的请回编号加数字"
+lead_done: "已记为干部排查线索:{{place}}{{name}},编号{{case}}。"
 list_full: "抱歉,县里待看的短信已满,这条没有记下,请打电话反映。答在办的请回编号加数字"
 clarify: "抱歉,没有看懂。编号{{case}}{{place}}{{name}}{{cause}}:{{reply}}"
 clarify_many: "您有{{count}}件在办,请回编号加数字,如{{case}} 1。在办的:{{cases}}"

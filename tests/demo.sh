@@ -135,7 +135,7 @@ register_family() {
     cd "$work/family/people" || exit 1
     printf '%s\n' code,name,parent 610999000000,平川县, 610999101000,大溪镇,610999000000 \
         610999101201,石桥村,610999101000 >areas.csv
-    printf '%s\n' id,area,name,kind,members_n,income_12m,cushion H1,610999101201,张三,none,4,40000,1 >households.csv
+    printf '%s\n' id,area,group,name,kind,members_n,income_12m,cushion H1,610999101201,三组,张三,none,4,40000,1 >households.csv
     printf '%s\n' id,household,name P1,H1,张三 >persons.csv
     printf '%s\n' id,name,phone C1,王干部,13800138001 C2,李会计,13800138002 >cadres.csv
     printf '%s\n' id,name,leader,role T1,石桥村信息员,C2,village >teams.csv

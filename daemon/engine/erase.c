@@ -46,6 +46,9 @@ struct sw_erasure {
     /* The end of the id of the household being erased, as messages show it, such as "户号0102"
      * (household no. 0102). */
     struct sw_str code;
+    /* The household's village, and the words by which messages name the household, with
+     * pseudonyms. `family` is empty if a person is erased whom these words do not mention. */
+    struct sw_str village, family;
     /* The pseudonym of that household's phone; empty if it is unknown or also a cadre's. */
     struct sw_str phone;
     sw_name_token *token_of;
@@ -53,6 +56,11 @@ struct sw_erasure {
 };
 
 /* ---- the subject's identifiers ------------------------------------------------------------ */
+
+static bool contains(struct sw_str text, struct sw_str part)
+{
+    return part.n > 0 && text.n > 0 && memmem(text.p, text.n, part.p, part.n) != NULL;
+}
 
 static void add_id(struct sw_erasure *x, struct sw_str kind, struct sw_str id)
 {
@@ -134,6 +142,19 @@ static void describe_household(struct sw_erasure *x)
     x->code = sw_arena_printf(&x->arena, "户号%.*s", SW_STR_ARG(sw_utf8_suffix(id, TAIL_DIGITS)));
 }
 
+static void describe_family(struct sw_erasure *x)
+{
+    const struct sw_registry *r = &x->e->registry;
+    struct sw_engine *view = sw_view_open(x->e, x->e->rules, x->e->today);
+
+    x->village = sw_arena_str(&x->arena, sw_place_name(view, x->household, false));
+    x->family = sw_arena_str(&x->arena, sw_family_name(view, x->household));
+    if (x->person != SW_NONE &&
+        !contains(x->family, sw_registry_text(r, r->person[x->person].shown)))
+        x->family = SW_STR("");
+    sw_view_close(view);
+}
+
 /* ---- the request -------------------------------------------------------------------------- */
 
 static void put_hash(struct sw_jw *w, uint64_t key)
@@ -210,6 +231,7 @@ static bool find(struct sw_erasure *x, struct sw_str subject)
     if (x->household == SW_NONE || r->household[x->household].merged_into != SW_NONE)
         return false;
     list_households(x);
+    describe_family(x);
     if (x->person != SW_NONE) {
         add_person(x, x->person);
     } else {
@@ -512,11 +534,6 @@ static bool may_be_theirs(const struct sw_erasure *x, struct sw_str body, bool i
     return false;
 }
 
-static bool contains(struct sw_str text, struct sw_str part)
-{
-    return part.n > 0 && text.n > 0 && memmem(text.p, text.n, part.p, part.n) != NULL;
-}
-
 /* Checks whether the text begins with the person's name, of which the register has only the
  * pseudonym. */
 static bool begins_with_name(struct sw_erasure *x, const struct sw_person *p, struct sw_str text)
@@ -620,8 +637,9 @@ bool sw_erasure_names(const struct sw_erasure *x, struct sw_str text)
         }
     }
     /* A message about a lead contains no full id, so look for its way of naming the household: the
-     * masked name of its head together with the end of its id. */
-    return contains(text, x->code) && contains(text, x->masked);
+     * village and the family's name, or a masked name together with the end of its id. */
+    return (contains(text, x->village) && contains(text, x->family)) ||
+           (contains(text, x->code) && contains(text, x->masked));
 }
 
 static void put_statistics(const struct sw_json *v, struct sw_jw *w)

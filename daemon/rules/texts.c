@@ -41,10 +41,11 @@ void sw_wording_put(const struct sw_wording *w, struct sw_str wording, const str
 
 /* ---- samples with long names -------------------------------------------------------------- */
 
-/* Unusually long names of a township and a village in Xinjiang. They are filled into message
- * templates to check how long an SMS can become. */
+/* Unusually long names of a township, a village and a family in Xinjiang. They are filled into
+ * message templates to check how long an SMS can become. */
 #define TOWN    "科克亚尔柯尔克孜族乡"
 #define VILLAGE "库木艾日克村"
+#define FAMILY  "十二组阿卜杜拉·买买提"
 
 static void keep_longer(struct sw_str *longest, struct sw_str text)
 {
@@ -117,13 +118,14 @@ static struct sw_str some_cases(enum sw_template text)
 {
     switch ((int)text) {
     case TEXT_OWNERS_MISSING: return SW_STR("3");
-    case TEXT_OVERDUE: return SW_STR("红色" VILLAGE "阿*因病12345(阿卜杜热合曼,已超时限26小时)等");
-    case TEXT_MANY: return SW_STR("阿*12345、吐*12346");
-    case TEXT_ENDED: return SW_STR("不属实:" VILLAGE "阿*12345、吐*12346");
-    case TEXT_QUESTIONS: return SW_STR("阿*因病12345、吐*因学12346、买*因灾12347、艾*务工12348");
-    case TEXT_RECEIPT_ASKED: return SW_STR("阿*12345扛不住、吐*12346扛得住");
-    case TEXT_RECEIPT_MANY: return SW_STR("阿*12345属实待帮扶、吐*12346未遇到人");
-    default: return SW_STR(VILLAGE "阿*因病12345、吐*因学12346");
+    case TEXT_OVERDUE:
+        return SW_STR("红色" VILLAGE FAMILY "因病12345(阿卜杜热合曼,已超时限26小时)等");
+    case TEXT_MANY: return SW_STR(FAMILY "12345、二组吐尔逊12346");
+    case TEXT_ENDED: return SW_STR("不属实:" VILLAGE FAMILY "12345、二组吐尔逊12346");
+    case TEXT_QUESTIONS: return SW_STR(FAMILY "12345、二组吐尔逊12346、三组艾力12347");
+    case TEXT_RECEIPT_ASKED: return SW_STR(FAMILY "12345扛不住、二组吐尔逊12346扛得住");
+    case TEXT_RECEIPT_MANY: return SW_STR(FAMILY "12345属实待帮扶、二组吐尔逊12346未遇到人");
+    default: return SW_STR(VILLAGE FAMILY "因病12345、二组吐尔逊因学12346");
     }
 }
 
@@ -178,10 +180,10 @@ void sw_text_sample_put(const struct sw_ruleset *rs, enum sw_template text, bool
         const struct sw_pair pairs[] = {
             {"level", l.level},
             {"place", sw_str(place[i])},
-            {"name", SW_STR("阿*")},
+            {"name", SW_STR(FAMILY)},
             {"news", SW_STR("新情况")},
             {"tail", SW_STR("0043")},
-            {"cause", l.cause},
+            {"cause", text == TEXT_QUESTION ? SW_STR("遇到难处") : l.cause},
             {"question", l.question},
             {"deadline", l.deadline},
             {"case", SW_STR("12345")},
@@ -239,6 +241,8 @@ void sw_ruleset_texts_put(const struct sw_ruleset *rs, struct sw_buf *out)
     for (size_t i = 0; (key = sw_text_key(i, &text)) != NULL; i++) {
         size_t n = characters(rs, text);
 
+        if (rs->wording.text[text].n == 0)
+            continue;
         sw_buf_printf(out, "%s  %s（%zu字%s）\n    ", key->name, _(key->help), n,
                       n > SMS_CHARACTERS ? "，分两条" : "");
         sw_text_sample_put(rs, text, true, out);

@@ -1,9 +1,9 @@
 /* wording.c - the key table of messages.yaml, with the default text of every message template.
  *
- * The templates define the personal data that an SMS may contain: the place, the masked name, the
- * last four characters of the household number, a class of cause, a deadline and the case number.
- * An SMS never contains a full name, amount, diagnosis or identity number. A group's webhook
- * receives the same data as separate fields. */
+ * The templates define the personal data that an SMS may contain: the place, the family's village
+ * group and head, a class of cause, a deadline and the case number. An SMS never contains an
+ * amount, diagnosis or identity number. A message to a chat group does not say which family is
+ * meant. */
 #include "rules.h"
 #include <shouwang/base/i18n.h>
 
@@ -15,27 +15,32 @@ static const char *const receipts[] = {[CONFIRMATIONS_ALL] = "all",
                                        [CONFIRMATIONS_NONE] = "none",
                                        NULL};
 
+static const char *const names[] = {[NAMES_FULL] = "full", [NAMES_MASKED] = "masked", NULL};
+
 static const struct sw_key messages_file[] = {
     {"signature", N_("the sender's name, placed in front of every SMS"),
      TEXT(SIGNATURE, "守望防返贫")},
+    {"names_in_sms", N_("full: village group and full name; masked: the surname, and then `link`"),
+     SW_WORD(names), SW_INTO(sw_ruleset, sending.names), .usual = "full"},
+    {"link", N_("the address of the cadres' page, which then follows every SMS"), SW_TEXT,
+     SW_INTO(sw_ruleset, sending.link)},
+    {"introduction", N_("goes ahead of the first SMS to a phone; left out, there is none"), SW_TEXT,
+     SW_INTO(sw_ruleset, wording.text[TEXT_INTRODUCTION]), .usual = ""},
     {"alert", N_("a new alert"),
-     TEXT(ALERT, "{{level}}预警:{{place}}{{name}}(户号{{tail}}){{cause}},请{{deadline}}入户。编号{{"
-                 "case}},{{reply}}")},
+     TEXT(ALERT,
+          "{{level}}预警:{{place}}{{name}}{{cause}},请{{deadline}}入户。编号{{case}},{{reply}}")},
     {"rise", N_("a case that rose to a higher level"),
-     TEXT(RISE, "升为{{level}}:{{place}}{{name}}(户号{{tail}}){{cause}},请{{deadline}}入户。编号{{"
-                "case}},{{reply}}")},
+     TEXT(RISE,
+          "升为{{level}}:{{place}}{{name}}{{cause}},请{{deadline}}入户。编号{{case}},{{reply}}")},
     {"cause", N_("a new cause at the same level"),
-     TEXT(CAUSE,
-          "新情况({{level}}):{{place}}{{name}}(户号{{tail}}){{cause}}。编号{{case}},{{reply}}")},
+     TEXT(CAUSE, "新情况({{level}}):{{place}}{{name}}{{cause}}。编号{{case}},{{reply}}")},
     {"withdrawn", N_("the causes of the alert were retracted"),
-     TEXT(WITHDRAWN,
-          "更正:编号{{case}},{{place}}{{name}}(户号{{tail}})的预警原因已不成立,不必再为此入户。")},
+     TEXT(WITHDRAWN, "更正:编号{{case}},{{place}}{{name}}的预警原因已不成立,不必再为此入户。")},
     {"corrected", N_("a cause or level was sent in error, but other causes remain"),
-     TEXT(CORRECTED, "更正:编号{{case}},{{place}}{{name}}(户号{{tail}})应为{{level}}:{{cause}},请{{"
-                     "until}}办理。")},
+     TEXT(CORRECTED,
+          "更正:编号{{case}},{{place}}{{name}}应为{{level}}:{{cause}},请{{until}}办理。")},
     {"remind", N_("reminds the owner of an unanswered case; {{left}}: the time remaining"),
-     TEXT(REMIND, "催办({{level}}):{{place}}{{name}}(户号{{tail}}){{cause}},{{left}}。编号{{case}},"
-                  "{{reply}}")},
+     TEXT(REMIND, "催办({{level}}):{{place}}{{name}}{{cause}},{{left}}。编号{{case}},{{reply}}")},
     {"escalate", N_("escalates an unanswered case to the team of the next higher area"),
      TEXT(ESCALATE, "督办:请督促{{owner}},{{place}}{{name}}{{cause}}({{level}}){{left}}。编号{{"
                     "case}},{{reply}}")},
@@ -59,14 +64,14 @@ static const struct sw_key messages_file[] = {
      TEXT(AREA_ESCALATE,
           "督办:请督促{{owner}},{{place}}{{cause}}({{level}}){{left}}。编号{{case}},{{reply}}")},
     {"copy", N_("a copy of an alert, for a recipient who need not answer"),
-     TEXT(COPY, "抄送({{level}}):{{place}}{{name}}(户号{{tail}}){{cause}},已请责任人{{deadline}}"
-                "核实。编号{{case}}")},
+     TEXT(COPY,
+          "抄送({{level}}):{{place}}{{name}}{{cause}},已请责任人{{deadline}}核实。编号{{case}}")},
     {"area_copy", N_("like `copy`, for an area case"),
      TEXT(AREA_COPY, "抄送({{level}}):{{place}}{{cause}},涉及{{count}}户,已请责任人{{deadline}}"
                      "核实。编号{{case}}")},
     {"handover", N_("a case was handed over to the recipient"),
-     TEXT(HANDOVER, "转您负责({{level}}):{{place}}{{name}}(户号{{tail}}){{cause}},{{until}}"
-                    "办理。编号{{case}},{{reply}}")},
+     TEXT(HANDOVER,
+          "转您负责({{level}}):{{place}}{{name}}{{cause}},{{until}}办理。编号{{case}},{{reply}}")},
     {"area_handover", N_("like `handover`, for an area case"),
      TEXT(AREA_HANDOVER, "转您负责({{level}}):{{place}}{{cause}},涉及{{count}}户,{{until}}"
                          "办理。编号{{case}},{{reply}}")},
@@ -85,8 +90,8 @@ static const struct sw_key messages_file[] = {
     {"drill", N_("the monthly test of channels and phones"),
      TEXT(DRILL, "每月一次的通道测试,不是预警,不用回复。")},
     {"question", N_("asks an informant whether a household can cope"),
-     TEXT(QUESTION, "{{place}}{{name}}(户号{{tail}})近来{{cause}},家里扛得住吗?回1扛不住,3扛得住,"
-                    "0说不准。编号{{case}}")},
+     TEXT(QUESTION,
+          "{{place}}{{name}}近来{{cause}},家里扛得住吗?回1扛不住,3扛得住,0说不准。编号{{case}}")},
     {"area_question", N_("asks residents to name the affected households in an area; {{question}}"),
      TEXT(AREA_QUESTION, "{{place}}{{cause}}。{{question}}请回户主姓名,没有回3。编号{{case}}")},
     {"questions", N_("asks an informant about several households; {{cases}}"),
@@ -95,10 +100,10 @@ static const struct sw_key messages_file[] = {
      TEXT(NAMES, "已记{{count}}户。有的名字重名或没查到,请回他家另一个人的姓名,"
                  "或户号加后四位。编号{{case}}")},
     {"visit", N_("an alert after {{count}} informants said that the household cannot cope"),
-     TEXT(VISIT, "{{level}}预警:{{place}}{{name}}(户号{{tail}}){{cause}},{{count}}人说扛不住,{{"
-                 "deadline}}入户。编号{{case}},回1需帮2已帮3不实4未遇")},
+     TEXT(VISIT, "{{level}}预警:{{place}}{{name}}{{cause}},{{count}}人说扛不住,{{deadline}}"
+                 "入户。编号{{case}},回1需帮2已帮3不实4未遇")},
     {"over", N_("the risk ended before a visit"),
-     TEXT(OVER, "{{place}}{{name}}(户号{{tail}})的困难已过去,不用再管。编号{{case}}")},
+     TEXT(OVER, "{{place}}{{name}}的困难已过去,不用再管。编号{{case}}")},
     {"area_over", N_("like `over`, for an area case"),
      TEXT(AREA_OVER, "{{place}}{{cause}}已过去,不用再管。编号{{case}}")},
     {"team", N_("to a team's group chat, without personal names; {{news}}: alert, reminder …"),
@@ -149,8 +154,7 @@ static const struct sw_key messages_file[] = {
     {"nothing_open", N_("a reply from a person without an open case"),
      TEXT(NOTHING_OPEN, "您名下现在没有待核的预警,或编号有误。")},
     {"ask", N_("asks the next responsible person to act on a case; {{state}}, {{until}}"),
-     TEXT(ASK, "编号{{case}}{{place}}{{name}}(户号{{tail}}){{cause}}:{{state}},请{{until}}办理。{{"
-               "reply}}")},
+     TEXT(ASK, "编号{{case}}{{place}}{{name}}{{cause}}:{{state}},请{{until}}办理。{{reply}}")},
     {"area_ask", N_("like `ask`, for an area case"),
      TEXT(AREA_ASK, "编号{{case}}{{place}}{{cause}}:{{state}},请{{until}}办理。{{reply}}")},
     {"refused", N_("an answer that the case does not allow now; {{why}}"),
@@ -164,7 +168,7 @@ static const struct sw_key messages_file[] = {
     {"offer", N_("a reply that probably means {{answer}}"),
      TEXT(OFFER, "您是说编号{{case}}{{place}}{{name}}({{cause}}){{answer}}")},
     {"who", N_("identifies the family, when a reply asks for it or contains only the case number"),
-     TEXT(WHO, "{{case}}:{{place}}{{name}}(户号{{tail}}){{cause}},{{until}}。{{reply}}")},
+     TEXT(WHO, "{{case}}:{{place}}{{name}}{{cause}},{{until}}。{{reply}}")},
     {"area_who", N_("like `who`, for an area case"),
      TEXT(AREA_WHO, "{{case}}:{{place}}{{cause}},涉及{{count}}户,{{until}}。{{reply}}")},
     {"passed_on", N_("a second reply in a row that was not understood"),
@@ -177,10 +181,9 @@ static const struct sw_key messages_file[] = {
      TEXT(NAMESAKES,
           "有{{count}}户同名,已转给县里。要上报请回“户号”加后四位。答在办的请回编号加数字")},
     {"lead_offer", N_("asks to confirm a lead for another household; must ask for 上报"),
-     TEXT(LEAD_OFFER,
-          "要上报{{place}}{{name}}(户号{{tail}})有困难吗?是请回“上报”。答在办的请回编号加数字")},
+     TEXT(LEAD_OFFER, "要上报{{place}}{{name}}有困难吗?是请回“上报”。答在办的请回编号加数字")},
     {"lead_done", N_("a confirmed lead has opened or joined a case"),
-     TEXT(LEAD_DONE, "已记为干部排查线索:{{place}}{{name}}(户号{{tail}}),编号{{case}}。")},
+     TEXT(LEAD_DONE, "已记为干部排查线索:{{place}}{{name}},编号{{case}}。")},
     {"list_full", N_("the list of unhandled replies is full"),
      TEXT(LIST_FULL, "抱歉,县里待看的短信已满,这条没有记下,请打电话反映。答在办的请回编号加数字")},
     {"receipt", N_("confirms an answer; {{state}}: the case's new state, {{until}}"),
@@ -232,7 +235,7 @@ const struct sw_key *sw_text_key(size_t n, enum sw_template *which)
     for (size_t i = 0; i < SW_COUNTOF(messages_file); i++) {
         const struct sw_key *key = &messages_file[i];
 
-        if (key->kind != SW_KEY_TEXT)
+        if (key->kind != SW_KEY_TEXT || key->into == offsetof(struct sw_ruleset, sending.link))
             continue;
         *which = (enum sw_template)((key->into - first) / sizeof(struct sw_str));
         if (*which != TEXT_SIGNATURE && *which != TEXT_REPLY && n-- == 0)
@@ -241,11 +244,26 @@ const struct sw_key *sw_text_key(size_t n, enum sw_template *which)
     return NULL;
 }
 
+/* Rejects a link that is no web address, and masked names without a link: nobody can answer a
+ * question about "李*" without looking the family up. */
+static void check_link(const struct sw_sending *s, const struct sw_yaml *root, struct sw_diag *diag)
+{
+    if (s->link.n > 0 && !sw_str_starts(s->link, SW_STR("https://")) &&
+        !sw_str_starts(s->link, SW_STR("http://")))
+        sw_diag_add(diag, SW_ERROR, sw_yaml_get(root, "link")->at,
+                    _("link: expected a web address such as https://sw.example.gov.cn/my"));
+    if (s->link.n == 0 && s->names == NAMES_MASKED)
+        sw_diag_add(diag, SW_ERROR, sw_yaml_get(root, "names_in_sms")->at,
+                    _("names_in_sms: a masked name does not say which family is meant; add a "
+                      "`link:` to the cadres' page, or write `full`"));
+}
+
 void sw_load_wording(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
 {
     static const struct sw_yaml nothing = {.kind = SW_YMAP};
 
     sw_keys_read(&sw_messages_keys, root == NULL ? &nothing : root, rs, diag);
+    check_link(&rs->sending, root, diag);
     sw_load_deadlines(rs, sw_yaml_get(root, "deadline"), diag);
     sw_load_clocks(rs, sw_yaml_get(root, "clocks"), diag);
     sw_load_sending(rs, root, diag);

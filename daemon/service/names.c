@@ -30,11 +30,77 @@ struct sw_str sw_service_name_pseudonym(void *service, struct sw_str name, struc
                                                              : SW_STR("");
 }
 
+/* Returns the text between `opening` and the closing bracket, if `text` begins with a bracket and
+ * `opening`, and sets *n to the length of the whole bracket. Returns an empty string otherwise. */
+static struct sw_str bracketed(struct sw_str text, const char *opening, size_t *n)
+{
+    const size_t from = sw_utf8_prefix(text, 1).n + strlen(opening);
+
+    if ((!sw_str_starts(text, SW_STR("(")) && !sw_str_starts(text, SW_STR("（"))) ||
+        !sw_str_starts(sw_str_sub(text, from - strlen(opening), text.n), sw_str(opening)))
+        return SW_STR("");
+    for (size_t at = from; at < text.n; at++) {
+        struct sw_str rest = sw_str_sub(text, at, text.n);
+
+        if (sw_str_starts(rest, SW_STR(")")) || sw_str_starts(rest, SW_STR("）"))) {
+            *n = at + sw_utf8_prefix(rest, 1).n;
+            return sw_str_sub(text, from, at - from);
+        }
+    }
+    return SW_STR("");
+}
+
+/* Handles a head's name of `length` bytes at the start of `rest` that is copied from one of our
+ * messages with the bracket that separates namesakes: "李四(家有刘翠花)" (Li Si, whose family has
+ * Liu Cuihua) or "李四(户号0421)". The bracket decides, and is stored as a household's number.
+ * Returns the number of bytes consumed, or 0 if there is no such bracket. */
+static size_t put_namesake(const struct naming *n, struct sw_str rest, size_t length,
+                           struct sw_buf *out)
+{
+    const struct sw_str after = sw_str_sub(rest, length, rest.n);
+    struct sw_names_asked by_number = n->asked;
+    const struct sw_str before = sw_buf_view(out);
+    struct sw_buf text = {0};
+    size_t bracket = 0;
+    struct sw_str member;
+
+    if (bracketed(after, "户号", &bracket).n > 0) {
+        sw_buf_str(out, sw_str_sub(rest, 0, length));
+        return length;
+    }
+    member = bracketed(after, "家有", &bracket);
+    if (member.n == 0)
+        return 0;
+    by_number.is_open = by_number.is_numbered = true;
+    sw_buf_str(&text, before);
+    if (sw_engine_replace_name(sw_service_engine(n->service), &by_number, member,
+                               sw_service_name_pseudonym(n->service, member, n->arena),
+                               &text) != 1) {
+        sw_buf_free(&text);
+        return 0;
+    }
+    sw_buf_char(&text, ' ');
+    sw_buf_free(out);
+    *out = text;
+    return length + bracket;
+}
+
+static bool is_registered(const struct naming *n, struct sw_str name, struct sw_str token)
+{
+    struct sw_buf unused = {0};
+    bool found =
+        sw_engine_replace_name(sw_service_engine(n->service), &n->asked, name, token, &unused) > 0;
+
+    sw_buf_free(&unused);
+    return found;
+}
+
 /* Finds the longest registered name at the start of `rest` and appends its replacement to `out`.
  * Returns the number of bytes consumed, or 0 if no name matches. A name that several people share
  * is reduced to its first character, and the sender is asked which person was meant. */
 static size_t put_name(const struct naming *n, struct sw_str rest, struct sw_buf *out)
 {
+    const struct sw_str whole = rest;
     size_t end = 0;
 
     while (end < rest.n && (unsigned char)rest.p[end] >= 0x80 &&
@@ -44,12 +110,15 @@ static size_t put_name(const struct naming *n, struct sw_str rest, struct sw_buf
     rest = sw_utf8_prefix(sw_str_sub(rest, 0, end), NAME_MAX);
     for (size_t length = sw_utf8_length(rest); length >= NAME_MIN; length--) {
         struct sw_str name = sw_utf8_prefix(rest, length);
-        size_t before = out->n;
+        struct sw_str token = sw_service_name_pseudonym(n->service, name, n->arena);
+        size_t used;
 
-        if (sw_engine_replace_name(sw_service_engine(n->service), &n->asked, name,
-                                   sw_service_name_pseudonym(n->service, name, n->arena), out) == 0)
+        if (!is_registered(n, name, token))
             continue;
-        if (sw_str_eq(sw_str_sub(sw_buf_view(out), before, out->n), name))
+        if ((used = put_namesake(n, whole, name.n, out)) > 0)
+            return used;
+        sw_engine_replace_name(sw_service_engine(n->service), &n->asked, name, token, out);
+        if (sw_str_eq(sw_utf8_suffix(sw_buf_view(out), length), name))
             /* The name in the reply was not replaced, as happens for the head of a household.
              * Consume only the name, so that a 家 ("family") after it stays in the text too. */
             return name.n;

@@ -1,7 +1,7 @@
 # 测试向量：固定的输入，应当得到的请求；文档里的回答和回调，各是什么意思。写法见 tests/unit/delivery_vectors.c。
 - name: the secret of the vendor's sample
   secrets: {access_token: t, secret: this is secret}
-  message: {id: "7-0", case: 100, body: '{"type":"case.alert","data":{"case":100,"level":"red","name":"张*","text":"红色预警"}}'}
+  message: {id: "7-0", case: 100, body: '{"type":"case.alert","data":{"case":100,"level":"red","text":"红色预警"}}'}
   now: 1577262236.757
   holds:
     - "/robot/send?access_token=t&timestamp=1577262236757&sign=hmPWwU%2B7lVdm3ZZz0r9tSfx0L4Q26jWOZr9%2BGs6EZQM%3D\n"

@@ -1,7 +1,7 @@
 # 测试向量：固定的输入，应当得到的请求；文档里的回答和回调，各是什么意思。写法见 tests/unit/delivery_vectors.c。
 - name: the string is the key
   secrets: {hook: h-1, secret: demo}
-  message: {id: "7-0", case: 100, body: '{"type":"case.alert","data":{"case":100,"level":"red","name":"张*","text":"红色预警"}}'}
+  message: {id: "7-0", case: 100, body: '{"type":"case.alert","data":{"case":100,"level":"red","text":"红色预警"}}'}
   now: 1599360473
   holds: ["/open-apis/bot/v2/hook/h-1\n", '{"timestamp":"1599360473","sign":"l1N0gAcBjdwBvGm1xMjOF0XSyaLRpR7tuO5dHfhAYc8=","msg_type":"text"']
   answers:

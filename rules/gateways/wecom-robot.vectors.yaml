@@ -1,7 +1,7 @@
 # 测试向量：固定的输入，应当得到的请求；文档里的回答和回调，各是什么意思。写法见 tests/unit/delivery_vectors.c。
 - name: the text and its link, in UTF-8, and nothing else of the event
   secrets: {key: k-1}
-  message: {id: "7-0", case: 100, body: '{"type":"case.alert","data":{"case":100,"level":"red","name":"张*","text":"红色预警"}}'}
+  message: {id: "7-0", case: 100, body: '{"type":"case.alert","data":{"case":100,"level":"red","text":"红色预警"}}'}
   holds:
     - "POST https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=k-1\n"
     - '{"msgtype":"text","text":{"content":"红色预警\nhttps://sw.example/c/100"}}'

@@ -107,8 +107,11 @@ follow 三
 status_is .county.households 300
 passes $? "the county is there" "$output"
 collapse 1 610999100201-0001
-wait_for has_text 1 "红色预警.*0001)"
-read -r phone number <<<"$("$kannel" inbox "$work" | sed -n 's/\t.*0001).*编号\([0-9]*\).*/ \1/p')"
+opened() { inside 'shouwang case list --json' | jq -r 'select(.household == "610999100201-0001") | .case' | grep -m1 .; }
+wait_for opened >/dev/null
+number=$(opened)
+wait_for has_text 1 "红色预警.*编号$number,"
+phone=$("$kannel" inbox "$work" | sed -n "s/\t.*红色预警.*编号$number,.*//p" | head -1)
 answer "$phone" "$number 1" case_is "$number" 属实待帮扶 # the cadre may have several cases
 passes $? "somebody answers there, too" "$(inside "shouwang cases show $number")"
 

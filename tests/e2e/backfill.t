@@ -49,10 +49,11 @@ is "$(shouwang cases list --json --all | jq -r 'select(.household == "H100421") 
     "closed open" "a risk that ended in the past is a closed one"
 is_introduced() { [ "$(db "select count(*) from message where kind = 'handover'")" = 1 ]; }
 wait_for is_introduced
-like "$(db "select replace(body, '大溪镇', '') from message where kind = 'handover'")" "转您负责(橙色):石桥村李*(户号0422)" \
+like "$(db "select body from message where kind = 'handover'")" "~李*(户号0422)" \
     "cadres are notified of the cases that the backfill left open"
 is "$(db "select count(*) from message where kind in ('remind', 'escalate')")" 0 "before anybody is reminded"
-arrived() { [ "$(jq -rs 'map(.body | fromjson | select(.data.tail == "0421")) | length' "$work/sink.jsonl")" -eq 1 ]; }
+live=$(db "select max(number) from cases where household = 'H100421'")
+arrived() { [ "$(jq -rs "map(.body | fromjson | select(.data.case == $live)) | length" "$work/sink.jsonl")" -eq 1 ]; }
 wait_for arrived
 ok $? "the live one is alerted"
 

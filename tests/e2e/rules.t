@@ -37,6 +37,15 @@ like "$(cat help.txt)" "rules rollback" "that shows them all"
 shouwang rules read rules extra more >/dev/null 2>&1
 is $? 2 "too many words are wrong usage"
 
+cp -r rules masked
+echo 'names_in_sms: masked' >>masked/messages.yaml
+shouwang check rules masked >masked.txt 2>&1
+is $? 1 "masked names without a link are rejected"
+like "$(cat masked.txt)" 'add a `link:`' "with what to do"
+echo 'link: https://sw.example.gov.cn/my' >>masked/messages.yaml
+shouwang check rules masked >masked.txt 2>&1
+is $? 0 "and accepted with one"
+
 shouwang rules explain income_low rules >explain.txt
 is $? 0 "a rule is explained"
 for part in "  rules/" "clear: " "hh.income_12m" "p.monitor_line" "Bytecode of when:" " to 20000元"; do

@@ -27,18 +27,19 @@ is "$(state_of 100) $(db 'select count(*) from message')" "asking 0" "a large bi
 
 clock_at "2026-11-23 08:01"
 wait_for has_text $informant 扛
-like "$(inbox $informant)" "张*" "in the morning the informant is asked about the family"
+like "$(inbox $informant)" "石桥村张三近来遇到难处" "in the morning the informant is asked about the family, without the cause"
+becomes 1 "and is told once who is writing" eval 'inbox $informant | grep -c 这是县里的防返贫监测短信'
 is "$(db "select count(*) from message where receiver like 'tel~%~${cadre: -4}'")" 0 "the cadre is not sent there yet"
 
 reply $informant 扛不住
 wait_for has_text $cadre 编号100
-like "$(inbox $cadre)" "石桥村张*(户号0421)" "the answer that they cannot cope alerts the cadre"
+like "$(inbox $cadre)" "石桥村张三看病花销大" "the answer that they cannot cope alerts the cadre"
 reply $cadre 1
 becomes visited "the cadre's reply moves the case" state_of 100
 
 event a1 house.lost household/H100422 '{"cause":"flood","damage":"collapsed"}' | shouwang publish -
 wait_for has_text $cadre 编号101
-like "$(inbox $cadre | grep 编号101)" "石桥村李*(户号0422)" "a collapsed house alerts the cadre without a question"
+like "$(inbox $cadre | grep 编号101)" "石桥村李四" "a collapsed house alerts the cadre without a question"
 
 becomes 0 "every message has its delivery report" db "select count(*) from message where fate is not 'delivered'"
 shouwang verify >/dev/null

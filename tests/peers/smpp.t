@@ -27,7 +27,7 @@ done | shouwang publish -
 
 alert() { shouwang queue show --to "1390000$1" --json | jq -r "select(.kind == \"alert\") | .$2"; }
 becomes delivered "delivered" alert 8001 fate
-like "$(grep ^13900008001 "$work/smsc.log")" "橙色预警:大溪镇石桥村张*(户号8001)" "in Chinese"
+like "$(grep ^13900008001 "$work/smsc.log")" "橙色预警:大溪镇石桥村张三(户号8001)" "in Chinese"
 becomes visited "and answered in Chinese" db "select state from cases where number = 100"
 becomes failed "not reached" alert 9999 fate
 becomes failed "refused by the carrier" alert 1111 fate

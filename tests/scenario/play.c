@@ -910,10 +910,17 @@ static bool is_receipt(const struct sent *s)
     return strcmp(s->kind, "receipt") == 0;
 }
 
+static bool is_introduction(const struct sent *s)
+{
+    return strcmp(s->kind, "introduction") == 0;
+}
+
 /* Checks whether an `expect` line of this kind counts the message. Plain `messages` excludes
- * reminders, confirmations and end notices. */
+ * introductions, reminders, confirmations and end notices. */
 static bool is_counted(const struct sent *s, int kind)
 {
+    if (is_introduction(s))
+        return false;
     if (strcmp(s->kind, "ended") == 0 || kind == 3)
         return strcmp(s->kind, "ended") == 0 && kind == 3;
     return kind == 0   ? !is_reminder(s) && !is_receipt(s)
@@ -950,7 +957,8 @@ static bool expect_sent_to(struct play *p, struct sw_str *word, size_t n)
     if (n < 4 || !sw_str_int(word[3], &want))
         bail(p, "to whom, and how many messages?");
     for (size_t i = 0; i < p->n_sent; i++)
-        got += sw_str_is(word[2], p->sent[i].to) || sw_str_is(word[2], p->sent[i].gateway);
+        got += !is_introduction(&p->sent[i]) &&
+               (sw_str_is(word[2], p->sent[i].to) || sw_str_is(word[2], p->sent[i].gateway));
     if (got != want)
         note("were %lld", (long long)got);
     return got == want;
@@ -1451,11 +1459,12 @@ static bool expect_figures(struct play *p, struct sw_str *word, size_t n)
 /* Returns a text's length limit. A list of several cases may use two segments. */
 static size_t length_limit(const struct sent *s)
 {
-    static const char *const lists[] = {"many",    "digest", "handover",
-                                        "clarify", "ended",  "overdue"};
+    enum { ALWAYS_LISTS = 6 }; /* the later kinds may also be about a single case */
+    static const char *const lists[] = {"many",  "digest",  "handover", "clarify",
+                                        "ended", "overdue", "question", "receipt"};
 
     for (size_t i = 0; i < SW_COUNTOF(lists); i++) {
-        if (strcmp(s->kind, lists[i]) == 0)
+        if (strcmp(s->kind, lists[i]) == 0 && (i < ALWAYS_LISTS || strstr(s->body, "、") != NULL))
             return 134;
     }
     return 70;
@@ -1685,19 +1694,45 @@ static const struct {
     const char *word;
     bool (*check)(struct play *p, struct sw_str *word, size_t n);
 } expectations[] = {
-    {"reminders", expect_messages},  {"calendar", expect_calendar}, {"case", expect_case},
-    {"messages", expect_messages},   {"text", expect_text},         {"refused", expect_ack},
-    {"repeated", expect_ack},        {"stored", expect_ack},        {"count", expect_count},
-    {"short", expect_short},         {"feed", expect_feed},         {"step", expect_step},
-    {"parked", expect_pending},      {"reached", expect_reached},   {"told", expect_sent_to},
-    {"ownerless", expect_ownerless}, {"facts", expect_facts},       {"figures", expect_figures},
-    {"mismatch", expect_mismatch},   {"rows", expect_rows},         {"row", expect_row},
-    {"phones", expect_phones},       {"dead", expect_dead},         {"preview", expect_preview},
-    {"ahead", expect_preview},       {"clock", expect_clock},       {"later", expect_ack},
-    {"gone", expect_gone},           {"there", expect_gone},        {"erased", expect_erased},
-    {"receipts", expect_messages},   {"warnings", expect_warnings}, {"work", expect_work},
-    {"endings", expect_messages},    {"next", expect_next},         {"listed", expect_listed},
-    {"storm", expect_storm},         {"register", expect_register},
+    {"reminders", expect_messages},
+    {"calendar", expect_calendar},
+    {"case", expect_case},
+    {"messages", expect_messages},
+    {"text", expect_text},
+    {"refused", expect_ack},
+    {"repeated", expect_ack},
+    {"stored", expect_ack},
+    {"count", expect_count},
+    {"short", expect_short},
+    {"feed", expect_feed},
+    {"step", expect_step},
+    {"parked", expect_pending},
+    {"reached", expect_reached},
+    {"told", expect_sent_to},
+    {"ownerless", expect_ownerless},
+    {"facts", expect_facts},
+    {"figures", expect_figures},
+    {"mismatch", expect_mismatch},
+    {"rows", expect_rows},
+    {"row", expect_row},
+    {"phones", expect_phones},
+    {"dead", expect_dead},
+    {"preview", expect_preview},
+    {"ahead", expect_preview},
+    {"clock", expect_clock},
+    {"later", expect_ack},
+    {"gone", expect_gone},
+    {"there", expect_gone},
+    {"erased", expect_erased},
+    {"receipts", expect_messages},
+    {"warnings", expect_warnings},
+    {"work", expect_work},
+    {"endings", expect_messages},
+    {"next", expect_next},
+    {"listed", expect_listed},
+    {"storm", expect_storm},
+    {"register", expect_register},
+    {"identified", expect_identified},
 };
 
 static void do_expect(struct play *p, struct sw_str *word, size_t n)

@@ -113,6 +113,11 @@ void do_register_table(struct play *p, struct sw_str *word, size_t n);
 /* Checks the scenario line `expect register`. */
 bool expect_register(struct play *p, struct sw_str *word, size_t n);
 
+/* ---- identified.c ------------------------------------------------------------------------- */
+
+/* Checks the scenario line `expect identified`. */
+bool expect_identified(struct play *p, struct sw_str *word, size_t n);
+
 /* ---- program.c ---------------------------------------------------------------------------- */
 
 /* Changes the version and the program fingerprint, as installing a newer package does. */

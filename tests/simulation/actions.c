@@ -153,6 +153,19 @@ static void change_contact(struct generator *g)
     emit(g, "event registry.household H%u group=第%u组 phone=1590000000%u\n", h, 1 + h % 3, h % 10);
 }
 
+/* Gives a head the name of the next one in the village, or switches to masked names in messages. */
+static void change_names(struct generator *g)
+{
+    unsigned h = any_household(g);
+
+    if (one_in(g, 4) && engine(g)->rules->sending.names == NAMES_FULL)
+        emit(g, "amend messages.yaml \"names_in_sms: full\" "
+                "\"names_in_sms: masked\\nlink: https://sw.example.gov.cn/my\"\n");
+    else
+        emit(g, "event registry.household H%u name=%s\n", h,
+             names[(h - 1 + VILLAGES) % HOUSEHOLDS]);
+}
+
 /* Emits a table of the households, and often the persons, of one village or of all. It leaves a few
  * out, changes a few, and sometimes adds one or has a number twice. */
 static void emit_list(struct generator *g, unsigned list)
@@ -886,6 +899,7 @@ static const struct {
     {warn_of_weather, 2},
     {change_register, 4},
     {change_contact, 2},
+    {change_names, 2},
     {merge_households, 2},
     {change_staff, 3},
     {erase, 2},

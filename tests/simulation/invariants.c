@@ -604,6 +604,9 @@ static void check_identities(const struct view *v)
         if (sw_is_pseudonym(sw_str(m->to)) ||
             sw_pseudonym_next(&(struct sw_str){m->body, strlen(m->body)}, &p))
             violated(v->checker, "no pseudonym reaches a gateway", "%s %s", m->to, m->body);
+        if (strcmp(m->kind, "question") == 0 &&
+            (strstr(m->body, "病") != NULL || strstr(m->body, "残") != NULL))
+            violated(v->checker, "a question tells of no illness or disability", "%s", m->body);
     }
 }
 

@@ -25,7 +25,8 @@ enum {
 static const char schema_text[] =
     "schema: 1\n"
     "timezone: Asia/Shanghai\n"
-    "household: {income: {type: money, optional: true, label: 收入}}\n"
+    "household: {income: {type: money, optional: true, label: 收入},\n"
+    "            name: {type: string, optional: true, label: 户主}}\n"
     "events:\n"
     "  bill: {label: 医疗费, feed: 医保局, fields: {paid: {type: money}}}\n"
     "  loss: {label: 受损, feed: 应急局}\n"
@@ -226,7 +227,8 @@ static void open_county(struct county *c)
     }
     for (int i = 0; i < HOUSEHOLDS; i++) {
         snprintf(a, sizeof(a), "household/H%c%c", 'a' + i / 26, 'a' + i % 26);
-        snprintf(d, sizeof(d), "\"area\":\"61099910120%d\"", i * VILLAGES / HOUSEHOLDS);
+        snprintf(d, sizeof(d), "\"area\":\"61099910120%d\",\"name\":\"%c%c\"",
+                 i * VILLAGES / HOUSEHOLDS, 'a' + i / 26, 'a' + i % 26);
         send_event(c, "registry.household", a, d, "");
         snprintf(d, sizeof(d), "\"household\":\"H%c%c\",\"cadre\":\"C%d\"", 'a' + i / 26,
                  'a' + i % 26, i / 8);

@@ -33,8 +33,9 @@ bool sw_viewer_approves(struct sw_engine *view, const struct sw_viewer *v, uint3
 /* Returns the last four characters of a household id, as a slice of `id`. */
 struct sw_str sw_viewer_tail(struct sw_str id);
 /* Writes the JSON members that describe a case, both in lists and on its own page, to the object
- * that is open in `w`. */
-void sw_viewer_row(struct sw_engine *view, uint32_t index, struct sw_jw *w);
+ * that is open in `w`. A viewer who was only asked about the household is not given the cause. */
+void sw_viewer_row(struct sw_engine *view, const struct sw_viewer *v, uint32_t index,
+                   struct sw_jw *w);
 
 /* Writes the members of sw_viewer_household_row() for the household with this index. */
 void sw_household_row(struct sw_engine *view, uint32_t household, struct sw_jw *w);

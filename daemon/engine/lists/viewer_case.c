@@ -112,7 +112,7 @@ static void put_households(const struct page *p, uint32_t area)
             continue;
         sw_jw_object(p->w);
         sw_jw_member(p->w, "id", id);
-        sw_jw_member(p->w, "head", sw_head_pseudonym(p->e, h));
+        sw_jw_member(p->w, "head", sw_family_name(p->e, h));
         sw_jw_member(p->w, "tail", sw_viewer_tail(id));
         sw_jw_end(p->w);
     }
@@ -228,11 +228,11 @@ struct sw_str sw_viewer_case(const struct sw_engine *e, const struct sw_viewer *
 
     p.cadre = sw_intern_find(&e->registry.cadre_id, as);
     vote = sw_vote_of(p.c, p.cadre);
-    sw_viewer_row(p.e, index, w);
+    sw_viewer_row(p.e, v, index, w);
     put_if_state(&p, st);
     sw_jw_flag(w, "is_approval", sw_viewer_approves(p.e, v, index));
     if (!st->end && (vote != NULL || sw_viewer_is(e, v, p.c->acting)))
-        sw_jw_member(w, "head", sw_head_pseudonym(e, p.c->subject));
+        sw_jw_member(w, "head", sw_family_name(p.e, p.c->subject));
     if (st->votes && vote != NULL) {
         put_question(&p, vote);
     } else if (vote != NULL && !sees_all) {

@@ -65,7 +65,18 @@ static void put_due(struct sw_engine *e, uint32_t index, struct sw_jw *w)
                c->clock.pace != PACE_WALL && sw_calendar_is_provisional(e->rules->calendar, day));
 }
 
-void sw_viewer_row(struct sw_engine *view, uint32_t index, struct sw_jw *w)
+/* Checks whether the viewer knows of a household's case only as an informant. */
+static bool is_only_asked(const struct sw_engine *e, const struct sw_viewer *v,
+                          const struct sw_case *c)
+{
+    struct sw_str as;
+
+    return !sw_is_area(c->subject) && sw_viewer_asked(e, v, c) != SW_NONE &&
+           sw_viewer_visibility(e, v, c->number, &as) != SW_SEES_ALL;
+}
+
+void sw_viewer_row(struct sw_engine *view, const struct sw_viewer *v, uint32_t index,
+                   struct sw_jw *w)
 {
     const struct sw_registry *r = &view->registry;
     const struct sw_ruleset *rs = view->rules;
@@ -89,12 +100,15 @@ void sw_viewer_row(struct sw_engine *view, uint32_t index, struct sw_jw *w)
     if (sw_place_of(view, c->subject) != SW_NONE)
         sw_jw_member(w, "place", sw_place_name(view, c->subject, true));
     if (!sw_is_area(c->subject)) {
-        sw_jw_member(w, "name", sw_head_pseudonym(view, c->subject));
+        sw_jw_member(w, "name", sw_family_name(view, c->subject));
         if (r->household[c->subject].merged_into != c->subject) /* not erased */
             sw_jw_member(w, "household", sw_intern_text(&r->household_id, c->subject));
         sw_jw_member(w, "tail", sw_viewer_tail(sw_intern_text(&r->household_id, c->subject)));
     }
-    sw_jw_member(w, "cause", rule == SW_NONE ? SW_STR("原因已消除") : sw_rule_cause(view, rule));
+    sw_jw_member(w, "cause",
+                 is_only_asked(view, v, c) ? SW_CAUSE_FOR_INFORMANTS
+                 : rule == SW_NONE         ? SW_STR("原因已消除")
+                                           : sw_rule_cause(view, rule));
     if (c->acting != SW_NONE)
         sw_jw_member(w, "owner", sw_registry_text(r, r->cadre[c->acting].name));
     put_due(view, index, w);
@@ -225,7 +239,7 @@ uint32_t sw_viewer_cases(const struct sw_engine *e, const struct sw_viewer *v,
         qsort(found, n, sizeof(*found), sooner);
     for (uint32_t i = filter->skip; i < n && i - filter->skip < filter->most; i++) {
         sw_jw_object(w);
-        sw_viewer_row(view, found[i].index, w);
+        sw_viewer_row(view, v, found[i].index, w);
         sw_jw_end(w);
     }
     free(found);

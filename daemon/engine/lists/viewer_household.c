@@ -219,7 +219,8 @@ static void put_members(struct sw_engine *e, uint32_t household, struct sw_jw *w
     sw_jw_end(w);
 }
 
-static void put_cases(struct sw_engine *e, uint32_t household, struct sw_jw *w)
+static void put_cases(struct sw_engine *e, const struct sw_viewer *v, uint32_t household,
+                      struct sw_jw *w)
 {
     const bool has_cases = sw_subject_of(e, household)->newest_case != SW_NONE;
     uint32_t n = 0;
@@ -230,7 +231,7 @@ static void put_cases(struct sw_engine *e, uint32_t household, struct sw_jw *w)
         if (sw_case_at(e, i)->subject != household)
             continue;
         sw_jw_object(w);
-        sw_viewer_row(e, i, w);
+        sw_viewer_row(e, v, i, w);
         sw_jw_end(w);
         n++;
     }
@@ -455,7 +456,7 @@ void sw_viewer_household(const struct sw_engine *e, const struct sw_viewer *v, s
     put_fact(view, &all, "phone", w);
     put_money(view, household, &all, w);
     put_members(view, household, w);
-    put_cases(view, household, w);
+    put_cases(view, v, household, w);
     put_events(view, household, false, w);
     put_events(view, household, true, w);
     sw_jw_list(w, "corrections");

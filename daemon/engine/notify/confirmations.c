@@ -135,8 +135,8 @@ static struct sw_str result_text(const struct sw_engine *e, uint32_t phone, uint
 }
 
 /* Returns the text of the SMS that confirms a person's replies about several cases. It lists as
- * many as fit in one SMS segment, each as a masked name, a case number and a result, as in
- * "李*5157未遇到人" (Li, case 5157, nobody met). */
+ * many as fit in two SMS segments, each as a family, a case number and a result, as in
+ * "李四5157未遇到人" (Li Si, case 5157, nobody met). */
 static struct sw_str text_of_many(struct sw_engine *e, uint32_t phone, const uint32_t *index,
                                   uint32_t n, uint32_t all)
 {
@@ -145,8 +145,7 @@ static struct sw_str text_of_many(struct sw_engine *e, uint32_t phone, const uin
                                                                             : TEXT_RECEIPT_MANY];
     struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%u", all)},
                               {"cases", SW_STR("")}};
-    size_t capacity =
-        SMS_CHARACTERS - sw_sms_length(e, sw_fill(e, wording, pairs, 2)) - strlen("等") / 3;
+    size_t capacity = SMS_TWO - sw_sms_length(e, sw_fill(e, wording, pairs, 2)) - strlen("等") / 3;
     struct sw_buf cases = {0};
     struct sw_str text;
     uint32_t i = 0;
@@ -155,7 +154,7 @@ static struct sw_str text_of_many(struct sw_engine *e, uint32_t phone, const uin
         size_t before = cases.n;
 
         sw_buf_printf(&cases, "%s%.*s%u%.*s", i == 0 ? "" : "、",
-                      SW_STR_ARG(sw_masked_name(e, sw_case_at(e, index[i])->subject)),
+                      SW_STR_ARG(sw_name_in_sms(e, sw_case_at(e, index[i])->subject, SW_STR(""))),
                       sw_case_number(e, index[i]), SW_STR_ARG(result_text(e, phone, index[i])));
         if (sw_sms_length(e, sw_buf_view(&cases)) > capacity) {
             cases.n = before;

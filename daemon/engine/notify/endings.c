@@ -130,8 +130,8 @@ static bool select_ending(struct sw_engine *e, struct sw_notice *n, const void *
 }
 
 /* Appends the i-th ended case in `b` to the text of an SMS that lists cases by outcome. An example
- * is "不属实:石桥村张*100、李*101;并户:王*103" ("not true: Shiqiao village, Zhang* 100, Li* 101;
- * households merged: Wang* 103"), where the numbers are case numbers. */
+ * is "不属实:石桥村张三100、李四101;并户:王五103" ("not true: Shiqiao village, Zhang San 100, Li Si
+ * 101; households merged: Wang Wu 103"), where the numbers are case numbers. */
 static void put_case(struct sw_engine *e, const struct sw_notice_bundle *b, size_t i,
                      bool with_name, struct sw_buf *out)
 {
@@ -146,7 +146,7 @@ static void put_case(struct sw_engine *e, const struct sw_notice_bundle *b, size
             out, "%s%.*s:", i == 0 ? "" : ";",
             SW_STR_ARG(c->outcome == 0 ? l->state[c->state].label : l->outcome[c->outcome].label));
     if (with_name) {
-        struct sw_str name = sw_masked_name(e, c->subject);
+        struct sw_str name = sw_name_in_sms(e, c->subject, SW_STR(""));
 
         if (i == 0 || sw_place_of(e, before->subject) != sw_place_of(e, c->subject))
             sw_buf_str(out, sw_place_name(e, c->subject, false));

@@ -9,6 +9,9 @@
 /* A message about up to NAMED_MAX cases gives every family's name. In a longer list only the first
  * FIRST_NAMED cases have a name, and the rest only a number. */
 enum { NAMED_MAX = 8, FIRST_NAMED = 4 };
+/* Up to this many new alerts with one cause and place are all named, in several messages if needed.
+ * More are a disaster, for which so many messages would use up the receiver's daily budget. */
+enum { ALERTS_NAMED_MAX = 20 };
 
 /* The format of a list of cases in a message. */
 struct naming {
@@ -100,16 +103,16 @@ static struct group collect_group(struct sw_engine *e, uint32_t to, const struct
 
 /* ---- lists of cases ----------------------------------------------------------------------- */
 
-/* Appends one case to the list of cases in an SMS, as village, masked name, cause and case number:
- * "石桥村张*因病102" (Shiqiao village, Zhang *, illness, 102). The village is left out if it is
- * that of the preceding case `before`, and the cause unless `how` asks for it. */
+/* Appends one case to the list of cases in an SMS, as village, family, cause and case number:
+ * "石桥村三组张大山因病102" (Shiqiao village, group 3, Zhang Dashan, illness, 102). The village is
+ * left out if it is that of the preceding case `before`, and the cause unless `how` asks for it. */
 static void put_case(struct sw_engine *e, struct sw_buf *out, uint32_t index,
                      const struct naming *how, uint32_t before)
 {
     uint32_t subject = sw_case_at(e, index)->subject;
     uint32_t there = sw_place_of(e, subject);
     uint32_t rule = how->causes ? sw_leading_cause(e, index) : SW_NONE;
-    struct sw_str name = sw_masked_name(e, subject);
+    struct sw_str name = sw_name_in_sms(e, subject, SW_STR(""));
 
     if (there != (before == SW_NONE ? how->place : sw_place_of(e, sw_case_at(e, before)->subject)))
         sw_buf_str(out, sw_place_name(e, subject, false));
@@ -201,7 +204,7 @@ struct sw_str sw_list_cases(struct sw_engine *e, const uint32_t *index, size_t *
 struct sw_str sw_list_households(struct sw_engine *e, const uint32_t *index, size_t n)
 {
     uint32_t place = sw_place_of(e, sw_case_at(e, index[0])->subject);
-    const struct naming how = {SIZE_MAX, place, n, true};
+    const struct naming how = {SIZE_MAX, place, n, false};
     struct sw_buf out = {0};
 
     put_cases(e, &out, index, n, &how);
@@ -244,14 +247,22 @@ static uint32_t *cases_of(struct sw_engine *e, const struct group *g)
     return index;
 }
 
+/* Appends as many of the new alerts in `g` as fit to `out`, and returns how many. */
+static size_t put_alerts(struct sw_engine *e, struct sw_buf *out, const struct group *g,
+                         const struct naming *how)
+{
+    return g->n <= ALERTS_NAMED_MAX ? put_cases(e, out, cases_of(e, g), g->n, how)
+                                    : put_fitting(e, out, cases_of(e, g), g->n, *how);
+}
+
 /* Appends to `out` as many of the cases in `g` as fit, in order of number, and returns how many. If
  * the notice `first` would be left out it is moved to the front, because it is the one that is due
  * now. */
 static size_t list_cases(struct sw_engine *e, struct sw_buf *out, struct group *g,
                          const struct sw_notice *first, size_t capacity)
 {
-    struct naming how = {capacity, first->place, 0, false};
-    size_t listed = put_fitting(e, out, cases_of(e, g), g->n, how);
+    struct naming how = {capacity, first->place, g->n, false};
+    size_t listed = put_alerts(e, out, g, &how);
     struct sw_due turn;
     size_t at = 0;
 
@@ -263,7 +274,7 @@ static size_t list_cases(struct sw_engine *e, struct sw_buf *out, struct group *
     memmove(g->at + 1, g->at, at * sizeof(*g->at));
     g->at[0] = turn;
     sw_buf_clear(out);
-    listed = put_fitting(e, out, cases_of(e, g), g->n, how);
+    listed = put_alerts(e, out, g, &how);
     how.capacity = SIZE_MAX;
     return listed > 0 ? listed : put_cases(e, out, cases_of(e, g), 1, &how);
 }
@@ -415,7 +426,7 @@ static bool is_same_section(const struct sw_engine *e, const struct sw_notice *a
 }
 
 /* Appends the cases of a digest message under a heading for each level, and returns how many fit.
- * An example is "橙色石桥村张*因病142、143;黄色160;撤销139" (orange: Shiqiao village, Zhang *,
+ * An example is "橙色石桥村张三因病142、143;黄色160;撤销139" (orange: Shiqiao village, Zhang San,
  * illness, 142, 143; yellow: 160; withdrawn: 139). */
 static size_t put_sections(struct sw_engine *e, struct sw_buf *out, const struct group *g,
                            const uint32_t *index, struct naming how)

@@ -282,8 +282,8 @@ bool sw_delivery_report_is_repeat(const struct sw_engine *e, const struct sw_jso
 
 enum { FAILURE_DETAIL_MAX = 47 };
 
-/* The delivery record of a cadre's phone number. It is created by the first final delivery report
- * or the first reply. */
+/* The delivery record of a cadre's phone number. It is created by the county's introduction, the
+ * first final delivery report or the first reply. */
 struct sw_phone {
     /* when the current run of failed deliveries to this phone began; 0 if there is none */
     sw_time since;

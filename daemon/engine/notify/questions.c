@@ -55,8 +55,8 @@ static bool select_question(struct sw_engine *e, struct sw_notice *n, const void
 }
 
 /* Chooses which of an informant's waiting questions `q` go into one SMS: the first, and others
- * about the same village. Removes them from `q`, stores their cases in `index` and their notices in
- * `chosen`, and returns their number. */
+ * about the same village as long as they fit. Removes them from `q`, stores their cases in `index`
+ * and their notices in `chosen`, and returns their number. */
 static size_t choose(struct sw_engine *e, struct sw_notice_bundle *q, uint32_t index[BUNDLE_MAX],
                      struct sw_notice *chosen[BUNDLE_MAX])
 {
@@ -72,9 +72,11 @@ static size_t choose(struct sw_engine *e, struct sw_notice_bundle *q, uint32_t i
     for (size_t i = 0; i < q->n; i++) {
         struct sw_notice *m = sw_bundled_notice(e, q, i);
 
-        if (i == 0 || (n < most && m->place == first->place &&
-                       !sw_is_area(sw_case_at(e, m->index)->subject))) {
+        if (n < most)
             index[n] = m->index;
+        if (i == 0 || (n < most && m->place == first->place &&
+                       !sw_is_area(sw_case_at(e, m->index)->subject) &&
+                       sw_sms_length(e, sw_question_text(e, index, n + 1)) <= SMS_TWO)) {
             chosen[n++] = m;
         } else {
             q->at[n_left++] = q->at[i];
@@ -115,12 +117,14 @@ struct sw_str sw_question_text(struct sw_engine *e, const uint32_t *index, size_
     uint32_t subject = sw_case_at(e, index[0])->subject;
     uint32_t rule = sw_open_question(e, subject);
     struct sw_pair pairs[] = {{"place", sw_place_name(e, subject, false)}, {"cases", SW_STR("")}};
+    const struct sw_pair cause = {"cause", SW_CAUSE_FOR_INFORMANTS};
 
     if (rule != SW_NONE)
         return open_question(e, index[0], rule);
+    if (sw_is_area(subject))
+        return sw_case_text(e, index[0], wording[TEXT_AREA_OVER], NULL, 0);
     if (n == 1)
-        return sw_case_text(e, index[0],
-                            wording[sw_is_area(subject) ? TEXT_AREA_OVER : TEXT_QUESTION], NULL, 0);
+        return sw_case_text(e, index[0], wording[TEXT_QUESTION], &cause, 1);
     pairs[1].value = sw_list_households(e, index, n);
     return sw_fill(e, wording[TEXT_QUESTIONS], pairs, SW_COUNTOF(pairs));
 }

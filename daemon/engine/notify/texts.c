@@ -36,16 +36,6 @@ struct sw_str sw_fill(struct sw_engine *e, struct sw_str wording, const struct s
 
 /* ---- wording ------------------------------------------------------------------------------ */
 
-static struct sw_str tail_of(struct sw_engine *e, uint32_t subject)
-{
-    struct sw_str id;
-
-    if (sw_is_area(subject))
-        return SW_STR("");
-    id = sw_intern_text(&e->registry.household_id, subject);
-    return sw_arena_str(&e->arena, sw_utf8_suffix(id, 4));
-}
-
 struct sw_str sw_rule_cause(struct sw_engine *e, uint32_t rule)
 {
     const struct sw_rule *r = &e->rules->rule[rule];
@@ -174,8 +164,8 @@ static struct sw_str case_text(struct sw_engine *e, uint32_t index, const struct
     struct sw_pair pairs[] = {
         {"level", e->rules->level[a->level].label},
         {"place", sw_place_name(e, c->subject, with_town)},
-        {"name", sw_masked_name(e, c->subject)},
-        {"tail", tail_of(e, c->subject)},
+        {"name", sw_name_in_sms(e, c->subject, wording)},
+        {"tail", sw_is_area(c->subject) ? SW_STR("") : sw_household_tail(e, c->subject)},
         {"cause", a->cause == SW_NONE ? SW_STR("") : sw_rule_cause(e, a->cause)},
         {"deadline", sw_deadline_text(e, c->subject, c->level)},
         {"case", sw_arena_printf(&e->arena, "%u", sw_case_number(e, index))},
@@ -307,8 +297,6 @@ static struct sw_str event_text(struct sw_engine *e, const struct sw_notice *n)
     sw_jw_key(w, "score");
     sw_jw_double(w, sw_score(e, c->subject));
     sw_jw_member(w, "place", sw_place_name(e, c->subject, true));
-    sw_jw_member(w, "name", sw_masked_name(e, c->subject));
-    sw_jw_member(w, "tail", tail_of(e, c->subject));
     if (sw_is_area(c->subject))
         sw_jw_member_int(w, "households", (int64_t)count_of(e, c));
     put_causes(e, c->subject, w);
@@ -337,21 +325,45 @@ static enum sw_rank rank_of(const struct sw_engine *e, uint32_t index, struct sw
                                                                                   : SW_RANK_ALERT;
 }
 
-void sw_send(struct sw_engine *e, struct sw_message_row m, sw_time lifetime)
+/* Completes *m with its id and times, and adds it to the outbox. */
+static void queue_message(struct sw_engine *e, struct sw_message_row *m, sw_time lifetime)
 {
     struct sw_arena *a = &e->ctx.fx->arena;
 
+    m->id = sw_arena_printf(a, "%lld-%u", (long long)sw_message_number(e), e->ctx.n_messages++);
+    m->kind = sw_arena_str(a, m->kind);
+    m->gateway = sw_arena_str(a, m->gateway);
+    m->to = sw_arena_str(a, m->to);
+    m->body = sw_arena_str(a, m->body);
+    m->created = e->ctx.received;
+    m->expires = e->ctx.received + lifetime;
+    sw_fx_message(e, m);
+    sw_record_message(e, sw_case_find(e, m->number), m);
+}
+
+/* Sends the county's introduction ahead of the message `m`, if `m` goes to a cadre's phone that has
+ * no record yet. It is a message of its own, so that a provider's templates and length limits apply
+ * to the alert as they always do. */
+static void introduce(struct sw_engine *e, struct sw_message_row m)
+{
+    const struct sw_str wording = e->rules->wording.text[TEXT_INTRODUCTION];
+    const uint32_t phone = m.to.n == 0 ? SW_NONE : sw_intern_find(&e->registry.texts, m.to);
+
+    if (wording.n == 0 || sw_number_cadre(e, phone) == SW_NONE || sw_phone_find(e, phone) != NULL)
+        return;
+    sw_mark_dirty(e, TABLE_PHONE, sw_phone_of(e, phone)->phone);
+    m.number = 0;
+    m.kind = SW_STR("introduction");
+    m.body = sw_fill(e, wording, NULL, 0);
+    queue_message(e, &m, ALERT_LIFETIME);
+}
+
+void sw_send(struct sw_engine *e, struct sw_message_row m, sw_time lifetime)
+{
     if (e->ctx.backfill)
         return;
-    m.id = sw_arena_printf(a, "%lld-%u", (long long)sw_message_number(e), e->ctx.n_messages++);
-    m.kind = sw_arena_str(a, m.kind);
-    m.gateway = sw_arena_str(a, m.gateway);
-    m.to = sw_arena_str(a, m.to);
-    m.body = sw_arena_str(a, m.body);
-    m.created = e->ctx.received;
-    m.expires = e->ctx.received + lifetime;
-    sw_fx_message(e, &m);
-    sw_record_message(e, sw_case_find(e, m.number), &m);
+    introduce(e, m);
+    queue_message(e, &m, lifetime);
     sw_channel_begin(e, &m);
 }
 
@@ -368,6 +380,18 @@ static void send(struct sw_engine *e, int64_t number, const char *kind, struct s
     };
 
     sw_send(e, m, lifetime);
+}
+
+/* Returns a text as it goes to a phone: cut to two SMS, and followed by the county's link if it has
+ * set one. */
+static struct sw_str sms_of(struct sw_engine *e, struct sw_str text)
+{
+    const struct sw_str link = e->rules->sending.link;
+
+    text = sw_sms_prefix(e, text, SMS_TWO);
+    return link.n == 0
+               ? text
+               : sw_arena_printf(&e->arena, "%.*s %.*s", SW_STR_ARG(text), SW_STR_ARG(link));
 }
 
 void sw_send_event(struct sw_engine *e, uint32_t index, const char *kind, struct sw_str gateway,
@@ -388,8 +412,7 @@ static void send_to(struct sw_engine *e, uint32_t to, int64_t number, const char
              text, ALERT_LIFETIME);
     else
         send(e, number, kind, e->rules->routing.channel[0].gateway,
-             sw_registry_text(r, r->cadre[to].phone), sw_sms_prefix(e, text, SMS_TWO),
-             ALERT_LIFETIME);
+             sw_registry_text(r, r->cadre[to].phone), sms_of(e, text), ALERT_LIFETIME);
 }
 
 void sw_send_notice(struct sw_engine *e, const struct sw_notice *n)
@@ -427,6 +450,5 @@ void sw_send_to_phone(struct sw_engine *e, struct sw_str phone, uint32_t index, 
                       struct sw_str body)
 {
     send(e, index == SW_NONE ? 0 : sw_case_number(e, index), kind,
-         e->rules->routing.channel[0].gateway, phone, sw_sms_prefix(e, body, SMS_TWO),
-         ANSWER_LIFETIME);
+         e->rules->routing.channel[0].gateway, phone, sms_of(e, body), ANSWER_LIFETIME);
 }

@@ -115,25 +115,34 @@ static size_t put_name(struct rewrite *c, size_t at)
     return title + name.n + end;
 }
 
+/* Returns the sender's case of the household whose id ends with `digits`, which must be at least
+ * four, or SW_NONE. */
+static uint32_t case_of_tail(const struct rewrite *c, struct sw_str digits)
+{
+    for (size_t i = 0; i < c->known->n && digits.n >= TAIL_DIGITS; i++) {
+        uint32_t subject = sw_case_at(c->e, c->known->index[i])->subject;
+
+        if (!sw_is_area(subject) &&
+            sw_str_ends(sw_intern_text(&c->e->registry.household_id, subject), digits))
+            return c->known->index[i];
+    }
+    return SW_NONE;
+}
+
 /* Rewrites the digits at offset `at` of a reply, which may follow the word "户号" (household
- * number). If they are the last four digits of the id of one of the sender's households, appends
+ * number). If they are the last digits of the id of one of the sender's households, appends
  * that household's case number to the output; otherwise copies them. Returns the bytes consumed, or
  * 0 if there are no digits. */
 static size_t put_tail(struct rewrite *c, size_t at)
 {
     size_t words = begins(c, at, "户号") || begins(c, at, "尾号") ? strlen("户号") : 0;
     size_t n = sw_digits_at(c->s, at += words);
+    uint32_t index =
+        words > 0 || n == TAIL_DIGITS ? case_of_tail(c, sw_str_sub(c->s, at, n)) : SW_NONE;
 
-    for (size_t i = 0; i < c->known->n && n == TAIL_DIGITS; i++) {
-        uint32_t subject = sw_case_at(c->e, c->known->index[i])->subject;
-        struct sw_str id = sw_is_area(subject)
-                               ? SW_STR("")
-                               : sw_intern_text(&c->e->registry.household_id, subject);
-
-        if (id.n > n && memcmp(id.p + id.n - n, c->s.p + at, n) == 0) {
-            put_number(c, c->known->index[i]);
-            return words + n;
-        }
+    if (index != SW_NONE) {
+        put_number(c, index);
+        return words + n;
     }
     if (n > 0)
         sw_buf_str(&c->out, sw_str_sub(c->s, at, n));
@@ -170,18 +179,40 @@ static size_t put_count(struct rewrite *c, size_t at)
     return 0;
 }
 
-static bool names_case(const struct rewrite *c)
+static bool has_number_of(const struct rewrite *c, uint32_t index)
 {
     size_t n;
 
     for (size_t at = 0; at < c->s.n; at += n + 1) {
         n = sw_digits_at(c->s, at);
-        for (size_t k = 0; k < c->known->n && n > 0; k++) {
-            if (sw_case_number(c->e, c->known->index[k]) == sw_number_at(c->s, at, n))
-                return true;
-        }
+        if (n > 0 && sw_case_number(c->e, index) == sw_number_at(c->s, at, n))
+            return true;
     }
     return false;
+}
+
+static bool names_case(const struct rewrite *c)
+{
+    for (size_t k = 0; k < c->known->n; k++) {
+        if (has_number_of(c, c->known->index[k]))
+            return true;
+    }
+    return false;
+}
+
+/* Returns the reply without the household numbers that only repeat one of its case numbers, as in
+ * "李四(户号0421)102", which is how a list distinguishes namesakes. */
+static struct sw_str without_repeated_tails(struct rewrite *c)
+{
+    for (size_t at = 0, n; at < c->s.n; at += n) {
+        size_t digits = begins(c, at, "户号") ? sw_digits_at(c->s, at + strlen("户号")) : 0;
+        uint32_t index = case_of_tail(c, sw_str_sub(c->s, at + strlen("户号"), digits));
+        bool is_repeated = index != SW_NONE && has_number_of(c, index);
+
+        n = is_repeated ? strlen("户号") + digits : 1;
+        sw_buf_str(&c->out, is_repeated ? SW_STR(" ") : sw_str_sub(c->s, at, 1));
+    }
+    return sw_buf_move(&c->out, &c->e->arena);
 }
 
 struct sw_str sw_number_families(struct sw_engine *e, struct sw_str text,
@@ -190,7 +221,7 @@ struct sw_str sw_number_families(struct sw_engine *e, struct sw_str text,
     struct rewrite c = {.e = e, .known = known, .s = text, .last = SW_NONE};
 
     if (names_case(&c))
-        return text;
+        return without_repeated_tails(&c);
     for (size_t at = 0; at < text.n;) {
         struct sw_str next = character_at(&c, at);
         size_t used = put_count(&c, at);

@@ -18,7 +18,7 @@
  * that reply. Later it refers to one of the sender's own cases. */
 #define RECENT (3 * CONFIRM_WITHIN)
 
-enum { LIST_CHARACTERS = 60, TAIL_DIGITS = 4 };
+enum { LIST_CHARACTERS = 60 };
 
 static struct sw_str phone_of(const struct sw_engine *e, uint32_t cadre)
 {
@@ -37,12 +37,11 @@ static void respond(struct sw_engine *e, uint32_t cadre, enum sw_template wordin
 static void respond_about(struct sw_engine *e, uint32_t cadre, enum sw_template wording,
                           uint32_t household)
 {
-    struct sw_str id = sw_intern_text(&e->registry.household_id, household);
     uint32_t index = sw_open_case(e, household);
     const struct sw_pair pairs[] = {
         {"place", sw_place_name(e, household, false)},
-        {"name", sw_masked_name(e, household)},
-        {"tail", sw_utf8_suffix(id, TAIL_DIGITS)},
+        {"name", sw_name_in_sms(e, household, e->rules->wording.text[wording])},
+        {"tail", sw_household_tail(e, household)},
         {"case", index == SW_NONE ? SW_STR("")
                                   : sw_arena_printf(&e->arena, "%u", sw_case_number(e, index))}};
 
@@ -58,7 +57,7 @@ static void respond_listed(struct sw_engine *e, uint32_t cadre)
     struct sw_pair cases = {"cases", SW_STR("")};
 
     if (n > 0)
-        cases.value = sw_list_cases(e, open.index, &n, LIST_CHARACTERS, true);
+        cases.value = sw_list_cases(e, open.index, &n, LIST_CHARACTERS, false);
     respond(e, cadre, cases.value.n > 0 ? TEXT_SET_ASIDE : TEXT_LISTED, &cases, 1);
 }
 

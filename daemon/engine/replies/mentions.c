@@ -217,6 +217,19 @@ static size_t take_own_name(struct scan *c, size_t at)
     return best;
 }
 
+/* Returns the length in bytes of the village group of one of the sender's cases at offset `at`, if
+ * the name of that case's head follows it. Returns 0 otherwise. */
+static size_t group_at(const struct scan *c, size_t at)
+{
+    for (uint32_t i = 0; i < c->cases.n; i++) {
+        size_t n = longer(c, at, sw_revealed(c->e, sw_group_pseudonym(c->e, subject_of(c, i))), 0);
+
+        if (n > 0 && longer(c, at + n, sw_head_name(c->e, subject_of(c, i)), 0) > 0)
+            return n;
+    }
+    return 0;
+}
+
 /* Returns the length in bytes of the name at `at` of a village, township or county in which one of
  * the sender's cases lies, or 0 if there is none. */
 static size_t place_at(const struct scan *c, size_t at)
@@ -458,7 +471,7 @@ static size_t take_piece(struct scan *c, size_t at)
 
     if (at == c->own_end && (n = match(c, at, "家 户 那家 那户")) > 0 && n >= w.n)
         return n;
-    if ((n = take_count(c, at)) > 0)
+    if ((n = group_at(c, at)) > 0 || (n = take_count(c, at)) > 0)
         return n;
     if (isalnum((unsigned char)c->s.p[at]))
         return w.n > 0 ? w.n : take_code(c, at);

@@ -112,15 +112,6 @@ bool sw_engine_asks_for_names(const struct sw_engine *e, struct sw_str phone, st
     return out->area != SW_NONE;
 }
 
-static bool is_called(const struct sw_registry *r, uint32_t household, uint64_t name)
-{
-    uint32_t p = r->household[household].first_person;
-
-    while (p != SW_NONE && r->person[p].name != name)
-        p = r->person[p].next_in_household;
-    return p != SW_NONE;
-}
-
 /* Returns the household in the area whose id is `end`, or else the only one whose id ends with
  * `end`. Returns SW_NONE if there is no such household or there are several. */
 static uint32_t household_of(const struct sw_registry *r, uint32_t area, struct sw_str end)
@@ -142,27 +133,60 @@ static uint32_t household_of(const struct sw_registry *r, uint32_t area, struct 
     return n == 1 ? found : SW_NONE;
 }
 
-/* Returns how many households of the area have a member with this name hash, and sets *household to
- * one of them. Unless the sender was asked to name households, only those of the sender's own cases
- * count if any of them matches. */
+/* Returns the length of the household's village group if `text` ends with it, and otherwise 0. */
+static size_t group_at_end(const struct sw_engine *e, uint32_t household, struct sw_str text)
+{
+    struct sw_str group = sw_revealed(e, sw_group_pseudonym(e, household));
+
+    return group.n <= text.n && sw_str_eq(sw_str_sub(text, text.n - group.n, group.n), group)
+               ? group.n
+               : 0;
+}
+
+/* Returns how many households of the area a name fits best, and sets *household to one of them.
+ * `token` is the name's pseudonym, and `before` the text that precedes it. A household fits better
+ * if that text ends with its group and, unless the sender was asked to name households, if it is
+ * one of the sender's own cases. */
 static uint32_t count_called(const struct sw_engine *e, const struct sw_names_asked *asked,
-                             uint64_t hash, uint32_t *household)
+                             struct sw_str token, struct sw_str before, uint32_t *household)
 {
     const struct sw_registry *r = &e->registry;
-    uint32_t n = 0, own = 0;
+    const uint64_t hash = sw_name_hash(r, token);
+    const bool is_known = !sw_str_eq(sw_revealed(e, token), token);
+    size_t best = 0;
+    uint32_t n = 0;
 
     for (uint32_t h = sw_area_next(r, asked->area, SW_NONE); h != SW_NONE && hash != 0;
          h = sw_area_next(r, asked->area, h)) {
-        bool is_own;
+        size_t fit;
 
-        if (!is_called(r, h, hash))
+        if (!sw_has_member_called(r, h, hash) && !(is_known && sw_is_headed_by(e, h, token)))
             continue;
-        is_own = !asked->is_open && case_of(e, asked->phone, h) != SW_NONE;
-        if (n++ == 0 || is_own)
+        fit = 2 * group_at_end(e, h, before) +
+              (!asked->is_open && case_of(e, asked->phone, h) != SW_NONE);
+        if (fit > best)
+            n = 0;
+        if (fit >= best && n++ == 0)
             *household = h;
-        own += is_own;
+        best = fit > best ? fit : best;
     }
-    return own > 0 ? own : n;
+    return n;
+}
+
+/* Checks whether the sender has a case of a household in another village group than `household`,
+ * whose head has the name with the pseudonym `token`. */
+static bool has_case_of_namesake(const struct sw_engine *e, const struct sw_names_asked *asked,
+                                 uint32_t household, struct sw_str token)
+{
+    const struct sw_registry *r = &e->registry;
+
+    for (uint32_t h = sw_area_next(r, asked->area, SW_NONE); h != SW_NONE;
+         h = sw_area_next(r, asked->area, h)) {
+        if (sw_is_headed_by(e, h, token) && case_of(e, asked->phone, h) != SW_NONE &&
+            !sw_str_eq(sw_group_pseudonym(e, h), sw_group_pseudonym(e, household)))
+            return true;
+    }
+    return false;
 }
 
 uint32_t sw_engine_replace_name(const struct sw_engine *e, const struct sw_names_asked *asked,
@@ -170,9 +194,10 @@ uint32_t sw_engine_replace_name(const struct sw_engine *e, const struct sw_names
 {
     const struct sw_registry *r = &e->registry;
     uint32_t household = SW_NONE, index;
-    uint32_t n = count_called(e, asked, sw_name_hash(r, token), &household);
+    uint32_t n = count_called(e, asked, token, sw_buf_view(out), &household);
     struct sw_str id, head;
     struct sw_str tail = SW_STR("");
+    bool group_decides;
 
     if (n == 0)
         return 0;
@@ -191,7 +216,16 @@ uint32_t sw_engine_replace_name(const struct sw_engine *e, const struct sw_names
     for (size_t length = CODE_DIGITS;
          tail.n < id.n && household_of(r, asked->area, tail) != household; length++)
         tail = sw_utf8_suffix(id, length);
-    if (!asked->is_open && sw_str_eq(head, name) && (n > 1 || index == SW_NONE))
+    /* The name alone would be taken for one of the sender's cases, which the group rules out. */
+    group_decides = !asked->is_open && group_at_end(e, household, sw_buf_view(out)) > 0 &&
+                    has_case_of_namesake(e, asked, household, token);
+    /* The group has done its work if the household is about to be written as a number. */
+    if (n == 1 && (index != SW_NONE || asked->is_open))
+        out->n -= group_at_end(e, household, sw_buf_view(out));
+    if (group_decides && n == 1 && index == SW_NONE)
+        sw_buf_printf(out, "%.*s(" CODE "%.*s)", SW_STR_ARG(head), SW_STR_ARG(tail));
+    else if (!asked->is_open && !group_decides && sw_str_eq(head, name) &&
+             (n > 1 || index == SW_NONE))
         /* Copy the name of a head of household unchanged into the reply that will be stored,
          * encrypted, because mentions.c needs it to find which
          * household the reply is about. */

@@ -56,9 +56,13 @@ static uint8_t stage_of(const struct dialogue *t)
 static void text_about(const struct dialogue *t, enum sw_template wording, uint32_t index,
                        const char *name, struct sw_str value)
 {
-    respond(t, index,
-            sw_case_text(t->e, index, t->e->rules->wording.text[wording],
-                         (const struct sw_pair[]){{name, value}}, 1));
+    const struct sw_pair pairs[] = {{name, value}, {"cause", SW_CAUSE_FOR_INFORMANTS}};
+    const bool hides_cause = !sw_is_area(sw_case_at(t->e, index)->subject) &&
+                             sw_vote_of_phone(t->e, index, t->phone) != NULL;
+
+    respond(
+        t, index,
+        sw_case_text(t->e, index, t->e->rules->wording.text[wording], pairs, hides_cause ? 2 : 1));
 }
 
 /* Returns the message that asks which of the first `n` cases in `found` the sender means. It lists
@@ -69,7 +73,7 @@ static struct sw_str which_text(struct sw_engine *e, const struct sw_answerable 
         {"count", sw_arena_printf(&e->arena, "%zu", n)}, {"case", {NULL, 0}}, {"cases", {NULL, 0}}};
 
     pairs[1].value = sw_arena_printf(&e->arena, "%u", sw_case_number(e, found->index[0]));
-    pairs[2].value = sw_list_cases(e, found->index, &n, LIST_CHARACTERS, true);
+    pairs[2].value = sw_list_cases(e, found->index, &n, LIST_CHARACTERS, false);
     return sw_fill(e, e->rules->wording.text[TEXT_CLARIFY_MANY], pairs, SW_COUNTOF(pairs));
 }
 

@@ -62,8 +62,8 @@ struct sw_str sw_erasure_mark(const struct sw_erasure *x);
  * input caused a step in a case of the erased household. */
 bool sw_erasure_input(struct sw_erasure *x, const struct sw_input *in, bool in_case,
                       struct sw_buf *out);
-/* Checks whether a text contains an id of the erased subject, or the household's masked name
- * together with the end of its id. */
+/* Checks whether a text contains an id of the erased subject, or the words by which a message
+ * names the erased family or person. */
 bool sw_erasure_names(const struct sw_erasure *x, struct sw_str text);
 /* Appends to `out` a copy of `json` with only the members that the statistics need. `json` is the
  * data of a step, or a case's list of reasons. `seq` is the input that ordered the erasure, or 0 if
