@@ -5,6 +5,7 @@
  * enough to decide this once for the whole result. */
 #include "api_internal.h"
 #include <shouwang/api/audit.h>
+#include <shouwang/rules/steps.h>
 #include <shouwang/store/query.h>
 #include <stdlib.h>
 
@@ -119,7 +120,10 @@ static bool put_revealed(struct sw_call *call, struct sw_str text, struct sw_buf
     shown = shown_to_caller(call);
     do {
         sw_buf_str(out, p.before);
-        has_details_in_it |= put_value(call, shown, &p, out);
+        /* A masked village group would only put more stars in front of a masked name. */
+        if (p.kind != SW_PERSONAL_TEXT || sw_is_shown(shown, p.kind) ||
+            !sw_str_starts(text, SW_STR("name~")))
+            has_details_in_it |= put_value(call, shown, &p, out);
     } while (sw_pseudonym_next(&text, &p));
     sw_buf_str(out, text);
     if (has_details_in_it)
@@ -139,10 +143,28 @@ struct sw_str sw_call_reveal(struct sw_call *call, struct sw_str text)
     return sw_buf_move(&out, &call->arena);
 }
 
-/* Adds the member "pseudonyms" to the call's final JSON; see sw_operation.keeps_pseudonyms. */
+/* Returns the head's name in a case's proof, and the text and data of the steps that do not record
+ * a message. */
+static struct sw_str own_part(struct sw_call *call)
+{
+    const struct sw_json *proof = sw_call_parse(call, sw_buf_view(&call->out));
+    struct sw_buf out = {0};
+
+    sw_buf_str(&out, sw_json_text(sw_json_get(proof, "case"), "name"));
+    for (const struct sw_json *s = sw_json_first(proof, "steps"); s != NULL; s = s->next) {
+        if (sw_step_by_name(sw_json_text(s, "kind")) != STEP_MESSAGE)
+            sw_buf_printf(&out, "%.*s %.*s ", SW_STR_ARG(sw_json_text(s, "text")),
+                          SW_STR_ARG(sw_json_text(s, "data")));
+    }
+    return sw_buf_move(&out, &call->arena);
+}
+
+/* Adds the member "pseudonyms" to a case's proof; see sw_operation.keeps_pseudonyms. A resident
+ * who occurs only in messages stays masked, because a digest lists other families too. */
 static void add_glossary(struct sw_call *call)
 {
     struct sw_str rest = sw_buf_view(&call->out);
+    struct sw_str own = own_part(call);
     struct sw_intern seen = {.count = 0};
     struct sw_buf map = {0};
     struct sw_jw w = {.out = &map};
@@ -153,8 +175,11 @@ static void add_glossary(struct sw_call *call)
         uint32_t known = seen.count;
 
         if (sw_intern_add(&seen, p.token) == known) {
+            bool is_other = p.kind == SW_PERSONAL_NAME &&
+                            (own.n == 0 || memmem(own.p, own.n, p.token.p, p.token.n) == NULL);
+
             sw_jw_key_str(&w, p.token);
-            sw_jw_str(&w, sw_call_reveal(call, p.token));
+            sw_jw_str(&w, is_other ? p.hint : sw_call_reveal(call, p.token));
         }
     }
     sw_jw_end(&w);

@@ -51,6 +51,20 @@ like "$(cat "$work/sink.jsonl")" 13800138001 "a text goes to the real number"
 call_in mo "id=m1&from=%2B8613912345678&text=%E6%B1%82%E5%8A%A9"
 like "$(shouwang reply list)" 13912345678 "a stranger can be called back"
 
+# A message about several families is part of each one's record, but shows only that family's name.
+for h in 1 2; do
+    event n$h registry.household household/N$h '{"area":"610999101201","group":"七组","name":"诸葛'$([ $h = 1 ] && echo 青山 || echo 绿水)'"}'
+    event s$h registry.assignment assignment/N$h '{"household":"N'$h'","cadre":"C1"}'
+done | shouwang publish - 2>/dev/null
+for h in 1 2; do event l$h house.lost household/N$h '{"cause":"flood","damage":"collapsed"}'; done | shouwang publish - 2>/dev/null
+curl -s -o /dev/null -G "$(in_url mo)" -d id=m3 -d from=13800138001 --data-urlencode "text=101 4，102 4"
+lists_both() { shouwang message list --case 101 --json | grep -q '诸葛青山.*诸葛绿水'; }
+wait_for lists_both
+for path in '/api/v1/case/proof?case=101' '/api/v1/workbench/timeline?case=101'; do
+    is "$(page C2 "$path" | grep -oE '诸葛(青山|绿水)' | sort -u)" 诸葛青山 "$path names only the case's own family"
+done
+like "$(page C3 /api/v1/workbench/cases)" '"name":"诸*"' "a masked name has no masked group"
+
 # ---- search --------------------------------------------------------------------------------------
 found() { page "$1" "/api/v1/workbench/search?text=$(jq -rn --arg t "$2" '$t | @uri')" | sed 's/ status=.*//' | jq -r '[.rows[].household] | join(" ")'; }
 everywhere() { shouwang workbench search "$1" --format json | jq -r '[.rows[] | .household + .member] | join(" ")'; }
