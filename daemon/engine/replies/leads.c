@@ -288,7 +288,7 @@ enum sw_verdict sw_lead_report(struct sw_engine *e, const struct sw_envelope *en
     if (household != SW_NONE)
         text = sw_arena_printf(&e->arena, "%.*s户号%.*s：%.*s",
                                SW_STR_ARG(sw_place_name(e, household, false)),
-                               SW_STR_ARG(sw_utf8_suffix(id, TAIL_DIGITS)), SW_STR_ARG(text));
+                               SW_STR_ARG(sw_household_tail(e, household)), SW_STR_ARG(text));
     if (sw_utf8_length(text) > UNHANDLED_CHARACTERS)
         return sw_refuse(e, SW_REFUSED_BAD_FIELD, _("the report is too long; please shorten it"));
     if (!sw_unhandled_add(e, phone_of(e, cadre), text, UNHANDLED_OTHER))
