@@ -7,7 +7,9 @@
 # `make demo` builds everything that this script needs.
 #
 #   SEED=7 SECONDS_LIVE=12 ANSWERS=2   the county, the length of the live day, the number of replies
-#   KEEP=1                             keep it running until Ctrl-C, to look at the pages
+#   HOUSEHOLDS=18490                   the size of the county
+#   KEEP=1 DAYS_LIVE=100               let staff work in the county for that many days first, which
+#                                      takes a few minutes, and keep it running to look at the pages
 set -u
 top=$(cd "$(dirname "$0")/.." && pwd)
 build=$(cd "${1:-$top/build}" && pwd)
@@ -57,8 +59,10 @@ make_county() {
     # The live day is today, but its events happen up to ten in the morning.
     start=$(TZ=Asia/Shanghai date +%F)
     [ "$(TZ=Asia/Shanghai date +%-H)" -ge 10 ] || start=$(TZ=Asia/Shanghai date -d yesterday +%F)
-    "$build/tests/data/county/county" --seed "$seed" --start "$start" "$work/county" ||
+    "$build/tests/data/county/county" --seed "$seed" --households "${HOUSEHOLDS:-18490}" --start "$start" "$work/county" ||
         die "the county cannot be made" "造不出县的数据"
+    towns=$(grep -c '^[0-9]*000,.*,[0-9]' "$work/county/areas.csv")
+    villages=$(($(wc -l <"$work/county/areas.csv") - towns - 2))
 }
 
 start_gateways() {
@@ -73,7 +77,7 @@ start_gateways() {
         printf 'whsec_%s\n' "$(head -c 24 /dev/urandom | base64)" >"$work/secret")
 }
 
-start_daemon() { # start_daemon FOLDER: starts a daemon with an empty database in that folder
+start_daemon() { # start_daemon FOLDER [SMS_URL]: starts a daemon with its database in that folder
     export SHOUWANG_CONFIG=$1/shouwang.yaml
     mkdir -p "$1/data"
     cat >"$SHOUWANG_CONFIG" <<END
@@ -85,7 +89,7 @@ pages: {listen: "127.0.0.1:$pages_port", address: "http://127.0.0.1:$pages_port"
 gateways:
   sms:
     profile: kannel
-    params: {base: "$KANNEL_SEND", username: "$KANNEL_USER", sender: "$KANNEL_SENDER", our_base: "http://127.0.0.1:$http_port"}
+    params: {base: "${2:-$KANNEL_SEND}", username: "$KANNEL_USER", sender: "$KANNEL_SENDER", our_base: "http://127.0.0.1:$http_port"}
     secrets: {password_file: $work/password}
   team:
     profile: standard-webhooks
@@ -101,10 +105,17 @@ END
         die "Kannel does not take its setup" "短信网关 Kannel 没有接受配置"
 }
 
+stop_daemon() {
+    kill "$daemon"
+    wait "$daemon"
+    clock=()
+}
+
 # ---- one family ---------------------------------------------------------------------------------
 
-set_clock() { # set_clock HH:MM: sets the shifted clock to that time today
-    perl -e 'print pack("q", $ARGV[0])' -- $(($(TZ=Asia/Shanghai date -d "$1" +%s) - $(date +%s))) |
+set_clock() { # set_clock [DATE] HH:MM: runs programs on a clock that is shifted to that time
+    clock=(env "LD_PRELOAD=$build/tests/e2e/clock.so" "CLOCK_OFF=$work/clock")
+    perl -e 'print pack("q", $ARGV[0])' -- $(($(TZ=Asia/Shanghai date -d "$*" +%s) - $(date +%s))) |
         dd of="$work/clock" conv=notrunc status=none
 }
 has_text() { "$kannel" inbox "$work/kannel" | grep "^$phone.*$1"; }
@@ -146,7 +157,6 @@ register_family() {
 }
 
 one_family() {
-    clock=(env "LD_PRELOAD=$build/tests/e2e/clock.so" "CLOCK_OFF=$work/clock")
     set_clock 07:50
     start_daemon "$work/family"
     register_family
@@ -171,9 +181,7 @@ one_family() {
     reply 1 || die "the answer did not count" "回复没有算数"
     say "       The case stays open, with a deadline, until the family has been helped." \
         "       个案带着期限继续跟踪，直到帮扶到位。"
-    kill "$daemon"
-    wait "$daemon"
-    clock=()
+    stop_daemon
     family_texts=$("$kannel" inbox "$work/kannel" | wc -l)
 }
 
@@ -182,13 +190,41 @@ one_family() {
 # Runs a command with its messages in a log file. On a terminal they are shown, with progress bars.
 logged() { if [ -t 2 ]; then "$@"; else "$@" 2>>"$work/load.log"; fi; }
 
-load_county() {
+load_county() { # load_county EVENTS [STAFF]: loads the register, more staff, and past events
     first=$(jq -r .history.first_day "$work/county/expected.json")
-    logged shouwang event import --history --as-of "$first" "$work/county" ||
-        die "the register was not loaded" "名册没有装进去"
+    for folder in "$work/county" ${2:+"$2"}; do
+        logged shouwang event import --history --as-of "$first" "$folder" ||
+            die "the register was not loaded" "名册没有装进去"
+    done
     # This fails on purpose: the invented county contains bad events.
-    logged shouwang event publish --history --quiet "$work/county/history.jsonl"
+    logged shouwang event publish --history --quiet "$1"
     shouwang event end-backfill 2>>"$work/load.log" || die "the backfill did not end" "补录没有结束"
+}
+
+# Loads the county as it was some months ago, and lets it work until today. The text messages of
+# those months go to the fake platform, which is faster than Kannel.
+live_months() {
+    days=${DAYS_LIVE:-100}
+    went_live=$(date -d "$start - $days days" +%F)
+    say "It went live on $went_live. Playing $days days of reports and answers takes a few minutes." \
+        "这个县 $went_live 上线。先放完 $days 天的报送和答复，要几分钟。"
+    mkdir "$work/staff"
+    "$top/tests/demo-months.pl" staff "$work/county" "$work/staff"
+    LC_ALL=C awk -v day="$went_live" -v to="$work/before.jsonl" -v later="$work/since.jsonl" '
+        match($0, /"recordedtime":"/) && substr($0, RSTART + RLENGTH, 10) >= day { to = later }
+        { print >to }' "$work/county/history.jsonl"
+    set_clock "$went_live" 08:00
+    start_daemon "$work" "http://127.0.0.1:$(cat "$work/sink.port")"
+    load_county "$work/before.jsonl" "$work/staff"
+    CLOCK_OFF=$work/clock "$top/tests/demo-months.pl" live "$work/since.jsonl" "$went_live" "$start" \
+        "${clock[@]}" "$build/shouwang" 2>>"$work/load.log" ||
+        die "the months were not played; see $work/load.log" "这几个月没有放完，见 $work/load.log"
+    describe_county
+    stop_daemon
+    start_daemon "$work"
+}
+
+describe_county() {
     set -- $(status_of '[.county.households, .county.cadres, .inputs.accepted, .inputs.rejected] | @tsv')
     say "Loaded $1 households, $2 cadres and a year of events: $3 records accepted." \
         "已装入 $1 户、$2 名干部和一年的事件，共收下 $3 条记录。"
@@ -232,21 +268,18 @@ live_day() {
 
 # ---- the end ------------------------------------------------------------------------------------
 
-show_pages() { # registers two supervisors, because changing a rule's number takes two
+show_pages() {
     if [ -z "${KEEP:-}" ]; then
         say "Cadres have a page for their phone, and supervisors a workbench. To open them: KEEP=1 make demo" \
             "干部有手机页面，县专班有工作台。要打开看：KEEP=1 make demo"
         return
     fi
-    mkdir "$work/office"
-    printf '%s\n' id,name,phone X1,周正,13800138011 X2,吴晓岚,13800138012 >"$work/office/cadres.csv"
-    printf '%s\n' id,name,leader X1,县专班一组,X1 X2,县专班二组,X2 >"$work/office/teams.csv"
-    printf '%s\n' id,area,team X1,610999000000,X1 X2,610999000000,X2 >"$work/office/assignments.csv"
-    shouwang event import "$work/office" >"$work/office.out" 2>&1 || die "the supervisors were not loaded" "县专班没有装进去"
-    say "Login codes for two supervisors, and for a cadre who has a case:" "两位县专干和一位手里有事的干部的验证码："
+    "$kannel" reply "$work/kannel" 13900139001 我家老伴住院花了五万，想申请救助
+    say "Login codes for two supervisors, a township officer, and a cadre who has a case:" \
+        "两位县专干、一位乡镇专干和一位手里有事的干部的验证码："
     cadre=$(shouwang case list --limit 100000 --json |
         jq -rs 'map(select(.state != "closed" and .owner != "")) | min_by(.state != "open").owner // empty')
-    for who in X1 X2 $cadre; do
+    for who in X1 X2 Z-610999100000 $cadre; do
         shouwang cadre login-code "$who" || die "no code for $who" "没有 $who 的验证码"
     done
     again="$build/shouwang --config $SHOUWANG_CONFIG cadre login-code X1"
@@ -270,10 +303,15 @@ mkdir -p "$work/county"
 start_gateways
 title "1. One family" "一、一户人家"
 one_family
-title "2. An invented county with 11 townships and 87 villages" "二、一个虚构的县：11 个乡镇，87 个村"
 make_county
-start_daemon "$work"
-load_county
+title "2. An invented county with $towns townships and $villages villages" "二、一个虚构的县：$towns 个乡镇，$villages 个村"
+if [ -n "${KEEP:-}" ]; then
+    live_months
+else
+    start_daemon "$work"
+    load_county "$work/county/history.jsonl"
+    describe_county
+fi
 live_day
 title "3. The web pages" "三、网页"
 show_pages
