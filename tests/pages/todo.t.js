@@ -19,6 +19,7 @@ const applied = await county.collapse('H1000'), ignored = await county.collapse(
 for (let i = 0; i < 30; i++) await county.publish(county.bill(1000, 3000 + i));
 await county.reply('cadre', `${applied} 1`);
 await act(applied, 'applied', 'cadre');
+await act(applied, 'measure', 'team', '--measure', 'housing');
 await county.publish(...[1010, 1011].map(n => ['loan.overdue', `household/H${n}`, { amount: 30000 }]));
 for (const day of [19, 20, 23, 24, 25]) {
   county.setClock(`2026-11-${day}T15:00`);

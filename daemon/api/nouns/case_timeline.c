@@ -62,7 +62,7 @@ struct entry {
     sw_time at;
     enum treatment treatment;
     struct sw_str what, who, text;
-    int64_t times;
+    int64_t times; /* the number of reminders and escalations that the entry stands for */
 };
 
 struct timeline {
@@ -149,8 +149,9 @@ static struct entry entry_of(struct timeline *t, const struct sw_step_row *step,
                              const struct sw_json *data)
 {
     enum sw_step kind = sw_step_by_name(step->kind);
-    struct entry e = {
-        step->at, kinds[kind].treatment, SW_STR("其他"), author_of(t->call, step), step->text, 1};
+    struct entry e = {step->at,       kinds[kind].treatment,
+                      SW_STR("其他"), author_of(t->call, step),
+                      step->text,     kind == STEP_REMINDED || kind == STEP_ESCALATED};
 
     if (kind != SW_STEP_KINDS)
         e.what = sw_str(sw_step_kinds[kind].chinese);
@@ -169,6 +170,8 @@ static struct entry entry_of(struct timeline *t, const struct sw_step_row *step,
         e.text = receiver_of(t->call, data);
     else if (e.who.n > 0)
         e.text = without_codes(e.text, step->number);
+    if (kind == STEP_MEASURE)
+        e.text = sw_measure_label(sw_call_engine(t->call), e.text);
     return e;
 }
 
@@ -176,7 +179,7 @@ static void join(struct timeline *t, struct entry *earlier, const struct entry *
 {
     if (e->treatment != NAMES) {
         earlier->text = e->text;
-        earlier->times += e->treatment == CHASING;
+        earlier->times += e->times;
     } else if (memmem(earlier->text.p, earlier->text.n, e->text.p, e->text.n) == NULL) {
         earlier->text = sw_arena_printf(&t->call->arena, "%.*s、%.*s", SW_STR_ARG(earlier->text),
                                         SW_STR_ARG(e->text));

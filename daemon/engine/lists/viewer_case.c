@@ -1,6 +1,7 @@
 /* viewer_case.c - the page of one case for one user: its subject, the request to that user, and the
  * possible answers. */
 #include "engine/lists/viewer.h"
+#include <shouwang/engine/worklist.h>
 
 struct page {
     struct sw_engine *e;
@@ -174,6 +175,17 @@ static void put_if_state(const struct page *p, const struct sw_workflow_state *s
             sw_buf_printf(&names, "%s%.*s", names.n == 0 ? "" : ",", SW_STR_ARG(s->name));
     }
     sw_jw_member(p->w, "if_state", sw_buf_move(&names, &p->e->arena));
+}
+
+struct sw_str sw_measure_label(const struct sw_engine *e, struct sw_str name)
+{
+    const struct sw_workflow *l = e->rules->workflow;
+
+    for (size_t i = 0; i < l->n_measures; i++) {
+        if (sw_str_eq(l->measure[i].name, name))
+            return l->measure[i].label;
+    }
+    return name;
 }
 
 static void put_helps(const struct page *p)

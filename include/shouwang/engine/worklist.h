@@ -19,6 +19,8 @@ enum sw_case_stage {
 /* Returns the stage of the workflow state with this name, or SW_STAGES if there is no such state.
  */
 enum sw_case_stage sw_case_stage_of(const struct sw_engine *e, struct sw_str state);
+/* Returns the borrowed label of the measure of help with this name, or `name` if there is none. */
+struct sw_str sw_measure_label(const struct sw_engine *e, struct sw_str name);
 
 /* Event type: a person has done a task of household/ID. The data has `rule`, the name of the rule
  * that raised the task, `by` and `reason`. */

@@ -94,7 +94,8 @@ export function Todo({ map }) {
           ${kinds.length > 0 && html`<${Card} title="走访和其他任务">
             <${Queues} queues=${kinds.map(kind => [kind.n, kind.label, link('tasks', { rule: kind.name })])} /><//>`}
           <${Area} own=${own} />
-          ${me.provisional_year > 0 && html`<p class="card dim">${me.provisional_year}年的放假安排还没有录入，办理时限暂按法定节假日计算。</p>`}
+          ${me.provisional_year > 0 && html`<p class="card dim">${me.provisional_year}年的放假安排还没有录入，办理时限暂按法定节假日计算。
+            ${can('tune') && html`<a href="#holidays">去录入</a>`}</p>`}
         </div>
       </div>`} />`;
 }
