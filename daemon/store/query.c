@@ -408,6 +408,14 @@ enum sw_code sw_query_audit(struct sw_query *q, const struct sw_audit_row *like,
 
 /* ---- rejected inputs, tasks and totals ---------------------------------------------------- */
 
+enum sw_code sw_query_refused_rows(struct sw_query *q, int64_t *n, struct sw_err *err)
+{
+    struct sw_store_cursor u = sw_query_cursor(q, QUERY_REFUSED_ROWS);
+
+    *n = sw_cursor_next(&u) ? sw_get_int(&u) : 0;
+    return sw_cursor_end(&u, err);
+}
+
 enum sw_code sw_query_rejected(struct sw_query *q, const struct sw_rejected_filter *f,
                                void (*row)(void *ctx, const struct sw_rejected_row *r), void *ctx,
                                struct sw_err *err)

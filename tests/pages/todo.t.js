@@ -92,11 +92,14 @@ await test('work lists: tasks are listed as stored, and of two who finish one, t
   assert.equal(stored(), before - 2);
 });
 
-await test("the county also sees letters; another township sees none of this one's work", async () => {
+await test("the county also sees letters and imports; another township sees none of this one's work", async () => {
   await county.reply('colleague', '路断了车进不去咋个整');
+  county.write('医保局.csv', '结算单号,身份证号,结算日期,医疗类别,个人负担\nJS1,11010519491231002X,2026-10-20,普通住院,12x\nJS2,11010519491231002X,2026-10-20,普通住院,12\n');
+  for (const option of [[], ['--dry-run']]) await county.tool('event', 'import', ...option, `${county.work}/医保局.csv`).catch(() => 'one row is refused');
   const office = await visit(county, 'county', '/desk', { width: 1440 });
   await tile(office, 1, '来信待处理').waitFor();
   await tile(office, 1, '待我审批').waitFor();
+  for (const label of ['表格等待确认导入', '没收下的行待更正']) await office.getByRole('link', { name: RegExp(`^${label} ?1$`) }).waitFor();
   await tap(office, '先办最急的：红色预警待核查');
   await sees(office, '共1条');
   for (const only of ['approval', 'mine', 'unverified', 'late']) assert.deepEqual(await listed('stranger', only), []);

@@ -1,8 +1,10 @@
 /* workbench.c - the operations behind the workbench's own views. They return labels and dates that
  * are ready for display, and only for the caller's areas. */
 #include "workbench.h"
+#include "api/uploads/uploads.h"
 #include <shouwang/engine/household.h>
 #include <shouwang/engine/worklist.h>
+#include <shouwang/store/query.h>
 
 /* The most rows per page of `workbench cases`. It is small because that query runs on the daemon's
  * event loop. */
@@ -86,12 +88,30 @@ static enum sw_status put_totals(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
+/* Writes the number of files that wait for confirmation, and of rows that wait for correction. */
+static void put_imports(struct sw_call *call)
+{
+    struct sw_query *q = sw_call_database(call);
+    int64_t files = 0;
+    int64_t rows = 0;
+    struct sw_err err;
+
+    for (const struct sw_upload_job *job = sw_call_uploads(call)->first; job != NULL;
+         job = job->next)
+        files += job->state == SW_UPLOAD_READY && !job->is_confirmed;
+    call->has_store_failed |= q == NULL || sw_query_refused_rows(q, &rows, &err) != SW_OK;
+    sw_jw_member_int(&call->w, "uploads", files);
+    sw_jw_member_int(&call->w, "refused_rows", rows);
+}
+
 enum sw_status sw_area_totals_put(struct sw_call *call)
 {
-    /* Count the proposed parameter changes here, because the child process that writes the
-     * other totals cannot read the database. */
+    /* Count these here, because the child process that writes the other totals cannot read the
+     * database. */
     if ((sw_call_viewer(call)->can & SW_PERMISSION_TUNE) != 0)
         sw_jw_member_int(&call->w, "proposals", sw_tuning_awaiting_approval(call));
+    if (sw_call_may(call, SW_PERMISSION_RESOLVE, "area", SW_STR("")))
+        put_imports(call);
     return sw_call_in_child(call, put_totals);
 }
 

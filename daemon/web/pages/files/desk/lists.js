@@ -152,7 +152,7 @@ export const Feeds = () => html`
     '等待数据的预警': 'held', '情况…': f => html`<span class=${(f.stale || f.troubles.length > 0) && 'bad'}>${f.display.troubles}</span>`,
     '没收下的和原因': f => html`<${Action} label="导出" run=${saveRefused(f.name)} />`,
   }}>
-    <div class="row"><${Action} label="导出全部没收下的" run=${saveRefused('')} /></div>
+    <div class="row"><a class="main" href="#upload">导入部门的表格</a><${Action} label="导出全部没收下的" run=${saveRefused('')} /></div>
   <//>`;
 
 const whys = { unclear: '无法识别', refused: '未受理', other_family: '可能说的是别的户', lead: '上报别的户，未确认', stranger: '陌生号码', help: '求助' };

@@ -26,6 +26,8 @@ const othersOf = (totals, own) => [
   [totals.storms, '预警激增待放行', '#quiet'],
   [totals.dead, '短信未送达', '#letters'],
   [sum(own, 'ownerless'), '农户没有责任人', '#nobodys'],
+  [totals.uploads, '表格等待确认导入', '#upload'],
+  [totals.refused_rows, '没收下的行待更正', '#refused'],
   [totals.mismatches, '人员身份待核对', '#mismatches'],
   [totals.pending, '部门数据查无此户', '#mismatches'],
   [totals.feeds, '部门未报送或数据异常', '#feeds'],
