@@ -25,10 +25,10 @@ pure = base lang model rules $(stages:%=engine/%) engine explain
 edge = store store/sqlite import import/grid delivery service intake config backup report api api/uploads api/nouns web web/pages
 LIBS_pure = -lyaml -lyajl -lcrypto -lm
 LIBS_sqlite = -lsqlite3
-LIBS_tables = -lexpat -lzip -lxml2 -lfreexl -lxlsxwriter
+LIBS_tables = -lexpat -lzip -lxml2 -lxlsxwriter
 LIBS = -lev -lzmq $(LIBS_sqlite) -lcurl -lmicrohttpd -lseccomp $(LIBS_tables) $(LIBS_pure) -lpthread -ldl
 headers = ev.h zmq.h store/sqlite/sql.h curl/curl.h microhttpd.h yaml.h yajl/yajl_parse.h openssl/evp.h \
-          expat.h zip.h seccomp.h libxml/HTMLparser.h freexl.h xlsxwriter.h
+          expat.h zip.h seccomp.h libxml/HTMLparser.h xlsxwriter.h
 
 src = $(foreach d,$(1),$(wildcard daemon/$(d)/*.c))
 obj = $(patsubst %.c,$(B)/%.o,$(1))
@@ -212,7 +212,7 @@ help:
 	@echo 'make unit         run only the unit tests'
 	@echo 'make lint         check layers, stages, purity, sizes, texts, words, format; clang-tidy, cppcheck'
 	@echo 'make golden       rewrite the golden records after an intended change of behaviour'
-	@echo 'make fuzz         fuzz each target for FUZZ_SECONDS=60 (needs clang)'
+	@echo 'make fuzz         fuzz each target for FUZZ_SECONDS=60; FUZZ_TARGETS="grid table" (needs clang)'
 	@echo 'make bench        compare the daemon with minimal reference programs; BENCH_ROWS="1 4"'
 	@echo 'make bench-rules  benchmark the rule language, rule changes and a county-wide storm'
 	@echo 'make bench-queue  benchmark 100 000 queued messages, and the effect of a dead gateway'
@@ -358,7 +358,7 @@ lint:
 # clang builds the fuzz targets and all the code they reach, instrumented, in a separate folder.
 fuzz:
 	@.ci/packages lint
-	tests/fuzz/run $(B)-fuzz $${FUZZ_SECONDS:-60}
+	tests/fuzz/run $(B)-fuzz $${FUZZ_SECONDS:-60} $(FUZZ_TARGETS)
 
 # DESTDIR=folder stages the installation; prefix=/usr/local relocates it. Files that the county has
 # edited are preserved.

@@ -211,7 +211,7 @@ const char *sw_charset_table(struct sw_str in, struct sw_buf *out, struct sw_err
 
 void sw_charset_preload(void)
 {
-    static const char *const names[] = {"GB18030", "CP936", "CP1252", "UTF-16LE", "UTF-16BE"};
+    static const char *const names[] = {"GB18030", "UTF-16LE", "UTF-16BE"};
     static iconv_t kept[SW_COUNTOF(names)];
 
     for (size_t i = 0; i < SW_COUNTOF(names); i++) {

@@ -2,8 +2,7 @@
  * that uses libseccomp.
  *
  * The parser runs under the daemon's account, so only the filter keeps a hostile file from the key
- * and the database. FreeXL insists on opening a path. Calls of openat() are therefore trapped, and
- * a signal handler answers those for /proc/self/fd/N with a copy of that descriptor. */
+ * and the database. */
 #include "sandbox.h"
 #include <dirent.h>
 #include <errno.h>
@@ -13,28 +12,17 @@
 #include <signal.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
-#include <ucontext.h>
 #include <unistd.h>
-
-/* The registers that hold the second argument and the result of a trapped system call. */
-#if defined(__x86_64__)
-#define SECOND_ARGUMENT(context) (context)->uc_mcontext.gregs[REG_RSI]
-#define RESULT(context)          (context)->uc_mcontext.gregs[REG_RAX]
-#elif defined(__aarch64__)
-#define SECOND_ARGUMENT(context) (context)->uc_mcontext.regs[1]
-#define RESULT(context)          (context)->uc_mcontext.regs[0]
-#endif
 
 #define MIB ((rlim_t)1 << 20)
 enum { BASE_MIB = 512, MEMORY_PER_BYTE = 4, BASE_SECONDS = 20, SECONDS_PER_MIB = 3, FILES = 16 };
 
 static const int allowed[] = {
-    SCMP_SYS(read),         SCMP_SYS(write),         SCMP_SYS(pread64),    SCMP_SYS(lseek),
-    SCMP_SYS(close),        SCMP_SYS(dup),           SCMP_SYS(fstat),      SCMP_SYS(newfstatat),
-    SCMP_SYS(memfd_create), SCMP_SYS(ftruncate),     SCMP_SYS(brk),        SCMP_SYS(mmap),
-    SCMP_SYS(munmap),       SCMP_SYS(mremap),        SCMP_SYS(madvise),    SCMP_SYS(futex),
-    SCMP_SYS(getrandom),    SCMP_SYS(clock_gettime), SCMP_SYS(getpid),     SCMP_SYS(rt_sigprocmask),
-    SCMP_SYS(rt_sigreturn), SCMP_SYS(exit),          SCMP_SYS(exit_group),
+    SCMP_SYS(read),          SCMP_SYS(write),      SCMP_SYS(close),          SCMP_SYS(fstat),
+    SCMP_SYS(newfstatat),    SCMP_SYS(brk),        SCMP_SYS(mmap),           SCMP_SYS(munmap),
+    SCMP_SYS(mremap),        SCMP_SYS(madvise),    SCMP_SYS(futex),          SCMP_SYS(getrandom),
+    SCMP_SYS(clock_gettime), SCMP_SYS(getpid),     SCMP_SYS(rt_sigprocmask), SCMP_SYS(rt_sigreturn),
+    SCMP_SYS(exit),          SCMP_SYS(exit_group),
 };
 
 static void limit(int resource, rlim_t most)
@@ -45,45 +33,10 @@ static void limit(int resource, rlim_t most)
         setrlimit((unsigned int)resource, &(struct rlimit){most, most});
 }
 
-#ifdef RESULT
-static void on_openat(int number, siginfo_t *info, void *ucontext)
-{
-    ucontext_t *context = ucontext;
-    struct sw_str path = sw_str((const char *)(uintptr_t)SECOND_ARGUMENT(context));
-    int saved = errno;
-    int copy = -1;
-    int64_t fd;
-
-    (void)number;
-    (void)info;
-    if (sw_str_drop_front(&path, "/proc/self/fd/") && sw_str_int(path, &fd))
-        copy = dup((int)fd);
-    if (copy >= 0)
-        lseek(copy, 0, SEEK_SET);
-    RESULT(context) = (__typeof__(RESULT(context)))(copy >= 0 ? copy : -EACCES);
-    errno = saved;
-}
-
-static bool trap_openat(scmp_filter_ctx filter)
-{
-    const struct sigaction action = {.sa_sigaction = on_openat, .sa_flags = SA_SIGINFO};
-
-    return sigaction(SIGSYS, &action, NULL) == 0 &&
-           seccomp_rule_add(filter, SCMP_ACT_TRAP, SCMP_SYS(openat), 0) == 0;
-}
-#else
-/* Leaves openat() forbidden, so .xls files cannot be read on this kind of processor. */
-static bool trap_openat(scmp_filter_ctx filter)
-{
-    (void)filter;
-    return true;
-}
-#endif
-
 static bool filter_system_calls(void)
 {
     scmp_filter_ctx filter = seccomp_init(SCMP_ACT_ERRNO(EPERM));
-    bool good = filter != NULL && trap_openat(filter);
+    bool good = filter != NULL;
 
     for (size_t i = 0; good && i < SW_COUNTOF(allowed); i++)
         good = seccomp_rule_add(filter, SCMP_ACT_ALLOW, allowed[i], 0) == 0;
@@ -110,7 +63,7 @@ bool sw_sandbox_enter(size_t size)
 {
     limit(RLIMIT_CORE, 0);
     limit(RLIMIT_NOFILE, FILES);
-    limit(RLIMIT_FSIZE, size + MIB);
+    limit(RLIMIT_FSIZE, MIB);
     limit(RLIMIT_CPU, BASE_SECONDS + SECONDS_PER_MIB * (size / MIB));
     /* AddressSanitizer reserves terabytes of address space, and opens files for its reports. */
     if (SW_ASAN)

@@ -210,8 +210,7 @@ const char *table_shape_fault(const struct table_sheet *t)
     for (size_t i = 0; i < t->row.n; i++) {
         struct sw_str cell = t->row.field[i];
 
-        if (cell.n > 0 &&
-            (sw_str_has(cell, SW_REPLACEMENT_CHAR) || memchr(cell.p, '\0', cell.n) != NULL))
+        if (cell.n > 0 && sw_str_has(cell, SW_REPLACEMENT_CHAR))
             return _("bytes that do not fit the file's encoding");
     }
     return NULL;

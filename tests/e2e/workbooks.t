@@ -46,6 +46,4 @@ refusal() { LANGUAGE=zh_CN shouwang import "$samples/$1" 2>&1; }
 like "$(refusal password.xlsx)" "文件设了打开密码" "a workbook with a password is named as such"
 like "$(refusal password.xls)" "文件设了打开密码" "in the old format too"
 like "$(refusal small-file-much-text.xlsx)" "文件的内容太大" "one huge text in many cells is refused"
-shouwang import "$samples/crashes-freexl.xls" 2>crash.log
-is "$? $(status_of .county.households)" "1 2" "a file that crashes FreeXL is refused, and the daemon goes on"
 done_testing

@@ -1,40 +1,19 @@
-/* grid_xls.c - fuzzes the readers of compound files and of the records of an .xls workbook.
- *
- * FreeXL is replaced here, because it crashes on hostile files and would hide faults in our own
- * code. The restricted parser process contains such crashes. */
+/* grid_xls.c - fuzzes the readers of compound files and of the records of an .xls workbook. An
+ * input that is no compound file is taken as the records, and packed into one here. */
+#include "../unit/compound_fixture.h"
 #include "read_grid.h"
 #include "replay.h"
-#include <freexl.h>
-
-int freexl_open(const char *path, const void **handle)
-{
-    *handle = path;
-    return FREEXL_OK;
-}
-
-int freexl_close(const void *handle)
-{
-    (void)handle;
-    return FREEXL_OK;
-}
-
-int freexl_select_active_worksheet(const void *handle, unsigned short sheet)
-{
-    (void)handle;
-    return sheet < 2 ? FREEXL_OK : FREEXL_BIFF_ILLEGAL_SHEET_INDEX;
-}
-
-int freexl_get_cell_value(const void *handle, unsigned int row, unsigned short column,
-                          FreeXL_CellValue *value)
-{
-    (void)handle;
-    *value = (FreeXL_CellValue){FREEXL_CELL_SST_TEXT, {.text_value = row == column ? "" : "文"}};
-    return FREEXL_OK;
-}
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    if (size > 0 && data[0] == 0xd0)
-        read_grid((struct sw_str){(const char *)data, size});
+    struct sw_str bytes = {(const char *)data, size};
+    struct sw_buf file = {0};
+
+    if (size == 0 || data[0] != 0xd0) {
+        make_compound_file(&file, bytes);
+        bytes = sw_buf_view(&file);
+    }
+    read_grid(bytes);
+    sw_buf_free(&file);
     return 0;
 }

@@ -1,6 +1,7 @@
 /* Tests reading files as grids. Each cell yields its stored value, whatever program wrote it, and
  * damaged or hostile files are refused with advice. */
 #include "../tap.h"
+#include "compound_fixture.h"
 #include "zip_fixture.h"
 #include <shouwang/base/file.h>
 #include <shouwang/base/mem.h>
@@ -270,6 +271,61 @@ static void test_budget(void)
     sw_buf_free(&a.files);
 }
 
+/* ---- .xls --------------------------------------------------------------------------------- */
+
+enum { SST = 0xfc, CONTINUE = 0x3c };
+
+static void put_record(struct sw_buf *to, uint32_t type, struct sw_str data)
+{
+    put_little_endian(to, type | (uint32_t)data.n << 16);
+    sw_buf_str(to, data);
+}
+
+/* Checks a workbook whose first row refers to the shared texts 0 to 2. The table of these texts is
+ * `first`, and continues in the records `second` and `third`. */
+static void check_shared(struct sw_str first, struct sw_str second, struct sw_str third,
+                         const char *want, const char *name)
+{
+    const struct sw_str begin = SW_STR("\0\6\5\0");
+    struct sw_buf stream = {0};
+    struct sw_buf file = {0};
+
+    put_record(&stream, 0x809, begin);
+    put_record(&stream, 0x85, SW_STR("\0\1\0\0\0\0\1\0S")); /* a sheet at offset 256 */
+    put_record(&stream, SST, first);
+    put_record(&stream, CONTINUE, second);
+    put_record(&stream, CONTINUE, third);
+    put_record(&stream, 0x0a, SW_STR(""));
+    sw_buf_printf(&stream, "%*s", 256 - (int)stream.n, "");
+    put_record(&stream, 0x809, begin);
+    for (char i = 0; i < 3; i++)
+        put_record(&stream, 0xfd, (struct sw_str){(char[10]){[2] = i, [6] = i}, 10});
+    put_record(&stream, 0x0a, SW_STR(""));
+    make_compound_file(&file, sw_buf_view(&stream));
+    check(sw_buf_view(&file), want, name);
+    sw_buf_free(&stream);
+    sw_buf_free(&file);
+}
+
+#define THREE "\3\0\0\0\3\0\0\0" /* the counts at the start of a table of three texts */
+#define CHECK_SHARED(first, second, third, want, name)                                             \
+    check_shared(SW_STR(first), SW_STR(second), SW_STR(third), want, name)
+
+static void test_shared_texts(void)
+{
+    CHECK_SHARED(THREE "\1\0\0x", "\0\0\0", "\1\0\1\x20\x5f", "1:x||张;",
+                 "a record may end between two texts");
+    CHECK_SHARED(THREE "\4\0\0x", "\1\x20\x5f", "\0y\xe9\1\0\0z", "1:x张yé|z|!#REF!;",
+                 "or inside one, which may then change its width; a missing text is an error");
+    CHECK_SHARED(THREE "\2\0\1", "\1\x42\xd8", "\1\xb7\xdf\0\0\0\1\0\0z", "1:𠮷||z;",
+                 "or before the first character, or inside a surrogate pair");
+    CHECK_SHARED(THREE "\1\0\14\1\0\3\0\0\0xRR", "RRPP", "P\1\0\0y\1\0\0z", "1:x|y|z;",
+                 "fonts and phonetics are skipped, also across records");
+    CHECK_SHARED(THREE "\11\0\0x", "\0y", "", DAMAGED, "a text that is cut off");
+    CHECK_SHARED("\0\0\0\0\377\377\377\377\1\0\4\377\377\377\377x", "", "", "1:x|!#REF!|!#REF!;",
+                 "huge counts cost nothing");
+}
+
 /* ---- text files, and files that are no tables --------------------------------------------- */
 
 #define XML_2003                                                                                   \
@@ -312,6 +368,7 @@ static void test_texts(void)
     for (size_t i = 0; i < SW_COUNTOF(texts); i++)
         check(sw_str(texts[i][0]), texts[i][1], "a text file");
     check(SW_STR("\xff\xfe\x37\x62\t\0b\0"), "1:户|b;", "UTF-16");
+    check(SW_STR("a,b\n1,x\0y\n"), "1:a|b;2:1|x\xef\xbf\xbdy;", "a stray NUL");
     check(SW_STR("\177ELF\0\0"), "it is not a table", "a program");
     for (size_t i = 0; i < SW_COUNTOF(archives); i++) {
         struct archive a = {.n = 0};
@@ -366,6 +423,7 @@ int main(void)
     test_select();
     test_damage();
     test_budget();
+    test_shared_texts();
     test_texts();
     test_files();
     sw_buf_free(&out);

@@ -23,11 +23,6 @@ static bool open_file(void)
     return open(WORKBOOK, O_RDONLY) >= 0;
 }
 
-static bool open_file_through_proc(void)
-{
-    return open("/proc/self/fd/../cwd/" WORKBOOK, O_RDONLY) >= 0;
-}
-
 static bool open_socket(void)
 {
     return socket(AF_UNIX, SOCK_STREAM, 0) >= 0;
@@ -95,14 +90,12 @@ int main(void)
                  "# SKIP system calls cannot be filtered under an emulator or AddressSanitizer");
     } else {
         check_forbidden(open_file, "it cannot open a file");
-        check_forbidden(open_file_through_proc, "it cannot open one by way of /proc");
         check_forbidden(open_socket, "it cannot open a socket");
         check_forbidden(start_process, "it cannot start a process");
         check_forbidden(signal_parent, "it cannot send a signal");
         check_forbidden(map_a_gigabyte, "it cannot take a gigabyte for a small file");
         ok_named(run(decode_gb18030, true) == SUCCEEDED, "it can decode GB18030");
-        ok_named(run(read_old_workbook, true) == SUCCEEDED,
-                 "and read an .xls file, which FreeXL opens");
+        ok_named(run(read_old_workbook, true) == SUCCEEDED, "and read an .xls file");
     }
     sw_buf_free(&workbook);
     return done_testing();

@@ -1,6 +1,7 @@
 /* grid.c - the part of reading a spreadsheet that all formats share: the budget, the current row
  * and merged cells. */
 #include "grid_internal.h"
+#include <shouwang/base/charset.h>
 
 /* A file may cost WORK_FREE plus WORK_PER_BYTE times its size. Real workbooks unpack to 5 to 30
  * times their size and are unpacked twice; a ZIP bomb unpacks to 1000 times its size. */
@@ -141,11 +142,23 @@ static void close_ranges(struct sw_grid *g)
 
 /* ---- sheets and rows ---------------------------------------------------------------------- */
 
+/* Returns `text`, or a copy in the row's arena with each NUL replaced, which no event may hold. */
+static struct sw_str without_nul(struct sw_grid *g, struct sw_str text)
+{
+    struct sw_buf copy = {0};
+
+    if (text.n == 0 || memchr(text.p, '\0', text.n) == NULL)
+        return text;
+    for (size_t i = 0; i < text.n; i++)
+        sw_buf_str(&copy, text.p[i] == '\0' ? SW_STR(SW_REPLACEMENT_CHAR) : sw_str_sub(text, i, 1));
+    return sw_buf_move(&copy, &g->row_arena);
+}
+
 bool grid_add_sheet(struct sw_grid *g, struct sw_str name, bool is_hidden)
 {
     if (g->sheets.n == SHEETS_MAX)
         return grid_too_large(g);
-    *SW_ADD(g->names) = (struct sw_grid_sheet){grid_keep(g, name), is_hidden};
+    *SW_ADD(g->names) = (struct sw_grid_sheet){grid_keep(g, without_nul(g, name)), is_hidden};
     *SW_ADD(g->sheets) = (struct grid_sheet){.work = 0};
     return g->err.code == SW_OK;
 }
@@ -200,8 +213,10 @@ const struct sw_grid_row *sw_grid_next(struct sw_grid *g)
     open_ranges(g);
     fill_ranges(g);
     /* Charge the texts, since one shared text can fill any number of cells. */
-    for (size_t i = 0; i < g->row.n; i++)
+    for (size_t i = 0; i < g->row.n; i++) {
+        g->cells[i].text = without_nul(g, g->cells[i].text);
         work += WORK_PER_CELL + g->cells[i].text.n;
+    }
     g->row.cells = g->cells;
     return grid_spend(g, work) ? &g->row : NULL;
 }

@@ -1,16 +1,10 @@
 /* xls.c - reads the binary workbooks of Excel 95 to 2003 ([MS-XLS]).
  *
- * The workbook is a sequence of records: first the global ones, then those of each sheet. FreeXL
- * decodes the table of shared texts. The cell records are read here, because FreeXL 1.0 omits the
- * results of formulas, merged ranges, hidden rows and number formats, and reads #N/A as 1. */
+ * The workbook is a sequence of records: first the global ones, then those of each sheet. No
+ * library is used: Debian 12 has only FreeXL, which crashes on damaged files, omits the results of
+ * formulas, merged ranges, hidden rows and number formats, and reads #N/A as 1. */
 #include "grid_internal.h"
-#include <errno.h>
-#include <freexl.h>
 #include <shouwang/base/charset.h>
-#include <shouwang/base/file.h>
-#include <stdio.h>
-#include <sys/mman.h>
-#include <unistd.h>
 
 /* The types of records, under their names in [MS-XLS], 2.3. */
 enum {
@@ -18,11 +12,13 @@ enum {
     END_OF_FILE = 0x0a,
     DATE_1904 = 0x22,
     FILE_PASS = 0x2f,
+    CONTINUE = 0x3c,
     BOUND_SHEET = 0x85,
     MUL_RK = 0xbd,
     RICH_STRING = 0xd6,
     XF = 0xe0,
     MERGE_CELLS = 0xe5,
+    SST = 0xfc,
     LABEL_SST = 0xfd,
     NUMBER = 0x203,
     LABEL = 0x204,
@@ -34,12 +30,15 @@ enum {
     BEGIN_OF_FILE = 0x809
 };
 
+/* The flags in front of a text, and the size of one change of font after it. */
+enum { TEXT_IS_WIDE = 1, TEXT_HAS_PHONETICS = 4, TEXT_HAS_FONTS = 8, FONT_RUN_SIZE = 4 };
+
 struct xls {
     struct sw_grid *g;
     struct sw_buf stream, raw, text;
-    const void *freexl;        /* opened when the first shared text is needed */
-    bool is_unicode;           /* Excel 97 or later */
-    SW_ROWS(uint32_t) offsets; /* where each sheet starts in the stream */
+    SW_ROWS(struct sw_str) shared; /* the shared texts, kept by the grid */
+    bool is_unicode;               /* Excel 97 or later */
+    SW_ROWS(uint32_t) offsets;     /* where each sheet starts in the stream */
     /* The current record, the stream after it, and the latest cell. */
     uint32_t type;
     struct sw_str record, rest;
@@ -66,59 +65,106 @@ static bool next_record(struct xls *x)
 
 /* ---- texts -------------------------------------------------------------------------------- */
 
-/* Decodes the text at offset `at` of the record, which starts with a length of `size` bytes. The
- * result is valid until the next call. */
-static struct sw_str text_at(struct xls *x, size_t at, size_t size)
+/* Checks whether the current record has more bytes. A record holds at most 8 224, so if it is used
+ * up, this moves on to the record that continues it. */
+static bool has_more(struct xls *x)
 {
-    size_t length = field(x, at, size);
-    size_t width = x->is_unicode && (field(x, at + size, 1) & 1) != 0 ? 2 : 1;
-    struct sw_str bytes = sw_str_sub(x->record, at + size + x->is_unicode, length * width);
-
-    sw_buf_clear(&x->raw);
-    sw_buf_clear(&x->text);
-    /* Excel 97 writes UTF-16, if possible without the high bytes. Excel 95 writes GBK. */
-    sw_buf_cstr(&x->raw, x->is_unicode ? "\xff\xfe" : "");
-    for (size_t i = 0; i < bytes.n; i++) {
-        sw_buf_char(&x->raw, bytes.p[i]);
-        if (x->is_unicode && width == 1)
-            sw_buf_char(&x->raw, '\0');
+    while (x->record.n == 0 && grid_little_endian(x->rest, 0, 2) == CONTINUE) {
+        if (!next_record(x))
+            return false;
     }
-    if (sw_charset_table(sw_buf_view(&x->raw), &x->text, &x->g->err) == NULL)
+    return x->record.n > 0;
+}
+
+/* Removes up to `size` bytes from the current record and its continuations. */
+static void skip(struct xls *x, size_t size)
+{
+    while (size > 0 && has_more(x)) {
+        size_t n = size < x->record.n ? size : x->record.n;
+
+        x->record = sw_str_sub(x->record, n, x->record.n);
+        size -= n;
+    }
+}
+
+/* Removes an integer of `size` bytes from the current record and returns it. Missing bytes count as
+ * 0. */
+static uint32_t take(struct xls *x, size_t size)
+{
+    uint32_t value = 0;
+
+    for (size_t i = 0; i < size && has_more(x); i++) {
+        value |= field(x, 0, 1) << 8 * i;
+        skip(x, 1);
+    }
+    return value;
+}
+
+/* Removes `length` characters from the current record and puts them in x->raw. Excel 95 writes GBK.
+ * Excel 97 writes UTF-16, without the high bytes unless `is_wide`; a record that continues the
+ * characters starts by stating that again. */
+static void take_characters(struct xls *x, size_t length, bool is_wide)
+{
+    sw_buf_clear(&x->raw);
+    sw_buf_cstr(&x->raw, x->is_unicode ? "\xff\xfe" : "");
+    for (; length > 0; length--) {
+        uint32_t c;
+
+        while (x->is_unicode && x->record.n == 0 && has_more(x))
+            is_wide = (take(x, 1) & TEXT_IS_WIDE) != 0;
+        if (!has_more(x)) {
+            grid_damaged(x->g);
+            return;
+        }
+        c = take(x, is_wide ? 2 : 1);
+        sw_buf_char(&x->raw, (char)(c & 0xff));
+        if (x->is_unicode)
+            sw_buf_char(&x->raw, (char)(c >> 8));
+    }
+}
+
+/* Decodes the text at offset `at` of the record, which starts with a length of `size` bytes
+ * ([MS-XLS], 2.5.293), and removes the record's bytes up to the end of that text. The result is
+ * valid until the next call. */
+static struct sw_str take_text(struct xls *x, size_t at, size_t size)
+{
+    size_t length, extra;
+    uint32_t flags;
+
+    skip(x, at);
+    length = take(x, size);
+    flags = x->is_unicode ? take(x, 1) : 0;
+    extra = (flags & TEXT_HAS_FONTS) != 0 ? (size_t)take(x, 2) * FONT_RUN_SIZE : 0;
+    extra += (flags & TEXT_HAS_PHONETICS) != 0 ? take(x, 4) : 0;
+    take_characters(x, length, (flags & TEXT_IS_WIDE) != 0);
+    skip(x, extra);
+    sw_buf_clear(&x->text);
+    if (x->g->err.code != SW_OK ||
+        sw_charset_table(sw_buf_view(&x->raw), &x->text, &x->g->err) == NULL)
         return SW_STR("");
     return sw_buf_view(&x->text);
 }
 
-/* Passes the workbook to FreeXL, which only takes a path, as a file in memory. */
-static bool open_freexl(struct xls *x)
+/* Reads the table of the texts that cells refer to by their position. */
+static void read_shared_texts(struct xls *x)
 {
-    int fd = memfd_create("workbook", MFD_CLOEXEC);
-    char path[32];
+    skip(x, 4);
+    for (uint32_t n = take(x, 4); n > 0 && has_more(x) && grid_hold(x->g, sizeof(struct sw_str));
+         n--) {
+        struct sw_str text = grid_keep(x->g, take_text(x, 0, 2));
 
-    snprintf(path, sizeof(path), "/proc/self/fd/%d", fd);
-    if (fd < 0 || sw_file_write_all(fd, x->g->bytes.p, x->g->bytes.n, NULL) != SW_OK)
-        sw_fail(&x->g->err, SW_EIO, "memfd_create: %s", strerror(errno));
-    else if (freexl_open(path, &x->freexl) != FREEXL_OK)
-        grid_fail(
-            x->g, SW_EBAD,
-            N_("this .xls file cannot be read; open it in WPS or Excel and save it as .xlsx"));
-    if (fd >= 0)
-        close(fd);
-    return x->g->err.code == SW_OK;
+        *SW_ADD(x->shared) = text;
+    }
 }
 
 static void store_shared_text(struct xls *x)
 {
-    FreeXL_CellValue value;
+    uint32_t i = field(x, 6, 4);
 
-    if (x->freexl == NULL && !open_freexl(x))
-        return;
-    if (freexl_select_active_worksheet(x->freexl, (unsigned short)x->at.sheet) != FREEXL_OK ||
-        freexl_get_cell_value(x->freexl, x->at.line - 1, (unsigned short)x->at.column, &value) !=
-            FREEXL_OK ||
-        value.type != FREEXL_CELL_SST_TEXT)
-        grid_store_text(x->g, x->at, SW_GRID_ERROR, SW_STR("#REF!"));
+    if (i < x->shared.n)
+        grid_store_text(x->g, x->at, SW_GRID_TEXT, x->shared.at[i]);
     else
-        grid_store_text(x->g, x->at, SW_GRID_TEXT, sw_str(value.value.text_value));
+        grid_store_text(x->g, x->at, SW_GRID_ERROR, SW_STR("#REF!"));
 }
 
 /* ---- cells -------------------------------------------------------------------------------- */
@@ -182,7 +228,7 @@ static void store_cell(struct xls *x)
         for (size_t at = 4; at + 6 <= x->record.n; at += 6, x->at.column++)
             grid_store_number(x->g, x->at, rk_number(field(x, at + 2, 4)), field(x, at, 2));
         break;
-    default: grid_store_text(x->g, x->at, SW_GRID_TEXT, text_at(x, 6, 2));
+    default: grid_store_text(x->g, x->at, SW_GRID_TEXT, take_text(x, 6, 2));
     }
 }
 
@@ -201,7 +247,7 @@ static void read_sheet_record(struct xls *x)
     case RICH_STRING: store_cell(x); break;
     case STRING:
         if (x->awaits_string)
-            grid_store_text(x->g, x->at, SW_GRID_TEXT, text_at(x, 0, 2));
+            grid_store_text(x->g, x->at, SW_GRID_TEXT, take_text(x, 0, 2));
         x->awaits_string = false;
         break;
     case ROW:
@@ -220,18 +266,31 @@ static void read_sheet_record(struct xls *x)
 
 /* ---- the workbook ------------------------------------------------------------------------- */
 
+static void read_format(struct xls *x)
+{
+    uint32_t id = field(x, 0, 2);
+
+    grid_add_format(x->g, id, take_text(x, 2, x->is_unicode ? 2 : 1));
+}
+
+static void read_sheet_name(struct xls *x)
+{
+    bool is_hidden = (field(x, 4, 1) & 3) != 0;
+
+    *SW_ADD(x->offsets) = field(x, 0, 4);
+    grid_add_sheet(x->g, take_text(x, 6, 1), is_hidden);
+}
+
 static void read_global_record(struct xls *x)
 {
     switch (x->type) {
     case BEGIN_OF_FILE: x->is_unicode = field(x, 0, 2) >= 0x600; break;
     case FILE_PASS: grid_locked(x->g); break;
     case DATE_1904: x->g->since_1904 = field(x, 0, 2) != 0; break;
-    case FORMAT: grid_add_format(x->g, field(x, 0, 2), text_at(x, 2, x->is_unicode ? 2 : 1)); break;
+    case FORMAT: read_format(x); break;
     case XF: grid_add_style(x->g, field(x, 2, 2)); break;
-    case BOUND_SHEET:
-        *SW_ADD(x->offsets) = field(x, 0, 4);
-        grid_add_sheet(x->g, text_at(x, 6, 1), (field(x, 4, 1) & 3) != 0);
-        break;
+    case BOUND_SHEET: read_sheet_name(x); break;
+    case SST: read_shared_texts(x); break;
     default: break;
     }
 }
@@ -269,11 +328,10 @@ static bool open_xls(struct sw_grid *g)
     for (; x.at.sheet < x.offsets.n && x.at.sheet < g->sheets.n && g->err.code == SW_OK;
          x.at.sheet++)
         read_part(&x, x.offsets.at[x.at.sheet], read_sheet_record);
-    if (x.freexl != NULL)
-        freexl_close(x.freexl);
     sw_buf_free(&x.stream);
     sw_buf_free(&x.raw);
     sw_buf_free(&x.text);
+    free(x.shared.at);
     free(x.offsets.at);
     return g->err.code == SW_OK;
 }

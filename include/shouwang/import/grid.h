@@ -37,7 +37,7 @@ enum sw_grid_kind {
 
 /* One cell. A formula yields the result that was saved with it. */
 struct sw_grid_cell {
-    struct sw_str text; /* UTF-8; not NUL-terminated */
+    struct sw_str text; /* UTF-8 without any NUL, even at its end */
     double number;
     /* The unit of money in which `number` is stored, if the cell's format names one: "元", "百元",
      * "千元", "万元" or "亿元". Otherwise NULL. 12500 displayed as 1.25万元 has the unit "元". */
@@ -82,7 +82,7 @@ struct sw_grid;
 
 /* Opens a file. `bytes` must outlive the grid. On failure sets *out to NULL and returns SW_EINVALID
  * (empty, not a table, or protected by a password), SW_EBAD (damaged), SW_EFULL (over the budget)
- * or SW_EIO (the system lacks a character set or memory files). */
+ * or SW_EIO (the system lacks a character set). */
 enum sw_code sw_grid_open(struct sw_grid **out, struct sw_str bytes,
                           struct sw_err *err) SW_MUST_USE;
 /* Frees a grid. Accepts NULL. */
