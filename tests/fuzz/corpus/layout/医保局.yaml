@@ -1,0 +1,1 @@
+../../../../rules/feeds/医保局.yaml

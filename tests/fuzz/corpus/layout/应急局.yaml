@@ -1,0 +1,1 @@
+../../../../rules/feeds/应急局.yaml

@@ -1,0 +1,1 @@
+../../../../rules/feeds/残联.yaml
