@@ -413,6 +413,9 @@ bool table_date(const struct sw_layout *l, struct sw_str cell, sw_day *day, sw_t
 
     if (sw_cell_date(cell, l->schema->zone, day, of_day))
         return true;
+    /* A spreadsheet takes 2023.10 for a number and drops the zero, so 2023.1 may be October. */
+    if (cell.n == 6 && sw_str_ends(cell, SW_STR(".1")))
+        return false;
     for (size_t i = cell.n == 6 && is_digit(cell.p[4]) ? 0 : 1;
          l->has_months && cell.n < 20 && i < SW_COUNTOF(firsts); i++) {
         snprintf(text, sizeof(text), "%.*s%s", SW_STR_ARG(cell), firsts[i]);

@@ -84,20 +84,50 @@ static bool is_read(const struct table_match *m, size_t cell, size_t n_columns)
     return false;
 }
 
-/* Locates the layout's columns in the header that *m names, and counts how well they match. */
-static void place_columns(struct table_sheet *t, struct table_match *m)
+/* Checks whether the phone in column `cell` of a staff list may be the family's, which must never
+ * get a cadre's alerts and login. A title such as 联系电话 does not say whose phone it is. In a
+ * list that names households, it is the cadre's only if it follows the cadre's name, with no column
+ * of the household between them. */
+static bool may_be_familys(const struct table_match *m, size_t cell, struct sw_str title)
+{
+    const size_t *column = m->layout->staff_column;
+    size_t name = m->cell[column[SW_STAFF_NAME]];
+
+    if (!sw_str_starts(title, SW_STR("联系")) && !sw_str_starts(title, SW_STR("电话")) &&
+        !sw_str_starts(title, SW_STR("手机")))
+        return false;
+    for (size_t i = SW_STAFF_HOUSEHOLD; i <= SW_STAFF_HEAD; i++) {
+        size_t family = column[i] == SIZE_MAX ? SIZE_MAX : m->cell[column[i]];
+
+        if (family != SIZE_MAX && (cell < name || (name < family && family < cell)))
+            return true;
+    }
+    return false;
+}
+
+/* Finds the best title for each of the layout's columns. If `phone` is not SIZE_MAX, finds only
+ * that of a staff list's phone, which depends on where the others are. */
+static void find_titles(struct table_sheet *t, struct table_match *m, size_t phone,
+                        bool twice[SW_LAYOUT_COLUMNS])
 {
     const struct sw_layout *l = m->layout;
+    size_t from = phone == SIZE_MAX ? 0 : phone;
+    size_t to = phone == SIZE_MAX ? l->n_columns : phone + 1;
     size_t best[SW_LAYOUT_COLUMNS] = {0};
-    bool twice[SW_LAYOUT_COLUMNS] = {false};
     struct sw_str upper = SW_STR("");
 
     sw_arena_reset(&t->row_arena);
+    for (size_t c = from; c < to; c++) {
+        m->cell[c] = SIZE_MAX;
+        twice[c] = false;
+    }
     for (size_t i = 0; i < width_of(t->plain, m->from, m->to); i++) {
         struct sw_str name = title_of(&t->row_arena, t->plain, m->from, m->to, i, &upper);
         struct sw_str lower = lower_title(l, name);
 
-        for (size_t c = 0; c < l->n_columns && name.n > 0; c++) {
+        if (phone != SIZE_MAX && may_be_familys(m, i, lower.n > 0 ? lower : name))
+            continue;
+        for (size_t c = from; c < to && name.n > 0; c++) {
             size_t whole = rank_of(&l->column[c], name);
             size_t rank = whole > 0 ? 2 * whole + 1 : 2 * rank_of(&l->column[c], lower);
 
@@ -108,12 +138,21 @@ static void place_columns(struct table_sheet *t, struct table_match *m)
             m->cell[c] = i;
         }
     }
+}
+
+/* Locates the layout's columns in the header that *m names, and counts how well they match. */
+static void place_columns(struct table_sheet *t, struct table_match *m)
+{
+    const struct sw_layout *l = m->layout;
+    bool twice[SW_LAYOUT_COLUMNS] = {false};
+
+    find_titles(t, m, SIZE_MAX, twice);
+    if (l->kind == SW_LAYOUT_STAFF)
+        find_titles(t, m, l->staff_column[SW_STAFF_PHONE], twice);
     for (size_t c = 0; c < l->n_columns; c++) {
-        if (best[c] == 0)
-            m->cell[c] = SIZE_MAX;
         if (twice[c])
             m->twice = c + 1;
-        m->fits += best[c] > 0 && !is_read(m, m->cell[c], c);
+        m->fits += m->cell[c] != SIZE_MAX && !is_read(m, m->cell[c], c);
     }
     for (size_t c = 0; c < l->n_columns; c++)
         m->lacks += is_lacking(m, c);

@@ -28,8 +28,8 @@ fields:
     - header: [监测对象类别, "易返贫致贫户(监测对象)类型"]
       words: {"*不稳定*": unstable, "*边缘*": edge, "*突发*": sudden}
     - header: 户类型
-      words: {"*不稳定*": unstable, "*边缘*": edge, "*突发*": sudden, 非脱贫户: none, "*脱贫*": out, "一般*": none}
-  lifted: {header: 户类型, words: {非脱贫户: false, "*脱贫*": true, "*": false}}
+      words: {"*不稳定*": unstable, "*边缘*": edge, "*突发*": sudden, "返贫*": unstable, 非脱贫户: none, "*脱贫*": out, "一般*": none}
+  lifted: {header: 户类型, words: {非脱贫户: false, "返贫*": true, "*脱贫*": true, "*": false}}
   monitored:
     - {header: [风险是否已消除, 风险是否消除], words: {是: false, 已消除: false, 否: true, 未消除: true}}
     - {header: [监测对象类别, "易返贫致贫户(监测对象)类型"], words: {"*": true}, empty: 否}
@@ -59,7 +59,7 @@ members:
     header: 在校生状况
     empty: 不在学
     words: {非在校生: none, "学*前*": none, "幼儿*": none, "*高中*": senior, "*中职*": senior, "*中专*": senior, "*技*": senior, "小学*": primary,
-            "初中*": primary, 七年级: primary, 八年级: primary, 九年级: primary, "*高职*": college, "*专*": college, "*本科*": college, "*研究生*": college}
+            "初中*": primary, "特*教*": primary, 七年级: primary, 八年级: primary, 九年级: primary, "*高职*": college, "*专*": college, "*本科*": college, "*研究生*": college}
   schooling:
     header: 文化程度
     words: {"*文盲*": none, "学*前*": preschool, "小学*": primary, "初中*": junior, "高中*": senior, "中*": senior, "*专*": college,

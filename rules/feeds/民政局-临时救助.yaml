@@ -3,7 +3,7 @@
 feed: 民政局
 event: aid.paid
 subject: {idno: [申请人身份证号, 身份证号, 身份证号码, 证件号码, 公民身份号码]}
-time: [发放日期, 救助日期, 救助时间, 审批日期]
+time: [发放日期, 发放时间, 发放月份, 救助日期, 救助时间, 审批日期]
 months: true
 fields:
   amount: {header: [临时救助金额, 救助金额], unit: 元}

@@ -176,6 +176,11 @@ static void test_cells(void)
     has(got, "1003 refused: line 2 (一月) has the same key");
     has(got, "2002 aid.paid");
     has(got, "sheet 说明 is not read");
+    got = import(BOOK(SHEET("救助", ROW(T("身份证号") T("救助金额") T("发放日期")) ROW(
+                                        T(B) N("4") N("2026.10")) ROW(T(B) N("4") N("2026.11")))),
+                 NULL);
+    has(got, "2 refused: column 发放日期"); /* October is stored as 2026.1 */
+    has(got, " 2026-11-01 ");
 }
 
 #define BILLS                     "结算单号,证件号码,医疗类别,结算日期,个人负担\n"
@@ -248,6 +253,25 @@ static void test_staff(void)
     has(got, "5 refused: column 手机号: line 4 has the same number");
     has(got, "6 refused: column 户主姓名: a household is found by its head only");
     has(got, "8 registry.team team/@-村级信息员-2 2026-12-21 (*/丙村)");
+}
+
+#define FAMILYS "13900000101"
+#define CADRES  "13900000201"
+
+static void test_whose_phone(void)
+{
+    static const char *const lists[] = {
+        "户主姓名,户编号,联系电话,帮扶责任人,联系电话\n张三,H1," FAMILYS ",王干部," CADRES "\n",
+        "帮扶责任人,联系方式,户编号,联系电话\n王干部," CADRES ",H1," FAMILYS "\n",
+        "户编号,姓名,手机,帮扶责任人,电话\nH1,张三," FAMILYS ",王干部," CADRES "\n",
+        "帮扶责任人,户编号,手机,帮扶责任人联系电话\n王干部,H1," FAMILYS "," CADRES "\n"};
+
+    for (size_t i = 0; i < SW_COUNTOF(lists); i++)
+        has(import(sw_str(lists[i]), NULL), "{\"name\":\"王干部\",\"phone\":\"" CADRES "\"}");
+    has(import(SW_STR("户编号,联系电话,帮扶责任人\nH1," FAMILYS ",王干部\n"), NULL),
+        "lacks 帮扶责任人电话");
+    has(import(SW_STR("帮扶责任人,户编号,联系电话\n王干部,H1," FAMILYS "\n"), NULL),
+        "lacks 帮扶责任人电话");
 }
 
 static void test_recognition(void)
@@ -331,6 +355,7 @@ int main(int argc, char **argv)
         test_refunds();
         test_residents();
         test_staff();
+        test_whose_phone();
         test_recognition();
         test_patterns();
         test_matching();
