@@ -78,6 +78,16 @@ out=$(take "$work/信息员.csv")
 like "$out" ":2: several places are called 柳湾村" "a place is not guessed"
 like "$out" ":3: no place in the register is called 无此村" "nor does a staff list create one"
 
+# A later staff list lacks somebody. Staff of other roles and of other townships are not missed.
+omitted() { take "$1" | sed -n 's/.*still responsible: [^ ]*  //p; s/.* \([0-9]*\) staff are not in this table.*/\1/p' | xargs; }
+IFS=, read -r town village < <(shouwang household list --json | jq -r 'select(.household == "5700000101") | .town + "," + .village')
+printf '姓名,手机号,角色,乡镇,村\n丙,13900000303,管护员,%s\n丁,13900000304,管护员,%s\n' "$town,$village" "$town,$village" >"$work/管护员.csv"
+take "$work/管护员.csv" >/dev/null
+sed -i '$d' "$work/管护员.csv"
+is "$(omitted "$work/管护员.csv")" "1 丁，$village" "staff who vanish from a list are named"
+grep -v 马立新 "$samples/干部名单.csv" >"$work/少一人.csv"
+is "$(omitted "$samples/干部名单.csv")|$(omitted "$work/少一人.csv" | cut -d' ' -f1)" "|1" "also a cadre who has only households"
+
 printf '号码,日期,花费\n%s,2026-12-01,5\n' $tang >"$work/卫生院.csv"
 take "$work/卫生院.csv" >/dev/null
 upload=$(shouwang upload list --json | jq -r 'select(.name == "卫生院.csv") | .upload')

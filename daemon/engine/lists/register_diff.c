@@ -11,11 +11,7 @@ enum {
     SEARCH_SLICE = 2000, /* households that one call of sw_register_diff_finish() looks at */
 };
 
-/* Returns a pointer to element `i` of a list, first extending the list with zeros if necessary. */
-#define ELEMENT(list, i)                                                                           \
-    ((list).at = extend((list).at, &(list).cap, &(list).n, i, sizeof(*(list).at)), &(list).at[i])
-
-static void *extend(void *at, size_t *cap, uint32_t *n, uint32_t i, size_t size)
+void *sw_diff_extend(void *at, size_t *cap, uint32_t *n, uint32_t i, size_t size)
 {
     if (i < *n)
         return at;
@@ -27,7 +23,10 @@ static void *extend(void *at, size_t *cap, uint32_t *n, uint32_t i, size_t size)
 
 struct sw_register_diff *sw_register_diff_new(void)
 {
-    return sw_calloc(1, sizeof(struct sw_register_diff));
+    struct sw_register_diff *d = sw_calloc(1, sizeof(*d));
+
+    d->staff_area = SW_NONE;
+    return d;
 }
 
 void sw_register_diff_free(struct sw_register_diff *d)
@@ -43,6 +42,9 @@ void sw_register_diff_free(struct sw_register_diff *d)
     free(d->household_mark.at);
     free(d->person_mark.at);
     free(d->area.at);
+    sw_intern_free(&d->roles);
+    free(d->cadre_mark.at);
+    free(d->assignment_mark.at);
     free(d->gone_households.at);
     free(d->gone_persons.at);
     free(d);
@@ -74,9 +76,9 @@ bool sw_register_diff_cover(struct sw_register_diff *d, const struct sw_engine *
     return true;
 }
 
-/* Counts a finding. Returns its example for the caller to complete, or NULL if there are enough. */
-static struct sw_diff_example *add_finding(struct sw_register_diff *d, enum sw_entity entity,
-                                           enum sw_finding finding, struct sw_str id, uint32_t line)
+struct sw_diff_example *sw_diff_add_finding(struct sw_register_diff *d, enum sw_entity entity,
+                                            enum sw_finding finding, struct sw_str id,
+                                            uint32_t line)
 {
     if (++d->count[entity][finding] > EXAMPLES_MAX || finding == FINDING_SAME)
         return NULL;
@@ -150,19 +152,19 @@ static void note_gone(struct sw_register_diff *d, struct sw_engine *view, uint32
                       uint32_t line)
 {
     struct sw_str id = sw_intern_text(&view->registry.household_id, household);
-    struct sw_diff_example *x = add_finding(d, SW_EHOUSEHOLD, FINDING_GONE, id, line);
+    struct sw_diff_example *x = sw_diff_add_finding(d, SW_EHOUSEHOLD, FINDING_GONE, id, line);
     uint32_t index = sw_open_case(view, household);
     uint32_t area = view->registry.household[household].area;
 
     if (area != SW_NONE)
-        ELEMENT(d->area, area)->gone++;
+        DIFF_ELEMENT(d->area, area)->gone++;
     if (x != NULL)
         x->detail =
             sw_arena_printf(&d->arena, "%.*s%.*s", SW_STR_ARG(sw_area_name(&view->registry, area)),
                             SW_STR_ARG(sw_head_pseudonym(view, household)));
     if (index == SW_NONE || !sw_case_outlasts_household(view, index))
         return;
-    x = add_finding(d, SW_EHOUSEHOLD, FINDING_OPEN_CASE, id, line);
+    x = sw_diff_add_finding(d, SW_EHOUSEHOLD, FINDING_OPEN_CASE, id, line);
     if (x != NULL)
         x->detail = sw_arena_printf(&d->arena, "个案%u", sw_case_number(view, index));
 }
@@ -182,10 +184,10 @@ static void count_change(struct sw_register_diff *d, const struct row *row)
     if (c->entity == SW_EHOUSEHOLD && c->effect == SW_ROW_ENDS)
         note_gone(d, row->view, c->entry, row->line);
     else
-        x = add_finding(d, c->entity, (enum sw_finding)c->effect, c->id, row->line);
+        x = sw_diff_add_finding(d, c->entity, (enum sw_finding)c->effect, c->id, row->line);
     if (x != NULL && c->effect != SW_ROW_ADDS)
         x->detail = describe_fields(d, row, SW_FIELD_CHANGED);
-    x = keeps ? add_finding(d, c->entity, FINDING_KEPT, c->id, row->line) : NULL;
+    x = keeps ? sw_diff_add_finding(d, c->entity, FINDING_KEPT, c->id, row->line) : NULL;
     if (x != NULL)
         x->detail = c->stays_ended ? SW_STR("已销户或已不是成员，不因这张表恢复")
                                    : describe_fields(d, row, SW_FIELD_KEPT);
@@ -219,7 +221,7 @@ static void note_coverage(struct sw_register_diff *d, const struct row *row)
     *type_of(d, row->view, value, &is_monitored) = true;
     d->has_unmonitored |= !is_monitored;
     if (value[SW_FACT_AREA].kind != SW_KUNKNOWN)
-        ELEMENT(d->area, (uint32_t)value[SW_FACT_AREA].i)->is_in_table = true;
+        DIFF_ELEMENT(d->area, (uint32_t)value[SW_FACT_AREA].i)->is_in_table = true;
 }
 
 /* Marks the entries that a row names as being in the table, even if the row is faulty. */
@@ -230,11 +232,11 @@ static void mark_seen(struct sw_register_diff *d, const struct row *row)
         sw_registry_household(&row->view->registry, sw_json_text(row->env.data, "household"));
 
     if (c->entity == SW_EHOUSEHOLD && c->entry != SW_NONE)
-        *ELEMENT(d->household_mark, c->entry) |= MARK_SEEN;
+        *DIFF_ELEMENT(d->household_mark, c->entry) |= MARK_SEEN;
     if (c->entity == SW_EPERSON && c->entry != SW_NONE)
-        *ELEMENT(d->person_mark, c->entry) |= MARK_SEEN;
+        *DIFF_ELEMENT(d->person_mark, c->entry) |= MARK_SEEN;
     if (c->entity == SW_EPERSON && household != SW_NONE)
-        *ELEMENT(d->household_mark, household) |= MARK_SEEN | MARK_HAS_PERSONS;
+        *DIFF_ELEMENT(d->household_mark, household) |= MARK_SEEN | MARK_HAS_PERSONS;
 }
 
 /* Returns what was noted for the first row with this key. If there was none, notes `now` for it and
@@ -268,7 +270,7 @@ static void check_idno(struct sw_register_diff *d, const struct row *row)
         n = 0;
     if (first == NULL ? n == 0 : first->content == row->key)
         return;
-    x = add_finding(d, SW_EPERSON, FINDING_SHARED_IDNO, row->change.id, row->line);
+    x = sw_diff_add_finding(d, SW_EPERSON, FINDING_SHARED_IDNO, row->change.id, row->line);
     if (x != NULL && first != NULL)
         x->detail = sw_arena_printf(&d->arena, "与第%u行相同", first->line);
     else if (x != NULL && other != SW_NONE)
@@ -287,8 +289,8 @@ static void add_row(struct sw_register_diff *d, const struct row *row, enum sw_r
         count_change(d, row);
     /* The row is in an area that is not registered, which an earlier row probably adds. */
     else if (rc == SW_REFUSED_UNKNOWN_SUBJECT && d->count[SW_EAREA][FINDING_ADDED] > 0)
-        add_finding(d, c->entity, c->entry == SW_NONE ? FINDING_ADDED : FINDING_CHANGED, c->id,
-                    row->line);
+        sw_diff_add_finding(d, c->entity, c->entry == SW_NONE ? FINDING_ADDED : FINDING_CHANGED,
+                            c->id, row->line);
     else
         d->faulty++;
     if (rc == SW_ACCEPTED && c->entity == SW_EHOUSEHOLD)
@@ -300,7 +302,7 @@ static bool refuse_duplicate(struct sw_register_diff *d, const struct row *row, 
                              struct sw_err *err)
 {
     struct sw_diff_example *x =
-        add_finding(d, row->change.entity, FINDING_DUPLICATE, row->change.id, row->line);
+        sw_diff_add_finding(d, row->change.entity, FINDING_DUPLICATE, row->change.id, row->line);
 
     if (x != NULL)
         x->detail = sw_arena_printf(&d->arena, "与第%u行相同", first);
@@ -325,6 +327,7 @@ static bool compare_row(struct sw_register_diff *d, struct row *row, struct sw_e
     if (row->change.entity == SW_ENTITIES)
         return true;
     mark_seen(d, row);
+    sw_diff_note_staff(d, &e->registry, &row->change, row->env.data);
     if (row->change.entity == SW_EHOUSEHOLD)
         d->refused_line = 0;
     if (d->refused_line != 0 &&
@@ -370,7 +373,7 @@ static bool is_in_covered_area(struct sw_register_diff *d, const struct sw_regis
         if (sw_area_within(r, area, d->covered.at[i]))
             return true;
     }
-    return d->covered.n == 0 && ELEMENT(d->area, area)->is_in_table;
+    return d->covered.n == 0 && DIFF_ELEMENT(d->area, area)->is_in_table;
 }
 
 /* Checks whether the table would have a household of this one's type. If the areas were named, it
@@ -404,10 +407,10 @@ static void search_members(struct sw_register_diff *d, const struct sw_registry 
          p = r->person[p].next_in_household) {
         struct sw_diff_example *x;
 
-        if (!is_omitted(&r->person[p].standing, *ELEMENT(d->person_mark, p)))
+        if (!is_omitted(&r->person[p].standing, *DIFF_ELEMENT(d->person_mark, p)))
             continue;
         *SW_ADD(d->gone_persons) = p;
-        x = add_finding(d, SW_EPERSON, FINDING_GONE, sw_intern_text(&r->person_id, p), 0);
+        x = sw_diff_add_finding(d, SW_EPERSON, FINDING_GONE, sw_intern_text(&r->person_id, p), 0);
         if (x != NULL)
             x->detail = sw_arena_printf(&d->arena, "%.*s，户号 %.*s",
                                         SW_STR_ARG(sw_registry_text(r, r->person[p].shown)),
@@ -418,7 +421,7 @@ static void search_members(struct sw_register_diff *d, const struct sw_registry 
 static void search_household(struct sw_register_diff *d, struct sw_engine *view, uint32_t household)
 {
     const struct sw_household *h = &view->registry.household[household];
-    uint8_t mark = *ELEMENT(d->household_mark, household);
+    uint8_t mark = *DIFF_ELEMENT(d->household_mark, household);
     bool is_covered;
 
     if (!sw_household_is_current(h) || h->area == SW_NONE)
@@ -433,7 +436,7 @@ static void search_household(struct sw_register_diff *d, struct sw_engine *view,
         note_gone(d, view, household, 0);
         return;
     }
-    ELEMENT(d->area, h->area)->staying += (mark & MARK_SEEN) != 0;
+    DIFF_ELEMENT(d->area, h->area)->staying += (mark & MARK_SEEN) != 0;
     /* A table of persons alone covers every household of the areas that were named. */
     if (((mark & MARK_HAS_PERSONS) != 0 && (is_covered || d->covered.n == 0)) ||
         (is_covered && d->rows[SW_EPERSON] > 0 && d->rows[SW_EHOUSEHOLD] == 0))
@@ -451,7 +454,7 @@ bool sw_register_diff_finish(struct sw_register_diff *d, const struct sw_engine 
         search_household(d, &view, d->searched++);
     sw_arena_reset(&view.arena);
     d->scratch = view.arena;
-    return d->searched < end;
+    return d->searched < end || sw_diff_search_staff(d, e);
 }
 
 int64_t sw_register_version(const struct sw_engine *e)

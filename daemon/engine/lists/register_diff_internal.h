@@ -1,5 +1,6 @@
 /* register_diff_internal.h - the state of a comparison between a table and the register. Shared by
- * register_diff.c, which computes it, and register_diff_report.c, which writes it out. */
+ * register_diff.c and register_diff_staff.c, which compute it, and register_diff_report.c, which
+ * writes it out. */
 #ifndef ENGINE_REGISTER_DIFF_INTERNAL_H
 #define ENGINE_REGISTER_DIFF_INTERNAL_H
 
@@ -18,6 +19,7 @@ enum sw_finding {
     FINDING_DUPLICATE,   /* an earlier line says something else under the same number */
     FINDING_SHARED_IDNO, /* another person has the same identity number */
     FINDING_OPEN_CASE,   /* a gone household has a case that stays open */
+    FINDING_OMITTED,     /* the table lacks a cadre who stays responsible in its area */
     FINDINGS
 };
 
@@ -82,6 +84,32 @@ struct sw_register_diff {
     uint32_t searched; /* the next household that sw_register_diff_finish() looks at */
     SW_ROWS(uint32_t) gone_households;
     SW_ROWS(uint32_t) gone_persons;
+
+    /* The smallest area that contains all assignments of the table, or SW_NONE. */
+    uint32_t staff_area;
+    struct sw_intern roles;  /* the roles of the table's teams */
+    bool assigns_households; /* the table assigns a cadre to a household */
+    /* Set for each cadre, and each id of an assignment, that is in the table or was reported. */
+    SW_ROWS(bool) cadre_mark;
+    SW_ROWS(bool) assignment_mark;
+    uint32_t searched_staff; /* the next id of an assignment that sw_diff_search_staff() looks at */
 };
+
+/* Returns a pointer to element `i` of a list, first extending the list with zeros if necessary. */
+#define DIFF_ELEMENT(list, i)                                                                      \
+    ((list).at = sw_diff_extend((list).at, &(list).cap, &(list).n, i, sizeof(*(list).at)),         \
+     &(list).at[i])
+/* Extends an array of *n elements of `size` bytes with zeros until it has an element `i`. Returns
+ * its new address. */
+void *sw_diff_extend(void *at, size_t *cap, uint32_t *n, uint32_t i, size_t size);
+/* Counts a finding. Returns its example for the caller to complete, or NULL if there are enough. */
+struct sw_diff_example *sw_diff_add_finding(struct sw_register_diff *d, enum sw_entity entity,
+                                            enum sw_finding finding, struct sw_str id,
+                                            uint32_t line);
+/* Notes the cadre, role or assignment of a row, whose event has this `data`. Ignores other rows. */
+void sw_diff_note_staff(struct sw_register_diff *d, const struct sw_registry *r,
+                        const struct sw_row_change *change, const struct sw_json *data);
+/* Reports the next of the cadres whom the table omits. Returns true if it must be called again. */
+bool sw_diff_search_staff(struct sw_register_diff *d, const struct sw_engine *e);
 
 #endif

@@ -27,6 +27,7 @@ static const struct {
     [FINDING_DUPLICATE] = {"duplicate", N_("duplicate number")},
     [FINDING_SHARED_IDNO] = {"shared_idno", N_("duplicate identity number")},
     [FINDING_OPEN_CASE] = {"open_case", N_("gone with a case that stays open")},
+    [FINDING_OMITTED] = {"omitted", N_("not in the table, but still responsible")},
 };
 
 static const char *const entity_labels[SW_ENTITIES] = {
@@ -187,5 +188,10 @@ void sw_register_diff_describe(const struct sw_register_diff *d, bool examples, 
     if (d->outside > 0)
         sw_buf_printf(out, _("%u households stay, because the table has none of their type\n"),
                       d->outside);
+    if (d->count[SW_ECADRE][FINDING_OMITTED] > 0)
+        sw_buf_printf(out,
+                      _("%u staff are not in this table, but keep their posts, households and "
+                        "logins; if they have left, hand their work over\n"),
+                      d->count[SW_ECADRE][FINDING_OMITTED]);
     put_doubts(d, out);
 }
