@@ -4,11 +4,33 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/store/backup.h>
 
+static void keep_first(void *ctx, struct sw_str problem)
+{
+    struct sw_buf *first = ctx;
+
+    if (first->n == 0)
+        sw_buf_str(first, problem);
+}
+
+enum sw_code sw_query_check_pages(struct sw_query *q, struct sw_err *err)
+{
+    struct sw_buf first = {0};
+    enum sw_code rc = sw_query_check(q, keep_first, &first, err);
+
+    if (rc == SW_OK && first.n > 0)
+        rc = sw_fail(err, SW_EBAD, _("%s is damaged: %s"), q->path, first.p);
+    sw_buf_free(&first);
+    return rc;
+}
+
 enum sw_code sw_backup_copy(const char *database, const char *to, struct sw_err *err)
 {
     struct sw_query *q = NULL;
     enum sw_code rc = sw_query_open_any(&q, database, err);
 
+    /* Copying does not read every page, and the copy gets new checksums. */
+    if (rc == SW_OK)
+        rc = sw_query_check_pages(q, err);
     if (rc == SW_OK)
         rc = sw_query_backup(q, to, err);
     sw_query_close(q);

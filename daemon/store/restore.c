@@ -13,17 +13,12 @@
 
 /* ---- checking a backup -------------------------------------------------------------------- */
 
-static void keep_first(void *ctx, struct sw_str problem)
+static void keep_first_wrong(void *ctx, const struct sw_discrepancy *wrong)
 {
     struct sw_buf *first = ctx;
 
     if (first->n == 0)
-        sw_buf_str(first, problem);
-}
-
-static void keep_first_wrong(void *ctx, const struct sw_discrepancy *wrong)
-{
-    keep_first(ctx, wrong->what);
+        sw_buf_str(first, wrong->what);
 }
 
 static enum sw_code read_until(struct sw_query *q, sw_time *until, struct sw_err *err)
@@ -40,9 +35,9 @@ static enum sw_code read_until(struct sw_query *q, sw_time *until, struct sw_err
 static enum sw_code check(struct sw_query *q, bool has_key, sw_time *until, struct sw_err *err)
 {
     struct sw_buf first = {0};
-    enum sw_code rc = sw_query_check(q, keep_first, &first, err);
+    enum sw_code rc = sw_query_check_pages(q, err);
 
-    if (rc == SW_OK && first.n == 0 && has_key && !q->is_earlier)
+    if (rc == SW_OK && has_key && !q->is_earlier)
         rc = sw_query_verify(q, NULL, keep_first_wrong, &first, err);
     if (rc == SW_OK && first.n > 0)
         rc = sw_fail(err, SW_EBAD, _("%s is damaged: %s"), q->path, first.p);

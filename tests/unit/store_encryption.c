@@ -3,6 +3,7 @@
 #include "../plain_db.h"
 #include "store_fixture.h"
 #include <shouwang/base/file.h>
+#include <shouwang/store/backup.h>
 #include <sys/stat.h>
 
 enum { PAGE = 8192, FRAME = 24 + PAGE, WAL_HEADER = 32, CHANGES = 1000 };
@@ -123,23 +124,12 @@ static void test_cipher(void)
 
 /* ---- changed bytes ------------------------------------------------------------------------ */
 
-static void count_problem(void *n, struct sw_str problem)
+/* Checks whether the nightly backup fails. It has no key, and starts with the check of `db verify`.
+ */
+static bool fails_backup(const char *path)
 {
-    (void)problem;
-    ++*(int *)n;
-}
-
-/* Runs the check that `db verify` and `db backup` share, without the key. */
-static bool is_damaged(const char *path)
-{
-    struct sw_query *q;
-    int problems = 0;
-    enum sw_code rc = sw_query_open(&q, path, &err);
-
-    if (rc == SW_OK)
-        rc = sw_query_check(q, count_problem, &problems, &err);
-    sw_query_close(q);
-    return rc == SW_EBAD || problems > 0;
+    unlink(beside("-nightly"));
+    return sw_backup_copy(path, beside("-nightly"), &err) != SW_OK;
 }
 
 /* Unused space is all zeros, so a nonzero byte outside a page's trailer is part of a row, of an
@@ -155,7 +145,7 @@ static void test_changed_bytes(void)
     sqlite->close(start_afresh(40));
     whole = read_file(db_path);
     write_file(copy, whole);
-    ok(!is_damaged(copy));
+    ok(!fails_backup(copy));
     for (int n = 0; n < CHANGES;) {
         size_t at = 100 + (size_t)tap_below(&random, (uint32_t)whole.n - 100);
         void *h = NULL;
@@ -163,7 +153,7 @@ static void test_changed_bytes(void)
         if (whole.p[at] == 0 || at % PAGE >= PAGE - PAGE_TRAILER)
             continue;
         write_changed(copy, whole, at, 1 + (unsigned)tap_below(&random, 255));
-        by_check += is_damaged(copy);
+        by_check += fails_backup(copy);
         by_start += sqlite->open(&h, copy, &lease, &err) == SW_EBAD;
         if (h != NULL)
             sqlite->close(h);
@@ -171,6 +161,8 @@ static void test_changed_bytes(void)
     }
     is_int_named(by_check, CHANGES, "verify and backup find every changed byte");
     is_int_named(by_start, CHANGES, "so does a start");
+    write_changed(copy, whole, 20, PAGE_TRAILER);
+    ok_named(fails_backup(copy), "nor can one byte switch the checksums off");
 }
 
 /* Copies the files as a crash would leave them. Changes byte `at` of the WAL unless it is 0. */

@@ -6,7 +6,8 @@
 
 #include <shouwang/store/query.h>
 
-/* Writes a copy of the last commit of `database`, which may be in use, to the new file `to`. */
+/* Writes a copy of the last commit of `database`, which may be in use, to the new file `to`.
+ * Returns SW_EBAD, and writes nothing, if any page of `database` is damaged. */
 enum sw_code sw_backup_copy(const char *database, const char *to, struct sw_err *err) SW_MUST_USE;
 
 enum { SW_DATABASE_ID_SIZE = 33 };
