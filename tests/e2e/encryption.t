@@ -42,11 +42,23 @@ stop_daemon KILL
 cp "$key" "$work/new.key" && cp "$work/old.key" "$key"
 like "$(timeout "$patience" "$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>&1)" "put back the newest one" "nor does the daemon start with it"
 cp "$work/new.key" "$key"
+cp -a "$data" "$work/rotated"
 shouwang db restore "$work/before.db" --key "$work/old.key" >/dev/null && start_daemon
 is "$? $(households)" "0 H100421 " "a backup from before the rotation is restored"
 shouwang db verify --key-file "$work/old.key" >/dev/null 2>&1
 is "$? $(wc -l <"$key")" "1 2" "which does not undo the rotation"
+uploads() { shouwang upload list --json | wc -l; }
+is "$(uploads)" 6 "the files that were kept before the rotation can still be read"
 stop_daemon
+
+# A thief with the old key file and an old database starts a daemon on today's uploads.
+mv "$data" "$work/real" && mkdir "$data"
+cp -a "$work/rotated"/uploads* "$data"
+cp "$work/before.db" "$data/shouwang.db" && cp -p "$work/old.key" "$key"
+start_daemon
+is "$? $(uploads)" "0 0" "but not with the old key file"
+stop_daemon
+rm -r "$data" && mv "$work/real" "$data"
 
 # ---- a changed byte ------------------------------------------------------------------------------
 shouwang db verify >/dev/null

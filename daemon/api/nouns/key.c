@@ -1,4 +1,5 @@
-/* key.c - rotates the key that encrypts the database. */
+/* key.c - rotates the key that encrypts the database and the kept uploads. */
+#include "api/uploads/uploads.h"
 #include <shouwang/api/audit.h>
 #include <shouwang/api/daemon.h>
 
@@ -6,7 +7,8 @@ static enum sw_status key_rotate(struct sw_call *call)
 {
     struct sw_err err;
 
-    if (sw_service_rotate_key(call->api->service, &err) != SW_OK)
+    if (sw_service_rotate_key(call->api->service, &err) != SW_OK ||
+        sw_file_keys_renew(sw_call_uploads(call)->keys, &err) != SW_OK)
         return sw_call_error(call, &err);
     sw_audit_add(call, "key_rotated", SW_STR("key/database"), NULL);
     sw_jw_member_bool(&call->w, "rotated", true);

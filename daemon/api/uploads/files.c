@@ -7,7 +7,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <shouwang/base/file.h>
-#include <shouwang/base/seal.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -46,22 +45,26 @@ enum sw_code sw_sealed_open(struct sw_sealed_file *f, struct sw_uploads *all, in
     return rc;
 }
 
-static void put_piece(const struct sw_sealed_file *f, struct sw_str piece, struct sw_buf *out)
+static enum sw_code put_piece(const struct sw_sealed_file *f, struct sw_str piece,
+                              struct sw_buf *out, struct sw_err *err)
 {
     char context[CONTEXT_SIZE];
+    enum sw_code rc;
 
+    sw_buf_put(out, (char[LENGTH_BYTES]){0}, LENGTH_BYTES);
+    rc = sw_file_keys_seal(f->all->keys, context_of(f, context), piece, out, err);
     for (int i = 0; i < LENGTH_BYTES; i++)
-        sw_buf_char(out, (char)((piece.n + SW_SEAL_OVERHEAD) >> (8 * i)));
-    sw_cipher_seal(f->all->cipher, context_of(f, context), piece, out);
+        out->p[i] = (char)((out->n - LENGTH_BYTES) >> (8 * i));
+    return rc;
 }
 
 enum sw_code sw_sealed_append(struct sw_sealed_file *f, struct sw_str piece, struct sw_err *err)
 {
     struct sw_buf sealed = {0};
-    enum sw_code rc;
+    enum sw_code rc = put_piece(f, piece, &sealed, err);
 
-    put_piece(f, piece, &sealed);
-    rc = sw_file_write_all(f->fd, sealed.p, sealed.n, err);
+    if (rc == SW_OK)
+        rc = sw_file_write_all(f->fd, sealed.p, sealed.n, err);
     if (rc == SW_OK) {
         /* Start writing to the disk now, so that no later sync has much to wait for. */
         sync_file_range(f->fd, f->at, (off_t)sealed.n, SYNC_FILE_RANGE_WRITE);
@@ -89,7 +92,7 @@ enum sw_code sw_sealed_read(struct sw_sealed_file *f, struct sw_buf *out, struct
     if (good) {
         sealed.p = sw_malloc(sealed.n);
         good = pread(f->fd, sealed.p, sealed.n, f->at + LENGTH_BYTES) == (ssize_t)sealed.n &&
-               sw_cipher_unseal(f->all->cipher, context_of(f, context), sw_buf_view(&sealed), out);
+               sw_file_keys_unseal(f->all->keys, context_of(f, context), sw_buf_view(&sealed), out);
     }
     f->at += LENGTH_BYTES + (off_t)sealed.n;
     sw_buf_free(&sealed);
@@ -111,10 +114,10 @@ enum sw_code sw_sealed_replace(struct sw_uploads *all, int64_t id, enum sw_uploa
     const struct sw_sealed_file f = {.all = all, .id = id, .part = part};
     struct sw_buf sealed = {0};
     struct sw_buf path = {0};
-    enum sw_code rc;
+    enum sw_code rc = put_piece(&f, piece, &sealed, err);
 
-    put_piece(&f, piece, &sealed);
-    rc = sw_file_replace(path_of(&f, &path), sw_buf_view(&sealed), err);
+    if (rc == SW_OK)
+        rc = sw_file_replace(path_of(&f, &path), sw_buf_view(&sealed), err);
     sw_buf_free(&sealed);
     sw_buf_free(&path);
     return rc;

@@ -5,7 +5,6 @@
 #include "uploads.h"
 #include <shouwang/base/clock.h>
 #include <shouwang/base/log.h>
-#include <shouwang/base/seal.h>
 #include <shouwang/engine/erase.h>
 #include <shouwang/engine/imports.h>
 #include <shouwang/engine/register_diff.h>
@@ -371,19 +370,30 @@ static void resume(struct sw_uploads *all)
         sw_upload_save(all, suspect);
 }
 
+/* Loads the keys of the kept files, and completes a rotation that a crash interrupted. */
+static void load_keys(struct sw_uploads *all)
+{
+    const struct sw_registry *r = sw_engine_registry(sw_service_engine(all->api->service));
+    struct sw_buf path = {0};
+    struct sw_err err;
+
+    sw_buf_printf(&path, "%s.keys", all->folder);
+    all->keys = sw_file_keys_load(path.p, all->api->config->key_file, r->key);
+    if (sw_file_keys_renew(all->keys, &err) != SW_OK)
+        sw_log(SW_LOG_WARN, "upload", "the keys of kept files cannot be renewed", "error=\"%s\"",
+               err.text);
+    sw_buf_free(&path);
+}
+
 struct sw_uploads *sw_uploads_start(struct sw_api *api)
 {
     struct sw_uploads *all = sw_calloc(1, sizeof(*all));
     struct sw_buf folder = {0};
-    struct sw_cipher_key key;
-    char secret[65];
 
-    sw_service_secret(api->service, "uploads", secret);
-    key = sw_key_derive(sw_str(secret), "uploads");
     sw_buf_printf(&folder, "%s/uploads", api->config->data);
     all->api = api;
     all->folder = folder.p;
-    all->cipher = sw_cipher_new(&key);
+    load_keys(all);
     all->source = sw_apply_source(all);
     sw_uploads_load(all);
     sweep(all);
@@ -412,7 +422,7 @@ void sw_uploads_free(struct sw_uploads *all)
         all->first = job->next;
         free_job(job);
     }
-    sw_cipher_free(all->cipher);
+    sw_file_keys_free(all->keys);
     free(all->waiters.at);
     free(all->correcting.at);
     free(all->folder);

@@ -14,6 +14,7 @@
 #include <shouwang/base/yaml.h>
 #include <shouwang/import/parser.h>
 #include <shouwang/model/registry.h>
+#include <shouwang/store/file_keys.h>
 
 enum sw_upload_state {
     SW_UPLOAD_RECEIVING,
@@ -89,7 +90,7 @@ struct sw_upload_job {
 struct sw_uploads {
     struct sw_api *api;
     char *folder; /* where the files are kept */
-    struct sw_cipher *cipher;
+    struct sw_file_keys *keys;
     struct sw_upload_job *first; /* all uploads, the oldest first */
     int64_t last_id;
     /* the upload that is being read or applied; one at a time, so that files keep their order */

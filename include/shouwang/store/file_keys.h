@@ -1,0 +1,36 @@
+/* file_keys.h - encryption for files that lie beside the database, such as kept uploads.
+ *
+ * As in the database, random data keys encrypt the texts, and the newest key of the county's key
+ * file wraps the data keys. These are stored in a small file of their own, so they outlast a
+ * restore. Layer: store. Only one thread at a time may use them. They stay usable after a fork().
+ */
+#ifndef SHOUWANG_STORE_FILE_KEYS_H
+#define SHOUWANG_STORE_FILE_KEYS_H
+
+#include <shouwang/base/buf.h>
+#include <shouwang/base/err.h>
+#include <shouwang/base/hash.h>
+
+struct sw_file_keys;
+
+/* Loads the data keys in the file `path`, leaving out those that `key_file` does not open. `county`
+ * is the key that `key_file` must start with. `key_file` must outlive the result, which the caller
+ * frees with sw_file_keys_free(). */
+struct sw_file_keys *sw_file_keys_load(const char *path, const char *key_file,
+                                       struct sw_hash_key county);
+/* Erases the keys from memory and frees them. */
+void sw_file_keys_free(struct sw_file_keys *k);
+/* Follows a rotation of the key file, if there was one: wraps the data keys with its newest key,
+ * and adds a data key for later texts. An older key file then opens nothing. If the key file cannot
+ * be read or `path` cannot be written, returns that error and keeps the keys as they were. */
+enum sw_code sw_file_keys_renew(struct sw_file_keys *k, struct sw_err *err) SW_MUST_USE;
+/* Encrypts `text` and appends the result to `out`; `context` is as in base/seal.h. Creates the
+ * first data key if there is none, which can fail like sw_file_keys_renew(). */
+enum sw_code sw_file_keys_seal(struct sw_file_keys *k, struct sw_str context, struct sw_str text,
+                               struct sw_buf *out, struct sw_err *err) SW_MUST_USE;
+/* Decrypts `sealed` and appends the text to `out`. Returns false and appends nothing if it was
+ * changed, or was sealed with an unknown key or another context. */
+bool sw_file_keys_unseal(const struct sw_file_keys *k, struct sw_str context, struct sw_str sealed,
+                         struct sw_buf *out) SW_MUST_USE;
+
+#endif
