@@ -33,7 +33,9 @@ struct sw_calls {
     struct sw_ruleset *explained;
     /* the request rates of people and tokens, by the monotonic clock, and the allowances of
      * api/limit.h, by the county's clock */
-    struct sw_allowances requests, limits;
+    struct sw_allowances requests, limits, saved_limits;
+    /* about how many lines the file of `saved_limits` has; 0 until it is first read */
+    uint32_t saved_lines;
     /* audit records that wait to be submitted, one per line, and the timer that submits them */
     struct sw_buf records;
     ev_timer flush;
@@ -54,6 +56,8 @@ void sw_call_seal(struct sw_call *call, enum sw_status status);
 void sw_call_respond(struct sw_call *call);
 /* Replaces the pseudonyms in the call's final JSON, once; see sw_call_reveal(). */
 void sw_call_reveal_result(struct sw_call *call);
+/* Returns the display width of `text` as the caller of `call`, a struct sw_call, will see it. */
+size_t sw_call_revealed_width(void *call, struct sw_str text);
 /* Opens a stream that writes to stdout, with pseudonyms replaced as by sw_call_reveal(). */
 FILE *sw_call_open_console(struct sw_call *call);
 /* Records that the daemon is busy or its disk is full, and returns SW_STATUS_UNAVAILABLE. */

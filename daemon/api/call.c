@@ -6,6 +6,7 @@
 #include <shouwang/api/totp.h>
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/report/text_table.h>
 #include <shouwang/store/query.h>
 #include <stdlib.h>
 #include <time.h>
@@ -364,15 +365,19 @@ void sw_call_finish(struct sw_call *call, enum sw_status status)
 enum sw_status sw_call_handle(struct sw_call *call)
 {
     bool streams = call->has_console && call->output == SW_OUTPUT_TABLE;
+    struct sw_text_measure before;
+    enum sw_status status;
 
     if (call->continuation != NULL)
         return call->continuation(call);
     call->text = streams ? sw_call_open_console(call)
                          : open_memstream(&call->captured, &call->captured_size);
     SW_ASSERT(call->text != NULL);
-    if (call->api == NULL && call->op->cli_handler != NULL)
-        return call->op->cli_handler(call);
-    return call->op->handler(call);
+    before = sw_text_measure_use((struct sw_text_measure){sw_call_revealed_width, call});
+    status = call->api == NULL && call->op->cli_handler != NULL ? call->op->cli_handler(call)
+                                                                : call->op->handler(call);
+    sw_text_measure_use(before);
+    return status;
 }
 
 /* Queues the audit record that a query's operation declares. `object` is the case, area or other

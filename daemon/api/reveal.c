@@ -5,6 +5,7 @@
  * enough to decide this once for the whole result. */
 #include "api_internal.h"
 #include <shouwang/api/audit.h>
+#include <shouwang/base/utf8.h>
 #include <shouwang/rules/steps.h>
 #include <shouwang/store/query.h>
 #include <stdlib.h>
@@ -141,6 +142,21 @@ struct sw_str sw_call_reveal(struct sw_call *call, struct sw_str text)
         !put_revealed(call, text, &out))
         return text;
     return sw_buf_move(&out, &call->arena);
+}
+
+size_t sw_call_revealed_width(void *call, struct sw_str text)
+{
+    struct sw_buf out = {0};
+    struct sw_pseudonym p;
+    size_t width;
+
+    while (sw_pseudonym_next(&text, &p)) {
+        sw_buf_str(&out, p.before);
+        put_value(call, shown_to_caller(call), &p, &out);
+    }
+    width = sw_utf8_width(sw_buf_view(&out)) + sw_utf8_width(text);
+    sw_buf_free(&out);
+    return width;
 }
 
 /* Returns the head's name in a case's proof, and the text and data of the steps that do not record

@@ -23,6 +23,8 @@ struct sw_text_table {
     size_t n, cap;
 };
 
+static struct sw_text_measure measure;
+
 /* Returns a copy in which each ESC is replaced by '?', so that text from outside cannot send
  * control sequences to the terminal. */
 static struct sw_str without_escapes(struct sw_arena *arena, struct sw_str text)
@@ -36,13 +38,21 @@ static struct sw_str without_escapes(struct sw_arena *arena, struct sw_str text)
 
 void sw_text_table_add(struct sw_text_table *t, struct sw_str text)
 {
-    size_t width = sw_utf8_width(text);
-    size_t column = t->n % t->columns;
-
     t->cell = sw_grow(t->cell, &t->cap, t->n + 1, sizeof(*t->cell));
     t->cell[t->n++] = without_escapes(&t->arena, text);
-    if (width > t->width[column])
-        t->width[column] = width;
+}
+
+struct sw_text_measure sw_text_measure_use(struct sw_text_measure next)
+{
+    struct sw_text_measure before = measure;
+
+    measure = next;
+    return before;
+}
+
+static size_t width_of(struct sw_str text)
+{
+    return measure.width == NULL ? sw_utf8_width(text) : measure.width(measure.ctx, text);
 }
 
 struct sw_text_table *sw_text_table_new(const struct sw_heading *columns, size_t n)
@@ -76,7 +86,7 @@ static void print_cell(const struct sw_text_table *t, size_t i, FILE *to)
 {
     size_t column = i % t->columns;
     bool is_last = column + 1 == t->columns;
-    int pad = (int)(t->width[column] - sw_utf8_width(t->cell[i]));
+    int pad = (int)(t->width[column] - width_of(t->cell[i]));
 
     if (t->align[column] == SW_ALIGN_RIGHT)
         fprintf(to, "%*s", pad, "");
@@ -104,6 +114,12 @@ void sw_text_table_print_csv(struct sw_text_table *t, FILE *to)
 
 void sw_text_table_print(struct sw_text_table *t, FILE *to)
 {
+    for (size_t i = 0; i < t->n && to != NULL; i++) {
+        size_t width = width_of(t->cell[i]);
+
+        if (width > t->width[i % t->columns])
+            t->width[i % t->columns] = width;
+    }
     for (size_t i = 0; i < t->n && to != NULL; i++)
         print_cell(t, i, to);
     free(t->cell);

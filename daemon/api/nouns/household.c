@@ -59,8 +59,7 @@ static void add_household(void *ctx, const struct sw_named_text *text, size_t n)
         (sw_arg_flag(l->call, "monitored") && !is_monitored) || !sw_call_next_row(l->call))
         return;
     for (size_t i = 0; i < l->cells.n; i++)
-        sw_text_table_add(l->table,
-                          sw_call_reveal(l->call, fill_cell(l, l->cells.field[i], text, n)));
+        sw_text_table_add(l->table, fill_cell(l, l->cells.field[i], text, n));
     if (l->table != NULL)
         return;
     sw_jw_object(&l->call->rows);

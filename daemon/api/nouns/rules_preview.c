@@ -318,7 +318,6 @@ static enum sw_status preview(struct sw_call *call, const struct sw_preview *set
     struct sw_diag diag = {0};
     struct sw_buf text = {0};
     struct sw_json *root = NULL;
-    struct sw_str json;
     struct sw_err err;
 
     if (e == NULL)
@@ -326,14 +325,11 @@ static enum sw_status preview(struct sw_call *call, const struct sw_preview *set
     sw_engine_check_areas(e, settings->rules, &diag);
     sw_diag_print(&diag, stderr);
     sw_diag_free(&diag);
-    if (sw_engine_preview(e, settings, &text, NULL, &err) != SW_OK) {
+    if (sw_engine_preview(e, settings, &text, NULL, &err) != SW_OK ||
+        sw_json_parse(&call->arena, sw_buf_move(&text, &call->arena), &root, &err) != SW_OK) {
         sw_buf_free(&text);
         return sw_call_error(call, &err);
     }
-    /* Names are filled in first, because the width of the table's columns depends on them. */
-    json = sw_call_reveal(call, sw_buf_move(&text, &call->arena));
-    if (sw_json_parse(&call->arena, json, &root, &err) != SW_OK)
-        return sw_call_error(call, &err);
     if (call->output == SW_OUTPUT_TABLE)
         print_preview(call->text, root, title, settings->until > 0);
     else

@@ -16,6 +16,16 @@ struct sw_heading {
     enum sw_align align;
 };
 
+/* Gives the display width that a cell will have once its pseudonyms are replaced. If `width` is
+ * NULL, a cell is measured as it is. */
+struct sw_text_measure {
+    size_t (*width)(void *ctx, struct sw_str text);
+    void *ctx;
+};
+
+/* Makes all tables that are printed from now on use `next`. Returns the previous measure, which the
+ * caller restores afterwards. Not thread-safe. */
+struct sw_text_measure sw_text_measure_use(struct sw_text_measure next);
 /* Creates an empty table with n columns, at most 64. Printing it frees it. */
 struct sw_text_table *sw_text_table_new(const struct sw_heading *columns, size_t n);
 /* Appends a copy of the next cell, row by row. Only a row's last cell may have several lines. */
