@@ -4,16 +4,21 @@
  * Each use moves an allowance's due time ahead by its share of the span. A use that would move it
  * more than one span past now is refused. */
 #include "api_internal.h"
+#include "config/config.h"
 #include <arpa/inet.h>
+#include <fcntl.h>
 #include <shouwang/api/audit.h>
 #include <shouwang/api/limit.h>
 #include <shouwang/base/clock.h>
+#include <shouwang/base/file.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 enum {
     COSTLY = 5, /* a costly request counts as this many ordinary ones against the rate limit */
     PRUNE_MIN = 1024,
-    NETWORK_LETTERS = 4
+    NETWORK_LETTERS = 4,
+    SAVED_BYTES_MAX = 64 << 20
 };
 
 void sw_allowances_free(struct sw_allowances *table)
@@ -48,21 +53,26 @@ static sw_time due_after(const struct sw_allowances *table, struct sw_limit limi
            limit.span / limit.count * uses;
 }
 
+static void set_due(struct sw_allowances *table, struct sw_str key, sw_time due)
+{
+    uint32_t i = sw_intern_add(&table->keys, key);
+
+    if (i == table->due.n)
+        *SW_ADD(table->due) = due;
+    table->due.at[i] = due;
+}
+
 /* Counts `uses` against an allowance, or gives them back if negative. Returns false, changing
  * nothing, if the allowance does not cover them. */
 static bool take(struct sw_allowances *table, struct sw_limit limit, int uses, sw_time now)
 {
     sw_time due = due_after(table, limit, uses, now);
-    uint32_t i;
 
     if (due > now + limit.span)
         return false;
     if (table->due.n >= table->prune_at)
         prune(table, now);
-    i = sw_intern_add(&table->keys, limit.key);
-    if (i == table->due.n)
-        *SW_ADD(table->due) = due;
-    table->due.at[i] = due;
+    set_due(table, limit.key, due);
     return true;
 }
 
@@ -71,8 +81,9 @@ static bool take(struct sw_allowances *table, struct sw_limit limit, int uses, s
 enum sw_status sw_call_rate_limit(struct sw_call *call, struct sw_str caller, int64_t per_minute,
                                   bool is_costly)
 {
-    return take(&call->api->calls->requests, (struct sw_limit){caller, per_minute, SW_MINUTE},
-                is_costly ? COSTLY : 1, sw_monotonic())
+    return take(&call->api->calls->requests,
+                (struct sw_limit){caller, per_minute, SW_MINUTE, false}, is_costly ? COSTLY : 1,
+                sw_monotonic())
                ? SW_STATUS_OK
                : sw_call_fail(call, SW_STATUS_TOO_MANY_REQUESTS,
                               _("too many requests; try again in a minute"));
@@ -93,24 +104,109 @@ struct sw_limit sw_limit(struct sw_call *call, int64_t count, sw_time span, cons
     va_start(ap, format);
     sw_buf_vprintf(&key, format, ap);
     va_end(ap);
-    return (struct sw_limit){sw_buf_move(&key, &call->arena), count, span};
+    return (struct sw_limit){sw_buf_move(&key, &call->arena), count, span, false};
+}
+
+/* ---- allowances that outlast a restart -------------------------------------------------------
+ *
+ * Each use appends a line with the key and its due time to the file `limits`; the last one counts.
+ * The file is not synced, so a power failure may forget some uses. While it cannot be written, the
+ * allowances still hold in memory. */
+
+static const char *saved_path(struct sw_call *call)
+{
+    return sw_arena_printf(&call->arena, "%s/limits", call->api->config->data).p;
+}
+
+/* Appends a line. It starts with the line break, so that it is not joined to a half-written one. */
+static void put_line(struct sw_buf *out, const struct sw_allowances *table, uint32_t i)
+{
+    sw_buf_printf(out, "\n%.*s %lld", SW_STR_ARG(sw_intern_text(&table->keys, i)),
+                  (long long)table->due.at[i]);
+}
+
+static void load_saved(struct sw_call *call)
+{
+    struct sw_calls *calls = call->api->calls;
+    sw_time latest = county_time(call) + SW_DAY;
+    struct sw_buf text = {0};
+    struct sw_str line, key;
+    sw_time due;
+
+    calls->saved_lines = 1;
+    if (sw_file_read(saved_path(call), SAVED_BYTES_MAX, &text, NULL) != SW_OK)
+        sw_buf_clear(&text);
+    for (struct sw_str rest = sw_buf_view(&text); sw_str_split(&rest, '\n', &line);) {
+        calls->saved_lines++;
+        /* A later time comes from a clock that was wrong, and must not lock anybody out. */
+        if (sw_str_split(&line, ' ', &key) && sw_str_int(line, &due) && due <= latest)
+            set_due(&calls->saved_limits, key, due);
+    }
+    sw_buf_free(&text);
+}
+
+/* Appends one allowance to the file, or rewrites the file if most of its lines are outdated. */
+static void save(struct sw_call *call, struct sw_str key)
+{
+    struct sw_calls *calls = call->api->calls;
+    const struct sw_allowances *table = &calls->saved_limits;
+    bool is_rewritten = ++calls->saved_lines > 2 * table->due.n + PRUNE_MIN;
+    int fd = open(saved_path(call),
+                  O_WRONLY | O_CREAT | O_CLOEXEC | (is_rewritten ? O_TRUNC : O_APPEND), 0600);
+    struct sw_buf text = {0};
+
+    if (fd < 0)
+        return;
+    for (uint32_t i = 0; is_rewritten && i < table->due.n; i++)
+        put_line(&text, table, i);
+    put_line(&text, table, sw_intern_find(&table->keys, key));
+    if (sw_file_write_all(fd, text.p, text.n, NULL) == SW_OK && is_rewritten)
+        calls->saved_lines = table->due.n;
+    close(fd);
+    sw_buf_free(&text);
+}
+
+struct sw_limit sw_limit_saved(struct sw_call *call, struct sw_limit limit)
+{
+    SW_ASSERT(limit.span <= SW_DAY);
+    if (call->api->calls->saved_lines == 0)
+        load_saved(call);
+    limit.key = sw_call_sign(call, "limit %.*s", SW_STR_ARG(limit.key));
+    limit.is_saved = true;
+    return limit;
+}
+
+/* ---- using allowances --------------------------------------------------------------------- */
+
+static struct sw_allowances *table_of(struct sw_call *call, struct sw_limit limit)
+{
+    return limit.is_saved ? &call->api->calls->saved_limits : &call->api->calls->limits;
+}
+
+static bool use(struct sw_call *call, struct sw_limit limit, int uses)
+{
+    bool is_taken = take(table_of(call, limit), limit, uses, county_time(call));
+
+    if (is_taken && limit.is_saved)
+        save(call, limit.key);
+    return is_taken;
 }
 
 bool sw_limit_allows(struct sw_call *call, struct sw_limit limit)
 {
     sw_time now = county_time(call);
 
-    return due_after(&call->api->calls->limits, limit, 1, now) <= now + limit.span;
+    return due_after(table_of(call, limit), limit, 1, now) <= now + limit.span;
 }
 
 bool sw_limit_take(struct sw_call *call, struct sw_limit limit)
 {
-    return take(&call->api->calls->limits, limit, 1, county_time(call));
+    return use(call, limit, 1);
 }
 
 void sw_limit_refund(struct sw_call *call, struct sw_limit limit)
 {
-    take(&call->api->calls->limits, limit, -1, county_time(call));
+    use(call, limit, -1);
 }
 
 const char *sw_limit_network(struct sw_call *call)

@@ -66,6 +66,9 @@ is "$(records login_failed 'select(.data.reason == "wrong") | .subject + "@" + .
     "5 cadre/C1@203.0.113.1 5 cadre/C1@203.0.113.2 5 cadre/C2@203.0.113.22 5 cadre/C3@203.0.113.23" \
     "every guess at a valid code is recorded with its address"
 is "$(grep -c 1380013800 "$work/daemon.log")" 0 "the log names no phone"
+stop_daemon KILL && start_daemon
+is "$(visit botnet4 /login -d phone=13800138004) $(from=2001:db8:0:1::1 guess sweeper 9 1)" "429 429" "a crash does not lift the limits"
+is "$(grep -c '1380013800\|2001:db8' "$work/data/limits")" 0 "their file names no phone or address"
 pass 7200
 is "$(enter_code late 3 "$(ask_code late 3)")" 303 "the allowance comes back with time"
 

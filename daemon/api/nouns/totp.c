@@ -194,8 +194,9 @@ static int64_t find_step(struct sw_call *call, struct sw_str secret, struct sw_s
 enum sw_status sw_totp_verify(struct sw_call *call, struct sw_str code, struct sw_str ticket)
 {
     struct sw_str subject = subject_of(call, call->viewer->id);
-    struct sw_limit failures = sw_limit(call, FAILURES_PER_DAY, SW_DAY, "totp failures %lld %s",
-                                        (long long)last_reset(call), subject.p);
+    struct sw_limit failures =
+        sw_limit_saved(call, sw_limit(call, FAILURES_PER_DAY, SW_DAY, "totp failures %lld %s",
+                                      (long long)last_reset(call), subject.p));
     enum sw_status status = ticket.n > 0 ? check_may_enrol(call) : SW_STATUS_OK;
     struct sw_str secret =
         ticket.n > 0

@@ -66,8 +66,8 @@ enum sw_status sw_get_login(struct sw_request *r)
 
 static struct sw_limit of_phone(struct attempt *a, const char *name, int64_t count, sw_time span)
 {
-    return sw_limit(a->call, count, span, "%s %s %s", name, a->user.phone.p,
-                    a->is_known ? a->browser.p : "");
+    return sw_limit_saved(a->call, sw_limit(a->call, count, span, "%s %s %s", name, a->user.phone.p,
+                                            a->is_known ? a->browser.p : ""));
 }
 
 /* Returns the daily allowance of the request's network or of the county, for unused codes if
@@ -78,9 +78,10 @@ static struct sw_limit shared(struct attempt *a, enum sw_login_limit scope, bool
     int64_t failures =
         scope == SW_LIMIT_COUNTY ? conf->failures_per_county : conf->failures_per_address;
 
-    return sw_limit(a->call, is_for_texts ? TEXTS_PER_FAILURE * failures : failures, SW_DAY,
-                    "%s %s", is_for_texts ? "texts" : "failures",
-                    scope == SW_LIMIT_COUNTY ? "county" : sw_limit_network(a->call));
+    return sw_limit_saved(
+        a->call, sw_limit(a->call, is_for_texts ? TEXTS_PER_FAILURE * failures : failures, SW_DAY,
+                          "%s %s", is_for_texts ? "texts" : "failures",
+                          scope == SW_LIMIT_COUNTY ? "county" : sw_limit_network(a->call)));
 }
 
 /* Counts a request that a limit has stopped. The first of a day, for each phone or kind of limit,

@@ -1,7 +1,7 @@
 /* limit.h - allowances of the form "at most N in a span of time", for logins and audit records.
  *
  * A whole allowance may be used at once, and it comes back evenly over its span (the generic cell
- * rate algorithm). Allowances follow the county's clock and are kept only in memory.
+ * rate algorithm). Allowances follow the county's clock. They are kept in memory, unless saved.
  * Layer: api. These functions work only in the daemon. */
 #ifndef SHOUWANG_API_LIMIT_H
 #define SHOUWANG_API_LIMIT_H
@@ -17,12 +17,16 @@ struct sw_limit {
      * memory until its allowance is full again. */
     struct sw_str key;
     int64_t count;
-    sw_time span; /* in microseconds */
+    sw_time span;  /* in microseconds */
+    bool is_saved; /* set by sw_limit_saved() */
 };
 
 /* Returns an allowance of `count` per `span`, whose name is formatted in the call's arena. */
 struct sw_limit sw_limit(struct sw_call *call, int64_t count, sw_time span, const char *format, ...)
     SW_PRINTF(4, 5);
+/* Returns `limit` as an allowance that a restart does not fill up again. Its span may be at most a
+ * day. Its name is stored as a keyed hash, so it may contain a phone number or a secret. */
+struct sw_limit sw_limit_saved(struct sw_call *call, struct sw_limit limit);
 /* Returns whether the allowance has at least one use left. */
 bool sw_limit_allows(struct sw_call *call, struct sw_limit limit);
 /* Uses the allowance once. Returns false, changing nothing, if it has no use left. */
