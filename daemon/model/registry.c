@@ -277,18 +277,6 @@ bool sw_phone_read(struct sw_str s, char out[SW_PHONE_SIZE])
 uint32_t sw_registry_phone(const struct sw_registry *r, struct sw_str phone)
 {
     uint32_t text = sw_intern_find(&r->texts, phone);
-    char digits[SW_PHONE_SIZE];
 
-    if (text >= r->phones || r->cadre_of_phone[text] == SW_NONE) {
-        struct sw_buf token = {0};
-
-        if (!sw_phone_read(phone, digits))
-            return SW_NONE;
-        sw_pseudonym_of(r->key, SW_PERSONAL_PHONE, sw_str(digits), &token);
-        text = sw_intern_find(&r->texts, sw_buf_view(&token));
-        sw_buf_free(&token);
-        if (text == SW_NONE)
-            text = sw_intern_find(&r->texts, sw_str(digits));
-    }
     return text == SW_NONE || text >= r->phones ? SW_NONE : r->cadre_of_phone[text];
 }

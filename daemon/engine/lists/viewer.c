@@ -63,12 +63,26 @@ static bool has_households(const struct sw_engine *e, struct sw_viewer *v)
     return false;
 }
 
+/* Returns the pseudonym of a typed mobile number, or `typed` itself if it is none. */
+static struct sw_str phone_pseudonym(const struct sw_registry *r, struct sw_str typed,
+                                     struct sw_arena *arena)
+{
+    char digits[SW_PHONE_SIZE];
+    struct sw_buf token = {0};
+
+    if (!sw_phone_read(typed, digits))
+        return typed;
+    sw_pseudonym_of(r->key, SW_PERSONAL_PHONE, sw_str(digits), &token);
+    return sw_buf_move(&token, arena);
+}
+
 bool sw_viewer_find(const struct sw_engine *e, struct sw_str who, sw_time now,
                     struct sw_arena *arena, struct sw_viewer *out)
 {
     const struct sw_registry *r = &e->registry;
     uint32_t first = sw_intern_find(&r->cadre_id, who);
-    struct sw_str phone = first == SW_NONE ? who : sw_registry_text(r, r->cadre[first].phone);
+    struct sw_str phone = first == SW_NONE ? phone_pseudonym(r, who, arena)
+                                           : sw_registry_text(r, r->cadre[first].phone);
     const struct sw_role *role;
     bool has_work;
 

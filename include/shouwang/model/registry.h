@@ -462,7 +462,7 @@ uint32_t sw_area_next(const struct sw_registry *r, uint32_t area, uint32_t house
 /* Normalises a mobile number such as "+86 138-0013-8000" to 11 digits and a NUL. Returns false if
  * the text is not a Chinese mobile number. */
 bool sw_phone_read(struct sw_str s, char out[SW_PHONE_SIZE]);
-/* Returns the first cadre with this phone, given as a number or as its pseudonym, or SW_NONE. The
+/* Returns the first cadre whose phone has this pseudonym (base/pseudonym.h), or SW_NONE. The
  * others follow through sw_cadre.next_same_phone. */
 uint32_t sw_registry_phone(const struct sw_registry *r, struct sw_str phone);
 
