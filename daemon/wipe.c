@@ -11,6 +11,17 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
+
+/* Turns core dumps off, because memory that is in use holds the keys and every name. To debug a
+ * crash, root can turn them on again with `prlimit --core=unlimited: --pid PID`. */
+__attribute__((constructor)) static void forbid_core_dumps(void)
+{
+    struct rlimit limit;
+
+    if (getrlimit(RLIMIT_CORE, &limit) == 0)
+        setrlimit(RLIMIT_CORE, &(struct rlimit){0, limit.rlim_max});
+}
 
 #if !SW_ASAN
 static void (*next_free)(void *); /* the free() of glibc or of a preloaded allocator */

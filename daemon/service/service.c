@@ -79,7 +79,8 @@ void sw_service_flush_if_sync(struct sw_service *p)
 
 static void recycle_batch(struct sw_service *p, struct batch *b)
 {
-    sw_arena_reset(&b->arena);
+    /* Freeing erases the names and numbers that a reset would leave in memory. */
+    (b->identities.n > 0 ? sw_arena_free : sw_arena_reset)(&b->arena);
     sw_effects_reset(&b->fx);
     b->inputs.n = b->outbox.n = b->rejected.n = b->waiters.n = b->tokens.n = b->claimed.n = 0;
     b->bundles.n = b->activations.n = b->gaps.n = b->evaluated.n = b->identities.n = 0;

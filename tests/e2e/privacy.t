@@ -1,10 +1,12 @@
 #!/bin/bash
 # Sends identity numbers and households' phone numbers, valid and invalid, through every endpoint
 # and in every field of accepted, rejected and truncated events. Afterwards none may appear in the
-# database, its WAL, the snapshot, the log, or any answer to a sender or to monitoring.
+# database, its WAL, the snapshot, the log, or any answer to a sender, to monitoring or to an API token.
+# Only the table `identity` may have them, and in the daemon's memory only its copy of that table.
 . "$(dirname "$0")/lib.sh"
 . "$top/tests/e2e/departments.sh"
 
+ulimit -Sc "$(ulimit -Hc)" # so that it is the daemon that turns core dumps off
 echo pw >"$work/password"
 chmod 600 "$work/password"
 start_sink
@@ -95,6 +97,10 @@ sed -n 261,270p "$work/numbers" | while read -r idno phone; do
 done >"$work/statuses"
 is "$(fold -w3 "$work/statuses" | paste - - - - - | sort -u | xargs)" "202 422 202 422 401" "posts are taken or refused"
 
+sed -n 271,275p "$work/numbers" | while read -r idno phone; do # These numbers come only from a stranger.
+    event "$phone" medical.bill "person-idno/$idno" null | post "$phone" cloudevents+json
+done >/dev/null
+
 # Households reply by phone with numbers in the text, and delivery reports carry phone numbers too.
 # The texts vary in length, so that one does not overwrite another's leftovers in memory.
 mo=$(in_url mo)
@@ -116,13 +122,36 @@ none_in() { # none_in FILE…: counts the strings that contain a number, and sho
 }
 shouwang status --json >>"$work/output.txt"
 curl -s "http://127.0.0.1:$http_port/metrics" >>"$work/output.txt"
-for rows in "body from event" "text, body from rejected" "text, data from step" "phone, text from letter"; do
-    db "select $rows" # decrypted: only the table `identity` may have the numbers
-done >>"$work/output.txt"
-is "$(none_in "$work"/output.txt)" 0 "nothing in the answers, the metrics or the decrypted log"
+is "$(none_in "$work"/output.txt)" 0 "nothing in the answers or the metrics"
+# A dump begins with the table `identity`, one value to a line.
+sql dump "$work/data/shouwang.db" | tail -n +"$(($(db 'select count(*) from identity') + 1))" >"$work/dump.txt"
+is "$(none_in "$work"/dump.txt)" 0 "nothing in any other encrypted column"
 is "$(none_in "$work"/daemon.log)" 0 "nothing in the log"
 is "$(none_in "$work"/data/shouwang*)" 0 "nothing in the database and its WAL"
-ok "$(($(grep -c 'id~[a-p]*~' "$work/output.txt") == 0))" "but tokens are"
+ok "$(($(grep -c 'id~[a-p]*~' "$work/dump.txt") == 0))" "but tokens are"
+
+token=$(shouwang token create other-system --area 610999000000 --days 1 --allow queries --allow 'event rejected' --allow 'event pending' \
+    --allow 'reply list' 2>"$work/token.log" | grep -o 'sw[a-z]*_[^ ]*' | head -1)
+for list in 'event/rejected?limit=10000' event/pending 'case/list?all=true' reply/list; do
+    curl -s -o "$work/list-${list/\//-}" -w '%{http_code} ' -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/$list"
+done >"$work/statuses"
+is "$(cat "$work/statuses")$(none_in "$work"/list-*)" "200 200 200 200 0" "nothing in the lists that a token gets"
+
+is "$(awk '/core file/ { print $5 }' "/proc/$daemon_pid/limits")" 0 "a crash leaves no core dump"
+# Skipped under AddressSanitizer, whose core dump is tens of gigabytes and retains freed memory.
+if ! grep -q __asan_init "${daemon:-$build/shouwangd}" && command -v gcore >/dev/null &&
+    gcore -o "$work/core" "$daemon_pid" >/dev/null 2>&1; then
+    numbers_in() { LC_ALL=C tr -cs '0-9X' '\n' | LC_ALL=C grep -oF -f "$work/secret.txt" | LC_ALL=C sort; }
+    numbers_in <"$work/core.$daemon_pid" >"$work/in-memory"
+    # In memory the values follow each other without a gap, which may form further numbers.
+    db 'select value from identity' | tr -d '\n' | numbers_in >"$work/in-table"
+    is "$(LC_ALL=C comm -23 <(uniq "$work/in-memory") "$work/in-table" | head -5)" "" "a forced one has only numbers of the table identity"
+    # Scratch memory may still have those of the last few inputs.
+    ok $(($(LC_ALL=C comm -23 "$work/in-memory" "$work/in-table" | wc -l) > 20)) "and no second copy of them"
+    rm -f "$work/core.$daemon_pid"
+else
+    ok 0 "core dump # SKIP no gcore, not allowed, or an ASan build"
+fi
 
 # ---- matching by identity number still works -----------------------------------------------------
 idno=$(head -1 "$work/numbers" | cut -d' ' -f1)
