@@ -49,6 +49,7 @@ handover_many: "{{count}}件在办预警转由您负责,最急的{{until}}办:{{
 owners_missing: "责任人缺位:{{count}}户没有帮扶责任人,{{cases}}件在办预警无人负责,请尽快明确。"
 # 每周一早上发给县里：count 几个手机号连续送不到，names 是谁的（前三个）
 phones_bad: "号码失效:{{count}}个手机号连续送不到({{names}}),请核对更正。"
+phone_replaced: "{{who}}登记的手机号已改为尾号{{tail}}的号码。如果不是本人要求的,请马上联系县专班。"
 dead_letters: "有{{count}}条消息哪个渠道都没送到,请登录查看,重发或另行通知。"
 backup_alert: "备份报警:{{trouble}}。机器坏了数据会丢,请找管机器的人处理。"
 login_alert: "登录异常:有人反复试验证码,已自动限制。登录过的手机不受影响。请告知管理员。"

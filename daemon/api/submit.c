@@ -3,6 +3,7 @@
 #include "api/uploads/uploads.h"
 #include "api_internal.h"
 #include <shouwang/api/audit.h>
+#include <shouwang/api/staff.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/engine/household.h>
@@ -16,6 +17,7 @@ struct queued_event {
     struct queued_event *next;
     struct sw_submission *submission;
     struct sw_str id, subject, body;
+    struct sw_str proposer; /* see sw_offer.proposer */
 };
 
 /* The events that one call submits to the engine, and their progress. It is allocated in the call's
@@ -95,8 +97,8 @@ struct sw_str sw_call_event(struct sw_call *call, const char *type, struct sw_st
     return sw_buf_move(&body, &call->arena);
 }
 
-struct sw_str sw_call_submit(struct sw_call *call, const char *type, struct sw_str subject,
-                             const struct sw_json *data)
+static struct queued_event *queue_event(struct sw_call *call, const char *type,
+                                        struct sw_str subject, const struct sw_json *data)
 {
     struct sw_submission *s = submission_of(call);
     struct queued_event *event = SW_ARENA_NEW(&call->arena, struct queued_event);
@@ -106,7 +108,42 @@ struct sw_str sw_call_submit(struct sw_call *call, const char *type, struct sw_s
     event->body = sw_call_event(call, type, subject, data, &event->id);
     *s->end = event;
     s->end = &event->next;
-    return event->id;
+    return event;
+}
+
+struct sw_str sw_call_submit(struct sw_call *call, const char *type, struct sw_str subject,
+                             const struct sw_json *data)
+{
+    return queue_event(call, type, subject, data)->id;
+}
+
+/* Returns the text that the events of the call's proposal share. It is derived from the idempotency
+ * key and the arguments, so a call without such a key is given a random one. */
+static struct sw_str proposal_key(struct sw_call *call)
+{
+    struct sw_buf args = {0};
+
+    if (call->idempotency_key.n == 0)
+        call->idempotency_key = event_id(call, SW_STR(""));
+    sw_buf_cstr(&args, call->op->name);
+    sw_jw_value(&(struct sw_jw){.out = &args}, &call->args);
+    return event_id(call, sw_buf_move(&args, &call->arena));
+}
+
+uint64_t sw_call_proposal(struct sw_call *call)
+{
+    return sw_proposal_id(sw_call_engine(call), sw_call_party(call), proposal_key(call));
+}
+
+void sw_call_propose(struct sw_call *call, const char *type, struct sw_str subject,
+                     const struct sw_json *data)
+{
+    struct sw_str key = proposal_key(call);
+    struct queued_event *event = queue_event(call, type, subject, data);
+
+    event->proposer = sw_call_party(call);
+    event->body = sw_arena_printf(&call->arena, "{\"" SW_PROPOSAL_KEY "\":\"%s\",%s", key.p,
+                                  event->body.p + 1);
 }
 
 void sw_call_on_repeat(struct sw_call *call,
@@ -215,7 +252,9 @@ static bool offer_events(struct sw_api *api, struct sw_submission *s)
         const struct sw_offer offer = {.source = &api->calls->source,
                                        .token = (uintptr_t)s->unsent,
                                        .kind = SW_IN_EVENT,
-                                       .body = s->unsent->body};
+                                       .body = s->unsent->body,
+                                       .has_pseudonyms = s->unsent->proposer.n > 0,
+                                       .proposer = s->unsent->proposer};
 
         s->unacknowledged++;
         if (!sw_service_push(api->service, &offer)) {

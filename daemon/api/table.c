@@ -12,6 +12,8 @@
     NOUN(N_("Casework"), task)                                                                     \
     NOUN(N_("Casework"), reply)                                                                    \
     NOUN(N_("Casework"), cadre)                                                                    \
+    NOUN(N_("Casework"), staff)                                                                    \
+    NOUN(N_("Casework"), proposal)                                                                 \
     NOUN(N_("Alerting"), silence)                                                                  \
     NOUN(N_("Alerting"), storm)                                                                    \
     NOUN(N_("Alerting"), warning)                                                                  \

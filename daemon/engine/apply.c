@@ -95,6 +95,8 @@ static enum sw_verdict apply_registry(struct sw_engine *e, const struct sw_envel
     uint32_t idno = idno_of(e, env);
     struct sw_changed changed;
 
+    if (sw_is_staff_type(env->type))
+        return sw_staff_apply(e, env);
     e->ctx.why = sw_registry_apply(&e->registry, &e->arena, e->rules->schema, env, e->now, &changed,
                                    e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
@@ -122,8 +124,6 @@ static enum sw_verdict apply_registry(struct sw_engine *e, const struct sw_envel
     review_changed(e, &changed, is_new);
     if (sw_people_follow(e, &changed))
         sw_owners_mark_changed(e);
-    if (sw_str_is(env->type, "registry.cadre"))
-        sw_phones_prune(e);
     sw_pending_retry(e, env, idno);
     return SW_VERDICT_ACCEPTED;
 }
@@ -505,6 +505,9 @@ static const struct handler {
     {TYPE(SW_IMPORT_BEGIN), sw_import_begin, 0},
     {TYPE(SW_IMPORT_RETRACT), apply_retraction, 0},
     {TYPE(SW_DIFFERENCE_RESOLVE), sw_difference_resolve, 0},
+    {TYPE(SW_PROPOSAL_APPROVE), sw_proposal_decide, 0},
+    {TYPE(SW_PROPOSAL_DECLINE), sw_proposal_decide, 0},
+    {TYPE(SW_PROPOSAL_STEP), sw_proposal_step, 0},
     {TYPE(SW_CASE_ACT), sw_case_act_apply, IS_DECISION},
     {TYPE(SW_STORM_RELEASE), sw_storm_apply, IS_COMMAND},
     {TYPE(SW_STORM_DISCARD), sw_storm_apply, IS_COMMAND},

@@ -6,6 +6,7 @@
 #include "engine/feeds/feeds.h"
 #include "engine/replies/fact_corrections.h"
 #include "engine/replies/replies.h"
+#include <shouwang/engine/staff.h>
 
 /* The events of one household that are recorded but not yet evaluated. See apply.c. */
 struct sw_unevaluated {
@@ -43,6 +44,7 @@ struct sw_pipeline {
     /* The household that the last input evaluated, if it has so many events that its next ones
      * should be evaluated together at the end of the commit; otherwise SW_NONE. */
     uint32_t evaluated;
+    SW_ROWS(struct sw_proposal) proposals; /* the proposed changes of staff, the oldest first */
 };
 
 /* ---- apply.c ------------------------------------------------------------------------------ */
@@ -52,6 +54,31 @@ enum sw_verdict sw_cloudevent_apply(struct sw_engine *e, const struct sw_input *
 /* Applies an SW_IN_BATCH input. It either puts off further evaluations of the household that was
  * evaluated last, or evaluates all households that were put off. */
 enum sw_verdict sw_deferral_apply(struct sw_engine *e, const struct sw_input *in);
+
+/* ---- staff.c and staff_text.c ------------------------------------------------------------- */
+
+/* Applies an event about a cadre, team, assignment or absence, or holds it if it is proposed. */
+enum sw_verdict sw_staff_apply(struct sw_engine *e, const struct sw_envelope *env);
+/* Applies SW_PROPOSAL_APPROVE or SW_PROPOSAL_DECLINE. */
+enum sw_verdict sw_proposal_decide(struct sw_engine *e, const struct sw_envelope *env);
+/* Applies SW_PROPOSAL_STEP. */
+enum sw_verdict sw_proposal_step(struct sw_engine *e, const struct sw_envelope *env);
+/* Frees all proposals. */
+void sw_proposals_free(struct sw_engine *e);
+/* Saves the proposals to a snapshot, or loads them from one. */
+void sw_proposals_walk(struct sw_walk *w, struct sw_engine *e);
+/* Mixes the proposals into the digest of facts. */
+void sw_proposals_fold(uint64_t *digest, const struct sw_engine *e);
+
+/* The description of a proposed change. The texts are those of struct sw_proposal_row. */
+struct sw_staff_text {
+    enum sw_staff_change kind;
+    struct sw_str text, person, role;
+};
+/* Describes a change that sw_staff_check() has accepted, and that is about to join the proposal
+ * `p`. The texts are in the engine's arena. */
+struct sw_staff_text sw_staff_describe(struct sw_engine *e, const struct sw_proposal *p,
+                                       const struct sw_row_change *change);
 
 /* ---- ticks.c ------------------------------------------------------------------------------ */
 

@@ -66,6 +66,7 @@ static void walk_engine(struct sw_walk *w, struct sw_engine *e)
     sw_notify_walk(w, e->notify);
     sw_replies_walk(w, e->replies);
     sw_feeds_walk(w, e->feeds, e->rules->schema);
+    sw_proposals_walk(w, e);
     sw_evaluator_walk(w, e);
 }
 
@@ -239,5 +240,6 @@ uint64_t sw_engine_facts(const struct sw_engine *e)
     sw_fold_history(&digest, &r->erased);
     sw_replies_fold(&digest, e);
     sw_feeds_fold(&digest, e);
+    sw_proposals_fold(&digest, e);
     return digest;
 }

@@ -15,6 +15,7 @@
 #include "registry_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/model/staff.h>
 
 enum { AREA_DEPTH_MAX = 8 };
 
@@ -204,6 +205,11 @@ static enum sw_refusal add_code(struct sw_registry_change *c, uint32_t place)
     enum sw_refusal rc = check_place(c, place, parent);
     uint32_t n;
 
+    /* The holders of the area's posts would get the permissions of the higher level. */
+    if (sw_json_get(c->in->whole, SW_PROPOSER) != NULL &&
+        depth_of(r, parent) < depth_of(r, r->area[place].parent))
+        return sw_change_conflict(
+            c, _("parent: only the operator can move an area to a higher level"));
     if (rc != SW_ACCEPTED || sw_change_seen(c, &r->area[place].history))
         return rc;
     n = add_entry(r, c->id);

@@ -9,7 +9,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/base/pseudonym.h>
-#include <shouwang/model/registry.h>
+#include <shouwang/model/staff.h>
 
 enum sw_refusal sw_change_conflict(struct sw_registry_change *c, const char *why)
 {
@@ -39,6 +39,10 @@ bool sw_change_repeats(struct sw_registry_change *c, enum sw_recorded was)
 
 bool sw_change_seen(struct sw_registry_change *c, struct sw_history *h)
 {
+    if (c->proposed != NULL) {
+        c->changed.repeat = !c->is_row && sw_history_has(h, c->event.key);
+        return true;
+    }
     return !c->is_row && sw_change_repeats(c, sw_history_note(h, c->event.key, c->event.content));
 }
 
@@ -49,6 +53,20 @@ uint32_t sw_change_text_number(struct sw_registry_change *c, uint32_t field)
 }
 
 /* ---- cadres, teams, assignments and absences ---------------------------------------------- */
+
+/* Returns the index of the cadre or team that a field names, or SW_NONE. For one that is only
+ * proposed, returns a number that is no index. */
+static uint32_t find_staff(struct sw_registry_change *c, enum sw_entity entity, uint32_t field)
+{
+    struct sw_str id = sw_change_text(c, field);
+    uint32_t entry = sw_entry_find(c->r, entity, id);
+
+    if (entry != SW_NONE || c->proposed == NULL || id.n == 0)
+        return entry;
+    entry = sw_intern_find(
+        c->proposed, sw_arena_printf(c->arena, "%s/%.*s", sw_entity_name(entity), SW_STR_ARG(id)));
+    return entry == SW_NONE ? SW_NONE : SW_NONE - 1 - entry;
+}
 
 enum { CADRE_NAME, CADRE_PHONE };
 
@@ -142,7 +160,7 @@ static const struct sw_field team_fields[] = {
 static enum sw_refusal apply_team(struct sw_registry_change *c)
 {
     struct sw_registry *r = c->r;
-    uint32_t leader = sw_intern_find(&r->cadre_id, sw_change_text(c, TEAM_LEADER));
+    uint32_t leader = find_staff(c, SW_ECADRE, TEAM_LEADER);
     uint32_t team;
 
     if (!sw_change_given(c, TEAM_NAME))
@@ -216,7 +234,7 @@ static enum sw_refusal apply_assignment(struct sw_registry_change *c)
         sw_change_given(c, OF_AREA) != sw_change_given(c, BY_TEAM))
         return sw_change_conflict(
             c, _("an assignment is a household with a cadre or an area with a team"));
-    a.who = sw_intern_find(a.of_area ? &r->team_id : &r->cadre_id, sw_change_text(c, who_field));
+    a.who = find_staff(c, a.of_area ? SW_ETEAM : SW_ECADRE, who_field);
     if (a.who == SW_NONE)
         return sw_change_unknown_id(c, a.of_area ? "team" : "cadre", sw_change_text(c, who_field));
     a.subject = a.of_area ? (uint32_t)c->event.value[OF_AREA].i
@@ -268,8 +286,8 @@ static enum sw_refusal apply_absence(struct sw_registry_change *c)
     struct sw_registry *r = c->r;
     struct sw_str stand_in = sw_change_text(c, AWAY_STAND_IN);
     struct sw_absence a = {
-        .cadre = sw_intern_find(&r->cadre_id, sw_change_text(c, AWAY_CADRE)),
-        .stand_in = sw_intern_find(&r->cadre_id, stand_in),
+        .cadre = find_staff(c, SW_ECADRE, AWAY_CADRE),
+        .stand_in = find_staff(c, SW_ECADRE, AWAY_STAND_IN),
         .from = sw_change_given(c, AWAY_FROM) ? (sw_day)c->event.value[AWAY_FROM].i : c->event.day,
         .until =
             sw_change_given(c, AWAY_UNTIL) ? (sw_day)c->event.value[AWAY_UNTIL].i : SW_DAY_NEVER,
@@ -434,4 +452,30 @@ enum sw_refusal sw_registry_apply(struct sw_registry *r, struct sw_arena *arena,
         rc = sw_event_reused(in, err);
     *changed = c.changed;
     return rc;
+}
+
+enum sw_refusal sw_staff_check(const struct sw_registry *r, struct sw_arena *arena,
+                               const struct sw_schema *schema, const struct sw_envelope *in,
+                               sw_time now, const struct sw_intern *proposed,
+                               struct sw_row_change *out, struct sw_err *err)
+{
+    /* The context is made for changes and so is not const. This shallow copy is only read. */
+    struct sw_registry copy = *r;
+    struct sw_registry_change c = {.r = &copy,
+                                   .arena = arena,
+                                   .schema = schema,
+                                   .in = in,
+                                   .now = now,
+                                   .is_row = sw_is_register_row(in),
+                                   .proposed = proposed,
+                                   .err = err};
+    enum sw_refusal rc = sw_change_read(&c);
+
+    if (rc == SW_ACCEPTED)
+        rc = entities[c.entity].apply(&c);
+    if (rc != SW_ACCEPTED)
+        return rc;
+    sw_change_compare(&c, out);
+    out->is_news &= !c.changed.repeat;
+    return SW_ACCEPTED;
 }

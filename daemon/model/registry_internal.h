@@ -24,6 +24,9 @@ struct sw_registry_change {
     /* the registry event with its data parsed into typed values; event.stream describes the
      * fields */
     struct sw_event event;
+    /* If not NULL, a change of staff is only validated, and the cadres and teams with these
+     * subjects count as registered. See sw_staff_check(). */
+    const struct sw_intern *proposed;
     struct sw_changed changed;
     struct sw_err *err;
 };
@@ -43,7 +46,7 @@ enum sw_refusal sw_change_unknown_id(struct sw_registry_change *c, const char *f
  * event's id was already known. */
 bool sw_change_repeats(struct sw_registry_change *c, enum sw_recorded was);
 /* Records the event's key in the history `h`, for detecting repeats. Returns true if the key was
- * already known, in which case the handler must change nothing. */
+ * already known, or the event is only being validated; the handler must then change nothing. */
 bool sw_change_seen(struct sw_registry_change *c, struct sw_history *h);
 
 /* Reads the type, subject, time and data of c->in into *c. Returns SW_ACCEPTED or the reason for

@@ -262,6 +262,7 @@ static const struct {
     {"superseded", N_("superseded")},
     {"dropped", N_("given up")},
     {"drill", N_("drill")},
+    {"phone_replaced", N_("number replaced")},
     {"buffered", N_("buffered")},
     {"alert", N_("alert")},
     {"rise", N_("rise")},

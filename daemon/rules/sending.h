@@ -145,6 +145,7 @@ enum sw_template {
     TEXT_FEEDS_ALERT,
     TEXT_WARNING,
     TEXT_BACKUP,
+    TEXT_PHONE_REPLACED,
     TEXTS
 };
 

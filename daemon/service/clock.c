@@ -14,6 +14,7 @@
 #include "service_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
+#include <shouwang/engine/staff.h>
 
 #define HOUR (3600 * SW_SECOND)
 #define DAY  (24 * HOUR)
@@ -142,13 +143,17 @@ bool sw_service_catch_up(struct sw_service *p, sw_time now)
         bool first = sw_engine_day(p->engine) == SW_DAY_NEVER;
         sw_time next =
             first ? sw_zone_midnight(zone, sw_zone_day(zone, now)) : sw_engine_next(p->engine);
+        struct sw_str step = sw_proposal_next_step(p->engine, &p->open->arena);
 
-        if (next <= now) {
+        if (next <= now || step.n > 0) {
             if (until == 0)
                 until = ev_time() + TURN;
             else if (p->conf.loop != NULL && ev_time() > until)
                 return false;
-            tick(p, next, now);
+            if (next <= now)
+                tick(p, next, now);
+            else
+                sw_service_apply_own(p, SW_IN_EVENT, now, step);
             continue;
         }
         if (follow_outage(p, now, off > 0))

@@ -220,6 +220,7 @@ static bool is_harmless(void *ctx, const struct sw_pseudonym *found)
                                             "\"household\":\"",
                                             "\"person\":\"",
                                             "\"cadre\":\"",
+                                            "\"by\":\"account/",
                                             "\"by\":\"",
                                             "\"from\":\"",
                                             "\"into\":\""};

@@ -13,6 +13,7 @@
 #include <shouwang/base/utf8.h>
 #include <shouwang/engine/delivery_status.h>
 #include <shouwang/model/references.h>
+#include <shouwang/model/staff.h>
 #include <shouwang/rules/steps.h>
 #include <stdlib.h>
 
@@ -463,7 +464,9 @@ static bool take(struct sw_service *p, const struct sw_offer *o)
         p->counts.accepted++;
         sw_service_feed(p, o->feed)->accepted++;
         wait_for_commit(p, o, SW_ACK_STORED,
-                        refused.why == SW_ACCEPTED ? "" : sw_refusal_name(refused.why),
+                        o->proposer.n > 0            ? SW_NEEDS_APPROVAL
+                        : refused.why == SW_ACCEPTED ? ""
+                                                     : sw_refusal_name(refused.why),
                         action_refusal(p));
         defer_if_repeated(p);
     } else if (verdict == SW_VERDICT_DUPLICATE) {
@@ -505,6 +508,16 @@ static bool resolve_names(struct sw_service *p, struct sw_offer *o, struct sw_ar
     return refused.why == SW_ACCEPTED;
 }
 
+/* Marks a change of staff with its proposer, so that the engine holds it for approval. Clears
+ * o->proposer for any other input. */
+static void mark_proposed(struct sw_offer *o, struct sw_arena *arena)
+{
+    if (o->proposer.n == 0 && o->feed.n > 0)
+        o->proposer = sw_arena_printf(arena, "feed/%.*s", SW_STR_ARG(o->feed));
+    if (o->proposer.n > 0 && !sw_staff_mark(&o->body, o->proposer, arena))
+        o->proposer.n = 0;
+}
+
 /* Processes one incoming input: pseudonymises it, checks that its feed may send it, applies it and
  * records its sequence number. Returns false if the service cannot take it yet. */
 static bool process_offer(struct sw_service *p, const struct sw_offer *o, struct sw_arena *arena)
@@ -532,8 +545,11 @@ static bool process_offer(struct sw_service *p, const struct sw_offer *o, struct
         pseudonymised.body = sw_service_replace_names(p, pseudonymised.body, arena);
     if (resolve_names(p, &pseudonymised, arena) &&
         sw_service_admits(p, &pseudonymised, &env, arena) &&
-        !answer_if_ineffective(p, &pseudonymised) && !take(p, &pseudonymised))
-        return false;
+        !answer_if_ineffective(p, &pseudonymised)) {
+        mark_proposed(&pseudonymised, arena);
+        if (!take(p, &pseudonymised))
+            return false;
+    }
     if (env.whole != NULL && *unresolved == before)
         sw_service_gaps_note(p, o, env.whole);
     return true;

@@ -179,10 +179,10 @@ bool sw_service_time_of(struct sw_service *p, const struct sw_offer *o, sw_time 
  * system clock is distrusted and the event's time may be the true one. Its sender should then be
  * asked to retry later. */
 bool sw_service_is_ahead(struct sw_service *p, const struct sw_offer *o, enum sw_refusal why);
-/* Advances the engine to `now` by running each midnight and timer in order, and then activates a
- * ruleset that is waiting. Because this precedes every input, results do not depend on how often
- * the clock was polled. Returns false if it stopped early so as not to block the event loop; call
- * it again after the loop has served its sockets. */
+/* Advances the engine to `now` by running each midnight and timer in order, applies the rest of an
+ * approved proposal, and then activates a ruleset that is waiting. Because this precedes every
+ * input, results do not depend on how often the clock was polled. Returns false if it stopped early
+ * so as not to block the event loop; call it again after the loop has served its sockets. */
 bool sw_service_catch_up(struct sw_service *p, sw_time now);
 
 /* ---- feeds.c ------------------------------------------------------------------------------ */

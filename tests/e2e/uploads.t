@@ -81,9 +81,11 @@ as_token() { # as_token NAME [MORE]: sends and confirms stdin
         -d "$(jq -Rsc --arg name "$1" "{key: \$name, \$name, size: utf8bytelength, data: @base64, confirm: true${2:-}}")"
 }
 id=$(printf 'id,name,phone\nC1,冒名者,13900000000\n' | as_token cadres.csv | jq .upload)
-becomes "done 1 = 0 + 0 + 1" "a token cannot change staff by a file" show "$counts"
+held='"\(.state) \(.held)"'
+becomes "done 1" "a token's change of staff waits for approval" show "$held"
 id=$(printf 'id,cadre,stand_in,from\nA1,C1,C2,2026-01-01\n' | as_token absences.csv | jq .upload)
-becomes "done 1 = 0 + 0 + 1" "nor name a stand-in, who would inherit permissions" show "$counts"
+becomes "done 1" "so does a stand-in, who would inherit permissions" show "$held"
+is "$(shouwang proposal list --format json | jq -c '[.items[].lacks]')" "[2,2]" "each by two people"
 id=$(printf 'id,area,name,members_n\nH77,610999101201,吴七,3\n' | as_token households.csv | jq .upload)
 becomes "done 1 = 1 + 0 + 0" "but it can register households" show "$counts"
 is "$(curl -s -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/upload/refused?upload=$first" | jq .status)" \
@@ -94,7 +96,7 @@ printf 'id,name,phone\nC7,新来的,13900000007\n' >"$work/cadres.csv"
 shouwang event import --dry-run "$work/cadres.csv" 2>/dev/null
 id=$(shouwang upload list --format json | jq '.items[0].upload')
 call upload/confirm -d "{\"upload\": $id}" >/dev/null
-becomes "done 1 = 0 + 0 + 1" "confirming the operator's staff list does not borrow the operator's rights" show "$counts"
+becomes "done 1" "confirming the operator's staff list does not borrow the operator's rights" show "$held"
 shouwang event import "$work/cadres.csv" 2>/dev/null
 staff=$(shouwang event imported --format json | jq '.items[0].import')
 is "$(call event/retract -d "{\"import\": $staff, \"reason\": \"试试\"}" | jq .status)" 403 "nor can it retract one"

@@ -122,6 +122,7 @@ void offer(struct play *p, enum sw_input_kind kind, struct sw_str body)
     static struct sw_source source = {"scenario", NULL, on_ack, NULL};
     struct sw_offer o = {.source = &source, .kind = kind, .body = body, .more = p->in_batch};
 
+    *(sw_str_has(p->proposer, "/") ? &o.proposer : &o.feed) = p->proposer;
     source.ctx = p;
     p->ack = (struct sw_ack){SW_ACK_LATER, "", {NULL, 0}};
     if (!sw_service_push(p->service, &o))
@@ -1732,6 +1733,7 @@ static const struct {
     {"listed", expect_listed},
     {"storm", expect_storm},
     {"register", expect_register},
+    {"proposal", expect_proposal},
     {"identified", expect_identified},
 };
 
@@ -1797,6 +1799,8 @@ static const struct {
     {"warning", 3, do_warning},
     {"retract", 2, do_retract},
     {"register", 4, do_register_table},
+    {"propose", 4, do_propose},
+    {"proposal", 3, do_proposal},
 };
 
 /* ---- lines -------------------------------------------------------------------------------- */

@@ -50,6 +50,7 @@ struct play {
     size_t rows[SW_ACK_LATER + 1]; /* row counts of the last import, by result */
     struct sw_buf bad_rows;        /* its refused rows, one per line: "52: the reason" */
     struct sw_buf register_diff;   /* the dry run of the last `register` line, as JSON */
+    struct sw_str proposer;        /* the sender of the inputs of a `propose` line, else empty */
     bool in_batch;                 /* inputs share one commit */
     uint64_t evaluations;          /* evaluations that the last batch took */
     unsigned int serial;
@@ -117,6 +118,13 @@ bool expect_register(struct play *p, struct sw_str *word, size_t n);
 
 /* Checks the scenario line `expect identified`. */
 bool expect_identified(struct play *p, struct sw_str *word, size_t n);
+/* ---- proposal_lines.c --------------------------------------------------------------------- */
+
+/* Each of these plays the scenario line of the same name. */
+void do_propose(struct play *p, struct sw_str *word, size_t n);
+void do_proposal(struct play *p, struct sw_str *word, size_t n);
+/* Checks the scenario line `expect proposal`. */
+bool expect_proposal(struct play *p, struct sw_str *word, size_t n);
 
 /* ---- program.c ---------------------------------------------------------------------------- */
 

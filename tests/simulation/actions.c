@@ -270,6 +270,29 @@ static void change_staff(struct generator *g)
     emit(g, "\n");
 }
 
+static void propose_staff(struct generator *g)
+{
+    static const char *const proposers[] = {"account/X1", "account/X2", "inbox/county"};
+
+    emit(g, "propose %s ", PICK(g, proposers));
+    if (one_in(g, 4))
+        emit_staff_list(g, ++g->lists);
+    else
+        change_staff(g);
+}
+
+static void decide_proposal(struct generator *g)
+{
+    const struct sw_proposal *newest = sw_proposal_at(engine(g), 0);
+
+    if (newest == NULL || (newest->state != SW_PROPOSAL_WAITING && !one_in(g, 4)))
+        return;
+    if (one_in(g, 6))
+        emit(g, "proposal decline X%u reason=不对\n", 1 + below(g, 2));
+    else
+        emit(g, "proposal approve X%u\n", 1 + below(g, 2));
+}
+
 /* Returns one of the households H1, H2 … that has had a case, or any if the choice falls on none.
  */
 static unsigned household_with_case(struct generator *g)
@@ -902,6 +925,8 @@ static const struct {
     {change_names, 2},
     {merge_households, 2},
     {change_staff, 3},
+    {propose_staff, 2},
+    {decide_proposal, 6},
     {erase, 2},
     {raise_storm, 1},
     {decide_storm, 6},

@@ -646,6 +646,32 @@ static void check_search(const struct view *v)
     }
 }
 
+static void check_staff(const struct view *v)
+{
+    const struct sw_registry *r = &v->engine->registry;
+    const uint32_t count[SW_ENTITIES] = {[SW_ECADRE] = r->cadre_id.count,
+                                         [SW_ETEAM] = r->team_id.count,
+                                         [SW_EASSIGNMENT] = r->assignment_id.count,
+                                         [SW_EABSENCE] = r->absence_id.count};
+    const struct sw_proposal *p;
+    uint64_t hash = 0;
+
+    for (enum sw_entity kind = 0; kind < SW_ENTITIES; kind++) {
+        for (uint32_t i = 0; i < count[kind]; i++)
+            hash = hash * 31 + sw_staff_version(r, kind, i);
+    }
+    if (hash != v->checker->staff && sw_str_starts(sw_str(v->line), SW_STR("propose ")))
+        violated(v->checker, "a proposed change of staff waits for two people", "it was applied");
+    v->checker->staff = hash;
+    for (uint32_t i = 0; (p = sw_proposal_at(v->engine, i)) != NULL; i++) {
+        const struct sw_party *first = p->n_approvers == 2 ? &p->approver[1] : &p->proposer;
+
+        if (p->state == SW_PROPOSAL_APPLIED && p->count[SW_CHANGE_OTHER] < p->rows.n &&
+            (first->cadre == SW_NONE || first->phone == p->approver[0].phone))
+            violated(v->checker, "a proposed change of staff waits for two people", "one agreed");
+    }
+}
+
 bool check_step(struct checker *c, struct play *p, const char *line)
 {
     struct view v = {c, p, sw_service_engine(p->service), line};
@@ -661,6 +687,7 @@ bool check_step(struct checker *c, struct play *p, const char *line)
     check_identities(&v);
     check_register(&v);
     check_search(&v);
+    check_staff(&v);
     if (!v.engine->ctx.outage) { /* time is frozen while the clock is in doubt */
         check_households(&v);
         check_heavy_event(&v);

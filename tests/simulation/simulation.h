@@ -6,6 +6,7 @@
 #include "../tap.h"
 #include "engine/feeds/feeds.h"
 #include "engine/replies/replies.h"
+#include <shouwang/engine/staff.h>
 
 /* Ends a reply line whose text is about a family that has no open case with the sender. */
 #define OTHER_FAMILY "# another family"
@@ -54,6 +55,7 @@ struct checker {
     int64_t restarted_at; /* the last input before the newest restart check */
     /* hashes of the last line, and of the roll after it and before it */
     uint64_t line, roll, roll_before;
+    uint64_t staff;      /* a hash of all cadres, teams, assignments and absences */
     char imported[32];   /* the file of the last line if that was a `register` line, or empty */
     bool skips_restarts; /* leave out the slowest check */
 };

@@ -1,6 +1,7 @@
 /* event.c - operations on events: sending them, and handling those that are pending, were rejected
  * or were imported by mistake. */
 #include "event.h"
+#include <shouwang/api/staff.h>
 #include <shouwang/base/file.h>
 #include <shouwang/engine/engine.h>
 #include <shouwang/engine/imports.h>
@@ -97,7 +98,8 @@ static enum sw_status retract(struct sw_call *call)
         sw_arg_set(call, "import", sw_str(id));
     }
     /* Retracting a staff list brings back earlier phones and posts, and with them permissions. */
-    if (call->caller != SW_CALLER_LOCAL && sw_match_id_parse(sw_arg(call, "import"), &number) &&
+    if (!sw_party_acts_alone(sw_call_engine(call), sw_call_party(call)) &&
+        sw_match_id_parse(sw_arg(call, "import"), &number) &&
         sw_import_has_changed_staff(sw_call_engine(call), number))
         return sw_call_fail(call, SW_STATUS_FORBIDDEN,
                             _("only the operator can retract a list of staff"));

@@ -1,5 +1,6 @@
 /* reply.c - operations on unhandled replies: text messages that a person has to read. */
 #include <shouwang/api/call.h>
+#include <shouwang/model/registry.h>
 
 static enum sw_status reply_assign(struct sw_call *call)
 {
@@ -8,6 +9,51 @@ static enum sw_status reply_assign(struct sw_call *call)
     if (sw_arg(call, "reason").n == 0)
         sw_arg_set(call, "reason", SW_STR("查明是哪户"));
     return sw_call_event_command(call);
+}
+
+/* Returns the enum field `name` of the event type self.report, or NULL if the schema has none. */
+static const struct sw_field *report_field(struct sw_call *call, const char *name)
+{
+    const struct sw_stream *st =
+        sw_schema_stream(sw_ruleset_schema(sw_call_rules(call)), SW_STR("self.report"));
+    const struct sw_field *f = st == NULL ? NULL : sw_stream_field(st, sw_str(name), NULL);
+
+    return f != NULL && f->type == SW_FENUM ? f : NULL;
+}
+
+#define KIND(COLUMN)                                                                               \
+    COLUMN("name", sw_cell_text(f->of->items[i].name), "代码", "KIND")                             \
+    COLUMN("label", sw_cell_text(f->of->items[i].label), "困难类型", "LABEL")
+static const struct sw_column kind_columns[] = {KIND(SW_COLUMN)};
+
+static enum sw_status reply_kinds(struct sw_call *call)
+{
+    const struct sw_field *f = report_field(call, "kind");
+
+    for (size_t i = 0; f != NULL && i < f->of->n; i++)
+        SW_CALL_ROW(call, kind_columns, KIND);
+    return SW_STATUS_OK;
+}
+
+static enum sw_status reply_record(struct sw_call *call)
+{
+    const struct sw_field *channel = report_field(call, "channel");
+    bool has_hotline = channel != NULL && sw_enum_find(channel->of, SW_STR("hotline")) >= 0;
+    struct sw_str household = sw_arg(call, "household");
+    struct sw_json *data = SW_OBJECT(
+        call, {"proxy", sw_str(sw_arg_flag(call, "proxy") ? "true" : "")},
+        {"kind", sw_arg(call, "kind")}, {"channel", sw_str(has_hotline ? "hotline" : "")});
+
+    /* An event about an unknown household would wait for its registration, unseen by the caller. */
+    if (sw_registry_household(sw_engine_registry(sw_call_engine(call)), household) == SW_NONE)
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("no household %.*s"),
+                            SW_STR_ARG(household));
+    if (sw_arg_flag(call, "proxy"))
+        data->first->kind = SW_JTRUE;
+    sw_call_submit(call, "self.report", sw_arena_printf(&call->arena, "household/%s", household.p),
+                   data);
+    sw_call_note(call, _("The report is recorded, and the rules now decide who follows it up."));
+    return SW_STATUS_OK;
 }
 
 #define REPLY SW_ARG_ID("reply", "REPLY", N_("the reply's number in `reply list`"))
@@ -53,6 +99,28 @@ const struct sw_operation sw_reply_operations[] = {
         .handler = reply_assign,
         .event = "reply.place",
         .old_names = "replies place",
+    },
+    {
+        .name = "reply kinds",
+        .summary = N_("List the kinds of hardship that a family can report"),
+        .example = "",
+        .permission = SW_PERMISSION_MANAGE,
+        .filters_by_area = true,
+        .handler = reply_kinds,
+        SW_COLUMNS(kind_columns),
+    },
+    {
+        .name = "reply record",
+        .summary = N_("Record a hardship that a family has reported by telephone"),
+        .args = SW_ARGS(SW_ARG_ID("household", "HOUSEHOLD", N_("the household's id")),
+                        {"kind", "KIND", N_("a kind in `reply kinds`"), .is_required = true},
+                        {"proxy", NULL, N_("somebody else has called on the family's behalf"),
+                         .type = SW_ARG_FLAG}),
+        .example = "H100421 --kind ill",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_MANAGE,
+        .scope = "household",
+        .handler = reply_record,
     },
     {NULL},
 };

@@ -3,6 +3,7 @@
 #include "workbench.h"
 #include "api/uploads/uploads.h"
 #include <shouwang/engine/household.h>
+#include <shouwang/engine/staff.h>
 #include <shouwang/engine/worklist.h>
 #include <shouwang/store/query.h>
 
@@ -67,6 +68,7 @@ static void put_backlog(struct sw_call *call)
     for (const struct sw_json *f = sw_list_read(e, &sw_list_feeds, &call->arena)->first; f != NULL;
          f = f->next)
         troubled += sw_json_is_true(f, "stale") || sw_json_first(f, "troubles") != NULL;
+    sw_jw_member_int(&call->w, "staff_proposals", sw_proposals_waiting(e, call->viewer));
     sw_jw_member_int(&call->w, "storms", (int64_t)counts.storms);
     sw_jw_member_int(&call->w, "pending", (int64_t)counts.pending);
     sw_jw_member_int(&call->w, "mismatches", count_unfinished(call, &sw_list_mismatches));

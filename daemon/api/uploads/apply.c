@@ -3,6 +3,7 @@
  * never in the parser. */
 #include "uploads.h"
 #include <fcntl.h>
+#include <shouwang/api/staff.h>
 #include <shouwang/base/clock.h>
 #include <shouwang/engine/register_diff.h>
 #include <shouwang/import/inbox.h>
@@ -71,8 +72,12 @@ static void count_stored(struct sw_apply *a, uint32_t row, uint32_t line, const 
             sw_str(_("this reversal matches no bill; it is stored, and takes effect if the "
                      "bill arrives later")));
     sw_language_use(before);
-    set_outcome(a, row,
-                ack->reason[0] == '\0' || lacks_original ? SW_OUTCOME_STORED : SW_OUTCOME_PENDING);
+    if (strcmp(ack->reason, SW_NEEDS_APPROVAL) == 0)
+        set_outcome(a, row, SW_OUTCOME_HELD);
+    else
+        set_outcome(a, row,
+                    ack->reason[0] == '\0' || lacks_original ? SW_OUTCOME_STORED
+                                                             : SW_OUTCOME_PENDING);
 }
 
 /* Counts the service's answer. `token` holds the row's number and its line, both 0 for an event
@@ -116,10 +121,21 @@ static struct sw_str feed_of(const struct sw_upload_job *job)
     return sw_str_is(job->folder, SW_INBOX_COUNTY) ? SW_STR("") : job->folder;
 }
 
+/* Returns who proposes the upload's changes of staff, or an empty text if they need no approval.
+ * A person who confirms the operator's file does not borrow the operator's rights. */
+static struct sw_str proposer_of(const struct sw_apply *a)
+{
+    const struct sw_upload_job *job = a->job;
+    bool is_borrowed = sw_str_is(job->sender, "operator") && job->caller != SW_CALLER_LOCAL;
+
+    return !is_borrowed && sw_party_acts_alone(sw_service_engine(a->all->api->service), job->sender)
+               ? SW_STR("")
+               : job->sender;
+}
+
 /* A file may hold reports and register entries. Commands, such as an erasure or an answer in a
- * cadre's name, are taken only from an operator on the machine itself. Staff and their assignments
- * grant permissions, so one person or token cannot import them. */
-const char *sw_apply_objection(const struct sw_engine *engine, bool is_local, bool is_operator,
+ * cadre's name, are taken only from an operator on the machine itself. */
+const char *sw_apply_objection(const struct sw_engine *engine, bool is_operator,
                                struct sw_str event, struct sw_arena *arena)
 {
     const struct sw_stream *stream;
@@ -136,10 +152,6 @@ const char *sw_apply_objection(const struct sw_engine *engine, bool is_local, bo
         return NULL;
     if (!sw_str_drop_front(&env.type, "registry.") || sw_str_is(env.type, "match"))
         return _("a file may hold reports and register entries, but no commands");
-    if (!is_local && (sw_str_is(env.type, "cadre") || sw_str_is(env.type, "team") ||
-                      sw_str_is(env.type, "assignment") || sw_str_is(env.type, "absence")))
-        return _("staff and their assignments are imported by the operator, or through the "
-                 "county's own inbox folder");
     return NULL;
 }
 
@@ -156,8 +168,8 @@ static bool push(struct sw_apply *a, const struct sw_offer *o)
     sw_arena_reset(&a->scratch);
     why = a->lists_records
               ? _("a file may hold reports and register entries, but no commands")
-              : sw_apply_objection(sw_service_engine(service), is_local,
-                                   is_local && a->job->folder.n == 0, o->body, &a->scratch);
+              : sw_apply_objection(sw_service_engine(service), is_local && a->job->folder.n == 0,
+                                   o->body, &a->scratch);
     return why == NULL ? sw_service_push(service, o)
                        : sw_service_refuse(service, o, SW_REFUSED_FOREIGN_TYPE, why);
 }
@@ -172,7 +184,8 @@ static bool offer(struct sw_apply *a, struct sw_packet packet)
                                .body = packet.text,
                                .backfill = a->job->is_backfill != 0,
                                .is_row = packet.line != 0,
-                               .feed = feed_of(a->job)};
+                               .feed = feed_of(a->job),
+                               .proposer = proposer_of(a)};
 
     if (packet.kind == SW_PACKET_REFUSED) {
         set_outcome(a, row, SW_OUTCOME_REFUSED);

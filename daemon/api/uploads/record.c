@@ -41,7 +41,7 @@ static void format_state(const struct sw_json *row, struct sw_buf *out)
     COLUMN("state", sw_cell_text(sw_str(sw_upload_states[job->state])), "状态", "STATE",           \
            .formatter = format_state)                                                              \
     COLUMN("rows", sw_cell_int(job->rows), "行数", "ROWS", SW_FORMAT_NUMBER)                       \
-    COLUMN("stored", sw_cell_int(COUNT(STORED) + COUNT(PENDING)), "存入", "STORED",                \
+    COLUMN("stored", sw_cell_int(COUNT(STORED) + COUNT(PENDING) + COUNT(HELD)), "存入", "STORED",  \
            SW_FORMAT_NUMBER)                                                                       \
     COLUMN("repeated", sw_cell_int(COUNT(REPEATED)), "重复", "REPEATED", SW_FORMAT_NUMBER)         \
     COLUMN("refused", sw_cell_int(COUNT(REFUSED)), "拒收", "REFUSED", SW_FORMAT_NUMBER)            \
@@ -49,6 +49,7 @@ static void format_state(const struct sw_json *row, struct sw_buf *out)
     COLUMN("error", TEXT(job->error), "原因", "ERROR", .is_rare = true)                            \
     COLUMN("created", sw_cell_text(sw_str(sw_local_time(job->created, created))), NULL)            \
     COLUMN("pending", sw_cell_int(COUNT(PENDING)), NULL)                                           \
+    COLUMN("held", sw_cell_int(COUNT(HELD)), NULL)                                                 \
     COLUMN("skipped", sw_cell_int(sw_json_int(summary, "skipped")), NULL)                          \
     COLUMN("size", sw_cell_int(job->size), NULL)                                                   \
     COLUMN("received", sw_cell_int(job->received), NULL)                                           \
@@ -246,7 +247,7 @@ static const struct member numbers[] = {
     MEMBER(created), MEMBER(changed), MEMBER(is_retracted),
     MEMBER(first_imported), MEMBER(starts), MEMBER(erasures), MEMBER(has_file), MEMBER(rows),
     OUTCOME("repeated", REPEATED), OUTCOME("stored", STORED), OUTCOME("pending", PENDING),
-    OUTCOME("refused", REFUSED),
+    OUTCOME("held", HELD), OUTCOME("refused", REFUSED),
 };
 /* clang-format on */
 

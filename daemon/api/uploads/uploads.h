@@ -36,6 +36,7 @@ enum sw_row_outcome {
     SW_OUTCOME_REPEATED,
     SW_OUTCOME_STORED,
     SW_OUTCOME_PENDING, /* stored, but its household or person is not registered yet */
+    SW_OUTCOME_HELD,    /* stored, but it changes staff and waits for approval */
     SW_OUTCOME_REFUSED,
     SW_OUTCOMES
 };
@@ -141,7 +142,7 @@ enum sw_status sw_upload_answer(struct sw_call *call, struct sw_upload_job *job,
 
 /* ---- record.c ----------------------------------------------------------------------------- */
 
-enum { SW_UPLOAD_COLUMNS = 19 };
+enum { SW_UPLOAD_COLUMNS = 20 };
 extern const struct sw_column sw_upload_columns[SW_UPLOAD_COLUMNS];
 
 /* Writes the columns of an upload as members of the open JSON object. */
@@ -240,9 +241,8 @@ void sw_comparing_stop(struct sw_uploads *all);
 /* Returns the source through which the service acknowledges the uploads' events. */
 struct sw_source sw_apply_source(struct sw_uploads *all);
 /* Returns why a file may not hold this event, or NULL if the service is to decide. The result is in
- * `arena` or static. `is_local` is true for the operator and the inbox, `is_operator` only for the
- * first. */
-const char *sw_apply_objection(const struct sw_engine *engine, bool is_local, bool is_operator,
+ * `arena` or static. */
+const char *sw_apply_objection(const struct sw_engine *engine, bool is_operator,
                                struct sw_str event, struct sw_arena *arena);
 /* Starts listing the current upload's `records` as rejected inputs. Ends the upload afterwards. */
 void sw_apply_records(struct sw_uploads *all);

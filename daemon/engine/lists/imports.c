@@ -1,6 +1,7 @@
 /* imports.c - lists the recently imported files of events, newest first. */
 #include "engine/lists/cells.h"
 #include <shouwang/engine/imports.h>
+#include <shouwang/model/staff.h>
 
 static struct sw_cell id_of(struct sw_engine *e, const struct sw_import *f)
 {
@@ -36,11 +37,9 @@ static struct sw_str label_of(struct sw_engine *e, const struct sw_import *f)
     return st != NULL && st->label.n > 0 ? st->label : type;
 }
 
-/* Checks whether the file changed staff, teams, assignments or leave, which decide permissions. */
 static bool changed_staff(const struct sw_import *f)
 {
-    return (f->entities &
-            (1 << SW_ECADRE | 1 << SW_ETEAM | 1 << SW_EASSIGNMENT | 1 << SW_EABSENCE)) != 0;
+    return (f->entities & SW_STAFF_ENTITIES) != 0;
 }
 
 bool sw_import_has_changed_staff(const struct sw_engine *e, uint64_t id)

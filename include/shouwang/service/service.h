@@ -36,6 +36,9 @@ enum sw_ack_kind {
     SW_ACK_LATER
 };
 
+/* The reason in the acknowledgement of a stored change of staff that waits for approval. */
+#define SW_NEEDS_APPROVAL "needs_approval"
+
 struct sw_ack {
     enum sw_ack_kind kind;
     /* A short code, from sw_refusal_name(), for why the input was rejected, or why a stored event
@@ -85,6 +88,9 @@ struct sw_offer {
      * permits this feed to send it (model/rights.h). Empty means the county itself, which may send
      * any event. */
     struct sw_str feed;
+    /* Who sends the event, if a change of staff from this sender needs approval (engine/staff.h).
+     * If it is empty, a feed's changes need approval and the county's own do not. */
+    struct sw_str proposer;
     int64_t
         /* If this input retries an earlier rejected one, the id of that row in the table of
          * rejected inputs; the row is updated with the outcome. Otherwise 0. */

@@ -9,11 +9,14 @@ const pages = {
   todo: ['我的待办', 'desk', 'todo.Todo', '待办'],
   tasks: ['走访和任务', 'desk', 'tasks.Tasks', '待办'],
   corrections: ['更正复核', 'desk', 'households.Corrections', '待办'],
+  approvals: ['人员审批', 'settle', 'staff.Approvals', '待办'],
+  approval: ['审批变更', 'settle', 'staff.Approval'],
 
   cases: ['预警列表', 'desk', 'cases.Cases', '预警核查'],
   nobodys: ['无人负责', 'desk', 'lists.Unowned', '预警核查'],
   quiet: ['激增与静默', 'steer', 'lists.Quiet', '预警核查'],
   letters: ['短信处理', 'settle', 'lists.Messages', '预警核查'],
+  selfreport: ['电话申报', 'steer', 'staff.SelfReport', '预警核查'],
   case: ['预警详情', 'desk', 'case.Case'],
 
   households: ['农户名册', 'desk', 'households.Households', '监测对象'],
@@ -32,6 +35,8 @@ const pages = {
   tune: ['预警标准', 'tune', 'tune.Tune', '系统管理'],
   wording: ['短信模板', 'tune', 'settings.Wording', '系统管理'],
   holidays: ['节假日', 'tune', 'settings.Holidays', '系统管理'],
+  staff: ['人员', 'settle', 'staff.Staff', '系统管理'],
+  posts: ['岗位', 'settle', 'staff.Posts', '系统管理'],
   opinions: ['意见建议', 'settle', 'audit.Opinions', '系统管理'],
   traces: ['审计记录', 'audit', 'audit.Audit', '系统管理'],
 };

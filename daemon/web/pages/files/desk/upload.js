@@ -52,9 +52,8 @@ const Outcome = ({ record }) => html`
     <${Figure} n=${record.stored} label="新存入" /><${Figure} n=${record.repeated} label="已经有" />
     <${Figure} n=${record.refused} label="没收下" calls />
   </div>
-  ${record.pending > 0 && (record.is_register
-    ? html`<p>其中${record.pending}行涉及人员和权限，要另一个人同意才生效：<a href="#approvals">等待审批</a></p>`
-    : html`<p>其中${record.pending}行的人或户在名册里没有对上，先存着，对上以后自动记账：<a href="#mismatches">去核对</a></p>`)}
+  ${record.held > 0 && html`<p>其中${record.held}行涉及人员和权限，要另一个人同意才生效：<a href="#approvals">等待审批</a></p>`}
+  ${record.pending > 0 && html`<p>其中${record.pending}行的人或户在名册里没有对上，先存着，对上以后自动记账：<a href="#mismatches">去核对</a></p>`}
   ${record.refusals.length > 0 && html`<${RefusedRows} of=${record.import} />`}`;
 
 const Failure = ({ record, command }) => html`

@@ -1,0 +1,72 @@
+/* staff.c - recognises and marks the events that change staff, and computes entries' versions. */
+#include <shouwang/model/staff.h>
+
+bool sw_is_staff_type(struct sw_str type)
+{
+    if (!sw_str_drop_front(&type, "registry."))
+        return false;
+    for (enum sw_entity e = 0; e < SW_ENTITIES; e++) {
+        if (sw_str_is(type, sw_entity_name(e)))
+            return (SW_STAFF_ENTITIES >> e & 1) != 0;
+    }
+    return false;
+}
+
+bool sw_staff_mark(struct sw_str *event, struct sw_str proposer, struct sw_arena *arena)
+{
+    struct sw_buf text = {0};
+    struct sw_jw w = {.out = &text};
+    struct sw_envelope in;
+    struct sw_err err;
+
+    /* Most events need not be parsed. A backslash could hide the type from a plain search. */
+    if ((!sw_str_has(*event, "registry.") && !sw_str_has(*event, "\\")) ||
+        sw_envelope_read(arena, *event, &in, &err) != SW_ACCEPTED ||
+        (!sw_is_staff_type(in.type) && !sw_str_is(in.type, "registry.area")))
+        return false;
+    sw_jw_object(&w);
+    for (const struct sw_json *m = in.whole->first; m != NULL; m = m->next) {
+        if (sw_str_is(m->key, SW_PROPOSER))
+            continue;
+        sw_jw_key_str(&w, m->key);
+        sw_jw_value(&w, m);
+    }
+    sw_jw_member(&w, SW_PROPOSER, proposer);
+    sw_jw_end(&w);
+    *event = sw_buf_move(&text, arena);
+    return sw_is_staff_type(in.type);
+}
+
+/* Returns a hash of a text of the register. Its id would not do, since a restart changes that. */
+static uint64_t text_hash(const struct sw_registry *r, uint32_t text)
+{
+    struct sw_str s = text == SW_NONE ? SW_STR("") : sw_registry_text(r, text);
+
+    return sw_siphash(r->key, s.p, s.n);
+}
+
+uint64_t sw_staff_version(const struct sw_registry *r, enum sw_entity entity, uint32_t entry)
+{
+    uint64_t state[5] = {0};
+
+    if (entry == SW_NONE)
+        return 0;
+    if (entity == SW_ECADRE) {
+        state[0] = r->cadre[entry].is_retracted;
+        state[1] = text_hash(r, r->cadre[entry].name);
+        state[2] = text_hash(r, r->cadre[entry].phone);
+    } else if (entity == SW_ETEAM) {
+        state[0] = r->team[entry].is_retracted;
+        state[1] = text_hash(r, r->team[entry].name);
+        state[2] = text_hash(r, r->team[entry].role);
+        state[3] = text_hash(r, r->team[entry].gateway);
+        state[4] = r->team[entry].leader;
+    } else if (entity == SW_EASSIGNMENT) {
+        state[0] = r->current_assignment[entry];
+        state[1] = r->assignment[state[0]].ended;
+    } else {
+        state[0] = r->current_absence[entry];
+        state[1] = r->absence[state[0]].ended;
+    }
+    return sw_siphash(r->key, state, sizeof(state));
+}

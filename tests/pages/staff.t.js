@@ -1,0 +1,128 @@
+// Tests the clerk's jobs with staff, and the second person whom they need.
+import assert from 'node:assert/strict';
+import { complaints, inspect, sees, tap, visit } from './browser.js';
+import { COUNTY, County, VILLAGE, phoneOf, until } from './county.js';
+import { done, test } from './tap.js';
+
+const county = await new County().open({ households: 100 });
+const clerk = await visit(county, 'county', '/desk#staff?text=王建国', { width: 1440 });
+const deputy = await visit(county, 'deputy', null, { width: 1440 });
+const first = await county.login('county'), second = await county.login('deputy');
+const get = async (path, who = first) => (await county.ask(who, encodeURI(`/api/v1/${path}`))).json;
+const post = (who, path, args, more) => county.ask(who, `/api/v1/${path}`, args, more);
+const person = async text => (await get(`staff/list?text=${text}`)).items[0];
+const holders = async area => (await get(`staff/posts?area=${area}`)).items.map(p => `${p.role}${p.name}`).sort().join();
+const look = (page, name) => inspect(page, `staff-${name}`, [360, 1440]);
+const fill = async (within, values) => {
+  for (const [label, value] of Object.entries(values)) await within.getByLabel(RegExp(`^${label}`)).fill(value);
+};
+const approve = async who => {
+  const [{ proposal, rows }] = (await get('proposal/list')).items;
+  return post(who, 'proposal/approve', { proposal, rows });
+};
+
+await test('change a cadre\'s phone: a second person approves, and the old phone is notified', async () => {
+  await tap(clerk, '修改');
+  await fill(clerk, { 手机号: '139 0013 9001' });
+  await clerk.getByRole('button', { name: '提交' }).dblclick();
+  await sees(clerk, '有1件变更还没有生效');
+  await look(clerk, 'list');
+  assert.equal((await person('王建国')).phone, phoneOf('cadre'));
+  assert.equal((await approve(first)).status, 409);
+  assert.deepEqual([(await get('proposal/list')).waiting, (await get('workbench/map', second)).staff_proposals], [0, 1]);
+  await deputy.goto('/desk#approvals');
+  await sees(deputy, '等你批准');
+  await look(deputy, 'approvals');
+  await tap(deputy, '去审批');
+  await tap(deputy, '批准');
+  await sees(deputy, '变更已生效');
+  assert.equal((await person('王建国')).phone, '13900139001');
+  await until('the notice', () => county.texts.some(t => t.to === phoneOf('cadre') && /王建国登记的手机号已改为尾号9001/.test(t.text)));
+});
+
+await test('two clerks edit one person: the later one gets a clear message and keeps the input', async () => {
+  await clerk.goto('/desk#staff?text=钱多闲');
+  await sees(clerk, phoneOf('idle'));
+  await tap(clerk, '修改');
+  assert.equal((await post(second, 'staff/set', { cadre: 'idle', name: '钱多贤' })).json.state, 'applied');
+  await fill(clerk, { 手机号: '13900139002' });
+  await tap(clerk, '提交');
+  await sees(clerk, '别人已经改过');
+  assert.equal(await clerk.getByLabel(/^手机号/).inputValue(), '13900139002');
+  await tap(clerk, '取消');
+  const change = (phone, key) => post(first, 'staff/set', { cadre: 'idle', phone }, { 'idempotency-key': key });
+  assert.equal((await change('13900139002', 'a')).json.proposal, (await change('13900139002', 'a')).json.proposal);
+  assert.equal((await change('13900139003', 'b')).status, 409, 'the first change still waits');
+  assert.equal((await post(second, 'proposal/decline', { proposal: (await change('13900139002', 'a')).json.proposal, reason: '号码不对' })).status, 200);
+  assert.equal((await change(phoneOf('team'), 'c')).status, 409, 'the number is somebody else\'s');
+});
+
+await test('rotate a village\'s team, with its informants', async () => {
+  const number = await county.collapse('H1059'); // it has no cadre, so the team is responsible
+  await clerk.goto(`/desk#posts?area=${VILLAGE}`);
+  await tap(clerk, '调整或轮换');
+  const row = n => clerk.getByRole('group', { name: `第${n}个岗位` });
+  await fill(row(1), { 姓名: '孙晓梅', 手机号: '13900139004' });
+  await tap(row(2), '撤销这个岗位');
+  await tap(clerk, '再加一人');
+  await row(2).getByRole('combobox').selectOption('管护员');
+  await fill(row(2), { 姓名: '冯长河', 手机号: '13900139005' });
+  await look(clerk, 'posts');
+  await tap(clerk, '提交');
+  await sees(clerk, '有1件变更还没有生效');
+  assert.equal(await holders(VILLAGE), '村级信息员李会计,驻村工作队赵明远');
+  await deputy.reload();
+  await tap(deputy, '去审批');
+  await sees(deputy, '石桥村的驻村工作队：由孙晓梅（13900139004）担任，原来是赵明远');
+  await look(deputy, 'approval');
+  await tap(deputy, '批准全部6项');
+  await sees(deputy, '变更已生效');
+  assert.equal(await holders(VILLAGE), '管护员冯长河,驻村工作队孙晓梅');
+  assert.match((await get(`workbench/cases?area=${VILLAGE}`)).items.find(c => c.number === Number(number)).owner, /孙晓梅/);
+});
+
+await test('enter leave, end it, and hand all households over', async () => {
+  await clerk.goto('/desk#staff?text=程敬堂');
+  await sees(clerk, phoneOf('colleague'));
+  await clerk.getByRole('button', { name: '请假' }).click();
+  await fill(clerk, { 到哪天: '2026-11-30', 代办人: '王建国' });
+  await look(clerk, 'leave');
+  await tap(clerk, '提交');
+  await sees(clerk, '有1件变更还没有生效');
+  assert.equal((await approve(second)).status, 200);
+  await clerk.reload();
+  await sees(clerk, '2026-11-18至2026-11-30，王建国代办');
+  await tap(clerk, '销假');
+  await sees(clerk, '变更已生效');
+  await post(first, 'staff/hand-over', { cadre: '王建国', to: '程敬堂' });
+  await approve(second);
+  const { leave, households } = await person('程敬堂');
+  assert.deepEqual([leave, households], ['', 59]);
+});
+
+await test('enter a telephoned self-report', async () => {
+  await clerk.goto('/desk#selfreport?household=H1001');
+  await sees(clerk, '就是这户');
+  await look(clerk, 'report');
+  await tap(clerk, '就是这户');
+  await clerk.getByLabel('困难类型').selectOption('因病');
+  await tap(clerk, '登记申报');
+  await sees(clerk, '申报已登记');
+  await clerk.getByRole('link', { name: county.caseOf('H1001'), exact: true }).waitFor();
+});
+
+await test('an uploaded list of 300 staff waits, survives a crash, and is approved in one step', async () => {
+  const rows = [...Array(300).keys()].map(i => `干部${i},${13500135000 + i},${i === 0 ? '县专干' : '信息员'},大溪镇,石桥村\n`);
+  const file = Buffer.from(`姓名,手机号,角色,乡镇,村\n${rows.join('')}`);
+  const { upload } = (await post(first, 'upload/send', { key: 'k', name: '名单.csv', size: file.length, data: file.toString('base64'), confirm: true })).json;
+  const record = await until('the upload', () => get(`upload/show?upload=${upload}&wait=1`).then(r => /done|failed/.test(r.state) && r));
+  assert.deepEqual([record.stored, record.held, await holders(COUNTY)], [300, 300, '县专干吴晓岚,县专干周正,审计员郑审计']);
+  await county.stop('SIGKILL');
+  await county.start();
+  assert.match((await get(`proposal/show?proposal=${(await get('proposal/list')).items[0].proposal}`)).items[0].text, /县专干：由干部0（13500135000）担任/);
+  assert.equal((await approve(second)).json.rows, 900);
+  await until('the last step', async () => (await get('staff/list?text=石桥村村级信息员')).total === 299);
+});
+
+await test('the browser has no complaint', async () => assert.deepEqual(complaints, []));
+await done(county);
