@@ -122,8 +122,8 @@ static size_t end_column(struct sw_str text)
 }
 
 /* Prints one section of the command overview: the commands of the i-th noun (sw_noun_at()) and of
- * the following nouns that have the same section heading. A noun starts a new line unless all its
- * verbs fit on the current one. Returns the index of the next section's first noun. */
+ * the following nouns that have the same section heading. A noun starts a new line unless its first
+ * verb fits on the current one. Returns the index of the next section's first noun. */
 static size_t print_section(size_t i, FILE *to)
 {
     const char *section = sw_noun_at(i)->section;
@@ -135,7 +135,8 @@ static size_t print_section(size_t i, FILE *to)
         for (const struct sw_operation *op = sw_noun_at(i)->operations; op->name != NULL;) {
             sw_buf_clear(&verbs);
             op = put_verbs(op, &verbs);
-            if (line.n > 0 && end_column(sw_buf_view(&line)) + strlen(", ") + verbs.n > WIDTH) {
+            if (line.n > 0 &&
+                end_column(sw_buf_view(&line)) + strlen(", |") + strcspn(verbs.p, "|") > WIDTH) {
                 print_entry(label, SECTION_WIDTH, sw_buf_view(&line), to);
                 sw_buf_clear(&line);
                 label = SW_STR("");
