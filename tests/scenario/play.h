@@ -16,7 +16,7 @@ struct sent {
     char *id, *to, *gateway, *body, *kind;
     int64_t number;
     sw_time at;
-    bool is_forgotten; /* it was sent after the backup that has been restored since */
+    bool is_forgotten; /* no end notice is owed: a restore undid it, or its receiver has left */
 };
 
 /* The delivery status that the fake gateway reports. A lossy gateway fails every third message. */

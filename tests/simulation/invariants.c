@@ -284,17 +284,23 @@ static bool has_post(const struct sw_engine *e, uint32_t cadre)
     return false;
 }
 
-/* Returns true if the phone's owner has left or changed number, or a notice to them is waiting. */
-static bool is_excused(const struct sw_engine *e, uint32_t index, const char *phone)
+/* Returns the cadre who has this phone and a post today, or SW_NONE. */
+static uint32_t officer_of(const struct sw_engine *e, const char *phone)
 {
     for (uint32_t cadre = 0; cadre < e->registry.cadre_id.count; cadre++) {
-        const struct sw_notice *n = sw_notice_of(e, cadre, index);
-
         if (sw_str_is(phone_of(e, cadre), phone) && has_post(e, cadre))
-            return n != NULL && n->waits != WAIT_FINISHED &&
-                   (n->waits == WAIT_STORM ? e->notify->review_at : n->until) != SW_TIME_NEVER;
+            return cadre;
     }
-    return true;
+    return SW_NONE;
+}
+
+/* Returns true if a notice to the cadre about the case is waiting for a date. */
+static bool has_waiting_notice(const struct sw_engine *e, uint32_t index, uint32_t cadre)
+{
+    const struct sw_notice *n = sw_notice_of(e, cadre, index);
+
+    return n != NULL && n->waits != WAIT_FINISHED &&
+           (n->waits == WAIT_STORM ? e->notify->review_at : n->until) != SW_TIME_NEVER;
 }
 
 static void check_ending(const struct view *v, uint32_t index, const struct case_memory *m)
@@ -302,12 +308,17 @@ static void check_ending(const struct view *v, uint32_t index, const struct case
     const struct play *p = v->play;
 
     for (size_t i = 0; i < m->closed_at; i++) {
-        const struct sent *s = &p->sent[i];
+        struct sent *s = &p->sent[i];
+        uint32_t cadre;
 
-        if (s->to[0] != '\0' && !s->is_forgotten && is_alert(s) && is_about(s, m->number) &&
-            strcmp(s->to, m->closed_by) != 0 && !was_called_off(p, i, m->number) &&
-            !got_message_since(p, m->closed_at, s->to, m->number) &&
-            !is_excused(v->engine, index, s->to))
+        if (s->to[0] == '\0' || s->is_forgotten || !is_alert(s) || !is_about(s, m->number) ||
+            strcmp(s->to, m->closed_by) == 0 || was_called_off(p, i, m->number) ||
+            got_message_since(p, m->closed_at, s->to, m->number))
+            continue;
+        cadre = officer_of(v->engine, s->to);
+        if (cadre == SW_NONE) /* no notice is owed, even if the number comes back later */
+            s->is_forgotten = true;
+        else if (!has_waiting_notice(v->engine, index, cadre))
             violated(v->checker, "everybody alerted hears of the end",
                      "%s was alerted about case %u, but not notified that it ended (%.*s)", s->to,
                      m->number, SW_STR_ARG(v->engine->rules->workflow->outcome[m->outcome].name));
