@@ -65,7 +65,7 @@ alert() { # alert PROFILE MORE ROBOT STATUSES (the group first, then by phone nu
     event "b$n" medical.bill "household/H777$n" "{\"person\":\"Q$n\",\"kind\":\"inpatient\",\"self_paid\":6543.21}" |
         shouwang publish -
     becomes "$4" "$1, $3: what became of each" statuses
-    like "$(grep -E "^$1 u?139000${n}8001" "$work/got")" "第$n村张三" "$1: the cadre has it"
+    like "$(grep -E "^$1 u?139000${n}8001" "$work/got")" "第$n村张三丰" "$1: the cadre has it"
     like "$(grep "^$3 .*https://sw.example/c/$case" "$work/got")" "预警(橙色):大溪镇第$n村医疗支出超线,涉及1户" "$3: and the group, with a link"
 }
 reply() {
@@ -92,7 +92,7 @@ is "$(grep '^cloudmas' "$work/got" | grep -c 【)" 0 "the signature is left to t
 
 alert aliyun "$templates" dingtalk-robot "accepted delivered failed"
 is "$(shouwang render $case --json | jq -c 'select(.to == "139****8001") | [.template, .segments, .yuan, .text]')" \
-    '["ALERT",1,0.045,"【平川县】橙色预警：大溪镇第2村张三(户号7772)医疗支出超线，请5个工作日内入户。编号101，回1需帮 2已帮 3不实 4未遇"]' \
+    '["ALERT",1,0.045,"【平川县】橙色预警：大溪镇第2村张三丰(户号7772)医疗支出超线，请5个工作日内入户。编号101，回1需帮 2已帮 3不实 4未遇"]' \
     "render: as the phone shows it"
 like "$(shouwang render $case)" "2 short messages, 0.090 yuan" "and what it costs"
 shouwang texts | shouwang render - >"$work/render.log"
