@@ -151,6 +151,7 @@ static bool reaches_informants(struct text t)
     case TEXT_WHY:
     case TEXT_WORDS:
     case TEXT_REFUSED:
+    case TEXT_SIGNATURE:
     case TEXT_REPLY: return true;
     default: return false;
     }

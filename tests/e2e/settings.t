@@ -44,6 +44,7 @@ question|${question/1扛不住,3扛得住/3扛不住,1扛得住}|keep "1扛不�
 over|$(wording over){{cause}}|{{cause}} cannot be used|the cause in another text that informants get
 reply|$(wording reply) 5残疾|illness|illness in the menu, which a question can include
 team|$(wording team){{name}}|{{name}} cannot be used|a name in a group message
+signature|大病救助办|illness|illness in the signature, which heads every question
 signature|{{name}}|no placeholders|a name in the signature
 signature|【清岭县】|black brackets|a signature with its brackets
 login|请登录|keep "{{code}}"|a login message without the code
@@ -83,8 +84,9 @@ due() { db "select date(due / 1000000 + 8 * 3600, 'unixepoch') from cases where 
 was=$(due)
 shouwang holiday set 2027 --holiday 元旦,2027-01-01,2027-01-05 --workday 2027-01-09 >/dev/null
 is "$(status_of .calendar.provisional) $(get holiday/show .missing)" "null 0" "the year is entered"
+like "$(shouwang check rules)" "2028 is provisional" "check rules knows it too"
 [[ $(due) > $was ]]
-ok $? "and the deadline of an open case has moved from $was to $(due)"
+ok $? "the deadline of an open case has moved from $was to $(due)"
 
 # ---- with tuning ---------------------------------------------------------------------------------
 

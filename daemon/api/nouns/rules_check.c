@@ -82,7 +82,9 @@ enum sw_status sw_rules_check(struct sw_call *call)
     if (dir == NULL)
         return SW_STATUS_FAILED;
     fprintf(call->text, _("Checking %s\n"), dir);
-    rs = sw_rules_compile(dir, &diag);
+    /* The configured folder is checked with the changes from the workbench, as a reload would. */
+    rs = sw_rules_tuned(dir, sw_arg(call, "folder").n == 0 ? sw_call_tuned(call) : SW_STR(""),
+                        &diag);
     feeds = check_feeds(call, dir, &diag);
     if (rs == NULL)
         call->exit_code = EXIT_FAILURE;
