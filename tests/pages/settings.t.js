@@ -11,7 +11,7 @@ const WIDTHS = [360, 1440];
 
 await test('edit a text: the signature, then an alert with a preview, and the phone gets both', async () => {
   const wording = page.getByLabel('写法');
-  await sees(page, '【平川县防返贫】');
+  await sees(page, '落款里没有“清岭县”');
   await inspect(page, 'wording', WIDTHS);
   await tap(page, '修改落款');
   await wording.fill('清岭县防返贫');

@@ -9,7 +9,7 @@ import { Action, Card, Chips, Field, Form, Loaded, Table } from './components.js
 function useDraft(saved, version) {
   const [edit, setEdit] = useState();
   async function save(path, args, done) {
-    const result = await post(path, { ...args, version: edit?.version || version }).catch(error => {
+    const result = await post(path, { ...args, version: (edit && edit.version) || version }).catch(error => {
       if (error.status === 409) {
         setEdit(old => old && { value: old.value, isBehind: true });
         refresh();
@@ -19,7 +19,7 @@ function useDraft(saved, version) {
     setEdit();
     return result.outcome === 'done' ? done : '还在保存，请过一会儿刷新看看。';
   }
-  return { value: edit ? edit.value : saved, isBehind: edit?.isBehind, save, change: value => setEdit(old => ({ version, ...old, value })) };
+  return { value: edit ? edit.value : saved, isBehind: edit && edit.isBehind, save, change: value => setEdit(old => ({ version, ...old, value })) };
 }
 
 const when = { '时间': 'at', '修改人': h => h.who.replace(/^unix\//, '本机账号 ') };
@@ -37,7 +37,7 @@ function useSettled(value) {
 }
 
 const rename = (text, placeholders, from, to) =>
-  text.replace(/\{\{\s*(.*?)\s*\}\}/g, (all, word) => `{{${placeholders.find(p => p[from] === word)?.[to] || word}}}`);
+  text.replace(/\{\{\s*(.*?)\s*\}\}/g, (all, word) => `{{${(placeholders.find(p => p[from] === word) || {})[to] || word}}}`);
 const length = sample => `${sample.characters}个字，按${sample.segments}条短信收费`;
 
 const Preview = ({ shown, inChinese }) => html`
@@ -83,10 +83,12 @@ function Editor({ name, text }) {
 
 function Texts({ texts }) {
   const [word, setWord] = useState('');
+  const signature = texts.find(t => t.name === 'signature').wording, county = me.places[0].label;
   return html`
     <${Card} title="短信落款">
-      <p class="row"><span>每条短信都以 <b>【${texts.find(t => t.name === 'signature').wording}】</b> 开头。</span>
+      <p class="row"><span>每条短信都以 <b>【${signature}】</b> 开头。</span>
         <a href="#wording?name=signature">修改落款</a></p>
+      ${!signature.includes(county.slice(0, 2)) && html`<p class="bad">落款里没有“${county}”，收信人可能当成诈骗短信。</p>`}
     <//>
     <${Card} title="各种短信" note="点用途修改；人名、地名是举例">
       <label class="row">按短信里的字查找 <input type="search" value=${word} onInput=${e => setWord(e.target.value)} /></label>
