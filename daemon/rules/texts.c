@@ -133,12 +133,9 @@ static struct sw_str some_cases(enum sw_template text)
  * than the name that it replaces. */
 static void use_ordinary_names(struct sw_buf *out, size_t at)
 {
-    static const char *const names[][2] = {{TOWN, "大溪镇"},
-                                           {VILLAGE, "石桥村"},
-                                           {"十二组阿卜杜拉·买买提", "三组张大山"},
-                                           {"阿卜杜热合曼", "王建国"},
-                                           {"吐尔逊", "李秀英"},
-                                           {"买买提", "赵明远"},
+    static const char *const names[][2] = {{TOWN, "大溪镇"},       {VILLAGE, "石桥村"},
+                                           {FAMILY, "三组张大山"}, {"阿卜杜热合曼", "王建国"},
+                                           {"吐尔逊", "李秀英"},   {"买买提", "赵明远"},
                                            {"艾力", "刘芳"}};
     size_t n = at;
 

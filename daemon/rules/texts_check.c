@@ -90,15 +90,31 @@ static bool is_part(struct text t)
     return t.which == TEXT_SIGNATURE || t.which == TEXT_REPLY;
 }
 
+static void put_sample(const struct sw_ruleset *rs, struct text t, struct sw_str draft,
+                       bool is_longest, struct sw_buf *out)
+{
+    struct sw_ruleset trial = *rs;
+
+    trial.wording.text[t.which] = draft;
+    sw_text_sample_put(&trial, is_part(t) ? TEXT_ALERT : t.which, is_longest, out);
+}
+
+/* Checks whether the engine appends the county's `link` to the text (engine/notify/texts.c). */
+static bool gets_link(struct text t)
+{
+    return t.which != TEXT_TEAM && t.which != TEXT_TEAM_OVER && t.which != TEXT_INTRODUCTION &&
+           t.which != TEXT_LOGIN && t.which != TEXT_DRILL;
+}
+
 void sw_message_text_sample(const struct sw_ruleset *rs, const char *name, struct sw_str draft,
                             bool is_longest, struct sw_buf *out)
 {
     const struct text t = text_named(sw_str(name));
-    struct sw_ruleset trial = *rs;
 
     SW_ASSERT(t.key != NULL);
-    trial.wording.text[t.which] = draft;
-    sw_text_sample_put(&trial, is_part(t) ? TEXT_ALERT : t.which, is_longest, out);
+    put_sample(rs, t, draft, is_longest, out);
+    if (rs->sending.link.n > 0 && gets_link(t))
+        sw_buf_printf(out, " %.*s", SW_STR_ARG(rs->sending.link));
 }
 
 size_t sw_sms_segments(size_t characters)
@@ -151,6 +167,7 @@ static bool reaches_informants(struct text t)
     case TEXT_WHY:
     case TEXT_WORDS:
     case TEXT_REFUSED:
+    case TEXT_INTRODUCTION:
     case TEXT_SIGNATURE:
     case TEXT_REPLY: return true;
     default: return false;
@@ -305,7 +322,7 @@ static size_t longest_length(const struct sw_ruleset *rs, struct text t, struct 
     struct sw_buf sample = {0};
     size_t n;
 
-    sw_message_text_sample(rs, t.key->name, text, true, &sample);
+    put_sample(rs, t, text, true, &sample);
     n = sw_utf8_length(sw_buf_view(&sample));
     sw_buf_free(&sample);
     return n;

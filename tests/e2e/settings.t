@@ -14,6 +14,7 @@ gateways='  sms:
     templates: [{id: SMS_1, text: "每月一次的通道测试,${what},不用回复。"}]'
 pages_config
 sed -i 's/ask: \[village, team, cadre\]/ask: []/' "$work/rules/people.yaml" # so that a bill gets a deadline
+echo "link: https://sw.example.cn/my" >>"$work/rules/messages.yaml"
 clock_at "2026-12-29 10:00"
 start_daemon || exit 1
 like "$(shouwang wording set signature 清岭县防返贫 2>&1)" "still empty" "nothing is accepted that could not be stored"
@@ -53,8 +54,9 @@ link|https://example.com|there is no text|a key that is no text
 END
 is "$(activations)" "$before" "none of them has changed the rules"
 is "$(get wording/list '[.items[].title | select(length == 0)] | length')" 0 "every text has a title"
-is "$(control -H 'Accept-Language: zh-CN' http://localhost/api/v1/wording/list | jq -c '[.items[] | .title, .sample | select(test("[a-z{]"))]')" \
+is "$(control -H 'Accept-Language: zh-CN' http://localhost/api/v1/wording/list | jq -c '[.items[] | .title, .sample | sub(" https.*"; "") | select(test("[a-z{]"))]')" \
     "[]" "no title or sample shows an identifier"
+like "$(wording alert .sample.text)" "4未遇 https://sw.example.cn/my" "the preview includes the county's link"
 
 version=$(wording signature .version)
 is "$(word signature 清岭县防返贫 "$version") $(word signature 清岭县防返贫 "$version")" "done done" "a repeated change succeeds"

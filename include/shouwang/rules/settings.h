@@ -67,7 +67,7 @@ struct sw_message_text {
 bool sw_message_text_at(const struct sw_ruleset *rs, size_t i, struct sw_message_text *out);
 /* Appends an SMS as it would read if the text `name` were `draft`. Placeholders get ordinary sample
  * values, or with `is_longest` the longest ones that occur. The signature and the reply menu are
- * shown in an alert. */
+ * shown in an alert. The county's `link` follows where the engine would add it. */
 void sw_message_text_sample(const struct sw_ruleset *rs, const char *name, struct sw_str draft,
                             bool is_longest, struct sw_buf *out);
 /* Returns the number of SMS that a text of so many characters is sent as. */
