@@ -51,8 +51,9 @@ await test('two clerks edit the same text: the second is stopped and keeps the d
 
 await test("add 2027's holidays, starting from the provisional ones", async () => {
   const spring = page.getByRole('group', { name: '春节' });
-  await page.goto('/desk#holidays');
-  await sees(page, '还没有录入');
+  await page.goto('/desk#todo');
+  await tap(page, '去录入');
+  await sees(page, '2027年放假安排');
   assert.equal(await spring.getByLabel('第一天').inputValue(), '2027-02-05');
   await page.getByLabel('通知文号').fill('国办发明电〔2026〕7号');
   await spring.getByLabel('最后一天').fill('2027-02-12');
