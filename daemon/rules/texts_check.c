@@ -22,12 +22,12 @@ static const struct {
     bool is_of_case;
 } placeholders[] = {
     {"level", "等级", true},        {"place", "地点", true},         {"name", "户主", true},
-    {"tail", "户号后四位", true},   {"cause", "原因", true},         {"deadline", "时限", true},
+    {"tail", "号码后四位", true},   {"cause", "原因", true},         {"deadline", "时限", true},
     {"case", "编号", true},         {"reply", "回复说明", true},     {"left", "剩余时间", true},
     {"state", "办理状态", true},    {"until", "截止日期", true},     {"owner", "责任人", true},
     {"count", "数量", true},        {"outcome", "办理结果", true},   {"cases", "各户", false},
     {"news", "消息种类", false},    {"question", "问题", false},     {"code", "验证码", false},
-    {"who", "下一步办理人", false}, {"answer", "猜测的答复", false}, {"why", "不受理原因", false},
+    {"who", "干部姓名", false},     {"answer", "猜测的答复", false}, {"why", "不受理原因", false},
     {"reasons", "可选原因", false}, {"digit", "所回数字", false},    {"measure", "措施", false},
     {"how", "办法", false},         {"levels", "各级件数", false},   {"names", "人员", false},
     {"rule", "规则", false},        {"usual", "平常户数", false},    {"red", "最高级户数", false},
@@ -175,7 +175,7 @@ static bool reaches_informants(struct text t)
 }
 
 /* Checks whether the text may use placeholders[i]. The engine hides the cause from an informant
- * only in the texts whose defaults have one. */
+ * only if the default text has one. */
 static bool may_use(struct text t, size_t i)
 {
     const char *name = placeholders[i].name;
@@ -328,7 +328,7 @@ static size_t longest_length(const struct sw_ruleset *rs, struct text t, struct 
     return n;
 }
 
-/* Refuses a draft whose end the engine might cut off, unless the present text is even longer. */
+/* Refuses a draft that the engine might cut short, unless the present text is even longer. */
 static void check_length(const struct sw_ruleset *rs, struct text t, struct sw_str draft,
                          struct sw_diag *diag)
 {

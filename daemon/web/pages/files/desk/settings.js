@@ -3,7 +3,7 @@ import { html, useEffect, useState } from './view.js';
 import { link, me, post, query, refresh, useData } from './data.js';
 import { Action, Card, Chips, Field, Form, Loaded, Table } from './components.js';
 
-// Holds the user's changes to a setting, whose value on the server is `saved` with `version`. The version is that of the
+// Holds the user's changes to a setting that the server has as `saved` with `version`. The version is that of the
 // moment when editing began, so the server refuses to overwrite a colleague's change. After such a refusal the page shows
 // that change, the draft stays, and saving again replaces it.
 function useDraft(saved, version) {
