@@ -7,8 +7,8 @@
     NOUN(N_("Overview"), overview)                                                                 \
     NOUN(N_("Overview"), report)                                                                   \
     NOUN(N_("Casework"), case)                                                                     \
-    NOUN(N_("Casework"), household)                                                                \
     NOUN(N_("Casework"), household_page)                                                           \
+    NOUN(N_("Casework"), household)                                                                \
     NOUN(N_("Casework"), task)                                                                     \
     NOUN(N_("Casework"), reply)                                                                    \
     NOUN(N_("Casework"), cadre)                                                                    \
