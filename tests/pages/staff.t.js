@@ -78,6 +78,8 @@ await test('rotate a village\'s team, with its informants', async () => {
   await tap(deputy, '批准全部6项');
   await sees(deputy, '变更已生效');
   assert.equal(await holders(VILLAGE), '管护员冯长河,驻村工作队孙晓梅');
+  const again = await post(first, 'staff/set-posts', { area: VILLAGE, posts: ['管护员,冯长河,13900139005', '驻村工作队,孙晓梅,13900139004'] });
+  assert.equal(again.json.proposal, undefined, 'the same people again are no change');
   assert.match((await get(`workbench/cases?area=${VILLAGE}`)).items.find(c => c.number === Number(number)).owner, /孙晓梅/);
 });
 

@@ -5,6 +5,7 @@
 #include <shouwang/api/audit.h>
 #include <shouwang/api/staff.h>
 #include <shouwang/base/directory.h>
+#include <shouwang/base/pseudonym.h>
 #include <shouwang/base/utf8.h>
 
 enum { NAME_CHARACTERS = 20, POSTS_MAX = 100 };
@@ -250,6 +251,17 @@ static struct sw_str read_person(struct form *f, struct sw_str name, struct sw_s
     return sw_arena_str(&f->call->arena, sw_str(digits));
 }
 
+/* Returns the first cadre with this number of 11 digits, or SW_NONE. */
+static uint32_t holder_of(struct form *f, struct sw_str phone)
+{
+    struct sw_buf token = {0};
+
+    if (phone.n == 0)
+        return SW_NONE;
+    sw_pseudonym_of(f->r->key, SW_PERSONAL_PHONE, phone, &token);
+    return sw_registry_phone(f->r, sw_buf_move(&token, &f->call->arena));
+}
+
 static void refuse_taken_phone(struct form *f, uint32_t holder)
 {
     FAIL(f, SW_STATUS_CONFLICT, _("the number %.*s belongs to %.*s; check the name and the number"),
@@ -260,7 +272,7 @@ static void refuse_taken_phone(struct form *f, uint32_t holder)
 /* Returns the id of the person with this name and phone, after proposing to add a new one. */
 static struct sw_str find_or_add(struct form *f, struct sw_str name, struct sw_str phone)
 {
-    uint32_t cadre = sw_registry_phone(f->r, phone);
+    uint32_t cadre = holder_of(f, phone);
     struct sw_str id = phone;
 
     for (uint32_t i = cadre; i != SW_NONE; i = f->r->cadre[i].next_same_phone) {
@@ -293,7 +305,7 @@ static void fill_person(struct form *f)
     if (name.n == 0)
         name = value_of(f->call, f->r->cadre[cadre].name);
     phone = read_person(f, name, phone.n > 0 ? phone : value_of(f->call, f->r->cadre[cadre].phone));
-    holder = sw_registry_phone(f->r, phone);
+    holder = holder_of(f, phone);
     if (holder != SW_NONE && f->r->cadre[holder].phone != f->r->cadre[cadre].phone)
         refuse_taken_phone(f, holder);
     propose(f, SW_ECADRE, sw_arg(f->call, "cadre"),
