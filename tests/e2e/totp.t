@@ -45,7 +45,8 @@ sign_in chief 4
 pass 300
 is "$(command_of thief tuning/decline '{}') $(jq -r .needs "$work/body")" "401 totp" "a code counts for 15 minutes"
 for _ in $(seq 8); do verify chief 1 >/dev/null; done
-is "$(verify chief "$(app "$secret")")" 429 "after ten wrong codes even the right one is refused"
+stop_daemon KILL && start_daemon
+is "$(verify chief "$(app "$secret")")" 429 "after ten wrong codes even the right one is refused, also after a crash"
 
 # ---- reset ---------------------------------------------------------------------------------------
 sign_in deputy 7
