@@ -592,12 +592,18 @@ static void correct_household(struct generator *g)
         emit(g, "event visit.done H%u note=老伴常年吃药\n", h);
 }
 
+/* Decides a correction that waits for a second person or, if none does, causes one. */
 static void decide_correction(struct generator *g)
 {
-    const char *by = one_in(g, 2) ? "X1" : PICK(g, staff);
+    const char *by = PICK(g, staff);
+    unsigned h = any_household(g);
 
-    if (sw_correction_at(engine(g), 0) != NULL)
+    if (sw_correction_at(engine(g), 0) != NULL) {
         emit(g, "correction %s by=%s reason=已核对\n", one_in(g, 3) ? "decline" : "approve", by);
+        return;
+    }
+    emit(g, "event medical.bill H%u person=P%u kind=inpatient self_paid=90000\n", h, h);
+    emit(g, "event correction.add household/H%u by=X1 reason=入户 income_12m=900000\n", h);
 }
 
 static void text_from_stranger(struct generator *g)
