@@ -65,7 +65,7 @@ async function retract(name, id) {
 }
 
 function idno(n) {
-  const digits = `610999${1940 + n % 60}0${1 + Math.floor(n / 60) % 9}${10 + Math.floor(n / 540) % 18}${String(Math.floor(n / 9720)).padStart(3, '0')}`;
+  const digits = `610999${1940 + n % 60}0${1 + Math.floor(n / 60) % 9}${10 + Math.floor(n / 540) % 18}${String(1 + Math.floor(n / 9720)).padStart(3, '0')}`;
   return digits + '10X98765432'[[...digits].reduce((sum, digit, i) => sum + digit * 2 ** (17 - i), 0) % 11];
 }
 
