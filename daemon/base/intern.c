@@ -1,5 +1,6 @@
 /* intern.c - string interning with a linear-probing hash table. The table is rebuilt at twice the
- * size when it is three quarters full. */
+ * size when it is three quarters full. A large one is rebuilt a little with each add, because a
+ * million strings at once would hold the event loop for a fifth of a second. */
 #include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
@@ -12,6 +13,7 @@ void sw_intern_init(struct sw_intern *t, struct sw_hash_key key)
 void sw_intern_free(struct sw_intern *t)
 {
     free(t->slot);
+    free(t->larger);
     free(t->end);
     free(t->text);
     *t = (struct sw_intern){.key = t->key};
@@ -28,6 +30,9 @@ struct sw_str sw_intern_text(const struct sw_intern *t, uint32_t id)
  * string's hash (its tag) in the rest. The tag rules out most non-matching strings without reading
  * them, which would cost two cache misses. */
 enum { NUMBER_BITS = 27, NUMBERS = (1 << NUMBER_BITS) - 1 };
+
+/* So many ids move to a larger table with each add, or all of them if there are few. */
+enum { MOVED_PER_ADD = 32, FEW = 16384 };
 
 static uint32_t number_in(uint32_t slot)
 {
@@ -64,18 +69,31 @@ uint32_t sw_intern_find(const struct sw_intern *t, struct sw_str s)
     return slot == 0 ? SW_NONE : number_in(slot);
 }
 
+/* Moves some ids to the larger table, and puts that table in use once it has all. */
 static void grow(struct sw_intern *t)
 {
-    uint32_t tag;
+    uint32_t slots = t->slots == 0 ? 16 : t->slots * 2;
+    /* Each load of a snapshot starts the work again, so the old table may get too full to wait. */
+    bool moves_all = t->count < FEW || t->count > t->slots / 8 * 7;
 
-    t->slots = t->slots == 0 ? 16 : t->slots * 2;
-    free(t->slot);
-    t->slot = sw_calloc(t->slots, sizeof(*t->slot));
-    for (uint32_t id = 0; id < t->count; id++) {
-        uint32_t at = probe(t, sw_intern_text(t, id), &tag);
+    if (t->larger == NULL)
+        t->larger = sw_calloc(slots, sizeof(*t->larger));
+    for (int n = 0; t->moved < t->count && (moves_all || n < MOVED_PER_ADD); n++) {
+        struct sw_str s = sw_intern_text(t, t->moved);
+        uint64_t hash = sw_siphash(t->key, s.p, s.n);
+        uint32_t at = (uint32_t)hash & (slots - 1);
 
-        t->slot[at] = tag | (id + 1);
+        while (t->larger[at] != 0)
+            at = (at + 1) & (slots - 1);
+        t->larger[at] = tag_of(hash) | ++t->moved;
     }
+    if (t->moved < t->count)
+        return;
+    free(t->slot);
+    t->slot = t->larger;
+    t->slots = slots;
+    t->larger = NULL;
+    t->moved = 0;
 }
 
 uint32_t sw_intern_add(struct sw_intern *t, struct sw_str s)

@@ -131,6 +131,27 @@ static void test_wiped(void)
     is_int_named(moved, 0, "nor in one that realloc() has left");
 }
 
+static void test_intern_growth(void)
+{
+    struct sw_intern t = {.count = 0};
+    uint32_t building = 0; /* adds during which a larger table was being built */
+    uint32_t wrong = 0;
+    char text[16];
+
+    for (uint32_t id = 0; id < 60000; id++) {
+        snprintf(text, sizeof(text), "%u", id);
+        wrong += sw_intern_add(&t, sw_str(text)) != id;
+        snprintf(text, sizeof(text), "%u", id - id % 1000);
+        wrong += sw_intern_find(&t, sw_str(text)) != id - id % 1000;
+        building += t.larger != NULL;
+    }
+    for (uint32_t id = 0; id < t.count; id++)
+        wrong += sw_intern_find(&t, sw_intern_text(&t, id)) != id;
+    is_int_named(wrong, 0, "strings are found while their table grows, and afterwards");
+    ok_named(building > 1000 && t.larger == NULL, "a large table is rebuilt over many adds");
+    sw_intern_free(&t);
+}
+
 int main(void)
 {
     struct tap_random r = tap_seed();
@@ -140,5 +161,6 @@ int main(void)
     test_arena();
     test_hist(&r);
     test_wiped();
+    test_intern_growth();
     return done_testing();
 }

@@ -14,12 +14,16 @@ struct sw_intern {
     struct sw_hash_key key;
     uint32_t count;
     uint32_t slots; /* size of the hash table: a power of two, or 0 before the first add */
-    /* hash table, at most 3/4 full; holds id + 1 and some hash bits, or 0 if free */
+    /* hash table, about 3/4 full at most; holds id + 1 and some hash bits, or 0 if free */
     uint32_t *slot;
     /* end[id] is the offset in `text` where string `id` ends and the next one starts */
     uint32_t *end;
     char *text;
     size_t end_cap, text_cap;
+    /* The hash table of twice the size that is being built, or NULL. It holds the first `moved`
+     * ids. No lookup reads it, and a snapshot leaves it out. */
+    uint32_t *larger;
+    uint32_t moved;
 };
 
 /* Initialises an empty table that hashes with `key`. */
