@@ -12,7 +12,7 @@ county.env.TURNS = `${county.work}/turns`;
 await county.open({ households: HOUSEHOLDS });
 const clerk = await county.login('county');
 const isQuiet = async () => !JSON.parse(await county.tool('status', '--json')).county['judging'];
-let longest = 0;
+let longest = 0, busiest = 0;
 
 async function call(path, args, who = clerk) {
   const answer = await county.ask(who, `/api/v1/${path}`, args);
@@ -26,6 +26,7 @@ async function measure(name, work) {
   const turns = county.read('turns').trim().split('\n').map(line => line.split(' ').map(Number));
   const [clock, processor] = [0, 1].map(i => turns.reduce((most, turn) => Math.max(most, turn[i]), 0));
   longest = Math.max(longest, clock);
+  busiest = Math.max(busiest, processor);
   console.log(...[clock, processor, (performance.now() - start) / 1000].map(n => n.toFixed(1).padStart(7)),
     String(turns.filter(turn => turn[0] > LIMIT).length).padStart(6), name);
   return result;
@@ -84,5 +85,5 @@ await importAndRetract('国家系统.csv', ['县(市、区、旗),乡(镇),行�
   ...rows.map(n => `清岭县,新建镇,新${Math.floor(n / 900)}村,一组,57${1e7 + Math.floor(n / 3)},58${1e7 + n},王新${n},${idno(ROWS + n)},${n % 3 ? '之子' : '户主'},12000,脱贫户`)]);
 await retract('the identity numbers', numbersImport);
 await retract(`all ${persons.length} persons`, personsImport);
-console.log(`${longest <= LIMIT ? 'holds' : 'FAILS'}: the longest turn took ${longest} ms`);
+console.log(`${longest <= LIMIT ? 'holds' : 'FAILS'}: the longest turn took ${longest} ms, and the busiest ${busiest} ms of processor time`);
 process.exit(await county.stop() || Number(longest > LIMIT));

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { browser, complaints, inspect, sees, settled, tap, visit } from './browser.js';
-import { County, EVIL, top } from './county.js';
+import { County, EVIL, top, until } from './county.js';
 import { done, test } from './tap.js';
 
 const WIDTHS = [360, 1440], TITLES = '姓名,证件号码,医疗类别,结算日期,个人负担,结算单号,备注';
@@ -44,7 +44,15 @@ await test('clerk: load the national export as it is', async () => {
 
 await test('clerk: load the cadre list as it is', async () => {
   const it = await choose(sample('干部名单'));
+  const isListed = async () => /马立新/.test(await county.tool('cadre', 'list'));
   await sees(it, '认出是干部名单');
+  assert.equal(await confirm(it), '6 0 0');
+  await sees(it, '等待审批');
+  assert.equal(await isListed(), false);
+  await other.goto('/desk#approvals');
+  await tap(other, '去审批');
+  await other.getByRole('button', { name: /^批准/ }).first().click();
+  await until('the new cadre', isListed);
 });
 
 await test("clerk: load 医保局's workbook, with a double click", async () => {
