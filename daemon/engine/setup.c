@@ -30,8 +30,7 @@ void sw_backfill_set(struct sw_engine *e, bool begins)
     e->ctx.backfill = begins;
     if (!begins) {
         sw_clocks_end_backfill(e);
-        if (e->ctx.setup)
-            sw_backlog_begin(e);
+        sw_backlog_begin(e);
         e->ctx.setup = false;
     }
     sw_feeds_pass_day(e);

@@ -13,7 +13,7 @@
     COLUMN("name", sw_cell_text(r->name), "户主", "NAME", .order = 2)                              \
     COLUMN("state", sw_cell_text(r->state), "状态", "STATE", SW_FORMAT_WORD, .order = 1)           \
     COLUMN("level", sw_cell_text(r->level), "等级", "LEVEL", SW_FORMAT_WORD)                       \
-    COLUMN("storm", SW_CELL_IF(r->is_held, sw_cell_text(SW_STR("held"))), "激增", "STORM",         \
+    COLUMN("storm", SW_CELL_IF(r->is_held, sw_cell_text(SW_STR("held"))), "短信", "MESSAGES",      \
            SW_FORMAT_WORD, .order = 1, .is_rare = true)                                            \
     COLUMN("outcome", sw_cell_text(r->outcome), "结果", "OUTCOME", SW_FORMAT_WORD, .order = 1)     \
     COLUMN("owner", sw_cell_text(r->owner), "责任人", "OWNER", .order = 2,                         \

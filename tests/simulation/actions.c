@@ -5,6 +5,7 @@
 #include "engine/replies/replies_internal.h"
 #include "simulation.h"
 #include <shouwang/base/date.h>
+#include <shouwang/engine/setup.h>
 
 #define PICK(g, array) ((array)[below(g, SW_COUNTOF(array))])
 
@@ -104,6 +105,8 @@ void generate_county(struct generator *g, uint64_t seed)
     g->disabled = tap_next(&g->random);
     g->disabled &= tap_next(&g->random);
     emit(g, "clock %s\n", PICK(g, first_days));
+    if (seed % 4 == 0)
+        emit(g, "event setup.begin setup/county by=setup reason=启用\n");
     emit(g, "area 610999000000 name=平川县\n");
     emit(g, "area 610999101000 name=大溪镇\narea 610999102000 name=青山镇\n");
     emit(g, "area %s name=石桥村\narea %s name=白坝村\narea %s name=牛泉村\n", villages[0],
@@ -127,6 +130,8 @@ void generate_county(struct generator *g, uint64_t seed)
     /* The shipped threshold is for a real county; this one has too few households to reach it. */
     emit(g, "amend messages.yaml \"factor: 10, least: 30\" \"factor: 2, least: 4\"\n");
     emit(g, "gateway delivers\n");
+    if (seed % 4 == 0)
+        emit(g, "amend messages.yaml \"10, period: day\" \"%u, period: week\"\n", 1 + below(g, 5));
 }
 
 static void change_register(struct generator *g)
@@ -484,6 +489,13 @@ static void decide_storm(struct generator *g)
         send_event(g);
         emit(g, "event storm.undo storm/%u by=X1 reason=点错了\n", storm + 1);
     }
+}
+
+/* Loads some events and finishes go-live, which leaves a backlog. */
+static void go_live(struct generator *g)
+{
+    raise_storm(g);
+    emit(g, "event setup.finish setup/county by=setup reason=启用\n");
 }
 
 static void silence(struct generator *g)
@@ -969,6 +981,10 @@ void generate_step(struct generator *g, unsigned steps_left)
     unsigned total = 0;
 
     sw_buf_clear(&g->lines);
+    if (sw_engine_in_setup(engine(g)) && one_in(g, 6))
+        go_live(g);
+    else if (sw_backlog_size(engine(g)) > 0 && one_in(g, 40))
+        emit(g, "event backlog.release backlog/county by=X1 reason=集中排查\n");
     /* Only near the end, since a restart after each later step has to replay those years. */
     if (steps_left == LAST_STEPS && one_in(g, 6))
         pass_years(g);

@@ -699,7 +699,10 @@ bool check_step(struct checker *c, struct play *p, const char *line)
     check_register(&v);
     check_search(&v);
     check_staff(&v);
-    if (!v.engine->ctx.outage) { /* time is frozen while the clock is in doubt */
+    if (v.engine->ctx.setup && p->n_sent > c->n_sent)
+        violated(c, "nothing is sent before go-live", "a message was");
+    /* Time is frozen while the clock is in doubt, and no deadline runs before go-live. */
+    if (!v.engine->ctx.outage && !v.engine->ctx.setup) {
         check_households(&v);
         check_heavy_event(&v);
         check_open_cases(&v);

@@ -404,13 +404,15 @@ static void follow_up(struct simulation *l, const struct plan *p)
         say(l, 0, p->phone, "%lld %s", (long long)p->number, word);
 }
 
-/* Releases a held storm. The departments' data is correct here, so the county always does. */
+/* Releases a held storm or, for the number 0, the backlog. The departments' data is correct here,
+ * so the county always does. */
 static void release(struct simulation *l, int64_t storm)
 {
     char subject[32];
 
     snprintf(subject, sizeof(subject), "storm/%lld", (long long)storm);
-    simulation_event(l, "storm.release", subject, "\"by\":\"县专干\",\"reason\":\"核对无误\"");
+    simulation_event(l, storm == 0 ? "backlog.release" : "storm.release", subject,
+                     "\"by\":\"县专干\",\"reason\":\"核对无误\"");
     service_texts(people_read, l);
 }
 
@@ -456,6 +458,8 @@ void people_read(void *simulation, const struct sw_message_row *m)
         plan(l, later(l, 4 * HOUR),
              (struct plan){.number = strtoll(storm + strlen("激增号"), NULL, 10),
                            .action = RELEASE});
+    else if (sw_str_is(m->kind, "backlog"))
+        plan(l, later(l, 4 * HOUR), (struct plan){.action = RELEASE});
     else if (sw_str_is(m->kind, "question"))
         read_question(l, m, phone);
     else if (has(m->body, "重名"))

@@ -347,7 +347,7 @@ void sw_clocks_end_backfill(struct sw_engine *e)
         /* No message was sent during backfill, so the person who handles the case does not know of
          * it. An unanswered case gets its alert, which joins the backlog. Any other is handed over,
          * and its deadline is paused until then. */
-        if (e->ctx.setup && e->cases->at[index].state == e->rules->workflow->start) {
+        if (e->cases->at[index].state == e->rules->workflow->start) {
             sw_case_request_notice(e, index, NOTICE_ALERT, NOTIFY_ALL, SW_NONE);
             sw_case_mark_notified(e, index, true);
         } else if (e->cases->at[index].acting != SW_NONE) {

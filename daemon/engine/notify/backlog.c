@@ -64,6 +64,7 @@ void sw_backlog_begin(struct sw_engine *e)
     uint32_t n_others = 0;
 
     sw_notify_take_uncounted(e);
+    sw_notices_sort_new(e);
     for (uint32_t i = 0; i < m->fresh.n; i++) {
         struct sw_notice *n = &m->notices.at[m->fresh.at[i]];
 

@@ -270,6 +270,9 @@ void sw_pass_alert_on(struct sw_engine *e, uint32_t index, uint32_t cadre);
 
 /* ---- schedule.c --------------------------------------------------------------------------- */
 
+/* Sorts the new notices by case. The same cases are then held in the same order, regardless of
+ * restarts and of how many subjects each tick evaluated. */
+void sw_notices_sort_new(struct sw_engine *e);
 /* Puts a notice into the send queue without changing its state. The queue is ordered by level and
  * then by deadline; notices that a storm holds come before all others. */
 void sw_send_queue_push(struct sw_engine *e, const struct sw_notice *n);

@@ -203,9 +203,7 @@ static bool is_any_ready(const struct sw_engine *e)
     return i < m->fresh.n;
 }
 
-/* Sorts the new notices by case. The storm guard then holds the same cases, regardless of restarts
- * and of how many subjects each tick evaluated. */
-static void sort_fresh(struct sw_engine *e)
+void sw_notices_sort_new(struct sw_engine *e)
 {
     struct sw_notify *m = e->notify;
     struct sw_heap order = {.n = 0};
@@ -249,7 +247,7 @@ bool sw_notices_flush(struct sw_engine *e)
         sw_storm_recheck(e);
     sw_tasks_guard(e);
     if (is_any_ready(e)) {
-        sort_fresh(e);
+        sw_notices_sort_new(e);
         sw_storm_guard(e);
         queue_fresh(e);
     }

@@ -367,6 +367,7 @@ static void recheck_case(struct sw_engine *e, uint32_t index)
 void sw_storm_release_case(struct sw_engine *e, uint32_t index, uint32_t number)
 {
     struct sw_notice *at = e->notify->notices.at;
+    bool is_backlog = sw_is_backlog(e, sw_storm_get(e, number));
     /* true if the storm held the first message about the case, so that nobody knows of it yet */
     bool is_unknown = false;
 
@@ -374,13 +375,14 @@ void sw_storm_release_case(struct sw_engine *e, uint32_t index, uint32_t number)
         if (at[i].waits != WAIT_STORM || at[i].holder != number)
             continue;
         is_unknown = is_unknown || sw_is_first(at[i].kind);
+        /* The morning's questions have gone out already, so do not wait another day for them. */
+        at[i].missed |= is_backlog && at[i].kind == NOTICE_QUESTION;
         sw_notice_make_due(e, &at[i]);
     }
     if (is_unknown)
         end_case(e, index, false);
     /* The cadre may have changed while the case was held. The new one has no notice yet. */
-    if (sw_case_at(e, index)->acting != sw_case_at(e, index)->notified &&
-        sw_is_backlog(e, sw_storm_get(e, number)))
+    if (is_backlog && sw_case_at(e, index)->acting != sw_case_at(e, index)->notified)
         sw_handover_at(e, e->now);
 }
 

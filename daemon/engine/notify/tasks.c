@@ -127,7 +127,7 @@ void sw_tasks_guard(struct sw_engine *e)
         if (n[r] == 0)
             continue;
         sw_alerts_edit(e, OF_TASKS + r)->n += n[r];
-        to[r] = e->rules->rule[r].storm && !e->ctx.setup && sw_storm_is_too_much(e, OF_TASKS + r)
+        to[r] = e->rules->rule[r].storm && !e->ctx.backfill && sw_storm_is_too_much(e, OF_TASKS + r)
                     ? TASK_HELD
                     : TASK_OPEN;
         if (to[r] == TASK_HELD)
