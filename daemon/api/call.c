@@ -6,6 +6,7 @@
 #include <shouwang/api/totp.h>
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/engine/setup.h>
 #include <shouwang/report/text_table.h>
 #include <shouwang/store/query.h>
 #include <stdlib.h>
@@ -447,7 +448,7 @@ static enum sw_status authorize(struct sw_call *call)
 }
 
 /* Returns whether the configuration requires a code from an authenticator app for this call. */
-static bool requires_totp(const struct sw_call *call)
+static bool requires_totp(struct sw_call *call)
 {
     const struct sw_operation *op = call->op;
     unsigned int used = op->permission & SW_PERMISSION_EXPORT;
@@ -456,7 +457,8 @@ static bool requires_totp(const struct sw_call *call)
         used |= SW_PERMISSION_EXPORT;
     if (op->kind == SW_OP_COMMAND)
         used |= op->permission & SW_PERMISSION_TUNE;
-    return call->caller == SW_CALLER_PERSON && (call->api->config->pages.totp & used) != 0;
+    return call->caller == SW_CALLER_PERSON && (call->api->config->pages.totp & used) != 0 &&
+           !sw_is_first_administrator(sw_call_engine(call), call->account);
 }
 
 static enum sw_status run_in_daemon(struct sw_call *call)

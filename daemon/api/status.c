@@ -4,6 +4,7 @@
 #include "api/nouns/alerting.h"
 #include <shouwang/api/status.h>
 #include <shouwang/base/version.h>
+#include <shouwang/engine/setup.h>
 #include <time.h>
 
 /* If a backup was restored, writes when that happened, from which time departments must resend
@@ -136,6 +137,7 @@ static void put_county(struct sw_jw *w, const struct sw_api *api)
     sw_jw_member_int(w, "doubtful", (int64_t)c.doubtful);
     sw_jw_member_int(w, "notices", (int64_t)c.notices);
     sw_jw_member_int(w, "storms", (int64_t)c.storms);
+    sw_jw_member_int(w, "backlog", sw_backlog_size(e));
     sw_jw_member_int(w, "dead_letters", (int64_t)sw_engine_dead_letters(e));
     sw_jw_map(w, "by_level");
     for (size_t l = 0; l <= sw_ruleset_levels(rs); l++)
@@ -143,6 +145,7 @@ static void put_county(struct sw_jw *w, const struct sw_api *api)
     sw_jw_end(w);
     if (sw_engine_day(e) != SW_DAY_NEVER)
         sw_jw_member(w, "day", sw_str(sw_date_format(sw_engine_day(e), day)));
+    sw_jw_member_bool(w, "in_setup", sw_engine_in_setup(e));
     sw_jw_member_bool(w, "in_history", sw_engine_in_backfill(e));
     sw_jw_end(w);
 }

@@ -6,6 +6,7 @@
 #define NOUNS(NOUN)                                                                                \
     NOUN(N_("Overview"), overview)                                                                 \
     NOUN(N_("Overview"), report)                                                                   \
+    NOUN(N_("Overview"), setup)                                                                    \
     NOUN(N_("Casework"), case)                                                                     \
     NOUN(N_("Casework"), household_page)                                                           \
     NOUN(N_("Casework"), household)                                                                \
@@ -14,6 +15,8 @@
     NOUN(N_("Casework"), cadre)                                                                    \
     NOUN(N_("Casework"), staff)                                                                    \
     NOUN(N_("Casework"), proposal)                                                                 \
+    NOUN(N_("Casework"), backlog)                                                                  \
+    NOUN(N_("Casework"), match)                                                                    \
     NOUN(N_("Alerting"), silence)                                                                  \
     NOUN(N_("Alerting"), storm)                                                                    \
     NOUN(N_("Alerting"), warning)                                                                  \
@@ -22,7 +25,6 @@
     NOUN(N_("Data"), event)                                                                        \
     NOUN(N_("Data"), upload)                                                                       \
     NOUN(N_("Data"), feed)                                                                         \
-    NOUN(N_("Data"), match)                                                                        \
     NOUN(N_("Data"), register)                                                                     \
     NOUN(N_("Rules"), rules)                                                                       \
     NOUN(N_("Rules"), tuning)                                                                      \

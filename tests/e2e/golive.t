@@ -1,6 +1,6 @@
 #!/bin/bash
-# Tests the first morning after a year's backfill. Each cadre is introduced to their open cases, a
-# few per day, before getting any reminder.
+# Tests the first morning after a year's backfill. The open cases are a backlog and no storm, and
+# each township gets its share of them before anybody is reminded.
 . "$(dirname "$0")/lib.sh"
 
 big_county 6000
@@ -14,13 +14,19 @@ open=$(status_of .county.open_cases)
 echo "# ""$open cases are open"
 test "$open" -gt 20
 ok $? "and left cases open"
+has_begun() { [ "$(db "select count(*) from step where text like '%轮到这一户%'")" -gt 0 ]; }
+wait_for has_begun
+is "$(shouwang storm list --json | wc -l) $(status_of .county.storms)" "0 0" "they are no storm"
+like "$(shouwang status)" "wait for their turn" "but a backlog"
+is "$(db "select max(n) from (select count(*) as n from step join cases using (number)
+          where text like '%轮到这一户%' group by substr(area, 1, 9))")" 10 "of which a township gets ten a day"
 shouwang publish --quiet "$work/county/live.jsonl"
 all_sent() { [ "$(db "select count(*) from message where state <> 2")" = 0 ]; }
 wait_for all_sent
 ok $? "the day's texts are out"
 texts="select receiver, kind, body from message where gateway = 'sms'"
 is "$(db "select count(*) from ($texts) where kind in ('remind', 'escalate')")" 0 "nobody is reminded on the first day"
-is "$(db "select count(*) > 20 from ($texts) where kind = 'handover'")" 1 "people are introduced to what is theirs"
+is "$(db "select count(*) > 20 from ($texts) where kind = 'alert'")" 1 "people are alerted to what is theirs"
 most=$(db "select max(n) from (select count(*) as n from ($texts) where body not like '%红色%' group by receiver)")
 echo "# ""$most texts to one phone at most"
 test "$most" -le 8

@@ -86,6 +86,14 @@ is_sent() { ! has_rows 1 message list --waiting; }
 # Puts the first id that COMMAND lists in place of the example's made-up one.
 use_id_from() { example=${example/kfhcbdnemoap/$(shouwang "$@" --format json | jq -r '.items[0] | .handle // .id')}; }
 
+enter_new_county() { # puts the county aside, for one that is being set up
+    stop_daemon && mv data data.live && mkdir data && start_daemon
+    event begin setup.begin setup/county '{"by":"setup","reason":"启用"}' | publish
+    shouwang event import county 2>>setup.log
+    event boss registry.assignment assignment/X '{"area":"610999000000","team":"T1"}' | publish
+}
+leave_new_county() { stop_daemon && rm -r data && mv data.live data && start_daemon; }
+
 event fire house.lost household/H100421 '{"cause":"flood","damage":"collapsed"}' | publish # opens case 100
 wait_for has_rows 1 message list --case 100
 
@@ -182,6 +190,15 @@ before_match_list() {
 before_match_accept() { use_id_from match list; }
 before_match_decline() { use_id_from match list; }
 before_screen_revoke() { example=$(shouwang screen list --format json | jq -r '.items[0].subject'); }
+before_backlog_release() { # needs a county that has just gone live
+    enter_new_county
+    for n in $(seq 2 20); do event "lost$n" house.lost "household/H$((100420 + n))" '{"cause":"flood","damage":"collapsed"}'; done | publish
+    shouwang backlog rate 1 >>setup.log 2>&1
+    shouwang setup finish >>setup.log 2>&1
+}
+after_backlog_release() { leave_new_county; }
+before_setup_link() { enter_new_county; }
+after_setup_finish() { leave_new_county; }
 before_db_backup() { mkdir backups; }
 before_kit_confirm() { example=${example/3f9a1c07/$(awk 'END { print $NF }' data-backup/recovery-kit.txt)}; }
 before_db_restore() { stop_daemon; }

@@ -23,12 +23,12 @@ sub login {
 
 # These need the control socket, whatever their rows say.
 my $LOCAL = qr{^(token|config|clock)/|^db/(?!status)|^cadre/(login-code|logout)|^household/erase|^gateway/setup
-    |^rules/(reload|rollback)|^event/publish|^audit/record}x;
+    |^rules/(reload|rollback)|^event/publish|^audit/record|^setup/link}x;
 # These speak for a person, hand out a credential or are the auditor's, or show a table's cells,
 # so no token may call them.
 my $HUMAN = qr{^case/(act|answer)|^tuning/(propose|approve|decline|revert)|^screen/add
     |^event/(refused-rows|correct)|^household/(visit|approve|decline)|^proposal/(approve|decline)|^audit/|^totp/
-    |^(wording|holiday)/set}x;
+    |^(wording|holiday)/set|^setup/|^backlog/rate}x;
 # These need a code from an authenticator app first, which login.t covers.
 my $TOTP = qr{^totp/reset};
 sub is_sensitive { $_[0]{permission} =~ /export|tune|settle/ || $_[0]{'x-fresh-login'} }

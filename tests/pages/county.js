@@ -10,6 +10,11 @@ import { fileURLToPath } from 'node:url';
 
 export const top = fileURLToPath(new URL('../..', import.meta.url));
 export const build = process.env.SHOUWANG_BUILD || path.join(top, 'build');
+// SHOUWANG_PACKAGE names a folder with an unpacked package (`dpkg-deb -x`), whose files are then tested.
+const root = process.env.SHOUWANG_PACKAGE;
+const shipped = root
+  ? { programs: `${root}/usr/bin`, rules: `${root}/etc/shouwang/rules`, proxy: `${root}/usr/share/doc/shouwang/systemd/nginx-pages.conf` }
+  : { programs: build, rules: `${top}/rules`, proxy: `${top}/systemd/nginx-pages.conf` };
 export const COUNTY = '610999000000', TOWN = '610999900000', VILLAGE = '610999900201', OTHER_TOWN = '610999100000';
 export const EVIL = `<script>alert(1)</script>"'&`;
 const TODAY = '2026-11-18';
@@ -77,7 +82,7 @@ export class County {
     this.write('clock', Buffer.alloc(8));
     this.write('secret', 'geheim\n');
     fs.mkdirSync(`${this.work}/data`);
-    fs.cpSync(`${top}/rules`, `${this.work}/rules`, { recursive: true });
+    fs.cpSync(shipped.rules, `${this.work}/rules`, { recursive: true });
     this.write('shouwang.yaml', `data: data
 rules: rules
 intake: {router: ["ipc://events"]}
@@ -90,17 +95,17 @@ gateways:
     this.setClock(`${TODAY}T10:30`);
     this.#startProxy(own, proxy);
     await this.start();
-    await this.#fill(households, days);
+    if (households > 0) await this.#fill(households, days);
     return this;
   }
 
   #startProxy(own, proxy) {
-    const shipped = fs.readFileSync(`${top}/systemd/nginx-pages.conf`, 'utf8')
+    const site = fs.readFileSync(shipped.proxy, 'utf8')
       .replace('listen 443', `listen 127.0.0.1:${proxy}`).replaceAll(':7481', `:${own}`).replaceAll('/etc/ssl/shouwang', this.work);
     const folders = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map(name => `${name}_temp_path ${name};`).join('');
     execFileSync('openssl', 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=test -keyout key.pem -out certificate.pem'.split(' '),
       { cwd: this.work, stdio: 'ignore' });
-    this.write('nginx.conf', `daemon off; master_process off; pid nginx.pid; events {} http { access_log off; ${folders}\n${shipped} }`);
+    this.write('nginx.conf', `daemon off; master_process off; pid nginx.pid; events {} http { access_log off; ${folders}\n${site} }`);
     this.nginx = spawn('/usr/sbin/nginx', ['-p', this.work, '-c', 'nginx.conf', '-e', 'nginx.log'], { stdio: 'ignore' });
   }
 
@@ -116,7 +121,7 @@ gateways:
   }
 
   async start() {
-    this.daemon = spawn(`${build}/shouwangd`, ['--config', this.env.SHOUWANG_CONFIG],
+    this.daemon = spawn(`${shipped.programs}/shouwangd`, ['--config', this.env.SHOUWANG_CONFIG],
       { env: this.env, stdio: ['ignore', 'ignore', fs.openSync(`${this.work}/log`, 'a')] });
     await until('the daemon', () => this.daemon.exitCode !== null || this.ask({}, '/login').catch(() => false));
     if (this.daemon.exitCode !== null) throw new Error(this.read('log'));
@@ -145,7 +150,7 @@ gateways:
   }
 
   tool(...words) { // runs the CLI and returns its output
-    return new Promise((good, bad) => execFile(`${build}/shouwang`, words, { env: this.env, maxBuffer: 1e8 },
+    return new Promise((good, bad) => execFile(`${shipped.programs}/shouwang`, words, { env: this.env, maxBuffer: 1e8 },
       (error, out, said) => error ? bad(error) : good(out + said)));
   }
 
@@ -155,9 +160,9 @@ gateways:
     return this.tool('publish', '--quiet', `${this.work}/events.jsonl`);
   }
 
-  async reply(who, text) { // by text message
+  async reply(who, text) { // by text message, from one of `people` or from a phone number
     const [url] = (await this.tool('gateways', 'setup')).match(/http\S+\/mo\/[^?]+/);
-    await fetch(`${url}?${new URLSearchParams({ from: phoneOf(who), to: '10690000', text, id: ++this.#events })}`);
+    await fetch(`${url}?${new URLSearchParams({ from: people[who] ? phoneOf(who) : who, to: '10690000', text, id: ++this.#events })}`);
   }
 
   caseOf(household) { return this.sql(`select max(number) from cases where household = '${household}'`); }

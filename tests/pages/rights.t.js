@@ -22,8 +22,9 @@ const command = (who, path, args) => [who, api(path), args];
 const isRefusal = status => [401, 403, 404].includes(status);
 // The pages, and the operations that the workbench uses with an object of one area.
 const table = [
-  ...['/login', '/screen', '/desk/shell.js'].map(url => [ALL, url]),
+  ...['/login', '/setup', '/screen', '/desk/shell.js'].map(url => [ALL, url]),
   [ALL, '/login', { phone: '13900000000' }],
+  ['', '/setup', { key: 'guess' }],
   ['screen', '/api/v1/summary'],
   ...['/', '/my', '/opinion', '/week', '/households', '/savings', '/report'].map(url => [PEOPLE, url]),
   [PEOPLE, '/opinion', { text: '好' }], [PEOPLE, '/logout', {}],
@@ -47,6 +48,7 @@ const table = [
       'wording/list', 'wording/show?name=alert', 'holiday/show', 'opinion/list', 'tuning/show', 'tuning/preview', 'workbench/export', 'event/rejected', 'report/month?month=2026-11', 'report/stats?from=2026-01&area=6109'],
     '': ['why?id=H1000', 'case/show?case=100', 'household/list', 'nothing', 'workbench/timeline?case=99999'],
   }).flatMap(([who, paths]) => paths.map(path => [who, api(path)])),
+  ['county', api('setup/show')], ['county', api('backlog/show')], command('county', 'setup/finish', {}), command('', 'setup/link', {}),
   command(HERE, 'case/act', { case: N, act: 'acknowledged' }),
   command(HERE, 'task/close', { household: 'H1000', rule: 'loan', reason: '试' }),
   command(STEER, 'case/act', { case: N, act: 'remind' }),

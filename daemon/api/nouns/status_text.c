@@ -75,14 +75,16 @@ static void print_rules(const struct sw_json *rules, const struct sw_config *con
 
 static void print_county(const struct sw_json *county, FILE *out)
 {
-    /* The backlogs that `shouwang status` lists if their count is not zero, each with its key in
+    /* The queues that `shouwang status` lists if their count is not zero, each with its key in
      * the status document, a label and a hint. */
     static const struct {
         const char *key, *label, *text;
-    } backlogs[] = {
+    } queues[] = {
         {"ownerless", N_("owners      "),
          N_("households without a cadre of their own: shouwang household unowned")},
         {"storms", N_("storms      "), N_("HELD, nothing of them was sent: shouwang storm list")},
+        {"backlog", N_("backlog     "),
+         N_("cases from before go-live wait for their turn: shouwang backlog show")},
         {"notices", N_("notices     "), N_("are scheduled or held")},
         {"dead_letters", N_("messages    "), N_("REACHED NOBODY: shouwang message dead")},
         {"parked_red", N_("pending     "),
@@ -105,10 +107,10 @@ static void print_county(const struct sw_json *county, FILE *out)
             _("cases       %.*s open of %.*s, %.*s without an owner, %.*s overdue, %.*s paused\n"),
             WORD(county, "open_cases"), WORD(county, "cases"), WORD(county, "without_owner"),
             WORD(county, "overdue"), WORD(county, "paused"));
-    for (size_t i = 0; i < SW_COUNTOF(backlogs); i++) {
-        if (sw_json_int(county, backlogs[i].key) > 0)
-            fprintf(out, "%s%.*s %s\n", _(backlogs[i].label), WORD(county, backlogs[i].key),
-                    _(backlogs[i].text));
+    for (size_t i = 0; i < SW_COUNTOF(queues); i++) {
+        if (sw_json_int(county, queues[i].key) > 0)
+            fprintf(out, "%s%.*s %s\n", _(queues[i].label), WORD(county, queues[i].key),
+                    _(queues[i].text));
     }
 }
 
@@ -125,6 +127,9 @@ static void print_store(const struct sw_json *status, FILE *out)
         fprintf(
             out,
             _("backfill    in progress; nothing is sent until `shouwang event end-backfill`\n"));
+    if (sw_json_is_true(sw_json_get(status, "county"), "in_setup"))
+        fprintf(out, _("go-live     UNFINISHED; nothing is sent until it is finished in the "
+                       "browser, or by `shouwang setup finish`\n"));
     if (sw_json_is_true(store, "damaged"))
         fprintf(out,
                 _("store       DAMAGED: the log of the service says where; restore a backup\n"));

@@ -3,6 +3,7 @@
 #include "workbench.h"
 #include "api/uploads/uploads.h"
 #include <shouwang/engine/household.h>
+#include <shouwang/engine/setup.h>
 #include <shouwang/engine/staff.h>
 #include <shouwang/engine/worklist.h>
 #include <shouwang/store/query.h>
@@ -40,6 +41,7 @@ static enum sw_status workbench_session(struct sw_call *call)
     sw_jw_member(&call->w, "role", viewer->role);
     sw_jw_member(&call->w, "token", sw_call_csrf_token(call));
     sw_jw_member(&call->w, "today", sw_call_local_date(call, viewer->now));
+    sw_jw_member_bool(&call->w, "in_setup", sw_engine_in_setup(sw_call_engine(call)));
     sw_viewer_put(sw_call_engine(call), viewer, &call->w);
     return SW_STATUS_OK;
 }
@@ -58,7 +60,7 @@ static int64_t count_unfinished(struct sw_call *call, const struct sw_county_lis
 }
 
 /* Writes how many items of each kind wait for a decision of the county office. */
-static void put_backlog(struct sw_call *call)
+static void put_decisions(struct sw_call *call)
 {
     const struct sw_engine *e = sw_call_engine(call);
     struct sw_engine_counts counts;
@@ -70,6 +72,7 @@ static void put_backlog(struct sw_call *call)
         troubled += sw_json_is_true(f, "stale") || sw_json_first(f, "troubles") != NULL;
     sw_jw_member_int(&call->w, "staff_proposals", sw_proposals_waiting(e, call->viewer));
     sw_jw_member_int(&call->w, "storms", (int64_t)counts.storms);
+    sw_jw_member_int(&call->w, "backlog", sw_backlog_size(e));
     sw_jw_member_int(&call->w, "pending", (int64_t)counts.pending);
     sw_jw_member_int(&call->w, "mismatches", count_unfinished(call, &sw_list_mismatches));
     sw_jw_member_int(&call->w, "feeds", troubled);
@@ -86,7 +89,7 @@ static enum sw_status put_totals(struct sw_call *call)
         sw_jw_member_int(&call->w, "corrections",
                          sw_viewer_corrections(sw_call_engine(call), call->viewer, 0, &call->w));
     if (sw_call_may(call, SW_PERMISSION_RESOLVE, "area", SW_STR("")))
-        put_backlog(call);
+        put_decisions(call);
     return SW_STATUS_OK;
 }
 

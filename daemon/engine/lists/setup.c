@@ -205,7 +205,7 @@ static void put_levels(const struct sw_engine *e, const uint32_t *held, struct s
     sw_jw_end(w);
 }
 
-void sw_backlog_put(const struct sw_engine *e, struct sw_jw *w)
+sw_time sw_backlog_put(const struct sw_engine *e, struct sw_jw *w)
 {
     struct sw_engine *view = sw_view_open(e, e->rules, e->today);
     struct township *all = SW_ARENA_ARRAY(&view->arena, struct township, sw_area_count(e) + 1);
@@ -232,7 +232,6 @@ void sw_backlog_put(const struct sw_engine *e, struct sw_jw *w)
     sw_jw_member_int(w, "per_township", e->rules->sending.visits_per_township);
     sw_jw_member(w, "period",
                  sw_str(e->rules->sending.visit_period == VISITS_PER_WEEK ? "week" : "day"));
-    if (number != SW_NONE)
-        sw_jw_member_int(w, "next_us", sw_storm_next_review(e, sw_storm_get(e, number)));
     sw_view_close(view);
+    return number == SW_NONE ? SW_TIME_NEVER : sw_storm_next_review(e, sw_storm_get(e, number));
 }

@@ -107,16 +107,17 @@ static void on_sent(void *ctx, const struct sw_outcome *outcome)
     sw_buf_free(&c->text);
 }
 
-bool sw_login_code_send(struct sw_request *r, struct sw_str phone, struct sw_str browser)
+bool sw_login_code_send(struct sw_pages *p, struct sw_str phone, struct sw_str browser, sw_time now)
 {
-    const struct sw_ruleset *rules = sw_engine_rules(sw_call_engine(r->call));
-    struct sw_login_code *c = find_code(r->pages, phone, browser, r->now);
+    const struct sw_engine *engine = sw_service_engine(p->api->service);
+    const struct sw_ruleset *rules = sw_engine_rules(engine);
+    struct sw_login_code *c = find_code(p, phone, browser, now);
     /* A second request while the code is valid means that the first SMS did not arrive, so the next
      * channel is used. */
     size_t channel =
         c != NULL && sw_ruleset_channel(rules, c->channel + 1) != NULL ? c->channel + 1 : 0;
     const struct sw_gateway *gw =
-        sw_gateway_find(r->pages->api->gateways, sw_ruleset_channel(rules, channel)->gateway);
+        sw_gateway_find(p->api->gateways, sw_ruleset_channel(rules, channel)->gateway);
     const struct sw_message_row *message;
     uint32_t dice;
 
@@ -126,8 +127,8 @@ bool sw_login_code_send(struct sw_request *r, struct sw_str phone, struct sw_str
         c->channel = channel;
     if (gw == NULL)
         return false;
-    c = make_code(r->pages, phone, browser, r->now);
-    sw_login_text(sw_call_engine(r->call), sw_str(c->digits), &c->text);
+    c = make_code(p, phone, browser, now);
+    sw_login_text(engine, sw_str(c->digits), &c->text);
     sw_random(&dice, sizeof(dice));
     /* Give the SMS a random id that no stored message has, so that its delivery report matches
      * nothing. */
@@ -137,22 +138,22 @@ bool sw_login_code_send(struct sw_request *r, struct sw_str phone, struct sw_str
                                          .gateway = sw_gateway_name(gw),
                                          .to = sw_str(c->phone),
                                          .body = sw_buf_view(&c->text),
-                                         .created = r->now,
-                                         .expires = r->now + CODE_LIFETIME};
+                                         .created = now,
+                                         .expires = now + CODE_LIFETIME};
     message = &c->message;
     /* Pass the current gateways before each send, because a reload replaces them. */
-    sw_sender_use(r->pages->sender, r->pages->api->gateways);
-    sw_sender_send(r->pages->sender, gw, &message, 1, on_sent, c);
+    sw_sender_use(p->sender, p->api->gateways);
+    sw_sender_send(p->sender, gw, &message, 1, on_sent, c);
     return true;
 }
 
-enum sw_guess sw_login_code_check(struct sw_request *r, struct sw_str phone, struct sw_str browser,
-                                  struct sw_str typed)
+enum sw_guess sw_login_code_check(struct sw_pages *p, struct sw_str phone, struct sw_str browser,
+                                  struct sw_str typed, sw_time now)
 {
-    struct sw_login_code *c = find_code(r->pages, phone, browser, r->now);
+    struct sw_login_code *c = find_code(p, phone, browser, now);
     char digits[SW_NUMBER_SIZE];
 
-    if (c == NULL || !is_valid(c, r->now))
+    if (c == NULL || !is_valid(c, now))
         return SW_GUESS_NO_CODE;
     if (!sw_is_same_secret(sw_number_normalise(typed, digits), sw_str(c->digits))) {
         c->tries--;
@@ -160,6 +161,15 @@ enum sw_guess sw_login_code_check(struct sw_request *r, struct sw_str phone, str
     }
     c->tries = 0;
     return SW_GUESS_RIGHT;
+}
+
+bool sw_login_code_test(struct sw_pages *p, struct sw_str phone, struct sw_str typed, sw_time now)
+{
+    /* No cookie can hold this text, so the code opens no session. */
+    const struct sw_str browser = SW_STR("test");
+
+    return typed.n == 0 ? sw_login_code_send(p, phone, browser, now)
+                        : sw_login_code_check(p, phone, browser, typed, now) == SW_GUESS_RIGHT;
 }
 
 const char *sw_login_code_issue(struct sw_pages *p, struct sw_str phone, sw_time now)

@@ -153,16 +153,20 @@ enum sw_guess { SW_GUESS_NO_CODE, SW_GUESS_WRONG, SW_GUESS_RIGHT };
 
 /* Sends a login code to `phone` that works only with the secret `browser`. Returns false if there
  * is no gateway, or if the previous SMS is still being sent. */
-bool sw_login_code_send(struct sw_request *r, struct sw_str phone, struct sw_str browser);
+bool sw_login_code_send(struct sw_pages *p, struct sw_str phone, struct sw_str browser,
+                        sw_time now);
 /* Compares `typed` with the valid code of a phone and browser. An empty `browser` selects the code
  * that an administrator has issued. A right guess, or the fifth wrong one, uses the code up. */
-enum sw_guess sw_login_code_check(struct sw_request *r, struct sw_str phone, struct sw_str browser,
-                                  struct sw_str typed);
+enum sw_guess sw_login_code_check(struct sw_pages *p, struct sw_str phone, struct sw_str browser,
+                                  struct sw_str typed, sw_time now);
 /* Returns a six-digit login code for the phone and any browser, valid for 10 minutes from `now`.
  * `p` owns the string. This is the hook issue_login_code of struct sw_api. */
 const char *sw_login_code_issue(struct sw_pages *p, struct sw_str phone, sw_time now);
 /* Invalidates all login codes of the phone. This is the hook revoke_login_code of struct sw_api. */
 void sw_login_code_revoke(struct sw_pages *p, struct sw_str phone);
+/* Sends a test code to the phone if `typed` is empty, and otherwise checks it. This is the hook
+ * test_login_code of struct sw_api. */
+bool sw_login_code_test(struct sw_pages *p, struct sw_str phone, struct sw_str typed, sw_time now);
 /* Frees the login codes that have been issued to users of the web pages. */
 void sw_login_codes_free(struct sw_pages *p);
 
@@ -176,6 +180,11 @@ enum sw_status sw_require_login(struct sw_request *r);
 /* Returns the NUL-terminated `to` if it is a path on this server, and otherwise "/". This prevents
  * open redirects. */
 struct sw_str sw_return_path(struct sw_str to);
+
+/* ---- setup.c ------------------------------------------------------------------------------ */
+
+/* Handle GET /setup and POST /setup, the first administrator's link. */
+sw_page_handler sw_get_setup, sw_post_setup;
 
 /* ---- phone.c ------------------------------------------------------------------------------ */
 

@@ -38,6 +38,8 @@ static const struct route {
 } routes[] = {
     {"GET", "/login", PUBLIC, 0, sw_get_login},
     {"POST", "/login", PUBLIC, 0, sw_post_login},
+    {"GET", "/setup", PUBLIC, 0, sw_get_setup},
+    {"POST", "/setup", PUBLIC, 0, sw_post_setup},
     {"GET", "/desk/*", PUBLIC, 0, get_file},
     {"GET", "/screen", PUBLIC, 0, get_screen},
     /* This route needs no login, because its handler checks the access token of a wall screen. */
@@ -98,7 +100,7 @@ static enum sw_status check_server(struct sw_request *r)
         return sw_call_fail(r->call, SW_STATUS_FORBIDDEN, _("open this page from %.*s"),
                             SW_STR_ARG(address));
     r->is_not_ready = true;
-    if (sw_engine_day(sw_call_engine(r->call)) == SW_DAY_NEVER)
+    if (sw_engine_day(sw_call_engine(r->call)) == SW_DAY_NEVER && !sw_str_is(r->path, "/setup"))
         return sw_call_fail(r->call, SW_STATUS_UNAVAILABLE,
                             _("the register is empty; ask the administrator to import it"));
     if (sw_engine_in_backfill(sw_call_engine(r->call)))
@@ -209,6 +211,7 @@ struct sw_pages *sw_pages_install(struct sw_httpd *own, struct sw_api *api, stru
     api->pages = p;
     api->issue_login_code = sw_login_code_issue;
     api->revoke_login_code = sw_login_code_revoke;
+    api->test_login_code = sw_login_code_test;
     return p;
 }
 

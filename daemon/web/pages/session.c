@@ -6,10 +6,14 @@
  * session may count as idle a little early, and never late.
  *
  * A session ends at log-out, after 30 days, after the configured idle time, when the user's phone
- * number changes or a permission is lost, and at an audit record "logout" about the phone. */
+ * number changes or a permission is lost, and at an audit record "logout" about the phone.
+ *
+ * The first administrator has no phone with which to log in again. That session therefore always
+ * counts as fresh, and ends at go-live or after a day without use. */
 #include "request.h"
 #include <ctype.h>
 #include <shouwang/base/crypt.h>
+#include <shouwang/engine/setup.h>
 
 #define SESSION (30 * SW_DAY)
 enum {
@@ -39,8 +43,7 @@ struct sw_str sw_user_sign(struct sw_call *call, const struct sw_viewer *user, c
                         user->id.p);
 }
 
-/* Finds the user that an id names today. This is the only place where a session becomes a viewer.
- */
+/* Finds the cadre that an id names today. */
 static bool find_user(struct sw_request *r, struct sw_str id, struct sw_viewer *user)
 {
     return sw_viewer_find(sw_call_engine(r->call), id, r->now, &r->call->arena, user);
@@ -81,14 +84,18 @@ static const char *reason_to_end(struct sw_request *r, const struct sw_audit_row
                                  const struct sw_session *s, struct sw_str secret)
 {
     const struct sw_json *data = sw_call_parse(r->call, login->data);
+    const struct sw_engine *e = sw_call_engine(r->call);
+    bool is_first = sw_is_first_administrator(e, login->by);
     int64_t permissions = 0;
 
     sw_str_int(sw_json_text(data, "permissions"), &permissions);
     if (r->now - login->at > SESSION)
         return "expired";
-    if (r->now - s->used > r->pages->conf.phone_idle_hours * SW_HOUR)
+    if (r->now - s->used > (is_first ? SW_DAY : r->pages->conf.phone_idle_hours * SW_HOUR))
         return "idle";
-    if (!find_user(r, login->by, &r->viewer) || (permissions & ~(int64_t)r->viewer.can) != 0)
+    if (!(is_first ? sw_viewer_first_administrator(e, r->now, &r->viewer)
+                   : find_user(r, login->by, &r->viewer)) ||
+        (permissions & ~(int64_t)r->viewer.can) != 0)
         return "role";
     if (!sw_is_same_secret(sw_json_text(data, "proof"),
                            sw_user_sign(r->call, &r->viewer, "session", secret)))
@@ -141,6 +148,8 @@ static bool read_cookie(struct sw_request *r)
     r->login_age = r->now - login->at;
     if (s->was_idle && r->login_age <= WORKBENCH_SESSION)
         r->login_age = WORKBENCH_SESSION + 1;
+    if (sw_is_first_administrator(sw_call_engine(call), login->by))
+        r->login_age = 0;
     return true;
 }
 

@@ -42,9 +42,8 @@ void sw_setup_put(const struct sw_engine *e, struct sw_jw *w);
 uint32_t sw_backlog_size(const struct sw_engine *e);
 /* Writes the backlog or, during go-live, the cases that would form it now: "held" of "total",
  * "levels" as [{"label", "held"}], "townships" as [{"name", "held", "red"}] with the fullest first,
- * the rate ("per_township", "period"), and the time of the next release ("next_us"). Takes O(open
- * cases).
- */
-void sw_backlog_put(const struct sw_engine *e, struct sw_jw *w);
+ * and the rate ("per_township", "period"). Returns the time of the next release, or SW_TIME_NEVER.
+ * Takes O(open cases). */
+sw_time sw_backlog_put(const struct sw_engine *e, struct sw_jw *w);
 
 #endif

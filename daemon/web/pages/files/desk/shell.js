@@ -15,6 +15,7 @@ const pages = {
   cases: ['预警列表', 'desk', 'cases.Cases', '预警核查'],
   nobodys: ['无人负责', 'desk', 'lists.Unowned', '预警核查'],
   quiet: ['激增与静默', 'steer', 'lists.Quiet', '预警核查'],
+  backlog: ['存量预警', 'settle', 'backlog.Backlog', '预警核查'],
   letters: ['短信处理', 'settle', 'lists.Messages', '预警核查'],
   selfreport: ['电话申报', 'steer', 'staff.SelfReport', '预警核查'],
   case: ['预警详情', 'desk', 'case.Case'],
@@ -39,9 +40,13 @@ const pages = {
   posts: ['岗位', 'settle', 'staff.Posts', '系统管理'],
   opinions: ['意见建议', 'settle', 'audit.Opinions', '系统管理'],
   traces: ['审计记录', 'audit', 'audit.Audit', '系统管理'],
+
+  setup: ['启用守望', 'settle', 'setup.Setup', '启用向导'],
 };
 
-const permitted = section => Object.keys(pages).filter(name => pages[name][3] === section && can(pages[name][1]));
+// Until go-live is finished, the menu of those who set the county up has only the guide.
+const isSettingUp = () => me.in_setup && can('settle');
+const permitted = section => Object.keys(pages).filter(name => pages[name][3] === section && can(pages[name][1]) && (name === 'setup') === isSettingUp());
 const sections = () => [...new Set(Object.values(pages).map(page => page[3]))].filter(section => section && permitted(section).length > 0);
 
 // Draws a page's component. Its file is fetched on first use, so that the first screen stays small.
@@ -65,7 +70,7 @@ function Shell() {
   }, []);
   const [path, search] = hash.slice(1).split('?');
   const [first, id] = path.split('/');
-  const name = Object.keys(pages).includes(first) ? first : can('desk') ? 'todo' : 'traces';
+  const name = Object.keys(pages).includes(first) ? first : isSettingUp() ? 'setup' : can('desk') ? 'todo' : 'traces';
   const [title, right, component, section] = pages[name];
   const at = Object.fromEntries(new URLSearchParams(search));
   const go = changes => { location.hash = link(path || name, { ...at, skip: 0, ...changes }); };
@@ -77,12 +82,12 @@ function Shell() {
   document.title = `守望 · ${title}`;
   return html`
     <header>
-      <b><i aria-hidden="true">守</i>${me.places[0].label}${me.places.length > 1 && '等'}防止返贫监测帮扶</b>
+      <b><i aria-hidden="true">守</i>${me.places.length > 0 && me.places[0].label}${me.places.length > 1 && '等'}防止返贫监测帮扶</b>
       <nav aria-label="栏目">${sections().map(label => html`
         <a href="#${permitted(label)[0]}" aria-current=${label === section ? 'true' : undefined}>${label}</a>`)}</nav>
       <span>${me.role} ${me.name}</span>
     </header>
-    ${section && html`<nav class="pages" aria-label=${section}>${permitted(section).map(page => html`
+    ${section && !isSettingUp() && html`<nav class="pages" aria-label=${section}>${permitted(section).map(page => html`
       <a href="#${page}" aria-current=${page === name ? 'page' : undefined}>${pages[page][0]}</a>`)}</nav>`}
     <main data-page=${name}>
       <h1>${title}</h1>
@@ -92,8 +97,8 @@ function Shell() {
     </main>
     <footer class="row">
       <span>${map.data && `数据截至 ${map.data.at} · `}${me.name} 查看 · 请勿外传</span>
-      <a href="/my">手机版</a><a href="/opinion">提意见</a><a href="/totp">动态口令</a>
-      <form method="post" action="/logout"><button name="token" value=${me.token}>退出</button></form>
+      ${!isSettingUp() && html`<a href="/my">手机版</a><a href="/opinion">提意见</a><a href="/totp">动态口令</a>`}
+      <form method="post" action="/logout"><button name="token" value=${me.token}>退出${isSettingUp() && !me.role && '（再进来要新的地址）'}</button></form>
     </footer>
     <div class="watermark" style=${{ backgroundImage: watermark() }}></div>`;
 }

@@ -1,0 +1,107 @@
+// Tests the guided go-live: from an empty database with only the gateway configured to the first alert on a phone, with
+// the sample tables and no shell. The installer's `setup link` is the only command that changes anything.
+import assert from 'node:assert/strict';
+import { complaints, inspect, sees, settled, tap, visit } from './browser.js';
+import { County, top, until } from './county.js';
+import { done, note, test } from './tap.js';
+
+const county = await new County().open({ households: 0 });
+const [link] = (await county.tool('setup', 'link')).match(/https\S+/);
+const page = await visit(county, null, link, { width: 1440 });
+const SUPERVISOR = '13900000206';
+const newest = to => county.texts.findLast(t => t.to.endsWith(to));
+let screens = 0;
+
+async function screen(name, text) {
+  await sees(page, text);
+  await inspect(page, `setup-${++screens}-${name}`, [360, 1440]);
+  assert.ok(await page.locator('.main:visible').count() <= 1, `${name} has several primary buttons`);
+}
+
+async function upload(...names) {
+  await page.getByLabel('选择文件').setInputFiles(names.map(name => `${top}/tests/data/layouts/${name}.csv`));
+  for (const name of names) {
+    const file = page.getByRole('group', { name: `${name}.csv` });
+    await tap(file, '确认导入');
+    await sees(file, '已导入');
+  }
+  await settled(page);
+}
+
+await test('clerk: name the county, and load the national export and the cadre list as they are', async () => {
+  await screen('link', '启用守望');
+  await tap(page, '开始');
+  await screen('name', '第1步');
+  await page.getByLabel(/^县名/).fill('清岭县');
+  await tap(page, '保存，下一步');
+  await sees(page, '第2步');
+  assert.ok(await page.getByRole('button', { name: '下一步' }).isDisabled());
+  await upload('国家系统');
+  await screen('register', '清岭县的2个乡镇、2个村、3户');
+  await tap(page, '下一步');
+  await sees(page, '第3步');
+  await upload('干部名单');
+  await screen('staff', '县专干是曹文静');
+  await tap(page, '下一步');
+});
+
+await test('clerk: the last step stays shut until a test message has arrived', async () => {
+  await sees(page, '第4步');
+  await page.goto('/desk#setup/6');
+  await page.waitForURL(/#setup\/4$/);
+  await tap(page, '发测试短信');
+  await screen('test', '短信里的6位验证码');
+  const { text } = await until('the test message', () => newest(SUPERVISOR));
+  assert.match(text, /^【清岭县防返贫】/);
+  await page.getByLabel('短信里的6位验证码').fill(text.match(/\d{6}/)[0]);
+  await tap(page, '收到了，下一步');
+});
+
+await test("clerk: load last year's lists, read the checks, choose the rate and go live", async () => {
+  await sees(page, '第5步');
+  await upload('医保局', '医保局-国家平台', '人社局-失业', '农业农村局');
+  await screen('lists', '有2户要核查');
+  await tap(page, '传完了，下一步');
+  await screen('finish', '正式启用');
+  for (const check of ['✓ 短信签名', '▲ 县专干', '✓ 乡镇专干', '1个村没有', '高坪乡柳湾村', '2027年的放假安排']) await sees(page, check);
+  assert.equal(county.texts.length, 1);
+  await tap(page, '去添');
+  await page.locator('[data-page=posts]').waitFor();
+  await inspect(page, 'setup-posts', [1440]);
+  await tap(page, '启用向导');
+  await tap(page, '6 检查和启用');
+  await page.getByLabel('每个乡镇每周入户几户').fill('1');
+  await tap(page, '正式启用');
+  await screen('live', '本县已经启用');
+  // The sample families are not red, so their neighbours are asked first. Each says that the family needs help.
+  const answered = new Set();
+  const alert = await until('the first alert', async () => {
+    for (const question of county.texts.filter(t => /扛得住/.test(t.text) && !/预警:/.test(t.text) && !answered.has(t))) {
+      answered.add(question);
+      await county.reply(question.to, '1');
+    }
+    return county.texts.find(t => /色预警:/.test(t.text));
+  });
+  note(`${screens} screens, then to ${alert.to}: ${alert.text}`);
+  assert.match(alert.text, /^【清岭县防返贫】/);
+  assert.ok(screens <= 12);
+});
+
+await test('supervisor: log in by phone, and see a backlog and no storm', async () => {
+  await tap(page, '县专干登录，看发送进度');
+  const before = county.texts.length;
+  await page.getByLabel('收预警短信的手机号').fill(SUPERVISOR);
+  await tap(page, '给我发验证码');
+  const { text } = await until('the code', () => county.texts.slice(before).find(t => /验证码/.test(t.text)));
+  await page.getByLabel('短信里的6位验证码').fill(text.match(/\d{6}/)[0]);
+  await page.getByRole('button', { name: '登录' }).click();
+  await screen('backlog', '分批发送');
+  assert.doesNotMatch(county.texts.map(t => t.text).join() + await page.innerText('main'), /激增/);
+  await tap(page, '不再排队，全部发出');
+  await page.getByLabel('原因').fill('户数不多');
+  await page.keyboard.press('Enter');
+  await sees(page, '没有等着发的存量预警');
+  assert.deepEqual(complaints, []);
+});
+
+await done(county);
