@@ -51,20 +51,20 @@ http:
   # 部门凭令牌向这个地址的 /events 报送（daemon/intake/http.md）。由代理验证部门证书时，代理自己也要有令牌：
   # proxy_token_sha256: "…" # shouwang feed keygen --token 文件
 
-# 手机页、工作台和大屏，不写就不开。怎么开通见 systemd/pages/README.md
-# pages:
-#   listen: 127.0.0.1:7481
-#   address: https://sw.example.gov.cn # 人们打开的网址
-#   reply_to: "10690000" # 收短信回复的号码：没有网络时可以改发短信
-#   requests_per_minute: 300 # 每人每分钟最多请求多少次；手机页提交一次算五次
-#   trusted_proxies: [127.0.0.1, "::1"] # 只信这些地址上的 nginx 报来的来源地址（X-Forwarded-For）
-#   failures_per_address: 50 # 没登录过的设备，一个来源地址一天最多输错多少次验证码
-#   failures_per_county: 300 # 同上，全县合计
-#   idle_minutes: 30 # 工作台多少分钟不用就要重新登录
-#   phone_idle_hours: 168 # 手机页多少小时不用就要重新登录
-#   totp: [export, tune] # 导出、调数字还要输动态口令；不写就不要
-#   platform_file: secrets/platform.token # 政务平台给用户身份签名的令牌
-#   county_files: [secrets/qingling.link] # 大屏上还要显示的县
+# 手机页、工作台和大屏，不写就不开。照下面这样只有本机打得开；怎么对外开通见 systemd/pages/README.md
+pages:
+  listen: 127.0.0.1:7481
+  address: http://127.0.0.1:7481 # 人们打开的网址；装了 nginx 以后改成 https://sw.example.gov.cn
+  # reply_to: "10690000" # 收短信回复的号码：没有网络时可以改发短信
+  # requests_per_minute: 300 # 每人每分钟最多请求多少次；手机页提交一次算五次
+  # trusted_proxies: [127.0.0.1, "::1"] # 只信这些地址上的 nginx 报来的来源地址（X-Forwarded-For）
+  # failures_per_address: 50 # 没登录过的设备，一个来源地址一天最多输错多少次验证码
+  # failures_per_county: 300 # 同上，全县合计
+  # idle_minutes: 30 # 工作台多少分钟不用就要重新登录
+  # phone_idle_hours: 168 # 手机页多少小时不用就要重新登录
+  # totp: [export, tune] # 导出、调数字还要输动态口令；不写就不要
+  # platform_file: secrets/platform.token # 政务平台给用户身份签名的令牌
+  # county_files: [secrets/qingling.link] # 大屏上还要显示的县
 
 # 备份（systemd/README.md 第六节）。改了下一次备份就照新的办；stale_hours 要重启
 backup:

@@ -88,11 +88,15 @@ is "$(inside 'journalctl -b -q --no-pager -p warning _PID=1 UNIT=shouwangd.servi
 kit=$machine/var/lib/shouwang-backup/recovery-kit.txt
 is "$(stat -c '%u %a' "$kit")" "0 600" "the installation has made a recovery kit, for root alone"
 like "$output" "恢复包只在这台机器上" "status asks for it to be taken away"
+link=$(grep -o 'http://127.0.0.1:7481/setup?key=[0-9a-f]*' <<<"$output")
+open_link() { nsenter -t "$init" -n curl -s "$link"; }
+like "$(open_link)" "启用守望" "the installation has printed the first administrator's link, which opens"
 follow 二
 printf '%s\n' "$output" >"$work/inbox"
 has_text 13800138001 "红色预警.*编号100"
 passes $? "the phone rings" "$output"
 like "$output" 属实待帮扶 "its answer moves the case"
+like "$(open_link)" "本县已经启用" "the link does not open on a county with a register"
 phones_on
 
 # ---- the whole county -------------------------------------------------------------------------------
@@ -254,6 +258,8 @@ cp "$package" "$home"
 follow 八
 like "$output" "$(dpkg-deb -f "$package" Version)" "an upgrade"
 like "$output" NEWS.md "says where to read what is new"
+! grep -q 'setup?key=' <<<"$output"
+ok $? "and prints no link"
 like "$output" "params.yaml.dpkg-dist" "what was tuned has the new default beside it"
 is "$(grep -c '^med_line_other:.*value: 18000' "$tuned")" 1 "and stays as it was tuned"
 is "$(grep -c '^    profile: kannel' "$machine/etc/shouwang/shouwang.yaml")" 1 "so does the gateway"
