@@ -44,7 +44,7 @@ await test('township, 评议 审核 审定: from the first screen to the approva
   for (const label of ['待我审批', '红色预警待核查', '逾期未办']) await tile(page, 1, label).waitFor();
   assert.doesNotMatch(await page.innerText('main'), /来信待处理/);
   await inspect(page, 'todo-town', [360, 1440]);
-  await page.getByLabel('待我审批').getByText(applied).click();
+  await tap(page.getByLabel('待我审批'), applied);
   await sees(page.locator('[aria-current=step]'), '评议审批');
   await sees(page, /最新进展：赵明远 村级评议：同意/);
   assert.deepEqual(await page.locator('.main').allInnerTexts(), ['同意']);

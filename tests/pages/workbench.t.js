@@ -50,7 +50,7 @@ await test('many at once: reminded once a day, handed over, exported', async () 
   await page.getByLabel(`选${numbers[0]}`).uncheck();
   await say(page, '转交', phoneOf('colleague'));
   await sees(row(numbers[1]), '程敬堂');
-  assert.match(await saved('导出'), /红色,大溪镇石桥村,张德福,1000/);
+  assert.match(await saved('导出'), /红色,大溪镇石桥村,张德福\(户号1000\),1000/);
 });
 
 await test("one case: its story, an answer, every rule's verdict, the paper", async () => {
