@@ -28,6 +28,7 @@ export const Unowned = () => html`
   }}><p><a href=${link('cases', { only: 'ownerless' })}>查看无人负责的预警</a></p><//>
   <${List} path="cadre/unreachable" title="手机号失效的人员" note="短信连续送不到，请更正手机号" columns=${{
     '姓名': 'name', '手机号': 'phone', '从哪天起': p => p.since.slice(0, 10), '失败次数': 'failures', '在办的预警…': p => p.cases.map(toCase),
+    '办理': can('settle') && (p => html`<a href=${link('staff', { text: p.name })}>更正手机号</a>`),
   }} />`;
 
 // ---- storms and silences ----
