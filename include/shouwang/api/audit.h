@@ -20,20 +20,22 @@ void sw_audit_add(struct sw_call *call, const char *kind, struct sw_str subject,
 void sw_audit_note(struct sw_call *call, const char *kind, struct sw_str subject,
                    const struct sw_json *data);
 /* Returns whether one more refusal of this caller may be recorded. Each account, each network and
- * all strangers together have an allowance, so that refused requests cannot fill the disk. */
+ * all unauthenticated callers together have a rate limit, so that refused requests cannot fill the
+ * disk. */
 bool sw_audit_may_record_refusal(struct sw_call *call);
 /* Records that the call's result shows personal details, unless the call has a record already. This
  * happens once an hour for each account, operation and object. It also works in the CLI, and does
  * nothing in a worker process. */
 void sw_audit_reveal(struct sw_call *call);
-/* Returns the account under which the call's records are stored; "anonymous" for a stranger. */
+/* Returns the account under which the call's records are stored; "anonymous" for an unauthenticated
+ * caller, or "shouwang" for a local caller without an account. */
 struct sw_str sw_audit_author(struct sw_call *call);
 /* Returns the account of a local user, such as "unix/root", or "unix/wang as root" under sudo.
  * `sudo_user` is NUL-terminated or empty. It is the user's own claim, so it counts only for root
  * and for the account of this process, which could change the database anyway. */
 struct sw_str sw_audit_local_account(struct sw_call *call, uid_t uid, struct sw_str sudo_user);
-/* Returns `subject` as views and commands store it. The id of a household or person is replaced by
- * a keyed hash, so that the records do not name it after an erasure. */
+/* Returns `subject` in the form in which audit records store it. The id of a household or person is
+ * replaced by a keyed hash, so that the records do not name it after an erasure. */
 struct sw_str sw_audit_subject(struct sw_call *call, struct sw_str subject);
 /* Queues a record that the caller viewed `subject`, unless the last hour already has one. */
 void sw_audit_view(struct sw_call *call, struct sw_str subject);

@@ -204,9 +204,9 @@ enum sw_status sw_call_error(struct sw_call *call, const struct sw_err *err);
  */
 void sw_call_note(struct sw_call *call, const char *fmt, ...) SW_PRINTF(2, 3);
 /* Returns `text` with each pseudonym replaced by its value, if the caller may read that, or else by
- * its mask, and has the read audited. sw_call_finish() does this to every result, so a handler
- * needs it only to measure or convert a text. In a child of the daemon it returns `text` as it is.
- */
+ * its mask, and records the read in the audit log. sw_call_finish() does this to every result, so a
+ * handler needs it only to measure or convert a text. In a child of the daemon it returns `text` as
+ * it is. */
 struct sw_str sw_call_reveal(struct sw_call *call, struct sw_str text);
 /* Returns the values of all pseudonyms, for comparing them with an argument. Outside the daemon
  * they are loaded from the database. Returns NULL after recording the error. */
@@ -283,7 +283,7 @@ int sw_worker_main(void);
  * SW_STATUS_BAD_ARGUMENTS, with the reason recorded, for any other word. */
 enum sw_status sw_call_set_format(struct sw_call *call, struct sw_str word);
 /* Appends the result of a finished call with `is_workbook` to `out`, as a workbook. Fails like
- * sw_xlsx_from_csv(). It takes too long for the daemon's loop. */
+ * sw_xlsx_from_csv(). The conversion is too slow for the daemon's event loop. */
 enum sw_code sw_call_workbook(const struct sw_call *call, const struct sw_json *result,
                               struct sw_buf *out, struct sw_err *err) SW_MUST_USE;
 

@@ -1,9 +1,9 @@
 /* household.h - the parts of the household operations that the phone pages share with the API.
  *
  * These functions work only in the daemon. They check the caller's access themselves, record an
- * error in the call if they refuse, and otherwise write to call->w or queue events. A household
- * that is hidden from the caller gives SW_STATUS_NOT_FOUND, like one that does not exist. Repeats
- * with the same call->idempotency_key count once. Layer: api. */
+ * error in the call on failure, and otherwise write to call->w or queue events. A household that is
+ * hidden from the caller gives SW_STATUS_NOT_FOUND, like one that does not exist. Repeats with the
+ * same call->idempotency_key count once. Layer: api. */
 #ifndef SHOUWANG_API_HOUSEHOLD_H
 #define SHOUWANG_API_HOUSEHOLD_H
 
@@ -33,8 +33,8 @@ struct sw_visit {
  * call's operation must declare the argument "household". Returns SW_STATUS_INVALID for a bad value
  * and SW_STATUS_CONFLICT for a household that has ended. */
 enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id, struct sw_visit visit);
-/* Queues an informant's estimate of the savings of the household `id`, which is no visit. Returns
- * SW_STATUS_INVALID unless `savings` is one of the choices. */
+/* Queues an informant's estimate of the savings of the household `id`, which does not count as a
+ * visit. Returns SW_STATUS_INVALID unless `savings` is one of the choices. */
 enum sw_status sw_household_estimate(struct sw_call *call, struct sw_str id, struct sw_str savings);
 
 /* A report that a family is in difficulty, as NUL-terminated texts. */
@@ -46,8 +46,8 @@ struct sw_family_report {
     bool is_unlisted;    /* the reporter says that the family is not in the register */
 };
 /* Queues a logged-in person's report. It reaches a household only if exactly one head in the
- * village has that name. The county office reads all others, so that none is booked on the wrong
- * family. Returns SW_STATUS_INVALID if the name or text is missing or too long. */
+ * village has that name. Any other report goes to the county office, so that no report is attached
+ * to the wrong family. Returns SW_STATUS_INVALID if the name or text is missing or too long. */
 enum sw_status sw_household_report(struct sw_call *call, struct sw_family_report report);
 
 #endif

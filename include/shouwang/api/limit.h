@@ -1,7 +1,8 @@
-/* limit.h - allowances of the form "at most N in a span of time", for logins and audit records.
+/* limit.h - rate limits ("allowances") of the form "at most N in a span of time", for logins and
+ * audit records.
  *
- * A whole allowance may be used at once, and it comes back evenly over its span (the generic cell
- * rate algorithm). Allowances follow the county's clock. They are kept in memory, unless saved.
+ * A whole allowance may be used at once, and it refills evenly over its span (the generic cell rate
+ * algorithm). Allowances follow the county's clock. They are kept in memory, unless saved.
  * Layer: api. These functions work only in the daemon. */
 #ifndef SHOUWANG_API_LIMIT_H
 #define SHOUWANG_API_LIMIT_H
@@ -13,8 +14,8 @@
 #define SW_DAY    (24 * SW_HOUR)
 
 struct sw_limit {
-    /* Names the allowance. A stranger must not be able to choose it freely, because each name takes
-     * memory until its allowance is full again. */
+    /* Names the allowance. An unauthenticated caller must not be able to choose the name freely,
+     * because each name takes memory until its allowance is full again. */
     struct sw_str key;
     int64_t count;
     sw_time span;  /* in microseconds */
@@ -24,8 +25,9 @@ struct sw_limit {
 /* Returns an allowance of `count` per `span`, whose name is formatted in the call's arena. */
 struct sw_limit sw_limit(struct sw_call *call, int64_t count, sw_time span, const char *format, ...)
     SW_PRINTF(4, 5);
-/* Returns `limit` as an allowance that a restart does not fill up again. Its span may be at most a
- * day. Its name is stored as a keyed hash, so it may contain a phone number or a secret. */
+/* Returns `limit` as an allowance that is persisted, so that a restart does not reset it. Its span
+ * may be at most a day. Its name is stored as a keyed hash, so it may contain a phone number or a
+ * secret. */
 struct sw_limit sw_limit_saved(struct sw_call *call, struct sw_limit limit);
 /* Returns whether the allowance has at least one use left. */
 bool sw_limit_allows(struct sw_call *call, struct sw_limit limit);

@@ -154,8 +154,8 @@ struct sw_operation {
      * waiting for the disk. */
     const char *audit;
 
-    /* The result is covered by hashes, so its pseudonyms stay. The member "pseudonyms" is added,
-     * which maps each to its value or mask. */
+    /* The result is covered by hashes, so its pseudonyms are not replaced. Instead, the member
+     * "pseudonyms" is added, which maps each pseudonym to its value or mask. */
     bool keeps_pseudonyms;
 
     /* No API token may call the operation, because it acts in a cadre's name or hands out a

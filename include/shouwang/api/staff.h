@@ -8,8 +8,9 @@
 
 /* Returns the caller's name as a proposer or approver: "account/ID" or "operator". */
 struct sw_str sw_call_party(struct sw_call *call);
-/* Checks whether a proposer or approver, named as by sw_call_party(), needs no second person. That
- * is the operator, and the first administrator until go-live is finished. */
+/* Checks whether a proposer or approver, named as by sw_call_party(), may change staff without a
+ * second person's approval. This is true of the operator, and the first administrator until go-live
+ * is finished. */
 bool sw_party_acts_alone(const struct sw_engine *e, struct sw_str party);
 /* Queues a change of staff like sw_call_submit(), as a row of the call's proposal. Pseudonyms in
  * the event stay as they are. */
@@ -18,7 +19,7 @@ void sw_call_propose(struct sw_call *call, const char *type, struct sw_str subje
 /* Returns the id of the proposal that this call makes. A repeat of the call with the same
  * idempotency key has the same id. */
 uint64_t sw_call_proposal(struct sw_call *call);
-/* Writes the call's proposal as its result, after approving it if the caller needs nobody else.
+/* Writes the call's proposal as its result, after approving it if the caller's approval counts.
  * Pass it to sw_call_then(). */
 enum sw_status sw_call_conclude_proposal(struct sw_call *call);
 

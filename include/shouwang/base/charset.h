@@ -21,8 +21,8 @@ enum sw_code sw_charset_utf8(struct sw_str in, struct sw_buf *out, struct sw_err
 const char *sw_charset_table(struct sw_str in, struct sw_buf *out, struct sw_err *err) SW_MUST_USE;
 #define SW_REPLACEMENT_CHAR "\xef\xbf\xbd"
 
-/* Loads the converters that tables and old workbooks need, and keeps them until the process ends.
- * A process calls this before it gives up the right to open files. */
+/* Loads the iconv converters that tables and old workbooks need, and keeps them until the process
+ * ends. A process calls this before it gives up the right to open files. */
 void sw_charset_preload(void);
 
 #endif

@@ -2,9 +2,10 @@
  * Layer: base. The database holds the same values encrypted, in its table `identity`. Each entry
  * costs about 35 bytes besides its value.
  *
- * A value is safe inside JSON, CSV and HTML, so tokens can be replaced in a finished document: it
- * is valid UTF-8 without control characters, " \ , < > & ' ~ are replaced by their full-width
- * forms, and so is a first character that would start a formula in a spreadsheet. */
+ * A value is safe inside JSON, CSV and HTML, so pseudonyms ("tokens") can be replaced in a finished
+ * document. A value is valid UTF-8 without control characters, " \ , < > & ' ~ are replaced by
+ * their full-width forms, and so is a first character that would start a formula in a
+ * spreadsheet. */
 #ifndef SHOUWANG_BASE_DIRECTORY_H
 #define SHOUWANG_BASE_DIRECTORY_H
 
@@ -17,7 +18,8 @@ struct sw_identity {
     struct sw_str key, value;
 };
 
-/* Which values a reader gets. Each level includes the earlier ones; the rest is masked. */
+/* The kinds of personal data that a reader sees in clear. Each level includes the earlier ones; all
+ * other values are masked. */
 enum sw_shown {
     SW_SHOWN_NOTHING,
     SW_SHOWN_STAFF,   /* the names of staff */

@@ -75,7 +75,8 @@ struct sw_pseudonymiser {
     bool (*spare)(void *ctx, const struct sw_phone_candidate *found);
     /* An optional callback that returns the kind of personal data that the JSON string `value`
      * under `key` is as a whole, or SW_PERSONAL_NONE. It may return SW_PERSONAL_PHONE only for a
-     * value whose last 11 ASCII digits are the number. Setting it makes every text slower. */
+     * value whose last 11 ASCII digits are the number. Setting this callback slows down the
+     * pseudonymisation of every text. */
     enum sw_personal (*field)(void *ctx, struct sw_str key, struct sw_str value);
     void *ctx;
     /* An optional callback that receives each new token with the value that it replaces. Both are
@@ -97,10 +98,11 @@ void sw_pseudonym_of_key(const char key[SW_IDENTITY_KEY], struct sw_str value, s
 /* Finds the first token in *rest, describes it in *out and advances *rest to the text after it.
  * Returns false, leaving *rest unchanged, if there is none. */
 bool sw_pseudonym_next(struct sw_str *rest, struct sw_pseudonym *out);
-/* Appends `text` with a dash in place of each tilde that could belong to a token, and returns true.
- * Use it on text from outside, whose author could otherwise have a known token turned into its
- * value. JSON escapes do not hide a token. `may_stay`, unless it is NULL, exempts a token. Returns
- * false and appends nothing if there is nothing to replace. */
+/* Invalidates the tokens in untrusted text, whose author could otherwise submit a known token and
+ * read back its value. Appends `text` to `out` with a dash in place of each tilde that could belong
+ * to a token, even in a JSON escape, and returns true. A token for which the optional callback
+ * `may_stay` returns true is left intact. Returns false and appends nothing if there is nothing to
+ * replace. */
 bool sw_pseudonyms_disarm(struct sw_str text,
                           bool (*may_stay)(void *ctx, const struct sw_pseudonym *found), void *ctx,
                           struct sw_buf *out);

@@ -21,12 +21,12 @@ struct sw_pages_conf {
     const char *host[2];
     struct sw_str reply_to;      /* phone number for replies by SMS; empty if there is none */
     int64_t requests_per_minute; /* rate limit per user; a posted form counts as five requests */
-    /* the numeric addresses of the proxies whose X-Forwarded-For is believed; NULL-terminated */
+    /* the numeric addresses of the proxies whose X-Forwarded-For is trusted; NULL-terminated */
     const char *trusted_proxy[SW_PAGES_PROXIES + 1];
     /* failed logins allowed per day from unknown devices, in one network and in the whole county */
     int64_t failures_per_address, failures_per_county;
-    /* how long a login may be unused before it ends for the workbench, and before it ends
-     * altogether */
+    /* idle timeouts of a session: the first ends its access to the workbench, and the second ends
+     * the session altogether */
     int64_t idle_minutes, phone_idle_hours;
     /* the permissions (enum sw_permission) whose use needs a code from an authenticator app */
     unsigned int totp;

@@ -157,8 +157,9 @@ struct sw_effects {
 };
 
 struct sw_directory;
-/* Returns the message as a gateway gets it, with new strings in `arena`. A text to one phone has
- * real names, phones and addresses, but no identity number. A webhook or group gets only masks. */
+/* Returns the message with its pseudonyms replaced, ready for a gateway, with new strings in
+ * `arena`. A text to one phone has real names, phones and addresses, but no identity number. A
+ * webhook or group gets only masks. */
 struct sw_message_row sw_message_reveal(const struct sw_directory *d,
                                         const struct sw_message_row *m, struct sw_arena *arena);
 

@@ -40,8 +40,8 @@ void sw_viewer_household_row(const struct sw_engine *e, const struct sw_viewer *
  * checks that the viewer has SW_ACCESS_STAFF. */
 void sw_viewer_household(const struct sw_engine *e, const struct sw_viewer *v, struct sw_str id,
                          struct sw_jw *w);
-/* Returns how often the income, size or savings of the household `id`, which must exist, have been
- * stated. A form sends this number back, so that a change by another person is noticed. */
+/* Returns how many times the income, size or savings of the household `id`, which must exist, have
+ * been stated. A form sends this number back, so that a change by another person is noticed. */
 uint32_t sw_household_revision(const struct sw_engine *e, struct sw_str id);
 /* Writes the member "savings": the choices for an estimate, as {"name": value, "label"}. */
 void sw_savings_choices_put(struct sw_jw *w);
@@ -62,11 +62,11 @@ struct sw_household_filter {
     struct sw_str name; /* a part of the head's name; empty matches any */
     uint32_t skip, most;
 };
-/* Writes one page of the matching households to the open array, and returns the number of all.
- * They are sorted by falling level. For SW_HOUSEHOLDS_INFORMED, a row has only "household",
- * "family" and "is_estimated" (the savings were estimated this year), and those without an estimate
- * come first. Takes time linear in the size of the set, plus O(assignments) for SW_HOUSEHOLDS_OWN.
- */
+/* Writes one page of the matching households to the open array, and returns the total number of
+ * matches. The households are sorted by level, highest first. For SW_HOUSEHOLDS_INFORMED, a row has
+ * only "household", "family" and "is_estimated" (the savings were estimated this year), and those
+ * without an estimate come first. Takes time linear in the size of the set, plus O(assignments) for
+ * SW_HOUSEHOLDS_OWN. */
 uint32_t sw_viewer_households(const struct sw_engine *e, const struct sw_viewer *v,
                               const struct sw_household_filter *filter, struct sw_jw *w);
 /* Writes the villages in which the viewer has households or a role to the open array, as {"code",
@@ -77,14 +77,14 @@ void sw_viewer_villages(const struct sw_engine *e, const struct sw_viewer *v, st
 struct sw_str sw_household_of_head(const struct sw_engine *e, struct sw_str area,
                                    struct sw_str name);
 /* Brings up to `most` households up to date in the search index, which takes about 5 µs each, and
- * returns how many remain. A search examines all of those one by one. The index is only a cache, so
- * this does not change the engine's state. */
+ * returns how many remain. A search has to scan the remaining households linearly. The index is
+ * only a cache, so this does not change the engine's state. */
 uint32_t sw_engine_index_households(const struct sw_engine *e, uint32_t most);
 
 /* ---- corrections that wait for a second person -------------------------------------------- */
 
-/* Writes the oldest `most` of those in the viewer's areas to the open array. Returns how many of
- * all the viewer may approve. */
+/* Writes the pending corrections in the viewer's areas to the open array, oldest first and at most
+ * `most`. Returns the total number of pending corrections that the viewer may approve. */
 uint32_t sw_viewer_corrections(const struct sw_engine *e, const struct sw_viewer *v, uint32_t most,
                                struct sw_jw *w);
 /* Checks whether one of the viewer's own corrections of the household `id` is waiting. */

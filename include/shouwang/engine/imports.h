@@ -14,8 +14,8 @@ enum sw_import_standing {
     SW_IMPORT_RETRACTED /* the file was retracted, and has not been imported again */
 };
 
-/* Returns whether the events of a file still count. `id` is its keyed import id, as
- * sw_match_id_parse() reads it. */
+/* Returns whether an imported file is in effect, retracted or unknown. `id` is the file's keyed
+ * import id, as sw_match_id_parse() reads it. */
 enum sw_import_standing sw_import_standing(const struct sw_engine *e, uint64_t id);
 /* Checks whether a file that is not retracted changed staff, teams, assignments or leave. */
 bool sw_import_has_changed_staff(const struct sw_engine *e, uint64_t id);

@@ -161,9 +161,9 @@ const struct sw_named_text *sw_text_named(const struct sw_named_text *text, size
 
 /* Calls `each` for every household that has neither ended nor been merged, in order of
  * registration. The texts are named household (its id), area, county, town, village, name (masked),
- * persons (the number of registered members), ended (why), owner, level, case and cause, followed
- * by every fact of schema.yaml. An unknown or absent value is empty. The texts are valid only
- * during the callback. This takes about 5 µs per household, which is too slow for the daemon's
+ * persons (the number of registered members), ended (the reason), owner, level, case and cause,
+ * followed by every fact of schema.yaml. An unknown or absent value is empty. The texts are valid
+ * only during the callback. This takes about 5 µs per household, which is too slow for the daemon's
  * loop. */
 void sw_engine_households(const struct sw_engine *e,
                           void (*each)(void *ctx, const struct sw_named_text *text, size_t n),

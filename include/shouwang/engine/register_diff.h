@@ -4,8 +4,8 @@
  * Layer: engine. The engine is only read. It may apply other inputs between two calls, and no call
  * takes longer than a few milliseconds, so a large table can be compared on the event loop.
  *
- *     new, [cover…], add for each row, finish until false, put or describe, is_suspicious
- *     then send: the opening event, the rows that add accepted, the closing events */
+ *     call order: new, [cover…], add per row, finish until false, put or describe, is_suspicious
+ *     then submit the opening event, the rows accepted by add, and the closing events */
 #ifndef SHOUWANG_ENGINE_REGISTER_DIFF_H
 #define SHOUWANG_ENGINE_REGISTER_DIFF_H
 
@@ -20,18 +20,20 @@ struct sw_register_diff *sw_register_diff_new(void);
 void sw_register_diff_free(struct sw_register_diff *d);
 
 /* Declares that the table is the whole register of `area`, given by code or name, so that imported
- * households and persons there which it omits are gone. May be called for several areas. An empty
- * `area` stands for the villages and household types that occur in the table; it is ignored if an
- * area is named too. Returns false and sets *err if no area, or more than one, is called so. */
+ * households and persons there which the table omits are to be ended. May be called for several
+ * areas. An empty `area` stands for the villages and household types that occur in the table; it is
+ * ignored if an area is named too. Returns false and sets *err if `area` matches no area, or more
+ * than one. */
 bool sw_register_diff_cover(struct sw_register_diff *d, const struct sw_engine *e,
                             struct sw_str area, struct sw_err *err);
 /* Compares one pseudonymised event, which comes from this line of the table. Events that are not
  * rows of the register are ignored. Returns false and sets *err if the row must not be sent,
- * because an earlier line says something else under the same number. */
+ * because an earlier line has different values for the same household or person id. */
 bool sw_register_diff_add(struct sw_register_diff *d, const struct sw_engine *e,
                           struct sw_str event, uint32_t line, struct sw_err *err);
-/* Searches a part of the register for entries that are gone. Call it after the last row, until it
- * returns false. `unread` is the number of rows that gave no event because they were refused. */
+/* Searches a part of the register for entries that the table no longer lists. Call it after the
+ * last row, until it returns false. `unread` is the number of rows that gave no event because they
+ * were refused. */
 bool sw_register_diff_finish(struct sw_register_diff *d, const struct sw_engine *e,
                              uint32_t unread);
 
@@ -39,20 +41,22 @@ bool sw_register_diff_finish(struct sw_register_diff *d, const struct sw_engine 
 bool sw_register_diff_is_suspicious(const struct sw_register_diff *d);
 /* Writes the result as one JSON object, which daemon/engine/lists/README.md describes. */
 void sw_register_diff_put(const struct sw_register_diff *d, struct sw_jw *w);
-/* Appends lines of text in the current language: the counts and doubts, which have no personal
- * data, or else some `examples`, which do. Appends nothing if the table had no row of the register.
- */
+/* Appends a report to `out` in the current language. If `examples` is false, the report has the
+ * counts and warnings, without personal data. Otherwise it has sample rows, which contain personal
+ * data. Appends nothing if the table had no register rows. */
 void sw_register_diff_describe(const struct sw_register_diff *d, bool examples, struct sw_buf *out);
 /* Returns a number that changes whenever a table of the register is imported or retracted, after
  * which an earlier comparison is out of date. */
 int64_t sw_register_version(const struct sw_engine *e);
 
-/* Replaces the contents of `out` by the event to send before the rows of the table with this
- * import id. It makes a table that is loaded again after another one an import of its own. */
+/* Replaces the contents of `out` by the event to send before the rows of the table with this import
+ * id. With this event, a table that is loaded again after another table counts as a new import and
+ * not as a duplicate. */
 void sw_register_opening(const char *import, struct sw_buf *out);
-/* Replaces the contents of `out` by the event that ends the gone household or person number `i`,
- * counted from 0. Returns false if there are no more. `time` dates the event, unless it is 0. The
- * event is pseudonymised already. The caller marks the event with the import id, like a row. */
+/* Replaces the contents of `out` by the event that ends the i-th household or person (from 0) that
+ * the table no longer lists. Returns false if there are no more. `time` dates the event, unless it
+ * is 0. The event is pseudonymised already. The caller marks the event with the import id, like a
+ * row. */
 bool sw_register_diff_closing(const struct sw_register_diff *d, const struct sw_engine *e,
                               uint32_t i, sw_time time, struct sw_buf *out);
 

@@ -25,8 +25,8 @@ bool sw_engine_may_set_up(const struct sw_engine *e);
 /* Checks whether `account` is the first administrator and go-live is unfinished. That person needs
  * no second person for any change. */
 bool sw_is_first_administrator(const struct sw_engine *e, struct sw_str account);
-/* Makes the viewer of the first administrator, who has no phone and may do everything except export
- * lists and read audit records. Returns false unless go-live is unfinished. */
+/* Fills *out with the viewer for the first administrator, who has no phone and may do everything
+ * except export lists and read audit records. Returns false unless go-live is unfinished. */
 bool sw_viewer_first_administrator(const struct sw_engine *e, sw_time now, struct sw_viewer *out);
 
 enum { SW_SUPERVISORS_MAX = 20 };

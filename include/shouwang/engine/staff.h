@@ -16,7 +16,8 @@
 #include <shouwang/model/staff.h>
 
 /* Event types, with the subject proposal/ID. An approval has `by` and `rows`, the number of rows
- * that the approver has seen; with `alone` it needs no other. A refusal has `by` and `reason`. */
+ * that the approver has seen; if `alone` is set, no second approval is needed. A refusal has `by`
+ * and `reason`. */
 #define SW_PROPOSAL_APPROVE "proposal.approve"
 #define SW_PROPOSAL_DECLINE "proposal.decline"
 /* event type: apply the next rows of an approved proposal; see sw_proposal_next_step() */
@@ -54,7 +55,7 @@ struct sw_proposal_row {
     uint8_t pad[6];
 };
 
-/* Somebody who has proposed, approved or declined. */
+/* A proposer, approver or decliner of a proposal. */
 struct sw_party {
     uint32_t name; /* such as "account/C1", as an id in sw_proposal.texts */
     /* for a person, the cadre's index and the phone at that time; otherwise SW_NONE */
@@ -66,13 +67,14 @@ struct sw_proposal {
     sw_time at, decided;
     enum sw_proposal_state state;
     struct sw_party proposer;
-    struct sw_party approver[2]; /* for a declined proposal, the last one is who declined it */
+    struct sw_party approver[2]; /* for a declined proposal, the last entry is the decliner */
     uint32_t n_approvers;
     uint32_t reason; /* why it was declined, as an id in `texts`; otherwise SW_NONE */
     uint32_t count[SW_STAFF_CHANGES]; /* the number of rows of each kind */
-    uint32_t done, skipped;           /* the rows that have had their turn, and the skipped ones */
+    uint32_t done, skipped;           /* the numbers of rows processed and skipped so far */
     SW_ROWS(struct sw_proposal_row) rows;
-    struct sw_intern subjects, bodies, texts; /* the first two are emptied when it has ended */
+    /* `subjects` and `bodies` are emptied once the proposal is applied or declined */
+    struct sw_intern subjects, bodies, texts;
 };
 
 /* Returns the i-th proposal, newest first, or NULL after the last. The waiting proposals and the

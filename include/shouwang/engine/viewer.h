@@ -106,7 +106,8 @@ uint32_t sw_viewer_cases(const struct sw_engine *e, const struct sw_viewer *v,
  * label of the highest level. No personal data is included. This evaluates every household that has
  * no cadre, so it is too slow for the event loop. */
 void sw_viewer_map(const struct sw_engine *e, const struct sw_viewer *v, struct sw_jw *w);
-/* Checks whether the viewer does the owner's work in an open case, or was asked about it. */
+/* Checks whether the viewer is or acts for the owner of the open case `number`, or was asked about
+ * that case. */
 bool sw_viewer_is_responsible(const struct sw_engine *e, const struct sw_viewer *v, int64_t number);
 
 #endif

@@ -55,7 +55,7 @@ struct sw_grid_cell {
 struct sw_grid_row {
     uint32_t line; /* the row's number in the sheet, or its first line in a text file; from 1 */
     /* The number of cells. In delimited text it is the number of fields. In other formats a row
-     * ends with its last value, so a short row is no fault. */
+     * ends with its last value, so a short row is not an error. */
     size_t n;
     const struct sw_grid_cell *cells;
     bool is_hidden; /* hidden by hand or by a filter */

@@ -4,7 +4,7 @@
  *     INBOX/医保局/          tables of that feed, imported with its permissions
  *     INBOX/医保局/reports/  what became of each file
  *
- * The folders are written by strangers, so nothing below INBOX is reached through a link.
+ * Untrusted users write to the folders, so no link below INBOX is followed.
  * Layer: import. Blocking and single-threaded. The caller supplies the functions that talk to the
  * daemon. Progress and errors are printed to stderr as they happen. */
 #ifndef SHOUWANG_IMPORT_INBOX_H
@@ -29,7 +29,7 @@ struct sw_inbox_file {
     const char *folder, *name;         /* the name may be in any encoding */
     int fd;                            /* the file, open for reading */
     struct stat st;                    /* its status when it was found to be complete */
-    const volatile sig_atomic_t *stop; /* is set when the process is to end */
+    const volatile sig_atomic_t *stop; /* becomes non-zero when the process must exit */
     /* Receives the report for the department, which must hold no personal data, and the number of
      * the upload if there is one. */
     struct sw_buf report;
@@ -47,7 +47,7 @@ struct sw_inbox_conf {
     enum sw_inbox_outcome (*offer)(void *ctx, struct sw_inbox_file *file);
 };
 
-/* Checks whether two statuses describe the same, unchanged file. */
+/* Checks whether two results of stat() describe the same, unchanged file. */
 bool sw_inbox_is_same(const struct stat *a, const struct stat *b);
 /* Imports the files that appear in the folders until SIGTERM or SIGINT arrives, and then returns
  * SW_OK. Returns SW_EIO if conf->dir cannot be used or another process is watching it. */

@@ -43,8 +43,8 @@ struct sw_layout_column {
     /* The value of a blank cell, written as in a cell. If it is empty, the value is unknown. */
     struct sw_str if_blank;
     bool required; /* If set, a spreadsheet that lacks this column is rejected. */
-    /* The column is a term or an alternative, and is only read through the column that it serves.
-     */
+    /* The column is an extra amount (`n_terms`) or a fallback (`alternative`) of another column,
+     * and is read only as a part of that column. */
     bool is_auxiliary;
     bool is_subtracted;
     bool is_of_member; /* in a table of residents: the field is a person's, not a household's */

@@ -33,13 +33,13 @@ enum sw_packet_kind {
     /* A CloudEvent that was made from the row `line`. The packets of one row are consecutive. An
      * event with line 0 belongs to no row. */
     SW_PACKET_EVENT,
-    /* Why the row `line` is refused. The daemon's code for the refusal may precede it, between
-       tabs. */
+    /* Why the row `line` is refused. The daemon's refusal code may precede the reason,
+     * enclosed in tabs. */
     SW_PACKET_REFUSED,
     SW_PACKET_SAMPLE, /* the result of sw_table_sample() for a file that no layout fits */
     /* A JSON object. `import` is the id by which the file can be retracted, `layout` and `feed` say
      * what was recognised, `is_register` is true for a table of the register, `remarks` are lines
-     * for the report, `skipped` counts the rows that are no data, `sheets` names the sheets that
+     * for the report, `skipped` counts the rows that hold no data, `sheets` names the sheets that
      * are read, `is_whole` is as in table.h, and `closings` are the events that end a department's
      * delivery. Each may be absent. */
     SW_PACKET_SUMMARY,
@@ -73,12 +73,13 @@ static inline struct sw_str sw_packet_take_code(struct sw_packet *packet)
 struct sw_reading {
     const struct sw_json *request; /* see SW_PACKET_REQUEST */
     struct sw_str bytes;
-    /* SW_PACKET_REFUSED packets; if there are any, the table of these rows is wanted, not events */
+    /* SW_PACKET_REFUSED packets. If there are any, the parser produces the table of these refused
+     * rows instead of events. */
     struct sw_str refused;
     const struct sw_schema *schema;
     /* NULL if the layouts have errors; only register tables can be read then */
     const struct sw_layouts *layouts;
-    /* the errors in the layouts, for the failure of any other table */
+    /* the errors in the layouts; reported as the failure if the file is not a register table */
     struct sw_str layout_errors;
     void (*emit)(void *ctx, struct sw_packet packet);
     void *ctx;

@@ -63,7 +63,7 @@ enum sw_row { SW_ROW_END, SW_ROW_EVENT, SW_ROW_REFUSED };
 
 /* Replaces `text` with the next event (SW_ROW_EVENT) or with all reasons for refusing a row
  * (SW_ROW_REFUSED), and stores the row's line in *line. The results of one row are consecutive, and
- * a refusal is the last of them. An event that counts for no row has the line 0. Returns SW_ROW_END
+ * a refusal is the last of them. An event that belongs to no row has the line 0. Returns SW_ROW_END
  * after the last row, or if the file turns out to be damaged. */
 enum sw_row sw_table_next(struct sw_table *t, uint32_t *line, struct sw_buf *text);
 /* Returns SW_OK, or the error that made sw_table_next() stop before the end of the file. */

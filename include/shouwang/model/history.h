@@ -34,7 +34,7 @@ struct sw_history {
 #define SW_HISTORY_NONE ((struct sw_history){NULL})
 
 /* Checks quickly whether any of the household's facts, past or present, may be the string `text`.
- * True has to be confirmed with sw_history_facts(). */
+ * False positives are possible, so confirm a match with sw_history_facts(). */
 bool sw_history_may_state(const struct sw_history *h, struct sw_str text);
 
 enum sw_recorded {

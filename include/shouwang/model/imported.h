@@ -5,13 +5,14 @@
 
 #include <shouwang/base/str.h>
 
-/* A boolean attribute of an event: its references are names (references.h). */
+/* A boolean attribute of an event: the event refers to places, cadres and households by name
+ * instead of by id (references.h). */
 #define SW_BY_NAMES "bynames"
 /* A boolean attribute of a reversal: the event that it reverses should have arrived before. If it
  * has not, the reversal is stored all the same, and is also listed with the refused rows. */
 #define SW_NEEDS_ORIGINAL "needsoriginal"
 
-/* The first keys of two JSON objects that are no events. One is the record of a refused row
+/* The first keys of two JSON objects that are not events. One is the record of a refused row
  * (import/refused.h). The other says that the row with this key has been submitted again. */
 #define SW_ROW_REFUSED_KEY "refusedrow"
 #define SW_ROW_RESUBMITTED "resubmittedrow"

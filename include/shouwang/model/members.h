@@ -10,7 +10,7 @@
  * head, and whether the household has ended. Call it after any of these may have changed. */
 void sw_members_update(struct sw_registry *r, const struct sw_schema *schema, uint32_t household);
 /* Checks whether an event of the type `st`, dated `day`, removes the person from their current
- * household. A departure does not if the person has joined that household since. */
+ * household. A departure has no effect if the person joined that household after `day`. */
 bool sw_departure_applies(const struct sw_registry *r, const struct sw_stream *st, uint32_t person,
                           sw_day day);
 /* Returns the number of the household's registered persons who still count. */

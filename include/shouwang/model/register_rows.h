@@ -23,7 +23,7 @@ enum sw_field_effect {
     SW_FIELD_SAME,
     SW_FIELD_NOTED,   /* the imported value is new, but another source has stated it already */
     SW_FIELD_CHANGED, /* the row's value, or its lack of one, replaces the value in force */
-    SW_FIELD_KEPT     /* the imported value is the old one, so another source's value stays */
+    SW_FIELD_KEPT     /* the imported value is unchanged, so another source's value stays */
 };
 
 struct sw_row_change {
@@ -31,7 +31,8 @@ struct sw_row_change {
     struct sw_str id;
     uint32_t entry; /* the entry's index in the registry, or SW_NONE if it is not registered */
     enum sw_row_effect effect;
-    bool is_news;       /* applying the row changes the registry, if only in what it remembers */
+    /* applying the row changes the registry, even if only its record of the last imported values */
+    bool is_news;
     bool stays_ended;   /* the row lists an entry that was ended by hand or has no member left */
     uint32_t household; /* the household that a person's row names; SW_NONE if not registered */
     /* The event's fields. For each, `before` has the value in force, `after` the row's (unknown if

@@ -25,7 +25,8 @@ struct sw_standing {
     uint32_t ended_at; /* when the register ended it, from sw_stamp(); 0 if it has not */
     uint8_t listed;    /* an enum sw_listed */
     uint8_t ended;     /* an enum sw_end */
-    /* It is left out of the roll and the figures, for any reason. Set by sw_members_update(). */
+    /* The household or person is excluded from lists and statistics, for any reason. Set by
+     * sw_members_update(). */
     bool is_left_out;
     uint8_t pad;
 };
@@ -43,10 +44,10 @@ struct sw_household {
     uint32_t split_from; /* the household that this one split from, or SW_NONE */
     sw_day split_day;
     struct sw_standing standing;
-    /* The remaining members are derived by sw_members_update(). `successor` is the person who
-     * stands in for a head who has died or left, and otherwise SW_NONE. */
+    /* The following fields are derived by sw_members_update(). `successor` is the person who stands
+     * in for a head who has died or left, and otherwise SW_NONE. */
     uint32_t successor;
-    bool needs_head;         /* the head has gone, and the register names no new one */
+    bool needs_head;         /* the head has died or left, and the register names no new one */
     bool has_former_members; /* some of its persons no longer count */
     bool is_empty;           /* all its members have died or left */
     uint8_t pad[5];
@@ -156,7 +157,7 @@ struct sw_cadre {
     uint32_t name, phone;     /* the cadre's name and phone number, as ids in sw_registry.texts */
     uint32_t next_same_phone; /* next cadre with the same phone number, or SW_NONE */
     uint32_t absence;         /* index of the cadre's newest absence, or SW_NONE */
-    /* The import that added the cadre was retracted, so the phone number does not lead here. */
+    /* The import that added the cadre was retracted, so a lookup by phone skips this cadre. */
     bool is_retracted;
     uint8_t pad[3];
 };
@@ -264,7 +265,7 @@ struct sw_registry {
     /* number of elements in the registry's arrays `assignment` and `cadre_of_phone` */
     uint32_t assignments, phones;
     uint32_t absences;
-    /* how many households and persons are left out of the figures (struct sw_standing) */
+    /* how many households and persons are excluded from the statistics (struct sw_standing) */
     uint32_t ended_households, former_persons;
     /* the batches that supersede older rows (see replace.h), sorted by stream, period and the time
      * they were drawn up */
@@ -405,7 +406,8 @@ void sw_match_id_format(uint64_t hash, char out[SW_MATCH_SIZE]);
  * this id, so that they can be retracted together. */
 void sw_import_id(struct sw_str file, char id[SW_MATCH_SIZE]);
 /* Replaces an id from sw_import_id(), which anybody who guesses the file can compute, by the keyed
- * id under which the import is stored and listed. Any other text, such as a keyed id, stays. */
+ * id under which the import is stored and listed. Any other text, such as a keyed id, is left
+ * unchanged. */
 void sw_import_id_key(const struct sw_registry *r, char id[SW_MATCH_SIZE]);
 /* Marks an event as coming from the imported file with this id, by adding the attribute "importid"
  * to its JSON text. Returns the new text, built in `out`. Returns the event unchanged if it is not

@@ -14,8 +14,8 @@
 const struct sw_feed *sw_schema_feed(const struct sw_schema *s, struct sw_str name);
 /* Checks whether `source` is the feed's `source:` or a path below it. */
 bool sw_feed_has_source(const struct sw_feed *f, struct sw_str source);
-/* Checks whether `source` is that of the rows of the feed's own spreadsheets, which it may send
- * even if it has no `source:`. */
+/* Checks whether `source` is the event source of rows imported from the feed's own spreadsheets. A
+ * feed may use that source even if it declares no `source:`. */
 bool sw_feed_has_table_source(const struct sw_feed *f, struct sw_str source);
 /* Returns the index of the feed that counts as the sender of an event of stream `st` from `source`.
  * This is normally the feed that schema.yaml names for the stream. However, a feed that owns

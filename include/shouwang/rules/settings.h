@@ -70,7 +70,7 @@ bool sw_message_text_at(const struct sw_ruleset *rs, size_t i, struct sw_message
  * shown in an alert. The county's `link` follows where the engine would add it. */
 void sw_message_text_sample(const struct sw_ruleset *rs, const char *name, struct sw_str draft,
                             bool is_longest, struct sw_buf *out);
-/* Returns the number of SMS that a text of so many characters is sent as. */
+/* Returns the number of SMS that are needed for a text of this length. */
 size_t sw_sms_segments(size_t characters);
 /* Writes the placeholders that the text `name` may use, as the member "placeholders" of the open
  * JSON object: [{"name": "case", "label": "编号"}, …]. */

@@ -79,8 +79,9 @@ struct sw_offer {
     bool is_row;
     /* more inputs follow, so in synchronous mode (no event loop) do not commit yet */
     bool more;
-    /* The body was pseudonymised before, so its pseudonyms stay; a retried input need not say so.
-     * Otherwise they are disarmed, so that a sender cannot have them turned into values. */
+    /* The body is already pseudonymised, so its pseudonyms are left intact. This is implied for a
+     * retried input. Otherwise sw_pseudonyms_disarm() invalidates them, so that a sender cannot
+     * submit a pseudonym and read back its value. */
     bool has_pseudonyms;
     /* private to the service: the values that pseudonymising has taken out of the body */
     const struct sw_new_identity *identities;
@@ -225,8 +226,8 @@ struct sw_str sw_service_pseudonymise_household(struct sw_service *p, struct sw_
  * as 64 hex digits and a NUL. */
 void sw_service_secret(const struct sw_service *p, const char *purpose, char out[65]);
 /* Adds a new key to the key file, and encrypts the database with it from the next commit on. Older
- * rows follow in the background. Pseudonyms and sw_service_secret() do not change. Returns the
- * errors of sw_key_file_extend(). */
+ * rows are re-encrypted in the background. Pseudonyms and sw_service_secret() do not change.
+ * Returns the errors of sw_key_file_extend(). */
 enum sw_code sw_service_rotate_key(struct sw_service *p, struct sw_err *err) SW_MUST_USE;
 /* Returns the engine. Do not store the pointer, because an erasure or a retention purge replaces
  * the engine. */

@@ -63,9 +63,9 @@ struct sw_rejected_row {
      * updates `ended` and `note` of that row, and also `reason` and `text` unless they are
      * empty. */
     int64_t id;
-    /* Identifies a refused row of a table; otherwise 0. In a commit with `id` 0, the open entry
-     * with this key is closed if `ended` is set, and otherwise gets the new reason instead of a
-     * second entry. */
+    /* Identifies a refused row of a table; otherwise 0. If `id` is 0 and an open entry has this
+     * key, the commit adds no second entry. It closes the existing entry if `ended` is set, and
+     * otherwise updates its reason. */
     int64_t row_key;
     /* time at which the rejected input was retried successfully or dropped; 0 if neither */
     sw_time ended;
@@ -181,7 +181,8 @@ struct sw_store_upgrade {
     struct sw_str (*phone)(void *ctx, struct sw_str phone);
     /* Returns the keyed form of the hash by which delivery reports refer to a message. */
     struct sw_str (*ref)(void *ctx, struct sw_str ref);
-    /* receives the values from those functions; they are all stored at the end */
+    /* holds the clear values that the callbacks above have replaced; they are all stored at the
+     * end */
     const struct sw_directory *directory;
 };
 
@@ -216,8 +217,8 @@ struct sw_commit {
     SW_VIEW(struct sw_gaps_row) gaps;
     /* values of the pseudonyms in the inputs and rejected inputs, unless they are stored already */
     SW_VIEW(struct sw_identity) identities;
-    /* The keys of the values to delete, one after the other, or NULL. They are read after the
-     * erasure, whose check may therefore append to them. */
+    /* The concatenated keys of the identities to delete, or NULL. The buffer is read after the
+     * erasure has run, so the erasure's check may still append keys. */
     const struct sw_buf *unused;
     const struct sw_store_upgrade *upgrade; /* NULL unless sw_lease.has_clear_names is set */
     /* a key that sw_key_file_extend() has added to the key file, or NULL. The database gets a new

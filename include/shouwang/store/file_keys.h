@@ -1,4 +1,4 @@
-/* file_keys.h - encryption for files that lie beside the database, such as kept uploads.
+/* file_keys.h - encryption for files that lie beside the database, such as stored uploads.
  *
  * As in the database, random data keys encrypt the texts, and the newest key of the county's key
  * file wraps the data keys. These are stored in a small file of their own, so they outlast a
@@ -20,9 +20,10 @@ struct sw_file_keys *sw_file_keys_load(const char *path, const char *key_file,
                                        struct sw_hash_key county);
 /* Erases the keys from memory and frees them. */
 void sw_file_keys_free(struct sw_file_keys *k);
-/* Follows a rotation of the key file, if there was one: wraps the data keys with its newest key,
- * and adds a data key for later texts. An older key file then opens nothing. If the key file cannot
- * be read or `path` cannot be written, returns that error and keeps the keys as they were. */
+/* Updates the data keys if the key file was rotated: wraps the data keys with its newest key, and
+ * adds a data key for later texts. An older key file can then no longer unwrap the data keys. If
+ * the key file cannot be read or `path` cannot be written, returns that error and keeps the keys as
+ * they were. */
 enum sw_code sw_file_keys_renew(struct sw_file_keys *k, struct sw_err *err) SW_MUST_USE;
 /* Encrypts `text` and appends the result to `out`; `context` is as in base/seal.h. Creates the
  * first data key if there is none, which can fail like sw_file_keys_renew(). */
