@@ -204,7 +204,8 @@ static enum sw_status check_value(struct sw_call *call, const struct sw_arg *arg
     if (strlen(v->text.p) != v->text.n || (is_sent && sw_utf8_check(v->text) != v->text.n))
         return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("%s is not UTF-8 text"),
                             spelling(call, arg));
-    /* A pseudonym in a text would come back as its value, wherever that text is shown later. */
+    /* Invalidate pseudonyms in a remote caller's text. Otherwise they would be replaced by their
+     * clear values wherever the text is shown later. */
     if (call->caller != SW_CALLER_LOCAL && arg->kind == NULL &&
         sw_pseudonyms_disarm(v->text, NULL, NULL, &disarmed))
         v->text = sw_buf_move(&disarmed, &call->arena);

@@ -12,7 +12,8 @@
 #include <syslog.h>
 #include <unistd.h>
 
-/* The most records of refusals. Those of strangers take at most about 0.5 MB of disk a day. */
+/* Rate limits for the audit records of refused requests. The records of unauthenticated callers
+ * take at most about 0.5 MB of disk a day. */
 enum { PER_ACCOUNT_HOUR = 60, PER_NETWORK_HOUR = 10, OF_STRANGERS_DAY = 1000 };
 enum { REMARK_CHARACTERS = 40, LOGIN_NAME_MAX_BYTES = 32 };
 
@@ -120,9 +121,9 @@ static void note_command(struct sw_call *call)
                   SW_OBJECT(call, {"operation", sw_str(call->op->name)}, {"remark", remark}));
 }
 
-/* Returns whether a call was refused for lack of a permission or a valid credential. That
- * includes "not found" for a known caller, which is the answer about another area's objects. A
- * browser that is merely not logged in yet is not counted. */
+/* Returns whether a call was refused for lack of a permission or a valid credential. That includes
+ * "not found" for an identified caller, because requests for another area's objects get that
+ * status. A browser that is merely not logged in yet is not counted. */
 static bool is_refusal(const struct sw_call *call)
 {
     if (call->caller == SW_CALLER_LOCAL)

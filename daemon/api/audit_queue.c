@@ -2,10 +2,10 @@
  * of the command-line tool.
  *
  * A record is one line of JSON with "kind", "subject" and "data". The daemon collects the lines in
- * memory and submits them in the next turn of its loop. While the log cannot take an event of the
- * present (before the first import, during a backfill, or while the clock is in doubt), they go to
- * the file shouwang.audit beside the database. The CLI writes there too while the daemon is down.
- * The daemon moves that file into the log as soon as it can. */
+ * memory and submits them in the next turn of its loop. While the log cannot accept an event with
+ * the current time (before the first import, during a backfill, or while the clock is in doubt),
+ * they go to the file shouwang.audit beside the database. The CLI writes there too while the daemon
+ * is down. The daemon moves that file into the log as soon as it can. */
 #include "api_internal.h"
 #include "config/config.h"
 #include <fcntl.h>
@@ -17,7 +17,8 @@ enum {
     QUEUE_BYTES_MAX = 4 << 20,
     LINES_PER_TURN = 200,
     FILE_MODE = 0660,
-    /* a record that is stored more than this many seconds late says when it was made */
+    /* a record that is stored more than this many seconds late gets the member "made", with its
+     * original time */
     LATE_SECONDS = 5
 };
 #define FILE_FLAGS (O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC)

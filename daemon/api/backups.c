@@ -1,7 +1,7 @@
 /* backups.c - shows the condition of the backups, and alerts the county when they are in trouble.
  *
- * The alert is an event whose id has the trouble and the day. The engine takes an id only once, so
- * a restart does not repeat the message. */
+ * The alert is an event whose id contains the kind of problem and the date. The engine ignores
+ * duplicate ids, so a restart does not repeat the message. */
 #include "backups.h"
 #include <ev.h>
 #include <shouwang/base/i18n.h>
@@ -13,10 +13,11 @@
 #include <stdlib.h>
 
 #define HOUR (3600 * SW_SECOND)
-/* A machine that was switched off gets this long to catch up on its backup. */
+/* Grace period after startup in which a stale backup raises no alert, so that a machine that was
+ * switched off can catch up. */
 #define STARTUP_GRACE HOUR
-/* The time of day at which a lasting trouble is reported again. It is after the nightly backup,
- * which may have ended the trouble. */
+/* The time of day at which a persistent problem is reported again. It is after the nightly backup,
+ * which may have fixed the problem. */
 #define REMINDED_AT (9 * HOUR)
 
 enum { CHECK_SECONDS = 3 };

@@ -11,7 +11,7 @@ struct sw_backup_health sw_api_backups(const struct sw_api *api);
 /* Writes that condition into the open JSON object: "trouble" and "kit" as words, and "backup_us"
  * and "offsite_us" as microseconds since 1970, or 0 for never. */
 void sw_api_backups_put(const struct sw_api *api, struct sw_jw *w);
-/* Prints that JSON object as lines of `shouwang status`. */
+/* Prints the object written by sw_api_backups_put() as lines of `shouwang status`. */
 void sw_api_backups_print(const struct sw_json *backup, FILE *out);
 
 struct sw_backup_watch;

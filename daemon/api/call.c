@@ -501,7 +501,8 @@ enum sw_status sw_call_forward(struct sw_call *call)
     return call->status = status;
 }
 
-/* Runs a call that the daemon does not see, and so cannot record by itself. */
+/* Runs a call in the CLI process and writes its audit record, since the daemon never sees the
+ * call. */
 static enum sw_status handle_in_cli(struct sw_call *call)
 {
     sw_audit_from_cli(call);

@@ -76,8 +76,9 @@ static struct sw_text_table *table_of(const struct sw_operation *op, const struc
     return table;
 }
 
-/* Prints the CSV that a handler wrote, and protects each field again. The handler saw pseudonyms
- * where the text now has long numbers. */
+/* Prints the CSV that a handler wrote, and escapes each field again with sw_csv_put_text(). The
+ * handler escaped pseudonyms, which have since been replaced by long numbers that a spreadsheet
+ * would corrupt. */
 static void print_own_csv(struct sw_str text, FILE *out)
 {
     struct sw_csv csv = {.rest = text, .guarded = true};

@@ -1,8 +1,8 @@
 /* rate.c - rate limits: on the requests of each person and token, so that one phone or script
  * cannot occupy the loop or fill a case with steps, and the allowances of api/limit.h.
  *
- * Each use moves an allowance's due time ahead by its share of the span. A use that would move it
- * more than one span past now is refused. */
+ * An allowance's due time is the time at which it is full again. Each use moves that time ahead by
+ * span / count. A use that would move it more than one span past now is refused. */
 #include "api_internal.h"
 #include "config/config.h"
 #include <arpa/inet.h>
@@ -118,7 +118,8 @@ static const char *saved_path(struct sw_call *call)
     return sw_arena_printf(&call->arena, "%s/limits", call->api->config->data).p;
 }
 
-/* Appends a line. It starts with the line break, so that it is not joined to a half-written one. */
+/* Appends the line of allowance `i` to `out`. The line break comes first, so that the line is never
+ * joined to a partly written one. */
 static void put_line(struct sw_buf *out, const struct sw_allowances *table, uint32_t i)
 {
     sw_buf_printf(out, "\n%.*s %lld", SW_STR_ARG(sw_intern_text(&table->keys, i)),
@@ -138,7 +139,8 @@ static void load_saved(struct sw_call *call)
         sw_buf_clear(&text);
     for (struct sw_str rest = sw_buf_view(&text); sw_str_split(&rest, '\n', &line);) {
         calls->saved_lines++;
-        /* A later time comes from a clock that was wrong, and must not lock anybody out. */
+        /* Ignore a due time more than a day ahead. It was written with a wrong clock, and would
+         * lock a user out. */
         if (sw_str_split(&line, ' ', &key) && sw_str_int(line, &due) && due <= latest)
             set_due(&calls->saved_limits, key, due);
     }

@@ -12,7 +12,8 @@
 
 /* ---- who may read what -------------------------------------------------------------------- */
 
-/* Checks whether a person has the permission `details` wherever the operation can look for them. */
+/* Checks whether the calling person has the permission `details` for the call's object or, if the
+ * call names none, in every area in which that person may run the operation. */
 static bool has_details(struct sw_call *call)
 {
     const struct sw_engine *e = sw_call_engine(call);
@@ -76,8 +77,8 @@ const struct sw_directory *sw_call_directory(struct sw_call *call)
     return call->directory = NULL;
 }
 
-/* Checks whether a pseudonym is the id of a household or person. A mask would not do in its place,
- * because the caller needs the id to ask for more. */
+/* Checks whether a pseudonym is the id of a household or person. Such a pseudonym must not be
+ * masked, because the caller needs the id for further requests. */
 static bool is_id(const struct sw_pseudonym *p)
 {
     static const char *const before[] = {"household/", "person/", "\"household\":\"",
@@ -95,7 +96,7 @@ static bool put_value(struct sw_call *call, enum sw_shown shown, const struct sw
                       struct sw_buf *out)
 {
     const struct sw_directory *d = sw_call_directory(call);
-    /* Colleagues may have each other's phone numbers. */
+    /* Members of staff may see each other's phone numbers. */
     bool is_staff =
         p->kind == SW_PERSONAL_STAFF || (p->kind == SW_PERSONAL_PHONE && call->api != NULL &&
                                          sw_engine_is_cadre(sw_call_engine(call), p->token));
@@ -108,8 +109,8 @@ static bool put_value(struct sw_call *call, enum sw_shown shown, const struct sw
     return sw_directory_put(d, p, is_shown, out) && !is_staff;
 }
 
-/* Appends `text` with its pseudonyms replaced, and has the read audited. Returns false and appends
- * nothing if it has none. */
+/* Appends `text` with its pseudonyms replaced, and records the read in the audit log. Returns false
+ * and appends nothing if `text` has no pseudonym. */
 static bool put_revealed(struct sw_call *call, struct sw_str text, struct sw_buf *out)
 {
     struct sw_pseudonym p;
@@ -121,7 +122,8 @@ static bool put_revealed(struct sw_call *call, struct sw_str text, struct sw_buf
     shown = shown_to_caller(call);
     do {
         sw_buf_str(out, p.before);
-        /* A masked village group would only put more stars in front of a masked name. */
+        /* Omit a masked village group that directly precedes a name, since it would only add
+         * asterisks. */
         if (p.kind != SW_PERSONAL_TEXT || sw_is_shown(shown, p.kind) ||
             !sw_str_starts(text, SW_STR("name~")))
             has_details_in_it |= put_value(call, shown, &p, out);
@@ -227,7 +229,8 @@ struct console {
     struct sw_buf held; /* the text after the last complete line */
 };
 
-/* Prints the first `n` bytes that are held. */
+/* Prints the first `n` buffered bytes with their pseudonyms replaced, and removes them from the
+ * buffer. */
 static void print_held(struct console *c, size_t n)
 {
     struct sw_str text = sw_str_sub(sw_buf_view(&c->held), 0, n);

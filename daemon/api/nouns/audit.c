@@ -7,7 +7,7 @@
 
 enum { RECORDS_PER_PAGE_MAX = 1000 };
 
-/* Writes the member "data" of a record, without the members that help to check a credential. */
+/* Writes the member "data" of a record, without the members that are used to verify credentials. */
 static void put_data(struct sw_call *call, struct sw_str data, struct sw_jw *w)
 {
     const struct sw_json *object = sw_call_parse(call, data);

@@ -1,8 +1,8 @@
 /* case_timeline.c - condenses the steps of a case into a short timeline in Chinese.
  *
- * Everything that a person did is kept. Of the engine's steps, bookkeeping is left out and repeats
- * are joined. The texts of messages are never shown, because a digest also names other families.
- * The complete record is `case proof`. */
+ * Every step by a person is shown. Among the engine's steps, bookkeeping is omitted and repeats are
+ * merged. The texts of messages are never shown, because a digest also names other families. The
+ * complete record is `case proof`. */
 #include "case_timeline.h"
 #include "workbench.h"
 #include <shouwang/base/mem.h>
@@ -244,7 +244,7 @@ static void put_stages(const struct timeline *t, enum sw_case_stage current, str
     for (enum sw_case_stage s = 0; s < SW_STAGES; s++) {
         sw_jw_object(w);
         sw_jw_member(w, "label", sw_str(stage_labels[s]));
-        /* A case that has gone back has its later stages ahead of it again. */
+        /* If the case has returned to an earlier stage, its later stages show no date. */
         if (t->reached[s] != 0 && s <= current)
             sw_jw_member(w, "day", sw_call_local_date(t->call, t->reached[s]));
         sw_jw_flag(w, "is_current", s == current);

@@ -207,7 +207,8 @@ static enum sw_status run_backup(struct backup *b)
     struct sw_err err;
 
     b->result = make_backup(b, &err);
-    if (b->result != SW_EBUSY || b->path != NULL) /* else the other backup records its outcome */
+    /* if the folder was locked, the backup that holds the lock records the outcome */
+    if (b->result != SW_EBUSY || b->path != NULL)
         record(b, note_backup);
     if (b->result != SW_OK)
         return sw_call_fail(call, SW_STATUS_FAILED, _("no backup was made: %s"), err.text);

@@ -197,8 +197,8 @@ static enum sw_code install_settings(struct restoring *s, struct sw_err *err)
     return rc == SW_OK ? sw_file_sync_folder(path, err) : rc;
 }
 
-/* Restores the things that go with the database. Sets *lacks_marks if the erasure marks were not
- * found. */
+/* Restores the erasure marks, the settings and the recovery kit. Sets *lacks_marks if the erasure
+ * marks were not found. */
 static enum sw_code restore_rest(struct restoring *s, bool *lacks_marks, struct sw_err *err)
 {
     struct sw_buf beside = {0};
@@ -300,7 +300,7 @@ enum sw_status sw_db_restore_command(struct sw_call *call)
     struct restoring s = {.call = call, .arena = &call->arena};
     enum sw_status status;
 
-    /* A new machine needs no configuration of its own. */
+    /* With --settings and --kit, as on a new machine, no existing configuration is needed. */
     if ((!sw_arg_flag(call, "settings") || sw_arg_values(call, "kit") == NULL) &&
         (s.config = sw_call_config(call)) == NULL)
         return SW_STATUS_FAILED;

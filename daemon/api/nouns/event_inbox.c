@@ -1,4 +1,4 @@
-/* event_inbox.c - `event import --watch`: passes the inbox's files to the daemon, and words the
+/* event_inbox.c - `event import --watch`: passes the inbox's files to the daemon, and writes the
  * reports for the departments.
  *
  * It uses the daemon's inbox socket, on which nothing else can be done, and needs neither the

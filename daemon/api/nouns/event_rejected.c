@@ -41,7 +41,7 @@ static void format_end(const struct sw_json *row, struct sw_buf *out)
     sw_buf_str(out, dropped.n > 0 ? dropped : sw_str(_("accepted on retry")));
 }
 
-/* The reasons in the words of an office, indexed by enum sw_refusal. */
+/* Chinese labels of the reasons for refusal, indexed by enum sw_refusal. */
 static const char *const chinese_reasons[SW_REFUSALS] = {
     [SW_REFUSED_TOO_LARGE] = "太长",
     [SW_REFUSED_NOT_JSON] = "格式不对",
@@ -62,7 +62,8 @@ static const char *const chinese_reasons[SW_REFUSALS] = {
     [SW_REFUSED_FOREIGN_TYPE] = "无权报这种事件",
     [SW_REFUSED_FOREIGN_AREA] = "不在本部门的地区"};
 
-/* Returns a reason's code in English, where it is also what --for takes, and words in Chinese. */
+/* Returns the label of a refusal code if the language is Chinese. In English it returns the code
+ * itself, which is also the value that --for accepts. */
 static struct sw_str reason_label(struct sw_str code)
 {
     for (enum sw_refusal r = SW_ACCEPTED; r < SW_REFUSALS && sw_speaks_chinese(); r++) {

@@ -202,8 +202,8 @@ static void offer_events(struct attempt *a, const struct sw_rejected_row *r, str
     sw_buf_free(&text);
 }
 
-/* Sets the cells that `changes` name, each as TITLE=VALUE. Returns false with *err for another
- * text. */
+/* Sets the cells that `changes` name, each as TITLE=VALUE. Returns false and sets *err if a change
+ * is malformed, is too long or names an unknown title. */
 static bool apply_changes(struct sw_json *record, const struct sw_json *changes, struct sw_err *err)
 {
     for (; changes != NULL; changes = changes->next) {
@@ -297,7 +297,7 @@ void sw_resubmission_free(struct sw_resubmission *b)
 
 struct correction {
     struct sw_resubmission batch;
-    /* the parts of the call that are not over: the handler, and the row if there is one */
+    /* reference count: one for the running handler, and one while the row is being imported */
     uint32_t awaited;
     enum sw_status status;
 };

@@ -4,8 +4,8 @@
 #include <shouwang/base/utf8.h>
 #include <shouwang/model/calendar.h>
 
-/* Limits that no notice of the State Council comes near. They keep one person from suspending the
- * deadlines of all cases. */
+/* Limits far above any official holiday schedule of the State Council. They keep one person from
+ * suspending the deadlines of all cases. */
 enum { DAYS_OFF_MAX = 45, WORKDAYS_MAX = 20, NAME_CHARACTERS = 30 };
 
 static struct sw_civil today(struct sw_call *call)

@@ -261,9 +261,9 @@ static enum sw_status erase(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-/* Has the daemon erase, and then copies the erasure marks to the backup folders, which the daemon's
- * account cannot reach. For accounts other than that of the backups, shouwang-marks.path does it.
- */
+/* Asks the daemon to erase, and then copies the erasure marks to the backup folders, which the
+ * daemon's account cannot reach. If this account cannot write the backup state, the systemd unit
+ * shouwang-marks.path copies the marks instead. */
 static enum sw_status erase_from_cli(struct sw_call *call)
 {
     enum sw_status status = sw_call_forward(call);

@@ -4,8 +4,9 @@
 #include "api/ids.h"
 #include <shouwang/engine/lists.h>
 
-/* A column that is always there, and one that is left out if no row has a value. An empty column
- * would clear its field when the roll is imported. Titles are Chinese in every language. */
+/* ALWAYS declares a column that is always exported, and IF_ANY a column that is omitted if no row
+ * has a value. An empty column would clear its field when the roll is imported. Titles are Chinese
+ * in every language. */
 #define ALWAYS(name, title)                                                                        \
     {                                                                                              \
         .key = name, title, title                                                                  \
@@ -45,7 +46,8 @@ const struct sw_column sw_resident_columns[SW_RESIDENT_COLUMNS] = {
     IF_ANY("safe_water", "是否解决安全饮用水"),
     IF_ANY("land_mu", "耕地面积(亩)"),
     IF_ANY("income_per_head", "人均纯收入"),
-    /* The national export lacks this one. A visit may have corrected the total alone. */
+    /* The national system's export lacks this column. It is added because a visit may have
+     * corrected the total income but not the income per head. */
     IF_ANY("income_12m", "近12个月家庭总收入"),
     IF_ANY("address", "家庭住址"),
     IF_ANY("phone", "户联系电话"),

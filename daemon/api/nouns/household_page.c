@@ -189,7 +189,8 @@ enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id, struct
         return sw_call_fail(call, SW_STATUS_INVALID,
                             _("the administrator has to update visit.done in schema.yaml"));
     if (visit.income.n + visit.members.n + visit.savings.n > 0) {
-        /* A form may have waited for the network for days, so a stale one is not refused. */
+        /* A form may have been queued offline for days, so a stale revision gives a note and not an
+         * error. */
         if (sw_str_int(visit.revision, &revision) &&
             revision != sw_household_revision(sw_call_engine(call), id))
             sw_call_note(call, _("The household's figures have changed since you opened the page. "
@@ -214,7 +215,8 @@ enum sw_status sw_household_estimate(struct sw_call *call, struct sw_str id, str
         return SW_STATUS_NOT_FOUND;
     if (check_visit(call, &estimate) != SW_STATUS_OK)
         return SW_STATUS_INVALID;
-    /* A household that has ended meanwhile must not cost the form's other estimates. */
+    /* Skip an ended household without an error, so that the form's other estimates are still
+     * saved. */
     if (!sw_household_has_ended(h))
         submit_correction(call, id, &estimate, SW_STR("信息员估计"));
     return SW_STATUS_OK;

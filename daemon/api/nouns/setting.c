@@ -52,7 +52,8 @@ static struct sw_str tuned_after(struct sw_call *call, const struct sw_setting *
 }
 
 /* Checks one change. If it differs from the value in force, sets *differs and queues its audit
- * record. A repeated request differs in nothing, so its outdated version does not matter. */
+ * record. A repeated request changes nothing, so it succeeds even though its version is
+ * outdated. */
 static enum sw_status prepare(struct sw_call *call, const struct sw_setting *change,
                               struct sw_str what, bool *differs)
 {

@@ -11,7 +11,7 @@
         "version", "VERSION", N_("refuse the change unless this is still the current version"),    \
             .type = SW_ARG_TEXT                                                                    \
     }
-/* The argument that takes a setting back. */
+/* The argument that resets a setting to the rule folder's value. */
 #define SW_ARG_SETTING_RESET                                                                       \
     {                                                                                              \
         "reset", NULL, N_("return to the value in the rule folder"), .type = SW_ARG_FLAG           \

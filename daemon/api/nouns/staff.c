@@ -558,7 +558,7 @@ static void end_post(struct form *f, const struct post *p)
                       {"until", date_of(f->call, last)}));
 }
 
-/* Proposes another holder for a post. Its team, and so its group chat, stay. */
+/* Proposes another holder for a post. The post keeps its team, and therefore its group chat. */
 static void change_holder(struct form *f, const struct post *old, struct sw_str holder)
 {
     const struct sw_team *team = &f->r->team[old->a->who];

@@ -1,8 +1,9 @@
 /* totp.c - enrolment, checking and reset of authenticator apps (RFC 6238).
  *
  * All state is in audit records about "cadre/ID". "totp" holds the encrypted secret, "totp_used"
- * the time step of each accepted code, and "totp_reset" ends an enrolment. The secret is sealed to
- * its cadre and to the latest reset, so a copied or older record is useless. */
+ * the time step of each accepted code, and "totp_reset" ends an enrolment. The cadre's id and the
+ * latest reset are the encryption's associated data, so a record that is copied from another cadre,
+ * or predates a reset, cannot be decrypted. */
 #include "api/api_internal.h"
 #include <shouwang/api/audit.h>
 #include <shouwang/api/limit.h>
@@ -77,9 +78,9 @@ static struct sw_str member_of(struct sw_call *call, const struct sw_audit_row *
     return sw_json_text(sw_call_parse(call, record->data), key);
 }
 
-/* Encrypts the caller's secret and returns it in base64, or with `is_opening` does the reverse. A
- * ticket is tied to the `session` that asked for it; for a stored secret that is empty. Returns an
- * empty string if the text cannot be decrypted. */
+/* Encrypts the caller's secret and returns it in base64, or with `is_opening` does the reverse.
+ * `session` binds an enrolment ticket to the session that requested it, and is empty for a stored
+ * secret. Returns an empty string if the text cannot be decrypted. */
 static struct sw_str convert(struct sw_call *call, struct sw_str text, struct sw_str session,
                              bool is_opening)
 {
@@ -168,7 +169,8 @@ enum sw_status sw_totp_offer(struct sw_call *call, struct sw_str ticket)
 }
 
 /* Returns the time step to which a typed code belongs, or 0 if it is wrong or no newer than the
- * last accepted one. The allowance covers a code whose record is not committed yet. */
+ * last accepted one. A rate limit of one use per step also blocks the replay of a code whose record
+ * is not committed yet. */
 static int64_t find_step(struct sw_call *call, struct sw_str secret, struct sw_str typed)
 {
     const struct sw_audit_row *use = newest(call, "totp_used", 1);

@@ -30,7 +30,8 @@ enum {
     REASON_CHARACTERS = 120
 };
 
-/* Steps the activation number at `ctx` back, if it is that of `a` and `a` changed only settings. */
+/* Decrements the activation number at `ctx` if it is the number of `a`, and `a` changed only
+ * settings. */
 static void skip_settings(void *ctx, const struct sw_activation *a)
 {
     int64_t *number = ctx;

@@ -25,8 +25,9 @@ enum { LAYOUTS_MAX = 50, LAYOUT_BYTES = 8000, NAME_BYTES = 90 };
 
 /* ---- sending ------------------------------------------------------------------------------ */
 
-/* Stores in *as_of the time at which the table was drawn up, or 0 if the caller did not say. The
- * rows then get today's date, so the clock must be trusted. */
+/* Stores in *as_of the time at which the table was drawn up, or 0 if the caller did not say. In the
+ * latter case the rows get today's date, so the call fails if the daemon distrusts the system
+ * clock. */
 static enum sw_status read_date(struct sw_call *call, sw_time *as_of)
 {
     const struct sw_zone *zone = sw_ruleset_schema(sw_call_rules(call))->zone;
@@ -112,7 +113,7 @@ static enum sw_status find_or_add(struct sw_call *call, struct sw_uploads *all,
             continue;
         if (sw_str_eq(job->key, sw_arg(call, "key"))) {
             *out = job;
-            call->is_audited = true; /* the first piece has left the record */
+            call->is_audited = true; /* the call with the first piece was audited */
             return job->size == sw_arg_number(call, "size", 0)
                        ? SW_STATUS_OK
                        : sw_call_fail(call, SW_STATUS_CONFLICT,
@@ -234,8 +235,9 @@ static enum sw_status upload_list(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-/* Lets the upload continue with the caller's rights. Those of a person or token are narrower than
- * the operator's, and must not widen by taking over the operator's file. */
+/* Restricts the upload to the permissions of a remote caller. A person or token has fewer
+ * permissions than the operator, and must not gain any by confirming or retrying the operator's
+ * file. */
 static void take_over(const struct sw_call *call, struct sw_upload_job *job)
 {
     if (call->caller != SW_CALLER_LOCAL)
@@ -415,7 +417,8 @@ static enum sw_status upload_layout(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-/* Checks whether a layout with another text than `text` is called `name`. */
+/* Checks whether `name` is used by a layout file in the rule folder, or by a saved layout whose
+ * text differs from `text`. */
 static bool is_name_taken(struct sw_call *call, struct sw_str name, struct sw_str text)
 {
     for (const struct sw_yaml *y = sw_saved_layouts(call->api); y != NULL; y = y->next) {

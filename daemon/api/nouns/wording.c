@@ -87,8 +87,8 @@ static const char *gateway_objection(struct sw_call *call, const struct sw_messa
     return NULL;
 }
 
-/* Writes the member "delivered" if the first SMS gateway would send the sample in other words, as
- * when the provider adds the signature that it has approved. */
+/* Writes the member "delivered" if the first SMS gateway would deliver the sample with different
+ * wording, as when the provider adds the signature that it has approved. */
 static void put_delivered(struct sw_call *call, struct sw_str sample)
 {
     for (size_t i = 0; i < sw_gateways_count(call->api->gateways); i++) {

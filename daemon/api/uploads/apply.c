@@ -20,7 +20,7 @@ struct sw_apply {
     struct sw_arena arena, scratch;
     const struct sw_json *summary;
     struct sw_sealed_file rows;
-    struct sw_buf packets; /* the packets in hand, of which `taken` bytes have been offered */
+    struct sw_buf packets; /* buffered packets, of which `taken` bytes have been offered */
     size_t taken;
     uint32_t row, line; /* the number, from 1, and the line of the last row that was offered */
     uint8_t *outcome;   /* each row's enum sw_row_outcome so far, by its number */
@@ -121,8 +121,8 @@ static struct sw_str feed_of(const struct sw_upload_job *job)
     return sw_str_is(job->folder, SW_INBOX_COUNTY) ? SW_STR("") : job->folder;
 }
 
-/* Returns who proposes the upload's changes of staff, or an empty text if they need no approval.
- * A person who confirms the operator's file does not borrow the operator's rights. */
+/* Returns the proposer of the upload's changes of staff, or an empty text if they need no approval.
+ * A person who confirms the operator's file does not inherit the operator's rights. */
 static struct sw_str proposer_of(const struct sw_apply *a)
 {
     const struct sw_upload_job *job = a->job;
@@ -232,8 +232,9 @@ static void queue_closing(struct sw_apply *a, const struct sw_json *event)
     queue_event(a, &text);
 }
 
-/* Queues a heartbeat that is dated at the file's first import, which a restore has lost. It shows
- * that the feed has resent the lost period; the rows cannot, because their times may be older. */
+/* Queues a heartbeat with the time of the file's first import, which was lost in a restore. The
+ * heartbeat reports to the engine that the feed has resent the lost period. The rows cannot show
+ * that, because their own times may be older. */
 static void queue_resent(struct sw_apply *a, struct sw_str feed)
 {
     char time[SW_RFC3339_SIZE];
@@ -249,8 +250,8 @@ static void queue_resent(struct sw_apply *a, struct sw_str feed)
     queue_event(a, &text);
 }
 
-/* Replaces the packets in hand by the next ones: a piece of the rows or, once all rows are
- * answered, the events that follow them. Returns false if there are none now. */
+/* Refills the packet buffer with the next piece of the rows or, once all rows are acknowledged,
+ * with the closing events. Returns false if there are none now. */
 static bool refill(struct sw_apply *a)
 {
     const struct sw_json *closing = sw_json_first(a->summary, "closings");
@@ -279,7 +280,8 @@ static bool refill(struct sw_apply *a)
     return true;
 }
 
-/* Offers packets until the slice is over. Returns true if nothing is left to offer. */
+/* Offers packets to the service for at most SLICE microseconds. Returns true if nothing is left to
+ * offer. */
 static bool offer_slice(struct sw_apply *a)
 {
     sw_time end = sw_monotonic() + SLICE;

@@ -1,7 +1,7 @@
 /* parse.c - starts the parser process, feeds it a file and collects what it returns.
  *
- * The process is a new program and not a fork, so it inherits none of the daemon's memory. It may
- * have been taken over by the file, so its output is bounded and checked. */
+ * The process is a new program and not a fork, so it inherits none of the daemon's memory. A
+ * malicious file may have compromised the parser, so its output is bounded and checked. */
 #include "config/config.h"
 #include "uploads.h"
 #include <errno.h>
@@ -16,13 +16,15 @@
 
 enum {
     PIECE = 64 << 10,
-    /* The parser may return this many bytes, and so many more for each byte of the file. */
+    /* The parser may return OUTPUT_BASE bytes plus OUTPUT_PER_BYTE for each byte of the file, up to
+     * OUTPUT_MAX. */
     OUTPUT_BASE = 32 << 20,
     OUTPUT_PER_BYTE = 100,
     OUTPUT_MAX = 1 << 30,
     REFUSED_MAX = 64 << 20, /* bytes of reasons for refused rows, which stay in memory */
     REASON_MAX = 4000,      /* bytes of one such reason */
-    /* This catches a parser that sleeps. One that computes reaches its own limit much earlier. */
+    /* Wall-clock timeout for a parser that is blocked. A busy parser reaches its CPU limit much
+     * earlier. */
     WAIT_SECONDS = 1800
 };
 
@@ -33,7 +35,7 @@ struct sw_parsing {
     struct sw_sealed_file input, output;
     struct sw_buf unsent; /* packets for the parser, of which `sent` bytes have been written */
     size_t sent;
-    struct sw_buf unread;        /* bytes from the parser that are no whole packet yet */
+    struct sw_buf unread;        /* bytes from the parser that do not form a whole packet yet */
     int64_t allowance;           /* how many more bytes the parser may return */
     uint32_t line, refused_line; /* the lines of the last row, and of the last refused row */
     bool has_summary;
@@ -154,8 +156,8 @@ static bool is_json(struct sw_str text, enum sw_json_kind kind)
     return good;
 }
 
-/* Takes the record or the reworded reason of a refused row. Records beyond the limit are not listed
- * as rejected inputs; they remain in the upload's table of refused rows. */
+/* Stores the record or the reworded reason of a refused row. Records beyond the limit are not
+ * listed as rejected inputs; they remain in the upload's table of refused rows. */
 static bool take_record(struct sw_upload_job *job, struct sw_packet packet)
 {
     char reason[REASON_MAX];
@@ -170,8 +172,8 @@ static bool take_record(struct sw_upload_job *job, struct sw_packet packet)
     return job->refused.n <= 2 * REFUSED_MAX;
 }
 
-/* Takes note of one packet, and appends to `keep` what belongs into the output file. Returns false
- * if the parser has broken the protocol or a limit. */
+/* Processes one packet from the parser, and appends to `keep` the bytes that belong in the output
+ * file. Returns false if the parser has broken the protocol or a limit. */
 static bool take_packet(struct sw_parsing *p, struct sw_packet packet, struct sw_buf *keep)
 {
     bool is_dry_run = p->output.part == SW_PART_ROWS;

@@ -10,7 +10,8 @@
 #include <shouwang/engine/register_diff.h>
 #include <stdlib.h>
 
-/* An upload is deleted this long after its last change. A restore that is older is not resent. */
+/* An upload is deleted this long after its last change, so it cannot be imported again after the
+ * restore of an older backup. */
 #define KEPT SW_RESTORE_REMINDER_PERIOD
 /* An upload is given up if no bytes arrive, or if nobody confirms it, for this long. */
 #define RECEIVING_PATIENCE (3600 * SW_SECOND)
@@ -139,7 +140,8 @@ void sw_upload_applied(struct sw_uploads *all, struct sw_str later)
 
     sw_upload_list_refusals(job);
     if (later.n > 0 && job->folder.n == 0) {
-        /* Somebody is watching this upload, and is better served by the reason than by waiting. */
+        /* The upload did not come from the inbox, so a user is waiting for it. Report the reason
+         * instead of retrying. */
         sw_upload_fail(
             all, job,
             sw_arena_printf(&job->arena, _("%s; not finished, import it again"), later.p));
@@ -160,7 +162,8 @@ bool sw_upload_is_stale(const struct sw_uploads *all, const struct sw_upload_job
            job->register_version != sw_register_version(sw_service_engine(all->api->service));
 }
 
-/* Starts work on the oldest upload that needs some, unless one is in progress. */
+/* Starts reading or applying the oldest upload that is queued or confirmed, unless another upload
+ * is in progress. */
 static void advance(struct sw_uploads *all)
 {
     for (struct sw_upload_job *job = all->first;
@@ -213,8 +216,9 @@ static void free_job(struct sw_upload_job *job)
     free(job);
 }
 
-/* Deletes everything that may quote the file of an upload that is at rest. A file cannot be
- * searched for one family reliably, so an erasure removes all that arrived before it. */
+/* Deletes the file of an idle upload, and all stored data that may quote the file. A file cannot be
+ * searched reliably for one family, so an erasure removes every file that arrived before the
+ * erasure. */
 static void erase_contents(struct sw_uploads *all, struct sw_upload_job *job)
 {
     if (job->state < SW_UPLOAD_DONE) {
@@ -266,8 +270,8 @@ static void sweep(struct sw_uploads *all)
     }
 }
 
-/* Copies into the records which imports are retracted, because a restore makes the engine forget.
- */
+/* Stores in each upload's record whether its import was retracted, because the engine loses that
+ * information when an older backup is restored. */
 static void note_retractions(struct sw_uploads *all)
 {
     for (struct sw_upload_job *job = all->first; job != NULL; job = job->next) {
@@ -324,7 +328,8 @@ struct sw_upload_job *sw_upload_add(struct sw_uploads *all)
 /* ---- starting and stopping ---------------------------------------------------------------- */
 
 /* Queues a finished upload again if the last restore of a backup has lost its rows. An operator's
- * own imports are left out: the operator has the files, and may have restored to be rid of one. */
+ * own imports are left out: the operator still has the files, and may have restored the backup in
+ * order to undo an import. */
 static void resend_if_lost(struct sw_uploads *all, struct sw_upload_job *job)
 {
     const struct sw_engine *engine = sw_service_engine(all->api->service);
@@ -342,13 +347,14 @@ static void resend_if_lost(struct sw_uploads *all, struct sw_upload_job *job)
     sw_log(SW_LOG_WARN, "upload", "a restore lost an import, which is repeated", "upload=%lld",
            (long long)job->id);
     job->first_imported = job->first_imported != 0 ? job->first_imported : job->changed;
-    job->is_reviewed = false; /* the register is not the one of its dry run */
+    job->is_reviewed = false; /* the restore may have changed the register */
     job->starts = 0;
     job->state = SW_UPLOAD_QUEUED;
 }
 
-/* Queues the uploads that the last run left unfinished; their rows count once. The one that was
- * being worked on is given up if it keeps coinciding with the daemon's end. */
+/* Queues the uploads that the last run left unfinished; rows that were already stored are detected
+ * as duplicates. The upload that was in progress fails after STARTS_MAX restarts, because it may be
+ * what crashes the daemon. */
 static void resume(struct sw_uploads *all)
 {
     struct sw_upload_job *suspect = NULL;

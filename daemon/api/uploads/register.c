@@ -1,6 +1,6 @@
 /* register.c - the part of a dry run that compares a table with the register. It refuses duplicate
- * numbers, adds the events that end what a whole list omits, and holds a suspicious change back for
- * a person. */
+ * ids, adds events that end the households and persons which a full list omits, and makes a
+ * suspicious change wait for a person's confirmation. */
 #include "uploads.h"
 #include <fcntl.h>
 #include <shouwang/engine/register_diff.h>
@@ -71,8 +71,8 @@ struct sw_packet sw_comparing_add(struct sw_uploads *all, struct sw_packet packe
         return packet;
     before = sw_language_use((enum sw_language)c->job->language);
     event = sw_service_pseudonymise_event(all->api->service, packet.text, &c->scratch);
-    /* A household with an unknown place is compared as it is, so that it is not gone. A post or an
-     * assignment has no id without its place, and is left for the service to refuse. */
+    /* A household with an unknown place is still compared, so that it does not count as omitted. A
+     * post or an assignment has no id without its place, and is left for the service to refuse. */
     has_id = sw_registry_resolve(sw_engine_registry(engine_of(c)), &c->scratch,
                                  sw_ruleset_schema(sw_engine_rules(engine_of(c))), &event,
                                  &c->refusal) == SW_ACCEPTED ||

@@ -46,18 +46,18 @@ struct sw_upload_job {
     struct sw_upload_job *next; /* the next newer upload */
     struct sw_arena arena;
     int64_t id;
-    /* who sent the file, and the word by which that sender recognises it */
+    /* the sender, and the key that the sender chose to identify this file */
     struct sw_str sender, key;
     struct sw_str by; /* the sender's name, for people */
     struct sw_str name;
     struct sw_str feed;       /* the feed or layout that the sender named; may be empty */
     struct sw_str folder;     /* the inbox folder that held the file; empty for other senders */
     int64_t caller, language; /* an enum sw_caller_kind and an enum sw_language */
-    int64_t size, received;   /* bytes of the file in all, and so far */
+    int64_t size, received;   /* the file's size, and the bytes received so far */
     int64_t state;            /* an enum sw_upload_state */
     int64_t as_of;            /* when the table was drawn up; 0 if the sender did not say */
     int64_t is_backfill;
-    /* the codes or names, with commas, of the areas whose whole register the file is */
+    /* comma-separated codes or names of the areas for which the file is the complete register */
     struct sw_str whole;
     int64_t is_confirmed;
     int64_t is_reviewed;      /* the confirmation was given after the dry run */
@@ -106,7 +106,8 @@ struct sw_uploads {
     bool is_stopping;
 };
 
-/* A call that is answered when its upload comes to rest, or after a second at the latest. */
+/* A call that is answered when the daemon stops working on its upload, or after a second at the
+ * latest. */
 struct sw_upload_waiter {
     struct sw_call *call;
     struct sw_upload_job *job;
@@ -117,7 +118,8 @@ struct sw_upload_waiter {
 /* Loads the stored uploads and continues the unfinished ones. Free the result with
  * sw_uploads_free() after the service is closed. */
 struct sw_uploads *sw_uploads_start(struct sw_api *api);
-/* Stops all work and fails the waiting calls. Unfinished uploads continue at the next start. */
+/* Stops all work and answers the waiting calls with their uploads' current state. Unfinished
+ * uploads continue at the next start. */
 void sw_uploads_stop(struct sw_uploads *all);
 /* Frees the uploads' memory. Their files stay. */
 void sw_uploads_free(struct sw_uploads *all);
@@ -133,8 +135,9 @@ void sw_upload_fail(struct sw_uploads *all, struct sw_upload_job *job, struct sw
 /* Checks whether a table of the register was imported or retracted since an upload's dry run began,
  * so that its comparison with the register is out of date. */
 bool sw_upload_is_stale(const struct sw_uploads *all, const struct sw_upload_job *job);
-/* Ends the storing of the current upload's rows. If `later` is not empty, the service could not
- * take them for that reason. */
+/* Called when the current upload's rows have been offered to the service; moves the upload to its
+ * next state. A non-empty `later` is the reason why the service could not accept the rows for
+ * now. */
 void sw_upload_applied(struct sw_uploads *all, struct sw_str later);
 /* Writes the upload's record as the call's result. With `waits`, returns SW_STATUS_PENDING while
  * the daemon is working on it, and finishes the call later. */
