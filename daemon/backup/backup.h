@@ -48,8 +48,8 @@ enum sw_code sw_archive_unpack(const char *archive, const char *identities, cons
 /* ---- folder.c: a folder of backups -------------------------------------------------------- */
 
 /* Locks `folder` against other backups until *lock is closed, and deletes the remains of killed
- * runs. Returns SW_ENOTFOUND if the folder is missing, and SW_EBUSY if it is locked. *lock is -1 or
- * open in any case. */
+ * runs. Returns SW_ENOTFOUND if the folder is missing, and SW_EBUSY if it is locked. *lock is
+ * always set, to -1 or to a descriptor that the caller must close even after an error. */
 enum sw_code sw_backups_lock(const char *folder, int *lock, struct sw_err *err) SW_MUST_USE;
 /* Creates the file `path` from the bytes that `fill` writes to `fd`. The file gets its name only
  * when it is complete and on disk. */
@@ -158,9 +158,9 @@ struct sw_kit {
     struct sw_str county_key; /* the text of the county's key file; empty if there was none yet */
 };
 
-/* Returns the path at which the kit lies until it is confirmed. */
+/* Returns the path at which the kit is stored until it is confirmed. */
 const char *sw_kit_path(const struct sw_config *config, struct sw_arena *arena);
-/* Parses the kit at `path`. Returns SW_EBAD if the file is no kit. */
+/* Parses the kit at `path`. Returns SW_EBAD if the file is not a recovery kit. */
 enum sw_code sw_kit_read(const char *path, struct sw_kit *out, struct sw_arena *arena,
                          struct sw_err *err) SW_MUST_USE;
 /* Returns whether the kit that `state` describes is confirmed and holds the present county key. */

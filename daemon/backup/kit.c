@@ -45,7 +45,7 @@ static struct sw_str digest(struct sw_str text, struct sw_arena *arena)
         arena, sw_sha256_hex(sw_arena_printf(arena, "recovery kit %.*s", SW_STR_ARG(text)), hex));
 }
 
-/* Returns the lines of `text` that begin with `prefix`, without the prefix and with `instead`. */
+/* Returns the lines of `text` that begin with `prefix`, with that prefix replaced by `instead`. */
 static struct sw_str lines_with(struct sw_str text, const char *prefix, const char *instead,
                                 struct sw_arena *arena)
 {
@@ -209,7 +209,8 @@ static enum sw_code confirm(void *ctx, struct sw_backup_state *state, struct sw_
                        _("that is not the code in the last line of the present kit; copy %s again "
                          "and read the code from the copy"),
                        path);
-    /* Deleting comes first, so that a confirmed kit is never still on the machine. */
+    /* Delete the kit before recording the confirmation, so that a confirmed kit is never left on
+     * the machine. */
     if (unlink(path) != 0 && errno != ENOENT)
         return sw_backup_fail_errno(path, err);
     state->confirmed_at = sw_realtime();
