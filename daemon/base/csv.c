@@ -192,7 +192,7 @@ static size_t span(struct sw_str s, const char *set)
 }
 
 /* Checks whether a spreadsheet might run a field as a formula. The list of first characters is
- * OWASP's. A sign that only a number follows is harmless. */
+ * OWASP's. A plus or minus sign that is followed only by a number is harmless. */
 static bool is_formula(struct sw_str field)
 {
     static const char *const starts[] = {"=", "@", "+", "-", "＝", "＠", "＋", "－"};
@@ -211,7 +211,8 @@ static bool is_formula(struct sw_str field)
 }
 
 /* Checks whether a spreadsheet would change a code by reading it as a number or date: 000421,
- * 610999101201, 3-12 or 1E5. Amounts, and dates that start with their year, are no codes. */
+ * 610999101201, 3-12 or 1E5. Amounts, and dates that start with their year, do not count as
+ * codes. */
 static bool is_code(struct sw_str field)
 {
     size_t digits = span(field, "0123456789");

@@ -135,7 +135,7 @@ static enum sw_code write_new(const char *path, struct sw_str text, struct sw_er
     enum sw_code rc;
     int fd;
 
-    /* Never write through what is already there: it may be a link that somebody has planted. */
+    /* Remove any existing file first, because it may be a link that an attacker has planted. */
     unlink(path);
     fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0640);
     if (fd < 0)

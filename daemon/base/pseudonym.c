@@ -218,7 +218,8 @@ void sw_pseudonym_of_key(const char key[SW_IDENTITY_KEY], struct sw_str value, s
     put_hint(kind, value, out);
 }
 
-/* Reports the token that the output has from offset `from` on, and the value that it replaces. */
+/* Passes the token just written to the output (from offset `from`) and the value that it replaces
+ * to the callback `replaced`. */
 static void report(const struct scan *s, size_t from, struct sw_str value)
 {
     if (s->v->replaced != NULL)
@@ -336,8 +337,8 @@ static bool is_fraction(const struct scan *s)
            s->in.p[at - 2] <= '9';
 }
 
-/* Checks whether the caller spares the run `r`, which has the phone number `phone` or, if that is
- * NULL, is a long number. */
+/* Checks whether the caller's callback `spare` exempts the run of digits `r`. `phone` is the phone
+ * number in the run, or NULL if the run is a long number. */
 static bool is_exempt(const struct scan *s, const struct run *r, const char *phone)
 {
     struct sw_phone_candidate f = {.key = s->key, .phone = {phone, PHONE}};
@@ -721,7 +722,8 @@ bool sw_is_pseudonym(struct sw_str s)
            s.n == 0;
 }
 
-/* Returns the word of a token with which `text` ends, or NULL. Stores its kind in *kind. */
+/* Returns the token prefix, such as "name" or "tel", with which `text` ends, or NULL. Stores the
+ * prefix's kind in *kind. */
 static const char *word_at_end(struct sw_str text, enum sw_personal *kind)
 {
     for (size_t k = SW_PERSONAL_NAME; k < SW_COUNTOF(kind_words); k++) {
@@ -843,7 +845,8 @@ bool sw_pseudonyms_disarm(struct sw_str text,
     for (size_t at = 0, length, end; at < text.n; at += length) {
         char c = decoded_at(text, at, &length);
 
-        /* Half a token counts too, because two fields may be joined in one text later. */
+        /* Invalidate half a token too, because two fields may later be concatenated into a whole
+         * token. */
         if (c == '~' && (word_at_end((struct sw_str){recent, sizeof(recent)}, &kind) != NULL ||
                          begins_with_hash(sw_str_sub(text, at + length, text.n)))) {
             end = end_of_exempt(text, at, may_stay, ctx);
