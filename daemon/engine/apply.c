@@ -41,8 +41,8 @@ static uint32_t idno_of(const struct sw_engine *e, const struct sw_envelope *env
     return person == SW_NONE ? SW_NONE : e->registry.person[person].idno;
 }
 
-/* Checks whether an event's subject is a household that is not registered, or only was by an import
- * that has been retracted. */
+/* Checks whether an event's subject is a household that is not registered, or was registered only
+ * by an import that has been retracted. */
 static bool is_new_household(const struct sw_engine *e, const struct sw_envelope *env)
 {
     struct sw_str id = env->subject;
@@ -260,8 +260,9 @@ static void credit_feed(struct sw_engine *e, const struct sw_envelope *env,
         sw_batch_count(e, ev);
 }
 
-/* Withdraws the event that a household's reversal names, if it is pending. If the history lacks
- * that event although the sender expects it, lets the acknowledgement say so. */
+/* Withdraws the event that a household's reversal refers to, if that event is pending. If the
+ * reversal has SW_NEEDS_ORIGINAL and the history lacks the original, sets SW_REFUSED_CONFLICT as
+ * the acknowledgement's reason. */
 static void follow_reversal(struct sw_engine *e, const struct sw_envelope *env,
                             const struct sw_event *ev)
 {

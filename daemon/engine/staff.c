@@ -17,7 +17,8 @@ enum {
     /* the most proposals of one proposer that may wait, and the most bytes of their events */
     WAITING_MAX = 50,
     WAITING_BYTES_MAX = 128 << 20,
-    NAME_BYTES = 400, /* the bytes of a proposer's name or key that count for a proposal's id */
+    /* the most bytes of a proposer's name or key that are hashed into a proposal's id */
+    NAME_BYTES = 400,
     PHONE_TAIL = 4
 };
 
@@ -119,7 +120,8 @@ uint64_t sw_proposal_id(const struct sw_engine *e, struct sw_str proposer, struc
 /* ---- who has to agree --------------------------------------------------------------------- */
 
 /* Returns the cadre with this id, or SW_NONE. The id of a token or of another account that is not a
- * person has a slash, and must not become a person's by being registered. */
+ * person has a slash. Such an id never counts as a person, even if a cadre is registered under
+ * it. */
 static uint32_t person_of(const struct sw_engine *e, struct sw_str id)
 {
     return sw_str_has(id, "/") ? SW_NONE : sw_intern_find(&e->registry.cadre_id, id);
@@ -220,7 +222,7 @@ static bool has_capacity(const struct sw_engine *e, struct sw_str proposer, bool
     return n <= WAITING_MAX && bytes < WAITING_BYTES_MAX;
 }
 
-/* Adds an event as a row. An earlier approval lapses, because it did not cover this row. */
+/* Adds an event as a row. Any earlier approval is cancelled, because it did not cover this row. */
 static void add_row(struct sw_engine *e, struct sw_proposal *p, const struct sw_envelope *env,
                     const struct sw_row_change *d)
 {
@@ -313,8 +315,8 @@ static void end(struct sw_engine *e, struct sw_proposal *p, enum sw_proposal_sta
     }
 }
 
-/* Checks whether an event names a cadre or team whose row was skipped. That entry is then not the
- * one that the approver has read about. */
+/* Checks whether an event names a cadre or team whose row was skipped. That cadre or team then
+ * differs from the description that the approver saw. */
 static bool names_skipped(struct sw_engine *e, const struct sw_proposal *p,
                           const struct sw_row_change *d)
 {

@@ -612,8 +612,8 @@ void sw_follow_recode(struct sw_engine *e, uint32_t area);
 
 /* ---- ended_households.c ------------------------------------------------------------------- */
 
-/* Finds out again who belongs to the household, and follows up with its case and tasks if it has
- * ended, come back or lost its head. Call it before the household is evaluated. */
+/* Recomputes the household's members, and updates its case and tasks if the household has ended,
+ * come back or lost its head. Call it before the household is evaluated. */
 void sw_follow_members(struct sw_engine *e, uint32_t household);
 /* Checks whether an open case would stay open, and wait for a person, if its household ended. */
 bool sw_case_outlasts_household(const struct sw_engine *e, uint32_t index);

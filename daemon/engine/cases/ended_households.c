@@ -1,9 +1,10 @@
-/* endings.c - follows a household that ends, comes back or loses its head.
+/* ended_households.c - updates cases and tasks when a household ends, comes back or loses its head.
  *
- * An ended household leaves the roll, but not the watch. Its open case is withdrawn only if it is
- * at the lowest level and no person has examined it; any other waits for a person. As long as it
- * has members, it also gets a new case when it reaches orange or red, since the list that dropped
- * it may have been wrong. */
+ * An ended household is excluded from lists and statistics, but its alert rules are still
+ * evaluated. Its open case is withdrawn only if it is at the lowest level and no person has
+ * examined it; any other case stays open until a person closes it. As long as the household has
+ * members, it also gets a new case when it reaches orange or red, since the list that dropped it
+ * may have been wrong. */
 #include "engine/cases/cases_internal.h"
 #include "engine/state/search_index.h"
 #include <shouwang/model/members.h>

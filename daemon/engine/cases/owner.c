@@ -162,7 +162,7 @@ bool sw_works_as(const struct sw_engine *e, uint32_t subject, uint8_t role, uint
 {
     struct sw_search s = sw_search_for(e, subject, role);
 
-    /* An auditor has no part in any case. */
+    /* A role that has only the audit permission takes no part in cases. */
     if (s.role->can == SW_PERMISSION_AUDIT && !sw_role_is_default(&e->rules->routing, s.role))
         return false;
     while (sw_search_next(e, &s)) {

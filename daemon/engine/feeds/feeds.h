@@ -212,7 +212,7 @@ struct sw_import {
     /* how many of its rows merged households or recoded areas, which a retraction does not undo */
     uint32_t permanent;
     uint8_t entities; /* bit n is set if its rows changed register entries of enum sw_entity n */
-    bool is_complete; /* the same file is being imported again, as an import of its own */
+    bool is_complete; /* closed: further rows of this file count as a new import */
     uint8_t pad[2];
     /* the type of the file's first event, or "registry" for a table of the register, as an id in
      * registry.texts */
@@ -233,8 +233,9 @@ uint32_t sw_import_count(struct sw_engine *e, const struct sw_envelope *env);
  * a retraction. Does nothing for a row without an import id. */
 void sw_register_import_record(struct sw_engine *e, const struct sw_envelope *env,
                                const struct sw_row_undo *undo);
-/* Applies "import.begin" for the register table import/ID. If another one was imported since that
- * table last was, its rows from now on count as a new import. Otherwise this is a repeat. */
+/* Applies "import.begin" for the register table import/ID. If another register table was imported
+ * since this table's last import, the following rows count as a new import. Otherwise the event is
+ * a duplicate. */
 enum sw_verdict sw_import_begin(struct sw_engine *e, const struct sw_envelope *env);
 /* Records that an imported event was added to a household's or area's history, so that retracting
  * its file can remove it. Does nothing for an event without an import id. */

@@ -61,7 +61,7 @@ struct sw_entry_change {
     union sw_entry_state before, after;
 };
 
-/* How far the retraction of a file has come. It is all zero if none is unfinished. */
+/* The progress of a file's retraction. It is all zero if no retraction is in progress. */
 struct sw_retraction {
     uint32_t slices; /* the number of slices that have begun */
     uint32_t file;   /* an index into sw_imports.file */

@@ -1,9 +1,9 @@
 /* register_imports.c - remembers what the rows of a register or staff table did, and undoes it when
  * the table is retracted. imports.c keeps the list of files.
  *
- * A row that changes nothing is not logged, so a later table relies on the values of an earlier one
- * without a trace. A table can therefore be retracted only while no later one has changed any of
- * the same entries. */
+ * A row that changes nothing is not logged, so the log does not show that a later table relies on
+ * the values of an earlier one. A table can therefore be retracted only while no later one has
+ * changed any of the same entries. */
 #include "engine/feeds/feeds_internal.h"
 
 /* ---- recording ---------------------------------------------------------------------------- */

@@ -8,7 +8,8 @@ struct sw_engine;
 
 /* Returns how many slices of an unfinished retraction are done, or 0 if none is unfinished. */
 uint32_t sw_retraction_progress(const struct sw_engine *e);
-/* Undoes the next slice of the unfinished retraction, if there is one. A replay does the same. */
+/* Undoes the next slice of the unfinished retraction, if there is one. It is also called during
+ * replay. */
 void sw_retraction_continue(struct sw_engine *e);
 /* Undoes all that is left of the unfinished retraction, if there is one. */
 void sw_retraction_finish(struct sw_engine *e);

@@ -239,8 +239,8 @@ static void mark_seen(struct sw_register_diff *d, const struct row *row)
         *DIFF_ELEMENT(d->household_mark, household) |= MARK_SEEN | MARK_HAS_PERSONS;
 }
 
-/* Returns what was noted for the first row with this key. If there was none, notes `now` for it and
- * returns NULL. Stores the key's id in *id. */
+/* Returns the entry of the first row that had this key. If the key is new, stores `now` as its
+ * entry and returns NULL. Stores the key's id in *id. */
 static const struct sw_diff_first *first_with(struct sw_register_diff *d, struct sw_str key,
                                               struct sw_diff_first now, uint32_t *id)
 {
@@ -376,8 +376,9 @@ static bool is_in_covered_area(struct sw_register_diff *d, const struct sw_regis
     return d->covered.n == 0 && DIFF_ELEMENT(d->area, area)->is_in_table;
 }
 
-/* Checks whether the table would have a household of this one's type. If the areas were named, it
- * has every type, unless all its households are monitored. */
+/* Checks whether the table is expected to list households of this household's type. If the covered
+ * areas were named, it is expected to list every type, unless all households in the table are
+ * monitored. */
 static bool is_of_covered_type(struct sw_register_diff *d, const struct sw_engine *e,
                                uint32_t household)
 {
@@ -385,8 +386,8 @@ static bool is_of_covered_type(struct sw_register_diff *d, const struct sw_engin
     bool is_monitored;
     bool has_type;
 
-    /* The imported type counts: a household that the county has since taken under monitoring is
-     * not yet expected in an export of the monitored. */
+    /* Use the type from the last import. A household that the county has started to monitor since
+     * then is not yet expected in an export of monitored households. */
     sw_history_stated(
         &e->registry.household[household].history, &e->rules->schema->streams[SW_FACTS],
         (struct sw_fact_filter){.person = SW_NONE, .last = UINT32_MAX, .only_imported = true},
@@ -437,7 +438,7 @@ static void search_household(struct sw_register_diff *d, struct sw_engine *view,
         return;
     }
     DIFF_ELEMENT(d->area, h->area)->staying += (mark & MARK_SEEN) != 0;
-    /* A table of persons alone covers every household of the areas that were named. */
+    /* A table that has only persons covers every household of the areas that were named. */
     if (((mark & MARK_HAS_PERSONS) != 0 && (is_covered || d->covered.n == 0)) ||
         (is_covered && d->rows[SW_EPERSON] > 0 && d->rows[SW_EHOUSEHOLD] == 0))
         search_members(d, &view->registry, household);

@@ -15,10 +15,10 @@ enum sw_finding {
     FINDING_CHANGED = SW_ROW_CHANGES,
     FINDING_BACK = SW_ROW_RETURNS,
     FINDING_GONE = SW_ROW_ENDS,
-    FINDING_KEPT,        /* another source's value, or the entry's end, stays despite the row */
-    FINDING_DUPLICATE,   /* an earlier line says something else under the same number */
+    FINDING_KEPT, /* the row does not override another source's value, or revive an ended entry */
+    FINDING_DUPLICATE,   /* an earlier line has different values for the same id */
     FINDING_SHARED_IDNO, /* another person has the same identity number */
-    FINDING_OPEN_CASE,   /* a gone household has a case that stays open */
+    FINDING_OPEN_CASE,   /* an omitted household has a case that stays open */
     FINDING_OMITTED,     /* the table lacks a cadre who stays responsible in its area */
     FINDINGS
 };
@@ -40,7 +40,7 @@ enum sw_diff_mark {
 
 /* The households of one area, not counting those in its subareas. */
 struct sw_diff_area {
-    uint32_t staying, gone; /* registered households that the table has, and that are gone */
+    uint32_t staying, gone; /* registered households that the table lists, and omits */
     bool is_in_table;       /* a row puts a household there */
 };
 
@@ -102,14 +102,16 @@ struct sw_register_diff {
 /* Extends an array of *n elements of `size` bytes with zeros until it has an element `i`. Returns
  * its new address. */
 void *sw_diff_extend(void *at, size_t *cap, uint32_t *n, uint32_t i, size_t size);
-/* Counts a finding. Returns its example for the caller to complete, or NULL if there are enough. */
+/* Counts a finding. Returns a new example for the caller to complete, or NULL if the finding is
+ * FINDING_SAME or already has EXAMPLES_MAX examples. */
 struct sw_diff_example *sw_diff_add_finding(struct sw_register_diff *d, enum sw_entity entity,
                                             enum sw_finding finding, struct sw_str id,
                                             uint32_t line);
 /* Notes the cadre, role or assignment of a row, whose event has this `data`. Ignores other rows. */
 void sw_diff_note_staff(struct sw_register_diff *d, const struct sw_registry *r,
                         const struct sw_row_change *change, const struct sw_json *data);
-/* Reports the next of the cadres whom the table omits. Returns true if it must be called again. */
+/* Examines the next batch of assignments, and adds a finding for each responsible cadre whom the
+ * table omits. Returns true if it must be called again. */
 bool sw_diff_search_staff(struct sw_register_diff *d, const struct sw_engine *e);
 
 #endif

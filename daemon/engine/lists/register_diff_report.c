@@ -4,12 +4,14 @@
 #include <shouwang/base/i18n.h>
 
 enum {
-    /* More entries than this, or than this share of those listed, are suspiciously many to go. A
-     * county loses about one household in a hundred in a year, and more members. */
+    /* An import is suspicious if it ends more households than GONE_MAX (ten times as many for
+     * persons), or more than these percentages of those listed. A county loses about 1% of its
+     * households in a year, and a larger share of persons. */
     GONE_MAX = 50,
     GONE_HOUSEHOLDS_PERCENT = 2,
     GONE_PERSONS_PERCENT = 5,
-    /* Known values change in suspiciously many rows if both of these are exceeded. */
+    /* An import is suspicious if the rows that overwrite known values exceed both this number and
+     * this percentage. */
     CHANGED_MAX = 20,
     CHANGED_PERCENT = 30,
     LINES_MAX = 10, /* examples in the text for each kind of entry and finding */

@@ -1,7 +1,7 @@
 /* register_diff_staff.c - finds the staff whom a table omits although they stay responsible.
  *
- * They are only reported. A table of one unit's cadres looks like a whole list, and ending a post
- * by mistake would leave families without anybody to notify. */
+ * Omitted staff are only reported, and keep their posts. A table of one unit's cadres looks like a
+ * full list, and ending a post by mistake would leave families without anybody to notify. */
 #include "engine/lists/register_diff_internal.h"
 
 enum { SEARCH_SLICE = 20000 /* assignments that one call of sw_diff_search_staff() looks at */ };

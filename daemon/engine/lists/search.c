@@ -2,8 +2,9 @@
  *
  * The register has only pseudonyms, so a whole value is turned into its pseudonym and compared as
  * such. A part of a name is compared with the directory's values. Only the candidates that the
- * search index gives are examined. A household's terms there are its id and the end of it, the
- * pseudonyms of its names and numbers, and each character and pair of characters of its names. */
+ * search index gives are examined. A household's index terms are its id, the last four bytes of its
+ * id, the pseudonyms of its names and numbers, and each character and pair of characters of its
+ * names. */
 #include "engine/lists/viewer.h"
 #include "engine/state/search_index.h"
 #include <shouwang/base/utf8.h>
@@ -126,7 +127,7 @@ struct search {
     struct sw_str text;
     struct sw_arena arena;
     struct sw_str name, phone, number; /* the pseudonyms that `text` would have as each of these */
-    bool has_digits;                   /* `text` is a number or an id, and so no name */
+    bool has_digits;                   /* `text` has a digit, so it is not a name */
     uint8_t *access; /* an enum access for each area, and last for households without one */
 };
 
@@ -229,8 +230,8 @@ static void prepare(struct search *s)
     s->access = SW_ARENA_ARRAY(&s->arena, uint8_t, sw_area_count(s->e) + 1);
 }
 
-/* Stores in `wanted` the sets of terms of which a household needs one for this kind of match, and
- * returns their number. */
+/* Stores alternative sets of search terms in `wanted`, and returns their number. A household is a
+ * candidate for this kind of match if it has all terms of any one set. */
 static size_t list_terms(const struct search *s, enum match kind,
                          struct sw_signature wanted[WHOLE_FORMS])
 {

@@ -63,7 +63,8 @@ static bool has_households(const struct sw_engine *e, struct sw_viewer *v)
     return false;
 }
 
-/* Returns the pseudonym of a typed mobile number, or `typed` itself if it is none. */
+/* Returns the pseudonym of a typed mobile number, or `typed` itself if it is not a mobile
+ * number. */
 static struct sw_str phone_pseudonym(const struct sw_registry *r, struct sw_str typed,
                                      struct sw_arena *arena)
 {

@@ -27,8 +27,9 @@ const struct sw_notice *sw_viewer_notice(const struct sw_engine *e, const struct
 /* Opens a read-only view of the engine at the time of the web user's request. Close it with
  * sw_view_close(). */
 struct sw_engine *sw_viewer_view(const struct sw_engine *e, const struct sw_viewer *v);
-/* Checks whether the case waits for an approval or ruling that the user `v` may give. It waits for
- * everybody at its owner's level, so that either of two county officers can decide. */
+/* Checks whether the case waits for an approval or ruling that the user `v` may give. Any officer
+ * at the level of the case's owner may give it, so that either of two county officers can
+ * decide. */
 bool sw_viewer_approves(struct sw_engine *view, const struct sw_viewer *v, uint32_t index);
 /* Returns the last four characters of a household id, as a slice of `id`. */
 struct sw_str sw_viewer_tail(struct sw_str id);

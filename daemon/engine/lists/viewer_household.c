@@ -268,7 +268,7 @@ static int newest_first(const void *a, const void *b)
 }
 
 /* Returns an event's fields in words, such as "张德福，住院，自付费用9000元". A field without a
- * label in schema.yaml appears only if its value speaks for itself. */
+ * label in schema.yaml appears only if its value is a person or an enum item. */
 static struct sw_str describe(struct sw_engine *e, const struct sw_stream *st,
                               const struct sw_value *value)
 {
@@ -337,7 +337,8 @@ static void list_changes(struct sw_engine *e, uint32_t household, struct events 
     }
 }
 
-/* Writes the newest events that offices and visitors reported: the help, or all the others. */
+/* Writes the newest events that offices and visitors reported: with `of_help` those of help_types
+ * as the list "help", and otherwise all others as the list "events". */
 static void put_events(struct sw_engine *e, uint32_t household, bool of_help, struct sw_jw *w)
 {
     const struct sw_schema *s = e->rules->schema;

@@ -94,8 +94,8 @@ static bool is_estimated(const struct sw_engine *e, uint32_t household)
     return false;
 }
 
-/* Returns the household's rank in a list, which is sorted by falling rank, or 0 if the filter
- * leaves it out. */
+/* Returns the household's rank in a list, which is sorted with the highest rank first, or 0 if the
+ * filter leaves it out. */
 static uint8_t rank_of(const struct sw_engine *e, const struct sw_household_filter *f, uint32_t h)
 {
     struct sw_str name = f->name.n == 0 ? f->name : sw_head_name(e, h);

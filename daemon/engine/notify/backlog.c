@@ -2,14 +2,15 @@
  * cadres on its first day.
  *
  * The backlog uses an entry of the table of storms, and storm_review.c releases it within the
- * townships' visit budgets. To its users it is no storm: it is expected, needs no decision, and
- * cannot be discarded. News about one of its cases is sent at once, like that about any other. */
+ * townships' visit budgets. Users do not see it as a storm: it is expected, needs no decision, and
+ * cannot be discarded. A new development in one of its cases is sent at once, as for any other
+ * case. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/engine/setup.h>
 
-/* The backlog has this in place of a rule's name. No rule can be called so. */
+/* The rule name in the backlog's storm entry. It is not a valid name for a real rule. */
 #define NAME "*backlog"
 
 bool sw_is_backlog(const struct sw_engine *e, const struct sw_storm *s)

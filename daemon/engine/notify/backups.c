@@ -1,10 +1,11 @@
 /* backups.c - notifies the county that its backups are in trouble. The engine knows nothing of
- * backups: the daemon watches them and submits an event, at most once a day for each trouble. */
+ * backups: the daemon watches them and submits an event, at most once a day for each kind of
+ * problem. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 
-/* The troubles that the event's `reason` may name, and their words in a message. */
+/* The problems that the event's `reason` may name, each with its Chinese text for the message. */
 static const char *const troubles[][2] = {
     {"failed", "最近一次备份没有成功"},
     {"stale", "已经很久没有备份"},

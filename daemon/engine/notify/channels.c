@@ -85,9 +85,9 @@ static void give_up(struct sw_engine *e, struct sw_unconfirmed *u, enum sw_deliv
         sw_step_by(e, s->index, status == SW_DELIVERY_DROPPED ? STEP_NOT_SENT : STEP_SENT, by, why);
 }
 
-/* Notifies the receiver again that the case of `s` has ended, if it has. A message about several
- * cases is sent again as long as one of them is open, and its unchanged text would otherwise be the
- * last that the receiver hears of the others. */
+/* Notifies the recipient again that the case of `s` has ended, if it has. A message about several
+ * cases is resent unchanged while any of them is open. Without this notice, the recipient's latest
+ * message would show the ended cases as open. */
 static void repeat_ending(struct sw_engine *e, const struct sw_sent *s)
 {
     if (s->index == SW_NONE || s->phone == SW_NONE ||

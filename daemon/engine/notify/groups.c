@@ -10,7 +10,8 @@
  * FIRST_NAMED cases have a name, and the rest only a number. */
 enum { NAMED_MAX = 8, FIRST_NAMED = 4 };
 /* Up to this many new alerts with one cause and place are all named, in several messages if needed.
- * More are a disaster, for which so many messages would use up the receiver's daily budget. */
+ * A larger number indicates a natural disaster, and naming them all would use up the recipient's
+ * daily budget. */
 enum { ALERTS_NAMED_MAX = 20 };
 
 /* The format of a list of cases in a message. */

@@ -193,8 +193,9 @@ struct sw_str sw_question_text(struct sw_engine *e, const uint32_t *index, size_
  * (and others). */
 struct sw_str sw_list_cases(struct sw_engine *e, const uint32_t *index, size_t *n, size_t capacity,
                             bool with_causes);
-/* The cause that an informant is given, whatever the real one is. If only illness and disability
- * were withheld, their absence would give them away. */
+/* The generic cause ("has run into difficulty") that informants see in place of every real cause.
+ * If only illness and disability were hidden, an informant could infer them whenever the cause is
+ * hidden. */
 #define SW_CAUSE_FOR_INFORMANTS SW_STR("遇到难处")
 /* Returns the rule that messages name as the cause of a case: one that sets the case's level by
  * itself, or else the one with the most points. If no rule is true any more, returns one that was,
@@ -408,8 +409,8 @@ bool sw_is_backlog(const struct sw_engine *e, const struct sw_storm *s);
 uint32_t sw_backlog_find(const struct sw_engine *e);
 /* Checks whether the backlog holds a message about the case. */
 bool sw_is_in_backlog(const struct sw_engine *e, uint32_t index);
-/* Returns the area whose visit budget pays for the subject: its township, or else the county.
- * Returns SW_NONE if no area is registered. */
+/* Returns the area whose visit budget is charged for visits to the subject: the subject's township,
+ * or else the county. Returns SW_NONE if no area is registered. */
 uint32_t sw_township_of(const struct sw_engine *e, uint32_t subject);
 
 /* Returns the number of silences, including those that have ended. */
@@ -470,7 +471,7 @@ enum sw_verdict sw_silence_apply(struct sw_engine *e, const struct sw_envelope *
 enum sw_verdict sw_message_apply(struct sw_engine *e, const struct sw_envelope *env);
 /* Applies "gateway.pause" or "gateway.resume". Refuses a command that would change nothing. */
 enum sw_verdict sw_pause_apply(struct sw_engine *e, const struct sw_envelope *env);
-/* Applies "backup.trouble" by notifying the county. Refuses a `reason` that names no trouble. */
+/* Applies "backup.trouble" by notifying the county. Refuses an unknown `reason`. */
 enum sw_verdict sw_backup_trouble_apply(struct sw_engine *e, const struct sw_envelope *env);
 
 /* ---- days and timers ---------------------------------------------------------------------- */

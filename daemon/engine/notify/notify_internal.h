@@ -439,7 +439,7 @@ uint32_t sw_storm_of(struct sw_engine *e, uint32_t rule);
 /* Holds a notice in the storm with index `number`, and gives its case a step with the text `why`.
  * Returns true if the storm held no notice of that case yet. */
 bool sw_storm_hold(struct sw_engine *e, struct sw_notice *n, uint32_t number, struct sw_str why);
-/* Releases or discards all that the storm with index `number` holds. */
+/* Releases or discards all notices that the storm with index `number` holds. */
 void sw_storm_end(struct sw_engine *e, uint32_t number, bool release);
 /* Notifies the county of every storm whose index is `from` or higher, and sets the timer for
  * reviewing them. */

@@ -316,7 +316,8 @@ static void take_requests(struct sw_engine *e, bool counts)
 
 void sw_notify_take_requests(struct sw_engine *e)
 {
-    /* A go-live loads a whole year in a day, which says nothing about a usual day. */
+    /* Go-live loads a whole year of events in one day, so its alerts are not counted towards the
+     * baseline for storm detection. */
     take_requests(e, !e->ctx.setup);
 }
 

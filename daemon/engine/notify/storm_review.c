@@ -3,7 +3,7 @@
  * One working day after a storm began, and then on each working morning, its red cases are released
  * as far as the townships' visit budgets allow. The county is reminded of the cases that are still
  * held. The backlog is released in the same way, but at every level and from the moment it is
- * formed, and the county hears of it once a week. */
+ * formed, and the county is notified of its size once a week. */
 #include "engine/notify/notify_internal.h"
 #include <stdlib.h>
 

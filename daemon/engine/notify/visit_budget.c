@@ -30,8 +30,9 @@ static sw_day period_of(const struct sw_engine *e, sw_day day)
     return e->rules->sending.visit_period == VISITS_PER_WEEK ? sw_monday(day) : day;
 }
 
-/* Returns how many visits of the current period may have been used by today. Cases that are not red
- * get a week's budget a fifth at a time, so that some is left for a red case later in the week. */
+/* Returns how many visits of the current period may have been used by today. For cases that are not
+ * red, a fifth of a weekly budget becomes available on each working day, so that some is left for a
+ * red case later in the week. */
 static uint32_t allowed(const struct sw_engine *e, bool is_red)
 {
     int64_t budget = e->rules->sending.visits_per_township;

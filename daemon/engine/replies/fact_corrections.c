@@ -127,8 +127,9 @@ static bool read_facts(struct sw_engine *e, const struct sw_json *data, bool onl
     return facts.n > 0;
 }
 
-/* Checks whether the correction would lower an orange or red level. A level outlasts its score for
- * a while, so any fall of the score counts once the score alone no longer reaches that level. */
+/* Checks whether the correction would lower an orange or red level. A level stays in force for a
+ * while after the score has dropped below it. If the score is below the level's threshold, any
+ * further fall therefore counts as lowering the level. */
 static bool lowers_serious_level(const struct sw_engine *e, const struct sw_correction *c)
 {
     const uint8_t level = sw_subject_of(e, c->household)->level;
@@ -141,7 +142,8 @@ static bool lowers_serious_level(const struct sw_engine *e, const struct sw_corr
         return false;
     copy = sw_dry_run_open(e, c->household);
     sw_record_facts(copy, c->household, sw_str(c->facts));
-    /* Evaluate it as a retraction, so that no rule is kept in effect for some more days. */
+    /* Evaluate the correction as a retraction, so that hits end at once instead of staying in
+     * effect for a few more days. */
     sw_evaluate_subject(copy, c->household, &(struct sw_occasion){.removal = REMOVAL_RETRACTED},
                         &found);
     reached = sw_level_since(copy, c->household, SW_DAY_NEVER);

@@ -38,8 +38,8 @@ enum sw_verdict sw_correction_add(struct sw_engine *e, const struct sw_envelope 
 enum sw_verdict sw_correction_decide(struct sw_engine *e, const struct sw_envelope *env);
 /* Drops the waiting corrections of households that were merged into others. */
 void sw_corrections_drop_merged(struct sw_engine *e);
-/* Applies SW_LEAD_REPORT (in leads.c). A report that leaves no active case is listed for the county
- * to read, and is refused only if it is too long or that list is full. */
+/* Applies SW_LEAD_REPORT (in leads.c). A report that neither opens nor joins an active case is
+ * added to the unhandled replies, and is refused only if it is too long or that list is full. */
 enum sw_verdict sw_lead_report(struct sw_engine *e, const struct sw_envelope *env);
 
 #endif

@@ -143,10 +143,10 @@ static size_t group_at_end(const struct sw_engine *e, uint32_t household, struct
                : 0;
 }
 
-/* Returns how many households of the area a name fits best, and sets *household to one of them.
- * `token` is the name's pseudonym, and `before` the text that precedes it. A household fits better
- * if that text ends with its group and, unless the sender was asked to name households, if it is
- * one of the sender's own cases. */
+/* Returns the number of households in the area that best match a name, and sets *household to one
+ * of them. `token` is the name's pseudonym, and `before` the text that precedes the name. A
+ * household ranks higher if `before` ends with its village group. It also ranks higher if it is one
+ * of the sender's own cases, unless the sender was asked to name households. */
 static uint32_t count_called(const struct sw_engine *e, const struct sw_names_asked *asked,
                              struct sw_str token, struct sw_str before, uint32_t *household)
 {
@@ -216,10 +216,12 @@ uint32_t sw_engine_replace_name(const struct sw_engine *e, const struct sw_names
     for (size_t length = CODE_DIGITS;
          tail.n < id.n && household_of(r, asked->area, tail) != household; length++)
         tail = sw_utf8_suffix(id, length);
-    /* The name alone would be taken for one of the sender's cases, which the group rules out. */
+    /* The name alone would match one of the sender's cases, but the village group before the name
+     * identifies another household. */
     group_decides = !asked->is_open && group_at_end(e, household, sw_buf_view(out)) > 0 &&
                     has_case_of_namesake(e, asked, household, token);
-    /* The group has done its work if the household is about to be written as a number. */
+    /* Remove the village group from the output if the household is about to be written as a
+     * number. */
     if (n == 1 && (index != SW_NONE || asked->is_open))
         out->n -= group_at_end(e, household, sw_buf_view(out));
     if (group_decides && n == 1 && index == SW_NONE)

@@ -1,5 +1,6 @@
-/* family.c - the words by which a message to one person says which family is meant: the village
- * group and the head's full name, with something more if another head in the village has both. */
+/* family.c - builds the text that identifies a family in a message to one person: the village group
+ * and the head's full name, plus a distinguishing detail if another household in the village has
+ * the same group and name. */
 #include "engine/state/state.h"
 #include <shouwang/base/utf8.h>
 

@@ -4,7 +4,8 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-/* A family of four has about 30 terms. It is then a false candidate for one term in 500. */
+/* A family of four has about 30 terms. Its Bloom filter then has a false positive rate of about 1
+ * in 500. */
 enum { BITS_PER_TERM = 4 };
 
 /* The signatures of BLOCK_HOUSEHOLDS households. Each word has one bit for each of them. */
