@@ -21,11 +21,11 @@
 #include <unistd.h>
 
 enum {
-    ASK_SECONDS = 60,            /* between asking the daemon for the list of folders */
-    REPORT_SECONDS = 31 * 86400, /* for which a report is kept */
-    NAME_BYTES = 200,            /* of a file's name that are used in its report's name */
-    FOLDER_FILES = 1000,         /* the most files of one folder that are tracked at once */
-    TURN_FILES = 20              /* the most files of one folder before the others get a turn */
+    ASK_SECONDS = 60,            /* interval between requests for the list of folders */
+    REPORT_SECONDS = 31 * 86400, /* how long a report is kept */
+    NAME_BYTES = 200,    /* the most bytes of a file's name that are used in its report's name */
+    FOLDER_FILES = 1000, /* the most files of one folder that are tracked at once */
+    TURN_FILES = 20      /* the most files of one folder before the others get a turn */
 };
 
 #define REPORTS   "reports"
@@ -259,8 +259,8 @@ static bool write_report(const struct inbox *in, int folder, const struct sw_inb
     return good;
 }
 
-/* Opens a waiting file and offers it to the daemon. A second hard link is refused like a symbolic
- * one, since it may lead to another feed's file. */
+/* Opens a waiting file and offers it to the daemon. A file with several hard links is refused like
+ * a symbolic link, since it may lead to another feed's file. */
 static enum sw_inbox_outcome offer(struct inbox *in, int folder, struct sw_inbox_file *file)
 {
     enum sw_inbox_outcome outcome = SW_INBOX_LATER;
@@ -396,7 +396,7 @@ enum sw_code sw_inbox_watch(const struct sw_inbox_conf *conf, struct sw_err *err
     struct inbox in = {.conf = *conf};
     enum sw_code rc;
 
-    umask(0); /* every mode here is given exactly */
+    umask(0); /* files and folders must get exactly the modes that this file specifies */
     rc = open_inbox(&in, err);
     sigaction(SIGTERM, &action, NULL);
     sigaction(SIGINT, &action, NULL);

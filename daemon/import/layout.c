@@ -254,7 +254,8 @@ static bool find_stream(struct layout_loader *r, const struct sw_yaml *root, str
     return true;
 }
 
-/* Checks a key of the layout, which may be absent, that makes rows retract others. */
+/* Checks the layout key `y` (takes_back, cancelled or refunds), which may be NULL. Rows can retract
+ * others only if the layout's key has exactly one column and the event type has no `replaces:`. */
 static void check_retracting(struct layout_loader *r, const struct sw_yaml *y)
 {
     if (y != NULL && r->l->n_keys != 1)

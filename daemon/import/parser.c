@@ -1,5 +1,5 @@
-/* parser.c - the process `shouwangd --parser`. It loads the county's own schema and layouts, gives
- * up its rights, and only then looks at the untrusted file. */
+/* parser.c - the process `shouwangd --parser`. It loads the county's own schema and layouts, enters
+ * its sandbox, and only then reads the untrusted file. */
 #include "sandbox.h"
 #include <shouwang/base/charset.h>
 #include <shouwang/base/file.h>

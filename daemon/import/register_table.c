@@ -117,7 +117,8 @@ int table_register_kind(const struct table_sheet *t)
             fits = name.n == 0 || is_attribute(kind, name) ||
                    field_of(t->file->request.schema, kind, SW_STR(""), name) != NULL;
         }
-        /* Households, persons and cadres all have a name and a phone. */
+        /* Households, persons and cadres all have a name and a phone, so require the column that
+         * distinguishes them. */
         if (kinds[kind].entity == SW_EHOUSEHOLD || kinds[kind].entity == SW_EPERSON)
             fits &=
                 column(t, &t->top[0], kinds[kind].entity == SW_EPERSON ? "household" : "area").n >

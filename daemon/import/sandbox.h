@@ -1,5 +1,5 @@
-/* sandbox.h - takes from the parser process everything that it does not need. Private to import/.
- */
+/* sandbox.h - removes the privileges and resources that the parser process does not need. Private
+ * to import/. */
 #ifndef IMPORT_SANDBOX_H
 #define IMPORT_SANDBOX_H
 
@@ -8,8 +8,8 @@
 
 /* Closes all descriptors but the standard ones, and makes this process end with its parent. */
 void sw_sandbox_detach(void);
-/* Limits this process's memory and processor time to what an honest file of `size` bytes needs, and
- * forbids all system calls but those for memory and for descriptors that are already open. Load
+/* Limits this process's memory and processor time to what a legitimate file of `size` bytes needs,
+ * and forbids all system calls but those for memory and for descriptors that are already open. Load
  * files and character sets first. Returns false if the kernel cannot filter system calls; the
  * limits hold even then. */
 bool sw_sandbox_enter(size_t size);

@@ -407,7 +407,8 @@ static bool fail_unknown_word(struct sw_arena *arena, const struct sw_layout_col
 
 bool table_date(const struct sw_layout *l, struct sw_str cell, sw_day *day, sw_time *of_day)
 {
-    /* The first day as it follows 202306, 2023-06, 2023/6, 2023.06, 2023年6月 and 2023年6. */
+    /* Suffixes that turn the months 202306, 2023-06, 2023/6, 2023.06, 2023年6月 and 2023年6 into
+     * the date of their first day. */
     static const char *const firsts[] = {"01", "-01", "/01", ".01", "1日", "月1日"};
     char text[40];
 
@@ -491,7 +492,7 @@ bool table_value(struct sw_arena *arena, const struct sw_layout *l,
     }
     if (!convert(arena, l, c, cell, out, why))
         return false;
-    /* Let an error name the field as the clerk knows it. */
+    /* Use the column's title as the field's name in error messages. */
     labelled.name = c->label.n > 0 ? c->label : labelled.name;
     return c->field->type == SW_FPERSON || c->field->type == SW_FAREA ||
            sw_field_read(arena, &labelled, NULL, out, &typed, why) == SW_ACCEPTED;

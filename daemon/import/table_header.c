@@ -84,10 +84,10 @@ static bool is_read(const struct table_match *m, size_t cell, size_t n_columns)
     return false;
 }
 
-/* Checks whether the phone in column `cell` of a staff list may be the family's, which must never
- * get a cadre's alerts and login. A title such as 联系电话 does not say whose phone it is. In a
- * list that names households, it is the cadre's only if it follows the cadre's name, with no column
- * of the household between them. */
+/* Checks whether the phone in column `cell` of a staff list may be the family's. A family must
+ * never receive a cadre's alerts or login codes. A title such as 联系电话 (contact phone) does not
+ * say whose phone it is. In a list that names households, the phone counts as the cadre's only if
+ * its column follows the cadre's name, with no household column in between. */
 static bool may_be_familys(const struct table_match *m, size_t cell, struct sw_str title)
 {
     const size_t *column = m->layout->staff_column;
@@ -105,8 +105,9 @@ static bool may_be_familys(const struct table_match *m, size_t cell, struct sw_s
     return false;
 }
 
-/* Finds the best title for each of the layout's columns. If `phone` is not SIZE_MAX, finds only
- * that of a staff list's phone, which depends on where the others are. */
+/* Finds the best title for each of the layout's columns. If `phone` is not SIZE_MAX, finds only the
+ * title for that column, a staff list's phone, whose choice depends on the positions of the other
+ * columns. */
 static void find_titles(struct table_sheet *t, struct table_match *m, size_t phone,
                         bool twice[SW_LAYOUT_COLUMNS])
 {

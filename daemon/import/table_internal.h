@@ -154,7 +154,8 @@ bool table_next_row(struct table_sheet *t);
  * that has fractions of a fen or a unit of its own is converted to yuan and rounded. */
 struct sw_str table_money_text(struct sw_arena *arena, const struct sw_grid_cell *cell,
                                int64_t shift);
-/* Returns why the current row is no data, as an untranslated text, or NULL if it is data. */
+/* Returns why the current row is not a data row (for example, it is a total), as an untranslated
+ * text, or NULL if it is a data row. */
 const char *table_why_no_data(struct table_sheet *t);
 /* Returns why the current row cannot be split into the header's columns, or NULL if it can. */
 const char *table_shape_fault(const struct table_sheet *t);
@@ -192,13 +193,14 @@ struct sw_str table_number(struct table_sheet *t, size_t column, enum sw_field_t
 /* Returns the first of `n` conditions that holds for the current row, or NULL. */
 const struct sw_layout_condition *table_meets(struct table_sheet *t,
                                               const struct sw_layout_condition *c, size_t n);
-/* Checks whether `cell`, the positions of a layout's columns, has a column and all its terms. */
+/* Checks whether the sheet has the layout column `column` and all columns that are added to or
+ * subtracted from it. `cell` gives the sheet position of each layout column, or SIZE_MAX. */
 bool table_is_complete(const struct sw_layout *l, const size_t *cell, size_t column);
 /* Returns the alternative of a field's column that applies to the current row: the first with a
  * value, or else the last that the sheet has. Returns SIZE_MAX if the sheet has none. */
 size_t table_source(struct table_sheet *t, size_t column);
 /* Computes the amount of a money column and its terms, with blank cells as 0. Returns false, and
- * refuses the row, if a cell is no amount. */
+ * refuses the row, if a cell is not an amount. */
 bool table_sum(struct table_sheet *t, size_t column, int64_t *fen);
 /* Converts the column that table_source() returned to a JSON value, which is SW_JNULL if it is
  * blank. Returns false, and refuses the row, if the value does not fit the field. */
@@ -215,7 +217,8 @@ static inline sw_time table_time(const struct table_sheet *t)
     return t->file->request.as_of != 0 ? t->file->request.as_of : t->file->request.now;
 }
 
-/* Writes an event's id, a 128-bit hash of `text`. Changing it would make old rows count again. */
+/* Writes an event's id, a 128-bit hash of `text`. The hash function must never change, or rows that
+ * were imported before would no longer be detected as duplicates. */
 void table_id(struct sw_str text, char id[TABLE_ID_SIZE]);
 /* Moves the event in t->file->text to the results, for the current row if `is_of_row`. */
 void table_emit(struct table_sheet *t, bool is_of_row);
@@ -227,8 +230,8 @@ void table_skip(struct table_sheet *t, const struct sw_layout_condition *conditi
 uint32_t table_seen(struct table_sheet *t, struct sw_str key, struct sw_str content, bool *is_same);
 /* Returns the element of t->part->groups for a key. A new element has `size` zero bytes. */
 void *table_group(struct table_sheet *t, struct sw_str key, size_t size);
-/* Returns a line as a person finds it, such as "7" or "7 (住院)". The text is in the row's arena.
- */
+/* Returns a line number for a message, with the sheet's name if the line is in another sheet, such
+ * as "7" or "7 (住院)". The text is in the row's arena. */
 const char *table_line_text(struct table_sheet *t, uint32_t line);
 
 /* ---- recognising a sheet ------------------------------------------------------------------ */
@@ -301,11 +304,11 @@ struct table_bill {
     bool is_refund, is_cancelled;
 };
 
-/* Notes the current row during the survey. */
+/* Records the current row as a bill or refund during the survey, the first pass over all rows. */
 void table_note_bill(struct table_sheet *t, const struct table_bill *b);
 /* Pairs each refund with a bill, after the survey. */
 void table_pair_refunds(struct table_part *p);
-/* Frees the notes. Accepts NULL. */
+/* Frees the recorded bills and refunds. Accepts NULL. */
 void table_refunds_free(struct table_refunds *r);
 /* Checks whether the file has a bill with this id. *is_valid is set if one is not cancelled. */
 bool table_has_bill(const struct table_sheet *t, const char *id, bool *is_valid);

@@ -1,8 +1,8 @@
 /* table_refund.c - pairs the refunds of a table with its bills.
  *
- * A refund has the subject and the opposite amounts of a bill. It takes the bill with its own key
- * if there is one, and otherwise the nearest bill above it, or else below it, that is still free.
- */
+ * A refund has the subject and the opposite amounts of a bill. It is paired with the bill that has
+ * the same key, if there is one. Otherwise it is paired with the nearest unpaired bill above it or,
+ * failing that, below it. */
 #include "table_internal.h"
 #include <stdlib.h>
 

@@ -85,7 +85,8 @@ void sw_table_describe(const struct sw_table *t, struct sw_buf *out)
 
 /* ---- reasons ------------------------------------------------------------------------------ */
 
-/* Returns the words of the table for a name of the schema or register, or the name itself. */
+/* Translates a field or type name of the schema or register into the table's column title or a
+ * Chinese label. Returns `name` itself if there is neither. */
 static struct sw_str own_words(struct table_sheet *t, struct sw_str name)
 {
     static const char *const words[][2] = {{"household", "户"},
@@ -132,9 +133,9 @@ static void put_reused(const struct table_sheet *t, struct sw_buf *out)
     sw_buf_free(&key);
 }
 
-/* Returns the reason for a refusal in the table's own words. In a Chinese sentence, every word in
- * Latin letters is a name. In an English one, names are not replaced, since many are common words.
- */
+/* Returns the reason for a refusal in the table's own words. In a Chinese reason, every word in
+ * Latin letters is a field or type name and is replaced by own_words(). An English reason is left
+ * unchanged, since many field names are common words. */
 static struct sw_str explain(struct table_sheet *t, const struct sw_refused_row *row)
 {
     bool is_english = sw_str_is(sw_str(_("the cell is empty")), "the cell is empty");

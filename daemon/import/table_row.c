@@ -1,4 +1,4 @@
-/* table_row.c - turns the typed cells of a grid into rows of text, and sets aside rows that are no
+/* table_row.c - turns the typed cells of a grid into rows of text, and recognises rows that hold no
  * data.
  *
  * The text of a row means the same as its cells did. It can therefore be shown to a clerk, saved as
@@ -46,9 +46,9 @@ struct sw_str table_money_text(struct sw_arena *arena, const struct sw_grid_cell
     return sw_arena_printf(arena, "%s元", sw_fen_format(llround(exact), text));
 }
 
-/* Rewrites the amounts in the current row. A merged amount counts in its first row and, within a
- * sum of columns, in its first column. In a table of residents it is the household's in every row.
- */
+/* Rewrites the amounts in the current row so that a merged cell is counted once: in its first row
+ * and, within a sum of columns, in its first column. In a table of residents, a merged amount
+ * belongs to the household and is kept in every row. */
 static void read_amounts(struct table_sheet *t)
 {
     const struct sw_layout *l = t->layout;

@@ -76,7 +76,8 @@ static void emit_post(struct table_sheet *t, const struct sw_layout_role *role, 
         sw_arena_printf(arena, "%.*s-%.*s", SW_STR_ARG(place), SW_STR_ARG(role->role));
     struct sw_str title =
         sw_arena_printf(arena, "%.*s%.*s", SW_STR_ARG(name), SW_STR_ARG(role->role));
-    /* A corrected row comes without its colleagues, and must not take the first of their posts. */
+    /* A corrected row is imported without the other rows of its list. It gets position 0, so that
+     * it does not replace the holder of post 1. */
     struct sw_str id = sw_arena_printf(arena, "@-%.*s-%u", SW_STR_ARG(role->role),
                                        t->is_rest ? 0 : position_of(t, post, phone));
 
@@ -107,7 +108,8 @@ static void emit_posts(struct table_sheet *t, const struct sw_layout_role *role,
 }
 
 /* Emits the posts for all job titles of the row. An unknown title is an error only if the row
- * assigns no households either, because many lists give the cadre's title in their own office. */
+ * assigns no households either, because lists of assignments often give the cadre's job title at
+ * their employer, which is not a role. */
 static void emit_roles(struct table_sheet *t, struct sw_str phone, bool has_households)
 {
     const struct sw_layout *l = t->layout;

@@ -151,8 +151,8 @@ bool grid_parse_number(struct sw_str text, double *out);
 /* Returns the cell for a number in the given style: a number or a date. An unknown style has no
  * format. The text is in the row's arena. */
 struct sw_grid_cell grid_number(struct sw_grid *g, double number, size_t style);
-/* Returns the cell for a date in ISO 8601, or a text cell if `text` is none. The text is in the
- * row's arena. */
+/* Returns the cell for a date in ISO 8601, or a text cell if `text` is not such a date. The text is
+ * in the row's arena. */
 struct sw_grid_cell grid_iso_date(struct sw_grid *g, struct sw_str text);
 
 /* ---- sheets held in memory (stored.c) ------------------------------------------------------ */
@@ -200,7 +200,8 @@ bool grid_xml_run(struct grid_xml *x);
 void grid_xml_free(struct grid_xml *x);
 /* Returns the value of an attribute with any namespace prefix, or an empty text. */
 struct sw_str grid_attribute(const char **attributes, const char *name);
-/* Returns an attribute as an integer from 0 to GRID_LINES, or `otherwise` if it is none. */
+/* Returns an attribute as an integer from 0 to GRID_LINES, or `otherwise` if the attribute is
+ * missing or is not such an integer. */
 uint32_t grid_attribute_int(const char **attributes, const char *name, uint32_t otherwise);
 /* Checks whether an attribute is "1" or "true". */
 bool grid_attribute_is_true(const char **attributes, const char *name);

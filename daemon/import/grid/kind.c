@@ -1,4 +1,4 @@
-/* kind.c - chooses the reader for a file by its content, or says what to do with a file that is no
+/* kind.c - chooses the reader for a file by its content, or reports advice for a file that is not a
  * table. File names are unreliable: an .xls file is often a web page. */
 #include "grid_internal.h"
 #include <shouwang/base/charset.h>
@@ -50,7 +50,8 @@ static const struct grid_reader *reader_of_text(struct sw_str text)
     return &grid_delimited;
 }
 
-/* Checks whether a text has a NUL in its first line, or many. A stray one spoils only its row. */
+/* Checks whether a file is binary: it has a NUL in its first line, or more than about 1% of its
+ * bytes are NUL. A stray NUL causes only its own row to be refused. */
 static bool is_binary(struct sw_str text)
 {
     const char *nul = memchr(text.p, '\0', text.n);

@@ -52,9 +52,9 @@ static const char *stored_unit(struct sw_str shown, int scale)
     return NULL;
 }
 
-/* Only the first section of a code is read, which applies to positive numbers. Each comma after the
- * last digit divides by 1000, and each digit after a literal point by 10. So 0!.0, displays a value
- * in units of 10 000. */
+/* Parses only the first section of the format code, which applies to positive numbers. Each comma
+ * after the last digit divides the displayed value by 1000, and each digit after a literal point
+ * divides it by 10. The code `0!.0,` therefore displays a value in units of 10 000. */
 struct grid_format grid_format_of(struct sw_str code)
 {
     enum { SCALE_MAX = 30 };

@@ -65,8 +65,8 @@ static bool next_record(struct xls *x)
 
 /* ---- texts -------------------------------------------------------------------------------- */
 
-/* Checks whether the current record has more bytes. A record holds at most 8 224, so if it is used
- * up, this moves on to the record that continues it. */
+/* Checks whether the current record has more bytes. A record holds at most 8 224 bytes, so when it
+ * is used up, this advances to any CONTINUE record that follows. */
 static bool has_more(struct xls *x)
 {
     while (x->record.n == 0 && grid_little_endian(x->rest, 0, 2) == CONTINUE) {
@@ -101,8 +101,8 @@ static uint32_t take(struct xls *x, size_t size)
 }
 
 /* Removes `length` characters from the current record and puts them in x->raw. Excel 95 writes GBK.
- * Excel 97 writes UTF-16, without the high bytes unless `is_wide`; a record that continues the
- * characters starts by stating that again. */
+ * Excel 97 writes UTF-16, without the high bytes unless `is_wide`; a CONTINUE record within a text
+ * starts with a new flags byte that restates the width. */
 static void take_characters(struct xls *x, size_t length, bool is_wide)
 {
     sw_buf_clear(&x->raw);
@@ -178,7 +178,8 @@ static double double_of(uint32_t low, uint32_t high)
     return number;
 }
 
-/* Decodes a number in 30 bits: an integer or the start of a double, perhaps in hundredths. */
+/* Decodes an RK number ([MS-XLS]): a 30-bit integer or the upper 30 bits of a double, divided by
+ * 100 if bit 0 is set. */
 static double rk_number(uint32_t rk)
 {
     double number = (rk & 2) != 0 ? (double)(int32_t)(rk & ~3U) / 4 : double_of(0, rk & ~3U);

@@ -223,7 +223,7 @@ static void on_style_end(struct grid_xml *x, const char *name)
     workbook_of(x)->in_list &= !is(name, "numFmts") && !is(name, "cellXfs");
 }
 
-/* Returns the file that names the sheets. Fails with advice if the archive is no workbook. */
+/* Returns the file that names the sheets. Fails with advice if the archive is not a workbook. */
 static int64_t find_workbook(struct sw_grid *g)
 {
     struct xlsx *w = g->state;
