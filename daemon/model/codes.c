@@ -205,7 +205,8 @@ static enum sw_refusal add_code(struct sw_registry_change *c, uint32_t place)
     enum sw_refusal rc = check_place(c, place, parent);
     uint32_t n;
 
-    /* The holders of the area's posts would get the permissions of the higher level. */
+    /* Refuse a proposed move to a higher level, because the holders of the area's posts would gain
+     * that level's permissions. */
     if (sw_json_get(c->in->whole, SW_PROPOSER) != NULL &&
         depth_of(r, parent) < depth_of(r, r->area[place].parent))
         return sw_change_conflict(

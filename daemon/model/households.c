@@ -158,7 +158,8 @@ static enum sw_recorded record_person(struct sw_registry_change *c, uint32_t hou
     if (was != SW_RECORDED_REUSED || sw_stream_field(facts, SW_STR("relation"), &relation) == NULL)
         return was;
     /* A schema that does not declare `relation` accepts it without storing it, so the record of an
-     * event from that time lacks it. The id is known, so this only compares. */
+     * event from that time lacks it. Retry without `relation`; the id is already in the history, so
+     * this call only compares and stores nothing. */
     e.value[relation] = sw_value_unknown(relation);
     return sw_history_add(h, &e);
 }

@@ -6,7 +6,7 @@
 
 enum { ADULT_DAYS = 18 * 365 + 4 };
 
-/* The claim of a member to head the household after its head has gone, from weakest to best. */
+/* A member's priority for succeeding a head who has died or left, from lowest to highest. */
 enum claim { CLAIM_CHILD, CLAIM_ADULT, CLAIM_SPOUSE, CLAIM_REGISTERED };
 
 /* ---- members ------------------------------------------------------------------------------ */
@@ -64,8 +64,9 @@ static uint32_t stated_at(const struct sw_history *h, const struct sw_stream *fa
     return at;
 }
 
-/* Checks whether a former member has gone by `day` and is included in a size with this stamp. That
- * is so unless the size is newer than both the departure and the person's last registration. */
+/* Checks whether a former member had left by `day` and is still counted in the household size that
+ * was recorded at `stated`, a value of sw_stamp(). The member is counted unless that size is newer
+ * than both the departure and the member's last registration. */
 static bool is_included(const struct sw_person *p, uint32_t stated, sw_day day)
 {
     uint32_t gone = p->left_at != 0 ? p->left_at : p->standing.ended_at;
@@ -123,7 +124,7 @@ static struct sw_str relation_of(const struct sw_registry *r, const struct sw_sc
     return value[field].kind == SW_KSTRING ? sw_value_text(value[field]) : SW_STR("");
 }
 
-/* Returns the member's claim to succeed a head who went on `day`. */
+/* Returns the member's priority for succeeding a head who died or left on `day`. */
 static enum claim claim_of(const struct sw_registry *r, const struct sw_schema *schema,
                            uint32_t person, sw_day day)
 {

@@ -80,7 +80,8 @@ static uint32_t find_place(const struct sw_registry *r, struct sw_str path, bool
         if (is_county ? r->area[area].parent != SW_NONE
                       : !is_spelt(&name, r->area[a].name) || !lies_in(r, area, path))
             continue;
-        /* A village that was merged into one of the same name is meant as the whole. */
+        /* If a village was merged into another with the same name, the name refers to the merged
+         * village. */
         if (found != SW_NONE && sw_area_within(r, area, found))
             continue;
         *is_ambiguous |= found != SW_NONE && !sw_area_within(r, found, area);

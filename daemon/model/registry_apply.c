@@ -54,8 +54,8 @@ uint32_t sw_change_text_number(struct sw_registry_change *c, uint32_t field)
 
 /* ---- cadres, teams, assignments and absences ---------------------------------------------- */
 
-/* Returns the index of the cadre or team that a field names, or SW_NONE. For one that is only
- * proposed, returns a number that is no index. */
+/* Returns the index of the cadre or team that a field names, or SW_NONE. For a cadre or team that
+ * is only proposed, returns a unique placeholder that is neither SW_NONE nor a valid index. */
 static uint32_t find_staff(struct sw_registry_change *c, enum sw_entity entity, uint32_t field)
 {
     struct sw_str id = sw_change_text(c, field);
@@ -459,7 +459,8 @@ enum sw_refusal sw_staff_check(const struct sw_registry *r, struct sw_arena *are
                                sw_time now, const struct sw_intern *proposed,
                                struct sw_row_change *out, struct sw_err *err)
 {
-    /* The context is made for changes and so is not const. This shallow copy is only read. */
+    /* struct sw_registry_change needs a non-const registry. Give it a shallow copy, which
+     * validation only reads. */
     struct sw_registry copy = *r;
     struct sw_registry_change c = {.r = &copy,
                                    .arena = arena,

@@ -19,7 +19,8 @@ struct sw_registry_change {
     /* The event is an imported row that was found to be new by its values, so its id is not kept.
      */
     bool is_row;
-    /* for such a row: it has no new facts; it leaves the person in their current household */
+    /* Set only with `is_row`. `has_no_facts`: the row has no new facts. `keeps_household`: the row
+     * leaves the person in the current household. */
     bool has_no_facts, keeps_household;
     /* the registry event with its data parsed into typed values; event.stream describes the
      * fields */
@@ -135,8 +136,9 @@ enum sw_refusal sw_apply_person(struct sw_registry_change *c);
  * that household's history is full. */
 bool sw_person_move(struct sw_registry *r, const struct sw_schema *schema, uint32_t person,
                     uint32_t to);
-/* Updates the standing of a household or person from an event about it. An import ends or returns
- * it only if it says something else than the previous import did. */
+/* Updates, from the event in *c, whether a household or person is listed and whether it has ended.
+ * An import ends or restores the entry only if the import differs in this respect from the previous
+ * one. */
 void sw_change_standing(const struct sw_registry_change *c, struct sw_standing *s);
 
 /* ---- row_compare.c and row_apply.c -------------------------------------------------------- */

@@ -108,7 +108,8 @@ enum sw_refusal sw_row_apply(struct sw_registry_change *c,
 
 /* ---- undoing ------------------------------------------------------------------------------ */
 
-/* Sets `member` of *now back to that of *was, if it is still that of *set. */
+/* Undoes one field: resets now->member to was->member, unless it has changed since the row set it
+ * to set->member. */
 #define RESTORE(now, was, set, member)                                                             \
     ((now)->member = (now)->member == (set)->member ? (was)->member : (now)->member)
 

@@ -1,6 +1,6 @@
 /* row_compare.c - compares a row of an imported register or staff table with the registry.
  *
- * The facts of households and persons, a person's household, and being on the list at all are
+ * The facts of households and persons, a person's household, and whether an entry is listed are
  * compared with what was last imported. Everything else is compared with what is in force. */
 #include "registry_internal.h"
 #include <shouwang/model/members.h>
@@ -287,7 +287,8 @@ enum sw_refusal sw_row_compare(const struct sw_registry *r, struct sw_arena *are
                                const struct sw_schema *schema, const struct sw_envelope *in,
                                sw_time now, struct sw_row_change *out, struct sw_err *err)
 {
-    /* The context is made for changes and so is not const. This shallow copy is only read. */
+    /* struct sw_registry_change needs a non-const registry. Give it a shallow copy, which the
+     * comparison only reads. */
     struct sw_registry copy = *r;
     struct sw_registry_change c = {
         .r = &copy, .arena = arena, .schema = schema, .in = in, .now = now, .err = err};

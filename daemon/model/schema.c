@@ -275,8 +275,8 @@ static const struct sw_field person_others[] = {
     {.name = {"ended", 5}, .type = SW_FBOOL, .optional = true},
 };
 
-/* The built-in fields of registry.household: `into` for a merge, `from` for a split, and `ended`
- * to end a household or take it back, with who decided that and why. */
+/* The built-in fields of registry.household: `into` for a merge, `from` for a split, and `ended` to
+ * end or restore a household, with `by` and `reason` for the decision. */
 static const struct sw_field household_others[] = {
     {.name = {"into", 4}, .type = SW_FSTRING, .optional = true},
     {.name = {"from", 4}, .type = SW_FSTRING, .optional = true},

@@ -37,7 +37,8 @@ bool sw_staff_mark(struct sw_str *event, struct sw_str proposer, struct sw_arena
     return sw_is_staff_type(in.type);
 }
 
-/* Returns a hash of a text of the register. Its id would not do, since a restart changes that. */
+/* Returns a hash of a text of the register. The text's id cannot be used instead, since ids change
+ * at a restart. */
 static uint64_t text_hash(const struct sw_registry *r, uint32_t text)
 {
     struct sw_str s = text == SW_NONE ? SW_STR("") : sw_registry_text(r, text);
