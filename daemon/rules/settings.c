@@ -1,5 +1,5 @@
-/* settings.c - lays the settings from the workbench over the rule files, checks a change of one,
- * and writes them into tuned.json. */
+/* settings.c - overrides the rule files with the settings from the workbench, validates changes,
+ * and writes the settings into tuned.json. */
 #include "settings.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/i18n.h>

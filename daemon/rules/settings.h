@@ -6,8 +6,8 @@
 #include "rules.h"
 #include <shouwang/rules/settings.h>
 
-/* Lays the settings of tuned.json over the parsed files of the bundle. Drops, with a warning, those
- * whose key has since changed in the rule folder. */
+/* Overrides keys in the bundle's parsed files with the settings of tuned.json. Drops, with a
+ * warning, those whose key has since changed in the rule folder. */
 void sw_settings_apply(struct sw_ruleset *rs, struct sw_diag *diag);
 /* Writes the settings of `rs`, with `n` changes, as the members "settings" and "replaced" of the
  * open JSON object. Returns false, and writes nothing, if there are none. */

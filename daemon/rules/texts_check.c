@@ -84,7 +84,8 @@ bool sw_message_text_at(const struct sw_ruleset *rs, size_t i, struct sw_message
     return false;
 }
 
-/* Checks whether the text is no message of its own, but a part of others. */
+/* Checks whether the text is a fragment of other messages (the signature or the reply menu) and not
+ * a message of its own. */
 static bool is_part(struct text t)
 {
     return t.which == TEXT_SIGNATURE || t.which == TEXT_REPLY;
@@ -134,8 +135,8 @@ static bool mentions(const char *text, const char *placeholder)
     return text != NULL && strstr(text, braced) != NULL;
 }
 
-/* Returns the placeholders that the engine fills in for a text although its default has no use for
- * them, or NULL if these are the placeholders of a case. */
+/* Returns the placeholders that the engine fills in for a text although the default text does not
+ * use them. Returns NULL if those are all the placeholders of a case (`is_of_case`). */
 static const char *unused_placeholders(struct text t)
 {
     switch ((int)t.which) {

@@ -247,7 +247,7 @@ const struct sw_key *sw_text_key(size_t n, enum sw_template *which)
     return NULL;
 }
 
-/* Rejects a link that is no web address, and masked names without a link: nobody can answer a
+/* Rejects a link that is not a web address, and masked names without a link: nobody can answer a
  * question about "李*" without looking the family up. */
 static void check_link(const struct sw_sending *s, const struct sw_yaml *root, struct sw_diag *diag)
 {
