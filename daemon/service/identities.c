@@ -51,7 +51,8 @@ void sw_service_hand_over(struct sw_service *p, const struct sw_outbox_row *m, b
 /* ---- keyed ids ---------------------------------------------------------------------------- */
 
 /* Importers and gateway profiles have no key, so the ids that they derive from a row or a reply are
- * plain hashes. With one, a guess at a name or number could be confirmed. */
+ * plain hashes. An attacker could confirm a guessed name or number against such a hash, so it is
+ * replaced by a keyed one before it is stored. */
 
 enum {
     HASH_DIGITS = 16, /* the fewest characters of an id that is taken for a hash */
@@ -96,7 +97,8 @@ static bool put_keyed_import(const struct sw_registry *r, const char *prefix, st
     return true;
 }
 
-/* Appends the keyed form of the member `m` of an input. Returns false if it is no plain hash. */
+/* Appends the keyed form of the member `m` of an input. Returns false if the member is not an
+ * unkeyed hash. */
 static bool put_keyed(const struct sw_registry *r, enum sw_input_kind kind, struct sw_str source,
                       const struct sw_json *m, struct sw_buf *out)
 {
@@ -148,7 +150,7 @@ struct sw_str sw_with_keyed_ids(const struct sw_registry *r, enum sw_input_kind 
 /* ---- databases from before version 0.4.0 -------------------------------------------------- */
 
 struct upgrade {
-    struct sw_registry registry; /* empty but for its key */
+    struct sw_registry registry; /* empty except for its key */
     struct sw_directory *directory;
     struct sw_arena arena;    /* holds the result of the last callback */
     enum sw_input_kind kind;  /* of the input that is being rewritten */
@@ -164,7 +166,8 @@ static void add_value(void *ctx, struct sw_str token, struct sw_str value)
         sw_directory_add(g->directory, (struct sw_identity){{found.key, sizeof(found.key)}, value});
 }
 
-/* Spares every number that is not in a phone's field: the old version has let it stay as an id. */
+/* Exempts every number outside a phone field from pseudonymisation, because the old version stored
+ * such numbers unchanged as ids. */
 static bool spare_all(void *ctx, const struct sw_phone_candidate *found)
 {
     (void)ctx;

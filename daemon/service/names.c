@@ -52,8 +52,9 @@ static struct sw_str bracketed(struct sw_str text, const char *opening, size_t *
 
 /* Handles a head's name of `length` bytes at the start of `rest` that is copied from one of our
  * messages with the bracket that separates namesakes: "李四(家有刘翠花)" (Li Si, whose family has
- * Liu Cuihua) or "李四(户号0421)". The bracket decides, and is stored as a household's number.
- * Returns the number of bytes consumed, or 0 if there is no such bracket. */
+ * Liu Cuihua) or "李四(户号0421)". The text in brackets determines the household, and is stored as
+ * that household's number. Returns the number of bytes consumed, or 0 if there is no such
+ * bracket. */
 static size_t put_namesake(const struct naming *n, struct sw_str rest, size_t length,
                            struct sw_buf *out)
 {

@@ -360,7 +360,7 @@ enum sw_code sw_service_rotate_key(struct sw_service *p, struct sw_err *err)
     p->open->new_key = p->lease.newest_key;
     sw_log(SW_LOG_INFO, "store", "the key is rotated", NULL);
     sw_service_flush_if_sync(p);
-    return sw_service_snapshot_drop(p, err); /* the old key opens it */
+    return sw_service_snapshot_drop(p, err); /* the snapshot is encrypted with the old key */
 }
 
 /* Commits and acknowledges all inputs taken so far. Gives up if the store cannot write, since

@@ -69,8 +69,8 @@ static bool has_pseudonymous_household(const struct scan *s, struct sw_str numbe
             sw_registry_erased(r, sw_event_key(r, SW_STR("household"), token)) != 0);
 }
 
-/* Returns true if a number stands where a household's belongs, and is not personal data. A
- * registered household keeps the form in which it was first stored. */
+/* Returns true if a number is in a position where a household id is expected, and is not an
+ * identity or phone number. A registered household keeps the form in which it was first stored. */
 static bool is_household_id(const struct scan *s, const struct sw_phone_candidate *f)
 {
     static const char *const keys[] = {"household", "from", "into"};
@@ -97,8 +97,8 @@ static bool may_stay(void *ctx, const struct sw_phone_candidate *f)
 
 /* ---- personal fields ---------------------------------------------------------------------- */
 
-/* Checks whether a text has this word in quotes, as an event has its type. A plain search is used
- * because the text may be malformed JSON. */
+/* Checks whether a text contains `word` in double quotes, which is how an event's type appears. A
+ * plain search is used because the text may be malformed JSON. */
 static bool has_quoted(struct sw_str text, struct sw_str word)
 {
     for (const char *p; text.n > 0 && (p = memmem(text.p, text.n, word.p, word.n)) != NULL;) {
@@ -166,8 +166,8 @@ static enum sw_personal kind_of_field(void *ctx, struct sw_str key, struct sw_st
         return SW_PERSONAL_NONE;
     if (s->field[i]->personal != SW_PERSONAL_PHONE || sw_phone_read(value, phone))
         return (enum sw_personal)s->field[i]->personal;
-    /* A landline, or several numbers, are kept as text. The number of a reply's sender stays, since
-     * it is then a carrier's service number. */
+    /* A landline number or a list of numbers is pseudonymised as free text. In a reply, a sender
+     * that is not a mobile number is left unchanged, since it is a carrier's service number. */
     return s->what == SW_TEXT_REPLY ? SW_PERSONAL_NONE : SW_PERSONAL_TEXT;
 }
 
@@ -209,9 +209,10 @@ struct sw_str sw_service_pseudonymise_as(struct sw_service *p, enum sw_text_kind
     return pseudonymise(&(struct scan){.service = p, .what = what, .text = text, .arena = arena});
 }
 
-/* Checks whether a pseudonym in an input from outside may stay. That is so for the name of a member
- * of staff, which the API writes as a command's author; for the number that the county assigns to a
- * person; and for the id of a registered household or person, where an id belongs. */
+/* Checks whether a pseudonym in an external input may be left intact instead of being invalidated.
+ * Three kinds may: a staff member's name, which the API writes as a command's author; the identity
+ * number in a registry.match event; and the id of a registered household, person or cadre in a
+ * field that holds ids. */
 static bool is_harmless(void *ctx, const struct sw_pseudonym *found)
 {
     static const char *const id_places[] = {"\"subject\":\"household/",
@@ -277,7 +278,8 @@ struct sw_str sw_service_pseudonymise_household(struct sw_service *p, struct sw_
 {
     struct sw_str known = sw_service_pseudonymise_as(p, SW_TEXT_HOUSEHOLD_ID, id, arena);
 
-    /* A bare number is taken for a JSON value, so its pseudonym comes in quotes. */
+    /* The pseudonymiser treats a bare number as a JSON value and quotes its pseudonym, so remove
+     * the quotes. */
     if (known.p != id.p && sw_str_drop_front(&known, "\"") && sw_str_drop_end(&known, "\""))
         known = sw_arena_str(arena, known);
     return known;

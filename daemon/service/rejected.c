@@ -99,7 +99,8 @@ struct sw_str sw_service_store_rejected(struct sw_service *p, const struct sw_of
      * was not JSON is excluded, because pseudonymising may have hidden its invalid UTF-8. */
     row->is_whole = o->kind == SW_IN_EVENT && refused->why != SW_REFUSED_NOT_JSON &&
                     sw_str_eq(row->body, o->body);
-    /* Keep the values that a person needs to correct an event. Anybody can send other inputs. */
+    /* Store the clear values of a rejected event, which a person needs in order to correct it. Do
+     * not store those of other inputs, such as replies, because anybody can send these. */
     if (o->kind == SW_IN_EVENT && row->body.n > 0 && kept.body.n <= REFUSED_BYTES)
         sw_service_keep_identities(p, &kept);
     p->counts.rejected++;

@@ -44,7 +44,7 @@ struct batch {
     SW_ROWS(struct sw_bundle_row) bundles;
     struct sw_purge purge;
     bool purges;
-    bool rotates; /* the database is to follow the key file to `new_key` */
+    bool rotates; /* this commit rotates the database to `new_key` */
     struct sw_cipher_key new_key;
     SW_ROWS(struct sw_activation) activations;
     /* The rows to store that list, for each sender that numbers its events, the sequence numbers
@@ -129,7 +129,7 @@ struct sw_service {
     struct sw_rebuild *rebuild;
     /* the engine must be replaced after a retention purge, as soon as all batches are committed */
     bool must_reload;
-    /* the keys of the values that the last erasure or purge has left without any use */
+    /* the keys of the identities that nothing refers to since the last erasure or purge */
     struct sw_buf unused;
     /* JSON of a request to erase a person or household that waits to be carried out, or NULL */
     char *erase_order;
@@ -249,7 +249,8 @@ struct sw_new_identity {
 
 /* Adds the values of the pseudonymised offer `o` to the engine's directory and the open batch. */
 void sw_service_keep_identities(struct sw_service *p, const struct sw_offer *o);
-/* Removes the open batch's values from number `from` on, from the directory too. */
+/* Removes the open batch's identities from index `from` on, both from the batch and from the
+ * engine's directory. */
 void sw_service_drop_identities(struct sw_service *p, uint32_t from);
 /* Returns a pseudonymised input without plain hashes of personal data: the ids of imports, rows
  * and replies, and the references in delivery reports, are replaced by keyed ones. Only the key of
@@ -368,7 +369,8 @@ void sw_service_apply_own(struct sw_service *p, enum sw_input_kind kind, sw_time
  * SW_TEXT_PLAIN, none are. */
 enum sw_text_kind {
     SW_TEXT_PLAIN,
-    /* The text to pseudonymise is an event. Household ids are left unchanged. */
+    /* The text to pseudonymise is an event. A household id is left unchanged unless it is an
+     * identity or phone number. */
     SW_TEXT_EVENT,
     /* The text to pseudonymise is a household id on its own. It is left unchanged even if it looks
      * like a phone number. */
@@ -380,8 +382,9 @@ enum sw_text_kind {
  * The result is `text` itself or is allocated in `arena`. */
 struct sw_str sw_service_pseudonymise_as(struct sw_service *p, enum sw_text_kind what,
                                          struct sw_str text, struct sw_arena *arena);
-/* Pseudonymises the body of the offer *o, unless that was done already, and disarms the pseudonyms
- * that its sender wrote. The new body and o->identities are allocated in `arena`. */
+/* Pseudonymises the body of the offer *o. Unless o->has_pseudonyms is set or the offer retries a
+ * rejected input, it first invalidates any pseudonyms that the sender wrote. The new body and
+ * o->identities are allocated in `arena`. */
 void sw_service_pseudonymise_offer(struct sw_service *p, struct sw_offer *o,
                                    struct sw_arena *arena);
 /* Returns the pseudonym under which the register would hold a person's name, allocated in `arena`.
