@@ -28,7 +28,8 @@ enum sw_code sw_backup_copy(const char *database, const char *to, struct sw_err 
     struct sw_query *q = NULL;
     enum sw_code rc = sw_query_open_any(&q, database, err);
 
-    /* Copying does not read every page, and the copy gets new checksums. */
+    /* Check the source first. Copying does not read every page and gives the copy new checksums, so
+     * damage could go unnoticed. */
     if (rc == SW_OK)
         rc = sw_query_check_pages(q, err);
     if (rc == SW_OK)

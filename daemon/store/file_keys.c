@@ -56,8 +56,8 @@ static enum sw_code write_ring(const struct sw_file_keys *k, const struct sw_key
     return rc;
 }
 
-/* Reads the keys again. Adds and stores a data key if the key file is newer than the last one, or
- * if there is none and `needs_one` is set. */
+/* Reads the keys again. Adds and stores a data key if the key file was rotated after the last data
+ * key was wrapped, or if there is no data key and `needs_one` is set. */
 static enum sw_code reload(struct sw_file_keys *k, bool needs_one, struct sw_err *err)
 {
     struct sw_keyring ring = {.wrapped_by = 0};

@@ -19,10 +19,8 @@ struct sw_query {
 
 /* Opens a database like sw_query_open(), but also accepts one of an earlier version, on which some
  * queries fail. */
-enum sw_code sw_query_open_any(
-    struct sw_query **out, const char *path,
-    struct sw_err *err); /* Checks every page, as sw_query_check() does. Returns SW_EBAD with the
-                            first problem in *err. */
+enum sw_code sw_query_open_any(struct sw_query **out, const char *path, struct sw_err *err);
+/* Checks every page, as sw_query_check() does. Returns SW_EBAD with the first problem in *err. */
 enum sw_code sw_query_check_pages(struct sw_query *q, struct sw_err *err);
 
 #endif

@@ -371,8 +371,8 @@ static enum sw_code put_all(struct sw_store *s, const struct sw_commit *c, struc
 
         s->rejected += n == 0 ? 0 : (int64_t)n + SW_STORED_OVERHEAD;
     }
-    /* A table's row that was listed already has added nothing, so count again before deleting any.
-     */
+    /* A refused row that was already listed replaces its entry, so the running total may be too
+     * high. Force a recount before any entry is deleted. */
     if (s->rejected > REJECTED_BYTES && c->rejected.n > 0 && c->rejected.at[0].row_key != 0)
         s->rejected = -1;
     if (rc == SW_OK && c->rejected.n > 0)

@@ -1,10 +1,11 @@
 /* encrypt.c - keeps the database encrypted under the newest key of the key file: the first
  * encryption of an older database, and rotations.
  *
- * A rotation first adds a key to the key file. The database then follows in one transaction, at
- * once or, after a crash or the restore of an older backup, at the next start. It gets a new data
- * key, and all data keys are wrapped with the new key, so an older copy of the key file no longer
- * opens it. Older values are encrypted again in slices, and then their data keys are deleted. */
+ * A rotation first adds a key to the key file. The database then switches to that key in one
+ * transaction, at once or, after a crash or the restore of an older backup, at the next start. It
+ * gets a new data key, and all data keys are wrapped with the new key, so an older copy of the key
+ * file no longer opens it. Older values are encrypted again in slices, and then their data keys are
+ * deleted. */
 #include "sealed.h"
 #include "sqlite.h"
 #include <shouwang/base/log.h>

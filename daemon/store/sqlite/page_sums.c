@@ -96,9 +96,10 @@ static void note_header(struct sw_page_sums *p, const unsigned char *bytes, int 
     p->checked_size = bytes[PAGE_SIZE_AT] << 8 | bytes[PAGE_SIZE_AT + 1] << 16; /* 1 is 65536 */
 }
 
-/* Returns true if a later transaction was committed after the one with the WAL frame of `n` bytes
- * at offset `at`. A recovery takes a bad frame for the unfinished write of a crash, and silently
- * drops it and all that follows. That is wrong if the frame is known to have been synced. */
+/* Returns true if the WAL frame of `n` bytes at offset `at` must have been synced, because a later
+ * transaction was committed after the frame's own. SQLite's recovery treats a bad frame as a torn
+ * write, and silently drops it and all later frames. That is wrong if the frame is known to have
+ * been synced. */
 static bool was_synced(sqlite3_file *wal, int n, sqlite3_int64 at)
 {
     static const unsigned char no_commit[4] = {0};

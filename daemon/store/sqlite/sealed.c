@@ -118,8 +118,8 @@ static void fail(sqlite3_context *call, int code, const char *text)
     sqlite3_result_error_code(call, code);
 }
 
-/* Prepares a call of either function. Returns false if the call is answered already, because there
- * is nothing to encrypt. */
+/* Prepares a call of either function. Returns false, with the SQL result already set, if the value
+ * is NULL or needs no encryption because it is empty. */
 static bool begin(struct sw_sealer *s, sqlite3_context *call, int n, sqlite3_value **arg)
 {
     if (sqlite3_value_type(arg[1]) == SQLITE_NULL || (n == 2 && sqlite3_value_bytes(arg[1]) == 0)) {

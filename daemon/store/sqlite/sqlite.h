@@ -234,7 +234,7 @@ enum sw_code sw_store_erase(struct sw_db *db, const struct sw_store_erasure *f, 
 /* Stores the value of one pseudonym. */
 enum sw_code sw_store_add_identity(struct sw_db *db, const struct sw_identity *row,
                                    struct sw_err *err);
-/* Deletes the values whose keys follow one another in `keys`, inside the open transaction. */
+/* Deletes the identities whose keys are concatenated in `keys`, inside the open transaction. */
 enum sw_code sw_store_drop_identities(struct sw_db *db, struct sw_str keys, struct sw_err *err);
 /* Replaces clear names and phones by pseudonyms, inside the open transaction. */
 enum sw_code sw_store_pseudonymise(struct sw_db *db, const struct sw_store_upgrade *f,
