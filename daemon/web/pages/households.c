@@ -6,7 +6,8 @@
 
 enum { PER_PAGE = 30 };
 
-/* Writes the member "once", which a form sends back so that a repeat of it counts once. */
+/* Writes the member "once", a random idempotency key that the form sends back, so that a repeated
+ * submission takes effect once. */
 static void put_once(struct sw_request *r)
 {
     sw_jw_member(&r->call->w, "once", sw_cookie_secret(r));
@@ -44,7 +45,8 @@ static void put_households(struct sw_request *r, enum sw_household_set set)
     sw_jw_end(&call->w);
     sw_jw_member_int(&call->w, "of", total);
     sw_jw_member_int(&call->w, "next", filter.skip + PER_PAGE < total ? filter.skip + PER_PAGE : 0);
-    /* A pasted pseudonym is not repeated, because the result would reveal its value. */
+    /* Do not echo a search text that may hold a pseudonym, because the response would show its
+     * clear value. */
     sw_jw_member(&call->w, "wanted", sw_str_has(filter.name, "~") ? SW_STR("") : filter.name);
     sw_visit_form_put(call);
     put_once(r);

@@ -2,8 +2,8 @@
  *
  * Each browser has a random secret in a cookie. A browser in which a user has logged in before is a
  * known device for that user, and has allowances of its own (OWASP's "device cookies"). All other
- * browsers share one set of allowances per phone, per network and for the county. Strangers can
- * therefore use up only the latter.
+ * browsers share one set of allowances per phone, per network and for the county. An attacker can
+ * therefore exhaust only the shared allowances, and cannot lock out a known device.
  *
  * An unregistered number gets the same response as a registered one. No GET request uses up a code,
  * because link previews and virus scanners open every link before the user does. */
@@ -13,8 +13,8 @@
 
 #define DEVICE_LIFETIME (365 * SW_DAY)
 enum { TEXTS_PER_HOUR = 3, TEXTS_PER_DAY = 10, FAILURES_PER_DAY = 10 };
-/* A network and the county may leave this many codes unused for each failure that they are
- * allowed. */
+/* The daily limit on login codes that are sent but never used, for a network or the county, is this
+ * multiple of its limit on failed logins. */
 enum { TEXTS_PER_FAILURE = 2 };
 
 /* One posted login form. */
@@ -84,8 +84,9 @@ static struct sw_limit shared(struct attempt *a, enum sw_login_limit scope, bool
                           scope == SW_LIMIT_COUNTY ? "county" : sw_limit_network(a->call)));
 }
 
-/* Counts a request that a limit has stopped. The first of a day, for each phone or kind of limit,
- * is recorded. For a network or the county, that record makes the engine notify the county. */
+/* Counts a request that a limit has stopped. The first such request of a day, for each phone or
+ * kind of limit, leaves an audit record. For a network or the county, that record makes the engine
+ * notify the county. */
 static void report_limit(struct attempt *a, enum sw_login_limit scope)
 {
     struct sw_call *call = a->call;

@@ -29,7 +29,7 @@ static bool is_proxy(const struct sw_pages_conf *conf, struct sw_str address)
 }
 
 /* Returns the client's address, or an empty string if a proxy does not name it. Each proxy appends
- * its peer to X-Forwarded-For, so the client is the last entry that is no trusted proxy. Earlier
+ * its peer to X-Forwarded-For, so the client is the last entry that is not a trusted proxy. Earlier
  * entries are the client's own claims. */
 static struct sw_str client_address(struct sw_request *r)
 {

@@ -73,7 +73,8 @@ struct sw_pages {
     struct sw_buf platform;
     struct sw_sender *sender; /* Sends login codes to users' phones. */
     struct sw_login_code *codes;
-    /* the subjects of the sessions that were used since the start, and the state of each */
+    /* the audit subjects of the sessions that were used since the daemon started, and the state of
+     * each */
     struct sw_intern session_ids;
     SW_ROWS(struct sw_session) sessions;
     /* The platform's headers must be signed after `platform_since`, in seconds since 1970; it is 0

@@ -103,7 +103,8 @@ static const char *reason_to_end(struct sw_request *r, const struct sw_audit_row
     return NULL;
 }
 
-/* Notes that the session is being used, unless the page made the request by itself. */
+/* Updates the session's idle state and time of last use. A background request (header X-Background)
+ * does not count as a use. */
 static void touch(struct sw_request *r, struct sw_session *s)
 {
     const struct sw_pages_conf *conf = &r->pages->conf;
@@ -217,9 +218,10 @@ static bool is_signed(struct sw_request *r, int64_t *at)
     return sw_is_same_secret((struct sw_str){theirs, given.n}, sw_sha256_hex(signed_text, ours));
 }
 
-/* Uses up the nonce of headers that were signed at `at` seconds. Returns false if it may have been
- * used before. Nonces are kept in memory, so headers from before this start are refused. To know
- * which those are, the largest lead of the platform's clock over ours is stored. */
+/* Consumes the nonce of headers that were signed at `at` (seconds since 1970). Returns false if the
+ * nonce may have been used before. Nonces are kept only in memory, so headers that may have been
+ * signed before the daemon started are refused. That cut-off allows for the largest observed lead
+ * of the platform's clock over ours, which is stored in an audit record. */
 static bool use_nonce(struct sw_request *r, int64_t at)
 {
     struct sw_call *call = r->call;
