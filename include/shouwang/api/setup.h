@@ -12,9 +12,9 @@
 /* Checks the NUL-terminated `key` of a link without using it up. `browser` is the secret in the
  * browser's cookie, or empty. */
 bool sw_setup_link_is_valid(struct sw_call *call, struct sw_str key, struct sw_str browser);
-/* Uses up a valid link and queues the event that begins go-live. For one more minute the link stays
- * valid in the same browser, which drops the first response after a double click. Returns
- * SW_STATUS_OK, or records why the file cannot be written. */
+/* Uses up a valid link and queues the event that begins go-live. The link stays valid in the same
+ * browser for one more minute, because after a double click the browser discards the first
+ * response. Returns SW_STATUS_OK, or records why the file cannot be written. */
 enum sw_status sw_setup_link_use(struct sw_call *call, struct sw_str key, struct sw_str browser);
 
 #endif
