@@ -40,8 +40,8 @@ static const char *link_path(struct sw_call *call)
     return sw_arena_printf(&call->arena, "%s/shouwang.setup", call->api->config->data).p;
 }
 
-/* Returns the contents of the file for a link that is valid until `end`: in the given browser, or
- * in any if that is empty. */
+/* Returns the contents of the link file for a link that is valid until `end`. The link works only
+ * in the browser with the cookie secret `browser`, or in any browser if `browser` is empty. */
 static struct sw_str link_record(struct sw_call *call, struct sw_str key, struct sw_str browser,
                                  sw_time end)
 {
