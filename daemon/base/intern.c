@@ -31,7 +31,8 @@ struct sw_str sw_intern_text(const struct sw_intern *t, uint32_t id)
  * them, which would cost two cache misses. */
 enum { NUMBER_BITS = 27, NUMBERS = (1 << NUMBER_BITS) - 1 };
 
-/* So many ids move to a larger table with each add, or all of them if there are few. */
+/* Each add moves MOVED_PER_ADD ids to the larger table. A table with fewer than FEW ids is moved at
+ * once. */
 enum { MOVED_PER_ADD = 32, FEW = 16384 };
 
 static uint32_t number_in(uint32_t slot)
@@ -73,7 +74,8 @@ uint32_t sw_intern_find(const struct sw_intern *t, struct sw_str s)
 static void grow(struct sw_intern *t)
 {
     uint32_t slots = t->slots == 0 ? 16 : t->slots * 2;
-    /* Each load of a snapshot starts the work again, so the old table may get too full to wait. */
+    /* Loading a snapshot restarts the incremental move, so the old table can become too full. Move
+     * all remaining ids at once in that case. */
     bool moves_all = t->count < FEW || t->count > t->slots / 8 * 7;
 
     if (t->larger == NULL)
