@@ -375,7 +375,8 @@ void sw_storm_release_case(struct sw_engine *e, uint32_t index, uint32_t number)
         if (at[i].waits != WAIT_STORM || at[i].holder != number)
             continue;
         is_unknown = is_unknown || sw_is_first(at[i].kind);
-        /* The morning's questions have gone out already, so do not wait another day for them. */
+        /* This morning's questions to informants have been sent already. Mark a question from the
+         * backlog as missed, so that it does not wait until the next morning. */
         at[i].missed |= is_backlog && at[i].kind == NOTICE_QUESTION;
         sw_notice_make_due(e, &at[i]);
     }
