@@ -6,7 +6,6 @@
 #define NOUNS(NOUN)                                                                                \
     NOUN(N_("Overview"), overview)                                                                 \
     NOUN(N_("Overview"), report)                                                                   \
-    NOUN(N_("Overview"), setup)                                                                    \
     NOUN(N_("Casework"), case)                                                                     \
     NOUN(N_("Casework"), household_page)                                                           \
     NOUN(N_("Casework"), household)                                                                \
@@ -22,6 +21,7 @@
     NOUN(N_("Alerting"), warning)                                                                  \
     NOUN(N_("Alerting"), message)                                                                  \
     NOUN(N_("Alerting"), gateway)                                                                  \
+    NOUN(N_("Alerting"), holiday)                                                                  \
     NOUN(N_("Data"), event)                                                                        \
     NOUN(N_("Data"), upload)                                                                       \
     NOUN(N_("Data"), feed)                                                                         \
@@ -32,12 +32,12 @@
     NOUN(N_("Workbench"), workbench)                                                               \
     NOUN(N_("Workbench"), screen)                                                                  \
     NOUN(N_("Workbench"), audit)                                                                   \
+    NOUN(N_("Service"), setup)                                                                     \
     NOUN(N_("Service"), config)                                                                    \
     NOUN(N_("Service"), db)                                                                        \
     NOUN(N_("Service"), key)                                                                       \
     NOUN(N_("Service"), kit)                                                                       \
     NOUN(N_("Service"), clock)                                                                     \
-    NOUN(N_("Service"), holiday)                                                                   \
     NOUN(N_("Service"), token)                                                                     \
     NOUN(N_("Service"), totp)                                                                      \
     NOUN(N_("Service"), schema)
