@@ -4,7 +4,7 @@ import { download, me, query, useData } from './data.js';
 import { Card, Field, Form, Loaded, ROWS, Table } from './components.js';
 
 const kinds = {
-  viewed: '查看、导出', command: '操作', refused: '被拒绝', login: '登录', login_failed: '登录失败', login_limit: '登录受限', device: '新设备',
+  viewed: '查看、导出', command: '操作', refused: '被拒绝', login: '登录', login_failed: '登录失败', login_limit: '登录受限', device: '新设备', phone_tested: '收到测试短信',
   session_ended: '登录结束', code: '管理员代取验证码', logout: '挂失手机', totp: '绑定动态口令', totp_used: '输入动态口令', totp_failed: '动态口令不对',
   totp_reset: '解除动态口令', opinion: '意见', assigned: '转交', pass: '发大屏通行证', pass_ended: '收回通行证', proposed: '申请调整标准',
   declined: '不同意调整标准', setting: '修改设置', token: '发令牌', token_revoked: '收回令牌', token_command: '令牌操作',
@@ -28,7 +28,7 @@ function Records({ path, filter, title, note, columns, children }) {
   const [cursor, setCursor] = useState(0);
   return html`<${Card} title=${title} note=${note}>${children}
     <${Loaded} from=${useData(`${path}?${query({ ...filter, limit: ROWS, cursor })}`)} show=${({ items, next_cursor }) => html`
-      <${Table} label=${title} rows=${items} columns=${{ '时间': 'at', '人员': t => t.who === 'anonymous' ? '未登录' : t.who.replace(/^unix\//, '本机账号 '), ...columns }} />
+      <${Table} label=${title} rows=${items} columns=${{ '时间': 'at', '人员': t => ({ anonymous: '未登录', setup: '首位管理员' })[t.who] || t.who.replace(/^unix\//, '本机账号 '), ...columns }} />
       <p class="row">${cursor > 0 && html`<button onClick=${() => setCursor(0)}>最新的</button>`}
         ${next_cursor && html`<button onClick=${() => setCursor(next_cursor)}>更早的</button>`}</p>`} />
   <//>`;
