@@ -154,12 +154,16 @@ static bool has_gateway(struct sw_call *call)
 
 static enum sw_status setup_show(struct sw_call *call)
 {
+    struct sw_engine_counts counts;
     struct sw_viewer *all;
     size_t n = find_supervisors(call, &all);
 
+    sw_engine_count(sw_call_engine(call), &counts);
     sw_jw_member_bool(&call->w, "in_setup", sw_engine_in_setup(sw_call_engine(call)));
     sw_jw_member_bool(&call->w, "has_gateway", has_gateway(call));
     sw_setup_put(sw_call_engine(call), &call->w);
+    sw_jw_member_int(&call->w, "households", (int64_t)counts.households);
+    sw_jw_member_int(&call->w, "cadres", (int64_t)counts.cadres);
     sw_jw_list(&call->w, "supervisors");
     for (const struct sw_viewer *v = all; v < all + n; v++) {
         sw_jw_object(&call->w);

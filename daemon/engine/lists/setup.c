@@ -14,7 +14,7 @@ bool sw_viewer_first_administrator(const struct sw_engine *e, sw_time now, struc
     out->can &= ~(unsigned int)(SW_PERMISSION_EXPORT | SW_PERMISSION_AUDIT);
     for (size_t i = 0; i < out->n_places; i++)
         out->place[i].can = out->can;
-    return sw_engine_in_setup(e);
+    return e->ctx.setup;
 }
 
 /* ---- the checks --------------------------------------------------------------------------- */
@@ -150,14 +150,10 @@ void sw_setup_put(const struct sw_engine *e, struct sw_jw *w)
     struct sw_engine *view = sw_view_open(e, e->rules, e->today);
     uint32_t townships = put_unstaffed(view, "without_officer", OF_TOWNSHIP, has_officer, w);
     uint32_t villages = put_unstaffed(view, "without_informant", OF_VILLAGE, has_informant, w);
-    struct sw_engine_counts counts;
 
-    sw_engine_count(e, &counts);
     put_county(view, w);
     sw_jw_member_int(w, "townships", townships);
     sw_jw_member_int(w, "villages", villages);
-    sw_jw_member_int(w, "households", (int64_t)counts.households);
-    sw_jw_member_int(w, "cadres", (int64_t)counts.cadres);
     sw_jw_member_int(w, "provisional_year",
                      e->today == SW_DAY_NEVER ? 0 : sw_ruleset_missing_year(e->rules, e->today));
     sw_view_close(view);
