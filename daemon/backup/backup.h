@@ -83,8 +83,9 @@ enum sw_code sw_settings_install(const struct sw_config *config, const char *fol
 
 /* ---- marks.c: erasure marks, by which a restored database repeats later erasures ---------- */
 
-/* Adds the county's erasure marks to those in each backup folder, the one off site included, and
- * records that in the state. `folder` is a further backup folder, or NULL. */
+/* Copies the county's erasure marks (the keyed hashes of erased households and persons) to each
+ * backup folder, the one off site included, and notes the outcome in the file that
+ * sw_backup_state_read() reads. `folder` is a further backup folder, or NULL. */
 enum sw_code sw_marks_copy(const struct sw_config *config, const char *folder,
                            struct sw_arena *arena, struct sw_err *err) SW_MUST_USE;
 /* Collects the marks of the restored database from the folder `beside` and the configured backup

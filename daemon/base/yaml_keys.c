@@ -94,7 +94,8 @@ static void report_invalid(const struct sw_key *k, const struct sw_yaml *y, stru
         sw_buf_printf(&text, _("%.*s: "), SW_STR_ARG(y->key));
     sw_buf_printf(&text, "%s", _("expected "));
     put_expected(&text, k);
-    /* Do not quote a scalar that was given in place of a map or list: it may be a secret. */
+    /* Leave a scalar out of the error if it stands in place of a map or list: it may be a secret.
+     */
     if (y->kind == SW_YSCALAR && k->kind != SW_KEY_MAP && k->kind != SW_KEY_LIST)
         sw_buf_printf(&text, _(", got \"%s\""), y->text.p);
     if (y->kind == SW_YSCALAR && (k->kind == SW_KEY_NUMBER || k->kind == SW_KEY_INT) &&

@@ -648,10 +648,9 @@ struct sw_activator *sw_activator_new(const struct sw_activator_conf *conf)
     a->conf = *conf;
     a->source = (struct sw_source){"rules", a, on_stored, NULL};
     ev_init(&a->reads, on_readable);
-    ev_timer_init(&a->turn, on_turn, 0.,
-                  /* this timer starts the next activation request; with no delay, the event loop
-                   * still serves other work first */
-                  0.);
+    /* This timer starts the next activation request. Although it has no delay, the event loop
+     * serves other work first. */
+    ev_timer_init(&a->turn, on_turn, 0., 0.);
     ev_timer_init(&a->calendar, on_calendar, CALENDAR_SECONDS, CALENDAR_SECONDS);
     a->reads.data = a->turn.data = a->calendar.data = a;
     ev_timer_start(conf->loop, &a->calendar);

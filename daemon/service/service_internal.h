@@ -198,9 +198,10 @@ bool sw_service_has_share(const struct sw_feed_counts *f);
  * transaction). Called when a new batch is started. */
 void sw_service_reset_shares(struct sw_service *p);
 /* Checks that the feed from which the incoming event `o` came is permitted to send it. If not,
- * rejects the event or asks for it again later, and returns false. o->body may be replaced by a
- * copy in `arena` (see sw_feed_set_actor()). *env receives the parsed event if it has a feed or a
- * sequence number. */
+ * rejects the event and returns false; if the rules do not declare that feed, the sender is asked
+ * to try again later instead. An event without a feed is admitted. o->body may be replaced by a
+ * copy in `arena` (see sw_feed_set_actor()). *env receives the parsed event, and is left unchanged
+ * for an event that has neither a feed nor a sequence number. */
 bool sw_service_admits(struct sw_service *p, struct sw_offer *o, struct sw_envelope *env,
                        struct sw_arena *arena);
 

@@ -412,13 +412,11 @@ void sw_pending_retry_match(struct sw_engine *e, const struct sw_changed *change
     if (changed->idno.n > 0)
         u.name[0] = hash_of(e, SW_STR(SW_IDNO_SUBJECT), changed->idno);
     retry_matching(e, &u);
+    /* The county has decided which registered person these pending events are about, so detach them
+     * from the task that asked for that decision. */
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
         if (e->feeds->pending.at[i].identity == changed->match)
-            detach_task(e,
-                        /* The county has decided which registered person this pending event is
-                         * about, so the event no longer needs the task that asked for that
-                         * decision. */
-                        &e->feeds->pending.at[i]);
+            detach_task(e, &e->feeds->pending.at[i]);
     }
     evaluate_late(e, &u);
 }

@@ -1,8 +1,8 @@
 /* expiry.c - area events that end at a given hour of their last day (`end_hour:` in schema.yaml).
  *
- * Rules count in whole days. From that hour on, they are therefore shown the event as having ended
- * yesterday, and a timer has the area evaluated again. The timer's index is the minute since
- * 1970. */
+ * Rules count in whole days, so once the end hour has passed, they see yesterday as the event's
+ * last day. A timer at the end hour has the area evaluated again. That timer is identified by its
+ * time, in minutes since 1970. */
 #include "engine/state/state.h"
 #include <math.h>
 

@@ -33,9 +33,9 @@ enum { SW_SUPERVISORS_MAX = 20 };
 /* Stores in `ids` the borrowed cadre ids of the people who can log in today and decide for the
  * whole county, one for each phone. Returns their number. */
 size_t sw_setup_supervisors(const struct sw_engine *e, struct sw_str ids[SW_SUPERVISORS_MAX]);
-/* Writes what has been loaded ("county", "townships", "villages"), the
- * "signature" and whether it "names_county", the "provisional_year" of the calendar, and the areas
- * "without_officer" and "without_informant", each as {"count", "first": [{"code", "name"}]}. */
+/* Writes what has been loaded ("county", "townships", "villages"), the "signature" and whether it
+ * "names_county", the "provisional_year" of the calendar, and the areas "without_officer" and
+ * "without_informant", each as {"count", "first": [{"code", "name"}]}. */
 void sw_setup_put(const struct sw_engine *e, struct sw_jw *w);
 
 /* Returns the number of cases that the backlog still holds. */

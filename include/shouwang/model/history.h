@@ -115,7 +115,7 @@ static inline sw_day sw_stamp_day(uint32_t stamp)
 /* What a record holds besides its fields. */
 struct sw_record_marks {
     uint32_t at;      /* its day and moment, from sw_stamp() */
-    bool is_imported; /* as in struct sw_event */
+    bool is_imported; /* the record came from an imported table of the register */
     uint64_t cleared; /* as in struct sw_event */
 };
 
