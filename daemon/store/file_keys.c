@@ -2,6 +2,7 @@
  * each an id of two bytes (big-endian) and a wrapped key. */
 #include "keyring.h"
 #include <shouwang/base/file.h>
+#include <shouwang/base/i18n.h>
 #include <shouwang/store/file_keys.h>
 #include <stdlib.h>
 
@@ -20,9 +21,15 @@ static void free_ring(struct sw_keyring *ring)
     sw_key_file_free(&ring->file);
 }
 
-/* Fills the empty `ring` from the key file and from the file of data keys, which may be missing. */
+static uint16_t id_of(const char *entry)
+{
+    return (uint16_t)((unsigned char)entry[0] << 8 | (unsigned char)entry[1]);
+}
+
+/* Fills the empty `ring` from the key file and from the file of data keys, which may be missing.
+ * Appends the entries that the key file does not open to `locked`. */
 static enum sw_code read_ring(const struct sw_file_keys *k, struct sw_keyring *ring,
-                              struct sw_err *err)
+                              struct sw_buf *locked, struct sw_err *err)
 {
     struct sw_buf bytes = {0};
     enum sw_code rc = sw_key_read(k->key_file, k->fingerprint, k->path, &ring->file, err);
@@ -30,22 +37,39 @@ static enum sw_code read_ring(const struct sw_file_keys *k, struct sw_keyring *r
     if (rc == SW_OK)
         rc = sw_file_read(k->path, (size_t)UINT16_MAX * ENTRY_SIZE, &bytes, err);
     for (size_t at = 0; rc == SW_OK && at + ENTRY_SIZE <= bytes.n; at += ENTRY_SIZE) {
-        const unsigned char *id = (const unsigned char *)bytes.p + at;
+        struct sw_str entry = sw_str_sub(sw_buf_view(&bytes), at, ENTRY_SIZE);
 
-        sw_keyring_unwrap(
-            ring, (uint16_t)(id[0] << 8 | id[1]),
-            sw_str_sub(sw_buf_view(&bytes), at + SW_KEY_ID_SIZE, ENTRY_SIZE - SW_KEY_ID_SIZE));
+        if (!sw_keyring_unwrap(ring, id_of(entry.p), sw_str_sub(entry, SW_KEY_ID_SIZE, entry.n)))
+            sw_buf_str(locked, entry);
     }
     sw_buf_free(&bytes);
     return rc == SW_ENOTFOUND ? SW_OK : rc;
 }
 
-static enum sw_code write_ring(const struct sw_file_keys *k, const struct sw_keyring *ring,
-                               struct sw_err *err)
+/* Checks whether a locked entry, or a key of the ring other than its last, has this id. */
+static bool is_taken(const struct sw_keyring *ring, struct sw_str locked, uint16_t id)
+{
+    bool found = false;
+
+    for (size_t at = 0; at < locked.n; at += ENTRY_SIZE)
+        found |= id_of(locked.p + at) == id;
+    for (size_t i = 0; i + 1 < ring->data.n; i++)
+        found |= ring->data.at[i].id == id;
+    return found;
+}
+
+/* Adds a data key to `ring` and stores all keys. The `locked` entries are stored unchanged and keep
+ * their ids, because the right key file may be put back later. */
+static enum sw_code add_key(const struct sw_file_keys *k, struct sw_keyring *ring,
+                            struct sw_str locked, struct sw_err *err)
 {
     struct sw_buf bytes = {0};
     enum sw_code rc;
 
+    sw_keyring_generate(ring);
+    while (is_taken(ring, locked, ring->data.at[ring->data.n - 1].id))
+        ring->data.at[ring->data.n - 1].id++;
+    sw_buf_str(&bytes, locked);
     for (size_t i = 0; i < ring->data.n; i++) {
         sw_buf_char(&bytes, (char)(ring->data.at[i].id >> 8));
         sw_buf_char(&bytes, (char)(ring->data.at[i].id & 0xff));
@@ -61,29 +85,34 @@ static enum sw_code write_ring(const struct sw_file_keys *k, const struct sw_key
 static enum sw_code reload(struct sw_file_keys *k, bool needs_one, struct sw_err *err)
 {
     struct sw_keyring ring = {.wrapped_by = 0};
-    enum sw_code rc = read_ring(k, &ring, err);
+    struct sw_buf locked = {0};
+    enum sw_code rc = read_ring(k, &ring, &locked, err);
 
-    if (rc == SW_OK && (ring.data.n == 0 ? needs_one : ring.wrapped_by < ring.file.added.n)) {
-        sw_keyring_generate(&ring);
-        rc = write_ring(k, &ring, err);
-    }
+    if (rc == SW_OK && (ring.data.n == 0 ? needs_one : ring.wrapped_by < ring.file.added.n))
+        rc = add_key(k, &ring, sw_buf_view(&locked), err);
+    sw_buf_free(&locked);
     free_ring(rc == SW_OK ? &k->ring : &ring);
     if (rc == SW_OK)
         k->ring = ring;
     return rc;
 }
 
-struct sw_file_keys *sw_file_keys_load(const char *path, const char *key_file,
-                                       struct sw_hash_key county)
+enum sw_code sw_file_keys_load(struct sw_file_keys **out, const char *path, const char *key_file,
+                               struct sw_hash_key county, struct sw_err *err)
 {
-    struct sw_file_keys *k = sw_calloc(1, sizeof(*k));
-    struct sw_err ignored;
+    struct sw_file_keys *k = *out = sw_calloc(1, sizeof(*k));
+    struct sw_buf locked = {0};
+    enum sw_code rc;
 
     k->path = sw_str_dup(sw_str(path));
     k->key_file = key_file;
     sw_key_fingerprint(&county, k->fingerprint);
-    read_ring(k, &k->ring, &ignored);
-    return k;
+    rc = read_ring(k, &k->ring, &locked, err);
+    if (rc == SW_OK && locked.n > 0)
+        rc = sw_fail(err, SW_EBAD, _("%s is damaged, or was written with a newer key file than %s"),
+                     path, key_file);
+    sw_buf_free(&locked);
+    return rc;
 }
 
 void sw_file_keys_free(struct sw_file_keys *k)

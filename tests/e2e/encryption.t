@@ -47,7 +47,7 @@ shouwang db restore "$work/before.db" --key "$work/old.key" >/dev/null && start_
 is "$? $(households)" "0 H100421 " "a backup from before the rotation is restored"
 shouwang db verify --key-file "$work/old.key" >/dev/null 2>&1
 is "$? $(wc -l <"$key")" "1 2" "which does not undo the rotation"
-uploads() { shouwang upload list --json | wc -l; }
+uploads() { shouwang upload list --json | jq -r "select(.state == \"${1:-done}\") | .upload" | wc -l; }
 is "$(uploads)" 6 "the files that were kept before the rotation can still be read"
 stop_daemon
 
@@ -56,7 +56,12 @@ mv "$data" "$work/real" && mkdir "$data"
 cp -a "$work/rotated"/uploads* "$data"
 cp "$work/before.db" "$data/shouwang.db" && cp -p "$work/old.key" "$key"
 start_daemon
-is "$? $(uploads)" "0 0" "but not with the old key file"
+is "$? $(uploads) $(uploads failed)" "0 0 6" "but not with the old key file, which lists them as failed"
+shouwang import "$work/county/areas.csv" 2>/dev/null
+stop_daemon
+cp "$work/new.key" "$key"
+start_daemon
+is "$(uploads)" 7 "with the right key file they are back, beside an upload of the meantime"
 stop_daemon
 rm -r "$data" && mv "$work/real" "$data"
 

@@ -288,7 +288,7 @@ static enum sw_status upload_retry(struct sw_call *call)
     if (job == NULL)
         return SW_STATUS_NOT_FOUND;
     if ((job->state != SW_UPLOAD_FAILED && (job->state != SW_UPLOAD_READY || job->is_confirmed)) ||
-        !job->has_file)
+        !job->has_file || job->is_unreadable)
         return sw_call_fail(
             call, SW_STATUS_CONFLICT,
             _("only a failed or unconfirmed upload whose file is still kept can be retried"));

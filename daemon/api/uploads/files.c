@@ -6,6 +6,7 @@
 #include "uploads.h"
 #include <errno.h>
 #include <fcntl.h>
+#include <shouwang/base/clock.h>
 #include <shouwang/base/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -133,6 +134,19 @@ enum sw_code sw_sealed_read_all(struct sw_uploads *all, int64_t id, enum sw_uplo
         rc = sw_sealed_read(&f, out, err);
     sw_sealed_close(&f);
     return rc == SW_ENOTFOUND ? SW_OK : rc;
+}
+
+sw_time sw_sealed_time(struct sw_uploads *all, int64_t id, enum sw_upload_part part)
+{
+    const struct sw_sealed_file f = {.all = all, .id = id, .part = part};
+    struct sw_buf path = {0};
+    struct stat st;
+    sw_time time = stat(path_of(&f, &path), &st) == 0 ? st.st_mtime * SW_SECOND
+                   : errno == ENOENT                  ? 0
+                                                      : sw_realtime();
+
+    sw_buf_free(&path);
+    return time;
 }
 
 void sw_sealed_delete(struct sw_uploads *all, int64_t id, enum sw_upload_part part)

@@ -384,7 +384,9 @@ static void load_keys(struct sw_uploads *all)
     struct sw_err err;
 
     sw_buf_printf(&path, "%s.keys", all->folder);
-    all->keys = sw_file_keys_load(path.p, all->api->config->key_file, r->key);
+    if (sw_file_keys_load(&all->keys, path.p, all->api->config->key_file, r->key, &err) != SW_OK)
+        sw_log(SW_LOG_ERROR, "upload", "keys of kept files cannot be read", "error=\"%s\"",
+               err.text);
     if (sw_file_keys_renew(all->keys, &err) != SW_OK)
         sw_log(SW_LOG_WARN, "upload", "the keys of kept files cannot be renewed", "error=\"%s\"",
                err.text);
@@ -401,7 +403,7 @@ struct sw_uploads *sw_uploads_start(struct sw_api *api)
     all->folder = folder.p;
     load_keys(all);
     all->source = sw_apply_source(all);
-    sw_uploads_load(all);
+    sw_uploads_load(all, digest_erasures(all));
     sweep(all);
     resume(all);
     ev_timer_init(&all->tick, on_tick, 0., 1.);

@@ -271,30 +271,49 @@ void sw_upload_save(struct sw_uploads *all, const struct sw_upload_job *job)
     sw_buf_free(&text);
 }
 
-/* Reads the record of the upload `id`. Returns NULL if it is missing or cannot be decrypted. */
-static struct sw_upload_job *load(struct sw_uploads *all, int64_t id)
+/* Fills in an upload from its stored record. Returns false if that cannot be read or decrypted. */
+static bool read_record(struct sw_uploads *all, struct sw_upload_job *job)
 {
-    struct sw_upload_job *job = sw_calloc(1, sizeof(*job));
     struct sw_buf text = {0};
     struct sw_json *record;
 
-    if (sw_sealed_read_all(all, id, SW_PART_RECORD, &text, NULL) != SW_OK ||
+    if (sw_sealed_read_all(all, job->id, SW_PART_RECORD, &text, NULL) != SW_OK ||
         sw_json_parse(&job->arena, sw_buf_move(&text, &job->arena), &record, NULL) != SW_OK) {
         sw_buf_free(&text);
-        sw_arena_free(&job->arena);
-        free(job);
-        return NULL;
+        return false;
     }
-    job->id = id;
     for (const struct member *m = texts; m < texts + SW_COUNTOF(texts); m++)
         *(struct sw_str *)(void *)((char *)job + m->offset) =
             sw_arena_str(&job->arena, sw_json_text(record, m->key));
     for (const struct member *m = numbers; m < numbers + SW_COUNTOF(numbers); m++)
         *(int64_t *)(void *)((char *)job + m->offset) = sw_json_int(record, m->key);
+    return true;
+}
+
+/* Returns the upload `id` as it is stored, or NULL if it has no record. */
+static struct sw_upload_job *load(struct sw_uploads *all, int64_t id, int64_t erasures)
+{
+    sw_time written = sw_sealed_time(all, id, SW_PART_RECORD);
+    struct sw_upload_job *job;
+
+    if (written == 0)
+        return NULL;
+    job = sw_calloc(1, sizeof(*job));
+    job->id = id;
+    if (read_record(all, job))
+        return job;
+    sw_log(SW_LOG_ERROR, "upload", "a record cannot be read", "upload=%lld", (long long)id);
+    job->is_unreadable = true;
+    job->state = SW_UPLOAD_FAILED;
+    job->created = job->changed = written;
+    job->erasures = erasures;
+    job->has_file = true;
+    job->error = sw_str(_("the stored copy of this upload cannot be read; if the file of that time "
+                          "is not among the imported files, send it again"));
     return job;
 }
 
-void sw_uploads_load(struct sw_uploads *all)
+void sw_uploads_load(struct sw_uploads *all, int64_t erasures)
 {
     char **paths;
     size_t n;
@@ -311,7 +330,7 @@ void sw_uploads_load(struct sw_uploads *all)
             link = &(*link)->next;
         if (*link != NULL && (*link)->id == id)
             continue;
-        job = load(all, id);
+        job = load(all, id, erasures);
         if (job == NULL) {
             unlink(paths[i]);
             continue;

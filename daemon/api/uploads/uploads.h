@@ -78,7 +78,8 @@ struct sw_upload_job {
      * register. Empty if it has no rows of the register. */
     struct sw_str changes;
     /* The remaining members are not stored. */
-    uint64_t import; /* the keyed import id of a finished upload; 0 until it is needed */
+    bool is_unreadable; /* the stored record could not be read, so the sender is unknown */
+    uint64_t import;    /* the keyed import id of a finished upload; 0 until it is needed */
     /* SW_PACKET_EVENT packets with the records of refused rows, until they are listed as rejected
      */
     struct sw_buf records;
@@ -168,8 +169,10 @@ void sw_upload_put(struct sw_call *call, const struct sw_upload_job *job);
 void sw_upload_list_refusals(struct sw_upload_job *job);
 /* Stores an upload's record durably. A failure is logged; the upload goes on in memory. */
 void sw_upload_save(struct sw_uploads *all, const struct sw_upload_job *job);
-/* Loads all records into all->first, and deletes the files that belong to none. */
-void sw_uploads_load(struct sw_uploads *all);
+/* Loads all records into all->first, and deletes the files that belong to none. An upload whose
+ * record cannot be read is listed as failed, with `erasures` as its digest of erasures. Its files
+ * stay as they are until they expire or are erased, so a later start may still read them. */
+void sw_uploads_load(struct sw_uploads *all, int64_t erasures);
 
 /* ---- files.c ------------------------------------------------------------------------------ */
 
@@ -208,6 +211,8 @@ enum sw_code sw_sealed_replace(struct sw_uploads *all, int64_t id, enum sw_uploa
 /* Appends all pieces of a file to `out`. Fails like sw_sealed_open() and sw_sealed_read(). */
 enum sw_code sw_sealed_read_all(struct sw_uploads *all, int64_t id, enum sw_upload_part part,
                                 struct sw_buf *out, struct sw_err *err);
+/* Returns when a file was last written, or 0 if it certainly does not exist. */
+sw_time sw_sealed_time(struct sw_uploads *all, int64_t id, enum sw_upload_part part);
 /* Deletes a file, if it exists. */
 void sw_sealed_delete(struct sw_uploads *all, int64_t id, enum sw_upload_part part);
 

@@ -13,11 +13,13 @@
 
 struct sw_file_keys;
 
-/* Loads the data keys in the file `path`, leaving out those that `key_file` does not open. `county`
- * is the key that `key_file` must start with. `key_file` must outlive the result, which the caller
- * frees with sw_file_keys_free(). */
-struct sw_file_keys *sw_file_keys_load(const char *path, const char *key_file,
-                                       struct sw_hash_key county);
+/* Loads the data keys in the file `path`, which may be missing. `county` is the key that `key_file`
+ * must start with. Returns the error if either file cannot be read, and SW_EBAD if `key_file` does
+ * not open every data key; such keys stay in the file. In every case *out is usable with the keys
+ * that were loaded. `key_file` must outlive it, and the caller frees it with sw_file_keys_free().
+ */
+enum sw_code sw_file_keys_load(struct sw_file_keys **out, const char *path, const char *key_file,
+                               struct sw_hash_key county, struct sw_err *err) SW_MUST_USE;
 /* Erases the keys from memory and frees them. */
 void sw_file_keys_free(struct sw_file_keys *k);
 /* Updates the data keys if the key file was rotated: wraps the data keys with its newest key, and
