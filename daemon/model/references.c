@@ -198,15 +198,21 @@ static bool resolve_person(struct rewrite *w)
     return true;
 }
 
-/* Returns the id of the cadre with this phone, or the id that a new cadre with it gets. */
+/* Returns the id of the cadre with this phone, or the id that a new cadre with it gets. That is a
+ * hash of the phone, unless a cadre who now has another number was registered under it. */
 static struct sw_str cadre_of(struct rewrite *w, struct sw_str phone)
 {
     uint32_t cadre = sw_registry_phone(w->r, phone);
+    uint64_t hash = sw_siphash(w->r->key, phone.p, phone.n);
     char id[SW_MATCH_SIZE];
 
     if (cadre != SW_NONE)
         return sw_intern_text(&w->r->cadre_id, cadre);
-    sw_match_id_format(sw_siphash(w->r->key, phone.p, phone.n) & SW_KEY_MASK, id);
+    do {
+        sw_match_id_format(hash++ & SW_KEY_MASK, id);
+        cadre = sw_intern_find(&w->r->cadre_id, sw_str(id));
+    } while (cadre != SW_NONE &&
+             !sw_str_eq(sw_registry_text(w->r, w->r->cadre[cadre].phone), phone));
     return sw_arena_str(w->arena, sw_str(id));
 }
 

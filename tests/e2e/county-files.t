@@ -88,6 +88,16 @@ is "$(omitted "$work/管护员.csv")" "1 丁，$village" "staff who vanish from 
 grep -v 马立新 "$samples/干部名单.csv" >"$work/少一人.csv"
 is "$(omitted "$samples/干部名单.csv")|$(omitted "$work/少一人.csv" | cut -d' ' -f1)" "|1" "also a cadre who has only households"
 
+# A phone changes hands, once after its holder has got a new one, and once while he still has it.
+keepers() { printf '姓名,手机号,角色,乡镇,村\n' && printf "%s,管护员,$town,$village\n" "$@"; }
+phones() { shouwang staff list --json | jq -r "select(.name | test(\"^[$1]\$\")) | .name + .phone[8:]" | LC_ALL=C sort | xargs; }
+shouwang staff set 13900000303 --phone 13900000305 >/dev/null 2>&1
+keepers 丙,13900000305 戊,13900000303 >"$work/换号.csv"
+is "$(counts "$work/换号.csv"), $(phones 丙戊)" "1 stored, 1 known already, 0 refused, 丙305 戊303" "a number's next holder is another person"
+keepers 己,13900000305 >"$work/换人.csv"
+like "$(take "$work/换人.csv")" "1 registered phones are listed under another name" "a known number under a new name is pointed out"
+is "$(phones 丙己)" 丙305 "and waits for confirmation"
+
 printf '号码,日期,花费\n%s,2026-12-01,5\n' $tang >"$work/卫生院.csv"
 take "$work/卫生院.csv" >/dev/null
 upload=$(shouwang upload list --json | jq -r 'select(.name == "卫生院.csv") | .upload')

@@ -89,6 +89,7 @@ struct sw_register_diff {
     uint32_t staff_area;
     struct sw_intern roles;  /* the roles of the table's teams */
     bool assigns_households; /* the table assigns a cadre to a household */
+    uint32_t renamed; /* registered phones that the table gives to somebody of another name */
     /* Set for each cadre, and each id of an assignment, that is in the table or was reported. */
     SW_ROWS(bool) cadre_mark;
     SW_ROWS(bool) assignment_mark;

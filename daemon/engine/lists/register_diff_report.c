@@ -79,6 +79,11 @@ static void put_doubts(const struct sw_register_diff *d, struct sw_buf *out)
     if (d->unread > 0 && d->gone_households.n + d->gone_persons.n > 0)
         sw_buf_printf(out, _("%u rows could not be read, and may be among those that seem gone\n"),
                       d->unread);
+    if (d->renamed > 0)
+        sw_buf_printf(out,
+                      _("%u registered phones are listed under another name; that person takes "
+                        "over all posts and households of the phone's holder\n"),
+                      d->renamed);
     for (size_t i = 0; i < SW_ENTITIES; i++) {
         if (d->overwritten[i] > CHANGED_MAX &&
             (uint64_t)d->overwritten[i] * 100 > (uint64_t)d->rows[i] * CHANGED_PERCENT)

@@ -17,13 +17,30 @@ static void include_area(struct sw_register_diff *d, const struct sw_registry *r
         d->staff_area = r->area[d->staff_area].parent;
 }
 
+/* Marks a cadre as being in the table, and counts the row if it gives the cadre's phone to somebody
+ * of another name. That is a corrected name, a successor or a mistyped number; only a person can
+ * decide which. */
+static void note_cadre(struct sw_register_diff *d, const struct sw_registry *r, uint32_t cadre,
+                       const struct sw_json *data)
+{
+    const struct sw_cadre *c = &r->cadre[cadre];
+    struct sw_str name = sw_json_text(data, "name");
+
+    if (*DIFF_ELEMENT(d->cadre_mark, cadre))
+        return;
+    d->cadre_mark.at[cadre] = true;
+    d->renamed += !c->is_retracted && name.n > 0 &&
+                  !sw_str_eq(name, sw_registry_text(r, c->name)) &&
+                  sw_str_eq(sw_json_text(data, "phone"), sw_registry_text(r, c->phone));
+}
+
 void sw_diff_note_staff(struct sw_register_diff *d, const struct sw_registry *r,
                         const struct sw_row_change *change, const struct sw_json *data)
 {
     uint32_t household;
 
     if (change->entity == SW_ECADRE && change->entry != SW_NONE)
-        *DIFF_ELEMENT(d->cadre_mark, change->entry) = true;
+        note_cadre(d, r, change->entry, data);
     if (change->entity == SW_ETEAM)
         sw_intern_add(&d->roles, sw_json_text(data, "role"));
     if (change->entity != SW_EASSIGNMENT)
