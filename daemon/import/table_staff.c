@@ -30,8 +30,9 @@ static bool next_item(struct sw_str *rest, bool splits_at_blank, struct sw_str *
 }
 
 /* Returns the position, from 1, of the cadre with `phone` among all those that the list names for
- * `subject`. */
-static uint32_t position_of(struct table_sheet *t, struct sw_str subject, struct sw_str phone)
+ * `subject`. A corrected row is imported without the other rows of its list, so its position is
+ * unknown; the daemon is then asked to choose one that replaces nobody (model/references.h). */
+static struct sw_str position_of(struct table_sheet *t, struct sw_str subject, struct sw_str phone)
 {
     struct sw_str pair =
         sw_arena_printf(&t->row_arena, "%.*s\n%.*s", SW_STR_ARG(subject), SW_STR_ARG(phone));
@@ -40,7 +41,8 @@ static uint32_t position_of(struct table_sheet *t, struct sw_str subject, struct
     if (position == 0)
         position = ++*(uint32_t *)table_group(t, subject, sizeof(position));
     *(uint32_t *)table_group(t, pair, sizeof(position)) = position;
-    return position;
+    return t->is_rest ? sw_arena_printf(&t->row_arena, "%u?%.*s", position, SW_STR_ARG(phone))
+                      : sw_arena_printf(&t->row_arena, "%u", position);
 }
 
 struct member {
@@ -76,10 +78,8 @@ static void emit_post(struct table_sheet *t, const struct sw_layout_role *role, 
         sw_arena_printf(arena, "%.*s-%.*s", SW_STR_ARG(place), SW_STR_ARG(role->role));
     struct sw_str title =
         sw_arena_printf(arena, "%.*s%.*s", SW_STR_ARG(name), SW_STR_ARG(role->role));
-    /* A corrected row is imported without the other rows of its list. It gets position 0, so that
-     * it does not replace the holder of post 1. */
-    struct sw_str id = sw_arena_printf(arena, "@-%.*s-%u", SW_STR_ARG(role->role),
-                                       t->is_rest ? 0 : position_of(t, post, phone));
+    struct sw_str id =
+        sw_arena_printf(arena, "@-%.*s-%s", SW_STR_ARG(role->role), position_of(t, post, phone).p);
 
     table_emit_entry(t, "team", id,
                      OBJECT(t, {"name", title}, {"leader", phone}, {"role", role->role}),
@@ -141,7 +141,7 @@ static void emit_assignment(struct table_sheet *t, struct sw_str phone, struct s
 {
     struct sw_str household = sw_arena_printf(&t->row_arena, "%.*s %.*s %.*s", SW_STR_ARG(number),
                                               SW_STR_ARG(head), SW_STR_ARG(village));
-    struct sw_str id = sw_arena_printf(&t->row_arena, "@-%u", position_of(t, household, phone));
+    struct sw_str id = sw_arena_printf(&t->row_arena, "@-%s", position_of(t, household, phone).p);
 
     table_emit_entry(t, "assignment", id, OBJECT(t, {"household", number}, {"cadre", phone}), head,
                      village);

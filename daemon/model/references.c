@@ -4,6 +4,8 @@
 #include <shouwang/model/references.h>
 #include <stdio.h>
 
+enum { POSITION_DIGITS = 3 }; /* the most digits of a position among the holders of a post */
+
 /* ---- places ------------------------------------------------------------------------------- */
 
 /* The endings of a village's name that different offices use for the same village, longest first.
@@ -272,6 +274,44 @@ static bool find_head(struct rewrite *w, struct sw_str code, struct sw_str *id)
     return n == 1;
 }
 
+/* Returns the cadre who holds the post or the assignment to a household with this id, or SW_NONE.
+ */
+static uint32_t holder_of(const struct sw_registry *r, struct sw_str id)
+{
+    uint32_t team = sw_intern_find(&r->team_id, id);
+    uint32_t entry = sw_intern_find(&r->assignment_id, id);
+    const struct sw_assignment *a =
+        entry == SW_NONE ? NULL : &r->assignment[r->current_assignment[entry]];
+
+    if (team != SW_NONE)
+        return r->team[team].is_retracted ? SW_NONE : r->team[team].leader;
+    return a == NULL || a->ended || a->of_area ? SW_NONE : a->who;
+}
+
+/* Replaces N?PHONE at the end of the event's id by a position. Leaves any other id unchanged. */
+static void choose_position(struct rewrite *w)
+{
+    const char *dash = memrchr(w->id.p, '-', w->id.n);
+    struct sw_str stem = sw_str_sub(w->id, 0, dash == NULL ? 0 : (size_t)(dash - w->id.p) + 1);
+    struct sw_str phone = sw_str_sub(w->id, stem.n, w->id.n);
+    struct sw_str digits;
+    uint32_t cadre;
+    int64_t least;
+
+    if (!sw_str_split(&phone, '?', &digits) || phone.n == 0 || digits.n > POSITION_DIGITS ||
+        !sw_str_int(digits, &least))
+        return;
+    cadre = sw_registry_phone(w->r, phone);
+    for (int position = 1;; position++) {
+        uint32_t holder;
+
+        w->id = sw_arena_printf(w->arena, "%.*s%d", SW_STR_ARG(stem), position);
+        holder = holder_of(w->r, w->id);
+        if (holder == SW_NONE ? position >= least : holder == cadre)
+            return;
+    }
+}
+
 /* Resolves a team or an assignment. */
 static bool resolve_post(struct rewrite *w)
 {
@@ -285,8 +325,10 @@ static bool resolve_post(struct rewrite *w)
             return false;
         set(w, "household", subject);
     }
-    if (sw_str_drop_front(&w->id, "@"))
+    if (sw_str_drop_front(&w->id, "@")) {
         w->id = sw_arena_printf(w->arena, "%.*s%.*s", SW_STR_ARG(subject), SW_STR_ARG(w->id));
+        choose_position(w);
+    }
     if (sw_json_get(w->data, "team") != NULL) {
         set(w, "team", w->id);
         set(w, "area", subject);

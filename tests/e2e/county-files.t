@@ -98,6 +98,18 @@ keepers 己,13900000305 >"$work/换人.csv"
 like "$(take "$work/换人.csv")" "1 registered phones are listed under another name" "a known number under a new name is pointed out"
 is "$(phones 丙己)" 丙305 "and waits for confirmation"
 
+# Each list has one good row, and two whose corrections must replace neither it nor each other.
+duties() { shouwang staff list --json | jq -r "select(.name | test(\"^[$1]\$\")) | $2" | xargs; }
+printf '姓名,手机号,结对户编号\n' >"$work/结对.csv"
+printf '%s,5700000103\n' 子,13900000401 丑,402 寅,403 >>"$work/结对.csv"
+keepers 卯,13900000404 辰,405 巳,406 >"$work/护路.csv"
+take "$work/结对.csv" "$work/护路.csv" >/dev/null
+for row in 结对.csv:3=402 结对.csv:4=403 护路.csv:3=405 护路.csv:4=406; do
+    shouwang event correct "$(open_rows "select(.id == \"${row%=*}\") | .number" | xargs)" "手机号=13900000${row#*=}" 2>/dev/null
+done
+is "$(duties 卯辰巳 '.posts != null')" "true true true" "corrected rows of a staff list take vacant posts"
+is "$(duties 子丑寅 .households)" "1 1 1" "and leave a household its other cadre"
+
 printf '号码,日期,花费\n%s,2026-12-01,5\n' $tang >"$work/卫生院.csv"
 take "$work/卫生院.csv" >/dev/null
 upload=$(shouwang upload list --json | jq -r 'select(.name == "卫生院.csv") | .upload')

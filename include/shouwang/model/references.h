@@ -9,6 +9,8 @@
  *     household  the attributes `personname` and `personarea`, in an assignment without `household`
  *     person     `idno`, if the id in the subject is not registered
  *     @          in the id of a team or assignment: the id of its place or household
+ *     N?PHONE    at the end of such an id, after a dash: the position that this cadre holds, or
+ * else the first vacant one from N on
  *
  * Layer: model. Pure. */
 #ifndef SHOUWANG_MODEL_REFERENCES_H
@@ -22,9 +24,9 @@ uint32_t sw_registry_place(const struct sw_registry *r, struct sw_str path);
 
 /* Replaces the names in the text of a pseudonymised event by ids, with the new text in `arena`.
  * The log thus holds only ids. A text that is not marked SW_BY_NAMES is left unchanged. A new cadre
- * gets an id, and a new place a provisional code beginning with 99; both depend only on the name.
- * Returns SW_REFUSED_UNKNOWN_SUBJECT with *err if a place or a head is ambiguous, or must exist and
- * does not. */
+ * gets an unused id, and a new place a provisional code that begins with 99 and depends on its
+ * name. Returns SW_REFUSED_UNKNOWN_SUBJECT with *err if a place or a head is ambiguous, or must
+ * exist and does not. */
 enum sw_refusal sw_registry_resolve(const struct sw_registry *r, struct sw_arena *arena,
                                     const struct sw_schema *schema, struct sw_str *event,
                                     struct sw_err *err);
