@@ -425,9 +425,6 @@ static enum sw_status authorize(struct sw_call *call)
     for (size_t i = 0; op->scope != NULL && (arg = sw_operation_arg(op, i)) != NULL; i++) {
         struct sw_str id = strcmp(arg->name, op->scope) == 0 ? sw_arg(call, arg->name) : SW_STR("");
 
-        /* A household whose id is its head's identity number is registered under a pseudonym. */
-        if (id.n > 0 && strcmp(arg->kind, "household") == 0)
-            id = sw_service_pseudonymise_household(call->api->service, id, &call->arena);
         if (id.n > 0)
             subject = sw_arena_printf(&call->arena, "%s/%.*s", arg->kind, SW_STR_ARG(id));
     }

@@ -7,6 +7,8 @@
 #include "query_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/base/pseudonym.h>
+#include <shouwang/model/registry.h>
 #include <shouwang/store/record.h>
 #include <shouwang/store/snapshot.h>
 #include <stdlib.h>
@@ -54,6 +56,20 @@ static enum sw_code read_keys(struct sw_query *q, struct sw_lease *lease, struct
 
     lease->key = keys.county;
     lease->newest_key = sw_key_file_at(&keys, keys.added.n);
+    sw_key_file_free(&keys);
+    return rc;
+}
+
+enum sw_code sw_query_pseudonym(struct sw_query *q, struct sw_str number, struct sw_buf *out,
+                                struct sw_err *err)
+{
+    struct sw_key_file keys = {0};
+    enum sw_code rc = read_key_file(q, &keys, err);
+
+    if (rc == SW_OK)
+        sw_pseudonym_of(keys.county,
+                        number.n == SW_PHONE_SIZE - 1 ? SW_PERSONAL_PHONE : SW_PERSONAL_NUMBER,
+                        number, out);
     sw_key_file_free(&keys);
     return rc;
 }

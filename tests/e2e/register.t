@@ -88,6 +88,16 @@ done | shouwang event publish - 2>/dev/null
 like "$(shouwang why 6109991012010002)" "房屋因灾倒塌" "and are found by them"
 is "$(db "select household from cases where length(household) > 2" | cut -d'~' -f1 | xargs)" \
     "6109991012010002 id" "an identity number is stored only as a pseudonym"
+number=610999196208150019
+is "$(shouwang why $number --format json | jq '.cases | length')" 1 "yet its case is found by the number"
+shouwang reply record $number --kind ill >/dev/null 2>&1
+ok $? "a report by telephone is recorded under it"
+event a9 registry.assignment assignment/A9 '{"household":"'$number'","cadre":"C1"}' | shouwang event publish - 2>/dev/null
+shouwang workbench assign L1 --household $number >/dev/null 2>&1
+is "$(shouwang staff list --json | jq -r .households | xargs)" "2 1" "a new cadre replaces the former one"
+silence=(--household $number --until "$(county_date -d '3 days' +%F)" --format json)
+is "$(shouwang silence preview "${silence[@]}" | jq .households) $(shouwang silence add "${silence[@]}" --by 王芳 --reason 已核实 2>/dev/null | jq .silence)" \
+    "1 1" "and a silence is previewed and added"
 
 # The national export is a whole list by itself, of its own villages only.
 cp "$top/tests/data/layouts/国家系统.csv" "$work/一月.csv"

@@ -132,9 +132,7 @@ static enum sw_status set_ended(struct sw_call *call, bool ends)
 {
     const struct sw_registry *r = sw_engine_registry(sw_call_engine(call));
     const char *id = sw_arg(call, "household").p;
-    struct sw_str known =
-        sw_service_pseudonymise_household(call->api->service, sw_str(id), &call->arena);
-    uint32_t h = sw_registry_household(r, known);
+    uint32_t h = sw_registry_household(r, sw_str(id));
     struct sw_json *data =
         SW_OBJECT(call, {"by", sw_arg(call, "by")}, {"reason", sw_arg(call, "reason")});
     struct sw_json ended = {

@@ -9,6 +9,7 @@
 #include <shouwang/base/clock.h>
 #include <shouwang/base/number.h>
 #include <shouwang/explain/explain.h>
+#include <shouwang/model/registry.h>
 #include <shouwang/report/local_time.h>
 #include <shouwang/report/proof.h>
 #include <shouwang/report/rows.h>
@@ -436,6 +437,21 @@ static void suggest_command(struct why *y, const char *kind, const char *id)
     }
 }
 
+/* Finds the cases that are stored under the pseudonym of y->subject, as they are if a household's
+ * id is its head's identity or phone number. */
+static void find_pseudonymous(struct why *y)
+{
+    struct sw_case_filter f = {.limit = CASES_MAX};
+    struct sw_buf token = {0};
+
+    y->rc = sw_query_pseudonym(y->q, y->subject, &token, &y->err);
+    f.subject = sw_buf_move(&token, &y->call->arena);
+    if (y->rc == SW_OK)
+        y->rc = sw_query_cases(y->q, &f, add_case, y, &y->err);
+    if (y->n_numbers > 0)
+        y->subject = f.subject;
+}
+
 /* Finds the cases of an area, or of a household that is given by its id or a member's. */
 static void find_subject(struct why *y, const char *kind, const char *id)
 {
@@ -450,6 +466,8 @@ static void find_subject(struct why *y, const char *kind, const char *id)
     found = registered(y, id);
     f.subject = y->subject = found.n > 0 ? found : sw_str(id);
     y->rc = sw_query_cases(y->q, &f, add_case, y, &y->err);
+    if (y->rc == SW_OK && y->n_numbers == 0 && y->subject.n >= SW_PHONE_SIZE - 1)
+        find_pseudonymous(y);
     if (y->rc != SW_OK || y->n_numbers > 0 || found.n > 0)
         return;
     if (is_message(sw_str(id)))

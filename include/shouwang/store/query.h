@@ -23,6 +23,10 @@ void sw_query_limit(struct sw_query *q, sw_time limit);
 /* Sets the path of the key file, without which a query of encrypted values fails with SW_EBAD.
  * `path` is borrowed. NULL restores the default, which is NAME.key for a database NAME.db. */
 void sw_query_key_file(struct sw_query *q, const char *path);
+/* Appends the pseudonym under which the database would store an identity number or a mobile number.
+ * Returns SW_EBAD if the key file cannot be read. */
+enum sw_code sw_query_pseudonym(struct sw_query *q, struct sw_str number, struct sw_buf *out,
+                                struct sw_err *err) SW_MUST_USE;
 
 struct sw_case_filter {
     /* Values to match; an empty value matches all cases. `area` is a prefix of the area code. */
