@@ -1,7 +1,6 @@
 /* table_report.c - describes how a file was read, and writes the records of its refused rows. */
 #include "table_internal.h"
 #include <ctype.h>
-#include <shouwang/base/charset.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/base/utf8.h>
@@ -169,6 +168,7 @@ static struct sw_str explain(struct table_sheet *t, const struct sw_refused_row 
 /* A title with its cell. */
 struct pair {
     struct sw_str title, cell;
+    const char *key; /* the cell's personal_key(), or NULL */
 };
 
 /* Returns a column's title. A unit of money that was declared elsewhere in the sheet is added. */
@@ -204,19 +204,39 @@ static bool find_implied(struct table_sheet *t, struct pair *out)
         sw_date_format(sw_zone_day(l->schema->zone, table_time(t)), date);
         out->cell = sw_arena_str(&t->row_arena, sw_str(date));
     }
+    out->key = NULL;
     if (column != SIZE_MAX)
         out->title = l->column[column].label;
     return column != SIZE_MAX;
 }
 
-/* Returns a cell with each NUL marked as a damaged character, since a record cannot hold one. */
-static struct sw_str without_nul(struct sw_arena *arena, struct sw_str cell)
+/* Returns the JSON key under which the daemon pseudonymises the cells of a column, or NULL if they
+ * hold no names or addresses. Phone and identity numbers are recognised wherever they are. A layout
+ * does not describe the columns that it ignores, so titles are considered too. */
+static const char *personal_key(const struct table_sheet *t, size_t cell)
 {
-    struct sw_buf text = {0};
+    static const char *const places[] = {"住址",   "地址",     "居住地",  "户籍地",
+                                         "自然村", "村民小组", "address", "group"};
+    static const char *const names[] = {"姓名",   "户主",     "责任人", "联系人",
+                                        "监护人", "帮扶干部", "name"};
+    struct sw_str title = t->title[cell];
 
-    for (size_t i = 0; i < cell.n; i++)
-        sw_buf_str(&text, cell.p[i] == '\0' ? SW_STR(SW_REPLACEMENT_CHAR) : sw_str_sub(cell, i, 1));
-    return sw_buf_move(&text, arena);
+    for (size_t i = 0; t->layout != NULL && i < t->layout->n_columns; i++) {
+        const struct sw_field *f = t->layout->column[i].field;
+
+        if (t->cell[i] == cell && f != NULL && f->personal == SW_PERSONAL_TEXT)
+            return SW_ROW_DETAIL_KEY;
+    }
+    for (size_t i = 0; i < SW_COUNTOF(places); i++) {
+        if (sw_str_has(title, places[i]))
+            return SW_ROW_DETAIL_KEY;
+    }
+    for (size_t i = 0; i < SW_COUNTOF(names); i++) {
+        if (sw_str_has(title, names[i]) && !sw_str_has(title, "关系") && !sw_str_has(title, "号") &&
+            !sw_str_has(title, "电话") && !sw_str_has(title, "单位") && !sw_str_has(title, "职务"))
+            return SW_NAME_KEY;
+    }
+    return NULL;
 }
 
 /* Returns the current row's titles and cells, and stores their number in *n. Cells beyond the
@@ -227,11 +247,10 @@ static struct pair *pairs_of(struct table_sheet *t, size_t *n)
     struct sw_buf last = {0};
 
     *n = 0;
-    for (size_t i = 0; i < t->row.n; i++)
-        t->row.field[i] = without_nul(&t->row_arena, t->row.field[i]);
     for (size_t i = 0; i < t->width; i++) {
         if (!table_is_own_title(t->title[i]))
-            p[(*n)++] = (struct pair){title_with_unit(t, i), sw_cell_clean(table_at(&t->row, i))};
+            p[(*n)++] = (struct pair){title_with_unit(t, i), sw_cell_clean(table_at(&t->row, i)),
+                                      personal_key(t, i)};
     }
     sw_buf_str(&last, p[*n - 1].cell);
     for (size_t i = t->width; sw_grid_facts(t->file->grid)->separator != 0 && i < t->row.n; i++) {
@@ -243,21 +262,6 @@ static struct pair *pairs_of(struct table_sheet *t, size_t *n)
     return p;
 }
 
-/* Returns the JSON key under which the daemon pseudonymises the cells below a title, or NULL if
- * they hold no names. Phone and identity numbers are recognised wherever they are. */
-static const char *personal_key(struct sw_str title)
-{
-    static const char *const names[] = {"姓名",   "户主",     "责任人", "联系人",
-                                        "监护人", "帮扶干部", "name"};
-
-    for (size_t i = 0; i < SW_COUNTOF(names); i++) {
-        if (sw_str_has(title, names[i]) && !sw_str_has(title, "关系") && !sw_str_has(title, "号") &&
-            !sw_str_has(title, "电话") && !sw_str_has(title, "单位") && !sw_str_has(title, "职务"))
-            return SW_NAME_KEY;
-    }
-    return NULL;
-}
-
 static void put_pairs(struct sw_jw *w, const struct pair *p, size_t n)
 {
     sw_jw_list(w, "titles");
@@ -267,14 +271,14 @@ static void put_pairs(struct sw_jw *w, const struct pair *p, size_t n)
     sw_jw_list(w, "cells");
     for (size_t i = 0; i < n; i++) {
         struct sw_str cell = sw_utf8_cut(p[i].cell, CELL_BYTES);
-        const char *key = cell.n == 0 ? NULL : personal_key(p[i].title);
 
-        if (key == NULL) {
+        /* A dash stands for "no value", and would come back from its pseudonym as another sign. */
+        if (p[i].key == NULL || cell.n == 0 || sw_str_is(cell, "-")) {
             sw_jw_str(w, cell);
             continue;
         }
         sw_jw_object(w);
-        sw_jw_member(w, key, cell);
+        sw_jw_member(w, p[i].key, cell);
         sw_jw_end(w);
     }
     sw_jw_end(w);

@@ -6,6 +6,7 @@
  * to pseudonymise again. identities.c stores the values. */
 #include "service_internal.h"
 #include <shouwang/base/crypt.h>
+#include <shouwang/model/imported.h>
 
 /* One text that is being pseudonymised. */
 struct scan {
@@ -132,12 +133,18 @@ static void find_fields(struct scan *s)
     static const struct sw_field sender = {.name = {"from", 4}, .personal = SW_PERSONAL_PHONE};
     static const struct sw_field staff[] = {{.name = {"name", 4}, .personal = SW_PERSONAL_STAFF},
                                             {.name = {"phone", 5}, .personal = SW_PERSONAL_PHONE}};
+    static const struct sw_field cell = {.name = {SW_ROW_DETAIL_KEY, sizeof(SW_ROW_DETAIL_KEY) - 1},
+                                         .personal = SW_PERSONAL_TEXT};
     const struct sw_service *p = s->service;
     const struct sw_schema *schema =
         sw_ruleset_schema(p->next_rules != NULL ? p->next_rules : sw_engine_rules(p->engine));
 
     if (s->what == SW_TEXT_REPLY) {
         s->field[s->n_fields++] = &sender;
+        return;
+    }
+    if (sw_is_row_notice(s->text, SW_ROW_REFUSED_KEY)) {
+        s->field[s->n_fields++] = &cell;
         return;
     }
     if (sw_str_has(s->text, "\"registry.")) {

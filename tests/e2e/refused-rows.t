@@ -15,7 +15,7 @@ event p registry.person person/P1 '{"household":"H100421","idno":"11010519491231
 log_in C4 13800138004
 log_in C6 13800138006
 
-list() { printf '%s\n' 证件号码,医疗类别,结算日期,个人负担,结算单号,备注 "${@/#/11010519491231002X,}"; }
+list() { printf '%s\n' 证件号码,医疗类别,结算日期,个人负担,结算单号,家庭住址 "${@/#/11010519491231002X,}"; }
 send() { # send CADRE NAME: uploads stdin, and sets $upload and $import
     command_of "$1" upload/send "$(jq -Rsc --arg name "$2" '{key: $name, $name, size: utf8bytelength, data: @base64, confirm: true}')" >/dev/null
     upload=$(jq .upload "$work/body")
@@ -28,6 +28,7 @@ reading() { echo "$(visit "$1" "/api/v1/$2") $(secrets)"; }
 
 send C6 一.csv < <(list 肺癌,2026-11-01,10,A1,槐树巷七号)
 number=$(shouwang event rejected --format json | jq '.items[0].number')
+is "$(db "select count(*), sum(body like '%槐树巷%') from rejected")" "1|0" "the stored row has a pseudonym for the address"
 for path in event/refused-rows "upload/refused?upload=$upload"; do
     is "$(reading C4 "$path"), $(reading C6 "$path")" "200 2, 403 0" "${path%\?*} needs the permission"
 done

@@ -9,7 +9,7 @@
  *
  * KEY is a hash of the titles and cells. A register table has "register":"households" instead of
  * "layout". "asof" gives the time of the import's as-of date in seconds since 1970. A cell with a
- * name is wrapped in an object, so that the daemon pseudonymises it.
+ * name or an address is wrapped in an object, so that the daemon pseudonymises it.
  *
  * Layer: import. Pure. */
 #ifndef SHOUWANG_IMPORT_REFUSED_H

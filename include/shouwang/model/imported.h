@@ -16,8 +16,11 @@
  * (import/refused.h). The other says that the row with this key has been submitted again. */
 #define SW_ROW_REFUSED_KEY "refusedrow"
 #define SW_ROW_RESUBMITTED "resubmittedrow"
+/* The key of a cell in such a record that holds an address or a similar personal detail. */
+#define SW_ROW_DETAIL_KEY "persontext"
 
-/* Checks whether `text` is a JSON object that begins with `key`, one of the two above. */
+/* Checks whether `text` is a JSON object that begins with `key`, SW_ROW_REFUSED_KEY or
+ * SW_ROW_RESUBMITTED. */
 static inline bool sw_is_row_notice(struct sw_str text, const char *key)
 {
     return sw_str_drop_front(&text, "{\"") && sw_str_starts(text, sw_str(key));
