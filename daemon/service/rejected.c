@@ -117,6 +117,32 @@ static int64_t row_key(const struct sw_service *p, const struct sw_json *notice)
                      1);
 }
 
+/* Returns the number that an import's id stands for, or 0 if the id is malformed. */
+static int64_t import_number(struct sw_str id)
+{
+    uint64_t number;
+
+    return sw_match_id_parse(id, &number) ? (int64_t)number : 0;
+}
+
+/* Closes the refused rows of a file if the accepted input `o` retracts that file. */
+static void close_retracted(struct sw_service *p, const struct sw_offer *o)
+{
+    struct sw_arena *arena = &p->open->arena;
+    struct sw_envelope env;
+    struct sw_err err;
+
+    if (o->kind != SW_IN_EVENT || !sw_str_has(o->body, "\"" SW_IMPORT_RETRACT "\"") ||
+        sw_envelope_read(arena, o->body, &env, &err) != SW_ACCEPTED ||
+        !sw_str_is(env.type, SW_IMPORT_RETRACT) || !sw_str_drop_front(&env.subject, "import/"))
+        return;
+    *SW_ADD(p->open->rejected) = (struct sw_rejected_row){
+        .import = import_number(env.subject),
+        .ended = sw_service_now(p),
+        .note = sw_arena_printf(arena, "%.*s: %.*s", SW_STR_ARG(sw_json_text(env.data, "by")),
+                                SW_STR_ARG(sw_json_text(env.data, "reason")))};
+}
+
 void sw_service_store_row(struct sw_service *p, const struct sw_offer *o)
 {
     struct sw_arena *arena = &p->open->arena;
@@ -136,6 +162,7 @@ void sw_service_store_row(struct sw_service *p, const struct sw_offer *o)
     for (enum sw_refusal r = SW_ACCEPTED + 1; r < SW_REFUSALS; r++)
         why = sw_str_is(sw_json_text(notice, "code"), sw_refusal_name(r)) ? r : why;
     row->ended = 0;
+    row->import = import_number(sw_json_text(notice, SW_IMPORT_ID));
     row->at = sw_service_now(p);
     row->endpoint = sw_str(o->source->name);
     row->reason = sw_str(sw_refusal_name(why));
@@ -168,6 +195,8 @@ void sw_service_note_verdict(struct sw_service *p, const struct sw_offer *o, enu
     bool is_refused = kind == SW_ACK_REFUSED;
     struct reject_rate *l;
 
+    if (kind == SW_ACK_STORED)
+        close_retracted(p, o);
     if (o->rejected != 0 && !is_refused)
         *SW_ADD(p->open->rejected) =
             (struct sw_rejected_row){.id = o->rejected, .ended = sw_service_now(p)};

@@ -233,8 +233,8 @@ struct sw_str sw_service_store_rejected(struct sw_service *p, const struct sw_of
 /* Adds the change that sw_service_note_row() describes to the open batch. */
 void sw_service_store_row(struct sw_service *p, const struct sw_offer *o);
 /* Records whether the input `o` was finally accepted or rejected. If it was a successful retry, the
- * stored rejected input is closed. An event that has just arrived from a feed updates that feed's
- * rejection rate. */
+ * stored rejected input is closed, and so are the refused rows of a file that it retracts. An event
+ * that has just arrived from a feed updates that feed's rejection rate. */
 void sw_service_note_verdict(struct sw_service *p, const struct sw_offer *o, enum sw_ack_kind kind);
 /* Logs an SW_IN_REFUSALS input for each feed whose rejection rate has become high or has returned
  * to normal. The engine must have caught up with `now`. */

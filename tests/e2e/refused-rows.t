@@ -44,6 +44,10 @@ send C4 二.csv < <(list 普通住院,2026-11-02,很多,A2,)
 is "$(rows_of "$first"), $(rows_of "$import")" "一.csv:2, 二.csv:2" "each file lists its own rows"
 send C4 三.csv < <(list 普通住院,2026-11-03,30,A3, 普通住院,2026-11-02,很多,A2,)
 is "$(rows_of "$import")" "三.csv:3" "a row that is refused again belongs to the newer file"
+send C4 四.csv < <(list 普通住院,2026-11-04,40,A4, 普通住院,2026-11-02,很多,A2, 普通住院,2026-11-05,不少,A5,)
+shouwang event retract "$import" --by 王芳 --reason 导错了 >/dev/null 2>&1
+is "$(rows_of "$import") $(shouwang event rejected --all --format json | jq -r '.items[0].dropped')" "四.csv:3 王芳: 导错了" \
+    "a retraction closes the rows that no other file has brought"
 
 # Each request would give the row another key, so only the daemon can keep it from counting twice.
 correct() { control -o /dev/null -w '%{http_code}\n' http://localhost/api/v1/event/correct -d "{\"number\": $number, \"cells\": [\"医疗类别=住院\", \"结算单号=B$1\"]}"; }

@@ -169,6 +169,7 @@ static enum sw_code add_rejected(struct sw_db *db, const struct sw_rejected_row 
     sw_put_str(&u, r->feed);
     sw_put_int(&u, r->is_whole);
     sw_put_int(&u, r->row_key);
+    sw_put_int(&u, r->import);
     rc = sw_cursor_run(&u, err);
     if (rc != SW_OK)
         return rc;
@@ -184,6 +185,13 @@ static enum sw_code put_rejected(struct sw_db *db, const struct sw_rejected_row 
 
     if (r->id == 0 && r->ended == 0)
         return add_rejected(db, r, err);
+    if (r->id == 0 && r->row_key == 0) {
+        u = sw_db_cursor(db, TEXT_RETRACT_REJECTED);
+        sw_put_int(&u, r->ended);
+        sw_put_str(&u, r->note);
+        sw_put_int(&u, r->import);
+        return sw_cursor_run(&u, err);
+    }
     u = sw_db_cursor(db, TEXT_CHANGE_REJECTED);
     sw_put_int(&u, r->id);
     sw_put_str_or_null(&u, r->reason);

@@ -220,6 +220,20 @@ static enum sw_code add_row_keys(struct sw_db *db, struct sw_err *err)
 
 static const char *const corrections[] = {"-- the table correction: persisted.c\n", NULL};
 
+/* Migration that lets the retraction of a file close its refused rows. */
+static const char *const row_imports[] = {"-- rejected.import: add_row_imports()\n", NULL};
+
+static enum sw_code add_row_imports(struct sw_db *db, struct sw_err *err)
+{
+    int64_t has = 0;
+    enum sw_code rc = sw_db_query_int(
+        db, "SELECT count(*) FROM pragma_table_info('rejected') WHERE name = 'import'", &has, err);
+
+    if (rc != SW_OK || has > 0)
+        return rc;
+    return sw_db_exec(db, "ALTER TABLE rejected ADD COLUMN import INTEGER NOT NULL DEFAULT 0", err);
+}
+
 const struct sw_migration sw_migrations[] = {
     {schema_1, make_identity},
     {deadlines_2, NULL},
@@ -241,6 +255,7 @@ const struct sw_migration sw_migrations[] = {
     {encryption_18, sw_store_retype_sealed},
     {row_keys, add_row_keys},
     {corrections, sw_store_create_persisted},
+    {row_imports, add_row_imports},
 };
 const size_t sw_schema_version = SW_COUNTOF(sw_migrations);
 

@@ -148,7 +148,8 @@ CREATE TABLE rejected (
     is_whole INTEGER NOT NULL DEFAULT 0, -- flag: `body` is complete and can be retried
     ended    INTEGER NOT NULL DEFAULT 0, -- time of the successful retry or the drop; 0 while open
     note     ANY NOT NULL DEFAULT '',    -- the person who dropped it, and the reason
-    row_key  INTEGER NOT NULL DEFAULT 0  -- of a table's row: a keyed hash of its cells
+    row_key  INTEGER NOT NULL DEFAULT 0, -- of a table's row: a keyed hash of its cells
+    import   INTEGER NOT NULL DEFAULT 0  -- of a table's row: its file's id; 0 if several had it
 ) STRICT;
 CREATE INDEX rejected_feed ON rejected(feed);
 CREATE UNIQUE INDEX rejected_row ON rejected(row_key) WHERE row_key <> 0 AND ended = 0;

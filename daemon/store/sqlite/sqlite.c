@@ -93,17 +93,19 @@ static const char *const texts[STORE_TEXTS] = {
                     " detail = iif(state = 2, detail,"
                     " coalesce(seal('message.detail', ?5), detail)) WHERE id = ?1",
     [TEXT_REJECTED] =
-        "INSERT INTO rejected (at, door, reason, text, body, sender, feed, is_whole, row_key)"
-        " VALUES (?1, ?2, ?3, seal('rejected.text', ?4),"
-        " seal('rejected.body', ?5), ?6, ?7, ?8, ?9)"
+        "INSERT INTO rejected (at, door, reason, text, body, sender, feed, is_whole, row_key,"
+        " import) VALUES (?1, ?2, ?3, seal('rejected.text', ?4),"
+        " seal('rejected.body', ?5), ?6, ?7, ?8, ?9, ?10)"
         " ON CONFLICT (row_key) WHERE row_key <> 0 AND ended = 0 DO UPDATE"
         " SET reason = excluded.reason, text = excluded.text, body = excluded.body,"
-        " is_whole = excluded.is_whole",
+        " is_whole = excluded.is_whole, import = iif(import = excluded.import, import, 0)",
     [TEXT_CHANGE_REJECTED] =
         "UPDATE rejected SET reason = coalesce(?2, reason),"
         " text = coalesce(seal('rejected.text', ?3), text), ended = ?4,"
         " note = seal('rejected.note', ?5) WHERE ended = 0 AND id = iif(?1 <> 0, ?1, (SELECT id"
         " FROM rejected WHERE row_key = ?6 AND row_key <> 0 AND ended = 0))",
+    [TEXT_RETRACT_REJECTED] = "UPDATE rejected SET ended = ?1, note = seal('rejected.note', ?2)"
+                              " WHERE row_key <> 0 AND ended = 0 AND import = ?3",
     [TEXT_REFUSAL] = "INSERT INTO refusal (reason, n) VALUES (?1, 1)"
                      " ON CONFLICT (reason) DO UPDATE SET n = n + 1",
     [TEXT_TRIM_REJECTED] =

@@ -67,6 +67,10 @@ struct sw_rejected_row {
      * key, the commit adds no second entry. It closes the existing entry if `ended` is set, and
      * otherwise updates its reason. */
     int64_t row_key;
+    /* The keyed id of the file that brought a refused row; 0 for other inputs, and once several
+     * files have brought it. With `ended`, and without `id` and `row_key`, the commit closes all
+     * open entries of that file. */
+    int64_t import;
     /* time at which the rejected input was retried successfully or dropped; 0 if neither */
     sw_time ended;
     /* if an operator dropped the rejected input, that person and the reason; otherwise empty */
