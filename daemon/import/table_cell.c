@@ -386,6 +386,14 @@ static struct sw_str word_of(struct sw_arena *arena, const struct sw_layout *l,
     return item;
 }
 
+void table_put_word(struct sw_buf *out, struct sw_str word)
+{
+    for (size_t i = 0; i < word.n; i++)
+        sw_buf_str(out, word.p[i] == '*' ? SW_STR("…") : sw_str_sub(word, i, 1));
+}
+
+/* Refuses a cell with the words that its column takes. Each value of an enum can be written as its
+ * label, so the layout's patterns for an enum are left out. */
 static bool fail_unknown_word(struct sw_arena *arena, const struct sw_layout_column *c,
                               struct sw_str cell, struct sw_err *why)
 {
@@ -395,9 +403,12 @@ static bool fail_unknown_word(struct sw_arena *arena, const struct sw_layout_col
     for (size_t i = 0; c->field->type == SW_FENUM && i < c->field->of->n && i < 12; i++)
         sw_buf_printf(&text, "%s%.*s", i == 0 ? "" : "、",
                       SW_STR_ARG(c->field->of->items[i].label));
-    for (size_t i = 0; i < c->n_words && i < 12; i++)
-        sw_buf_printf(&text, "%s%.*s", i == 0 && c->field->type != SW_FENUM ? "" : "、",
-                      SW_STR_ARG(c->word[i].word));
+    for (size_t i = 0; i < c->n_words && i < 12; i++) {
+        if (c->field->type == SW_FENUM && sw_str_has(c->word[i].word, "*"))
+            continue;
+        sw_buf_cstr(&text, i == 0 && c->field->type != SW_FENUM ? "" : "、");
+        table_put_word(&text, c->word[i].word);
+    }
     if (c->field->type == SW_FBOOL)
         sw_buf_cstr(&text, c->n_words == 0 ? "是、否" : "、是、否");
     fail(why, sw_arena_str(arena, sw_buf_view(&text)).p, cell);

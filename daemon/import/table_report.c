@@ -54,8 +54,10 @@ static void describe_skipped(const struct table_sheet *t, const struct table_ski
     else
         sw_buf_printf(out, c->is_negated ? _("%.*s is not ") : _("%.*s is "),
                       SW_STR_ARG(table_title(t, c->column)));
-    for (size_t i = 0; c != NULL && i < c->n_words; i++)
-        sw_buf_printf(out, "%s%.*s", i == 0 ? "" : "、", SW_STR_ARG(c->word[i]));
+    for (size_t i = 0; c != NULL && i < c->n_words; i++) {
+        sw_buf_cstr(out, i == 0 ? "" : "、");
+        table_put_word(out, c->word[i]);
+    }
     sw_buf_char(out, '\n');
 }
 

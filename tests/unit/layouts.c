@@ -295,11 +295,19 @@ static void test_patterns(void)
         {"*", ""}, {"14*", "140104"}, {"*住院*", "住院"}, {"a*b*b", "abb"}, {"*级", "一级"}};
     static const char *const no[][2] = {
         {"14*", "214"}, {"a*a", "a"}, {"*住院", "住院费"}, {"11", "110"}, {"*a*", ""}};
+    struct sw_str got;
 
     for (size_t i = 0; i < SW_COUNTOF(yes); i++) {
         ok_named(sw_layout_matches(sw_str(yes[i][0]), sw_str(yes[i][1])), yes[i][0]);
         ok_named(!sw_layout_matches(sw_str(no[i][0]), sw_str(no[i][1])), no[i][0]);
     }
+    got = import(SW_STR("村,户编号,姓名,证件号码,与户主关系,户类型,劳动技能\n丙村,H1,张三," A
+                        ",户主,别的,\n丙村,H2,李四," B ",户主,脱贫户,会开车\n"),
+                 NULL);
+    has(got, "2 refused: column 户类型: one of these is expected");
+    has(got, "3 refused: column 劳动技能: one of these is expected: 无劳动…、丧失…、…劳动力");
+    ok_named(!sw_str_has(sw_str_sub(got, 0, (size_t)(strchr(got.p, '\n') - got.p)), "*"),
+             "a reason shows no pattern");
 }
 
 static void test_matching(void)
