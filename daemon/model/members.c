@@ -47,21 +47,21 @@ uint32_t sw_members_count(const struct sw_registry *r, uint32_t household)
 
 /* ---- the size ----------------------------------------------------------------------------- */
 
-/* Returns the stamp of the newest record up to `day` that gives the household's fact `field`. */
-static uint32_t stated_at(const struct sw_history *h, const struct sw_stream *facts, uint32_t field,
-                          sw_day day)
+/* Returns the marks of the newest record up to `day` that gives the household's fact `field`. */
+static struct sw_record_marks last_stated(const struct sw_history *h, const struct sw_stream *facts,
+                                          uint32_t field, sw_day day)
 {
     struct sw_value value[SW_FIELDS_MAX];
     struct sw_cursor c = {.stream = SW_FACTS, .buffer = value, .need = UINT64_C(1) << field};
     struct sw_record_marks marks;
-    uint32_t at = 0;
+    struct sw_record_marks last = {0};
 
     sw_history_open(h, &c);
     while (sw_history_next_marked(facts, &c, &marks) && c.day <= day) {
         if (value[field].kind != SW_KUNKNOWN)
-            at = marks.at;
+            last = marks;
     }
-    return at;
+    return last;
 }
 
 /* Checks whether a former member had left by `day` and is still counted in the household size that
@@ -82,6 +82,19 @@ static const struct sw_field *size_field(const struct sw_stream *facts, uint32_t
     return f != NULL && f->type == SW_FINT ? f : NULL;
 }
 
+bool sw_size_is_newer(const struct sw_registry *r, const struct sw_schema *schema,
+                      const struct sw_person *p)
+{
+    const struct sw_stream *facts = &schema->streams[SW_FACTS];
+    struct sw_record_marks size;
+    uint32_t field;
+
+    if (size_field(facts, &field) == NULL)
+        return false;
+    size = last_stated(&r->household[p->household].history, facts, field, UINT16_MAX);
+    return size.is_imported && size.at > sw_stamp(p->since, p->moment);
+}
+
 void sw_household_facts(const struct sw_registry *r, const struct sw_schema *schema,
                         uint32_t household, sw_day day, struct sw_value *value, sw_day *until)
 {
@@ -96,7 +109,7 @@ void sw_household_facts(const struct sw_registry *r, const struct sw_schema *sch
     if (!h->has_former_members || size_field(facts, &field) == NULL ||
         value[field].kind == SW_KUNKNOWN)
         return;
-    stated = stated_at(&h->history, facts, field, day);
+    stated = last_stated(&h->history, facts, field, day).at;
     size = value[field].i;
     for (uint32_t p = h->first_person; p != SW_NONE; p = r->person[p].next_in_household) {
         if (sw_person_is_member(&r->person[p]))

@@ -19,6 +19,10 @@ uint32_t sw_members_count(const struct sw_registry *r, uint32_t household);
  * the members who have died or left since it was stated. */
 void sw_household_facts(const struct sw_registry *r, const struct sw_schema *schema,
                         uint32_t household, sw_day day, struct sw_value *value, sw_day *until);
+/* Checks whether the size of a person's household was imported after the person was last
+ * registered. Such a size is taken to leave out a member who had died or left by then. */
+bool sw_size_is_newer(const struct sw_registry *r, const struct sw_schema *schema,
+                      const struct sw_person *p);
 
 /* Iterates over the households of an area like sw_area_next(), but includes those that have ended.
  */
