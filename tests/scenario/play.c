@@ -120,7 +120,8 @@ static void load_rules(struct play *p, const char *dir)
 void offer(struct play *p, enum sw_input_kind kind, struct sw_str body)
 {
     static struct sw_source source = {"scenario", NULL, on_ack, NULL};
-    struct sw_offer o = {.source = &source, .kind = kind, .body = body, .more = p->in_batch};
+    struct sw_offer o = {
+        .source = &source, .kind = kind, .body = body, .is_row = p->is_row, .more = p->in_batch};
 
     *(sw_str_has(p->proposer, "/") ? &o.proposer : &o.feed) = p->proposer;
     source.ctx = p;
@@ -512,15 +513,20 @@ static void do_warning(struct play *p, struct sw_str *word, size_t n)
     sw_buf_free(&xml);
 }
 
-static void refuse_row(struct play *p, uint32_t line, struct sw_str why)
+/* Counts a refused row, and returns it with a copy of the reason in `arena`. */
+static struct sw_refused_row refuse_row(struct play *p, uint32_t line, struct sw_str why,
+                                        const char *code, struct sw_arena *arena)
 {
     p->rows[SW_ACK_REFUSED]++;
     sw_buf_printf(&p->bad_rows, "%u: %.*s\n", line, SW_STR_ARG(why));
+    return (struct sw_refused_row){line, sw_arena_str(arena, why), sw_str(code)};
 }
 
 /* In a scenario the import id is that of the file's name, so `file=` needs no file on disk. */
 static void take_rows(struct play *p, struct sw_table *t, struct sw_str name)
 {
+    SW_ROWS(struct sw_refused_row) refused = {0};
+    struct sw_arena arena = {0};
     struct sw_buf text = {0};
     struct sw_buf marked = {0};
     char id[SW_MATCH_SIZE];
@@ -528,18 +534,23 @@ static void take_rows(struct play *p, struct sw_table *t, struct sw_str name)
     uint32_t line;
 
     sw_import_id(name, id);
+    p->is_row = true;
     while ((row = sw_table_next(t, &line, &text)) != SW_ROW_END) {
         if (row == SW_ROW_EVENT) {
             offer(p, SW_IN_EVENT, sw_import_mark(sw_buf_view(&text), id, &marked));
             sw_service_flush(p->service);
         }
         if (row == SW_ROW_REFUSED)
-            refuse_row(p, line, sw_buf_view(&text));
+            *SW_ADD(refused) = refuse_row(p, line, sw_buf_view(&text), "", &arena);
         else if (p->ack.kind == SW_ACK_REFUSED)
-            refuse_row(p, line, sw_str(p->ack_text));
+            *SW_ADD(refused) = refuse_row(p, line, sw_str(p->ack_text), p->ack.reason, &arena);
         else
             p->rows[p->ack.kind]++;
     }
+    p->is_row = false;
+    list_refused_rows(p, t, refused.at, refused.n, id);
+    free(refused.at);
+    sw_arena_free(&arena);
     sw_buf_free(&marked);
     sw_buf_free(&text);
 }
@@ -1798,6 +1809,7 @@ static const struct {
     {"confirm", 1, do_confirm},
     {"warning", 3, do_warning},
     {"retract", 2, do_retract},
+    {"correct", 4, do_correct},
     {"register", 4, do_register_table},
     {"propose", 4, do_propose},
     {"proposal", 3, do_proposal},

@@ -4,6 +4,7 @@
 #ifndef TESTS_SCENARIO_PLAY_H
 #define TESTS_SCENARIO_PLAY_H
 
+#include <shouwang/import/table.h>
 #include <shouwang/service/service.h>
 
 enum {
@@ -49,6 +50,8 @@ struct play {
     char ack_text[400];
     size_t rows[SW_ACK_LATER + 1]; /* row counts of the last import, by result */
     struct sw_buf bad_rows;        /* its refused rows, one per line: "52: the reason" */
+    size_t erased_rows;            /* those about erased people, whose cells are not kept */
+    bool is_row;                   /* the inputs are made from the rows of a table */
     struct sw_buf register_diff;   /* the dry run of the last `register` line, as JSON */
     struct sw_str proposer;        /* the sender of the inputs of a `propose` line, else empty */
     bool in_batch;                 /* inputs share one commit */
@@ -113,6 +116,17 @@ const char *play_path(const struct play *p, const char *name, char out[PATH_SIZE
 void do_register_table(struct play *p, struct sw_str *word, size_t n);
 /* Checks the scenario line `expect register`. */
 bool expect_register(struct play *p, struct sw_str *word, size_t n);
+
+/* ---- refused_lines.c ---------------------------------------------------------------------- */
+
+/* Adds the `n` refused rows of a table, which was read to its end, to the list of rejected inputs.
+ */
+void list_refused_rows(struct play *p, struct sw_table *t, struct sw_refused_row *rows, size_t n,
+                       const char *import);
+/* Counts the open refused rows of a file; only the one in this line unless `line` is 0. */
+size_t count_refused_rows(struct play *p, struct sw_str file, int64_t line);
+/* Plays the scenario line `correct`. */
+void do_correct(struct play *p, struct sw_str *word, size_t n);
 
 /* ---- identified.c ------------------------------------------------------------------------- */
 

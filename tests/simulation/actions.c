@@ -437,6 +437,17 @@ static void warn_of_weather(struct generator *g)
              hazard, PICK(g, villages));
 }
 
+/* Corrects a refused row of the newest table, sometimes wrongly. A row may be tried several times.
+ */
+static void correct_row(struct generator *g)
+{
+    unsigned amount = any_amount(g);
+
+    if (g->refused_line != 0)
+        emit(g, "correct 医保局%u.csv %u 医疗类别=%s 个人负担=%u\n", g->tables, g->refused_line,
+             one_in(g, 4) ? "不详" : "普通住院", amount);
+}
+
 /* A settlement list with good, repeated, unknown and malformed rows; often long enough to storm. */
 static void import_table(struct generator *g)
 {
@@ -444,15 +455,23 @@ static void import_table(struct generator *g)
     unsigned table = ++g->tables;
 
     sw_date_format(engine(g)->today, today);
-    emit(g, "table 医保局%u.csv 身份证号,医疗类别,结算日期,个人负担,结算单号", table);
-    for (unsigned rows = 2 + below(g, 14); rows > 0; rows--) {
+    emit(g, "table 医保局%u.csv 身份证号,医疗类别,结算日期,个人负担,结算单号,家庭住址", table);
+    g->refused_line = 0;
+    for (unsigned rows = 2 + below(g, 14), line = 2; rows > 0; rows--, line++) {
+        bool has_bad_kind = one_in(g, 10);
+        bool has_bad_amount = one_in(g, 10);
+
+        if (has_bad_kind || has_bad_amount)
+            g->refused_line = line;
         emit(g, " ");
         emit_identity_number(g, 1 + below(g, HOUSEHOLDS + 1));
-        emit(g, ",%s,%s,", one_in(g, 15) ? "不详" : "普通住院", today);
-        emit(g, one_in(g, 15) ? "约%u" : "%u", any_amount(g));
-        emit(g, ",JS%u-%u", table, rows + one_in(g, 15));
+        emit(g, ",%s,%s,", has_bad_kind ? "不详" : "普通住院", today);
+        emit(g, has_bad_amount ? "约%u" : "%u", any_amount(g));
+        emit(g, ",JS%u-%u,槐树巷%u号", table, rows + one_in(g, 15), line);
     }
     emit(g, "\n");
+    if (one_in(g, 2))
+        correct_row(g);
 }
 
 static void retract_table(struct generator *g)
@@ -974,6 +993,7 @@ static const struct {
     {report_on_page, 2},
     {correct_household, 4},
     {decide_correction, 3},
+    {correct_row, 3},
 };
 
 void generate_step(struct generator *g, unsigned steps_left)

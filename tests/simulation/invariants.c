@@ -388,6 +388,30 @@ static void check_rows(const struct view *v)
         violated(v->checker, "every row is accounted for", "%zu of %zu are", counted, rows - 2);
 }
 
+/* Checks that a refused row is listed until it is corrected or its file is retracted. */
+static void check_refused_rows(const struct view *v)
+{
+    static const char name[] = "a refused row is listed until it is settled";
+    struct play *p = v->play;
+    char file[32];
+    size_t listed;
+    int line = 0;
+
+    if (!starts(v->line, "table ") && !starts(v->line, "retract 医保局") &&
+        !starts(v->line, "correct "))
+        return;
+    sscanf(v->line, "%*s %31s %d", file, &line);
+    listed = count_refused_rows(p, sw_str(file), line);
+    if (starts(v->line, "table ")) {
+        if (listed + p->erased_rows != p->rows[SW_ACK_REFUSED])
+            violated(v->checker, name, "%zu of %zu are", listed, p->rows[SW_ACK_REFUSED]);
+    } else if (p->ack.kind == SW_ACK_STORED && listed > 0) {
+        violated(v->checker, name, "%zu are still listed", listed);
+    } else if (line != 0 && p->ack.kind == SW_ACK_REFUSED && listed == 0) {
+        violated(v->checker, name, "a failed correction has closed it");
+    }
+}
+
 /* ---- a table of the register counts once, and can be retracted ---------------------------- */
 
 static void hash_household(void *hash, const struct sw_named_text *text, size_t n)
@@ -695,6 +719,7 @@ bool check_step(struct checker *c, struct play *p, const char *line)
         violated(c, "an erasure leaves a county that loads", "%s", p->ack_text);
     check_cases(&v);
     check_rows(&v);
+    check_refused_rows(&v);
     check_identities(&v);
     check_register(&v);
     check_search(&v);

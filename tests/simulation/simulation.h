@@ -23,8 +23,9 @@ struct generator {
     struct {
         const char *type;
         unsigned household;
-    } event[256];       /* by number, for retractions */
-    uint32_t last_case; /* number of the case that was acted on last */
+    } event[256];          /* by number, for retractions */
+    unsigned refused_line; /* a line of the newest table that cannot be read; 0: none */
+    uint32_t last_case;    /* number of the case that was acted on last */
     bool has_backup;
 };
 
