@@ -73,6 +73,7 @@ is "$(roll .household)" "H1 H2 H3" "a person can bring it back"
 # The dead stop counting (report 57).
 { event d1 person.death person/P1 '{}'; event d2 person.death person/P2 '{}'; } | shouwang event publish - 2>/dev/null
 is "$(fact H1 '.persons + .members_n + .name')" "11刘小梅" "the widow is the household"
+is "$(shouwang household list --format csv | awk -F, '$3 == "H1" { print $5 }')" 1 "as the roll's 家庭人口 says"
 like "$(shouwang task list)" "登记新户主" "and a new head is asked for"
 is "$(roll 'select(.household == "H2") | .persons + .level + .ended' --ended)" "0成员都已去世或迁出" \
     "a household without members has ended, without an alert"

@@ -59,6 +59,7 @@ is "$(shouwang cases list --all --name 李 --csv | tail -1 | tr -d '\r' | cut -d
     "$second,大溪镇石桥村,李四,王干部" "for spreadsheets, with the owner's name"
 like "$(shouwang cases list --cause 因并 2>&1)" "no rule and no kind of cause is called 因并" "a slip"
 like "$(shouwang figures --by town --csv)" "610999101,大溪镇," "a town by its name"
+like "$(shouwang figures --by village --csv)" '="610999101201",' "a village's code stays text in a spreadsheet"
 like "$(shouwang figures --worth --by town)" "too few to tell" "two visits prove nothing"
 is "$(shouwang cases sample "$month" --csv 2>/dev/null | tail -1 | cut -d, -f1-5)" \
     "telephone,大溪镇石桥村,李四,H100422,$second" "whom the county office rings up"
