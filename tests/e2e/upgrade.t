@@ -38,6 +38,7 @@ settled() { [ "$(db "select count(*) from message where state <> 2")" = 0 ]; }
 rested() { # checks that no notice is overdue
     [ "$(db "select count(*) from notice where waits not in ('nothing', 'settled') and until <= (select max(now) from event)")" = 0 ] && settled
 }
+has_no_plain_log() { ! grep -rqa 'registry.cadre' "$work/data"; }
 n_requests() { # prints the number of gateway requests once all messages are finished
     wait_for settled
     wc -l <"$work/sink.jsonl"
@@ -96,7 +97,8 @@ for name in 0.2.0 65e5d55 tables 3f42a21; do
     open=$(db "select number from cases where state = 'open' and owner <> '' order by number limit 2" | tr '\n' ' ')
     set -- $open
     goes_on "$name"
-    is "$(grep -rla 'registry.cadre' "$work/data")" "" "$name: no file holds the log in plain text any more"
+    wait_for has_no_plain_log # the copy from before the upgrade is deleted with the first commit
+    ok $? "$name: no file holds the log in plain text any more"
     for head in $noted; do
         shouwang verify --head "$head" >/dev/null
         is $? 0 "$name: the record is as it was, and the end noted at step ${head%:*} is met"

@@ -46,7 +46,7 @@ struct sw_store {
         size_t column;        /* index for sw_sealed_column() */
         sqlite3_value *after; /* primary key of the last row done in that column, or NULL */
     } rotation;
-    bool has_logged; /* an input has been logged since the database was opened */
+    bool has_started; /* the running service has committed since the database was opened */
     /* device and inode of the open database files, to detect that they were replaced */
     struct sw_store_file file[STORE_FILES];
     /* the first bytes of the database file after the last checkpoint, to detect that another file
