@@ -10,6 +10,8 @@
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/engine/erase.h>
+#include <shouwang/engine/household.h>
+#include <shouwang/engine/worklist.h>
 #include <shouwang/model/cloudevent.h>
 #include <stdlib.h>
 
@@ -426,6 +428,28 @@ static bool is_head(const struct sw_erasure *x, const struct sw_envelope *env, s
     return shown.n == 0 || sw_str_eq(shown, name);
 }
 
+/* Checks whether an event's subject is the household that is erased, or that of the erased person.
+ */
+static bool is_of_their_household(const struct sw_erasure *x, const struct sw_envelope *env)
+{
+    struct sw_str id = env->subject;
+
+    return x->household != SW_NONE && sw_str_drop_front(&id, "household/") &&
+           sw_registry_household(&x->e->registry, id) == x->household;
+}
+
+/* Checks whether a member of an event's data is free text about the erased person's household, such
+ * as the note of a visit. Any such text may describe that person. */
+static bool is_their_note(const struct sw_erasure *x, const struct sw_envelope *env,
+                          const struct sw_json *m)
+{
+    const struct sw_stream *st = sw_schema_stream(x->e->rules->schema, env->type);
+    const struct sw_field *f = st == NULL || st->facts ? NULL : sw_stream_field(st, m->key, NULL);
+
+    return f != NULL && f->personal == SW_PERSONAL_TEXT && m->kind == SW_JSTRING &&
+           is_of_their_household(x, env);
+}
+
 /* Classifies an event by one member of its data: whether that member makes it an event about the
  * erased subject, only mentions the subject, or neither. */
 static enum whose about_member(const struct sw_erasure *x, const struct sw_envelope *env,
@@ -441,7 +465,9 @@ static enum whose about_member(const struct sw_erasure *x, const struct sw_envel
         return THEIRS;
     if (has_id(x, SW_STR("household"), m->text))
         return sw_str_is(env->type, "registry.assignment") ? THEIRS : OTHERS_WITH_THEM;
-    return sw_str_is(m->key, "name") && is_head(x, env, m->text) ? OTHERS_WITH_THEM : OF_OTHERS;
+    return is_their_note(x, env, m) || (sw_str_is(m->key, "name") && is_head(x, env, m->text))
+               ? OTHERS_WITH_THEM
+               : OF_OTHERS;
 }
 
 static enum whose about(const struct sw_erasure *x, const struct sw_envelope *env)
@@ -498,7 +524,7 @@ static void put_renamed(const struct sw_erasure *x, const struct sw_envelope *en
                         const struct sw_json *v, struct sw_jw *w)
 {
     static const char *const words[] = {"text", "reason", "measure"};
-    bool is_word = false;
+    bool is_word = env != NULL && is_their_note(x, env, v);
 
     for (size_t i = 0; i < SW_COUNTOF(words); i++)
         is_word |= v->kind == SW_JSTRING && sw_str_is(v->key, words[i]);
@@ -525,7 +551,7 @@ static void put_renamed(const struct sw_erasure *x, const struct sw_envelope *en
  * erased. Most inputs contain none of the erased ids, and can be skipped. */
 static bool may_be_theirs(const struct sw_erasure *x, struct sw_str body, bool in_case)
 {
-    if (in_case || x->matched.n > 0 || x->person != SW_NONE)
+    if (in_case || x->matched.n > 0 || x->person != SW_NONE || sw_str_has(body, "\"reason\""))
         return true;
     for (uint32_t i = 0; i < x->ids.n; i++) {
         if (memmem(body.p, body.n, x->ids.at[i].id.p, x->ids.at[i].id.n) != NULL)
@@ -577,6 +603,21 @@ static bool reply_names_them(struct sw_erasure *x, struct sw_str text)
            (text.n >= LONG_ID && sw_erasure_names(x, text));
 }
 
+/* Checks whether an event is a command whose reason describes a family, and may describe the erased
+ * subject: it is about their household, or names them. */
+static bool has_reason_about_them(struct sw_erasure *x, const struct sw_envelope *env)
+{
+    static const char *const types[] = {SW_LEAD_REPORT, SW_TASK_DONE, SW_CORRECTION_APPROVE,
+                                        SW_CORRECTION_DECLINE};
+
+    for (size_t i = 0; i < SW_COUNTOF(types); i++) {
+        if (sw_str_is(env->type, types[i]))
+            return is_of_their_household(x, env) ||
+                   reply_names_them(x, sw_json_text(env->data, "reason"));
+    }
+    return false;
+}
+
 bool sw_erasure_input(struct sw_erasure *x, const struct sw_input *in, bool in_case,
                       struct sw_buf *out)
 {
@@ -601,7 +642,8 @@ bool sw_erasure_input(struct sw_erasure *x, const struct sw_input *in, bool in_c
     is = about(x, &env);
     if (is == THEIRS)
         put_remainder(x, &env, in->seq, out);
-    else if (is == OTHERS_WITH_THEM || (in_case && sw_str_is(env.type, SW_CASE_ACT)))
+    else if (is == OTHERS_WITH_THEM || (in_case && sw_str_is(env.type, SW_CASE_ACT)) ||
+             has_reason_about_them(x, &env))
         put_renamed(x, &env, body, &w);
     else
         return false;
