@@ -100,7 +100,7 @@ bool expect_identified(struct play *p, struct sw_str *word, size_t n)
     if (n < 3 || !sw_str_int(word[2], &want) || e->registry.household_id.count > HOUSEHOLDS_MAX)
         bail(p, "how many households, of at most 200?");
     for (const struct sent *s = p->sent; s < p->sent + p->n_sent; s++) {
-        bool is_checked = strstr("alert many question", s->kind) != NULL;
+        bool is_checked = strstr("alert many question digest handover", s->kind) != NULL;
 
         if (s->to[0] == '\0' ? !is_nameless(e, s->body)
                              : is_checked && !is_unmistakable(e, s->body, is_named)) {

@@ -76,6 +76,7 @@ struct seen {
     sw_day first;
     char reversible[EVENTS_KEPT][2][32]; /* household, id */
     size_t n_reversible;
+    sw_time digest_at[CADRES];
     size_t over_day, over_month, over_digests, in_quiet, too_long;
     /* counters that prove each path was exercised */
     size_t messages, deferred, held, muted, grouped, digest, neutral;
@@ -146,7 +147,9 @@ static void inspect_message(struct county *c, const struct sw_message_row *m)
     c->seen.in_quiet += minute >= 21 * 60 || minute < 7 * 60;
     if (sw_str_is(m->kind, "digest")) {
         c->seen.digest++;
-        c->seen.over_digests += ++c->seen.digests[cadre][day - c->seen.first] > 1;
+        if (c->seen.digest_at[cadre] != m->created) /* one digest may take several messages */
+            c->seen.over_digests += ++c->seen.digests[cadre][day - c->seen.first] > 1;
+        c->seen.digest_at[cadre] = m->created;
         return;
     }
     if (memmem(m->body.p, m->body.n, "件在办", 9) != NULL)

@@ -9,9 +9,9 @@
 /* A message about up to NAMED_MAX cases gives every family's name. In a longer list only the first
  * FIRST_NAMED cases have a name, and the rest only a number. */
 enum { NAMED_MAX = 8, FIRST_NAMED = 4 };
-/* Up to this many new alerts with one cause and place are all named, in several messages if needed.
- * A larger number indicates a natural disaster, and naming them all would use up the recipient's
- * daily budget. */
+/* Up to this many cases of one group, hand-over or digest are all named, in several messages if
+ * needed. A larger number indicates a natural disaster, and naming them all would use up the
+ * recipient's daily budget. */
 enum { ALERTS_NAMED_MAX = 20 };
 
 /* The format of a list of cases in a message. */
@@ -248,7 +248,7 @@ static uint32_t *cases_of(struct sw_engine *e, const struct group *g)
     return index;
 }
 
-/* Appends as many of the new alerts in `g` as fit to `out`, and returns how many. */
+/* Appends as many of the cases in `g` as fit to `out`, and returns how many. */
 static size_t put_alerts(struct sw_engine *e, struct sw_buf *out, const struct group *g,
                          const struct naming *how)
 {
@@ -260,9 +260,8 @@ static size_t put_alerts(struct sw_engine *e, struct sw_buf *out, const struct g
  * the notice `first` would be left out it is moved to the front, because it is the one that is due
  * now. */
 static size_t list_cases(struct sw_engine *e, struct sw_buf *out, struct group *g,
-                         const struct sw_notice *first, size_t capacity)
+                         const struct sw_notice *first, struct naming how)
 {
-    struct naming how = {capacity, first->place, g->n, false};
     size_t listed = put_alerts(e, out, g, &how);
     struct sw_due turn;
     size_t at = 0;
@@ -296,7 +295,9 @@ static struct sw_str many_text(struct sw_engine *e, const struct sw_notice *firs
     };
     const size_t n = SW_COUNTOF(pairs);
 
-    *listed = list_cases(e, &cases, g, first, capacity_beside(e, TEXT_MANY, pairs, n));
+    *listed = list_cases(
+        e, &cases, g, first,
+        (struct naming){capacity_beside(e, TEXT_MANY, pairs, n), first->place, g->n, false});
     pairs[1].value = sw_arena_printf(&e->arena, "%zu", *listed);
     pairs[n - 1].value = sw_buf_view(&cases);
     text = sw_fill(e, e->rules->wording.text[TEXT_MANY], pairs, n);
@@ -364,22 +365,28 @@ static struct sw_str soonest(struct sw_engine *e, const struct group *g)
     return sw_until_words(e, first);
 }
 
-/* Sends one message about all the cases that a cadre has taken over. It names the first few. */
-static void send_handover(struct sw_engine *e, const struct group *g)
+/* Sends one message about the cases that a cadre has taken over. Those whose names do not fit are
+ * left for the next message. Of more than ALERTS_NAMED_MAX cases it covers all, and lists a few. */
+static void send_handover(struct sw_engine *e, const struct sw_notice *first, struct group *g)
 {
-    size_t n = g->n < NAMED_MAX ? g->n : NAMED_MAX;
+    struct sw_buf cases = {0};
+    size_t listed = g->n;
     struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%zu", g->n)},
                               {"until", soonest(e, g)},
                               {"cases", SW_STR("")}};
+    struct naming how = {capacity_beside(e, TEXT_HANDOVER_MANY, pairs, SW_COUNTOF(pairs)), SW_NONE,
+                         g->n, true};
 
-    pairs[2].value =
-        sw_list_cases(e, cases_of(e, g), &n,
-                      capacity_beside(e, TEXT_HANDOVER_MANY, pairs, SW_COUNTOF(pairs)), true);
-    /* Append "等" (and others) if the list was cut at NAMED_MAX cases. If it was cut for lack of
-     * space, sw_list_cases() has appended it already. */
-    if (n == NAMED_MAX && g->n > n)
-        pairs[2].value = sw_arena_printf(&e->arena, "%.*s等", SW_STR_ARG(pairs[2].value));
-    send(e, g, g->n, "handover",
+    if (g->n <= ALERTS_NAMED_MAX) {
+        listed = list_cases(e, &cases, g, first, how);
+    } else {
+        how.capacity -= how.capacity > 0;
+        put_fitting(e, &cases, cases_of(e, g), NAMED_MAX, how);
+        sw_buf_cstr(&cases, "等");
+    }
+    pairs[0].value = sw_arena_printf(&e->arena, "%zu", listed);
+    pairs[2].value = sw_buf_move(&cases, &e->arena);
+    send(e, g, listed, "handover",
          sw_fill(e, e->rules->wording.text[TEXT_HANDOVER_MANY], pairs, SW_COUNTOF(pairs)),
          SW_STR(""));
 }
@@ -412,7 +419,7 @@ void sw_send_group(struct sw_engine *e, struct sw_notice *first)
     if (g.n < 2)
         send_alone(e, first);
     else if (first->kind == NOTICE_HANDOVER)
-        send_handover(e, &g);
+        send_handover(e, first, &g);
     else
         send_many(e, first, &g);
 }
@@ -458,16 +465,42 @@ static size_t put_sections(struct sw_engine *e, struct sw_buf *out, const struct
     return done;
 }
 
+/* Sends one message of a digest, about as many notices of `g` as fit, and returns how many. With
+ * `names_all` each has its family's name; otherwise names give way to further case numbers. */
+static size_t send_digest_part(struct sw_engine *e, const struct group *g, bool names_all)
+{
+    const struct sw_notice *first = member(e, g, 0);
+    /* Withdrawals of alerts are sorted last, so if the first notice is one, all are. The digest
+     * must then not ask for a visit. */
+    const enum sw_template wording = first->kind == NOTICE_WITHDRAWN ? TEXT_ENDED : TEXT_DIGEST;
+    const uint32_t *index = cases_of(e, g);
+    struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%zu", g->n)},
+                              {"until", soonest(e, g)},
+                              {"cases", SW_STR("")}};
+    struct naming how = {capacity_beside(e, wording, pairs, SW_COUNTOF(pairs)), SW_NONE,
+                         names_all ? g->n : first_named(g->n), true};
+    struct sw_buf cases = {0};
+    size_t listed;
+
+    while ((listed = put_sections(e, &cases, g, index, how)) < (names_all ? 1 : g->n) &&
+           how.named > 0) {
+        how.named = fewer_named(how.named);
+        sw_buf_clear(&cases);
+    }
+    if (names_all)
+        pairs[0].value = sw_arena_printf(&e->arena, "%zu", listed);
+    pairs[2].value = sw_buf_move(&cases, &e->arena);
+    send(e, g, listed, "digest",
+         sw_fill(e, e->rules->wording.text[wording], pairs, SW_COUNTOF(pairs)),
+         sw_arena_printf(&e->arena, "列入发给%.*s的早间汇总",
+                         SW_STR_ARG(sw_receiver_name(e, first->to))));
+    return listed;
+}
+
 void sw_send_digest(struct sw_engine *e, uint32_t cadre)
 {
     struct group g = collect_group(e, cadre, NULL);
-    const uint32_t *index = cases_of(e, &g);
-    struct sw_buf cases = {0};
-    struct naming how = {.place = SW_NONE, .causes = true};
-    struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%zu", g.n)},
-                              {"until", soonest(e, &g)},
-                              {"cases", SW_STR("")}};
-    enum sw_template wording;
+    const bool names_all = g.n <= ALERTS_NAMED_MAX;
     size_t listed;
 
     /* A single notice that fell due while the daemon was down is sent in its usual wording, not as
@@ -476,23 +509,13 @@ void sw_send_digest(struct sw_engine *e, uint32_t cadre)
         sw_send_group(e, member(e, &g, 0));
     if (g.n == 0 || (g.n == 1 && member(e, &g, 0)->missed))
         return;
-    /* Withdrawals of alerts are sorted last, so if the first notice is one, all are. The digest
-     * must then not ask for a visit. */
-    wording = member(e, &g, 0)->kind == NOTICE_WITHDRAWN ? TEXT_ENDED : TEXT_DIGEST;
-    how.capacity = capacity_beside(e, wording, pairs, SW_COUNTOF(pairs));
-    how.named = first_named(g.n);
-    while ((listed = put_sections(e, &cases, &g, index, how)) < g.n && how.named > 0) {
-        how.named = fewer_named(how.named);
-        sw_buf_clear(&cases);
-    }
-    pairs[2].value = sw_buf_view(&cases);
     sw_budget_spend(e, cadre, true);
-    send(e, &g, listed, "digest",
-         sw_fill(e, e->rules->wording.text[wording], pairs, SW_COUNTOF(pairs)),
-         sw_arena_printf(&e->arena, "列入发给%.*s的早间汇总",
-                         SW_STR_ARG(sw_receiver_name(e, cadre))));
-    sw_buf_free(&cases);
-    for (size_t i = listed; i < g.n; i++) {
+    do {
+        listed = send_digest_part(e, &g, names_all);
+        g.at += listed;
+        g.n -= listed;
+    } while (names_all && listed > 0 && g.n > 0);
+    for (size_t i = 0; i < g.n; i++) {
         struct sw_notice *n = member(e, &g, i);
 
         sw_notice_wait(e, n, WAIT_BUDGET, sw_digest_at(e),
