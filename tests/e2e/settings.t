@@ -115,6 +115,14 @@ is "$(wording signature) $(wording alert)" "文件里的县 $alert,谢谢" "it t
 shouwang wording set alert --reset >/dev/null
 is "$(wording alert) $(wording alert .is_edited)" "$alert null" "a text is reset"
 
+sed -i 's/^bad_number_after: 3/bad_number_after: 4/' "$work/rules/people.yaml"
+shouwang reload >/dev/null 2>&1
+over="$(wording over),谢谢"
+word over "$over" >/dev/null
+shouwang rules rollback --by 王芳 --reason 改错了 >/dev/null 2>&1
+is "$(grep ^bad_number_after "$work/rules/people.yaml") $(wording over)" "bad_number_after: 3 $over" \
+    "a rollback undoes the last change of rules, and not a later change of a text"
+
 sed -i '/^alert:/s/{{name}}/{{nmae}}/; /^questions:/s/哪户/哪户有病人,哪户/; /^team:/s/{{place}}/{{tail}}/' "$work/rules/messages.yaml"
 output=$(shouwang check rules 2>&1)
 is "$? $(grep -c 'messages.yaml:[0-9:]* error' <<<"$output")" "1 3" "check rules finds the same faults in the folder"

@@ -9,6 +9,7 @@
 #include <shouwang/lang/lang.h>
 #include <shouwang/report/local_time.h>
 #include <shouwang/rules/describe.h>
+#include <shouwang/rules/settings.h>
 #include <shouwang/rules/tuned.h>
 #include <shouwang/store/query.h>
 
@@ -328,10 +329,13 @@ static enum sw_status rules_reload(struct sw_call *call)
             _("--by and --reason are both required: they are recorded with the change"));
     if (restored > 0) {
         struct sw_bundle *bundle = sw_call_stored_rules(call, restored).bundle;
+        struct sw_buf tuned = {0};
 
         if (bundle == NULL)
             return SW_STATUS_NOT_FOUND;
-        request.tuned = sw_arena_str(&call->arena, sw_bundle_tuned(bundle));
+        /* Texts, holidays and saved layouts are no rules, so they stay as they are now. */
+        sw_settings_put(sw_call_rules(call), sw_bundle_tuned(bundle), NULL, 0, &tuned);
+        request.tuned = sw_buf_move(&tuned, &call->arena);
         sw_bundle_free(bundle);
     }
     return sw_call_activate(call, request);

@@ -6,7 +6,8 @@
 #include <shouwang/api/call.h>
 #include <shouwang/rules/ruleset.h>
 
-/* Special values for the number of a ruleset activation: the newest one, and the one before it. */
+/* Special values for the number of a ruleset activation: the newest one, and the one before the
+ * newest that changed more than settings. */
 enum { SW_ACTIVATION_NEWEST = 0, SW_ACTIVATION_PREVIOUS = -1 };
 
 /* The rule files of one activation, as stored in the database. */

@@ -2,6 +2,7 @@
  */
 #include "config/config.h"
 #include "rules.h"
+#include "service/activate.h"
 #include "service/rulecheck.h"
 #include <shouwang/report/local_time.h>
 #include <shouwang/rules/describe.h>
@@ -15,6 +16,7 @@ struct found {
     struct sw_arena *arena;
     int64_t number; /* number of the activation; 0 if none was found */
     struct sw_str digest, title;
+    bool is_setting; /* the activation changed only settings, such as a text or holidays */
 };
 
 /* Stores an activation's number, digest and title in the struct found at `ctx`. The title gives its
@@ -33,6 +35,7 @@ static void on_found(void *ctx, const struct sw_activation *a)
     f->title = sw_buf_move(&title, f->arena);
     f->digest = sw_arena_str(f->arena, a->digest);
     f->number = a->number;
+    f->is_setting = sw_str_is(a->origin, SW_ORIGIN_SETTINGS);
 }
 
 static enum sw_code find_activation(struct sw_query *q, int64_t number, struct found *f,
@@ -40,6 +43,8 @@ static enum sw_code find_activation(struct sw_query *q, int64_t number, struct f
 {
     enum sw_code rc = sw_query_activations(q, number > 0 ? number + 1 : 0, 1, on_found, f, err);
 
+    while (rc == SW_OK && number == SW_ACTIVATION_PREVIOUS && f->is_setting && f->number > 1)
+        rc = find_activation(q, f->number - 1, f, err);
     if (rc != SW_OK)
         return rc;
     if (number == SW_ACTIVATION_PREVIOUS)
