@@ -62,6 +62,8 @@ shouwang cadre logout C4 >/dev/null
 is "$(command_of second setup/finish '{}')" 409 "a phone that was reported lost does not count"
 sign_in officer 4
 is "$(db 'select count(*) from message')" 0 "no alert has been sent so far"
+sqlite3 "$work/data/shouwang.db" ".backup $work/backup.db"
+cp "$work/second.cookies" "$work/kept.cookies"
 is "$(command_of second setup/finish '{}') $(session second) $(session officer)" "200 401 200" \
     "the finish ends the first administrator's session, and no other"
 has_alert() { texts_to 1 | grep -q 红色预警; }
@@ -71,6 +73,14 @@ has_records() { [[ $(records command '.who + ":" + .data.operation') == *"setup:
 wait_for has_records
 ok $? "the first administrator's commands are in the audit trail"
 like "$(shouwang setup link 2>&1)" "this county has a register" "a live county gets no link"
+
+restore() { stop_daemon; rm -f "$work"/data/shouwang.db*; cp "$work/backup.db" "$work/data/shouwang.db"; pass 60; start_daemon; }
+restore
+is "$(status_of .county.in_setup) $(session kept) $(session officer)" "true 401 401" "a backup from before the finish revives no session"
+key=$(new_key)
+shouwang setup finish >/dev/null
+restore
+is "$(open_link late "$key") $(open_link third "$(new_key)") $(session third)" "403 303 200" "nor an unused link; a new one works"
 
 stop_daemon
 rm -r "$work"/data/*

@@ -41,13 +41,17 @@ static const char *link_path(struct sw_call *call)
 }
 
 /* Returns the contents of the link file for a link that is valid until `end`. The link works only
- * in the browser with the cookie secret `browser`, or in any browser if `browser` is empty. */
+ * in the browser with the cookie secret `browser`, or in any browser if `browser` is empty. A
+ * restore voids it, since that can bring back a go-live which has been finished. */
 static struct sw_str link_record(struct sw_call *call, struct sw_str key, struct sw_str browser,
                                  sw_time end)
 {
+    long long restored = sw_engine_restored(sw_call_engine(call)).at;
+
     return sw_arena_printf(
         &call->arena, "%lld %s\n", (long long)end,
-        sw_call_sign(call, "setup-link %lld %s/%s", (long long)end, browser.p, key.p).p);
+        sw_call_sign(call, "setup-link %lld %lld %s/%s", restored, (long long)end, browser.p, key.p)
+            .p);
 }
 
 static enum sw_status store_link(struct sw_call *call, struct sw_str key, struct sw_str browser,

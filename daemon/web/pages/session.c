@@ -6,7 +6,8 @@
  * session may count as idle a little early, and never late.
  *
  * A session ends at log-out, after 30 days, after the configured idle time, when the user's phone
- * number changes or a permission is lost, and at an audit record "logout" about the phone.
+ * number changes or a permission is lost, and at an audit record "logout" about the phone. A
+ * restore ends all sessions, because the backup does not know which of them ended later.
  *
  * The first administrator has no phone with which to log in again. That session therefore always
  * counts as fresh, and ends at go-live or after a day without use. */
@@ -79,6 +80,15 @@ static struct sw_session *session_of(struct sw_request *r, const struct sw_audit
     return &p->sessions.at[i];
 }
 
+/* Returns the time of the last restore of a backup as a text, which is empty if there was none. */
+static struct sw_str last_restore(struct sw_call *call)
+{
+    sw_time at = sw_engine_restored(sw_call_engine(call)).at;
+
+    return at == 0 ? SW_STR("")
+                   : sw_arena_printf(&call->arena, "%lld", (long long)(at / SW_SECOND));
+}
+
 /* Sets r->viewer to the user of a session. Returns why the session must end now, or NULL. */
 static const char *reason_to_end(struct sw_request *r, const struct sw_audit_row *login,
                                  const struct sw_session *s, struct sw_str secret)
@@ -89,7 +99,8 @@ static const char *reason_to_end(struct sw_request *r, const struct sw_audit_row
     int64_t permissions = 0;
 
     sw_str_int(sw_json_text(data, "permissions"), &permissions);
-    if (r->now - login->at > SESSION)
+    if (r->now - login->at > SESSION ||
+        !sw_str_eq(sw_json_text(data, "restored"), last_restore(r->call)))
         return "expired";
     if (r->now - s->used > (is_first ? SW_DAY : r->pages->conf.phone_idle_hours * SW_HOUR))
         return "idle";
@@ -178,6 +189,7 @@ void sw_session_begin(struct sw_request *r, const struct sw_viewer *user, const 
     sw_audit_add(call, "login", subject_of(r, secret),
                  SW_OBJECT(call, {"method", sw_str(method)}, {"address", call->address},
                            {"permissions", sw_arena_printf(&call->arena, "%u", user->can)},
+                           {"restored", last_restore(call)},
                            {"proof", sw_user_sign(call, user, "session", secret)}));
     sw_cookie_set(r, "sw", secret, SESSION);
 }
