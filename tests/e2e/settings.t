@@ -49,6 +49,7 @@ signature|大病救助办|illness|illness in the signature, which heads every qu
 signature|{{name}}|no placeholders|a name in the signature
 signature|【清岭县】|black brackets|a signature with its brackets
 login|请登录|keep "{{code}}"|a login message without the code
+phone_replaced|天气转凉,注意保暖。|keep "手机号已改"|a notice that hides the replacement of a phone
 drill|这是测试|approve a template|a text that the provider has no template for
 link|https://example.com|there is no text|a key that is no text
 END
