@@ -1,5 +1,6 @@
 /* reply.c - operations on unhandled replies: text messages that a person has to read. */
 #include <shouwang/api/call.h>
+#include <shouwang/api/daemon.h>
 #include <shouwang/model/registry.h>
 
 static enum sw_status reply_assign(struct sw_call *call)
@@ -39,7 +40,8 @@ static enum sw_status reply_record(struct sw_call *call)
 {
     const struct sw_field *channel = report_field(call, "channel");
     bool has_hotline = channel != NULL && sw_enum_find(channel->of, SW_STR("hotline")) >= 0;
-    struct sw_str household = sw_arg(call, "household");
+    struct sw_str household = sw_service_pseudonymise_household(
+        call->api->service, sw_arg(call, "household"), &call->arena);
     struct sw_json *data = SW_OBJECT(
         call, {"proxy", sw_str(sw_arg_flag(call, "proxy") ? "true" : "")},
         {"kind", sw_arg(call, "kind")}, {"channel", sw_str(has_hotline ? "hotline" : "")});
