@@ -88,15 +88,13 @@ static void review_changed(struct sw_engine *e, const struct sw_changed *c, bool
     sw_evaluate_lists(e, c->household);
 }
 
-static enum sw_verdict apply_registry(struct sw_engine *e, const struct sw_envelope *env)
+enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope *env)
 {
     uint32_t areas = e->registry.area_code.count;
     bool is_new = is_new_household(e, env);
     uint32_t idno = idno_of(e, env);
     struct sw_changed changed;
 
-    if (sw_is_staff_type(env->type))
-        return sw_staff_apply(e, env);
     e->ctx.why = sw_registry_apply(&e->registry, &e->arena, e->rules->schema, env, e->now, &changed,
                                    e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
@@ -126,6 +124,13 @@ static enum sw_verdict apply_registry(struct sw_engine *e, const struct sw_envel
         sw_owners_mark_changed(e);
     sw_pending_retry(e, env, idno);
     return SW_VERDICT_ACCEPTED;
+}
+
+static enum sw_verdict apply_registry(struct sw_engine *e, const struct sw_envelope *env)
+{
+    return sw_is_staff_type(env->type) || sw_is_area_move(&e->registry, env)
+               ? sw_staff_apply(e, env)
+               : sw_register_apply(e, env);
 }
 
 /* Checks whether an event with an unknown subject may wait for its registration. In a rule test it

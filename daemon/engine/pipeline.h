@@ -51,13 +51,15 @@ struct sw_pipeline {
 
 /* Applies an SW_IN_EVENT input: parses the CloudEvent and calls the handler for its type. */
 enum sw_verdict sw_cloudevent_apply(struct sw_engine *e, const struct sw_input *in);
+/* Applies an event about an area, household, person or match, whether or not it is proposed. */
+enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope *env);
 /* Applies an SW_IN_BATCH input. It either puts off further evaluations of the household that was
  * evaluated last, or evaluates all households that were put off. */
 enum sw_verdict sw_deferral_apply(struct sw_engine *e, const struct sw_input *in);
 
 /* ---- staff.c and staff_text.c ------------------------------------------------------------- */
 
-/* Applies an event about a cadre, team, assignment or absence, or holds it if it is proposed. */
+/* Applies a change of staff or the move of an area, or holds it if it is proposed. */
 enum sw_verdict sw_staff_apply(struct sw_engine *e, const struct sw_envelope *env);
 /* Applies SW_PROPOSAL_APPROVE or SW_PROPOSAL_DECLINE. */
 enum sw_verdict sw_proposal_decide(struct sw_engine *e, const struct sw_envelope *env);

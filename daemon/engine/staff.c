@@ -38,7 +38,7 @@ static void notify_old_phone(struct sw_engine *e, uint32_t cadre, const struct s
                          sw_fill(e, e->rules->wording.text[TEXT_PHONE_REPLACED], words, 2));
 }
 
-/* Applies a change of staff to the register. If it can affect the owner of any case, sets
+/* Applies a change of staff or the move of an area. If it can affect the owner of any case, sets
  * all->people, and the caller must pass *all to follow(). */
 static enum sw_verdict change(struct sw_engine *e, const struct sw_envelope *env,
                               struct sw_changed *all)
@@ -49,6 +49,8 @@ static enum sw_verdict change(struct sw_engine *e, const struct sw_envelope *env
     const struct sw_cadre was = cadre == SW_NONE ? (struct sw_cadre){0} : e->registry.cadre[cadre];
     struct sw_changed changed;
 
+    if (!sw_is_staff_type(env->type))
+        return sw_register_apply(e, env);
     e->ctx.why = sw_registry_apply(&e->registry, &e->arena, e->rules->schema, env, e->now, &changed,
                                    e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
@@ -222,6 +224,16 @@ static bool has_capacity(const struct sw_engine *e, struct sw_str proposer, bool
     return n <= WAITING_MAX && bytes < WAITING_BYTES_MAX;
 }
 
+/* Returns the subject of the entry that an event changes. For a move this is the replaced area,
+ * because several areas can merge into the event's own subject. */
+static struct sw_str changed_subject(struct sw_engine *e, const struct sw_envelope *env)
+{
+    return sw_is_staff_type(env->type)
+               ? env->subject
+               : sw_arena_printf(&e->arena, "area/%.*s",
+                                 SW_STR_ARG(sw_json_word(env->data, "replaces")));
+}
+
 /* Adds an event as a row. Any earlier approval is cancelled, because it did not cover this row. */
 static void add_row(struct sw_engine *e, struct sw_proposal *p, const struct sw_envelope *env,
                     const struct sw_row_change *d)
@@ -237,7 +249,7 @@ static void add_row(struct sw_engine *e, struct sw_proposal *p, const struct sw_
                                  .role = sw_intern_add(&p->texts, words.role),
                                  .kind = (uint8_t)words.kind};
     sw_jw_value(&(struct sw_jw){.out = &body}, env->whole);
-    sw_intern_add(&p->subjects, env->subject);
+    sw_intern_add(&p->subjects, changed_subject(e, env));
     sw_intern_add(&p->bodies, sw_buf_view(&body));
     sw_buf_free(&body);
     p->count[words.kind]++;
@@ -255,7 +267,7 @@ static enum sw_verdict hold(struct sw_engine *e, const struct sw_envelope *env)
     init_tables(&fresh, e->registry.key);
     if (p == NULL || p->state != SW_PROPOSAL_WAITING)
         p = &fresh;
-    row = sw_intern_find(&p->subjects, env->subject);
+    row = sw_intern_find(&p->subjects, changed_subject(e, env));
     if (row != SW_NONE && p->rows.at[row].content == sw_event_content(&e->registry, env))
         return SW_VERDICT_DUPLICATE;
     if (row != SW_NONE)

@@ -153,7 +153,7 @@ static void put_period(struct wording *w)
     put_day(w, "until", "，到", "止");
 }
 
-/* ---- the four kinds of entry -------------------------------------------------------------- */
+/* ---- the kinds of entry ------------------------------------------------------------------- */
 
 static enum sw_staff_change put_cadre(struct wording *w)
 {
@@ -267,10 +267,25 @@ static enum sw_staff_change put_absence(struct wording *w)
     return SW_CHANGE_STAND_IN;
 }
 
+static enum sw_staff_change put_area(struct wording *w)
+{
+    uint32_t parent;
+    uint32_t area = sw_area_moved(&w->e->registry, w->change, &parent);
+
+    sw_buf_str(&w->text, sw_place_name(w->e, AREA_BIT | area, true));
+    sw_buf_cstr(&w->text, w->change->entry == SW_NONE ? "划归" : "并入");
+    if (parent != SW_NONE)
+        sw_buf_str(&w->text, sw_place_name(w->e, AREA_BIT | parent, true));
+    put_day(w, "from", "，", "起");
+    sw_buf_cstr(&w->text, "；那里的干部从此能看、能办它的各户");
+    return SW_CHANGE_AREA;
+}
+
 struct sw_staff_text sw_staff_describe(struct sw_engine *e, const struct sw_proposal *p,
                                        const struct sw_row_change *change)
 {
     static enum sw_staff_change (*const put[SW_ENTITIES])(struct wording *) = {
+        [SW_EAREA] = put_area,
         [SW_ECADRE] = put_cadre,
         [SW_ETEAM] = put_team,
         [SW_EASSIGNMENT] = put_assignment,

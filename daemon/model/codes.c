@@ -306,7 +306,7 @@ static enum sw_refusal apply_replacing(struct sw_registry_change *c, uint32_t en
     } else {
         rc = entry == SW_NONE ? add_code(c, place) : join(c, place, r->area[entry].is);
     }
-    if (rc != SW_ACCEPTED || c->changed.repeat)
+    if (rc != SW_ACCEPTED || c->changed.repeat || c->proposed != NULL)
         return rc;
     if (apply_due_changes(r, place, today) || (entry != SW_NONE && r->area[place].shown == entry))
         c->changed.recoded = place;
@@ -324,6 +324,8 @@ enum sw_refusal sw_apply_area(struct sw_registry_change *c)
         return sw_change_missing(c, "name");
     if (sw_change_given(c, AREA_REPLACES))
         return apply_replacing(c, entry);
+    if (c->proposed != NULL)
+        return sw_change_missing(c, "replaces");
     if (sw_change_given(c, AREA_FROM))
         return sw_change_conflict(c, _("from: says since when a code replaces another: replaces"));
     if (entry != SW_NONE && sw_change_given(c, AREA_PARENT) && r->area[entry].is == entry &&
@@ -339,6 +341,37 @@ enum sw_refusal sw_apply_area(struct sw_registry_change *c)
     if (!sw_change_seen(c, &r->area[r->area[entry].is].history))
         r->area[entry].name = sw_change_text_number(c, AREA_NAME);
     return SW_ACCEPTED;
+}
+
+bool sw_is_area_move(const struct sw_registry *r, const struct sw_envelope *in)
+{
+    struct sw_str replaces = sw_json_word(in->data, "replaces");
+    struct sw_str parent = sw_json_word(in->data, "parent");
+    uint32_t place, whole;
+    struct sw_str code = in->subject;
+
+    if (!sw_str_is(in->type, "registry.area") || replaces.n == 0 ||
+        !sw_str_drop_front(&code, "area/"))
+        return false;
+    place = sw_registry_area(r, replaces);
+    whole = sw_registry_area(r, code);
+    if (place == SW_NONE)
+        return true;
+    if (whole != SW_NONE)
+        return whole != place && !sw_area_is_joining(r, place, whole);
+    return r->area[place].parent !=
+           (parent.n > 0 ? sw_registry_area(r, parent) : parent_by_code(r, code));
+}
+
+uint32_t sw_area_moved(const struct sw_registry *r, const struct sw_row_change *d, uint32_t *parent)
+{
+    if (d->entry != SW_NONE)
+        *parent = r->area[d->entry].is;
+    else if (d->after[AREA_PARENT].kind != SW_KUNKNOWN)
+        *parent = (uint32_t)d->after[AREA_PARENT].i;
+    else
+        *parent = parent_by_code(r, d->id);
+    return sw_registry_area(r, sw_value_text(d->after[AREA_REPLACES]));
 }
 
 /* ---- searching by code prefix ------------------------------------------------------------- */

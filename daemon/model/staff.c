@@ -12,7 +12,8 @@ bool sw_is_staff_type(struct sw_str type)
     return false;
 }
 
-bool sw_staff_mark(struct sw_str *event, struct sw_str proposer, struct sw_arena *arena)
+bool sw_staff_mark(const struct sw_registry *r, struct sw_str *event, struct sw_str proposer,
+                   struct sw_arena *arena)
 {
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
@@ -34,7 +35,7 @@ bool sw_staff_mark(struct sw_str *event, struct sw_str proposer, struct sw_arena
     sw_jw_member(&w, SW_PROPOSER, proposer);
     sw_jw_end(&w);
     *event = sw_buf_move(&text, arena);
-    return sw_is_staff_type(in.type);
+    return sw_is_staff_type(in.type) || sw_is_area_move(r, &in);
 }
 
 /* Returns a hash of a text of the register. The text's id cannot be used instead, since ids change
@@ -52,7 +53,9 @@ uint64_t sw_staff_version(const struct sw_registry *r, enum sw_entity entity, ui
 
     if (entry == SW_NONE)
         return 0;
-    if (entity == SW_ECADRE) {
+    if (entity == SW_EAREA) {
+        state[0] = r->area[entry].is;
+    } else if (entity == SW_ECADRE) {
         state[0] = r->cadre[entry].is_retracted;
         state[1] = text_hash(r, r->cadre[entry].name);
         state[2] = text_hash(r, r->cadre[entry].phone);

@@ -508,13 +508,14 @@ static bool resolve_names(struct sw_service *p, struct sw_offer *o, struct sw_ar
     return refused.why == SW_ACCEPTED;
 }
 
-/* Marks a change of staff with its proposer, so that the engine holds it for approval. Clears
- * o->proposer for any other input. */
-static void mark_proposed(struct sw_offer *o, struct sw_arena *arena)
+/* Marks a change of staff or move of an area with its proposer, so that the engine holds it for
+ * approval. Clears o->proposer for any other input. */
+static void mark_proposed(const struct sw_service *p, struct sw_offer *o, struct sw_arena *arena)
 {
     if (o->proposer.n == 0 && o->feed.n > 0)
         o->proposer = sw_arena_printf(arena, "feed/%.*s", SW_STR_ARG(o->feed));
-    if (o->proposer.n > 0 && !sw_staff_mark(&o->body, o->proposer, arena))
+    if (o->proposer.n > 0 &&
+        !sw_staff_mark(sw_engine_registry(p->engine), &o->body, o->proposer, arena))
         o->proposer.n = 0;
 }
 
@@ -546,7 +547,7 @@ static bool process_offer(struct sw_service *p, const struct sw_offer *o, struct
     if (resolve_names(p, &pseudonymised, arena) &&
         sw_service_admits(p, &pseudonymised, &env, arena) &&
         !answer_if_ineffective(p, &pseudonymised)) {
-        mark_proposed(&pseudonymised, arena);
+        mark_proposed(p, &pseudonymised, arena);
         if (!take(p, &pseudonymised))
             return false;
     }

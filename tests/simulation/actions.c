@@ -275,6 +275,19 @@ static void change_staff(struct generator *g)
     emit(g, "\n");
 }
 
+/* Emits the merge of a village into another, or its move to the other township. */
+static void move_village(struct generator *g)
+{
+    const char *village = PICK(g, villages);
+
+    if (one_in(g, 2))
+        emit(g, "event registry.area area/%s name=新村", PICK(g, villages));
+    else
+        emit(g, "event registry.area area/61099910%u3%02u name=新村", 1 + below(g, 2),
+             ++g->additions % 100);
+    emit(g, " replaces=%s\n", village);
+}
+
 static void propose_staff(struct generator *g)
 {
     static const char *const proposers[] = {"account/X1", "account/X2", "inbox/county"};
@@ -282,6 +295,8 @@ static void propose_staff(struct generator *g)
     emit(g, "propose %s ", PICK(g, proposers));
     if (one_in(g, 4))
         emit_staff_list(g, ++g->lists);
+    else if (one_in(g, 6))
+        move_village(g);
     else
         change_staff(g);
 }

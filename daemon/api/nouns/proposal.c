@@ -6,10 +6,10 @@
 
 static const char *const states[] = {"waiting", "approved", "applied", "declined"};
 static const char *const state_labels[] = {"等待审批", "正在生效", "已生效", "已退回"};
-static const char *const kinds[SW_STAFF_CHANGES] = {"phone", "post", "stand_in", "household",
-                                                    "other"};
-static const char *const kind_labels[SW_STAFF_CHANGES] = {"换手机号", "岗位", "代办", "结对",
-                                                          "其他"};
+static const char *const kinds[SW_STAFF_CHANGES] = {"phone",    "post",      "area",
+                                                    "stand_in", "household", "other"};
+static const char *const kind_labels[SW_STAFF_CHANGES] = {"换手机号", "岗位", "区划",
+                                                          "代办",     "结对", "其他"};
 
 struct sw_str sw_call_party(struct sw_call *call)
 {

@@ -1,4 +1,4 @@
-/* staff.h - proposals: changes of staff that wait for a second person.
+/* staff.h - proposals: changes of staff, and moves of areas, that wait for a second person.
  *
  * An event with the attribute SW_PROPOSER (model/staff.h) is validated and logged, but not applied.
  * It becomes a row of a proposal, which holds the events of one form, one file, or one feed and
@@ -29,6 +29,7 @@
 enum sw_staff_change {
     SW_CHANGE_PHONE,     /* replaces a cadre's phone number */
     SW_CHANGE_POST,      /* gives, changes or ends a post in an area */
+    SW_CHANGE_AREA,      /* merges or moves an area, whose households come under other posts */
     SW_CHANGE_STAND_IN,  /* names a stand-in, who inherits the absent cadre's permissions */
     SW_CHANGE_HOUSEHOLD, /* makes a cadre responsible for a household */
     SW_CHANGE_OTHER,     /* a name, a person or team without duties, or leave without a stand-in */

@@ -10,24 +10,31 @@
 #define SW_STAFF_ENTITIES                                                                          \
     (1U << SW_ECADRE | 1U << SW_ETEAM | 1U << SW_EASSIGNMENT | 1U << SW_EABSENCE)
 
-/* The attribute that names who proposes a change of staff. Such an event takes effect only after
- * approval; see engine/staff.h. A change of an area that has it takes effect at once, but cannot
- * move the area to a higher level. */
+/* The attribute that names who proposes a change of staff or of an area. Such an event takes effect
+ * only after approval (see engine/staff.h), unless it leaves the area where it is. */
 #define SW_PROPOSER "proposedby"
 
 /* Checks whether events of this type, such as "registry.team", change one of SW_STAFF_ENTITIES. */
 bool sw_is_staff_type(struct sw_str type);
+/* Checks whether an event may merge an area into another, or move it under another parent. Either
+ * gives the holders of posts there access to the area's households. */
+bool sw_is_area_move(const struct sw_registry *r, const struct sw_envelope *in);
+/* Returns the area that a move accepted by sw_staff_check() is about, and stores in *parent the
+ * area that will contain it, or SW_NONE. */
+uint32_t sw_area_moved(const struct sw_registry *r, const struct sw_row_change *d,
+                       uint32_t *parent);
 /* Sets the attribute SW_PROPOSER of the JSON text *event, whatever its sender wrote there, with the
  * new text in `arena`. Only events about staff and areas are marked. Returns true if the event
- * changes staff. */
-bool sw_staff_mark(struct sw_str *event, struct sw_str proposer, struct sw_arena *arena);
-/* Returns a hash of the present state of a cadre, team, assignment or absence, which changes
+ * will wait for approval. */
+bool sw_staff_mark(const struct sw_registry *r, struct sw_str *event, struct sw_str proposer,
+                   struct sw_arena *arena);
+/* Returns a hash of the present state of an area code or an entry of staff, which changes
  * whenever the entry does. `entry` is its index in the table of ids; for SW_NONE the hash is 0. */
 uint64_t sw_staff_version(const struct sw_registry *r, enum sw_entity entity, uint32_t entry);
-/* Validates a change of staff as sw_registry_apply() would, and describes it in *out, without
- * changing anything. Cadres and teams count as registered if their subject, such as "cadre/C1", is
- * in `proposed`. out->is_news is false for a repeated event. Returns SW_ACCEPTED, or the reason for
- * refusal with a message in *err. */
+/* Validates a change of staff or move of an area as sw_registry_apply() would, and describes it in
+ * *out, without changing anything. Cadres and teams count as registered if their subject, such as
+ * "cadre/C1", is in `proposed`. out->is_news is false for a repeated event. Returns SW_ACCEPTED, or
+ * the reason for refusal with a message in *err. */
 enum sw_refusal sw_staff_check(const struct sw_registry *r, struct sw_arena *arena,
                                const struct sw_schema *schema, const struct sw_envelope *in,
                                sw_time now, const struct sw_intern *proposed,
