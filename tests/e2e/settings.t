@@ -108,6 +108,20 @@ is "$(command_of first tuning/revert "{\"active\":\"$(get tuning/show .active)\"
 [ "$(water)" != 9 ]
 ok $? "and the parameter is back"
 
+# ---- a second person for permissions -------------------------------------------------------------
+
+assign() { command_of first workbench/assign '{"household":"H100422","cadre":"'"$1"'"}' >/dev/null; }
+owner() { get 'household/show?household=H100422' .owner; }
+command_of first staff/set '{"name":"假人","phone":"13800138009"}' >/dev/null
+assign 13800138009
+proposal=$(jq -r .proposal "$work/body")
+is "$(owner)" 王干部 "one officer cannot give a household, and so a login, to a phone without duties"
+version=$(get "proposal/show?proposal=$proposal" .version)
+approve() { command_of second proposal/approve '{"proposal":"'"$proposal"'","rows":1,"version":"'"$1"'"}'; }
+is "$(approve "x$version") $(approve "$version") $(owner)" "409 200 假人" "a second one approves the version that was read"
+assign C5
+is "$(owner)" 孙干部 "a cadre who has households gets another at once"
+
 # ---- with the rule folder ------------------------------------------------------------------------
 
 sed -i 's/^signature: .*/signature: 文件里的县/' "$work/rules/messages.yaml"

@@ -1,6 +1,8 @@
 /* case_answer.c - the commands of a logged-in person on a case: answering it, and assigning its
  * household to another cadre. The server sets the author; a client never names one. */
 #include "workbench.h"
+#include <shouwang/api/staff.h>
+#include <shouwang/engine/household.h>
 #include <shouwang/model/registry.h>
 #include <shouwang/rules/steps.h>
 #include <shouwang/store/query.h>
@@ -110,15 +112,30 @@ static struct sw_str assignment_id(struct sw_call *call, struct sw_str household
     return sw_call_sign(call, "assignment %.*s", SW_STR_ARG(household));
 }
 
+/* Checks whether the cadre already looks after households, or may already open this one. Any other
+ * cadre would gain permissions by the assignment, and may be a phone that the caller has added. */
+static bool is_established(struct sw_call *call, struct sw_str cadre, struct sw_str household)
+{
+    const struct sw_household_filter own = {.set = SW_HOUSEHOLDS_OWN};
+    const struct sw_engine *e = sw_call_engine(call);
+    struct sw_viewer v;
+
+    return sw_viewer_find(e, cadre, sw_call_viewer(call)->now, &call->arena, &v) &&
+           (sw_viewer_access(e, &v, household) == SW_ACCESS_STAFF ||
+            sw_viewer_households(e, &v, &own, &call->w) > 0);
+}
+
 /* Handles `workbench assign`: assigns a household to another cadre by changing its current
- * assignment, so the previous cadre loses it. The register does not record who made the change, so
- * an audit record names the event and its author. */
+ * assignment, so the previous cadre loses it. Unless that cadre is established, the change is only
+ * proposed. The register does not record who made a direct change, so an audit record names the
+ * event and its author. */
 enum sw_status sw_workbench_assign(struct sw_call *call)
 {
     struct sw_str cadre = sw_arg(call, "cadre");
     struct sw_case_row row = {.household = sw_arg(call, "household")};
     bool is_case = sw_arg(call, "case").n > 0;
     char until[SW_DATE_SIZE] = "";
+    const struct sw_json *data;
     struct sw_str id;
 
     if (is_case == (row.household.n > 0))
@@ -136,9 +153,15 @@ enum sw_status sw_workbench_assign(struct sw_call *call)
                             _("this case is about an area, whose work team is responsible"));
     id =
         sw_arena_printf(&call->arena, "assignment/%s", assignment_id(call, row.household, until).p);
-    id = sw_call_submit(
-        call, "registry.assignment", id,
-        SW_OBJECT(call, {"household", row.household}, {"cadre", cadre}, {"until", sw_str(until)}));
+    data =
+        SW_OBJECT(call, {"household", row.household}, {"cadre", cadre}, {"until", sw_str(until)});
+    if (!sw_party_acts_alone(sw_call_engine(call), sw_call_party(call)) &&
+        !is_established(call, cadre, row.household)) {
+        sw_call_propose(call, "registry.assignment", id, data);
+        sw_call_then(call, sw_call_conclude_proposal);
+        return SW_STATUS_OK;
+    }
+    id = sw_call_submit(call, "registry.assignment", id, data);
     sw_audit_add(call, "assigned", sw_arena_printf(&call->arena, "event/%s", id.p), NULL);
     return SW_STATUS_OK;
 }

@@ -1,5 +1,6 @@
 /* proposal.c - operations on proposals: changes of staff that wait for a second person. The engine
  * decides whose approval counts. */
+#include <shouwang/api/audit.h>
 #include <shouwang/api/pages.h>
 #include <shouwang/api/staff.h>
 #include <shouwang/engine/setup.h>
@@ -158,6 +159,21 @@ static const struct sw_proposal *find_proposal(struct sw_call *call)
     COLUMN("text", sw_cell_text(sw_intern_text(&p->texts, row->text)), "内容", "CHANGE")
 static const struct sw_column change_columns[] = {CHANGE(SW_COLUMN)};
 
+/* Returns a text that differs for proposals with different rows. The id alone does not identify the
+ * rows, because a sender can withdraw a proposal and send another one with the same id. */
+static struct sw_str version_of(struct sw_call *call, const struct sw_proposal *p)
+{
+    struct sw_hash_key key = sw_engine_registry(sw_call_engine(call))->key;
+    uint64_t hash = 0;
+
+    for (uint32_t i = 0; i < p->bodies.count; i++) {
+        struct sw_str body = sw_intern_text(&p->bodies, i);
+
+        hash += sw_siphash(key, body.p, body.n);
+    }
+    return sw_call_sign(call, "version %llu", (unsigned long long)hash);
+}
+
 /* Handles `proposal show`. The rows are sorted by kind, so that phones and posts come first. */
 static enum sw_status proposal_show(struct sw_call *call)
 {
@@ -172,6 +188,7 @@ static enum sw_status proposal_show(struct sw_call *call)
         }
     }
     put_proposal(call, p);
+    sw_jw_member(&call->w, "version", version_of(call, p));
     return SW_STATUS_OK;
 }
 
@@ -241,6 +258,10 @@ static enum sw_status proposal_approve(struct sw_call *call)
 
     if (p == NULL)
         return SW_STATUS_NOT_FOUND;
+    if (WAITS && sw_arg(call, "version").n > 0 &&
+        !sw_str_eq(sw_arg(call, "version"), version_of(call, p)))
+        return sw_call_fail(call, SW_STATUS_CONFLICT,
+                            _("this proposal has changed; read it again before approving"));
     submit_approval(call, p, sw_arg_number(call, "rows", 0));
     sw_call_then(call, report_named);
     return SW_STATUS_OK;
@@ -290,8 +311,12 @@ const struct sw_operation sw_proposal_operations[] = {
         .summary = N_("Approve all changes in a proposal"),
         .details = N_("The operator on the machine needs no second person. A change is skipped if "
                       "its entry has changed since it was proposed."),
-        .args = SW_ARGS(ID, {"rows", "N", N_("the number of changes that you have read"),
-                             SW_ARG_NUMBER, .is_required = true}),
+        .args = SW_ARGS(ID,
+                        {"rows", "N", N_("the number of changes that you have read"), SW_ARG_NUMBER,
+                         .is_required = true},
+                        {"version", "VERSION",
+                         N_("approve only if `proposal show` still gives this version"),
+                         .type = SW_ARG_TEXT}),
         .example = "kfhcbdnemoap --rows 1",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,

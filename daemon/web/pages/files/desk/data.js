@@ -35,8 +35,9 @@ export const refresh = () => dispatchEvent(new Event('changed'));
 
 // Runs a command once for each set of arguments and returns a confirmation. Throws if any was refused.
 export async function act(path, ...calls) {
-  const errors = (await Promise.all(calls.map(args => post(path, args).then(() => null, error => Object.assign(error, { args }))))).filter(Boolean);
-  if (errors.length === 0) return `办好了${calls.length}件。`;
+  const results = await Promise.all(calls.map(args => post(path, args).catch(error => Object.assign(error, { args }))));
+  const errors = results.filter(r => r instanceof Error), waiting = results.filter(r => r.proposal && r.state === 'waiting').length;
+  if (errors.length === 0) return waiting > 0 ? `已提交，${waiting}件要等县专干在“人员审批”里批准才生效。` : `办好了${calls.length}件。`;
   const reasons = errors.slice(0, 5).map(e => `${e.args.case ? `编号${e.args.case}：` : ''}${e.message}`);
   throw errors.find(e => e.needsLogin) || new Error(`办好了${calls.length - errors.length}件，没办成${errors.length}件。${reasons.join('；')}`);
 }

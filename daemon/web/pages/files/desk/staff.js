@@ -141,7 +141,7 @@ export function Approval({ id, at, go }) {
         ${p.next_cursor && html`<button onClick=${() => go({ skip: p.next_cursor })}>后一页，还有${p.rows - p.next_cursor}项</button>`}</p>
       ${p.may_approve && html`<p class="dim">手机号就是登录的凭证。拿不准的，请先打电话向本人核实。</p>`}
       <div class="row stays">
-        ${p.may_approve && html`<${Action} main label=${p.rows > 1 ? `批准全部${p.rows}项` : '批准'} run=${() => decide('approve', { rows: p.rows })} />`}
+        ${p.may_approve && html`<${Action} main label=${p.rows > 1 ? `批准全部${p.rows}项` : '批准'} run=${() => decide('approve', { rows: p.rows, version: p.version })} />`}
         ${p.state === 'waiting' && html`<${Action} label="退回" asks="原因" run=${reason => decide('decline', { reason })} />`}
         <a href="#approvals">返回列表</a>
       </div>
