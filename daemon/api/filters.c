@@ -215,7 +215,7 @@ static void put_area_codes(struct sw_call *c, struct sw_str code, struct sw_buf 
 
     if (code.n == 0)
         return;
-    if (c->api != NULL)
+    if (c->api != NULL || c->engine != NULL)
         sw_engine_area_codes(sw_call_engine(c), code, out);
     else if (sw_call_daemon(c, "register codes", SW_OBJECT(c, {"code", code}), &result, &err) ==
              SW_STATUS_OK)
@@ -238,9 +238,7 @@ bool sw_filter_area_arg(struct sw_call *c, struct sw_str *prefix, struct sw_str 
     while ((prefix->n == 12 || prefix->n == 9) &&
            sw_str_is(sw_str_sub(*prefix, prefix->n - 3, 3), "000"))
         prefix->n -= 3;
-    if (codes != NULL) {
-        put_area_codes(c, *prefix, &list);
-        *codes = sw_buf_move(&list, &c->arena);
-    }
+    put_area_codes(c, *prefix, &list);
+    *codes = sw_buf_move(&list, &c->arena);
     return true;
 }

@@ -53,9 +53,9 @@ bool sw_filter_refusal(struct sw_call *c, struct sw_str *word);
         "area", "AREA", N_("only this area: its code, the beginning of its code, or its name"),    \
             .kind = "area"                                                                         \
     }
-/* Checks the argument "area" and stores the prefix that all codes inside that area have. Unless
- * `codes` is NULL, it receives a JSON array of the other codes that these areas had or have. That
- * is empty, and a note is recorded, if the daemon is down. */
+/* Checks the argument "area" and stores the prefix of that area's code. *codes receives a JSON
+ * array of the other codes inside the area; pass both to sw_area_matches(). The array is empty, and
+ * a note is recorded, if the daemon is down and the call has not loaded the engine. */
 bool sw_filter_area_arg(struct sw_call *c, struct sw_str *prefix, struct sw_str *codes);
 /* Stores the start of the month `first` in *from, and the end of the month `last` in *until. Both
  * are values of SW_ARG_MONTH arguments. If one is NULL, its output is left unchanged. */

@@ -235,15 +235,14 @@ static void take_step(void *ctx, void *state, const struct sw_scanned_step *s)
 
 /* ---- cases -------------------------------------------------------------------------------- */
 
-/* Returns true if the area code begins with the filter's prefix or is in its JSON array of codes.
- * Codes contain no quotes, so a text search in that array is exact. */
-static bool is_within(const struct sw_stats_filter *f, struct sw_str area)
+bool sw_area_matches(struct sw_str area, struct sw_str prefix, struct sw_str codes)
 {
     char quoted[40];
-    int n = snprintf(quoted, sizeof(quoted), "\"%.*s\"", SW_STR_ARG(area));
 
-    return sw_str_starts(area, f->area) ||
-           (n < (int)sizeof(quoted) && sw_str_has(f->codes, quoted));
+    /* Codes contain no quotes, so a text search in the array is exact. */
+    return sw_str_starts(area, prefix) ||
+           (snprintf(quoted, sizeof(quoted), "\"%.*s\"", SW_STR_ARG(area)) < (int)sizeof(quoted) &&
+            sw_str_has(codes, quoted));
 }
 
 static bool take_case(void *ctx, void *state, const struct sw_case_row *r)
@@ -251,7 +250,8 @@ static bool take_case(void *ctx, void *state, const struct sw_case_row *r)
     struct counting *c = ctx;
     struct case_tally *t = state;
 
-    if (r->opened < c->f->from || r->opened >= c->f->until || !is_within(c->f, r->area))
+    if (r->opened < c->f->from || r->opened >= c->f->until ||
+        !sw_area_matches(r->area, c->f->area, c->f->codes))
         return false;
     t->is_open = !sw_str_is(r->state, "closed");
     t->is_unowned = t->is_open && r->owner.n == 0;
@@ -266,7 +266,8 @@ static void take_missed(void *ctx, const struct sw_task_row *m)
     const struct sw_stats_filter *f = c->f;
     uint32_t row;
 
-    if (m->opened < f->from || m->opened >= f->until || !is_within(f, m->area))
+    if (m->opened < f->from || m->opened >= f->until ||
+        !sw_area_matches(m->area, f->area, f->codes))
         return;
     row = row_of(c, m->opened, m->area, SW_STR(""));
     if (row != SW_NONE)

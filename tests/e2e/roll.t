@@ -24,6 +24,13 @@ like "$before" '"石桥村","三组","100000123456","200000000001","张三","610
 like "$before" '"一般农户","边缘易致贫户","因残"' "with the type and the category of a household"
 is "$(shouwang household export --monitored --format json | jq -r '.items[].person_name' | sort | xargs)" "张三 王芳" \
     "it can be limited to monitored households"
+# These places were created by name, so their codes do not begin with that of their parent.
+for area in 平川县:4:3 大溪镇:4:3 石桥村:2:1; do
+    IFS=: read -r place persons households <<<"$area"
+    is "$(shouwang household export --area "$place" --format json | jq '.items | length')" "$persons" "the roll of $place"
+    is "$(shouwang household list --area "$place" --format json | jq '.items | length')" "$households" "its households"
+done
+is "$(shouwang report month --area 平川县 --format csv)" "$(shouwang report month --format csv)" "the county's monthly report"
 
 for format in xlsx csv; do
     shouwang household export --format $format >again.$format

@@ -10,6 +10,7 @@
 #include <shouwang/base/file.h>
 #include <shouwang/engine/erase.h>
 #include <shouwang/model/registry.h>
+#include <shouwang/report/statistics.h>
 #include <shouwang/report/text_table.h>
 #include <shouwang/store/record.h>
 #include <unistd.h>
@@ -20,8 +21,7 @@ enum { FILE_MAX = 1 << 20, COLUMNS_MAX = 64 };
 
 struct household_listing {
     struct sw_call *call;
-    /* list only households whose area code begins with this; empty matches all */
-    struct sw_str area;
+    struct sw_str area, codes; /* from sw_filter_area_arg() */
     /* the template for each household's row: the second line of roll.csv in the rule folder */
     struct sw_csv_row cells;
     /* the table of households being built; NULL if the output is JSON */
@@ -55,7 +55,7 @@ static void add_household(void *ctx, const struct sw_named_text *text, size_t n)
     const struct sw_named_text *monitored = sw_text_named(text, n, SW_STR("monitored"));
     bool is_monitored = monitored != NULL && sw_str_is(monitored->value, SW_YES);
 
-    if (!sw_str_starts(sw_text_named(text, n, SW_STR("area"))->value, l->area) ||
+    if (!sw_area_matches(sw_text_named(text, n, SW_STR("area"))->value, l->area, l->codes) ||
         (sw_arg_flag(l->call, "monitored") && !is_monitored) || !sw_call_next_row(l->call))
         return;
     for (size_t i = 0; i < l->cells.n; i++)
@@ -106,11 +106,12 @@ static enum sw_status household_list(struct sw_call *call)
 {
     struct household_listing l = {.call = call};
 
-    if (!sw_filter_area_arg(call, &l.area, NULL))
+    if (sw_call_engine(call) == NULL)
+        return SW_STATUS_FAILED;
+    if (!sw_filter_area_arg(call, &l.area, &l.codes))
         return SW_STATUS_INVALID;
-    if (sw_call_engine(call) == NULL ||
-        ((call->output == SW_OUTPUT_TABLE || call->output == SW_OUTPUT_CSV) &&
-         start_table(&l) != SW_STATUS_OK))
+    if ((call->output == SW_OUTPUT_TABLE || call->output == SW_OUTPUT_CSV) &&
+        start_table(&l) != SW_STATUS_OK)
         return SW_STATUS_FAILED;
     (sw_arg_flag(call, "ended") ? sw_engine_ended_households
                                 : sw_engine_households)(call->engine, add_household, &l);

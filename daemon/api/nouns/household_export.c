@@ -3,6 +3,7 @@
 #include "household_export.h"
 #include "api/ids.h"
 #include <shouwang/engine/lists.h>
+#include <shouwang/report/statistics.h>
 
 /* ALWAYS declares a column that is always exported, and IF_ANY a column that is omitted if no row
  * has a value. An empty column would clear its field when the roll is imported. Titles are Chinese
@@ -57,7 +58,9 @@ const struct sw_column sw_resident_columns[SW_RESIDENT_COLUMNS] = {
 struct export
 {
     struct sw_call *call;
-    struct sw_str area;
+    struct sw_str area, codes;        /* from sw_filter_area_arg() */
+    struct sw_str village;            /* the code that is_wanted() saw last */
+    bool is_wanted;                   /* its result */
     const struct sw_named_text *text; /* the current person */
     size_t n;
 };
@@ -93,13 +96,25 @@ static struct sw_str derived_value(const struct export *x, const char *key)
     return value;
 }
 
+/* Checks whether a village passes the filter. An old code also matches a village that has moved to
+ * another township, so the caller's permission is checked too. */
+static bool is_wanted(struct export *x, struct sw_str village)
+{
+    if (x->village.p == NULL || !sw_str_eq(village, x->village)) {
+        x->village = sw_arena_str(&x->call->arena, village);
+        x->is_wanted = sw_area_matches(village, x->area, x->codes) &&
+                       sw_call_may(x->call, SW_PERMISSION_EXPORT, "area", village);
+    }
+    return x->is_wanted;
+}
+
 static void add_resident(void *ctx, const struct sw_named_text *text, size_t n)
 {
     struct export *x = ctx;
 
     x->text = text;
     x->n = n;
-    if (!sw_str_starts(text_of(x, "area"), x->area) ||
+    if (!is_wanted(x, text_of(x, "area")) ||
         (sw_arg_flag(x->call, "monitored") && !sw_str_is(text_of(x, "monitored"), SW_YES)) ||
         !sw_call_next_row(x->call))
         return;
@@ -117,10 +132,10 @@ enum sw_status sw_household_export(struct sw_call *call)
 {
     struct export x = {.call = call};
 
-    if (!sw_filter_area_arg(call, &x.area, NULL))
-        return SW_STATUS_INVALID;
     if (sw_call_engine(call) == NULL)
         return SW_STATUS_FAILED;
+    if (!sw_filter_area_arg(call, &x.area, &x.codes))
+        return SW_STATUS_INVALID;
     sw_engine_residents(sw_call_engine(call), add_resident, &x);
     return SW_STATUS_OK;
 }

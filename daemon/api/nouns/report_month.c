@@ -8,6 +8,7 @@
 #include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/report/milestones.h>
+#include <shouwang/report/statistics.h>
 #include <shouwang/report/text_table.h>
 #include <stdlib.h>
 
@@ -53,8 +54,8 @@ struct fact {
  * and only the requested one is output. */
 struct month_report {
     const struct sw_ruleset *rules;
-    struct sw_str area;
-    struct sw_intern ids; /* maps a household id to its index in `homes` */
+    struct sw_str area, codes; /* from sw_filter_area_arg() */
+    struct sw_intern ids;      /* maps a household id to its index in `homes` */
     /* the names of townships, household kinds and causes, each stored once */
     struct sw_intern names;
     SW_ROWS(struct home) homes;
@@ -96,7 +97,7 @@ static void take_home(void *ctx, const struct sw_named_text *text, size_t n)
     struct month_report *r = ctx;
     int64_t persons = 0;
 
-    if (!sw_str_starts(field(text, n, "area"), r->area))
+    if (!sw_area_matches(field(text, n, "area"), r->area, r->codes))
         return;
     if (!sw_str_int(field(text, n, "members_n"), &persons))
         sw_str_int(field(text, n, "persons"), &persons);
@@ -113,7 +114,7 @@ static void take_fact(void *ctx, const struct sw_milestone *h)
     struct month_report *r = ctx;
     uint32_t home = sw_intern_find(&r->ids, h->household);
 
-    if (!sw_str_starts(h->area, r->area))
+    if (!sw_area_matches(h->area, r->area, r->codes))
         return;
     *SW_ADD(r->facts) = (struct fact){.month = h->month,
                                       .cause = name_of(r, sw_ruleset_category(r->rules, h->rule)),
@@ -405,10 +406,10 @@ enum sw_status sw_report_month(struct sw_call *call)
     struct sw_err err;
     enum sw_code rc;
 
-    if (!sw_filter_area_arg(call, &r.area, NULL))
-        return SW_STATUS_INVALID;
     if (sw_call_engine(call) == NULL)
         return SW_STATUS_FAILED;
+    if (!sw_filter_area_arg(call, &r.area, &r.codes))
+        return SW_STATUS_INVALID;
     r.rules = sw_engine_rules(call->engine);
     r.w = r.page != NULL || call->output == SW_OUTPUT_CSV ? &discarded : &call->w;
     zone = sw_ruleset_schema(r.rules)->zone;

@@ -4,6 +4,7 @@
 #include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/engine/worklist.h>
+#include <shouwang/report/statistics.h>
 #include <shouwang/rules/describe.h>
 #include <shouwang/store/query.h>
 #include <stdlib.h>
@@ -19,10 +20,9 @@ struct counted_task {
 
 struct task_search {
     struct sw_call *call;
-    /* list only tasks whose area code begins with `area` and that `rule` raised; empty matches
-     * all */
-    struct sw_str area, rule;
-    struct sw_intern ids; /* maps a household id to its index in `households` */
+    struct sw_str area, codes; /* from sw_filter_area_arg() */
+    struct sw_str rule;        /* list only the tasks that this rule raised; empty matches all */
+    struct sw_intern ids;      /* maps a household id to its index in `households` */
     SW_ROWS(struct task_household) households;
     SW_ROWS(struct counted_task) counted;
 };
@@ -47,7 +47,7 @@ static const struct task_household *match(const struct task_search *s, const str
     const struct task_household *h = id == SW_NONE ? &unregistered : &s->households.at[id];
     bool is_of_rule = s->rule.n == 0 || sw_str_eq(t->rule, s->rule);
 
-    return is_of_rule && sw_str_starts(h->area, s->area) ? h : NULL;
+    return is_of_rule && sw_area_matches(h->area, s->area, s->codes) ? h : NULL;
 }
 
 /* ---- one row per task --------------------------------------------------------------------- */
@@ -129,15 +129,14 @@ static enum sw_status search(struct sw_call *call, bool all,
                              void (*each)(void *ctx, const struct sw_task_row *t))
 {
     struct task_search s = {.call = call};
-    const struct sw_engine *engine;
+    const struct sw_engine *engine = sw_call_engine(call);
     struct sw_err err;
     enum sw_code rc;
 
-    if (!sw_filter_area_arg(call, &s.area, NULL))
-        return SW_STATUS_INVALID;
-    engine = sw_call_engine(call);
     if (engine == NULL)
         return SW_STATUS_FAILED;
+    if (!sw_filter_area_arg(call, &s.area, &s.codes))
+        return SW_STATUS_INVALID;
     s.rule = sw_str(sw_call_rule(call, sw_engine_rules(engine), sw_arg(call, "rule").p));
     sw_intern_init(&s.ids, (struct sw_hash_key){0, 0});
     sw_engine_households(engine, add_household, &s);
