@@ -246,14 +246,19 @@ static bool has_code(const struct sw_registry *reg, uint32_t area, struct sw_str
 }
 
 /* Checks whether an area code from a CAP alert is well-formed and belongs to another county.
- * Returns false for a malformed code, so that it is not ignored silently. */
+ * Returns false for a malformed code, and while the county's own code is provisional
+ * (model/references.h), so that an alert that may be ours is not ignored silently. */
 static bool is_foreign(const struct sw_registry *reg, struct sw_str code)
 {
     enum { COUNTY = 6, TOWNSHIP = 9, VILLAGE = 12 };
     int64_t number;
 
     for (uint32_t a = 0; a < reg->area_code.count; a++) {
-        if (sw_str_starts(sw_intern_text(&reg->area_code, a), sw_str_sub(code, 0, COUNTY)))
+        struct sw_str own = sw_intern_text(&reg->area_code, a);
+        bool is_county = reg->area[a].is == a && reg->area[a].parent == SW_NONE;
+
+        if (sw_str_starts(own, sw_str_sub(code, 0, COUNTY)) ||
+            (is_county && sw_str_starts(sw_area_code(reg, a), SW_STR("99"))))
             return false;
     }
     return reg->area_code.count > 0 &&
