@@ -4,6 +4,7 @@
  * facts from the row of its head. The household is registered with the first of its rows. */
 #include "table_internal.h"
 #include <shouwang/base/i18n.h>
+#include <shouwang/base/idno.h>
 #include <shouwang/base/number.h>
 #include <shouwang/model/event.h>
 
@@ -90,6 +91,33 @@ static struct sw_str read_idno(struct table_sheet *t)
         return idno;
     return sw_arena_printf(&t->row_arena, "%.*s%c", IDNO - 1, idno.p,
                            idno.p[IDNO - 1] == 'x' ? 'X' : idno.p[IDNO - 1]);
+}
+
+/* Checks whether the layout has this field of a person, but the table has no column for it. */
+static bool lacks_column(struct table_sheet *t, const char *field)
+{
+    size_t column = column_of(t->layout, field, true);
+
+    return column != SIZE_MAX && table_source(t, column) == SIZE_MAX;
+}
+
+/* Writes the date of birth and the sex that a valid identity number holds (GB 11643), if the table
+ * has no columns for them. Some exports leave them out, but rules depend on the members' ages. */
+static void put_implied(struct table_sheet *t, struct sw_jw *w, struct sw_str idno)
+{
+    enum { YEAR = 6, MONTH = 10, DAY = 12, SEX = 16 };
+    bool lacks_birth = lacks_column(t, "birth");
+    bool lacks_sex = lacks_column(t, "sex");
+    char n[SW_IDNO_SIZE];
+
+    if (!(lacks_birth || lacks_sex) || sw_idno_read(idno, SW_DAY_NEVER, n) != SW_IDNO_GOOD)
+        return;
+    if (lacks_birth)
+        sw_jw_member(
+            w, "birth",
+            sw_arena_printf(&t->row_arena, "%.4s-%.2s-%.2s", n + YEAR, n + MONTH, n + DAY));
+    if (lacks_sex)
+        sw_jw_member(w, "sex", sw_str((n[SEX] - '0') % 2 == 1 ? "男" : "女"));
 }
 
 /* Returns the index of the current row's place in the part's `places`. */
@@ -256,6 +284,7 @@ static void emit_person(struct table_sheet *t, struct sw_str number)
     if (idno.n > 0)
         sw_jw_member(&w, "idno", idno);
     put_fields(t, &w, true, "idno");
+    put_implied(t, &w, idno);
     sw_jw_end(&w);
     if (idno.n > 0 && t->file->why.n == 0)
         before = table_seen(t, idno, member_key(t, number), &is_same);

@@ -49,7 +49,7 @@ fields:
 members:
   name: {header: 姓名}
   idno: {header: [证件号码, 身份证号]} # 残疾人证号取前 18 位
-  birth: {header: 出生日期}
+  birth: {header: 出生日期} # 没有出生日期、性别这两列，就从证件号码里取
   sex: {header: 性别}
   relation: {header: 与户主关系}
   phone: {header: 人联系电话}
