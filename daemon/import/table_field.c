@@ -12,15 +12,18 @@ struct sw_str table_title(const struct table_sheet *t, size_t column)
 void table_refuse(struct table_sheet *t, size_t column, const char *fmt, ...)
 {
     struct sw_buf *why = &t->file->why;
+    struct sw_buf reason = {0};
     va_list ap;
 
-    if (why->n > 0)
-        sw_buf_cstr(why, "; ");
     if (column != SIZE_MAX)
-        sw_buf_printf(why, _("column %.*s: "), SW_STR_ARG(table_title(t, column)));
+        sw_buf_printf(&reason, _("column %.*s: "), SW_STR_ARG(table_title(t, column)));
     va_start(ap, fmt);
-    sw_buf_vprintf(why, fmt, ap);
+    sw_buf_vprintf(&reason, fmt, ap);
     va_end(ap);
+    /* Several fields may read the same cell. Report it once. */
+    if (!sw_str_has(sw_buf_view(why), reason.p))
+        sw_buf_printf(why, "%s%s", why->n > 0 ? "; " : "", reason.p);
+    sw_buf_free(&reason);
 }
 
 struct sw_str table_filled(struct table_sheet *t, size_t column)
