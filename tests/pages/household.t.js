@@ -21,8 +21,9 @@ const number = await county.collapse('H1000');
 const page = await visit(county, 'cadre', `/c/${number}`);
 
 await test('cadre: answer an alert, learn which family it is, and telephone or find them', async () => {
-  await tap(page, '收到，我会去看');
+  await page.getByText('收到，我会去看').dblclick();
   await sees(page, '县里已收到');
+  assert.match(page.url(), /\/c\/\d+$/);
   assert.equal(county.stateOf(number), 'acknowledged');
   await tap(page, '这一户的情况、电话');
   for (const text of ['三组张德福', '河坝头12号', '年收入40000元，人均10000元', '花销、损失9000元，人均2250元', '长期慢性病']) await sees(page, text);
@@ -31,6 +32,15 @@ await test('cadre: answer an alert, learn which family it is, and telephone or f
   await tap(page, '发生过的事，得到的帮扶');
   for (const text of ['张德福，住院，自付费用9000元', '发放金额600元']) await sees(page, text);
   await inspect(page, 'household-events', WIDTHS);
+});
+
+await test("a team's leader starts on the phone pages on a phone, and in the workbench at a desk", async () => {
+  const userAgent = 'Mozilla/5.0 (Linux; Android 7.0) Mobile Safari/537.36';
+  for (const [who, options, path] of [['team', { userAgent }, '/my'], ['team', {}, '/desk'], ['county', { userAgent }, '/desk']]) {
+    const other = await visit(county, who, '/', options);
+    assert.equal(new URL(other.url()).pathname, path);
+    await other.context().close();
+  }
 });
 
 await test('cadre: see his households and his week', async () => {
@@ -48,7 +58,7 @@ await test('cadre: see his households and his week', async () => {
   await inspect(page, 'week', WIDTHS);
 });
 
-await test('cadre: record income and a note without network; it counts as the visit, and re-scores', async () => {
+await test('cadre: record income, spending and a note without network; it counts as the visit, and re-scores', async () => {
   await county.publish(county.bill(1001, 3000));
   const before = await show('H1001');
   assert.deepEqual([before.level, before.tasks.length], [undefined, 1]);
@@ -56,6 +66,7 @@ await test('cadre: record income and a note without network; it counts as the vi
   await page.context().setOffline(true);
   await tap(page, '记一次走访');
   await page.getByLabel('收入').fill('12000');
+  await page.getByLabel('支出').fill('2500');
   await page.getByLabel('几口人').fill('3');
   await page.getByLabel('积蓄').selectOption('几千元');
   await page.getByLabel('备注').fill('老伴常年吃药');
@@ -67,14 +78,15 @@ await test('cadre: record income and a note without network; it counts as the vi
   const h = await show('H1001');
   assert.deepEqual([h.income_per_head, h.cushion, h.level, h.tasks, h.events.find(e => e.label === '入户走访').text],
     ['4000元', '几千元', '黄色', [], '走访人：王建国，备注：老伴常年吃药']);
+  assert.match(h.events.find(e => e.label === '支出记账').text, /刚性支出.*2500元/);
 });
 
 await test('a repeated form counts once, and a bad value stores nothing', async () => {
   for (const [income, status] of [['1万2', 422], ['-5', 422], ['３００００', 200], ['30000', 200]]) {
-    assert.equal((await county.ask(as.cadre, '/h/H1002', { income, once: 'a' })).status, status);
+    assert.equal((await county.ask(as.cadre, '/h/H1002', { income, spent: '80', once: 'a' })).status, status);
   }
   const h = await show('H1002');
-  assert.deepEqual([h.income_12m, h.events.map(e => e.label)], ['30000元', ['户情更正', '入户走访']]);
+  assert.deepEqual([h.income_12m, h.events.map(e => e.label)], ['30000元', ['户情更正', '入户走访', '支出记账']]);
 });
 
 await test('two people correct the same household: the second is warned, and both changes stay on its page', async () => {
@@ -188,6 +200,9 @@ await test('clerk: find a household by name, phone or number, and export the rol
   await desk.getByLabel('备注').fill('电话问过');
   await tap(desk, '记下这次走访');
   await sees(desk, '走访人：周正，备注：电话问过');
+  await desk.goBack();
+  await sees(desk, '找到1户');
+  assert.doesNotMatch(desk.url(), /159/);
 });
 
 await test('a search follows changes of the register, and a household number may be an identity number', async () => {

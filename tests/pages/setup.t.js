@@ -63,12 +63,12 @@ await test("clerk: load last year's lists, read the checks, choose the rate and 
   await screen('lists', '有2户要核查');
   await tap(page, '传完了，下一步');
   await screen('finish', '正式启用');
-  for (const check of ['✓ 短信签名', '▲ 县专干', '✓ 乡镇专干', '1个村没有', '高坪乡柳湾村', '2027年的放假安排']) await sees(page, check);
+  for (const check of ['✓ 短信签名', '▲ 县专干', '✓ 乡镇专干', '✓ 帮扶责任人', '手机页', '1个村没有', '高坪乡柳湾村', '2027年的放假安排']) await sees(page, check);
   assert.equal(county.texts.length, 1);
   await tap(page, '去添');
   await page.locator('[data-page=posts]').waitFor();
   await inspect(page, 'setup-posts', [1440]);
-  await tap(page, '启用向导');
+  await tap(page, '← 办完了，接着启用');
   await tap(page, '6 检查和启用');
   await page.getByLabel('每个乡镇每周入户几户').fill('1');
   await tap(page, '正式启用');
@@ -101,6 +101,12 @@ await test('supervisor: log in by phone, and see a backlog and no storm', async 
   await page.getByLabel('原因').fill('户数不多');
   await page.keyboard.press('Enter');
   await sees(page, '没有等着发的存量预警');
+});
+
+await test('clerk: export the roll of a county whose places were created by name', async () => {
+  await tap(page, '监测对象');
+  const [file] = await Promise.all([page.waitForEvent('download'), tap(page, '导出名册')]);
+  assert.match(county.workbook(await file.path()), /罗长贵.*610999195804120110.*男.*1958-04-12/);
   assert.deepEqual(complaints, []);
 });
 

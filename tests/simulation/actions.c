@@ -634,8 +634,10 @@ static void correct_household(struct generator *g)
     const char *by = one_in(g, 3) ? PICK(g, staff) : staff[h % CADRES];
 
     emit(g, "event correction.add household/H%u by=%s reason=入户 %s\n", h, by, PICK(g, facts));
-    if (one_in(g, 2))
+    if (one_in(g, 2)) {
+        emit(g, "event spend.record H%u kind=rigid amount=2500\n", h);
         emit(g, "event visit.done H%u note=老伴常年吃药\n", h);
+    }
 }
 
 /* Decides a correction that waits for a second person or, if none does, causes one. */

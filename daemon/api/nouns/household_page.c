@@ -146,6 +146,9 @@ static enum sw_status check_visit(struct sw_call *call, struct sw_visit *v)
     if (!read_number(call, &v->income, 0, INCOME_MAX))
         return sw_call_fail(call, SW_STATUS_INVALID,
                             _("write the income in whole yuan, such as 12000"));
+    if (!read_number(call, &v->spent, 0, INCOME_MAX))
+        return sw_call_fail(call, SW_STATUS_INVALID,
+                            _("write the spending in whole yuan, such as 3000"));
     if (!read_number(call, &v->members, 1, MEMBERS_MAX))
         return sw_call_fail(call, SW_STATUS_INVALID, _("a household has 1 to %d members"),
                             MEMBERS_MAX);
@@ -199,6 +202,11 @@ enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id, struct
         sw_arg_set(call, "household", id);
         sw_call_then(call, note_if_waiting);
     }
+    if (visit.spent.n > 0 && !sw_str_is(visit.spent, "0"))
+        sw_call_submit(
+            call, "spend.record", subject_of(call, id),
+            sw_call_parse(call, sw_arena_printf(&call->arena, "{\"kind\":\"rigid\",\"amount\":%s}",
+                                                visit.spent.p)));
     sw_call_submit(
         call, "visit.done", subject_of(call, id),
         SW_OBJECT(call, {"note", visit.note},
@@ -275,9 +283,9 @@ static enum sw_status household_show(struct sw_call *call)
 static enum sw_status household_visit(struct sw_call *call)
 {
     return sw_household_visit(call, sw_arg(call, "household"),
-                              (struct sw_visit){sw_arg(call, "income"), sw_arg(call, "members"),
-                                                sw_arg(call, "savings"), sw_arg(call, "note"),
-                                                sw_arg(call, "revision")});
+                              (struct sw_visit){sw_arg(call, "income"), sw_arg(call, "spent"),
+                                                sw_arg(call, "members"), sw_arg(call, "savings"),
+                                                sw_arg(call, "note"), sw_arg(call, "revision")});
 }
 
 static enum sw_status household_roll(struct sw_call *call)
@@ -361,6 +369,7 @@ const struct sw_operation sw_household_page_operations[] = {
         .details = N_("A correction that lowers an orange or red level waits for a second person."),
         .args =
             SW_ARGS(HOUSEHOLD, {"income", "YUAN", .help = N_("the income of the last 12 months")},
+                    {"spent", "YUAN", .help = N_("necessary spending that is not yet on record")},
                     {"members", "N", .help = N_("the number of members")},
                     {"savings", "N", .help = N_("the estimate of savings, from 0 to 4")},
                     {"note", "TEXT", .help = N_("a note on the visit")},

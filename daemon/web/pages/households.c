@@ -130,9 +130,9 @@ enum sw_status sw_post_household(struct sw_request *r)
     /* An id that is a pseudonym would be masked in the path, which would then lead nowhere. */
     confirm(r, sw_str_has(r->path, "~") ? SW_STR("/households") : r->path);
     return sw_household_visit(r->call, r->rest.n > 0 ? r->rest : sw_field(r, "household"),
-                              (struct sw_visit){sw_field(r, "income"), sw_field(r, "members"),
-                                                sw_field(r, "savings"), sw_field(r, "note"),
-                                                sw_field(r, "revision")});
+                              (struct sw_visit){sw_field(r, "income"), sw_field(r, "spent"),
+                                                sw_field(r, "members"), sw_field(r, "savings"),
+                                                sw_field(r, "note"), sw_field(r, "revision")});
 }
 
 /* ---- reports ------------------------------------------------------------------------------ */

@@ -23,15 +23,16 @@ void sw_visit_form_put(struct sw_call *call);
 /* What a visitor typed, as NUL-terminated texts. Each may be empty. */
 struct sw_visit {
     struct sw_str income;  /* of the whole household in the last 12 months, in yuan */
+    struct sw_str spent;   /* necessary spending that was not on record, in yuan */
     struct sw_str members; /* the number of members */
     struct sw_str savings; /* the value of the fact `cushion` */
     struct sw_str note;
     struct sw_str revision; /* the "revision" of the page on which the form was filled in */
 };
-/* Queues a logged-in person's visit to the household `id`, and the correction of its facts. The
- * result's "notes" say if the correction waits for approval, or overwrites a recent change. The
- * call's operation must declare the argument "household". Returns SW_STATUS_INVALID for a bad value
- * and SW_STATUS_CONFLICT for a household that has ended. */
+/* Queues a logged-in person's visit to the household `id`, its spending and the correction of its
+ * facts. The result's "notes" say if the correction waits for approval, or overwrites a recent
+ * change. The call's operation must declare the argument "household". Returns SW_STATUS_INVALID for
+ * a bad value and SW_STATUS_CONFLICT for a household that has ended. */
 enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id, struct sw_visit visit);
 /* Queues an informant's estimate of the savings of the household `id`, which does not count as a
  * visit. Returns SW_STATUS_INVALID unless `savings` is one of the choices. */

@@ -69,6 +69,19 @@ export function useData(path, { live = true, headers } = {}) {
   return { ...state, isLoading: state.path !== path };
 }
 
+const searches = new Map();
+
+// Holds a search text that returns with the browser's Back button. The history gets only a key, because the text may be a
+// name or an identity number.
+export function useSearchText(initial = '') {
+  const [text, set] = useState(searches.get(history.state) || initial);
+  return [text, wanted => {
+    history.replaceState(Math.random(), '');
+    searches.set(history.state, wanted);
+    set(wanted);
+  }];
+}
+
 // Saves a query's result as a workbook.
 export async function download(name, path, args) {
   const href = URL.createObjectURL(await request(`${path}?${query({ ...args, format: 'xlsx' })}`));

@@ -1,6 +1,6 @@
 // households.js - the roll with its search, one household, and the corrections that wait for approval.
 import { html, useState } from './view.js';
-import { act, can, download, me, post, query, useData } from './data.js';
+import { act, can, download, me, post, query, useData, useSearchText } from './data.js';
 import { Action, Card, Choice, Field, Figure, Form, Level, Loaded, Pager, ROWS, Table, options } from './components.js';
 
 const toHousehold = h => html`<a href="#household/${encodeURIComponent(h.household)}">${h.family}</a>`;
@@ -25,15 +25,14 @@ const Roll = ({ filter, skip, go }) => html`
     <${Pager} of=${total} skip=${skip} go=${skip => go({ skip })} />`} />`;
 
 export function Households({ at, go, places }) {
-  // The text stays out of the address, so that names and identity numbers do not enter the browser's history.
-  const [text, setText] = useState('');
+  const [text, setText] = useSearchText();
   const filter = { area: at.area, monitored: at.monitored };
   const save = () => download(`名册-${me.name}-${me.today}`, 'household/export', { ...filter, area: at.area || me.places[0].name })
     .then(() => '导出了，已记下是你导出的。');
   return html`<${Card}>
     <form class="row" onSubmit=${e => { e.preventDefault(); setText(e.target.wanted.value.trim()); }}>
-      <label>姓名、电话、身份证号或户编号 <input name="wanted" type="search" maxlength="60" autocomplete="off" /></label>
-      <button class="main">查找</button>${text && html`<button type="reset" onClick=${() => setText('')}>看全部</button>`}
+      <label>姓名、电话、身份证号或户编号 <input name="wanted" type="search" maxlength="60" autocomplete="off" defaultValue=${text} /></label>
+      <button class="main">查找</button>${text && html`<button type="button" onClick=${e => { e.target.form.wanted.value = ''; setText(''); }}>看全部</button>`}
     </form>
     ${text ? html`<${Found} text=${text} />` : html`<div class="row filters">
       <${Choice} label="地点" any="全部" options=${places} value=${at.area} set=${area => go({ area })} />
@@ -64,6 +63,7 @@ function Visit({ h }) {
     <p class="dim">只写变了的。会让橙色、红色降级的更正，要另一个人复核。</p>
     <${Form} label="记下这次走访" run=${run} close=${() => open(null)}>
       <${Field} label="全家近12个月收入，元" name="income" type="number" min="0" />
+      <${Field} label="新增的刚性支出，元" name="spent" type="number" min="0" hint="只记账，不改等级" />
       <${Field} label="家庭人口" name="members" type="number" min="1" />
       <${Field} label="积蓄和能借到的" name="savings" any="不改" options=${h.savings} />
       ${h.takes_note && html`<${Field} label="备注" name="note" maxlength="100" />`}

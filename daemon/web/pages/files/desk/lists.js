@@ -25,7 +25,9 @@ export const Unowned = () => html`
     '代管人': h => h.acting_name ? `${h.role} ${h.acting_name}` : '没有人',
     '办理…': can('steer') && (h => h.household && html`<${Action} main label="指定责任人" asks="姓名或手机号"
       run=${cadre => act('workbench/assign', { household: h.household, cadre })} />`),
-  }}><p><a href=${link('cases', { only: 'ownerless' })}>查看无人负责的预警</a></p><//>
+  }}>
+    ${can('settle') && html`<p>户数多，就在干部名单里写上“结对户主”或“结对户编号”，<a href="#upload">整张导入</a>。</p>`}
+    <p><a href=${link('cases', { only: 'ownerless' })}>查看无人负责的预警</a></p><//>
   <${List} path="cadre/unreachable" title="手机号失效的人员" note="短信连续送不到，请更正手机号" columns=${{
     '姓名': 'name', '手机号': 'phone', '从哪天起': p => p.since.slice(0, 10), '失败次数': 'failures', '在办的预警…': p => p.cases.map(toCase),
     '办理': can('settle') && (p => html`<a href=${link('staff', { text: p.name })}>更正手机号</a>`),

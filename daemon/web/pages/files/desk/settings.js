@@ -1,6 +1,6 @@
 // settings.js - the wording of messages, with a preview, and the holidays of a year.
 import { html, useEffect, useState } from './view.js';
-import { link, me, post, query, refresh, useData } from './data.js';
+import { link, me, post, query, refresh, request, useData } from './data.js';
 import { Action, Card, Chips, Field, Form, Loaded, Table } from './components.js';
 
 // Holds the user's changes to a setting that the server has as `saved` with `version`. The version is that of the
@@ -17,6 +17,7 @@ function useDraft(saved, version) {
       throw error;
     });
     setEdit();
+    request('workbench/session').then(session => Object.assign(me, session), () => {}); // updates the reminder about holidays
     return result.outcome === 'done' ? done : '还在保存，请过一会儿刷新看看。';
   }
   return { value: edit ? edit.value : saved, isBehind: edit && edit.isBehind, save, change: value => setEdit(old => ({ version, ...old, value })) };

@@ -4,6 +4,7 @@ import { html, useState } from './view.js';
 import { me, post, useData } from './data.js';
 import { Action, Card, Choice, Field, Form, Loaded, Table } from './components.js';
 import { Levels, RateForm } from './backlog.js';
+import { outermost, sum } from './map.js';
 import { Uploader } from './upload.js';
 
 const open = step => { location.hash = `#setup/${step}`; };
@@ -28,7 +29,7 @@ function Files({ step, prompt, loaded, isDone, next, children }) {
   const [isBusy, setBusy] = useState(false);
   return html`${children}
     <${Uploader} prompt=${prompt} onBusy=${setBusy} />
-    <p role="status">${loaded && html`<b>${loaded}</b> 传错了可以<a href="#upload">撤回</a>，办完点最上面的“启用向导”回来。`}</p>
+    <p role="status">${loaded && html`<b>${loaded}</b> 传错了可以<a href="#upload">撤回</a>。`}</p>
     <${Next} step=${step} label=${next} disabled=${isBusy || !isDone} />`;
 }
 
@@ -43,8 +44,15 @@ const example = [
   ['王建国', '13800000005', '帮扶责任人', '大溪镇', '石桥村', '张德福、刘桂兰']];
 const titles = Object.fromEntries(['姓名', '联系电话', '角色', '乡镇', '村', '结对户主'].map((title, i) => [title, row => row[i]]));
 
-const Staff = ({ s, step }) => html`<${Files} step=${step} prompt="把干部名单拖到这里" isDone=${s.supervisors.length > 0}
-  loaded=${s.cadres > 0 && `现有${s.cadres}名干部，${s.supervisors.length > 0 ? `县专干是${s.supervisors.map(p => p.name).join('、')}。` : '还没有县专干，请补上。'}`}>
+// Describes the households that the staff list gives to nobody, or returns false if there are none.
+function withoutCadre(map) {
+  const n = map.data ? sum(outermost(map.data.areas), 'ownerless') : 0;
+  return n > 0 && `${n}户没有帮扶责任人，先由驻村工作队或上级代管。帮扶责任人只写村不算，要在名单里写上“结对户主”或“结对户编号”，再传一次。`;
+}
+
+const Staff = ({ s, step, map }) => html`<${Files} step=${step} prompt="把干部名单拖到这里" isDone=${s.supervisors.length > 0}
+  loaded=${s.cadres > 0 && html`现有${s.cadres}名干部，${s.supervisors.length > 0 ? `县专干是${s.supervisors.map(p => p.name).join('、')}。`
+    : html`还没有县专干，<a href="#posts?area=${s.county_code}">添上县专干</a>才能往下走。`}${withoutCadre(map)}`}>
   <p>预警发给名单上的人，他们也凭这个手机号登录。<b>至少要有一位县专干</b>，最好两位：以后换人、改标准要两个人同意。
     人少也可以<a href="#posts?area=${s.county_code}">在网页上填</a>。</p>
   <details><summary>名单的样子</summary><${Table} label="干部名单的样子" id="1" rows=${example} columns=${titles} /></details>
@@ -79,20 +87,23 @@ function Lists({ step }) {
 const lacking = ({ count, first }, words) => count > 0 && html`${count}${words}${first.map(a => html` <a href="#posts?area=${a.code}">${a.name}</a>`)}${count > first.length && ' 等'}`;
 
 // Returns the checks as [title, what is right, what is wrong or false].
-const checks = s => [
+const checks = (s, map) => [
   ['短信签名', `【${s.signature}】`, !s.names_county && html`【${s.signature}】里没有${s.county}的名字。<a href="#setup/1">去改</a>`],
   ['县专干', s.supervisors.map(p => p.name).join('、'),
     s.supervisors.length < 2 && html`只有一位。以后换人、改标准要两位同意，请趁现在再添一位，启用以后就只能请管机器的人添了。<a href="#posts?area=${s.county_code}">去添</a>`],
   ['乡镇专干', '每个乡镇都有', lacking(s.without_officer, '个乡镇没有，超时的预警会直接报到县里。去添：')],
+  ['帮扶责任人', '每户都有', withoutCadre(map) && html`${withoutCadre(map)}<a href="#setup/3">去传名单</a>`],
   ['村级信息员', '每个村都有', lacking(s.without_informant, '个村没有，入户前只能问工作队和责任人。去添：')],
   ['节假日', '已录入', s.provisional_year > 0 && html`${s.provisional_year}年的放假安排还没有录入，时限暂按法定节假日算。<a href="#holidays">去录入</a>`],
+  ['手机页', `请把网址 ${location.origin} 发到干部的工作群`,
+    /^(127\.|localhost$|\[::1\])/.test(location.hostname) && '现在的网址只有这台机器打得开，干部只能回短信。请管机器的人对外开通网页，再把网址发到干部的工作群。'],
 ];
 
 const finish = () => post('setup/finish', {}).then(() => new Promise(() => location.assign('/setup')));
 
-const Finish = ({ s }) => html`
+const Finish = ({ s, map }) => html`
   <h3>启用前的检查 <small>没通过的不妨碍启用，但现在补最省事</small></h3>
-  <ul class="checks">${checks(s).map(([title, right, wrong]) => html`
+  <ul class="checks">${checks(s, map).map(([title, right, wrong]) => html`
     <li><b class=${wrong && 'bad'}>${wrong ? '▲' : '✓'} ${title}</b> ${wrong || right}</li>`)}</ul>
   <h3>存量预警</h3>
   <${Loaded} from=${useData('backlog/show')} show=${backlog => html`
@@ -117,7 +128,7 @@ function stepOf(s, asked) {
   return s.households === 0 ? 1 : s.supervisors.length === 0 ? 3 : isTested(s) ? 5 : 4;
 }
 
-export const Setup = ({ id }) => html`<${Loaded} from=${useData('setup/show')} show=${s => {
+export const Setup = ({ id, map }) => html`<${Loaded} from=${useData('setup/show')} show=${s => {
   if (!s.in_setup) return html`<p class="card">本县已经启用。<a href="#backlog">看存量预警</a></p>`;
   if (s.county && me.places.length === 0) me.places = [{ name: s.county_code, label: s.county }];
   const step = stepOf(s, Number(id));
@@ -126,5 +137,5 @@ export const Setup = ({ id }) => html`<${Loaded} from=${useData('setup/show')} s
   if (step !== Number(id)) location.replace(`#setup/${step}`);
   return html`<ol class="setup">${steps.map(([label, , canOpen], i) => html`<li aria-current=${i + 1 === step ? 'step' : undefined}>
       ${canOpen(s) ? html`<a href="#setup/${i + 1}">${i + 1} ${label}</a>` : `${i + 1} ${label}`}</li>`)}</ol>
-    <${Card} title=${`第${step}步　${title}`}><${Step} key=${step} s=${s} step=${step} /><//>`;
+    <${Card} title=${`第${step}步　${title}`}><${Step} key=${step} s=${s} step=${step} map=${map} /><//>`;
 }} />`;

@@ -44,6 +44,9 @@ const pages = {
   setup: ['启用守望', 'settle', 'setup.Setup', '启用向导'],
 };
 
+// The page whose section of the menu is marked while a page without a section is open.
+const parents = { approval: 'approvals', case: 'cases', household: 'households' };
+
 // Until go-live is finished, the menu of those who set the county up has only the guide.
 const isSettingUp = () => me.in_setup && can('settle');
 const permitted = section => Object.keys(pages).filter(name => pages[name][3] === section && can(pages[name][1]) && (name === 'setup') === isSettingUp());
@@ -84,13 +87,14 @@ function Shell() {
     <header>
       <b><i aria-hidden="true">守</i>${me.places.length > 0 && me.places[0].label}${me.places.length > 1 && '等'}防止返贫监测帮扶</b>
       <nav aria-label="栏目">${sections().map(label => html`
-        <a href="#${permitted(label)[0]}" aria-current=${label === section ? 'true' : undefined}>${label}</a>`)}</nav>
+        <a href="#${permitted(label)[0]}" aria-current=${label === pages[parents[name] || name][3] ? 'true' : undefined}>${label}</a>`)}</nav>
       <span>${me.role} ${me.name}</span>
     </header>
     ${section && !isSettingUp() && html`<nav class="pages" aria-label=${section}>${permitted(section).map(page => html`
       <a href="#${page}" aria-current=${page === name ? 'page' : undefined}>${pages[page][0]}</a>`)}</nav>`}
     <main data-page=${name}>
       <h1>${title}</h1>
+      ${isSettingUp() && name !== 'setup' && html`<p><a href="#setup">← 办完了，接着启用</a></p>`}
       ${can(right) ? html`<${Page} key=${path} ...${{ component, id, at, go, map, places }} />` : html`<p class="card">您没有查看这一页的权限。</p>`}
       <div class="notice" role="status">${notice.words && html`<p class=${notice.error && 'failed'}>${notice.words}${' '}
         ${notice.error && notice.error.needsLogin && html`<${LogIn} error=${notice.error} />`} <button onClick=${() => setNotice({})}>知道了</button></p>`}</div>

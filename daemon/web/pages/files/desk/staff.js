@@ -1,7 +1,7 @@
 // staff.js - the forms for staff and posts, the approval of their changes, and reports taken by telephone.
 import { html, useState } from './view.js';
-import { link, me, post, query, useData } from './data.js';
-import { Action, Card, Chips, Choice, Field, Form, Loaded, Pager, ROWS, Table } from './components.js';
+import { link, me, post, query, useData, useSearchText } from './data.js';
+import { Action, Card, Chips, Choice, Field, Form, Loaded, Pager, ROWS, Table, notify } from './components.js';
 
 // Runs a command and returns the server's words about its outcome.
 const send = (path, args) => post(path, args).then(({ notes }) => notes.join(' '));
@@ -52,11 +52,13 @@ function PersonForm({ form, person, close }) {
 }
 
 export function Staff({ at, go }) {
-  const [opened, open] = useState();
+  const [opened, setOpened] = useState();
+  // The outcome of the last form must not be read as that of the next.
+  const open = form => { notify(''); setOpened(form); };
   const skip = Number(at.skip) || 0;
   const list = useData(`staff/list?${query({ text: at.text, limit: ROWS, cursor: skip })}`);
   const button = (form, person) => html`<button onClick=${() => open({ form, person })}>${forms[form][0]}</button>${' '}`;
-  if (opened) return html`<${PersonForm} ...${opened} close=${() => open()} />`;
+  if (opened) return html`<${PersonForm} ...${opened} close=${() => setOpened()} />`;
   return html`<${Card} title="干部和信息员" note="整张名单可以直接导入">
     <${Search} label="姓名、手机号或村名" text=${at.text} go=${go}>
       <button type="button" class="main" onClick=${() => open({ form: 'add' })}>新增人员</button>
@@ -64,7 +66,7 @@ export function Staff({ at, go }) {
     <${Waiting} />
     <${Loaded} from=${list} show=${({ items, total }) => html`
       <${Table} label="人员" id="cadre" rows=${items} none="没有找到。" columns=${{
-        '姓名': 'name', '手机号': 'phone', '岗位…': 'posts', '帮扶户': p => p.households ? `${p.households}户` : '', '请假…': 'leave',
+        '姓名': 'name', '手机号': 'phone', '岗位…': p => p.posts || (!p.households && '没有岗位，也没有帮扶户'), '帮扶户': p => p.households ? `${p.households}户` : '', '请假…': 'leave',
         '办理…': p => html`${button('edit', p)}${button('leave', p)}${p.households > 0 && button('handOver', p)}
           ${p.leave && html`<${Action} label="销假" run=${() => send('staff/end-leave', { cadre: p.cadre, version: p.version })} />`}`,
       }} />
@@ -83,7 +85,7 @@ function PostsEditor({ area, shown, close }) {
     posts: rows.map(({ key }) => ['role', 'name', 'phone'].map(field => (values[field + key] || '').replace(/,/g, ' ')).join()),
   });
   return html`
-    <p class="dim">换人就改那一行的姓名和手机号，新来的人会自动登记。在办的预警跟着岗位走。${NEEDS_SECOND}</p>
+    <p class="dim">换人就改那一行的姓名和手机号，新来的人会自动登记。在办的预警跟着岗位走。${me.role && NEEDS_SECOND}</p>
     <${Form} label="提交" run=${run} close=${close}>
       ${rows.map((p, i) => html`<div class="fields wide post" role="group" aria-label="第${i + 1}个岗位" key=${p.key}>
         <${Field} label="岗位" name="role${p.key}" required options=${roles} initial=${p.role} />
@@ -105,7 +107,7 @@ export function PostsForm({ area }) {
     <${Loaded} from=${posts} show=${data => html`
       <${Table} label="岗位" rows=${data.items} none="这里还没有安排人。"
         columns=${{ '岗位': 'role', '姓名': p => p.name || '空缺', '手机号': 'phone', '设岗时间': term }} />
-      <p><button class="main" onClick=${() => edit(data)}>调整或轮换</button></p>`} />`;
+      <p><button class="main" onClick=${() => edit(data)}>${data.items.length > 0 ? '调整或轮换' : '添人'}</button></p>`} />`;
 }
 
 export function Posts({ at, go, places }) {
@@ -172,13 +174,13 @@ const ReportForm = ({ family, close }) => html`<${Card} title="登记申报：${
     <//>`} />
 <//>`;
 
-export function SelfReport({ at, go }) {
+export function SelfReport({ at }) {
   const [family, choose] = useState();
-  const text = at.text === undefined ? at.household : at.text;
+  const [text, setText] = useSearchText(at.household);
   const found = useData(text && `workbench/search?${query({ text })}`);
   if (family) return html`<${ReportForm} family=${family} close=${() => choose()} />`;
   return html`<${Card} title="农户来电申报困难" note="先找到是哪一户">
-    <${Search} main label="姓名、电话或身份证号" text=${text} go=${go} />
+    <${Search} main label="姓名、电话或身份证号" text=${text} go=${to => setText(to.text)} />
     ${text && html`<${Loaded} from=${found} show=${({ rows, of }) => html`
       <${Table} label="找到的户" id="household" rows=${rows} none="名册里没有找到。请换一位家庭成员的姓名，或者请村里先把这户补进名册。" columns=${{
         '地点…': h => `${h.place}${h.group || ''}`, '户主': 'name', '户尾号': h => h.household.slice(-4), '人口': 'persons', '责任人': 'owner',

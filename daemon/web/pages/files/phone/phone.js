@@ -3,7 +3,7 @@
   var $ = function (id) { return document.getElementById(id); };
   var data = function (e, name) { return e.getAttribute('data-' + name); };
   var each = function (list, f) { [].forEach.call(list, f); };
-  var token = data(document.body, 'token'), bar = $('bar'), unsaved = [], tapped, timer, busy;
+  var token = data(document.body, 'token'), bar = $('bar'), unsaved = [], tapped, timer, busy, answered = 0;
 
   function load(key) { try { return JSON.parse(localStorage[key]); } catch (e) { return null; } }
   function save(key, v) { try { localStorage[key] = JSON.stringify(v); return true; } catch (e) { return false; } }
@@ -67,7 +67,11 @@
     return { plain: plain, to: form.getAttribute('action'), body: pairs.join('&'), sms: sms && sms + words, says: (data(form, 'says') || form.querySelector('button').textContent) + words };
   }
 
-  document.addEventListener('click', function (e) { tapped = e.target; });
+  document.addEventListener('click', function (e) {
+    tapped = e.target;
+    // An answer moves the page, so the second half of a double tap would hit something else.
+    if (e.detail > 1 && new Date() - answered < 1000) { e.preventDefault(); e.stopPropagation(); }
+  }, true);
   document.addEventListener('submit', function (e) {
     if (e.target.id == 'out' && stored().length) {
       e.preventDefault();
@@ -75,6 +79,7 @@
     }
     if (data(e.target, 'says') === null) return;
     var a = answer(e.target);
+    answered = +new Date();
     e.preventDefault();
     store(stored().concat(a)); // stored now, since the page may close during the undo delay
     if (e.target.id == 'again') e.target.reset();
