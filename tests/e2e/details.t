@@ -72,6 +72,7 @@ is "$(everywhere 欧阳雪梅)" "H7 H8" "search by name"
 is "$(everywhere 小雪)" H7欧阳小雪 "by a part of a member's name"
 is "$(everywhere "+86 139-1234-5678") $(everywhere 0915-7654321)" "H7 H8" "by mobile number and landline"
 is "$(everywhere 11010519491231002x)" H7欧阳小雪 "by identity number"
+is "$(everywhere H7) $(everywhere H100421)" "H7 H100421" "by a whole id, however short"
 is "$(found C2 欧阳)" H7 "only within the own area"
 is "$(found C3 欧阳雪梅)$(found C3 13912345678) $(found C3 0421)" " H100421" "and without the permission only by id"
 

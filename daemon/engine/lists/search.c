@@ -9,7 +9,7 @@
 #include "engine/state/search_index.h"
 #include <shouwang/base/utf8.h>
 
-enum { TAIL_MIN = 4 /* bytes */, WHOLE_FORMS = 3 };
+enum { TAIL_MIN = 4 /* bytes */, FORMS = 2 };
 
 enum match { MATCH_NONE, MATCH_PART, MATCH_WHOLE };
 enum access { ACCESS_UNKNOWN, ACCESS_NONE, ACCESS_IDS, ACCESS_DETAILS };
@@ -232,23 +232,24 @@ static void prepare(struct search *s)
 
 /* Stores alternative sets of search terms in `wanted`, and returns their number. A household is a
  * candidate for this kind of match if it has all terms of any one set. */
-static size_t list_terms(const struct search *s, enum match kind,
-                         struct sw_signature wanted[WHOLE_FORMS])
+static size_t list_terms(const struct search *s, enum match kind, struct sw_signature wanted[FORMS])
 {
     if (kind == MATCH_PART) {
         add_tail(&wanted[0], s->text);
         add_characters(&wanted[1], s->text);
         return s->has_digits ? 1 : 2;
     }
-    sw_signature_add(&wanted[0], s->text);
-    sw_signature_add(&wanted[1], s->has_digits ? s->phone : s->name);
-    sw_signature_add(&wanted[2], s->number);
-    return s->has_digits ? 3 : 2;
+    sw_signature_add(&wanted[0], s->has_digits ? s->phone : s->name);
+    sw_signature_add(&wanted[1], s->number);
+    return s->has_digits ? 2 : 1;
 }
 
 uint32_t sw_search_households(const struct sw_engine *e, const struct sw_viewer *v,
                               struct sw_str text, struct sw_found *found, uint32_t most)
 {
+    /* A whole id is looked up in the register. As an index term, a text such as 张 would make a
+     * candidate of every household with that character in a name. */
+    const uint32_t by_id = sw_intern_find(&e->registry.household_id, text);
     struct search s = {.e = e, .viewer = v, .text = text};
     uint32_t n = 0;
 
@@ -256,12 +257,13 @@ uint32_t sw_search_households(const struct sw_engine *e, const struct sw_viewer 
         return 0;
     prepare(&s);
     for (enum match kind = MATCH_WHOLE; kind > MATCH_NONE; kind--) {
-        struct sw_signature wanted[WHOLE_FORMS] = {{{0}}};
+        struct sw_signature wanted[FORMS] = {{{0}}};
         size_t n_wanted = list_terms(&s, kind, wanted);
 
         for (uint32_t block = 0; n < most && block * BLOCK_HOUSEHOLDS < sw_household_count(e);
              block++) {
-            uint64_t candidates = 0;
+            uint64_t candidates = (uint64_t)(by_id / BLOCK_HOUSEHOLDS == block)
+                                  << by_id % BLOCK_HOUSEHOLDS;
 
             for (size_t i = 0; i < n_wanted; i++)
                 candidates |= sw_search_index_candidates(e->search, block, &wanted[i]);
