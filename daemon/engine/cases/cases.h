@@ -244,8 +244,8 @@ enum sw_notice_kind {
 
 /* ---- dry_run.c ---------------------------------------------------------------------------- */
 
-/* Returns a copy of the engine on which events can be recorded for one household without changing
- * `e`. It copies the state of every subject, so it is meant for commands, not for each event. */
+/* Returns a copy of the engine on which events can be recorded for one household. It borrows the
+ * state of `e`, which must not be used until sw_dry_run_close() has put that state back. */
 struct sw_engine *sw_dry_run_open(const struct sw_engine *e, uint32_t household);
 /* Evaluates the household on a copy of the engine from sw_dry_run_open(). Returns true if the
  * result would open a case, or restart an open case whose household had been declared out of

@@ -135,11 +135,14 @@ static bool lowers_serious_level(const struct sw_engine *e, const struct sw_corr
     const uint8_t level = sw_subject_of(e, c->household)->level;
     struct sw_evaluation found;
     struct sw_engine *copy;
-    uint8_t reached;
+    uint8_t reached, reached_before;
+    double score_before;
     bool lowers;
 
     if (!sw_level_is_serious(e, level))
         return false;
+    reached_before = sw_level_since(e, c->household, SW_DAY_NEVER);
+    score_before = sw_score(e, c->household);
     copy = sw_dry_run_open(e, c->household);
     sw_record_facts(copy, c->household, sw_str(c->facts));
     /* Evaluate the correction as a retraction, so that hits end at once instead of staying in
@@ -147,8 +150,8 @@ static bool lowers_serious_level(const struct sw_engine *e, const struct sw_corr
     sw_evaluate_subject(copy, c->household, &(struct sw_occasion){.removal = REMOVAL_RETRACTED},
                         &found);
     reached = sw_level_since(copy, c->household, SW_DAY_NEVER);
-    lowers = reached < level && (sw_score(copy, c->household) < sw_score(e, c->household) ||
-                                 reached < sw_level_since(e, c->household, SW_DAY_NEVER));
+    lowers = reached < level &&
+             (sw_score(copy, c->household) < score_before || reached < reached_before);
     sw_dry_run_close(copy, c->household);
     return lowers;
 }
