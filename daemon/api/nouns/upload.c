@@ -165,8 +165,6 @@ static enum sw_status receive(struct sw_call *call, struct sw_uploads *all,
         rc = sw_sealed_append(&file, piece, &err);
     if (rc == SW_OK)
         job->received += (int64_t)piece.n;
-    if (rc == SW_OK && job->received == job->size)
-        fdatasync(file.fd);
     sw_sealed_close(&file);
     if (rc != SW_OK)
         return sw_call_error(call, &err);

@@ -15,9 +15,10 @@ enum { LENGTH_BYTES = 4, PIECE_MAX = 4 * SW_PACKET_MAX, CONTEXT_SIZE = 64 };
 
 static const char *const suffixes[SW_PARTS] = {"record", "file", "rows", "refused"};
 
-static const char *path_of(const struct sw_sealed_file *f, struct sw_buf *out)
+const char *sw_sealed_path(const struct sw_uploads *all, int64_t id, enum sw_upload_part part,
+                           struct sw_buf *out)
 {
-    sw_buf_printf(out, "%s/%lld.%s", f->all->folder, (long long)f->id, suffixes[f->part]);
+    sw_buf_printf(out, "%s/%lld.%s", all->folder, (long long)id, suffixes[part]);
     return out->p;
 }
 
@@ -37,7 +38,8 @@ enum sw_code sw_sealed_open(struct sw_sealed_file *f, struct sw_uploads *all, in
     *f = (struct sw_sealed_file){.all = all, .id = id, .part = part};
     if (flags != O_RDONLY)
         mkdir(all->folder, 0700);
-    f->fd = open(path_of(f, &path), flags | O_CLOEXEC | (flags == O_RDONLY ? 0 : O_CREAT), 0600);
+    f->fd = open(sw_sealed_path(all, id, part, &path),
+                 flags | O_CLOEXEC | (flags == O_RDONLY ? 0 : O_CREAT), 0600);
     if (f->fd < 0)
         rc = sw_fail(err, errno == ENOSPC ? SW_EFULL : SW_EIO, "%s: %s", path.p, strerror(errno));
     else if (flags != O_RDONLY)
@@ -66,13 +68,10 @@ enum sw_code sw_sealed_append(struct sw_sealed_file *f, struct sw_str piece, str
 
     if (rc == SW_OK)
         rc = sw_file_write_all(f->fd, sealed.p, sealed.n, err);
-    if (rc == SW_OK) {
-        /* Start writing to the disk now, so that no later sync has much to wait for. */
-        sync_file_range(f->fd, f->at, (off_t)sealed.n, SYNC_FILE_RANGE_WRITE);
+    if (rc == SW_OK)
         f->at += (off_t)sealed.n;
-    } else if (ftruncate(f->fd, f->at) != 0) {
+    else if (ftruncate(f->fd, f->at) != 0)
         rc = SW_EIO;
-    }
     sw_buf_free(&sealed);
     return rc;
 }
@@ -109,19 +108,10 @@ void sw_sealed_close(struct sw_sealed_file *f)
     f->fd = -1;
 }
 
-enum sw_code sw_sealed_replace(struct sw_uploads *all, int64_t id, enum sw_upload_part part,
-                               struct sw_str piece, struct sw_err *err)
+enum sw_code sw_sealed_whole(struct sw_uploads *all, int64_t id, enum sw_upload_part part,
+                             struct sw_str piece, struct sw_buf *out, struct sw_err *err)
 {
-    const struct sw_sealed_file f = {.all = all, .id = id, .part = part};
-    struct sw_buf sealed = {0};
-    struct sw_buf path = {0};
-    enum sw_code rc = put_piece(&f, piece, &sealed, err);
-
-    if (rc == SW_OK)
-        rc = sw_file_replace(path_of(&f, &path), sw_buf_view(&sealed), err);
-    sw_buf_free(&sealed);
-    sw_buf_free(&path);
-    return rc;
+    return put_piece(&(struct sw_sealed_file){.all = all, .id = id, .part = part}, piece, out, err);
 }
 
 enum sw_code sw_sealed_read_all(struct sw_uploads *all, int64_t id, enum sw_upload_part part,
@@ -138,12 +128,11 @@ enum sw_code sw_sealed_read_all(struct sw_uploads *all, int64_t id, enum sw_uplo
 
 sw_time sw_sealed_time(struct sw_uploads *all, int64_t id, enum sw_upload_part part)
 {
-    const struct sw_sealed_file f = {.all = all, .id = id, .part = part};
     struct sw_buf path = {0};
     struct stat st;
-    sw_time time = stat(path_of(&f, &path), &st) == 0 ? st.st_mtime * SW_SECOND
-                   : errno == ENOENT                  ? 0
-                                                      : sw_realtime();
+    sw_time time = stat(sw_sealed_path(all, id, part, &path), &st) == 0 ? st.st_mtime * SW_SECOND
+                   : errno == ENOENT                                    ? 0
+                                                                        : sw_realtime();
 
     sw_buf_free(&path);
     return time;
@@ -153,6 +142,6 @@ void sw_sealed_delete(struct sw_uploads *all, int64_t id, enum sw_upload_part pa
 {
     struct sw_buf path = {0};
 
-    unlink(path_of(&(struct sw_sealed_file){.all = all, .id = id, .part = part}, &path));
+    unlink(sw_sealed_path(all, id, part, &path));
     sw_buf_free(&path);
 }

@@ -35,21 +35,24 @@ enum sw_status sw_upload_answer(struct sw_call *call, struct sw_upload_job *job,
 {
     struct sw_uploads *all = call->api->calls->uploads;
 
-    if (waits && !is_at_rest(job)) {
-        *SW_ADD(all->waiters) = (struct sw_upload_waiter){call, job};
+    if ((waits && !is_at_rest(job)) || !sw_upload_is_saved(job)) {
+        *SW_ADD(all->waiters) = (struct sw_upload_waiter){call, job, !waits};
         return SW_STATUS_PENDING;
     }
     sw_upload_put(call, job);
     return SW_STATUS_OK;
 }
 
-/* Answers the calls that wait for `job`, or all waiting calls if it is NULL. */
-static void answer_waiters(struct sw_uploads *all, const struct sw_upload_job *job)
+/* Answers the waiting calls whose upload is saved and at rest. With `is_time_up`, the others stop
+ * waiting for their upload to come to rest. */
+static void answer_waiters(struct sw_uploads *all, bool is_time_up)
 {
     for (uint32_t i = all->waiters.n; i-- > 0;) {
-        struct sw_upload_waiter w = all->waiters.at[i];
+        struct sw_upload_waiter w;
 
-        if (job != NULL && w.job != job)
+        all->waiters.at[i].is_due |= is_time_up;
+        w = all->waiters.at[i];
+        if (!sw_upload_is_saved(w.job) || (!w.is_due && !is_at_rest(w.job)))
             continue;
         all->waiters.at[i] = all->waiters.at[--all->waiters.n];
         sw_call_finish(w.call, sw_upload_answer(w.call, w.job, false));
@@ -84,8 +87,11 @@ void sw_upload_move(struct sw_uploads *all, struct sw_upload_job *job, enum sw_u
             job->key = SW_STR("");
     }
     sw_upload_save(all, job);
-    if (is_at_rest(job))
-        answer_waiters(all, job);
+}
+
+void sw_uploads_saved(struct sw_uploads *all)
+{
+    answer_waiters(all, false);
     advance(all);
 }
 
@@ -163,11 +169,13 @@ bool sw_upload_is_stale(const struct sw_uploads *all, const struct sw_upload_job
 }
 
 /* Starts reading or applying the oldest upload that is queued or confirmed, unless another upload
- * is in progress. */
+ * is in progress. It waits until all records are saved, so that a start after a crash knows about
+ * all work that was begun. */
 static void advance(struct sw_uploads *all)
 {
     for (struct sw_upload_job *job = all->first;
-         job != NULL && all->current == NULL && !all->is_stopping; job = job->next) {
+         job != NULL && all->current == NULL && all->saving == NULL && !all->is_stopping;
+         job = job->next) {
         bool is_due =
             job->state == SW_UPLOAD_READY && job->is_confirmed && job->not_before <= sw_monotonic();
 
@@ -256,7 +264,7 @@ static void sweep(struct sw_uploads *all)
     for (struct sw_upload_job **link = &all->first; *link != NULL;) {
         struct sw_upload_job *job = *link;
 
-        if (job->state < SW_UPLOAD_DONE ||
+        if (job->state < SW_UPLOAD_DONE || !sw_upload_is_saved(job) ||
             (now - job->changed < KEPT && n <= KEPT_UPLOADS && bytes <= KEPT_BYTES)) {
             link = &job->next;
             continue;
@@ -299,7 +307,7 @@ static void on_tick(struct ev_loop *loop, ev_timer *w, int events)
 
     (void)loop;
     (void)events;
-    answer_waiters(all, NULL);
+    answer_waiters(all, true);
     sweep(all);
     note_retractions(all);
     advance(all);
@@ -419,7 +427,8 @@ void sw_uploads_stop(struct sw_uploads *all)
     sw_comparing_stop(all);
     sw_apply_stop(all);
     note_retractions(all);
-    answer_waiters(all, NULL);
+    sw_saving_finish(all);
+    answer_waiters(all, true);
 }
 
 void sw_uploads_free(struct sw_uploads *all)

@@ -251,11 +251,9 @@ static const struct member numbers[] = {
 };
 /* clang-format on */
 
-void sw_upload_save(struct sw_uploads *all, const struct sw_upload_job *job)
+void sw_upload_put_record(const struct sw_upload_job *job, struct sw_buf *out)
 {
-    struct sw_buf text = {0};
-    struct sw_jw w = {.out = &text};
-    struct sw_err err;
+    struct sw_jw w = {.out = out};
 
     sw_jw_object(&w);
     for (const struct member *m = texts; m < texts + SW_COUNTOF(texts); m++)
@@ -265,10 +263,6 @@ void sw_upload_save(struct sw_uploads *all, const struct sw_upload_job *job)
         sw_jw_member_int(&w, m->key,
                          *(const int64_t *)(const void *)((const char *)job + m->offset));
     sw_jw_end(&w);
-    if (sw_sealed_replace(all, job->id, SW_PART_RECORD, sw_buf_view(&text), &err) != SW_OK)
-        sw_log(SW_LOG_ERROR, "upload", "a record was not saved", "upload=%lld error=\"%s\"",
-               (long long)job->id, err.text);
-    sw_buf_free(&text);
 }
 
 /* Fills in an upload from its stored record. Returns false if that cannot be read or decrypted. */

@@ -87,6 +87,8 @@ struct sw_upload_job {
     size_t parser_refused_bytes; /* how much of `refused` comes from the dry run */
     sw_time not_before;          /* no attempt to store the rows is made before this time */
     struct sw_str waiting;       /* why the last attempt to store the rows was put off */
+    /* the record waits to be saved; an earlier state of it is being written now */
+    bool has_changed, is_being_saved;
 };
 
 struct sw_uploads {
@@ -100,6 +102,7 @@ struct sw_uploads {
     struct sw_parsing *parse;     /* the running parser process, or NULL */
     struct sw_comparing *compare; /* the dry run's comparison with the register, or NULL */
     struct sw_apply *apply;       /* the progress of storing the current upload's rows, or NULL */
+    struct sw_saving *saving;     /* the records that are being written, or NULL */
     struct sw_source source;
     SW_ROWS(struct sw_upload_waiter) waiters;
     SW_ROWS(int64_t) correcting; /* the numbers of the refused rows that are being corrected now */
@@ -107,11 +110,12 @@ struct sw_uploads {
     bool is_stopping;
 };
 
-/* A call that is answered when the daemon stops working on its upload, or after a second at the
- * latest. */
+/* A call that is answered when the daemon stops working on its upload, or after a second, but
+ * never before the upload's record is saved. */
 struct sw_upload_waiter {
     struct sw_call *call;
     struct sw_upload_job *job;
+    bool is_due; /* it waits only for the record */
 };
 
 /* ---- queue.c ------------------------------------------------------------------------------ */
@@ -128,8 +132,8 @@ void sw_uploads_free(struct sw_uploads *all);
 struct sw_uploads *sw_call_uploads(struct sw_call *call);
 /* Adds a new upload in the state "receiving". The caller fills in what the sender said. */
 struct sw_upload_job *sw_upload_add(struct sw_uploads *all);
-/* Moves an upload to a new state, stores its record, answers the calls that wait for it and starts
- * the next piece of work. */
+/* Moves an upload to a new state and stores its record. After that, the calls that wait for it
+ * are answered and the next piece of work starts. */
 void sw_upload_move(struct sw_uploads *all, struct sw_upload_job *job, enum sw_upload_state state);
 /* Ends an upload as failed, with a copy of `why` as the reason. */
 void sw_upload_fail(struct sw_uploads *all, struct sw_upload_job *job, struct sw_str why);
@@ -140,9 +144,11 @@ bool sw_upload_is_stale(const struct sw_uploads *all, const struct sw_upload_job
  * next state. A non-empty `later` is the reason why the service could not accept the rows for
  * now. */
 void sw_upload_applied(struct sw_uploads *all, struct sw_str later);
-/* Writes the upload's record as the call's result. With `waits`, returns SW_STATUS_PENDING while
- * the daemon is working on it, and finishes the call later. */
+/* Writes the upload's record as the call's result. Returns SW_STATUS_PENDING and finishes the call
+ * later if the record is not saved yet or, with `waits`, while the daemon is working on it. */
 enum sw_status sw_upload_answer(struct sw_call *call, struct sw_upload_job *job, bool waits);
+/* Answers the calls and starts the work that have waited for records to be saved. */
+void sw_uploads_saved(struct sw_uploads *all);
 
 /* ---- record.c ----------------------------------------------------------------------------- */
 
@@ -167,12 +173,22 @@ bool sw_upload_may_read_cells(struct sw_call *call, const struct sw_upload_job *
 void sw_upload_put(struct sw_call *call, const struct sw_upload_job *job);
 /* Lists the first refused rows of job->refused in job->refusals, by line. */
 void sw_upload_list_refusals(struct sw_upload_job *job);
-/* Stores an upload's record durably. A failure is logged; the upload goes on in memory. */
-void sw_upload_save(struct sw_uploads *all, const struct sw_upload_job *job);
+/* Appends an upload's record to `out`, as the JSON that is stored. */
+void sw_upload_put_record(const struct sw_upload_job *job, struct sw_buf *out);
 /* Loads all records into all->first, and deletes the files that belong to none. An upload whose
  * record cannot be read is listed as failed, with `erasures` as its digest of erasures. Its files
  * stay as they are until they expire or are erased, so a later start may still read them. */
 void sw_uploads_load(struct sw_uploads *all, int64_t erasures);
+
+/* ---- saving.c ----------------------------------------------------------------------------- */
+
+/* Starts storing an upload's file and record durably; sw_uploads_saved() is called afterwards. A
+ * failure is logged, and the upload goes on in memory. The job must not be freed meanwhile. */
+void sw_upload_save(struct sw_uploads *all, struct sw_upload_job *job);
+/* Checks whether all calls of sw_upload_save() for this upload have been carried out. */
+bool sw_upload_is_saved(const struct sw_upload_job *job);
+/* Blocks until all records are saved, without calling sw_uploads_saved(). */
+void sw_saving_finish(struct sw_uploads *all);
 
 /* ---- files.c ------------------------------------------------------------------------------ */
 
@@ -205,9 +221,12 @@ enum sw_code sw_sealed_append(struct sw_sealed_file *f, struct sw_str piece, str
 enum sw_code sw_sealed_read(struct sw_sealed_file *f, struct sw_buf *out, struct sw_err *err);
 /* Closes the file, if it is open. */
 void sw_sealed_close(struct sw_sealed_file *f);
-/* Replaces a file atomically and durably by one that holds a single piece. */
-enum sw_code sw_sealed_replace(struct sw_uploads *all, int64_t id, enum sw_upload_part part,
-                               struct sw_str piece, struct sw_err *err);
+/* Appends the path of a file of the upload `id` to `out`, and returns out->p. */
+const char *sw_sealed_path(const struct sw_uploads *all, int64_t id, enum sw_upload_part part,
+                           struct sw_buf *out);
+/* Stores in the empty buffer `out` the contents of a file that holds a single piece. */
+enum sw_code sw_sealed_whole(struct sw_uploads *all, int64_t id, enum sw_upload_part part,
+                             struct sw_str piece, struct sw_buf *out, struct sw_err *err);
 /* Appends all pieces of a file to `out`. Fails like sw_sealed_open() and sw_sealed_read(). */
 enum sw_code sw_sealed_read_all(struct sw_uploads *all, int64_t id, enum sw_upload_part part,
                                 struct sw_buf *out, struct sw_err *err);
