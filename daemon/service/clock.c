@@ -31,8 +31,8 @@
 
 /* The longest time, in seconds, that the engine catches up with the clock before the event loop
  * serves its sockets again. The limit is a time and not a number of clock ticks, because the cost
- * of one tick varies widely. */
-#define TURN 0.02
+ * of one tick varies widely. Several senders may each use it up in one turn of the loop. */
+#define TURN 0.01
 
 /* ---- the clock ---------------------------------------------------------------------------- */
 
