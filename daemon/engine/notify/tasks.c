@@ -6,6 +6,7 @@
  * than usual. The bound is the same as for alerts. A rule that is meant to list many households,
  * such as those due for a visit, opts out with `storm: false`. */
 #include "engine/notify/notify_internal.h"
+#include <stdlib.h>
 
 #define PREFIX "task/"
 
@@ -39,24 +40,37 @@ static void each_hit(struct sw_engine *e,
     }
 }
 
-/* Adds a hit's task to the totals in `n`: n[rule] counts the new tasks, and n[n_rules + rule] those
- * that a storm holds. */
-static void count(struct sw_engine *e, struct sw_hit *hit, uint32_t subject, uint32_t *n)
+/* Adds a household's tasks to the totals in `n`: n[rule] counts the new tasks, and
+ * n[n_rules + rule] those that a storm holds. Returns true if it has a new one. */
+static bool count(const struct sw_engine *e, uint32_t household, uint32_t *n)
 {
-    (void)subject;
-    n[hit->rule] += hit->task == TASK_NEW;
-    n[e->rules->n_rules + hit->rule] += hit->task == TASK_HELD;
+    const struct sw_subject *st = sw_subject_of(e, household);
+    bool has_new = false;
+
+    for (uint16_t i = 0; i < st->n_hits; i++) {
+        const struct sw_hit *hit = &st->hits[i];
+
+        if (hit->task == TASK_NEW) {
+            n[hit->rule]++;
+            has_new = true;
+        } else if (hit->task == TASK_HELD) {
+            n[e->rules->n_rules + hit->rule]++;
+        }
+    }
+    return has_new;
 }
 
-/* If the hit's task is new and still hidden, sets its state to the element of `to` for the hit's
- * rule: TASK_OPEN to show it on the task list, or TASK_HELD to hold it for review as part of a
- * storm. */
-static void set_new_state(struct sw_engine *e, struct sw_hit *hit, uint32_t subject, uint32_t *to)
+/* Sets the state of a household's new, still hidden tasks to the element of `to` for their rule:
+ * TASK_OPEN to show one on the task list, or TASK_HELD to hold it for review as part of a storm. */
+static void set_new_states(struct sw_engine *e, uint32_t household, const uint32_t *to)
 {
-    if (hit->task != TASK_NEW)
-        return;
-    sw_subject_mark_dirty(e, subject);
-    hit->task = (uint8_t)to[hit->rule];
+    struct sw_subject *st = sw_subject_of(e, household);
+
+    sw_subject_mark_dirty(e, household);
+    for (uint16_t i = 0; i < st->n_hits; i++) {
+        if (st->hits[i].task == TASK_NEW)
+            st->hits[i].task = (uint8_t)to[st->hits[i].rule];
+    }
 }
 
 /* Puts on the task list the `n` tasks that a rule has raised since the start of the day of `since`,
@@ -105,7 +119,8 @@ void sw_tasks_loaded(struct sw_engine *e)
 {
     uint32_t *n = SW_ARENA_ARRAY(&e->arena, uint32_t, 2 * e->rules->n_rules);
 
-    each_hit(e, count, n);
+    for (uint32_t h = 0; h < sw_household_count(e); h++)
+        count(e, h, n);
     recount(e, n + e->rules->n_rules);
     /* Tasks that were loaded from the database may still be hidden, awaiting the check whether
      * their rule has raised far more than usual. Request that check. */
@@ -117,12 +132,16 @@ void sw_tasks_guard(struct sw_engine *e)
     uint32_t storms = e->notify->storms.n;
     uint32_t *n;
     uint32_t *to;
+    SW_ROWS(uint32_t) with_new = {0}; /* the households that have new tasks */
 
     if (!sw_task_recount_take(e))
         return;
     n = SW_ARENA_ARRAY(&e->arena, uint32_t, 2 * e->rules->n_rules);
     to = SW_ARENA_ARRAY(&e->arena, uint32_t, e->rules->n_rules);
-    each_hit(e, count, n);
+    for (uint32_t h = 0, all = sw_household_count(e); h < all; h++) {
+        if (count(e, h, n))
+            *SW_ADD(with_new) = h;
+    }
     for (uint32_t r = 0; r < e->rules->n_rules; r++) {
         if (n[r] == 0)
             continue;
@@ -136,7 +155,9 @@ void sw_tasks_guard(struct sw_engine *e)
             publish_tasks(e, r, e->now, n[r], 0);
         n[e->rules->n_rules + r] += to[r] == TASK_HELD ? n[r] : 0;
     }
-    each_hit(e, set_new_state, to);
+    for (uint32_t i = 0; i < with_new.n; i++)
+        set_new_states(e, with_new.at[i], to);
+    free(with_new.at);
     recount(e, n + e->rules->n_rules);
     sw_storms_notify(e, storms);
 }
