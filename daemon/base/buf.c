@@ -41,18 +41,25 @@ void sw_buf_cstr(struct sw_buf *b, const char *s)
 
 void sw_buf_char(struct sw_buf *b, char c)
 {
-    sw_buf_put(b, &c, 1);
+    sw_buf_reserve(b, 1);
+    b->p[b->n++] = c;
+    b->p[b->n] = '\0';
 }
 
 void sw_buf_vprintf(struct sw_buf *b, const char *fmt, va_list ap)
 {
+    char small[256]; /* only a longer result is formatted a second time */
     va_list again;
     int n;
 
     va_copy(again, ap);
-    n = vsnprintf(NULL, 0, fmt, again);
+    n = vsnprintf(small, sizeof(small), fmt, again);
     va_end(again);
     SW_ASSERT(n >= 0);
+    if ((size_t)n < sizeof(small)) {
+        sw_buf_put(b, small, (size_t)n);
+        return;
+    }
     sw_buf_reserve(b, (size_t)n);
     vsnprintf(b->p + b->n, (size_t)n + 1, fmt, ap);
     b->n += (size_t)n;

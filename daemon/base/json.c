@@ -28,6 +28,12 @@ struct builder {
     bool allows_nul; /* accept U+0000 in strings */
 };
 
+/* Compares two keys. Most of equal length differ in their first byte, which saves a call. */
+static bool is_same_key(struct sw_str a, struct sw_str b)
+{
+    return a.n == b.n && (a.n == 0 || (a.p[0] == b.p[0] && memcmp(a.p, b.p, a.n) == 0));
+}
+
 /* Returns a version of a string from yajl that outlives the callback. A string without escapes
  * already points into the input; any other is copied into the arena. */
 static struct sw_str retain_string(struct builder *b, const unsigned char *p, size_t n)
@@ -127,7 +133,7 @@ static int on_key(void *ctx, const unsigned char *p, size_t n)
     if (object->count == MEMBERS_MAX)
         b->fault = "an object with too many members";
     for (const struct sw_json *m = object->first; m != NULL; m = m->next) {
-        if (sw_str_eq(m->key, b->key)) {
+        if (is_same_key(m->key, b->key)) {
             b->fault = "a key twice in one object";
             b->fault_key = b->key;
         }
@@ -255,6 +261,7 @@ static enum sw_code run_yajl(struct builder *b, struct sw_err *err)
     size_t at;
 
     SW_ASSERT(h != NULL);
+    yajl_config(h, yajl_dont_validate_strings, 1); /* parse() has checked the UTF-8 */
     status = yajl_parse(h, (const unsigned char *)b->text.p, b->text.n);
     at = status == yajl_status_ok ? b->text.n : yajl_get_bytes_consumed(h);
     if (status == yajl_status_ok)
@@ -314,7 +321,7 @@ struct sw_json *sw_json_get(const struct sw_json *object, const char *key)
     if (object == NULL || object->kind != SW_JOBJECT)
         return NULL;
     for (struct sw_json *m = object->first; m != NULL; m = m->next) {
-        if (sw_str_is(m->key, key))
+        if ((m->key.n == 0 || m->key.p[0] == key[0]) && sw_str_is(m->key, key))
             return m;
     }
     return NULL;

@@ -22,9 +22,42 @@ bool sw_str_ends(struct sw_str s, struct sw_str suffix)
     return s.n >= suffix.n && sw_str_eq(sw_str_sub(s, s.n - suffix.n, suffix.n), suffix);
 }
 
+/* Sixteen bytes that the compiler compares in one instruction, on x86-64 as on ARM. */
+typedef char block __attribute__((vector_size(16)));
+
+/* Checks whether `text` might start at one of the sixteen bytes from `p` on, going by its first,
+ * middle and last byte. */
+static bool may_start_in_block(const char *p, struct sw_str text)
+{
+    block first, middle, last;
+    uint64_t equal[2];
+
+    memcpy(&first, p, sizeof(first));
+    memcpy(&middle, p + text.n / 2, sizeof(middle));
+    memcpy(&last, p + text.n - 1, sizeof(last));
+    first = (block)((first == text.p[0]) & (middle == text.p[text.n / 2]) &
+                    (last == text.p[text.n - 1]));
+    memcpy(equal, &first, sizeof(equal));
+    return (equal[0] | equal[1]) != 0;
+}
+
+/* Every event is searched for several short words that it rarely has. Ruling them out block by
+ * block is faster than memmem(), which builds a table for each call. */
 bool sw_str_has(struct sw_str s, const char *text)
 {
-    return text[0] == '\0' || (s.n > 0 && memmem(s.p, s.n, text, strlen(text)) != NULL);
+    const struct sw_str wanted = sw_str(text);
+    const size_t reach = sizeof(block) + wanted.n - 1; /* the bytes that one block's test reads */
+    size_t at = 0;
+
+    if (wanted.n == 0 || wanted.n > s.n)
+        return wanted.n == 0;
+    if (s.n >= reach) {
+        while (at < s.n - reach && !may_start_in_block(s.p + at, wanted))
+            at += sizeof(block);
+        if (at >= s.n - reach && !may_start_in_block(s.p + s.n - reach, wanted))
+            return false;
+    }
+    return memmem(s.p + at, s.n - at, wanted.p, wanted.n) != NULL;
 }
 
 bool sw_str_drop_front(struct sw_str *s, const char *prefix)

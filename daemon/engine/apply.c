@@ -542,7 +542,7 @@ static const struct handler *find_handler(struct sw_str type)
 {
     for (const struct handler *h = handlers; h < handlers + SW_COUNTOF(handlers); h++) {
         if ((type.n == h->type.n || (type.n > h->type.n && (h->flags & IS_PREFIX) != 0)) &&
-            memcmp(type.p, h->type.p, h->type.n) == 0)
+            type.p[0] == h->type.p[0] && memcmp(type.p, h->type.p, h->type.n) == 0)
             return h;
     }
     return NULL;

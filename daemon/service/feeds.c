@@ -61,13 +61,10 @@ bool sw_service_admits(struct sw_service *p, struct sw_offer *o, struct sw_envel
 {
     const struct sw_schema *schema = sw_ruleset_schema(sw_engine_rules(p->engine));
     const struct sw_feed *feed = sw_schema_feed(schema, o->feed);
-    const struct sw_str numbered = SW_STR("\"sequence\"");
     enum sw_refusal why;
     struct sw_err err;
 
-    if (o->kind != SW_IN_EVENT ||
-        (o->feed.n == 0 &&
-         (o->body.n == 0 || memmem(o->body.p, o->body.n, numbered.p, numbered.n) == NULL)))
+    if (o->kind != SW_IN_EVENT || (o->feed.n == 0 && !sw_str_has(o->body, "\"sequence\"")))
         return true;
     why = sw_envelope_read(arena, o->body, env, &err);
     if (o->feed.n == 0)

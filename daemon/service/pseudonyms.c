@@ -10,7 +10,7 @@
 
 /* One text that is being pseudonymised. */
 struct scan {
-    const struct sw_service *service;
+    struct sw_service *service;
     enum sw_text_kind what;
     struct sw_str text;
     struct sw_arena *arena;
@@ -114,15 +114,29 @@ static bool has_quoted(struct sw_str text, struct sw_str word)
 
 static void add_fields(struct scan *s, struct sw_str type, const struct sw_field *f, size_t n)
 {
-    size_t first = 0;
-
-    while (first < n && f[first].personal == SW_PERSONAL_NONE)
-        first++;
-    if (first == n || !has_quoted(s->text, type))
+    if (!has_quoted(s->text, type))
         return;
-    for (size_t i = first; i < n && s->n_fields < SW_COUNTOF(s->field); i++) {
+    for (size_t i = 0; i < n && s->n_fields < SW_COUNTOF(s->field); i++) {
         if (f[i].personal != SW_PERSONAL_NONE)
             s->field[s->n_fields++] = &f[i];
+    }
+}
+
+/* Fills p->personal_types for this schema, unless that has been done. */
+static void list_personal_types(struct sw_service *p, const struct sw_schema *schema)
+{
+    if (p->personal_types.digest == schema->digest && schema->digest != 0)
+        return;
+    p->personal_types.digest = schema->digest;
+    p->personal_types.n = 0;
+    for (size_t i = 0; i < schema->n_streams; i++) {
+        const struct sw_stream *st = &schema->streams[i];
+        bool is_personal = false;
+
+        for (uint32_t k = 0; k < st->n_fields; k++)
+            is_personal |= st->fields[k].personal != SW_PERSONAL_NONE;
+        if (is_personal && !st->facts)
+            p->personal_types.id[p->personal_types.n++] = (uint16_t)i;
     }
 }
 
@@ -135,7 +149,7 @@ static void find_fields(struct scan *s)
                                             {.name = {"phone", 5}, .personal = SW_PERSONAL_PHONE}};
     static const struct sw_field cell = {.name = {SW_ROW_DETAIL_KEY, sizeof(SW_ROW_DETAIL_KEY) - 1},
                                          .personal = SW_PERSONAL_TEXT};
-    const struct sw_service *p = s->service;
+    struct sw_service *p = s->service;
     const struct sw_schema *schema =
         sw_ruleset_schema(p->next_rules != NULL ? p->next_rules : sw_engine_rules(p->engine));
 
@@ -153,11 +167,11 @@ static void find_fields(struct scan *s)
                    schema->n_household_fields);
         add_fields(s, SW_STR("registry.person"), schema->person_fields, schema->n_person_fields);
     }
-    for (size_t i = 0; i < schema->n_streams; i++) {
-        const struct sw_stream *st = &schema->streams[i];
+    list_personal_types(p, schema);
+    for (size_t i = 0; i < p->personal_types.n; i++) {
+        const struct sw_stream *st = &schema->streams[p->personal_types.id[i]];
 
-        if (!st->facts)
-            add_fields(s, st->name, st->fields, st->n_fields);
+        add_fields(s, st->name, st->fields, st->n_fields);
     }
 }
 

@@ -144,6 +144,12 @@ struct sw_service {
     struct sw_arena names;
     /* scratch memory for the input that sw_service_push() is processing */
     struct sw_arena offer;
+    /* The ids of the event types that have personal fields, in the schema with this digest. */
+    struct {
+        uint64_t digest;
+        size_t n;
+        uint16_t id[SW_STREAMS_MAX];
+    } personal_types;
 
     int child; /* pid of the process that is writing a snapshot, or 0 */
     int64_t child_pos, snapshot_pos;

@@ -5,10 +5,12 @@
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/date.h>
 #include <shouwang/base/hash.h>
+#include <shouwang/base/mem.h>
 #include <shouwang/base/number.h>
 #include <shouwang/base/share.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/base/zone.h>
+#include <stdlib.h>
 
 static void test_strings(void)
 {
@@ -30,6 +32,29 @@ static void test_strings(void)
     ok(!sw_str_int(SW_STR("-"), &i));
     ok(!sw_str_int(SW_STR("1 "), &i));
     is_str(sw_str_trim(SW_STR(" \t a b \r\n")), "a b");
+}
+
+/* Puts a word at every offset of texts of every length, whole or cut off, among near misses. */
+static void test_search_agrees_with_memmem(void)
+{
+    static const char *const words[] = {"", "w", "word", "w雨d", "a word longer than one block"};
+    int wrong = 0;
+
+    for (const char *const *word = words; word < words + SW_COUNTOF(words); word++) {
+        for (size_t n = 1; n < 70; n++) {
+            for (size_t at = 0; at <= n; at++) {
+                char *text = sw_malloc(n);
+
+                for (size_t i = 0; i < n; i++)
+                    text[i] = i < n / 2 ? "wxxd"[i % 4] : ' ';
+                memcpy(text + at, *word, strlen(*word) < n - at ? strlen(*word) : n - at);
+                wrong += sw_str_has((struct sw_str){text, n}, *word) !=
+                         (memmem(text, n, *word, strlen(*word)) != NULL);
+                free(text);
+            }
+        }
+    }
+    is_int(wrong, 0);
 }
 
 static void test_cuts_keep_characters_whole(void)
@@ -293,6 +318,7 @@ static void test_crypt(void)
 int main(void)
 {
     test_strings();
+    test_search_agrees_with_memmem();
     test_utf8();
     test_cuts_keep_characters_whole();
     test_numbers();

@@ -61,6 +61,13 @@ enum sw_code sw_db_fail(const struct sw_db *db, int rc, struct sw_err *err)
 
 /* ---- connection --------------------------------------------------------------------------- */
 
+/* Turns off SQLite's statistics of its memory, for which it takes a lock in every allocation. That
+ * is only possible before its first use. */
+__attribute__((constructor)) static void turn_off_statistics(void)
+{
+    sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
+}
+
 enum sw_code sw_db_open(struct sw_db *db, const char *path, int flags, char **text, size_t n,
                         struct sw_err *err)
 {
