@@ -21,9 +21,8 @@ async function call(path, args, who = clerk) {
 }
 
 async function measure(name, work) {
-  county.write('turns', '0 0\n');
-  const start = performance.now(), result = await work();
-  const turns = county.read('turns').trim().split('\n').map(line => line.split(' ').map(Number));
+  const before = county.read('turns').length, start = performance.now(), result = await work();
+  const turns = county.read('turns').slice(before).split('\n').slice(0, -1).map(line => line.split(' ').map(Number));
   const [clock, processor] = [0, 1].map(i => turns.reduce((most, turn) => Math.max(most, turn[i]), 0));
   longest = Math.max(longest, clock);
   busiest = Math.max(busiest, processor);
