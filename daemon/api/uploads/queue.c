@@ -72,7 +72,6 @@ void sw_upload_move(struct sw_uploads *all, struct sw_upload_job *job, enum sw_u
     }
     if (state >= SW_UPLOAD_DONE) {
         sw_buf_free(&job->refused);
-        sw_sealed_delete(all, job->id, SW_PART_ROWS);
         sw_log(state == SW_UPLOAD_FAILED ? SW_LOG_WARN : SW_LOG_INFO, "upload", "finished",
                "upload=%lld state=%s rows=%lld refused=%lld", (long long)job->id,
                sw_upload_states[state], (long long)job->rows,

@@ -16,6 +16,7 @@ struct record {
     struct sw_upload_job *job; /* for the loop only */
     struct sw_buf sealed;
     struct sw_buf path, sent_path; /* of the record, and of the file as it was sent */
+    struct sw_buf rows_path;       /* of the rows to delete; empty for an unfinished upload */
     enum sw_code rc;
     struct sw_err err;
 };
@@ -29,7 +30,9 @@ struct sw_saving {
     ev_async done;
 };
 
-/* Syncs each upload's file before its record, so that no record outlives the bytes it counts. */
+/* Syncs each upload's file before its record, so that no record outlives the bytes it counts. The
+ * rows of a finished upload are deleted here too, because deleting a large file waits for the disk.
+ */
 static void *write_records(void *round)
 {
     struct sw_saving *s = round;
@@ -42,6 +45,8 @@ static void *write_records(void *round)
             fdatasync(sent);
             close(sent);
         }
+        if (r->rows_path.n > 0)
+            unlink(r->rows_path.p);
         if (r->rc == SW_OK)
             r->rc = sw_file_replace(r->path.p, sw_buf_view(&r->sealed), &r->err);
     }
@@ -60,6 +65,8 @@ static void add_record(struct sw_saving *s, struct sw_upload_job *job)
         sw_sealed_whole(s->all, job->id, SW_PART_RECORD, sw_buf_view(&text), &r->sealed, &r->err);
     sw_sealed_path(s->all, job->id, SW_PART_RECORD, &r->path);
     sw_sealed_path(s->all, job->id, SW_PART_FILE, &r->sent_path);
+    if (job->state >= SW_UPLOAD_DONE)
+        sw_sealed_path(s->all, job->id, SW_PART_ROWS, &r->rows_path);
     sw_buf_free(&text);
     job->has_changed = false;
     job->is_being_saved = true;
@@ -83,6 +90,7 @@ static void end_round(struct sw_uploads *all)
         sw_buf_free(&r->sealed);
         sw_buf_free(&r->path);
         sw_buf_free(&r->sent_path);
+        sw_buf_free(&r->rows_path);
     }
     free(s->records.at);
     free(s);

@@ -182,8 +182,9 @@ void sw_uploads_load(struct sw_uploads *all, int64_t erasures);
 
 /* ---- saving.c ----------------------------------------------------------------------------- */
 
-/* Starts storing an upload's file and record durably; sw_uploads_saved() is called afterwards. A
- * failure is logged, and the upload goes on in memory. The job must not be freed meanwhile. */
+/* Starts storing an upload's file and record durably, and deleting its rows if it is finished. Then
+ * sw_uploads_saved() is called. A failure is logged, and the upload goes on in memory. The job must
+ * not be freed meanwhile. */
 void sw_upload_save(struct sw_uploads *all, struct sw_upload_job *job);
 /* Checks whether all calls of sw_upload_save() for this upload have been carried out. */
 bool sw_upload_is_saved(const struct sw_upload_job *job);
