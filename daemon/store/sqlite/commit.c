@@ -440,9 +440,9 @@ enum sw_code sw_store_commit(void *handle, const struct sw_commit *c, struct sw_
      * have unused space. */
     if (rc == SW_OK || rc == SW_EFULL)
         rc = transact(s, c, err);
-    /* The copy from before an upgrade is needed only if the new version cannot start. Any commit
-     * but that of the upgrade itself shows that it has started. */
-    if (rc == SW_OK && c->upgrade == NULL && !s->has_started && !s->in_memory) {
+    /* The copy from before an upgrade is needed only if the new version cannot start. The first
+     * commit with effects of the engine shows that it has started. */
+    if (rc == SW_OK && c->fx != NULL && !s->has_started && !s->in_memory) {
         sw_store_drop_copies(&s->db, FIRST_ENCRYPTED_VERSION);
         s->has_started = true;
     }
