@@ -54,10 +54,12 @@ void sw_batch_free(struct batch *b)
     free(b);
 }
 
+/* Checks whether the batch has anything to write. Decisions come without an input only when a
+ * database from before they were stored has been replayed. */
 static bool has_rows(const struct batch *b)
 {
-    return b->inputs.n + b->outbox.n + b->rejected.n + b->identities.n > 0 || b->purges ||
-           b->has_gaps || b->rotates;
+    return b->inputs.n + b->outbox.n + b->rejected.n + b->identities.n > 0 ||
+           b->fx.persisted.n > 0 || b->purges || b->has_gaps || b->rotates;
 }
 
 /* Returns true if the batch has reached its size limit. Rejected inputs are counted separately,
