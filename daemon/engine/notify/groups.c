@@ -1,27 +1,24 @@
 /* groups.c - builds one message about several cases: alerts with the same cause and place, cases
- * that a cadre takes over, and the morning digest of notices that exceeded a budget. Consecutive
- * case numbers are written as a range, such as 142-155. */
+ * that a cadre takes over, and the morning digest of notices that exceeded a budget. Every listed
+ * case has its family's name, because a number alone does not tell a cadre where to go. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
 
-/* A message about up to NAMED_MAX cases gives every family's name. In a longer list only the first
- * FIRST_NAMED cases have a name, and the rest only a number. */
-enum { NAMED_MAX = 8, FIRST_NAMED = 4 };
-/* Up to this many cases of one group, hand-over or digest are all named, in several messages if
- * needed. A larger number indicates a natural disaster, and naming them all would use up the
- * recipient's daily budget. */
-enum { ALERTS_NAMED_MAX = 20 };
+/* A hand-over of more cases than this is one message with their number and the first few names.
+ * The others take as many messages as their names need. */
+enum { HANDOVER_NAMED_MAX = 20 };
+/* The most messages of one morning's digest. That is more than a hundred families, and limits the
+ * cost when a whole township's cases fall to one person. */
+enum { DIGEST_PARTS_MAX = 25 };
 
 /* The format of a list of cases in a message. */
 struct naming {
     size_t capacity; /* the most characters that the whole list of cases may have */
     uint32_t place;  /* the village that the message already names, or SW_NONE */
-    /* how many cases at the start of a message's list are given with the family's name; the rest
-     * get only their case number */
-    size_t named;
     bool causes;
+    bool may_be_empty; /* if false, the first case is listed even if it exceeds the capacity */
 };
 
 /* ---- choosing the notices of one message -------------------------------------------------- */
@@ -126,77 +123,34 @@ static void put_case(struct sw_engine *e, struct sw_buf *out, uint32_t index,
     sw_buf_printf(out, "%u", sw_case_number(e, index));
 }
 
-/* Appends `n` consecutive case numbers as a range, such as "142-155", or one number alone. */
-static void put_numbers(struct sw_engine *e, struct sw_buf *out, const uint32_t *index, size_t n)
-{
-    sw_buf_printf(out, "%u", sw_case_number(e, index[0]));
-    if (n > 1)
-        sw_buf_printf(out, "-%u", sw_case_number(e, index[n - 1]));
-}
-
-/* Appends as many cases as fit, the first `how->named` with names and the others by number. Returns
- * how many were appended. */
+/* Appends as many of the `n` cases as fit, and returns how many. */
 static size_t put_cases(struct sw_engine *e, struct sw_buf *out, const uint32_t *index, size_t n,
                         const struct naming *how)
 {
     size_t done = 0;
 
-    while (done < n) {
+    for (; done < n; done++) {
         size_t before = out->n;
-        size_t last = done;
 
         if (done > 0)
             sw_buf_cstr(out, "、");
-        if (done < how->named) {
-            put_case(e, out, index[done], how, done == 0 ? SW_NONE : index[done - 1]);
-        } else {
-            while (last + 1 < n &&
-                   sw_case_number(e, index[last + 1]) == sw_case_number(e, index[last]) + 1)
-                last++;
-            put_numbers(e, out, &index[done], last + 1 - done);
-        }
-        if (sw_sms_length(e, sw_buf_view(out)) > how->capacity) {
+        put_case(e, out, index[done], how, done == 0 ? SW_NONE : index[done - 1]);
+        if ((done > 0 || how->may_be_empty) && sw_sms_length(e, sw_buf_view(out)) > how->capacity) {
             out->n = before;
             break;
         }
-        done = last + 1;
     }
     return done;
-}
-
-/* Returns how many of the `n` cases in one message are listed with the family's name, rather than
- * by number only. If the text is then too long, fewer_named() lowers that number. */
-static size_t first_named(size_t n)
-{
-    return n <= NAMED_MAX ? n : FIRST_NAMED;
-}
-
-static size_t fewer_named(size_t named)
-{
-    return named > FIRST_NAMED ? FIRST_NAMED : named - 1;
-}
-
-static size_t put_fitting(struct sw_engine *e, struct sw_buf *out, const uint32_t *index, size_t n,
-                          struct naming how)
-{
-    size_t before = out->n;
-    size_t done;
-
-    for (how.named = first_named(n);; how.named = fewer_named(how.named)) {
-        done = put_cases(e, out, index, n, &how);
-        if (done == n || how.named == 0)
-            return done;
-        out->n = before;
-    }
 }
 
 struct sw_str sw_list_cases(struct sw_engine *e, const uint32_t *index, size_t *n, size_t capacity,
                             bool with_causes)
 {
+    const struct naming how = {.capacity = capacity - 1, .place = SW_NONE, .causes = with_causes};
     struct sw_buf out = {0};
     size_t all = *n;
 
-    *n = put_fitting(e, &out, index, all, (struct naming){capacity - 1, SW_NONE, 0, with_causes});
+    *n = put_cases(e, &out, index, all, &how);
     if (*n < all)
         sw_buf_cstr(&out, "等");
     return sw_buf_move(&out, &e->arena);
@@ -205,7 +159,7 @@ struct sw_str sw_list_cases(struct sw_engine *e, const uint32_t *index, size_t *
 struct sw_str sw_list_households(struct sw_engine *e, const uint32_t *index, size_t n)
 {
     uint32_t place = sw_place_of(e, sw_case_at(e, index[0])->subject);
-    const struct naming how = {SIZE_MAX, place, n, false};
+    const struct naming how = {.capacity = SIZE_MAX, .place = place};
     struct sw_buf out = {0};
 
     put_cases(e, &out, index, n, &how);
@@ -248,21 +202,13 @@ static uint32_t *cases_of(struct sw_engine *e, const struct group *g)
     return index;
 }
 
-/* Appends as many of the cases in `g` as fit to `out`, and returns how many. */
-static size_t put_alerts(struct sw_engine *e, struct sw_buf *out, const struct group *g,
-                         const struct naming *how)
-{
-    return g->n <= ALERTS_NAMED_MAX ? put_cases(e, out, cases_of(e, g), g->n, how)
-                                    : put_fitting(e, out, cases_of(e, g), g->n, *how);
-}
-
 /* Appends to `out` as many of the cases in `g` as fit, in order of number, and returns how many. If
  * the notice `first` would be left out it is moved to the front, because it is the one that is due
  * now. */
 static size_t list_cases(struct sw_engine *e, struct sw_buf *out, struct group *g,
                          const struct sw_notice *first, struct naming how)
 {
-    size_t listed = put_alerts(e, out, g, &how);
+    size_t listed = put_cases(e, out, cases_of(e, g), g->n, &how);
     struct sw_due turn;
     size_t at = 0;
 
@@ -274,9 +220,7 @@ static size_t list_cases(struct sw_engine *e, struct sw_buf *out, struct group *
     memmove(g->at + 1, g->at, at * sizeof(*g->at));
     g->at[0] = turn;
     sw_buf_clear(out);
-    listed = put_alerts(e, out, g, &how);
-    how.capacity = SIZE_MAX;
-    return listed > 0 ? listed : put_cases(e, out, cases_of(e, g), 1, &how);
+    return put_cases(e, out, cases_of(e, g), g->n, &how);
 }
 
 static struct sw_str many_text(struct sw_engine *e, const struct sw_notice *first, struct group *g,
@@ -295,9 +239,9 @@ static struct sw_str many_text(struct sw_engine *e, const struct sw_notice *firs
     };
     const size_t n = SW_COUNTOF(pairs);
 
-    *listed = list_cases(
-        e, &cases, g, first,
-        (struct naming){capacity_beside(e, TEXT_MANY, pairs, n), first->place, g->n, false});
+    *listed = list_cases(e, &cases, g, first,
+                         (struct naming){.capacity = capacity_beside(e, TEXT_MANY, pairs, n),
+                                         .place = first->place});
     pairs[1].value = sw_arena_printf(&e->arena, "%zu", *listed);
     pairs[n - 1].value = sw_buf_view(&cases);
     text = sw_fill(e, e->rules->wording.text[TEXT_MANY], pairs, n);
@@ -366,7 +310,8 @@ static struct sw_str soonest(struct sw_engine *e, const struct group *g)
 }
 
 /* Sends one message about the cases that a cadre has taken over. Those whose names do not fit are
- * left for the next message. Of more than ALERTS_NAMED_MAX cases it covers all, and lists a few. */
+ * left for the next message. Of more than HANDOVER_NAMED_MAX cases it covers all, and lists a few.
+ */
 static void send_handover(struct sw_engine *e, const struct sw_notice *first, struct group *g)
 {
     struct sw_buf cases = {0};
@@ -374,14 +319,16 @@ static void send_handover(struct sw_engine *e, const struct sw_notice *first, st
     struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%zu", g->n)},
                               {"until", soonest(e, g)},
                               {"cases", SW_STR("")}};
-    struct naming how = {capacity_beside(e, TEXT_HANDOVER_MANY, pairs, SW_COUNTOF(pairs)), SW_NONE,
-                         g->n, true};
+    struct naming how = {.capacity =
+                             capacity_beside(e, TEXT_HANDOVER_MANY, pairs, SW_COUNTOF(pairs)),
+                         .place = SW_NONE,
+                         .causes = true};
 
-    if (g->n <= ALERTS_NAMED_MAX) {
+    if (g->n <= HANDOVER_NAMED_MAX) {
         listed = list_cases(e, &cases, g, first, how);
     } else {
         how.capacity -= how.capacity > 0;
-        put_fitting(e, &cases, cases_of(e, g), NAMED_MAX, how);
+        put_cases(e, &cases, cases_of(e, g), g->n, &how);
         sw_buf_cstr(&cases, "等");
     }
     pairs[0].value = sw_arena_printf(&e->arena, "%zu", listed);
@@ -434,12 +381,11 @@ static bool is_same_section(const struct sw_engine *e, const struct sw_notice *a
 }
 
 /* Appends the cases of a digest message under a heading for each level, and returns how many fit.
- * An example is "橙色石桥村张三因病142、143;黄色160;撤销139" (orange: Shiqiao village, Zhang San,
- * illness, 142, 143; yellow: 160; withdrawn: 139). */
+ * An example is "橙色石桥村张三因病142;撤销石桥村李四因学139" (orange: Shiqiao village, Zhang San,
+ * illness, 142; withdrawn: Shiqiao village, Li Si, schooling, 139). */
 static size_t put_sections(struct sw_engine *e, struct sw_buf *out, const struct group *g,
                            const uint32_t *index, struct naming how)
 {
-    const size_t named = how.named;
     size_t done = 0;
 
     while (done < g->n) {
@@ -454,7 +400,7 @@ static size_t put_sections(struct sw_engine *e, struct sw_buf *out, const struct
                       SW_STR_ARG(n->kind == NOTICE_WITHDRAWN
                                      ? SW_STR("撤销")
                                      : e->rules->level[level_of(e, n)].label));
-        how.named = done < named ? named - done : 0;
+        how.may_be_empty = done > 0;
         put = put_cases(e, out, index + done, end - done, &how);
         done += put;
         if (put == 0)
@@ -465,9 +411,8 @@ static size_t put_sections(struct sw_engine *e, struct sw_buf *out, const struct
     return done;
 }
 
-/* Sends one message of a digest, about as many notices of `g` as fit, and returns how many. With
- * `names_all` each has its family's name; otherwise names give way to further case numbers. */
-static size_t send_digest_part(struct sw_engine *e, const struct group *g, bool names_all)
+/* Sends one message of a digest, about as many notices of `g` as fit, and returns how many. */
+static size_t send_digest_part(struct sw_engine *e, const struct group *g)
 {
     const struct sw_notice *first = member(e, g, 0);
     /* Withdrawals of alerts are sorted last, so if the first notice is one, all are. The digest
@@ -477,18 +422,13 @@ static size_t send_digest_part(struct sw_engine *e, const struct group *g, bool 
     struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%zu", g->n)},
                               {"until", soonest(e, g)},
                               {"cases", SW_STR("")}};
-    struct naming how = {capacity_beside(e, wording, pairs, SW_COUNTOF(pairs)), SW_NONE,
-                         names_all ? g->n : first_named(g->n), true};
+    struct naming how = {.capacity = capacity_beside(e, wording, pairs, SW_COUNTOF(pairs)),
+                         .place = SW_NONE,
+                         .causes = true};
     struct sw_buf cases = {0};
-    size_t listed;
+    size_t listed = put_sections(e, &cases, g, index, how);
 
-    while ((listed = put_sections(e, &cases, g, index, how)) < (names_all ? 1 : g->n) &&
-           how.named > 0) {
-        how.named = fewer_named(how.named);
-        sw_buf_clear(&cases);
-    }
-    if (names_all)
-        pairs[0].value = sw_arena_printf(&e->arena, "%zu", listed);
+    pairs[0].value = sw_arena_printf(&e->arena, "%zu", listed);
     pairs[2].value = sw_buf_move(&cases, &e->arena);
     send(e, g, listed, "digest",
          sw_fill(e, e->rules->wording.text[wording], pairs, SW_COUNTOF(pairs)),
@@ -500,8 +440,6 @@ static size_t send_digest_part(struct sw_engine *e, const struct group *g, bool 
 void sw_send_digest(struct sw_engine *e, uint32_t cadre)
 {
     struct group g = collect_group(e, cadre, NULL);
-    const bool names_all = g.n <= ALERTS_NAMED_MAX;
-    size_t listed;
 
     /* A single notice that fell due while the daemon was down is sent in its usual wording, not as
      * a digest. */
@@ -510,11 +448,12 @@ void sw_send_digest(struct sw_engine *e, uint32_t cadre)
     if (g.n == 0 || (g.n == 1 && member(e, &g, 0)->missed))
         return;
     sw_budget_spend(e, cadre, true);
-    do {
-        listed = send_digest_part(e, &g, names_all);
+    for (int part = 0; part < DIGEST_PARTS_MAX && g.n > 0; part++) {
+        size_t listed = send_digest_part(e, &g);
+
         g.at += listed;
         g.n -= listed;
-    } while (names_all && listed > 0 && g.n > 0);
+    }
     for (size_t i = 0; i < g.n; i++) {
         struct sw_notice *n = member(e, &g, i);
 

@@ -188,9 +188,9 @@ struct sw_str sw_case_text(struct sw_engine *e, uint32_t index, struct sw_str wo
  * lie in one village, can cope. */
 struct sw_str sw_question_text(struct sw_engine *e, const uint32_t *index, size_t n);
 /* Returns a list of cases for an SMS, of at most `capacity` characters, such as
- * "石桥村张三因病142、143" (village, family and, if `with_causes`, cause; then case numbers). `*n`
- * is the number of cases on entry and the number listed on return. A shortened list ends with "等"
- * (and others). */
+ * "石桥村张三因病142、李四因学143" (village, family, cause if `with_causes`, case number). `*n`
+ * is the number of cases on entry and the number listed on return. The first is listed even if it
+ * is too long. A shortened list ends with "等" (and others). */
 struct sw_str sw_list_cases(struct sw_engine *e, const uint32_t *index, size_t *n, size_t capacity,
                             bool with_causes);
 /* The generic cause ("has run into difficulty") that informants see in place of every real cause.
