@@ -256,6 +256,7 @@ enum sw_verdict sw_tick_apply(struct sw_engine *e, const struct sw_input *in)
 enum sw_verdict sw_mode_apply(struct sw_engine *e, const struct sw_input *in)
 {
     bool begins = sw_str_is(in->body, "begin");
+    bool has_backlog = sw_str_is(in->body, "end with backlog");
 
     if (in->kind == SW_IN_OUTAGE && sw_str_is(in->body, "restart")) {
         sw_households_due(e);
@@ -264,7 +265,7 @@ enum sw_verdict sw_mode_apply(struct sw_engine *e, const struct sw_input *in)
         sw_upgrade_hold(e);
         return SW_VERDICT_ACCEPTED;
     }
-    if (!begins && !sw_str_is(in->body, "end"))
+    if (!begins && !has_backlog && !sw_str_is(in->body, "end"))
         return sw_refuse(e, SW_REFUSED_ENVELOPE,
                          _("a backfill or outage input must be \"begin\" or \"end\""));
     if (in->kind == SW_IN_OUTAGE) {
@@ -273,7 +274,7 @@ enum sw_verdict sw_mode_apply(struct sw_engine *e, const struct sw_input *in)
             sw_notices_after_outage(e);
         return SW_VERDICT_ACCEPTED;
     }
-    sw_backfill_set(e, begins);
+    sw_backfill_set(e, begins, has_backlog);
     return SW_VERDICT_ACCEPTED;
 }
 

@@ -192,7 +192,7 @@ void sw_service_end_backfill(struct sw_service *p)
 {
     if (!sw_engine_in_backfill(p->engine))
         return;
-    sw_service_apply_own(p, SW_IN_BACKFILL, sw_service_now(p), SW_STR("end"));
+    sw_service_apply_own(p, SW_IN_BACKFILL, sw_service_now(p), SW_STR("end with backlog"));
     while (sw_service_pass_time(p)) {}
     sw_service_flush_if_sync(p);
 }

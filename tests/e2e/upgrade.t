@@ -97,6 +97,7 @@ for name in 0.2.0 65e5d55 tables 3f42a21; do
     open=$(db "select number from cases where state = 'open' and owner <> '' order by number limit 2" | tr '\n' ' ')
     set -- $open
     goes_on "$name"
+    is "$(shouwang backlog show --format json | jq .held)" 0 "$name: alerts that were sent do not become a backlog"
     wait_for has_no_plain_log # the copy from before the upgrade is deleted with the first commit
     ok $? "$name: no file holds the log in plain text any more"
     for head in $noted; do
