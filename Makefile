@@ -246,14 +246,20 @@ test:
 	@.ci/packages test
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(test_prog) $(worth_prog)
 	@$(MAKE) -s --no-print-directory prove
-# Two tests per core, because many of them wait for a peer or the disk much of the time.
+# Two tests per core, because many of them wait for a peer or the disk much of the time. Scenarios
+# restart after every fourth line here, and after every line in `make test-restarts`.
+prove: export RESTART_EVERY ?= 4
 prove:
 	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --failures -j$$((2 * $$(nproc))) --exec tests/tap \
 	    $(slow) $(filter-out $(slow),$(scripts) $(B)/tests/e2e/kannel $(unit_prog) $(scenarios)) \
 	    $(wildcard tests/simulation/found/*.sim)
 
+test-restarts: $(scenario)
+	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --failures -j$$(nproc) --exec tests/tap $(scenarios)
+.PHONY: test-restarts
+
 # The checks that are too slow for .ci/run, quickest first. STEPS="asan fuzz" runs only those.
-STEPS = clang lto arm64 peers simulation boot bench fuzz asan
+STEPS = clang lto arm64 restarts peers simulation boot bench fuzz asan
 check-all:
 	@.ci/run $(STEPS)
 .PHONY: check-all
