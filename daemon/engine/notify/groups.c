@@ -9,9 +9,9 @@
 /* A hand-over of more cases than this is one message with their number and the first few names.
  * The others take as many messages as their names need. */
 enum { HANDOVER_NAMED_MAX = 20 };
-/* The most messages of one morning's digest. That is more than a hundred families, and limits the
- * cost when a whole township's cases fall to one person. */
-enum { DIGEST_PARTS_MAX = 25 };
+/* The most messages of one group of alerts or one digest. That is more than a hundred families, and
+ * limits the cost when a whole township's cases fall to one person. */
+enum { PARTS_MAX = 25 };
 
 /* The format of a list of cases in a message. */
 struct naming {
@@ -284,15 +284,22 @@ static void send(struct sw_engine *e, const struct group *g, size_t listed, cons
         sw_notice_finish(e, member(e, g, i), STEP_SENT, why);
 }
 
+/* Sends the alerts of `g` in as many messages as their names need, up to PARTS_MAX. Together these
+ * count once against the recipient's budget. */
 static void send_many(struct sw_engine *e, const struct sw_notice *first, struct group *g)
 {
-    size_t listed = g->n;
-    struct sw_str text =
-        (first->to & TEAM_BIT) != 0 ? many_event(e, first, g) : many_text(e, first, g, &listed);
+    for (int part = 0; part < PARTS_MAX && g->n > 0; part++) {
+        const struct sw_notice *due = part == 0 ? first : member(e, g, 0);
+        size_t listed = g->n;
+        struct sw_str text =
+            (due->to & TEAM_BIT) != 0 ? many_event(e, due, g) : many_text(e, due, g, &listed);
 
-    send(e, g, listed, "many", text,
-         sw_arena_printf(&e->arena, "同村同因的%zu户合成一条，发给%.*s", listed,
-                         SW_STR_ARG(sw_receiver_name(e, first->to))));
+        send(e, g, listed, "many", text,
+             sw_arena_printf(&e->arena, "同村同因的%zu户合成一条，发给%.*s", listed,
+                             SW_STR_ARG(sw_receiver_name(e, due->to))));
+        g->at += listed;
+        g->n -= listed;
+    }
 }
 
 /* Returns the earliest deadline among the group's cases, in words. */
@@ -448,7 +455,7 @@ void sw_send_digest(struct sw_engine *e, uint32_t cadre)
     if (g.n == 0 || (g.n == 1 && member(e, &g, 0)->missed))
         return;
     sw_budget_spend(e, cadre, true);
-    for (int part = 0; part < DIGEST_PARTS_MAX && g.n > 0; part++) {
+    for (int part = 0; part < PARTS_MAX && g.n > 0; part++) {
         size_t listed = send_digest_part(e, &g);
 
         g.at += listed;
