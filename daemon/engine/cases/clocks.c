@@ -328,7 +328,7 @@ static void pause_clock(struct sw_engine *e, uint32_t index, sw_time until)
     sw_clock_bound(e, index);
 }
 
-void sw_clocks_end_backfill(struct sw_engine *e)
+void sw_clocks_end_backfill(struct sw_engine *e, bool has_backlog)
 {
     for (uint32_t i = 0; i < e->cases->open.n; i++) {
         uint32_t index = e->cases->open.at[i];
@@ -347,7 +347,7 @@ void sw_clocks_end_backfill(struct sw_engine *e)
         /* No message was sent during backfill, so the person who handles the case does not know of
          * it. An unanswered case gets its alert, which joins the backlog. Any other is handed over,
          * and its deadline is paused until then. */
-        if (e->cases->at[index].state == e->rules->workflow->start) {
+        if (has_backlog && e->cases->at[index].state == e->rules->workflow->start) {
             sw_case_request_notice(e, index, NOTICE_ALERT, NOTIFY_ALL, SW_NONE);
             sw_case_mark_notified(e, index, true);
         } else if (e->cases->at[index].acting != SW_NONE) {
