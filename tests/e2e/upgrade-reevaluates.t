@@ -152,7 +152,7 @@ program shouwangd
 timeout "$patience" "$daemon" --config "$SHOUWANG_CONFIG" 2>>"$work/daemon.log"
 is $? 1 "the program before it is refused"
 like "$(cat "$work/daemon.log")" "go on with that or a later one" "and says what to do"
-is "$(db .dump | diff - <(ask released .dump))" "" "nothing in the database changes"
+is "$(sql dump "$work/data/shouwang.db" | diff - <(sql dump "$work/released/shouwang.db"))" "" "nothing in the database changes"
 program tests/e2e/other/shouwangd
 start_daemon
 is "$(status_of .store.restored)" null "the later one goes on, and takes that for no restore"

@@ -206,6 +206,7 @@ static void test_damage(struct tap_random *r)
     struct sw_engine *e = make_engine(r, 3000, 100);
     struct sw_err err = {0};
     struct stat st;
+    char spare[sizeof(path) + 8];
     int64_t seq;
     int refused = 0;
     int fd;
@@ -215,6 +216,8 @@ static void test_damage(struct tap_random *r)
     is_int(sw_snapshot_publish(path, &err), SW_OK);
     fd = open(path, O_RDWR);
     fstat(fd, &st);
+    snprintf(spare, sizeof(spare), "%s.spare", path);
+    is_int(link(path, spare), 0);
     for (off_t at = 0; at < st.st_size; at++) {
         unsigned char byte = 0;
         unsigned char wrong;
@@ -225,7 +228,9 @@ static void test_damage(struct tap_random *r)
         refused +=
             sw_snapshot_load(path, &lease, &rules, &seq, &err) == NULL && err.code == SW_EBAD;
         (void)!pwrite(fd, &byte, 1, at);
+        (void)!link(spare, path); /* a snapshot whose version was lowered has been deleted */
     }
+    unlink(spare);
     is_int_named(refused, st.st_size, "every byte counts");
     ok_named(loads_same(e, 700), "and is as it was");
     is_int(pwrite(fd, "x", 1, st.st_size), 1);
