@@ -18,14 +18,16 @@ async function screen(name, text) {
   assert.ok(await page.locator('.main:visible').count() <= 1, `${name} has several primary buttons`);
 }
 
+async function confirm(name) {
+  const file = page.getByRole('group', { name: `${name}.csv` });
+  await tap(file, '确认导入');
+  await sees(file, '已导入');
+  await settled(page);
+}
+
 async function upload(...names) {
   await page.getByLabel('选择文件').setInputFiles(names.map(name => `${top}/tests/data/layouts/${name}.csv`));
-  for (const name of names) {
-    const file = page.getByRole('group', { name: `${name}.csv` });
-    await tap(file, '确认导入');
-    await sees(file, '已导入');
-  }
-  await settled(page);
+  for (const name of names) await confirm(name);
 }
 
 await test('clerk: name the county, and load the national export and the cadre list as they are', async () => {
@@ -38,6 +40,10 @@ await test('clerk: name the county, and load the national export and the cadre l
   assert.ok(await page.getByRole('button', { name: '下一步' }).isDisabled());
   await upload('国家系统');
   await screen('register', '清岭县的2个乡镇、2个村、3户');
+  await page.getByText('填上本县的区划代码').click();
+  await page.getByLabel(/^区划代码/).fill('610999');
+  await tap(page, '保存代码');
+  await confirm('areas');
   await tap(page, '下一步');
   await sees(page, '第3步');
   await upload('干部名单');
@@ -63,7 +69,7 @@ await test("clerk: load last year's lists, read the checks, choose the rate and 
   await screen('lists', '有2户要核查');
   await tap(page, '传完了，下一步');
   await screen('finish', '正式启用');
-  for (const check of ['✓ 短信签名', '▲ 县专干', '✓ 乡镇专干', '✓ 帮扶责任人', '手机页', '1个村没有', '高坪乡柳湾村', '2027年的放假安排']) await sees(page, check);
+  for (const check of ['✓ 短信签名', '✓ 区划代码 610999', '▲ 县专干', '✓ 乡镇专干', '✓ 帮扶责任人', '手机页', '1个村没有', '高坪乡柳湾村', '2027年的放假安排']) await sees(page, check);
   assert.equal(county.texts.length, 1);
   await tap(page, '去添');
   await page.locator('[data-page=posts]').waitFor();

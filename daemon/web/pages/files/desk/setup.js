@@ -24,16 +24,30 @@ function Name({ s, step }) {
     <//>`;
 }
 
-// A step that takes files. `loaded` describes what is there, and the step can be left once `isDone`.
-function Files({ step, prompt, loaded, isDone, next, children }) {
+// A step that takes files. `loaded` describes what is there, and the step can be left once `isDone`. `more` may
+// draw something below the files, given a function that adds files.
+function Files({ step, prompt, loaded, isDone, next, more, children }) {
   const [isBusy, setBusy] = useState(false);
   return html`${children}
-    <${Uploader} prompt=${prompt} onBusy=${setBusy} />
+    <${Uploader} prompt=${prompt} onBusy=${setBusy}>${(uploads, openUpload, add) => more && more(add)}<//>
     <p role="status">${loaded && html`<b>${loaded}</b> 传错了可以<a href="#upload">撤回</a>。`}</p>
     <${Next} step=${step} label=${next} disabled=${isBusy || !isDone} />`;
 }
 
+// The national export names places but has no codes, so the county gets a provisional one. Weather warnings come by code.
+const hasProvisionalCode = s => !!s.county_code && s.county_code.startsWith('99');
+
+// Asks for the county's real code, and imports it as a table of areas with one row.
+function CountyCode({ s, add }) {
+  const save = ({ code }) => add([new File([`code,name,replaces\n${code}000000,${s.county},${s.county_code}\n`], 'areas.csv')]);
+  return html`<details><summary>填上本县的区划代码，才收得到气象预警</summary>
+    <${Form} label="保存代码" run=${save}>
+      <${Field} label="区划代码" name="code" required inputmode="numeric" pattern="[1-8][0-9]{5}" hint="6位数字，一般就是本县新办身份证的前6位" />
+    <//></details>`;
+}
+
 const Register = ({ s, step }) => html`<${Files} step=${step} prompt="把导出的人员名单拖到这里" isDone=${s.households > 0}
+  more=${add => hasProvisionalCode(s) && html`<${CountyCode} s=${s} add=${add} />`}
   loaded=${s.households > 0 && `名册里现有${s.county}的${s.townships}个乡镇、${s.villages}个村、${s.households}户。`}>
   <p>从全国防返贫监测系统导出“监测对象信息”“脱贫人口名单”，一人一行，不用改，原样传上来。有几张就传几张；乡镇和村会照表里的自动建好。</p>
 <//>`;
@@ -89,6 +103,7 @@ const lacking = ({ count, first }, words) => count > 0 && html`${count}${words}$
 // Returns the checks as [title, what is right, what is wrong or false].
 const checks = (s, map) => [
   ['短信签名', `【${s.signature}】`, !s.names_county && html`【${s.signature}】里没有${s.county}的名字。<a href="#setup/1">去改</a>`],
+  ['区划代码', (s.county_code || '').slice(0, 6), hasProvisionalCode(s) && html`还没有填，按区划代码发来的气象预警会被拒收。<a href="#setup/2">去填</a>`],
   ['县专干', s.supervisors.map(p => p.name).join('、'),
     s.supervisors.length < 2 && html`只有一位。以后换人、改标准要两位同意，请趁现在再添一位，启用以后就只能请管机器的人添了。<a href="#posts?area=${s.county_code}">去添</a>`],
   ['乡镇专干', '每个乡镇都有', lacking(s.without_officer, '个乡镇没有，超时的预警会直接报到县里。去添：')],

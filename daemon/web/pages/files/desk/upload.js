@@ -146,7 +146,8 @@ let lastKey = 0;
 
 // The drop area with one section for each file, and the uploads that anybody has left unfinished. `args` are further
 // arguments of `upload send`. `onDone` receives the record of each imported file, and `onBusy` whether a file is still
-// on its way. `children` may be a function that draws more, given a function that opens an upload's record.
+// on its way. `children` may be a function that draws more, given the list of uploads, a function that opens
+// an upload's record, and one that adds files.
 export function Uploader({ prompt = '把表格拖到这里，可以一次拖几份', args = {}, onDone, onBusy, children }) {
   const [files, setFiles] = useState([]); // the newest first: {key, name, file or upload, record}
   const uploads = useData('upload/list?limit=200');
@@ -171,7 +172,7 @@ export function Uploader({ prompt = '把表格拖到这里，可以一次拖几�
       <${Table} label="还没办完的文件" id="upload" rows=${left} columns=${{
         '时间': u => u.created.slice(0, 16), '文件…': 'name', '谁传的': senderOf, '情况': stateOf, '办理': u => html`<button onClick=${() => open(u)}>接着办</button>`,
       }} />`}
-    ${children && children[0](uploads, open)}`;
+    ${children && children[0](uploads, open, add)}`;
 }
 
 // ---- the page ----
