@@ -245,7 +245,7 @@ static void put_stages(const struct timeline *t, enum sw_case_stage current, str
         sw_jw_object(w);
         sw_jw_member(w, "label", sw_str(stage_labels[s]));
         /* If the case has returned to an earlier stage, its later stages show no date. */
-        if (t->reached[s] != 0 && s <= current)
+        if (s <= current && t->reached[s] != 0)
             sw_jw_member(w, "day", sw_call_local_date(t->call, t->reached[s]));
         sw_jw_flag(w, "is_current", s == current);
         sw_jw_end(w);

@@ -199,7 +199,7 @@ enum sw_verdict sw_correction_add(struct sw_engine *e, const struct sw_envelope 
     if (!read_facts(e, env->data, access == SW_ACCESS_INFORMANT, &c))
         return SW_VERDICT_REJECTED;
     for (uint32_t i = e->replies->corrections.n; i-- > 0;) {
-        if (replaces(&c, sw_correction_at(e, i)))
+        if (replaces(&c, &e->replies->corrections.at[i]))
             remove_waiting(e, i);
     }
     if (lowers_serious_level(e, &c)) {
