@@ -205,6 +205,24 @@ void sw_filter_months(struct sw_call *c, const char *first, const char *last, sw
         *until = month_start(c, last, true);
 }
 
+/* Appends the engine's other codes for the prefix `code` as a JSON array. A former code may denote
+ * a village that has moved to another township, so codes outside the caller's area are left out. */
+static void put_permitted_codes(struct sw_call *c, struct sw_str code, struct sw_buf *out)
+{
+    struct sw_jw w = {.out = out};
+    struct sw_buf all = {0};
+    const struct sw_json *codes;
+
+    sw_engine_area_codes(sw_call_engine(c), code, &all);
+    codes = sw_call_parse(c, sw_buf_move(&all, &c->arena));
+    sw_jw_array(&w);
+    for (const struct sw_json *other = codes->first; other != NULL; other = other->next) {
+        if (sw_call_may(c, c->op->permission, "area", other->text))
+            sw_jw_value(&w, other);
+    }
+    sw_jw_end(&w);
+}
+
 /* Appends a JSON array of the other area codes that a filter on the prefix `code` must also match,
  * because areas can change their code. If the daemon is down, it appends nothing and records a note
  * for the user. */
@@ -216,7 +234,7 @@ static void put_area_codes(struct sw_call *c, struct sw_str code, struct sw_buf 
     if (code.n == 0)
         return;
     if (c->api != NULL || c->engine != NULL)
-        sw_engine_area_codes(sw_call_engine(c), code, out);
+        put_permitted_codes(c, code, out);
     else if (sw_call_daemon(c, "register codes", SW_OBJECT(c, {"code", code}), &result, &err) ==
              SW_STATUS_OK)
         sw_jw_value(&(struct sw_jw){.out = out}, sw_json_get(result, "items"));

@@ -97,6 +97,16 @@ shouwang token revoke late 2>/dev/null
 shouwang message release >/dev/null 2>&1
 is "$(works "$county") $(works "$old") $(works "$late")" "200 401 401" "so that newer revocations can be repeated first"
 
+reports=$(create reports 610999101000 1 --allow 'report month')
+reported() { # prints the largest number of households in the township's report
+    ask "$reports" "report/month?area=610999101000&month=$(county_date +%Y-%m)" >/dev/null
+        answer '[.. | .households? | numbers] | max'
+}
+is "$(($(reported) > 0))" 1 "a township's report counts its village"
+printf '%s\n' code,name,parent,replaces 610999102501,石桥村,610999102000,610999101201 >"$work/areas.csv"
+shouwang import "$work/areas.csv" >/dev/null 2>&1
+is "$(reported)" 0 "but no longer once that has moved to another township"
+
 clock $((3 * 86400))
 shouwang clock confirm >/dev/null 2>&1
 becomes 401 "a token expires" works "$town"

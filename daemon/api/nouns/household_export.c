@@ -59,8 +59,6 @@ struct export
 {
     struct sw_call *call;
     struct sw_str area, codes;        /* from sw_filter_area_arg() */
-    struct sw_str village;            /* the code that is_wanted() saw last */
-    bool is_wanted;                   /* its result */
     const struct sw_named_text *text; /* the current person */
     size_t n;
 };
@@ -96,25 +94,13 @@ static struct sw_str derived_value(const struct export *x, const char *key)
     return value;
 }
 
-/* Checks whether a village passes the filter. An old code also matches a village that has moved to
- * another township, so the caller's permission is checked too. */
-static bool is_wanted(struct export *x, struct sw_str village)
-{
-    if (x->village.p == NULL || !sw_str_eq(village, x->village)) {
-        x->village = sw_arena_str(&x->call->arena, village);
-        x->is_wanted = sw_area_matches(village, x->area, x->codes) &&
-                       sw_call_may(x->call, SW_PERMISSION_EXPORT, "area", village);
-    }
-    return x->is_wanted;
-}
-
 static void add_resident(void *ctx, const struct sw_named_text *text, size_t n)
 {
     struct export *x = ctx;
 
     x->text = text;
     x->n = n;
-    if (!is_wanted(x, text_of(x, "area")) ||
+    if (!sw_area_matches(text_of(x, "area"), x->area, x->codes) ||
         (sw_arg_flag(x->call, "monitored") && !sw_str_is(text_of(x, "monitored"), SW_YES)) ||
         !sw_call_next_row(x->call))
         return;
