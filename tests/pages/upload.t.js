@@ -94,7 +94,7 @@ await test('clerk: mend and resend them, beside a second clerk', async () => {
   await inspect(page, 'upload-refused', WIDTHS);
   await entry(3).getByLabel('个人负担').fill('102');
   await entry(3).getByText('改好了，导入这一行').dblclick();
-  await sees(page, '还有3行没有收下');
+  await sees(page, '还有3行要核对');
   await entry(3, other).getByLabel('个人负担').fill('999');
   await tap(entry(3, other), '改好了，导入这一行');
   await sees(other, '已经有人处理了');
@@ -103,7 +103,7 @@ await test('clerk: mend and resend them, beside a second clerk', async () => {
   await tap(entry(6), '不要这一行');
   await entry(6).getByLabel('原因').fill('退回医保局');
   await entry(6).getByLabel('原因').press('Enter');
-  await sees(page, '还有2行没有收下');
+  await sees(page, '还有2行要核对');
   const [saved] = await Promise.all([page.waitForEvent('download'), tap(page, '导出没收下的行')]);
   const table = county.workbook(await saved.path()).split('\n');
   assert.equal(table.length, 3);
@@ -208,4 +208,4 @@ await test('an import is retracted, and its file can be imported again', async (
 
 await test('no page complained', async () => assert.deepEqual(complaints, []));
 await browser.close();
-await done(county);
+await done(county, /.*the clock is more than a week ahead.*/);

@@ -46,7 +46,7 @@ function Rows({ of, more }) {
     const rows = items.filter(row => !removed.includes(row.number)).reverse(), left = total - removed.length;
     const save = () => download(`没收下的行-${me.today}`, 'event/refused-rows', { number: rows[0].number }).then(() => '');
     return left === 0 ? html`<p>没有等着处理的行了。</p>` : html`
-      <div class="row"><span>还有${left}行没有收下${left > rows.length && `，先列出${rows.length}行`}。可以在这里改，也可以导出来改好再导入。</span>
+      <div class="row"><span>还有${left}行要核对${left > rows.length && `，先列出${rows.length}行`}。可以在这里改，也可以导出来改好再导入。</span>
         ${rows.length > 0 ? html`<${Action} label="导出没收下的行" run=${save} />` : html`<button onClick=${more}>接着看</button>`}</div>
       <ul class="entries">${rows.map(row => html`
         <${Row} key=${row.number} row=${row} showsFile=${!of} remove=${() => setRemoved(old => [...old, row.number])} />`)}</ul>`;
