@@ -12,7 +12,7 @@ const Found = ({ text }) => html`<${Loaded} from=${useData(`workbench/search?${q
   <p class="dim">${of > rows.length ? `找到的户很多，只列出前${rows.length}户，请写得再具体些` : `找到${of}户`}</p>
   <${Table} label="找到的户" id="household" rows=${rows} none="你负责的地方没有这样的户。" columns=${{
     '户主': toHousehold, '地点…': 'place', '户尾号': h => h.household.slice(-4), '找到的人': 'member', '责任人': 'owner',
-    '情况': h => h.ended || h.level, '在办的预警': h => toCase(h.case),
+    '情况': h => h.ended || h.level, '预警编号': h => toCase(h.case),
   }} />`} />`;
 
 const Roll = ({ filter, skip, go }) => html`
@@ -20,7 +20,7 @@ const Roll = ({ filter, skip, go }) => html`
     <p class="dim">共${total}户，等级高的在前</p>
     <${Table} label="名册" id="household" rows=${items} columns=${{
       '户主': toHousehold, '地点…': 'place', '户尾号': 'tail', '户类型': 'kind', '人口': 'size', '责任人': 'owner',
-      '等级': level, '在办的预警': h => toCase(h.case),
+      '等级': level, '预警编号': h => toCase(h.case),
     }} />
     <${Pager} of=${total} skip=${skip} go=${skip => go({ skip })} />`} />`;
 

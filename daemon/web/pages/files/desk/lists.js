@@ -46,7 +46,7 @@ function NewSilence({ places }) {
     <div class="row">
       <${Choice} label="地点" options=${places} value=${form.area} set=${set('area')} />
       <${Choice} label="原因" any="全部" options=${me.rules} value=${form.rule} set=${set('rule')} />
-      <${Choice} label="到哪一级" any="按现在的" options=${me.levels.slice(1)} value=${form.level} set=${set('level')} />
+      <${Choice} label="到哪一级" any="各户现在的等级" options=${me.levels.slice(1)} value=${form.level} set=${set('level')} />
       <label>到哪天 <input type="date" min=${me.today} value=${form.until} onInput=${e => set('until')(e.target.value)} /></label>
       <${Action} main=${!can('settle') && !preview} label="预览影响范围" run=${async () => setSeen({ form, preview: await request(`silence/preview?${query(form)}`) })} />
     </div>
@@ -136,7 +136,7 @@ export const Mismatches = () => html`
     show=${rows => html`<${Mismatch} rows=${rows} />`} />
   <${List} path="event/pending" id="handle" title="名册里查不到的数据" note="名册补登这户、这个人以后自动入库" columns=${{
     '事项': p => p.display.label, '已等待': p => `${p.days}天`,
-    '对象…': p => p.doubt ? '身份待核对' : p.waits_for.replace('household/', '户 ').replace('person/', '人 ').replace(/^person-idno.*~/, '证件尾号 '),
+    '对象…': p => p.doubt ? '身份待核对' : p.waits_for.replace('household/', '户编号 ').replace('person/', '人员编号 ').replace(/^person-idno.*~/, '证件尾号 '),
     '情况…': p => p.refused || (p.red && html`<b class="bad">可能是${me.levels[0].label}</b>`),
     '办理…': p => withReason('不再等', 'event/drop-pending', { ids: [p.handle] }),
   }} />`;
@@ -146,7 +146,7 @@ export const Mismatches = () => html`
 const saveRefused = feed => () => download(`${feed}没收下的-${me.today}`, 'event/rejected', { feed, limit: 5000 }).then(() => '');
 
 export const Feeds = () => html`
-  <${List} path="warning/list" id="warning" title="待核对的预警信号" note="灾种不明的没有派人；对不上的更新和解除没有结束任何预警" columns=${{
+  <${List} path="warning/list" id="warning" title="待核对的预警信号" note="系统认不出灾种，或者找不到它要更新、解除的那条预警，所以没有照它办。请人工核对" columns=${{
     '时间': w => minute(w.at), '发自': 'feed', '地点': 'place', '内容…': 'text', '情况…': w => w.display.why,
     '办理…': w => withReason('核对过了', 'warning/close', { warning: w.warning }, true),
   }} />
@@ -175,7 +175,7 @@ function PlaceReply({ reply, close }) {
       <button class="main">查找</button><button type="button" onClick=${close}>取消</button>
     </form>
     ${found && html`<${Table} label="找到的户" id="household" rows=${found.rows} none="名册里没有找到。请写户主的全名，或户号的后四位。" columns=${{
-      '地点': 'place', '户主': 'name', '户尾号': h => h.household.slice(-4), '人口': 'persons', '责任人': 'owner', '在办的预警': h => toCase(h.case),
+      '地点': 'place', '户主': 'name', '户尾号': h => h.household.slice(-4), '人口': 'persons', '责任人': 'owner', '预警编号': h => toCase(h.case),
       '办理…': h => html`<${Action} label="就是这户" asks="怎么查明的" run=${place(h.household)} />`,
     }} />`}
     ${found && found.of > found.rows.length && html`<p>共${found.of}户，只列出前${found.rows.length}户。请写完整的户号。</p>`}
@@ -196,7 +196,7 @@ function Replies({ rows }) {
 export const Messages = () => html`
   <${List} path="reply/list" title="待处理的来信" note="说某一户有困难的，点“记到一户”；“办完了”只是移出列表，不会发出预警"
     show=${rows => html`<${Replies} rows=${rows} />`} />
-  <${List} path="message/dead" id="id" title="未送达的短信" note="哪个渠道都试过了；急事请先打电话" columns=${{
+  <${List} path="message/dead" id="id" title="未送达的短信" note="哪个渠道都试过了；急事请先打电话，完整的号码在“人员”一页" columns=${{
     '时间': m => minute(m.made), '收信人': m => m.phone ? `${m.name} ${m.phone}` : '工作群', '预警…': m => m.cases.map(toCase), '处理人': 'owner_name',
     '办理…': m => [withReason('重发', 'message/retry', { message: m.id }), withReason('不发了', 'message/drop', { message: m.id })],
   }} />`;

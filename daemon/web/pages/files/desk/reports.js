@@ -15,7 +15,7 @@ export function useFigures(by, months, area) {
 
 // Returns the visits needed to find one household in need, with the 90 % Wilson interval as in base/share.c.
 export function visitsPerTrue({ visits: n, true: found }) {
-  if (!n || !found) return n ? `入户${n}次，均不属实` : '还没有入户';
+  if (!n || !found) return n ? `入户${n}次，还没有查实的` : '还没有入户';
   const z = 1.645, p = Math.min(1, found / n);
   const middle = p + z * z / (2 * n), half = z * Math.sqrt(p * (1 - p) / n + z * z / (4 * n * n));
   const visits = share => ((1 + z * z / n) / share).toFixed(1);

@@ -184,7 +184,7 @@ export function SelfReport({ at }) {
     ${text && html`<${Loaded} from=${found} show=${({ rows, of }) => html`
       <${Table} label="找到的户" id="household" rows=${rows} none="名册里没有找到。请换一位家庭成员的姓名，或者请村里先把这户补进名册。" columns=${{
         '地点…': h => `${h.place}${h.group || ''}`, '户主': 'name', '户尾号': h => h.household.slice(-4), '人口': 'persons', '责任人': 'owner',
-        '在办的预警': h => h.case && html`<a href=${link(`case/${h.case}`)}>${h.case}</a>`,
+        '预警编号': h => h.case && html`<a href=${link(`case/${h.case}`)}>${h.case}</a>`,
         '办理': h => html`<button onClick=${() => choose(h)}>就是这户</button>`,
       }} />
       ${of > rows.length && html`<p>共${of}户，只列出前${rows.length}户。请写全名或电话。</p>`}`} />`}

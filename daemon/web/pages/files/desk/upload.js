@@ -193,7 +193,7 @@ function Retraction({ imported: f }) {
   const run = reason => post('event/retract', { import: f.import, reason })
     .then(() => '已撤回，由它引起的预警也一并撤销。请导入改好的文件；后来的文件里有相同行的，也请再导一次。');
   return f.retracted ? `${f.retracted.slice(0, 16).replace('T', ' ')} 已撤回：${f.by} ${f.reason}`
-    : f.staff ? '人员名单不能在这里撤回，请导入改好的名单' : html`<${Action} label="撤回这份文件" asks="原因" run=${run} />`;
+    : f.staff ? '干部名单不能在这里撤回，请导入改好的名单' : html`<${Action} label="撤回这份文件" asks="原因" run=${run} />`;
 }
 
 function History({ uploads, open }) {
