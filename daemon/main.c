@@ -421,7 +421,7 @@ static void wait_for_space(struct daemon *d, struct sw_err *err)
     const struct sw_config *c = d->config;
     const struct sw_str address[] = {sw_str(c->control), c->http, c->pages.listen};
     const char *const *names[] = {NULL, c->http_name, c->pages.host};
-    struct sw_httpd *server[SW_COUNTOF(address)] = {NULL};
+    struct sw_httpd *server[SW_COUNTOF(address)] = {0};
     struct ev_loop *loop = ev_loop_new(EVFLAG_AUTO);
     int seconds = 0;
 

@@ -34,7 +34,7 @@ const struct sw_arg cli_common_options[] = {
     {"config", "FILE",
      N_("the configuration; by default $SHOUWANG_CONFIG or /etc/shouwang/shouwang.yaml"),
      .type = SW_ARG_TEXT},
-    {NULL},
+    {0},
 };
 
 /* The command line without the program's name. argv[argc] is NULL. */

@@ -185,5 +185,5 @@ const struct sw_operation sw_audit_operations[] = {
         .handler = opinion_list,
         SW_COLUMNS(sw_audit_columns),
     },
-    {NULL},
+    {0},
 };

@@ -92,5 +92,5 @@ const struct sw_operation sw_backlog_operations[] = {
         .permission = SW_PERMISSION_RESOLVE,
         .handler = backlog_release,
     },
-    {NULL},
+    {0},
 };

@@ -139,5 +139,5 @@ const struct sw_operation sw_cadre_operations[] = {
         .handler = cadre_logout,
         .old_names = "logout",
     },
-    {NULL},
+    {0},
 };

@@ -410,5 +410,5 @@ const struct sw_operation sw_case_operations[] = {
         SW_COLUMNS(sample_columns),
         .render = print_sample,
     },
-    {NULL},
+    {0},
 };

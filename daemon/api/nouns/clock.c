@@ -32,5 +32,5 @@ const struct sw_operation sw_clock_operations[] = {
         .handler = clock_confirm,
         .old_path = "/-/clock",
     },
-    {NULL},
+    {0},
 };

@@ -115,5 +115,5 @@ const struct sw_operation sw_config_operations[] = {
         .handler = config_check,
         .old_names = "check config",
     },
-    {NULL},
+    {0},
 };

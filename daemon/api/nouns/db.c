@@ -314,5 +314,5 @@ const struct sw_operation sw_db_operations[] = {
          * (proofs) give `shouwang verify` as the command that checks them. */
         .old_names = "verify",
     },
-    {NULL},
+    {0},
 };

@@ -350,5 +350,5 @@ const struct sw_operation sw_event_operations[] = {
         .cli_handler = sw_event_select_rejected,
         .old_names = "rejected drop",
     },
-    {NULL},
+    {0},
 };

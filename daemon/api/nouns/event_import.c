@@ -46,7 +46,7 @@ static void save_refused(struct sw_call *call, const char *path, const struct sw
     else if (!sw_json_is_true(record, "is_register") &&
              !sw_str_starts(sw_str(path), SW_STR("/dev/")) &&
              sw_call_daemon(call, "upload refused", SW_OBJECT(call, {"upload", id}), &result,
-                            &(struct sw_err){SW_OK}) == SW_STATUS_OK &&
+                            &(struct sw_err){0}) == SW_STATUS_OK &&
              sw_file_replace(target, sw_json_text(result, "text"), NULL) == SW_OK)
         sw_buf_printf(report, _("%s: the refused rows are in %s\n"), path, target);
     else

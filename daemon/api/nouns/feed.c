@@ -272,5 +272,5 @@ const struct sw_operation sw_feed_operations[] = {
         .handler = sw_feed_keygen,
         .old_names = "keygen",
     },
-    {NULL},
+    {0},
 };

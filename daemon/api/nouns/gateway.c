@@ -312,5 +312,5 @@ const struct sw_operation sw_gateway_operations[] = {
         .event = "gateway.resume",
         .old_names = "queue resume",
     },
-    {NULL},
+    {0},
 };

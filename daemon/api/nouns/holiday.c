@@ -225,5 +225,5 @@ const struct sw_operation sw_holiday_operations[] = {
         .permission = SW_PERMISSION_TUNE,
         .handler = holiday_set,
     },
-    {NULL},
+    {0},
 };

@@ -368,5 +368,5 @@ const struct sw_operation sw_household_operations[] = {
         .handler = erase,
         .cli_handler = erase_from_cli,
     },
-    {NULL},
+    {0},
 };

@@ -413,5 +413,5 @@ const struct sw_operation sw_household_page_operations[] = {
         .handler = correction_decide,
         .event = SW_CORRECTION_DECLINE,
     },
-    {NULL},
+    {0},
 };

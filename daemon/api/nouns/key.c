@@ -28,5 +28,5 @@ const struct sw_operation sw_key_operations[] = {
         .kind = SW_OP_COMMAND,
         .handler = key_rotate,
     },
-    {NULL},
+    {0},
 };

@@ -76,5 +76,5 @@ const struct sw_operation sw_kit_operations[] = {
         .place = SW_RUNS_LOCALLY,
         .handler = kit_confirm,
     },
-    {NULL},
+    {0},
 };

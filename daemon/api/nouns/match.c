@@ -131,5 +131,5 @@ const struct sw_operation sw_match_operations[] = {
         .handler = match_decline,
         .old_names = "mismatch decline",
     },
-    {NULL},
+    {0},
 };

@@ -102,7 +102,7 @@ static const struct sw_arg decision_args[] = {
     {"gateway", "GATEWAY", N_("with \"dead\": only the dead letters of this gateway"),
      .kind = "gateway"},
     SW_ARGS_SIGNED,
-    {NULL},
+    {0},
 };
 
 const struct sw_operation sw_message_operations[] = {
@@ -199,5 +199,5 @@ const struct sw_operation sw_message_operations[] = {
         .old_names = "queue release|queue drop --until=--drop-until",
         .old_path = "/-/release",
     },
-    {NULL},
+    {0},
 };

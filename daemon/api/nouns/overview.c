@@ -55,5 +55,5 @@ const struct sw_operation sw_overview_operations[] = {
         .place = SW_RUNS_ON_DATABASE,
         .handler = sw_call_why,
     },
-    {NULL},
+    {0},
 };

@@ -334,5 +334,5 @@ const struct sw_operation sw_proposal_operations[] = {
         .refuses_tokens = true,
         .handler = proposal_decline,
     },
-    {NULL},
+    {0},
 };

@@ -58,5 +58,5 @@ const struct sw_operation sw_register_operations[] = {
         .handler = register_codes,
         .old_path = "/api/v1/areas",
     },
-    {NULL},
+    {0},
 };

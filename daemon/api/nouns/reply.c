@@ -124,5 +124,5 @@ const struct sw_operation sw_reply_operations[] = {
         .scope = "household",
         .handler = reply_record,
     },
-    {NULL},
+    {0},
 };

@@ -57,7 +57,7 @@ static const struct stats_column stats_columns[] = {
     {N_("TEXTS"), SW_STAT_TEXTS},
     {N_("UNDELIVERED"), SW_STAT_UNDELIVERED},
     {N_("MISSED"), SW_STAT_MISSED},
-    {NULL},
+    {0},
 };
 
 static const struct stats_column worth_columns[] = {
@@ -67,7 +67,7 @@ static const struct stats_column worth_columns[] = {
     {N_("QUESTIONS"), SW_STAT_ASKED},
     {N_("ANSWERED"), SW_STAT_VOTES},
     {N_("AGREED %"), AGREED},
-    {NULL},
+    {0},
 };
 
 struct stats_output {
@@ -351,5 +351,5 @@ const struct sw_operation sw_report_operations[] = {
         .has_own_csv = true,
         .old_names = "figures",
     },
-    {NULL},
+    {0},
 };

@@ -519,5 +519,5 @@ const struct sw_operation sw_rules_operations[] = {
         .old_names = "params csv=params.csv|params yaml=params.yaml|case "
                      "states=workflow|texts=texts|measures=measures",
     },
-    {NULL},
+    {0},
 };

@@ -111,5 +111,5 @@ const struct sw_operation sw_schema_operations[] = {
         .handler = sw_call_openapi,
         .render = sw_openapi_print,
     },
-    {NULL},
+    {0},
 };

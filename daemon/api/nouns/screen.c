@@ -131,5 +131,5 @@ const struct sw_operation sw_screen_operations[] = {
         .filters_by_area = true,
         .handler = screen_revoke,
     },
-    {NULL},
+    {0},
 };

@@ -303,5 +303,5 @@ const struct sw_operation sw_setup_operations[] = {
         .refuses_tokens = true,
         .handler = setup_finish,
     },
-    {NULL},
+    {0},
 };

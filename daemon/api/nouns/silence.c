@@ -146,5 +146,5 @@ const struct sw_operation sw_silence_operations[] = {
         .event = "silence.end",
         .old_names = "silence end",
     },
-    {NULL},
+    {0},
 };

@@ -714,5 +714,5 @@ const struct sw_operation sw_staff_operations[] = {
         .permission = SW_PERMISSION_RESOLVE,
         .handler = staff_hand_over,
     },
-    {NULL},
+    {0},
 };

@@ -108,5 +108,5 @@ const struct sw_operation sw_storm_operations[] = {
         .handler = sw_call_event_command,
         .event = "storm.undo",
     },
-    {NULL},
+    {0},
 };

@@ -203,5 +203,5 @@ const struct sw_operation sw_task_operations[] = {
         .handler = sw_call_event_command,
         .event = SW_TASK_DONE,
     },
-    {NULL},
+    {0},
 };

@@ -327,5 +327,5 @@ const struct sw_operation sw_token_operations[] = {
         .kind = SW_OP_COMMAND,
         .handler = token_revoke,
     },
-    {NULL},
+    {0},
 };

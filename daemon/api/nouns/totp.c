@@ -313,5 +313,5 @@ const struct sw_operation sw_totp_operations[] = {
         .needs_person = true,
         .handler = totp_verify,
     },
-    {NULL},
+    {0},
 };

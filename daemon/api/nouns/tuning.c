@@ -461,5 +461,5 @@ const struct sw_operation sw_tuning_operations[] = {
         .needs_fresh_login = true,
         .handler = tuning_revert,
     },
-    {NULL},
+    {0},
 };

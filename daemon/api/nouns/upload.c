@@ -649,5 +649,5 @@ const struct sw_operation sw_upload_operations[] = {
         .kind = SW_OP_DOCUMENT,
         .handler = upload_folders,
     },
-    {NULL},
+    {0},
 };

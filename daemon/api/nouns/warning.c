@@ -28,5 +28,5 @@ const struct sw_operation sw_warning_operations[] = {
         .event = SW_WARNING_DONE,
         .old_names = "warnings done",
     },
-    {NULL},
+    {0},
 };

@@ -238,5 +238,5 @@ const struct sw_operation sw_wording_operations[] = {
         .permission = SW_PERMISSION_TUNE,
         .handler = wording_set,
     },
-    {NULL},
+    {0},
 };

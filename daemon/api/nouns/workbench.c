@@ -236,7 +236,7 @@ static const struct sw_arg case_filters[] = {
     {"storm", "STORM", N_("only cases that this storm holds"), .type = SW_ARG_NUMBER},
     {"sort", "ORDER", N_("newest first, which is the default, or by deadline"),
      .choices = "new|due"},
-    {NULL},
+    {0},
 };
 
 const struct sw_operation sw_workbench_operations[] = {
@@ -338,5 +338,5 @@ const struct sw_operation sw_workbench_operations[] = {
         .filters_by_area = true,
         .handler = sw_workbench_assign,
     },
-    {NULL},
+    {0},
 };

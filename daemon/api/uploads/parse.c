@@ -332,7 +332,7 @@ static int execute(pid_t *pid, int in, int out)
         "LANG=", "LANGUAGE=", "LC_ALL=", "LOCPATH=", "TZDIR=", "LD_LIBRARY_PATH=", "ASAN_OPTIONS="};
     static char program[] = "shouwangd";
     static char option[] = "--parser";
-    char *variables[SW_COUNTOF(passed) + 1] = {NULL};
+    char *variables[SW_COUNTOF(passed) + 1] = {0};
     posix_spawn_file_actions_t actions;
     size_t n = 0;
     int error;

@@ -1,6 +1,6 @@
 /* groups.c - builds one message about several cases: alerts with the same cause and place, cases
  * that a cadre takes over, and the morning digest of notices that exceeded a budget. Every listed
- * case has its family's name, because a number alone does not tell a cadre where to go. */
+ * case has its family's name, because a number alone does not show a cadre where to go. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/utf8.h>

@@ -146,7 +146,7 @@ static struct sw_request *page_request_new(struct sw_pages *p, struct sw_exchang
                                            const struct sw_http_incoming *in)
 {
     static const struct sw_arg args[] = {
-        {"case", .kind = "case"}, {"household", .kind = "household"}, {NULL}};
+        {"case", .kind = "case"}, {"household", .kind = "household"}, {0}};
     static const struct sw_operation page = {"page", .args = args, .kind = SW_OP_DOCUMENT};
     static const struct sw_operation form = {"form", .args = args, .kind = SW_OP_COMMAND};
     struct sw_call *call = sw_call_new(sw_str_is(in->method, "POST") ? &form : &page, p->api, NULL);

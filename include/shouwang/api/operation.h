@@ -71,7 +71,7 @@ struct sw_arg {
 };
 
 /* Defines the list of an operation's arguments, and adds the terminating entry. */
-#define SW_ARGS(...) ((const struct sw_arg[]){__VA_ARGS__, {NULL}})
+#define SW_ARGS(...) ((const struct sw_arg[]){__VA_ARGS__, {0}})
 /* A required positional argument that identifies one object. */
 #define SW_ARG_ID(object, placeholder, help)                                                       \
     {                                                                                              \

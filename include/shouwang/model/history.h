@@ -31,7 +31,7 @@ struct sw_history {
     unsigned char *bytes;
 };
 
-#define SW_HISTORY_NONE ((struct sw_history){NULL})
+#define SW_HISTORY_NONE ((struct sw_history){0})
 
 /* Checks quickly whether any of the household's facts, past or present, may be the string `text`.
  * False positives are possible, so confirm a match with sw_history_facts(). */
