@@ -111,7 +111,7 @@ follow 三
 status_is .county.households 300
 passes $? "the county is there" "$output"
 collapse 1 610999100201-0001
-opened() { inside 'shouwang case list --json' | jq -r 'select(.household == "610999100201-0001") | .case' | grep -m1 .; }
+opened() { inside 'shouwang case list --level red --json' | jq -r 'select(.household == "610999100201-0001") | .case' | grep -m1 .; }
 wait_for opened >/dev/null
 number=$(opened)
 wait_for has_text 1 "红色预警.*编号$number,"
