@@ -111,10 +111,10 @@ follow 三
 status_is .county.households 300
 passes $? "the county is there" "$output"
 collapse 1 610999100201-0001
-opened() { inside 'shouwang case list --level red --json' | jq -r 'select(.household == "610999100201-0001") | .case' | grep -m1 .; }
-wait_for opened >/dev/null
-number=$(opened)
-wait_for has_text 1 "红色预警.*编号$number,"
+red_case_of() { inside 'shouwang case list --level red --json' | jq -r "select(.household == \"$1\") | .case" | grep -m1 .; }
+is_alerted() { has_text 1 "红色预警.*编号$(red_case_of "$1"),"; } # is_alerted HOUSEHOLD
+wait_for is_alerted 610999100201-0001
+number=$(red_case_of 610999100201-0001)
 phone=$("$kannel" inbox "$work" | sed -n "s/\t.*红色预警.*编号$number,.*//p" | head -1)
 answer "$phone" "$number 1" case_is "$number" 属实待帮扶 # the cadre may have several cases
 passes $? "somebody answers there, too" "$(inside "shouwang cases show $number")"
@@ -234,7 +234,7 @@ clock 0
 drop_in Environment=LD_PRELOAD=/usr/local/lib/clock.so Environment=CLOCK_OFF=/usr/local/lib/clock.off
 clock $((2 * 86400))
 collapse 3 610999100201-0003
-wait_for has_text 1 "红色预警.*0003)"
+wait_for is_alerted 610999100201-0003
 passes $? "the clock leaps by two days, and alerts go out" "$(inside 'shouwang status; shouwang queue show')"
 snapshot() { stat -c %i "$machine/var/lib/shouwang/shouwang.snapshot"; }
 has_other_snapshot() { [ "$(snapshot)" != "$before" ]; }
@@ -267,7 +267,7 @@ is "$(grep -c '^    profile: kannel' "$machine/etc/shouwang/shouwang.yaml")" 1 "
 ok $? "what nobody touched is new"
 is "$(cases)" "$known" "the cases are the same"
 collapse 4 610999100201-0004
-wait_for has_text 1 "红色预警.*0004)"
+wait_for is_alerted 610999100201-0004
 passes $? "and alerts go out"
 
 database=/var/lib/shouwang/shouwang.db
