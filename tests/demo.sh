@@ -39,7 +39,7 @@ die() {
 
 pids=""
 stop_all() {
-    for pid in $pids; do kill "$pid" 2>/dev/null; done
+    for pid in $pids; do ! grep -qs "^PPid:.$$\$" "/proc/$pid/status" || kill "$pid" 2>/dev/null; done
     for pid in $pids; do wait "$pid" 2>/dev/null; done
     [ -d "$work/kannel" ] && "$kannel" stop "$work/kannel"
     pids=""

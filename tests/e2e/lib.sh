@@ -15,7 +15,8 @@ pids=""
 
 finish() {
     status=$?
-    for pid in $pids; do kill "$pid" 2>/dev/null; done
+    # Signal only our own children: the number of one that has ended may be another test's by now.
+    for pid in $pids; do ! grep -qs "^PPid:.$$\$" "/proc/$pid/status" || kill "$pid" 2>/dev/null; done
     for pid in $pids; do wait "$pid" 2>/dev/null; done
     [ -x "$top/tests/e2e/kannel.sh" ] && [ -d "$work/kannel" ] &&
         "$top/tests/e2e/kannel.sh" stop "$work/kannel"
