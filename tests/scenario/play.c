@@ -1601,7 +1601,8 @@ static bool expect_preview(struct play *p, struct sw_str *word, size_t n)
     return good;
 }
 
-/* Counts the occurrences of the words in a file. A missing file has none. */
+/* Counts the occurrences of the words in a file. A missing file has none. Short words are skipped,
+ * because encrypted bytes hold them by chance; count_encrypted_words() still looks for those. */
 static size_t count_words(const char *path, const struct sw_str *word, size_t n)
 {
     struct sw_buf bytes = {0};
@@ -1611,7 +1612,8 @@ static size_t count_words(const char *path, const struct sw_str *word, size_t n)
     if (sw_file_read(path, SIZE_MAX / 2, &bytes, &err) != SW_OK && err.code != SW_ENOTFOUND)
         note("%s", err.text);
     for (size_t i = 0; i < n; i++) {
-        bool is = bytes.n > 0 && memmem(bytes.p, bytes.n, word[i].p, word[i].n) != NULL;
+        bool is =
+            bytes.n > 0 && word[i].n >= 6 && memmem(bytes.p, bytes.n, word[i].p, word[i].n) != NULL;
 
         if (is)
             note("%s has %.*s", path, SW_STR_ARG(word[i]));
