@@ -695,7 +695,9 @@ static void check_staff(const struct view *v)
         for (uint32_t i = 0; i < count[kind]; i++)
             hash = hash * 31 + sw_staff_version(r, kind, i);
     }
-    if (hash != v->checker->staff && sw_str_starts(sw_str(v->line), SW_STR("propose ")))
+    /* Before the first step, no earlier hash is known. */
+    if (v->checker->staff != 0 && hash != v->checker->staff &&
+        sw_str_starts(sw_str(v->line), SW_STR("propose ")))
         violated(v->checker, "a proposed change of staff waits for two people", "it was applied");
     v->checker->staff = hash;
     for (uint32_t i = 0; (p = sw_proposal_at(v->engine, i)) != NULL; i++) {
