@@ -261,7 +261,8 @@ static bool has_private_number(struct sw_str text)
 
         if (digits > 0 && (c == L'元' || c == L'块' || c == L'万'))
             return true;
-        digits = (c >= '0' && c <= '9') || (c >= L'０' && c <= L'９') ? digits + 1 : 0;
+        digits =
+            (c >= '0' && c <= '9') || (c >= (int32_t)L'０' && c <= (int32_t)L'９') ? digits + 1 : 0;
     }
     return digits == IDNO_DIGITS;
 }
