@@ -117,7 +117,8 @@ else
     becomes $(($(filters $$) + 1)) "the parser filters its system calls" filters $parser
     is "$(grep -cE '^Max (cpu time|address space) +[0-9]' "/proc/$parser/limits")" 2 "limits its time and memory"
 fi
-is "$(ls -l "/proc/$parser/fd" | grep -c 'key\|socket\|\.db')" 0 "and closes what it has inherited"
+inherited() { ls -l "/proc/$parser/fd" | grep -c 'key\|socket\|\.db'; }
+becomes 0 "and closes what it has inherited" inherited
 exec 8>&-
 
 # Runs the daemon in short bursts until it has a parser, which then waits for the rest of its file.
