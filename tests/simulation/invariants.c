@@ -255,8 +255,15 @@ static bool is_alert(const struct sent *s)
 /* Returns true if the alert at `at` was followed by the notice of an earlier end of the case. */
 static bool was_called_off(const struct play *p, size_t at, uint32_t number)
 {
+    char digits[16];
+
+    snprintf(digits, sizeof(digits), "%u", number);
     for (const struct sent *s = p->sent + at; s < p->sent + p->n_sent; s++) {
-        if ((strcmp(s->kind, "withdrawn") == 0 || strcmp(s->kind, "ended") == 0) &&
+        /* A digest lists withdrawn alerts last, after this heading. */
+        const char *withdrawn = strcmp(s->kind, "digest") == 0 ? strstr(s->body, "撤销") : NULL;
+
+        if ((strcmp(s->kind, "withdrawn") == 0 || strcmp(s->kind, "ended") == 0 ||
+             (withdrawn != NULL && strstr(withdrawn, digits) != NULL)) &&
             strcmp(s->to, p->sent[at].to) == 0 && is_about(s, number))
             return true;
     }
