@@ -335,7 +335,8 @@ int table_register_kind(const struct table_sheet *t);
 void table_emit_entry(struct table_sheet *t, const char *entity, struct sw_str id,
                       struct sw_str data, struct sw_str head, struct sw_str village);
 
-/* Appends a word of a layout for a clerk to read, with an ellipsis for each * of a pattern. */
+/* Appends a cell value that a layout accepts, such as "*脱贫*", to an error message. Each wildcard
+ * becomes an ellipsis, which a clerk understands. */
 void table_put_word(struct sw_buf *out, struct sw_str word);
 
 #endif

@@ -46,7 +46,8 @@ static enum sw_code read_ring(const struct sw_file_keys *k, struct sw_keyring *r
     return rc == SW_ENOTFOUND ? SW_OK : rc;
 }
 
-/* Checks whether a locked entry, or a key of the ring other than its last, has this id. */
+/* Checks whether `id` is unavailable for the key that was just added to `ring`, because an earlier
+ * key has it. `locked` holds the stored entries that the current key file cannot decrypt. */
 static bool is_taken(const struct sw_keyring *ring, struct sw_str locked, uint16_t id)
 {
     bool found = false;

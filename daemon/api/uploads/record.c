@@ -284,7 +284,8 @@ static bool read_record(struct sw_uploads *all, struct sw_upload_job *job)
     return true;
 }
 
-/* Returns the upload `id` as it is stored, or NULL if it has no record. */
+/* Loads the upload `id` into a new job, which the caller owns. Returns NULL if it has no record,
+ * and a failed job if its record cannot be read. */
 static struct sw_upload_job *load(struct sw_uploads *all, int64_t id, int64_t erasures)
 {
     sw_time written = sw_sealed_time(all, id, SW_PART_RECORD);

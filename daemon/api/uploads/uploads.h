@@ -231,7 +231,8 @@ enum sw_code sw_sealed_whole(struct sw_uploads *all, int64_t id, enum sw_upload_
 /* Appends all pieces of a file to `out`. Fails like sw_sealed_open() and sw_sealed_read(). */
 enum sw_code sw_sealed_read_all(struct sw_uploads *all, int64_t id, enum sw_upload_part part,
                                 struct sw_buf *out, struct sw_err *err);
-/* Returns when a file was last written, or 0 if it certainly does not exist. */
+/* Returns when one file of the upload `id` was last written, or 0 if it does not exist. If the file
+ * cannot be examined, returns the present time, so that it is not taken for missing. */
 sw_time sw_sealed_time(struct sw_uploads *all, int64_t id, enum sw_upload_part part);
 /* Deletes a file, if it exists. */
 void sw_sealed_delete(struct sw_uploads *all, int64_t id, enum sw_upload_part part);
