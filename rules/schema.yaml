@@ -80,6 +80,7 @@ household: # 户的当前状态，规则里用 hh. 读取
   members_n: {type: int, min: 0, max: 40, label: 家庭人口}
   labor_n: {type: int, min: 0, max: 40, optional: true, label: 劳动力人数}
   income_12m: {type: money, optional: true, label: 近12个月家庭总收入, source: 入户核实}
+  transfers_12m: {type: money, optional: true, label: 其中转移性收入} # 全家的低保金、养老金、各项补贴
   land_mu: {type: number, min: 0, max: 10000, optional: true, label: 种植面积(亩)}
   house_lived: {type: bool, label: 唯一住房且在住}
   house_built: {type: date, optional: true, label: 住房建成日期}
@@ -258,7 +259,9 @@ events:
     feed: 入户核实
     replaces: year # 重新核定的替换原来的
     coverage: partial
-    fields: {amount: {type: money, label: 全年家庭收入}} # 发生日写那一年的12月31日
+    fields: # 发生日写那一年的12月31日
+      amount: {type: money, label: 全年家庭收入}
+      transfers: {type: money, optional: true, label: 其中转移性收入}
   spend.record:
     label: 支出记账
     feed: 入户核实

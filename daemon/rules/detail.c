@@ -177,7 +177,7 @@ static void put_facts(struct detail *d)
         sw_buf_printf(d->out, "  hh.%.*s %.*s\n", SW_STR_ARG(facts->fields[i].name),
                       SW_STR_ARG(facts->fields[i].label));
     }
-    if (reads_variable(d, true, SW_FIELDS_MAX)) {
+    if (reads_variable(d, true, SLOT_MEMBERS)) {
         title(d, _("Facts:"));
         sw_buf_cstr(d->out, "  members 家庭成员\n");
     }

@@ -24,6 +24,11 @@ enum {
     RULE_WORDS = RULES_MAX / 64,
     BANK_HOUSEHOLD = 0,
     BANK_PARAMS = 1,
+    /* The slots of BANK_HOUSEHOLD that follow the facts: the variables `members` and
+     * `assessed_is_newer`. */
+    SLOT_MEMBERS = SW_FIELDS_MAX,
+    SLOT_ASSESSED_IS_NEWER,
+    HOUSEHOLD_SLOTS,
     SMS_CAUSE_MAX = 10,
     QUESTION_MAX = 30,
     STORM_DAYS_MAX = 56,
@@ -271,6 +276,23 @@ struct sw_routing {
 /* The household facts that the engine itself uses. Indexes into sw_ruleset.fact. */
 enum { FACT_NAME, FACT_TOWNSHIP, FACT_VILLAGE, FACT_KIND, FACT_MONITORED, FACT_SINCE, KNOWN_FACTS };
 
+/* The macros and parameters that the engine reads by name, for a household's page and for the
+ * income list. Indexes into sw_ruleset.figure; figures.c has their names. */
+enum sw_figure {
+    FIGURE_COSTS,        /* the costs and losses of a year, in yuan */
+    FIGURE_HEADS,        /* the number of members */
+    FIGURE_INCOME,       /* the registered or assessed income of a year, in yuan; never a guess */
+    FIGURE_LEFT,         /* income minus rigid costs and losses, in yuan per head */
+    FIGURE_LEFT_OWN,     /* the same without transfers */
+    FIGURE_TRANSFERS_IS, /* a text that is empty unless the transfers are known only in part */
+    FIGURE_LINE,         /* the income line, in yuan per head */
+    FIGURE_NEAR,         /* a household with less left than this is near the line */
+    FIGURE_VISIT_DAYS,   /* the days for which a visit is recent */
+    FIGURE_WORSE,        /* the fall in yuan per head that makes a recent visit out of date */
+    FIGURE_WEEK,         /* the visits that the income list suggests per village and week */
+    FIGURES
+};
+
 struct sw_ruleset {
     unsigned int refs;
     struct sw_bundle *bundle;
@@ -282,8 +304,8 @@ struct sw_ruleset {
     /* the declarations (variables, streams and macros) that expressions about an area are compiled
      * with */
     struct sw_lang *area_lang;
-    /* the macro `costs`, a household's costs of a year in yuan; NULL if the rules have none */
-    struct sw_prog *costs;
+    /* Each yields a double, except the text. It is NULL if the rule folder does not define it. */
+    struct sw_prog *figure[FIGURES];
     /* name of the folder that the rule files came from, as shown in error messages */
     const char *dir;
 
@@ -329,6 +351,8 @@ struct sw_ruleset {
     /* The ids of the event streams that record assistance measures (measure.logged) and visits to
      * households (visit.done). Each is 0 if schema.yaml does not declare the stream. */
     uint16_t measure, visit;
+    /* The id of the event stream of assessed incomes (income.year), or 0 if there is none. */
+    uint16_t assessment;
     bool uses_members;
     /* For FACT_NAME and the other facts that the engine uses, the index of the household field that
      * holds it, or SW_NONE if schema.yaml does not declare it. */
@@ -431,7 +455,9 @@ void sw_clamp_rule_period(const struct sw_ruleset *rs, const struct sw_yaml *roo
  * variables, such as a household's facts (BANK_HOUSEHOLD) or the parameters (BANK_PARAMS), and
  * `slot` is the index in it. Returns false if `p` is NULL. */
 bool sw_prog_reads_var(const struct sw_prog *p, unsigned bank, uint32_t slot);
-/* Warns about each parameter and each event type that no rule reads. */
+/* Fills rs->figure and rs->assessment. */
+void sw_compile_figures(struct sw_ruleset *rs);
+/* Warns about each parameter and each event type that no rule or figure reads. */
 void sw_check_unused(const struct sw_ruleset *rs, struct sw_diag *diag);
 /* Returns true if any of the rule's expressions, including its message, reads the parameter. */
 bool sw_rule_reads(const struct sw_rule *r, uint32_t param);

@@ -281,7 +281,7 @@ static void declare_members(struct sw_ruleset *rs)
     sw_lang_var(rs->lang, SW_STR("members"),
                 sw_type_list(rs->lang,
                              sw_type_record(rs->lang, sw_str(_("a member")), member, st->n_fields)),
-                BANK_HOUSEHOLD, SW_FIELDS_MAX, true, SW_STR("家庭成员"), SW_STR(""));
+                BANK_HOUSEHOLD, SLOT_MEMBERS, true, SW_STR("家庭成员"), SW_STR(""));
 }
 
 static double number_of(struct sw_value v)
@@ -334,6 +334,9 @@ static void declare_names(struct sw_ruleset *rs)
                     type_of(rs->lang, &facts->fields[i]), BANK_HOUSEHOLD, i, true,
                     facts->fields[i].label, (struct sw_str){NULL, 0});
     declare_members(rs);
+    sw_lang_var(rs->lang, SW_STR("assessed_is_newer"), sw_type_of(rs->lang, SW_KBOOL),
+                BANK_HOUSEHOLD, SLOT_ASSESSED_IS_NEWER, false, SW_STR("核定的收入比登记的新"),
+                SW_STR(""));
     sw_lang_var(rs->area_lang, SW_STR("area.name"), sw_type_of(rs->area_lang, SW_KSTRING),
                 BANK_HOUSEHOLD, AREA_NAME, false, SW_STR("地区"), SW_STR(""));
     sw_lang_var(rs->area_lang, SW_STR("area.households"), sw_type_of(rs->area_lang, SW_KINT),
@@ -352,16 +355,6 @@ static void declare_names(struct sw_ruleset *rs)
 }
 
 /* ---- building a ruleset ------------------------------------------------------------------- */
-
-/* Compiles the macro `costs` for the households' pages. Rules need not have it. */
-static void compile_costs(struct sw_ruleset *rs)
-{
-    struct sw_diag ignored = {0};
-
-    rs->costs = sw_lang_compile(rs->lang, (struct sw_text){.text = SW_STR("costs")},
-                                sw_type_of(rs->lang, SW_KDOUBLE), &ignored);
-    sw_diag_free(&ignored);
-}
 
 static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
 {
@@ -408,9 +401,9 @@ static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
     if (diag->errors > 0)
         return;
     sw_index_rules(rs);
+    sw_compile_figures(rs);
     sw_check_unused(rs, diag);
     sw_check_texts(rs, sw_settings_of(rs, SW_MESSAGES_FILE), diag);
-    compile_costs(rs);
     sw_lang_seal(rs->lang);
     sw_lang_seal(rs->area_lang);
 }

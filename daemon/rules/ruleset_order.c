@@ -123,7 +123,7 @@ static bool reads_members(const struct sw_rule *r)
     size_t n_progs = r->subject == OF_HOUSEHOLD ? SW_COUNTOF(progs) : 1;
 
     for (size_t p = 0; p < n_progs; p++) {
-        if (sw_prog_reads_var(progs[p], BANK_HOUSEHOLD, SW_FIELDS_MAX))
+        if (sw_prog_reads_var(progs[p], BANK_HOUSEHOLD, SLOT_MEMBERS))
             return true;
     }
     return false;

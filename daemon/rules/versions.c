@@ -118,6 +118,8 @@ static void check_events(const struct sw_ruleset *rs, struct sw_diag *diag)
         mark_streams(rs->rule[i].message, read);
     }
     mark_streams(rs->routing.needs_owner, read);
+    for (size_t i = 0; i < FIGURES; i++)
+        mark_streams(rs->figure[i], read);
     for (size_t s = 0; s < rs->schema->n_streams; s++) {
         const struct sw_stream *st = &rs->schema->streams[s];
 
@@ -135,6 +137,8 @@ void sw_check_unused(const struct sw_ruleset *rs, struct sw_diag *diag)
 
         for (size_t i = 0; i < rs->n_rules && !used; i++)
             used = sw_rule_reads(&rs->rule[i], p);
+        for (size_t i = 0; i < FIGURES && !used; i++)
+            used = sw_prog_reads_var(rs->figure[i], BANK_PARAMS, p);
         if (!used)
             sw_diag_add(diag, SW_WARNING, rs->param[p].at, _("no rule uses the parameter %.*s"),
                         SW_STR_ARG(rs->param[p].name));

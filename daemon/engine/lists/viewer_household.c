@@ -176,9 +176,9 @@ static void put_money(struct sw_engine *e, uint32_t household, const struct fact
     put_fact(e, all, "cushion", w);
     if (income.kind == SW_KMONEY && heads > 0)
         sw_jw_member(w, "income_per_head", yuan_text(e, (double)income.i / heads));
-    if (e->rules->costs != NULL) {
+    if (e->rules->figure[FIGURE_COSTS] != NULL) {
         sw_frame_for(e, household, &frame);
-        costs = sw_eval(e->rules->costs, &frame);
+        costs = sw_eval(e->rules->figure[FIGURE_COSTS], &frame);
     }
     if (costs.kind == SW_KDOUBLE)
         sw_jw_member(w, "costs", yuan_text(e, costs.d * 100));

@@ -322,8 +322,8 @@ static void fill_members(struct sw_engine *e, const struct household *h)
 {
     uint32_t household = h->of.number;
     const struct sw_stream *facts = e->rules->schema->persons;
-    struct sw_value *value = &e->frames->facts[SW_FIELDS_MAX];
-    sw_day *until = &e->frames->facts_until[SW_FIELDS_MAX];
+    struct sw_value *value = &e->frames->facts[SLOT_MEMBERS];
+    sw_day *until = &e->frames->facts_until[SLOT_MEMBERS];
     struct sw_value fields[SW_FIELDS_MAX];
     struct sw_cursor c = {.buffer = fields, .need = UINT64_MAX};
     struct sw_value *record;
@@ -358,6 +358,53 @@ static void fill_members(struct sw_engine *e, const struct household *h)
     }
 }
 
+/* ---- the newest income -------------------------------------------------------------------- */
+
+/* Returns the day of the household's newest record of the stream `st`, up to today, that has a
+ * value for the field `name`. Returns 0 if there is none. Lowers *until to the day of the next. */
+static sw_day last_stated_on(const struct household *h, const struct sw_stream *st,
+                             const char *name, sw_day *until)
+{
+    struct sw_value value[SW_FIELDS_MAX];
+    struct sw_cursor c = {.stream = st->id, .buffer = value};
+    sw_day last = 0;
+    uint32_t field;
+
+    if (sw_stream_field(st, sw_str(name), &field) == NULL)
+        return 0;
+    c.need = UINT64_C(1) << field;
+    open_own(h, &c);
+    while (sw_history_next(st, &c)) {
+        if (value[field].kind == SW_KUNKNOWN)
+            continue;
+        if (c.day <= h->of.e->today)
+            last = c.day;
+        else if (c.day < *until)
+            *until = c.day;
+    }
+    return last;
+}
+
+/* Sets the variable `assessed_is_newer`, which is true if the household has an assessed income and
+ * none was registered on a later day. Rules cannot work this out, because they see facts without
+ * their dates. */
+static void fill_assessed_is_newer(struct sw_engine *e, const struct household *h)
+{
+    const struct sw_stream *streams = e->rules->schema->streams;
+    sw_day *until = &e->frames->facts_until[SLOT_ASSESSED_IS_NEWER];
+    bool is_newer = false;
+
+    *until = SW_DAY_NEVER;
+    if (h->present[e->rules->assessment]) {
+        sw_day assessed = last_stated_on(h, &streams[e->rules->assessment], "amount", until);
+        sw_day total = last_stated_on(h, &streams[SW_FACTS], "income_12m", until);
+        sw_day per_head = last_stated_on(h, &streams[SW_FACTS], "income_per_head", until);
+
+        is_newer = assessed > 0 && assessed >= (total > 0 ? total : per_head);
+    }
+    e->frames->facts[SLOT_ASSESSED_IS_NEWER] = sw_value_bool(is_newer);
+}
+
 /* ---- the frame ---------------------------------------------------------------------------- */
 
 /* Uses an area's name for the fact `village` or `township` if no source has reported that fact. */
@@ -388,8 +435,9 @@ static bool fill_facts(struct sw_engine *e, const struct household *h)
         fill_place(e, rs->fact[FACT_TOWNSHIP], area);
     }
     fill_members(e, h);
+    fill_assessed_is_newer(e, h);
     return any_change(e->frames->facts_until, rs->schema->streams[SW_FACTS].n_fields) ||
-           e->frames->facts_until[SW_FIELDS_MAX] != SW_DAY_NEVER;
+           any_change(e->frames->facts_until + SLOT_MEMBERS, HOUSEHOLD_SLOTS - SLOT_MEMBERS);
 }
 
 /* Fills in the two facts of an area, `area.name` and `area.households`. */

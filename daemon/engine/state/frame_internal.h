@@ -39,11 +39,11 @@ struct sw_param_cache {
 struct sw_frames {
     /* The caches of event reads, for rules about households and for rules about areas. */
     struct sw_reads *reads, *area_reads;
-    /* The facts of the subject being evaluated. The last element is a household's list of
-     * members. */
-    struct sw_value facts[SW_FIELDS_MAX + 1];
+    /* The facts of the subject being evaluated. A household's facts are followed by its built-in
+     * variables, such as SLOT_MEMBERS. */
+    struct sw_value facts[HOUSEHOLD_SLOTS];
     /* For each element of `facts`, the day on which it next changes, or SW_DAY_NEVER. */
-    sw_day facts_until[SW_FIELDS_MAX + 1];
+    sw_day facts_until[HOUSEHOLD_SLOTS];
     /* For each rule, SW_TRUE if it holds for the subject being evaluated, and else SW_FALSE. */
     uint8_t *fired;
     /* The rules that are not already known to be false for the subject being evaluated. */

@@ -1,0 +1,33 @@
+/* figures.c - compiles the macros and parameters that the engine reads by name. The formulas are in
+ * the rule files. A folder need not have them, and then the pages show no such figure. */
+#include "rules.h"
+
+static const char *const sources[FIGURES] = {
+    [FIGURE_COSTS] = "costs",
+    [FIGURE_HEADS] = "heads",
+    [FIGURE_INCOME] = "income_known",
+    [FIGURE_LEFT] = "left",
+    [FIGURE_LEFT_OWN] = "left_own",
+    [FIGURE_TRANSFERS_IS] = "transfers_is",
+    [FIGURE_LINE] = "p.income_line",
+    [FIGURE_NEAR] = "p.income_line * p.income_near",
+    [FIGURE_VISIT_DAYS] = "p.income_visit_days",
+    [FIGURE_WORSE] = "p.income_worse",
+    [FIGURE_WEEK] = "p.income_week",
+};
+
+void sw_compile_figures(struct sw_ruleset *rs)
+{
+    const struct sw_stream *assessment = sw_schema_stream(rs->schema, SW_STR("income.year"));
+    struct sw_diag ignored = {0};
+
+    for (size_t i = 0; i < FIGURES; i++) {
+        enum sw_kind kind = i == FIGURE_TRANSFERS_IS ? SW_KSTRING : SW_KDOUBLE;
+
+        rs->figure[i] = sw_lang_compile(rs->lang, (struct sw_text){.text = sw_str(sources[i])},
+                                        sw_type_of(rs->lang, kind), &ignored);
+        rs->uses_members |= sw_prog_reads_var(rs->figure[i], BANK_HOUSEHOLD, SLOT_MEMBERS);
+    }
+    sw_diag_free(&ignored);
+    rs->assessment = assessment == NULL || assessment->scope == SW_AREA ? 0 : assessment->id;
+}
