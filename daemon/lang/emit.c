@@ -247,12 +247,12 @@ static bool is_element_field(const struct emitter *e, const struct node *n)
            n->arg[0]->bind == BIND_LOOP && n->arg[0]->local == e->element;
 }
 
-uint16_t sw_emit_value(struct emitter *e, const struct node *n)
+uint16_t sw_emit_value(struct emitter *e, const struct node *use)
 {
+    const struct node *n = sw_skip_alias(use);
     struct sw_value v;
     uint8_t r;
 
-    n = sw_skip_alias(n);
     if (sw_emit_folds(e, n, &v))
         return sw_emit_constant(e, v);
     if (n->kind == N_IDENT)
@@ -262,7 +262,7 @@ uint16_t sw_emit_value(struct emitter *e, const struct node *n)
     if (n->kind == N_CALL && n->bind == BIND_GROUP)
         return SW_OPERAND(IN_GROUP, sw_plan_group_value(e, n));
     r = sw_emit_register(e, 1);
-    sw_emit_into(e, n, r);
+    sw_emit_into(e, use, r);
     return SW_REGISTER(r);
 }
 
@@ -345,12 +345,29 @@ static void emit_map(struct emitter *e, const struct node *n, uint8_t r)
     sw_emit_here(e, &done);
 }
 
+/* Emits the use of a macro or let. Its code is written out, and skipped if the frame has its value
+ * already. Conditions on events are left plain, so that equal reads have equal code. */
+static void emit_alias(struct emitter *e, const struct node *n, uint8_t r)
+{
+    uint16_t cache = e->is_inner || n->arg[0] != n->symbol->tree->root ? 0 : n->symbol->cache;
+    struct label done = {0, 0};
+
+    if (cache == 0) {
+        sw_emit_into(e, n->arg[0], r);
+        return;
+    }
+    sw_emit(e, I_CACHED, r, cache - 1, 0);
+    sw_emit_jump(e, &done);
+    sw_emit_into(e, n->arg[0], r);
+    sw_emit(e, I_CACHE, r, cache - 1, 0);
+    sw_emit_here(e, &done);
+}
+
 void sw_emit_into(struct emitter *e, const struct node *n, uint8_t r)
 {
     uint32_t top = e->top;
     struct sw_value v;
 
-    n = sw_skip_alias(n);
     if (sw_emit_folds(e, n, &v)) {
         sw_emit(e, I_MOVE, r, sw_emit_constant(e, v), 0);
         return;
@@ -364,10 +381,10 @@ void sw_emit_into(struct emitter *e, const struct node *n, uint8_t r)
     case N_MAP: emit_map(e, n, r); break;
     case N_LOOP: sw_emit_loop(e, n, r); break;
     case N_CONVERT: sw_emit(e, I_TO_NUMBER, r, sw_emit_plain(e, n->arg[0]), 0); break;
+    case N_ALIAS: emit_alias(e, n, r); break;
     case N_BAD:
     case N_LITERAL:
-    case N_STRUCT:
-    case N_ALIAS: sw_bug(__FILE__, __LINE__, "a checked tree has no such nodes");
+    case N_STRUCT: sw_bug(__FILE__, __LINE__, "a checked tree has no such nodes");
     }
     e->top = top;
 }

@@ -84,10 +84,10 @@ void sw_emit_absence(struct emitter *e, uint32_t stream, uint32_t of);
  * `today` keeps a record of how much it changes per day, from which the interpreter predicts the
  * day on which a comparison will change. */
 void sw_emit_into(struct emitter *e, const struct node *n, uint8_t r);
-/* Returns an instruction operand that refers to the value of the syntax tree node `n`. Constants,
+/* Returns an instruction operand that refers to the value of the syntax tree node `use`. Constants,
  * variables and fields are used in place; other nodes are computed into a new register. A value
  * that depends on `today` keeps a record of how much it changes per day. */
-uint16_t sw_emit_value(struct emitter *e, const struct node *n);
+uint16_t sw_emit_value(struct emitter *e, const struct node *use);
 /* Returns an operand for a node's value, like sw_emit_value(), for an instruction that cannot
  * predict how its result changes with the date. If the value changes from day to day, the emitted
  * code records that the result may differ tomorrow. */

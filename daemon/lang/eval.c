@@ -3,8 +3,10 @@
 
 void sw_frame_begin(struct sw_frame *f)
 {
-    if (f->reads != NULL)
+    if (f->reads != NULL) {
         sw_reads_reset(f->reads);
+        f->reads->frame = f;
+    }
     f->horizon = SW_DAY_NEVER;
     f->n_missing = 0;
 }

@@ -432,6 +432,8 @@ struct sw_reads *sw_reads_new(const struct sw_lang *l)
 
     r->n = l->n_reads;
     r->at = sw_calloc(r->n, sizeof(*r->at));
+    r->n_macros = l->n_cached;
+    r->macro = sw_calloc(r->n_macros, sizeof(*r->macro));
     r->epoch = 1;
     for (int i = 0; i < 2; i++)
         r->buffer[i] = sw_calloc(l->max_fields, sizeof(*r->buffer[i]));
@@ -443,6 +445,7 @@ void sw_reads_free(struct sw_reads *r)
     if (r == NULL)
         return;
     free(r->at);
+    free(r->macro);
     free(r->buffer[0]);
     free(r->buffer[1]);
     sw_arena_free(&r->arena);
@@ -458,5 +461,7 @@ void sw_reads_reset(struct sw_reads *r)
      * every entry so that no stale entry appears valid. */
     for (size_t i = 0; i < r->n; i++)
         r->at[i].epoch = 0;
+    for (size_t i = 0; i < r->n_macros; i++)
+        r->macro[i].is.epoch = 0;
     r->epoch = 1;
 }

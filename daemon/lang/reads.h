@@ -15,12 +15,26 @@ struct cached {
     struct sw_value value;
 };
 
+/* The cached value of one macro or let. */
+struct cached_macro {
+    /* `horizon` is that of the whole frame just after the value was computed. */
+    struct cached is;
+    uint32_t n_missed; /* sw_reads.n_missed when the computation began */
+};
+
 struct sw_reads {
     /* The cached result of each query over events, indexed like the table of queries,
      * sw_lang.read. */
     struct cached *at;
     size_t n;
     uint32_t epoch;
+    /* The cached values of macros and lets, indexed by symbol.cache - 1. They belong to `frame`,
+     * the one last passed to sw_frame_begin(); any other frame computes its own. */
+    struct cached_macro *macro;
+    size_t n_macros;
+    const struct sw_frame *frame;
+    /* Counts how often data was reported as missing, including repeats. */
+    uint32_t n_missed;
     /* Space for the decoded fields of one event while a query runs: [0] for an event of the queried
      * stream, and [1] for an event that may cancel it, from the stream given to the rule language's
      * unless(). */
@@ -32,6 +46,14 @@ struct sw_reads {
 
 /* Invalidates all cached results and releases the memory that they refer to. */
 void sw_reads_reset(struct sw_reads *r);
+
+/* Returns the frame's cache entry for the macro with this index, or NULL if it has none. */
+static inline struct cached_macro *sw_cached_macro(const struct sw_frame *f, uint32_t index)
+{
+    struct sw_reads *r = f->reads;
+
+    return r != NULL && r->frame == f && index < r->n_macros ? &r->macro[index] : NULL;
+}
 
 /* The running state of one aggregate over events, such as sum() or count(), while events are added
  * to it. */

@@ -326,6 +326,33 @@ static struct sw_place name_place(const struct sw_text *text)
     return sw_text_place(text, 0);
 }
 
+static bool reads_fired(const struct node *n)
+{
+    bool found =
+        n->kind == N_CALL && (sw_str_is(n->name, "fired") || sw_str_is(n->name, "count_fired"));
+
+    if (n->kind == N_ALIAS)
+        return n->symbol->reads_fired;
+    for (uint32_t i = 0; !found && i < n->n_args; i++)
+        found = reads_fired(n->arg[i]);
+    return found;
+}
+
+/* Checks whether the value of a named expression should be cached for the rest of a frame. A string
+ * or list is not, because the caller may reset its arena between programs. Nor is a plain stream
+ * read, which has a cache of its own. */
+static bool is_worth_caching(const struct symbol *s)
+{
+    static const enum sw_kind scalars[] = {SW_KBOOL, SW_KINT, SW_KDOUBLE, SW_KMONEY, SW_KDATE};
+    const struct node *n = s->tree->root;
+    bool is_scalar = false;
+
+    for (size_t i = 0; i < SW_COUNTOF(scalars); i++)
+        is_scalar |= sw_type_is(s->type, scalars[i]);
+    return is_scalar && !s->reads_fired && (n->kind == N_CALL || n->kind == N_LOOP) &&
+           n->n_args > 0 && n->arg[0]->type->form != TYPE_STREAM;
+}
+
 static void define(struct sw_lang *l, struct symbol *s, struct sw_text text, struct sw_diag *diag)
 {
     struct parse_options rules = sw_session_syntax(l, NULL);
@@ -341,6 +368,9 @@ static void define(struct sw_lang *l, struct symbol *s, struct sw_text text, str
     s->type = sw_check_definition(l, s->tree, diag);
     s->unit = s->tree->root->unit;
     s->is_faulty = s->type->form == TYPE_ERROR;
+    s->reads_fired = !s->is_faulty && reads_fired(s->tree->root);
+    if (!s->is_faulty && is_worth_caching(s) && l->n_cached < UINT16_MAX)
+        s->cache = ++l->n_cached;
 }
 
 static bool is_taken(struct sw_lang *l, struct sw_str name, struct sw_text text,

@@ -37,6 +37,12 @@ struct symbol {
     struct tree *tree;
     struct sw_text text;
     bool is_used, is_faulty;
+    /* For a named expression: true if it calls fired() or count_fired(), also through another one.
+     * Its value can then change from one rule to the next. */
+    bool reads_fired;
+    /* For a named expression: 1 + the index under which its value is cached for the rest of a
+     * frame, or 0 if it is computed at every use. */
+    uint16_t cache;
 
     /* For a named list (SYM_LIST): the source text of each entry. */
     const struct sw_text *entry;
@@ -113,6 +119,7 @@ struct sw_lang {
     size_t n_enums, cap_enums;
     struct read **read; /* The distinct stream reads (queries over events) of all programs. */
     size_t n_reads, cap_reads;
+    uint16_t n_cached;   /* Number of named expressions whose values are cached. */
     uint32_t max_fields; /* Largest number of fields of any declared stream. */
     const struct sw_zone *(*find_zone)(void *ctx, struct sw_str name);
     void *zone_ctx;

@@ -9,6 +9,7 @@
  * Terms of && and || are the most common operation, so one instruction compares, updates the
  * accumulator and jumps if the result is decided, or returns if no work remains. */
 #include "lang/vm.h"
+#include "lang/reads.h"
 #include <shouwang/base/i18n.h>
 
 _Static_assert(offsetof(struct sw_frame, own) == SW_BANKS * sizeof(const struct sw_value *),
@@ -150,6 +151,34 @@ static struct sw_value run_read(struct sw_frame *frame, uint32_t number)
     memcpy(frame->own, own, sizeof(own));
     frame->event_source = source;
     return v;
+}
+
+/* Stores the cached value of a macro in *out, or returns false if it has to be computed. The value
+ * is used only if computing it again could not lower the frame's horizon, which it can after the
+ * caller has raised that. */
+static inline bool load_macro(struct sw_frame *frame, uint32_t index, struct sw_value *out)
+{
+    struct cached_macro *m = sw_cached_macro(frame, index);
+
+    if (m == NULL)
+        return false;
+    if (m->is.epoch != frame->reads->epoch || m->is.horizon < frame->horizon) {
+        m->n_missed = frame->reads->n_missed;
+        return false;
+    }
+    *out = m->is.value;
+    return true;
+}
+
+/* Caches the value of a macro, unless it is an error or its computation met missing data. Every
+ * program that uses the macro has to list that data itself. */
+static inline void store_macro(struct sw_frame *frame, uint32_t index, const struct sw_value *v)
+{
+    struct cached_macro *m = sw_cached_macro(frame, index);
+
+    if (m != NULL && m->n_missed == frame->reads->n_missed && v->kind != SW_KERROR &&
+        frame->budget > 0)
+        m->is = (struct cached){frame->reads->epoch, frame->horizon, *v};
 }
 
 /* Advances a bytecode loop over a list: copies the next element into the loop's variable, loop[2].
@@ -314,6 +343,11 @@ struct sw_value sw_vm_run(struct sw_frame *frame, const struct code *code)
                 *A = sw_value_bool(A->i == 1);
             break;
         case I_READ: *A = run_read(frame, i->b); break;
+        case I_CACHED:
+            if (load_macro(frame, i->b, A))
+                GO_TO(i->d);
+            break;
+        case I_CACHE: store_macro(frame, i->b, A); break;
         case I_FIRED: *A = sw_vm_fired(frame, i->b); break;
         case I_TODAY:
             *A = sw_value_date(frame->today);

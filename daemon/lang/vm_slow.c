@@ -1,5 +1,6 @@
 /* vm_slow.c - the interpreter's slow paths: operands that are unknown, errors or of unexpected
  * kinds, and rare operations on lists and maps. */
+#include "lang/reads.h"
 #include "lang/vm.h"
 #include <shouwang/base/i18n.h>
 
@@ -9,6 +10,8 @@ void sw_vm_missing(struct sw_frame *f, int64_t source)
 {
     if (f->is_inner || source == NO_SOURCE)
         return;
+    if (f->reads != NULL)
+        f->reads->n_missed++;
     for (uint32_t i = 0; i < f->n_missing; i++) {
         if (f->missing[i] == (uint32_t)source)
             return;

@@ -139,6 +139,93 @@ static void test_sharing(void)
     county_end(&c);
 }
 
+/* ---- cached macros ------------------------------------------------------------------------ */
+
+static void define(const char *name, const char *text)
+{
+    struct sw_diag diag = {0};
+
+    sw_lang_macro(c.l, sw_str(name), county_text(text), &diag);
+    sw_diag_print(&diag, stdout);
+    SW_ASSERT(diag.errors == 0);
+    sw_diag_free(&diag);
+}
+
+static uint32_t cost_of(const struct sw_prog *p, struct sw_frame *f)
+{
+    uint32_t before = f->budget;
+
+    sw_eval(p, f);
+    return before - f->budget;
+}
+
+static void test_macro_once(void)
+{
+    struct sw_prog *p;
+    struct sw_frame *f;
+    uint32_t first;
+
+    ask_begin(&c);
+    define("odd", "[1,2,3,4,5,6,7,8,9].filter(a, a % 2 == 1).size()");
+    p = compile("odd > 1");
+    f = county_frame(&c, county_day("2024-03-10"));
+    first = cost_of(p, f);
+    ok_named(cost_of(p, f) < first / 2, "a macro is computed once in a frame");
+    sw_frame_begin(f);
+    is_int_named(cost_of(p, f), first, "and again in the next");
+    county_end(&c);
+}
+
+/* Evaluates each program twice in one frame, with the outputs cleared as the engine and the
+ * forecast clear them, and compares it with the same text written out. */
+static void test_macro_same(void)
+{
+    static const char *const texts[] = {
+        "today - date(\"2024-03-01\") > days(30)",
+        "medical.bill.within(days(30)).count() + 1",
+        "hh.land_mu * 2.0 + 1.0",
+        "(hh.land_mu * 2.0).orValue(1.0)",
+        "fired(\"first\") ? 1 : 2",
+    };
+    uint8_t fired[256] = {0};
+
+    for (size_t i = 0; i < SW_COUNTOF(texts); i++) {
+        struct sw_prog *p[2];
+        struct sw_frame *f;
+        struct sw_buf text = {0};
+        struct sw_buf seen[2] = {{0}};
+
+        ask_begin(&c);
+        sw_lang_rule(c.l, SW_STR("first"), 255);
+        define("inner", texts[i]);
+        define("outer", "known(inner) ? inner : inner");
+        sw_buf_printf(&text, "(known(%s) ? (%s) : (%s))", texts[i], texts[i], texts[i]);
+        for (int k = 0; k < 2; k++) {
+            const char *use = k == 0 ? "outer" : text.p;
+
+            p[k] = compile(sw_arena_printf(&c.arena, "[%s, %s]", use, use).p);
+        }
+        for (int k = 0; k < 2; k++) {
+            f = county_frame(&c, county_day("2024-03-10"));
+            f->fired = fired;
+            for (size_t slot = 0; slot < SW_COUNTOF(c.hh); slot++)
+                c.hh[slot] = sw_value_unknown(0);
+            for (int round = 0; round < 3; round++) {
+                fired[255] = round == 1 ? SW_TRUE : SW_FALSE;
+                f->n_missing = 0;
+                f->horizon = round == 2 ? SW_DAY_NEVER : f->horizon;
+                sw_value_put(c.l, sw_eval(p[k], f), &seen[k]);
+                sw_buf_printf(&seen[k], " %d %u; ", f->horizon, f->n_missing);
+            }
+        }
+        is_str_named(sw_buf_view(&seen[0]), seen[1].p, texts[i]);
+        sw_buf_free(&seen[0]);
+        sw_buf_free(&seen[1]);
+        sw_buf_free(&text);
+        county_end(&c);
+    }
+}
+
 /* ---- the cost of evaluation --------------------------------------------------------------- */
 
 static void test_no_allocation(void)
@@ -253,6 +340,8 @@ int main(void)
     test_verifier();
     test_listing();
     test_sharing();
+    test_macro_once();
+    test_macro_same();
     test_no_allocation();
     test_budget();
     test_horizon();
