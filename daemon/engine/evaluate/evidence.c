@@ -210,14 +210,12 @@ void sw_explain_reads(struct sw_page *p, const struct sw_rule *r)
 
 enum { NEWEST = 6 };
 
-/* A ring buffer with the days and descriptions of a subject's newest events of one type, up to the
- * day being explained. */
+/* A subject's newest events of one type up to the day being explained, the newest first. */
 struct newest {
-    /* The number of events that were added to this ring buffer so far, including those that have
-     * since been overwritten. */
     size_t n;
+    size_t count; /* the number of all its events of the type, including older ones */
     sw_day day[NEWEST];
-    struct sw_str text[NEWEST];
+    const struct sw_value *field[NEWEST];
 };
 
 static void put_field(struct sw_page *p, const struct sw_field *f, struct sw_value v,
@@ -256,39 +254,47 @@ static struct sw_str describe(struct sw_page *p, const struct sw_stream *st,
     return sw_buf_move(&out, &p->view->arena);
 }
 
-static void collect(struct sw_page *p, const struct sw_stream *st, struct newest *l)
+/* Finds the newest events in two passes, so that the fields of the older ones are never decoded. */
+static struct newest newest_of(struct sw_page *p, const struct sw_stream *st)
 {
-    struct sw_value fields[SW_FIELDS_MAX] = {{0}};
-    struct sw_cursor c = {.stream = st->id, .need = UINT64_MAX, .buffer = fields};
+    const struct sw_host *host = p->frame.host;
+    struct sw_cursor c = {.stream = st->id};
+    struct newest l = {.n = 0};
 
-    p->frame.host->open(p->frame.ctx, &c);
-    for (c.field = fields; p->frame.host->next(p->frame.ctx, &c); c.field = fields) {
-        if (c.day > p->day)
-            break;
-        l->day[l->n % NEWEST] = c.day;
-        l->text[l->n++ % NEWEST] = describe(p, st, c.field);
+    host->open(p->frame.ctx, &c);
+    while (host->next(p->frame.ctx, &c) && c.day <= p->day)
+        l.count++;
+    l.n = l.count < NEWEST ? l.count : NEWEST;
+    host->open(p->frame.ctx, &c);
+    for (size_t i = l.count; i-- > 0;) {
+        if (i < NEWEST) {
+            c.need = UINT64_MAX;
+            c.field = c.buffer = SW_ARENA_ARRAY(&p->view->arena, struct sw_value, st->n_fields + 1);
+        }
+        if (host->next(p->frame.ctx, &c) && i < NEWEST) {
+            l.day[i] = c.day;
+            l.field[i] = c.field;
+        }
     }
+    return l;
 }
 
 static void put_stream(struct sw_page *p, const struct sw_stream *st)
 {
-    struct newest l = {.n = 0};
+    const struct newest l = newest_of(p, st);
     struct sw_jw *w = &p->w;
 
-    collect(p, st, &l);
     if (l.n == 0)
         return;
     sw_jw_object(w);
     sw_jw_member(w, "stream", st->name);
     sw_jw_member(w, "label", st->label.n > 0 ? st->label : st->name);
-    sw_jw_member_int(w, "count", (int64_t)l.n);
+    sw_jw_member_int(w, "count", (int64_t)l.count);
     sw_jw_list(w, "newest");
-    for (size_t k = 0; k < NEWEST && k < l.n; k++) {
-        size_t i = (l.n - 1 - k) % NEWEST;
-
+    for (size_t i = 0; i < l.n; i++) {
         sw_jw_object(w);
         sw_put_day(w, "day", l.day[i]);
-        sw_jw_member(w, "text", l.text[i]);
+        sw_jw_member(w, "text", describe(p, st, l.field[i]));
         sw_jw_end(w);
     }
     sw_jw_end(w);
