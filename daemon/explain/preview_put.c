@@ -443,7 +443,7 @@ static void put_votes_needed(struct sw_jw *w, const char *key, const struct sw_e
     for (uint32_t h = 0; h < sw_household_count(e); h++) {
         const struct sw_case c = {
             .subject = h, .level = sw_subject_of(e, h)->level, .earlier = SW_NONE};
-        int32_t ask = c.level == 0 ? 0 : sw_ask_of(e, &c);
+        int32_t ask = c.level == 0 ? 0 : sw_votes_needed(e, &c);
 
         n[ask < 2 ? ask : 2] += c.level > 0;
     }

@@ -11,6 +11,7 @@
  * their dates, area overrides, durations, the handling of missing data, and the feeds that the rule
  * depends on. There is no English version. */
 #include "describe_internal.h"
+#include "rules/voting.h"
 #include "tests.h"
 #include <math.h>
 #include <shouwang/base/date.h>
@@ -133,24 +134,47 @@ static void put_points(struct description *r)
     sw_buf_char(r->out, '\n');
 }
 
+/* Adds to a household rule's description how many informants must say that the household needs help
+ * before it is visited. */
+static void put_votes(struct description *r, const struct sw_voting *policy)
+{
+    int32_t visit[EARLIER_VISIT + 1];
+
+    for (enum sw_earlier_finding f = 0; f <= EARLIER_VISIT; f++)
+        visit[f] = sw_quorum_for(policy, r->rule->ask, f, INFINITY).visit;
+    if (visit[EARLIER_NOTHING] == 0)
+        sw_buf_cstr(r->out, "  不问，直接入户");
+    else
+        sw_buf_printf(r->out, "  先问认识这户的人：%d人说扛不住，才入户", visit[EARLIER_NOTHING]);
+    if (visit[EARLIER_COPES] != visit[EARLIER_NOTHING])
+        sw_buf_printf(r->out, "；有人说过扛得住的，要%d人", visit[EARLIER_COPES]);
+    if (visit[EARLIER_VISIT] != visit[EARLIER_COPES] && r->rule->again_after > 0)
+        sw_buf_printf(r->out, "；入户看过没事的，要%d人说扛不住", visit[EARLIER_VISIT]);
+    if (r->rs->n_voting > 0)
+        sw_buf_printf(r->out, "（表决办法：%.*s）", SW_STR_ARG(policy->label));
+    sw_buf_char(r->out, '\n');
+}
+
 /* Adds to a rule's description how many informants must say that a household needs help before it
  * is visited, and when an answer that it can cope expires. */
 static void put_asking(struct description *r)
 {
     const struct sw_readback_hooks names = {on_value, on_rule, on_default, on_named, r};
+    const struct sw_voting *policy = sw_voting_at(r->rs, NULL, SW_NONE, SW_DAY_NEVER);
 
     if (r->rule->question.n > 0)
         sw_buf_printf(r->out, "  问当地的%d个人：%.*s指出的户各自入户\n", r->rule->ask,
                       SW_STR_ARG(r->rule->question));
     else if (r->rule->ask > 0)
-        sw_buf_printf(r->out, "  先问认识这户的人：%d人说扛不住，才入户%s\n", r->rule->ask,
-                      r->rule->ask == 1 ? "；有人说过扛得住的，要2人" : "");
+        put_votes(r, policy);
     if (r->rule->again_after == 0)
         return;
     sw_buf_cstr(r->out, "  说过扛得住的：");
     if (r->rule->again != NULL) {
         sw_buf_cstr(r->out, "分数又多了");
         r->complete &= sw_prog_describe(r->rule->again, &names, r->out);
+        if (policy->again != 1 && r->rule->hard <= 1 && r->rule->subject == OF_HOUSEHOLD)
+            sw_buf_printf(r->out, "的%g倍", policy->again);
         sw_buf_cstr(r->out, "，或者");
     }
     sw_buf_printf(r->out, "满%d天，再问\n", r->rule->again_after);

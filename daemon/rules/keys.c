@@ -1,5 +1,6 @@
 /* keys.c - the key tables that define the format of rule files, params.yaml and areas.yaml. The
  * loaders validate against these tables, and `shouwang schema` prints them as JSON Schema. */
+#include "rules/voting.h"
 #include "tests.h"
 #include <shouwang/base/i18n.h>
 
@@ -74,7 +75,9 @@ static const struct sw_key rule[] = {
     {"score", N_("points: a number or an expression"), SW_EXPRESSION,
      SW_MUST_UNLESS("kind", "task")},
     {"hard", N_("the minimum level of a household while this rule counts"), SW_TEXT},
-    {"ask", N_("number of informants who must say that the household needs help before a visit"),
+    {"ask",
+     N_("informants who must say that the household needs help before a visit, unless the voting "
+        "policy says otherwise"),
      SW_INT(0, 3), SW_INTO(sw_rule, ask)},
     {"question",
      N_("for an area rule with `ask`: the question that asks residents to name affected "
@@ -133,6 +136,8 @@ static const struct sw_keys levels = {SW_EACH("levels", SW_MAP(sw_level_keys))};
 static const struct sw_keys lists = {SW_EACH("lists", SW_LIST(SW_SCALAR))};
 static const struct sw_keys macros = {SW_EACH("macros", SW_EXPRESSION)};
 static const struct sw_keys names = {SW_EACH("names", SW_SCALAR)};
+static const struct sw_keys default_params = {
+    SW_EACH("default_params", SW_MAP(sw_param_keys), SW_LATER), .names = SW_NAMES_WORDS};
 static const struct sw_keys test_params = {SW_EACH("test_params", SW_ANY_NUMBER)};
 
 static const struct sw_key period[] = {
@@ -157,6 +162,10 @@ static const struct sw_key rule_file[] = {
     {"macros", N_("named expressions that every rule may use"), SW_MAP(macros)},
     {"names", N_("display names of macros, used in rule descriptions and explanations"),
      SW_MAP(names), SW_LATER},
+    {"params", N_("parameters that apply unless params.yaml has one of the same name"),
+     SW_MAP(default_params)},
+    {"voting", N_("the voting policies, of which the parameter voting selects one by its position"),
+     SW_LIST(SW_MAP(sw_voting_keys), SW_LATER)},
     {"rules", N_("the rules"), SW_LIST(SW_MAP(sw_rule_keys)), SW_LATER},
     {"tests", N_("tests of all rules together"), SW_LIST(SW_MAP(sw_test_keys)), SW_LATER},
     {"test_params", N_("parameter values for this file's tests, overriding params.yaml"),

@@ -1,5 +1,6 @@
 /* params.c - loads the county's parameters (params.yaml or params.csv) and their per-area overrides
- * (areas.yaml).
+ * (areas.yaml). A rule file may bring parameters of its own, so that an upgrade can add one
+ * although the county keeps its edited params.yaml.
  *
  * A parameter with the unit 元 is money. Any other parameter is an integer, or a double if any of
  * its numbers has a fraction. A value may have a start date. On a given day the override of the
@@ -170,6 +171,10 @@ static void load_param(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw
     struct sw_param *p = &rs->param[rs->n_params];
     const struct sw_yaml *value = sw_yaml_get(y, "value");
 
+    if (rs->n_params == PARAMS_MAX) {
+        sw_diag_add(diag, SW_ERROR, y->key_at, _("more than %d parameters"), PARAMS_MAX);
+        return;
+    }
     if (!load_shape(y, p, diag) || !sw_param_read(p, sw_yaml_get(y, "min"), &p->min, diag) ||
         !sw_param_read(p, sw_yaml_get(y, "max"), &p->max, diag))
         return;
@@ -197,11 +202,31 @@ void sw_load_params(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw
         sw_diag_add(diag, SW_ERROR, root->at, _("more than %d parameters"), PARAMS_MAX);
         return;
     }
-    rs->param = SW_ARENA_ARRAY(&rs->arena, struct sw_param, root->count + 1);
     sw_keys_read(&sw_params_keys, root, rs, diag);
     for (const struct sw_yaml *y = root->first; y != NULL; y = y->next) {
         if (y->kind == SW_YMAP)
             load_param(rs, y, diag);
+    }
+}
+
+void sw_load_default_params(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
+{
+    const struct sw_yaml *map = sw_yaml_get(root, "params");
+
+    if (map == NULL || map->kind != SW_YMAP)
+        return;
+    for (const struct sw_yaml *y = map->first; y != NULL; y = y->next) {
+        int64_t known = sw_param_find(rs, y->key);
+        size_t n = rs->n_params;
+
+        if (known >= 0 && rs->param[known].is_default)
+            sw_diag_add(diag, SW_ERROR, y->key_at,
+                        _("the parameter %.*s is in another rule file already"),
+                        SW_STR_ARG(y->key));
+        else if (known < 0 && y->kind == SW_YMAP)
+            load_param(rs, y, diag);
+        if (rs->n_params > n)
+            rs->param[n].is_default = true;
     }
 }
 
@@ -301,6 +326,15 @@ void sw_load_areas(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_
 }
 
 /* ---- the value for an area and day -------------------------------------------------------- */
+
+const struct sw_dated *sw_param_on(const struct sw_param *p, sw_day day)
+{
+    const struct sw_dated *d = p->value + p->n - 1;
+
+    while (d > p->value && d->from > day)
+        d--;
+    return d;
+}
 
 static void county_value(const struct sw_param *p, sw_day day, struct sw_value *value,
                          sw_day *until)

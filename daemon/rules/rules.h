@@ -91,6 +91,7 @@ struct sw_param {
     /* the parameter's values, sorted by the first day on which each applies */
     struct sw_dated *value;
     size_t n;
+    bool is_default; /* it comes from `params:` of a rule file, as params.yaml does not have it */
 };
 
 struct sw_override {
@@ -168,8 +169,8 @@ struct sw_rule {
      * repeated alerts of one level. It also alerts if a new event for it arrives after the
      * subject's case was closed. */
     bool each_time;
-    /* how many informants must answer "needs help" before the household is visited; 0 to visit
-     * without asking */
+    /* how many informants must answer "needs help" before the household is visited, unless the
+     * voting policy says otherwise; 0 to visit without asking */
     int32_t ask;
     /* The number of days after which an informant's answer that the household can cope expires, so
      * that this rule can raise an alert again. If 0, such an answer never suppresses this rule's
@@ -327,6 +328,10 @@ struct sw_ruleset {
     size_t n_params, n_overrides, n_categories, n_levels, n_rules;
     struct sw_wording wording;
     struct sw_routing routing;
+    /* the voting policies (voting.h) and, if there are any, the parameter that selects one */
+    struct sw_voting *voting;
+    size_t n_voting;
+    uint32_t voting_param;
     struct sw_sending sending;
     /* the calendar of working days; NULL if the rule folder has no calendar.yaml */
     const struct sw_calendar *calendar;
@@ -391,6 +396,11 @@ bool sw_param_in_range(const struct sw_param *p, struct sw_value v, const struct
 int64_t sw_param_find(const struct sw_ruleset *rs, struct sw_str name);
 /* Loads the parameters from the tree of params.yaml or params.csv. Errors go to `diag`. */
 void sw_load_params(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
+/* Loads those of a rule file's `params:` that params.yaml or params.csv does not have. */
+void sw_load_default_params(struct sw_ruleset *rs, const struct sw_yaml *root,
+                            struct sw_diag *diag);
+/* Returns the county-wide value of a parameter on `day`, or its first if none has started yet. */
+const struct sw_dated *sw_param_on(const struct sw_param *p, sw_day day);
 /* Converts params.csv to the tree that an equivalent params.yaml would have, allocated in `arena`.
  * Errors go to `diag`; the result is never NULL. */
 struct sw_yaml *sw_params_table(struct sw_arena *arena, struct sw_str file, struct sw_str text,

@@ -4,6 +4,7 @@
  * categories, levels and lists of all rule files, then all macros, and then the rules, so a rule
  * can use declarations from any file. Finally the rules are sorted and indexed
  * (ruleset_order.c). */
+#include "rules/voting.h"
 #include "settings.h"
 #include "tests.h"
 #include "workflow.h"
@@ -72,6 +73,18 @@ static void parse_files(struct sw_ruleset *rs, struct sw_diag *diag)
     }
 }
 
+/* Calls `load` for each rule file. */
+static void each_rule_file(struct sw_ruleset *rs,
+                           void (*load)(struct sw_ruleset *, const struct sw_yaml *,
+                                        struct sw_diag *),
+                           struct sw_diag *diag)
+{
+    for (size_t i = 0; i < rs->bundle->n; i++) {
+        if (rs->bundle->file[i].root != NULL && !sw_bundle_special(rs->bundle->file[i].name))
+            load(rs, rs->bundle->file[i].root, diag);
+    }
+}
+
 /* Loads params.yaml or params.csv and applies the values that were changed in the workbench. Having
  * both files is an error, since neither would clearly take precedence. Returns false on any error,
  * so that the caller can avoid follow-up errors in areas.yaml. */
@@ -89,22 +102,12 @@ static bool load_params(struct sw_ruleset *rs, struct sw_diag *diag)
         root = sw_yaml_parse(&rs->arena, path_of(rs, yaml->name), yaml->text, diag);
     else if (table != NULL)
         root = sw_params_table(&rs->arena, path_of(rs, table->name), table->text, diag);
+    rs->param = SW_ARENA_ARRAY(&rs->arena, struct sw_param, PARAMS_MAX);
     if (root != NULL)
         sw_load_params(rs, root, diag);
+    each_rule_file(rs, sw_load_default_params, diag);
     sw_tune_params(rs, tree_of(rs, SW_TUNED), diag);
     return diag->errors == errors;
-}
-
-/* Calls `load` for each rule file. */
-static void each_rule_file(struct sw_ruleset *rs,
-                           void (*load)(struct sw_ruleset *, const struct sw_yaml *,
-                                        struct sw_diag *),
-                           struct sw_diag *diag)
-{
-    for (size_t i = 0; i < rs->bundle->n; i++) {
-        if (rs->bundle->file[i].root != NULL && !sw_bundle_special(rs->bundle->file[i].name))
-            load(rs, rs->bundle->file[i].root, diag);
-    }
 }
 
 /* Defines a rule file's macros (named expressions) twice: for household rules and for area rules.
@@ -387,6 +390,7 @@ static void build(struct sw_ruleset *rs, bool explains, struct sw_diag *diag)
     declare_rules(rs, diag);
     if (diag->errors > 0)
         return;
+    each_rule_file(rs, sw_load_voting, diag);
     each_rule_file(rs, load_macros, diag);
     each_rule_file(rs, load_names, diag);
     each_rule_file(rs, sw_load_rules, diag);

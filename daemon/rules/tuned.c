@@ -1,6 +1,7 @@
 /* tuned.c - applies the changes made in the workbench (tuned.json) on top of the rule folder, and
  * writes that file. */
 #include "rules/describe_internal.h"
+#include "rules/voting.h"
 #include "settings.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/i18n.h>
@@ -45,7 +46,10 @@ static bool apply_value(struct sw_ruleset *rs, struct sw_param *p, const struct 
             continue;
         file_value = SW_ARENA_NEW(&rs->arena, struct sw_value);
         *file_value = d->value;
-        *d = (struct sw_dated){d->from, value, SW_STR("工作台上两人商定"), file_value};
+        *d = (struct sw_dated){d->from, value,
+                               sw_str_is(p->name, "voting") ? SW_STR("本县选定，或沿用升级前的办法")
+                                                            : SW_STR("工作台上两人商定"),
+                               file_value};
         return true;
     }
     return false;
@@ -114,16 +118,6 @@ struct sw_ruleset *sw_ruleset_tune(const struct sw_bundle *b, struct sw_str tune
 
 /* ---- writing tuned.json ------------------------------------------------------------------- */
 
-/* Returns the parameter's value in force on `today`, or its first value if none has started yet. */
-static const struct sw_dated *value_on(const struct sw_param *p, sw_day today)
-{
-    const struct sw_dated *d = p->value + p->n - 1;
-
-    while (d > p->value && d->from > today)
-        d--;
-    return d;
-}
-
 static const struct sw_json *change_of(const struct sw_json *changes, const char *key,
                                        struct sw_str name)
 {
@@ -172,8 +166,13 @@ void sw_changes_put(const struct sw_ruleset *rs, const struct sw_json *changes, 
 {
     for (const struct sw_param *p = rs->param; p < rs->param + rs->n_params; p++) {
         const struct sw_json *c = change_of(changes, "params", p->name);
+        int64_t n;
 
-        if (c != NULL)
+        if (c != NULL && p == rs->param + rs->voting_param && sw_str_int(c->text, &n) && n >= 1 &&
+            n <= (int64_t)rs->n_voting)
+            sw_buf_printf(out, "；%.*s改为%.*s", SW_STR_ARG(p->label),
+                          SW_STR_ARG(rs->voting[n - 1].label));
+        else if (c != NULL)
             sw_buf_printf(out, "；%.*s改为%.*s%.*s", SW_STR_ARG(p->label), SW_STR_ARG(c->text),
                           SW_STR_ARG(p->unit));
     }
@@ -204,7 +203,7 @@ void sw_tuned_put(const struct sw_ruleset *rs, const struct sw_json *changes, sw
             c != NULL &&
             read_value(p, &(struct sw_yaml){.text = sw_arena_str(&arena, c->text)}, &to, diag);
 
-        any |= put_values(p, is_changed ? value_on(p, today) : NULL, to, &w);
+        any |= put_values(p, is_changed ? sw_param_on(p, today) : NULL, to, &w);
     }
     sw_jw_end(&w);
     sw_jw_list(&w, "off");
@@ -237,7 +236,7 @@ static void put_notes(const struct sw_ruleset *rs, size_t i, sw_day today, struc
     struct sw_arena arena = {0};
 
     sw_jw_list(w, "notes");
-    for (const struct sw_dated *d = value_on(p, today) + 1; d < p->value + p->n; d++)
+    for (const struct sw_dated *d = sw_param_on(p, today) + 1; d < p->value + p->n; d++)
         sw_jw_str(w, sw_arena_printf(&arena, "%s起是%s", first_day(d->from, text[0]).p,
                                      sw_param_format(d->value, text[1]).p));
     for (size_t k = 0; k < rs->n_overrides; k++) {
@@ -254,7 +253,7 @@ static void put_notes(const struct sw_ruleset *rs, size_t i, sw_day today, struc
 static void put_param(const struct sw_ruleset *rs, size_t i, sw_day today, struct sw_jw *w)
 {
     const struct sw_param *p = &rs->param[i];
-    const struct sw_dated *d = value_on(p, today);
+    const struct sw_dated *d = sw_param_on(p, today);
     char text[SW_DOUBLE_SIZE];
 
     sw_jw_object(w);
@@ -269,6 +268,12 @@ static void put_param(const struct sw_ruleset *rs, size_t i, sw_day today, struc
     if (d->file_value != NULL)
         sw_jw_member(w, "filed", sw_param_format(*d->file_value, text));
     put_notes(rs, i, today, w);
+    if (rs->n_voting > 0 && i == rs->voting_param) {
+        sw_jw_list(w, "choices");
+        for (size_t k = 0; k < rs->n_voting; k++)
+            sw_jw_str(w, rs->voting[k].label);
+        sw_jw_end(w);
+    }
     sw_jw_end(w);
 }
 

@@ -133,7 +133,7 @@ void sw_check_unused(const struct sw_ruleset *rs, struct sw_diag *diag)
 {
     check_events(rs, diag);
     for (uint32_t p = 0; p < rs->n_params; p++) {
-        bool used = false;
+        bool used = rs->n_voting > 0 && p == rs->voting_param;
 
         for (size_t i = 0; i < rs->n_rules && !used; i++)
             used = sw_rule_reads(&rs->rule[i], p);

@@ -1,22 +1,22 @@
 /* asking.c - before a visit, asks informants who know the household whether it can cope.
  *
- * A rule with `ask` opens its case in the asking state. As many informants are asked as could
- * decide the case, and further ones if they are silent, unsure or disagree. Enough "needs help"
- * votes lead to a visit. Enough "can cope" votes close the case, and that answer is remembered
- * (evaluate/evaluate.c).
+ * An office knows the size of a shock, and a neighbour often knows whether this family can absorb
+ * it. A rule with `ask` therefore opens its case in the asking state, unless the county's voting
+ * policy (rules/voting.h) sends somebody at once. The policy says how many informants are asked and
+ * how many votes decide. Further ones are asked if they are silent, unsure or disagree, as long as
+ * an answer can change the decision. Enough "needs help" votes lead to a visit. Enough "can cope"
+ * votes close the case, and that answer is remembered (evaluate/evaluate.c).
  *
- *              votes for a visit                 votes for "can cope"
- *     ask: 2   two                               two; three if one disagrees
- *     ask: 1   one; two after any "can cope"     three
- *
- * An office knows the size of the shock, but a neighbour knows, nine times out of ten, whether this
- * family can absorb it. No single vote therefore decides against another. With three informants the
- * majority decides, and a fourth, where there is one, finds most of the households that two of them
- * overlooked. When no informant is left, the difference between the votes for and against decides,
- * so silence about a heavy burden leads to a visit. */
+ * When no informant is left, the difference between the votes for and against decides, so silence
+ * about a heavy burden leads to a visit. */
 #include "engine/cases/cases_internal.h"
+#include "rules/voting.h"
 
-enum { COPES_ENOUGH = 2, SILENT_DAYS = 30 };
+enum {
+    COPES_FOR_RED = 2,     /* "can cope" votes without which a red household is visited */
+    COPES_TO_OVERRULE = 3, /* "can cope" votes that close a case against a "needs help" */
+    SILENT_DAYS = 30
+};
 
 bool sw_case_is_asking(const struct sw_engine *e, const struct sw_case *c)
 {
@@ -72,12 +72,11 @@ bool sw_is_dealt_with(const struct sw_engine *e, const struct sw_case *c, const 
     return r->again_after == 0 && h->since < was->closed;
 }
 
-/* Returns how many informants must vote "needs help" before the household is visited, or 0 to visit
- * without asking. It is the smallest `ask` setting among the rules that cause the case. A rule that
+/* Returns the smallest `ask` setting among the rules that cause the case. A rule that
  * already held in the household's previous case is used only if there is no other. A rule with
  * `ask: 0` and `again` requires one vote if the previous case found that the household can cope,
  * either by a visit or although it was above the lowest level. */
-int32_t sw_ask_of(const struct sw_engine *e, const struct sw_case *c)
+static int32_t rule_ask(const struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_case *was = earlier(e, c);
     int32_t needed = INT32_MAX;
@@ -104,12 +103,64 @@ int32_t sw_ask_of(const struct sw_engine *e, const struct sw_case *c)
     return needed == INT32_MAX ? otherwise : needed;
 }
 
-int32_t sw_votes_needed(const struct sw_engine *e, uint32_t index)
+/* Checks whether every cause of the case is either a sum that asks again as it grows, or was
+ * covered by the previous case. */
+static bool has_only_grown(const struct sw_engine *e, const struct sw_case *c)
 {
-    const struct sw_case *c = &e->cases->at[index];
-    int32_t ask = sw_ask_of(e, c);
+    size_t n;
+    const struct sw_hit *hits = sw_hits(e, c->subject, &n);
 
-    return ask + (ask == 1 && (has_coped(earlier(e, c)) || sw_vote_count(c, VOTE_COPES) > 0));
+    for (const struct sw_hit *h = hits; h < hits + n; h++) {
+        const struct sw_rule *r = &e->rules->rule[h->rule];
+
+        if (sw_is_cause(e, h) && (r->hard > 0 || r->ask > 0) && r->again_after == 0 &&
+            !sw_is_dealt_with(e, c, h))
+            return false;
+    }
+    return true;
+}
+
+static enum sw_earlier_finding earlier_finding(const struct sw_engine *e, const struct sw_case *c)
+{
+    const struct sw_case *visited = earlier(e, c);
+
+    if (!has_coped(visited) && sw_vote_count(c, VOTE_COPES) == 0)
+        return EARLIER_NOTHING;
+    while (visited != NULL && visited->verdict == VERDICT_NONE)
+        visited = earlier(e, visited);
+    return visited != NULL && visited->verdict == VERDICT_FALSE &&
+                   e->today - visited->closed <= RELAPSE_DAYS && has_only_grown(e, c)
+               ? EARLIER_VISIT
+               : EARLIER_COPES;
+}
+
+/* Checks whether the case falls in the county's calibration period. In that period, typically the
+ * first month, informants are asked about a household with a heavy burden, and it is visited once
+ * however they vote. Only their first vote on a household shows how reliable they are, since later
+ * votes repeat it. */
+static bool is_checked(const struct sw_engine *e, const struct sw_case *c)
+{
+    const struct sw_case *was = earlier(e, c);
+
+    return e->today <= e->rules->routing.check_until && !sw_is_area(c->subject) &&
+           rule_ask(e, c) == 1 && (was == NULL || was->verdict == VERDICT_NONE);
+}
+
+/* Returns the votes that decide the case. The voting policy applies neither to areas nor to the
+ * cases of the calibration period. */
+static struct sw_quorum quorum_of(const struct sw_engine *e, const struct sw_case *c)
+{
+    const struct sw_voting *policy =
+        sw_is_area(c->subject) || is_checked(e, c)
+            ? NULL
+            : sw_voting_at(e->rules, &e->registry, sw_place_of(e, c->subject), e->today);
+
+    return sw_quorum_for(policy, rule_ask(e, c), earlier_finding(e, c), sw_score(e, c->subject));
+}
+
+int32_t sw_votes_needed(const struct sw_engine *e, const struct sw_case *c)
+{
+    return quorum_of(e, c).visit;
 }
 
 uint32_t sw_open_question(const struct sw_engine *e, uint32_t subject)
@@ -251,29 +302,16 @@ static void end_unanswered(struct sw_engine *e, uint32_t index)
     forget_soon(e, c->subject);
 }
 
-/* Checks whether the case falls in the county's calibration period, and adds a step if so. In that
- * period, typically the first month, a household with a heavy burden is visited once however the
- * informants vote. Only their first vote on a household shows how reliable they are, since later
- * votes repeat it. */
-static bool is_checked(struct sw_engine *e, uint32_t index)
-{
-    const struct sw_case *c = &e->cases->at[index];
-    const struct sw_case *was = earlier(e, c);
-
-    if (e->today > e->rules->routing.check_until || sw_is_area(c->subject) ||
-        sw_ask_of(e, c) != 1 || (was != NULL && was->verdict != VERDICT_NONE))
-        return false;
-    sw_step(e, index, has_coped(was) ? STEP_QUESTION : STEP_CHECK, "核对期内，问过的都入户看一看");
-    return true;
-}
-
 /* Returns how many more "can cope" votes would close the case. */
-static int32_t copes_lacking(const struct sw_engine *e, uint32_t index)
+static int32_t copes_lacking(const struct sw_engine *e, const struct sw_case *c)
 {
-    const struct sw_case *c = &e->cases->at[index];
-    bool is_doubtful = sw_ask_of(e, c) < 2 || sw_vote_count(c, VOTE_NEEDY) > 0;
+    int32_t close = quorum_of(e, c).close;
 
-    return COPES_ENOUGH + is_doubtful - sw_vote_count(c, VOTE_COPES);
+    if (sw_vote_count(c, VOTE_NEEDY) > 0 && close < COPES_TO_OVERRULE)
+        close = COPES_TO_OVERRULE;
+    if (c->level == e->rules->n_levels && close < COPES_FOR_RED)
+        close = COPES_FOR_RED;
+    return close - sw_vote_count(c, VOTE_COPES);
 }
 
 /* Returns the least number of further answers from informants that could decide the case. If
@@ -283,38 +321,83 @@ static int32_t lacking(const struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases->at[index];
     uint32_t question = sw_open_question(e, c->subject);
-    int32_t needed = sw_votes_needed(e, index);
+    int32_t needed = sw_votes_needed(e, c);
     int32_t needy = sw_vote_count(c, VOTE_NEEDY);
-    int32_t copes = copes_lacking(e, index);
+    int32_t copes = copes_lacking(e, c);
 
     if (question != SW_NONE)
         return e->rules->rule[question].ask - needy - sw_vote_count(c, VOTE_COPES);
     return needed - needy < copes ? needed - needy : copes;
 }
 
+/* Checks whether the votes would call for a visit if the case were decided with these numbers. */
+static bool votes_send(const struct sw_engine *e, const struct sw_case *c, int32_t needy,
+                       int32_t copes)
+{
+    return needy >= sw_votes_needed(e, c) || needy - copes >= rule_ask(e, c) - 1;
+}
+
+static bool is_too_red(const struct sw_engine *e, const struct sw_case *c, int32_t copes)
+{
+    return c->level == e->rules->n_levels && copes < COPES_FOR_RED;
+}
+
+/* Returns how many informants could still vote: those who have not answered, and those who have
+ * not been asked. */
+static int32_t voters_left(const struct sw_engine *e, const struct sw_case *c)
+{
+    struct sw_case trial = *c;
+
+    for (size_t i = 0; i < ASKED_MAX; i++) {
+        if (trial.vote[i].cadre == SW_NONE)
+            trial.vote[i] = (struct sw_asked){.cadre = next_of(e, &trial)};
+    }
+    return sw_vote_count(&trial, VOTE_NONE) + sw_vote_count(&trial, VOTE_LATE);
+}
+
+/* Checks whether the household would be visited, or spared, whatever the remaining informants
+ * answered. In the calibration period their answers are wanted all the same. */
+static bool is_settled(const struct sw_engine *e, const struct sw_case *c)
+{
+    int32_t needy = sw_vote_count(c, VOTE_NEEDY);
+    int32_t copes = sw_vote_count(c, VOTE_COPES);
+    int32_t left;
+
+    if (e->ctx.is_legacy || sw_is_area(c->subject) || is_checked(e, c))
+        return false;
+    left = voters_left(e, c);
+    return votes_send(e, c, needy, copes + left) || is_too_red(e, c, copes + left) ||
+           !(votes_send(e, c, needy + left, copes) || is_too_red(e, c, copes));
+}
+
 /* Decides the case, when enough informants have answered or none is left to ask. */
 static void decide(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases->at[index];
-    int32_t needed = sw_votes_needed(e, index);
+    int32_t needed = sw_votes_needed(e, c);
     int32_t needy = sw_vote_count(c, VOTE_NEEDY);
     int32_t copes = sw_vote_count(c, VOTE_COPES);
     bool of_place = sw_is_area(c->subject);
+    bool sends = of_place || votes_send(e, c, needy, copes);
 
     if (of_place && needed > 0 && needy + copes > 0) {
         sw_step(e, index, STEP_QUESTION, needy > 0 ? "指出的户各自入户" : "没有指出哪一户");
         sw_case_by_engine(e, index, needy > 0 ? ON_HELPED : ON_NOT_TRUE);
-    } else if (of_place || needy >= needed || needy - copes >= sw_ask_of(e, c) - 1) {
+        return;
+    }
+    if (sends)
         sw_step(e, index, STEP_QUESTION,
-                needed == 0  ? "不再问，直接入户"
-                : needy == 0 ? "没有人答复，请入户"
-                             : "%d人说扛不住，请入户",
+                needed == 0                   ? "不再问，直接入户"
+                : needy > 0                   ? "%d人说扛不住，请入户"
+                : c->vote[0].cadre == SW_NONE ? "能问的人不够，请入户"
+                                              : "没有人答复，请入户",
                 needy);
-        is_checked(e, index);
+    if (is_checked(e, c))
+        sw_step(e, index, has_coped(earlier(e, c)) ? STEP_QUESTION : STEP_CHECK,
+                "核对期内，问过的都入户看一看");
+    if (sends || is_checked(e, c)) {
         send_there(e, index);
-    } else if (is_checked(e, index)) {
-        send_there(e, index);
-    } else if (c->level == e->rules->n_levels && copes < COPES_ENOUGH) {
+    } else if (is_too_red(e, c, copes)) {
         sw_step(e, index, STEP_QUESTION, "说扛得住的不到两个人，请入户");
         send_there(e, index);
     } else if (copes > 0) {
@@ -323,6 +406,20 @@ static void decide(struct sw_engine *e, uint32_t index)
     } else {
         end_unanswered(e, index);
     }
+}
+
+/* Returns how many answers should be awaited at this moment, or 0 if the case can be decided.
+ */
+static int32_t answers_wanted(const struct sw_engine *e, uint32_t index)
+{
+    const struct sw_case *c = &e->cases->at[index];
+    int32_t least = lacking(e, index);
+    int32_t together;
+
+    if (least <= 0 || is_settled(e, c))
+        return 0;
+    together = quorum_of(e, c).ask - sw_vote_count(c, VOTE_NEEDY) - sw_vote_count(c, VOTE_COPES);
+    return least > together ? least : together;
 }
 
 static bool ask_one(struct sw_engine *e, uint32_t index)
@@ -352,11 +449,13 @@ static bool ask_one(struct sw_engine *e, uint32_t index)
 void sw_case_ask(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_case_edit(e, index);
+    int32_t wanted;
 
     c->route = sw_route_for(e, c);
-    while (sw_vote_count(c, VOTE_NONE) < lacking(e, index) && ask_one(e, index)) {}
-    if (sw_case_is_asking(e, c) && (lacking(e, index) <= 0 || sw_vote_count(c, VOTE_NONE) == 0 ||
-                                    sw_votes_needed(e, index) == 0))
+    wanted = answers_wanted(e, index);
+    while (sw_vote_count(c, VOTE_NONE) < wanted && ask_one(e, index)) {}
+    if (sw_case_is_asking(e, c) &&
+        (wanted == 0 || sw_vote_count(c, VOTE_NONE) == 0 || sw_votes_needed(e, c) == 0))
         decide(e, index);
 }
 
@@ -402,7 +501,7 @@ static void record_vote(struct sw_engine *e, uint32_t index, uint32_t by, enum s
     sw_step_by(e, index, steps[said], sw_intern_text(&e->registry.cadre_id, by), text);
     if (said == VOTE_NEEDY && sw_case_ended_asking(e, c) && e->today - c->closed <= VOTE_DAYS &&
         sw_subject_of(e, c->subject)->level > 0 &&
-        (copes_lacking(e, index) > 0 ||
+        (copes_lacking(e, c) > 0 || sw_votes_needed(e, c) <= 1 ||
          sw_vote_count(c, VOTE_NEEDY) >= sw_vote_count(c, VOTE_COPES))) {
         sw_case_resume(e, index, e->rules->workflow->asking);
         sw_case_ask_others(e, index);

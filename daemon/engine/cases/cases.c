@@ -8,7 +8,7 @@
 #include "engine/cases/cases_internal.h"
 #include <shouwang/base/mem.h>
 
-enum { SPLIT_NOTE_DAYS = 183, RELAPSE_DAYS = 365 };
+enum { SPLIT_NOTE_DAYS = 183 };
 
 /* ---- steps -------------------------------------------------------------------------------- */
 
@@ -148,7 +148,7 @@ static void begin(struct sw_engine *e, uint32_t index, bool keeps_answers)
 
     sw_votes_clear(e, index, keeps_answers);
     c->level = sw_subject_of(e, c->subject)->level;
-    if (e->rules->workflow->asking != WORKFLOW_REFUSED && sw_votes_needed(e, index) > 0)
+    if (e->rules->workflow->asking != WORKFLOW_REFUSED && sw_votes_needed(e, c) > 0)
         c->state = e->rules->workflow->asking;
 }
 

@@ -405,13 +405,9 @@ void sw_case_resume(struct sw_engine *e, uint32_t index, uint8_t state);
  * That is so if the hit began before that case closed, and its rule has no `again` setting, which
  * would let it raise repeated alerts. */
 bool sw_is_dealt_with(const struct sw_engine *e, const struct sw_case *c, const struct sw_hit *h);
-/* Returns the number of "needs help" votes that the case's rules require before a visit, or 0 to
- * visit without asking. */
-int32_t sw_ask_of(const struct sw_engine *e, const struct sw_case *c);
-/* Returns how many informants must vote "needs help" before the household is visited. This is the
- * number that the case's rules require (sw_ask_of()), except that 1 becomes 2 if an informant, or
- * the previous case, has found that the household can cope. */
-int32_t sw_votes_needed(const struct sw_engine *e, uint32_t index);
+/* Returns how many informants must vote "needs help" before the household is visited, by the case's
+ * rules and the voting policy. Returns 0 if it is visited without asking. */
+int32_t sw_votes_needed(const struct sw_engine *e, const struct sw_case *c);
 /* Asks further informants whether the case's household can cope, as many as could decide the case
  * with their votes. Decides the case if the votes already suffice or no answer is awaited. */
 void sw_case_ask(struct sw_engine *e, uint32_t index);

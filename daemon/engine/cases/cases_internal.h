@@ -4,6 +4,9 @@
 
 #include "engine/cases/cases.h"
 
+/* For how many days a closed case bears on the household's next one. */
+enum { RELAPSE_DAYS = 365 };
+
 struct sw_cases {
     struct sw_case *at; /* all cases ever opened, in ascending order of their numbers */
     size_t cap;

@@ -8,6 +8,7 @@
  * day. */
 #include "engine/evaluate/evaluate_internal.h"
 #include "engine/evaluate/tasks.h"
+#include "rules/voting.h"
 #include <math.h>
 #include <shouwang/base/i18n.h>
 
@@ -381,7 +382,7 @@ static int32_t hundredths(const struct sw_engine *e, uint32_t subject)
 
 /* Checks whether the answer that the household can cope has expired for the rule `r`. It expires
  * after the rule's `again.after` days, or once the score has grown by the rule's `again.more`
- * points. */
+ * points. At the lowest level, the voting policy may ask for a multiple of those. */
 static bool is_more(struct evaluation *j, const struct sw_subject *st, const struct sw_rule *r)
 {
     sw_day old = st->coping_since + r->again_after;
@@ -397,7 +398,13 @@ static bool is_more(struct evaluation *j, const struct sw_subject *st, const str
      * expire. Evaluate the subject again on the first day on which time alone may change its
      * value. */
     due_by(j, j->frame.horizon);
-    return more.kind == SW_KDOUBLE && st->spent >= round(more.d * 100);
+    if (more.kind != SW_KDOUBLE)
+        return false;
+    if (r->hard <= 1 && !sw_is_area(j->subject))
+        more.d *=
+            sw_voting_at(j->e->rules, &j->e->registry, sw_place_of(j->e, j->subject), j->e->today)
+                ->again;
+    return st->spent >= round(more.d * 100);
 }
 
 /* Updates `spent`, the points that the subject has gained since people answered that it can cope.

@@ -13,7 +13,9 @@
  * enough to order a visit to the household. */
 static bool vote_may_order_visit(const struct sw_engine *e, const struct sw_notice *n)
 {
-    return sw_votes_needed(e, n->index) - sw_vote_count(sw_case_at(e, n->index), VOTE_NEEDY) < 2;
+    const struct sw_case *c = sw_case_at(e, n->index);
+
+    return sw_votes_needed(e, c) - sw_vote_count(c, VOTE_NEEDY) < 2;
 }
 
 /* Checks whether a question to an informant is urgent enough to be sent even if the month's

@@ -10,10 +10,12 @@ const moreOrFewer = n => n === 0 ? '不变' : `${n > 0 ? '多' : '少'}${Math.ab
 const preview = args => request(`tuning/preview?${query(args)}`);
 const tryOut = async changes => ({ changes, ...await preview({ changes }) });
 
+const shown = (p, value) => p.choices ? p.choices[value - 1] : value;
+
 function describe(changes, all) {
   const [params, rules] = ['params', 'rules'].map(key => ({ ...JSON.parse(changes)[key] })); // spreading tolerates any JSON value
   return [
-    ...all.params.filter(p => p.name in params).map(p => `${p.label}：${p.value} → ${params[p.name]}${p.unit}`),
+    ...all.params.filter(p => p.name in params).map(p => `${p.label}：${shown(p, p.value)} → ${shown(p, params[p.name])}${p.unit}`),
     ...all.rules.filter(r => r.name in rules).map(r => `${rules[r.name] === false ? '停用' : '恢复'}“${r.label}”`),
   ].join('；');
 }
@@ -70,9 +72,11 @@ function Preview({ preview, record }) {
 
 const Param = ({ p, value, set }) => html`<div class="param">
   <label class="row"><b>${p.label}</b>
-    <input type="number" min=${p.min} max=${p.max} step=${p.is_whole ? 1 : 'any'} value=${value} onInput=${e => set(e.target.value)} />
-    ${p.unit} ${value !== p.value && html`<mark>原来 ${p.value}</mark>`}</label>
-  <p class="dim">${[`可填${p.min}～${p.max}`, p.source, p.filed && `规则文件里是${p.filed}`, ...p.notes].filter(Boolean).join('。')}</p>
+    ${p.choices ? html`<select onChange=${e => set(e.target.value)}>
+      ${p.choices.map((label, i) => html`<option value=${i + 1} selected=${i + 1 === Number(value)}>${label}</option>`)}</select>`
+    : html`<input type="number" min=${p.min} max=${p.max} step=${p.is_whole ? 1 : 'any'} value=${value} onInput=${e => set(e.target.value)} />`}
+    ${p.unit} ${value !== p.value && html`<mark>原来 ${shown(p, p.value)}</mark>`}</label>
+  <p class="dim">${[!p.choices && `可填${p.min}～${p.max}`, p.source, p.filed && `规则文件里是${shown(p, p.filed)}`, ...p.notes].filter(Boolean).join('。')}</p>
 </div>`;
 
 function Form({ all, rule, changes, setChanges, children }) {

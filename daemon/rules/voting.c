@@ -1,0 +1,126 @@
+/* voting.c - loads the voting policies, and finds the one that applies; see voting.h. */
+#include "rules/voting.h"
+#include <shouwang/base/i18n.h>
+#include <shouwang/rules/tuned.h>
+
+static const struct sw_voting majority = {
+    .name = {"majority", 8}, .label = {"多数说了算", 15}, .again = 1};
+
+/* ---- loading ------------------------------------------------------------------------------ */
+
+static const char *const findings[] = {"any", "copes", "visit", NULL};
+
+static const struct sw_key row[] = {
+    {"rule_ask", N_("match only if the case's rules have this `ask` setting"), SW_INT(1, 3),
+     SW_INTO(sw_quorum, rule_ask)},
+    {"after",
+     N_("match only after an earlier finding: copes, if anybody has said that the household can "
+        "cope; visit, if a visit found so and only the same causes have grown since"),
+     SW_WORD(findings), SW_INTO(sw_quorum, after)},
+    {"below", N_("match only if the household's score is below this"), SW_NUMBER(1, 1000),
+     SW_INTO(sw_quorum, below)},
+    {"ask", N_("informants who are asked together; by default as few as could decide the case"),
+     SW_INT(1, ASKED_MAX), SW_INTO(sw_quorum, ask)},
+    {"visit", N_("\"cannot cope\" votes that send somebody; 0 to visit without asking"),
+     SW_INT(0, ASKED_MAX), SW_INTO(sw_quorum, visit), SW_MUST},
+    {"close", N_("\"can cope\" votes that close the case"), SW_INT(1, ASKED_MAX),
+     SW_INTO(sw_quorum, close), .usual = "2"},
+};
+static const struct sw_keys row_keys = {SW_TABLE("voting_row", row)};
+
+static const struct sw_key policy_keys[] = {
+    {"policy", N_("the name of the policy"), SW_FILLED, SW_INTO(sw_voting, name), SW_MUST},
+    {"label", N_("the name shown to users"), SW_FILLED, SW_INTO(sw_voting, label), SW_MUST},
+    {"again", N_("at the lowest level, multiplies the points after which a rule asks again"),
+     SW_NUMBER(0.1, 100), SW_INTO(sw_voting, again), .usual = "1"},
+    {"votes", N_("the votes that decide a case; the first matching row applies"),
+     SW_LIST(SW_MAP(row_keys), SW_LATER), SW_MUST},
+};
+const struct sw_keys sw_voting_keys = {SW_TABLE("voting_policy", policy_keys)};
+
+static void load_policy(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw_diag *diag)
+{
+    struct sw_voting *v = &rs->voting[rs->n_voting++];
+    const struct sw_yaml *rows = sw_yaml_get(y, "votes");
+
+    if (!sw_keys_read(&sw_voting_keys, y, v, diag))
+        return;
+    v->row = SW_ARENA_ARRAY(&rs->arena, struct sw_quorum, rows->count + 1);
+    for (const struct sw_yaml *r = rows->first; r != NULL; r = r->next)
+        sw_keys_read(&row_keys, r, &v->row[v->n++], diag);
+}
+
+void sw_load_voting(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
+{
+    const struct sw_yaml *list = sw_yaml_get(root, "voting");
+    int64_t i = sw_param_find(rs, SW_STR("voting"));
+
+    if (list == NULL || list->kind != SW_YLIST || list->count == 0)
+        return;
+    if (rs->n_voting > 0) {
+        sw_diag_add(diag, SW_ERROR, list->key_at, _("voting: is in another file already"));
+    } else if (i < 0 || rs->param[i].kind != SW_KINT || rs->param[i].min.i < 1 ||
+               rs->param[i].max.i > (int64_t)list->count) {
+        sw_diag_add(diag, SW_ERROR, i < 0 ? list->key_at : rs->param[i].at,
+                    _("the parameter voting selects a policy; it must be a whole number with min: "
+                      "1 and max: %zu"),
+                    (size_t)list->count);
+    } else {
+        rs->voting_param = (uint32_t)i;
+        rs->voting = SW_ARENA_ARRAY(&rs->arena, struct sw_voting, list->count);
+        for (const struct sw_yaml *y = list->first; y != NULL; y = y->next)
+            load_policy(rs, y, diag);
+    }
+}
+
+/* ---- the policy for a case ---------------------------------------------------------------- */
+
+const struct sw_voting *sw_voting_at(const struct sw_ruleset *rs, const struct sw_registry *r,
+                                     uint32_t area, sw_day day)
+{
+    const struct sw_override *o;
+    struct sw_value choice;
+
+    if (rs->n_voting == 0)
+        return &majority;
+    o = sw_override_at(rs, r, area, day, rs->voting_param);
+    choice = o != NULL ? o->value : sw_param_on(&rs->param[rs->voting_param], day)->value;
+    return &rs->voting[choice.i - 1];
+}
+
+struct sw_quorum sw_quorum_for(const struct sw_voting *policy, int32_t rule_ask,
+                               enum sw_earlier_finding earlier, double score)
+{
+    for (size_t i = 0; policy != NULL && rule_ask > 0 && i < policy->n; i++) {
+        const struct sw_quorum *q = &policy->row[i];
+
+        if ((q->rule_ask == 0 || q->rule_ask == rule_ask) && q->after <= earlier &&
+            (q->below == 0 || score < q->below))
+            return *q;
+    }
+    return (struct sw_quorum){.visit = rule_ask + (rule_ask == 1 && earlier != EARLIER_NOTHING),
+                              .close = rule_ask < 2 ? 3 : 2};
+}
+
+/* ---- upgrades ----------------------------------------------------------------------------- */
+
+bool sw_tuned_keep_voting(const struct sw_ruleset *rs, const struct sw_ruleset *before,
+                          struct sw_buf *out)
+{
+    struct sw_arena arena = {0};
+    struct sw_diag ignored = {0};
+    struct sw_json *change;
+    struct sw_str text;
+    size_t i = 0;
+
+    while (i < rs->n_voting && !sw_str_eq(rs->voting[i].name, majority.name))
+        i++;
+    if (before->n_voting > 0 || i == rs->n_voting || !rs->param[rs->voting_param].is_default)
+        return false;
+    text = sw_arena_printf(&arena, "{\"params\":{\"voting\":\"%zu\"}}", i + 1);
+    if (sw_json_parse(&arena, text, &change, NULL) == SW_OK)
+        sw_tuned_put(rs, change, SW_DAY_NEVER, out, &ignored);
+    sw_diag_free(&ignored);
+    sw_arena_free(&arena);
+    return true;
+}

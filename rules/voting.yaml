@@ -1,0 +1,26 @@
+# 表决办法：先问几个人，几个人说扛不住才入户，几个人说扛得住就办结。写法见 README.md“表决办法”。
+# 换办法不用改这个文件：在工作台“预警标准”里选“表决办法”，试算以后两人同意就生效。
+# 先用“一人说了算”。成绩单说本县的人看得够准了，再换“多数说了算”：入户少一半，但人看不准时要多漏掉两成困难户（模拟测算）。
+params:
+  voting: {label: 表决办法, value: 2, min: 1, max: 2, source: 实地调查里，熟人认不出的困难户有三成以上，而且漏掉的常是同几户}
+
+# votes 自上而下，第一条合适的算数。
+#   什么样的个案：rule_ask 规则里 ask 写的数（1 是迹象重的，2 是迹象轻的）  below 分数不到多少
+#                 after 以前的结论：copes 有人说过扛得住，visit 入户看过没事、此后只是花销又多了
+#   怎么定：ask 一起问几个人  visit 几个人说扛不住就入户（0 是不问就去）  close 几个人说扛得住就办结
+# again：黄色的户说过扛得住，再花到“再问的线”的几倍才再问
+voting:
+  - policy: one_voice
+    label: 一人说了算
+    again: 4 # 同样几个人，隔不久再问，答的还是一样
+    votes:
+      - {after: visit, visit: 2, close: 2} # 只有入户看过，下一次才更难去；谁说过扛得住都不算
+      - {rule_ask: 1, visit: 0} # 花销很大、危房、辍学、自己申报：问了也得去
+      - {below: 20, visit: 1, close: 1}
+      - {ask: 3, visit: 1, close: 3}
+  - policy: majority
+    label: 多数说了算
+    votes:
+      - {rule_ask: 1, after: copes, visit: 2, close: 3}
+      - {rule_ask: 1, visit: 1, close: 3}
+      - {rule_ask: 2, visit: 2, close: 2}
