@@ -2,7 +2,16 @@
 # 前六条各算一类，只说清钱花在哪里；最后三条把六类合起来，定问不问、去不去。
 # 分数就是占家底的百分之几：60分，就是花掉了家底的六成。
 # 写测试时的数字；县里改 params.yaml 不影响测试。测试里的人家，家底是 40000 元的四分之一加积蓄一万，共两万元
-test_params: {ask_line: 12, one_line: 50, go_line: 200, ask_more: 7, worker_income: 18000, elder_income: 3000, savings_unit: 10000, means_floor: 4000, school_usual: 1500, college_year: 12000, funeral: 6000, benefit_year: 3600}
+test_params: {ask_line: 12, one_line: 50, go_line: 200, ask_more: 7, worker_income: 18000, elder_income: 3000, savings_unit: 10000, means_floor: 4000, school_usual: 1500, college_year: 12000, funeral: 6000, benefit_year: 3600, well_off: 4, income_line: 8000}
+
+params:
+  well_off: {label: 人均收入超过监测线几倍就不问, unit: 倍, value: 4.5, min: 1.0, max: 100.0, source: 模拟测算：这样的人家很少扛不住；再往低定，漏掉的很快多起来}
+
+names: {is_well_off: 人均收入远在监测线以上}
+
+macros:
+  # 收入或人口不详的，照样问；花销到了橙色的线，也不看这一条
+  is_well_off: (income_known > p.income_line * p.well_off * hh.members_n).orValue(false)
 
 rules:
   - rule: health_cost
@@ -172,14 +181,14 @@ rules:
     source: 模拟测算；头一个月核对以后按本县结果调
     category: income
     sms: 花销大
-    when: count_fired("cost") >= 1 && burden >= p.ask_line
+    when: count_fired("cost") >= 1 && burden >= p.ask_line && !is_well_off
     clear: burden < p.ask_line * 0.8
     score: 0
     hard: yellow
     ask: 2
     again: {more: p.ask_more, after: 365d}
     unknown: "false"
-    message: "近12个月花销共{{costs}}元，是家底{{means}}元的{{int(burden)}}%。家底＝年收入{{income_is}}{{income}}元×家产系数{{assets}}÷4＋积蓄{{savings_is}}{{savings}}元{{floor_is}}。说过扛得住的，再花{{means * (p.ask_more / 100.0)}}元会再问"
+    message: "近12个月花销共{{costs}}元，是家底{{means}}元的{{int(burden)}}%。家底＝年收入{{income_is}}{{income}}元×家产系数{{assets}}÷4＋积蓄{{savings_is}}{{savings}}元{{floor_is}}。说过扛得住的，至少再花{{means * (p.ask_more / 100.0)}}元才会再问"
     tests:
       - name: 花到家底的一成二才问，差一分不问；报销到账、降到线的八成以下就过去了
         household: {kind: none, income_12m: 40000, cushion: 1}
@@ -190,7 +199,7 @@ rules:
           - {on: 2024-04-02, medical.refund: {person: 张三, payer: relief, amount: 0.02}}
         expect:
           2024-03-01: {truth: "false", level: none}
-          2024-03-02: {truth: true, level: yellow, message: 近12个月花销共2400元，是家底20000元的12%。家底＝年收入40000元×家产系数1÷4＋积蓄约10000元。说过扛得住的，再花1400元会再问}
+          2024-03-02: {truth: true, level: yellow, message: 近12个月花销共2400元，是家底20000元的12%。家底＝年收入40000元×家产系数1÷4＋积蓄约10000元。说过扛得住的，至少再花1400元才会再问}
           2024-04-01: on
           2024-04-02: off
       - name: 估算的写明是估算；没登记生日的人不算，也不碍着预警；别处多赔的钱不抵医药费
@@ -198,11 +207,21 @@ rules:
         members: {张三: {birth: 1950-05-01}, 李四: {}}
         events: [{on: 2024-02-01, insurance.paid: {amount: 9000}}, {on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 1000}}]
         expect:
-          2024-03-01: {message: 近12个月花销共1000元，是家底4000元的25%。家底＝年收入估算3000元×家产系数1÷4＋积蓄估算1800元，太少，按最低数算。说过扛得住的，再花280元会再问}
+          2024-03-01: {message: 近12个月花销共1000元，是家底4000元的25%。家底＝年收入估算3000元×家产系数1÷4＋积蓄估算1800元，太少，按最低数算。说过扛得住的，至少再花280元才会再问}
       - name: 同样的花销，家底厚的不问
         household: {kind: none, income_12m: 40000, cushion: 3, car: true}
         events: [{on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 5000}}]
         expect: {2024-03-01: off}
+      - name: 人均收入超过监测线四倍的不问，花销到了橙色的线照样预警
+        household: {kind: none, members_n: 1, income_12m: 40000, cushion: 1}
+        events:
+          - {on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 9999}}
+          - {on: 2024-03-02, medical.bill: {person: 张三, kind: outpatient, self_paid: 1}}
+        expect: {2024-03-01: {truth: "false", level: none}, 2024-03-02: {level: orange}}
+      - name: 同样的收入，两口人就问
+        household: {kind: none, members_n: 2, income_12m: 40000, cushion: 1}
+        events: [{on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 2400}}]
+        expect: {2024-03-01: on}
       - name: 村里估的积蓄和收入对不上，最多按一年收入算
         household: {kind: none, income_12m: 24000, cushion: 4}
         events: [{on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 3600}}] # 家底 6000+24000
