@@ -2,8 +2,9 @@
  *
  * A household is reached in time if a visit was ordered within two weeks of the day on which the
  * offices had reported enough, or before the family had to go without. A question alone does not
- * count. Households that were in need before the year began, or that no office ever reported, are
- * excluded. */
+ * count. A family that no office reported is reached in time if the visit was ordered within two
+ * weeks of the day on which it had to go without. Families that were in need before the year began
+ * are counted separately. */
 #include "live.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -18,17 +19,24 @@ struct tally {
 
 /* ---- in time ------------------------------------------------------------------------------ */
 
-/* Returns the household's first need in the year, or NULL if there is none that counts. */
+/* Returns the last day on which a visit may be ordered to count as in time. */
+static sw_day last_day(const struct need *n)
+{
+    if (n->known == SW_DAY_NEVER)
+        return n->without + ENOUGH_TIME;
+    return n->known + ENOUGH_TIME < n->without ? n->without - 1 : n->known + ENOUGH_TIME;
+}
+
+/* Returns the household's first need in the year. Returns NULL if there is none, or if the year
+ * ends too soon to tell whether it was met in time. */
 static const struct need *need_of(const struct home *h)
 {
     for (uint32_t i = 0; i < h->needs; i++) {
         const struct need *n = &h->need[i];
+        sw_day due = n->known == SW_DAY_NEVER ? n->without : n->known;
 
         if (n->strain >= 1 && n->until >= GEN_YEAR)
-            return n->since >= GEN_YEAR && n->since < GEN_END - 2 * ENOUGH_TIME &&
-                           n->known != SW_DAY_NEVER && n->known < GEN_END - ENOUGH_TIME
-                       ? n
-                       : NULL;
+            return n->since < GEN_END - 2 * ENOUGH_TIME && due < GEN_END - ENOUGH_TIME ? n : NULL;
     }
     return NULL;
 }
@@ -59,7 +67,7 @@ static struct tally *tally_of(struct tally t[TALLIES], struct sw_str name)
 
 static void count(struct tally *t, const struct need *n, sw_day day)
 {
-    bool in_time = day != SW_DAY_NEVER && (day <= n->known + ENOUGH_TIME || day < n->without);
+    bool in_time = day <= last_day(n);
 
     t->needy++;
     t->in_time += in_time;
@@ -92,8 +100,7 @@ static void print_missed(const struct simulation *l, const struct home *h, const
 {
     char text[4][SW_DATE_SIZE];
 
-    if (getenv("MISSED") == NULL ||
-        (day != SW_DAY_NEVER && (day <= n->known + ENOUGH_TIME || day < n->without)))
+    if (getenv("MISSED") == NULL || day <= last_day(n))
         return;
     printf("  missed (%s) %.*s %s %.2f since %s known %s without %s reached %s\n",
            was_asked(l, h, n), SW_STR_ARG(h->id), n->cause, n->strain,
@@ -208,13 +215,15 @@ static uint32_t print_texts(const struct simulation *l)
     return worst;
 }
 
-void check_print(const struct simulation *l)
+/* The needy families of the year, by how the county could have heard of them. */
+struct recall {
+    struct tally reported, unreported, earlier;
+};
+
+static struct recall print_recall(const struct simulation *l)
 {
     struct tally cause[TALLIES] = {0}, town[TALLIES] = {0};
-    struct tally all = {.name = "all"};
-    struct cost c = cost_of(l);
-    uint32_t texts;
-    double needy;
+    struct recall r = {{.name = "reported"}, {.name = "unreported"}, {.name = "earlier"}};
 
     for (size_t i = 0; i < l->county->homes.n; i++) {
         const struct home *h = &l->county->homes.at[i];
@@ -223,32 +232,47 @@ void check_print(const struct simulation *l)
 
         if (n == NULL)
             continue;
-        count(tally_of(cause, sw_str(n->cause)), n, day);
-        count(tally_of(town, sw_str_sub(h->area, 0, TOWN_DIGITS)), n, day);
-        count(&all, n, day);
-        print_missed(l, h, n, day);
+        if (n->since < GEN_YEAR) {
+            count(&r.earlier, n, day);
+        } else if (n->known == SW_DAY_NEVER) {
+            count(&r.unreported, n, day);
+        } else {
+            count(tally_of(cause, sw_str(n->cause)), n, day);
+            count(tally_of(town, sw_str_sub(h->area, 0, TOWN_DIGITS)), n, day);
+            count(&r.reported, n, day);
+            print_missed(l, h, n, day);
+        }
     }
     for (size_t i = 0; cause[i].name[0] != '\0'; i++)
         print_tally(&cause[i]);
     for (size_t i = 0; town[i].name[0] != '\0'; i++)
         print_tally(&town[i]);
-    print_tally(&all);
-    needy = all.needy == 0 ? 1 : all.needy;
+    print_tally(&r.reported);
+    print_tally(&r.unreported);
+    print_tally(&r.earlier);
+    return r;
+}
+
+void check_print(const struct simulation *l)
+{
+    struct recall r = print_recall(l);
+    struct cost c = cost_of(l);
+    uint32_t texts = print_texts(l);
+
     printf("  visits %u, in vain %u, again within 180 days %u; true %.1f %%\n", c.visits, c.vain,
            c.again, c.visits == 0 ? 0 : 100.0 * (c.visits - c.vain) / c.visits);
     if (c.questions > 0)
-        printf("  questions %u (%.0f a needy household), answered %.0f %%; right: needy %.0f %%, "
-               "copes "
-               "%.1f %%\n",
-               c.questions, c.questions / needy, 100.0 * c.answered / c.questions,
+        printf("  questions %u, answered %.0f %%; right: needy %.0f %%, copes %.1f %%\n",
+               c.questions, 100.0 * c.answered / c.questions,
                c.needy == 0 ? 0 : 100.0 * c.needy_right / c.needy,
                c.calm == 0 ? 0 : 100.0 * c.calm_right / c.calm);
-    texts = print_texts(l);
     printf("  receipts %llu, asked back %llu; events %llu, refused %lld\n",
            (unsigned long long)l->receipts, (unsigned long long)l->asked_back,
            (unsigned long long)l->events, (long long)service_count("rejected"));
-    printf("in time %.1f %%  visits %.2f  questions %.0f  texts p95 %u  without outcome %lld  "
-           "needy %u\n",
-           100.0 * all.in_time / needy, c.visits / needy, c.questions / needy, texts,
-           (long long)service_count("cases where state = 'closed' and outcome = ''"), all.needy);
+    /* The script `years` adds up these counts over many years. */
+    printf("counts reported=%u in_time=%u unreported=%u unreported_in_time=%u visits=%u "
+           "questions=%u texts=%u sunk=%u listed=%u without_outcome=%lld\n",
+           r.reported.needy, r.reported.in_time, r.unreported.needy, r.unreported.in_time, c.visits,
+           c.questions, texts, l->sunk, l->listed,
+           (long long)service_count("cases where state = 'closed' and outcome = ''"));
 }

@@ -118,6 +118,7 @@ static void read_truth(struct county *c, bool official)
         n.without = day_of(f[5]);
         n.until = day_of(f[6]);
         n.known = day_of(f[7]);
+        n.registered = day_of(f[8]);
         h->need = sw_realloc(h->need, (h->needs + 1) * sizeof(n));
         h->need[h->needs++] = n;
         qsort(h->need, h->needs, sizeof(n), by_since);

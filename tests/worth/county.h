@@ -13,7 +13,8 @@ enum { CAUSE_SIZE = 12 };
 struct need {
     double strain;
     sw_day since, without, until;
-    sw_day known; /* when the offices had reported enough, or SW_DAY_NEVER */
+    sw_day known;      /* when the offices had reported enough, or SW_DAY_NEVER */
+    sw_day registered; /* when the register first showed a sunken income, or SW_DAY_NEVER */
     char cause[CAUSE_SIZE];
 };
 

@@ -20,7 +20,9 @@ struct place {
 
 struct house {
     uint32_t village, serial, persons;
-    uint32_t name; /* the head's name */
+    uint32_t name;  /* the head's name */
+    double income;  /* as registered on the first day; negative if it is missing */
+    bool has_story; /* the county has given it a trouble or an assessed income */
 };
 
 struct somebody {
@@ -40,7 +42,7 @@ struct gen {
     SW_ROWS(struct house) houses;
     SW_ROWS(struct somebody) people;
     SW_ROWS(struct line) lines;
-    struct gen_dice names;
+    struct gen_dice names, decline;
 };
 
 static void give_up(const char *what)
@@ -67,7 +69,7 @@ static void done(FILE *f)
         give_up("a file of the county");
 }
 
-struct gen *gen_open(const char *dir)
+struct gen *gen_open(const char *dir, uint64_t seed)
 {
     struct gen *t = sw_calloc(1, sizeof(*t));
 
@@ -77,13 +79,14 @@ struct gen *gen_open(const char *dir)
     t->persons = file(t, "persons.csv");
     t->truth = file(t, "truth.csv");
     t->names = gen_dice(1, 0);
+    t->decline = gen_dice(seed, UINT32_MAX);
     fprintf(t->areas, "code,name,parent\n%d000000,清河县,\n", COUNTY);
     fputs("id,area,name,kind,dibao,monitored,members_n,labor_n,income_12m,land_mu,house_lived,"
           "product,"
           "product_share,car,town_house,business,public_salary,cushion\n",
           t->households);
     fputs("id,household,name,sex,birth,relation,labor,pension,disabled,student,job\n", t->persons);
-    fputs("household,by,cause,strain,since,without,until,known\n", t->truth);
+    fputs("household,by,cause,strain,since,without,until,known,registered\n", t->truth);
     return t;
 }
 
@@ -190,7 +193,10 @@ uint32_t gen_household(struct gen *t, const struct gen_household *h)
     char id[ID_SIZE], code[ID_SIZE];
 
     SW_ASSERT(h->village < t->villages.n && v->n < 9999);
-    *SW_ADD(t->houses) = (struct house){h->village, ++v->n, 0, gen_below(&t->names, NAMES)};
+    *SW_ADD(t->houses) = (struct house){.village = h->village,
+                                        .serial = ++v->n,
+                                        .name = gen_below(&t->names, NAMES),
+                                        .income = h->income_12m};
     fprintf(f, "%s,%s,", household_id(t, n, id), village_code(t, h->village, code));
     put_name(t->houses.at[n].name, f);
     word(f, h->kind);
@@ -279,6 +285,8 @@ uint32_t gen_event(struct gen *t, const char *type, enum gen_of of, uint32_t who
     va_list ap;
 
     SW_ASSERT(happened <= reported);
+    if (strcmp(type, "income.year") == 0)
+        t->houses.at[who].has_story = true;
     sw_buf_printf(&b,
                   "{\"specversion\":\"1.0\",\"id\":\"%" PRIu32 "\",\"source\":\"/610999/%.*s\",",
                   l->number, (int)strcspn(type, "."), type);
@@ -317,15 +325,72 @@ void gen_retraction(struct gen *t, uint32_t event, sw_day reported)
 void gen_need(struct gen *t, const struct gen_need *n)
 {
     char id[ID_SIZE], since[SW_DATE_SIZE], without[SW_DATE_SIZE], until[SW_DATE_SIZE];
-    char known[SW_DATE_SIZE] = "";
+    char known[SW_DATE_SIZE] = "", registered[SW_DATE_SIZE] = "";
 
     SW_ASSERT(n->since <= n->without && n->without <= n->until);
     if (n->known != SW_DAY_NEVER)
         sw_date_format(n->known, known);
-    fprintf(t->truth, "%s,%s,%s,%.2f,%s,%s,%s,%s\n", household_id(t, n->household, id),
+    if (n->registered != 0)
+        sw_date_format(n->registered, registered);
+    t->houses.at[n->household].has_story = true;
+    fprintf(t->truth, "%s,%s,%s,%.2f,%s,%s,%s,%s,%s\n", household_id(t, n->household, id),
             n->official ? "official" : "life", n->cause, n->strain, sw_date_format(n->since, since),
-            sw_date_format(n->without, without), sw_date_format(n->until, until), known);
+            sw_date_format(n->without, without), sw_date_format(n->until, until), known,
+            registered);
 }
+
+/* ---- families that sink without an event -------------------------------------------------- */
+
+/* These figures are assumptions; nobody has measured them in a Chinese county. */
+#define LINE         9000.0 /* the income line, in yuan per head and year */
+#define SINKING      0.008  /* the share of the eligible families that sink during the year */
+#define SURVEYED     0.6    /* the share of those whose income is registered anew in the year */
+#define SURVEY_ERROR 0.2    /* the deviation of the logarithm of a registered income */
+
+/* Lets a family's income fall to between 40 and 90 % of the line, as when an ageing farmer gives up
+ * his land or the children stop sending money. No office reports that. A later survey may put the
+ * new income into the register, with an error that can hide the fall. */
+static void sink(struct gen *t, uint32_t household)
+{
+    struct gen_dice *d = &t->decline;
+    double heads = t->houses.at[household].persons;
+    double share = gen_between(d, 0.4, 0.9);
+    double surveyed = gen_lognormal(d, share * LINE * heads, SURVEY_ERROR);
+    sw_day since = GEN_YEAR + (sw_day)gen_below(d, (uint32_t)(GEN_END - GEN_YEAR));
+    sw_day survey = since + 30 + (sw_day)gen_below(d, 150);
+    struct gen_need n = {.household = household,
+                         .cause = "income",
+                         .strain = 1 / share,
+                         .since = since,
+                         .without = since + (sw_day)(share * 200),
+                         .until = GEN_END + 365,
+                         .known = SW_DAY_NEVER};
+
+    if (gen_chance(d, SURVEYED)) {
+        gen_event(t, "registry.household", GEN_HOUSEHOLD, household, survey, survey,
+                  "\"income_12m\":%.2f", surveyed);
+        n.registered = surveyed < LINE * heads ? survey : 0;
+    }
+    gen_need(t, &n);
+    n.official = true;
+    gen_need(t, &n);
+}
+
+/* Lets some of the families sink that have no other trouble, and whose registered income is either
+ * missing or between one and two and a half times the line. */
+static void sink_some(struct gen *t)
+{
+    for (uint32_t i = 0; i < t->houses.n; i++) {
+        const struct house *h = &t->houses.at[i];
+        double lines = h->income / (LINE * h->persons);
+
+        if (!h->has_story && h->persons > 0 && (h->income < 0 || (lines >= 1 && lines < 2.5)) &&
+            gen_chance(&t->decline, SINKING))
+            sink(t, i);
+    }
+}
+
+/* ---- writing the files -------------------------------------------------------------------- */
 
 static int by_day(const void *a, const void *b)
 {
@@ -365,6 +430,7 @@ void gen_close(struct gen *t)
 {
     FILE *f = file(t, "events.jsonl");
 
+    sink_some(t);
     qsort(t->lines.at, t->lines.n, sizeof(*t->lines.at), by_day);
     for (size_t i = 0; i < t->lines.n; i++) {
         if (t->lines.at[i].reported >= GEN_FIRST && t->lines.at[i].reported < GEN_END) {

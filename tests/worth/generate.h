@@ -23,9 +23,10 @@ enum { GEN_UNKNOWN = -1 }; /* missing from the register, as is a NULL text or a 
 
 struct gen;
 
-/* Starts writing a county into `dir`. */
-struct gen *gen_open(const char *dir);
-/* Writes the remaining files and frees `t`. */
+/* Starts writing a county into `dir`. `seed` chooses the families that gen_close() lets sink. */
+struct gen *gen_open(const char *dir, uint64_t seed);
+/* Adds families whose income sinks below the line without any event, writes the remaining files
+ * and frees `t`. */
 void gen_close(struct gen *t);
 
 /* Adds a town and returns its index. A town may have up to 99 villages. */
@@ -87,8 +88,9 @@ void gen_retraction(struct gen *t, uint32_t event, sw_day reported);
 struct gen_need {
     uint32_t household;
     bool official;
-    const char
-        *cause;     /* health disabled school housing water disaster accident work support other */
+    /* health disabled school housing water disaster accident work support other; "income" is
+     * reserved for the families that gen_close() adds */
+    const char *cause;
     double strain;  /* 1 or more: in need; 0.5 to 1: hard, but coping */
     sw_day since;   /* start of the trouble, visible to neighbours from then on */
     sw_day without; /* first day of need, or the hardest day if they cope */
@@ -96,6 +98,9 @@ struct gen_need {
     /* The first day on which the offices' reports, taken together, were enough to suspect the need.
      * SW_DAY_NEVER if they never were. */
     sw_day known;
+    /* For the cause "income": the day on which the register first has an income below the line, or
+     * 0 if it never does. */
+    sw_day registered;
 };
 
 /* Adds a row to truth.csv. */

@@ -127,6 +127,18 @@ static void live_hour(struct simulation *l)
     }
 }
 
+/* Looks in the villages' lists for the families whose registered income sank a month ago. */
+static void look_for_sunk(struct simulation *l, sw_day day)
+{
+    for (const struct home *h = l->county->homes.at; h < l->county->homes.at + l->county->homes.n;
+         h++) {
+        if (h->needs == 0 || h->need[0].registered != day - 30)
+            continue;
+        l->sunk++;
+        l->listed += service_is_in_top_tenth(h->area, h->id);
+    }
+}
+
 void simulation_run(struct simulation *l)
 {
     struct sw_str left = l->county->events;
@@ -150,6 +162,8 @@ void simulation_run(struct simulation *l)
                 publish_day(l, &left, sw_date_format(day, text));
             if (day >= l->live)
                 live_hour(l);
+            if (hour == MORNING && l->live == GEN_FIRST && getenv("NOLIST") == NULL)
+                look_for_sunk(l, day);
             if (l->meanwhile != NULL && l->now == midnight(l->live) + MEANWHILE &&
                 system(l->meanwhile) != 0)
                 exit(2);

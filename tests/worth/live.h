@@ -24,6 +24,9 @@ enum { MONTHS = 24 };
 struct manners {
     double sees;         /* share of needy households that an informant recognises */
     double calm;         /* share of coping households that an informant says cope */
+    double shared;       /* share of an informant's judgements that are the village's opinion */
+    double hides;        /* share of informants who say of every family that it copes */
+    double calls;        /* share of needy families that admit it on the phone; 0: nobody calls */
     double silent;       /* share of answers that come days late */
     double edge;         /* error multiplier for families close to the edge */
     double unsure;       /* share of "cannot say" answers */
@@ -79,6 +82,9 @@ struct simulation {
     SW_ROWS(struct visit) visits;
     SW_ROWS(struct question) questions;
     uint64_t events, receipts, asked_back;
+    /* Families whose registered income showed that they had sunk, and how many of them were in the
+     * top tenth of their village's income list a month later. */
+    uint32_t sunk, listed;
 };
 
 /* ---- live.c */

@@ -30,10 +30,13 @@ int main(int argc, char **argv)
     l.end = is_quarter ? GEN_YEAR + 92 : GEN_END;
     l.seed = strtoull(argv[4], NULL, 10);
     l.manners = (struct manners){
-        .sees = number("SEES", 0.9),
-        .calm = number("CALM", 0.9),
+        .sees = number("SEES", 0.68),
+        .calm = number("CALM", 0.89),
+        .shared = number("SHARED", 0.6),
+        .hides = number("HIDES", 0.1),
+        .calls = number("CALLS", 0),
         .silent = number("SILENT", 0.15),
-        .edge = number("EDGE", 1.5),
+        .edge = number("EDGE", 1),
         .unsure = number("UNSURE", 0.05),
         .early = number("EARLY", 1),
         .informants = (uint32_t)number("INFORMANTS", 3),

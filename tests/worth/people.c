@@ -12,6 +12,9 @@ enum {
     LISTED_MAX = 64,  /* maximum cases in one text */
 };
 
+/* Last arguments of lot() that give each kind of chance a stream of its own. */
+enum { LOT_FOLLOWS = 1, LOT_HIDES, LOT_ADMITS };
+
 /* ---- the staff ---------------------------------------------------------------------------- */
 
 static uint64_t phone_of(enum post post, uint32_t n)
@@ -154,16 +157,19 @@ static void say(struct simulation *l, sw_time wait, uint64_t phone, const char *
 /* ---- people's knowledge ------------------------------------------------------------------- */
 
 /* Returns whether this person votes that the family cannot cope. Errors are likelier near the
- * edge. */
+ * edge. People who follow the village's opinion of a family all make the same error. */
 static bool says_needy(const struct simulation *l, uint64_t phone, const struct home *h,
                        const char *cause)
 {
     const struct need *n = home_need(h, today(l), cause);
     double strain = n == NULL ? 0 : n->strain;
-    double u =
-        lot(l, phone, (uint64_t)(h - l->county->homes.at), n == NULL ? 0 : (uint64_t)n->since);
+    uint64_t family = (uint64_t)(h - l->county->homes.at);
+    bool follows = lot(l, phone, family, LOT_FOLLOWS) < l->manners.shared;
+    double u = lot(l, follows ? 0 : phone, family, n == NULL ? 0 : (uint64_t)n->since);
     double wrong = strain >= 1 ? 1 - l->manners.sees : 1 - l->manners.calm;
 
+    if (lot(l, phone, 0, LOT_HIDES) < l->manners.hides)
+        return false;
     if (strain > 0.8 && strain < 1.25)
         wrong *= l->manners.edge;
     if (strain >= 1 && today(l) < n->without)
@@ -370,12 +376,29 @@ static void read_alert(struct simulation *l, const struct sw_message_row *m, uin
     }
 }
 
+/* Returns whether a telephone call spares the visit to a yellow household. Some needy families are
+ * ashamed to say so, and a fifth of the others ask for a visit all the same. */
+static bool is_settled_by_call(struct simulation *l, const struct visit *v)
+{
+    double u = lot(l, 0, (uint64_t)(v->home - l->county->homes.at), LOT_ADMITS);
+    struct matter c;
+
+    if (l->manners.calls == 0 || !service_case(v->number, &c) || !is(c.level, "yellow"))
+        return false;
+    return u >= (is_needy(l, v->home) ? l->manners.calls : 0.2);
+}
+
 static void go(struct simulation *l, struct plan p)
 {
     struct visit *v = visit_of(l, p.number);
 
     if (v == NULL)
         return; /* they were notified that the case ended */
+    if (is_settled_by_call(l, v)) {
+        v->called_off = true;
+        say(l, 0, p.phone, "%lld 32", (long long)p.number);
+        return;
+    }
     v->made = today(l);
     v->found = is_needy(l, v->home);
     say(l, 0, p.phone, "%lld %d", (long long)p.number, v->found ? 1 : 32);
@@ -405,15 +428,13 @@ static void follow_up(struct simulation *l, const struct plan *p)
         say(l, 0, p->phone, "%lld %s", (long long)p->number, word);
 }
 
-/* Releases a held storm or, for the number 0, the backlog. The departments' data is correct here,
- * so the county always does. */
+/* Releases a held storm. The departments' data is correct here, so the county always does. */
 static void release(struct simulation *l, int64_t storm)
 {
     char subject[32];
 
     snprintf(subject, sizeof(subject), "storm/%lld", (long long)storm);
-    simulation_event(l, storm == 0 ? "backlog.release" : "storm.release", subject,
-                     "\"by\":\"县专干\",\"reason\":\"核对无误\"");
+    simulation_event(l, "storm.release", subject, "\"by\":\"县专干\",\"reason\":\"核对无误\"");
     service_texts(people_read, l);
 }
 
@@ -459,8 +480,8 @@ void people_read(void *simulation, const struct sw_message_row *m)
         plan(l, later(l, 4 * HOUR),
              (struct plan){.number = strtoll(storm + strlen("激增号"), NULL, 10),
                            .action = RELEASE});
-    else if (sw_str_is(m->kind, "backlog"))
-        plan(l, later(l, 4 * HOUR), (struct plan){.action = RELEASE});
+    else if (sw_str_is(m->kind, "backlog") || sw_str_is(m->kind, "long_wait"))
+        return; /* the county keeps to its visit budget */
     else if (sw_str_is(m->kind, "question"))
         read_question(l, m, phone);
     else if (has(m->body, "重名"))

@@ -3,6 +3,7 @@
 #include "../plain_db.h"
 #include <ev.h>
 #include <fcntl.h>
+#include <shouwang/base/json.h>
 #include <shouwang/delivery/http.h>
 #include <shouwang/intake/publisher.h>
 #include <shouwang/store/query.h>
@@ -19,7 +20,7 @@
 enum { PATIENCE = 120 }; /* timeout in seconds for one simulated hour */
 
 static struct {
-    const char *folder;
+    const char *build, *folder;
     struct sw_arena arena;
     pid_t pid;
     int clock;
@@ -185,6 +186,32 @@ bool service_case(int64_t number, struct matter *out)
     return found;
 }
 
+bool service_is_in_top_tenth(struct sw_str village, struct sw_str household)
+{
+    FILE *list =
+        popen(sw_arena_printf(&s.arena,
+                              "'%s/shouwang' --config '%s' income list --area %.*s --format json",
+                              s.build, path_of("shouwang.yaml"), SW_STR_ARG(village))
+                  .p,
+              "r");
+    struct sw_arena arena = {0};
+    struct sw_buf text = {0};
+    struct sw_json *root = NULL;
+    const struct sw_json *row;
+    bool is_in;
+
+    must(list != NULL, "listing incomes");
+    for (int c; (c = getc(list)) != EOF;)
+        sw_buf_char(&text, (char)c);
+    must(pclose(list) == 0 && sw_json_parse(&arena, sw_buf_view(&text), &root, &s.err) == SW_OK,
+         "listing incomes");
+    row = sw_json_find(sw_json_first(root, "items"), "household", household);
+    is_in = row != NULL && (sw_json_int(row, "rank") - 1) * 10 < sw_json_int(row, "of");
+    sw_buf_free(&text);
+    sw_arena_free(&arena);
+    return is_in;
+}
+
 int64_t service_count(const char *rows)
 {
     sqlite3_stmt *q = prepared(sw_arena_printf(&s.arena, "select count(*) from %s", rows).p);
@@ -228,6 +255,7 @@ static void become_daemon(const char *build)
 void service_start(const char *build, const char *folder, const char *rules, sw_time now,
                    bool history)
 {
+    s.build = build;
     s.folder = folder;
     s.loop = ev_loop_new(EVFLAG_AUTO);
     s.http = sw_http_new(s.loop, NULL);

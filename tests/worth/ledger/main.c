@@ -99,7 +99,7 @@ int main(int argc, char **argv)
         free(c);
         return 2;
     }
-    c->gen = gen_open(argv[3]);
+    c->gen = gen_open(argv[3], strtoull(argv[1], NULL, 10));
     c->dice = gen_dice(strtoull(argv[1], NULL, 10), 7);
     c->wealth = gen_between(&c->dice, .93, 1.09);
     c->blows = gen_between(&c->dice, .88, 1.14);

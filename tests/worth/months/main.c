@@ -66,7 +66,7 @@ int main(int argc, char **argv)
     }
     SW_ASSERT(month_day(MONTH_YEAR) == GEN_YEAR && month_day(MONTHS) == GEN_END);
     seed = strtoull(argv[1], NULL, 10);
-    c.t = gen_open(argv[3]);
+    c.t = gen_open(argv[3], seed);
     draw(&c, seed);
     county_found(&c, households);
     for (uint32_t i = 0; i < households; i++) {

@@ -206,7 +206,13 @@ void write_truth(const struct county *c, struct home *h)
             t->until = h->gone;
         if (t->until < t->without)
             t->until = t->without;
-        gen_need(c->t, &(struct gen_need){h->id, by == OFFICIAL, cause_names[t->cause], t->strain,
-                                          t->since, t->without, t->until, t->known});
+        gen_need(c->t, &(struct gen_need){.household = h->id,
+                                          .official = by == OFFICIAL,
+                                          .cause = cause_names[t->cause],
+                                          .strain = t->strain,
+                                          .since = t->since,
+                                          .without = t->without,
+                                          .until = t->until,
+                                          .known = t->known});
     }
 }

@@ -165,7 +165,7 @@ int main(int argc, char **argv)
     c.error = gen_between(&dice, 0.15, 0.45);    /* error rate of the register */
     c.slips = gen_between(&dice, 0.005, 0.03);
     c.outspoken = gen_between(&dice, 0.1, 0.35);
-    c.gen = gen_open(argv[3]);
+    c.gen = gen_open(argv[3], strtoull(argv[1], NULL, 10));
     open_offices(&c);
     while (left > 0)
         left = town(&c, left);

@@ -133,7 +133,7 @@ int main(int argc, char **argv)
         fputs("usage: county SEED HOUSEHOLDS DIR\n", stderr);
         return 2;
     }
-    c.gen = gen_open(argv[3]);
+    c.gen = gen_open(argv[3], strtoull(argv[1], NULL, 10));
     c.life = gen_dice(strtoull(argv[1], NULL, 10), 1);
     c.paper = gen_dice(strtoull(argv[1], NULL, 10), 2);
     c.above_line = gen_between(&c.life, 9500, 16500); /* 国家统计局 2024: 23 000 a head in all */
