@@ -29,7 +29,6 @@ lists:
 # 念规则（rules read）、说原因（explain）时，下面的算式叫什么
 names:
   {burden: 花销占家底, costs: 全部花销, means: 家底, income: 一年收入, assets: 家产系数, savings: 积蓄, wage: 一个劳动力的收入,
-   heads: 家里的人数, income_known: 登记或核定的收入, rigid: 刚性支出和损失, transfers: 转移性收入, left: 人均收入减刚性支出, left_own: 不算转移性收入的人均收入减刚性支出,
    jobless_steps: 失业的期数, maimed: 事故死残人数, new_fees: 升学的花费, health_cost: 看病花销, school_cost: 上学花销, harm_cost: 受灾损失, work_cost: 务工减收, accident_cost: 意外减收, benefit_cost: 待遇减少}
 
 macros:
@@ -74,20 +73,6 @@ macros:
   benefit_cost: p.benefit_year * aid.stopped.within(days(365)).count() + aid.unpaid.within(days(365)).where(known(amount)).max(amount).orValue(0) * 12 + asset.stopped.within(days(365)).where(known(amount)).sum(amount)
   costs: health_cost + school_cost + harm_cost + work_cost + accident_cost + benefit_cost
   burden: 100 * (costs / means) # 花销占家底的百分之几
-
-  # ---- 人均收入减刚性支出：和监测线（income_line）比，找没有大花销、悄悄沉下去的户。户的页面、个案和各村的收入排队都用这几个算式，名字不要改
-  heads: math.greatest(1, hh.members_n.orValue(members.size()))
-  # 收入只认登记的、核定的，哪个新用哪个。都没有就是不详，不估
-  income_filed: hh.income_12m.orValue(hh.income_per_head * heads)
-  income_known: "assessed_is_newer && known(income_filed) ? income.year.latest(amount) : income_filed.orValue(assessed)"
-  # 上面的全部花销，加上走访时记下的、部门没有报的刚性支出
-  rigid: costs + spend.record.within(days(365)).where(kind == "rigid").sum(amount).orValue(0)
-  left: (income_known - rigid) / heads
-  # 不算低保金、养老金、补贴还剩多少：帮扶一停谁会掉下去。没登记转移性收入的，只扣得了民政发放的救助；那也没有，就是不详
-  transfers_filed: "assessed_is_newer ? income.year.latest(transfers).orValue(hh.transfers_12m) : hh.transfers_12m"
-  transfers: "aid.paid.within(days(365)).count() == 0 ? transfers_filed : transfers_filed.orValue(aid.paid.within(days(365)).sum(amount))"
-  transfers_is: 'known(transfers_filed) ? "" : "只扣了民政发放的救助"'
-  left_own: (math.greatest(0, income_known - transfers) - rigid) / heads
 
   # 鉴定为危房、之后没有改造、也没有重新鉴定为安全的
   bad_house: house.inspect.where(grade in ["C", "D"]).unless(house.repaired).unless(house.inspect.where(grade in ["A", "B"]))

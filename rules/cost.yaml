@@ -7,12 +7,6 @@ test_params: {ask_line: 12, one_line: 50, go_line: 200, ask_more: 7, worker_inco
 params:
   well_off: {label: 人均收入超过监测线几倍就不问, unit: 倍, value: 4.5, min: 1.0, max: 100.0, source: 模拟测算：这样的人家很少扛不住；再往低定，漏掉的很快多起来}
 
-names: {is_well_off: 人均收入远在监测线以上}
-
-macros:
-  # 收入或人口不详的，照样问；花销到了橙色的线，也不看这一条
-  is_well_off: (income_known > p.income_line * p.well_off * hh.members_n).orValue(false)
-
 rules:
   - rule: health_cost
     label: 看病花销

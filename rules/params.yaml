@@ -24,21 +24,7 @@ college_year: {label: 上大学一年的花费, unit: 元, value: 12000, min: 0,
 funeral: {label: 办一场丧事的花费, unit: 元, value: 6000, min: 0, max: 100000, source: 没有部门报这笔钱，估的；请换成本县的数}
 benefit_year: {label: 一项待遇一年多少, unit: 元, value: 3600, min: 500, max: 20000, source: 按低保、补贴每月约300元估，请换成本县的数}
 
-# ---- 收入：人均收入减刚性支出，和监测线比，按村排队（base.yaml）。不发短信
-income_line:
-  label: 收入监测线
-  unit: 元 # 每人每年。省里每年调整：加一行，旧的不要删；某个乡镇不一样的写在 areas.yaml
-  min: 2000
-  max: 50000
-  values:
-    - {from: 2021-01-01, value: 6000, source: 2021年全国的底线，脱贫标准的1.5倍}
-    - {from: 2022-01-01, value: 6900, source: 湖北十堰2022年的线，请换成本省的数}
-    - {from: 2024-01-01, value: 8300, source: 内蒙古2024年的线，请换成本省的数}
-    - {from: 2025-01-01, value: 8700, source: 云南2025年的线（云农办通〔2025〕1号），请换成本省的数}
-income_near: {label: 不到监测线的几倍算接近, unit: 倍, value: 1.2, min: 1.0, max: 3.0, source: 自拟：登记的收入有出入，略高于线的也去看看}
-income_week: {label: 每村每周按收入排队走访几户, unit: 户, value: 3, min: 0, max: 20, source: 自拟：工作队顺路看得过来；写0就不列入“本周”}
-income_visit_days: {label: 走访过的多少天内不再按收入列入, unit: 天, value: 180, min: 30, max: 365, source: 自拟：半年看一次，不重复入户}
-income_worse: {label: 走访后人均又少了多少就再列入, unit: 元, value: 500, min: 100, max: 10000, source: 自拟：几十元的药费不值得再跑一趟}
+# ---- 收入监测线（income_line）等五个数在 income.yaml；抄到这里，就以这里的为准
 
 # ---- 不管花多少都要问的事（serious.yaml）
 fire_big: {label: 房子烧掉多少算大火, unit: 元, value: 20000, min: 1000, max: 500000, source: 本县专班拟定}

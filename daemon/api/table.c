@@ -9,6 +9,7 @@
     NOUN(N_("Casework"), case)                                                                     \
     NOUN(N_("Casework"), household_page)                                                           \
     NOUN(N_("Casework"), household)                                                                \
+    NOUN(N_("Casework"), income)                                                                   \
     NOUN(N_("Casework"), task)                                                                     \
     NOUN(N_("Casework"), reply)                                                                    \
     NOUN(N_("Casework"), cadre)                                                                    \

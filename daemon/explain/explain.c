@@ -1,6 +1,7 @@
 /* explain.c - builds the explanation of a household or area: its identity, its score and level, and
  * every rule that applies to it. Works on a read-only view of the engine. */
 #include "explain.h"
+#include "engine/lists/income.h"
 #include <math.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
@@ -253,6 +254,7 @@ static void put_page(struct sw_page *p, sw_day today)
     }
     sw_jw_end(w);
     sw_explain_events(p);
+    sw_income_put(p->view, p->subject, w); /* replaces a household's p->frame, so it comes late */
     put_lists(p);
     sw_jw_end(w);
     sw_buf_char(w->out, '\n');

@@ -353,6 +353,7 @@ static void print_head(const struct explanation_page *p, FILE *out)
     const struct sw_json *h = p->household;
     const struct sw_json *c = sw_json_get(h, "case");
     struct sw_str day = sw_json_word(p->root, "day");
+    struct sw_str income = sw_json_text(sw_json_get(p->root, "income"), "text");
     struct sw_str owner = sw_json_text(sw_json_get(c, "owner"), "name");
     struct sw_str cadre = sw_json_text(sw_json_get(h, "assigned"), "name");
 
@@ -365,6 +366,8 @@ static void print_head(const struct explanation_page *p, FILE *out)
                   "known of today (%.*s) only\n"),
                 SW_STR_ARG(sw_json_word(p->root, "today")));
     print_level(p, out);
+    if (income.n > 0)
+        fprintf(out, "%.*s\n", SW_STR_ARG(income));
     if (c != NULL)
         fprintf(out, _("case %.*s %s, owner %.*s\n"), SW_STR_ARG(sw_json_word(c, "number")),
                 sw_label(sw_json_word(c, "state")),

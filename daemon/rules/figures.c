@@ -9,6 +9,7 @@ static const char *const sources[FIGURES] = {
     [FIGURE_LEFT] = "left",
     [FIGURE_LEFT_OWN] = "left_own",
     [FIGURE_TRANSFERS_IS] = "transfers_is",
+    [FIGURE_SUPPORTED] = "supported ? 1 : 0",
     [FIGURE_LINE] = "p.income_line",
     [FIGURE_NEAR] = "p.income_line * p.income_near",
     [FIGURE_VISIT_DAYS] = "p.income_visit_days",

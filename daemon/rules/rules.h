@@ -286,6 +286,7 @@ enum sw_figure {
     FIGURE_LEFT,         /* income minus rigid costs and losses, in yuan per head */
     FIGURE_LEFT_OWN,     /* the same without transfers */
     FIGURE_TRANSFERS_IS, /* a text that is empty unless the transfers are known only in part */
+    FIGURE_SUPPORTED,    /* 1 if the household gets regular support already, and otherwise 0 */
     FIGURE_LINE,         /* the income line, in yuan per head */
     FIGURE_NEAR,         /* a household with less left than this is near the line */
     FIGURE_VISIT_DAYS,   /* the days for which a visit is recent */

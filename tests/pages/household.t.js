@@ -25,7 +25,9 @@ await test('cadre: answer an alert, learn which family it is, and telephone or f
   await sees(page, '县里已收到');
   assert.match(page.url(), /\/c\/\d+$/);
   assert.equal(county.stateOf(number), 'acknowledged');
+  await sees(page, '现在人均收入减刚性支出7750元，低于监测线8700元');
   await tap(page, '这一户的情况、电话');
+  await sees(page, '7750元，低于监测线8700元；不算转移性收入是7600元（只扣了民政发放的救助）');
   for (const text of ['三组张德福', '河坝头12号', '年收入40000元，人均10000元', '花销、损失9000元，人均2250元', '长期慢性病']) await sees(page, text);
   assert.equal(await page.getByText('打电话 159').getAttribute('href'), 'tel:15900001234');
   await inspect(page, 'household-phone', WIDTHS);
@@ -53,9 +55,26 @@ await test('cadre: see his households and his week', async () => {
   // A visit counts as overdue only once the county has begun to record visits.
   await county.ask(as.cadre, '/h/H1050', {});
   await until('the tasks', async () => (await show('H1001')).tasks.length > 0);
+  await county.publish(['registry.household', 'household/H1040', { income_12m: 20000 }],
+    ['registry.household', 'household/H1041', { income_12m: null, labor_n: 0 }, { source: 'import/register' }]);
   await tap(page, '本周');
-  for (const text of ['最晚11月19日', '已脱贫户满365天没有人走访']) await sees(page, text);
+  for (const text of ['最晚11月19日', '已脱贫户满365天没有人走访', '5000元，低于监测线8700元', '收入不详，请问清楚']) await sees(page, text);
+  assert.equal(await page.getByText('收入不详').count(), 1);
   await inspect(page, 'week', WIDTHS);
+});
+
+await test('cadre: find out an unknown income; the household is ranked, and leaves his week', async () => {
+  await page.getByText('收入不详，请问清楚').click();
+  await sees(page, '人均收入不详，监测线8700元');
+  await county.ask(as.cadre, '/h/H1041', { income: 16000 });
+  const { items, total } = (await api('team', `income/list?area=${VILLAGE}&limit=3`)).json;
+  assert.deepEqual([total, ...items.map(h => [h.rank, h.household, h.left, h.due, h.case])],
+    [60, [1, 'H1041', 4000, false, undefined], [2, 'H1040', 5000, true, undefined], [3, 'H1000', 7750, false, Number(number)]]);
+  assert.doesNotMatch((await county.ask(as.cadre, '/week')).text, /收入不详|4000元/);
+  assert.doesNotMatch((await county.ask(as.neighbour, '/week')).text, /监测线/);
+  for (const command of [['case', 'show', number], ['why', number], ['explain', 'H1000'], ['household', 'show', 'H1000']]) {
+    assert.match(await county.tool(...command.map(String)), /人均收入减刚性支出7750元，低于监测线8700元/, command[0]);
+  }
 });
 
 await test('cadre: record income, spending and a note without network; it counts as the visit, and re-scores', async () => {
@@ -203,6 +222,17 @@ await test('clerk: find a household by name, phone or number, and export the rol
   await desk.goBack();
   await sees(desk, '找到1户');
   assert.doesNotMatch(desk.url(), /159/);
+});
+
+await test("clerk: read a village's income list, and export it with real names", async () => {
+  await desk.goto(`/desk?#incomes?area=${VILLAGE}`);
+  await sees(desk, '5000元，低于线');
+  await inspect(desk, 'incomes', WIDTHS);
+  const [file] = await Promise.all([desk.waitForEvent('download'), tap(desk, '导出排队表')]);
+  assert.match(county.workbook(await file.path()), /张德福.*7750.*7600.*8700/);
+  assert.equal((await api('team', `income/export?area=${VILLAGE}`)).status, 403);
+  await tap(desk, `预警${number}`);
+  await sees(desk, '现在人均收入减刚性支出7750元');
 });
 
 await test('a search follows changes of the register, and a household number may be an identity number', async () => {

@@ -39,8 +39,8 @@ const table = [
   ...Object.entries({
     [OFFICE]: ['workbench/session'],
     auditor: ['audit/list?kind=viewed', 'audit/export?from=2026-01-01'],
-    [DESK]: ['household/roll', 'household/corrections', 'workbench/map', 'workbench/tasks', 'workbench/cases', 'workbench/search?text=张德福', 'household/unowned', 'cadre/unreachable', 'silence/list'],
-    [HERE]: ['household/show?household=H1040', `household/roll?area=${VILLAGE}`, `workbench/timeline?case=${N}`, `workbench/tasks?area=${VILLAGE}`, `workbench/cases?area=${VILLAGE}`, `explain?case=${N}`, `case/proof?case=${N}`, `report/month?month=2026-11&area=${VILLAGE}`],
+    [DESK]: ['household/roll', 'income/list', 'household/corrections', 'workbench/map', 'workbench/tasks', 'workbench/cases', 'workbench/search?text=张德福', 'household/unowned', 'cadre/unreachable', 'silence/list'],
+    [HERE]: ['household/show?household=H1040', `household/roll?area=${VILLAGE}`, `income/list?area=${VILLAGE}`, `workbench/timeline?case=${N}`, `workbench/tasks?area=${VILLAGE}`, `workbench/cases?area=${VILLAGE}`, `explain?case=${N}`, `case/proof?case=${N}`, `report/month?month=2026-11&area=${VILLAGE}`],
     [STEER]: [`report/stats?group_by=rule&from=2026-01&area=${TOWN}`, `silence/preview?area=${VILLAGE}&until=2026-11-20`],
     'town stranger county': ['screen/list'],
     county: ['storm/list', 'event/imported', 'upload/list', 'event/rejected?rows=true', 'match/list', 'event/pending', 'feed/list', 'warning/list', 'reply/list', 'message/dead',
@@ -99,7 +99,7 @@ await test('no path of routes.c is missing above', async () => {
 
 await test("lists and figures have nothing of another's town", async () => {
   await county.publish(['registry.household', 'household/H2000', { area: VILLAGE, name: '孙新来', kind: 'out' }]);
-  for (const path of ['workbench/map', 'workbench/cases', 'household/roll', 'household/unowned', 'silence/list', 'screen/list',
+  for (const path of ['workbench/map', 'workbench/cases', 'household/roll', 'income/list', 'household/unowned', 'silence/list', 'screen/list',
     'report/stats?group_by=village&from=2026-01&area=OWN', 'report/month?month=2026-11&area=OWN']) {
     assert.match((await county.ask(as.town, `/api/v1/${path.replace('OWN', TOWN)}`)).text, /大溪|石桥|610999900/, path);
     assert.doesNotMatch((await county.ask(as.stranger, `/api/v1/${path.replace('OWN', OTHER_TOWN)}`)).text, /大溪|石桥|610999900/, path);

@@ -1748,6 +1748,8 @@ static const struct {
     {"register", expect_register},
     {"proposal", expect_proposal},
     {"identified", expect_identified},
+    {"incomes", expect_incomes},
+    {"week", expect_week},
 };
 
 static void do_expect(struct play *p, struct sw_str *word, size_t n)

@@ -140,6 +140,12 @@ void do_proposal(struct play *p, struct sw_str *word, size_t n);
 /* Checks the scenario line `expect proposal`. */
 bool expect_proposal(struct play *p, struct sw_str *word, size_t n);
 
+/* ---- income_lines.c ----------------------------------------------------------------------- */
+
+/* Each of these checks the scenario line of the same name, such as `expect week`. */
+bool expect_incomes(struct play *p, struct sw_str *word, size_t n);
+bool expect_week(struct play *p, struct sw_str *word, size_t n);
+
 /* ---- program.c ---------------------------------------------------------------------------- */
 
 /* Changes the version and the program fingerprint, as installing a newer package does. */

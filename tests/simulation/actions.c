@@ -383,6 +383,8 @@ static const struct event_kind {
     {"person.death", "main_earner=true", NULL, true},
     {"self.report", "kind=ill", NULL, false},
     {"aid.stopped", "kind=dibao", NULL, false},
+    {"aid.paid", "", "amount", false},
+    {"income.year", "transfers=3000", "amount", false},
 };
 
 /* Emits an event without the final newline, and remembers it for a retraction. */

@@ -2,6 +2,7 @@
  * restart gives the same state. The checks depend only on the lines played, not on how they were
  * chosen, so a shortened sequence is checked in the same way as the original. */
 #include "../unit/service_help.h"
+#include "engine/lists/income.h"
 #include "engine/lists/viewer.h"
 #include "engine/notify/notify_internal.h"
 #include "simulation.h"
@@ -688,6 +689,68 @@ static void check_search(const struct view *v)
     }
 }
 
+struct income_check {
+    const struct view *v;
+    struct sw_engine *view;
+    uint32_t rows, rank, of; /* all but `rows` are those of the previous row */
+    enum sw_income_group group;
+    int64_t left;
+};
+
+/* Returns what is left per head according to the household's own page, or INT64_MIN if unknown. */
+static int64_t left_on_page(struct sw_engine *view, uint32_t household)
+{
+    struct sw_buf text = {0};
+    struct sw_jw w = {.out = &text};
+    const char *left;
+    int64_t yuan;
+
+    sw_jw_object(&w);
+    sw_income_put(view, household, &w);
+    left = strstr(text.p, "\"left\":");
+    yuan = left == NULL ? INT64_MIN : strtoll(left + strlen("\"left\":"), NULL, 10);
+    sw_buf_free(&text);
+    return yuan;
+}
+
+static void check_income_row(void *ctx, const struct sw_income_row *r)
+{
+    struct income_check *c = ctx;
+    uint32_t h = sw_registry_household(&c->view->registry, r->household);
+    bool is_first = c->rank == c->of;
+
+    if (r->rank != (is_first ? 1 : c->rank + 1) ||
+        (!is_first && (r->group == c->group ? r->income.left < c->left : r->group < c->group)) ||
+        (r->income.is_known ? r->income.left : INT64_MIN) != left_on_page(c->view, h) ||
+        (r->is_due && (!r->income.is_near || r->open_case != 0)))
+        violated(c->v->checker, "the income list is sorted and agrees with each household",
+                 "%.*s has rank %u", SW_STR_ARG(r->household), r->rank);
+    *c =
+        (struct income_check){c->v, c->view, c->rows + 1, r->rank, r->of, r->group, r->income.left};
+}
+
+/* Checks the income list after the lines that can change incomes or the register. */
+static void check_incomes(const struct view *v)
+{
+    const struct sw_registry *r = &v->engine->registry;
+    struct income_check c = {.v = v};
+    struct sw_viewer all;
+    uint32_t current = 0;
+
+    if (strstr(v->line, "income") == NULL && strstr(v->line, "erase") == NULL &&
+        strstr(v->line, "merge") == NULL && !starts(v->line, "retract"))
+        return;
+    sw_viewer_administrator(v->engine, v->engine->now, &all);
+    c.view = sw_viewer_view(v->engine, &all);
+    sw_viewer_incomes(v->engine, &all, SW_NONE, check_income_row, &c);
+    for (uint32_t h = 0; h < r->household_id.count; h++)
+        current += sw_household_is_current(&r->household[h]) && r->household[h].area != SW_NONE;
+    if (current != c.rows)
+        violated(v->checker, "the income list is sorted and agrees with each household",
+                 "it has %u of %u households", c.rows, current);
+    sw_view_close(c.view);
+}
+
 static void check_staff(const struct view *v)
 {
     const struct sw_registry *r = &v->engine->registry;
@@ -732,6 +795,7 @@ bool check_step(struct checker *c, struct play *p, const char *line)
     check_identities(&v);
     check_register(&v);
     check_search(&v);
+    check_incomes(&v);
     check_staff(&v);
     if (v.engine->ctx.setup && p->n_sent > c->n_sent)
         violated(c, "nothing is sent before go-live", "a message was");

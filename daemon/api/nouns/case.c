@@ -140,6 +140,21 @@ static void put_message(void *w, const struct sw_queue_row *m)
     sw_message_put_row(w, m);
 }
 
+/* Writes the member "income" with the household's figures of today, which only a running daemon
+ * knows. */
+static void put_income(struct sw_call *call)
+{
+    struct sw_json *page;
+    struct sw_err err;
+
+    if (sw_call_daemon(call, "workbench timeline", SW_OBJECT(call, {"case", sw_arg(call, "case")}),
+                       &page, &err) != SW_STATUS_OK ||
+        sw_json_get(page, "income") == NULL)
+        return;
+    sw_jw_key(&call->w, "income");
+    sw_jw_value(&call->w, sw_json_get(page, "income"));
+}
+
 static enum sw_status case_show(struct sw_call *call)
 {
     struct sw_queue_filter f = {.number = sw_arg_number(call, "case", 0), .limit = MESSAGES_SHOWN};
@@ -150,6 +165,8 @@ static enum sw_status case_show(struct sw_call *call)
     if (q == NULL)
         return SW_STATUS_FAILED;
     rc = sw_query_case(q, f.number, put_case, &call->w, &err);
+    if (rc == SW_OK)
+        put_income(call);
     sw_jw_list(&call->w, "steps");
     if (rc == SW_OK)
         rc = sw_query_steps(q, f.number, put_step, call, &err);
@@ -199,6 +216,9 @@ static void print_case(const struct sw_json *c, FILE *out)
     for (const struct sw_json *v = sw_json_first(c, "causes"); v != NULL; v = v->next)
         fprintf(out, "  %.*s +%.4g  %.*s\n", SW_STR_ARG(sw_json_text(v, "label")),
                 strtod(sw_json_word(v, "points").p, NULL), SW_STR_ARG(sw_json_text(v, "text")));
+    if (sw_json_get(c, "income") != NULL)
+        fprintf(out, _("today: %.*s\n"),
+                SW_STR_ARG(sw_json_text(sw_json_get(c, "income"), "text")));
     fputc('\n', out);
     sw_rows_print(step_columns, SW_COUNTOF(step_columns), sw_json_get(c, "steps"), out);
     fputc('\n', out);

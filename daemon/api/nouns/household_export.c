@@ -50,6 +50,7 @@ const struct sw_column sw_resident_columns[SW_RESIDENT_COLUMNS] = {
     /* The national system's export lacks this column. It is added because a visit may have
      * corrected the total income but not the income per head. */
     IF_ANY("income_12m", "近12个月家庭总收入"),
+    IF_ANY("transfers_12m", "转移性收入"),
     IF_ANY("address", "家庭住址"),
     IF_ANY("phone", "户联系电话"),
     IF_ANY("person_phone", "人联系电话"),

@@ -4,7 +4,7 @@
 
 #include <shouwang/api/call.h>
 
-enum { SW_RESIDENT_COLUMNS = 32 };
+enum { SW_RESIDENT_COLUMNS = 33 };
 extern const struct sw_column sw_resident_columns[SW_RESIDENT_COLUMNS];
 
 /* Handles `household export`: writes one row for each person of the selected households. */

@@ -4,6 +4,7 @@
 #include <shouwang/api/household.h>
 #include <shouwang/base/number.h>
 #include <shouwang/base/utf8.h>
+#include <shouwang/engine/income.h>
 #include <shouwang/store/query.h>
 
 enum { TASKS_SHOWN = 30, ROWS_MAX = 100 };
@@ -15,6 +16,8 @@ enum { INCOME_MAX = 10000000, MEMBERS_MAX = 40, SAVINGS_MAX = 4 };
 struct task_list {
     struct sw_call *call;
     bool has_rows; /* each task gets the members of its household's row */
+    /* the number of tasks of SW_INCOME_UNKNOWN_RULE to leave out, because they are shown apart */
+    uint32_t left_out;
     uint32_t n, most;
 };
 
@@ -23,7 +26,8 @@ static void put_task(void *ctx, const struct sw_task_row *t)
     struct task_list *list = ctx;
     struct sw_call *call = list->call;
 
-    if (list->n++ >= list->most)
+    if ((list->left_out > 0 && sw_str_is(t->rule, SW_INCOME_UNKNOWN_RULE)) ||
+        list->n++ >= list->most)
         return;
     sw_jw_object(&call->w);
     sw_jw_member(&call->w, "day", sw_call_local_date(call, t->opened));
@@ -42,8 +46,9 @@ static void put_tasks(struct task_list list, struct sw_buf *ids)
     struct sw_err err;
 
     sw_jw_list(&call->w, "tasks");
-    call->has_store_failed |= q == NULL || sw_query_tasks_of(q, sw_buf_view(ids), list.most + 1,
-                                                             put_task, &list, &err) != SW_OK;
+    call->has_store_failed |=
+        q == NULL || sw_query_tasks_of(q, sw_buf_view(ids), list.most + list.left_out + 1, put_task,
+                                       &list, &err) != SW_OK;
     sw_jw_end(&call->w);
     sw_jw_flag(&call->w, "more_tasks", list.n > list.most);
     sw_buf_free(ids);
@@ -55,11 +60,13 @@ void sw_own_tasks_put(struct sw_call *call, uint32_t most)
         .set = SW_HOUSEHOLDS_OWN, .only_ids = true, .most = UINT32_MAX};
     struct sw_buf ids = {0};
     struct sw_jw w = {.out = &ids};
+    uint32_t unknown = sw_viewer_income_week(sw_call_engine(call), call->viewer, &call->w);
 
     sw_jw_array(&w);
     sw_viewer_households(sw_call_engine(call), call->viewer, &own, &w);
     sw_jw_end(&w);
-    put_tasks((struct task_list){.call = call, .has_rows = true, .most = most}, &ids);
+    put_tasks((struct task_list){.call = call, .has_rows = true, .left_out = unknown, .most = most},
+              &ids);
 }
 
 /* ---- the page ----------------------------------------------------------------------------- */

@@ -273,6 +273,7 @@ static void put_current_state(struct why *y)
     const struct sw_json *now = ask_explain(y, y->subject);
     const struct sw_json *h = sw_json_get(now, "household");
     const struct sw_json *next = sw_json_get(h, "next_level");
+    const struct sw_json *income = sw_json_get(now, "income");
 
     if (h == NULL) {
         sw_buf_cstr(&y->page, sw_daemon_is_up(y->call->config, NULL)
@@ -289,6 +290,11 @@ static void put_current_state(struct why *y)
                       SW_STR_ARG(sw_json_word(next, "enter")));
     sw_buf_printf(&y->page, "；%s\n",
                   sw_json_get(h, "case") != NULL ? "有在办个案" : "没有在办个案");
+    if (income != NULL) {
+        sw_jw_key(y->w, "income");
+        sw_jw_value(y->w, income);
+        sw_buf_printf(&y->page, "   %.*s\n", SW_STR_ARG(sw_json_text(income, "text")));
+    }
     for (const struct sw_json *r = sw_json_first(now, "rules"); r != NULL; r = r->next)
         put_hit(y, r);
 }

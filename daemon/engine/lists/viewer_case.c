@@ -1,5 +1,6 @@
 /* viewer_case.c - the page of one case for one user: its subject, the request to that user, and the
  * possible answers. */
+#include "engine/lists/income.h"
 #include "engine/lists/viewer.h"
 #include <shouwang/engine/worklist.h>
 
@@ -253,6 +254,8 @@ struct sw_str sw_viewer_case(const struct sw_engine *e, const struct sw_viewer *
         sw_jw_member(w, "asks", sw_str(request_text(&p, st)));
         put_acts(&p, st->waits ? before_a_visit : st->cleared ? of_a_recheck : after_it, false);
     }
+    if (sees_all)
+        sw_income_put(p.e, p.c->subject, w);
     if (sees_all && !st->end) {
         put_helps(&p);
         put_contacts(&p, v);

@@ -1,4 +1,5 @@
 /* viewer_household.c - the document of one household, which the phone and the workbench share. */
+#include "engine/lists/income.h"
 #include "engine/lists/viewer.h"
 #include "engine/replies/fact_corrections.h"
 #include <math.h>
@@ -167,23 +168,26 @@ uint32_t sw_household_revision(const struct sw_engine *e, struct sw_str id)
 static void put_money(struct sw_engine *e, uint32_t household, const struct facts *all,
                       struct sw_jw *w)
 {
-    struct sw_value income = fact(all, "income_12m");
+    struct sw_value registered = fact(all, "income_12m");
     double heads = sw_household_size(e, household);
-    struct sw_value costs = sw_value_unknown(0);
+    double income, costs;
     struct sw_frame frame;
 
-    put_fact(e, all, "income_12m", w);
+    sw_frame_for(e, household, &frame);
+    costs = sw_figure(e, FIGURE_COSTS, &frame) * 100;
+    income = sw_figure(e, FIGURE_INCOME, &frame) * 100;
+    /* Older rule folders do not say which income counts. */
+    if (isnan(income) && registered.kind == SW_KMONEY)
+        income = (double)registered.i;
+    sw_jw_member(w, "income_12m", isnan(income) ? SW_STR("") : yuan_text(e, income));
     put_fact(e, all, "cushion", w);
-    if (income.kind == SW_KMONEY && heads > 0)
-        sw_jw_member(w, "income_per_head", yuan_text(e, (double)income.i / heads));
-    if (e->rules->figure[FIGURE_COSTS] != NULL) {
-        sw_frame_for(e, household, &frame);
-        costs = sw_eval(e->rules->figure[FIGURE_COSTS], &frame);
-    }
-    if (costs.kind == SW_KDOUBLE)
-        sw_jw_member(w, "costs", yuan_text(e, costs.d * 100));
-    if (costs.kind == SW_KDOUBLE && heads > 0)
-        sw_jw_member(w, "costs_per_head", yuan_text(e, costs.d * 100 / heads));
+    if (!isnan(income) && heads > 0)
+        sw_jw_member(w, "income_per_head", yuan_text(e, income / heads));
+    if (!isnan(costs))
+        sw_jw_member(w, "costs", yuan_text(e, costs));
+    if (!isnan(costs) && heads > 0)
+        sw_jw_member(w, "costs_per_head", yuan_text(e, costs / heads));
+    sw_income_put(e, household, w);
 }
 
 static void put_members(struct sw_engine *e, uint32_t household, struct sw_jw *w)

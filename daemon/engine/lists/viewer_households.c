@@ -143,6 +143,11 @@ static uint8_t *rank_households(const struct sw_engine *e, const struct sw_viewe
     return rank;
 }
 
+uint8_t *sw_own_households(const struct sw_engine *e, const struct sw_viewer *v)
+{
+    return rank_households(e, v, &(struct sw_household_filter){.set = SW_HOUSEHOLDS_OWN});
+}
+
 static void put_listed(struct sw_engine *view, const struct sw_household_filter *f, uint32_t h,
                        struct sw_jw *w)
 {

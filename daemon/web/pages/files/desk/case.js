@@ -2,7 +2,7 @@
 import { html } from './view.js';
 import { ManageButtons, actOn } from './cases.js';
 import { can, me, query, useData } from './data.js';
-import { Card, Action, Level, Loaded, Table } from './components.js';
+import { Card, Action, Income, Level, Loaded, Table } from './components.js';
 
 const Stages = ({ stages }) => html`<ol class="stages" aria-label="办理阶段">${stages.map(s => html`
   <li class=${s.day && 'reached'} aria-current=${s.is_current ? 'step' : undefined}>${s.label}<small>${s.day}</small></li>`)}</ol>`;
@@ -68,6 +68,7 @@ export const Case = ({ id, at, go }) => html`<${Loaded} from=${useData(`workbenc
       <div class="unprinted"><${Next} c=${c} /></div>
       <${Card} title="风险原因">
         ${c.why ? html`<ul class="causes">${[c.why, ...c.others].map(cause => html`<${Cause} cause=${cause} />`)}</ul>` : html`<p class="dim">原因已经消除。</p>`}
+        <${Income} ...${c} />
       <//>
       <details class="card unprinted"><summary>查阅记录</summary>
         <${Table} label="查阅记录" rows=${c.looks} columns=${{ '时间': 'at', '查阅人': 'who' }} none="还没有别人查阅过。" />

@@ -10,6 +10,9 @@ export const Card = ({ title, note, actions, children }) => html`<section class=
 
 export const Level = ({ level, tone }) => html`<b class="level t${tone}">${'■▲'[tone] || '●'} ${level}</b>`;
 
+// What is left of a household's income per head today, beside the income line.
+export const Income = ({ income }) => income && html`<p class=${income.below && 'bad'}>现在${income.text}</p>`;
+
 export const Bar = ({ n, of }) => html`
   <span class="bar"><span style=${{ width: `${of && 6 * n / of}rem` }}></span>${n}</span>`;
 

@@ -1,7 +1,7 @@
 // households.js - the roll with its search, one household, and the corrections that wait for approval.
 import { html, useState } from './view.js';
 import { act, can, download, me, post, query, useData, useSearchText } from './data.js';
-import { Action, Card, Choice, Field, Figure, Form, Level, Loaded, Pager, ROWS, Table, options } from './components.js';
+import { Action, Card, Choice, Field, Figure, Form, Income, Level, Loaded, Pager, ROWS, Table, options } from './components.js';
 
 const toHousehold = h => html`<a href="#household/${encodeURIComponent(h.household)}">${h.family}</a>`;
 const toCase = n => n && html`<a href="#case/${n}">${n}</a>`;
@@ -63,7 +63,7 @@ function Visit({ h }) {
     <p class="dim">只写变了的。会让橙色、红色降级的更正，要另一个人复核。</p>
     <${Form} label="记下这次走访" run=${run} close=${() => open(null)}>
       <${Field} label="全家近12个月收入，元" name="income" type="number" min="0" />
-      <${Field} label="新增的刚性支出，元" name="spent" type="number" min="0" hint="只记账，不改等级" />
+      <${Field} label="新增的刚性支出，元" name="spent" type="number" min="0" hint="算进收入排队，不改等级" />
       <${Field} label="家庭人口" name="members" type="number" min="1" />
       <${Field} label="积蓄和能借到的" name="savings" any="不改" options=${h.savings} />
       ${h.takes_note && html`<${Field} label="备注" name="note" maxlength="100" />`}
@@ -78,6 +78,7 @@ export const Household = ({ id }) => html`<${Loaded} from=${useData(`household/s
   <${Card} title=${html`${level(h)} ${h.place} ${h.family}`} note="户尾号${h.tail}${h.has_ended ? ' · 已不在名册里' : ''}">
     <p>${[h.kind, h.monitored && '监测对象', `责任人：${h.owner || '没有'}`, h.address].filter(Boolean).join(' · ')}</p>
     <p>联系电话：${tel(h.phone) || '名册里没有'}</p>
+    <${Income} ...${h} />
     ${!h.has_ended && html`<${Visit} h=${h} />`}
   <//>
   <div class="figures">${Object.entries({

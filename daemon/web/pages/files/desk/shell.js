@@ -21,6 +21,7 @@ const pages = {
   case: ['预警详情', 'desk', 'case.Case'],
 
   households: ['农户名册', 'desk', 'households.Households', '监测对象'],
+  incomes: ['收入排队', 'desk', 'income.Incomes', '监测对象'],
   household: ['农户详情', 'desk', 'households.Household'],
 
   upload: ['导入表格', 'settle', 'upload.Import', '数据比对'],

@@ -1,0 +1,82 @@
+# 收入排队：人均收入减刚性支出，和监测线比，找没有大花销、悄悄沉下去的户。不发短信，不立案。
+# 看一个村：shouwang income list --area 村的编码。页面按名字找这里的参数、算式和规则，名字不要改。
+# 写测试时的数字；县里改参数不影响测试
+test_params: {elder_age: 65}
+
+params:
+  income_line:
+    label: 收入监测线
+    unit: 元 # 每人每年。省里每年调整：加一行，旧的不要删；某个乡镇不一样的写在 areas.yaml
+    min: 2000
+    max: 50000
+    values:
+      - {from: 2021-01-01, value: 6000, source: 2021年全国的底线，脱贫标准的1.5倍}
+      - {from: 2022-01-01, value: 6900, source: 湖北十堰2022年的线，请换成本省的数}
+      - {from: 2024-01-01, value: 8300, source: 内蒙古2024年的线，请换成本省的数}
+      - {from: 2025-01-01, value: 8700, source: 云南2025年的线（云农办通〔2025〕1号），请换成本省的数}
+  income_near: {label: 不到监测线的几倍算接近, unit: 倍, value: 1.2, min: 1.0, max: 3.0, source: 自拟：登记的收入有出入，略高于线的也去看看}
+  income_week: {label: 每村每周按收入排队走访几户, unit: 户, value: 3, min: 0, max: 20, source: 自拟：工作队顺路看得过来；写0就不列入“本周”}
+  income_visit_days: {label: 走访过的多少天内不再按收入列入, unit: 天, value: 180, min: 30, max: 365, source: 自拟：半年看一次，不重复入户}
+  income_worse: {label: 走访后人均又少了多少就再列入, unit: 元, value: 500, min: 100, max: 10000, source: 自拟：几十元的药费不值得再跑一趟}
+
+names:
+  {heads: 家里的人数, income_known: 登记或核定的收入, rigid: 刚性支出和损失, transfers: 转移性收入, left: 人均收入减刚性支出, left_own: 不算转移性收入的人均收入减刚性支出, supported: 已有帮扶,
+   is_well_off: 人均收入远在监测线以上}
+
+macros:
+  heads: math.greatest(1, hh.members_n.orValue(members.size()))
+  # 收入只认登记的、核定的，哪个新用哪个。都没有就是不详，不估
+  income_filed: hh.income_12m.orValue(hh.income_per_head * heads)
+  income_known: "assessed_is_newer && known(income_filed) ? income.year.latest(amount) : income_filed.orValue(assessed)"
+  # base.yaml 的全部花销，加上走访时记下的、部门没有报的刚性支出
+  rigid: costs + spend.record.within(days(365)).where(kind == "rigid").sum(amount).orValue(0)
+  left: (income_known - rigid) / heads
+  # 不算低保金、养老金、补贴还剩多少：帮扶一停谁会掉下去。没登记转移性收入的，只扣得了民政发放的救助；那也没有，就是不详
+  transfers_filed: "assessed_is_newer ? income.year.latest(transfers).orValue(hh.transfers_12m) : hh.transfers_12m"
+  transfers: "aid.paid.within(days(365)).count() == 0 ? transfers_filed : transfers_filed.orValue(aid.paid.within(days(365)).sum(amount))"
+  transfers_is: 'known(transfers_filed) ? "" : "只扣了民政发放的救助"'
+  left_own: (math.greatest(0, income_known - transfers) - rigid) / heads
+  # 已经有人管的排在后面，免得把没有人知道的户挤下去
+  supported: hh.monitored.orValue(false) || hh.dibao.orValue(false)
+  # cost.yaml 不问这样的户。收入或人口不详的，照样问；花销到了橙色的线，也不看这一条
+  is_well_off: (income_known > p.income_line * p.well_off * hh.members_n).orValue(false)
+
+rules:
+  # 收入不详的比不了。没有劳动力、重度残疾、只有老人的，列给工作队去问清楚
+  - rule: income_unknown
+    kind: task
+    label: 收入不详，请问清楚
+    source: 自拟：最容易悄悄沉下去的户，不能因为没登记收入就没有人看
+    let:
+      no_labor: "known(hh.labor_n) ? hh.labor_n == 0 : members.size() >= heads && members.all(m, !m.labor)"
+      severe: members.exists(m, m.disabled <= 2) || new_disabled.count() >= 1
+      only_old: members.size() >= heads && members.all(m, years_since(m.birth) >= p.elder_age)
+    when: "!known(income_known) && (no_labor || severe || only_old)"
+    unknown: "false"
+    storm: false # 头一天可能有几千户
+    cooldown: 180d
+    message: "家里没有劳动力、有重度残疾人或只有老人，收入不详。请问清全家近12个月的收入，记在走访里"
+    tests:
+      - name: 没有劳动力又没登记收入的列入，不发预警；填了收入就划掉
+        household: {kind: none, members_n: 2, labor_n: 0}
+        events: [{on: 2024-04-01, household: {income_12m: 9000}}]
+        expect: {2024-03-01: {truth: true, task: true, alert: none, level: none}, 2024-04-01: {truth: "false"}}
+      - name: 独居老人满65岁列入；核定了收入就划掉，核定满两年又列入
+        household: {kind: none, members_n: 1, labor_n: 1}
+        members: {张三: {birth: 1959-03-01}}
+        events: [{on: 2024-12-31, income.year: {amount: 5000}}]
+        expect: {2024-02-29: off, 2024-03-01: on, 2024-12-31: {truth: "false"}, 2026-12-30: off, 2026-12-31: on}
+      - name: 有二级残疾人的列入
+        household: {kind: none, members_n: 3, labor_n: 2}
+        members: {张三: {disabled: 2}}
+        events: []
+        expect: {2024-03-01: {truth: true, task: true}}
+      - name: 三级残疾的不列；名册里只写了老人、家里还有别人的不列
+        household: {kind: none, members_n: 3}
+        members: {张三: {birth: 1950-03-01, labor: false, disabled: 3}}
+        events: []
+        expect: {2024-03-01: {truth: "false", task: false}}
+      - name: 只登记了人均纯收入的，不算不详
+        household: {kind: none, members_n: 2, labor_n: 0, income_per_head: 4000}
+        events: []
+        expect: {2024-03-01: {truth: "false", task: false}}

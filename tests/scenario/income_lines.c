@@ -1,0 +1,72 @@
+/* income_lines.c - the scenario lines that check the income list and the week's work from it. */
+#include "../tap.h"
+#include "engine/lists/income.h"
+#include "play.h"
+
+/* Compares a result with the words of a line from the fourth on, and frees it. */
+static bool is_listed(struct sw_buf *got, const struct sw_str *word, size_t n)
+{
+    struct sw_buf want = {0};
+    bool is_same;
+
+    for (size_t i = 3; i < n && !sw_str_is(word[i], "none"); i++)
+        sw_buf_printf(&want, " %.*s", SW_STR_ARG(word[i]));
+    is_same = sw_str_eq(sw_buf_view(got), sw_buf_view(&want));
+    if (!is_same)
+        note("got%.*s", SW_STR_ARG(sw_buf_view(got)));
+    sw_buf_free(&want);
+    sw_buf_free(got);
+    return is_same;
+}
+
+static void add_row(void *got, const struct sw_income_row *r)
+{
+    sw_buf_printf(got, " %.*s", SW_STR_ARG(r->household));
+    if (r->income.is_known)
+        sw_buf_printf(got, "=%lld", (long long)r->income.left);
+    if (r->income.has_left_own)
+        sw_buf_printf(got, "/%lld%s", (long long)r->income.left_own,
+                      r->income.own_remark.n > 0 ? "?" : "");
+    sw_buf_cstr(got, r->income.is_below ? "!" : "");
+}
+
+bool expect_incomes(struct play *p, struct sw_str *word, size_t n)
+{
+    const struct sw_engine *e = sw_service_engine(p->service);
+    struct sw_buf got = {0};
+    struct sw_viewer all;
+
+    if (n < 4 || sw_registry_area(&e->registry, word[2]) == SW_NONE)
+        bail(p, "expect incomes AREA HOUSEHOLD=LEFT…");
+    sw_viewer_administrator(e, e->now, &all);
+    sw_viewer_incomes(e, &all, sw_registry_area(&e->registry, word[2]), add_row, &got);
+    return is_listed(&got, word, n);
+}
+
+bool expect_week(struct play *p, struct sw_str *word, size_t n)
+{
+    static const char *const lists[][2] = {{"low_incomes", ""}, {"unknown_incomes", "?"}};
+    const struct sw_engine *e = sw_service_engine(p->service);
+    struct sw_arena arena = {0};
+    struct sw_buf text = {0};
+    struct sw_buf got = {0};
+    struct sw_jw w = {.out = &text};
+    struct sw_viewer cadre;
+    struct sw_json *week;
+    struct sw_err err;
+
+    if (n < 4 || !sw_viewer_find(e, word[2], e->now, &arena, &cadre))
+        bail(p, "expect week CADRE HOUSEHOLD…");
+    sw_jw_object(&w);
+    sw_viewer_income_week(e, &cadre, &w);
+    sw_jw_end(&w);
+    if (sw_json_parse(&arena, sw_buf_view(&text), &week, &err) != SW_OK)
+        bail(p, err.text);
+    for (size_t i = 0; i < SW_COUNTOF(lists); i++) {
+        for (const struct sw_json *h = sw_json_first(week, lists[i][0]); h != NULL; h = h->next)
+            sw_buf_printf(&got, " %.*s%s", SW_STR_ARG(sw_json_text(h, "household")), lists[i][1]);
+    }
+    sw_buf_free(&text);
+    sw_arena_free(&arena);
+    return is_listed(&got, word, n);
+}
