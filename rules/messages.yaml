@@ -65,8 +65,10 @@ storm_alert: "预警激增:{{rule}}今日{{count}}户,平常{{usual}}户,已暂�
 ended: "预警了结{{count}}件,{{cases}}。有异议请找乡镇。"
 # 激增扣满一个工作日以后，每个工作日提醒县里一次：count 还扣着几户，red 其中最高级的几户，number 最早的激增号
 storm_reminder: "预警激增仍有{{count}}户扣着未发,其中{{level}}{{red}}户。请核对处理,激增号{{number}}"
-# 启用时就有的存量预警没有发完以前，每周告诉县里一次：count 还有几户，red 其中最高级的几户
-backlog: "存量预警还有{{count}}户,其中{{level}}{{red}}户,正按各乡镇的入户名额分批发出,急的在前。"
+# 有户排队等入户名额，每周告诉县里一次：count 还有几户，red 其中最高级的几户
+backlog: "排队等入户的还有{{count}}户,其中{{level}}{{red}}户,正按各乡镇的入户名额分批发出,急的在前。"
+# 红色排队满10个工作日，告诉乡镇和县里，以后每周一次：count 几户，left 最久的等了多久
+long_wait: "入户排队:{{place}}有{{count}}户{{level}}久等未派,最久的{{left}}。请加派人手或调高入户名额。"
 # 部门的数据：一个部门不对（feed 部门，trouble 怎么不对），几个部门同时不对（count 几个，feed 前三个）
 feed_alert: "数据报警:{{feed}}{{trouble}}。请联系核实,恢复后自动解除。"
 feeds_alert: "数据报警:{{count}}个部门数据异常:{{feed}}。请登录查看,恢复后自动解除。"
@@ -143,9 +145,11 @@ group: {minutes: 30, first: now}
 # 就先扣住不发，告诉县里，等人放行或作废（shouwang storm）。全县合计按 least 的五倍算。
 # 灾情报到村里的不扣；不是改数字、改规则引起，又有 local 这么大一份集中在一个村、一个镇的，也不扣
 storm: {factor: 10, least: 30, days: 28, local: 0.8}
-# 入户名额：扣住的红色满一个工作日还没有人处理，就分批放出，最急的在前，时限从放出时算起。存量预警各个等级都按这个名额发。
-# per_township 是一个乡镇一期放几户；period 写 day（每个工作日）或 week（每周，从周一算）
-visit_budget: {per_township: 10, period: day}
+# 入户名额：一个乡镇一期最多派几户入户（per_township）；period 写 day（每天）或 week（每周，从周一算）。
+# 有名额就马上发；没有就排队，每个工作日早上按轻重放出，时限从放出时算起（shouwang backlog show）。一天的名额有三分之一只给红色。
+# 问信息员、催办、村里的预警不占名额；紧急的（规则里的 emergency：倒房、失火、转移）不占也不等。
+# scope: all 管所有的入户；held（不写就是它）只管没有人处理的激增和启用前的存量预警
+visit_budget: {per_township: 10, period: day, scope: all}
 # 静默（shouwang silence）：一次最多静默多大一份农户，最长多少天
 silence: {share: 0.1, longest: 90d}
 # 改规则：生效前先试算。新增预警和升级的户、新开的个案、新列的任务，有一样超过这里的数，就先不生效，旧规则照用，

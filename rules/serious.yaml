@@ -12,7 +12,7 @@ rules:
     label: 房屋因灾倒塌
     source: 住房安全有保障
     category: housing
-    tags: [now]
+    emergency: true # 不等入户名额
     sms: 房屋因灾倒塌
     when: house.lost.where(damage == "collapsed").unless(house.repaired).count() >= 1
     score: 0
@@ -34,7 +34,7 @@ rules:
     label: 住房大火
     source: 住房安全有保障
     category: housing
-    tags: [now]
+    emergency: true
     sms: 住房遭遇火灾
     when: accident.fire.unless(house.repaired).within(days(365)).where(loss.orValue(p.fire_big) >= p.fire_big).count() >= 1
     score: 0
@@ -57,7 +57,7 @@ rules:
     label: 灾害预警期内的隐患点农户
     source: 自拟：隐患点的户要提前转移
     category: disaster
-    tags: [now]
+    emergency: true
     sms: 灾害隐患待转移
     when: hh.hazard_site && hazard.warning.open().where(kind in evacuate_kinds && level in ["orange", "red"]).count() >= 1
     score: 0

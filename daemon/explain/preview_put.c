@@ -463,6 +463,8 @@ static void put_storms(struct comparison *c)
         const struct sw_storm *s = sw_storm_get(e, i);
         uint32_t rule = sw_rule_by_text(e, s->rule);
 
+        if (sw_is_backlog(e, s))
+            continue;
         sw_jw_object(c->w);
         sw_jw_member(c->w, "rule", rule == SW_NONE ? SW_STR("") : e->rules->rule[rule].name);
         sw_jw_member(c->w, "label", rule == SW_NONE ? SW_STR("全县") : e->rules->rule[rule].label);

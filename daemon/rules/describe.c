@@ -462,6 +462,8 @@ bool sw_rule_describe(const struct sw_ruleset *rs, size_t rule, struct sw_buf *o
         sw_buf_printf(out, "  短信原因：%.*s\n", SW_STR_ARG(r.rule->sms));
     if (r.rule->each_time)
         sw_buf_cstr(out, "  每次重新成立都通知，不受冷却期限制；办结后又有新的记录，也再通知\n");
+    if (r.rule->emergency)
+        sw_buf_cstr(out, "  紧急：不等入户名额\n");
     if (r.rule->owner_alone)
         sw_buf_cstr(out, "  只告诉帮扶责任人：整村的情况由另一条规则告诉工作队\n");
     if (source != NULL)

@@ -169,6 +169,8 @@ struct sw_rule {
      * repeated alerts of one level. It also alerts if a new event for it arrives after the
      * subject's case was closed. */
     bool each_time;
+    /* If set, a visit that this rule calls for never waits for the visit budget. */
+    bool emergency;
     /* how many informants must answer "needs help" before the household is visited, unless the
      * voting policy says otherwise; 0 to visit without asking */
     int32_t ask;

@@ -81,12 +81,17 @@ static const struct sw_key storm[] = {
 const struct sw_keys sw_storm_keys = {SW_TABLE("storm", storm)};
 
 static const char *const periods[] = {"day", "week", NULL};
+static const char *const scopes[] = {"held", "all", NULL};
 
 static const struct sw_key visit_budget[] = {
-    {"per_township", N_("how many held cases are released to one township in a period"),
+    {"per_township", N_("how many household visits one township is ordered in a period"),
      SW_INT(1, VISITS_MAX), SW_INTO(sw_ruleset, sending.visits_per_township), SW_MUST},
     {"period", N_("a working day, or a week from Monday"), SW_WORD(periods),
      SW_INTO(sw_ruleset, sending.visit_period), .usual = "day"},
+    {"scope",
+     N_("all: every visit except an emergency; held: only cases from an undecided storm or from "
+        "before go-live"),
+     SW_WORD(scopes), SW_INTO(sw_ruleset, sending.visit_scope), .usual = "held"},
 };
 const struct sw_keys sw_visit_budget_keys = {SW_TABLE("visit_budget", visit_budget)};
 

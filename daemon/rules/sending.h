@@ -23,6 +23,10 @@ enum sw_names { NAMES_FULL, NAMES_MASKED };
 
 enum sw_visit_period { VISITS_PER_DAY, VISITS_PER_WEEK };
 
+/* The visits that the visit budget limits: only those that leave an undecided storm or the backlog
+ * of go-live, or all. */
+enum sw_visit_scope { VISITS_HELD, VISITS_ALL };
+
 struct sw_sending {
     struct sw_limits limits;
     /* The quiet hours of each county, during which messages are deferred. The last entry is the
@@ -53,11 +57,11 @@ struct sw_sending {
     /* If this share of a storm's alerts lies in one village or township, they count as a real local
      * event and are not held for review. */
     double storm_local;
-    /* how many of the cases held in a storm are released to one township per `visit_period`; never
-     * 0 */
+    /* how many visits one township is ordered per `visit_period`; never 0 */
     int32_t visits_per_township;
     /* whether visits_per_township applies per working day or per week: an enum sw_visit_period */
     uint8_t visit_period;
+    uint8_t visit_scope; /* an enum sw_visit_scope */
     double silence_share;
     int32_t silence_longest;
 };
@@ -137,6 +141,7 @@ enum sw_template {
     TEXT_STORM_ALERT,
     TEXT_STORM_REMINDER,
     TEXT_BACKLOG,
+    TEXT_LONG_WAIT,
     TEXT_OWNERS_MISSING,
     TEXT_PHONES_BAD,
     TEXT_DEAD,

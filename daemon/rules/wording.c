@@ -133,10 +133,13 @@ static const struct sw_key messages_file[] = {
      N_("each working day while a storm holds cases; {{count}}, {{red}}, {{number}}"),
      TEXT(STORM_REMINDER,
           "预警激增仍有{{count}}户扣着未发,其中{{level}}{{red}}户。请核对处理,激增号{{number}}")},
-    {"backlog", N_("each week while the backlog of go-live holds cases; {{count}}, {{red}}"),
-     TEXT(
-         BACKLOG,
-         "存量预警还有{{count}}户,其中{{level}}{{red}}户,正按各乡镇的入户名额分批发出,急的在前。")},
+    {"backlog", N_("each week while cases wait for the visit budget; {{count}}, {{red}}"),
+     TEXT(BACKLOG, "排队等入户的还有{{count}}户,其中{{level}}{{red}}户,"
+                   "正按各乡镇的入户名额分批发出,急的在前。")},
+    {"long_wait",
+     N_("to township and county: red cases have waited ten working days; {{count}}, {{left}}"),
+     TEXT(LONG_WAIT, "入户排队:{{place}}有{{count}}户{{level}}久等未派,最久的{{left}}。"
+                     "请加派人手或调高入户名额。")},
     {"feed_alert", N_("a department is silent, or its data look wrong; {{feed}}, {{trouble}}"),
      TEXT(FEED_ALERT, "数据报警:{{feed}}{{trouble}}。请联系核实,恢复后自动解除。")},
     {"feeds_alert", N_("several departments at once; {{count}}, {{feed}}: their names"),
@@ -223,7 +226,7 @@ static const struct sw_key messages_file[] = {
      SW_MAP(sw_group_keys)},
     {"storm", N_("when a rule's alerts are held for a supervisor"), SW_MAP(sw_storm_keys)},
     {"visit_budget",
-     N_("the rate at which held red cases are released; by default 10 per township and day"),
+     N_("how many visits a township is ordered; by default 10 a day, of held cases only"),
      SW_MAP(sw_visit_budget_keys)},
     {"silence", N_("limits on the scope and duration of a silence"), SW_MAP(sw_silence_keys)},
     {"activation", N_("limits above which new rules need confirmation before they become active"),

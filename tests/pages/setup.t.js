@@ -76,7 +76,8 @@ await test("clerk: load last year's lists, read the checks, choose the rate and 
   await inspect(page, 'setup-posts', [1440]);
   await tap(page, '← 办完了，接着启用');
   await tap(page, '6 检查和启用');
-  await page.getByLabel('每个乡镇每周入户几户').fill('1');
+  await page.getByLabel('每个乡镇入户几户').fill('1');
+  await page.getByLabel('多久算一期').selectOption('week');
   await tap(page, '正式启用');
   await screen('live', '本县已经启用');
   // The sample families are not red, so their neighbours are asked first. Each says that the family needs help.
@@ -101,12 +102,12 @@ await test('supervisor: log in by phone, and see a backlog and no storm', async 
   const { text } = await until('the code', () => county.texts.slice(before).find(t => /验证码/.test(t.text)));
   await page.getByLabel('短信里的6位验证码').fill(text.match(/\d{6}/)[0]);
   await page.getByRole('button', { name: '登录' }).click();
-  await screen('backlog', '分批发送');
+  await screen('backlog', '各乡镇');
   assert.doesNotMatch(county.texts.map(t => t.text).join() + await page.innerText('main'), /激增/);
   await tap(page, '不再排队，全部发出');
   await page.getByLabel('原因').fill('户数不多');
   await page.keyboard.press('Enter');
-  await sees(page, '没有等着发的存量预警');
+  await sees(page, '没有排队等入户名额的预警');
 });
 
 await test('clerk: export the roll of a county whose places were created by name', async () => {

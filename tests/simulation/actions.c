@@ -132,6 +132,8 @@ void generate_county(struct generator *g, uint64_t seed)
     emit(g, "gateway delivers\n");
     if (seed % 4 == 0)
         emit(g, "amend messages.yaml \"10, period: day\" \"%u, period: week\"\n", 1 + below(g, 5));
+    else if (seed % 4 != 3)
+        emit(g, "amend messages.yaml \"per_township: 10\" \"per_township: %u\"\n", 1 + below(g, 2));
 }
 
 static void change_register(struct generator *g)

@@ -420,6 +420,75 @@ static void check_refused_rows(const struct view *v)
     }
 }
 
+/* ---- 6. No township is ordered more visits than its budget, emergencies apart ------------- */
+
+/* Returns the first message of this step that sends somebody to the case's household, or NULL. */
+static const struct sent *new_order(const struct view *v, uint32_t number)
+{
+    for (size_t i = v->checker->n_sent; i < v->play->n_sent; i++) {
+        const struct sent *s = &v->play->sent[i];
+
+        if (sw_str_has(SW_STR("alert rise cause many handover digest"), s->kind) &&
+            is_about(s, number))
+            return s;
+    }
+    return NULL;
+}
+
+static void count_order(const struct view *v, uint32_t township, sw_time at)
+{
+    struct checker *k = v->checker;
+    sw_day day = sw_zone_day(v->play->zone, at);
+    struct order new = {township,
+                        k->sending.visit_period == VISITS_PER_WEEK ? sw_monday(day) : day};
+    int32_t n = 0;
+
+    *SW_ADD(k->orders) = new;
+    for (size_t i = 0; i < k->orders.n; i++)
+        n += k->orders.at[i].township == new.township && k->orders.at[i].period == new.period;
+    if (n > k->sending.visits_per_township)
+        violated(k, "no township is ordered more visits than its budget", "%.*s was ordered %d",
+                 SW_STR_ARG(sw_area_name(&v->engine->registry, township)), n);
+}
+
+/* Counts the first order about a case from the messages really sent. A digest is left out, because
+ * it carries orders that were given, and charged, before a cadre's own limit delayed them. */
+static void check_budget(const struct view *v, struct case_memory *m, uint32_t index)
+{
+    const struct sw_engine *e = v->engine;
+    const struct sw_case *c = sw_case_at(e, index);
+    const struct sent *s = m->is_ordered ? NULL : new_order(v, c->number);
+    bool is_emergency = sw_is_emergency(e, index);
+
+    if (s != NULL && !sw_is_area(c->subject) && !is_emergency && !m->was_emergency &&
+        strstr(s->body, "转移") == NULL && /* an evacuation may begin and end within one step */
+        strcmp(s->kind, "digest") != 0 && !starts(v->line, "event backlog.release") &&
+        c->verdict_by == SW_NONE && c->proposer == SW_NONE)
+        count_order(v, sw_township_of(e, c->subject), s->at);
+    m->is_ordered |= s != NULL || (c->closed == SW_DAY_NEVER && !sw_case_waits(e, c)) ||
+                     (starts(v->line, "event backlog.release") && m->was_in_backlog);
+    m->was_emergency = is_emergency;
+    m->was_in_backlog = sw_is_in_backlog(e, index);
+    if (c->closed != SW_DAY_NEVER || !m->was_in_backlog)
+        return;
+    if (is_emergency && c->visit_wanted != 0)
+        violated(v->checker, "an emergency never waits for the budget", "case %u does", c->number);
+    if (c->visit_wanted != 0 && sw_clock_due(c) != 0)
+        violated(v->checker, "no deadline runs while a visit waits", "case %u has one", c->number);
+}
+
+/* Starts counting afresh if the budget has changed, or a restore has undone earlier orders. */
+static void follow_budget(const struct view *v)
+{
+    struct checker *k = v->checker;
+    const struct sw_sending *now = &v->engine->rules->sending;
+
+    if (starts(v->line, "restore") || now->visit_period != k->sending.visit_period ||
+        now->visits_per_township != k->sending.visits_per_township)
+        k->orders.n = 0;
+    k->sending = *now;
+}
+
 /* ---- a table of the register counts once, and can be retracted ---------------------------- */
 
 static void hash_household(void *hash, const struct sw_named_text *text, size_t n)
@@ -599,6 +668,7 @@ static void check_cases(const struct view *v)
             check_reply(v, m, c);
         }
         check_question(v, m, c);
+        check_budget(v, m, i);
         if (m->is_open && c->closed != SW_DAY_NEVER && !starts(v->line, "restore")) {
             m->closed_at = v->checker->n_sent;
             find_actor(v, m->closed_by);
@@ -789,6 +859,7 @@ bool check_step(struct checker *c, struct play *p, const char *line)
         violated(c, "a change of rules comes out as its preview", "it differs");
     if (p->ack.kind == SW_ACK_REFUSED && strcmp(p->ack.reason, "unloadable") == 0)
         violated(c, "an erasure leaves a county that loads", "%s", p->ack_text);
+    follow_budget(&v);
     check_cases(&v);
     check_rows(&v);
     check_refused_rows(&v);

@@ -105,6 +105,7 @@ static void play(uint64_t seed, const char *script, struct result *result)
         note("%s to %s: %s", r.play.sent[i].kind, r.play.sent[i].to, r.play.sent[i].body);
     play_end(&r.play);
     free(r.checker.cases.at);
+    free(r.checker.orders.at);
 }
 
 /* Records why a child process ended early: its "Bail out!" line without the position, if any. */

@@ -42,13 +42,24 @@ struct case_memory {
     uint8_t state, outcome, verdict;
     struct sw_asked vote[ASKED_MAX];
     bool is_open;
+    /* its first order to visit has been counted, or is not subject to the visit budget */
+    bool is_ordered;
+    bool was_emergency, was_in_backlog; /* before the current step */
     uint32_t question;   /* id of the notice of an urgent question that waits; 0: none */
     sw_day question_day; /* when it was first seen waiting */
     size_t closed_at;    /* how many messages had been sent before the step that closed it */
     char closed_by[16];  /* phone of the person who closed it, or empty */
 };
 
+/* An order to visit a household, as read from a message. */
+struct order {
+    uint32_t township;
+    sw_day period; /* the day, or the Monday of the week */
+};
+
 struct checker {
+    SW_ROWS(struct order) orders; /* since the visit budget last changed */
+    struct sw_sending sending;    /* the settings under which `orders` were counted */
     SW_ROWS(struct case_memory) cases;
     size_t n_sent;         /* messages sent before the current step */
     const char *invariant; /* name of the first that failed; NULL: all hold */

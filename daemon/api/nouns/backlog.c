@@ -1,4 +1,4 @@
-/* backlog.c - operations on the backlog: the cases that were open when the county went live. */
+/* backlog.c - operations on the backlog: the cases that wait for their township's visit budget. */
 #include "setting.h"
 #include <shouwang/api/pages.h>
 #include <shouwang/engine/setup.h>
@@ -8,6 +8,15 @@ static const struct sw_column township_columns[] = {
     {.key = "name", "乡镇", "TOWNSHIP"},
     {.key = "held", "待发", "WAITING", SW_FORMAT_NUMBER},
     {.key = "red", "红色", "RED", SW_FORMAT_NUMBER},
+    {.key = "longest", "最久（工作日）", "LONGEST (WORKING DAYS)", SW_FORMAT_NUMBER},
+};
+
+static const struct sw_column case_columns[] = {
+    {.key = "township", "乡镇", "TOWNSHIP"},
+    {.key = "rank", "排第几", "RANK", SW_FORMAT_NUMBER},
+    {.key = "case", "编号", "CASE", SW_FORMAT_NUMBER},
+    {.key = "level", "等级", "LEVEL", SW_FORMAT_WORD},
+    {.key = "waited", "已等（工作日）", "WAITED (WORKING DAYS)", SW_FORMAT_NUMBER},
 };
 
 static enum sw_status backlog_show(struct sw_call *call)
@@ -16,7 +25,7 @@ static enum sw_status backlog_show(struct sw_call *call)
 
     if (sw_call_engine(call) == NULL)
         return SW_STATUS_FAILED;
-    next = sw_backlog_put(sw_call_engine(call), &call->w);
+    next = sw_backlog_put(sw_call_engine(call), sw_arg_flag(call, "cases"), &call->w);
     if (next != SW_TIME_NEVER)
         sw_jw_member(&call->w, "next", sw_call_local_minute(call, next));
     return SW_STATUS_OK;
@@ -28,7 +37,11 @@ static void print_backlog(const struct sw_json *r, FILE *out)
         fprintf(out, "%s\n", _("there is no backlog"));
         return;
     }
-    sw_rows_print(township_columns, SW_COUNTOF(township_columns), sw_json_get(r, "townships"), out);
+    if (sw_json_get(r, "cases") != NULL)
+        sw_rows_print(case_columns, SW_COUNTOF(case_columns), sw_json_get(r, "cases"), out);
+    else
+        sw_rows_print(township_columns, SW_COUNTOF(township_columns), sw_json_get(r, "townships"),
+                      out);
     fprintf(out,
             sw_str_is(sw_json_text(r, "period"), "week")
                 ? _("%lld cases wait; each township gets %lld a week, the most urgent first\n")
@@ -42,14 +55,21 @@ static void print_backlog(const struct sw_json *r, FILE *out)
 static enum sw_status backlog_rate(struct sw_call *call)
 {
     long long visits = sw_arg_number(call, "visits", 0);
-    const struct sw_setting rate = {
-        .file = "messages.yaml",
-        .key = SW_STR("visit_budget"),
-        .value =
-            sw_arena_printf(&call->arena, "{\"per_township\":%lld,\"period\":\"week\"}", visits)};
+    struct sw_setting rate = {.file = "messages.yaml", .key = SW_STR("visit_budget")};
+    bool is_daily = sw_str_is(sw_arg(call, "period"), "day");
+    bool limits_all = sw_str_is(sw_arg(call, "scope"), "all");
 
-    return sw_call_change_settings(
-        call, &rate, 1, sw_arena_printf(&call->arena, "入户名额：每个乡镇每周%lld户", visits));
+    if (sw_call_engine(call) == NULL)
+        return SW_STATUS_FAILED;
+    if (sw_arg(call, "scope").n == 0)
+        limits_all = sw_budget_limits_all(sw_call_engine(call));
+    rate.value =
+        sw_arena_printf(&call->arena, "{\"per_township\":%lld,\"period\":\"%s\",\"scope\":\"%s\"}",
+                        visits, is_daily ? "day" : "week", limits_all ? "all" : "held");
+    return sw_call_change_settings(call, &rate, 1,
+                                   sw_arena_printf(&call->arena, "入户名额：每个乡镇每%s%lld户，%s",
+                                                   is_daily ? "天" : "周", visits,
+                                                   limits_all ? "管所有的入户" : "只管存量和激增"));
 }
 
 static enum sw_status backlog_release(struct sw_call *call)
@@ -61,9 +81,11 @@ static enum sw_status backlog_release(struct sw_call *call)
 const struct sw_operation sw_backlog_operations[] = {
     {
         .name = "backlog show",
-        .summary = N_("Count the cases from before go-live that still wait for their turn"),
+        .summary = N_("Show the cases that wait for their township's visit budget"),
         .details = N_("They are sent each working morning, the most urgent first, as far as each "
                       "township's visits allow. A deadline starts when its alert is sent."),
+        .args = SW_ARGS({"cases", NULL, N_("list each case with its rank and waiting time"),
+                         .type = SW_ARG_FLAG}),
         .example = "",
         .kind = SW_OP_DOCUMENT,
         .place = SW_RUNS_ON_ENGINE,
@@ -73,11 +95,15 @@ const struct sw_operation sw_backlog_operations[] = {
     },
     {
         .name = "backlog rate",
-        .summary = N_("Set how many held cases each township gets per week"),
-        .details = N_("This sets visit_budget of messages.yaml, which also limits the red cases "
-                      "that leave an undecided storm."),
-        .args = SW_ARGS({"visits", "N", N_("visits per township and week"), SW_ARG_NUMBER,
-                         .is_required = true, .is_positional = true}),
+        .summary = N_("Set how many visits each township is ordered"),
+        .details = N_("This sets visit_budget of messages.yaml. Emergencies never wait for it."),
+        .args = SW_ARGS({"visits", "N", N_("visits per township and period"), SW_ARG_NUMBER,
+                         .is_required = true, .is_positional = true},
+                        {"period", "PERIOD", N_("the period of the budget; by default a week"),
+                         .choices = "day|week"},
+                        {"scope", "SCOPE",
+                         N_("limit all visits, or only held cases; by default as before"),
+                         .choices = "all|held"}),
         .example = "20",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_TUNE,
@@ -85,7 +111,7 @@ const struct sw_operation sw_backlog_operations[] = {
     },
     {
         .name = "backlog release",
-        .summary = N_("Send the whole backlog now"),
+        .summary = N_("Send the whole backlog now, beyond the visit budget"),
         .args = SW_ARGS(SW_ARGS_SIGNED),
         .example = "--by 王芳 --reason 集中排查月",
         .kind = SW_OP_COMMAND,

@@ -84,7 +84,7 @@ static void print_county(const struct sw_json *county, FILE *out)
          N_("households without a cadre of their own: shouwang household unowned")},
         {"storms", N_("storms      "), N_("HELD, nothing of them was sent: shouwang storm list")},
         {"backlog", N_("backlog     "),
-         N_("cases from before go-live wait for their turn: shouwang backlog show")},
+         N_("cases wait for their turn in the visit budget: shouwang backlog show")},
         {"notices", N_("notices     "), N_("are scheduled or held")},
         {"dead_letters", N_("messages    "), N_("REACHED NOBODY: shouwang message dead")},
         {"parked_red", N_("pending     "),

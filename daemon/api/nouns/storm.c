@@ -79,6 +79,8 @@ const struct sw_operation sw_storm_operations[] = {
     {
         .name = "storm release",
         .summary = N_("Send the alerts that a storm holds"),
+        .details =
+            N_("Visits that exceed a township's budget move to the backlog: see `backlog show`."),
         .args = SW_ARGS(STORM, SW_ARGS_SIGNED),
         .example = "1 --by 王芳 --reason 雹灾属实",
         .kind = SW_OP_COMMAND,

@@ -232,7 +232,7 @@ static const struct sw_arg case_filters[] = {
     {"rule", "RULE", N_("only cases that this rule is a cause of"), .type = SW_ARG_TEXT},
     {"role", "ROLE", N_("only cases whose owner has this role"), .type = SW_ARG_TEXT},
     {"only", "KIND", N_("only cases of this kind; mine and approval wait for the caller"),
-     .choices = "late|unverified|ownerless|held|silenced|mine|approval"},
+     .choices = "late|unverified|ownerless|held|waiting|silenced|mine|approval"},
     {"storm", "STORM", N_("only cases that this storm holds"), .type = SW_ARG_NUMBER},
     {"sort", "ORDER", N_("newest first, which is the default, or by deadline"),
      .choices = "new|due"},

@@ -57,6 +57,9 @@ struct sw_case {
     sw_time opened;
     sw_time due;  /* the deadline for the next action; 0 if there is none */
     sw_time wake; /* when the case's timer fires next, or SW_TIME_NEVER */
+    /* Since when the case has needed a visit that is not ordered yet, or 0. notify/ sets and clears
+     * it (visit_order.c). */
+    sw_time visit_wanted;
     struct sw_clock clock;
     /* The subject's score at the time when the case was last written to the database. */
     double score;
@@ -232,6 +235,7 @@ enum sw_notice_kind {
      * about a single case. */
     NOTICE_STORM,
     NOTICE_BACKLOG,
+    NOTICE_LONG_WAIT, /* a report of red cases that have waited long for the visit budget */
     NOTICE_OWNERS,
     NOTICE_PHONES,
     NOTICE_FEED,
@@ -550,6 +554,9 @@ void sw_case_changed(struct sw_engine *e, uint32_t index);
  * produced for the case, creating it if necessary, and marks the case for saving. The pointer is
  * valid until another case changes. */
 struct sw_change *sw_change_of(struct sw_engine *e, uint32_t index);
+/* Returns the index of the i-th case that the current input has changed, or SW_NONE if there are
+ * not that many. */
+uint32_t sw_changed_case(const struct sw_engine *e, uint32_t i);
 /* Updates a changed case's owner and score, and adds its database row to the results of the current
  * input. Stores the row's digest and the data behind the alert in one of the case's new steps. */
 void sw_case_write(struct sw_engine *e, struct sw_change *c);

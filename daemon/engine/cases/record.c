@@ -229,6 +229,11 @@ struct sw_change *sw_change_of(struct sw_engine *e, uint32_t index)
     return &e->cases->changes.at[c->change - 1];
 }
 
+uint32_t sw_changed_case(const struct sw_engine *e, uint32_t i)
+{
+    return i < e->cases->changes.n ? e->cases->changes.at[i].index : SW_NONE;
+}
+
 void sw_case_changed(struct sw_engine *e, uint32_t index)
 {
     sw_change_of(e, index)->is_due = true;

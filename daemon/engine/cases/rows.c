@@ -55,6 +55,7 @@ static const struct sw_member case_columns[] = {
     VOTE("3", 2),
     VOTE("4", 3),
     VOTE("5", 4),
+    CASE("visit_wanted", visit_wanted, IS_TIME),
 };
 
 static void persist_case(struct sw_engine *e, uint64_t index)

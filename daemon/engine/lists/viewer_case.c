@@ -242,6 +242,8 @@ struct sw_str sw_viewer_case(const struct sw_engine *e, const struct sw_viewer *
     p.cadre = sw_intern_find(&e->registry.cadre_id, as);
     vote = sw_vote_of(p.c, p.cadre);
     sw_viewer_row(p.e, v, index, w);
+    if (sw_is_held(e, index))
+        sw_viewer_rank(p.e, index, w);
     put_if_state(&p, st);
     sw_jw_flag(w, "is_approval", sw_viewer_approves(p.e, v, index));
     if (!st->end && (vote != NULL || sw_viewer_is(e, v, p.c->acting)))

@@ -114,6 +114,26 @@ void sw_viewer_row(struct sw_engine *view, const struct sw_viewer *v, uint32_t i
     put_due(view, index, w);
 }
 
+static void put_rank(struct sw_engine *view, const struct sw_waiting *c, struct sw_jw *w)
+{
+    if (c == NULL)
+        return;
+    sw_jw_member_int(w, "rank", c->rank);
+    sw_jw_member(w, "waited",
+                 c->days == 0 ? SW_STR("等了不到1个工作日")
+                              : sw_arena_printf(&view->arena, "已等%d个工作日", c->days));
+}
+
+void sw_viewer_rank(struct sw_engine *view, uint32_t index, struct sw_jw *w)
+{
+    const struct sw_ranking r = sw_waiting_ranked(view);
+
+    for (const struct sw_waiting *c = r.at; c < r.at + r.n; c++) {
+        if (c->index == index)
+            put_rank(view, c, w);
+    }
+}
+
 /* ---- filters ------------------------------------------------------------------------------ */
 
 bool sw_viewer_approves(struct sw_engine *view, const struct sw_viewer *v, uint32_t index)
@@ -177,7 +197,7 @@ static bool fits(const struct sw_engine *e, const struct sw_viewer_filter *a, ui
 }
 
 struct found {
-    sw_time due;
+    int64_t key; /* the deadline, or the rank of a waiting case */
     uint32_t index;
 };
 
@@ -186,8 +206,8 @@ static int sooner(const void *a, const void *b)
     const struct found *x = a;
     const struct found *y = b;
 
-    if (x->due != y->due)
-        return x->due < y->due ? -1 : 1;
+    if (x->key != y->key)
+        return x->key < y->key ? -1 : 1;
     return x->index < y->index ? -1 : 1;
 }
 
@@ -197,6 +217,8 @@ static bool is_kind(struct sw_engine *view, const struct sw_viewer *v, uint32_t 
 {
     if (sw_str_is(only, "approval"))
         return sw_viewer_approves(view, v, index);
+    if (sw_str_is(only, "waiting"))
+        return sw_is_in_backlog(view, index);
     return sw_str_is(only, "mine") ? is_mine(view, v, sw_case_at(view, index))
                                    : is_only(view, sw_case_at(view, index), only);
 }
@@ -210,6 +232,7 @@ static uint32_t find(struct sw_engine *e, const struct sw_viewer *v,
     bool closed = state != WORKFLOW_REFUSED && e->rules->workflow->state[state].end;
     uint32_t area = sw_registry_area(&e->registry, a->area);
     uint32_t rule = sw_rule_find(e->rules, a->rule);
+    bool is_line = sw_str_is(a->only, "waiting");
     uint32_t n = 0;
 
     for (uint32_t i = closed ? sw_case_count(e) : sw_open_count(e); i-- > 0;) {
@@ -220,12 +243,33 @@ static uint32_t find(struct sw_engine *e, const struct sw_viewer *v,
         if (a->area.n > 0 && (area == SW_NONE || !sw_area_within(&e->registry, place, area)))
             continue;
         if (fits(e, a, rule, c) &&
-            (a->mine ? is_mine(e, v, c)
+            (a->mine ? (is_line ? sw_viewer_is(e, v, c->acting) && !sw_case_is_asking(e, c)
+                                : is_mine(e, v, c))
                      : (sw_viewer_permissions_in(e, v, place) & SW_PERMISSION_WORKBENCH) != 0) &&
             is_kind(e, v, index, a->only))
             found[n++] = (struct found){sw_clock_due(c) == 0 ? SW_TIME_NEVER : c->due, index};
     }
     return n;
+}
+
+/* Returns an array in the view's arena that maps the index of each of the `n` cases in `found` to
+ * its place in line for the visit budget, or to NULL. Ranks the cases only if one of those is held.
+ */
+static const struct sw_waiting **index_waiting(struct sw_engine *view, const struct found *found,
+                                               uint32_t n)
+{
+    const struct sw_waiting **waiting =
+        SW_ARENA_ARRAY(&view->arena, const struct sw_waiting *, sw_case_count(view) + 1);
+    struct sw_ranking r;
+
+    while (n > 0 && !sw_is_held(view, found[n - 1].index))
+        n--;
+    if (n == 0)
+        return waiting;
+    r = sw_waiting_ranked(view);
+    for (const struct sw_waiting *c = r.at; c < r.at + r.n; c++)
+        waiting[c->index] = c;
+    return waiting;
 }
 
 uint32_t sw_viewer_cases(const struct sw_engine *e, const struct sw_viewer *v,
@@ -234,12 +278,17 @@ uint32_t sw_viewer_cases(const struct sw_engine *e, const struct sw_viewer *v,
     struct sw_engine *view = sw_viewer_view(e, v);
     struct found *found = sw_calloc((size_t)sw_case_count(e) + 1, sizeof(*found));
     uint32_t n = find(view, v, filter, found);
+    const struct sw_waiting **waiting = index_waiting(view, found, n);
+    bool by_rank = sw_str_is(filter->only, "waiting");
 
-    if (filter->by_urgency)
+    for (uint32_t i = 0; i < n && by_rank; i++)
+        found[i].key = waiting[found[i].index] == NULL ? INT64_MAX : waiting[found[i].index]->rank;
+    if (filter->by_urgency || by_rank)
         qsort(found, n, sizeof(*found), sooner);
     for (uint32_t i = filter->skip; i < n && i - filter->skip < filter->most; i++) {
         sw_jw_object(w);
         sw_viewer_row(view, v, found[i].index, w);
+        put_rank(view, waiting[found[i].index], w);
         sw_jw_end(w);
     }
     free(found);

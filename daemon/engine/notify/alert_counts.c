@@ -132,7 +132,8 @@ void sw_alerts_uncount(struct sw_engine *e, uint32_t index)
         struct sw_alerts *a = sw_alerts_edit(e, all ? SW_NONE : at[i].rule);
 
         a->n -= a->n > 0;
-        a->held -= a->held > 0 && at[i].waits == WAIT_STORM;
+        a->held -= a->held > 0 && at[i].waits == WAIT_STORM &&
+                   !sw_is_backlog(e, sw_storm_get(e, at[i].holder));
     }
 }
 

@@ -1,10 +1,9 @@
-/* backlog.c - holds the cases that a new county starts with, so that they do not all reach the
- * cadres on its first day.
+/* backlog.c - the backlog: the cases that wait for their township's visit budget. They are the
+ * alerts that did not fit (visit_order.c), and the cases that a new county starts with.
  *
- * The backlog uses an entry of the table of storms, and storm_review.c releases it within the
- * townships' visit budgets. Users do not see it as a storm: it is expected, needs no decision, and
- * cannot be discarded. A new development in one of its cases is sent at once, as for any other
- * case. */
+ * The backlog uses an entry of the table of storms, and storm_review.c releases it on working
+ * mornings. Users do not see it as a storm: it is expected, needs no decision, and cannot be
+ * discarded. */
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
@@ -12,6 +11,8 @@
 
 /* The rule name in the backlog's storm entry. It is not a valid name for a real rule. */
 #define NAME "*backlog"
+
+enum { DAYS_A_WEEK = 7 };
 
 bool sw_is_backlog(const struct sw_engine *e, const struct sw_storm *s)
 {
@@ -27,6 +28,11 @@ uint32_t sw_backlog_find(const struct sw_engine *e)
     return SW_NONE;
 }
 
+bool sw_budget_limits_all(const struct sw_engine *e)
+{
+    return e->rules->sending.visit_scope == VISITS_ALL;
+}
+
 uint32_t sw_backlog_size(const struct sw_engine *e)
 {
     uint32_t number = sw_backlog_find(e);
@@ -39,24 +45,47 @@ bool sw_is_in_backlog(const struct sw_engine *e, uint32_t index)
     const struct sw_notice *at = e->notify->notices.at;
 
     for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
-        if (at[i].waits == WAIT_STORM && sw_is_backlog(e, sw_storm_get(e, at[i].holder)))
+        if (at[i].waits == WAIT_STORM && sw_storm_get(e, at[i].holder)->state == STORM_HELD &&
+            sw_is_backlog(e, sw_storm_get(e, at[i].holder)))
             return true;
     }
     return false;
 }
 
-/* Returns the index of the backlog's entry, adding one if there is none. */
+/* Returns the index of the backlog's entry. An empty entry is used again, so that the numbers of
+ * storms have few gaps. */
 static uint32_t entry(struct sw_engine *e)
 {
     struct sw_notify *m = e->notify;
+    uint32_t i = sw_backlog_find(e);
 
-    if (sw_backlog_find(e) == SW_NONE)
-        *SW_ADD(m->storms) =
-            (struct sw_storm){.at = e->now,
-                              .rule = sw_intern_add(&e->registry.texts, SW_STR(NAME)),
-                              .by = SW_NONE,
-                              .reason = SW_NONE};
-    return sw_backlog_find(e);
+    if (i != SW_NONE)
+        return i;
+    for (i = 0; i < m->storms.n; i++) {
+        if (m->storms.at[i].left == 0 && sw_is_backlog(e, sw_storm_get(e, i)))
+            break;
+    }
+    if (i == m->storms.n)
+        SW_ADD(m->storms);
+    m->storms.at[i] = (struct sw_storm){.at = e->now,
+                                        .rule = sw_intern_add(&e->registry.texts, SW_STR(NAME)),
+                                        .by = SW_NONE,
+                                        .reason = SW_NONE};
+    return i;
+}
+
+uint32_t sw_backlog_open(struct sw_engine *e)
+{
+    uint32_t number = sw_backlog_find(e);
+
+    if (number != SW_NONE)
+        return number;
+    number = entry(e);
+    /* To sw_storm_next_review(), a backlog that was never reviewed is that of go-live. */
+    if (e->notify->reviewed == 0)
+        e->notify->reviewed = e->today - 1;
+    sw_storm_review_plan(e);
+    return number;
 }
 
 void sw_backlog_begin(struct sw_engine *e)
@@ -69,7 +98,8 @@ void sw_backlog_begin(struct sw_engine *e)
     for (uint32_t i = 0; i < m->fresh.n; i++) {
         struct sw_notice *n = &m->notices.at[m->fresh.at[i]];
 
-        if (n->waits == WAIT_NOTHING && (sw_is_first(n->kind) || n->kind == NOTICE_COPY))
+        if (n->waits == WAIT_NOTHING && (sw_is_first(n->kind) || n->kind == NOTICE_COPY) &&
+            !sw_is_emergency(e, n->index))
             sw_storm_hold(e, n, entry(e),
                           SW_STR("启用前就有的存量预警，按本乡镇的入户名额排队发出"));
         else
@@ -103,6 +133,63 @@ void sw_backlog_report(struct sw_engine *e)
     sw_notify_county(e, NOTICE_BACKLOG,
                      sw_fill(e, e->rules->wording.text[TEXT_BACKLOG], pairs, SW_COUNTOF(pairs)),
                      sw_webhook_end(e, &hook));
+}
+
+/* The red cases of a township or county that have waited LONG_WAIT_DAYS or more. */
+struct long_waits {
+    uint32_t n;
+    int32_t days; /* the longest wait, in working days */
+    bool has_new; /* one of them has reached LONG_WAIT_DAYS today */
+};
+
+static void report_to(struct sw_engine *e, uint32_t area, const struct long_waits *waits)
+{
+    const struct sw_registry *r = &e->registry;
+    const struct sw_pair pairs[] = {
+        {"place", sw_area_name(r, area)},
+        {"count", sw_arena_printf(&e->arena, "%u", waits->n)},
+        {"level", e->rules->level[e->rules->n_levels].label},
+        {"left", sw_arena_printf(&e->arena, "已等%d个工作日", waits->days)},
+    };
+    struct sw_str text =
+        sw_fill(e, e->rules->wording.text[TEXT_LONG_WAIT], pairs, SW_COUNTOF(pairs));
+    struct sw_webhook hook;
+    struct sw_jw *w = sw_webhook_begin(e, &hook, "backlog.long_wait");
+    struct sw_str event;
+    uint32_t at = r->area[area].assignment;
+    uint32_t team;
+
+    sw_jw_member(w, "place", sw_area_name(r, area));
+    sw_jw_member_int(w, "red", waits->n);
+    sw_jw_member_int(w, "working_days", waits->days);
+    event = sw_webhook_end(e, &hook);
+    while ((team = sw_assigned_next(r, e->today, &at)) != SW_NONE) {
+        if (sw_is_usual(e, area, team))
+            sw_notify_team(e, team, NOTICE_LONG_WAIT, text, event);
+    }
+    sw_visit_count_of(e, area)->reported = e->today;
+    sw_mark_dirty(e, TABLE_VISITS, area);
+}
+
+void sw_long_waits_report(struct sw_engine *e)
+{
+    struct long_waits *all = SW_ARENA_ARRAY(&e->arena, struct long_waits, sw_area_count(e) + 1);
+    const struct sw_ranking r = sw_waiting_ranked(e);
+
+    for (const struct sw_waiting *w = r.at; w < r.at + r.n; w++) {
+        if (w->days < LONG_WAIT_DAYS || !sw_level_is_urgent(e, w->level))
+            continue;
+        for (uint32_t a = w->township; a != SW_NONE; a = e->registry.area[a].parent) {
+            all[a].n++;
+            all[a].days = w->days > all[a].days ? w->days : all[a].days;
+            all[a].has_new |= w->days == LONG_WAIT_DAYS;
+        }
+    }
+    for (uint32_t a = 0; a < sw_area_count(e); a++) {
+        if (all[a].n > 0 &&
+            e->today - sw_visit_count_of(e, a)->reported >= (all[a].has_new ? 1 : DAYS_A_WEEK))
+            report_to(e, a, &all[a]);
+    }
 }
 
 enum sw_verdict sw_backlog_apply(struct sw_engine *e, const struct sw_envelope *env)

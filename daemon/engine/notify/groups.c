@@ -69,7 +69,9 @@ static bool select_similar(struct sw_engine *e, struct sw_notice *n, const void 
     *key = n->index;
     if (first == NULL)
         return n->waits == WAIT_BUDGET && n->until <= e->now;
+    /* An alert whose visit has not been ordered must not leave together with another. */
     return n->index != SW_NONE && n->kind == first->kind &&
+           (n == first || sw_case_at(e, n->index)->visit_wanted == 0) &&
            (n->kind == NOTICE_HANDOVER || (n->place == first->place && n->rule == first->rule)) &&
            (sw_notice_is_ready(e, n) || n->waits == WAIT_GROUP);
 }

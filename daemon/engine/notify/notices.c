@@ -418,6 +418,13 @@ static void cancel_out(struct sw_engine *e, struct sw_notice *n, const char *why
                                      SW_STR_ARG(sw_receiver_name(e, n->to)), why));
 }
 
+/* Checks whether the notice waits in the backlog of a county whose budget limits every visit. */
+static bool is_in_line(const struct sw_engine *e, const struct sw_notice *n)
+{
+    return n->waits == WAIT_STORM && e->rules->sending.visit_scope == VISITS_ALL &&
+           sw_is_backlog(e, sw_storm_get(e, n->holder));
+}
+
 /* Merges further news about a case, the request `t`, into the unsent notice `n` for the same
  * recipient. Returns true if that has dealt with the request, and false if the caller still has to
  * queue it. */
@@ -427,8 +434,11 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
     uint32_t place = n->place;
 
     if (t->kind == NOTICE_WITHDRAWN) {
+        /* An informant who voted, and whose order to visit was still in line, needs no news. */
+        bool has_only_voted = n->only_asked && old == NOTICE_ALERT && is_in_line(e, n);
+
         cancel_out(e, n, "原因已撤销");
-        return !n->knows;
+        return !n->knows || has_only_voted;
     }
     if (t->kind == NOTICE_CORRECTED) {
         if ((old == NOTICE_RISE && n->level >= sw_notice_level(e, n)) ||
@@ -450,6 +460,10 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
     set_content(e, n, t);
     n->kind = (uint8_t)(replaces_kind(old, t->kind) ? t->kind : old);
     n->place = place;
+    /* A case that is not red keeps its place in line. Only a red one can get more of the budget. */
+    if (is_in_line(e, n) && n->kind == NOTICE_ALERT &&
+        !sw_level_is_urgent(e, sw_notice_level(e, n)))
+        return true;
     if (n->waits == WAIT_STORM || n->waits == WAIT_SILENCE ||
         (n->waits == WAIT_MORNING && n->kind != NOTICE_QUESTION) ||
         (n->waits != WAIT_NOTHING && n->waits != WAIT_TURN &&

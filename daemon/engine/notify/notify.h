@@ -413,6 +413,45 @@ bool sw_is_in_backlog(const struct sw_engine *e, uint32_t index);
  * or else the county. Returns SW_NONE if no area is registered. */
 uint32_t sw_township_of(const struct sw_engine *e, uint32_t subject);
 
+/* Returns how many more visits the subject's township may be ordered today for cases that are not
+ * red. Cases that wait for them are not subtracted. Takes O(1). */
+uint32_t sw_visits_left(const struct sw_engine *e, uint32_t subject);
+/* Checks whether a rule with `emergency` is a cause of the case. The visit budget never holds such
+ * a case, and is not charged for it. */
+bool sw_is_emergency(const struct sw_engine *e, uint32_t index);
+
+/* The working days after which a waiting case goes first within its level and, if red, is reported
+ * to township and county. */
+enum { LONG_WAIT_DAYS = 10 };
+
+/* A case that waits for its turn in its township. */
+struct sw_waiting {
+    double score;
+    sw_time retry_at; /* set by sw_visits_grant(): when to try the budget again, or 0 */
+    uint32_t index;
+    uint32_t notice;   /* the index of one of the case's unsent notices */
+    uint32_t township; /* the result of sw_township_of() */
+    uint32_t rank;     /* the position within the township, from 1 */
+    int32_t days;      /* the working days that it has waited */
+    uint8_t level;
+    /* a rule sets the level by itself without points, or sets a deadline of its own */
+    bool has_hard_cause;
+    bool is_visit;  /* false for a question to informants, an area's case or further news */
+    bool may_leave; /* the argument and the result of sw_visits_grant() */
+};
+
+/* Waiting cases, sorted by township and rank. */
+struct sw_ranking {
+    struct sw_waiting *at;
+    size_t n;
+};
+
+/* Returns the cases in the backlog and the red ones that are due to leave a storm. The highest
+ * level ranks first. Within a level come those that have waited LONG_WAIT_DAYS, the oldest first,
+ * then those with a hard cause, and then the highest score. The array is in the engine's arena.
+ * Takes O(open cases). */
+struct sw_ranking sw_waiting_ranked(struct sw_engine *e);
+
 /* Returns the number of silences, including those that have ended. */
 uint32_t sw_n_silences(const struct sw_engine *e);
 /* Returns silence `i`, which must exist. Silences are in the order in which they were added. */
@@ -459,7 +498,8 @@ enum sw_refusal sw_command_read_numbered(const struct sw_envelope *env, const ch
 /* Applies "storm.release", "storm.discard" or "storm.undo". Refuses to end a storm that is not
  * held, and to undo one that has discarded nothing. */
 enum sw_verdict sw_storm_apply(struct sw_engine *e, const struct sw_envelope *env);
-/* Applies "backlog.release", which sends the whole backlog at once. Refuses it if there is none. */
+/* Applies "backlog.release", which sends the whole backlog at once, without charging the visit
+ * budget. Refuses it if there is none. */
 enum sw_verdict sw_backlog_apply(struct sw_engine *e, const struct sw_envelope *env);
 /* Applies "silence.add" or "silence.end". Refuses a silence that is invalid or too broad, and the
  * end of one that has ended already. */
@@ -515,7 +555,8 @@ sw_time sw_phones_wanted(const struct sw_engine *e, uint32_t index);
 void sw_phones_fire(struct sw_engine *e, uint32_t index);
 /* Returns when the next review of undecided storms (storm_review.c) is due. */
 sw_time sw_storm_review_wanted(const struct sw_engine *e, uint32_t index);
-/* Reviews the storms held for over a working day: releases red cases and reminds the county. */
+/* Reviews the backlog and the storms held for over a working day: releases cases as far as the
+ * visit budgets allow, and reports the rest. */
 void sw_storm_review_fire(struct sw_engine *e, uint32_t index);
 /* Returns the earliest time at which a message that has not arrived is due to be sent through the
  * next gateway. */

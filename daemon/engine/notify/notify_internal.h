@@ -51,12 +51,14 @@ struct sw_alerts {
     bool released;
 };
 
-/* The use of one township's visit budget, which limits how many held-back cases are released to its
- * cadres per day or week. `n` cases were released in the period that contains `day`
- * (visit_budget.c). */
+/* The use of one township's visit budget: `n` visits were ordered in the day or week that contains
+ * `day` (visit_budget.c). The county has such a record too, for `reported`. */
 struct sw_visit_count {
+    sw_time at; /* when the last visit was ordered */
     sw_day day;
     uint32_t n;
+    /* the day on which the area's teams last got the report of long waits; 0 if never */
+    sw_day reported;
 };
 
 /* The state of a message that is not known to have arrived. */
@@ -477,15 +479,66 @@ bool sw_is_disaster(const struct sw_engine *e, uint32_t place, uint32_t rule);
 
 /* ---- visit_budget.c ----------------------------------------------------------------------- */
 
-/* Charges one visit to the limit (`visit_budget` in messages.yaml) on how many held-back cases the
- * subject's township is given in a day or week. Returns false, and changes nothing, if the limit
- * has been reached. */
-bool sw_visit_budget_take(struct sw_engine *e, uint32_t subject, bool is_red);
+/* In these functions `township` is the index of an area, from sw_township_of(). */
+
+/* Returns how many more visits the township may be ordered now for red cases, or for others. */
+uint32_t sw_visit_budget_left(const struct sw_engine *e, uint32_t township, bool is_red);
+/* Charges one visit to the township's budget. Does nothing for SW_NONE. */
+void sw_visit_budget_charge(struct sw_engine *e, uint32_t township);
+/* Returns the time until which the township's new alerts are gathered so that they can be ranked,
+ * or 0. They are gathered if half the budget is used and the last order was minutes ago. */
+sw_time sw_visit_burst_end(const struct sw_engine *e, uint32_t township);
+/* Returns a township's budget for one working day; a fifth of a weekly one, rounded up. */
+uint32_t sw_visits_per_day(const struct sw_engine *e);
+/* Returns the record of an area, creating it if needed. Call sw_mark_dirty() after changing it. */
+struct sw_visit_count *sw_visit_count_of(struct sw_engine *e, uint32_t area);
 /* Returns the Monday of the week that contains `day`. */
 sw_day sw_monday(sw_day day);
 
+/* ---- visit_order.c ------------------------------------------------------------------------ */
+
+/* Records that a household's case wants a visit from now on, if it has an unsent alert. */
+void sw_visit_want(struct sw_engine *e, uint32_t index);
+/* Marks the case's visit as ordered, without charging it, and starts its deadline if that was
+ * paused. Does nothing if the case wants no visit. */
+void sw_visit_order(struct sw_engine *e, uint32_t index);
+/* Returns a held notice of the case that waits only for its turn, or NULL. It is in the backlog, in
+ * a storm that is being released, or about a red case in a storm whose first working day is over.
+ */
+const struct sw_notice *sw_notice_in_line(const struct sw_engine *e, uint32_t index);
+/* Orders and charges the visits in `r` that have `may_leave` set, as far as their townships'
+ * budgets also suffice for all heavier visits. Clears `may_leave` of the others. With `gathers`,
+ * those that are part of a burst get a `retry_at` instead of an order. Moves no notice. */
+void sw_visits_grant(struct sw_engine *e, struct sw_ranking *r, bool gathers);
+/* Orders the visits that the new notices ask for, or holds those notices in the backlog. The new
+ * notices must be sorted by case. An alert that quiet hours or a silence will delay is left alone,
+ * and comes here again when that delay ends. */
+void sw_visits_guard(struct sw_engine *e);
+/* Orders the heaviest visits of the storm with index `number`, which has just been released. */
+void sw_visits_grant_storm(struct sw_engine *e, uint32_t number);
+/* Takes a case out of the released storm or backlog with index `number`. A storm's case for which
+ * sw_visits_grant_storm() had no budget moves to the backlog; any other is sent. */
+void sw_visit_release(struct sw_engine *e, uint32_t index, uint32_t number);
+/* Updates the waiting cases that the current input has changed. A case leaves the backlog if it has
+ * ended, has been answered or has become an emergency; otherwise its deadline stays paused. */
+void sw_visits_follow(struct sw_engine *e);
+
+/* ---- storm_review.c ----------------------------------------------------------------------- */
+
+/* Returns the time one working day after the storm began. From then on its red cases are released
+ * without a supervisor's decision. */
+sw_time sw_storm_grace_end(const struct sw_engine *e, const struct sw_storm *s);
+/* Checks whether any storm, or the backlog, holds a case or a task. */
+bool sw_storms_hold_any(const struct sw_engine *e);
+
 /* ---- backlog.c ---------------------------------------------------------------------------- */
 
+/* Returns the backlog's index in the table of storms, and plans its review if it was empty. That
+ * may invalidate pointers to storms. */
+uint32_t sw_backlog_open(struct sw_engine *e);
+/* Reports the red cases that have waited LONG_WAIT_DAYS for a visit to the teams of their townships
+ * and county: on the day on which a case reaches that wait, and otherwise once a week. */
+void sw_long_waits_report(struct sw_engine *e);
 /* Notifies the county of the number of cases that the backlog still holds, if there are any. */
 void sw_backlog_report(struct sw_engine *e);
 

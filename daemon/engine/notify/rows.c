@@ -4,10 +4,10 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-const char *const sw_notice_kinds[] = {"alert",    "rise",     "cause",   "withdrawn", "corrected",
-                                       "remind",   "escalate", "copy",    "handover",  "ask",
-                                       "question", "ended",    "storm",   "backlog",   "owners",
-                                       "phones",   "feed",     "warning", "receipt",   NULL};
+const char *const sw_notice_kinds[] = {
+    "alert",     "rise",     "cause",  "withdrawn", "corrected", "remind",  "escalate",
+    "copy",      "handover", "ask",    "question",  "ended",     "storm",   "backlog",
+    "long_wait", "owners",   "phones", "feed",      "warning",   "receipt", NULL};
 static const char *const waits[] = {"nothing", "quiet",   "group", "budget",  "morning", "overdue",
                                     "storm",   "silence", "turn",  "settled", NULL};
 

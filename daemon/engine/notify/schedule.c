@@ -5,9 +5,10 @@
  * evaluated. A wrong parameter then shows in the number of alerts, before any message has been
  * sent.
  *
- * The checks are, in order: the storm guard, an area's case that already covers the alert,
- * silences, quiet hours, a similar alert sent a moment ago, and the receiver's budget. One input
- * handles a limited number of notices, the most urgent first. Ticks follow at once for the rest. */
+ * The checks are, in order: the storm guard, the visit budget, an area's case that already covers
+ * the alert, silences, quiet hours, a similar alert sent a moment ago, and the receiver's budget.
+ * One input handles a limited number of notices, the most urgent first. Ticks follow at once for
+ * the rest. */
 #include "engine/notify/notify_internal.h"
 
 enum { DECIDED_AT_ONCE = 500 };
@@ -241,6 +242,7 @@ bool sw_notices_flush(struct sw_engine *e)
 {
     struct sw_notify *m = e->notify;
 
+    sw_visits_follow(e);
     if (e->ctx.outage)
         return true;
     if (m->recheck && sw_engine_due(e) > e->today)
@@ -249,6 +251,7 @@ bool sw_notices_flush(struct sw_engine *e)
     if (is_any_ready(e)) {
         sw_notices_sort_new(e);
         sw_storm_guard(e);
+        sw_visits_guard(e);
         queue_fresh(e);
     }
     for (int n = 0; n < DECIDED_AT_ONCE && m->queue.n > 0; n++) {

@@ -411,7 +411,7 @@ static void note_decision(struct sw_engine *e, uint32_t index, uint32_t number, 
 {
     const struct sw_storm *s = &e->notify->storms.at[number];
     const char *name =
-        sw_is_backlog(e, s) ? "存量预警" : sw_arena_printf(&e->arena, "预警激增%u", number + 1).p;
+        sw_is_backlog(e, s) ? "排队的预警" : sw_arena_printf(&e->arena, "预警激增%u", number + 1).p;
 
     sw_step_by(e, index, step, sw_registry_text(&e->registry, s->by),
                sw_arena_printf(&e->arena, "%s%s：%.*s", name, decision,
@@ -449,7 +449,7 @@ void sw_storm_handle_notice(struct sw_engine *e, const struct sw_notice *n)
         recheck_case(e, n->index);
     } else if (state == STORM_RELEASED) {
         note_decision(e, n->index, n->holder, STEP_RELEASED, "放行");
-        sw_storm_release_case(e, n->index, n->holder);
+        sw_visit_release(e, n->index, n->holder);
     } else if (!is_spared(e, n->index, n->holder)) {
         discard_case(e, n->index, n->holder);
     }
@@ -509,6 +509,8 @@ void sw_storm_end(struct sw_engine *e, uint32_t number, bool release)
         sw_zone_day(e->rules->schema->zone, s->at) == e->notify->alerts_day)
         sw_alerts_edit(e, rule)->released = true;
     sw_tasks_end(e, s, release);
+    if (release && !sw_is_backlog(e, s))
+        sw_visits_grant_storm(e, number);
     queue_held(e, number);
 }
 
@@ -561,6 +563,7 @@ static void restore_case(struct sw_engine *e, const struct sw_notice *first, uin
     if (!is_back)
         return;
     sw_notices_relink(e, index);
+    sw_visit_want(e, index);
     if (sw_is_alert(first->kind))
         sw_case_mark_notified(e, index, first->kind == NOTICE_ALERT || first->kind == NOTICE_RISE);
     note_decision(e, index, number, STEP_HELD, "撤回作废，重新扣住");

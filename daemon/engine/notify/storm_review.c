@@ -2,14 +2,20 @@
  *
  * One working day after a storm began, and then on each working morning, its red cases are released
  * as far as the townships' visit budgets allow. The county is reminded of the cases that are still
- * held. The backlog is released in the same way, but at every level and from the moment it is
- * formed, and the county is notified of its size once a week. */
+ * held. The backlog is released in the same way, but at every level, and the county is notified of
+ * its size once a week. */
 #include "engine/notify/notify_internal.h"
-#include <stdlib.h>
 
-/* Returns the time one working day after the storm began. From then on its red cases are released
- * without a supervisor's decision. */
-static sw_time grace_end(const struct sw_engine *e, const struct sw_storm *s)
+bool sw_storms_hold_any(const struct sw_engine *e)
+{
+    uint32_t i = 0;
+
+    while (i < e->notify->storms.n && e->notify->storms.at[i].left == 0)
+        i++;
+    return i < e->notify->storms.n;
+}
+
+sw_time sw_storm_grace_end(const struct sw_engine *e, const struct sw_storm *s)
 {
     sw_time from;
     sw_time to;
@@ -32,9 +38,13 @@ sw_time sw_storm_next_review(const struct sw_engine *e, const struct sw_storm *s
         e->notify->reviewed == e->today ? sw_zone_midnight(zone, e->today + 1) : e->now, 0);
 
     if (!sw_is_backlog(e, s))
-        return grace_end(e, s) > e->now ? grace_end(e, s) : at;
+        return sw_storm_grace_end(e, s) > e->now ? sw_storm_grace_end(e, s) : at;
     if (e->notify->reviewed == 0)
+        /* The backlog of go-live begins to leave at once. */
         at = e->now;
+    else if (at <= e->now && sw_zone_day(zone, s->at) == e->today)
+        /* The backlog has formed today because today's budget was used up. */
+        at = sw_work_add(e->rules->calendar, zone, sw_zone_midnight(zone, e->today + 1), 0);
     return at <= e->now && quiet_until(e) != 0 ? quiet_until(e) : at;
 }
 
@@ -42,7 +52,7 @@ sw_time sw_storm_next_review(const struct sw_engine *e, const struct sw_storm *s
 static bool is_overdue(const struct sw_engine *e, const struct sw_storm *s)
 {
     return s->state == STORM_HELD &&
-           (sw_is_backlog(e, s) ? quiet_until(e) == 0 : grace_end(e, s) <= e->now);
+           (sw_is_backlog(e, s) ? quiet_until(e) == 0 : sw_storm_grace_end(e, s) <= e->now);
 }
 
 void sw_storm_review_plan(struct sw_engine *e)
@@ -71,76 +81,43 @@ sw_time sw_storm_review_wanted(const struct sw_engine *e, uint32_t index)
 
 /* ---- releasing cases ---------------------------------------------------------------------- */
 
-struct candidate {
-    sw_time due; /* the case's deadline if it were released now */
-    double score;
-    uint32_t index, storm;
-    uint8_t level;
-};
-
-static int by_urgency(const void *a, const void *b)
-{
-    const struct candidate *x = a;
-    const struct candidate *y = b;
-
-    if (x->level != y->level)
-        return x->level > y->level ? -1 : 1;
-    if (x->due != y->due)
-        return x->due < y->due ? -1 : 1;
-    if (x->score != y->score)
-        return x->score > y->score ? -1 : 1;
-    return x->index < y->index ? -1 : x->index > y->index;
-}
-
-/* Returns the index of an entry that is flagged in `overdue` and may release the case: the backlog,
- * or a storm that holds an alert about a red case. Returns SW_NONE if there is none. */
-static uint32_t overdue_holder(const struct sw_engine *e, uint32_t index, const bool *overdue)
+/* Releases the case from the backlog and from every storm that is flagged in `overdue`. */
+static void release(struct sw_engine *e, uint32_t index, const bool *overdue)
 {
     const struct sw_notice *at = e->notify->notices.at;
-    bool is_red = sw_level_is_urgent(e, sw_case_at(e, index)->level);
 
     for (uint32_t i = sw_case_at(e, index)->notices; i != SW_NONE; i = at[i].next) {
-        if (at[i].waits == WAIT_STORM && overdue[at[i].holder] &&
-            ((is_red && sw_is_alert(at[i].kind)) ||
-             sw_is_backlog(e, sw_storm_get(e, at[i].holder))))
-            return at[i].holder;
+        uint32_t storm = at[i].holder;
+
+        if (at[i].waits != WAIT_STORM || !overdue[storm])
+            continue;
+        if (sw_is_backlog(e, sw_storm_get(e, storm)))
+            sw_step(e, index, STEP_RELEASED, "排队轮到这一户，按本乡镇的入户名额发出");
+        else if (sw_is_alert(at[i].kind) && sw_level_is_urgent(e, sw_case_at(e, index)->level))
+            sw_step(e, index, STEP_RELEASED, "预警激增%u扣满一个工作日，按本乡镇的入户名额放出",
+                    storm + 1);
+        else
+            continue;
+        sw_storm_release_case(e, index, storm);
     }
-    return SW_NONE;
 }
 
+/* Releases the waiting cases that the visit budgets suffice for. Questions and other messages
+ * that order no visit are not charged, but leave at the same daily rate, so that thousands of them
+ * do not reach the informants at once. */
 static void release_in_turn(struct sw_engine *e, const bool *overdue)
 {
-    struct candidate *all = SW_ARENA_ARRAY(&e->arena, struct candidate, sw_open_count(e) + 1);
-    size_t n = 0;
+    struct sw_ranking r = sw_waiting_ranked(e);
+    uint32_t others = 0;
 
-    for (uint32_t i = 0; i < sw_open_count(e); i++) {
-        uint32_t index = sw_open_index(e, i);
-        const struct sw_case *c = sw_case_at(e, index);
-        uint32_t storm = overdue_holder(e, index, overdue);
-        sw_time due;
-
-        if (storm == SW_NONE)
-            continue;
-        due = sw_case_deadline(e, c->subject, e->rules->workflow->start, sw_case_level(c), e->now,
-                               NULL)
-                  .at;
-        all[n++] = (struct candidate){due == 0 ? SW_TIME_NEVER : due, sw_score(e, c->subject),
-                                      index, storm, c->level};
-    }
-    qsort(all, n, sizeof(*all), by_urgency);
-    for (const struct candidate *c = all; c < all + n; c++) {
-        if (!sw_visit_budget_take(e, sw_case_at(e, c->index)->subject,
-                                  sw_level_is_urgent(e, c->level)))
-            continue;
-        for (uint32_t storm = c->storm; storm != SW_NONE;
-             storm = overdue_holder(e, c->index, overdue)) {
-            if (sw_is_backlog(e, sw_storm_get(e, storm)))
-                sw_step(e, c->index, STEP_RELEASED, "存量预警轮到这一户，按本乡镇的入户名额发出");
-            else
-                sw_step(e, c->index, STEP_RELEASED,
-                        "预警激增%u扣满一个工作日，按本乡镇的入户名额放出", storm + 1);
-            sw_storm_release_case(e, c->index, storm);
-        }
+    for (struct sw_waiting *w = r.at; w < r.at + r.n; w++)
+        w->may_leave = overdue[sw_notice_get(e, w->notice)->holder];
+    sw_visits_grant(e, &r, false);
+    for (const struct sw_waiting *w = r.at; w < r.at + r.n; w++) {
+        others = w->rank == 1 ? 0 : others;
+        if (w->may_leave &&
+            (w->is_visit || sw_is_emergency(e, w->index) || others++ < sw_visits_per_day(e)))
+            release(e, w->index, overdue);
     }
 }
 
@@ -207,6 +184,7 @@ void sw_storm_review_fire(struct sw_engine *e, uint32_t index)
     release_in_turn(e, overdue);
     if (m->reviewed != e->today)
         remind_county(e, overdue);
+    sw_long_waits_report(e);
     if (m->reviewed < sw_monday(e->today) && quiet_until(e) == 0)
         sw_backlog_report(e);
     for (uint32_t i = 0; i < m->storms.n; i++) {

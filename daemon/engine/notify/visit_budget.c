@@ -1,11 +1,12 @@
-/* visit_budget.c - counts the visits that each township was given from work that had been held back
- * (`visit_budget:` in messages.yaml).
- *
- * A caller ranks its waiting cases and offers them here, most urgent first. All callers share one
- * budget per township and day or week. */
+/* visit_budget.c - counts the visits that each township was ordered in the current day or week
+ * (`visit_budget:` in messages.yaml). visit_order.c decides which cases get them. */
 #include "engine/notify/notify_internal.h"
 
 enum { WORKDAYS = 5 };
+
+/* Orders that follow each other within this time belong to one burst, such as the rows of a file.
+ */
+#define BURST (5 * 60 * SW_SECOND)
 
 uint32_t sw_township_of(const struct sw_engine *e, uint32_t subject)
 {
@@ -30,43 +31,77 @@ static sw_day period_of(const struct sw_engine *e, sw_day day)
     return e->rules->sending.visit_period == VISITS_PER_WEEK ? sw_monday(day) : day;
 }
 
-/* Returns how many visits of the current period may have been used by today. For cases that are not
- * red, a fifth of a weekly budget becomes available on each working day, so that some is left for a
- * red case later in the week. */
-static uint32_t allowed(const struct sw_engine *e, bool is_red)
+uint32_t sw_visits_per_day(const struct sw_engine *e)
 {
-    int64_t budget = e->rules->sending.visits_per_township;
-    int32_t days = e->today - sw_monday(e->today) + 1;
+    uint32_t budget = (uint32_t)e->rules->sending.visits_per_township;
 
-    if (is_red || e->rules->sending.visit_period != VISITS_PER_WEEK || days >= WORKDAYS)
-        return (uint32_t)budget;
-    return (uint32_t)((budget * days + WORKDAYS - 1) / WORKDAYS);
+    return e->rules->sending.visit_period == VISITS_PER_WEEK ? (budget + WORKDAYS - 1) / WORKDAYS
+                                                             : budget;
 }
 
-static struct sw_visit_count *count_of(struct sw_engine *e, uint32_t township)
+/* Returns how many visits of the current period may have been used by today. Red cases may use all.
+ * The others must leave some for a red case that comes later: a third of one day's budget, and the
+ * days of a weekly budget that have not begun. */
+static uint32_t allowed(const struct sw_engine *e, bool is_red)
+{
+    const struct sw_sending *m = &e->rules->sending;
+    uint32_t budget = (uint32_t)m->visits_per_township;
+    uint32_t days = (uint32_t)(e->today - sw_monday(e->today) + 1);
+    uint32_t so_far =
+        m->visit_period == VISITS_PER_WEEK ? (budget * days + WORKDAYS - 1) / WORKDAYS : budget;
+    uint32_t most = budget - (m->visit_scope == VISITS_ALL ? (sw_visits_per_day(e) + 1) / 3 : 0);
+
+    return is_red ? budget : so_far < most ? so_far : most;
+}
+
+static uint32_t used(const struct sw_engine *e, uint32_t township)
+{
+    const struct sw_notify *m = e->notify;
+
+    return township < m->visits.n && m->visits.at[township].day >= period_of(e, e->today)
+               ? m->visits.at[township].n
+               : 0;
+}
+
+uint32_t sw_visit_budget_left(const struct sw_engine *e, uint32_t township, bool is_red)
+{
+    return allowed(e, is_red) > used(e, township) ? allowed(e, is_red) - used(e, township) : 0;
+}
+
+uint32_t sw_visits_left(const struct sw_engine *e, uint32_t subject)
+{
+    return sw_visit_budget_left(e, sw_township_of(e, subject), false);
+}
+
+sw_time sw_visit_burst_end(const struct sw_engine *e, uint32_t township)
+{
+    uint32_t n = used(e, township);
+
+    if (n == 0 || n * 2 < allowed(e, true) || e->notify->visits.at[township].at + BURST <= e->now)
+        return 0;
+    return e->notify->visits.at[township].at + BURST;
+}
+
+struct sw_visit_count *sw_visit_count_of(struct sw_engine *e, uint32_t area)
 {
     struct sw_notify *m = e->notify;
 
-    while (m->visits.n <= township)
+    while (m->visits.n <= area)
         *SW_ADD(m->visits) = (struct sw_visit_count){.n = 0};
-    return &m->visits.at[township];
+    return &m->visits.at[area];
 }
 
-bool sw_visit_budget_take(struct sw_engine *e, uint32_t subject, bool is_red)
+void sw_visit_budget_charge(struct sw_engine *e, uint32_t township)
 {
-    uint32_t township = sw_township_of(e, subject);
     struct sw_visit_count *count;
-    uint32_t used;
 
     if (township == SW_NONE)
-        return true;
-    count = count_of(e, township);
-    used = count->day >= period_of(e, e->today) ? count->n : 0;
-    if (used >= allowed(e, is_red))
-        return false;
-    *count = (struct sw_visit_count){.day = e->today, .n = used + 1};
+        return;
+    count = sw_visit_count_of(e, township);
+    count->n = used(e, township) + 1;
+    count->day = e->today;
+    count->at = e->now;
     sw_mark_dirty(e, TABLE_VISITS, township);
-    return true;
 }
 
 /* ---- persisted rows ----------------------------------------------------------------------- */
@@ -75,11 +110,13 @@ static const struct sw_member columns[] = {
     WHICH("township", IS_AREA),
     COLUMN("day", struct sw_visit_count, day, IS_DAY),
     COLUMN("n", struct sw_visit_count, n, IS_INT),
+    COLUMN("at", struct sw_visit_count, at, IS_TIME),
+    COLUMN("reported", struct sw_visit_count, reported, IS_DAY),
 };
 
 static void persist_row(struct sw_engine *e, uint64_t township)
 {
-    if (e->notify->visits.at[township].n > 0)
+    if (e->notify->visits.at[township].n > 0 || e->notify->visits.at[township].reported > 0)
         sw_put_row(e, &sw_visit_count_table, &e->notify->visits.at[township], township, false);
 }
 
@@ -89,12 +126,15 @@ static bool load_row(struct sw_engine *e, void *object, uint64_t township)
 {
     const struct sw_visit_count *row = object;
     struct sw_visit_count *count;
+    sw_day reported;
 
     if ((uint32_t)township == SW_NONE)
         return false;
-    count = count_of(e, (uint32_t)township);
+    count = sw_visit_count_of(e, (uint32_t)township);
+    reported = row->reported > count->reported ? row->reported : count->reported;
     if (row->day > count->day || (row->day == count->day && row->n > count->n))
         *count = *row;
+    count->reported = reported;
     return true;
 }
 

@@ -234,6 +234,26 @@ static enum sw_code add_row_imports(struct sw_db *db, struct sw_err *err)
     return sw_db_exec(db, "ALTER TABLE rejected ADD COLUMN import INTEGER NOT NULL DEFAULT 0", err);
 }
 
+/* Migration that lets the visit budget limit every visit. A household's alert that a storm or the
+ * backlog holds has not been charged yet. */
+static const char *const visit_orders[] = {"-- cases.visit_wanted: add_visit_orders()\n", NULL};
+
+static enum sw_code add_visit_orders(struct sw_db *db, struct sw_err *err)
+{
+    enum sw_code rc = sw_store_create_persisted(db, err);
+
+    if (rc != SW_OK)
+        return rc;
+    return sw_db_exec(db,
+                      "UPDATE visit_count SET at = 0, reported = 0 WHERE at IS NULL;"
+                      "UPDATE cases SET visit_wanted = 0 WHERE visit_wanted IS NULL;"
+                      "UPDATE cases SET visit_wanted = n.since FROM notice n"
+                      " WHERE n.number = cases.number AND n.waits = 'storm' AND n.notice = 'alert'"
+                      " AND cases.household <> '' AND cases.closed IS NULL"
+                      " AND cases.clock_paused > 0;",
+                      err);
+}
+
 const struct sw_migration sw_migrations[] = {
     {schema_1, make_identity},
     {deadlines_2, NULL},
@@ -256,6 +276,7 @@ const struct sw_migration sw_migrations[] = {
     {row_keys, add_row_keys},
     {corrections, sw_store_create_persisted},
     {row_imports, add_row_imports},
+    {visit_orders, add_visit_orders},
 };
 const size_t sw_schema_version = SW_COUNTOF(sw_migrations);
 

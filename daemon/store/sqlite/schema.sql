@@ -350,7 +350,8 @@ CREATE TABLE cases (
     asked4       TEXT,
     voice4       TEXT,
     asked5       TEXT,
-    voice5       TEXT
+    voice5       TEXT,
+    visit_wanted INTEGER                     -- since when a visit is needed but not ordered, or 0
 ) STRICT;
 CREATE INDEX cases_open ON cases(number) WHERE state <> 'closed';
 
@@ -376,6 +377,8 @@ CREATE TABLE visit_count (
     township TEXT NOT NULL,
     day      INTEGER, -- a day within that period
     n        INTEGER,
+    at       INTEGER, -- when the last visit was ordered
+    reported INTEGER, -- day of the last report of long waits to this township or county
     PRIMARY KEY (township)
 ) STRICT, WITHOUT ROWID;
 

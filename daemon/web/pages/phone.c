@@ -23,6 +23,22 @@ enum sw_status sw_get_home(struct sw_request *r)
     return sw_redirect(r, starts_at_desk(r) ? "/desk" : "/my");
 }
 
+/* Writes the member "waiting", the first of the viewer's cases that wait for the visit budget, and
+ * "n_waiting". Returns the number of all of them. */
+static uint32_t put_waiting(struct sw_request *r)
+{
+    const struct sw_viewer_filter filter = {
+        .mine = true, .only = SW_STR("waiting"), .most = CASES_PER_PAGE};
+    struct sw_jw *w = &r->call->w;
+    uint32_t total;
+
+    sw_jw_list(w, "waiting");
+    total = sw_viewer_cases(sw_call_engine(r->call), &r->viewer, &filter, w);
+    sw_jw_end(w);
+    sw_jw_member_int(w, "n_waiting", total);
+    return total;
+}
+
 enum sw_status sw_get_my(struct sw_request *r)
 {
     const struct sw_viewer_filter filter = {.mine = true,
@@ -34,7 +50,7 @@ enum sw_status sw_get_my(struct sw_request *r)
     uint32_t next = filter.skip + filter.most;
     int64_t n_new = 0;
 
-    if (total > 0)
+    if (put_waiting(r) + total > 0)
         sw_audit_reveal(call);
     call->is_responsible = true;
     sw_jw_end(&call->rows);

@@ -89,7 +89,9 @@ struct sw_viewer_filter {
      * cases. */
     struct sw_str state;
     /* Selects only the cases that are "late", "unverified", "ownerless", "held", "silenced", the
-     * viewer's to answer ("mine") or to decide ("approval"). An empty string matches any case. */
+     * viewer's to answer ("mine") or to decide ("approval"). "waiting" selects those in the
+     * backlog, sorted by rank; with `mine`, those in the viewer's charge. An empty string matches
+     * any case. */
     struct sw_str only;
     /* selects the cases that the viewer must answer, instead of all in the viewer's areas */
     bool mine;

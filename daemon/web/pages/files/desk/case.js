@@ -37,7 +37,7 @@ function Next({ c }) {
   const manage = !c.outcome && can('steer') && html`<div class="row"><${ManageButtons} main=${supervises} cases=${[c]} /></div>`;
   return html`<${Card} title="下一步">
     <p><b>${supervises && !c.outcome && c.owner && `等${c.owner}办理：`}${c.asks}</b></p>
-    ${c.is_held && html`<p class="bad">这条预警暂缓发送，责任人还没有收到短信。</p>`}
+    ${c.is_held && html`<p class="bad">这条预警暂缓发送，责任人还没有收到短信。${c.rank && `排队等入户名额，本乡镇排第${c.rank}，${c.waited}。`}</p>`}
     ${last && html`<p class="dim">最新进展：${last.who} ${last.what} ${last.text}</p>`}
     ${supervises && manage}
     <div class="row">${c.ticks && html`<a class="main" href="/c/${c.number}">去勾选农户</a>`}${acts.map(button)}</div>

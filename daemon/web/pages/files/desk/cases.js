@@ -22,8 +22,8 @@ export const CaseTable = ({ box, ...table }) => html`<${Table} id="number" ...${
   '农户…': c => html`<a href="#case/${c.number}">${c.name || c.place}</a>${c.name && html`<small class="below">${c.place}</small>`}`,
   '风险原因…': 'cause',
   '责任人': c => c.owner || html`<b class="bad">没有</b>`,
-  '状态': c => html`<span class=${c.is_held && c.tone === 0 && 'bad'}>${c.is_held ? '暂缓发送' : c.outcome || c.state_label}</span>`,
-  '时限': c => c.late ? html`<span class="bad">${c.left}</span>` : c.provisional ? `${c.due}（暂定）` : c.due,
+  '状态': c => html`<span class=${c.is_held && c.tone === 0 && 'bad'}>${c.rank ? `排队第${c.rank}` : c.is_held ? '暂缓发送' : c.outcome || c.state_label}</span>`,
+  '时限': c => c.late ? html`<span class="bad">${c.left}</span>` : c.provisional ? `${c.due}（暂定）` : c.due || c.waited,
 }} />`;
 
 export function CaseRows({ filter, go, ticks }) {
@@ -59,7 +59,7 @@ export function Cases({ at, go, places }) {
     ['rule', '原因', '全部', me.rules],
     ['role', '办理人', '全部', me.roles],
     ['only', '范围', '不限', options({
-      approval: '待我审批', mine: '我负责的', unverified: '未核查', late: '已逾期', ownerless: '无人负责', held: '暂缓发送', silenced: '静默中',
+      approval: '待我审批', mine: '我负责的', unverified: '未核查', late: '已逾期', ownerless: '无人负责', held: '暂缓发送', waiting: '排队等名额', silenced: '静默中',
     })],
     ['sort', '顺序', '新的在前', options({ due: '最急的在前' })],
   ];

@@ -122,7 +122,7 @@ const Finish = ({ s, map }) => html`
     <li><b class=${wrong && 'bad'}>${wrong ? '▲' : '✓'} ${title}</b> ${wrong || right}</li>`)}</ul>
   <h3>存量预警</h3>
   <${Loaded} from=${useData('backlog/show')} show=${backlog => html`
-    <p>这些户在启用以前就有风险，数目多是正常的。为了不让干部一下子忙不过来，按乡镇的入户名额分批发，急的在前，时限从发出时算起。以后新出的预警不占名额。</p>
+    <p>这些户在启用以前就有风险，数目多是正常的。为了不让干部一下子忙不过来，按乡镇的入户名额分批发，急的在前，时限从发出时算起。以后新出的预警也用这个名额；倒房、失火、转移不用等。</p>
     <${Levels} backlog=${backlog} />
     <p><b>点“正式启用”，第一批短信马上发出（夜里就等到早上）。</b>安装时给的地址随即作废，以后每个人用自己的手机号登录。</p>
     <${RateForm} backlog=${backlog} label="正式启用" then=${finish} />`} />`;

@@ -15,7 +15,7 @@ const pages = {
   cases: ['预警列表', 'desk', 'cases.Cases', '预警核查'],
   nobodys: ['无人负责', 'desk', 'lists.Unowned', '预警核查'],
   quiet: ['激增与静默', 'steer', 'lists.Quiet', '预警核查'],
-  backlog: ['存量预警', 'settle', 'backlog.Backlog', '预警核查'],
+  backlog: ['入户排队', 'settle', 'backlog.Backlog', '预警核查'],
   letters: ['短信处理', 'settle', 'lists.Messages', '预警核查'],
   selfreport: ['电话申报', 'steer', 'staff.SelfReport', '预警核查'],
   case: ['预警详情', 'desk', 'case.Case'],

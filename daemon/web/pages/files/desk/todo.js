@@ -31,7 +31,7 @@ const othersOf = (totals, own) => [
   [totals.mismatches, '人员身份待核对', '#mismatches'],
   [totals.pending, '部门数据查无此户', '#mismatches'],
   [totals.feeds, '部门未报送或数据异常', '#feeds'],
-  [totals.backlog, '存量预警排队待发', '#backlog'],
+  [totals.backlog, '排队等入户名额', '#backlog'],
 ];
 
 const waiting = queues => queues.filter(([n]) => n > 0);
