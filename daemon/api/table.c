@@ -6,10 +6,10 @@
 #define NOUNS(NOUN)                                                                                \
     NOUN(N_("Overview"), overview)                                                                 \
     NOUN(N_("Overview"), report)                                                                   \
+    NOUN(N_("Overview"), income)                                                                   \
     NOUN(N_("Casework"), case)                                                                     \
     NOUN(N_("Casework"), household_page)                                                           \
     NOUN(N_("Casework"), household)                                                                \
-    NOUN(N_("Casework"), income)                                                                   \
     NOUN(N_("Casework"), task)                                                                     \
     NOUN(N_("Casework"), reply)                                                                    \
     NOUN(N_("Casework"), cadre)                                                                    \

@@ -53,7 +53,9 @@ shouwang silence add --household H100422 --until "$(county_date -d '3 days' +%F)
 unset SUDO_USER
 becomes "unix/wang as $(id -un): silence add, 县长" "a command has the account under sudo; --by is a remark" \
     by_wang command '.data.by + ": " + .data.operation + ", " + .data.remark'
-is "$(by_wang viewed .data.operation)" "case show household list cadre list explain" "reads by the CLI are recorded, once an hour"
+# `case show` asks the daemon for the income figures, through `workbench timeline`.
+is "$(by_wang viewed .data.operation)" "case show workbench timeline household list cadre list explain" \
+    "reads by the CLI are recorded, once an hour"
 is "$(shouwang audit list --subject household/H100421 --format json | jq -r '.items[] | .subject[:15] + " " + .data.operation')" \
     "household-hash/ explain" "a household's records can be found, but do not name it"
 control -o /dev/null -d '{}' http://localhost/api/v1/clock/confirm
