@@ -123,6 +123,12 @@ before_storm_list() { # a threshold of 20000 is mistyped
     shouwang rules reload >>setup.log 2>&1
     wait_for has_rows 1 storm list
 }
+# The backlog takes a number too, so the first storm need not be number 1.
+use_storm_number() { example=${example/1/$(shouwang storm list --format json | jq -r '.items[0].storm')}; }
+before_storm_preview() { use_storm_number; }
+before_storm_discard() { use_storm_number; }
+before_storm_undo() { use_storm_number; }
+before_storm_release() { use_storm_number; }
 before_warning_list() {
     event warning hazard.warning area/610999101201 '{"kind":"other","level":"red","until":"2026-11-24"}' | publish
 }
@@ -192,7 +198,7 @@ before_match_decline() { use_id_from match list; }
 before_screen_revoke() { example=$(shouwang screen list --format json | jq -r '.items[0].subject'); }
 before_backlog_release() { # needs a county that has just gone live
     enter_new_county
-    for n in $(seq 2 20); do event "lost$n" house.lost "household/H$((100420 + n))" '{"cause":"flood","damage":"collapsed"}'; done | publish
+    for n in $(seq 2 20); do event "loss$n" disaster.loss "household/H$((100420 + n))" '{"kind":"flood","loss":300000}'; done | publish
     shouwang backlog rate 1 >>setup.log 2>&1
     shouwang setup finish >>setup.log 2>&1
 }

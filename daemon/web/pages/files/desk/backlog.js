@@ -26,7 +26,7 @@ export function RateForm({ backlog, label, then }) {
       onInput=${e => setVisits(Number(e.target.value))} />
     <${Field} label="多久算一期" name="period" required initial=${period} options=${options({ day: '每天', week: '每周' })}
       onChange=${e => setPeriod(e.target.value)} />
-    <${Field} label="名额管哪些" name="scope" required initial=${backlog.scope} options=${options({ all: '所有的入户', held: '只管存量和激增' })} />
+    <${Field} label="名额管哪些" name="scope" required initial=${backlog.scope} options=${options({ all: '所有的入户', held: '只管存量和扣住的' })} />
     <p class="wide" role="status">${forecast(backlog, visits * (period === 'week' ? 1 : WORKDAYS))}</p>
   <//>`;
 }

@@ -1,0 +1,33 @@
+#!/bin/bash
+# Tests that a case which waits for the visit budget is shown with its rank: on the command line, on
+# its cadre's phone pages and in the metrics. The order itself is in ../scenario/visit_budget.scn.
+. "$(dirname "$0")/lib.sh"
+. "$top/tests/e2e/pages.sh"
+
+loss() { event "loss-$1" disaster.loss "household/$1" "{\"kind\":\"flood\",\"loss\":$2}" | shouwang publish - >/dev/null 2>&1; }
+html() { curl -s -b "$work/C1.cookies" "$pages$1"; }
+
+pages_config
+small_county
+{
+    echo id,area,name,kind,income_12m,cushion
+    for n in 1 2 3; do echo "H10042$n,610999101201,张三,none,40000,1"; done
+} >"$work/county/households.csv"
+{
+    echo id,household,cadre
+    for n in 1 2 3; do echo "A$n,H10042$n,C1"; done
+} >"$work/county/assignments.csv"
+clock_at "2026-11-23 10:00"
+start_daemon && shouwang import "$work/county" >/dev/null 2>&1
+shouwang backlog rate 1 --period day >/dev/null 2>&1
+is "$(shouwang backlog show --format json | jq -r '"\(.per_township) \(.period) \(.scope)"')" "1 day all" "a new rate keeps the scope"
+loss H100421 50000 && loss H100422 51000 && loss H100423 60000
+is "$(shouwang backlog show --cases --format json | jq -c '[.cases[] | [.rank, .case]]')" "[[1,102],[2,101]]" "two wait, the heavier first"
+like "$(shouwang backlog show --cases)" "RANK" "the table has their ranks"
+like "$(curl -s "http://127.0.0.1:$http_port/metrics")" "shouwang_backlog 2" "the metric counts them"
+log_in C1 13800138001
+like "$(html /my)" "排队等入户名额的（2件）" "the cadre's list has them apart"
+like "$(html /c/101)" "本乡镇排第2，等了不到1个工作日" "and a case's page has its rank and wait"
+house_lost H100422
+is "$(shouwang backlog show --cases --format json | jq -c '[.cases[].case]')" "[102]" "an emergency leaves the line"
+done_testing
