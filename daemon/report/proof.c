@@ -259,7 +259,7 @@ enum sw_code sw_proof_make(struct sw_query *q, int64_t number, struct sw_jw *w, 
     sw_jw_member(w, "program", sw_str(sw_version));
     sw_jw_member_int(w, "printed_us", now);
     sw_jw_member_int(w, "utc_offset_s", sw_local_utc_offset(now));
-    rc = sw_query_case(q, number, on_case, &m, err);
+    rc = sw_query_recorded_case(q, number, on_case, &m, err);
     if (rc == SW_OK)
         rc = put_lists(&m, number, err);
     if (rc == SW_OK)

@@ -8,6 +8,7 @@
 #include <shouwang/base/clock.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/store/record.h>
 #include <stdlib.h>
 
 enum { DEFAULT_LIMIT = 100 };
@@ -186,11 +187,11 @@ enum sw_code sw_query_all_missed(struct sw_query *q,
     return sw_cursor_end(&u, err);
 }
 
-enum sw_code sw_query_case(struct sw_query *q, int64_t number,
-                           void (*row)(void *ctx, const struct sw_case_row *c), void *ctx,
-                           struct sw_err *err)
+static enum sw_code read_case(struct sw_query *q, enum sw_query_id id, int64_t number,
+                              void (*row)(void *ctx, const struct sw_case_row *c), void *ctx,
+                              struct sw_err *err)
 {
-    struct sw_store_cursor u = sw_query_cursor(q, QUERY_CASE);
+    struct sw_store_cursor u = sw_query_cursor(q, id);
     bool found = false;
     enum sw_code rc;
 
@@ -205,6 +206,20 @@ enum sw_code sw_query_case(struct sw_query *q, int64_t number,
     return rc == SW_OK && !found
                ? sw_fail(err, SW_ENOTFOUND, _("there is no case %lld"), (long long)number)
                : rc;
+}
+
+enum sw_code sw_query_case(struct sw_query *q, int64_t number,
+                           void (*row)(void *ctx, const struct sw_case_row *c), void *ctx,
+                           struct sw_err *err)
+{
+    return read_case(q, QUERY_CASE, number, row, ctx, err);
+}
+
+enum sw_code sw_query_recorded_case(struct sw_query *q, int64_t number,
+                                    void (*row)(void *ctx, const struct sw_case_row *c), void *ctx,
+                                    struct sw_err *err)
+{
+    return read_case(q, QUERY_CASE_RECORDED, number, row, ctx, err);
 }
 
 enum sw_code sw_query_steps(struct sw_query *q, int64_t number,

@@ -497,8 +497,8 @@ static bool is_over(const struct sw_engine *e, const struct sw_case *c,
 }
 
 /* Updates the subject's open case after an evaluation that brought nothing to alert about: the
- * level fell, a rule stopped holding, only the score changed, or a merge brought the case from a
- * household with a lower level. */
+ * level fell, a rule stopped holding, one that only adds points began to, or a merge brought the
+ * case from a household with a lower level. */
 static void follow_fall(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f)
 {
     struct sw_subject *st = sw_subject_of(e, subject);
@@ -526,7 +526,22 @@ static void follow_fall(struct sw_engine *e, uint32_t subject, const struct sw_e
         sw_step(e, index, STEP_CLOSED, "补录期间风险已消除");
         sw_case_by_engine(e, index, ON_PAST);
     }
+    sw_change_of(e, index)->has_new_grounds = true;
     sw_case_changed(e, index);
+}
+
+/* Updates the subject's open case after an evaluation that changed its score, but did not lower its
+ * level or end a cause. Most bills do no more than that, and are not worth a step. */
+static void follow_score(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f)
+{
+    uint32_t index = sw_open_case(e, subject);
+    const struct sw_case *c = &e->cases->at[index];
+    bool may_end = c->level > 0 ? is_over(e, c, f) : e->ctx.backfill;
+
+    if (f->gained_cause || c->level != sw_subject_of(e, subject)->level || may_end)
+        follow_fall(e, subject, f);
+    else
+        sw_case_points_moved(e, index);
 }
 
 /* Checks whether a cause forces a higher level than the one at which the subject's last case ended.
@@ -563,9 +578,10 @@ void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_evalu
     else if (sw_open_case(e, subject) == SW_NONE)
         return;
     else if (st->level < f->level_before || f->lost_cause ||
-             st->level > e->cases->at[sw_open_case(e, subject)].level ||
-             sw_score(e, subject) != e->cases->at[sw_open_case(e, subject)].score)
+             st->level > e->cases->at[sw_open_case(e, subject)].level)
         follow_fall(e, subject, f);
+    else if (sw_score(e, subject) != e->cases->at[sw_open_case(e, subject)].score)
+        follow_score(e, subject, f);
     if (is_dormant && sw_open_case(e, subject) != SW_NONE)
         sw_case_note_ended(e, sw_open_case(e, subject));
 }

@@ -61,7 +61,7 @@ struct sw_case {
      * it (visit_order.c). */
     sw_time visit_wanted;
     struct sw_clock clock;
-    /* The subject's score at the time when the case was last written to the database. */
+    /* The subject's score when the case's row or points were last written to the database. */
     double score;
     uint32_t number; /* the number by which people refer to the case; ascending */
     uint32_t subject;
@@ -151,6 +151,10 @@ struct sw_change {
      * produced, or SW_NONE if it is not written yet. */
     uint32_t row;
     bool is_due; /* true if the case has changed since its database row was last written */
+    /* True if the points have moved since the case's row or points were last written. */
+    bool are_points_due;
+    bool has_points_row;  /* true if a row with only the points follows the one at `row` */
+    bool has_new_grounds; /* true if an evaluation has changed the case's level or causes */
 };
 
 /* The recipients of a notice request:
@@ -560,7 +564,8 @@ uint32_t sw_changed_case(const struct sw_engine *e, uint32_t i);
 /* Updates a changed case's owner and score, and adds its database row to the results of the current
  * input. Stores the row's digest and the data behind the alert in one of the case's new steps. */
 void sw_case_write(struct sw_engine *e, struct sw_change *c);
-/* Calls sw_case_write() for every case that has changed since its row was last written. */
+/* Calls sw_case_write() for every case that has changed since its row was last written. Of a case
+ * whose points alone have moved, writes only those, without a step. */
 void sw_cases_write(struct sw_engine *e);
 /* A callback that publishes a changed case to other systems. It receives the case's final row, and
  * the step that stores the state of that row. */

@@ -3,7 +3,10 @@
  *
  * However much an input changes a case, its row is written once, at the end. One of the new steps
  * then stores, as JSON in its `data`, the state of the case and the facts, parameters and rules
- * behind it. The store links the steps into a hash chain, which this file does not need to know. */
+ * behind it. The store links the steps into a hash chain, which this file does not need to know.
+ *
+ * When only the points move, there is no step. They are written beside the row, which stays as its
+ * last step left it. */
 #include "engine/cases/cases_internal.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/mem.h>
@@ -138,16 +141,13 @@ static void put_row(const struct sw_engine *e, const struct sw_case *c,
 /* ---- the row ------------------------------------------------------------------------------ */
 
 /* Writes the JSON member "households" with the ids of the households in the area that the rule's
- * `list` condition selects. Writes nothing if the rule has no such condition. */
+ * `list` condition selects. */
 static void put_listed(struct sw_engine *e, uint32_t subject, uint32_t rule, struct sw_jw *w)
 {
     sw_day until = SW_DAY_NEVER;
-    const uint32_t *list;
     uint32_t n;
+    const uint32_t *list = sw_area_list(e, sw_area_of(subject), rule, &n, &until);
 
-    if (e->rules->rule[rule].list == NULL)
-        return;
-    list = sw_area_list(e, sw_area_of(subject), rule, &n, &until);
     sw_jw_list(w, "households");
     for (uint32_t i = 0; i < n; i++)
         sw_jw_str(w, sw_intern_text(&e->registry.household_id, list[i]));
@@ -163,6 +163,7 @@ static struct sw_str causes_json(struct sw_engine *e, uint32_t subject, struct s
     size_t n;
     const struct sw_hit *hits = sw_hits(e, subject, &n);
 
+    sw_frame_for(e, subject, &frame);
     sw_jw_array(&w);
     for (size_t i = 0; i < n; i++) {
         const struct sw_rule *r = &e->rules->rule[hits[i].rule];
@@ -170,9 +171,6 @@ static struct sw_str causes_json(struct sw_engine *e, uint32_t subject, struct s
 
         if (!sw_is_cause(e, &hits[i]))
             continue;
-        /* Set up the context for evaluating the subject's rules again for each hit, because
-         * put_listed() overwrites its variables when it evaluates the households of an area. */
-        sw_frame_for(e, subject, &frame);
         v = sw_eval(r->message, &frame);
         sw_jw_object(&w);
         sw_jw_member(&w, "rule", r->name);
@@ -180,7 +178,10 @@ static struct sw_str causes_json(struct sw_engine *e, uint32_t subject, struct s
         sw_jw_key(&w, "points");
         sw_jw_double(&w, hits[i].score);
         sw_jw_member(&w, "text", v.kind == SW_KSTRING ? sw_value_text(v) : r->label);
-        put_listed(e, subject, hits[i].rule, &w);
+        if (r->list != NULL) {
+            put_listed(e, subject, hits[i].rule, &w);
+            sw_frame_for(e, subject, &frame); /* the households' frames have overwritten it */
+        }
         sw_jw_end(&w);
     }
     sw_jw_end(&w);
@@ -217,9 +218,9 @@ static struct sw_case_row row_of(struct sw_engine *e, uint32_t index)
 
 /* ---- writing each case once --------------------------------------------------------------- */
 
-struct sw_change *sw_change_of(struct sw_engine *e, uint32_t index)
+static struct sw_change *change_of(struct sw_engine *e, uint32_t index)
 {
-    struct sw_case *c = sw_case_edit(e, index);
+    struct sw_case *c = &e->cases->at[index];
 
     if (c->change == 0) {
         *SW_ADD(e->cases->changes) = (struct sw_change){
@@ -234,6 +235,17 @@ uint32_t sw_changed_case(const struct sw_engine *e, uint32_t i)
     return i < e->cases->changes.n ? e->cases->changes.at[i].index : SW_NONE;
 }
 
+struct sw_change *sw_change_of(struct sw_engine *e, uint32_t index)
+{
+    sw_case_edit(e, index);
+    return change_of(e, index);
+}
+
+void sw_case_points_moved(struct sw_engine *e, uint32_t index)
+{
+    change_of(e, index)->are_points_due = true;
+}
+
 void sw_case_changed(struct sw_engine *e, uint32_t index)
 {
     sw_change_of(e, index)->is_due = true;
@@ -241,7 +253,7 @@ void sw_case_changed(struct sw_engine *e, uint32_t index)
 
 /* Returns the step in which the case's state and evidence are to be stored. That is the first step
  * added since the case's row was last written or, if there is none, the step used for that write.
- * If the input has added no step, because only the score changed, one is added. */
+ * If the input has added no step, as when only the deadline moved, one is added. */
 static struct sw_step_row *evidence_step(struct sw_engine *e, struct sw_change *c)
 {
     if (c->step == SW_NONE && c->evidence == SW_NONE)
@@ -252,21 +264,24 @@ static struct sw_step_row *evidence_step(struct sw_engine *e, struct sw_change *
     return &e->ctx.fx->steps.at[c->evidence];
 }
 
-/* Returns the JSON to store with a step: the state of the case and, if `actor` is the engine, the
- * rules that hold and the data that they read. */
-static struct sw_str proof_of(struct sw_engine *e, uint32_t index, const struct sw_case_row *row,
-                              struct sw_str actor)
+/* Returns the JSON to store with a step: the state of the case and, for a decision of the engine,
+ * the rules that hold and the data that they read. A step that is there only to vouch for the row
+ * is no decision. */
+static struct sw_str proof_of(struct sw_engine *e, const struct sw_change *c,
+                              const struct sw_case_row *row, const struct sw_step_row *step)
 {
+    const struct sw_case *is = &e->cases->at[c->index];
     struct sw_buf out = {0};
     struct sw_jw w = {.out = &out};
 
     sw_jw_object(&w);
-    put_row(e, &e->cases->at[index], row, &w);
-    put_name(e, "actor_name", sw_intern_find(&e->registry.cadre_id, actor), &w);
-    if (sw_str_is(actor, "engine")) {
+    put_row(e, is, row, &w);
+    put_name(e, "actor_name", sw_intern_find(&e->registry.cadre_id, step->actor), &w);
+    if (sw_str_is(step->actor, "engine") &&
+        (c->has_new_grounds || !sw_str_is(step->kind, sw_step_kinds[STEP_CHANGED].word))) {
         sw_jw_key(&w, "causes");
         sw_jw_raw(&w, row->causes);
-        put_all_evidence(e, e->cases->at[index].subject, &w);
+        put_all_evidence(e, is->subject, &w);
     }
     sw_jw_end(&w);
     return sw_buf_move(&out, &e->ctx.fx->arena);
@@ -281,13 +296,25 @@ void sw_case_write(struct sw_engine *e, struct sw_change *c)
     e->cases->at[c->index].score = sw_score(e, e->cases->at[c->index].subject);
     row = row_of(e, c->index);
     step = evidence_step(e, c);
-    step->data = proof_of(e, c->index, &row, step->actor);
-    if (c->row == SW_NONE) {
+    step->data = proof_of(e, c, &row, step);
+    if (c->row == SW_NONE || c->has_points_row) {
         c->row = e->ctx.fx->cases.n;
         SW_ADD(e->ctx.fx->cases);
     }
     e->ctx.fx->cases.at[c->row] = row;
-    c->is_due = false;
+    c->is_due = c->are_points_due = c->has_points_row = false;
+}
+
+static void write_points(struct sw_engine *e, struct sw_change *c)
+{
+    struct sw_case_row row;
+
+    e->cases->at[c->index].score = sw_score(e, e->cases->at[c->index].subject);
+    row = row_of(e, c->index);
+    row.is_points_only = true;
+    *SW_ADD(e->ctx.fx->cases) = row;
+    c->are_points_due = false;
+    c->has_points_row = true;
 }
 
 void sw_cases_write(struct sw_engine *e)
@@ -295,6 +322,8 @@ void sw_cases_write(struct sw_engine *e)
     for (uint32_t i = 0; i < e->cases->changes.n; i++) {
         if (e->cases->changes.at[i].is_due)
             sw_case_write(e, &e->cases->changes.at[i]);
+        else if (e->cases->changes.at[i].are_points_due)
+            write_points(e, &e->cases->changes.at[i]);
     }
 }
 

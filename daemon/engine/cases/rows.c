@@ -17,6 +17,7 @@ static const struct sw_member case_columns[] = {
     THERE("outcome", struct sw_case, outcome, IS_OUTCOME),
     THERE("owner", struct sw_case, owner, IS_CADRE),
     THERE("score", struct sw_case, score, IS_REAL),
+    THERE("score_now", struct sw_case, score, IS_REAL), /* if not NULL, it replaces `score` */
     THERE("opened", struct sw_case, opened, IS_TIME),
     CASE("subject", subject, IS_SUBJECT),
     CASE("deadline", due, IS_TIME),

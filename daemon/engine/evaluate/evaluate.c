@@ -267,6 +267,7 @@ static void turn_on(struct evaluation *j, uint32_t rule)
     if (!was_counting || begins_again(j, rule)) {
         hit->since = j->e->today;
         sw_rules_add(&j->begun, rule);
+        j->found.gained_cause |= !r->task;
     }
     sw_frame_set_fired(j->e, rule, true);
     set_score(j, rule);

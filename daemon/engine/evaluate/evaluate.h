@@ -24,7 +24,8 @@ struct sw_evaluation {
     bool new_cause; /* True if a rule holds that people have not been notified of yet. */
     /* True if every rule that newly holds does so because the rules or parameter values changed. */
     bool by_standard;
-    bool lost_cause; /* True if a rule that held before this evaluation no longer does. */
+    bool gained_cause; /* True if a rule has begun to count, whether or not that is news. */
+    bool lost_cause;   /* True if a rule that held before this evaluation no longer does. */
     /* True if a retraction ended the hit of a rule that is identical in the active and the shadow
      * ruleset, so that the shadow ruleset has lost that hit too. */
     bool lost_alike;

@@ -254,6 +254,24 @@ static enum sw_code add_visit_orders(struct sw_db *db, struct sw_err *err)
                       err);
 }
 
+/* Migration that lets a case's points move without a step. */
+static const char *const points_now[] = {"-- cases.score_now, causes_now: add_points_now()\n",
+                                         NULL};
+
+static enum sw_code add_points_now(struct sw_db *db, struct sw_err *err)
+{
+    int64_t has = 0;
+    enum sw_code rc = sw_db_query_int(
+        db, "SELECT count(*) FROM pragma_table_info('cases') WHERE name = 'score_now'", &has, err);
+
+    if (rc != SW_OK || has > 0)
+        return rc;
+    return sw_db_exec(db,
+                      "ALTER TABLE cases ADD COLUMN score_now REAL;"
+                      "ALTER TABLE cases ADD COLUMN causes_now ANY;",
+                      err);
+}
+
 const struct sw_migration sw_migrations[] = {
     {schema_1, make_identity},
     {deadlines_2, NULL},
@@ -277,6 +295,7 @@ const struct sw_migration sw_migrations[] = {
     {corrections, sw_store_create_persisted},
     {row_imports, add_row_imports},
     {visit_orders, add_visit_orders},
+    {points_now, add_points_now},
 };
 const size_t sw_schema_version = SW_COUNTOF(sw_migrations);
 

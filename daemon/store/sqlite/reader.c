@@ -20,10 +20,12 @@ struct reader {
     const sw_time *deadline;
 };
 
-#define CASE_MEMBERS                                                                               \
+#define CASE_MEMBERS(causes, score)                                                                \
     "SELECT number, household, area, unseal('cases.place', place), unseal('cases.name', name),"    \
-    " state, level, outcome, owner, " CASE_CAUSES ", rules, score, opened, updated, due"
-#define CASE_COLUMNS CASE_MEMBERS " FROM cases WHERE "
+    " state, level, outcome, owner, " causes ", rules, " score ", opened, updated, due"
+/* A case with today's points, and a case as its last step left it. */
+#define CASE_NOW      CASE_MEMBERS(CASE_CAUSES_NOW, "coalesce(score_now, score)")
+#define CASE_RECORDED CASE_MEMBERS(CASE_CAUSES, "score")
 /* SQL for the name of a case's owner. It is taken from the latest step that names the owner,
  * because the register is not stored in tables. */
 #define OWNER_NAME                                                                                 \
@@ -32,7 +34,7 @@ struct reader {
     " AND CASE data WHEN '' THEN '' ELSE json_extract(" STEP_DATA ", '$.owner') END = cases.owner" \
     " AND data <> '' ORDER BY id DESC LIMIT 1), '')"
 #define CASES(which)                                                                               \
-    CASE_MEMBERS OWNER_NAME                                                                        \
+    CASE_NOW OWNER_NAME                                                                            \
         ", number IN (SELECT number FROM notice WHERE waits = 'storm')"                            \
         " FROM cases WHERE " which                                                                 \
         " AND number < ?1 AND (?2 = '' OR state = ?2) AND (?3 = '' OR level = ?3)"                 \
@@ -42,7 +44,7 @@ struct reader {
         " AND (?8 = 0 OR (due > 0 AND due < ?8)) AND opened >= ?10 AND opened < ?11"               \
         " AND (?12 = '' OR instr(unseal('cases.name', name), ?12 || '*') > 0)"                     \
         " AND (?13 = '' OR EXISTS (SELECT 1 FROM"                                                  \
-        " json_each(" CASE_CAUSES ") AS c JOIN json_each(?13) AS r"                                \
+        " json_each(" CASE_CAUSES_NOW ") AS c JOIN json_each(?13) AS r"                            \
         " ON json_extract(c.value, '$.rule') = r.value))"                                          \
         " AND (?14 = '' OR outcome = ?14) ORDER BY number DESC LIMIT ?6"
 #define RECEIVER "unseal('message.receiver', receiver)"
@@ -93,7 +95,8 @@ struct reader {
 static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_CASES] = CASES("1"),
     [QUERY_CASES_OPEN] = CASES("state <> 'closed'"),
-    [QUERY_CASE] = CASE_COLUMNS "number = ?1",
+    [QUERY_CASE] = CASE_NOW " FROM cases WHERE number = ?1",
+    [QUERY_CASE_RECORDED] = CASE_RECORDED " FROM cases WHERE number = ?1",
     [QUERY_STEPS] = "SELECT " STEP_COLUMNS " FROM step WHERE number = ?1 ORDER BY id",
     [QUERY_STEPS_NEWEST] = ("SELECT " STEP_COLUMNS " FROM step"
                             " WHERE number = ?1 ORDER BY id DESC LIMIT ?2"),
@@ -133,7 +136,7 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_RECORD] = RECORD("1"),
     [QUERY_RECORD_CASE] = RECORD("number = ?1"),
     [QUERY_RECORD_HEAD] = "SELECT n_step, head FROM part WHERE part = 0",
-    [QUERY_ALL_CASES] = CASE_COLUMNS "1 ORDER BY number",
+    [QUERY_ALL_CASES] = CASE_RECORDED " FROM cases ORDER BY number",
     [QUERY_MESSAGE] = MESSAGE_COLUMNS "id = ?1",
     [QUERY_LOG] = INPUTS "seq > ?1 ORDER BY seq",
     [QUERY_INPUT] = INPUTS "seq = ?1",

@@ -351,7 +351,11 @@ CREATE TABLE cases (
     voice4       TEXT,
     asked5       TEXT,
     voice5       TEXT,
-    visit_wanted INTEGER                     -- since when a visit is needed but not ordered, or 0
+    visit_wanted INTEGER,                    -- since when a visit is needed but not ordered, or 0
+    -- Today's `score` and `causes`, if the points have moved since the last step; otherwise NULL.
+    -- They are shown in their place, and no step vouches for them.
+    score_now    REAL,
+    causes_now   ANY
 ) STRICT;
 CREATE INDEX cases_open ON cases(number) WHERE state <> 'closed';
 

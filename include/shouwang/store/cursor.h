@@ -26,7 +26,10 @@ enum sw_query_id {
      * rules, outcome. QUERY_CASES_OPEN leaves out closed cases. */
     QUERY_CASES,
     QUERY_CASES_OPEN,
-    QUERY_CASE,  /* selects the case with the given number */
+    QUERY_CASE, /* selects the case with the given number */
+    /* Selects the same case with the score and causes that its last step vouches for, as
+     * QUERY_ALL_CASES does. The queries above give today's. */
+    QUERY_CASE_RECORDED,
     QUERY_STEPS, /* selects the steps of the case with the given number, oldest first */
     /* selects a case's steps, newest first; takes the case number and a row limit */
     QUERY_STEPS_NEWEST,

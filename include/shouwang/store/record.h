@@ -89,6 +89,11 @@ enum sw_code sw_query_erased(struct sw_query *q, int64_t after,
                              void (*row)(void *ctx, const struct sw_erased_row *r), void *ctx,
                              struct sw_err *err);
 
+/* Reads one case as its last step left it, whereas sw_query_case() gives today's score and causes.
+ * Returns SW_ENOTFOUND if there is no case with this number. */
+enum sw_code sw_query_recorded_case(struct sw_query *q, int64_t number,
+                                    void (*row)(void *ctx, const struct sw_case_row *c), void *ctx,
+                                    struct sw_err *err);
 /* Lists the steps of case `number` in order, with their hashes. If `number` is 0, lists the steps
  * of all cases, without a time limit. */
 enum sw_code sw_query_record(struct sw_query *q, int64_t number,
