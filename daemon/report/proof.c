@@ -27,6 +27,8 @@ struct proof_writer {
      * because a message about several cases is stored under only one of them. */
     SW_ROWS(struct sw_str) messages;
     struct sw_str salt;
+    enum sw_code rc; /* the first failure while steps were written */
+    struct sw_err *err;
 };
 
 /* ---- the case ----------------------------------------------------------------------------- */
@@ -55,8 +57,37 @@ static void put_hex(struct sw_jw *w, const char *key, struct sw_str bytes)
     sw_buf_free(&hex);
 }
 
-void sw_proof_step_json(struct sw_jw *w, const struct sw_sealed_step *s)
+/* Writes the legends that a step's data cites as strings, since digests cover their exact bytes. */
+static enum sw_code put_legends(struct sw_query *q, struct sw_str data, struct sw_jw *w,
+                                struct sw_err *err)
 {
+    struct sw_arena arena = {0};
+    struct sw_buf text = {0};
+    struct sw_json *parsed;
+    enum sw_code rc = SW_OK;
+
+    if (data.n > 0 && sw_json_parse(&arena, data, &parsed, NULL) == SW_OK &&
+        sw_json_first(parsed, "legends") != NULL) {
+        sw_jw_list(w, "legends");
+        for (const struct sw_json *d = sw_json_first(parsed, "legends"); d != NULL && rc == SW_OK;
+             d = d->next) {
+            sw_buf_clear(&text);
+            rc = sw_query_legend(q, d->text, &text, err);
+            if (rc == SW_OK)
+                sw_jw_str(w, sw_buf_view(&text));
+        }
+        sw_jw_end(w);
+    }
+    sw_buf_free(&text);
+    sw_arena_free(&arena);
+    return rc == SW_ENOTFOUND ? (err->code = SW_EBAD) : rc;
+}
+
+enum sw_code sw_proof_step_json(struct sw_query *q, const struct sw_sealed_step *s, struct sw_jw *w,
+                                struct sw_err *err)
+{
+    enum sw_code rc;
+
     sw_jw_object(w);
     sw_jw_member_int(w, "position", s->position);
     sw_jw_member_int(w, "case", s->step.number);
@@ -66,6 +97,7 @@ void sw_proof_step_json(struct sw_jw *w, const struct sw_sealed_step *s)
     sw_jw_member(w, "actor", s->step.actor);
     sw_jw_member(w, "text", s->step.text);
     sw_jw_member(w, "data", s->step.data);
+    rc = put_legends(q, s->step.data, w, err);
     if (sw_step_is_blank(&s->step))
         /* Only a redacted step needs its content hash in the proof. For any other step, a verifier
          * computes it from the actor, text and data. */
@@ -73,6 +105,7 @@ void sw_proof_step_json(struct sw_jw *w, const struct sw_sealed_step *s)
     put_hex(w, "hash", s->hash);
     put_hex(w, "link", s->link);
     sw_jw_end(w);
+    return rc;
 }
 
 static void note_cause(struct proof_writer *m, struct sw_str digest, struct sw_str rule)
@@ -92,7 +125,8 @@ static void on_step(void *ctx, const struct sw_sealed_step *s)
     struct sw_json *data = NULL;
     struct sw_err err;
 
-    sw_proof_step_json(m->w, s);
+    if (m->rc == SW_OK)
+        m->rc = sw_proof_step_json(m->q, s, m->w, m->err);
     if (m->salt.n == 0)
         m->salt = sw_arena_str(&m->arena, s->salt);
     if (!sw_step_is_blank(&s->step) && s->step.data.n > 0 &&
@@ -238,6 +272,7 @@ static enum sw_code put_lists(struct proof_writer *m, int64_t number, struct sw_
 
     sw_jw_list(m->w, "steps");
     rc = sw_query_record(m->q, number, on_step, m, err);
+    rc = rc == SW_OK ? m->rc : rc;
     sw_jw_end(m->w);
     put_hex(m->w, "salt", m->salt);
     sw_jw_list(m->w, "messages");
@@ -249,7 +284,7 @@ static enum sw_code put_lists(struct proof_writer *m, int64_t number, struct sw_
 
 enum sw_code sw_proof_make(struct sw_query *q, int64_t number, struct sw_jw *w, struct sw_err *err)
 {
-    struct proof_writer m = {.q = q, .w = w};
+    struct proof_writer m = {.q = q, .w = w, .err = err};
     sw_time now = sw_realtime() / SW_SECOND * SW_SECOND;
     enum sw_code rc = sw_query_begin(q, err);
 

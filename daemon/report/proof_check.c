@@ -33,6 +33,21 @@ static bool has_digest(struct sw_str text, struct sw_str hex)
     return sw_seal_read(hex, &want) && memcmp(hash, want.byte, SW_SEAL_SIZE) == 0;
 }
 
+/* Checks that a step comes with exactly the legends whose digests are in its data. */
+static void check_legends(const struct sw_proof_check *check, const struct sw_json *step,
+                          const struct sw_json *data)
+{
+    const struct sw_json *digest = sw_json_first(data, "legends");
+    const struct sw_json *legend = sw_json_first(step, "legends");
+
+    while (digest != NULL && legend != NULL && has_digest(legend->text, digest->text)) {
+        digest = digest->next;
+        legend = legend->next;
+    }
+    if (digest != NULL || legend != NULL)
+        report(check, sw_json_int(step, "position"), 0, _("the labels of its values were changed"));
+}
+
 /* Checks one step of a case's proof. If the step records the sending of a message, the proof must
  * contain that message with the same text and recipient. If the step holds a digest of the case's
  * database row, that digest is copied to `row`. */
@@ -52,6 +67,7 @@ static void check_data(const struct sw_proof_check *check, const struct sw_json 
 
         if (digest.n == 64)
             memcpy(row, digest.p, 64);
+        check_legends(check, step, data);
         if (sw_step_by_name(sw_json_text(step, "kind")) == STEP_MESSAGE &&
             (m == NULL || !has_digest(sw_json_text(m, "body"), sw_json_text(data, "sha256")) ||
              !sw_str_eq(sw_utf8_suffix(sw_json_text(m, "to"), 4),

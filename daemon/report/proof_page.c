@@ -46,11 +46,15 @@ static void put_when(struct sw_buf *out, sw_time at, int32_t offset)
 
 /* ---- a step ------------------------------------------------------------------------------- */
 
-static void put_value(struct sw_buf *out, const char *indent, const char *what,
-                      const struct sw_json *v)
+static const char indent[] = "       ";
+
+/* Appends a parameter or fact. `words` has its label and unit, and `v` its origin. */
+static void put_value(struct sw_buf *out, const char *what, const struct sw_json *words,
+                      struct sw_str text, const struct sw_json *v)
 {
-    sw_buf_printf(out, "%s%s：%.*s = %.*s%.*s", indent, what, SW_STR_ARG(sw_json_word(v, "label")),
-                  SW_STR_ARG(sw_json_word(v, "text")), SW_STR_ARG(sw_json_word(v, "unit")));
+    sw_buf_printf(out, "%s%s：%.*s = %.*s%.*s", indent, what,
+                  SW_STR_ARG(sw_json_word(words, "label")), SW_STR_ARG(text),
+                  SW_STR_ARG(sw_json_word(words, "unit")));
     if (sw_json_word(v, "area").n > 0)
         sw_buf_printf(out, "（%.*s，%.*s，%.*s）", SW_STR_ARG(sw_json_word(v, "area")),
                       SW_STR_ARG(sw_json_word(v, "reason")),
@@ -69,16 +73,16 @@ static void put_points(struct sw_buf *out, const struct sw_json *v, const char *
     sw_buf_printf(out, "%.4g分", strtod(text, NULL));
 }
 
+/* Appends what one rule read, from a step that has the words beside each value. Steps were written
+ * so up to version 0.2.0. */
 static void put_ground(struct sw_buf *out, const struct sw_json *ground, bool in_brief)
 {
-    static const char indent[] = "       ";
-
     for (const struct sw_json *v = sw_json_first(ground, "params"); v != NULL && !in_brief;
          v = v->next)
-        put_value(out, indent, "参数", v);
+        put_value(out, "参数", v, sw_json_word(v, "text"), v);
     for (const struct sw_json *v = sw_json_first(ground, "facts"); v != NULL && !in_brief;
          v = v->next)
-        put_value(out, indent, "户情", v);
+        put_value(out, "户情", v, sw_json_word(v, "text"), v);
     for (const struct sw_json *s = sw_json_first(ground, "events"); s != NULL; s = s->next) {
         for (const struct sw_json *e = sw_json_first(s, "newest"); e != NULL; e = e->next)
             sw_buf_printf(out, "%s事实：%.*s %.*s %.*s\n", indent,
@@ -87,18 +91,89 @@ static void put_ground(struct sw_buf *out, const struct sw_json *ground, bool in
     }
 }
 
-/* Appends the causes of a step, each with the parameters, facts and events that its rule read. */
-static void put_causes(struct sw_buf *out, const struct sw_json *data, bool in_brief)
+static const struct sw_json *member_called(const struct sw_json *object, struct sw_str name)
+{
+    const struct sw_json *m = object == NULL ? NULL : object->first;
+
+    while (m != NULL && !sw_str_eq(m->key, name))
+        m = m->next;
+    return m;
+}
+
+/* Appends the parameters or facts that a legend lists under `key`, with the step's `values`. */
+static void put_values(struct sw_buf *out, const char *what, const char *key,
+                       const struct sw_json *legend, const struct sw_json *values)
+{
+    for (const struct sw_json *words = sw_json_first(legend, key); words != NULL;
+         words = words->next) {
+        const struct sw_json *v =
+            member_called(sw_json_get(values, key), sw_json_word(words, "name"));
+
+        if (v != NULL && v->kind == SW_JOBJECT)
+            put_value(out, what, words, sw_json_word(v, "text"), v);
+        else
+            put_value(out, what, words, v == NULL || v->kind == SW_JNULL ? SW_STR("") : v->text,
+                      words);
+    }
+}
+
+/* Appends an event from its day and field values, with the words of its `stream` in a legend. */
+static void put_event(struct sw_buf *out, const struct sw_json *stream, const struct sw_json *day)
+{
+    const struct sw_json *field = sw_json_first(stream, "fields");
+    const char *between = "";
+
+    sw_buf_printf(out, "%s事实：%.*s %.*s ", indent, SW_STR_ARG(day->text),
+                  SW_STR_ARG(sw_json_word(stream, "label")));
+    for (const struct sw_json *v = day->next; v != NULL && field != NULL;
+         v = v->next, field = field->next) {
+        if (v->kind == SW_JNULL)
+            continue;
+        sw_buf_printf(out, "%s%.*s%.*s%.*s", between, SW_STR_ARG(sw_json_word(field, "label")),
+                      SW_STR_ARG(v->text), SW_STR_ARG(sw_json_word(field, "unit")));
+        between = "，";
+    }
+    sw_buf_char(out, '\n');
+}
+
+/* Appends what one rule read, from its legend and the step's values. */
+static void put_reads(struct sw_buf *out, const struct sw_json *legend,
+                      const struct sw_json *values, bool in_brief)
+{
+    if (!in_brief) {
+        put_values(out, "参数", "params", legend, values);
+        put_values(out, "户情", "facts", legend, values);
+    }
+    for (const struct sw_json *s = sw_json_first(legend, "events"); s != NULL; s = s->next) {
+        const struct sw_json *events =
+            member_called(sw_json_get(values, "events"), sw_json_word(s, "stream"));
+
+        for (const struct sw_json *e = events == NULL ? NULL : events->first; e != NULL;
+             e = e->next) {
+            if (e->first != NULL)
+                put_event(out, s, e->first);
+        }
+    }
+}
+
+/* Appends the causes of a step, each with the parameters, facts and events that its rule read.
+ * `legend` is the text of the first cause's legend, or NULL if the step cites none. */
+static void put_causes(struct sw_buf *out, const struct sw_json *data, const struct sw_json *legend,
+                       bool in_brief, struct sw_arena *arena)
 {
     for (const struct sw_json *c = sw_json_first(data, "causes"); c != NULL; c = c->next) {
         const struct sw_json *g =
             sw_json_find(sw_json_first(data, "grounds"), "rule", sw_json_word(c, "rule"));
+        struct sw_json *words;
 
         sw_buf_printf(out, "     原因：%.*s（规则 %.*s，", SW_STR_ARG(sw_json_word(c, "label")),
                       SW_STR_ARG(sw_json_word(c, "rule")));
         put_points(out, c, "points");
         sw_buf_printf(out, "）%.*s\n", SW_STR_ARG(sw_json_word(c, "text")));
         put_ground(out, g, in_brief);
+        if (legend != NULL && sw_json_parse(arena, legend->text, &words, NULL) == SW_OK)
+            put_reads(out, words, sw_json_get(data, "values"), in_brief);
+        legend = legend == NULL ? NULL : legend->next;
     }
 }
 
@@ -148,7 +223,7 @@ void sw_proof_step(const struct sw_json *step, int32_t offset, bool in_brief,
     sw_buf_printf(out, "）%.*s\n", SW_STR_ARG(sw_json_word(step, "text")));
     if (data == NULL)
         return;
-    put_causes(out, data, in_brief);
+    put_causes(out, data, sw_json_first(step, "legends"), in_brief, arena);
     put_state(out, data, offset);
 }
 

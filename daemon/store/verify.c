@@ -1,7 +1,7 @@
 /* verify.c - checks that the stored steps of cases have not been tampered with, as far as the
  * database alone can show. It verifies both hash chains (store/record.h) and their stored end, the
- * messages and rulesets that steps refer to, and the rows of cases. It uses one read transaction,
- * so commits of a running daemon do not interfere. */
+ * messages, rulesets and legends that steps refer to, and the rows of cases. It uses one read
+ * transaction, so commits of a running daemon do not interfere. */
 #include "query_internal.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/i18n.h>
@@ -47,7 +47,7 @@ struct verify {
     bool blank;
     /* log positions of the erasure orders, plus an entry 0 if retention has purged any rows */
     SW_ROWS(int64_t) erased;
-    struct sw_intern rules; /* digests of the rulesets that have already been checked */
+    struct sw_intern rules; /* digests of the rulesets and legends checked so far */
     struct sw_arena arena;  /* Scratch memory for verifying one step of a case. */
     enum sw_code rc;
     struct sw_err *err;
@@ -90,6 +90,21 @@ enum sw_code sw_query_record(struct sw_query *q, int64_t number,
         row(ctx, &s);
     }
     return sw_cursor_end(&u, err);
+}
+
+enum sw_code sw_query_legend(struct sw_query *q, struct sw_str digest, struct sw_buf *out,
+                             struct sw_err *err)
+{
+    size_t from = out->n;
+    char found[65];
+    enum sw_code rc = sw_query_bundle(q, digest, out, err);
+
+    if (rc == SW_ENOTFOUND ||
+        (rc == SW_OK &&
+         !sw_str_eq(digest, sw_sha256_hex(sw_str_sub(sw_buf_view(out), from, out->n), found))))
+        return sw_fail(err, SW_ENOTFOUND, _("the labels %.*s are gone, or other than they were"),
+                       SW_STR_ARG(sw_str_sub(digest, 0, 12)));
+    return rc;
 }
 
 static struct sw_seal seal_of(struct sw_str bytes)
@@ -245,6 +260,27 @@ static void check_rules(struct verify *v, const struct sw_sealed_step *s,
               SW_STR_ARG(sw_str_sub(digest, 0, 12)));
 }
 
+/* Checks that the legends which the step cites are still stored unchanged, each only once. */
+static void check_legends(struct verify *v, const struct sw_sealed_step *s,
+                          const struct sw_json *data)
+{
+    for (const struct sw_json *d = sw_json_first(data, "legends"); d != NULL && v->rc == SW_OK;
+         d = d->next) {
+        struct sw_buf text = {0};
+        enum sw_code rc;
+
+        if (sw_intern_find(&v->rules, d->text) != SW_NONE)
+            continue;
+        sw_intern_add(&v->rules, d->text);
+        rc = sw_query_legend(v->q, d->text, &text, v->err);
+        if (rc == SW_ENOTFOUND)
+            wrong(v, s->position, s->step.number, "%s", v->err->text);
+        else
+            v->rc = rc;
+        sw_buf_free(&text);
+    }
+}
+
 /* ---- steps -------------------------------------------------------------------------------- */
 
 static struct case_state *case_state_of(struct verify *v, int64_t number, int64_t position)
@@ -312,6 +348,7 @@ static void check_data(struct verify *v, const struct sw_sealed_step *s, struct 
     if (sw_step_by_name(s->step.kind) == STEP_MESSAGE)
         check_message(v, s, data);
     check_rules(v, s, data);
+    check_legends(v, s, data);
 }
 
 /* ---- a head that was noted earlier -------------------------------------------------------- */

@@ -187,10 +187,12 @@ static void on_step(void *ctx, const struct sw_sealed_step *s)
     struct sw_arena arena = {0};
     struct sw_buf text = {0};
     struct sw_json *step;
+    struct sw_err err;
 
-    sw_proof_step_json(y->w, s);
     put_cause(y, s->step.seq);
-    sw_proof_step_json(&(struct sw_jw){.out = &text}, s);
+    if (sw_proof_step_json(y->q, s, &(struct sw_jw){.out = &text}, &err) != SW_OK)
+        sw_buf_printf(&y->page, "%s\n", err.text);
+    sw_jw_raw(y->w, sw_buf_view(&text));
     if (sw_json_parse(&arena, sw_buf_move(&text, &arena), &step, NULL) == SW_OK &&
         !is_same_score(y, &s->step, &arena))
         sw_proof_step(step, sw_local_utc_offset(sw_realtime()), true, &arena, &y->page);

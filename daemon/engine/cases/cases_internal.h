@@ -22,6 +22,14 @@ struct sw_cases {
     /* The requests to notify people that notify/ has not handled yet. The list is empty between
      * inputs. */
     SW_ROWS(struct sw_notice_request) requests;
+
+    /* A cache of the legends of the ruleset with the digest `rules`, indexed by rule. An entry is
+     * empty until a step cites it. */
+    struct {
+        char rules[65];
+        struct sw_legend_row *at;
+        struct sw_arena arena;
+    } legends;
 };
 
 /* Notes that only the case's points have moved, so that the next sw_cases_write() writes them. */

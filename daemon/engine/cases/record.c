@@ -44,18 +44,45 @@ bool sw_engine_case(const struct sw_engine *e, int64_t number, struct sw_case_ro
 
 /* ---- the evidence in a step --------------------------------------------------------------- */
 
-/* Writes a JSON object with the evidence for one rule that holds: its name, and the parameter
- * values, facts and newest events that it reads. */
-static void put_evidence(struct sw_page *p, uint32_t rule)
+static const struct sw_legend_row *legend_of(struct sw_engine *e, uint32_t rule)
 {
-    p->rule = rule;
-    sw_jw_object(&p->w);
-    sw_jw_member(&p->w, "rule", p->view->rules->rule[rule].name);
-    sw_explain_reads(p, &p->view->rules->rule[rule]);
-    sw_explain_events(p);
-    sw_jw_end(&p->w);
+    struct sw_cases *all = e->cases;
+    struct sw_arena *arena = &all->legends.arena;
+    struct sw_legend_row *legend;
+    struct sw_buf text = {0};
+    char digest[65];
+
+    if (strcmp(all->legends.rules, sw_ruleset_digest(e->rules)) != 0) {
+        snprintf(all->legends.rules, sizeof(all->legends.rules), "%s", sw_ruleset_digest(e->rules));
+        sw_arena_reset(arena);
+        all->legends.at = SW_ARENA_ARRAY(arena, struct sw_legend_row, e->rules->n_rules);
+    }
+    legend = &all->legends.at[rule];
+    if (legend->text.n == 0) {
+        sw_legend_put(e->rules, &e->rules->rule[rule], &(struct sw_jw){.out = &text});
+        legend->text = sw_buf_move(&text, arena);
+        legend->digest = sw_arena_str(arena, sw_sha256_hex(legend->text, digest));
+    }
+    return legend;
 }
 
+/* Returns the digest of the rule's legend. Adds the legend to the effects, unless they have it, so
+ * that it is stored no later than the step that cites it. */
+static struct sw_str cite_legend(struct sw_engine *e, uint32_t rule)
+{
+    const struct sw_legend_row *legend = legend_of(e, rule);
+    struct sw_effects *fx = e->ctx.fx;
+
+    for (size_t i = 0; i < fx->legends.n; i++) {
+        if (sw_str_eq(fx->legends.at[i].digest, legend->digest))
+            return legend->digest;
+    }
+    *SW_ADD(fx->legends) = (struct sw_legend_row){sw_arena_str(&fx->arena, legend->digest),
+                                                  sw_arena_str(&fx->arena, legend->text)};
+    return legend->digest;
+}
+
+/* Writes the JSON members "legends", with a digest for each cause in turn, and "values". */
 static void put_all_evidence(struct sw_engine *e, uint32_t subject, struct sw_jw *w)
 {
     struct sw_page p = {.view = e,
@@ -68,12 +95,13 @@ static void put_all_evidence(struct sw_engine *e, uint32_t subject, struct sw_jw
     const struct sw_hit *hits = sw_hits(e, subject, &n);
 
     sw_frame_for(e, subject, &p.frame);
-    sw_jw_list(&p.w, "grounds");
+    sw_jw_list(&p.w, "legends");
     for (size_t i = 0; i < n; i++) {
         if (sw_is_cause(e, &hits[i]))
-            put_evidence(&p, hits[i].rule);
+            sw_jw_str(&p.w, cite_legend(e, hits[i].rule));
     }
     sw_jw_end(&p.w);
+    sw_values_put(&p);
     *w = p.w;
 }
 

@@ -18,6 +18,7 @@ void sw_cases_free(struct sw_cases *all)
     free(all->open.at);
     free(all->changes.at);
     free(all->requests.at);
+    sw_arena_free(&all->legends.arena);
     free(all);
 }
 

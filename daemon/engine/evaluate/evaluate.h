@@ -313,6 +313,15 @@ void sw_explain_reads(struct sw_page *p, const struct sw_rule *r);
 /* Writes the JSON member "events": the subject's newest events of each type that the rule or rules
  * described by `p` read. Writes nothing for an area. */
 void sw_explain_events(struct sw_page *p);
+/* Writes the rule's legend, a JSON object with the words for all that it reads. "params" and
+ * "facts" list {name, label, unit}, a parameter also with its source "rests_on". "events" lists
+ * {stream, label, fields: [{label, unit}]}. */
+void sw_legend_put(const struct sw_ruleset *rs, const struct sw_rule *r, struct sw_jw *w);
+/* Writes the JSON member "values" with all that the subject's causes read, each once and without
+ * the words of their legends. Its "params" and "facts" map names to values. A parameter whose
+ * origin is not the legend's is an object, with "text" and that origin. "events" maps a stream to
+ * its newest events, each an array of the day and the legend's fields. An unknown value is null. */
+void sw_values_put(struct sw_page *p);
 /* Writes a value as the JSON members "value" and "text" (formatted for people). An unknown or
  * failed value is written as null, with "missing" or "error". */
 void sw_put_value(struct sw_page *p, struct sw_value v);

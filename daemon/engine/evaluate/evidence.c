@@ -1,5 +1,8 @@
 /* evidence.c - writes the evidence for a rule's result as JSON: the parameter values, facts and
- * newest events that it read. */
+ * newest events that it read.
+ *
+ * An explanation gets each value with its words. A case's step gets the values alone, because the
+ * words are the same for every household; they are in the rule's legend. */
 #include "engine/evaluate/evaluate.h"
 #include <math.h>
 #include <shouwang/base/i18n.h>
@@ -116,61 +119,101 @@ static struct sw_str place_named(const struct sw_registry *r, struct sw_str area
     return a == SW_NONE ? area : sw_area_name(r, a);
 }
 
+static const struct sw_override *override_of(const struct sw_page *p, uint32_t param)
+{
+    return sw_override_at(p->view->rules, &p->view->registry, sw_place_of(p->view, p->subject),
+                          p->day, param);
+}
+
+/* Writes where a parameter's value comes from: a local decision, or else the cited source. */
+static void put_origin(struct sw_page *p, uint32_t param)
+{
+    const struct sw_override *o = override_of(p, param);
+    struct sw_str source = source_of(&p->view->rules->param[param], p->day);
+
+    if (o != NULL) {
+        sw_jw_member(&p->w, "area", place_named(&p->view->registry, o->area));
+        sw_jw_member(&p->w, "reason", sw_override_text(o, "reason"));
+        sw_jw_member(&p->w, "decided_by", sw_override_text(o, "by"));
+    } else if (source.n > 0) {
+        sw_jw_member(&p->w, "rests_on", source);
+    }
+}
+
+static void put_param_words(struct sw_jw *w, const struct sw_param *param)
+{
+    sw_jw_member(w, "name", param->name);
+    sw_jw_member(w, "label", param->label);
+    sw_jw_member(w, "unit", param->unit);
+}
+
 static void put_params(struct sw_page *p, const struct sw_rule *r)
 {
-    const struct sw_registry *registry = &p->view->registry;
     uint32_t slot[PARAMS_MAX];
     size_t n = slots_of(r, BANK_PARAMS, slot, SW_COUNTOF(slot));
 
     sw_jw_list(&p->w, "params");
     for (size_t i = 0; i < n; i++) {
-        const struct sw_param *param = &p->view->rules->param[slot[i]];
         /* For each parameter, the day on which its value next changes; NULL if none will change. */
         const sw_day *until = p->frame.until[BANK_PARAMS];
-        struct sw_str source = source_of(param, p->day);
-        const struct sw_override *o = sw_override_at(
-            p->view->rules, registry, sw_place_of(p->view, p->subject), p->day, slot[i]);
 
         sw_jw_object(&p->w);
-        sw_jw_member(&p->w, "name", param->name);
-        sw_jw_member(&p->w, "label", param->label);
-        sw_jw_member(&p->w, "unit", param->unit);
+        put_param_words(&p->w, &p->view->rules->param[slot[i]]);
         sw_put_value(p, p->frame.bank[BANK_PARAMS][slot[i]]);
-        if (o != NULL) {
-            sw_jw_member(&p->w, "area", place_named(registry, o->area));
-            sw_jw_member(&p->w, "reason", sw_override_text(o, "reason"));
-            sw_jw_member(&p->w, "decided_by", sw_override_text(o, "by"));
-        } else if (source.n > 0) {
-            sw_jw_member(&p->w, "rests_on", source);
-        }
+        put_origin(p, slot[i]);
         sw_put_day(&p->w, "changes", until == NULL ? SW_DAY_NEVER : until[slot[i]]);
         sw_jw_end(&p->w);
     }
     sw_jw_end(&p->w);
 }
 
-/* Writes the value of a fact. An enum value does not carry its type, so its name and label are
- * looked up through the field. */
+static struct sw_str label_or(struct sw_str label, struct sw_str name)
+{
+    return label.n > 0 ? label : name;
+}
+
+/* Returns the item that a field's value stands for, or NULL if it is no enum. An enum value does
+ * not carry its type, so it is looked up through the field. */
+static const struct sw_enum_item *item_of(const struct sw_field *f, struct sw_value v)
+{
+    return f->type == SW_FENUM && v.kind == SW_KENUM && v.i >= 0 && (size_t)v.i < f->of->n
+               ? &f->of->items[v.i]
+               : NULL;
+}
+
 static void put_fact(struct sw_page *p, const struct sw_field *f, struct sw_value v)
 {
-    const struct sw_enum_item *item;
+    const struct sw_enum_item *item = item_of(f, v);
 
     if (v.kind == SW_KUNKNOWN)
         /* Clear the unknown value's reference to the data that is missing. Otherwise sw_put_value()
          * would write a JSON member "missing", which would only repeat the name of the fact being
          * written. */
         v.i = -1;
-    if (f->type != SW_FENUM || v.kind != SW_KENUM || v.i < 0 || (size_t)v.i >= f->of->n) {
+    if (item == NULL) {
         sw_put_value(p, v);
         return;
     }
-    item = &f->of->items[v.i];
     sw_jw_member(&p->w, "value", item->name);
-    sw_jw_member(&p->w, "text", item->label.n > 0 ? item->label : item->name);
+    sw_jw_member(&p->w, "text", label_or(item->label, item->name));
 }
 
-/* Writes the household's facts that the rule reads, except the head's name, which may only be shown
- * masked. */
+/* Checks whether the evidence may have a fact. It leaves out the name of the head of the household,
+ * which may only be shown masked, and the built-in `members`, which schema.yaml does not declare.
+ */
+static bool is_shown_fact(const struct sw_ruleset *rs, uint32_t slot)
+{
+    return slot != rs->fact[FACT_NAME] && slot < rs->schema->streams[SW_FACTS].n_fields;
+}
+
+static void put_fact_words(struct sw_jw *w, const struct sw_field *f)
+{
+    sw_jw_member(w, "name", f->name);
+    sw_jw_member(w, "label", label_or(f->label, f->name));
+    if (f->type == SW_FMONEY)
+        sw_jw_member(w, "unit", SW_STR("元"));
+}
+
 static void put_facts(struct sw_page *p, const struct sw_rule *r)
 {
     const struct sw_stream *facts = &p->view->rules->schema->streams[SW_FACTS];
@@ -182,19 +225,11 @@ static void put_facts(struct sw_page *p, const struct sw_rule *r)
         return;
     sw_jw_list(&p->w, "facts");
     for (size_t i = 0; i < n; i++) {
-        const struct sw_field *f = &facts->fields[slot[i]];
-
-        if (slot[i] == p->view->rules->fact[FACT_NAME] || slot[i] >= facts->n_fields)
-            /* Leave two facts out of the evidence: the name of the head of the household, which may
-             * only be shown masked, and the built-in fact `members`, which schema.yaml does not
-             * declare. */
+        if (!is_shown_fact(p->view->rules, slot[i]))
             continue;
         sw_jw_object(&p->w);
-        sw_jw_member(&p->w, "name", f->name);
-        sw_jw_member(&p->w, "label", f->label.n > 0 ? f->label : f->name);
-        if (f->type == SW_FMONEY)
-            sw_jw_member(&p->w, "unit", SW_STR("元"));
-        put_fact(p, f, p->frame.bank[BANK_HOUSEHOLD][slot[i]]);
+        put_fact_words(&p->w, &facts->fields[slot[i]]);
+        put_fact(p, &facts->fields[slot[i]], p->frame.bank[BANK_HOUSEHOLD][slot[i]]);
         sw_jw_end(&p->w);
     }
     sw_jw_end(&p->w);
@@ -221,31 +256,34 @@ struct newest {
 static void put_field(struct sw_page *p, const struct sw_field *f, struct sw_value v,
                       struct sw_buf *out)
 {
-    if (v.kind == SW_KENUM && f->type == SW_FENUM && v.i >= 0 && (size_t)v.i < f->of->n) {
-        const struct sw_enum_item *item = &f->of->items[v.i];
+    const struct sw_enum_item *item = item_of(f, v);
 
-        sw_buf_str(out, item->label.n > 0 ? item->label : item->name);
+    if (item != NULL) {
+        sw_buf_str(out, label_or(item->label, item->name));
         return;
     }
-    sw_buf_str(out, f->label.n > 0 ? f->label : f->name);
+    sw_buf_str(out, label_or(f->label, f->name));
     sw_value_put(sw_page_lang(p), v, out);
     if (v.kind == SW_KMONEY)
         sw_buf_cstr(out, "元");
 }
 
+/* Checks whether the evidence may have a field of an event. Persons, areas and free text are left
+ * out, because offices did not report them for such display. */
+static bool is_shown_field(const struct sw_field *f)
+{
+    return f->type != SW_FPERSON && f->type != SW_FAREA && f->type != SW_FSTRING;
+}
+
 /* Describes an event in Chinese by its amounts, dates and kinds, such as "住院，自付费用6000元"
- * (inpatient stay, 6000 yuan paid by the patient), as evidence for a rule's result. Persons, areas
- * and free text are left out, because offices did not report them for such display. */
+ * (inpatient stay, 6000 yuan paid by the patient), as evidence for a rule's result. */
 static struct sw_str describe(struct sw_page *p, const struct sw_stream *st,
                               const struct sw_value *field)
 {
     struct sw_buf out = {0};
 
     for (uint32_t i = 0; i < st->n_fields; i++) {
-        enum sw_field_type type = st->fields[i].type;
-
-        if (field[i].kind == SW_KUNKNOWN || type == SW_FPERSON || type == SW_FAREA ||
-            type == SW_FSTRING)
+        if (field[i].kind == SW_KUNKNOWN || !is_shown_field(&st->fields[i]))
             continue;
         if (out.n > 0)
             sw_buf_cstr(&out, "，");
@@ -288,7 +326,7 @@ static void put_stream(struct sw_page *p, const struct sw_stream *st)
         return;
     sw_jw_object(w);
     sw_jw_member(w, "stream", st->name);
-    sw_jw_member(w, "label", st->label.n > 0 ? st->label : st->name);
+    sw_jw_member(w, "label", label_or(st->label, st->name));
     sw_jw_member_int(w, "count", (int64_t)l.count);
     sw_jw_list(w, "newest");
     for (size_t i = 0; i < l.n; i++) {
@@ -330,5 +368,195 @@ void sw_explain_events(struct sw_page *p)
         if (seen[s])
             put_stream(p, &p->view->rules->schema->streams[s]);
     }
+    sw_jw_end(&p->w);
+}
+
+/* ---- a rule's legend ---------------------------------------------------------------------- */
+
+/* Returns the source that a legend cites for a parameter: that of its last value. */
+static struct sw_str usual_source(const struct sw_param *param)
+{
+    return source_of(param, SW_DAY_NEVER);
+}
+
+static void put_stream_words(struct sw_jw *w, const struct sw_stream *st)
+{
+    sw_jw_object(w);
+    sw_jw_member(w, "stream", st->name);
+    sw_jw_member(w, "label", label_or(st->label, st->name));
+    sw_jw_list(w, "fields");
+    for (const struct sw_field *f = st->fields; f < st->fields + st->n_fields; f++) {
+        if (!is_shown_field(f))
+            continue;
+        sw_jw_object(w);
+        if (f->type != SW_FENUM)
+            sw_jw_member(w, "label", label_or(f->label, f->name));
+        if (f->type == SW_FMONEY)
+            sw_jw_member(w, "unit", SW_STR("元"));
+        sw_jw_end(w);
+    }
+    sw_jw_end(w);
+    sw_jw_end(w);
+}
+
+static void put_household_words(const struct sw_ruleset *rs, const struct sw_rule *r,
+                                struct sw_jw *w)
+{
+    uint32_t slot[SW_FIELDS_MAX];
+    size_t n = slots_of(r, BANK_HOUSEHOLD, slot, SW_COUNTOF(slot));
+    bool seen[SW_STREAMS_MAX] = {false};
+
+    sw_jw_list(w, "facts");
+    for (size_t i = 0; i < n; i++) {
+        if (!is_shown_fact(rs, slot[i]))
+            continue;
+        sw_jw_object(w);
+        put_fact_words(w, &rs->schema->streams[SW_FACTS].fields[slot[i]]);
+        sw_jw_end(w);
+    }
+    sw_jw_end(w);
+    note_streams(r, seen);
+    sw_jw_list(w, "events");
+    for (size_t s = 1; s < rs->schema->n_streams; s++) {
+        if (seen[s])
+            put_stream_words(w, &rs->schema->streams[s]);
+    }
+    sw_jw_end(w);
+}
+
+void sw_legend_put(const struct sw_ruleset *rs, const struct sw_rule *r, struct sw_jw *w)
+{
+    uint32_t slot[PARAMS_MAX];
+    size_t n = slots_of(r, BANK_PARAMS, slot, SW_COUNTOF(slot));
+
+    sw_jw_object(w);
+    sw_jw_list(w, "params");
+    for (size_t i = 0; i < n; i++) {
+        sw_jw_object(w);
+        put_param_words(w, &rs->param[slot[i]]);
+        sw_jw_member(w, "rests_on", usual_source(&rs->param[slot[i]]));
+        sw_jw_end(w);
+    }
+    sw_jw_end(w);
+    if (r->subject == OF_HOUSEHOLD)
+        put_household_words(rs, r, w);
+    sw_jw_end(w);
+}
+
+/* ---- the values of a step ----------------------------------------------------------------- */
+
+/* The parameters, facts and streams that any of a subject's causes reads. */
+struct wanted {
+    bool param[PARAMS_MAX], fact[SW_FIELDS_MAX + 1], stream[SW_STREAMS_MAX];
+};
+
+static void note_reads(const struct sw_rule *r, struct wanted *all)
+{
+    uint32_t slot[PARAMS_MAX + SW_FIELDS_MAX];
+
+    for (size_t n = slots_of(r, BANK_PARAMS, slot, PARAMS_MAX); n > 0; n--)
+        all->param[slot[n - 1]] = true;
+    if (r->subject != OF_HOUSEHOLD)
+        return;
+    for (size_t n = slots_of(r, BANK_HOUSEHOLD, slot, SW_FIELDS_MAX); n > 0; n--)
+        all->fact[slot[n - 1]] = true;
+    note_streams(r, all->stream);
+}
+
+/* Writes a value as people read it. `f` is its field, or NULL for a parameter. A number gets no
+ * quotes, so that an erasure cannot mistake it for a household's id. */
+static void put_bare(struct sw_page *p, const struct sw_field *f, struct sw_value v)
+{
+    const struct sw_enum_item *item = f == NULL ? NULL : item_of(f, v);
+    bool is_number = v.kind == SW_KINT || v.kind == SW_KMONEY || v.kind == SW_KDOUBLE;
+    struct sw_buf text = {0};
+
+    if (v.kind == SW_KUNKNOWN || v.kind == SW_KERROR) {
+        sw_jw_raw(&p->w, SW_STR("null"));
+        return;
+    }
+    if (item != NULL) {
+        sw_jw_str(&p->w, label_or(item->label, item->name));
+        return;
+    }
+    sw_value_put(sw_page_lang(p), v, &text);
+    if (is_number && strspn(text.p, "-.0123456789") == text.n)
+        sw_jw_raw(&p->w, sw_buf_view(&text));
+    else
+        sw_jw_str(&p->w, sw_buf_view(&text));
+    sw_buf_free(&text);
+}
+
+static void put_param_value(struct sw_page *p, uint32_t slot)
+{
+    const struct sw_param *param = &p->view->rules->param[slot];
+    struct sw_value v = p->frame.bank[BANK_PARAMS][slot];
+
+    sw_jw_key_str(&p->w, param->name);
+    if (override_of(p, slot) == NULL && sw_str_eq(source_of(param, p->day), usual_source(param))) {
+        put_bare(p, NULL, v);
+        return;
+    }
+    sw_jw_object(&p->w);
+    sw_jw_key(&p->w, "text");
+    put_bare(p, NULL, v);
+    put_origin(p, slot);
+    sw_jw_end(&p->w);
+}
+
+static void put_stream_values(struct sw_page *p, const struct sw_stream *st)
+{
+    const struct newest l = newest_of(p, st);
+    char day[SW_DATE_SIZE];
+
+    if (l.n == 0)
+        return;
+    sw_jw_key_str(&p->w, st->name);
+    sw_jw_array(&p->w);
+    for (size_t i = 0; i < l.n; i++) {
+        sw_jw_array(&p->w);
+        sw_jw_str(&p->w, sw_str(sw_date_format(l.day[i], day)));
+        for (uint32_t k = 0; k < st->n_fields; k++) {
+            if (is_shown_field(&st->fields[k]))
+                put_bare(p, &st->fields[k], l.field[i][k]);
+        }
+        sw_jw_end(&p->w);
+    }
+    sw_jw_end(&p->w);
+}
+
+void sw_values_put(struct sw_page *p)
+{
+    const struct sw_ruleset *rs = p->view->rules;
+    const struct sw_stream *facts = &rs->schema->streams[SW_FACTS];
+    struct wanted all = {0};
+    size_t n;
+    const struct sw_hit *hits = sw_hits(p->view, p->subject, &n);
+
+    for (size_t i = 0; i < n; i++) {
+        if (sw_is_cause(p->view, &hits[i]))
+            note_reads(&rs->rule[hits[i].rule], &all);
+    }
+    sw_jw_map(&p->w, "values");
+    sw_jw_map(&p->w, "params");
+    for (uint32_t i = 0; i < rs->n_params; i++) {
+        if (all.param[i])
+            put_param_value(p, i);
+    }
+    sw_jw_end(&p->w);
+    sw_jw_map(&p->w, "facts");
+    for (uint32_t i = 0; i < facts->n_fields; i++) {
+        if (!all.fact[i] || !is_shown_fact(rs, i))
+            continue;
+        sw_jw_key_str(&p->w, facts->fields[i].name);
+        put_bare(p, &facts->fields[i], p->frame.bank[BANK_HOUSEHOLD][i]);
+    }
+    sw_jw_end(&p->w);
+    sw_jw_map(&p->w, "events");
+    for (size_t s = 1; s < rs->schema->n_streams; s++) {
+        if (all.stream[s])
+            put_stream_values(p, &rs->schema->streams[s]);
+    }
+    sw_jw_end(&p->w);
     sw_jw_end(&p->w);
 }

@@ -8,7 +8,7 @@ void sw_effects_reset(struct sw_effects *fx)
 {
     sw_arena_reset(&fx->arena);
     fx->cases.n = fx->steps.n = fx->messages.n = fx->tasks.n = fx->statuses.n = fx->published.n =
-        fx->persisted.n = fx->audit.n = 0;
+        fx->persisted.n = fx->audit.n = fx->legends.n = 0;
 }
 
 void sw_effects_free(struct sw_effects *fx)
@@ -16,6 +16,7 @@ void sw_effects_free(struct sw_effects *fx)
     sw_arena_free(&fx->arena);
     free(fx->cases.at);
     free(fx->steps.at);
+    free(fx->legends.at);
     free(fx->messages.at);
     free(fx->tasks.at);
     free(fx->statuses.at);

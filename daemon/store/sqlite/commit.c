@@ -224,6 +224,11 @@ static enum sw_code add_bundle(struct sw_db *db, const struct sw_bundle_row *b, 
     return sw_cursor_run(&u, err);
 }
 
+static enum sw_code add_legend(struct sw_db *db, const struct sw_legend_row *l, struct sw_err *err)
+{
+    return add_bundle(db, &(struct sw_bundle_row){l->digest, l->text}, err);
+}
+
 static enum sw_code put_gaps(struct sw_db *db, const struct sw_gaps_row *g, struct sw_err *err)
 {
     struct sw_store_cursor u = sw_db_cursor(db, TEXT_GAPS);
@@ -339,6 +344,7 @@ static enum sw_code put_effects(struct sw_db *db, const struct sw_effects *fx, s
     EACH(rc, db, fx->cases, put_case, err);
     if (rc == SW_OK)
         rc = sw_store_add_steps(db, fx->steps.at, fx->steps.n, err);
+    EACH(rc, db, fx->legends, add_legend, err);
     EACH(rc, db, fx->messages, add_message, err);
     EACH(rc, db, fx->tasks, add_task, err);
     EACH(rc, db, fx->statuses, add_status, err);

@@ -82,7 +82,8 @@ CREATE TABLE forgotten (
     pos   INTEGER NOT NULL  -- end of the log at the purge; snapshots up to here are invalid
 ) STRICT, WITHOUT ROWID;
 
--- The packed rule files of every ruleset that was ever active, by digest.
+-- The packed rule files of every ruleset that was ever active, by digest. The legends that steps
+-- cite for their words are here too (struct sw_legend_row). No row is ever changed or deleted.
 CREATE TABLE bundle (
     digest TEXT PRIMARY KEY,
     body   ANY NOT NULL

@@ -49,8 +49,8 @@ static const char *const texts[STORE_TEXTS] = {
     [TEXT_OWNER] = "SELECT epoch, pos FROM part WHERE part = 0",
     [TEXT_EVENT] = "INSERT INTO event (seq, now, kind, body) "
                    "VALUES (?1, ?2, ?3, seal('event.body', ?4, ?1))",
-    [TEXT_BUNDLE] = "INSERT INTO bundle (digest, body) VALUES (?1, seal('bundle.body', ?2))"
-                    " ON CONFLICT DO NOTHING",
+    [TEXT_BUNDLE] = "INSERT INTO bundle (digest, body) SELECT ?1, seal('bundle.body', ?2)"
+                    " WHERE NOT EXISTS (SELECT 1 FROM bundle WHERE digest = ?1)",
     [TEXT_IDENTITY] =
         "INSERT INTO identity (token, value) VALUES (?1, seal('identity.value', ?2, ?1))",
     [TEXT_ACTIVATION] = "INSERT INTO activation (number, seq, at, digest, version, origin, person,"

@@ -52,6 +52,13 @@ struct sw_step_row {
     struct sw_str data;
 };
 
+/* A legend: the labels, units and sources of all that one rule reads, as JSON. A step stores only
+ * values, and cites legends by digest. The store keeps each legend once and for ever. */
+struct sw_legend_row {
+    struct sw_str digest; /* the SHA-256 of `text`, in hex */
+    struct sw_str text;
+};
+
 /* The priority of a message in the outbox. Urgent messages are those on the highest level and those
  * that a person is waiting for. Alerts come next, then reminders and all others. */
 enum sw_rank { SW_RANK_URGENT, SW_RANK_ALERT, SW_RANK_REMINDER, SW_RANKS };
@@ -151,6 +158,7 @@ struct sw_effects {
     struct sw_arena arena;
     SW_ROWS(struct sw_case_row) cases;
     SW_ROWS(struct sw_step_row) steps;
+    SW_ROWS(struct sw_legend_row) legends;
     SW_ROWS(struct sw_message_row) messages;
     SW_ROWS(struct sw_task_row) tasks;
     SW_ROWS(struct sw_delivery_status_row) statuses;

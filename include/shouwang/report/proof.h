@@ -29,8 +29,11 @@
  * and SW_EBAD if stored rule files do not match their digest. */
 enum sw_code sw_proof_make(struct sw_query *q, int64_t number, struct sw_jw *w, struct sw_err *err);
 /* Writes one step of a case, with its hashes, as a JSON object. This is the form that it has in the
- * array "steps" of a proof, the verifiable record of a case. */
-void sw_proof_step_json(struct sw_jw *w, const struct sw_sealed_step *s);
+ * array "steps" of a proof, the verifiable record of a case. Its member "legends" has the texts of
+ * the legends that the step's data cites by digest. Returns SW_EBAD if one of them is damaged; the
+ * object is then well-formed but lacks it. */
+enum sw_code sw_proof_step_json(struct sw_query *q, const struct sw_sealed_step *s, struct sw_jw *w,
+                                struct sw_err *err);
 /* Renders a proof, the verifiable JSON record of a case, as a readable Chinese page, and appends
  * that to `out`. */
 void sw_proof_page(const struct sw_json *proof, struct sw_buf *out);

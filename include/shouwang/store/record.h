@@ -94,6 +94,10 @@ enum sw_code sw_query_erased(struct sw_query *q, int64_t after,
 enum sw_code sw_query_recorded_case(struct sw_query *q, int64_t number,
                                     void (*row)(void *ctx, const struct sw_case_row *c), void *ctx,
                                     struct sw_err *err);
+/* Appends to `out` a legend that a step cites (struct sw_legend_row). Returns SW_ENOTFOUND if it is
+ * gone or does not match its digest. */
+enum sw_code sw_query_legend(struct sw_query *q, struct sw_str digest, struct sw_buf *out,
+                             struct sw_err *err);
 /* Lists the steps of case `number` in order, with their hashes. If `number` is 0, lists the steps
  * of all cases, without a time limit. */
 enum sw_code sw_query_record(struct sw_query *q, int64_t number,
@@ -123,10 +127,10 @@ struct sw_discrepancy {
     struct sw_str what;
 };
 /* Checks that the stored case steps have not been tampered with. It verifies both hash chains and
- * their stored end, the messages and rulesets that steps refer to, and the rows of cases. A step
- * whose content was deleted is reported unless an erasure or retention explains that; its position,
- * time and kind are still verified. `noted` is NULL, or an end of the chain that was written down
- * earlier (possibly before database version 8) and that the chain must still contain.
+ * their stored end, the messages, rulesets and legends that steps refer to, and the rows of cases.
+ * A step whose content was deleted is reported unless an erasure or retention explains that; its
+ * position, time and kind are still verified. `noted` is NULL, or an end of the chain that was
+ * written down earlier (possibly before database version 8) and that the chain must still contain.
  *
  * Passes each discrepancy to `row`, earliest first. Returns SW_OK even if there are
  * discrepancies, but SW_EBAD if any encrypted value in the database cannot be decrypted. */
