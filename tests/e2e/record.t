@@ -73,7 +73,9 @@ tampered() { # tampered SED NAME: checks that a change to the proof is detected
 }
 tampered '0,/自付费用6000元/s//自付费用9000元/' "a fact changed on the page"
 like "$out" "of the page" "and the line is named"
-tampered '$s/自付费用6000元/自付费用9000元/' "a fact changed in the record"
+tampered '$s/住院\\",\(null,\)*6000/住院\\",9000/' "a fact changed in the record"
+tampered 's/自付费用/报销费用/g' "a label changed on the page and in the record alike"
+like "$out" "labels of its values" "and says so"
 tampered '$s/"kind":"needs_help"/"kind":"not_true"/' "an answer"
 tampered '$s/"at_us":\([0-9]*\),/"at_us":\10,/' "a time"
 tampered '$s/"level":"\(yellow\|orange\|red\)","outcome"/"level":"none","outcome"/' "the case's level"
@@ -142,6 +144,23 @@ is "$(shouwang why H100421 --json | jq -r '.cases[0].steps[0].kind + " " + .stan
 shouwang why H999 >/dev/null
 ok $? "a household nobody knows has no case"
 
+# ---- points that move ----------------------------------------------------------------------------
+refund() { event "$1" medical.refund household/H100422 "{\"person\":\"P2\",\"payer\":\"relief\",\"amount\":$2}" | shouwang publish -; }
+decisions() { db "select count(*) from step where kind not in ('message', 'receipt')"; }
+event b4 medical.bill household/H100422 '{"person":"P2","kind":"outpatient","self_paid":20000}' | shouwang publish -
+refund r1 1100 # brings the points below the cap of their category
+wait_for settled
+steps=$(decisions)
+recorded=$(shouwang case show 101 --json | jq .score)
+refund r2 300
+is "$(decisions)" "$steps" "a refund that only moves the points adds no step"
+is "$(shouwang case list --json | jq -s "[.. | .score? // empty][0] | . > 0 and . < $recorded")" true "the list has today's points"
+like "$(shouwang case show 101)" "全家净自付18700元" "and the case has today's amount"
+shouwang case proof 101 --json >"$work/later.json"
+shouwang verify "$work/later.json" >/dev/null
+is "$? $(jq .case.score "$work/later.json")" "0 $recorded" "a proof is valid, with the points of the last step"
+is "$(db "select count(*) from step where data like '%\"unit\"%'")" 0 "no step repeats the words of its values"
+
 # ---- tampering with the database -----------------------------------------------------------------
 stop_daemon
 like "$(shouwang why H100422)" "服务没有运行" "without the daemon it says so"
@@ -170,6 +189,9 @@ spoil "update message set body = replace(body, '预警', '通知')" "the text of
 spoil "update cases set level = 'none'" "the level of a case"
 spoil "update bundle set body = replace(body, '5000', '9000')" "the rules that decided"
 like "$out" "are gone, or other than they were" "and says so"
+spoil "update bundle set body = replace(body, '自付费用', '报销费用') where body like '{%'" "the labels of a step's values"
+like "$out" "the labels " "and says so"
+spoil "update cases set score = score + 1" "the score that the last step left"
 spoil "delete from bundle" "rules taken out"
 cp "$work/data/shouwang.db" "$work/copy.db"
 is "$(shouwang verify --json "$work/copy.db" | jq -c .)" '{"wrong":[],"good":true}' "for programs"

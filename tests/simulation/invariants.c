@@ -10,6 +10,7 @@
 #include <shouwang/base/file.h>
 #include <shouwang/base/utf8.h>
 #include <shouwang/engine/lists.h>
+#include <shouwang/store/query.h>
 #include <sqlite3.h>
 #include <sys/stat.h>
 
@@ -171,6 +172,28 @@ static void check_heavy_event(const struct view *v)
 }
 
 /* ---- 2. Every open case has an owner and a date; no wait is unbounded --------------------- */
+
+static void check_shown_points(void *ctx, const struct sw_case_row *row)
+{
+    const struct view *v = ctx;
+    const struct sw_case *c = sw_case_at(v->engine, sw_case_find(v->engine, row->number));
+
+    if (row->score != sw_score(v->engine, c->subject))
+        violated(v->checker, "an open case shows today's points", "case %u shows %g for %g",
+                 c->number, row->score, sw_score(v->engine, c->subject));
+}
+
+static void check_stored_cases(struct view v)
+{
+    const struct sw_case_filter open = {.open_only = true, .limit = UINT32_MAX};
+    struct sw_query *q;
+    struct sw_err err;
+
+    if (sw_query_open(&q, v.play->database, &err) != SW_OK ||
+        sw_query_cases(q, &open, check_shown_points, &v, &err) != SW_OK)
+        bail(v.play, err.text);
+    sw_query_close(q);
+}
 
 static void check_open_cases(const struct view *v)
 {
@@ -875,6 +898,7 @@ bool check_step(struct checker *c, struct play *p, const char *line)
         check_households(&v);
         check_heavy_event(&v);
         check_open_cases(&v);
+        check_stored_cases(v);
     }
     if (!c->skips_restarts && v.engine->ctx.seq != c->restarted_at) /* else nothing was stored */
         check_restart(&v);
