@@ -94,6 +94,7 @@ struct row {
     struct sw_engine *view;
     struct sw_envelope env;
     struct sw_row_change change;
+    sw_time at; /* the time at which the row would be applied */
     uint32_t line;
     uint32_t key; /* the id of its subject in sw_register_diff.keys */
 };
@@ -207,8 +208,18 @@ static bool *type_of(struct sw_register_diff *d, const struct sw_engine *e,
                                            : DIFF_KINDS - 1];
 }
 
-/* Notes the village and the type of the household in a row. */
-static void note_coverage(struct sw_register_diff *d, const struct row *row)
+static bool is_in_covered_area(struct sw_register_diff *d, const struct sw_registry *r,
+                               uint32_t area)
+{
+    for (uint32_t i = 0; i < d->covered.n; i++) {
+        if (sw_area_within(r, area, d->covered.at[i]))
+            return true;
+    }
+    return d->covered.n == 0 && DIFF_ELEMENT(d->area, area)->is_in_table;
+}
+
+/* Notes the type that the household in a row will have. Returns its area, or SW_NONE. */
+static uint32_t note_type(struct sw_register_diff *d, const struct row *row)
 {
     const struct sw_row_change *c = &row->change;
     struct sw_value value[SW_FIELDS_MAX] = {0};
@@ -220,8 +231,46 @@ static void note_coverage(struct sw_register_diff *d, const struct row *row)
                        : c->before[i];
     *type_of(d, row->view, value, &is_monitored) = true;
     d->has_unmonitored |= !is_monitored;
-    if (value[SW_FACT_AREA].kind != SW_KUNKNOWN)
-        DIFF_ELEMENT(d->area, (uint32_t)value[SW_FACT_AREA].i)->is_in_table = true;
+    return value[SW_FACT_AREA].kind == SW_KUNKNOWN ? SW_NONE : (uint32_t)value[SW_FACT_AREA].i;
+}
+
+/* Notes the village and the type of the household in a row. */
+static void note_coverage(struct sw_register_diff *d, const struct row *row)
+{
+    uint32_t area = note_type(d, row);
+
+    if (area == SW_NONE)
+        return;
+    DIFF_ELEMENT(d->area, area)->is_in_table = true;
+    if (row->change.entry != SW_NONE && is_in_covered_area(d, &row->view->registry, area))
+        *DIFF_ELEMENT(d->household_mark, row->change.entry) |= MARK_COVERED;
+}
+
+/* Notes the type of a household in a village that is not registered yet. Such a row can only be
+ * read without its area. */
+static void note_coverage_of_new_area(struct sw_register_diff *d, struct row row)
+{
+    struct sw_engine *e = row.view;
+    struct sw_json data = {.kind = SW_JOBJECT};
+    struct sw_json **link = &data.first;
+    struct sw_err err;
+
+    for (const struct sw_json *m = row.env.data->first; m != NULL; m = m->next) {
+        if (sw_str_is(m->key, "area"))
+            continue;
+        *link = SW_ARENA_NEW(&e->arena, struct sw_json);
+        **link = *m;
+        link = &(*link)->next;
+        data.count++;
+    }
+    *link = NULL;
+    row.env.data = &data;
+    if (sw_row_compare(&e->registry, &e->arena, e->rules->schema, &row.env, row.at, &row.change,
+                       &err) != SW_ACCEPTED)
+        return;
+    note_type(d, &row);
+    if (row.change.entry != SW_NONE)
+        *DIFF_ELEMENT(d->household_mark, row.change.entry) |= MARK_COVERED;
 }
 
 /* Marks the entries that a row names as being in the table, even if the row is faulty. */
@@ -282,19 +331,22 @@ static void check_idno(struct sw_register_diff *d, const struct row *row)
 static void add_row(struct sw_register_diff *d, const struct row *row, enum sw_refusal rc)
 {
     const struct sw_row_change *c = &row->change;
+    /* The row is in an area that is not registered, which an earlier row probably adds. */
+    bool is_in_new_area = rc == SW_REFUSED_UNKNOWN_SUBJECT && d->count[SW_EAREA][FINDING_ADDED] > 0;
 
     d->rows[c->entity]++;
     check_idno(d, row);
     if (rc == SW_ACCEPTED)
         count_change(d, row);
-    /* The row is in an area that is not registered, which an earlier row probably adds. */
-    else if (rc == SW_REFUSED_UNKNOWN_SUBJECT && d->count[SW_EAREA][FINDING_ADDED] > 0)
+    else if (is_in_new_area)
         sw_diff_add_finding(d, c->entity, c->entry == SW_NONE ? FINDING_ADDED : FINDING_CHANGED,
                             c->id, row->line);
     else
         d->faulty++;
     if (rc == SW_ACCEPTED && c->entity == SW_EHOUSEHOLD)
         note_coverage(d, row);
+    else if (is_in_new_area && c->entity == SW_EHOUSEHOLD)
+        note_coverage_of_new_area(d, *row);
 }
 
 /* Reports a row as a duplicate of the one in line `first`, and returns false. */
@@ -317,10 +369,8 @@ static bool refuse_duplicate(struct sw_register_diff *d, const struct row *row, 
 static bool compare_row(struct sw_register_diff *d, struct row *row, struct sw_err *err)
 {
     struct sw_engine *e = row->view;
-    /* The engine's time stands still between inputs, so the row's own time may be later. */
-    sw_time at = row->env.time > e->ctx.received ? row->env.time : e->ctx.received;
-    enum sw_refusal rc =
-        sw_row_compare(&e->registry, &e->arena, e->rules->schema, &row->env, at, &row->change, err);
+    enum sw_refusal rc = sw_row_compare(&e->registry, &e->arena, e->rules->schema, &row->env,
+                                        row->at, &row->change, err);
     struct sw_diff_first now = {row->line, sw_event_content(&e->registry, &row->env)};
     const struct sw_diff_first *first;
 
@@ -357,24 +407,17 @@ bool sw_register_diff_add(struct sw_register_diff *d, const struct sw_engine *e,
     view.arena = d->scratch;
     d->keys.key = e->registry.key;
     if (sw_envelope_read(&view.arena, event, &row.env, err) == SW_ACCEPTED &&
-        sw_is_register_row(&row.env))
+        sw_is_register_row(&row.env)) {
+        /* The engine's time stands still between inputs, so the row's own time may be later. */
+        row.at = row.env.time > e->ctx.received ? row.env.time : e->ctx.received;
         good = compare_row(d, &row, err);
+    }
     sw_arena_reset(&view.arena);
     d->scratch = view.arena;
     return good;
 }
 
 /* ---- what a whole list omits -------------------------------------------------------------- */
-
-static bool is_in_covered_area(struct sw_register_diff *d, const struct sw_registry *r,
-                               uint32_t area)
-{
-    for (uint32_t i = 0; i < d->covered.n; i++) {
-        if (sw_area_within(r, area, d->covered.at[i]))
-            return true;
-    }
-    return d->covered.n == 0 && DIFF_ELEMENT(d->area, area)->is_in_table;
-}
 
 /* Checks whether the table is expected to list households of this household's type. If the covered
  * areas were named, it is expected to list every type, unless all households in the table are
@@ -398,7 +441,7 @@ static bool is_of_covered_type(struct sw_register_diff *d, const struct sw_engin
 
 static bool is_omitted(const struct sw_standing *s, uint8_t mark)
 {
-    return s->listed == SW_LISTED && !s->is_left_out && (mark & MARK_SEEN) == 0;
+    return s->listed == SW_LISTED && (mark & MARK_SEEN) == 0;
 }
 
 static void search_members(struct sw_register_diff *d, const struct sw_registry *r,
@@ -408,7 +451,8 @@ static void search_members(struct sw_register_diff *d, const struct sw_registry 
          p = r->person[p].next_in_household) {
         struct sw_diff_example *x;
 
-        if (!is_omitted(&r->person[p].standing, *DIFF_ELEMENT(d->person_mark, p)))
+        if (!sw_person_is_member(&r->person[p]) ||
+            !is_omitted(&r->person[p].standing, *DIFF_ELEMENT(d->person_mark, p)))
             continue;
         *SW_ADD(d->gone_persons) = p;
         x = sw_diff_add_finding(d, SW_EPERSON, FINDING_GONE, sw_intern_text(&r->person_id, p), 0);
@@ -423,11 +467,16 @@ static void search_household(struct sw_register_diff *d, struct sw_engine *view,
 {
     const struct sw_household *h = &view->registry.household[household];
     uint8_t mark = *DIFF_ELEMENT(d->household_mark, household);
-    bool is_covered;
+    bool is_covered = h->area != SW_NONE && is_in_covered_area(d, &view->registry, h->area);
+    /* This holds also for a household that the table brings back or moves here. Otherwise its
+     * former members would return with it, and only the next import would end them. */
+    bool lists_members = (mark & MARK_HAS_PERSONS) != 0 &&
+                         (is_covered || (mark & MARK_COVERED) != 0 || d->covered.n == 0);
 
+    if (lists_members)
+        search_members(d, &view->registry, household);
     if (!sw_household_is_current(h) || h->area == SW_NONE)
         return;
-    is_covered = is_in_covered_area(d, &view->registry, h->area);
     if (is_covered && d->rows[SW_EHOUSEHOLD] > 0 && is_omitted(&h->standing, mark)) {
         if (!is_of_covered_type(d, view, household)) {
             d->outside++;
@@ -439,8 +488,7 @@ static void search_household(struct sw_register_diff *d, struct sw_engine *view,
     }
     DIFF_ELEMENT(d->area, h->area)->staying += (mark & MARK_SEEN) != 0;
     /* A table that has only persons covers every household of the areas that were named. */
-    if (((mark & MARK_HAS_PERSONS) != 0 && (is_covered || d->covered.n == 0)) ||
-        (is_covered && d->rows[SW_EPERSON] > 0 && d->rows[SW_EHOUSEHOLD] == 0))
+    if (!lists_members && is_covered && d->rows[SW_EPERSON] > 0 && d->rows[SW_EHOUSEHOLD] == 0)
         search_members(d, &view->registry, household);
 }
 

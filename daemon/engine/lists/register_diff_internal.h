@@ -34,8 +34,9 @@ struct sw_diff_example {
 
 /* What the table says about one household or person of the register. */
 enum sw_diff_mark {
-    MARK_SEEN = 1,       /* the table has it */
-    MARK_HAS_PERSONS = 2 /* the table has persons of this household */
+    MARK_SEEN = 1,        /* the table has it */
+    MARK_HAS_PERSONS = 2, /* the table has persons of this household */
+    MARK_COVERED = 4      /* the table puts this household into an area whose whole list it is */
 };
 
 /* The households of one area, not counting those in its subareas. */
