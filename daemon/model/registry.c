@@ -181,9 +181,7 @@ static bool is_code(const struct sw_registry *r, uint32_t entry, struct sw_str t
 
 bool sw_area_is_called(const struct sw_registry *r, uint32_t area, struct sw_str code_or_name)
 {
-    if (is_code(r, area, code_or_name))
-        return true;
-    for (uint32_t a = r->area[area].next_code; a != SW_NONE; a = r->area[a].next_code) {
+    for (uint32_t a = area; a != SW_NONE; a = r->area[a].next_code) {
         if (is_code(r, a, code_or_name))
             return true;
     }

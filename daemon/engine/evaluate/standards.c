@@ -13,8 +13,7 @@ static bool param_changes(const struct sw_engine *e, uint32_t area, uint32_t par
         if (p->value[i].from == day)
             return true;
     }
-    /* A subject without a place has no overrides. */
-    for (size_t i = 0; area != SW_NONE && i < e->rules->n_overrides; i++) {
+    for (size_t i = 0; i < e->rules->n_overrides; i++) {
         const struct sw_override *o = &e->rules->override[i];
 
         if (o->param == param && (o->from == day || o->until == day - 1) &&

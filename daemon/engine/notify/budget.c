@@ -23,8 +23,7 @@ static const struct sw_quiet_hours *hours_of(const struct sw_engine *e, const st
 
     if ((n->to & TEAM_BIT) != 0)
         return &e->rules->sending.group_quiet;
-    while (h->area.p != NULL &&
-           (county == SW_NONE || !sw_area_is_called(&e->registry, county, h->area)))
+    while (h->area.p != NULL && !sw_area_is_called(&e->registry, county, h->area))
         h++;
     return h;
 }

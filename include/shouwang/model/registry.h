@@ -447,7 +447,7 @@ struct sw_str sw_registry_text(const struct sw_registry *r, uint32_t text);
 struct sw_str sw_area_name(const struct sw_registry *r, uint32_t area);
 /* Returns the code that an area currently has, or an empty string for SW_NONE. */
 struct sw_str sw_area_code(const struct sw_registry *r, uint32_t area);
-/* Checks whether the text is a current, former or future code or name of the area. */
+/* Checks whether the text is, was or will be a code or name of the area. SW_NONE has none. */
 bool sw_area_is_called(const struct sw_registry *r, uint32_t area, struct sw_str code_or_name);
 /* Applies the code and parent changes of one area that are due by `day`, and returns the area's
  * index. Call it repeatedly until it returns SW_NONE. */
