@@ -598,17 +598,25 @@ static void test_many_to_one(void)
     struct county c;
     char data[300];
     const struct sw_message_row *m;
+    int64_t counted = 0;
 
     open_rotation(&c);
     for (int i = 0; i < WITH_CASES; i++)
         send_event(&c, say(data, "\"household\":\"H%d\",\"cadre\":\"C%d\"", i, NEWCOMERS),
                    "registry.assignment", "assignment/A", i);
     pass_to(&c, sw_engine_next(c.e));
-    is_int_named((int64_t)c.fx.messages.n, 1, "one message for two hundred cases");
+    is_int_named((int64_t)c.fx.messages.n, 25, "the messages of one hand-over are limited");
     m = c.fx.messages.at;
-    ok_named(memmem(m->body.p, m->body.n, "200件", strlen("200件")) != NULL, "it says how many");
+    for (size_t i = 0; i < c.fx.messages.n; i++) {
+        const char *digits = memmem(m[i].body.p, m[i].body.n, "件在办", strlen("件在办"));
+
+        while (digits > m[i].body.p && digits[-1] >= '0' && digits[-1] <= '9')
+            digits--;
+        counted += strtol(digits, NULL, 10);
+    }
+    is_int_named(counted, WITH_CASES, "together they count every case");
     ok_named(memmem(m->body.p, m->body.n, "因病100、", strlen("因病100、")) != NULL,
-             "and the first of them, with their causes");
+             "and name the families with their causes");
     county_close(&c);
 }
 

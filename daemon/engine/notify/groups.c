@@ -6,11 +6,8 @@
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
 
-/* A hand-over of more cases than this is one message with their number and the first few names.
- * The others take as many messages as their names need. */
-enum { HANDOVER_NAMED_MAX = 20 };
-/* The most messages of one group of alerts or one digest. That is more than a hundred families, and
- * limits the cost when a whole township's cases fall to one person. */
+/* The most messages of one group of alerts, hand-over or digest. That is more than a hundred
+ * families, and limits the cost when a whole township's cases fall to one person. */
 enum { PARTS_MAX = 25 };
 
 /* The format of a list of cases in a message. */
@@ -318,33 +315,42 @@ static struct sw_str soonest(struct sw_engine *e, const struct group *g)
     return sw_until_words(e, first);
 }
 
-/* Sends one message about the cases that a cadre has taken over. Those whose names do not fit are
- * left for the next message. Of more than HANDOVER_NAMED_MAX cases it covers all, and lists a few.
- */
-static void send_handover(struct sw_engine *e, const struct sw_notice *first, struct group *g)
+/* Returns the text that hands over the cases of `g`, and stores in *listed how many it covers:
+ * those whose names fit, or all if it is the last part. */
+static struct sw_str handover_text(struct sw_engine *e, const struct sw_notice *first,
+                                   struct group *g, bool is_last, size_t *listed)
 {
-    struct sw_buf cases = {0};
-    size_t listed = g->n;
     struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%zu", g->n)},
                               {"until", soonest(e, g)},
                               {"cases", SW_STR("")}};
-    struct naming how = {.capacity =
-                             capacity_beside(e, TEXT_HANDOVER_MANY, pairs, SW_COUNTOF(pairs)),
-                         .place = SW_NONE,
-                         .causes = true};
+    const struct naming how = {.capacity =
+                                   capacity_beside(e, TEXT_HANDOVER_MANY, pairs, SW_COUNTOF(pairs)),
+                               .place = SW_NONE,
+                               .causes = true};
+    struct sw_buf cases = {0};
+    size_t named = g->n;
 
-    if (g->n <= HANDOVER_NAMED_MAX) {
-        listed = list_cases(e, &cases, g, first, how);
-    } else {
-        how.capacity -= how.capacity > 0;
-        put_cases(e, &cases, cases_of(e, g), g->n, &how);
-        sw_buf_cstr(&cases, "等");
+    *listed = is_last ? g->n : list_cases(e, &cases, g, first, how);
+    pairs[0].value = sw_arena_printf(&e->arena, "%zu", *listed);
+    pairs[2].value = is_last ? sw_list_cases(e, cases_of(e, g), &named,
+                                             how.capacity > 0 ? how.capacity : 1, true)
+                             : sw_buf_move(&cases, &e->arena);
+    return sw_fill(e, e->rules->wording.text[TEXT_HANDOVER_MANY], pairs, SW_COUNTOF(pairs));
+}
+
+/* Notifies a cadre of the cases taken over, in as many messages as their names need, up to
+ * PARTS_MAX. A single case that is left over gets an ordinary message of its own. */
+static void send_handover(struct sw_engine *e, const struct sw_notice *first, struct group *g)
+{
+    for (int part = 1; g->n > 1; part++) {
+        size_t listed;
+        struct sw_str text =
+            handover_text(e, part == 1 ? first : member(e, g, 0), g, part == PARTS_MAX, &listed);
+
+        send(e, g, listed, "handover", text, SW_STR(""));
+        g->at += listed;
+        g->n -= listed;
     }
-    pairs[0].value = sw_arena_printf(&e->arena, "%zu", listed);
-    pairs[2].value = sw_buf_move(&cases, &e->arena);
-    send(e, g, listed, "handover",
-         sw_fill(e, e->rules->wording.text[TEXT_HANDOVER_MANY], pairs, SW_COUNTOF(pairs)),
-         SW_STR(""));
 }
 
 static void send_alone(struct sw_engine *e, struct sw_notice *n)
