@@ -234,6 +234,23 @@ static struct sw_str changed_subject(struct sw_engine *e, const struct sw_envelo
                                  SW_STR_ARG(sw_json_word(env->data, "replaces")));
 }
 
+/* Returns the area to which an earlier row of the proposal gives the new code that is the subject
+ * of `env`, or SW_NONE. */
+static uint32_t area_given_code(struct sw_engine *e, const struct sw_proposal *p,
+                                const struct sw_envelope *env)
+{
+    struct sw_envelope row;
+    struct sw_err err;
+
+    for (uint32_t i = 0; i < p->rows.n; i++) {
+        if (p->rows.at[i].kind == SW_CHANGE_AREA &&
+            sw_envelope_read(&e->arena, sw_intern_text(&p->bodies, i), &row, &err) == SW_ACCEPTED &&
+            sw_str_eq(row.subject, env->subject))
+            return sw_registry_area(&e->registry, sw_json_word(row.data, "replaces"));
+    }
+    return SW_NONE;
+}
+
 /* Adds an event as a row. Any earlier approval is cancelled, because it did not cover this row. */
 static void add_row(struct sw_engine *e, struct sw_proposal *p, const struct sw_envelope *env,
                     const struct sw_row_change *d)
@@ -288,6 +305,10 @@ static enum sw_verdict hold(struct sw_engine *e, const struct sw_envelope *env)
         p = SW_ADD(e->pipeline->proposals);
         *p = fresh;
     }
+    /* The second area that gets a new code merges into the first, and is described and checked so.
+     */
+    if (d.entity == SW_EAREA && d.entry == SW_NONE)
+        d.entry = area_given_code(e, p, env);
     add_row(e, p, env, &d);
     return SW_VERDICT_ACCEPTED;
 }
