@@ -4,6 +4,7 @@
 #include "ids.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/engine/delivery_status.h>
+#include <shouwang/model/registry.h>
 #include <shouwang/model/rights.h>
 #include <shouwang/report/local_time.h>
 #include <shouwang/report/text_table.h>
@@ -205,22 +206,28 @@ void sw_filter_months(struct sw_call *c, const char *first, const char *last, sw
         *until = month_start(c, last, true);
 }
 
+struct code_list {
+    struct sw_call *call;
+    struct sw_jw w;
+};
+
+static void put_if_permitted(void *ctx, struct sw_str code)
+{
+    struct code_list *list = ctx;
+
+    if (sw_call_may(list->call, list->call->op->permission, "area", code))
+        sw_jw_str(&list->w, code);
+}
+
 /* Appends the engine's other codes for the prefix `code` as a JSON array. A former code may denote
  * a village that has moved to another township, so codes outside the caller's area are left out. */
 static void put_permitted_codes(struct sw_call *c, struct sw_str code, struct sw_buf *out)
 {
-    struct sw_jw w = {.out = out};
-    struct sw_buf all = {0};
-    const struct sw_json *codes;
+    struct code_list list = {.call = c, .w = {.out = out}};
 
-    sw_engine_area_codes(sw_call_engine(c), code, &all);
-    codes = sw_call_parse(c, sw_buf_move(&all, &c->arena));
-    sw_jw_array(&w);
-    for (const struct sw_json *other = codes->first; other != NULL; other = other->next) {
-        if (sw_call_may(c, c->op->permission, "area", other->text))
-            sw_jw_value(&w, other);
-    }
-    sw_jw_end(&w);
+    sw_jw_array(&list.w);
+    sw_area_other_codes(sw_engine_registry(sw_call_engine(c)), code, put_if_permitted, &list);
+    sw_jw_end(&list.w);
 }
 
 /* Appends a JSON array of the other area codes that a filter on the prefix `code` must also match,

@@ -40,8 +40,7 @@ static enum sw_status reply_record(struct sw_call *call)
 {
     const struct sw_field *channel = report_field(call, "channel");
     bool has_hotline = channel != NULL && sw_enum_find(channel->of, SW_STR("hotline")) >= 0;
-    struct sw_str household = sw_service_pseudonymise_household(
-        call->api->service, sw_arg(call, "household"), &call->arena);
+    struct sw_str household = sw_arg(call, "household");
     struct sw_json *data = SW_OBJECT(
         call, {"proxy", sw_str(sw_arg_flag(call, "proxy") ? "true" : "")},
         {"kind", sw_arg(call, "kind")}, {"channel", sw_str(has_hotline ? "hotline" : "")});
