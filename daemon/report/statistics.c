@@ -36,7 +36,7 @@ struct case_tally {
     /* indexes of the result rows in which the case counts; any beyond KEYS_MAX are left out */
     uint32_t key[KEYS_MAX];
     uint8_t n_keys;
-    bool is_open, is_unowned, overdue, passed_up, verified, is_true, is_check;
+    bool is_open, is_unowned, overdue, passed_up, verified, is_true, is_check, is_household;
     bool copes; /* before any visit, the case had the outcome "copes" (the family can manage) */
     uint8_t n_votes;
     struct counted_vote vote[VOTES_MAX];
@@ -75,6 +75,8 @@ static const char *const names[SW_STATS] = {
     [SW_STAT_VOTES] = "said",
     [SW_STAT_COMPARED] = "judged",
     [SW_STAT_AGREED] = "agreed",
+    [SW_STAT_FIRST_VOTES] = "first_said",
+    [SW_STAT_FIRST_COPES] = "first_said_copes",
     [SW_STAT_NEEDY] = "needy",
     [SW_STAT_NEEDY_SEEN] = "needy_seen",
     [SW_STAT_COPING] = "coping",
@@ -254,6 +256,7 @@ static bool take_case(void *ctx, void *state, const struct sw_case_row *r)
         !sw_area_matches(r->area, c->f->area, c->f->codes))
         return false;
     t->is_open = !sw_str_is(r->state, "closed");
+    t->is_household = r->household.n > 0;
     t->is_unowned = t->is_open && r->owner.n == 0;
     t->key[0] = row_of(c, r->opened, r->area, r->place);
     t->n_keys = t->key[0] != SW_NONE;
@@ -277,7 +280,7 @@ static void take_missed(void *ctx, const struct sw_task_row *m)
 }
 
 /* Adds to the counters `n` how many of the informants' votes on one case can be compared with the
- * result of a cadre's visit, and how many of those agreed with it. */
+ * result of a cadre's visit, and how many of those agreed with it. Counts the first vote too. */
 static void count_votes(const struct case_tally *t, uint64_t n[SW_STATS])
 {
     const enum sw_stat found = t->is_true ? SW_STAT_NEEDY : SW_STAT_COPING;
@@ -289,8 +292,12 @@ static void count_votes(const struct case_tally *t, uint64_t n[SW_STATS])
 
         n[SW_STAT_COMPARED] += is_compared;
         n[SW_STAT_AGREED] += agrees;
-        n[found] += is_compared && t->is_check;
-        n[seen] += agrees && t->is_check;
+        if (!t->is_household || t->vote[i].answer == STEP_SAID_UNSURE || n[SW_STAT_FIRST_VOTES] > 0)
+            continue;
+        n[SW_STAT_FIRST_VOTES] = 1;
+        n[SW_STAT_FIRST_COPES] = t->vote[i].answer == STEP_SAID_COPES;
+        n[found] = is_compared && t->is_check;
+        n[seen] = agrees && t->is_check;
     }
 }
 

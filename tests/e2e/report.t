@@ -61,6 +61,7 @@ like "$(shouwang cases list --cause 因并 2>&1)" "no rule and no kind of cause 
 like "$(shouwang figures --by town --csv)" "610999101,大溪镇," "a town by its name"
 like "$(shouwang figures --by village --csv)" '="610999101201",' "a village's code stays text in a spreadsheet"
 like "$(shouwang figures --worth --by town)" "too few to tell" "two visits prove nothing"
+like "$(shouwang report stats --worth)" "It takes 16 more such families" "nor do they rate the informants"
 is "$(shouwang cases sample "$month" --csv 2>/dev/null | tail -1 | cut -d, -f1-5)" \
     "telephone,大溪镇石桥村,李四,H100422,$second" "whom the county office rings up"
 like "$(shouwang cases sample "$month" 2>&1 >/dev/null)" "$month is not over" "there may be others yet"

@@ -151,6 +151,7 @@ await test('the noisiest rule: changed, tried, agreed by another, taken back', a
   }
   await open('figures');
   await sees(page, '4.0次（1.6～17.3，样本少）');
+  await sees(page, '至少还要查出16户');
   await inspect(page, 'figures');
   await tap(page.getByRole('row').nth(1), '调整标准');
   await page.getByLabel('先问的线').fill('1');

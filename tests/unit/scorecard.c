@@ -3,7 +3,7 @@
 #include "../tap.h"
 #include "arrays.h"
 #include <shouwang/report/sample.h>
-#include <shouwang/report/statistics.h>
+#include <shouwang/report/scorecard.h>
 
 #define VILLAGE "522635101201"
 
@@ -26,7 +26,7 @@
 
 static const struct sw_cell cases[][SW_CELLS] = {CASE(1), CASE(2), CASE(3), CASE(4)};
 static const struct sw_cell steps[][SW_CELLS] = {
-    /* a spot check: one of two votes is right, and "unsure" counts as neither */
+    /* a spot check: the first of two votes is right, and "unsure" counts as neither */
     RAISED(1), STEP(1, "check", "engine", ""), ASKED(1), STEP(1, "said_needy", "C1", ""), ASKED(1),
     STEP(1, "said_copes", "C2", ""), ASKED(1), STEP(1, "said_unsure", "C3", ""),
     STEP(1, "needs_help", "C9", ""),
@@ -60,10 +60,11 @@ static void test_votes(void)
         enum sw_stat figure;
         uint64_t want;
     } known[] = {
-        {SW_STAT_OPENED, 4}, {SW_STAT_VERIFIED, 3},    {SW_STAT_TRUE, 1},
-        {SW_STAT_ASKED, 7},  {SW_STAT_VOTES, 7},       {SW_STAT_COMPARED, 4},
-        {SW_STAT_AGREED, 2}, {SW_STAT_NEEDY, 2},       {SW_STAT_NEEDY_SEEN, 1},
-        {SW_STAT_COPING, 1}, {SW_STAT_COPING_SEEN, 1},
+        {SW_STAT_OPENED, 4},      {SW_STAT_VERIFIED, 3},    {SW_STAT_TRUE, 1},
+        {SW_STAT_ASKED, 7},       {SW_STAT_VOTES, 7},       {SW_STAT_COMPARED, 4},
+        {SW_STAT_AGREED, 2},      {SW_STAT_NEEDY, 1},       {SW_STAT_NEEDY_SEEN, 1},
+        {SW_STAT_COPING, 1},      {SW_STAT_COPING_SEEN, 1}, {SW_STAT_FIRST_VOTES, 4},
+        {SW_STAT_FIRST_COPES, 2},
     };
     struct arrays arrays = {record, SW_COUNTOF(record)};
     struct sw_query q = {.backend = &arrays_backend, .reader = &arrays, .limit = SW_SECOND};
@@ -76,6 +77,79 @@ static void test_votes(void)
     is_int_named(rows, 2, "both rules have all cases");
     for (size_t i = 0; i < SW_COUNTOF(known); i++)
         is_int_named(all[known[i].figure], known[i].want, sw_stat_name(known[i].figure));
+}
+
+/* ---- the rating and the villages ---------------------------------------------------------- */
+
+static void test_rating(void)
+{
+    static const struct {
+        uint64_t seen, needy, coping, overlooked;
+        enum sw_rating rating;
+        uint64_t more_needy, more_visits;
+        const char *words;
+    } known[] = {
+        {0, 0, 0, 0, SW_RATING_TOO_FEW, 16, 0, "check_until"},
+        {15, 15, 60, 0, SW_RATING_TOO_FEW, 1, 5, "about 5 visits"},
+        {16, 16, 60, 0, SW_RATING_GOOD, 0, 0, "are good enough for the stricter policy, majority."},
+        /* nine in ten are recognised, but the interval begins at 84 % */
+        {90, 100, 0, 0, SW_RATING_TOO_FEW, 8, 8, "takes 8 more"},
+        {180, 200, 0, 0, SW_RATING_GOOD, 0, 0, "(85–92 %)"},
+        {27, 40, 0, 3, SW_RATING_POOR, 0, 0,
+         "found 40 families in need, and they had recognised 27"},
+        {0, 1, 0, 0, SW_RATING_TOO_FEW, 27, 27, "too few"},
+        /* the monthly sample can prevent "good", but cannot cause "poor" */
+        {16, 16, 0, 1, SW_RATING_TOO_FEW, 11, 11, "found 17"},
+        {0, 0, 0, 10, SW_RATING_TOO_FEW, 98, 0, "too few"},
+    };
+
+    for (size_t i = 0; i < SW_COUNTOF(known); i++) {
+        const uint64_t n[SW_STATS] = {[SW_STAT_NEEDY_SEEN] = known[i].seen,
+                                      [SW_STAT_NEEDY] = known[i].needy,
+                                      [SW_STAT_COPING] = known[i].coping,
+                                      [SW_STAT_OVERLOOKED] = known[i].overlooked};
+        const struct sw_scorecard card = sw_scorecard_rate(n);
+        struct sw_buf text = {0};
+
+        sw_scorecard_describe(&card, &text);
+        is_int(card.rating, known[i].rating);
+        is_int(card.more_needy, known[i].more_needy);
+        is_int(card.more_visits, known[i].more_visits);
+        ok_named(strstr(text.p, known[i].words) != NULL, text.p);
+        sw_buf_free(&text);
+    }
+}
+
+static void test_flags(void)
+{
+    static const struct {
+        uint64_t copes, answers, other_copes, other_answers;
+        size_t villages;
+        enum sw_copes_flag flag;
+        const char *name;
+    } known[] = {
+        {5, 5, 800, 1000, 50, SW_COPES_PLAUSIBLE, "a few answers prove nothing"},
+        {30, 30, 950, 1000, 50, SW_COPES_ALWAYS, "thirty without an exception"},
+        {30, 30, 0, 0, 1, SW_COPES_ALWAYS, "also if there is no other village"},
+        {29, 30, 0, 0, 1, SW_COPES_PLAUSIBLE, "nothing to compare with"},
+        {15, 15, 500, 1000, 50, SW_COPES_ALWAYS, "fewer, where others say it half the time"},
+        {97, 100, 800, 1000, 50, SW_COPES_OFTEN, "an exception does not hide a village"},
+        {90, 100, 800, 1000, 2, SW_COPES_OFTEN, "unusual for one of two villages"},
+        {90, 100, 800, 1000, 50, SW_COPES_PLAUSIBLE, "but not for one of fifty"},
+        {3, 4, 0, 2, 2, SW_COPES_PLAUSIBLE, "the others have hardly answered"},
+        {10, 100, 800, 1000, 50, SW_COPES_PLAUSIBLE, "a poor village is not flagged"},
+        {8000, 10000, 80000, 100000, 50, SW_COPES_PLAUSIBLE, "large counts do not underflow"},
+    };
+
+    for (size_t i = 0; i < SW_COUNTOF(known); i++) {
+        const uint64_t n[SW_STATS] = {
+            [SW_STAT_FIRST_COPES] = known[i].copes, [SW_STAT_FIRST_VOTES] = known[i].answers};
+        const uint64_t all[SW_STATS] = {
+            [SW_STAT_FIRST_COPES] = known[i].copes + known[i].other_copes,
+            [SW_STAT_FIRST_VOTES] = known[i].answers + known[i].other_answers};
+
+        is_int_named(sw_scorecard_flag(n, all, known[i].villages), known[i].flag, known[i].name);
+    }
 }
 
 /* ---- the random sample -------------------------------------------------------------------- */
@@ -195,6 +269,8 @@ static void test_lots(void)
 int main(void)
 {
     test_votes();
+    test_rating();
+    test_flags();
     test_lots();
     return done_testing();
 }

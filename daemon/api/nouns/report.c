@@ -7,7 +7,7 @@
 #include <shouwang/base/mem.h>
 #include <shouwang/base/share.h>
 #include <shouwang/base/utf8.h>
-#include <shouwang/report/statistics.h>
+#include <shouwang/report/scorecard.h>
 #include <shouwang/report/text_table.h>
 #include <stdlib.h>
 
@@ -22,14 +22,7 @@ static const struct {
     {"agreed_percent", SW_STAT_AGREED, SW_STAT_COMPARED, SW_SHARE_LEAST},
 };
 
-enum {
-    SHARES = SW_COUNTOF(shares),
-    TOWN_DIGITS = 9,
-    /* The fewest informants' votes for which the report shows how often they were right. The limit
-     * is low because few households are in need in one month; a confidence interval shows the
-     * uncertainty. */
-    VOTES_LEAST = 5
-};
+enum { SHARES = SW_COUNTOF(shares), TOWN_DIGITS = 9 };
 
 /* Ids of the computed table columns, numbered after enum sw_stat: the three percentages in
  * shares[], and the visits per confirmed case. */
@@ -84,6 +77,7 @@ struct stats_output {
      * areas that have too few visits for a row of their own. */
     uint64_t others[SW_STATS];
     unsigned int n_others;
+    SW_ROWS(struct sw_stats_row) villages; /* those with votes, for the scorecard */
 };
 
 /* Appends one percentage of `report stats`, computed from the counts `n`. `share` selects which
@@ -159,7 +153,7 @@ static void print_accuracy(FILE *out, const char *title, uint64_t right, uint64_
 {
     struct sw_share_span s = sw_share_span(right, n);
 
-    if (n < VOTES_LEAST)
+    if (n < SW_SCORECARD_LEAST)
         fprintf(out, _("  %s: too few to tell (%llu answers)\n"), title, (unsigned long long)n);
     else
         fprintf(out, _("  %s: %.0f %% (%.0f–%.0f %%, %llu answers)\n"), title,
@@ -183,6 +177,112 @@ static void print_worth(struct stats_output *o, const uint64_t all[SW_STATS])
                    all[SW_STAT_COPING]);
     fprintf(out, _("Visited later though people had said that they cope: %llu; in need: %llu\n"),
             (unsigned long long)all[SW_STAT_SAMPLED], (unsigned long long)all[SW_STAT_OVERLOOKED]);
+}
+
+/* ---- the scorecard of the informants ------------------------------------------------------ */
+
+static void add_village(void *ctx, const struct sw_stats_row *row)
+{
+    struct stats_output *o = ctx;
+    struct sw_stats_row r = *row;
+
+    if (r.n[SW_STAT_FIRST_VOTES] == 0)
+        return;
+    r.key = sw_arena_str(&o->call->arena, row->key);
+    r.label = row->label.n > 0 ? sw_arena_str(&o->call->arena, row->label) : r.key;
+    *SW_ADD(o->villages) = r;
+}
+
+/* Returns the remark on a village's share of "copes" in the user's language, or an empty text. */
+static const char *remark_on(enum sw_copes_flag flag)
+{
+    return flag == SW_COPES_ALWAYS  ? _("always says \"copes\"")
+           : flag == SW_COPES_OFTEN ? _("says \"copes\" far more often than the others")
+                                    : "";
+}
+
+/* Prints the share of "copes" in the flagged villages, or in all if the report is by village. */
+static void print_villages(struct stats_output *o, const uint64_t all[SW_STATS])
+{
+    static const struct sw_heading headings[] = {{N_("LABEL"), SW_ALIGN_LEFT},
+                                                 {N_("FAMILIES ASKED ABOUT"), SW_ALIGN_RIGHT},
+                                                 {N_("FIRST ANSWER COPES %"), SW_ALIGN_RIGHT},
+                                                 {N_("REMARK"), SW_ALIGN_LEFT}};
+    struct sw_text_table *t = sw_text_table_new(headings, SW_COUNTOF(headings));
+    struct sw_arena *arena = &o->call->arena;
+
+    for (size_t i = 0; i <= o->villages.n; i++) {
+        const bool is_total = i == o->villages.n;
+        const uint64_t *n = is_total ? all : o->villages.at[i].n;
+        enum sw_copes_flag flag =
+            is_total ? SW_COPES_PLAUSIBLE : sw_scorecard_flag(n, all, o->villages.n);
+
+        if (!is_total && flag == SW_COPES_PLAUSIBLE && o->by != SW_GROUP_BY_VILLAGE)
+            continue;
+        sw_text_table_add(t, is_total ? sw_str(_("all")) : o->villages.at[i].label);
+        sw_text_table_add(
+            t, sw_arena_printf(arena, "%llu", (unsigned long long)n[SW_STAT_FIRST_VOTES]));
+        sw_text_table_add(t, sw_arena_printf(arena, "%.0f",
+                                             100 * (double)n[SW_STAT_FIRST_COPES] /
+                                                 (double)n[SW_STAT_FIRST_VOTES]));
+        sw_text_table_add(t, sw_str(remark_on(flag)));
+    }
+    fputc('\n', o->call->text);
+    sw_text_table_print(t, o->call->text);
+}
+
+static void put_villages(struct stats_output *o, const uint64_t all[SW_STATS])
+{
+    static const char *const flags[] = {
+        [SW_COPES_PLAUSIBLE] = "", [SW_COPES_OFTEN] = "often", [SW_COPES_ALWAYS] = "always"};
+    struct sw_jw *w = &o->call->w;
+
+    sw_jw_list(w, "villages");
+    for (size_t i = 0; i < o->villages.n; i++) {
+        const struct sw_stats_row *r = &o->villages.at[i];
+        enum sw_copes_flag flag = sw_scorecard_flag(r->n, all, o->villages.n);
+
+        sw_jw_object(w);
+        sw_jw_member(w, "area", r->key);
+        sw_jw_member(w, "label", r->label);
+        sw_jw_member_int(w, "answers", (int64_t)r->n[SW_STAT_FIRST_VOTES]);
+        sw_jw_member_int(w, "copes", (int64_t)r->n[SW_STAT_FIRST_COPES]);
+        sw_jw_member(w, "flag", sw_str(flags[flag]));
+        sw_jw_member(w, "remark", sw_str(remark_on(flag)));
+        sw_jw_end(w);
+    }
+    sw_jw_end(w);
+}
+
+/* Prints the scorecard, or writes it as the member "scorecard" of a JSON result. `f` is the filter
+ * with which the report was counted. */
+static enum sw_status put_scorecard(struct stats_output *o, struct sw_stats_filter f)
+{
+    static const char *const ratings[] = {
+        [SW_RATING_TOO_FEW] = "too_few", [SW_RATING_GOOD] = "good", [SW_RATING_POOR] = "poor"};
+    struct sw_jw *w = &o->call->w;
+    struct sw_scorecard card;
+    struct sw_err err;
+
+    f.by = SW_GROUP_BY_VILLAGE;
+    if (o->by != f.by && sw_query_stats(o->call->query, &f, add_village, o, &err) != SW_OK)
+        return sw_call_error(o->call, &err);
+    card = sw_scorecard_rate(f.all);
+    sw_buf_clear(&o->text);
+    sw_scorecard_describe(&card, &o->text);
+    if (o->call->output == SW_OUTPUT_TABLE) {
+        fprintf(o->call->text, "\n%s\n", o->text.p);
+        if (o->villages.n > 0)
+            print_villages(o, f.all);
+        return SW_STATUS_OK;
+    }
+    sw_jw_key(w, "scorecard");
+    sw_jw_object(w);
+    sw_jw_member(w, "rating", sw_str(ratings[card.rating]));
+    sw_jw_member(w, "advice", sw_buf_view(&o->text));
+    put_villages(o, f.all);
+    sw_jw_end(w);
+    return SW_STATUS_OK;
 }
 
 /* ---- CSV and JSON, which always have every count ------------------------------------------ */
@@ -242,6 +342,8 @@ static void add_row(void *ctx, const struct sw_stats_row *row)
 
     if (r.label.n == 0 && town != SW_NONE)
         r.label = o->town_names.at[town];
+    if (o->by == SW_GROUP_BY_VILLAGE)
+        add_village(o, &r);
     if (!sw_call_next_row(o->call))
         return;
     if (o->call->output == SW_OUTPUT_CSV) {
@@ -310,6 +412,9 @@ static enum sw_status report_stats(struct sw_call *call)
         print_worth(&o, all);
     else if (o.table != NULL)
         sw_text_table_print(o.table, status == SW_STATUS_OK ? call->text : NULL);
+    if (status == SW_STATUS_OK && o.columns == worth_columns && call->output != SW_OUTPUT_CSV)
+        status = put_scorecard(&o, f);
+    free(o.villages.at);
     sw_buf_free(&o.text);
     sw_intern_free(&o.town_codes);
     free(o.town_names.at);

@@ -45,18 +45,16 @@ enum sw_stat {
     /* informants' votes, other than "unsure", that can be compared with a later visit's finding */
     SW_STAT_COMPARED,
     SW_STAT_AGREED, /* informants' votes that matched the finding of a later visit */
-    /* The number of informants' votes on households that a spot check found in need. A spot check
-     * is a visit that is made regardless of the votes. */
+    /* Cases of households with a vote other than "unsure". This count and the next five use only a
+     * case's first such vote: informants err together, and the first vote decides how many more are
+     * asked. */
+    SW_STAT_FIRST_VOTES,
+    SW_STAT_FIRST_COPES, /* those in which it was "copes" */
+    /* those that a spot check, a visit made regardless of the votes, found in need */
     SW_STAT_NEEDY,
-    /* The number of informants' votes that a household is in need which a spot check confirmed. A
-     * spot check is a visit that is made regardless of the votes. */
-    SW_STAT_NEEDY_SEEN,
-    /* The number of informants' votes on households that a spot check found able to cope. A spot
-     * check is a visit that is made regardless of the votes. */
-    SW_STAT_COPING,
-    /* The number of informants' votes that a household can cope which a spot check confirmed. A
-     * spot check is a visit that is made regardless of the votes. */
-    SW_STAT_COPING_SEEN,
+    SW_STAT_NEEDY_SEEN,  /* those of SW_STAT_NEEDY in which the vote was right */
+    SW_STAT_COPING,      /* those that a spot check found able to cope */
+    SW_STAT_COPING_SEEN, /* those of SW_STAT_COPING in which the vote was right */
     /* The number of cases that were closed because informants voted that the household can cope,
      * and whose household was visited afterwards nevertheless. */
     SW_STAT_SAMPLED,

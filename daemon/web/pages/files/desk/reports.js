@@ -25,6 +25,20 @@ export function visitsPerTrue({ visits: n, true: found }) {
 // Sorts rules by their fruitless visits, and then by the cases that they opened.
 export const noisierFirst = (a, b) => (b.visits - b.true) - (a.visits - a.true) || b.opened - a.opened;
 
+// Says whether the informants are good enough for the stricter voting policy, and lists the villages, flagged ones first.
+function Scorecard({ area }) {
+  const state = useData(`report/stats?${query({ group_by: 'village', worth: true, from: monthsAgo(11), area, limit: 1 })}`, { live: false });
+  return html`<${Card} title="信息员看得准不准" note="近12个月；每户只算第一个回答；不按人统计">
+    <${Loaded} from=${state} show=${({ scorecard: { advice, villages } }) => html`
+      <p>${advice}</p>
+      ${villages.some(v => v.flag) && html`<p>有提示的村，请抽几户说扛得住的入户看看。提示不等于答错了。</p>`}
+      <${Table} label="各村的回答" rows=${[...villages].sort((a, b) => !a.flag - !b.flag)} id="area" none="还没有人回答过。" columns=${{
+        '村…': 'label', '问到的户次': 'answers', '说扛得住': v => `${v.copes}（${Math.round(100 * v.copes / v.answers)}%）`,
+        '提示…': v => v.flag && html`<b>${v.remark}</b>`,
+      }} />`} />
+  <//>`;
+}
+
 export function Figures({ at, go, places }) {
   const by = at.by || 'rule', area = at.area || me.places[0].name;
   const labels = { rule: '按规则', month: '按月', town: '按乡镇', village: '按村' };
@@ -43,7 +57,7 @@ export function Figures({ at, go, places }) {
         '漏报': by !== 'rule' && 'missed', '每查实一户入户': visitsPerTrue,
         '调整': by === 'rule' && can('tune') && (f => html`<a href=${link('tune', { rule: f.key })}>调整标准</a>`),
       }} />`} />
-  <//>`;
+  <//><${Scorecard} area=${area} />`;
 }
 
 function Sections({ titles, rows, indicators }) {
