@@ -28,7 +28,7 @@ static sw_day last_day(const struct need *n)
 }
 
 /* Returns the household's first need in the year. Returns NULL if there is none, or if the year
- * ends too soon to tell whether it was met in time. */
+ * ends too soon to know whether it was met in time. */
 static const struct need *need_of(const struct home *h)
 {
     for (uint32_t i = 0; i < h->needs; i++) {

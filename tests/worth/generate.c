@@ -344,7 +344,7 @@ void gen_need(struct gen *t, const struct gen_need *n)
 /* These figures are assumptions; nobody has measured them in a Chinese county. */
 #define LINE         9000.0 /* the income line, in yuan per head and year */
 #define SINKING      0.008  /* the share of the eligible families that sink during the year */
-#define SURVEYED     0.6    /* the share of those whose income is registered anew in the year */
+#define SURVEYED     0.6    /* the share of those whose income is registered again in the year */
 #define SURVEY_ERROR 0.2    /* the deviation of the logarithm of a registered income */
 
 /* Lets a family's income fall to between 40 and 90 % of the line, as when an ageing farmer gives up
