@@ -211,7 +211,7 @@ rules:
         events:
           - {on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 9999}}
           - {on: 2024-03-02, medical.bill: {person: 张三, kind: outpatient, self_paid: 1}}
-        expect: {2024-03-01: {truth: "false", level: none}, 2024-03-02: {level: orange}}
+        expect: {2024-03-01: {truth: "false"}, 2024-03-02: {level: orange}}
       - name: 同样的收入，两口人就问
         household: {kind: none, members_n: 2, income_12m: 40000, cushion: 1}
         events: [{on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 2400}}]

@@ -33,6 +33,8 @@ static const struct sw_key policy_keys[] = {
     {"label", N_("the name shown to users"), SW_FILLED, SW_INTO(sw_voting, label), SW_MUST},
     {"again", N_("at the lowest level, multiplies the points after which a rule asks again"),
      SW_NUMBER(0.1, 100), SW_INTO(sw_voting, again), .usual = "1"},
+    {"area_ask", N_("the least number of informants who are asked to name an area's households"),
+     SW_INT(1, ASKED_MAX), SW_INTO(sw_voting, area_ask)},
     {"votes", N_("the votes that decide a case; the first matching row applies"),
      SW_LIST(SW_MAP(row_keys), SW_LATER), SW_MUST},
 };

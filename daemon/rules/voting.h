@@ -31,6 +31,8 @@ struct sw_voting {
     /* At the lowest level, multiplies the further points (`again.more` of a rule) after which a
      * household that was found to cope is asked about again. */
     double again;
+    /* the least number of informants who are asked to name the needy households of an area */
+    int32_t area_ask;
     struct sw_quorum *row; /* the first that matches applies */
     size_t n;
 };

@@ -146,14 +146,17 @@ static bool is_checked(const struct sw_engine *e, const struct sw_case *c)
            rule_ask(e, c) == 1 && (was == NULL || was->verdict == VERDICT_NONE);
 }
 
-/* Returns the votes that decide the case. The voting policy applies neither to areas nor to the
+static const struct sw_voting *policy_of(const struct sw_engine *e, const struct sw_case *c)
+{
+    return sw_voting_at(e->rules, &e->registry, sw_place_of(e, c->subject), e->today);
+}
+
+/* Returns the votes that decide the case. The policy's rows apply neither to areas nor to the
  * cases of the calibration period. */
 static struct sw_quorum quorum_of(const struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_voting *policy =
-        sw_is_area(c->subject) || is_checked(e, c)
-            ? NULL
-            : sw_voting_at(e->rules, &e->registry, sw_place_of(e, c->subject), e->today);
+        sw_is_area(c->subject) || is_checked(e, c) ? NULL : policy_of(e, c);
 
     return sw_quorum_for(policy, rule_ask(e, c), earlier_finding(e, c), sw_score(e, c->subject));
 }
@@ -316,7 +319,8 @@ static int32_t copes_lacking(const struct sw_engine *e, const struct sw_case *c)
 
 /* Returns the least number of further answers from informants that could decide the case. If
  * informants are asked to name the households of an area that need help, as many must answer as the
- * rule's `ask` setting says, whatever they answer, since each knows different households. */
+ * rule's `ask` setting or the policy says, whatever they answer, since each knows different
+ * households. */
 static int32_t lacking(const struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases->at[index];
@@ -325,8 +329,12 @@ static int32_t lacking(const struct sw_engine *e, uint32_t index)
     int32_t needy = sw_vote_count(c, VOTE_NEEDY);
     int32_t copes = copes_lacking(e, c);
 
-    if (question != SW_NONE)
-        return e->rules->rule[question].ask - needy - sw_vote_count(c, VOTE_COPES);
+    if (question != SW_NONE) {
+        int32_t ask = e->rules->rule[question].ask;
+        int32_t least = policy_of(e, c)->area_ask;
+
+        return (ask > least ? ask : least) - needy - sw_vote_count(c, VOTE_COPES);
+    }
     return needed - needy < copes ? needed - needy : copes;
 }
 
