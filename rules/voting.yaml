@@ -5,7 +5,7 @@ params:
   voting: {label: 表决办法, value: 1, min: 1, max: 2, source: 实地调查里，熟人认不出的困难户有三成以上，而且漏掉的常是同几户}
 
 # votes 自上而下，第一条合适的算数。
-#   什么样的个案：rule_ask 规则里 ask 写的数（1 是迹象重的，2 是迹象轻的）  below 分数不到多少
+#   什么样的个案：rule_ask 规则里 ask 写的数（1 是迹象重的，2 是迹象轻的）  only_sums 只因为花销  below 分数（乘上 weights）不到多少
 #                 after 以前的结论：copes 有人说过扛得住，visit 入户看过没事、此后只是花销又多了
 #   怎么定：ask 一起问几个人  visit 几个人说扛不住就入户（0 是不问就去）  close 几个人说扛得住就办结
 # again：黄色的户说过扛得住，再花到“再问的线”的几倍才再问
@@ -15,10 +15,13 @@ voting:
     label: 一人说了算
     again: 4 # 同样几个人，隔不久再问，答的还是一样
     area_ask: 4
+    weights: {work: 0.5, disaster: 0.6, accident: 0.8} # 少挣的、损失的是估的，不像账单那样马上要掏钱
     votes:
       - {after: visit, visit: 2, close: 2} # 只有入户看过，下一次才更难去；谁说过扛得住都不算
+      - {only_sums: true, below: 20, visit: 1, close: 1}
+      - {only_sums: true, below: 45, ask: 3, visit: 1, close: 3}
+      - {only_sums: true, below: 80, ask: 4, visit: 1, close: 4}
       - {rule_ask: 1, visit: 0} # 花销很大、危房、辍学、自己申报：问了也得去
-      - {below: 20, visit: 1, close: 1}
       - {ask: 3, visit: 1, close: 3}
   - policy: majority
     label: 多数说了算

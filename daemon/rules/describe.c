@@ -140,8 +140,11 @@ static void put_votes(struct description *r, const struct sw_voting *policy)
 {
     int32_t visit[EARLIER_VISIT + 1];
 
-    for (enum sw_earlier_finding f = 0; f <= EARLIER_VISIT; f++)
-        visit[f] = sw_quorum_for(policy, r->rule->ask, f, INFINITY).visit;
+    for (enum sw_earlier_finding f = 0; f <= EARLIER_VISIT; f++) {
+        const struct sw_voting_case c = {r->rule->ask, f, r->rule->again_after > 0, INFINITY};
+
+        visit[f] = sw_quorum_for(policy, &c).visit;
+    }
     if (visit[EARLIER_NOTHING] == 0)
         sw_buf_cstr(r->out, "  不问，直接入户");
     else

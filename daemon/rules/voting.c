@@ -1,6 +1,7 @@
 /* voting.c - loads the voting policies, and finds the one that applies; see voting.h. */
 #include "rules/voting.h"
 #include <shouwang/base/i18n.h>
+#include <shouwang/base/number.h>
 #include <shouwang/rules/tuned.h>
 
 static const struct sw_voting majority = {
@@ -17,8 +18,10 @@ static const struct sw_key row[] = {
      N_("match only after an earlier finding: copes, if anybody has said that the household can "
         "cope; visit, if a visit found so and only the same causes have grown since"),
      SW_WORD(findings), SW_INTO(sw_quorum, after)},
-    {"below", N_("match only if the household's score is below this"), SW_NUMBER(1, 1000),
-     SW_INTO(sw_quorum, below)},
+    {"only_sums", N_("true: match only if the case's new causes are all rules with `again`"),
+     SW_BOOL, SW_INTO(sw_quorum, only_sums)},
+    {"below", N_("match only if the household's weighted points are below this"),
+     SW_NUMBER(1, 1000), SW_INTO(sw_quorum, below)},
     {"ask", N_("informants who are asked together; by default as few as could decide the case"),
      SW_INT(1, ASKED_MAX), SW_INTO(sw_quorum, ask)},
     {"visit", N_("\"cannot cope\" votes that send somebody; 0 to visit without asking"),
@@ -28,6 +31,8 @@ static const struct sw_key row[] = {
 };
 static const struct sw_keys row_keys = {SW_TABLE("voting_row", row)};
 
+static const struct sw_keys weights = {SW_EACH("voting_weights", SW_NUMBER(0, 10))};
+
 static const struct sw_key policy_keys[] = {
     {"policy", N_("the name of the policy"), SW_FILLED, SW_INTO(sw_voting, name), SW_MUST},
     {"label", N_("the name shown to users"), SW_FILLED, SW_INTO(sw_voting, label), SW_MUST},
@@ -35,10 +40,28 @@ static const struct sw_key policy_keys[] = {
      SW_NUMBER(0.1, 100), SW_INTO(sw_voting, again), .usual = "1"},
     {"area_ask", N_("the least number of informants who are asked to name an area's households"),
      SW_INT(1, ASKED_MAX), SW_INTO(sw_voting, area_ask)},
+    {"weights", N_("factors for the points of some categories, as `below` counts them"),
+     SW_MAP(weights)},
     {"votes", N_("the votes that decide a case; the first matching row applies"),
      SW_LIST(SW_MAP(row_keys), SW_LATER), SW_MUST},
 };
 const struct sw_keys sw_voting_keys = {SW_TABLE("voting_policy", policy_keys)};
+
+static void load_weights(struct sw_ruleset *rs, struct sw_voting *v, const struct sw_yaml *map,
+                         struct sw_diag *diag)
+{
+    v->weight = SW_ARENA_ARRAY(&rs->arena, double, CATEGORIES_MAX + 1);
+    for (size_t i = 0; i <= CATEGORIES_MAX; i++)
+        v->weight[i] = 1;
+    for (const struct sw_yaml *y = map->first; y != NULL; y = y->next) {
+        const struct sw_yaml name = {.kind = SW_YSCALAR, .text = y->key, .at = y->key_at};
+        int64_t category = sw_find_category(rs, &name, diag);
+        double factor;
+
+        if (category >= 0 && sw_double_parse(y->text, &factor))
+            v->weight[category] = factor;
+    }
+}
 
 static void load_policy(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw_diag *diag)
 {
@@ -47,6 +70,8 @@ static void load_policy(struct sw_ruleset *rs, const struct sw_yaml *y, struct s
 
     if (!sw_keys_read(&sw_voting_keys, y, v, diag))
         return;
+    if (sw_yaml_get(y, "weights") != NULL)
+        load_weights(rs, v, sw_yaml_get(y, "weights"), diag);
     v->row = SW_ARENA_ARRAY(&rs->arena, struct sw_quorum, rows->count + 1);
     for (const struct sw_yaml *r = rows->first; r != NULL; r = r->next)
         sw_keys_read(&row_keys, r, &v->row[v->n++], diag);
@@ -90,18 +115,18 @@ const struct sw_voting *sw_voting_at(const struct sw_ruleset *rs, const struct s
     return &rs->voting[choice.i - 1];
 }
 
-struct sw_quorum sw_quorum_for(const struct sw_voting *policy, int32_t rule_ask,
-                               enum sw_earlier_finding earlier, double score)
+struct sw_quorum sw_quorum_for(const struct sw_voting *policy, const struct sw_voting_case *c)
 {
-    for (size_t i = 0; policy != NULL && rule_ask > 0 && i < policy->n; i++) {
+    for (size_t i = 0; policy != NULL && c->rule_ask > 0 && i < policy->n; i++) {
         const struct sw_quorum *q = &policy->row[i];
 
-        if ((q->rule_ask == 0 || q->rule_ask == rule_ask) && q->after <= earlier &&
-            (q->below == 0 || score < q->below))
+        if ((q->rule_ask == 0 || q->rule_ask == c->rule_ask) && q->after <= c->earlier &&
+            (!q->only_sums || c->has_only_sums) && (q->below == 0 || c->points < q->below))
             return *q;
     }
-    return (struct sw_quorum){.visit = rule_ask + (rule_ask == 1 && earlier != EARLIER_NOTHING),
-                              .close = rule_ask < 2 ? 3 : 2};
+    return (struct sw_quorum){.visit =
+                                  c->rule_ask + (c->rule_ask == 1 && c->earlier != EARLIER_NOTHING),
+                              .close = c->rule_ask < 2 ? 3 : 2};
 }
 
 /* ---- upgrades ----------------------------------------------------------------------------- */

@@ -15,11 +15,21 @@ enum sw_earlier_finding {
     EARLIER_VISIT  /* a visit has found that it copes, and only the same causes have grown since */
 };
 
-/* One row of a policy: three conditions, and the numbers for a case that meets them all. */
+/* The facts about a case by which a policy's row is chosen. */
+struct sw_voting_case {
+    int32_t rule_ask; /* the `ask` setting of the case's rules */
+    enum sw_earlier_finding earlier;
+    /* its only new causes are rules with `again`, such as the lines for the sum of costs */
+    bool has_only_sums;
+    double points; /* the points of its hits, multiplied by the policy's weights */
+};
+
+/* One row of a policy: four conditions, and the numbers for a case that meets them all. */
 struct sw_quorum {
-    int32_t rule_ask;              /* the `ask` setting of the case's rules; 0 matches any */
+    int32_t rule_ask;              /* 0 matches any */
     enum sw_earlier_finding after; /* at least this finding */
-    double below;                  /* a score below this; 0 matches any */
+    bool only_sums;
+    double below; /* points below this; 0 matches any */
 
     int32_t ask;   /* informants who are asked together; fewer than can decide are never asked */
     int32_t visit; /* "cannot cope" votes that send somebody; 0 to visit without asking */
@@ -33,6 +43,8 @@ struct sw_voting {
     double again;
     /* the least number of informants who are asked to name the needy households of an area */
     int32_t area_ask;
+    /* the factor for the points of each category, by its index; NULL if all are 1 */
+    double *weight;
     struct sw_quorum *row; /* the first that matches applies */
     size_t n;
 };
@@ -46,9 +58,8 @@ void sw_load_voting(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw
  * may be NULL. Rules without policies have a built-in one, named "majority", without rows. */
 const struct sw_voting *sw_voting_at(const struct sw_ruleset *rs, const struct sw_registry *r,
                                      uint32_t area, sw_day day);
-/* Returns the numbers for a case whose rules have the setting `rule_ask`. If `policy` is NULL or
+/* Returns the numbers that decide a case. If `policy` is NULL or
  * none of its rows matches, they are those of the majority vote that version 0.2.0 had built in. */
-struct sw_quorum sw_quorum_for(const struct sw_voting *policy, int32_t rule_ask,
-                               enum sw_earlier_finding earlier, double score);
+struct sw_quorum sw_quorum_for(const struct sw_voting *policy, const struct sw_voting_case *c);
 
 #endif

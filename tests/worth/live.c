@@ -162,7 +162,7 @@ void simulation_run(struct simulation *l)
                 publish_day(l, &left, sw_date_format(day, text));
             if (day >= l->live)
                 live_hour(l);
-            if (hour == MORNING && l->live == GEN_FIRST && getenv("NOLIST") == NULL)
+            if (hour == MORNING && l->live == GEN_FIRST)
                 look_for_sunk(l, day);
             if (l->meanwhile != NULL && l->now == midnight(l->live) + MEANWHILE &&
                 system(l->meanwhile) != 0)

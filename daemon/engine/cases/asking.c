@@ -155,10 +155,20 @@ static const struct sw_voting *policy_of(const struct sw_engine *e, const struct
  * cases of the calibration period. */
 static struct sw_quorum quorum_of(const struct sw_engine *e, const struct sw_case *c)
 {
-    const struct sw_voting *policy =
-        sw_is_area(c->subject) || is_checked(e, c) ? NULL : policy_of(e, c);
+    const struct sw_voting *policy = policy_of(e, c);
+    struct sw_voting_case facts = {.rule_ask = rule_ask(e, c),
+                                   .earlier = earlier_finding(e, c),
+                                   .has_only_sums = has_only_grown(e, c)};
+    size_t n;
+    const struct sw_hit *hits = sw_hits(e, c->subject, &n);
 
-    return sw_quorum_for(policy, rule_ask(e, c), earlier_finding(e, c), sw_score(e, c->subject));
+    for (const struct sw_hit *h = hits; h < hits + n; h++) {
+        if (sw_hit_counts(h))
+            facts.points +=
+                h->score *
+                (policy->weight == NULL ? 1 : policy->weight[e->rules->rule[h->rule].category]);
+    }
+    return sw_quorum_for(sw_is_area(c->subject) || is_checked(e, c) ? NULL : policy, &facts);
 }
 
 int32_t sw_votes_needed(const struct sw_engine *e, const struct sw_case *c)
