@@ -83,6 +83,12 @@ start_daemon
 has_moved() { [ "$(db "select due from cases where number = $number")" != "$new_year" ]; }
 wait_for has_moved
 is "$(db "select due from cases where number = $number")" "$next_working_day" "a deadline on a holiday moves later, not earlier"
+voting() { shouwang tuning show --format json | jq -r '.params[] | select(.name == "voting") | .choices[(.value | tonumber) - 1]'; }
+is "$(voting)" 多数说了算 "an upgraded county keeps its voting policy, although the new files select another"
+stop_daemon
+start_daemon
+shouwang reload >/dev/null 2>&1
+is "$(voting)" 多数说了算 "also after a restart and a reload"
 stop_daemon
 
 for name in 0.2.0 65e5d55 tables 3f42a21; do

@@ -765,16 +765,17 @@ static struct sw_str active_line(const struct generator *g, const char *file, co
 static void tune(struct generator *g)
 {
     static const struct {
-        const char *passage;
+        const char *file, *passage;
         unsigned values[3];
-    } lines[] = {{"先问的线, unit: '%', value: ", {8, 12, 30}},
-                 {"一人说了算的线, unit: '%', value: ", {40, 70, 100}},
-                 {"直接入户的线, unit: '%', value: ", {110, 200, 400}}};
+    } lines[] = {{"params.yaml", "先问的线, unit: '%', value: ", {8, 12, 30}},
+                 {"params.yaml", "一人说了算的线, unit: '%', value: ", {40, 70, 100}},
+                 {"params.yaml", "直接入户的线, unit: '%', value: ", {110, 200, 400}},
+                 {"voting.yaml", "表决办法, value: ", {1, 2, 2}}};
     size_t i = below(g, SW_COUNTOF(lines));
-    struct sw_str line = active_line(g, "params.yaml", lines[i].passage);
+    struct sw_str line = active_line(g, lines[i].file, lines[i].passage);
 
     SW_ASSERT(line.n > 0);
-    emit(g, "amend params.yaml \"%s%ld,\" \"%s%u,\"\n", lines[i].passage,
+    emit(g, "amend %s \"%s%ld,\" \"%s%u,\"\n", lines[i].file, lines[i].passage,
          strtol(line.p + strlen(lines[i].passage), NULL, 10), lines[i].passage,
          PICK(g, lines[i].values));
 }
