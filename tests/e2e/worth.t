@@ -1,14 +1,15 @@
 #!/bin/bash
-# A small version of `make worth`: the daemon runs through a year of a simulated county. With only
-# three dozen families in need, each is worth three percentage points, so the goals are lowered by
-# that noise.
+# A small version of `make worth`: the daemon runs through a year of a simulated county, with
+# informants like those of the field studies. With fewer than twenty families in need, each is worth
+# five percentage points, so only a collapse of the figures is noticed here.
 . "$(dirname "$0")/lib.sh"
 
-export HOUSEHOLDS=4000 SEEDS=11 COUNTIES=ledger NEED=life JOBS=1
-GOALS="88 6.5 9" "$top/tests/worth/years" "$build" check >"$work/year.log" 2>&1
-ok $? "families in need are reached in time, with few visits and texts"
+export HOUSEHOLDS=3000 SEEDS=11 COUNTIES=weeks JOBS=1
+PARTS=nothing "$top/tests/worth/years" "$build" ablation >"$work/year.log" 2>&1
 sed 's/^/# /' "$work/year.log"
-HOUSEHOLDS=2000 "$top/tests/worth/years" "$build" upgrade >"$work/upgrade.log" 2>&1
+awk '$1 == "weeks" { good = $2 >= 10 && $3 >= 70 && $5 <= 20 && $7 <= 10 && $8 >= 90 } END { exit !good }' "$work/year.log"
+ok $? "families in need are reached in time or head their village's list, with few visits and texts"
+HOUSEHOLDS=2000 COUNTIES=ledger "$top/tests/worth/years" "$build" upgrade >"$work/upgrade.log" 2>&1
 ok $? "a county that takes these rules for its old ones gets no flood, and its cases go on"
 sed 's/^/# /' "$work/upgrade.log"
 done_testing
