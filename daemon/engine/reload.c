@@ -62,6 +62,13 @@ static void carry_over(struct sw_engine *e, const struct sw_ruleset *old)
     sw_seen_begin(e);
 }
 
+/* Checks whether the engine still has the ruleset that it was created with, and has had no use for
+ * it. That ruleset is not in the log, so it could not be loaded as the shadow after a restart. */
+static bool is_unused(const struct sw_engine *e)
+{
+    return sw_rules_since(e) == SW_DAY_NEVER && sw_area_count(e) == 0;
+}
+
 enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in)
 {
     struct sw_ruleset *old = e->rules;
@@ -70,7 +77,7 @@ enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in)
     if (e->pipeline->next_rules == NULL ||
         !sw_str_is(in->body, sw_ruleset_digest(e->pipeline->next_rules)))
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("this ruleset was not prepared for activation"));
-    was = e->ctx.replaying ? NULL : sw_shadow_new(e);
+    was = e->ctx.replaying || is_unused(e) ? NULL : sw_shadow_new(e);
     sw_forget_params(e);
     sw_frames_free(e->frames);
     e->rules = e->pipeline->next_rules;
