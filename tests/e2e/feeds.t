@@ -114,7 +114,7 @@ year_list() { # year_list DAY ROW…: writes the totals paid up to that day
     for row in "${@:2}"; do echo "${row%,*},$last-$1,${row#*,}" >>"$work/page/累计$1.csv"; done
     shouwang import --feed 累计 "$work/page/累计$1.csv" 2>"$work/import.txt"
 }
-case_of() { db "select round(score, 2) from cases where household = '$1'"; }
+case_of() { db "select round(coalesce(score_now, score), 2) from cases where household = '$1'"; }
 cat >"$work/rules/feeds/累计.yaml" <<'END'
 feed: 医保局
 event: medical.year
