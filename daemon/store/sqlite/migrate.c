@@ -240,9 +240,14 @@ static const char *const visit_orders[] = {"-- cases.visit_wanted: add_visit_ord
 
 static enum sw_code add_visit_orders(struct sw_db *db, struct sw_err *err)
 {
+    int64_t has = 0;
     enum sw_code rc = sw_store_create_persisted(db, err);
 
-    if (rc != SW_OK)
+    /* The engine describes this table, and the store also works without that engine. */
+    if (rc == SW_OK)
+        rc =
+            sw_db_query_int(db, "SELECT count(*) FROM pragma_table_info('visit_count')", &has, err);
+    if (rc != SW_OK || has == 0)
         return rc;
     return sw_db_exec(db,
                       "UPDATE visit_count SET at = 0, reported = 0 WHERE at IS NULL;"
