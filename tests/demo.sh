@@ -160,13 +160,13 @@ one_family() {
     set_clock 07:50
     start_daemon "$work/family"
     register_family
-    say "07:50  The medical insurance office reports a hospital bill. The Zhang family paid 16 000 yuan." \
-        "07:50  医保局报来一笔住院费：张三家自己付了16000元。"
-    echo '{"specversion":"1.0","id":"1","source":"医保局","type":"medical.bill","subject":"household/H1","data":{"person":"P1","kind":"inpatient","self_paid":16000}}' |
+    say "07:50  The medical insurance office reports a hospital bill. The Zhang family paid 8 000 yuan." \
+        "07:50  医保局报来一笔住院费：张三家自己付了8000元。"
+    echo '{"specversion":"1.0","id":"1","source":"医保局","type":"medical.bill","subject":"household/H1","data":{"person":"P1","kind":"inpatient","self_paid":8000}}' |
         shouwang event publish --quiet - >>"$work/family.out" 2>&1 || die "the bill was refused" "住院费没有收下"
     say "       Shouwang compares it with the family's means and opens a case:" "       守望拿它和这家的家底比，立了案："
     shouwang case show 100 | grep -o '近12个月花销共[^。]*。' | sed 's/^/       /; q'
-    gloss "costs over 12 months are 16 000 yuan, 80% of the 20 000 that they could raise"
+    gloss "costs over 12 months are 8 000 yuan, 40% of the 20 000 that they could raise"
     say "08:00  Before sending a visitor, it asks a neighbour who knows the family." \
         "08:00  先不派人入户，问熟悉这家的人。"
     set_clock 08:00
@@ -176,8 +176,8 @@ one_family() {
     reply 扛不住 || die "the answer did not count" "回复没有算数"
     say "       The neighbour says that they cannot cope, so the family's cadre is alerted." \
         "       邻居说扛不住，于是通知帮扶责任人。"
-    await 13800138001 预警
-    gloss "orange alert: visit within 5 working days. Reply 1 needs help, 2 helped, 3 not true, 4 not at home"
+    await 13800138001 色预警
+    gloss "yellow alert: visit within 10 working days. Reply 1 needs help, 2 helped, 3 not true, 4 not at home"
     reply 1 || die "the answer did not count" "回复没有算数"
     say "       The case stays open, with a deadline, until the family has been helped." \
         "       个案带着期限继续跟踪，直到帮扶到位。"
