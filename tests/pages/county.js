@@ -64,7 +64,8 @@ export class County {
     LD_PRELOAD: `${build}/tests/e2e/clock.so`, CLOCK_OFF: `${this.work}/clock`, ASAN_OPTIONS: 'verify_asan_link_order=0',
   };
 
-  async open({ households = 500, days = 0 } = {}) {
+  // With `majority`, the county has chosen the voting policy that asks about orange households too.
+  async open({ households = 500, days = 0, majority = false } = {}) {
     const [own, proxy, gateways] = String(execFileSync(`${top}/tests/e2e/free-ports`, ['3'])).split('\n');
     const gateway = http.createServer((request, answer) => {
       if (request.url.includes(this.refused)) return answer.writeHead(400).end('Number denied');
@@ -83,6 +84,7 @@ export class County {
     this.write('secret', 'geheim\n');
     fs.mkdirSync(`${this.work}/data`);
     fs.cpSync(shipped.rules, `${this.work}/rules`, { recursive: true });
+    if (majority) this.edit('rules/voting.yaml', 'value: 1', 'value: 2');
     this.write('shouwang.yaml', `data: data
 rules: rules
 intake: {router: ["ipc://events"]}

@@ -7,7 +7,7 @@ import fs from 'node:fs';
 import { COUNTY, County, OTHER_TOWN, TOWN, VILLAGE, phoneOf, top, until } from './county.js';
 import { done, note, test } from './tap.js';
 
-const county = await new County().open();
+const county = await new County().open({ majority: true });
 const status = async (...request) => (await county.ask(...request)).status;
 const N = await county.collapse('H1000');
 const as = { nobody: {} };
