@@ -447,7 +447,7 @@ void sw_legend_put(const struct sw_ruleset *rs, const struct sw_rule *r, struct 
 
 /* The parameters, facts and streams that any of a subject's causes reads. */
 struct wanted {
-    bool param[PARAMS_MAX], fact[SW_FIELDS_MAX + 1], stream[SW_STREAMS_MAX];
+    bool param[PARAMS_MAX], fact[HOUSEHOLD_SLOTS], stream[SW_STREAMS_MAX];
 };
 
 static void note_reads(const struct sw_rule *r, struct wanted *all)
