@@ -513,26 +513,6 @@ static bool is_active(const struct sw_activator *a, const struct sw_ruleset *rs)
     return strcmp(sw_ruleset_digest(rs), sw_ruleset_digest(active_rules(a))) == 0;
 }
 
-/* Returns `rs`, or in its place a copy that keeps the voting policy of a county which is upgrading
- * from rules without a choice of policies. */
-static struct sw_ruleset *keep_voting(struct sw_activator *a, struct sw_ruleset *rs)
-{
-    const struct sw_ruleset *before = active_rules(a);
-    struct sw_diag ignored = {0};
-    struct sw_buf tuned = {0};
-    struct sw_ruleset *kept;
-
-    if (rs == NULL || before == NULL || !sw_tuned_keep_voting(rs, before, &tuned))
-        return rs;
-    kept = sw_ruleset_tune(sw_ruleset_bundle(rs), sw_buf_view(&tuned), a->conf.folder, &ignored);
-    sw_buf_cstr(&a->text, _("the county keeps its majority vote; a supervisor can choose another "
-                            "voting policy in the workbench\n"));
-    sw_ruleset_free(rs);
-    sw_diag_free(&ignored);
-    sw_buf_free(&tuned);
-    return kept;
-}
-
 /* Compiles the rule folder and runs its tests. Returns the ruleset, or NULL if either step fails.
  * As an exception, rules that were active before (a rollback, or unchanged rules at a start) are
  * returned even if tests fail, because the files in tests/ may since have been changed for newer
@@ -546,8 +526,11 @@ static struct sw_ruleset *load(struct sw_activator *a)
 
     sw_diag_format(&diag, &a->text);
     sw_diag_free(&diag);
-    if (!sw_str_is(a->why.origin, "rollback"))
-        rs = keep_voting(a, rs);
+    if (!sw_str_is(a->why.origin, "rollback") &&
+        sw_rules_keep_voting(&rs, active_rules(a), a->conf.folder))
+        sw_buf_cstr(&a->text,
+                    _("the county keeps its majority vote; a supervisor can choose another "
+                      "voting policy in the workbench\n"));
     if (rs != NULL && sw_rules_run_tests(a->conf.folder, rs, &a->text) > 0 && !was_active) {
         sw_ruleset_free(rs);
         rs = NULL;

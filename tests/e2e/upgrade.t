@@ -89,6 +89,10 @@ stop_daemon
 start_daemon
 shouwang reload >/dev/null 2>&1
 is "$(voting)" 多数说了算 "also after a restart and a reload"
+mv "$work/rules/voting.yaml" "$work/"
+shouwang reload >/dev/null 2>&1
+mv "$work/voting.yaml" "$work/rules/"
+like "$(shouwang rules show burden_ask)" "表决办法：多数说了算" "before a reload, the new files are shown and previewed with that policy"
 stop_daemon
 
 for name in 0.2.0 65e5d55 tables 3f42a21; do

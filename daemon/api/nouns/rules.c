@@ -22,7 +22,8 @@ static const struct sw_ruleset *compile(struct sw_call *call, const char *folder
     struct sw_diag diag = {0};
 
     if (dir != NULL)
-        call->rules = sw_rules_tuned(dir, folder == NULL ? sw_call_tuned(call) : SW_STR(""), &diag);
+        call->rules = folder == NULL ? sw_call_next_rules(call, dir, &diag)
+                                     : sw_rules_tuned(dir, SW_STR(""), &diag);
     call->has_compiled_rules = true;
     if (call->rules == NULL)
         sw_diag_print(&diag, stderr);

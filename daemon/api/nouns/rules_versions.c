@@ -89,25 +89,44 @@ struct sw_stored_rules sw_call_stored_rules(struct sw_call *call, int64_t number
     return (struct sw_stored_rules){bundle, f.number, f.title.p};
 }
 
-struct sw_str sw_call_tuned(struct sw_call *call)
+/* Returns the files of the active rules, which the caller frees, or NULL if they cannot be read. */
+static struct sw_bundle *read_active(struct sw_call *call)
 {
     const struct sw_config *config = sw_call_config(call);
     struct found f = {.arena = &call->arena};
-    struct sw_str tuned = SW_STR("");
     struct sw_bundle *b = NULL;
     struct sw_query *q;
     struct sw_err err;
 
     if (config == NULL || sw_query_open(&q, config->database, &err) != SW_OK)
-        return tuned;
+        return NULL;
     sw_query_key_file(q, config->key_file);
     if (find_activation(q, SW_ACTIVATION_NEWEST, &f, &err) == SW_OK)
         b = read_bundle(q, f.digest, &err);
-    if (b != NULL)
-        tuned = sw_arena_str(&call->arena, sw_bundle_tuned(b));
-    sw_bundle_free(b);
     sw_query_close(q);
+    return b;
+}
+
+struct sw_str sw_call_tuned(struct sw_call *call)
+{
+    struct sw_bundle *b = read_active(call);
+    struct sw_str tuned = b == NULL ? SW_STR("") : sw_arena_str(&call->arena, sw_bundle_tuned(b));
+
+    sw_bundle_free(b);
     return tuned;
+}
+
+struct sw_ruleset *sw_call_next_rules(struct sw_call *call, const char *dir, struct sw_diag *diag)
+{
+    struct sw_bundle *b = read_active(call);
+    struct sw_ruleset *rs = sw_rules_tuned(dir, b == NULL ? SW_STR("") : sw_bundle_tuned(b), diag);
+    struct sw_diag ignored = {0};
+    struct sw_ruleset *active = b == NULL ? NULL : sw_ruleset_build(b, "", &ignored);
+
+    sw_rules_keep_voting(&rs, active, dir);
+    sw_ruleset_free(active);
+    sw_diag_free(&ignored);
+    return rs;
 }
 
 bool sw_is_activation_number(const char *typed, int64_t *number)
@@ -134,7 +153,7 @@ struct sw_ruleset *sw_call_named_rules(struct sw_call *call, const char *typed, 
         rs = stored.bundle == NULL ? NULL : sw_ruleset_build(stored.bundle, "", &diag);
     } else {
         *title = typed == NULL ? config->rules : typed;
-        rs = sw_rules_tuned(*title, sw_call_tuned(call), &diag);
+        rs = sw_call_next_rules(call, *title, &diag);
     }
     if (rs == NULL || !is_stored)
         sw_diag_print(&diag, stderr);
