@@ -293,8 +293,8 @@ static struct sw_step_row *evidence_step(struct sw_engine *e, struct sw_change *
 }
 
 /* Returns the JSON to store with a step: the state of the case and, for a decision of the engine,
- * the rules that hold and the data that they read. A step that is there only to vouch for the row
- * is no decision. */
+ * the rules that hold and the data that they read. A step that only records a change of the row,
+ * such as a new deadline, gets the state alone. */
 static struct sw_str proof_of(struct sw_engine *e, const struct sw_change *c,
                               const struct sw_case_row *row, const struct sw_step_row *step)
 {

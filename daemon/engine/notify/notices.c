@@ -460,7 +460,8 @@ static bool merge(struct sw_engine *e, struct sw_notice *n, const struct sw_noti
     set_content(e, n, t);
     n->kind = (uint8_t)(replaces_kind(old, t->kind) ? t->kind : old);
     n->place = place;
-    /* A case that is not red keeps its place in line. Only a red one can get more of the budget. */
+    /* Leave a case that is not red in the backlog. A red one is scheduled again below, because it
+     * may use the part of the visit budget that is reserved for red. */
     if (is_in_line(e, n) && n->kind == NOTICE_ALERT &&
         !sw_level_is_urgent(e, sw_notice_level(e, n)))
         return true;
