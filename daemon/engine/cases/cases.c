@@ -478,8 +478,8 @@ static bool awaits_person(const struct sw_engine *e, const struct sw_case *c,
 
 /* Checks whether the engine may close a case that no person has answered, because its risk is gone.
  * The risk must have been ended by an event; the mere passing of time suffices only while
- * informants are being asked, or while the visit waits for the budget. A retraction is handled by
- * sw_case_correct() instead. */
+ * informants are being asked. A retraction counts only while the visit waits for the budget, and is
+ * otherwise handled by sw_case_correct(). */
 static bool is_over(const struct sw_engine *e, const struct sw_case *c,
                     const struct sw_evaluation *f)
 {
@@ -489,7 +489,7 @@ static bool is_over(const struct sw_engine *e, const struct sw_case *c,
     bool is_gone = sw_case_is_asking(e, c)
                        ? c->level == 0 ||
                              (sw_is_area(c->subject) && sw_open_question(e, c->subject) == SW_NONE)
-                       : c->level == 0 && (came || is_in_line);
+                       : c->level == 0 && (came || (is_in_line && sw_cause_was_retracted(f)));
 
     return !e->ctx.backfill && is_gone && sw_case_waits(e, c) && c->verdict_by == SW_NONE &&
            e->rules->workflow->move[c->state][ON_OVER].next != WORKFLOW_REFUSED &&

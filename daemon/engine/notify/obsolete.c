@@ -23,6 +23,17 @@ bool sw_notice_is_overdue(const struct sw_engine *e, const struct sw_notice *n)
            (n->kind == NOTICE_ESCALATE && sw_clock_is_held(c) && n->since > c->clock.paused);
 }
 
+/* Checks whether the notice is an order to visit that the visit budget may have delayed. It stands
+ * even if its cause has meanwhile grown too old for the rule, since nobody has seen the family. An
+ * event or retraction that ends the cause closes the case instead. */
+static bool outlasts_cause(const struct sw_engine *e, const struct sw_notice *n)
+{
+    const struct sw_case *c = sw_case_at(e, n->index);
+
+    return e->rules->sending.visit_scope == VISITS_ALL && n->kind == NOTICE_ALERT &&
+           !sw_is_area(c->subject) && sw_case_waits(e, c);
+}
+
 /* Returns the reason why a notice is obsolete, as the text of a step, or an empty string if the
  * notice should still be sent. */
 static struct sw_str why_unwanted(const struct sw_engine *e, const struct sw_notice *n)
@@ -48,7 +59,7 @@ static struct sw_str why_unwanted(const struct sw_engine *e, const struct sw_not
     if (sw_is_prompt(n->kind) && is_answered(sw_case_at(e, n->index)) &&
         !sw_notice_is_overdue(e, n))
         return SW_STR("发送前已有人办理，不再催");
-    if (reports_causes(n->kind) && !sw_has_causes(e, subject))
+    if (reports_causes(n->kind) && !sw_has_causes(e, subject) && !outlasts_cause(e, n))
         return SW_STR("发送前原因已消失，不再发送");
     if ((n->to & TEAM_BIT) == 0 && !sw_has_charge(e, sw_case_at(e, n->index), n->to))
         return SW_STR("发送前已换人负责，不再发给原来的人");
