@@ -36,8 +36,8 @@ macros:
   transfers: "aid.paid.within(days(365)).count() == 0 ? transfers_filed : transfers_filed.orValue(aid.paid.within(days(365)).sum(amount))"
   transfers_is: 'known(transfers_filed) ? "" : "只扣了民政发放的救助"'
   left_own: (math.greatest(0, income_known - transfers) - rigid) / heads
-  # 已经有人管的排在后面，免得把没有人知道的户挤下去
-  supported: hh.monitored.orValue(false) || hh.dibao.orValue(false)
+  # 已经有人管的排在后面，免得把没有人知道的户挤下去。只是名单上有、半年没有人去过的，不算有人管
+  supported: (hh.monitored.orValue(false) || hh.dibao.orValue(false)) && visit.done.within(days(p.income_visit_days)).count() > 0
   # cost.yaml 不问这样的户。收入或人口不详的，照样问；花销到了橙色的线，也不看这一条
   is_well_off: (income_known > p.income_line * p.well_off * hh.members_n).orValue(false)
 
