@@ -474,6 +474,17 @@ static void count_order(const struct view *v, uint32_t township, sw_time at)
                  SW_STR_ARG(sw_area_name(&v->engine->registry, township)), n);
 }
 
+/* Checks whether the message hands over a case that a cadre has just moved past its visit, for
+ * example into the green channel. */
+static bool is_past_visit(const struct view *v, const struct sw_case *c, const struct sent *s)
+{
+    char act[32];
+
+    snprintf(act, sizeof(act), "act %u ", c->number);
+    return starts(v->line, act) && strcmp(s->kind, "handover") == 0 &&
+           strstr(s->body, "入户") == NULL;
+}
+
 /* Counts the first order about a case from the messages really sent. A digest is left out, because
  * it carries orders that were given, and charged, before a cadre's own limit delayed them. */
 static void check_budget(const struct view *v, struct case_memory *m, uint32_t index)
@@ -486,7 +497,7 @@ static void check_budget(const struct view *v, struct case_memory *m, uint32_t i
     if (s != NULL && !sw_is_area(c->subject) && !is_emergency && !m->was_emergency &&
         strstr(s->body, "转移") == NULL && /* an evacuation may begin and end within one step */
         strcmp(s->kind, "digest") != 0 && !starts(v->line, "event backlog.release") &&
-        c->verdict_by == SW_NONE && c->proposer == SW_NONE)
+        c->verdict_by == SW_NONE && c->proposer == SW_NONE && !is_past_visit(v, c, s))
         count_order(v, sw_township_of(e, c->subject), s->at);
     m->is_ordered |= s != NULL || (c->closed == SW_DAY_NEVER && !sw_case_waits(e, c)) ||
                      (starts(v->line, "event backlog.release") && m->was_in_backlog);
