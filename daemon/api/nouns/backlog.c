@@ -66,10 +66,10 @@ static enum sw_status backlog_rate(struct sw_call *call)
     rate.value =
         sw_arena_printf(&call->arena, "{\"per_township\":%lld,\"period\":\"%s\",\"scope\":\"%s\"}",
                         visits, is_daily ? "day" : "week", limits_all ? "all" : "held");
-    return sw_call_change_settings(call, &rate, 1,
-                                   sw_arena_printf(&call->arena, "入户名额：每个乡镇每%s%lld户，%s",
-                                                   is_daily ? "天" : "周", visits,
-                                                   limits_all ? "管所有的入户" : "只管存量和扣住的"));
+    return sw_call_change_settings(
+        call, &rate, 1,
+        sw_arena_printf(&call->arena, "入户名额：每个乡镇每%s%lld户，%s", is_daily ? "天" : "周",
+                        visits, limits_all ? "管所有的入户" : "只管存量和扣住的"));
 }
 
 static enum sw_status backlog_release(struct sw_call *call)

@@ -1,5 +1,5 @@
-/* scorecard.h - decides from the statistics whether informants are good enough for the voting policy
- * `majority`, and finds the villages that answer "copes" too often. It rates no person.
+/* scorecard.h - decides from the statistics whether informants are good enough for the voting
+ * policy `majority`, and finds the villages that answer "copes" too often. It rates no person.
  * Layer: report. Pure. */
 #ifndef SHOUWANG_REPORT_SCORECARD_H
 #define SHOUWANG_REPORT_SCORECARD_H
@@ -40,9 +40,9 @@ enum sw_copes_flag {
     SW_COPES_ALWAYS /* every time, and either implausibly often or SW_SHARE_LEAST times or more */
 };
 
-/* Evaluates how often a village's first answer about a family was "copes". `village` has its counts,
- * and `all` the totals of the `n_villages` villages with answers, including this one. If all
- * villages answer alike, at most one report in twenty finds any of them implausible. */
+/* Evaluates how often a village's first answer about a family was "copes". `village` has its
+ * counts, and `all` the totals of the `n_villages` villages with answers, including this one. If
+ * all villages answer alike, at most one report in twenty finds any of them implausible. */
 enum sw_copes_flag sw_scorecard_flag(const uint64_t village[SW_STATS], const uint64_t all[SW_STATS],
                                      size_t n_villages);
 
