@@ -19,9 +19,9 @@ categories: # 一户为什么难
   income: {label: 收支}
 
 levels: # 等级由规则的 hard 定，各是什么意思；cooldown 这么多天内同一级不重复通知
-  yellow: {label: 黄色, cooldown: 30d} # 先问，两个人说扛不住才入户
-  orange: {label: 橙色, cooldown: 30d} # 先问，一个人说扛不住就入户；有人说过扛得住的，要两个人
-  red: {label: 红色, cooldown: 15d} # 不问，直接入户；橙色时就扛住了的，还是先问
+  yellow: {label: 黄色, cooldown: 30d} # 先问熟悉他家的人；问几个、几票算数见 voting.yaml
+  orange: {label: 橙色, cooldown: 30d} # 照表决办法，不问就去，或者一个人说扛不住就去
+  red: {label: 红色, cooldown: 15d} # 不问，直接入户；入户看过没事的，还是先问
 
 lists:
   poor_kinds: [out, unstable, edge, sudden] # 已脱贫户和三类监测对象；其余是一般农户

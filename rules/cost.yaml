@@ -171,7 +171,7 @@ rules:
   # clear：降到线的八成才算过去，免得在线上来回跳
   # again：有人说过扛得住的，又花了家底的百分之七，或者过了这么久，才再问一次
   - rule: burden_ask
-    label: 花销较大，先问两个人
+    label: 花销较大，先问熟人
     source: 模拟测算；头一个月核对以后按本县结果调
     category: income
     sms: 花销大
@@ -222,7 +222,7 @@ rules:
         expect: {2024-03-01: on}
 
   - rule: burden_one
-    label: 花销很大，一人说扛不住就去
+    label: 花销很大
     source: 模拟测算；头一个月核对以后按本县结果调
     category: income
     sms: 花销大

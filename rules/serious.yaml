@@ -86,7 +86,7 @@ rules:
         events: [{on: 2024-07-01, area: 石桥村, hazard.warning: {kind: rain, level: red, until: 2024-07-03}}]
         expect: {2024-07-01: off}
 
-  # ---- 一个人说扛不住就入户
+  # ---- 迹象重的（ask: 1）：照表决办法，不问就去，或者一个人说扛不住就去
   - rule: house_broken
     label: 房屋因灾严重损坏
     source: 住房安全有保障

@@ -12,7 +12,7 @@
 #                                      takes a few minutes, and keep it running to look at the pages
 set -u
 top=$(cd "$(dirname "$0")/.." && pwd)
-build=$(cd "${1:-$top/build}" && pwd)
+build=$(cd "${1:-$top/build}" && pwd) || exit 2
 work=$build/demo
 seed=${SEED:-7}
 live_seconds=${SECONDS_LIVE:-12}
