@@ -309,7 +309,8 @@ static struct newest newest_of(struct sw_page *p, const struct sw_stream *st)
             c.need = UINT64_MAX;
             c.field = c.buffer = SW_ARENA_ARRAY(&p->view->arena, struct sw_value, st->n_fields + 1);
         }
-        if (host->next(p->frame.ctx, &c) && i < NEWEST) {
+        host->next(p->frame.ctx, &c);
+        if (i < NEWEST) {
             l.day[i] = c.day;
             l.field[i] = c.field;
         }
