@@ -20,6 +20,15 @@ function describe(changes, all) {
   ].join('；');
 }
 
+// Warns of the effects of a change that the preview does not count.
+function Uncounted({ changes }) {
+  const params = Object.keys({ ...JSON.parse(changes).params });
+  return html`
+    ${params.includes('voting') && html`<p class="bad">换表决办法不改各户的等级，改的是以后问谁、去不去，试算里的人次不准。
+      模拟中，“多数说了算”入户少一半，但人看不准时多漏两成困难户。请先看“核查成效”。</p>`}
+    ${params.some(name => name.startsWith('income_')) && html`<p class="dim">试算只算预警，没有算收入排队的变化；生效以后请看“收入排队”。</p>`}`;
+}
+
 // ---- the preview ----
 
 // Estimates the extra visits. Households about which informants are asked first are assumed to be visited at the rate
@@ -138,6 +147,7 @@ function TakeBack({ active }) {
 const Proposal = ({ p, all, setTried }) => html`<${Card} title="待审批的调整" note="${p.who} ${p.at} 提出，7天内有效">
   <p><b>${describe(p.data.changes, all)}</b></p>
   <p>因为：${p.data.reason}。提出时影响${p.data.concerned}户。</p>
+  <${Uncounted} changes=${p.data.changes} />
   ${p.data.ending && html`<p class="bad">会撤销橙色、红色预警，看过名单才能同意。</p>`}
   <div class="row">
     <${Action} label="看影响哪些户" run=${() => tryOut(p.data.changes).then(tried => setTried({ ...tried, proposal: p }))} />
@@ -174,6 +184,7 @@ function Tuning({ all, name, byRule, record }) {
         ${(tried.changes === text || tried.proposal) && html`<div key=${tried.seal} ref=${reveal}>
           <${Card} title="如果现在生效" note=${describe(tried.changes, all)}>
             <${Ending} ending=${tried.preview.ending} />
+            <${Uncounted} changes=${tried.changes} />
             ${tried.proposal ? html`<${AgreeToEnding} tried=${tried} />` : html`<div class="row"><${Action} main label="提交审批" asks="调整原因" run=${propose} />
               <span class="dim">另一位有权限的人同意后生效</span></div>`}
             <${Preview} preview=${tried.preview} record=${record} />
