@@ -25,7 +25,7 @@ function Uncounted({ changes }) {
   const params = Object.keys({ ...JSON.parse(changes).params });
   return html`
     ${params.includes('voting') && html`<p class="bad">换表决办法不改各户的等级，改的是以后问谁、去不去，试算里的人次不准。
-      模拟中，“多数说了算”入户少一半，但人看不准时多漏两成困难户。请先看“核查成效”。</p>`}
+      模拟中，“多数说了算”入户少一半，但人看不准时多漏一成半困难户。请先看“核查成效”。</p>`}
     ${params.some(name => name.startsWith('income_')) && html`<p class="dim">试算只算预警，没有算收入排队的变化；生效以后请看“收入排队”。</p>`}`;
 }
 
