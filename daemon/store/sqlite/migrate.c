@@ -198,6 +198,21 @@ static const char *const encryption_18[] = {
     "CREATE TABLE IF NOT EXISTS data_key (id INTEGER PRIMARY KEY, wrapped BLOB NOT NULL) STRICT;\n",
     NULL};
 
+/* Runs `sql`, which adds `column` to `table`, unless the table has that column already. */
+static enum sw_code add_column(struct sw_db *db, const char *table, const char *column,
+                               const char *sql, struct sw_err *err)
+{
+    struct sw_buf query = {0};
+    int64_t has = 0;
+    enum sw_code rc;
+
+    sw_buf_printf(&query, "SELECT count(*) FROM pragma_table_info('%s') WHERE name = '%s'", table,
+                  column);
+    rc = sw_db_query_int(db, query.p, &has, err);
+    sw_buf_free(&query);
+    return rc != SW_OK || has > 0 ? rc : sw_db_exec(db, sql, err);
+}
+
 /* Migration to version 19: lets a refused row of a table be listed once, and be found when it is
  * corrected.
  */
@@ -205,13 +220,7 @@ static const char *const row_keys[] = {"-- rejected.row_key: add_row_keys()\n", 
 
 static enum sw_code add_row_keys(struct sw_db *db, struct sw_err *err)
 {
-    int64_t has = 0;
-    enum sw_code rc = sw_db_query_int(
-        db, "SELECT count(*) FROM pragma_table_info('rejected') WHERE name = 'row_key'", &has, err);
-
-    if (rc != SW_OK || has > 0)
-        return rc;
-    return sw_db_exec(db,
+    return add_column(db, "rejected", "row_key",
                       "ALTER TABLE rejected ADD COLUMN row_key INTEGER NOT NULL DEFAULT 0;"
                       "CREATE UNIQUE INDEX rejected_row ON rejected(row_key)"
                       " WHERE row_key <> 0 AND ended = 0;",
@@ -225,13 +234,8 @@ static const char *const row_imports[] = {"-- rejected.import: add_row_imports()
 
 static enum sw_code add_row_imports(struct sw_db *db, struct sw_err *err)
 {
-    int64_t has = 0;
-    enum sw_code rc = sw_db_query_int(
-        db, "SELECT count(*) FROM pragma_table_info('rejected') WHERE name = 'import'", &has, err);
-
-    if (rc != SW_OK || has > 0)
-        return rc;
-    return sw_db_exec(db, "ALTER TABLE rejected ADD COLUMN import INTEGER NOT NULL DEFAULT 0", err);
+    return add_column(db, "rejected", "import",
+                      "ALTER TABLE rejected ADD COLUMN import INTEGER NOT NULL DEFAULT 0", err);
 }
 
 /* Migration that lets the visit budget limit every visit. A household's alert that a storm or the
@@ -265,13 +269,7 @@ static const char *const points_now[] = {"-- cases.score_now, causes_now: add_po
 
 static enum sw_code add_points_now(struct sw_db *db, struct sw_err *err)
 {
-    int64_t has = 0;
-    enum sw_code rc = sw_db_query_int(
-        db, "SELECT count(*) FROM pragma_table_info('cases') WHERE name = 'score_now'", &has, err);
-
-    if (rc != SW_OK || has > 0)
-        return rc;
-    return sw_db_exec(db,
+    return add_column(db, "cases", "score_now",
                       "ALTER TABLE cases ADD COLUMN score_now REAL;"
                       "ALTER TABLE cases ADD COLUMN causes_now ANY;",
                       err);
