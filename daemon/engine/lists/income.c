@@ -8,6 +8,7 @@
 #include "engine/lists/income.h"
 #include "engine/evaluate/tasks.h"
 #include "engine/lists/viewer.h"
+#include "engine/notify/notify.h"
 #include <math.h>
 #include <stdlib.h>
 
@@ -132,7 +133,7 @@ static bool is_recent(const struct sw_engine *e, sw_day visited, struct sw_frame
 
 static bool is_this_week(const struct sw_engine *e, sw_day day)
 {
-    return day != 0 && e->today - day <= (sw_weekday(e->today) + 6) % 7;
+    return day != 0 && day >= sw_monday(e->today);
 }
 
 /* Checks whether the household has no recent visit, or has much less left than on the day of that
@@ -176,13 +177,6 @@ struct ranking {
     SW_ROWS(struct entry) all;
 };
 
-static int by_text(struct sw_str a, struct sw_str b)
-{
-    int order = memcmp(a.p, b.p, a.n < b.n ? a.n : b.n);
-
-    return order != 0 ? order : (a.n > b.n) - (a.n < b.n);
-}
-
 static int in_list_order(const void *a, const void *b)
 {
     const struct entry *x = a;
@@ -190,7 +184,7 @@ static int in_list_order(const void *a, const void *b)
 
     if (x->group != y->group)
         return x->group < y->group ? -1 : 1;
-    return x->left != y->left ? (x->left < y->left ? -1 : 1) : by_text(x->id, y->id);
+    return x->left != y->left ? (x->left < y->left ? -1 : 1) : sw_str_cmp(x->id, y->id);
 }
 
 static void mark_due(struct sw_engine *view, struct ranking *r)
@@ -259,7 +253,7 @@ struct village {
 
 static int by_code(const void *a, const void *b)
 {
-    return by_text(((const struct village *)a)->code, ((const struct village *)b)->code);
+    return sw_str_cmp(((const struct village *)a)->code, ((const struct village *)b)->code);
 }
 
 /* Returns the areas in which households live, ordered by code and followed by one with the index

@@ -413,9 +413,8 @@ bool sw_is_in_backlog(const struct sw_engine *e, uint32_t index);
  * or else the county. Returns SW_NONE if no area is registered. */
 uint32_t sw_township_of(const struct sw_engine *e, uint32_t subject);
 
-/* Returns how many more visits the subject's township may be ordered today for cases that are not
- * red. Cases that wait for them are not subtracted. Takes O(1). */
-uint32_t sw_visits_left(const struct sw_engine *e, uint32_t subject);
+/* Returns the Monday of the week that contains `day`. */
+sw_day sw_monday(sw_day day);
 /* Checks whether a rule with `emergency` is a cause of the case. The visit budget never holds such
  * a case, and is not charged for it. */
 bool sw_is_emergency(const struct sw_engine *e, uint32_t index);

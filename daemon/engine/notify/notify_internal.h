@@ -492,12 +492,12 @@ sw_time sw_visit_burst_end(const struct sw_engine *e, uint32_t township);
 uint32_t sw_visits_per_day(const struct sw_engine *e);
 /* Returns the record of an area, creating it if needed. Call sw_mark_dirty() after changing it. */
 struct sw_visit_count *sw_visit_count_of(struct sw_engine *e, uint32_t area);
-/* Returns the Monday of the week that contains `day`. */
-sw_day sw_monday(sw_day day);
 
 /* ---- visit_order.c ------------------------------------------------------------------------ */
 
-/* Records that a household's case wants a visit from now on, if it has an unsent alert. */
+/* Sets `visit_wanted` of a household's case to the present time, so that its visit has to pass the
+ * township's visit budget. Does nothing if it is set already, or if the case has no unsent alert.
+ */
 void sw_visit_want(struct sw_engine *e, uint32_t index);
 /* Marks the case's visit as ordered, without charging it, and starts its deadline if that was
  * paused. Does nothing if the case wants no visit. */

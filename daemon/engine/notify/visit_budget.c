@@ -68,11 +68,6 @@ uint32_t sw_visit_budget_left(const struct sw_engine *e, uint32_t township, bool
     return allowed(e, is_red) > used(e, township) ? allowed(e, is_red) - used(e, township) : 0;
 }
 
-uint32_t sw_visits_left(const struct sw_engine *e, uint32_t subject)
-{
-    return sw_visit_budget_left(e, sw_township_of(e, subject), false);
-}
-
 sw_time sw_visit_burst_end(const struct sw_engine *e, uint32_t township)
 {
     uint32_t n = used(e, township);
