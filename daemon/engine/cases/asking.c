@@ -120,7 +120,10 @@ static bool has_only_grown(const struct sw_engine *e, const struct sw_case *c)
     return true;
 }
 
-static enum sw_earlier_finding earlier_finding(const struct sw_engine *e, const struct sw_case *c)
+/* Returns what was found earlier about the household. `only_grown` is the result of
+ * has_only_grown(). */
+static enum sw_earlier_finding earlier_finding(const struct sw_engine *e, const struct sw_case *c,
+                                               bool only_grown)
 {
     const struct sw_case *visited = earlier(e, c);
 
@@ -129,7 +132,7 @@ static enum sw_earlier_finding earlier_finding(const struct sw_engine *e, const 
     while (visited != NULL && visited->verdict == VERDICT_NONE)
         visited = earlier(e, visited);
     return visited != NULL && visited->verdict == VERDICT_FALSE &&
-                   e->today - visited->closed <= RELAPSE_DAYS && has_only_grown(e, c)
+                   e->today - visited->closed <= RELAPSE_DAYS && only_grown
                ? EARLIER_VISIT
                : EARLIER_COPES;
 }
@@ -156,9 +159,10 @@ static const struct sw_voting *policy_of(const struct sw_engine *e, const struct
 static struct sw_quorum quorum_of(const struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_voting *policy = policy_of(e, c);
+    bool only_grown = has_only_grown(e, c);
     struct sw_voting_case facts = {.rule_ask = rule_ask(e, c),
-                                   .earlier = earlier_finding(e, c),
-                                   .has_only_sums = has_only_grown(e, c)};
+                                   .earlier = earlier_finding(e, c, only_grown),
+                                   .has_only_sums = only_grown};
     size_t n;
     const struct sw_hit *hits = sw_hits(e, c->subject, &n);
 
@@ -355,6 +359,7 @@ static bool votes_send(const struct sw_engine *e, const struct sw_case *c, int32
     return needy >= sw_votes_needed(e, c) || needy - copes >= rule_ask(e, c) - 1;
 }
 
+/* Checks whether the case is red and has too few "can cope" votes to be closed without a visit. */
 static bool is_too_red(const struct sw_engine *e, const struct sw_case *c, int32_t copes)
 {
     return c->level == e->rules->n_levels && copes < COPES_FOR_RED;
