@@ -125,7 +125,8 @@ static const struct sw_override *override_of(const struct sw_page *p, uint32_t p
                           p->day, param);
 }
 
-/* Writes where a parameter's value comes from: a local decision, or else the cited source. */
+/* Writes the JSON members that justify a parameter's value: the entry of areas.yaml that overrides
+ * it for this area, or else the document that the parameter's `source` names. */
 static void put_origin(struct sw_page *p, uint32_t param)
 {
     const struct sw_override *o = override_of(p, param);
@@ -444,7 +445,7 @@ void sw_legend_put(const struct sw_ruleset *rs, const struct sw_rule *r, struct 
     sw_jw_end(w);
 }
 
-/* ---- the values of a step ----------------------------------------------------------------- */
+/* ---- the evidence stored in a case's step: values without their labels -------------------- */
 
 /* The parameters, facts and streams that any of a subject's causes reads. */
 struct wanted {

@@ -171,7 +171,8 @@ void sw_visits_grant(struct sw_engine *e, struct sw_ranking *r, bool gathers)
             ahead = 0;
             burst_end = gathers ? sw_visit_burst_end(e, w->township) : 0;
         }
-        /* A silenced alert is not sent now. It is charged when its silence ends. */
+        /* An alert that a supervisor has silenced is not sent now, and so counts against the visit
+         * budget only when the silence ends. */
         if (!w->is_visit || sw_silence_of(e, sw_notice_get(e, w->notice)) != SW_NONE)
             continue;
         if (w->may_leave && sw_is_emergency(e, w->index)) {
