@@ -271,8 +271,8 @@ void check_print(const struct simulation *l)
            (unsigned long long)l->events, (long long)service_count("rejected"));
     /* The script `years` adds up these counts over many years. */
     printf("counts reported=%u in_time=%u unreported=%u unreported_in_time=%u visits=%u "
-           "questions=%u texts=%u sunk=%u listed=%u without_outcome=%lld\n",
+           "questions=%u texts=%u sunk=%u in_tenth=%u in_fifth=%u without_outcome=%lld\n",
            r.reported.needy, r.reported.in_time, r.unreported.needy, r.unreported.in_time, c.visits,
-           c.questions, texts, l->sunk, l->listed,
+           c.questions, texts, l->sunk, l->in_tenth, l->in_fifth,
            (long long)service_count("cases where state = 'closed' and outcome = ''"));
 }

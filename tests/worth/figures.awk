@@ -13,12 +13,12 @@
 function ratio(a, b) { return b == 0 ? 0 : a / b }
 
 function row(name, f) {
-    printf "  %-8s %8d %9.1f %9.1f %8.2f %10.1f %6.1f %9.1f\n", name, f[0], f[1], f[2], f[3], f[4], f[5], f[6]
+    printf "  %-8s %8d %9.1f %9.1f %8.2f %10.1f %6.1f %8.1f %8.1f\n", name, f[0], f[1], f[2], f[3], f[4], f[5], f[6], f[7]
 }
 
 END {
     print title
-    print "  county   reported in time % of all %   visits  questions  texts  listed %"
+    print "  county   reported in time % of all %   visits  questions  texts  tenth %  fifth %"
     worst = 100
     for (k = 1; k <= n; k++) {
         c = county[k]
@@ -28,9 +28,10 @@ END {
         f[3] = ratio(sum[c, "visits"], f[0])
         f[4] = ratio(sum[c, "questions"], f[0])
         f[5] = sum[c, "texts"] / years[c]
-        f[6] = 100 * ratio(sum[c, "listed"], sum[c, "sunk"])
+        f[6] = 100 * ratio(sum[c, "in_tenth"], sum[c, "sunk"])
+        f[7] = 100 * ratio(sum[c, "in_fifth"], sum[c, "sunk"])
         row(c, f)
-        for (i = 0; i <= 6; i++)
+        for (i = 0; i <= 7; i++)
             mean[i] += f[i] / n
         worst = f[1] < worst ? f[1] : worst
         lost += sum[c, "without_outcome"]

@@ -132,10 +132,14 @@ static void look_for_sunk(struct simulation *l, sw_day day)
 {
     for (const struct home *h = l->county->homes.at; h < l->county->homes.at + l->county->homes.n;
          h++) {
+        double before;
+
         if (h->needs == 0 || h->need[0].registered != day - 30)
             continue;
+        before = service_share_before(h->area, h->id);
         l->sunk++;
-        l->listed += service_is_in_top_tenth(h->area, h->id);
+        l->in_tenth += before < 0.1;
+        l->in_fifth += before < 0.2;
     }
 }
 

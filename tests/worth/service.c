@@ -186,7 +186,7 @@ bool service_case(int64_t number, struct matter *out)
     return found;
 }
 
-bool service_is_in_top_tenth(struct sw_str village, struct sw_str household)
+double service_share_before(struct sw_str village, struct sw_str household)
 {
     FILE *list =
         popen(sw_arena_printf(&s.arena,
@@ -198,7 +198,7 @@ bool service_is_in_top_tenth(struct sw_str village, struct sw_str household)
     struct sw_buf text = {0};
     struct sw_json *root = NULL;
     const struct sw_json *row;
-    bool is_in;
+    double share;
 
     must(list != NULL, "listing incomes");
     for (int c; (c = getc(list)) != EOF;)
@@ -206,10 +206,11 @@ bool service_is_in_top_tenth(struct sw_str village, struct sw_str household)
     must(pclose(list) == 0 && sw_json_parse(&arena, sw_buf_view(&text), &root, &s.err) == SW_OK,
          "listing incomes");
     row = sw_json_find(sw_json_first(root, "items"), "household", household);
-    is_in = row != NULL && (sw_json_int(row, "rank") - 1) * 10 < sw_json_int(row, "of");
+    share =
+        row == NULL ? 1 : (double)(sw_json_int(row, "rank") - 1) / (double)sw_json_int(row, "of");
     sw_buf_free(&text);
     sw_arena_free(&arena);
-    return is_in;
+    return share;
 }
 
 int64_t service_count(const char *rows)

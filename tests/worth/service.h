@@ -33,8 +33,9 @@ void service_texts(void (*read)(void *ctx, const struct sw_message_row *m), void
 
 /* Looks up a case. Returns false if it does not exist. */
 bool service_case(int64_t number, struct matter *out);
-/* Checks whether a household is in the top tenth of its village's income list. */
-bool service_is_in_top_tenth(struct sw_str village, struct sw_str household);
+/* Returns the share of its village's income list that is ranked before a household, or 1 if the
+ * household is not listed. */
+double service_share_before(struct sw_str village, struct sw_str household);
 /* Counts database rows, given an SQL tail such as "cases where …". */
 int64_t service_count(const char *rows);
 
