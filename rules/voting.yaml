@@ -8,18 +8,19 @@ params:
 #   什么样的个案：rule_ask 规则里 ask 写的数（1 是迹象重的，2 是迹象轻的）  only_sums 只因为花销  below 分数（乘上 weights）不到多少
 #                 after 以前的结论：copes 有人说过扛得住，visit 入户看过没事、此后只是花销又多了
 #   怎么定：ask 一起问几个人  visit 几个人说扛不住就入户（0 是不问就去）  close 几个人说扛得住就办结
-# again：黄色的户说过扛得住，再花到“再问的线”的几倍才再问
+# again：黄色的户说过扛得住，再花到“再问的线”的几倍才再问（也乘上 weights）
 # area_ask：停水、受灾时问全村“哪些户”，至少问几个人；各人知道的户不一样
 voting:
   - policy: one_voice
     label: 一人说了算
-    again: 4 # 同样几个人，隔不久再问，答的还是一样
+    again: 2.5 # 同样几个人，隔不久再问，答的还是一样
     area_ask: 4
-    weights: {work: 0.5, disaster: 0.6, accident: 0.8} # 少挣的、损失的是估的，不像账单那样马上要掏钱
+    weights: {work: 0.3, disaster: 0.3} # 少挣的、损失的是估的，不像账单那样马上要掏钱
     votes:
       - {after: visit, visit: 2, close: 2} # 只有入户看过，下一次才更难去；谁说过扛得住都不算
       - {only_sums: true, below: 20, visit: 1, close: 1}
       - {only_sums: true, below: 45, ask: 3, visit: 1, close: 3}
+      - {only_sums: true, after: copes, below: 80, ask: 3, visit: 1, close: 3} # 问过一回的，第四个人很少有别的说法
       - {only_sums: true, below: 80, ask: 4, visit: 1, close: 4}
       - {rule_ask: 1, visit: 0} # 花销很大、危房、辍学、自己申报：问了也得去
       - {ask: 3, visit: 1, close: 3}

@@ -158,21 +158,14 @@ static const struct sw_voting *policy_of(const struct sw_engine *e, const struct
  * cases of the calibration period. */
 static struct sw_quorum quorum_of(const struct sw_engine *e, const struct sw_case *c)
 {
-    const struct sw_voting *policy = policy_of(e, c);
     bool only_grown = has_only_grown(e, c);
     struct sw_voting_case facts = {.rule_ask = rule_ask(e, c),
                                    .earlier = earlier_finding(e, c, only_grown),
-                                   .has_only_sums = only_grown};
-    size_t n;
-    const struct sw_hit *hits = sw_hits(e, c->subject, &n);
+                                   .has_only_sums = only_grown,
+                                   .points = sw_weighted_score(e, c->subject)};
 
-    for (const struct sw_hit *h = hits; h < hits + n; h++) {
-        if (sw_hit_counts(h))
-            facts.points +=
-                h->score *
-                (policy->weight == NULL ? 1 : policy->weight[e->rules->rule[h->rule].category]);
-    }
-    return sw_quorum_for(sw_is_area(c->subject) || is_checked(e, c) ? NULL : policy, &facts);
+    return sw_quorum_for(sw_is_area(c->subject) || is_checked(e, c) ? NULL : policy_of(e, c),
+                         &facts);
 }
 
 int32_t sw_votes_needed(const struct sw_engine *e, const struct sw_case *c)

@@ -376,13 +376,30 @@ bool sw_answer_holds(const struct sw_engine *e, uint32_t subject)
     return false;
 }
 
+double sw_weighted_score(const struct sw_engine *e, uint32_t subject)
+{
+    const double *weight =
+        sw_voting_at(e->rules, &e->registry, sw_place_of(e, subject), e->today)->weight;
+    double points = 0;
+    size_t n;
+    const struct sw_hit *hits = sw_hits(e, subject, &n);
+
+    if (weight == NULL)
+        return sw_score(e, subject);
+    for (const struct sw_hit *h = hits; h < hits + n; h++) {
+        if (sw_hit_counts(h))
+            points += h->score * weight[e->rules->rule[h->rule].category];
+    }
+    return points;
+}
+
 static int32_t hundredths(const struct sw_engine *e, uint32_t subject)
 {
-    return (int32_t)lround(fmin(sw_score(e, subject), 1e6) * 100);
+    return (int32_t)lround(fmin(sw_weighted_score(e, subject), 1e6) * 100);
 }
 
 /* Checks whether the answer that the household can cope has expired for the rule `r`. It expires
- * after the rule's `again.after` days, or once the score has grown by the rule's `again.more`
+ * after the rule's `again.after` days, or once the weighted score has grown by its `again.more`
  * points. At the lowest level, the voting policy may ask for a multiple of those. */
 static bool is_more(struct evaluation *j, const struct sw_subject *st, const struct sw_rule *r)
 {
@@ -409,9 +426,9 @@ static bool is_more(struct evaluation *j, const struct sw_subject *st, const str
 }
 
 /* Updates `spent`, the points that the subject has gained since people answered that it can cope.
- * `before` is its score before this evaluation, in hundredths. Every increase is added, and a
- * decrease is subtracted only if data was retracted. A change of rules is ignored, because the
- * household's costs have not changed. */
+ * `before` is its weighted score before this evaluation, in hundredths. Every increase is added,
+ * and a decrease is subtracted only if data was retracted. A change of rules is ignored, because
+ * the household's costs have not changed. */
 static void note_spent(struct evaluation *j, const struct sw_occasion *why, int32_t before)
 {
     /* sw_evaluate_subject() has already marked the subject for saving, so it can be changed
