@@ -81,11 +81,10 @@ becomes 1 "also to the county" alerts 备份没有拷到异地
 is "$(alerts 最近一次备份没有成功)" 1 "the restart before it did not repeat the first message"
 mv "$work/unmounted" "$work/nas"
 clock_at "2026-11-25 10:00"
-shouwang db backup >/dev/null
-is "$(ls "$work/nas/shouwang") $(status_of .backup.trouble)" "$(ls "$work/backups") none" "the next backup catches up"
-clock_at "2026-11-27 10:00"
 becomes 1 "the county hears when backups stop" alerts 已经很久没有备份
 like "$(shouwang db status)" "NO RECENT BACKUP" "as status says"
+shouwang db backup >/dev/null
+is "$(ls "$work/nas/shouwang") $(status_of .backup.trouble)" "$(ls "$work/backups") none" "the next backup catches up"
 
 # ---- a change of keys ----------------------------------------------------------------------------
 
