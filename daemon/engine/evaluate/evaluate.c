@@ -178,7 +178,8 @@ static bool in_force(struct evaluation *j, const struct sw_rule *r)
 }
 
 /* Checks whether the rule cannot hold because the household has ended. Such a household has no
- * tasks. If it has no member left, only the causes of its open case remain. */
+ * tasks. If it has no member left, only the causes of its open case remain. The shadow ruleset has
+ * no cases, so it keeps its hits until a rollback makes them active. */
 static bool is_moot(const struct evaluation *j, uint32_t rule)
 {
     const struct sw_hit *hit;
@@ -188,7 +189,8 @@ static bool is_moot(const struct evaluation *j, uint32_t rule)
     hit = sw_hit_find(j->e, j->subject, rule);
     return j->e->rules->rule[rule].task ||
            (j->e->registry.household[j->subject].is_empty &&
-            (hit == NULL || !sw_hit_counts(hit) || sw_open_case(j->e, j->subject) == SW_NONE));
+            (hit == NULL || !sw_hit_counts(hit) ||
+             (!j->e->ctx.is_shadow && sw_open_case(j->e, j->subject) == SW_NONE)));
 }
 
 static enum sw_truth condition(struct evaluation *j, uint32_t rule)
