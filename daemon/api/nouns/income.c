@@ -125,9 +125,8 @@ const struct sw_operation sw_income_operations[] = {
         .name = "income list",
         .summary = N_("Rank each village's households by income minus rigid costs"),
         .details = N_("Amounts are yuan per head and year. Households without support come first, "
-                      "then those with a confirmed open case and those that are monitored or on an "
-                      "allowance and were visited recently, each with the least left first. Those "
-                      "with an unknown income come last."),
+                      "then those that are monitored or on an allowance and were visited recently, "
+                      "each with the least left first. Those with an unknown income come last."),
         .args = FILTERS,
         .example = "--below",
         .place = SW_RUNS_ON_ENGINE,

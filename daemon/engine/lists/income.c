@@ -212,14 +212,6 @@ static bool has_task(const struct sw_engine *e, uint32_t household, uint32_t rul
     return n > 0;
 }
 
-/* Checks whether a visit has confirmed the household's need, and its case is still open. */
-static bool is_being_helped(const struct sw_engine *e, uint32_t household)
-{
-    const uint32_t open = sw_open_case(e, household);
-
-    return open != SW_NONE && sw_case_at(e, open)->verdict == VERDICT_TRUE;
-}
-
 /* Replaces r->all by the ranked households that live directly in the area. Resets the view's
  * arena. */
 static void rank_village(struct sw_engine *view, uint32_t area, struct ranking *r)
@@ -242,7 +234,7 @@ static void rank_village(struct sw_engine *view, uint32_t area, struct ranking *
         x.is_near = income.is_near;
         if (!income.is_known)
             x.group = has_task(view, h, rule) ? SW_INCOME_WANTED : SW_INCOME_UNKNOWN;
-        else if (is_being_helped(view, h) || sw_figure(view, FIGURE_SUPPORTED, &f) > 0)
+        else if (sw_figure(view, FIGURE_SUPPORTED, &f) > 0)
             x.group = SW_INCOME_SUPPORTED;
         *SW_ADD(r->all) = x;
     }

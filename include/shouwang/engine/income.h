@@ -30,7 +30,7 @@ struct sw_income {
 /* The parts of a village's list, in their order. */
 enum sw_income_group {
     SW_INCOME_UNSUPPORTED, /* gets no regular support, so nobody may know of its need */
-    SW_INCOME_SUPPORTED,   /* has a confirmed case, or the rules' macro `supported` holds */
+    SW_INCOME_SUPPORTED,   /* the rules' macro `supported` says that somebody looks after it */
     SW_INCOME_WANTED,      /* the income is unknown, and SW_INCOME_UNKNOWN_RULE asks for it */
     SW_INCOME_UNKNOWN      /* the income is unknown */
 };
