@@ -43,9 +43,9 @@ event a1 house.lost household/H100422 '{"cause":"flood","damage":"collapsed"}' |
 wait_for has_text $cadre 编号101
 like "$(inbox $cadre | grep 编号101)" "石桥村李四" "a collapsed house alerts the cadre without a question"
 
-event b2 disaster.loss household/H100423 '{"kind":"flood","loss":38000}' | shouwang publish -
+event b2 disaster.loss household/H100423 '{"kind":"flood","loss":48000}' | shouwang publish -
 wait_for has_text $cadre 编号102
-like "$(inbox $cadre | grep 编号102)" "橙色预警:大溪镇石桥村王五" "so does a loss far above a family's means"
+like "$(inbox $cadre | grep 编号102)" "红色预警:大溪镇石桥村王五" "so does a loss far above a family's means"
 
 becomes 0 "every message has its delivery report" db "select count(*) from message where fate is not 'delivered'"
 shouwang verify >/dev/null
