@@ -121,7 +121,7 @@ static void report_progress(const struct sw_preview_runs *c)
 }
 
 /* Runs all scheduled work of the simulated engine that is due up to `until`, by sending it clock
- * ticks. Each tick is applied at its due time, or as early as the time allows if it is overdue. */
+ * ticks. Each tick is applied at its due time, but never before `now` or the previous tick. */
 static void advance(struct sw_preview_runs *c, sw_time now, sw_time until)
 {
     const struct sw_engine *e = c->e[c->which];
@@ -131,7 +131,8 @@ static void advance(struct sw_preview_runs *c, sw_time now, sw_time until)
     while ((next = sw_engine_next(e)) <= until) {
         sw_day today = e->today;
 
-        /* Work that a tick leaves unfinished is reported as due at that day's midnight. */
+        /* If a tick leaves work unfinished, sw_engine_next() returns 00:00 of the current day,
+         * which is in the past. The engine refuses inputs whose time goes backwards. */
         now = next > now ? next : now;
         apply(c, SW_IN_TICK, now, sw_engine_tick(e, next, text));
         if (e->today != today)

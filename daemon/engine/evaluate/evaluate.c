@@ -178,8 +178,9 @@ static bool in_force(struct evaluation *j, const struct sw_rule *r)
 }
 
 /* Checks whether the rule cannot hold because the household has ended. Such a household has no
- * tasks. If it has no member left, only the causes of its open case remain. The shadow ruleset has
- * no cases, so it keeps its hits until a rollback makes them active. */
+ * tasks. If it has no member left, only the causes of its open case remain. The previous ruleset,
+ * which is still evaluated in case of a rollback (shadow.c), has no cases of its own, so its hits
+ * remain whether or not a case is open. */
 static bool is_moot(const struct evaluation *j, uint32_t rule)
 {
     const struct sw_hit *hit;

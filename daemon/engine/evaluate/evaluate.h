@@ -168,7 +168,8 @@ bool sw_evaluate_subject(struct sw_engine *e, uint32_t subject, const struct sw_
  * alone does not raise a new alert. */
 bool sw_answer_holds(const struct sw_engine *e, uint32_t subject);
 /* Returns the points of the subject's hits in effect, each multiplied by the weight that the voting
- * policy gives its category. If the policy has no weights, returns the subject's score. */
+ * policy gives its category. Unlike sw_score(), this applies no cap per category. If the policy has
+ * no weights, returns sw_score(). */
 double sw_weighted_score(const struct sw_engine *e, uint32_t subject);
 /* Opens or closes the tasks that area rules create for the household. It has such a task while a
  * rule holds for an area that contains it, and that rule's `list` condition selects it. Call this
