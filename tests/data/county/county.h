@@ -22,6 +22,7 @@ struct options {
     sw_day start; /* the live day; the history ends on the day before */
     int32_t days; /* length of the history */
     uint32_t households;
+    uint32_t outpatient; /* ordinary outpatient bills per person and year */
     const char *gateway; /* gateway of every team's group chat; "" for none */
     const char *dir;
 };

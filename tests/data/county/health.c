@@ -1,7 +1,7 @@
 /* health.c - hospital stays, monthly medicine, and refunds months later.
  *
- * Admissions are 20 % of the population a year. Ordinary outpatient visits, the
- * bulk of a real feed, are deliberately left out. Bills are heavy-tailed, and a large one leads to
+ * Admissions are 20 % of the population a year. Ordinary outpatient visits, the bulk of a real
+ * feed, are generated only with --outpatient. Bills are heavy-tailed, and a large one leads to
  * further stays, job loss or a request for help. */
 #include "year.h"
 
@@ -17,6 +17,8 @@ static const struct quantile medicine[] = {
     {0, 1800}, {500000, 13500}, {850000, 38000}, {970000, 90000}, {1000000, 420000}};
 static const struct quantile visit[] = {
     {0, 8000}, {500000, 24000}, {900000, 90000}, {1000000, 450000}};
+static const struct quantile ordinary_visit[] = {
+    {0, 300}, {500000, 3000}, {900000, 11000}, {1000000, 40000}};
 
 /* Returns the relative likelihood of an admission at the person's age. */
 static uint32_t frailty(const struct person *p, sw_day day)
@@ -62,7 +64,7 @@ static void pay_back(struct year *y, uint32_t person, sw_day day, int64_t left)
     }
 }
 
-static void bill(struct year *y, uint32_t person, sw_day day, uint8_t kind, int64_t fen)
+static void add_bill(struct year *y, uint32_t person, sw_day day, uint8_t kind, int64_t fen)
 {
     uint32_t h = y->c->person[person].household;
     struct event *e = year_money(y, BILL, h, person, day, fen);
@@ -71,8 +73,13 @@ static void bill(struct year *y, uint32_t person, sw_day day, uint8_t kind, int6
     if (!dice_chance(&y->dice, 60)) /* some hospitals of other counties leave the total out */
         e->total = fen * dice_between(&y->dice, 150, 420) / 100;
     y->c->household[h].spent += fen;
-    if (kind != CHRONIC)
-        year_trouble(y, h);
+}
+
+/* Adds a bill that may be large enough to raise an alert. */
+static void bill(struct year *y, uint32_t person, sw_day day, uint8_t kind, int64_t fen)
+{
+    add_bill(y, person, day, kind, fen);
+    year_trouble(y, y->c->person[person].household);
 }
 
 /* Generates a hospital stay that costs `fen`, and its consequences if the amount is large. */
@@ -131,7 +138,23 @@ static void generate_medicine(struct year *y, uint32_t person)
 
     for (; day < y->end; day += dice_between(&y->dice, 27, 34)) {
         if (dice_chance(&y->dice, 800))
-            bill(y, person, day, CHRONIC, usual * dice_between(&y->dice, 75, 130) / 100);
+            add_bill(y, person, day, CHRONIC, usual * dice_between(&y->dice, 75, 130) / 100);
+    }
+}
+
+/* Generates small bills from clinics. Old people and unlucky households get more of them. */
+static void generate_ordinary_visits(struct year *y)
+{
+    uint32_t n = year_count(y, y->c->persons, y->c->opt.outpatient * 100000);
+
+    while (n > 0) {
+        uint32_t person = year_person_of(y, year_household(y));
+        sw_day day = year_any_day(y);
+
+        if (dice_below(&y->dice, 6) >= frailty(&y->c->person[person], day))
+            continue;
+        add_bill(y, person, day, OUTPATIENT, dice_tail(&y->dice, ordinary_visit));
+        n--;
     }
 }
 
@@ -151,4 +174,5 @@ void health_generate(struct year *y)
 
         bill(y, person, day, OUTPATIENT, dice_tail(&y->dice, visit));
     }
+    generate_ordinary_visits(y);
 }

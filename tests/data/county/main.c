@@ -19,6 +19,7 @@ static const char usage[] =
     "  --days N             length of the history in days, 30 to 1000 (365)\n"
     "  --households N       size of the county, 20 to 500000 (18490)\n"
     "  --scale X            the same as a multiple: 0.1 is 1849 households\n"
+    "  --outpatient N       ordinary outpatient bills per person and year, 0 to 20 (0)\n"
     "  --gateway NAME       gateway of every team's group (team); \"\" for none\n";
 
 static int fail_usage(const char *what, const char *value)
@@ -67,6 +68,10 @@ static bool read_option(struct options *o, int letter, const char *value, bool *
         good = read_scale(value, &n);
         o->households = (uint32_t)n;
         break;
+    case 'o':
+        good = read_number(value, 0, 20, &n);
+        o->outpatient = (uint32_t)n;
+        break;
     case 'g': o->gateway = value; break;
     default: return false;
     }
@@ -82,6 +87,7 @@ static int read_options(struct options *o, int argc, char **argv)
         {"days", required_argument, NULL, 'd'},
         {"households", required_argument, NULL, 'h'},
         {"scale", required_argument, NULL, 'x'},
+        {"outpatient", required_argument, NULL, 'o'},
         {"gateway", required_argument, NULL, 'g'},
         {NULL, 0, NULL, 0},
     };
