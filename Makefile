@@ -402,13 +402,13 @@ $(B)/tests/fuzz/%: $(B)/tests/fuzz/%.o $(B)/libedge.a $(B)/libshouwang.a
 
 # Benchmarks; see tests/bench/README.md. BENCH_ROWS="1 4" runs only those rows.
 bench_common := $(call obj,$(addprefix tests/bench/,bench.c department.c events.c feed.c receiver.c service.c))
-bench_prog := $(addprefix $(B)/tests/bench/,ingest latency run scale)
+bench_prog := $(addprefix $(B)/tests/bench/,endpoints ingest latency run)
 $(bench_prog): $(B)/tests/bench/%: $(B)/tests/bench/%.o $(bench_common) $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
 # Benchmarks of the rule language: a comparison with LuaJIT, and a rule change over a whole county.
 # malloc is wrapped so that they can count allocations.
-rules_prog := $(addprefix $(B)/tests/bench/,alerts rules whatif)
+rules_prog := $(addprefix $(B)/tests/bench/,alerts bills rules whatif)
 $(rules_prog): ALL_LDFLAGS += -Wl,--wrap=malloc,--wrap=calloc,--wrap=realloc
 $(rules_prog): $(B)/tests/bench/%: $(B)/tests/bench/%.o $(call obj,$(addprefix tests/bench/,allocs.c \
                bench.c county.c pack.c)) $(B)/libshouwang.a
@@ -417,8 +417,9 @@ $(B)/tests/bench/rules.o: ALL_CFLAGS += -isystem /usr/include/luajit-2.1
 
 bench:
 	@.ci/packages bench
-	@$(MAKE) -j$$(nproc) --no-print-directory $(B)/shouwangd $(bench_prog) $(B)/tests/bench/webhooks
-	$(B)/tests/bench/run $(B) $(or $(BENCH_ROWS),1 2 3 4 5 6 7 17 18 19)
+	@$(MAKE) -j$$(nproc) --no-print-directory all county $(B)/tests/e2e/clock.so $(bench_prog) \
+	    $(addprefix $(B)/tests/bench/,alerts bills webhooks)
+	$(B)/tests/bench/run $(B) $(or $(BENCH_ROWS),1 2 3 4 5 6 7 17 18 19 20 21 22 23)
 bench-rules:
 	@.ci/packages bench
 	@$(MAKE) -j$$(nproc) --no-print-directory $(B)/tests/bench/run $(rules_prog)

@@ -1,4 +1,7 @@
-/* alerts.c - rows 15 and 16: one hailstorm over a whole county, with rules that alert immediately.
+/* alerts.c - rows 15, 16 and 21: a disaster that raises an alert for every household of a county.
+ *
+ * With the plain rules it is one hailstorm. The shipped rules would only ask each village about
+ * that, so there every house is reported as collapsed.
  *
  * Every household is poor and has land, so each gets a case and a notification. The program
  * measures the CPU time per alert, from the event until no notice is waiting, and compares it with
@@ -42,8 +45,27 @@ static void put_household(struct county *c, uint32_t h)
     county_add_event(c, "registry.assignment", subject, c->today - 900, data);
 }
 
+static void hail(struct county *c, uint32_t households)
+{
+    (void)households;
+    county_add_event(c, "disaster.hail", "area/" COUNTY_CODE, c->today, "\"severity\":5");
+}
+
+static void flood(struct county *c, uint32_t households)
+{
+    char subject[64];
+
+    for (uint32_t h = 0; h < households; h++) {
+        snprintf(subject, sizeof(subject), "household/H%07u", h);
+        county_add_event(c, "house.lost", subject, c->today,
+                         "\"cause\":\"flood\",\"damage\":\"collapsed\"");
+    }
+}
+
+typedef void disaster_fn(struct county *c, uint32_t households);
+
 /* Returns the CPU seconds per alert, and stores the longest single tick in *longest. */
-static double hail(const char *rules, uint32_t households, double *longest)
+static double measure(const char *rules, disaster_fn *strike, uint32_t households, double *longest)
 {
     struct sw_engine_counts n;
     struct county c;
@@ -58,7 +80,7 @@ static double hail(const char *rules, uint32_t households, double *longest)
     }
     county_run_due(&c);
     began = bench_cpu();
-    county_add_event(&c, "disaster.hail", "area/" COUNTY_CODE, c.today, "\"severity\":5");
+    strike(&c, households);
     c.longest = bench_cpu() - began;
     county_run_due(&c);
     sw_engine_count(c.e, &n);
@@ -76,28 +98,41 @@ static double hail(const char *rules, uint32_t households, double *longest)
     return began / households;
 }
 
-int main(int argc, char **argv)
+/* Prints the row that compares the two sizes, and stores each round's longest tick in ms. */
+static void compare(struct bench b, int row, const char *rules, disaster_fn *strike,
+                    double *longest)
 {
-    struct bench b = bench_begin(argc, argv);
     uint32_t households = (uint32_t)bench_number("BENCH_ALERTS", 50000, 50000);
     double many[BENCH_ROUNDS_MAX];
     double few[BENCH_ROUNDS_MAX];
-    double longest[BENCH_ROUNDS_MAX];
     char text[64];
     char reference[64];
 
     for (size_t i = 0; i < b.rounds; i++) {
-        few[i] = hail("tests/data/plain", FEW, &longest[i]);
+        few[i] = measure(rules, strike, FEW, &longest[i]);
         for (int k = 1; k < TRIES; k++) /* short runs are noisy, so repeat */
-            few[i] = fmin(few[i], hail("tests/data/plain", FEW, &longest[i]));
-        many[i] = hail("tests/data/plain", households, &longest[i]);
+            few[i] = fmin(few[i], measure(rules, strike, FEW, &longest[i]));
+        many[i] = measure(rules, strike, households, &longest[i]);
         longest[i] *= 1e3;
     }
     snprintf(text, sizeof(text), "%.1f us an alert", bench_median(many, b.rounds) * 1e6);
     snprintf(reference, sizeof(reference), "%.1f us among %d", bench_median(few, b.rounds) * 1e6,
              FEW);
-    bench_row(15, text, reference, many, few, b.rounds);
-    bench_note(15, "%u households", households);
+    bench_row(row, text, reference, many, few, b.rounds);
+    bench_note(row, "%u households", households);
+}
+
+int main(int argc, char **argv)
+{
+    struct bench b = bench_begin(argc, argv);
+    double longest[BENCH_ROUNDS_MAX];
+    char rules[400];
+    char text[64];
+
+    snprintf(rules, sizeof(rules), "%s/alert-rules", b.folder);
+    bench_copy_rules(rules, RULES_UNLIMITED);
+    compare(b, 21, rules, flood, longest);
+    compare(b, 15, "tests/data/plain", hail, longest);
     snprintf(text, sizeof(text), "%.0f ms", bench_median(longest, b.rounds));
     bench_row(16, text, "-", longest, NULL, b.rounds);
     return 0;

@@ -179,6 +179,11 @@ void bench_row(int number, const char *measured, const char *reference, const do
            bench_percentile(ratio, rounds, 1));
 }
 
+void bench_households(long households)
+{
+    printf("size\t0\t%ld\n", households);
+}
+
 void bench_note(int number, const char *fmt, ...)
 {
     va_list ap;
@@ -226,6 +231,26 @@ void bench_copy(const char *from, const char *to)
 void bench_remove(const char *folder)
 {
     call((const char *const[]){"rm", "-rf", folder, NULL});
+}
+
+void bench_shell(const char *fmt, ...)
+{
+    char command[2000];
+    va_list ap;
+    int n;
+
+    va_start(ap, fmt);
+    n = vsnprintf(command, sizeof(command), fmt, ap);
+    va_end(ap);
+    bench_must((size_t)n < sizeof(command) && system(command) == 0, "%s", command);
+}
+
+void bench_copy_rules(const char *to, enum bench_rules rules)
+{
+    bench_remove(to);
+    bench_copy("rules", to);
+    if (rules == RULES_UNLIMITED)
+        bench_shell("sed -i '/^# ---- 少打扰/,$d' '%s/messages.yaml'", to);
 }
 
 uint16_t bench_free_port(void)

@@ -5,6 +5,7 @@
  *
  *     row   NUMBER  MEASURED  REFERENCE  RATIO  MIN  MAX
  *     note  NUMBER  TEXT
+ *     size  0       HOUSEHOLDS      (optional; applies to the lines after it)
  *
  * Any failure ends the program with status 2. */
 #ifndef TESTS_BENCH_H
@@ -49,6 +50,8 @@ double bench_percentile(const double *v, size_t n, double p);
  * `reference_values` is NULL. */
 void bench_row(int number, const char *measured, const char *reference, const double *ours,
                const double *reference_values, size_t rounds);
+/* Announces the size of the county that the following rows and notes are about. */
+void bench_households(long households);
 /* Prints a note for row `number`. */
 void bench_note(int number, const char *fmt, ...) SW_PRINTF(2, 3);
 
@@ -58,6 +61,15 @@ double bench_file_size(const char *path);
 void bench_copy(const char *from, const char *to);
 /* Removes a folder with its contents. */
 void bench_remove(const char *folder);
+/* Runs a shell command, and exits if it fails. */
+void bench_shell(const char *fmt, ...) SW_PRINTF(1, 2);
+
+enum bench_rules {
+    RULES_SHIPPED,
+    RULES_UNLIMITED, /* without quiet hours, budgets and storms, so that every alert is sent */
+};
+/* Copies the shipped rules from the current directory to the folder `to`. */
+void bench_copy_rules(const char *to, enum bench_rules rules);
 /* Returns an unused TCP port of 127.0.0.1. */
 uint16_t bench_free_port(void);
 

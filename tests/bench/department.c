@@ -139,11 +139,11 @@ static struct waited trickle(struct slow *slow, uint32_t most)
     do {
         double began = bench_now();
 
-        snprintf(
-            event, sizeof(event),
-            "{\"specversion\":\"1.0\",\"id\":\"%u\",\"source\":\"slow\",\"type\":\"visit.done\","
-            "\"subject\":\"household/H%07u\",\"data\":{}}",
-            slow->sent, slow->sent % 1000);
+        snprintf(event, sizeof(event),
+                 "{\"specversion\":\"1.0\",\"id\":\"%u\",\"source\":\"xiangzhen\",\"type\":\"visit."
+                 "done\","
+                 "\"subject\":\"household/H%07u\",\"data\":{}}",
+                 slow->sent, slow->sent % 1000);
         slow->sent++;
         department_send(slow->department, sw_str(event));
         department_flush(slow->department);

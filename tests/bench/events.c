@@ -95,7 +95,7 @@ void events_households(struct feed *f, uint32_t first, uint32_t n)
         village_code(code, h / VILLAGE);
         snprintf(data, sizeof(data),
                  "\"area\":\"%s\",\"name\":\"%s\",\"kind\":\"none\",\"dibao\":false,"
-                 "\"monitored\":false,\"members_n\":4,\"labor_n\":2,\"income_12m\":80000.00,"
+                 "\"monitored\":false,\"members_n\":4,\"labor_n\":2,\"income_12m\":48000.00,"
                  "\"land_mu\":4.5,\"house_lived\":true",
                  code, names[h % SW_COUNTOF(names)]);
         put(f, "household", id, data);
@@ -120,7 +120,7 @@ void events_persons(struct feed *f, uint32_t first, uint32_t n)
 
 /* Attributes that the schema does not know are stored in the log and otherwise ignored. */
 static const char bill[] =
-    "{\"specversion\":\"1.0\",\"id\":\"SSSS-0000000000\",\"source\":\"https://ybj.example/settle\","
+    "{\"specversion\":\"1.0\",\"id\":\"SSSS-0000000000\",\"source\":\"yibao/settle\","
     "\"type\":\"medical.bill\",\"subject\":\"household/H0000000\","
     "\"time\":\"YYYY-MM-DDT09:30:00+08:00\",\"datacontenttype\":\"application/json\","
     "\"institution\":\"清岭县人民医院\",\"department\":\"心血管内科\",\"region\":\"大溪镇石桥村\","
@@ -225,41 +225,10 @@ void bills_small(struct bills *b, char out[BILL_BYTES], uint32_t household)
     put_digits(out + place.self_paid + 6, paid % 100, 2);
 }
 
-/* The kinds follow the proportions in tests/data/county/README.md. */
-void events_other(struct feed *f, struct bills *b, uint32_t pass, uint32_t household)
-{
-    static const struct {
-        const char *type, *data;
-    } kinds_of[] = {
-        {"income.record", "\"kind\":\"wage\",\"amount\":"},
-        {"visit.done", NULL},
-        {"aid.paid", "\"amount\":"},
-        {"income.record", "\"kind\":\"business\",\"amount\":"},
-        {"spend.record", "\"kind\":\"rigid\",\"amount\":"},
-        {"income.record", "\"kind\":\"wage\",\"amount\":"},
-        {"visit.done", NULL},
-        {"aid.paid", "\"amount\":"},
-    };
-    size_t kind = pass % SW_COUNTOF(kinds_of);
-    char data[100] = "";
-    char text[400];
-    int n;
-
-    if (kinds_of[kind].data != NULL)
-        snprintf(data, sizeof(data), "%s%u", kinds_of[kind].data, 50 + bills_below(b, 3000));
-    n = snprintf(
-        text, sizeof(text),
-        "{\"specversion\":\"1.0\",\"id\":\"%010llu\",\"source\":\"bench/%s\",\"type\":\"%s\","
-        "\"subject\":\"household/H%07u\",\"time\":\"%sT09:30:00+08:00\",\"data\":{%s}}",
-        (unsigned long long)b->next++, b->source, kinds_of[kind].type, household,
-        dates[bills_below(b, b->days)], data);
-    send_text(f, text, n, sizeof(text));
-}
-
 void bills_large(struct bills *b, char out[BILL_BYTES], uint32_t household)
 {
     fill(b, out, household, 0);
     memcpy(out + place.kind, kinds[0], 12); /* a hospital stay, not monthly medicine */
-    memcpy(out + place.total, "  90000.00", 10);
-    put_amount(out + place.self_paid, 25000, 0);
+    memcpy(out + place.total, " 200000.00", 10);
+    put_amount(out + place.self_paid, 90000, 0);
 }

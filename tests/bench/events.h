@@ -27,9 +27,7 @@ struct bills {
 struct bills bills_new(const char source[5], uint32_t days);
 /* Writes a bill of 100 to 300 yuan, which raises no alert. */
 void bills_small(struct bills *b, char out[BILL_BYTES], uint32_t household);
-/* Sends an income, expense, aid or visit event, depending on `pass`. */
-void events_other(struct feed *f, struct bills *b, uint32_t pass, uint32_t household);
-/* Writes a bill of 25 000 yuan dated today. A household's first one raises an alert. */
+/* Writes a bill of 90 000 yuan dated today. A household's first one raises a red alert. */
 void bills_large(struct bills *b, char out[BILL_BYTES], uint32_t household);
 /* Returns a random number below `n`. */
 uint32_t bills_below(struct bills *b, uint32_t n);

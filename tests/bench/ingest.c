@@ -1,76 +1,153 @@
-/* ingest.c - rows 1 to 3 and 17 to 19: events from the acknowledged endpoint to the disk.
+/* ingest.c - rows 1 to 3, 6, 7, 22 and 23: a generated county's year under the shipped rules.
  *
- * Each round runs a bare SQLite append loop, sends as many bills to a service that has only the
- * register, and sends them again to one that holds millions of events. One bill in a hundred raises
- * an alert, whose webhook must arrive before the clock stops. */
-#include "department.h"
-#include "events.h"
+ * The year has three parts. The first 325 days are loaded as backfill. The events of the next 30
+ * days are sent live and all at once, to a copy of that county in each round. The last ten days
+ * pass in steps of half an hour, with all their timers and messages. */
+#include "feed.h"
 #include "receiver.h"
 #include "service.h"
+#include <fcntl.h>
+#include <shouwang/base/date.h>
+#include <shouwang/base/file.h>
+#include <shouwang/base/mem.h>
 #include <sqlite3.h>
 #include <stdio.h>
-#include <string.h>
-#include <sys/resource.h>
+#include <stdlib.h>
 #include <unistd.h>
+
+#define YEAR_BEGINS  "2025-11-20"
+#define MONTH_BEGINS "2026-10-11T12:00:00+08:00"
+#define DAYS_BEGIN   "2026-11-10T12:00:00+08:00"
+#define DAYS_END     "2026-11-20T12:00:00+08:00"
 
 enum {
     ROWS_A_COMMIT = 1000,
-    ALERT_EVERY = 100,
-    YEAR = 365,
-    FILL_DAYS = BILL_DAYS_MAX,
-    DELIVERY_PATIENCE = 60, /* seconds */
+    BARE_ROWS = 200000, /* the least that the reference appends, so that its time is steady */
+    HALF_HOUR = 1800,
+    PATIENCE = 600, /* seconds */
 };
 
 struct ingest {
     struct bench b;
     struct receiver *receiver;
-    uint32_t households;
-    uint64_t events, fill;
-    struct service full;
-    double base_bytes; /* size of a database with only the register */
+    struct service s;
+    long households;
+    struct sw_buf live;        /* the lines after the backfill */
+    struct sw_str month, days; /* the two parts of `live` */
+    double backfill_bytes;
+    double register_bytes; /* size of the database with only the register */
 };
 
-/* The measurements of one service in one round. */
-struct run {
-    double rate, bytes; /* events per second; database growth per event */
-    double loop, writer, zmq, publisher, receiver; /* CPU µs per event */
-};
+/* The measurements of the rounds. */
+enum { BARE, RATE, LOOP, WRITER, WRITTEN, RECEIVED, START, READ, MEMORY, MEASURES };
+typedef double measures[MEASURES][BENCH_ROUNDS_MAX];
 
-/* ---- the reference ------------------------------------------------------------------------ */
+/* ---- the events --------------------------------------------------------------------------- */
+
+/* Returns an RFC 3339 time in seconds since 1970, or 0 if it is malformed. */
+static int64_t seconds_of(struct sw_str text)
+{
+    sw_time t;
+
+    return sw_rfc3339_parse(text, &t) ? t / SW_SECOND : 0;
+}
+
+/* Returns the line's `recordedtime` in seconds, or 0 for a faulty line that has none. */
+static int64_t recorded(struct sw_str line)
+{
+    static const char key[] = "\"recordedtime\":\"";
+    const char *at = memmem(line.p, line.n, key, strlen(key));
+    struct sw_str time;
+
+    if (at == NULL)
+        return 0;
+    line = sw_str_sub(line, (size_t)(at - line.p) + strlen(key), line.n);
+    return sw_str_split(&line, '"', &time) ? seconds_of(time) : 0;
+}
+
+/* Removes and returns the leading lines that were recorded before `end`. */
+static struct sw_str take_before(struct sw_str *lines, int64_t end)
+{
+    struct sw_str all = *lines;
+    struct sw_str rest = all;
+    struct sw_str line;
+
+    while (rest.n > 0 && sw_str_split(&rest, '\n', &line) && recorded(line) < end)
+        *lines = rest;
+    return (struct sw_str){all.p, all.n - lines->n};
+}
+
+/* Generates the county, and moves the live part of its history from the file into memory. */
+static void generate(struct ingest *in)
+{
+    struct sw_buf year = {0};
+    struct sw_err err = {0};
+    struct sw_str rest;
+    char path[400];
+
+    bench_shell(
+        "'%s/tests/data/county/county' --seed 7 --outpatient 2 --households %ld '%s/county'",
+        in->b.build, in->households, in->s.folder);
+    snprintf(path, sizeof(path), "%s/county/history.jsonl", in->s.folder);
+    bench_must(sw_file_read(path, INT32_MAX, &year, &err) == SW_OK, "%s", err.text);
+    rest = sw_buf_view(&year);
+    in->backfill_bytes = (double)take_before(&rest, seconds_of(SW_STR(MONTH_BEGINS))).n;
+    bench_must(truncate(path, (off_t)in->backfill_bytes) == 0, "%s", path);
+    sw_buf_str(&in->live, rest);
+    sw_buf_free(&year);
+    in->days = sw_buf_view(&in->live);
+    in->month = take_before(&in->days, seconds_of(SW_STR(DAYS_BEGIN)));
+}
+
+/* Sends the lines and waits until all are acknowledged. */
+static void send_lines(struct feed *f, struct sw_str lines)
+{
+    struct sw_str line;
+
+    while (lines.n > 0 && sw_str_split(&lines, '\n', &line))
+        memcpy(feed_event(f, line.n), line.p, line.n);
+    feed_flush(f);
+}
+
+/* ---- the references ----------------------------------------------------------------------- */
 
 static void run_sql(sqlite3 *db, const char *sql)
 {
     bench_must(sqlite3_exec(db, sql, NULL, NULL, NULL) == SQLITE_OK, "%s", sql);
 }
 
-static void append(sqlite3 *db, sqlite3_stmt *insert, const char *body, uint64_t rows)
+/* Appends the lines, repeating them if they are few, and returns the number of rows. */
+static double append(sqlite3 *db, sqlite3_stmt *insert, struct sw_str lines)
 {
-    for (uint64_t i = 0; i < rows; i++) {
-        if (i % ROWS_A_COMMIT == 0)
-            run_sql(db, "BEGIN");
-        sqlite3_bind_int64(insert, 1, INT64_C(1700000000000000) + (int64_t)i);
-        sqlite3_bind_int64(insert, 2, (int64_t)(i * 2654435761 % 1000000));
-        sqlite3_bind_text(insert, 3, body, BILL_BYTES, SQLITE_STATIC);
-        bench_must(sqlite3_step(insert) == SQLITE_DONE, "INSERT");
-        sqlite3_reset(insert);
-        if (i % ROWS_A_COMMIT == ROWS_A_COMMIT - 1 || i + 1 == rows)
-            run_sql(db, "COMMIT");
+    struct sw_str line;
+    int64_t n = 0;
+
+    run_sql(db, "BEGIN");
+    while (n < BARE_ROWS) {
+        for (struct sw_str rest = lines; rest.n > 0 && sw_str_split(&rest, '\n', &line);) {
+            sqlite3_bind_int64(insert, 1, INT64_C(1700000000000000) + n);
+            sqlite3_bind_int64(insert, 2, n * 2654435761 % 1000000);
+            sqlite3_bind_text(insert, 3, line.p, (int)line.n, SQLITE_STATIC);
+            bench_must(sqlite3_step(insert) == SQLITE_DONE, "INSERT");
+            sqlite3_reset(insert);
+            if (++n % ROWS_A_COMMIT == 0)
+                run_sql(db, "COMMIT; BEGIN");
+        }
     }
+    run_sql(db, "COMMIT");
+    return (double)n;
 }
 
-/* Returns the rows per second of a minimal SQLite append loop with 1000 rows per commit. */
-static double run_bare(struct ingest *in)
+/* Returns the rows per second at which a minimal SQLite loop appends the month's events. */
+static double run_bare(const struct ingest *in)
 {
-    struct bills bills = bills_new("BARE", YEAR);
-    char body[BILL_BYTES];
     char path[400];
     sqlite3_stmt *insert;
     sqlite3 *db;
+    double rows;
     double took;
 
-    bills_small(&bills, body, 1);
     snprintf(path, sizeof(path), "%s/bare", in->b.folder);
-    bench_remove(path);
     bench_must(sqlite3_open_v2(path, &db,
                                SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX,
                                NULL) == SQLITE_OK,
@@ -82,309 +159,236 @@ static double run_bare(struct ingest *in)
     bench_must(sqlite3_prepare_v3(db, "INSERT INTO event VALUES (NULL, ?, ?, ?)", -1,
                                   SQLITE_PREPARE_PERSISTENT, &insert, NULL) == SQLITE_OK,
                "INSERT");
+    bench_wait_quiet(&in->b);
     took = bench_now();
-    append(db, insert, body, in->events);
+    rows = append(db, insert, in->month);
     took = bench_now() - took;
     sqlite3_finalize(insert);
     sqlite3_close(db);
     bench_remove(path);
-    return (double)in->events / took;
+    return rows / took;
 }
 
-/* ---- ours --------------------------------------------------------------------------------- */
-
-static double own_seconds(void)
+/* Returns the seconds needed to read the snapshot into fresh memory. */
+static double read_snapshot(const struct service *s)
 {
-    struct rusage u;
-
-    getrusage(RUSAGE_THREAD, &u);
-    return (double)(u.ru_utime.tv_sec + u.ru_stime.tv_sec) +
-           (double)(u.ru_utime.tv_usec + u.ru_stime.tv_usec) / 1e6;
-}
-
-static void expect_stored(const struct feed *f)
-{
-    const struct feed_counts *c = feed_counts(f);
-
-    bench_must(c->stored == c->sent, "%llu events: %llu stored, %llu repeated, %llu refused",
-               (unsigned long long)c->sent, (unsigned long long)c->stored,
-               (unsigned long long)c->repeated, (unsigned long long)c->refused);
-}
-
-/* Sends small bills to the households below `quiet`. Every hundredth bill is large and alerts the
- * next household from `quiet` on. */
-static void publish(struct ingest *in, struct department *d, const char source[5], uint32_t quiet)
-{
-    /* Use the same spread as the pre-filled service, so that rounds do not crowd its newest
-     * year. */
-    struct bills bills = bills_new(source, FILL_DAYS);
-    uint32_t alerted = quiet;
-
-    for (uint64_t i = 0; i < in->events; i++) {
-        char out[BILL_BYTES];
-
-        if (i % ALERT_EVERY == ALERT_EVERY - 1)
-            bills_large(&bills, out, alerted++);
-        else
-            bills_small(&bills, out, bills_below(&bills, quiet));
-        department_send(d, (struct sw_str){out, BILL_BYTES});
-    }
-    department_flush(d);
-}
-
-/* Sends one round's events to `s`. The households from `quiet` on have had no alert yet. */
-static struct run run_service(struct ingest *in, struct service *s, enum endpoint via,
-                              const char source[5], uint32_t quiet)
-{
-    uint64_t alerts = in->events / ALERT_EVERY;
-    uint64_t before = receiver_count(in->receiver);
-    struct department *d = department_open(s, via, KEY_OF_BILLS);
-    double per = 1e6 / (double)in->events;
-    struct service_work w0 = service_work(s);
-    double own = own_seconds();
-    double receiver = receiver_seconds(in->receiver);
+    struct sw_buf bytes = {0};
+    struct sw_err err = {0};
     double began = bench_now();
-    struct service_work w1;
-    struct run r = {0};
-    double ended;
-    double arrived;
+    char path[400];
 
-    publish(in, d, source, quiet);
-    ended = bench_now();
-    arrived = receiver_wait(in->receiver, before + alerts, DELIVERY_PATIENCE);
-    bench_must(alerts == 0 || arrived > 0, "%llu webhooks of %llu arrive",
-               (unsigned long long)(receiver_count(in->receiver) - before),
-               (unsigned long long)alerts);
-    r.rate = (double)in->events / ((arrived > ended ? arrived : ended) - began);
-    w1 = service_work(s);
-    r.loop = (w1.loop - w0.loop) * per;
-    r.writer = (w1.writer - w0.writer) * per;
-    r.zmq = (w1.zmq - w0.zmq) * per;
-    r.publisher = (own_seconds() - own) * per;
-    r.receiver = (receiver_seconds(in->receiver) - receiver) * per;
-    department_close(d);
-    return r;
+    service_path(s, "shouwang.snapshot", path);
+    bench_must(sw_file_read(path, INT32_MAX, &bytes, &err) == SW_OK, "%s", err.text);
+    sw_buf_free(&bytes);
+    return bench_now() - began;
 }
 
-static void start_registered(struct ingest *in, struct service *s, const char *name)
-{
-    char from[400];
-    char to[400];
+/* ---- the daemon --------------------------------------------------------------------------- */
 
-    service_configure(s, &in->b, name, receiver_port(in->receiver));
-    snprintf(from, sizeof(from), "%s/registry/data/.", in->b.folder);
-    snprintf(to, sizeof(to), "%s/data/", s->folder);
-    bench_copy(from, to);
-    service_start(s);
+static void configure(struct ingest *in, const char *name)
+{
+    service_configure(&in->s, &in->b, name, receiver_port(in->receiver), RULES_SHIPPED);
+    service_set_clock(&in->s, seconds_of(SW_STR(DAYS_BEGIN)));
 }
 
-/* Measures a service that has only the register. If `slow` is not NULL, it sends meanwhile, to the
- * same service or to `other`. */
-static struct run run_empty(struct ingest *in, enum endpoint via, struct slow *slow,
-                            const struct service *other)
+/* Runs the CLI in the service's folder. It may exit with 1, since the history has faulty lines. */
+static void run_tool(const struct service *s, const char *arguments)
 {
-    struct service s;
-    struct run r;
+    bench_shell("tool=$(realpath '%s/shouwang') && cd '%s' && SHOUWANG_CONFIG=shouwang.yaml"
+                " \"$tool\" %s >tool.log 2>&1; [ $? -le 1 ] || ! tail tool.log >&2",
+                s->bench->build, s->folder, arguments);
+}
 
-    start_registered(in, &s, "empty");
+/* Waits until the daemon has caught up with its clock and sent all messages. It acknowledges an
+ * event only after catching up, so the same event is sent each time; a repeat is not stored. */
+static void wait_until_done(const struct service *s)
+{
+    struct feed *f = feed_open(s->port);
+    double end = bench_now() + PATIENCE;
+
+    send_lines(f, SW_STR("{\"specversion\":\"1.0\",\"id\":\"1\",\"source\":\"bench\","
+                         "\"type\":\"visit.done\",\"subject\":\"household/610999100201-0001\","
+                         "\"time\":\"" MONTH_BEGINS "\"}"));
+    bench_must(feed_counts(f)->stored + feed_counts(f)->repeated == 1, "a live event");
+    feed_close(f);
+    while (service_query(s, "SELECT EXISTS (SELECT 1 FROM message WHERE state <> 2)") > 0) {
+        bench_must(bench_now() < end, "sending all messages");
+        bench_pause(0.01);
+    }
+}
+
+/* Waits for the background work after a start, such as building the search index. */
+static void wait_until_idle(const struct service *s)
+{
+    double before;
+
+    wait_until_done(s);
+    do {
+        before = service_work(s).loop;
+        bench_pause(0.3);
+    } while (service_work(s).loop - before > 0.01);
+}
+
+static void load_backfill(struct ingest *in)
+{
+    double began = bench_now();
+    double registered;
+
+    service_start(&in->s);
+    run_tool(&in->s, "import --history --as-of " YEAR_BEGINS " county");
+    in->register_bytes = service_stored(&in->s);
+    registered = bench_now();
+    run_tool(&in->s, "publish --history county/history.jsonl");
+    bench_must(service_stored(&in->s) - in->register_bytes > in->backfill_bytes, "the backfill");
+    run_tool(&in->s, "event end-backfill");
+    wait_until_done(&in->s);
+    service_stop(&in->s);
+    bench_note(3, "the register takes %.0f MB and loads in %.0f s, the backfill in %.0f s",
+               in->register_bytes / 1e6, registered - began, bench_now() - registered);
+}
+
+/* Stops the daemon and returns the bytes written since its counter was `before`. Stopping makes it
+ * write all that it had put off. Only the snapshot that it takes then is left out. */
+static double stop_and_count(struct service *s, double before)
+{
+    char snapshot[400];
+
+    service_stop(s);
+    service_path(s, "shouwang.snapshot", snapshot);
+    return service_written(s) - before - bench_file_size(snapshot);
+}
+
+/* Sends the month's events to the running daemon, and stops it. */
+static void send_month(struct ingest *in, measures m, size_t round)
+{
+    struct feed *f = feed_open(in->s.port);
+    const struct feed_counts *n = feed_counts(f);
+    struct service_work before = service_work(&in->s);
+    double written = service_written(&in->s);
+    double began = bench_now();
+
+    send_lines(f, in->month);
+    m[RATE][round] = (double)n->sent / (bench_now() - began);
+    bench_must(n->stored > n->sent / 10 * 9, "storing the month's events");
+    wait_until_done(&in->s);
+    m[LOOP][round] = (service_work(&in->s).loop - before.loop) / (double)n->sent;
+    m[WRITER][round] = (service_work(&in->s).writer - before.writer) / (double)n->sent;
+    m[RECEIVED][round] = (double)n->bytes;
+    feed_close(f);
+    m[WRITTEN][round] = stop_and_count(&in->s, written);
+}
+
+/* Measures one round. All but the last work on a copy of the loaded county. */
+static void run_round(struct ingest *in, measures m, size_t round)
+{
+    bool is_last = round + 1 == in->b.rounds;
+
+    configure(in, is_last ? "year" : "copy");
+    if (!is_last)
+        bench_shell("cp -r '%s/year/data' '%s'", in->b.folder, in->s.folder);
+    m[BARE][round] = run_bare(in);
+    m[READ][round] = read_snapshot(&in->s);
+    m[START][round] = service_start(&in->s);
+    wait_until_idle(&in->s);
+    m[MEMORY][round] = service_memory(&in->s) / (double)in->households;
     bench_wait_quiet(&in->b);
-    if (slow != NULL)
-        slow_begin(slow, other == NULL ? &s : other);
-    r = run_service(in, &s, via, "EMPT", in->households - (uint32_t)(in->events / ALERT_EVERY));
-    if (slow != NULL)
-        slow_end(slow);
-    service_stop(&s);
-    r.bytes = (service_stored(&s) - in->base_bytes) / (double)in->events;
-    bench_remove(s.folder);
-    return r;
-}
-
-/* Measures the cost of merely sharing the machine, by giving the slow feed its own service. */
-static void run_apart(struct ingest *in, struct slow *slow)
-{
-    struct service own;
-
-    start_registered(in, &own, "apart");
-    run_empty(in, ENDPOINT_SECURED, slow, &own);
-    service_stop(&own);
-    bench_remove(own.folder);
-}
-
-/* ---- before the rounds -------------------------------------------------------------------- */
-
-static void register_county(struct ingest *in)
-{
-    struct service s;
-    struct feed *f;
-    double took;
-
-    service_configure(&s, &in->b, "registry", receiver_port(in->receiver));
-    service_start(&s);
-    f = feed_open(s.port);
-    took = bench_now();
-    events_villages(f, in->households);
-    events_households(f, 0, in->households);
-    events_persons(f, 0, in->households);
-    took = bench_now() - took;
-    expect_stored(f);
-    bench_note(1, "registry: %u households and persons loaded at %.0f k events/s", in->households,
-               (double)feed_counts(f)->sent / took / 1e3);
-    feed_close(f);
-    service_stop(&s);
-    in->base_bytes = service_stored(&s);
-}
-
-/* Prepares a service that holds `fill` events, spread over FILL_DAYS and all households. */
-static void fill_service(struct ingest *in)
-{
-    struct bills bills = bills_new("FILL", FILL_DAYS);
-    struct service *s = &in->full;
-    struct feed *f;
-    double took;
-
-    start_registered(in, s, "full");
-    f = feed_open(s->port);
-    took = bench_now();
-    for (uint64_t i = 0; i < in->fill; i++)
-        bills_small(&bills, feed_event(f, BILL_BYTES), bills_below(&bills, in->households));
-    feed_flush(f);
-    took = bench_now() - took;
-    expect_stored(f);
-    feed_close(f);
-    bench_note(2, "filled with %.1f M events at %.0f k/s", (double)in->fill / 1e6,
-               (double)in->fill / took / 1e3);
+    send_month(in, m, round);
+    if (!is_last)
+        bench_remove(in->s.folder);
 }
 
 /* ---- the rows ----------------------------------------------------------------------------- */
 
-static void print_work(int row, const char *what, const struct run *r, size_t n)
+static void print_bytes(int row, const double *bytes, const double *received, size_t n)
 {
-    double v[5][BENCH_ROUNDS_MAX];
+    char text[2][64];
 
-    for (size_t i = 0; i < n; i++) {
-        v[0][i] = r[i].loop;
-        v[1][i] = r[i].writer;
-        v[2][i] = r[i].zmq;
-        v[3][i] = r[i].publisher;
-        v[4][i] = r[i].receiver;
-    }
-    bench_note(row,
-               "%s, processor us an event: loop %.2f, writer %.2f, zmq %.2f; beside it publisher"
-               " %.2f, receiver %.2f",
-               what, bench_median(v[0], n), bench_median(v[1], n), bench_median(v[2], n),
-               bench_median(v[3], n), bench_median(v[4], n));
+    snprintf(text[0], sizeof(text[0]), "%.1f MB", bench_median(bytes, n) / 1e6);
+    snprintf(text[1], sizeof(text[1]), "%.1f MB received", bench_median(received, n) / 1e6);
+    bench_row(row, text[0], text[1], bytes, received, n);
 }
 
-static void print_ingest(struct ingest *in, const double *bare, const struct run *empty,
-                         const struct run *full)
+static void print_rounds(const struct ingest *in, measures m)
 {
-    double ours[BENCH_ROUNDS_MAX];
-    double filled[BENCH_ROUNDS_MAX];
-    double bytes[BENCH_ROUNDS_MAX];
-    double payload[BENCH_ROUNDS_MAX];
+    double stored = service_stored(&in->s) - in->register_bytes;
+    double received = in->backfill_bytes + m[RECEIVED][0];
     size_t n = in->b.rounds;
-    char a[64];
-    char b[64];
-
-    for (size_t i = 0; i < n; i++) {
-        ours[i] = empty[i].rate;
-        filled[i] = full[i].rate;
-        bytes[i] = empty[i].bytes;
-        payload[i] = BILL_BYTES;
-    }
-    snprintf(a, sizeof(a), "%.0f k/s", bench_median(ours, n) / 1e3);
-    snprintf(b, sizeof(b), "%.0f k/s bare SQLite", bench_median(bare, n) / 1e3);
-    bench_row(1, a, b, ours, bare, n);
-    print_work(1, "empty", empty, n);
-    snprintf(a, sizeof(a), "%.0f k/s", bench_median(filled, n) / 1e3);
-    snprintf(b, sizeof(b), "%.0f k/s empty", bench_median(ours, n) / 1e3);
-    bench_row(2, a, b, filled, ours, n);
-    print_work(2, "full", full, n);
-    snprintf(a, sizeof(a), "%.0f B", bench_median(bytes, n));
-    snprintf(b, sizeof(b), "%d B payload", BILL_BYTES);
-    bench_row(3, a, b, bytes, payload, n);
-}
-
-static void print_endpoint(int row, const struct run *via, const struct run *own, size_t n)
-{
-    double v[2][BENCH_ROUNDS_MAX];
     char text[2][64];
 
-    for (size_t i = 0; i < n; i++) {
-        v[0][i] = via[i].rate;
-        v[1][i] = own[i].rate;
-    }
-    snprintf(text[0], sizeof(text[0]), "%.0f k/s", bench_median(v[0], n) / 1e3);
-    snprintf(text[1], sizeof(text[1]), "%.0f k/s in the clear", bench_median(v[1], n) / 1e3);
-    bench_row(row, text[0], text[1], v[0], v[1], n);
-    print_work(row, "empty", via, n);
+    snprintf(text[0], sizeof(text[0]), "%.1f k/s", bench_median(m[RATE], n) / 1e3);
+    snprintf(text[1], sizeof(text[1]), "%.0f k/s bare SQLite", bench_median(m[BARE], n) / 1e3);
+    bench_row(1, text[0], text[1], m[RATE], m[BARE], n);
+    bench_note(1, "processor us per event: loop %.1f, writer %.1f", bench_median(m[LOOP], n) * 1e6,
+               bench_median(m[WRITER], n) * 1e6);
+    print_bytes(2, m[WRITTEN], m[RECEIVED], n);
+    print_bytes(3, &stored, &received, 1);
+    snprintf(text[0], sizeof(text[0]), "%.0f MB in all",
+             bench_median(m[MEMORY], n) * (double)in->households / 1e6);
+    bench_row(6, text[0], "-", m[MEMORY], NULL, n);
+    snprintf(text[0], sizeof(text[0]), "%.2f s", bench_median(m[START], n));
+    snprintf(text[1], sizeof(text[1]), "%.3f s bare read", bench_median(m[READ], n));
+    bench_row(7, text[0], text[1], m[START], m[READ], n);
 }
 
-static void print_slow(const struct slow *slow, const struct slow *apart, const struct run *flood,
-                       size_t n)
+/* Lives through the last ten days, which include one of the insurer's deliveries. */
+static void run_days(struct ingest *in)
 {
-    double v[6][BENCH_ROUNDS_MAX];
-    char text[2][64];
+    uint64_t messages = receiver_count(in->receiver);
+    double stored = service_stored(&in->s);
+    double received;
+    double written;
+    struct feed *f;
 
-    for (size_t i = 0; i < n; i++) {
-        v[0][i] = slow[i].flooded.p99 * 1e3;
-        v[1][i] = slow[i].quiet.p99 * 1e3;
-        v[2][i] = slow[i].flooded.p50 * 1e3;
-        v[3][i] = slow[i].quiet.p50 * 1e3;
-        v[4][i] = flood[i].rate / 1e3;
-        v[5][i] = apart[i].flooded.p99 * 1e3;
+    service_start(&in->s);
+    written = service_written(&in->s);
+    f = feed_open(in->s.port);
+    for (int64_t now = seconds_of(SW_STR(DAYS_BEGIN)); now < seconds_of(SW_STR(DAYS_END));) {
+        now += HALF_HOUR;
+        service_set_clock(&in->s, now);
+        wait_until_done(&in->s);
+        send_lines(f, take_before(&in->days, now));
     }
-    snprintf(text[0], sizeof(text[0]), "%.1f ms", bench_median(v[0], n));
-    snprintf(text[1], sizeof(text[1]), "%.1f ms quiet", bench_median(v[1], n));
-    bench_row(19, text[0], text[1], v[0], v[1], n);
-    bench_note(19, "p50 %.1f ms, quiet %.1f; the flood goes at %.0f k/s", bench_median(v[2], n),
-               bench_median(v[3], n), bench_median(v[4], n));
-    bench_note(19, "with a service of its own beside the same flood: p99 %.1f ms",
-               bench_median(v[5], n));
+    received = (double)feed_counts(f)->bytes;
+    bench_note(22, "%llu events came in and %llu messages went out",
+               (unsigned long long)feed_counts(f)->sent,
+               (unsigned long long)(receiver_count(in->receiver) - messages));
+    feed_close(f);
+    written = stop_and_count(&in->s, written);
+    stored = service_stored(&in->s) - stored;
+    print_bytes(22, &written, &received, 1);
+    print_bytes(23, &stored, &received, 1);
+}
+
+static void run_county(struct ingest in)
+{
+    measures m = {{0}};
+
+    fprintf(stderr, "%ld households\n", in.households);
+    bench_households(in.households);
+    configure(&in, "year");
+    generate(&in);
+    load_backfill(&in);
+    for (size_t i = 0; i < in.b.rounds; i++)
+        run_round(&in, m, i);
+    print_rounds(&in, m);
+    if (in.households <= bench_number("BENCH_DAYS_UP_TO", 5000, 5000))
+        run_days(&in);
+    sw_buf_free(&in.live);
+    bench_remove(in.s.folder);
 }
 
 int main(int argc, char **argv)
 {
-    static double bare[BENCH_ROUNDS_MAX];
-    static struct run empty[ENDPOINTS][BENCH_ROUNDS_MAX];
-    static struct run beside[BENCH_ROUNDS_MAX];
-    static struct slow slow[BENCH_ROUNDS_MAX];
-    static struct slow apart[BENCH_ROUNDS_MAX];
-    static struct run full[BENCH_ROUNDS_MAX];
-    struct ingest in = {.b = bench_begin(argc, argv)};
-    uint32_t alerts;
+    struct ingest in = {.b = bench_begin(argc, argv), .receiver = receiver_start()};
+    const char *sizes = getenv("BENCH_HOUSEHOLDS");
+    char *end;
 
-    in.households = (uint32_t)bench_number("BENCH_HOUSEHOLDS", 400000, 5000);
-    in.events = (uint64_t)bench_number("BENCH_EVENTS", 1000000, 20000);
-    in.fill = (uint64_t)bench_number("BENCH_FILL", 5000000, 100000);
-    alerts = (uint32_t)(in.events / ALERT_EVERY);
-    bench_must(alerts * (in.b.rounds + 1) < in.households, "%u alerts a round, %u households",
-               alerts, in.households);
-    in.receiver = receiver_start();
-    register_county(&in);
-    fill_service(&in);
-    for (size_t i = 0; i < in.b.rounds; i++) {
-        char source[5] = "RND0";
-
-        source[3] = (char)('A' + (int)i);
-        bench_wait_quiet(&in.b);
-        bare[i] = run_bare(&in);
-        for (enum endpoint via = 0; via < ENDPOINTS; via++)
-            empty[via][i] = run_empty(&in, via, NULL, NULL);
-        beside[i] = run_empty(&in, ENDPOINT_SECURED, &slow[i], NULL);
-        run_apart(&in, &apart[i]);
-        bench_wait_quiet(&in.b);
-        full[i] = run_service(&in, &in.full, ENDPOINT_LOCAL, source,
-                              in.households - (uint32_t)(i + 1) * alerts);
-        fprintf(stderr, "round %zu: bare %.0f k/s, empty %.0f k/s, full %.0f k/s\n", i + 1,
-                bare[i] / 1e3, empty[ENDPOINT_LOCAL][i].rate / 1e3, full[i].rate / 1e3);
-    }
-    service_stop(&in.full);
+    if (sizes == NULL)
+        sizes = getenv("BENCH_SMOKE") != NULL ? "1000" : "5000 50000 200000";
+    for (; (in.households = strtol(sizes, &end, 10)) > 0; sizes = end)
+        run_county(in);
+    bench_must(*end == '\0', "BENCH_HOUSEHOLDS at \"%s\"", end);
     receiver_stop(in.receiver);
-    print_ingest(&in, bare, empty[ENDPOINT_LOCAL], full);
-    print_endpoint(17, empty[ENDPOINT_SECURED], empty[ENDPOINT_LOCAL], in.b.rounds);
-    print_endpoint(18, empty[ENDPOINT_HTTP], empty[ENDPOINT_LOCAL], in.b.rounds);
-    print_slow(slow, apart, beside, in.b.rounds);
     bench_noise();
     return 0;
 }

@@ -171,7 +171,7 @@ static void open_service(struct latency *l, uint32_t households)
     char endpoint[64];
     struct sw_err err;
 
-    service_configure(&l->service, &l->b, "idle", receiver_port(l->receiver));
+    service_configure(&l->service, &l->b, "idle", receiver_port(l->receiver), RULES_UNLIMITED);
     service_start(&l->service);
     register_households(l, households);
     snprintf(endpoint, sizeof(endpoint), "tcp://127.0.0.1:%u", (unsigned int)l->service.port);

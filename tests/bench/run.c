@@ -1,6 +1,6 @@
 /* run.c - runs the benchmark programs and prints their results as one table.
  *
- *   run BUILD [ROW…]         ROW: 1 to 19, default all
+ *   run BUILD [ROW…]         ROW: 1 to 23, default all
  *
  * The programs work in a temporary folder inside BUILD. The exit status reports whether everything
  * ran and no cost grows with the county's size; it does not depend on speed. */
@@ -20,7 +20,7 @@
 #include <unistd.h>
 #include <zmq.h>
 
-enum { ROWS = 20, NOTES_MAX = 64, TEXT_MAX = 300 }; /* rows count from 1 */
+enum { ROWS = 24, RESULTS_MAX = 128, NOTES_MAX = 128, TEXT_MAX = 300 }; /* rows count from 1 */
 
 #ifdef __clang__
 #define COMPILER ""
@@ -38,13 +38,13 @@ static const struct {
     const char *unit; /* unit of the result; "" for ratios */
     double never;     /* above this, a cost grows with the county; 0: no limit */
 } rows[ROWS] = {
-    [1] = {"durable ingest over ROUTER, 1 % alerts delivered", "ingest", MORE, 0.30, 0.45, ""},
-    [2] = {"the same with millions of events stored", "ingest", MORE, 0.8, 0.95, ""},
-    [3] = {"bytes stored an event", "ingest", LESS, 1.3, 1.15, ""},
-    [4] = {"idle latency event to webhook, p50", "latency", LESS, 4, 2, ""},
+    [1] = {"durable ingest of a month's events at once", "ingest", MORE, 0.08, 0.1, ""},
+    [2] = {"bytes written for them", "ingest", LESS, 15, 15, ""},
+    [3] = {"database without the register, mostly backfill", "ingest", LESS, 4, 3, ""},
+    [4] = {"idle latency event to webhook, p50", "latency", LESS, 4, 1.5, ""},
     [5] = {"webhooks out, 16 in flight", "webhooks", MORE, 0.5, 0.8, ""},
-    [6] = {"memory a household, 12 events", "scale", LESS, 400, 250, " B"},
-    [7] = {"restart from a snapshot", "scale", LESS, 5, 2, ""},
+    [6] = {"memory per household after a restart", "ingest", LESS, 2000, 1000, " B"},
+    [7] = {"restart from a snapshot", "ingest", LESS, 5, 2, ""},
     [8] = {"thirty rules, time of one", "rules", LESS, 0.5, 0.33, ""},
     [9] = {"one condition of four terms", "rules", LESS, 0.7, 0.5, ""},
     [10] = {"members.exists() and a term", "rules", LESS, 0.5, 0.25, ""},
@@ -54,16 +54,23 @@ static const struct {
     [14] = {"what-if that opens cases, a household", "whatif", LESS, 1.5, 1.1, "", 3},
     [15] = {"an alert among 50 000 at once", "alerts", LESS, 1.5, 1.1, "", 3},
     [16] = {"the longest silence of it", "alerts", LESS, 100, 30, " ms", 1000},
-    [17] = {"row 1 through the secured endpoint", "ingest", MORE, 0.65, 0.8, ""},
-    [18] = {"row 1 through HTTP batches", "ingest", MORE, 0.65, 0.8, ""},
-    [19] = {"p99 of a slow feed while another floods", "ingest", LESS, 3, 2, ""},
+    [17] = {"bills through the secured endpoint", "endpoints", MORE, 0.65, 0.8, ""},
+    [18] = {"bills through HTTP batches", "endpoints", MORE, 0.65, 0.8, ""},
+    [19] = {"p99 of a slow feed while another floods", "endpoints", LESS, 3, 2, ""},
+    [20] = {"a bill in a household with 1 000 a year", "bills", LESS, 2.5, 1.5, ""},
+    [21] = {"an alert among 50 000, shipped rules", "alerts", LESS, 1.5, 1.1, "", 3},
+    [22] = {"row 2 over ten whole days, nobody answering", "ingest", LESS, 15, 15, ""},
+    [23] = {"row 3 for the growth in those days", "ingest", LESS, 4, 3, ""},
 };
 
 static struct result {
-    bool is_there;
+    int row;
+    char households[16];
     char measured[TEXT_MAX], reference[TEXT_MAX];
     double ratio, min, max;
-} results[ROWS];
+} results[RESULTS_MAX];
+static size_t n_results;
+static char households[16]; /* the size that the running program announced last, or "" */
 
 static struct {
     int row;
@@ -81,7 +88,16 @@ static void add_note(int row, const char *text)
     if (n_notes == NOTES_MAX)
         return;
     notes[n_notes].row = row;
-    snprintf(notes[n_notes++].text, TEXT_MAX, "%s", text);
+    snprintf(notes[n_notes++].text, TEXT_MAX, "%s%s%s", households,
+             households[0] == '\0' ? "" : " households: ", text);
+}
+
+static struct result *add_result(int row)
+{
+    bench_must(n_results < RESULTS_MAX, "more than %d results", RESULTS_MAX);
+    results[n_results].row = row;
+    memcpy(results[n_results].households, households, sizeof(households));
+    return &results[n_results++];
 }
 
 /* Removes and returns the next tab-separated field of *line. */
@@ -97,18 +113,23 @@ static void read_line(char *line)
 {
     char *kind = next_part(&line);
     int row = atoi(next_part(&line));
+    struct result *r;
 
     bench_must(row >= 0 && row < ROWS, "row %d", row);
     if (strcmp(kind, "note") == 0) {
         add_note(row, next_part(&line));
         return;
     }
-    results[row].is_there = true;
-    snprintf(results[row].measured, TEXT_MAX, "%s", next_part(&line));
-    snprintf(results[row].reference, TEXT_MAX, "%s", next_part(&line));
-    results[row].ratio = strtod(next_part(&line), NULL);
-    results[row].min = strtod(next_part(&line), NULL);
-    results[row].max = strtod(next_part(&line), NULL);
+    if (strcmp(kind, "size") == 0) {
+        snprintf(households, sizeof(households), "%s", next_part(&line));
+        return;
+    }
+    r = add_result(row);
+    snprintf(r->measured, TEXT_MAX, "%s", next_part(&line));
+    snprintf(r->reference, TEXT_MAX, "%s", next_part(&line));
+    r->ratio = strtod(next_part(&line), NULL);
+    r->min = strtod(next_part(&line), NULL);
+    r->max = strtod(next_part(&line), NULL);
 }
 
 /* The results of webhooks.c, which prints lines such as "round 1: bare curl-multi 51022/s, webhooks
@@ -129,14 +150,14 @@ static void read_webhooks(char *line)
 
 static void settle_webhooks(void)
 {
-    struct result *r = &results[5];
+    struct result *r;
     double ratio[BENCH_ROUNDS_MAX];
 
     if (hooks.n == 0)
         return;
     for (size_t i = 0; i < hooks.n; i++)
         ratio[i] = hooks.ours[i] / hooks.bare[i];
-    r->is_there = true;
+    r = add_result(5);
     snprintf(r->measured, TEXT_MAX, "%.1f k/s", bench_median(hooks.ours, hooks.n) / 1e3);
     snprintf(r->reference, TEXT_MAX, "%.1f k/s bare curl-multi",
              bench_median(hooks.bare, hooks.n) / 1e3);
@@ -191,7 +212,9 @@ static bool run_program(const char *build, const char *program)
     if (f != NULL)
         fclose(f);
     waitpid(pid, &status, 0);
-    settle_webhooks();
+    households[0] = '\0';
+    if (is_hooks)
+        settle_webhooks();
     return WIFEXITED(status) &&
            (WEXITSTATUS(status) == 0 || (is_hooks && WEXITSTATUS(status) == 1));
 }
@@ -261,52 +284,59 @@ static void print_heading(void)
            strncmp(nginx, "nginx version: ", 15) == 0 ? nginx + 15 : nginx);
 }
 
-static bool grows(int row)
+static bool grows(const struct result *r)
 {
-    return rows[row].never > 0 && results[row].ratio > rows[row].never;
+    return rows[r->row].never > 0 && r->ratio > rows[r->row].never;
 }
 
 /* Returns the verdict for a row. The targets apply only at full size, so a smoke run checks only
  * growth. */
-static const char *verdict(int row, double ratio)
+static const char *verdict(const struct result *r)
 {
+    int row = r->row;
     double sign = rows[row].better == MORE ? 1 : -1;
 
-    if (grows(row))
+    if (grows(r))
         return "GROWS WITH THE COUNTY";
     if (getenv("BENCH_SMOKE") != NULL)
         return "-";
 
-    return sign * ratio >= sign * rows[row].close        ? "close to the limit"
-           : sign * ratio >= sign * rows[row].acceptable ? "acceptable"
-                                                         : "SHORT OF IT";
+    return sign * r->ratio >= sign * rows[row].close        ? "close to the limit"
+           : sign * r->ratio >= sign * rows[row].acceptable ? "acceptable"
+                                                            : "SHORT OF IT";
 }
 
-static void print_row(int row)
+static void print_row(const struct result *r)
 {
-    const struct result *r = &results[row];
+    int row = r->row;
     const char *sign = rows[row].better == MORE ? ">=" : "<=";
     const char *unit = rows[row].unit;
     char ratio[64];
     char range[64];
     char targets[64];
 
-    snprintf(ratio, sizeof(ratio), "%.*f%s", r->ratio < 100 ? 2 : 0, r->ratio, unit);
+    snprintf(ratio, sizeof(ratio), "%.*f%s",
+             r->ratio < 0.2   ? 3
+             : r->ratio < 100 ? 2
+                              : 0,
+             r->ratio, unit);
     snprintf(range, sizeof(range), r->ratio < 100 ? "[%.2f..%.2f]" : "-", r->min, r->max);
     snprintf(targets, sizeof(targets), "%s %g%s / %g%s", sign, rows[row].acceptable, unit,
              rows[row].close, unit);
-    printf("%-2d  %-48s  %-18s  %-27s  %7s  %-13s  %-18s  %s\n", row, rows[row].quantity,
-           r->measured, r->reference, ratio, range, targets, verdict(row, r->ratio));
+    printf("%-2d  %-48s  %10s  %-18s  %-27s  %7s  %-13s  %-18s  %s\n", row, rows[row].quantity,
+           r->households, r->measured, r->reference, ratio, range, targets, verdict(r));
 }
 
 static void print_table(void)
 {
     print_heading();
-    printf("#   %-48s  %-18s  %-27s  %7s  %-13s  %-18s  %s\n", "quantity", "measured", "reference",
-           "ratio", "min..max", "acceptable / close", "verdict");
+    printf("#   %-48s  %10s  %-18s  %-27s  %7s  %-13s  %-18s  %s\n", "quantity", "households",
+           "measured", "reference", "ratio", "min..max", "acceptable / close", "verdict");
     for (int row = 1; row < ROWS; row++) {
-        if (results[row].is_there)
-            print_row(row);
+        for (size_t i = 0; i < n_results; i++) {
+            if (results[i].row == row)
+                print_row(&results[i]);
+        }
     }
     printf("\n");
     for (int row = 1; row <= ROWS; row++) {
@@ -341,10 +371,19 @@ static bool wants(int argc, char **argv, int row)
     return argc <= 2;
 }
 
+/* Checks whether the row's program has already run, for an earlier row. */
+static bool has_run(int argc, char **argv, int row)
+{
+    for (int i = 1; i < row; i++) {
+        if (wants(argc, argv, i) && strcmp(rows[i].program, rows[row].program) == 0)
+            return true;
+    }
+    return false;
+}
+
 int main(int argc, char **argv)
 {
     struct sigaction act = {.sa_handler = on_signal};
-    const char *before = "";
     bool good = true;
 
     if (argc < 2) {
@@ -355,19 +394,17 @@ int main(int argc, char **argv)
     sigaction(SIGTERM, &act, NULL);
     make_folder(argv[1]);
     for (int row = 1; row < ROWS && !interrupted; row++) {
-        if (!wants(argc, argv, row) || results[row].is_there ||
-            strcmp(rows[row].program, before) == 0)
+        if (!wants(argc, argv, row) || has_run(argc, argv, row))
             continue;
-        before = rows[row].program;
-        if (!run_program(argv[1], before)) {
-            fprintf(stderr, "%s did not run\n", before);
+        if (!run_program(argv[1], rows[row].program)) {
+            fprintf(stderr, "%s did not run\n", rows[row].program);
             good = false;
         }
     }
     if (!interrupted)
         print_table();
-    for (int row = 1; row < ROWS; row++)
-        good = good && !grows(row);
+    for (size_t i = 0; i < n_results; i++)
+        good = good && !grows(&results[i]);
     bench_remove(folder);
     return good && !interrupted ? 0 : 2;
 }

@@ -14,6 +14,7 @@
 #include <sys/stat.h>
 #include <sys/un.h>
 #include <sys/wait.h>
+#include <time.h>
 #include <unistd.h>
 
 enum { START_PATIENCE = 600 }; /* start-up timeout in seconds */
@@ -38,43 +39,36 @@ static void make_keys(struct service *s)
 static void write_config(const struct service *s, uint16_t hook_port)
 {
     char path[400];
-    char rules[400];
-    char command[1600];
     char digest[65];
     FILE *f;
 
-    /* Remove quiet hours and budgets, since benchmarks send thousands of messages at any hour. */
-    service_path(s, "rules", rules);
-    snprintf(
-        command, sizeof(command),
-        "cp -rL tests/data/plain %s && sed -i '/^# ---- 少打扰/,$d' %s/messages.yaml && "
-        "sed -i 's,^  医保局: {.*,  医保局: {period: 15d\\, source: \"https://ybj.example\"},; "
-        "/^  slow:/d; /^feeds:/a\\  slow: {source: slow, types: [visit.done]}' %s/schema.yaml",
-        rules, rules, rules);
-    bench_must(system(command) == 0, "rules/ (run this from the top of the tree)");
     snprintf(path, sizeof(path), "%s/shouwang.yaml", s->folder);
     f = fopen(path, "w");
     bench_must(f != NULL, "%s", path);
-    fprintf(f,
-            "data: data\nrules: data/rules\nlog: {level: warn}\n"
-            "intake: {allow_plain: true, router: [\"tcp://127.0.0.1:%u\"],\n"
-            "  secure: [{listen: \"tcp://127.0.0.1:%u\", key_file: door.key}],\n"
-            "  feeds: {医保局: [{key: \"%s\"}, {token_sha256: \"%s\", until: 2099-12-31}],\n"
-            "    slow: [{key: \"%s\"}]}}\n"
-            "http: {listen: \"127.0.0.1:%u\"}\n"
-            "gateways:\n"
-            "  team: {profile: standard-webhooks, params: {url: \"http://127.0.0.1:%u/hook\"},"
-            " secrets: {secret: \"whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw\"}}\n",
-            (unsigned int)s->port, (unsigned int)s->secure, s->key[KEY_OF_BILLS].public,
-            sw_sha256_hex(SW_STR(SERVICE_TOKEN), digest).p, s->key[KEY_OF_VISITS].public,
-            (unsigned int)s->http, (unsigned int)hook_port);
+    fprintf(
+        f,
+        "data: data\nrules: rules\nlog: {level: warn}\n"
+        "intake: {allow_plain: true, router: [\"tcp://127.0.0.1:%u\"],\n"
+        "  secure: [{listen: \"tcp://127.0.0.1:%u\", key_file: door.key}],\n"
+        "  feeds: {医保局: [{key: \"%s\"}, {token_sha256: \"%s\", until: 2099-12-31}],\n"
+        "    乡镇: [{key: \"%s\"}]}}\n"
+        "http: {listen: \"127.0.0.1:%u\"}\n"
+        "gateways:\n"
+        "  sms: {profile: http-hmac, variants: [sms], params: {url: \"http://127.0.0.1:%u/sms\"},"
+        " secrets: {secret: MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw}}\n"
+        "  team: {profile: standard-webhooks, params: {url: \"http://127.0.0.1:%u/hook\"},"
+        " secrets: {secret: \"whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw\"}}\n",
+        (unsigned int)s->port, (unsigned int)s->secure, s->key[KEY_OF_BILLS].public,
+        sw_sha256_hex(SW_STR(SERVICE_TOKEN), digest).p, s->key[KEY_OF_VISITS].public,
+        (unsigned int)s->http, (unsigned int)hook_port, (unsigned int)hook_port);
     fclose(f);
 }
 
 void service_configure(struct service *s, const struct bench *b, const char *name,
-                       uint16_t hook_port)
+                       uint16_t hook_port, enum bench_rules rules)
 {
     char data[400];
+    char folder[400];
 
     *s = (struct service){.bench = b,
                           .port = bench_free_port(),
@@ -87,6 +81,19 @@ void service_configure(struct service *s, const struct bench *b, const char *nam
     mkdir(data, 0700);
     make_keys(s);
     write_config(s, hook_port);
+    snprintf(folder, sizeof(folder), "%s/rules", s->folder);
+    bench_copy_rules(folder, rules);
+}
+
+void service_set_clock(struct service *s, int64_t seconds)
+{
+    int64_t offset = seconds - time(NULL);
+    int fd;
+
+    snprintf(s->clock, sizeof(s->clock), "%s/clock", s->bench->folder);
+    fd = open(s->clock, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+    bench_must(fd >= 0 && write(fd, &offset, sizeof(offset)) == sizeof(offset), "%s", s->clock);
+    close(fd);
 }
 
 /* ---- starting and stopping ---------------------------------------------------------------- */
@@ -113,6 +120,7 @@ static void become_service(const struct service *s, const char *notify, pid_t pa
     char program[400];
     char config[400];
     char log[400];
+    char library[400];
     int fd;
 
     prctl(PR_SET_PDEATHSIG, SIGKILL);
@@ -126,6 +134,11 @@ static void become_service(const struct service *s, const char *notify, pid_t pa
     dup2(fd, STDERR_FILENO);
     setenv("NOTIFY_SOCKET", notify, 1);
     unsetenv("WATCHDOG_USEC");
+    if (s->clock[0] != '\0') {
+        snprintf(library, sizeof(library), "%s/tests/e2e/clock.so", s->bench->build);
+        setenv("LD_PRELOAD", library, 1);
+        setenv("CLOCK_OFF", s->clock, 1);
+    }
     execl(program, program, "--config", config, (char *)NULL);
     _exit(127);
 }
@@ -180,12 +193,34 @@ double service_start(struct service *s)
     return began;
 }
 
+/* Returns the number after `key` in the file /proc/PID/NAME. */
+static double read_counter(pid_t pid, const char *name, const char *key)
+{
+    char path[64];
+    char line[256];
+    double value = 0;
+    FILE *f;
+
+    snprintf(path, sizeof(path), "/proc/%ld/%s", (long)pid, name);
+    f = fopen(path, "r");
+    bench_must(f != NULL, "%s", path);
+    while (fgets(line, sizeof(line), f) != NULL) {
+        if (strncmp(line, key, strlen(key)) == 0)
+            value = strtod(line + strlen(key), NULL);
+    }
+    fclose(f);
+    return value;
+}
+
 void service_stop(struct service *s)
 {
+    double before = read_counter(getpid(), "io", "wchar:");
     int status = -1;
 
     kill(s->pid, SIGTERM);
     waitpid(s->pid, &status, 0);
+    /* The kernel adds a child's counters to those of the parent that reaps it. */
+    s->written = read_counter(getpid(), "io", "wchar:") - before;
     s->pid = 0;
     if (!WIFEXITED(status) || WEXITSTATUS(status) != 0) {
         show_log(s);
@@ -195,38 +230,39 @@ void service_stop(struct service *s)
 
 /* ---- measuring ---------------------------------------------------------------------------- */
 
-double service_stored(const struct service *s)
+double service_query(const struct service *s, const char *sql)
 {
     char path[400];
-    char wal[400];
+    sqlite3_stmt *query = NULL;
     sqlite3 *db;
+    double value;
 
     service_path(s, "shouwang.db", path);
-    service_path(s, "shouwang.db-wal", wal);
-    bench_must(sqlite3_open(path, &db) == SQLITE_OK &&
-                   sqlite3_exec(db, "PRAGMA wal_checkpoint(TRUNCATE)", NULL, NULL, NULL) ==
-                       SQLITE_OK,
-               "a checkpoint of %s", path);
+    bench_must(sqlite3_open_v2(path, &db, SQLITE_OPEN_READONLY, NULL) == SQLITE_OK &&
+                   sqlite3_busy_timeout(db, 10000) == SQLITE_OK &&
+                   sqlite3_prepare_v2(db, sql, -1, &query, NULL) == SQLITE_OK &&
+                   sqlite3_step(query) == SQLITE_ROW,
+               "%s", sql);
+    value = sqlite3_column_double(query, 0);
+    sqlite3_finalize(query);
     sqlite3_close(db);
-    return bench_file_size(path) + bench_file_size(wal);
+    return value;
+}
+
+double service_stored(const struct service *s)
+{
+    return service_query(s,
+                         "SELECT page_count * page_size FROM pragma_page_count, pragma_page_size");
 }
 
 double service_memory(const struct service *s)
 {
-    char path[64];
-    char line[256];
-    double kib = 0;
-    FILE *f;
+    return read_counter(s->pid, "status", "VmRSS:") * 1024;
+}
 
-    snprintf(path, sizeof(path), "/proc/%ld/status", (long)s->pid);
-    f = fopen(path, "r");
-    bench_must(f != NULL, "%s", path);
-    while (fgets(line, sizeof(line), f) != NULL) {
-        if (sscanf(line, "VmRSS: %lf", &kib) == 1)
-            break;
-    }
-    fclose(f);
-    return kib * 1024;
+double service_written(const struct service *s)
+{
+    return s->pid == 0 ? s->written : read_counter(s->pid, "io", "wchar:");
 }
 
 static bool read_line(const char *folder, const char *thread, const char *name, char line[64])

@@ -16,21 +16,29 @@ struct service {
     uint16_t port;         /* the acknowledged endpoint */
     uint16_t secure, http; /* ports for departments */
     struct sw_curve key[SERVICE_KEYS];
+    char clock[400]; /* file with the offset of its clock; "" for the real time */
+    double written;  /* bytes written by the last run, once it has stopped */
     pid_t pid;
     int notify; /* socket that receives READY */
 };
 
-/* Creates the folder and a configuration with the plain rules and one webhook gateway "team" that
- * posts to `hook_port`. An existing folder keeps its data and gets a new configuration. */
+/* Creates the folder and a configuration with the gateways "sms" and "team", which both post to
+ * `hook_port`. An existing folder keeps its data and gets a new configuration. */
 void service_configure(struct service *s, const struct bench *b, const char *name,
-                       uint16_t hook_port);
+                       uint16_t hook_port, enum bench_rules rules);
+/* Sets the daemon's clock, in seconds since 1970. The first call must precede service_start(). */
+void service_set_clock(struct service *s, int64_t seconds);
 /* Starts the daemon and returns the seconds from exec to READY. */
 double service_start(struct service *s);
 /* Sends SIGTERM and waits for the daemon to exit. */
 void service_stop(struct service *s);
 /* Writes the path of a file in the data folder, such as "shouwang.db". */
 void service_path(const struct service *s, const char *name, char out[400]);
-/* Returns the size in bytes of the stopped service's database and WAL, after a checkpoint. */
+/* Returns the number that an SQL query selects from the daemon's database. */
+double service_query(const struct service *s, const char *sql);
+/* Returns the bytes that the daemon and its finished children have passed to write calls. */
+double service_written(const struct service *s);
+/* Returns the size of the database in bytes, as it will be after a checkpoint. */
 double service_stored(const struct service *s);
 
 /* Returns the daemon's resident memory in bytes. */

@@ -4,6 +4,7 @@
  * time. Changing the file while the process runs simulates setting the clock; monotonic clocks are
  * unaffected. With CLOCK_AT instead, the file holds the time itself, which stays frozen until the
  * file changes. */
+#include <dlfcn.h>
 #include <fcntl.h>
 #include <stdbool.h>
 #include <stdint.h>
@@ -39,9 +40,19 @@ static void bend(struct timespec *ts)
     ts->tv_sec += *seconds;
 }
 
+/* The C library's clock_gettime(), which needs no system call and so does not distort benchmarks.
+ * It is NULL while other libraries are still being initialised. */
+static int (*real_clock)(clockid_t clock, struct timespec *ts);
+
+__attribute__((constructor)) static void find_real_clock(void)
+{
+    *(void **)&real_clock = dlsym(dlopen("libc.so.6", RTLD_LAZY), "clock_gettime");
+}
+
 int clock_gettime(clockid_t clock, struct timespec *ts)
 {
-    int rc = (int)syscall(SYS_clock_gettime, clock, ts);
+    int rc =
+        real_clock != NULL ? real_clock(clock, ts) : (int)syscall(SYS_clock_gettime, clock, ts);
 
     if (rc == 0 && (clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE))
         bend(ts);

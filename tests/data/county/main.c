@@ -82,14 +82,10 @@ static bool read_option(struct options *o, int letter, const char *value, bool *
 static int read_options(struct options *o, int argc, char **argv)
 {
     static const struct option options[] = {
-        {"seed", required_argument, NULL, 's'},
-        {"start", required_argument, NULL, 'b'},
-        {"days", required_argument, NULL, 'd'},
-        {"households", required_argument, NULL, 'h'},
-        {"scale", required_argument, NULL, 'x'},
-        {"outpatient", required_argument, NULL, 'o'},
-        {"gateway", required_argument, NULL, 'g'},
-        {NULL, 0, NULL, 0},
+        {"seed", required_argument, NULL, 's'},    {"start", required_argument, NULL, 'b'},
+        {"days", required_argument, NULL, 'd'},    {"households", required_argument, NULL, 'h'},
+        {"scale", required_argument, NULL, 'x'},   {"outpatient", required_argument, NULL, 'o'},
+        {"gateway", required_argument, NULL, 'g'}, {NULL, 0, NULL, 0},
     };
     bool has_seed = false;
     int letter;
