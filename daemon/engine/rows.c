@@ -188,7 +188,8 @@ size_t sw_persisted_shape(size_t table, struct sw_persisted_shape *out)
     if (t == NULL)
         return 0;
     SW_ASSERT(t->n <= SW_PERSISTED_COLUMNS);
-    *out = (struct sw_persisted_shape){.name = t->name, .keys = t->keys};
+    *out = (struct sw_persisted_shape){
+        .name = t->name, .keys = t->keys, .journal_rows = t->journal_rows};
     for (size_t i = 0; i < t->n; i++) {
         enum sw_member_type is = t->column[i].is;
 

@@ -112,7 +112,8 @@ back >"$work/out" 2>&1
 is $? 0 "the rules before the present ones come back"
 settled() { [ "$(status_of .county.judging)" = false ]; }
 wait_for settled
-db "select substr(id, 11) || ' ' || level from subject where id like 'household/%'" >"$work/subjects"
+db "select substr(id, 11) || ' ' || coalesce(level, 'none') from (select 0 as entry, id, level from subject
+    union all select entry, id, level from subject_journal) where id like 'household/%' order by entry" >"$work/subjects"
 is "$(jq -r '.list[] | select(.household != "") | .household' "$work/preview.json" | while read -r h; do
     echo "$h $(awk -v h="$h" '$1 == h { l = $2 } END { print l == "" ? "none" : l }' "$work/subjects")"; done | sort)" \
     "$(jq -r '.list[] | select(.household != "") | "\(.household) \(.after)"' "$work/preview.json" | sort)" \

@@ -87,18 +87,23 @@ static bool load_hit(struct sw_engine *e, void *object, uint64_t which)
     return true;
 }
 
+/* The lengths of the journals: about 20 changes for each page that the table has in a county of
+ * 200 000 households. Longer ones would write less, but hold up a commit for longer. */
+enum { SUBJECT_JOURNAL = 8192, HIT_JOURNAL = 65536 };
+
 const struct sw_persisted_table sw_subject_table = {
     TABLE("subject", TABLE_SUBJECT, subject_columns, 1, sizeof(struct sw_subject)), NULL,
-    load_subject};
+    load_subject, SUBJECT_JOURNAL};
 const struct sw_persisted_table sw_hit_table = {
-    TABLE("hit", TABLE_HIT, hit_columns, 2, sizeof(struct sw_hit)), NULL, load_hit};
+    TABLE("hit", TABLE_HIT, hit_columns, 2, sizeof(struct sw_hit)), NULL, load_hit, HIT_JOURNAL};
 /* The table for the subjects of the shadow ruleset. Like the table for its hits, it has the same
  * columns as the active ruleset's. */
 const struct sw_persisted_table sw_shadow_subject_table = {
     TABLE("subject_before", TABLE_SHADOW_SUBJECT, subject_columns, 1, sizeof(struct sw_subject)),
-    NULL, load_subject};
+    NULL, load_subject, SUBJECT_JOURNAL};
 const struct sw_persisted_table sw_shadow_hit_table = {
-    TABLE("hit_before", TABLE_SHADOW_HIT, hit_columns, 2, sizeof(struct sw_hit)), NULL, load_hit};
+    TABLE("hit_before", TABLE_SHADOW_HIT, hit_columns, 2, sizeof(struct sw_hit)), NULL, load_hit,
+    HIT_JOURNAL};
 
 static const struct sw_persisted_table *subjects(const struct sw_engine *e)
 {

@@ -35,6 +35,7 @@ enum sw_table_id {
     TABLE_FEED,
     TABLE_VISITS,
     TABLE_CORRECTION,
+    TABLE_CASE_SCORE,
     PERSISTED_TABLES
 };
 
@@ -150,9 +151,10 @@ struct sw_persisted_table {
      * `which`, into the engine's state. Returns false if the row is unusable, for example because
      * it names an unregistered household. */
     bool (*load)(struct sw_engine *e, void *object, uint64_t which);
+    uint32_t journal_rows; /* see struct sw_persisted_shape */
 };
-#define TABLE(name, kept, columns, keys, object)                                                   \
-    name, kept, columns, SW_COUNTOF(columns), keys, object
+#define TABLE(name_, id_, columns, keys, object)                                                   \
+    .name = (name_), id_, columns, SW_COUNTOF(columns), keys, object
 
 /* A copy of a subject from before the current input, to find out which rows have changed. */
 struct sw_subject_copy {

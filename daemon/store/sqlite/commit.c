@@ -404,6 +404,8 @@ static enum sw_code put_all(struct sw_store *s, const struct sw_commit *c, struc
         s->rejected = -1;
     if (rc == SW_OK && c->rejected.n > 0)
         rc = trim_rejected(s, c->rejected.n, err);
+    if (rc == SW_OK && c->erasure != NULL)
+        rc = sw_store_merge_journals(db, err);
     EACH(rc, db, c->bundles, add_bundle, err);
     if (rc == SW_OK && c->erasure != NULL) {
         rc = sw_store_erase(db, c->erasure, err);

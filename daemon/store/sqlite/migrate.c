@@ -275,6 +275,9 @@ static enum sw_code add_points_now(struct sw_db *db, struct sw_err *err)
                       err);
 }
 
+/* Migration that adds the journals of subjects and hits. */
+static const char *const journals[] = {"-- NAME_journal: sw_store_create_persisted()\n", NULL};
+
 const struct sw_migration sw_migrations[] = {
     {schema_1, make_identity},
     {deadlines_2, NULL},
@@ -299,6 +302,7 @@ const struct sw_migration sw_migrations[] = {
     {row_imports, add_row_imports},
     {visit_orders, add_visit_orders},
     {points_now, add_points_now},
+    {journals, sw_store_create_persisted},
 };
 const size_t sw_schema_version = SW_COUNTOF(sw_migrations);
 

@@ -1,7 +1,15 @@
 /* persisted.c - the tables that hold the engine's decisions. Their SQL is generated from the
- * engine's description (sw_persisted_shape()), so each column is declared only once. */
+ * engine's description (sw_persisted_shape()), so each column is declared only once.
+ *
+ * SQLite writes a whole page for a changed row, twice. Nearly every bill changes a hit on a page of
+ * its own, which would cost sixty times the bill's size. Such a table therefore has a journal,
+ * NAME_journal, to which changes are appended. A full journal is merged into its table in key
+ * order, so that many changes share a page. Until then a key's newest entry overrides the table. */
 #include "sqlite.h"
 #include <shouwang/base/mem.h>
+
+/* The statements that the writing connection has for each table. */
+enum { PUT, DROP, APPEND, NEWEST, EMPTY, WRITE_TEXTS };
 
 /* ---- generating SQL ----------------------------------------------------------------------- */
 
@@ -71,20 +79,58 @@ static void drop_text(struct sw_buf *out, const struct sw_persisted_shape *s)
     each(out, s, 0, s->keys, false, "@ = ?", " AND ");
 }
 
+static void append_text(struct sw_buf *out, const struct sw_persisted_shape *s)
+{
+    sw_buf_printf(out, "INSERT INTO %s_journal (", s->name);
+    each(out, s, 0, s->n, false, "@", ", ");
+    sw_buf_cstr(out, ", deleted) VALUES (");
+    each(out, s, 0, s->n, false, "?", ", ");
+    sw_buf_cstr(out, ", ?)");
+}
+
+/* Selects each key's newest entry in the journal. SQLite takes the other columns from the row that
+ * max() has chosen. */
+static void newest_text(struct sw_buf *out, const struct sw_persisted_shape *s)
+{
+    sw_buf_cstr(out, "SELECT ");
+    each(out, s, 0, s->n, false, "@", ", ");
+    sw_buf_printf(out, ", deleted, max(entry) FROM %s_journal GROUP BY ", s->name);
+    each(out, s, 0, s->keys, false, "@", ", ");
+}
+
+static void empty_text(struct sw_buf *out, const struct sw_persisted_shape *s)
+{
+    sw_buf_printf(out, "DELETE FROM %s_journal", s->name);
+}
+
 static void read_text(struct sw_buf *out, const struct sw_persisted_shape *s)
 {
     sw_buf_cstr(out, "SELECT ");
     each(out, s, 0, s->n, true, "$", ", ");
-    sw_buf_printf(out, " FROM %s ORDER BY ", s->name);
+    sw_buf_printf(out, " FROM %s", s->name);
+    if (s->journal_rows > 0) {
+        /* With NOT IN, SQLite would search the whole journal for a NULL key, once for each row. */
+        sw_buf_cstr(out, " WHERE CASE WHEN (");
+        each(out, s, 0, s->keys, false, "@", ", ");
+        sw_buf_cstr(out, ") IN (SELECT ");
+        each(out, s, 0, s->keys, false, "@", ", ");
+        sw_buf_printf(out, " FROM %s_journal) THEN 0 ELSE 1 END UNION ALL SELECT ", s->name);
+        each(out, s, 0, s->n, false, "@", ", ");
+        sw_buf_cstr(out, " FROM (");
+        newest_text(out, s);
+        sw_buf_cstr(out, ") WHERE NOT deleted");
+    }
+    sw_buf_cstr(out, " ORDER BY ");
     each(out, s, 0, s->keys, false, "@", ", ");
 }
 
 char **sw_persisted_statements(const char *const *texts, size_t n, bool to_write, size_t *out_n)
 {
     static void (*const kinds[])(struct sw_buf *, const struct sw_persisted_shape *) = {
-        put_text, drop_text, read_text};
-    size_t first = to_write ? 0 : 2;
-    size_t end = to_write ? 2 : 3;
+        [PUT] = put_text,       [DROP] = drop_text,   [APPEND] = append_text,
+        [NEWEST] = newest_text, [EMPTY] = empty_text, [WRITE_TEXTS] = read_text};
+    size_t first = to_write ? 0 : WRITE_TEXTS;
+    size_t end = to_write ? WRITE_TEXTS : WRITE_TEXTS + 1;
     struct sw_persisted_shape s;
     size_t tables = 0;
     char **all;
@@ -166,6 +212,26 @@ static enum sw_code make_table(struct sw_db *db, const struct sw_persisted_shape
     return rc;
 }
 
+static enum sw_code make_journal(struct sw_db *db, struct sw_persisted_shape s, struct sw_err *err)
+{
+    struct sw_arena arena = {0};
+    struct sw_str sql;
+    enum sw_code rc;
+
+    for (size_t i = 0; i < s.n; i++)
+        SW_ASSERT(!s.column[i].is_sealed && !s.column[i].is_there);
+    s.name = sw_arena_printf(&arena, "%s_journal", s.name).p;
+    sql = sw_arena_printf(&arena,
+                          "CREATE TABLE IF NOT EXISTS %s"
+                          " (entry INTEGER PRIMARY KEY, deleted INTEGER NOT NULL) STRICT",
+                          s.name);
+    rc = sw_db_exec(db, sql.p, err);
+    if (rc == SW_OK)
+        rc = add_columns(db, &s, err);
+    sw_arena_free(&arena);
+    return rc;
+}
+
 enum sw_code sw_store_create_persisted(struct sw_db *db, struct sw_err *err)
 {
     struct sw_persisted_shape s;
@@ -176,6 +242,8 @@ enum sw_code sw_store_create_persisted(struct sw_db *db, struct sw_err *err)
             rc = make_table(db, &s, err);
         if (rc == SW_OK)
             rc = add_columns(db, &s, err);
+        if (rc == SW_OK && s.journal_rows > 0)
+            rc = make_journal(db, s, err);
     }
     return rc;
 }
@@ -231,12 +299,67 @@ enum sw_code sw_store_migrate_knows(struct sw_db *db, struct sw_err *err)
 
 /* ---- writing rows ------------------------------------------------------------------------- */
 
+static struct sw_store_cursor cursor_for(struct sw_db *db, size_t table, int text)
+{
+    return sw_db_cursor(db, STORE_TEXTS + (int)table * WRITE_TEXTS + text);
+}
+
+static enum sw_code run(struct sw_db *db, size_t table, int text, const struct sw_cell *cell,
+                        size_t n, struct sw_err *err)
+{
+    struct sw_store_cursor u = cursor_for(db, table, text);
+
+    for (size_t i = 0; i < n; i++)
+        sw_put_cell(&u, cell[i]);
+    return sw_cursor_run(&u, err);
+}
+
+static enum sw_code merge_journal(struct sw_db *db, size_t table,
+                                  const struct sw_persisted_shape *s, struct sw_err *err)
+{
+    struct sw_store_cursor u = cursor_for(db, table, NEWEST);
+    enum sw_code rc = SW_OK;
+    bool any = false;
+
+    while (rc == SW_OK && sw_cursor_next(&u)) {
+        bool is_deleted = u.cell[s->n].i != 0;
+
+        rc = run(db, table, is_deleted ? DROP : PUT, u.cell, is_deleted ? s->keys : s->n, err);
+        any = true;
+    }
+    rc = sw_cursor_finish(&u, rc, err);
+    return rc == SW_OK && any ? run(db, table, EMPTY, NULL, 0, err) : rc;
+}
+
+enum sw_code sw_store_merge_journals(struct sw_db *db, struct sw_err *err)
+{
+    struct sw_persisted_shape s;
+    enum sw_code rc = SW_OK;
+
+    for (size_t t = 0; rc == SW_OK && sw_persisted_shape(t, &s) > 0; t++) {
+        if (s.journal_rows > 0)
+            rc = merge_journal(db, t, &s, err);
+    }
+    return rc;
+}
+
 enum sw_code sw_store_put_persisted(struct sw_db *db, const struct sw_persisted_row *row,
                                     struct sw_err *err)
 {
-    struct sw_store_cursor u = sw_db_cursor(db, STORE_TEXTS + (int)row->table * 2 + row->deleted);
+    struct sw_persisted_shape s;
+    struct sw_store_cursor u;
+    enum sw_code rc;
 
-    for (size_t i = 0; i < row->n; i++)
-        sw_put_cell(&u, row->cell[i]);
-    return sw_cursor_run(&u, err);
+    sw_persisted_shape(row->table, &s);
+    if (s.journal_rows == 0)
+        return run(db, row->table, row->deleted ? DROP : PUT, row->cell, row->n, err);
+    u = cursor_for(db, row->table, APPEND);
+    for (size_t i = 0; i < s.n; i++)
+        sw_put_cell(&u, i < row->n ? row->cell[i] : (struct sw_cell){.kind = SW_CELL_NULL});
+    sw_put_int(&u, row->deleted);
+    rc = sw_cursor_run(&u, err);
+    /* Entries are numbered from 1 again after a merge, so the last number is their count. */
+    if (rc == SW_OK && sqlite3_last_insert_rowid(db->handle) >= (int64_t)s.journal_rows)
+        rc = merge_journal(db, row->table, &s, err);
+    return rc;
 }

@@ -258,6 +258,30 @@ CREATE TABLE hit_before (
     PRIMARY KEY (subject, rule)
 ) STRICT, WITHOUT ROWID;
 
+-- The recent changes of the four tables above, in order (persisted.c). A key's newest entry
+-- replaces its row in the table, or removes it if the flag `deleted` is set. They are empty
+-- after a clean stop.
+CREATE TABLE subject_journal (
+    entry INTEGER PRIMARY KEY, deleted INTEGER NOT NULL,
+    id TEXT, due INTEGER, level TEXT, below_since INTEGER, gone TEXT, back INTEGER,
+    borne_on INTEGER, spent INTEGER
+) STRICT;
+CREATE TABLE hit_journal (
+    entry INTEGER PRIMARY KEY, deleted INTEGER NOT NULL,
+    subject TEXT, rule TEXT, n INTEGER, state TEXT, points REAL, since INTEGER, gone INTEGER,
+    asked INTEGER, told INTEGER, task INTEGER, named INTEGER
+) STRICT;
+CREATE TABLE subject_before_journal (
+    entry INTEGER PRIMARY KEY, deleted INTEGER NOT NULL,
+    id TEXT, due INTEGER, level TEXT, below_since INTEGER, gone TEXT, back INTEGER,
+    borne_on INTEGER, spent INTEGER
+) STRICT;
+CREATE TABLE hit_before_journal (
+    entry INTEGER PRIMARY KEY, deleted INTEGER NOT NULL,
+    subject TEXT, rule TEXT, n INTEGER, state TEXT, points REAL, since INTEGER, gone INTEGER,
+    asked INTEGER, told INTEGER, task INTEGER, named INTEGER
+) STRICT;
+
 -- Events that the engine itself added to a household's history, where rules can read them. They are
 -- decisions, so they are loaded from here and not derived from the log.
 CREATE TABLE own_event (

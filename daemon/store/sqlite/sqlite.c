@@ -433,6 +433,17 @@ static enum sw_code take_over(struct sw_store *s, struct sw_lease *out, struct s
     return rc;
 }
 
+/* Merges the journals, so that the tables of a closed database are complete by themselves. After a
+ * failure the journals simply remain. */
+static enum sw_code merge_before_closing(struct sw_store *s)
+{
+    enum sw_code rc = sw_db_exec(&s->db, "BEGIN", NULL);
+
+    if (rc == SW_OK)
+        rc = sw_store_merge_journals(&s->db, NULL);
+    return rc == SW_OK ? sw_db_exec(&s->db, "COMMIT", NULL) : rc;
+}
+
 static void close_store(void *handle)
 {
     struct sw_store *s = handle;
@@ -441,6 +452,8 @@ static void close_store(void *handle)
      * meanwhile. Check that first. */
     if (!s->stopped)
         (void)sw_store_stop_on_error(s, sw_store_check_files(s, NULL));
+    if (!s->stopped && s->has_started)
+        (void)sw_store_stop_on_error(s, merge_before_closing(s));
     sqlite3_value_free(s->rotation.after);
     sw_db_close(&s->db);
     if (s->lock >= 0)

@@ -214,9 +214,9 @@ enum sw_code sw_store_seal_steps(struct sw_db *db, struct sw_err *err);
  * tampered with is left as it is. Part of the migration to version 8. */
 enum sw_code sw_store_salt_steps(struct sw_db *db, struct sw_err *err);
 /* Builds a connection's array of SQL statements. It holds copies of the `n` statements in `texts`,
- * followed by generated ones for each table of the engine's stored decisions: an upsert and a
- * delete if `to_write` is true, otherwise a select. Sets *out_n to the total. The caller frees each
- * string and the array. */
+ * followed by generated ones for each table of the engine's stored decisions: those that
+ * change it if `to_write` is true, otherwise a select. Sets *out_n to the total. The caller frees
+ * each string and the array. */
 char **sw_persisted_statements(const char *const *texts, size_t n, bool to_write, size_t *out_n);
 /* Creates the missing tables and columns for the engine's stored decisions, as sw_persisted_shape()
  * describes them. */
@@ -227,6 +227,9 @@ enum sw_code sw_store_migrate_notices(struct sw_db *db, struct sw_err *err);
 /* Sets the column `knows` of each existing notice, which says whether its recipient has been
  * informed of the case. Part of the migration to version 11. */
 enum sw_code sw_store_migrate_knows(struct sw_db *db, struct sw_err *err);
+/* Applies all journals to their tables and empties them, inside the open transaction. Call it
+ * before changing such a table with other SQL. */
+enum sw_code sw_store_merge_journals(struct sw_db *db, struct sw_err *err);
 /* Writes or deletes one row in a table of the engine's stored decisions. */
 enum sw_code sw_store_put_persisted(struct sw_db *db, const struct sw_persisted_row *row,
                                     struct sw_err *err);

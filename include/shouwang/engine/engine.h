@@ -314,6 +314,9 @@ struct sw_persisted_shape {
          * is erased. */
         const char *household_prefix;
     } column[SW_PERSISTED_COLUMNS];
+    /* If not 0, rows all over the table change often. The store then collects this many changes in
+     * a journal before it applies them. Such a table has no encrypted column. */
+    size_t journal_rows;
 };
 /* Describes the persisted table with this index in *out, and returns its number of columns. Tables
  * are numbered from 0. Returns 0 past the last table. */
