@@ -94,6 +94,7 @@ static const struct sw_persisted_table *const tables[PERSISTED_TABLES] = {
     [TABLE_FEED] = &sw_feed_table,
     [TABLE_VISITS] = &sw_visit_count_table,
     [TABLE_CORRECTION] = &sw_correction_table,
+    [TABLE_CASE_SCORE] = &sw_case_score_table,
 };
 
 /* Returns a hash of the row. Columns that only record ordering, or that the store writes itself,
@@ -146,8 +147,10 @@ static void write_all(struct sw_engine *e)
     for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE; s = sw_subject_next(e, s))
         sw_persist_subject(e, &(struct sw_subject_copy){.subject = s, .is = sw_subject_blank});
     sw_shadow_persist_all(e);
-    for (uint32_t i = 0; i < sw_case_count(e); i++)
+    for (uint32_t i = 0; i < sw_case_count(e); i++) {
         sw_case_table.persist(e, i);
+        sw_case_score_table.persist(e, i);
+    }
     sw_notify_persist_all(e);
     sw_replies_persist_all(e);
     sw_feeds_persist_all(e);

@@ -8,13 +8,12 @@
  * rotation encrypts them again. The engine's tables mark theirs in their description. */
 static const struct sw_sealed_column columns[] = {
     {"identity", "value", "token"}, {"cases", "place", NULL},       {"cases", "name", NULL},
-    {"cases", "causes", NULL},      {"cases", "causes_now", NULL},  {"cases", "salt", NULL},
-    {"message", "receiver", NULL},  {"message", "body", NULL},      {"message", "detail", NULL},
-    {"step", "actor", NULL},        {"step", "text", NULL},         {"step", "data", NULL},
-    {"task", "text", NULL},         {"rejected", "text", NULL},     {"rejected", "body", NULL},
-    {"rejected", "note", NULL},     {"activation", "person", NULL}, {"activation", "reason", NULL},
-    {"trace", "person", NULL},      {"trace", "data", NULL},        {"bundle", "body", NULL},
-    {"event", "body", "seq"},
+    {"cases", "causes", NULL},      {"cases", "salt", NULL},        {"message", "receiver", NULL},
+    {"message", "body", NULL},      {"message", "detail", NULL},    {"step", "actor", NULL},
+    {"step", "text", NULL},         {"step", "data", NULL},         {"task", "text", NULL},
+    {"rejected", "text", NULL},     {"rejected", "body", NULL},     {"rejected", "note", NULL},
+    {"activation", "person", NULL}, {"activation", "reason", NULL}, {"trace", "person", NULL},
+    {"trace", "data", NULL},        {"bundle", "body", NULL},       {"event", "body", "seq"},
 };
 
 bool sw_sealed_column(size_t index, struct sw_sealed_column *out)

@@ -114,7 +114,8 @@ year_list() { # year_list DAY ROW…: writes the totals paid up to that day
     for row in "${@:2}"; do echo "${row%,*},$last-$1,${row#*,}" >>"$work/page/累计$1.csv"; done
     shouwang import --feed 累计 "$work/page/累计$1.csv" 2>"$work/import.txt"
 }
-case_of() { db "select round(coalesce(score_now, score), 2) from cases where household = '$1'"; }
+stored_case() { shouwang case list --all --json | jq "select(.household == \"$1\") | .$2"; }
+case_of() { db "select round($(stored_case "$1" score), 2)"; }
 cat >"$work/rules/feeds/累计.yaml" <<'END'
 feed: 医保局
 event: medical.year
@@ -150,6 +151,8 @@ ok $? "the list of February goes in"
 is "$(case_of H9301) $(case_of H9302)" "24.0 25.33" "and raises two cases"
 year_list 03-31 Q301,21000
 is "$(case_of H9301)" "28.0" "March replaces February: 21 000, not 39 000"
+is "$(shouwang case show "$(stored_case H9301 case)" --json | jq '.causes[0].points')" 28 \
+    "the cause is shown with today's points, though no step records them"
 wait_for sh -c "[ \"\$(sqlite3 -readonly '$work/data/shouwang.db' \"select score from cases where household = 'H9302'\")\" = 0.0 ]"
 ok $? "who is not in it any more is taken away"
 like "$(db "select group_concat(kind) from step where number = (select number from cases where household = 'H9302')")" "unlisted" "with the reason in the case"

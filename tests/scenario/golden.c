@@ -9,6 +9,8 @@
 struct record {
     struct sw_buf text;
     const struct sw_zone *zone;
+    const struct sw_engine *engine;
+    struct sw_query *query;
 };
 
 /* Appends a local time, such as " 2026-03-01T09:00:00", or " -" for none. */
@@ -26,12 +28,29 @@ static void put_word(struct record *r, struct sw_str word)
     sw_buf_printf(&r->text, " %.*s", SW_STR_ARG(word.n == 0 ? SW_STR("-") : word));
 }
 
+/* Appends the causes as the case's page shows them. */
+static void put_causes(void *ctx, const struct sw_case_row *c)
+{
+    struct record *r = ctx;
+    struct sw_arena arena = {0};
+    struct sw_json *causes;
+    struct sw_err err;
+
+    if (sw_json_parse(&arena, sw_engine_case_causes(r->engine, c, &arena), &causes, &err) != SW_OK)
+        causes = NULL; /* removed by retention or erasure */
+    for (const struct sw_json *m = causes == NULL ? NULL : causes->first; m != NULL; m = m->next) {
+        sw_buf_cstr(&r->text, "  cause");
+        for (const struct sw_json *v = m->first; v != NULL; v = v->next)
+            put_word(r, v->text);
+        sw_buf_cstr(&r->text, "\n");
+    }
+    sw_arena_free(&arena);
+}
+
 static void put_case(void *ctx, const struct sw_case_row *c)
 {
     const struct sw_str words[] = {c->household, c->area, c->state, c->level, c->outcome, c->owner};
     struct record *r = ctx;
-    struct sw_arena arena = {0};
-    struct sw_json *causes;
     struct sw_err err;
 
     sw_buf_printf(&r->text, "case %lld", (long long)c->number);
@@ -42,15 +61,7 @@ static void put_case(void *ctx, const struct sw_case_row *c)
     put_time(r, c->updated);
     put_time(r, c->due);
     sw_buf_cstr(&r->text, "\n");
-    if (sw_json_parse(&arena, c->causes, &causes, &err) != SW_OK)
-        causes = NULL; /* removed by retention or erasure */
-    for (const struct sw_json *m = causes == NULL ? NULL : causes->first; m != NULL; m = m->next) {
-        sw_buf_cstr(&r->text, "  cause");
-        for (const struct sw_json *v = m->first; v != NULL; v = v->next)
-            put_word(r, v->text);
-        sw_buf_cstr(&r->text, "\n");
-    }
-    sw_arena_free(&arena);
+    SW_ASSERT(sw_query_recorded_case(r->query, c->number, put_causes, r, &err) == SW_OK);
 }
 
 /* Skips steps about messages: they hold message ids, and the messages themselves follow. */
@@ -105,19 +116,18 @@ static void read_database(const char *path, struct record *r)
     int64_t last = 0;
     const struct sw_case_filter all_cases = {.limit = UINT32_MAX};
     const struct sw_queue_filter all_messages = {.limit = UINT32_MAX};
-    struct sw_query *q;
     struct sw_err err;
 
-    if (sw_query_open(&q, path, &err) != SW_OK ||
-        sw_query_identities(q, directory, &last, &err) != SW_OK ||
-        sw_query_cases(q, &all_cases, put_case, r, &err) != SW_OK ||
-        sw_query_record(q, 0, put_step, r, &err) != SW_OK ||
-        sw_query_queue(q, &all_messages, put_message, r, &err) != SW_OK ||
-        sw_query_tasks(q, true, UINT32_MAX, put_task, r, &err) != SW_OK) {
+    if (sw_query_open(&r->query, path, &err) != SW_OK ||
+        sw_query_identities(r->query, directory, &last, &err) != SW_OK ||
+        sw_query_cases(r->query, &all_cases, put_case, r, &err) != SW_OK ||
+        sw_query_record(r->query, 0, put_step, r, &err) != SW_OK ||
+        sw_query_queue(r->query, &all_messages, put_message, r, &err) != SW_OK ||
+        sw_query_tasks(r->query, true, UINT32_MAX, put_task, r, &err) != SW_OK) {
         printf("Bail out! %s\n", err.text);
         exit(1);
     }
-    sw_query_close(q);
+    sw_query_close(r->query);
     text = sw_directory_reveal(directory, SW_SHOWN_ALL, sw_buf_move(&r->text, &arena), &arena);
     sw_buf_str(&r->text, text);
     sw_arena_free(&arena);
@@ -147,11 +157,12 @@ static bool write_text(const char *path, struct sw_str text)
     return f != NULL && fclose(f) == 0 && written;
 }
 
-bool golden_matches(const char *story, const char *database, const struct sw_zone *zone)
+bool golden_matches(const char *story, const char *database, const struct sw_engine *engine,
+                    const struct sw_zone *zone)
 {
     const char *mode = getenv("GOLDEN");
     const char *name = strrchr(story, '/') == NULL ? story : strrchr(story, '/') + 1;
-    struct record got = {.zone = zone};
+    struct record got = {.zone = zone, .engine = engine};
     struct sw_buf want = {0};
     struct sw_buf path = {0};
     struct sw_err err;

@@ -5,11 +5,13 @@
 #define TESTS_SCENARIO_GOLDEN_H
 
 #include <shouwang/base/date.h>
+#include <shouwang/engine/engine.h>
 #include <shouwang/store/query.h>
 
 /* Compares the database with the golden record of the scenario file `story`, and prints the first
  * line that differs. Times are written in `zone`. With GOLDEN=write in the environment, replaces
  * the golden record instead and returns true. */
-bool golden_matches(const char *story, const char *database, const struct sw_zone *zone);
+bool golden_matches(const char *story, const char *database, const struct sw_engine *engine,
+                    const struct sw_zone *zone);
 
 #endif

@@ -504,6 +504,46 @@ static void test_version_1(void)
     remove_database();
 }
 
+static void test_scores_move(void)
+{
+    struct sw_db db;
+    struct sw_err err;
+
+    is_int(sw_db_open(&db, db_path, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, NULL, 0, &err),
+           SW_OK);
+    is_int(sw_migrate(&db, sw_migrations, 23, &err), SW_OK);
+    is_int(sw_db_exec(&db,
+                      "INSERT INTO cases (number, household, area, place, name, state, level,"
+                      " outcome, owner, causes, rules, score, opened, updated, score_now)"
+                      " VALUES (100, 'H1', '', '', '', 'open', '', '', '', '', '', 12, 1, 1, 17)",
+                      &err),
+           SW_OK);
+    is_int(sw_migrate(&db, sw_migrations, sw_schema_version, &err), SW_OK);
+    sw_db_close(&db);
+    is_int_named(ask("SELECT score_now FROM case_score"), 17, "an upgrade keeps today's score");
+    is_int_named(ask("SELECT score FROM cases"), 12, "and the recorded one");
+    remove_database();
+}
+
+/* Each batch adds three entries to a journal that holds seven. */
+static void test_journal(void)
+{
+    struct sw_lease lease;
+    struct sw_err err;
+    void *h = open_db(&lease);
+
+    for (int64_t k = 1; k <= 8; k++) {
+        is_int(batch_commit(h, lease.epoch, k - 1, 0, &err), SW_OK);
+        is_int_named(ask("SELECT count(*) FROM case_score_journal"), 3 * k % 7,
+                     "a full journal is merged");
+        ok_named(holds_exactly(h, k), "readers see the table with its journal");
+    }
+    sqlite->close(h);
+    is_int_named(ask("SELECT count(*) FROM case_score_journal"), 0, "closing merges it");
+    is_int(ask("SELECT sum(number) FROM case_score"), -7);
+    remove_database();
+}
+
 /* ---- the key ------------------------------------------------------------------------------ */
 
 static bool same_key(const struct sw_lease *a, const struct sw_lease *b)
@@ -729,6 +769,8 @@ int main(void)
     test_tasks();
     test_migrations();
     test_version_1();
+    test_scores_move();
+    test_journal();
     test_key();
     test_strangers();
     test_corrupt();

@@ -56,22 +56,29 @@ static inline void remove_database(void)
 }
 
 /* A stub for the engine's persisted tables. In the first table, each batch adds a row and deletes
- * the previous batch's row. The second stays empty; it exists because the case query reads it. */
+ * the previous batch's row. The second stays empty; it exists because the case query reads it.
+ * The third is treated like the first, through a short journal. */
 __attribute__((weak)) size_t sw_persisted_shape(size_t table, struct sw_persisted_shape *out)
 {
     static const struct sw_persisted_shape shapes[] = {
-        {"thing",
+        {.name = "thing",
          3,
          1,
          {{"id", SW_CELL_INT, false, false, NULL},
           {"word", SW_CELL_TEXT, false, true, NULL},
           {"share", SW_CELL_REAL, false, false, NULL}}},
-        {"notice",
+        {.name = "notice",
          3,
          1,
          {{"id", SW_CELL_INT, false, false, NULL},
           {"number", SW_CELL_INT, false, false, NULL},
-          {"waits", SW_CELL_TEXT, false, false, NULL}}}};
+          {"waits", SW_CELL_TEXT, false, false, NULL}}},
+        {"case_score",
+         2,
+         1,
+         {{"number", SW_CELL_INT, false, false, NULL},
+          {"score_now", SW_CELL_REAL, false, false, NULL}},
+         .journal_rows = 7}};
 
     if (table >= SW_COUNTOF(shapes))
         return 0;
@@ -98,8 +105,8 @@ struct batch {
     struct sw_outbox_change o;
     struct sw_rejected_row r;
     struct sw_bundle_row bundle;
-    struct sw_cell cell[4];
-    struct sw_persisted_row kept[2];
+    struct sw_cell cell[9];
+    struct sw_persisted_row kept[5];
     char *filler; /* pads the first body; the caller frees it */
 };
 
@@ -186,6 +193,15 @@ static inline void batch_kept(struct batch *b, int64_t k)
     b->kept[0] = (struct sw_persisted_row){.table = 0, .n = 3, .cell = b->cell};
     b->kept[1] =
         (struct sw_persisted_row){.table = 0, .n = 1, .deleted = true, .cell = b->cell + 3};
+    /* The scores have negative numbers, so that no case shows them. Each is written twice. */
+    b->cell[4] = b->cell[6] = (struct sw_cell){.kind = SW_CELL_INT, .i = -k};
+    b->cell[5] = (struct sw_cell){.kind = SW_CELL_REAL, .d = 2};
+    b->cell[7] = (struct sw_cell){.kind = SW_CELL_REAL, .d = 1};
+    b->cell[8] = (struct sw_cell){.kind = SW_CELL_INT, .i = 1 - k};
+    b->kept[2] = (struct sw_persisted_row){.table = 2, .n = 2, .cell = b->cell + 4};
+    b->kept[3] = (struct sw_persisted_row){.table = 2, .n = 2, .cell = b->cell + 6};
+    b->kept[4] =
+        (struct sw_persisted_row){.table = 2, .n = 1, .deleted = true, .cell = b->cell + 8};
 }
 
 #define SET_ROWS(rows, row, count) ((rows).at = (row), (rows).n = (count))
@@ -197,7 +213,7 @@ static inline void batch_make(struct batch *b, int64_t epoch, int64_t k, size_t 
     batch_inputs(b, k, filler);
     batch_rows(b, k);
     batch_kept(b, k);
-    SET_ROWS(b->fx.persisted, b->kept, has_thing() ? 2 : 0);
+    SET_ROWS(b->fx.persisted, b->kept, has_thing() ? 5 : 0);
     SET_ROWS(b->fx.cases, &b->c, 1);
     SET_ROWS(b->fx.steps, &b->s, 1);
     SET_ROWS(b->fx.messages, &b->m, 1);
@@ -298,7 +314,7 @@ static inline void census_finding(void *ctx, struct sw_str finding)
     ((struct census *)ctx)->findings++;
 }
 
-/* Checks that the stub table holds only the last batch's row. */
+/* Checks that the stub tables hold only the last batch's row. */
 static inline void census_kept(struct census *n, struct sw_query *q, int64_t batches)
 {
     struct sw_store_cursor u = sw_query_cursor(q, QUERY_PERSISTED);
@@ -312,6 +328,10 @@ static inline void census_kept(struct census *n, struct sw_query *q, int64_t bat
                     u.cell[2].kind != SW_CELL_NULL;
         rows++;
     }
+    n->wrong |= sw_cursor_end(&u, &err) != SW_OK || rows != (batches > 0);
+    u = sw_query_cursor(q, (enum sw_query_id)(QUERY_PERSISTED + 2));
+    for (rows = 0; sw_cursor_next(&u); rows++)
+        n->wrong |= sw_get_int(&u) != 1 - batches || sw_get_real(&u) != 1;
     n->wrong |= sw_cursor_end(&u, &err) != SW_OK || rows != (batches > 0);
 }
 

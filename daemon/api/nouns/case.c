@@ -130,43 +130,51 @@ static void put_step(void *ctx, const struct sw_step_row *s)
     SW_PUT_ROW(&call->w, step_columns, STEP);
 }
 
-static void put_case(void *w, const struct sw_case_row *r)
-{
-    sw_case_put_members(w, r, false);
-}
-
 static void put_message(void *w, const struct sw_queue_row *m)
 {
     sw_message_put_row(w, m);
 }
 
-/* Writes the member "income" with the household's figures of today, which only a running daemon
- * knows. */
-static void put_income(struct sw_call *call)
-{
-    struct sw_json *page;
-    struct sw_err err;
+struct shown_case {
+    struct sw_call *call;
+    struct sw_json *page; /* the case's page from the running daemon, or NULL */
+};
 
-    if (sw_call_daemon(call, "workbench timeline", SW_OBJECT(call, {"case", sw_arg(call, "case")}),
-                       &page, &err) != SW_STATUS_OK ||
-        sw_json_get(page, "income") == NULL)
-        return;
-    sw_jw_key(&call->w, "income");
-    sw_jw_value(&call->w, sw_json_get(page, "income"));
+/* Writes the case's members. A running daemon supplies today's amounts in the causes, and the
+ * member "income". Without it, the causes are those of the case's last step. */
+static void put_case(void *ctx, const struct sw_case_row *stored)
+{
+    const struct shown_case *shown = ctx;
+    const struct sw_json *page = shown->page;
+    struct sw_call *call = shown->call;
+    struct sw_case_row row = *stored;
+    struct sw_buf causes = {0};
+
+    if (sw_json_get(page, "causes") != NULL) {
+        sw_jw_value(&(struct sw_jw){.out = &causes}, sw_json_get(page, "causes"));
+        row.causes = sw_buf_move(&causes, &call->arena);
+    }
+    sw_case_put_members(&call->w, &row, false);
+    if (sw_json_get(page, "income") != NULL) {
+        sw_jw_key(&call->w, "income");
+        sw_jw_value(&call->w, sw_json_get(page, "income"));
+    }
 }
 
 static enum sw_status case_show(struct sw_call *call)
 {
     struct sw_queue_filter f = {.number = sw_arg_number(call, "case", 0), .limit = MESSAGES_SHOWN};
+    struct shown_case shown = {.call = call};
     struct sw_query *q = sw_call_database(call);
     struct sw_err err;
     enum sw_code rc;
 
     if (q == NULL)
         return SW_STATUS_FAILED;
-    rc = sw_query_case(q, f.number, put_case, &call->w, &err);
-    if (rc == SW_OK)
-        put_income(call);
+    if (sw_call_daemon(call, "workbench timeline", SW_OBJECT(call, {"case", sw_arg(call, "case")}),
+                       &shown.page, &err) != SW_STATUS_OK)
+        shown.page = NULL;
+    rc = sw_query_case(q, f.number, put_case, &shown, &err);
     sw_jw_list(&call->w, "steps");
     if (rc == SW_OK)
         rc = sw_query_steps(q, f.number, put_step, call, &err);

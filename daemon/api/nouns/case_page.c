@@ -4,6 +4,7 @@
 #include "workbench.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/store/query.h>
+#include <shouwang/store/record.h>
 #include <stdlib.h>
 
 enum { VIEWS_SHOWN = 30 };
@@ -46,8 +47,10 @@ const struct sw_step_row *sw_case_steps(struct sw_call *call, int64_t number, ui
 static void copy_causes(void *ctx, const struct sw_case_row *row)
 {
     struct reader *reader = ctx;
+    struct sw_call *call = reader->call;
 
-    reader->causes = sw_call_parse(reader->call, row->causes);
+    reader->causes =
+        sw_call_parse(call, sw_engine_case_causes(sw_call_engine(call), row, &call->arena));
 }
 
 /* Returns whether one of a case's causes (a rule that fired) can be left off the page. That is so
@@ -81,9 +84,13 @@ static void put_causes(struct sw_call *call, int64_t number, struct sw_str leadi
     struct sw_err err;
 
     call->has_store_failed |=
-        q == NULL || sw_query_case(q, number, copy_causes, &reader, &err) != SW_OK;
+        q == NULL || sw_query_recorded_case(q, number, copy_causes, &reader, &err) != SW_OK;
     if (reader.causes == NULL || reader.causes->first == NULL)
         return;
+    if (call->caller == SW_CALLER_LOCAL) { /* `case show` prints them all */
+        sw_jw_key(&call->w, "causes");
+        sw_jw_value(&call->w, reader.causes);
+    }
     leading = reader.causes->first;
     for (const struct sw_json *c = leading; c != NULL; c = c->next)
         leading = sw_str_eq(sw_json_text(c, "rule"), leading_rule) ? c : leading;

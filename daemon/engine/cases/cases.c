@@ -541,7 +541,7 @@ static void follow_score(struct sw_engine *e, uint32_t subject, const struct sw_
     if (f->gained_cause || c->level != sw_subject_of(e, subject)->level || may_end)
         follow_fall(e, subject, f);
     else
-        sw_case_points_moved(e, index);
+        sw_case_update_score(e, index);
 }
 
 /* Checks whether a cause forces a higher level than the one at which the subject's last case ended.

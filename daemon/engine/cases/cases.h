@@ -150,10 +150,7 @@ struct sw_change {
     /* The index of this case's database row among the case rows that the current input has
      * produced, or SW_NONE if it is not written yet. */
     uint32_t row;
-    bool is_due; /* true if the case has changed since its database row was last written */
-    /* True if the points have moved since the case's row or points were last written. */
-    bool are_points_due;
-    bool has_points_row;  /* true if a row with only the points follows the one at `row` */
+    bool is_due;          /* true if the case has changed since its database row was last written */
     bool has_new_grounds; /* true if an evaluation has changed the case's level or causes */
 };
 
@@ -269,7 +266,7 @@ void sw_dry_run_close(struct sw_engine *copy, uint32_t household);
  * its number. */
 
 extern const struct sw_case_lookup sw_case_lookup;
-extern const struct sw_persisted_table sw_case_table;
+extern const struct sw_persisted_table sw_case_table, sw_case_score_table;
 
 /* Creates an empty table of cases. */
 struct sw_cases *sw_cases_new(void);

@@ -32,8 +32,8 @@ struct sw_cases {
     } legends;
 };
 
-/* Notes that only the case's points have moved, so that the next sw_cases_write() writes them. */
-void sw_case_points_moved(struct sw_engine *e, uint32_t index);
+/* Sets the case's score to that of its subject, and persists it without a step. */
+void sw_case_update_score(struct sw_engine *e, uint32_t index);
 /* Opens a task for the case's household. The task's text is the Chinese for "case NUMBER's",
  * followed by `what`. Does nothing if the case already has a task or is about an area. */
 void sw_case_task_open(struct sw_engine *e, uint32_t index, const char *what);

@@ -5,8 +5,8 @@
  * then stores, as JSON in its `data`, the state of the case and the facts, parameters and rules
  * behind it. The store links the steps into a hash chain, which this file does not need to know.
  *
- * When only the points move, there is no step. They are written beside the row, which stays as its
- * last step left it. */
+ * When only the points move, there is no step. Only the score is stored, in a table of its own,
+ * and the causes are put into words when they are shown. */
 #include "engine/cases/cases_internal.h"
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/mem.h>
@@ -216,6 +216,22 @@ static struct sw_str causes_json(struct sw_engine *e, uint32_t subject, struct s
     return sw_buf_move(&out, arena);
 }
 
+struct sw_str sw_engine_case_causes(const struct sw_engine *e, const struct sw_case_row *recorded,
+                                    struct sw_arena *arena)
+{
+    uint32_t index = sw_case_find(e, recorded->number);
+    const struct sw_case *c = index == SW_NONE ? NULL : &e->cases->at[index];
+    struct sw_engine *view;
+    struct sw_str causes;
+
+    if (c == NULL || c->closed != SW_DAY_NEVER || c->score == recorded->score)
+        return sw_arena_str(arena, recorded->causes);
+    view = sw_view_open(e, e->rules, e->today);
+    causes = causes_json(view, c->subject, arena);
+    sw_view_close(view);
+    return causes;
+}
+
 static struct sw_case_row row_of(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases->at[index];
@@ -246,9 +262,9 @@ static struct sw_case_row row_of(struct sw_engine *e, uint32_t index)
 
 /* ---- writing each case once --------------------------------------------------------------- */
 
-static struct sw_change *change_of(struct sw_engine *e, uint32_t index)
+struct sw_change *sw_change_of(struct sw_engine *e, uint32_t index)
 {
-    struct sw_case *c = &e->cases->at[index];
+    struct sw_case *c = sw_case_edit(e, index);
 
     if (c->change == 0) {
         *SW_ADD(e->cases->changes) = (struct sw_change){
@@ -263,15 +279,14 @@ uint32_t sw_changed_case(const struct sw_engine *e, uint32_t i)
     return i < e->cases->changes.n ? e->cases->changes.at[i].index : SW_NONE;
 }
 
-struct sw_change *sw_change_of(struct sw_engine *e, uint32_t index)
+void sw_case_update_score(struct sw_engine *e, uint32_t index)
 {
-    sw_case_edit(e, index);
-    return change_of(e, index);
-}
+    struct sw_case *c = &e->cases->at[index];
+    double score = sw_score(e, c->subject);
 
-void sw_case_points_moved(struct sw_engine *e, uint32_t index)
-{
-    change_of(e, index)->are_points_due = true;
+    if (score != c->score)
+        sw_mark_dirty(e, TABLE_CASE_SCORE, index);
+    c->score = score;
 }
 
 void sw_case_changed(struct sw_engine *e, uint32_t index)
@@ -321,28 +336,16 @@ void sw_case_write(struct sw_engine *e, struct sw_change *c)
     struct sw_step_row *step;
 
     sw_assign_owner(e, c->index);
-    e->cases->at[c->index].score = sw_score(e, e->cases->at[c->index].subject);
+    sw_case_update_score(e, c->index);
     row = row_of(e, c->index);
     step = evidence_step(e, c);
     step->data = proof_of(e, c, &row, step);
-    if (c->row == SW_NONE || c->has_points_row) {
+    if (c->row == SW_NONE) {
         c->row = e->ctx.fx->cases.n;
         SW_ADD(e->ctx.fx->cases);
     }
     e->ctx.fx->cases.at[c->row] = row;
-    c->is_due = c->are_points_due = c->has_points_row = false;
-}
-
-static void write_points(struct sw_engine *e, struct sw_change *c)
-{
-    struct sw_case_row row;
-
-    e->cases->at[c->index].score = sw_score(e, e->cases->at[c->index].subject);
-    row = row_of(e, c->index);
-    row.is_points_only = true;
-    *SW_ADD(e->ctx.fx->cases) = row;
-    c->are_points_due = false;
-    c->has_points_row = true;
+    c->is_due = false;
 }
 
 void sw_cases_write(struct sw_engine *e)
@@ -350,8 +353,6 @@ void sw_cases_write(struct sw_engine *e)
     for (uint32_t i = 0; i < e->cases->changes.n; i++) {
         if (e->cases->changes.at[i].is_due)
             sw_case_write(e, &e->cases->changes.at[i]);
-        else if (e->cases->changes.at[i].are_points_due)
-            write_points(e, &e->cases->changes.at[i]);
     }
 }
 

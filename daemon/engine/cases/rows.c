@@ -17,7 +17,6 @@ static const struct sw_member case_columns[] = {
     THERE("outcome", struct sw_case, outcome, IS_OUTCOME),
     THERE("owner", struct sw_case, owner, IS_CADRE),
     THERE("score", struct sw_case, score, IS_REAL),
-    THERE("score_now", struct sw_case, score, IS_REAL), /* if not NULL, it replaces `score` */
     THERE("opened", struct sw_case, opened, IS_TIME),
     CASE("subject", subject, IS_SUBJECT),
     CASE("deadline", due, IS_TIME),
@@ -99,3 +98,34 @@ static bool load_case(struct sw_engine *e, void *object, uint64_t which)
 
 const struct sw_persisted_table sw_case_table = {
     TABLE("cases", TABLE_CASE, case_columns, 1, sizeof(struct sw_case)), persist_case, load_case};
+
+/* ---- today's score ------------------------------------------------------------------------ */
+
+/* The score moves with every bill, so it has a narrow table of its own. The journal is short
+ * because every list of cases reads it. */
+enum { SCORE_JOURNAL = 8192 };
+
+static const struct sw_member score_columns[] = {
+    CASE("number", number, IS_INT),
+    CASE("score_now", score, IS_REAL),
+};
+
+static void persist_score(struct sw_engine *e, uint64_t index)
+{
+    sw_put_row(e, &sw_case_score_table, &e->cases->at[index], 0, false);
+}
+
+static bool load_score(struct sw_engine *e, void *object, uint64_t which)
+{
+    const struct sw_case *row = object;
+    uint32_t index = sw_case_find(e, row->number);
+
+    (void)which;
+    if (index != SW_NONE)
+        e->cases->at[index].score = row->score;
+    return index != SW_NONE;
+}
+
+const struct sw_persisted_table sw_case_score_table = {
+    TABLE("case_score", TABLE_CASE_SCORE, score_columns, 1, sizeof(struct sw_case)), persist_score,
+    load_score, SCORE_JOURNAL};

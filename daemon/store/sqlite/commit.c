@@ -57,19 +57,6 @@ static enum sw_code add_case(struct sw_db *db, const struct sw_case_row *c, stru
     return sw_cursor_run(&u, err);
 }
 
-static enum sw_code put_case(struct sw_db *db, const struct sw_case_row *c, struct sw_err *err)
-{
-    struct sw_store_cursor u;
-
-    if (!c->is_points_only)
-        return add_case(db, c, err);
-    u = sw_db_cursor(db, TEXT_CASE_POINTS);
-    sw_put_int(&u, c->number);
-    sw_put_real(&u, c->score);
-    sw_put_str(&u, c->causes);
-    return sw_cursor_run(&u, err);
-}
-
 static enum sw_code add_message(struct sw_db *db, const struct sw_message_row *m,
                                 struct sw_err *err)
 {
@@ -341,7 +328,7 @@ static enum sw_code put_effects(struct sw_db *db, const struct sw_effects *fx, s
     enum sw_code rc = SW_OK;
 
     /* Write the rows of cases first, because steps and messages refer to them. */
-    EACH(rc, db, fx->cases, put_case, err);
+    EACH(rc, db, fx->cases, add_case, err);
     if (rc == SW_OK)
         rc = sw_store_add_steps(db, fx->steps.at, fx->steps.n, err);
     EACH(rc, db, fx->legends, add_legend, err);

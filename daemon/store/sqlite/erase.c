@@ -50,10 +50,8 @@ static const char *const statements[STATEMENTS] = {
     [MESSAGES] = "SELECT id, unseal('message.body', body), number IN " THEIR_CASES " FROM message",
     [MESSAGE_SET] = "UPDATE message SET body = seal('message.body', ?2), detail = '', state = 2"
                     " WHERE id = ?1",
-    [CASES] = "SELECT number, " CASE_CAUSES ", household IN " THEIR_IDS
-              ", unseal('cases.causes_now', causes_now) FROM cases",
-    [CASE_SET] = "UPDATE cases SET name = '', causes = seal('cases.causes', ?2), causes_now = NULL"
-                 " WHERE number = ?1",
+    [CASES] = "SELECT number, " CASE_CAUSES ", household IN " THEIR_IDS " FROM cases",
+    [CASE_SET] = "UPDATE cases SET name = '', causes = seal('cases.causes', ?2) WHERE number = ?1",
     [CASE_LAST] = "SELECT id, " STEP_DATA " FROM step WHERE number = ?1"
                   " AND instr(" STEP_DATA ", '\"row\"') > 0 ORDER BY id DESC LIMIT 1",
     [TASKS] = "SELECT id, household, unseal('task.text', text) FROM task",
@@ -163,10 +161,9 @@ static enum sw_code redact_case(struct eraser *g, struct sw_store_cursor *u)
     int64_t number = sw_get_int(u);
     struct sw_str causes = sw_get_str(u);
     bool theirs = sw_get_int(u) != 0;
-    struct sw_str causes_now = sw_get_str(u);
     enum sw_code rc;
 
-    if (!theirs && !g->f->mentions(g->f->ctx, causes) && !g->f->mentions(g->f->ctx, causes_now))
+    if (!theirs && !g->f->mentions(g->f->ctx, causes))
         return SW_OK;
     rc = set_redacted(g, CASE_SET, number, causes);
     return rc == SW_OK ? redact_row_digest(g, number) : rc;

@@ -278,6 +278,23 @@ static enum sw_code add_points_now(struct sw_db *db, struct sw_err *err)
 /* Migration that adds the journals of subjects and hits. */
 static const char *const journals[] = {"-- NAME_journal: sw_store_create_persisted()\n", NULL};
 
+/* Migration that moves today's score of a case to its own table. */
+static const char *const case_scores[] = {"-- case_score: move_scores()\n", NULL};
+
+static enum sw_code move_scores(struct sw_db *db, struct sw_err *err)
+{
+    enum sw_code rc = sw_store_create_persisted(db, err);
+
+    if (rc != SW_OK)
+        return rc;
+    return sw_db_exec(db,
+                      "INSERT INTO case_score (number, score_now)"
+                      " SELECT number, score_now FROM cases WHERE score_now NOT NULL;"
+                      "ALTER TABLE cases DROP COLUMN causes_now;"
+                      "ALTER TABLE cases DROP COLUMN score_now;",
+                      err);
+}
+
 const struct sw_migration sw_migrations[] = {
     {schema_1, make_identity},
     {deadlines_2, NULL},
@@ -303,6 +320,7 @@ const struct sw_migration sw_migrations[] = {
     {visit_orders, add_visit_orders},
     {points_now, add_points_now},
     {journals, sw_store_create_persisted},
+    {case_scores, move_scores},
 };
 const size_t sw_schema_version = SW_COUNTOF(sw_migrations);
 

@@ -20,12 +20,16 @@ struct reader {
     const sw_time *deadline;
 };
 
-#define CASE_MEMBERS(causes, score)                                                                \
+#define CASE_MEMBERS(score)                                                                        \
     "SELECT number, household, area, unseal('cases.place', place), unseal('cases.name', name),"    \
-    " state, level, outcome, owner, " causes ", rules, " score ", opened, updated, due"
-/* A case with today's points, and a case as its last step left it. */
-#define CASE_NOW      CASE_MEMBERS(CASE_CAUSES_NOW, "coalesce(score_now, score)")
-#define CASE_RECORDED CASE_MEMBERS(CASE_CAUSES, "score")
+    " state, level, outcome, owner, " CASE_CAUSES ", rules, " score ", opened, updated, due"
+/* A case with today's score, and a case as its last step left it. */
+#define CASE_NOW      CASE_MEMBERS("coalesce(recent.score_now, case_score.score_now, score)")
+#define CASE_RECORDED CASE_MEMBERS("score")
+#define FROM_CASES_NOW(which)                                                                      \
+    " FROM cases LEFT JOIN case_score USING (number) LEFT JOIN (SELECT number, score_now,"         \
+    " max(entry) FROM case_score_journal WHERE " which " GROUP BY number) AS recent"               \
+    " USING (number) WHERE " which
 /* SQL for the name of a case's owner. It is taken from the latest step that names the owner,
  * because the register is not stored in tables. */
 #define OWNER_NAME                                                                                 \
@@ -35,18 +39,19 @@ struct reader {
     " AND data <> '' ORDER BY id DESC LIMIT 1), '')"
 #define CASES(which)                                                                               \
     CASE_NOW OWNER_NAME                                                                            \
-        ", number IN (SELECT number FROM notice WHERE waits = 'storm')"                            \
-        " FROM cases WHERE " which                                                                 \
-        " AND number < ?1 AND (?2 = '' OR state = ?2) AND (?3 = '' OR level = ?3)"                 \
-        " AND (substr(area, 1, length(?4)) = ?4 OR area IN (SELECT value FROM"                     \
-        " json_each(?9))) AND (?5 = '' OR owner = ?5)"                                             \
-        " AND (?7 = '' OR household = ?7 OR (household = '' AND area = ?7))"                       \
-        " AND (?8 = 0 OR (due > 0 AND due < ?8)) AND opened >= ?10 AND opened < ?11"               \
-        " AND (?12 = '' OR instr(unseal('cases.name', name), ?12 || '*') > 0)"                     \
-        " AND (?13 = '' OR EXISTS (SELECT 1 FROM"                                                  \
-        " json_each(" CASE_CAUSES_NOW ") AS c JOIN json_each(?13) AS r"                            \
-        " ON json_extract(c.value, '$.rule') = r.value))"                                          \
-        " AND (?14 = '' OR outcome = ?14) ORDER BY number DESC LIMIT ?6"
+        ", number IN (SELECT number FROM notice WHERE waits = 'storm')" FROM_CASES_NOW(            \
+            "number < ?1") " AND " which                                                           \
+                           " AND (?2 = '' OR state = ?2) AND (?3 = '' OR level = ?3)"              \
+                           " AND (substr(area, 1, length(?4)) = ?4 OR area IN (SELECT value FROM"  \
+                           " json_each(?9))) AND (?5 = '' OR owner = ?5)"                          \
+                           " AND (?7 = '' OR household = ?7 OR (household = '' AND area = ?7))"    \
+                           " AND (?8 = 0 OR (due > 0 AND due < ?8)) AND opened >= ?10 AND opened " \
+                           "< ?11"                                                                 \
+                           " AND (?12 = '' OR instr(unseal('cases.name', name), ?12 || '*') > 0)"  \
+                           " AND (?13 = '' OR EXISTS (SELECT 1 FROM"                               \
+                           " json_each(" CASE_CAUSES ") AS c JOIN json_each(?13) AS r"             \
+                           " ON json_extract(c.value, '$.rule') = r.value))"                       \
+                           " AND (?14 = '' OR outcome = ?14) ORDER BY number DESC LIMIT ?6"
 #define RECEIVER "unseal('message.receiver', receiver)"
 #define MESSAGE_COLUMNS                                                                            \
     "SELECT id, number, kind, gateway, " RECEIVER ", unseal('message.body', body),"                \
@@ -95,7 +100,7 @@ struct reader {
 static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_CASES] = CASES("1"),
     [QUERY_CASES_OPEN] = CASES("state <> 'closed'"),
-    [QUERY_CASE] = CASE_NOW " FROM cases WHERE number = ?1",
+    [QUERY_CASE] = CASE_NOW FROM_CASES_NOW("number = ?1"),
     [QUERY_CASE_RECORDED] = CASE_RECORDED " FROM cases WHERE number = ?1",
     [QUERY_STEPS] = "SELECT " STEP_COLUMNS " FROM step WHERE number = ?1 ORDER BY id",
     [QUERY_STEPS_NEWEST] = ("SELECT " STEP_COLUMNS " FROM step"

@@ -376,13 +376,21 @@ CREATE TABLE cases (
     voice4       TEXT,
     asked5       TEXT,
     voice5       TEXT,
-    visit_wanted INTEGER,                    -- since when a visit is needed but not ordered, or 0
-    -- Today's `score` and `causes`, if the points have moved since the last step; otherwise NULL.
-    -- They are shown in their place, and no step vouches for them.
-    score_now    REAL,
-    causes_now   ANY
+    visit_wanted INTEGER                     -- since when a visit is needed but not ordered, or 0
 ) STRICT;
 CREATE INDEX cases_open ON cases(number) WHERE state <> 'closed';
+
+-- Today's score of a case, which lists show in place of `cases.score`. It can move without a step,
+-- so no step vouches for it. The journal works like that of `hit`.
+CREATE TABLE case_score (
+    number    INTEGER NOT NULL,
+    score_now REAL,
+    PRIMARY KEY (number)
+) STRICT, WITHOUT ROWID;
+CREATE TABLE case_score_journal (
+    entry INTEGER PRIMARY KEY, deleted INTEGER NOT NULL,
+    number INTEGER, score_now REAL
+) STRICT;
 
 -- The append-only record of decisions in cases, chained by SHA-256 hashes. The hashes are defined
 -- in include/shouwang/store/record.h.

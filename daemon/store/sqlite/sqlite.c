@@ -66,11 +66,7 @@ static const char *const texts[STORE_TEXTS] = {
         " ON CONFLICT (number) DO UPDATE SET household = ?2, area = ?3, place = excluded.place,"
         " name = excluded.name, state = ?6, level = ?7, outcome = ?8, owner = ?9,"
         " causes = excluded.causes, rules = ?11,"
-        " score = ?12, opened = ?13, updated = ?14, due = ?15,"
-        " score_now = NULL, causes_now = NULL",
-    [TEXT_CASE_POINTS] =
-        "UPDATE cases SET score_now = ?2, causes_now = seal('cases.causes_now', ?3)"
-        " WHERE number = ?1",
+        " score = ?12, opened = ?13, updated = ?14, due = ?15",
     [TEXT_STEP] = "INSERT INTO step (number, at, kind, actor, text, seq, data, content, hash, link)"
                   " VALUES (?1, ?2, ?3, seal('step.actor', ?4), seal('step.text', ?5), ?6,"
                   " seal('step.data', ?7), ?8, ?9, ?10)",

@@ -59,8 +59,6 @@ struct sw_store {
 #define STEP_TEXT   "unseal('step.text', text)"
 #define STEP_DATA   "unseal('step.data', data)"
 #define CASE_CAUSES "unseal('cases.causes', causes)"
-/* SQL for a case's causes with today's points, which may have moved since its last step. */
-#define CASE_CAUSES_NOW "coalesce(unseal('cases.causes_now', causes_now), " CASE_CAUSES ")"
 
 /* Ids of the prepared statements of the writing connection. Their SQL is in sqlite.c. */
 enum sw_store_text {
@@ -75,7 +73,6 @@ enum sw_store_text {
     TEXT_ACTIVATION,
     TEXT_AUDIT,
     TEXT_CASE,
-    TEXT_CASE_POINTS,
     TEXT_STEP,
     TEXT_STEP_BEFORE,
     TEXT_SALT,

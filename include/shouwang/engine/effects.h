@@ -33,9 +33,6 @@ struct sw_case_row {
     /* True if a storm holds back a message about the case. Only the store's queries fill this
      * in. */
     bool is_held;
-    /* True if only `score` and `causes` have moved, and no step records that. The store keeps them
-     * beside the row that the case's last step vouches for, and ignores the other members. */
-    bool is_points_only;
 };
 
 /* One entry in a case's record. It is never changed afterwards. */

@@ -186,6 +186,10 @@ bool sw_engine_in_outage(const struct sw_engine *e);
 /* Fills in the number, household, area and state of a case in *out, with borrowed strings, and
  * zeroes the other members. Returns false if there is no case with this number. */
 bool sw_engine_case(const struct sw_engine *e, int64_t number, struct sw_case_row *out);
+/* Returns a case's causes as JSON in `arena`. `recorded` is the case as its last step left it. If
+ * its score has moved since, the causes have today's points and amounts. */
+struct sw_str sw_engine_case_causes(const struct sw_engine *e, const struct sw_case_row *recorded,
+                                    struct sw_arena *arena);
 
 /* The context in which personal names in a text reply are looked up. `phone` is the index of the
  * sender's number among the register's strings, and `area` is the area of the case that the reply

@@ -52,7 +52,8 @@ struct sw_case_filter {
 enum sw_code sw_query_cases(struct sw_query *q, const struct sw_case_filter *f,
                             void (*row)(void *ctx, const struct sw_case_row *c), void *ctx,
                             struct sw_err *err);
-/* Reads one case. Returns SW_ENOTFOUND if there is no case with this number. */
+/* Reads one case, with today's score and the causes of its last step. Returns SW_ENOTFOUND if there
+ * is no case with this number. */
 enum sw_code sw_query_case(struct sw_query *q, int64_t number,
                            void (*row)(void *ctx, const struct sw_case_row *c), void *ctx,
                            struct sw_err *err);
