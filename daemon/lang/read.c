@@ -225,7 +225,7 @@ static struct sw_cursor open_stream(struct reading *g, uint16_t stream, uint64_t
     return c;
 }
 
-static bool next_event(struct reading *g, struct sw_cursor *c)
+static inline bool next_event(struct reading *g, struct sw_cursor *c)
 {
     if (!sw_spend(g->frame, 1))
         return false;
@@ -342,6 +342,31 @@ static void take(struct reading *g, const struct limits *l, const struct ends *e
     sw_fold_add(g, c, sw_value_worse(v.kind == SW_KBOOL ? doubt : v, doubt));
 }
 
+/* Checks whether the query has the form S.within(…).sum(field). */
+static bool is_plain_sum(const struct read *r)
+{
+    return r->by == STEP_NONE && r->n_wheres == 0 && r->n_endings == 0 && r->n_windows == 1 &&
+           r->window[0].step == STEP_WITHIN && r->folding.fold == FOLD_SUM &&
+           r->folding.value == NULL && r->folding.field >= 0;
+}
+
+/* Does the work of take() for a plain sum over `days` days, in the usual case that the event adds
+ * money to a sum that has begun. Returns false, having done nothing, in any other case. This
+ * shortcut matters for households with hundreds of bills. */
+static bool add_money(struct reading *g, int64_t days, const struct sw_cursor *c)
+{
+    const struct sw_value *v = &c->field[g->read->folding.field];
+    int64_t sum;
+
+    if (c->day > g->frame->today || c->day + days <= g->frame->today || v->kind != SW_KMONEY ||
+        g->all.value.kind != SW_KMONEY || __builtin_add_overflow(g->all.value.i, v->i, &sum))
+        return false;
+    sw_reading_changes_on(g, SW_DROPS_OUT_ON(c->day + days));
+    g->all.value.i = sum;
+    g->all.n++;
+    return true;
+}
+
 /* Returns the earliest day whose events can still affect the query's result. Older events have left
  * one of its time windows for good, so the code that supplies the events may skip them. */
 static sw_day first_day(const struct reading *g, const struct limits *l)
@@ -379,12 +404,14 @@ static struct sw_value read_stream(struct reading *g)
      * usually it has none. */
     if (next_event(g, &c)) {
         struct ends ends[ENDINGS_MAX] = {{0}};
+        bool is_plain = is_plain_sum(r);
 
         for (uint32_t i = 0; i < r->n_endings; i++)
             ends[i] = collect_ends(g, &r->ending[i]);
-        do
-            take(g, &l, ends, &c);
-        while (next_event(g, &c));
+        do {
+            if (!is_plain || !add_money(g, l.to[0], &c))
+                take(g, &l, ends, &c);
+        } while (next_event(g, &c));
     }
     if (g->frame->budget == 0)
         return sw_value_error(sw_too_long);

@@ -103,24 +103,15 @@ static inline const unsigned char *skip_field(const unsigned char *p, const stru
 {
     uint64_t length;
 
-    switch (f->type) {
-    case SW_FBOOL: return p + 1;
-    case SW_FNUMBER: return p + sizeof(double);
-    case SW_FSTRING: p = get_varint(p, &length); return p + length;
-    case SW_FMONEY:
-    case SW_FINT:
-    case SW_FDATE:
-    case SW_FENUM:
-    case SW_FPERSON:
-    case SW_FAREA: break;
+    if (f->type == SW_FNUMBER)
+        return p + sizeof(double);
+    if (f->type == SW_FSTRING) {
+        p = get_varint(p, &length);
+        return p + length;
     }
+    /* All other types are varints, and the one byte of a bool reads like one. */
     while ((*p++ & 0x80) != 0) {}
     return p;
-}
-
-static bool is_present(const unsigned char *bits, uint32_t field)
-{
-    return (bits[field / 8] >> field % 8 & 1) != 0;
 }
 
 static uint32_t pack(unsigned char record[RECORD_MAX], const struct sw_event *e)
@@ -529,6 +520,11 @@ bool sw_history_next(const struct sw_stream *st, struct sw_cursor *c)
     const unsigned char *p = next_live(st, c);
     const unsigned char *record;
     const unsigned char *bits;
+    /* These are copied because the compiler would otherwise reload them after each stored value. */
+    const struct sw_field *field = st->fields;
+    struct sw_value *value = c->buffer;
+    uint64_t need = c->need;
+    unsigned present = 0;
 
     c->at = p;
     if (p == c->to || p[AT_STREAM] != st->id)
@@ -538,12 +534,15 @@ bool sw_history_next(const struct sw_stream *st, struct sw_cursor *c)
     c->day = sw_get16(record + AT_DAY);
     bits = sw_content_of(record);
     p = bits + st->presence;
-    for (uint32_t i = 0; i < st->n_fields && c->need >> i != 0; i++) {
-        if (is_present(bits, i))
-            p = (c->need >> i & 1) != 0 ? get_field(p, &st->fields[i], &c->buffer[i])
-                                        : skip_field(p, &st->fields[i]);
+    for (uint32_t i = 0, n = st->n_fields; i < n && need != 0; i++, need >>= 1, present >>= 1) {
+        if (i % 8 == 0)
+            present = *bits++;
+        if ((present & 1) == 0)
+            value[i] = sw_value_unknown(i);
+        else if ((need & 1) == 0)
+            p = skip_field(p, &field[i]);
         else
-            c->buffer[i] = sw_value_unknown(i);
+            p = get_field(p, &field[i], &value[i]);
     }
     return true;
 }
@@ -572,6 +571,7 @@ void sw_history_stated(const struct sw_history *h, const struct sw_stream *facts
     struct sw_cursor c = {.stream = facts->id, .buffer = buffer, .need = UINT64_MAX};
     struct sw_record_marks marks;
 
+    buffer[SW_FACT_PERSON] = sw_value_unknown(SW_FACT_PERSON);
     for (uint32_t i = 0; i < facts->n_fields; i++)
         value[i] = sw_value_unknown(i);
     sw_history_open(h, &c);
