@@ -131,6 +131,7 @@ static bool offer(struct fair_queue *q, struct queued_message *msg, uint32_t n)
             sw_hint_step(e, &hint[k]);
         o.token = (uint64_t)msg->number << INDEX_BITS | msg->offered;
         o.body = event_at(msg, msg->offered);
+        o.more = msg->offered + 1 < msg->events || (msg->next != NULL && msg->next->events > 0);
         if (!sw_service_push(q->service, &o))
             return false;
         /* Count the event as submitted only after sw_service_push() has returned. That call may

@@ -115,7 +115,8 @@ static void tick(struct sw_service *p, sw_time at, sw_time now)
     char text[SW_RFC3339_SIZE];
 
     sw_service_apply_own(p, SW_IN_TICK, now, sw_engine_tick(p->engine, at, text));
-    sw_service_flush(p);
+    if (!sw_service_is_filling(p))
+        sw_service_flush(p);
 }
 
 /* Begins an outage in the engine if `is_out` is true, and ends it otherwise. During an outage the
@@ -183,7 +184,7 @@ bool sw_service_pass_time(struct sw_service *p)
     if (!sw_service_catch_up(p, now))
         return true;
     sw_service_report_reject_rates(p, now);
-    sw_service_flush(p);
+    sw_service_flush_in_turn(p);
     sw_service_resume_sources(p);
     return sw_service_purge(p);
 }

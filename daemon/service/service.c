@@ -17,6 +17,9 @@
 #include <shouwang/rules/steps.h>
 #include <stdlib.h>
 
+/* The longest time, in seconds, that a batch waits for announced inputs. */
+#define FILL_TIME 0.5
+
 /* ---- batches ------------------------------------------------------------------------------ */
 
 struct batch *sw_service_new_batch(struct sw_service *p)
@@ -88,6 +91,7 @@ static void recycle_batch(struct sw_service *p, struct batch *b)
     b->inputs.n = b->outbox.n = b->rejected.n = b->waiters.n = b->tokens.n = b->claimed.n = 0;
     b->bundles.n = b->activations.n = b->gaps.n = b->evaluated.n = b->identities.n = 0;
     b->reserves = 0;
+    b->fills_until = 0;
     b->purges = b->has_gaps = b->rotates = false;
     b->next = p->spare;
     p->spare = b;
@@ -149,13 +153,23 @@ void sw_service_flush(struct sw_service *p)
     sw_writer_submit(p->writer, &b->commit, b);
 }
 
+bool sw_service_is_filling(const struct sw_service *p)
+{
+    const struct batch *b = p->open;
+
+    return b->fills_until > 0 && ev_now(p->conf.loop) < b->fills_until &&
+           b->fx.messages.n + b->tokens.n == 0 && !is_full(b);
+}
+
 /* Hands the open batch to the writer if the writer is idle or the batch is full. Waiting otherwise
  * keeps latency low: a small batch in the writer's queue would be one more commit for the next
  * input to wait for. */
 void sw_service_flush_in_turn(struct sw_service *p)
 {
-    if (p->with_writer == 0 || is_full(p->open))
+    if (is_full(p->open) || (p->with_writer == 0 && !sw_service_is_filling(p)))
         sw_service_flush(p);
+    else if (p->with_writer == 0)
+        sw_service_more_to_do(p); /* stay awake, in case the announced inputs do not come */
 }
 
 /* ---- after the commit --------------------------------------------------------------------- */
@@ -574,6 +588,10 @@ static bool has_capacity(struct sw_service *p, const struct sw_offer *o)
 
 static void end_offer(struct sw_service *p, const struct sw_offer *o)
 {
+    if (!o->more || p->conf.loop == NULL)
+        p->open->fills_until = -1;
+    else if (p->open->fills_until == 0)
+        p->open->fills_until = ev_now(p->conf.loop) + FILL_TIME;
     if (is_full(p->open))
         sw_service_flush(p);
     if (o->more)

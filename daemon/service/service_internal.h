@@ -38,6 +38,9 @@ struct batch {
     /* some households got several events in this batch, and evaluating their rules again is
      * postponed until the batch ends */
     bool defers;
+    /* Until this time (ev_now) the batch waits for the inputs that its offers have announced. It is
+     * 0 before the first offer, and negative once an offer has announced none. */
+    double fills_until;
     /* for each message that this batch stores (in `fx`), whether the outbox has already taken it
      * for immediate sending */
     SW_ROWS(bool) claimed;
@@ -352,6 +355,10 @@ void sw_service_flush_if_sync(struct sw_service *p);
 /* Hands the batch of collected inputs to the writer thread if that thread is idle or the batch is
  * full. */
 void sw_service_flush_in_turn(struct sw_service *p);
+/* Checks whether the open batch should wait for the rest of a sender's inputs. Every commit
+ * rewrites about ten pages, however few inputs it has. Messages and other senders never wait for
+ * this. */
+bool sw_service_is_filling(const struct sw_service *p);
 /* Activates, at time `now`, the ruleset that sw_service_activate() has queued, if there is one. */
 void sw_service_activate_waiting(struct sw_service *p, sw_time now);
 /* Evaluates the rules for the households that got several events in the current batch, and whose

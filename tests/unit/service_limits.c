@@ -281,6 +281,45 @@ static void test_refused(struct ev_loop *loop)
     remove_database();
 }
 
+/* ---- avoiding writes ---------------------------------------------------------------------- */
+
+static struct sw_service_counts counts_of(const struct sw_service *p)
+{
+    struct sw_service_counts counts;
+
+    sw_service_count(p, &counts);
+    return counts;
+}
+
+/* The loop's time does not advance outside ev_run(), so a batch's wait cannot end early here. */
+static void test_announced_inputs(struct ev_loop *loop)
+{
+    const struct sw_offer last = {.kind = SW_IN_EVENT, .body = SW_STR("{")};
+    const struct sw_offer one_of_many = {.kind = SW_IN_EVENT, .body = SW_STR("{"), .more = true};
+    double end = ev_time() + TAP_PATIENCE;
+    struct sw_service *p;
+    uint64_t commits;
+
+    open_service(&p, rules_with(1000), loop);
+    push_event(p, "registry.area", "area/6109", "{\"name\":\"县\"}");
+    while (sw_service_pass_time(p) || counts_of(p).waiting > 0) /* ticks and the monthly purge */
+        ev_run(loop, EVRUN_ONCE);
+    ok(sw_service_push(p, &one_of_many));
+    sw_service_pass_time(p);
+    is_int_named(counts_of(p).waiting, 0, "a batch waits for announced inputs");
+    ok(sw_service_push(p, &last) && sw_service_push(p, &one_of_many));
+    sw_service_pass_time(p);
+    is_int_named(counts_of(p).waiting, 1, "but not once it holds a sender's last input");
+    empty_pipeline(p, loop);
+    commits = counts_of(p).commits;
+    ok(sw_service_push(p, &one_of_many));
+    while (counts_of(p).commits == commits && ev_time() < end)
+        ev_run(loop, EVRUN_ONCE);
+    ok_named(counts_of(p).commits > commits, "it is committed even if they never come");
+    sw_service_close(p);
+    remove_database();
+}
+
 /* ---- input from strangers ----------------------------------------------------------------- */
 
 static char message[64]; /* id of the newest message */
@@ -403,6 +442,7 @@ int main(void)
     test_rules(loop);
     test_refused(loop);
     test_damaged(loop);
+    test_announced_inputs(loop);
     test_first_day();
     test_strangers();
     return done_testing();

@@ -77,7 +77,7 @@ struct sw_offer {
      * If it is refused, it is not stored as rejected: the caller passes the row to
      * sw_service_note_row(). */
     bool is_row;
-    /* more inputs follow, so in synchronous mode (no event loop) do not commit yet */
+    /* more inputs follow at once, so the commit may wait for them */
     bool more;
     /* The body is already pseudonymised, so its pseudonyms are left intact. This is implied for a
      * retried input. Otherwise sw_pseudonyms_disarm() invalidates them, so that a sender cannot
