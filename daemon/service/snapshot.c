@@ -16,6 +16,11 @@ enum { EVERY_INPUTS = 3000000 };
 
 #define EVERY_TIME (15 * 60 * SW_SECOND)
 
+/* A snapshot is as large as the county, while replaying FEW_INPUTS takes a fraction of a second. A
+ * snapshot that lacks fewer inputs is therefore replaced only after QUIET_TIME. */
+enum { FEW_INPUTS = 10000 };
+#define QUIET_TIME (24 * 3600 * SW_SECOND)
+
 /* The minimum real time between two periodic snapshots. It is needed because their interval,
  * EVERY_TIME, is measured on the engine's clock, which runs very fast during backfill and while
  * catching up with missed days. */
@@ -66,6 +71,7 @@ static void start(struct sw_service *p)
 void sw_service_snapshot_step(struct sw_service *p)
 {
     int64_t behind = p->applied_pos - p->snapshot_pos;
+    sw_time interval = behind < FEW_INPUTS && p->snapshot_pos > 0 ? QUIET_TIME : EVERY_TIME;
 
     if (p->conf.snapshot == NULL || p->conf.loop == NULL || p->purged_rows > 0)
         return;
@@ -75,7 +81,7 @@ void sw_service_snapshot_step(struct sw_service *p)
         return;
     if (p->snapshot_at == 0)
         p->snapshot_at = p->now;
-    if (behind >= EVERY_INPUTS || (behind > 0 && p->now - p->snapshot_at >= EVERY_TIME &&
+    if (behind >= EVERY_INPUTS || (behind > 0 && p->now - p->snapshot_at >= interval &&
                                    sw_monotonic() / SW_SECOND - p->snapshot_began >= APART_SECONDS))
         start(p);
 }

@@ -240,7 +240,7 @@ snapshot() { stat -c %i "$machine/var/lib/shouwang/shouwang.snapshot"; }
 has_other_snapshot() { [ "$(snapshot)" != "$before" ]; }
 sleep 11 # snapshots are at least ten seconds apart
 before=$(snapshot)
-clock $((2 * 86400 + 3600)) # a snapshot is due 15 minutes after the first commit
+clock $((3 * 86400 + 3600)) # with few inputs, a snapshot is due after a day
 collapse 6 610999100201-0006
 wait_for has_other_snapshot
 passes $? "a snapshot is written while it runs"

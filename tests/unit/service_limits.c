@@ -28,6 +28,8 @@ static enum sw_code idle(void *handle, struct sw_err *err)
     return sw_backend_sqlite.idle(handle, err);
 }
 
+static const char *snapshot_path; /* NULL for a service without snapshots */
+
 static void open_service(struct sw_service **p, struct sw_ruleset *rules, struct ev_loop *loop)
 {
     static struct sw_backend backend;
@@ -35,6 +37,7 @@ static void open_service(struct sw_service **p, struct sw_ruleset *rules, struct
         .loop = loop,
         .backend = &backend,
         .where = db_path,
+        .snapshot = snapshot_path,
         .hooks = {NULL, read_test_clock, claim_none, keep_message, keep_change, NULL, bail_out},
         .rules = rules,
     };
@@ -320,6 +323,43 @@ static void test_announced_inputs(struct ev_loop *loop)
     remove_database();
 }
 
+static void commit_after(struct sw_service *p, struct ev_loop *loop, int hours)
+{
+    clock_now += SW_SECOND * 3600 * hours;
+    while (sw_service_pass_time(p)) {}
+    push_event(p, "registry.area", "area/6109", "{\"name\":\"县\"}");
+    empty_pipeline(p, loop);
+}
+
+static void test_quiet_snapshots(struct ev_loop *loop)
+{
+    double end = ev_time() + TAP_PATIENCE;
+    struct sw_service_counts after_an_hour;
+    struct sw_service *p;
+    static char path[700];
+    int64_t first;
+
+    snprintf(path, sizeof(path), "%s/snapshot", folder);
+    snapshot_path = path;
+    open_service(&p, rules_with(1000), loop);
+    commit_after(p, loop, 0);
+    sw_service_close(p);
+    open_service(&p, rules_with(1000), loop);
+    first = counts_of(p).snapshot_pos;
+    commit_after(p, loop, 0);
+    commit_after(p, loop, 1);
+    after_an_hour = counts_of(p);
+    commit_after(p, loop, 23);
+    while (counts_of(p).snapshot_pos == first && ev_time() < end)
+        ev_run(loop, EVRUN_ONCE);
+    ok_named(counts_of(p).snapshot_pos > after_an_hour.pos,
+             "a few inputs get a new snapshot after a day, not after an hour");
+    sw_service_close(p);
+    snapshot_path = NULL;
+    unlink(path);
+    remove_database();
+}
+
 /* ---- input from strangers ----------------------------------------------------------------- */
 
 static char message[64]; /* id of the newest message */
@@ -443,6 +483,7 @@ int main(void)
     test_refused(loop);
     test_damaged(loop);
     test_announced_inputs(loop);
+    test_quiet_snapshots(loop);
     test_first_day();
     test_strangers();
     return done_testing();
