@@ -83,6 +83,7 @@ static bool is_known(const struct sw_engine *e, const struct sw_input *in)
 enum sw_verdict sw_engine_apply(struct sw_engine *e, const struct sw_input *in,
                                 struct sw_effects *fx, enum sw_refusal *why, struct sw_err *err)
 {
+    const sw_time before = e->now;
     enum sw_verdict verdict;
 
     SW_ASSERT(is_known(e, in) && in->now >= e->ctx.received);
@@ -99,6 +100,8 @@ enum sw_verdict sw_engine_apply(struct sw_engine *e, const struct sw_input *in,
     if (verdict == SW_VERDICT_ACCEPTED) {
         sw_input_remember(e, in);
         sw_flush_cases(e);
+    } else {
+        e->now = before; /* the input is not logged, so a replay would not see its time */
     }
     sw_cases_publish(e, sw_publish_case);
     sw_timers_drop_stale(e);

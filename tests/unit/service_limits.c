@@ -6,6 +6,7 @@
 #include "store_fixture.h"
 #include <ev.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/store/record.h>
 #include <stdatomic.h>
 
 /* ---- a disk that is full on demand -------------------------------------------------------- */
@@ -408,9 +409,8 @@ static void see_stranger(void *ctx, struct sw_str name, int64_t count)
         *(int64_t *)ctx = count;
 }
 
-/* The gateway callbacks are public and the log is permanent, so strangers must not be able to fill
- * it. */
-static void test_strangers(void)
+/* Opens a service with one household, whose cadre has been sent an alert. */
+static struct sw_service *open_with_alert(void)
 {
     const struct sw_service_conf conf = {
         .backend = &sw_backend_sqlite,
@@ -418,13 +418,7 @@ static void test_strangers(void)
         .hooks = {NULL, read_test_clock, claim_none, note_message, keep_change, NULL, bail_out},
         .rules = plain_rules(),
     };
-    static char garbage[60001];
     struct sw_service *p = open_service_with(&conf);
-    struct sw_query *q = NULL;
-    struct sw_err err;
-    size_t longest = 0;
-    int64_t rows = 0;
-    int64_t strangers = 0;
 
     push_event(p, "registry.area", "area/6109", "{\"name\":\"县\"}");
     push_event(p, "registry.household", "household/H", "{\"area\":\"6109\",\"kind\":\"unstable\"}");
@@ -432,6 +426,21 @@ static void test_strangers(void)
     push_event(p, "registry.cadre", "cadre/C", "{\"name\":\"王\",\"phone\":\"13800138000\"}");
     push_event(p, "registry.assignment", "assignment/A", "{\"household\":\"H\",\"cadre\":\"C\"}");
     push_event(p, "accident.report", "household/H", "{\"person\":\"P\",\"outcome\":\"death\"}");
+    return p;
+}
+
+/* The gateway callbacks are public and the log is permanent, so strangers must not be able to fill
+ * it. */
+static void test_strangers(void)
+{
+    static char garbage[60001];
+    struct sw_service *p = open_with_alert();
+    struct sw_query *q = NULL;
+    struct sw_err err;
+    size_t longest = 0;
+    int64_t rows = 0;
+    int64_t strangers = 0;
+
     ok_named(message[0] != '\0', "a death is notified");
     is_int_named(receipt(p, message, "buffered"), 1, "a receipt of it is kept");
     is_int_named(receipt(p, message, "delivered"), 1, "and one that says more");
@@ -474,6 +483,35 @@ static void test_strangers(void)
     remove_database();
 }
 
+static void count_discrepancy(void *count, const struct sw_discrepancy *d)
+{
+    note("step %lld: %.*s", (long long)d->position, SW_STR_ARG(d->what));
+    ++*(int *)count;
+}
+
+/* A gateway's response that arrives before a due tick is recorded at the engine's time. A rejected
+ * input is not in the log, so it must not have moved that time. */
+static void test_rejected_input_keeps_time(void)
+{
+    struct sw_service *p = open_with_alert();
+    const struct sw_outbox_change sent = {.message = sw_str(message), .state = SW_OUT_FINAL};
+    struct sw_query *q = NULL;
+    struct sw_err err;
+    char status[200];
+    int wrong = 0;
+
+    push(p, SW_IN_EVENT, "{");
+    clock_now = sw_engine_next(sw_service_engine(p));
+    snprintf(status, sizeof(status), "{\"message\":\"%s\",\"state\":\"accepted\"}", message);
+    sw_service_outbox(p, &sent, 0, sw_str(status));
+    sw_service_close(p);
+    is_int(sw_query_open(&q, db_path, &err), SW_OK);
+    is_int(sw_query_recompute(q, count_discrepancy, &wrong, &err), SW_OK);
+    is_int_named(wrong, 0, "the log reproduces a delivery status that follows a rejected input");
+    sw_query_close(q);
+    remove_database();
+}
+
 int main(void)
 {
     struct ev_loop *loop = ev_default_loop(EVFLAG_AUTO);
@@ -486,5 +524,6 @@ int main(void)
     test_quiet_snapshots(loop);
     test_first_day();
     test_strangers();
+    test_rejected_input_keeps_time();
     return done_testing();
 }
