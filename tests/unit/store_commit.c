@@ -717,7 +717,7 @@ static void test_checkpoints(void)
         (void)!batch_commit(s, lease.epoch, k, 60000, &err);
         longest = s->wal > longest ? s->wal : longest;
     }
-    ok_named(longest >= 512 && longest < 562, "about 4 MiB and no more");
+    ok_named(longest >= 2048 && longest < 2098, "about 16 MiB and no more");
     is_int(sqlite->idle(s, &err), SW_OK);
     is_int_named(s->copied, s->wal, "a quiet moment copies the rest");
 

@@ -5,8 +5,9 @@
  * commit that finds it WAL_LONG pages long. Sustained load thus cannot postpone a checkpoint for
  * ever, and the previous batch is acknowledged without waiting for it.
  *
- * The WAL is limited to a few megabytes because all inputs wait during a checkpoint. With 40 MB,
- * checkpoints caused the slowest 1% of acknowledgements under heavy load (benchmark row 19). */
+ * The WAL is limited to 16 MiB because all inputs wait during a checkpoint. With 40 MB,
+ * checkpoints caused the slowest 1% of acknowledgements under heavy load (benchmark row 19). With 4
+ * MB, the pages of small indexes were copied again after every few commits (row 2). */
 #include "sqlite.h"
 #include <fcntl.h>
 #include <shouwang/base/i18n.h>
@@ -20,8 +21,8 @@
 
 enum {
     PAGE = 8192,
-    WAL_LONG = (4 << 20) / PAGE, /* WAL pages that trigger a checkpoint before a commit */
-    WAL_IDLE = (1 << 20) / PAGE, /* WAL pages that trigger a checkpoint when idle */
+    WAL_LONG = (16 << 20) / PAGE, /* WAL pages that trigger a checkpoint before a commit */
+    WAL_IDLE = (1 << 20) / PAGE,  /* WAL pages that trigger a checkpoint when idle */
     /* after an incomplete checkpoint, the WAL grows by this many pages before the next attempt */
     WAL_AGAIN = WAL_LONG / 4,
     BUSY_MS = 2000,
