@@ -46,6 +46,7 @@ static enum sw_code add_case(struct sw_db *db, const struct sw_case_row *c, stru
                                          &c->state,     &c->level, &c->outcome, &c->owner,
                                          &c->causes,    &c->rules};
     struct sw_store_cursor u = sw_db_cursor(db, TEXT_CASE);
+    enum sw_code rc;
 
     sw_put_int(&u, c->number);
     for (size_t i = 0; i < SW_COUNTOF(text); i++)
@@ -54,6 +55,12 @@ static enum sw_code add_case(struct sw_db *db, const struct sw_case_row *c, stru
     sw_put_int(&u, c->opened);
     sw_put_int(&u, c->updated);
     sw_put_int(&u, c->due);
+    rc = sw_cursor_run(&u, err);
+    if (rc != SW_OK)
+        return rc;
+    u = sw_db_cursor(db, TEXT_CASE_STATE);
+    sw_put_int(&u, c->number);
+    sw_put_str(&u, c->state);
     return sw_cursor_run(&u, err);
 }
 

@@ -65,9 +65,12 @@ static const char *const texts[STORE_TEXTS] = {
         " VALUES (?1, ?2, ?3, seal('cases.place', ?4), seal('cases.name', ?5), ?6, ?7, ?8, ?9,"
         " seal('cases.causes', ?10), ?11, ?12, ?13, ?14, ?15)"
         " ON CONFLICT (number) DO UPDATE SET household = ?2, area = ?3, place = excluded.place,"
-        " name = excluded.name, state = ?6, level = ?7, outcome = ?8, owner = ?9,"
+        " name = excluded.name, level = ?7, outcome = ?8, owner = ?9,"
         " causes = excluded.causes, rules = ?11,"
         " score = ?12, opened = ?13, updated = ?14, due = ?15",
+    /* This is separate because assigning even an unchanged state rewrites the index of open cases.
+     */
+    [TEXT_CASE_STATE] = "UPDATE cases SET state = ?2 WHERE number = ?1 AND state <> ?2",
     [TEXT_STEP] = "INSERT INTO step (number, at, kind, actor, text, seq, data, content, hash, link)"
                   " VALUES (?1, ?2, ?3, seal('step.actor', ?4), seal('step.text', ?5), ?6,"
                   " seal('step.data', ?7), ?8, ?9, ?10)",

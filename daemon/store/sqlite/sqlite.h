@@ -73,6 +73,7 @@ enum sw_store_text {
     TEXT_ACTIVATION,
     TEXT_AUDIT,
     TEXT_CASE,
+    TEXT_CASE_STATE,
     TEXT_STEP,
     TEXT_STEP_BEFORE,
     TEXT_SALT,
