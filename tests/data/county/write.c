@@ -237,8 +237,9 @@ static void put_id(struct line *l, const char *attribute, const struct event *of
     struct sw_civil day = sw_civil_of((sw_day)(of->at / 86400));
     char text[64];
 
-    snprintf(text, sizeof(text), "%s%04d%02d%02d%06u", sources[types[of->type].source].prefix,
-             day.year, day.month, day.day, of->serial);
+    /* A date and a serial of seven digits would look like an old identity number of fifteen. */
+    snprintf(text, sizeof(text), "%s%04d%02d%02d%s%06u", sources[types[of->type].source].prefix,
+             day.year, day.month, day.day, of->serial < 1000000 ? "" : "N", of->serial);
     sw_jw_member(&l->w, attribute, sw_str(text));
 }
 
