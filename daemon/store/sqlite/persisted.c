@@ -171,12 +171,18 @@ static enum sw_code has_column(struct sw_db *db, const char *table, const char *
     return rc;
 }
 
+static const char *type_of(const struct sw_persisted_shape *s, size_t column)
+{
+    static const char *const types[] = {"ANY", "INTEGER", "REAL", "TEXT"};
+
+    return s->column[column].is_sealed ? "ANY" : types[s->column[column].kind];
+}
+
 /* Adds to the database table the columns that its description `s` lists and that it lacks. Existing
  * rows get NULL in them, meaning unknown. */
 static enum sw_code add_columns(struct sw_db *db, const struct sw_persisted_shape *s,
                                 struct sw_err *err)
 {
-    static const char *const types[] = {"ANY", "INTEGER", "REAL", "TEXT"};
     enum sw_code rc = SW_OK;
 
     for (size_t i = 0; rc == SW_OK && i < s->n; i++) {
@@ -185,7 +191,7 @@ static enum sw_code add_columns(struct sw_db *db, const struct sw_persisted_shap
 
         rc = has_column(db, s->name, s->column[i].name, &has, err);
         sw_buf_printf(&sql, "ALTER TABLE %s ADD COLUMN %s %s", s->name, s->column[i].name,
-                      s->column[i].is_sealed ? "ANY" : types[s->column[i].kind]);
+                      type_of(s, i));
         /* Skip columns marked `is_there`, which the SQL in migrate.c creates. */
         if (rc == SW_OK && !has && !s->column[i].is_there)
             rc = sw_db_exec(db, sql.p, err);
@@ -204,6 +210,8 @@ static enum sw_code make_table(struct sw_db *db, const struct sw_persisted_shape
     for (size_t i = 0; i < s->keys; i++)
         sw_buf_printf(&sql, "%s %s NOT NULL, ", s->column[i].name,
                       s->column[i].kind == SW_CELL_INT ? "INTEGER" : "TEXT");
+    for (size_t i = s->keys; i < s->n; i++)
+        sw_buf_printf(&sql, "%s %s, ", s->column[i].name, type_of(s, i));
     sw_buf_cstr(&sql, "PRIMARY KEY (");
     each(&sql, s, 0, s->keys, false, "@", ", ");
     sw_buf_cstr(&sql, ")) STRICT, WITHOUT ROWID");
