@@ -232,6 +232,12 @@ enum sw_verdict sw_tick_apply(struct sw_engine *e, const struct sw_input *in)
         return replay_tick(e, day, when);
     if (is_retracting && day == e->today)
         return SW_VERDICT_ACCEPTED;
+    while (sw_engine_is_ending_backfill(e)) {
+        sw_clocks_end_backfill(e, true);
+        sw_backlog_begin(e);
+        if (day == e->today)
+            return SW_VERDICT_ACCEPTED;
+    }
     if (e->today == SW_DAY_NEVER || day > e->today) {
         if (!fire_before(e, sw_zone_midnight(e->rules->schema->zone, day)) || !begin_day(e, day))
             return SW_VERDICT_ACCEPTED;
@@ -284,7 +290,8 @@ sw_time sw_engine_next(const struct sw_engine *e)
 {
     if (e->today != SW_DAY_NEVER &&
         (sw_engine_due(e) <= e->today || sw_upgrade_is_pending(e) ||
-         sw_retraction_progress(e) > 0 || (sw_notices_are_queued(e) && !e->ctx.outage)))
+         sw_engine_is_ending_backfill(e) || sw_retraction_progress(e) > 0 ||
+         (sw_notices_are_queued(e) && !e->ctx.outage)))
         return sw_zone_midnight(e->rules->schema->zone, e->today);
     return sw_engine_next_moment(e);
 }

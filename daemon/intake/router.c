@@ -42,6 +42,8 @@ struct sw_router {
     SW_ROWS(struct sw_str) reply;
     struct sw_arena texts; /* holds the texts of the frames of the reply that is being built */
     struct sw_endpoint_counts counts;
+    struct sw_intern awaiting_live; /* the identities of the peers whose END is unanswered */
+    struct sw_source backfill_source;
 };
 
 /* ---- replies ------------------------------------------------------------------------------ */
@@ -212,6 +214,22 @@ static const char *on_hello(struct sw_router *r, struct sw_str feed, const struc
     return NULL;
 }
 
+/* Ends the backfill, and answers LIVE to the peers that sent END once that is complete. */
+static void answer_if_live(void *router)
+{
+    struct sw_router *r = router;
+
+    if (!sw_service_end_backfill(r->conf.service, &r->backfill_source))
+        return;
+    begin_reply(r, "LIVE");
+    for (uint32_t i = 0; i < r->awaiting_live.count; i++) {
+        if (!zframe_send(r->socket, sw_intern_text(&r->awaiting_live, i), true) ||
+            !zframe_send_all(r->socket, r->reply.at, r->reply.n))
+            r->counts.unreachable++;
+    }
+    sw_intern_free(&r->awaiting_live);
+}
+
 static const char *on_end(struct sw_router *r, struct sw_str feed, const struct zframes *m)
 {
     const struct peer *peer = peers_find(&r->peers, zframes_at(m, AT_IDENTITY));
@@ -220,9 +238,8 @@ static const char *on_end(struct sw_router *r, struct sw_str feed, const struct 
         return not_for_feeds();
     if (peer != NULL && peer->outstanding > 0)
         return "END before every batch was answered";
-    sw_service_end_backfill(r->conf.service);
-    begin_reply(r, "LIVE");
-    send_reply(r, m);
+    sw_intern_add(&r->awaiting_live, zframes_at(m, AT_IDENTITY));
+    answer_if_live(r);
     return NULL;
 }
 
@@ -322,6 +339,7 @@ struct sw_router *sw_router_open(const struct sw_endpoint_conf *conf)
     bool is_secured = conf->credentials != NULL;
 
     r->conf = *conf;
+    r->backfill_source = (struct sw_source){.name = "backfill", .ctx = r, .resume = answer_if_live};
     r->socket = zframe_socket(conf->zmq, ZMQ_ROUTER, is_secured ? ZFRAME_SECURED_MAX : ZFRAME_MAX);
     /* Make sending to a disconnected peer fail, instead of dropping the message silently. */
     zframe_option(r->socket, ZMQ_ROUTER_MANDATORY, 1);
@@ -391,6 +409,7 @@ void sw_router_close(struct sw_router *r)
     }
     fair_queue_free(&r->queue);
     peers_free(&r->peers);
+    sw_intern_free(&r->awaiting_live);
     zframes_free(&r->message);
     sw_arena_free(&r->texts);
     free(r->reply.at);

@@ -33,6 +33,8 @@
  * serves its sockets again. The limit is a time and not a number of clock ticks, because the cost
  * of one tick varies widely. Several senders may each use it up in one turn of the loop. */
 #define TURN 0.01
+/* Catching up waits for a busy writer once the open batch holds this many bytes of effects. */
+enum { BATCH_BYTES = 2 << 20 };
 
 /* ---- the clock ---------------------------------------------------------------------------- */
 
@@ -147,6 +149,9 @@ bool sw_service_catch_up(struct sw_service *p, sw_time now)
         struct sw_str step = sw_proposal_next_step(p->engine, &p->open->arena);
 
         if (next <= now || step.n > 0) {
+            if (p->conf.loop != NULL && p->with_writer >= PIPELINE &&
+                p->open->fx.arena.used > BATCH_BYTES)
+                return false;
             if (until == 0)
                 until = ev_time() + TURN;
             else if (p->conf.loop != NULL && ev_time() > until)
@@ -161,6 +166,8 @@ bool sw_service_catch_up(struct sw_service *p, sw_time now)
             /* The engine sends no notifications during an outage (downtime or a wrong system
              * clock). One has just begun or ended, so check again for work that is due. */
             continue;
+        if (p->live_pos > p->applied_pos)
+            p->live_pos = p->applied_pos;
         if (p->next_rules == NULL)
             return true;
         sw_service_activate_waiting(p, now);
@@ -189,13 +196,20 @@ bool sw_service_pass_time(struct sw_service *p)
     return sw_service_purge(p);
 }
 
-void sw_service_end_backfill(struct sw_service *p)
+bool sw_service_end_backfill(struct sw_service *p, const struct sw_source *source)
 {
-    if (!sw_engine_in_backfill(p->engine))
-        return;
-    sw_service_apply_own(p, SW_IN_BACKFILL, sw_service_now(p), SW_STR("end with backlog"));
-    while (sw_service_pass_time(p)) {}
-    sw_service_flush_if_sync(p);
+    bool is_running = sw_engine_in_backfill(p->engine);
+
+    if (is_running)
+        sw_service_apply_own(p, SW_IN_BACKFILL, sw_service_now(p), SW_STR("end with backlog"));
+    if (is_running || sw_engine_is_ending_backfill(p->engine))
+        p->live_pos = INT64_MAX;
+    if (p->pos >= p->live_pos)
+        return true;
+    sw_service_turn_away(p, source);
+    if (is_running)
+        sw_service_more_to_do(p);
+    return false;
 }
 
 /* ---- the time of an offer ----------------------------------------------------------------- */

@@ -386,7 +386,7 @@ static bool answer_if_ineffective(struct sw_service *p, const struct sw_offer *o
     return true;
 }
 
-static void turn_away(struct sw_service *p, const struct sw_source *s)
+void sw_service_turn_away(struct sw_service *p, const struct sw_source *s)
 {
     for (size_t i = 0; i < p->turned_away.n; i++) {
         if (p->turned_away.at[i] == s)
@@ -467,7 +467,7 @@ static bool take(struct sw_service *p, const struct sw_offer *o)
     if (o->backfill && !sw_engine_in_backfill(p->engine))
         sw_service_apply_own(p, SW_IN_BACKFILL, now, SW_STR("begin"));
     if (!sw_service_catch_up(p, now)) {
-        turn_away(p, o->source);
+        sw_service_turn_away(p, o->source);
         sw_service_more_to_do(p);
         return false;
     }
@@ -579,7 +579,7 @@ static bool has_capacity(struct sw_service *p, const struct sw_offer *o)
     if (p->closing || p->dead || p->erase_order != NULL || p->must_reload ||
         (is_full(p->open) && p->with_writer >= PIPELINE && !sw_service_has_share(feed))) {
         feed->waits++;
-        turn_away(p, o->source);
+        sw_service_turn_away(p, o->source);
         return false;
     }
     feed->in_batch++;

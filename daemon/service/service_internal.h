@@ -105,6 +105,8 @@ struct sw_service {
     size_t with_writer;
     /* Log positions: of the last input applied in memory, handed to the writer, and on disk. */
     int64_t applied_pos, handed_pos, pos;
+    /* the log position at which the end of a backfill is complete; INT64_MAX until that is known */
+    int64_t live_pos;
     /* the service's current time: that of the last input, or of a later moment at which the system
      * clock was confirmed to be right */
     sw_time now;
@@ -372,6 +374,8 @@ void sw_service_reject(struct sw_service *p, const struct sw_offer *o,
  * `why`. If the sender cannot be answered, it would never resend the event, so the event is stored
  * as a rejected input instead. */
 void sw_service_later(struct sw_service *p, const struct sw_offer *o, const char *why);
+/* Adds `s`, which may be NULL, to the sources that sw_service_resume_sources() will call. */
+void sw_service_turn_away(struct sw_service *p, const struct sw_source *s);
 /* Calls resume() on every source whose input sw_service_push() could not take, so that it sends the
  * input again. */
 void sw_service_resume_sources(struct sw_service *p);

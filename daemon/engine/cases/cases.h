@@ -464,7 +464,8 @@ void sw_clock_restart(struct sw_engine *e, uint32_t index);
 void sw_clocks_rules(struct sw_engine *e, const struct sw_calendar *was);
 /* Starts the deadline of every open case, or its questions to informants, when backfill ends.
  * Neither could start earlier, since no messages are sent during backfill. With `has_backlog`,
- * unanswered cases get their alerts; without, all are handed over. */
+ * unanswered cases get their alerts, and each call starts only the next few cases. Without, all are
+ * handed over at once. */
 void sw_clocks_end_backfill(struct sw_engine *e, bool has_backlog);
 /* Pauses the countdown to the case's deadline until an instant or, with SW_TIME_NEVER, until
  * sw_clock_resume(). Returns false if the countdown is not running, is paused already, or `until`

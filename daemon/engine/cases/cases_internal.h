@@ -14,6 +14,8 @@ struct sw_cases {
     /* The lowest number that a new case may get. Restoring a backup raises it, so that no number is
      * reused. */
     uint32_t min_number;
+    /* While a backfill is ending, the number of the next case to start; otherwise 0. */
+    uint32_t unstarted;
     SW_ROWS(uint32_t) open; /* the indexes of the open cases, ascending */
     sw_time handover_at;    /* when new owners are notified of their cases, or SW_TIME_NEVER */
 

@@ -20,6 +20,10 @@
 
 enum { MINUTES = 60, HOURS = 60 * MINUTES, PAUSE_MAX = 180 };
 
+/* The number of cases that one input starts at the end of a backfill. A tick costs little beside
+ * them, and with so few even the small counties of the tests need several ticks. */
+enum { STARTED_PER_INPUT = 5 };
+
 /* The number of working days that a case may wait with no reminder scheduled before a person is
  * notified anyway, for the lowest, a middle and the highest alert level. The lowest level's wait is
  * long enough for a question to be postponed to next month's message budget. */
@@ -328,36 +332,49 @@ static void pause_clock(struct sw_engine *e, uint32_t index, sw_time until)
     sw_clock_bound(e, index);
 }
 
+static void start_after_backfill(struct sw_engine *e, uint32_t index, bool has_backlog)
+{
+    if (sw_case_is_asking(e, &e->cases->at[index])) {
+        sw_case_ask(e, index);
+        sw_case_changed(e, index);
+        return;
+    }
+    if (!e->cases->at[index].clock.runs)
+        return;
+    sw_clock_restart(e, index);
+    /* No message was sent during backfill, so the person who handles the case does not know of it.
+     * An unanswered case gets its alert, which joins the backlog. Any other is handed over, and its
+     * deadline is paused until then. */
+    if (has_backlog && e->cases->at[index].state == e->rules->workflow->start) {
+        sw_case_request_notice(e, index, NOTICE_ALERT, NOTIFY_ALL, SW_NONE);
+        sw_case_mark_notified(e, index, true);
+    } else if (e->cases->at[index].acting != SW_NONE) {
+        pause_clock(e, index, SW_TIME_NEVER);
+        sw_case_edit(e, index)->notified = SW_NONE;
+        sw_handover_at(e, e->now);
+    }
+    sw_case_changed(e, index);
+}
+
 void sw_clocks_end_backfill(struct sw_engine *e, bool has_backlog)
 {
-    for (uint32_t i = 0; i < e->cases->open.n; i++) {
-        uint32_t index = e->cases->open.at[i];
+    struct sw_cases *all = e->cases;
+    uint32_t index = all->unstarted == 0 ? 0 : sw_case_find(e, all->unstarted);
 
-        if (sw_case_is_asking(e, &e->cases->at[index])) {
-            sw_case_ask(e, index);
-            sw_case_changed(e, index);
-            /* If sw_case_ask() has closed the case, it has left the list of open cases and the next
-             * one has moved to position i. Step back so that the loop does not skip that one. */
-            i -= e->cases->at[index].closed != SW_DAY_NEVER;
+    for (int n = 0; index < all->n; index++) {
+        if (all->at[index].closed != SW_DAY_NEVER)
             continue;
-        }
-        if (!e->cases->at[index].clock.runs)
-            continue;
-        sw_clock_restart(e, index);
-        /* No message was sent during backfill, so the person who handles the case does not know of
-         * it. An unanswered case gets its alert, which joins the backlog. Any other is handed over,
-         * and its deadline is paused until then. */
-        if (has_backlog && e->cases->at[index].state == e->rules->workflow->start) {
-            sw_case_request_notice(e, index, NOTICE_ALERT, NOTIFY_ALL, SW_NONE);
-            sw_case_mark_notified(e, index, true);
-        } else if (e->cases->at[index].acting != SW_NONE) {
-            pause_clock(e, index, SW_TIME_NEVER);
-            sw_case_edit(e, index)->notified = SW_NONE;
-            sw_handover_at(e, e->now);
-        }
-        sw_case_changed(e, index);
+        if (has_backlog && n++ == STARTED_PER_INPUT)
+            break;
+        start_after_backfill(e, index, has_backlog);
+        sw_clock_bound(e, index);
     }
-    sw_clocks_bound(e);
+    all->unstarted = index < all->n ? all->at[index].number : 0;
+}
+
+bool sw_engine_is_ending_backfill(const struct sw_engine *e)
+{
+    return e->cases->unstarted != 0;
 }
 
 bool sw_clock_pause(struct sw_engine *e, uint32_t index, sw_time until)

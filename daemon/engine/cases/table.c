@@ -36,6 +36,7 @@ void sw_cases_walk(struct sw_walk *w, struct sw_cases *all)
 void sw_cases_county(struct sw_cases *all, struct sw_county_row *row, bool is_load)
 {
     COUNTY_COPY(is_load, row->next_case, all->min_number);
+    COUNTY_COPY(is_load, row->unstarted_case, all->unstarted);
     COUNTY_COPY(is_load, row->handover_at, all->handover_at);
 }
 

@@ -106,7 +106,7 @@ void sw_backlog_begin(struct sw_engine *e)
             m->fresh.at[n_others++] = m->fresh.at[i];
     }
     m->fresh.n = n_others;
-    if (sw_backlog_find(e) == SW_NONE)
+    if (sw_backlog_find(e) == SW_NONE || sw_engine_is_ending_backfill(e))
         return;
     m->reviewed = 0;
     sw_storm_review_plan(e);

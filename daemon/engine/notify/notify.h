@@ -401,7 +401,7 @@ struct sw_str sw_storm_label(struct sw_engine *e, const struct sw_storm *s);
 sw_time sw_storm_next_review(const struct sw_engine *e, const struct sw_storm *s);
 
 /* Puts the first messages about cases that have just been requested into the backlog (backlog.c).
- * Call it at the end of a backfill. */
+ * Call it after each sw_clocks_end_backfill(). */
 void sw_backlog_begin(struct sw_engine *e);
 /* Checks whether an entry of the table of storms is the backlog. */
 bool sw_is_backlog(const struct sw_engine *e, const struct sw_storm *s);

@@ -179,7 +179,7 @@ struct sw_county_row {
     uint8_t backfill; /* 1 during a backfill, 2 during a guided go-live, and otherwise 0 */
     bool outage, spread_is_statement;
     sw_day today, upgrade_day, rules_since, shadow_since, spread;
-    uint32_t next_case;
+    uint32_t next_case, unstarted_case;
     struct sw_restored restored;
     sw_time storm_review_at, handover_at, count_at, phones_at, drill_at;
     sw_day alerts_day, storms_reviewed;

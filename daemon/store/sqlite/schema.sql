@@ -130,6 +130,7 @@ CREATE TABLE county (
     phones_listed       INTEGER, -- time at which the county is to be notified of failing phones
     drill               INTEGER, -- time of today's drill
     last_letter         INTEGER, -- number of the newest unhandled reply
+    unstarted_case      INTEGER, -- while a backfill is ending, the next case to start; otherwise 0
     PRIMARY KEY (id)
 ) STRICT, WITHOUT ROWID;
 

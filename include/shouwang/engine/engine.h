@@ -154,6 +154,9 @@ void sw_engine_check_areas(const struct sw_engine *e, const struct sw_ruleset *r
 /* Checks whether backfill is in progress. During backfill a county's past events are loaded: cases
  * open and move as they would have at the time, but no message is sent. */
 bool sw_engine_in_backfill(const struct sw_engine *e);
+/* Checks whether a backfill or go-live has ended, but further ticks have yet to start the deadlines
+ * and questions of some of its open cases. Apply no event or reply until they have. */
+bool sw_engine_is_ending_backfill(const struct sw_engine *e);
 
 /* The last restore of a backup. */
 struct sw_restored {

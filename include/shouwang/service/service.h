@@ -195,9 +195,10 @@ void sw_service_confirm_clock(struct sw_service *p);
 /* Allows messages to be sent again after the database was restored from a backup, which holds them
  * back. Does nothing if they are not being held. */
 void sw_service_release(struct sw_service *p);
-/* Ends backfill, so that the county follows the system clock from now on. Does nothing outside
- * backfill. */
-void sw_service_end_backfill(struct sw_service *p);
+/* Ends backfill, if one is running, so that the county follows the system clock from now on.
+ * Returns true once all open cases have been started and that is on disk. Until then it returns
+ * false, and calls resume() on `source` when it should be called again. */
+bool sw_service_end_backfill(struct sw_service *p, const struct sw_source *source);
 /* Advances the county's time, and processes a bounded share of the days and households that have
  * become due. Call it every few seconds and after the system has resumed from sleep. Returns true
  * if more work is due now. */
