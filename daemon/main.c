@@ -36,8 +36,8 @@ enum {
     EARLIEST = 20454 /* 2026-01-01 in days since 1970; a clock that is earlier must be wrong */
 };
 
-/* The watchdog regards the daemon as stalled if a commit takes longer than this, or if the outbox's
- * scheduler has not run for this long. */
+/* The watchdog regards the daemon as stalled if the outbox's scheduler has not run for this long.
+ */
 #define STALLED (90 * SW_SECOND)
 
 struct daemon {
@@ -126,6 +126,9 @@ static void on_fatal(void *ctx, const char *why)
 
     sw_log(SW_LOG_ERROR, "main", "the store failed; stopping without acknowledging", "error=\"%s\"",
            why);
+    /* An orderly shutdown needs the engine. Exiting at once is as safe as being killed. */
+    if (d->service != NULL && sw_service_is_rebuilding(d->service))
+        _exit(1);
     d->failed = true;
     ev_break(d->loop, EVBREAK_ALL);
 }
@@ -152,7 +155,8 @@ static bool is_paused(void *ctx, struct sw_str gateway)
 {
     const struct daemon *d = ctx;
 
-    return d->service == NULL || sw_engine_paused(sw_service_engine(d->service), gateway) > 0;
+    return d->service == NULL || sw_service_is_rebuilding(d->service) ||
+           sw_engine_paused(sw_service_engine(d->service), gateway) > 0;
 }
 
 static bool on_polled(void *ctx, enum sw_input_kind kind, struct sw_str body)
@@ -167,15 +171,28 @@ static bool on_polled(void *ctx, enum sw_input_kind kind, struct sw_str body)
 
 static void on_progress(void *ctx, int64_t done, int64_t total)
 {
-    const struct daemon *d = ctx;
+    (void)ctx;
+    sw_notify_manager("EXTEND_TIMEOUT_USEC=60000000\nSTATUS=reading the log: %lld of %lld",
+                      (long long)done, (long long)total);
+}
 
-    /* The log is being replayed in the running daemon rather than at start-up, so send systemd's
-     * watchdog a keep-alive. */
-    if (d->service != NULL)
-        sw_notify_manager("WATCHDOG=1");
-    else
-        sw_notify_manager("EXTEND_TIMEOUT_USEC=60000000\nSTATUS=reading the log: %lld of %lld",
-                          (long long)done, (long long)total);
+static void on_rebuilding(void *ctx, bool is_rebuilding)
+{
+    struct daemon *d = ctx;
+    struct sw_httpd *const servers[] = {d->control, d->inbox, d->httpd, d->pages_httpd};
+
+    for (size_t i = 0; i < SW_COUNTOF(servers); i++)
+        sw_httpd_hold(servers[i], is_rebuilding);
+    sw_calls_follow_rebuild(&d->api);
+}
+
+/* Runs the event loop until the engine is no longer being rebuilt. */
+static void wait_for_engine(struct daemon *d)
+{
+    while (sw_service_is_rebuilding(d->service)) {
+        sw_notify_manager("EXTEND_TIMEOUT_USEC=60000000");
+        ev_run(d->loop, EVRUN_ONCE);
+    }
 }
 
 /* ---- rules -------------------------------------------------------------------------------- */
@@ -329,7 +346,7 @@ static void on_watchdog(struct ev_loop *loop, ev_timer *w, int revents)
         sw_notify_manager("STATUS=%s",
                           counts.store_full ? "cannot write; is the disk full?" : "running");
     d->reported_full = counts.store_full;
-    if (counts.oldest_batch != 0 && t - counts.oldest_batch > STALLED && !counts.store_full) {
+    if (sw_service_is_stalled(d->service)) {
         sw_log(SW_LOG_ERROR, "main", "no commit for too long", NULL);
         return;
     }
@@ -396,6 +413,7 @@ static enum sw_code try_open_service(struct daemon *d, struct sw_err *err)
         .earliest = (sw_time)EARLIEST * 86400 * SW_SECOND,
         .rules = sw_rules_load(d->config->rules, &diagnostics),
         .progress = on_progress,
+        .rebuilding = on_rebuilding,
     };
     enum sw_code rc = sw_service_open(&d->service, &conf, err);
 
@@ -470,6 +488,7 @@ static bool open_service(struct daemon *d)
     d->activator = sw_activator_new(
         &(struct sw_activator_conf){d->loop, d->service, d->config->rules, on_folder_tried, d});
     sw_activator_begin(d->activator);
+    wait_for_engine(d);
     return true;
 }
 
@@ -657,6 +676,7 @@ static int run(struct daemon *d)
     sw_notify_manager("READY=1\nSTATUS=running");
     sw_log(SW_LOG_INFO, "main", "ready", "version=%s pid=%ld", sw_version, (long)getpid());
     ev_run(d->loop, 0);
+    wait_for_engine(d);
     return d->failed ? 1 : 0;
 }
 

@@ -21,10 +21,15 @@ struct waiting {
 static void on_timeout(struct ev_loop *loop, ev_timer *timer, int events)
 {
     struct waiting *w = SW_CONTAINER(timer, struct waiting, timeout);
-    enum sw_language previous = sw_language_use(w->call->language);
+    enum sw_language previous;
 
-    (void)loop;
     (void)events;
+    if (sw_service_is_rebuilding(w->call->api->service)) {
+        ev_timer_set(timer, 1., 0.);
+        ev_timer_start(loop, timer);
+        return;
+    }
+    previous = sw_language_use(w->call->language);
     fputs(_("The daemon is still trying the rules. `shouwang rules history` will list them once "
             "they are active, or `shouwang status` will say why they are held.\n"),
           w->call->text);

@@ -186,7 +186,7 @@ static void finish_if_done(struct sw_child *c)
                                             : -WTERMSIG(c->reaper.rstatus);
 
     if (c->call->client == NULL || c->pid == 0 || ev_is_active(&c->reader) ||
-        ev_is_active(&c->reaper))
+        ev_is_active(&c->reaper) || sw_service_is_rebuilding(c->call->api->service))
         return;
     if (code != 0)
         sw_log(SW_LOG_WARN, "api", "a child process gave no result", "operation=\"%s\" exit=%d",
@@ -273,6 +273,8 @@ static void on_timeout(struct ev_loop *loop, ev_timer *w, int events)
 
     (void)loop;
     (void)events;
+    if (sw_service_is_rebuilding(c->call->api->service))
+        return;
     if (c->call->client != NULL) {
         c->call->status = SW_STATUS_STILL_RUNNING;
         sw_call_respond(c->call);
@@ -372,6 +374,16 @@ enum sw_status sw_call_in_child(struct sw_call *call, enum sw_status (*work)(str
 {
     call->continuation = work;
     return sw_child_start(call);
+}
+
+void sw_children_resume(struct sw_calls *calls)
+{
+    /* A child that has exited is finished by on_exited(), in the loop's next iteration. */
+    for (struct sw_child *c = calls->children; c != NULL; c = c->next) {
+        restart_timer(c);
+        if (c->pid != 0 && !ev_is_active(&c->reaper))
+            ev_feed_event(c->call->api->loop, &c->reaper, EV_CHILD);
+    }
 }
 
 void sw_children_fail(struct sw_calls *calls)

@@ -10,6 +10,9 @@
 #include <unistd.h>
 
 enum { RESPONSE_MAX = 256 << 20 };
+/* The daemon answers every request within half a minute, except that requests wait while it
+ * rebuilds its engine. That takes as long as reading the whole log. */
+enum { TIMEOUT_SECONDS = 900 };
 
 struct response {
     struct ev_loop *loop;
@@ -106,7 +109,7 @@ enum sw_status sw_call_daemon(struct sw_call *call, const char *name, const stru
     struct sw_http_request request = {.method = sw_str(sw_operation_method(op)),
                                       .headers = headers,
                                       .n_headers = SW_COUNTOF(headers),
-                                      .timeout = 60 * SW_SECOND,
+                                      .timeout = TIMEOUT_SECONDS * SW_SECOND,
                                       .answer_max = RESPONSE_MAX};
     struct response r = {.arena = &call->arena, .err = err};
     struct sw_buf text = {0};

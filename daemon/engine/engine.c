@@ -3,6 +3,7 @@
 #include "engine/pipeline.h"
 #include "engine/state/search_index.h"
 #include <shouwang/base/mem.h>
+#include <shouwang/engine/erase.h>
 #include <stdlib.h>
 
 struct sw_engine *sw_engine_new(struct sw_hash_key key, struct sw_ruleset *rules)
@@ -29,6 +30,19 @@ struct sw_engine *sw_engine_new(struct sw_hash_key key, struct sw_ruleset *rules
     sw_upgrade_init(e);
     sw_seen_begin(e);
     return e;
+}
+
+struct sw_engine *sw_engine_new_stand_in(struct sw_engine *e)
+{
+    struct sw_engine *stand_in = sw_engine_new(e->registry.key, sw_ruleset_ref(e->rules));
+    struct sw_county_row county;
+
+    sw_county_row_copy(e, &county, false);
+    county.restored.from = sw_engine_resend_from(e); /* the stand-in knows no feed's state */
+    sw_county_row_copy(stand_in, &county, true);
+    stand_in->now = e->now;
+    stand_in->ctx.received = e->ctx.received;
+    return stand_in;
 }
 
 void sw_engine_free(struct sw_engine *e)

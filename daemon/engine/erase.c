@@ -38,6 +38,7 @@ struct sw_erasure {
     struct sw_str body;
     /* A JSON array with the ids of the household and of all households that were merged into it. */
     struct sw_str households;
+    SW_ROWS(struct sw_str) household_ids; /* the elements of that array */
     SW_ROWS(uint32_t) persons;
     /* The full name of the household's head, such as "刘大山". Like `masked` and `code`, it is
      * searched for in stored texts, and is empty unless a whole household is erased. */
@@ -113,6 +114,7 @@ static void list_households(struct sw_erasure *x)
                                   sw_registry_household(r, id) != x->household))
             continue;
         sw_jw_str(&w, id);
+        *SW_ADD(x->household_ids) = sw_arena_str(&x->arena, id);
         if (x->person == SW_NONE)
             add_id(x, SW_STR("household"), id);
     }
@@ -210,6 +212,7 @@ void sw_erasure_free(struct sw_erasure *x)
     sw_arena_free(&x->arena);
     sw_arena_free(&x->text);
     free(x->ids.at);
+    free(x->household_ids.at);
     free(x->matched.at);
     free(x->persons.at);
     free(x);
@@ -551,8 +554,13 @@ static void put_renamed(const struct sw_erasure *x, const struct sw_envelope *en
  * erased. Most inputs contain none of the erased ids, and can be skipped. */
 static bool may_be_theirs(const struct sw_erasure *x, struct sw_str body, bool in_case)
 {
-    if (in_case || x->matched.n > 0 || x->person != SW_NONE || sw_str_has(body, "\"reason\""))
+    if (in_case || x->matched.n > 0 || sw_str_has(body, "\"reason\"") ||
+        sw_str_has(body, "\\") /* an id may be escaped */)
         return true;
+    for (uint32_t i = 0; i < x->household_ids.n; i++) {
+        if (contains(body, x->household_ids.at[i]))
+            return true;
+    }
     for (uint32_t i = 0; i < x->ids.n; i++) {
         if (memmem(body.p, body.n, x->ids.at[i].id.p, x->ids.at[i].id.n) != NULL)
             return true;

@@ -441,6 +441,16 @@ static void decide(struct sw_activator *a)
 
 static void try_rules(struct sw_activator *a);
 
+static void use_preview(struct sw_activator *a)
+{
+    if (sw_service_postpones(a->conf.service, &a->source))
+        return;
+    if (is_outdated(a) && a->tries < PREVIEW_TRIES)
+        try_rules(a);
+    else
+        decide(a);
+}
+
 static void on_readable(struct ev_loop *loop, ev_io *w, int revents)
 {
     struct sw_activator *a = w->data;
@@ -455,10 +465,7 @@ static void on_readable(struct ev_loop *loop, ev_io *w, int revents)
     /* The preview process has closed its pipe. No waitpid() is needed, because libev reaps it. */
     ev_io_stop(loop, w);
     close(w->fd);
-    if (is_outdated(a) && a->tries < PREVIEW_TRIES)
-        try_rules(a);
-    else
-        decide(a);
+    use_preview(a);
 }
 
 /* Computes the effect that the new rules would have, writes it to `fd` as JSON, and exits the
@@ -607,6 +614,8 @@ static void on_turn(struct ev_loop *loop, ev_timer *w, int revents)
 
     (void)loop;
     (void)revents;
+    if (sw_service_postpones(a->conf.service, &a->source))
+        return;
     a->current = a->queue.at[0].request;
     while (a->n_current < a->queue.n && is_same_request(r, &a->queue.at[a->n_current].request))
         a->n_current++;
@@ -622,6 +631,17 @@ static void on_turn(struct ev_loop *loop, ev_timer *w, int revents)
         apply_tuned(a);
     else
         load_folder(a);
+}
+
+/* Continues the work that a rebuild of the engine has postponed. */
+static void on_resume(void *ctx)
+{
+    struct sw_activator *a = ctx;
+
+    if (a->n_current > 0)
+        use_preview(a);
+    else if (a->queue.n > 0 && !ev_is_pending(&a->turn))
+        ev_timer_start(a->conf.loop, &a->turn);
 }
 
 void sw_activator_request(struct sw_activator *a, const struct sw_activation_request *request)
@@ -651,7 +671,7 @@ struct sw_activator *sw_activator_new(const struct sw_activator_conf *conf)
     struct sw_activator *a = sw_calloc(1, sizeof(*a));
 
     a->conf = *conf;
-    a->source = (struct sw_source){"rules", a, on_stored, NULL};
+    a->source = (struct sw_source){"rules", a, on_stored, on_resume};
     ev_init(&a->reads, on_readable);
     /* This timer starts the next activation request. Although it has no delay, the event loop
      * serves other work first. */

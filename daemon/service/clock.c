@@ -180,8 +180,8 @@ bool sw_service_pass_time(struct sw_service *p)
     sw_time now;
 
     if (p->conf.loop == NULL)
-        sw_service_run_exclusive(p);
-    if (p->closing || p->dead || p->erase_order != NULL || p->must_reload ||
+        sw_service_rebuild_if_due(p);
+    if (p->closing || p->dead || p->erase_order != NULL || p->must_rebuild ||
         sw_engine_in_backfill(p->engine))
         return false;
     now = sw_service_clock(p, &off);
@@ -200,6 +200,8 @@ bool sw_service_end_backfill(struct sw_service *p, const struct sw_source *sourc
 {
     bool is_running = sw_engine_in_backfill(p->engine);
 
+    if (sw_service_postpones(p, source))
+        return false;
     if (is_running)
         sw_service_apply_own(p, SW_IN_BACKFILL, sw_service_now(p), SW_STR("end with backlog"));
     if (is_running || sw_engine_is_ending_backfill(p->engine))

@@ -2,15 +2,15 @@
  *
  * The order waits until all earlier inputs are on disk, and no input is taken meanwhile. One
  * transaction then logs the order and redacts every affected row (store/sqlite/erase.c). Before the
- * commit, a new engine is loaded from that transaction, which takes as long as a start without a
- * snapshot. Memory then holds only the redacted data, so it does not have to be searched. If
- * loading fails, the transaction is rolled back and the order is rejected.
+ * commit, a new engine is loaded from that transaction. Memory then holds only the redacted data,
+ * so it does not have to be searched. If loading fails, the transaction is rolled back and the
+ * order is rejected. The writer thread does all this; see rebuild.c.
  *
  * If the process is killed before the commit, nothing has changed and the order is sent again. If
  * it is killed afterwards, the next start loads the redacted data.
  *
- * The snapshot is deleted first, because it also holds the person's data. So are the copies of the
- * database that were made before upgrades. */
+ * The snapshot is deleted before the commit, because it also holds the person's data. So are the
+ * copies of the database that were made before upgrades. */
 #include "service_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
@@ -22,40 +22,50 @@
 
 /* ---- callbacks for struct sw_store_erasure ------------------------------------------------ */
 
-struct erasing {
-    struct sw_service *service;
-    struct sw_erasure *erasure;
-    struct sw_engine *loaded; /* the engine loaded from the redacted database */
-};
-
 static bool redact_input(void *ctx, const struct sw_input *in, bool has_step, struct sw_buf *out)
 {
-    const struct erasing *g = ctx;
+    struct sw_rebuild *r = ctx;
 
-    return sw_erasure_input(g->erasure, in, has_step, out);
+    sw_rebuild_note_progress(r);
+    return sw_erasure_input(r->erasure, in, has_step, out);
 }
 
 static bool mentions_subject(void *ctx, struct sw_str text)
 {
-    const struct erasing *g = ctx;
+    struct sw_rebuild *r = ctx;
 
-    return sw_erasure_names(g->erasure, text);
+    sw_rebuild_note_progress(r);
+    return sw_erasure_names(r->erasure, text);
 }
 
 static void redact_json(void *ctx, struct sw_str json, struct sw_buf *out)
 {
-    const struct erasing *g = ctx;
+    const struct sw_rebuild *r = ctx;
 
-    sw_erased_remainder(sw_erasure_seq(g->erasure), json, out);
+    sw_erased_remainder(sw_erasure_seq(r->erasure), json, out);
+}
+
+/* Moves the old engine from memory into the snapshot, from which it can be loaded if the erasure
+ * fails. The engine stays in memory if no valid snapshot can be written. */
+static void set_engine_aside(struct sw_rebuild *r)
+{
+    const struct sw_service *p = r->service;
+    struct sw_err err;
+
+    if (p->conf.snapshot != NULL && p->writer != NULL && p->purged_rows == 0 &&
+        sw_snapshot_write(p->conf.snapshot, r->engine, p->pos, &p->lease, &err) == SW_OK &&
+        sw_snapshot_publish(p->conf.snapshot, &err) == SW_OK)
+        sw_rebuild_free_engine(r);
 }
 
 static enum sw_code load_result(void *ctx, void *reader, struct sw_err *err)
 {
-    struct erasing *g = ctx;
+    struct sw_rebuild *r = ctx;
     struct sw_err why;
 
-    if (sw_service_load(g->service, reader, &g->loaded, &why) == SW_OK)
-        return SW_OK;
+    set_engine_aside(r);
+    if (sw_rebuild_load(r, reader, &r->redacted, &why) == SW_OK)
+        return sw_service_snapshot_delete(r->service, err);
     sw_log(SW_LOG_ERROR, "store", "an erasure was rolled back", "error=\"%s\"", why.text);
     return sw_fail(err, SW_EINVALID,
                    _("nothing was erased, because the county could not be loaded afterwards; the "
@@ -77,11 +87,11 @@ static bool note_waiting(void *ctx, const struct sw_outbox_row *m)
     return true;
 }
 
-/* Commits `c`, and then makes the outbox drop every unsent message that this commit has cancelled.
- * The outbox holds its own copies of unsent messages, and would otherwise still send them. */
-static enum sw_code commit_and_withdraw(struct sw_service *p, const struct sw_commit *c,
-                                        struct sw_err *err)
+/* Commits `c`, and lists in r->cancelled the unsent messages that this commit has cancelled. */
+static enum sw_code commit_and_list_cancelled(struct sw_rebuild *r, const struct sw_commit *c)
 {
+    const struct sw_service *p = r->service;
+    struct sw_err *err = &r->err;
     const struct sw_backend *b = p->conf.backend;
     struct sw_intern before = {.count = 0};
     struct sw_intern after = {.count = 0};
@@ -95,7 +105,7 @@ static enum sw_code commit_and_withdraw(struct sw_service *p, const struct sw_co
         rc = SW_EIO;
     for (uint32_t i = 0; rc == SW_OK && i < before.count; i++) {
         if (sw_intern_find(&after, sw_intern_text(&before, i)) == SW_NONE)
-            sw_service_withdraw(p, sw_intern_text(&before, i));
+            sw_intern_add(&r->cancelled, sw_intern_text(&before, i));
     }
     sw_intern_free(&before);
     sw_intern_free(&after);
@@ -104,17 +114,15 @@ static enum sw_code commit_and_withdraw(struct sw_service *p, const struct sw_co
 
 /* ---- carrying out an order ---------------------------------------------------------------- */
 
-/* Commits the erasure `x` and replaces the engine with one loaded from the redacted database. The
- * writer thread must be stopped. `in` is the input that ordered the erasure, or NULL if the log
- * already contains it. */
-static enum sw_code commit(struct sw_service *p, struct sw_erasure *x, const struct sw_input *in,
-                           struct sw_err *err)
+/* Commits r->erasure and replaces r->engine with one loaded from the redacted database. `in` is the
+ * input that ordered the erasure, or NULL if the log already contains it. */
+static enum sw_code commit(struct sw_rebuild *r, const struct sw_input *in)
 {
-    struct erasing g = {p, x, NULL};
-    const struct sw_store_erasure f = {.ctx = &g,
-                                       .households = sw_erasure_households(x),
-                                       .renamed = sw_erasure_renamed(x),
-                                       .mark = sw_erasure_mark(x),
+    const struct sw_service *p = r->service;
+    const struct sw_store_erasure f = {.ctx = r,
+                                       .households = sw_erasure_households(r->erasure),
+                                       .renamed = sw_erasure_renamed(r->erasure),
+                                       .mark = sw_erasure_mark(r->erasure),
                                        .input = redact_input,
                                        .mentions = mentions_subject,
                                        .redact = redact_json,
@@ -124,55 +132,47 @@ static enum sw_code commit(struct sw_service *p, struct sw_erasure *x, const str
                                 .new_pos = p->pos + (in != NULL),
                                 .inputs = {in, in != NULL},
                                 .erasure = f.households.n > 0 ? &f : NULL,
-                                .unused = &p->unused};
+                                .unused = &r->unused};
     enum sw_code rc;
 
-    sw_erasure_set_tokens(x, sw_service_name_pseudonym, p);
-    rc = commit_and_withdraw(p, &c, err);
-    sw_buf_free(&p->unused);
-    if (rc != SW_OK || g.loaded == NULL) {
-        sw_engine_free(g.loaded);
-        return rc;
+    sw_erasure_set_tokens(r->erasure, sw_service_name_pseudonym, r->service);
+    rc = commit_and_list_cancelled(r, &c);
+    if (rc == SW_OK && r->redacted != NULL) {
+        sw_rebuild_free_engine(r);
+        r->engine = r->redacted;
+    } else {
+        sw_engine_free(r->redacted);
     }
-    sw_engine_free(p->engine);
-    p->engine = g.loaded;
-    p->now = sw_engine_now(p->engine);
-    return SW_OK;
-}
-
-/* Deletes the snapshot, which still holds purged data, and reloads the engine from the database. */
-static enum sw_code reload_engine(struct sw_service *p, struct sw_err *err)
-{
-    struct sw_engine *before = p->engine;
-    bool redecided;
-    enum sw_code rc = sw_service_snapshot_drop(p, err);
-
-    if (rc != SW_OK)
-        return rc;
-    rc = sw_service_read_county(p, &redecided, err);
-    sw_engine_free(before);
     return rc;
 }
 
-/* Carries out the order `x` to erase a person or household: deletes the snapshot, commits the order
- * together with the redaction of the database, and brings the engine into line with the redacted
- * log. */
-static enum sw_code carry_out_erasure(struct sw_service *p, struct sw_erasure *x,
-                                      struct sw_err *err)
+enum sw_code sw_rebuild_erase(struct sw_rebuild *r)
 {
-    const struct sw_input in = {p->pos + 1, sw_service_now(p), SW_IN_EVENT, sw_erasure_body(x)};
-    bool is_registered = sw_erasure_households(x).n > 0;
-    enum sw_code rc = is_registered ? sw_service_snapshot_drop(p, err) : SW_OK;
+    const struct sw_input in = {r->service->pos + 1, r->now, SW_IN_EVENT,
+                                sw_erasure_body(r->erasure)};
+    bool is_registered = sw_erasure_households(r->erasure).n > 0;
+    enum sw_code rc = is_registered ? sw_service_snapshot_delete(r->service, &r->err) : SW_OK;
+    struct sw_err err;
 
     if (rc == SW_OK)
-        rc = commit(p, x, &in, err);
-    if (rc != SW_OK)
-        return rc;
-    if (!is_registered)
-        SW_ASSERT(sw_engine_replay(p->engine, &in));
-    p->pos = p->handed_pos = p->applied_pos = in.seq;
-    sw_log(SW_LOG_INFO, "store", "an erasure was carried out", "input=%lld", (long long)in.seq);
+        rc = commit(r, &in);
+    if (rc == SW_OK && !is_registered)
+        SW_ASSERT(sw_engine_replay(r->engine, &in));
+    if (r->engine == NULL && sw_rebuild_load(r, NULL, &r->engine, &err) != SW_OK)
+        r->err = err;
     return rc;
+}
+
+void sw_service_note_erasure(struct sw_service *p, const struct sw_rebuild *r)
+{
+    p->pos++;
+    p->counts.erasure_pos = p->handed_pos = p->applied_pos = p->pos;
+    p->now = sw_engine_now(p->engine);
+    p->snapshot_pos = 0;
+    /* The outbox holds its own copies of unsent messages, and would otherwise still send them. */
+    for (uint32_t i = 0; i < r->cancelled.count; i++)
+        sw_service_withdraw(p, sw_intern_text(&r->cancelled, i));
+    sw_log(SW_LOG_INFO, "store", "an erasure was carried out", "input=%lld", (long long)p->pos);
 }
 
 static void answer(struct sw_service *p, enum sw_ack_kind kind, const char *reason,
@@ -180,83 +180,32 @@ static void answer(struct sw_service *p, enum sw_ack_kind kind, const char *reas
 {
     const struct sw_offer *o = &p->erase_offer;
 
+    free(p->erase_order);
+    p->erase_order = NULL;
     if (o->source != NULL && o->source->ack != NULL)
         o->source->ack(o->source->ctx, o->token, &(struct sw_ack){kind, reason, sw_str(text)});
 }
 
-/* Stops the idle thread that writes the database, carries out the erasure `x` of a person or
- * household, and restarts the thread. If `x` is NULL, it instead replaces the engine with one that
- * lacks the data just purged as expired. */
-static enum sw_code with_writer_stopped(struct sw_service *p, struct sw_erasure *x,
-                                        struct sw_err *err)
+struct sw_erasure *sw_service_prepare_erasure(struct sw_service *p)
 {
-    enum sw_code rc;
+    struct sw_input in = {p->pos + 1, sw_service_now(p), SW_IN_EVENT, sw_str(p->erase_order)};
+    enum sw_refusal why;
+    struct sw_err err;
+    struct sw_erasure *x = sw_erasure_new(p->engine, &in, &why, &err);
 
-    sw_writer_stop(p->writer);
-    if (x != NULL)
-        /* Cancel a background rebuild of the engine, whose result would still hold the erased
-         * data. */
-        sw_service_cancel_rebuild(p);
-    rc = x != NULL            ? carry_out_erasure(p, x, err)
-         : p->rebuild != NULL ? sw_service_finish_rebuild(p, err)
-                              : reload_engine(p, err);
-    if (rc == SW_OK)
-        rc = sw_service_delete_unused(p, err);
-    p->writer =
-        sw_writer_start(p->conf.loop, p->conf.backend, p->handle, sw_service_writer_events(p));
-    if (rc == SW_OK && x == NULL)
-        sw_log(SW_LOG_INFO, "store", "expired data was purged", "rows=%lld",
-               (long long)p->purged_rows);
-    if (rc == SW_OK) {
-        p->purged_rows = 0;
-        sw_service_save_marks(p);
-        /* Log a restart, which makes the new engine evaluate all households again. */
-        sw_service_apply_own(p, SW_IN_OUTAGE, p->now, SW_STR("restart"));
-        /* Pretend that the last snapshot is very old, so that the next commit starts a new one. */
-        p->snapshot_at = 1;
-        sw_service_flush_if_sync(p);
-    }
-    return rc;
+    if (x == NULL)
+        answer(p, SW_ACK_REFUSED, sw_refusal_name(why), err.text);
+    return x;
 }
 
-static enum sw_code carry_out_order(struct sw_service *p, struct sw_err *err)
+void sw_service_answer_erasure(struct sw_service *p, enum sw_code rc, const struct sw_err *err)
 {
-    char *erase_order = p->erase_order;
-    struct sw_input in = {p->pos + 1, sw_service_now(p), SW_IN_EVENT, sw_str(erase_order)};
-    enum sw_refusal why;
-    struct sw_erasure *x = sw_erasure_new(p->engine, &in, &why, err);
-    enum sw_code rc = x == NULL ? SW_OK : with_writer_stopped(p, x, err);
-
-    p->erase_order = NULL;
-    if (x == NULL)
-        answer(p, SW_ACK_REFUSED, sw_refusal_name(why), err->text);
-    else if (rc == SW_OK)
+    if (rc == SW_OK)
         answer(p, SW_ACK_STORED, "", "");
     else if (rc == SW_EINVALID)
         answer(p, SW_ACK_REFUSED, "unloadable", err->text);
-    else if (rc == SW_EFULL || rc == SW_EBUSY)
+    else
         answer(p, SW_ACK_LATER, "", err->text);
-    sw_erasure_free(x);
-    free(erase_order);
-    return rc == SW_EINVALID ? SW_OK : rc;
-}
-
-void sw_service_run_exclusive(struct sw_service *p)
-{
-    struct sw_err err = {.code = SW_OK};
-    enum sw_code rc;
-
-    if ((p->erase_order == NULL && !p->must_reload) || p->with_writer > 0 ||
-        sw_service_has_open(p) || p->closing || p->dead)
-        return;
-    rc = p->erase_order != NULL ? carry_out_order(p, &err) : with_writer_stopped(p, NULL, &err);
-    p->must_reload = false;
-    if (rc != SW_OK && rc != SW_EFULL && rc != SW_EBUSY) {
-        p->dead = true;
-        p->conf.hooks.fatal(p->conf.hooks.ctx, err.text);
-        return;
-    }
-    sw_service_resume_sources(p);
 }
 
 void sw_service_erase_soon(struct sw_service *p, const struct sw_offer *o)
@@ -301,7 +250,7 @@ static void note_newest(void *ctx, const struct sw_erased_row *r)
 enum sw_code sw_service_finish_erasure(struct sw_service *p, struct sw_err *err)
 {
     struct sw_intern ids = {.count = 0};
-    struct sw_erasure *x = NULL;
+    struct sw_rebuild r = {.service = p, .engine = p->engine};
     struct sw_query *q = NULL;
     enum sw_code rc = SW_EBAD;
     struct sw_err why;
@@ -311,17 +260,19 @@ enum sw_code sw_service_finish_erasure(struct sw_service *p, struct sw_err *err)
         sw_query_key_file(q, p->conf.key_file);
     if (q != NULL && sw_query_erased(q, 0, note_newest, &seq, &why) == SW_OK && seq > 0 &&
         collect_households(q, &ids, &why) == SW_OK)
-        x = sw_erasure_of_leftovers(p->engine, seq, &ids);
+        r.erasure = sw_erasure_of_leftovers(p->engine, seq, &ids);
     sw_query_close(q);
     p->pos = p->applied_pos;
-    if (x != NULL)
-        rc = commit(p, x, NULL, &why);
+    if (r.erasure != NULL)
+        rc = commit(&r, NULL);
+    p->engine = r.engine;
+    p->snapshot_pos = 0;
     if (rc == SW_OK)
         sw_log(SW_LOG_WARN, "store", "an unfinished erasure was completed", "input=%lld",
                (long long)seq);
-    else if (x != NULL && rc != SW_EINVALID)
-        *err = why;
-    sw_erasure_free(x);
+    else if (r.erasure != NULL && rc != SW_EINVALID)
+        *err = r.err;
+    sw_rebuild_free(&r);
     sw_intern_free(&ids);
     return rc == SW_EINVALID ? SW_EBAD : rc;
 }
@@ -348,14 +299,19 @@ enum sw_code sw_service_erase_again(struct sw_service *p, struct sw_str marked, 
     int64_t at;
 
     while (rc == SW_OK && sw_str_split(&marked, '\n', &line)) {
-        struct sw_erasure *x;
+        struct sw_rebuild r = {.service = p, .engine = p->engine, .now = sw_service_now(p)};
 
         if (!sw_str_split(&line, ' ', &letters) || !sw_match_id_parse(letters, &key) ||
             !sw_str_int(line, &at) || is_known(p, key, at * SW_SECOND))
             continue;
-        x = sw_erasure_again(p->engine, p->pos + 1, key, at * SW_SECOND);
-        rc = carry_out_erasure(p, x, err);
-        sw_erasure_free(x);
+        r.erasure = sw_erasure_again(p->engine, p->pos + 1, key, at * SW_SECOND);
+        rc = sw_rebuild_erase(&r);
+        p->engine = r.engine;
+        if (rc == SW_OK)
+            sw_service_note_erasure(p, &r);
+        else
+            *err = r.err;
+        sw_rebuild_free(&r);
     }
     return rc;
 }

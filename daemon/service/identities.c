@@ -28,16 +28,6 @@ void sw_service_drop_identities(struct sw_service *p, uint32_t from)
                             b->identities.at[--b->identities.n].key);
 }
 
-enum sw_code sw_service_delete_unused(struct sw_service *p, struct sw_err *err)
-{
-    const struct sw_commit c = {
-        .epoch = p->lease.epoch, .old_pos = p->pos, .new_pos = p->pos, .unused = &p->unused};
-    enum sw_code rc = p->unused.n == 0 ? SW_OK : p->conf.backend->commit(p->handle, &c, err);
-
-    sw_buf_free(&p->unused);
-    return rc;
-}
-
 void sw_service_hand_over(struct sw_service *p, const struct sw_outbox_row *m, bool claimed)
 {
     struct sw_outbox_row row = *m;
@@ -243,7 +233,7 @@ enum sw_code sw_service_upgrade_identities(struct sw_service *p, struct sw_err *
     const struct sw_store_upgrade f = {&g, upgrade_input, upgrade_phone, upgrade_ref, g.directory};
     const struct sw_commit c = {
         .epoch = p->lease.epoch, .old_pos = p->lease.pos, .new_pos = p->lease.pos, .upgrade = &f};
-    enum sw_code rc = sw_service_snapshot_drop(p, err);
+    enum sw_code rc = sw_service_snapshot_delete(p, err);
 
     if (rc == SW_OK)
         rc = p->conf.backend->commit(p->handle, &c, err);

@@ -40,14 +40,14 @@ static bool read_marks(const struct sw_service *p, struct marks *m, struct sw_bu
 
 /* Appends one line per erased subject: its hash and the time. This allows the erasure to be
  * repeated on an older backup without storing the subject's identity. */
-static void put_erased(const struct sw_service *p, struct sw_buf *text)
+static void put_erased(const struct sw_engine *e, struct sw_buf *text)
 {
     char letters[SW_MATCH_SIZE];
     uint32_t at = 0;
     uint64_t key;
     sw_time when;
 
-    while (sw_engine_erased(p->engine, &at, &key, &when)) {
+    while (sw_engine_erased(e, &at, &key, &when)) {
         sw_match_id_format(key, letters);
         sw_buf_printf(text, "%s %lld\n", letters, (long long)(when / SW_SECOND));
     }
@@ -68,7 +68,7 @@ enum sw_code sw_service_check_erased(struct sw_service *p, struct sw_err *err)
 /* Rewrites the marks file, recording that case numbers below `cases` may be in use and must not be
  * reused after a restore. This may run on the writer thread, so it must read only state that does
  * not change while the writer is working. */
-static void put_marks(const struct sw_service *p, int64_t cases)
+static void put_marks(const struct sw_service *p, const struct sw_engine *e, int64_t cases)
 {
     struct sw_buf text = {0};
     struct sw_err err;
@@ -77,16 +77,10 @@ static void put_marks(const struct sw_service *p, int64_t cases)
         return;
     sw_buf_printf(&text, "%s %lld %lld %lld\n", p->lease.id, (long long)p->lease.epoch,
                   (long long)p->marked_pos, (long long)cases);
-    put_erased(p, &text);
+    put_erased(e, &text);
     if (sw_file_replace(p->conf.marks, sw_buf_view(&text), &err) != SW_OK)
         sw_log(SW_LOG_ERROR, "store", "case numbers are not reserved", "error=\"%s\"", err.text);
     sw_buf_free(&text);
-}
-
-static void write_marks(struct sw_service *p, int64_t cases)
-{
-    p->reserved = cases;
-    put_marks(p, cases);
 }
 
 void sw_service_reserve(struct sw_service *p, struct batch *b)
@@ -99,10 +93,11 @@ void sw_service_reserve(struct sw_service *p, struct batch *b)
 
 void sw_service_before_commit(void *ctx, void *job)
 {
+    const struct sw_service *p = ctx;
     const struct batch *b = job;
 
     if (b->reserves != 0)
-        put_marks(ctx, b->reserves);
+        put_marks(p, p->engine, b->reserves);
 }
 
 static void log_restore(struct sw_service *p, sw_time at, int64_t first)
@@ -138,14 +133,14 @@ void sw_service_check_marks(struct sw_service *p)
         next = m.cases > next ? m.cases : next;
         log_restore(p, restored, next);
     }
-    p->marked_pos = p->pos;
-    write_marks(p, (has_marks && m.cases > next ? m.cases : next) + (has_marks ? 0 : RESERVED));
+    p->reserved = (has_marks && m.cases > next ? m.cases : next) + (has_marks ? 0 : RESERVED);
+    sw_service_save_marks(p, p->engine, p->pos);
 }
 
-void sw_service_save_marks(struct sw_service *p)
+void sw_service_save_marks(struct sw_service *p, const struct sw_engine *e, int64_t pos)
 {
-    p->marked_pos = p->pos;
-    write_marks(p, p->reserved);
+    p->marked_pos = pos;
+    put_marks(p, e, p->reserved);
 }
 
 void sw_service_release(struct sw_service *p)

@@ -10,8 +10,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { PROGRESS_EVERY = 10000 };
-
 struct opening {
     struct sw_service *p;
     int64_t done;
@@ -32,11 +30,13 @@ static bool on_input(void *ctx, bool accepted, const struct sw_effects *fx)
     return true;
 }
 
-enum sw_code sw_service_read_county(struct sw_service *p, bool *redecided, struct sw_err *err)
+/* Loads p->engine from the snapshot and the database. Sets *redecided if the database predates
+ * stored decisions, so that they had to be made again from the log. After a failure, p->engine may
+ * be partly loaded. */
+static enum sw_code read_county(struct sw_service *p, bool *redecided, struct sw_err *err)
 {
     struct opening o = {.p = p};
-    struct sw_replay r = {
-        .err = err, .each = on_input, .ctx = &o, .unused = p->purged_rows > 0 ? &p->unused : NULL};
+    struct sw_replay r = {.err = err, .each = on_input, .ctx = &o};
     enum sw_code rc = sw_query_open(&r.q, p->conf.where, err);
 
     if (rc != SW_OK)
@@ -54,20 +54,6 @@ enum sw_code sw_service_read_county(struct sw_service *p, bool *redecided, struc
     if (o.refused > 0)
         sw_log(SW_LOG_ERROR, "store", "inputs of the log are no longer accepted", "count=%llu",
                (unsigned long long)o.refused);
-    return rc;
-}
-
-enum sw_code sw_service_load(struct sw_service *p, void *reader, struct sw_engine **out,
-                             struct sw_err *err)
-{
-    struct opening o = {.p = p};
-    struct sw_replay r = {.err = err, .each = on_input, .ctx = &o, .unused = &p->unused};
-    enum sw_code rc =
-        sw_replay_reader(&r, p->conf.backend, reader, p->conf.where, p->conf.key_file);
-
-    if (rc != SW_OK)
-        sw_engine_free(r.engine);
-    *out = rc == SW_OK ? r.engine : NULL;
     return rc;
 }
 
@@ -167,7 +153,7 @@ static void on_prepare(struct ev_loop *loop, ev_prepare *w, int revents)
     (void)loop;
     (void)revents;
     sw_service_flush_in_turn(w->data);
-    sw_service_run_exclusive(w->data);
+    sw_service_rebuild_if_due(w->data);
 }
 
 static void pass(struct sw_service *p)
@@ -242,7 +228,11 @@ static void free_service(struct sw_service *p)
     free(p->turned_away.at);
     free(p->reject_rates.at);
     free(p->erase_order);
-    sw_buf_free(&p->unused);
+    if (p->rebuild != NULL) {
+        sw_engine_free(p->rebuild->engine);
+        sw_rebuild_free(p->rebuild);
+        free(p->rebuild);
+    }
     free(p);
 }
 
@@ -312,7 +302,7 @@ enum sw_code sw_service_open(struct sw_service **out, const struct sw_service_co
     if (rc == SW_OK && p->lease.has_clear_names)
         rc = sw_service_upgrade_identities(p, err);
     if (rc == SW_OK && p->lease.pos > 0)
-        rc = sw_service_read_county(p, &redecided, err);
+        rc = read_county(p, &redecided, err);
     if (rc == SW_EBAD && p->engine != NULL && !redecided && p->applied_pos == p->lease.pos)
         rc = sw_service_finish_erasure(p, err);
     if (rc == SW_OK && redecided)
@@ -360,7 +350,8 @@ enum sw_code sw_service_rotate_key(struct sw_service *p, struct sw_err *err)
     p->open->new_key = p->lease.newest_key;
     sw_log(SW_LOG_INFO, "store", "the key is rotated", NULL);
     sw_service_flush_if_sync(p);
-    return sw_service_snapshot_drop(p, err); /* the snapshot is encrypted with the old key */
+    sw_service_snapshot_cancel(p);
+    return sw_service_snapshot_delete(p, err); /* the snapshot is encrypted with the old key */
 }
 
 /* Commits and acknowledges all inputs taken so far. Gives up if the store cannot write, since
@@ -381,12 +372,12 @@ void sw_service_close(struct sw_service *p)
     if (p == NULL)
         return;
     p->closing = true;
-    sw_service_cancel_rebuild(p);
     if (p->conf.loop != NULL)
         stop_watchers(p);
     finish(p);
     sw_writer_stop(p->writer);
-    sw_service_save_marks(p);
+    if (p->rebuild == NULL)
+        sw_service_save_marks(p, p->engine, p->pos);
     sw_service_snapshot_end(p);
     free_service(p);
 }

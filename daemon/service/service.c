@@ -7,6 +7,7 @@
  * is ahead of the disk meanwhile, because acknowledgements and messages leave only after the
  * commit. */
 #include "service_internal.h"
+#include <shouwang/base/clock.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
@@ -218,6 +219,10 @@ static void on_committed(void *ctx, void *job, sw_time took)
     struct sw_service *p = ctx;
     struct batch *b = job;
 
+    if (job == p->rebuild) {
+        sw_service_finish_rebuild(p);
+        return;
+    }
     p->with_writer--;
     p->pos = b->commit.new_pos;
     p->counts.commits++;
@@ -576,7 +581,7 @@ static bool has_capacity(struct sw_service *p, const struct sw_offer *o)
 {
     struct sw_feed_counts *feed = sw_service_feed(p, o->feed);
 
-    if (p->closing || p->dead || p->erase_order != NULL || p->must_reload ||
+    if (p->closing || p->dead || p->erase_order != NULL || p->must_rebuild ||
         (is_full(p->open) && p->with_writer >= PIPELINE && !sw_service_has_share(feed))) {
         feed->waits++;
         sw_service_turn_away(p, o->source);
@@ -598,7 +603,7 @@ static void end_offer(struct sw_service *p, const struct sw_offer *o)
         return;
     sw_service_flush_if_sync(p);
     if (p->conf.loop == NULL)
-        sw_service_run_exclusive(p);
+        sw_service_rebuild_if_due(p);
 }
 
 bool sw_service_push(struct sw_service *p, const struct sw_offer *o)
@@ -666,6 +671,10 @@ void sw_service_outbox(struct sw_service *p, const struct sw_outbox_change *c, u
     struct sw_outbox_change *row;
     struct sw_refused refused;
 
+    if (p->rebuild != NULL) {
+        sw_rebuild_postpone_change(p->rebuild, c, token, status);
+        return;
+    }
     if (status.n > 0 && !p->dead) {
         status = sw_service_pseudonymise_as(p, SW_TEXT_PLAIN, status, &b->arena);
         status = sw_with_keyed_ids(sw_engine_registry(p->engine), SW_IN_DELIVERY_REPORT, status,
@@ -701,6 +710,16 @@ void sw_service_count(const struct sw_service *p, struct sw_service_counts *out)
     out->pos = p->pos;
     out->waiting = p->with_writer;
     out->snapshot_pos = p->snapshot_pos;
-    out->oldest_batch = sw_writer_busy_since(p->writer);
+    out->oldest_batch = p->rebuild != NULL ? atomic_load(&p->rebuild->progressed_at)
+                                           : sw_writer_busy_since(p->writer);
     sw_service_clock(p, &out->clock_off);
+}
+
+bool sw_service_is_stalled(const struct sw_service *p)
+{
+    struct sw_service_counts counts;
+
+    sw_service_count(p, &counts);
+    return counts.oldest_batch != 0 && !counts.store_full &&
+           sw_monotonic() - counts.oldest_batch > 90 * SW_SECOND;
 }

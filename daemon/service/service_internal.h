@@ -7,8 +7,10 @@
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/base/ranges.h>
 #include <shouwang/service/service.h>
+#include <stdatomic.h>
 
 enum { PIPELINE = 2 }; /* batches the writer may hold: one being committed and one queued */
+enum { PROGRESS_EVERY = 10000 }; /* rows between two reports of progress in reading the log */
 
 struct waiter {
     const struct sw_source *source;
@@ -89,6 +91,31 @@ struct reject_rate {
     bool has_jumped;
 };
 
+/* The arguments of a call of sw_service_outbox() that waits for the end of a rebuild. */
+struct sw_postponed_change {
+    struct sw_outbox_change change;
+    uint64_t token;
+    struct sw_str status;
+};
+
+/* One replacement of the engine (rebuild.c). While it runs, the writer thread owns the members
+ * before `progressed_at`, and the loop's thread those after it. */
+struct sw_rebuild {
+    struct sw_service *service;
+    struct sw_engine *engine;   /* first the old engine, then NULL, and finally the new one */
+    struct sw_erasure *erasure; /* NULL after a retention purge */
+    sw_time now;                /* the time of the erasure */
+    struct sw_engine *redacted; /* the engine loaded from the erasure's uncommitted transaction */
+    struct sw_intern cancelled; /* the ids of the unsent messages that the erasure has cancelled */
+    struct sw_buf unused;       /* the keys of the identities that nothing refers to any more */
+    int64_t rows;               /* the number of rows read so far */
+    enum sw_code rc;
+    struct sw_err err;
+    _Atomic sw_time progressed_at; /* CLOCK_MONOTONIC */
+    SW_ROWS(struct sw_postponed_change) changes;
+    struct sw_arena texts; /* holds the strings of `changes` */
+};
+
 struct sw_service {
     struct sw_service_conf conf;
     void *handle; /* the backend's handle of the open database */
@@ -129,13 +156,9 @@ struct sw_service {
     /* number of rows that retention has deleted from the database but that the engine still has in
      * memory */
     int64_t purged_rows;
-    /* the job that rebuilds the engine in a background thread after expired data was purged, or
-     * NULL */
-    struct sw_rebuild *rebuild;
+    struct sw_rebuild *rebuild; /* the replacement of the engine that is running, or NULL */
     /* the engine must be replaced after a retention purge, as soon as all batches are committed */
-    bool must_reload;
-    /* the keys of the identities that nothing refers to since the last erasure or purge */
-    struct sw_buf unused;
+    bool must_rebuild;
     /* JSON of a request to erase a person or household that waits to be carried out, or NULL */
     char *erase_order;
     struct sw_offer erase_offer;
@@ -274,8 +297,6 @@ void sw_service_hand_over(struct sw_service *p, const struct sw_outbox_row *m, b
 /* Replaces the clear names and phones of a database from before version 0.4.0 by pseudonyms, in
  * one transaction. Call it before the engine is loaded. Returns the backend's error. */
 enum sw_code sw_service_upgrade_identities(struct sw_service *p, struct sw_err *err);
-/* Deletes the stored values with the keys in p->unused. The writer thread must be stopped. */
-enum sw_code sw_service_delete_unused(struct sw_service *p, struct sw_err *err);
 
 /* ---- marks.c ------------------------------------------------------------------------------ */
 
@@ -283,9 +304,9 @@ enum sw_code sw_service_delete_unused(struct sw_service *p, struct sw_err *err);
  * file (marks.c). If so, notifies the engine, which skips the case numbers that may have been used
  * and holds messages. Then rewrites the file. */
 void sw_service_check_marks(struct sw_service *p);
-/* Writes the current log position and the list of erasures to the marks file (marks.c), which
+/* Writes the log position `pos` and the erasures that `e` knows to the marks file (marks.c), which
  * outlives a restore of the database. The writer thread must have no batch to commit. */
-void sw_service_save_marks(struct sw_service *p);
+void sw_service_save_marks(struct sw_service *p, const struct sw_engine *e, int64_t pos);
 /* Reserves another block of case numbers if the engine has used up the previous one. Reserved
  * numbers are recorded in a file beside the database (marks.c), so that a restore cannot reuse
  * them. This function only notes the block in the batch; the writer thread updates the file,
@@ -303,12 +324,18 @@ enum sw_code sw_service_check_erased(struct sw_service *p, struct sw_err *err);
 
 /* ---- erase.c ------------------------------------------------------------------------------ */
 
-/* Queues a valid erasure order. sw_service_run_exclusive() carries it out once all earlier inputs
+/* Queues a valid erasure order. sw_service_rebuild_if_due() carries it out once all earlier inputs
  * are on disk. */
 void sw_service_erase_soon(struct sw_service *p, const struct sw_offer *o);
-/* Carries out a queued erasure, or replaces the engine after a retention purge, provided that all
- * batches are committed. Both invalidate all pointers to the previous engine. */
-void sw_service_run_exclusive(struct sw_service *p);
+/* Returns the erasure that the queued order asks for, or NULL after refusing the order. */
+struct sw_erasure *sw_service_prepare_erasure(struct sw_service *p);
+/* Commits r->erasure together with its order, and leaves in r->engine an engine that matches the
+ * database, or NULL if none could be loaded. Returns the backend's error, with r->err set. */
+enum sw_code sw_rebuild_erase(struct sw_rebuild *r);
+/* Updates the log position and the outbox after sw_rebuild_erase() has succeeded. */
+void sw_service_note_erasure(struct sw_service *p, const struct sw_rebuild *r);
+/* Acknowledges the queued order according to `rc`, the result of sw_rebuild_erase(). */
+void sw_service_answer_erasure(struct sw_service *p, enum sw_code rc, const struct sw_err *err);
 /* Makes the outbox drop the message with this id, because the database now records it as
  * finished and it must not be sent. */
 void sw_service_withdraw(struct sw_service *p, struct sw_str message);
@@ -327,27 +354,29 @@ enum sw_code sw_service_erase_again(struct sw_service *p, struct sw_str marked, 
  * Returns true if the caller should call again at once. */
 bool sw_service_purge(struct sw_service *p);
 /* Records the progress of the retention purge after one part of it was committed. After the last
- * part, starts rebuilding the engine if any rows were deleted. */
+ * part, requests a rebuild of the engine if any rows were deleted. */
 void sw_service_purge_committed(struct sw_service *p, const struct sw_purge *w);
-/* Waits for the thread that rebuilds the engine after a purge of expired data, and replaces the
- * engine with the result. On failure, returns the error from replaying the log and leaves the old
- * engine in place. */
-enum sw_code sw_service_finish_rebuild(struct sw_service *p, struct sw_err *err);
-/* Cancels the rebuilding of the engine that follows a purge of expired data, if it is running, and
- * waits for its thread. */
-void sw_service_cancel_rebuild(struct sw_service *p);
 
-/* ---- open.c ------------------------------------------------------------------------------- */
+/* ---- rebuild.c ---------------------------------------------------------------------------- */
 
-/* Loads p->engine from the snapshot and the database. Sets *redecided if the database predates
- * stored decisions, so that they had to be made again from the log. After a failure, p->engine may
- * be partly loaded. */
-enum sw_code sw_service_read_county(struct sw_service *p, bool *redecided, struct sw_err *err);
-/* Loads the county from the backend's `reader` into a new engine, without a snapshot, and lists
- * the values that are no longer needed in p->unused. The caller owns *out, which is NULL on
- * failure. */
-enum sw_code sw_service_load(struct sw_service *p, void *reader, struct sw_engine **out,
+/* Starts a queued erasure, or the rebuild after a retention purge, provided that all batches are
+ * committed. Both invalidate all pointers to the engine. */
+void sw_service_rebuild_if_due(struct sw_service *p);
+/* Takes over the new engine when the writer thread is done, and resumes all waiting work. */
+void sw_service_finish_rebuild(struct sw_service *p);
+/* Counts one row that was read, as a sign of life for the watchdog. */
+void sw_rebuild_note_progress(struct sw_rebuild *r);
+/* Frees r->engine, and returns its memory to the system. */
+void sw_rebuild_free_engine(struct sw_rebuild *r);
+/* Loads a new engine through the backend's `reader` or, if that is NULL, from the snapshot and the
+ * database. Fills r->unused. The caller owns *out, which is NULL on failure. */
+enum sw_code sw_rebuild_load(struct sw_rebuild *r, void *reader, struct sw_engine **out,
                              struct sw_err *err);
+/* Copies the arguments of sw_service_outbox(), which is called again when the rebuild ends. */
+void sw_rebuild_postpone_change(struct sw_rebuild *r, const struct sw_outbox_change *c,
+                                uint64_t token, struct sw_str status);
+/* Frees the members of `r`, except its engine. */
+void sw_rebuild_free(struct sw_rebuild *r);
 
 /* ---- service.c ---------------------------------------------------------------------------- */
 
@@ -431,8 +460,10 @@ void sw_service_snapshot_step(struct sw_service *p);
 /* Kills the process that is writing a snapshot, if any, and writes a final snapshot at shutdown if
  * the engine matches the log on disk. A failure is only logged. */
 void sw_service_snapshot_end(struct sw_service *p);
-/* Kills the snapshot child, if any, and durably deletes the snapshot and its temporary file.
- * Returns SW_EIO on failure. */
-enum sw_code sw_service_snapshot_drop(struct sw_service *p, struct sw_err *err);
+/* Kills the process that is writing a snapshot, if any, and forgets the existing snapshot. Call
+ * sw_service_snapshot_delete() next. */
+void sw_service_snapshot_cancel(struct sw_service *p);
+/* Durably deletes the snapshot and its temporary file, on any thread. Returns SW_EIO on failure. */
+enum sw_code sw_service_snapshot_delete(const struct sw_service *p, struct sw_err *err);
 
 #endif

@@ -86,26 +86,33 @@ void sw_service_snapshot_step(struct sw_service *p)
         start(p);
 }
 
-static void end_child(struct sw_service *p)
+/* Kills the process that is writing a snapshot. Returns its id, or 0 if there is none. */
+static int kill_child(struct sw_service *p)
 {
-    if (p->child == 0)
-        return;
-    ev_child_stop(p->conf.loop, &p->reaper);
-    kill(p->child, SIGKILL);
-    waitpid(p->child, NULL, 0);
+    int child = p->child;
+
+    if (child != 0) {
+        ev_child_stop(p->conf.loop, &p->reaper);
+        kill(child, SIGKILL);
+    }
     p->child = 0;
+    return child;
 }
 
-enum sw_code sw_service_snapshot_drop(struct sw_service *p, struct sw_err *err)
+void sw_service_snapshot_cancel(struct sw_service *p)
+{
+    kill_child(p); /* libev reaps it */
+    p->child_done = false;
+    p->snapshot_pos = 0;
+}
+
+enum sw_code sw_service_snapshot_delete(const struct sw_service *p, struct sw_err *err)
 {
     struct sw_buf unfinished = {0};
     bool gone;
 
     if (p->conf.snapshot == NULL)
         return SW_OK;
-    end_child(p);
-    p->child_done = false;
-    p->snapshot_pos = 0;
     sw_buf_printf(&unfinished, "%s.tmp", p->conf.snapshot);
     gone = (unlink(p->conf.snapshot) == 0 || errno == ENOENT) &&
            (unlink(unfinished.p) == 0 || errno == ENOENT);
@@ -120,7 +127,8 @@ void sw_service_snapshot_end(struct sw_service *p)
 
     if (p->conf.snapshot == NULL)
         return;
-    end_child(p);
+    if (p->child != 0)
+        waitpid(kill_child(p), NULL, 0);
     if (p->dead || p->purged_rows > 0 || p->pos != p->applied_pos || p->pos == p->snapshot_pos)
         return;
     if (sw_snapshot_write(p->conf.snapshot, p->engine, p->pos, &p->lease, &err) != SW_OK ||

@@ -454,31 +454,6 @@ enum sw_code sw_replay_reader(struct sw_replay *r, const struct sw_backend *back
     return rc;
 }
 
-enum sw_code sw_replay_facts(struct sw_replay *r)
-{
-    enum sw_code rc = sw_query_begin(r->q, r->err);
-
-    r->facts_only = true;
-    if (rc == SW_OK)
-        rc = sw_replay_run(r);
-    sw_query_end(r->q);
-    return rc;
-}
-
-enum sw_code sw_replay_decisions(struct sw_replay *r)
-{
-    enum sw_code rc = sw_query_begin(r->q, r->err);
-
-    if (rc == SW_OK)
-        rc = load_identities(r);
-    if (rc == SW_OK)
-        rc = sw_replay_run(r); /* replay the inputs logged since sw_replay_facts() */
-    if (rc == SW_OK)
-        rc = load_decisions(r);
-    sw_query_end(r->q);
-    return rc;
-}
-
 enum sw_code sw_query_engine(struct sw_query *q, const char *snapshot, struct sw_engine **out,
                              int64_t *pos, struct sw_err *err)
 {

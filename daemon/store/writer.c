@@ -25,6 +25,7 @@
 
 struct entry {
     const struct sw_commit *commit;
+    void (*work)(void *job); /* if set, it is called instead of a commit */
     void *job;
     sw_time since, took;
 };
@@ -113,9 +114,11 @@ static void commit_next(struct sw_writer *w)
     enum sw_code rc;
 
     pthread_mutex_unlock(&w->lock);
-    if (w->events.before != NULL)
+    if (e->work != NULL)
+        e->work(e->job);
+    else if (w->events.before != NULL)
         w->events.before(w->events.ctx, e->job);
-    rc = w->backend->commit(w->handle, e->commit, &err);
+    rc = e->work != NULL ? SW_OK : w->backend->commit(w->handle, e->commit, &err);
     pthread_mutex_lock(&w->lock);
     w->retry_at = 0;
     w->idled = false;
@@ -286,16 +289,25 @@ struct sw_writer *sw_writer_start(struct ev_loop *loop, const struct sw_backend 
     return w;
 }
 
-void sw_writer_submit(struct sw_writer *w, const struct sw_commit *c, void *job)
+static void enqueue(struct sw_writer *w, struct entry e)
 {
     pthread_mutex_lock(&w->lock);
     SW_ASSERT(w->submitted - w->reported < SW_WRITER_MAX);
-    w->ring[w->submitted++ % SW_WRITER_MAX] =
-        (struct entry){.commit = c, .job = job, .since = sw_monotonic()};
+    w->ring[w->submitted++ % SW_WRITER_MAX] = e;
     pthread_cond_signal(&w->wake);
     pthread_mutex_unlock(&w->lock);
     if (w->loop == NULL && !w->draining)
         drain(w);
+}
+
+void sw_writer_submit(struct sw_writer *w, const struct sw_commit *c, void *job)
+{
+    enqueue(w, (struct entry){.commit = c, .job = job, .since = sw_monotonic()});
+}
+
+void sw_writer_run(struct sw_writer *w, void (*work)(void *job), void *job)
+{
+    enqueue(w, (struct entry){.work = work, .job = job, .since = sw_monotonic()});
 }
 
 size_t sw_writer_pending(const struct sw_writer *w)

@@ -65,8 +65,13 @@ static bool is_method(struct sw_exchange *x, const struct sw_http_incoming *in, 
 
 static void on_healthy(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
 {
-    (void)ctx;
-    if (is_method(x, in, "GET"))
+    const struct sw_api_state *s = ctx;
+
+    if (!is_method(x, in, "GET"))
+        return;
+    if (sw_service_is_stalled(s->api->service))
+        answer_text(x, 503, "the store makes no progress\n");
+    else
         answer_text(x, 200, "healthy\n");
 }
 
@@ -80,6 +85,8 @@ static void on_ready(void *ctx, struct sw_exchange *x, const struct sw_http_inco
     sw_service_count(s->api->service, &counts);
     if (counts.store_full)
         answer_text(x, 503, "the store cannot write\n");
+    else if (sw_service_is_rebuilding(s->api->service))
+        answer_text(x, 503, "reading the log again after an erasure or purge; requests wait\n");
     else if (counts.clock_off != 0)
         answer_text(x, 503,
                     counts.clock_off < 0 ? "the clock is behind the log's time\n"

@@ -288,6 +288,8 @@ static void on_turn(struct ev_loop *loop, ev_timer *w, int events)
 
     (void)loop;
     (void)events;
+    if (sw_service_postpones(endpoint->conf.service, &endpoint->source))
+        return;
     for (struct request *r = endpoint->queue; r != NULL; r = r->next) {
         if (r->is_small && has_turn(endpoint, r))
             offer_some(endpoint, r);

@@ -103,6 +103,7 @@ struct sw_httpd {
     size_t open;       /* number of requests that libmicrohttpd has not completed yet */
     char *socket_path; /* path of the unix socket, or NULL for TCP */
     bool is_stopping;
+    bool is_holding; /* see sw_httpd_hold() */
 };
 
 /* ---- connection queues -------------------------------------------------------------------- */
@@ -384,6 +385,11 @@ static enum MHD_Result dispatch(struct sw_exchange *x, const char *url, const ch
         put_text(x, 503, "shutting down\n");
     } else if (r == NULL) {
         put_text(x, 404, "no such page\n");
+    } else if (x->httpd->is_holding && !sw_str_is(in.path, "/-/healthy") &&
+               !sw_str_is(in.path, "/-/ready")) {
+        /* Leave connections free for the health checks. */
+        if (x->httpd->handlers.n >= x->httpd->capacity / 2)
+            put_text(x, 503, "busy; try again in a moment\n");
     } else {
         x->is_owned = true;
         r->handler(r->ctx, x, &in);
@@ -495,7 +501,7 @@ static void arm(struct sw_httpd *h)
 
     ev_now_update(h->loop);
     after = seconds_left(&h->clients, CLIENT_SECONDS);
-    left = seconds_left(&h->handlers, HANDLER_SECONDS);
+    left = h->is_holding ? NEVER : seconds_left(&h->handlers, HANDLER_SECONDS);
     after = left < after ? left : after;
     if (MHD_get_timeout(h->daemon, &ms) == MHD_YES && (ev_tstamp)ms / 1000. < after)
         after = (ev_tstamp)ms / 1000.;
@@ -527,13 +533,30 @@ static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
     (void)events;
     while (seconds_left(&h->clients, CLIENT_SECONDS) <= 0.)
         disconnect(h->clients.first);
-    while (seconds_left(&h->handlers, HANDLER_SECONDS) <= 0.) {
+    while (!h->is_holding && seconds_left(&h->handlers, HANDLER_SECONDS) <= 0.) {
         struct sw_exchange *x = h->handlers.first->exchange;
 
         put_text(x, 504, "no answer in time; whether it was done is unknown\n");
         resume(x);
     }
     run(h);
+}
+
+void sw_httpd_hold(struct sw_httpd *h, bool holds)
+{
+    struct client *next;
+
+    if (h == NULL)
+        return;
+    h->is_holding = holds;
+    for (struct client *c = h->handlers.first; c != NULL && !holds; c = next) {
+        next = c->next;
+        c->since = monotonic_seconds();
+        if (!c->exchange->is_owned)
+            resume(c->exchange); /* libmicrohttpd calls on_request() again */
+    }
+    if (!holds)
+        ev_feed_event(h->loop, &h->timer, EV_TIMER);
 }
 
 /* ---- start and stop ----------------------------------------------------------------------- */

@@ -228,12 +228,14 @@ static void warn_of_copies(struct sw_call *call)
 static enum sw_status put_answer(struct sw_call *call)
 {
     struct sw_erased_row done = {0};
+    struct sw_service_counts counts;
     struct sw_civil day;
     struct sw_err err;
 
     if (sw_call_database(call) == NULL)
         return SW_STATUS_FAILED;
-    if (sw_query_erased(call->query, 0, note_erasure, &done, &err) != SW_OK)
+    sw_service_count(call->api->service, &counts);
+    if (sw_query_erased(call->query, counts.erasure_pos - 1, note_erasure, &done, &err) != SW_OK)
         return sw_call_error(call, &err);
     day = sw_civil_of(sw_zone_day(sw_ruleset_schema(sw_call_rules(call))->zone, done.at));
     sw_jw_member_int(&call->w, "number", done.seq);

@@ -90,6 +90,8 @@ void sw_upload_move(struct sw_uploads *all, struct sw_upload_job *job, enum sw_u
 
 void sw_uploads_saved(struct sw_uploads *all)
 {
+    if (sw_service_is_rebuilding(all->api->service))
+        return; /* on_tick() catches up */
     answer_waiters(all, false);
     advance(all);
 }
@@ -306,6 +308,8 @@ static void on_tick(struct ev_loop *loop, ev_timer *w, int events)
 
     (void)loop;
     (void)events;
+    if (sw_service_is_rebuilding(all->api->service))
+        return;
     answer_waiters(all, true);
     sweep(all);
     note_retractions(all);
@@ -416,6 +420,12 @@ struct sw_uploads *sw_uploads_start(struct sw_api *api)
     ev_timer_init(&all->tick, on_tick, 0., 1.);
     ev_timer_start(api->loop, &all->tick);
     return all;
+}
+
+void sw_uploads_repeat_dry_run(struct sw_uploads *all)
+{
+    if (all->current != NULL && all->current->state == SW_UPLOAD_READING)
+        sw_upload_move(all, all->current, SW_UPLOAD_QUEUED);
 }
 
 void sw_uploads_stop(struct sw_uploads *all)

@@ -126,6 +126,9 @@ struct sw_uploads *sw_uploads_start(struct sw_api *api);
 /* Stops all work and answers the waiting calls with their uploads' current state. Unfinished
  * uploads continue at the next start. */
 void sw_uploads_stop(struct sw_uploads *all);
+/* Stops a running dry run and queues it again, because the engine that it reads is being replaced.
+ */
+void sw_uploads_repeat_dry_run(struct sw_uploads *all);
 /* Frees the uploads' memory. Their files stay. */
 void sw_uploads_free(struct sw_uploads *all);
 /* Returns the daemon's uploads, after deleting what has expired or was erased. */

@@ -3,8 +3,8 @@
  * stay, so the hash chains that make tampering evident (store/record.h) remain valid without the
  * content.
  *
- * This takes about half a second for a year of a county with 100 000 households, mostly for the
- * log. Erasures are too rare to justify the write cost of an index. */
+ * This takes seconds for a year of a county with 100 000 households, mostly for the log.
+ * Erasures are too rare to justify the write cost of an index. */
 #include "sqlite.h"
 
 enum statements {

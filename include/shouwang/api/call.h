@@ -272,6 +272,8 @@ void sw_calls_start(struct sw_api *api);
 /* Fails the calls that run in child processes or have not been submitted yet. Call this before the
  * service is closed. */
 void sw_calls_stop(struct sw_api *api);
+/* Suspends or resumes background work. Call it when a rebuild of the engine begins or ends. */
+void sw_calls_follow_rebuild(struct sw_api *api);
 /* Releases what sw_calls_start() allocated. Call this after the service is closed. */
 void sw_calls_free(struct sw_api *api);
 /* Runs the worker process of one SW_RUNS_ON_DATABASE call, which the daemon starts as

@@ -76,4 +76,8 @@ int64_t sw_erasure_seq(const struct sw_erasure *x);
  * stored outside the database. *at must start at 0. Returns false at the end. */
 bool sw_engine_erased(const struct sw_engine *e, uint32_t *at, uint64_t *key, sw_time *when);
 
+/* Creates an engine with the rules, time and modes of `e`, and nothing about any
+ * person. It answers queries about those while `e` is being replaced, and must get no input. */
+struct sw_engine *sw_engine_new_stand_in(struct sw_engine *e);
+
 #endif

@@ -138,9 +138,12 @@ struct sw_service_conf {
     /* The initial ruleset, used only if the log is empty. The service takes ownership of it in any
      * case. May be NULL if the log is not empty. */
     struct sw_ruleset *rules;
-    /* Called periodically while the log is replayed, with the number of inputs read and the length
-     * of the log, for sd_notify. May be NULL. */
+    /* Called periodically while the log is replayed at a start, with the number of inputs read and
+     * the length of the log, for sd_notify. May be NULL. */
     void (*progress)(void *ctx, int64_t done, int64_t total);
+    /* Called when a rebuild begins and when it ends; see sw_service_is_rebuilding(). May be NULL.
+     */
+    void (*rebuilding)(void *ctx, bool is_rebuilding);
 };
 
 /* Opens the database, loads the engine from the snapshot and the rest of the log, and hands the
@@ -233,6 +236,15 @@ enum sw_code sw_service_rotate_key(struct sw_service *p, struct sw_err *err) SW_
 /* Returns the engine. Do not store the pointer, because an erasure or a retention purge replaces
  * the engine. */
 const struct sw_engine *sw_service_engine(const struct sw_service *p);
+/* Checks whether the engine is being replaced after an erasure or a retention purge, which takes as
+ * long as reading the log. No input is taken meanwhile, and sw_service_engine() returns a stand-in
+ * with the rules and the time, but without the register, cases or messages. */
+bool sw_service_is_rebuilding(const struct sw_service *p);
+/* Checks whether a commit or a rebuild has made no progress for 90 seconds, although the disk is
+ * not known to be full. */
+bool sw_service_is_stalled(const struct sw_service *p);
+/* Returns true during a rebuild, and then calls resume() on `source` when that has ended. */
+bool sw_service_postpones(struct sw_service *p, const struct sw_source *source);
 
 struct sw_service_counts {
     uint64_t accepted, duplicates, rejected, later;
@@ -243,6 +255,7 @@ struct sw_service_counts {
     /* log position up to which the saved snapshot of the engine's state reaches; 0 if there is
      * none */
     int64_t snapshot_pos;
+    int64_t erasure_pos; /* log position of the last erasure since the start, or 0 */
     /* number of batches of inputs that the writer thread has not committed yet */
     size_t waiting;
     bool store_full; /* the store cannot write at the moment */
@@ -251,7 +264,7 @@ struct sw_service_counts {
     /* how far a distrusted system clock is ahead of the county's time (negative: behind), else 0 */
     sw_time clock_off;
     /* The time (CLOCK_MONOTONIC) at which the oldest uncommitted batch went to the writer, or 0 if
-     * there is none. */
+     * there is none. During a rebuild, the time at which that last made progress. */
     sw_time oldest_batch;
 };
 /* Fills in *out with the service's counters and current condition. */

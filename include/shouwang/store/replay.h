@@ -38,14 +38,6 @@ struct sw_replay {
  * does not begin with a ruleset, a stored ruleset no longer compiles, or the pseudonym key is
  * unavailable. */
 enum sw_code sw_replay_run(struct sw_replay *r);
-/* Rebuilds the register and the households' histories from the log, without any decisions. This is
- * the slow first half of sw_replay_county() without a snapshot, and may run on any thread while the
- * daemon continues to write. */
-enum sw_code sw_replay_facts(struct sw_replay *r);
-/* Completes the engine that sw_replay_facts() built: replays the inputs logged since then, and
- * loads cases and other decisions from their tables. Returns SW_EBAD if a stored row refers to an
- * unknown object. */
-enum sw_code sw_replay_decisions(struct sw_replay *r);
 /* Appends to `out` the source code fingerprint (sw_code_fingerprint) and the version of the program
  * that last made decisions in this database, separated by a space. Appends nothing if the database
  * is from an old version that did not store its decisions. */
@@ -55,7 +47,7 @@ enum sw_code sw_query_program(struct sw_query *q, struct sw_buf *out, struct sw_
  *
  * Afterwards `r->engine` is NULL if the log is empty. `r->facts_only` is false if the database
  * predates stored decisions, in which case they were made again from the log. Returns the errors of
- * sw_replay_run() and sw_replay_decisions(). */
+ * sw_replay_run(), and SW_EBAD if a stored row refers to an unknown object. */
 enum sw_code sw_replay_county(struct sw_replay *r, const char *snapshot);
 /* Loads the county like sw_replay_county() without a snapshot, but through an open `reader` of
  * `backend` instead of `r->q`. This lets an erasure be checked before it is committed. `path` is

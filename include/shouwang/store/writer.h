@@ -47,6 +47,9 @@ struct sw_writer *sw_writer_start(struct ev_loop *loop, const struct sw_backend 
  * full. A batch that is submitted from inside committed() is committed after that callback
  * returns. */
 void sw_writer_submit(struct sw_writer *w, const struct sw_commit *c, void *job);
+/* Queues `work` like a batch. It runs once on the writer thread, where it may use the database's
+ * handle, and committed() is then called for `job`. */
+void sw_writer_run(struct sw_writer *w, void (*work)(void *job), void *job);
 /* Returns the number of submitted batches for which committed() has not been called yet. Takes no
  * lock, so call it only on the loop's thread. */
 size_t sw_writer_pending(const struct sw_writer *w);

@@ -68,5 +68,9 @@ void sw_exchange_answer(struct sw_exchange *x, int status, const char *type, str
  * Exchanges that handlers still hold stay valid for their sw_exchange_answer(). Never call this
  * from a handler. */
 void sw_httpd_stop(struct sw_httpd *h);
+/* Makes new requests, except /-/healthy and /-/ready, wait until this is called with `holds` false.
+ * No handler times out meanwhile. Requests that would fill more than half of the connections get
+ * status 503. `h` may be NULL. */
+void sw_httpd_hold(struct sw_httpd *h, bool holds);
 
 #endif
