@@ -20,6 +20,7 @@
 #include <shouwang/base/version.h>
 #include <shouwang/import/parser.h>
 #include <shouwang/report/local_time.h>
+#include <shouwang/report/milestones.h>
 #include <shouwang/web/api.h>
 #include <shouwang/web/events.h>
 #include <shouwang/web/no_space.h>
@@ -702,6 +703,8 @@ int main(int argc, char **argv)
         return sw_worker_main();
     if (argc == 2 && strcmp(argv[1], "--parser") == 0)
         return sw_parser_main();
+    if (argc == 5 && strcmp(argv[1], "--milestones") == 0)
+        return sw_milestone_worker_main(argv[2], argv[3], argv[4]);
     for (int i = 1; i < argc; i++) {
         if (strcmp(argv[i], "--config") == 0 && i + 1 < argc)
             path = argv[++i];

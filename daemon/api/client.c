@@ -98,9 +98,12 @@ enum sw_status sw_call_daemon(struct sw_call *call, const char *name, const stru
 {
     const struct sw_operation *op = sw_operation_find(sw_str(name));
     const struct sw_config *config = sw_call_config(call);
-    /* Handlers that usually run in the CLI write their results according to its output format. */
+    /* Some handlers that can run in the CLI write their results according to its output format. */
     const enum sw_output output =
-        op == call->op && op->place == SW_RUNS_ON_DATABASE ? call->output : SW_OUTPUT_JSON;
+        op == call->op && (op->place == SW_RUNS_ON_DATABASE ||
+                           (op->place == SW_RUNS_ON_ENGINE && op->has_own_csv))
+            ? call->output
+            : SW_OUTPUT_JSON;
     const struct sw_http_header headers[] = {
         {SW_STR("Accept-Language"), sw_speaks_chinese() ? SW_STR("zh-CN") : SW_STR("en")},
         {SW_STR("Content-Type"), SW_STR("application/json")},

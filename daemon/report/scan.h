@@ -36,6 +36,9 @@ struct sw_scan {
     void (*on_end)(void *ctx, void *state, int64_t number);
     /* Receives the households found in need without an alert. May be NULL. */
     void (*on_missed)(void *ctx, const struct sw_task_row *m);
+    /* If set, the scan is several times faster. A case has only its number, household and area. A
+     * step has no actor or text, its data is not parsed, and steps about messages are left out. */
+    bool is_outline;
 };
 
 /* Runs the scan inside one read transaction, at about 10 µs per step. Returns the error of the

@@ -430,7 +430,7 @@ const struct sw_operation sw_report_operations[] = {
                         SW_ARG_AREA),
         .example = "2026-11 --format csv",
         .kind = SW_OP_DOCUMENT,
-        .place = SW_RUNS_ON_DATABASE,
+        .place = SW_RUNS_ON_ENGINE,
         .permission = SW_PERMISSION_WORKBENCH,
         .scope = "area",
         .handler = sw_report_month,

@@ -2,11 +2,13 @@
  * and month, and the indicators that higher offices ask for. It is an official paper, so it is in
  * Chinese in every locale. */
 #include "api/ids.h"
+#include "config/config.h"
 #include "report.h"
 #include <shouwang/base/clock.h>
 #include <shouwang/base/csv.h>
 #include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/engine/census.h>
 #include <shouwang/report/milestones.h>
 #include <shouwang/report/statistics.h>
 #include <shouwang/report/text_table.h>
@@ -59,7 +61,7 @@ struct month_report {
     /* the names of townships, household kinds and causes, each stored once */
     struct sw_intern names;
     SW_ROWS(struct home) homes;
-    SW_ROWS(struct fact) facts;
+    SW_ROWS(struct fact) facts; /* in order of month */
     /* counter from which count() takes new values for home.mark, to flag the households that it has
      * already seen */
     uint32_t mark;
@@ -78,35 +80,23 @@ static int32_t name_of(struct month_report *r, struct sw_str name)
     return (int32_t)sw_intern_add(&r->names, name.n > 0 ? name : SW_STR("其他"));
 }
 
-/* Returns a household's field, or an empty string if the county's schema does not define it. */
-static struct sw_str field(const struct sw_named_text *text, size_t n, const char *name)
-{
-    const struct sw_named_text *t = sw_text_named(text, n, sw_str(name));
-
-    return t == NULL ? SW_STR("") : t->value;
-}
-
 static void add_home(struct month_report *r, struct sw_str id, const struct home *home)
 {
     sw_intern_add(&r->ids, id);
     *SW_ADD(r->homes) = *home;
 }
 
-static void take_home(void *ctx, const struct sw_named_text *text, size_t n)
+static void take_home(void *ctx, const struct sw_census_row *row)
 {
     struct month_report *r = ctx;
-    int64_t persons = 0;
 
-    if (!sw_area_matches(field(text, n, "area"), r->area, r->codes))
-        return;
-    if (!sw_str_int(field(text, n, "members_n"), &persons))
-        sw_str_int(field(text, n, "persons"), &persons);
-    add_home(r, field(text, n, "household"),
-             &(struct home){.town = name_of(r, field(text, n, "town")),
-                            .kind = name_of(r, field(text, n, "kind")),
-                            .persons = (int32_t)persons,
-                            .monitored = sw_str_is(field(text, n, "monitored"), SW_YES),
-                            .owned = field(text, n, "owner").n > 0});
+    if (sw_area_matches(row->area, r->area, r->codes))
+        add_home(r, row->id,
+                 &(struct home){.town = name_of(r, row->town),
+                                .kind = name_of(r, row->kind),
+                                .persons = (int32_t)row->persons,
+                                .monitored = row->is_monitored,
+                                .owned = row->has_owner});
 }
 
 static void take_fact(void *ctx, const struct sw_milestone *h)
@@ -122,6 +112,31 @@ static void take_fact(void *ctx, const struct sw_milestone *h)
                                       .what = (uint8_t)h->kind};
 }
 
+static int by_month(const void *a, const void *b)
+{
+    return ((const struct fact *)a)->month - ((const struct fact *)b)->month;
+}
+
+/* Collects the households from the engine, and their milestones from the database. In the daemon
+ * two processes do that at the same time. */
+static enum sw_code collect(struct month_report *r, struct sw_call *call, struct sw_err *err)
+{
+    const struct sw_zone *zone = sw_ruleset_schema(r->rules)->zone;
+    const struct sw_config *config = sw_call_config(call);
+    struct sw_milestone_worker worker = {0};
+    enum sw_code rc;
+
+    if (call->api != NULL)
+        worker = sw_milestone_worker_start(config->database, config->key_file, zone);
+    add_home(r, SW_STR(""), &(struct home){.town = name_of(r, SW_STR(""))});
+    sw_engine_census(sw_call_engine(call), take_home, r);
+    rc = call->api != NULL ? sw_milestone_worker_finish(worker, take_fact, r, err)
+                           : sw_query_milestones(call->query, zone, take_fact, r, err);
+    if (r->facts.n > 0)
+        qsort(r->facts.at, r->facts.n, sizeof(*r->facts.at), by_month);
+    return rc;
+}
+
 /* ---- counting ----------------------------------------------------------------------------- */
 
 /* Selects the households that one line of the monthly report counts: by month, cause, township and
@@ -134,6 +149,13 @@ struct selection {
 struct sum {
     uint32_t homes, persons;
 };
+
+/* Returns the index of the first fact in or after `month`. */
+static size_t first_of(const struct month_report *r, int32_t month)
+{
+    return sw_first(r->facts.at, r->facts.n, sizeof(struct fact), offsetof(struct fact, month),
+                    sizeof(month), (uint64_t)month);
+}
 
 static bool is_in(const struct month_report *r, const struct selection *c, const struct fact *f)
 {
@@ -153,12 +175,14 @@ static struct sum count(struct month_report *r, const struct selection *c,
     struct sum sum = {0, 0};
     uint32_t had = ++r->mark;
     uint32_t met = ++r->mark;
+    size_t from = first_of(r, c->from);
+    size_t to = first_of(r, c->until + 1);
 
-    for (size_t i = 0; i < r->facts.n; i++) {
+    for (size_t i = from; i < to; i++) {
         if (r->facts.at[i].what == with && is_in(r, c, &r->facts.at[i]))
             r->homes.at[r->facts.at[i].home].mark = had;
     }
-    for (size_t i = 0; i < r->facts.n; i++) {
+    for (size_t i = from; i < to; i++) {
         struct home *h = &r->homes.at[r->facts.at[i].home];
 
         if (r->facts.at[i].what != what || !is_in(r, c, &r->facts.at[i]) || h->mark != had)
@@ -200,7 +224,7 @@ static void put_line(struct month_report *r, const char *section, struct sw_str 
 
 static bool has_any(struct month_report *r, const struct selection *c)
 {
-    size_t i = 0;
+    size_t i = first_of(r, c->from);
 
     while (i < r->facts.n && !is_in(r, c, &r->facts.at[i]))
         i++;
@@ -410,17 +434,15 @@ enum sw_status sw_report_month(struct sw_call *call)
         return SW_STATUS_FAILED;
     if (!sw_filter_area_arg(call, &r.area, &r.codes))
         return SW_STATUS_INVALID;
-    r.rules = sw_engine_rules(call->engine);
+    r.rules = sw_engine_rules(sw_call_engine(call));
     r.w = r.page != NULL || call->output == SW_OUTPUT_CSV ? &discarded : &call->w;
     zone = sw_ruleset_schema(r.rules)->zone;
     r.month = read_month(call, sw_zone_day(zone, sw_realtime()));
-    r.bad_phones = sw_list_read(call->engine, &sw_list_phones, &call->arena)->count;
+    r.bad_phones = sw_list_read(sw_call_engine(call), &sw_list_phones, &call->arena)->count;
     sw_jw_object(&discarded);
     sw_intern_init(&r.ids, (struct sw_hash_key){0, 0});
     sw_intern_init(&r.names, (struct sw_hash_key){0, 0});
-    add_home(&r, SW_STR(""), &(struct home){.town = name_of(&r, SW_STR(""))});
-    sw_engine_households(call->engine, take_home, &r);
-    rc = sw_query_milestones(call->query, zone, take_fact, &r, &err);
+    rc = collect(&r, call, &err);
     if (rc == SW_OK)
         put_report(&r, sw_zone_day(zone, sw_realtime()));
     if (rc == SW_OK && call->output == SW_OUTPUT_CSV)

@@ -3,6 +3,7 @@
 #include "engine/lists/viewer.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/number.h>
+#include <shouwang/engine/census.h>
 #include <shouwang/engine/lists.h>
 #include <shouwang/model/members.h>
 
@@ -115,21 +116,28 @@ static void add_facts(struct description *s, uint32_t household)
     }
 }
 
+/* Returns the name of the cadre who owns the household's open case, or would own a new one. */
+static struct sw_str owner_name(const struct sw_engine *e, uint32_t household)
+{
+    uint32_t open = sw_open_case(e, household);
+    struct sw_case c = {.subject = household, .level = sw_subject_of(e, household)->level};
+    uint32_t owner;
+
+    c.route = sw_route_for(e, &c);
+    owner = open != SW_NONE ? sw_case_at(e, open)->owner : sw_charge_of(e, &c).owner;
+    return owner == SW_NONE ? SW_STR("")
+                            : sw_registry_text(&e->registry, e->registry.cadre[owner].name);
+}
+
 static void add_case(struct description *s, uint32_t household)
 {
     struct sw_engine *e = s->view;
     uint32_t open = sw_open_case(e, household);
-    struct sw_case c = {.subject = household, .level = sw_subject_of(e, household)->level};
     uint32_t cause = open == SW_NONE ? SW_NONE : sw_leading_cause(e, open);
-    struct sw_case charge;
+    uint8_t level = sw_subject_of(e, household)->level;
 
-    c.route = sw_route_for(e, &c);
-    charge = open != SW_NONE ? *sw_case_at(e, open) : sw_charge_of(e, &c);
-    add_text(s, SW_STR("owner"),
-             charge.owner == SW_NONE
-                 ? SW_STR("")
-                 : sw_registry_text(&e->registry, e->registry.cadre[charge.owner].name));
-    add_text(s, SW_STR("level"), c.level == 0 ? SW_STR("") : e->rules->level[c.level].label);
+    add_text(s, SW_STR("owner"), owner_name(e, household));
+    add_text(s, SW_STR("level"), level == 0 ? SW_STR("") : e->rules->level[level].label);
     add_text(s, SW_STR("case"),
              open == SW_NONE ? SW_STR("")
                              : sw_arena_printf(&e->arena, "%u", sw_case_number(e, open)));
@@ -238,6 +246,43 @@ void sw_engine_residents(const struct sw_engine *e,
                          void *ctx)
 {
     each_household(e, MEMBERS, each, ctx);
+}
+
+void sw_engine_census(const struct sw_engine *e,
+                      void (*each)(void *ctx, const struct sw_census_row *row), void *ctx)
+{
+    struct sw_engine *view = sw_view_open(e, e->rules, e->today);
+    const struct sw_stream *facts = &e->rules->schema->streams[SW_FACTS];
+    const struct sw_registry *r = &e->registry;
+    uint32_t kind, size, monitored;
+    bool has_kind = sw_stream_field(facts, SW_STR("kind"), &kind) != NULL;
+    bool has_size = sw_stream_field(facts, SW_STR("members_n"), &size) != NULL;
+    bool has_monitored = sw_stream_field(facts, SW_STR("monitored"), &monitored) != NULL;
+
+    for (uint32_t h = 0; h < sw_household_count(e); h++) {
+        struct sw_value value[SW_FIELDS_MAX];
+        sw_day until[SW_FIELDS_MAX];
+        uint32_t area = sw_place_of(e, h);
+        struct sw_census_row row;
+
+        if (!sw_household_is_current(&r->household[h]))
+            continue;
+        sw_household_facts(r, e->rules->schema, h, e->today, value, until);
+        row = (struct sw_census_row){
+            .id = sw_intern_text(&r->household_id, h),
+            .area = area == SW_NONE ? SW_STR("") : sw_area_code(r, area),
+            .town = area_above(e, h, 1),
+            .kind = has_kind ? exact_text(view, &facts->fields[kind], value[kind]) : SW_STR(""),
+            .persons = has_size && value[size].kind == SW_KINT ? (uint32_t)value[size].i
+                                                               : sw_members_count(r, h),
+            .is_monitored =
+                has_monitored && value[monitored].kind == SW_KBOOL && value[monitored].b,
+        };
+        row.has_owner = row.is_monitored && owner_name(view, h).n > 0;
+        each(ctx, &row);
+        sw_arena_reset(&view->arena);
+    }
+    sw_view_close(view);
 }
 
 /* ---- search ------------------------------------------------------------------------------- */

@@ -46,10 +46,25 @@ struct sw_milestone {
 };
 
 /* Passes the milestones of all households to `row`, in no particular order. Strings are valid
- * during the callback. Cases about areas are left out. Reads every step, at about 10 µs each, and
+ * during the callback. Cases about areas are left out. Reads every step, at about 2 µs each, and
  * returns the database's error if that fails. */
 enum sw_code sw_query_milestones(struct sw_query *q, const struct sw_zone *zone,
                                  void (*row)(void *ctx, const struct sw_milestone *m), void *ctx,
                                  struct sw_err *err);
+
+/* A process that runs sw_query_milestones() for a forked copy of the daemon, which has the engine
+ * but must not use the database. */
+struct sw_milestone_worker {
+    int pid, output;
+};
+/* Starts `shouwangd --milestones`. A failure is reported by sw_milestone_worker_finish(). */
+struct sw_milestone_worker sw_milestone_worker_start(const char *database, const char *key_file,
+                                                     const struct sw_zone *zone);
+/* Waits for the worker, and passes its milestones to `row`. Returns SW_EIO if it has failed. */
+enum sw_code sw_milestone_worker_finish(struct sw_milestone_worker w,
+                                        void (*row)(void *ctx, const struct sw_milestone *m),
+                                        void *ctx, struct sw_err *err);
+/* Runs `shouwangd --milestones`, and returns its exit status. */
+int sw_milestone_worker_main(const char *database, const char *key_file, const char *zone_name);
 
 #endif

@@ -68,6 +68,11 @@ enum sw_query_id {
     /* selects the steps of the case with the given number, with their hashes, in the same columns
      * as QUERY_RECORD */
     QUERY_RECORD_CASE,
+    /* selects the number, household and area of every case, in order of number */
+    QUERY_CASE_OUTLINES,
+    /* selects the case number, time, kind and data of every step that is not about a message, in
+     * order */
+    QUERY_STEP_OUTLINES,
     /* selects the number of stored steps and the last hash of the chain over all of them */
     QUERY_RECORD_HEAD,
     QUERY_ALL_CASES, /* selects every case, in order of number */
