@@ -20,6 +20,7 @@ struct sw_call *sw_call_new(const struct sw_operation *op, struct sw_api *api,
 
     call->op = op;
     call->api = api;
+    call->body_file = -1;
     call->config_path = api != NULL ? api->config->path : config_path;
     call->args.kind = SW_JOBJECT;
     call->w.out = &call->out;
@@ -51,6 +52,8 @@ void sw_call_free(struct sw_call *call)
 {
     close_text(call);
     free(call->captured);
+    if (call->body_file >= 0)
+        close(call->body_file);
     if (call->engine != NULL)
         sw_engine_free(call->engine);
     /* In the daemon all calls share one database connection, which must stay open. */
@@ -354,7 +357,7 @@ void sw_call_finish(struct sw_call *call, enum sw_status status)
         sw_call_seal(call, status);
     sw_call_reveal_result(call);
     sw_audit_finished(call);
-    if (call->is_workbook && call->api != NULL && call->client != NULL &&
+    if (call->is_workbook && call->body_file < 0 && call->api != NULL && call->client != NULL &&
         call->status == SW_STATUS_OK && sw_child_write_workbook(call))
         return;
     sw_call_respond(call);

@@ -7,6 +7,9 @@
  * A result that is wanted as a workbook is converted by a second child, which writes the status and
  * the workbook's bytes.
  *
+ * An export of the engine can be as large as the engine. Its child also fills in the names and
+ * formats the result, and the daemon sends that from a file in memory without reading it.
+ *
  * A client that has waited a few seconds gets status 202. When it repeats the request, it is
  * attached to the same child again. A child whose client does not return is killed. */
 #include "api_internal.h"
@@ -80,6 +83,37 @@ static int write_workbook(struct sw_call *call, int fd)
     return write_result(call, fd);
 }
 
+/* Checks whether the call's child writes the finished body. It may replace pseudonyms, because the
+ * daemon records an export in the audit log whatever it contains. */
+static bool writes_body(const struct sw_call *call)
+{
+    return call->op->place == SW_RUNS_ON_ENGINE && sw_operation_is_export(call->op);
+}
+
+static int write_body(struct sw_call *call, int fd)
+{
+    struct sw_json *result;
+    FILE *out;
+
+    call->is_in_child = call->is_audited = true;
+    sw_call_seal(call, sw_call_handle(call));
+    if (call->status != SW_STATUS_OK)
+        return write_result(call, fd);
+    sw_buf_free(&call->row_text);
+    sw_call_reveal_result(call);
+    if (call->is_workbook)
+        return write_workbook(call, fd);
+    if (call->output == SW_OUTPUT_JSON)
+        return write_result(call, fd);
+    if (sw_json_parse(&call->arena, sw_buf_view(&call->out), &result, NULL) != SW_OK ||
+        (out = fdopen(fd, "w")) == NULL)
+        return 1;
+    sw_language_use(call->language);
+    fprintf(out, "%d", SW_STATUS_OK);
+    sw_operation_print(call->op, result, call->output, out);
+    return fclose(out) != 0;
+}
+
 int sw_worker_main(void)
 {
     struct sw_buf text = {0};
@@ -123,6 +157,8 @@ static int run_child(struct sw_child *c, int fd)
     alarm(RUN_SECONDS);
     if (c->writes_workbook)
         return write_workbook(c->call, fd);
+    if (writes_body(c->call))
+        return write_body(c->call, fd);
     if (c->call->op->place != SW_RUNS_ON_DATABASE)
         return handle_and_write(c->call, SW_STATUS_OK, fd);
     input = memfd_create("request", MFD_CLOEXEC);
@@ -197,6 +233,17 @@ static void finish_if_done(struct sw_child *c)
     start_queued(calls);
 }
 
+/* Moves what has arrived of a successful export's body into the call's file. Like a failed
+ * allocation, a failure to write to memory ends the process. */
+static void spool_body(struct sw_child *c)
+{
+    if (c->call->body_file < 0 || !sw_str_starts(sw_buf_view(&c->output), SW_STR("200")))
+        return;
+    SW_ASSERT(sw_file_write_all(c->call->body_file, c->output.p + STATUS_DIGITS,
+                                c->output.n - STATUS_DIGITS, NULL) == SW_OK);
+    c->output.n = STATUS_DIGITS;
+}
+
 static void on_readable(struct ev_loop *loop, ev_io *w, int events)
 {
     struct sw_child *c = SW_CONTAINER(w, struct sw_child, reader);
@@ -206,6 +253,7 @@ static void on_readable(struct ev_loop *loop, ev_io *w, int events)
     (void)events;
     if (n > 0)
         sw_buf_put(&c->output, chunk, (size_t)n);
+    spool_body(c);
     if (n > 0 || (n < 0 && (errno == EAGAIN || errno == EINTR)))
         return;
     ev_io_stop(loop, w);
@@ -226,6 +274,8 @@ static bool spawn(struct sw_child *c)
     pid_t parent = getpid();
     int ends[2];
 
+    if (writes_body(c->call) && (c->call->body_file = memfd_create("export", MFD_CLOEXEC)) < 0)
+        return false;
     if (pipe2(ends, O_CLOEXEC) != 0)
         return false;
     c->pid = fork();

@@ -12,6 +12,7 @@
  * The exchange is freed when both have released it, in either order. */
 #include "listen.h"
 #include <ev.h>
+#include <fcntl.h>
 #include <microhttpd.h>
 #include <netinet/in.h>
 #include <poll.h>
@@ -216,7 +217,7 @@ static void resume(struct sw_exchange *x)
 
 /* Builds the HTTP response to the request `x`, without sending it. Its headers forbid browsers to
  * guess the content type, and to cache it unless the handler has set Cache-Control. */
-static void put_response(struct sw_exchange *x, int status, const char *type, struct sw_str body)
+static struct MHD_Response *response_of(struct sw_str body)
 {
     union {
         const char *in;
@@ -224,8 +225,14 @@ static void put_response(struct sw_exchange *x, int status, const char *type, st
         void *out;
     } bytes = {.in = body.n == 0 ? "" : body.p};
 
+    return MHD_create_response_from_buffer(body.n, bytes.out, MHD_RESPMEM_MUST_COPY);
+}
+
+static void put_response(struct sw_exchange *x, int status, const char *type,
+                         struct MHD_Response *response)
+{
     x->status = status;
-    x->response = MHD_create_response_from_buffer(body.n, bytes.out, MHD_RESPMEM_MUST_COPY);
+    x->response = response;
     SW_ASSERT(x->response != NULL);
     MHD_add_response_header(x->response, "Content-Type", type);
     MHD_add_response_header(x->response, "X-Content-Type-Options", "nosniff");
@@ -242,7 +249,7 @@ static void put_response(struct sw_exchange *x, int status, const char *type, st
 
 static void put_text(struct sw_exchange *x, int status, const char *words)
 {
-    put_response(x, status, "text/plain; charset=utf-8", sw_str(words));
+    put_response(x, status, "text/plain; charset=utf-8", response_of(sw_str(words)));
 }
 
 static enum MHD_Result queue_response(struct sw_exchange *x)
@@ -289,20 +296,37 @@ void sw_exchange_set(struct sw_exchange *x, const char *name, const char *value)
     sw_buf_put(&x->headers, value, strlen(value) + 1);
 }
 
-void sw_exchange_answer(struct sw_exchange *x, int status, const char *type, struct sw_str body)
+static void answer(struct sw_exchange *x, int status, const char *type,
+                   struct MHD_Response *response)
 {
     SW_ASSERT(x->is_owned);
     x->is_owned = false;
-    if (x->connection == NULL) {
-        release(x);
+    /* The client has left, or the handler is too late and a 503 or 504 response is being sent. */
+    if (x->connection == NULL || x->response != NULL) {
+        MHD_destroy_response(response);
+        if (x->connection == NULL)
+            release(x);
         return;
     }
-    if (x->response != NULL)
-        /* The handler responded too late: the server is already sending a 503 or 504 response. */
-        return;
-    put_response(x, status, type, body);
+    put_response(x, status, type, response);
     if (x->client->queue == &x->httpd->handlers)
         resume(x);
+}
+
+void sw_exchange_answer(struct sw_exchange *x, int status, const char *type, struct sw_str body)
+{
+    answer(x, status, type, response_of(body));
+}
+
+void sw_exchange_answer_file(struct sw_exchange *x, const char *type, int fd)
+{
+    int copy = fcntl(fd, F_DUPFD_CLOEXEC, 0);
+
+    if (copy < 0)
+        sw_exchange_answer(x, 503, "text/plain", SW_STR("busy; try again in a moment\n"));
+    else
+        answer(x, 200, type,
+               MHD_create_response_from_fd64((uint64_t)lseek(copy, 0, SEEK_END), copy));
 }
 
 /* ---- callbacks of libmicrohttpd ----------------------------------------------------------- */

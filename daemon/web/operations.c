@@ -33,6 +33,23 @@ static const struct sw_operation *find_operation(const struct sw_http_incoming *
     return op;
 }
 
+static const char *media_type(const struct sw_call *call)
+{
+    return call->is_workbook                ? SW_XLSX_MEDIA_TYPE
+           : call->output == SW_OUTPUT_JSON ? "application/json"
+           : call->output == SW_OUTPUT_CSV  ? "text/csv; charset=utf-8"
+                                            : "text/plain; charset=utf-8";
+}
+
+/* Sends a result that already has its final format. */
+static void send_body(struct sw_exchange *x, const struct sw_call *call)
+{
+    if (call->body_file >= 0)
+        sw_exchange_answer_file(x, media_type(call), call->body_file);
+    else
+        sw_exchange_answer(x, SW_STATUS_OK, media_type(call), sw_buf_view(&call->out));
+}
+
 static void send_formatted(struct sw_exchange *x, struct sw_call *call)
 {
     struct sw_json *result;
@@ -44,10 +61,7 @@ static void send_formatted(struct sw_exchange *x, struct sw_call *call)
     if (sw_json_parse(&call->arena, sw_buf_view(&call->out), &result, NULL) == SW_OK)
         sw_operation_print(call->op, result, call->output, out);
     fclose(out);
-    sw_exchange_answer(x, SW_STATUS_OK,
-                       call->output == SW_OUTPUT_CSV ? "text/csv; charset=utf-8"
-                                                     : "text/plain; charset=utf-8",
-                       (struct sw_str){text, size});
+    sw_exchange_answer(x, SW_STATUS_OK, media_type(call), (struct sw_str){text, size});
     free(text);
 }
 
@@ -56,7 +70,7 @@ static void send_workbook(struct sw_exchange *x, struct sw_call *call)
     sw_exchange_set(
         x, "Content-Disposition",
         sw_arena_printf(&call->arena, "attachment; filename=\"%s.xlsx\"", call->op->name).p);
-    sw_exchange_answer(x, SW_STATUS_OK, SW_XLSX_MEDIA_TYPE, sw_buf_view(&call->out));
+    send_body(x, call);
 }
 
 static void respond_with_json(void *exchange, struct sw_call *call)
@@ -76,6 +90,8 @@ void sw_http_call_respond(void *exchange, struct sw_call *call)
 {
     if (call->status == SW_STATUS_OK && call->is_workbook)
         send_workbook(exchange, call);
+    else if (call->status == SW_STATUS_OK && call->body_file >= 0)
+        send_body(exchange, call);
     else if (call->status == SW_STATUS_OK && call->output != SW_OUTPUT_JSON)
         send_formatted(exchange, call);
     else

@@ -104,6 +104,8 @@ struct sw_call {
     struct sw_directory *directory;
     bool is_in_child; /* the handler runs in a child process or worker of the daemon */
     bool is_revealed; /* the pseudonyms in `out` have been replaced */
+    /* a file in memory with the finished body of an export, which replaces `out`; otherwise -1 */
+    int body_file;
     /* the function that sw_call_in_child() runs in the child process instead of the handler */
     enum sw_status (*continuation)(struct sw_call *call);
 };
