@@ -166,6 +166,7 @@ static void use_engine(struct sw_service *p, const struct sw_rebuild *r)
     sw_service_apply_own(p, SW_IN_OUTAGE, p->now, SW_STR("restart"));
     /* Pretend that the last snapshot is very old, so that the next commit starts a new one. */
     p->snapshot_at = 1;
+    p->snapshot_began = 0;
 }
 
 void sw_service_finish_rebuild(struct sw_service *p)

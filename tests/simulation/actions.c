@@ -529,10 +529,13 @@ static void decide_storm(struct generator *g)
     }
 }
 
-/* Loads some events and finishes go-live, which leaves a backlog. */
+/* Loads some events and finishes go-live, which leaves a backlog. That takes several ticks, and a
+ * power cut may interrupt them. */
 static void go_live(struct generator *g)
 {
     raise_storm(g);
+    if (one_in(g, 2))
+        emit(g, "fault cut %u ", 1 + below(g, 120));
     emit(g, "event setup.finish setup/county by=setup reason=启用\n");
 }
 

@@ -50,6 +50,41 @@ static void test_handler(void)
     sw_exchange_answer(kept[0], 200, "text/plain", SW_STR("too late"));
 }
 
+static void echo(void *ctx, struct sw_exchange *x, const struct sw_http_incoming *in)
+{
+    (void)ctx;
+    sw_exchange_answer(x, sw_str_is(in->body, "body") ? 200 : 400, "text/plain", in->body);
+}
+
+static void post(const char *path, struct help_reply *reply)
+{
+    struct sw_http_request r = {.method = SW_STR("POST"), .body = SW_STR("body")};
+    char url[64];
+
+    snprintf(url, sizeof(url), "http://127.0.0.1:%u%s", sw_httpd_port(httpd), path);
+    r.url = sw_str(url);
+    sw_http_send(http, &r, help_done, reply);
+}
+
+static void test_hold(void)
+{
+    struct help_reply held = {0};
+    struct help_reply health = {0};
+
+    sw_httpd_route(httpd, "/echo", echo, NULL);
+    sw_httpd_route(httpd, "/-/healthy", echo, NULL);
+    sw_httpd_hold(httpd, true);
+    post("/echo", &held);
+    post("/-/healthy", &health);
+    ok_named(help_run(loop, &health.done, 5.) && health.result.status == 200,
+             "health checks are not held");
+    help_rest(loop, 2 * HANDLER_SECONDS);
+    ok_named(!held.done, "a held request does not time out");
+    sw_httpd_hold(httpd, false);
+    ok_named(help_run(loop, &held.done, 5.) && held.result.status == 200,
+             "it reaches its handler afterwards");
+}
+
 /* Sends `head`, then repeats `more` one byte at a time until the server disconnects. */
 static void test_client(const char *head, const char *more, const char *name)
 {
@@ -83,6 +118,7 @@ int main(void)
     is_int(sw_httpd_start(&httpd, loop, SW_STR("127.0.0.1:0"), 10, &err), SW_OK);
     sw_httpd_route(httpd, "/late", keep, NULL);
     test_handler();
+    test_hold();
     test_client("", "", "who says nothing is cut off");
     test_client("GET /", "a", "who never ends the first line");
     test_client("GET / HTTP/1.1\r\n", "X: a\r\n", "who never ends the headers");
