@@ -113,7 +113,7 @@ enum sw_verdict sw_engine_apply(struct sw_engine *e, const struct sw_input *in,
     verdict = apply[in->kind](e, in);
     if (verdict == SW_VERDICT_ACCEPTED) {
         sw_input_remember(e, in);
-        sw_flush_cases(e);
+        sw_flush_input(e, in->kind);
     } else {
         e->now = before; /* the input is not logged, so a replay would not see its time */
     }

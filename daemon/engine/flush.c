@@ -19,3 +19,17 @@ bool sw_flush_cases(struct sw_engine *e)
     sw_cases_write(e);
     return all;
 }
+
+void sw_flush_input(struct sw_engine *e, enum sw_input_kind kind)
+{
+    if (kind != SW_IN_DELIVERY_REPORT || !sw_notices_are_queued(e)) {
+        sw_flush_cases(e);
+        return;
+    }
+    /* Leave the send queue to the ticks that are working through it. Many reports can arrive in one
+     * turn of the event loop, and each would otherwise do a tick's share. */
+    sw_notify_take_requests(e);
+    sw_visits_follow(e);
+    sw_notify_take_requests(e);
+    sw_cases_write(e);
+}

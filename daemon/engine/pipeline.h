@@ -113,6 +113,8 @@ enum sw_verdict sw_setup_apply(struct sw_engine *e, const struct sw_envelope *en
  * cases. Called before time advances within a tick, and when an input ends. Returns false if there
  * were too many messages for one input; the next tick then continues. */
 bool sw_flush_cases(struct sw_engine *e);
+/* Flushes at the end of an accepted input of this kind. */
+void sw_flush_input(struct sw_engine *e, enum sw_input_kind kind);
 
 /* ---- rows.c ------------------------------------------------------------------------------- */
 

@@ -37,6 +37,7 @@ static const struct sw_member county_columns[] = {
     COUNTY("drill", drill_at, IS_TIME),
     COUNTY("last_letter", last_unhandled_reply, IS_INT),
     COUNTY("unstarted_case", unstarted_case, IS_INT),
+    COUNTY("review_part", review_part, IS_INT),
 };
 
 void sw_county_row_copy(struct sw_engine *e, struct sw_county_row *row, bool is_load)

@@ -72,6 +72,7 @@ static bool advance_to(struct sw_engine *e, sw_time when)
  * finish. */
 static bool fire_before(struct sw_engine *e, sw_time end)
 {
+    const size_t steps = e->ctx.fx->steps.n;
     const struct sw_due *top;
     int n = 0;
 
@@ -79,7 +80,8 @@ static bool fire_before(struct sw_engine *e, sw_time end)
         struct sw_due due = *top;
         sw_day day = sw_zone_day(e->rules->schema->zone, due.when);
 
-        if (n == DUE_PER_TICK || !advance_to(e, due.when))
+        if (n == DUE_PER_TICK || e->ctx.fx->steps.n - steps >= STEPS_PER_TICK ||
+            !advance_to(e, due.when))
             return false;
         top = next_timer(e);
         if (top == NULL || top->when != due.when || top->who != due.who)
@@ -88,7 +90,7 @@ static bool fire_before(struct sw_engine *e, sw_time end)
             continue;
         sw_timer_pop(e);
         /* One tick fires only a limited number of timers. Count this one towards the limit, unless
-         * it belongs to a notice, because those timers do little work. */
+         * it belongs to a notice, because most of those timers do little work. */
         n += due.who >> 32 != SW_TIMER_NOTICE;
         /* Advance the date if the timer lies on a day whose midnight had no tick of its own. */
         if (day > e->today)
@@ -104,6 +106,8 @@ static bool fire_before(struct sw_engine *e, sw_time end)
             /* This timer marked the expiry of an event about an area, which has made subjects due
              * for evaluation. Stop firing timers, so that they are evaluated before time
              * advances. */
+            return false;
+        if (sw_storm_review_is_running(e) && due.who >> 32 == SW_TIMER_STORMS)
             return false;
     }
     return true;
@@ -140,9 +144,11 @@ static bool begin_day(struct sw_engine *e, sw_day day)
  * left. */
 static bool evaluate_due(struct sw_engine *e)
 {
+    const size_t steps = e->ctx.fx->steps.n;
     uint32_t subject;
 
-    for (int n = 0; n < DUE_PER_TICK && (subject = sw_take_due(e)) != SW_NONE;
+    for (int n = 0; n < DUE_PER_TICK && e->ctx.fx->steps.n - steps < STEPS_PER_TICK &&
+                    (subject = sw_take_due(e)) != SW_NONE;
          n += sw_is_area(subject) ? AREA_WEIGHS : 1) {
         sw_review_due(e, subject);
         sw_notify_take_requests(e);

@@ -9,6 +9,9 @@
 #include <shouwang/rules/steps.h>
 
 enum { FIRST_CASE = 100, DUE_PER_TICK = 500 };
+/* A tick also stops evaluating, firing timers or sending once that has added this many steps,
+ * because writing cases and messages costs far more than the rest. */
+enum { STEPS_PER_TICK = 150 };
 
 /* The clock of a case: it measures how much of the time allowed for the case's next action has
  * passed, so that reminders and escalations can be sent. See clocks.c. */

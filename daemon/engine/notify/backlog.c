@@ -174,10 +174,10 @@ static void report_to(struct sw_engine *e, uint32_t area, const struct long_wait
 void sw_long_waits_report(struct sw_engine *e)
 {
     struct long_waits *all = SW_ARENA_ARRAY(&e->arena, struct long_waits, sw_area_count(e) + 1);
-    const struct sw_ranking r = sw_waiting_ranked(e);
+    const struct sw_ranking r = sw_waiting_ranked_in(e, 0, 1, (uint8_t)e->rules->n_levels);
 
     for (const struct sw_waiting *w = r.at; w < r.at + r.n; w++) {
-        if (w->days < LONG_WAIT_DAYS || !sw_level_is_urgent(e, w->level))
+        if (w->days < LONG_WAIT_DAYS)
             continue;
         for (uint32_t a = w->township; a != SW_NONE; a = e->registry.area[a].parent) {
             all[a].n++;

@@ -113,6 +113,7 @@ void sw_notify_copy_county_row(struct sw_notify *m, struct sw_county_row *row, b
     COUNTY_COPY(is_load, row->phones_at, m->phones_at);
     COUNTY_COPY(is_load, row->drill_at, m->drill_at);
     COUNTY_COPY(is_load, row->storms_reviewed, m->reviewed);
+    COUNTY_COPY(is_load, row->review_part, m->review_part);
     COUNTY_COPY(is_load, row->alerts_day, m->alerts_day);
     COUNTY_COPY(is_load, row->ownerless, m->ownerless);
     COUNTY_COPY(is_load, row->owners_changed, m->owners_changed);

@@ -450,6 +450,11 @@ struct sw_ranking {
  * then those with a hard cause, and then the highest score. The array is in the engine's arena.
  * Takes O(open cases). */
 struct sw_ranking sw_waiting_ranked(struct sw_engine *e);
+/* Updates the waiting cases that the current input has changed. A case leaves the backlog if it has
+ * ended, has been answered or has become an emergency; otherwise its deadline stays paused. */
+void sw_visits_follow(struct sw_engine *e);
+/* Checks whether the morning review of storms and backlog has done only some of the townships. */
+bool sw_storm_review_is_running(const struct sw_engine *e);
 
 /* Returns the number of silences, including those that have ended. */
 uint32_t sw_n_silences(const struct sw_engine *e);

@@ -111,6 +111,7 @@ struct sw_notify {
     /* the day on which the county was last reminded of storms that no supervisor has released or
      * discarded */
     sw_day reviewed;
+    uint32_t review_part; /* how many parts of the running review are done; otherwise 0 */
     /* the day for which `alerts` is currently counting; 0 before the first day */
     sw_day alerts_day;
     /* how many households had no responsible cadre when they were last counted */
@@ -519,9 +520,10 @@ void sw_visits_grant_storm(struct sw_engine *e, uint32_t number);
 /* Takes a case out of the released storm or backlog with index `number`. A storm's case for which
  * sw_visits_grant_storm() had no budget moves to the backlog; any other is sent. */
 void sw_visit_release(struct sw_engine *e, uint32_t index, uint32_t number);
-/* Updates the waiting cases that the current input has changed. A case leaves the backlog if it has
- * ended, has been answered or has become an emergency; otherwise its deadline stays paused. */
-void sw_visits_follow(struct sw_engine *e);
+/* Ranks like sw_waiting_ranked(), but only the townships whose index modulo `parts` is `part`, and
+ * only the cases at `level` or above. */
+struct sw_ranking sw_waiting_ranked_in(struct sw_engine *e, uint32_t part, uint32_t parts,
+                                       uint8_t level);
 
 /* ---- storm_review.c ----------------------------------------------------------------------- */
 

@@ -241,6 +241,7 @@ static void queue_fresh(struct sw_engine *e)
 bool sw_notices_flush(struct sw_engine *e)
 {
     struct sw_notify *m = e->notify;
+    size_t steps;
 
     sw_visits_follow(e);
     if (e->ctx.outage)
@@ -254,7 +255,10 @@ bool sw_notices_flush(struct sw_engine *e)
         sw_visits_guard(e);
         queue_fresh(e);
     }
-    for (int n = 0; n < DECIDED_AT_ONCE && m->queue.n > 0; n++) {
+    steps = e->ctx.fx->steps.n;
+    for (int n = 0;
+         n < DECIDED_AT_ONCE && e->ctx.fx->steps.n - steps < STEPS_PER_TICK && m->queue.n > 0;
+         n++) {
         bool is_held = sw_heap_top(&m->queue)->when < 0;
         struct sw_notice *next = &m->notices.at[(uint32_t)sw_heap_top(&m->queue)->who];
 

@@ -3,8 +3,13 @@
  * One working day after a storm began, and then on each working morning, its red cases are released
  * as far as the townships' visit budgets allow. The county is reminded of the cases that are still
  * held. The backlog is released in the same way, but at every level, and the county is notified of
- * its size once a week. */
+ * its size once a week.
+ *
+ * A large county is reviewed in several parts, each with some of its townships and in its own tick.
+ */
 #include "engine/notify/notify_internal.h"
+
+enum { TOWNSHIPS_PER_PART = 10 };
 
 bool sw_storms_hold_any(const struct sw_engine *e)
 {
@@ -105,9 +110,9 @@ static void release(struct sw_engine *e, uint32_t index, const bool *overdue)
 /* Releases the waiting cases that the visit budgets suffice for. Questions and other messages
  * that order no visit are not charged, but leave at the same daily rate, so that thousands of them
  * do not reach the informants at once. */
-static void release_in_turn(struct sw_engine *e, const bool *overdue)
+static void release_in_turn(struct sw_engine *e, const bool *overdue, uint32_t parts)
 {
-    struct sw_ranking r = sw_waiting_ranked(e);
+    struct sw_ranking r = sw_waiting_ranked_in(e, e->notify->review_part, parts, 0);
     uint32_t others = 0;
 
     for (struct sw_waiting *w = r.at; w < r.at + r.n; w++)
@@ -167,21 +172,45 @@ static void remind_county(struct sw_engine *e, const bool *overdue)
         sw_storm_event(e, oldest));
 }
 
+static uint32_t count_parts(const struct sw_engine *e)
+{
+    const struct sw_area *area = e->registry.area;
+    uint32_t townships = 0;
+
+    for (uint32_t a = 0; a < sw_area_count(e); a++)
+        townships += area[a].parent != SW_NONE && area[area[a].parent].parent == SW_NONE;
+    return 1 + townships / TOWNSHIPS_PER_PART;
+}
+
+bool sw_storm_review_is_running(const struct sw_engine *e)
+{
+    return e->notify->review_part > 0;
+}
+
 void sw_storm_review_fire(struct sw_engine *e, uint32_t index)
 {
     struct sw_notify *m = e->notify;
+    uint32_t parts = count_parts(e);
     bool *overdue;
 
     (void)index;
-    if (e->ctx.outage)
+    if (e->ctx.outage) {
         /* Do not review the undecided storms while the engine is catching up after downtime. The
          * review stays due, and sw_notices_after_outage() restarts its timer. */
+        m->review_part = 0;
         return;
+    }
     overdue = SW_ARENA_ARRAY(&e->arena, bool, m->storms.n + 1);
     for (uint32_t i = 0; i < m->storms.n; i++)
         overdue[i] = is_overdue(e, &m->storms.at[i]);
-    drop_overtaken(e);
-    release_in_turn(e, overdue);
+    if (m->review_part == 0)
+        drop_overtaken(e);
+    release_in_turn(e, overdue, parts);
+    if (++m->review_part < parts) {
+        sw_timer_set(e, m->review_at, SW_TIMER_STORMS, 0);
+        return;
+    }
+    m->review_part = 0;
     if (m->reviewed != e->today)
         remind_county(e, overdue);
     sw_long_waits_report(e);

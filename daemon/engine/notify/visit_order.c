@@ -137,18 +137,27 @@ const struct sw_notice *sw_notice_in_line(const struct sw_engine *e, uint32_t in
     return NULL;
 }
 
-struct sw_ranking sw_waiting_ranked(struct sw_engine *e)
+struct sw_ranking sw_waiting_ranked_in(struct sw_engine *e, uint32_t part, uint32_t parts,
+                                       uint8_t level)
 {
     struct sw_ranking r = {SW_ARENA_ARRAY(&e->arena, struct sw_waiting, sw_open_count(e) + 1), 0};
 
     for (uint32_t i = 0; i < sw_open_count(e); i++) {
-        const struct sw_notice *n = sw_notice_in_line(e, sw_open_index(e, i));
+        const struct sw_case *c = sw_case_at(e, sw_open_index(e, i));
+        const struct sw_notice *n;
 
-        if (n != NULL)
+        if (sw_case_level(c) >= level &&
+            (parts == 1 || sw_township_of(e, c->subject) % parts == part) &&
+            (n = sw_notice_in_line(e, sw_open_index(e, i))) != NULL)
             r.at[r.n++] = describe(e, n);
     }
     rank(&r);
     return r;
+}
+
+struct sw_ranking sw_waiting_ranked(struct sw_engine *e)
+{
+    return sw_waiting_ranked_in(e, 0, 1, 0);
 }
 
 /* ---- filling the budget ------------------------------------------------------------------- */

@@ -183,7 +183,7 @@ struct sw_county_row {
     struct sw_restored restored;
     sw_time storm_review_at, handover_at, count_at, phones_at, drill_at;
     sw_day alerts_day, storms_reviewed;
-    uint32_t ownerless, last_unhandled_reply;
+    uint32_t ownerless, last_unhandled_reply, review_part;
     bool rules_changed, owners_changed;
 };
 

@@ -229,7 +229,7 @@ static enum sw_code add_row_keys(struct sw_db *db, struct sw_err *err)
 
 static const char *const corrections[] = {"-- the table correction: persisted.c\n", NULL};
 
-static const char *const unstarted_case[] = {"-- county.unstarted_case: persisted.c\n", NULL};
+static const char *const slices[] = {"-- county.unstarted_case, review_part: persisted.c\n", NULL};
 
 /* Migration that lets the retraction of a file close its refused rows. */
 static const char *const row_imports[] = {"-- rejected.import: add_row_imports()\n", NULL};
@@ -323,7 +323,7 @@ const struct sw_migration sw_migrations[] = {
     {points_now, add_points_now},
     {journals, sw_store_create_persisted},
     {case_scores, move_scores},
-    {unstarted_case, sw_store_create_persisted},
+    {slices, sw_store_create_persisted},
 };
 const size_t sw_schema_version = SW_COUNTOF(sw_migrations);
 

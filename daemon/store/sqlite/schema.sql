@@ -131,6 +131,7 @@ CREATE TABLE county (
     drill               INTEGER, -- time of today's drill
     last_letter         INTEGER, -- number of the newest unhandled reply
     unstarted_case      INTEGER, -- while a backfill is ending, the next case to start; otherwise 0
+    review_part         INTEGER, -- parts of the running review of storms that are done
     PRIMARY KEY (id)
 ) STRICT, WITHOUT ROWID;
 
