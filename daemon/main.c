@@ -13,6 +13,7 @@
 #include "service/activate.h"
 #include "service/rulecheck.h"
 #include <ev.h>
+#include <malloc.h>
 #include <shouwang/base/clock.h>
 #include <shouwang/base/crypt.h>
 #include <shouwang/base/i18n.h>
@@ -668,6 +669,10 @@ static int run(struct daemon *d)
         sw_log(SW_LOG_ERROR, "main", "cannot start without a gateway's credential", NULL);
         return 1;
     }
+    /* Give every large array pages of its own, which return to the system when it is freed. By
+     * default glibc raises this threshold up to 32 MB, and growing arrays then leave holes. */
+    mallopt(M_MMAP_THRESHOLD, 2 << 20);
+    mallopt(M_TRIM_THRESHOLD, 8 << 20);
     d->loop = ev_default_loop(EVFLAG_AUTO);
     if (!open_delivery(d) || !open_service(d) || !open_endpoints(d) || !open_web(d) ||
         !open_inbox(d) || !open_pages(d))

@@ -132,17 +132,21 @@ void sw_clocks_bound(struct sw_engine *e)
         sw_clock_bound(e, e->cases->open.at[i]);
 }
 
+/* Returns the instant of the case's next reminder or of its deadline, or SW_TIME_NEVER. */
+static sw_time next_stage(const struct sw_engine *e, const struct sw_case *c)
+{
+    int32_t percent = sw_stages_next(stages_of(e, c), c->clock.done);
+    sw_time due = c->clock.late ? SW_TIME_NEVER : c->due;
+    sw_time at = percent > 0 && !passes_by_itself(e, c) ? moment_of(e, c, percent) : due;
+
+    return at < due ? at : due;
+}
+
 static void arm(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_case_edit(e, index);
-    int32_t percent = sw_stages_next(stages_of(e, c), c->clock.done);
 
-    c->wake = c->clock.late ? SW_TIME_NEVER : c->due;
-    if (percent > 0 && !passes_by_itself(e, c)) {
-        sw_time at = moment_of(e, c, percent);
-
-        c->wake = at < c->wake ? at : c->wake;
-    }
+    c->wake = next_stage(e, c);
     sw_timer_set(e, c->wake, SW_TIMER_CASE, index);
     sw_clock_bound(e, index);
 }
@@ -291,7 +295,7 @@ void sw_clocks_rules(struct sw_engine *e, const struct sw_calendar *was)
         if (!c->clock.runs || e->ctx.backfill)
             continue;
         recount(e, e->cases->open.at[i], was);
-        if (c->clock.paused == 0)
+        if (c->clock.paused == 0 && (c->wake == SW_TIME_NEVER || c->wake != next_stage(e, c)))
             arm(e, e->cases->open.at[i]);
     }
 }

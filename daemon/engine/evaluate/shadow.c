@@ -327,6 +327,7 @@ static bool restore_hits(const struct change *c, uint32_t subject)
 
         if (c->to_was.there[hits[i].rule] != SW_NONE)
             continue;
+        sw_subject_mark_dirty(c->e, subject);
         if (there != SW_NONE)
             restore_hit(&hits[i], sw_hit_find(c->then, subject, there));
         else if (sw_hit_counts(&hits[i]))
@@ -368,11 +369,13 @@ static void restore_subject(const struct change *c, uint32_t subject)
      * household is never evaluated again, so nothing would end them if they were restored. */
     if (!sw_is_area(subject) && c->e->registry.household[subject].merged_into != SW_NONE)
         return;
-    sw_subject_mark_dirty(c->e, subject);
     if (restore_hits(c, subject) ||
-        (then != NULL && (then->removal != REMOVAL_NONE || has_stray_case(c, subject))))
+        (then != NULL && (then->removal != REMOVAL_NONE || has_stray_case(c, subject)))) {
+        sw_subject_mark_dirty(c->e, subject);
         st->removal = REMOVAL_RULES;
+    }
     if (then != NULL && (then->level > 0 || st->level > 0)) {
+        sw_subject_mark_dirty(c->e, subject);
         st->rollback_level = (uint8_t)(then->level + 1);
         st->low_since = then->low_since;
     }

@@ -16,6 +16,9 @@
 
 enum { IMPORTS_MAX = 4096, UNDONE_PER_INPUT = 500 /* rows of a retracted file */ };
 
+#define SHRINK(rows)                                                                               \
+    ((rows).cap = (rows).n, (rows).at = sw_realloc((rows).at, (rows).n * sizeof(*(rows).at)))
+
 /* ---- recording ---------------------------------------------------------------------------- */
 
 /* Returns the id of the imported file that an event came from, which is in the event's attribute
@@ -92,6 +95,10 @@ static void expire(struct sw_engine *e)
     if (n == 0)
         return;
     delete_details(m, 0, n, n);
+    /* A register or a year of backfill leaves tens of megabytes unused. */
+    SHRINK(m->row);
+    SHRINK(m->entry);
+    SHRINK(m->change);
     m->file.n -= n;
     memmove(m->file.at, m->file.at + n, m->file.n * sizeof(*m->file.at));
 }

@@ -144,11 +144,24 @@ static const struct {
     [IS_RECEIVER] = {{IS_CADRE, IS_TEAM}, {"cadre", "team"}},
 };
 
+/* Returns a name such as "household/H1". A change of rules needs so many that printf is too slow.
+ */
+static struct sw_str name_of_either(const struct sw_engine *e, const struct sw_member *c,
+                                    uint32_t i, struct sw_arena *arena)
+{
+    struct sw_str kind = sw_str(pairs[c->is].word[i >> 31]);
+    struct sw_str id = sw_intern_text(registered(e, pairs[c->is].is[i >> 31]), i & ~AREA_BIT);
+    char *name = sw_arena_zalloc(arena, kind.n + id.n + 2);
+
+    memcpy(name, kind.p, kind.n);
+    name[kind.n] = '/';
+    memcpy(name + kind.n + 1, id.p, id.n);
+    return (struct sw_str){name, kind.n + 1 + id.n};
+}
+
 static struct sw_str name_of(const struct sw_engine *e, const struct sw_member *c, uint32_t i,
                              struct sw_arena *arena)
 {
-    struct sw_member of = *c;
-    struct sw_str name;
     size_t n;
 
     if (c->is == IS_WORD)
@@ -157,9 +170,7 @@ static struct sw_str name_of(const struct sw_engine *e, const struct sw_member *
         return sw_arena_str(arena, sw_intern_text(registered(e, c->is), i));
     if (c->is < IS_SUBJECT)
         return sw_arena_str(arena, ruleset_name(e, c->is, i, &n));
-    of.is = (uint8_t)pairs[c->is].is[i >> 31];
-    name = name_of(e, &of, i & ~AREA_BIT, arena);
-    return sw_arena_printf(arena, "%s/%.*s", pairs[c->is].word[i >> 31], SW_STR_ARG(name));
+    return name_of_either(e, c, i, arena);
 }
 
 static uint32_t index_of(struct sw_engine *e, const struct sw_member *c, struct sw_str name);
