@@ -220,6 +220,7 @@ help:
 	@echo 'make bench-grid   benchmark reading a workbook of ROWS=300000 rows against openpyxl'
 	@echo 'make bench-pages  benchmark each page request with 100 000 households'
 	@echo 'make bench-upload measure how long uploads of ROWS=100000 hold the loop, at HOUSEHOLDS=200000'
+	@echo 'make bench-loop   measure /-/healthy and memory during every long operation, at HOUSEHOLDS=200000'
 	@echo 'make bench-smoke  run bench and bench-rules at a small size, to check that they work'
 	@echo 'make deb          build a Debian package in $(B)/'
 	@echo 'make install      install into /usr and /etc/shouwang, keeping local edits (systemd/README.md)'
@@ -301,7 +302,10 @@ bench-pages: all county $(sql) $(B)/tests/e2e/clock.so
 bench-upload: all county $(sql) $(B)/tests/e2e/clock.so $(B)/tests/bench/turns.so
 	@.ci/packages test pages
 	SHOUWANG_BUILD=$(abspath $(B)) node tests/pages/bench-upload.js
-.PHONY: test-pages pictures bench-pages bench-upload
+bench-loop: all county $(B)/tests/e2e/clock.so $(B)/tests/bench/turns.so
+	@.ci/packages test pages
+	SHOUWANG_BUILD=$(abspath $(B)) node tests/pages/bench-loop.js
+.PHONY: test-pages pictures bench-pages bench-upload bench-loop
 
 # Needs root: builds a Debian system and boots it in a container.
 test-boot:

@@ -17,7 +17,6 @@ const shipped = root
   : { programs: build, rules: `${top}/rules`, proxy: `${top}/systemd/nginx-pages.conf` };
 export const COUNTY = '610999000000', TOWN = '610999900000', VILLAGE = '610999900201', OTHER_TOWN = '610999100000';
 export const EVIL = `<script>alert(1)</script>"'&`;
-const TODAY = '2026-11-18';
 
 // Maps each id to a name, and to the area and role of the team that the person leads.
 export const people = {
@@ -28,8 +27,8 @@ export const people = {
 };
 export const phoneOf = who => String(13800138001 + Object.keys(people).indexOf(who));
 
-export async function until(what, condition) {
-  for (let end = Date.now() + 120000, pause = 20; Date.now() < end; pause = Math.min(2 * pause, 320)) {
+export async function until(what, condition, seconds = 120) {
+  for (let end = Date.now() + seconds * 1000, pause = 20; Date.now() < end; pause = Math.min(2 * pause, 320)) {
     const value = await condition();
     if (value) return value;
     await new Promise(go => setTimeout(go, pause)); // many conditions start a program
@@ -55,6 +54,7 @@ function addOwnTown(folder) {
 
 export class County {
   work = fs.mkdtempSync(path.join(os.tmpdir(), 'shouwang-pages-'));
+  today = '2026-11-18'; // the day on which the county goes live
   texts = []; // texts that phones received: {to, text}
   refused = 'nobody'; // the gateway rejects messages to this phone
   #ahead = 0;
@@ -79,6 +79,7 @@ export class County {
       fs.rmSync(this.work, { recursive: true, force: true, maxRetries: 5 });
     });
     this.port = own;
+    this.monitoring = `http://127.0.0.1:${gateways}`;
     this.address = `https://127.0.0.1:${proxy}`;
     this.write('clock', Buffer.alloc(8));
     this.write('secret', 'geheim\n');
@@ -94,7 +95,7 @@ pages: {listen: "127.0.0.1:${own}", address: "${this.address}", reply_to: "10690
 gateways:
   sms: {profile: kannel, params: {base: "http://127.0.0.1:${gateway.address().port}", our_base: "http://127.0.0.1:${gateways}"}, secrets: {password_file: secret}}
 `);
-    this.setClock(`${TODAY}T10:30`);
+    this.setClock(`${this.today}T10:30`);
     this.#startProxy(own, proxy);
     await this.start();
     if (households > 0) await this.#fill(households, days);
@@ -111,21 +112,33 @@ gateways:
     this.nginx = spawn('/usr/sbin/nginx', ['-p', this.work, '-c', 'nginx.conf', '-e', 'nginx.log'], { stdio: 'ignore' });
   }
 
-  async #fill(households, days) {
+  generate(households, days, ...options) {
     const folder = `${this.work}/county`;
     execFileSync(`${build}/tests/data/county/county`,
-      ['--seed', '7', '--households', households, '--days', days || 30, '--start', TODAY, '--gateway', '', folder]);
+      ['--seed', '7', '--households', households, '--days', days, '--start', this.today, '--gateway', '', ...options, folder]);
     addOwnTown(folder);
-    if (days === 0) return this.tool('import', folder);
-    await this.tool('import', '--history', '--as-of', JSON.parse(this.read('county/expected.json')).history.first_day, folder);
-    await this.tool('publish', '--history', '--quiet', `${folder}/history.jsonl`).catch(() => 'some lines are bad on purpose');
+  }
+
+  backfillRegister() {
+    return this.tool('import', '--history', '--as-of', JSON.parse(this.read('county/expected.json')).history.first_day, `${this.work}/county`);
+  }
+
+  backfillEvents() {
+    return this.tool('publish', '--history', '--quiet', `${this.work}/county/history.jsonl`).catch(() => 'some lines are bad on purpose');
+  }
+
+  async #fill(households, days) {
+    this.generate(households, days || 30);
+    if (days === 0) return this.tool('import', `${this.work}/county`);
+    await this.backfillRegister();
+    await this.backfillEvents();
     await this.tool('history', 'end');
   }
 
-  async start() {
+  async start(seconds) {
     this.daemon = spawn(`${shipped.programs}/shouwangd`, ['--config', this.env.SHOUWANG_CONFIG],
       { env: this.env, stdio: ['ignore', 'ignore', fs.openSync(`${this.work}/log`, 'a')] });
-    await until('the daemon', () => this.daemon.exitCode !== null || this.ask({}, '/login').catch(() => false));
+    await until('the daemon', () => this.daemon.exitCode !== null || this.ask({}, '/login').catch(() => false), seconds);
     if (this.daemon.exitCode !== null) throw new Error(this.read('log'));
   }
 

@@ -1,0 +1,133 @@
+// Runs every long operation on a large county with a year of events (`make bench-loop`). For each it prints the duration,
+// the slowest answer of /-/healthy and the peak memory, and it fails if a limit is exceeded. See ../bench/README.md.
+import { execFileSync } from 'node:child_process';
+import fs from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Worker, isMainThread, workerData } from 'node:worker_threads';
+import { County, build } from './county.js';
+
+const HOUSEHOLDS = Number(process.env.HOUSEHOLDS) || 200000, { SAVED, ONLY = '', OUTPATIENT = 2 } = process.env;
+const HEALTHY_MS = 200, MEMORY_MB = 400, REPORT_SECONDS = 2;
+
+// A separate thread asks for /-/healthy, so that the work of the fake gateway does not count as a delay.
+const probe = workerData?.probe ?? new Int32Array(new SharedArrayBuffer(8)), SLOWEST = 0, ANSWERS = 1;
+while (!isMainThread) {
+  const start = performance.now(), answer = await fetch(workerData.url).then(r => r.text(), () => '');
+  probe[SLOWEST] = Math.max(probe[SLOWEST], answer === 'healthy\n' ? performance.now() - start : 999999);
+  probe[ANSWERS]++;
+  await sleep(20);
+}
+
+const county = new County(), misses = [];
+const proc = (file, pid = county.daemon.pid) => { try { return fs.readFileSync(`/proc/${pid}/${file}`, 'utf8'); } catch { return ''; } };
+const megabytes = (text, name) => (text.match(`${name}: *\\s(\\s*\\d+)`)?.[1] ?? 0) * 1024 / 1e6;
+const children = () => proc(`task/${county.daemon.pid}/children`).split(' ').filter(Boolean);
+const status = async () => (await fetch(`${county.monitoring}/api/v1/status`)).json();
+const snapshotTime = () => fs.statSync(`${county.work}/data/shouwang.snapshot`, { throwIfNoEntry: false })?.mtimeMs;
+const copy = (from, to) => execFileSync('cp', ['-aT', from, to]);
+const sendBill = () => county.publish(county.bill(1000, 1)); // it is stored only when no tick is due
+
+async function until(condition) {
+  while (!await condition()) {
+    if (county.daemon.exitCode !== null || county.daemon.signalCode !== null) throw new Error(county.read('log'));
+    await sleep(100);
+  }
+}
+
+async function takeSlowest() {
+  const answers = probe[ANSWERS];
+  await until(() => probe[ANSWERS] > answers + 1);
+  return Atomics.exchange(probe, SLOWEST, 0);
+}
+
+// Runs `work` and prints its row. The duration is that of `work`; the other columns include the work that it leaves behind.
+async function measure(name, work, limit = Infinity) {
+  if (!name.match(ONLY) && !name.match(/register|backfill/)) return;
+  let total = 0;
+  const sampler = setInterval(() => {
+    if (children().length > 0) total = Math.max(total, [county.daemon.pid, ...children()].reduce((sum, pid) => sum + megabytes(proc('smaps_rollup', pid), 'Pss'), 0));
+  }, 500);
+  fs.writeFileSync(`/proc/${county.daemon.pid}/clear_refs`, '5'); // resets VmHWM
+  county.write('turns', '');
+  const start = performance.now();
+  await work();
+  const seconds = (performance.now() - start) / 1000;
+  if (!(await status()).county.in_history) await sendBill();
+  await until(() => children().length === 0);
+  clearInterval(sampler);
+  const slowest = await takeSlowest(), [peak, after] = ['VmHWM', 'VmRSS'].map(field => megabytes(proc('status'), field));
+  const turn = county.read('turns').split('\n').reduce((most, line) => Math.max(most, line.split(' ')[1] ?? 0), 0);
+  console.log(seconds.toFixed(1).padStart(8), ...[slowest, turn, peak, after, Math.max(total, peak)].map(n => n.toFixed(0).padStart(8)), '', name);
+  if (slowest > HEALTHY_MS || peak > MEMORY_MB || seconds > limit) misses.push(name);
+}
+
+async function get(who, path) {
+  const answer = await county.ask(who, `/api/v1/${path}`);
+  if (answer.status !== 200) throw new Error(`${path}: ${answer.text}`);
+}
+
+async function reload() { // on a slow machine the command returns before the preview has ended
+  const activations = () => county.read('log').split('msg="active"').length, before = activations();
+  await county.tool('rules', 'reload', '--release', '--by', '周正', '--reason', '测试');
+  await until(() => activations() > before);
+}
+
+async function goTo(time) {
+  county.setClock(time);
+  await county.tool('clock', 'confirm');
+  await sendBill();
+}
+
+async function restartAround(work) {
+  await county.stop();
+  work();
+  await county.start(1200); // another version of the program reads the whole log
+  await takeSlowest();
+}
+
+county.env.LD_PRELOAD += ` ${build}/tests/bench/turns.so`;
+county.env.TURNS = `${county.work}/turns`;
+county.today = '2026-09-28'; // a Monday, three days before a purge
+await county.open({ households: 0 });
+new Worker(new URL(import.meta.url), { workerData: { probe, url: `${county.monitoring}/-/healthy` } });
+await takeSlowest();
+console.log(`${HOUSEHOLDS} households, ${OUTPATIENT} outpatient bills per person\n seconds  healthy CPU turn     peak    after children\n               ms       ms       MB       MB       MB`);
+
+if (SAVED && fs.existsSync(SAVED)) {
+  await restartAround(() => copy(SAVED, `${county.work}/data`));
+} else {
+  county.generate(HOUSEHOLDS, 365, '--outpatient', OUTPATIENT);
+  await measure('import of the register', () => county.backfillRegister());
+  await measure('backfill of a year', () => county.backfillEvents());
+  if (SAVED) await restartAround(() => copy(`${county.work}/data`, SAVED));
+}
+await measure('end of the backfill', () => county.tool('event', 'end-backfill'));
+await measure('midnight', () => goTo('2026-09-29T00:01'));
+await measure('morning', () => goTo('2026-09-29T10:00'));
+await measure('a day of downtime, and a snapshot', async () => {
+  const before = snapshotTime();
+  await goTo('2026-09-30T10:30');
+  await until(async () => await sendBill() !== null && snapshotTime() !== before);
+});
+const chief = await county.login('county');
+await measure('monthly report, CLI', () => county.tool('report', 'month', '2026-08'), REPORT_SECONDS);
+await measure('monthly report, workbench', () => get(chief, 'report/month?month=2026-08'), REPORT_SECONDS);
+await measure('export of the open cases', () => get(chief, 'workbench/export?format=xlsx'));
+await measure('export of the roll', () => get(chief, 'household/export?format=csv'));
+county.edit('rules/params.yaml', /(?<=^ask_line:.*value: )12/m, '13');
+county.edit('rules/cases.yaml', 'keep: 10y', 'keep: 1y'); // gives the purge something to delete
+await measure('preview', () => county.tool('rules', 'preview'));
+await measure('reload', reload);
+county.edit('rules/params.yaml', /(?<=^ask_line:.*value: )13/m, '14');
+await measure('second reload, with a shadow ruleset', reload);
+await measure('verify', () => county.tool('db', 'verify'));
+fs.mkdirSync(`${county.work}/backups`);
+await measure('backup', () => county.tool('db', 'backup', `${county.work}/backups`));
+await measure('erasure', () => county.tool('person', 'erase', 'P1003', '--by', '周正', '--reason', '本人申请'));
+await measure('midnight with a retention purge', async () => {
+  await goTo('2026-10-01T00:01');
+  await until(() => county.read('log').includes('expired data was purged'));
+});
+console.log(`${(await status()).county.open_cases} open cases, ${(fs.statSync(`${county.work}/data/shouwang.db`).size / 1e6).toFixed(0)} MB of database`);
+console.log(`/-/healthy within ${HEALTHY_MS} ms, at most ${MEMORY_MB} MB, the report within ${REPORT_SECONDS} s:`, misses.length > 0 ? `NO (${misses.join('; ')})` : 'yes');
+process.exit(await county.stop() || Number(misses.length > 0));
