@@ -109,6 +109,9 @@ void generate_county(struct generator *g, uint64_t seed)
         emit(g, "event setup.begin setup/county by=setup reason=启用\n");
     emit(g, "area 610999000000 name=平川县\n");
     emit(g, "area 610999101000 name=大溪镇\narea 610999102000 name=青山镇\n");
+    /* With ten townships, the morning review of the backlog takes two ticks. */
+    if (seed % 3 == 0)
+        emit(g, "many 8 area 61099920%%000 name=第%%乡\n");
     emit(g, "area %s name=石桥村\narea %s name=白坝村\narea %s name=牛泉村\n", villages[0],
          villages[1], villages[2]);
     for (size_t i = 0; i < SW_COUNTOF(staff); i++)
