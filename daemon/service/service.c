@@ -214,16 +214,8 @@ void sw_service_resume_sources(struct sw_service *p)
     free(list);
 }
 
-static void on_committed(void *ctx, void *job, sw_time took)
+static void finish_batch(struct sw_service *p, struct batch *b, sw_time took)
 {
-    struct sw_service *p = ctx;
-    struct batch *b = job;
-
-    if (job == p->rebuild) {
-        sw_service_finish_rebuild(p);
-        return;
-    }
-    p->with_writer--;
     p->pos = b->commit.new_pos;
     p->counts.commits++;
     p->counts.inputs += b->inputs.n;
@@ -236,6 +228,23 @@ static void on_committed(void *ctx, void *job, sw_time took)
     if (b->purges)
         sw_service_purge_committed(p, &b->purge);
     recycle_batch(p, b);
+}
+
+/* Handles the end of a writer's job, which is a rebuild, a batch, or the service itself for the
+ * publishing of a snapshot. */
+static void on_committed(void *ctx, void *job, sw_time took)
+{
+    struct sw_service *p = ctx;
+
+    if (job == p->rebuild) {
+        sw_service_finish_rebuild(p);
+        return;
+    }
+    p->with_writer--;
+    if (job == p)
+        sw_service_snapshot_published(p);
+    else
+        finish_batch(p, job, took);
     sw_service_snapshot_step(p);
     sw_service_flush_in_turn(p);
     sw_service_resume_sources(p);

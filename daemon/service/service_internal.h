@@ -184,6 +184,8 @@ struct sw_service {
     /* the child process has finished writing a snapshot, which replaces the old one once the
      * committed log reaches position `child_pos` */
     bool child_done;
+    bool is_publishing; /* the writer thread has been asked to put that snapshot in place */
+    bool was_published; /* its result */
     sw_time snapshot_at;
     int64_t snapshot_began; /* start of the last snapshot, in seconds of CLOCK_MONOTONIC */
 
@@ -457,6 +459,8 @@ bool sw_service_has_open(const struct sw_service *p);
 /* Puts a finished snapshot file in place once the log on disk has reached its position, and starts
  * writing a new one if it is due. Called after each commit. */
 void sw_service_snapshot_step(struct sw_service *p);
+/* Records that the writer thread has put a snapshot in place, or has failed to. */
+void sw_service_snapshot_published(struct sw_service *p);
 /* Kills the process that is writing a snapshot, if any, and writes a final snapshot at shutdown if
  * the engine matches the log on disk. A failure is only logged. */
 void sw_service_snapshot_end(struct sw_service *p);

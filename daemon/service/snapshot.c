@@ -26,15 +26,23 @@ enum { FEW_INPUTS = 10000 };
  * catching up with missed days. */
 enum { APART_SECONDS = 10 };
 
-static void publish(struct sw_service *p)
+/* Puts the finished snapshot in place. This runs on the writer thread, because replacing a large
+ * file and syncing its folder wait for the disk. */
+static void publish(void *service)
 {
+    struct sw_service *p = service;
     struct sw_err err;
 
-    p->child_done = false;
-    if (sw_snapshot_publish(p->conf.snapshot, &err) == SW_OK)
-        p->snapshot_pos = p->child_pos;
-    else
+    p->was_published = sw_snapshot_publish(p->conf.snapshot, &err) == SW_OK;
+    if (!p->was_published)
         sw_log(SW_LOG_WARN, "store", "snapshot not kept", "error=\"%s\"", err.text);
+}
+
+void sw_service_snapshot_published(struct sw_service *p)
+{
+    if (p->child_done && p->was_published)
+        p->snapshot_pos = p->child_pos;
+    p->child_done = p->is_publishing = false;
 }
 
 static void on_child(struct ev_loop *loop, ev_child *w, int revents)
@@ -73,10 +81,13 @@ void sw_service_snapshot_step(struct sw_service *p)
     int64_t behind = p->applied_pos - p->snapshot_pos;
     sw_time interval = behind < FEW_INPUTS && p->snapshot_pos > 0 ? QUIET_TIME : EVERY_TIME;
 
-    if (p->conf.snapshot == NULL || p->conf.loop == NULL || p->purged_rows > 0)
+    if (p->conf.snapshot == NULL || p->conf.loop == NULL || p->purged_rows > 0 || p->is_publishing)
         return;
-    if (p->child_done && p->pos >= p->child_pos)
-        publish(p);
+    if (p->child_done && p->pos >= p->child_pos && !p->closing) {
+        p->is_publishing = true;
+        p->with_writer++;
+        sw_writer_run(p->writer, publish, p);
+    }
     if (p->child != 0 || p->child_done || p->closing)
         return;
     if (p->snapshot_at == 0)
@@ -114,8 +125,9 @@ enum sw_code sw_service_snapshot_delete(const struct sw_service *p, struct sw_er
     if (p->conf.snapshot == NULL)
         return SW_OK;
     sw_buf_printf(&unfinished, "%s.tmp", p->conf.snapshot);
-    gone = (unlink(p->conf.snapshot) == 0 || errno == ENOENT) &&
-           (unlink(unfinished.p) == 0 || errno == ENOENT);
+    /* The temporary file goes first, because the writer thread may be about to rename it. */
+    gone = (unlink(unfinished.p) == 0 || errno == ENOENT) &&
+           (unlink(p->conf.snapshot) == 0 || errno == ENOENT);
     sw_buf_free(&unfinished);
     return gone ? sw_file_sync_folder(p->conf.snapshot, err)
                 : sw_fail(err, SW_EIO, "%s: %s", p->conf.snapshot, strerror(errno));
