@@ -90,7 +90,8 @@ static void take_step(void *ctx, void *state, const struct sw_scanned_step *s)
     struct case_progress *c = state;
     /* The outcome matters only if it is or was "cleared", so most data need no parsing. */
     const struct sw_json *data =
-        c->is_cleared || sw_str_has(s->row->data, "\"outcome\":\"cleared\"")
+        c->is_cleared ||
+                (s->kind != STEP_RAISED && sw_str_has(s->row->data, "\"outcome\":\"cleared\""))
             ? parse(r, s->row->data)
             : NULL;
     bool is_cleared = sw_str_is(sw_json_text(data, "outcome"), "cleared");

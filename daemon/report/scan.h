@@ -37,7 +37,8 @@ struct sw_scan {
     /* Receives the households found in need without an alert. May be NULL. */
     void (*on_missed)(void *ctx, const struct sw_task_row *m);
     /* If set, the scan is several times faster. A case has only its number, household and area. A
-     * step has no actor or text, its data is not parsed, and steps about messages are left out. */
+     * step has no actor or text, its data is not parsed, and the steps about sending, holding or
+     * repeating messages and questions are left out. */
     bool is_outline;
 };
 

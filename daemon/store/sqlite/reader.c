@@ -142,7 +142,9 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_RECORD_CASE] = RECORD("number = ?1"),
     [QUERY_CASE_OUTLINES] = "SELECT number, household, area FROM cases ORDER BY number",
     [QUERY_STEP_OUTLINES] = ("SELECT number, at, kind, " STEP_DATA " FROM step"
-                             " WHERE kind NOT IN ('message', 'receipt') ORDER BY id"),
+                             " WHERE kind NOT IN ('message', 'receipt', 'sent', 'deferred', 'held',"
+                             " 'released', 'question', 'reminded', 'overdue', 'escalated')"
+                             " ORDER BY id"),
     [QUERY_RECORD_HEAD] = "SELECT n_step, head FROM part WHERE part = 0",
     [QUERY_ALL_CASES] = CASE_RECORDED " FROM cases ORDER BY number",
     [QUERY_MESSAGE] = MESSAGE_COLUMNS "id = ?1",
