@@ -7,6 +7,7 @@
  * is ahead of the disk meanwhile, because acknowledgements and messages leave only after the
  * commit. */
 #include "service_internal.h"
+#include <malloc.h>
 #include <shouwang/base/clock.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
@@ -20,6 +21,9 @@
 
 /* The longest time, in seconds, that a batch waits for announced inputs. */
 #define FILL_TIME 0.5
+/* A batch with more effects than this, as from a change of rules, returns its memory to the system.
+ */
+enum { LARGE_BATCH_BYTES = 16 << 20 };
 
 /* ---- batches ------------------------------------------------------------------------------ */
 
@@ -88,6 +92,10 @@ static void recycle_batch(struct sw_service *p, struct batch *b)
 {
     /* Freeing erases the names and numbers that a reset would leave in memory. */
     (b->identities.n > 0 ? sw_arena_free : sw_arena_reset)(&b->arena);
+    if (b->fx.arena.used > LARGE_BATCH_BYTES) {
+        sw_effects_free(&b->fx);
+        malloc_trim(0);
+    }
     sw_effects_reset(&b->fx);
     b->inputs.n = b->outbox.n = b->rejected.n = b->waiters.n = b->tokens.n = b->claimed.n = 0;
     b->bundles.n = b->activations.n = b->gaps.n = b->evaluated.n = b->identities.n = 0;
