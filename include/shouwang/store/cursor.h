@@ -70,8 +70,8 @@ enum sw_query_id {
     QUERY_RECORD_CASE,
     /* selects the number, household and area of every case, in order of number */
     QUERY_CASE_OUTLINES,
-    /* selects the case number, time, kind and data of every step that is not about a message, in
-     * order */
+    /* selects the case number, time, kind and data of all steps in order, except those about
+     * sending, holding or repeating a message or question */
     QUERY_STEP_OUTLINES,
     /* selects the number of stored steps and the last hash of the chain over all of them */
     QUERY_RECORD_HEAD,
