@@ -82,6 +82,7 @@ static void run(void *rebuild)
     struct sw_rebuild *r = rebuild;
 
     r->rc = r->erasure != NULL ? sw_rebuild_erase(r) : drop_purged(r);
+    malloc_trim(0); /* replaying the log leaves holes */
     if (r->engine == NULL)
         r->rc = SW_EIO;
     if (r->rc == SW_OK)
