@@ -160,7 +160,9 @@ struct uses {
     uint32_t *slot[SW_BANKS];
     uint32_t *rule;
     uint32_t *read;
-    size_t n_streams, n_absences, n_waits, n_slots[SW_BANKS], n_rules, n_reads;
+    /* The variables that are read inside a macro or a query over events, as operands. */
+    uint32_t *cached;
+    size_t n_cached, n_streams, n_absences, n_waits, n_slots[SW_BANKS], n_rules, n_reads;
 };
 
 struct sw_prog {

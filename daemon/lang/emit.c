@@ -205,8 +205,8 @@ uint32_t sw_emit_source(const struct node *n)
     return n->kind == N_IDENT && n->bind == BIND_LOOP ? n->local->source : 0;
 }
 
-/* Returns the operand for an identifier. Emits an instruction only for `today` and for variables in
- * yuan, which must be converted to money. */
+/* Returns the operand for an identifier. Emits an instruction only for `today`, for lists and for
+ * variables in yuan, which must be converted to money. */
 static uint16_t ident_operand(struct emitter *e, const struct node *n)
 {
     uint16_t o;
@@ -219,6 +219,10 @@ static uint16_t ident_operand(struct emitter *e, const struct node *n)
     case BIND_VAR:
         sw_set_add(&e->uses->slots[n->symbol->bank], n->symbol->slot);
         o = SW_OPERAND(n->symbol->bank, n->symbol->slot);
+        if (e->is_inner || e->uses->macro_depth > 0)
+            sw_set_add(&e->uses->cached, o);
+        if (n->type->form == TYPE_LIST)
+            sw_emit(e, I_FETCH, 0, 0, 0);
         if (!n->symbol->is_yuan)
             return o;
         r = sw_emit_register(e, 1);
@@ -358,7 +362,9 @@ static void emit_alias(struct emitter *e, const struct node *n, uint8_t r)
     }
     sw_emit(e, I_CACHED, r, cache - 1, 0);
     sw_emit_jump(e, &done);
+    e->uses->macro_depth++;
     sw_emit_into(e, n->arg[0], r);
+    e->uses->macro_depth--;
     sw_emit(e, I_CACHE, r, cache - 1, 0);
     sw_emit_here(e, &done);
 }
@@ -551,6 +557,9 @@ static void store_uses(struct sw_arena *arena, struct collector *c, struct sw_pr
         u->n_slots[b] = c->slots[b].n;
         free(c->slots[b].at);
     }
+    u->cached = wide(arena, &c->cached);
+    u->n_cached = c->cached.n;
+    free(c->cached.at);
     p->is_daily = c->is_daily;
     free(c->streams.at);
     free(c->absences.at);

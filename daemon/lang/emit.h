@@ -18,6 +18,8 @@ struct number_set {
  * compiled to bytecode, including the dependencies of its queries over events. */
 struct collector {
     struct number_set streams, absences, waits, rules, reads, slots[SW_BANKS];
+    struct number_set cached; /* see struct uses */
+    uint32_t macro_depth;     /* how many cached macros enclose the code that is being emitted */
     bool is_daily;
 };
 

@@ -138,6 +138,15 @@ size_t sw_prog_vars(const struct sw_prog *p, unsigned bank, const uint32_t **slo
     return p->uses.n_slots[bank];
 }
 
+bool sw_prog_caches_var(const struct sw_prog *p, unsigned bank, uint32_t slot)
+{
+    for (size_t i = 0; i < p->uses.n_cached; i++) {
+        if (p->uses.cached[i] == SW_OPERAND(bank, slot))
+            return true;
+    }
+    return false;
+}
+
 size_t sw_prog_rules(const struct sw_prog *p, const uint32_t **indexes)
 {
     *indexes = p->uses.rule;

@@ -71,16 +71,16 @@ struct sw_value sw_fn_years_since(struct native *c, const struct sw_value *arg, 
 struct sw_value sw_fn_count_fired(struct native *c, const struct sw_value *arg, uint32_t n)
 {
     const struct tag *t = &c->lang->tag[arg[0].i];
+    const uint8_t *fired = c->frame == NULL ? NULL : c->frame->fired;
     uint64_t seen[SW_GROUPS_MAX / 64] = {0};
     int64_t count = 0;
 
     (void)n;
-    for (size_t i = 0; i < t->n; i++) {
+    for (size_t i = 0; fired != NULL && i < t->n; i++) {
         uint64_t bit = UINT64_C(1) << t->at[i].group % 64;
         uint64_t *word = &seen[t->at[i].group / 64];
 
-        if (c->frame == NULL || c->frame->fired == NULL ||
-            c->frame->fired[t->at[i].rule] != SW_TRUE || (*word & bit) != 0)
+        if (fired[t->at[i].rule] != SW_TRUE || (*word & bit) != 0)
             continue;
         *word |= bit;
         count++;

@@ -79,6 +79,7 @@
     X(READ, "wi--", "a = shared stream read b")                                                    \
     X(CACHED, "wi-j", "macro b has a value in this frame: a = it, jump to d; else continue")       \
     X(CACHE, "ui--", "a is the value of macro b for the rest of this frame")                       \
+    X(FETCH, "----", "let the host fill in the variables that hold lists")                         \
     X(FIRED, "wi--", "a = whether rule b is active")                                               \
     X(TODAY, "w---", "a = today")                                                                  \
     X(DAY_ADD, "wvv-", "a = b + c where either may have a slope")                                  \

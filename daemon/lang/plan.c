@@ -27,6 +27,7 @@ static struct amount amount_of(struct emitter *e, const struct node *n)
         return (struct amount){.value = literal->value.kind == SW_KINT ? (int32_t)literal->value.i
                                                                        : (int32_t)literal->value.d};
     sw_set_add(&e->uses->slots[n->symbol->bank], n->symbol->slot);
+    sw_set_add(&e->uses->cached, SW_OPERAND(n->symbol->bank, n->symbol->slot));
     return (struct amount){.is_variable = true,
                            .operand = SW_OPERAND(n->symbol->bank, n->symbol->slot),
                            .value =

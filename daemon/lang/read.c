@@ -418,6 +418,16 @@ static struct sw_value read_stream(struct reading *g)
     return sw_fold_end(g);
 }
 
+/* Checks whether a query has one result for every subject and day without events. */
+static bool is_constant_if_empty(const struct read *r)
+{
+    for (uint32_t i = 0; i < r->n_windows; i++) {
+        if (r->window[i].from.is_variable || r->window[i].to.is_variable)
+            return false;
+    }
+    return r->by == STEP_NONE;
+}
+
 /* Evaluates the query over events with index `number` and caches the result in `reads`. The query's
  * conditions run in the caller's context `f`, with two changes. They allocate in the cache's arena,
  * so that values live as long as the cached result. They also do not report missing data, which is
@@ -433,6 +443,9 @@ static void read_in_frame(struct sw_frame *f, struct sw_reads *reads, uint32_t n
     reads->at[number].value = read_stream(&g);
     if (f->budget == 0)
         sw_reading_changes_on(&g, (int64_t)f->today + 1);
+    else if (f->has_events != NULL && !f->has_events[g.read->stream] &&
+             is_constant_if_empty(g.read))
+        reads->empty[number] = (struct empty_read){true, g.read->stream, reads->at[number].value};
     reads->at[number].horizon = g.horizon;
     reads->at[number].epoch = reads->epoch;
     f->is_inner = false;
@@ -459,6 +472,7 @@ struct sw_reads *sw_reads_new(const struct sw_lang *l)
 
     r->n = l->n_reads;
     r->at = sw_calloc(r->n, sizeof(*r->at));
+    r->empty = sw_calloc(r->n, sizeof(*r->empty));
     r->n_macros = l->n_cached;
     r->macro = sw_calloc(r->n_macros, sizeof(*r->macro));
     r->epoch = 1;
@@ -472,6 +486,7 @@ void sw_reads_free(struct sw_reads *r)
     if (r == NULL)
         return;
     free(r->at);
+    free(r->empty);
     free(r->macro);
     free(r->buffer[0]);
     free(r->buffer[1]);

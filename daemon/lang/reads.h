@@ -22,10 +22,18 @@ struct cached_macro {
     uint32_t n_missed; /* sw_reads.n_missed when the computation began */
 };
 
+/* The result of a stream read for any subject without events in its stream. */
+struct empty_read {
+    bool is_known;
+    uint16_t stream;
+    struct sw_value value;
+};
+
 struct sw_reads {
     /* The cached result of each query over events, indexed like the table of queries,
      * sw_lang.read. */
     struct cached *at;
+    struct empty_read *empty; /* indexed likewise; filled in when such a subject is first met */
     size_t n;
     uint32_t epoch;
     /* The cached values of macros and lets, indexed by symbol.cache - 1. They belong to `frame`,

@@ -153,6 +153,15 @@ static struct sw_value run_read(struct sw_frame *frame, uint32_t number)
     return v;
 }
 
+/* Returns the known result of a query over a stream in which the subject has no events, or NULL.
+ * Most queries are of this kind. */
+static inline const struct sw_value *empty_result(const struct sw_frame *frame, uint32_t number)
+{
+    const struct empty_read *r = frame->has_events == NULL ? NULL : &frame->reads->empty[number];
+
+    return r != NULL && r->is_known && !frame->has_events[r->stream] ? &r->value : NULL;
+}
+
 /* Stores the cached value of a macro in *out, or returns false if it has to be computed. The value
  * is used only if computing it again could not lower the frame's horizon, which it can after the
  * caller has raised that. */
@@ -234,7 +243,10 @@ struct sw_value sw_vm_run(struct sw_frame *frame, const struct code *code)
                 sw_vm_missing(frame, v.i);
             }
             return v;
-        case I_MOVE: *A = sw_vm_with_source(frame, *VALUE(i->b), i->b); break;
+        case I_MOVE:
+            x = VALUE(i->b);
+            *A = x->kind != SW_KUNKNOWN ? *x : sw_vm_with_source(frame, *x, i->b);
+            break;
         case I_BOOL: *A = sw_value_bool(i->b != 0); break;
         case I_JUMP: GO_TO(i->d); break;
         case I_IF:
@@ -265,7 +277,11 @@ struct sw_value sw_vm_run(struct sw_frame *frame, const struct code *code)
                 *A = sw_vm_binary(frame, x, y, i, sw_fn_mul);
             break;
         case I_DIV_MM: *A = sw_vm_binary(frame, VALUE(i->b), VALUE(i->c), i, sw_fn_div); break;
-        case I_TO_NUMBER: *A = sw_vm_unary(frame, VALUE(i->b), i, sw_fn_double); break;
+        case I_TO_NUMBER:
+            x = VALUE(i->b);
+            *A = x->kind == SW_KINT ? sw_value_double((double)x->i)
+                                    : sw_vm_unary(frame, x, i, sw_fn_double);
+            break;
         case I_TO_MONEY: *A = sw_vm_money(frame, VALUE(i->b), i); break;
         case I_FIELD:
             x = VALUE(i->b);
@@ -342,12 +358,19 @@ struct sw_value sw_vm_run(struct sw_frame *frame, const struct code *code)
             if (A->kind == SW_KINT)
                 *A = sw_value_bool(A->i == 1);
             break;
-        case I_READ: *A = run_read(frame, i->b); break;
+        case I_READ:
+            x = empty_result(frame, i->b);
+            *A = x != NULL ? *x : run_read(frame, i->b);
+            break;
         case I_CACHED:
             if (load_macro(frame, i->b, A))
                 GO_TO(i->d);
             break;
         case I_CACHE: store_macro(frame, i->b, A); break;
+        case I_FETCH:
+            if (frame->fetch_lists != NULL)
+                frame->fetch_lists(frame);
+            break;
         case I_FIRED: *A = sw_vm_fired(frame, i->b); break;
         case I_TODAY:
             *A = sw_value_date(frame->today);

@@ -359,7 +359,7 @@ bool sw_override_concerns(const struct sw_override *o, const struct sw_registry 
 const struct sw_override *sw_override_at(const struct sw_ruleset *rs, const struct sw_registry *r,
                                          uint32_t area, sw_day day, uint32_t param)
 {
-    for (; area != SW_NONE; area = r->area[area].parent) {
+    for (; area != SW_NONE && rs->n_overrides > 0; area = r->area[area].parent) {
         /* Search backwards, because the last matching override in areas.yaml wins, as in
          * apply_overrides(). */
         for (size_t i = rs->n_overrides; i-- > 0;) {

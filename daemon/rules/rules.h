@@ -55,8 +55,10 @@ static inline bool sw_rules_has(const struct sw_rule_set *s, uint32_t rule)
 /* Adds all rules of `more` to the set. */
 static inline void sw_rules_add_all(struct sw_rule_set *s, const struct sw_rule_set *more)
 {
+    const struct sw_rule_set copy = *more; /* lets the compiler use vector instructions */
+
     for (size_t w = 0; w < RULE_WORDS; w++)
-        s->word[w] |= more->word[w];
+        s->word[w] |= copy.word[w];
 }
 
 /* Returns true if the set contains no rule. */
@@ -161,7 +163,9 @@ struct sw_rule {
     uint8_t hard;
     bool task; /* `kind: task`: the rule opens a task and gives no points */
     bool enabled, storm;
-    bool is_tuned; /* the rule was disabled in the workbench */
+    bool
+        needs_events; /* the condition counts as false without events; see sw_prog_needs_events() */
+    bool is_tuned;    /* the rule was disabled in the workbench */
     /* `tell: owner` in the rule file: alerts of this rule go only to the household's cadre and not
      * to the work team, which a separate village rule notifies. */
     bool owner_alone;
@@ -328,6 +332,7 @@ struct sw_ruleset {
     /* Rule indexes in evaluation order. A rule comes after the rules that it refers to with
      * fired(). */
     uint32_t *order;
+    uint16_t rank[RULES_MAX]; /* the position of each rule in `order` */
     size_t n_params, n_overrides, n_categories, n_levels, n_rules;
     struct sw_wording wording;
     struct sw_routing routing;

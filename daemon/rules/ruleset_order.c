@@ -49,6 +49,7 @@ static void place(struct sw_ruleset *rs, uint32_t rule, enum mark *mark, size_t 
         place(rs, k, mark, n, diag);
     }
     mark[rule] = PLACED;
+    rs->rank[rule] = (uint16_t)*n;
     rs->order[(*n)++] = rule;
 }
 
@@ -176,6 +177,7 @@ void sw_index_rules(struct sw_ruleset *rs)
         if (r->daily)
             sw_rules_add(&rs->daily, i);
         find_feeds(rs, r);
+        r->needs_events = r->unknown == SW_UNKNOWN_FALSE && sw_prog_needs_events(r->when);
         if (reads_members(r))
             index_members(rs, i);
     }

@@ -225,6 +225,15 @@ uint64_t sw_prog_fields(const struct sw_prog *p, uint16_t stream);
  * their indexes and returns their count. The indexes are sorted and unique, and stay valid as long
  * as the program. */
 size_t sw_prog_vars(const struct sw_prog *p, unsigned bank, const uint32_t **slots);
+/* Checks whether the condition has the form "cost > 0", where every term of the cost has a sum or
+ * count of events as a factor. It is then never true without events, whatever the variables are. */
+bool sw_prog_needs_events(const struct sw_prog *p);
+/* Checks whether the program uses this variable once, and only in sums, products, comparisons by
+ * size and logic. If two values of the variable give one result, so do all between them. */
+bool sw_prog_has_threshold(const struct sw_prog *p, unsigned bank, uint32_t slot);
+/* Checks whether the program reads this variable inside a macro or a query over events. A frame
+ * caches their results, so such a variable must not change without sw_frame_begin(). */
+bool sw_prog_caches_var(const struct sw_prog *p, unsigned bank, uint32_t slot);
 /* Points *indexes at the rules that the program refers to with fired() or count_fired(), and
  * returns their count. The indexes are sorted and unique, and stay valid as long as the program. */
 size_t sw_prog_rules(const struct sw_prog *p, const uint32_t **indexes);
@@ -380,6 +389,12 @@ struct sw_frame {
     const uint8_t *fired;
     const struct sw_host *host;
     void *ctx;
+    /* For each stream id, false if the subject has no such events at all. It only saves time, and
+     * may be NULL. */
+    const bool *has_events;
+    /* If set, is called before a variable that holds a list is read, so that the caller can fill in
+     * such variables only when they are needed. */
+    void (*fetch_lists)(struct sw_frame *f);
     const struct sw_zone *zone;
     sw_day today;
     /* The number of bytecode instructions that the evaluator may still execute, which bounds the
