@@ -203,7 +203,7 @@ static void follow_event(struct sw_engine *e, const struct sw_event *ev,
 
 enum sw_verdict sw_deferral_apply(struct sw_engine *e, const struct sw_input *in)
 {
-    if (e->ctx.replaying)
+    if (sw_skips_evaluation(e))
         return SW_VERDICT_ACCEPTED;
     if (sw_str_is(in->body, "defer")) {
         if (e->pipeline->evaluated != SW_NONE)
@@ -287,6 +287,18 @@ static void follow_register(struct sw_engine *e, const struct sw_event *ev,
         sw_follow_members(e, ev->subject);
 }
 
+/* Reads an event into *ev, with the outcome in e->ctx.why, and announces whose data it may change.
+ */
+static void read_event(struct sw_engine *e, const struct sw_envelope *env, struct sw_event *ev)
+{
+    e->ctx.why =
+        sw_event_read(&e->arena, e->rules->schema, &e->registry, env, e->now, ev, e->ctx.err);
+    if (e->ctx.why == SW_ACCEPTED && !ev->is_area && ev->stream->replaces == SW_REPLACES_NONE)
+        sw_before_change(e, ev->subject);
+    else
+        sw_before_change(e, SW_NONE);
+}
+
 static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
                                    const struct sw_envelope *env)
 {
@@ -297,7 +309,7 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
     enum sw_removal gone;
     bool is_new = true;
 
-    e->ctx.why = sw_event_read(&e->arena, e->rules->schema, r, env, e->now, &ev, e->ctx.err);
+    read_event(e, env, &ev);
     if ((e->ctx.why == SW_ACCEPTED || ev.missing.n > 0) && is_too_old(e, &ev))
         return sw_refuse(e, SW_REFUSED_TOO_OLD,
                          _("events of type %.*s are kept for %d days (keep: in schema.yaml); this "
@@ -587,6 +599,7 @@ enum sw_verdict sw_cloudevent_apply(struct sw_engine *e, const struct sw_input *
     h = find_handler(env.type);
     if (h == NULL)
         return apply_event(e, in->body, &env);
+    sw_before_change(e, SW_NONE);
     if (e->ctx.replaying && (h->flags & IS_DECISION) != 0)
         return record_id(e, &env);
     return h->flags == IS_COMMAND ? apply_command(e, h, &env) : h->apply(e, &env);

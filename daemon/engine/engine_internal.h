@@ -14,6 +14,20 @@
  * begin. */
 enum { UPGRADE_PENDING = 0 };
 
+struct sw_occasion;
+
+/* The callbacks through which a backtest evaluates rules while the log is replayed. */
+struct sw_replay_hooks {
+    /* Takes the place of sw_review(). */
+    void (*review)(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why);
+    /* Is called before an event changes the data of one household, or of any if that is SW_NONE. */
+    void (*before_change)(struct sw_engine *e, uint32_t household);
+    /* Is called when a stored decision has been added to a household's history as an event. */
+    void (*own_event)(struct sw_engine *e, uint32_t household, const struct sw_stream *st);
+    /* Is called before it is recorded that a feed, which was silent too long, has sent data. */
+    void (*feed_resumed)(struct sw_engine *e);
+};
+
 /* The input that is being applied, and the modes that change how inputs are handled. Each copy of
  * the engine, such as the one for the shadow ruleset, has its own context. */
 struct sw_context {
@@ -70,6 +84,10 @@ struct sw_context {
     /* Parameter values that a rule test sets in place of those in params.yaml, or NULL. An unknown
      * value leaves its parameter as it is. */
     const struct sw_value *fixed_params;
+    /* Set in a backtest, which schedules and evaluates subjects although `replaying` is true. */
+    struct sw_replay_hooks *backtest;
+    /* The parameter that a backtest tries at several values, or NULL. */
+    const struct sw_param *varied;
 };
 
 struct sw_engine {
@@ -101,6 +119,20 @@ struct sw_engine {
     struct sw_pipeline *pipeline;
     struct sw_search_index *search; /* a cache for finding households; not part of the state */
 };
+
+/* Checks whether only facts are being restored, so that no subject is scheduled or evaluated. */
+static inline bool sw_skips_evaluation(const struct sw_engine *e)
+{
+    return e->ctx.replaying && e->ctx.backtest == NULL;
+}
+
+/* Lets a backtest finish the evaluations that must not see the coming change of a household's data.
+ * SW_NONE stands for any household. */
+static inline void sw_before_change(struct sw_engine *e, uint32_t household)
+{
+    if (e->ctx.backtest != NULL)
+        e->ctx.backtest->before_change(e, household);
+}
 
 /* Records why the current input is refused, with a printf-style text, and evaluates to
  * SW_VERDICT_REJECTED. */

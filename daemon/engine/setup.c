@@ -29,7 +29,8 @@ void sw_backfill_set(struct sw_engine *e, bool begins, bool has_backlog)
 {
     e->ctx.backfill = begins;
     if (!begins) {
-        sw_clocks_end_backfill(e, has_backlog);
+        if (e->ctx.backtest == NULL) /* a backtest's cases have no clocks */
+            sw_clocks_end_backfill(e, has_backlog);
         if (has_backlog)
             sw_backlog_begin(e);
         e->ctx.setup = false;

@@ -490,18 +490,21 @@ bool sw_history_may_state(const struct sw_history *h, struct sw_str text)
                   text.n) != NULL;
 }
 
-void sw_history_index(const struct sw_history *h, const unsigned char **begin, size_t n)
+size_t sw_history_index(const struct sw_history *h, struct sw_stream_span *spans)
 {
     const unsigned char *p = sw_history_records(h);
     const unsigned char *end = p == NULL ? NULL : p + sw_history_length(h);
-    size_t stream = 0;
+    size_t n = 0;
 
-    for (; p != end; p += sw_length_of(p)) {
-        while (stream <= n && stream <= p[AT_STREAM])
-            begin[stream++] = p;
+    while (p != end && p[AT_STREAM] != NO_STREAM) {
+        const unsigned char *begin = p;
+
+        do
+            p += sw_length_of(p);
+        while (p != end && p[AT_STREAM] == begin[AT_STREAM]);
+        spans[n++] = (struct sw_stream_span){begin[AT_STREAM], begin, p};
     }
-    while (stream <= n)
-        begin[stream++] = end;
+    return n;
 }
 
 /* Returns the first record from the cursor on that sw_history_next() does not skip. */
@@ -564,6 +567,34 @@ bool sw_history_next_marked(const struct sw_stream *st, struct sw_cursor *c,
     return true;
 }
 
+bool sw_history_next_facts(const struct sw_stream *facts, struct sw_cursor *c, uint64_t *stated)
+{
+    const unsigned char *p = next_live(facts, c);
+    uint64_t present = 0;
+    uint64_t marks = 0;
+
+    if (p == c->to || p[AT_STREAM] != facts->id)
+        return false;
+    c->at = p + sw_length_of(p);
+    c->day = sw_get16(p + AT_DAY);
+    p = sw_content_of(p);
+    for (uint32_t half = facts->presence / 2, i = half; i-- > 0;) {
+        present = present << 8 | p[i];
+        marks = marks << 8 | p[half + i];
+    }
+    p += facts->presence;
+    *stated = present | (marks & ~UINT64_C(1));
+    for (uint64_t left = *stated; left != 0; left &= left - 1) {
+        int i = __builtin_ctzll(left);
+
+        if ((present >> i & 1) != 0)
+            p = get_field(p, &facts->fields[i], &c->buffer[i]);
+        else
+            c->buffer[i] = sw_value_unknown(i);
+    }
+    return true;
+}
+
 void sw_history_stated(const struct sw_history *h, const struct sw_stream *facts,
                        struct sw_fact_filter filter, struct sw_value *value)
 {
@@ -590,18 +621,18 @@ void sw_history_facts(const struct sw_history *h, const struct sw_stream *facts,
                       struct sw_value *value, sw_day *until)
 {
     struct sw_value buffer[SW_FIELDS_MAX];
-    struct sw_cursor c = {.stream = SW_FACTS, .buffer = buffer, .need = UINT64_MAX};
-    struct sw_record_marks marks;
+    struct sw_cursor c = {.stream = SW_FACTS, .buffer = buffer};
+    uint64_t stated;
 
     for (uint32_t i = 0; i < facts->n_fields; i++) {
         value[i] = sw_value_unknown(i);
         until[i] = SW_DAY_NEVER;
     }
     sw_history_open(h, &c);
-    while (sw_history_next_marked(facts, &c, &marks)) {
-        for (uint32_t i = 0; i < facts->n_fields; i++) {
-            if (buffer[i].kind == SW_KUNKNOWN && (marks.cleared >> i & 1) == 0)
-                continue;
+    while (sw_history_next_facts(facts, &c, &stated)) {
+        for (; stated != 0; stated &= stated - 1) {
+            int i = __builtin_ctzll(stated);
+
             if (c.day <= day)
                 value[i] = buffer[i];
             else if (until[i] == SW_DAY_NEVER)

@@ -13,9 +13,8 @@
 #include "rules/voting.h"
 
 enum {
-    COPES_FOR_RED = 2,     /* "can cope" votes without which a red household is visited */
-    COPES_TO_OVERRULE = 3, /* "can cope" votes that close a case against a "needs help" */
-    SILENT_DAYS = 30
+    COPES_FOR_RED = 2,    /* "can cope" votes without which a red household is visited */
+    COPES_TO_OVERRULE = 3 /* "can cope" votes that close a case against a "needs help" */
 };
 
 bool sw_case_is_asking(const struct sw_engine *e, const struct sw_case *c)
@@ -154,18 +153,26 @@ static const struct sw_voting *policy_of(const struct sw_engine *e, const struct
     return sw_voting_at(e->rules, &e->registry, sw_place_of(e, c->subject), e->today);
 }
 
-/* Returns the votes that decide the case. The policy's rows apply neither to areas nor to the
- * cases of the calibration period. */
-static struct sw_quorum quorum_of(const struct sw_engine *e, const struct sw_case *c)
+struct sw_voting_case sw_voting_facts(const struct sw_engine *e, const struct sw_case *c)
 {
     bool only_grown = has_only_grown(e, c);
-    struct sw_voting_case facts = {.rule_ask = rule_ask(e, c),
+
+    return (struct sw_voting_case){.rule_ask = rule_ask(e, c),
                                    .earlier = earlier_finding(e, c, only_grown),
                                    .has_only_sums = only_grown,
                                    .points = sw_weighted_score(e, c->subject)};
+}
 
-    return sw_quorum_for(sw_is_area(c->subject) || is_checked(e, c) ? NULL : policy_of(e, c),
-                         &facts);
+/* Returns the votes that decide the case, with the case's own `rule_ask`. The policy's rows apply
+ * neither to areas nor to the cases of the calibration period. */
+static struct sw_quorum quorum_of(const struct sw_engine *e, const struct sw_case *c)
+{
+    struct sw_voting_case facts = sw_voting_facts(e, c);
+    struct sw_quorum q =
+        sw_quorum_for(sw_is_area(c->subject) || is_checked(e, c) ? NULL : policy_of(e, c), &facts);
+
+    q.rule_ask = facts.rule_ask;
+    return q;
 }
 
 int32_t sw_votes_needed(const struct sw_engine *e, const struct sw_case *c)
@@ -282,9 +289,7 @@ static void send_there(struct sw_engine *e, uint32_t index)
     sw_case_mark_notified(e, index, true);
 }
 
-/* Makes the household's "can cope" status expire after SILENT_DAYS, by backdating it. This is for a
- * case that ended because no informant answered, which is weaker evidence than a vote. */
-static void forget_soon(struct sw_engine *e, uint32_t subject)
+void sw_coping_shorten(struct sw_engine *e, uint32_t subject)
 {
     struct sw_subject *st = sw_subject_of(e, subject);
     int32_t lasts = 0;
@@ -309,14 +314,12 @@ static void end_unanswered(struct sw_engine *e, uint32_t index)
 
     sw_step(e, index, STEP_CLOSED, "问过的人都没有答复，%d天后再问", SILENT_DAYS);
     sw_case_to_last(e, index, ON_DUE);
-    forget_soon(e, c->subject);
+    sw_coping_shorten(e, c->subject);
 }
 
-/* Returns how many more "can cope" votes would close the case. */
-static int32_t copes_lacking(const struct sw_engine *e, const struct sw_case *c)
+/* Returns how many more "can cope" votes would close a case whose policy asks for `close`. */
+static int32_t copes_lacking(const struct sw_engine *e, const struct sw_case *c, int32_t close)
 {
-    int32_t close = quorum_of(e, c).close;
-
     if (sw_vote_count(c, VOTE_NEEDY) > 0 && close < COPES_TO_OVERRULE)
         close = COPES_TO_OVERRULE;
     if (c->level == e->rules->n_levels && close < COPES_FOR_RED)
@@ -328,13 +331,12 @@ static int32_t copes_lacking(const struct sw_engine *e, const struct sw_case *c)
  * informants are asked to name the households of an area that need help, as many must answer as the
  * rule's `ask` setting or the policy says, whatever they answer, since each knows different
  * households. */
-static int32_t lacking(const struct sw_engine *e, uint32_t index)
+static int32_t lacking(const struct sw_engine *e, uint32_t index, struct sw_quorum q)
 {
     const struct sw_case *c = &e->cases->at[index];
     uint32_t question = sw_open_question(e, c->subject);
-    int32_t needed = sw_votes_needed(e, c);
     int32_t needy = sw_vote_count(c, VOTE_NEEDY);
-    int32_t copes = copes_lacking(e, c);
+    int32_t copes = copes_lacking(e, c, q.close);
 
     if (question != SW_NONE) {
         int32_t ask = e->rules->rule[question].ask;
@@ -342,14 +344,13 @@ static int32_t lacking(const struct sw_engine *e, uint32_t index)
 
         return (ask > least ? ask : least) - needy - sw_vote_count(c, VOTE_COPES);
     }
-    return needed - needy < copes ? needed - needy : copes;
+    return q.visit - needy < copes ? q.visit - needy : copes;
 }
 
 /* Checks whether the votes would call for a visit if the case were decided with these numbers. */
-static bool votes_send(const struct sw_engine *e, const struct sw_case *c, int32_t needy,
-                       int32_t copes)
+static bool votes_send(struct sw_quorum q, int32_t needy, int32_t copes)
 {
-    return needy >= sw_votes_needed(e, c) || needy - copes >= rule_ask(e, c) - 1;
+    return needy >= q.visit || needy - copes >= q.rule_ask - 1;
 }
 
 /* Checks whether the case is red and has too few "can cope" votes to be closed without a visit. */
@@ -358,43 +359,51 @@ static bool is_too_red(const struct sw_engine *e, const struct sw_case *c, int32
     return c->level == e->rules->n_levels && copes < COPES_FOR_RED;
 }
 
-/* Returns how many informants could still vote: those who have not answered, and those who have
- * not been asked. */
-static int32_t voters_left(const struct sw_engine *e, const struct sw_case *c)
+/* Adds the next informant to the case's list of voters. Returns that person, or SW_NONE. */
+static uint32_t add_voter(const struct sw_engine *e, struct sw_case *c)
 {
-    struct sw_case trial = *c;
+    uint32_t who = next_of(e, c);
+    size_t i = 0;
 
-    for (size_t i = 0; i < ASKED_MAX; i++) {
-        if (trial.vote[i].cadre == SW_NONE)
-            trial.vote[i] = (struct sw_asked){.cadre = next_of(e, &trial)};
-    }
-    return sw_vote_count(&trial, VOTE_NONE) + sw_vote_count(&trial, VOTE_LATE);
+    while (i < ASKED_MAX && c->vote[i].cadre != SW_NONE)
+        i++;
+    if (i == ASKED_MAX || who == SW_NONE)
+        return SW_NONE;
+    c->vote[i] = (struct sw_asked){.cadre = who};
+    return who;
 }
 
 /* Checks whether the household would be visited, or spared, whatever the remaining informants
  * answered. In the calibration period their answers are wanted all the same. */
-static bool is_settled(const struct sw_engine *e, const struct sw_case *c)
+static bool is_settled(const struct sw_engine *e, const struct sw_case *c, struct sw_quorum q)
 {
     int32_t needy = sw_vote_count(c, VOTE_NEEDY);
     int32_t copes = sw_vote_count(c, VOTE_COPES);
-    int32_t left;
+    int32_t left = sw_vote_count(c, VOTE_NONE) + sw_vote_count(c, VOTE_LATE);
+    struct sw_case trial = *c;
 
     if (e->ctx.is_legacy || sw_is_area(c->subject) || is_checked(e, c))
         return false;
-    left = voters_left(e, c);
-    return votes_send(e, c, needy, copes + left) || is_too_red(e, c, copes + left) ||
-           !(votes_send(e, c, needy + left, copes) || is_too_red(e, c, copes));
+    /* Count in further informants until their votes could change the decision. */
+    while (votes_send(q, needy, copes + left) || is_too_red(e, c, copes + left) ||
+           !(votes_send(q, needy + left, copes) || is_too_red(e, c, copes))) {
+        if (add_voter(e, &trial) == SW_NONE)
+            return true;
+        left++;
+    }
+    return false;
 }
 
 /* Decides the case, when enough informants have answered or none is left to ask. */
 static void decide(struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases->at[index];
-    int32_t needed = sw_votes_needed(e, c);
+    struct sw_quorum q = quorum_of(e, c);
+    int32_t needed = q.visit;
     int32_t needy = sw_vote_count(c, VOTE_NEEDY);
     int32_t copes = sw_vote_count(c, VOTE_COPES);
     bool of_place = sw_is_area(c->subject);
-    bool sends = of_place || votes_send(e, c, needy, copes);
+    bool sends = of_place || votes_send(q, needy, copes);
 
     if (of_place && needed > 0 && needy + copes > 0) {
         sw_step(e, index, STEP_QUESTION, needy > 0 ? "指出的户各自入户" : "没有指出哪一户");
@@ -429,26 +438,23 @@ static void decide(struct sw_engine *e, uint32_t index)
 static int32_t answers_wanted(const struct sw_engine *e, uint32_t index)
 {
     const struct sw_case *c = &e->cases->at[index];
-    int32_t least = lacking(e, index);
+    struct sw_quorum q = quorum_of(e, c);
+    int32_t least = lacking(e, index, q);
     int32_t together;
 
-    if (least <= 0 || is_settled(e, c))
+    if (least <= 0 || is_settled(e, c, q))
         return 0;
-    together = quorum_of(e, c).ask - sw_vote_count(c, VOTE_NEEDY) - sw_vote_count(c, VOTE_COPES);
+    together = q.ask - sw_vote_count(c, VOTE_NEEDY) - sw_vote_count(c, VOTE_COPES);
     return least > together ? least : together;
 }
 
 static bool ask_one(struct sw_engine *e, uint32_t index)
 {
     struct sw_case *c = sw_case_edit(e, index);
-    uint32_t who = next_of(e, c);
-    size_t i = 0;
+    uint32_t who = add_voter(e, c);
 
-    while (i < ASKED_MAX && c->vote[i].cadre != SW_NONE)
-        i++;
-    if (i == ASKED_MAX || who == SW_NONE)
+    if (who == SW_NONE)
         return false;
-    c->vote[i] = (struct sw_asked){.cadre = who};
     if (sw_case_is_asking(e, c))
         sw_clock_start(e, index,
                        sw_workflow_deadline(e->rules, c->state, sw_case_level(c), e->now));
@@ -456,7 +462,7 @@ static bool ask_one(struct sw_engine *e, uint32_t index)
      * deadline. */
     if (sw_case_is_asking(e, c) && e->ctx.outage)
         sw_clock_pause(e, index, SW_TIME_NEVER);
-    sw_step(e, index, STEP_QUESTION, "问%.*s",
+    sw_step(e, index, STEP_QUESTION, SW_ASKED_PREFIX "%.*s",
             SW_STR_ARG(sw_registry_text(&e->registry, e->registry.cadre[who].name)));
     sw_case_request_notice(e, index, NOTICE_QUESTION, NOTIFY_CADRE, who);
     return true;
@@ -473,6 +479,29 @@ void sw_case_ask(struct sw_engine *e, uint32_t index)
     if (sw_case_is_asking(e, c) &&
         (wanted == 0 || sw_vote_count(c, VOTE_NONE) == 0 || sw_votes_needed(e, c) == 0))
         decide(e, index);
+}
+
+int32_t sw_case_add_voters(struct sw_engine *e, uint32_t index)
+{
+    struct sw_case *c = sw_case_edit(e, index);
+    int32_t wanted;
+    int32_t added = 0;
+
+    c->route = sw_route_for(e, c);
+    wanted = answers_wanted(e, index) - sw_vote_count(c, VOTE_NONE);
+    while (added < wanted && add_voter(e, c) != SW_NONE)
+        added++;
+    return added;
+}
+
+bool sw_votes_call_for_visit(const struct sw_engine *e, const struct sw_case *c)
+{
+    int32_t needy = sw_vote_count(c, VOTE_NEEDY);
+    int32_t copes = sw_vote_count(c, VOTE_COPES);
+
+    if (sw_is_area(c->subject))
+        return needy + copes == 0 || sw_votes_needed(e, c) == 0;
+    return votes_send(quorum_of(e, c), needy, copes) || is_checked(e, c) || is_too_red(e, c, copes);
 }
 
 void sw_case_ask_others(struct sw_engine *e, uint32_t index)
@@ -517,7 +546,7 @@ static void record_vote(struct sw_engine *e, uint32_t index, uint32_t by, enum s
     sw_step_by(e, index, steps[said], sw_intern_text(&e->registry.cadre_id, by), text);
     if (said == VOTE_NEEDY && sw_case_ended_asking(e, c) && e->today - c->closed <= VOTE_DAYS &&
         sw_subject_of(e, c->subject)->level > 0 &&
-        (copes_lacking(e, c) > 0 || sw_votes_needed(e, c) <= 1 ||
+        (copes_lacking(e, c, quorum_of(e, c).close) > 0 || sw_votes_needed(e, c) <= 1 ||
          sw_vote_count(c, VOTE_NEEDY) >= sw_vote_count(c, VOTE_COPES))) {
         sw_case_resume(e, index, e->rules->workflow->asking);
         sw_case_ask_others(e, index);

@@ -152,23 +152,11 @@ static void begin(struct sw_engine *e, uint32_t index, bool keeps_answers)
         c->state = e->rules->workflow->asking;
 }
 
-static uint32_t open_case(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f)
+uint32_t sw_case_add(struct sw_engine *e, uint32_t subject)
 {
     uint32_t earlier = closed_before(e, subject);
     uint32_t number = (uint32_t)sw_engine_next_case(e);
-    uint32_t index = sw_case_withdrawn(e, subject);
 
-    if (index != SW_NONE) {
-        /* A withdrawn case is being reopened. If the only reason is that a rule or threshold was
-         * changed and soon changed back, the informants' earlier votes still apply. */
-        bool is_same = (f->is_rollback || f->by_standard) &&
-                       e->today - e->cases->at[index].closed <= VOTE_DAYS;
-
-        sw_case_revive(e, index);
-        begin(e, index, is_same);
-        return index;
-    }
-    index = e->cases->n;
     *SW_ADD(*e->cases) = (struct sw_case){.opened = e->now,
                                           .wake = SW_TIME_NEVER,
                                           .number = number,
@@ -184,8 +172,26 @@ static uint32_t open_case(struct sw_engine *e, uint32_t subject, const struct sw
                                           .cleared = SW_DAY_NEVER,
                                           .closed = SW_DAY_NEVER,
                                           .state = e->rules->workflow->start};
+    begin(e, e->cases->n - 1, false);
+    return e->cases->n - 1;
+}
+
+static uint32_t open_case(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f)
+{
+    uint32_t index = sw_case_withdrawn(e, subject);
+
+    if (index != SW_NONE) {
+        /* A withdrawn case is being reopened. If the only reason is that a rule or threshold was
+         * changed and soon changed back, the informants' earlier votes still apply. */
+        bool is_same = (f->is_rollback || f->by_standard) &&
+                       e->today - e->cases->at[index].closed <= VOTE_DAYS;
+
+        sw_case_revive(e, index);
+        begin(e, index, is_same);
+        return index;
+    }
+    index = sw_case_add(e, subject);
     sw_case_list(e, index);
-    begin(e, index, false);
     return index;
 }
 
@@ -242,10 +248,7 @@ void sw_case_mark_notified(struct sw_engine *e, uint32_t index, bool alert)
     }
 }
 
-/* Checks whether a rise of the subject's level needs no message, because people were already
- * alerted about this level or a higher one. That alert must lie within the level's `cooldown` days,
- * unless `is_back` says that a rollback of rules has restored the level. */
-static bool is_cooling(const struct sw_engine *e, const struct sw_subject *st, bool is_back)
+bool sw_is_cooling(const struct sw_engine *e, const struct sw_subject *st, bool is_back)
 {
     const struct sw_case *c = st->newest_case == SW_NONE ? NULL : &e->cases->at[st->newest_case];
 
@@ -370,6 +373,11 @@ static int news_of(const struct sw_engine *e, uint32_t subject)
     return news;
 }
 
+bool sw_has_only_new_questions(const struct sw_engine *e, uint32_t subject)
+{
+    return news_of(e, subject) == NEW_QUESTION;
+}
+
 /* Checks whether the household was found in need and is being helped. It is then not visited again
  * each time its costs pass another threshold. */
 static bool is_helped(const struct sw_engine *e, const struct sw_case *c)
@@ -396,7 +404,7 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_e
 {
     struct sw_subject *st = sw_subject_of(e, subject);
     bool risen = st->level > f->level_before;
-    bool loud = risen && !is_cooling(e, st, f->is_rollback);
+    bool loud = risen && !sw_is_cooling(e, st, f->is_rollback);
     bool is_new = sw_open_case(e, subject) == SW_NONE;
     uint32_t index = is_new ? open_case(e, subject, f) : sw_open_case(e, subject);
     bool is_first = is_new && e->cases->at[index].steps == 0;
@@ -562,6 +570,17 @@ static bool has_uncovered_cause(const struct sw_engine *e, uint32_t subject)
     return false;
 }
 
+bool sw_calls_for_alert(const struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f)
+{
+    const struct sw_subject *st = sw_subject_of(e, subject);
+
+    if (sw_subject_has_ended(e, subject) && !st->has_open_case &&
+        (e->registry.household[subject].is_empty || !sw_level_is_serious(e, st->level)))
+        return false;
+    return f->new_cause || (st->level > f->level_before &&
+                            (!sw_answer_holds(e, subject) || has_uncovered_cause(e, subject)));
+}
+
 void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f)
 {
     const struct sw_subject *st = sw_subject_of(e, subject);
@@ -569,11 +588,7 @@ void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_evalu
 
     if (st->level < f->level_before && sw_cause_was_retracted(f))
         sw_retract_alerts(e, subject, st->level);
-    if (is_dormant &&
-        (e->registry.household[subject].is_empty || !sw_level_is_serious(e, st->level)))
-        return;
-    if (f->new_cause || (st->level > f->level_before &&
-                         (!sw_answer_holds(e, subject) || has_uncovered_cause(e, subject))))
+    if (sw_calls_for_alert(e, subject, f))
         follow_rise(e, subject, f);
     else if (sw_open_case(e, subject) == SW_NONE)
         return;

@@ -2,7 +2,7 @@
 #ifndef ENGINE_CASES_INTERNAL_H
 #define ENGINE_CASES_INTERNAL_H
 
-#include "engine/cases/cases.h"
+#include "engine/cases/decisions.h"
 
 /* For how many days a closed case bears on the household's next one. */
 enum { RELAPSE_DAYS = 365 };

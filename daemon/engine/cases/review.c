@@ -5,7 +5,9 @@ void sw_review(struct sw_engine *e, uint32_t subject, const struct sw_occasion *
 {
     struct sw_evaluation now;
 
-    if (sw_evaluate_subject(e, subject, why, &now))
+    if (e->ctx.backtest != NULL)
+        e->ctx.backtest->review(e, subject, why);
+    else if (sw_evaluate_subject(e, subject, why, &now))
         sw_case_follow(e, subject, &now);
 }
 

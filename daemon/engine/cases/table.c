@@ -61,6 +61,14 @@ struct sw_case *sw_case_edit(struct sw_engine *e, uint32_t index)
     return &e->cases->at[index];
 }
 
+uint32_t sw_case_copy(struct sw_engine *e, uint32_t index)
+{
+    struct sw_case copy = e->cases->at[index];
+
+    *SW_ADD(*e->cases) = copy;
+    return e->cases->n - 1;
+}
+
 uint32_t *sw_case_notice_list(struct sw_engine *e, uint32_t index)
 {
     return &e->cases->at[index].notices;

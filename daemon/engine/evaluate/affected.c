@@ -15,7 +15,7 @@ bool sw_has_rules(const struct sw_engine *e, uint32_t area, const struct sw_rule
 
 void sw_due_today(struct sw_engine *e, uint32_t subject, enum sw_removal gone)
 {
-    if (gone != REMOVAL_NONE && !e->ctx.replaying) {
+    if (gone != REMOVAL_NONE && !sw_skips_evaluation(e)) {
         sw_subject_mark_dirty(e, subject);
         sw_subject_of(e, subject)->removal = (uint8_t)gone;
     }

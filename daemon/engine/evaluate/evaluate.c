@@ -7,6 +7,7 @@
  * hold period. The next day on which time alone can change any of this becomes the subject's due
  * day. */
 #include "engine/evaluate/evaluate_internal.h"
+#include "engine/evaluate/sweep.h"
 #include "engine/evaluate/tasks.h"
 #include "rules/voting.h"
 #include <math.h>
@@ -17,7 +18,8 @@ enum { ASK_AGAIN_DAYS = 30, NEVER_ASKED = 0 };
 struct evaluation {
     struct sw_engine *e;
     uint32_t subject;
-    struct sw_frame frame;
+    struct sw_frame *frame;
+    struct sw_sweep *sweep; /* NULL except in a backtest */
     struct sw_evaluation found;
     /* The rules that read the event which caused this evaluation, or NULL if there is no new
      * event. */
@@ -38,7 +40,23 @@ static void due_by(struct evaluation *j, sw_day day)
         j->due = day;
 }
 
+/* Returns the frame in which to evaluate `p`, one of the expressions of the rule `r`. In a backtest
+ * it first sets aside the parameter values for which the expression has another result. */
+static struct sw_frame *frame_for(struct evaluation *j, const struct sw_rule *r,
+                                  const struct sw_prog *p)
+{
+    if (j->sweep != NULL && sw_rules_has(&j->sweep->readers, (uint32_t)(r - j->e->rules->rule)))
+        sw_sweep_split(j->sweep, p);
+    return j->frame;
+}
+
 /* ---- tasks -------------------------------------------------------------------------------- */
+
+/* Checks whether tasks are opened, which they are not for the shadow ruleset or in a backtest. */
+static bool opens_tasks(const struct evaluation *j)
+{
+    return !j->e->ctx.is_shadow && j->sweep == NULL;
+}
 
 void sw_task_put(struct sw_engine *e, uint32_t subject, struct sw_str rule, struct sw_str text,
                  sw_time closed)
@@ -100,9 +118,9 @@ static struct sw_str question(const struct evaluation *j, const struct sw_rule *
     struct sw_buf out = {0};
 
     sw_buf_cstr(&out, "请核实：");
-    for (uint32_t i = 0; i < j->frame.n_missing && i < SW_MISSING_MAX; i++)
+    for (uint32_t i = 0; i < j->frame->n_missing && i < SW_MISSING_MAX; i++)
         sw_buf_printf(&out, "%s%.*s", i == 0 ? "" : "、",
-                      SW_STR_ARG(sw_lang_source_name(lang, j->frame.missing[i])));
+                      SW_STR_ARG(sw_lang_source_name(lang, j->frame->missing[i])));
     return sw_buf_move(&out, &j->e->arena);
 }
 
@@ -110,7 +128,7 @@ static struct sw_str question(const struct evaluation *j, const struct sw_rule *
  * ASK_AGAIN_DAYS while they are unknown. */
 static void ask_for_missing(struct evaluation *j, uint32_t rule)
 {
-    if (j->e->ctx.is_shadow || sw_subject_has_ended(j->e, j->subject))
+    if (!opens_tasks(j) || sw_subject_has_ended(j->e, j->subject))
         return;
     if (may_ask(j, sw_hit_of(j->e, j->subject, rule), ASK_AGAIN_DAYS))
         add_task(j, j->subject, rule, question(j, &j->e->rules->rule[rule]));
@@ -119,7 +137,7 @@ static void ask_for_missing(struct evaluation *j, uint32_t rule)
 
 static struct sw_str message_of(struct evaluation *j, const struct sw_rule *r)
 {
-    struct sw_value v = sw_eval(r->message, &j->frame);
+    struct sw_value v = sw_eval(r->message, j->frame);
 
     return v.kind == SW_KSTRING ? sw_value_text(v) : r->label;
 }
@@ -127,7 +145,8 @@ static struct sw_str message_of(struct evaluation *j, const struct sw_rule *r)
 struct sw_str sw_task_text(struct sw_engine *e, uint32_t household, uint32_t rule)
 {
     const struct sw_rule *r = &e->rules->rule[rule];
-    struct evaluation j = {.e = e, .subject = household};
+    struct sw_frame frame;
+    struct evaluation j = {.e = e, .subject = household, .frame = &frame};
 
     for (uint32_t a = sw_place_of(e, household); r->list != NULL && a != SW_NONE;
          a = e->registry.area[a].parent) {
@@ -136,9 +155,9 @@ struct sw_str sw_task_text(struct sw_engine *e, uint32_t household, uint32_t rul
     }
     if (sw_subject_kind(e, j.subject) != r->subject)
         return r->label;
-    sw_frame_for(e, j.subject, &j.frame);
-    j.frame.n_missing = 0;
-    return r->list == NULL && sw_eval_truth(r->when, &j.frame, NULL) == SW_TRUTH_UNKNOWN
+    sw_frame_for(e, j.subject, j.frame);
+    j.frame->n_missing = 0;
+    return r->list == NULL && sw_eval_truth(r->when, j.frame, NULL) == SW_TRUTH_UNKNOWN
                ? question(&j, r)
                : message_of(&j, r);
 }
@@ -200,10 +219,11 @@ static enum sw_truth condition(struct evaluation *j, uint32_t rule)
     const char *error = NULL;
     enum sw_truth t;
 
-    if (!in_force(j, r) || is_moot(j, rule))
+    if (!in_force(j, r) || is_moot(j, rule) ||
+        (j->sweep != NULL && j->sweep->excluded != NULL && sw_rules_has(j->sweep->excluded, rule)))
         return SW_FALSE;
-    j->frame.n_missing = 0;
-    t = sw_eval_truth(r->when, &j->frame, &error);
+    j->frame->n_missing = 0;
+    t = sw_eval_truth(r->when, frame_for(j, r, r->when), &error);
     /* a run-time error, such as division by zero, leaves the hit as it is */
     if (error != NULL) {
         j->e->evaluator->rule_errors++;
@@ -218,18 +238,18 @@ static enum sw_truth condition(struct evaluation *j, uint32_t rule)
                                             : SW_TRUTH_UNKNOWN;
 }
 
-static void set_score(struct evaluation *j, uint32_t rule)
+static void set_score(struct evaluation *j, struct sw_hit *hit)
 {
-    const struct sw_rule *r = &j->e->rules->rule[rule];
+    const struct sw_rule *r = &j->e->rules->rule[hit->rule];
     struct sw_value v;
 
     if (r->score == NULL)
         return;
-    v = sw_eval(r->score, &j->frame);
+    v = sw_eval(r->score, frame_for(j, r, r->score));
     if (v.kind == SW_KDOUBLE)
-        sw_hit_of(j->e, j->subject, rule)->score = v.d;
+        hit->score = v.d;
     else if (v.kind == SW_KINT)
-        sw_hit_of(j->e, j->subject, rule)->score = (double)v.i;
+        hit->score = (double)v.i;
 }
 
 /* Checks whether a new event should raise the rule's alert again although the rule already holds.
@@ -273,7 +293,7 @@ static void turn_on(struct evaluation *j, uint32_t rule)
         j->found.gained_cause |= !r->task;
     }
     sw_frame_set_fired(j->e, rule, true);
-    set_score(j, rule);
+    set_score(j, hit);
 }
 
 /* Updates an active hit whose rule's condition is now false. The hit stays in effect while the
@@ -286,8 +306,8 @@ static void turn_off(struct evaluation *j, uint32_t rule, struct sw_hit *hit)
     enum sw_removal gone = hit->state == HIT_CARRIED ? REMOVAL_RULES : j->removal;
 
     if (hit->state == HIT_ON && r->clear != NULL && in_force(j, r) &&
-        sw_eval_truth(r->clear, &j->frame, NULL) != SW_TRUE) {
-        set_score(j, rule);
+        sw_eval_truth(r->clear, frame_for(j, r, r->clear), NULL) != SW_TRUE) {
+        set_score(j, hit);
         return;
     }
     if (hit->state == HIT_ON && r->keep > 0 && gone != REMOVAL_RETRACTED) {
@@ -321,9 +341,7 @@ static void do_task(struct evaluation *j, uint32_t rule)
     struct sw_hit *hit = sw_hit_of(j->e, j->subject, rule);
     int32_t again = r->cooldown > 0 ? r->cooldown : ASK_AGAIN_DAYS;
 
-    if (!sw_hit_counts(hit) || j->e->ctx.is_shadow)
-        /* Create no task while the hit is not yet in effect, or when evaluating the shadow
-         * ruleset. */
+    if (!sw_hit_counts(hit) || !opens_tasks(j))
         return;
     if (may_ask(j, hit, again))
         add_task(j, j->subject, rule, message_of(j, r));
@@ -339,8 +357,7 @@ static void close_task_if_done(struct evaluation *j, uint32_t rule, enum sw_trut
 
     /* Close the task that this rule opened for the household if it is no longer needed. The tasks
      * of a rule about an area are closed by ask_lists() instead. */
-    if (hit->task != TASK_NONE && !sw_is_area(j->subject) &&
-        (!is_open || sw_subject_has_ended(j->e, j->subject)))
+    if (!sw_is_area(j->subject) && (!is_open || sw_subject_has_ended(j->e, j->subject)))
         end_task(j, j->subject, hit);
 }
 
@@ -359,7 +376,7 @@ static void step_rule(struct evaluation *j, uint32_t rule)
     } else if (t == SW_TRUTH_UNKNOWN && hit != NULL && hit->state == HIT_WAITING) {
         due_by(j, hit->since + r->wait > j->e->today ? hit->since + r->wait : j->e->today + 1);
     }
-    if (hit != NULL)
+    if (hit != NULL && hit->task != TASK_NONE)
         close_task_if_done(j, rule, t);
 }
 
@@ -414,11 +431,11 @@ static bool is_more(struct evaluation *j, const struct sw_subject *st, const str
     due_by(j, old);
     if (r->again == NULL)
         return false;
-    more = sw_eval(r->again, &j->frame);
+    more = sw_eval(r->again, frame_for(j, r, r->again));
     /* The expression just evaluated gives the number of extra points that make a "can cope" answer
      * expire. Evaluate the subject again on the first day on which time alone may change its
      * value. */
-    due_by(j, j->frame.horizon);
+    due_by(j, j->frame->horizon);
     if (more.kind != SW_KDOUBLE)
         return false;
     if (r->hard <= 1 && !sw_is_area(j->subject))
@@ -567,7 +584,7 @@ static void ask_lists(struct evaluation *j, bool of_household)
             /* Load the area's facts, parameters and events again before building the rule's
              * message. The engine holds them for one subject at a time, and checking the area's
              * households for an earlier rule may have overwritten them. */
-            sw_frame_for(j->e, j->subject, &j->frame);
+            sw_frame_for(j->e, j->subject, j->frame);
             text = message_of(j, r);
         }
         ask_all(j, rule, counts, text);
@@ -582,7 +599,7 @@ static void ask_if_listed(struct evaluation *j, uint32_t rule, uint32_t househol
     if (r->list == NULL)
         return;
     if (!sw_subject_has_ended(j->e, household) && sw_area_chooses(j->e, rule, household, &j->due)) {
-        sw_frame_for(j->e, j->subject, &j->frame);
+        sw_frame_for(j->e, j->subject, j->frame);
         ask_listed(j, rule, household, true, message_of(j, r));
     } else {
         ask_listed(j, rule, household, false, SW_STR(""));
@@ -594,7 +611,9 @@ void sw_evaluate_lists(struct sw_engine *e, uint32_t household)
     const struct sw_area *areas = e->registry.area;
 
     for (uint32_t a = sw_place_of(e, household); a != SW_NONE; a = areas[a].parent) {
-        struct evaluation j = {.e = e, .subject = AREA_BIT | a, .due = SW_DAY_NEVER};
+        struct sw_frame frame;
+        struct evaluation j = {
+            .e = e, .subject = AREA_BIT | a, .frame = &frame, .due = SW_DAY_NEVER};
         size_t n;
         const struct sw_hit *hits = sw_hits(e, j.subject, &n);
 
@@ -609,29 +628,55 @@ void sw_evaluate_lists(struct sw_engine *e, uint32_t household)
 
 /* Returns the rules to evaluate: those of `rules` (NULL for all) that apply to this kind of
  * subject, less those that are known to be false because the subject has none of the events that
- * they read. */
+ * they read. The result holds their positions in the order of evaluation. */
 static struct sw_rule_set rules_to_ask(const struct sw_engine *e, enum sw_subject_kind kind,
                                        const struct sw_rule_set *rules)
 {
+    struct sw_rule_set ask = {{0}};
+
+    for (uint32_t w = 0; w * 64 < e->rules->n_rules; w++) {
+        uint64_t left = e->rules->of[kind].word[w] & sw_frame_candidates(e)->word[w] &
+                        (rules == NULL ? UINT64_MAX : rules->word[w]);
+
+        for (; left != 0; left &= left - 1)
+            sw_rules_add(&ask, e->rules->rank[w * 64 + (uint32_t)__builtin_ctzll(left)]);
+    }
+    return ask;
+}
+
+/* Builds the subject's frame, and updates its hits of `rules` (NULL for all). */
+static void step_rules(struct evaluation *j, enum sw_subject_kind kind,
+                       const struct sw_rule_set *rules)
+{
+    const struct sw_ruleset *rs = j->e->rules;
     struct sw_rule_set ask;
 
-    for (size_t w = 0; w < RULE_WORDS; w++)
-        ask.word[w] = e->rules->of[kind].word[w] & sw_frame_candidates(e)->word[w] &
-                      (rules == NULL ? UINT64_MAX : rules->word[w]);
-    return ask;
+    if (j->sweep == NULL)
+        sw_frame_for(j->e, j->subject, j->frame);
+    else
+        j->frame = sw_sweep_frame(j->sweep, j->e, j->subject);
+    ask = rules_to_ask(j->e, kind, rules);
+    for (uint32_t w = 0; w * 64 < rs->n_rules; w++) {
+        for (uint64_t left = ask.word[w]; left != 0; left &= left - 1)
+            step_rule(j, rs->order[w * 64 + (uint32_t)__builtin_ctzll(left)]);
+    }
 }
 
 bool sw_evaluate_subject(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why,
                          struct sw_evaluation *now)
 {
-    struct evaluation j = {
-        .e = e, .subject = subject, .read_new = why->read_new, .due = SW_DAY_NEVER};
+    struct sw_frame frame;
+    struct evaluation j = {.e = e,
+                           .subject = subject,
+                           .frame = &frame,
+                           .sweep = why->sweep,
+                           .read_new = why->read_new,
+                           .due = SW_DAY_NEVER};
     enum sw_subject_kind kind = sw_subject_kind(e, subject);
     struct sw_subject *st = sw_subject_of(e, subject);
     int32_t before = st->coping_since == SW_DAY_NEVER ? 0 : hundredths(e, subject);
-    struct sw_rule_set ask;
 
-    if (e->ctx.replaying)
+    if (sw_skips_evaluation(e))
         return false;
     if (kind == SUBJECT_KINDS)
         /* no rules apply to areas below village level, or to code aliases */
@@ -652,17 +697,12 @@ bool sw_evaluate_subject(struct sw_engine *e, uint32_t subject, const struct sw_
         j.found.removal = REMOVAL_RULES;
         j.found.lost_cause = true;
     }
-    sw_frame_for(e, subject, &j.frame);
-    ask = rules_to_ask(e, kind, why->rules);
-    for (size_t k = 0; k < e->rules->n_rules; k++) {
-        if (sw_rules_has(&ask, e->rules->order[k]))
-            step_rule(&j, e->rules->order[k]);
-    }
+    step_rules(&j, kind, why->rules);
     due_by(&j, sw_level_step(e, subject));
     j.found.lost_cause |= why->removal == REMOVAL_RULES || why->lost;
     if (sw_cause_was_retracted(&j.found) && !j.found.is_rollback)
         due_by(&j, sw_level_fall(e, subject));
-    due_by(&j, j.frame.horizon);
+    due_by(&j, j.frame->horizon);
     if (e->ctx.is_shadow) {
         st->due = j.due < st->due ? j.due : st->due;
         *now = j.found;
@@ -670,7 +710,7 @@ bool sw_evaluate_subject(struct sw_engine *e, uint32_t subject, const struct sw_
     }
     note_spent(&j, why, before);
     find_news(&j, why->by_time);
-    if (sw_is_area(subject))
+    if (sw_is_area(subject) && opens_tasks(&j))
         ask_lists(&j, why->rules != NULL);
     /* Schedule the subject's next evaluation. If only some rules were evaluated, the day may only
      * move earlier, because the other rules may need the day that is already set. */

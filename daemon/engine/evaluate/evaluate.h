@@ -58,6 +58,8 @@ struct sw_occasion {
     /* If a newly received event has triggered this evaluation of a subject, the rules that read
      * events of its type. It may be NULL. */
     const struct sw_rule_set *read_new;
+    /* In a backtest, the values of a parameter that share this evaluation; otherwise NULL. */
+    struct sw_sweep *sweep;
 };
 
 /* The context for writing the evidence about one subject as JSON, for an explanation or a case
@@ -302,6 +304,8 @@ bool sw_feed_mark_heard(struct sw_engine *e, uint32_t feed);
 /* Checks whether the feed has been silent for longer than the period at which it is expected to
  * send data. Returns false for a feed without such a period. */
 bool sw_feed_is_stale(const struct sw_engine *e, uint32_t feed);
+/* Checks whether one of the subject's hits is held until a silent feed sends data again. */
+bool sw_awaits_feed(const struct sw_subject *st);
 /* Returns the first feed that has been silent for too long and whose missing events could make this
  * rule false for the subject, or SW_NONE. */
 uint32_t sw_rule_held_by(const struct sw_engine *e, uint32_t subject, const struct sw_rule *r);

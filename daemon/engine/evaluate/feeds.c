@@ -54,7 +54,7 @@ uint32_t sw_rule_held_by(const struct sw_engine *e, uint32_t subject, const stru
     return w->feed;
 }
 
-static bool is_held(const struct sw_subject *st)
+bool sw_awaits_feed(const struct sw_subject *st)
 {
     for (uint32_t i = 0; i < st->n_hits; i++) {
         if (st->hits[i].state == HIT_HELD)
@@ -70,11 +70,13 @@ bool sw_feed_mark_heard(struct sw_engine *e, uint32_t feed)
     if (sw_feed_last_heard(e, feed) >= e->today)
         return false;
     was_stale = sw_feed_is_stale(e, feed);
+    if (was_stale && e->ctx.backtest != NULL)
+        e->ctx.backtest->feed_resumed(e);
     sw_feed_set_last_heard(e, feed, e->today);
     if (!was_stale)
         return true;
     for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE; s = sw_subject_next(e, s)) {
-        if (is_held(sw_subject_of(e, s)))
+        if (sw_awaits_feed(sw_subject_of(e, s)))
             sw_set_due(e, s, e->today);
     }
     return true;

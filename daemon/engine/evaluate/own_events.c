@@ -304,9 +304,11 @@ void sw_own_event_load(struct sw_engine *e, const struct sw_own_event *row)
     const struct sw_stream *st =
         sw_str_eq(row->type, facts->name) ? facts : sw_schema_stream(e->rules->schema, row->type);
 
+    sw_before_change(e, row->household);
     /* Add the stored event, which the engine itself generated, to the household that it names, even
      * if that household was merged into another: the event may record that its case ended with the
      * merge. */
-    if (row->household != SW_NONE && st != NULL && st->scope == SW_HOUSEHOLD)
-        record(e, row->household, st, row);
+    if (row->household != SW_NONE && st != NULL && st->scope == SW_HOUSEHOLD &&
+        record(e, row->household, st, row) && e->ctx.backtest != NULL)
+        e->ctx.backtest->own_event(e, row->household, st);
 }

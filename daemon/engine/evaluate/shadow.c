@@ -234,10 +234,12 @@ void sw_shadow_evaluate(struct sw_engine *e, uint32_t subject, const struct sw_o
     copy_hits(e, v, b->there, subject);
     if (!sw_is_area(subject) || why->rules == NULL)
         sw_subject_of(v, subject)->due = SW_DAY_NEVER;
-    sw_evaluate_subject(
-        v, subject,
-        &(struct sw_occasion){&rules, why->removal, why->by_time, now->lost_alike, NULL},
-        &in_shadow);
+    sw_evaluate_subject(v, subject,
+                        &(struct sw_occasion){.rules = &rules,
+                                              .removal = why->removal,
+                                              .by_time = why->by_time,
+                                              .lost = now->lost_alike},
+                        &in_shadow);
     note_correction(sw_subject_of(v, subject), &in_shadow, now);
     drop_copied_hits(b, subject);
     persist(e, &was);

@@ -34,7 +34,7 @@ void sw_expiry_plan(struct sw_engine *e, const struct sw_stream *st, const struc
 {
     sw_time at = sw_expiry_of(e, st, field);
 
-    if (at > e->now && at / MINUTE <= UINT32_MAX && !e->ctx.replaying)
+    if (at > e->now && at / MINUTE <= UINT32_MAX && !sw_skips_evaluation(e))
         sw_timer_set(e, at, SW_TIMER_EXPIRY, (uint32_t)(at / MINUTE));
 }
 

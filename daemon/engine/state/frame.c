@@ -104,8 +104,9 @@ struct household {
     /* For each type of area event, the events of the areas that contain the household. An entry is
      * NULL until a rule reads that type. */
     struct gathered **around;
-    /* For each type of event, the address of its first record in the household's history. */
-    const unsigned char *begin[];
+    /* The types of which the household itself has events, and where they are in its history. */
+    size_t n_own;
+    struct sw_stream_span own[];
 };
 
 static size_t count_records(struct sw_engine *e, const struct sw_stream *st, uint32_t area)
@@ -164,8 +165,12 @@ static const struct gathered *gathered(const struct household *s, const struct s
  * events of the areas that contain the household. */
 static void open_own(const struct household *h, struct sw_cursor *c)
 {
-    c->at = h->begin[c->stream];
-    c->to = h->begin[c->stream + 1];
+    size_t i = 0;
+
+    while (i < h->n_own && h->own[i].stream != c->stream)
+        i++;
+    c->at = i < h->n_own ? h->own[i].at : NULL;
+    c->to = i < h->n_own ? h->own[i].to : NULL;
     c->field = c->buffer;
 }
 
@@ -201,43 +206,44 @@ static bool next_record(void *ctx, struct sw_cursor *c)
     return true;
 }
 
-static bool is_around(struct sw_engine *e, const struct sw_stream *st, uint32_t area)
+/* Notes that the household has events of a type, so the rules that read it cannot be pruned. */
+static void mark_present(struct household *h, uint32_t stream)
 {
-    bool found = false;
-
-    for (; area != SW_NONE && !found; area = e->registry.area[area].parent) {
-        struct sw_cursor c = {.stream = st->id};
-
-        sw_history_open(&e->registry.area[area].history, &c);
-        found = sw_history_next(st, &c);
-    }
-    return found;
+    h->present[stream] = true;
+    sw_rules_add_all(&h->of.e->frames->candidates, &h->of.e->rules->by_stream[stream]);
 }
 
-/* Returns the nearest area, from `area` upwards, that has any events of its own, or SW_NONE. Few
- * areas have any. */
-static uint32_t eventful(const struct sw_engine *e, uint32_t area)
+static void mark_area_events(struct household *h, const struct sw_history *history)
 {
-    while (area != SW_NONE && e->registry.area[area].history.bytes == NULL)
-        area = e->registry.area[area].parent;
-    return area;
+    struct sw_stream_span spans[SW_STREAMS_MAX];
+
+    for (size_t i = sw_history_index(history, spans); i-- > 0;) {
+        const struct sw_stream *st = &h->of.e->rules->schema->streams[spans[i].stream];
+        struct sw_cursor c = {.at = spans[i].at, .to = spans[i].to};
+
+        if (st->scope == SW_AREA && sw_history_next(st, &c))
+            mark_present(h, st->id);
+    }
 }
 
 static struct household *household_of(struct sw_engine *e, uint32_t household)
 {
-    const struct sw_schema *schema = e->rules->schema;
-    size_t n = schema->n_streams;
-    uint32_t area = eventful(e, e->registry.household[household].area);
-    struct household *s = sw_arena_alloc(&e->arena, sizeof(*s) + (n + 1) * sizeof(s->begin[0]));
+    const struct sw_registry *r = &e->registry;
+    size_t n = e->rules->schema->n_streams;
+    struct household *s = sw_arena_alloc(&e->arena, sizeof(*s) + n * sizeof(s->own[0]));
 
     s->of = (struct about){e, household};
     s->around = SW_ARENA_ARRAY(&e->arena, struct gathered *, n);
     s->present = SW_ARENA_ARRAY(&e->arena, bool, n);
-    sw_history_index(&e->registry.household[household].history, s->begin, n);
-    for (size_t i = 1; i < n; i++)
-        s->present[i] = schema->streams[i].scope == SW_AREA
-                            ? is_around(e, &schema->streams[i], area)
-                            : s->begin[i] != s->begin[i + 1];
+    s->n_own = sw_history_index(&r->household[household].history, s->own);
+    for (size_t i = 0; i < s->n_own; i++) {
+        if (s->own[i].stream != SW_FACTS)
+            mark_present(s, s->own[i].stream);
+    }
+    for (uint32_t a = r->household[household].area; a != SW_NONE; a = r->area[a].parent) {
+        if (r->area[a].history.bytes != NULL)
+            mark_area_events(s, &r->area[a].history);
+    }
     return s;
 }
 
@@ -278,7 +284,7 @@ static struct sw_list *list_members(struct sw_engine *e, const struct sw_stream 
 
         if (r->person[p].standing.ended != SW_END_NONE)
             continue;
-        field = SW_ARENA_ARRAY(&e->arena, struct sw_value, facts->n_fields);
+        field = sw_arena_alloc(&e->arena, facts->n_fields * sizeof(*field));
         field[SW_FACT_PERSON] = (struct sw_value){.kind = SW_KPERSON, .i = p};
         for (uint32_t i = 1; i < facts->n_fields; i++)
             field[i] = sw_value_unknown(0);
@@ -325,9 +331,9 @@ static void fill_members(struct sw_engine *e, const struct household *h)
     struct sw_value *value = &e->frames->facts[SLOT_MEMBERS];
     sw_day *until = &e->frames->facts_until[SLOT_MEMBERS];
     struct sw_value fields[SW_FIELDS_MAX];
-    struct sw_cursor c = {.buffer = fields, .need = UINT64_MAX};
+    struct sw_cursor c = {.buffer = fields};
     struct sw_value *record;
-    struct sw_record_marks marks;
+    uint64_t stated;
     struct sw_list *members;
 
     *value = sw_value_unknown(0);
@@ -340,22 +346,34 @@ static void fill_members(struct sw_engine *e, const struct household *h)
     *value = (struct sw_value){.kind = SW_KLIST, .list = members};
     c.stream = facts->id;
     open_own(h, &c);
-    while (sw_history_next_marked(facts, &c, &marks)) {
+    while (sw_history_next_facts(facts, &c, &stated)) {
         struct sw_value *field = member_of(members, record, fields[SW_FACT_PERSON].i);
 
         if (field != NULL && c.day > e->today) {
             *until = c.day;
             break;
         }
-        for (uint32_t i = 1; field != NULL && i < facts->n_fields; i++) {
-            if (fields[i].kind != SW_KUNKNOWN || (marks.cleared >> i & 1) != 0)
-                field[i] = fields[i];
-        }
+        for (; field != NULL && stated != 0; stated &= stated - 1)
+            field[__builtin_ctzll(stated)] = fields[__builtin_ctzll(stated)];
     }
-    for (size_t i = 1; i < e->rules->schema->n_streams; i++) {
-        if (h->present[i] && e->rules->schema->streams[i].leaves)
-            leave_out(h, &e->rules->schema->streams[i], members, record, until);
+    for (size_t i = 0; i < h->n_own; i++) {
+        const struct sw_stream *st = &e->rules->schema->streams[h->own[i].stream];
+
+        if (st->leaves)
+            leave_out(h, st, members, record, until);
     }
+}
+
+/* Fills in the members when a rule first reads them. A backtest does this, because its rules rarely
+ * need them. */
+static void fetch_members(struct sw_frame *f)
+{
+    const struct household *h = f->ctx;
+    const sw_day *until = &h->of.e->frames->facts_until[SLOT_MEMBERS];
+
+    fill_members(h->of.e, h);
+    f->horizon = *until < f->horizon ? *until : f->horizon;
+    f->fetch_lists = NULL;
 }
 
 /* ---- the newest income -------------------------------------------------------------------- */
@@ -434,7 +452,9 @@ static bool fill_facts(struct sw_engine *e, const struct household *h)
     } else if (up != SW_NONE) {
         fill_place(e, rs->fact[FACT_TOWNSHIP], area);
     }
-    fill_members(e, h);
+    e->frames->facts_until[SLOT_MEMBERS] = SW_DAY_NEVER;
+    if (e->ctx.backtest == NULL)
+        fill_members(e, h);
     fill_assessed_is_newer(e, h);
     return any_change(e->frames->facts_until, rs->schema->streams[SW_FACTS].n_fields) ||
            any_change(e->frames->facts_until + SLOT_MEMBERS, HOUSEHOLD_SLOTS - SLOT_MEMBERS);
@@ -495,14 +515,14 @@ void sw_frame_for(struct sw_engine *e, uint32_t subject, struct sw_frame *f)
     bool facts_change = false;
     struct household *h = NULL;
 
+    sw_candidates_begin(e, subject, params);
     if (is_area) {
         fill_area(e, sw_area_of(subject));
     } else {
         h = household_of(e, subject);
         facts_change = fill_facts(e, h);
     }
-    fill_fired(e, subject);
-    sw_find_candidates(e, subject, params, is_area ? NULL : h->present);
+    sw_frame_take_hits(e, subject);
     *f = (struct sw_frame){
         .bank = {[BANK_HOUSEHOLD] = e->frames->facts, [BANK_PARAMS] = params->value},
         .until = {[BANK_HOUSEHOLD] = facts_change ? e->frames->facts_until : NULL,
@@ -510,6 +530,8 @@ void sw_frame_for(struct sw_engine *e, uint32_t subject, struct sw_frame *f)
         .fired = e->frames->fired,
         .host = is_area ? sw_area_host() : &host,
         .ctx = is_area ? area_of(e, sw_area_of(subject)) : &h->of,
+        .has_events = is_area ? NULL : h->present,
+        .fetch_lists = is_area || e->ctx.backtest == NULL ? NULL : fetch_members,
         .zone = e->rules->schema->zone,
         .today = e->today,
         .budget = is_area ? AREA_BUDGET : HOUSEHOLD_BUDGET,
@@ -517,6 +539,22 @@ void sw_frame_for(struct sw_engine *e, uint32_t subject, struct sw_frame *f)
         .arena = &e->arena,
     };
     sw_frame_begin(f);
+}
+
+bool sw_has_candidates(struct sw_engine *e, uint32_t household)
+{
+    sw_candidates_begin(e, household, params_of(e, sw_place_of(e, household)));
+    household_of(e, household);
+    sw_add_hit_candidates(e, household);
+    for (size_t w = 0; w < RULE_WORDS; w++)
+        e->frames->candidates.word[w] &= e->rules->of[OF_HOUSEHOLD].word[w];
+    return !sw_rules_is_empty(&e->frames->candidates);
+}
+
+void sw_frame_take_hits(struct sw_engine *e, uint32_t subject)
+{
+    fill_fired(e, subject);
+    sw_add_hit_candidates(e, subject);
 }
 
 void sw_frame_set_fired(struct sw_engine *e, uint32_t rule, bool counts)

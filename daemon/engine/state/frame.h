@@ -10,6 +10,11 @@
  * An engine has storage for only one subject at a time, so this call invalidates the result of the
  * previous one. *f also uses the engine's arena. */
 void sw_frame_for(struct sw_engine *e, uint32_t subject, struct sw_frame *f);
+/* Checks whether any rule has to be evaluated for the household, which is quicker than building its
+ * frame. Invalidates the result of the last sw_frame_for() call. */
+bool sw_has_candidates(struct sw_engine *e, uint32_t household);
+/* Updates the subject's frame after its hits were replaced. The cached reads stay valid. */
+void sw_frame_take_hits(struct sw_engine *e, uint32_t subject);
 /* Records whether a rule holds for the subject being evaluated, so that other rules can test it
  * with fired(). */
 void sw_frame_set_fired(struct sw_engine *e, uint32_t rule, bool counts);

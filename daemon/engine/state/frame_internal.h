@@ -65,11 +65,11 @@ struct sw_frames {
  * none of the events they read, and stores them in c->pruned so that they can be skipped.
  * Invalidates the data that sw_frame_for() last prepared for evaluating a subject. */
 void sw_prune_rules(struct sw_engine *e, struct sw_param_cache *c);
-/* Computes which rules have to be evaluated for the subject, for sw_frame_candidates(). `present`
- * says, for each type of event, whether the household has any. It is NULL for an area, for which no
- * rule is skipped. */
-void sw_find_candidates(struct sw_engine *e, uint32_t subject, const struct sw_param_cache *c,
-                        const bool *present);
+/* Starts the set for sw_frame_candidates() with the rules that are not pruned. None are for an
+ * area. The caller adds the rules that read the household's events. */
+void sw_candidates_begin(struct sw_engine *e, uint32_t subject, const struct sw_param_cache *c);
+/* Completes the candidates with the rules that have a hit, and those that refer to one. */
+void sw_add_hit_candidates(struct sw_engine *e, uint32_t subject);
 
 /* Frees `seen`, the index of households by type of event, unless it belongs to another engine. */
 void sw_seen_free(struct sw_frames *f);

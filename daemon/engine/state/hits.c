@@ -42,11 +42,14 @@ struct sw_hit *sw_hit_of(struct sw_engine *e, uint32_t subject, uint32_t rule)
 double sw_score_since(const struct sw_engine *e, uint32_t subject, sw_day day)
 {
     const struct sw_ruleset *rs = e->rules;
-    double sum[CATEGORIES_MAX] = {0};
+    double sum[CATEGORIES_MAX];
     double total = 0;
     size_t n;
     const struct sw_hit *hits = sw_hits(e, subject, &n);
 
+    if (n == 0)
+        return 0;
+    memset(sum, 0, rs->n_categories * sizeof(sum[0]));
     for (size_t i = 0; i < n; i++) {
         const struct sw_rule *r = &rs->rule[hits[i].rule];
 

@@ -48,11 +48,12 @@ bool sw_is_persisting(const struct sw_engine *e)
 void sw_subject_mark_dirty(struct sw_engine *e, uint32_t subject)
 {
     struct sw_dirty *d = e->ctx.dirty;
-    struct sw_subject *st = sw_subject_of(e, subject);
-    struct sw_subject_copy was = {.subject = subject, .is = *st};
+    struct sw_subject *st = sw_is_persisting(e) ? sw_subject_of(e, subject) : NULL;
+    struct sw_subject_copy was;
 
-    if (st->is_touched || !sw_is_persisting(e))
+    if (st == NULL || st->is_touched)
         return;
+    was = (struct sw_subject_copy){.subject = subject, .is = *st};
     if (st->hits != NULL) {
         was.is.hits = SW_ARENA_ARRAY(&d->arena, struct sw_hit, st->n_hits);
         memcpy(was.is.hits, st->hits, st->n_hits * sizeof(*st->hits));

@@ -5,7 +5,8 @@
  * rule with no events and with an error value for every fact. The operators && and || absorb an
  * error only if the other operand decides the result alone, so a result of false holds for every
  * household without such events. Unknown values would not work in place of errors, because known()
- * and orValue() turn them into ordinary values.
+ * and orValue() turn them into ordinary values. A fact multiplied by a count of events is such an
+ * error too, so conditions of that form are recognised when the rules are loaded (`needs_events`).
  *
  * Such a rule is pruned for a household if the household has no event in any stream that the rule,
  * or a rule it refers to, reads, and if none of those rules has a hit. Pruning never loses a hit, a
@@ -34,7 +35,7 @@ static const struct sw_host nothing = {open_nothing, next_of_nothing};
 
 static bool is_false(const struct sw_engine *e, const struct sw_rule *r, struct sw_frame *f)
 {
-    if (!r->enabled && !e->ctx.all_enabled)
+    if (r->needs_events || (!r->enabled && !e->ctx.all_enabled))
         return true;
     f->budget = 100000;
     sw_frame_begin(f);
@@ -69,6 +70,14 @@ void sw_prune_rules(struct sw_engine *e, struct sw_param_cache *c)
         return;
     for (size_t i = 0; i < SW_COUNTOF(e->frames->facts); i++)
         e->frames->facts[i] = error_value;
+    if (e->ctx.varied != NULL) {
+        /* A backtest tries several values of this parameter, so pruning must hold for any. */
+        struct sw_value *params = SW_ARENA_ARRAY(&e->arena, struct sw_value, rs->n_params);
+
+        memcpy(params, c->value, rs->n_params * sizeof(*params));
+        params[e->ctx.varied - rs->param] = error_value;
+        f.bank[BANK_PARAMS] = params;
+    }
     memset(e->frames->fired, SW_FALSE, rs->n_rules);
     for (size_t k = 0; k < rs->n_rules; k++) {
         uint32_t rule = rs->order[k];
@@ -81,21 +90,19 @@ void sw_prune_rules(struct sw_engine *e, struct sw_param_cache *c)
     }
 }
 
-void sw_find_candidates(struct sw_engine *e, uint32_t subject, const struct sw_param_cache *c,
-                        const bool *present)
+void sw_candidates_begin(struct sw_engine *e, uint32_t subject, const struct sw_param_cache *c)
 {
-    const struct sw_ruleset *rs = e->rules;
+    for (size_t w = 0; w < RULE_WORDS; w++)
+        e->frames->candidates.word[w] = sw_is_area(subject) ? UINT64_MAX : ~c->pruned.word[w];
+}
+
+void sw_add_hit_candidates(struct sw_engine *e, uint32_t subject)
+{
     size_t n;
     const struct sw_hit *hits = sw_hits(e, subject, &n);
 
-    for (size_t w = 0; w < RULE_WORDS; w++)
-        e->frames->candidates.word[w] = sw_is_area(subject) ? UINT64_MAX : ~c->pruned.word[w];
-    for (size_t st = 1; present != NULL && st < rs->schema->n_streams; st++) {
-        if (present[st])
-            sw_rules_add_all(&e->frames->candidates, &rs->by_stream[st]);
-    }
     for (size_t i = 0; i < n; i++)
-        sw_rules_add_all(&e->frames->candidates, &rs->askers[hits[i].rule]);
-    for (size_t w = 0; e->ctx.only != NULL && w < RULE_WORDS; w++)
+        sw_rules_add_all(&e->frames->candidates, &e->rules->askers[hits[i].rule]);
+    for (size_t w = 0; e->ctx.only != NULL && w * 64 < e->rules->n_rules; w++)
         e->frames->candidates.word[w] &= e->ctx.only->word[w];
 }

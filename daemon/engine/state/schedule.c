@@ -45,7 +45,7 @@ void sw_set_due(struct sw_engine *e, uint32_t subject, sw_day day)
 {
     struct sw_subject *st = sw_subject_of(e, subject);
 
-    if (st->due == day || e->ctx.replaying)
+    if (st->due == day || sw_skips_evaluation(e))
         return;
     if (sw_is_area(subject))
         sw_subject_mark_dirty(e, subject);

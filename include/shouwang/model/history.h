@@ -93,9 +93,14 @@ void sw_history_free(struct sw_history *h);
 /* Positions a cursor at the first record of c->stream, for reading with sw_history_next(). The
  * caller sets the stream, the mask of needed fields and the value buffer in *c beforehand. */
 void sw_history_open(const struct sw_history *h, struct sw_cursor *c);
-/* Finds the start of every stream in one pass, for callers that read many streams. Fills begin[0]
- * to begin[n] inclusive; the records of stream i run from begin[i] to begin[i + 1]. */
-void sw_history_index(const struct sw_history *h, const unsigned char **begin, size_t n);
+/* The records of one stream, as values for a cursor's `at` and `to`. */
+struct sw_stream_span {
+    uint32_t stream;
+    const unsigned char *at, *to;
+};
+/* Finds all streams that have records in one pass, for callers that read many streams, and returns
+ * their number. `spans` needs an element for each stream of the schema. */
+size_t sw_history_index(const struct sw_history *h, struct sw_stream_span *spans);
 /* Decodes the next record of stream `st` into the cursor, in order of day. Skips reversed and
  * replaced records and those before c->since. Returns false at the end of the stream. */
 bool sw_history_next(const struct sw_stream *st, struct sw_cursor *c);
@@ -122,6 +127,10 @@ struct sw_record_marks {
 /* Decodes the next record like sw_history_next(), and also fills *marks. */
 bool sw_history_next_marked(const struct sw_stream *st, struct sw_cursor *c,
                             struct sw_record_marks *marks);
+
+/* Decodes the next record of a stream of facts like sw_history_next(), but writes only the fields
+ * that it sets or clears, whatever c->need is. *stated receives one bit for each of them. */
+bool sw_history_next_facts(const struct sw_stream *facts, struct sw_cursor *c, uint64_t *stated);
 
 /* Selects records of facts for sw_history_stated(). */
 struct sw_fact_filter {

@@ -1,0 +1,40 @@
+/* decisions.h - the decisions about a case that write no step, set no timer and notify no person.
+ * The engine and the backtest (explain/backtest/) share them, so that both decide alike. */
+#ifndef ENGINE_CASES_DECISIONS_H
+#define ENGINE_CASES_DECISIONS_H
+
+#include "engine/cases/cases.h"
+#include "rules/voting.h"
+
+/* The days after which informants are asked again if none of them answered. */
+enum { SILENT_DAYS = 30 };
+
+/* The start of the text of a step that asks one informant; the Chinese for "ask". */
+#define SW_ASKED_PREFIX "问"
+
+/* Checks whether an evaluation opens a case, or adds a rise or a new cause to the open one. */
+bool sw_calls_for_alert(const struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f);
+/* Checks whether a rise of the subject's level needs no message, because people were already
+ * alerted about this level or a higher one. That alert must lie within the level's `cooldown` days,
+ * unless `is_back` says that a rollback of rules has restored the level. */
+bool sw_is_cooling(const struct sw_engine *e, const struct sw_subject *st, bool is_back);
+/* Checks whether all of the subject's new causes are questions for residents, such as which
+ * households a hailstorm has hit. They are asked in an open case without restarting it. */
+bool sw_has_only_new_questions(const struct sw_engine *e, uint32_t subject);
+/* Adds a case in its first state to the table and returns its index. The case is not yet listed as
+ * open, nor as the subject's newest. Invalidates pointers to cases. */
+uint32_t sw_case_add(struct sw_engine *e, uint32_t subject);
+/* Adds a copy of a case to the table and returns its index. This is only for backtests, because
+ * cases can no longer be found by number afterwards. Invalidates pointers to cases. */
+uint32_t sw_case_copy(struct sw_engine *e, uint32_t index);
+/* Returns the facts about a case by which a row of the voting policy is chosen. */
+struct sw_voting_case sw_voting_facts(const struct sw_engine *e, const struct sw_case *c);
+/* Adds the informants that are to be asked next to the case's voters, and returns their number. */
+int32_t sw_case_add_voters(struct sw_engine *e, uint32_t index);
+/* Checks whether the case would lead to a visit if it were decided by the votes so far. */
+bool sw_votes_call_for_visit(const struct sw_engine *e, const struct sw_case *c);
+/* Makes the household's "can cope" status expire after SILENT_DAYS, by backdating it. This is for a
+ * case that ended because no informant answered, which is weaker evidence than a vote. */
+void sw_coping_shorten(struct sw_engine *e, uint32_t subject);
+
+#endif

@@ -1,0 +1,43 @@
+/* sweep.h - evaluates a subject once for several values of one parameter, for a backtest's curve.
+ *
+ * Most values give most households the same hits. An evaluation therefore starts with a set of
+ * values and runs with the first of them. At each expression that reads the parameter, the values
+ * with another result leave the set. The caller then repeats the evaluation for those, from the
+ * same earlier state and in the same frame. */
+#ifndef ENGINE_EVALUATE_SWEEP_H
+#define ENGINE_EVALUATE_SWEEP_H
+
+#include "engine/state/state.h"
+
+struct sw_sweep {
+    /* The set of values that share the current evaluation, with bit i for value[i]. The caller sets
+     * it, and the evaluation removes bits. It never becomes empty. */
+    uint32_t values;
+    /* The caller clears this when the subject, its events or the day have changed. */
+    bool has_frame;
+    const struct sw_rule_set *excluded; /* rules that are to count as false, or NULL */
+    struct sw_rule_set readers;         /* the rules that read the parameter */
+
+    /* The remaining members are private to sweep.c. */
+    const struct sw_value *value;
+    const struct sw_dated *replaced; /* the dated value of the parameter that `value` stands for */
+    uint32_t param;
+    bool is_cached;    /* a macro or a query over events reads the parameter */
+    bool is_threshold; /* sw_prog_has_threshold() holds for every expression that reads it */
+    bool applies;      /* `replaced` is in force on the frame's day and in its area */
+    uint32_t budget;
+    struct sw_frame frame;
+    struct sw_value params[PARAMS_MAX];
+};
+
+/* Prepares a zeroed sweep for the parameter e->ctx.varied. The elements of `value`, which is
+ * borrowed and ascending, replace the county-wide value that is in force on `day`, as a change in
+ * the workbench would. A sweep that is left zeroed varies nothing. */
+void sw_sweep_init(struct sw_sweep *s, const struct sw_engine *e, const struct sw_value *value,
+                   sw_day day);
+/* Returns the subject's frame, with its current hits and the first of s->values. */
+struct sw_frame *sw_sweep_frame(struct sw_sweep *s, struct sw_engine *e, uint32_t subject);
+/* Removes from s->values those for which `p` has another result than for the first. */
+void sw_sweep_split(struct sw_sweep *s, const struct sw_prog *p);
+
+#endif
