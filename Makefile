@@ -21,7 +21,7 @@ ALL_LDFLAGS = -pie -Wl,-z,relro,-z,now $(LDFLAGS)
 # Source folders and the libraries they need. The pure folders form libshouwang.a and do no I/O of
 # their own; the edge folders form libedge.a.
 stages = state evaluate cases notify replies feeds lists
-pure = base lang model rules $(stages:%=engine/%) engine explain
+pure = base lang model rules $(stages:%=engine/%) engine explain explain/backtest
 edge = store store/sqlite import import/grid delivery service intake config backup report api api/uploads api/nouns web web/pages
 LIBS_pure = -lyaml -lyajl -lcrypto -lm
 LIBS_sqlite = -lsqlite3
@@ -102,7 +102,7 @@ player := $(call obj,$(addprefix tests/scenario/,play.c operations.c register_li
 $(scenario) $(simulation): ALL_LDFLAGS += -Wl,--wrap=sw_ruleset_build,--wrap=sw_rules_fingerprint,--wrap=nanosleep
 $(scenario): $(call obj,tests/scenario/main.c tests/scenario/golden.c) $(player)
 	$(link) $(LIBS)
-$(simulation): ALL_LDFLAGS += -Wl,--wrap=sw_random
+$(simulation): ALL_LDFLAGS += -Wl,--wrap=sw_random,--wrap=pthread_create
 $(simulation): $(call obj,$(wildcard tests/simulation/*.c)) $(player)
 	$(link) $(LIBS)
 
@@ -221,6 +221,7 @@ help:
 	@echo 'make bench-pages  benchmark each page request with 100 000 households'
 	@echo 'make bench-upload measure how long uploads of ROWS=100000 hold the loop, at HOUSEHOLDS=200000'
 	@echo 'make bench-loop   measure /-/healthy and memory during every long operation, at HOUSEHOLDS=200000'
+	@echo 'make bench-backtest compare a backtest and a curve with DuckDB, at HOUSEHOLDS=100000'
 	@echo 'make bench-smoke  run bench and bench-rules at a small size, to check that they work'
 	@echo 'make deb          build a Debian package in $(B)/'
 	@echo 'make install      install into /usr and /etc/shouwang, keeping local edits (systemd/README.md)'
@@ -424,6 +425,7 @@ bench:
 	@$(MAKE) -j$$(nproc) --no-print-directory all county $(B)/tests/e2e/clock.so $(bench_prog) \
 	    $(addprefix $(B)/tests/bench/,alerts bills webhooks)
 	$(B)/tests/bench/run $(B) $(or $(BENCH_ROWS),1 2 3 4 5 6 7 17 18 19 20 21 22 23)
+	@[ -n "$(BENCH_ROWS)" ] || $(MAKE) -s --no-print-directory bench-backtest
 bench-rules:
 	@.ci/packages bench
 	@$(MAKE) -j$$(nproc) --no-print-directory $(B)/tests/bench/run $(rules_prog)
@@ -440,6 +442,15 @@ bench-grid:
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(cells)
 	SHOUWANG_BUILD=$(abspath $(B)) tests/bench/grid $(ROWS)
 .PHONY: bench bench-rules bench-smoke bench-load bench-grid
+
+$(B)/tests/bench/backtest_time: $(B)/tests/bench/backtest_time.o $(B)/libedge.a $(B)/libshouwang.a
+	$(link) $(LIBS)
+bench-backtest:
+	@.ci/packages test bench
+	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(B)/tests/bench/backtest_time
+	cd tests/bench/duckdb && npm ci --no-fund --no-audit
+	SHOUWANG_BUILD=$(abspath $(B)) tests/bench/backtest
+.PHONY: bench-backtest
 
 # Generates a synthetic county from a seed; see tests/data/county/README.md.
 county_prog := $(B)/tests/data/county/county
@@ -461,7 +472,7 @@ $(B)/tests/worth/live: $(call obj,$(wildcard tests/worth/*.c)) $(B)/libedge.a $(
 worth:
 	@.ci/packages test
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(worth_prog) $(sql) $(B)/tests/e2e/clock.so >/dev/null
-	@tests/worth/years $(B) $(or $(if $(ABLATION),ablation),$(if $(SCORECARD),scorecard),$(if $(UPGRADE),upgrade),check)
+	@tests/worth/years $(B) $(or $(if $(ABLATION),ablation),$(if $(SCORECARD),scorecard),$(if $(UPGRADE),upgrade),$(if $(BACKTEST),backtest),check)
 .PHONY: worth
 
 $(B)/%.o: %.c | $(B)/libraries

@@ -2,7 +2,8 @@
  *
  * A forked child has a copy of the current engine. It must not use SQLite, whose locks belong to
  * the parent's writer thread, so for a query on the database the child executes `shouwangd
- * --worker`. Either way it writes a three-digit status and the result's JSON to a pipe.
+ * --worker`. Either way it writes a three-digit status and the result's JSON to a pipe. Before
+ * that, a worker may write one dot for each percent of its progress.
  *
  * A result that is wanted as a workbook is converted by a second child, which writes the status and
  * the workbook's bytes.
@@ -13,6 +14,7 @@
  * A client that has waited a few seconds gets status 202. When it repeats the request, it is
  * attached to the same child again. A child whose client does not return is killed. */
 #include "api_internal.h"
+#include "nouns/event_upload.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <shouwang/base/file.h>
@@ -59,6 +61,22 @@ static int write_result(const struct sw_call *call, int fd)
     snprintf(digits, sizeof(digits), "%03u", (unsigned int)call->status % 1000);
     return sw_file_write_all(fd, digits, STATUS_DIGITS, NULL) != SW_OK ||
            sw_file_write_all(fd, call->out.p, call->out.n, NULL) != SW_OK;
+}
+
+void sw_call_progress(void *ctx, uint64_t done, uint64_t total)
+{
+    struct sw_call *call = ctx;
+
+    while (call->percent < 100 && (call->percent + 1) * total <= 100 * done) {
+        call->percent++;
+        if (call->is_in_child) {
+            if (sw_file_write_all(STDOUT_FILENO, ".", 1, NULL) == SW_OK)
+                alarm(RUN_SECONDS);
+        } else if (isatty(STDERR_FILENO) != 0) {
+            sw_upload_draw_bar(sw_str(call->op->name), done, total);
+            fputs(call->percent == 100 ? "\n" : "", stderr);
+        }
+    }
 }
 
 static int handle_and_write(struct sw_call *call, enum sw_status status, int fd)
@@ -249,10 +267,12 @@ static void on_readable(struct ev_loop *loop, ev_io *w, int events)
     struct sw_child *c = SW_CONTAINER(w, struct sw_child, reader);
     char chunk[65536];
     ssize_t n = read(w->fd, chunk, sizeof(chunk));
+    struct sw_str received = {chunk, n > 0 ? (size_t)n : 0};
 
     (void)events;
-    if (n > 0)
-        sw_buf_put(&c->output, chunk, (size_t)n);
+    while (c->output.n == 0 && sw_str_drop_front(&received, "."))
+        c->call->percent++;
+    sw_buf_str(&c->output, received);
     spool_body(c);
     if (n > 0 || (n < 0 && (errno == EAGAIN || errno == EINTR)))
         return;
@@ -299,12 +319,14 @@ static bool spawn(struct sw_child *c)
 static void start_queued(struct sw_calls *calls)
 {
     struct sw_child *next;
-    int running = 0;
+    int free_slots[2] = {RUNNING_MAX, 1}; /* for ordinary and for long queries */
 
-    for (struct sw_child *c = calls->children; c != NULL && running < RUNNING_MAX; c = next) {
+    for (struct sw_child *c = calls->children; c != NULL; c = next) {
         next = c->next;
+        if (free_slots[c->call->op->is_long] == 0)
+            continue;
         if (c->pid != 0 || spawn(c))
-            running++;
+            free_slots[c->call->op->is_long]--;
         else
             finish(c, N_("the daemon is busy; try again in a moment"));
     }

@@ -84,7 +84,7 @@ enum sw_code sw_scan_cases(struct sw_query *q, const struct sw_scan *scan, struc
     rc = scan->is_outline ? read_outline(q, &s, err) : sw_query_all_cases(q, take_case, &s, err);
     if (rc == SW_OK && !scan->is_outline)
         rc = sw_query_record(q, 0, take_step, &s, err);
-    for (uint32_t i = 0; rc == SW_OK && i < s.states.n; i++) {
+    for (uint32_t i = 0; rc == SW_OK && scan->on_end != NULL && i < s.states.n; i++) {
         if (s.states.at[i] != NULL)
             scan->on_end(scan->ctx, s.states.at[i], i);
     }

@@ -32,7 +32,8 @@ struct sw_scan {
     /* Is called for each step of the scanned cases, in the order in which the steps were recorded.
      * `state` is the caller's data for the step's case. */
     void (*on_step)(void *ctx, void *state, const struct sw_scanned_step *s);
-    /* Is called for each scanned case after all steps have been read, in order of case number. */
+    /* Is called for each scanned case after all steps have been read, in order of case number. May
+     * be NULL. */
     void (*on_end)(void *ctx, void *state, int64_t number);
     /* Receives the households found in need without an alert. May be NULL. */
     void (*on_missed)(void *ctx, const struct sw_task_row *m);

@@ -216,6 +216,40 @@ static enum sw_code apply(struct sw_replay *r, const struct sw_input *in, bool *
     return SW_OK;
 }
 
+/* Passes an input to r->replay. A stored ruleset that no longer compiles is passed as NULL. */
+static bool pass_on(struct sw_replay *r, const struct sw_input *in)
+{
+    struct sw_ruleset *rules = NULL;
+    struct sw_err ignored;
+    bool accepted;
+
+    if (in->kind == SW_IN_RULES)
+        read_rules(r->q, in->body, &rules, &ignored);
+    accepted = r->replay(r->ctx, in, rules);
+    load_own_events(r, in->seq);
+    r->pos = in->seq;
+    return r->each == NULL || r->each(r->ctx, accepted, &r->fx);
+}
+
+enum sw_code sw_query_log_end(struct sw_query *q, struct sw_hash_key *key, struct sw_input *last,
+                              struct sw_err *err)
+{
+    struct sw_store_cursor u = sw_query_scan(q, QUERY_END);
+    struct sw_lease lease = {0};
+    enum sw_code rc;
+
+    *last = (struct sw_input){0};
+    while (sw_cursor_next(&u)) {
+        last->seq = sw_get_int(&u);
+        last->now = sw_get_int(&u);
+    }
+    rc = sw_cursor_end(&u, err);
+    if (rc == SW_OK)
+        rc = read_keys(q, &lease, err);
+    *key = lease.key;
+    return rc;
+}
+
 enum sw_code sw_replay_run(struct sw_replay *r)
 {
     struct sw_store_cursor u = sw_query_scan(r->q, QUERY_LOG);
@@ -230,7 +264,10 @@ enum sw_code sw_replay_run(struct sw_replay *r)
     }
     while (rc == SW_OK && more && sw_cursor_next(&u)) {
         in = sw_get_input(&u);
-        rc = apply(r, &in, &more);
+        if (r->replay != NULL)
+            more = pass_on(r, &in);
+        else
+            rc = apply(r, &in, &more);
     }
     rc = sw_cursor_finish(&u, rc, r->err);
     if (r->facts_only)

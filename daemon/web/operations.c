@@ -77,7 +77,8 @@ static void respond_with_json(void *exchange, struct sw_call *call)
 {
     if (call->status == SW_STATUS_STILL_RUNNING) {
         sw_exchange_set(exchange, "Retry-After", "0");
-        sw_exchange_answer(exchange, (int)call->status, "application/json", SW_STR("{}"));
+        sw_exchange_answer(exchange, (int)call->status, "application/json",
+                           sw_arena_printf(&call->arena, "{\"percent\":%u}", call->percent));
     } else {
         sw_exchange_answer(exchange, (int)call->status,
                            call->status == SW_STATUS_OK ? "application/json"

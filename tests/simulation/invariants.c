@@ -27,9 +27,7 @@ struct view {
     const char *line;
 };
 
-/* Records the first violation. */
-SW_PRINTF(3, 4)
-static void violated(struct checker *c, const char *invariant, const char *format, ...)
+void violated(struct checker *c, const char *invariant, const char *format, ...)
 {
     va_list ap;
 
@@ -894,6 +892,7 @@ bool check_step(struct checker *c, struct play *p, const char *line)
     if (p->ack.kind == SW_ACK_REFUSED && strcmp(p->ack.reason, "unloadable") == 0)
         violated(c, "an erasure leaves a county that loads", "%s", p->ack_text);
     follow_budget(&v);
+    note_rises(c, p);
     check_cases(&v);
     check_rows(&v);
     check_refused_rows(&v);
@@ -922,5 +921,5 @@ bool check_end(struct checker *c, struct play *p)
 {
     if (!has_proof(p))
         violated(c, "the record verifies", "see the lines above");
-    return c->invariant == NULL;
+    return c->invariant == NULL && check_backtest(c, p);
 }

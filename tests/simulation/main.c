@@ -60,6 +60,14 @@ static bool play_lines(struct run *r, struct sw_str lines)
         snprintf(script + used, SCRIPT_MAX - used, "%s\n", line);
         r->play.line++;
         r->is_checked |= strcmp(line, FIRST_STEP) == 0;
+        /* These lines change the stored past, so compare it first. */
+        if (r->is_checked && (strstr(line, "erase") != NULL || strstr(line, "restore") != NULL)) {
+            if (r->checker.lived.rises.n > 0 && !check_backtest(&r->checker, &r->play)) {
+                free(line);
+                return false;
+            }
+            r->checker.lived.is_over = true;
+        }
         run_line(&r->play, line);
         if (r->is_checked && line[0] != '#')
             holds = check_step(&r->checker, &r->play, line);
@@ -106,6 +114,8 @@ static void play(uint64_t seed, const char *script, struct result *result)
     play_end(&r.play);
     free(r.checker.cases.at);
     free(r.checker.orders.at);
+    free(r.checker.lived.rises.at);
+    sw_ruleset_free(r.checker.lived.rules);
 }
 
 /* Records why a child process ended early: its "Bail out!" line without the position, if any. */

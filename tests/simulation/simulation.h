@@ -57,7 +57,24 @@ struct order {
     sw_day period; /* the day, or the Monday of the week */
 };
 
+/* A rise of a household's level between two checks. */
+struct seen_rise {
+    char household[24];
+    sw_day from, until;
+    uint8_t level;
+};
+
+/* The first part of a run, which was lived under one ruleset. */
+struct lived {
+    struct sw_ruleset *rules;
+    sw_day first, last;
+    bool is_over;
+    uint8_t level[64]; /* of each household, at the last check */
+    SW_ROWS(struct seen_rise) rises;
+};
+
 struct checker {
+    struct lived lived;
     SW_ROWS(struct order) orders; /* since the visit budget last changed */
     struct sw_sending sending;    /* the settings under which `orders` were counted */
     SW_ROWS(struct case_memory) cases;
@@ -77,5 +94,15 @@ struct checker {
 bool check_step(struct checker *c, struct play *p, const char *line);
 /* Checks the stored record at the end of a run. Returns false as check_step() does. */
 bool check_end(struct checker *c, struct play *p);
+/* Records that an invariant has failed, unless another has before. */
+void violated(struct checker *c, const char *invariant, const char *format, ...) SW_PRINTF(3, 4);
+
+/* ---- backtest.c --------------------------------------------------------------------------- */
+
+/* Notes the levels that have risen since the last call. */
+void note_rises(struct checker *c, const struct play *p);
+/* Backtests the database and compares it with the rises so far. Returns false as check_step() does.
+ */
+bool check_backtest(struct checker *c, struct play *p);
 
 #endif

@@ -433,6 +433,27 @@ const struct sw_operation sw_rules_operations[] = {
         .handler = sw_rules_preview,
     },
     {
+        .name = "rules backtest",
+        .summary = N_("Show the work that rules would have caused, and the families missed"),
+        .details = N_("The rules are run over the stored past, as it was known on each day, and "
+                      "compared with the active ones. "
+                      "Recorded answers are used where there are any, and others are estimated. A "
+                      "family is confirmed in need "
+                      "when a visit finds need or the county begins to monitor it. Nothing is "
+                      "changed or sent, and the daemon need not be running."),
+        .args = SW_ARGS({"rules", "FOLDER|NUMBER",
+                         N_("a folder or an activation's number; by default the configured folder"),
+                         .is_positional = true},
+                        SW_ARGS_BACKTEST),
+        .example = "--curve ask_line",
+        .kind = SW_OP_DOCUMENT,
+        .place = SW_RUNS_LOCALLY,
+        .audit = "list/backtest",
+        .handler = sw_rules_backtest,
+        .render = sw_backtest_render,
+        .has_own_csv = true,
+    },
+    {
         .name = "rules diff",
         .summary = N_("Print the changes between two versions as a form for signature"),
         .args = SW_ARGS({"old", "OLD",

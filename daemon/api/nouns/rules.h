@@ -60,6 +60,22 @@ enum sw_status sw_rules_check(struct sw_call *call);
 enum sw_status sw_rules_test(struct sw_call *call);
 /* Handles `rules preview`: reports the effect that a version of the rules would have now. */
 enum sw_status sw_rules_preview(struct sw_call *call);
+/* Handles `rules backtest`: runs a version of the rules over the stored past. */
+enum sw_status sw_rules_backtest(struct sw_call *call);
+/* Handles `tuning backtest`: the same for the active rules with changes from the workbench. */
+enum sw_status sw_tuning_backtest(struct sw_call *call);
+/* Prints the result of either backtest as tables. */
+void sw_backtest_render(const struct sw_json *result, FILE *out);
+/* The arguments that the two backtests share. */
+#define SW_ARGS_BACKTEST                                                                           \
+    {"curve", "PARAMETER", N_("try this parameter over its allowed range"), .type = SW_ARG_TEXT},  \
+        {"values", "LIST", N_("the values for --curve instead, separated by commas"),              \
+         .type = SW_ARG_TEXT},                                                                     \
+        {"from", "DATE", N_("count from this day; by default the last 365 days"),                  \
+         .type = SW_ARG_DATE},                                                                     \
+    {                                                                                              \
+        "rises", NULL, N_("also list every rise of a household's level"), .type = SW_ARG_FLAG      \
+    }
 /* Handles `rules diff`: writes the changes between two versions as a page for signature. */
 enum sw_status sw_rules_diff(struct sw_call *call);
 /* Handles `rules rollback`: restores the rule files of an earlier activation and activates them. */

@@ -10,6 +10,7 @@
  * A change that closes orange or red cases takes effect only if each person involved has received
  * the list of these cases from their own preview, and the list is still the same. */
 #include "config/config.h"
+#include "rules.h"
 #include "service/activate.h"
 #include "service/rulecheck.h"
 #include "workbench.h"
@@ -410,6 +411,21 @@ const struct sw_operation sw_tuning_operations[] = {
         .permission = SW_PERMISSION_TUNE,
         .audit = "list/preview",
         .handler = tuning_preview,
+    },
+    {
+        .name = "tuning backtest",
+        .summary = N_("Show which families a change of parameters would have missed"),
+        .details = N_("This is `rules backtest` for the active rules with some changes."),
+        .args = SW_ARGS(CHANGES(false), SW_ARGS_BACKTEST),
+        .example = "--changes '{\"params\":{\"ask_line\":\"20\"}}'",
+        .kind = SW_OP_DOCUMENT,
+        .place = SW_RUNS_ON_DATABASE,
+        .is_long = true,
+        .permission = SW_PERMISSION_TUNE,
+        .audit = "list/backtest",
+        .handler = sw_tuning_backtest,
+        .render = sw_backtest_render,
+        .has_own_csv = true,
     },
     {
         .name = "tuning propose",

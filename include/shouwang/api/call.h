@@ -81,6 +81,7 @@ struct sw_call {
      * was asked about. The caller then gets their names, phones and addresses. */
     bool is_responsible;
     enum sw_status status;
+    unsigned int percent; /* how much of a slow query is done; see sw_call_progress() */
     /* the final JSON of the call, either its result or an error document; set by
      * sw_call_finish() */
     struct sw_buf out;
@@ -205,6 +206,9 @@ enum sw_status sw_call_error(struct sw_call *call, const struct sw_err *err);
 /* Records a confirmation or hint. It becomes an entry of "notes", which the CLI prints to stderr.
  */
 void sw_call_note(struct sw_call *call, const char *fmt, ...) SW_PRINTF(2, 3);
+/* Reports the progress of a call that runs in the CLI or on the database. A terminal shows a bar,
+ * and an HTTP client gets "percent" with status 202. Progress also renews a worker's time limit. */
+void sw_call_progress(void *call, uint64_t done, uint64_t total);
 /* Returns `text` with each pseudonym replaced by its value, if the caller may read that, or else by
  * its mask, and records the read in the audit log. sw_call_finish() does this to every result, so a
  * handler needs it only to measure or convert a text. In a child of the daemon it returns `text` as

@@ -130,6 +130,8 @@ struct sw_operation {
     const char *example;
     enum sw_operation_kind kind;
     enum sw_operation_place place;
+    /* The query can take minutes. The daemon runs one such query at a time, beside the others. */
+    bool is_long;
 
     /* The permission (a bit of enum sw_permission) that a logged-in person or an API token needs to
      * call the operation. With 0, only local users of the CLI or the control socket may call it. */

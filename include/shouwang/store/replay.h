@@ -16,6 +16,10 @@ struct sw_replay {
     int64_t pos;
     /* Called with the effects of each input; returns false to stop the replay. May be NULL. */
     bool (*each)(void *ctx, bool accepted, const struct sw_effects *fx);
+    /* If set, replays each input in place of sw_engine_replay(), for a backtest. `rules` is the
+     * ruleset that the input activates, which the callee then owns, or NULL. The caller must set
+     * `engine` and `facts_only`. */
+    bool (*replay)(void *ctx, const struct sw_input *in, struct sw_ruleset *rules);
     void *ctx;
     struct sw_err *err;
     /* only rebuild the register and the histories; do not evaluate rules or make decisions again */
@@ -38,6 +42,11 @@ struct sw_replay {
  * does not begin with a ruleset, a stored ruleset no longer compiles, or the pseudonym key is
  * unavailable. */
 enum sw_code sw_replay_run(struct sw_replay *r);
+/* Reads the key with which an engine for this database is created, and the position and time of
+ * the log's last input. Both are 0 if the log is empty. Returns SW_EBAD without the right key file.
+ */
+enum sw_code sw_query_log_end(struct sw_query *q, struct sw_hash_key *key, struct sw_input *last,
+                              struct sw_err *err);
 /* Appends to `out` the source code fingerprint (sw_code_fingerprint) and the version of the program
  * that last made decisions in this database, separated by a space. Appends nothing if the database
  * is from an old version that did not store its decisions. */

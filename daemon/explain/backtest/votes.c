@@ -1,0 +1,116 @@
+/* votes.c - supplies the informants' votes for a case that is not in the record.
+ *
+ * The engine chooses the informants and counts their votes. An informant who really voted on the
+ * family at about that time gives the same vote. Any other vote is drawn, with the chance that the
+ * county's record shows after the same earlier opinions. A draw depends only on the family, the
+ * informant and the number of earlier votes, so that runs are repeatable and comparable. */
+#include "backtest_internal.h"
+#include <stdlib.h>
+
+enum draw { DRAW_LATE, DRAW_SILENT, DRAW_VOTE };
+
+/* Returns a number in [0, 1) that is fixed by its arguments. */
+static double draw(const struct sw_course *c, uint32_t cadre, uint32_t round, enum draw kind)
+{
+    const uint32_t words[] = {c->subject, cadre, round << 2 | kind};
+
+    return (double)(sw_siphash((struct sw_hash_key){0}, words, sizeof(words)) >> 11) * 0x1p-53;
+}
+
+/* Adds the votes in the branch's own cases to the opinions. Returns how often `cadre` was asked. */
+static uint32_t add_branch_votes(const struct sw_course *c, uint32_t cadre,
+                                 const struct sw_need *need, struct sw_opinions *opinions)
+{
+    uint32_t asked = 0;
+
+    for (uint32_t i = c->state->newest_case; i != SW_NONE; i = sw_case_at(c->e, i)->earlier) {
+        const struct sw_case *was = sw_case_at(c->e, i);
+        bool counts =
+            was->closed == SW_DAY_NEVER || sw_need_on(c->track->record, was->closed) == need;
+
+        for (const struct sw_asked *v = was->vote; v < was->vote + ASKED_MAX; v++) {
+            asked += v->cadre == cadre;
+            if (counts && (v->cadre != cadre || opinions->own == VOTE_NONE))
+                sw_opinions_add(opinions, v->cadre == cadre, v->answer);
+        }
+    }
+    return asked;
+}
+
+/* Adds the recorded votes to the opinions. Returns the days between `day` and the nearest vote of
+ * `cadre`, or INT32_MAX if there is none. */
+static int32_t add_recorded_votes(const struct sw_course *c, uint32_t cadre, sw_day day,
+                                  struct sw_opinions *opinions)
+{
+    const struct sw_subject_record *r = c->track->record;
+    const struct sw_need *need = sw_need_on(r, day);
+    struct sw_str id = sw_intern_text(&c->e->registry.cadre_id, cadre);
+    int32_t nearest = INT32_MAX;
+
+    for (uint32_t i = 0; i < r->entries.n; i++) {
+        const struct sw_entry *x = &r->entries.at[i];
+
+        if (x->kind != ENTRY_VOTE || sw_need_on(r, x->day) != need)
+            continue;
+        if (!sw_str_eq(sw_intern_text(&c->b->outcomes->voters, x->voter), id)) {
+            sw_opinions_add(opinions, false, x->value);
+        } else if (abs(x->day - day) < nearest) {
+            nearest = abs(x->day - day);
+            sw_opinions_add(opinions, true, x->value);
+        }
+    }
+    return nearest;
+}
+
+/* Returns an informant's vote, or VOTE_LATE if it comes only after others have been asked. */
+static enum sw_vote vote_of(const struct sw_course *c, const struct sw_asked *asked, sw_day day)
+{
+    const struct sw_outcomes *o = c->b->outcomes;
+    const struct sw_need *need = sw_need_on(c->track->record, day);
+    struct sw_opinions opinions = {.is_in_need = need != NULL};
+    uint32_t round = add_branch_votes(c, asked->cadre, need, &opinions);
+    double chance;
+
+    if (sw_is_area(c->subject))
+        return VOTE_COPES;
+    if (asked->answer == VOTE_NONE &&
+        draw(c, asked->cadre, round, DRAW_LATE) <
+            sw_mean_or((struct sw_mean){o->timeouts, o->questions}, 0.1))
+        return VOTE_LATE;
+    if (add_recorded_votes(c, asked->cadre, day, &opinions) <= VOTE_DAYS)
+        return (enum sw_vote)opinions.own;
+    chance = sw_needy_chance(o, &opinions);
+    c->branch->is_drawn = true;
+    if (draw(c, asked->cadre, round, DRAW_SILENT) >
+        sw_mean_or((struct sw_mean){o->needy.n, o->questions}, 0.9))
+        return VOTE_UNSURE;
+    sw_course_count(c, SW_TALLY_DRAWN_MEAN, day, chance);
+    sw_course_count(c, SW_TALLY_DRAWN_VARIANCE, day, chance * (1 - chance));
+    return draw(c, asked->cadre, round, DRAW_VOTE) < chance ? VOTE_NEEDY : VOTE_COPES;
+}
+
+/* Lets all informants answer whose vote is `awaited`. Returns false if there are none. */
+static bool collect(const struct sw_course *c, enum sw_vote awaited, sw_day day)
+{
+    struct sw_case *open = sw_case_edit(c->e, c->state->newest_case);
+    bool any = false;
+
+    for (struct sw_asked *v = open->vote; v < open->vote + ASKED_MAX; v++) {
+        if (v->cadre != SW_NONE && v->answer == awaited) {
+            v->answer = (uint8_t)vote_of(c, v, day);
+            any = true;
+        }
+    }
+    return any;
+}
+
+bool sw_course_poll(const struct sw_course *c, sw_day day)
+{
+    do {
+        int32_t asked = sw_case_add_voters(c->e, c->state->newest_case);
+
+        sw_course_count(c, SW_TALLY_QUESTIONS, day, asked);
+        sw_course_count(c, SW_TALLY_NEW_QUESTIONS, day, asked);
+    } while (collect(c, VOTE_NONE, day) || collect(c, VOTE_LATE, day));
+    return sw_votes_call_for_visit(c->e, sw_case_at(c->e, c->state->newest_case));
+}

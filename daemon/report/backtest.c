@@ -1,0 +1,142 @@
+/* backtest.c - feeds a database's steps and log to backtests.
+ *
+ * Two backtests run at a time, each with its own connection, ruleset and engine. Two rulesets get a
+ * thread each, and a single one is split by household. */
+#include "scan.h"
+#include <pthread.h>
+#include <shouwang/report/backtest.h>
+#include <shouwang/rules/tuned.h>
+#include <shouwang/store/replay.h>
+
+enum { THREADS = 2 };
+
+/* ---- the recorded answers ----------------------------------------------------------------- */
+
+struct reading {
+    struct sw_outcomes *outcomes;
+    int64_t end;
+};
+
+static bool take_case(void *ctx, void *subject, const struct sw_case_row *c)
+{
+    *(uint32_t *)subject = sw_outcomes_subject(((struct reading *)ctx)->outcomes, c);
+    return true;
+}
+
+static void take_step(void *ctx, void *subject, const struct sw_scanned_step *s)
+{
+    const struct reading *r = ctx;
+
+    if (s->row->seq <= r->end)
+        sw_outcomes_add(r->outcomes, *(uint32_t *)subject, s->row, s->data);
+}
+
+/* ---- the log ------------------------------------------------------------------------------ */
+
+struct job {
+    const struct sw_backtest_request *request;
+    size_t index, n_jobs;
+    struct sw_ruleset *rules;
+    struct sw_backtest *backtest;
+    struct sw_replay replay;
+    enum sw_code rc;
+    struct sw_err err;
+};
+
+static bool replay_input(void *job, const struct sw_input *in, struct sw_ruleset *activated)
+{
+    return sw_backtest_input(((struct job *)job)->backtest, in, activated);
+}
+
+/* Reports the progress of the calling thread's job, and stops at the requested end of the log. */
+static bool after_input(void *job, bool accepted, const struct sw_effects *fx)
+{
+    const struct job *j = job;
+    const struct sw_backtest_request *r = j->request;
+    uint64_t end = (uint64_t)r->end;
+
+    (void)accepted;
+    (void)fx;
+    if (r->progress != NULL && j->index % THREADS == 0)
+        r->progress(r->ctx, j->index / THREADS * end + (uint64_t)j->replay.pos,
+                    (j->n_jobs + THREADS - 1) / THREADS * end);
+    return j->replay.pos < r->end;
+}
+
+static void *run_job(void *job)
+{
+    struct job *j = job;
+
+    if (j->rc == SW_OK)
+        j->rc = sw_replay_run(&j->replay);
+    return NULL;
+}
+
+static void prepare_job(struct job *j, const struct sw_outcomes *outcomes)
+{
+    const struct sw_backtest_request *r = j->request;
+    struct sw_backtest_plan plan = r->plans[j->index % r->n_plans];
+    const struct sw_bundle *files = sw_ruleset_bundle(plan.rules);
+    struct sw_diag ignored = {0};
+
+    /* Compile the rules again, because threads cannot share a ruleset. */
+    plan.rules = j->rules = sw_ruleset_tune(files, sw_bundle_tuned(files), "", &ignored);
+    sw_diag_free(&ignored);
+    SW_ASSERT(j->rules != NULL);
+    plan.shard = (uint32_t)(j->index / r->n_plans);
+    plan.shards = (uint32_t)(j->n_jobs / r->n_plans);
+    j->backtest = sw_backtest_new(&plan, r->key, outcomes);
+    j->replay = (struct sw_replay){.engine = sw_backtest_engine(j->backtest),
+                                   .replay = replay_input,
+                                   .each = after_input,
+                                   .ctx = j,
+                                   .err = &j->err,
+                                   .facts_only = true};
+    j->rc = sw_query_open(&j->replay.q, r->database, &j->err);
+    if (j->rc == SW_OK)
+        sw_query_key_file(j->replay.q, r->key_file);
+}
+
+/* Runs one job, or two side by side. If no thread can be started, they run in turn. */
+static void run_jobs(struct job *jobs, size_t n)
+{
+    pthread_t thread;
+    bool has_thread = n > 1 && pthread_create(&thread, NULL, run_job, &jobs[1]) == 0;
+
+    run_job(&jobs[0]);
+    if (has_thread)
+        pthread_join(thread, NULL);
+    else if (n > 1)
+        run_job(&jobs[1]);
+}
+
+enum sw_code sw_query_backtest(struct sw_query *q, const struct sw_backtest_request *request,
+                               struct sw_backtest_result *results, struct sw_err *err)
+{
+    struct reading reading = {sw_outcomes_new(request->active), request->end};
+    const struct sw_scan scan = {&reading, sizeof(uint32_t), .on_case = take_case,
+                                 .on_step = take_step};
+    size_t n_jobs = request->n_plans == 1 ? THREADS : request->n_plans;
+    enum sw_code rc = sw_scan_cases(q, &scan, err);
+
+    sw_outcomes_finish(reading.outcomes);
+    for (size_t first = 0; rc == SW_OK && first < n_jobs; first += THREADS) {
+        struct job jobs[THREADS];
+        size_t n = n_jobs - first < THREADS ? n_jobs - first : THREADS;
+
+        for (size_t i = 0; i < n; i++) {
+            jobs[i] = (struct job){.request = request, .index = first + i, .n_jobs = n_jobs};
+            prepare_job(&jobs[i], reading.outcomes);
+        }
+        run_jobs(jobs, n);
+        for (struct job *j = jobs; j < jobs + n; j++) {
+            sw_backtest_finish(j->backtest, &results[j->index % request->n_plans]);
+            sw_query_close(j->replay.q);
+            sw_ruleset_free(j->rules);
+            if (rc == SW_OK && j->rc != SW_OK)
+                rc = sw_fail(err, j->rc, "%s", j->err.text);
+        }
+    }
+    sw_outcomes_free(reading.outcomes);
+    return rc;
+}

@@ -1,0 +1,108 @@
+/* backtest.c - checks that a backtest reproduces the rises of levels that the simulation saw, and
+ * that a curve agrees with it.
+ *
+ * Rises are collected until the rules or the stored past change. Other runs only compare the curve,
+ * which also shows that any log can be backtested. */
+#include "simulation.h"
+#include <errno.h>
+#include <pthread.h>
+#include <shouwang/report/backtest.h>
+#include <shouwang/store/replay.h>
+
+enum { SHORTEST_RETENTION = 365 };
+
+int __wrap_pthread_create(pthread_t *thread, const pthread_attr_t *attr, void *(*run)(void *),
+                          void *arg);
+
+/* Refuses to start a thread, so that backtests run in turn. The cache of compiled rules
+ * (../scenario/compiled.c) would otherwise give two threads the same ruleset. */
+int __wrap_pthread_create(pthread_t *thread, const pthread_attr_t *attr, void *(*run)(void *),
+                          void *arg)
+{
+    (void)thread;
+    (void)attr;
+    (void)run;
+    (void)arg;
+    return EAGAIN;
+}
+
+void note_rises(struct checker *c, const struct play *p)
+{
+    const struct sw_engine *e = sw_service_engine(p->service);
+    struct lived *l = &c->lived;
+
+    if (l->rules == NULL) {
+        l->rules = sw_ruleset_ref(e->rules);
+        l->first = l->last = e->today;
+    }
+    if (e->today - l->first >= SHORTEST_RETENTION)
+        l->rises.n = 0;
+    l->is_over |= e->today - l->first >= SHORTEST_RETENTION ||
+                  strcmp(sw_ruleset_digest(l->rules), sw_ruleset_digest(e->rules)) != 0;
+    for (uint32_t h = 0; !l->is_over && h < sw_household_count(e) && h < sizeof(l->level); h++) {
+        struct seen_rise rise = {
+            .from = l->last, .until = e->today, .level = sw_subject_of(e, h)->level};
+
+        snprintf(rise.household, sizeof(rise.household), "%.*s",
+                 SW_STR_ARG(sw_intern_text(&e->registry.household_id, h)));
+        if (rise.level > l->level[h])
+            *SW_ADD(l->rises) = rise;
+        l->level[h] = rise.level;
+    }
+    l->last = e->today;
+}
+
+/* Checks whether the result has a rise of the household, in those days, to that level or above. */
+static bool has_rise(const struct sw_backtest_result *r, const struct sw_ruleset *rules,
+                     const struct seen_rise *seen)
+{
+    for (uint32_t i = 0; i < r->rises.n; i++) {
+        const struct sw_rise *rise = &r->rises.at[i];
+
+        for (size_t level = seen->level; level <= rules->n_levels; level++) {
+            if (sw_str_is(rise->household, seen->household) && rise->day >= seen->from &&
+                rise->day <= seen->until && sw_str_eq(rise->level, rules->level[level].name))
+                return true;
+        }
+    }
+    return false;
+}
+
+bool check_backtest(struct checker *c, struct play *p)
+{
+    struct lived *l = &c->lived;
+    struct sw_param_curve curve;
+    const struct sw_backtest_plan plans[] = {{l->rules, .until = l->last, .lists_rises = true},
+                                             {l->rules, .until = l->last, .curve = &curve}};
+    struct sw_backtest_request request = {p->database, .active = l->rules, .plans = plans,
+                                          .n_plans = 2};
+    struct sw_backtest_result results[2] = {0};
+    struct sw_input last;
+    struct sw_query *q;
+    struct sw_err err;
+
+    if (l->rules == NULL)
+        return true;
+    if (sw_param_curve_choose(&curve, l->rules,
+                              sw_str(p->line % 2 == 0 ? "ask_line" : "savings_unit"), SW_STR(""),
+                              l->last, &results[1].arena, &err) != SW_OK ||
+        sw_query_open(&q, p->database, &err) != SW_OK ||
+        sw_query_log_end(q, &request.key, &last, &err) != SW_OK)
+        bail(p, err.text);
+    request.end = last.seq;
+    if (sw_query_backtest(q, &request, results, &err) != SW_OK)
+        bail(p, err.text);
+    for (uint32_t i = 0; i < l->rises.n; i++) {
+        if (!has_rise(&results[0], l->rules, &l->rises.at[i]))
+            violated(c, "a backtest reproduces the rises of levels", "not that of %s to level %d",
+                     l->rises.at[i].household, l->rises.at[i].level);
+    }
+    if (results[0].tally[0][SW_TALLY_ALERTS] != results[1].tally[curve.current][SW_TALLY_ALERTS])
+        violated(c, "a curve agrees with the backtest at today's value", "the alerts differ");
+    l->rises.n = 0;
+    l->is_over = true;
+    sw_backtest_result_free(&results[0]);
+    sw_backtest_result_free(&results[1]);
+    sw_query_close(q);
+    return c->invariant == NULL;
+}
