@@ -161,11 +161,13 @@ await test('the noisiest rule: changed, tried, agreed by another, taken back', a
   await tap(page, '试算：影响哪些户');
   const before = openCases(), more = parseInt(await page.locator('.figure', { hasText: '新进入预警' }).innerText());
   assert.ok(more > 0);
+  await sees(page, '查实的困难户');
   await inspect(page, 'tune');
   await say(page, '提交审批', '入冬了，早点问');
   await sees(page, '撤销申请');
   const deputy = await visit(county, 'deputy', '/desk', { width: 1440 });
   await deputy.getByText('预警标准调整').click();
+  await sees(deputy, '查实的困难户');
   await inspect(deputy, 'agree', [1440]);
   await tap(deputy, '同意，马上生效');
   await sees(deputy, '周正提出，吴晓岚同意');

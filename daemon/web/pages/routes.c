@@ -22,6 +22,20 @@ static enum sw_status get_file(struct sw_request *r)
     return sw_send_file(r, sw_str(r->path.p + 1));
 }
 
+/* Sends Chart.js, which the Debian package libjs-chart.js installs. Without it, the workbench shows
+ * a curve as a table only. */
+static enum sw_status get_chart_library(struct sw_request *r)
+{
+    struct sw_buf text = {0};
+    enum sw_code rc =
+        sw_file_read("/usr/share/javascript/chart.js/chart.min.js", 1 << 20, &text, NULL);
+
+    r->body = sw_buf_move(&text, &r->call->arena);
+    r->type = "text/javascript; charset=utf-8";
+    r->is_cacheable = true;
+    return rc == SW_OK ? SW_STATUS_OK : sw_call_fail(r->call, SW_STATUS_NOT_FOUND, "没有这一页");
+}
+
 #define PUBLIC 0 /* the route needs no login */
 /* The value of a route's `login_age` that accepts any logged-in user, however long ago the login
  * was. */
@@ -40,6 +54,7 @@ static const struct route {
     {"POST", "/login", PUBLIC, 0, sw_post_login},
     {"GET", "/setup", PUBLIC, 0, sw_get_setup},
     {"POST", "/setup", PUBLIC, 0, sw_post_setup},
+    {"GET", "/desk/chart.js", PUBLIC, 0, get_chart_library},
     {"GET", "/desk/*", PUBLIC, 0, get_file},
     {"GET", "/screen", PUBLIC, 0, get_screen},
     /* This route needs no login, because its handler checks the access token of a wall screen. */

@@ -20,7 +20,8 @@ export async function request(path, options = {}) {
   } catch (e) {
     throw new Error('连不上');
   }
-  if (response.status === 202) return request(path, options); // a slow query is still running
+  // A slow query is still running. `onProgress` receives its percentage, and may return false to give it up.
+  if (response.status === 202) return options.onProgress && options.onProgress(body.percent) === false ? undefined : request(path, options);
   if (response.ok) return body;
   throw Object.assign(new Error(body.detail || '系统没有答复，请刷新看看办成了没有'), { needsLogin: response.status === 401, needs: body.needs, status: response.status });
 }

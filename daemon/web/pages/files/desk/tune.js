@@ -1,6 +1,7 @@
 // tune.js - changes parameters: preview the effect and cost, propose, have a second person approve, or revert.
 import { html, useState } from './view.js';
 import { labelOf, me, post, query, request, useData } from './data.js';
+import { Curve, Missed } from './backtest.js';
 import { noisierFirst, useFigures, visitsPerTrue } from './reports.js';
 import { Bar, Card, Action, Figure, Level, Loaded, Pager, ROWS, Table } from './components.js';
 
@@ -24,7 +25,7 @@ function describe(changes, all) {
 function Uncounted({ changes }) {
   const params = Object.keys({ ...JSON.parse(changes).params });
   return html`
-    ${params.includes('voting') && html`<p class="bad">换表决办法不改各户的等级，改的是以后问谁、去不去，试算里的人次不准。
+    ${params.includes('voting') && html`<p class="bad">换表决办法不改各户的等级，改的是以后问谁、去不去，试算里的人次不准，请以回测为准。
       模拟中，“多数说了算”入户少一半，但人看不准时多漏一成半困难户。请先看“核查成效”。</p>`}
     ${params.some(name => name.startsWith('income_')) && html`<p class="dim">试算只算预警，没有算收入排队的变化；生效以后请看“收入排队”。</p>`}`;
 }
@@ -79,16 +80,17 @@ function Preview({ preview, record }) {
 
 // ---- the form ----
 
-const Param = ({ p, value, set }) => html`<div class="param">
+const Param = ({ p, value, set, plot }) => html`<div class="param">
   <label class="row"><b>${p.label}</b>
     ${p.choices ? html`<select onChange=${e => set(e.target.value)}>
       ${p.choices.map((label, i) => html`<option value=${i + 1} selected=${i + 1 === Number(value)}>${label}</option>`)}</select>`
     : html`<input type="number" min=${p.min} max=${p.max} step=${p.is_whole ? 1 : 'any'} value=${value} onInput=${e => set(e.target.value)} />`}
     ${p.unit} ${value !== p.value && html`<mark>原来 ${shown(p, p.value)}</mark>`}</label>
   <p class="dim">${[!p.choices && `可填${p.min}～${p.max}`, p.source, p.filed && `规则文件里是${shown(p, p.filed)}`, ...p.notes].filter(Boolean).join('。')}</p>
+  <p><button title=${p.label} onClick=${plot}>看曲线</button></p>
 </div>`;
 
-function Form({ all, rule, changes, setChanges, children }) {
+function Form({ all, rule, changes, setChanges, plot, children }) {
   const [word, setWord] = useState('');
   const change = (key, name, value, was) => setChanges({ ...changes, [key]: { ...changes[key], [name]: value === was ? undefined : value } });
   const valueOf = (key, name, was) => changes[key][name] === undefined ? was : changes[key][name];
@@ -100,7 +102,7 @@ function Form({ all, rule, changes, setChanges, children }) {
         onChange=${e => change('rules', rule.name, e.target.checked, !!rule.is_on)} />使用这条规则</label>`
       : html`<label class="row">查找 <input type="search" value=${word} onInput=${e => setWord(e.target.value)} /></label>`}
     ${params.map(p => html`<${Param} key=${p.name} p=${p} value=${valueOf('params', p.name, p.value)}
-      set=${value => change('params', p.name, value, p.value)} />`)}
+      plot=${() => plot(p.name)} set=${value => change('params', p.name, value, p.value)} />`)}
     ${params.length === 0 && html`<p class="dim">没有可调的数字。</p>`}
     <div class="row stays">${children}</div>
   <//>`;
@@ -148,6 +150,7 @@ const Proposal = ({ p, all, setTried }) => html`<${Card} title="待审批的调�
   <p><b>${describe(p.data.changes, all)}</b></p>
   <p>因为：${p.data.reason}。提出时影响${p.data.concerned}户。</p>
   <${Uncounted} changes=${p.data.changes} />
+  <${Missed} changes=${p.data.changes} />
   ${p.data.ending && html`<p class="bad">会撤销橙色、红色预警，看过名单才能同意。</p>`}
   <div class="row">
     <${Action} label="看影响哪些户" run=${() => tryOut(p.data.changes).then(tried => setTried({ ...tried, proposal: p }))} />
@@ -167,6 +170,8 @@ function Tuning({ all, name, byRule, record }) {
   const nothing = { params: {}, rules: {} };
   const [changes, setChanges] = useState(nothing);
   const [tried, setTried] = useState({});
+  const [plotted, plot] = useState();
+  const choose = value => setChanges({ ...changes, params: { ...changes.params, [plotted]: value } });
   const rule = all.rules.find(r => r.name === name), text = JSON.stringify(changes);
   async function propose(reason) {
     await post('tuning/propose', { changes: text, reason, seal: tried.seal, ...seenIn(tried), concerned: tried.preview.households.changed });
@@ -176,15 +181,18 @@ function Tuning({ all, name, byRule, record }) {
   return html`
     ${all.proposals.map(p => html`<${Proposal} key=${p.seq} ...${{ p, all, setTried }} />`)}
     <div class="beside">
-      <${Form} ...${{ all, rule, changes, setChanges }}>
+      <${Form} ...${{ all, rule, changes, setChanges, plot }}>
         <${Action} main label="试算：影响哪些户" disabled=${!describe(text, all)} run=${() => tryOut(text).then(setTried)} />
         <span class="dim">${describe(text, all) || '先改一个数字；试算不会改动任何东西'}</span>
       <//>
       <div>
+        ${plotted && html`<div key=${plotted} ref=${reveal}>
+          <${Curve} param=${all.params.find(p => p.name === plotted)} shown=${shown} choose=${choose} close=${() => plot()} /></div>`}
         ${(tried.changes === text || tried.proposal) && html`<div key=${tried.seal} ref=${reveal}>
           <${Card} title="如果现在生效" note=${describe(tried.changes, all)}>
             <${Ending} ending=${tried.preview.ending} />
             <${Uncounted} changes=${tried.changes} />
+            ${!tried.proposal && html`<${Missed} changes=${tried.changes} />`}
             ${tried.proposal ? html`<${AgreeToEnding} tried=${tried} />` : html`<div class="row"><${Action} main label="提交审批" asks="调整原因" run=${propose} />
               <span class="dim">另一位有权限的人同意后生效</span></div>`}
             <${Preview} preview=${tried.preview} record=${record} />

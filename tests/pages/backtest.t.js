@@ -1,0 +1,50 @@
+// Tests the curve of a parameter, and the missed families on the screens for proposing and approving a change.
+import assert from 'node:assert/strict';
+import { browser, complaints, inspect, sees, tap, visit } from './browser.js';
+import { County } from './county.js';
+import { done, test } from './tap.js';
+
+const county = await new County().open({ households: 100 });
+const page = await visit(county, 'county', '/desk#tune', { width: 1440 });
+const plot = label => tap(page.locator('.param', { hasText: label }).first(), '看曲线');
+
+// Each household has means of 34 000 yuan, so the bills are 14, 16, 18 … % of them.
+const numbers = [...Array(24).keys()].map(i => 1000 + i);
+await county.publish(...numbers.map((n, i) => county.bill(n, 340 * (14 + 2 * i) + 10)));
+
+await test('without outcomes, the page says that it cannot be known who would be missed', async () => {
+  await plot('先问的线');
+  await sees(page, '查实的户太少');
+  await plot('独居老人的年龄');
+  await sees(page, '这个数不管取多少');
+});
+
+await test("the curve is drawn, with today's value marked", async () => {
+  county.pass(3600);
+  for (const n of numbers) await county.tool('case', 'act', county.caseOf(`H${n}`), n % 2 ? 'not_true' : 'needs_help', '--by', 'town', '--reason', '看过');
+  await plot('先问的线');
+  await sees(page, '查实的困难户12户');
+  await sees(page, '现在 12%');
+  assert.equal(await page.getByText('查实的户太少').count(), 0);
+  await inspect(page, 'curve', [360, 1440]);
+  const { data, pointRadius } = await page.evaluate(() => Chart.getChart(document.querySelector('canvas')).data.datasets[0]);
+  assert.deepEqual([data[pointRadius.indexOf(8)], data.at(-1)], [{ x: 24, y: 12 }, { x: 0, y: 0 }]);
+});
+
+await test('proposer and approver see the missed families beside the saving', async () => {
+  await tap(page, '改为19%');
+  await tap(page, '试算：影响哪些户');
+  await sees(page, '漏掉：不会预警');
+  await tap(page, '提交审批');
+  await page.locator('[name=word]').fill('问得太多');
+  await page.locator('[name=word]').press('Enter');
+  await sees(page, '撤销申请');
+  const deputy = await visit(county, 'deputy', '/desk#tune', { width: 1440 });
+  await sees(deputy, '少3次');
+  assert.deepEqual(await deputy.getByLabel('会漏掉或晚发现的困难户').getByRole('link').allInnerTexts(), ['大溪镇石桥村 张德福', '大溪镇石桥村 刘有才']);
+  await inspect(deputy, 'missed', [360, 1440]);
+  assert.deepEqual(complaints, []);
+});
+
+await browser.close();
+await done(county);
