@@ -448,7 +448,7 @@ $(B)/tests/bench/backtest_time: $(B)/tests/bench/backtest_time.o $(B)/libedge.a 
 bench-backtest:
 	@.ci/packages test bench
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(B)/tests/bench/backtest_time
-	cd tests/bench/duckdb && npm ci --no-fund --no-audit
+	cd tests/bench/duckdb && npm install --no-package-lock --no-fund --no-audit
 	SHOUWANG_BUILD=$(abspath $(B)) tests/bench/backtest
 .PHONY: bench-backtest
 
