@@ -338,8 +338,6 @@ static struct sw_value pick(const struct sw_value *arg, uint32_t n, enum order w
 {
     struct sw_value best;
 
-    if (n == 2 && arg[0].kind == SW_KMONEY && arg[1].kind == SW_KMONEY)
-        return arg[wanted == ORDER_LESS ? arg[1].i < arg[0].i : arg[1].i > arg[0].i];
     if (n == 1 && arg[0].kind == SW_KLIST) {
         n = arg[0].list->n;
         arg = arg[0].list->at;

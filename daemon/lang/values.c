@@ -96,7 +96,6 @@ static enum order order_numbers(struct sw_value a, struct sw_value b)
     case SW_KDOUBLE << 8 | SW_KDOUBLE: return order_double(a.d, b.d);
     case SW_KINT << 8 | SW_KUINT: return order_int_uint(a.i, b.u);
     case SW_KINT << 8 | SW_KDOUBLE: return order_int_double(a.i, b.d);
-    case SW_KDOUBLE << 8 | SW_KINT: return reverse(order_int_double(b.i, a.d));
     case SW_KUINT << 8 | SW_KDOUBLE: return order_uint_double(a.u, b.d);
     default: return reverse(order_numbers(b, a));
     }

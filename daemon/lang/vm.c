@@ -190,6 +190,25 @@ static inline void store_macro(struct sw_frame *frame, uint32_t index, const str
         m->is = (struct cached){frame->reads->epoch, frame->horizon, *v};
 }
 
+/* Computes the calls that rules about money make most often, and stores the result in *out, which
+ * may be one of the operands. Returns false for any other call. */
+static inline bool call_inline(sw_native *f, const struct sw_value *x, const struct sw_value *y,
+                               struct sw_value *out)
+{
+    int64_t product;
+
+    if (f == sw_fn_greatest && x->kind == SW_KMONEY && y->kind == SW_KMONEY)
+        *out = sw_value_money(x->i > y->i ? x->i : y->i);
+    else if (f == sw_fn_mul && x->kind == SW_KMONEY && y->kind == SW_KINT &&
+             !__builtin_mul_overflow(x->i, y->i, &product))
+        *out = sw_value_money(product);
+    else if (f == sw_fn_ge && x->kind == SW_KDOUBLE && y->kind == SW_KINT && y->i == (int32_t)y->i)
+        *out = sw_value_bool(x->d >= (double)y->i);
+    else
+        return false;
+    return true;
+}
+
 /* Advances a bytecode loop over a list: copies the next element into the loop's variable, loop[2].
  * If the instruction's operand b is set, also points the frame at the element's fields, so that
  * later instructions can read them in place. */
@@ -297,7 +316,10 @@ struct sw_value sw_vm_run(struct sw_frame *frame, const struct code *code)
             break;
         case I_CALL1: *A = sw_vm_unary(frame, VALUE(i->b), i, code->native[i->d]); break;
         case I_CALL2:
-            *A = sw_vm_binary(frame, VALUE(i->b), VALUE(i->c), i, code->native[i->d]);
+            x = VALUE(i->b);
+            y = VALUE(i->c);
+            if (!call_inline(code->native[i->d], x, y, A))
+                *A = sw_vm_binary(frame, x, y, i, code->native[i->d]);
             break;
         case I_CALL: *A = sw_vm_call(frame, &reg[i->b], i, code->native[i->d]); break;
         case I_LIST:

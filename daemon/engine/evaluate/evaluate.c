@@ -40,14 +40,18 @@ static void due_by(struct evaluation *j, sw_day day)
         j->due = day;
 }
 
-/* Returns the frame in which to evaluate `p`, one of the expressions of the rule `r`. In a backtest
- * it first sets aside the parameter values for which the expression has another result. */
-static struct sw_frame *frame_for(struct evaluation *j, const struct sw_rule *r,
-                                  const struct sw_prog *p)
+/* Evaluates `p`, which is that expression of the rule `r` which `which` names. */
+static struct sw_value value_of(struct evaluation *j, const struct sw_rule *r,
+                                enum sw_expression which, const struct sw_prog *p)
 {
-    if (j->sweep != NULL && sw_rules_has(&j->sweep->readers, (uint32_t)(r - j->e->rules->rule)))
-        sw_sweep_split(j->sweep, p);
-    return j->frame;
+    return j->sweep == NULL || !j->sweep->applies
+               ? sw_eval(p, j->frame)
+               : sw_sweep_eval(j->sweep, (uint32_t)(r - j->e->rules->rule), which, p);
+}
+
+static bool is_true(struct sw_value v)
+{
+    return v.kind == SW_KBOOL && v.b;
 }
 
 /* ---- tasks -------------------------------------------------------------------------------- */
@@ -216,21 +220,20 @@ static bool is_moot(const struct evaluation *j, uint32_t rule)
 static enum sw_truth condition(struct evaluation *j, uint32_t rule)
 {
     const struct sw_rule *r = &j->e->rules->rule[rule];
-    const char *error = NULL;
-    enum sw_truth t;
+    struct sw_value v;
 
     if (!in_force(j, r) || is_moot(j, rule) ||
         (j->sweep != NULL && j->sweep->excluded != NULL && sw_rules_has(j->sweep->excluded, rule)))
         return SW_FALSE;
     j->frame->n_missing = 0;
-    t = sw_eval_truth(r->when, frame_for(j, r, r->when), &error);
+    v = value_of(j, r, EXPRESSION_WHEN, r->when);
+    if (v.kind == SW_KBOOL)
+        return v.b ? SW_TRUE : SW_FALSE;
     /* a run-time error, such as division by zero, leaves the hit as it is */
-    if (error != NULL) {
+    if (v.kind != SW_KUNKNOWN) {
         j->e->evaluator->rule_errors++;
         return SW_TRUTH_UNKNOWN;
     }
-    if (t != SW_TRUTH_UNKNOWN)
-        return t;
     if (r->unknown == SW_UNKNOWN_TASK)
         ask_for_missing(j, rule);
     return r->unknown == SW_UNKNOWN_TRUE    ? SW_TRUE
@@ -245,7 +248,7 @@ static void set_score(struct evaluation *j, struct sw_hit *hit)
 
     if (r->score == NULL)
         return;
-    v = sw_eval(r->score, frame_for(j, r, r->score));
+    v = value_of(j, r, EXPRESSION_SCORE, r->score);
     if (v.kind == SW_KDOUBLE)
         hit->score = v.d;
     else if (v.kind == SW_KINT)
@@ -306,7 +309,7 @@ static void turn_off(struct evaluation *j, uint32_t rule, struct sw_hit *hit)
     enum sw_removal gone = hit->state == HIT_CARRIED ? REMOVAL_RULES : j->removal;
 
     if (hit->state == HIT_ON && r->clear != NULL && in_force(j, r) &&
-        sw_eval_truth(r->clear, frame_for(j, r, r->clear), NULL) != SW_TRUE) {
+        !is_true(value_of(j, r, EXPRESSION_CLEAR, r->clear))) {
         set_score(j, hit);
         return;
     }
@@ -431,7 +434,7 @@ static bool is_more(struct evaluation *j, const struct sw_subject *st, const str
     due_by(j, old);
     if (r->again == NULL)
         return false;
-    more = sw_eval(r->again, frame_for(j, r, r->again));
+    more = value_of(j, r, EXPRESSION_AGAIN, r->again);
     /* The expression just evaluated gives the number of extra points that make a "can cope" answer
      * expire. Evaluate the subject again on the first day on which time alone may change its
      * value. */

@@ -9,6 +9,22 @@
 
 #include "engine/state/state.h"
 
+enum sw_expression {
+    EXPRESSION_WHEN,
+    EXPRESSION_CLEAR,
+    EXPRESSION_SCORE,
+    EXPRESSION_AGAIN,
+    EXPRESSIONS
+};
+
+/* The latest result of one expression of a rule, for reuse within a frame. */
+struct sw_sweep_result {
+    bool reads_param;
+    bool is_shared; /* it refers to no rule whose hit can depend on the parameter */
+    uint64_t frame; /* the number of the frame in which it was computed */
+    struct sw_value result;
+};
+
 struct sw_sweep {
     /* The set of values that share the current evaluation, with bit i for value[i]. The caller sets
      * it, and the evaluation removes bits. It never becomes empty. */
@@ -16,7 +32,7 @@ struct sw_sweep {
     /* The caller clears this when the subject, its events or the day have changed. */
     bool has_frame;
     const struct sw_rule_set *excluded; /* rules that are to count as false, or NULL */
-    struct sw_rule_set readers;         /* the rules that read the parameter */
+    bool applies; /* the values stand for the one in force on the frame's day and in its area */
 
     /* The remaining members are private to sweep.c. */
     const struct sw_value *value;
@@ -24,10 +40,11 @@ struct sw_sweep {
     uint32_t param;
     bool is_cached;    /* a macro or a query over events reads the parameter */
     bool is_threshold; /* sw_prog_has_threshold() holds for every expression that reads it */
-    bool applies;      /* `replaced` is in force on the frame's day and in its area */
     uint32_t budget;
     struct sw_frame frame;
     struct sw_value params[PARAMS_MAX];
+    uint64_t n_frames;
+    struct sw_sweep_result latest[RULES_MAX][EXPRESSIONS];
 };
 
 /* Prepares a zeroed sweep for the parameter e->ctx.varied. The elements of `value`, which is
@@ -37,7 +54,9 @@ void sw_sweep_init(struct sw_sweep *s, const struct sw_engine *e, const struct s
                    sw_day day);
 /* Returns the subject's frame, with its current hits and the first of s->values. */
 struct sw_frame *sw_sweep_frame(struct sw_sweep *s, struct sw_engine *e, uint32_t subject);
-/* Removes from s->values those for which `p` has another result than for the first. */
-void sw_sweep_split(struct sw_sweep *s, const struct sw_prog *p);
+/* Evaluates `p`, an expression of a rule, for the first of s->values, and removes the values that
+ * give another result. Call it only if s->applies. */
+struct sw_value sw_sweep_eval(struct sw_sweep *s, uint32_t rule, enum sw_expression which,
+                              const struct sw_prog *p);
 
 #endif

@@ -221,7 +221,10 @@ static void mark_area_events(struct household *h, const struct sw_history *histo
         const struct sw_stream *st = &h->of.e->rules->schema->streams[spans[i].stream];
         struct sw_cursor c = {.at = spans[i].at, .to = spans[i].to};
 
-        if (st->scope == SW_AREA && sw_history_next(st, &c))
+        /* Whether the events were all retracted matters only if a rule reads them. */
+        if (sw_rules_is_empty(&h->of.e->rules->by_stream[st->id]))
+            h->present[st->id] = true;
+        else if (sw_history_next(st, &c))
             mark_present(h, st->id);
     }
 }
