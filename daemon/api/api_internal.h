@@ -72,6 +72,9 @@ enum sw_status sw_child_start(struct sw_call *call);
 bool sw_child_write_workbook(struct sw_call *call);
 /* Kills all child processes that run queries, and fails their calls. */
 void sw_children_fail(struct sw_calls *calls);
+/* Cancels the queries that must not outlast an erasure or purge: exports, which contain names, and
+ * long queries, whose reading keeps deleted rows on disk. They fail when the rebuild has ended. */
+void sw_children_cancel_outdated(struct sw_calls *calls);
 /* Finishes the queries whose results have waited for a rebuild of the engine. */
 void sw_children_resume(struct sw_calls *calls);
 /* Handles `schema openapi`: writes the OpenAPI document as the call's result. */

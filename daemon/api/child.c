@@ -45,7 +45,8 @@ struct sw_child {
     struct sw_str request;
     /* The call has its result already, and the child converts that to a workbook. */
     bool writes_workbook;
-    pid_t pid; /* the child's process id; 0 while the call is still queued */
+    bool is_cancelled; /* it was started before an erasure or purge, so its result is not sent */
+    pid_t pid;         /* the child's process id; 0 while the call is still queued */
     struct sw_buf output;
     ev_io reader;
     ev_child reaper;
@@ -242,10 +243,11 @@ static void finish_if_done(struct sw_child *c)
     if (c->call->client == NULL || c->pid == 0 || ev_is_active(&c->reader) ||
         ev_is_active(&c->reaper) || sw_service_is_rebuilding(c->call->api->service))
         return;
-    if (code != 0)
+    if (code != 0 && !c->is_cancelled)
         sw_log(SW_LOG_WARN, "api", "a child process gave no result", "operation=\"%s\" exit=%d",
                c->call->op->name, code);
-    finish(c, code == 0          ? NULL
+    finish(c, c->is_cancelled    ? N_("the daemon is busy; try again in a moment")
+              : code == 0        ? NULL
               : code == -SIGALRM ? N_("the query took too long and was stopped; try again later")
                                  : N_("the query failed; the reason is in the service's log"));
     start_queued(calls);
@@ -446,6 +448,16 @@ enum sw_status sw_call_in_child(struct sw_call *call, enum sw_status (*work)(str
 {
     call->continuation = work;
     return sw_child_start(call);
+}
+
+void sw_children_cancel_outdated(struct sw_calls *calls)
+{
+    for (struct sw_child *c = calls->children; c != NULL; c = c->next) {
+        c->is_cancelled =
+            c->writes_workbook || (c->pid != 0 && (writes_body(c->call) || c->call->op->is_long));
+        if (c->is_cancelled && ev_is_active(&c->reaper) && !ev_is_pending(&c->reaper))
+            kill(c->pid, SIGKILL);
+    }
 }
 
 void sw_children_resume(struct sw_calls *calls)

@@ -369,10 +369,12 @@ void sw_calls_start(struct sw_api *api)
 
 void sw_calls_follow_rebuild(struct sw_api *api)
 {
-    if (sw_service_is_rebuilding(api->service))
+    if (sw_service_is_rebuilding(api->service)) {
         sw_uploads_repeat_dry_run(api->calls->uploads);
-    else
+        sw_children_cancel_outdated(api->calls);
+    } else {
         sw_children_resume(api->calls);
+    }
 }
 
 void sw_calls_stop(struct sw_api *api)
