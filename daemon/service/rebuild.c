@@ -176,7 +176,7 @@ void sw_service_finish_rebuild(struct sw_service *p)
 
     p->with_writer = 0;
     if (r->rc != SW_OK && r->rc != SW_EINVALID && r->rc != SW_EFULL && r->rc != SW_EBUSY) {
-        /* The rebuild never ends, so that nothing takes the stand-in for the county. */
+        /* Leave p->rebuild set until the daemon exits, so that no query uses the empty engine. */
         p->dead = true;
         p->conf.hooks.fatal(p->conf.hooks.ctx, r->err.text);
         return;

@@ -19,7 +19,7 @@
 #include <shouwang/rules/steps.h>
 #include <stdlib.h>
 
-/* The longest time, in seconds, that a batch waits for announced inputs. */
+/* The longest time, in seconds, that a batch waits for the inputs that sw_offer.more announces. */
 #define FILL_TIME 0.5
 /* A batch with more effects than this, as from a change of rules, returns its memory to the system.
  */
@@ -238,8 +238,8 @@ static void finish_batch(struct sw_service *p, struct batch *b, sw_time took)
     recycle_batch(p, b);
 }
 
-/* Handles the end of a writer's job, which is a rebuild, a batch, or the service itself for the
- * publishing of a snapshot. */
+/* Handles the end of a writer's job, which is a rebuild, a batch or the publishing of a snapshot.
+ * For the last, `job` points to the service. */
 static void on_committed(void *ctx, void *job, sw_time took)
 {
     struct sw_service *p = ctx;

@@ -215,8 +215,6 @@ static void resume(struct sw_exchange *x)
     ev_timer_start(h->loop, &h->timer);
 }
 
-/* Builds the HTTP response to the request `x`, without sending it. Its headers forbid browsers to
- * guess the content type, and to cache it unless the handler has set Cache-Control. */
 static struct MHD_Response *response_of(struct sw_str body)
 {
     union {
@@ -228,6 +226,8 @@ static struct MHD_Response *response_of(struct sw_str body)
     return MHD_create_response_from_buffer(body.n, bytes.out, MHD_RESPMEM_MUST_COPY);
 }
 
+/* Builds the HTTP response to the request `x`, without sending it. Its headers forbid browsers to
+ * guess the content type, and to cache it unless the handler has set Cache-Control. */
 static void put_response(struct sw_exchange *x, int status, const char *type,
                          struct MHD_Response *response)
 {

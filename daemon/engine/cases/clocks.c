@@ -20,8 +20,8 @@
 
 enum { MINUTES = 60, HOURS = 60 * MINUTES, PAUSE_MAX = 180 };
 
-/* The number of cases that one input starts at the end of a backfill. A tick costs little beside
- * them, and with so few even the small counties of the tests need several ticks. */
+/* The number of cases that one input starts at the end of a backfill. It is small because ticks
+ * are cheap, and so that the small counties of the tests need several ticks too. */
 enum { STARTED_PER_INPUT = 5 };
 
 /* The number of working days that a case may wait with no reminder scheduled before a person is
