@@ -341,6 +341,7 @@ enum sw_refusal sw_event_read_fields(struct sw_arena *arena, const struct sw_str
                                      const struct sw_registry *registry, const struct sw_json *data,
                                      struct sw_value *value, struct sw_err *err)
 {
+    bool skips = registry != NULL && registry->skips_bad_fields;
     size_t texts = 0;
 
     for (uint32_t i = 0; i < st->n_fields; i++)
@@ -350,12 +351,14 @@ enum sw_refusal sw_event_read_fields(struct sw_arena *arena, const struct sw_str
         const struct sw_field *f = sw_stream_field(st, m->key, &i);
         enum sw_refusal r;
 
-        if (f == NULL)
+        if (f == NULL && !skips)
             return unknown_field(st, m->key, err);
-        if (m->kind == SW_JNULL && f->optional)
+        if (f == NULL || (m->kind == SW_JNULL && f->optional))
             continue;
         r = sw_field_read(arena, f, registry, m, &value[i], err);
-        if (r != SW_ACCEPTED)
+        if (r != SW_ACCEPTED && skips && f->type != SW_FPERSON && f->type != SW_FAREA)
+            value[i] = sw_value_unknown(i);
+        else if (r != SW_ACCEPTED)
             return r;
         texts += f->type == SW_FSTRING ? value[i].n : 0;
     }
@@ -532,7 +535,7 @@ static enum sw_refusal check_pending(struct sw_arena *arena, const struct sw_reg
         sw_stream_field(e->stream, SW_STR("person"), &i) != NULL)
         /* The event's subject names the person, so the field `person` counts as present. */
         e->value[i] = (struct sw_value){.kind = SW_KPERSON, .i = SW_NONE};
-    if (r == SW_ACCEPTED && e->has_data && !registry->lenient)
+    if (r == SW_ACCEPTED && e->has_data && !registry->lenient && !registry->skips_bad_fields)
         r = require_fields(e->stream, e->value, err);
     if (r != SW_ACCEPTED) {
         e->missing = (struct sw_str){NULL, 0};
@@ -582,7 +585,8 @@ enum sw_refusal sw_event_read(struct sw_arena *arena, const struct sw_schema *sc
         return check_pending(arena, registry, in, out, err);
     if (r == SW_ACCEPTED && out->has_data)
         r = check_persons(registry, out, person, err);
-    if (r == SW_ACCEPTED && out->has_data && !registry->lenient && !is_erased(in))
+    if (r == SW_ACCEPTED && out->has_data && !registry->lenient && !registry->skips_bad_fields &&
+        !is_erased(in))
         r = require_fields(out->stream, out->value, err);
     return r;
 }

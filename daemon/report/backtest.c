@@ -9,6 +9,9 @@
 #include <shouwang/store/replay.h>
 
 enum { THREADS = 2 };
+/* The log is read in parts, because an open read keeps the service from reusing its write-ahead
+ * log, and from removing erased rows from the disk. */
+enum { INPUTS_PER_READ = 250000 };
 
 /* ---- the recorded answers ----------------------------------------------------------------- */
 
@@ -39,6 +42,7 @@ struct job {
     struct sw_ruleset *rules;
     struct sw_backtest *backtest;
     struct sw_replay replay;
+    int64_t read_from; /* the position at which the current read began */
     enum sw_code rc;
     struct sw_err err;
 };
@@ -48,7 +52,7 @@ static bool replay_input(void *job, const struct sw_input *in, struct sw_ruleset
     return sw_backtest_input(((struct job *)job)->backtest, in, activated);
 }
 
-/* Reports the progress of the calling thread's job, and stops at the requested end of the log. */
+/* Reports the progress of the calling thread's job, and stops at the end of a read. */
 static bool after_input(void *job, bool accepted, const struct sw_effects *fx)
 {
     const struct job *j = job;
@@ -60,15 +64,18 @@ static bool after_input(void *job, bool accepted, const struct sw_effects *fx)
     if (r->progress != NULL && j->index % THREADS == 0)
         r->progress(r->ctx, j->index / THREADS * end + (uint64_t)j->replay.pos,
                     (j->n_jobs + THREADS - 1) / THREADS * end);
-    return j->replay.pos < r->end;
+    return j->replay.pos < r->end && j->replay.pos - j->read_from < INPUTS_PER_READ;
 }
 
 static void *run_job(void *job)
 {
     struct job *j = job;
 
-    if (j->rc == SW_OK)
+    j->read_from = -1;
+    while (j->rc == SW_OK && j->replay.pos < j->request->end && j->replay.pos > j->read_from) {
+        j->read_from = j->replay.pos;
         j->rc = sw_replay_run(&j->replay);
+    }
     return NULL;
 }
 
@@ -83,6 +90,7 @@ static void prepare_job(struct job *j, const struct sw_outcomes *outcomes)
     plan.rules = j->rules = sw_ruleset_tune(files, sw_bundle_tuned(files), "", &ignored);
     sw_diag_free(&ignored);
     SW_ASSERT(j->rules != NULL);
+    sw_backdate_changes(j->rules, r->plans[(j->index + 1) % r->n_plans].rules, plan.until);
     plan.shard = (uint32_t)(j->index / r->n_plans);
     plan.shards = (uint32_t)(j->n_jobs / r->n_plans);
     j->backtest = sw_backtest_new(&plan, r->key, outcomes);

@@ -162,6 +162,19 @@ static bool put_values(const struct sw_param *p, const struct sw_dated *changed,
     return any;
 }
 
+struct sw_str sw_changes_unknown(const struct sw_ruleset *rs, const struct sw_json *changes)
+{
+    for (const struct sw_json *c = sw_json_first(changes, "params"); c != NULL; c = c->next) {
+        if (sw_param_find(rs, c->key) < 0)
+            return c->key;
+    }
+    for (const struct sw_json *c = sw_json_first(changes, "rules"); c != NULL; c = c->next) {
+        if (sw_rule_find(rs, c->key) == SW_NONE)
+            return c->key;
+    }
+    return SW_STR("");
+}
+
 void sw_changes_put(const struct sw_ruleset *rs, const struct sw_json *changes, struct sw_buf *out)
 {
     for (const struct sw_param *p = rs->param; p < rs->param + rs->n_params; p++) {

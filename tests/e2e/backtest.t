@@ -63,10 +63,21 @@ done
 like "$(shouwang rules backtest --curve ask_lien 2>&1)" 'no parameter "ask_lien"' "an unknown parameter is refused"
 like "$(shouwang rules backtest --curve ask_line --values 8,400 2>&1)" 100 "a value out of range is refused"
 like "$(shouwang rules backtest --from 2030-01-01 2>&1)" "ends on 2026-03-14" "a period in the future is refused"
-like "$(shouwang tuning backtest --changes "$(change ask_lien 20)" 2>&1)" "changes nothing" "a misspelt change is refused"
+like "$(shouwang tuning backtest --changes "$(change ask_lien 20)" 2>&1)" 'no parameter or rule "ask_lien"' "a misspelt change is refused"
 
 by_daemon() { control "http://localhost/api/v1/tuning/backtest" | jq -c .families; }
 becomes "$(backtest .families)" "the daemon's worker gives the same result" by_daemon
+
+sed -i '/^ask_line:/s/value: 12/values: [{value: 12}, {from: 2026-03-13, value: 13}]/' "$work/rules/params.yaml"
+cp "$work/rules/schema.yaml" "$work/schema.yaml"
+sed -i 's/^  dibao: .*/&\n  goats: {type: int, optional: true, label: 羊}/' "$work/rules/schema.yaml"
+shouwang rules reload >"$work/reload.log" 2>&1
+is "$(backtest '[.totals[].late]' --changes "$(change ask_line 20)")$(backtest '[.totals[] | .value, .late]' --curve ask_line --values 20)" \
+    '[0,1]["13",0,"20",1]' "a value that began yesterday is tested over the whole period"
+send goats registry.household household/H100425 '{"area":"610999101201","name":"赵五","goats":3}'
+cp "$work/schema.yaml" "$work/rules/schema.yaml"
+is "$(shouwang rules backtest --format json | jq -c '[.households, .unreadable]')" '[5,0]' "a field that the schema has lost costs no household"
+send merge registry.household household/H100421 '{"into":"H100423"}'
 stop_daemon
-is "$(backtest .confirmed)" 2 "the daemon need not be running"
+is "$(backtest '[.confirmed, .left_out]')" '[1,1]' "a family whose case has moved in a merge is counted apart, also without the daemon"
 done_testing

@@ -121,6 +121,15 @@ static void print_cautions(const struct sw_json *result, FILE *out)
                 SW_STR_ARG(sw_json_text(result, "live_from")));
     if (sw_json_is_true(result, "has_later_dates"))
         fputs(_("Some rules or values begin after this period, and have no effect here.\n"), out);
+    if (sw_json_is_true(result, "may_lack_events"))
+        fputs(_("Events of this period may have expired and been purged, so alerts may be "
+                "missing.\n"),
+              out);
+    if (sw_json_int(result, "left_out") > 0)
+        fprintf(
+            out,
+            _("%lld further confirmed families were left out because of a merge or an erasure.\n"),
+            (long long)sw_json_int(result, "left_out"));
     if (sw_json_int(result, "unreadable") > 0)
         fprintf(
             out,
@@ -199,20 +208,27 @@ static enum sw_status open_past(struct run *r)
     char day[SW_DATE_SIZE];
     struct sw_input last;
     struct sw_err err;
+    struct sw_hash_key key;
     const char *title;
 
+    if (sw_call_database(call) == NULL)
+        return SW_STATUS_FAILED;
+    if (sw_query_log_end(call->query, &key, &last, &err) != SW_OK)
+        return sw_call_error(call, &err);
+    if (last.seq == 0)
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND,
+                            _("the log is empty: nothing is known of a county yet"));
     r->active = sw_call_named_rules(call, NULL, true, &title);
     if (r->active == NULL)
         return SW_STATUS_FAILED;
     r->request = (struct sw_backtest_request){.database = call->config->database,
                                               .key_file = call->config->key_file,
+                                              .key = key,
+                                              .end = last.seq,
                                               .active = r->active,
                                               .plans = r->plans,
                                               .progress = sw_call_progress,
                                               .ctx = call};
-    if (sw_query_log_end(sw_call_database(call), &r->request.key, &last, &err) != SW_OK)
-        return sw_call_error(call, &err);
-    r->request.end = last.seq;
     r->until = sw_zone_day(sw_ruleset_schema(r->active)->zone, last.now);
     if (!sw_date_parse(sw_arg(call, "from"), &r->from))
         r->from = r->until - DEFAULT_DAYS + 1;
@@ -374,7 +390,13 @@ static bool load_named(struct run *r)
 static bool load_changed(struct run *r)
 {
     struct sw_str changes = sw_arg(r->call, "changes");
+    struct sw_str unknown = sw_changes_unknown(r->active, sw_call_parse(r->call, changes));
 
+    if (unknown.n > 0) {
+        sw_call_fail(r->call, SW_STATUS_INVALID, _("there is no parameter or rule \"%.*s\""),
+                     SW_STR_ARG(unknown));
+        return false;
+    }
     r->tested = changes.n == 0 ? sw_ruleset_ref(r->active) : with_changes(r, r->active, changes);
     if (r->tested != NULL && changes.n > 0 && tests_active_rules(r)) {
         sw_call_fail(r->call, SW_STATUS_INVALID,

@@ -11,6 +11,9 @@ enum { SILENT_DAYS = 30 };
 
 /* The start of the text of a step that asks one informant; the Chinese for "ask". */
 #define SW_ASKED_PREFIX "问"
+/* The start of the text of a step that moves a case to the household that its own was merged into.
+ */
+#define SW_MERGED_PREFIX "并户"
 
 /* Checks whether an evaluation opens a case, or adds a rise or a new cause to the open one. */
 bool sw_calls_for_alert(const struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f);

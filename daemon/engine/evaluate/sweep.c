@@ -19,13 +19,11 @@ static bool refers_to_varied_rule(const struct sw_ruleset *rs, const struct sw_p
     return false;
 }
 
-void sw_sweep_init(struct sw_sweep *s, const struct sw_engine *e, const struct sw_value *value,
-                   sw_day day)
+void sw_sweep_init(struct sw_sweep *s, const struct sw_engine *e, const struct sw_value *value)
 {
     s->value = value;
     s->is_threshold = true;
     s->param = (uint32_t)(e->ctx.varied - e->rules->param);
-    s->replaced = sw_param_on(e->ctx.varied, day);
     for (uint32_t i = 0; i < e->rules->n_rules; i++) {
         const struct sw_rule *r = &e->rules->rule[i];
         const struct sw_prog *const progs[EXPRESSIONS] = {r->when, r->clear, r->score, r->again};
@@ -62,9 +60,8 @@ static void build_frame(struct sw_sweep *s, struct sw_engine *e, uint32_t subjec
     s->has_frame = true;
     s->n_frames++;
     s->budget = s->frame.budget;
-    s->applies =
-        s->replaced != NULL && sw_param_on(e->ctx.varied, e->today) == s->replaced &&
-        sw_override_at(e->rules, &e->registry, sw_place_of(e, subject), e->today, s->param) == NULL;
+    s->applies = s->value != NULL && sw_override_at(e->rules, &e->registry, sw_place_of(e, subject),
+                                                    e->today, s->param) == NULL;
     if (s->applies) {
         memcpy(s->params, s->frame.bank[BANK_PARAMS], e->rules->n_params * sizeof(s->params[0]));
         s->frame.bank[BANK_PARAMS] = s->params;

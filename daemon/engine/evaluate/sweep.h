@@ -32,11 +32,10 @@ struct sw_sweep {
     /* The caller clears this when the subject, its events or the day have changed. */
     bool has_frame;
     const struct sw_rule_set *excluded; /* rules that are to count as false, or NULL */
-    bool applies; /* the values stand for the one in force on the frame's day and in its area */
+    bool applies; /* there are values, and the frame's area does not override the parameter */
 
     /* The remaining members are private to sweep.c. */
     const struct sw_value *value;
-    const struct sw_dated *replaced; /* the dated value of the parameter that `value` stands for */
     uint32_t param;
     bool is_cached;    /* a macro or a query over events reads the parameter */
     bool is_threshold; /* sw_prog_has_threshold() holds for every expression that reads it */
@@ -48,10 +47,9 @@ struct sw_sweep {
 };
 
 /* Prepares a zeroed sweep for the parameter e->ctx.varied. The elements of `value`, which is
- * borrowed and ascending, replace the county-wide value that is in force on `day`, as a change in
- * the workbench would. A sweep that is left zeroed varies nothing. */
-void sw_sweep_init(struct sw_sweep *s, const struct sw_engine *e, const struct sw_value *value,
-                   sw_day day);
+ * borrowed and ascending, replace the county-wide value on all days. A sweep that is left zeroed
+ * varies nothing. */
+void sw_sweep_init(struct sw_sweep *s, const struct sw_engine *e, const struct sw_value *value);
 /* Returns the subject's frame, with its current hits and the first of s->values. */
 struct sw_frame *sw_sweep_frame(struct sw_sweep *s, struct sw_engine *e, uint32_t subject);
 /* Evaluates `p`, an expression of a rule, for the first of s->values, and removes the values that

@@ -67,8 +67,8 @@ static void swap_state(const struct sw_course *c)
     c->branch->state = other;
 }
 
-/* Moves the branch's state into the engine and brings its case up to date. The state counts as
- * queued, so that an evaluation sets its due day without entering it in the schedule. */
+/* Moves the branch's state into the engine and brings its case up to date. `queued` is set to the
+ * earliest possible day, so that sw_set_due() stores a due day without adding to the schedule. */
 static void load_branch(const struct sw_course *c)
 {
     swap_state(c);
@@ -209,9 +209,9 @@ static void evaluate(struct sw_backtest *b, uint32_t subject, const struct sw_oc
         sw_set_due(e, subject, due > e->today ? due : e->today + 1);
 }
 
-/* Puts off the evaluation of a subject that was registered today, because each of its members
- * would repeat it. Returns false if the subject has to be evaluated at once, as it has if the
- * county had an alert about it today. */
+/* Puts off the evaluation of a subject that was registered today until the day ends, instead of
+ * evaluating it again as each member is registered. Returns false for any other subject, and for
+ * one with a recorded alert today, which has to be reproduced exactly. */
 static bool defer(struct sw_backtest *b, uint32_t subject)
 {
     struct sw_track *t = track_of(b, subject);
@@ -331,9 +331,9 @@ static void review(struct sw_engine *e, uint32_t subject, const struct sw_occasi
         evaluate(b, subject, why);
 }
 
-/* Returns the values for which the household would have been named. If the current input answered
- * a question about one of its areas, those are the values for which that area had a recent alert.
- * Otherwise a cadre has named the household unasked, whatever the rules. */
+/* Returns the set of the curve's values under which the current `family.named` event would exist.
+ * If it answers a question such as "which families did the hail hit?", it exists only under the
+ * values that raise that area's alert. A report that a cadre made unasked exists under all. */
 static uint32_t values_that_name(struct sw_backtest *b, uint32_t household)
 {
     const struct sw_engine *e = b->e;
@@ -475,10 +475,11 @@ struct sw_backtest *sw_backtest_new(const struct sw_backtest_plan *plan, struct 
     }
     b->e = sw_engine_new(key, sw_ruleset_ref(plan->rules));
     b->e->ctx.backtest = &b->hooks;
+    b->e->registry.skips_bad_fields = true;
     b->e->ctx.only = &b->alerting;
     if (plan->curve != NULL) {
         b->e->ctx.varied = &rs->param[plan->curve->param];
-        sw_sweep_init(&b->sweep, b->e, plan->curve->value, plan->until);
+        sw_sweep_init(&b->sweep, b->e, plan->curve->value);
     }
     return b;
 }
@@ -516,6 +517,10 @@ static void collect(struct sw_backtest *b, uint32_t subject, struct sw_backtest_
     /* The events of an erased household are gone, so no rule could find it. */
     if (family.confirmed == SW_DAY_NEVER || sw_is_erased_name(family.household))
         return;
+    if (family.confirmed <= t->record->blurred_until) {
+        result->left_out++;
+        return;
+    }
     family.household = sw_arena_str(a, family.household);
     family.place = sw_arena_str(a, sw_place_name(b->e, subject, true));
     family.name = sw_arena_str(a, sw_head_pseudonym(b->e, subject));

@@ -101,3 +101,17 @@ enum sw_code sw_param_curve_choose(struct sw_param_curve *c, const struct sw_rul
     }
     return SW_OK;
 }
+
+void sw_backdate_changes(struct sw_ruleset *rules, const struct sw_ruleset *other, sw_day today)
+{
+    for (struct sw_param *p = rules->param; p < rules->param + rules->n_params; p++) {
+        const struct sw_dated *current = sw_param_on(p, today);
+        int64_t same = sw_param_find(other, p->name);
+
+        if (same < 0 ||
+            sw_value_equal(current->value, sw_param_on(&other->param[same], today)->value))
+            continue;
+        for (struct sw_dated *d = p->value; d < current; d++)
+            d->value = current->value;
+    }
+}

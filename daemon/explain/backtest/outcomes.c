@@ -154,6 +154,9 @@ void sw_outcomes_add(struct sw_outcomes *o, uint32_t subject, const struct sw_st
                              .day = sw_zone_day(o->rules->schema->zone, step->at),
                              .number = (uint32_t)step->number};
 
+    if ((kind == STEP_MOVED && sw_str_starts(step->text, SW_STR(SW_MERGED_PREFIX))) ||
+        (sw_json_get(data, "state") != NULL && sw_json_get(data, "score") == NULL))
+        r->blurred_until = entry.day;
     o->timeouts += kind == STEP_DUE && is_asking(r);
     if (read_action(o, kind, step, &entry))
         *SW_ADD(r->entries) = entry;
@@ -222,13 +225,12 @@ void sw_opinions_add(struct sw_opinions *o, bool is_own, uint8_t vote)
         o->copes++;
 }
 
-/* Returns the second index of sw_outcomes.needy_after. The informant's own earlier vote predicts
- * best, and after it another's "cannot cope". */
+/* Returns the class of the opinions. An informant's own earlier vote outweighs those of others. */
 static size_t class_of(const struct sw_opinions *o)
 {
     if (o->own != VOTE_NONE)
-        return o->own == VOTE_NEEDY ? 5 : 4;
-    return o->has_needy ? 3 : o->copes;
+        return o->own == VOTE_NEEDY ? SELF_SAID_NEEDY : SELF_SAID_COPES;
+    return o->has_needy ? OTHER_SAID_NEEDY : o->copes;
 }
 
 double sw_needy_chance(const struct sw_outcomes *o, const struct sw_opinions *earlier)

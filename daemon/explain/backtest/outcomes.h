@@ -57,6 +57,9 @@ struct sw_need {
 struct sw_subject_record {
     SW_ROWS(struct sw_entry) entries;
     SW_ROWS(struct sw_need) needs;
+    /* Up to this day the entries do not match the household's events, because its case came from a
+     * merged household or a member was erased. Otherwise 0. */
+    sw_day blurred_until;
 };
 
 /* The earlier opinions on a family, by which the next informant's vote is predicted. */
@@ -66,6 +69,9 @@ struct sw_opinions {
     uint8_t copes;   /* the "can cope" votes of others, up to 2 */
     bool has_needy;  /* another informant has voted "cannot cope" */
 };
+
+/* The classes of earlier opinions. Classes 0 to 2 are the number of others' "can cope" votes. */
+enum { OTHER_SAID_NEEDY = 3, SELF_SAID_COPES, SELF_SAID_NEEDY, OPINION_CLASSES };
 
 /* A sum and the number of its terms. */
 struct sw_mean {
@@ -79,7 +85,7 @@ struct sw_outcomes {
     struct sw_buf key;
 
     /* The share of "cannot cope" votes: in all, and by need and by the class of the opinions. */
-    struct sw_mean needy, needy_after[2][6];
+    struct sw_mean needy, needy_after[2][OPINION_CLASSES];
     double questions;           /* about households */
     double timeouts;            /* how often the informants' time to answer ran out */
     struct sw_mean asking_days; /* from an alert to the informants' decision */

@@ -43,6 +43,24 @@ static bool has_later_dates(const struct sw_ruleset *rs, sw_day until)
     return any;
 }
 
+/* Checks whether retention may have purged events of the period, or of the year before it, that
+ * alert rules read. */
+static bool may_lack_events(const struct sw_backtest_plan *plan, sw_day first)
+{
+    const struct sw_ruleset *rs = plan->rules;
+    sw_day oldest = first > plan->from - 365 ? first : plan->from - 365;
+
+    for (size_t st = 0; st < rs->schema->n_streams; st++) {
+        int32_t keep = rs->schema->streams[st].keep;
+
+        for (uint32_t i = 0; keep > 0 && oldest < plan->until - keep && i < rs->n_rules; i++) {
+            if (!rs->rule[i].task && sw_rules_has(&rs->by_stream[st], i))
+                return true;
+        }
+    }
+    return false;
+}
+
 void sw_backtest_put_basis(const struct sw_backtest_result *r, const struct sw_backtest_plan *plan,
                            struct sw_jw *w)
 {
@@ -57,6 +75,8 @@ void sw_backtest_put_basis(const struct sw_backtest_result *r, const struct sw_b
     sw_jw_member_int(w, "votes", r->votes);
     sw_jw_member_bool(w, "has_enough_confirmed", r->families.n >= CONFIRMED_LEAST);
     sw_jw_member_bool(w, "has_enough_votes", r->votes >= SW_SHARE_LEAST);
+    sw_jw_member_int(w, "left_out", r->left_out);
+    sw_jw_member_bool(w, "may_lack_events", may_lack_events(plan, r->first));
     sw_jw_member_int(w, "unreadable", (int64_t)r->unreadable);
     sw_jw_member_bool(w, "has_later_dates", has_later_dates(plan->rules, plan->until));
 }

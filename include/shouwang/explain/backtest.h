@@ -87,6 +87,7 @@ struct sw_backtest_result {
     SW_ROWS(struct sw_confirmed_family) families;
     SW_ROWS(struct sw_rise) rises; /* only if they were requested */
     uint32_t households;
+    uint32_t left_out;   /* confirmed families that cannot be traced after a merge or an erasure */
     uint64_t unreadable; /* logged events that the ruleset's schema refuses */
     sw_day first;        /* the first day of the log */
     sw_day live;         /* the day on which the last backfill ended; SW_DAY_NEVER if it has not */
@@ -123,12 +124,17 @@ enum sw_code sw_param_curve_choose(struct sw_param_curve *c, const struct sw_rul
                                    struct sw_str name, struct sw_str list, sw_day today,
                                    struct sw_arena *arena, struct sw_err *err);
 
+/* Gives each parameter of `rules` whose value on `today` differs in `other` that value on all
+ * earlier days too. A change to a value that began last week would otherwise seem to change
+ * nothing. */
+void sw_backdate_changes(struct sw_ruleset *rules, const struct sw_ruleset *other, sw_day today);
+
 struct sw_backtest_plan {
     struct sw_ruleset *rules; /* borrowed; no other thread may use it meanwhile */
     /* The days that are counted. Earlier days are evaluated too, since they shape the later ones.
      * `until` is the log's last day. */
     sw_day from, until;
-    /* The values that replace a parameter's county-wide value of the day `until`; borrowed. If it
+    /* The values that replace a parameter's county-wide value on all days; borrowed. If it
      * is NULL, the result has one value, for the rules as they are. */
     const struct sw_param_curve *curve;
     /* Only every `shards`-th household is evaluated, starting at `shard`. At least 1. */

@@ -277,6 +277,9 @@ struct sw_registry {
     /* Set in rule tests. Events may then omit required fields, which read as unknown, and may have
      * types that normally only the engine produces. */
     bool lenient;
+    /* Set in backtests, which read events that another schema accepted. A field that is missing or
+     * that this schema refuses then reads as unknown, and an undeclared one is ignored. */
+    bool skips_bad_fields;
 };
 
 /* Initialises an empty registry that hashes with `key`. */

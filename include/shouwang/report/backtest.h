@@ -11,7 +11,8 @@ struct sw_backtest_request {
     struct sw_hash_key key;          /* from sw_query_log_end() */
     int64_t end;                     /* the position of the last input to replay */
     const struct sw_ruleset *active; /* its workflow gives the recorded states their meaning */
-    /* From 1 to SW_BACKTEST_VALUES plans. Their `shard` and `shards` are ignored. */
+    /* From 1 to SW_BACKTEST_VALUES plans. Their `shard` and `shards` are ignored. A parameter in
+     * which their rules differ is backdated; see sw_backdate_changes(). */
     const struct sw_backtest_plan *plans;
     size_t n_plans;
     /* If set, is called on the calling thread with the number of inputs replayed so far. */

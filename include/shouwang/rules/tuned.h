@@ -44,6 +44,8 @@ void sw_tuned_put(const struct sw_ruleset *rs, const struct sw_json *changes, sw
  * tuned.json for `rs` that selects the majority vote, and returns true. */
 bool sw_tuned_keep_voting(const struct sw_ruleset *rs, const struct sw_ruleset *before,
                           struct sw_buf *out);
+/* Returns the first name in `changes` that is no parameter or rule of `rs`, or an empty string. */
+struct sw_str sw_changes_unknown(const struct sw_ruleset *rs, const struct sw_json *changes);
 /* Appends a Chinese description of `changes` (see sw_tuned_put()) to `out`. Each change is preceded
  * by a semicolon. */
 void sw_changes_put(const struct sw_ruleset *rs, const struct sw_json *changes, struct sw_buf *out);

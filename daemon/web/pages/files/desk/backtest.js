@@ -26,7 +26,9 @@ function Backtest({ args, show }) {
 
 const Basis = ({ result: r }) => html`
   <p class="dim">${r.from}至${r.until}，查实的困难户${r.confirmed}户（入户属实或新纳入监测）。${r.live_from && `先问和入户从${r.live_from}启用时算起。`}
-    ${r.is_in_backfill && '还没有启用，没有先问和入户可算。'}${r.has_later_dates && '以后才生效的标准没有算在内。'}</p>
+    ${r.is_in_backfill && '还没有启用，没有先问和入户可算。'}${r.has_later_dates && '以后才生效的标准没有算在内。'}
+    ${r.left_out > 0 && `另有${r.left_out}户因并户或删除个人信息无法回测。`}${r.may_lack_events && '部分记录可能已过保存期限被清理，预警会少算。'}
+    ${r.unreadable > 0 && `有${r.unreadable}条旧数据不符合现在的格式，没有算在内。`}</p>
   ${!r.has_enough_confirmed && html`<p class="bad">查实的户太少，还不能判断会漏掉多少；这里没有漏，不等于以后不漏。</p>`}
   ${!r.has_enough_votes && html`<p class="bad">信息员的答复太少（${r.votes}条），新预警要入户几次还估不准。</p>`}`;
 
