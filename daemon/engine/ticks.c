@@ -271,6 +271,7 @@ enum sw_verdict sw_mode_apply(struct sw_engine *e, const struct sw_input *in)
     bool has_backlog = sw_str_is(in->body, "end with backlog");
 
     if (in->kind == SW_IN_OUTAGE && sw_str_is(in->body, "restart")) {
+        sw_send_queue_rebuild(e);
         sw_households_due(e);
         /* If the program was just upgraded, put off evaluating the households until the engine has
          * caught up on the time during which it was not running. */

@@ -468,6 +468,36 @@ static void begin(struct simulation *l)
         assign(l);
 }
 
+/* Releases a large storm, and keeps restarting while its messages are queued. */
+static void restart_with_send_queue(struct simulation *l)
+{
+    char id[40];
+
+    for (uint32_t i = 1000; i < 2200; i++) {
+        register_household(l, i);
+        say(l, "medical.bill", named(id, "household/H", i),
+            "\"data\":{\"person\":\"P%u\",\"kind\":\"inpatient\",\"self_paid\":90000}", i);
+    }
+    say(l, "storm.release", "storm/1", "\"data\":{\"by\":\"李\",\"reason\":\"是\"}");
+    ok_named(sw_notices_are_queued(l->e), "the storm's messages wait in the send queue");
+    while (sw_notices_are_queued(l->e)) {
+        again_load(&l->again);
+        l->again.differs += sw_engine_digest(l->again.e) != sw_engine_digest(l->e);
+        apply(l, SW_IN_OUTAGE, l->now, SW_STR("restart"));
+    }
+}
+
+static void finish(struct simulation *l)
+{
+    again_end(&l->again);
+    sw_backend_sqlite.close(l->books.handle);
+    free(l->books.at);
+    sw_engine_free(l->e);
+    sw_effects_free(&l->fx);
+    for (size_t i = 0; i < RULES; i++)
+        sw_ruleset_free(l->rules[i]);
+}
+
 int main(void)
 {
     struct simulation l = {.dice = tap_seed()};
@@ -482,12 +512,11 @@ int main(void)
     }
     note("%u inputs, %u cases, %u storms, %u silences, %u messages", l.accepted, sw_case_count(l.e),
          sw_n_storms(l.e), sw_n_silences(l.e), l.n_sent);
-    again_end(&l.again);
-    sw_backend_sqlite.close(l.books.handle);
-    free(l.books.at);
-    sw_engine_free(l.e);
-    sw_effects_free(&l.fx);
-    for (size_t i = 0; i < RULES; i++)
-        sw_ruleset_free(l.rules[i]);
+    finish(&l);
+    remove_folder();
+    l = (struct simulation){.dice = l.dice};
+    begin(&l);
+    restart_with_send_queue(&l);
+    finish(&l);
     return done_testing();
 }

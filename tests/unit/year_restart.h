@@ -114,23 +114,33 @@ static inline void again_compare(struct again *a, struct sw_engine *lived,
     again_print_diff(a, lived);
 }
 
-/* Reloads the second engine from the store. A start re-evaluates every household, which must change
- * nothing. */
-static inline void again_start(struct again *a, struct sw_engine *lived)
+/* Replaces the second engine by one read from the store, and returns its position in the log. */
+static inline int64_t again_load(struct again *a)
 {
     struct sw_err err = {.code = SW_OK};
-    enum sw_refusal why;
     struct sw_query *q;
-    int64_t pos;
+    int64_t pos = 0;
 
-    if (sw_engine_next(lived) <= lived->ctx.received)
-        return; /* the live engine has work due, so the two would differ */
     sw_engine_free(a->e);
     if (sw_query_open(&q, db_path, &err) != SW_OK ||
         sw_query_engine(q, NULL, &a->e, &pos, &err) != SW_OK)
         books_fail(&err);
     sw_query_close(q);
     a->starts++;
+    return pos;
+}
+
+/* Reloads the second engine from the store. A start re-evaluates every household, which must change
+ * nothing. */
+static inline void again_start(struct again *a, struct sw_engine *lived)
+{
+    struct sw_err err = {.code = SW_OK};
+    enum sw_refusal why;
+    int64_t pos;
+
+    if (sw_engine_next(lived) <= lived->ctx.received)
+        return; /* the live engine has work due, so the two would differ */
+    pos = again_load(a);
     while (sw_engine_next(a->e) <= a->e->ctx.received) {
         char text[SW_RFC3339_SIZE];
         struct sw_input in = {pos, a->e->ctx.received, SW_IN_TICK,

@@ -145,6 +145,7 @@ void sw_notify_loaded(struct sw_engine *e)
     sw_timer_set(e, m->drill_at, SW_TIMER_DRILL, 0);
     sw_timer_set(e, m->review_at, SW_TIMER_STORMS, 0);
     sw_storms_loaded(e);
+    sw_send_queue_rebuild(e);
 }
 
 /* ---- access for other modules ------------------------------------------------------------- */

@@ -534,9 +534,9 @@ void sw_notice_loaded(struct sw_engine *e, uint32_t i)
     struct sw_notice *n = &e->notify->notices.at[i];
 
     link_notice(e, i);
-    if (n->waits == WAIT_NOTHING || n->waits == WAIT_TURN)
+    if (n->waits == WAIT_NOTHING)
         sw_notice_renew(e, n);
-    else if (n->waits != WAIT_FINISHED)
+    else if (n->waits != WAIT_FINISHED && n->waits != WAIT_TURN)
         sw_timer_set(e, n->until, SW_TIMER_NOTICE, i);
 }
 

@@ -139,6 +139,9 @@ void sw_notify_take_requests(struct sw_engine *e);
  * false if more are ready than one input may handle; the next tick continues with the rest. Does
  * nothing while the engine catches up on time during which the daemon was down. */
 bool sw_notices_flush(struct sw_engine *e);
+/* Builds the send queue from the notices' stored states. The logged "restart" input does so too,
+ * so that a replay continues with the same queue as the engine that was loaded. */
+void sw_send_queue_rebuild(struct sw_engine *e);
 /* Checks whether the last sw_notices_flush() left notices in the send queue. */
 bool sw_notices_are_queued(const struct sw_engine *e);
 /* Notifies the county-level teams of a matter that concerns no single case, such as a storm. Their

@@ -467,8 +467,7 @@ void sw_storm_release_case(struct sw_engine *e, uint32_t index, uint32_t number)
 /* Returns the JSON webhook body of type "storm.held", which warns the county's chat groups that the
  * storm with index `number` is holding alerts for review. */
 struct sw_str sw_storm_event(struct sw_engine *e, uint32_t number);
-/* Recounts the cases that each storm holds after loading from the store, and resumes a release or
- * discard that was interrupted. */
+/* Recounts the cases that each storm holds after loading from the store. */
 void sw_storms_loaded(struct sw_engine *e);
 /* Checks whether one of two rules is about areas, the other is about households, and both read the
  * same event type. Returns false if either is SW_NONE. */

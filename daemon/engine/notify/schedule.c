@@ -183,6 +183,20 @@ void sw_send_queue_push(struct sw_engine *e, const struct sw_notice *n)
     sw_heap_push(&e->notify->queue, queue_key(e, n), (uint64_t)(n - e->notify->notices.at));
 }
 
+void sw_send_queue_rebuild(struct sw_engine *e)
+{
+    struct sw_notify *m = e->notify;
+
+    m->queue.n = 0;
+    for (uint32_t i = 0; i < m->notices.n; i++) {
+        const struct sw_notice *n = &m->notices.at[i];
+
+        if (n->waits == WAIT_TURN ||
+            (n->waits == WAIT_STORM && m->storms.at[n->holder].state != STORM_HELD))
+            sw_send_queue_push(e, n);
+    }
+}
+
 void sw_notice_make_due(struct sw_engine *e, struct sw_notice *n)
 {
     sw_notice_mark_dirty(e, n);

@@ -490,9 +490,6 @@ void sw_storms_loaded(struct sw_engine *e)
     for (uint32_t i = 0; i < m->notices.n; i++) {
         if (m->notices.at[i].waits == WAIT_STORM)
             m->storms.at[m->notices.at[i].holder].left += is_first(e, &m->notices.at[i]);
-        if (m->notices.at[i].waits == WAIT_STORM &&
-            m->storms.at[m->notices.at[i].holder].state != STORM_HELD)
-            sw_send_queue_push(e, &m->notices.at[i]);
     }
     sw_tasks_loaded(e);
 }
