@@ -2,6 +2,7 @@
  * whose level is unchanged cause no output, and a restart between two ticks changes nothing.
  * The retraction of a large import is spread in the same way. */
 #include "../tap.h"
+#include "engine/cases/cases.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/engine/engine.h>
@@ -110,14 +111,14 @@ static void test_new_year(void)
     is_int_named(a.seen.messages, HOUSEHOLDS, "and each was notified once");
     a.seen.messages = b.seen.messages = 0;
     is_int_named(sw_engine_due(a.e), day, "the next day on which anything changes is 1 January");
-    for (int n = 1; n <= 3; n++) {
-        int done = n * PER_TICK < HOUSEHOLDS ? n * PER_TICK : HOUSEHOLDS;
-
+    for (int done = 0; done < HOUSEHOLDS;) {
+        done = done + STEPS_PER_TICK < HOUSEHOLDS ? done + STEPS_PER_TICK : HOUSEHOLDS;
         tick(&a, day);
         tick(&b, day);
         restart(&b);
-        is_int_named(on_level(&a, 0), done, "a tick takes some hundreds");
-        is_int_named(sw_engine_due(a.e) == day, n < 3, "the same day is due until all are through");
+        is_int_named(on_level(&a, 0), done, "a tick adds a limited number of steps");
+        is_int_named(sw_engine_due(a.e) == day, done < HOUSEHOLDS,
+                     "the same day is due until all are through");
         ok_named(sw_engine_digest(a.e) == sw_engine_digest(b.e),
                  "a restart between changes nothing");
     }
@@ -139,11 +140,11 @@ static void test_standard(void)
     settle(&c, sw_day_of(2025, 2, 28), HOUSEHOLDS);
     notified = c.seen.messages;
     is_int_named(sw_engine_due(c.e), day, "the day of the new line is due");
-    for (int n = 0; n < 2; n++)
+    for (int n = 0; n < 2 * HOUSEHOLDS / STEPS_PER_TICK; n++)
         tick(&c, day);
     restart(&c);
     tick(&c, day);
-    ok_named(sw_engine_due(c.e) > day, "three ticks are enough");
+    ok_named(sw_engine_due(c.e) > day, "the day ends after two steps per case");
     is_int_named(on_level(&c, 1), HOUSEHOLDS, "all stay yellow");
     is_int_named(c.seen.eased, 0, "nothing eased");
     is_int_named(c.seen.messages - notified, 0, "and nobody is sent that there is one cause more");

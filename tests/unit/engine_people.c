@@ -604,7 +604,8 @@ static void test_many_to_one(void)
     for (int i = 0; i < WITH_CASES; i++)
         send_event(&c, say(data, "\"household\":\"H%d\",\"cadre\":\"C%d\"", i, NEWCOMERS),
                    "registry.assignment", "assignment/A", i);
-    pass_to(&c, sw_engine_next(c.e));
+    c.now = sw_engine_next(c.e);
+    feed(&c, SW_IN_TICK, sw_engine_tick(c.e, c.now, data));
     is_int_named((int64_t)c.fx.messages.n, 25, "the messages of one hand-over are limited");
     m = c.fx.messages.at;
     for (size_t i = 0; i < c.fx.messages.n; i++) {
