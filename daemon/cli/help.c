@@ -2,7 +2,7 @@
 #include "help.h"
 #include <shouwang/base/utf8.h>
 
-enum { WIDTH = 80, SECTION_WIDTH = 12, OPTION_WIDTH = 26 };
+enum { WIDTH = 80, SECTION_WIDTH = 11, OPTION_WIDTH = 26 };
 
 const struct sw_operation *cli_command_at(size_t i)
 {

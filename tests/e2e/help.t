@@ -40,7 +40,7 @@ is "$(completions sto)" storm "it completes a noun"
 is "$(completions case list --ov)" --overdue "an option"
 is "$(completions case list --format "")" "table json csv xlsx" "and an option's values"
 
-is "$(completions tuning "")" "show preview" "operations that need a logged-in person are not offered"
+is "$(completions tuning "")" "show preview backtest" "operations that need a logged-in person are not offered"
 like "$(shouwang tuning approve --help)" "in the workbench" "and their help says where to go"
 
 declare -A help

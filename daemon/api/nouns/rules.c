@@ -392,6 +392,20 @@ const struct sw_operation sw_rules_operations[] = {
         .old_names = "test rules",
     },
     {
+        .name = "rules eval",
+        .summary = N_("Evaluate one expression of the rule language"),
+        .args =
+            SW_ARGS({"expression", "EXPRESSION",
+                     N_("a CEL expression; write -- before one that begins with a minus sign"),
+                     .is_required = true, .is_positional = true},
+                    {"code", NULL, N_("also print its byte code and type"), .type = SW_ARG_FLAG}),
+        .example = "'20000 / 4 < 8700'",
+        .kind = SW_OP_DOCUMENT,
+        .place = SW_RUNS_LOCALLY,
+        .handler = rules_eval,
+        .old_names = "eval",
+    },
+    {
         .name = "rules list",
         .summary = N_("List the rules and the events that each one reads"),
         .args = SW_ARGS(FOLDER),
@@ -507,20 +521,6 @@ const struct sw_operation sw_rules_operations[] = {
         .kind = SW_OP_COMMAND,
         .place = SW_RUNS_LOCALLY,
         .handler = sw_rules_rollback,
-    },
-    {
-        .name = "rules eval",
-        .summary = N_("Evaluate one expression of the rule language"),
-        .args =
-            SW_ARGS({"expression", "EXPRESSION",
-                     N_("a CEL expression; write -- before one that begins with a minus sign"),
-                     .is_required = true, .is_positional = true},
-                    {"code", NULL, N_("also print its byte code and type"), .type = SW_ARG_FLAG}),
-        .example = "'20000 / 4 < 8700'",
-        .kind = SW_OP_DOCUMENT,
-        .place = SW_RUNS_LOCALLY,
-        .handler = rules_eval,
-        .old_names = "eval",
     },
     {
         .name = "rules export",
