@@ -61,8 +61,9 @@ static bool is_zero_without_events(const struct node *n)
     uint32_t zeros = 0;
 
     if (n->kind == N_LITERAL)
-        return n->value.kind == SW_KDOUBLE ? n->value.d == 0
-               : (n->value.kind == SW_KINT || n->value.kind == SW_KMONEY) && n->value.i == 0;
+        return n->value.kind == SW_KDOUBLE
+                   ? n->value.d == 0
+                   : (n->value.kind == SW_KINT || n->value.kind == SW_KMONEY) && n->value.i == 0;
     if (n->kind == N_ALIAS || n->kind == N_CONVERT)
         return is_zero_without_events(n->arg[0]);
     if (n->kind != N_CALL)
@@ -71,7 +72,8 @@ static bool is_zero_without_events(const struct node *n)
         zeros += is_zero_without_events(n->arg[i]);
     if (n->op == OP_MUL)
         return zeros > 0;
-    if (n->op == OP_ADD || n->op == OP_SUB || sw_is_call(n, "math.greatest") || sw_is_call(n, "math.least"))
+    if (n->op == OP_ADD || n->op == OP_SUB || sw_is_call(n, "math.greatest") ||
+        sw_is_call(n, "math.least"))
         return zeros == n->n_args;
     return is_event_total(n);
 }

@@ -56,10 +56,13 @@ is "$(backtest '[.totals | length, first.value, last.value, (.[] | select(.is_cu
 # A threshold, a parameter inside a macro, and the voting policy take three different paths.
 for point in "ask_line 7" "ask_line 31" "savings_unit 1000" "voting 2"; do
     set -- $point
-    is "$(backtest ".totals[] | select(.value == \"$2\") | del(.value)" --curve "$1")" \
+    is "$(backtest ".totals[] | select(.value == \"$2\") | del(.value, .policy)" --curve "$1")" \
         "$(backtest '.totals[1]' --changes "$(change "$1" "$2")")" "the curve at $point equals a backtest of that value"
 done
 
+is "$(backtest '[.totals[] | .value, .is_current]' --changes "$(change ask_line 25)" --curve 先问的线 --values 12)" \
+    '["12",null,"25",null]' "a parameter may be given by its label, and a draft's value is not marked as today's"
+like "$(shouwang rules backtest --curve voting)" "2 多数说了算" "voting policies are shown by name"
 like "$(shouwang rules backtest --curve ask_lien 2>&1)" 'no parameter "ask_lien"' "an unknown parameter is refused"
 like "$(shouwang rules backtest --curve ask_line --values 8,400 2>&1)" 100 "a value out of range is refused"
 like "$(shouwang rules backtest --from 2030-01-01 2>&1)" "ends on 2026-03-14" "a period in the future is refused"

@@ -74,7 +74,9 @@ void sw_backtest_render(const struct sw_json *result, FILE *out);
         {"from", "DATE", N_("count from this day; by default the last 365 days"),                  \
          .type = SW_ARG_DATE},                                                                     \
     {                                                                                              \
-        "rises", NULL, N_("also list every rise of a household's level"), .type = SW_ARG_FLAG      \
+        "rises", NULL,                                                                             \
+            N_("list every rise of a household's level (in CSV, instead of the families)"),        \
+            .type = SW_ARG_FLAG                                                                    \
     }
 /* Handles `rules diff`: writes the changes between two versions as a page for signature. */
 enum sw_status sw_rules_diff(struct sw_call *call);

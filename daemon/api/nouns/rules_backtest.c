@@ -46,6 +46,8 @@ static void format_rules(const struct sw_json *row, struct sw_buf *out)
     else
         sw_buf_printf(out, is_current ? _("%.*s (now)") : "%.*s",
                       SW_STR_ARG(sw_json_text(row, "value")));
+    if (sw_json_get(row, "policy") != NULL)
+        sw_buf_printf(out, " %.*s", SW_STR_ARG(sw_json_text(row, "policy")));
 }
 
 static void format_finding(const struct sw_json *f, struct sw_buf *out)
@@ -158,8 +160,9 @@ void sw_backtest_render(const struct sw_json *result, FILE *out)
             "counted.\n"
             "FOUND: confirmed families that get a visit. LATE: those alerted after the real "
             "confirmation.\n"
-            "DAYS EARLY: the median time from alert to confirmation. Ranges cover unknown "
-            "answers.\n"),
+            "DAYS EARLY: the median time from alert to confirmation.\n"
+            "Ranges and \"estimated\" mark answers that nobody gave. Where FOUND has a range, so "
+            "does MISSED.\n"),
           out);
     if (sw_json_first(result, "families") != NULL) {
         fputc('\n', out);
@@ -278,8 +281,8 @@ static enum sw_status plan_curve(struct run *r, struct sw_str name)
     if (!r->curve.is_policy)
         add_plan(r, sw_ruleset_ref(r->tested))->curve = &r->curve;
     for (size_t i = 0; r->curve.is_policy && i < r->curve.n; i++) {
-        struct sw_str change = sw_arena_printf(&call->arena, "{\"params\":{\"%s\":\"%s\"}}", name.p,
-                                               r->curve.text[i].p);
+        struct sw_str change = sw_arena_printf(&call->arena, "{\"params\":{\"%s\":\"%s\"}}",
+                                               r->curve.name.p, r->curve.text[i].p);
 
         if (add_plan(r, with_changes(r, r->tested, change))->rules == NULL)
             return SW_STATUS_INVALID;
@@ -320,7 +323,9 @@ static void put_result(struct run *r, struct sw_jw *w)
     for (size_t i = 0; i < curve->n; i++) {
         sw_jw_object(w);
         sw_jw_member(w, "value", curve->text[i]);
-        sw_jw_flag(w, "is_current", i == curve->current);
+        sw_jw_flag(w, "is_current", i == curve->current && tests_active_rules(r));
+        if (curve->is_policy)
+            sw_jw_member(w, "policy", curve->policy[i]);
         sw_backtest_put_totals(&r->results[curve->is_policy ? i : 0], curve->is_policy ? 0 : i, w);
         sw_jw_end(w);
     }

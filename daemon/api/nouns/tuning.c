@@ -415,7 +415,8 @@ const struct sw_operation sw_tuning_operations[] = {
     {
         .name = "tuning backtest",
         .summary = N_("Show which families a change of parameters would have missed"),
-        .details = N_("This is `rules backtest` for the active rules with some changes."),
+        .details = N_("This is `rules backtest` for the active rules with some changes. To switch "
+                      "off a rule, give {\"rules\":{\"health_cost\":false}}."),
         .args = SW_ARGS(CHANGES(false), SW_ARGS_BACKTEST),
         .example = "--changes '{\"params\":{\"ask_line\":\"20\"}}'",
         .kind = SW_OP_DOCUMENT,

@@ -55,6 +55,8 @@ static enum sw_code add_listed(struct sw_param_curve *c, const struct sw_param *
     enum sw_code rc = SW_OK;
     struct sw_str text;
 
+    if (memmem(list.p, list.n, "，", strlen("，")) != NULL)
+        return sw_fail(err, SW_EINVALID, _("separate the values with ASCII commas, as in 20,25"));
     while (rc == SW_OK && sw_str_split(&list, ',', &text)) {
         const struct sw_yaml y = {.text = sw_arena_str(arena, sw_str_trim(text))};
         struct sw_value v;
@@ -79,14 +81,17 @@ enum sw_code sw_param_curve_choose(struct sw_param_curve *c, const struct sw_rul
     const struct sw_param *p;
     struct sw_value current;
 
+    for (size_t i = 0; param < 0 && i < rs->n_params; i++)
+        param = sw_str_eq(rs->param[i].label, name) ? (int64_t)i : -1;
     if (param < 0)
         return sw_fail(
             err, SW_EINVALID,
-            _("there is no parameter \"%.*s\"; `shouwang rules export params` lists them"),
+            _("there is no parameter \"%.*s\"; `shouwang rules export params.csv` lists them"),
             SW_STR_ARG(name));
     p = &rs->param[param];
     current = sw_param_on(p, today)->value;
     *c = (struct sw_param_curve){.param = (uint32_t)param,
+                                 .name = p->name,
                                  .is_policy = rs->n_voting > 0 && param == rs->voting_param};
     add_value(c, current);
     if (list.n == 0)
@@ -97,6 +102,8 @@ enum sw_code sw_param_curve_choose(struct sw_param_curve *c, const struct sw_rul
         char text[SW_DOUBLE_SIZE];
 
         c->text[i] = sw_arena_str(arena, sw_param_format(c->value[i], text));
+        if (c->is_policy)
+            c->policy[i] = rs->voting[c->value[i].i - 1].label;
         c->current = number_of(c->value[i]) == number_of(current) ? i : c->current;
     }
     return SW_OK;

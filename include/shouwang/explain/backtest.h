@@ -109,17 +109,20 @@ void sw_backtest_result_free(struct sw_backtest_result *r);
 /* The values at which one parameter is tried, in ascending order. */
 struct sw_param_curve {
     uint32_t param;
+    struct sw_str name; /* the parameter's; belongs to the ruleset */
     struct sw_value value[SW_BACKTEST_VALUES];
     struct sw_str text[SW_BACKTEST_VALUES]; /* as they would be written in params.yaml */
     size_t n, current;                      /* their number, and the index of today's value */
     /* The parameter selects the voting policy. Each value then needs a ruleset and a plan of its
      * own, instead of one plan with this curve. */
     bool is_policy;
+    struct sw_str policy[SW_BACKTEST_VALUES]; /* the label of each value's policy, or empty */
 };
 
-/* Fills *c with today's value of the parameter `name` and the comma-separated values in `list` or,
- * if that is empty, up to 19 values across its allowed range. The texts belong to `arena`. Returns
- * SW_EINVALID for an unknown parameter, a value that is not allowed, or too many values. */
+/* Fills *c with today's value of the parameter with the name or label `name`, and the
+ * comma-separated values in `list` or, if that is empty, up to 19 values across its allowed range.
+ * The texts belong to `arena`. Returns SW_EINVALID for an unknown parameter, a value that is not
+ * allowed, or too many values. */
 enum sw_code sw_param_curve_choose(struct sw_param_curve *c, const struct sw_ruleset *rs,
                                    struct sw_str name, struct sw_str list, sw_day today,
                                    struct sw_arena *arena, struct sw_err *err);

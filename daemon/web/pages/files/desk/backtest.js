@@ -62,7 +62,7 @@ function Comparison({ result: { totals: [active, tested], families } }) {
 }
 
 // Shows the work that a change would have saved, beside the confirmed families that it would have missed.
-export const Missed = ({ changes }) => html`<h3>回测：如果过去一年就这样定</h3>
+export const Missed = ({ changes }) => html`<h3>回测：如果当初就这样定</h3>
   <${Backtest} args=${{ changes }} show=${result => html`<${Comparison} result=${result} />`} />`;
 
 // ---- the curve of one parameter ----
@@ -124,7 +124,7 @@ function Plot({ points }) {
   }, [canvas, state]);
   return state === 'missing' ? html`<p class="dim">服务器上没有装图表库（libjs-chart.js），请看下表。</p>` : html`
     <div class="chart" aria-busy=${state === 'loading'}><canvas ref=${setCanvas} role="img" aria-label="入户次数和找到的困难户，数字见下表"></canvas></div>
-    <p class="dim">一个点是一个取值，红点是现在的；越靠左上越好。浅色横线是入户次数可能的范围。没人去看过的户不知道难不难，所以多预警能多找到几户，图上看不全。</p>`;
+    <p class="dim">一个点是一个取值，红点是现在的；越靠左上越好。${points.some(p => p.visits.low < p.visits.high) && '浅色横线是入户次数可能的范围。'}没人去看过的户不知道难不难，所以多预警能多找到几户，图上看不全。</p>`;
 }
 
 function Points({ points, choose }) {
