@@ -14,7 +14,6 @@
  * A client that has waited a few seconds gets status 202. When it repeats the request, it is
  * attached to the same child again. A child whose client does not return is killed. */
 #include "api_internal.h"
-#include "nouns/event_upload.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <shouwang/base/file.h>
@@ -64,6 +63,18 @@ static int write_result(const struct sw_call *call, int fd)
            sw_file_write_all(fd, call->out.p, call->out.n, NULL) != SW_OK;
 }
 
+void sw_draw_progress_bar(struct sw_str title, uint64_t done, uint64_t total)
+{
+    enum { BAR_WIDTH = 24 };
+    double share = total == 0 ? 1 : (double)done / (double)total;
+
+    fprintf(stderr, "\r\033[K%-18.*s ", SW_STR_ARG(title));
+    for (int i = 0; i < BAR_WIDTH; i++)
+        fputs(i < (int)(share * BAR_WIDTH) ? "█" : "░", stderr);
+    fprintf(stderr, " %3d%%  %llu/%llu", (int)(share * 100), (unsigned long long)done,
+            (unsigned long long)total);
+}
+
 void sw_call_progress(void *ctx, uint64_t done, uint64_t total)
 {
     struct sw_call *call = ctx;
@@ -74,7 +85,7 @@ void sw_call_progress(void *ctx, uint64_t done, uint64_t total)
             if (sw_file_write_all(STDOUT_FILENO, ".", 1, NULL) == SW_OK)
                 alarm(RUN_SECONDS);
         } else if (isatty(STDERR_FILENO) != 0) {
-            sw_upload_draw_bar(sw_str(call->op->name), done, total);
+            sw_draw_progress_bar(sw_str(call->op->name), done, total);
             fputs(call->percent == 100 ? "\n" : "", stderr);
         }
     }

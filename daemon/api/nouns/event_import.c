@@ -27,9 +27,9 @@ static void draw_progress(const struct sw_json *record)
     int64_t done = sw_json_int(record, "stored") + sw_json_int(record, "repeated") +
                    sw_json_int(record, "refused");
 
-    sw_upload_draw_bar(sw_json_text(record, "name"),
-                       (uint64_t)(is_receiving ? sw_json_int(record, "received") : done),
-                       (uint64_t)sw_json_int(record, is_receiving ? "size" : "rows"));
+    sw_draw_progress_bar(sw_json_text(record, "name"),
+                         (uint64_t)(is_receiving ? sw_json_int(record, "received") : done),
+                         (uint64_t)sw_json_int(record, is_receiving ? "size" : "rows"));
 }
 
 /* Fetches the upload's refused rows into PATH.rejected.csv. If there are none, removes any such

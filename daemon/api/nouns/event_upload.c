@@ -8,7 +8,6 @@
 #include <unistd.h>
 
 enum {
-    BAR_WIDTH = 24,
     /* only this many refused events are printed; `shouwang event rejected` lists the rest */
     REFUSALS_PRINTED = 20
 };
@@ -20,23 +19,12 @@ static uint64_t bar_done(const struct sw_upload *u)
     return u->stored + u->refused - u->bar.answered;
 }
 
-void sw_upload_draw_bar(struct sw_str title, uint64_t done, uint64_t total)
-{
-    double share = total == 0 ? 1 : (double)done / (double)total;
-
-    fprintf(stderr, "\r\033[K%-18.*s ", SW_STR_ARG(title));
-    for (int i = 0; i < BAR_WIDTH; i++)
-        fputs(i < (int)(share * BAR_WIDTH) ? "█" : "░", stderr);
-    fprintf(stderr, " %3d%%  %llu/%llu", (int)(share * 100), (unsigned long long)done,
-            (unsigned long long)total);
-}
-
 static void draw_bar(struct sw_upload *u)
 {
     unsigned long long done = bar_done(u);
 
     u->bar.drawn = sw_monotonic();
-    sw_upload_draw_bar(sw_str(u->bar.title), done, u->bar.total);
+    sw_draw_progress_bar(sw_str(u->bar.title), done, u->bar.total);
     fprintf(stderr, "  %llu/s",
             done * SW_SECOND / (unsigned long long)(u->bar.drawn - u->bar.begun + 1));
     if (u->refused > u->bar.refused)

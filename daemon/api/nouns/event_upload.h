@@ -58,8 +58,6 @@ void sw_upload_summarise(struct sw_call *call, const struct sw_publisher_counts 
 /* Appends "12 stored, 3 known already, 0 refused", and the number of pending events if any. */
 void sw_upload_put_counts(struct sw_buf *out, const struct sw_publisher_counts *counts);
 
-/* Draws a progress bar over the current line of stderr. */
-void sw_upload_draw_bar(struct sw_str title, uint64_t done, uint64_t total);
 /* Starts a progress bar for the lines of `text`, if stderr is a terminal. */
 void sw_upload_begin_bar(struct sw_upload *u, const char *title, struct sw_str text);
 /* Ends the progress bar, and shows it as full if `is_complete`. Returns whether there was one. */

@@ -206,6 +206,8 @@ enum sw_status sw_call_error(struct sw_call *call, const struct sw_err *err);
 /* Records a confirmation or hint. It becomes an entry of "notes", which the CLI prints to stderr.
  */
 void sw_call_note(struct sw_call *call, const char *fmt, ...) SW_PRINTF(2, 3);
+/* Draws a progress bar over the current line of stderr. */
+void sw_draw_progress_bar(struct sw_str title, uint64_t done, uint64_t total);
 /* Reports the progress of a call that runs in the CLI or on the database. A terminal shows a bar,
  * and an HTTP client gets "percent" with status 202. Progress also renews a worker's time limit. */
 void sw_call_progress(void *call, uint64_t done, uint64_t total);
