@@ -261,7 +261,7 @@ test-restarts: $(scenario)
 .PHONY: test-restarts
 
 # The checks that are too slow for .ci/run, quickest first. STEPS="asan fuzz" runs only those.
-STEPS = clang lto arm64 restarts peers simulation boot bench fuzz asan
+STEPS = clang lto arm64 pages restarts peers simulation boot bench fuzz asan
 check-all:
 	@.ci/run $(STEPS)
 .PHONY: check-all
