@@ -19,7 +19,8 @@ static struct sw_backtest *backtest_of(const struct sw_engine *e)
 
 /* ---- tracks and branches ------------------------------------------------------------------ */
 
-/* Checks whether this shard evaluates the subject. Every shard needs the areas. */
+/* Checks whether this thread evaluates the subject. Households are divided among the threads, but
+ * every thread evaluates all areas. */
 static bool is_in_shard(const struct sw_backtest *b, uint32_t subject)
 {
     return sw_is_area(subject) || subject % b->plan.shards == b->plan.shard;

@@ -17,7 +17,8 @@ static double draw(const struct sw_course *c, uint32_t cadre, uint32_t round, en
     return (double)(sw_siphash((struct sw_hash_key){0}, words, sizeof(words)) >> 11) * 0x1p-53;
 }
 
-/* Adds the votes in the branch's own cases to the opinions. Returns how often `cadre` was asked. */
+/* Adds to `opinions` the informants' votes in the cases that the backtest has simulated for this
+ * subject. Returns how often `cadre` was asked. */
 static uint32_t add_branch_votes(const struct sw_course *c, uint32_t cadre,
                                  const struct sw_need *need, struct sw_opinions *opinions)
 {

@@ -8,7 +8,7 @@
 #include "sqlite.h"
 #include <shouwang/base/mem.h>
 
-/* The statements that the writing connection has for each table. */
+/* The kinds of SQL statement that are generated to write a persisted table. */
 enum { PUT, DROP, APPEND, NEWEST, EMPTY, WRITE_TEXTS };
 
 /* ---- generating SQL ----------------------------------------------------------------------- */

@@ -95,11 +95,13 @@ struct sw_backtest_result {
     struct sw_arena arena;
 };
 
-/* Returns the number of visits for the value with this index. */
+/* Returns the number of visits at index `value` of the curve (0 without a curve). */
 struct sw_estimate sw_backtest_visits(const struct sw_backtest_result *r, size_t value);
-/* Returns the number of questions to informants for the value with this index. */
+/* Returns the number of questions to informants at index `value` of the curve (0 without a curve).
+ */
 struct sw_estimate sw_backtest_questions(const struct sw_backtest_result *r, size_t value);
-/* Returns how many of the confirmed families are found, for the value with this index. */
+/* Returns how many of the confirmed families are found, at index `value` of the curve (0 without a
+ * curve). */
 struct sw_estimate sw_backtest_found(const struct sw_backtest_result *r, size_t value);
 /* Frees the result's lists and strings. */
 void sw_backtest_result_free(struct sw_backtest_result *r);
@@ -165,7 +167,7 @@ void sw_backtest_finish(struct sw_backtest *b, struct sw_backtest_result *result
 /* Writes the period, the amount of evidence, and the reasons for caution. */
 void sw_backtest_put_basis(const struct sw_backtest_result *r, const struct sw_backtest_plan *plan,
                            struct sw_jw *w);
-/* Writes the work and the families found, for the value with this index. */
+/* Writes the work and the families found, at index `value` of the curve (0 without a curve). */
 void sw_backtest_put_totals(const struct sw_backtest_result *r, size_t value, struct sw_jw *w);
 /* Writes the list "families", which compares two results, or one with itself, for each family. */
 void sw_backtest_put_families(const struct sw_backtest_result *tested,
