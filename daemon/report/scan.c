@@ -2,7 +2,6 @@
  * report's callbacks. It gives the callbacks a block of working memory for each case. */
 #include "scan.h"
 #include <shouwang/base/mem.h>
-#include <shouwang/store/cursor.h>
 #include <shouwang/store/record.h>
 #include <stdlib.h>
 
@@ -39,39 +38,12 @@ static void take_step(void *ctx, const struct sw_sealed_step *sealed)
         return;
     step.response = step.kind < SW_STEP_KINDS ? sw_step_kinds[step.kind].says : RESPONSE_NONE;
     sw_arena_reset(&s->step_arena);
-    if (row->data.n > 0 && !s->scan->is_outline && (s->scan->reads_messages || !is_message) &&
+    if (row->data.n > 0 && (s->scan->reads_messages || !is_message) &&
         sw_json_parse(&s->step_arena, row->data, &data, NULL) == SW_OK)
         /* Unparsable step data stays NULL without an error; `shouwang db verify` reports such
          * damage. */
         step.data = data;
     s->scan->on_step(s->scan->ctx, s->states.at[row->number], &step);
-}
-
-static enum sw_code read_outline(struct sw_query *q, struct scanner *s, struct sw_err *err)
-{
-    struct sw_store_cursor u = sw_query_scan(q, QUERY_CASE_OUTLINES);
-    enum sw_code rc;
-
-    while (sw_cursor_next(&u)) {
-        struct sw_case_row c = {.number = sw_get_int(&u)};
-
-        c.household = sw_get_str(&u);
-        c.area = sw_get_str(&u);
-        take_case(s, &c);
-    }
-    rc = sw_cursor_end(&u, err);
-    if (rc != SW_OK)
-        return rc;
-    u = sw_query_scan(q, QUERY_STEP_OUTLINES);
-    while (sw_cursor_next(&u)) {
-        struct sw_sealed_step sealed = {.step.number = sw_get_int(&u)};
-
-        sealed.step.at = sw_get_int(&u);
-        sealed.step.kind = sw_get_str(&u);
-        sealed.step.data = sw_get_str(&u);
-        take_step(s, &sealed);
-    }
-    return sw_cursor_end(&u, err);
 }
 
 enum sw_code sw_scan_cases(struct sw_query *q, const struct sw_scan *scan, struct sw_err *err)
@@ -81,8 +53,8 @@ enum sw_code sw_scan_cases(struct sw_query *q, const struct sw_scan *scan, struc
 
     if (rc != SW_OK)
         return rc;
-    rc = scan->is_outline ? read_outline(q, &s, err) : sw_query_all_cases(q, take_case, &s, err);
-    if (rc == SW_OK && !scan->is_outline)
+    rc = sw_query_all_cases(q, take_case, &s, err);
+    if (rc == SW_OK)
         rc = sw_query_record(q, 0, take_step, &s, err);
     for (uint32_t i = 0; rc == SW_OK && scan->on_end != NULL && i < s.states.n; i++) {
         if (s.states.at[i] != NULL)

@@ -1,4 +1,4 @@
-/* scan.h - the one pass over all cases and steps from which statistics, milestones and samples are
+/* scan.h - the one pass over all cases and steps from which statistics and samples are
  * computed. Private to report/. */
 #ifndef REPORT_SCAN_H
 #define REPORT_SCAN_H
@@ -37,10 +37,6 @@ struct sw_scan {
     void (*on_end)(void *ctx, void *state, int64_t number);
     /* Receives the households found in need without an alert. May be NULL. */
     void (*on_missed)(void *ctx, const struct sw_task_row *m);
-    /* If set, the scan is several times faster. A case has only its number, household and area. A
-     * step has no actor or text, its data is not parsed, and the steps about sending, holding or
-     * repeating messages and questions are left out. */
-    bool is_outline;
 };
 
 /* Runs the scan inside one read transaction, at about 10 µs per step. Returns the error of the

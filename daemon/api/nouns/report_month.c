@@ -55,6 +55,7 @@ struct fact {
 /* The state of one monthly report while it is built. The page, the CSV and the JSON are all built,
  * and only the requested one is output. */
 struct month_report {
+    const struct sw_engine *engine;
     const struct sw_ruleset *rules;
     struct sw_str area, codes; /* from sw_filter_area_arg() */
     struct sw_intern ids;      /* maps a household id to its index in `homes` */
@@ -102,12 +103,16 @@ static void take_home(void *ctx, const struct sw_census_row *row)
 static void take_fact(void *ctx, const struct sw_milestone *h)
 {
     struct month_report *r = ctx;
-    uint32_t home = sw_intern_find(&r->ids, h->household);
+    struct sw_case_row c = {.household = h->name};
+    uint32_t home;
 
-    if (!sw_area_matches(h->area, r->area, r->codes))
+    if (h->kind != SW_MILESTONE_MISSED)
+        sw_engine_case(r->engine, h->number, &c);
+    home = sw_intern_find(&r->ids, c.household);
+    if (c.household.n == 0 || (home == SW_NONE && !sw_area_matches(c.area, r->area, r->codes)))
         return;
     *SW_ADD(r->facts) = (struct fact){.month = h->month,
-                                      .cause = name_of(r, sw_ruleset_category(r->rules, h->rule)),
+                                      .cause = name_of(r, sw_ruleset_category(r->rules, h->name)),
                                       .home = home == SW_NONE ? UNREGISTERED : home,
                                       .what = (uint8_t)h->kind};
 }
@@ -127,11 +132,11 @@ static enum sw_code collect(struct month_report *r, struct sw_call *call, struct
     enum sw_code rc;
 
     if (call->api != NULL)
-        worker = sw_milestone_worker_start(config->database, config->key_file, zone);
+        worker = sw_milestone_worker_start(config->database, config->key_file, zone, r->month);
     add_home(r, SW_STR(""), &(struct home){.town = name_of(r, SW_STR(""))});
     sw_engine_census(sw_call_engine(call), take_home, r);
     rc = call->api != NULL ? sw_milestone_worker_finish(worker, take_fact, r, err)
-                           : sw_query_milestones(call->query, zone, take_fact, r, err);
+                           : sw_query_milestones(call->query, zone, r->month, take_fact, r, err);
     if (r->facts.n > 0)
         qsort(r->facts.at, r->facts.n, sizeof(*r->facts.at), by_month);
     return rc;
@@ -434,7 +439,8 @@ enum sw_status sw_report_month(struct sw_call *call)
         return SW_STATUS_FAILED;
     if (!sw_filter_area_arg(call, &r.area, &r.codes))
         return SW_STATUS_INVALID;
-    r.rules = sw_engine_rules(sw_call_engine(call));
+    r.engine = sw_call_engine(call);
+    r.rules = sw_engine_rules(r.engine);
     r.w = r.page != NULL || call->output == SW_OUTPUT_CSV ? &discarded : &call->w;
     zone = sw_ruleset_schema(r.rules)->zone;
     r.month = read_month(call, sw_zone_day(zone, sw_realtime()));

@@ -297,6 +297,16 @@ static enum sw_code move_scores(struct sw_db *db, struct sw_err *err)
                       err);
 }
 
+/* Migration that lets the monthly report find its steps without reading all of them. With NOT IN,
+ * SQLite would build a temporary table for every insert. */
+static const char *const step_outlines[] = {
+    "CREATE INDEX IF NOT EXISTS step_outline ON step(id, number, at, kind)"
+    " WHERE kind <> 'message' AND kind <> 'receipt' AND kind <> 'sent' AND kind <> 'not_sent'"
+    " AND kind <> 'deferred' AND kind <> 'held' AND kind <> 'released' AND kind <> 'question'"
+    " AND kind <> 'reminded' AND kind <> 'overdue' AND kind <> 'escalated'"
+    " AND kind <> 'changed' AND kind <> 'lowered' AND kind <> 'eased' AND kind <> 'cause_gone';",
+    NULL};
+
 const struct sw_migration sw_migrations[] = {
     {schema_1, make_identity},
     {deadlines_2, NULL},
@@ -324,6 +334,7 @@ const struct sw_migration sw_migrations[] = {
     {journals, sw_store_create_persisted},
     {case_scores, move_scores},
     {slices, sw_store_create_persisted},
+    {step_outlines, NULL},
 };
 const size_t sw_schema_version = SW_COUNTOF(sw_migrations);
 

@@ -140,11 +140,17 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_TASK_COUNT] = "SELECT 'tasks', count(*) FROM task WHERE closed IS NULL AND NOT unseen",
     [QUERY_RECORD] = RECORD("1"),
     [QUERY_RECORD_CASE] = RECORD("number = ?1"),
-    [QUERY_CASE_OUTLINES] = "SELECT number, household, area FROM cases ORDER BY number",
-    [QUERY_STEP_OUTLINES] = ("SELECT number, at, kind, " STEP_DATA " FROM step"
-                             " WHERE kind NOT IN ('message', 'receipt', 'sent', 'deferred', 'held',"
-                             " 'released', 'question', 'reminded', 'overdue', 'escalated')"
-                             " ORDER BY id"),
+    /* The condition is that of the index step_outline, so the table is read only for the data. */
+    [QUERY_STEP_OUTLINES] =
+        ("SELECT id, number, at, kind, unseal('step.data',"
+         " CASE WHEN kind NOT IN ('raised', 'risen', 'cause', 'closed', 'again', 'came_back')"
+         " THEN (SELECT data FROM step whole WHERE whole.id = step.id) END) FROM step"
+         " WHERE kind <> 'message' AND kind <> 'receipt' AND kind <> 'sent' AND kind <> 'not_sent'"
+         " AND kind <> 'deferred' AND kind <> 'held' AND kind <> 'released' AND kind <> 'question'"
+         " AND kind <> 'reminded' AND kind <> 'overdue' AND kind <> 'escalated'"
+         " AND kind <> 'changed' AND kind <> 'lowered' AND kind <> 'eased' AND kind <> 'cause_gone'"
+         " ORDER BY id"),
+    [QUERY_STEP_DATA] = "SELECT " STEP_DATA " FROM step WHERE id = ?1",
     [QUERY_RECORD_HEAD] = "SELECT n_step, head FROM part WHERE part = 0",
     [QUERY_ALL_CASES] = CASE_RECORDED " FROM cases ORDER BY number",
     [QUERY_MESSAGE] = MESSAGE_COLUMNS "id = ?1",

@@ -410,6 +410,12 @@ CREATE TABLE step (
     content BLOB NOT NULL DEFAULT x''   -- salted hash of actor, text and data
 ) STRICT;
 CREATE INDEX step_case ON step(number);
+-- The steps that the monthly report reads. It grows only at its end, so it is cheap to write.
+CREATE INDEX step_outline ON step(id, number, at, kind)
+    WHERE kind <> 'message' AND kind <> 'receipt' AND kind <> 'sent' AND kind <> 'not_sent'
+    AND kind <> 'deferred' AND kind <> 'held' AND kind <> 'released' AND kind <> 'question'
+    AND kind <> 'reminded' AND kind <> 'overdue' AND kind <> 'escalated'
+    AND kind <> 'changed' AND kind <> 'lowered' AND kind <> 'eased' AND kind <> 'cause_gone';
 
 -- The number of visits assigned to each township in the current budget period.
 CREATE TABLE visit_count (

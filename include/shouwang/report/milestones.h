@@ -38,17 +38,16 @@ struct sw_milestone {
     enum sw_milestone_kind kind;
     /* month in which the milestone was reached, as year * 12 + month, with January as 0 */
     int32_t month;
-    struct sw_str household; /* the household's id */
-    /* The code of the household's village at the time when its case was last stored. */
-    struct sw_str area;
-    /* name of the rule that gave the alert the most points; empty if unknown */
-    struct sw_str rule;
+    int64_t number; /* the case; 0 for SW_MILESTONE_MISSED */
+    /* For SW_MILESTONE_MISSED, the household's id. Otherwise the name of the rule that gave the
+     * alert the most points, or empty if that is unknown or was not requested. */
+    struct sw_str name;
 };
 
-/* Passes the milestones of all households to `row`, in no particular order. Strings are valid
- * during the callback. Cases about areas are left out. Reads every step, at about 2 µs each, and
+/* Passes the milestones of all cases to `row`, in no particular order. Only those of `month` name
+ * their rule. Strings are valid during the callback. Reads every step, at about 1 µs each, and
  * returns the database's error if that fails. */
-enum sw_code sw_query_milestones(struct sw_query *q, const struct sw_zone *zone,
+enum sw_code sw_query_milestones(struct sw_query *q, const struct sw_zone *zone, int32_t month,
                                  void (*row)(void *ctx, const struct sw_milestone *m), void *ctx,
                                  struct sw_err *err);
 
@@ -59,12 +58,13 @@ struct sw_milestone_worker {
 };
 /* Starts `shouwangd --milestones`. A failure is reported by sw_milestone_worker_finish(). */
 struct sw_milestone_worker sw_milestone_worker_start(const char *database, const char *key_file,
-                                                     const struct sw_zone *zone);
+                                                     const struct sw_zone *zone, int32_t month);
 /* Waits for the worker, and passes its milestones to `row`. Returns SW_EIO if it has failed. */
 enum sw_code sw_milestone_worker_finish(struct sw_milestone_worker w,
                                         void (*row)(void *ctx, const struct sw_milestone *m),
                                         void *ctx, struct sw_err *err);
 /* Runs `shouwangd --milestones`, and returns its exit status. */
-int sw_milestone_worker_main(const char *database, const char *key_file, const char *zone_name);
+int sw_milestone_worker_main(const char *database, const char *key_file, const char *zone_name,
+                             const char *month);
 
 #endif

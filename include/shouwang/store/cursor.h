@@ -68,11 +68,11 @@ enum sw_query_id {
     /* selects the steps of the case with the given number, with their hashes, in the same columns
      * as QUERY_RECORD */
     QUERY_RECORD_CASE,
-    /* selects the number, household and area of every case, in order of number */
-    QUERY_CASE_OUTLINES,
-    /* selects the case number, time, kind and data of all steps in order, except those about
-     * sending, holding or repeating a message or question */
+    /* Selects the position, case number, time, kind and data of all steps in order, except those
+     * about messages, deadlines or a falling score. The data of an alert or a rise is large, and is
+     * left out. */
     QUERY_STEP_OUTLINES,
+    QUERY_STEP_DATA, /* selects the data of the step at the given position */
     /* selects the number of stored steps and the last hash of the chain over all of them */
     QUERY_RECORD_HEAD,
     QUERY_ALL_CASES, /* selects every case, in order of number */
