@@ -20,9 +20,11 @@ static inline void replica_apply(struct replica *l, const struct sw_input *in,
     l->unread += !sw_engine_replay(l->e, in);
     for (size_t i = 0; i < fx->persisted.n; i++) {
         const struct sw_persisted_row *row = &fx->persisted.at[i];
+        struct sw_cell cells[SW_PERSISTED_COLUMNS];
 
-        if (row->table == SW_PERSISTED_EVENTS && row->cell[0].i == in->seq)
-            sw_engine_load_row(l->e, row->table, row->cell);
+        sw_row_unpack(row->cells, cells, row->n);
+        if (row->table == SW_PERSISTED_EVENTS && cells[0].i == in->seq)
+            sw_engine_load_row(l->e, row->table, cells);
     }
 }
 

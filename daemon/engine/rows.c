@@ -104,9 +104,11 @@ static const struct sw_persisted_table *const tables[PERSISTED_TABLES] = {
 static uint64_t fingerprint_of(const struct sw_persisted_row *row)
 {
     struct sw_hash_key key = {row->table, row->n};
+    struct sw_cell cells[SW_PERSISTED_COLUMNS];
 
+    sw_row_unpack(row->cells, cells, row->n);
     for (size_t i = 0; i < row->n; i++) {
-        const struct sw_cell *c = &row->cell[i];
+        const struct sw_cell *c = &cells[i];
         const struct sw_member *column = &tables[row->table]->column[i];
 
         if (column->is == IS_ORDER || column->is_there)

@@ -23,7 +23,7 @@
 #define FILL_TIME 0.5
 /* A batch with more effects than this, as from a change of rules, returns its memory to the system.
  */
-enum { LARGE_BATCH_BYTES = 16 << 20 };
+enum { LARGE_BATCH_BYTES = 4 << 20 };
 
 /* ---- batches ------------------------------------------------------------------------------ */
 

@@ -575,13 +575,15 @@ static void describe_state(const struct sw_engine *e, struct sw_buf *out)
     for (const struct sw_persisted_row *row = fx.persisted.at;
          row < fx.persisted.at + fx.persisted.n; row++) {
         struct sw_persisted_shape shape;
+        struct sw_cell cells[SW_PERSISTED_COLUMNS];
 
         if (row->deleted)
             continue;
+        sw_row_unpack(row->cells, cells, row->n);
         sw_persisted_shape(row->table, &shape);
         sw_buf_cstr(out, shape.name);
         for (size_t i = 0; i < row->n; i++) {
-            const struct sw_cell *cell = &row->cell[i];
+            const struct sw_cell *cell = &cells[i];
 
             if (cell->kind == SW_CELL_INT)
                 sw_buf_printf(out, " %s=%" PRId64, shape.column[i].name, cell->i);

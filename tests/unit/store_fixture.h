@@ -105,7 +105,6 @@ struct batch {
     struct sw_outbox_change o;
     struct sw_rejected_row r;
     struct sw_bundle_row bundle;
-    struct sw_cell cell[9];
     struct sw_persisted_row kept[5];
     char *filler; /* pads the first body; the caller frees it */
 };
@@ -184,24 +183,24 @@ static inline bool has_thing(void)
     return sw_persisted_shape(0, &s) > 0 && strcmp(s.name, "thing") == 0;
 }
 
+/* Returns a row of `table` with `n` cells: the key, `value` and NULL. One cell deletes the row. */
+static inline struct sw_persisted_row persisted_row(uint16_t table, uint16_t n, int64_t key,
+                                                    struct sw_cell value)
+{
+    static struct sw_arena arena; /* lasts as long as the test */
+    const struct sw_cell cells[] = {{.kind = SW_CELL_INT, .i = key}, value, {.kind = SW_CELL_NULL}};
+
+    return (struct sw_persisted_row){table, n, n == 1, sw_row_pack(&arena, cells, n)};
+}
+
 static inline void batch_kept(struct batch *b, int64_t k)
 {
-    b->cell[0] = (struct sw_cell){.kind = SW_CELL_INT, .i = k};
-    b->cell[1] = (struct sw_cell){.kind = SW_CELL_TEXT, .s = sw_str(b->id)};
-    b->cell[2] = (struct sw_cell){.kind = SW_CELL_NULL};
-    b->cell[3] = (struct sw_cell){.kind = SW_CELL_INT, .i = k - 1};
-    b->kept[0] = (struct sw_persisted_row){.table = 0, .n = 3, .cell = b->cell};
-    b->kept[1] =
-        (struct sw_persisted_row){.table = 0, .n = 1, .deleted = true, .cell = b->cell + 3};
+    b->kept[0] = persisted_row(0, 3, k, (struct sw_cell){.kind = SW_CELL_TEXT, .s = sw_str(b->id)});
+    b->kept[1] = persisted_row(0, 1, k - 1, (struct sw_cell){0});
     /* The scores have negative numbers, so that no case shows them. Each is written twice. */
-    b->cell[4] = b->cell[6] = (struct sw_cell){.kind = SW_CELL_INT, .i = -k};
-    b->cell[5] = (struct sw_cell){.kind = SW_CELL_REAL, .d = 2};
-    b->cell[7] = (struct sw_cell){.kind = SW_CELL_REAL, .d = 1};
-    b->cell[8] = (struct sw_cell){.kind = SW_CELL_INT, .i = 1 - k};
-    b->kept[2] = (struct sw_persisted_row){.table = 2, .n = 2, .cell = b->cell + 4};
-    b->kept[3] = (struct sw_persisted_row){.table = 2, .n = 2, .cell = b->cell + 6};
-    b->kept[4] =
-        (struct sw_persisted_row){.table = 2, .n = 1, .deleted = true, .cell = b->cell + 8};
+    b->kept[2] = persisted_row(2, 2, -k, (struct sw_cell){.kind = SW_CELL_REAL, .d = 2});
+    b->kept[3] = persisted_row(2, 2, -k, (struct sw_cell){.kind = SW_CELL_REAL, .d = 1});
+    b->kept[4] = persisted_row(2, 1, 1 - k, (struct sw_cell){0});
 }
 
 #define SET_ROWS(rows, row, count) ((rows).at = (row), (rows).n = (count))

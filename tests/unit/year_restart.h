@@ -41,10 +41,12 @@ static inline struct sw_buf again_rows(struct sw_engine *e)
     for (size_t i = 0; i < fx.persisted.n; i++) {
         const struct sw_persisted_row *row = &fx.persisted.at[i];
         size_t n = sw_persisted_shape(row->table, &s);
+        struct sw_cell cells[SW_PERSISTED_COLUMNS];
 
+        sw_row_unpack(row->cells, cells, row->n);
         sw_buf_printf(&out, "%s", s.name);
         for (size_t k = 0; k < (row->deleted ? s.keys : n); k++) {
-            const struct sw_cell *c = &row->cell[k];
+            const struct sw_cell *c = &cells[k];
 
             if (c->kind == SW_CELL_TEXT && !s.column[k].is_there)
                 sw_buf_printf(&out, " %s=%.*s", s.column[k].name, SW_STR_ARG(c->s));

@@ -144,15 +144,11 @@ void sw_persist_level(struct sw_engine *e, uint32_t subject)
 
 void sw_persist_rule_deleted(struct sw_engine *e, uint32_t subject, struct sw_str rule)
 {
-    struct sw_cell *cell;
+    const struct sw_cell key[] = {sw_cell_of(e, &hit_columns[0], NULL, subject, &e->arena),
+                                  {.kind = SW_CELL_TEXT, .s = rule}};
 
-    if (!sw_is_persisting(e))
-        return;
-    cell = SW_ARENA_ARRAY(&e->ctx.fx->arena, struct sw_cell, 2);
-    cell[0] = sw_cell_of(e, &hit_columns[0], NULL, subject, &e->ctx.fx->arena);
-    cell[1] = (struct sw_cell){.kind = SW_CELL_TEXT, .s = sw_arena_str(&e->ctx.fx->arena, rule)};
-    sw_fx_persisted(
-        e, &(struct sw_persisted_row){.table = TABLE_HIT, .n = 2, .deleted = true, .cell = cell});
+    if (sw_is_persisting(e))
+        sw_fx_persisted(e, TABLE_HIT, true, key, SW_COUNTOF(key));
 }
 
 static bool is_same_hit(const struct sw_hit *a, const struct sw_hit *b)

@@ -68,9 +68,11 @@ void sw_fx_delivery_status(struct sw_engine *e, const struct sw_delivery_status_
     *SW_ADD(e->ctx.fx->statuses) = *row;
 }
 
-void sw_fx_persisted(struct sw_engine *e, const struct sw_persisted_row *row)
+void sw_fx_persisted(struct sw_engine *e, size_t table, bool deleted, const struct sw_cell *cell,
+                     size_t n)
 {
-    *SW_ADD(e->ctx.fx->persisted) = *row;
+    *SW_ADD(e->ctx.fx->persisted) = (struct sw_persisted_row){
+        (uint16_t)table, (uint16_t)n, deleted, sw_row_pack(&e->ctx.fx->arena, cell, n)};
 }
 
 void sw_fx_published(struct sw_engine *e, const struct sw_published_row *row)

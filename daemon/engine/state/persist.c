@@ -168,9 +168,9 @@ static struct sw_str name_of(const struct sw_engine *e, const struct sw_member *
     if (c->is == IS_WORD)
         return sw_str(c->words[i]);
     if (c->is < IS_RULED)
-        return sw_arena_str(arena, sw_intern_text(registered(e, c->is), i));
+        return sw_intern_text(registered(e, c->is), i);
     if (c->is < IS_SUBJECT)
-        return sw_arena_str(arena, ruleset_name(e, c->is, i, &n));
+        return ruleset_name(e, c->is, i, &n);
     return name_of_either(e, c, i, arena);
 }
 
@@ -271,11 +271,11 @@ struct sw_cell sw_cell_of(const struct sw_engine *e, const struct sw_member *c, 
     if (c->is == IS_REAL)
         return (struct sw_cell){.kind = SW_CELL_REAL, .d = *(const double *)p};
     if (c->is == IS_STR)
-        return text_cell(sw_arena_str(arena, *(const struct sw_str *)p));
+        return text_cell(*(const struct sw_str *)p);
     if (c->is == IS_CHARS)
-        return text_cell(sw_arena_str(arena, sw_str(p)));
+        return text_cell(sw_str(p));
     if (c->is == IS_TEXT_OF)
-        return text_cell(sw_arena_str(arena, sw_str(text == NULL ? "" : text)));
+        return text_cell(sw_str(text == NULL ? "" : text));
     i = read_int(c, object, which);
     if (!is_number(c) && i == null_value(c))
         return (struct sw_cell){.kind = SW_CELL_NULL};
@@ -324,15 +324,14 @@ void sw_put_row(struct sw_engine *e, const struct sw_persisted_table *t, const v
                 uint64_t which, bool gone)
 {
     size_t n = gone ? t->keys : t->n;
-    struct sw_cell *cell;
+    const struct sw_arena before = e->arena;
+    struct sw_cell cell[SW_PERSISTED_COLUMNS];
 
     if (!sw_is_persisting(e))
         return;
-    cell = SW_ARENA_ARRAY(&e->ctx.fx->arena, struct sw_cell, n);
-    for (size_t i = 0; i < n; i++) {
-        if (!t->column[i].is_there)
-            cell[i] = sw_cell_of(e, &t->column[i], object, which, &e->ctx.fx->arena);
-    }
-    sw_fx_persisted(
-        e, &(struct sw_persisted_row){.table = t->id, .n = n, .deleted = gone, .cell = cell});
+    for (size_t i = 0; i < n; i++)
+        cell[i] = t->column[i].is_there ? (struct sw_cell){.kind = SW_CELL_NULL}
+                                        : sw_cell_of(e, &t->column[i], object, which, &e->arena);
+    sw_fx_persisted(e, t->id, gone, cell, n);
+    sw_arena_rewind(&e->arena, &before);
 }

@@ -222,7 +222,8 @@ void sw_mark_dirty(struct sw_engine *e, enum sw_table_id table, uint64_t which);
 void sw_put_row(struct sw_engine *e, const struct sw_persisted_table *t, const void *object,
                 uint64_t which, bool gone);
 
-/* Returns one member of the object as a database cell. Text is allocated in `arena`. */
+/* Returns one member of the object as a database cell. Text is borrowed from the object or the
+ * engine, or else allocated in `arena`. */
 struct sw_cell sw_cell_of(const struct sw_engine *e, const struct sw_member *c, const void *object,
                           uint64_t which, struct sw_arena *arena);
 /* Stores a database cell in a member of the object, or in *which for a key column. A name that no

@@ -120,8 +120,10 @@ void sw_fx_task(struct sw_engine *e, const struct sw_task_row *row);
 /* Appends a message's new delivery status to the results of the current input, which the store
  * commits. */
 void sw_fx_delivery_status(struct sw_engine *e, const struct sw_delivery_status_row *row);
-/* Appends a database row to write or delete to the results of the current input. */
-void sw_fx_persisted(struct sw_engine *e, const struct sw_persisted_row *row);
+/* Appends a database row to write or delete to the results of the current input. Unlike the
+ * functions above, it copies the `n` cells with their strings. */
+void sw_fx_persisted(struct sw_engine *e, size_t table, bool deleted, const struct sw_cell *cell,
+                     size_t n);
 
 /* ---- webhook.c ---------------------------------------------------------------------------- */
 

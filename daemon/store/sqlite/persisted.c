@@ -356,14 +356,16 @@ enum sw_code sw_store_put_persisted(struct sw_db *db, const struct sw_persisted_
 {
     struct sw_persisted_shape s;
     struct sw_store_cursor u;
+    struct sw_cell cells[SW_PERSISTED_COLUMNS];
     enum sw_code rc;
 
+    sw_row_unpack(row->cells, cells, row->n);
     sw_persisted_shape(row->table, &s);
     if (s.journal_rows == 0)
-        return run(db, row->table, row->deleted ? DROP : PUT, row->cell, row->n, err);
+        return run(db, row->table, row->deleted ? DROP : PUT, cells, row->n, err);
     u = cursor_for(db, row->table, APPEND);
     for (size_t i = 0; i < s.n; i++)
-        sw_put_cell(&u, i < row->n ? row->cell[i] : (struct sw_cell){.kind = SW_CELL_NULL});
+        sw_put_cell(&u, i < row->n ? cells[i] : (struct sw_cell){.kind = SW_CELL_NULL});
     sw_put_int(&u, row->deleted);
     rc = sw_cursor_run(&u, err);
     /* Entries are numbered from 1 again after a merge, so the last number is their count. */

@@ -7,6 +7,7 @@
 
 #include <shouwang/base/arena.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/base/row.h>
 
 /* The present state of a case. The store inserts or replaces it by its number. */
 struct sw_case_row {
@@ -129,26 +130,16 @@ struct sw_audit_row {
     struct sw_str data;
 };
 
-/* The type of one value in a database row. */
-enum sw_cell_kind { SW_CELL_NULL, SW_CELL_INT, SW_CELL_REAL, SW_CELL_TEXT, SW_CELL_BYTES };
-struct sw_cell {
-    enum sw_cell_kind kind;
-    union {
-        int64_t i;
-        double d;
-        struct sw_str s;
-    };
-};
-
 /* A database row with part of the engine's state, such as a hit or a notice. The store inserts or
  * replaces it by its key, or deletes it. sw_persisted_shape() describes the tables and their
  * columns. */
 struct sw_persisted_row {
     /* `table` says which database table the row belongs to, as an index for sw_persisted_shape(),
-     * and `n` is the number of its column values in `cell`. */
-    size_t table, n;
+     * and `n` is the number of its column values in `cells`. */
+    uint16_t table, n;
     bool deleted; /* If true, the row is to be deleted, and the cells hold only its key. */
-    const struct sw_cell *cell;
+    /* The cells are packed, because a change of rules makes several rows for every household. */
+    const struct sw_packed_row *cells;
 };
 
 struct sw_effects {
