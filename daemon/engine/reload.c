@@ -77,7 +77,8 @@ enum sw_verdict sw_rules_apply(struct sw_engine *e, const struct sw_input *in)
     if (e->pipeline->next_rules == NULL ||
         !sw_str_is(in->body, sw_ruleset_digest(e->pipeline->next_rules)))
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("this ruleset was not prepared for activation"));
-    was = e->ctx.replaying || is_unused(e) ? NULL : sw_shadow_new(e);
+    was = e->ctx.replaying || is_unused(e) ? NULL
+                                           : sw_shadow_before_change(e, e->pipeline->next_rules);
     sw_forget_params(e);
     sw_frames_free(e->frames);
     e->rules = e->pipeline->next_rules;

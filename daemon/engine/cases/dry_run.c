@@ -42,12 +42,8 @@ static void set_aside(const struct sw_engine *e, uint32_t household, struct dry_
 struct sw_engine *sw_dry_run_open(const struct sw_engine *e, uint32_t household)
 {
     struct dry_run *d = sw_calloc(1, sizeof(*d) + sw_area_count(e) * sizeof(*d->area));
-    struct sw_engine without_subjects = *e;
-    struct sw_engine *copy;
+    struct sw_engine *copy = sw_shadow_new(e);
 
-    without_subjects.subjects = sw_subjects_new();
-    copy = sw_shadow_new(&without_subjects);
-    sw_subjects_free(without_subjects.subjects);
     d->own_subjects = copy->subjects;
     copy->subjects = e->subjects;
     copy->ctx.is_shadow = false;

@@ -205,14 +205,16 @@ uint8_t sw_level_since(const struct sw_engine *e, uint32_t subject, sw_day day);
 
 /* ---- shadow.c ----------------------------------------------------------------------------- */
 
-/* Returns a copy of the engine, with its own hits and levels, that can go on evaluating the
- * currently active rules as the shadow ruleset once they are replaced. Free it with
- * sw_shadow_free(), or pass it to sw_shadow_change_rules(). */
+/* Returns a copy of the engine that evaluates the active rules and has no subjects yet. Free it
+ * with sw_shadow_free(). */
 struct sw_engine *sw_shadow_new(const struct sw_engine *e);
+/* Returns such a copy with the levels and hits that it needs to become the shadow when the ruleset
+ * `next` replaces the active one. */
+struct sw_engine *sw_shadow_before_change(const struct sw_engine *e, const struct sw_ruleset *next);
 /* Frees a copy of the engine from sw_shadow_new(), and releases its ruleset. `v` may be NULL. */
 void sw_shadow_free(struct sw_engine *v);
 /* Updates the hits and the shadow ruleset after a change of rules. `was` is the result of
- * sw_shadow_new() from before the change; this function takes ownership of it, and normally makes
+ * sw_shadow_before_change(); this function takes ownership of it, and normally makes
  * it the new shadow. Rules that were changed back get the hits that the old shadow ruleset had
  * computed. `opened_at` returns when a case was opened. */
 void sw_shadow_change_rules(struct sw_engine *e, struct sw_engine *was, sw_case_time_fn *opened_at);

@@ -35,22 +35,7 @@ static struct sw_engine *begin(const struct sw_engine *e, struct sw_ruleset *rul
 
 struct sw_engine *sw_shadow_new(const struct sw_engine *e)
 {
-    struct sw_engine *v = begin(e, sw_ruleset_ref(e->rules));
-
-    sw_subjects_grow(v, sw_household_count(e), sw_area_count(e));
-    for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE; s = sw_subject_next(e, s)) {
-        const struct sw_subject *from = sw_subject_of(e, s);
-        struct sw_subject *to = sw_subject_of(v, s);
-
-        *to = *from;
-        to->is_touched = false;
-        to->removal = REMOVAL_NONE;
-        if (from->hits != NULL) {
-            to->hits = sw_calloc(from->n_hits, sizeof(*to->hits));
-            memcpy(to->hits, from->hits, from->n_hits * sizeof(*to->hits));
-        }
-    }
-    return v;
+    return begin(e, sw_ruleset_ref(e->rules));
 }
 
 void sw_shadow_free(struct sw_engine *v)
@@ -170,8 +155,13 @@ static void drop_copied_hits(const struct sw_shadow *b, uint32_t subject)
     /* A subject's `removal`, the reason why some of its data was removed, is not saved in the
      * database if the subject has no hits. Clear it in memory too, so that the state is the same as
      * after a restart. */
-    if (n_left == 0)
+    if (n_left == 0) {
         st->removal = REMOVAL_NONE;
+        free(st->hits);
+        st->hits = NULL;
+    } else {
+        st->hits = sw_realloc(st->hits, n_left * sizeof(*st->hits));
+    }
 }
 
 /* Records in the shadow's subject `st` that the shadow ruleset would have withdrawn the case after
@@ -249,6 +239,41 @@ void sw_shadow_evaluate(struct sw_engine *e, uint32_t subject, const struct sw_o
 }
 
 /* ---- a change of rules -------------------------------------------------------------------- */
+
+/* Checks whether the subject has an open case although the shadow engine `then`, which may be NULL,
+ * gives it no level. */
+static bool is_case_in_doubt(const struct sw_engine *e, const struct sw_engine *then,
+                             uint32_t subject)
+{
+    return then != NULL && sw_open_case(e, subject) != SW_NONE &&
+           sw_subject_of(then, subject)->level == 0;
+}
+
+struct sw_engine *sw_shadow_before_change(const struct sw_engine *e, const struct sw_ruleset *next)
+{
+    const struct sw_engine *then = e->evaluator->shadow.engine == NULL ? NULL : catch_up(e);
+    struct sw_engine *v = sw_shadow_new(e);
+    struct comparison to_next;
+
+    compare(e->rules, next, &to_next);
+    sw_subjects_grow(v, sw_household_count(e), sw_area_count(e));
+    for (uint32_t s = sw_subject_next(e, SW_NONE); s != SW_NONE; s = sw_subject_next(e, s)) {
+        const struct sw_subject *from = sw_subject_of(e, s);
+        struct sw_subject *to = sw_subject_of(v, s);
+
+        *to = *from;
+        to->is_touched = false;
+        to->removal = REMOVAL_NONE;
+        to->hits = NULL;
+        to->n_hits = 0;
+        /* Only has_stray_case() needs the hits of the rules that stay the same. */
+        for (uint16_t i = 0; i < from->n_hits; i++) {
+            if (to_next.there[from->hits[i].rule] == SW_NONE || is_case_in_doubt(e, then, s))
+                *sw_hit_of(v, s, from->hits[i].rule) = from->hits[i];
+        }
+    }
+    return v;
+}
 
 /* The working data for one change of rules. The engine `e` has the new ruleset, `was` has the
  * ruleset being replaced, and `then` has the shadow ruleset from the change before, or is NULL. */
@@ -355,7 +380,7 @@ static bool has_stray_case(const struct change *c, uint32_t subject)
     uint32_t index = sw_open_case(c->e, subject);
     sw_day opened;
 
-    if (index == SW_NONE || sw_subject_of(c->then, subject)->level > 0)
+    if (!is_case_in_doubt(c->e, c->then, subject))
         return false;
     opened = sw_zone_day(c->e->rules->schema->zone, c->opened_at(c->e, index));
     return sw_level_since(c->was, subject, opened) > 0 &&
