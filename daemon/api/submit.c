@@ -371,7 +371,8 @@ void sw_calls_follow_rebuild(struct sw_api *api)
 {
     if (sw_service_is_rebuilding(api->service)) {
         sw_uploads_repeat_dry_run(api->calls->uploads);
-        sw_children_cancel_outdated(api->calls);
+        if (sw_service_is_reading_log(api->service))
+            sw_children_cancel_outdated(api->calls);
     } else {
         sw_children_resume(api->calls);
     }

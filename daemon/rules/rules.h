@@ -302,7 +302,7 @@ enum sw_figure {
 };
 
 struct sw_ruleset {
-    unsigned int refs;
+    _Atomic unsigned int refs;
     struct sw_bundle *bundle;
     struct sw_arena arena;
     struct sw_schema *schema;

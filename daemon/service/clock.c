@@ -171,6 +171,8 @@ bool sw_service_catch_up(struct sw_service *p, sw_time now)
         if (p->next_rules == NULL)
             return true;
         sw_service_activate_waiting(p, now);
+        if (p->must_activate)
+            return false;
     }
 }
 
@@ -181,8 +183,7 @@ bool sw_service_pass_time(struct sw_service *p)
 
     if (p->conf.loop == NULL)
         sw_service_rebuild_if_due(p);
-    if (p->closing || p->dead || p->erase_order != NULL || p->must_rebuild ||
-        sw_engine_in_backfill(p->engine))
+    if (p->closing || p->dead || sw_service_awaits_rebuild(p) || sw_engine_in_backfill(p->engine))
         return false;
     now = sw_service_clock(p, &off);
     log_clock_state(p, off);

@@ -3,7 +3,10 @@
  * The new engine is loaded from the whole log, which takes as long as a start without a snapshot.
  * The writer thread does that, and frees the old engine first, because two engines would double the
  * daemon's memory. The loop keeps running with a stand-in that has no households. It takes no input
- * meanwhile, and all work that needs the county waits; see sw_service_is_rebuilding(). */
+ * meanwhile, and all work that needs the county waits; see sw_service_is_rebuilding().
+ *
+ * A large county's change of rules takes the same path (rules.c). The writer thread then only
+ * applies that one input, and returns the same engine. */
 #include "service_internal.h"
 #include <malloc.h>
 #include <shouwang/base/clock.h>
@@ -96,6 +99,16 @@ bool sw_service_is_rebuilding(const struct sw_service *p)
     return p->rebuild != NULL;
 }
 
+bool sw_service_is_reading_log(const struct sw_service *p)
+{
+    return p->rebuild != NULL && !p->must_activate;
+}
+
+bool sw_service_awaits_rebuild(const struct sw_service *p)
+{
+    return p->erase_order != NULL || p->must_rebuild || p->must_activate;
+}
+
 bool sw_service_postpones(struct sw_service *p, const struct sw_source *source)
 {
     if (p->rebuild != NULL)
@@ -125,12 +138,15 @@ void sw_rebuild_free(struct sw_rebuild *r)
 void sw_service_rebuild_if_due(struct sw_service *p)
 {
     struct sw_erasure *erasure = NULL;
+    struct sw_input activation = {0};
     struct sw_rebuild *r;
 
-    if ((p->erase_order == NULL && !p->must_rebuild) || p->with_writer > 0 ||
-        sw_service_has_open(p) || p->closing || p->dead)
+    if (!sw_service_awaits_rebuild(p) || p->with_writer > 0 || sw_service_has_open(p) ||
+        p->closing || p->dead)
         return;
-    if (p->erase_order != NULL && (erasure = sw_service_prepare_erasure(p)) == NULL) {
+    if (p->must_activate
+            ? !sw_service_prepare_activation(p, &activation)
+            : p->erase_order != NULL && (erasure = sw_service_prepare_erasure(p)) == NULL) {
         sw_service_resume_sources(p);
         return;
     }
@@ -139,6 +155,7 @@ void sw_service_rebuild_if_due(struct sw_service *p)
     *r = (struct sw_rebuild){.service = p,
                              .engine = p->engine,
                              .erasure = erasure,
+                             .activation = activation,
                              .now = sw_service_now(p),
                              .progressed_at = sw_monotonic()};
     p->rebuild = r;
@@ -146,7 +163,7 @@ void sw_service_rebuild_if_due(struct sw_service *p)
     p->with_writer = PIPELINE;
     if (p->conf.rebuilding != NULL)
         p->conf.rebuilding(p->conf.hooks.ctx, true);
-    sw_writer_run(p->writer, run, r);
+    sw_writer_run(p->writer, p->must_activate ? sw_rebuild_activate : run, r);
 }
 
 /* Puts the rebuilt engine in place of the stand-in. */
@@ -154,6 +171,10 @@ static void use_engine(struct sw_service *p, const struct sw_rebuild *r)
 {
     sw_engine_free(p->engine);
     p->engine = r->engine;
+    if (p->must_activate) {
+        sw_service_note_activation(p, r);
+        return;
+    }
     if (r->rc == SW_OK && r->erasure != NULL)
         sw_service_note_erasure(p, r);
     else if (r->rc == SW_OK)

@@ -283,14 +283,14 @@ static void on_trouble(void *ctx, enum sw_code code, const char *text)
 
 /* ---- applying ----------------------------------------------------------------------------- */
 
-/* Offers the open batch's new messages, from index `from` on, to the outbox for immediate sending.
+/* Offers the open batch's new messages to the outbox for immediate sending.
  * For each one that it takes, the change to the state "sending" (a lease) goes into the same commit
  * as the message. */
-static void claim_messages(struct sw_service *p, size_t from)
+static void claim_messages(struct sw_service *p)
 {
     struct batch *b = p->open;
 
-    for (size_t i = from; i < b->fx.messages.n; i++) {
+    for (size_t i = b->claimed.n; i < b->fx.messages.n; i++) {
         const struct sw_message_row m =
             sw_message_reveal(sw_engine_directory(p->engine), &b->fx.messages.at[i], &b->arena);
         struct sw_outbox_change lease;
@@ -302,6 +302,14 @@ static void claim_messages(struct sw_service *p, size_t from)
     }
 }
 
+void sw_service_add_input(struct sw_service *p, struct sw_input in)
+{
+    p->applied_pos++;
+    in.body = sw_arena_str(&p->open->arena, in.body);
+    *SW_ADD(p->open->inputs) = in;
+    claim_messages(p);
+}
+
 /* Applies an input to the engine at time `now` and returns the engine's verdict. An accepted input
  * and its effects join the open batch. For a rejected input, *refused gives the reason. */
 static enum sw_verdict apply_input(struct sw_service *p, enum sw_input_kind kind, sw_time now,
@@ -310,22 +318,16 @@ static enum sw_verdict apply_input(struct sw_service *p, enum sw_input_kind kind
     struct batch *b = p->open;
     struct sw_input in = {.now = now, .kind = kind, .body = body};
     enum sw_verdict verdict;
-    size_t messages;
 
     if (kind != SW_IN_EVENT && kind != SW_IN_BATCH)
         /* Evaluate the households that were put off until the end of the batch, because inputs
          * other than events depend on their current state. */
         sw_service_evaluate_deferred(p);
     in.seq = p->applied_pos + 1;
-    messages = b->fx.messages.n;
     verdict = sw_engine_apply(p->engine, &in, &b->fx, &refused->why, &refused->err);
     p->now = now;
-    if (verdict != SW_VERDICT_ACCEPTED)
-        return verdict;
-    p->applied_pos++;
-    in.body = sw_arena_str(&b->arena, body);
-    *SW_ADD(b->inputs) = in;
-    claim_messages(p, messages);
+    if (verdict == SW_VERDICT_ACCEPTED)
+        sw_service_add_input(p, in);
     return verdict;
 }
 
@@ -598,7 +600,7 @@ static bool has_capacity(struct sw_service *p, const struct sw_offer *o)
 {
     struct sw_feed_counts *feed = sw_service_feed(p, o->feed);
 
-    if (p->closing || p->dead || p->erase_order != NULL || p->must_rebuild ||
+    if (p->closing || p->dead || sw_service_awaits_rebuild(p) ||
         (is_full(p->open) && p->with_writer >= PIPELINE && !sw_service_has_share(feed))) {
         feed->waits++;
         sw_service_turn_away(p, o->source);

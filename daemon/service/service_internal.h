@@ -103,7 +103,9 @@ struct sw_postponed_change {
 struct sw_rebuild {
     struct sw_service *service;
     struct sw_engine *engine;   /* first the old engine, then NULL, and finally the new one */
-    struct sw_erasure *erasure; /* NULL after a retention purge */
+    struct sw_erasure *erasure; /* NULL except for an erasure */
+    struct sw_input activation; /* for a change of rules, the input to apply */
+    struct sw_effects fx;       /* the effects of `activation` */
     sw_time now;                /* the time of the erasure */
     struct sw_engine *redacted; /* the engine loaded from the erasure's uncommitted transaction */
     struct sw_intern cancelled; /* the ids of the unsent messages that the erasure has cancelled */
@@ -159,6 +161,9 @@ struct sw_service {
     struct sw_rebuild *rebuild; /* the replacement of the engine that is running, or NULL */
     /* the engine must be replaced after a retention purge, as soon as all batches are committed */
     bool must_rebuild;
+    /* the writer thread is to activate `next_rules` once all batches are committed, or is doing so
+     */
+    bool must_activate;
     /* JSON of a request to erase a person or household that waits to be carried out, or NULL */
     char *erase_order;
     struct sw_offer erase_offer;
@@ -364,6 +369,8 @@ void sw_service_purge_committed(struct sw_service *p, const struct sw_purge *w);
 /* Starts a queued erasure, or the rebuild after a retention purge, provided that all batches are
  * committed. Both invalidate all pointers to the engine. */
 void sw_service_rebuild_if_due(struct sw_service *p);
+/* Checks whether a rebuild is wanted or running, so that no input may be taken. */
+bool sw_service_awaits_rebuild(const struct sw_service *p);
 /* Takes over the new engine when the writer thread is done, and resumes all waiting work. */
 void sw_service_finish_rebuild(struct sw_service *p);
 /* Counts one row that was read, as a sign of life for the watchdog. */
@@ -392,8 +399,19 @@ void sw_service_flush_in_turn(struct sw_service *p);
  * rewrites about ten pages, however few inputs it has. Messages and other senders never wait for
  * this. */
 bool sw_service_is_filling(const struct sw_service *p);
-/* Activates, at time `now`, the ruleset that sw_service_activate() has queued, if there is one. */
+/* Activates, at time `now`, the ruleset that sw_service_activate() has queued, if there is one.
+ * In a large county it only sets p->must_activate. Callers first catch up with any missed days, so
+ * that the new ruleset is not applied to the past. */
 void sw_service_activate_waiting(struct sw_service *p, sw_time now);
+/* Gives the queued ruleset to the engine, and stores the input that activates it in *in. Returns
+ * false, and clears p->must_activate, if the service has to catch up again first. */
+bool sw_service_prepare_activation(struct sw_service *p, struct sw_input *in);
+/* Applies the `activation` of a struct sw_rebuild. It runs on the writer thread. */
+void sw_rebuild_activate(void *rebuild);
+/* Moves that input and its effects into the open batch, which must be empty. */
+void sw_service_note_activation(struct sw_service *p, const struct sw_rebuild *r);
+/* Adds an input that the engine has accepted to the open batch, which holds its effects already. */
+void sw_service_add_input(struct sw_service *p, struct sw_input in);
 /* Evaluates the rules for the households that got several events in the current batch, and whose
  * evaluation was therefore postponed until the batch ends. */
 void sw_service_evaluate_deferred(struct sw_service *p);

@@ -85,7 +85,7 @@ static void on_ready(void *ctx, struct sw_exchange *x, const struct sw_http_inco
     sw_service_count(s->api->service, &counts);
     if (counts.store_full)
         answer_text(x, 503, "the store cannot write\n");
-    else if (sw_service_is_rebuilding(s->api->service))
+    else if (sw_service_is_reading_log(s->api->service))
         answer_text(x, 503, "reading the log again after an erasure or purge; requests wait\n");
     else if (counts.clock_off != 0)
         answer_text(x, 503,

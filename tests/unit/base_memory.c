@@ -5,6 +5,7 @@
 #include <shouwang/base/hist.h>
 #include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/base/row.h>
 
 static void test_intern(void)
 {
@@ -152,6 +153,33 @@ static void test_intern_growth(void)
     sw_intern_free(&t);
 }
 
+static void test_packed_row(void)
+{
+    static const char zeros[70000];
+    const struct sw_cell cells[] = {
+        {SW_CELL_BYTES, .s = {zeros, sizeof(zeros)}},
+        {SW_CELL_TEXT, .s = {NULL, 0}},
+        {SW_CELL_TEXT, .s = SW_STR("住院")},
+        {SW_CELL_NULL, .i = 0},
+        {SW_CELL_INT, .i = 0},
+        {SW_CELL_INT, .i = 255},
+        {SW_CELL_INT, .i = 256},
+        {SW_CELL_INT, .i = -1},
+        {SW_CELL_INT, .i = INT64_MIN},
+        {SW_CELL_REAL, .d = 0.1},
+    };
+    struct sw_cell got[SW_COUNTOF(cells)];
+    struct sw_arena arena = {0};
+
+    sw_row_unpack(sw_row_pack(&arena, cells, SW_COUNTOF(cells)), got, SW_COUNTOF(cells));
+    for (size_t i = 0; i < SW_COUNTOF(cells); i++)
+        ok_named(got[i].kind == cells[i].kind &&
+                     (got[i].kind >= SW_CELL_TEXT ? sw_str_eq(got[i].s, cells[i].s)
+                                                  : got[i].i == cells[i].i),
+                 "a cell survives packing");
+    sw_arena_free(&arena);
+}
+
 int main(void)
 {
     struct tap_random r = tap_seed();
@@ -159,6 +187,7 @@ int main(void)
     test_intern();
     test_heap(&r);
     test_arena();
+    test_packed_row();
     test_hist(&r);
     test_wiped();
     test_intern_growth();

@@ -1,5 +1,6 @@
 /* Tests work that grows with the county. The end of a backfill proceeds in slices and survives a
- * crash between them. An erasure leaves the event loop running, and loses nothing if it fails. */
+ * crash between them. An erasure leaves the event loop running, and loses nothing if it fails.
+ * A large county's change of rules leaves the loop running too. */
 #include "service_help.h"
 #include "store_fixture.h"
 #include <ev.h>
@@ -7,7 +8,7 @@
 #include <shouwang/store/record.h>
 #include <sys/wait.h>
 
-enum { HOUSEHOLDS = 23, TOKEN = 7 };
+enum { HOUSEHOLDS = 23, LARGE_COUNTY = 4100, TOKEN = 7 };
 
 static sem_t may_erase;
 static bool fails_erasure; /* after the old engine and its snapshot are gone */
@@ -188,6 +189,60 @@ static void test_erasure(struct ev_loop *loop, bool fails)
     sw_service_close(p);
 }
 
+/* ---- a change of rules -------------------------------------------------------------------- */
+
+static void settle(struct ev_loop *loop, struct sw_service *p)
+{
+    struct sw_service_counts counts;
+
+    do {
+        sw_service_pass_time(p);
+        ev_run(loop, EVRUN_NOWAIT);
+        sw_service_count(p, &counts);
+    } while (counts.waiting > 0 || sw_engine_next(sw_service_engine(p)) <= clock_now);
+}
+
+static void test_change_of_rules(struct ev_loop *loop)
+{
+    struct sw_service *p = open_service(loop, NULL);
+    struct sw_diag diag = {0};
+    struct sw_ruleset *shipped = sw_rules_compile("rules", &diag);
+    char subject[32];
+    uint64_t digest;
+
+    for (int i = 0; i < LARGE_COUNTY; i++) {
+        if (i % 200 == 0)
+            settle(loop, p);
+        snprintf(subject, sizeof(subject), "household/L%d", i);
+        push_event(p, "registry.household", subject, "{\"area\":\"610999000000\"}");
+        clock_now -= SW_SECOND; /* no timer may come due and delay the next event */
+    }
+    acks = resumes = 0;
+    changed = 0;
+    ok(sw_service_activate(p, shipped, NULL, &source));
+    sw_service_pass_time(p);
+    ok_named(sw_engine_rules(sw_service_engine(p)) != shipped, "the loop does not apply the rules");
+    ok_named(!sw_service_push(p, &(struct sw_offer){.source = &source, .kind = SW_IN_EVENT}),
+             "no input overtakes them");
+    clock_now += 86400 * SW_SECOND; /* midnight comes before the writer is free */
+    while (acks == 0 && !sw_service_is_rebuilding(p))
+        ev_run(loop, EVRUN_NOWAIT);
+    ok(!sw_service_is_reading_log(p));
+    sw_service_outbox(
+        p, &(struct sw_outbox_change){.message = sw_str(message), .state = SW_OUT_PENDING}, TOKEN,
+        SW_STR(""));
+    settle(loop, p);
+    ok_named(acks == 1 && resumes == 1 && changed == TOKEN, "everything that waited is answered");
+    ok(sw_engine_rules(sw_service_engine(p)) == shipped);
+    digest = sw_engine_digest(sw_service_engine(p));
+    sw_service_close(p);
+    unlink(snapshot);
+    p = open_service(NULL, NULL);
+    ok_named(sw_engine_digest(sw_service_engine(p)) == digest, "the database has the same county");
+    sw_service_close(p);
+    sw_diag_free(&diag);
+}
+
 int main(void)
 {
     make_folder();
@@ -196,6 +251,7 @@ int main(void)
     test_end_of_backfill();
     test_erasure(ev_default_loop(EVFLAG_AUTO), true);
     test_erasure(ev_default_loop(EVFLAG_AUTO), false);
+    test_change_of_rules(ev_default_loop(EVFLAG_AUTO));
     unlink(snapshot);
     remove_database();
     return done_testing();

@@ -236,10 +236,12 @@ enum sw_code sw_service_rotate_key(struct sw_service *p, struct sw_err *err) SW_
 /* Returns the engine. Do not store the pointer, because an erasure or a retention purge replaces
  * the engine. */
 const struct sw_engine *sw_service_engine(const struct sw_service *p);
-/* Checks whether the engine is being replaced after an erasure or a retention purge, which takes as
- * long as reading the log. No input is taken meanwhile, and sw_service_engine() returns a stand-in
- * with the rules and the time, but without the register, cases or messages. */
+/* Checks whether the writer thread has the engine, for an erasure, after a retention purge, or for
+ * a large county's change of rules. No input is taken meanwhile, and sw_service_engine() returns a
+ * stand-in with the rules and the time, but without the register, cases or messages. */
 bool sw_service_is_rebuilding(const struct sw_service *p);
+/* Checks whether that is for an erasure or purge, which takes as long as reading the log. */
+bool sw_service_is_reading_log(const struct sw_service *p);
 /* Checks whether a commit or a rebuild has made no progress for 90 seconds, although the disk is
  * not known to be full. */
 bool sw_service_is_stalled(const struct sw_service *p);
