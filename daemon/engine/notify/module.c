@@ -57,7 +57,6 @@ void sw_notify_walk(struct sw_walk *w, struct sw_notify *m)
     WALK_ROWS(w, m->storms);
     WALK_ROWS(w, m->silences);
     WALK_ROWS(w, m->visits);
-    WALK_FIELD(w, m->storm_shrank);
     WALK_ROWS(w, m->sent);
     WALK_ROWS(w, m->unconfirmed);
     for (uint32_t i = 0; i < m->unconfirmed.n && m->unconfirmed.at != NULL; i++)

@@ -135,8 +135,6 @@ struct sw_notify {
     SW_ROWS(struct sw_silence) silences;
     /* the visits charged to each township's visit budget, indexed by area */
     SW_ROWS(struct sw_visit_count) visits;
-    /* a case left a storm during this input, so a storm may now be empty and have to be ended */
-    bool storm_shrank;
 
     /* the records of recent messages, in ascending order of message id */
     SW_ROWS(struct sw_sent) sent;

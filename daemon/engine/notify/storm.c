@@ -315,10 +315,8 @@ void sw_storm_recheck(struct sw_engine *e)
 
 void sw_storm_leave(struct sw_engine *e, const struct sw_notice *n)
 {
-    if (n->waits == WAIT_STORM && !sw_notice_has_held_sibling(e, n, WAIT_STORM)) {
+    if (n->waits == WAIT_STORM && !sw_notice_has_held_sibling(e, n, WAIT_STORM))
         e->notify->storms.at[n->holder].left--;
-        e->notify->storm_shrank = true;
-    }
 }
 
 static void hold_again(struct sw_engine *e, uint32_t number)
@@ -340,13 +338,12 @@ void sw_storms_end(struct sw_engine *e)
             /* The discarded storm still has serious cases, which a discard does not drop, so it
              * holds them again. */
             hold_again(e, i);
-        if (!m->storm_shrank || s->state != STORM_HELD || s->left > 0)
+        if (s->state != STORM_HELD || s->left > 0)
             continue;
         s->state = STORM_OVER;
         s->ended = e->now;
         sw_mark_dirty(e, TABLE_STORM, i);
     }
-    m->storm_shrank = false;
 }
 
 /* Drops a case's held notices that new rules have made obsolete. The case is closed if it has no
@@ -572,9 +569,6 @@ static void undo_discard(struct sw_engine *e, uint32_t number)
     struct sw_notify *m = e->notify;
 
     m->storms.at[number].discarded = 0;
-    /* Have sw_storms_end() check the storm, which is over if undoing the discard brings no case
-     * back. */
-    m->storm_shrank = true;
     hold_again(e, number);
     sw_tasks_undo(e, &m->storms.at[number]);
     for (uint32_t i = 0; i < m->notices.n; i++) {

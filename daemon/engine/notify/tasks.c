@@ -111,7 +111,6 @@ static void recount(struct sw_engine *e, const uint32_t *held)
         if (s->state != STORM_HELD || !holds_tasks(e, s))
             continue;
         s->left = rule == SW_NONE ? 0 : held[rule];
-        m->storm_shrank = m->storm_shrank || s->left == 0;
     }
 }
 
