@@ -23,7 +23,7 @@ static struct sw_backtest *backtest_of(const struct sw_engine *e)
  * every thread evaluates all areas. */
 static bool is_in_shard(const struct sw_backtest *b, uint32_t subject)
 {
-    return sw_is_area(subject) || subject % b->plan.shards == b->plan.shard;
+    return b->plan.shards == 1 || sw_is_area(subject) || subject % b->plan.shards == b->plan.shard;
 }
 
 static struct sw_track *track_of(struct sw_backtest *b, uint32_t subject)
@@ -187,6 +187,16 @@ static void prefetch_branch(const struct sw_branch *br)
         __builtin_prefetch((const char *)br + at);
 }
 
+/* Prefetches the memory that a branch points to. `br` may be NULL. */
+static void prefetch_hits_and_next(const struct sw_branch *br)
+{
+    if (br == NULL)
+        return;
+    for (size_t i = 0; i < br->state.n_hits; i++)
+        __builtin_prefetch(&br->state.hits[i].state);
+    prefetch_branch(br->next);
+}
+
 /* Evaluates all branches of a subject, and schedules its next evaluation. */
 static void evaluate(struct sw_backtest *b, uint32_t subject, const struct sw_occasion *why)
 {
@@ -200,7 +210,7 @@ static void evaluate(struct sw_backtest *b, uint32_t subject, const struct sw_oc
     for (struct sw_course c = course_of(b, subject); c.branch != NULL; c.branch = c.branch->next) {
         sw_day own;
 
-        prefetch_branch(c.branch->next);
+        prefetch_hits_and_next(c.branch->next);
         load_branch(&c);
         evaluate_branch(&c, *why);
         own = unload_branch(&c);
@@ -252,8 +262,7 @@ static void prefetch_after(struct sw_backtest *b, size_t i)
         const struct sw_branch *br = track_of(b, b->queue[i + 1].household)->branches;
         uint32_t area = r->household[b->queue[i + 1].household].area;
 
-        if (br != NULL)
-            __builtin_prefetch(br->state.hits);
+        prefetch_hits_and_next(br);
         if (area != SW_NONE)
             __builtin_prefetch(r->area[area].history.bytes);
     }
