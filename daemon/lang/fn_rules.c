@@ -50,18 +50,19 @@ static int64_t anniversary(struct sw_civil born, int64_t years)
 struct sw_value sw_fn_years_since(struct native *c, const struct sw_value *arg, uint32_t n)
 {
     struct sw_frame *f = c->frame;
-    struct sw_civil born;
-    int64_t years;
+    struct sw_civil born, today;
+    int64_t years, next;
 
     (void)n;
     if (arg[0].kind != SW_KDATE || f == NULL)
         return sw_value_error(sw_no_overload);
     born = sw_civil_of((sw_day)arg[0].i);
-    years = (int64_t)sw_civil_of(f->today).year - born.year;
-    if (anniversary(born, years) > f->today)
-        years--;
-    if (anniversary(born, years + 1) < f->horizon)
-        f->horizon = (sw_day)anniversary(born, years + 1);
+    today = sw_civil_of(f->today);
+    years = (int64_t)today.year - born.year -
+            (today.month * 32 + today.day < born.month * 32 + born.day);
+    next = anniversary(born, years + 1);
+    if (next < f->horizon)
+        f->horizon = (sw_day)next;
     return sw_value_int(years);
 }
 

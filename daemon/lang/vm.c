@@ -26,6 +26,7 @@ const char *const sw_too_long = N_("the evaluation takes too long");
 #define ARE_WHOLE(x, y)  ((x)->kind == (y)->kind && (WHOLE_KINDS >> (x)->kind & 1) != 0)
 #define ARE_DOUBLE(x, y) ((x)->kind == SW_KDOUBLE && (y)->kind == SW_KDOUBLE)
 #define ARE_INT(x, y)    ((x)->kind == SW_KINT && (y)->kind == SW_KINT)
+#define HAVE_RATIO(x, y) ((x)->kind == SW_KMONEY && (y)->kind == SW_KMONEY && (y)->i != 0)
 #define ARE_SUMMABLE(x, y)                                                                         \
     ((x)->kind == (y)->kind && ((x)->kind == SW_KINT || (x)->kind == SW_KMONEY))
 
@@ -202,6 +203,10 @@ static inline bool call_inline(sw_native *f, const struct sw_value *x, const str
     else if (f == sw_fn_mul && x->kind == SW_KMONEY && y->kind == SW_KINT &&
              !__builtin_mul_overflow(x->i, y->i, &product))
         *out = sw_value_money(product);
+    else if (f == sw_fn_least && x->kind == SW_KMONEY && y->kind == SW_KMONEY)
+        *out = sw_value_money(x->i < y->i ? x->i : y->i);
+    else if (f == sw_fn_greatest && ARE_DOUBLE(x, y))
+        *out = sw_value_double(y->d > x->d ? y->d : x->d);
     else if (f == sw_fn_ge && x->kind == SW_KDOUBLE && y->kind == SW_KINT && y->i == (int32_t)y->i)
         *out = sw_value_bool(x->d >= (double)y->i);
     else
@@ -278,7 +283,8 @@ struct sw_value sw_vm_run(struct sw_frame *frame, const struct code *code)
             }
             break;
         case I_NOT:
-            *A = sw_vm_unary(frame, VALUE(i->b), i, sw_fn_not);
+            x = VALUE(i->b);
+            *A = x->kind == SW_KBOOL ? sw_value_bool(!x->b) : sw_vm_unary(frame, x, i, sw_fn_not);
             break;
             WHOLE_ARITHMETIC(ADD_I, ARE_SUMMABLE, __builtin_add_overflow, sw_fn_add)
             WHOLE_ARITHMETIC(SUB_I, ARE_SUMMABLE, __builtin_sub_overflow, sw_fn_sub)
@@ -287,6 +293,7 @@ struct sw_value sw_vm_run(struct sw_frame *frame, const struct code *code)
             ARITHMETIC(SUB_F, ARE_DOUBLE, sw_value_double(x->d - y->d), sw_fn_sub)
             ARITHMETIC(MUL_F, ARE_DOUBLE, sw_value_double(x->d * y->d), sw_fn_mul)
             ARITHMETIC(DIV_F, ARE_DOUBLE, sw_value_double(x->d / y->d), sw_fn_div)
+            ARITHMETIC(DIV_MM, HAVE_RATIO, sw_value_double((double)x->i / (double)y->i), sw_fn_div)
         case I_MUL_MF:
             x = VALUE(i->b);
             y = VALUE(i->c);
@@ -295,7 +302,6 @@ struct sw_value sw_vm_run(struct sw_frame *frame, const struct code *code)
             else
                 *A = sw_vm_binary(frame, x, y, i, sw_fn_mul);
             break;
-        case I_DIV_MM: *A = sw_vm_binary(frame, VALUE(i->b), VALUE(i->c), i, sw_fn_div); break;
         case I_TO_NUMBER:
             x = VALUE(i->b);
             *A = x->kind == SW_KINT ? sw_value_double((double)x->i)
