@@ -61,6 +61,16 @@ static inline void sw_rules_add_all(struct sw_rule_set *s, const struct sw_rule_
         s->word[w] |= copy.word[w];
 }
 
+/* Returns true if some rule is in both sets. */
+static inline bool sw_rules_overlap(const struct sw_rule_set *a, const struct sw_rule_set *b)
+{
+    uint64_t any = 0;
+
+    for (size_t w = 0; w < RULE_WORDS; w++)
+        any |= a->word[w] & b->word[w];
+    return any != 0;
+}
+
 /* Returns true if the set contains no rule. */
 static inline bool sw_rules_is_empty(const struct sw_rule_set *s)
 {

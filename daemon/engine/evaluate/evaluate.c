@@ -655,9 +655,9 @@ static void step_rules(struct evaluation *j, enum sw_subject_kind kind,
     struct sw_rule_set ask;
 
     if (j->sweep == NULL)
-        sw_frame_for(j->e, j->subject, j->frame);
+        sw_frame_for_rules(j->e, j->subject, rules, j->frame);
     else
-        j->frame = sw_sweep_frame(j->sweep, j->e, j->subject);
+        j->frame = sw_sweep_frame(j->sweep, j->e, j->subject, rules);
     ask = rules_to_ask(j->e, kind, rules);
     for (uint32_t w = 0; w * 64 < rs->n_rules; w++) {
         for (uint64_t left = ask.word[w]; left != 0; left &= left - 1)

@@ -54,9 +54,10 @@ static void use_value(struct sw_sweep *s, int value)
     }
 }
 
-static void build_frame(struct sw_sweep *s, struct sw_engine *e, uint32_t subject)
+static void build_frame(struct sw_sweep *s, struct sw_engine *e, uint32_t subject,
+                        const struct sw_rule_set *rules)
 {
-    sw_frame_for(e, subject, &s->frame);
+    sw_frame_for_rules(e, subject, rules, &s->frame);
     s->has_frame = true;
     s->n_frames++;
     s->budget = s->frame.budget;
@@ -68,12 +69,13 @@ static void build_frame(struct sw_sweep *s, struct sw_engine *e, uint32_t subjec
     }
 }
 
-struct sw_frame *sw_sweep_frame(struct sw_sweep *s, struct sw_engine *e, uint32_t subject)
+struct sw_frame *sw_sweep_frame(struct sw_sweep *s, struct sw_engine *e, uint32_t subject,
+                                const struct sw_rule_set *rules)
 {
     if (s->has_frame)
         sw_frame_take_hits(e, subject);
     else
-        build_frame(s, e, subject);
+        build_frame(s, e, subject, rules);
     s->frame.budget = s->budget;
     if (s->applies)
         use_value(s, __builtin_ctz(s->values));

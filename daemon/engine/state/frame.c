@@ -99,7 +99,7 @@ struct gathered {
  * event many times, so the start of each type in the history is looked up only once. */
 struct household {
     struct about of;
-    /* For each type of event, whether the household, or an area that contains it, has any. */
+    /* For each type of event, whether the household, or an area that contains it, may have any. */
     bool *present;
     /* For each type of area event, the events of the areas that contain the household. An entry is
      * NULL until a rule reads that type. */
@@ -229,21 +229,26 @@ static void mark_area_events(struct household *h, const struct sw_history *histo
     }
 }
 
-static struct household *household_of(struct sw_engine *e, uint32_t household)
+static struct household *household_of(struct sw_engine *e, uint32_t household,
+                                      const struct sw_rule_set *rules)
 {
     const struct sw_registry *r = &e->registry;
     size_t n = e->rules->schema->n_streams;
     struct household *s = sw_arena_alloc(&e->arena, sizeof(*s) + n * sizeof(s->own[0]));
+    bool skips_areas = rules != NULL && !sw_rules_overlap(rules, &e->frames->area_readers);
 
     s->of = (struct about){e, household};
     s->around = SW_ARENA_ARRAY(&e->arena, struct gathered *, n);
     s->present = SW_ARENA_ARRAY(&e->arena, bool, n);
+    if (skips_areas)
+        memcpy(s->present, e->frames->is_area_stream, n);
     s->n_own = sw_history_index(&r->household[household].history, s->own);
     for (size_t i = 0; i < s->n_own; i++) {
         if (s->own[i].stream != SW_FACTS)
             mark_present(s, s->own[i].stream);
     }
-    for (uint32_t a = r->household[household].area; a != SW_NONE; a = r->area[a].parent) {
+    for (uint32_t a = r->household[household].area; !skips_areas && a != SW_NONE;
+         a = r->area[a].parent) {
         if (r->area[a].history.bytes != NULL)
             mark_area_events(s, &r->area[a].history);
     }
@@ -512,6 +517,12 @@ enum sw_subject_kind sw_subject_kind(const struct sw_engine *e, uint32_t subject
 
 void sw_frame_for(struct sw_engine *e, uint32_t subject, struct sw_frame *f)
 {
+    sw_frame_for_rules(e, subject, NULL, f);
+}
+
+void sw_frame_for_rules(struct sw_engine *e, uint32_t subject, const struct sw_rule_set *rules,
+                        struct sw_frame *f)
+{
     static const struct sw_host host = {open_stream, next_record};
     struct sw_param_cache *params = params_of(e, sw_place_of(e, subject));
     bool is_area = sw_is_area(subject);
@@ -522,7 +533,7 @@ void sw_frame_for(struct sw_engine *e, uint32_t subject, struct sw_frame *f)
     if (is_area) {
         fill_area(e, sw_area_of(subject));
     } else {
-        h = household_of(e, subject);
+        h = household_of(e, subject, rules);
         facts_change = fill_facts(e, h);
     }
     sw_frame_take_hits(e, subject);
@@ -547,7 +558,7 @@ void sw_frame_for(struct sw_engine *e, uint32_t subject, struct sw_frame *f)
 bool sw_has_candidates(struct sw_engine *e, uint32_t household)
 {
     sw_candidates_begin(e, household, params_of(e, sw_place_of(e, household)));
-    household_of(e, household);
+    household_of(e, household, NULL);
     sw_add_hit_candidates(e, household);
     for (size_t w = 0; w < RULE_WORDS; w++)
         e->frames->candidates.word[w] &= e->rules->of[OF_HOUSEHOLD].word[w];
@@ -580,6 +591,11 @@ struct sw_frames *sw_frames_new(const struct sw_ruleset *rules)
     f->area_reads = sw_reads_new(rules->area_lang);
     f->fired = sw_calloc(rules->n_rules + 1, 1);
     f->base.day = SW_DAY_NEVER;
+    for (uint32_t i = 0; i < rules->schema->n_streams; i++) {
+        f->is_area_stream[i] = rules->schema->streams[i].scope == SW_AREA;
+        if (f->is_area_stream[i])
+            sw_rules_add_all(&f->area_readers, &rules->by_stream[i]);
+    }
     return f;
 }
 

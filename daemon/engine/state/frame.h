@@ -10,6 +10,10 @@
  * An engine has storage for only one subject at a time, so this call invalidates the result of the
  * previous one. *f also uses the engine's arena. */
 void sw_frame_for(struct sw_engine *e, uint32_t subject, struct sw_frame *f);
+/* Does the same, but sw_frame_candidates() is then right only for `rules`; NULL means all. This
+ * usually saves reading the histories of the areas that contain a household. */
+void sw_frame_for_rules(struct sw_engine *e, uint32_t subject, const struct sw_rule_set *rules,
+                        struct sw_frame *f);
 /* Checks whether any rule has to be evaluated for the household, which is quicker than building its
  * frame. Invalidates the result of the last sw_frame_for() call. */
 bool sw_has_candidates(struct sw_engine *e, uint32_t household);

@@ -37,6 +37,9 @@ struct sw_param_cache {
 /* The scratch memory and caches from which rules read a subject's facts, parameters and events. All
  * of it can be rebuilt from the register and the rules. */
 struct sw_frames {
+    /* Which types of event are about areas, and the households' rules that read any of them. */
+    bool is_area_stream[SW_STREAMS_MAX];
+    struct sw_rule_set area_readers;
     /* The caches of event reads, for rules about households and for rules about areas. */
     struct sw_reads *reads, *area_reads;
     /* The facts of the subject being evaluated. A household's facts are followed by its built-in

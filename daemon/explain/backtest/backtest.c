@@ -174,11 +174,7 @@ static void check_monitored(struct sw_backtest *b, uint32_t household)
 
 static bool bears_on_levels(const struct sw_backtest *b, const struct sw_rule_set *rules)
 {
-    uint64_t any = 0;
-
-    for (size_t w = 0; w < RULE_WORDS; w++)
-        any |= rules->word[w] & b->alerting.word[w];
-    return any != 0;
+    return sw_rules_overlap(rules, &b->alerting);
 }
 
 static void prefetch_branch(const struct sw_branch *br)
@@ -250,22 +246,15 @@ static void evaluate_deferred(struct sw_backtest *b)
  * that the previous one has fetched. */
 static void prefetch_after(struct sw_backtest *b, size_t i)
 {
-    const struct sw_registry *r = &b->e->registry;
-
     if (i + 2 < b->n_queued) {
         const struct sw_track *t = track_of(b, b->queue[i + 2].household);
 
+        sw_history_prefetch(&b->e->registry.household[b->queue[i + 2].household].history);
         __builtin_prefetch(t->record);
         prefetch_branch(t->branches);
     }
-    if (i + 1 < b->n_queued) {
-        const struct sw_branch *br = track_of(b, b->queue[i + 1].household)->branches;
-        uint32_t area = r->household[b->queue[i + 1].household].area;
-
-        prefetch_hits_and_next(br);
-        if (area != SW_NONE)
-            __builtin_prefetch(r->area[area].history.bytes);
-    }
+    if (i + 1 < b->n_queued)
+        prefetch_hits_and_next(track_of(b, b->queue[i + 1].household)->branches);
 }
 
 static uint64_t *queued_word(struct sw_backtest *b, uint32_t household)
@@ -478,7 +467,7 @@ struct sw_backtest *sw_backtest_new(const struct sw_backtest_plan *plan, struct 
     b->outcomes = outcomes;
     b->result.first = SW_DAY_NEVER;
     for (uint32_t i = 0; i < rs->n_rules; i++) {
-        if (!rs->rule[i].task)
+        if (!rs->rule[i].task && rs->rule[i].enabled)
             sw_rules_add_all(&b->alerting, &rs->needs[i]);
         if (sw_prog_reads_stream(rs->rule[i].when, rs->decision[FAMILY_NAMED]))
             sw_rules_add(&b->naming, i);

@@ -45,7 +45,6 @@ static int32_t add_recorded_votes(const struct sw_course *c, uint32_t cadre, sw_
 {
     const struct sw_subject_record *r = c->track->record;
     const struct sw_need *need = sw_need_on(r, day);
-    struct sw_str id = sw_intern_text(&c->e->registry.cadre_id, cadre);
     int32_t nearest = INT32_MAX;
 
     for (uint32_t i = 0; i < r->entries.n; i++) {
@@ -53,7 +52,8 @@ static int32_t add_recorded_votes(const struct sw_course *c, uint32_t cadre, sw_
 
         if (x->kind != ENTRY_VOTE || sw_need_on(r, x->day) != need)
             continue;
-        if (!sw_str_eq(sw_intern_text(&c->b->outcomes->voters, x->voter), id)) {
+        if (!sw_str_eq(sw_intern_text(&c->b->outcomes->voters, x->voter),
+                       sw_intern_text(&c->e->registry.cadre_id, cadre))) {
             sw_opinions_add(opinions, false, x->value);
         } else if (abs(x->day - day) < nearest) {
             nearest = abs(x->day - day);
