@@ -210,7 +210,8 @@ help:
 	@echo 'make soak         run the long tests: millions of events, hundreds of kills'
 	@echo 'make simulate     check the invariants in SEEDS=300 random runs of a small county'
 	@echo 'make unit         run only the unit tests'
-	@echo 'make lint         check layers, stages, purity, sizes, texts, words, format; clang-tidy, cppcheck'
+	@echo 'make lint         check layers, stages, purity, sizes, texts, words and format'
+	@echo 'make analyze      run clang-tidy and cppcheck'
 	@echo 'make golden       rewrite the golden records after an intended change of behaviour'
 	@echo 'make fuzz         fuzz each target for FUZZ_SECONDS=60; FUZZ_TARGETS="grid table" (needs clang)'
 	@echo 'make bench        compare the daemon with minimal reference programs; BENCH_ROWS="1 4"'
@@ -261,7 +262,7 @@ test-restarts: $(scenario)
 .PHONY: test-restarts
 
 # The checks that are too slow for .ci/run, quickest first. STEPS="asan fuzz" runs only those.
-STEPS = clang lto arm64 pages restarts peers simulation boot bench fuzz asan
+STEPS = analyze clang lto arm64 pages restarts peers simulation boot bench fuzz asan
 check-all:
 	@.ci/run $(STEPS)
 .PHONY: check-all
@@ -363,6 +364,10 @@ lint:
 	tests/lint/texts
 	tests/lint/words
 	@clang-format --dry-run -Werror $(sources)
+
+analyze:
+	@.ci/packages lint
+	@$(MAKE) --no-print-directory all
 	tests/lint/tidy $(B)
 	tests/lint/cppcheck $(B)
 
@@ -397,7 +402,7 @@ deb:
 clean:
 	rm -rf $(B) $(B)-*
 
-.PHONY: all help demo test golden asan soak prove test-peers test-boot unit lint fuzz \
+.PHONY: all help demo test golden asan soak prove test-peers test-boot unit lint analyze fuzz \
         install install-dev uninstall deb clean
 
 # ---- test programs -------------------------------------------------------------------------------
