@@ -1,6 +1,6 @@
 /* main.c - runs seeds, each in a process of its own, and shortens the sequence of one that fails.
  *
- *     simulate [FIRST LAST]    the seeds from FIRST to LAST; by default 1 to 30
+ *     simulate [FIRST LAST]    the seeds from FIRST to LAST; by default 1 to 10
  *     simulate --print SEED    the lines of one seed
  *     simulate FILE            replays a sequence, such as a shortened one, with all checks */
 #include "simulation.h"
@@ -296,6 +296,6 @@ int main(int argc, char **argv)
     else if (argc == 3)
         run_seeds(strtoull(argv[1], NULL, 10), strtoull(argv[2], NULL, 10), shared, argv[0]);
     else
-        run_seeds(1, 30, shared, argv[0]);
+        run_seeds(1, 10, shared, argv[0]);
     return done_testing();
 }

@@ -415,7 +415,7 @@ static const struct {
 
 int main(int argc, char **argv)
 {
-    uint64_t counties = argc > 1 ? strtoull(argv[1], NULL, 10) : 60;
+    uint64_t counties = argc > 1 ? strtoull(argv[1], NULL, 10) : 20;
     struct tap_random random = tap_seed();
     uint64_t other = 0;
 

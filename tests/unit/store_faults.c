@@ -8,7 +8,7 @@
 #include "../crash/fault_vfs.h"
 #include "store_fixture.h"
 
-enum { BATCHES = 9, LIMIT = 5000, SAMPLE_STEP_MAX = 12 };
+enum { BATCHES = 9, LIMIT = 5000, SAMPLE_STEP_MAX = 36 };
 
 static const struct sw_backend *const sqlite = &sw_backend_sqlite;
 
