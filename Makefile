@@ -22,12 +22,12 @@ ALL_LDFLAGS = -pie -Wl,-z,relro,-z,now $(LDFLAGS)
 # their own; the edge folders form libedge.a.
 stages = state evaluate cases notify replies feeds lists
 pure = base lang model rules $(stages:%=engine/%) engine explain explain/backtest
-edge = store store/sqlite import import/grid delivery service intake config backup report api api/uploads api/nouns web web/pages
+edge = store store/sql store/sqlite import import/grid delivery service intake config backup report api api/uploads api/nouns web web/pages
 LIBS_pure = -lyaml -lyajl -lcrypto -lm
 LIBS_sqlite = -lsqlite3
 LIBS_tables = -lexpat -lzip -lxml2 -lxlsxwriter
 LIBS = -lev -lzmq $(LIBS_sqlite) -lcurl -lmicrohttpd -lseccomp $(LIBS_tables) $(LIBS_pure) -lpthread -ldl
-headers = ev.h zmq.h store/sqlite/sql.h curl/curl.h microhttpd.h yaml.h yajl/yajl_parse.h openssl/evp.h \
+headers = ev.h zmq.h store/sqlite/driver.h curl/curl.h microhttpd.h yaml.h yajl/yajl_parse.h openssl/evp.h \
           expat.h zip.h seccomp.h libxml/HTMLparser.h xlsxwriter.h
 
 src = $(foreach d,$(1),$(wildcard daemon/$(d)/*.c))
@@ -185,7 +185,7 @@ $(B)/daemon/web/pages/response.o: $(B)/daemon/web/pages/files.inc
 $(B)/daemon/web/pages/response.o: ALL_CFLAGS += -I$(B)/daemon/web/pages
 
 # The store is tested with a stub engine and a fault-injecting disk.
-$(B)/libstore.a: $(call obj,$(call src,base store store/sqlite report))
+$(B)/libstore.a: $(call obj,$(call src,base store store/sql store/sqlite report))
 	$(call q,AR,$@) rm -f $@ && ar rcs $@ $^
 
 $(B)/tests/unit/store_% $(B)/tests/bench/store%: LIBS := -lev $(LIBS_sqlite) $(LIBS_pure) -lpthread

@@ -2,7 +2,7 @@
 #ifndef TESTS_PLAIN_DB_H
 #define TESTS_PLAIN_DB_H
 
-#include "store/sqlite/sealed.h"
+#include "store/sql/sealed.h"
 #include "store/sqlite/sqlite.h"
 
 /* Returns the integer that `sql` selects, or 0 after an error. */

@@ -1,7 +1,7 @@
 /* erase.c - erases a person or a household on request.
  *
  * The order waits until all earlier inputs are on disk, and no input is taken meanwhile. One
- * transaction then logs the order and redacts every affected row (store/sqlite/erase.c). Before the
+ * transaction then logs the order and redacts every affected row (store/sql/erase.c). Before the
  * commit, a new engine is loaded from that transaction. Memory then holds only the redacted data,
  * so it does not have to be searched. If loading fails, the transaction is rolled back and the
  * order is rejected. The writer thread does all this; see rebuild.c.

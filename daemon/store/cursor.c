@@ -1,5 +1,6 @@
 /* cursor.c - binds parameters, reads columns, and decodes the rows that several files need. */
 #include <shouwang/base/i18n.h>
+#include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/store/cursor.h>
 #include <stdio.h>
@@ -103,6 +104,13 @@ struct sw_str sw_get_str(struct sw_store_cursor *u)
 }
 
 /* ---- common rows -------------------------------------------------------------------------- */
+
+const struct sw_json *sw_stored_json(struct sw_str text, struct sw_arena *arena)
+{
+    struct sw_json *json;
+
+    return sw_json_parse_data(arena, text, &json, NULL) == SW_OK ? json : NULL;
+}
 
 int64_t sw_message_rowid(struct sw_str id)
 {

@@ -12,7 +12,8 @@ static bool read_row(struct sw_arena *arena, const struct sw_input *in, struct s
     struct sw_str kind;
     const struct sw_json *data;
 
-    if (sw_json_parse(arena, in->body, &body, NULL) != SW_OK ||
+    if (!sw_str_has(in->body, "\"" SW_PERSON_ERASE "\"") ||
+        sw_json_parse(arena, in->body, &body, NULL) != SW_OK ||
         !sw_str_is(sw_json_text(body, "type"), SW_PERSON_ERASE))
         return false;
     data = sw_json_get(body, "data");
@@ -29,7 +30,7 @@ enum sw_code sw_query_erased(struct sw_query *q, int64_t after,
                              void (*row)(void *ctx, const struct sw_erased_row *r), void *ctx,
                              struct sw_err *err)
 {
-    struct sw_store_cursor u = sw_query_scan(q, QUERY_ERASURES);
+    struct sw_store_cursor u = sw_query_scan(q, QUERY_EVENTS);
     struct sw_arena arena = {0};
     struct sw_erased_row r;
     enum sw_code rc;

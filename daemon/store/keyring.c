@@ -7,13 +7,27 @@
 /* The encrypted columns of the tables that the store itself defines, in the order in which a
  * rotation encrypts them again. The engine's tables mark theirs in their description. */
 static const struct sw_sealed_column columns[] = {
-    {"identity", "value", "token"}, {"cases", "place", NULL},       {"cases", "name", NULL},
-    {"cases", "causes", NULL},      {"cases", "salt", NULL},        {"message", "receiver", NULL},
-    {"message", "body", NULL},      {"message", "detail", NULL},    {"step", "actor", NULL},
-    {"step", "text", NULL},         {"step", "data", NULL},         {"task", "text", NULL},
-    {"rejected", "text", NULL},     {"rejected", "body", NULL},     {"rejected", "note", NULL},
-    {"activation", "person", NULL}, {"activation", "reason", NULL}, {"trace", "person", NULL},
-    {"trace", "data", NULL},        {"bundle", "body", NULL},       {"event", "body", "seq"},
+    {"identity", "value", "id", "token"},
+    {"cases", "place", "number", NULL},
+    {"cases", "name", "number", NULL},
+    {"cases", "causes", "number", NULL},
+    {"cases", "salt", "number", NULL},
+    {"message", "receiver", "id", NULL},
+    {"message", "body", "id", NULL},
+    {"message", "detail", "id", NULL},
+    {"step", "actor", "id", NULL},
+    {"step", "text", "id", NULL},
+    {"step", "data", "id", NULL},
+    {"task", "text", "id", NULL},
+    {"rejected", "text", "id", NULL},
+    {"rejected", "body", "id", NULL},
+    {"rejected", "note", "id", NULL},
+    {"activation", "person", "number", NULL},
+    {"activation", "reason", "number", NULL},
+    {"trace", "person", "seq", NULL},
+    {"trace", "data", "seq", NULL},
+    {"bundle", "body", "digest", NULL},
+    {"event", "body", "seq", "seq"},
 };
 
 bool sw_sealed_column(size_t index, struct sw_sealed_column *out)
@@ -28,7 +42,7 @@ bool sw_sealed_column(size_t index, struct sw_sealed_column *out)
     for (size_t t = 0; sw_persisted_shape(t, &s) > 0; t++) {
         for (size_t i = 0; i < s.n; i++) {
             if (s.column[i].is_sealed && !s.column[i].is_there && index-- == 0) {
-                *out = (struct sw_sealed_column){s.name, s.column[i].name, NULL};
+                *out = (struct sw_sealed_column){s.name, s.column[i].name, s.column[0].name, NULL};
                 return true;
             }
         }

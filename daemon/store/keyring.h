@@ -14,6 +14,7 @@ enum { SW_KEY_ID_SIZE = 2, SW_STORED_OVERHEAD = SW_KEY_ID_SIZE + SW_SEAL_OVERHEA
 /* A column whose values are encrypted. */
 struct sw_sealed_column {
     const char *table, *name;
+    const char *key; /* the first column of the table's primary key */
     /* a column whose value is also part of the context, so that a value cannot be copied to another
      * row; or NULL */
     const char *row;

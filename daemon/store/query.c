@@ -3,10 +3,13 @@
  * Each query sees one consistent state of the database and never blocks the writer. However, the
  * backend must retain replaced data for as long as a query runs, so queries are limited in rows and
  * in time. */
+#include "keyring.h"
 #include "query_internal.h"
+#include <fnmatch.h>
 #include <shouwang/base/buf.h>
 #include <shouwang/base/clock.h>
 #include <shouwang/base/i18n.h>
+#include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/store/record.h>
 #include <stdlib.h>
@@ -129,34 +132,84 @@ struct sw_case_row sw_query_get_case(struct sw_store_cursor *u)
     return c;
 }
 
+/* Checks the two filters on a case's encrypted columns. */
+static bool matches_sealed(const struct sw_case_filter *f, const struct sw_case_row *c,
+                           struct sw_arena *arena)
+{
+    const struct sw_json *rules;
+    const struct sw_json *causes;
+
+    if (f->name.n > 0 &&
+        !sw_str_has(c->name, sw_arena_printf(arena, "%.*s*", SW_STR_ARG(f->name)).p))
+        return false;
+    if (f->rules.n == 0)
+        return true;
+    rules = sw_stored_json(f->rules, arena);
+    causes = sw_stored_json(c->causes, arena);
+    if (rules == NULL || causes == NULL)
+        return false;
+    for (const struct sw_json *rule = rules->first; rule != NULL; rule = rule->next) {
+        if (sw_json_find(causes->first, "rule", rule->text) != NULL)
+            return true;
+    }
+    return false;
+}
+
+/* Sets c->owner_name from the latest step that names the owner, because the register is not stored
+ * in tables. */
+static enum sw_code find_owner_name(struct sw_query *q, struct sw_case_row *c,
+                                    struct sw_arena *arena, struct sw_err *err)
+{
+    struct sw_store_cursor u = sw_query_cursor(q, QUERY_CASE_DATA);
+
+    c->owner_name = SW_STR("");
+    sw_put_int(&u, c->number);
+    while (c->owner.n > 0 && sw_cursor_next(&u)) {
+        struct sw_str text = sw_get_str(&u);
+        const struct sw_json *data =
+            sw_str_has(text, "\"owner\"") ? sw_stored_json(text, arena) : NULL;
+
+        if (sw_str_eq(sw_json_text(data, "owner"), c->owner)) {
+            c->owner_name = sw_arena_str(arena, sw_json_text(data, "owner_name"));
+            break;
+        }
+    }
+    return sw_cursor_end(&u, err);
+}
+
 enum sw_code sw_query_cases(struct sw_query *q, const struct sw_case_filter *f,
                             void (*row)(void *ctx, const struct sw_case_row *c), void *ctx,
                             struct sw_err *err)
 {
     struct sw_store_cursor u = sw_query_cursor(q, f->open_only ? QUERY_CASES_OPEN : QUERY_CASES);
+    int64_t left = rows_of(f->limit);
+    struct sw_arena arena = {0};
+    enum sw_code rc = SW_OK;
 
     sw_put_int(&u, f->before == 0 ? INT64_MAX : f->before);
     sw_put_str(&u, f->state);
     sw_put_str(&u, f->level);
     sw_put_str(&u, f->area);
     sw_put_str(&u, f->owner);
-    sw_put_int(&u, rows_of(f->limit));
+    sw_put_int(&u, f->name.n + f->rules.n > 0 ? INT64_MAX : left);
     sw_put_str(&u, f->subject);
     sw_put_int(&u, f->due_before);
     sw_put_str(&u, f->codes.n == 0 ? SW_STR("[]") : f->codes);
     sw_put_int(&u, f->from);
     sw_put_int(&u, f->until == 0 ? INT64_MAX : f->until);
-    sw_put_str(&u, f->name);
-    sw_put_str(&u, f->rules);
     sw_put_str(&u, f->outcome);
-    while (sw_cursor_next(&u)) {
+    while (rc == SW_OK && left > 0 && sw_cursor_next(&u)) {
         struct sw_case_row c = sw_query_get_case(&u);
 
-        c.owner_name = sw_get_str(&u);
         c.is_held = sw_get_int(&u) != 0;
-        row(ctx, &c);
+        if (matches_sealed(f, &c, &arena) && (rc = find_owner_name(q, &c, &arena, err)) == SW_OK) {
+            row(ctx, &c);
+            left--;
+        }
+        sw_arena_reset(&arena);
     }
-    return sw_cursor_end(&u, err);
+    sw_arena_free(&arena);
+    return sw_cursor_finish(&u, rc, err);
 }
 
 enum sw_code sw_query_all_cases(struct sw_query *q,
@@ -273,6 +326,47 @@ void sw_query_get_message(struct sw_store_cursor *u, char id[MESSAGE_ID_SIZE],
     r->status_at = sw_get_int(u);
 }
 
+static void note_phone(void *phones, const struct sw_queue_row *m)
+{
+    if (m->out.message.to.n > 0)
+        sw_intern_add(phones, m->out.message.to);
+}
+
+/* Collects the phones of the cadre with this id or name, from the steps that record messages. */
+static enum sw_code find_phones(struct sw_query *q, struct sw_str cadre, struct sw_intern *phones,
+                                struct sw_err *err)
+{
+    struct sw_store_cursor u = sw_query_cursor(q, QUERY_MESSAGE_STEPS);
+    struct sw_arena arena = {0};
+    enum sw_code rc = SW_OK;
+
+    while (rc == SW_OK && sw_cursor_next(&u)) {
+        struct sw_str text = sw_get_str(&u);
+        const struct sw_json *data = sw_stored_json(sw_get_str(&u), &arena);
+
+        if (sw_str_eq(sw_json_text(data, "cadre"), cadre) ||
+            sw_str_has(text, sw_arena_printf(&arena, "→%.*s（", SW_STR_ARG(cadre)).p) ||
+            sw_str_has(text, sw_arena_printf(&arena, "→%.*s：", SW_STR_ARG(cadre)).p))
+            rc = sw_query_message(q, sw_json_text(data, "message"), note_phone, phones, err);
+        if (rc == SW_ENOTFOUND)
+            rc = SW_OK;
+        sw_arena_reset(&arena);
+    }
+    sw_arena_free(&arena);
+    return sw_cursor_finish(&u, rc, err);
+}
+
+static bool matches_glob(struct sw_str glob, struct sw_str text)
+{
+    char *pattern = sw_str_dup(glob);
+    char *name = sw_str_dup(text);
+    bool matches = fnmatch(pattern, name, FNM_NOESCAPE) == 0;
+
+    free(pattern);
+    free(name);
+    return matches;
+}
+
 enum sw_code sw_query_queue(struct sw_query *q, const struct sw_queue_filter *f,
                             void (*row)(void *ctx, const struct sw_queue_row *m), void *ctx,
                             struct sw_err *err)
@@ -281,23 +375,31 @@ enum sw_code sw_query_queue(struct sw_query *q, const struct sw_queue_filter *f,
     char id[MESSAGE_ID_SIZE];
     struct sw_queue_row r;
     struct sw_store_cursor u;
+    struct sw_intern phones = {.count = 0};
+    int64_t left = rows_of(f->limit);
+    enum sw_code rc;
 
     if (before == 0)
         return sw_fail(err, SW_EINVALID, _("\"%.*s\" is no message id (input-number)"),
                        SW_STR_ARG(f->before));
+    rc = f->to.n > 0 ? find_phones(q, f->to, &phones, err) : SW_OK;
     u = sw_query_cursor(q, queue_text(f));
     sw_put_int(&u, before);
     sw_put_str(&u, f->gateway);
     sw_put_str(&u, f->status);
     sw_put_int(&u, f->number);
     sw_put_int(&u, f->waiting_only);
-    sw_put_int(&u, rows_of(f->limit));
-    sw_put_str(&u, f->to);
-    while (sw_cursor_next(&u)) {
+    sw_put_int(&u, f->to.n > 0 ? INT64_MAX : left);
+    while (rc == SW_OK && left > 0 && sw_cursor_next(&u)) {
         sw_query_get_message(&u, id, &r);
-        row(ctx, &r);
+        if (f->to.n == 0 || matches_glob(f->to, r.out.message.to) ||
+            sw_intern_find(&phones, r.out.message.to) != SW_NONE) {
+            row(ctx, &r);
+            left--;
+        }
     }
-    return sw_cursor_end(&u, err);
+    sw_intern_free(&phones);
+    return sw_cursor_finish(&u, rc, err);
 }
 
 enum sw_code sw_query_message(struct sw_query *q, struct sw_str id,
@@ -539,6 +641,24 @@ enum sw_code sw_query_check(struct sw_query *q, void (*row)(void *ctx, struct sw
     while (sw_cursor_next(&u))
         row(ctx, sw_get_str(&u));
     return sw_cursor_end(&u, err);
+}
+
+enum sw_code sw_query_check_sealed(struct sw_query *q, struct sw_err *err)
+{
+    struct sw_persisted_shape shape;
+    struct sw_sealed_column column;
+    enum sw_code rc = SW_OK;
+    size_t tables = 0;
+
+    while (sw_persisted_shape(tables, &shape) > 0)
+        tables++;
+    for (size_t i = 0; rc == SW_OK && sw_sealed_column(i, &column); i++) {
+        struct sw_store_cursor u =
+            sw_query_scan(q, (enum sw_query_id)(QUERY_PERSISTED + tables + i));
+
+        rc = sw_cursor_run(&u, err);
+    }
+    return rc;
 }
 
 enum sw_code sw_query_backup(struct sw_query *q, const char *to, struct sw_err *err)

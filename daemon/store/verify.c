@@ -492,14 +492,12 @@ enum sw_code sw_query_verify(struct sw_query *q, const struct sw_record_head *no
                              struct sw_err *err)
 {
     struct verify v = {.q = q, .noted = noted, .row = row, .ctx = ctx, .err = err};
-    struct sw_store_cursor u;
     enum sw_code rc = sw_query_begin(q, err);
 
     if (rc != SW_OK)
         return rc;
     sw_intern_init(&v.rules, (struct sw_hash_key){0, 0});
-    u = sw_query_scan(q, QUERY_SEALED);
-    v.rc = sw_cursor_run(&u, err);
+    v.rc = sw_query_check_sealed(q, err);
     if (v.rc == SW_OK)
         v.rc = read_before(&v);
     if (v.rc == SW_OK)

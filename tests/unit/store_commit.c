@@ -520,8 +520,8 @@ static void test_scores_move(void)
            SW_OK);
     is_int(sw_migrate(&db, sw_migrations, sw_schema_version, &err), SW_OK);
     sw_db_close(&db);
-    is_int_named(ask("SELECT score_now FROM case_score"), 17, "an upgrade keeps today's score");
-    is_int_named(ask("SELECT score FROM cases"), 12, "and the recorded one");
+    is_int_named(ask("SELECT score_now = 17 FROM case_score"), 1, "an upgrade keeps today's score");
+    is_int_named(ask("SELECT score = 12 FROM cases"), 1, "and the recorded one");
     remove_database();
 }
 
@@ -709,7 +709,7 @@ static void test_checkpoints(void)
     struct sw_lease lease;
     struct sw_err err;
     struct sw_db reader;
-    struct sw_store *s = open_db(&lease);
+    struct sw_sqlite *s = open_db(&lease);
     int longest = 0;
     int64_t k = 0;
 

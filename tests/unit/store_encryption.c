@@ -73,15 +73,13 @@ static void *start_afresh(int64_t batches)
 /* Returns the result of decrypting every value of the database at `path` with `key_file`. */
 static enum sw_code decrypt_all(const char *path, const char *key_file)
 {
-    struct sw_store_cursor u;
     struct sw_query *q;
     enum sw_code rc = sw_query_open(&q, path, &err);
 
     if (rc != SW_OK)
         return rc;
     sw_query_key_file(q, key_file);
-    u = sw_query_scan(q, QUERY_SEALED);
-    rc = sw_cursor_run(&u, &err);
+    rc = sw_query_check_sealed(q, &err);
     sw_query_close(q);
     return rc;
 }

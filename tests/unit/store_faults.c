@@ -20,7 +20,7 @@ struct outcome {
 };
 
 /* Commits the next batch, sometimes after a checkpoint. Returns true on success. */
-static bool one_batch(struct sw_store *s, const struct sw_lease *lease, struct outcome *out,
+static bool one_batch(struct sw_sqlite *s, const struct sw_lease *lease, struct outcome *out,
                       size_t filler)
 {
     struct sw_err err = {0};

@@ -103,7 +103,7 @@ static void test_noise(struct tap_random *r)
     struct sw_lease lease;
     struct sw_err err = {0};
     unsigned char noise[4096];
-    struct sw_store *s;
+    struct sw_sqlite *s;
     enum sw_code rc = SW_OK;
     void *h = NULL;
     long size;
@@ -129,7 +129,7 @@ static void test_noise(struct tap_random *r)
     fseek(f, size / 2 & ~4095L, SEEK_SET);
     fwrite(noise, sizeof(noise), 1, f);
     fclose(f);
-    sqlite3_db_release_memory(s->db.handle);
+    sqlite3_db_release_memory(s->store.db.handle);
     for (turns = 0; turns < 40 && rc == SW_OK; turns++)
         rc = sqlite->idle(h, &err);
     is_int_named(rc, SW_EUNKNOWN, err.text);

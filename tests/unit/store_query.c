@@ -237,7 +237,7 @@ static void test_beside_a_writer(void)
 
         for (int64_t k = 0; k < 1500; k++) {
             if (k % 50 == 49)
-                ((struct sw_store *)h)->checkpoint_at = 0;
+                ((struct sw_sqlite *)h)->checkpoint_at = 0;
             all &= batch_commit(h, lease.epoch, k, 0, &err) == SW_OK;
         }
         sqlite->close(h);

@@ -55,37 +55,38 @@ static bool note_seq(void *ctx, const struct sw_input *in)
     return true;
 }
 
-static enum sw_code check_newest(struct sw_store *s, struct sw_err *err)
+static enum sw_code check_newest(struct sw_sqlite *s, struct sw_err *err)
 {
     int64_t pos = 0;
     int64_t last;
-    enum sw_code rc = sw_db_query_int(&s->db, "SELECT pos FROM part WHERE part = 0", &pos, err);
+    enum sw_code rc =
+        sw_db_query_int(&s->store.db, "SELECT pos FROM part WHERE part = 0", &pos, err);
 
     last = pos > NEWEST ? pos - NEWEST : 0;
     if (rc == SW_OK)
-        rc = sw_store_read_positions(s, last, note_seq, &last, err);
+        rc = sw_store_read_positions(&s->store, last, note_seq, &last, err);
     if (rc == SW_OK && last != pos)
         rc = sw_fail(err, SW_EBAD,
                      _("database %s is damaged: its log ends at %lld instead of %lld; restore a "
                        "backup"),
-                     s->db.path, (long long)last, (long long)pos);
+                     s->store.db.path, (long long)last, (long long)pos);
     return rc;
 }
 
-enum sw_code sw_store_check(struct sw_store *s, struct sw_err *err)
+enum sw_code sw_store_check(struct sw_sqlite *s, struct sw_err *err)
 {
     static const char *const small[] = {"PRAGMA quick_check('meta')", "PRAGMA quick_check('part')",
                                         "PRAGMA quick_check('bundle')",
                                         "PRAGMA quick_check('refusal')"};
     int64_t bytes = 0;
     enum sw_code rc = sw_db_query_int(
-        &s->db, "SELECT page_count * page_size FROM pragma_page_count, pragma_page_size", &bytes,
-        err);
+        &s->store.db, "SELECT page_count * page_size FROM pragma_page_count, pragma_page_size",
+        &bytes, err);
 
     if (rc == SW_OK && bytes <= CHECK_ALL)
-        rc = quick_check(&s->db, "PRAGMA quick_check(3)", err);
+        rc = quick_check(&s->store.db, "PRAGMA quick_check(3)", err);
     for (size_t i = 0; rc == SW_OK && bytes > CHECK_ALL && i < SW_COUNTOF(small); i++)
-        rc = quick_check(&s->db, small[i], err);
+        rc = quick_check(&s->store.db, small[i], err);
     if (rc == SW_OK)
         rc = check_newest(s, err);
     return rc;

@@ -20,19 +20,19 @@ static const char *const suffix[STORE_FILES] = {"", "-wal", "-shm"};
 
 /* Sets *out to the device and inode now found under the name of the database's main, WAL or
  * shared-memory file, as `i` selects. Returns false if there is no such file. */
-static bool look_up(const struct sw_store *s, size_t i, struct sw_store_file *out)
+static bool look_up(const struct sw_sqlite *s, size_t i, struct sw_store_file *out)
 {
     char name[NAME];
     struct stat st;
 
-    snprintf(name, sizeof(name), "%s%s", s->db.path, suffix[i]);
+    snprintf(name, sizeof(name), "%s%s", s->store.db.path, suffix[i]);
     if (stat(name, &st) != 0)
         return false;
     *out = (struct sw_store_file){st.st_dev, st.st_ino};
     return true;
 }
 
-static bool is_ours(const struct sw_store *s, size_t i)
+static bool is_ours(const struct sw_sqlite *s, size_t i)
 {
     struct sw_store_file f;
 
@@ -42,12 +42,12 @@ static bool is_ours(const struct sw_store *s, size_t i)
 /* Reads the database header through SQLite's own descriptor, because closing a second descriptor of
  * the file would release SQLite's locks. Bytes missing from a short file read as zeros. Returns
  * false on an I/O error. */
-static bool read_head(const struct sw_store *s, unsigned char head[STORE_HEAD])
+static bool read_head(const struct sw_sqlite *s, unsigned char head[STORE_HEAD])
 {
     sqlite3_file *f = NULL;
     int rc;
 
-    sqlite3_file_control(s->db.handle, "main", SQLITE_FCNTL_FILE_POINTER, &f);
+    sqlite3_file_control(s->store.db.handle, "main", SQLITE_FCNTL_FILE_POINTER, &f);
     if (f == NULL || f->pMethods == NULL)
         return false;
     rc = f->pMethods->xRead(f, head, STORE_HEAD, 0);
@@ -56,7 +56,7 @@ static bool read_head(const struct sw_store *s, unsigned char head[STORE_HEAD])
 
 /* Returns true if another database has been copied over the open file. In normal operation the
  * change counter only grows, and the schema cookie changes only at a start. */
-static bool is_copied_over(const struct sw_store *s)
+static bool is_copied_over(const struct sw_sqlite *s)
 {
     unsigned char head[STORE_HEAD];
 
@@ -64,7 +64,7 @@ static bool is_copied_over(const struct sw_store *s)
                                   memcmp(head + COOKIE_AT, s->head + COOKIE_AT, NUMBER) != 0);
 }
 
-void sw_store_note_files(struct sw_store *s)
+void sw_store_note_files(struct sw_sqlite *s)
 {
     unsigned char head[STORE_HEAD];
 
@@ -79,21 +79,22 @@ void sw_store_note_files(struct sw_store *s)
 /* Handles the WAL after the database file was moved or replaced while in use. Checkpoints it into
  * the file that is still open, unless that was overwritten. If this is impossible and another
  * database now has the name, renames the WAL so that it is not applied to that one. */
-static void save_wal(struct sw_store *s, bool is_copied_over, bool is_replaced)
+static void save_wal(struct sw_sqlite *s, bool is_copied_over, bool is_replaced)
 {
     char from[NAME];
     char to[NAME];
 
-    if (!is_copied_over && sqlite3_wal_checkpoint_v2(s->db.handle, NULL, SQLITE_CHECKPOINT_TRUNCATE,
-                                                     NULL, NULL) == SQLITE_OK)
+    if (!is_copied_over &&
+        sqlite3_wal_checkpoint_v2(s->store.db.handle, NULL, SQLITE_CHECKPOINT_TRUNCATE, NULL,
+                                  NULL) == SQLITE_OK)
         return;
-    snprintf(from, sizeof(from), "%s-wal", s->db.path);
-    snprintf(to, sizeof(to), "%s-wal.old", s->db.path);
+    snprintf(from, sizeof(from), "%s-wal", s->store.db.path);
+    snprintf(to, sizeof(to), "%s-wal.old", s->store.db.path);
     if ((is_copied_over || is_replaced) && is_ours(s, STORE_WAL))
         (void)rename(from, to);
 }
 
-enum sw_code sw_store_check_files(struct sw_store *s, struct sw_err *err)
+enum sw_code sw_store_check_files(struct sw_sqlite *s, struct sw_err *err)
 {
     const char *what = N_("files beside it were removed while it was in use; nothing is lost, "
                           "start again");
@@ -115,5 +116,5 @@ enum sw_code sw_store_check_files(struct sw_store *s, struct sw_err *err)
     else if (!ours)
         what = N_("it was removed or renamed while in use; put it back, or a backup, and start "
                   "again");
-    return sw_fail(err, SW_EIO, _("database %s: %s"), s->db.path, _(what));
+    return sw_fail(err, SW_EIO, _("database %s: %s"), s->store.db.path, _(what));
 }

@@ -60,12 +60,12 @@ static const char *const salts_8[] = {
     "ALTER TABLE cases ADD COLUMN salt BLOB NOT NULL DEFAULT x'';\n",
     "ALTER TABLE step ADD COLUMN content BLOB NOT NULL DEFAULT x'';\n", NULL};
 
-/* Migration to version 9: the engine's decisions are stored in tables (persisted.c), which the
+/* Migration to version 9: the engine's decisions are stored in tables (tables.c), which the
  * service fills at its next start. The new column counts upgrades of the program. */
 static const char *const decisions_9[] = {
     "ALTER TABLE part ADD COLUMN n_program INTEGER NOT NULL DEFAULT 0;\n", NULL};
 
-static const char *const notices_10[] = {"-- notices for all notified cadres: persisted.c\n", NULL};
+static const char *const notices_10[] = {"-- notices for all notified cadres: tables.c\n", NULL};
 
 /* Migration to version 11: adds a flag for tasks that are held back because too many arose at once,
  * and a sending priority for messages. */
@@ -130,7 +130,7 @@ static enum sw_code make_identity(struct sw_db *db, struct sw_err *err)
     return rc;
 }
 
-static const char *const votes_14[] = {"-- informants and their votes: persisted.c\n", NULL};
+static const char *const votes_14[] = {"-- informants and their votes: tables.c\n", NULL};
 
 static const char *const live_15[] = {
     /* `trace` holds the audit records (struct sw_audit_row) */
@@ -182,11 +182,10 @@ static enum sw_code add_columns_15(struct sw_db *db, struct sw_err *err)
     return rc;
 }
 
-static const char *const safeguards_16[] = {"-- the tables and columns of 0.3.0: persisted.c\n",
-                                            NULL};
+static const char *const safeguards_16[] = {"-- the tables and columns of 0.3.0: tables.c\n", NULL};
 
 /* Adds the table of the values that pseudonyms stand for. The names and phones that are already in
- * the log can be replaced only once the key has been read; see identity.c. */
+ * the log can be replaced only once the key has been read; see clear_names.c. */
 static const char *const identities[] = {
     "CREATE TABLE IF NOT EXISTS identity (\n",
     "    id INTEGER PRIMARY KEY, token BLOB NOT NULL, value TEXT NOT NULL) STRICT;\n",
@@ -227,9 +226,9 @@ static enum sw_code add_row_keys(struct sw_db *db, struct sw_err *err)
                       err);
 }
 
-static const char *const corrections[] = {"-- the table correction: persisted.c\n", NULL};
+static const char *const corrections[] = {"-- the table correction: tables.c\n", NULL};
 
-static const char *const slices[] = {"-- county.unstarted_case, review_part: persisted.c\n", NULL};
+static const char *const slices[] = {"-- county.unstarted_case, review_part: tables.c\n", NULL};
 
 /* Migration that lets the retraction of a file close its refused rows. */
 static const char *const row_imports[] = {"-- rejected.import: add_row_imports()\n", NULL};

@@ -5,7 +5,7 @@
  * is written, and fails the read of a page that does not match them. The file stays an ordinary
  * database that the sqlite3 program can read, copy, recover and checkpoint. Only a page that
  * another program has changed counts as damaged. */
-#include "sql.h"
+#include "driver.h"
 #include "store/checksum.h"
 #include <shouwang/base/mem.h>
 #include <stdio.h>

@@ -25,20 +25,21 @@ static bool makes_sense(const struct sw_store_cursor *u)
 
 /* Moves the background check for damaged rows on to the next table, or from the last table back to
  * the first. */
-static enum sw_code next_table(struct sw_store *s, struct sw_err *err)
+static enum sw_code next_table(struct sw_sqlite *s, struct sw_err *err)
 {
-    struct sw_store_cursor u = sw_db_cursor(&s->db, TEXT_SCRUB_NEXT);
-    char name[sizeof(s->scrub.table)] = "";
-    enum sw_code rc;
+    /* Tables without rowid
+     * are left out, because each start reads the large ones anyway. So is the table of rejected
+     * inputs, which need not hold valid UTF-8. */
+    static const char sql[] =
+        "SELECT name FROM pragma_table_list WHERE schema = 'main' AND NOT wr"
+        " AND type = 'table' AND name NOT LIKE 'sqlite%' AND name <> 'rejected'"
+        " ORDER BY name <= ?1, name LIMIT 1";
+    const struct sw_str last = sw_str(s->scrub.table);
+    struct sw_buf name = {0};
+    enum sw_code rc = sw_db_run(&s->store.db, sql, &last, 1, &name, err);
 
-    sw_put_str(&u, sw_str(s->scrub.table));
-    if (sw_cursor_next(&u)) {
-        struct sw_str found = sw_get_str(&u);
-
-        snprintf(name, sizeof(name), "%.*s", SW_STR_ARG(found));
-    }
-    rc = sw_cursor_end(&u, err);
-    memcpy(s->scrub.table, name, sizeof(name));
+    snprintf(s->scrub.table, sizeof(s->scrub.table), "%s", name.n == 0 ? "" : name.p);
+    sw_buf_free(&name);
     s->scrub.row = 0;
     return rc;
 }
@@ -46,12 +47,12 @@ static enum sw_code next_table(struct sw_store *s, struct sw_err *err)
 /* Reads and checks the next rows of the table that is being checked for damage, and sets *n to
  * their number. Returns SW_EBAD if a row holds invalid UTF-8, or if the log lacks a row that
  * retention has not purged. */
-static enum sw_code read_some(struct sw_store *s, int *n, struct sw_err *err)
+static enum sw_code read_some(struct sw_sqlite *s, int *n, struct sw_err *err)
 {
     char *sql = sqlite3_mprintf("SELECT rowid, * FROM \"%w\" WHERE rowid > ?1 ORDER BY 1 LIMIT %d",
                                 s->scrub.table, SCRUB_ROWS);
     const char *text = sql;
-    struct sw_db db = sw_db_view(&s->db, &text, 1);
+    struct sw_db db = sw_db_view(&s->store.db, &text, 1);
     struct sw_store_cursor u = sw_db_cursor(&db, 0);
     int64_t gaps_until = INT64_MAX;
     bool good = true;
@@ -73,7 +74,7 @@ static enum sw_code read_some(struct sw_store *s, int *n, struct sw_err *err)
     return good ? rc : SW_EBAD;
 }
 
-enum sw_code sw_store_scrub(struct sw_store *s, struct sw_err *err)
+enum sw_code sw_store_scrub(struct sw_sqlite *s, struct sw_err *err)
 {
     enum sw_code rc = SW_OK;
     int n = 0;
@@ -89,7 +90,7 @@ enum sw_code sw_store_scrub(struct sw_store *s, struct sw_err *err)
         return sw_fail(err, SW_EUNKNOWN,
                        _("database %s is damaged: table %s behind row %lld; `shouwang db verify` "
                          "shows more, restore a backup from before"),
-                       s->db.path, s->scrub.table, (long long)s->scrub.row);
+                       s->store.db.path, s->scrub.table, (long long)s->scrub.row);
     }
     return SW_OK;
 }

@@ -232,8 +232,9 @@ struct sw_commit {
 
 /* The identity and position of a database, returned to the process that becomes its owner. */
 struct sw_lease {
-    /* how often the database has been opened for writing; commits with an older value fail */
+    /* rises whenever the database is opened for writing; commits with an older value fail */
     int64_t epoch;
+    int64_t previous_epoch; /* the epoch of the owner before this one */
     int64_t pos;            /* position of the last input in the log; 0 if it is empty */
     struct sw_hash_key key; /* secret key for pseudonyms, generated with the database */
     /* the pseudonym key was read from the database into `key`; if false, call move_key() to read it

@@ -20,10 +20,10 @@
  * sw_query_get_message(), sw_query_get_task() and sw_get_input() read. A hash has SW_SEAL_SIZE
  * bytes. */
 enum sw_query_id {
-    /* Selects the matching cases, newest first, each followed by its owner's name and whether a
-     * storm holds it. The parameters are the members of struct sw_case_filter, in this order:
-     * before, state, level, area, owner, limit, subject, due_before, codes, from, until, name,
-     * rules, outcome. QUERY_CASES_OPEN leaves out closed cases. */
+    /* Selects the matching cases, newest first, each followed by whether a storm holds it. The
+     * parameters are these members of struct sw_case_filter: before, state, level, area, owner,
+     * limit, subject, due_before, codes, from, until, outcome. QUERY_CASES_OPEN leaves out closed
+     * cases. */
     QUERY_CASES,
     QUERY_CASES_OPEN,
     QUERY_CASE, /* selects the case with the given number */
@@ -33,8 +33,10 @@ enum sw_query_id {
     QUERY_STEPS, /* selects the steps of the case with the given number, oldest first */
     /* selects a case's steps, newest first; takes the case number and a row limit */
     QUERY_STEPS_NEWEST,
+    QUERY_CASE_DATA,     /* selects the data of the given case's steps, newest first */
+    QUERY_MESSAGE_STEPS, /* selects the text and data of all steps that record a message */
     /* Selects the matching messages, newest first. The parameters are the members of struct
-     * sw_queue_filter, in this order: before, gateway, status, number, waiting_only, limit, to. The
+     * sw_queue_filter, in this order: before, gateway, status, number, waiting_only, limit. The
      * next three queries give the same result, but let a backend use an index when the case,
      * `waiting_only` or the status is given. */
     QUERY_QUEUE,
@@ -79,9 +81,7 @@ enum sw_query_id {
     QUERY_MESSAGE,   /* selects the message with the given row id (see sw_message_rowid()) */
     QUERY_LOG,       /* selects the inputs after the given log position, in order */
     QUERY_INPUT,     /* selects the input at the given log position */
-    /* Selects the erasure orders after the given log position. The result may include other inputs
-     * that merely contain the name of that event type. */
-    QUERY_ERASURES,
+    QUERY_EVENTS,    /* selects the events after the given log position, in order */
     /* selects the id, key and value of the stored identities after the given id, in order */
     QUERY_IDENTITIES,
     /* selects the position at which the log ended when retention last purged rows; 0 if never */
@@ -112,9 +112,9 @@ enum sw_query_id {
      * QUERY_INTEGRITY_EARLIER does the same for a database of an earlier version. */
     QUERY_INTEGRITY,
     QUERY_INTEGRITY_EARLIER,
-    QUERY_SEALED, /* decrypts every encrypted value, and fails if one was changed */
     /* QUERY_PERSISTED + t selects all rows, ordered by key, of table number t among those in which
-     * the engine stores its state. sw_persisted_shape() describes these tables. */
+     * the engine stores its state. sw_persisted_shape() describes these tables. The ids after them
+     * each select all values of one encrypted column. */
     QUERY_PERSISTED
 };
 
@@ -183,6 +183,9 @@ enum { MESSAGE_ID_BITS = 20, MESSAGE_ID_SIZE = 40 };
 /* Returns the row id of the message id "seq-n", or 0 if the id is malformed. */
 int64_t sw_message_rowid(struct sw_str id);
 
+struct sw_json;
+/* Parses a stored JSON text, which must outlive the result. Returns NULL if it is not JSON. */
+const struct sw_json *sw_stored_json(struct sw_str text, struct sw_arena *arena);
 /* Reads the next four columns as an input: seq, time, kind and body. */
 struct sw_input sw_get_input(struct sw_store_cursor *u);
 /* Reads the next seven columns as a step, from `number` to `data`. */
@@ -204,6 +207,8 @@ enum sw_code sw_cursor_read_meta(struct sw_store_cursor *u, const char *name, vo
 struct sw_store_cursor sw_query_cursor(struct sw_query *q, enum sw_query_id query);
 /* Returns a cursor without a time limit, for reading a whole table. */
 struct sw_store_cursor sw_query_scan(struct sw_query *q, enum sw_query_id query);
+/* Decrypts every encrypted value. Returns SW_EBAD if one was changed. */
+enum sw_code sw_query_check_sealed(struct sw_query *q, struct sw_err *err);
 /* Reads the next columns as a case, from `number` to `due`. */
 struct sw_case_row sw_query_get_case(struct sw_store_cursor *u);
 /* Reads the next columns as a task. */

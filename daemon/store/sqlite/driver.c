@@ -1,7 +1,7 @@
-/* sql.c - a thin wrapper around SQLite: connections, cached statements, parameters, columns and
+/* driver.c - a thin wrapper around SQLite: connections, cached statements, parameters, columns and
  * error codes. */
-#include "sql.h"
-#include "sealed.h"
+#include "driver.h"
+#include "store/sql/sealed.h"
 #include <errno.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
@@ -51,12 +51,55 @@ enum sw_code sw_db_fail(const struct sw_db *db, int rc, struct sw_err *err)
 {
     const struct outcome *o = outcome_of(db, rc);
 
-    if (rc == SQLITE_AUTH) /* the keys could not be loaded (sealed.c) */
+    if (rc == SQLITE_AUTH) /* the keys could not be loaded (sql/sealed.c) */
         return sw_fail(err, SW_EBAD, "%s", sqlite3_errmsg(db->handle));
     return sw_fail(err, o->code, _("database %s: %s (SQLite %d: %s)"), db->path, _(o->text), rc,
                    rc == SQLITE_IOERR_DATA ? _("a page does not match its checksum")
                    : db->handle != NULL    ? sqlite3_errmsg(db->handle)
                                            : sqlite3_errstr(rc));
+}
+
+/* ---- the SQL functions seal() and unseal() ------------------------------------------------ */
+
+static struct sw_str bytes_of(sqlite3_value *v)
+{
+    const char *p = sqlite3_value_blob(v);
+
+    return (struct sw_str){p, (size_t)sqlite3_value_bytes(v)};
+}
+
+static void convert(sqlite3_context *call, int n, sqlite3_value **arg, bool seals)
+{
+    struct sw_str value;
+    struct sw_err err;
+    enum sw_code rc;
+
+    if (sqlite3_value_type(arg[1]) == SQLITE_NULL || (n == 2 && sqlite3_value_bytes(arg[1]) == 0)) {
+        sqlite3_result_value(call, arg[1]);
+        return;
+    }
+    value = bytes_of(arg[1]);
+    rc = (seals ? sw_sealer_seal : sw_sealer_unseal)(sqlite3_user_data(call), bytes_of(arg[0]),
+                                                     n == 3 ? bytes_of(arg[2]) : SW_STR(""), &value,
+                                                     &err);
+    if (rc != SW_OK) {
+        sqlite3_result_error(call, err.text, -1);
+        sqlite3_result_error_code(call, rc == SW_EUNKNOWN ? SQLITE_CORRUPT : SQLITE_AUTH);
+    } else if (seals) {
+        sqlite3_result_blob64(call, value.p, value.n, SQLITE_TRANSIENT);
+    } else {
+        sqlite3_result_text64(call, value.p, value.n, SQLITE_TRANSIENT, SQLITE_UTF8);
+    }
+}
+
+static void seal(sqlite3_context *call, int n, sqlite3_value **arg)
+{
+    convert(call, n, arg, true);
+}
+
+static void unseal(sqlite3_context *call, int n, sqlite3_value **arg)
+{
+    convert(call, n, arg, false);
 }
 
 /* ---- connection --------------------------------------------------------------------------- */
@@ -68,93 +111,88 @@ __attribute__((constructor)) static void turn_off_statistics(void)
     sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
 }
 
-enum sw_code sw_db_open(struct sw_db *db, const char *path, int flags, char **text, size_t n,
-                        struct sw_err *err)
-{
-    const char *vfs;
-    enum sw_code code;
-    int rc;
-
-    *db = (struct sw_db){
-        .path = sw_strdup(path), .text = (const char *const *)text, .own = text, .n = n};
-    db->stmt = sw_calloc(n, sizeof(*db->stmt));
-    if (sqlite3_libversion_number() < SQLITE_NEEDED) {
-        sw_db_close(db);
-        return sw_fail(err, SW_EBAD, _("SQLite %s is too old, 3.37 or later is needed"),
-                       sqlite3_libversion());
-    }
-    db->pages = sw_page_sums_new(&vfs);
-    /* One thread at a time uses a connection, so SQLite's own mutexes would be pure cost. */
-    rc = sqlite3_open_v2(path, &db->handle, flags | SQLITE_OPEN_NOMUTEX | SQLITE_OPEN_EXRESCODE,
-                         vfs);
-    if (rc == SQLITE_OK) {
-        db->sealer = sw_sealer_new(db);
-        return SW_OK;
-    }
-    code = sw_db_fail(db, rc, err);
-    sw_db_close(db);
-    return code;
-}
-
-void sw_db_close(struct sw_db *db)
-{
-    for (size_t i = 0; i < db->n; i++) {
-        sqlite3_finalize(db->stmt[i]);
-        free(db->own[i]);
-    }
-    SW_ASSERT(sqlite3_close(db->handle) == SQLITE_OK);
-    sw_sealer_free(db->sealer);
-    sw_page_sums_free(db->pages);
-    free(db->stmt);
-    free(db->own);
-    free(db->path);
-    *db = (struct sw_db){0};
-}
-
-struct sw_db sw_db_view(const struct sw_db *db, const char *const *text, size_t n)
-{
-    return (struct sw_db){.handle = db->handle,
-                          .path = db->path,
-                          .text = text,
-                          .stmt = sw_calloc(n, sizeof(*db->stmt)),
-                          .n = n};
-}
-
-void sw_db_end_view(struct sw_db *view)
-{
-    for (size_t i = 0; i < view->n; i++)
-        sqlite3_finalize(view->stmt[i]);
-    free(view->stmt);
-}
-
-enum sw_code sw_db_exec(struct sw_db *db, const char *sql, struct sw_err *err)
+static enum sw_code exec(struct sw_db *db, const char *sql, struct sw_err *err)
 {
     int rc = sqlite3_exec(db->handle, sql, NULL, NULL, NULL);
 
     return rc == SQLITE_OK ? SW_OK : sw_db_fail(db, rc, err);
 }
 
-enum sw_code sw_db_query_int(struct sw_db *db, const char *sql, int64_t *out, struct sw_err *err)
+static enum sw_code check(struct sw_db *db, const char *sql, struct sw_err *err)
 {
     sqlite3_stmt *stmt = NULL;
     int rc = sqlite3_prepare_v2(db->handle, sql, -1, &stmt, NULL);
 
-    if (rc == SQLITE_OK)
-        rc = sqlite3_step(stmt);
-    if (rc == SQLITE_ROW) {
-        *out = sqlite3_column_int64(stmt, 0);
-        rc = sqlite3_reset(stmt);
-    }
     sqlite3_finalize(stmt);
     return rc == SQLITE_OK ? SW_OK : sw_db_fail(db, rc, err);
 }
 
-/* ---- cursors ------------------------------------------------------------------------------ */
-
-struct sw_store_cursor sw_db_cursor(struct sw_db *db, int id)
+static bool expect_one_row(struct sw_db *db)
 {
-    return (struct sw_store_cursor){.backend = &sw_backend_sqlite, .reader = db, .query = id};
+    return sqlite3_changes(db->handle) == 1;
 }
+
+static bool is_writing(const struct sw_db *db)
+{
+    return sqlite3_get_autocommit(db->handle) == 0;
+}
+
+static int64_t last_entry(const struct sw_db *db)
+{
+    return sqlite3_last_insert_rowid(db->handle);
+}
+
+static void finalize(void *stmt)
+{
+    sqlite3_finalize(stmt);
+}
+
+static void close_handle(struct sw_db *db)
+{
+    SW_ASSERT(sqlite3_close(db->handle) == SQLITE_OK);
+    sw_page_sums_free(db->pages);
+}
+
+static const struct sw_driver driver = {
+    .backend = &sw_backend_sqlite,
+    .exec = exec,
+    .check = check,
+    .expect_one_row = expect_one_row,
+    .is_writing = is_writing,
+    .last_entry = last_entry,
+    .finalize = finalize,
+    .close = close_handle,
+};
+
+enum sw_code sw_db_open(struct sw_db *db, const char *path, int flags, char **text, size_t n,
+                        struct sw_err *err)
+{
+    const char *vfs;
+    struct sw_page_sums *pages = sw_page_sums_new(&vfs);
+    sqlite3 *handle;
+    /* One thread at a time uses a connection, so SQLite's own mutexes would be pure cost. */
+    int rc =
+        sqlite3_open_v2(path, &handle, flags | SQLITE_OPEN_NOMUTEX | SQLITE_OPEN_EXRESCODE, vfs);
+    enum sw_code code = SW_OK;
+
+    sw_db_init(db, &driver, handle, path, text, n);
+    db->pages = pages;
+    if (sqlite3_libversion_number() < SQLITE_NEEDED)
+        code = sw_fail(err, SW_EBAD, _("SQLite %s is too old, 3.37 or later is needed"),
+                       sqlite3_libversion());
+    else if (rc != SQLITE_OK)
+        code = sw_db_fail(db, rc, err);
+    for (int args = 2; code == SW_OK && args <= 3; args++) {
+        sqlite3_create_function(handle, "seal", args, SQLITE_UTF8, db->sealer, seal, NULL, NULL);
+        sqlite3_create_function(handle, "unseal", args, SQLITE_UTF8, db->sealer, unseal, NULL,
+                                NULL);
+    }
+    if (code != SW_OK)
+        sw_db_close(db);
+    return code;
+}
+
+/* ---- cursors ------------------------------------------------------------------------------ */
 
 /* Returns a non-NULL pointer to the text, because a NULL pointer would bind SQL NULL instead of an
  * empty string. */
@@ -179,15 +217,15 @@ static int bind(sqlite3_stmt *stmt, int at, const struct sw_cell *v)
 static int begin(struct sw_store_cursor *u)
 {
     struct sw_db *db = u->reader;
-    sqlite3_stmt **stmt = &db->stmt[u->query];
+    sqlite3_stmt *stmt = db->stmt[u->query];
     int rc = SQLITE_OK;
 
-    if (*stmt == NULL)
-        rc = sqlite3_prepare_v3(db->handle, db->text[u->query], -1, SQLITE_PREPARE_PERSISTENT, stmt,
-                                NULL);
-    u->answer = *stmt;
+    if (stmt == NULL)
+        rc = sqlite3_prepare_v3(db->handle, db->text[u->query], -1, SQLITE_PREPARE_PERSISTENT,
+                                &stmt, NULL);
+    u->answer = db->stmt[u->query] = stmt;
     for (size_t i = 0; rc == SQLITE_OK && i < u->n; i++)
-        rc = bind(*stmt, (int)i + 1, &u->cell[i]);
+        rc = bind(stmt, (int)i + 1, &u->cell[i]);
     return rc;
 }
 

@@ -5,11 +5,12 @@
  *
  * This takes seconds for a year of a county with 100 000 households, mostly for the log.
  * Erasures are too rare to justify the write cost of an index. */
-#include "sqlite.h"
+#include "store.h"
 
 enum statements {
     LOG,
     LOG_SET,
+    SENT,
     STEPS,
     STEP_SET,
     MESSAGES,
@@ -30,51 +31,47 @@ enum statements {
 
 #define THEIR_IDS   "(SELECT value FROM json_each(?1))"
 #define THEIR_CASES "(SELECT number FROM cases WHERE household IN " THEIR_IDS ")"
-#define ITS_MESSAGE                                                                                \
-    "CASE kind WHEN 'message' THEN json_extract(" STEP_DATA ", '$.message') ELSE '' END"
 
 static const char *const statements[STATEMENTS] = {
     [LOG] = "SELECT seq, now, kind, " EVENT_BODY
             ", seq IN (SELECT seq FROM step WHERE number IN " THEIR_CASES
             /* input kinds 1 and 2 are events and replies */
             ") FROM event WHERE kind <= 2 ORDER BY seq",
-    [LOG_SET] = "UPDATE event SET body = seal('event.body', ?2, seq) WHERE seq = ?1",
-    /* Selects every step, with a flag that is true if it belongs to an erased household's case or
-     * records a message that was also sent about such a case. SQLite evaluates the subquery for
-     * those messages once, before any row has been changed. */
-    [STEPS] = "SELECT id, " STEP_TEXT ", " STEP_DATA ", " ITS_MESSAGE " IN (SELECT " ITS_MESSAGE
-              " FROM step"
-              " WHERE kind = 'message' AND number IN " THEIR_CASES ") OR number IN " THEIR_CASES
-              ", " ITS_MESSAGE " FROM step ORDER BY id",
+    [LOG_SET] = "UPDATE event SET body = seal('event.body', ?2, ?1) WHERE seq = ?1",
+    [SENT] = "SELECT " STEP_DATA " FROM step WHERE kind = 'message' AND number IN " THEIR_CASES,
+    [STEPS] = "SELECT id, " STEP_TEXT ", " STEP_DATA ", number IN " THEIR_CASES
+              ", kind = 'message' FROM step ORDER BY id",
     [STEP_SET] = "UPDATE step SET text = '', data = seal('step.data', ?2) WHERE id = ?1",
     [MESSAGES] = "SELECT id, unseal('message.body', body), number IN " THEIR_CASES " FROM message",
     [MESSAGE_SET] = "UPDATE message SET body = seal('message.body', ?2), detail = '', state = 2"
                     " WHERE id = ?1",
     [CASES] = "SELECT number, " CASE_CAUSES ", household IN " THEIR_IDS " FROM cases",
     [CASE_SET] = "UPDATE cases SET name = '', causes = seal('cases.causes', ?2) WHERE number = ?1",
-    [CASE_LAST] = "SELECT id, " STEP_DATA " FROM step WHERE number = ?1"
-                  " AND instr(" STEP_DATA ", '\"row\"') > 0 ORDER BY id DESC LIMIT 1",
+    [CASE_LAST] = "SELECT id, " STEP_DATA " FROM step WHERE number = ?1 ORDER BY id DESC",
     [TASKS] = "SELECT id, household, unseal('task.text', text) FROM task",
     [TASK_SET] = "UPDATE task SET household = ?2, text = '', closed = coalesce(closed, opened)"
                  " WHERE id = ?1",
     [REFUSED] =
         "SELECT id, unseal('rejected.text', text), unseal('rejected.body', body) FROM rejected",
     [REFUSED_DROP] = "DELETE FROM rejected WHERE id = ?1",
-    [REPLIES] = "SELECT number, json_object('text', unseal('letter.text', text), 'from', phone)"
-                " FROM letter",
+    [REPLIES] = "SELECT number, unseal('letter.text', text), phone FROM letter",
     /* Replaces the text of an unhandled reply, and erases its sender's phone number unless the
      * table `phone` lists it as a cadre's. */
     [REPLY_SET] = "UPDATE letter SET text = seal('letter.text', ?2),"
-                  " phone = iif(phone IN (SELECT phone FROM phone), phone, '-') WHERE number = ?1",
+                  " phone = CASE WHEN phone IN (SELECT phone FROM phone) THEN phone ELSE '-' END"
+                  " WHERE number = ?1",
     [NOTICES] = "UPDATE notice SET text = '' WHERE number IN " THEIR_CASES,
     /* Deletes the salts of the erased households' cases. Without the salt, a step's deleted content
      * cannot be guessed from its hash. */
-    [SALTS] = "UPDATE cases SET salt = x'' WHERE household IN " THEIR_IDS,
+    [SALTS] = "UPDATE cases SET salt = '' WHERE household IN " THEIR_IDS,
 };
+const struct sw_statements sw_erase_statements = {statements, STATEMENTS};
 
 struct eraser {
     struct sw_db db; /* the store's connection, with the SQL statements for an erasure */
     const struct sw_store_erasure *f;
+    struct sw_intern sent; /* ids of the messages about the erased households' cases */
+    struct sw_arena row;   /* scratch space of one row */
     struct sw_buf rest;
     struct sw_err *err;
 };
@@ -111,6 +108,15 @@ static enum sw_code redact_input(struct eraser *g, struct sw_store_cursor *u)
                : SW_OK;
 }
 
+static enum sw_code note_sent(struct eraser *g, struct sw_store_cursor *u)
+{
+    struct sw_str message = sw_json_text(sw_stored_json(sw_get_str(u), &g->row), "message");
+
+    if (message.n > 0)
+        sw_intern_add(&g->sent, message);
+    return SW_OK;
+}
+
 /* Redacts a step, and the message it records, if the step belongs to or mentions the erased
  * subject. The message is found through the step, because the row of a message about several
  * households refers to only one of their cases. */
@@ -120,9 +126,13 @@ static enum sw_code redact_step(struct eraser *g, struct sw_store_cursor *u)
     struct sw_str text = sw_get_str(u);
     struct sw_str data = sw_get_str(u);
     bool theirs = sw_get_int(u) != 0;
-    struct sw_str message = sw_get_str(u);
+    struct sw_str message = SW_STR("");
     enum sw_code rc = SW_OK;
 
+    if (sw_get_int(u) != 0) {
+        message = sw_json_text(sw_stored_json(data, &g->row), "message");
+        theirs |= message.n > 0 && sw_intern_find(&g->sent, message) != SW_NONE;
+    }
     if (!theirs && !g->f->mentions(g->f->ctx, text) && !g->f->mentions(g->f->ctx, data))
         return SW_OK;
     if (message.n > 0)
@@ -148,10 +158,14 @@ static enum sw_code redact_row_digest(struct eraser *g, int64_t number)
     enum sw_code rc = SW_OK;
 
     sw_put_int(&u, number);
-    if (sw_cursor_next(&u)) {
+    while (sw_cursor_next(&u)) {
         int64_t id = sw_get_int(&u);
+        struct sw_str data = sw_get_str(&u);
 
-        rc = set_redacted(g, STEP_SET, id, sw_get_str(&u));
+        if (sw_str_has(data, "\"row\"")) {
+            rc = set_redacted(g, STEP_SET, id, data);
+            break;
+        }
     }
     return sw_cursor_finish(&u, rc, g->err);
 }
@@ -194,8 +208,15 @@ static enum sw_code drop_rejected(struct eraser *g, struct sw_store_cursor *u)
 static enum sw_code redact_reply(struct eraser *g, struct sw_store_cursor *u)
 {
     int64_t number = sw_get_int(u);
-    const struct sw_input in = {.kind = SW_IN_REPLY, .body = sw_get_str(u)};
+    struct sw_input in = {.kind = SW_IN_REPLY};
+    struct sw_buf body = {0};
+    struct sw_jw w = {.out = &body};
 
+    sw_jw_object(&w);
+    sw_jw_member(&w, "text", sw_get_str(u));
+    sw_jw_member(&w, "from", sw_get_str(u));
+    sw_jw_end(&w);
+    in.body = sw_buf_move(&body, &g->row);
     sw_buf_clear(&g->rest);
     return g->f->input(g->f->ctx, &in, false, &g->rest) ? set(g, REPLY_SET, number, g->f->mark)
                                                         : SW_OK;
@@ -207,9 +228,9 @@ static const struct {
     enum statements rows;
     enum sw_code (*redact)(struct eraser *g, struct sw_store_cursor *u);
 } tables[] = {
-    {LOG, redact_input},  {STEPS, redact_step},     {MESSAGES, redact_message},
-    {TASKS, redact_task}, {REFUSED, drop_rejected}, {REPLIES, redact_reply},
-    {CASES, redact_case},
+    {LOG, redact_input},        {SENT, note_sent},    {STEPS, redact_step},
+    {MESSAGES, redact_message}, {TASKS, redact_task}, {REFUSED, drop_rejected},
+    {REPLIES, redact_reply},    {CASES, redact_case},
 };
 
 static enum sw_code scan_table(struct eraser *g, size_t table)
@@ -220,8 +241,10 @@ static enum sw_code scan_table(struct eraser *g, size_t table)
     if (tables[table].rows != TASKS && tables[table].rows != REFUSED &&
         tables[table].rows != REPLIES)
         sw_put_str(&u, g->f->households);
-    while (rc == SW_OK && sw_cursor_next(&u))
+    while (rc == SW_OK && sw_cursor_next(&u)) {
         rc = tables[table].redact(g, &u);
+        sw_arena_reset(&g->row);
+    }
     return sw_cursor_finish(&u, rc, g->err);
 }
 
@@ -233,17 +256,9 @@ static enum sw_code scan_table(struct eraser *g, size_t table)
 static enum sw_code run_on_households(struct eraser *g, const char *sql, const char *prefix)
 {
     const struct sw_str value[] = {g->f->households, g->f->renamed, sw_str(prefix)};
-    sqlite3_stmt *stmt = NULL;
-    int rc = sqlite3_prepare_v2(g->db.handle, sql, -1, &stmt, NULL);
-    int n = sqlite3_bind_parameter_count(stmt);
+    size_t n = strstr(sql, "?3") != NULL ? 3 : strstr(sql, "?2") != NULL ? 2 : 1;
 
-    SW_ASSERT(n <= (int)SW_COUNTOF(value));
-    for (int i = 0; rc == SQLITE_OK && i < n; i++)
-        rc = sqlite3_bind_text64(stmt, i + 1, value[i].p, value[i].n, SQLITE_STATIC, SQLITE_UTF8);
-    if (rc == SQLITE_OK)
-        rc = sqlite3_step(stmt);
-    sqlite3_finalize(stmt);
-    return rc == SQLITE_DONE ? SW_OK : sw_db_fail(&g->db, rc, g->err);
+    return sw_db_run(&g->db, sql, value, n, NULL, g->err);
 }
 
 #define PREFIXED_IDS "(SELECT ?3 || value FROM json_each(?1))"
@@ -318,8 +333,8 @@ enum sw_code sw_store_erase(struct sw_db *db, const struct sw_store_erasure *f, 
         rc = erase_household(&g);
     if (rc == SW_OK && f->check != NULL)
         rc = sw_store_check_erasure(db, f, err);
-    if (rc == SW_OK) /* the copies from before upgrades still hold the erased data */
-        sw_store_drop_copies(db, sw_schema_version);
+    sw_intern_free(&g.sent);
+    sw_arena_free(&g.row);
     sw_db_end_view(&g.db);
     sw_buf_free(&g.rest);
     return rc;

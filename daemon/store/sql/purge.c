@@ -7,7 +7,7 @@
  * deleted rows and the position reached. An integrity check can thus account for the missing rows
  * and require that later ones have no gaps. A snapshot from before the row's `pos` still holds
  * purged data and must be discarded. */
-#include "sqlite.h"
+#include "store.h"
 
 enum statements {
     OLD,
@@ -26,8 +26,9 @@ enum statements {
 enum { SLICE = 1000, SLICE_CASES = 50 };
 
 static const char count_purged[] =
-    "INSERT INTO forgotten (month, until, n, pos) SELECT ?1, ?2, ?3, pos FROM part WHERE part = 0"
-    " ON CONFLICT (month) DO UPDATE SET until = max(until, ?2), n = n + ?3, pos = excluded.pos";
+    "INSERT INTO forgotten (month, until, n, pos) VALUES (?1, ?2, ?3, (SELECT pos FROM part))"
+    " ON CONFLICT (month) DO UPDATE SET n = forgotten.n + ?3, pos = excluded.pos,"
+    " until = CASE WHEN forgotten.until > ?2 THEN forgotten.until ELSE ?2 END";
 /* Selects the closed cases whose retention period has ended and that are not yet redacted. A case
  * is left out while the table `sent` lists a message about it, which is for 60 days, because the
  * outbox and the engine may still hold that text in order to send it. An expired case can have such
@@ -39,28 +40,29 @@ static const char closed_cases[] =
 /* Deletes expired audit records of access. Other kinds, such as tokens, stay in force. */
 static const char drop_access_records[] =
     "DELETE FROM trace WHERE kind IN ('viewed', 'command', 'refused', 'login', 'login_failed',"
-    " 'login_limit', 'device', 'active', 'session_ended', 'totp_used', 'totp_failed') AND at < ?1";
+    " 'login_limit', 'device', 'active', 'session_ended', 'totp_used', 'totp_failed') AND at < ?1"
+    " RETURNING 1";
 static const char *const statements[STATEMENTS] = {
-    [OLD] = "SELECT seq, now, CASE WHEN kind = 1"
-            " THEN json_extract(nullif(" EVENT_BODY ", ''), '$.type')"
+    [OLD] = "SELECT seq, now, kind, " EVENT_BODY ", CASE"
             " WHEN kind = 2 THEN 'reply' WHEN kind = 3 THEN 'fate' WHEN kind = 4 AND seq <>"
             " (SELECT seq FROM event WHERE kind = 4 ORDER BY seq LIMIT 1) THEN 'tick'"
             " WHEN kind = 7 THEN 'outage' WHEN kind = 11 THEN 'batch'"
             " END FROM event WHERE seq > ?1 ORDER BY seq LIMIT ?2",
     [DROP] = "DELETE FROM event WHERE seq = ?1",
-    [DROP_OWN] = "DELETE FROM own_event WHERE type = ?1 AND at < ?2",
+    [DROP_OWN] = "DELETE FROM own_event WHERE type = ?1 AND at < ?2 RETURNING 1",
     /* Deletes rejected inputs that are too old to be retried. */
-    [DROP_REFUSED] = "DELETE FROM rejected WHERE at < ?1",
+    [DROP_REFUSED] = "DELETE FROM rejected WHERE at < ?1 RETURNING 1",
     [DROP_VIEWS] = drop_access_records,
     [COUNT] = count_purged,
     [CASES] = closed_cases,
-    [CASE_SET] = "UPDATE cases SET name = '', causes = seal('cases.causes', ?2), salt = x''"
+    [CASE_SET] = "UPDATE cases SET name = '', causes = seal('cases.causes', ?2), salt = ''"
                  " WHERE number = ?1",
     [STEPS] = "SELECT id, " STEP_DATA " FROM step WHERE number = ?1 ORDER BY id",
     [STEP_SET] = "UPDATE step SET text = '', data = seal('step.data', ?2) WHERE id = ?1",
-    [MESSAGES_SET] = "UPDATE message SET body = seal('message.body', '~0'), detail = ''"
+    [MESSAGES_SET] = "UPDATE message SET body = seal('message.body', ?2), detail = ''"
                      " WHERE number = ?1",
 };
+const struct sw_statements sw_purge_statements = {statements, STATEMENTS};
 
 static sw_time cutoff_of(const struct sw_purge *w, struct sw_str type)
 {
@@ -94,6 +96,7 @@ static enum sw_code purge_log(struct sw_db *db, struct sw_purge *w, struct sw_er
 {
     struct sw_store_cursor u = sw_db_cursor(db, OLD);
     sw_time newest = newest_of(w);
+    struct sw_arena arena = {0};
     enum sw_code rc = SW_OK;
     int n = 0;
 
@@ -101,20 +104,24 @@ static enum sw_code purge_log(struct sw_db *db, struct sw_purge *w, struct sw_er
     sw_put_int(&u, SLICE);
     w->done = true;
     while (rc == SW_OK && sw_cursor_next(&u)) {
-        int64_t seq = sw_get_int(&u);
-        sw_time now = sw_get_int(&u);
+        struct sw_input in = sw_get_input(&u);
+        struct sw_str type = sw_get_str(&u);
 
-        if (now >= newest) {
+        if (in.now >= newest) {
             n = 0;
             break;
         }
-        w->after = seq;
+        w->after = in.seq;
         n++;
-        if (now < cutoff_of(w, sw_get_str(&u))) {
-            rc = drop(db, seq, err);
+        sw_arena_reset(&arena);
+        if (in.kind == SW_IN_EVENT)
+            type = sw_json_text(sw_stored_json(in.body, &arena), "type");
+        if (in.now < cutoff_of(w, type)) {
+            rc = drop(db, in.seq, err);
             w->deleted++;
         }
     }
+    sw_arena_free(&arena);
     w->done = n < SLICE;
     return sw_cursor_finish(&u, rc, err);
 }
@@ -145,6 +152,7 @@ static enum sw_code blank_case(struct sw_db *db, const struct sw_purge *w, int64
     enum sw_code rc;
 
     sw_put_int(&u, number);
+    sw_put_str(&u, SW_STR("~0"));
     rc = sw_cursor_run(&u, err);
     u = sw_db_cursor(db, STEPS);
     sw_put_int(&u, number);
@@ -156,7 +164,8 @@ static enum sw_code blank_case(struct sw_db *db, const struct sw_purge *w, int64
     return sw_cursor_finish(&u, rc, err);
 }
 
-static enum sw_code redact_cases(struct sw_db *db, struct sw_purge *w, struct sw_err *err)
+static enum sw_code redact_cases(struct sw_db *db, struct sw_purge *w, int64_t *others,
+                                 struct sw_err *err)
 {
     struct sw_store_cursor u = sw_db_cursor(db, CASES);
     enum sw_code rc = SW_OK;
@@ -172,41 +181,51 @@ static enum sw_code redact_cases(struct sw_db *db, struct sw_purge *w, struct sw
         if (rc == SW_OK)
             rc = set_redacted(db, w, CASE_SET, number, sw_get_str(&u), err);
     }
+    *others += n;
     w->done = n < SLICE_CASES;
     return sw_cursor_finish(&u, rc, err);
 }
 
 /* ---- one slice ---------------------------------------------------------------------------- */
 
+/* Runs a statement, and adds the number of rows that it returns to *n. */
+static enum sw_code run_and_count(struct sw_store_cursor *u, int64_t *n, struct sw_err *err)
+{
+    while (sw_cursor_next(u))
+        ++*n;
+    return sw_cursor_end(u, err);
+}
+
 /* Deletes expired rows outside the log: rejected inputs, the engine's own events, and audit records
  * of access. */
-static enum sw_code drop_others(struct sw_db *db, struct sw_purge *w, struct sw_err *err)
+static enum sw_code drop_others(struct sw_db *db, struct sw_purge *w, int64_t *others,
+                                struct sw_err *err)
 {
     struct sw_store_cursor u = sw_db_cursor(db, DROP_REFUSED);
     enum sw_code rc;
 
     sw_put_int(&u, newest_of(w));
-    rc = sw_cursor_run(&u, err);
+    rc = run_and_count(&u, others, err);
     for (size_t i = 0; rc == SW_OK && i < w->types.n; i++) {
         u = sw_db_cursor(db, DROP_OWN);
         sw_put_str(&u, w->types.at[i].type);
         sw_put_int(&u, w->types.at[i].before);
-        rc = sw_cursor_run(&u, err);
-        /* Add the events just deleted, which the engine itself had generated, to the count of
+        /* Add these events, which the engine itself had generated, to the count of
          * deleted rows. They are also in memory and in the snapshot, and a nonzero count causes
          * both to be rebuilt. */
-        w->deleted += sqlite3_changes(db->handle);
+        rc = run_and_count(&u, &w->deleted, err);
     }
     if (rc != SW_OK)
         return rc;
     u = sw_db_cursor(db, DROP_VIEWS);
     sw_put_int(&u, w->cases);
-    return sw_cursor_run(&u, err);
+    return run_and_count(&u, others, err);
 }
 
-enum sw_code sw_store_purge(struct sw_db *db, struct sw_purge *w, struct sw_err *err)
+enum sw_code sw_store_purge(struct sw_store *s, struct sw_purge *w, struct sw_err *err)
 {
-    struct sw_db own = sw_db_view(db, statements, STATEMENTS);
+    struct sw_db own = sw_db_view(&s->db, statements, STATEMENTS);
+    int64_t others = 0; /* rows deleted or redacted that the engine does not hold in memory */
     int64_t from_log;
     enum sw_code rc;
 
@@ -214,7 +233,7 @@ enum sw_code sw_store_purge(struct sw_db *db, struct sw_purge *w, struct sw_err 
     rc = purge_log(&own, w, err);
     from_log = w->deleted;
     if (rc == SW_OK && w->done)
-        rc = drop_others(&own, w, err);
+        rc = drop_others(&own, w, &others, err);
     if (rc == SW_OK && w->deleted > 0) {
         struct sw_store_cursor u = sw_db_cursor(&own, COUNT);
 
@@ -224,7 +243,8 @@ enum sw_code sw_store_purge(struct sw_db *db, struct sw_purge *w, struct sw_err 
         rc = sw_cursor_run(&u, err);
     }
     if (rc == SW_OK && w->done && w->cases != 0)
-        rc = redact_cases(&own, w, err);
+        rc = redact_cases(&own, w, &others, err);
+    s->has_erased |= w->deleted + others > 0;
     sw_db_end_view(&own);
     return rc;
 }

@@ -1,5 +1,5 @@
-/* sealed.c - the SQL functions that encrypt and decrypt columns (store/keyring.h), and the table of
- * data keys.
+/* sealed.c - encrypts and decrypts columns (store/keyring.h), and keeps the table of data keys.
+ * The drivers implement two SQL functions with it:
  *
  *     seal('table.column', text [, row])      the stored form of `text`
  *     unseal('table.column', value [, row])   its text; fails the statement if it was changed
@@ -8,16 +8,19 @@
  * stays empty. A connection loads its keys at the first call, and again when it meets a value of a
  * newer data key, so a reader follows a rotation by itself. */
 #include "sealed.h"
+#include "store.h"
 #include <shouwang/base/i18n.h>
 #include <stdlib.h>
 
 enum statements { META, KEYS, KEY_SET, STATEMENTS };
 
 static const char *const statements[STATEMENTS] = {
-    [META] = "SELECT value FROM main.meta WHERE name = ?1",
-    [KEYS] = "SELECT id, wrapped FROM main.data_key WHERE id > ?1 ORDER BY id",
-    [KEY_SET] = "REPLACE INTO data_key (id, wrapped) VALUES (?1, ?2)",
+    [META] = "SELECT value FROM meta WHERE name = ?1",
+    [KEYS] = "SELECT id, wrapped FROM data_key WHERE id > ?1 ORDER BY id",
+    [KEY_SET] = ("INSERT INTO data_key (id, wrapped) VALUES (?1, ?2)"
+                 " ON CONFLICT (id) DO UPDATE SET wrapped = excluded.wrapped"),
 };
+const struct sw_statements sw_key_statements = {statements, STATEMENTS};
 
 /* ---- loading and storing keys ------------------------------------------------------------- */
 
@@ -103,82 +106,52 @@ void sw_sealer_use_file(struct sw_sealer *s, const char *key_file)
     sw_keyring_forget(&s->keys);
 }
 
-/* ---- the SQL functions -------------------------------------------------------------------- */
+/* ---- values ------------------------------------------------------------------------------- */
 
-static struct sw_str bytes_of(sqlite3_value *v)
+static struct sw_str begin(struct sw_sealer *s, struct sw_str column, struct sw_str row)
 {
-    const char *p = sqlite3_value_blob(v);
-
-    return (struct sw_str){p, (size_t)sqlite3_value_bytes(v)};
-}
-
-static void fail(sqlite3_context *call, int code, const char *text)
-{
-    sqlite3_result_error(call, text, -1);
-    sqlite3_result_error_code(call, code);
-}
-
-/* Prepares a call of either function. Returns false, with the SQL result already set, if the value
- * is NULL or needs no encryption because it is empty. */
-static bool begin(struct sw_sealer *s, sqlite3_context *call, int n, sqlite3_value **arg)
-{
-    if (sqlite3_value_type(arg[1]) == SQLITE_NULL || (n == 2 && sqlite3_value_bytes(arg[1]) == 0)) {
-        sqlite3_result_value(call, arg[1]);
-        return false;
-    }
     sw_buf_clear(&s->result);
     sw_buf_clear(&s->context);
-    sw_buf_str(&s->context, bytes_of(arg[0]));
-    if (n == 3) {
+    sw_buf_str(&s->context, column);
+    if (row.n > 0) {
         sw_buf_char(&s->context, ' ');
-        sw_buf_str(&s->context, bytes_of(arg[2]));
+        sw_buf_str(&s->context, row);
     }
-    return true;
+    return sw_buf_view(&s->context);
 }
 
-static void seal(sqlite3_context *call, int n, sqlite3_value **arg)
+enum sw_code sw_sealer_seal(struct sw_sealer *s, struct sw_str column, struct sw_str row,
+                            struct sw_str *value, struct sw_err *err)
 {
-    struct sw_sealer *s = sqlite3_user_data(call);
-    struct sw_err err;
+    enum sw_code rc = s->keys.data.n == 0 ? sw_sealer_load(s, err) : SW_OK;
 
-    if (!begin(s, call, n, arg))
-        return;
-    if (s->keys.data.n == 0 && sw_sealer_load(s, &err) != SW_OK) {
-        fail(call, SQLITE_AUTH, err.text);
-    } else if (s->keys.data.n == 0) {
-        fail(call, SQLITE_CORRUPT, "data_key");
-    } else {
-        sw_keyring_seal(&s->keys, sw_buf_view(&s->context), bytes_of(arg[1]), &s->result);
-        sqlite3_result_blob64(call, s->result.p, s->result.n, SQLITE_TRANSIENT);
-    }
+    if (rc != SW_OK)
+        return rc;
+    if (s->keys.data.n == 0)
+        return sw_fail(err, SW_EUNKNOWN, "data_key");
+    sw_keyring_seal(&s->keys, begin(s, column, row), *value, &s->result);
+    *value = sw_buf_view(&s->result);
+    return SW_OK;
 }
 
-static void unseal(sqlite3_context *call, int n, sqlite3_value **arg)
+enum sw_code sw_sealer_unseal(struct sw_sealer *s, struct sw_str column, struct sw_str row,
+                              struct sw_str *value, struct sw_err *err)
 {
-    struct sw_sealer *s = sqlite3_user_data(call);
-    struct sw_str stored;
-    struct sw_err err;
+    enum sw_code rc = sw_keyring_find(&s->keys, *value) == NULL ? sw_sealer_load(s, err) : SW_OK;
 
-    if (!begin(s, call, n, arg))
-        return;
-    stored = bytes_of(arg[1]);
-    if (sw_keyring_find(&s->keys, stored) == NULL && sw_sealer_load(s, &err) != SW_OK)
-        fail(call, SQLITE_AUTH, err.text);
-    else if (!sw_keyring_unseal(&s->keys, sw_buf_view(&s->context), stored, &s->result))
-        fail(call, SQLITE_CORRUPT, s->context.p);
-    else
-        sqlite3_result_text64(call, s->result.p, s->result.n, SQLITE_TRANSIENT, SQLITE_UTF8);
+    if (rc != SW_OK)
+        return rc;
+    if (!sw_keyring_unseal(&s->keys, begin(s, column, row), *value, &s->result))
+        return sw_fail(err, SW_EUNKNOWN, "%s", s->context.p);
+    *value = sw_buf_view(&s->result);
+    return SW_OK;
 }
 
 struct sw_sealer *sw_sealer_new(const struct sw_db *db)
 {
     struct sw_sealer *s = sw_calloc(1, sizeof(*s));
 
-    s->db = (struct sw_db){.handle = db->handle, .path = db->path};
-    for (int n = 2; n <= 3; n++) {
-        sqlite3_create_function(db->handle, "seal", n, SQLITE_UTF8, s, seal, NULL, NULL);
-        sqlite3_create_function(db->handle, "unseal", n, SQLITE_UTF8, s, unseal, NULL, NULL);
-    }
+    s->db = *db;
     return s;
 }
 
@@ -200,17 +173,4 @@ void sw_sealed_call(struct sw_buf *sql, const char *function, const struct sw_se
 {
     sw_buf_printf(sql, "%s('%s.%s', %s%s%s)", function, c->table, c->name, value,
                   c->row == NULL ? "" : ", ", c->row == NULL ? "" : c->row);
-}
-
-char *sw_sealed_check_sql(void)
-{
-    struct sw_sealed_column c;
-    struct sw_buf sql = {0};
-
-    for (size_t i = 0; sw_sealed_column(i, &c); i++) {
-        sw_buf_cstr(&sql, i == 0 ? "SELECT count(" : " UNION ALL SELECT count(");
-        sw_sealed_call(&sql, "unseal", &c, c.name);
-        sw_buf_printf(&sql, ") FROM %s", c.table);
-    }
-    return sql.p;
 }

@@ -4,7 +4,7 @@
  * Any failure rolls the transaction back. The store remains usable after a full disk, another
  * process's lock or a failed erasure check. After any other error it is unknown which data would
  * survive a power cut, so the handle refuses to write until the database is reopened. */
-#include "sqlite.h"
+#include "store.h"
 #include "store/keyring.h"
 #include <shouwang/base/i18n.h>
 
@@ -155,7 +155,7 @@ static enum sw_code change_outbox(struct sw_db *db, const struct sw_outbox_chang
     sw_put_int(&u, c->next_at);
     sw_put_str_or_null(&u, c->detail);
     rc = sw_cursor_run(&u, err);
-    if (rc == SW_OK && sqlite3_changes(db->handle) != 1)
+    if (rc == SW_OK && !db->driver->expect_one_row(db))
         rc = sw_fail(err, SW_EBAD, _("there is no message %.*s in the outbox"),
                      SW_STR_ARG(c->message));
     return rc;
@@ -265,13 +265,6 @@ static enum sw_code add_audit_record(struct sw_db *db, const struct sw_audit_row
 
 /* ---- the transaction ---------------------------------------------------------------------- */
 
-static enum sw_code simple(struct sw_db *db, int text, struct sw_err *err)
-{
-    struct sw_store_cursor u = sw_db_cursor(db, text);
-
-    return sw_cursor_run(&u, err);
-}
-
 static enum sw_code check_commit(const struct sw_commit *c, struct sw_err *err)
 {
     bool dense = c->new_pos >= c->old_pos && (uint64_t)(c->new_pos - c->old_pos) == c->inputs.n;
@@ -306,6 +299,7 @@ static enum sw_code pass_fence(struct sw_db *db, const struct sw_commit *c, stru
 {
     struct sw_store_cursor u = sw_db_cursor(db, TEXT_FENCE);
     int64_t count[SW_INPUTS] = {0};
+    bool is_owner = false;
     enum sw_code rc;
 
     for (size_t i = 0; i < c->inputs.n; i++)
@@ -319,8 +313,10 @@ static enum sw_code pass_fence(struct sw_db *db, const struct sw_commit *c, stru
         if (kind != SW_IN_BATCH)
             sw_put_int(&u, count[kind]);
     }
-    rc = sw_cursor_run(&u, err);
-    if (rc == SW_OK && sqlite3_changes(db->handle) != 1)
+    while (sw_cursor_next(&u))
+        is_owner = true;
+    rc = sw_cursor_end(&u, err);
+    if (rc == SW_OK && !is_owner)
         rc = fail_fenced(db, c, err);
     return rc;
 }
@@ -407,66 +403,48 @@ static enum sw_code put_all(struct sw_store *s, const struct sw_commit *c, struc
         s->rejected = -1;
     }
     if (rc == SW_OK && c->purge != NULL) {
-        rc = sw_store_purge(db, c->purge, err);
+        rc = sw_store_purge(s, c->purge, err);
         s->rejected = -1;
     }
     if (rc == SW_OK && c->unused != NULL && c->unused->n > 0)
         rc = sw_store_drop_identities(db, sw_buf_view(c->unused), err);
-    if (rc == SW_OK && c->upgrade != NULL)
-        rc = sw_store_pseudonymise(db, c->upgrade, err);
     EACH(rc, db, c->activations, add_activation, err);
     EACH(rc, db, c->gaps, put_gaps, err);
     return rc;
 }
 
-/* Writes the batch in one transaction, and rolls it back on failure. */
-static enum sw_code transact(struct sw_store *s, const struct sw_commit *c, struct sw_err *err)
+bool sw_store_is_fatal(enum sw_code rc)
 {
-    struct sw_db *db = &s->db;
-    enum sw_code rc = simple(db, TEXT_BEGIN, err);
+    return rc != SW_OK && rc != SW_EFULL && rc != SW_EBUSY && rc != SW_EINVALID;
+}
 
+enum sw_code sw_store_finish(struct sw_store *s, const struct sw_commit *c, enum sw_code rc,
+                             struct sw_err *err)
+{
+    if (rc == SW_OK)
+        rc = s->before_commit(s, c, err);
+    s->has_erased = false;
+    return sw_db_finish(&s->db, rc, err);
+}
+
+enum sw_code sw_store_commit(struct sw_store *s, const struct sw_commit *c, struct sw_err *err)
+{
+    struct sw_store_cursor u = sw_db_cursor(&s->db, TEXT_BEGIN);
+    enum sw_code rc = check_commit(c, err);
+
+    if (rc != SW_OK)
+        return rc;
+    if (s->stopped)
+        return sw_fail(err, SW_EIO, _("database %s has failed before; open it again"), s->db.path);
+    s->has_erased = c->erasure != NULL || c->unused != NULL;
+    rc = sw_cursor_run(&u, err);
     if (rc == SW_OK)
         rc = put_all(s, c, err);
-    if (rc == SW_OK)
-        rc = simple(db, TEXT_COMMIT, err);
+    rc = sw_store_finish(s, c, rc, err);
     if (rc != SW_OK)
         /* The batch is rolled back, so the total size of rejected inputs must be recounted. */
         s->rejected = -1;
     if (rc != SW_OK && c->new_key != NULL)
         sw_store_restart_rotation(s);
-    /* No rollback is needed if the commit succeeded or no transaction is open. */
-    if (rc == SW_OK || sqlite3_get_autocommit(db->handle) != 0)
-        return rc;
-    if (simple(db, TEXT_ROLLBACK, NULL) != SW_OK)
-        rc = sw_fail(err, SW_EIO, _("database %s: a failed batch cannot be taken back"), db->path);
     return rc;
-}
-
-enum sw_code sw_store_commit(void *handle, const struct sw_commit *c, struct sw_err *err)
-{
-    struct sw_store *s = handle;
-    enum sw_code rc = check_commit(c, err);
-
-    if (rc == SW_OK && s->stopped)
-        rc = sw_fail(err, SW_EIO, _("database %s has failed before; open it again"), s->db.path);
-    if (rc == SW_OK && s->wal >= s->checkpoint_at)
-        rc = sw_store_checkpoint(s, err);
-    /* Try the commit even if the checkpoint found the disk full, because the WAL file may still
-     * have unused space. */
-    if (rc == SW_OK || rc == SW_EFULL)
-        rc = transact(s, c, err);
-    /* The copy from before an upgrade is needed only if the new version cannot start. The first
-     * commit with effects of the engine shows that it has started. */
-    if (rc == SW_OK && c->fx != NULL && !s->has_started && !s->in_memory) {
-        sw_store_drop_copies(&s->db, FIRST_ENCRYPTED_VERSION);
-        s->has_started = true;
-    }
-    if (rc == SW_OK && (c->erasure != NULL || c->new_key != NULL || c->unused != NULL ||
-                        c->upgrade != NULL || (c->purge != NULL && c->purge->done))) {
-        s->wal_has_erased = true;
-        rc = sw_store_truncate_wal(s, c->erasure != NULL || c->new_key != NULL, err);
-    } else if (rc == SW_OK) {
-        rc = sw_store_check_files(s, err);
-    }
-    return sw_store_stop_on_error(s, rc);
 }

@@ -1,57 +1,14 @@
-/* identity.c - writes the table `identity`, and replaces the clear names and phones of a database
- * from before version 0.4.0 by pseudonyms. */
+/* clear_names.c - replaces the clear names and phones of a database from before version 0.4.0 by
+ * pseudonyms. */
 #include "sqlite.h"
 
-enum statements { KEYS, DROP, LOG, LOG_SET, STATEMENTS };
+enum statements { LOG, LOG_SET, STATEMENTS };
 
 static const char *const statements[STATEMENTS] = {
-    [KEYS] = "SELECT id, token FROM identity",
-    [DROP] = "DELETE FROM identity WHERE id = ?1",
     /* input kinds 1 to 3 are events, replies and delivery reports */
     [LOG] = "SELECT seq, now, kind, " EVENT_BODY " FROM event WHERE kind <= 3 ORDER BY seq",
     [LOG_SET] = "UPDATE event SET body = seal('event.body', ?2, seq) WHERE seq = ?1",
 };
-
-enum sw_code sw_store_add_identity(struct sw_db *db, const struct sw_identity *row,
-                                   struct sw_err *err)
-{
-    struct sw_store_cursor u = sw_db_cursor(db, TEXT_IDENTITY);
-
-    sw_put_blob(&u, row->key);
-    sw_put_str(&u, row->value);
-    return sw_cursor_run(&u, err);
-}
-
-static enum sw_code drop(struct sw_db *db, int64_t id, struct sw_err *err)
-{
-    struct sw_store_cursor u = sw_db_cursor(db, DROP);
-
-    sw_put_int(&u, id);
-    return sw_cursor_run(&u, err);
-}
-
-enum sw_code sw_store_drop_identities(struct sw_db *db, struct sw_str keys, struct sw_err *err)
-{
-    struct sw_db own = sw_db_view(db, statements, STATEMENTS);
-    struct sw_store_cursor u = sw_db_cursor(&own, KEYS);
-    struct sw_intern unused = {.count = 0};
-    enum sw_code rc = SW_OK;
-
-    for (size_t at = 0; at < keys.n; at += SW_IDENTITY_KEY)
-        sw_intern_add(&unused, sw_str_sub(keys, at, SW_IDENTITY_KEY));
-    while (rc == SW_OK && sw_cursor_next(&u)) {
-        int64_t id = sw_get_int(&u);
-
-        if (sw_intern_find(&unused, sw_get_str(&u)) != SW_NONE)
-            rc = drop(&own, id, err);
-    }
-    rc = sw_cursor_finish(&u, rc, err);
-    sw_db_end_view(&own);
-    sw_intern_free(&unused);
-    return rc;
-}
-
-/* ---- databases with clear names ----------------------------------------------------------- */
 
 static enum sw_code rewrite_input(struct sw_db *db, const struct sw_store_upgrade *f,
                                   const struct sw_input *in, struct sw_err *err)

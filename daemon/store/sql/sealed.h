@@ -1,9 +1,9 @@
-/* sealed.h - the SQL functions seal() and unseal(), and the keys with which one connection runs
- * them. Private to store/sqlite/. */
+/* sealed.h - the keys of one connection, behind the SQL functions seal() and unseal(). Private to
+ * store/. */
 #ifndef STORE_SEALED_H
 #define STORE_SEALED_H
 
-#include "sql.h"
+#include "db.h"
 #include "store/keyring.h"
 
 struct sw_sealer {
@@ -14,7 +14,7 @@ struct sw_sealer {
     struct sw_buf context, result; /* scratch space of one call */
 };
 
-/* Adds seal() and unseal() to the connection. Free the result after closing the connection. */
+/* Creates an empty set of keys for the connection. Free it after closing the connection. */
 struct sw_sealer *sw_sealer_new(const struct sw_db *db);
 /* Erases the keys and frees `s`, which may be NULL. */
 void sw_sealer_free(struct sw_sealer *s);
@@ -27,10 +27,17 @@ enum sw_code sw_sealer_load(struct sw_sealer *s, struct sw_err *err);
  * transaction, and call sw_keyring_forget() if that is rolled back. */
 enum sw_code sw_sealer_add_key(struct sw_sealer *s, struct sw_err *err);
 
+/* Replaces *value by its stored form, which is valid until the next call. `column` is
+ * "table.column", and `row` is the value of sw_sealed_column.row or empty. Returns the errors of
+ * sw_sealer_load(), or SW_EUNKNOWN with only the place in *err if the database is damaged. */
+enum sw_code sw_sealer_seal(struct sw_sealer *s, struct sw_str column, struct sw_str row,
+                            struct sw_str *value, struct sw_err *err);
+/* Replaces the stored *value by its text. Otherwise it works like sw_sealer_seal(). */
+enum sw_code sw_sealer_unseal(struct sw_sealer *s, struct sw_str column, struct sw_str row,
+                              struct sw_str *value, struct sw_err *err);
+
 /* Appends to `sql` a call of `function`, "seal" or "unseal", on the SQL expression `value`. */
 void sw_sealed_call(struct sw_buf *sql, const char *function, const struct sw_sealed_column *c,
                     const char *value);
-/* Returns a query that decrypts every encrypted value in the database. The caller frees it. */
-char *sw_sealed_check_sql(void);
 
 #endif

@@ -1,11 +1,8 @@
-/* sql.h - a thin wrapper around an SQLite connection, with a table of statements and with results
- * as enum sw_code. Private to store/sqlite/.
- *
- * Each statement is prepared on first use and then cached. */
-#ifndef STORE_SQL_H
-#define STORE_SQL_H
+/* driver.h - connections to an SQLite database. Private to store/. */
+#ifndef STORE_SQLITE_DRIVER_H
+#define STORE_SQLITE_DRIVER_H
 
-#include <shouwang/store/cursor.h>
+#include "store/sql/db.h"
 #include <sqlite3.h>
 
 #define SQLITE_NEEDED 3037000 /* SQLite 3.37, the first version with STRICT tables */
@@ -17,39 +14,11 @@
  * database. */
 #define SW_APPLICATION_ID 0x53576462
 
-struct sw_db {
-    sqlite3 *handle;
-    char *path;
-    /* The SQL text of each statement that this connection can run, indexed by the statement's
-     * id. */
-    const char *const *text;
-    /* the array of SQL texts if this struct owns and must free it; NULL if it is borrowed */
-    char **own;
-    sqlite3_stmt **stmt;
-    size_t n;
-    /* the connection's page checksums and its keys; NULL in a view */
-    struct sw_page_sums *pages;
-    struct sw_sealer *sealer;
-};
-
 /* Opens a connection with the flags of sqlite3_open_v2(), and takes ownership of `text`, an array
  * of `n` SQL statements. On failure, *db is left closed. Returns SW_EBAD if the SQLite library is
  * too old. */
 enum sw_code sw_db_open(struct sw_db *db, const char *path, int flags, char **text, size_t n,
                         struct sw_err *err);
-/* Finalises the statements, closes the connection and zeroes *db. */
-void sw_db_close(struct sw_db *db);
-/* Returns a view of the connection `db` that has its own `n` statements, `text`. Both must outlive
- * the view, which is released with sw_db_end_view(). */
-struct sw_db sw_db_view(const struct sw_db *db, const char *const *text, size_t n);
-/* Finalises the statements of a view from sw_db_view(), which runs its own statements on a borrowed
- * connection. The connection stays open. */
-void sw_db_end_view(struct sw_db *view);
-/* Runs SQL statements once, ignoring any rows. */
-enum sw_code sw_db_exec(struct sw_db *db, const char *sql, struct sw_err *err);
-/* Runs a query once, and sets *out to the integer in the first column of its first row. A query
- * without rows is an error. */
-enum sw_code sw_db_query_int(struct sw_db *db, const char *sql, int64_t *out, struct sw_err *err);
 /* Converts the result `rc` of the connection's last SQLite call into a message in *err, and returns
  * its code: SW_EFULL for a full disk or quota, SW_EBUSY for a lock or timeout, SW_EIO for an I/O,
  * permission or memory error, and SW_EBAD otherwise. */
@@ -72,8 +41,6 @@ enum sw_code sw_page_sums_add(struct sw_db *db, const char *sql, struct sw_err *
 
 /* ---- cursors ------------------------------------------------------------------------------ */
 
-/* Returns a cursor (store/cursor.h) for the statement with this id. */
-struct sw_store_cursor sw_db_cursor(struct sw_db *db, int id);
 /* Fetches the cursor's next row into its cells; the first call binds the parameters and starts the
  * statement. Returns false after the last row or on an error. Implements sw_backend.row. */
 bool sw_db_row(struct sw_store_cursor *u);

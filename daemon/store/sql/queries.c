@@ -1,0 +1,172 @@
+/* queries.c - the SQL of each query in store/cursor.h.
+ *
+ * Filters are parameters of fixed statements. A selective filter has a separate statement, written
+ * so that the database can use an index. ../query.c applies the filters on encrypted columns. */
+#include "sealed.h"
+#include "store.h"
+#include <stdlib.h>
+
+#define CASE_MEMBERS(score)                                                                        \
+    "SELECT number, household, area, unseal('cases.place', place), unseal('cases.name', name),"    \
+    " state, level, outcome, owner, " CASE_CAUSES ", rules, " score ", opened, updated, due"
+/* A case with today's score, and a case as its last step left it. */
+#define CASE_NOW      CASE_MEMBERS("coalesce(recent.score_now, case_score.score_now, score)")
+#define CASE_RECORDED CASE_MEMBERS("score")
+#define FROM_CASES_NOW(which)                                                                      \
+    " FROM cases LEFT JOIN case_score USING (number) LEFT JOIN (SELECT DISTINCT number, score_now" \
+    " FROM case_score_journal WHERE entry IN (SELECT max(entry) FROM case_score_journal"           \
+    " WHERE " which " GROUP BY number)) AS recent USING (number) WHERE " which
+#define CASES_BEFORE                                                                               \
+    CASE_NOW ", number IN (SELECT number FROM notice WHERE waits = 'storm')" FROM_CASES_NOW(       \
+        "number < ?1")
+#define CASES(which)                                                                               \
+    CASES_BEFORE " AND " which " AND (?2 = '' OR state = ?2) AND (?3 = '' OR level = ?3)"          \
+                 " AND (substr(area, 1, length(?4)) = ?4"                                          \
+                 " OR area IN (SELECT value FROM json_each(?9))) AND (?5 = '' OR owner = ?5)"      \
+                 " AND (?7 = '' OR household = ?7 OR (household = '' AND area = ?7))"              \
+                 " AND (?8 = 0 OR (due > 0 AND due < ?8)) AND opened >= ?10 AND opened < ?11"      \
+                 " AND (?12 = '' OR outcome = ?12) ORDER BY number DESC LIMIT ?6"
+#define RECEIVER "unseal('message.receiver', receiver)"
+#define MESSAGE_COLUMNS                                                                            \
+    "SELECT id, number, kind, gateway, " RECEIVER ", unseal('message.body', body),"                \
+    " created, expires, state, attempts,"                                                          \
+    " next_at, fate, unseal('message.detail', detail), fate_at FROM message WHERE "
+#define QUEUE(which)                                                                               \
+    MESSAGE_COLUMNS which " AND id < ?1 AND (?2 = '' OR gateway = ?2) AND (?3 = '' OR fate = ?3)"  \
+                          " AND (?4 = 0 OR number = ?4) AND (?5 = 0 OR state <> 2)"                \
+                          " ORDER BY id DESC LIMIT ?6"
+#define TASK_COLUMNS                                                                               \
+    "SELECT household, area, rule, unseal('task.text', text), opened, closed FROM task"
+#define AUDIT(which)                                                                               \
+    "SELECT seq, at, kind, subject, unseal('trace.person', person), unseal('trace.data', data)"    \
+    " FROM trace WHERE " which " AND seq < ?3 ORDER BY seq DESC LIMIT ?4"
+#define STEP_COLUMNS "number, at, kind, unseal('step.actor', actor), " STEP_TEXT ", seq, " STEP_DATA
+#define INPUTS       "SELECT seq, now, kind, " EVENT_BODY " FROM event WHERE "
+#define RECORD(which)                                                                              \
+    "SELECT id, " STEP_COLUMNS ", hash, link, content,"                                            \
+    " (SELECT unseal('cases.salt', salt) FROM cases WHERE cases.number = step.number)"             \
+    " FROM step WHERE " which " ORDER BY id"
+
+static const char *const texts[QUERY_PERSISTED] = {
+    [QUERY_CASES] = CASES("TRUE"),
+    [QUERY_CASES_OPEN] = CASES("state <> 'closed'"),
+    [QUERY_CASE] = CASE_NOW FROM_CASES_NOW("number = ?1"),
+    [QUERY_CASE_RECORDED] = CASE_RECORDED " FROM cases WHERE number = ?1",
+    [QUERY_STEPS] = "SELECT " STEP_COLUMNS " FROM step WHERE number = ?1 ORDER BY id",
+    [QUERY_STEPS_NEWEST] = ("SELECT " STEP_COLUMNS " FROM step"
+                            " WHERE number = ?1 ORDER BY id DESC LIMIT ?2"),
+    [QUERY_CASE_DATA] = "SELECT " STEP_DATA " FROM step WHERE number = ?1 ORDER BY id DESC",
+    [QUERY_MESSAGE_STEPS] = "SELECT " STEP_TEXT ", " STEP_DATA " FROM step WHERE kind = 'message'",
+    [QUERY_QUEUE] = QUEUE("TRUE"),
+    [QUERY_QUEUE_CASE] = QUEUE("number = ?4"),
+    [QUERY_QUEUE_WAITING] = QUEUE("state <> 2"),
+    [QUERY_QUEUE_STATUS] = QUEUE("fate = ?3"),
+    [QUERY_REFUSED_ROWS] = "SELECT count(*) FROM rejected WHERE row_key <> 0 AND ended = 0",
+    [QUERY_REJECTED] =
+        "SELECT at, door, reason, unseal('rejected.text', text), unseal('rejected.body', body),"
+        " sender, feed, is_whole, id, ended, unseal('rejected.note', note) FROM rejected"
+        " WHERE id BETWEEN ?2 AND ?3 AND (?4 = '' OR feed = ?4) AND (?5 = '' OR reason = ?5)"
+        " AND at >= ?6 AND (?7 = 0 OR ended = 0) ORDER BY id DESC LIMIT ?1",
+    [QUERY_TASKS] =
+        TASK_COLUMNS " WHERE (closed IS NULL OR ?2 <> 0) AND unseen = 0 ORDER BY id DESC LIMIT ?1",
+    [QUERY_TASKS_OF] =
+        TASK_COLUMNS " WHERE closed IS NULL AND unseen = 0 AND household IN"
+                     " (SELECT value FROM json_each(?2)) ORDER BY opened, id LIMIT ?1",
+    [QUERY_MISSED] = TASK_COLUMNS " WHERE rule = '" SW_TASK_MISSED "' ORDER BY id",
+    [QUERY_INPUTS] = "SELECT 'inputs.event', n_event FROM part"
+                     " UNION ALL SELECT 'inputs.reply', n_reply FROM part"
+                     " UNION ALL SELECT 'inputs.fate', n_fate FROM part"
+                     " UNION ALL SELECT 'inputs.tick', n_tick FROM part"
+                     " UNION ALL SELECT 'inputs.rules', n_rules FROM part"
+                     " UNION ALL SELECT 'inputs.history', n_history FROM part"
+                     " UNION ALL SELECT 'inputs.outage', n_outage FROM part"
+                     " UNION ALL SELECT 'inputs.restored', n_restored FROM part"
+                     " UNION ALL SELECT 'inputs.program', n_program FROM part"
+                     " UNION ALL SELECT 'inputs.refusals', n_refusals FROM part",
+    [QUERY_REFUSALS] = "SELECT 'rejected.' || reason, n FROM refusal ORDER BY reason",
+    [QUERY_CASE_STATES] =
+        "SELECT 'cases.' || state, count(*) FROM cases GROUP BY state ORDER BY state",
+    [QUERY_STATUSES] = ("SELECT 'messages.' || fate, count(*) FROM message WHERE fate IS NOT NULL"
+                        " GROUP BY fate ORDER BY fate"),
+    [QUERY_WAITING] = "SELECT 'messages.waiting', count(*) FROM message WHERE state <> 2",
+    [QUERY_TASK_COUNT] = "SELECT 'tasks', count(*) FROM task WHERE closed IS NULL AND unseen = 0",
+    [QUERY_RECORD] = RECORD("TRUE"),
+    [QUERY_RECORD_CASE] = RECORD("number = ?1"),
+    /* The condition is that of the index step_outline, so the table is read only for the data. */
+    [QUERY_STEP_OUTLINES] =
+        ("SELECT id, number, at, kind, (SELECT " STEP_DATA " FROM step whole"
+         " WHERE step.kind NOT IN ('raised', 'risen', 'cause', 'closed', 'again', 'came_back')"
+         " AND whole.id = step.id) FROM step"
+         " WHERE kind <> 'message' AND kind <> 'receipt' AND kind <> 'sent' AND kind <> 'not_sent'"
+         " AND kind <> 'deferred' AND kind <> 'held' AND kind <> 'released' AND kind <> 'question'"
+         " AND kind <> 'reminded' AND kind <> 'overdue' AND kind <> 'escalated'"
+         " AND kind <> 'changed' AND kind <> 'lowered' AND kind <> 'eased' AND kind <> 'cause_gone'"
+         " ORDER BY id"),
+    [QUERY_STEP_DATA] = "SELECT " STEP_DATA " FROM step WHERE id = ?1",
+    [QUERY_RECORD_HEAD] = "SELECT n_step, head FROM part WHERE part = 0",
+    [QUERY_ALL_CASES] = CASE_RECORDED " FROM cases ORDER BY number",
+    [QUERY_MESSAGE] = MESSAGE_COLUMNS "id = ?1",
+    [QUERY_LOG] = INPUTS "seq > ?1 ORDER BY seq",
+    [QUERY_INPUT] = INPUTS "seq = ?1",
+    [QUERY_EVENTS] = INPUTS "seq > ?1 AND kind = 1 ORDER BY seq",
+    [QUERY_IDENTITIES] = "SELECT id, token, unseal('identity.value', value, token) FROM identity"
+                         " WHERE id > ?1 ORDER BY id",
+    [QUERY_LAST_PURGE] = "SELECT coalesce(max(pos), 0) FROM forgotten",
+    [QUERY_BUNDLE] = "SELECT unseal('bundle.body', body) FROM bundle WHERE digest = ?1",
+    [QUERY_ACTIVATIONS] = "SELECT number, seq, at, digest, version, origin,"
+                          " unseal('activation.person', person),"
+                          " unseal('activation.reason', reason), preview"
+                          " FROM activation WHERE number < ?1 ORDER BY number DESC LIMIT ?2",
+    [QUERY_ACTIVATION] = "SELECT coalesce(max(number), 0) FROM activation WHERE seq <= ?1",
+    [QUERY_AUDIT] = AUDIT("kind = ?1"),
+    [QUERY_AUDIT_OF] = AUDIT("kind = ?1 AND subject = ?2"),
+    [QUERY_AUDIT_ALL] = AUDIT("kind NOT IN ('active', 'platform_clock')"),
+    [QUERY_META] = "SELECT value FROM meta WHERE name = ?1",
+    [QUERY_HOLD] = SQL_HOLD,
+    [QUERY_RELEASE] = SQL_RELEASE,
+    [QUERY_END] = "SELECT pos, (SELECT now FROM event WHERE seq = pos) FROM part WHERE part = 0",
+};
+
+char **sw_reader_statements(bool with_journals, size_t *n)
+{
+    struct sw_sealed_column c;
+    char **all;
+
+    *n = QUERY_PERSISTED;
+    all = sw_persisted_statements(texts, n, false, with_journals);
+    for (size_t i = 0; sw_sealed_column(i, &c); i++) {
+        struct sw_buf sql = {0};
+
+        sw_buf_cstr(&sql, "SELECT ");
+        sw_sealed_call(&sql, "unseal", &c, c.name);
+        sw_buf_printf(&sql, ", %s FROM %s", c.row == NULL ? "0" : c.row, c.table);
+        all = sw_realloc(all, (*n + 1) * sizeof(*all));
+        all[(*n)++] = sql.p;
+    }
+    return all;
+}
+
+void sw_store_use_key_file(void *reader, const char *file)
+{
+    const struct sw_db *db = reader;
+
+    sw_sealer_use_file(db->sealer, file);
+}
+
+void sw_store_close_reader(void *reader)
+{
+    sw_db_close(reader);
+    free(reader);
+}
+
+enum sw_code sw_store_check_erasure(struct sw_db *db, const struct sw_store_erasure *f,
+                                    struct sw_err *err)
+{
+    size_t n;
+    char **text = sw_reader_statements(db->driver->last_entry != NULL, &n);
+    struct sw_db view = sw_db_own_view(db, text, n);
+    enum sw_code rc = f->check(f->ctx, &view, err);
+
+    sw_db_end_view(&view);
+    return rc == SW_OK ? rc : SW_EINVALID;
+}
