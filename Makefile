@@ -22,13 +22,13 @@ ALL_LDFLAGS = -pie -Wl,-z,relro,-z,now $(LDFLAGS)
 # their own; the edge folders form libedge.a.
 stages = state evaluate cases notify replies feeds lists
 pure = base lang model rules $(stages:%=engine/%) engine explain explain/backtest
-edge = store store/sql store/sqlite import import/grid delivery service intake config backup report api api/uploads api/nouns web web/pages
+edge = store store/sql store/sqlite store/postgres import import/grid delivery service intake config backup report api api/uploads api/nouns web web/pages
 LIBS_pure = -lyaml -lyajl -lcrypto -lm
 LIBS_sqlite = -lsqlite3
 LIBS_tables = -lexpat -lzip -lxml2 -lxlsxwriter
-LIBS = -lev -lzmq $(LIBS_sqlite) -lcurl -lmicrohttpd -lseccomp $(LIBS_tables) $(LIBS_pure) -lpthread -ldl
+LIBS = -lev -lzmq $(LIBS_sqlite) -lpq -lcurl -lmicrohttpd -lseccomp $(LIBS_tables) $(LIBS_pure) -lpthread -ldl
 headers = ev.h zmq.h store/sqlite/driver.h curl/curl.h microhttpd.h yaml.h yajl/yajl_parse.h openssl/evp.h \
-          expat.h zip.h seccomp.h libxml/HTMLparser.h xlsxwriter.h
+          expat.h zip.h seccomp.h libxml/HTMLparser.h xlsxwriter.h libpq-fe.h
 
 src = $(foreach d,$(1),$(wildcard daemon/$(d)/*.c))
 obj = $(patsubst %.c,$(B)/%.o,$(1))
@@ -97,9 +97,9 @@ $(B)/tests/unit/base_memory: $(wipe)
 # it can simulate upgrades.
 scenario := $(B)/tests/scenario/run
 simulation := $(B)/tests/simulation/simulate
-player := $(call obj,$(addprefix tests/scenario/,play.c operations.c register_lines.c refused_lines.c proposal_lines.c income_lines.c identified.c program.c compiled.c) tests/crash/fault_vfs.c) \
+player := $(call obj,$(addprefix tests/scenario/,play.c postgres.c operations.c register_lines.c refused_lines.c proposal_lines.c income_lines.c identified.c program.c compiled.c) tests/crash/fault_vfs.c) \
           $(B)/libedge.a $(B)/libshouwang.a
-$(scenario) $(simulation): ALL_LDFLAGS += -Wl,--wrap=sw_ruleset_build,--wrap=sw_rules_fingerprint,--wrap=nanosleep
+$(scenario) $(simulation): ALL_LDFLAGS += -Wl,--wrap=sw_ruleset_build,--wrap=sw_rules_fingerprint,--wrap=nanosleep,--wrap=PQconsumeInput
 $(scenario): $(call obj,tests/scenario/main.c tests/scenario/golden.c) $(player)
 	$(link) $(LIBS)
 $(simulation): ALL_LDFLAGS += -Wl,--wrap=sw_random,--wrap=pthread_create
@@ -173,6 +173,9 @@ $(B)/daemon/rules/workflow.o: ALL_CFLAGS += -I$(B)/daemon/rules
 # libxml2 keeps its headers in a folder of their own, below the compiler's sysroot if it has one.
 $(B)/daemon/import/grid/html.o $(B)/libraries: ALL_CFLAGS += \
     -isystem $(shell $(CC) -print-sysroot 2>/dev/null)/usr/include/libxml2
+# So does libpq on Debian.
+$(call obj,$(call src,store/postgres) tests/scenario/postgres.c) $(B)/libraries: ALL_CFLAGS += \
+    -isystem $(shell $(CC) -print-sysroot 2>/dev/null)/usr/include/postgresql
 
 # The web pages' files are embedded unchanged, so there is no build step and none can go missing.
 page_files := $(sort $(wildcard $(addprefix daemon/web/pages/files/,*.html */*.html */*.css */*.js)))
@@ -185,10 +188,10 @@ $(B)/daemon/web/pages/response.o: $(B)/daemon/web/pages/files.inc
 $(B)/daemon/web/pages/response.o: ALL_CFLAGS += -I$(B)/daemon/web/pages
 
 # The store is tested with a stub engine and a fault-injecting disk.
-$(B)/libstore.a: $(call obj,$(call src,base store store/sql store/sqlite report))
+$(B)/libstore.a: $(call obj,$(call src,base store store/sql store/sqlite store/postgres report))
 	$(call q,AR,$@) rm -f $@ && ar rcs $@ $^
 
-$(B)/tests/unit/store_% $(B)/tests/bench/store%: LIBS := -lev $(LIBS_sqlite) $(LIBS_pure) -lpthread
+$(B)/tests/unit/store_% $(B)/tests/bench/store%: LIBS := -lev $(LIBS_sqlite) -lpq $(LIBS_pure) -lpthread
 $(B)/tests/unit/store_%: $(B)/tests/unit/store_%.o $(B)/tests/crash/fault_vfs.o $(B)/libstore.a
 	$(link) $(LIBS)
 
@@ -205,6 +208,7 @@ help:
 	@echo 'make asan         run make test with AddressSanitizer and UBSan, in $(B)-asan/'
 	@echo 'make test-peers   test against third-party clients and servers (installs Node, Python, Java)'
 	@echo 'make test-pages   test the pages in Chromium behind nginx; screenshots in $(B)/pages/'
+	@echo 'make test-postgres run the scenarios, the simulation and the failures on PostgreSQL'
 	@echo 'make test-boot    boot a bare Debian and follow systemd/README.md in it (needs root)'
 	@echo 'make worth        measure households reached and visits needed in four simulated counties'
 	@echo 'make soak         run the long tests: millions of events, hundreds of kills'
@@ -261,8 +265,14 @@ test-restarts: $(scenario)
 	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --failures -j$$(nproc) --exec tests/tap $(scenarios)
 .PHONY: test-restarts
 
+test-postgres:
+	@.ci/packages test
+	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(test_prog)
+	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --failures -j$$(nproc) --exec tests/tap tests/postgres/*.t
+.PHONY: test-postgres
+
 # The checks that are too slow for .ci/run, quickest first. STEPS="asan fuzz" runs only those.
-STEPS = analyze clang lto arm64 pages restarts peers simulation boot bench fuzz asan
+STEPS = analyze clang lto arm64 pages restarts postgres peers simulation boot bench fuzz asan
 check-all:
 	@.ci/run $(STEPS)
 .PHONY: check-all

@@ -1,8 +1,9 @@
 /* main.c - the daemon `shouwangd`: start-up, signals, reload and shutdown. This is the only file
  * that connects all components.
  *
- *   start  load the configuration and gateways, open the store (snapshot, then log), try the rule
- *          files, open the endpoints and HTTP servers, and send READY=1 to the service manager
+ *   start  load the configuration and gateways, wait for the county's lock if the database is
+ *          shared, open the store (snapshot, then log), try the rule files, open the endpoints and
+ *          HTTP servers, and send READY=1 to the service manager
  *   run    one event loop; the database writer has its own thread
  *   stop   endpoints stop reading, gateways finish their requests, the last batch is committed and
  *          acknowledged, and a snapshot is written
@@ -12,6 +13,7 @@
 #include "config/config.h"
 #include "service/activate.h"
 #include "service/rulecheck.h"
+#include "service/standby.h"
 #include <ev.h>
 #include <malloc.h>
 #include <shouwang/base/clock.h>
@@ -22,6 +24,7 @@
 #include <shouwang/import/parser.h>
 #include <shouwang/report/local_time.h>
 #include <shouwang/report/milestones.h>
+#include <shouwang/rules/tuned.h>
 #include <shouwang/web/api.h>
 #include <shouwang/web/events.h>
 #include <shouwang/web/no_space.h>
@@ -80,15 +83,16 @@ static sw_time now(void *ctx)
 }
 
 /* Sets *at to the county's time (see sw_service_clock()), which the outbox uses to send and expire
- * messages. Returns false if no message may be sent: the system clock is implausibly far ahead, or
- * a backup was restored and no operator has allowed sending since. */
+ * messages. Returns false if no message may be sent: the system clock is implausibly far ahead,
+ * a standby may have taken over, or a backup was restored and no operator has allowed sending
+ * since. */
 static bool county_clock(void *ctx, sw_time *at)
 {
     const struct daemon *d = ctx;
     sw_time off = 0;
 
     *at = d->service == NULL ? sw_realtime() : sw_service_clock(d->service, &off);
-    return off <= 0 &&
+    return off <= 0 && sw_lock_is_held(d->api.lock) &&
            (d->service == NULL || !sw_engine_restored(sw_service_engine(d->service)).holds);
 }
 
@@ -238,8 +242,9 @@ static bool reload_gateways(struct daemon *d, struct sw_diag *diag)
         use_credentials(d->config, &c->credentials);
     sw_config_free(c);
     sw_gateways_free(good ? d->gateways : g);
-    if (good) {
+    if (good)
         d->gateways = g;
+    if (good && d->service != NULL) {
         use_gateways(d);
         sw_outbox_use(d->outbox, g);
     }
@@ -398,6 +403,25 @@ static bool load_config(struct daemon *d, const char *path)
     return d->gateways != NULL;
 }
 
+/* Waits for the lock of a shared database. A standby may wait for months, so it then reads the
+ * configuration again, lest a revoked credential come back. */
+static bool stand_by(struct daemon *d)
+{
+    const struct sw_config *c = d->config;
+    const struct sw_service_conf conf = {
+        .where = c->database, .key_file = c->key_file, .snapshot = c->snapshot};
+    struct sw_diag diag = {0};
+
+    if (c->database_url == NULL)
+        return true;
+    signal(SIGHUP, SIG_IGN);
+    d->api.lock = sw_stand_by(&conf, c->takeover_seconds * SW_SECOND);
+    if (d->api.lock != NULL && !reload_gateways(d, &diag))
+        sw_diag_print(&diag, stderr);
+    sw_diag_free(&diag);
+    return d->api.lock != NULL;
+}
+
 /* Opens the service. Returns SW_EFULL, with the reason in *err, if the disk is full, so that
  * the caller can try again. Logs any other failure. */
 static enum sw_code try_open_service(struct daemon *d, struct sw_err *err)
@@ -406,7 +430,7 @@ static enum sw_code try_open_service(struct daemon *d, struct sw_err *err)
         0}; /* messages from loading the rule files; logged if opening fails */
     struct sw_service_conf conf = {
         .loop = d->loop,
-        .backend = SW_BACKEND,
+        .backend = sw_backend_for(d->config->database),
         .where = d->config->database,
         .snapshot = d->config->snapshot,
         .marks = d->config->marks,
@@ -472,6 +496,31 @@ static void wait_for_space(struct daemon *d, struct sw_err *err)
     ev_now_update(d->loop);
 }
 
+/* Activates the rule folder. A shared county keeps its own rules instead, because this machine's
+ * folder may be older; `status` then says that they differ. */
+static void begin_rules(struct daemon *d)
+{
+    const struct sw_engine *e = sw_service_engine(d->service);
+    const struct sw_ruleset *active = sw_engine_rules(e);
+    struct sw_diag diag = {0};
+    struct sw_ruleset *files;
+
+    if (d->api.lock == NULL || sw_engine_day(e) == SW_DAY_NEVER) {
+        sw_activator_begin(d->activator);
+        return;
+    }
+    files = sw_rules_tuned(d->config->rules, sw_bundle_tuned(sw_ruleset_bundle(active)), &diag);
+    d->api.last_reload_good = files != NULL;
+    if (files != NULL && strcmp(sw_ruleset_digest(files), sw_ruleset_digest(active)) != 0)
+        on_folder_tried(d, false,
+                        sw_str(_("this machine's rule folder differs from the county's rules: "
+                                 "update it, or activate it with `shouwang rules reload`")));
+    if (!d->api.last_reload_good)
+        sw_log(SW_LOG_WARN, "rules", "the folder differs; the county's rules stay", NULL);
+    sw_ruleset_free(files);
+    sw_diag_free(&diag);
+}
+
 static bool open_service(struct daemon *d)
 {
     sw_time begun = sw_monotonic();
@@ -489,7 +538,7 @@ static bool open_service(struct daemon *d)
     sw_calls_start(&d->api);
     d->activator = sw_activator_new(
         &(struct sw_activator_conf){d->loop, d->service, d->config->rules, on_folder_tried, d});
-    sw_activator_begin(d->activator);
+    begin_rules(d);
     wait_for_engine(d);
     return true;
 }
@@ -660,6 +709,7 @@ static void shut_down(struct daemon *d)
         sw_http_free(d->http);
     sw_gateways_free(d->gateways);
     sw_pages_free(d->pages);
+    sw_lock_free(d->api.lock);
     sw_config_free(d->config);
 }
 
@@ -673,6 +723,8 @@ static int run(struct daemon *d)
      * default glibc raises this threshold up to 32 MB, and growing arrays then leave holes. */
     mallopt(M_MMAP_THRESHOLD, 2 << 20);
     mallopt(M_TRIM_THRESHOLD, 8 << 20);
+    if (!stand_by(d))
+        return 1;
     d->loop = ev_default_loop(EVFLAG_AUTO);
     if (!open_delivery(d) || !open_service(d) || !open_endpoints(d) || !open_web(d) ||
         !open_inbox(d) || !open_pages(d))

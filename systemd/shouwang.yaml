@@ -2,6 +2,11 @@
 # 改完运行 shouwang config check；规则另在 rules 目录，改规则用 shouwang rules reload，不必重启。
 
 data: /var/lib/shouwang # 数据库和快照所在的目录
+# 要设备机，或由市里统一托管时，把数据放进 PostgreSQL；不写就用 data 目录里的 SQLite。写好后运行 shouwang db check
+# database:
+#   url: "postgresql://c610999@db1,db2,db3/shouwang?sslmode=verify-full" # 不要把口令写在这里
+#   password_file: secrets/db.password
+#   takeover_seconds: 5 # 主机失去联系这么多秒后由备机接管；各台机器要写成一样
 # 身份证号、电话、姓名代号的密钥，第一次启动时生成；不在备份里，在恢复包里，丢了就启动不了
 # key_file: /etc/shouwang/secrets/shouwang.key # 默认是 data 目录里的 shouwang.key
 rules: /etc/shouwang/rules # 规则文件

@@ -5,6 +5,7 @@
 #include <shouwang/api/status.h>
 #include <shouwang/base/version.h>
 #include <shouwang/engine/setup.h>
+#include <shouwang/store/lock.h>
 #include <time.h>
 
 /* If a backup was restored, writes when that happened, from which time departments must resend
@@ -50,6 +51,8 @@ static void put_service(struct sw_jw *w, const struct sw_api *api)
     sw_jw_member_int(w, "clock_off_s", c.clock_off / SW_SECOND);
     put_restored(w, api);
     sw_jw_member_bool(w, "damaged", c.store_damaged);
+    if (api->lock != NULL)
+        sw_jw_member_bool(w, "unreplicated", !sw_lock_is_replicated(api->lock));
     sw_jw_end(w);
 }
 

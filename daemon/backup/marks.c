@@ -31,18 +31,15 @@ static enum sw_code read_text(const char *path, struct sw_str *out, struct sw_ar
     return rc;
 }
 
-static enum sw_code read_marks(const struct sw_config *config, struct marks *m,
-                               struct sw_arena *arena, struct sw_err *err)
+static struct marks parse_marks(struct sw_str text)
 {
-    enum sw_code rc;
+    struct marks m = {SW_STR(""), SW_STR(""), text};
     struct sw_str words;
 
-    *m = (struct marks){SW_STR(""), SW_STR(""), SW_STR("")};
-    rc = read_text(config->marks, &m->lines, arena, err);
-    sw_str_split(&m->lines, '\n', &m->header);
-    words = m->header;
-    sw_str_split(&words, ' ', &m->id);
-    return rc;
+    sw_str_split(&m.lines, '\n', &m.header);
+    words = m.header;
+    sw_str_split(&words, ' ', &m.id);
+    return m;
 }
 
 static const char *erasures_path(const char *folder, struct sw_str id, struct sw_arena *arena)
@@ -67,6 +64,27 @@ static struct sw_str merge(struct sw_str a, struct sw_str b, int64_t *n, struct 
     *n = seen.count;
     sw_intern_free(&seen);
     return sw_buf_move(&out, arena);
+}
+
+/* Reads this machine's marks file, and adds the marks that other machines have left in a shared
+ * database. */
+static enum sw_code read_marks(const struct sw_config *config, struct marks *m,
+                               struct sw_arena *arena, struct sw_err *err)
+{
+    struct sw_buf copy = {0};
+    struct marks shared;
+    struct sw_str text;
+    int64_t n;
+    enum sw_code rc = read_text(config->marks, &text, arena, err);
+
+    *m = parse_marks(text);
+    sw_backup_shared_marks(config->database, &copy);
+    shared = parse_marks(sw_buf_move(&copy, arena));
+    if (shared.id.n == 0 || (rc != SW_ENOTFOUND && !sw_str_eq(shared.id, m->id)))
+        return rc;
+    shared.lines = merge(m->lines, shared.lines, &n, arena);
+    *m = shared;
+    return SW_OK;
 }
 
 /* ---- copying to the backup folders -------------------------------------------------------- */
@@ -157,5 +175,5 @@ enum sw_code sw_marks_restore(const struct sw_config *config, const char *beside
     rc = sw_file_replace(
         config->marks,
         sw_arena_printf(arena, "%.*s\n%.*s", SW_STR_ARG(m.header), SW_STR_ARG(m.lines)), err);
-    return rc == SW_OK ? sw_file_inherit_owner(config->marks, 0640, config->database, err) : rc;
+    return rc == SW_OK ? sw_file_inherit_owner(config->marks, 0640, config->marks, err) : rc;
 }

@@ -7,6 +7,7 @@
 #include <shouwang/delivery/gateway.h>
 #include <shouwang/intake/endpoints.h>
 #include <shouwang/rules/permission.h>
+#include <shouwang/store/backend.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -127,8 +128,22 @@ static const struct sw_key backup_keys[] = {
 };
 static const struct sw_keys backup_map = {SW_TABLE("backup", backup_keys)};
 
+static const struct sw_key database_keys[] = {
+    {"url", N_("role, servers and database, such as postgresql://c610999@db1,db2/shouwang"),
+     SW_FILLED, SW_MUST},
+    {"password_file",
+     N_("file with the role's password. A systemd credential database.password goes before it"),
+     SW_FILLED},
+    {"takeover_seconds",
+     N_("a standby takes over from a daemon that has been silent for this long"), SW_INT(1, 600),
+     SW_INTO(sw_config, takeover_seconds), .usual = "5"},
+};
+static const struct sw_keys database_map = {SW_TABLE("database", database_keys)};
+
 static const struct sw_key top_keys[] = {
     {"data", N_("folder of the database"), SW_FILLED, SW_MUST},
+    {"database", N_("a PostgreSQL server that holds the county; without it, SQLite does"),
+     SW_MAP(database_map)},
     {"key_file",
      N_("file with the key behind the tokens of numbers and names; else shouwang.key in "
         "the folder of the database. A systemd credential shouwang.key goes before both"),
@@ -355,6 +370,53 @@ static void read_backup(struct loader *l, const struct sw_yaml *map)
         b->state = sw_arena_printf(&l->c->arena, "%.*s-backup", SW_STR_ARG(data)).p;
 }
 
+/* Returns the path of a credential that systemd provides through LoadCredential=, or NULL if there
+ * is none. */
+static const char *credential(struct sw_config *c, const char *name)
+{
+    const char *folder = getenv("CREDENTIALS_DIRECTORY");
+    const char *path = folder == NULL ? NULL : sw_arena_printf(&c->arena, "%s/%s", folder, name).p;
+
+    return path != NULL && access(path, F_OK) == 0 ? path : NULL;
+}
+
+static bool has_password(const char *url)
+{
+    const char *colon = strchr(strchr(url, '/'), ':');
+
+    return (colon != NULL && strchr(colon, '@') != NULL) || strstr(url, "password=") != NULL;
+}
+
+static void read_database(struct loader *l, const struct sw_yaml *map)
+{
+    const struct sw_yaml *url = sw_yaml_get(map, "url");
+    const char *password = credential(l->c, "database.password");
+
+    if (url == NULL)
+        return;
+    if (!sw_backend_for(url->text.p)->is_shared || has_password(url->text.p) ||
+        sw_str_has(url->text, "#"))
+        sw_diag_add(l->diag, SW_ERROR, url->at,
+                    _("url: expected postgresql://ROLE@HOST/DATABASE, without a password; put that "
+                      "in a file and name it with password_file:"));
+    if (password == NULL)
+        password = path_at(l, map, "password_file");
+    l->c->database_url = url->text.p;
+    l->c->database = password == NULL
+                         ? url->text.p
+                         : sw_arena_printf(&l->c->arena, "%s#%s", url->text.p, password).p;
+}
+
+/* Drops the source text that errors about `y` and its members would quote. */
+static void hide_source(struct sw_yaml *y)
+{
+    if (y == NULL)
+        return;
+    y->at.text = y->key_at.text = (struct sw_str){NULL, 0};
+    for (struct sw_yaml *member = y->first; member != NULL; member = member->next)
+        member->at.text = member->key_at.text = y->at.text;
+}
+
 static void read_all(struct loader *l, struct sw_yaml *root)
 {
     const struct sw_yaml *intake = sw_yaml_get(root, "intake");
@@ -364,9 +426,11 @@ static void read_all(struct loader *l, struct sw_yaml *root)
         /* The `gateways:` line may hold a secret, so drop the source text that errors would
          * quote. */
         gateways->at.text = (struct sw_str){NULL, 0};
+    hide_source(sw_yaml_get(root, "database")); /* somebody may have written a password there */
     if (!sw_keys_read(&sw_config_keys, root, l->c, l->diag))
         return;
     l->c->data = path_at(l, root, "data");
+    read_database(l, sw_yaml_get(root, "database"));
     l->c->key_file = path_at(l, root, "key_file");
     l->c->rules = path_at(l, root, "rules");
     l->c->profiles = path_at(l, root, "profiles");
@@ -388,20 +452,12 @@ static void read_all(struct loader *l, struct sw_yaml *root)
     l->c->gateways = gateways;
 }
 
-/* Returns the path of a credential that systemd provides through LoadCredential=, or NULL if there
- * is none. */
-static const char *credential(struct sw_config *c, const char *name)
-{
-    const char *folder = getenv("CREDENTIALS_DIRECTORY");
-    const char *path = folder == NULL ? NULL : sw_arena_printf(&c->arena, "%s/%s", folder, name).p;
-
-    return path != NULL && access(path, F_OK) == 0 ? path : NULL;
-}
-
 /* Fills in the paths that are derived from other settings. */
 static void derive(struct sw_config *c)
 {
-    c->database = sw_arena_printf(&c->arena, "%s/shouwang.db", c->data).p;
+    c->database_file = sw_arena_printf(&c->arena, "%s/shouwang.db", c->data).p;
+    if (c->database == NULL)
+        c->database = c->database_file;
     c->snapshot = sw_arena_printf(&c->arena, "%s/shouwang.snapshot", c->data).p;
     c->marks = sw_arena_printf(&c->arena, "%s/shouwang.marks", c->data).p;
     if (credential(c, KEY_NAME) != NULL)

@@ -29,8 +29,13 @@ struct sw_config {
     struct sw_arena arena;
     const char *path; /* absolute path of the configuration file */
     const char *data; /* folder of the database */
-    /* paths of the database, the snapshot and the file of used case numbers, all in `data` */
-    const char *database, *snapshot, *marks;
+    /* the database as the store names it (sw_backend_for()): a URL, or else `database_file` */
+    const char *database;
+    const char *database_url; /* the URL as it was configured; NULL for SQLite */
+    int64_t takeover_seconds; /* silence of the active daemon after which a standby takes over */
+    /* paths of the SQLite database, the snapshot and the file of used case numbers, all in `data`
+     */
+    const char *database_file, *snapshot, *marks;
     /* file with the secret key for pseudonyms; by default in the folder `data` */
     const char *key_file;
     const char *rules, *profiles; /* folders of the rule files and of the gateway profiles */

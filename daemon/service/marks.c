@@ -9,7 +9,9 @@
  *
  * If the file is ahead of the database, or if the table `meta` says that the database was restored,
  * the engine is notified. Case numbers then continue above the reserved ones, and no message is
- * sent until a person releases the queue. */
+ * sent until a person releases the queue.
+ *
+ * A shared database holds a copy of the file, for the daemons on other machines. */
 #include "service_internal.h"
 #include <shouwang/base/file.h>
 #include <shouwang/base/log.h>
@@ -26,6 +28,13 @@ struct marks {
     long long epoch, pos, cases;
 };
 
+static bool parse_marks(const struct sw_service *p, const struct sw_buf *text, struct marks *m)
+{
+    return text->n > 0 &&
+           sscanf(text->p, "%32s %lld %lld %lld", m->id, &m->epoch, &m->pos, &m->cases) == 4 &&
+           strcmp(m->id, p->lease.id) == 0;
+}
+
 /* Reads the marks file (the record of used case numbers and erasures, stored beside the database)
  * into `text`, and parses its first line into *m. Returns false if the file is missing or belongs
  * to another database. */
@@ -34,8 +43,7 @@ static bool read_marks(const struct sw_service *p, struct marks *m, struct sw_bu
     struct sw_err err;
 
     return p->conf.marks != NULL && sw_file_read(p->conf.marks, BYTES_MAX, text, &err) == SW_OK &&
-           sscanf(text->p, "%32s %lld %lld %lld", m->id, &m->epoch, &m->pos, &m->cases) == 4 &&
-           strcmp(m->id, p->lease.id) == 0;
+           parse_marks(p, text, m);
 }
 
 /* Appends one line per erased subject: its hash and the time. This allows the erasure to be
@@ -61,6 +69,13 @@ enum sw_code sw_service_check_erased(struct sw_service *p, struct sw_err *err)
 
     if (p->pos > 0 && read_marks(p, &m, &text))
         rc = sw_service_erase_again(p, sw_buf_view(&text), err);
+    sw_buf_clear(&text);
+    if (rc == SW_OK && p->pos > 0 && p->conf.backend->is_shared)
+        rc = p->conf.backend->read_marks(p->handle, &text, err);
+    if (rc == SW_OK && parse_marks(p, &text, &m)) {
+        p->reserved = m.cases; /* for sw_service_check_marks() */
+        rc = sw_service_erase_again(p, sw_buf_view(&text), err);
+    }
     sw_buf_free(&text);
     return rc;
 }
@@ -78,6 +93,8 @@ static void put_marks(const struct sw_service *p, const struct sw_engine *e, int
     sw_buf_printf(&text, "%s %lld %lld %lld\n", p->lease.id, (long long)p->lease.epoch,
                   (long long)p->marked_pos, (long long)cases);
     put_erased(e, &text);
+    if (p->conf.backend->is_shared)
+        p->conf.backend->set_marks(p->handle, sw_buf_view(&text));
     if (sw_file_replace(p->conf.marks, sw_buf_view(&text), &err) != SW_OK)
         sw_log(SW_LOG_ERROR, "store", "case numbers are not reserved", "error=\"%s\"", err.text);
     sw_buf_free(&text);
@@ -112,6 +129,13 @@ static void log_restore(struct sw_service *p, sw_time at, int64_t first)
            "next_case=%lld", (long long)first);
 }
 
+static bool is_ahead(const struct sw_service *p, const struct marks *m)
+{
+    if (p->conf.backend->is_shared && m->epoch < p->lease.previous_epoch)
+        return false; /* another machine has had the county since, and may have restored it */
+    return m->epoch > p->lease.previous_epoch || m->pos > p->lease.pos;
+}
+
 void sw_service_check_marks(struct sw_service *p)
 {
     int64_t next = sw_engine_next_case(p->engine);
@@ -121,12 +145,15 @@ void sw_service_check_marks(struct sw_service *p)
     sw_time restored = p->lease.restored;
 
     sw_buf_free(&text);
-    if (has_marks && (m.epoch >= p->lease.epoch || m.pos > p->lease.pos) &&
-        restored <= sw_engine_restored(p->engine).at)
+    if (has_marks && is_ahead(p, &m) && restored <= sw_engine_restored(p->engine).at)
         /* The file beside the database that records its progress shows a later state than the
          * database has, so an older database was copied in by hand. Treat that as a restore from a
          * backup, made now. */
         restored = p->conf.hooks.now(p->conf.hooks.ctx);
+    if (p->reserved > (has_marks ? m.cases : 0)) { /* another machine has reserved more */
+        m.cases = p->reserved;
+        has_marks = true;
+    }
     if (p->pos > 0 && restored > sw_engine_restored(p->engine).at) {
         if (!has_marks || m.cases == 0)
             m.cases = (next / ELSEWHERE + 1) * ELSEWHERE;

@@ -7,7 +7,6 @@
 #include <shouwang/base/version.h>
 #include <shouwang/store/replay.h>
 #include <stdlib.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 struct opening {
@@ -248,10 +247,8 @@ static enum sw_code take_key(struct sw_service *p, struct sw_err *err)
  * and SQLite would discard the old database's write-ahead log. */
 static enum sw_code check_not_missing(const struct sw_service_conf *conf, struct sw_err *err)
 {
-    struct stat st;
-
     if (conf->key_file == NULL || access(conf->key_file, F_OK) != 0 ||
-        (stat(conf->where, &st) == 0 && st.st_size > 0))
+        !conf->backend->is_missing(conf->where))
         return SW_OK;
     return sw_fail(err, SW_ENOTFOUND,
                    _("database %s is missing, and its key %s is there: put back the database or a "
@@ -259,10 +256,7 @@ static enum sw_code check_not_missing(const struct sw_service_conf *conf, struct
                    conf->where, conf->key_file);
 }
 
-/* Returns SW_EBAD if a later version of the program used this database last. Two versions that
- * evaluate differently must not take turns on one county. The check comes before any write, because
- * an earlier version could damage data that it does not know about. */
-static enum sw_code check_program(const struct sw_service_conf *conf, struct sw_err *err)
+enum sw_code sw_service_check_program(const struct sw_service_conf *conf, struct sw_err *err)
 {
     struct sw_buf last = {0};
     struct sw_query *q = NULL;
@@ -294,7 +288,7 @@ enum sw_code sw_service_open(struct sw_service **out, const struct sw_service_co
     p->conf = *conf;
     rc = check_not_missing(conf, err);
     if (rc == SW_OK)
-        rc = check_program(conf, err);
+        rc = sw_service_check_program(conf, err);
     if (rc == SW_OK)
         rc = conf->backend->open(&p->handle, conf->where, &p->lease, err);
     if (rc == SW_OK)

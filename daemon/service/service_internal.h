@@ -328,6 +328,10 @@ void sw_service_before_commit(void *ctx, void *job);
  * known from a file beside the database that a restore does not replace (marks.c). Returns the
  * backend's error if a commit fails. */
 enum sw_code sw_service_check_erased(struct sw_service *p, struct sw_err *err);
+/* Returns SW_EBAD if a later version of the program used this database last. Two versions that
+ * evaluate differently must not take turns on one county. The check comes before any write, because
+ * an earlier version could damage data that it does not know about. */
+enum sw_code sw_service_check_program(const struct sw_service_conf *conf, struct sw_err *err);
 
 /* ---- erase.c ------------------------------------------------------------------------------ */
 

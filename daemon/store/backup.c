@@ -57,3 +57,12 @@ enum sw_code sw_backup_database_id(const char *database, char id[SW_DATABASE_ID_
     sw_query_close(q);
     return rc;
 }
+
+void sw_backup_shared_marks(const char *database, struct sw_buf *out)
+{
+    struct sw_query *q = NULL;
+
+    if (sw_backend_for(database)->is_shared && sw_query_open_any(&q, database, NULL) == SW_OK)
+        (void)q->backend->read_marks(q->reader, out, NULL);
+    sw_query_close(q);
+}

@@ -2,6 +2,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/base/utf8.h>
 #include <shouwang/store/cursor.h>
 #include <stdio.h>
 
@@ -105,10 +106,23 @@ struct sw_str sw_get_str(struct sw_store_cursor *u)
 
 /* ---- common rows -------------------------------------------------------------------------- */
 
+struct sw_str sw_stored_text(struct sw_str text, struct sw_arena *arena)
+{
+    char *copy;
+
+    if (text.n == 0 || (sw_utf8_check(text) == text.n && memchr(text.p, '\0', text.n) == NULL))
+        return text;
+    copy = memcpy(sw_arena_alloc(arena, text.n), text.p, text.n);
+    sw_utf8_repair(copy, text.n);
+    return (struct sw_str){copy, text.n};
+}
+
 const struct sw_json *sw_stored_json(struct sw_str text, struct sw_arena *arena)
 {
     struct sw_json *json;
 
+    /* Earlier versions could cut a text inside a character. */
+    text = sw_stored_text(text, arena);
     return sw_json_parse_data(arena, text, &json, NULL) == SW_OK ? json : NULL;
 }
 

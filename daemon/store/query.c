@@ -33,7 +33,7 @@ static enum sw_code open_at(struct sw_query **out, const char *path, bool any, s
     struct sw_query *q = sw_calloc(1, sizeof(*q));
     enum sw_code rc;
 
-    q->backend = SW_BACKEND;
+    q->backend = sw_backend_for(path);
     q->path = sw_strdup(path);
     q->limit = 30 * SW_SECOND;
     rc = q->backend->open_reader(&q->reader, path, &q->deadline, any ? &q->is_earlier : NULL, err);
@@ -87,6 +87,19 @@ void sw_query_key_file(struct sw_query *q, const char *path)
 {
     q->key_file = path != NULL ? path : q->default_key_file;
     q->backend->use_key_file(q->reader, q->key_file);
+}
+
+enum sw_code sw_query_check_key(const char *path, const char *key_file, struct sw_err *err)
+{
+    struct sw_query *q;
+    enum sw_code rc = sw_query_open_any(&q, path, err);
+
+    if (rc != SW_OK)
+        return rc;
+    sw_query_key_file(q, key_file);
+    rc = q->backend->check_key(q->reader, err);
+    sw_query_close(q);
+    return rc;
 }
 
 void sw_query_limit(struct sw_query *q, sw_time limit)

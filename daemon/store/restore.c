@@ -132,7 +132,7 @@ static enum sw_code put_key(struct restoring *s, struct sw_err *err)
     sw_buf_free(&aside);
     if (rc == SW_OK)
         rc = sw_key_store(r->key_file, &s->keys, err);
-    return rc == SW_OK ? sw_file_inherit_owner(r->key_file, 0600, r->database, err) : rc;
+    return rc == SW_OK ? sw_file_inherit_owner(r->key_file, 0600, r->file, err) : rc;
 }
 
 /* Prepares a restore: checks the backup, copies it to `copy`, deletes the snapshot and installs the
@@ -162,7 +162,8 @@ enum sw_code sw_restore(const struct sw_restore *r, struct sw_restore_done *out,
     enum sw_code rc;
 
     *out = (struct sw_restore_done){0};
-    rc = SW_BACKEND->replace(r->database, r->suffix, make, &s, &out->kept, err);
+    rc = sw_backend_for(r->database)
+             ->replace(r->database, r->file, r->suffix, make, &s, &out->kept, err);
     sw_key_file_free(&s.keys);
     return rc;
 }

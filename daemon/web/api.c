@@ -12,6 +12,7 @@
 #include <shouwang/api/status.h>
 #include <shouwang/base/log.h>
 #include <shouwang/base/mem.h>
+#include <shouwang/store/lock.h>
 #include <stdlib.h>
 #include <time.h>
 
@@ -83,7 +84,9 @@ static void on_ready(void *ctx, struct sw_exchange *x, const struct sw_http_inco
     if (!is_method(x, in, "GET"))
         return;
     sw_service_count(s->api->service, &counts);
-    if (counts.store_full)
+    if (!sw_lock_is_held(s->api->lock))
+        answer_text(x, 503, "the database server does not answer\n");
+    else if (counts.store_full)
         answer_text(x, 503, "the store cannot write\n");
     else if (sw_service_is_reading_log(s->api->service))
         answer_text(x, 503, "reading the log again after an erasure or purge; requests wait\n");

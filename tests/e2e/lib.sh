@@ -11,6 +11,8 @@ unset LANGUAGE LANG NOTIFY_SOCKET WATCHDOG_USEC
 count=0
 failed=0
 pids=""
+servers=""
+store=$work/data/shouwang.db # what db() reads
 . "$top/tests/e2e/wait.sh"
 
 finish() {
@@ -25,6 +27,7 @@ finish() {
             [ -s "$log" ] && { echo "# --- $(basename "$log")"; tail -30 "$log" | sed 's/^/# /'; }
         done
     fi
+    for pg in $servers; do postgres remove; done
     rm -rf "$work"
     exit $((failed || status))
 }
@@ -57,6 +60,11 @@ like() { # like TEXT SUBSTRING NAME
     esac
 }
 
+run_test() { # run_test TEST [ARG…]: runs another test as one check
+    SHOUWANG_BUILD=$build "$top/tests/tap" "$@" | sed -n 's/^not ok\|^Bail out/# &/p'
+    ok "${PIPESTATUS[0]}" "$*"
+}
+
 # Tests compare dates with today's, so a test that starts within two minutes of the county's
 # midnight waits for the next day.
 while [ $((($(date +%s) + 8 * 3600 + 120) % 86400)) -lt 120 ]; do sleep 1; done
@@ -87,7 +95,7 @@ wait_for_next_second() {
 }
 
 # write_config: writes the configuration. $gateways (YAML, indented by two) becomes the gateways:
-# section.
+# section. If TEST_POSTGRES names the folder of a server, the county is stored there.
 write_config() {
     set -- $(free_ports 2)
     router_port=$1
@@ -105,10 +113,23 @@ http: {listen: "127.0.0.1:$http_port"}
 gateways:
 ${gateways:-"  {}"}
 END
+    [ -z "${TEST_POSTGRES:-}" ] || { pg=$TEST_POSTGRES && use_postgres "c$http_port$RANDOM"; }
 }
 
 # Replaces the rules of write_config by rules/, unchanged: quiet hours, budgets and questions apply.
 use_shipped_rules() { rm -rf "$work/rules" && cp -rL "$top/rules" "$work/rules"; }
+
+start_postgres() { # start_postgres [SETTING…]: starts a throw-away server, and sets $pg to its folder
+    pg=$("$top/tests/postgres/server.sh" new "$@") || exit 1
+    servers="$servers $pg"
+}
+postgres() { "$top/tests/postgres/server.sh" "$1" "$pg" "${@:2}"; } # postgres sql|stop|start [ARG…]
+use_postgres() { # use_postgres ROLE [TAKEOVER_SECONDS]: creates a schema, and configures it
+    local url="$(postgres county "$1")?connect_timeout=$patience"
+    store=$url#$pg/password
+    sed -i "1i database: {url: \"$url\", password_file: $pg/password, takeover_seconds: ${2:-$patience}}" \
+        "$SHOUWANG_CONFIG"
+}
 
 # clock SECONDS: shifts the clock of the daemon and the CLI, even while they run (see clock.c).
 clock() { perl -e 'print pack("q", $ARGV[0])' -- "$1" | dd of="$work/off" conv=notrunc status=none; }
@@ -146,10 +167,10 @@ in_url() { # in_url dlr|mo: prints the callback URL of gateway sms for delivery 
 call_in() { curl -fs "$(in_url "$1")?$2" >/dev/null; } # call_in dlr|mo QUERY
 sqlite3() { command sqlite3 -cmd ".timeout ${patience}000" "$@"; } # waits for the daemon's locks
 sql() { "$build/tests/e2e/sql" "$1" "$work/data/shouwang.key" "${@:2}"; } # sql read|write|dump DATABASE [SQL]
-db() { sql read "$work/data/shouwang.db" "$1"; }
+db() { sql read "$store" "$1"; }
 files_with() { # files_with REGEX: lists the data files that contain it, also in an encrypted column
     grep -rlaE "$1" "$work/data"
-    if sql dump "$work/data/shouwang.db" | grep -aE "$1" >/dev/null; then echo "$work/data/shouwang.db"; fi
+    if sql dump "$store" | grep -aE "$1" >/dev/null; then echo "$work/data/shouwang.db"; fi
 }
 change_db() { sql write "$work/data/shouwang.db" "$1"; }
 

@@ -2,9 +2,13 @@
  *
  *     sql read KEY_FILE DATABASE SQL     prints the rows, decrypted
  *     sql write KEY_FILE DATABASE SQL    changes the database, and keeps its checksums right
- *     sql dump KEY_FILE DATABASE         prints every encrypted value, decrypted */
+ *     sql dump KEY_FILE DATABASE         prints every encrypted value, decrypted
+ *
+ * A database on PostgreSQL is read through a backup, and cannot be written. */
 #include "../plain_db.h"
+#include <shouwang/store/backup.h>
 #include <stdio.h>
+#include <unistd.h>
 
 static enum sw_code print(const char *key_file, const char *path, const char *sql,
                           struct sw_err *err)
@@ -23,6 +27,23 @@ static enum sw_code print(const char *key_file, const char *path, const char *sq
     return rc;
 }
 
+static enum sw_code print_any(const char *key_file, const char *where, const char *sql,
+                              struct sw_err *err)
+{
+    struct sw_buf copy = {0};
+    enum sw_code rc;
+
+    if (!sw_backend_for(where)->is_shared)
+        return print(key_file, where, sql, err);
+    sw_buf_printf(&copy, "%s-copy%d", key_file, getpid());
+    rc = sw_backup_copy(where, copy.p, err);
+    if (rc == SW_OK)
+        rc = print(key_file, copy.p, sql, err);
+    unlink(copy.p);
+    sw_buf_free(&copy);
+    return rc;
+}
+
 int main(int argc, char **argv)
 {
     struct sw_err err = {SW_EINVALID, "usage: sql read|write|dump KEY_FILE DATABASE [SQL]"};
@@ -31,7 +52,7 @@ int main(int argc, char **argv)
     if (argc == 5 && strcmp(argv[1], "write") == 0)
         rc = plain_edit(argv[3], argv[2], argv[4], &err);
     else if (argc == 5 ? strcmp(argv[1], "read") == 0 : argc == 4 && strcmp(argv[1], "dump") == 0)
-        rc = print(argv[2], argv[3], argv[4], &err);
+        rc = print_any(argv[2], argv[3], argv[4], &err);
     if (rc != SW_OK)
         fprintf(stderr, "sql: %s\n", err.text);
     return rc != SW_OK;

@@ -33,7 +33,7 @@ static void open_service(void)
     struct sw_diag diag = {0};
     struct sw_service_conf conf = {
         .loop = endpoint_conf.loop,
-        .backend = SW_BACKEND,
+        .backend = &sw_backend_sqlite,
         .where = ":memory:",
         .hooks = {NULL, read_test_clock, claim_none, keep_message, keep_change, NULL, bail_out},
         .rules = build_rules(files, SW_COUNTOF(files), &diag),

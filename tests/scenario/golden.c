@@ -108,7 +108,7 @@ static void put_task(void *ctx, const struct sw_task_row *t)
 
 /* Reads the record into r->text, with values in place of the pseudonyms, which depend on the key.
  */
-static void read_database(const char *path, struct record *r)
+static void read_database(const char *path, const char *key_file, struct record *r)
 {
     struct sw_directory *directory = sw_directory_new();
     struct sw_arena arena = {0};
@@ -118,8 +118,9 @@ static void read_database(const char *path, struct record *r)
     const struct sw_queue_filter all_messages = {.limit = UINT32_MAX};
     struct sw_err err;
 
-    if (sw_query_open(&r->query, path, &err) != SW_OK ||
-        sw_query_identities(r->query, directory, &last, &err) != SW_OK ||
+    if (sw_query_open(&r->query, path, &err) == SW_OK)
+        sw_query_key_file(r->query, key_file);
+    if (r->query == NULL || sw_query_identities(r->query, directory, &last, &err) != SW_OK ||
         sw_query_cases(r->query, &all_cases, put_case, r, &err) != SW_OK ||
         sw_query_record(r->query, 0, put_step, r, &err) != SW_OK ||
         sw_query_queue(r->query, &all_messages, put_message, r, &err) != SW_OK ||
@@ -157,8 +158,8 @@ static bool write_text(const char *path, struct sw_str text)
     return f != NULL && fclose(f) == 0 && written;
 }
 
-bool golden_matches(const char *story, const char *database, const struct sw_engine *engine,
-                    const struct sw_zone *zone)
+bool golden_matches(const char *story, const char *database, const char *key_file,
+                    const struct sw_engine *engine, const struct sw_zone *zone)
 {
     const char *mode = getenv("GOLDEN");
     const char *name = strrchr(story, '/') == NULL ? story : strrchr(story, '/') + 1;
@@ -168,7 +169,7 @@ bool golden_matches(const char *story, const char *database, const struct sw_eng
     struct sw_err err;
     bool same = false;
 
-    read_database(database, &got);
+    read_database(database, key_file, &got);
     sw_buf_printf(&path, "%.*sgolden/%.*s.txt", (int)(name - story), story, (int)strcspn(name, "."),
                   name);
     if (mode != NULL && strcmp(mode, "write") == 0)

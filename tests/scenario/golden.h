@@ -11,7 +11,7 @@
 /* Compares the database with the golden record of the scenario file `story`, and prints the first
  * line that differs. Times are written in `zone`. With GOLDEN=write in the environment, replaces
  * the golden record instead and returns true. */
-bool golden_matches(const char *story, const char *database, const struct sw_engine *engine,
-                    const struct sw_zone *zone);
+bool golden_matches(const char *story, const char *database, const char *key_file,
+                    const struct sw_engine *engine, const struct sw_zone *zone);
 
 #endif

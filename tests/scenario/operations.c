@@ -57,27 +57,43 @@ const char *play_path(const struct play *p, const char *name, char out[PATH_SIZE
     return out;
 }
 
+enum sw_code play_query(const struct play *p, struct sw_query **q, struct sw_err *err)
+{
+    enum sw_code rc = sw_query_open(q, p->database, err);
+
+    if (rc == SW_OK)
+        sw_query_key_file(*q, p->key_file);
+    return rc;
+}
+
+void play_backup(struct play *p, const char *path)
+{
+    struct sw_query *q;
+    struct sw_err err;
+
+    if (play_query(p, &q, &err) != SW_OK || sw_query_backup(q, path, &err) != SW_OK)
+        bail(p, err.text);
+    sw_query_close(q);
+}
+
 void do_backup(struct play *p, struct sw_str *word, size_t n)
 {
     char path[PATH_SIZE];
-    struct sw_query *q;
-    struct sw_err err;
 
     (void)word;
     (void)n;
     unlink(play_path(p, "backup", path));
-    if (sw_query_open(&q, p->database, &err) != SW_OK || sw_query_backup(q, path, &err) != SW_OK)
-        bail(p, err.text);
-    sw_query_close(q);
+    play_backup(p, path);
     p->n_backed_up = p->n_sent;
 }
 
 void do_restore(struct play *p, struct sw_str *word, size_t n)
 {
-    char path[3][PATH_SIZE];
+    char path[4][PATH_SIZE];
     char suffix[32];
     struct sw_restore r = {.backup = play_path(p, "backup", path[0]),
                            .database = p->database,
+                           .file = play_path(p, "s.db", path[3]),
                            .snapshot = play_path(p, "s.snap", path[1]),
                            .key_file = play_path(p, "s.key", path[2]),
                            .suffix = suffix,
@@ -204,7 +220,8 @@ void end_by_power_cut(struct play *p)
 }
 
 /* A child process plays the command on the faulty disk and then loses power. The service starts
- * again and the sender repeats the input, as it would without an answer. */
+ * again and the sender repeats the input, as it would without an answer. On PostgreSQL the
+ * connection fails instead of the disk. */
 void do_fault(struct play *p, struct sw_str *word, size_t n)
 {
     struct sw_fault fault = read_fault(p, word);
@@ -219,6 +236,7 @@ void do_fault(struct play *p, struct sw_str *word, size_t n)
         sw_fault_set((struct sw_fault){.track = true});
         open_service(p);
         sw_fault_set(fault);
+        plan_connection_fault(1 + fault.n % 5, sw_str_is(word[1], "cut"));
         p->is_on_faulty_disk = true;
         p->ack.kind = SW_ACK_LATER;
         run_command(p, word + 3, n - 3);

@@ -85,7 +85,7 @@ void open_service(struct play *p)
 {
     bool is_cached = p->starts++ % 3 < 2 && p->snapshot != NULL;
     struct sw_service_conf conf = {
-        .backend = &sw_backend_sqlite,
+        .backend = sw_backend_for(p->database),
         .where = p->database,
         .marks = play_path(p, "s.marks", p->marks),
         .key_file = play_path(p, "s.key", p->key_file),
@@ -844,8 +844,7 @@ static struct found_case find_case(struct play *p, struct sw_str subject)
     struct sw_query *q;
     struct sw_err err;
 
-    if (sw_query_open(&q, p->database, &err) != SW_OK ||
-        sw_query_cases(q, &all, on_case, &f, &err) != SW_OK)
+    if (play_query(p, &q, &err) != SW_OK || sw_query_cases(q, &all, on_case, &f, &err) != SW_OK)
         bail(p, err.text);
     sw_query_close(q);
     sw_rfc3339_format(f.due, sw_zone_offset(p->zone, f.due), f.due_text);
@@ -1052,7 +1051,7 @@ static bool expect_step(struct play *p, struct sw_str *word, size_t n)
     w.part = word[3];
     if (n > 4 && sw_str_starts(word[4], SW_STR("at=")))
         w.at = sw_str_sub(word[4], 3, word[4].n);
-    if (sw_query_open(&q, p->database, &err) != SW_OK ||
+    if (play_query(p, &q, &err) != SW_OK ||
         sw_query_steps(q, find_case(p, word[2]).number, on_step, &w, &err) != SW_OK)
         bail(p, err.text);
     sw_arena_free(&w.arena);
@@ -1393,8 +1392,7 @@ static bool expect_count(struct play *p, struct sw_str *word, size_t n)
 
     if (n < 4 || !sw_str_int(word[3], &want))
         bail(p, "which count, how many?");
-    if (sw_query_open(&q, p->database, &err) != SW_OK ||
-        sw_query_counts(q, on_count, &c, &err) != SW_OK)
+    if (play_query(p, &q, &err) != SW_OK || sw_query_counts(q, on_count, &c, &err) != SW_OK)
         bail(p, err.text);
     sw_query_close(q);
     if (c.value != want)
@@ -1454,7 +1452,7 @@ static bool expect_figures(struct play *p, struct sw_str *word, size_t n)
     bool good = true;
 
     filter.by = figures_by(f.key);
-    if (sw_query_open(&q, p->database, &err) != SW_OK ||
+    if (play_query(p, &q, &err) != SW_OK ||
         sw_query_stats(q, &filter, on_figures, &f, &err) != SW_OK)
         bail(p, err.text);
     sw_query_close(q);
@@ -1623,14 +1621,15 @@ static size_t count_words(const char *path, const struct sw_str *word, size_t n)
     return found;
 }
 
-/* Returns how many of the words appear in the encrypted columns of the database. */
-static size_t count_encrypted_words(struct play *p, const struct sw_str *word, size_t n)
+/* Returns how many of the words appear in the encrypted columns of an SQLite file. */
+static size_t count_encrypted_words(struct play *p, const char *path, const struct sw_str *word,
+                                    size_t n)
 {
     struct sw_buf text = {0};
     struct sw_db db;
     size_t found = 0;
 
-    if (plain_open_views(&db, p->database, p->key_file, NULL) != SW_OK || !plain_dump(&db, &text))
+    if (plain_open_views(&db, path, p->key_file, NULL) != SW_OK || !plain_dump(&db, &text))
         bail(p, "the database cannot be decrypted");
     sw_db_close(&db);
     for (size_t i = 0; i < n; i++)
@@ -1643,22 +1642,17 @@ static size_t count_encrypted_words(struct play *p, const struct sw_str *word, s
  * snapshot or a fresh backup. expect there WORD …: they appear in the database or its log. */
 static bool expect_gone(struct play *p, struct sw_str *word, size_t n)
 {
-    char path[2][300];
-    struct sw_query *q;
-    struct sw_err err;
-    size_t found;
+    char path[PATH_SIZE];
+    size_t found = count_words(play_path(p, "s.db", path), word + 2, n - 2);
 
-    snprintf(path[0], sizeof(path[0]), "%s-wal", p->database);
-    snprintf(path[1], sizeof(path[1]), "%s-backup", p->database);
-    found = count_words(p->database, word + 2, n - 2) + count_words(path[0], word + 2, n - 2);
-    found += count_encrypted_words(p, word + 2, n - 2);
+    found += count_words(play_path(p, "s.db-wal", path), word + 2, n - 2);
+    play_backup(p, play_path(p, "s.db-backup", path));
+    found += count_encrypted_words(p, path, word + 2, n - 2);
+    if (p->is_on_postgres || !sw_str_is(word[1], "there"))
+        found += count_words(path, word + 2, n - 2);
+    unlink(path);
     if (sw_str_is(word[1], "there"))
         return found >= n - 2;
-    if (sw_query_open(&q, p->database, &err) != SW_OK || sw_query_backup(q, path[1], &err) != SW_OK)
-        bail(p, err.text);
-    sw_query_close(q);
-    found += count_words(path[1], word + 2, n - 2);
-    unlink(path[1]);
     return found + (p->is_cached ? count_words(p->snapshot, word + 2, n - 2) : 0) == 0;
 }
 
@@ -1681,8 +1675,7 @@ static bool expect_erased(struct play *p, struct sw_str *word, size_t n)
 
     for (size_t i = 2; i < n; i++)
         sw_buf_printf(&want, "%.*s\n", SW_STR_ARG(word[i]));
-    if (sw_query_open(&q, p->database, &err) != SW_OK ||
-        sw_query_erased(q, 0, on_erased, &is, &err) != SW_OK)
+    if (play_query(p, &q, &err) != SW_OK || sw_query_erased(q, 0, on_erased, &is, &err) != SW_OK)
         bail(p, err.text);
     sw_query_close(q);
     good = sw_str_eq(sw_buf_view(&is), sw_buf_view(&want));
@@ -1985,7 +1978,7 @@ bool has_proof(struct play *p)
     size_t n = 0;
     bool good;
 
-    if (sw_query_open(&q, p->database, &err) != SW_OK)
+    if (play_query(p, &q, &err) != SW_OK)
         bail(p, err.text);
     good = sw_query_verify(q, NULL, on_wrong, &n, &err) == SW_OK &&
            sw_query_check(q, on_finding, &n, &err) == SW_OK &&
@@ -2021,6 +2014,8 @@ void play_begin(struct play *p, bool with_snapshots)
 
     make_folder(p);
     snprintf(p->database, sizeof(p->database), "%s/s.db", p->folder);
+    if (getenv("TEST_POSTGRES") != NULL)
+        create_schema(p, getenv("TEST_POSTGRES"));
     if (with_snapshots)
         sw_buf_printf(&snapshot, "%s/s.snap", p->folder);
     p->snapshot = snapshot.p;
@@ -2062,4 +2057,6 @@ void play_end(struct play *p)
     sw_buf_free(&p->ahead);
     free(p->snapshot);
     remove_folder(p->folder);
+    if (p->is_on_postgres)
+        drop_schema(p);
 }

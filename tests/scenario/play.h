@@ -6,6 +6,7 @@
 
 #include <shouwang/import/table.h>
 #include <shouwang/service/service.h>
+#include <shouwang/store/query.h>
 
 enum {
     WORDS_MAX = 40,
@@ -31,7 +32,7 @@ struct type_count {
 
 struct play {
     const char *file, *rules;
-    char folder[64], database[80], marks[PATH_SIZE], key_file[PATH_SIZE];
+    char folder[64], database[256], marks[PATH_SIZE], key_file[PATH_SIZE];
     char *snapshot;  /* path; NULL: no snapshot is kept, as after kill -9 */
     unsigned starts; /* every third start ignores the snapshot, so the next finds an older one */
     bool is_cached;  /* the service was started with the snapshot */
@@ -39,8 +40,9 @@ struct play {
     struct sw_ruleset *previous; /* the rules before the last change; NULL: there was none */
     enum gateway_mode gateway;
     size_t n_reported, n_backed_up; /* counts of `sent`: reported; in the newest backup */
-    bool is_upgraded;               /* another program has taken over the database */
-    bool is_on_faulty_disk;         /* this is the child process of a `fault` line */
+    bool is_on_postgres;
+    bool is_upgraded;       /* another program has taken over the database */
+    bool is_on_faulty_disk; /* this is the child process of a `fault` line */
     struct sw_service *service;
     const struct sw_zone *zone;
     sw_time now;
@@ -109,6 +111,20 @@ void report_deliveries(struct play *p);
 _Noreturn void end_by_power_cut(struct play *p);
 /* Writes the path of a file in the temporary folder to `out`, and returns it. */
 const char *play_path(const struct play *p, const char *name, char out[PATH_SIZE]);
+/* Opens the database for reading, with its key. */
+enum sw_code play_query(const struct play *p, struct sw_query **q, struct sw_err *err);
+/* Writes a backup of the database to the new file `path`. */
+void play_backup(struct play *p, const char *path);
+
+/* ---- postgres.c --------------------------------------------------------------------------- */
+
+/* Creates a schema on the server with this folder, and points p->database to it. */
+void create_schema(struct play *p, const char *server);
+/* Deletes that schema. */
+void drop_schema(struct play *p);
+/* Cuts the connection, or kills this process, when the store has waited `waits` times for the
+ * server. */
+void plan_connection_fault(uint64_t waits, bool kills);
 
 /* ---- register_lines.c --------------------------------------------------------------------- */
 

@@ -69,8 +69,7 @@ static void search(struct play *p, struct search *s)
     struct sw_query *q;
     struct sw_err err;
 
-    if (sw_query_open(&q, p->database, &err) != SW_OK ||
-        sw_query_rejected(q, &open, on_row, s, &err) != SW_OK)
+    if (play_query(p, &q, &err) != SW_OK || sw_query_rejected(q, &open, on_row, s, &err) != SW_OK)
         bail(p, err.text);
     sw_query_close(q);
 }

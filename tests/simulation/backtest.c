@@ -74,8 +74,8 @@ bool check_backtest(struct checker *c, struct play *p)
     struct sw_param_curve curve;
     const struct sw_backtest_plan plans[] = {{l->rules, .until = l->last, .lists_rises = true},
                                              {l->rules, .until = l->last, .curve = &curve}};
-    struct sw_backtest_request request = {p->database, .active = l->rules, .plans = plans,
-                                          .n_plans = 2};
+    struct sw_backtest_request request = {p->database, .key_file = p->key_file, .active = l->rules,
+                                          .plans = plans, .n_plans = 2};
     struct sw_backtest_result results[2] = {0};
     struct sw_input last;
     struct sw_query *q;
@@ -86,8 +86,7 @@ bool check_backtest(struct checker *c, struct play *p)
     if (sw_param_curve_choose(&curve, l->rules,
                               sw_str(p->line % 2 == 0 ? "ask_line" : "savings_unit"), SW_STR(""),
                               l->last, &results[1].arena, &err) != SW_OK ||
-        sw_query_open(&q, p->database, &err) != SW_OK ||
-        sw_query_log_end(q, &request.key, &last, &err) != SW_OK)
+        play_query(p, &q, &err) != SW_OK || sw_query_log_end(q, &request.key, &last, &err) != SW_OK)
         bail(p, err.text);
     request.end = last.seq;
     if (sw_query_backtest(q, &request, results, &err) != SW_OK)

@@ -187,7 +187,7 @@ static void check_stored_cases(struct view v)
     struct sw_query *q;
     struct sw_err err;
 
-    if (sw_query_open(&q, v.play->database, &err) != SW_OK ||
+    if (play_query(v.play, &q, &err) != SW_OK ||
         sw_query_cases(q, &open, check_shown_points, &v, &err) != SW_OK)
         bail(v.play, err.text);
     sw_query_close(q);
@@ -626,7 +626,8 @@ static void checkpoint(const struct play *p)
 }
 
 /* Starts a second service on a copy of the files, which is what kill -9 would leave. The first one
- * runs on undisturbed, so faults that a restart would hide still show. */
+ * runs on undisturbed, so faults that a restart would hide still show. From PostgreSQL,
+ * the copy is a backup. */
 static void check_restart(const struct view *v)
 {
     static const char *const files[] = {"s.db", "s.db-wal", "s.marks", "s.snap"};
@@ -656,6 +657,8 @@ static void check_restart(const struct view *v)
             bail(p, err.text);
     }
     sw_buf_free(&bytes);
+    if (p->is_on_postgres)
+        play_backup(p, copy[0]);
     if (sw_service_open(&service, &conf, &err) == SW_OK) {
         while (sw_service_pass_time(service)) {}
         if (sw_engine_digest(sw_service_engine(service)) != sw_engine_digest(v->engine)) {
@@ -668,7 +671,8 @@ static void check_restart(const struct view *v)
         violated(v->checker, "a restart succeeds", "%s", err.text);
     }
     remove_folder(folder);
-    checkpoint(p);
+    if (!p->is_on_postgres)
+        checkpoint(p);
 }
 
 /* ---- all together ------------------------------------------------------------------------- */

@@ -56,7 +56,7 @@ static void open_county(void)
     struct sw_diag diag = {0};
     struct sw_service_conf conf = {
         .loop = ev_default_loop(0),
-        .backend = SW_BACKEND,
+        .backend = &sw_backend_sqlite,
         .where = ":memory:",
         .hooks = {NULL, read_test_clock, claim_none, keep_message, keep_change, NULL, bail_out},
         .rules = build_rules(files, SW_COUNTOF(files), &diag),

@@ -212,7 +212,7 @@ static enum sw_status db_verify(struct sw_call *call)
     }
     if (v.is_json)
         sw_jw_list(&call->w, "wrong");
-    if (is_database(path))
+    if (sw_backend_for(path)->is_shared || is_database(path))
         rc = check_database(&v, path, head.n > 0 ? &noted : NULL, key_file, &err);
     else if (head.n > 0 || with_log)
         rc = sw_fail(&err, SW_EINVALID, _("--head and --log need a database, and %s is not one"),
@@ -222,6 +222,35 @@ static enum sw_status db_verify(struct sw_call *call)
     if (rc != SW_OK)
         sw_call_error(call, &err);
     finish(&v, rc == SW_OK && v.n == 0);
+    return SW_STATUS_OK;
+}
+
+static enum sw_status db_check(struct sw_call *call)
+{
+    const struct sw_config *config = sw_call_config(call);
+    struct sw_buf report = {0};
+    struct sw_err err;
+    enum sw_code rc;
+
+    if (config == NULL)
+        return SW_STATUS_FAILED;
+    rc = sw_backend_for(config->database)->check(config->database, &report, &err);
+    if (rc == SW_OK)
+        rc = sw_query_check_key(config->database, config->key_file, &err);
+    if (rc != SW_OK && rc != SW_ENOTFOUND) {
+        sw_buf_free(&report);
+        return sw_call_fail(call, SW_STATUS_FAILED, "%s", err.text);
+    }
+    sw_buf_cstr(&report, rc == SW_OK ? _("the key file opens the county\n")
+                                     : _("there is no county yet: start the daemon for a new one, "
+                                         "or run `shouwang db restore`\n"));
+    if (call->output == SW_OUTPUT_TABLE) {
+        fputs(report.p, call->text);
+    } else {
+        sw_jw_member_bool(&call->w, "has_county", rc == SW_OK);
+        sw_jw_member(&call->w, "report", sw_buf_view(&report));
+    }
+    sw_buf_free(&report);
     return SW_STATUS_OK;
 }
 
@@ -267,6 +296,18 @@ const struct sw_operation sw_db_operations[] = {
         .place = SW_RUNS_LOCALLY,
         .handler = sw_db_restore_command,
         .old_names = "restore",
+    },
+    {
+        .name = "db check",
+        .summary = N_("Check that the daemon can use the configured database"),
+        .details = N_(
+            "It tries every statement and the key file, and on PostgreSQL also the login, "
+            "privileges, encoding and locks. It changes nothing, and the daemon may keep running."),
+        .example = "",
+        .kind = SW_OP_DOCUMENT,
+        .place = SW_RUNS_LOCALLY,
+        .handler = db_check,
+        .old_names = "check database",
     },
     {
         .name = "db status",

@@ -166,13 +166,14 @@ static void choose_suffix(struct restoring *s)
     do {
         sw_db_stamp(at, s->suffix);
         at += SW_SECOND;
-    } while (is_taken(s, s->r.database, "") || is_taken(s, s->r.database, "-wal") ||
+    } while (is_taken(s, s->r.file, "") || is_taken(s, s->r.file, "-wal") ||
              is_taken(s, s->r.key_file, "") || is_taken(s, s->call->config_path, ""));
 }
 
 static enum sw_code restore_database(struct restoring *s, struct sw_err *err)
 {
     s->r.database = s->config->database;
+    s->r.file = s->config->database_file;
     s->r.snapshot = s->config->snapshot;
     s->r.key_file = s->config->key_file;
     s->r.suffix = s->suffix;
@@ -242,11 +243,12 @@ static void print_restored(const struct restoring *s, bool lacks_marks, FILE *ou
     char buffer[SW_DB_STAMP_SIZE];
     const char *until = s->done.until == 0 ? "-" : sw_local_time(s->done.until, buffer);
 
-    fprintf(out, _("%s is the county until %s, from %s\n"), r->database, until, s->backup);
+    fprintf(out, _("%s is the county until %s, from %s\n"),
+            s->config->database_url != NULL ? s->config->database_url : r->file, until, s->backup);
     if (s->done.kept)
         fprintf(out,
                 _("What was there is kept as %s.%s; remove it when nobody needs it any more.\n"),
-                r->database, r->suffix);
+                r->file, r->suffix);
     if (s->done.kept_key)
         fprintf(out, _("The key that was there is kept as %s.%s.\n"), r->key_file, r->suffix);
     if (s->done.no_key)

@@ -206,11 +206,14 @@ static void note_erasure(void *newest, const struct sw_erased_row *r)
  * such as those that a restore left beside it. Only the operator may delete them. */
 static void warn_of_copies(struct sw_call *call)
 {
-    const char *database = sw_call_config(call)->database;
+    const struct sw_config *config = sw_call_config(call);
+    const char *database = config->database_file;
+    /* After a move to a server, the SQLite database itself is such a copy. */
+    const char *rest = config->database_url != NULL ? "*" : ".*";
     size_t n = 0;
     glob_t found;
 
-    if (glob(sw_arena_printf(&call->arena, "%s.*", database).p, 0, NULL, &found) != 0)
+    if (glob(sw_arena_printf(&call->arena, "%s%s", database, rest).p, 0, NULL, &found) != 0)
         return;
     for (size_t i = 0; i < found.gl_pathc; i++) {
         if (strcmp(found.gl_pathv[i] + strlen(database), ".lock") == 0)

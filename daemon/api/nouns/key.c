@@ -15,6 +15,9 @@ static enum sw_status key_rotate(struct sw_call *call)
     fprintf(call->text, _("the key was rotated, and older copies of the key file no longer open "
                           "the database\nrun `shouwang kit create` now: later backups need the new "
                           "key\n"));
+    if (call->api->lock != NULL)
+        fprintf(call->text,
+                _("copy the key file to every standby now: none can take over without it\n"));
     return SW_STATUS_OK;
 }
 

@@ -133,6 +133,10 @@ static void print_store(const struct sw_json *status, FILE *out)
     if (sw_json_is_true(store, "damaged"))
         fprintf(out,
                 _("store       DAMAGED: the log of the service says where; restore a backup\n"));
+    if (sw_json_is_true(store, "unreplicated"))
+        fprintf(
+            out,
+            _("store       NO SYNCHRONOUS REPLICA: losing the server loses acknowledged inputs\n"));
     if (sw_json_is_true(store, "full"))
         fprintf(out,
                 _("store       CANNOT WRITE: nothing is acknowledged until the disk has space\n"));

@@ -153,6 +153,13 @@ void sw_store_use_key_file(void *reader, const char *file)
     sw_sealer_use_file(db->sealer, file);
 }
 
+enum sw_code sw_store_check_key(void *reader, struct sw_err *err)
+{
+    const struct sw_db *db = reader;
+
+    return sw_sealer_load(db->sealer, err);
+}
+
 void sw_store_close_reader(void *reader)
 {
     sw_db_close(reader);

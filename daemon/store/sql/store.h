@@ -30,6 +30,11 @@ struct sw_store {
     } rotation;
 };
 
+/* The current version of the tables, which is the number of migrations in sqlite/migrate.c. */
+extern const size_t sw_schema_version;
+/* Returns SW_EBAD, with advice, unless `version`, that of `db`, is the current one. */
+enum sw_code sw_require_version(const struct sw_db *db, int64_t version, struct sw_err *err);
+
 /* ---- statements --------------------------------------------------------------------------- */
 
 /* SQL for the text of the encrypted columns that many statements read (sealed.c). */
@@ -148,6 +153,8 @@ enum sw_code sw_store_read_gaps(void *handle, void (*row)(void *ctx, const struc
                                 void *ctx, struct sw_err *err);
 /* Sets the reader's key file. Implements sw_backend.use_key_file. */
 void sw_store_use_key_file(void *reader, const char *file);
+/* Implements sw_backend.check_key. */
+enum sw_code sw_store_check_key(void *reader, struct sw_err *err);
 /* Implements sw_backend.close_reader: closes the connection and frees the reader. */
 void sw_store_close_reader(void *reader);
 /* Runs the callback f->check, which verifies that the database is still usable after an erasure. It

@@ -25,6 +25,14 @@ static enum sw_code copy_into(struct sw_db *db, const char *to, struct sw_err *e
 
 enum sw_code sw_db_copy(struct sw_db *db, const char *to, struct sw_err *err)
 {
+    return sw_db_copy_with(db, to, copy_into, err);
+}
+
+enum sw_code sw_db_copy_with(struct sw_db *db, const char *to,
+                             enum sw_code (*fill)(struct sw_db *db, const char *to,
+                                                  struct sw_err *err),
+                             struct sw_err *err)
+{
     int fd = open(to, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
     enum sw_code rc;
 
@@ -33,7 +41,7 @@ enum sw_code sw_db_copy(struct sw_db *db, const char *to, struct sw_err *err)
                        to);
     if (fd < 0)
         return fail_errno(to, err);
-    rc = copy_into(db, to, err);
+    rc = fill(db, to, err);
     if (rc == SW_OK && fsync(fd) != 0) /* VACUUM INTO does not sync the file that it writes */
         rc = fail_errno(to, err);
     if (rc == SW_OK)
@@ -42,4 +50,24 @@ enum sw_code sw_db_copy(struct sw_db *db, const char *to, struct sw_err *err)
         unlink(to);
     close(fd);
     return rc;
+}
+
+enum sw_code sw_db_create(struct sw_db *db, const char *path, const char *definition,
+                          int64_t version, struct sw_err *err)
+{
+    struct sw_buf header = {0};
+    enum sw_code rc = sw_db_open(db, path, SQLITE_OPEN_READWRITE, NULL, 0, err);
+
+    if (rc != SW_OK)
+        return rc;
+    /* The definition comes from a server, and must not be able to reach other files. */
+    sqlite3_limit(db->handle, SQLITE_LIMIT_ATTACHED, 0);
+    sw_buf_printf(&header, "PRAGMA application_id = %d; PRAGMA user_version = %lld",
+                  SW_APPLICATION_ID, (long long)version);
+    rc =
+        sw_db_exec(db, PAGE_SIZE_PRAGMA "PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF", err);
+    if (rc == SW_OK)
+        rc = path[0] == '\0' ? sw_db_exec(db, header.p, err) : sw_page_sums_add(db, header.p, err);
+    sw_buf_free(&header);
+    return rc == SW_OK ? sw_db_exec(db, definition, err) : rc;
 }

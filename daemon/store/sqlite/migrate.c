@@ -432,6 +432,24 @@ enum sw_code sw_migrate(struct sw_db *db, const struct sw_migration *steps, size
     return rc;
 }
 
+enum sw_code sw_migrate_copy(struct sw_db *db, struct sw_err *err)
+{
+    size_t n;
+    char **text = sw_owner_statements(true, &n);
+    struct sw_db owner = sw_db_own_view(db, text, n);
+    int64_t version = 0;
+    enum sw_code rc = read_version(db, &version, sw_schema_version, err);
+
+    for (size_t v = (size_t)version; rc == SW_OK && v < sw_schema_version; v++)
+        rc = run_step(db, &sw_migrations[v], v + 1, err);
+    if (rc == SW_OK)
+        rc = sw_db_exec(db, SQL_BEGIN, err);
+    if (rc == SW_OK)
+        rc = sw_store_merge_journals(&owner, err);
+    sw_db_end_view(&owner);
+    return sw_db_finish(db, rc, err);
+}
+
 enum sw_code sw_check_ours(struct sw_db *db, struct sw_err *err)
 {
     int64_t version;
@@ -444,10 +462,17 @@ enum sw_code sw_check_version(struct sw_db *db, struct sw_err *err)
     int64_t version = 0;
     enum sw_code rc = read_version(db, &version, sw_schema_version, err);
 
-    if (rc == SW_OK && (size_t)version < sw_schema_version)
-        rc = sw_fail(err, SW_EBAD,
-                     _("database %s has version %lld, this program reads %zu: start the service "
-                       "once to bring it up to date"),
-                     db->path, (long long)version, sw_schema_version);
-    return rc;
+    return rc == SW_OK ? sw_require_version(db, version, err) : rc;
+}
+
+enum sw_code sw_require_version(const struct sw_db *db, int64_t version, struct sw_err *err)
+{
+    if ((size_t)version > sw_schema_version)
+        return fail_newer(db, version, sw_schema_version, err);
+    if ((size_t)version < sw_schema_version)
+        return sw_fail(err, SW_EBAD,
+                       _("database %s has version %lld, this program reads %zu: start the service "
+                         "once to bring it up to date"),
+                       db->path, (long long)version, sw_schema_version);
+    return SW_OK;
 }

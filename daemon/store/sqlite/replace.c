@@ -59,7 +59,7 @@ static enum sw_code put(const char *copy, const char *where, const char *suffix,
     return rc == SW_OK ? sw_directory_sync(where, err) : rc;
 }
 
-enum sw_code sw_store_replace(const char *where, const char *suffix,
+enum sw_code sw_store_replace(const char *where, const char *file, const char *suffix,
                               enum sw_code (*make)(void *ctx, const char *copy, struct sw_err *err),
                               void *ctx, bool *kept, struct sw_err *err)
 {
@@ -67,7 +67,7 @@ enum sw_code sw_store_replace(const char *where, const char *suffix,
     int lock = -1;
     enum sw_code rc = take_place(where, &lock, err);
 
-    sw_buf_printf(&copy, "%s.restoring", where);
+    sw_buf_printf(&copy, "%s.restoring", file);
     if (rc == SW_OK) {
         unlink(copy.p); /* remove any copy left by an interrupted restore */
         rc = make(ctx, copy.p, err);

@@ -13,11 +13,8 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 #include <unistd.h>
-
-/* A page of 8 KiB holds about 16 events. Both reading and writing were measured to be a fifth
- * faster than with SQLite's default of 4 KiB. */
-#define PAGE_SIZE_PRAGMA "PRAGMA page_size = 8192;"
 
 enum {
     PAGE = 8192,
@@ -361,8 +358,34 @@ static enum sw_code open_store(void **handle, const char *where, struct sw_lease
     return rc;
 }
 
+static bool is_missing(const char *where)
+{
+    struct stat st;
+
+    return stat(where, &st) != 0 || st.st_size == 0;
+}
+
+static enum sw_code check_usable(const char *where, struct sw_buf *report, struct sw_err *err)
+{
+    static const sw_time no_deadline = 0;
+    void *reader;
+    enum sw_code rc = sw_directory_check(where, err);
+
+    sw_buf_printf(report, "SQLite %s: %s\n", sqlite3_libversion(), where);
+    if (rc != SW_OK || is_missing(where))
+        return rc;
+    rc = sw_store_open_reader(&reader, where, &no_deadline, NULL, err);
+    if (rc != SW_OK)
+        return rc;
+    rc = sw_store_check_statements(reader, report, err);
+    sw_store_close_reader(reader);
+    return rc;
+}
+
 const struct sw_backend sw_backend_sqlite = {
     .name = "sqlite",
+    .is_missing = is_missing,
+    .check = check_usable,
     .open = open_store,
     .move_key = move_key,
     .commit = commit,
@@ -375,6 +398,7 @@ const struct sw_backend sw_backend_sqlite = {
     .close = close_store,
     .open_reader = sw_store_open_reader,
     .use_key_file = sw_store_use_key_file,
+    .check_key = sw_store_check_key,
     .row = sw_db_row,
     .end = sw_db_end,
     .copy = sw_store_copy,

@@ -10,6 +10,10 @@
 #include "store/sql/store.h"
 #include <sys/types.h>
 
+/* A page of 8 KiB holds about 16 events. Both reading and writing were measured to be a fifth
+ * faster than with SQLite's default of 4 KiB. */
+#define PAGE_SIZE_PRAGMA "PRAGMA page_size = 8192;"
+
 /* The files of a database: the main file, the write-ahead log and the shared-memory index. */
 enum { STORE_MAIN, STORE_WAL, STORE_SHM, STORE_FILES };
 enum { STORE_HEAD = 100 };
@@ -65,14 +69,26 @@ struct sw_migration {
 /* Writes a complete, durable copy of the database to the new file `to`, with mode 0600. Returns
  * SW_EINVALID if `to` exists. */
 enum sw_code sw_db_copy(struct sw_db *db, const char *to, struct sw_err *err);
+/* Works like sw_db_copy(), but has `fill` write the copy into the empty file. */
+enum sw_code sw_db_copy_with(struct sw_db *db, const char *to,
+                             enum sw_code (*fill)(struct sw_db *db, const char *to,
+                                                  struct sw_err *err),
+                             struct sw_err *err);
+/* Opens the empty file `path`, or a temporary one for "", and gives it this version and the tables
+ * that the SQL `definition` creates. Writes to it are not synced. Close *db even after a failure.
+ */
+enum sw_code sw_db_create(struct sw_db *db, const char *path, const char *definition,
+                          int64_t version, struct sw_err *err);
 /* Migrates the database to version `n`, with one transaction per step; steps[i] leads to version i
  * + 1. A database of version 6 or later is first copied to "<path>.v<version>". Returns SW_EBAD if
  * the file belongs to another program or is newer than `n`. */
 enum sw_code sw_migrate(struct sw_db *db, const struct sw_migration *steps, size_t n,
                         struct sw_err *err);
-/* All migrations in order, and their number, which is the current version of the database. */
+/* All migrations in order. */
 extern const struct sw_migration sw_migrations[];
-extern const size_t sw_schema_version;
+/* Brings a scratch copy to the current version and merges its journals, without copying it first.
+ */
+enum sw_code sw_migrate_copy(struct sw_db *db, struct sw_err *err);
 /* Returns SW_EBAD unless the file is empty, or is a Shouwang database no newer than this program.
  * Call it before the first write. */
 enum sw_code sw_check_ours(struct sw_db *db, struct sw_err *err);
@@ -92,7 +108,7 @@ enum sw_code sw_store_open_reader(void **reader, const char *where, const sw_tim
 enum sw_code sw_store_copy(void *reader, const char *to, sw_time restored, struct sw_err *err);
 /* Replaces the database at `where` with the file that `make` creates. The old database is renamed
  * by appending `suffix`. Implements sw_backend.replace. */
-enum sw_code sw_store_replace(const char *where, const char *suffix,
+enum sw_code sw_store_replace(const char *where, const char *file, const char *suffix,
                               enum sw_code (*make)(void *ctx, const char *copy, struct sw_err *err),
                               void *ctx, bool *kept, struct sw_err *err);
 /* Computes the hash chains, in their original unsalted format, over the case steps that are already

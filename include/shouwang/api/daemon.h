@@ -26,6 +26,7 @@ struct sw_api {
     const struct sw_config *config;
     struct ev_loop *loop;
     struct sw_service *service;
+    struct sw_lock *lock; /* the county's lock on a shared database; otherwise NULL */
     struct sw_outbox *outbox;
     const struct sw_gateways *gateways;
     /* the plain and the encrypted ZeroMQ endpoint; each is NULL if it is not configured */

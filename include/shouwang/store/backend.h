@@ -6,8 +6,8 @@
  *
  * Three facts keep the interface small: the log is a table, the writer thread may block, and one
  * process owns the database. Every commit carries a fence (the owner's epoch and the log position
- * before and after the commit), so a second owner cannot write even if the lock has failed. SQLite
- * is the only backend so far; another backend is one more struct sw_backend. */
+ * before and after the commit), so a second owner cannot write even if the lock has failed.
+ * There are two backends, SQLite and PostgreSQL, and they run the same SQL. */
 #ifndef SHOUWANG_STORE_BACKEND_H
 #define SHOUWANG_STORE_BACKEND_H
 
@@ -126,7 +126,7 @@ struct sw_retention_limit {
 
 /* Describes the erasure of a person or a household (see engine/erase.h). In the transaction of the
  * batch, the backend redacts every text that mentions them, and leaves no byte of the old text in
- * the file. */
+ * the file. A server's files are rewritten the next night. */
 struct sw_store_erasure {
     void *ctx;
     /* JSON array of the ids of the households from whose cases this erasure removes personal
@@ -263,7 +263,15 @@ struct sw_store_cursor;
 /* The functions of one database backend. `handle` is the writing connection that open() returns. */
 struct sw_backend {
     const char *name;
-    /* Opens or creates the database at `where` (a path, or ":memory:" for tests and backtests),
+    /* The database is a server's, and daemons on several machines take turns on it. The caller of
+     * open() must then hold the county's lock (store/lock.h). */
+    bool is_shared;
+    /* Returns true if it is certain that there is no county at `where`. */
+    bool (*is_missing)(const char *where);
+    /* Checks that a daemon could use `where`, and appends findings and warnings to `report`, as
+     * lines for people. It changes nothing, and a daemon may be running. */
+    enum sw_code (*check)(const char *where, struct sw_buf *report, struct sw_err *err);
+    /* Opens or creates the database at `where` (see sw_backend_for()),
      * checks it, migrates it to the current version and becomes its only owner.
      *
      * Returns SW_EBUSY if another process owns it; SW_EBAD if it is damaged, belongs to another
@@ -305,6 +313,12 @@ struct sw_backend {
      * none. */
     enum sw_code (*read_bundle)(void *handle, struct sw_str digest, struct sw_buf *out,
                                 struct sw_err *err);
+    /* Copies the text of the marks file (service/marks.c), which the next commit stores for the
+     * other machines, where no backup or restore touches it. Any thread may call it. NULL unless
+     * `is_shared`. */
+    void (*set_marks)(void *handle, struct sw_str text);
+    /* Appends that text to `out`. `connection` is a handle or a reader. NULL unless `is_shared`. */
+    enum sw_code (*read_marks)(void *connection, struct sw_buf *out, struct sw_err *err);
     /* Does a bounded amount of housekeeping, such as checkpointing the WAL or checking old rows.
      * The writer calls it when idle. Returns SW_EUNKNOWN if old data is damaged but writing can
      * continue, and SW_EBUSY if it should be called again soon. */
@@ -325,29 +339,33 @@ struct sw_backend {
     /* Sets the path of the key file, which the reader opens when it first meets an encrypted value.
      * A query that needs a key which the file lacks fails with SW_EBAD. */
     void (*use_key_file)(void *reader, const char *file);
+    /* Reads the key file now. Returns SW_EBAD if it does not open the database. */
+    enum sw_code (*check_key)(void *reader, struct sw_err *err);
     /* `row` fetches the cursor's next row and returns false if there is none; its first call starts
      * the query. `end` releases the cursor and returns its error, if any. They implement
      * sw_cursor_next() and sw_cursor_end() of store/cursor.h. */
     bool (*row)(struct sw_store_cursor *u);
     enum sw_code (*end)(struct sw_store_cursor *u, struct sw_err *err);
-    /* Writes a complete, durable copy of the database to `to`. A nonzero `restored` is recorded in
-     * the copy (see sw_lease). Returns SW_EINVALID if `to` exists. */
+    /* Writes a complete, durable copy of the database to the SQLite file `to`. A nonzero `restored`
+     * is recorded in the copy (see sw_lease). Returns SW_EINVALID if `to` exists. */
     enum sw_code (*copy)(void *reader, const char *to, sw_time restored, struct sw_err *err);
     /* Closes a read-only connection and frees it. */
     void (*close_reader)(void *reader);
 
     /* Replaces the database at `where` while holding its lock. `make` creates the new database at
-     * `copy` and does all other work that can fail. The old database is then renamed by appending
-     * `suffix`, and *kept is set if there was one. Returns SW_EBUSY if another process owns the
-     * database. */
-    enum sw_code (*replace)(const char *where, const char *suffix,
+     * `copy` and does all other work that can fail. The old database is then kept as the SQLite
+     * file
+     * "<file>.<suffix>", and *kept is set if there was one. Unless `is_shared`, `file` is `where`.
+     * Returns SW_EBUSY if another process owns the database. */
+    enum sw_code (*replace)(const char *where, const char *file, const char *suffix,
                             enum sw_code (*make)(void *ctx, const char *copy, struct sw_err *err),
                             void *ctx, bool *kept, struct sw_err *err);
 };
 
-extern const struct sw_backend sw_backend_sqlite;
-/* The backend that this program is built with. No other code outside the backend's folder names
- * it. */
-#define SW_BACKEND (&sw_backend_sqlite)
+extern const struct sw_backend sw_backend_sqlite, sw_backend_postgres;
+/* Returns the backend of the database `where`. That is the path of an SQLite file, ":memory:" for
+ * tests and backtests, or a URL that begins with "postgresql://". '#' and the path of a file with
+ * the password may follow the URL, so `where` never contains a secret. */
+const struct sw_backend *sw_backend_for(const char *where);
 
 #endif

@@ -15,16 +15,21 @@ enum { SW_DATABASE_ID_SIZE = 33 };
 enum sw_code sw_backup_database_id(const char *database, char id[SW_DATABASE_ID_SIZE],
                                    struct sw_err *err) SW_MUST_USE;
 
+/* Appends the marks (service/marks.c) that a shared database holds to `out`. Appends nothing if it
+ * is not shared or cannot be read. */
+void sw_backup_shared_marks(const char *database, struct sw_buf *out);
+
 /* Checks the checksum of every page, and the structure, of the backup at `path`, which needs no
  * key. Sets *until to the time of its newest input. Returns SW_EBAD, with the first problem in
  * *err, if the backup is damaged. */
 enum sw_code sw_backup_check(const char *path, sw_time *until, struct sw_err *err) SW_MUST_USE;
 
 struct sw_restore {
-    const char *backup; /* path of the backup, which is not modified */
-    /* paths of the database to replace and of its snapshot, in one folder whose owner will own the
-     * new files */
-    const char *database, *snapshot;
+    const char *backup;   /* path of the backup, which is not modified */
+    const char *database; /* the database to replace; see sw_backend_for() */
+    /* The paths of the database's file and of its snapshot, in one folder whose owner will own the
+     * new files. For a server's database, `file` only names the copy of the old one. */
+    const char *file, *snapshot;
     const char *key_file; /* path at which the service expects the pseudonym key */
     /* the backup's key file, or NULL. Those of its keys that `key_file` lacks are added there. */
     const char *key;

@@ -183,6 +183,8 @@ enum { MESSAGE_ID_BITS = 20, MESSAGE_ID_SIZE = 40 };
 /* Returns the row id of the message id "seq-n", or 0 if the id is malformed. */
 int64_t sw_message_rowid(struct sw_str id);
 
+/* Returns `text`, or a copy with '?' for each byte that is NUL or not valid UTF-8. */
+struct sw_str sw_stored_text(struct sw_str text, struct sw_arena *arena);
 struct sw_json;
 /* Parses a stored JSON text, which must outlive the result. Returns NULL if it is not JSON. */
 const struct sw_json *sw_stored_json(struct sw_str text, struct sw_arena *arena);

@@ -10,9 +10,9 @@
 
 struct sw_query;
 
-/* Opens the database at `path` for reading. Read permission on the files and the directory is
- * enough. Close *out with sw_query_close(). Returns SW_ENOTFOUND if the file does not exist, and
- * SW_EBAD if it is not a Shouwang database or has another version. */
+/* Opens the database at `path` (see sw_backend_for()) for reading. Read permission on the files and
+ * the directory is enough. Close *out with sw_query_close(). Returns SW_ENOTFOUND if the file does
+ * not exist, and SW_EBAD if it is not a Shouwang database or has another version. */
 enum sw_code sw_query_open(struct sw_query **out, const char *path, struct sw_err *err) SW_MUST_USE;
 /* Closes the connection and frees `q`, which may be NULL. */
 void sw_query_close(struct sw_query *q);
@@ -23,6 +23,9 @@ void sw_query_limit(struct sw_query *q, sw_time limit);
 /* Sets the path of the key file, without which a query of encrypted values fails with SW_EBAD.
  * `path` is borrowed. NULL restores the default, which is NAME.key for a database NAME.db. */
 void sw_query_key_file(struct sw_query *q, const char *path);
+/* Checks that `key_file` opens the database at `path`, which may be of an earlier version. Returns
+ * SW_EBAD if it does not, or the errors of sw_query_open(). */
+enum sw_code sw_query_check_key(const char *path, const char *key_file, struct sw_err *err);
 /* Appends the pseudonym under which the database would store an identity number or a mobile number.
  * Returns SW_EBAD if the key file cannot be read. */
 enum sw_code sw_query_pseudonym(struct sw_query *q, struct sw_str number, struct sw_buf *out,
