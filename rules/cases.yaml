@@ -5,6 +5,8 @@ start: open
 # role 下一步归谁办：cadre 责任人 team 驻村工作队 township 乡镇 county 县 above 上一级 other 提出人以外的人 keep 不变
 # deadline 进入该状态后的时限：alert 照 messages.yaml，rechecks 照下面的回头看，days 工作日，hours 小时，work_hours 工作小时；不写则照旧
 # waits 还没有人说是否属实  asks 发短信告诉下一步归谁办  reply 短信里的回复说明，不写照 messages.yaml  settled 已解除，再有预警就是反弹  end 办结
+# procedure 属于纳入（entry）还是风险消除（exit）的程序  hint 网页上告诉办理的人做什么
+# lasts 公示几天：按自然日，张贴当天不算，期满自动到下一步，谁也不能提前  requires 进入这一步、在这一步同意，都要满足的条件（见 moves 上面）
 states:
   asking: {label: 先问, waits: true, voices: true, deadline: {days: 3}, reply: "回1扛不住,3扛得住,0说不准"}
   open: {label: 待核实, role: cadre, waits: true, deadline: alert}
@@ -13,13 +15,36 @@ states:
   passed_up: {label: 已上交, waits: true}
   disputed: {label: 意见不一, role: above, waits: true, asks: true, deadline: {days: 5, levels: {red: {hours: 24}}}, reply: "回1属实2已帮,不实回3加原因"}
   visited: {label: 属实待帮扶, role: cadre, deadline: {days: 10, levels: {red: {days: 2}}}, reply: "已落实回5加措施"}
-  green: {label: 绿色通道, deadline: {days: 20}, reply: "已落实回5加措施"}
-  review: {label: 村级评议, role: team, asks: true, deadline: {days: 10}, reply: "同意回7,不同意回8加原因"}
-  audit: {label: 乡镇审核, role: township, asks: true, deadline: {days: 5}, reply: "同意回7,不同意回8加原因"}
-  decision: {label: 县级审定, role: county, asks: true, deadline: {days: 5}, reply: "同意回7,不同意回8加原因"}
+  green: {label: 绿色通道, deadline: {days: 20}, reply: "已落实回5加措施", hint: 请先落实帮扶，再补办手续}
+  consent: {label: 承诺授权, procedure: entry, role: cadre, asks: true, deadline: {days: 2},
+    reply: "已签字回7,不愿回8加原因", hint: 请户主在申请表上签字，授权查询家庭资产}
+  checking: {label: 信息比对, procedure: entry, role: township, asks: true, deadline: {days: 2},
+    reply: "符合回7,不符合回8加原因", hint: 请比对车辆、房产、经商办企业、财政供养信息}
+  review: {label: 村级评议, procedure: entry, role: team, asks: true, deadline: {days: 2},
+    reply: "同意回7,不同意回8加原因", hint: 请开会评议是否纳入监测}
+  notice: {label: 村级公示, procedure: entry, role: team, lasts: 5d,
+    reply: "当天张贴,有异议回8加内容", hint: 请在村里张贴公示，期满自动报乡镇}
+  objection: {label: 异议核查, procedure: entry, role: township, asks: true, deadline: {days: 2},
+    reply: "不成立回7,成立回8,加原因", hint: 有人对公示提出异议，请调查核实}
+  audit: {label: 乡镇审核, procedure: entry, role: township, asks: true, deadline: {days: 2},
+    reply: "同意回7,不同意回8加原因", hint: 请审核是否纳入监测}
+  decision: {label: 县级审定, procedure: entry, role: county, asks: true, deadline: {days: 2},
+    reply: "同意回7加类别,否回8加原因", hint: 请审定是否纳入监测，并确定类别}
+  admitted: {label: 已纳入待帮扶, role: cadre, deadline: {days: 10, levels: {red: {days: 2}}}, reply: "已落实回5加措施"}
+  monitoring: {label: 监测帮扶中, role: cadre, deadline: {days: 135}, reply: "再帮回5,解除回6加原因", hint: 请继续帮扶，风险稳定消除后提出}
   helping: {label: 帮扶中, role: cadre, deadline: {days: 120}, reply: "再帮回5,解除回6加原因"}
   helped: {label: 已帮扶, role: cadre, deadline: {days: 20}, reply: "需帮回1,解除回6加原因"}
   clearance: {label: 拟解除, role: other, asks: true, deadline: {days: 10}, reply: "同意回7,不同意回8加原因"}
+  exit_review: {label: 消除评议, procedure: exit, role: team, asks: true, deadline: {days: 10}, requires: [monitored_long, measure_done, above_line],
+    reply: "同意回7,不同意回8加原因", hint: 请入户核实，再开会评议风险是否消除}
+  exit_notice: {label: 消除公示, procedure: exit, role: team, lasts: 5d,
+    reply: "当天张贴,有异议回8加内容", hint: 请在村里张贴公示，期满自动报乡镇}
+  exit_objection: {label: 消除异议, procedure: exit, role: township, asks: true, deadline: {days: 5},
+    reply: "不成立回7,成立回8,加原因", hint: 有人对公示提出异议，请调查核实}
+  exit_audit: {label: 消除审核, procedure: exit, role: township, asks: true, deadline: {days: 5}, requires: [monitored_long, measure_done, above_line],
+    reply: "同意回7,不同意回8加原因", hint: 请审核风险是否消除}
+  exit_decision: {label: 消除审定, procedure: exit, role: county, asks: true, deadline: {days: 5}, requires: [monitored_long, measure_done, above_line],
+    reply: "同意回7,不同意回8加原因", hint: 请审定风险是否消除}
   cleared: {label: 已解除, role: cadre, settled: true, deadline: rechecks}
   recheck: {label: 回头看, role: cadre, settled: true, asks: true, deadline: {days: 10}, reply: "稳定回7,有问题回8加原因"}
   closed: {label: 已办结, end: true} # 办结的状态只有这一个，名字不能改
@@ -48,6 +73,10 @@ words:
   all: [都, 全部, 全是, 均, 一起]
   doubt: [我不是, 哪里扛, 哪能, 哪扛, 困难不大, 有一户, 有一家, 有户, 请回, 意思, 是什么意思, 什么意思, 啥意思, 是啥, 是什么, 什么, 不对, 但, 不过, 可是, 只是, 虽然, 除了, 除去, 以外, 之外, 其他, 其它, 其余, 剩下, 另一, 另外, 吗, 嘛, 吧, 是不是, 是否, 有没有, 要不要, 用不用, 需不需要, 属不属实, 会不会, 能不能, 该不该, 可能, 好像, 也许, 或许, 大概, 估计, 恐怕, 听说, 据说, 如果, 要是, 假如, 的话, 怎么, 咋, 为什么, 为啥, 不知, 不晓得, 不清楚, 搞不清, 没搞清, 说不清, 不确定, 没确定, 还没, 还未, 打错, 发错, 回错, 写错, 按错, 点错, 自动回复, 几户, 几家, 两户, 三户, 四户, 五户, 别的]
   polite: [你们, 祝, 祝您, 祝福, 节日, 新年, 春节, 中秋, 国庆, 元旦, 端午, 快乐, 幸福, 阖家, 安康, 身体健康, 特此, 说明, 以上, 知悉, 责任人, 帮扶责任人, 工作队, 驻村工作队, 驻村, 详情电话联系, 查询, 查一下, 加, 您好, 你好, 领导, 同志, 主任, 书记, 干部, 队长, 会计, 专干, 组长, 村长, 关心, 提醒, 支持, 谢谢, 谢了, 感谢, 多谢, 辛苦, 辛苦了, 麻烦, 麻烦了, 打扰, 不好意思, 报告, 汇报, 回复, 答复, 填写, 回, 答, 复, 选, 选择, 选项, 数字, 改, 改为, 改成, 更正, 应该是, 应为, 应是, 就是, 按, 报, 填, 编号, 号码, 预警, 个案, 案件, 第, 情况, 该户, 这户, 此户, 这家, 他家, 她家, 他们家, 农户, 经核实, 经核查, 经入户, 经了解, 经查, 答案, 结果, 号, 户, 和, 与, 跟, 及, 还有, 是, 了, 的, 啊, 呀, 哈, 呢, 哦]
+# 纳入的总时限，按自然日，从通知入户那天算到县级审定；先帮后补手续的，从提出那天算。每一步的时限都不晚于它，只有公示不缩短
+entry_within: 15d
+# 纳入监测满多少天才能消除风险
+exit_after: 183d
 # 解除之后第几天回头看
 rechecks: [30d, 90d, 180d]
 # 办结以后多久删去写过的文字和金额；编号、地区、等级、结果和各步的指纹一直留，报表和存证不变。
@@ -56,22 +85,27 @@ keep: 10y
 
 # 措施和它对应的原因类别（base.yaml 的 categories）；不写 for 的对什么原因都算对应
 # how 谁能办、找哪里、带什么，最多30个字：答了“需帮扶”的回执里写最对路的一条，shouwang measures 打印全部
+# provider 通常由谁提供：记措施时没有另写，就记它
 measures:
-  relief: {label: 临时救助, how: "遇到急难的户,找乡镇申请,带身份证、票据"}
-  medical: {label: 医疗救助, how: "低保、监测户自付仍高的,找医保局,带结算单", for: [health, disabled, accident, income]}
-  school: {label: 教育资助, how: "家里有在校学生的,找学校申请,带户口本", for: [school, income]}
-  job: {label: 就业帮扶, how: "想找工作的劳动力,找乡镇人社所,带身份证", for: [work, income]}
-  industry: {label: 产业帮扶, how: "想搞种养或受了损失的,找村委会,带身份证", for: [income, disaster]}
-  housing: {label: 住房改造, how: "唯一住房是危房的,找村委会申请,带户口本", for: [housing, disaster]}
-  dibao: {label: 低保兜底, how: "收入低于低保标准的,找乡镇申请,带户口本", for: [income, disabled, support, health, accident]}
-  insurance: {label: 防贫保险, how: "自付或损失过线的,找村委会报案,带票据", for: [health, disaster, accident]}
+  relief: {label: 临时救助, provider: 民政部门, how: "遇到急难的户,找乡镇申请,带身份证、票据"}
+  medical: {label: 医疗救助, provider: 医保部门, how: "低保、监测户自付仍高的,找医保局,带结算单", for: [health, disabled, accident, income]}
+  school: {label: 教育资助, provider: 教育部门, how: "家里有在校学生的,找学校申请,带户口本", for: [school, income]}
+  job: {label: 就业帮扶, provider: 人社部门, how: "想找工作的劳动力,找乡镇人社所,带身份证", for: [work, income]}
+  industry: {label: 产业帮扶, provider: 农业农村部门, how: "想搞种养或受了损失的,找村委会,带身份证", for: [income, disaster]}
+  housing: {label: 住房改造, provider: 住建部门, how: "唯一住房是危房的,找村委会申请,带户口本", for: [housing, disaster]}
+  dibao: {label: 低保兜底, provider: 民政部门, how: "收入低于低保标准的,找乡镇申请,带户口本", for: [income, disabled, support, health, accident]}
+  insurance: {label: 防贫保险, provider: 承保公司, how: "自付或损失过线的,找村委会报案,带票据", for: [health, disaster, accident]}
   other: {label: 其他, for: []}
 
-# 县里审定同意（action: monitor）以后，登记为监测户，户类型跟着改：已脱贫户是脱贫不稳定户，一般农户是边缘易致贫户。
-# 同意解除的，不再是监测户。登记表以后又报了的，照登记表
-kinds: {out: unstable, none: edge}
+# 县里审定同意（action: monitor）时选一个监测对象类别，当天登记为监测户。方括号里是原来哪些户类型可以选它，空的是都可以。
+# 风险消除的，不再是监测户。登记表以后又报了的，照登记表
+monitored_kinds: {unstable: [out, unstable, sudden], edge: [none, edge, sudden], sudden: []}
 
-# by 只有谁能做  reason 必须有原因  other 不能是提出的那个人  calm 还有等级就不行  last 回头看做完了去哪里
+# by 只有谁能做（owner 是现在办这一步的人：本级没有人时，就是代管的上一级）  button 网页按钮上的字
+# reason 必须有原因  fits 措施和原因不对应就要写理由  other 不能是提出的那个人  calm 还有等级就不行  last 回头看做完了去哪里
+# requires 要满足的条件  if、then 满足这个条件就不去 next，改去 then。条件有：
+#   monitored 是监测户  unmonitored 是还没有纳入监测的农户  monitored_long 纳入满 exit_after
+#   measure_done 落实过帮扶措施  above_line 人均收入减刚性支出不低于监测线（income.yaml）
 # 不论这里怎么写，系统另外把关（README.md“个案怎么走”）：信息员的话只算一票；红色的说不属实，先到自带的状态 confirming，
 # 由另一个人复核；还是橙色、红色的户，乡镇或县里同意才能解除
 moves:
@@ -87,38 +121,61 @@ moves:
   - {state: [open, acknowledged, unreached], event: unreached, next: unreached}
   - {state: [passed_up, disputed, visited, helping, helped], event: unreached, next: same}
   - {state: [open, acknowledged, unreached, passed_up], event: passed_up, next: passed_up, action: hand_up}
-  - {state: [visited, helping, helped], event: passed_up, next: passed_up, action: hand_up}
+  - {state: [visited, admitted, monitoring, helping, helped], event: passed_up, next: passed_up, action: hand_up}
   # 入户以后：属实需帮、属实已帮、不属实
   - {state: [open, acknowledged, unreached, passed_up, visited, helped], event: needs_help, next: visited, outcome: needs_help}
   - {state: helping, event: needs_help, next: helping, outcome: needs_help}
   - {state: green, event: needs_help, next: green, outcome: needs_help}
-  - {state: [open, acknowledged, unreached, passed_up, visited, helping, helped], event: helped, next: helped, outcome: helped}
+  - {state: [open, acknowledged, unreached, passed_up, visited, helping, helped], event: helped, next: helped, if: monitored, then: monitoring, outcome: helped}
   - {state: [open, acknowledged, unreached, passed_up, visited, green, helping, helped], event: not_true, next: closed, outcome: not_true, reason: true}
   # 责任人和工作队说法不一：上一级裁定；办结后才有人说属实，同样如此
-  - {state: [visited, green, review, audit, decision, helping, helped, clearance, closed], event: contradicted, next: disputed}
+  - {state: [visited, green, consent, checking, review, notice, objection, audit, decision, helping, helped, clearance, closed], event: contradicted, next: disputed}
   - {state: [passed_up, acknowledged, unreached], event: contradicted, next: disputed}
   - {state: disputed, event: needs_help, next: visited, outcome: needs_help, by: [township, county]}
-  - {state: disputed, event: helped, next: helped, outcome: helped, by: [township, county]}
+  - {state: disputed, event: helped, next: helped, if: monitored, then: monitoring, outcome: helped, by: [township, county]}
   - {state: disputed, event: not_true, next: closed, outcome: not_true, reason: true, by: [township, county]}
   - {state: disputed, event: passed_up, next: disputed, action: hand_up, by: [township, county]}
   # 帮扶；绿色通道先帮后补手续
-  - {state: [visited, helping], event: measure, next: helping, action: measure}
-  - {state: [green, review, audit, decision, helped], event: measure, next: same, action: measure}
+  - {state: [visited, admitted, monitoring, helping], event: measure, next: helping, if: monitored, then: monitoring, action: measure, fits: true}
+  - {state: [green, consent, checking, review, notice, objection, audit, decision, helped], event: measure, next: same, action: measure, fits: true}
   - {state: [open, acknowledged, unreached, passed_up, disputed, visited], event: green, next: green, outcome: needs_help}
-  - {state: green, event: papers, next: helping}
-  # 纳入监测对象：村级评议、乡镇审核、县级审定
-  - {state: [open, acknowledged, unreached, passed_up, visited, helping], event: applied, next: review, outcome: needs_help}
-  - {state: review, event: agreed, next: audit, by: [team, township, county]}
-  - {state: audit, event: agreed, next: decision, by: [township, county]}
-  - {state: decision, event: agreed, next: helping, by: [county], action: monitor}
-  - {state: review, event: disagreed, next: visited, reason: true, by: [team, township, county]}
-  - {state: audit, event: disagreed, next: visited, reason: true, by: [township, county]}
-  - {state: decision, event: disagreed, next: visited, reason: true, by: [county]}
+  - {state: green, event: papers, next: helping, if: unmonitored, then: consent, reason: true, requires: [measure_done], button: 已经帮上，补办手续}
+  # 纳入监测对象：入户以后提出，承诺授权、信息比对、村级评议、公示、乡镇审核、县级审定。不纳入的，照样帮扶
+  - {state: [visited, helping, helped], event: applied, next: consent, outcome: needs_help, reason: true, requires: [unmonitored]}
+  - {state: consent, event: agreed, next: checking, by: [cadre, team, owner], button: 户主已签字授权}
+  - {state: consent, event: disagreed, next: visited, if: measure_done, then: helping, reason: true, by: [cadre, team, owner], button: 户主不愿申请}
+  - {state: checking, event: agreed, next: review, by: [township, county], button: 比对过了，符合条件}
+  - {state: checking, event: disagreed, next: visited, if: measure_done, then: helping, reason: true, by: [township, county], button: 不符合条件}
+  - {state: review, event: agreed, next: notice, by: [team, owner], button: 评议通过，今天公示}
+  - {state: review, event: disagreed, next: visited, if: measure_done, then: helping, reason: true, by: [team, owner], button: 评议不通过}
+  - {state: notice, event: due, next: audit}
+  - {state: notice, event: disagreed, next: objection, reason: true, button: 有人提出异议}
+  - {state: objection, event: agreed, next: notice, reason: true, by: [township, owner], button: 异议不成立}
+  - {state: objection, event: disagreed, next: visited, if: measure_done, then: helping, reason: true, by: [township, owner], button: 异议成立，不纳入}
+  - {state: audit, event: agreed, next: decision, by: [township, owner]}
+  - {state: audit, event: disagreed, next: visited, if: measure_done, then: helping, reason: true, by: [township, owner]}
+  - {state: decision, event: agreed, next: admitted, if: measure_done, then: monitoring, by: [county], action: monitor}
+  - {state: decision, event: disagreed, next: visited, if: measure_done, then: helping, reason: true, by: [county]}
+  # 这期间又有预警、又入户的，记下来，程序照走
+  - {state: [consent, checking, review, notice, objection, audit, decision, admitted, monitoring], event: [acknowledged, unreached, needs_help, helped], next: same}
+  - {state: [admitted, monitoring], event: not_true, next: closed, outcome: not_true, reason: true, by: [township, county]}
   # 解除风险：一个人提出，另一个人同意；系统从不自己解除
-  - {state: [helping, helped], event: proposed, next: clearance, action: propose, reason: true}
-  - {state: clearance, event: agreed, next: cleared, outcome: cleared, other: true}
-  - {state: clearance, event: disagreed, next: helping, reason: true}
+  - {state: [monitoring, helping, helped], event: proposed, next: clearance, if: monitored, then: exit_review, action: propose, reason: true}
+  - {state: clearance, event: agreed, next: cleared, if: monitored, then: exit_review, outcome: cleared, other: true}
+  - {state: clearance, event: disagreed, next: helping, if: monitored, then: monitoring, reason: true}
   - {state: clearance, event: needs_help, next: visited, outcome: needs_help}
+  # 监测户消除风险：村级评议、公示、乡镇审核、县级审定
+  - {state: exit_review, event: agreed, next: exit_notice, by: [team, owner], button: 评议通过，今天公示}
+  - {state: exit_review, event: disagreed, next: monitoring, reason: true, by: [team, owner], button: 评议不通过}
+  - {state: exit_notice, event: due, next: exit_audit}
+  - {state: exit_notice, event: disagreed, next: exit_objection, reason: true, button: 有人提出异议}
+  - {state: exit_objection, event: agreed, next: exit_notice, reason: true, by: [township, owner], button: 异议不成立}
+  - {state: exit_objection, event: disagreed, next: monitoring, reason: true, by: [township, owner], button: 异议成立，继续监测}
+  - {state: exit_audit, event: agreed, next: exit_decision, by: [township, owner]}
+  - {state: exit_audit, event: disagreed, next: monitoring, reason: true, by: [township, owner]}
+  - {state: exit_decision, event: agreed, next: cleared, outcome: cleared, by: [county]}
+  - {state: exit_decision, event: disagreed, next: monitoring, reason: true, by: [county]}
+  - {state: [exit_review, exit_notice, exit_objection, exit_audit, exit_decision], event: needs_help, next: admitted, outcome: needs_help}
   # 回头看；反弹
   - {state: cleared, event: due, next: recheck}
   - {state: recheck, event: agreed, next: cleared, last: closed, outcome: cleared, action: next_check}

@@ -53,7 +53,8 @@ sub write_staff {
 my %needy_share = (red => .7, orange => .4, yellow => .12);
 # The chance that the responsible person acts on a given working day, by the case's state.
 my %pace = (asking => .85, open => .5, acknowledged => .5, unreached => .6, confirming => .8, visited => .5,
-    review => .3, audit => .25, decision => .15, helping => .008, clearance => .4, recheck => .4);
+    consent => .8, checking => .7, review => .7, audit => .7, decision => .5, admitted => .5, monitoring => .008,
+    exit_review => .4, exit_audit => .4, exit_decision => .4, helping => .008, clearance => .4, recheck => .4);
 my @measures = ([qr/health_cost/, '医疗救助'], [qr/house_/, '住房改造'], [qr/"rule":"(school|dropout)/, '教育资助']);
 my %people;    # by case number: what is true of the household, and what people have done so far
 
@@ -74,11 +75,13 @@ sub answer {
         $who[-1] = 'I' . (1 + $p->{votes}++ % 2) . "-$c{area}";
         return @who, act => $p->{is_needy} && $c{household} ? 'needs_help' : 'not_true';
     }
-    return @who, act => 'agreed' if $c{state} =~ /^(review|audit|decision|clearance|recheck)$/;
-    return @who, act => 'proposed', reason => pick(qw(报销和救助已到位 已经重新就业 收入恢复稳定)) if $c{state} eq 'helping';
-    if ($c{state} eq 'visited') {
-        return @who, act => 'applied' if $c{level} ne 'yellow' && $c{household} && !$p->{has_applied}++ && rand() < .25;
-        return @who, act => 'measure', measure => (map({ $row =~ $_->[0] ? $_->[1] : () } @measures), '临时救助')[0];
+    # The list does not say which category suits the household. After a refusal, take the one that suits all.
+    return @who, act => 'agreed', category => $p->{decisions}++ ? 'sudden' : pick(qw(unstable edge edge)) if $c{state} eq 'decision';
+    return @who, act => 'agreed' if $c{state} =~ /(consent|checking|review|audit|decision|clearance|recheck)$/;
+    return @who, act => 'proposed', reason => pick(qw(报销和救助已到位 已经重新就业 收入恢复稳定)) if $c{state} =~ /^(helping|monitoring)$/;
+    if ($c{state} =~ /^(visited|admitted)$/) {
+        return @who, act => 'applied', reason => '刚性支出大，家里负担不起' if $c{level} ne 'yellow' && $c{household} && !$p->{has_applied}++ && rand() < .25;
+        return @who, act => 'measure', amount => 500 * (2 + int rand 20), measure => (map({ $row =~ $_->[0] ? $_->[1] : () } @measures), '临时救助')[0];
     }
     return @who, act => 'unreached' if $c{state} eq 'open' && rand() < .08;
     # Informants are not always right.

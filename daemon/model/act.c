@@ -12,8 +12,14 @@ enum {
     ACT_IF_STATE,
     ACT_IF_STEP,
     ACT_UNTIL,
-    ACT_HOUSEHOLD
+    ACT_HOUSEHOLD,
+    ACT_CATEGORY,
+    ACT_PROVIDER,
+    ACT_AMOUNT,
+    ACT_DELIVERED
 };
+
+enum { AMOUNT_FEN_MAX = 5000000 * 100 };
 
 #define TEXT(text)                                                                                 \
     {                                                                                              \
@@ -33,6 +39,14 @@ const struct sw_field sw_act_fields[SW_ACT_FIELDS] = {
                      .max = {.kind = SW_KINT, .i = INT32_MAX}},
     [ACT_UNTIL] = {.name = TEXT("until"), .type = SW_FDATE, .optional = true},
     [ACT_HOUSEHOLD] = {.name = TEXT("household"), .type = SW_FSTRING, .optional = true},
+    [ACT_CATEGORY] = {.name = TEXT("category"), .type = SW_FSTRING, .optional = true},
+    [ACT_PROVIDER] = {.name = TEXT("provider"), .type = SW_FSTRING, .optional = true},
+    [ACT_AMOUNT] = {.name = TEXT("amount"),
+                    .type = SW_FMONEY,
+                    .optional = true,
+                    .min = {.kind = SW_KMONEY, .i = 0},
+                    .max = {.kind = SW_KMONEY, .i = AMOUNT_FEN_MAX}},
+    [ACT_DELIVERED] = {.name = TEXT("delivered"), .type = SW_FDATE, .optional = true},
 };
 
 static struct sw_str text_of(const struct sw_value *v)
@@ -81,6 +95,10 @@ enum sw_refusal sw_case_act_read(struct sw_arena *arena, const struct sw_registr
         .reason = text_of(&value[ACT_REASON]),
         .measure = text_of(&value[ACT_MEASURE]),
         .household = text_of(&value[ACT_HOUSEHOLD]),
+        .category = text_of(&value[ACT_CATEGORY]),
+        .provider = text_of(&value[ACT_PROVIDER]),
+        .amount = value[ACT_AMOUNT].kind == SW_KUNKNOWN ? 0 : value[ACT_AMOUNT].i,
+        .delivered = value[ACT_DELIVERED].kind == SW_KUNKNOWN ? 0 : (sw_day)value[ACT_DELIVERED].i,
         .until = value[ACT_UNTIL].kind == SW_KUNKNOWN ? SW_DAY_NEVER : (sw_day)value[ACT_UNTIL].i,
         .if_state = text_of(&value[ACT_IF_STATE]),
         .if_step = value[ACT_IF_STEP].kind == SW_KUNKNOWN ? 0 : value[ACT_IF_STEP].i,

@@ -122,6 +122,21 @@ static void load_times(struct sw_ruleset *rs, const struct sw_yaml *map,
     }
 }
 
+/* Returns the set of conditions under the key `requires` of a state or transition. */
+static uint8_t required_by(const struct sw_yaml *map)
+{
+    const struct sw_yaml *list = sw_yaml_get(map, "requires");
+    uint8_t set = 0;
+
+    for (const struct sw_yaml *y = list == NULL ? NULL : list->first; y != NULL; y = y->next) {
+        for (unsigned int i = 0; i < WORKFLOW_CONDITIONS; i++) {
+            if (sw_str_is(y->text, sw_workflow_conditions[i]))
+                set |= (uint8_t)(1U << i);
+        }
+    }
+    return set;
+}
+
 static void load_states(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_diag *diag)
 {
     for (const struct sw_yaml *y = map->first; y != NULL; y = y->next) {
@@ -135,7 +150,7 @@ static void load_states(struct sw_ruleset *rs, const struct sw_yaml *map, struct
         if (sw_str_is(y->key, CONFIRMING))
             sw_diag_add(diag, SW_ERROR, y->key_at,
                         _("the state %s is built in: give this state another name"), CONFIRMING);
-        *s = (struct sw_workflow_state){.name = y->key};
+        *s = (struct sw_workflow_state){.name = y->key, .required = required_by(y)};
         rs->workflow->n_states++;
         sw_keys_read(&sw_workflow_state_keys, y, s, diag);
         if (deadline != NULL && deadline->kind == SW_YMAP)
@@ -377,6 +392,8 @@ static void put_events(struct sw_ruleset *rs, uint8_t state, const struct sw_yam
 static void load_persons(struct sw_workflow_move *m, const struct sw_yaml *list)
 {
     for (const struct sw_yaml *y = list == NULL ? NULL : list->first; y != NULL; y = y->next) {
+        if (sw_str_is(y->text, "owner"))
+            m->by |= SW_IS_OWNER;
         for (int role = ROLE_CADRE; role <= ROLE_COUNTY; role++) {
             if (sw_str_is(y->text, sw_workflow_roles[role]))
                 m->by |= (uint8_t)SW_IS(role);
@@ -397,6 +414,24 @@ static void check_outcome(const struct sw_ruleset *rs, const struct sw_workflow_
                     _("last goes together with action: next_check or ask_next"));
 }
 
+/* Reads the keys `if` and `then` of the entry `y` of `moves`. The safeguards for ending a case look
+ * only at `next`, so a branch must not end one. */
+static void load_branch(const struct sw_ruleset *rs, const struct sw_yaml *y,
+                        struct sw_workflow_move *m, struct sw_diag *diag)
+{
+    const struct sw_workflow_state *states = rs->workflow->state;
+    const struct sw_yaml *then = sw_yaml_get(y, "then");
+
+    if ((then == NULL) != (sw_yaml_get(y, "if") == NULL))
+        sw_diag_add(diag, SW_ERROR, m->at, _("if and then go together: write both or neither"));
+    if (then == NULL || (m->then = state_named(rs, then, diag)) == WORKFLOW_REFUSED)
+        return;
+    m->has_branch = true;
+    if (states[m->then].end || states[m->then].cleared)
+        sw_diag_add(diag, SW_ERROR, then->at,
+                    _("then cannot name a final or settled state: put that state under next"));
+}
+
 /* Looks up the states, outcome and roles that `y`, an entry of `moves` in cases.yaml, names, and
  * stores them in the transition `m`. Returns false if a name is unknown. If the entry says `next:
  * same`, m->next stays WORKFLOW_REFUSED for put_move() to fill in. */
@@ -408,6 +443,8 @@ static bool find_names(const struct sw_ruleset *rs, const struct sw_yaml *y,
     const struct sw_yaml *outcome = sw_yaml_get(y, "outcome");
 
     load_persons(m, sw_yaml_get(y, "by"));
+    load_branch(rs, y, m, diag);
+    m->required = required_by(y);
     if (!sw_str_is(next->text, "same") &&
         (m->next = state_named(rs, next, diag)) == WORKFLOW_REFUSED)
         return false;
@@ -555,6 +592,44 @@ static void load_kinds(struct sw_ruleset *rs, const struct sw_yaml *map, struct 
     }
 }
 
+/* Returns the index of an item of the household's field `kind`, or reports an error and returns -1.
+ */
+static int32_t kind_named(const struct sw_field *f, struct sw_str name, struct sw_place at,
+                          struct sw_diag *diag)
+{
+    int32_t i = f == NULL || f->type != SW_FENUM ? -1 : sw_enum_find(f->of, name);
+
+    if (i >= 0 && i < 64)
+        return i;
+    sw_diag_add(diag, SW_ERROR, at, _("%.*s is not a kind of household in schema.yaml"),
+                SW_STR_ARG(name));
+    return -1;
+}
+
+static void load_monitored_kinds(struct sw_ruleset *rs, const struct sw_yaml *map,
+                                 struct sw_diag *diag)
+{
+    const struct sw_field *f =
+        sw_stream_field(&rs->schema->streams[SW_FACTS], SW_STR("kind"), NULL);
+    struct sw_workflow *l = rs->workflow;
+
+    for (const struct sw_yaml *y = map == NULL ? NULL : map->first; y != NULL; y = y->next) {
+        int32_t item = kind_named(f, y->key, y->key_at, diag);
+        uint64_t from = y->first == NULL ? UINT64_MAX : 0;
+
+        for (const struct sw_yaml *old = y->first; old != NULL; old = old->next) {
+            int32_t i = kind_named(f, old->text, old->at, diag);
+
+            from |= i < 0 ? 0 : UINT64_C(1) << i;
+        }
+        if (l->n_monitored_kinds == WORKFLOW_KINDS)
+            sw_diag_add(diag, SW_ERROR, y->key_at, _("more than %d categories"), WORKFLOW_KINDS);
+        else if (item >= 0)
+            l->monitored_kind[l->n_monitored_kinds++] =
+                (struct sw_monitored_kind){y->key, f->of->items[item].label, from};
+    }
+}
+
 /* ---- the whole file ----------------------------------------------------------------------- */
 
 static const struct sw_yaml *parse_shipped(struct sw_ruleset *rs, struct sw_diag *diag)
@@ -587,6 +662,7 @@ static void load(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_di
     load_checks(rs, sw_yaml_get(root, "rechecks"), diag);
     load_measures(rs, sw_yaml_get(root, "measures"), diag);
     load_kinds(rs, sw_yaml_get(root, "kinds"), diag);
+    load_monitored_kinds(rs, sw_yaml_get(root, "monitored_kinds"), diag);
     load_moves(rs, sw_yaml_get(root, "moves"), diag);
     l->start = state_named(rs, start, diag);
     l->asking = l->confirming = WORKFLOW_REFUSED;

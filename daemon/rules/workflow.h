@@ -9,7 +9,7 @@
 #include "rules/rules.h"
 
 enum {
-    WORKFLOW_FILE_STATES = 32, /* maximum number of states in cases.yaml */
+    WORKFLOW_FILE_STATES = 48, /* maximum number of states in cases.yaml */
     /* maximum number of states including `confirming`, which the loader adds to those in
      * cases.yaml */
     WORKFLOW_STATES = WORKFLOW_FILE_STATES + 1,
@@ -128,6 +128,22 @@ enum sw_workflow_role {
  * person's relation to a case. The bit of ROLE_KEEP is free for this purpose, because ROLE_KEEP is
  * not a role that a person can have. */
 #define SW_IS_INFORMANT SW_IS(ROLE_KEEP)
+/* The bit of sw_workflow_move.by that admits the person who handles the case today. If a post is
+ * vacant, that is somebody of a higher level. */
+#define SW_IS_OWNER SW_IS(WORKFLOW_ROLES)
+
+/* The official procedure of which a state is one step: entry into monitoring, or exit from it. */
+enum sw_procedure { PROCEDURE_NONE, PROCEDURE_ENTRY, PROCEDURE_EXIT };
+
+/* What a state or transition can require of the case's household. A set has one bit for each. */
+enum sw_condition {
+    IF_MONITORED,
+    IF_UNMONITORED,    /* it is a household, not an area, and is not monitored */
+    IF_MONITORED_LONG, /* it has been monitored for sw_workflow.exit_after days */
+    IF_MEASURE_DONE,
+    IF_ABOVE_LINE, /* its income minus rigid costs, per head, reaches the income line */
+    WORKFLOW_CONDITIONS
+};
 
 /* How the deadline is set when a case enters a state. */
 enum sw_workflow_clock {
@@ -149,6 +165,12 @@ struct sw_workflow_state {
     /* the SMS text that explains which digit to reply with in this state; if empty, the text
      * `reply` from messages.yaml is used */
     struct sw_str reply;
+    struct sw_str hint; /* what the pages ask the user to do; if empty, a general text is used */
+    /* for a public notice, the full calendar days after which it ends by itself; otherwise 0 */
+    int32_t lasts;
+    uint8_t procedure; /* an enum sw_procedure */
+    /* the set of conditions without which no person may move a case here, or agree here */
+    uint8_t required;
     /* how the deadline is set when a case enters this state: an enum sw_workflow_clock */
     uint8_t clock;
     uint8_t role; /* the role that must act next in this state: an enum sw_workflow_role */
@@ -172,6 +194,11 @@ struct sw_workflow_move {
     /* The state that the case enters instead of `next` if this transition should schedule a
      * follow-up check or ask an informant, but none is left. */
     uint8_t last;
+    /* If `has_branch` is set and the enum sw_condition `condition` holds, the case enters `then`
+     * instead of `next`. That state is never final or settled. */
+    bool has_branch;
+    uint8_t condition, then;
+    uint8_t required; /* the set of conditions without which no person may make this transition */
     /* what the engine does in addition to changing the state: an enum sw_workflow_action */
     uint8_t action;
     /* the outcome that this transition gives the case; WORKFLOW_OUTCOMES leaves it unchanged */
@@ -183,12 +210,15 @@ struct sw_workflow_move {
     bool other;  /* the person that proposed to clear the case may not make this transition */
     /* this transition is allowed only if the case's subject no longer has an alert level */
     bool calm;
+    bool fits;            /* a measure that does not fit the case's causes needs a reason */
+    struct sw_str button; /* the label on the pages; if empty, the event's usual label is used */
 };
 
 struct sw_workflow_measure {
     struct sw_str name, label;
     /* who is eligible for this assistance measure, where to apply and which documents are needed */
     struct sw_str how;
+    struct sw_str provider; /* recorded unless the person who reports the measure names another */
     /* the rule categories whose risks this measure addresses, one bit each; UINT64_MAX for all */
     uint64_t categories;
 };
@@ -229,6 +259,12 @@ struct sw_workflow_kind {
     struct sw_str before, then;
 };
 
+/* A category of monitored households that the county may choose: an item of household.kind. */
+struct sw_monitored_kind {
+    struct sw_str name, label;
+    uint64_t from; /* the kinds of household that may get it, one bit for each item of the enum */
+};
+
 struct sw_workflow {
     struct sw_workflow_state state[WORKFLOW_STATES];
     struct sw_workflow_move move[WORKFLOW_STATES][CASE_EVENTS];
@@ -239,6 +275,9 @@ struct sw_workflow {
     struct sw_str reason[WORKFLOW_REASONS];
     struct sw_workflow_measure measure[WORKFLOW_MEASURES];
     struct sw_workflow_kind kind[WORKFLOW_KINDS];
+    struct sw_monitored_kind monitored_kind[WORKFLOW_KINDS];
+    int32_t entry_within; /* calendar days allowed for the whole entry procedure; 0 for no limit */
+    int32_t exit_after;   /* calendar days that IF_MONITORED_LONG requires */
     /* the days after a case's risk was cleared on which it is checked again, in ascending order */
     int32_t check[WORKFLOW_RECHECKS];
     /* For each digit that a person can send as an SMS reply, the workflow event (enum
@@ -247,7 +286,7 @@ struct sw_workflow {
     int32_t keep; /* days to retain the free text of a closed case; 0 for no limit */
     /* the keywords recognised in replies, including the labels of reasons */
     struct sw_workflow_keyword *word;
-    size_t n_states, n_outcomes, n_measures, n_checks, n_words, n_kinds;
+    size_t n_states, n_outcomes, n_measures, n_checks, n_words, n_kinds, n_monitored_kinds;
     uint8_t start;
     /* the state in which informants vote; WORKFLOW_REFUSED if they are never asked */
     uint8_t asking;
@@ -264,6 +303,8 @@ extern const char *const sw_workflow_events[CASE_EVENTS + 1];
 extern const char *const sw_workflow_meanings[WORKFLOW_MEANINGS - CASE_EVENTS];
 extern const char *const sw_workflow_roles[WORKFLOW_ROLES + 1];
 extern const char *const sw_workflow_role_labels[WORKFLOW_ROLES];
+extern const char *const sw_workflow_conditions[WORKFLOW_CONDITIONS + 1];
+extern const char *const sw_workflow_condition_labels[WORKFLOW_CONDITIONS];
 
 /* Reports an error for each state in which a case could get stuck or that lacks a required
  * transition. `states` is the `states:` map, used for error positions. */

@@ -14,7 +14,8 @@ static bool leads_on(const struct sw_workflow *l, size_t state, const bool *good
         if (v == ON_MERGED || v == ON_DISCARDED || v == ON_WITHDRAWN || v == ON_PAST ||
             v == ON_OVER || m->next == WORKFLOW_REFUSED)
             continue;
-        if (good[m->next] || (m->last != WORKFLOW_REFUSED && good[m->last]))
+        if (good[m->next] || (m->has_branch && good[m->then]) ||
+            (m->last != WORKFLOW_REFUSED && good[m->last]))
             return true;
     }
     return false;
@@ -36,17 +37,22 @@ static void mark_can_finish(const struct sw_workflow *l, bool good[WORKFLOW_STAT
 }
 
 /* Reports an error if the workflow state `s` lacks a transition that it needs. If cases wait in it
- * for a scheduled recheck, the event `due` (deadline passed) must lead to another state. If it
- * means that the household's risk is cleared, it must accept the event `relapsed`. */
+ * for a scheduled recheck or the end of a public notice, the event `due` (deadline passed) must
+ * lead to another state. If it means that the household's risk is cleared, it must accept the event
+ * `relapsed`. */
 static void check_time(const struct sw_workflow *l, size_t s, struct sw_place at,
                        struct sw_diag *diag)
 {
     const struct sw_workflow_state *st = &l->state[s];
+    bool moves_on = l->move[s][ON_DUE].next != s && l->move[s][ON_DUE].next != WORKFLOW_REFUSED;
 
-    if (st->clock == CLOCK_CHECKS && (l->n_checks == 0 || l->move[s][ON_DUE].next == s ||
-                                      l->move[s][ON_DUE].next == WORKFLOW_REFUSED))
+    if (st->clock == CLOCK_CHECKS && (l->n_checks == 0 || !moves_on))
         sw_diag_add(diag, SW_ERROR, at,
                     _("%.*s waits for re-checks: list rechecks, and say where due leads"),
+                    SW_STR_ARG(st->name));
+    if (st->lasts > 0 && (st->clock != CLOCK_KEEP || st->waits || !moves_on))
+        sw_diag_add(diag, SW_ERROR, at,
+                    _("%.*s has lasts: say where due leads, and leave out deadline and waits"),
                     SW_STR_ARG(st->name));
     if (st->cleared && l->move[s][ON_RELAPSED].next == WORKFLOW_REFUSED)
         sw_diag_add(diag, SW_ERROR, at,

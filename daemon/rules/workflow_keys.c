@@ -30,6 +30,20 @@ const char *const sw_workflow_role_labels[] = {
     [ROLE_OTHER] = "提出人以外的人",
 };
 
+const char *const sw_workflow_conditions[] = {
+    [IF_MONITORED] = "monitored",           [IF_UNMONITORED] = "unmonitored",
+    [IF_MONITORED_LONG] = "monitored_long", [IF_MEASURE_DONE] = "measure_done",
+    [IF_ABOVE_LINE] = "above_line",         [WORKFLOW_CONDITIONS] = NULL,
+};
+
+const char *const sw_workflow_condition_labels[] = {
+    [IF_MONITORED] = "是监测户",          [IF_UNMONITORED] = "还没有纳入监测",
+    [IF_MONITORED_LONG] = "监测期已满",   [IF_MEASURE_DONE] = "落实过帮扶措施",
+    [IF_ABOVE_LINE] = "收入不低于监测线",
+};
+
+static const char *const procedures[] = {
+    [PROCEDURE_NONE] = "none", [PROCEDURE_ENTRY] = "entry", [PROCEDURE_EXIT] = "exit", NULL};
 static const char *const actions[] = {
     [DO_NOTHING] = "none",    [DO_HAND_UP] = "hand_up",   [DO_MEASURE] = "measure",
     [DO_PROPOSE] = "propose", [DO_RETURN] = "return",     [DO_NEXT_CHECK] = "next_check",
@@ -37,7 +51,7 @@ static const char *const actions[] = {
 };
 static const char *const clocks[] = {
     [CLOCK_KEEP] = "keep", [CLOCK_ALERT] = "alert", [CLOCK_CHECKS] = "rechecks", NULL};
-static const char *const persons[] = {"cadre", "team", "township", "county", NULL};
+static const char *const persons[] = {"cadre", "team", "township", "county", "owner", NULL};
 
 /* The keys of a state's `deadline:` in cases.yaml: days, hours, work_hours and levels. The array is
  * declared before its definition because each entry under `levels` reuses the first three keys. */
@@ -71,6 +85,14 @@ static const struct sw_key state_keys[] = {
      SW_INTO(sw_workflow_state, clock)},
     {"reply", N_("the menu of reply digits in this state; by default `reply` of messages.yaml"),
      SW_TEXT, SW_INTO(sw_workflow_state, reply)},
+    {"hint", N_("what the pages ask the user to do in this state"), SW_FILLED_TO(HOW_MAX),
+     SW_INTO(sw_workflow_state, hint)},
+    {"procedure", N_("marks a step of the entry into monitoring, or of the exit from it"),
+     SW_WORD(procedures), SW_INTO(sw_workflow_state, procedure)},
+    {"lasts", N_("for a public notice: the full calendar days before the event due"), SW_DAYS,
+     SW_INTO(sw_workflow_state, lasts)},
+    {"requires", N_("the conditions for moving a case to this state, and for agreeing in it"),
+     SW_LIST(SW_WORD(sw_workflow_conditions))},
     {"waits", N_("true: the alert has been neither confirmed nor denied yet"), SW_BOOL,
      SW_INTO(sw_workflow_state, waits)},
     {"voices",
@@ -92,6 +114,8 @@ static const struct sw_keys reasons = {SW_EACH("reasons", SW_FILLED_TO(LABEL_MAX
 static const struct sw_keys words = {SW_EACH("words", SW_LIST(SW_FILLED_TO(LABEL_MAX)))};
 static const struct sw_keys digits = {SW_EACH("answers", SW_WORD(sw_workflow_events))};
 
+static const struct sw_keys monitored_kinds = {SW_EACH("monitored_kinds", SW_LIST(SW_TEXT)),
+                                               .names = SW_NAMES_WORDS};
 static const struct sw_keys kinds = {SW_EACH("kinds", SW_TEXT), .names = SW_NAMES_WORDS};
 
 static const struct sw_key measure_keys[] = {
@@ -99,6 +123,8 @@ static const struct sw_key measure_keys[] = {
      SW_INTO(sw_workflow_measure, label), SW_MUST},
     {"how", N_("eligibility, where to apply and the documents needed"), SW_FILLED_TO(HOW_MAX),
      SW_INTO(sw_workflow_measure, how)},
+    {"provider", N_("who usually provides the measure"), SW_FILLED_TO(HOW_MAX),
+     SW_INTO(sw_workflow_measure, provider)},
     {"for", N_("the categories of causes that the measure addresses; by default all"),
      SW_LIST(SW_TEXT)},
 };
@@ -112,6 +138,9 @@ static const struct sw_key move_keys[] = {
     {"event", N_("the event that triggers the transition, or a list of events"),
      SW_WORD(sw_workflow_events), SW_OR(SW_LIST(SW_WORD(sw_workflow_events))), SW_MUST},
     {"next", N_("the next state, or same"), SW_TEXT, SW_MUST},
+    {"if", N_("a condition under which the next state is that of `then`"),
+     SW_WORD(sw_workflow_conditions), SW_INTO(sw_workflow_move, condition)},
+    {"then", N_("the next state if the condition of `if` holds"), SW_TEXT},
     {"last", N_("with next_check or ask_next: the next state if no recheck or informant is left"),
      SW_TEXT},
     {"action", N_("an additional action that the engine performs"), SW_WORD(actions),
@@ -120,6 +149,12 @@ static const struct sw_key move_keys[] = {
     {"by", N_("the roles that may make this transition; by default everyone who was notified"),
      SW_LIST(SW_WORD(persons))},
     {"reason", N_("true: a reason is required"), SW_BOOL, SW_INTO(sw_workflow_move, reason)},
+    {"requires", N_("the conditions for making this transition"),
+     SW_LIST(SW_WORD(sw_workflow_conditions))},
+    {"fits", N_("true: a measure that does not fit the causes needs a reason"), SW_BOOL,
+     SW_INTO(sw_workflow_move, fits)},
+    {"button", N_("the label of the button on the pages"), SW_FILLED_TO(LABEL_MAX),
+     SW_INTO(sw_workflow_move, button)},
     {"other", N_("true: the proposer may not make this transition"), SW_BOOL,
      SW_INTO(sw_workflow_move, other)},
     {"calm", N_("true: allowed only if the subject no longer has a level"), SW_BOOL,
@@ -147,6 +182,14 @@ static const struct sw_key file_keys[] = {
     {"kinds",
      N_("for the action monitor: the new household.kind (see schema.yaml) for each old one"),
      SW_MAP(kinds)},
+    {"monitored_kinds",
+     N_("instead of kinds: the categories from which the county chooses, each with the old kinds "
+        "that may get it"),
+     SW_MAP(monitored_kinds)},
+    {"entry_within", N_("the calendar days allowed for the whole entry procedure"), SW_DAYS,
+     SW_INTO(sw_workflow, entry_within)},
+    {"exit_after", N_("the days of monitoring that the condition monitored_long requires"), SW_DAYS,
+     SW_INTO(sw_workflow, exit_after)},
     {"keep",
      N_("how long the free text of a closed case is retained, such as 10y; by default forever"),
      SW_DAYS, SW_INTO(sw_workflow, keep)},

@@ -9,6 +9,10 @@ static void put_time(struct sw_buf *out, const struct sw_ruleset *rs,
                                         [CLOCK_ALERT] = "照预警的时限",
                                         [CLOCK_CHECKS] = "按回头看的日子"};
 
+    if (s->lasts > 0) {
+        sw_buf_printf(out, "，满%d天", s->lasts);
+        return;
+    }
     if (s->clock < CLOCK_COUNTED) {
         sw_buf_printf(out, "，%s", words[s->clock]);
         return;
@@ -19,11 +23,22 @@ static void put_time(struct sw_buf *out, const struct sw_ruleset *rs,
     }
 }
 
+static void put_required(struct sw_buf *out, uint8_t conditions)
+{
+    for (size_t i = 0; i < WORKFLOW_CONDITIONS; i++) {
+        if ((conditions >> i & 1) != 0)
+            sw_buf_printf(out, "，须%s", sw_workflow_condition_labels[i]);
+    }
+}
+
 static void put_move(struct sw_buf *out, const struct sw_workflow *l, enum sw_case_event event,
                      const struct sw_workflow_move *m)
 {
     sw_buf_printf(out, "    %-12s → %.*s %.*s", sw_case_event_name(event),
                   SW_STR_ARG(l->state[m->next].name), SW_STR_ARG(l->state[m->next].label));
+    if (m->has_branch)
+        sw_buf_printf(out, "，%s的 → %.*s", sw_workflow_condition_labels[m->condition],
+                      SW_STR_ARG(l->state[m->then].name));
     if (m->last != WORKFLOW_REFUSED)
         sw_buf_printf(out, "，最后一次 → %.*s", SW_STR_ARG(l->state[m->last].name));
     if (m->outcome != WORKFLOW_OUTCOMES && m->outcome > 0)
@@ -32,6 +47,9 @@ static void put_move(struct sw_buf *out, const struct sw_workflow *l, enum sw_ca
         if ((m->by & SW_IS(r)) != 0)
             sw_buf_printf(out, "，%s", sw_workflow_role_label((enum sw_workflow_role)r));
     }
+    sw_buf_cstr(out, (m->by & SW_IS_OWNER) != 0 ? "，正在办的人" : "");
+    sw_buf_cstr(out, m->fits ? "，不对应的要有理由" : "");
+    put_required(out, m->required);
     sw_buf_printf(out, "%s%s%s%s\n", m->reason ? "，要有原因" : "",
                   m->other ? "，不能是提出的人" : "", m->calm ? "，没有等级才行" : "",
                   m->action == DO_MONITOR ? "，登记为监测户" : "");
@@ -104,6 +122,7 @@ void sw_ruleset_cases_put(const struct sw_ruleset *rs, struct sw_buf *out)
                       st->end ? "办结" : sw_workflow_role_label((enum sw_workflow_role)st->role));
         if (!st->end)
             put_time(out, rs, st);
+        put_required(out, st->required);
         sw_buf_cstr(out, "）\n");
         for (size_t v = 0; v < CASE_EVENTS; v++) {
             if (l->move[s][v].next != WORKFLOW_REFUSED)

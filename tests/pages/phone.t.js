@@ -49,14 +49,16 @@ await test('in large type: what comes next, the story, the own list, an opinion'
   assert.equal(await page.evaluate(() => getComputedStyle(document.body).fontSize), '30px');
   await tap(page, '落实了一项帮扶');
   await inspect(page, 'large', [360]);
-  await tap(page, '住房改造');
+  await page.getByLabel('哪一项').selectOption('住房改造');
+  await page.getByLabel('金额').fill('21000');
+  await tap(page, '记下这项帮扶');
   await sees(page, '县里已收到');
   assert.equal(county.stateOf(county.caseOf('H1000')), 'helping');
   await tap(page, '小字');
   await page.reload();
   await sees(page, '这个日子是暂定的'); // 120 working days reach into 2027
   await tap(page, '这件事的经过，谁看过');
-  await sees(page, '落实措施');
+  await sees(page, '住房改造21000元，住建部门提供');
   await inspect(page, 'story');
   await tap(page, '提意见');
   await page.getByRole('textbox').fill('字再大一点');

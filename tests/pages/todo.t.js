@@ -18,7 +18,11 @@ const waitsFor = async number => { // returns the people whose approval the case
 const applied = await county.collapse('H1000'), ignored = await county.collapse('H1001');
 for (let i = 0; i < 30; i++) await county.publish(county.bill(1000, 3000 + i));
 await county.reply('cadre', `${applied} 1`);
-await act(applied, 'applied', 'cadre');
+await act(applied, 'applied', 'cadre', '--reason', '房子塌了');
+await act(applied, 'agreed', 'cadre');
+await act(applied, 'agreed', 'town');
+const reviewers = await waitsFor(applied);
+await act(applied, 'agreed', 'team');
 await act(applied, 'measure', 'team', '--measure', 'housing');
 await county.publish(...[1010, 1011].map(n => ['loan.overdue', `household/H${n}`, { amount: 30000 }]));
 for (const day of [19, 20, 23, 24, 25]) {
@@ -26,11 +30,11 @@ for (const day of [19, 20, 23, 24, 25]) {
   await county.publish(county.bill(1001, 500 + day));
 }
 await until('the red case to be late', () => county.sql(`select 1 from step where number = ${ignored} and kind = 'overdue'`));
+for (const who in sessions) delete sessions[who]; // they have expired
 const page = await visit(county, 'town', null, { width: 1440 });
 
 await test('an approval waits for one level at a time, and never for the person who proposed it', async () => {
-  assert.equal(await waitsFor(applied), 'team');
-  await act(applied, 'agreed', 'team');
+  assert.equal(reviewers, 'team');
   assert.equal(await waitsFor(applied), 'town');
   const doubted = await county.collapse('H1002');
   await act(doubted, 'not_true', 'team', '--reason', '重复');
@@ -46,7 +50,7 @@ await test('township, 评议 审核 审定: from the first screen to the approva
   await inspect(page, 'todo-town', [360, 1440]);
   await tap(page.getByLabel('待我审批'), applied);
   await sees(page.locator('[aria-current=step]'), '评议审批');
-  await sees(page, /最新进展：赵明远 村级评议：同意/);
+  await sees(page, /王建国 申请纳入监测 房子塌了/);
   assert.deepEqual(await page.locator('.main').allInnerTexts(), ['同意']);
   await inspect(page, 'approval', [360, 1440]);
   await tap(page, '同意');
@@ -57,7 +61,7 @@ await test('township, 评议 审核 审定: from the first screen to the approva
 await test('a timeline has what people did, joins reminders, and has no codes', async () => {
   const lines = async number => (await ask('town', `workbench/timeline?case=${number}`)).json.steps.map(s => `${s.what}|${s.who}|${s.text}|${s.times || ''}`);
   const [first, second] = [await lines(applied), await lines(ignored)];
-  assert.ok(Number(county.sql(`select count(*) from step where number = ${applied}`)) > 35 && first.length <= 16, first.join('\n'));
+  assert.ok(Number(county.sql(`select count(*) from step where number = ${applied}`)) > 35 && first.length <= 26, first.join('\n'));
   assert.ok(first.includes('核查属实，需要帮扶|王建国||'), first.join('\n'));
   assert.equal(second.filter(line => /^催办督办.*\|\d+$/.test(line)).length, 1, second.join('\n'));
   assert.doesNotMatch([...first, ...second].join('\n'), /[A-Za-z]|依据|先问|\d分|回1/);

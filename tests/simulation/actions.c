@@ -717,10 +717,12 @@ static void act_on_case(struct generator *g)
                 {ON_PASSED_UP, "passed_up"},
                 {ON_MEASURE, "measure measure=relief"},
                 {ON_GREEN, "green"},
-                {ON_APPLIED, "applied"},
+                {ON_PAPERS, "papers reason=先帮了"},
+                {ON_MEASURE, "measure measure=school amount=800 provider=镇中学"},
+                {ON_APPLIED, "applied reason=负担太重"},
                 {ON_PROPOSED, "proposed reason=已经好转"},
                 {ON_PROPOSED, "proposed reason=已经好转"},
-                {ON_AGREED, "agreed"},
+                {ON_AGREED, "agreed category=sudden reason=核实过了"},
                 {ON_AGREED, "agreed"},
                 {ON_DISAGREED, "disagreed reason=还不稳定"}};
     const struct sw_engine *e = engine(g);
@@ -931,6 +933,58 @@ static void fail_disk(struct generator *g)
     }
 }
 
+/* Takes a case some steps towards entry into monitoring, or towards exit. Single random actions
+ * would hardly ever reach the end of these procedures. */
+static void follow_procedure(struct generator *g)
+{
+    /* `by` is the first letter of an id in `staff`, or 0 if time has to pass. */
+    static const struct {
+        const char *state, *words;
+        char by;
+    } path[] = {{"open", "needs_help", 'L'},
+                {"visited", "applied", 'L'},
+                {"consent", "agreed", 'L'},
+                {"checking", "agreed", 'Z'},
+                {"review", "agreed", 'L'},
+                {"notice", "disagreed", 'L'},
+                {"objection", "agreed", 'Z'},
+                {"notice", "pass 6d", 0},
+                {"audit", "agreed", 'Z'},
+                {"decision", "agreed category=sudden", 'X'},
+                {"admitted", "measure measure=relief amount=3000", 'L'},
+                {"monitoring", "proposed", 'L'},
+                {"exit_review", "agreed", 'L'},
+                {"exit_notice", "disagreed", 'L'},
+                {"exit_objection", "agreed", 'Z'},
+                {"exit_notice", "pass 6d", 0},
+                {"exit_audit", "agreed", 'Z'},
+                {"exit_decision", "agreed", 'X'}};
+    const struct sw_engine *e = engine(g);
+    const struct sw_case *c = case_to_work_on(g);
+    unsigned village = 0;
+    size_t at = 0;
+
+    if (c == NULL || sw_is_area(c->subject) || sw_place_of(e, c->subject) == SW_NONE)
+        return;
+    for (unsigned v = 0; v < VILLAGES; v++)
+        village = sw_registry_area(&e->registry, sw_str(villages[v])) == sw_place_of(e, c->subject)
+                      ? v
+                      : village;
+    for (size_t i = 0; i < SW_COUNTOF(path); i++)
+        at = sw_str_is(e->rules->workflow->state[c->state].name, path[i].state) ? i : at;
+    for (size_t end = at + 2 + below(g, 14); at < end && at < SW_COUNTOF(path); at++) {
+        /* Let the register backdate the monitoring, because half a year is slow to simulate. */
+        if (strcmp(path[at].state, "monitoring") == 0 && !one_in(g, 4))
+            emit(g, "event registry.household %.*s monitored_since=2025-01-01 income_12m=200000\n",
+                 SW_STR_ARG(sw_intern_text(&e->registry.household_id, c->subject)));
+        if (path[at].by == 0)
+            emit(g, "%s\n", path[at].words);
+        else
+            emit(g, "act %u %s reason=核实过了 by=%c%u\n", c->number, path[at].words, path[at].by,
+                 1 + (path[at].by == 'L' ? village : village / 2));
+    }
+}
+
 /* A file so large that its retraction takes ticks, which a power cut may interrupt. */
 static void retract_large_file(struct generator *g)
 {
@@ -1022,6 +1076,7 @@ static const struct {
     {correct_household, 4},
     {decide_correction, 3},
     {correct_row, 3},
+    {follow_procedure, 3},
 };
 
 void generate_step(struct generator *g, unsigned steps_left)

@@ -900,6 +900,7 @@ bool check_step(struct checker *c, struct play *p, const char *line)
     follow_budget(&v);
     note_rises(c, p);
     check_cases(&v);
+    check_procedure(c, v.engine, line);
     check_rows(&v);
     check_refused_rows(&v);
     check_identities(&v);

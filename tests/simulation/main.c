@@ -114,6 +114,7 @@ static void play(uint64_t seed, const char *script, struct result *result)
     play_end(&r.play);
     free(r.checker.cases.at);
     free(r.checker.orders.at);
+    free(r.checker.progress.at);
     free(r.checker.lived.rises.at);
     sw_ruleset_free(r.checker.lived.rules);
 }

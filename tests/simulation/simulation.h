@@ -73,7 +73,14 @@ struct lived {
     SW_ROWS(struct seen_rise) rises;
 };
 
+/* Where a case stood at the last check. */
+struct progress {
+    char state[24];
+    sw_day posted; /* the first day of its newest public notice; 0 if that is not known */
+};
+
 struct checker {
+    SW_ROWS(struct progress) progress; /* by the index of the case */
     struct lived lived;
     SW_ROWS(struct order) orders; /* since the visit budget last changed */
     struct sw_sending sending;    /* the settings under which `orders` were counted */
@@ -96,6 +103,12 @@ bool check_step(struct checker *c, struct play *p, const char *line);
 bool check_end(struct checker *c, struct play *p);
 /* Records that an invariant has failed, unless another has before. */
 void violated(struct checker *c, const char *invariant, const char *format, ...) SW_PRINTF(3, 4);
+
+/* ---- procedure.c -------------------------------------------------------------------------- */
+
+/* Checks that `line` has made no case skip a step of entry or exit, or cut a public notice short.
+ */
+void check_procedure(struct checker *c, const struct sw_engine *e, const char *line);
 
 /* ---- backtest.c --------------------------------------------------------------------------- */
 

@@ -14,15 +14,17 @@ static const char params[] = "params: 1\n"
                              "share: {label: 比, unit: 比例, value: 0.5, min: 0, max: 1}\n";
 
 /* The expected transitions of the shipped workflow; NULL means refused. The actor is both the cadre
- * and the leader of every team, so nothing is refused for lack of permission. */
+ * and the leader of every team, so nothing is refused for lack of permission. The schema has
+ * neither measures nor monitoring, so the household counts as helped and never meets the conditions
+ * for exit. tests/scenario/entry.scn and exit.scn cover the other branches. */
 static const struct {
     const char *state;
     const char *next[CASE_EVENTS];
 } expected[] = {
 #define ANSWERS                                                                                    \
     [ON_NEEDS_HELP] = "visited", [ON_HELPED] = "helped", [ON_NOT_TRUE] = "closed",                 \
-    [ON_PASSED_UP] = "passed_up", [ON_GREEN] = "green", [ON_APPLIED] = "review",                   \
-    [ON_MERGED] = "closed", [ON_PAST] = "closed"
+    [ON_PASSED_UP] = "passed_up", [ON_GREEN] = "green", [ON_MERGED] = "closed",                    \
+    [ON_PAST] = "closed"
 #define ENDS [ON_MERGED] = "closed", [ON_PAST] = "closed"
     {"asking", /* actions by a person who was not asked but has visited */
      {ENDS, [ON_NEEDS_HELP] = "visited", [ON_NOT_TRUE] = "closed", [ON_HELPED] = "helped",
@@ -45,32 +47,45 @@ static const struct {
       [ON_NEEDS_HELP] = "visited", [ON_HELPED] = "helped", [ON_NOT_TRUE] = "closed",
       [ON_PASSED_UP] = "disputed", [ON_GREEN] = "green"}},
     {"visited",
-     {ANSWERS, [ON_ACKNOWLEDGED] = "visited", [ON_UNREACHED] = "visited", [ON_MEASURE] = "helping",
-      [ON_CONTRADICTED] = "disputed"}},
+     {ANSWERS, [ON_ACKNOWLEDGED] = "visited", [ON_UNREACHED] = "visited", [ON_APPLIED] = "consent",
+      [ON_MEASURE] = "helping", [ON_CONTRADICTED] = "disputed"}},
     {"green",
      {ENDS, [ON_NEEDS_HELP] = "green", [ON_NOT_TRUE] = "closed", [ON_MEASURE] = "green",
-      [ON_PAPERS] = "helping", [ON_CONTRADICTED] = "disputed"}},
-    {"review",
-     {ENDS, [ON_MEASURE] = "review", [ON_AGREED] = "audit", [ON_DISAGREED] = "visited",
-      [ON_CONTRADICTED] = "disputed"}},
-    {"audit",
-     {ENDS, [ON_MEASURE] = "audit", [ON_AGREED] = "decision", [ON_DISAGREED] = "visited",
-      [ON_CONTRADICTED] = "disputed"}},
-    {"decision",
-     {ENDS, [ON_MEASURE] = "decision", [ON_AGREED] = "helping", [ON_DISAGREED] = "visited",
-      [ON_CONTRADICTED] = "disputed"}},
+      [ON_PAPERS] = "consent", [ON_CONTRADICTED] = "disputed"}},
+#define NOTED(state)                                                                               \
+    ENDS, [ON_ACKNOWLEDGED] = state, [ON_UNREACHED] = state, [ON_NEEDS_HELP] = state,              \
+          [ON_HELPED] = state
+#define ENTRY(state) NOTED(state), [ON_MEASURE] = state, [ON_CONTRADICTED] = "disputed"
+#define HELP(state)                                                                                \
+    NOTED(state), [ON_MEASURE] = "helping", [ON_NOT_TRUE] = "closed", [ON_PASSED_UP] = "passed_up"
+    {"consent", {ENTRY("consent"), [ON_AGREED] = "checking", [ON_DISAGREED] = "helping"}},
+    {"checking", {ENTRY("checking"), [ON_AGREED] = "review", [ON_DISAGREED] = "helping"}},
+    {"review", {ENTRY("review"), [ON_AGREED] = "notice", [ON_DISAGREED] = "helping"}},
+    {"notice", {ENTRY("notice"), [ON_DUE] = "audit", [ON_DISAGREED] = "objection"}},
+    {"objection", {ENTRY("objection"), [ON_AGREED] = "notice", [ON_DISAGREED] = "helping"}},
+    {"audit", {ENTRY("audit"), [ON_AGREED] = "decision", [ON_DISAGREED] = "helping"}},
+    {"decision", {ENTRY("decision"), [ON_AGREED] = "monitoring", [ON_DISAGREED] = "helping"}},
+    {"admitted", {HELP("admitted")}},
+    {"monitoring", {HELP("monitoring"), [ON_PROPOSED] = "clearance"}},
     {"helping",
      {ENDS, [ON_ACKNOWLEDGED] = "helping", [ON_UNREACHED] = "helping", [ON_NEEDS_HELP] = "helping",
       [ON_HELPED] = "helped", [ON_NOT_TRUE] = "closed", [ON_PASSED_UP] = "passed_up",
-      [ON_MEASURE] = "helping", [ON_APPLIED] = "review", [ON_PROPOSED] = "clearance",
+      [ON_MEASURE] = "helping", [ON_APPLIED] = "consent", [ON_PROPOSED] = "clearance",
       [ON_CONTRADICTED] = "disputed"}},
     {"helped",
      {ENDS, [ON_ACKNOWLEDGED] = "helped", [ON_UNREACHED] = "helped", [ON_NEEDS_HELP] = "visited",
       [ON_HELPED] = "helped", [ON_NOT_TRUE] = "closed", [ON_PASSED_UP] = "passed_up",
-      [ON_MEASURE] = "helped", [ON_PROPOSED] = "clearance", [ON_CONTRADICTED] = "disputed"}},
+      [ON_MEASURE] = "helped", [ON_APPLIED] = "consent", [ON_PROPOSED] = "clearance",
+      [ON_CONTRADICTED] = "disputed"}},
     {"clearance",
      {ENDS, [ON_NEEDS_HELP] = "visited", [ON_AGREED] = "cleared", [ON_DISAGREED] = "helping",
       [ON_CONTRADICTED] = "disputed"}},
+#define EXIT ENDS, [ON_NEEDS_HELP] = "admitted"
+    {"exit_review", {EXIT, [ON_DISAGREED] = "monitoring"}},
+    {"exit_notice", {EXIT, [ON_DUE] = "exit_audit", [ON_DISAGREED] = "exit_objection"}},
+    {"exit_objection", {EXIT, [ON_AGREED] = "exit_notice", [ON_DISAGREED] = "monitoring"}},
+    {"exit_audit", {EXIT, [ON_DISAGREED] = "monitoring"}},
+    {"exit_decision", {EXIT, [ON_DISAGREED] = "monitoring"}},
     {"cleared", {ENDS, [ON_NEEDS_HELP] = "visited", [ON_RELAPSED] = "open", [ON_DUE] = "recheck"}},
     {"recheck",
      {ENDS, [ON_NEEDS_HELP] = "visited", [ON_AGREED] = "cleared", [ON_DISAGREED] = "visited",
@@ -78,8 +93,8 @@ static const struct {
     {"closed", {[ON_CONTRADICTED] = "disputed"}},
     {"confirming", /* built in */
      {ENDS, [ON_NEEDS_HELP] = "visited", [ON_HELPED] = "helped", [ON_NOT_TRUE] = "closed",
-      [ON_GREEN] = "green", [ON_APPLIED] = "review", [ON_OVER] = "closed",
-      [ON_WITHDRAWN] = "closed", [ON_ACKNOWLEDGED] = "confirming", [ON_UNREACHED] = "confirming",
+      [ON_GREEN] = "green", [ON_OVER] = "closed", [ON_WITHDRAWN] = "closed",
+      [ON_ACKNOWLEDGED] = "confirming", [ON_UNREACHED] = "confirming",
       [ON_PASSED_UP] = "confirming"}},
 };
 
@@ -294,6 +309,42 @@ static void test_repeats(void)
     county_close(&c);
 }
 
+/* Takes a case through the entry procedure. At each step, every wrong person answers first, both
+ * with an event and by SMS. */
+static void test_roles(void)
+{
+    static const char *const each[] = {"C2", "C3", "C4"};
+    static const struct {
+        const char *state, *wrong, *by, *act; /* `wrong` has the digits of cadres' ids */
+    } steps[] = {{"consent", "34", "C1", "agreed"},    {"checking", "12", "C3", "agreed"},
+                 {"review", "134", "C2", "agreed"},    {"notice", "", "C1", "disagreed"},
+                 {"objection", "124", "C3", "agreed"}, {"audit", "124", "C3", "agreed"},
+                 {"decision", "123", "C4", "agreed"}};
+    static const char reason[] = ",\"reason\":\"看过了\"";
+    struct county c;
+    char text[200];
+
+    open_county(&c);
+    assign(&c, "C1", each);
+    feed_event_now(&c, "medical.bill", "household/H1", "\"person\":\"P1\",\"paid\":900", "");
+    act(&c, "needs_help", "C1", "");
+    act(&c, "applied", "C1", reason);
+    for (size_t i = 0; i < SW_COUNTOF(steps); i++) {
+        for (const char *who = steps[i].wrong; *who != '\0'; who++) {
+            act(&c, "agreed", (const char[]){'C', *who, '\0'}, reason);
+            act(&c, "disagreed", (const char[]){'C', *who, '\0'}, reason);
+            snprintf(text, sizeof(text), "{\"from\":\"1380013800%c\",\"text\":\"100 7 同意纳入\"}",
+                     *who);
+            feed(&c, SW_IN_REPLY, sw_str(text));
+        }
+        ok_named(is_state(&c, steps[i].state), steps[i].state);
+        act(&c, steps[i].act, steps[i].by, reason);
+        pass_days(&c, 3);
+    }
+    ok(is_state(&c, "monitoring"));
+    county_close(&c);
+}
+
 static void test_races(void)
 {
     static const char *const each[] = {"C2", "C3", "C4"};
@@ -398,6 +449,11 @@ static void test_files(void)
     load("deadline: alert", "deadline: {days: 5, levels: {violet: {days: 1}}}", "no level violet");
     load("deadline: alert", "deadline: rechecks", "waits for re-checks");
     load("waits: true", "settled: true", "the event relapsed must lead on");
+    load("deadline: alert", "lasts: 5d", "has lasts: say where due leads");
+    load("reason: true", "reason: true, if: monitored", "if and then go together");
+    load("reason: true", "reason: true, if: monitored, then: closed", "then cannot name a final");
+    load("reason: true", "reason: true, requires: [rich]", "expected one of");
+    load("moves:", "monitored_kinds: {rich: []}\nmoves:", "rich is not a kind of household");
     load("deadline: alert", "role: mayor", "expected one of");
 }
 
@@ -564,6 +620,11 @@ static void test_at_random(void)
     assign(&c, "C1", each);
     all = (UINT32_C(1) << c.rules->workflow->n_states) - 1;
     all &= ~(UINT32_C(1) << c.rules->workflow->asking); /* no rule here asks informants */
+    for (size_t s = 0; s < SW_COUNTOF(expected); s++) { /* and no household is monitored */
+        if (c.rules->workflow->state[s].procedure == PROCEDURE_EXIT ||
+            strcmp(expected[s].state, "admitted") == 0)
+            all &= ~(UINT32_C(1) << s);
+    }
     for (int i = 0; i < (reached == all ? 6000 : 100000) && wrong == NULL; i++) {
         happen_at_random(&c, &r);
         open = 0;
@@ -590,6 +651,7 @@ int main(void)
 {
     test_every_pair();
     test_repeats();
+    test_roles();
     test_races();
     test_files();
     test_state_gone();

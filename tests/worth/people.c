@@ -407,7 +407,8 @@ static void go(struct simulation *l, struct plan p)
         plan(l, later(l, 6 * DAY), p);
 }
 
-/* Continues help while there is need, then proposes its end and agrees to it. */
+/* Continues help while there is need, then proposes its end and agrees to it. A monitored household
+ * is helped for the rest of the simulated year. */
 static void follow_up(struct simulation *l, const struct plan *p)
 {
     const struct home *h = home_of(l, p->number);
@@ -418,7 +419,8 @@ static void follow_up(struct simulation *l, const struct plan *p)
     service_case(p->number, &c);
     if (is(c.state, "open") && h == NULL)
         word = "2";
-    else if (is(c.state, "visited") || (is(c.state, "helping") && goes_on))
+    else if (is(c.state, "visited") || is(c.state, "monitoring") ||
+             (is(c.state, "helping") && goes_on))
         word = "5 临时救助";
     else if (is(c.state, "helping") || is(c.state, "helped"))
         word = "6 已稳定";

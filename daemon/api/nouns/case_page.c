@@ -3,6 +3,7 @@
 #include "case_timeline.h"
 #include "workbench.h"
 #include <shouwang/base/mem.h>
+#include <shouwang/engine/worklist.h>
 #include <shouwang/store/query.h>
 #include <shouwang/store/record.h>
 #include <stdlib.h>
@@ -117,6 +118,17 @@ static void put_timeline(struct sw_call *call, int64_t number, struct sw_str sub
     sw_jw_end(&call->w);
 }
 
+/* Checks whether the case is at a stage in which people decide on a proposal. */
+static bool has_proposal(const struct sw_engine *engine, int64_t number)
+{
+    struct sw_case_row row;
+    enum sw_case_stage stage;
+
+    sw_engine_case(engine, number, &row);
+    stage = sw_case_stage_of(engine, row.state);
+    return stage == SW_STAGE_REVIEW || stage == SW_STAGE_CLEARANCE;
+}
+
 enum sw_status sw_case_page_put(struct sw_call *call, int64_t number, bool with_timeline)
 {
     const struct sw_engine *engine = sw_call_engine(call);
@@ -143,5 +155,7 @@ enum sw_status sw_case_page_put(struct sw_call *call, int64_t number, bool with_
         put_causes(call, number, leading_rule);
     if (with_timeline)
         put_timeline(call, number, subject);
+    else if (visibility == SW_SEES_ALL && has_proposal(engine, number))
+        sw_case_timeline_put(call, number);
     return SW_STATUS_OK;
 }

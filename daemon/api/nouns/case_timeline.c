@@ -63,13 +63,14 @@ struct entry {
     enum treatment treatment;
     struct sw_str what, who, text;
     int64_t times; /* the number of reminders and escalations that the entry stands for */
+    enum sw_step kind;
 };
 
 struct timeline {
     struct sw_call *call;
     SW_ROWS(struct entry) entries;
-    uint32_t joinable;          /* the index of the first entry that later steps may join */
-    struct sw_str state_label;  /* the case's state before the current step */
+    uint32_t joinable;                /* the index of the first entry that later steps may join */
+    struct sw_str state, state_label; /* the case's state before the current step */
     sw_time reached[SW_STAGES]; /* when the case first reached each stage; 0 if it never did */
 };
 
@@ -149,9 +150,14 @@ static struct entry entry_of(struct timeline *t, const struct sw_step_row *step,
                              const struct sw_json *data)
 {
     enum sw_step kind = sw_step_by_name(step->kind);
-    struct entry e = {step->at,       kinds[kind].treatment,
-                      SW_STR("其他"), author_of(t->call, step),
-                      step->text,     kind == STEP_REMINDED || kind == STEP_ESCALATED};
+    struct sw_str button = sw_move_label(sw_call_engine(t->call), t->state, step->kind);
+    struct entry e = {step->at,
+                      kinds[kind].treatment,
+                      SW_STR("其他"),
+                      author_of(t->call, step),
+                      step->text,
+                      kind == STEP_REMINDED || kind == STEP_ESCALATED,
+                      kind};
 
     if (kind != SW_STEP_KINDS)
         e.what = sw_str(sw_step_kinds[kind].chinese);
@@ -159,6 +165,8 @@ static struct entry entry_of(struct timeline *t, const struct sw_step_row *step,
         e.treatment = AS_STORED;
     if (kinds[kind].what != NULL && e.treatment == kinds[kind].treatment)
         e.what = sw_str(kinds[kind].what);
+    if (button.n > 0)
+        e.what = button;
     if ((kind == STEP_AGREED || kind == STEP_DISAGREED) && t->state_label.n > 0)
         e.what = sw_arena_printf(&t->call->arena, "%.*s：%.*s", SW_STR_ARG(t->state_label),
                                  SW_STR_ARG(e.what));
@@ -212,28 +220,49 @@ static void add_step(struct timeline *t, const struct sw_step_row *step)
         t->reached[SW_STAGE_ALERT] = step->at;
     if (sw_json_text(data, "state_label").n == 0)
         return;
+    t->state = sw_json_text(data, "state");
     t->state_label = sw_json_text(data, "state_label");
-    stage = sw_case_stage_of(sw_call_engine(t->call), sw_json_text(data, "state"));
+    stage = sw_case_stage_of(sw_call_engine(t->call), t->state);
     if (stage != SW_STAGES && t->reached[stage] == 0)
         t->reached[stage] = step->at;
 }
 
 /* ---- the result --------------------------------------------------------------------------- */
 
+static void put_entry(const struct timeline *t, const struct entry *e, struct sw_jw *w)
+{
+    sw_jw_object(w);
+    sw_jw_member(w, "at", sw_call_local_minute(t->call, e->at));
+    sw_jw_member(w, "what", e->what);
+    sw_jw_member(w, "who", e->who);
+    sw_jw_member(w, "text", e->text);
+    if (e->times > 1)
+        sw_jw_member_int(w, "times", e->times);
+    sw_jw_end(w);
+}
+
 static void put_entries(const struct timeline *t, struct sw_jw *w)
 {
     sw_jw_list(w, "steps");
-    for (uint32_t i = 0; i < t->entries.n; i++) {
-        const struct entry *e = &t->entries.at[i];
+    for (uint32_t i = 0; i < t->entries.n; i++)
+        put_entry(t, &t->entries.at[i], w);
+    sw_jw_end(w);
+}
 
-        sw_jw_object(w);
-        sw_jw_member(w, "at", sw_call_local_minute(t->call, e->at));
-        sw_jw_member(w, "what", e->what);
-        sw_jw_member(w, "who", e->who);
-        sw_jw_member(w, "text", e->text);
-        if (e->times > 1)
-            sw_jw_member_int(w, "times", e->times);
-        sw_jw_end(w);
+static void put_proposal(const struct timeline *t, struct sw_jw *w)
+{
+    const struct entry *all = t->entries.at;
+    uint32_t first = t->entries.n;
+
+    for (uint32_t i = 0; i < t->entries.n; i++) {
+        if (all[i].kind == STEP_APPLIED || all[i].kind == STEP_PAPERS ||
+            all[i].kind == STEP_PROPOSED)
+            first = i;
+    }
+    sw_jw_list(w, "proposal");
+    for (uint32_t i = first; i < t->entries.n; i++) {
+        if (i == first || all[i].kind == STEP_AGREED || all[i].kind == STEP_DISAGREED)
+            put_entry(t, &all[i], w);
     }
     sw_jw_end(w);
 }
@@ -262,6 +291,7 @@ void sw_case_timeline_put(struct sw_call *call, int64_t number)
         add_step(&t, s);
     sw_engine_case(sw_call_engine(call), number, &now);
     put_entries(&t, &call->w);
+    put_proposal(&t, &call->w);
     put_stages(&t, sw_case_stage_of(sw_call_engine(call), now.state), &call->w);
     free(t.entries.at);
 }

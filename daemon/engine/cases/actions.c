@@ -8,25 +8,6 @@
 #include "engine/cases/cases_internal.h"
 #include <shouwang/base/i18n.h>
 
-/* Adds an event to the household's history which says that a measure of help was taken, so that
- * rules can read it. `measure` is the measure's name in cases.yaml, or empty if it is not listed
- * there. */
-static void record_measure(struct sw_engine *e, uint32_t index, struct sw_str measure)
-{
-    const struct sw_case *c = &e->cases->at[index];
-
-    sw_record_case_event(e, c->subject, e->rules->measure, measure, c->number, (int32_t)c->steps);
-}
-
-/* Adds an event to the household's history which says that it was visited, so that rules can read
- * it. A case adds at most one per day, since a corrected answer is not a second visit. */
-static void record_visit(struct sw_engine *e, uint32_t index)
-{
-    const struct sw_case *c = &e->cases->at[index];
-
-    sw_record_case_event(e, c->subject, e->rules->visit, SW_STR(""), c->number, e->today);
-}
-
 static enum sw_visit_finding verdict_of(enum sw_case_event event)
 {
     return event == ON_NEEDS_HELP || event == ON_HELPED ? VERDICT_TRUE
@@ -88,12 +69,18 @@ static bool hand_up(struct sw_engine *e, uint32_t index)
     return true;
 }
 
-/* Starts or stops monitoring the case's household, and adds a step if that is a change. */
-static void monitor(struct sw_engine *e, uint32_t index, bool on)
+/* Starts or stops monitoring the case's household, and adds a step if that is a change. `kind` is
+ * the category that the county has chosen, or NULL. */
+static void monitor(struct sw_engine *e, uint32_t index, bool on,
+                    const struct sw_monitored_kind *kind)
 {
     uint32_t subject = e->cases->at[index].subject;
 
-    if (!sw_is_area(subject) && sw_monitor(e, subject, on))
+    if (sw_is_area(subject) || !sw_monitor(e, subject, on, kind == NULL ? SW_STR("") : kind->name))
+        return;
+    if (kind != NULL)
+        sw_step(e, index, STEP_MONITORED, "登记为监测户：%.*s", SW_STR_ARG(kind->label));
+    else
         sw_step(e, index, STEP_MONITORED, on ? "登记为监测户" : "不再是监测户");
 }
 
@@ -119,11 +106,10 @@ static void mark_cleared(struct sw_engine *e, struct sw_case *c, bool said)
                        e->rules->workflow->outcome[c->outcome].name);
 }
 
-static uint8_t next_state(const struct sw_engine *e, struct sw_case *c,
-                          const struct sw_workflow_move *m)
+static uint8_t next_state(struct sw_engine *e, struct sw_case *c, const struct sw_workflow_move *m)
 {
     if (m->action != DO_NEXT_CHECK || ++c->checks < e->rules->workflow->n_checks)
-        return m->next;
+        return sw_case_target(e, c, m);
     return m->last;
 }
 
@@ -139,10 +125,11 @@ static void enter(struct sw_engine *e, uint32_t index, enum sw_case_event event,
     uint8_t before = c->state;
 
     c->state = next;
+    sw_procedure_follow(e, c, was, event);
     if ((now->cleared || now->end) && !was->cleared && event != ON_WITHDRAWN)
         mark_cleared(e, c, event < ON_BY_ENGINE || event == ON_DUE);
     if (now->cleared && !was->cleared)
-        monitor(e, index, false);
+        monitor(e, index, false, NULL);
     if (was->end && !now->end)
         sw_case_reopen(e, index);
     sw_case_task_end(e, index);
@@ -158,16 +145,19 @@ static void enter(struct sw_engine *e, uint32_t index, enum sw_case_event event,
 }
 
 /* Carries out the transition that the workflow defines for `event` in the current state of the case
- * with this index. The state must allow that event. */
-static void move(struct sw_engine *e, uint32_t index, enum sw_case_event event, uint32_t who)
+ * with this index. The state must allow that event. `kind` is as for monitor(). */
+static void move(struct sw_engine *e, uint32_t index, enum sw_case_event event, uint32_t who,
+                 const struct sw_monitored_kind *kind)
 {
     struct sw_case *c = sw_case_edit(e, index);
     const struct sw_workflow_move *m = &e->rules->workflow->move[c->state][event];
     uint8_t next = next_state(e, c, m);
+    const struct sw_workflow_state *usual = &e->rules->workflow->state[m->next];
+    bool avoids_ending = m->has_branch && next == m->then && (usual->cleared || usual->end);
 
     /* Set the case's outcome, unless the transition only asks the next informant. The outcome of
      * such a transition is set by sw_case_to_last(), when no informant is left. */
-    if (m->outcome != WORKFLOW_OUTCOMES && m->action != DO_ASK_NEXT)
+    if (m->outcome != WORKFLOW_OUTCOMES && m->action != DO_ASK_NEXT && !avoids_ending)
         c->outcome = m->outcome;
     if (m->action == DO_PROPOSE)
         c->proposer = who;
@@ -183,7 +173,7 @@ static void move(struct sw_engine *e, uint32_t index, enum sw_case_event event, 
     else if (event == ON_MEASURE || verdict_of(event) == VERDICT_TRUE)
         sw_clock_met(e, index, event);
     if (m->action == DO_MONITOR)
-        monitor(e, index, true);
+        monitor(e, index, true, kind);
     if (m->action == DO_ASK_NEXT)
         sw_case_ask_others(e, index);
     if (m->action == DO_HAND_UP && !hand_up(e, index))
@@ -198,7 +188,7 @@ void sw_case_by_engine(struct sw_engine *e, uint32_t index, enum sw_case_event e
         /* Mark the case's reason for closing as free text. The text itself is in the step that the
          * caller has just added to the case. */
         c->reason = REASON_FREE_TEXT;
-    move(e, index, event, SW_NONE);
+    move(e, index, event, SW_NONE, NULL);
 }
 
 void sw_case_to_last(struct sw_engine *e, uint32_t index, enum sw_case_event event)
@@ -222,41 +212,6 @@ bool sw_case_due(struct sw_engine *e, uint32_t index)
     sw_case_by_engine(e, index, ON_DUE);
     sw_case_changed(e, index);
     return true;
-}
-
-/* ---- measures ----------------------------------------------------------------------------- */
-
-bool sw_measure_fits(struct sw_engine *e, uint32_t subject, const struct sw_workflow_measure *m)
-{
-    size_t n;
-    const struct sw_hit *hits = sw_hits(e, subject, &n);
-    bool has_cause = false;
-
-    for (size_t i = 0; i < n; i++) {
-        const struct sw_rule *r = &e->rules->rule[hits[i].rule];
-
-        if (!sw_is_cause(e, &hits[i]))
-            continue;
-        has_cause = true;
-        if (m->categories >> r->category & 1)
-            return true;
-    }
-    /* No rule currently flags the subject, so there is no category of need that the measure of help
-     * would have to match. Any measure is acceptable. */
-    return !has_cause;
-}
-
-static void log_measure(struct sw_engine *e, uint32_t index, struct sw_str named)
-{
-    const struct sw_workflow *l = e->rules->workflow;
-    uint32_t i = sw_workflow_measure(l, named);
-
-    if (i == SW_NONE)
-        sw_step(e, index, STEP_MEASURE_UNLISTED, "“%.*s”不在措施目录里", SW_STR_ARG(named));
-    else if (!sw_measure_fits(e, e->cases->at[index].subject, &l->measure[i]))
-        sw_step(e, index, STEP_MEASURE_MISMATCH, "“%.*s”和预警的原因不对应",
-                SW_STR_ARG(l->measure[i].label));
-    record_measure(e, index, i == SW_NONE ? SW_STR("") : l->measure[i].name);
 }
 
 /* ---- checking an action ------------------------------------------------------------------- */
@@ -296,7 +251,7 @@ static struct sw_str persons_text(struct sw_engine *e, uint8_t by)
             sw_buf_printf(&out, "%s%s", out.n == 0 ? "" : "、",
                           sw_workflow_role_label((enum sw_workflow_role)r));
     }
-    return sw_buf_move(&out, &e->arena);
+    return out.n == 0 ? SW_STR("正在办的人") : sw_buf_move(&out, &e->arena);
 }
 
 static bool is_among(struct sw_str name, struct sw_str names)
@@ -330,6 +285,21 @@ static struct sw_str not_in_this_state(struct sw_engine *e, const struct sw_case
                    : sw_arena_printf(&e->arena, "现在是“%.*s”，不能这样办", SW_STR_ARG(st->label));
 }
 
+/* Returns the refusal for the first condition that `event` requires and the case does not meet, or
+ * an empty string. */
+static struct sw_str unmet_condition(struct sw_engine *e, const struct sw_case *c,
+                                     enum sw_case_event event)
+{
+    const uint8_t required = sw_case_required(e, c, event);
+    struct sw_str why = SW_STR("");
+
+    for (enum sw_condition i = 0; i < WORKFLOW_CONDITIONS && why.n == 0; i++) {
+        if ((required >> i & 1) != 0)
+            why = sw_condition_refusal(e, c, i);
+    }
+    return why;
+}
+
 /* Returns a Chinese sentence that says why a person with these `roles` may not take the action `a`
  * on the case with this index, or an empty string if the workflow allows it. */
 static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct sw_act *a,
@@ -338,10 +308,11 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
     const struct sw_case *c = &e->cases->at[index];
     const struct sw_workflow_move *m = &e->rules->workflow->move[c->state][event];
     const struct sw_subject *st = sw_subject_of(e, c->subject);
+    const uint8_t as_owner = sw_is_same_person(e, a->by, c->acting) ? SW_IS_OWNER : 0;
 
     if (m->next == WORKFLOW_REFUSED)
         return not_in_this_state(e, c);
-    if (m->by != 0 && (m->by & roles) == 0)
+    if (m->by != 0 && (m->by & (roles | as_owner)) == 0)
         return sw_arena_printf(&e->arena, "要由%.*s来办", SW_STR_ARG(persons_text(e, m->by)));
     if (m->other && sw_is_same_person(e, a->by, c->proposer))
         return sw_str(event == ON_NOT_TRUE ? "您已答过不属实，要由另一个人复核"
@@ -361,7 +332,13 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
     if (e->rules->workflow->state[c->state].end && sw_open_case(e, c->subject) != SW_NONE)
         return sw_arena_printf(&e->arena, "已办结，这户另有个案%u",
                                sw_case_number(e, sw_open_case(e, c->subject)));
-    return SW_STR("");
+    return unmet_condition(e, c, event);
+}
+
+static bool logs_measure(const struct sw_engine *e, const struct sw_case *c,
+                         enum sw_case_event event)
+{
+    return e->rules->workflow->move[c->state][event].action == DO_MEASURE;
 }
 
 /* Checks whether the action is a finding from a visit that was not requested: informants are still
@@ -416,7 +393,8 @@ static void note(struct sw_engine *e, uint32_t index, const struct sw_act *a,
     enum sw_visit_finding said =
         grants(&e->rules->workflow->state[c->state], event) ? VERDICT_TRUE : verdict_of(a->event);
 
-    sw_step_by(e, index, (enum sw_step)a->event, sw_intern_text(ids, a->by), words_of(e, a));
+    sw_step_by(e, index, (enum sw_step)a->event, sw_intern_text(ids, a->by),
+               logs_measure(e, c, event) ? sw_measure_text(e, c, a) : words_of(e, a));
     if (event == ON_CONTRADICTED)
         sw_step(e, index, STEP_CONTRADICTED, "和 %.*s 说的不一致，由上一级裁定",
                 SW_STR_ARG(sw_intern_text(ids, c->verdict_by)));
@@ -510,21 +488,24 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
     undo_slip(e, index, a);
     event = effective_event(e, c, a, roles);
     why = why_not(e, index, a, event, roles);
+    if (why.n == 0)
+        why =
+            logs_measure(e, c, event) ? sw_measure_refusal(e, c, a) : sw_category_refusal(e, c, a);
     if (why.n > 0)
         return refuse(e, index, a, why);
     c->asked_of = SW_NONE;
     sw_case_changed(e, index);
     if (event == ON_NOT_TRUE && !was_voted_closed && sw_needs_confirmation(e, c, a->by, roles)) {
         ask_to_confirm(e, index, a);
-        record_visit(e, index);
+        sw_record_visit(e, c->subject, c->number);
         return SW_STR("");
     }
     note(e, index, a, event);
     if (verdict_of(a->event) != VERDICT_NONE)
-        record_visit(e, index);
-    if (e->rules->workflow->move[c->state][event].action == DO_MEASURE)
-        log_measure(e, index, a->measure);
-    move(e, index, event, a->by);
+        sw_record_visit(e, c->subject, c->number);
+    if (logs_measure(e, c, event))
+        sw_measure_log(e, index, a);
+    move(e, index, event, a->by, sw_category_chosen(e, c, a));
     return SW_STR("");
 }
 
@@ -659,6 +640,10 @@ enum sw_verdict sw_case_act_apply(struct sw_engine *e, const struct sw_envelope 
     if (a.reason_digit > 0)
         a.text = SW_STR("");
     a.measure = request.measure;
+    a.provider = request.provider;
+    a.amount = request.amount;
+    a.delivered = request.delivered;
+    a.category = request.category;
     read_if_state(e, index, request.if_state, &a);
     a.if_step = request.if_step;
     if (sw_case_needs_detail(e, index, &a))

@@ -171,6 +171,8 @@ uint32_t sw_case_add(struct sw_engine *e, uint32_t subject)
                                           .asked_of = SW_NONE,
                                           .cleared = SW_DAY_NEVER,
                                           .closed = SW_DAY_NEVER,
+                                          .entry_due = SW_DAY_NEVER,
+                                          .notice_ends = SW_DAY_NEVER,
                                           .state = e->rules->workflow->start};
     begin(e, e->cases->n - 1, false);
     return e->cases->n - 1;
@@ -622,6 +624,8 @@ static void restart_case(struct sw_engine *e, uint32_t index)
 {
     sw_case_task_end(e, index);
     sw_case_edit(e, index)->nearest = OF_HOUSEHOLD;
+    sw_case_edit(e, index)->entry_due = SW_DAY_NEVER;
+    sw_case_edit(e, index)->notice_ends = SW_DAY_NEVER;
     sw_clock_restart(e, index);
 }
 

@@ -92,6 +92,9 @@ struct sw_case {
      * before that, and for a case that was withdrawn. */
     sw_day cleared;
     sw_day closed;
+    /* The last day allowed for the entry procedure, and the last day of a public notice. Each is
+     * SW_DAY_NEVER unless the case is in that procedure or notice. */
+    sw_day entry_due, notice_ends;
     /* `state` and `outcome` are indexes into the workflow's states and outcomes. `level` is the
      * subject's alert level, and `alerted_level` is the level that people were last alerted
      * about. */
@@ -206,6 +209,11 @@ struct sw_act {
     uint8_t reason_digit;
     /* The name or label of the measure of help that the person reports, or empty. */
     struct sw_str measure;
+    struct sw_str provider; /* who provided the measure; empty for its usual provider */
+    int64_t amount;         /* the measure's value in fen, or 0 */
+    sw_day delivered;       /* when the measure reached the household; 0 for today */
+    /* The chosen category of monitored households: its name, or the beginning of its label. */
+    struct sw_str category;
     /* True if this action on a case is an informant's vote, and not the result of a visit or a
      * decision on the case. */
     bool is_vote;
@@ -362,9 +370,6 @@ bool sw_case_needs_detail(const struct sw_engine *e, uint32_t index, const struc
 /* Checks whether the cadre may take the action `event` on the case now, and whether it would have
  * any effect. The workbench uses this to choose which buttons to show. */
 bool sw_case_offers(struct sw_engine *e, uint32_t index, uint32_t cadre, enum sw_case_event event);
-/* Checks whether a measure of help suits the subject, that is, whether it is meant for the category
- * of one of the rules that hold for it. Returns true if no rule holds. */
-bool sw_measure_fits(struct sw_engine *e, uint32_t subject, const struct sw_workflow_measure *m);
 /* Triggers a workflow event on the engine's behalf. The caller must know that the case's state
  * allows the event. */
 void sw_case_by_engine(struct sw_engine *e, uint32_t index, enum sw_case_event event);
@@ -471,8 +476,8 @@ void sw_clocks_rules(struct sw_engine *e, const struct sw_calendar *was);
  * handed over at once. */
 void sw_clocks_end_backfill(struct sw_engine *e, bool has_backlog);
 /* Pauses the countdown to the case's deadline until an instant or, with SW_TIME_NEVER, until
- * sw_clock_resume(). Returns false if the countdown is not running, is paused already, or `until`
- * is not in the future. */
+ * sw_clock_resume(). Returns false if the countdown is not running, is paused already or times a
+ * public notice, or if `until` is not in the future. */
 bool sw_clock_pause(struct sw_engine *e, uint32_t index, sw_time until);
 /* Resumes the paused countdown to the case's deadline, with as much time left as it had. Returns
  * false if it was not paused. */

@@ -3,6 +3,7 @@
 #define ENGINE_CASES_INTERNAL_H
 
 #include "engine/cases/decisions.h"
+#include "engine/cases/procedure.h"
 
 /* For how many days a closed case bears on the household's next one. */
 enum { RELAPSE_DAYS = 365 };

@@ -155,6 +155,7 @@ void sw_clock_start(struct sw_engine *e, uint32_t index, struct sw_until due)
 {
     struct sw_case *c = sw_case_edit(e, index);
 
+    due = sw_procedure_deadline(e, c, e->now, due);
     c->due = due.at;
     c->wake = SW_TIME_NEVER;
     c->clock = (struct sw_clock){
@@ -188,6 +189,10 @@ void sw_clock_follow(struct sw_engine *e, uint32_t index, uint8_t state_before)
     const struct sw_workflow_state *s = &e->rules->workflow->state[c->state];
     struct sw_until due = sw_case_deadline(e, c->subject, c->state, c->level, e->now, NULL);
 
+    if (s->lasts > 0) {
+        sw_clock_start(e, index, due);
+        return;
+    }
     if (s->clock == CLOCK_CHECKS)
         due = (struct sw_until){sw_workflow_recheck(e->rules, c->cleared, c->checks), PACE_WALL};
     if (s->clock != CLOCK_KEEP)
@@ -212,7 +217,9 @@ void sw_clock_follow(struct sw_engine *e, uint32_t index, uint8_t state_before)
 static bool is_reached_by(const struct sw_workflow *l, uint8_t state, enum sw_case_event event)
 {
     for (size_t from = 0; from < l->n_states; from++) {
-        if (from != state && l->move[from][event].next == state)
+        const struct sw_workflow_move *m = &l->move[from][event];
+
+        if (from != state && (m->next == state || (m->has_branch && m->then == state)))
             return true;
     }
     return false;
@@ -226,12 +233,12 @@ void sw_clock_met(struct sw_engine *e, uint32_t index, enum sw_case_event event)
 {
     const struct sw_case *c = &e->cases->at[index];
     const struct sw_workflow *l = e->rules->workflow;
+    const struct sw_until full = sw_workflow_deadline(e->rules, c->state, c->level, c->clock.began);
 
     if (sw_case_waits(e, c) || l->state[c->state].clock <= CLOCK_CHECKS || c->clock.paused > 0)
         return;
     if ((event == ON_MEASURE && is_reached_by(l, c->state, event)) ||
-        (c->clock.spent == 0 &&
-         c->due < sw_workflow_deadline(e->rules, c->state, c->level, c->clock.began).at))
+        (c->clock.spent == 0 && c->due < sw_procedure_deadline(e, c, c->clock.began, full).at))
         sw_clock_follow(e, index, l->start);
 }
 
@@ -385,7 +392,8 @@ bool sw_clock_pause(struct sw_engine *e, uint32_t index, sw_time until)
 {
     const struct sw_clock *k = &e->cases->at[index].clock;
 
-    if (!k->runs || k->paused > 0 || until <= e->now)
+    if (!k->runs || k->paused > 0 || until <= e->now ||
+        sw_case_is_on_notice(e, &e->cases->at[index]))
         return false;
     pause_clock(e, index, until);
     return true;
@@ -745,6 +753,8 @@ struct sw_str sw_clock_left(struct sw_engine *e, uint32_t index)
             (late ? passed(e, &c->clock, c->due, e->now) : passed(e, &c->clock, e->now, c->due)) /
                 hour,
             "个工作小时");
+    if (c->clock.pace == PACE_WALL && (day == c->entry_due || day == c->notice_ends))
+        return left_words(e, late, late ? e->today - day : day - e->today, "天");
     if (c->clock.pace == PACE_WALL)
         return left_words(e, late, late ? (e->now - c->due) / hour : (c->due - e->now) / hour,
                           "小时");

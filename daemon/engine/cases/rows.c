@@ -56,6 +56,8 @@ static const struct sw_member case_columns[] = {
     VOTE("4", 3),
     VOTE("5", 4),
     CASE("visit_wanted", visit_wanted, IS_TIME),
+    CASE("entry_due", entry_due, IS_DAY),
+    CASE("notice_ends", notice_ends, IS_DAY),
 };
 
 static void persist_case(struct sw_engine *e, uint64_t index)

@@ -59,24 +59,6 @@ bool sw_is_bulk_denial(const struct sw_engine *e, uint32_t index, const struct s
            is_red(e, c);
 }
 
-/* Checks whether an assistance measure (a measure.logged event) was recorded for the case's
- * household on or after the day on which the case opened. */
-static bool has_measure(const struct sw_engine *e, const struct sw_case *c)
-{
-    const struct sw_schema *s = e->rules->schema;
-    struct sw_value field[SW_FIELDS_MAX];
-    struct sw_cursor at = {.stream = e->rules->measure, .buffer = field};
-
-    if (e->rules->measure == 0)
-        return false;
-    sw_history_open(&e->registry.household[c->subject].history, &at);
-    while (sw_history_next(&s->streams[e->rules->measure], &at)) {
-        if (at.day >= sw_zone_day(s->zone, c->opened))
-            return true;
-    }
-    return false;
-}
-
 /* Checks whether the household was found in need and help for it has begun. The workflow state
  * alone does not show this, because some answers lead back to earlier states. A first answer of
  * "helped already" does not count, since it may be a typing error that its author can correct. */
@@ -85,7 +67,8 @@ static bool has_help_begun(const struct sw_engine *e, const struct sw_case *c)
     const struct sw_workflow *l = e->rules->workflow;
 
     return c->verdict == VERDICT_TRUE &&
-           (c->proposer != SW_NONE || has_measure(e, c) ||
+           (c->proposer != SW_NONE ||
+            sw_has_measure(e, c->subject, sw_zone_day(e->rules->schema->zone, c->opened)) ||
             (l->move[c->state][ON_PROPOSED].next != WORKFLOW_REFUSED &&
              c->state != l->move[l->start][ON_HELPED].next));
 }

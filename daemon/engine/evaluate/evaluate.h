@@ -108,7 +108,7 @@ struct sw_own_event {
     sw_time at;
     /* If this event records a decision of the engine, such as an alert, the household's score at
      * the time. If it records the start or end of the household's monitoring, 1 for the start.
-     * Otherwise 0. */
+     * For a measure of help, its amount in fen. Otherwise 0. */
     double score;
     /* The id of this event, which the engine itself has generated. It is unique among the
      * household's events of the same type. */
@@ -270,11 +270,15 @@ void sw_record_decision(struct sw_engine *e, uint32_t subject, enum sw_decision 
  * Those from before the household's level last fell normally (alert.eased) stay. Call it when the
  * level has fallen because the data behind it was retracted. */
 void sw_retract_alerts(struct sw_engine *e, uint32_t subject, uint8_t level);
-/* Adds an event of the type `stream` to the household's history, for a measure of help or a visit
- * in the case `number`. `kind` fills the event's field of that name. A second call with the same
- * `number` and `serial` has no effect, and neither has a call for an area or with `stream` 0. */
-void sw_record_case_event(struct sw_engine *e, uint32_t subject, uint16_t stream,
-                          struct sw_str kind, uint32_t number, int32_t serial);
+/* Adds a visit in the case `number` to the household's history, so that rules can read it. A case
+ * adds at most one per day, since a corrected answer is not a second visit. Does nothing for an
+ * area, or if the schema has no such event. */
+void sw_record_visit(struct sw_engine *e, uint32_t subject, uint32_t number);
+/* Adds a measure of help to the household's history. `id` must be unique within the household,
+ * `kind` is a name from cases.yaml or empty, and `fen` is the amount or 0. Does nothing for an
+ * area, or if the schema has no such event. */
+void sw_record_measure(struct sw_engine *e, uint32_t subject, struct sw_str id, struct sw_str kind,
+                       int64_t fen);
 /* Adds an event of the type `st` to the household's history, for a hardship that was reported in a
  * text reply and that a clerk has assigned to this household. `kind` fills the event's field of
  * that name. */
@@ -284,8 +288,12 @@ void sw_record_self_report(struct sw_engine *e, uint32_t household, const struct
 void sw_record_facts(struct sw_engine *e, uint32_t household, struct sw_str facts);
 /* Records the county's decision to start or stop monitoring the household, as a fact dated today.
  * The fact holds until the register reports another value. Returns false if the fact has that value
- * already or is not in the schema. */
-bool sw_monitor(struct sw_engine *e, uint32_t household, bool on);
+ * already or is not in the schema. `kind` names the household's new category; if it is empty,
+ * `kinds` of cases.yaml decides. */
+bool sw_monitor(struct sw_engine *e, uint32_t household, bool on, struct sw_str kind);
+/* Returns today's value of one of the household facts that the engine knows by name, such as
+ * FACT_KIND. The value is unknown if the schema does not declare that fact. */
+struct sw_value sw_known_fact(const struct sw_engine *e, uint32_t household, uint32_t which);
 /* Returns today's value of the household's fact `monitored`, or false if it is unknown. */
 bool sw_is_monitored(const struct sw_engine *e, uint32_t household);
 /* Puts a persisted event of the engine back into the household's history during replay. Ignores the

@@ -86,6 +86,8 @@ static void read_row(struct sw_engine *e, const struct sw_stream *st,
             ev->value[i] = sw_value_double(row->score);
         else if (st->of_engine || sw_str_is(f->name, "kind"))
             ev->value[i] = word_of(f, row->word);
+        else if (f->type == SW_FMONEY && sw_str_is(f->name, "amount") && row->score > 0)
+            ev->value[i] = sw_value_money((int64_t)row->score);
         else
             ev->value[i] = sw_value_unknown(0);
     }
@@ -218,15 +220,22 @@ void sw_retract_alerts(struct sw_engine *e, uint32_t subject, uint8_t level)
     }
 }
 
-void sw_record_case_event(struct sw_engine *e, uint32_t subject, uint16_t stream,
-                          struct sw_str kind, uint32_t number, int32_t serial)
+void sw_record_visit(struct sw_engine *e, uint32_t subject, uint32_t number)
 {
-    struct sw_own_event row = {.word = kind};
+    struct sw_own_event row = {.id = sw_arena_printf(&e->arena, "%u/%d", number, e->today),
+                               .word = SW_STR("")};
 
-    if (stream == 0 || sw_is_area(subject))
-        return;
-    row.id = sw_arena_printf(&e->arena, "%u/%d", number, serial);
-    record_and_persist(e, subject, &e->rules->schema->streams[stream], &row);
+    if (e->rules->visit != 0 && !sw_is_area(subject))
+        record_and_persist(e, subject, &e->rules->schema->streams[e->rules->visit], &row);
+}
+
+void sw_record_measure(struct sw_engine *e, uint32_t subject, struct sw_str id, struct sw_str kind,
+                       int64_t fen)
+{
+    struct sw_own_event row = {.id = id, .word = kind, .score = (double)fen};
+
+    if (e->rules->measure != 0 && !sw_is_area(subject))
+        record_and_persist(e, subject, &e->rules->schema->streams[e->rules->measure], &row);
 }
 
 void sw_record_self_report(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
@@ -248,9 +257,7 @@ void sw_record_facts(struct sw_engine *e, uint32_t household, struct sw_str fact
 
 /* ---- monitoring --------------------------------------------------------------------------- */
 
-/* Returns today's value of one of the household facts that the engine knows by name, such as
- * FACT_KIND. The value is unknown if the schema does not declare that fact. */
-static struct sw_value fact_of(const struct sw_engine *e, uint32_t household, uint32_t which)
+struct sw_value sw_known_fact(const struct sw_engine *e, uint32_t household, uint32_t which)
 {
     const struct sw_stream *facts = &e->rules->schema->streams[SW_FACTS];
     struct sw_value value[SW_FIELDS_MAX];
@@ -264,7 +271,7 @@ static struct sw_value fact_of(const struct sw_engine *e, uint32_t household, ui
 
 bool sw_is_monitored(const struct sw_engine *e, uint32_t household)
 {
-    struct sw_value v = fact_of(e, household, FACT_MONITORED);
+    struct sw_value v = sw_known_fact(e, household, FACT_MONITORED);
 
     return v.kind == SW_KBOOL && v.b;
 }
@@ -275,7 +282,7 @@ static struct sw_str kind_then(const struct sw_engine *e, uint32_t household)
 {
     const struct sw_workflow *l = e->rules->workflow;
     const struct sw_field *fields = e->rules->schema->streams[SW_FACTS].fields;
-    struct sw_value v = fact_of(e, household, FACT_KIND);
+    struct sw_value v = sw_known_fact(e, household, FACT_KIND);
 
     for (size_t i = 0; v.kind == SW_KENUM && i < l->n_kinds; i++) {
         if (sw_str_eq(fields[e->rules->fact[FACT_KIND]].of->items[v.i].name, l->kind[i].before))
@@ -284,10 +291,11 @@ static struct sw_str kind_then(const struct sw_engine *e, uint32_t household)
     return SW_STR("");
 }
 
-bool sw_monitor(struct sw_engine *e, uint32_t household, bool on)
+bool sw_monitor(struct sw_engine *e, uint32_t household, bool on, struct sw_str kind)
 {
     const struct sw_stream *facts = &e->rules->schema->streams[SW_FACTS];
-    struct sw_own_event row = {.score = on, .word = on ? kind_then(e, household) : SW_STR("")};
+    struct sw_own_event row = {.score = on,
+                               .word = on && kind.n == 0 ? kind_then(e, household) : kind};
 
     if (e->rules->fact[FACT_MONITORED] == SW_NONE || sw_is_monitored(e, household) == on)
         return false;

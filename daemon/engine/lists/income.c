@@ -21,14 +21,6 @@ bool sw_engine_has_income_line(const struct sw_engine *e)
     return e->rules->figure[FIGURE_LEFT] != NULL && e->rules->figure[FIGURE_LINE] != NULL;
 }
 
-double sw_figure(const struct sw_engine *e, enum sw_figure which, struct sw_frame *f)
-{
-    struct sw_value v =
-        e->rules->figure[which] == NULL ? sw_value_unknown(0) : sw_eval(e->rules->figure[which], f);
-
-    return v.kind == SW_KDOUBLE ? v.d : NAN;
-}
-
 /* Rounds a figure down. Returns 0 for an unknown one, and for one that is absurdly large. */
 static int64_t whole(double figure)
 {

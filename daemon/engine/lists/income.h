@@ -6,9 +6,6 @@
 #include "engine/state/state.h"
 #include <shouwang/engine/income.h>
 
-/* Evaluates one of the ruleset's figures for the household whose frame is `f`. Returns NAN if the
- * rules do not define it or its value is unknown. */
-double sw_figure(const struct sw_engine *e, enum sw_figure which, struct sw_frame *f);
 /* Writes the member "income" for a household: "text", which says everything in Chinese, "below",
  * and those of "left", "left_own" and "line" that are known, in yuan. Writes nothing for an area, a
  * merged or erased household, or rules without an income line. Invalidates the frame from the last

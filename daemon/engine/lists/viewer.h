@@ -44,6 +44,11 @@ void sw_viewer_row(struct sw_engine *view, const struct sw_viewer *v, uint32_t i
 /* Writes the members of sw_viewer_household_row() for the household with this index. */
 void sw_household_row(struct sw_engine *view, uint32_t household, struct sw_jw *w);
 
+/* Writes what an approver needs to know of a household, as members of the open object: "kind",
+ * "size", "members", the figures of income and costs, and "assets", each with "label" and "text".
+ */
+void sw_household_means(struct sw_engine *view, uint32_t household, struct sw_jw *w);
+
 /* Returns an array with one byte for each household, which is not 0 for the current households of
  * the viewer's set SW_HOUSEHOLDS_OWN. The caller frees it. */
 uint8_t *sw_own_households(const struct sw_engine *e, const struct sw_viewer *v);

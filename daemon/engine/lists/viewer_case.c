@@ -1,5 +1,6 @@
 /* viewer_case.c - the page of one case for one user: its subject, the request to that user, and the
  * possible answers. */
+#include "engine/cases/procedure.h"
 #include "engine/lists/income.h"
 #include "engine/lists/viewer.h"
 #include <shouwang/engine/worklist.h>
@@ -67,24 +68,64 @@ static void put_choice(struct sw_jw *w, struct sw_str label)
         sw_jw_str(w, label);
 }
 
-/* Writes one answer button of a case's web page as a JSON object. If the answer needs a reason or a
- * measure of help, the member "field" says which, and "choices" suggests values for it. */
+/* Writes the member "measures": all measures of help, those that fit the case's causes first. */
+static void put_measures(const struct page *p, const struct sw_workflow_move *move)
+{
+    const struct sw_workflow *l = p->e->rules->workflow;
+
+    sw_jw_list(p->w, "measures");
+    for (int fits = 1; fits >= 0; fits--) {
+        for (const struct sw_workflow_measure *m = l->measure; m < l->measure + l->n_measures;
+             m++) {
+            if (sw_measure_fits(p->e, p->c->subject, m) != fits)
+                continue;
+            sw_jw_object(p->w);
+            sw_jw_member(p->w, "label", m->label);
+            sw_jw_flag(p->w, "needs_reason", move->fits && !fits);
+            sw_jw_end(p->w);
+        }
+    }
+    sw_jw_end(p->w);
+}
+
+static void put_categories(const struct page *p, const struct sw_workflow_move *move)
+{
+    const struct sw_workflow *l = p->e->rules->workflow;
+
+    sw_jw_list(p->w, "categories");
+    for (size_t i = 0; i < l->n_monitored_kinds; i++) {
+        if (sw_category_is_offered(p->e, p->c, move, &l->monitored_kind[i]))
+            sw_jw_str(p->w, l->monitored_kind[i].label);
+    }
+    sw_jw_end(p->w);
+}
+
+/* Writes one answer button of a case's web page as a JSON object. If the answer needs more than a
+ * tap, "field" says what: a "measure" or "category", to be chosen in a form from "measures" or
+ * "categories", or a text, for which "choices" has suggestions. */
 static void put_button(const struct page *p, const struct button *b, bool is_vote)
 {
     const struct sw_workflow *l = p->e->rules->workflow;
+    const struct sw_workflow_move *move = &l->move[p->c->state][b->event];
     const struct sw_act act = {.event = b->event, .is_vote = is_vote};
     uint8_t digit = sw_workflow_digit(l, (uint8_t)b->event);
 
     sw_jw_object(p->w);
     sw_jw_member(p->w, "act", sw_str(sw_case_event_name(b->event)));
-    sw_jw_member(p->w, "label", sw_str(b->label));
+    sw_jw_member(p->w, "label", move->button.n > 0 ? move->button : sw_str(b->label));
     if (digit < SW_COUNTOF(l->answer))
         sw_jw_member(p->w, "sms", sw_arena_printf(&p->e->arena, "%u %u", p->c->number, digit));
-    if (sw_case_needs_detail(p->e, p->index, &act)) {
+    if (move->action == DO_MEASURE && l->n_measures > 0) {
+        sw_jw_member(p->w, "field", SW_STR("measure"));
+        sw_jw_flag(p->w, "asks_measure", true);
+        put_measures(p, move);
+    } else if (sw_category_refusal(p->e, p->c, &act).n > 0) {
+        sw_jw_member(p->w, "field", SW_STR("category"));
+        sw_jw_flag(p->w, "asks_category", true);
+        put_categories(p, move);
+    } else if (sw_case_needs_detail(p->e, p->index, &act)) {
         sw_jw_member(p->w, "field", sw_str(b->event == ON_MEASURE ? "measure" : "reason"));
         sw_jw_list(p->w, "choices");
-        for (size_t i = 0; b->event == ON_MEASURE && i < l->n_measures; i++)
-            put_choice(p->w, l->measure[i].label);
         for (size_t i = 1; b->event == ON_NOT_TRUE && i < WORKFLOW_REASONS; i++)
             put_choice(p->w, l->reason[i]);
         sw_jw_end(p->w);
@@ -189,6 +230,54 @@ struct sw_str sw_measure_label(const struct sw_engine *e, struct sw_str name)
     return name;
 }
 
+struct sw_str sw_move_label(const struct sw_engine *e, struct sw_str state, struct sw_str event)
+{
+    const struct sw_workflow *l = e->rules->workflow;
+    uint8_t from = sw_workflow_state(l, state);
+    uint8_t on = sw_workflow_event(event);
+
+    return from == WORKFLOW_REFUSED || on == CASE_EVENTS ? SW_STR("") : l->move[from][on].button;
+}
+
+/* Writes the member "conditions": what is required for proposing to end the help, or for agreeing.
+ * It explains why such a button is missing. */
+static void put_conditions(const struct page *p)
+{
+    const int required =
+        sw_case_required(p->e, p->c, ON_PROPOSED) | sw_case_required(p->e, p->c, ON_AGREED);
+
+    sw_jw_list(p->w, "conditions");
+    for (enum sw_condition i = 0; i < WORKFLOW_CONDITIONS; i++) {
+        struct sw_str why;
+
+        if ((required >> i & 1) == 0)
+            continue;
+        why = sw_condition_refusal(p->e, p->c, i);
+        sw_jw_object(p->w);
+        sw_jw_member(p->w, "text", why.n > 0 ? why : sw_str(sw_workflow_condition_labels[i]));
+        sw_jw_flag(p->w, "is_met", why.n == 0);
+        sw_jw_end(p->w);
+    }
+    sw_jw_end(p->w);
+}
+
+/* Writes the members "means" and "entry_due" while a decision about the household is under way. */
+static void put_procedure(const struct page *p, const struct sw_workflow_state *st)
+{
+    bool is_deciding = st->procedure != PROCEDURE_NONE || (st->asks && !st->waits && !st->cleared);
+    char day[SW_DATE_SIZE];
+
+    if (!is_deciding || sw_is_area(p->c->subject))
+        return;
+    sw_jw_map(p->w, "means");
+    sw_household_means(p->e, p->c->subject, p->w);
+    sw_jw_end(p->w);
+    if (p->c->entry_due == SW_DAY_NEVER)
+        return;
+    sw_jw_member(p->w, "entry_due", sw_str(sw_date_format(p->c->entry_due, day)));
+    sw_jw_flag(p->w, "is_entry_late", p->e->today > p->c->entry_due);
+}
+
 static void put_helps(const struct page *p)
 {
     const struct sw_workflow *l = p->e->rules->workflow;
@@ -253,12 +342,14 @@ struct sw_str sw_viewer_case(const struct sw_engine *e, const struct sw_viewer *
     } else if (vote != NULL && !sees_all) {
         sw_jw_member(w, "asks", SW_STR("已经问完了，谢谢你"));
     } else {
-        sw_jw_member(w, "asks", sw_str(request_text(&p, st)));
+        sw_jw_member(w, "asks", st->hint.n > 0 ? st->hint : sw_str(request_text(&p, st)));
         put_acts(&p, st->waits ? before_a_visit : st->cleared ? of_a_recheck : after_it, false);
     }
     if (sees_all)
         sw_income_put(p.e, p.c->subject, w);
     if (sees_all && !st->end) {
+        put_procedure(&p, st);
+        put_conditions(&p);
         put_helps(&p);
         put_contacts(&p, v);
     }

@@ -16,9 +16,9 @@ static enum sw_case_stage stage_of(const struct sw_workflow_state *st)
         return SW_STAGE_ALERT;
     if (st->waits)
         return SW_STAGE_VISIT;
-    if (st->cleared || st->role == ROLE_OTHER)
+    if (st->cleared || st->role == ROLE_OTHER || st->procedure == PROCEDURE_EXIT)
         return SW_STAGE_CLEARANCE;
-    return st->asks ? SW_STAGE_REVIEW : SW_STAGE_HELP;
+    return st->asks || st->procedure == PROCEDURE_ENTRY ? SW_STAGE_REVIEW : SW_STAGE_HELP;
 }
 
 enum sw_case_stage sw_case_stage_of(const struct sw_engine *e, struct sw_str state)
@@ -152,7 +152,9 @@ bool sw_viewer_approves(struct sw_engine *view, const struct sw_viewer *v, uint3
     is_at_level = c->acting == SW_NONE || sw_viewer_is(view, v, c->acting) ||
                   (sw_case_roles(view, index, cadre) &
                    SW_IS(ROLE_CADRE + sw_role_at(view, c->role)->of - OF_HOUSEHOLD)) != 0;
-    return is_at_level && sw_case_offers(view, index, cadre, st->waits ? ON_NOT_TRUE : ON_AGREED);
+    return is_at_level &&
+           (sw_case_offers(view, index, cadre, st->waits ? ON_NOT_TRUE : ON_AGREED) ||
+            (st->required != 0 && sw_case_offers(view, index, cadre, ON_DISAGREED)));
 }
 
 static bool is_only(const struct sw_engine *e, const struct sw_case *c, struct sw_str only)

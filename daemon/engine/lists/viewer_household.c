@@ -223,6 +223,32 @@ static void put_members(struct sw_engine *e, uint32_t household, struct sw_jw *w
     sw_jw_end(w);
 }
 
+void sw_household_means(struct sw_engine *view, uint32_t household, struct sw_jw *w)
+{
+    static const char *const assets[] = {"car", "town_house", "business", "public_salary"};
+    struct facts all;
+
+    read_facts(view, household, &all);
+    put_fact(view, &all, "kind", w);
+    sw_jw_member_int(w, "size", sw_household_size(view, household));
+    put_money(view, household, &all, w);
+    put_members(view, household, w);
+    sw_jw_list(w, "assets");
+    for (uint32_t i = 0, field; i < SW_COUNTOF(assets); i++) {
+        const struct sw_field *f = sw_stream_field(all.stream, sw_str(assets[i]), &field);
+
+        if (f == NULL)
+            continue;
+        sw_jw_object(w);
+        sw_jw_member(w, "label", f->label);
+        sw_jw_member(w, "text",
+                     all.value[field].kind == SW_KUNKNOWN ? SW_STR("不详")
+                                                          : value_text(view, f, all.value[field]));
+        sw_jw_end(w);
+    }
+    sw_jw_end(w);
+}
+
 static void put_cases(struct sw_engine *e, const struct sw_viewer *v, uint32_t household,
                       struct sw_jw *w)
 {

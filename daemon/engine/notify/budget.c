@@ -33,6 +33,12 @@ static sw_time at_minute(const struct sw_engine *e, sw_day day, int32_t minute)
     return sw_zone_midnight(e->rules->schema->zone, day) + (sw_time)minute * 60 * SW_SECOND;
 }
 
+bool sw_is_paperwork(const struct sw_engine *e, const struct sw_notice *n)
+{
+    return n->kind == NOTICE_ASK &&
+           e->rules->workflow->state[sw_case_at(e, n->index)->state].procedure != PROCEDURE_NONE;
+}
+
 sw_time sw_quiet_until(const struct sw_engine *e, const struct sw_notice *n)
 {
     const struct sw_quiet_hours *h = hours_of(e, n);
@@ -41,8 +47,8 @@ sw_time sw_quiet_until(const struct sw_engine *e, const struct sw_notice *n)
     sw_time from = at_minute(e, today, h->from);
     sw_time until = at_minute(e, today, h->until);
 
-    if (h->from == h->until ||
-        (n->index != SW_NONE && (e->rules->sending.quiet_levels >> sw_notice_level(e, n) & 1) == 0))
+    if (h->from == h->until || (n->index != SW_NONE && !sw_is_paperwork(e, n) &&
+                                (e->rules->sending.quiet_levels >> sw_notice_level(e, n) & 1) == 0))
         return 0;
     if (over_night && e->now >= from)
         return at_minute(e, today + 1, h->until);

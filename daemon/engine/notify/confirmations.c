@@ -4,6 +4,7 @@
  * One message covers all answers since the previous confirmation. It is sent at once by day, and in
  * the morning for answers that came at night. It is worded when it is sent, so it describes the
  * case as it is then. */
+#include "engine/cases/procedure.h"
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/utf8.h>
 
@@ -89,9 +90,9 @@ static const struct sw_workflow_measure *advice(const struct sw_engine *e, uint3
 }
 
 /* Checks whether recording an aid measure would move the case to its next state. */
-static bool wants_measure(const struct sw_engine *e, const struct sw_case *c)
+static bool wants_measure(struct sw_engine *e, const struct sw_case *c)
 {
-    uint8_t next = e->rules->workflow->move[c->state][ON_MEASURE].next;
+    uint8_t next = sw_case_target(e, c, &e->rules->workflow->move[c->state][ON_MEASURE]);
 
     return c->closed == SW_DAY_NEVER && next != WORKFLOW_REFUSED && next != c->state;
 }

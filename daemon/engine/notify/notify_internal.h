@@ -310,6 +310,9 @@ void sw_ending_schedule(struct sw_engine *e, struct sw_notice *n);
 
 /* Returns the end of the quiet hours that apply to the notice now, or 0 if none apply. */
 sw_time sw_quiet_until(const struct sw_engine *e, const struct sw_notice *n);
+/* Checks whether the notice asks for a step of entry or exit. That can wait for the morning even on
+ * a red case, which matters because a public notice ends at midnight. */
+bool sw_is_paperwork(const struct sw_engine *e, const struct sw_notice *n);
 /* Returns the next time at which people are sent the morning's summary of their delayed notices. */
 sw_time sw_digest_at(const struct sw_engine *e);
 /* Returns when a notice that goes into a once-a-day message (questions, overdue cases) is due: at

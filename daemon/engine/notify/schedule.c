@@ -113,7 +113,7 @@ static void schedule(struct sw_engine *e, struct sw_notice *n)
     }
     if (sw_is_for_overdue_digest(e, n))
         delay(e, n, WAIT_OVERDUE, sw_daily_text_at(e, n), "督办每天汇总一次");
-    else if (!urgent && (until = sw_quiet_until(e, n)) != 0)
+    else if ((!urgent || sw_is_paperwork(e, n)) && (until = sw_quiet_until(e, n)) != 0)
         delay(e, n, WAIT_QUIET, until, "免打扰时段");
     else if (n->missed)
         sw_notice_wait(e, n, WAIT_BUDGET, e->now, SW_STR(""));

@@ -70,8 +70,8 @@ static bool is_han(const struct scan *c, size_t at)
 }
 
 /* Returns the length in bytes of the longest word from the rule files that begins at offset `at` of
- * the reply, or 0. These words are the reply keywords and the names of assistance measures, rules
- * and levels. */
+ * the reply, or 0. These words are the reply keywords and the names of assistance measures,
+ * categories, rules and levels. */
 static size_t rule_word_at(const struct scan *c, size_t at)
 {
     const struct sw_ruleset *rs = c->e->rules;
@@ -86,6 +86,8 @@ static size_t rule_word_at(const struct scan *c, size_t at)
     for (size_t i = 0; i < rs->workflow->n_measures; i++)
         best = longer(c, at, rs->workflow->measure[i].label,
                       longer(c, at, rs->workflow->measure[i].name, best));
+    for (size_t i = 0; i < rs->workflow->n_monitored_kinds; i++)
+        best = longer(c, at, rs->workflow->monitored_kind[i].label, best);
     for (size_t i = 0; i < rs->n_rules; i++)
         best = longer(c, at, rs->rule[i].sms, best);
     for (size_t i = 1; i <= rs->n_levels; i++)

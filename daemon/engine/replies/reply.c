@@ -243,6 +243,7 @@ static void apply_answer(const struct dialogue *t, uint32_t index,
                        .by = sw_respondent_of_phone(e, sw_case_at(e, index), t->phone),
                        .text = answer->text,
                        .reason = answer->words,
+                       .category = answer->words,
                        .reason_digit = answer->reason,
                        .is_vote = sw_reply_is_vote(e, index, t->phone, answer->text),
                        .measure = sw_measure_named(e->rules->workflow, answer->words)};

@@ -4,6 +4,7 @@
  * For a household, that is its facts, its members, its area's parameters, its own streams and the
  * streams of the areas that contain it. The streams of an area are read in areas.c. */
 #include "engine/state/frame_internal.h"
+#include <math.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/model/members.h>
 #include <stdlib.h>
@@ -553,6 +554,14 @@ void sw_frame_for_rules(struct sw_engine *e, uint32_t subject, const struct sw_r
         .arena = &e->arena,
     };
     sw_frame_begin(f);
+}
+
+double sw_figure(const struct sw_engine *e, enum sw_figure which, struct sw_frame *f)
+{
+    struct sw_value v =
+        e->rules->figure[which] == NULL ? sw_value_unknown(0) : sw_eval(e->rules->figure[which], f);
+
+    return v.kind == SW_KDOUBLE ? v.d : NAN;
 }
 
 bool sw_has_candidates(struct sw_engine *e, uint32_t household)

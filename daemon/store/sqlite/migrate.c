@@ -306,6 +306,9 @@ static const char *const step_outlines[] = {
     " AND kind <> 'changed' AND kind <> 'lowered' AND kind <> 'eased' AND kind <> 'cause_gone';",
     NULL};
 
+/* Migration that adds the dates of the entry procedure and of a public notice. */
+static const char *const procedure[] = {"-- cases.entry_due, notice_ends: persisted.c\n", NULL};
+
 const struct sw_migration sw_migrations[] = {
     {schema_1, make_identity},
     {deadlines_2, NULL},
@@ -334,6 +337,7 @@ const struct sw_migration sw_migrations[] = {
     {case_scores, move_scores},
     {slices, sw_store_create_persisted},
     {step_outlines, NULL},
+    {procedure, sw_store_create_persisted},
 };
 const size_t sw_schema_version = SW_COUNTOF(sw_migrations);
 

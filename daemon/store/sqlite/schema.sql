@@ -378,7 +378,9 @@ CREATE TABLE cases (
     voice4       TEXT,
     asked5       TEXT,
     voice5       TEXT,
-    visit_wanted INTEGER                     -- since when a visit is needed but not ordered, or 0
+    visit_wanted INTEGER,                    -- since when a visit is needed but not ordered, or 0
+    entry_due    INTEGER,                    -- last day allowed for the entry into monitoring
+    notice_ends  INTEGER                     -- last day of the public notice
 ) STRICT;
 CREATE INDEX cases_open ON cases(number) WHERE state <> 'closed';
 

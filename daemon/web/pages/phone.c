@@ -155,7 +155,9 @@ enum sw_status sw_post_case(struct sw_request *r)
     if (sw_field(r, "act").n > 0)
         answer(&a, sw_number(r->rest),
                SW_OBJECT(r->call, {"act", sw_field(r, "act")}, {"reason", sw_field(r, "reason")},
-                         {"measure", sw_field(r, "measure")},
+                         {"measure", sw_field(r, "measure")}, {"provider", sw_field(r, "provider")},
+                         {"amount", sw_field(r, "amount")}, {"delivered", sw_field(r, "delivered")},
+                         {"category", sw_field(r, "category")},
                          {"if_state", sw_field(r, "if_state")}),
                seen);
     return confirm(&a);

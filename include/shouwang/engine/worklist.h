@@ -19,6 +19,9 @@ enum sw_case_stage {
 /* Returns the stage of the workflow state with this name, or SW_STAGES if there is no such state.
  */
 enum sw_case_stage sw_case_stage_of(const struct sw_engine *e, struct sw_str state);
+/* Returns the borrowed `button` label that cases.yaml gives to an event in a state, both given by
+ * name, or an empty string. */
+struct sw_str sw_move_label(const struct sw_engine *e, struct sw_str state, struct sw_str event);
 /* Returns the borrowed label of the measure of help with this name, or `name` if there is none. */
 struct sw_str sw_measure_label(const struct sw_engine *e, struct sw_str name);
 

@@ -257,6 +257,10 @@ struct sw_case_act_event {
      * it names. */
     struct sw_str household;
     int64_t if_step;
+    struct sw_str category; /* the chosen category of monitored households, by name or label */
+    struct sw_str provider; /* who provided the measure */
+    int64_t amount;         /* the measure's value in fen, or 0 */
+    sw_day delivered;       /* the day on which the measure reached the household, or 0 */
     /* if the action pauses the case's deadline, the last day of the pause; SW_DAY_NEVER if the
      * event gives none */
     sw_day until;

@@ -62,7 +62,7 @@
       pairs.push(e.name + '=' + encodeURIComponent(e.value));
       if (plain) return;
       if (e.type == 'checkbox') sms = (sms || form.action.split('/').pop()) + ' 户号' + e.value.slice(-4);
-      else if (e.type != 'hidden') words = ' ' + e.value;
+      else if (e.type != 'hidden' && !words) words = ' ' + e.value;
     });
     return { plain: plain, to: form.getAttribute('action'), body: pairs.join('&'), sms: sms && sms + words, says: (data(form, 'says') || form.querySelector('button').textContent) + words };
   }

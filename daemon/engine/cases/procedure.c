@@ -1,0 +1,192 @@
+/* procedure.c - the conditions, categories and dates of entry into monitoring and exit from it. */
+#include "engine/cases/procedure.h"
+#include <math.h>
+#include <shouwang/base/utf8.h>
+
+/* ---- conditions --------------------------------------------------------------------------- */
+
+static sw_day day_opened(const struct sw_engine *e, const struct sw_case *c)
+{
+    return sw_zone_day(e->rules->schema->zone, c->opened);
+}
+
+/* Returns the first day of the household's monitoring. If the register does not give one, or the
+ * household is not monitored, returns the day on which the case opened. */
+static sw_day monitored_since(const struct sw_engine *e, const struct sw_case *c)
+{
+    struct sw_value since = sw_known_fact(e, c->subject, FACT_SINCE);
+
+    return since.kind == SW_KDATE && sw_is_monitored(e, c->subject) ? (sw_day)since.i
+                                                                    : day_opened(e, c);
+}
+
+/* Checks whether the household has received a measure during its case or its monitoring. */
+static bool was_helped(const struct sw_engine *e, const struct sw_case *c)
+{
+    return sw_has_measure(e, c->subject, day_opened(e, c)) ||
+           sw_has_measure(e, c->subject, monitored_since(e, c));
+}
+
+static struct sw_str period_refusal(struct sw_engine *e, const struct sw_case *c)
+{
+    const sw_day first = monitored_since(e, c) + e->rules->workflow->exit_after;
+    char day[SW_DATE_SIZE];
+
+    if (e->today >= first)
+        return SW_STR("");
+    return sw_arena_printf(&e->arena, "监测期未满，%s起才能消除风险", sw_date_format(first, day));
+}
+
+static struct sw_str income_refusal(struct sw_engine *e, uint32_t household)
+{
+    struct sw_frame frame;
+    double left, line;
+
+    sw_frame_for(e, household, &frame);
+    left = sw_figure(e, FIGURE_LEFT, &frame);
+    line = sw_figure(e, FIGURE_LINE, &frame);
+    if (isnan(line))
+        return SW_STR("还没有收入监测线，请县里先设定");
+    if (isnan(left))
+        return SW_STR("收入不详，请先记一次走访，填上收入");
+    return sw_str(left < line ? "人均收入减刚性支出还低于监测线" : "");
+}
+
+struct sw_str sw_condition_refusal(struct sw_engine *e, const struct sw_case *c,
+                                   enum sw_condition condition)
+{
+    /* Measures leave no history for an area, or if the schema lacks their event. */
+    if (condition == IF_MEASURE_DONE && (sw_is_area(c->subject) || e->rules->measure == 0))
+        return SW_STR("");
+    if (sw_is_area(c->subject))
+        return SW_STR("只有农户才能这样办");
+    switch (condition) {
+    case IF_MONITORED: return sw_str(sw_is_monitored(e, c->subject) ? "" : "这户不是监测户");
+    case IF_UNMONITORED: return sw_str(sw_is_monitored(e, c->subject) ? "这户已经是监测户" : "");
+    case IF_MONITORED_LONG: return period_refusal(e, c);
+    case IF_MEASURE_DONE: return sw_str(was_helped(e, c) ? "" : "还没有落实帮扶措施，请先记一项");
+    case IF_ABOVE_LINE: return income_refusal(e, c->subject);
+    case WORKFLOW_CONDITIONS: break;
+    }
+    return SW_STR("");
+}
+
+uint8_t sw_case_target(struct sw_engine *e, const struct sw_case *c,
+                       const struct sw_workflow_move *m)
+{
+    return m->has_branch && sw_condition_refusal(e, c, (enum sw_condition)m->condition).n == 0
+               ? m->then
+               : m->next;
+}
+
+uint8_t sw_case_required(struct sw_engine *e, const struct sw_case *c, enum sw_case_event event)
+{
+    const struct sw_workflow *l = e->rules->workflow;
+    const struct sw_workflow_move *m = &l->move[c->state][event];
+    uint8_t target = sw_case_target(e, c, m);
+    uint8_t required = m->required;
+
+    if (target == WORKFLOW_REFUSED)
+        return 0;
+    if (target != c->state)
+        required |= l->state[target].required;
+    if (event == ON_AGREED)
+        required |= l->state[c->state].required;
+    return required;
+}
+
+/* ---- categories --------------------------------------------------------------------------- */
+
+bool sw_category_is_offered(const struct sw_engine *e, const struct sw_case *c,
+                            const struct sw_workflow_move *m, const struct sw_monitored_kind *kind)
+{
+    struct sw_value now;
+
+    if (m->action != DO_MONITOR || sw_is_area(c->subject) || sw_is_monitored(e, c->subject))
+        return false;
+    now = sw_known_fact(e, c->subject, FACT_KIND);
+    return now.kind != SW_KENUM || now.i >= 64 || (kind->from >> now.i & 1) != 0;
+}
+
+const struct sw_monitored_kind *sw_category_chosen(const struct sw_engine *e,
+                                                   const struct sw_case *c, const struct sw_act *a)
+{
+    const struct sw_workflow *l = e->rules->workflow;
+
+    for (size_t i = 0; i < l->n_monitored_kinds && sw_utf8_length(a->category) >= 2; i++) {
+        const struct sw_monitored_kind *kind = &l->monitored_kind[i];
+
+        if ((sw_str_eq(kind->name, a->category) || sw_str_starts(kind->label, a->category)) &&
+            sw_category_is_offered(e, c, &l->move[c->state][a->event], kind))
+            return kind;
+    }
+    return NULL;
+}
+
+struct sw_str sw_category_refusal(struct sw_engine *e, const struct sw_case *c,
+                                  const struct sw_act *a)
+{
+    const struct sw_workflow *l = e->rules->workflow;
+    struct sw_buf out = {0};
+
+    if (sw_category_chosen(e, c, a) != NULL)
+        return SW_STR("");
+    for (size_t i = 0; i < l->n_monitored_kinds; i++) {
+        if (sw_category_is_offered(e, c, &l->move[c->state][a->event], &l->monitored_kind[i]))
+            sw_buf_printf(&out, "%s%.*s", out.n == 0 ? "请写明类别：" : "或",
+                          SW_STR_ARG(l->monitored_kind[i].label));
+    }
+    return sw_buf_move(&out, &e->arena);
+}
+
+/* ---- dates -------------------------------------------------------------------------------- */
+
+/* Returns the day from which an entry procedure that begins today is timed. That is the day of the
+ * alert, or today if help came first, as it does in an emergency. */
+static sw_day entry_start(const struct sw_engine *e, const struct sw_case *c)
+{
+    if (sw_is_area(c->subject) || was_helped(e, c))
+        return e->today;
+    return c->alerted_at > 0 ? sw_zone_day(e->rules->schema->zone, c->alerted_at)
+                             : day_opened(e, c);
+}
+
+void sw_procedure_follow(const struct sw_engine *e, struct sw_case *c,
+                         const struct sw_workflow_state *was, enum sw_case_event event)
+{
+    const struct sw_workflow *l = e->rules->workflow;
+    const struct sw_workflow_state *now = &l->state[c->state];
+    /* A notice stays on the wall while an objection is examined, and so keeps its last day. */
+    bool keeps_notice =
+        event != ON_DUE && was->procedure == now->procedure && (was->lasts > 0 || now->lasts > 0);
+
+    if (now->procedure != PROCEDURE_ENTRY)
+        c->entry_due = SW_DAY_NEVER;
+    else if (was->procedure != PROCEDURE_ENTRY && l->entry_within > 0)
+        c->entry_due = entry_start(e, c) + l->entry_within;
+    if (!keeps_notice)
+        c->notice_ends = SW_DAY_NEVER;
+    if (now->lasts > 0 && c->notice_ends == SW_DAY_NEVER)
+        c->notice_ends = e->today + now->lasts;
+}
+
+bool sw_case_is_on_notice(const struct sw_engine *e, const struct sw_case *c)
+{
+    return e->rules->workflow->state[c->state].lasts > 0 && c->notice_ends != SW_DAY_NEVER;
+}
+
+struct sw_until sw_procedure_deadline(const struct sw_engine *e, const struct sw_case *c,
+                                      sw_time from, struct sw_until due)
+{
+    const struct sw_zone *zone = e->rules->schema->zone;
+    sw_time end;
+
+    if (sw_case_is_on_notice(e, c)) {
+        end = sw_day_end(zone, c->notice_ends);
+        return (struct sw_until){end > from ? end : from, PACE_WALL};
+    }
+    if (c->entry_due == SW_DAY_NEVER)
+        return due;
+    end = sw_day_end(zone, c->entry_due);
+    return from < end && end < due.at ? (struct sw_until){end, PACE_WALL} : due;
+}

@@ -1,0 +1,61 @@
+/* procedure.h - what policy requires for entry into monitoring, for help and for exit. cases.yaml
+ * says where each requirement applies. Private to engine/.
+ *
+ * A refusal is a Chinese sentence, static or in the engine's arena. It is empty if nothing is
+ * refused. It may be sent by SMS, so it names no amounts. */
+#ifndef ENGINE_CASES_PROCEDURE_H
+#define ENGINE_CASES_PROCEDURE_H
+
+#include "engine/cases/cases.h"
+
+/* ---- procedure.c -------------------------------------------------------------------------- */
+
+/* Returns a refusal if the condition does not hold for the case's subject today. May invalidate the
+ * frame from the last sw_frame_for() call, as may the next two functions. */
+struct sw_str sw_condition_refusal(struct sw_engine *e, const struct sw_case *c,
+                                   enum sw_condition condition);
+/* Returns the state to which the transition `m` leads for this case: its `then` or its `next`. */
+uint8_t sw_case_target(struct sw_engine *e, const struct sw_case *c,
+                       const struct sw_workflow_move *m);
+/* Returns the set of conditions that must hold for a person to trigger `event` on the case. It is
+ * empty if the case's state does not allow the event at all. */
+uint8_t sw_case_required(struct sw_engine *e, const struct sw_case *c, enum sw_case_event event);
+/* Checks whether the transition `m` lets the county choose the category `kind` for this case. */
+bool sw_category_is_offered(const struct sw_engine *e, const struct sw_case *c,
+                            const struct sw_workflow_move *m, const struct sw_monitored_kind *kind);
+/* Returns the offered category that the action chooses, or NULL if it chooses none. */
+const struct sw_monitored_kind *sw_category_chosen(const struct sw_engine *e,
+                                                   const struct sw_case *c, const struct sw_act *a);
+/* Returns a refusal that lists the offered categories, if there are any and none was chosen. */
+struct sw_str sw_category_refusal(struct sw_engine *e, const struct sw_case *c,
+                                  const struct sw_act *a);
+/* Updates the case's `entry_due` and `notice_ends` after `event` has moved it from the state `was`.
+ */
+void sw_procedure_follow(const struct sw_engine *e, struct sw_case *c,
+                         const struct sw_workflow_state *was, enum sw_case_event event);
+/* Checks whether the case is in a public notice, whose time can be neither shortened nor paused. */
+bool sw_case_is_on_notice(const struct sw_engine *e, const struct sw_case *c);
+/* Returns the deadline of a step that begins at `from` and would otherwise end at `due`. That is
+ * the end of a public notice, or the overall deadline if it lies between the two. */
+struct sw_until sw_procedure_deadline(const struct sw_engine *e, const struct sw_case *c,
+                                      sw_time from, struct sw_until due);
+
+/* ---- measures.c --------------------------------------------------------------------------- */
+
+/* Checks whether a measure of help is meant for one of the subject's causes. Returns true if no
+ * cause says what kind of help is needed. */
+bool sw_measure_fits(struct sw_engine *e, uint32_t subject, const struct sw_workflow_measure *m);
+/* Checks whether a measure was recorded for the household on or after the day `since`. */
+bool sw_has_measure(const struct sw_engine *e, uint32_t household, sw_day since);
+/* Returns a refusal if the reported measure has an impossible date, or if it does not fit the
+ * case's causes and lacks the reason that the workflow then requires. */
+struct sw_str sw_measure_refusal(struct sw_engine *e, const struct sw_case *c,
+                                 const struct sw_act *a);
+/* Returns the text of the step for a reported measure, with its amount, provider and date, in the
+ * engine's arena. If there are no such details, returns the person's own words. */
+struct sw_str sw_measure_text(struct sw_engine *e, const struct sw_case *c, const struct sw_act *a);
+/* Adds a reported measure to the household's history. Adds a step to the case if the measure is
+ * not listed or does not fit. */
+void sw_measure_log(struct sw_engine *e, uint32_t index, const struct sw_act *a);
+
+#endif

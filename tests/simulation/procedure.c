@@ -1,0 +1,60 @@
+/* procedure.c - the invariants of entry into monitoring and exit from it. The order of the steps is
+ * written out here, so that a mistake in cases.yaml is found too. */
+#include "simulation.h"
+
+enum { NOTICE_DAYS = 5 };
+
+/* The states from which each step may be reached by one line. */
+static const struct {
+    const char *state, *before[4];
+} order[] = {
+    {"consent", {"visited", "helping", "helped", "green"}},
+    {"checking", {"consent"}},
+    {"review", {"checking"}},
+    {"notice", {"review", "objection"}},
+    {"audit", {"notice", "objection"}},
+    {"decision", {"audit"}},
+    {"exit_notice", {"exit_review", "exit_objection"}},
+    {"exit_audit", {"exit_notice", "exit_objection"}},
+    {"exit_decision", {"exit_audit"}},
+    {"cleared", {"exit_decision", "clearance", "recheck"}},
+};
+
+static bool may_follow(struct sw_str state, const char *before)
+{
+    size_t i = 0;
+
+    while (i < SW_COUNTOF(order) && !sw_str_is(state, order[i].state))
+        i++;
+    for (size_t k = 0; i < SW_COUNTOF(order) && k < SW_COUNTOF(order[i].before); k++) {
+        if (order[i].before[k] != NULL && strcmp(order[i].before[k], before) == 0)
+            return true;
+    }
+    return i == SW_COUNTOF(order);
+}
+
+void check_procedure(struct checker *c, const struct sw_engine *e, const char *line)
+{
+    if (sw_str_starts(sw_str(line), SW_STR("restore")))
+        c->progress.n = 0;
+    for (uint32_t i = 0; i < sw_case_count(e); i++) {
+        struct sw_str state = e->rules->workflow->state[sw_case_at(e, i)->state].name;
+        struct progress *was;
+
+        if (i == c->progress.n)
+            *SW_ADD(c->progress) = (struct progress){.posted = 0};
+        was = &c->progress.at[i];
+        if (sw_str_is(state, was->state))
+            continue;
+        if (was->state[0] != '\0' && !may_follow(state, was->state))
+            violated(c, "no step of entry or exit is skipped", "case %u went from %s to %.*s",
+                     sw_case_number(e, i), was->state, SW_STR_ARG(state));
+        if (strstr(was->state, "review") != NULL)
+            was->posted = e->today;
+        if (sw_str_has(state, "audit") &&
+            e->now < sw_day_end(e->rules->schema->zone, was->posted + NOTICE_DAYS))
+            violated(c, "a public notice lasts five full days", "not that of case %u",
+                     sw_case_number(e, i));
+        snprintf(was->state, sizeof(was->state), "%.*s", SW_STR_ARG(state));
+    }
+}
