@@ -26,9 +26,9 @@ edge = store store/sql store/sqlite store/postgres import import/grid delivery s
 LIBS_pure = -lyaml -lyajl -lcrypto -lm
 LIBS_sqlite = -lsqlite3
 LIBS_tables = -lexpat -lzip -lxml2 -lxlsxwriter
-LIBS = -lev -lzmq $(LIBS_sqlite) -lpq -lcurl -lmicrohttpd -lseccomp $(LIBS_tables) $(LIBS_pure) -lpthread -ldl
+LIBS = -lev -lzmq $(LIBS_sqlite) -lpq -lcurl -lmicrohttpd -lseccomp -lqrencode $(LIBS_tables) $(LIBS_pure) -lpthread -ldl
 headers = ev.h zmq.h store/sqlite/driver.h curl/curl.h microhttpd.h yaml.h yajl/yajl_parse.h openssl/evp.h \
-          expat.h zip.h seccomp.h libxml/HTMLparser.h xlsxwriter.h libpq-fe.h
+          expat.h zip.h seccomp.h libxml/HTMLparser.h xlsxwriter.h qrencode.h libpq-fe.h
 
 src = $(foreach d,$(1),$(wildcard daemon/$(d)/*.c))
 obj = $(patsubst %.c,$(B)/%.o,$(1))

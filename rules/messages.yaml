@@ -106,6 +106,13 @@ list_full: "抱歉,县里待看的短信已满,这条没有记下,请打电话�
 clarify: "抱歉,没有看懂。编号{{case}}{{place}}{{name}}{{cause}}:{{reply}}"
 clarify_many: "您有{{count}}件在办,请回编号加数字,如{{case}} 1。在办的:{{cases}}"
 nothing_open: "您名下现在没有待核的预警,或编号有误。"
+# 农户申报（application 申报号）：receipt 填了验证码以后的回执；result 结果（outcome）和原因（cause），只发给入户时确认是这户的手机；
+# handled 发给别的手机；help_received 答复陌生号码的求助；waiting 每个工作日提醒乡镇和县里一次
+application_receipt: "您的申报已收到,申报号{{application}}。乡镇受理后干部会上门了解。不收费,不会索要钱款和密码。"
+application_result: "您家的{{application}}号申报:{{outcome}},原因:{{cause}}。有异议请找乡镇政府,或回复“异议”加村名、姓名。"
+application_handled: "{{application}}号申报已办理。详情请申报户本人向村干部或乡镇政府了解。"
+help_received: "来信已收到,工作人员会给这个号码回电话。没写村名、姓名的请补发一条。有生命危险先打120或110。"
+applications_waiting: "有{{count}}件农户申报或求助等着受理,请登录工作台,在“我的待办”里办理。"
 reply: 回1需帮 2已帮 3不实 4未遇
 # 时限：text 是短信里的话；days 按工作日数（当天不算，节假日照 calendar.yaml），hours 按小时数，work_hours 按工作小时数。
 # 规则可以写自己的 deadline，比这里早就按它。
@@ -150,6 +157,10 @@ storm: {factor: 10, least: 30, days: 28, local: 0.8}
 # 问信息员、催办、村里的预警不占名额；紧急的（规则里的 emergency：倒房、失火、转移）不占也不等。
 # scope: all 管所有的入户；held（不写就是它）只管没有人处理的激增和启用前的存量预警
 visit_budget: {per_township: 10, period: day, scope: all}
+# 农户申报（网页 /apply）：不写这一行就不开通。全县一天最多发 codes_per_day 条验证码（每条至多再跟一条回执）、
+# answers_per_day 条求助的答复；用完了照样收下，只是不发短信。一个网络地址一天能报 per_network 次。
+# 过了 accept_days 个工作日乡镇还没有受理，就同时提醒县里
+applications: {codes_per_day: 100, answers_per_day: 100, per_network: 30, accept_days: 2}
 # 静默（shouwang silence）：一次最多静默多大一份农户，最长多少天
 silence: {share: 0.1, longest: 90d}
 # 改规则：生效前先试算。新增预警和升级的户、新开的个案、新列的任务，有一样超过这里的数，就先不生效，旧规则照用，

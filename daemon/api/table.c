@@ -11,6 +11,7 @@
     NOUN(N_("Casework"), household_page)                                                           \
     NOUN(N_("Casework"), household)                                                                \
     NOUN(N_("Casework"), task)                                                                     \
+    NOUN(N_("Casework"), application)                                                              \
     NOUN(N_("Casework"), reply)                                                                    \
     NOUN(N_("Casework"), cadre)                                                                    \
     NOUN(N_("Casework"), staff)                                                                    \

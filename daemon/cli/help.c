@@ -153,11 +153,9 @@ static size_t print_section(size_t i, FILE *to)
 void cli_print_overview(FILE *to)
 {
     fprintf(to, "%s\n",
-            _("usage: shouwang [--config FILE] COMMAND [--format table|json|csv|xlsx]"));
+            _("usage: shouwang [--config FILE] COMMAND [--format table|json|csv|xlsx] [--help]"));
     for (size_t i = 0; sw_noun_at(i) != NULL;)
         i = print_section(i, to);
-    fprintf(to, "%s\n",
-            _("More help: `shouwang case`, `shouwang case list --help`, `man shouwang`"));
 }
 
 void cli_print_summary(const struct sw_operation *op, FILE *to)

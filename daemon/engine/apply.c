@@ -495,10 +495,12 @@ enum handler_flag {
     /* Flag of an event handler: its results are saved in the database. When the log is replayed,
      * the handler is therefore not called, and only the event's id is recorded. */
     IS_DECISION = 2,
-    /* Flag of an event handler: its events are supervisors' commands. Before the handler is called,
-     * apply_command() checks that the event is not a repeat and has the fields `by` and
-     * `reason`. */
-    IS_COMMAND = 4 | IS_DECISION
+    /* Flag of an event handler: apply_once() checks that the event is not a repeat before the
+     * handler is called. */
+    IS_ONCE = 4 | IS_DECISION,
+    /* Flag of an event handler: its events are supervisors' commands, which must also have the
+     * fields `by` and `reason`. */
+    IS_COMMAND = 8 | IS_ONCE
 };
 
 /* The event types that the engine handles itself. Every other type must be declared in schema.yaml,
@@ -543,6 +545,12 @@ static const struct handler {
     {TYPE("backup.trouble"), sw_backup_trouble_apply, IS_COMMAND},
     {TYPE(SW_REPLY_DONE), sw_reply_done, IS_COMMAND},
     {TYPE(SW_REPLY_PLACE), sw_reply_place, IS_COMMAND},
+    {TYPE(SW_APPLICATION_ADD), sw_application_add, IS_ONCE},
+    {TYPE(SW_APPLICATION_VERIFY), sw_application_verify, IS_ONCE},
+    {TYPE(SW_APPLICATION_ACCEPT), sw_application_accept, IS_COMMAND},
+    {TYPE(SW_APPLICATION_CONFIRM), sw_application_confirm, IS_COMMAND},
+    {TYPE(SW_APPLICATION_CLOSE), sw_application_close, IS_COMMAND},
+    {TYPE(SW_APPLICATION_DISMISS), sw_application_dismiss, IS_COMMAND},
     {TYPE(SW_LEAD_REPORT), sw_lead_report, IS_COMMAND},
     {TYPE(SW_CORRECTION_ADD), sw_correction_add, IS_COMMAND},
     {TYPE(SW_CORRECTION_APPROVE), sw_correction_decide, IS_COMMAND},
@@ -560,10 +568,10 @@ static const struct handler *find_handler(struct sw_str type)
     return NULL;
 }
 
-/* Applies a supervisor's command once. The id is recorded only if the command is accepted, so a
+/* Applies a command once. The id is recorded only if the command is accepted, so a
  * refused command can be corrected and sent again under the same id. */
-static enum sw_verdict apply_command(struct sw_engine *e, const struct handler *h,
-                                     const struct sw_envelope *env)
+static enum sw_verdict apply_once(struct sw_engine *e, const struct handler *h,
+                                  const struct sw_envelope *env)
 {
     enum sw_verdict verdict;
     struct sw_str by;
@@ -571,7 +579,8 @@ static enum sw_verdict apply_command(struct sw_engine *e, const struct handler *
 
     if (sw_is_repeated_event(e, &e->registry.keys, env, &verdict))
         return verdict;
-    e->ctx.why = sw_command_read_author(env, &by, &reason, e->ctx.err);
+    if (h->flags == IS_COMMAND)
+        e->ctx.why = sw_command_read_author(env, &by, &reason, e->ctx.err);
     if (e->ctx.why != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
     verdict = h->apply(e, env);
@@ -602,5 +611,5 @@ enum sw_verdict sw_cloudevent_apply(struct sw_engine *e, const struct sw_input *
     sw_before_change(e, SW_NONE);
     if (e->ctx.replaying && (h->flags & IS_DECISION) != 0)
         return record_id(e, &env);
-    return h->flags == IS_COMMAND ? apply_command(e, h, &env) : h->apply(e, &env);
+    return (h->flags & IS_ONCE) == IS_ONCE ? apply_once(e, h, &env) : h->apply(e, &env);
 }

@@ -114,6 +114,7 @@ enum sw_verdict sw_engine_apply(struct sw_engine *e, const struct sw_input *in,
     if (verdict == SW_VERDICT_ACCEPTED) {
         sw_input_remember(e, in);
         sw_flush_input(e, in->kind);
+        sw_applications_follow(e);
     } else {
         e->now = before; /* the input is not logged, so a replay would not see its time */
     }

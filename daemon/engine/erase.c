@@ -52,8 +52,8 @@ struct sw_erasure {
     /* The household's village, and the words by which messages name the household, with
      * pseudonyms. `family` is empty if a person is erased whom these words do not mention. */
     struct sw_str village, family;
-    /* The pseudonym of that household's phone; empty if it is unknown or also a cadre's. */
-    struct sw_str phone;
+    /* The pseudonyms of that household's phones, except any that is also a cadre's. */
+    SW_ROWS(struct sw_str) phones;
     sw_name_token *token_of;
     void *token_ctx;
 };
@@ -131,6 +131,29 @@ static void add_members(struct sw_erasure *x)
         add_person(x, p);
 }
 
+static void add_phone(struct sw_erasure *x, struct sw_str phone)
+{
+    if (phone.n > 0 && !sw_engine_is_cadre(x->e, phone))
+        *SW_ADD(x->phones) = sw_arena_str(&x->arena, phone);
+}
+
+/* Lists the household's registered phone, and those from which it is known to have applied. */
+static void list_phones(struct sw_erasure *x)
+{
+    uint32_t n;
+    const struct sw_application *all = sw_applications(x->e, &n);
+
+    add_phone(x, sw_household_text(x->e, x->household, "phone"));
+    for (uint32_t i = 0; i < n; i++) {
+        const bool is_own = all[i].phone_owner == PHONE_UNCHECKED
+                                ? all[i].is_verified && !all[i].is_proxy
+                                : all[i].phone_owner == PHONE_OF_FAMILY;
+
+        if (is_own && sw_application_household(x->e, &all[i]) == x->household)
+            add_phone(x, sw_str(all[i].phone));
+    }
+}
+
 static void describe_household(struct sw_erasure *x)
 {
     const struct sw_registry *r = &x->e->registry;
@@ -140,9 +163,7 @@ static void describe_household(struct sw_erasure *x)
     x->masked = sw_arena_printf(&x->arena, "%.*s%.*s%s",
                                 SW_STR_ARG(sw_area_name(r, sw_place_of(x->e, x->household))),
                                 SW_STR_ARG(sw_utf8_prefix(x->head, 1)), x->head.n > 0 ? "*" : "");
-    x->phone = sw_arena_str(&x->arena, sw_household_text(x->e, x->household, "phone"));
-    if (sw_engine_is_cadre(x->e, x->phone))
-        x->phone = SW_STR("");
+    list_phones(x);
     x->code = sw_arena_printf(&x->arena, "户号%.*s", SW_STR_ARG(sw_utf8_suffix(id, TAIL_DIGITS)));
 }
 
@@ -215,6 +236,7 @@ void sw_erasure_free(struct sw_erasure *x)
     free(x->household_ids.at);
     free(x->matched.at);
     free(x->persons.at);
+    free(x->phones.at);
     free(x);
 }
 
@@ -246,6 +268,20 @@ static bool find(struct sw_erasure *x, struct sw_str subject)
     return true;
 }
 
+/* Returns the number of an application of the household that waits for the office, or 0. */
+static uint32_t waiting_application(const struct sw_erasure *x)
+{
+    uint32_t n;
+    const struct sw_application *all = sw_applications(x->e, &n);
+
+    for (uint32_t i = 0; i < n; i++) {
+        if (sw_application_waits(&all[i]) &&
+            sw_application_household(x->e, &all[i]) == x->household)
+            return all[i].number;
+    }
+    return 0;
+}
+
 static enum sw_refusal refuse(struct sw_erasure *x, const struct sw_envelope *env,
                               struct sw_err *err)
 {
@@ -263,6 +299,11 @@ static enum sw_refusal refuse(struct sw_erasure *x, const struct sw_envelope *en
                 _("case %u of this household is open: end it first, so that no help owed to the "
                   "household is lost"),
                 sw_case_number(x->e, open));
+        return SW_REFUSED_CONFLICT;
+    }
+    if (waiting_application(x) != 0) {
+        sw_fail(err, SW_EINVALID, _("application %u of this household is waiting: close it first"),
+                waiting_application(x));
         return SW_REFUSED_CONFLICT;
     }
     head = sw_head_name(x->e, x->household);
@@ -481,6 +522,8 @@ static enum whose about(const struct sw_erasure *x, const struct sw_envelope *en
 
     if (sw_str_split(&id, '/', &kind) && (has_id(x, kind, id) || is_decided(x, env, kind, id)))
         return THEIRS;
+    if (x->household != SW_NONE && sw_application_event_household(x->e, env) == x->household)
+        return THEIRS;
     for (const struct sw_json *m = env->data == NULL ? NULL : env->data->first; m != NULL;
          m = m->next) {
         enum whose here = about_member(x, env, m);
@@ -518,7 +561,11 @@ static void put_remainder(struct sw_erasure *x, const struct sw_envelope *env, i
 
 static bool is_their_phone(const struct sw_erasure *x, struct sw_str phone)
 {
-    return x->phone.n > 0 && sw_str_eq(phone, x->phone);
+    for (uint32_t i = 0; i < x->phones.n; i++) {
+        if (sw_str_eq(phone, x->phones.at[i]))
+            return true;
+    }
+    return false;
 }
 
 /* Copies the JSON value `v` to `w` without what identifies an erased household: its id becomes a
@@ -555,7 +602,7 @@ static void put_renamed(const struct sw_erasure *x, const struct sw_envelope *en
 static bool may_be_theirs(const struct sw_erasure *x, struct sw_str body, bool in_case)
 {
     if (in_case || x->matched.n > 0 || sw_str_has(body, "\"reason\"") ||
-        sw_str_has(body, "\\") /* an id may be escaped */)
+        sw_str_has(body, SW_APPLICATION_ADD) || sw_str_has(body, "\\") /* an id may be escaped */)
         return true;
     for (uint32_t i = 0; i < x->household_ids.n; i++) {
         if (contains(body, x->household_ids.at[i]))

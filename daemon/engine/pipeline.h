@@ -4,6 +4,7 @@
 #define ENGINE_PIPELINE_H
 
 #include "engine/feeds/feeds.h"
+#include "engine/replies/applications.h"
 #include "engine/replies/fact_corrections.h"
 #include "engine/replies/replies.h"
 #include <shouwang/engine/staff.h>

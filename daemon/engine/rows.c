@@ -38,6 +38,10 @@ static const struct sw_member county_columns[] = {
     COUNTY("last_letter", last_unhandled_reply, IS_INT),
     COUNTY("unstarted_case", unstarted_case, IS_INT),
     COUNTY("review_part", review_part, IS_INT),
+    COUNTY("applications_at", applications_at, IS_TIME),
+    COUNTY("last_application", last_application, IS_INT),
+    COUNTY("codes_today", codes_today, IS_INT),
+    COUNTY("answers_today", answers_today, IS_INT),
 };
 
 void sw_county_row_copy(struct sw_engine *e, struct sw_county_row *row, bool is_load)
@@ -96,6 +100,7 @@ static const struct sw_persisted_table *const tables[PERSISTED_TABLES] = {
     [TABLE_FEED] = &sw_feed_table,
     [TABLE_VISITS] = &sw_visit_count_table,
     [TABLE_CORRECTION] = &sw_correction_table,
+    [TABLE_APPLICATION] = &sw_application_table,
     [TABLE_CASE_SCORE] = &sw_case_score_table,
 };
 
@@ -272,6 +277,7 @@ void sw_engine_load_done(struct sw_engine *e)
                      sw_open_index(e, i));
     sw_expiries_plan(e);
     sw_notify_loaded(e);
+    sw_timer_set(e, sw_applications_wanted(e, 0), SW_TIMER_APPLICATIONS, 0);
     rebuild_schedule(e);
     sw_upgrade_hold(e);
     sw_timers_drop_stale(e);

@@ -34,6 +34,7 @@ static const struct {
     [SW_TIMER_CHANNEL] = {sw_channel_wanted, sw_channel_fire},
     [SW_TIMER_DRILL] = {sw_drill_wanted, sw_drill_fire},
     [SW_TIMER_EXPIRY] = {sw_expiry_wanted, sw_expiry_fire},
+    [SW_TIMER_APPLICATIONS] = {sw_applications_wanted, sw_applications_fire},
 };
 
 /* Returns the earliest timer that is still valid, or NULL. Timers that were moved or cancelled are
@@ -137,6 +138,7 @@ static bool begin_day(struct sw_engine *e, sw_day day)
     sw_messages_pass_day(e);
     sw_drill_pass_day(e);
     sw_unhandled_pass_day(e);
+    sw_applications_pass_day(e);
     return true;
 }
 

@@ -263,6 +263,8 @@ static const struct {
     {"dropped", N_("given up")},
     {"drill", N_("drill")},
     {"phone_replaced", N_("number replaced")},
+    {"applicant", N_("to an applicant")},
+    {"applications", N_("applications wait")},
     {"buffered", N_("buffered")},
     {"alert", N_("alert")},
     {"rise", N_("rise")},

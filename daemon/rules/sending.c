@@ -95,6 +95,18 @@ static const struct sw_key visit_budget[] = {
 };
 const struct sw_keys sw_visit_budget_keys = {SW_TABLE("visit_budget", visit_budget)};
 
+static const struct sw_key applications[] = {
+    {"codes_per_day", N_("the most codes sent to applicants in a day; each allows one receipt"),
+     SW_INT(0, LIMIT_MAX), SW_INTO(sw_ruleset, sending.applications.codes_per_day), SW_MUST},
+    {"answers_per_day", N_("the most calls for help that are answered by SMS in a day"),
+     SW_INT(0, LIMIT_MAX), SW_INTO(sw_ruleset, sending.applications.answers_per_day), SW_MUST},
+    {"per_network", N_("the applications that one network address may send in a day"),
+     SW_INT(1, LIMIT_MAX), SW_INTO(sw_ruleset, sending.applications.per_network), SW_MUST},
+    {"accept_days", N_("the working days after which the county hears of a waiting application"),
+     SW_INT(1, 15), SW_INTO(sw_ruleset, sending.applications.accept_days), SW_MUST},
+};
+const struct sw_keys sw_applications_keys = {SW_TABLE("applications", applications)};
+
 static const struct sw_key silence[] = {
     {"share", N_("the largest share of all households that one silence may cover"),
      SW_NUMBER(0.001, 1), SW_INTO(sw_ruleset, sending.silence_share), SW_MUST},

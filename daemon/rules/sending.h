@@ -62,13 +62,17 @@ struct sw_sending {
     /* whether visits_per_township applies per working day or per week: an enum sw_visit_period */
     uint8_t visit_period;
     uint8_t visit_scope; /* an enum sw_visit_scope */
+    /* The limits on families' applications; all 0 if the county takes none. */
+    struct {
+        int32_t codes_per_day, answers_per_day, per_network, accept_days;
+    } applications;
     double silence_share;
     int32_t silence_longest;
 };
 
 struct sw_ruleset;
 extern const struct sw_keys sw_quiet_keys, sw_budget_keys, sw_group_keys, sw_storm_keys,
-    sw_visit_budget_keys, sw_silence_keys, sw_limits_keys;
+    sw_visit_budget_keys, sw_applications_keys, sw_silence_keys, sw_limits_keys;
 /* Loads `quiet:` and `budget:` from messages.yaml and sets the default visit budget. `root` may be
  * NULL. */
 void sw_load_sending(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag);
@@ -138,6 +142,11 @@ enum sw_template {
     TEXT_RECEIPT_ASKED,
     TEXT_LOGIN,
     TEXT_LOGIN_ALERT,
+    TEXT_APPLICATION_RECEIPT,
+    TEXT_APPLICATION_RESULT,
+    TEXT_APPLICATION_HANDLED,
+    TEXT_HELP_RECEIVED,
+    TEXT_APPLICATIONS_WAITING,
     TEXT_STORM_ALERT,
     TEXT_STORM_REMINDER,
     TEXT_BACKLOG,

@@ -86,30 +86,32 @@ static bool is_of_area(enum sw_template text)
            text == TEXT_AREA_QUESTION || text == TEXT_AREA_OVER;
 }
 
-static void find_longest(const struct sw_ruleset *rs, enum sw_template text, struct longest *l)
+static struct longest find_longest(const struct sw_ruleset *rs, enum sw_template text)
 {
     const struct sw_workflow *workflow = rs->workflow;
+    struct longest l = {.state =
+                            longest_state(workflow, text == TEXT_ASK || text == TEXT_AREA_ASK)};
 
-    l->state = longest_state(workflow, text == TEXT_ASK || text == TEXT_AREA_ASK);
     for (size_t i = 1; i <= rs->n_levels; i++) {
-        keep_longer(&l->level, rs->level[i].label);
-        keep_longer(&l->deadline, rs->wording.deadline[i].text);
+        keep_longer(&l.level, rs->level[i].label);
+        keep_longer(&l.deadline, rs->wording.deadline[i].text);
     }
     for (size_t i = 0; i < workflow->n_measures; i++) {
         const struct sw_workflow_measure *m = &workflow->measure[i];
 
         if (sw_utf8_length(m->label) + sw_utf8_length(m->how) >
-            sw_utf8_length(l->measure) + sw_utf8_length(l->how)) {
-            l->measure = m->label;
-            l->how = m->how;
+            sw_utf8_length(l.measure) + sw_utf8_length(l.how)) {
+            l.measure = m->label;
+            l.how = m->how;
         }
     }
     for (size_t i = 0; i < rs->n_rules; i++) {
-        keep_longer(&l->rule, rs->rule[i].label);
-        keep_longer(&l->question, rs->rule[i].question);
+        keep_longer(&l.rule, rs->rule[i].label);
+        keep_longer(&l.question, rs->rule[i].question);
         if ((rs->rule[i].subject != OF_HOUSEHOLD) == is_of_area(text))
-            keep_longer(&l->cause, rs->rule[i].sms);
+            keep_longer(&l.cause, rs->rule[i].sms);
     }
+    return l;
 }
 
 /* Returns a sample list of cases for the placeholder {{cases}} of the SMS template `text`, in the
@@ -162,14 +164,13 @@ void sw_text_sample_put(const struct sw_ruleset *rs, enum sw_template text, bool
                         struct sw_buf *out)
 {
     static const char *const place[] = {TOWN VILLAGE, VILLAGE};
-    struct longest l = {.level = SW_STR("")};
+    struct longest l = find_longest(rs, text);
     bool shows_state = sw_str_has(rs->wording.text[text], "{{state}}");
     const struct sw_workflow_move *not_true = &rs->workflow->move[rs->workflow->start][ON_NOT_TRUE];
     size_t before = out->n;
     struct sw_buf reasons = {0};
     bool fits = false;
 
-    find_longest(rs, text, &l);
     if (!is_longest && !is_of_area(text))
         l.cause = SW_STR("因灾");
     sw_workflow_reasons_put(rs->workflow, sw_workflow_digit(rs->workflow, ON_NOT_TRUE), &reasons);
@@ -190,6 +191,7 @@ void sw_text_sample_put(const struct sw_ruleset *rs, enum sw_template text, bool
             {"until", SW_STR("12月31日前")},
             {"count", SW_STR("2")},
             {"code", SW_STR("123456")},
+            {"application", SW_STR("1234")},
             {"outcome", rs->workflow->outcome[not_true->outcome].label},
             {"owner", SW_STR("阿卜杜热合曼")},
             {"who", SW_STR("阿卜杜热合曼")},

@@ -6,6 +6,7 @@
  * to pseudonymise again. identities.c stores the values. */
 #include "service_internal.h"
 #include <shouwang/base/crypt.h>
+#include <shouwang/engine/applications.h>
 #include <shouwang/model/imported.h>
 
 /* One text that is being pseudonymised. */
@@ -147,6 +148,9 @@ static void find_fields(struct scan *s)
     static const struct sw_field sender = {.name = {"from", 4}, .personal = SW_PERSONAL_PHONE};
     static const struct sw_field staff[] = {{.name = {"name", 4}, .personal = SW_PERSONAL_STAFF},
                                             {.name = {"phone", 5}, .personal = SW_PERSONAL_PHONE}};
+    static const struct sw_field form[] = {{.name = {"name", 4}, .personal = SW_PERSONAL_NAME},
+                                           {.name = {"phone", 5}, .personal = SW_PERSONAL_PHONE},
+                                           {.name = {"text", 4}, .personal = SW_PERSONAL_TEXT}};
     static const struct sw_field cell = {.name = {SW_ROW_DETAIL_KEY, sizeof(SW_ROW_DETAIL_KEY) - 1},
                                          .personal = SW_PERSONAL_TEXT};
     struct sw_service *p = s->service;
@@ -161,6 +165,7 @@ static void find_fields(struct scan *s)
         s->field[s->n_fields++] = &cell;
         return;
     }
+    add_fields(s, SW_STR(SW_APPLICATION_ADD), form, SW_COUNTOF(form));
     if (sw_str_has(s->text, "\"registry.")) {
         add_fields(s, SW_STR("registry.cadre"), staff, SW_COUNTOF(staff));
         add_fields(s, SW_STR("registry.household"), schema->household_fields,

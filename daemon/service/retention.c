@@ -6,6 +6,7 @@
  * is then rebuilt (rebuild.c) so that memory matches the log. This changes no result, because rules
  * may not look further back than the retention period, and older events are rejected. */
 #include "service_internal.h"
+#include <shouwang/engine/applications.h>
 #include <shouwang/engine/erase.h>
 
 static struct sw_str month_text(sw_day today, struct sw_arena *arena)
@@ -31,6 +32,8 @@ static void add_purge(struct sw_service *p, struct batch *b)
                                            "outage",
                                            "batch",
                                            SW_CASE_ACT,
+                                           SW_APPLICATION_ADD,
+                                           SW_APPLICATION_CLOSE,
                                            SW_HEARTBEAT,
                                            "page.viewed",
                                            "page.command",

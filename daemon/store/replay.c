@@ -281,13 +281,14 @@ enum sw_code sw_replay_run(struct sw_replay *r)
 static enum sw_code load_table(struct sw_replay *r, size_t table, const char *name)
 {
     struct sw_store_cursor u = sw_query_scan(r->q, (enum sw_query_id)(QUERY_PERSISTED + table));
+    /* A call for help or an application stays listed after its input has been purged. */
+    const bool outlives_log = strcmp(name, "letter") == 0 || strcmp(name, "application") == 0;
     int64_t unknown = 0;
     enum sw_code rc;
 
     while (sw_cursor_next(&u)) {
         unknown += !sw_engine_load_row(r->engine, table, u.cell);
-        /* A call for help stays listed even after its reply has been purged from the log. */
-        for (size_t i = 0; r->unused != NULL && strcmp(name, "letter") == 0 && i < u.n; i++) {
+        for (size_t i = 0; r->unused != NULL && outlives_log && i < u.n; i++) {
             if (u.cell[i].kind == SW_CELL_TEXT)
                 mark_identities(r, u.cell[i].s);
         }

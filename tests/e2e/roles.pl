@@ -28,7 +28,7 @@ my $LOCAL = qr{^(token|config|clock)/|^db/(?!status)|^cadre/(login-code|logout)|
 # so no token may call them.
 my $HUMAN = qr{^case/(act|answer)|^tuning/(propose|approve|decline|revert)|^screen/add
     |^event/(refused-rows|correct)|^household/(visit|approve|decline)|^proposal/(approve|decline)|^audit/|^totp/
-    |^(wording|holiday)/set|^setup/|^backlog/rate}x;
+    |^(wording|holiday)/set|^setup/|^backlog/rate|^application/confirm}x;
 # These need a code from an authenticator app first, which login.t covers.
 my $TOTP = qr{^totp/reset};
 sub is_sensitive { $_[0]{permission} =~ /export|tune|settle/ || $_[0]{'x-fresh-login'} }
@@ -51,8 +51,8 @@ my @callers = (
      bearer('township')},
 );
 
-my %inside = (area => '610999101201', household => 'H100421', case => 100, silence => 1);
-my %outside = (area => '610999102201', household => 'H200421', case => 101, silence => 2);
+my %inside = (area => '610999101201', household => 'H100421', case => 100, silence => 1, application => 1);
+my %outside = (area => '610999102201', household => 'H200421', case => 101, silence => 2, application => 2);
 my @secrets = ('远山村', '孙干部', '13800138005', '钱*', '钱五', 'H200421'); # of the other township
 
 sub operations {

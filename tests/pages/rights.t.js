@@ -10,6 +10,9 @@ import { done, note, test } from './tap.js';
 const county = await new County().open({ majority: true });
 const status = async (...request) => (await county.ask(...request)).status;
 const N = await county.collapse('H1000');
+const application = { village: VILLAGE, name: '张德福', kind: 'ill', phone: '13900139001' };
+const receipt = (await county.ask({}, '/apply', application)).headers.location;
+await county.tool('application', 'accept', '1', '--household', 'H1000', '--by', '测试');
 const as = { nobody: {} };
 for (const who of ['cadre', 'colleague', 'neighbour', 'team', 'town', 'stranger', 'county', 'auditor']) as[who] = await county.login(who);
 const pass = (await county.ask(as.town, '/api/v1/screen/add', { area: TOWN })).json.link.split('#')[1];
@@ -24,6 +27,8 @@ const isRefusal = status => [401, 403, 404].includes(status);
 const table = [
   ...['/login', '/setup', '/screen', '/desk/shell.js'].map(url => [ALL, url]),
   [ALL, '/login', { phone: '13900000000' }],
+  [ALL, '/apply'], [ALL, '/apply', application], [ALL, receipt], [ALL, receipt, { code: '1' }], ['', '/apply/1'],
+  [`cadre ${HERE}`, '/applicant', { application: 1, owner: 'family' }],
   ['', '/setup', { key: 'guess' }],
   ['screen', '/api/v1/summary'],
   ...['/', '/my', '/opinion', '/week', '/households', '/savings', '/report'].map(url => [PEOPLE, url]),

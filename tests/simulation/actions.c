@@ -678,6 +678,49 @@ static void reach_login_limit(struct generator *g)
     emit(g, "event page.login_limit %s by=anonymous address=192.0.2.7\n", PICK(g, subjects));
 }
 
+static void apply_for_help(struct generator *g)
+{
+    static const char *const phones[] = {"", " phone=13900139101", " phone=13900139102 proxy=yes",
+                                         " phone=13900139103"};
+    unsigned h = any_household(g);
+    const char *phone = PICK(g, phones);
+
+    emit(g, "event application.add area/%s name=%s kind=ill text=看不起病%s\n",
+         villages[h % VILLAGES], one_in(g, 5) ? "田老四" : names[h - 1], phone);
+    if (one_in(g, 2))
+        emit(g, "event application.verify application/%u code=right\n",
+             sw_last_application(engine(g)) + 1);
+}
+
+/* Takes the newest application a step further, or emits a new one. */
+static void follow_application(struct generator *g)
+{
+    const struct sw_engine *e = engine(g);
+    const struct sw_application *a = sw_application_find(e, sw_last_application(e));
+
+    if (a == NULL || a->result != RESULT_NONE || one_in(g, 6)) {
+        apply_for_help(g);
+    } else if (one_in(g, 8)) {
+        emit(g, "event application.close application/%u by=Z1 reason=重复申报\n", a->number);
+    } else if (one_in(g, 8)) {
+        emit(g,
+             "event application.dismiss area/610999000000 through=%u matched=yes by=X1 "
+             "reason=乱填\n",
+             a->number);
+    } else if (a->index == SW_NONE) {
+        emit(g, "event application.accept application/%u by=Z1 reason=受理", a->number);
+        if (one_in(g, 3))
+            emit(g, " household=H%u", household_with_case(g));
+        emit(g, "\n");
+    } else {
+        g->last_case = sw_case_number(e, a->index);
+        emit(g, "event application.confirm application/%u owner=%s by=C1 reason=入户\n", a->number,
+             one_in(g, 3) ? "other" : "family");
+        emit(g, "act %u %s by=X1 reason=已有保障\n", g->last_case,
+             one_in(g, 2) ? "helped" : "not_true");
+    }
+}
+
 static void handle_listed_reply(struct generator *g)
 {
     uint32_t newest = engine(g)->replies->last_number;
@@ -1033,6 +1076,7 @@ static const struct {
     {report_other_family, 4},
     {text_from_stranger, 1},
     {handle_listed_reply, 1},
+    {follow_application, 8},
     {retract_event, 4},
     {send_batch, 1},
     {import_table, 2},

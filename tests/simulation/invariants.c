@@ -907,6 +907,7 @@ bool check_step(struct checker *c, struct play *p, const char *line)
     check_register(&v);
     check_search(&v);
     check_incomes(&v);
+    check_applications(c, p, line);
     check_staff(&v);
     if (v.engine->ctx.setup && p->n_sent > c->n_sent)
         violated(c, "nothing is sent before go-live", "a message was");

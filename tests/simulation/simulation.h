@@ -86,6 +86,7 @@ struct checker {
     struct sw_sending sending;    /* the settings under which `orders` were counted */
     SW_ROWS(struct case_memory) cases;
     size_t n_sent;         /* messages sent before the current step */
+    uint32_t n_cases;      /* cases before the current step */
     const char *invariant; /* name of the first that failed; NULL: all hold */
     char detail[400];
     int64_t restarted_at; /* the last input before the newest restart check */
@@ -109,6 +110,11 @@ void violated(struct checker *c, const char *invariant, const char *format, ...)
 /* Checks that `line` has made no case skip a step of entry or exit, or cut a public notice short.
  */
 void check_procedure(struct checker *c, const struct sw_engine *e, const char *line);
+
+/* ---- applications.c ----------------------------------------------------------------------- */
+
+/* Checks the invariants of families' applications after `line` was played. */
+void check_applications(struct checker *c, const struct play *p, const char *line);
 
 /* ---- backtest.c --------------------------------------------------------------------------- */
 

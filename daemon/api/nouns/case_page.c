@@ -3,6 +3,7 @@
 #include "case_timeline.h"
 #include "workbench.h"
 #include <shouwang/base/mem.h>
+#include <shouwang/engine/applications.h>
 #include <shouwang/engine/worklist.h>
 #include <shouwang/store/query.h>
 #include <shouwang/store/record.h>
@@ -151,8 +152,10 @@ enum sw_status sw_case_page_put(struct sw_call *call, int64_t number, bool with_
     leading_rule = sw_viewer_case(engine, call->viewer, number, &call->w);
     call->is_responsible = sw_viewer_is_responsible(engine, call->viewer, number);
     sw_jw_flag(&call->w, "has_story", visibility == SW_SEES_ALL);
-    if (visibility == SW_SEES_ALL)
+    if (visibility == SW_SEES_ALL) {
         put_causes(call, number, leading_rule);
+        sw_case_applications_put(engine, number, &call->w);
+    }
     if (with_timeline)
         put_timeline(call, number, subject);
     else if (visibility == SW_SEES_ALL && has_proposal(engine, number))

@@ -1,6 +1,7 @@
 /* reply.c - operations on unhandled replies: text messages that a person has to read. */
 #include <shouwang/api/call.h>
 #include <shouwang/api/daemon.h>
+#include <shouwang/engine/applications.h>
 #include <shouwang/model/registry.h>
 
 static enum sw_status reply_assign(struct sw_call *call)
@@ -23,15 +24,15 @@ static const struct sw_field *report_field(struct sw_call *call, const char *nam
 }
 
 #define KIND(COLUMN)                                                                               \
-    COLUMN("name", sw_cell_text(f->of->items[i].name), "代码", "KIND")                             \
-    COLUMN("label", sw_cell_text(f->of->items[i].label), "困难类型", "LABEL")
+    COLUMN("name", sw_cell_text(kinds->items[i].name), "代码", "KIND")                             \
+    COLUMN("label", sw_cell_text(kinds->items[i].label), "困难类型", "LABEL")
 static const struct sw_column kind_columns[] = {KIND(SW_COLUMN)};
 
 static enum sw_status reply_kinds(struct sw_call *call)
 {
-    const struct sw_field *f = report_field(call, "kind");
+    const struct sw_enum *kinds = sw_hardship_kinds(sw_call_engine(call));
 
-    for (size_t i = 0; f != NULL && i < f->of->n; i++)
+    for (size_t i = 0; kinds != NULL && i < kinds->n; i++)
         SW_CALL_ROW(call, kind_columns, KIND);
     return SW_STATUS_OK;
 }

@@ -2,6 +2,7 @@
  * are ready for display, and only for the caller's areas. */
 #include "workbench.h"
 #include "api/uploads/uploads.h"
+#include <shouwang/engine/applications.h>
 #include <shouwang/engine/household.h>
 #include <shouwang/engine/setup.h>
 #include <shouwang/engine/staff.h>
@@ -81,6 +82,12 @@ static void put_decisions(struct sw_call *call)
     sw_jw_member_int(&call->w, "replies", count_unfinished(call, &sw_list_replies));
 }
 
+static uint32_t count_applications(struct sw_call *call, const char *state)
+{
+    return sw_viewer_applications(sw_call_engine(call), call->viewer,
+                                  &(struct sw_application_filter){.state = sw_str(state)}, NULL);
+}
+
 static enum sw_status put_totals(struct sw_call *call)
 {
     sw_jw_member(&call->w, "at", sw_call_local_minute(call, call->viewer->now));
@@ -88,6 +95,10 @@ static enum sw_status put_totals(struct sw_call *call)
     if ((call->viewer->can & SW_PERMISSION_WORKBENCH) != 0)
         sw_jw_member_int(&call->w, "corrections",
                          sw_viewer_corrections(sw_call_engine(call), call->viewer, 0, &call->w));
+    if ((call->viewer->can & SW_PERMISSION_MANAGE) != 0) {
+        sw_jw_member_int(&call->w, "applications", count_applications(call, "waiting"));
+        sw_jw_member_int(&call->w, "unconfirmed", count_applications(call, "unconfirmed"));
+    }
     if (sw_call_may(call, SW_PERMISSION_RESOLVE, "area", SW_STR("")))
         put_decisions(call);
     return SW_STATUS_OK;

@@ -406,6 +406,35 @@ static void note(struct sw_engine *e, uint32_t index, const struct sw_act *a,
     }
 }
 
+/* Checks whether approvals lead from the workflow state to a household's entry into monitoring. */
+static bool leads_to_monitoring(const struct sw_workflow *l, uint8_t state)
+{
+    for (size_t i = 0; i < l->n_states && state != WORKFLOW_REFUSED; i++) {
+        const struct sw_workflow_move *moves = l->move[state];
+
+        if (moves[ON_AGREED].action == DO_MONITOR)
+            return true;
+        state = moves[moves[ON_AGREED].next != WORKFLOW_REFUSED ? ON_AGREED : ON_DUE].next;
+    }
+    return false;
+}
+
+/* Describes the transition that an action is about to cause, for later stages of this input. */
+static void describe_move(struct sw_engine *e, uint32_t index, const struct sw_act *a,
+                          enum sw_case_event event)
+{
+    const struct sw_workflow *l = e->rules->workflow;
+    const uint8_t state = e->cases->at[index].state;
+    struct sw_change *change = sw_change_of(e, index);
+
+    change->move = &l->move[state][event];
+    change->reason = sw_arena_str(&e->ctx.fx->arena,
+                                  a->reason_digit > 0 ? l->reason[a->reason_digit] : a->reason);
+    change->is_help = event == ON_HELPED || change->move->action == DO_MEASURE;
+    change->is_declined = event == ON_DISAGREED && leads_to_monitoring(l, state) &&
+                          !leads_to_monitoring(l, change->move->next);
+}
+
 bool sw_case_is_fresh(const struct sw_engine *e, const struct sw_case *c)
 {
     return c->closed != SW_DAY_NEVER && e->today - c->closed <= 1 && c->verdict == VERDICT_FALSE &&
@@ -505,6 +534,7 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
         sw_record_visit(e, c->subject, c->number);
     if (logs_measure(e, c, event))
         sw_measure_log(e, index, a);
+    describe_move(e, index, a, event);
     move(e, index, event, a->by, sw_category_chosen(e, c, a));
     return SW_STR("");
 }

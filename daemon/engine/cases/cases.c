@@ -463,6 +463,34 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_e
     sw_case_changed(e, index);
 }
 
+uint32_t sw_case_order_visit(struct sw_engine *e, uint32_t household)
+{
+    const bool is_new = sw_open_case(e, household) == SW_NONE;
+    struct sw_evaluation f = {.level_before = sw_subject_of(e, household)->level};
+    uint32_t index;
+
+    sw_evaluate_subject(e, household, &(struct sw_occasion){.removal = REMOVAL_NONE}, &f);
+    index = is_new ? open_case(e, household, &f) : sw_open_case(e, household);
+    if (!is_new && !sw_case_is_asking(e, &e->cases->at[index]) && !relapses(e, index, true)) {
+        /* A visit has been ordered or made, so the application is one more cause. */
+        f.new_cause = true;
+        follow_rise(e, household, &f);
+        return index;
+    }
+    sw_case_resume(e, index, e->rules->workflow->start);
+    if (e->cases->at[index].level > f.level_before)
+        sw_record_decision(e, household, ALERT_RAISED, e->cases->at[index].level, SW_STR(""));
+    sw_step_by(e, index, is_new ? STEP_RAISED : STEP_CAUSE, SW_STR("engine"),
+               describe_with_versions(e, household));
+    if (e->cases->at[index].steps == 1 && e->cases->at[index].earlier != SW_NONE)
+        link_earlier(e, index);
+    sw_clock_restart(e, index);
+    sw_case_request_notice(e, index, NOTICE_ALERT, NOTIFY_ALL, SW_NONE);
+    sw_case_mark_notified(e, index, true);
+    sw_case_changed(e, index);
+    return index;
+}
+
 bool sw_has_causes(const struct sw_engine *e, uint32_t subject)
 {
     size_t n;

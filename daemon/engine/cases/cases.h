@@ -158,6 +158,11 @@ struct sw_change {
     uint32_t row;
     bool is_due;          /* true if the case has changed since its database row was last written */
     bool has_new_grounds; /* true if an evaluation has changed the case's level or causes */
+    /* The last transition that a person caused, or NULL, and the reason that the person gave. */
+    const struct sw_workflow_move *move;
+    struct sw_str reason;
+    bool is_help;     /* that transition recorded help */
+    bool is_declined; /* it turned down the household's entry into monitoring */
 };
 
 /* The recipients of a notice request:
@@ -250,6 +255,7 @@ enum sw_notice_kind {
     NOTICE_LONG_WAIT, /* a report of red cases that have waited long for the visit budget */
     NOTICE_OWNERS,
     NOTICE_PHONES,
+    NOTICE_APPLICATIONS, /* a reminder of families' applications that wait for an office */
     NOTICE_FEED,
     /* A notice that alerts the county to a hazard warning. It is sent even during the quiet
      * hours. */
@@ -331,6 +337,10 @@ void sw_review_around(struct sw_engine *e, uint32_t household, uint32_t stream,
 /* Opens, updates or ends the subject's case after an evaluation with the result `f`, and requests
  * the notices. */
 void sw_case_follow(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f);
+/* Evaluates a household whose application was accepted, and alerts its cadre without asking
+ * informants, even if an earlier case covered the same causes. The evaluation must leave the
+ * household with a level. Returns the index of its open case. */
+uint32_t sw_case_order_visit(struct sw_engine *e, uint32_t household);
 /* Marks all hits that are in effect for the case's subject as known, so that they raise no further
  * alert. If `alert` is set, also records that people were alerted now, on the case's level. */
 void sw_case_mark_notified(struct sw_engine *e, uint32_t index, bool alert);

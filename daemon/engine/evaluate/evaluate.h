@@ -279,9 +279,8 @@ void sw_record_visit(struct sw_engine *e, uint32_t subject, uint32_t number);
  * area, or if the schema has no such event. */
 void sw_record_measure(struct sw_engine *e, uint32_t subject, struct sw_str id, struct sw_str kind,
                        int64_t fen);
-/* Adds an event of the type `st` to the household's history, for a hardship that was reported in a
- * text reply and that a clerk has assigned to this household. `kind` fills the event's field of
- * that name. */
+/* Adds an event of the type `st` to the household's history, for a reported hardship that a clerk
+ * has assigned to this household. `kind` fills the event's field of that name, if it has one. */
 void sw_record_self_report(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
                            struct sw_str kind);
 /* Records facts of the household as of now. `facts` is a JSON object of fields and their values. */

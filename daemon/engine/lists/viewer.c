@@ -1,5 +1,6 @@
 /* viewer.c - identifies a user from today's register, and finds that user's permissions. */
 #include "engine/lists/viewer.h"
+#include "engine/replies/applications.h"
 
 /* Returns whether the web user `v` is this cadre or stands in for that cadre today. The first such
  * match sets v->id. This matters for a shared office phone, which stays registered to cadres who
@@ -157,6 +158,8 @@ static uint32_t area_of_subject(const struct sw_engine *e, struct sw_str id)
         subject = sw_registry_household(&e->registry, id);
     if (sw_str_is(kind, "case") && sw_case_find(e, n) != SW_NONE)
         subject = sw_case_at(e, sw_case_find(e, n))->subject;
+    if (sw_str_is(kind, "application") && sw_application_find(e, n) != NULL)
+        return sw_application_area(e, sw_application_find(e, n));
     if (sw_str_is(kind, "silence") && n >= 1 && n <= sw_n_silences(e))
         return sw_silence_get(e, (uint32_t)n - 1)->area;
     return subject == SW_NONE ? SW_NONE : sw_place_of(e, subject);

@@ -155,18 +155,11 @@ static void report_to(struct sw_engine *e, uint32_t area, const struct long_wait
         sw_fill(e, e->rules->wording.text[TEXT_LONG_WAIT], pairs, SW_COUNTOF(pairs));
     struct sw_webhook hook;
     struct sw_jw *w = sw_webhook_begin(e, &hook, "backlog.long_wait");
-    struct sw_str event;
-    uint32_t at = r->area[area].assignment;
-    uint32_t team;
 
     sw_jw_member(w, "place", sw_area_name(r, area));
     sw_jw_member_int(w, "red", waits->n);
     sw_jw_member_int(w, "working_days", waits->days);
-    event = sw_webhook_end(e, &hook);
-    while ((team = sw_assigned_next(r, e->today, &at)) != SW_NONE) {
-        if (sw_is_usual(e, area, team))
-            sw_notify_team(e, team, NOTICE_LONG_WAIT, text, event);
-    }
+    sw_notify_area(e, area, NOTICE_LONG_WAIT, text, sw_webhook_end(e, &hook));
     sw_visit_count_of(e, area)->reported = e->today;
     sw_mark_dirty(e, TABLE_VISITS, area);
 }

@@ -149,6 +149,9 @@ bool sw_notices_are_queued(const struct sw_engine *e);
  * copied. */
 void sw_notify_county(struct sw_engine *e, enum sw_notice_kind kind, struct sw_str text,
                       struct sw_str event);
+/* Notifies the teams of one area, as sw_notify_county() does those of the county. */
+void sw_notify_area(struct sw_engine *e, uint32_t area, enum sw_notice_kind kind,
+                    struct sw_str text, struct sw_str event);
 /* Returns the leader of the county-level team above the case, or SW_NONE if there is no leader. If
  * `index` is SW_NONE, the county of the first registered area is used. */
 uint32_t sw_county_cadre(const struct sw_engine *e, uint32_t index);
@@ -257,6 +260,10 @@ struct sw_unconfirmed {
  * after a day. `index` is the case concerned, or SW_NONE. */
 void sw_send_to_phone(struct sw_engine *e, struct sw_str phone, uint32_t index, const char *kind,
                       struct sw_str body);
+/* Sends a text at once to a member of the public, whose `phone` is a pseudonym. The message is
+ * recorded on the case `index`, unless that is SW_NONE. */
+void sw_send_to_applicant(struct sw_engine *e, struct sw_str phone, uint32_t index,
+                          struct sw_str body);
 /* Records that the message created last is also about this case. */
 void sw_message_add_case(struct sw_engine *e, uint32_t index);
 /* Returns the records of the messages of the last 60 days, in ascending order of id, and stores

@@ -347,18 +347,23 @@ uint32_t sw_county_cadre(const struct sw_engine *e, uint32_t index)
     return SW_NONE;
 }
 
+void sw_notify_area(struct sw_engine *e, uint32_t area, enum sw_notice_kind kind,
+                    struct sw_str text, struct sw_str event)
+{
+    uint32_t at = e->registry.area[area].assignment;
+    uint32_t team;
+
+    while ((team = sw_assigned_next(&e->registry, e->today, &at)) != SW_NONE) {
+        if (sw_is_usual(e, area, team))
+            sw_notify_team(e, team, kind, text, event);
+    }
+}
+
 void sw_notify_county(struct sw_engine *e, enum sw_notice_kind kind, struct sw_str text,
                       struct sw_str event)
 {
-    const struct sw_registry *r = &e->registry;
-
-    for (uint32_t area = 0; area < r->area_code.count; area++) {
-        uint32_t at = r->area[area].parent == SW_NONE ? r->area[area].assignment : SW_NONE;
-        uint32_t team;
-
-        while ((team = sw_assigned_next(r, e->today, &at)) != SW_NONE) {
-            if (sw_is_usual(e, area, team))
-                sw_notify_team(e, team, kind, text, event);
-        }
+    for (uint32_t area = 0; area < e->registry.area_code.count; area++) {
+        if (e->registry.area[area].parent == SW_NONE)
+            sw_notify_area(e, area, kind, text, event);
     }
 }

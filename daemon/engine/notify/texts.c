@@ -313,9 +313,9 @@ static struct sw_str event_text(struct sw_engine *e, const struct sw_notice *n)
  * their case is red. */
 static enum sw_rank rank_of(const struct sw_engine *e, uint32_t index, struct sw_str kind)
 {
-    static const char *const later[] = {"remind", "escalate", "copy",    "handover",
-                                        "digest", "owners",   "phones",  "feed",
-                                        "ended",  "overdue",  "backlog", "long_wait"};
+    static const char *const later[] = {
+        "remind", "escalate", "copy",    "handover", "digest",    "owners",    "phones",
+        "feed",   "ended",    "overdue", "backlog",  "long_wait", "applicant", "applications"};
 
     for (size_t i = 0; i < SW_COUNTOF(later); i++) {
         if (sw_str_is(kind, later[i]))
@@ -451,4 +451,17 @@ void sw_send_to_phone(struct sw_engine *e, struct sw_str phone, uint32_t index, 
 {
     send(e, index == SW_NONE ? 0 : sw_case_number(e, index), kind,
          e->rules->routing.channel[0].gateway, phone, sms_of(e, body), ANSWER_LIFETIME);
+}
+
+void sw_send_to_applicant(struct sw_engine *e, struct sw_str phone, uint32_t index,
+                          struct sw_str body)
+{
+    /* Delivery is tracked under the phone's id among the register's texts. */
+    const uint32_t id = sw_intern_add(&e->registry.texts, phone);
+    /* If the applicant is also a cadre, the next reply must not count as an answer on this case. */
+    const bool has_case = index != SW_NONE && sw_number_cadre(e, id) == SW_NONE;
+
+    send(e, has_case ? sw_case_number(e, index) : 0, "applicant",
+         e->rules->routing.channel[0].gateway, phone, sw_sms_prefix(e, body, SMS_TWO),
+         ALERT_LIFETIME);
 }

@@ -64,6 +64,10 @@ bool sw_unconfirmed_is_stale(const struct sw_engine *e, const struct sw_unconfir
     const struct sw_sent *s = sw_sent_at(e, u->id, 0);
     const struct sw_phone *p = sw_phone_find(e, s->phone);
 
+    /* A message to an applicant is owed whatever becomes of the case, unless an erasure has
+     * replaced its text by a placeholder such as "~412". */
+    if (sw_str_is(sw_intern_text(&e->notify->names, u->kind), "applicant"))
+        return sw_str_starts(sw_str(u->body), SW_STR("~"));
     if (u->stage != CASE_UNANSWERED && s->rank > 0 && u->status <= SW_DELIVERY_UNKNOWN &&
         p != NULL && p->answered > u->made)
         /* The phone has replied since the message was created, so it is taken to have arrived. That

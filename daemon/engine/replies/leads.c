@@ -251,6 +251,13 @@ enum sw_verdict sw_reply_place(struct sw_engine *e, const struct sw_envelope *en
     kind = kind.n > 0 ? kind : SW_STR("other");
     if ((e->ctx.why = check_kind(e, st, kind)) != SW_ACCEPTED)
         return SW_VERDICT_REJECTED;
+    if ((u->why == UNHANDLED_HELP || u->why == UNHANDLED_STRANGER) &&
+        sw_is_pseudonym(sw_str(u->phone)) && sw_applications_per_network(e) > 0) {
+        if (!sw_application_from_reply(e, u, household, kind, sw_json_text(env->data, "by")))
+            return SW_VERDICT_REJECTED;
+        sw_unhandled_remove(e, i);
+        return SW_VERDICT_ACCEPTED;
+    }
     report = (struct report){household, sw_unhandled_is_report(u), st, kind};
     if (!has_active_case(e, household) && !would_open_case(e, &report))
         return sw_refuse(e, SW_REFUSED_CONFLICT,

@@ -6,13 +6,17 @@
 
 struct sw_replies *sw_replies_new(void)
 {
-    return sw_calloc(1, sizeof(struct sw_replies));
+    struct sw_replies *m = sw_calloc(1, sizeof(*m));
+
+    m->morning_at = SW_TIME_NEVER;
+    return m;
 }
 
 void sw_replies_free(struct sw_replies *m)
 {
     free(m->unhandled.at);
     free(m->corrections.at);
+    free(m->applications.at);
     free(m);
 }
 
@@ -20,6 +24,8 @@ void sw_replies_walk(struct sw_walk *w, struct sw_replies *m)
 {
     WALK_ROWS(w, m->unhandled);
     WALK_ROWS(w, m->corrections);
+    WALK_ROWS(w, m->applications);
+    WALK_FIELD(w, m->n_unconfirmed);
     WALK_FIELD(w, m->recent);
     WALK_FIELD(w, m->n_recent);
 }
@@ -36,17 +42,24 @@ void sw_replies_persist_all(struct sw_engine *e)
         sw_put_row(e, &sw_unhandled_reply_table, &e->replies->unhandled.at[i], 0, false);
     for (uint32_t i = 0; i < e->replies->corrections.n; i++)
         sw_put_row(e, &sw_correction_table, &e->replies->corrections.at[i], 0, false);
+    for (uint32_t i = 0; i < e->replies->applications.n; i++)
+        sw_put_row(e, &sw_application_table, &e->replies->applications.at[i], 0, false);
 }
 
 void sw_replies_clear(struct sw_engine *e)
 {
     e->replies->unhandled.n = 0;
     e->replies->corrections.n = 0;
+    e->replies->applications.n = e->replies->n_unconfirmed = 0;
 }
 
 void sw_replies_copy_county_row(struct sw_replies *m, struct sw_county_row *row, bool is_load)
 {
     COUNTY_COPY(is_load, row->last_unhandled_reply, m->last_number);
+    COUNTY_COPY(is_load, row->applications_at, m->morning_at);
+    COUNTY_COPY(is_load, row->last_application, m->last_application);
+    COUNTY_COPY(is_load, row->codes_today, m->codes_today);
+    COUNTY_COPY(is_load, row->answers_today, m->answers_today);
 }
 
 uint32_t sw_n_unhandled(const struct sw_engine *e)

@@ -77,7 +77,7 @@ extern const struct sw_persisted_table sw_unhandled_reply_table;
 struct sw_replies *sw_replies_new(void);
 /* Frees the state from sw_replies_new(), including the list of unhandled replies. */
 void sw_replies_free(struct sw_replies *m);
-/* Copies the highest number given to an unhandled reply from `row`, the one row of the database
+/* Copies the module's counters and its timer from `row`, the one row of the database
  * table `county`, if `is_load` is set, and to it otherwise. */
 void sw_replies_copy_county_row(struct sw_replies *m, struct sw_county_row *row, bool is_load);
 /* Adds the database row of every unhandled reply to the current input's effects, so that it is

@@ -5,7 +5,8 @@
  * is unsure, the sender is asked to confirm the likeliest reading. If a digit needs a reason and
  * has none, the sender is asked for it once. A reply that cannot be understood is listed for the
  * county. After the second in a row the sender is informed of that, and further ones get no
- * response. A text from a number that belongs to no cadre is only listed.
+ * response. A text from a number that belongs to no cadre is listed, and answered only if it calls
+ * for help.
  *
  * A reply that may be about another family (mentions.c) reaches no case. Nor does the sender's next
  * reply, unless it names one of the sender's cases, because it may continue the first. */
@@ -570,11 +571,12 @@ enum sw_verdict sw_reply_apply(struct sw_engine *e, const struct sw_input *in)
     if (e->ctx.replaying)
         return SW_VERDICT_ACCEPTED;
     cadre = sw_registry_phone(&e->registry, from);
-    /* An unknown number gets no response, since anybody can write. A person can call back. */
     if (cadre == SW_NONE) {
         struct sw_str text = sw_json_text(body, "text");
+        enum sw_unhandled_reason why = sw_classify_stranger(&e->arena, e->rules, text);
 
-        sw_unhandled_add(e, from, text, sw_classify_stranger(&e->arena, e->rules, text));
+        if (sw_unhandled_add(e, from, text, why) && why == UNHANDLED_HELP)
+            sw_call_for_help_answer(e, from);
         return SW_VERDICT_ACCEPTED;
     }
     sw_phone_answered(e, e->registry.cadre[cadre].phone);

@@ -42,6 +42,9 @@ enum sw_unhandled_reason sw_classify_stranger(struct sw_arena *arena, const stru
 {
     struct sw_reply_answer *answer = SW_ARENA_ARRAY(arena, struct sw_reply_answer, ANSWERS_MAX);
 
+    /* The poster and the message with an application's result ask for the first two words. */
+    if (sw_has_word(text, "求助 异议 申报 救助"))
+        return UNHANDLED_HELP;
     sw_reply_parse(arena, rs, text, sw_no_own_cases, NULL, answer);
     return answer[0].digit == NO_DIGIT && answer[0].means == ON_NEEDS_HELP ? UNHANDLED_HELP
                                                                            : UNHANDLED_STRANGER;

@@ -35,6 +35,7 @@ enum sw_table_id {
     TABLE_FEED,
     TABLE_VISITS,
     TABLE_CORRECTION,
+    TABLE_APPLICATION,
     TABLE_CASE_SCORE,
     PERSISTED_TABLES
 };
@@ -184,6 +185,9 @@ struct sw_county_row {
     sw_time storm_review_at, handover_at, count_at, phones_at, drill_at;
     sw_day alerts_day, storms_reviewed;
     uint32_t ownerless, last_unhandled_reply, review_part;
+    sw_time applications_at;
+    uint32_t last_application;
+    int32_t codes_today, answers_today;
     bool rules_changed, owners_changed;
 };
 

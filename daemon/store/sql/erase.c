@@ -25,6 +25,7 @@ enum statements {
     REPLIES,
     REPLY_SET,
     NOTICES,
+    APPLICATIONS,
     SALTS,
     STATEMENTS
 };
@@ -61,6 +62,7 @@ static const char *const statements[STATEMENTS] = {
                   " phone = CASE WHEN phone IN (SELECT phone FROM phone) THEN phone ELSE '-' END"
                   " WHERE number = ?1",
     [NOTICES] = "UPDATE notice SET text = '' WHERE number IN " THEIR_CASES,
+    [APPLICATIONS] = "DELETE FROM application WHERE household IN " THEIR_IDS,
     /* Deletes the salts of the erased households' cases. Without the salt, a step's deleted content
      * cannot be guessed from its hash. */
     [SALTS] = "UPDATE cases SET salt = '' WHERE household IN " THEIR_IDS,

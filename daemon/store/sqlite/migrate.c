@@ -228,6 +228,8 @@ static enum sw_code add_row_keys(struct sw_db *db, struct sw_err *err)
 
 static const char *const corrections[] = {"-- the table correction: tables.c\n", NULL};
 
+static const char *const applications[] = {"-- the table application: tables.c\n", NULL};
+
 static const char *const slices[] = {"-- county.unstarted_case, review_part: tables.c\n", NULL};
 
 /* Migration that lets the retraction of a file close its refused rows. */
@@ -338,6 +340,7 @@ const struct sw_migration sw_migrations[] = {
     {slices, sw_store_create_persisted},
     {step_outlines, NULL},
     {procedure, sw_store_create_persisted},
+    {applications, sw_store_create_persisted},
 };
 const size_t sw_schema_version = SW_COUNTOF(sw_migrations);
 

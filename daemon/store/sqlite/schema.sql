@@ -132,6 +132,10 @@ CREATE TABLE county (
     last_letter         INTEGER, -- number of the newest unhandled reply
     unstarted_case      INTEGER, -- while a backfill is ending, the next case to start; otherwise 0
     review_part         INTEGER, -- parts of the running review of storms that are done
+    applications_at     INTEGER, -- when today's messages about applications are due
+    last_application    INTEGER, -- number of the newest application
+    codes_today         INTEGER, -- codes granted to applicants today
+    answers_today       INTEGER, -- calls for help answered today
     PRIMARY KEY (id)
 ) STRICT, WITHOUT ROWID;
 
@@ -618,6 +622,31 @@ CREATE TABLE letter (
     phone  TEXT, -- pseudonym of the sender's number
     text   ANY,
     why    TEXT, -- the reason why the reply was not handled automatically
+    PRIMARY KEY (number)
+) STRICT, WITHOUT ROWID;
+
+-- Families' own applications for help.
+CREATE TABLE application (
+    number      INTEGER NOT NULL,
+    event_key   INTEGER, -- hash of the id of its event; 0 if it came by SMS
+    at          INTEGER,
+    village     TEXT,
+    name        ANY,     -- pseudonym
+    phone       ANY,     -- pseudonym, or empty
+    kind        ANY,     -- the kind of hardship
+    text        ANY,
+    proxy       INTEGER, -- somebody applied on the family's behalf
+    has_code    INTEGER, -- the budget allowed a code
+    verified    INTEGER, -- the code was entered
+    state       TEXT,    -- unconfirmed, waiting, accepted, closed or dismissed
+    name_known  INTEGER, -- the name matched one household or several
+    household   TEXT,    -- until it is accepted, the one that the name matched
+    case_number INTEGER,
+    phone_owner TEXT,    -- what the visit found: unchecked, family or other
+    result      TEXT,
+    reason      ANY,
+    result_due  INTEGER, -- the result has yet to be sent
+    answered    INTEGER, -- the phone has had a message about a result
     PRIMARY KEY (number)
 ) STRICT, WITHOUT ROWID;
 

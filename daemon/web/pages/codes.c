@@ -11,7 +11,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define CODE_LIFETIME (10 * SW_MINUTE)
 enum { TRIES = 5 };
 
 struct sw_login_code {

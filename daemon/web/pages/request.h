@@ -16,6 +16,8 @@
 #define WORKBENCH_SESSION (12 * SW_HOUR)
 /* how long after a login the user may take actions that cannot be undone */
 #define FRESH_LOGIN (15 * SW_MINUTE)
+/* how long a code that was sent by SMS is valid */
+#define CODE_LIFETIME (10 * SW_MINUTE)
 
 /* The state of one HTTP request to the web pages. It is allocated in the arena of the API call
  * (struct sw_call) that serves it, and is freed with that call. */
@@ -186,6 +188,12 @@ struct sw_str sw_return_path(struct sw_str to);
 
 /* Handle GET /setup and POST /setup, the first administrator's link. */
 sw_page_handler sw_get_setup, sw_post_setup;
+
+/* ---- apply.c ------------------------------------------------------------------------------ */
+
+/* These handle GET and POST for /apply (the public form) and /apply/TICKET (its receipt and code),
+ * and POST /applicant (a visitor says whose phone the applicant gave). */
+sw_page_handler sw_get_apply, sw_post_apply, sw_get_receipt, sw_post_receipt, sw_post_applicant;
 
 /* ---- phone.c ------------------------------------------------------------------------------ */
 

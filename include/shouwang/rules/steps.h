@@ -90,6 +90,7 @@ enum sw_step_response {
     STEP(SAID_UNSURE, "said_unsure", "说不准", "could not say", RESPONSE_NONE)                     \
     STEP(CHECK, "check", "核对", "visited to check", RESPONSE_NONE)                                \
     STEP(REPORTED, "reported", "短信反映", "reported by text message", RESPONSE_NONE)              \
+    STEP(APPLICATION, "application", "自主申报", "application", RESPONSE_NONE)                     \
     STEP(UNCLEAR, "unclear", "答复不明", "unclear answer", RESPONSE_NONE)                          \
     STEP(WORDS_MISSING, "words_missing", "缺少原因", "words asked for", RESPONSE_NONE)             \
     STEP(ANSWER_REFUSED, "answer_refused", "答复未受理", "answer refused", RESPONSE_NONE)          \

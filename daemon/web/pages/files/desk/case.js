@@ -1,8 +1,8 @@
 // case.js - one case: its stage, what to do next and its timeline. Printed, it is the case's record for the files.
 import { html, useState } from './view.js';
 import { ManageButtons, actOn } from './cases.js';
-import { can, me, query, useData } from './data.js';
-import { Card, Action, Field, Form, Income, Level, Loaded, Table } from './components.js';
+import { act, can, me, query, useData } from './data.js';
+import { Card, Action, Field, Form, Income, Level, Loaded, Phone, Table } from './components.js';
 
 const Stages = ({ stages }) => html`<ol class="stages" aria-label="办理阶段">${stages.map(s => html`
   <li class=${s.day && 'reached'} aria-current=${s.is_current ? 'step' : undefined}>${s.label}<small>${s.day}</small></li>`)}</ol>`;
@@ -72,6 +72,16 @@ function Next({ c }) {
   <//>`;
 }
 
+function Application({ a }) {
+  const button = (label, owner) => a.phone_owner !== owner && html`
+    <${Action} label=${label} run=${() => act('application/confirm', { application: a.application, owner })} />`;
+  return html`<${Card} title="${a.application}号申报" note="${a.day}${a.proxy ? '，别人代报' : ''}">
+    <p>${a.kind} ${a.text}</p>
+    ${a.phone ? html`<p><${Phone} number=${a.phone} /> ${a.phone_note || '入户时请问清是不是这户的手机。是的话，结果和填写的原因会发给它。'}</p>
+      <div class="row">${button('是他家的', 'family')}${button('是别人的', 'other')}</div>` : html`<p class="dim">没有留手机，结果请当面告知。</p>`}
+  <//>`;
+}
+
 // Shows the printable text of a query unchanged.
 const Printout = ({ path, args }) => html`<${Loaded} from=${useData(`${path}?${query({ ...args, format: 'table' })}`, { live: false })} show=${text => html`<pre>${text}</pre>`} />`;
 
@@ -97,6 +107,7 @@ export const Case = ({ id, at, go }) => html`<${Loaded} from=${useData(`workbenc
         ${c.why ? html`<ul class="causes">${[c.why, ...c.others].map(cause => html`<${Cause} cause=${cause} />`)}</ul>` : html`<p class="dim">原因已经消除。</p>`}
         <${Income} ...${c} />
       <//>
+      <div class="unprinted">${c.applications.map(a => html`<${Application} a=${a} />`)}</div>
       <details class="card unprinted"><summary>查阅记录</summary>
         <${Table} label="查阅记录" rows=${c.looks} columns=${{ '时间': 'at', '查阅人': 'who' }} none="还没有别人查阅过。" />
       </details>

@@ -13,6 +13,8 @@ export const Level = ({ level, tone }) => html`<b class="level t${tone}">${'■�
 // What is left of a household's income per head today, beside the income line.
 export const Income = ({ income }) => income && html`<p class=${income.below && 'bad'}>现在${income.text}</p>`;
 
+export const Phone = ({ number }) => /^\d+$/.test(number) ? html`<a href="tel:${number}">${number}</a>` : number;
+
 export const Bar = ({ n, of }) => html`
   <span class="bar"><span style=${{ width: `${of && 6 * n / of}rem` }}></span>${n}</span>`;
 

@@ -1,7 +1,7 @@
 // lists.js - the pages that show the county's lists, each with the commands for its rows.
 import { html, useState } from './view.js';
 import { act, can, download, labelOf, link, me, query, request, useData } from './data.js';
-import { Card, Choice, Action, Loaded, Pager, ROWS, Table, notify } from './components.js';
+import { Card, Choice, Action, Loaded, Pager, Phone, ROWS, Table, notify } from './components.js';
 
 const minute = time => time.slice(0, 16).replace('T', ' ');
 const toCase = n => n && html`<a href="#case/${n}">${n}</a>${' '}`;
@@ -158,7 +158,7 @@ export const Feeds = () => html`
     <div class="row"><a class="main" href="#upload">导入部门的表格</a><${Action} label="导出全部没收下的" run=${saveRefused('')} /></div>
   <//>`;
 
-const whys = { unclear: '无法识别', refused: '未受理', other_family: '可能说的是别的户', lead: '上报别的户，未确认', stranger: '陌生号码', help: '求助' };
+const whys = { unclear: '无法识别', refused: '未受理', other_family: '可能说的是别的户', lead: '上报别的户，未确认', stranger: '陌生号码', help: '求助，请回电话' };
 
 // The clerk picks from search results, because namesakes are common and nobody knows ids by heart.
 function PlaceReply({ reply, close }) {
@@ -188,7 +188,7 @@ function Replies({ rows }) {
   const placing = rows.find(r => r.reply === chosen);
   return placing ? html`<${PlaceReply} reply=${placing} close=${() => choose(0)} />` : html`
     <${Table} label="待处理的来信" id="reply" rows=${rows} columns=${{
-      '时间': r => minute(r.at), '发信人': r => `${r.name} ${r.phone}`, '类别': r => whys[r.why], '内容…': 'text',
+      '时间': r => minute(r.at), '发信人': r => html`${r.name} <${Phone} number=${r.phone} />`, '类别': r => whys[r.why], '内容…': 'text',
       '办理…': r => html`<button class="main" onClick=${() => choose(r.reply)}>记到一户</button> ${withReason('办完了', 'reply/close', { reply: r.reply })}`,
     }} />`;
 }

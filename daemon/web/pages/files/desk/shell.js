@@ -7,6 +7,7 @@ import { Loaded, LogIn } from './components.js';
 // without a section is reached only by links.
 const pages = {
   todo: ['我的待办', 'desk', 'todo.Todo', '待办'],
+  applications: ['农户申报', 'steer', 'applications.Applications', '待办'],
   tasks: ['走访和任务', 'desk', 'tasks.Tasks', '待办'],
   corrections: ['更正复核', 'desk', 'households.Corrections', '待办'],
   approvals: ['人员审批', 'settle', 'staff.Approvals', '待办'],
@@ -18,6 +19,7 @@ const pages = {
   backlog: ['入户排队', 'settle', 'backlog.Backlog', '预警核查'],
   letters: ['短信处理', 'settle', 'lists.Messages', '预警核查'],
   selfreport: ['电话申报', 'steer', 'staff.SelfReport', '预警核查'],
+  posters: ['申报海报', 'desk', 'applications.Posters', '预警核查'],
   case: ['预警详情', 'desk', 'case.Case'],
 
   households: ['农户名册', 'desk', 'households.Households', '监测对象'],

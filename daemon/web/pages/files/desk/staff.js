@@ -174,19 +174,25 @@ const ReportForm = ({ family, close }) => html`<${Card} title="登记申报：${
     <//>`} />
 <//>`;
 
-export function SelfReport({ at }) {
-  const [family, choose] = useState();
-  const [text, setText] = useSearchText(at.household);
+// Searches the register. `action` draws the button beside each household that is found.
+export function FindHousehold({ initial, action }) {
+  const [text, setText] = useSearchText(initial);
   const found = useData(text && `workbench/search?${query({ text })}`);
-  if (family) return html`<${ReportForm} family=${family} close=${() => choose()} />`;
-  return html`<${Card} title="农户来电申报困难" note="先找到是哪一户">
+  return html`
     <${Search} main label="姓名、电话或身份证号" text=${text} go=${to => setText(to.text)} />
     ${text && html`<${Loaded} from=${found} show=${({ rows, of }) => html`
       <${Table} label="找到的户" id="household" rows=${rows} none="名册里没有找到。请换一位家庭成员的姓名，或者请村里先把这户补进名册。" columns=${{
         '地点…': h => `${h.place}${h.group || ''}`, '户主': 'name', '户尾号': h => h.household.slice(-4), '人口': 'persons', '责任人': 'owner',
         '预警编号': h => h.case && html`<a href=${link(`case/${h.case}`)}>${h.case}</a>`,
-        '办理': h => html`<button onClick=${() => choose(h)}>就是这户</button>`,
+        '办理': action,
       }} />
-      ${of > rows.length && html`<p>共${of}户，只列出前${rows.length}户。请写全名或电话。</p>`}`} />`}
+      ${of > rows.length && html`<p>共${of}户，只列出前${rows.length}户。请写全名或电话。</p>`}`} />`}`;
+}
+
+export function SelfReport({ at }) {
+  const [family, choose] = useState();
+  if (family) return html`<${ReportForm} family=${family} close=${() => choose()} />`;
+  return html`<${Card} title="农户来电申报困难" note="先找到是哪一户">
+    <${FindHousehold} initial=${at.household} action=${h => html`<button onClick=${() => choose(h)}>就是这户</button>`} />
   <//>`;
 }

@@ -23,6 +23,7 @@ const approvalsOf = totals => [
 const othersOf = (totals, own) => [
   [sum(own, 'highest_held'), `${me.levels[0].label}预警暂缓发送`, link('cases', { only: 'held', level: me.levels[0].name })],
   [totals.warnings, '灾害预警信号待核对', '#feeds'],
+  [totals.unconfirmed, '未验证手机的申报', link('applications', { state: 'unconfirmed' })],
   [totals.storms, '预警激增待放行', '#quiet'],
   [totals.dead, '短信未送达', '#letters'],
   [sum(own, 'ownerless'), '农户没有责任人', '#nobodys'],
@@ -75,6 +76,7 @@ export function Todo({ map }) {
   const figures = [
     [red.n, `${highest.label}预警待核查`, red.href, true],
     [allApprovals.reduce((n, [more]) => n + more, 0), '待我审批', (allApprovals[0] || [])[2] || steps.href, true],
+    totals.applications > 0 && [totals.applications, '农户申报待受理', '#applications', true],
     [late.n, '逾期未办', late.href, true],
     can('settle') && [totals.replies || 0, '来信待处理', '#letters', true],
     [mine.n, '我负责的预警', mine.href],

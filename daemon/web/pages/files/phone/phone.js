@@ -83,7 +83,7 @@
     e.preventDefault();
     store(stored().concat(a)); // stored now, since the page may close during the undo delay
     if (e.target.id == 'again') e.target.reset();
-    offer(false);
+    if (a.to != '/applicant') offer(false);
     if (busy) return;
     busy = true;
     clearTimeout(timer);

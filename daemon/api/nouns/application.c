@@ -1,0 +1,269 @@
+/* application.c - operations on families' own applications for help, and the checks of the public
+ * form. */
+#include "config/config.h"
+#include <shouwang/api/application.h>
+#include <shouwang/api/limit.h>
+#include <shouwang/base/utf8.h>
+#include <shouwang/model/registry.h>
+#include <shouwang/report/qr.h>
+
+enum { NAME_CHARACTERS = 20, TEXT_CHARACTERS = 100 };
+
+/* ---- the public form ---------------------------------------------------------------------- */
+
+/* Returns what is wrong with a form, or NULL. Stores the digits of its phone number in `phone`. */
+static const char *fault_of(const struct sw_engine *e, const struct sw_application_form *form,
+                            char phone[SW_PHONE_SIZE])
+{
+    const size_t name_length = sw_utf8_length(form->name);
+
+    if (!sw_is_village(e, form->village))
+        return _("Please choose your village.");
+    if (name_length < 2 || name_length > NAME_CHARACTERS)
+        return _("Please write the full name of the head of the household.");
+    if (sw_enum_find(sw_hardship_kinds(e), form->kind) < 0)
+        return _("Please choose the kind of hardship.");
+    if (sw_utf8_length(form->text) > TEXT_CHARACTERS)
+        return _("Please describe the hardship in at most 100 characters.");
+    if (form->phone.n > 0 && !sw_phone_read(form->phone, phone))
+        return _("A mobile number has 11 digits. Leave it out if you have none.");
+    return NULL;
+}
+
+/* Counts an application against the allowance of the caller's network. Without the client's
+ * address there is none, because all families behind the proxy would share it. */
+static bool take_allowance(struct sw_call *call)
+{
+    return call->address.n == 0 ||
+           sw_limit_take(call, sw_limit(call, sw_applications_per_network(sw_call_engine(call)),
+                                        SW_DAY, "applications %s", sw_limit_network(call)));
+}
+
+enum sw_status sw_application_submit(struct sw_call *call, struct sw_application_form form,
+                                     struct sw_str *answer)
+{
+    char phone[SW_PHONE_SIZE] = "";
+    const char *fault = fault_of(sw_call_engine(call), &form, phone);
+
+    if (fault != NULL) {
+        *answer = sw_str(fault);
+        return SW_STATUS_INVALID;
+    }
+    if (sw_applications_are_full(sw_call_engine(call)) || !take_allowance(call)) {
+        *answer = sw_str(_("There are too many applications, so this one was not recorded. Try "
+                           "another network, or ask a village cadre."));
+        return SW_STATUS_TOO_MANY_REQUESTS;
+    }
+    *answer = sw_call_submit(
+        call, SW_APPLICATION_ADD, sw_arena_printf(&call->arena, "area/%s", form.village.p),
+        SW_OBJECT(call, {"name", form.name}, {"kind", form.kind}, {"text", form.text},
+                  {"phone", sw_str(phone)}, {"proxy", sw_str(form.is_proxy ? "yes" : "")}));
+    return SW_STATUS_OK;
+}
+
+/* ---- the office --------------------------------------------------------------------------- */
+
+static enum sw_status application_list(struct sw_call *call)
+{
+    const struct sw_engine *e = sw_call_engine(call);
+    const struct sw_str state = sw_arg(call, "state");
+    const struct sw_application_filter filter = {.state = state.n > 0 ? state : SW_STR("waiting"),
+                                                 .number = sw_arg_number(call, "number", 0),
+                                                 .skip = call->offset,
+                                                 .most = call->limit};
+
+    if (e == NULL)
+        return SW_STATUS_FAILED;
+    call->n_rows = sw_viewer_applications(e, sw_call_viewer(call), &filter, &call->rows);
+    sw_jw_member_int(&call->w, "total", call->n_rows);
+    sw_jw_member_int(&call->w, "newest", sw_last_application(e));
+    return SW_STATUS_OK;
+}
+
+static enum sw_status application_accept(struct sw_call *call)
+{
+    const struct sw_str household = sw_arg(call, "household");
+
+    if (household.n > 0 && !sw_call_may(call, SW_PERMISSION_MANAGE, "household", household))
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND,
+                            _("this household does not exist or is not yours"));
+    if (sw_arg(call, "reason").n == 0)
+        sw_arg_set(call, "reason", SW_STR("受理"));
+    return sw_call_event_command(call);
+}
+
+enum sw_status sw_application_confirm_phone(struct sw_call *call, int64_t number, bool is_family,
+                                            struct sw_str by)
+{
+    const struct sw_engine *e = sw_call_engine(call);
+    struct sw_str as;
+
+    if (sw_viewer_visibility(e, sw_call_viewer(call), sw_application_case(e, number), &as) !=
+        SW_SEES_ALL)
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND,
+                            _("this application has not been accepted, or is not yours"));
+    sw_call_submit(call, SW_APPLICATION_CONFIRM,
+                   sw_arena_printf(&call->arena, "application/%lld", (long long)number),
+                   SW_OBJECT(call, {"by", by}, {"reason", SW_STR("入户核实")},
+                             {"owner", sw_str(is_family ? "family" : "other")}));
+    return SW_STATUS_OK;
+}
+
+static enum sw_status application_confirm(struct sw_call *call)
+{
+    return sw_application_confirm_phone(call, sw_arg_number(call, "application", 0),
+                                        sw_str_is(sw_arg(call, "owner"), "family"),
+                                        sw_arg(call, "by"));
+}
+
+static enum sw_status application_dismiss(struct sw_call *call)
+{
+    if (!sw_arg_flag(call, "matched"))
+        sw_arg_set(call, "matched", SW_STR(""));
+    return sw_call_event_command(call);
+}
+
+/* ---- posters ------------------------------------------------------------------------------ */
+
+static struct sw_cell qr_cell(struct sw_call *call, struct sw_str link)
+{
+    struct sw_buf svg = {0};
+
+    return SW_CELL_IF(sw_qr_svg_put(link.p, &svg), sw_cell_text(sw_buf_move(&svg, &call->arena)));
+}
+
+#define POSTER(COLUMN)                                                                             \
+    COLUMN("place", sw_cell_text(sw_json_text(v, "name")), "地点", "PLACE")                        \
+    COLUMN("link", sw_cell_text(link), "网址", "LINK")                                             \
+    COLUMN("svg", qr_cell(call, link), NULL)
+static const struct sw_column poster_columns[] = {POSTER(SW_COLUMN)};
+
+static enum sw_status put_posters(struct sw_call *call)
+{
+    const struct sw_pages_conf *pages = &sw_call_config(call)->pages;
+    struct sw_buf villages = {0};
+    struct sw_jw w = {.out = &villages};
+
+    sw_jw_object(&w);
+    sw_villages_put(sw_call_engine(call), sw_arg(call, "area"), &w);
+    sw_jw_end(&w);
+    sw_jw_member(&call->w, "reply_to", pages->reply_to);
+    for (const struct sw_json *v =
+             sw_json_first(sw_call_parse(call, sw_buf_view(&villages)), "villages");
+         v != NULL; v = v->next) {
+        const struct sw_str link =
+            sw_arena_printf(&call->arena, "%.*s/apply?village=%.*s", SW_STR_ARG(pages->address),
+                            SW_STR_ARG(sw_json_text(v, "code")));
+
+        SW_CALL_ROW(call, poster_columns, POSTER);
+    }
+    sw_buf_free(&villages);
+    return SW_STATUS_OK;
+}
+
+static enum sw_status application_posters(struct sw_call *call)
+{
+    const struct sw_engine *e = sw_call_engine(call);
+    const struct sw_str area = sw_arg(call, "area");
+
+    if (area.n > 0 && sw_registry_area(sw_engine_registry(e), area) == SW_NONE)
+        return sw_call_fail(call, SW_STATUS_NOT_FOUND, _("there is no %.*s"), SW_STR_ARG(area));
+    if (sw_applications_per_network(e) == 0 || sw_call_config(call)->pages.address.n == 0)
+        return sw_call_fail(call, SW_STATUS_CONFLICT,
+                            _("the form is not open; it needs applications: in messages.yaml, "
+                              "pages: in the configuration, and a county that has gone live"));
+    return sw_call_in_child(call, put_posters);
+}
+
+#define APPLICATION                                                                                \
+    SW_ARG_ID("application", "NUMBER", N_("the application's number in `application list`"))
+
+const struct sw_operation sw_application_operations[] = {
+    {
+        .name = "application list",
+        .summary = N_("List families' own applications for help"),
+        .details = N_("An application is unconfirmed until its phone's code is entered. Those "
+                      "that match a registered household come first."),
+        .args =
+            SW_ARGS({"state", "STATE", N_("which applications; by default waiting"),
+                     .choices = "waiting|unconfirmed|accepted|closed|dismissed"},
+                    {"number", "NUMBER", N_("only the application with this number, in any state"),
+                     .type = SW_ARG_NUMBER}),
+        .example = "--state unconfirmed",
+        .place = SW_RUNS_ON_ENGINE,
+        .permission = SW_PERMISSION_MANAGE,
+        .filters_by_area = true,
+        .audit = "list/applications",
+        .handler = application_list,
+        .list = &sw_list_applications,
+    },
+    {
+        .name = "application accept",
+        .summary = N_("Accept an application, and order a visit"),
+        .args = SW_ARGS(APPLICATION,
+                        {"household", "HOUSEHOLD", N_("by default the one that the name matches"),
+                         .kind = "household"},
+                        SW_ARG_BY(true), SW_ARG_REASON(false)),
+        .example = "1 --household H100421 --by 王芳",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_MANAGE,
+        .scope = "application",
+        .handler = application_accept,
+        .event = SW_APPLICATION_ACCEPT,
+    },
+    {
+        .name = "application confirm",
+        .summary = N_("Record whether the visit found the applicant's phone to be the family's"),
+        .details = N_("Only the family's own phone gets the result and its reason."),
+        .args = SW_ARGS(APPLICATION,
+                        {"owner", "OWNER", N_("whose phone it is"), .choices = "family|other",
+                         .is_required = true},
+                        SW_ARG_BY(true)),
+        .example = "1 --owner family --by 王芳",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_WORKBENCH,
+        .scope = "application",
+        .refuses_tokens = true,
+        .handler = application_confirm,
+    },
+    {
+        .name = "application close",
+        .summary = N_("End an application with the office's own answer"),
+        .details = N_("Its case, if it has one, goes on."),
+        .args = SW_ARGS(APPLICATION, SW_ARGS_SIGNED),
+        .example = "1 --by 王芳 --reason 重复申报",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_MANAGE,
+        .scope = "application",
+        .handler = sw_call_event_command,
+        .event = SW_APPLICATION_CLOSE,
+    },
+    {
+        .name = "application dismiss",
+        .summary = N_("Set aside a flood of unconfirmed applications, without any message"),
+        .details = N_("Each can still be accepted until it is 90 days old."),
+        .args = SW_ARGS(SW_ARG_ID("area", "AREA", N_("only this area, by its full code")),
+                        {"through", "NUMBER", N_("the last application to set aside"),
+                         .type = SW_ARG_NUMBER, .is_required = true},
+                        {"matched", NULL, N_("also those that match a registered household"),
+                         .type = SW_ARG_FLAG},
+                        SW_ARGS_SIGNED),
+        .example = "610999000000 --through 500 --by 王芳 --reason 恶意填报",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_MANAGE,
+        .scope = "area",
+        .handler = application_dismiss,
+        .event = SW_APPLICATION_DISMISS,
+    },
+    {
+        .name = "application posters",
+        .summary = N_("List each village's link to the form, in JSON with its QR code"),
+        .args = SW_ARGS({"area", "AREA", N_("only this area, by its full code"), .kind = "area"}),
+        .example = "",
+        .permission = SW_PERMISSION_WORKBENCH,
+        .scope = "area",
+        .handler = application_posters,
+        SW_COLUMNS(poster_columns),
+    },
+    {0},
+};

@@ -1,0 +1,251 @@
+/* application_results.c - derives the result of an application from its case, and sends the
+ * messages about applications and calls for help.
+ *
+ * Results leave in the morning. That spares the family a text at night, and gives the visitor time
+ * to confirm the phone or to correct a slip. An office gets one reminder per working day, however
+ * many applications wait. */
+#include "engine/replies/replies_internal.h"
+#include <shouwang/base/utf8.h>
+
+#define MORNING (9 * 3600 * SW_SECOND)
+enum {
+    REASON_CHARACTERS = 50, /* so that the way to object still fits into two SMS */
+    DISMISSED_DAYS = 90     /* how long a dismissed application can still be accepted */
+};
+
+const char *const sw_application_result_labels[] = {[RESULT_NONE] = "",
+                                                    [RESULT_NOT_TRUE] = "经核查不予帮扶",
+                                                    [RESULT_DECLINED] = "不纳入监测对象",
+                                                    [RESULT_HELPED] = "已安排帮扶",
+                                                    [RESULT_MONITORED] = "已纳入监测对象",
+                                                    [RESULT_CLEARED] = "已认定风险消除",
+                                                    [RESULT_CLOSED] = "已办结"};
+
+/* ---- following the case ------------------------------------------------------------------- */
+
+void sw_application_set_result(struct sw_engine *e, const struct sw_application *a,
+                               enum sw_application_result result, struct sw_str reason)
+{
+    struct sw_application *changed;
+
+    if (a->result == result)
+        return;
+    changed = sw_application_edit(e, a);
+    changed->result = (uint8_t)result;
+    changed->is_result_due = result != RESULT_NONE;
+    sw_utf8_copy(changed->reason, sizeof(a->reason), sw_sms_prefix(e, reason, REASON_CHARACTERS));
+}
+
+/* Sets the result that a person's action on the application's case has brought, if any. */
+static void follow_action(struct sw_engine *e, const struct sw_application *a,
+                          const struct sw_change *change)
+{
+    const struct sw_case *c = sw_case_at(e, a->index);
+    const struct sw_workflow_state *state = &e->rules->workflow->state[c->state];
+    /* The decision on monitoring matters more than help, since the family may object to it. */
+    const bool has_decision =
+        a->result == RESULT_MONITORED || (a->result == RESULT_DECLINED && a->is_result_due);
+
+    if (state->end && c->verdict == VERDICT_FALSE)
+        sw_application_set_result(e, a, RESULT_NOT_TRUE, change->reason);
+    else if (state->cleared)
+        sw_application_set_result(e, a, RESULT_CLEARED, SW_STR("帮扶后困难已解决"));
+    else if (change->move->action == DO_MONITOR)
+        sw_application_set_result(e, a, RESULT_MONITORED, SW_STR("经审定符合条件"));
+    else if (change->is_declined)
+        sw_application_set_result(e, a, RESULT_DECLINED, change->reason);
+    else if (change->is_help && !has_decision)
+        sw_application_set_result(e, a, RESULT_HELPED, SW_STR("困难属实"));
+    else if (a->result == RESULT_NOT_TRUE) /* the case has been reopened */
+        sw_application_set_result(e, a, RESULT_NONE, SW_STR(""));
+}
+
+/* Handles a case that has closed. After a merge, the application follows the household's remaining
+ * case. If there is none and it has no result, it returns to the office. */
+static void follow_ending(struct sw_engine *e, const struct sw_application *a)
+{
+    const uint32_t remaining = sw_open_case(e, sw_application_household(e, a));
+
+    if (a->result != RESULT_NONE)
+        return;
+    sw_application_edit(e, a)->index = remaining;
+    if (remaining == SW_NONE)
+        sw_application_edit(e, a)->state = APPLICATION_WAITING;
+}
+
+void sw_applications_follow(struct sw_engine *e)
+{
+    uint32_t n, index;
+    const struct sw_application *all = sw_applications(e, &n);
+
+    for (uint32_t k = 0; n > 0 && (index = sw_changed_case(e, k)) != SW_NONE; k++) {
+        const struct sw_change *change = sw_change_of(e, index);
+        const bool is_closed = sw_case_at(e, index)->closed != SW_DAY_NEVER;
+
+        if (change->move == NULL && !is_closed)
+            continue;
+        for (const struct sw_application *a = all; a < all + n; a++) {
+            if (a->index != index || a->state != APPLICATION_ACCEPTED)
+                continue;
+            if (change->move != NULL)
+                follow_action(e, a, change);
+            if (is_closed)
+                follow_ending(e, a);
+        }
+    }
+}
+
+/* ---- messages to families ----------------------------------------------------------------- */
+
+void sw_application_send(struct sw_engine *e, const struct sw_application *a,
+                         enum sw_template wording)
+{
+    const bool has_result = wording == TEXT_APPLICATION_RESULT;
+    const struct sw_pair pairs[] = {{"application", sw_arena_printf(&e->arena, "%u", a->number)},
+                                    {"outcome", sw_str(sw_application_result_labels[a->result])},
+                                    {"cause", sw_str(a->reason)}};
+
+    sw_send_to_applicant(
+        e, sw_str(a->phone), has_result ? a->index : SW_NONE,
+        sw_fill(e, e->rules->wording.text[wording], pairs, has_result ? SW_COUNTOF(pairs) : 1));
+}
+
+static void send_result(struct sw_engine *e, struct sw_application *a)
+{
+    a->is_result_due = false;
+    if (a->phone[0] == '\0')
+        return;
+    /* Any other phone gets one message at most, since a second would reveal that a case goes on. */
+    if (a->phone_owner == PHONE_OF_FAMILY)
+        sw_application_send(e, a, TEXT_APPLICATION_RESULT);
+    else if (!a->was_answered)
+        sw_application_send(e, a, TEXT_APPLICATION_HANDLED);
+    a->was_answered = true;
+}
+
+void sw_call_for_help_answer(struct sw_engine *e, struct sw_str phone)
+{
+    uint32_t calls = 0;
+
+    for (uint32_t i = 0; i < sw_n_unhandled(e); i++)
+        calls += sw_unhandled_get(e, i)->why == UNHANDLED_HELP &&
+                 sw_str_is(phone, sw_unhandled_get(e, i)->phone);
+    if (calls > 1 || e->replies->answers_today >= e->rules->sending.applications.answers_per_day)
+        return;
+    e->replies->answers_today++;
+    sw_send_to_applicant(e, phone, SW_NONE,
+                         sw_fill(e, e->rules->wording.text[TEXT_HELP_RECEIVED], NULL, 0));
+}
+
+/* ---- reminders to offices ----------------------------------------------------------------- */
+
+static sw_day day_of(const struct sw_engine *e, const struct sw_application *a)
+{
+    return sw_zone_day(e->rules->schema->zone, a->at);
+}
+
+/* Returns the number of listed calls for help, or 0 if the county takes no applications. */
+static uint32_t count_calls(const struct sw_engine *e)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < sw_n_unhandled(e); i++)
+        n += sw_unhandled_get(e, i)->why == UNHANDLED_HELP;
+    return sw_applications_per_network(e) > 0 ? n : 0;
+}
+
+static void remind(struct sw_engine *e, uint32_t area, uint32_t n)
+{
+    const struct sw_pair count = {"count", sw_arena_printf(&e->arena, "%u", n)};
+    struct sw_webhook hook;
+
+    sw_jw_member_int(sw_webhook_begin(e, &hook, "applications.waiting"), "count", n);
+    sw_notify_area(e, area, NOTICE_APPLICATIONS,
+                   sw_fill(e, e->rules->wording.text[TEXT_APPLICATIONS_WAITING], &count, 1),
+                   sw_webhook_end(e, &hook));
+}
+
+/* Reminds each township of its waiting applications, and the county of those that are overdue and
+ * of the calls for help. */
+static void remind_offices(struct sw_engine *e)
+{
+    const struct sw_registry *r = &e->registry;
+    uint32_t *waiting = SW_ARENA_ARRAY(&e->arena, uint32_t, sw_area_count(e) + 1);
+
+    for (uint32_t i = 0; i < e->replies->applications.n; i++) {
+        const struct sw_application *a = &e->replies->applications.at[i];
+        bool is_overdue;
+
+        if (!sw_application_waits(a))
+            continue;
+        is_overdue = e->today > sw_calendar_add(e->rules->calendar, day_of(e, a),
+                                                e->rules->sending.applications.accept_days);
+        for (uint32_t area = sw_application_area(e, a); area != SW_NONE;
+             area = r->area[area].parent)
+            waiting[area] += r->area[area].parent == SW_NONE
+                                 ? is_overdue
+                                 : sw_subject_kind(e, AREA_BIT | area) == OF_TOWNSHIP;
+    }
+    for (uint32_t area = 0; area < sw_area_count(e); area++) {
+        if (r->area[area].parent == SW_NONE)
+            waiting[area] += count_calls(e);
+        if (waiting[area] > 0)
+            remind(e, area, waiting[area]);
+    }
+}
+
+/* ---- the daily round ---------------------------------------------------------------------- */
+
+static bool has_expired(const struct sw_engine *e, const struct sw_application *a)
+{
+    const int32_t keep =
+        a->state == APPLICATION_DISMISSED ? DISMISSED_DAYS : sw_ruleset_case_retention(e->rules);
+    const sw_day ended = a->index == SW_NONE ? day_of(e, a) : sw_case_at(e, a->index)->closed;
+
+    return keep > 0 && ended != SW_DAY_NEVER && e->today - ended > keep;
+}
+
+void sw_applications_pass_day(struct sw_engine *e)
+{
+    struct sw_replies *m = e->replies;
+    bool has_work = count_calls(e) > 0;
+    uint32_t kept = 0;
+
+    m->codes_today = m->answers_today = 0;
+    for (uint32_t i = 0; i < m->applications.n; i++) {
+        const struct sw_application *a = &m->applications.at[i];
+        const bool is_unfinished = sw_application_waits(a) || a->is_result_due;
+
+        has_work |= is_unfinished;
+        if (is_unfinished || !has_expired(e, a))
+            m->applications.at[kept++] = *a;
+        else
+            sw_put_row(e, &sw_application_table, a, 0, true);
+    }
+    m->applications.n = kept;
+    if (!has_work || e->ctx.backfill)
+        return;
+    m->morning_at = sw_zone_midnight(e->rules->schema->zone, e->today) + MORNING;
+    sw_timer_set(e, m->morning_at, SW_TIMER_APPLICATIONS, 0);
+}
+
+sw_time sw_applications_wanted(const struct sw_engine *e, uint32_t unused)
+{
+    (void)unused;
+    return e->replies->morning_at;
+}
+
+void sw_applications_fire(struct sw_engine *e, uint32_t unused)
+{
+    (void)unused;
+    e->replies->morning_at = SW_TIME_NEVER;
+    /* After an outage, skip the mornings of the days that were missed. */
+    if (sw_zone_day(e->rules->schema->zone, e->ctx.received) > e->today)
+        return;
+    for (uint32_t i = 0; i < e->replies->applications.n; i++) {
+        if (e->replies->applications.at[i].is_result_due)
+            send_result(e, sw_application_edit(e, &e->replies->applications.at[i]));
+    }
+    if (sw_calendar_is_working(e->rules->calendar, e->today))
+        remind_offices(e);
+}

@@ -1,0 +1,438 @@
+/* applications.c - keeps families' applications for help, and applies the office's commands.
+ *
+ * Anybody can send an application, so by itself it changes no household and alerts no cadre. It
+ * waits until a person accepts it for a household, which orders a visit. application_results.c then
+ * follows the case. */
+#include "engine/replies/replies_internal.h"
+#include <shouwang/base/i18n.h>
+#include <shouwang/base/utf8.h>
+
+enum {
+    UNCONFIRMED_MAX = 20000, /* bounds the memory and disk that strangers can take */
+    CODES_PER_PHONE = 2      /* in 24 hours */
+};
+
+const char *const sw_application_states[] = {"unconfirmed", "waiting",   "accepted",
+                                             "closed",      "dismissed", NULL};
+const char *const sw_phone_owners[] = {"unchecked", "family", "other", NULL};
+
+/* ---- the table ---------------------------------------------------------------------------- */
+
+const struct sw_application *sw_applications(const struct sw_engine *e, uint32_t *n)
+{
+    *n = e->replies->applications.n;
+    return e->replies->applications.at;
+}
+
+const struct sw_application *sw_application_find(const struct sw_engine *e, int64_t number)
+{
+    uint32_t n;
+    const struct sw_application *all = sw_applications(e, &n);
+    size_t i = SW_FIRST(struct sw_application, number, all, n, (uint64_t)number);
+
+    return i < n && all[i].number == number ? &all[i] : NULL;
+}
+
+static const struct sw_application *find_by_key(const struct sw_engine *e, uint64_t key)
+{
+    for (uint32_t i = e->replies->applications.n; i-- > 0;) {
+        if (e->replies->applications.at[i].key == key)
+            return &e->replies->applications.at[i];
+    }
+    return NULL;
+}
+
+static const struct sw_application *find_by_subject(const struct sw_engine *e,
+                                                    struct sw_str subject)
+{
+    int64_t number;
+
+    return sw_str_drop_front(&subject, "application/") && sw_str_int(subject, &number)
+               ? sw_application_find(e, number)
+               : NULL;
+}
+
+struct sw_application *sw_application_edit(struct sw_engine *e, const struct sw_application *a)
+{
+    sw_mark_dirty(e, TABLE_APPLICATION, a->number);
+    return &e->replies->applications.at[a - e->replies->applications.at];
+}
+
+static struct sw_application *set_state(struct sw_engine *e, const struct sw_application *a,
+                                        enum sw_application_state state)
+{
+    struct sw_application *changed = sw_application_edit(e, a);
+
+    e->replies->n_unconfirmed -= a->state == APPLICATION_UNCONFIRMED;
+    changed->state = (uint8_t)state;
+    return changed;
+}
+
+/* Adds an unconfirmed application with the next number. */
+static struct sw_application *add(struct sw_engine *e, uint32_t village, struct sw_str kind)
+{
+    struct sw_application *a = SW_ADD(e->replies->applications);
+
+    *a = (struct sw_application){.at = e->now,
+                                 .number = ++e->replies->last_application,
+                                 .village = village,
+                                 .index = SW_NONE};
+    sw_utf8_copy(a->kind, sizeof(a->kind), kind);
+    e->replies->n_unconfirmed++;
+    return sw_application_edit(e, a);
+}
+
+static bool load_row(struct sw_engine *e, void *object, uint64_t which)
+{
+    const struct sw_application *a = object;
+
+    (void)which;
+    *SW_ADD(e->replies->applications) = *a;
+    e->replies->n_unconfirmed += a->state == APPLICATION_UNCONFIRMED;
+    return a->village != SW_NONE;
+}
+
+static void persist_row(struct sw_engine *e, uint64_t number)
+{
+    const struct sw_application *a = sw_application_find(e, (int64_t)number);
+
+    if (a != NULL)
+        sw_put_row(e, &sw_application_table, a, 0, false);
+}
+
+static const char *const results[] = {"none",      "not_true", "declined", "helped",
+                                      "monitored", "cleared",  "closed",   NULL};
+
+#define APPLICATION(name, m, is_) COLUMN(name, struct sw_application, m, is_)
+static const struct sw_member columns[] = {
+    APPLICATION("number", number, IS_INT),
+    APPLICATION("event_key", key, IS_INT),
+    APPLICATION("at", at, IS_TIME),
+    APPLICATION("village", village, IS_AREA),
+    APPLICATION("name", name, IS_CHARS | SEALED),
+    APPLICATION("phone", phone, IS_CHARS | SEALED),
+    APPLICATION("kind", kind, IS_CHARS | SEALED),
+    APPLICATION("text", text, IS_CHARS | SEALED),
+    APPLICATION("proxy", is_proxy, IS_INT),
+    APPLICATION("has_code", has_code, IS_INT),
+    APPLICATION("verified", is_verified, IS_INT),
+    WORDS("state", struct sw_application, state, sw_application_states),
+    APPLICATION("name_known", is_name_known, IS_INT),
+    APPLICATION("household", household, IS_HOUSEHOLD),
+    APPLICATION("case_number", index, IS_CASE),
+    WORDS("phone_owner", struct sw_application, phone_owner, sw_phone_owners),
+    WORDS("result", struct sw_application, result, results),
+    APPLICATION("reason", reason, IS_CHARS | SEALED),
+    APPLICATION("result_due", is_result_due, IS_INT),
+    APPLICATION("answered", was_answered, IS_INT),
+};
+
+const struct sw_persisted_table sw_application_table = {
+    TABLE("application", TABLE_APPLICATION, columns, 1, sizeof(struct sw_application)), persist_row,
+    load_row};
+
+/* ---- villages and households -------------------------------------------------------------- */
+
+static uint32_t area_of(const struct sw_engine *e, struct sw_str subject)
+{
+    return sw_str_drop_front(&subject, "area/") ? sw_registry_area(&e->registry, subject) : SW_NONE;
+}
+
+/* Returns the only current household of the form's village that has a head or member of the form's
+ * name, or SW_NONE. Sets *is_known to whether there is at least one. */
+static uint32_t match_household(const struct sw_engine *e, const struct sw_envelope *form,
+                                bool *is_known)
+{
+    const struct sw_registry *r = &e->registry;
+    const struct sw_str name = sw_json_text(form->data, "name");
+    const uint64_t hash = sw_name_hash(r, name);
+    const uint32_t village = area_of(e, form->subject);
+    uint32_t found = SW_NONE;
+    uint32_t n = 0;
+
+    for (uint32_t h = SW_NONE;
+         village != SW_NONE && (h = sw_area_next(r, village, h)) != SW_NONE;) {
+        if (sw_household_is_current(&r->household[h]) &&
+            (sw_is_headed_by(e, h, name) || sw_has_member_called(r, h, hash)) && n++ == 0)
+            found = h;
+    }
+    *is_known = n > 0;
+    return n == 1 ? found : SW_NONE;
+}
+
+uint32_t sw_application_household(const struct sw_engine *e, const struct sw_application *a)
+{
+    uint32_t h = a->household;
+
+    while (h != SW_NONE && e->registry.household[h].merged_into != SW_NONE)
+        h = e->registry.household[h].merged_into;
+    return h;
+}
+
+uint32_t sw_application_area(const struct sw_engine *e, const struct sw_application *a)
+{
+    const uint32_t household = sw_application_household(e, a);
+
+    return household != SW_NONE ? sw_place_of(e, household) : e->registry.area[a->village].is;
+}
+
+uint32_t sw_application_event_household(const struct sw_engine *e, const struct sw_envelope *env)
+{
+    const bool is_form = sw_str_is(env->type, SW_APPLICATION_ADD);
+    const struct sw_application *a =
+        is_form ? find_by_key(e, sw_event_key(&e->registry, env->source, env->id))
+                : find_by_subject(e, env->subject);
+    bool is_known;
+
+    if (a != NULL)
+        return sw_application_household(e, a);
+    return is_form ? match_household(e, env, &is_known) : SW_NONE;
+}
+
+/* ---- the applicant ------------------------------------------------------------------------ */
+
+static const struct sw_stream *report_type(const struct sw_engine *e)
+{
+    const struct sw_stream *st = sw_schema_stream(e->rules->schema, SW_STR("self.report"));
+
+    return st != NULL && st->scope == SW_HOUSEHOLD ? st : NULL;
+}
+
+const struct sw_enum *sw_hardship_kinds(const struct sw_engine *e)
+{
+    const struct sw_stream *st = report_type(e);
+    const struct sw_field *f = st == NULL ? NULL : sw_stream_field(st, SW_STR("kind"), NULL);
+
+    return f != NULL && f->type == SW_FENUM ? f->of : NULL;
+}
+
+int32_t sw_applications_per_network(const struct sw_engine *e)
+{
+    return e->ctx.backfill || sw_hardship_kinds(e) == NULL
+               ? 0
+               : e->rules->sending.applications.per_network;
+}
+
+bool sw_applications_are_full(const struct sw_engine *e)
+{
+    return e->replies->n_unconfirmed >= UNCONFIRMED_MAX;
+}
+
+uint32_t sw_last_application(const struct sw_engine *e)
+{
+    return e->replies->last_application;
+}
+
+/* Charges one code to the day's budget. Returns false if the county or this phone has none left. */
+static bool take_code(struct sw_engine *e, const char *phone)
+{
+    const struct sw_application *all = e->replies->applications.at;
+    int codes = 0;
+
+    if (e->replies->codes_today >= e->rules->sending.applications.codes_per_day)
+        return false;
+    for (uint32_t i = e->replies->applications.n;
+         i-- > 0 && e->now - all[i].at < 86400 * SW_SECOND;) {
+        if (all[i].has_code && strcmp(all[i].phone, phone) == 0 && ++codes == CODES_PER_PHONE)
+            return false;
+    }
+    e->replies->codes_today++;
+    return true;
+}
+
+enum sw_verdict sw_application_add(struct sw_engine *e, const struct sw_envelope *env)
+{
+    const uint32_t village = area_of(e, env->subject);
+    struct sw_application *a;
+
+    if (village == SW_NONE)
+        return sw_refuse(e, SW_REFUSED_UNKNOWN_SUBJECT, _("there is no %.*s"),
+                         SW_STR_ARG(env->subject));
+    if (sw_json_text(env->data, "name").n == 0)
+        return sw_refuse(e, SW_REFUSED_MISSING_FIELD, _("%.*s: the field %s is missing"),
+                         SW_STR_ARG(env->type), "name");
+    if (sw_applications_per_network(e) == 0 || sw_applications_are_full(e))
+        return sw_refuse(e, SW_REFUSED_CONFLICT,
+                         _("no application can be taken now; please ask a village cadre"));
+    a = add(e, village, sw_json_text(env->data, "kind"));
+    a->key = sw_event_key(&e->registry, env->source, env->id);
+    a->household = match_household(e, env, &a->is_name_known);
+    a->is_proxy = sw_json_get(env->data, "proxy") != NULL;
+    sw_utf8_copy(a->name, sizeof(a->name), sw_json_text(env->data, "name"));
+    sw_utf8_copy(a->phone, sizeof(a->phone), sw_json_text(env->data, "phone"));
+    sw_utf8_copy(a->text, sizeof(a->text), sw_json_text(env->data, "text"));
+    a->has_code = a->phone[0] != '\0' && take_code(e, a->phone);
+    return SW_VERDICT_ACCEPTED;
+}
+
+struct sw_application_receipt sw_application_receipt(const struct sw_engine *e,
+                                                     struct sw_str event_id)
+{
+    const struct sw_application *a =
+        find_by_key(e, sw_event_key(&e->registry, SW_STR("pages"), event_id));
+
+    if (a == NULL)
+        return (struct sw_application_receipt){.number = 0};
+    return (struct sw_application_receipt){a->number, a->at, sw_str(a->phone), a->has_code,
+                                           a->is_verified};
+}
+
+static enum sw_verdict refuse_unknown(struct sw_engine *e, const struct sw_envelope *env)
+{
+    return sw_refuse(e, SW_REFUSED_UNKNOWN_SUBJECT, _("there is no %.*s"),
+                     SW_STR_ARG(env->subject));
+}
+
+enum sw_verdict sw_application_verify(struct sw_engine *e, const struct sw_envelope *env)
+{
+    const struct sw_application *a = find_by_subject(e, env->subject);
+
+    if (a == NULL || !a->has_code)
+        return refuse_unknown(e, env);
+    if (a->is_verified)
+        return SW_VERDICT_DUPLICATE;
+    if (a->state == APPLICATION_UNCONFIRMED || a->state == APPLICATION_DISMISSED)
+        set_state(e, a, APPLICATION_WAITING);
+    sw_application_edit(e, a)->is_verified = true;
+    sw_application_send(e, a, TEXT_APPLICATION_RECEIPT);
+    return SW_VERDICT_ACCEPTED;
+}
+
+/* ---- the office --------------------------------------------------------------------------- */
+
+/* Checks, on a copy of the engine, whether a report of hardship would leave the household with a
+ * level. A case needs one for its deadline. */
+static bool report_gives_level(const struct sw_engine *e, uint32_t household, struct sw_str kind)
+{
+    struct sw_engine *copy = sw_dry_run_open(e, household);
+    struct sw_evaluation found;
+    bool has_level;
+
+    sw_record_self_report(copy, household, report_type(e), kind);
+    sw_evaluate_subject(copy, household, &(struct sw_occasion){.removal = REMOVAL_NONE}, &found);
+    has_level = sw_subject_of(copy, household)->level > 0;
+    sw_dry_run_close(copy, household);
+    return has_level;
+}
+
+/* Checks whether a visit can be ordered for the household. Refuses the input if not. */
+static bool can_accept(struct sw_engine *e, uint32_t household, struct sw_str kind)
+{
+    if (household == SW_NONE || !sw_household_is_current(&e->registry.household[household]))
+        (void)sw_refuse(e, SW_REFUSED_CONFLICT,
+                        _("choose a registered household; register the family first if need be"));
+    else if (report_type(e) == NULL || !report_gives_level(e, household, kind))
+        (void)sw_refuse(e, SW_REFUSED_CONFLICT,
+                        _("no rule gives a level for self.report; switch that rule on first"));
+    return e->ctx.why == SW_ACCEPTED;
+}
+
+/* Records the household's report and its acceptance for the rules, and orders a visit. */
+static void accept(struct sw_engine *e, const struct sw_application *waiting, uint32_t household,
+                   struct sw_str by)
+{
+    const struct sw_stream *accepted =
+        sw_schema_stream(e->rules->schema, SW_STR("report.accepted"));
+    struct sw_application *a = set_state(e, waiting, APPLICATION_ACCEPTED);
+
+    sw_record_self_report(e, household, report_type(e), sw_str(a->kind));
+    if (accepted != NULL && accepted->scope == SW_HOUSEHOLD)
+        sw_record_self_report(e, household, accepted, SW_STR(""));
+    if (household != sw_application_household(e, a))
+        a->phone_owner = PHONE_UNCHECKED;
+    a->household = household;
+    a->index = sw_case_order_visit(e, household);
+    sw_application_set_result(e, a, RESULT_NONE, SW_STR(""));
+    sw_step_by(e, a->index, STEP_APPLICATION, by,
+               sw_arena_printf(&e->arena, "受理%u号申报。%s", a->number, a->text));
+}
+
+enum sw_verdict sw_application_accept(struct sw_engine *e, const struct sw_envelope *env)
+{
+    const struct sw_application *a = find_by_subject(e, env->subject);
+    const struct sw_str id = sw_json_text(env->data, "household");
+    uint32_t household;
+
+    if (a == NULL)
+        return refuse_unknown(e, env);
+    if (a->state == APPLICATION_ACCEPTED)
+        return sw_refuse(e, SW_REFUSED_CONFLICT, _("this application has been dealt with"));
+    household = id.n > 0 ? sw_registry_household(&e->registry, id) : sw_application_household(e, a);
+    if (!can_accept(e, household, sw_str(a->kind)))
+        return SW_VERDICT_REJECTED;
+    accept(e, a, household, sw_json_text(env->data, "by"));
+    return SW_VERDICT_ACCEPTED;
+}
+
+bool sw_application_from_reply(struct sw_engine *e, const struct sw_unhandled_reply *u,
+                               uint32_t household, struct sw_str kind, struct sw_str by)
+{
+    struct sw_application *a;
+
+    if (!can_accept(e, household, kind))
+        return false;
+    a = add(e, sw_place_of(e, household), kind);
+    a->household = household;
+    a->is_verified = true;
+    sw_utf8_copy(a->name, sizeof(a->name), sw_head_pseudonym(e, household));
+    sw_utf8_copy(a->phone, sizeof(a->phone), sw_str(u->phone));
+    sw_utf8_copy(a->text, sizeof(a->text), sw_str(u->text));
+    accept(e, a, household, by);
+    return true;
+}
+
+enum sw_verdict sw_application_confirm(struct sw_engine *e, const struct sw_envelope *env)
+{
+    const struct sw_application *a = find_by_subject(e, env->subject);
+    const bool is_family = sw_str_is(sw_json_text(env->data, "owner"), "family");
+    const uint8_t owner = is_family ? PHONE_OF_FAMILY : PHONE_OF_OTHER;
+
+    if (a == NULL)
+        return refuse_unknown(e, env);
+    if (a->index == SW_NONE || a->phone[0] == '\0')
+        return sw_refuse(e, SW_REFUSED_CONFLICT,
+                         _("this application has no phone, or has not been accepted"));
+    if (a->phone_owner == owner)
+        return SW_VERDICT_DUPLICATE;
+    sw_application_edit(e, a)->phone_owner = owner;
+    sw_application_edit(e, a)->is_result_due = a->result != RESULT_NONE;
+    sw_step_by(e, a->index, STEP_APPLICATION, sw_json_text(env->data, "by"),
+               sw_arena_printf(&e->arena, "%u号申报留的手机%s这户的", a->number,
+                               is_family ? "是" : "不是"));
+    return SW_VERDICT_ACCEPTED;
+}
+
+enum sw_verdict sw_application_close(struct sw_engine *e, const struct sw_envelope *env)
+{
+    const struct sw_application *a = find_by_subject(e, env->subject);
+
+    if (a == NULL)
+        return refuse_unknown(e, env);
+    if (a->result != RESULT_NONE)
+        return sw_refuse(e, SW_REFUSED_CONFLICT, _("this application has been dealt with"));
+    set_state(e, a, APPLICATION_CLOSED);
+    sw_application_set_result(e, a, RESULT_CLOSED, sw_json_text(env->data, "reason"));
+    return SW_VERDICT_ACCEPTED;
+}
+
+enum sw_verdict sw_application_dismiss(struct sw_engine *e, const struct sw_envelope *env)
+{
+    const uint32_t area = area_of(e, env->subject);
+    const bool takes_matched = sw_json_get(env->data, "matched") != NULL;
+    int64_t through;
+
+    if (area == SW_NONE)
+        return refuse_unknown(e, env);
+    if (!sw_str_int(sw_json_word(env->data, "through"), &through))
+        return sw_refuse(e, SW_REFUSED_MISSING_FIELD, _("%.*s: the field %s is missing"),
+                         SW_STR_ARG(env->type), "through");
+    for (uint32_t i = 0; i < e->replies->applications.n; i++) {
+        const struct sw_application *a = &e->replies->applications.at[i];
+
+        if (a->state == APPLICATION_UNCONFIRMED && a->number <= through &&
+            (takes_matched || !a->is_name_known) &&
+            sw_area_within(&e->registry, sw_application_area(e, a), area))
+            set_state(e, a, APPLICATION_DISMISSED);
+    }
+    return SW_VERDICT_ACCEPTED;
+}

@@ -1,0 +1,156 @@
+/* apply.c - the public pages on which a family applies for help, and the visitor's answer about the
+ * applicant's phone.
+ *
+ * An application is stored before its code is sent, so it is not lost if the code never arrives.
+ * Its receipt is at /apply/TICKET, where the ticket is the secret id of its event. The receipt
+ * never shows how the application is handled, because that would reveal who is registered. */
+#include "request.h"
+#include <shouwang/api/application.h>
+
+enum { TICKET_MAX = 64 };
+
+/* ---- the form ----------------------------------------------------------------------------- */
+
+/* Returns a field with dashes in place of tildes, so that it cannot hold a pseudonym. */
+static struct sw_str typed(struct sw_request *r, const char *name)
+{
+    const struct sw_str text = sw_field(r, name);
+    struct sw_buf out = {0};
+
+    for (size_t i = 0; i < text.n; i++)
+        sw_buf_char(&out, (char)(text.p[i] == '~' ? '-' : text.p[i]));
+    return text.n == 0 ? text : sw_buf_move(&out, &r->call->arena);
+}
+
+enum sw_status sw_get_apply(struct sw_request *r)
+{
+    static const char *const kept[] = {"name", "text", "phone", "proxy"};
+    const struct sw_engine *e = sw_call_engine(r->call);
+    const struct sw_enum *kinds = sw_hardship_kinds(e);
+    const struct sw_str chosen = sw_field(r, "kind");
+    struct sw_jw *w = &r->call->w;
+
+    if (sw_applications_per_network(e) == 0)
+        return sw_call_fail(r->call, SW_STATUS_NOT_FOUND, "网上申报还没有开通，有困难请找村干部");
+    r->page = "phone/apply.html";
+    sw_jw_member(w, "once", sw_cookie_secret(r));
+    /* Only a refused form is filled in again. A link must not be able to preset a phone. */
+    for (size_t i = 0; i < SW_COUNTOF(kept) && r->status != 200; i++)
+        sw_jw_member(w, kept[i], typed(r, kept[i]));
+    sw_jw_flag(w, "has_village", sw_is_village(e, sw_field(r, "village")));
+    sw_villages_put(e, sw_field(r, "village"), w);
+    sw_jw_list(w, "kinds");
+    for (size_t i = 0; i < kinds->n; i++) {
+        sw_jw_object(w);
+        sw_jw_member(w, "name", kinds->items[i].name);
+        sw_jw_member(w, "label", kinds->items[i].label);
+        sw_jw_flag(w, "is_chosen", sw_str_eq(kinds->items[i].name, chosen));
+        sw_jw_end(w);
+    }
+    sw_jw_end(w);
+    return SW_STATUS_OK;
+}
+
+/* Returns the path of the receipt for the ticket r->rest. The path also takes the place of the
+ * browser's secret in codes.c. No cookie can hold it, so an applicant's code opens no session. */
+static struct sw_str receipt_path(struct sw_request *r)
+{
+    return sw_arena_printf(&r->call->arena, "/apply/%s", r->rest.p);
+}
+
+static struct sw_application_receipt find_receipt(struct sw_request *r)
+{
+    return sw_application_receipt(sw_call_engine(r->call), sw_str_sub(r->rest, 0, TICKET_MAX));
+}
+
+static bool awaits_code(const struct sw_request *r, const struct sw_application_receipt *receipt)
+{
+    return receipt->has_code && !receipt->is_verified && r->now - receipt->at < CODE_LIFETIME;
+}
+
+/* Sends the code of an application that has been committed, once even if the form is repeated. */
+static enum sw_status send_code(struct sw_call *call)
+{
+    struct sw_request *r = call->client;
+    const struct sw_application_receipt receipt = find_receipt(r);
+
+    if (awaits_code(r, &receipt) && !r->pages->is_stopping &&
+        sw_limit_take(call, sw_limit_saved(call, sw_limit(call, 1, SW_DAY, "code %s", r->rest.p))))
+        sw_login_code_send(r->pages, sw_directory_value(sw_call_directory(call), receipt.phone),
+                           receipt_path(r), r->now);
+    return sw_redirect(r, receipt_path(r).p);
+}
+
+enum sw_status sw_post_apply(struct sw_request *r)
+{
+    const struct sw_application_form form = {sw_field(r, "village"), typed(r, "name"),
+                                             sw_field(r, "kind"),    typed(r, "text"),
+                                             sw_field(r, "phone"),   sw_field(r, "proxy").n > 0};
+    struct sw_str answer;
+
+    if (sw_applications_per_network(sw_call_engine(r->call)) == 0)
+        return sw_get_apply(r);
+    r->viewer.id = SW_STR("");
+    r->call->idempotency_key = sw_field(r, "once");
+    r->status = (int)sw_application_submit(r->call, form, &answer);
+    if (r->status != SW_STATUS_OK) {
+        sw_jw_member(&r->call->w, "says", answer);
+        return sw_get_apply(r);
+    }
+    r->rest = answer;
+    sw_call_then(r->call, send_code);
+    return SW_STATUS_OK;
+}
+
+/* ---- the receipt -------------------------------------------------------------------------- */
+
+enum sw_status sw_get_receipt(struct sw_request *r)
+{
+    const struct sw_application_receipt receipt = find_receipt(r);
+    struct sw_jw *w = &r->call->w;
+
+    if (receipt.number == 0)
+        return sw_call_fail(r->call, SW_STATUS_NOT_FOUND, "没有这一页");
+    r->page = "phone/receipt.html";
+    sw_jw_member_int(w, "application", receipt.number);
+    sw_jw_member(w, "day", sw_call_local_date(r->call, receipt.at));
+    sw_jw_flag(w, "has_phone", receipt.phone.n > 0);
+    sw_jw_flag(w, "awaits_code", awaits_code(r, &receipt));
+    sw_jw_flag(w, "is_verified", receipt.is_verified);
+    return SW_STATUS_OK;
+}
+
+enum sw_status sw_post_receipt(struct sw_request *r)
+{
+    const struct sw_application_receipt receipt = find_receipt(r);
+    struct sw_call *call = r->call;
+
+    if (!awaits_code(r, &receipt))
+        return sw_get_receipt(r);
+    if (sw_login_code_check(r->pages, sw_directory_value(sw_call_directory(call), receipt.phone),
+                            receipt_path(r), sw_field(r, "code"), r->now) != SW_GUESS_RIGHT) {
+        r->status = 422;
+        sw_jw_member(&call->w, "says", SW_STR("验证码不对，或者已经失效。"));
+        return sw_get_receipt(r);
+    }
+    sw_call_submit(call, SW_APPLICATION_VERIFY,
+                   sw_arena_printf(&call->arena, "application/%u", receipt.number),
+                   sw_call_object(call, NULL, 0));
+    return sw_redirect(r, receipt_path(r).p);
+}
+
+/* ---- the visitor -------------------------------------------------------------------------- */
+
+enum sw_status sw_post_applicant(struct sw_request *r)
+{
+    const int64_t number = sw_number(sw_field(r, "application"));
+    struct sw_call *call = r->call;
+
+    r->page = "phone/says.html";
+    sw_jw_member(&call->w, "says", SW_STR("县里已收到"));
+    sw_jw_member(&call->w, "back",
+                 sw_arena_printf(&call->arena, "/c/%lld",
+                                 (long long)sw_application_case(sw_call_engine(call), number)));
+    return sw_application_confirm_phone(call, number, sw_str_is(sw_field(r, "owner"), "family"),
+                                        r->viewer.name);
+}

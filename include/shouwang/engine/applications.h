@@ -1,0 +1,83 @@
+/* applications.h - families' own applications for help (农户自主申报): their events, and how pages
+ * read them. Layer: engine.
+ *
+ * Functions that take a JSON writer add to the object or array that is open. Names, phones and the
+ * applicant's words are written as pseudonyms. */
+#ifndef SHOUWANG_ENGINE_APPLICATIONS_H
+#define SHOUWANG_ENGINE_APPLICATIONS_H
+
+#include <shouwang/engine/lists.h>
+#include <shouwang/engine/viewer.h>
+
+/* ---- events ------------------------------------------------------------------------------- */
+
+/* The public form was sent for the village area/CODE. The data has `name` and `kind`, and may have
+ * `text`, `phone` and `proxy` (any text, if somebody applies on the family's behalf). */
+#define SW_APPLICATION_ADD "application.add"
+/* The applicant of application/NUMBER has entered the code that was sent to the phone. */
+#define SW_APPLICATION_VERIFY "application.verify"
+
+/* The other events are commands, so their data has `by` and `reason`. */
+
+/* Accepts application/NUMBER for `household`, by default the one that its name matched. */
+#define SW_APPLICATION_ACCEPT "application.accept"
+/* Records whose phone application/NUMBER gives: `owner` is "family" or "other". */
+#define SW_APPLICATION_CONFIRM "application.confirm"
+/* Ends application/NUMBER with the office's own answer. */
+#define SW_APPLICATION_CLOSE "application.close"
+/* Sets aside the unconfirmed applications of area/CODE up to the number `through`. Those that match
+ * a household are included only if the data has `matched`. */
+#define SW_APPLICATION_DISMISS "application.dismiss"
+
+/* ---- the public form ---------------------------------------------------------------------- */
+
+/* Returns how many applications one network may send in a day, or 0 if the county takes none: its
+ * rules do not provide for them, or it has not gone live. */
+int32_t sw_applications_per_network(const struct sw_engine *e);
+/* Checks whether so many unconfirmed applications wait that another would be refused. */
+bool sw_applications_are_full(const struct sw_engine *e);
+/* Checks whether `code` is the code of a village, that is, of an area that has households. */
+bool sw_is_village(const struct sw_engine *e, struct sw_str code);
+/* Writes the list "villages", as {"code", "name"}: those within the area with this code, or all if
+ * there is no such area. */
+void sw_villages_put(const struct sw_engine *e, struct sw_str area, struct sw_jw *w);
+/* Returns the kinds of hardship that self.report allows, or NULL if the schema declares none. They
+ * are borrowed from the active rules. */
+const struct sw_enum *sw_hardship_kinds(const struct sw_engine *e);
+
+/* All that an applicant may learn. Nothing in it depends on the register. */
+struct sw_application_receipt {
+    uint32_t number; /* 0 if there is no such application */
+    sw_time at;
+    struct sw_str phone; /* a pseudonym, valid until the engine's next input; may be empty */
+    bool has_code;       /* the day's budget allows one code to be sent to the phone */
+    bool is_verified;    /* that code has been entered */
+};
+/* Returns the receipt for the SW_APPLICATION_ADD event that the pages sent with this id. */
+struct sw_application_receipt sw_application_receipt(const struct sw_engine *e,
+                                                     struct sw_str event_id);
+
+/* ---- the office --------------------------------------------------------------------------- */
+
+/* The columns of an application's row. This list has no `put`. */
+extern const struct sw_county_list sw_list_applications;
+
+struct sw_application_filter {
+    struct sw_str state; /* such as "waiting" */
+    int64_t number;      /* if not 0, selects only this application, in any state */
+    uint32_t skip, most;
+};
+/* Writes one page of the matching applications in the viewer's areas to the open array, and returns
+ * the number of all matches. Registered names come first. Waiting applications are then sorted
+ * oldest first, and the others newest first. */
+uint32_t sw_viewer_applications(const struct sw_engine *e, const struct sw_viewer *v,
+                                const struct sw_application_filter *filter, struct sw_jw *w);
+/* Writes the list "applications": the rows of those that were accepted into the case with this
+ * number, oldest first. */
+void sw_case_applications_put(const struct sw_engine *e, int64_t number, struct sw_jw *w);
+/* Returns the number of the case into which an application was accepted, or 0. */
+int64_t sw_application_case(const struct sw_engine *e, int64_t number);
+/* Returns the number of the newest application, or 0. */
+uint32_t sw_last_application(const struct sw_engine *e);
+
+#endif

@@ -1,0 +1,119 @@
+// Follows one family from the QR code on its village's poster to the outcome message, through help, to
+// the exit from monitoring and the follow-up checks. Everybody uses the pages, on the shipped rules.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { complaints, inspect, sees, tap, visit } from './browser.js';
+import { County, VILLAGE, build, phoneOf, until } from './county.js';
+import { done, test } from './tap.js';
+
+const FAMILY = '13900139001', NEPHEW = '13900139002', CALLER = '13900139003', HEAD = '张永生', HOUSEHOLD = 'H1006';
+const county = await new County().open({ households: 100 });
+const textsTo = phone => county.texts.filter(t => t.to.endsWith(phone)).map(t => t.text);
+const gets = (phone, pattern) => until(`${pattern} to ${phone}`, () => textsTo(phone).map(text => text.match(pattern)).find(Boolean));
+let link, N;
+
+// Opens a page for one step, because logins do not last as long as a case.
+async function as(who, url, step) {
+  const page = await visit(county, who, url, { width: url.startsWith('/desk') ? 1440 : 360 });
+  await step(page).finally(() => page.context().close());
+}
+
+async function passDays(days) {
+  county.pass(days * 86400);
+  await county.tool('clock', 'confirm');
+}
+
+async function fillIn(page, phone) {
+  await page.getByLabel('户主姓名').fill(HEAD);
+  await page.getByLabel('哪方面的困难').selectOption({ label: '因病' });
+  await page.getByLabel('什么情况').fill('三组的，老伴住院花了五万');
+  await page.getByLabel('手机号').fill(phone);
+  await tap(page, '提交申报');
+}
+
+await test('each village has a poster on one A4 page, whose QR code a scanner reads', () => as('county', '/desk#posters', async page => {
+  await sees(page, '扫码就能报');
+  await page.locator('.poster > p').first().evaluate(place => { place.textContent = '科克亚尔柯尔克孜族乡库木艾日克村'; });
+  const pdf = await page.pdf({ path: `${build}/pages/posters.pdf`, format: 'A4', margin: { top: '1cm', bottom: '1cm', left: '1cm', right: '1cm' } });
+  assert.equal(String(pdf).match(/\/Type \/Page\b/g).length, await page.locator('.poster').count());
+  await page.locator('.poster', { hasText: '大溪镇石桥村' }).screenshot({ path: `${build}/pages/poster.png` });
+  link = String(execFileSync('zbarimg', ['--quiet', '--raw', '--nodbus', `${build}/pages/poster.png`])).trim();
+  assert.equal(link, `${county.address}/apply?village=${VILLAGE}`);
+}));
+
+await test('the family applies in six fields, corrects a slip, enters the code and gets a receipt', () => as(null, link, async page => {
+  assert.equal(await page.locator('input:visible, select, textarea').count(), 6);
+  await inspect(page, 'apply', [360]);
+  await fillIn(page, FAMILY.slice(1));
+  await sees(page, '手机号是11位数字');
+  await page.getByLabel('手机号').fill(FAMILY);
+  await tap(page, '提交申报');
+  await page.getByLabel('验证码').fill((await gets(FAMILY, /验证码(\d{6})/))[1]);
+  await inspect(page, 'apply-code', [360]);
+  await tap(page, '确认手机号');
+  await sees(page, '手机号已确认');
+  await inspect(page, 'apply-receipt', [360]);
+  await gets(FAMILY, /申报已收到,申报号1/);
+}));
+
+await test('a nephew applies for it too, without JavaScript and without the code', async () => {
+  const page = await visit(county, null, link, { javaScriptEnabled: false });
+  await page.getByLabel('替别人').check();
+  await fillIn(page, NEPHEW);
+  await sees(page, '申报号 2');
+  await page.context().close();
+  assert.equal(county.caseOf(HOUSEHOLD), '');
+});
+
+await test('the township picks the family from its namesakes, accepts both, and the cadre is sent', () => as('town', '/desk', async page => {
+  const accept = async number => {
+    await tap(page, '查找是哪户');
+    await tap(page.locator('tr', { hasText: HOUSEHOLD.slice(-4) }), '就是这户，受理');
+    await sees(page, `${number}号申报已受理`);
+  };
+  await tap(page, '先办最急的：农户申报待受理');
+  await sees(page, '老伴住院');
+  await inspect(page, 'applications', [360, 1440]);
+  await accept(1);
+  await tap(page, '未验证手机（1）');
+  await sees(page, NEPHEW);
+  await accept(2);
+  N = county.caseOf(HOUSEHOLD);
+  await gets(phoneOf('cadre'), new RegExp(`自己申报困难.*编号${N}`));
+}));
+
+await test('the visit finds out which phone is the family\'s', () => as('cadre', `/c/${N}`, async page => {
+  await inspect(page, 'applicant', [360]);
+  await tap(page.locator('section', { hasText: FAMILY }), '是他家的');
+  await tap(page, '看最新情况');
+  await sees(page, '是这户的手机');
+}));
+
+await test('a call for help by SMS is answered, and the clerk can call back', async () => {
+  await county.reply(CALLER, '我是白坝村三组的黄大山，老伴住院花了五万，想申请救助');
+  await gets(CALLER, /会给这个号码回电话/);
+  await as('county', '/desk#letters', async page => assert.equal(await page.getByRole('link', { name: CALLER }).getAttribute('href'), `tel:${CALLER}`));
+});
+
+await test('the township sets nonsense aside, and accepts a family without a phone in one click', async () => {
+  for (const name of ['乱填一', '张长贵', HEAD, '乱填二']) await county.ask({}, '/apply', { village: VILLAGE, name, kind: 'other' });
+  await as('town', '/desk#applications?state=unconfirmed', async page => {
+    await tap(page, '有人大量乱填？');
+    await inspect(page, 'unconfirmed', [768, 1440]);
+    await tap(page, '搁置对不上名册的');
+    await page.getByLabel('原因').fill('乱填');
+    await tap(page, '搁置对不上名册的');
+    await sees(page, '未验证手机（2）'); // a name that two households share is not nonsense
+    await tap(page, '受理');
+    await sees(page, '号申报已受理');
+    await tap(page, '已受理');
+    await sees(page, FAMILY);
+    await inspect(page, 'accepted', [1440]);
+    await page.getByLabel('申报号').fill('3');
+    await tap(page, '查找');
+    await sees(page.locator('tr', { hasText: '乱填一' }), '已搁置');
+  });
+});
+
+await test('the browser reported no error', async () => assert.deepEqual(complaints, []));
+await done(county);

@@ -1,0 +1,53 @@
+/* applications.c - the invariants of families' applications. */
+#include "engine/replies/applications.h"
+#include "simulation.h"
+
+static void check_followed(struct checker *c, const struct sw_engine *e,
+                           const struct sw_application *a)
+{
+    if (a->state == APPLICATION_ACCEPTED && a->result == RESULT_NONE &&
+        (a->index == SW_NONE || sw_case_at(e, a->index)->closed != SW_DAY_NEVER))
+        violated(c, "an accepted application has an open case or a result", "%u has neither",
+                 a->number);
+    if (a->result != RESULT_NONE && a->phone[0] != '\0' && !a->is_result_due && !a->was_answered)
+        violated(c, "an applicant hears of the result", "%u did not", a->number);
+}
+
+/* Checks whether the phone has been sent this text before, so that the message is a retry. */
+static bool is_retry(const struct play *p, const struct sent *s)
+{
+    for (const struct sent *old = p->sent; old < s; old++) {
+        if (strcmp(old->to, s->to) == 0 && strcmp(old->body, s->body) == 0)
+            return true;
+    }
+    return false;
+}
+
+static void check_recipient(struct checker *c, const struct play *p, const struct sent *s)
+{
+    const struct sw_engine *e = sw_service_engine(p->service);
+    const char *words = strstr(s->body, "您家的");
+    const struct sw_application *a =
+        words == NULL ? NULL : sw_application_find(e, atoi(words + strlen("您家的")));
+
+    if (a != NULL && !is_retry(p, s) &&
+        (a->phone_owner != PHONE_OF_FAMILY || !sw_str_is(sw_revealed(e, sw_str(a->phone)), s->to)))
+        violated(c, "a result goes only to the family's confirmed phone", "%s got %s", s->to,
+                 s->body);
+}
+
+void check_applications(struct checker *c, const struct play *p, const char *line)
+{
+    const struct sw_engine *e = sw_service_engine(p->service);
+    uint32_t n;
+    const struct sw_application *all = sw_applications(e, &n);
+
+    for (uint32_t i = 0; i < n; i++)
+        check_followed(c, e, &all[i]);
+    for (size_t i = c->n_sent; i < p->n_sent; i++)
+        check_recipient(c, p, &p->sent[i]);
+    if (sw_str_starts(sw_str(line), SW_STR("event application.add")) &&
+        sw_case_count(e) != c->n_cases)
+        violated(c, "an application opens no case by itself", "it did");
+    c->n_cases = sw_case_count(e);
+}
