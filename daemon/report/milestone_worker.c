@@ -1,7 +1,8 @@
 /* milestone_worker.c - runs sw_query_milestones() in a process of its own.
  *
  * The worker writes to a file in memory, so it never waits for its reader. It is the same
- * program as the reader, so it writes each struct sw_milestone as it is, followed by its name. */
+ * program as the reader, so it writes each struct sw_milestone_row as it is, followed by its name.
+ */
 #include <shouwang/base/i18n.h>
 #include <shouwang/report/milestones.h>
 #include <stdio.h>
@@ -10,7 +11,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-static void write_milestone(void *ctx, const struct sw_milestone *m)
+static void write_milestone(void *ctx, const struct sw_milestone_row *m)
 {
     (void)ctx;
     fwrite(m, sizeof(*m), 1, stdout);
@@ -18,7 +19,7 @@ static void write_milestone(void *ctx, const struct sw_milestone *m)
         fwrite(m->name.p, 1, m->name.n, stdout);
 }
 
-static bool read_milestone(FILE *in, struct sw_arena *arena, struct sw_milestone *out)
+static bool read_milestone(FILE *in, struct sw_arena *arena, struct sw_milestone_row *out)
 {
     char *name;
 
@@ -51,42 +52,42 @@ int sw_milestone_worker_main(const char *database, const char *key_file, const c
     return rc != SW_OK || fflush(stdout) != 0 || ferror(stdout) != 0;
 }
 
-struct sw_milestone_worker sw_milestone_worker_start(const char *database, const char *key_file,
-                                                     const struct sw_zone *zone, int32_t month)
+/* Runs the worker with `output` as its stdout, and returns whether it succeeded. */
+static bool run_worker(const char *database, const char *key_file, const struct sw_zone *zone,
+                       int32_t month, int output)
 {
-    struct sw_milestone_worker w = {.output = memfd_create("milestones", MFD_CLOEXEC)};
     char month_text[16];
-
-    snprintf(month_text, sizeof(month_text), "%d", month);
-    w.pid = w.output < 0 ? -1 : fork();
-    if (w.pid == 0) {
-        if (dup2(w.output, STDOUT_FILENO) >= 0)
-            execl("/proc/self/exe", "shouwangd", "--milestones", database, key_file,
-                  sw_zone_name(zone).p, month_text, (char *)NULL);
-        _exit(127);
-    }
-    return w;
-}
-
-enum sw_code sw_milestone_worker_finish(struct sw_milestone_worker w,
-                                        void (*row)(void *ctx, const struct sw_milestone *m),
-                                        void *ctx, struct sw_err *err)
-{
-    struct sw_arena arena = {0};
-    struct sw_milestone m;
-    FILE *in = NULL;
+    pid_t pid = fork();
     int status;
 
-    if (w.pid > 0 && waitpid(w.pid, &status, 0) == w.pid && status == 0 &&
-        lseek(w.output, 0, SEEK_SET) == 0)
-        in = fdopen(w.output, "r");
+    if (pid != 0)
+        return pid > 0 && waitpid(pid, &status, 0) == pid && status == 0;
+    snprintf(month_text, sizeof(month_text), "%d", month);
+    if (dup2(output, STDOUT_FILENO) >= 0)
+        execl("/proc/self/exe", "shouwangd", "--milestones", database, key_file,
+              sw_zone_name(zone).p, month_text, (char *)NULL);
+    _exit(127);
+}
+
+enum sw_code sw_milestone_worker_run(const char *database, const char *key_file,
+                                     const struct sw_zone *zone, int32_t month,
+                                     sw_milestone_fn *each, void *ctx, struct sw_err *err)
+{
+    int output = memfd_create("milestones", MFD_CLOEXEC);
+    struct sw_arena arena = {0};
+    struct sw_milestone_row row;
+    FILE *in = NULL;
+
+    if (output >= 0 && run_worker(database, key_file, zone, month, output) &&
+        lseek(output, 0, SEEK_SET) == 0)
+        in = fdopen(output, "r");
     if (in == NULL) {
-        if (w.output >= 0)
-            close(w.output);
+        if (output >= 0)
+            close(output);
         return sw_fail(err, SW_EIO, _("the query failed; the reason is in the service's log"));
     }
-    while (read_milestone(in, &arena, &m))
-        row(ctx, &m);
+    while (read_milestone(in, &arena, &row))
+        each(ctx, &row);
     fclose(in);
     sw_arena_free(&arena);
     return SW_OK;

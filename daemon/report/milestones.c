@@ -1,45 +1,184 @@
-/* milestones.c - finds what happened to each case in each month (an alert, a finding, help and so
- * on), for the monthly report. */
-#include <shouwang/base/json.h>
+/* milestones.c - follows each case through its steps, and notes in which figures it counts.
+ *
+ * Findings are taken from the case's outcome and not from its state, so a county can change the
+ * states of cases.yaml freely. The large data of an alert is decrypted only for the cases of the
+ * reported month. */
 #include <shouwang/base/mem.h>
 #include <shouwang/report/milestones.h>
 #include <shouwang/rules/steps.h>
 #include <shouwang/store/cursor.h>
 #include <stdlib.h>
 
+#define FINDINGS (SW_FIGURE_BIT(TRUE) | SW_FIGURE_BIT(NOT_TRUE))
+
 struct case_progress {
-    int64_t raised; /* position of the step that opened the case */
-    int32_t month;  /* month of the case's latest step, as year * 12 + month with January as 0 */
-    /* one bit for each enum sw_milestone_kind that the case has reached in `month` */
-    unsigned int reached;
-    bool is_cleared;
+    int64_t cause_step; /* position of the latest step that raised the level or added a cause */
+    struct sw_milestones reached;
+    sw_day opened;
+    uint8_t finding; /* the last visit's result: one bit of FINDINGS, or 0 */
+    bool is_dropped; /* it was withdrawn, discarded or merged, or ended during a backfill */
+    bool is_checked, is_helped, is_cleared, was_cleared;
 };
 
 struct milestone_scan {
-    const struct sw_zone *zone;
-    void (*row)(void *ctx, const struct sw_milestone *m);
-    void *ctx;
     struct sw_query *q;
-    int32_t month;                       /* the month whose milestones name their rule */
+    const struct sw_zone *zone;
+    int32_t month;
+    sw_time went_live; /* the time of the county's first message, or SW_TIME_NEVER */
     SW_ROWS(struct case_progress) cases; /* by case number */
-    struct sw_arena step;                /* holds the parsed data of the current step */
+    struct sw_arena arena;
+    sw_milestone_fn *each;
+    void *ctx;
 };
 
-#define BIT(kind) (1U << (kind))
+/* ---- months ------------------------------------------------------------------------------- */
 
-static int32_t month_of(const struct milestone_scan *r, sw_time at)
+int32_t sw_month_of(sw_day day)
 {
-    struct sw_civil day = sw_civil_of(sw_zone_day(r->zone, at));
+    struct sw_civil date = sw_civil_of(day);
 
-    return day.year * 12 + day.month - 1;
+    return date.year * SW_MONTHS + date.month - 1;
 }
+
+sw_day sw_month_start(int32_t month)
+{
+    return sw_day_of(month / SW_MONTHS, month % SW_MONTHS + 1, 1);
+}
+
+bool sw_period_has(int32_t reported, int period, int32_t month)
+{
+    return period == SW_THIS_YEAR ? month <= reported && month / SW_MONTHS == reported / SW_MONTHS
+                                  : month == reported - SW_THIS_MONTH + period;
+}
+
+/* ---- steps -------------------------------------------------------------------------------- */
+
+/* Returns the member "outcome" of a step's data without parsing the rest. Earlier versions removed
+ * it when they redacted a step. The step's `kind` then stands in, which for a finding is the same
+ * word. */
+static struct sw_str outcome_of(struct sw_str kind, struct sw_str data)
+{
+    const struct sw_str key = SW_STR("\"outcome\":\"");
+    const char *at = data.n == 0 ? NULL : memmem(data.p, data.n, key.p, key.n);
+    struct sw_str outcome = data.n == 0 ? data : kind;
+
+    if (at != NULL) {
+        data = sw_str_sub(data, (size_t)(at - data.p) + key.n, data.n);
+        sw_str_split(&data, '"', &outcome);
+    }
+    return outcome;
+}
+
+/* Notes the outcome that a case has after a step. Returns the figures that this adds. */
+static uint32_t take_outcome(struct case_progress *c, enum sw_step kind, struct sw_str outcome)
+{
+    bool is_true = sw_str_is(outcome, "needs_help") || sw_str_is(outcome, "helped");
+    uint32_t finding = is_true                          ? SW_FIGURE_BIT(TRUE)
+                       : sw_str_is(outcome, "not_true") ? SW_FIGURE_BIT(NOT_TRUE)
+                                                        : 0;
+    uint32_t added = finding == c->finding ? 0 : finding;
+
+    if (finding != 0)
+        c->finding = (uint8_t)finding;
+    c->is_checked |= finding != 0 || sw_str_is(outcome, "copes");
+    if (c->is_cleared && (is_true || kind == STEP_RELAPSED)) {
+        c->is_cleared = false;
+        added |= SW_FIGURE_BIT(RELAPSED);
+    } else if (!c->is_cleared && sw_str_is(outcome, "cleared")) {
+        c->is_cleared = c->was_cleared = true;
+        added |= SW_FIGURE_BIT(CLEARED);
+    }
+    return added;
+}
+
+/* Returns the days that a case has waited until `at`. The days of a backfill do not count, because
+ * no alert was sent then. */
+static uint16_t days_waited(const struct milestone_scan *r, const struct case_progress *c,
+                            sw_time at)
+{
+    sw_day live = r->went_live < at ? sw_zone_day(r->zone, r->went_live) : c->opened;
+
+    return (uint16_t)(sw_zone_day(r->zone, at) - (live > c->opened ? live : c->opened));
+}
+
+static bool is_alert(const struct case_progress *c)
+{
+    return !c->is_dropped || c->is_checked;
+}
+
+/* Adds figures to the periods that contain `month`, and updates whether the alert counts there. */
+static void add_to_periods(const struct milestone_scan *r, struct case_progress *c, int32_t month,
+                           uint32_t added)
+{
+    uint32_t replaced = SW_FIGURE_BIT(ALERTS) | ((added & FINDINGS) != 0 ? FINDINGS : 0);
+
+    for (int p = 0; p < SW_PERIODS; p++) {
+        if (!sw_period_has(r->month, p, month))
+            continue;
+        c->reached.period[p] = (uint8_t)((c->reached.period[p] & ~replaced) | added);
+        if (is_alert(c) && sw_period_has(r->month, p, sw_month_of(c->opened)))
+            c->reached.period[p] |= SW_FIGURE_BIT(ALERTS);
+    }
+}
+
+/* Applies the current row of QUERY_STEP_OUTLINES to its case. */
+static void take_step(struct milestone_scan *r, struct sw_store_cursor *u)
+{
+    int64_t position = sw_get_int(u);
+    uint32_t number = (uint32_t)sw_get_int(u);
+    sw_time at = sw_get_int(u);
+    struct sw_str word = sw_get_str(u);
+    enum sw_step kind = sw_step_by_name(word);
+    sw_day day = sw_zone_day(r->zone, at);
+    struct case_progress *c;
+    uint32_t added;
+
+    if (sw_month_of(day) > r->month)
+        return;
+    while (r->cases.n <= number)
+        *SW_ADD(r->cases) = (struct case_progress){0};
+    c = &r->cases.at[number];
+    if (c->opened == 0)
+        c->opened = day;
+    added = take_outcome(c, kind, outcome_of(word, sw_get_str(u)));
+    if (kind == STEP_RAISED || kind == STEP_RISEN || kind == STEP_CAUSE) {
+        c->cause_step = position;
+        c->is_dropped = false;
+    } else if (kind == STEP_WITHDRAWN || kind == STEP_DISCARDED || kind == STEP_MERGED ||
+               (kind == STEP_CLOSED && at < r->went_live)) {
+        c->is_dropped = true;
+    } else if (kind == STEP_MEASURE || kind == STEP_HELPED) {
+        if (!c->is_helped)
+            c->reached.days_to_help = days_waited(r, c, at);
+        c->is_helped = true;
+        added |= SW_FIGURE_BIT(HELPED);
+    }
+    add_to_periods(r, c, sw_month_of(day), added);
+}
+
+static enum sw_code read_steps(struct milestone_scan *r, struct sw_err *err)
+{
+    struct sw_store_cursor u = sw_query_scan(r->q, QUERY_FIRST_MESSAGE);
+    enum sw_code rc;
+
+    r->went_live = sw_cursor_next(&u) ? sw_get_int(&u) : SW_TIME_NEVER;
+    rc = sw_cursor_end(&u, err);
+    if (rc != SW_OK)
+        return rc;
+    u = sw_query_scan(r->q, QUERY_STEP_OUTLINES);
+    while (sw_cursor_next(&u))
+        take_step(r, &u);
+    return sw_cursor_end(&u, err);
+}
+
+/* ---- cases -------------------------------------------------------------------------------- */
 
 static const struct sw_json *parse(struct milestone_scan *r, struct sw_str text)
 {
     struct sw_json *value;
 
-    sw_arena_reset(&r->step);
-    return sw_json_parse(&r->step, text, &value, NULL) == SW_OK ? value : NULL;
+    sw_arena_reset(&r->arena);
+    return sw_json_parse(&r->arena, text, &value, NULL) == SW_OK ? value : NULL;
 }
 
 /* Returns the array "causes" of a step's data, or NULL. Parses only that array if it is followed by
@@ -74,104 +213,82 @@ static struct sw_str main_cause(const struct sw_json *causes)
     return rule;
 }
 
-/* Passes the milestones that a case reached in its current month to the callback, and clears them.
- */
-static enum sw_code end_month(struct milestone_scan *r, int64_t number, struct sw_err *err)
+static uint32_t funnel_of(const struct case_progress *c)
 {
-    struct case_progress *c = &r->cases.at[number];
-    struct sw_str rule = SW_STR("");
+    uint32_t stages = SW_FIGURE_BIT(FOUND);
+
+    if (c->is_checked)
+        stages |= SW_FIGURE_BIT(CHECKED);
+    if (c->finding != 0)
+        stages |= SW_FIGURE_BIT(VISITED);
+    if (c->finding != SW_FIGURE_BIT(TRUE))
+        return stages;
+    stages |= SW_FIGURE_BIT(CONFIRMED) | SW_FIGURE_BIT(IN_NEED);
+    if (!c->is_helped)
+        return stages;
+    return stages | SW_FIGURE_BIT(ASSISTED) | (c->is_cleared ? SW_FIGURE_BIT(RESOLVED) : 0) |
+           (c->was_cleared ? SW_FIGURE_BIT(ONCE_RESOLVED) : 0);
+}
+
+/* Passes a row to the callback if it counts in any figure. */
+static void pass_on(const struct milestone_scan *r, const struct sw_milestone_row *row)
+{
+    static const uint8_t none[SW_PERIODS];
+
+    if (row->reached.funnel != 0 || memcmp(row->reached.period, none, sizeof(none)) != 0)
+        r->each(r->ctx, row);
+}
+
+static enum sw_code finish_case(struct milestone_scan *r, uint32_t number, struct sw_err *err)
+{
+    const struct case_progress *c = &r->cases.at[number];
+    struct sw_milestone_row row = {.number = number, .reached = c->reached};
     enum sw_code rc = SW_OK;
 
-    if (c->reached != 0 && c->month == r->month) {
+    if (c->opened != 0 && is_alert(c) && sw_month_of(c->opened) > r->month - SW_MONTHS)
+        row.reached.funnel = funnel_of(c);
+    if (c->reached.period[SW_THIS_MONTH] != 0) {
         struct sw_store_cursor u = sw_query_scan(r->q, QUERY_STEP_DATA);
 
-        sw_put_int(&u, c->raised);
+        sw_put_int(&u, c->cause_step);
         if (sw_cursor_next(&u))
-            rule = sw_arena_str(&r->step, main_cause(causes_of(r, sw_get_str(&u))));
+            row.name = sw_arena_str(&r->arena, main_cause(causes_of(r, sw_get_str(&u))));
         rc = sw_cursor_end(&u, err);
     }
-    for (enum sw_milestone_kind i = 0; i < SW_MILESTONE_KINDS; i++) {
-        if ((c->reached & BIT(i)) != 0)
-            r->row(r->ctx, &(struct sw_milestone){i, c->month, number, rule});
-    }
-    c->reached = 0;
+    pass_on(r, &row);
     return rc;
 }
 
-static void take_step(struct case_progress *c, enum sw_step kind, struct sw_str data)
-{
-    enum sw_step_response response =
-        kind < SW_STEP_KINDS ? sw_step_kinds[kind].says : RESPONSE_NONE;
-    bool is_cleared = sw_str_has(data, "\"outcome\":\"cleared\"");
-
-    if (kind == STEP_RAISED)
-        c->reached |= BIT(SW_MILESTONE_ALERT);
-    else if (kind == STEP_WITHDRAWN || kind == STEP_DISCARDED || kind == STEP_MERGED)
-        c->reached &= ~BIT(SW_MILESTONE_ALERT);
-    if (kind == STEP_MEASURE || kind == STEP_HELPED)
-        c->reached |= BIT(SW_MILESTONE_HELPED);
-    /* Only the last finding of a visit in each month counts. */
-    if (response >= RESPONSE_CONFIRMED) {
-        c->reached &= ~(BIT(SW_MILESTONE_TRUE) | BIT(SW_MILESTONE_NOT_TRUE));
-        c->reached |=
-            BIT(response == RESPONSE_CONFIRMED ? SW_MILESTONE_TRUE : SW_MILESTONE_NOT_TRUE);
-    }
-    if (is_cleared != c->is_cleared &&
-        (kind == STEP_RELAPSED || sw_str_has(data, "\"outcome\":"))) {
-        c->reached |= BIT(is_cleared ? SW_MILESTONE_CLEARED : SW_MILESTONE_RELAPSED);
-        c->is_cleared = is_cleared;
-    }
-}
-
-static enum sw_code read_steps(struct milestone_scan *r, struct sw_err *err)
-{
-    struct sw_store_cursor u = sw_query_scan(r->q, QUERY_STEP_OUTLINES);
-    enum sw_code rc = SW_OK;
-
-    while (rc == SW_OK && sw_cursor_next(&u)) {
-        int64_t position = sw_get_int(&u);
-        uint32_t number = (uint32_t)sw_get_int(&u);
-        int32_t month = month_of(r, sw_get_int(&u));
-        enum sw_step kind = sw_step_by_name(sw_get_str(&u));
-        struct case_progress *c;
-
-        while (r->cases.n <= number)
-            *SW_ADD(r->cases) = (struct case_progress){0};
-        c = &r->cases.at[number];
-        if (month != c->month)
-            rc = end_month(r, number, err);
-        c->month = month;
-        if (kind == STEP_RAISED)
-            c->raised = position;
-        take_step(c, kind, sw_get_str(&u));
-    }
-    return sw_cursor_finish(&u, rc, err);
-}
-
-static void take_missed(void *ctx, const struct sw_task_row *m)
+static void take_missed(void *ctx, const struct sw_task_row *task)
 {
     const struct milestone_scan *r = ctx;
+    struct sw_milestone_row row = {.name = task->household};
+    int32_t month = sw_month_of(sw_zone_day(r->zone, task->opened));
 
-    r->row(r->ctx,
-           &(struct sw_milestone){SW_MILESTONE_MISSED, month_of(r, m->opened), 0, m->household});
+    for (int p = 0; p < SW_PERIODS; p++) {
+        if (!sw_period_has(r->month, p, month))
+            continue;
+        row.reached.period[p] = SW_FIGURE_BIT(MISSED);
+        row.reached.funnel = task->opened >= r->went_live ? SW_FIGURE_BIT(IN_NEED) : 0;
+    }
+    pass_on(r, &row);
 }
 
 enum sw_code sw_query_milestones(struct sw_query *q, const struct sw_zone *zone, int32_t month,
-                                 void (*row)(void *ctx, const struct sw_milestone *m), void *ctx,
-                                 struct sw_err *err)
+                                 sw_milestone_fn *each, void *ctx, struct sw_err *err)
 {
-    struct milestone_scan r = {.zone = zone, .row = row, .ctx = ctx, .q = q, .month = month};
+    struct milestone_scan r = {.q = q, .zone = zone, .month = month, .each = each, .ctx = ctx};
     enum sw_code rc = sw_query_begin(q, err);
 
     if (rc != SW_OK)
         return rc;
     rc = read_steps(&r, err);
-    for (uint32_t i = 0; rc == SW_OK && i < r.cases.n; i++)
-        rc = end_month(&r, i, err);
+    for (uint32_t number = 0; rc == SW_OK && number < r.cases.n; number++)
+        rc = finish_case(&r, number, err);
     if (rc == SW_OK)
         rc = sw_query_all_missed(q, take_missed, &r, err);
     sw_query_end(q);
-    sw_arena_free(&r.step);
+    sw_arena_free(&r.arena);
     free(r.cases.at);
     return rc;
 }

@@ -13,12 +13,16 @@
 enum {
     WIDTH_MIN = 6, /* in characters */
     WIDTH_MAX = 60,
+    PAPER_A4 = 9,
     CHARACTERS_MAX = 32767, /* in one cell */
     NUMBER_DIGITS = 10      /* A phone number has 11. */
 };
 
 struct writer {
+    lxw_workbook *book;
     lxw_worksheet *sheet;
+    lxw_row_t rows; /* written to `sheet` so far */
+    bool has_named_sheets;
     lxw_format *heading, *text;
     struct sw_arena arena;
     size_t width[SW_CSV_FIELDS];
@@ -51,19 +55,21 @@ static lxw_error write_cell(struct writer *w, lxw_row_t row, lxw_col_t column, s
                                   row == 0 ? w->heading : w->text);
 }
 
-static lxw_error write_sheet(struct writer *w, struct sw_str text)
+/* Returns the name of the sheet that a record starts, or NULL. */
+static const char *sheet_name(struct writer *w, const struct sw_csv_row *record)
 {
-    struct sw_csv csv = {.rest = text, .guarded = true};
-    struct sw_csv_row record;
-    lxw_error rc = LXW_NO_ERROR;
+    struct sw_str name = record->n == 1 ? record->field[0] : SW_STR("");
 
-    for (lxw_row_t row = 0; rc == LXW_NO_ERROR && sw_csv_next(&csv, &w->arena, &record); row++) {
-        for (lxw_col_t i = 0; i < record.n && rc == LXW_NO_ERROR; i++)
-            rc = write_cell(w, row, i, record.field[i]);
-        if (record.n > w->columns)
-            w->columns = record.n;
-        sw_arena_reset(&w->arena);
-    }
+    if ((w->sheet != NULL && !w->has_named_sheets) || !sw_str_drop_front(&name, SW_SHEET_OPEN) ||
+        !sw_str_drop_end(&name, SW_SHEET_CLOSE))
+        return NULL;
+    return sw_arena_str(&w->arena, name).p;
+}
+
+static void end_sheet(struct writer *w)
+{
+    if (w->sheet == NULL)
+        return;
     for (size_t column = 0; column < w->columns; column++) {
         const lxw_col_t i = (lxw_col_t)column;
         size_t width = w->width[i] < WIDTH_MIN ? WIDTH_MIN : w->width[i];
@@ -71,6 +77,53 @@ static lxw_error write_sheet(struct writer *w, struct sw_str text)
         worksheet_set_column(w->sheet, i, i, (double)(width < WIDTH_MAX ? width : WIDTH_MAX), NULL);
     }
     worksheet_freeze_panes(w->sheet, 1, 0);
+    memset(w->width, 0, sizeof(w->width));
+    w->columns = w->rows = 0;
+}
+
+/* Ends the current sheet, if any, and starts another. `name` may be NULL. */
+static lxw_error begin_sheet(struct writer *w, const char *name)
+{
+    end_sheet(w);
+    w->sheet = workbook_add_worksheet(w->book, name);
+    if (w->sheet == NULL)
+        return LXW_ERROR_CREATING_TMPFILE;
+    if (name == NULL)
+        return LXW_NO_ERROR;
+    w->has_named_sheets = true;
+    format_set_text_wrap(w->text);
+    worksheet_set_paper(w->sheet, PAPER_A4);
+    worksheet_set_landscape(w->sheet);
+    worksheet_fit_to_pages(w->sheet, 1, 0);
+    worksheet_gridlines(w->sheet, LXW_SHOW_ALL_GRIDLINES);
+    return worksheet_set_header(w->sheet, "&C&A"); /* the sheet's name, centred */
+}
+
+static lxw_error write_row(struct writer *w, const struct sw_csv_row *record)
+{
+    lxw_error rc = w->sheet == NULL ? begin_sheet(w, NULL) : LXW_NO_ERROR;
+
+    for (lxw_col_t i = 0; i < record->n && rc == LXW_NO_ERROR; i++)
+        rc = write_cell(w, w->rows, i, record->field[i]);
+    if (record->n > w->columns)
+        w->columns = record->n;
+    w->rows++;
+    return rc;
+}
+
+static lxw_error write_sheets(struct writer *w, struct sw_str text)
+{
+    struct sw_csv csv = {.rest = text, .guarded = true};
+    struct sw_csv_row record;
+    lxw_error rc = LXW_NO_ERROR;
+
+    while (rc == LXW_NO_ERROR && sw_csv_next(&csv, &w->arena, &record)) {
+        const char *name = sheet_name(w, &record);
+
+        rc = name != NULL ? begin_sheet(w, name) : write_row(w, &record);
+        sw_arena_reset(&w->arena);
+    }
+    end_sheet(w);
     return rc;
 }
 
@@ -80,13 +133,11 @@ static lxw_error write_workbook(const char *path, struct sw_str csv)
     char in_memory[] = "/dev/shm";
     lxw_workbook_options options = {.constant_memory = LXW_TRUE, .tmpdir = in_memory};
     lxw_workbook *book = workbook_new_opt(path, &options);
-    struct writer w = {.sheet = book == NULL ? NULL : workbook_add_worksheet(book, NULL)};
+    struct writer w = {.book = book};
     lxw_error rc;
 
-    if (w.sheet == NULL) {
-        lxw_workbook_free(book);
+    if (book == NULL)
         return LXW_ERROR_CREATING_TMPFILE;
-    }
     /* The format "@" keeps a cell a text when it is edited. */
     w.text = workbook_add_format(book);
     format_set_num_format(w.text, "@");
@@ -94,7 +145,7 @@ static lxw_error write_workbook(const char *path, struct sw_str csv)
     format_set_num_format(w.heading, "@");
     format_set_bold(w.heading);
     format_set_bottom(w.heading, LXW_BORDER_THIN);
-    rc = write_sheet(&w, csv);
+    rc = write_sheets(&w, csv);
     sw_arena_free(&w.arena);
     if (rc == LXW_NO_ERROR)
         return workbook_close(book);

@@ -36,17 +36,19 @@ shouwang import "$work/households-again.csv"
 stop_daemon
 
 # ---- the month -----------------------------------------------------------------------------------
-line() { shouwang report "$month" --csv | tr -d '\r' | grep "^$1,"; }
-is "$(shouwang report "$month" --csv | head -1 | tr -d '\r' | cut -c4-)" \
-    "$(printf '分类,名称,新增预警户,新增预警人,核实属实户,核实属实人,不属实户,不属实人,落实帮扶户,落实帮扶人,风险消除户,风险消除人,又反弹户,又反弹人,漏报户,漏报人')" \
-    "titles that an office reads"
-is "$(line 总数,本月)" "总数,本月,2,7,1,4,1,3,1,4,0,0,0,0,1,0" "families and persons"
-is "$(line 按原因,因病)" "按原因,因病,2,7,1,4,1,3,1,4,0,0,0,0,0,0" "by cause"
-is "$(line 按乡镇,大溪镇)" "按乡镇,大溪镇,2,7,1,4,1,3,1,4,0,0,0,0,1,0" "by town"
-is "$(line 按户类型,脱贫不稳定户)" "按户类型,脱贫不稳定户,1,4,1,4,0,0,1,4,0,0,0,0,0,0" "by kind of household"
-is "$(line 总数,上月)" "总数,上月,0,0,0,0,0,0,0,0,0,0,0,0,0,0" "nothing the month before"
-page=$(shouwang report "$month")
-like "$page" "50.0%（1/2）" "what offices ask for"
+shouwang report "$month" --csv | tr -d '\r' >"$work/report.csv"
+line() { sed -n "/【$1】/,/^$/p" "$work/report.csv" | grep "^$2," | cut -d, -f2-; } # line TABLE ROW
+like "$(line 本月和累计 时段)" "新增预警(户),新增预警(人),核实属实(户)" "titles that an office reads"
+is "$(line 本月和累计 本月)" 2,7,1,4,1,3,1,4,1,0,0,0,0,0,1,0 "families and persons"
+is "$(line 本月按原因 因病)" 2,7,1,4,1,3,1,4,0,0,0,0,0,0,0,0 "by cause"
+is "$(line 本月按地区 大溪镇)" 2,7,1,4,1,3,1,4,1,0,0,0,0,0,1,0 "by town"
+is "$(line 本月按户类型 脱贫不稳定户)" 1,4,1,4,0,0,1,4,0,0,0,0,0,0,0,0 "by kind of household"
+is "$(line 本月和累计 上月)" 0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0 "nothing the month before"
+is "$(line 从发现到消除 近12个月)" 2,2,1,1,0 "the funnel"
+is "$(line 其他指标 近12个月 | cut -d, -f1-4)" 50.0,50.0,—,25.0 "what offices ask for"
+like "$(shouwang report month --area 610999777000 2>&1)" "is not registered" "an unknown area is not an empty one"
+page=$(shouwang report "$month" --area 610999101)
+like "$page" "新增预警2户，其中因病2户" "the written summary"
 like "$page" "缺数据" "and the missing data"
 shouwang report 2026-13 2>/dev/null
 is $? 2 "no month"

@@ -52,7 +52,7 @@ export async function inspect(page, name, widths = Object.keys(heights).map(Numb
   const found = await page.evaluate(() => axe.run({ preload: false, resultTypes: ['violations'], rules: { 'target-size': { enabled: true } } })
     .then(({ violations }) => violations.map(v => `${v.id}: ${v.nodes[0].html}`)));
   assert.deepEqual(found, [], `${name}: ${found}`);
-  assert.deepEqual((await page.innerText('body')).replace(/本机账号 [^\t\n]*|Excel|[\w-]*\.(xlsx?|csv)/g, '').match(/.*([a-z]{3}|NaN|没有取到数据).*/g), null);
+  assert.deepEqual((await page.innerText('body')).replace(/本机账号 [^\t\n]*|Excel|[\w-]*\.(xlsx?|csv|geojson)/g, '').match(/.*([a-z]{3}|NaN|没有取到数据).*/g), null);
 }
 
 // Throttles the network, and returns a function that counts the traffic since. For the timings that

@@ -150,7 +150,7 @@ gateways:
   read(file) { return fs.readFileSync(`${this.work}/${file}`, 'utf8'); }
   write(file, text) { fs.writeFileSync(`${this.work}/${file}`, text, { mode: 0o600 }); }
   edit(file, from, to) { this.write(file, this.read(file).replace(from, to)); }
-  sql(text) { return String(execFileSync(`${build}/tests/e2e/sql`, ['read', `${this.work}/data/shouwang.key`, `${this.work}/data/shouwang.db`, text])).trim(); }
+  sql(text) { return String(execFileSync(`${build}/tests/e2e/sql`, ['read', `${this.work}/data/shouwang.key`, `${this.work}/data/shouwang.db`, text], { maxBuffer: 1e8 })).trim(); }
   get now() { return Math.round(Date.now() / 1000) + this.#ahead; }
 
   setClock(time) { this.pass(Date.parse(`${time}+08:00`) / 1000 - this.now); }

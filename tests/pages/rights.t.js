@@ -65,7 +65,7 @@ const table = [
   command('', 'household/erase', { household: 'H1000', reason: '试' }),
   command(STEER, 'reply/record', { household: 'H1058', kind: 'ill' }),
   ...['staff/set', 'staff/set-posts', 'staff/leave', 'staff/hand-over', 'proposal/approve', 'proposal/decline'].map(path => command('county', path, {})),
-  command(STEER, 'screen/add', { area: VILLAGE }), command('county', 'screen/add', { area: COUNTY }),
+  command(STEER, 'screen/add', { area: VILLAGE }), command('county', 'screen/add', { area: COUNTY }), command('county', 'screen/map', {}),
   command('county', 'wording/set', { name: 'alert' }), command('county', 'holiday/set', { year: 2027 }),
   ...['propose', 'decline', 'approve', 'revert'].map(verb => command('county', `tuning/${verb}`, {})),
   ['', '/metrics'], ['', '/-/login?cadre=county', {}], ['', '/-/reload', {}], ['', '/desk/%2e%2e/phone/case.html'],
@@ -86,7 +86,7 @@ await test('each role by each path: what is not allowed is refused, and reveals 
 
 await test('a pass shows one place and no person, until somebody of that place ends it', async () => {
   const summary = (await county.ask(as.screen, '/api/v1/summary')).json;
-  assert.deepEqual([Object.keys(summary), summary.areas.map(a => a.code)], [['at', 'highest', 'areas'], [TOWN, VILLAGE]]);
+  assert.deepEqual([Object.keys(summary), summary.areas.map(a => a.code)], [['at', 'highest', 'areas', 'outlines', 'figures', 'months', 'progress'], [TOWN, VILLAGE]]);
   assert.equal(await status({}, '/api/v1/summary', null, { authorization: `Bearer ${pass.slice(0, -1)}z` }), 403);
   table.push(['', '/api/v1/screen/revoke', { pass: pass.split('.')[0] }]);
   for (const who of ALL.split(' ').filter(who => !STEER.includes(who))) assert.ok(isRefusal(await status(as[who], ...table.at(-1).slice(1))));

@@ -240,10 +240,6 @@ await test('departments, letters, the report, who looked', async () => {
   await open('letters');
   await say(row('路断了'), '办完了', '已回电话');
   await sees(page, '办好了1件');
-  await open('report?month=2026-11');
-  const [, homes, persons] = (await county.tool('report', '2026-11', '--csv')).match(/本月,(\d+),(\d+)/);
-  await sees(row('本月'), `${homes}户${persons}人`);
-  await inspect(page, 'report');
 });
 
 await test('a listed reply is assigned to one of two namesakes', async () => {

@@ -434,6 +434,7 @@ const struct sw_operation sw_report_operations[] = {
         .permission = SW_PERMISSION_WORKBENCH,
         .scope = "area",
         .handler = sw_report_month,
+        .render = sw_monthly_print,
         .has_own_csv = true,
         .old_names = "report",
     },

@@ -120,7 +120,7 @@ static void put_imports(struct sw_call *call)
     sw_jw_member_int(&call->w, "refused_rows", rows);
 }
 
-enum sw_status sw_area_totals_put(struct sw_call *call)
+static enum sw_status workbench_map(struct sw_call *call)
 {
     /* Count these here, because the child process that writes the other totals cannot read the
      * database. */
@@ -269,7 +269,7 @@ const struct sw_operation sw_workbench_operations[] = {
         .kind = SW_OP_DOCUMENT,
         .permission = SW_PERMISSION_WORKBENCH,
         .filters_by_area = true,
-        .handler = sw_area_totals_put,
+        .handler = workbench_map,
     },
     {
         .name = "workbench cases",

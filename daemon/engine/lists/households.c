@@ -3,7 +3,7 @@
 #include "engine/lists/viewer.h"
 #include <shouwang/base/date.h>
 #include <shouwang/base/number.h>
-#include <shouwang/engine/census.h>
+#include <shouwang/engine/household.h>
 #include <shouwang/engine/lists.h>
 #include <shouwang/model/members.h>
 
@@ -248,41 +248,15 @@ void sw_engine_residents(const struct sw_engine *e,
     each_household(e, MEMBERS, each, ctx);
 }
 
-void sw_engine_census(const struct sw_engine *e,
-                      void (*each)(void *ctx, const struct sw_census_row *row), void *ctx)
+uint32_t sw_engine_count_owned(const struct sw_engine *e, const uint32_t *households, uint32_t n)
 {
     struct sw_engine *view = sw_view_open(e, e->rules, e->today);
-    const struct sw_stream *facts = &e->rules->schema->streams[SW_FACTS];
-    const struct sw_registry *r = &e->registry;
-    uint32_t kind, size, monitored;
-    bool has_kind = sw_stream_field(facts, SW_STR("kind"), &kind) != NULL;
-    bool has_size = sw_stream_field(facts, SW_STR("members_n"), &size) != NULL;
-    bool has_monitored = sw_stream_field(facts, SW_STR("monitored"), &monitored) != NULL;
+    uint32_t owned = 0;
 
-    for (uint32_t h = 0; h < sw_household_count(e); h++) {
-        struct sw_value value[SW_FIELDS_MAX];
-        sw_day until[SW_FIELDS_MAX];
-        uint32_t area = sw_place_of(e, h);
-        struct sw_census_row row;
-
-        if (!sw_household_is_current(&r->household[h]))
-            continue;
-        sw_household_facts(r, e->rules->schema, h, e->today, value, until);
-        row = (struct sw_census_row){
-            .id = sw_intern_text(&r->household_id, h),
-            .area = area == SW_NONE ? SW_STR("") : sw_area_code(r, area),
-            .town = area_above(e, h, 1),
-            .kind = has_kind ? exact_text(view, &facts->fields[kind], value[kind]) : SW_STR(""),
-            .persons = has_size && value[size].kind == SW_KINT ? (uint32_t)value[size].i
-                                                               : sw_members_count(r, h),
-            .is_monitored =
-                has_monitored && value[monitored].kind == SW_KBOOL && value[monitored].b,
-        };
-        row.has_owner = row.is_monitored && owner_name(view, h).n > 0;
-        each(ctx, &row);
-        sw_arena_reset(&view->arena);
-    }
+    for (uint32_t i = 0; i < n; i++)
+        owned += owner_name(view, households[i]).n > 0;
     sw_view_close(view);
+    return owned;
 }
 
 /* ---- search ------------------------------------------------------------------------------- */

@@ -103,6 +103,7 @@ static const char *const texts[QUERY_PERSISTED] = {
          " AND kind <> 'changed' AND kind <> 'lowered' AND kind <> 'eased' AND kind <> 'cause_gone'"
          " ORDER BY id"),
     [QUERY_STEP_DATA] = "SELECT " STEP_DATA " FROM step WHERE id = ?1",
+    [QUERY_FIRST_MESSAGE] = "SELECT created FROM message ORDER BY id LIMIT 1",
     [QUERY_RECORD_HEAD] = "SELECT n_step, head FROM part WHERE part = 0",
     [QUERY_ALL_CASES] = CASE_RECORDED " FROM cases ORDER BY number",
     [QUERY_MESSAGE] = MESSAGE_COLUMNS "id = ?1",

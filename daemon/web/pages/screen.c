@@ -8,7 +8,7 @@
 #include <shouwang/base/utf8.h>
 #include <stdlib.h>
 
-enum { SUMMARY_BYTES = 1 << 20 };
+enum { SUMMARY_BYTES = 4 << 20 };
 
 /* Another county whose totals appear on this daemon's wall screens. */
 struct sw_county {
@@ -116,5 +116,5 @@ enum sw_status sw_get_summary(struct sw_request *r)
     if (sw_call_may(call, SW_PERMISSION_WORKBENCH, "area", SW_STR("")) &&
         sw_field(r, "alone").n == 0)
         put_counties(r->pages, &call->w);
-    return sw_area_totals_put(call);
+    return sw_screen_put(call);
 }

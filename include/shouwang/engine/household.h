@@ -76,6 +76,9 @@ void sw_viewer_villages(const struct sw_engine *e, const struct sw_viewer *v, st
  * exactly this name. Returns an empty string if there is none, or several. */
 struct sw_str sw_household_of_head(const struct sw_engine *e, struct sw_str area,
                                    struct sw_str name);
+/* Returns how many of `n` households, given by their indexes in the register, have a cadre who owns
+ * their open case or would own a new one. */
+uint32_t sw_engine_count_owned(const struct sw_engine *e, const uint32_t *households, uint32_t n);
 /* Brings up to `most` households up to date in the search index, which takes about 5 µs each, and
  * returns how many remain. A search has to scan the remaining households linearly. The index is
  * only a cache, so this does not change the engine's state. */

@@ -74,7 +74,8 @@ enum sw_query_id {
      * about messages, deadlines or a falling score. The data of an alert or a rise is large, and is
      * left out. */
     QUERY_STEP_OUTLINES,
-    QUERY_STEP_DATA, /* selects the data of the step at the given position */
+    QUERY_STEP_DATA,     /* selects the data of the step at the given position */
+    QUERY_FIRST_MESSAGE, /* selects the time at which the oldest message was created */
     /* selects the number of stored steps and the last hash of the chain over all of them */
     QUERY_RECORD_HEAD,
     QUERY_ALL_CASES, /* selects every case, in order of number */

@@ -43,9 +43,9 @@ export async function act(path, ...calls) {
   throw errors.find(e => e.needsLogin) || new Error(`办好了${calls.length - errors.length}件，没办成${errors.length}件。${reasons.join('；')}`);
 }
 
-// Loads a query. A `live` one is reloaded after every command, and every 30 s while the tab is visible.
+// Loads a query. A `live` one is reloaded after every command, and at intervals of `seconds` while the tab is visible.
 // After an error, the previous data stays available. Without a path, nothing is loaded.
-export function useData(path, { live = true, headers } = {}) {
+export function useData(path, { live = true, headers, seconds = 30 } = {}) {
   const [state, set] = useState({});
   useEffect(() => {
     if (!path) return;
@@ -58,7 +58,7 @@ export function useData(path, { live = true, headers } = {}) {
     };
     const reload = () => load();
     // X-Background keeps an unattended page from counting as use of the login.
-    const timer = setInterval(() => live && answered === newest && !document.hidden && load({ 'X-Background': '1' }), 30000);
+    const timer = setInterval(() => live && answered === newest && !document.hidden && load({ 'X-Background': '1' }), 1000 * seconds);
     if (live) addEventListener('changed', reload);
     reload();
     return () => {

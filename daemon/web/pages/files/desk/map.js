@@ -6,13 +6,18 @@ export const inside = (areas, area) => areas.filter(a => a.parent === area.code)
 export const outermost = areas => areas.filter(a => !areas.some(b => b.code === a.parent));
 export const sum = (areas, key) => areas.reduce((n, a) => n + (a[key] || 0), 0); // another county's older version may lack the key
 
-// Shades each tile by the quintile of its `measure` among the non-zero ones. With `isFlat`, only one tier of areas is shown.
+// Returns a function that gives a number's shade: 0 for zero, and otherwise its quintile among the non-zero `numbers`.
+export function shadesOf(numbers) {
+  const sorted = numbers.filter(n => n > 0).sort((a, b) => a - b);
+  return n => n > 0 ? 1 + Math.floor(5 * sorted.indexOf(n) / sorted.length) : 0;
+}
+
+// Shades each tile by its `measure`. With `isFlat`, only one tier of areas is shown.
 export function Tiles({ areas, within, measure, chosen, choose, isFlat }) {
   const below = within.length === 1 ? inside(areas, within[0]) : [];
   const blocks = (!isFlat && below.some(a => inside(areas, a).length > 0) ? below : within)
     .map(a => [a, inside(areas, a).length > 0 ? inside(areas, a) : [a]]);
-  const sorted = blocks.flatMap(([, tiles]) => tiles.map(measure)).filter(n => n > 0).sort((a, b) => a - b);
-  const shade = n => n > 0 ? 1 + Math.floor(5 * sorted.indexOf(n) / sorted.length) : 0;
+  const shade = shadesOf(blocks.flatMap(([, tiles]) => tiles.map(measure)));
   return html`<div class="blocks">${blocks.map(([block, tiles]) => html`<div>
     <button class="block" aria-pressed=${block.code === chosen} onClick=${() => choose(block.code)}>
       ${block.name} <span>${measure(block)}</span></button>

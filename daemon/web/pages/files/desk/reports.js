@@ -1,9 +1,9 @@
-// reports.js - statistics on the outcomes of alerts, and the monthly report. Neither is ever broken down by person.
+// reports.js - statistics on the outcomes of alerts. They are never broken down by person.
 import { html } from './view.js';
-import { can, download, labelOf, link, me, query, useData } from './data.js';
-import { Action, Bar, Card, Chips, Choice, Loaded, Table } from './components.js';
+import { can, labelOf, link, me, query, useData } from './data.js';
+import { Bar, Card, Chips, Choice, Loaded, Table } from './components.js';
 
-function monthsAgo(n) {
+export function monthsAgo(n) {
   const [year, month] = me.today.split('-');
   return new Date(Date.UTC(year, month - 1 - n)).toISOString().slice(0, 7);
 }
@@ -45,7 +45,7 @@ export function Figures({ at, go, places }) {
   const place = f => f.key.padEnd(12, '0');
   const title = f => by === 'town' ? labelOf(places, place(f)) : f.label || f.key || '其他';
   const cases = f => link('cases', by === 'rule' ? { rule: f.key, area } : { area: place(f) });
-  return html`<${Card} title="预警核查结果" note="近12个月；不按人统计" actions=${html`<button class="main" onClick=${() => print()}>打印</button>`}>
+  return html`<${Card} title="预警核查结果" note="近12个月；按件数算，记在预警发出的月份（月报按户数算）；不按人统计" actions=${html`<button class="main" onClick=${() => print()}>打印</button>`}>
     <div class="row"><${Chips} labels=${labels} value=${by} set=${by => go({ by })} />
       <${Choice} label="地点" options=${places} value=${area} set=${area => go({ area })} /></div>
     <${Loaded} from=${useFigures(by, 11, area)} show=${rows => html`
@@ -58,30 +58,4 @@ export function Figures({ at, go, places }) {
         '调整': by === 'rule' && can('tune') && (f => html`<a href=${link('tune', { rule: f.key })}>调整标准</a>`),
       }} />`} />
   <//><${Scorecard} area=${area} />`;
-}
-
-function Sections({ titles, rows, indicators }) {
-  const counts = Object.fromEntries(Object.entries(titles).map(([key, title]) =>
-    [title, r => r[key].households > 0 ? `${r[key].households}户${r[key].persons}人` : '0']));
-  return html`${[...new Set(rows.map(r => r.section))].map(section => html`<h3>${section}</h3>
-      <div class="aligned"><${Table} label=${section} rows=${rows.filter(r => r.section === section)} columns=${{ '名称': 'name', ...counts }} /></div>`)}
-    <h3>指标</h3><${Table} label="指标" rows=${indicators} columns=${{
-      '名称': 'name', '数值': 'value', '统计口径…': r => r.method.includes('shouwang') ? '名单见“无人负责”' : r.method,
-    }} />`;
-}
-
-export function Report({ at, go, places }) {
-  const month = at.month || monthsAgo(1), area = at.area || me.places[0].name;
-  const months = [...Array(24).keys()].map(monthsAgo).map(name => ({ name, label: `${name.replace('-', '年')}月` }));
-  const title = `${labelOf(places, area)}防止返贫监测帮扶月报 ${labelOf(months, month)}`;
-  const report = useData(`report/month?${query({ month, area })}`, { live: false });
-  return html`<${Card} title=${title} note="每户一个月里同一件事只算一次">
-    <div class="row">
-      <${Choice} label="月份" options=${months} value=${month} set=${month => go({ month })} />
-      <${Choice} label="地点" options=${places} value=${area} set=${area => go({ area })} />
-      <button class="main" onClick=${() => print()}>打印</button>
-      <${Action} label="导出表格" run=${() => download(title, 'report/month', { month, area }).then(() => '')} />
-    </div>
-    <${Loaded} from=${report} show=${Sections} />
-  <//>`;
 }

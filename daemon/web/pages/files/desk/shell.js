@@ -33,7 +33,7 @@ const pages = {
 
   overview: ['预警分布', 'desk', 'overview.Overview', '统计分析'],
   figures: ['核查成效', 'desk', 'reports.Figures', '统计分析'],
-  report: ['月报', 'desk', 'reports.Report', '统计分析'],
+  report: ['月报', 'desk', 'monthly.Report', '统计分析'],
   passes: ['大屏', 'steer', 'passes.Passes', '统计分析'],
 
   tune: ['预警标准', 'tune', 'tune.Tune', '系统管理'],

@@ -108,6 +108,7 @@ function stop(hook) {
 // ---- patching the document ----
 
 const TEXT = Symbol('text'), LIST = Symbol('list');
+const SVG = 'http://www.w3.org/2000/svg';
 const isAbsent = value => value === undefined || value === null;
 const typeOf = description => description instanceof Element ? description.type : Array.isArray(description) ? LIST : TEXT;
 const keyOf = description => description instanceof Element ? description.props.key : undefined;
@@ -152,7 +153,7 @@ function patch(instance, description) {
 function patchElement(instance, props) {
   const old = instance.props;
   if (!instance.node) {
-    instance.node = document.createElement(instance.type);
+    instance.node = ['svg', 'path'].includes(instance.type) ? document.createElementNS(SVG, instance.type) : document.createElement(instance.type);
     if (props.ref) afterDrawing.push(() => props.ref(instance.node));
   }
   patchChildren(instance, [props.children]);

@@ -1,0 +1,438 @@
+/* monthly.c - the monthly report as a list of tables in JSON. The text, the CSV, the workbook and
+ * the page are all made from that JSON. It is an official paper, so it is in Chinese in every
+ * locale. */
+#include "progress_internal.h"
+#include <shouwang/base/csv.h>
+#include <shouwang/report/text_table.h>
+#include <shouwang/report/xlsx.h>
+#include <stdlib.h>
+
+enum { COLUMNS_MAX = 32 };
+
+/* A table with a row for each tally and a column for each figure. */
+struct table {
+    const char *key, *title, *first_heading;
+    const enum sw_figure *figures; /* ends with SW_FIGURES */
+    bool has_persons;              /* each figure has a second column, KEY_persons */
+};
+
+struct writer {
+    const struct sw_progress *p;
+    const struct sw_tally *total; /* of the reported month */
+    struct sw_jw *w;
+    struct sw_arena arena;
+    struct table table; /* the one that is being written */
+};
+
+/* ---- tables ------------------------------------------------------------------------------- */
+
+static void begin_columns(struct writer *r, const char *key, const char *title,
+                          const char *first_heading)
+{
+    sw_jw_map(r->w, key);
+    sw_jw_member(r->w, "title", sw_str(title));
+    sw_jw_map(r->w, "columns");
+    sw_jw_member(r->w, "name", sw_str(first_heading));
+}
+
+static void begin_rows(struct writer *r)
+{
+    sw_jw_end(r->w);
+    sw_jw_list(r->w, "rows");
+}
+
+static void end_table(struct writer *r)
+{
+    sw_jw_end(r->w);
+    sw_jw_end(r->w);
+}
+
+static const char *persons_key(struct writer *r, enum sw_figure figure)
+{
+    return sw_arena_printf(&r->arena, "%s_persons", sw_figures[figure].key).p;
+}
+
+static void begin_table(struct writer *r, struct table t)
+{
+    r->table = t;
+    begin_columns(r, t.key, t.title, t.first_heading);
+    for (const enum sw_figure *f = t.figures; *f != SW_FIGURES; f++) {
+        const struct sw_figure_definition *d = &sw_figures[*f];
+
+        sw_jw_member(r->w, d->key, sw_arena_printf(&r->arena, "%s(%s)", d->title, d->unit));
+        if (t.has_persons)
+            sw_jw_member(r->w, persons_key(r, *f), sw_arena_printf(&r->arena, "%s(人)", d->title));
+    }
+    begin_rows(r);
+}
+
+static void put_row(struct writer *r, struct sw_str name, const struct sw_tally *t)
+{
+    sw_jw_object(r->w);
+    sw_jw_member(r->w, "name", name);
+    for (const enum sw_figure *f = r->table.figures; *f != SW_FIGURES; f++) {
+        struct sw_str value = sw_figure_text(t, *f, &r->arena);
+
+        sw_jw_key(r->w, sw_figures[*f].key);
+        sw_jw_raw(r->w, value.n > 0 ? value : SW_STR("null"));
+        if (r->table.has_persons)
+            sw_jw_member_int(r->w, persons_key(r, *f), t->persons[*f]);
+    }
+    sw_jw_end(r->w);
+}
+
+/* Writes a row unless all its counts are 0. */
+static void put_row_if_any(struct writer *r, struct sw_str name, const struct sw_tally *t)
+{
+    for (const enum sw_figure *f = r->table.figures; *f != SW_FIGURES; f++) {
+        if (*f < SW_COUNTS && t->count[*f] > 0) {
+            put_row(r, name, t);
+            return;
+        }
+    }
+}
+
+static void begin_texts(struct writer *r, const char *key, const char *title)
+{
+    begin_columns(r, key, title, "项目");
+    sw_jw_member(r->w, "text", SW_STR("内容"));
+    begin_rows(r);
+}
+
+static void put_text(struct writer *r, const char *name, struct sw_str text)
+{
+    sw_jw_object(r->w);
+    sw_jw_member(r->w, "name", sw_str(name));
+    sw_jw_member(r->w, "text", text);
+    sw_jw_end(r->w);
+}
+
+/* Returns the groups in descending order of a count. */
+static const struct sw_labelled_tally **ranked(struct writer *r, const struct sw_breakdown *b,
+                                               enum sw_figure by)
+{
+    const struct sw_labelled_tally **order =
+        SW_ARENA_ARRAY(&r->arena, const struct sw_labelled_tally *, b->groups.n + 1);
+
+    for (uint32_t i = 0; i < b->groups.n; i++) {
+        uint32_t k = i;
+
+        for (; k > 0 && order[k - 1]->tally.count[by] < b->groups.at[i].tally.count[by]; k--)
+            order[k] = order[k - 1];
+        order[k] = &b->groups.at[i];
+    }
+    return order;
+}
+
+/* ---- the written summary ------------------------------------------------------------------ */
+
+/* Appends the change since the previous month, unless that month has nothing to compare with. */
+static void say_change(const struct writer *r, enum sw_figure figure, struct sw_buf *out)
+{
+    uint32_t before = r->p->total->period[SW_THIS_MONTH - 1].count[figure];
+    uint32_t now = r->total->count[figure];
+
+    if (before == 0)
+        return;
+    if (now == before)
+        sw_buf_cstr(out, "，与上月持平");
+    else if (now > before)
+        sw_buf_printf(out, "，比上月增加%u户", now - before);
+    else
+        sw_buf_printf(out, "，比上月减少%u户", before - now);
+}
+
+/* Appends the three groups with the highest counts. */
+static void say_largest(struct writer *r, const struct sw_breakdown *b, enum sw_figure figure,
+                        struct sw_buf *out)
+{
+    const struct sw_labelled_tally **order = ranked(r, b, figure);
+
+    for (uint32_t i = 0; i < 3 && i < b->groups.n && order[i]->tally.count[figure] > 0; i++)
+        sw_buf_printf(out, "%s%.*s%u户", i == 0 ? "，其中" : "、", SW_STR_ARG(order[i]->label),
+                      order[i]->tally.count[figure]);
+}
+
+static struct sw_str describe_monitoring(struct writer *r)
+{
+    const uint32_t *n = r->total->count;
+    struct sw_buf out = {0};
+
+    sw_buf_printf(&out, "在册农户%u户，有监测对象%u户%u人", n[SW_FIGURE_HOUSEHOLDS],
+                  n[SW_FIGURE_MONITORED], r->total->persons[SW_FIGURE_MONITORED]);
+    say_change(r, SW_FIGURE_MONITORED, &out);
+    sw_buf_printf(&out, "。本月新纳入监测%u户。", n[SW_FIGURE_ENTERED]);
+    return sw_buf_move(&out, &r->arena);
+}
+
+static struct sw_str describe_month(struct writer *r)
+{
+    const uint32_t *n = r->total->count;
+    struct sw_buf out = {0};
+
+    sw_buf_printf(&out, "新增预警%u户", n[SW_FIGURE_ALERTS]);
+    say_largest(r, &r->p->causes, SW_FIGURE_ALERTS, &out);
+    sw_buf_printf(&out, "。连同以前的预警，本月核实属实%u户，落实帮扶%u户，风险消除%u户。",
+                  n[SW_FIGURE_TRUE], n[SW_FIGURE_HELPED], n[SW_FIGURE_CLEARED]);
+    return sw_buf_move(&out, &r->arena);
+}
+
+static struct sw_str describe_funnel(struct writer *r)
+{
+    const uint32_t *n = r->total->count;
+    struct sw_buf out = {0};
+
+    sw_buf_printf(&out, "近12个月发现风险%u户，已核查%u户，确有困难%u户", n[SW_FIGURE_FOUND],
+                  n[SW_FIGURE_CHECKED], n[SW_FIGURE_CONFIRMED]);
+    if (n[SW_FIGURE_ASSISTED] > 0)
+        sw_buf_printf(&out, "，其中%u户已获帮扶，政策到位率%s%%，从预警到帮扶平均用时%s天",
+                      n[SW_FIGURE_ASSISTED],
+                      sw_figure_text(r->total, SW_FIGURE_HELP_RATE, &r->arena).p,
+                      sw_figure_text(r->total, SW_FIGURE_MEAN_DAYS, &r->arena).p);
+    sw_buf_cstr(&out, "。");
+    return sw_buf_move(&out, &r->arena);
+}
+
+static struct sw_str describe_concerns(struct writer *r, const struct sw_breakdown *areas)
+{
+    const uint32_t *n = r->total->count;
+    struct sw_buf out = {0};
+
+    if (n[SW_FIGURE_WAITING] > 0) {
+        sw_buf_printf(&out, "还有%u户确有困难、尚待帮扶", n[SW_FIGURE_WAITING]);
+        say_largest(r, areas, SW_FIGURE_WAITING, &out);
+        sw_buf_cstr(&out, "。");
+    }
+    if (n[SW_FIGURE_FOUND] > n[SW_FIGURE_CHECKED])
+        sw_buf_printf(&out, "%u户没有核查结论。", n[SW_FIGURE_FOUND] - n[SW_FIGURE_CHECKED]);
+    if (n[SW_FIGURE_RELAPSED] > 0)
+        sw_buf_printf(&out, "本月风险反弹%u户。", n[SW_FIGURE_RELAPSED]);
+    if (n[SW_FIGURE_MISSED] > 0)
+        sw_buf_printf(&out, "本月%u户未经预警就纳入监测。", n[SW_FIGURE_MISSED]);
+    return out.n > 0 ? sw_buf_move(&out, &r->arena) : SW_STR("没有待核查、待帮扶的户。");
+}
+
+/* ---- the report --------------------------------------------------------------------------- */
+
+#define PERIOD_FIGURES                                                                             \
+    SW_FIGURE_ALERTS, SW_FIGURE_TRUE, SW_FIGURE_NOT_TRUE, SW_FIGURE_HELPED, SW_FIGURE_ENTERED,     \
+        SW_FIGURE_CLEARED, SW_FIGURE_RELAPSED, SW_FIGURE_MISSED
+
+static const enum sw_figure period_figures[] = {PERIOD_FIGURES, SW_FIGURES};
+static const enum sw_figure trend_figures[] = {PERIOD_FIGURES, SW_FIGURE_MONITORED, SW_FIGURES};
+static const enum sw_figure category_figures[] = {SW_FIGURE_MONITORED, SW_FIGURES};
+static const enum sw_figure funnel_figures[] = {SW_FIGURE_FOUND,     SW_FIGURE_CHECKED,
+                                                SW_FIGURE_CONFIRMED, SW_FIGURE_ASSISTED,
+                                                SW_FIGURE_RESOLVED,  SW_FIGURES};
+static const enum sw_figure days_figures[] = {SW_FIGURE_UP_TO_7_DAYS,  SW_FIGURE_UP_TO_15_DAYS,
+                                              SW_FIGURE_UP_TO_30_DAYS, SW_FIGURE_OVER_30_DAYS,
+                                              SW_FIGURE_MEAN_DAYS,     SW_FIGURES};
+static const enum sw_figure area_figures[] = {
+    SW_FIGURE_HOUSEHOLDS, SW_FIGURE_MONITORED, SW_FIGURE_FOUND,   SW_FIGURE_CHECK_RATE,
+    SW_FIGURE_CONFIRMED,  SW_FIGURE_ASSISTED,  SW_FIGURE_WAITING, SW_FIGURE_HELP_RATE,
+    SW_FIGURE_MEAN_DAYS,  SW_FIGURE_RESOLVED,  SW_FIGURES};
+static const enum sw_figure indicator_figures[] = {
+    SW_FIGURE_PRECISION,      SW_FIGURE_COVERAGE,   SW_FIGURE_STABILITY, SW_FIGURE_INCIDENCE,
+    SW_FIGURE_MONITORED_RATE, SW_FIGURE_OWNED_RATE, SW_FIGURES};
+
+/* Returns the areas directly inside the reported one, in the register's order. The caller frees the
+ * array of groups. */
+static struct sw_breakdown subareas_of(const struct sw_progress *p)
+{
+    const struct sw_registry *reg = p->registry;
+    struct sw_breakdown b = {0};
+
+    for (uint32_t a = 0; a < reg->area_code.count; a++) {
+        if (sw_area_is_listed(reg, a) && reg->area[a].parent == p->area)
+            *SW_ADD(b.groups) =
+                (struct sw_labelled_tally){sw_area_name(reg, a), p->areas[a].period[SW_THIS_MONTH]};
+    }
+    return b;
+}
+
+/* Writes a table of areas. Households that belong to none of them, such as erased ones, get a row
+ * of their own, so that the rows add up to the total. */
+static void put_areas(struct writer *r, struct table t, const struct sw_breakdown *areas)
+{
+    struct sw_tally rest = *r->total;
+
+    begin_table(r, t);
+    for (uint32_t i = 0; i < areas->groups.n; i++) {
+        const struct sw_labelled_tally *area = &areas->groups.at[i];
+
+        put_row(r, area->label, &area->tally);
+        for (int f = 0; f < SW_COUNTS; f++) {
+            rest.count[f] -= area->tally.count[f];
+            rest.persons[f] -= area->tally.persons[f];
+        }
+    }
+    if (areas->groups.n > 0)
+        put_row_if_any(r, SW_STR("其他"), &rest);
+    put_row(r, SW_STR("合计"), r->total);
+    end_table(r);
+}
+
+/* Writes a table of groups, in descending order of its first figure, and their total. */
+static void put_groups(struct writer *r, struct table t, const struct sw_breakdown *b)
+{
+    const struct sw_labelled_tally **order = ranked(r, b, t.figures[0]);
+
+    begin_table(r, t);
+    for (uint32_t i = 0; i < b->groups.n; i++)
+        put_row_if_any(r, order[i]->label, &order[i]->tally);
+    put_row(r, SW_STR("合计"), r->total);
+    end_table(r);
+}
+
+static void put_total(struct writer *r, const char *key, const char *title,
+                      const enum sw_figure *figures)
+{
+    begin_table(r, (struct table){key, title, "时段", figures, false});
+    put_row(r, SW_STR("近12个月"), r->total);
+    end_table(r);
+}
+
+static void put_periods(struct writer *r)
+{
+    const struct sw_tally *period = r->p->total->period;
+
+    begin_table(r, (struct table){"months", "逐月走势", "月份", trend_figures, false});
+    for (int m = 0; m < SW_MONTHS; m++)
+        put_row(r, sw_month_text(r->p->month - SW_THIS_MONTH + m, &r->arena), &period[m]);
+    end_table(r);
+    begin_table(r, (struct table){"periods", "本月和累计", "时段", period_figures, true});
+    put_row(r, SW_STR("本月"), &period[SW_THIS_MONTH]);
+    put_row(r, SW_STR("上月"), &period[SW_THIS_MONTH - 1]);
+    put_row(r, SW_STR("今年以来"), &period[SW_THIS_YEAR]);
+    end_table(r);
+}
+
+static void put_definitions(struct writer *r)
+{
+    begin_texts(r, "definitions", "统计口径");
+    for (int i = 0; i < SW_FIGURES; i++) {
+        if (sw_figures[i].title != NULL)
+            put_text(r, sw_figures[i].title, sw_str(sw_figures[i].text));
+    }
+    put_text(r, "缺数据的指标",
+             SW_STR("识别精准率、退出精准率要有上级抽查的结果；"
+                    "收入增幅、群众满意度没有登记；贫困发生率2021年起不再统计。"));
+    end_table(r);
+}
+
+static void put_heading(struct writer *r)
+{
+    const struct sw_progress *p = r->p;
+    char today[SW_DATE_SIZE];
+
+    sw_jw_member(r->w, "month", sw_month_text(p->month, &r->arena));
+    sw_jw_member(r->w, "title",
+                 sw_arena_printf(&r->arena, "%.*s防止返贫监测帮扶月报",
+                                 SW_STR_ARG(sw_area_name(p->registry, p->area))));
+    sw_jw_member(r->w, "period",
+                 sw_arena_printf(&r->arena, "%d年%d月%s，%s制表", p->month / SW_MONTHS,
+                                 p->month % SW_MONTHS + 1,
+                                 p->month >= sw_month_of(p->today) ? "（截至制表日）" : "",
+                                 sw_date_format(p->today, today)));
+}
+
+void sw_monthly_put(const struct sw_progress *p, struct sw_jw *w)
+{
+    struct writer r = {.p = p, .total = &p->total->period[SW_THIS_MONTH], .w = w};
+    struct sw_breakdown areas = subareas_of(p);
+
+    put_heading(&r);
+    sw_figures_put(w);
+    sw_jw_map(w, "tables");
+    begin_texts(&r, "summary", "概述");
+    put_text(&r, "监测对象", describe_monitoring(&r));
+    put_text(&r, "本月工作", describe_month(&r));
+    put_text(&r, "帮扶进展", describe_funnel(&r));
+    put_text(&r, "需要关注", describe_concerns(&r, &areas));
+    end_table(&r);
+    put_groups(&r, (struct table){"categories", "监测对象分类", "户类型", category_figures, true},
+               &p->total->kinds);
+    put_total(&r, "funnel", "从发现到消除", funnel_figures);
+    put_total(&r, "days", "帮扶用时", days_figures);
+    put_areas(&r, (struct table){"areas", "各地对比", "地区", area_figures, false}, &areas);
+    put_periods(&r);
+    put_areas(&r, (struct table){"month_by_area", "本月按地区", "地区", period_figures, true},
+              &areas);
+    put_groups(&r, (struct table){"causes", "本月按原因", "原因", period_figures, true},
+               &p->causes);
+    put_groups(&r, (struct table){"kinds", "本月按户类型", "户类型", period_figures, true},
+               &p->total->kinds);
+    put_total(&r, "indicators", "其他指标", indicator_figures);
+    put_definitions(&r);
+    sw_jw_end(w);
+    free(areas.groups.at);
+    sw_arena_free(&r.arena);
+}
+
+/* ---- text and CSV ------------------------------------------------------------------------- */
+
+static struct sw_str cell_text(const struct sw_json *cell)
+{
+    return cell->kind == SW_JNULL ? SW_STR("—") : cell->text;
+}
+
+static void print_table(const struct sw_json *table, struct sw_arena *arena, FILE *out)
+{
+    struct sw_heading headings[COLUMNS_MAX];
+    struct sw_text_table *t;
+    size_t n = 0;
+
+    for (const struct sw_json *c = sw_json_first(table, "columns"); c != NULL && n < COLUMNS_MAX;
+         c = c->next, n++) {
+        /* Shorten the headings of persons, so that the table fits a terminal. */
+        headings[n].title = sw_str_has(c->key, "_persons") ? "人" : sw_arena_str(arena, c->text).p;
+        headings[n].align = n == 0 || sw_str_is(c->key, "text") ? SW_ALIGN_LEFT : SW_ALIGN_RIGHT;
+    }
+    t = sw_text_table_new(headings, n);
+    for (const struct sw_json *row = sw_json_first(table, "rows"); row != NULL; row = row->next) {
+        for (const struct sw_json *cell = row->first; cell != NULL; cell = cell->next)
+            sw_text_table_add(t, cell_text(cell));
+    }
+    fprintf(out, "\n【%.*s】\n", SW_STR_ARG(sw_json_text(table, "title")));
+    sw_text_table_print(t, out);
+}
+
+void sw_monthly_print(const struct sw_json *report, FILE *out)
+{
+    struct sw_arena arena = {0};
+
+    fprintf(out, "%.*s\n%.*s\n", SW_STR_ARG(sw_json_text(report, "title")),
+            SW_STR_ARG(sw_json_text(report, "period")));
+    for (const struct sw_json *t = sw_json_first(report, "tables"); t != NULL; t = t->next)
+        print_table(t, &arena, out);
+    sw_arena_free(&arena);
+}
+
+static void put_csv_row(const struct sw_json *row, struct sw_buf *csv)
+{
+    for (const struct sw_json *cell = row->first; cell != NULL; cell = cell->next)
+        sw_csv_put_text(csv, cell_text(cell), cell == row->first);
+    sw_buf_cstr(csv, "\r\n");
+}
+
+void sw_monthly_print_csv(const struct sw_json *report, FILE *out)
+{
+    struct sw_buf csv = {0};
+
+    sw_buf_cstr(&csv, "\xef\xbb\xbf"); /* Excel needs the byte order mark */
+    for (const struct sw_json *t = sw_json_first(report, "tables"); t != NULL; t = t->next) {
+        sw_buf_printf(&csv, SW_SHEET_OPEN "%.*s" SW_SHEET_CLOSE "\r\n",
+                      SW_STR_ARG(sw_json_text(t, "title")));
+        put_csv_row(sw_json_get(t, "columns"), &csv);
+        if (sw_str_is(t->key, "summary")) {
+            sw_csv_put_text(&csv, sw_json_text(report, "title"), true);
+            sw_csv_put_text(&csv, sw_json_text(report, "period"), false);
+            sw_buf_cstr(&csv, "\r\n");
+        }
+        for (const struct sw_json *row = sw_json_first(t, "rows"); row != NULL; row = row->next)
+            put_csv_row(row, &csv);
+        sw_buf_cstr(&csv, "\r\n");
+    }
+    fwrite(csv.p, 1, csv.n, out);
+    sw_buf_free(&csv);
+}

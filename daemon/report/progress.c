@@ -1,0 +1,323 @@
+/* progress.c - merges the milestones of each household's cases, adds what the register says about
+ * the household, and counts it once in each area that contains it. */
+#include "progress_internal.h"
+#include <shouwang/engine/household.h>
+#include <shouwang/model/members.h>
+#include <shouwang/rules/describe.h>
+#include <stdlib.h>
+
+struct household_progress {
+    struct sw_milestones reached;
+    uint32_t cause; /* an index in sw_progress.causes */
+};
+
+/* What one household adds to the tallies. */
+struct contribution {
+    uint32_t figures[SW_PERIODS]; /* sets of SW_FIGURE_BIT() */
+    uint32_t persons, days_to_help;
+    struct sw_str kind;
+};
+
+struct sw_str sw_month_text(int32_t month, struct sw_arena *arena)
+{
+    return sw_arena_printf(arena, "%04d-%02d", month / SW_MONTHS, month % SW_MONTHS + 1);
+}
+
+bool sw_area_is_listed(const struct sw_registry *r, uint32_t area)
+{
+    return r->area[area].is == area && !r->area[area].is_part;
+}
+
+/* Returns the index of the group with this label, which is added if necessary. */
+static uint32_t group_of(struct sw_breakdown *b, struct sw_str label)
+{
+    uint32_t i = 0;
+
+    if (label.n == 0)
+        label = SW_STR("其他");
+    while (i < b->groups.n && !sw_str_eq(b->groups.at[i].label, label))
+        i++;
+    if (i == b->groups.n)
+        *SW_ADD(b->groups) = (struct sw_labelled_tally){.label = label};
+    return i;
+}
+
+/* ---- collecting --------------------------------------------------------------------------- */
+
+/* Returns the area that contains all others, or SW_NONE. */
+static uint32_t county_of(const struct sw_registry *r)
+{
+    uint32_t county = SW_NONE;
+
+    for (uint32_t a = 0; a < r->area_code.count; a++) {
+        if (!sw_area_is_listed(r, a) || r->area[a].parent != SW_NONE)
+            continue;
+        if (county != SW_NONE)
+            return SW_NONE;
+        county = a;
+    }
+    return county;
+}
+
+static uint32_t fact_named(const struct sw_schema *schema, const char *name)
+{
+    uint32_t i;
+
+    return sw_stream_field(&schema->streams[SW_FACTS], sw_str(name), &i) == NULL ? SW_NONE : i;
+}
+
+struct sw_progress *sw_progress_new(const struct sw_engine *e, uint32_t area, int32_t month,
+                                    sw_day today)
+{
+    const struct sw_registry *r = sw_engine_registry(e);
+    const struct sw_schema *schema = sw_ruleset_schema(sw_engine_rules(e));
+    struct sw_progress *p = sw_calloc(1, sizeof(*p));
+
+    *p = (struct sw_progress){
+        .engine = e,
+        .registry = r,
+        .schema = schema,
+        .area = area == SW_NONE ? county_of(r) : area,
+        .is_whole = area == SW_NONE || area == county_of(r),
+        .month = month,
+        .today = today,
+        .monitored_fact = fact_named(schema, "monitored"),
+        .kind_fact = fact_named(schema, "kind"),
+        .size_fact = fact_named(schema, "members_n"),
+        .households = sw_calloc((size_t)r->household_id.count + 1, sizeof(*p->households)),
+        .areas = sw_calloc((size_t)r->area_code.count + 1, sizeof(*p->areas)),
+    };
+    p->total = &p->areas[p->area == SW_NONE ? r->area_code.count : p->area];
+    for (int m = 0; m < SW_MONTHS; m++) {
+        sw_day last = sw_month_start(month - SW_THIS_MONTH + m + 1) - 1;
+
+        p->last_day[m] = last < today ? last : today;
+    }
+    group_of(&p->causes, SW_STR(""));
+    return p;
+}
+
+void sw_progress_free(struct sw_progress *p)
+{
+    for (uint32_t a = 0; a <= p->registry->area_code.count; a++)
+        free(p->areas[a].kinds.groups.at);
+    free(p->causes.groups.at);
+    free(p->areas);
+    free(p->households);
+    free(p);
+}
+
+void sw_progress_add(void *progress, const struct sw_milestone_row *row)
+{
+    struct sw_progress *p = progress;
+    struct sw_case_row c = {.household = row->name};
+    struct household_progress *h;
+    uint32_t index;
+
+    if (row->number != 0 && !sw_engine_case(p->engine, row->number, &c))
+        return;
+    index = sw_registry_household(p->registry, c.household);
+    if (index == SW_NONE)
+        return;
+    h = &p->households[index];
+    /* Take the days from the household's first case with help, and the cause from its last. */
+    if ((h->reached.funnel & SW_FIGURE_BIT(ASSISTED)) == 0)
+        h->reached.days_to_help = row->reached.days_to_help;
+    if (row->number != 0 && row->name.n > 0)
+        h->cause = group_of(&p->causes, sw_ruleset_category(sw_engine_rules(p->engine), row->name));
+    h->reached.funnel |= row->reached.funnel;
+    for (int i = 0; i < SW_PERIODS; i++)
+        h->reached.period[i] |= row->reached.period[i];
+}
+
+/* ---- one household ------------------------------------------------------------------------ */
+
+static void read_milestones(const struct sw_milestones *m, struct contribution *c)
+{
+    for (int i = 0; i < SW_PERIODS; i++)
+        c->figures[i] = m->period[i];
+    c->figures[SW_THIS_MONTH] |= m->funnel;
+    if ((m->funnel & SW_FIGURE_BIT(ASSISTED)) != 0) {
+        c->days_to_help = m->days_to_help;
+        c->figures[SW_THIS_MONTH] |= m->days_to_help <= 7    ? SW_FIGURE_BIT(UP_TO_7_DAYS)
+                                     : m->days_to_help <= 15 ? SW_FIGURE_BIT(UP_TO_15_DAYS)
+                                     : m->days_to_help <= 30 ? SW_FIGURE_BIT(UP_TO_30_DAYS)
+                                                             : SW_FIGURE_BIT(OVER_30_DAYS);
+    } else if ((m->funnel & SW_FIGURE_BIT(CONFIRMED)) != 0) {
+        c->figures[SW_THIS_MONTH] |= SW_FIGURE_BIT(WAITING);
+    }
+}
+
+/* Checks whether a household had not ended by `day`. An end without a date applies to all days. */
+static bool is_registered_on(const struct sw_household *h, sw_day day)
+{
+    return sw_household_is_current(h) ||
+           (h->merged_into == SW_NONE && h->standing.ended != SW_END_RETRACTED &&
+            day < sw_stamp_day(h->standing.ended_at));
+}
+
+/* Adds the months at whose end the household was monitored, and the periods in which that began. */
+static void read_monitoring(const struct sw_progress *p, const struct sw_household *h,
+                            struct contribution *c)
+{
+    struct sw_value fact[SW_FIELDS_MAX];
+    struct sw_cursor record = {.stream = SW_FACTS, .buffer = fact};
+    const struct sw_value *value = &fact[p->monitored_fact];
+    bool is_monitored = false;
+    uint64_t stated;
+
+    fact[p->monitored_fact] = sw_value_unknown(0);
+    sw_history_open(&h->history, &record);
+    for (uint32_t n = 0; sw_history_next_facts(&p->schema->streams[SW_FACTS], &record, &stated);
+         n++) {
+        if (record.day > p->today || is_monitored == (value->kind == SW_KBOOL && value->b))
+            continue;
+        is_monitored = !is_monitored;
+        for (int i = 0; i < SW_PERIODS; i++) {
+            /* Each change of the fact reverses the answer for all months that end after it. */
+            if (i < SW_MONTHS && record.day <= p->last_day[i] &&
+                is_registered_on(h, p->last_day[i]))
+                c->figures[i] ^= SW_FIGURE_BIT(MONITORED);
+            if (is_monitored && n > 0 && sw_period_has(p->month, i, sw_month_of(record.day)))
+                c->figures[i] |= SW_FIGURE_BIT(ENTERED);
+        }
+    }
+}
+
+/* Sets the household's size and kind as they were at the end of the reported month. */
+static void read_size_and_kind(const struct sw_progress *p, uint32_t household,
+                               struct contribution *c)
+{
+    const struct sw_field *field = p->schema->streams[SW_FACTS].fields;
+    struct sw_value fact[SW_FIELDS_MAX];
+    sw_day until[SW_FIELDS_MAX];
+
+    sw_household_facts(p->registry, p->schema, household, p->last_day[SW_THIS_MONTH], fact, until);
+    c->persons = p->size_fact != SW_NONE && fact[p->size_fact].kind == SW_KINT
+                     ? (uint32_t)fact[p->size_fact].i
+                     : sw_members_count(p->registry, household);
+    if (p->kind_fact != SW_NONE && fact[p->kind_fact].kind == SW_KENUM) {
+        const struct sw_enum_item *item = &field[p->kind_fact].of->items[fact[p->kind_fact].i];
+
+        c->kind = item->label.n > 0 ? item->label : item->name;
+    }
+}
+
+static struct contribution contribution_of(const struct sw_progress *p, uint32_t household)
+{
+    const struct sw_household *h = &p->registry->household[household];
+    struct contribution c = {0};
+
+    read_milestones(&p->households[household].reached, &c);
+    if (p->monitored_fact != SW_NONE)
+        read_monitoring(p, h, &c);
+    /* Skip the size and kind of most households, since no table shows them. */
+    if ((c.figures[SW_THIS_MONTH] | c.figures[SW_THIS_MONTH - 1] | c.figures[SW_THIS_YEAR]) != 0)
+        read_size_and_kind(p, household, &c);
+    if (is_registered_on(h, p->last_day[SW_THIS_MONTH]))
+        c.figures[SW_THIS_MONTH] |= SW_FIGURE_BIT(HOUSEHOLDS);
+    return c;
+}
+
+/* ---- counting ----------------------------------------------------------------------------- */
+
+static void add_to_tally(struct sw_tally *t, uint32_t figures, uint32_t persons)
+{
+    for (; figures != 0; figures &= figures - 1) {
+        t->count[__builtin_ctz(figures)]++;
+        t->persons[__builtin_ctz(figures)] += persons;
+    }
+}
+
+static void add_to_area(struct sw_area_progress *a, const struct contribution *c)
+{
+    for (int i = 0; i < SW_PERIODS; i++)
+        add_to_tally(&a->period[i], c->figures[i], c->persons);
+    a->period[SW_THIS_MONTH].count[SW_FIGURE_DAYS] += c->days_to_help;
+    if ((c->figures[SW_THIS_MONTH] & ~SW_FIGURE_BIT(HOUSEHOLDS)) != 0) {
+        uint32_t kind = group_of(&a->kinds, c->kind);
+
+        add_to_tally(&a->kinds.groups.at[kind].tally, c->figures[SW_THIS_MONTH], c->persons);
+    }
+}
+
+void sw_progress_count(struct sw_progress *p)
+{
+    const struct sw_registry *r = p->registry;
+    SW_ROWS(uint32_t) monitored = {0};
+
+    for (uint32_t h = 0; h < r->household_id.count; h++) {
+        struct contribution c;
+
+        if (!p->is_whole && !sw_area_within(r, r->household[h].area, p->area))
+            continue;
+        c = contribution_of(p, h);
+        for (uint32_t a = r->household[h].area; a != SW_NONE && a != p->area; a = r->area[a].parent)
+            add_to_area(&p->areas[a], &c);
+        add_to_area(p->total, &c);
+        add_to_tally(&p->causes.groups.at[p->households[h].cause].tally, c.figures[SW_THIS_MONTH],
+                     c.persons);
+        if ((c.figures[SW_THIS_MONTH] & SW_FIGURE_BIT(MONITORED)) != 0)
+            *SW_ADD(monitored) = h;
+    }
+    p->total->period[SW_THIS_MONTH].count[SW_FIGURE_OWNED] =
+        sw_engine_count_owned(p->engine, monitored.at, monitored.n);
+    free(monitored.at);
+}
+
+/* ---- the wall screen ---------------------------------------------------------------------- */
+
+static void put_charts(const struct sw_area_progress *a, struct sw_jw *w)
+{
+    static const enum sw_figure trends[] = {SW_FIGURE_ALERTS, SW_FIGURE_HELPED,
+                                            SW_FIGURE_MONITORED};
+
+    sw_jw_map(w, "trends");
+    for (size_t i = 0; i < SW_COUNTOF(trends); i++) {
+        sw_jw_list(w, sw_figures[trends[i]].key);
+        for (int m = 0; m < SW_MONTHS; m++)
+            sw_jw_int(w, a->period[m].count[trends[i]]);
+        sw_jw_end(w);
+    }
+    sw_jw_end(w);
+    sw_jw_map(w, "categories");
+    for (uint32_t i = 0; i < a->kinds.groups.n; i++) {
+        const struct sw_labelled_tally *kind = &a->kinds.groups.at[i];
+
+        if (kind->tally.count[SW_FIGURE_MONITORED] == 0)
+            continue;
+        sw_jw_key_str(w, kind->label);
+        sw_jw_int(w, kind->tally.count[SW_FIGURE_MONITORED]);
+    }
+    sw_jw_end(w);
+}
+
+void sw_progress_put(const struct sw_progress *p, struct sw_jw *w)
+{
+    const struct sw_registry *r = p->registry;
+    struct sw_arena arena = {0};
+
+    sw_figures_put(w);
+    sw_jw_list(w, "months");
+    for (int m = 0; m < SW_MONTHS; m++)
+        sw_jw_str(w, sw_month_text(p->month - SW_THIS_MONTH + m, &arena));
+    sw_jw_end(w);
+    sw_jw_map(w, "progress");
+    for (uint32_t a = 0; a < r->area_code.count; a++) {
+        const uint32_t *count = p->areas[a].period[SW_THIS_MONTH].count;
+
+        if (!sw_area_is_listed(r, a) || !(p->is_whole || sw_area_within(r, a, p->area)))
+            continue;
+        sw_jw_key_str(w, sw_area_code(r, a));
+        sw_jw_object(w);
+        for (int i = 0; i < SW_COUNTS; i++) {
+            if (count[i] > 0)
+                sw_jw_member_int(w, sw_figures[i].key, count[i]);
+        }
+        if (a == p->area || r->area[a].first_child != SW_NONE)
+            put_charts(&p->areas[a], w);
+        sw_jw_end(w);
+    }
+    sw_jw_end(w);
+    sw_arena_free(&arena);
+}

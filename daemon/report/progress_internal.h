@@ -1,0 +1,49 @@
+/* progress_internal.h - the tallies that progress.c counts and monthly.c writes. Private to
+ * report/. */
+#ifndef REPORT_PROGRESS_INTERNAL_H
+#define REPORT_PROGRESS_INTERNAL_H
+
+#include <shouwang/base/mem.h>
+#include <shouwang/model/registry.h>
+#include <shouwang/report/progress.h>
+
+struct sw_labelled_tally {
+    struct sw_str label;
+    struct sw_tally tally;
+};
+
+/* The reported month's tallies by a label, such as a cause. */
+struct sw_breakdown {
+    SW_ROWS(struct sw_labelled_tally) groups;
+};
+
+/* The tallies of an area with all areas inside it. Only the reported month has the funnel. */
+struct sw_area_progress {
+    struct sw_tally period[SW_PERIODS];
+    struct sw_breakdown kinds; /* by the fact `kind`, the official category of a household */
+};
+
+struct sw_progress {
+    const struct sw_engine *engine;
+    const struct sw_registry *registry;
+    const struct sw_schema *schema;
+    uint32_t area; /* SW_NONE only if the register has no single outermost area */
+    bool is_whole; /* every household counts, including those without an area */
+    int32_t month;
+    sw_day today;
+    sw_day last_day[SW_MONTHS]; /* of each month, but not after today */
+    /* the indexes of the facts `monitored`, `kind` and `members_n`; SW_NONE if not declared */
+    uint32_t monitored_fact, kind_fact, size_fact;
+    struct household_progress *households; /* by index in the register */
+    struct sw_area_progress *areas;        /* by index in the register */
+    struct sw_area_progress *total;        /* the element of `areas` for `area` */
+    struct sw_breakdown causes;            /* of the total; the first group is "other" */
+};
+
+/* Returns a month as "2026-11", allocated in `arena`. */
+struct sw_str sw_month_text(int32_t month, struct sw_arena *arena);
+/* Checks whether an entry of the register is an area of its own, and not a further code of one or
+ * the remainder of a merger. */
+bool sw_area_is_listed(const struct sw_registry *r, uint32_t area);
+
+#endif

@@ -1,0 +1,84 @@
+/* figures.h - the figures of the monthly report and the wall screen, each with its one definition.
+ * Layer: report. The definitions in figures.c are the texts that users are shown. */
+#ifndef SHOUWANG_REPORT_FIGURES_H
+#define SHOUWANG_REPORT_FIGURES_H
+
+#include <shouwang/base/json.h>
+
+/* A count is a number of households, unless its comment says otherwise. */
+enum sw_figure {
+    /* What happened within a period, whenever the case opened. */
+    SW_FIGURE_ALERTS,
+    SW_FIGURE_TRUE,
+    SW_FIGURE_NOT_TRUE,
+    SW_FIGURE_HELPED,
+    SW_FIGURE_ENTERED,
+    SW_FIGURE_CLEARED,
+    SW_FIGURE_RELAPSED,
+    SW_FIGURE_MISSED,
+
+    /* The register at the end of a month. */
+    SW_FIGURE_HOUSEHOLDS,
+    SW_FIGURE_MONITORED,
+    SW_FIGURE_OWNED, /* monitored, and has a responsible cadre today */
+
+    /* The funnel: how far the cases that opened in twelve months had come by the end of the last.
+     * Each of the first five stages is a subset of the one before. */
+    SW_FIGURE_FOUND,
+    SW_FIGURE_CHECKED,
+    SW_FIGURE_CONFIRMED,
+    SW_FIGURE_ASSISTED,
+    SW_FIGURE_RESOLVED,
+    SW_FIGURE_WAITING,       /* confirmed, but not assisted */
+    SW_FIGURE_VISITED,       /* checked by a visit, not only by informants */
+    SW_FIGURE_IN_NEED,       /* confirmed or missed */
+    SW_FIGURE_ONCE_RESOLVED, /* resolved, including those that have relapsed */
+
+    /* The assisted households by their days to help, and the sum of those days. */
+    SW_FIGURE_UP_TO_7_DAYS,
+    SW_FIGURE_UP_TO_15_DAYS,
+    SW_FIGURE_UP_TO_30_DAYS,
+    SW_FIGURE_OVER_30_DAYS,
+    SW_FIGURE_DAYS,
+    SW_COUNTS,
+
+    /* Quotients of two counts. */
+    SW_FIGURE_MEAN_DAYS = SW_COUNTS,
+    SW_FIGURE_CHECK_RATE,
+    SW_FIGURE_HELP_RATE,
+    SW_FIGURE_PRECISION,
+    SW_FIGURE_COVERAGE,
+    SW_FIGURE_STABILITY,
+    SW_FIGURE_INCIDENCE,
+    SW_FIGURE_MONITORED_RATE,
+    SW_FIGURE_OWNED_RATE,
+    SW_FIGURES
+};
+
+/* Gives a count's bit in a set of counts. */
+#define SW_FIGURE_BIT(name) (UINT32_C(1) << SW_FIGURE_##name)
+
+struct sw_figure_definition {
+    const char *key; /* its name in JSON */
+    /* These three are in Chinese. They are NULL for a count that only serves a quotient. */
+    const char *title, *unit, *text;
+    /* A quotient is scale * numerator / denominator. `scale` is 0 for a count. */
+    enum sw_figure numerator, denominator;
+    uint32_t scale;
+};
+extern const struct sw_figure_definition sw_figures[SW_FIGURES];
+
+/* The counts of a group of households, and the number of their members. */
+struct sw_tally {
+    uint32_t count[SW_COUNTS], persons[SW_COUNTS];
+};
+
+/* Returns a figure in decimal, allocated in `arena`. A quotient is rounded half up to one decimal
+ * place, and is empty if its denominator is 0. */
+struct sw_str sw_figure_text(const struct sw_tally *t, enum sw_figure figure,
+                             struct sw_arena *arena);
+/* Writes the JSON member "figures", which maps the key of each figure that has a title to its
+ * "title", "unit" and "definition". A quotient also has "numerator", "denominator" and "scale". */
+void sw_figures_put(struct sw_jw *w);
+
+#endif

@@ -1,0 +1,240 @@
+// Tests that the monthly report, its workbook, the CLI and the wall screen agree with each other, and with a recount of
+// one township from the log. Also tests printing, the map, and a city's screen.
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import http from 'node:http';
+import { bordersOf } from './borders.js';
+import { browser, complaints, inspect, sees, settled, tap, visit } from './browser.js';
+import { COUNTY, County, TOWN, VILLAGE, build, until } from './county.js';
+import { done, note, test } from './tap.js';
+
+const county = new County(), MONTH = '2027-11', DAY = 86400e3;
+county.today = '2026-11-02';
+await county.open();
+
+// ---- thirteen months of work ----
+
+// What happens after a house collapses: pairs of the days since then and an action.
+const stories = [
+  [],
+  [[7, 'not_true'], [7, 'confirm']], // a second person must confirm that a red alert is untrue
+  [[7, 'needs_help']],
+  [[0, 'needs_help'], [7, 'measure'], [42, 'measure']],
+  [[7, 'helped'], [14, 'monitor']],
+  [[7, 'needs_help'], [14, 'measure'], [56, 'proposed'], ...[63, 105, 168, 259].map(days => [days, 'agreed'])],
+  [[0, 'needs_help'], [21, 'measure'], [28, 'proposed'], [35, 'agreed'], [42, 'needs_help']],
+  [[14, 'needs_help'], [14, 'monitor'], [49, 'measure'], [91, 'release']],
+  [[7, 'retract']],
+  [[7, 'needs_help'], [14, 'not_true'], [14, 'confirm']],
+];
+
+function eventOf(action, household) {
+  const subject = `household/${household}`;
+  if (action === 'collapse') return ['house.lost', subject, { cause: 'flood', damage: 'collapsed' }, { id: household }];
+  if (action === 'retract') return ['house.lost', subject, undefined, { reverses: household }];
+  if (action === 'monitor') return ['registry.household', subject, { monitored: true, kind: household < 'H1030' ? 'sudden' : 'unstable' }];
+  if (action === 'release') return ['registry.household', subject, { monitored: false }];
+  const act = action === 'confirm' ? 'not_true' : action, by = ['agreed', 'confirm'].includes(action) ? 'deputy' : 'county';
+  const detail = action === 'measure' ? { measure: '临时救助' } : { reason: '入户看过' };
+  return ['case.act', `case/${county.caseOf(household)}`, { act, by, ...detail }];
+}
+
+const elsewhere = county.read('county/households.csv').split('\n').slice(1, 400).map(line => line.split(',')[0]);
+const plan = [...Array(56).keys()].flatMap(week => [[`H${1000 + week}`, week % 10], [elsewhere[7 * week], week % 5]].flatMap(([household, story]) =>
+  [[0, 'collapse'], ...stories[story]].map(([days, action]) => ({ week: week + days / 7, action, household }))));
+for (let week = 0; week < 56; week++) {
+  county.setClock(`${new Date(Date.parse(county.today) + 7 * week * DAY).toISOString().slice(0, 10)}T11:00`);
+  await county.tool('clock', 'confirm').catch(() => 'the clock has not jumped yet');
+  for (const isFirst of [true, false]) {
+    const due = plan.filter(step => step.week === week && (step.action === 'collapse') === isFirst);
+    if (due.length > 0) await county.publish(...due.map(step => eventOf(step.action, step.household)));
+  }
+}
+
+// ---- the recount ----
+
+// Returns what the log says about each household of the township. Of the daemon's decisions it uses only the case numbers.
+function readLog() {
+  const rows = sql => county.sql(sql).split('\n').map(row => JSON.parse(row));
+  const households = new Map(), cases = new Map(rows("select json_array('case/' || number, 'household/' || household) from cases"));
+  for (const [now, body] of rows('select json_array(now, body) from event where kind = 1 order by seq')) {
+    const { type, subject, reverses, data = {} } = JSON.parse(body), day = new Date(now / 1000 + DAY / 3).toISOString().slice(0, 10);
+    if (type === 'registry.household' && data.area === VILLAGE) households.set(subject, []);
+    const what = type === 'house.lost' ? (reverses ? 'retract' : 'collapse') : type === 'case.act' ? data.act : 'monitored' in data && `monitored ${data.monitored}`;
+    households.get(cases.get(subject) ?? subject)?.push({ day, month: day.slice(0, 7), what, kind: data.kind });
+  }
+  return [...households.values()];
+}
+
+const log = readLog();
+const monthsUntil = month => [...Array(12).keys()].map(i => new Date(Date.UTC(month.slice(0, 4), month.slice(5) - 12 + i)).toISOString().slice(0, 7));
+
+function recount(month) {
+  const all = log.map(events => events.filter(e => e.month <= month));
+  const first = (h, ...words) => h.find(e => words.includes(e.what)), last = (h, ...words) => h.findLast(e => words.includes(e.what));
+  const finding = h => last(h, 'needs_help', 'helped', 'not_true'), relapse = h => finding(h)?.day > first(h, 'agreed')?.day ? finding(h) : null;
+  const thisMonth = event => all.filter(h => event(h)?.month === month).length;
+  const found = all.filter(h => first(h, 'collapse')?.month >= monthsUntil(month)[0] && !first(h, 'retract'));
+  const checked = found.filter(finding), confirmed = checked.filter(h => finding(h).what !== 'not_true');
+  const days = confirmed.map(h => (Date.parse(first(h, 'measure', 'helped')?.day) - Date.parse(first(h, 'collapse').day)) / DAY).filter(n => n >= 0);
+  const between = (low, high) => days.filter(n => n >= low && n <= high).length, rounded = n => Math.round(10 * n) / 10;
+  const monitored = all.filter(h => last(h, 'monitored true', 'monitored false')?.what === 'monitored true');
+  return {
+    households: all.length, monitored: monitored.length, sudden: monitored.filter(h => h.findLast(e => e.kind).kind === 'sudden').length,
+    alerts: thisMonth(h => !first(h, 'retract') && first(h, 'collapse')), helped: thisMonth(h => last(h, 'measure', 'helped')),
+    true: thisMonth(h => !first(h, 'not_true') && first(h, 'needs_help', 'helped')), not_true: thisMonth(h => first(h, 'not_true')),
+    entered: thisMonth(h => first(h, 'monitored true')), cleared: thisMonth(h => first(h, 'agreed')), relapsed: thisMonth(relapse),
+    missed: thisMonth(h => !first(h, 'collapse') && first(h, 'monitored true')),
+    found: found.length, checked: checked.length, confirmed: confirmed.length, assisted: days.length, waiting: confirmed.length - days.length,
+    resolved: confirmed.filter(h => first(h, 'agreed') && !relapse(h)).length,
+    up_to_7_days: between(0, 7), up_to_15_days: between(8, 15), up_to_30_days: between(16, 30), over_30_days: between(31, 999),
+    mean_days: rounded(days.reduce((a, b) => a + b, 0) / days.length),
+    check_rate: rounded(100 * checked.length / found.length), help_rate: rounded(100 * days.length / confirmed.length),
+  };
+}
+
+// ---- the four views ----
+
+const cli = (month, area, format) => county.tool('report', 'month', month, '--area', area, '--format', format);
+const tablesOf = async (month, area) => JSON.parse(await cli(month, area, 'json')).tables;
+const numbers = async (page, selector) => (await page.locator(selector).allInnerTexts()).map(text => parseFloat(text));
+const expected = recount(MONTH), pick = keys => keys.split(' ').map(key => expected[key]);
+const page = await visit(county, 'county', `/desk#report?month=${MONTH}&area=${TOWN}`, { width: 1440 });
+const chief = await county.login('deputy'), link = (await county.ask(chief, '/api/v1/screen/add', { area: COUNTY })).json.link;
+const wall = await visit(county, null, null, { width: 1920 }), hosts = new Set();
+wall.on('request', request => hosts.add(new URL(request.url()).origin));
+
+async function assertCharts(on) {
+  const under = title => numbers(on, `section:not(:has(section)):has(:is(h2, h3):has-text("${title}")) li b`);
+  assert.deepEqual((await numbers(on, '.figure b')).slice(0, 5), pick('monitored alerts helped help_rate mean_days'));
+  assert.deepEqual(await under('从发现到消除'), pick('found checked confirmed assisted resolved'));
+  assert.deepEqual(await under('帮扶用时'), pick('up_to_7_days up_to_15_days up_to_30_days over_30_days'));
+  assert.deepEqual(await numbers(on, 'li:has-text("突发严重困难户") b'), pick('sudden'));
+  assert.deepEqual(await numbers(on, '.trend b'), ['alerts', 'helped', 'monitored'].flatMap(key => monthsUntil(MONTH).map(month => recount(month)[key])));
+}
+
+async function inspectWall(name) {
+  await inspect(wall, name, [1440, 1920]);
+  assert.ok(await wall.evaluate(() => [...document.querySelectorAll('html, .progress, .card, .map, .scrolls')].every(e => e.scrollHeight <= e.clientHeight + 1)), 'all fits');
+}
+
+await test("the CLI's figures for a township are those of the log, also for a past month and in the county's report", async () => {
+  note(JSON.stringify(expected));
+  const assertRow = ({ name, ...row }, counts) => assert.deepEqual(row, Object.fromEntries(Object.keys(row).map(key => [key, counts[key]])));
+  for (const month of ['2027-03', MONTH]) {
+    const { funnel, days, areas, months } = await tablesOf(month, TOWN), towns = (await tablesOf(month, COUNTY)).areas.rows;
+    for (const row of [...funnel.rows, ...days.rows, ...areas.rows, towns.find(row => row.name === '大溪镇')]) assertRow(row, recount(month));
+    monthsUntil(month).forEach((each, i) => assertRow(months.rows[i], recount(each)));
+    assert.ok(towns.at(-1).assisted > recount(month).assisted);
+  }
+  assert.ok(pick('resolved waiting sudden up_to_7_days up_to_15_days up_to_30_days over_30_days').every(n => n > 0));
+});
+
+await test('the page shows the same figures, and their definitions on request', async () => {
+  await sees(page, `发现风险${expected.found}户，已核查${expected.checked}户，确有困难${expected.confirmed}户，其中${expected.assisted}户已获帮扶`);
+  await assertCharts(page);
+  assert.deepEqual(await numbers(page, 'tr:has-text("合计") td + td'), pick('households monitored found check_rate confirmed assisted waiting help_rate mean_days resolved'));
+  await tap(page, '统计口径');
+  await sees(page, '已获帮扶÷确有困难');
+  await tap(page, '统计口径');
+});
+
+await test('the workbook and the text have every row of the JSON', async () => {
+  const rows = Object.values(await tablesOf(MONTH, TOWN)).flatMap(table => table.rows).map(row => Object.values(row).map(value => value ?? '—').join());
+  const [download] = await Promise.all([page.waitForEvent('download'), tap(page, '导出表格')]);
+  const text = (await cli(MONTH, TOWN, 'table')).replace(/\.0(?= |$)/gm, '').replace(/ +/g, ',');
+  for (const lines of [county.workbook(await download.path()), text]) assert.deepEqual(lines.split('\n').filter(line => rows.includes(line)), rows);
+});
+
+await test("the county's report prints on two A4 pages", async () => {
+  await page.getByLabel('地点').selectOption(COUNTY);
+  await sees(page, /县防止返贫监测帮扶月报/);
+  await inspect(page, 'report');
+  assert.equal(String(await page.pdf({ format: 'A4', path: `${build}/pages/report.pdf` })).match(/\/Type \/Page\b/g).length, 2);
+});
+
+await test('the wall shows the same figures', async () => {
+  await wall.goto(link);
+  await inspectWall('screen-tiles');
+  assert.deepEqual((await numbers(wall, 'tr:has-text("大溪镇") td + td')).slice(0, 4), pick('monitored assisted waiting mean_days'));
+  await wall.getByRole('button', { name: '大溪镇' }).click();
+  await sees(wall, '大溪镇防止返贫监测');
+  await assertCharts(wall);
+  await tap(wall, '统计口径');
+  await sees(wall, '已获帮扶÷确有困难');
+});
+
+// ---- the map and the city ----
+
+const summary = async (pass = link) => county.ask({ headers: { authorization: `Bearer ${pass.split('#')[1]}` } }, '/api/v1/summary');
+
+await test('a supervisor loads a GeoJSON file, and a bad one is explained', async () => {
+  const borders = bordersOf((await summary()).json.areas), [feature] = borders.features, stranger = { ...feature, properties: { name: '国有林场' } };
+  const choose = file => page.getByLabel('边界文件').setInputFiles({ name: '村界.geojson', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(file)) });
+  await page.goto('/desk#passes');
+  for (const [file, words] of [
+    [null, '没有面状的边界'], [stranger, '没有一块边界和名册对得上'],
+    [{ ...feature, geometry: { type: 'MultiPolygon', coordinates: [[Array(4).fill([36500000, 3600000])]] } }, '不是经纬度'],
+    [{ features: [...borders.features, stranger] }, '没有画：国有林场'],
+  ]) {
+    await choose(file);
+    await sees(page, words);
+  }
+  await inspect(page, 'map', [360, 1440]);
+  await tap(page, '用这张地图');
+  await sees(page, '地图已保存');
+  await wall.reload();
+  await inspectWall('screen-map');
+  assert.equal(await wall.locator('path:not(.border)').count(), borders.features.length);
+  assert.deepEqual(await numbers(wall, '.outlines button:has-text("大溪镇")'), pick('monitored'));
+  for (const outline of ['610000000000,1,1,1,0,0,1', `${TOWN},1,1,1,0`, `${TOWN},1,1,1,0,0,x`]) {
+    assert.equal((await county.ask(chief, '/api/v1/screen/map', { outline })).status, 422);
+  }
+});
+
+await test("a township's pass gets nothing of other places or of persons", async () => {
+  const { text } = await summary((await county.ask(chief, '/api/v1/screen/add', { area: TOWN })).json.link);
+  assert.deepEqual([...new Set(text.match(/610999\d{6}/g))].sort(), [COUNTY, TOWN, VILLAGE]);
+  assert.doesNotMatch(text, /王建国|周正|张德福|H10\d\d|cadre/);
+});
+
+await test("a city's screen adds up its counties and joins their maps, and names a county that sends no progress", async () => {
+  const { text, json: { progress, areas, at } } = await summary();
+  const others = { // a copy of this county further east, and one with an older version of the program
+    east: text.replace(/(?<="\d{12},)\d+/g, x => Number(x) + 3200).replaceAll('610999', '610998').replace(areas[0].name, '东川县'),
+    old: JSON.stringify({ at, areas: [{ code: '610997000000', name: '南山县', monitored: 5, helped: 9 }] }),
+  };
+  const server = http.createServer((request, response) => response.end(others[request.headers.authorization.slice(7)])).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  for (const name in others) county.write(name, `http://127.0.0.1:${server.address().port}/screen#${name}\n`);
+  county.edit('shouwang.yaml', 'platform_file', 'county_files: [east, old], platform_file');
+  await county.stop();
+  await county.start();
+  await until('the other counties', async () => (await summary()).json.counties.every(c => c.summary));
+  await wall.reload();
+  await inspectWall('screen-city');
+  const own = progress[COUNTY], { help_rate, mean_days } = (await tablesOf(MONTH, COUNTY)).areas.rows.at(-1);
+  assert.deepEqual((await numbers(wall, '.figure b')).slice(0, 5), [2 * own.monitored + 5, 2 * own.alerts, 2 * own.helped, help_rate, mean_days]);
+  assert.equal(await wall.locator('.outlines button').count(), 2);
+  await sees(wall, '进展和走势不含南山县');
+});
+
+await test('without the map the squares return; nothing was loaded from another host', async () => {
+  await tap(page, '撤下地图');
+  await sees(page, '大屏改回一村一格');
+  await wall.reload();
+  await settled(wall);
+  assert.equal(await wall.locator('.tiles').count(), 3);
+  assert.deepEqual([[...hosts], complaints], [[county.address], []]);
+});
+
+await test("an erasure leaves the county's funnel as it was", async () => {
+  const before = await tablesOf(MONTH, COUNTY);
+  await county.tool('household', 'erase', 'H1015', '--by', '周正', '--reason', '本人申请');
+  const after = await tablesOf(MONTH, COUNTY);
+  assert.deepEqual([after.funnel, after.days], [before.funnel, before.days]);
+  assert.equal(after.areas.rows.find(row => row.name === '其他').resolved, 1);
+});
+
+await browser.close();
+await done(county, /.*more than a week ahead.*/g);
