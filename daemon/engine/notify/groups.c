@@ -66,9 +66,11 @@ static bool select_similar(struct sw_engine *e, struct sw_notice *n, const void 
     *key = n->index;
     if (first == NULL)
         return n->waits == WAIT_BUDGET && n->until <= e->now;
+    if (n == first) /* whatever it has waited for, since list_cases() must find it */
+        return true;
     /* An alert whose visit has not been ordered must not leave together with another. */
     return n->index != SW_NONE && n->kind == first->kind &&
-           (n == first || sw_case_at(e, n->index)->visit_wanted == 0) &&
+           sw_case_at(e, n->index)->visit_wanted == 0 &&
            (n->kind == NOTICE_HANDOVER || (n->place == first->place && n->rule == first->rule)) &&
            (sw_notice_is_ready(e, n) || n->waits == WAIT_GROUP);
 }
@@ -211,8 +213,9 @@ static size_t list_cases(struct sw_engine *e, struct sw_buf *out, struct group *
     struct sw_due turn;
     size_t at = 0;
 
-    while (member(e, g, at) != first)
+    while (at < g->n && member(e, g, at) != first)
         at++;
+    SW_ASSERT(at < g->n);
     if (at < listed)
         return listed;
     turn = g->at[at];
