@@ -23,7 +23,7 @@ const stories = [
   [[7, 'helped'], [14, 'monitor']],
   [[7, 'needs_help'], [14, 'measure'], [56, 'proposed'], ...[63, 105, 168, 259].map(days => [days, 'agreed'])],
   [[0, 'needs_help'], [21, 'measure'], [28, 'proposed'], [35, 'agreed'], [42, 'needs_help']],
-  [[14, 'needs_help'], [14, 'monitor'], [49, 'measure'], [91, 'release']],
+  [[14, 'needs_help'], [14, 'applied'], [14, 'team'], [14, 'town'], [14, 'team'], [21, 'town'], [21, 'admit'], [49, 'measure'], [91, 'release']],
   [[7, 'retract']],
   [[7, 'needs_help'], [14, 'not_true'], [14, 'confirm']],
 ];
@@ -34,9 +34,11 @@ function eventOf(action, household) {
   if (action === 'retract') return ['house.lost', subject, undefined, { reverses: household }];
   if (action === 'monitor') return ['registry.household', subject, { monitored: true, kind: household < 'H1030' ? 'sudden' : 'unstable' }];
   if (action === 'release') return ['registry.household', subject, { monitored: false }];
-  const act = action === 'confirm' ? 'not_true' : action, by = ['agreed', 'confirm'].includes(action) ? 'deputy' : 'county';
-  const detail = action === 'measure' ? { measure: '临时救助' } : { reason: '入户看过' };
-  return ['case.act', `case/${county.caseOf(household)}`, { act, by, ...detail }];
+  const special = {
+    measure: { measure: '临时救助' }, confirm: { act: 'not_true', by: 'deputy' }, agreed: { by: 'deputy' },
+    team: { act: 'agreed', by: 'team' }, town: { act: 'agreed', by: 'town' }, admit: { act: 'agreed', category: 'sudden' },
+  };
+  return ['case.act', `case/${county.caseOf(household)}`, { act: action, by: 'county', reason: '入户看过', ...special[action] }];
 }
 
 const elsewhere = county.read('county/households.csv').split('\n').slice(1, 400).map(line => line.split(',')[0]);
@@ -60,8 +62,11 @@ function readLog() {
   for (const [now, body] of rows('select json_array(now, body) from event where kind = 1 order by seq')) {
     const { type, subject, reverses, data = {} } = JSON.parse(body), day = new Date(now / 1000 + DAY / 3).toISOString().slice(0, 10);
     if (type === 'registry.household' && data.area === VILLAGE) households.set(subject, []);
-    const what = type === 'house.lost' ? (reverses ? 'retract' : 'collapse') : type === 'case.act' ? data.act : 'monitored' in data && `monitored ${data.monitored}`;
-    households.get(cases.get(subject) ?? subject)?.push({ day, month: day.slice(0, 7), what, kind: data.kind });
+    const events = households.get(cases.get(subject) ?? subject) ?? [];
+    const add = what => events.push({ day, month: day.slice(0, 7), what, kind: data.kind ?? data.category });
+    if (type === 'house.lost') add(reverses ? 'retract' : 'collapse');
+    else if ('monitored' in data || data.category) add(`monitored ${data.monitored ?? true}`);
+    else if (type === 'case.act') add(events.at(-1)?.what === 'proposed' && data.act === 'agreed' ? 'cleared' : data.act);
   }
   return [...households.values()];
 }
@@ -72,7 +77,7 @@ const monthsUntil = month => [...Array(12).keys()].map(i => new Date(Date.UTC(mo
 function recount(month) {
   const all = log.map(events => events.filter(e => e.month <= month));
   const first = (h, ...words) => h.find(e => words.includes(e.what)), last = (h, ...words) => h.findLast(e => words.includes(e.what));
-  const finding = h => last(h, 'needs_help', 'helped', 'not_true'), relapse = h => finding(h)?.day > first(h, 'agreed')?.day ? finding(h) : null;
+  const finding = h => last(h, 'needs_help', 'helped', 'not_true'), relapse = h => finding(h)?.day > first(h, 'cleared')?.day ? finding(h) : null;
   const thisMonth = event => all.filter(h => event(h)?.month === month).length;
   const found = all.filter(h => first(h, 'collapse')?.month >= monthsUntil(month)[0] && !first(h, 'retract'));
   const checked = found.filter(finding), confirmed = checked.filter(h => finding(h).what !== 'not_true');
@@ -83,10 +88,10 @@ function recount(month) {
     households: all.length, monitored: monitored.length, sudden: monitored.filter(h => h.findLast(e => e.kind).kind === 'sudden').length,
     alerts: thisMonth(h => !first(h, 'retract') && first(h, 'collapse')), helped: thisMonth(h => last(h, 'measure', 'helped')),
     true: thisMonth(h => !first(h, 'not_true') && first(h, 'needs_help', 'helped')), not_true: thisMonth(h => first(h, 'not_true')),
-    entered: thisMonth(h => first(h, 'monitored true')), cleared: thisMonth(h => first(h, 'agreed')), relapsed: thisMonth(relapse),
+    entered: thisMonth(h => first(h, 'monitored true')), cleared: thisMonth(h => first(h, 'cleared')), relapsed: thisMonth(relapse),
     missed: thisMonth(h => !first(h, 'collapse') && first(h, 'monitored true')),
     found: found.length, checked: checked.length, confirmed: confirmed.length, assisted: days.length, waiting: confirmed.length - days.length,
-    resolved: confirmed.filter(h => first(h, 'agreed') && !relapse(h)).length,
+    resolved: confirmed.filter(h => first(h, 'cleared') && !relapse(h)).length,
     up_to_7_days: between(0, 7), up_to_15_days: between(8, 15), up_to_30_days: between(16, 30), over_30_days: between(31, 999),
     mean_days: rounded(days.reduce((a, b) => a + b, 0) / days.length),
     check_rate: rounded(100 * checked.length / found.length), help_rate: rounded(100 * days.length / confirmed.length),
