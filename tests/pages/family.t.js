@@ -18,10 +18,26 @@ async function as(who, url, step) {
   await step(page).finally(() => page.context().close());
 }
 
+const reaches = state => until(state, () => county.stateOf(N) === state);
+
 async function passDays(days) {
   county.pass(days * 86400);
-  await county.tool('clock', 'confirm');
+  await county.tool('clock', 'confirm').catch(() => 'only a long jump needs it');
+  await county.publish(county.bill(1001, 10)); // acknowledged once the daemon has caught up
 }
+
+// Taps a button on the case's phone page, fills in the form behind it, and waits for the next state.
+const answer = (who, button, state, fields) => as(who, `/c/${N}`, async page => {
+  await tap(page.locator('#acts'), button);
+  const form = page.locator('#acts [open] form').last();
+  for (const [name, value] of Object.entries(fields || {})) {
+    const field = form.locator(`[name=${name}]`);
+    await (['category', 'measure'].includes(name) ? field.selectOption(value) : field.fill(value));
+  }
+  if (fields) await form.locator('button').click();
+  await sees(page, '县里已收到');
+  assert.equal(county.stateOf(N), state);
+});
 
 async function fillIn(page, phone) {
   await page.getByLabel('户主姓名').fill(HEAD);
@@ -85,9 +101,52 @@ await test('the township picks the family from its namesakes, accepts both, and 
 await test('the visit finds out which phone is the family\'s', () => as('cadre', `/c/${N}`, async page => {
   await inspect(page, 'applicant', [360]);
   await tap(page.locator('section', { hasText: FAMILY }), '是他家的');
+  assert.ok(await page.locator('#acts').isVisible(), 'the case can still be answered, even offline');
   await tap(page, '看最新情况');
   await sees(page, '是这户的手机');
 }));
+
+await test('the family enters monitoring by every step, and only its own phone gets the outcome', async () => {
+  await answer('cadre', '去过了：确实要帮', 'visited');
+  await answer('cadre', '申请纳入监测', 'consent', { reason: '看病花光了积蓄' });
+  await answer('cadre', '户主已签字授权', 'checking');
+  await answer('town', '比对过了，符合条件', 'review');
+  await answer('team', '评议通过，今天公示', 'notice');
+  await passDays(6);
+  await answer('town', '同意', 'decision');
+  assert.equal(textsTo(FAMILY).length, 2, 'only the code and the receipt so far');
+  await answer('county', '同意', 'admitted', { category: '突发严重困难户' });
+  await passDays(1);
+  await gets(FAMILY, /1号申报:已纳入监测对象,原因:.+有异议/);
+  await gets(NEPHEW, /2号申报已办理/);
+});
+
+await test('it is helped, and leaves monitoring after half a year and the whole chain', async () => {
+  await answer('cadre', '落实了一项帮扶', 'monitoring', { measure: '医疗救助', amount: '12000' });
+  await assert.rejects(county.tool('case', 'act', N, 'proposed', '--by', 'cadre', '--reason', '好了'), /监测期未满/);
+  await passDays(183);
+  await answer('cadre', '困难过去了，提出解除', 'exit_review', { reason: '已康复，收入稳定' });
+  await answer('team', '评议通过，今天公示', 'exit_notice');
+  await passDays(6);
+  await answer('town', '同意', 'exit_decision');
+  await answer('county', '同意', 'cleared');
+  await passDays(1);
+  await gets(FAMILY, /已认定风险消除.+有异议/);
+});
+
+await test('three follow-up checks close the case', async () => {
+  for (const [days, state] of [[30, 'cleared'], [60, 'cleared'], [90, 'closed']]) {
+    await passDays(days);
+    await reaches('recheck');
+    await answer('cadre', '看过了：稳定', state);
+  }
+  await passDays(1);
+  assert.deepEqual([textsTo(FAMILY).length, textsTo(NEPHEW).length], [4, 2]);
+  await as('town', `/desk#case/${N}`, async page => {
+    await sees(page, '受理1号申报');
+    await inspect(page, 'family', [1440]);
+  });
+});
 
 await test('a call for help by SMS is answered, and the clerk can call back', async () => {
   await county.reply(CALLER, '我是白坝村三组的黄大山，老伴住院花了五万，想申请救助');
@@ -116,4 +175,4 @@ await test('the township sets nonsense aside, and accepts a family without a pho
 });
 
 await test('the browser reported no error', async () => assert.deepEqual(complaints, []));
-await done(county);
+await done(county, /.*the clock is more than a week ahead.*/g);
