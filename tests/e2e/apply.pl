@@ -8,10 +8,11 @@ my ($port, $first, $last) = @ARGV;
 my @sockets = map { IO::Socket::INET->new("127.0.0.1:$port") or die "connect: $!" } 1 .. 25;
 
 # Each attack gives the fields in which it differs from a plausible form from a new address.
+# Networks can share an allowance by chance, so those that the test counts exactly have no address.
 my @attacks = (
     sub { },
-    sub { name => '张三' },        # registered, with a case
-    sub { name => '钱五', village => '610999102201' },
+    sub { name => '张三', address => '' }, # registered, with a case
+    sub { name => '钱五', village => '610999102201', address => '' },
     sub { phone => '13800138001' }, # a cadre's phone
     sub { phone => '', text => "<script>alert(1)</script>'; DROP TABLE cases; --" },
     sub { once => 'same', name => '同一个', phone => '13700137000' },
