@@ -10,7 +10,7 @@ const FAMILY = '13900139001', NEPHEW = '13900139002', CALLER = '13900139003', HE
 const county = await new County().open({ households: 100 });
 const textsTo = phone => county.texts.filter(t => t.to.endsWith(phone)).map(t => t.text);
 const gets = (phone, pattern) => until(`${pattern} to ${phone}`, () => textsTo(phone).map(text => text.match(pattern)).find(Boolean));
-let link, N;
+let link, receipt, N;
 
 // Opens a page for one step, because logins do not last as long as a case.
 async function as(who, url, step) {
@@ -68,6 +68,7 @@ await test('the family applies in six fields, corrects a slip, enters the code a
   await inspect(page, 'apply-code', [360]);
   await tap(page, '确认手机号');
   await sees(page, '手机号已确认');
+  receipt = new URL(page.url()).pathname;
   await inspect(page, 'apply-receipt', [360]);
   await gets(FAMILY, /申报已收到,申报号1/);
 }));
@@ -119,6 +120,7 @@ await test('the family enters monitoring by every step, and only its own phone g
   await passDays(1);
   await gets(FAMILY, /1号申报:已纳入监测对象,原因:.+有异议/);
   await gets(NEPHEW, /2号申报已办理/);
+  assert.doesNotMatch((await county.ask({}, receipt)).text, /纳入|张永生|没有这一页/);
 });
 
 await test('it is helped, and leaves monitoring after half a year and the whole chain', async () => {
@@ -142,6 +144,7 @@ await test('three follow-up checks close the case', async () => {
   }
   await passDays(1);
   assert.deepEqual([textsTo(FAMILY).length, textsTo(NEPHEW).length], [4, 2]);
+  assert.equal((await county.ask({}, receipt)).status, 404);
   await as('town', `/desk#case/${N}`, async page => {
     await sees(page, '受理1号申报');
     await inspect(page, 'family', [1440]);

@@ -7,6 +7,8 @@
 #include "request.h"
 #include <shouwang/api/application.h>
 
+/* Every receipt expires before any application is deleted, so its end reveals nothing either. */
+#define RECEIPT_LIFETIME (30 * SW_DAY)
 enum { TICKET_MAX = 64 };
 
 /* ---- the form ----------------------------------------------------------------------------- */
@@ -109,7 +111,7 @@ enum sw_status sw_get_receipt(struct sw_request *r)
     const struct sw_application_receipt receipt = find_receipt(r);
     struct sw_jw *w = &r->call->w;
 
-    if (receipt.number == 0)
+    if (receipt.number == 0 || r->now - receipt.at > RECEIPT_LIFETIME)
         return sw_call_fail(r->call, SW_STATUS_NOT_FOUND, "没有这一页");
     r->page = "phone/receipt.html";
     sw_jw_member_int(w, "application", receipt.number);
