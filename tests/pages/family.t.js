@@ -97,6 +97,7 @@ await test('the township picks the family from its namesakes, accepts both, and 
   await accept(2);
   N = county.caseOf(HOUSEHOLD);
   await gets(phoneOf('cadre'), new RegExp(`自己申报困难.*编号${N}`));
+  assert.equal(county.sql(`select count(*) from message where number = ${N} and kind = 'cause'`), '0', 'the second one sends no text');
 }));
 
 await test('the visit finds out which phone is the family\'s', () => as('cadre', `/c/${N}`, async page => {

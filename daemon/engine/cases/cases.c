@@ -472,9 +472,9 @@ uint32_t sw_case_order_visit(struct sw_engine *e, uint32_t household)
     sw_evaluate_subject(e, household, &(struct sw_occasion){.removal = REMOVAL_NONE}, &f);
     index = is_new ? open_case(e, household, &f) : sw_open_case(e, household);
     if (!is_new && !sw_case_is_asking(e, &e->cases->at[index]) && !relapses(e, index, true)) {
-        /* A visit has been ordered or made, so the application is one more cause. */
-        f.new_cause = true;
-        follow_rise(e, household, &f);
+        /* The application joins the case. If the visit has been made, the cadre must hear of it. */
+        f.new_cause |= !sw_case_waits(e, &e->cases->at[index]);
+        sw_case_follow(e, household, &f);
         return index;
     }
     sw_case_resume(e, index, e->rules->workflow->start);
