@@ -18,7 +18,6 @@ static struct sw_str kind_label(const struct sw_engine *e, const char *kind)
     COLUMN("place", sw_cell_text(sw_place_name(e, AREA_BIT | area, true)), "地点", "PLACE")        \
     COLUMN("name", TEXT(a->name), "姓名", "NAME")                                                  \
     COLUMN("phone", TEXT(a->phone), "手机号", "PHONE")                                             \
-    COLUMN("verified", sw_cell_bool(a->is_verified), NULL)                                         \
     COLUMN("phone_owner", TEXT(sw_phone_owners[a->phone_owner]), NULL)                             \
     COLUMN("phone_note", TEXT(phone_notes[a->phone_owner]), NULL)                                  \
     COLUMN("state", TEXT(sw_application_states[a->state]), NULL)                                   \
@@ -29,9 +28,9 @@ static struct sw_str kind_label(const struct sw_engine *e, const char *kind)
            NULL)                                                                                   \
     COLUMN("case", SW_CELL_IF(a->index != SW_NONE, sw_cell_int(sw_case_number(e, a->index))),      \
            "个案", "CASE", SW_FORMAT_NUMBER, .is_rare = true)                                      \
-    COLUMN("result", TEXT(sw_application_result_labels[a->result]), "结果", "RESULT",              \
-           .is_rare = true)                                                                        \
-    COLUMN("reason", TEXT(a->reason), "原因", "REASON", .is_rare = true)                           \
+    COLUMN("result", SW_CELL_IF(has_result, TEXT(sw_application_result_labels[a->result])),        \
+           "结果", "RESULT", .is_rare = true)                                                      \
+    COLUMN("reason", SW_CELL_IF(has_result, TEXT(a->reason)), "原因", "REASON", .is_rare = true)   \
     COLUMN("kind", sw_cell_text(kind_label(e, a->kind)), "困难类型", "KIND")                       \
     COLUMN("text", TEXT(a->text), "写了什么", "TEXT")
 
@@ -45,6 +44,7 @@ static void put_row(struct sw_engine *e, const struct sw_application *a, struct 
                                               [PHONE_OF_OTHER] = "不是这户的手机，结果请当面告知"};
     const uint32_t household = sw_application_household(e, a);
     const uint32_t area = sw_application_area(e, a);
+    const bool has_result = a->result != RESULT_NONE;
 
     SW_PUT_ROW(w, columns, ROW);
 }
