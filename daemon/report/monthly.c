@@ -137,9 +137,9 @@ static void say_change(const struct writer *r, enum sw_figure figure, struct sw_
     if (now == before)
         sw_buf_cstr(out, "，与上月持平");
     else if (now > before)
-        sw_buf_printf(out, "，比上月增加%u户", now - before);
+        sw_buf_printf(out, "，比上月净增%u户", now - before);
     else
-        sw_buf_printf(out, "，比上月减少%u户", before - now);
+        sw_buf_printf(out, "，比上月净减%u户", before - now);
 }
 
 /* Appends the three groups with the highest counts. */

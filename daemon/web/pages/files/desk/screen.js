@@ -68,7 +68,7 @@ function Places({ places, figures }) {
     return () => clearInterval(timer);
   }, []);
   const counts = ['monitored', 'assisted', 'waiting', 'mean_days', 'late'].map(key => [figures[key].title, a => format(figures[key], valueIn([a], figures, key))]);
-  return html`<${Card} title="各地进展" note=${pages > 1 ? `第${page + 1}/${pages}页` : '帮扶为近12个月，用时为天'}>
+  return html`<${Card} title="各地进展" note="帮扶为近12个月，用时为天" actions=${pages > 1 && `${page + 1}/${pages}`}>
     <${Table} label="各地进展" rows=${places.slice(page * rows, (page + 1) * rows)} columns=${{ '地区': 'name', ...Object.fromEntries(counts) }} />
   <//>`;
 }
