@@ -10,7 +10,8 @@ const struct sw_figure_definition sw_figures[SW_FIGURES] = {
     [SW_FIGURE_NOT_TRUE] = {"not_true", "不属实", "户",
                             "当期入户核实、结论为不属实的户。还在等复核的不计。"},
     [SW_FIGURE_HELPED] = {"helped", "落实帮扶", "户",
-                          "当期登记了帮扶措施，或答复“属实已帮扶”的户，含以前的预警。"},
+                          "当期登记了帮扶措施，或答复“属实已帮扶”的户，含以前的预警。"
+                          "启用前没有记录。"},
     [SW_FIGURE_ENTERED] = {"entered", "新纳入监测", "户",
                            "当期经审定或名册更新成为监测对象的户。首次入册时已是监测对象的不计。"},
     [SW_FIGURE_CLEARED] = {"cleared", "风险消除", "户",
@@ -30,7 +31,7 @@ const struct sw_figure_definition sw_figures[SW_FIGURES] = {
     [SW_FIGURE_CHECKED] = {"checked", "已核查", "户",
                            "发现风险的户中，入户有了结论，或向知情人了解后认定扛得住的户。"},
     [SW_FIGURE_CONFIRMED] = {"confirmed", "确有困难", "户",
-                             "已核查的户中，入户的最后结论为属实的户。"},
+                             "已核查的户中，入户的最后结论为属实的户，含后来风险消除的。"},
     [SW_FIGURE_ASSISTED] = {"assisted", "已获帮扶", "户", "确有困难的户中，已落实帮扶的户。"},
     [SW_FIGURE_RESOLVED] = {"resolved", "已消除风险", "户",
                             "已获帮扶的户中，风险消除且没有反弹的户。"},
@@ -72,7 +73,7 @@ const struct sw_figure_definition sw_figures[SW_FIGURES] = {
     [SW_FIGURE_MONITORED_RATE] = {"monitored_rate", "监测对象占比", "%", "监测对象÷在册农户。",
                                   SW_FIGURE_MONITORED, SW_FIGURE_HOUSEHOLDS, 100},
     [SW_FIGURE_OWNED_RATE] = {"owned_rate", "责任落实率", "%",
-                              "制表时有责任人的监测对象÷监测对象。", SW_FIGURE_OWNED,
+                              "制表时有责任人（含代管）的监测对象÷监测对象。", SW_FIGURE_OWNED,
                               SW_FIGURE_MONITORED, 100},
 };
 

@@ -80,7 +80,7 @@ static uint32_t take_outcome(struct case_progress *c, enum sw_step kind, struct 
 
     if (finding != 0)
         c->finding = (uint8_t)finding;
-    c->is_checked |= finding != 0 || sw_str_is(outcome, "copes");
+    c->is_checked |= finding != 0;
     if (c->is_cleared && (is_true || kind == STEP_RELAPSED)) {
         c->is_cleared = false;
         added |= SW_FIGURE_BIT(RELAPSED);
@@ -171,6 +171,22 @@ static enum sw_code read_steps(struct milestone_scan *r, struct sw_err *err)
     return sw_cursor_end(&u, err);
 }
 
+/* Marks the cases that informants have closed. Reading their votes would cost more than all other
+ * steps together. */
+static enum sw_code read_coping(struct milestone_scan *r, struct sw_err *err)
+{
+    struct sw_store_cursor u = sw_query_scan(r->q, QUERY_COPING_CASES);
+
+    sw_put_int(&u, sw_month_start(r->month + 1));
+    while (sw_cursor_next(&u)) {
+        uint32_t number = (uint32_t)sw_get_int(&u);
+
+        if (number < r->cases.n)
+            r->cases.at[number].is_checked = true;
+    }
+    return sw_cursor_end(&u, err);
+}
+
 /* ---- cases -------------------------------------------------------------------------------- */
 
 static const struct sw_json *parse(struct milestone_scan *r, struct sw_str text)
@@ -221,7 +237,8 @@ static uint32_t funnel_of(const struct case_progress *c)
         stages |= SW_FIGURE_BIT(CHECKED);
     if (c->finding != 0)
         stages |= SW_FIGURE_BIT(VISITED);
-    if (c->finding != SW_FIGURE_BIT(TRUE))
+    /* A later false alarm does not undo the help for a household that had been cleared. */
+    if (c->finding != SW_FIGURE_BIT(TRUE) && !c->was_cleared)
         return stages;
     stages |= SW_FIGURE_BIT(CONFIRMED) | SW_FIGURE_BIT(IN_NEED);
     if (!c->is_helped)
@@ -283,6 +300,8 @@ enum sw_code sw_query_milestones(struct sw_query *q, const struct sw_zone *zone,
     if (rc != SW_OK)
         return rc;
     rc = read_steps(&r, err);
+    if (rc == SW_OK)
+        rc = read_coping(&r, err);
     for (uint32_t number = 0; rc == SW_OK && number < r.cases.n; number++)
         rc = finish_case(&r, number, err);
     if (rc == SW_OK)

@@ -233,6 +233,20 @@ await test('without the map the squares return; nothing was loaded from another 
   assert.deepEqual([[...hosts], complaints], [[county.address], []]);
 });
 
+await test('a family that informants say can cope counts as checked, but not as in need', async () => {
+  await county.publish(...[1056, 1057, 1058].map(n => county.bill(n, 9000)));
+  const cases = ['H1056', 'H1057', 'H1058'].map(household => county.caseOf(household));
+  for (const by of ['neighbour', 'team', 'cadre', 'colleague']) {
+    for (const number of cases.filter(number => county.stateOf(number) === 'asking')) {
+      await county.tool('case', 'act', number, 'not_true', '--by', by).catch(() => 'this person was not asked');
+    }
+  }
+  const coping = cases.filter(number => county.stateOf(number) === 'closed').length; // the others get a spot check
+  const [{ found, checked, confirmed }] = (await tablesOf(MONTH, TOWN)).funnel.rows;
+  assert.ok(coping > 0);
+  assert.deepEqual([found, checked, confirmed], [expected.found + 3, expected.checked + coping, expected.confirmed]);
+});
+
 await test("an erasure leaves the county's funnel as it was", async () => {
   const before = await tablesOf(MONTH, COUNTY);
   await county.tool('household', 'erase', 'H1015', '--by', '周正', '--reason', '本人申请');

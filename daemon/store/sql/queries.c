@@ -92,17 +92,20 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_TASK_COUNT] = "SELECT 'tasks', count(*) FROM task WHERE closed IS NULL AND unseen = 0",
     [QUERY_RECORD] = RECORD("TRUE"),
     [QUERY_RECORD_CASE] = RECORD("number = ?1"),
-    /* The condition is that of the index step_outline, so the table is read only for the data. */
+    /* The condition includes that of the index step_outline, so the table is read only for data. */
     [QUERY_STEP_OUTLINES] =
         ("SELECT id, number, at, kind, (SELECT " STEP_DATA " FROM step whole"
-         " WHERE step.kind NOT IN ('raised', 'risen', 'cause', 'closed', 'again', 'came_back')"
+         " WHERE step.kind NOT IN ('raised', 'risen', 'cause', 'closed')"
          " AND whole.id = step.id) FROM step"
          " WHERE kind <> 'message' AND kind <> 'receipt' AND kind <> 'sent' AND kind <> 'not_sent'"
          " AND kind <> 'deferred' AND kind <> 'held' AND kind <> 'released' AND kind <> 'question'"
          " AND kind <> 'reminded' AND kind <> 'overdue' AND kind <> 'escalated'"
          " AND kind <> 'changed' AND kind <> 'lowered' AND kind <> 'eased' AND kind <> 'cause_gone'"
+         " AND kind NOT IN ('said_copes', 'said_needy', 'said_unsure', 'due', 'acknowledged',"
+         " 'unreached', 'handed_over', 'fallback', 'nobody_above', 'again', 'came_back')"
          " ORDER BY id"),
     [QUERY_STEP_DATA] = "SELECT " STEP_DATA " FROM step WHERE id = ?1",
+    [QUERY_COPING_CASES] = "SELECT number FROM cases WHERE outcome = 'copes' AND closed < ?1",
     [QUERY_FIRST_MESSAGE] = "SELECT created FROM message ORDER BY id LIMIT 1",
     [QUERY_RECORD_HEAD] = "SELECT n_step, head FROM part WHERE part = 0",
     [QUERY_ALL_CASES] = CASE_RECORDED " FROM cases ORDER BY number",

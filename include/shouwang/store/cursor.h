@@ -71,10 +71,12 @@ enum sw_query_id {
      * as QUERY_RECORD */
     QUERY_RECORD_CASE,
     /* Selects the position, case number, time, kind and data of all steps in order, except those
-     * about messages, deadlines or a falling score. The data of an alert or a rise is large, and is
-     * left out. */
+     * about messages, votes, owners, deadlines or a falling score. The data of an alert or a rise
+     * is large, and is left out. */
     QUERY_STEP_OUTLINES,
-    QUERY_STEP_DATA,     /* selects the data of the step at the given position */
+    QUERY_STEP_DATA, /* selects the data of the step at the given position */
+    /* selects the numbers of the cases that were closed as "copes" before the given day */
+    QUERY_COPING_CASES,
     QUERY_FIRST_MESSAGE, /* selects the time at which the oldest message was created */
     /* selects the number of stored steps and the last hash of the chain over all of them */
     QUERY_RECORD_HEAD,
