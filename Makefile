@@ -22,7 +22,7 @@ ALL_LDFLAGS = -pie -Wl,-z,relro,-z,now $(LDFLAGS)
 # their own; the edge folders form libedge.a.
 stages = state evaluate cases notify replies feeds lists
 pure = base lang model rules $(stages:%=engine/%) engine explain explain/backtest
-edge = store store/sql store/sqlite store/postgres import import/grid delivery service intake config backup report api api/uploads api/nouns web web/pages
+edge = store store/sql store/sqlite store/postgres import import/grid delivery service intake config backup report api api/forms api/uploads api/nouns web web/pages
 LIBS_pure = -lyaml -lyajl -lcrypto -lm
 LIBS_sqlite = -lsqlite3
 LIBS_tables = -lexpat -lzip -lxml2 -lxlsxwriter
@@ -162,13 +162,18 @@ $(B)/daemon/store/sqlite/migration_1.inc: daemon/store/sqlite/migration_1.sql
 $(B)/daemon/store/sqlite/migrate.o: $(B)/daemon/store/sqlite/migration_1.inc
 $(B)/daemon/store/sqlite/migrate.o: ALL_CFLAGS += -I$(B)/daemon/store/sqlite
 
-# The shipped cases.yaml is compiled in as the default workflow for rule folders that have none.
+# The shipped cases.yaml is compiled in as the default workflow for rule folders that have none,
+# and so are the default templates of the paper forms.
 $(B)/daemon/rules/cases.inc: rules/cases.yaml
+$(B)/daemon/api/forms/templates.inc: daemon/api/forms/templates.txt
+$(B)/daemon/rules/cases.inc $(B)/daemon/api/forms/templates.inc:
 	@mkdir -p $(@D)
 	$(call q,GEN,$@) sed -e 's/[\\"]/\\&/g' -e 's/.*/"&\\n",/' $< >$@
 
 $(B)/daemon/rules/workflow.o: $(B)/daemon/rules/cases.inc
 $(B)/daemon/rules/workflow.o: ALL_CFLAGS += -I$(B)/daemon/rules
+$(B)/daemon/api/forms/templates.o: $(B)/daemon/api/forms/templates.inc
+$(B)/daemon/api/forms/templates.o: ALL_CFLAGS += -I$(B)/daemon/api/forms
 
 # libxml2 keeps its headers in a folder of their own, below the compiler's sysroot if it has one.
 $(B)/daemon/import/grid/html.o $(B)/libraries: ALL_CFLAGS += \

@@ -10,6 +10,7 @@
     NOUN(N_("Casework"), case)                                                                     \
     NOUN(N_("Casework"), household_page)                                                           \
     NOUN(N_("Casework"), household)                                                                \
+    NOUN(N_("Casework"), form)                                                                     \
     NOUN(N_("Casework"), task)                                                                     \
     NOUN(N_("Casework"), application)                                                              \
     NOUN(N_("Casework"), reply)                                                                    \

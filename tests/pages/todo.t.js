@@ -1,7 +1,7 @@
 // Tests the first screen of each role, the tasks, and a case on screen and on paper.
 import assert from 'node:assert/strict';
 import { browser, complaints, inspect, sees, settled, tap, visit } from './browser.js';
-import { County, TOWN, build, until } from './county.js';
+import { County, TOWN, until } from './county.js';
 import { done, test } from './tap.js';
 
 const county = await new County().open({ households: 200 });
@@ -67,8 +67,8 @@ await test('a timeline has what people did, joins reminders, and has no codes', 
   assert.doesNotMatch([...first, ...second].join('\n'), /[A-Za-z]|依据|先问|\d分|回1/);
 });
 
-await test('clerk, print a case: one page, and the proof only on request', async () => {
-  assert.equal(String(await page.pdf({ format: 'A4', path: `${build}/pages/case.pdf` })).match(/\/Type \/Page\b/g).length, 1);
+await test('clerk, print a case: the proof only on request', async () => {
+  assert.doesNotMatch(await page.innerText('main'), /指纹/);
   await page.getByLabel('完整台账和存证').check();
   await page.emulateMedia({ media: 'print' });
   await sees(page.locator('pre'), '指纹');

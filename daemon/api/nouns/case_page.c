@@ -156,9 +156,13 @@ enum sw_status sw_case_page_put(struct sw_call *call, int64_t number, bool with_
         put_causes(call, number, leading_rule);
         sw_case_applications_put(engine, number, &call->w);
     }
-    if (with_timeline)
+    if (with_timeline) {
         put_timeline(call, number, subject);
-    else if (visibility == SW_SEES_ALL && has_proposal(engine, number))
+    } else if (visibility == SW_SEES_ALL && has_proposal(engine, number)) {
+        /* An approver needs the members' names even if a colleague owns the case. */
+        call->is_responsible |=
+            (sw_viewer_permissions(engine, call->viewer, subject) & SW_PERMISSION_DETAILS) != 0;
         sw_case_timeline_put(call, number);
+    }
     return SW_STATUS_OK;
 }

@@ -64,6 +64,8 @@ struct entry {
     struct sw_str what, who, text;
     int64_t times; /* the number of reminders and escalations that the entry stands for */
     enum sw_step kind;
+    struct sw_str state;        /* the case's state before the step */
+    const struct sw_json *data; /* the data of the step, or NULL */
 };
 
 struct timeline {
@@ -151,13 +153,15 @@ static struct entry entry_of(struct timeline *t, const struct sw_step_row *step,
 {
     enum sw_step kind = sw_step_by_name(step->kind);
     struct sw_str button = sw_move_label(sw_call_engine(t->call), t->state, step->kind);
-    struct entry e = {step->at,
-                      kinds[kind].treatment,
-                      SW_STR("其他"),
-                      author_of(t->call, step),
-                      step->text,
-                      kind == STEP_REMINDED || kind == STEP_ESCALATED,
-                      kind};
+    struct entry e = {.at = step->at,
+                      .treatment = kinds[kind].treatment,
+                      .what = SW_STR("其他"),
+                      .who = author_of(t->call, step),
+                      .text = step->text,
+                      .times = kind == STEP_REMINDED || kind == STEP_ESCALATED,
+                      .kind = kind,
+                      .state = t->state,
+                      .data = data};
 
     if (kind != SW_STEP_KINDS)
         e.what = sw_str(sw_step_kinds[kind].chinese);
@@ -236,6 +240,12 @@ static void put_entry(const struct timeline *t, const struct entry *e, struct sw
     sw_jw_member(w, "what", e->what);
     sw_jw_member(w, "who", e->who);
     sw_jw_member(w, "text", e->text);
+    if (e->kind != SW_STEP_KINDS)
+        sw_jw_member(w, "kind", sw_str(sw_step_kinds[e->kind].word));
+    sw_jw_member(w, "state", e->state);
+    sw_jw_member(w, "next", sw_json_text(e->data, "state"));
+    if (sw_json_int(e->data, "due_us") > 0)
+        sw_jw_member(w, "due", sw_call_local_date(t->call, sw_json_int(e->data, "due_us")));
     if (e->times > 1)
         sw_jw_member_int(w, "times", e->times);
     sw_jw_end(w);

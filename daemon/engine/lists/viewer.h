@@ -46,8 +46,9 @@ void sw_household_row(struct sw_engine *view, uint32_t household, struct sw_jw *
 
 /* Writes what an approver needs to know of a household, as members of the open object: "kind",
  * "size", "members", the figures of income and costs, and "assets", each with "label" and "text".
- */
-void sw_household_means(struct sw_engine *view, uint32_t household, struct sw_jw *w);
+ * `with_idno` adds the members' identity numbers. */
+void sw_household_means(struct sw_engine *view, uint32_t household, bool with_idno,
+                        struct sw_jw *w);
 
 /* Returns an array with one byte for each household, which is not 0 for the current households of
  * the viewer's set SW_HOUSEHOLDS_OWN. The caller frees it. */

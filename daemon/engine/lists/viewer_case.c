@@ -270,7 +270,7 @@ static void put_procedure(const struct page *p, const struct sw_workflow_state *
     if (!is_deciding || sw_is_area(p->c->subject))
         return;
     sw_jw_map(p->w, "means");
-    sw_household_means(p->e, p->c->subject, p->w);
+    sw_household_means(p->e, p->c->subject, false, p->w);
     sw_jw_end(p->w);
     if (p->c->entry_due == SW_DAY_NEVER)
         return;
@@ -315,6 +315,34 @@ static void put_contacts(const struct page *p, const struct sw_viewer *v)
         sw_jw_end(p->w);
     }
     sw_jw_end(p->w);
+}
+
+void sw_viewer_case_family(const struct sw_engine *e, const struct sw_viewer *v, int64_t number,
+                           struct sw_jw *w)
+{
+    static const char *const areas[SUBJECT_KINDS + 1] = {
+        [OF_VILLAGE] = "village", [OF_TOWNSHIP] = "township", [OF_COUNTY] = "county"};
+    static const char *const facts[] = {"group", "address", "phone"};
+    const struct sw_registry *r = &e->registry;
+    const uint32_t subject = sw_case_at(e, sw_case_find(e, number))->subject;
+    enum sw_subject_kind below = OF_HOUSEHOLD;
+    struct sw_engine *view;
+
+    for (uint32_t a = sw_place_of(e, subject); a != SW_NONE; a = r->area[a].parent) {
+        enum sw_subject_kind kind = sw_subject_kind(e, AREA_BIT | a);
+
+        if (areas[kind] != NULL && kind != below)
+            sw_jw_member(w, areas[kind], sw_area_name(r, a));
+        below = kind;
+    }
+    if (sw_is_area(subject) || r->household[subject].merged_into != SW_NONE)
+        return;
+    view = sw_viewer_view(e, v);
+    sw_jw_member(w, "head", sw_head_pseudonym(view, subject));
+    for (size_t i = 0; i < SW_COUNTOF(facts); i++)
+        sw_jw_member(w, facts[i], sw_household_text(view, subject, facts[i]));
+    sw_household_means(view, subject, true, w);
+    sw_view_close(view);
 }
 
 struct sw_str sw_viewer_case(const struct sw_engine *e, const struct sw_viewer *v, int64_t number,

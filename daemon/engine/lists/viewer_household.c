@@ -190,7 +190,7 @@ static void put_money(struct sw_engine *e, uint32_t household, const struct fact
     sw_income_put(e, household, w);
 }
 
-static void put_members(struct sw_engine *e, uint32_t household, struct sw_jw *w)
+static void put_members(struct sw_engine *e, uint32_t household, bool with_idno, struct sw_jw *w)
 {
     static const char *const shown[] = {"relation", "sex", "health", "student", "job", "phone"};
     const struct sw_registry *r = &e->registry;
@@ -209,6 +209,8 @@ static void put_members(struct sw_engine *e, uint32_t household, struct sw_jw *w
                               (struct sw_fact_filter){.person = i, .last = UINT32_MAX}, all.value);
         sw_jw_object(w);
         sw_jw_member(w, "name", sw_registry_text(r, p->shown));
+        if (with_idno && p->idno != SW_NONE)
+            sw_jw_member(w, "idno", sw_intern_text(&r->idno, p->idno));
         if (p->birth != SW_DAY_NEVER) {
             struct sw_civil born = sw_civil_of(p->birth);
             bool is_before = today.month * 32 + today.day < born.month * 32 + born.day;
@@ -223,7 +225,7 @@ static void put_members(struct sw_engine *e, uint32_t household, struct sw_jw *w
     sw_jw_end(w);
 }
 
-void sw_household_means(struct sw_engine *view, uint32_t household, struct sw_jw *w)
+void sw_household_means(struct sw_engine *view, uint32_t household, bool with_idno, struct sw_jw *w)
 {
     static const char *const assets[] = {"car", "town_house", "business", "public_salary"};
     struct facts all;
@@ -232,7 +234,7 @@ void sw_household_means(struct sw_engine *view, uint32_t household, struct sw_jw
     put_fact(view, &all, "kind", w);
     sw_jw_member_int(w, "size", sw_household_size(view, household));
     put_money(view, household, &all, w);
-    put_members(view, household, w);
+    put_members(view, household, with_idno, w);
     sw_jw_list(w, "assets");
     for (uint32_t i = 0, field; i < SW_COUNTOF(assets); i++) {
         const struct sw_field *f = sw_stream_field(all.stream, sw_str(assets[i]), &field);
@@ -486,7 +488,7 @@ void sw_viewer_household(const struct sw_engine *e, const struct sw_viewer *v, s
     put_fact(view, &all, "address", w);
     put_fact(view, &all, "phone", w);
     put_money(view, household, &all, w);
-    put_members(view, household, w);
+    put_members(view, household, false, w);
     put_cases(view, v, household, w);
     put_events(view, household, false, w);
     put_events(view, household, true, w);

@@ -82,6 +82,17 @@ enum sw_status sw_get_story(struct sw_request *r)
     return sw_case_page_put(r->call, sw_number(r->rest), true);
 }
 
+/* Handles GET /form/NUMBER/NAME, a paper form of a case. */
+enum sw_status sw_get_form(struct sw_request *r)
+{
+    struct sw_str name = r->rest;
+    struct sw_str number = SW_STR("");
+
+    sw_str_split(&name, '/', &number);
+    r->page = "paper.html";
+    return sw_case_form_put(r->call, sw_number(number), name);
+}
+
 /* ---- answers ------------------------------------------------------------------------------ */
 
 /* Tracks the answers to cases that one posted form contains. Each is accepted or refused on its

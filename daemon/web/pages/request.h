@@ -198,9 +198,9 @@ sw_page_handler sw_get_apply, sw_post_apply, sw_get_receipt, sw_post_receipt, sw
 /* ---- phone.c ------------------------------------------------------------------------------ */
 
 /* These handle GET for the cadres' phone pages: / (a redirect to the user's start page), /my (the
- * user's cases), /c/NUMBER (one case), /story/NUMBER (its timeline) and /opinion (the feedback
- * form). */
-sw_page_handler sw_get_home, sw_get_my, sw_get_case, sw_get_story, sw_get_opinion;
+ * user's cases), /c/NUMBER (one case), /story/NUMBER (its timeline), /form/NUMBER/NAME (its paper
+ * forms) and /opinion (the feedback form). */
+sw_page_handler sw_get_home, sw_get_my, sw_get_case, sw_get_story, sw_get_form, sw_get_opinion;
 /* These handle the forms that cadres post from their phones: /my (acknowledging cases), /c/NUMBER
  * (answering one case) and /opinion (feedback). */
 sw_page_handler sw_post_my, sw_post_case, sw_post_opinion;

@@ -70,6 +70,7 @@ static const struct route {
     {"GET", "/c/*", ANY_LOGIN, 0, sw_get_case},
     {"POST", "/c/*", ANY_LOGIN, 0, sw_post_case},
     {"GET", "/story/*", ANY_LOGIN, 0, sw_get_story},
+    {"GET", "/form/*", ANY_LOGIN, 0, sw_get_form},
     {"GET", "/households", ANY_LOGIN, 0, sw_get_households},
     {"POST", "/households", ANY_LOGIN, 0, sw_post_household},
     {"GET", "/savings", ANY_LOGIN, 0, sw_get_savings},

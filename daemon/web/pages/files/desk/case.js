@@ -1,4 +1,4 @@
-// case.js - one case: its stage, what to do next and its timeline. Printed, it is the case's record for the files.
+// case.js - one case: its stage, what to do next and its timeline.
 import { html, useState } from './view.js';
 import { ManageButtons, actOn } from './cases.js';
 import { act, can, me, query, useData } from './data.js';
@@ -19,7 +19,7 @@ function Cause({ cause }) {
 
 const Head = ({ c }) => html`
   <${Card} title=${html`<${Level} ...${c} /> ${c.place} ${c.head || c.name}`} actions=${html`
-    ${c.household && html`<a href="#household/${encodeURIComponent(c.household)}">农户档案</a>`}<button onClick=${() => print()}>打印</button>`}>
+    ${c.household && html`<a href="#household/${encodeURIComponent(c.household)}">农户档案</a>`}<a href="/form/${c.number}/file">打印表格</a>`}>
     <dl class="facts">${Object.entries({
       '预警编号': c.number, '户尾号': c.tail, '责任人': c.owner || '没有', '办理状态': `${c.state_label}${c.outcome ? `：${c.outcome}` : ''}`,
       '办理时限': c.due && html`${c.due} 周${c.weekday}<span class=${c.late && 'bad'}>（${c.left}）</span>${c.provisional && '暂定'}`,
@@ -33,7 +33,7 @@ const Proposal = ({ c, means }) => html`<${Card} title="审批事项">
   ${c.proposal.map(s => html`<p>${s.who} <b>${s.what}</b> ${s.text} <small class="dim">${s.at}</small></p>`)}
   <dl class="facts">${[['户类型', means.kind], ['家庭人口', means.size], ['人均收入', means.income_per_head], ['人均花销、损失', means.costs_per_head],
     ...means.assets.map(a => [a.label, a.text])].map(([label, value]) => html`<div><dt>${label}</dt><dd>${value || '不详'}</dd></div>`)}</dl>
-  <${Table} label="家庭成员" rows=${means.members} columns=${{ '姓名': 'name', '关系': 'relation', '年龄': 'age', '健康状况': 'health' }} none="名册里没有登记成员。" />
+  <${Table} label="家庭成员" rows=${means.members} columns=${{ '姓名': m => html`<span class="wraps">${m.name}</span>`, '关系': 'relation', '年龄': 'age', '健康状况': 'health' }} none="名册里没有登记成员。" />
 <//>`;
 
 const MeasureFields = ({ measures }) => html`
@@ -87,8 +87,8 @@ const Printout = ({ path, args }) => html`<${Loaded} from=${useData(`${path}?${q
 
 function Annexes({ number, at, go }) {
   const tick = (key, label) => html`<label><input type="checkbox" checked=${!!at[key]} onChange=${e => go({ [key]: e.target.checked })} /> ${label}</label>`;
-  return html`<div class=${at.why || at.proof ? 'annex' : 'unprinted'}><${Card} title="附件" note="供审计和复核；勾选的才显示和打印">
-    <div class="row">${tick('why', '研判依据')}${tick('proof', '完整台账和存证')}</div>
+  return html`<div class=${!at.why && !at.proof && 'unprinted'}><${Card} title="附件" note="供审计和复核；勾选的才显示和打印">
+    <div class="row">${tick('why', '研判依据')}${tick('proof', '完整台账和存证')}${(at.why || at.proof) && html`<button onClick=${() => print()}>打印附件</button>`}</div>
     ${at.why && html`
       <label class="row">按哪一天看 <input type="date" value=${at.day || me.today} onChange=${e => go({ day: e.target.value })} /></label>
       <${Printout} path="explain" args=${{ case: number, date: at.day }} />`}
@@ -97,22 +97,22 @@ function Annexes({ number, at, go }) {
 }
 
 export const Case = ({ id, at, go }) => html`<${Loaded} from=${useData(`workbench/timeline?case=${Number(id)}`)} show=${c => html`
-  <p class="printed title">防止返贫监测预警核查记录</p>
   <${Head} c=${c} />
-  <div class="beside">
+  <div class="beside unprinted">
     <div>
-      <div class="unprinted"><${Next} c=${c} /></div>
-      ${c.means && html`<${Proposal} c=${c} means=${c.means} />`}
+      <${Next} c=${c} />
       <${Card} title="风险原因">
         ${c.why ? html`<ul class="causes">${[c.why, ...c.others].map(cause => html`<${Cause} cause=${cause} />`)}</ul>` : html`<p class="dim">原因已经消除。</p>`}
         <${Income} ...${c} />
       <//>
-      <div class="unprinted">${c.applications.map(a => html`<${Application} a=${a} />`)}</div>
-      <details class="card unprinted"><summary>查阅记录</summary>
+      ${c.applications.map(a => html`<${Application} a=${a} />`)}
+      <details class="card"><summary>查阅记录</summary>
         <${Table} label="查阅记录" rows=${c.looks} columns=${{ '时间': 'at', '查阅人': 'who' }} none="还没有别人查阅过。" />
       </details>
     </div>
-    <${Card} title="办理经过"><${Timeline} steps=${c.steps} /><//>
+    <div>
+      ${c.means && html`<${Proposal} c=${c} means=${c.means} />`}
+      <${Card} title="办理经过"><${Timeline} steps=${c.steps} /><//>
+    </div>
   </div>
-  <div class="printed signatures">${['核查人', '村（工作队）', '乡镇'].map(who => html`<p>${who}签字：<span>年　　月　　日</span></p>`)}</div>
   <${Annexes} number=${c.number} ...${{ at, go }} />`} />`;

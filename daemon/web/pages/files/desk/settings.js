@@ -1,4 +1,4 @@
-// settings.js - the wording of messages, with a preview, and the holidays of a year.
+// settings.js - the wording of messages, with a preview, the templates of paper forms, and the holidays of a year.
 import { html, useEffect, useState } from './view.js';
 import { link, me, post, query, refresh, request, useData } from './data.js';
 import { Action, Card, Chips, Field, Form, Loaded, Table } from './components.js';
@@ -24,6 +24,14 @@ function useDraft(saved, version) {
 }
 
 const when = { '时间': 'at', '修改人': h => h.who.replace(/^unix\//, '本机账号 ') };
+
+// Inserts a placeholder at the cursor of the form's text, and returns the new text.
+function insert(event, label) {
+  const field = event.target.form.text;
+  field.setRangeText(`{{${label}}}`, field.selectionStart, field.selectionEnd, 'end');
+  field.focus();
+  return field.value;
+}
 
 // ---- wording ----
 
@@ -55,12 +63,6 @@ function Editor({ name, text }) {
   const preview = useData(`wording/show?${query({ name, draft: settled })}`, { live: false });
   const versions = [...text.history.map(h => ({ ...h, wording: h.data.value ? JSON.parse(h.data.value) : text.filed })),
     { seq: 0, at: '最初', who: '', wording: text.filed }];
-  function insert(event, label) {
-    const field = event.target.form.text;
-    field.setRangeText(`{{${label}}}`, field.selectionStart, field.selectionEnd, 'end');
-    field.focus();
-    change(field.value);
-  }
   return html`
     <p><a href="#wording">← 全部短信</a></p>
     <${Card} title=${text.title}>
@@ -68,7 +70,7 @@ function Editor({ name, text }) {
         <${Field} label="写法" name="text" rows=${name === 'signature' ? 1 : 4} required value=${value} onInput=${e => change(e.target.value.replace(/\n/g, ''))}
           hint=${name === 'signature' ? '写本县的名称，如“某某县防返贫”，要和在短信服务商报备的一样。' : text.placeholders.length > 0 && '双花括号里的由系统填写。点下面的词，插到光标处。'} />
         <div class="wide">
-          <div class="row">${text.placeholders.map(p => html`<button type="button" class="chip" onClick=${e => insert(e, p.label)}>${p.label}</button>`)}</div>
+          <div class="row">${text.placeholders.map(p => html`<button type="button" class="chip" onClick=${e => change(insert(e, p.label))}>${p.label}</button>`)}</div>
           ${isBehind && html`<p>别人刚改成：<mark>${inChinese(text.wording)}</mark> 再保存一次，就换成你写的。</p>`}
           <div aria-live="polite" aria-busy=${draft !== settled}><${Loaded} from=${preview} show=${shown => html`<${Preview} ...${{ shown, inChinese }} />`} /></div>
         </div>
@@ -104,6 +106,31 @@ const Text = ({ name }) => html`<${Loaded} from=${useData(`wording/show?${query(
 const AllTexts = () => html`<${Loaded} from=${useData('wording/list?limit=1000')} show=${({ items }) => html`<${Texts} texts=${items} />`} />`;
 
 export const Wording = ({ at }) => at.name ? html`<${Text} key=${at.name} name=${at.name} />` : html`<${AllTexts} />`;
+
+// ---- paper forms ----
+
+function Template({ shown: { name, label, template, version, placeholders, history, is_edited } }) {
+  const { value, isBehind, change, save } = useDraft(template, version);
+  return html`
+    <${Card} title=${label} note="保存以后，打开任何一条预警，点“打印表格”看效果">
+      <${Form} label="保存并启用" run=${({ once }) => save('form/set', { name, text: value, once }, '已保存，以后按新模板打印。')}>
+        <${Field} label="模板" name="text" rows="16" required value=${value} onInput=${e => change(e.target.value)}
+          hint="一行就是纸上的一行，用 | 分格。行首写 # 是标题，写 + 留出签字的高度，写 > 靠右。双花括号里的由系统填写：点下面的词，插到光标处。" />
+        <div class="wide">
+          <div class="row">${placeholders.map(word => html`<button type="button" class="chip" onClick=${e => change(insert(e, word))}>${word}</button>`)}</div>
+          ${isBehind && html`<p>别人刚改过这张表。再保存一次，就换成你写的。</p>`}
+        </div>
+      <//>
+    <//>
+    ${history.length > 0 && html`<${Card} title="修改记录">
+      <${Table} label="修改记录" rows=${history} id="seq" columns=${when} />
+      ${is_edited && html`<div class="row"><${Action} label="恢复自带的模板" run=${() => save('form/set', { name, reset: true }, '已恢复自带的模板。')} /></div>`}
+    <//>`}`;
+}
+
+export const Templates = ({ at, go }) => html`<${Loaded} from=${useData(`form/show?${query({ name: at.name || 'application' })}`)} show=${shown => html`
+  <${Chips} labels=${Object.fromEntries(shown.forms.map(f => [f.name, f.label]))} value=${shown.name} set=${name => go({ name })} />
+  <${Template} key=${shown.name} shown=${shown} />`} />`;
 
 // ---- holidays ----
 

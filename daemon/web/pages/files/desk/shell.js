@@ -38,6 +38,7 @@ const pages = {
 
   tune: ['预警标准', 'tune', 'tune.Tune', '系统管理'],
   wording: ['短信模板', 'tune', 'settings.Wording', '系统管理'],
+  forms: ['表格模板', 'tune', 'settings.Templates', '系统管理'],
   holidays: ['节假日', 'tune', 'settings.Holidays', '系统管理'],
   staff: ['人员', 'settle', 'staff.Staff', '系统管理'],
   posts: ['岗位', 'settle', 'staff.Posts', '系统管理'],

@@ -1,0 +1,45 @@
+/* forms.h - the paper forms of a case; README.md describes their templates. Private to api/. */
+#ifndef API_FORMS_H
+#define API_FORMS_H
+
+#include <shouwang/api/call.h>
+
+/* The `file` of the settings that hold a county's own templates, by the names of the forms. */
+#define SW_FORM_SETTINGS "forms"
+
+struct sw_form {
+    const char *name, *label;
+    int pages;      /* the most A4 pages that it may take */
+    bool is_exit;   /* it records the exit from monitoring, not the entry */
+    bool is_public; /* it is a notice for the village's wall */
+};
+
+struct sw_placeholder {
+    const char *label; /* the word between {{ and }} */
+    const char *key;   /* its member in the values, or in each item of `list` */
+    const char *list;  /* the member of the values over which its line repeats, or NULL */
+    bool is_public;
+};
+
+/* Both tables end with an entry whose `label` is NULL. */
+extern const struct sw_form sw_forms[];
+extern const struct sw_placeholder sw_placeholders[];
+
+/* Returns the form's built-in template, in the call's arena. */
+struct sw_str sw_form_default(struct sw_call *call, const struct sw_form *form);
+/* Returns the template in force: the county's own, or else the built-in one. */
+struct sw_str sw_form_template(struct sw_call *call, const struct sw_form *form);
+/* Checks a template for the form. Returns false after recording an error with the line's number. */
+bool sw_form_check(struct sw_call *call, const struct sw_form *form, struct sw_str text);
+/* Writes the filled form to the call's result as the list "lines". Each has a "style" and "cells",
+ * and each cell a "text" and "is_heading". */
+void sw_form_fill(struct sw_call *call, const struct sw_form *form, const struct sw_json *values);
+
+/* Checks whether a case has come far enough for the form. `page` has the members of
+ * sw_case_page_put() with its timeline. */
+bool sw_form_is_ready(const struct sw_form *form, const struct sw_json *page);
+/* Returns the values of the placeholders for that case, with pseudonyms, in the call's arena. */
+const struct sw_json *sw_form_values(struct sw_call *call, const struct sw_form *form,
+                                     const struct sw_json *page);
+
+#endif

@@ -1,0 +1,179 @@
+/* form.c - operations on paper forms: filling one for a case, and changing its template. */
+#include "api/forms/forms.h"
+#include "setting.h"
+#include "workbench.h"
+#include <shouwang/engine/household.h>
+
+/* Returns the form with this name or label, or records an error and returns NULL. */
+static const struct sw_form *find_form(struct sw_call *call, struct sw_str name)
+{
+    for (const struct sw_form *form = sw_forms; form->label != NULL; form++) {
+        if (sw_str_is(name, form->name) || sw_str_is(name, form->label))
+            return form;
+    }
+    sw_call_fail(call, SW_STATUS_NOT_FOUND, _("there is no such form"));
+    return NULL;
+}
+
+/* Writes the member "forms": those that are ready for the case of `page`, or all if it is NULL. */
+static void put_forms(struct sw_call *call, const struct sw_json *page)
+{
+    sw_jw_list(&call->w, "forms");
+    for (const struct sw_form *form = sw_forms; form->label != NULL; form++) {
+        if (page == NULL || sw_form_is_ready(form, page))
+            sw_jw_value(&call->w, SW_OBJECT(call, {"name", sw_str(form->name)},
+                                            {"label", sw_str(form->label)}));
+    }
+    sw_jw_end(&call->w);
+}
+
+/* Sets *page to the document of sw_case_page_put(), and returns that function's status. A form thus
+ * has the same permissions and audit record as the case's page. */
+static enum sw_status read_page(struct sw_call *call, int64_t number, const struct sw_json **page)
+{
+    const struct sw_jw result = call->w;
+    struct sw_buf text = {0};
+    enum sw_status status;
+
+    call->w = (struct sw_jw){.out = &text};
+    sw_jw_object(&call->w);
+    status = sw_case_page_put(call, number, true);
+    sw_jw_end(&call->w);
+    call->w = result;
+    *page = sw_call_parse(call, sw_buf_move(&text, &call->arena));
+    return status;
+}
+
+enum sw_status sw_case_form_put(struct sw_call *call, int64_t number, struct sw_str name)
+{
+    const struct sw_form *form = find_form(call, name);
+    const struct sw_json *page;
+    enum sw_status status = form == NULL ? SW_STATUS_NOT_FOUND : read_page(call, number, &page);
+    struct sw_str household;
+
+    if (status != SW_STATUS_OK)
+        return status;
+    if (!sw_form_is_ready(form, page))
+        return sw_call_fail(call, SW_STATUS_CONFLICT,
+                            _("the case has not reached the step of this form"));
+    household = sw_json_text(page, "household");
+    call->is_responsible |=
+        household.n > 0 && (sw_viewer_is_cadre_of(sw_call_engine(call), call->viewer, household) ||
+                            sw_call_may(call, SW_PERMISSION_DETAILS, "household", household));
+    sw_jw_member_int(&call->w, "case", number);
+    sw_jw_member(&call->w, "name", sw_str(form->name));
+    sw_jw_member(&call->w, "label", sw_str(form->label));
+    sw_jw_member_int(&call->w, "pages", form->pages);
+    sw_jw_flag(&call->w, "is_public", form->is_public);
+    put_forms(call, page);
+    sw_form_fill(call, form, sw_form_values(call, form, page));
+    return SW_STATUS_OK;
+}
+
+static enum sw_status form_fill(struct sw_call *call)
+{
+    return sw_case_form_put(call, sw_arg_number(call, "case", 0), sw_arg(call, "name"));
+}
+
+static void print_form(const struct sw_json *result, FILE *out)
+{
+    for (const struct sw_json *line = sw_json_first(result, "lines"); line != NULL;
+         line = line->next) {
+        for (const struct sw_json *c = sw_json_first(line, "cells"); c != NULL; c = c->next)
+            fprintf(out, "%.*s%s", SW_STR_ARG(sw_json_text(c, "text")),
+                    c->next != NULL ? " | " : "\n");
+    }
+}
+
+static enum sw_status form_show(struct sw_call *call)
+{
+    const struct sw_form *form = find_form(call, sw_arg(call, "name"));
+
+    if (form == NULL)
+        return SW_STATUS_NOT_FOUND;
+    sw_jw_member(&call->w, "name", sw_str(form->name));
+    sw_jw_member(&call->w, "label", sw_str(form->label));
+    sw_jw_member(&call->w, "template", sw_form_template(call, form));
+    sw_jw_list(&call->w, "placeholders");
+    for (const struct sw_placeholder *p = sw_placeholders; p->label != NULL; p++) {
+        if (p->is_public || !form->is_public)
+            sw_jw_cstr(&call->w, p->label);
+    }
+    sw_jw_end(&call->w);
+    put_forms(call, NULL);
+    sw_call_put_setting(call, SW_FORM_SETTINGS, sw_str(form->name));
+    return SW_STATUS_OK;
+}
+
+static void print_template(const struct sw_json *result, FILE *out)
+{
+    fprintf(out, "%.*s\n", SW_STR_ARG(sw_json_text(result, "template")));
+}
+
+static enum sw_status form_set(struct sw_call *call)
+{
+    const struct sw_form *form = find_form(call, sw_arg(call, "name"));
+    const struct sw_str text = sw_str_trim(sw_arg(call, "text"));
+    struct sw_setting change = {SW_FORM_SETTINGS, .version = sw_arg(call, "version")};
+
+    if (form == NULL)
+        return SW_STATUS_NOT_FOUND;
+    if ((text.n == 0) != sw_arg_flag(call, "reset"))
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("give either a text or --reset"));
+    if (!sw_form_check(call, form, text))
+        return SW_STATUS_INVALID;
+    change.key = sw_str(form->name);
+    if (text.n > 0 && !sw_str_eq(text, sw_form_default(call, form)))
+        change.value = sw_call_json_string(call, text);
+    return sw_call_change_settings(call, &change, 1,
+                                   sw_arena_printf(&call->arena, "修改表格：%s", form->label));
+}
+
+#define NAME                                                                                       \
+    {                                                                                              \
+        "name", "FORM",                                                                            \
+            N_("application, check, review, notice, approval, exit_review, exit_notice, "          \
+               "exit_approval or file"),                                                           \
+            .is_required = true, .is_positional = true                                             \
+    }
+
+const struct sw_operation sw_form_operations[] = {
+    {
+        .name = "form fill",
+        .summary = N_("Fill in a paper form for a case"),
+        .details = N_("To print it on A4, open /form/CASE/FORM in a browser."),
+        .args = SW_ARGS(SW_ARG_ID("case", "CASE", N_("the number of the case")), NAME),
+        .example = "100 check",
+        .kind = SW_OP_DOCUMENT,
+        .permission = SW_PERMISSION_WORKBENCH,
+        .scope = "case",
+        .audit = "case",
+        .handler = form_fill,
+        .render = print_form,
+    },
+    {
+        .name = "form show",
+        .summary = N_("Show the template of a paper form"),
+        .details = N_("With --format json, its placeholders are listed too."),
+        .args = SW_ARGS(NAME),
+        .example = "notice",
+        .kind = SW_OP_DOCUMENT,
+        .permission = SW_PERMISSION_TUNE,
+        .handler = form_show,
+        .render = print_template,
+    },
+    {
+        .name = "form set",
+        .summary = N_("Change the template of a paper form"),
+        .args = SW_ARGS(NAME,
+                        {"text", "TEXT", N_("the new wording, with its {{placeholders}}"),
+                         .is_positional = true},
+                        {"reset", NULL, N_("return to the built-in template"), .type = SW_ARG_FLAG},
+                        SW_ARG_SETTING_VERSION),
+        .example = "notice --reset",
+        .kind = SW_OP_COMMAND,
+        .permission = SW_PERMISSION_TUNE,
+        .handler = form_set,
+    },
+    {0},
+};
