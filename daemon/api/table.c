@@ -40,9 +40,9 @@
     NOUN(N_("Service"), db)                                                                        \
     NOUN(N_("Service"), key)                                                                       \
     NOUN(N_("Service"), kit)                                                                       \
+    NOUN(N_("Service"), totp)                                                                      \
     NOUN(N_("Service"), clock)                                                                     \
     NOUN(N_("Service"), token)                                                                     \
-    NOUN(N_("Service"), totp)                                                                      \
     NOUN(N_("Service"), schema)
 
 #define DECLARE(section, noun) extern const struct sw_operation sw_##noun##_operations[];
