@@ -19,10 +19,11 @@ set_up_pair() {
     sed -i /T1/d "$work/county/assignments.csv"
     for i in $(seq 30); do
         echo "H2000$i,610999101201,王五,none,3,60000,true" >>"$work/county/households.csv"
+        echo "Q$i,H2000$i,王五" >>"$work/county/persons.csv"
         echo "B$i,H2000$i,,C1,,2026-01-01," >>"$work/county/assignments.csv"
     done
     clock_at "2026-11-23 10:00"
-    launch a && is_active a && shouwang import "$work/county" >/dev/null
+    launch a && is_active a && shouwang import "$work/county" >"$work/import.log" 2>&1
 }
 
 declare -A pid_of
@@ -37,7 +38,7 @@ logs() { # logs MACHINE TEXT: waits until its log has the text; fails if its dae
     wait_for has_logged_or_ended "$@" && grep -qF "$2" "$work/$1.log"
 }
 on() { SHOUWANG_CONFIG=$work/$1.yaml; } # on MACHINE: runs the following commands there
-is_active() { on "$1" && logs "$1" ' version='; }
+is_active() { on "$1" && logs "$1" 'msg="ready"'; }
 stand_by() { launch "$1" && logs "$1" "standing by"; }
 halt() { kill -"${2:-TERM}" "${pid_of[$1]}"; wait "${pid_of[$1]}" 2>/dev/null; } # halt MACHINE [SIGNAL]
 fails() { wait_for has_ended "${pid_of[$1]}" && { wait "${pid_of[$1]}"; [ $? -eq 1 ]; }; } # fails MACHINE
