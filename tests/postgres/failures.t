@@ -17,7 +17,7 @@ offer() { # offer HOUSEHOLD: works like `collapse`, in the background
     pids="$pids $!"
 }
 give_up() { kill -KILL "$sender"; wait "$sender"; } 2>/dev/null
-# block TABLE: locks a table until `unblock`, so that whoever needs it stops at an exact point.
+# block TABLE: locks a table until `unblock`, so that the daemon stops at an exact point.
 block() {
     PGAPPNAME="shouwang blocker" query "BEGIN; LOCK $1; SELECT pg_sleep(1000)" 2>"$work/blocker.log" &
     has_lock() { [ -n "$(backends blocker "wait_event = 'PgSleep'")" ]; }

@@ -1,7 +1,7 @@
 -- schema.sql - the current database, for reading.
 --
 -- The program does not run this file. It builds the database by the migrations in migrate.c, and
--- generates the tables of decisions from the engine's description of them (persisted.c).
+-- generates the tables of decisions from the engine's description of them (tables.c).
 -- tests/unit/schema_sql.c fails if this file differs from the result. A database that was upgraded
 -- from an older version may have its columns in another order.
 --
