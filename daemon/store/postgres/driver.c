@@ -353,13 +353,21 @@ static enum sw_code check(struct sw_db *db, const char *sql, struct sw_err *err)
     return outcome(s, err);
 }
 
-static bool expect_one_row(struct sw_db *db)
+static bool expect_one_row(struct sw_db *db, bool waits)
 {
     struct session *s = db->handle;
+    PGresult *r;
+    bool is_one;
 
     SW_ASSERT(s->c.pending > 0);
-    s->c.must_change[s->c.pending - 1] = true;
-    return true;
+    if (!waits) {
+        s->c.must_change[s->c.pending - 1] = true;
+        return true;
+    }
+    r = sw_pg_wait(&s->c); /* after an error, the next statement reports it */
+    is_one = r == NULL || strcmp(PQcmdTuples(r), "1") == 0;
+    PQclear(r);
+    return is_one;
 }
 
 static bool is_writing(const struct sw_db *db)

@@ -1,9 +1,10 @@
-/* translate.c - rewrites the four constructs of store/sql/ that PostgreSQL does not read.
+/* translate.c - rewrites the five constructs of store/sql/ that PostgreSQL does not read.
  *
  *     ?N                      $K, numbered without gaps
  *     seal('t.c', ?N)         $K, whose value the driver encrypts
  *     unseal('t.c', c)        c AS "t.c", which the driver decrypts
  *     json_each(?N)           json_array_elements_text(CAST($K AS json))
+ *     NEXT_ID("t")            (SELECT coalesce(max(id), 0) + 1 FROM t)
  *
  * No key and no decrypted value thus reaches the server. An unseal() inside an expression becomes a
  * syntax error, which `shouwang db check` reports. */
@@ -120,6 +121,11 @@ struct sw_pg_statement sw_pg_translate(const char *sql, struct sw_arena *arena)
             sw_buf_cstr(&t.sql, "json_array_elements_text(CAST(");
             put_plain(&t);
             sw_buf_cstr(&t.sql, " AS json)");
+        } else if (sw_str_drop_front(&t.rest, "NULL /* next id of ")) {
+            struct sw_str table = take_until(&t, " ");
+
+            skip(&t, " */");
+            sw_buf_printf(&t.sql, "(SELECT coalesce(max(id), 0) + 1 FROM %.*s)", SW_STR_ARG(table));
         } else {
             sw_buf_char(&t.sql, t.rest.p[0]);
             t.rest = sw_str_sub(t.rest, 1, t.rest.n);

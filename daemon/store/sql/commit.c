@@ -155,7 +155,7 @@ static enum sw_code change_outbox(struct sw_db *db, const struct sw_outbox_chang
     sw_put_int(&u, c->next_at);
     sw_put_str_or_null(&u, c->detail);
     rc = sw_cursor_run(&u, err);
-    if (rc == SW_OK && !db->driver->expect_one_row(db))
+    if (rc == SW_OK && !db->driver->expect_one_row(db, false))
         rc = sw_fail(err, SW_EBAD, _("there is no message %.*s in the outbox"),
                      SW_STR_ARG(c->message));
     return rc;
@@ -299,7 +299,6 @@ static enum sw_code pass_fence(struct sw_db *db, const struct sw_commit *c, stru
 {
     struct sw_store_cursor u = sw_db_cursor(db, TEXT_FENCE);
     int64_t count[SW_INPUTS] = {0};
-    bool is_owner = false;
     enum sw_code rc;
 
     for (size_t i = 0; i < c->inputs.n; i++)
@@ -313,10 +312,8 @@ static enum sw_code pass_fence(struct sw_db *db, const struct sw_commit *c, stru
         if (kind != SW_IN_BATCH)
             sw_put_int(&u, count[kind]);
     }
-    while (sw_cursor_next(&u))
-        is_owner = true;
-    rc = sw_cursor_end(&u, err);
-    if (rc == SW_OK && !is_owner)
+    rc = sw_cursor_run(&u, err);
+    if (rc == SW_OK && !db->driver->expect_one_row(db, true))
         rc = fail_fenced(db, c, err);
     return rc;
 }

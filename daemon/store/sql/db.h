@@ -38,9 +38,9 @@ struct sw_driver {
     enum sw_code (*exec)(struct sw_db *db, const char *sql, struct sw_err *err);
     /* Checks that the database accepts a statement, without running it. */
     enum sw_code (*check)(struct sw_db *db, const char *sql, struct sw_err *err);
-    /* Requires that the last statement has changed one row. Returns false if it is known that it
-     * has not; otherwise a violation fails the commit. */
-    bool (*expect_one_row)(struct sw_db *db);
+    /* Requires that the last statement has changed one row. Returns false if it has not. Unless
+     * `waits` is set, a driver may return true and fail the commit instead. */
+    bool (*expect_one_row)(struct sw_db *db, bool waits);
     /* Returns true while a writing transaction is open. */
     bool (*is_writing)(const struct sw_db *db);
     /* Returns the number of the journal entry just appended (persisted.c). NULL if the database

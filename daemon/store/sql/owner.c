@@ -2,9 +2,14 @@
 #include "store.h"
 #include <shouwang/base/i18n.h>
 
-/* The start of a subquery for the id of a new row. A sequence would leave holes, and a step's id is
- * its place in the chain. */
-#define NEXT_ID_OF "(SELECT coalesce(max(id), 0) + 1 FROM "
+/* SQL for the id of a new row, which is the highest so far plus one. SQLite gives that id to a
+ * NULL, and ../postgres/translate.c reads the comment. A sequence would leave holes, but a step's
+ * id is its place in the chain. */
+#define NEXT_ID(table) "NULL /* next id of " table " */"
+#define NEXT_IDENTITY  NEXT_ID("identity")
+#define NEXT_STEP      NEXT_ID("step")
+#define NEXT_TASK      NEXT_ID("task")
+#define NEXT_REJECTED  NEXT_ID("rejected")
 /* SQL for the highest id that is not among the newest 100 000 rejected inputs. */
 #define TOO_OLD "(SELECT max(id) - 100000 FROM rejected)"
 
@@ -24,15 +29,14 @@ static const char *const texts[STORE_TEXTS] = {
                    " n_fate = n_fate + ?6, n_tick = n_tick + ?7, n_rules = n_rules + ?8,"
                    " n_history = n_history + ?9, n_outage = n_outage + ?10,"
                    " n_restored = n_restored + ?11, n_program = n_program + ?12,"
-                   " n_refusals = n_refusals + ?13 WHERE part = 0 AND epoch = ?1 AND pos = ?2"
-                   " RETURNING pos",
+                   " n_refusals = n_refusals + ?13 WHERE part = 0 AND epoch = ?1 AND pos = ?2",
     [TEXT_OWNER] = "SELECT epoch, pos FROM part WHERE part = 0",
     [TEXT_EVENT] = "INSERT INTO event (seq, now, kind, body) "
                    "VALUES (?1, ?2, ?3, seal('event.body', ?4, ?1))",
     [TEXT_BUNDLE] = "INSERT INTO bundle (digest, body) SELECT ?1, seal('bundle.body', ?2)"
                     " WHERE NOT EXISTS (SELECT 1 FROM bundle WHERE digest = ?1)",
     [TEXT_IDENTITY] = "INSERT INTO identity (id, token, value)"
-                      " VALUES (" NEXT_ID_OF "identity), ?1, seal('identity.value', ?2, ?1))",
+                      " VALUES (" NEXT_IDENTITY ", ?1, seal('identity.value', ?2, ?1))",
     [TEXT_ACTIVATION] = "INSERT INTO activation (number, seq, at, digest, version, origin, person,"
                         " reason, preview) VALUES (?1, ?2, ?3, ?4, ?5, ?6,"
                         " seal('activation.person', ?7), seal('activation.reason', ?8), ?9)",
@@ -52,8 +56,7 @@ static const char *const texts[STORE_TEXTS] = {
     [TEXT_CASE_STATE] = "UPDATE cases SET state = ?2 WHERE number = ?1 AND state <> ?2",
     [TEXT_STEP] =
         "INSERT INTO step (id, number, at, kind, actor, text, seq, data, content, hash, link)"
-        " VALUES (" NEXT_ID_OF
-        "step), ?1, ?2, ?3, seal('step.actor', ?4), seal('step.text', ?5), ?6,"
+        " VALUES (" NEXT_STEP ", ?1, ?2, ?3, seal('step.actor', ?4), seal('step.text', ?5), ?6,"
         " seal('step.data', ?7), ?8, ?9, ?10)",
     [TEXT_CHAINS] = "SELECT number, unseal('cases.salt', salt), (SELECT hash FROM step"
                     " WHERE number = cases.number ORDER BY id DESC LIMIT 1) FROM cases"
@@ -65,7 +68,7 @@ static const char *const texts[STORE_TEXTS] = {
                      " expires, next_at, rank) VALUES (?1, ?2, ?3, ?4,"
                      " seal('message.receiver', ?5), seal('message.body', ?6), ?7, ?8, ?7, ?9)",
     [TEXT_TASK] = "INSERT INTO task (id, household, area, rule, text, opened, unseen)"
-                  " VALUES (" NEXT_ID_OF "task), ?1, ?2, ?3, seal('task.text', ?4), ?5, ?6)"
+                  " VALUES (" NEXT_TASK ", ?1, ?2, ?3, seal('task.text', ?4), ?5, ?6)"
                   " ON CONFLICT (household, rule) WHERE closed IS NULL"
                   " DO UPDATE SET text = excluded.text",
     [TEXT_TASK_END] = "UPDATE task SET closed = ?3 WHERE household = ?1 AND rule = ?2"
@@ -79,7 +82,7 @@ static const char *const texts[STORE_TEXTS] = {
                     " ELSE coalesce(seal('message.detail', ?5), detail) END WHERE id = ?1",
     [TEXT_REJECTED] =
         "INSERT INTO rejected (id, at, door, reason, text, body, sender, feed, is_whole, row_key,"
-        " import) VALUES (" NEXT_ID_OF "rejected), ?1, ?2, ?3, seal('rejected.text', ?4),"
+        " import) VALUES (" NEXT_REJECTED ", ?1, ?2, ?3, seal('rejected.text', ?4),"
         " seal('rejected.body', ?5), ?6, ?7, ?8, ?9, ?10)"
         " ON CONFLICT (row_key) WHERE row_key <> 0 AND ended = 0 DO UPDATE"
         " SET reason = excluded.reason, text = excluded.text, body = excluded.body,"

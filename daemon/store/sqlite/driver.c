@@ -127,8 +127,9 @@ static enum sw_code check(struct sw_db *db, const char *sql, struct sw_err *err)
     return rc == SQLITE_OK ? SW_OK : sw_db_fail(db, rc, err);
 }
 
-static bool expect_one_row(struct sw_db *db)
+static bool expect_one_row(struct sw_db *db, bool waits)
 {
+    (void)waits;
     return sqlite3_changes(db->handle) == 1;
 }
 
