@@ -26,7 +26,7 @@ my $LOCAL = qr{^(token|config|clock)/|^db/(?!status)|^cadre/(login-code|logout)|
     |^rules/(reload|rollback)|^event/publish|^audit/record|^setup/link}x;
 # These speak for a person, hand out a credential or are the auditor's, or show a table's cells,
 # so no token may call them.
-my $HUMAN = qr{^case/(act|answer)|^tuning/(propose|approve|decline|revert)|^screen/add
+my $HUMAN = qr{^case/(act|answer)|^tuning/(propose|approve|decline|revert)|^screen/(add|map)
     |^event/(refused-rows|correct)|^household/(visit|approve|decline)|^proposal/(approve|decline)|^audit/|^totp/
     |^(wording|holiday|form)/set|^setup/|^backlog/rate|^application/confirm}x;
 # These need a code from an authenticator app first, which login.t covers.
