@@ -22,7 +22,7 @@ ALL_LDFLAGS = -pie -Wl,-z,relro,-z,now $(LDFLAGS)
 # their own; the edge folders form libedge.a.
 stages = state evaluate cases notify replies feeds lists
 pure = base lang model rules $(stages:%=engine/%) engine explain explain/backtest
-edge = store store/sql store/sqlite store/postgres import import/grid delivery service intake config backup report api api/forms api/uploads api/nouns web web/pages
+edge = store store/sql store/sqlite store/postgres import import/grid delivery service intake config backup report api api/forms api/uploads api/nouns web web/pages route
 LIBS_pure = -lyaml -lyajl -lcrypto -lm
 LIBS_sqlite = -lsqlite3
 LIBS_tables = -lexpat -lzip -lxml2 -lxlsxwriter

@@ -26,9 +26,10 @@
     NOUN(N_("Alerting"), gateway)                                                                  \
     NOUN(N_("Alerting"), holiday)                                                                  \
     NOUN(N_("Data"), event)                                                                        \
+    NOUN(N_("Data"), route)                                                                        \
     NOUN(N_("Data"), upload)                                                                       \
-    NOUN(N_("Data"), feed)                                                                         \
     NOUN(N_("Data"), register)                                                                     \
+    NOUN(N_("Data"), feed)                                                                         \
     NOUN(N_("Rules"), rules)                                                                       \
     NOUN(N_("Rules"), tuning)                                                                      \
     NOUN(N_("Rules"), wording)                                                                     \

@@ -43,7 +43,8 @@ struct transfer {
     struct sw_buf request_body;
     struct sw_buf answer;
     size_t answer_max;
-    int connections;   /* number of connections on which curl started to send this request */
+    int connections; /* number of connections on which curl started to send this request */
+    bool is_idempotent;
     bool is_cut;       /* the response body was longer than `answer_max` */
     bool is_malformed; /* the request was invalid and was never given to curl */
     char error[CURL_ERROR_SIZE];
@@ -146,7 +147,7 @@ static void finish(struct sw_http *h, struct transfer *t, CURLcode code)
         r.end = t->connections < 2 && nothing_sent(t->easy) ? SW_HTTP_NOT_SENT : SW_HTTP_UNKNOWN;
         r.status = 0;
         r.error = t->error[0] != '\0' ? t->error : curl_easy_strerror(code);
-        if (t->connections > 1)
+        if (t->connections > 1 && !t->is_idempotent)
             r.error = curl_easy_strerror(CURLE_GOT_NOTHING);
         r.body.n = 0;
     }
@@ -384,7 +385,7 @@ static int on_connected(void *ctx, char *peer, char *local, int peer_port, int l
     (void)local;
     (void)peer_port;
     (void)local_port;
-    return t->connections++ == 0 ? CURL_PREREQFUNC_OK : CURL_PREREQFUNC_ABORT;
+    return t->connections++ == 0 || t->is_idempotent ? CURL_PREREQFUNC_OK : CURL_PREREQFUNC_ABORT;
 }
 #endif
 
@@ -474,6 +475,7 @@ void sw_http_send(struct sw_http *h, const struct sw_http_request *r, sw_http_do
     t->done = done;
     t->ctx = ctx;
     t->answer_max = r->answer_max == 0 ? SW_HTTP_ANSWER_MAX : r->answer_max;
+    t->is_idempotent = r->is_idempotent;
     t->since = ev_time();
     t->easy = h->n_idle > 0 ? h->idle[--h->n_idle] : new_handle(h);
     LIST_INSERT_HEAD(&h->active, t, link);

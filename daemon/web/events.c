@@ -77,7 +77,7 @@ static const struct {
     {503, "Service Unavailable", "Retry-After", "10"},
 };
 
-static void put_problem(struct sw_jw *w, struct sw_exchange *x, int status, struct sw_str detail)
+void sw_events_put_problem(struct sw_jw *w, struct sw_exchange *x, int status, struct sw_str detail)
 {
     size_t i = 0;
 
@@ -90,7 +90,7 @@ static void put_problem(struct sw_jw *w, struct sw_exchange *x, int status, stru
     sw_jw_member(w, "detail", detail);
 }
 
-static void send_object(struct sw_exchange *x, int status, struct sw_jw *w)
+void sw_events_send_object(struct sw_exchange *x, int status, struct sw_jw *w)
 {
     sw_jw_end(w);
     sw_buf_char(w->out, '\n');
@@ -99,20 +99,29 @@ static void send_object(struct sw_exchange *x, int status, struct sw_jw *w)
     sw_buf_free(w->out);
 }
 
-static void send_problem(struct sw_exchange *x, int status, const char *detail)
+void sw_events_send_problem(struct sw_exchange *x, int status, const char *detail)
 {
     struct sw_buf out = {0};
     struct sw_jw w = {.out = &out};
 
     sw_jw_object(&w);
-    put_problem(&w, x, status, sw_str(detail));
-    send_object(x, status, &w);
+    sw_events_put_problem(&w, x, status, sw_str(detail));
+    sw_events_send_object(x, status, &w);
+}
+
+bool sw_events_check_method(struct sw_exchange *x, struct sw_str asked, const char *method)
+{
+    if (sw_str_is(asked, method))
+        return true;
+    sw_exchange_set(x, "Allow", method);
+    sw_events_send_problem(x, 405, "POST /events, GET /events/last");
+    return false;
 }
 
 static void fail_request(struct request *r, int status, const char *detail)
 {
     if (r->x != NULL)
-        send_problem(r->x, status, detail);
+        sw_events_send_problem(r->x, status, detail);
     r->x = NULL;
 }
 
@@ -123,8 +132,8 @@ static void send_verdicts(struct request *r)
 
     sw_jw_object(&w);
     if (r->refused > 0) {
-        put_problem(&w, r->x, r->status,
-                    sw_str(_("what `errors` names is refused; all else is stored")));
+        sw_events_put_problem(&w, r->x, r->status,
+                              sw_str(_("what `errors` names is refused; all else is stored")));
         sw_jw_key(&w, "errors");
         sw_jw_raw(&w, sw_arena_printf(&r->posted.arena, "[%s]", r->errors.p));
     }
@@ -132,7 +141,7 @@ static void send_verdicts(struct request *r)
     sw_jw_member_int(&w, "repeated", (int64_t)r->repeated);
     sw_jw_member_int(&w, "refused", (int64_t)r->refused);
     sw_jw_member_int(&w, "waiting", (int64_t)r->waiting);
-    send_object(r->x, r->status, &w);
+    sw_events_send_object(r->x, r->status, &w);
     r->x = NULL;
 }
 
@@ -163,7 +172,7 @@ static void turn_soon(void *ctx)
     ev_timer_start(endpoint->conf.loop, &endpoint->turn);
 }
 
-static int status_of_rejection(enum sw_refusal why)
+int sw_events_status_of(enum sw_refusal why)
 {
     if (why == SW_REFUSED_UNKNOWN_TYPE)
         return 415;
@@ -183,7 +192,7 @@ static void on_ack(void *ctx, uint64_t token, const struct sw_ack *a)
     r->waiting += a->kind == SW_ACK_STORED && a->reason[0] != '\0';
     r->repeated += a->kind == SW_ACK_REPEATED;
     if (a->kind == SW_ACK_LATER || r->why != SW_ACCEPTED)
-        fail_request(r, a->kind == SW_ACK_LATER ? 503 : status_of_rejection(r->why),
+        fail_request(r, a->kind == SW_ACK_LATER ? 503 : sw_events_status_of(r->why),
                      sw_arena_str(&r->posted.arena, a->text).p);
     else if (a->kind == SW_ACK_REFUSED)
         add_error(r, token % SW_POSTED_MAX, a);
@@ -220,10 +229,7 @@ static void end_reading(struct request *r, enum sw_refusal why)
         /* A rejected body is stored only if it looks like a hazard warning in the Common Alerting
          * Protocol (CAP), because those are public. Any other is dropped, because names in it could
          * not be found and pseudonymised. */
-        bool is_alert = strstr(r->post.body.p, ":emergency:cap:") != NULL ||
-                        strstr(r->post.body.p, "<msgType>") != NULL;
-
-        r->posted.event[0] = is_alert ? r->post.body : SW_STR("");
+        r->posted.event[0] = sw_looks_like_alert(r->post.body) ? r->post.body : SW_STR("");
         r->posted.n = 1;
     }
     if (!has_more(r))
@@ -363,17 +369,14 @@ static const struct sw_feed *admit(struct sw_events *endpoint, struct sw_exchang
     struct sw_str name;
     struct sw_err err;
 
-    if (!sw_str_is(asked, method)) {
-        sw_exchange_set(x, "Allow", method);
-        send_problem(x, 405, "POST /events, GET /events/last");
+    if (!sw_events_check_method(x, asked, method))
         return NULL;
-    }
     name = sw_credentials_feed(endpoint->conf.credentials, endpoint->conf.service,
                                token.n > 0 ? SW_TOKEN : SW_CERTIFICATE, shown,
                                sw_exchange_from(x, from), &err);
     if (name.n == 0) {
-        send_problem(x, 401,
-                     shown.n > 0 ? err.text : _("say who you are: Authorization: Bearer TOKEN"));
+        sw_events_send_problem(
+            x, 401, shown.n > 0 ? err.text : _("say who you are: Authorization: Bearer TOKEN"));
         return NULL;
     }
     feed = sw_schema_feed(schema_of(endpoint), name);
@@ -383,7 +386,7 @@ static const struct sw_feed *admit(struct sw_events *endpoint, struct sw_exchang
             _("the county has to give %.*s a source: under feeds: in schema.yaml"),
             SW_STR_ARG(name));
     sw_log(SW_LOG_ERROR, "intake", "a feed is not declared", "error=\"%s\"", err.text);
-    send_problem(x, 503, err.text);
+    sw_events_send_problem(x, 503, err.text);
     return NULL;
 }
 
@@ -418,7 +421,7 @@ static void on_events(void *ctx, struct sw_exchange *x, const struct sw_http_inc
         return;
     if (!has_capacity(endpoint, feed->name, in->body.n)) {
         sw_service_count_wait(endpoint->conf.service, feed->name);
-        send_problem(x, 429, _(overloaded));
+        sw_events_send_problem(x, 429, _(overloaded));
         return;
     }
     while (*last != NULL)
@@ -445,6 +448,12 @@ static void put_time(struct sw_jw *w, const char *key, sw_time at, bool is_known
         sw_jw_raw(w, SW_STR("null"));
 }
 
+void sw_events_put_restore(struct sw_jw *w, sw_time restored, sw_time resend_from)
+{
+    put_time(w, "restored", restored, restored != 0);
+    put_time(w, "send_again_from", resend_from, restored != 0);
+}
+
 /* Handles GET /events/last, which reports what a feed has to send again: its missing sequence
  * numbers and, if the database was restored from a backup, the time from which its events were
  * lost. */
@@ -466,13 +475,13 @@ static void on_last(void *ctx, struct sw_exchange *x, const struct sw_http_incom
         sw_jw_object(&w);
         sw_jw_member(&w, "feed", feed->name);
         sw_jw_member(&w, "source", feed->source);
-        put_time(&w, "restored", restored, restored != 0);
-        put_time(&w, "send_again_from", sw_engine_resend_from(e), restored != 0);
+        sw_events_put_restore(&w, restored, sw_engine_resend_from(e));
         sw_jw_member(&w, "missing",
                      sw_service_missing(endpoint->conf.service, feed->name, sw_buf_view(&source)));
-        send_object(x, 200, &w);
+        sw_events_send_object(x, 200, &w);
     } else {
-        send_problem(x, 403, _("this source is not yours; ask without one to learn which is"));
+        sw_events_send_problem(x, 403,
+                               _("this source is not yours; ask without one to learn which is"));
     }
     sw_buf_free(&source);
 }

@@ -28,6 +28,9 @@ struct sw_http_request {
     struct sw_str pinned_key;
     /* most bytes of the response body to read; 0 selects SW_HTTP_ANSWER_MAX */
     size_t answer_max;
+    /* Repeating the request is harmless, so it is sent again if the server has just closed the idle
+     * connection that it reused. */
+    bool is_idempotent;
 };
 
 enum sw_http_end {

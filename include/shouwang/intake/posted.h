@@ -47,6 +47,12 @@ struct sw_post {
  * SW_REFUSED_UNKNOWN_TYPE means an unsupported content type or encoding. */
 enum sw_refusal sw_post_read(const struct sw_post *in, struct sw_posted *out, struct sw_err *err);
 
+/* Checks, without parsing it, whether a body is meant as a CAP alert. */
+static inline bool sw_looks_like_alert(struct sw_str body)
+{
+    return sw_str_has(body, ":emergency:cap:") || sw_str_has(body, "<msgType>");
+}
+
 /* Converts a CAP 1.2 alert into events: one for each registered area that it names, then one for
  * each warning that it retracts. An SW_WARNING_UNMATCHED event is added if a reference does not
  * match exactly one warning of this feed. Drills, acknowledgements and alerts for other counties
