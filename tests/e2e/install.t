@@ -9,7 +9,7 @@ etc=$root/etc/shouwang
 # A copy of the files that the installer reads, so that the test can change the defaults.
 mkdir -p "$work/tree/daemon"
 cp -r "$top/systemd" "$top/rules" "$top/README.md" "$top/LICENSE" "$work/tree"
-cp -r "$top/daemon/api" "$top/daemon/intake" "$top/daemon/web" "$work/tree/daemon"
+cp -r "$top/daemon/api" "$top/daemon/intake" "$top/daemon/route" "$top/daemon/web" "$work/tree/daemon"
 install_tree() { DESTDIR=$root "$work/tree/systemd/package/install" "$build" 2>&1; }
 
 # ---- an empty machine ----------------------------------------------------------------------------

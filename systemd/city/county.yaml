@@ -1,0 +1,20 @@
+# 托管的一个县：/etc/shouwang-610901/shouwang.yaml，两台机器上一样。每个键的说明见 shouwang.yaml。
+data: /var/lib/shouwang-610901 # 密钥、快照和上传的文件
+rules: rules
+control: /run/shouwang-610901/control
+database:
+  url: "postgresql://c610901@db1,db2,db3/shouwang?sslmode=verify-full&sslrootcert=/etc/ssl/city-ca.pem"
+  password_file: secrets/db.password
+intake:
+  router: ["ipc:///run/shouwang-610901/events"]
+  # 分发器代各部门报送时用的令牌
+  # feeds:
+  #   医保局: [{token_sha256: "令牌的摘要", until: 2027-12-31}]
+http:
+  listen: 0.0.0.0:8001 # 不加密：用防火墙只许 HAProxy 和监控的机器连接，pages 的端口也一样
+pages:
+  listen: 0.0.0.0:9001
+  address: https://610901.sw.example.gov.cn
+  trusted_proxies: [10.0.0.11, 10.0.0.12]
+backup:
+  folder: /var/backups/shouwang-610901
