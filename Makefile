@@ -208,6 +208,7 @@ $(B)/tests/bench/store: $(B)/tests/bench/store.o $(B)/libstore.a
 help:
 	@echo 'make              build the daemon, the CLI and the library into $(B)/'
 	@echo 'make demo         simulate a county for a year and one live day (about a minute)'
+	@echo 'make demo-city    run three counties with standbys on PostgreSQL, and kill one daemon'
 	@echo 'make test         run every test that needs only Debian packages'
 	@echo 'make check-all    run the checks too slow for CI; STEPS="$(STEPS)"'
 	@echo 'make asan         run make test with AddressSanitizer and UBSan, in $(B)-asan/'
@@ -217,6 +218,7 @@ help:
 	@echo 'make test-boot    boot a bare Debian and follow systemd/README.md in it (needs root)'
 	@echo 'make worth        measure households reached and visits needed in four simulated counties'
 	@echo 'make soak         run the long tests: millions of events, hundreds of kills'
+	@echo 'make soak-city    run only its TAKEOVERS=100, Patroni FAILOVERS=5 and CITY_SIZES="10 100"'
 	@echo 'make simulate     check the invariants in SEEDS=300 random runs of a small county'
 	@echo 'make unit         run only the unit tests'
 	@echo 'make lint         check layers, stages, purity, sizes, texts, words and format'
@@ -232,6 +234,7 @@ help:
 	@echo 'make bench-upload measure how long uploads of ROWS=100000 hold the loop, at HOUSEHOLDS=200000'
 	@echo 'make bench-loop   measure /-/healthy and memory during every long operation, at HOUSEHOLDS=200000'
 	@echo 'make bench-backtest compare a backtest and a curve with DuckDB, at HOUSEHOLDS=100000'
+	@echo 'make bench-standby measure ingest and a take-over on PostgreSQL, at 20 000 and 200 000 households'
 	@echo 'make bench-smoke  run bench and bench-rules at a small size, to check that they work'
 	@echo 'make deb          build a Debian package in $(B)/'
 	@echo 'make install      install into /usr and /etc/shouwang, keeping local edits (systemd/README.md)'
@@ -271,7 +274,7 @@ test-restarts: $(scenario)
 .PHONY: test-restarts
 
 test-postgres:
-	@.ci/packages test
+	@.ci/packages test city
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(test_prog)
 	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --failures -j$$(nproc) --exec tests/tap tests/postgres/*.t
 .PHONY: test-postgres
@@ -356,6 +359,21 @@ soak: soak-endpoints
 soak-endpoints: all $(sql)
 	EVENTS=$${EVENTS:-2000000} KILLS=$${KILLS:-20} SHOUWANG_BUILD=$(abspath $(B)) tests/crash/endpoints.t
 .PHONY: soak-endpoints
+
+# Several counties on PostgreSQL; see tests/city/README.md.
+city-programs:
+	@.ci/packages city
+	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(sql) $(B)/tests/e2e/sink $(B)/tests/e2e/clock.so
+demo-city: city-programs
+	@SHOUWANG_BUILD=$(abspath $(B)) tests/city/demo.sh
+soak: soak-city
+soak-city: city-programs
+	@.ci/packages patroni
+	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --verbose --exec tests/tap tests/city/*.t
+bench-standby: city-programs
+	SHOUWANG_BUILD=$(abspath $(B)) tests/bench/standby
+	[ -n "$(HOUSEHOLDS)" ] || HOUSEHOLDS=200000 ENGINES=postgres SHOUWANG_BUILD=$(abspath $(B)) tests/bench/standby
+.PHONY: city-programs demo-city soak-city bench-standby
 
 .PHONY: soak-queue bench-queue
 soak: soak-queue

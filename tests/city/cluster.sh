@@ -76,6 +76,6 @@ texts() { # prints the id, phone and text of each message that has reached the g
     perl -nle '($id) = /id%3D([\d-]+)/; ($to) = /&to=(\d+)/; ($text) = /&text=([^&]*)/;
                print join "\t", $id, $to, $text =~ s/%(..)/chr hex $1/ger =~ tr/\n/ /r' sink.jsonl
 }
-text_about() { # text_about CODE N: prints the texts to that household's cadre; fails if there is none
-    texts | cut -f2- | grep "^$(printf 138%s%06d "${1: -2}" $(($2 / 5)))"
+text_about() { # text_about CODE N: prints the alerts to that household's cadre; fails if there is none
+    texts | cut -f2- | grep 红色预警 | grep "^$(printf 138%s%06d "${1: -2}" $(($2 / 5)))"
 }
