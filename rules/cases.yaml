@@ -23,7 +23,7 @@ states:
   review: {label: 村级评议, procedure: entry, role: team, asks: true, deadline: {days: 2},
     reply: "同意回7,不同意回8加原因", hint: 请开会评议是否纳入监测}
   notice: {label: 村级公示, procedure: entry, role: team, lasts: 5d,
-    reply: "当天张贴,有异议回8加内容", hint: 请在村里张贴公示，期满自动报乡镇}
+    reply: "今天张贴,有异议回8加内容", hint: 请在村里张贴公示，期满自动报乡镇}
   objection: {label: 异议核查, procedure: entry, role: township, asks: true, deadline: {days: 2},
     reply: "不成立回7,成立回8,加原因", hint: 有人对公示提出异议，请调查核实}
   audit: {label: 乡镇审核, procedure: entry, role: township, asks: true, deadline: {days: 2},
@@ -38,7 +38,7 @@ states:
   exit_review: {label: 消除评议, procedure: exit, role: team, asks: true, deadline: {days: 10}, requires: [monitored_long, measure_done, above_line],
     reply: "同意回7,不同意回8加原因", hint: 请入户核实，再开会评议风险是否消除}
   exit_notice: {label: 消除公示, procedure: exit, role: team, lasts: 5d,
-    reply: "当天张贴,有异议回8加内容", hint: 请在村里张贴公示，期满自动报乡镇}
+    reply: "今天张贴,有异议回8加内容", hint: 请在村里张贴公示，期满自动报乡镇}
   exit_objection: {label: 消除异议, procedure: exit, role: township, asks: true, deadline: {days: 5},
     reply: "不成立回7,成立回8,加原因", hint: 有人对公示提出异议，请调查核实}
   exit_audit: {label: 消除审核, procedure: exit, role: township, asks: true, deadline: {days: 5}, requires: [monitored_long, measure_done, above_line],
