@@ -300,6 +300,16 @@ static struct sw_str unmet_condition(struct sw_engine *e, const struct sw_case *
     return why;
 }
 
+/* Checks whether the township or county has ruled on whether the alert is true, and so binds a
+ * person with these `roles`. */
+static bool is_bound_by_ruling(const struct sw_engine *e, uint32_t index, uint8_t roles)
+{
+    const struct sw_case *c = &e->cases->at[index];
+
+    return c->verdict != VERDICT_NONE && c->verdict_by != SW_NONE && !sw_is_above_village(roles) &&
+           sw_is_above_village(sw_case_roles(e, index, c->verdict_by));
+}
+
 /* Returns a Chinese sentence that says why a person with these `roles` may not take the action `a`
  * on the case with this index, or an empty string if the workflow allows it. */
 static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct sw_act *a,
@@ -325,9 +335,8 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
                                SW_STR_ARG(e->rules->level[st->level].label));
     if ((m->reason || a->event == ON_NOT_TRUE) && a->reason.n == 0 && a->reason_digit == 0)
         return SW_STR("要写明原因");
-    if (verdict_of(a->event) != VERDICT_NONE && c->verdict != VERDICT_NONE &&
-        c->verdict != verdict_of(a->event) && c->verdict_by != SW_NONE &&
-        !sw_is_above_village(roles) && sw_is_above_village(sw_case_roles(e, index, c->verdict_by)))
+    if (verdict_of(a->event) != VERDICT_NONE && c->verdict != verdict_of(a->event) &&
+        is_bound_by_ruling(e, index, roles))
         return SW_STR("上级已经裁定");
     if (e->rules->workflow->state[c->state].end && sw_open_case(e, c->subject) != SW_NONE)
         return sw_arena_printf(&e->arena, "已办结，这户另有个案%u",
@@ -400,6 +409,10 @@ static void note(struct sw_engine *e, uint32_t index, const struct sw_act *a,
                 SW_STR_ARG(sw_intern_text(ids, c->verdict_by)));
     if (e->rules->workflow->move[c->state][event].reason)
         c->reason = a->reason_digit > 0 ? a->reason_digit : REASON_FREE_TEXT;
+    /* A cadre who repeats a ruling must not become its author, who could then reverse it. */
+    if (!e->ctx.is_legacy && verdict_of(a->event) == c->verdict &&
+        is_bound_by_ruling(e, index, sw_case_roles(e, index, a->by)))
+        return;
     if (said != VERDICT_NONE) {
         c->verdict = (uint8_t)said;
         c->verdict_by = a->by;
