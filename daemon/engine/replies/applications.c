@@ -138,15 +138,13 @@ static uint32_t area_of(const struct sw_engine *e, struct sw_str subject)
     return sw_str_drop_front(&subject, "area/") ? sw_registry_area(&e->registry, subject) : SW_NONE;
 }
 
-/* Returns the only current household of the form's village that has a head or member of the form's
- * name, or SW_NONE. Sets *is_known to whether there is at least one. */
-static uint32_t match_household(const struct sw_engine *e, const struct sw_envelope *form,
+/* Returns the only current household of the village that has a head or member of this name,
+ * or SW_NONE. Sets *is_known to whether there is at least one. */
+static uint32_t match_household(const struct sw_engine *e, uint32_t village, struct sw_str name,
                                 bool *is_known)
 {
     const struct sw_registry *r = &e->registry;
-    const struct sw_str name = sw_json_text(form->data, "name");
     const uint64_t hash = sw_name_hash(r, name);
-    const uint32_t village = area_of(e, form->subject);
     uint32_t found = SW_NONE;
     uint32_t n = 0;
 
@@ -186,7 +184,9 @@ uint32_t sw_application_event_household(const struct sw_engine *e, const struct 
 
     if (a != NULL)
         return sw_application_household(e, a);
-    return is_form ? match_household(e, env, &is_known) : SW_NONE;
+    if (!is_form)
+        return SW_NONE;
+    return match_household(e, area_of(e, env->subject), sw_json_text(env->data, "name"), &is_known);
 }
 
 /* ---- the applicant ------------------------------------------------------------------------ */
@@ -256,7 +256,7 @@ enum sw_verdict sw_application_add(struct sw_engine *e, const struct sw_envelope
                          _("no application can be taken now; please ask a village cadre"));
     a = add(e, village, sw_json_text(env->data, "kind"));
     a->key = sw_event_key(&e->registry, env->source, env->id);
-    a->household = match_household(e, env, &a->is_name_known);
+    a->household = match_household(e, village, sw_json_text(env->data, "name"), &a->is_name_known);
     a->is_proxy = sw_json_get(env->data, "proxy") != NULL;
     sw_utf8_copy(a->name, sizeof(a->name), sw_json_text(env->data, "name"));
     sw_utf8_copy(a->phone, sizeof(a->phone), sw_json_text(env->data, "phone"));
@@ -405,12 +405,17 @@ enum sw_verdict sw_application_confirm(struct sw_engine *e, const struct sw_enve
 enum sw_verdict sw_application_close(struct sw_engine *e, const struct sw_envelope *env)
 {
     const struct sw_application *a = find_by_subject(e, env->subject);
+    struct sw_application *closed;
 
     if (a == NULL)
         return refuse_unknown(e, env);
     if (a->result != RESULT_NONE)
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("this application has been dealt with"));
-    set_state(e, a, APPLICATION_CLOSED);
+    closed = set_state(e, a, APPLICATION_CLOSED);
+    /* The family may have been registered since it applied. Its erasure must find this too. */
+    if (a->household == SW_NONE)
+        closed->household =
+            match_household(e, sw_application_area(e, a), sw_str(a->name), &closed->is_name_known);
     sw_application_set_result(e, a, RESULT_CLOSED, sw_json_text(env->data, "reason"));
     return SW_VERDICT_ACCEPTED;
 }
