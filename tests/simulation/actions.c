@@ -684,12 +684,14 @@ static void apply_for_help(struct generator *g)
                                          " phone=13900139103"};
     unsigned h = any_household(g);
     const char *phone = PICK(g, phones);
+    uint32_t number = sw_last_application(engine(g)) + 1;
 
     emit(g, "event application.add area/%s name=%s kind=ill text=看不起病%s\n",
          villages[h % VILLAGES], one_in(g, 5) ? "田老四" : names[h - 1], phone);
     if (one_in(g, 2))
-        emit(g, "event application.verify application/%u code=right\n",
-             sw_last_application(engine(g)) + 1);
+        emit(g, "event application.verify application/%u code=right\n", number);
+    if (!one_in(g, 3))
+        emit(g, "event application.accept application/%u by=Z1 reason=受理\n", number);
 }
 
 /* Takes the newest application a step further, or emits a new one. */
@@ -715,7 +717,7 @@ static void follow_application(struct generator *g)
     } else {
         g->last_case = sw_case_number(e, a->index);
         emit(g, "event application.confirm application/%u owner=%s by=C1 reason=入户\n", a->number,
-             one_in(g, 3) ? "other" : "family");
+             one_in(g, 2) ? "other" : "family");
         emit(g, "act %u %s by=X1 reason=已有保障\n", g->last_case,
              one_in(g, 2) ? "helped" : "not_true");
     }
