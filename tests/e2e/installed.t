@@ -14,7 +14,7 @@ first_line() { # first_line PROGRAM VARIABLE=VALUE…
     shift
     env -u LC_ALL "$@" "$work/usr/bin/$program" --help | head -1
 }
-is "$(first_line shouwang LANG=zh_CN.UTF-8)" "用法：shouwang [--config 文件] 命令 [--format table|json|csv|xlsx]" \
+is "$(first_line shouwang LANG=zh_CN.UTF-8)" "用法：shouwang [--config 文件] 命令 [--format table|json|csv|xlsx] [--help]" \
     "an installed tool speaks Chinese beside a program named locale"
 like "$(first_line shouwangd LANG=zh_CN.UTF-8)" "用法：" "and so does the daemon"
 for asked in LC_ALL=zh_CN.UTF-8 LC_MESSAGES=zh_CN.utf8 LANG=zh_CN LANGUAGE=zh_CN LANGUAGE=zh_CN:en \
