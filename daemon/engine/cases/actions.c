@@ -331,8 +331,10 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
         return sw_arena_printf(&e->arena, "风险还没有消除（%.*s）",
                                SW_STR_ARG(e->rules->level[st->level].label));
     if (sw_needs_township(e, c, event) && !sw_is_above_village(roles))
-        return sw_arena_printf(&e->arena, "这户还是%.*s，要由乡镇或县里同意",
-                               SW_STR_ARG(e->rules->level[st->level].label));
+        return !sw_level_is_serious(e, st->level)
+                   ? SW_STR("这户是监测户，要由乡镇或县里同意")
+                   : sw_arena_printf(&e->arena, "这户还是%.*s，要由乡镇或县里同意",
+                                     SW_STR_ARG(e->rules->level[st->level].label));
     if ((m->reason || a->event == ON_NOT_TRUE) && a->reason.n == 0 && a->reason_digit == 0)
         return SW_STR("要写明原因");
     if (verdict_of(a->event) != VERDICT_NONE && c->verdict != verdict_of(a->event) &&

@@ -6,6 +6,8 @@
  *     "not true" on a red case       needs a second person, and is never accepted for a range
  *     releasing an orange or red     needs the township or the county; so does a "not true" after
  *     household                      help has begun, which is a release by another name
+ *     such a "not true" about a      needs them too, at any level
+ *     monitored household
  */
 #include "engine/cases/cases_internal.h"
 
@@ -28,6 +30,11 @@ static bool is_serious_household(const struct sw_engine *e, const struct sw_case
 {
     return !e->ctx.is_legacy && !sw_is_area(c->subject) &&
            sw_level_is_serious(e, sw_subject_of(e, c->subject)->level);
+}
+
+static bool is_monitored(const struct sw_engine *e, const struct sw_case *c)
+{
+    return !e->ctx.is_legacy && sw_subject_of(e, c->subject)->monitored;
 }
 
 /* Checks whether the event would take a case that is still being worked on to a state in which it
@@ -87,18 +94,20 @@ bool sw_needs_confirmation(const struct sw_engine *e, const struct sw_case *c, u
     if (is_disputed(l, c->state))
         return is_red(e, c) && c->verdict == VERDICT_FALSE &&
                sw_is_same_person(e, by, c->verdict_by);
-    return is_red(e, c) ||
-           (is_serious_household(e, c) && !sw_is_above_village(roles) && has_help_begun(e, c));
+    return is_red(e, c) || ((is_serious_household(e, c) || is_monitored(e, c)) &&
+                            !sw_is_above_village(roles) && has_help_begun(e, c));
 }
 
 bool sw_needs_township(const struct sw_engine *e, const struct sw_case *c, enum sw_case_event event)
 {
     const struct sw_workflow *l = e->rules->workflow;
+    bool denies_found_need = c->state == l->confirming && c->verdict == VERDICT_TRUE;
 
-    if (!is_serious_household(e, c) || !would_end(l, c->state, event))
+    if (!(is_serious_household(e, c) || (denies_found_need && is_monitored(e, c))) ||
+        !would_end(l, c->state, event))
         return false;
     if (event == ON_NOT_TRUE)
-        return c->state == l->confirming && c->verdict == VERDICT_TRUE;
+        return denies_found_need;
     return event == ON_AGREED || event == ON_PROPOSED ||
            l->state[l->move[c->state][event].next].cleared;
 }
