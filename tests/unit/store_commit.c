@@ -1,18 +1,20 @@
-/* Tests the SQLite backend: reading back commits, write ownership, and rejected files. */
+/* Tests the SQLite backend: reading back commits, write ownership, and rejected files.
+ * With the URLs of empty PostgreSQL schemas as arguments, it runs the portable tests there. */
 #include "../../daemon/store/sqlite/sqlite.h"
 #include "../plain_db.h"
 #include "store_fixture.h"
 #include <fcntl.h>
 #include <sys/wait.h>
 
-static const struct sw_backend *const sqlite = &sw_backend_sqlite;
+static const struct sw_backend *backend = &sw_backend_sqlite;
 
 static void *open_db(struct sw_lease *lease)
 {
     struct sw_err err = {0};
     void *handle = NULL;
 
-    if (sqlite->open(&handle, db_path, lease, &err) != SW_OK)
+    if (backend->open(&handle, db_path, lease, &err) != SW_OK ||
+        (postgres_key[0] != '\0' && backend->move_key(handle, postgres_key, lease, &err) != SW_OK))
         note("%s", err.text);
     return handle;
 }
@@ -40,23 +42,23 @@ static void test_round_trip(void)
     bool all = true;
     void *h = open_db(&first);
 
-    is_int(first.epoch, 1);
+    ok(first.epoch > 0);
     is_int(first.pos, 0);
     is_int(strlen(first.id), 32);
     ok((first.key.k0 | first.key.k1) != 0);
     for (int64_t k = 0; k < 40; k++)
-        all &= batch_commit(h, 1, k, 0, &err) == SW_OK;
+        all &= batch_commit(h, first.epoch, k, 0, &err) == SW_OK;
     ok_named(all, "40 batches");
     ok_named(holds_exactly(h, 40), "are there");
-    sqlite->close(h);
+    backend->close(h);
     h = open_db(&second);
-    is_int(second.epoch, 2);
+    ok(second.epoch > first.epoch);
     is_int(second.pos, 120);
     is_str(sw_str(second.id), first.id);
     ok(second.key.k0 == first.key.k0 && second.key.k1 == first.key.k1);
     ok_named(holds_exactly(h, 40), "are there after opening again");
-    is_int(sqlite->idle(h, &err), SW_OK);
-    sqlite->close(h);
+    is_int(backend->idle(h, &err), SW_OK);
+    backend->close(h);
     remove_database();
 }
 
@@ -75,13 +77,13 @@ static void test_reads(void)
 
     for (int64_t k = 0; k < 4; k++)
         (void)!batch_commit(h, lease.epoch, k, 0, &err);
-    is_int(sqlite->read_log(h, 2, stop_at_five, &n, &err), SW_OK);
+    is_int(backend->read_log(h, 2, stop_at_five, &n, &err), SW_OK);
     is_int_named(n, 5, "stops on request");
-    is_int(sqlite->read_bundle(h, SW_STR("none"), &out, &err), SW_ENOTFOUND);
-    is_int(sqlite->read_bundle(h, SW_STR("digest"), &out, &err), SW_OK);
+    is_int(backend->read_bundle(h, SW_STR("none"), &out, &err), SW_ENOTFOUND);
+    is_int(backend->read_bundle(h, SW_STR("digest"), &out, &err), SW_OK);
     is_str(sw_buf_view(&out), "packed");
     sw_buf_free(&out);
-    sqlite->close(h);
+    backend->close(h);
     remove_database();
 }
 
@@ -94,28 +96,30 @@ static void test_fence(void)
 
     is_int(batch_commit(h, lease.epoch, 0, 0, &err), SW_OK);
     is_int_named(batch_commit(h, lease.epoch, 0, 0, &err), SW_EFENCED, "the same batch twice");
-    ok_named(strstr(err.text, "has another owner: epoch 1 at 3, here epoch 1 at 0") != NULL,
-             err.text);
-    is_int_named(ask("UPDATE part SET n_tick = 0 RETURNING pos"), 3, "and holds up nobody");
+    if (backend == &sw_backend_sqlite) {
+        ok_named(strstr(err.text, "has another owner: epoch 1 at 3, here epoch 1 at 0") != NULL,
+                 err.text);
+        is_int_named(ask("UPDATE part SET n_tick = 0 RETURNING pos"), 3, "and holds up nobody");
+    }
     is_int_named(batch_commit(h, lease.epoch, 1, 0, &err), SW_EIO, "then nothing more");
-    sqlite->close(h);
+    backend->close(h);
 
     h = open_db(&lease);
     is_int_named(batch_commit(h, lease.epoch - 1, 1, 0, &err), SW_EFENCED, "an epoch that is over");
-    sqlite->close(h);
+    backend->close(h);
 
     h = open_db(&lease);
     batch_make(&b, lease.epoch, 1, 0);
     b.in[1].seq = 7;
-    is_int_named(sqlite->commit(h, &b.commit, &err), SW_EBAD, "a gap in the numbers");
-    sqlite->close(h);
+    is_int_named(backend->commit(h, &b.commit, &err), SW_EBAD, "a gap in the numbers");
+    backend->close(h);
 
     h = open_db(&lease);
     ok_named(holds_exactly(h, 1), "nothing of all that stayed");
     batch_make(&b, lease.epoch, 1, 0);
     b.commit = (struct sw_commit){.epoch = lease.epoch, .old_pos = 3, .new_pos = 3};
-    is_int_named(sqlite->commit(h, &b.commit, &err), SW_OK, "upkeep without inputs");
-    sqlite->close(h);
+    is_int_named(backend->commit(h, &b.commit, &err), SW_OK, "upkeep without inputs");
+    backend->close(h);
     remove_database();
 }
 
@@ -130,7 +134,7 @@ static void test_bad_batches(void)
     void *h = open_db(&lease);
 
     (void)!batch_commit(h, lease.epoch, 0, 0, &err);
-    sqlite->close(h);
+    backend->close(h);
     for (size_t i = 0; i < SW_COUNTOF(ids) + 3; i++) {
         h = open_db(&lease);
         batch_make(&b, lease.epoch, 1, 0);
@@ -142,17 +146,17 @@ static void test_bad_batches(void)
             b.o.message = SW_STR("999-0");
         else
             b.m.number = 77;
-        all &= sqlite->commit(h, &b.commit, &err) == SW_EBAD;
-        sqlite->close(h);
+        all &= backend->commit(h, &b.commit, &err) == SW_EBAD;
+        backend->close(h);
     }
     ok_named(all, "bad ids, a step without case, a change without message: SW_EBAD");
     h = open_db(&lease);
     ok_named(holds_exactly(h, 1), "and nothing stays of them");
     batch_make(&b, lease.epoch, 1, 0);
     b.f.message = SW_STR("999-0");
-    is_int_named(sqlite->commit(h, &b.commit, &err), SW_OK,
+    is_int_named(backend->commit(h, &b.commit, &err), SW_OK,
                  "a delivery status for no message does no harm");
-    sqlite->close(h);
+    backend->close(h);
     remove_database();
 }
 
@@ -191,8 +195,8 @@ static void test_outbox(void)
     SET_ROWS(b.fx.messages, m, 3);
     o[0] = (struct sw_outbox_change){SW_STR("1-9"), SW_OUT_SENDING, 2, 99, SW_STR("no answer")};
     SET_ROWS(b.commit.outbox, o, 1);
-    is_int(sqlite->commit(h, &b.commit, &err), SW_OK);
-    is_int(sqlite->read_outbox(h, see_outbox, &seen, &err), SW_OK);
+    is_int(backend->commit(h, &b.commit, &err), SW_OK);
+    is_int(backend->read_outbox(h, see_outbox, &seen, &err), SW_OK);
     is_int(seen.n, 3);
     is_str(sw_str(seen.id[0]), "1-9");
     is_str(sw_str(seen.id[1]), "1-10");
@@ -207,12 +211,12 @@ static void test_outbox(void)
     o[1] = (struct sw_outbox_change){SW_STR("2-0"), SW_OUT_FINAL, 3, 0, {0}};
     b.commit = (struct sw_commit){.epoch = lease.epoch, .old_pos = 3, .new_pos = 3};
     SET_ROWS(b.commit.outbox, o, 2);
-    is_int(sqlite->commit(h, &b.commit, &err), SW_OK);
+    is_int(backend->commit(h, &b.commit, &err), SW_OK);
     seen.n = 0;
-    is_int(sqlite->read_outbox(h, see_outbox, &seen, &err), SW_OK);
+    is_int(backend->read_outbox(h, see_outbox, &seen, &err), SW_OK);
     is_int(seen.n, 1);
     is_str(sw_str(seen.id[0]), "1-10");
-    sqlite->close(h);
+    backend->close(h);
     remove_database();
 }
 
@@ -249,10 +253,10 @@ static void test_rejected_are_bounded(void)
         for (int64_t j = 0; j < ROWS; j++)
             row[j] = (struct sw_rejected_row){i * ROWS + j, SW_STR("zmq-sub"), SW_STR("not_json"),
                                               SW_STR("x"), .body = SW_STR("y")};
-        all &= sqlite->commit(h, &c, &err) == SW_OK;
+        all &= backend->commit(h, &c, &err) == SW_OK;
     }
     ok_named(all, "102 000 refused inputs");
-    is_int(sw_query_open(&q, db_path, &err), SW_OK);
+    is_int(open_reader(&q, &err), SW_OK);
     is_int(sw_query_rejected(q, &(struct sw_rejected_filter){.limit = 200000}, count_rejected, n,
                              &err),
            SW_OK);
@@ -261,7 +265,7 @@ static void test_rejected_are_bounded(void)
     is_int(sw_query_counts(q, see_refusals, &total, &err), SW_OK);
     is_int_named(total, 102000, "all of them are counted");
     sw_query_close(q);
-    sqlite->close(h);
+    backend->close(h);
     remove_database();
 }
 
@@ -283,24 +287,24 @@ static void test_rejected_bytes(void)
     SET_ROWS(c.rejected, row, ROWS);
     for (int64_t i = 0; i < 12; i++) {
         if (i == 5) {
-            sqlite->close(h);
+            backend->close(h);
             h = open_db(&lease);
         }
         c.epoch = lease.epoch;
         for (int64_t j = 0; j < ROWS; j++)
             row[j] = (struct sw_rejected_row){i * ROWS + j, SW_STR("http"), SW_STR("not_json"),
                                               SW_STR("x"), .body = {body, sizeof(body)}};
-        all &= sqlite->commit(h, &c, &err) == SW_OK;
+        all &= backend->commit(h, &c, &err) == SW_OK;
     }
     ok_named(all, "1 200 large refused inputs");
-    is_int(sw_query_open(&q, db_path, &err), SW_OK);
+    is_int(open_reader(&q, &err), SW_OK);
     is_int(sw_query_rejected(q, &(struct sw_rejected_filter){.limit = 200000}, count_rejected, n,
                              &err),
            SW_OK);
     is_int_named(n[0], KEPT, "the newest 64 MiB are kept");
     is_int(n[1], 12 * ROWS - KEPT);
     sw_query_close(q);
-    sqlite->close(h);
+    backend->close(h);
     remove_database();
 }
 
@@ -314,19 +318,19 @@ static void test_second_instance(void)
     pid_t child;
     int status = 0;
 
-    is_int(sqlite->open(&other, db_path, &lease, &err), SW_EBUSY);
+    is_int(backend->open(&other, db_path, &lease, &err), SW_EBUSY);
     snprintf(text, sizeof(text), "is in use by process %d;", (int)getpid());
     ok_named(strstr(err.text, text) != NULL, err.text);
     child = fork();
     if (child == 0)
-        _exit((int)sqlite->open(&other, db_path, &lease, &err));
+        _exit((int)backend->open(&other, db_path, &lease, &err));
     waitpid(child, &status, 0);
     is_int_named(WEXITSTATUS(status), SW_EBUSY, "nor from another process");
     is_int_named(batch_commit(h, 1, 0, 0, &err), SW_OK, "the first one works on");
-    sqlite->close(h);
+    backend->close(h);
     h = open_db(&lease);
     ok_named(h != NULL, "free again");
-    sqlite->close(h);
+    backend->close(h);
     remove_database();
 }
 
@@ -355,7 +359,7 @@ static void test_lock_dies_with_its_owner(void)
     waitpid(child, NULL, 0);
     h = open_db(&lease);
     ok_named(h != NULL && lease.epoch == 2 && lease.pos == 3, "the next one takes over at once");
-    sqlite->close(h);
+    backend->close(h);
     close(ready[0]);
     close(ready[1]);
     remove_database();
@@ -402,7 +406,7 @@ static int64_t put_task(void *h, const struct sw_lease *lease, int64_t k, struct
 
     batch_make(&b, lease->epoch, k, 0);
     SET_ROWS(b.fx.tasks, &t, 1);
-    return sqlite->commit(h, &b.commit, &err);
+    return backend->commit(h, &b.commit, &err);
 }
 
 /* A household has one open task per rule. Repeating it adds none, and it can reopen once
@@ -426,7 +430,7 @@ static void test_tasks(void)
     t.closed = 0;
     is_int(put_task(h, &lease, 4, t), SW_OK);
     is_int(ask("SELECT count(*) FROM task WHERE rule = 'R7'"), 2);
-    sqlite->close(h);
+    backend->close(h);
     remove_database();
 }
 
@@ -446,7 +450,7 @@ static void test_migrations(void)
     steps_of_later(failing, broken);
     for (int64_t k = 0; k < 4; k++)
         (void)!batch_commit(h, lease.epoch, k, 0, &err);
-    sqlite->close(h);
+    backend->close(h);
     is_int(ask("PRAGMA user_version"), today);
     is_int_named(migrate_with(failing, n, &err), SW_EBAD, "a step that fails");
     is_int_named(ask("PRAGMA user_version"), today + 1, "leaves the step before it");
@@ -457,7 +461,7 @@ static void test_migrations(void)
     is_int(ask("SELECT count(*) FROM cases WHERE village = '大溪镇石桥村'"), 2);
     is_int_named(migrate_with(later, n, &err), SW_OK, "once more: nothing to do");
 
-    is_int_named(sqlite->open(&h, db_path, &lease, &err), SW_EBAD, "a newer file is refused");
+    is_int_named(backend->open(&h, db_path, &lease, &err), SW_EBAD, "a newer file is refused");
     snprintf(text, sizeof(text), "has version %" PRId64 ", this program knows up to %" PRId64,
              today + 2, today);
     ok_named(strstr(err.text, text) != NULL, err.text);
@@ -496,7 +500,7 @@ static void test_version_1(void)
     is_int(ask("PRAGMA user_version"), (int64_t)sw_schema_version);
     is_int_named(ask("SELECT due FROM cases WHERE number = 100"), 0, "no deadline was said");
     is_int(batch_commit(h, lease.epoch, 0, 0, &err), SW_OK);
-    sqlite->close(h);
+    backend->close(h);
     is_int(sw_query_open(&q, db_path, &err), SW_OK);
     is_int(sw_query_case(q, 100, see_due, &due, &err), SW_OK);
     is_int_named(due, (T0 + 86400) * SW_SECOND, "the case was written with its deadline");
@@ -538,7 +542,7 @@ static void test_journal(void)
                      "a full journal is merged");
         ok_named(holds_exactly(h, k), "readers see the table with its journal");
     }
-    sqlite->close(h);
+    backend->close(h);
     is_int_named(ask("SELECT count(*) FROM case_score_journal"), 0, "closing merges it");
     is_int(ask("SELECT sum(number) FROM case_score"), -7);
     remove_database();
@@ -567,31 +571,31 @@ static void test_key(void)
     is_int(sw_db_open(&other, db_path, SQLITE_OPEN_READWRITE, NULL, 0, &err), SW_OK);
     is_int(sw_db_exec(&other, "BEGIN IMMEDIATE", &err), SW_OK);
     lease = first;
-    is_int_named(sqlite->move_key(h, file, &lease, &err), SW_EBUSY, "somebody else writes");
+    is_int_named(backend->move_key(h, file, &lease, &err), SW_EBUSY, "somebody else writes");
     ok_named(lease.has_key && same_key(&lease, &first), "the key is still there");
     is_int_named(access(file, F_OK), 0, "and in the file");
     sw_db_close(&other);
-    sqlite->close(h);
+    backend->close(h);
     is_int(ask("SELECT count(*) FROM meta WHERE name = 'key'"), 1);
 
     h = open_db(&lease);
-    is_int(sqlite->move_key(h, file, &lease, &err), SW_OK);
+    is_int(backend->move_key(h, file, &lease, &err), SW_OK);
     ok(!lease.has_key && same_key(&lease, &first));
     is_int(ask("SELECT count(*) FROM meta WHERE name = 'key'"), 0);
-    sqlite->close(h);
+    backend->close(h);
     h = open_db(&lease);
     ok_named(!lease.has_key && !same_key(&lease, &first), "the database does not know it any more");
-    is_int(sqlite->move_key(h, file, &lease, &err), SW_OK);
+    is_int(backend->move_key(h, file, &lease, &err), SW_OK);
     ok_named(same_key(&lease, &first), "the file does");
-    is_int_named(sqlite->move_key(h, NULL, &lease, &err), SW_EBAD, "no file is said");
+    is_int_named(backend->move_key(h, NULL, &lease, &err), SW_EBAD, "no file is said");
     unlink(file);
-    is_int_named(sqlite->move_key(h, file, &lease, &err), SW_EBAD, "no file is there");
+    is_int_named(backend->move_key(h, file, &lease, &err), SW_EBAD, "no file is there");
     ok_named(strstr(err.text, "test.key is missing") != NULL, err.text);
-    is_int_named(sqlite->move_key(h, "/proc/test.key", &first, &err), SW_EIO, "it cannot be made");
+    is_int_named(backend->move_key(h, "/proc/test.key", &first, &err), SW_EIO, "it cannot be made");
     ok(first.has_key);
-    sqlite->close(h);
+    backend->close(h);
     (void)ask("DELETE FROM meta WHERE name = 'key_print'");
-    is_int_named(sqlite->open(&h, db_path, &lease, &err), SW_EBAD, "neither key nor print");
+    is_int_named(backend->open(&h, db_path, &lease, &err), SW_EBAD, "neither key nor print");
     remove_database();
 }
 
@@ -608,7 +612,7 @@ static void test_strangers(void)
            SW_OK);
     is_int(sw_db_exec(&db, "CREATE TABLE recipe (name TEXT)", &err), SW_OK);
     sw_db_close(&db);
-    is_int(sqlite->open(&h, db_path, &lease, &err), SW_EBAD);
+    is_int(backend->open(&h, db_path, &lease, &err), SW_EBAD);
     ok_named(strstr(err.text, "database of another program") != NULL, err.text);
     is_int(sw_query_open(&q, db_path, &err), SW_EBAD);
     is_int_named(ask("SELECT journal_mode = 'delete' FROM pragma_journal_mode"), 1, "not touched");
@@ -617,13 +621,13 @@ static void test_strangers(void)
     fd = open(db_path, O_WRONLY | O_CREAT, 0600);
     (void)!write(fd, "this is a text file, not a database at all, and long enough to be read", 70);
     close(fd);
-    is_int(sqlite->open(&h, db_path, &lease, &err), SW_EBAD);
+    is_int(backend->open(&h, db_path, &lease, &err), SW_EBAD);
     is_int(sw_query_open(&q, db_path, &err), SW_EBAD);
     remove_database();
 
     is_int(sw_query_open(&q, db_path, &err), SW_ENOTFOUND);
-    is_int(sqlite->open(&h, "/nonexistent/x/test.db", &lease, &err), SW_EIO);
-    is_int_named(sqlite->open(&h, "/proc/test.db", &lease, &err), SW_EIO, "cannot be synced");
+    is_int(backend->open(&h, "/nonexistent/x/test.db", &lease, &err), SW_EIO);
+    is_int_named(backend->open(&h, "/proc/test.db", &lease, &err), SW_EIO, "cannot be synced");
     ok_named(strstr(err.text, "cannot be synced") != NULL, err.text);
 }
 
@@ -644,7 +648,7 @@ static void test_corrupt(void)
 
     for (int64_t k = 0; k < 60; k++)
         (void)!batch_commit(h, lease.epoch, k, 2000, &err);
-    sqlite->close(h);
+    backend->close(h);
     snprintf(copy, sizeof(copy), "%s/copy", folder);
     snprintf(command, sizeof(command), "cp '%s' '%s'", db_path, copy);
     is_int(system(command), 0);
@@ -662,9 +666,9 @@ static void test_corrupt(void)
         (void)!pwrite(fd, junk, sizeof(junk), (off_t)page * (off_t)sizeof(junk));
         close(fd);
         h = NULL;
-        refused += sqlite->open(&h, db_path, &lease, &err) == SW_EBAD;
+        refused += backend->open(&h, db_path, &lease, &err) == SW_EBAD;
         if (h != NULL)
-            sqlite->close(h);
+            backend->close(h);
     }
     is_int_named(refused, pages, "a page of junk is found wherever it is");
     remove_database();
@@ -682,23 +686,23 @@ static void test_corrupt_large(void)
 
     for (int64_t k = 0; k < 1100; k++)
         (void)!batch_commit(h, lease.epoch, k, 60000, &err);
-    sqlite->close(h);
+    backend->close(h);
     stat(db_path, &st);
     ok_named(st.st_size > 64 << 20, "more than 64 MiB");
     h = open_db(&lease);
     ok_named(h != NULL && lease.pos == 3300, "opens");
-    sqlite->close(h);
+    backend->close(h);
     is_int(ask("DELETE FROM event WHERE seq = 3300 RETURNING seq"), 3300);
-    is_int_named(sqlite->open(&h, db_path, &lease, &err), SW_EBAD, "the last input is missing");
+    is_int_named(backend->open(&h, db_path, &lease, &err), SW_EBAD, "the last input is missing");
     ok_named(strstr(err.text, "its log ends at 3299 instead of 3300") != NULL, err.text);
     is_int(ask("UPDATE part SET pos = 3299 RETURNING pos"), 3299);
     is_int(ask("DELETE FROM event WHERE seq = 3000 RETURNING seq"), 3000);
-    is_int_named(sqlite->open(&h, db_path, &lease, &err), SW_EBAD, "one of the last is missing");
+    is_int_named(backend->open(&h, db_path, &lease, &err), SW_EBAD, "one of the last is missing");
     memset(junk, 0xa5, sizeof(junk));
     fd = open(db_path, O_WRONLY);
     (void)!pwrite(fd, junk, sizeof(junk), sizeof(junk)); /* page 2: meta */
     close(fd);
-    is_int_named(sqlite->open(&h, db_path, &lease, &err), SW_EBAD, "a small table");
+    is_int_named(backend->open(&h, db_path, &lease, &err), SW_EBAD, "a small table");
     remove_database();
 }
 
@@ -718,7 +722,7 @@ static void test_checkpoints(void)
         longest = s->wal > longest ? s->wal : longest;
     }
     ok_named(longest >= 2048 && longest < 2098, "about 16 MiB and no more");
-    is_int(sqlite->idle(s, &err), SW_OK);
+    is_int(backend->idle(s, &err), SW_OK);
     is_int_named(s->copied, s->wal, "a quiet moment copies the rest");
 
     is_int(sw_db_open(&reader, db_path, SQLITE_OPEN_READONLY, NULL, 0, &err), SW_OK);
@@ -732,7 +736,7 @@ static void test_checkpoints(void)
     s->checkpoint_at = 0;
     is_int(batch_commit(s, lease.epoch, k++, 0, &err), SW_OK);
     ok_named(s->wal < 100, "and starts again when it has gone");
-    sqlite->close(s);
+    backend->close(s);
     remove_database();
 }
 
@@ -744,26 +748,34 @@ static void test_in_memory(void)
     void *h = NULL;
     bool all = true;
 
-    is_int(sqlite->open(&h, ":memory:", &lease, &err), SW_OK);
+    is_int(backend->open(&h, ":memory:", &lease, &err), SW_OK);
     for (int64_t k = 0; k < 20; k++)
         all &= batch_commit(h, lease.epoch, k, 0, &err) == SW_OK;
     ok(all);
-    is_int(sqlite->read_log(h, 0, census_input, &n, &err), SW_OK);
+    is_int(backend->read_log(h, 0, census_input, &n, &err), SW_OK);
     ok_named(n.inputs == 60 && !n.wrong, "a store in memory");
-    is_int(sqlite->idle(h, &err), SW_OK);
-    sqlite->close(h);
+    is_int(backend->idle(h, &err), SW_OK);
+    backend->close(h);
 }
 
-int main(void)
+int main(int argc, char **argv)
 {
+    static void (*const portable[])(void) = {
+        test_round_trip,           test_reads,         test_fence, test_bad_batches, test_outbox,
+        test_rejected_are_bounded, test_rejected_bytes};
+
+    SW_ASSERT(argc == 1 || argc == 1 + SW_COUNTOF(portable));
     make_folder();
-    test_round_trip();
-    test_reads();
-    test_fence();
-    test_bad_batches();
-    test_outbox();
-    test_rejected_are_bounded();
-    test_rejected_bytes();
+    for (size_t i = 0; i < SW_COUNTOF(portable); i++) {
+        if (argc > 1) {
+            snprintf(db_path, sizeof(db_path), "%s", argv[i + 1]);
+            snprintf(postgres_key, sizeof(postgres_key), "%s/%zu.key", folder, i);
+            backend = &sw_backend_postgres;
+        }
+        portable[i]();
+    }
+    if (argc > 1)
+        return done_testing();
     test_second_instance();
     test_lock_dies_with_its_owner();
     test_tasks();

@@ -16,6 +16,7 @@ enum { PER_BATCH = 3, T0 = 1700000000 };
 
 static char folder[512];
 static char db_path[600];
+static char postgres_key[600]; /* the key file if `db_path` is a URL, and otherwise empty */
 
 /* Removes the temporary folder with its contents. */
 static inline void remove_folder(void)
@@ -42,7 +43,17 @@ static inline void make_folder(void)
     atexit(remove_folder);
 }
 
-/* Removes the database and its side files. */
+/* Opens the database for reading. */
+static inline enum sw_code open_reader(struct sw_query **q, struct sw_err *err)
+{
+    enum sw_code rc = sw_query_open(q, db_path, err);
+
+    if (rc == SW_OK && postgres_key[0] != '\0')
+        sw_query_key_file(*q, postgres_key);
+    return rc;
+}
+
+/* Removes an SQLite database and its side files. */
 static inline void remove_database(void)
 {
     static const char *const suffix[] = {"", "-wal", "-shm", "-journal", ".lock"};
@@ -236,7 +247,7 @@ static inline enum sw_code batch_commit(void *handle, int64_t epoch, int64_t k, 
     enum sw_code rc;
 
     batch_make(&b, epoch, k, filler);
-    rc = sw_backend_sqlite.commit(handle, &b.commit, err);
+    rc = sw_backend_for(db_path)->commit(handle, &b.commit, err);
     free(b.filler);
     return rc;
 }
@@ -341,7 +352,7 @@ static inline void census_query(struct census *n, int64_t batches)
     struct sw_query *q = NULL;
     struct sw_err err;
 
-    if (sw_query_open(&q, db_path, &err) != SW_OK) {
+    if (open_reader(&q, &err) != SW_OK) {
         note("%s", err.text);
         n->wrong = true;
         return;
@@ -368,10 +379,10 @@ static inline bool holds_exactly(void *handle, int64_t batches)
     struct sw_err err = {0};
     bool good;
 
-    n.wrong |= sw_backend_sqlite.read_log(handle, 0, census_input, &n, &err) != SW_OK;
-    n.wrong |= sw_backend_sqlite.read_outbox(handle, census_waiting, &n, &err) != SW_OK;
-    n.wrong |= (sw_backend_sqlite.read_bundle(handle, SW_STR("digest"), &bundle, &err) == SW_OK) !=
-               (batches > 0);
+    n.wrong |= sw_backend_for(db_path)->read_log(handle, 0, census_input, &n, &err) != SW_OK;
+    n.wrong |= sw_backend_for(db_path)->read_outbox(handle, census_waiting, &n, &err) != SW_OK;
+    n.wrong |= (sw_backend_for(db_path)->read_bundle(handle, SW_STR("digest"), &bundle, &err) ==
+                SW_OK) != (batches > 0);
     census_query(&n, batches);
     sw_buf_free(&bundle);
     good = !n.wrong && n.inputs == batches * PER_BATCH && n.cases == (batches + 1) / 2 &&

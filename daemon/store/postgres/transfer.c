@@ -57,6 +57,10 @@ static const char create_indexes[] =
     " || ', ' || " KEY " || substr(sql, instr(sql, ')'))) || ';'"
     " FROM sqlite_schema WHERE type = 'index' AND tbl_name = ?1 AND sql IS NOT NULL";
 
+static const char create_references[] =
+    "SELECT format('ALTER TABLE %s ADD FOREIGN KEY (%s) REFERENCES %s;', ?1, \"from\", \"table\")"
+    " FROM pragma_foreign_key_list(?1)";
+
 /* A column of type ANY holds bytes in PostgreSQL. In SQLite, its empty values and those of `meta`
  * are texts. */
 enum { READ, WRITE };
@@ -203,6 +207,8 @@ static enum sw_code replace_tables(struct sw_db *lite, struct sw_db *pg, bool wi
         if (rc == SW_OK)
             rc = define(lite, create_indexes, table, pg, err);
     }
+    for (rest = sw_buf_view(&tables); rc == SW_OK && sw_str_split(&rest, ',', &table);)
+        rc = define(lite, create_references, table, pg, err);
     sw_buf_free(&tables);
     return rc;
 }
