@@ -14,6 +14,7 @@ enum { AHEAD = PG_PENDING_MAX };
 enum { AHEAD = 1 };
 #define PQenterPipelineMode(conn) 1
 #define PQpipelineSync(conn)      1
+#define PQsendFlushRequest(conn)  1
 #endif
 
 enum { OLDEST_SERVER = 120000, BINARY = 1 };
@@ -177,6 +178,12 @@ void sw_pg_send_prepared(struct sw_pg_connection *c, const char *name, const str
     if (can_send(c))
         note_sent(
             c, PQsendQueryPrepared(c->conn, name, v->n, v->value, v->length, v->is_binary, BINARY));
+}
+
+void sw_pg_flush(struct sw_pg_connection *c)
+{
+    if (c->pending > 0 && (!PQsendFlushRequest(c->conn) || PQflush(c->conn) != 0))
+        fail_lost(c);
 }
 
 void sw_pg_reset(struct sw_pg_connection *c)

@@ -49,6 +49,8 @@ void sw_pg_prepare(struct sw_pg_connection *c, const char *name, const char *sql
 /* Sends the prepared statement `name`. */
 void sw_pg_send_prepared(struct sw_pg_connection *c, const char *name,
                          const struct sw_pg_values *v);
+/* Has the server start on the statements sent, without waiting for it. */
+void sw_pg_flush(struct sw_pg_connection *c);
 /* Waits for all statements sent. Returns the last one's result in binary format, which the caller
  * frees with PQclear(), or NULL after a failure. */
 PGresult *sw_pg_wait(struct sw_pg_connection *c);

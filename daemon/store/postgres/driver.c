@@ -28,12 +28,14 @@ struct session {
      */
     int depth;
     bool is_writing;
-    unsigned scans; /* numbers the server's cursors */
+    unsigned scans;         /* numbers the server's cursors */
+    struct answer *awaited; /* the scan whose next portion is on its way, or NULL */
 };
 
 /* The rows of a running query. */
 struct answer {
     PGresult *rows;
+    PGresult *ahead; /* a scan's next portion, once it has been received */
     int next;
     bool is_scan;
     unsigned scan;
@@ -227,14 +229,33 @@ static void read_row(struct sw_store_cursor *u, struct answer *a)
     a->next++;
 }
 
+/* Asks for a scan's next portion, which the server prepares while the caller works. */
+static void request_portion(struct session *s, struct answer *a)
+{
+    sw_pg_send(&s->c, sw_arena_printf(&a->texts, "FETCH %d FROM c%u", PORTION, a->scan).p, NULL);
+    sw_pg_flush(&s->c);
+    s->awaited = a;
+}
+
+/* Receives the portion that is on its way, if any. Call it before sending anything else. */
+static void receive_portion(struct session *s)
+{
+    if (s->awaited != NULL)
+        s->awaited->ahead = sw_pg_wait(&s->c);
+    s->awaited = NULL;
+}
+
 static void fetch(struct session *s, struct answer *a)
 {
-    if (a->is_scan)
-        sw_pg_send(&s->c, sw_arena_printf(&a->texts, "FETCH %d FROM c%u", PORTION, a->scan).p,
-                   NULL);
+    if (a->is_scan && a->rows == NULL)
+        request_portion(s, a);
+    receive_portion(s);
     PQclear(a->rows);
-    a->rows = sw_pg_wait(&s->c);
+    a->rows = a->is_scan ? a->ahead : sw_pg_wait(&s->c);
+    a->ahead = NULL;
     a->next = 0;
+    if (a->is_scan && PQntuples(a->rows) == PORTION)
+        request_portion(s, a);
 }
 
 /* ---- running a statement ------------------------------------------------------------------ */
@@ -272,6 +293,7 @@ static void start(struct sw_store_cursor *u)
     struct session *s = db->handle;
     struct statement *st = db->stmt[u->query];
 
+    receive_portion(s);
     if (st == NULL)
         db->stmt[u->query] = st = statement_of(s, db->text[u->query]);
     if (s->depth == 0 && (s->c.has_failed || (s->c.role == PG_READER && sw_pg_is_lost(&s->c))))
@@ -325,10 +347,12 @@ enum sw_code sw_pg_end(struct sw_store_cursor *u, struct sw_err *err)
 
     if (a != NULL) {
         if (a->is_scan) {
+            receive_portion(s);
             sw_pg_send(&s->c, sw_arena_printf(&a->texts, "CLOSE c%u", a->scan).p, NULL);
             release(s);
         }
         PQclear(a->rows);
+        PQclear(a->ahead);
         sw_arena_free(&a->texts);
         free(a);
     }
@@ -347,6 +371,7 @@ static enum sw_code check(struct sw_db *db, const char *sql, struct sw_err *err)
     struct session *s = db->handle;
     const struct statement *st = statement_of(s, sql);
 
+    receive_portion(s);
     if (st->is.kind < PG_BEGIN)
         sw_pg_prepare(&s->c, "", st->is.sql, &(struct sw_pg_values){0});
     PQclear(sw_pg_wait(&s->c));
