@@ -137,6 +137,7 @@ static void take_step(struct milestone_scan *r, struct sw_store_cursor *u)
         return;
     while (r->cases.n <= number)
         *SW_ADD(r->cases) = (struct case_progress){0};
+    SW_ASSERT(r->cases.at != NULL);
     c = &r->cases.at[number];
     if (c->opened == 0)
         c->opened = day;
@@ -181,7 +182,7 @@ static enum sw_code read_coping(struct milestone_scan *r, struct sw_err *err)
     while (sw_cursor_next(&u)) {
         uint32_t number = (uint32_t)sw_get_int(&u);
 
-        if (number < r->cases.n)
+        if (r->cases.at != NULL && number < r->cases.n)
             r->cases.at[number].is_checked = true;
     }
     return sw_cursor_end(&u, err);

@@ -90,6 +90,7 @@ struct sw_str sw_measure_refusal(struct sw_engine *e, const struct sw_case *c,
 
 struct sw_str sw_measure_text(struct sw_engine *e, const struct sw_case *c, const struct sw_act *a)
 {
+    const bool must_fit = e->rules->workflow->move[c->state][a->event].fits;
     const struct sw_workflow_measure *m = listed(e, a);
     const struct sw_str provider = a->provider.n > 0 || m == NULL ? a->provider : m->provider;
     const struct sw_str remark = remark_of(a);
@@ -97,8 +98,7 @@ struct sw_str sw_measure_text(struct sw_engine *e, const struct sw_case *c, cons
     char yuan[SW_FEN_SIZE];
     char day[SW_DATE_SIZE];
 
-    if (provider.n == 0 && a->amount == 0 && a->delivered == 0 &&
-        (remark.n == 0 || !e->rules->workflow->move[c->state][a->event].fits))
+    if (provider.n == 0 && a->amount == 0 && a->delivered == 0 && (remark.n == 0 || !must_fit))
         return a->text;
     sw_buf_str(&out, m == NULL ? a->measure : m->label);
     if (a->amount > 0)
