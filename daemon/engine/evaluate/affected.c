@@ -6,11 +6,11 @@
 bool sw_has_rules(const struct sw_engine *e, uint32_t area, const struct sw_rule_set *rules)
 {
     enum sw_subject_kind kind = sw_subject_kind(e, AREA_BIT | area);
-    uint64_t any = 0;
 
-    for (size_t w = 0; kind < SUBJECT_KINDS && w < RULE_WORDS; w++)
-        any |= e->rules->of[kind].word[w] & (rules == NULL ? UINT64_MAX : rules->word[w]);
-    return any != 0;
+    if (kind >= SUBJECT_KINDS)
+        return false;
+    return rules == NULL ? !sw_rules_is_empty(&e->rules->of[kind])
+                         : sw_rules_overlap(&e->rules->of[kind], rules);
 }
 
 void sw_due_today(struct sw_engine *e, uint32_t subject, enum sw_removal gone)
