@@ -98,7 +98,7 @@ void sw_subject_hashes_put(struct sw_call *call, struct sw_hash_key key)
             add_person(&h, i, sw_intern_text(&r->idno, r->person[i].idno));
     }
     add_linked_numbers(&h, call->api->service);
-    /* The register's order would disclose which persons live together. */
+    /* Sort the hashes, because the register's order would disclose which persons live together. */
     if (h.all.n > 0)
         qsort(h.all.at, h.all.n, sizeof(uint64_t), by_bytes);
     sw_base64_put(&text, (struct sw_str){(const char *)h.all.at, h.all.n * sizeof(uint64_t)});

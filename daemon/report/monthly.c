@@ -9,7 +9,8 @@
 
 enum { COLUMNS_MAX = 32 };
 
-/* A table with a row for each tally and a column for each figure. */
+/* One table of the monthly report. A row is a group of households, such as a township, and a
+ * column is one figure. */
 struct table {
     const char *key, *title, *first_heading;
     const enum sw_figure *figures; /* ends with SW_FIGURES */

@@ -257,7 +257,8 @@ static void close_shares(struct table *t)
 
 /* ---- the report --------------------------------------------------------------------------- */
 
-/* Appends a CSV line for each event that did not simply reach its county. */
+/* Appends a CSV line for each event that was not sent, was refused, or matched no county or
+ * several. */
 static void put_exceptions(const struct table *t, const struct route_batch *b, struct sw_buf *out)
 {
     const char *const outcomes[ROUTE_OUTCOMES] = {

@@ -100,7 +100,8 @@ struct gathered {
  * event many times, so the start of each type in the history is looked up only once. */
 struct household {
     struct about of;
-    /* For each type of event, whether the household, or an area that contains it, may have any. */
+    /* For each type of event, whether the household, or an area that contains it, has any. If
+     * the areas' histories were not read, this is true for every type of area event. */
     bool *present;
     /* For each type of area event, the events of the areas that contain the household. An entry is
      * NULL until a rule reads that type. */

@@ -167,7 +167,8 @@ void sw_backtest_finish(struct sw_backtest *b, struct sw_backtest_result *result
 /* Writes the period, the amount of evidence, and the reasons for caution. */
 void sw_backtest_put_basis(const struct sw_backtest_result *r, const struct sw_backtest_plan *plan,
                            struct sw_jw *w);
-/* Writes the work and the families found, at index `value` of the curve (0 without a curve). */
+/* Writes the numbers of alerts, questions, visits and families found as JSON members. `value` is
+ * the index of one of the curve's parameter values, or 0 if there is no curve. */
 void sw_backtest_put_totals(const struct sw_backtest_result *r, size_t value, struct sw_jw *w);
 /* Writes the list "families", which compares two results, or one with itself, for each family. */
 void sw_backtest_put_families(const struct sw_backtest_result *tested,

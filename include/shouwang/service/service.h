@@ -240,7 +240,8 @@ const struct sw_engine *sw_service_engine(const struct sw_service *p);
  * a large county's change of rules. No input is taken meanwhile, and sw_service_engine() returns a
  * stand-in with the rules and the time, but without the register, cases or messages. */
 bool sw_service_is_rebuilding(const struct sw_service *p);
-/* Checks whether that is for an erasure or purge, which takes as long as reading the log. */
+/* Checks whether the engine is being loaded again from the whole log, after an erasure or a
+ * retention purge. Unlike sw_service_is_rebuilding(), it is false during a change of rules. */
 bool sw_service_is_reading_log(const struct sw_service *p);
 /* Checks whether a commit or a rebuild has made no progress for 90 seconds, although the disk is
  * not known to be full. */
