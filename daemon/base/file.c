@@ -74,8 +74,9 @@ enum sw_code sw_file_secret(const char *path, struct sw_buf *out, struct sw_err 
         return fail_errno(err, path);
     if (fstat(fd, &st) != 0)
         rc = fail_errno(err, path);
-    else if ((st.st_mode & (S_IROTH | S_IWOTH)) != 0)
-        rc = sw_fail(err, SW_EINVALID, _("%s: everybody may read this secret; chmod 600 it"), path);
+    else if (!S_ISDIR(st.st_mode) && (st.st_mode & (S_IROTH | S_IWOTH)) != 0)
+        rc = sw_fail(err, SW_EINVALID,
+                     _("%s: everybody may read this secret; run chmod o-rw on it"), path);
     else
         rc = read_fd(fd, path, 65536, out, err);
     close(fd);

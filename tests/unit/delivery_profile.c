@@ -345,8 +345,11 @@ static void test_config(void)
     help_write("secret", "hunter2\nsecond line\n", 0644);
     sw_buf_printf(&open_file, "gw: {profile: p, secrets: {key_file: %s/secret}}\n", help_folder);
     ok(help_gateways(open_file.p, help_folder, &out) == NULL);
-    ok(strstr(out.p, "everybody may read this secret") != NULL);
-    help_write("secret", "hunter2\nsecond line\n", 0600);
+    ok(strstr(out.p, "everybody may read this secret; run chmod o-rw") != NULL);
+    sw_buf_clear(&out);
+    ok(help_gateways("gw: {profile: p, secrets: {key_file: /etc}}\n", help_folder, &out) == NULL);
+    ok_named(strstr(out.p, "Is a directory") != NULL, "a folder is not blamed on its mode");
+    help_write("secret", "hunter2\nsecond line\n", 0640);
     g = help_gateways(open_file.p, help_folder, NULL);
     ok_named(g != NULL && !sw_gateways_lack_credentials(g), "a secret from its file");
     help_remove("secret");
