@@ -457,11 +457,8 @@ void sw_send_to_applicant(struct sw_engine *e, struct sw_str phone, uint32_t ind
                           struct sw_str body)
 {
     /* Delivery is tracked under the phone's id among the register's texts. */
-    const uint32_t id = sw_intern_add(&e->registry.texts, phone);
-    /* If the applicant is also a cadre, the next reply must not count as an answer on this case. */
-    const bool has_case = index != SW_NONE && sw_number_cadre(e, id) == SW_NONE;
-
-    send(e, has_case ? sw_case_number(e, index) : 0, "applicant",
+    sw_intern_add(&e->registry.texts, phone);
+    send(e, index == SW_NONE ? 0 : sw_case_number(e, index), "applicant",
          e->rules->routing.channel[0].gateway, phone, sw_sms_prefix(e, body, SMS_TWO),
          ALERT_LIFETIME);
 }
