@@ -16,7 +16,7 @@ static enum sw_verdict expects_reply(const struct sw_engine *e, struct sw_arena 
         return SW_VERDICT_ACCEPTED;
     if (sw_is_pseudonym(from) &&
         sw_unhandled_has_capacity(
-            e, from, sw_classify_stranger(arena, e->rules, sw_json_text(reply, "text"))))
+            e, from, sw_classify_stranger(e, arena, from, sw_json_text(reply, "text"))))
         return SW_VERDICT_ACCEPTED;
     *why = SW_REFUSED_UNKNOWN_SUBJECT;
     sw_fail(err, SW_ENOTFOUND,

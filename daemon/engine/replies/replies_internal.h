@@ -49,6 +49,23 @@ void sw_application_send(struct sw_engine *e, const struct sw_application *a,
  * listed or the day's budget is spent. */
 void sw_call_for_help_answer(struct sw_engine *e, struct sw_str phone);
 
+/* ---- objections.c ------------------------------------------------------------------------- */
+
+/* Reads a cadre's reply as an objection to a public notice: perhaps a case number, the digit or a
+ * word for "objection", and any reason. With `may_be_reason`, a reason alone is enough if the
+ * sender was asked for one. Fills in *answer and returns the case's index. Returns SW_NONE if the
+ * reply has another form, or its case is not on public notice. */
+uint32_t sw_notice_objection_read(struct sw_engine *e, uint32_t phone, struct sw_str text,
+                                  bool may_be_reason, struct sw_reply_answer *answer);
+/* Checks whether the text has a word such as "不同意" (I disagree). */
+bool sw_has_objection_word(struct sw_str text);
+/* Checks whether the phone was sent a message about the result of an application: as the family of
+ * the case `index`, or in any role if that is SW_NONE. */
+bool sw_phone_got_result(const struct sw_engine *e, struct sw_str phone, uint32_t index);
+/* Checks whether a cadre's reply objects to the result of their own family's application, which was
+ * the last case in a message to them. A reply that begins with a number never does. */
+bool sw_cadre_objects_as_family(struct sw_engine *e, uint32_t phone, struct sw_str text);
+
 /* ---- unhandled.c -------------------------------------------------------------------------- */
 
 /* Checks whether an unhandled reply is a cadre's report about another family. */
@@ -57,10 +74,10 @@ static inline bool sw_unhandled_is_report(const struct sw_unhandled_reply *u)
     return u->why == UNHANDLED_OTHER || u->why == UNHANDLED_LEAD;
 }
 
-/* Classifies a text from an unknown number: UNHANDLED_HELP for a call for help, and
+/* Classifies a text from an unknown number: UNHANDLED_HELP for a call for help or an objection, and
  * UNHANDLED_STRANGER for anything else. `arena` is used as scratch memory. */
-enum sw_unhandled_reason sw_classify_stranger(struct sw_arena *arena, const struct sw_ruleset *rs,
-                                              struct sw_str text);
+enum sw_unhandled_reason sw_classify_stranger(const struct sw_engine *e, struct sw_arena *arena,
+                                              struct sw_str phone, struct sw_str text);
 /* Checks whether the list of unhandled replies would accept another one from this phone with this
  * reason. */
 bool sw_unhandled_has_capacity(const struct sw_engine *e, struct sw_str phone,

@@ -497,6 +497,40 @@ static bool keep_from_cases(const struct dialogue *t, const struct sw_mentions *
     return true;
 }
 
+/* Applies a reply that objects to a public notice, and also lists it if it may mention another
+ * family. `parsed` holds the `n` answers that the general parser found. Returns false, changing
+ * nothing, if the reply is no such objection or may be meant for another case. */
+static bool object_to_notice(const struct dialogue *t, const struct sw_mentions *m,
+                             enum sw_aside aside, const struct sw_reply_answer *parsed, size_t n)
+{
+    struct sw_engine *e = t->e;
+    struct sw_reply_answer objection;
+    const uint32_t index = sw_notice_objection_read(e, t->phone, t->text, m->has_other, &objection);
+    bool names_other_case = false;
+
+    if (index == SW_NONE)
+        return false;
+    for (size_t i = 0; i < n; i++)
+        names_other_case |=
+            parsed[i].from != sw_case_number(e, index) && is_own_case(t, parsed[i].from);
+    for (uint32_t i = 0; i < m->n_own; i++)
+        names_other_case |= m->own[i] != index;
+    if (objection.from == 0 && (names_other_case || aside == ASIDE_LAST))
+        return false;
+    if (names_other_case && !m->has_other && m->n_own == 0)
+        return false; /* The reply is a plain list of answers by case number. */
+    apply_answer(t, index, &objection);
+    if (m->has_other || names_other_case)
+        sw_unhandled_add(e, sw_registry_text(&e->registry, t->phone), t->text, UNHANDLED_OTHER);
+    return true;
+}
+
+static void queue_confirmations(const struct dialogue *t)
+{
+    for (uint32_t i = t->cadre; i != SW_NONE; i = t->e->registry.cadre[i].next_same_phone)
+        sw_confirmation_queue(t->e, i);
+}
+
 static void handle(const struct dialogue *t)
 {
     struct sw_reply_answer *answer =
@@ -518,6 +552,10 @@ static void handle(const struct dialogue *t)
     m = sw_mentions_find(t->e, t->phone, unsigned_text(t));
     text = sw_vote_to_digits(t->e, t->phone, with_numbers(t, &m, &unsure), &rest_copes);
     n = sw_reply_parse(&t->e->arena, t->e->rules, text, is_own_case, t, answer);
+    if (object_to_notice(t, &m, aside, answer, n)) {
+        queue_confirmations(t);
+        return;
+    }
     if (keep_from_cases(t, &m, aside, answer, n))
         return;
     if (stage_of(t) == DIALOGUE_SET_ASIDE)
@@ -529,8 +567,7 @@ static void handle(const struct dialogue *t)
         answer[i].sure = answer[i].sure && !(unsure && answer[i].from == 0);
         handle_answer(t, &answer[i]);
     }
-    for (uint32_t i = t->cadre; i != SW_NONE; i = t->e->registry.cadre[i].next_same_phone)
-        sw_confirmation_queue(t->e, i);
+    queue_confirmations(t);
 }
 
 /* Checks whether the gateway has delivered a reply with this id recently, and remembers the id. A
@@ -556,7 +593,7 @@ static bool is_repeated(struct sw_engine *e, const struct sw_json *body)
 enum sw_verdict sw_reply_apply(struct sw_engine *e, const struct sw_input *in)
 {
     struct sw_json *body;
-    struct sw_str from;
+    struct sw_str from, text;
     uint32_t cadre;
 
     if (sw_json_parse(&e->arena, in->body, &body, e->ctx.err) != SW_OK) {
@@ -564,6 +601,7 @@ enum sw_verdict sw_reply_apply(struct sw_engine *e, const struct sw_input *in)
         return SW_VERDICT_REJECTED;
     }
     from = sw_json_text(body, "from");
+    text = sw_json_text(body, "text");
     if (is_repeated(e, body))
         return SW_VERDICT_DUPLICATE;
     /* When the log is replayed, only the reply's id has to be remembered. Its results are loaded
@@ -571,16 +609,14 @@ enum sw_verdict sw_reply_apply(struct sw_engine *e, const struct sw_input *in)
     if (e->ctx.replaying)
         return SW_VERDICT_ACCEPTED;
     cadre = sw_registry_phone(&e->registry, from);
-    if (cadre == SW_NONE) {
-        struct sw_str text = sw_json_text(body, "text");
-        enum sw_unhandled_reason why = sw_classify_stranger(&e->arena, e->rules, text);
+    if (cadre == SW_NONE || sw_cadre_objects_as_family(e, e->registry.cadre[cadre].phone, text)) {
+        enum sw_unhandled_reason why = sw_classify_stranger(e, &e->arena, from, text);
 
         if (sw_unhandled_add(e, from, text, why) && why == UNHANDLED_HELP)
             sw_call_for_help_answer(e, from);
         return SW_VERDICT_ACCEPTED;
     }
     sw_phone_answered(e, e->registry.cadre[cadre].phone);
-    handle(
-        &(struct dialogue){e, e->registry.cadre[cadre].phone, cadre, sw_json_text(body, "text")});
+    handle(&(struct dialogue){e, e->registry.cadre[cadre].phone, cadre, text});
     return SW_VERDICT_ACCEPTED;
 }

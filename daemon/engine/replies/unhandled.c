@@ -37,15 +37,18 @@ void sw_unhandled_remove(struct sw_engine *e, uint32_t position)
     memmove(u, u + 1, (--e->replies->unhandled.n - position) * sizeof(*u));
 }
 
-enum sw_unhandled_reason sw_classify_stranger(struct sw_arena *arena, const struct sw_ruleset *rs,
-                                              struct sw_str text)
+enum sw_unhandled_reason sw_classify_stranger(const struct sw_engine *e, struct sw_arena *arena,
+                                              struct sw_str phone, struct sw_str text)
 {
     struct sw_reply_answer *answer = SW_ARENA_ARRAY(arena, struct sw_reply_answer, ANSWERS_MAX);
 
-    /* The poster and the message with an application's result ask for the first two words. */
-    if (sw_has_word(text, "求助 异议 申报 救助"))
+    /* The poster asks for the word "求助" (help). */
+    if (sw_has_word(text, "求助 申报 救助") || sw_has_objection_word(text))
         return UNHANDLED_HELP;
-    sw_reply_parse(arena, rs, text, sw_no_own_cases, NULL, answer);
+    sw_reply_parse(arena, e->rules, text, sw_no_own_cases, NULL, answer);
+    /* After a result, anything but thanks may be an objection. */
+    if (answer[0].means != ON_ACKNOWLEDGED && sw_phone_got_result(e, phone, SW_NONE))
+        return UNHANDLED_HELP;
     return answer[0].digit == NO_DIGIT && answer[0].means == ON_NEEDS_HELP ? UNHANDLED_HELP
                                                                            : UNHANDLED_STRANGER;
 }
