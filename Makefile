@@ -343,6 +343,7 @@ soak: all county $(sql) $(addprefix $(B)/tests/,unit/rule_rollback unit/mutants 
 	KILLS=200 EVENTS=20000 SHOUWANG_BUILD=$(abspath $(B)) tests/crash/kill.t
 	KILLS=100 SHOUWANG_BUILD=$(abspath $(B)) tests/crash/kill-shipped-rules.t
 	KILLS=40 EVENTS=8000 SHOUWANG_BUILD=$(abspath $(B)) tests/crash/disk.t
+	SEVERE_FLOOD=1 SHOUWANG_BUILD=$(abspath $(B)) tests/e2e/apply.t
 	@.ci/packages lint
 	tests/lint/tidy $(B) 225000
 

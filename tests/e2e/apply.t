@@ -1,6 +1,7 @@
 #!/bin/bash
 # Tests the public form under attack: 10 000 hostile applications open no case, reveal nothing, stay
-# within the configured number of messages, and do not block a real application.
+# within the configured number of messages, and do not block a real application. With
+# SEVERE_FLOOD=1 (make soak), the flood goes on to 50 000.
 . "$(dirname "$0")/lib.sh"
 . "$top/tests/e2e/pages.sh"
 . "$top/tests/e2e/two_townships.sh"
@@ -43,7 +44,7 @@ echo "#" $(sort "$work/statuses" | uniq -c)
 is "$(wc -l <"$work/statuses") $(sort -u "$work/statuses" | xargs)" "10000 303 422 429" \
     "10 000 hostile applications are stored or refused, and no response names anybody"
 ok $(($(grep -c 429 "$work/statuses") < 970)) "one address gets 30 of its 1 000 through"
-receipt() { curl -si "$pages$(apply "$1" 13900139005)" | sed '/^Date:/d; s/申报号 [0-9]*//'; }
+receipt() { curl -si "$pages$(from= apply "$1" 13900139005)" | sed '/^Date:/d; s/申报号 [0-9]*//'; }
 is "$(receipt 张三)" "$(receipt 查无此人)" "a registered name and an unknown one get the same receipt"
 is "$(work_done)" "$before" "they open no case, and alert no cadre"
 becomes 20 "they get the configured number of codes" count 验证码
@@ -63,6 +64,22 @@ is "$(listed unconfirmed '.items[] | select(.household == "H100422") | .applicat
     "the real application from within the flood is on the office's first page"
 shouwang application accept "$real" --by 周专干 >"$work/accept.log" 2>&1
 becomes 1 "once it is accepted, the cadre is sent" count 李四自己申报困难 13800138001
+
+# ---- the form stays open -------------------------------------------------------------------------
+statuses() { # statuses COUNT ADDRESS [VILLAGE]: applies COUNT times, and counts each HTTP status
+    curl -sZ --no-progress-meter -w '\nstatus %{http_code}\n' -H "X-Forwarded-For: $2" \
+        -d "village=${3:-610999101201}&kind=ill&name=假名" "$pages/apply?n=[1-$1]" |
+        grep -oP '^status \K\d+' | sort | uniq -c | xargs
+}
+is "$(statuses 5 198.51.100.1)" "3 303 2 429" "during a flood, a network may still send three"
+if [ -n "${SEVERE_FLOOD:-}" ]; then
+    missing=$((50000 - $(listed unconfirmed .total)))
+    is "$(statuses $missing '')" "$missing 303" "50 000 unconfirmed applications are taken"
+    like "$(statuses 100 '')" " 429" "then the flooded village is rationed"
+    is "$(statuses 1 198.51.100.2 610999102201)" "1 303" "and another village can still apply"
+fi
+
+# ---- cleaning up ---------------------------------------------------------------------------------
 dismiss() { shouwang application dismiss 610999000000 --through 99999 --by 周专干 --reason 乱填 "$@" >"$work/dismiss.log" 2>&1; }
 dismiss
 is "$(listed unconfirmed .total)" 2001 "one command sets aside those that match no household"

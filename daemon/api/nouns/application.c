@@ -9,6 +9,11 @@
 
 enum { NAME_CHARACTERS = 20, TEXT_CHARACTERS = 100 };
 
+/* A flood never closes the form. As unconfirmed applications pile up, the daily allowances shrink
+ * instead: first each network's, which still leaves enough for a family, and at last each
+ * village's, because every application takes about 1 KiB of memory. */
+enum { FLOOD = 5000, FLOOD_PER_NETWORK = 3, SEVERE_FLOOD = 50000, SEVERE_FLOOD_PER_VILLAGE = 24 };
+
 /* ---- the public form ---------------------------------------------------------------------- */
 
 /* Returns what is wrong with a form, or NULL. Stores the digits of its phone number in `phone`. */
@@ -30,13 +35,30 @@ static const char *fault_of(const struct sw_engine *e, const struct sw_applicati
     return NULL;
 }
 
-/* Counts an application against the allowance of the caller's network. Without the client's
- * address there is none, because all families behind the proxy would share it. */
-static bool take_allowance(struct sw_call *call)
+/* Counts an application against the allowances of the caller's network. Without the client's
+ * address there are none, because all families behind the proxy would share them. */
+static bool take_network_allowance(struct sw_call *call)
 {
-    return call->address.n == 0 ||
-           sw_limit_take(call, sw_limit(call, sw_applications_per_network(sw_call_engine(call)),
-                                        SW_DAY, "applications %s", sw_limit_network(call)));
+    const struct sw_engine *e = sw_call_engine(call);
+    const char *network;
+
+    if (call->address.n == 0)
+        return true;
+    network = sw_limit_network(call);
+    if (sw_unconfirmed_applications(e) >= FLOOD &&
+        !sw_limit_take(call, sw_limit(call, FLOOD_PER_NETWORK, SW_DAY, "flood from %s", network)))
+        return false;
+    return sw_limit_take(
+        call, sw_limit(call, sw_applications_per_network(e), SW_DAY, "applications %s", network));
+}
+
+static bool take_village_allowance(struct sw_call *call, struct sw_str village)
+{
+    const struct sw_engine *e = sw_call_engine(call);
+
+    return sw_unconfirmed_applications(e) < SEVERE_FLOOD ||
+           sw_limit_take(call, sw_limit(call, SEVERE_FLOOD_PER_VILLAGE, SW_DAY, "flood in %u",
+                                        sw_registry_area(sw_engine_registry(e), village)));
 }
 
 enum sw_status sw_application_submit(struct sw_call *call, struct sw_application_form form,
@@ -49,7 +71,7 @@ enum sw_status sw_application_submit(struct sw_call *call, struct sw_application
         *answer = sw_str(fault);
         return SW_STATUS_INVALID;
     }
-    if (sw_applications_are_full(sw_call_engine(call)) || !take_allowance(call)) {
+    if (!take_network_allowance(call) || !take_village_allowance(call, form.village)) {
         *answer = sw_str(_("There are too many applications, so this one was not recorded. Try "
                            "another network, or ask a village cadre."));
         return SW_STATUS_TOO_MANY_REQUESTS;

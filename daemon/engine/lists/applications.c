@@ -49,9 +49,9 @@ static void put_row(struct sw_engine *e, const struct sw_application *a, struct 
     SW_PUT_ROW(w, columns, ROW);
 }
 
-/* The parts of a list, in order. Sending one name again and again therefore cannot push another
- * family off the first page. */
-enum part { FIRST_OF_HOUSEHOLD, NAMESAKES, UNKNOWN_NAME, REPEATED, PARTS };
+/* The parts of a list, in order. Further applications for the same household come last, so that
+ * repeating one name cannot push another family off the first page. */
+enum part { FIRST_OF_HOUSEHOLD, NAMESAKES, UNKNOWN_NAME, REPEATED, NOT_LISTED };
 
 /* Returns the part to which an application belongs, and marks its household in `is_seen`. */
 static enum part part_of(const struct sw_application *a, bool *is_seen)
@@ -78,19 +78,23 @@ uint32_t sw_viewer_applications(const struct sw_engine *e, const struct sw_viewe
         sw_str_is(filter->state, sw_application_states[APPLICATION_WAITING]);
     uint32_t n, total = 0;
     const struct sw_application *all = sw_applications(e, &n);
+    bool *is_seen = SW_ARENA_ARRAY(&view->arena, bool, sw_household_count(e) + 1);
+    uint8_t *parts = SW_ARENA_ARRAY(&view->arena, uint8_t, n + 1);
 
-    for (enum part part = 0; part < PARTS; part++) {
-        bool *is_seen = SW_ARENA_ARRAY(&view->arena, bool, sw_household_count(e) + 1);
+    for (uint32_t i = 0; i < n; i++) {
+        const struct sw_application *a = &all[is_oldest_first ? i : n - 1 - i];
+        const bool is_listed =
+            is_selected(a, filter) &&
+            (sw_viewer_permissions_in(e, v, sw_application_area(e, a)) & SW_PERMISSION_MANAGE) != 0;
 
+        parts[i] = (uint8_t)(is_listed ? part_of(a, is_seen) : NOT_LISTED);
+    }
+    for (enum part part = 0; part < NOT_LISTED; part++) {
         for (uint32_t i = 0; i < n; i++) {
-            const struct sw_application *a = &all[is_oldest_first ? i : n - 1 - i];
-
-            if (!is_selected(a, filter) || part_of(a, is_seen) != part ||
-                (sw_viewer_permissions_in(e, v, sw_application_area(e, a)) &
-                 SW_PERMISSION_MANAGE) == 0)
+            if (parts[i] != part)
                 continue;
             if (total >= filter->skip && total - filter->skip < filter->most)
-                put_row(view, a, w);
+                put_row(view, &all[is_oldest_first ? i : n - 1 - i], w);
             total++;
         }
     }

@@ -7,10 +7,7 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
 
-enum {
-    UNCONFIRMED_MAX = 20000, /* bounds the memory and disk that strangers can take */
-    CODES_PER_PHONE = 2      /* in 24 hours */
-};
+enum { CODES_PER_PHONE = 2 /* in 24 hours */ };
 
 const char *const sw_application_states[] = {"unconfirmed", "waiting",   "accepted",
                                              "closed",      "dismissed", NULL};
@@ -213,9 +210,9 @@ int32_t sw_applications_per_network(const struct sw_engine *e)
                : e->rules->sending.applications.per_network;
 }
 
-bool sw_applications_are_full(const struct sw_engine *e)
+uint32_t sw_unconfirmed_applications(const struct sw_engine *e)
 {
-    return e->replies->n_unconfirmed >= UNCONFIRMED_MAX;
+    return e->replies->n_unconfirmed;
 }
 
 uint32_t sw_last_application(const struct sw_engine *e)
@@ -251,7 +248,7 @@ enum sw_verdict sw_application_add(struct sw_engine *e, const struct sw_envelope
     if (sw_json_text(env->data, "name").n == 0)
         return sw_refuse(e, SW_REFUSED_MISSING_FIELD, _("%.*s: the field %s is missing"),
                          SW_STR_ARG(env->type), "name");
-    if (sw_applications_per_network(e) == 0 || sw_applications_are_full(e))
+    if (sw_applications_per_network(e) == 0)
         return sw_refuse(e, SW_REFUSED_CONFLICT,
                          _("no application can be taken now; please ask a village cadre"));
     a = add(e, village, sw_json_text(env->data, "kind"));

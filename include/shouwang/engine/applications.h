@@ -34,8 +34,8 @@
 /* Returns how many applications one network may send in a day, or 0 if the county takes none: its
  * rules do not provide for them, or it has not gone live. */
 int32_t sw_applications_per_network(const struct sw_engine *e);
-/* Checks whether so many unconfirmed applications wait that another would be refused. */
-bool sw_applications_are_full(const struct sw_engine *e);
+/* Returns the number of applications in the state "unconfirmed". */
+uint32_t sw_unconfirmed_applications(const struct sw_engine *e);
 /* Checks whether `code` is the code of a village, that is, of an area that has households. */
 bool sw_is_village(const struct sw_engine *e, struct sw_str code);
 /* Writes the list "villages", as {"code", "name"}: those within the area with this code, or all if
