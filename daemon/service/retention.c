@@ -1,5 +1,5 @@
 /* retention.c - the monthly purge of data whose retention period has ended (`keep:` in schema.yaml
- * for events, and in cases.yaml for cases).
+ * for events, and in cases.yaml for cases), and of applications that were dismissed as abuse.
  *
  * A purge begins at the first midnight of each month and after each start. It deletes up to a
  * thousand log rows per commit, interleaved with other work. If any rows were deleted, the engine
@@ -54,8 +54,11 @@ static void add_purge(struct sw_service *p, struct batch *b)
         SW_ARENA_ARRAY(&b->arena, struct sw_retention_limit, s->n_streams + SW_COUNTOF(of_cases));
     size_t n = 0;
 
-    b->purge = (struct sw_purge){
-        .month = month_text(today, &b->arena), .after = p->purged_to, .redact = redact_json};
+    b->purge = (struct sw_purge){.month = month_text(today, &b->arena),
+                                 .after = p->purged_to,
+                                 .redact = redact_json,
+                                 .applications = sw_expired_applications_before(p->engine),
+                                 .key = p->lease.key};
     if (keep > 0)
         b->purge.cases = sw_zone_midnight(s->zone, sw_retention_start(today, keep));
     for (size_t i = 0; i < SW_COUNTOF(of_cases) && keep > 0; i++)
@@ -68,7 +71,7 @@ static void add_purge(struct sw_service *p, struct batch *b)
     }
     b->purge.types.at = types;
     b->purge.types.n = n;
-    b->purges = n > 0;
+    b->purges = n > 0 || b->purge.applications != 0;
 }
 
 bool sw_service_purge(struct sw_service *p)

@@ -10,7 +10,7 @@
 #define MORNING (9 * 3600 * SW_SECOND)
 enum {
     REASON_CHARACTERS = 50, /* so that the way to object still fits into two SMS */
-    DISMISSED_DAYS = 90     /* how long a dismissed application can still be accepted */
+    DISMISSED_DAYS = 90     /* the least age at which a dismissed application is purged */
 };
 
 const char *const sw_application_result_labels[] = {[RESULT_NONE] = "",
@@ -196,10 +196,37 @@ static void remind_offices(struct sw_engine *e)
 
 /* ---- the daily round ---------------------------------------------------------------------- */
 
-static bool has_expired(const struct sw_engine *e, const struct sw_application *a)
+static sw_time dismissed_cutoff(const struct sw_engine *e)
 {
-    const int32_t keep =
-        a->state == APPLICATION_DISMISSED ? DISMISSED_DAYS : sw_ruleset_case_retention(e->rules);
+    return sw_zone_midnight(e->rules->schema->zone, sw_retention_start(e->today, DISMISSED_DAYS));
+}
+
+/* Marks old dismissed applications for the monthly purge, which deletes each together with its
+ * logged form. */
+static void expire_dismissed(struct sw_engine *e)
+{
+    const sw_time cutoff = dismissed_cutoff(e);
+
+    for (uint32_t i = 0; i < e->replies->applications.n; i++) {
+        const struct sw_application *a = &e->replies->applications.at[i];
+
+        if (a->state == APPLICATION_DISMISSED && a->at < cutoff)
+            sw_application_edit(e, a)->state = APPLICATION_EXPIRED;
+    }
+}
+
+sw_time sw_expired_applications_before(const struct sw_engine *e)
+{
+    for (uint32_t i = 0; i < e->replies->applications.n; i++) {
+        if (e->replies->applications.at[i].state == APPLICATION_EXPIRED)
+            return dismissed_cutoff(e);
+    }
+    return 0;
+}
+
+static bool is_past_case_retention(const struct sw_engine *e, const struct sw_application *a)
+{
+    const int32_t keep = sw_ruleset_case_retention(e->rules);
     const sw_day ended = a->index == SW_NONE ? day_of(e, a) : sw_case_at(e, a->index)->closed;
 
     return keep > 0 && ended != SW_DAY_NEVER && e->today - ended > keep;
@@ -217,12 +244,14 @@ void sw_applications_pass_day(struct sw_engine *e)
         const bool is_unfinished = sw_application_waits(a) || a->is_result_due;
 
         has_work |= is_unfinished;
-        if (is_unfinished || !has_expired(e, a))
+        if (is_unfinished || !is_past_case_retention(e, a))
             m->applications.at[kept++] = *a;
         else
             sw_put_row(e, &sw_application_table, a, 0, true);
     }
     m->applications.n = kept;
+    if (sw_civil_of(e->today).day == 1)
+        expire_dismissed(e);
     if (!has_work || e->ctx.backfill)
         return;
     m->morning_at = sw_zone_midnight(e->rules->schema->zone, e->today) + MORNING;

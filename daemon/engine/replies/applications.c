@@ -9,8 +9,8 @@
 
 enum { CODES_PER_PHONE = 2 /* in 24 hours */ };
 
-const char *const sw_application_states[] = {"unconfirmed", "waiting",   "accepted",
-                                             "closed",      "dismissed", NULL};
+const char *const sw_application_states[] = {"unconfirmed", "waiting", "accepted", "closed",
+                                             "dismissed",   "expired", NULL};
 const char *const sw_phone_owners[] = {"unchecked", "family", "other", NULL};
 
 /* ---- the table ---------------------------------------------------------------------------- */

@@ -12,7 +12,8 @@ enum sw_application_state {
     APPLICATION_WAITING,     /* the office has to accept or close it */
     APPLICATION_ACCEPTED,    /* it follows a case */
     APPLICATION_CLOSED,      /* the office has answered it */
-    APPLICATION_DISMISSED    /* it was set aside as abuse, and can still be accepted */
+    APPLICATION_DISMISSED,   /* it was set aside as abuse, and can still be accepted */
+    APPLICATION_EXPIRED      /* it was dismissed, and this month's purge is about to delete it */
 };
 
 /* What a visit found out about the phone in an application. */
@@ -89,7 +90,7 @@ enum sw_verdict sw_application_dismiss(struct sw_engine *e, const struct sw_enve
 
 /* Updates the applications whose cases the current input has changed. */
 void sw_applications_follow(struct sw_engine *e);
-/* Renews the daily budgets, deletes expired applications, and sets the morning's timer if there is
+/* Renews the daily budgets, applies the retention periods, and sets the morning's timer if there is
  * anything to send. Call it daily. */
 void sw_applications_pass_day(struct sw_engine *e);
 /* Returns the instant of the timer SW_TIMER_APPLICATIONS, or SW_TIME_NEVER. */

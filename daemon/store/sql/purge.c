@@ -8,10 +8,13 @@
  * and require that later ones have no gaps. A snapshot from before the row's `pos` still holds
  * purged data and must be discarded. */
 #include "store.h"
+#include <shouwang/engine/applications.h>
+#include <shouwang/model/registry.h>
 
 enum statements {
     OLD,
     DROP,
+    DROP_APPLICATION,
     DROP_OWN,
     DROP_REFUSED,
     DROP_VIEWS,
@@ -42,6 +45,11 @@ static const char drop_access_records[] =
     "DELETE FROM trace WHERE kind IN ('viewed', 'command', 'refused', 'login', 'login_failed',"
     " 'login_limit', 'device', 'active', 'session_ended', 'totp_used', 'totp_failed') AND at < ?1"
     " RETURNING 1";
+/* Deletes the application that an event brought, if it has expired. Applications are numbered in
+ * the order of the log, so the search passes only those that this purge has kept. */
+static const char drop_expired_application[] =
+    "DELETE FROM application WHERE state = 'expired' AND number ="
+    " (SELECT number FROM application WHERE event_key = ?1 ORDER BY number LIMIT 1) RETURNING 1";
 static const char *const statements[STATEMENTS] = {
     [OLD] = "SELECT seq, now, kind, " EVENT_BODY ", CASE"
             " WHEN kind = 2 THEN 'reply' WHEN kind = 3 THEN 'fate' WHEN kind = 4 AND seq <>"
@@ -49,6 +57,7 @@ static const char *const statements[STATEMENTS] = {
             " WHEN kind = 7 THEN 'outage' WHEN kind = 11 THEN 'batch'"
             " END FROM event WHERE seq > ?1 ORDER BY seq LIMIT ?2",
     [DROP] = "DELETE FROM event WHERE seq = ?1",
+    [DROP_APPLICATION] = drop_expired_application,
     [DROP_OWN] = "DELETE FROM own_event WHERE type = ?1 AND at < ?2 RETURNING 1",
     /* Deletes rejected inputs that are too old to be retried. */
     [DROP_REFUSED] = "DELETE FROM rejected WHERE at < ?1 RETURNING 1",
@@ -81,8 +90,27 @@ static enum sw_code drop(struct sw_db *db, int64_t seq, struct sw_err *err)
     return sw_cursor_run(&u, err);
 }
 
-/* Returns the latest of the purge's expiry times, over all types of input. No input that arrived
- * after it has expired. */
+/* Runs a statement, and adds the number of rows that it returns to *n. */
+static enum sw_code run_and_count(struct sw_store_cursor *u, int64_t *n, struct sw_err *err)
+{
+    while (sw_cursor_next(u))
+        ++*n;
+    return sw_cursor_end(u, err);
+}
+
+/* Deletes the application that `event` brought if it has expired, and counts it in *n. */
+static enum sw_code drop_application(struct sw_db *db, const struct sw_purge *w,
+                                     const struct sw_json *event, int64_t *n, struct sw_err *err)
+{
+    const struct sw_registry registry = {.key = w->key};
+    struct sw_store_cursor u = sw_db_cursor(db, DROP_APPLICATION);
+
+    sw_put_int(&u, (int64_t)sw_event_key(&registry, sw_json_text(event, "source"),
+                                         sw_json_text(event, "id")));
+    return run_and_count(&u, n, err);
+}
+
+/* Returns the latest of the purge's expiry times, over all types of input. */
 static sw_time newest_of(const struct sw_purge *w)
 {
     sw_time newest = 0;
@@ -106,17 +134,23 @@ static enum sw_code purge_log(struct sw_db *db, struct sw_purge *w, struct sw_er
     while (rc == SW_OK && sw_cursor_next(&u)) {
         struct sw_input in = sw_get_input(&u);
         struct sw_str type = sw_get_str(&u);
+        int64_t applications = 0;
 
-        if (in.now >= newest) {
+        if (in.now >= newest && in.now >= w->applications) {
             n = 0;
             break;
         }
         w->after = in.seq;
         n++;
         sw_arena_reset(&arena);
-        if (in.kind == SW_IN_EVENT)
-            type = sw_json_text(sw_stored_json(in.body, &arena), "type");
-        if (in.now < cutoff_of(w, type)) {
+        if (in.kind == SW_IN_EVENT) {
+            const struct sw_json *event = sw_stored_json(in.body, &arena);
+
+            type = sw_json_text(event, "type");
+            if (in.now < w->applications && sw_str_is(type, SW_APPLICATION_ADD))
+                rc = drop_application(db, w, event, &applications, err);
+        }
+        if (rc == SW_OK && (applications > 0 || in.now < cutoff_of(w, type))) {
             rc = drop(db, in.seq, err);
             w->deleted++;
         }
@@ -187,14 +221,6 @@ static enum sw_code redact_cases(struct sw_db *db, struct sw_purge *w, int64_t *
 }
 
 /* ---- one slice ---------------------------------------------------------------------------- */
-
-/* Runs a statement, and adds the number of rows that it returns to *n. */
-static enum sw_code run_and_count(struct sw_store_cursor *u, int64_t *n, struct sw_err *err)
-{
-    while (sw_cursor_next(u))
-        ++*n;
-    return sw_cursor_end(u, err);
-}
 
 /* Deletes expired rows outside the log: rejected inputs, the engine's own events, and audit records
  * of access. */

@@ -79,5 +79,8 @@ void sw_case_applications_put(const struct sw_engine *e, int64_t number, struct 
 int64_t sw_application_case(const struct sw_engine *e, int64_t number);
 /* Returns the number of the newest application, or 0. */
 uint32_t sw_last_application(const struct sw_engine *e);
+/* Returns an instant before which all applications in the state "expired" arrived, or 0 if there
+ * are none. The retention purge has to delete them. */
+sw_time sw_expired_applications_before(const struct sw_engine *e);
 
 #endif

@@ -161,6 +161,10 @@ struct sw_purge {
     /* the purge removes the personal data from closed cases that were last updated before this
      * time; 0 for none */
     sw_time cases;
+    /* The purge deletes the applications in the state "expired" that arrived before this time, and
+     * their events; 0 for none. */
+    sw_time applications;
+    struct sw_hash_key key; /* the county's, under which an application holds its event's id */
     /* Writes to `out` what may remain of `json`, a step's data or a case's causes, once the case
      * has expired. */
     void (*redact)(struct sw_str json, struct sw_buf *out);

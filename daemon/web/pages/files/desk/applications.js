@@ -10,7 +10,7 @@ const hints = {
   unconfirmed: '没有手机，或者没有填验证码，谁都可能填。请先打电话或问村里。对得上名册的排在前面。',
   accepted: '入户时确认了手机是这户的，结果和原因才用短信告知；别的手机只收到“已办理”。',
   closed: '办错了，还可以受理。',
-  dismissed: '申报后90天内还可以受理，过期删除。',
+  dismissed: '还可以受理。申报满90天的，下个月1日删除。',
 };
 
 const accept = (a, household) => act('application/accept', { application: a.application, household }).then(() => `${a.application}号申报已受理。`);
