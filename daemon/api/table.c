@@ -8,12 +8,12 @@
     NOUN(N_("Overview"), report)                                                                   \
     NOUN(N_("Overview"), income)                                                                   \
     NOUN(N_("Casework"), case)                                                                     \
+    NOUN(N_("Casework"), reply)                                                                    \
     NOUN(N_("Casework"), household_page)                                                           \
     NOUN(N_("Casework"), household)                                                                \
     NOUN(N_("Casework"), form)                                                                     \
     NOUN(N_("Casework"), task)                                                                     \
     NOUN(N_("Casework"), application)                                                              \
-    NOUN(N_("Casework"), reply)                                                                    \
     NOUN(N_("Casework"), cadre)                                                                    \
     NOUN(N_("Casework"), staff)                                                                    \
     NOUN(N_("Casework"), proposal)                                                                 \

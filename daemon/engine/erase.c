@@ -1,5 +1,5 @@
-/* erase.c - computes what is left of each stored text when a household or person is erased. See
- * <shouwang/engine/erase.h>.
+/* erase.c - computes what is left of each stored text when a household, person or applicant is
+ * erased. See <shouwang/engine/erase.h>.
  *
  * An event about the erased subject is reduced to its type. In an event that only mentions the
  * subject, such as the split of another household from it, the id is replaced by a placeholder. In
@@ -54,6 +54,11 @@ struct sw_erasure {
     struct sw_str village, family;
     /* The pseudonyms of that household's phones, except any that is also a cadre's. */
     SW_ROWS(struct sw_str) phones;
+    /* The application by whose number an applicant is erased, or NULL. If it is set, `household`
+     * and `person` are SW_NONE. */
+    const struct sw_application *applicant;
+    SW_ROWS(const struct sw_application *) applications; /* all that are erased, oldest first */
+    struct sw_str application_numbers; /* their numbers, as a JSON array of strings */
     sw_name_token *token_of;
     void *token_ctx;
 };
@@ -137,21 +142,48 @@ static void add_phone(struct sw_erasure *x, struct sw_str phone)
         *SW_ADD(x->phones) = sw_arena_str(&x->arena, phone);
 }
 
-/* Lists the household's registered phone, and those from which it is known to have applied. */
-static void list_phones(struct sw_erasure *x)
+/* Checks whether an application is to be erased. One that has no household is compared with the
+ * register again, because the family may have been registered since it applied. */
+static bool is_their_application(const struct sw_erasure *x, const struct sw_application *a)
+{
+    const struct sw_application *chosen = x->applicant;
+
+    if (chosen != NULL)
+        return a == chosen ||
+               (a->index == SW_NONE && a->village == chosen->village &&
+                strcmp(a->name, chosen->name) == 0 && strcmp(a->phone, chosen->phone) == 0);
+    if (a->household != SW_NONE)
+        return sw_application_household(x->e, a) == x->household;
+    return sw_form_fits_household(x->e, sw_application_area(x->e, a), sw_str(a->name),
+                                  x->household) ||
+           (!a->is_proxy && a->phone[0] != '\0' &&
+            sw_str_is(sw_household_text(x->e, x->household, "phone"), a->phone));
+}
+
+/* Lists the applications to erase. Unless only one member is erased, also lists their phones that
+ * are known to be the family's. */
+static void list_applications(struct sw_erasure *x)
 {
     uint32_t n;
     const struct sw_application *all = sw_applications(x->e, &n);
+    struct sw_buf numbers = {0};
+    struct sw_jw w = {.out = &numbers};
 
-    add_phone(x, sw_household_text(x->e, x->household, "phone"));
+    sw_jw_array(&w);
     for (uint32_t i = 0; i < n; i++) {
         const bool is_own = all[i].phone_owner == PHONE_UNCHECKED
                                 ? all[i].is_verified && !all[i].is_proxy
                                 : all[i].phone_owner == PHONE_OF_FAMILY;
 
-        if (is_own && sw_application_household(x->e, &all[i]) == x->household)
+        if (!is_their_application(x, &all[i]))
+            continue;
+        *SW_ADD(x->applications) = &all[i];
+        sw_jw_str(&w, sw_arena_printf(&x->arena, "%u", all[i].number));
+        if (is_own && x->person == SW_NONE)
             add_phone(x, sw_str(all[i].phone));
     }
+    sw_jw_end(&w);
+    x->application_numbers = sw_buf_move(&numbers, &x->arena);
 }
 
 static void describe_household(struct sw_erasure *x)
@@ -163,7 +195,7 @@ static void describe_household(struct sw_erasure *x)
     x->masked = sw_arena_printf(&x->arena, "%.*s%.*s%s",
                                 SW_STR_ARG(sw_area_name(r, sw_place_of(x->e, x->household))),
                                 SW_STR_ARG(sw_utf8_prefix(x->head, 1)), x->head.n > 0 ? "*" : "");
-    list_phones(x);
+    add_phone(x, sw_household_text(x->e, x->household, "phone"));
     x->code = sw_arena_printf(&x->arena, "户号%.*s", SW_STR_ARG(sw_utf8_suffix(id, TAIL_DIGITS)));
 }
 
@@ -182,6 +214,25 @@ static void describe_family(struct sw_erasure *x)
 
 /* ---- the request -------------------------------------------------------------------------- */
 
+static bool erases_household(const struct sw_erasure *x)
+{
+    return x->person == SW_NONE && x->applicant == NULL;
+}
+
+/* Returns the hash by which a restored database finds an erased applicant whom its register does
+ * not lead to, or 0. It is that of the oldest such form, since numbers are reused after a restore.
+ */
+static uint64_t applicant_key(const struct sw_erasure *x)
+{
+    for (uint32_t i = 0; i < x->applications.n; i++) {
+        const struct sw_application *a = x->applications.at[i];
+
+        if (a->key != 0 && (x->applicant != NULL || !a->is_name_known))
+            return a->key;
+    }
+    return 0;
+}
+
 static void put_hash(struct sw_jw *w, uint64_t key)
 {
     char letters[SW_MATCH_SIZE];
@@ -191,8 +242,7 @@ static void put_hash(struct sw_jw *w, uint64_t key)
 }
 
 /* Builds x->body, the erasure request as it is written to the log, with hashes in place of the
- * erased identifiers. If the erased subject is not registered, `key` is the hash of its id;
- * otherwise it is 0. */
+ * erased identifiers. `key` is one more hash to include, or 0. */
 static void put_body(struct sw_erasure *x, const struct sw_envelope *env, sw_time at, uint64_t key)
 {
     struct sw_buf out = {0};
@@ -204,7 +254,7 @@ static void put_body(struct sw_erasure *x, const struct sw_envelope *env, sw_tim
     sw_cloudevent_data(&w);
     sw_jw_member(&w, "by", sw_json_text(env->data, "by"));
     sw_jw_member(&w, "reason", sw_json_text(env->data, "reason"));
-    sw_jw_member(&w, "of", x->person == SW_NONE ? SW_STR("household") : SW_STR("person"));
+    sw_jw_member(&w, "of", erases_household(x) ? SW_STR("household") : SW_STR("person"));
     sw_jw_list(&w, "who");
     for (uint32_t i = 0; i < x->ids.n; i++)
         put_hash(&w, sw_event_key(&x->e->registry, x->ids.at[i].kind, x->ids.at[i].id));
@@ -221,6 +271,7 @@ static struct sw_erasure *begin(const struct sw_engine *e, int64_t seq)
 
     x->e = e;
     x->seq = seq;
+    x->application_numbers = SW_STR("[]");
     x->household = x->person = SW_NONE;
     snprintf(x->name, sizeof(x->name), "~%lld", (long long)seq);
     return x;
@@ -237,16 +288,23 @@ void sw_erasure_free(struct sw_erasure *x)
     free(x->matched.at);
     free(x->persons.at);
     free(x->phones.at);
+    free(x->applications.at);
     free(x);
 }
 
-/* Looks up the subject to erase, given as household/ID or person/ID, and collects its identifiers
- * in *x. Returns false if the subject is not registered. */
+/* Looks up the subject to erase, given as household/ID, person/ID or application/NUMBER, and
+ * collects its identifiers in *x. Returns false if the subject is unknown. */
 static bool find(struct sw_erasure *x, struct sw_str subject)
 {
     const struct sw_registry *r = &x->e->registry;
     struct sw_str kind;
 
+    x->applicant = sw_application_by_subject(x->e, subject);
+    if (x->applicant != NULL) {
+        x->households = SW_STR("[]");
+        list_applications(x);
+        return true;
+    }
     if (!sw_str_split(&subject, '/', &kind))
         return false;
     if (sw_str_is(kind, "household"))
@@ -258,6 +316,7 @@ static bool find(struct sw_erasure *x, struct sw_str subject)
     if (x->household == SW_NONE || r->household[x->household].merged_into != SW_NONE)
         return false;
     list_households(x);
+    list_applications(x);
     describe_family(x);
     if (x->person != SW_NONE) {
         add_person(x, x->person);
@@ -268,18 +327,20 @@ static bool find(struct sw_erasure *x, struct sw_str subject)
     return true;
 }
 
-/* Returns the number of an application of the household that waits for the office, or 0. */
-static uint32_t waiting_application(const struct sw_erasure *x)
+/* Checks whether the erased applications allow the erasure. Sets *err if not. */
+static enum sw_code check_applications(const struct sw_erasure *x, struct sw_err *err)
 {
-    uint32_t n;
-    const struct sw_application *all = sw_applications(x->e, &n);
-
-    for (uint32_t i = 0; i < n; i++) {
-        if (sw_application_waits(&all[i]) &&
-            sw_application_household(x->e, &all[i]) == x->household)
-            return all[i].number;
+    /* An application without a key came by SMS, and was accepted at once. */
+    if (x->applicant != NULL && (x->applicant->index != SW_NONE || x->applicant->key == 0))
+        return sw_fail(err, SW_EINVALID,
+                       _("this application is part of a case: erase its household instead"));
+    for (uint32_t i = 0; i < x->applications.n; i++) {
+        if (sw_application_waits(x->applications.at[i]))
+            return sw_fail(err, SW_EINVALID,
+                           _("application %u of this household is waiting: close it first"),
+                           x->applications.at[i]->number);
     }
-    return 0;
+    return SW_OK;
 }
 
 static enum sw_refusal refuse(struct sw_erasure *x, const struct sw_envelope *env,
@@ -293,7 +354,7 @@ static enum sw_refusal refuse(struct sw_erasure *x, const struct sw_envelope *en
         sw_fail(err, SW_ENOTFOUND, _("the subject is not a registered household/ID or person/ID"));
         return SW_REFUSED_UNKNOWN_SUBJECT;
     }
-    open = sw_open_case(x->e, x->household);
+    open = x->applicant != NULL ? SW_NONE : sw_open_case(x->e, x->household);
     if (open != SW_NONE) {
         sw_fail(err, SW_EINVALID,
                 _("case %u of this household is open: end it first, so that no help owed to the "
@@ -301,14 +362,11 @@ static enum sw_refusal refuse(struct sw_erasure *x, const struct sw_envelope *en
                 sw_case_number(x->e, open));
         return SW_REFUSED_CONFLICT;
     }
-    if (waiting_application(x) != 0) {
-        sw_fail(err, SW_EINVALID, _("application %u of this household is waiting: close it first"),
-                waiting_application(x));
+    if (check_applications(x, err) != SW_OK)
         return SW_REFUSED_CONFLICT;
-    }
-    head = sw_head_name(x->e, x->household);
-    if (sw_erasure_names(x, reason) ||
-        (head.n > 0 && memmem(reason.p, reason.n, head.p, head.n) != NULL)) {
+    head = x->applicant != NULL ? sw_revealed(x->e, sw_str(x->applicant->name))
+                                : sw_head_name(x->e, x->household);
+    if (sw_erasure_names(x, reason) || contains(reason, head)) {
         sw_fail(
             err, SW_EINVALID,
             _("reason: it is stored, so it must not name the person or household being erased"));
@@ -331,7 +389,7 @@ struct sw_erasure *sw_erasure_new(const struct sw_engine *e, const struct sw_inp
     if (*why == SW_ACCEPTED)
         *why = refuse(x, &env, err);
     if (*why == SW_ACCEPTED) {
-        put_body(x, &env, in->now, 0);
+        put_body(x, &env, in->now, applicant_key(x));
         return x;
     }
     sw_erasure_free(x);
@@ -347,7 +405,10 @@ static struct sw_str subject_of(struct sw_erasure *x, uint64_t key)
         const char *kind;
         const struct sw_intern *ids;
     } of[] = {{"household", &r->household_id}, {"person", &r->person_id}};
+    const struct sw_application *a = sw_application_by_key(x->e, key);
 
+    if (a != NULL)
+        return sw_arena_printf(&x->arena, "application/%u", a->number);
     for (size_t k = 0; k < SW_COUNTOF(of); k++) {
         for (uint32_t i = 0; i < of[k].ids->count; i++) {
             struct sw_str id = sw_intern_text(of[k].ids, i);
@@ -372,7 +433,7 @@ struct sw_erasure *sw_erasure_again(const struct sw_engine *e, int64_t seq, uint
     struct sw_envelope env = {.source = SW_STR("shouwang"), .data = &data};
 
     env.id = sw_arena_printf(&x->arena, "again-%lld", (long long)seq);
-    put_body(x, &env, at, find(x, subject_of(x, key)) ? 0 : key);
+    put_body(x, &env, at, find(x, subject_of(x, key)) && x->applicant == NULL ? 0 : key);
     return x;
 }
 
@@ -418,9 +479,14 @@ struct sw_str sw_erasure_households(const struct sw_erasure *x)
     return x->households;
 }
 
+struct sw_str sw_erasure_applications(const struct sw_erasure *x)
+{
+    return x->application_numbers;
+}
+
 struct sw_str sw_erasure_renamed(const struct sw_erasure *x)
 {
-    return x->person == SW_NONE ? sw_str(x->name) : SW_STR("");
+    return erases_household(x) ? sw_str(x->name) : SW_STR("");
 }
 
 int64_t sw_erasure_seq(const struct sw_erasure *x)
@@ -514,6 +580,28 @@ static enum whose about_member(const struct sw_erasure *x, const struct sw_envel
                : OF_OTHERS;
 }
 
+/* Checks whether an event is the form of an erased application, or a command about one. */
+static bool is_about_their_application(const struct sw_erasure *x, const struct sw_envelope *env)
+{
+    const struct sw_registry *r = &x->e->registry;
+    const struct sw_application *a = sw_application_by_subject(x->e, env->subject);
+    struct sw_str village = env->subject;
+    uint64_t key;
+
+    if (!sw_str_is(env->type, SW_APPLICATION_ADD))
+        return a != NULL && x->applications.n > 0 && is_their_application(x, a);
+    key = sw_event_key(r, env->source, env->id);
+    for (uint32_t i = 0; i < x->applications.n; i++) {
+        if (x->applications.at[i]->key == key)
+            return true;
+    }
+    /* A form stays in the log until the monthly purge, even if its application has been deleted. */
+    return x->household != SW_NONE && sw_str_drop_front(&village, "area/") &&
+           sw_form_fits_household(x->e, sw_registry_area(r, village),
+                                  sw_json_text(env->data, "name"), x->household) &&
+           sw_application_by_key(x->e, key) == NULL;
+}
+
 static enum whose about(const struct sw_erasure *x, const struct sw_envelope *env)
 {
     enum whose is = OF_OTHERS;
@@ -522,7 +610,7 @@ static enum whose about(const struct sw_erasure *x, const struct sw_envelope *en
 
     if (sw_str_split(&id, '/', &kind) && (has_id(x, kind, id) || is_decided(x, env, kind, id)))
         return THEIRS;
-    if (x->household != SW_NONE && sw_application_event_household(x->e, env) == x->household)
+    if (is_about_their_application(x, env))
         return THEIRS;
     for (const struct sw_json *m = env->data == NULL ? NULL : env->data->first; m != NULL;
          m = m->next) {

@@ -121,6 +121,7 @@ static enum sw_code commit(struct sw_rebuild *r, const struct sw_input *in)
     const struct sw_service *p = r->service;
     const struct sw_store_erasure f = {.ctx = r,
                                        .households = sw_erasure_households(r->erasure),
+                                       .applications = sw_erasure_applications(r->erasure),
                                        .renamed = sw_erasure_renamed(r->erasure),
                                        .mark = sw_erasure_mark(r->erasure),
                                        .input = redact_input,

@@ -85,6 +85,9 @@ dismiss
 is "$(listed unconfirmed .total)" 2001 "one command sets aside those that match no household"
 dismiss --matched
 is "$(listed unconfirmed .total) $(listed waiting .total)" "0 1" "and another the rest, but no confirmed one"
+erase() { shouwang application erase "$1" --by 周专干 --reason 本人要求 2>&1; }
+like "$(erase 2)" "is erased" "an applicant is erased by number"
+like "$(erase 2)" "no such application" "and is gone"
 pass 86400
 apply 田老四 13900139007 >/dev/null
 becomes 21 "the next day has a new budget" count 验证码

@@ -105,9 +105,15 @@ before_household_erase_member() { # P9 is not the only member of H100429, which 
     event member registry.person person/P99 '{"household":"H100429"}' | publish
 }
 before_task_close() { event loan loan.overdue household/H100430 '{"amount":30000}' | publish; }
+use_newest_application() { example="$(shouwang application list --format json | jq .newest) ${example#* }"; }
 before_application_list() {
     curl -s -o /dev/null -d 'village=610999101201&name=张三&kind=ill&phone=13900139003' "http://127.0.0.1:$pages_port/apply"
 }
+before_application_accept() { use_newest_application; }
+before_application_dismiss() {
+    curl -s -o /dev/null -d 'village=610999101201&name=乱填的&kind=ill' "http://127.0.0.1:$pages_port/apply"
+}
+before_application_erase() { use_newest_application; }
 before_reply_list() {
     call_in mo "id=r1&from=13900139001&text=$(jq -rn '"请问低保怎么办" | @uri')"
     call_in mo "id=r2&from=13900139002&text=$(jq -rn '"家里没钱看病，求助" | @uri')"

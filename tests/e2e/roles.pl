@@ -28,7 +28,7 @@ my $LOCAL = qr{^(token|config|clock)/|^db/(?!status)|^cadre/(login-code|logout)|
 # so no token may call them.
 my $HUMAN = qr{^case/(act|answer)|^tuning/(propose|approve|decline|revert)|^screen/(add|map)
     |^event/(refused-rows|correct)|^household/(visit|approve|decline)|^proposal/(approve|decline)|^audit/|^totp/
-    |^(wording|holiday|form)/set|^setup/|^backlog/rate|^application/confirm}x;
+    |^(wording|holiday|form)/set|^setup/|^backlog/rate|^application/(confirm|erase)}x;
 # These need a code from an authenticator app first, which login.t covers.
 my $TOTP = qr{^totp/reset};
 sub is_sensitive { $_[0]{permission} =~ /export|tune|settle/ || $_[0]{'x-fresh-login'} }

@@ -180,5 +180,16 @@ await test('the township sets nonsense aside, and accepts a family without a pho
   });
 });
 
+await test('the county erases an applicant who is in no household', () => as('county', '/desk#applications?state=dismissed', async page => {
+  const row = page.locator('tr', { hasText: '乱填一' });
+  await tap(row, '删除个人信息');
+  await row.getByLabel('理由').fill('本人要求');
+  await inspect(page, 'erase', [1440]);
+  await tap(row, '删除个人信息');
+  await sees(page, '3号申报已删除');
+  await row.waitFor({ state: 'detached' });
+  await sees(page, '乱填二');
+}));
+
 await test('the browser reported no error', async () => assert.deepEqual(complaints, []));
 await done(county, /.*the clock is more than a week ahead.*/g);

@@ -704,6 +704,8 @@ static void follow_application(struct generator *g)
         apply_for_help(g);
     } else if (one_in(g, 8)) {
         emit(g, "event application.close application/%u by=Z1 reason=重复申报\n", a->number);
+        if (one_in(g, 2))
+            emit(g, "event person.erase application/%u by=X1 reason=本人要求\n", a->number);
     } else if (one_in(g, 8)) {
         emit(g,
              "event application.dismiss area/610999000000 through=%u matched=yes by=X1 "

@@ -2,6 +2,7 @@
  */
 #include "api/ids.h"
 #include "backup/backup.h"
+#include "erasure.h"
 #include "household_export.h"
 #include <glob.h>
 #include <shouwang/api/daemon.h>
@@ -202,9 +203,7 @@ static void note_erasure(void *newest, const struct sw_erased_row *r)
         (struct sw_erased_row){.seq = r->seq, .at = r->at, .household = r->household};
 }
 
-/* Warns, after a person's data was erased, about copies of the database that still hold the data,
- * such as those that a restore left beside it. Only the operator may delete them. */
-static void warn_of_copies(struct sw_call *call)
+void sw_erasure_warn_of_copies(struct sw_call *call)
 {
     const struct sw_config *config = sw_call_config(call);
     const char *database = config->database_file;
@@ -244,7 +243,7 @@ static enum sw_status put_answer(struct sw_call *call)
     sw_jw_member_int(&call->w, "number", done.seq);
     fprintf(call->text, answer, done.household ? "全家" : "本人", day.year, day.month, day.day,
             (long long)done.seq, sw_arg(call, "by").p);
-    warn_of_copies(call);
+    sw_erasure_warn_of_copies(call);
     return SW_STATUS_OK;
 }
 
@@ -265,10 +264,7 @@ static enum sw_status erase(struct sw_call *call)
     return SW_STATUS_OK;
 }
 
-/* Asks the daemon to erase, and then copies the erasure marks to the backup folders, which the
- * daemon's account cannot reach. If this account cannot write the backup state, the systemd unit
- * shouwang-marks.path copies the marks instead. */
-static enum sw_status erase_from_cli(struct sw_call *call)
+enum sw_status sw_erase_from_cli(struct sw_call *call)
 {
     enum sw_status status = sw_call_forward(call);
     struct sw_err err;
@@ -358,7 +354,7 @@ const struct sw_operation sw_household_operations[] = {
         .example = "P9 --by 王芳 --reason 本人书面申请",
         .kind = SW_OP_COMMAND,
         .handler = erase,
-        .cli_handler = erase_from_cli,
+        .cli_handler = sw_erase_from_cli,
         .old_names = "person erase",
     },
     {
@@ -371,7 +367,7 @@ const struct sw_operation sw_household_operations[] = {
         .example = "H100429 --by 王芳 --reason 户主书面申请",
         .kind = SW_OP_COMMAND,
         .handler = erase,
-        .cli_handler = erase_from_cli,
+        .cli_handler = sw_erase_from_cli,
     },
     {0},
 };

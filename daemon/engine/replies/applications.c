@@ -30,7 +30,7 @@ const struct sw_application *sw_application_find(const struct sw_engine *e, int6
     return i < n && all[i].number == number ? &all[i] : NULL;
 }
 
-static const struct sw_application *find_by_key(const struct sw_engine *e, uint64_t key)
+const struct sw_application *sw_application_by_key(const struct sw_engine *e, uint64_t key)
 {
     for (uint32_t i = e->replies->applications.n; i-- > 0;) {
         if (e->replies->applications.at[i].key == key)
@@ -39,8 +39,8 @@ static const struct sw_application *find_by_key(const struct sw_engine *e, uint6
     return NULL;
 }
 
-static const struct sw_application *find_by_subject(const struct sw_engine *e,
-                                                    struct sw_str subject)
+const struct sw_application *sw_application_by_subject(const struct sw_engine *e,
+                                                       struct sw_str subject)
 {
     int64_t number;
 
@@ -171,19 +171,14 @@ uint32_t sw_application_area(const struct sw_engine *e, const struct sw_applicat
     return household != SW_NONE ? sw_place_of(e, household) : e->registry.area[a->village].is;
 }
 
-uint32_t sw_application_event_household(const struct sw_engine *e, const struct sw_envelope *env)
+bool sw_form_fits_household(const struct sw_engine *e, uint32_t village, struct sw_str name,
+                            uint32_t household)
 {
-    const bool is_form = sw_str_is(env->type, SW_APPLICATION_ADD);
-    const struct sw_application *a =
-        is_form ? find_by_key(e, sw_event_key(&e->registry, env->source, env->id))
-                : find_by_subject(e, env->subject);
-    bool is_known;
+    const struct sw_registry *r = &e->registry;
 
-    if (a != NULL)
-        return sw_application_household(e, a);
-    if (!is_form)
-        return SW_NONE;
-    return match_household(e, area_of(e, env->subject), sw_json_text(env->data, "name"), &is_known);
+    return village != SW_NONE && sw_area_within(r, sw_place_of(e, household), village) &&
+           (sw_is_headed_by(e, household, name) ||
+            sw_has_member_called(r, household, sw_name_hash(r, name)));
 }
 
 /* ---- the applicant ------------------------------------------------------------------------ */
@@ -266,7 +261,7 @@ struct sw_application_receipt sw_application_receipt(const struct sw_engine *e,
                                                      struct sw_str event_id)
 {
     const struct sw_application *a =
-        find_by_key(e, sw_event_key(&e->registry, SW_STR("pages"), event_id));
+        sw_application_by_key(e, sw_event_key(&e->registry, SW_STR("pages"), event_id));
 
     if (a == NULL)
         return (struct sw_application_receipt){.number = 0};
@@ -282,7 +277,7 @@ static enum sw_verdict refuse_unknown(struct sw_engine *e, const struct sw_envel
 
 enum sw_verdict sw_application_verify(struct sw_engine *e, const struct sw_envelope *env)
 {
-    const struct sw_application *a = find_by_subject(e, env->subject);
+    const struct sw_application *a = sw_application_by_subject(e, env->subject);
 
     if (a == NULL || !a->has_code)
         return refuse_unknown(e, env);
@@ -346,7 +341,7 @@ static void accept(struct sw_engine *e, const struct sw_application *waiting, ui
 
 enum sw_verdict sw_application_accept(struct sw_engine *e, const struct sw_envelope *env)
 {
-    const struct sw_application *a = find_by_subject(e, env->subject);
+    const struct sw_application *a = sw_application_by_subject(e, env->subject);
     const struct sw_str id = sw_json_text(env->data, "household");
     uint32_t household;
 
@@ -380,7 +375,7 @@ bool sw_application_from_reply(struct sw_engine *e, const struct sw_unhandled_re
 
 enum sw_verdict sw_application_confirm(struct sw_engine *e, const struct sw_envelope *env)
 {
-    const struct sw_application *a = find_by_subject(e, env->subject);
+    const struct sw_application *a = sw_application_by_subject(e, env->subject);
     const bool is_family = sw_str_is(sw_json_text(env->data, "owner"), "family");
     const uint8_t owner = is_family ? PHONE_OF_FAMILY : PHONE_OF_OTHER;
 
@@ -401,18 +396,13 @@ enum sw_verdict sw_application_confirm(struct sw_engine *e, const struct sw_enve
 
 enum sw_verdict sw_application_close(struct sw_engine *e, const struct sw_envelope *env)
 {
-    const struct sw_application *a = find_by_subject(e, env->subject);
-    struct sw_application *closed;
+    const struct sw_application *a = sw_application_by_subject(e, env->subject);
 
     if (a == NULL)
         return refuse_unknown(e, env);
     if (a->result != RESULT_NONE)
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("this application has been dealt with"));
-    closed = set_state(e, a, APPLICATION_CLOSED);
-    /* The family may have been registered since it applied. Its erasure must find this too. */
-    if (a->household == SW_NONE)
-        closed->household =
-            match_household(e, sw_application_area(e, a), sw_str(a->name), &closed->is_name_known);
+    set_state(e, a, APPLICATION_CLOSED);
     sw_application_set_result(e, a, RESULT_CLOSED, sw_json_text(env->data, "reason"));
     return SW_VERDICT_ACCEPTED;
 }

@@ -70,13 +70,19 @@ extern const struct sw_persisted_table sw_application_table;
 const struct sw_application *sw_applications(const struct sw_engine *e, uint32_t *n);
 /* Returns the application with this number, or NULL. */
 const struct sw_application *sw_application_find(const struct sw_engine *e, int64_t number);
+/* Returns the application that came with the event whose sw_event_key() is `key`, or NULL. */
+const struct sw_application *sw_application_by_key(const struct sw_engine *e, uint64_t key);
+/* Returns the application for a subject such as "application/7", or NULL. */
+const struct sw_application *sw_application_by_subject(const struct sw_engine *e,
+                                                       struct sw_str subject);
 /* Returns the application's household or the one into which that was merged, or SW_NONE. */
 uint32_t sw_application_household(const struct sw_engine *e, const struct sw_application *a);
 /* Returns the area whose office handles the application. */
 uint32_t sw_application_area(const struct sw_engine *e, const struct sw_application *a);
-/* Returns the household that a logged event about an application concerns. Returns SW_NONE if that
- * is unknown, and for any other event. */
-uint32_t sw_application_event_household(const struct sw_engine *e, const struct sw_envelope *env);
+/* Checks whether a form's village and name, a pseudonym, fit the household's head or a member.
+ * `village` may be SW_NONE. */
+bool sw_form_fits_household(const struct sw_engine *e, uint32_t village, struct sw_str name,
+                            uint32_t household);
 
 /* These apply the events of the same names. */
 enum sw_verdict sw_application_add(struct sw_engine *e, const struct sw_envelope *env);

@@ -62,7 +62,7 @@ static const char *const statements[STATEMENTS] = {
                   " phone = CASE WHEN phone IN (SELECT phone FROM phone) THEN phone ELSE '-' END"
                   " WHERE number = ?1",
     [NOTICES] = "UPDATE notice SET text = '' WHERE number IN " THEIR_CASES,
-    [APPLICATIONS] = "DELETE FROM application WHERE household IN " THEIR_IDS,
+    [APPLICATIONS] = "DELETE FROM application WHERE CAST(number AS TEXT) IN " THEIR_IDS,
     /* Deletes the salts of the erased households' cases. Without the salt, a step's deleted content
      * cannot be guessed from its hash. */
     [SALTS] = "UPDATE cases SET salt = '' WHERE household IN " THEIR_IDS,
@@ -326,7 +326,7 @@ enum sw_code sw_store_erase(struct sw_db *db, const struct sw_store_erasure *f, 
     for (int text = NOTICES; rc == SW_OK && text <= SALTS; text++) {
         struct sw_store_cursor u = sw_db_cursor(&g.db, text);
 
-        sw_put_str(&u, f->households);
+        sw_put_str(&u, text == APPLICATIONS ? f->applications : f->households);
         rc = sw_cursor_run(&u, err);
     }
     for (size_t t = 0; rc == SW_OK && t < SW_COUNTOF(tables); t++)

@@ -1,4 +1,4 @@
-/* erase.h - erases a household, or one of its members, on request.
+/* erase.h - erases a household, one of its members, or an applicant, on request.
  *
  * The engine's memory is not edited. Instead, the store rewrites every row that contains the
  * personal data, in the transaction of the request, and the county is then loaded again from the
@@ -13,14 +13,15 @@
 #include <shouwang/base/intern.h>
 #include <shouwang/engine/engine.h>
 
-/* The event type of an erasure request. Its subject is household/ID or person/ID, and its data has
- * `by` and `reason`. */
+/* The event type of an erasure request. Its subject is household/ID, person/ID or
+ * application/NUMBER, and its data has `by` and `reason`. The last form also erases the
+ * applications that repeat its village, name and phone, but none that belongs to a case. */
 #define SW_PERSON_ERASE "person.erase"
 
 struct sw_erasure;
 
 /* Prepares the erasure that the request `in` asks for. Returns NULL, with *why and *err, if the
- * household or person is unknown, if the household has an open case, or if the request's reason
+ * subject is unknown, if it has an open case or a waiting application, or if the request's reason
  * contains a name or id that is to be erased. The result is valid until the engine changes, and
  * must be freed with sw_erasure_free(). */
 struct sw_erasure *sw_erasure_new(const struct sw_engine *e, const struct sw_input *in,
@@ -51,6 +52,8 @@ struct sw_str sw_erasure_body(const struct sw_erasure *x);
  * it. The texts of their cases are to be erased. Returns an empty string if the erased id is not
  * registered. */
 struct sw_str sw_erasure_households(const struct sw_erasure *x);
+/* Returns a JSON array with the numbers, as strings, of the applications to delete. */
+struct sw_str sw_erasure_applications(const struct sw_erasure *x);
 /* Returns the placeholder id that the erased household gets, such as "~412", or an empty string if
  * only one person is erased. */
 struct sw_str sw_erasure_renamed(const struct sw_erasure *x);

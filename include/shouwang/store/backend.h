@@ -132,6 +132,8 @@ struct sw_store_erasure {
     /* JSON array of the ids of the households from whose cases this erasure removes personal
      * data */
     struct sw_str households;
+    /* JSON array of the numbers, as strings, of the applications to delete */
+    struct sw_str applications;
     /* placeholder id that replaces an erased household's id; empty if only one person is erased */
     struct sw_str renamed;
     /* the placeholder text that is stored in place of each text that the erasure deletes */
