@@ -1,9 +1,9 @@
 /* application_results.c - derives the result of an application from its case, and sends the
  * messages about applications and calls for help.
  *
- * Results leave in the morning. That spares the family a text at night, and gives the visitor time
- * to confirm the phone or to correct a slip. An office gets one reminder per working day, however
- * many applications wait. */
+ * Results are sent in the morning. That spares the family a text at night, and gives the visitor
+ * time to confirm the phone or to correct a slip. An office gets one reminder per working day,
+ * however many applications wait. */
 #include "engine/replies/replies_internal.h"
 #include <shouwang/base/utf8.h>
 
@@ -42,7 +42,7 @@ static void follow_action(struct sw_engine *e, const struct sw_application *a,
 {
     const struct sw_case *c = sw_case_at(e, a->index);
     const struct sw_workflow_state *state = &e->rules->workflow->state[c->state];
-    /* The decision on monitoring matters more than help, since the family may object to it. */
+    /* News of help must not replace the decision on monitoring, to which the family may object. */
     const bool has_decision =
         a->result == RESULT_MONITORED || (a->result == RESULT_DECLINED && a->is_result_due);
 
@@ -115,7 +115,8 @@ static void send_result(struct sw_engine *e, struct sw_application *a)
     a->is_result_due = false;
     if (a->phone[0] == '\0')
         return;
-    /* Any other phone gets one message at most, since a second would reveal that a case goes on. */
+    /* A phone that is not known to be the family's gets one message at most, since a second would
+     * reveal that there is a case. */
     if (a->phone_owner == PHONE_OF_FAMILY)
         sw_application_send(e, a, TEXT_APPLICATION_RESULT);
     else if (!a->was_answered)

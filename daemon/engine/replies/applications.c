@@ -145,8 +145,7 @@ static uint32_t match_household(const struct sw_engine *e, uint32_t village, str
     uint32_t found = SW_NONE;
     uint32_t n = 0;
 
-    for (uint32_t h = SW_NONE;
-         village != SW_NONE && (h = sw_area_next(r, village, h)) != SW_NONE;) {
+    for (uint32_t h = SW_NONE; (h = sw_area_next(r, village, h)) != SW_NONE;) {
         if (sw_household_is_current(&r->household[h]) &&
             (sw_is_headed_by(e, h, name) || sw_has_member_called(r, h, hash)) && n++ == 0)
             found = h;
@@ -232,14 +231,19 @@ static bool take_code(struct sw_engine *e, const char *phone)
     return true;
 }
 
+static enum sw_verdict refuse_unknown(struct sw_engine *e, const struct sw_envelope *env)
+{
+    return sw_refuse(e, SW_REFUSED_UNKNOWN_SUBJECT, _("there is no %.*s"),
+                     SW_STR_ARG(env->subject));
+}
+
 enum sw_verdict sw_application_add(struct sw_engine *e, const struct sw_envelope *env)
 {
     const uint32_t village = area_of(e, env->subject);
     struct sw_application *a;
 
     if (village == SW_NONE)
-        return sw_refuse(e, SW_REFUSED_UNKNOWN_SUBJECT, _("there is no %.*s"),
-                         SW_STR_ARG(env->subject));
+        return refuse_unknown(e, env);
     if (sw_json_text(env->data, "name").n == 0)
         return sw_refuse(e, SW_REFUSED_MISSING_FIELD, _("%.*s: the field %s is missing"),
                          SW_STR_ARG(env->type), "name");
@@ -267,12 +271,6 @@ struct sw_application_receipt sw_application_receipt(const struct sw_engine *e,
         return (struct sw_application_receipt){.number = 0};
     return (struct sw_application_receipt){a->number, a->at, sw_str(a->phone), a->has_code,
                                            a->is_verified};
-}
-
-static enum sw_verdict refuse_unknown(struct sw_engine *e, const struct sw_envelope *env)
-{
-    return sw_refuse(e, SW_REFUSED_UNKNOWN_SUBJECT, _("there is no %.*s"),
-                     SW_STR_ARG(env->subject));
 }
 
 enum sw_verdict sw_application_verify(struct sw_engine *e, const struct sw_envelope *env)

@@ -35,7 +35,7 @@ extern const char *const sw_phone_owners[];
 extern const char *const sw_application_result_labels[];
 
 struct sw_application {
-    uint64_t key; /* the hashed id of the event that brought it */
+    uint64_t key; /* the hashed id of the event that brought it; 0 if it came by SMS */
     sw_time at;
     uint32_t number;
     uint32_t village;

@@ -26,9 +26,9 @@ struct sw_replies {
 
     SW_ROWS(struct sw_application) applications; /* in order of their numbers */
     uint32_t last_application;                   /* the highest number given to one */
-    uint32_t n_unconfirmed;                      /* how many are in that state */
+    uint32_t n_unconfirmed;                      /* how many of them are unconfirmed */
     int32_t codes_today, answers_today;          /* what is spent of the budgets in messages.yaml */
-    sw_time morning_at; /* when results and reminders leave, or SW_TIME_NEVER */
+    sw_time morning_at; /* when results and reminders are sent, or SW_TIME_NEVER */
 };
 
 /* ---- applications.c and application_results.c --------------------------------------------- */

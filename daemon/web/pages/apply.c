@@ -7,7 +7,8 @@
 #include "request.h"
 #include <shouwang/api/application.h>
 
-/* Every receipt expires before any application is deleted, so its end reveals nothing either. */
+/* This is shorter than the retention of dismissed applications. Otherwise the disappearance of a
+ * receipt would reveal that its name matched no household. */
 #define RECEIPT_LIFETIME (30 * SW_DAY)
 enum { TICKET_MAX = 64 };
 
@@ -53,8 +54,9 @@ enum sw_status sw_get_apply(struct sw_request *r)
     return SW_STATUS_OK;
 }
 
-/* Returns the path of the receipt for the ticket r->rest. The path also takes the place of the
- * browser's secret in codes.c. No cookie can hold it, so an applicant's code opens no session. */
+/* Returns the path of the receipt for the ticket r->rest. codes.c ties each code to a secret. For a
+ * login that is a cookie, and here it is this path, so an applicant's code cannot be used to log
+ * in. */
 static struct sw_str receipt_path(struct sw_request *r)
 {
     return sw_arena_printf(&r->call->arena, "/apply/%s", r->rest.p);
