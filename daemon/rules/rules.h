@@ -295,7 +295,7 @@ enum { FACT_NAME, FACT_TOWNSHIP, FACT_VILLAGE, FACT_KIND, FACT_MONITORED, FACT_S
 
 /* The macros and parameters that the engine reads by name, for a household's page and for the
  * income list. Indexes into sw_ruleset.figure; figures.c has their names. */
-enum sw_figure {
+enum sw_rule_figure {
     FIGURE_COSTS,        /* the costs and losses of a year, in yuan */
     FIGURE_HEADS,        /* the number of members */
     FIGURE_INCOME,       /* the registered or assessed income of a year, in yuan; never a guess */

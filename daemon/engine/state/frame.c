@@ -557,7 +557,7 @@ void sw_frame_for_rules(struct sw_engine *e, uint32_t subject, const struct sw_r
     sw_frame_begin(f);
 }
 
-double sw_figure(const struct sw_engine *e, enum sw_figure which, struct sw_frame *f)
+double sw_figure(const struct sw_engine *e, enum sw_rule_figure which, struct sw_frame *f)
 {
     struct sw_value v =
         e->rules->figure[which] == NULL ? sw_value_unknown(0) : sw_eval(e->rules->figure[which], f);

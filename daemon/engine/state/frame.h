@@ -16,7 +16,7 @@ void sw_frame_for_rules(struct sw_engine *e, uint32_t subject, const struct sw_r
                         struct sw_frame *f);
 /* Evaluates one of the ruleset's figures for the household whose frame is `f`. Returns NAN if the
  * rules do not define it or its value is unknown. */
-double sw_figure(const struct sw_engine *e, enum sw_figure which, struct sw_frame *f);
+double sw_figure(const struct sw_engine *e, enum sw_rule_figure which, struct sw_frame *f);
 /* Checks whether any rule has to be evaluated for the household, which is quicker than building its
  * frame. Invalidates the result of the last sw_frame_for() call. */
 bool sw_has_candidates(struct sw_engine *e, uint32_t household);
