@@ -175,6 +175,9 @@ moves:
   - {state: exit_audit, event: disagreed, next: monitoring, reason: true, by: [township, owner]}
   - {state: exit_decision, event: agreed, next: cleared, outcome: cleared, by: [county]}
   - {state: exit_decision, event: disagreed, next: monitoring, reason: true, by: [county]}
+  # 这期间又有预警，入户属实的，风险就没有稳定消除，继续监测
+  - {state: [exit_review, exit_notice, exit_objection, exit_audit, exit_decision], event: [acknowledged, unreached], next: same}
+  - {state: [exit_review, exit_notice, exit_objection, exit_audit, exit_decision], event: helped, next: monitoring, outcome: helped}
   - {state: [exit_review, exit_notice, exit_objection, exit_audit, exit_decision], event: needs_help, next: admitted, outcome: needs_help}
   # 回头看；反弹
   - {state: cleared, event: due, next: recheck}

@@ -33,6 +33,19 @@ static bool may_follow(struct sw_str state, const char *before)
     return i == SW_COUNTOF(order);
 }
 
+static void check_new_alert(struct checker *c, const struct sw_engine *e, const struct sw_case *now,
+                            struct progress *was)
+{
+    if (was->has_new_alert && e->rules->workflow->state[now->state].cleared)
+        violated(c, "no household exits with an unanswered alert", "case %u did", now->number);
+    if (now->has_new_alert && !now->clock.runs)
+        violated(c, "a new alert has a deadline", "not in case %u", now->number);
+    if (e->rules->workflow->state[now->state].lasts > 0 && now->wake > e->now &&
+        now->wake > sw_day_end(e->rules->schema->zone, now->notice_ends))
+        violated(c, "no alert prolongs a public notice", "one did in case %u", now->number);
+    was->has_new_alert = now->has_new_alert;
+}
+
 void check_procedure(struct checker *c, const struct sw_engine *e, const char *line)
 {
     if (sw_str_starts(sw_str(line), SW_STR("restore")))
@@ -44,6 +57,7 @@ void check_procedure(struct checker *c, const struct sw_engine *e, const char *l
         if (i == c->progress.n)
             *SW_ADD(c->progress) = (struct progress){.posted = 0};
         was = &c->progress.at[i];
+        check_new_alert(c, e, sw_case_at(e, i), was);
         if (sw_str_is(state, was->state))
             continue;
         if (was->state[0] != '\0' && !may_follow(state, was->state))

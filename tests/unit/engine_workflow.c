@@ -80,12 +80,16 @@ static const struct {
     {"clearance",
      {ENDS, [ON_NEEDS_HELP] = "visited", [ON_AGREED] = "cleared", [ON_DISAGREED] = "helping",
       [ON_CONTRADICTED] = "disputed"}},
-#define EXIT ENDS, [ON_NEEDS_HELP] = "admitted"
-    {"exit_review", {EXIT, [ON_DISAGREED] = "monitoring"}},
-    {"exit_notice", {EXIT, [ON_DUE] = "exit_audit", [ON_DISAGREED] = "exit_objection"}},
-    {"exit_objection", {EXIT, [ON_AGREED] = "exit_notice", [ON_DISAGREED] = "monitoring"}},
-    {"exit_audit", {EXIT, [ON_DISAGREED] = "monitoring"}},
-    {"exit_decision", {EXIT, [ON_DISAGREED] = "monitoring"}},
+#define EXIT(state)                                                                                \
+    ENDS, [ON_ACKNOWLEDGED] = state, [ON_UNREACHED] = state, [ON_HELPED] = "monitoring",           \
+          [ON_NEEDS_HELP] = "admitted"
+    {"exit_review", {EXIT("exit_review"), [ON_DISAGREED] = "monitoring"}},
+    {"exit_notice",
+     {EXIT("exit_notice"), [ON_DUE] = "exit_audit", [ON_DISAGREED] = "exit_objection"}},
+    {"exit_objection",
+     {EXIT("exit_objection"), [ON_AGREED] = "exit_notice", [ON_DISAGREED] = "monitoring"}},
+    {"exit_audit", {EXIT("exit_audit"), [ON_DISAGREED] = "monitoring"}},
+    {"exit_decision", {EXIT("exit_decision"), [ON_DISAGREED] = "monitoring"}},
     {"cleared", {ENDS, [ON_NEEDS_HELP] = "visited", [ON_RELAPSED] = "open", [ON_DUE] = "recheck"}},
     {"recheck",
      {ENDS, [ON_NEEDS_HELP] = "visited", [ON_AGREED] = "cleared", [ON_DISAGREED] = "visited",

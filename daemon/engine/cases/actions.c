@@ -125,6 +125,8 @@ static void enter(struct sw_engine *e, uint32_t index, enum sw_case_event event,
     uint8_t before = c->state;
 
     c->state = next;
+    if (now->waits || now->cleared || now->end)
+        c->has_new_alert = false;
     sw_procedure_follow(e, c, was, event);
     if ((now->cleared || now->end) && !was->cleared && event != ON_WITHDRAWN)
         mark_cleared(e, c, event < ON_BY_ENGINE || event == ON_DUE);
@@ -168,6 +170,8 @@ static void move(struct sw_engine *e, uint32_t index, enum sw_case_event event, 
         c->cleared = SW_DAY_NEVER;
         c->verdict = VERDICT_NONE;
     }
+    if (verdict_of(event) == VERDICT_TRUE || event == ON_MEASURE || event == ON_GREEN)
+        sw_new_alert_end(e, index);
     if (next != c->state)
         enter(e, index, event, next, who);
     else if (event == ON_MEASURE || verdict_of(event) == VERDICT_TRUE)
@@ -310,6 +314,22 @@ static bool is_bound_by_ruling(const struct sw_engine *e, uint32_t index, uint8_
            sw_is_above_village(sw_case_roles(e, index, c->verdict_by));
 }
 
+/* Checks whether the action denies only a new alert, and not the need that was found before. */
+static bool denies_new_alert(const struct sw_case *c, const struct sw_act *a)
+{
+    return c->has_new_alert && a->event == ON_NOT_TRUE && !a->is_vote;
+}
+
+/* Returns why a new alert cannot be denied with this action, or an empty string. */
+static struct sw_str why_not_deny(struct sw_engine *e, const struct sw_case *c,
+                                  const struct sw_act *a, uint8_t roles)
+{
+    if (c->level == e->rules->n_levels && !sw_is_above_village(roles))
+        return sw_arena_printf(&e->arena, "%.*s预警不属实，请报乡镇，由乡镇或县里答复",
+                               SW_STR_ARG(e->rules->level[c->level].label));
+    return sw_str(a->reason.n == 0 && a->reason_digit == 0 ? "要写明原因" : "");
+}
+
 /* Returns a Chinese sentence that says why a person with these `roles` may not take the action `a`
  * on the case with this index, or an empty string if the workflow allows it. */
 static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct sw_act *a,
@@ -320,6 +340,8 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
     const struct sw_subject *st = sw_subject_of(e, c->subject);
     const uint8_t as_owner = sw_is_same_person(e, a->by, c->acting) ? SW_IS_OWNER : 0;
 
+    if (denies_new_alert(c, a))
+        return why_not_deny(e, c, a, roles);
     if (m->next == WORKFLOW_REFUSED)
         return not_in_this_state(e, c);
     if (m->by != 0 && (m->by & (roles | as_owner)) == 0)
@@ -343,6 +365,8 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
     if (e->rules->workflow->state[c->state].end && sw_open_case(e, c->subject) != SW_NONE)
         return sw_arena_printf(&e->arena, "已办结，这户另有个案%u",
                                sw_case_number(e, sw_open_case(e, c->subject)));
+    if (sw_new_alert_blocks(e, c, event))
+        return SW_STR("这户有新的预警，请先入户核实并答复");
     return unmet_condition(e, c, event);
 }
 
@@ -366,6 +390,8 @@ bool sw_case_needs_detail(const struct sw_engine *e, uint32_t index, const struc
     const struct sw_workflow *l = e->rules->workflow;
     const struct sw_workflow_move *m = &l->move[is_unsent(e, c, a) ? l->start : c->state][a->event];
 
+    if (denies_new_alert(c, a))
+        return a->reason.n == 0 && a->reason_digit == 0;
     if (m->next == WORKFLOW_REFUSED || a->is_vote)
         return false;
     return (m->reason && a->reason.n == 0 && a->reason_digit == 0) ||
@@ -379,7 +405,8 @@ bool sw_case_offers(struct sw_engine *e, uint32_t index, uint32_t cadre, enum sw
     const struct sw_act a = {.event = event, .by = cadre, .reason_digit = 1};
     uint8_t roles = sw_case_roles(e, index, cadre);
 
-    return (roles & ~SW_IS_INFORMANT) != 0 && (m->next != c->state || m->action != DO_NOTHING) &&
+    return (roles & ~SW_IS_INFORMANT) != 0 &&
+           (m->next != c->state || m->action != DO_NOTHING || c->has_new_alert) &&
            why_not(e, index, &a, event, roles).n == 0;
 }
 
@@ -503,6 +530,18 @@ static void ask_to_confirm(struct sw_engine *e, uint32_t index, const struct sw_
     enter(e, index, ON_NOT_TRUE, e->rules->workflow->confirming, a->by);
 }
 
+/* Records that a new alert is not true. The step is not a STEP_NOT_TRUE, because reports would take
+ * that for the finding on the whole case. */
+static void deny_new_alert(struct sw_engine *e, uint32_t index, const struct sw_act *a)
+{
+    const struct sw_str words = words_of(e, a);
+
+    sw_step_by(e, index, (enum sw_step)ON_ACKNOWLEDGED,
+               sw_intern_text(&e->registry.cadre_id, a->by),
+               sw_arena_printf(&e->arena, "新的预警不属实：%.*s", SW_STR_ARG(words)));
+    sw_new_alert_end(e, index);
+}
+
 struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_act *a)
 {
     struct sw_case *c = sw_case_edit(e, index);
@@ -539,6 +578,10 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
         return refuse(e, index, a, why);
     c->asked_of = SW_NONE;
     sw_case_changed(e, index);
+    if (denies_new_alert(c, a)) {
+        deny_new_alert(e, index, a);
+        return SW_STR("");
+    }
     if (event == ON_NOT_TRUE && !was_voted_closed && sw_needs_confirmation(e, c, a->by, roles)) {
         ask_to_confirm(e, index, a);
         sw_record_visit(e, c->subject, c->number);

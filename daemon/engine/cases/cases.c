@@ -269,7 +269,8 @@ static uint32_t set_deadline(struct sw_engine *e, uint32_t index, uint8_t level_
     struct sw_until due =
         sw_case_deadline(e, c->subject, e->rules->workflow->start, c->level, e->now, &rule);
 
-    if (c->due > 0 && level_before > 0 && sw_case_waits(e, c) && (due.at == 0 || due.at >= c->due))
+    if (c->due > 0 && level_before > 0 && (sw_case_waits(e, c) || c->has_new_alert) &&
+        (due.at == 0 || due.at >= c->due))
         return SW_NONE;
     /* If the level sets no deadline, keep the one that the case's workflow state has set. */
     if (due.at == 0 && e->rules->workflow->state[c->state].clock >= CLOCK_CHECKS)
@@ -402,6 +403,30 @@ static const char *why_quiet(const struct sw_engine *e, const struct sw_case *c,
     return !is_more && f->by_standard ? "标准或规则调整带来的原因，等级没有变，不另发消息" : NULL;
 }
 
+/* Checks whether the subject has just risen to orange or red, or has a new cause that sets such a
+ * level by itself. */
+static bool has_serious_news(const struct sw_engine *e, uint32_t subject, bool risen)
+{
+    size_t n;
+    const struct sw_hit *hits = sw_hits(e, subject, &n);
+
+    for (size_t i = 0; i < n; i++) {
+        if (sw_is_cause(e, &hits[i]) && hits[i].noted < hits[i].since &&
+            sw_level_is_serious(e, e->rules->rule[hits[i].rule].hard))
+            return true;
+    }
+    return risen && sw_level_is_serious(e, sw_subject_of(e, subject)->level);
+}
+
+/* Adds a rise of level to the subject's history, and ends any task to propose ending the case. */
+static void record_rise(struct sw_engine *e, uint32_t index)
+{
+    const struct sw_case *c = &e->cases->at[index];
+
+    sw_record_decision(e, c->subject, ALERT_RAISED, c->level, SW_STR(""));
+    sw_case_task_end(e, index);
+}
+
 static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f)
 {
     struct sw_subject *st = sw_subject_of(e, subject);
@@ -430,11 +455,8 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_e
         rule = set_deadline(e, index, f->level_before);
     else if (f->new_cause)
         rule = hasten(e, index);
-    if (risen) {
-        sw_record_decision(e, subject, ALERT_RAISED, st->level, SW_STR(""));
-        /* The level has risen, so a task to propose ending the case is obsolete. */
-        sw_case_task_end(e, index);
-    }
+    if (risen)
+        record_rise(e, index);
     sw_step_by(e, index,
                is_new  ? STEP_RAISED
                : risen ? STEP_RISEN
@@ -448,6 +470,8 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_e
         sw_step(e, index, STEP_NOT_SENT, "%s", quiet);
         sw_case_mark_notified(e, index, false);
     } else if (loud || f->new_cause || again) {
+        if (has_serious_news(e, subject, risen))
+            sw_new_alert_begin(e, index);
         sw_case_request_notice(e, index,
                                is_new || again     ? NOTICE_ALERT
                                : loud && !is_known ? NOTICE_RISE
@@ -654,6 +678,7 @@ static void restart_case(struct sw_engine *e, uint32_t index)
     sw_case_edit(e, index)->nearest = OF_HOUSEHOLD;
     sw_case_edit(e, index)->entry_due = SW_DAY_NEVER;
     sw_case_edit(e, index)->notice_ends = SW_DAY_NEVER;
+    sw_case_edit(e, index)->has_new_alert = false;
     sw_clock_restart(e, index);
 }
 

@@ -88,10 +88,10 @@ static sw_time moment_of(const struct sw_engine *e, const struct sw_case *c, int
 /* ---- starting and stopping ---------------------------------------------------------------- */
 
 /* Checks whether the case's state moves on by itself when its time is up. No person is then
- * reminded. */
+ * reminded. The time for answering a new alert never moves the state. */
 static bool passes_by_itself(const struct sw_engine *e, const struct sw_case *c)
 {
-    return e->rules->workflow->move[c->state][ON_DUE].next != WORKFLOW_REFUSED;
+    return !c->has_new_alert && e->rules->workflow->move[c->state][ON_DUE].next != WORKFLOW_REFUSED;
 }
 
 /* Returns the first instant after `after` at which a person is notified that the case is still
@@ -132,13 +132,17 @@ void sw_clocks_bound(struct sw_engine *e)
         sw_clock_bound(e, e->cases->open.at[i]);
 }
 
-/* Returns the instant of the case's next reminder or of its deadline, or SW_TIME_NEVER. */
+/* Returns the instant of the case's next reminder, its deadline or the end of its public notice,
+ * whichever comes first, or SW_TIME_NEVER. */
 static sw_time next_stage(const struct sw_engine *e, const struct sw_case *c)
 {
     int32_t percent = sw_stages_next(stages_of(e, c), c->clock.done);
     sw_time due = c->clock.late ? SW_TIME_NEVER : c->due;
     sw_time at = percent > 0 && !passes_by_itself(e, c) ? moment_of(e, c, percent) : due;
+    sw_time notice_end = sw_public_notice_end(e, c);
 
+    if (c->has_new_alert && notice_end < due)
+        due = notice_end > e->now ? notice_end : e->now;
     return at < due ? at : due;
 }
 
@@ -189,6 +193,12 @@ void sw_clock_follow(struct sw_engine *e, uint32_t index, uint8_t state_before)
     const struct sw_workflow_state *s = &e->rules->workflow->state[c->state];
     struct sw_until due = sw_case_deadline(e, c->subject, c->state, c->level, e->now, NULL);
 
+    /* The deadline of a new alert outlasts the steps that are taken meanwhile. */
+    if (c->has_new_alert && c->clock.runs) {
+        if (!sw_clock_resume(e, index))
+            arm(e, index);
+        return;
+    }
     if (s->lasts > 0) {
         sw_clock_start(e, index, due);
         return;
@@ -543,6 +553,18 @@ enum sw_refusal sw_clock_act(struct sw_engine *e, uint32_t index,
 
 /* ---- reminding and escalating ------------------------------------------------------------- */
 
+/* Reminds the household's own cadre of a new alert, if the case is with an approver. */
+static void remind_visitor(struct sw_engine *e, uint32_t index)
+{
+    struct sw_case c = e->cases->at[index];
+    uint32_t visitor;
+
+    c.nearest = OF_HOUSEHOLD;
+    visitor = sw_charge_of(e, &c).acting;
+    if (visitor != SW_NONE && !sw_is_same_person(e, visitor, c.acting))
+        sw_case_request_notice(e, index, NOTICE_REMIND, NOTIFY_CADRE, visitor);
+}
+
 static void remind(struct sw_engine *e, uint32_t index, int32_t percent)
 {
     uint32_t who = e->cases->at[index].acting;
@@ -550,6 +572,8 @@ static void remind(struct sw_engine *e, uint32_t index, int32_t percent)
 
     if (has_owner)
         sw_case_request_notice(e, index, NOTICE_REMIND, NOTIFY_CADRE, who);
+    if (e->cases->at[index].has_new_alert)
+        remind_visitor(e, index);
     sw_step(e, index, has_owner ? STEP_REMINDED : STEP_NOBODY_TO_REMIND, "时限已过%d%%，%s",
             percent, has_owner ? "提醒责任人" : "没有责任人可提醒");
 }
@@ -641,6 +665,8 @@ static uint32_t area_with_team(const struct sw_engine *e, const struct sw_case *
  * last_day()), rather than a deadline, a reminder, an escalation or the end of a pause. */
 static bool waits_for_last_day(const struct sw_engine *e, const struct sw_case *c)
 {
+    if (sw_case_is_on_notice(e, c))
+        return false;
     if (c->clock.paused > 0)
         return sw_clock_is_held(c);
     return !c->clock.runs ||
@@ -711,12 +737,13 @@ void sw_clock_fire(struct sw_engine *e, uint32_t index, bool is_withheld)
         end_pause(e, index, is_withheld);
         return;
     }
-    if (c->due <= e->now && sw_case_due(e, index))
+    if ((c->has_new_alert ? sw_public_notice_end(e, c) : c->due) <= e->now && sw_case_due(e, index))
         return;
     if (!c->clock.late && c->due <= e->now) {
         c->clock.late = true;
-        sw_step(e, index, STEP_OVERDUE, "时限已到，还是“%.*s”",
-                SW_STR_ARG(e->rules->workflow->state[c->state].label));
+        sw_step(e, index, STEP_OVERDUE, "时限已到，还是“%.*s”%s",
+                SW_STR_ARG(e->rules->workflow->state[c->state].label),
+                c->has_new_alert ? "，新的预警没有人答复" : "");
     }
     percent = sw_stages_next(stages_of(e, c), c->clock.done);
     if (percent > 0 && moment_of(e, c, percent) <= e->now)
@@ -753,7 +780,8 @@ struct sw_str sw_clock_left(struct sw_engine *e, uint32_t index)
             (late ? passed(e, &c->clock, c->due, e->now) : passed(e, &c->clock, e->now, c->due)) /
                 hour,
             "个工作小时");
-    if (c->clock.pace == PACE_WALL && (day == c->entry_due || day == c->notice_ends))
+    if (c->clock.pace == PACE_WALL && !c->has_new_alert &&
+        (day == c->entry_due || day == c->notice_ends))
         return left_words(e, late, late ? e->today - day : day - e->today, "天");
     if (c->clock.pace == PACE_WALL)
         return left_words(e, late, late ? (e->now - c->due) / hour : (c->due - e->now) / hour,

@@ -73,7 +73,7 @@ static bool calm(struct sw_engine *e, uint32_t index, uint8_t level)
         e->rules->workflow->state[c->state].cleared)
         return false;
     c->alerted_level = level;
-    if (sw_case_waits(e, c))
+    if (sw_case_waits(e, c) || c->has_new_alert)
         sw_clock_restart(e, index);
     else
         sw_clock_follow(e, index, e->rules->workflow->start);
@@ -89,6 +89,8 @@ void sw_case_correct(struct sw_engine *e, uint32_t index, enum sw_removal gone)
     bool was_wrong = was_named(e, c->subject);
 
     sw_step_by(e, index, steps[gone].step, SW_STR("engine"), sw_str(steps[gone].text));
+    if (!sw_level_is_serious(e, c->level))
+        sw_new_alert_end(e, index);
     if (!ends || level > 0) {
         if (!calm(e, index, level) && !sw_case_waits(e, c))
             return;

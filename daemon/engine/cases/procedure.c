@@ -175,18 +175,64 @@ bool sw_case_is_on_notice(const struct sw_engine *e, const struct sw_case *c)
     return e->rules->workflow->state[c->state].lasts > 0 && c->notice_ends != SW_DAY_NEVER;
 }
 
+sw_time sw_public_notice_end(const struct sw_engine *e, const struct sw_case *c)
+{
+    return sw_case_is_on_notice(e, c) ? sw_day_end(e->rules->schema->zone, c->notice_ends)
+                                      : SW_TIME_NEVER;
+}
+
 struct sw_until sw_procedure_deadline(const struct sw_engine *e, const struct sw_case *c,
                                       sw_time from, struct sw_until due)
 {
-    const struct sw_zone *zone = e->rules->schema->zone;
-    sw_time end;
+    sw_time end = sw_public_notice_end(e, c);
 
-    if (sw_case_is_on_notice(e, c)) {
-        end = sw_day_end(zone, c->notice_ends);
+    if (c->has_new_alert && due.at == 0) /* the alert's level has no deadline */
+        due = sw_workflow_deadline(e->rules, c->state, c->level, from);
+    if (c->has_new_alert && due.at > 0)
+        return due;
+    if (end != SW_TIME_NEVER)
         return (struct sw_until){end > from ? end : from, PACE_WALL};
-    }
     if (c->entry_due == SW_DAY_NEVER)
         return due;
-    end = sw_day_end(zone, c->entry_due);
+    end = sw_day_end(e->rules->schema->zone, c->entry_due);
     return from < end && end < due.at ? (struct sw_until){end, PACE_WALL} : due;
+}
+
+/* ---- new alerts --------------------------------------------------------------------------- */
+
+void sw_new_alert_begin(struct sw_engine *e, uint32_t index)
+{
+    struct sw_case *c = sw_case_edit(e, index);
+    const struct sw_workflow *l = e->rules->workflow;
+    const struct sw_workflow_state *st = &l->state[c->state];
+    struct sw_until due;
+
+    if (e->ctx.is_legacy || e->ctx.backfill || sw_is_area(c->subject) || st->waits || st->cleared ||
+        (st->procedure == PROCEDURE_NONE && !sw_is_monitored(e, c->subject)))
+        return;
+    due = sw_case_deadline(e, c->subject, l->start, sw_case_level(c), e->now, NULL);
+    if (c->has_new_alert && sw_clock_due(c) > 0 && (due.at == 0 || c->due <= due.at))
+        return;
+    c->has_new_alert = true;
+    sw_clock_start(e, index, due);
+}
+
+void sw_new_alert_end(struct sw_engine *e, uint32_t index)
+{
+    if (!sw_case_at(e, index)->has_new_alert)
+        return;
+    sw_case_edit(e, index)->has_new_alert = false;
+    sw_clock_follow(e, index, e->rules->workflow->start);
+}
+
+bool sw_new_alert_blocks(struct sw_engine *e, const struct sw_case *c, enum sw_case_event event)
+{
+    const struct sw_workflow *l = e->rules->workflow;
+    const struct sw_workflow_state *next;
+
+    if (!c->has_new_alert || (event != ON_AGREED && event != ON_PROPOSED))
+        return false;
+    next = &l->state[sw_case_target(e, c, &l->move[c->state][event])];
+    return next->procedure == PROCEDURE_EXIT || next->cleared || next->end ||
+           (next->lasts > 0 && c->notice_ends == SW_DAY_NEVER);
 }

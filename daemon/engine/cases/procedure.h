@@ -35,10 +35,23 @@ void sw_procedure_follow(const struct sw_engine *e, struct sw_case *c,
                          const struct sw_workflow_state *was, enum sw_case_event event);
 /* Checks whether the case is in a public notice, whose time can be neither shortened nor paused. */
 bool sw_case_is_on_notice(const struct sw_engine *e, const struct sw_case *c);
+/* Returns the instant at which the case's public notice ends, or SW_TIME_NEVER if it is in none. */
+sw_time sw_public_notice_end(const struct sw_engine *e, const struct sw_case *c);
 /* Returns the deadline of a step that begins at `from` and would otherwise end at `due`. That is
- * the end of a public notice, or the overall deadline if it lies between the two. */
+ * the end of a public notice, or the overall deadline if it lies between the two. The deadline of a
+ * new alert is returned unchanged. */
 struct sw_until sw_procedure_deadline(const struct sw_engine *e, const struct sw_case *c,
                                       sw_time from, struct sw_until due);
+
+/* Sets the case's `has_new_alert` and starts the deadline for the visit, unless an earlier one is
+ * running. Does nothing outside monitoring, entry and exit, or if the state awaits a finding
+ * anyway. */
+void sw_new_alert_begin(struct sw_engine *e, uint32_t index);
+/* Clears the case's `has_new_alert`, if it is set, and gives the state its own deadline again. */
+void sw_new_alert_end(struct sw_engine *e, uint32_t index);
+/* Checks whether a transition that the state allows must wait for the answer to a new alert. That
+ * applies to the posting of a notice, and to every step towards exit. */
+bool sw_new_alert_blocks(struct sw_engine *e, const struct sw_case *c, enum sw_case_event event);
 
 /* ---- measures.c --------------------------------------------------------------------------- */
 

@@ -58,6 +58,7 @@ static const struct sw_member case_columns[] = {
     CASE("visit_wanted", visit_wanted, IS_TIME),
     CASE("entry_due", entry_due, IS_DAY),
     CASE("notice_ends", notice_ends, IS_DAY),
+    CASE("new_alert", has_new_alert, IS_INT),
 };
 
 static void persist_case(struct sw_engine *e, uint64_t index)

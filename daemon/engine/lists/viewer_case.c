@@ -44,6 +44,17 @@ static const struct button after_it[] = {
     {ON_NOT_TRUE, "情况不属实"},
     {CASE_EVENTS, NULL},
 };
+static const struct button of_a_new_alert[] = {
+    {ON_NEEDS_HELP, "去过了：确实要帮"},
+    {ON_HELPED, "去过了：已经帮上了"},
+    {ON_NOT_TRUE, "新的预警不属实"},
+    {ON_UNREACHED, "去了没遇到人"},
+    {ON_MEASURE, "落实了一项帮扶"},
+    {ON_PASSED_UP, "办不了，交给上级"},
+    {ON_AGREED, "同意"},
+    {ON_DISAGREED, "不同意"},
+    {CASE_EVENTS, NULL},
+};
 static const struct button of_a_recheck[] = {
     {ON_AGREED, "看过了：稳定"},
     {ON_DISAGREED, "看过了：有问题"},
@@ -369,6 +380,9 @@ struct sw_str sw_viewer_case(const struct sw_engine *e, const struct sw_viewer *
         put_question(&p, vote);
     } else if (vote != NULL && !sees_all) {
         sw_jw_member(w, "asks", SW_STR("已经问完了，谢谢你"));
+    } else if (p.c->has_new_alert) {
+        sw_jw_member(w, "asks", SW_STR("这户有新的预警，请上门看一次"));
+        put_acts(&p, of_a_new_alert, false);
     } else {
         sw_jw_member(w, "asks", st->hint.n > 0 ? st->hint : sw_str(request_text(&p, st)));
         put_acts(&p, st->waits ? before_a_visit : st->cleared ? of_a_recheck : after_it, false);

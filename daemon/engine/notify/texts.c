@@ -172,7 +172,8 @@ static struct sw_str case_text(struct sw_engine *e, uint32_t index, const struct
         {"reply", menu(e, c, a->is_news)},
         {"left", sw_clock_left(e, index)},
         {"state", e->rules->workflow->state[c->state].label},
-        {"until", sw_until_words(e, sw_clock_end(e, c))},
+        {"until",
+         sw_until_words(e, c->has_new_alert && sw_clock_is_late(c) ? 0 : sw_clock_end(e, c))},
         {"owner", owner_name(e, c)},
         {"count", sw_arena_printf(&e->arena, "%zu", count_of(e, c))},
         {"outcome", e->rules->workflow->outcome[c->outcome].label},
@@ -205,7 +206,7 @@ struct sw_str sw_case_text(struct sw_engine *e, uint32_t index, struct sw_str wo
                            const struct sw_pair *more, size_t n)
 {
     const struct sw_case *c = sw_case_at(e, index);
-    const struct topic a = {sw_leading_cause(e, index), sw_case_level(c), false};
+    const struct topic a = {sw_leading_cause(e, index), sw_case_level(c), c->has_new_alert};
 
     return fitting(e, index, &a, wording, more, n);
 }
@@ -219,7 +220,7 @@ struct sw_str sw_notice_sms(struct sw_engine *e, const struct sw_notice *n)
         .cause = cause_of(e, n),
         .level =
             sw_is_prompt(n->kind) && c->alerted_level > 0 ? c->alerted_level : sw_case_level(c),
-        .is_news = sw_is_alert(n->kind),
+        .is_news = sw_is_alert(n->kind) || (c->has_new_alert && n->kind != NOTICE_ASK),
     };
     bool of_area = sw_is_area(c->subject);
     enum sw_template text = of_area ? templates[n->kind].of_area : templates[n->kind].text;

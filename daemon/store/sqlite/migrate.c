@@ -311,6 +311,8 @@ static const char *const step_outlines[] = {
 /* Migration that adds the dates of the entry procedure and of a public notice. */
 static const char *const procedure[] = {"-- cases.entry_due, notice_ends: persisted.c\n", NULL};
 
+static const char *const new_alerts[] = {"-- cases.new_alert: persisted.c\n", NULL};
+
 const struct sw_migration sw_migrations[] = {
     {schema_1, make_identity},
     {deadlines_2, NULL},
@@ -341,6 +343,7 @@ const struct sw_migration sw_migrations[] = {
     {step_outlines, NULL},
     {procedure, sw_store_create_persisted},
     {applications, sw_store_create_persisted},
+    {new_alerts, sw_store_create_persisted},
 };
 const size_t sw_schema_version = SW_COUNTOF(sw_migrations);
 

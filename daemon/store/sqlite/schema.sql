@@ -384,7 +384,8 @@ CREATE TABLE cases (
     voice5       TEXT,
     visit_wanted INTEGER,                    -- since when a visit is needed but not ordered, or 0
     entry_due    INTEGER,                    -- last day allowed for the entry into monitoring
-    notice_ends  INTEGER                     -- last day of the public notice
+    notice_ends  INTEGER,                    -- last day of the public notice
+    new_alert    INTEGER                     -- 1 while a further alert awaits a visit
 ) STRICT;
 CREATE INDEX cases_open ON cases(number) WHERE state <> 'closed';
 
