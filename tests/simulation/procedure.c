@@ -46,6 +46,22 @@ static void check_new_alert(struct checker *c, const struct sw_engine *e, const 
     was->has_new_alert = now->has_new_alert;
 }
 
+/* Checks a case that has just left a step of the entry procedure. */
+static void check_merge(struct checker *c, const struct sw_engine *e, const struct sw_case *now)
+{
+    const struct sw_workflow *l = e->rules->workflow;
+    uint32_t into, heir;
+
+    if (!sw_str_is(l->outcome[now->outcome].name, "merged"))
+        return;
+    into = e->registry.household[now->subject].merged_into;
+    if (into == SW_NONE || sw_is_monitored(e, into))
+        return;
+    heir = sw_open_case(e, into);
+    if (heir == SW_NONE || l->state[sw_case_at(e, heir)->state].procedure != PROCEDURE_ENTRY)
+        violated(c, "entry goes on after a merge", "not that of case %u", now->number);
+}
+
 void check_procedure(struct checker *c, const struct sw_engine *e, const char *line)
 {
     if (sw_str_starts(sw_str(line), SW_STR("restore")))
@@ -63,6 +79,10 @@ void check_procedure(struct checker *c, const struct sw_engine *e, const char *l
         if (was->state[0] != '\0' && !may_follow(state, was->state))
             violated(c, "no step of entry or exit is skipped", "case %u went from %s to %.*s",
                      sw_case_number(e, i), was->state, SW_STR_ARG(state));
+        if (was->is_entering)
+            check_merge(c, e, sw_case_at(e, i));
+        was->is_entering =
+            e->rules->workflow->state[sw_case_at(e, i)->state].procedure == PROCEDURE_ENTRY;
         if (strstr(was->state, "review") != NULL)
             was->posted = e->today;
         if (sw_str_has(state, "audit") &&

@@ -76,7 +76,7 @@ struct lived {
 /* Where a case stood at the last check. */
 struct progress {
     char state[24];
-    bool has_new_alert;
+    bool has_new_alert, is_entering;
     sw_day posted; /* the first day of its newest public notice; 0 if that is not known */
 };
 

@@ -128,7 +128,9 @@ static void enter(struct sw_engine *e, uint32_t index, enum sw_case_event event,
     if (now->waits || now->cleared || now->end)
         c->has_new_alert = false;
     sw_procedure_follow(e, c, was, event);
-    if ((now->cleared || now->end) && !was->cleared && event != ON_WITHDRAWN)
+    if (event == ON_MERGED && !e->ctx.is_legacy && !was->cleared)
+        c->cleared = e->today; /* another case goes on, so the rules must see no "case.cleared" */
+    else if ((now->cleared || now->end) && !was->cleared && event != ON_WITHDRAWN)
         mark_cleared(e, c, event < ON_BY_ENGINE || event == ON_DUE);
     if (now->cleared && !was->cleared)
         monitor(e, index, false, NULL);

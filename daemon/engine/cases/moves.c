@@ -2,20 +2,60 @@
  * merge.
  *
  * The histories have already been moved (model/households.c). A household that is merged into
- * another loses its hits and level. Its open case moves to the other household, or is absorbed if
- * that household has one too. */
+ * another loses its hits and level. Its open case moves to the other household, and if
+ * that household has one too, the case that has got further absorbs the other. */
 #include "engine/cases/cases_internal.h"
 #include <shouwang/model/members.h>
 #include <stdlib.h>
 
 /* ---- merged households -------------------------------------------------------------------- */
 
+/* Returns how far the case has got in entry or exit, by the order of the states in cases.yaml.
+ * Returns 0 outside a procedure, or if the household `into` has the intended status already. */
+static int procedure_rank(const struct sw_engine *e, uint32_t index, uint32_t into)
+{
+    const struct sw_case *c = &e->cases->at[index];
+    const enum sw_procedure useful = sw_is_monitored(e, into) ? PROCEDURE_EXIT : PROCEDURE_ENTRY;
+
+    return e->rules->workflow->state[c->state].procedure == useful ? 1 + c->state : 0;
+}
+
+/* Requires a visit of the case `other` if the case `index`, which it absorbs, was waiting for one,
+ * or shows a need that an exit from monitoring would overlook. */
+static void inherit_alert(struct sw_engine *e, uint32_t index, uint32_t other)
+{
+    const struct sw_case *c = &e->cases->at[index];
+    const struct sw_case *heir = &e->cases->at[other];
+    const struct sw_workflow_state *states = e->rules->workflow->state;
+    const bool is_unanswered = c->has_new_alert || sw_case_waits(e, c);
+    const bool is_in_need =
+        !states[c->state].cleared && states[c->state].procedure != PROCEDURE_EXIT;
+
+    if (sw_case_is_asking(e, c) ||
+        !(is_unanswered || (is_in_need && states[heir->state].procedure == PROCEDURE_EXIT)))
+        return;
+    sw_new_alert_begin(e, other);
+    if (!heir->has_new_alert)
+        return;
+    if (is_unanswered && sw_clock_due(c) > 0 && c->due < heir->due)
+        sw_clock_start(e, other,
+                       (struct sw_until){c->due > e->now ? c->due : e->now, c->clock.pace});
+    sw_case_request_notice(e, other, NOTICE_CAUSE, NOTIFY_ALL, SW_NONE);
+    sw_case_changed(e, other);
+}
+
 /* Closes the case `index` as merged into the case `other`. */
 static void join(struct sw_engine *e, uint32_t index, uint32_t other, struct sw_str household)
 {
+    const struct sw_workflow_state *st = &e->rules->workflow->state[e->cases->at[index].state];
+
     sw_step(e, index, STEP_MERGED, "并户：并入 %.*s 的个案 %u", SW_STR_ARG(household),
             sw_case_number(e, other));
     sw_step(e, other, STEP_JOINED, "并户：个案 %u 并入本案", sw_case_number(e, index));
+    if (st->procedure != PROCEDURE_NONE)
+        sw_step(e, other, STEP_JOINED, "个案 %u 办到“%.*s”，并户后不再单独办理",
+                sw_case_number(e, index), SW_STR_ARG(st->label));
+    inherit_alert(e, index, other);
     sw_case_by_engine(e, index, ON_MERGED);
     /* Write the closed case's row now, while its household still has the hits that the row
      * lists. */
@@ -33,13 +73,11 @@ static void merge_cases(struct sw_engine *e, uint32_t from, uint32_t into)
     if (index == SW_NONE)
         return;
     sw_subject_mark_dirty(e, into);
-    if (there != SW_NONE && !sw_case_is_asking(e, &e->cases->at[there])) {
+    if (there != SW_NONE && !sw_case_is_asking(e, &e->cases->at[there]) &&
+        procedure_rank(e, there, into) >= procedure_rank(e, index, into)) {
         join(e, index, there, id);
         return;
     }
-    /* Two households are merging and both have an open case, but the case of the remaining
-     * household (`there`) has only got as far as asking informants. Close it, and continue with the
-     * other household's case. */
     if (there != SW_NONE)
         join(e, there, index, id);
     sw_step(e, index, STEP_MOVED, SW_MERGED_PREFIX "：个案随户转到 %.*s", SW_STR_ARG(id));
