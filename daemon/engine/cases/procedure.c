@@ -123,20 +123,28 @@ const struct sw_monitored_kind *sw_category_chosen(const struct sw_engine *e,
     return NULL;
 }
 
-struct sw_str sw_category_refusal(struct sw_engine *e, const struct sw_case *c,
-                                  const struct sw_act *a)
+struct sw_str sw_category_list(struct sw_engine *e, const struct sw_case *c,
+                               enum sw_case_event event)
 {
     const struct sw_workflow *l = e->rules->workflow;
     struct sw_buf out = {0};
 
-    if (sw_category_chosen(e, c, a) != NULL)
-        return SW_STR("");
     for (size_t i = 0; i < l->n_monitored_kinds; i++) {
-        if (sw_category_is_offered(e, c, &l->move[c->state][a->event], &l->monitored_kind[i]))
-            sw_buf_printf(&out, "%s%.*s", out.n == 0 ? "请写明类别：" : "或",
+        if (sw_category_is_offered(e, c, &l->move[c->state][event], &l->monitored_kind[i]))
+            sw_buf_printf(&out, "%s%.*s", out.n == 0 ? "" : "或",
                           SW_STR_ARG(l->monitored_kind[i].label));
     }
     return sw_buf_move(&out, &e->arena);
+}
+
+struct sw_str sw_category_refusal(struct sw_engine *e, const struct sw_case *c,
+                                  const struct sw_act *a)
+{
+    const struct sw_str offered = sw_category_list(e, c, a->event);
+
+    if (offered.n == 0 || sw_category_chosen(e, c, a) != NULL)
+        return SW_STR("");
+    return sw_arena_printf(&e->arena, "请写明类别：%.*s", SW_STR_ARG(offered));
 }
 
 /* ---- dates -------------------------------------------------------------------------------- */

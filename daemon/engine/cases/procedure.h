@@ -26,6 +26,10 @@ bool sw_category_is_offered(const struct sw_engine *e, const struct sw_case *c,
 /* Returns the offered category that the action chooses, or NULL if it chooses none. */
 const struct sw_monitored_kind *sw_category_chosen(const struct sw_engine *e,
                                                    const struct sw_case *c, const struct sw_act *a);
+/* Returns the labels of the categories that `event` offers, joined by "或" (or), in the engine's
+ * arena. */
+struct sw_str sw_category_list(struct sw_engine *e, const struct sw_case *c,
+                               enum sw_case_event event);
 /* Returns a refusal that lists the offered categories, if there are any and none was chosen. */
 struct sw_str sw_category_refusal(struct sw_engine *e, const struct sw_case *c,
                                   const struct sw_act *a);

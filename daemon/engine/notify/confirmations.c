@@ -13,10 +13,13 @@ enum { CONFIRMED_CASES_MAX = 64 };
 
 void sw_confirmation_owe(struct sw_engine *e, uint32_t cadre, uint32_t index)
 {
-    struct sw_notice *n = sw_notice_of(e, cadre, index);
+    struct sw_notice *n;
 
-    if (n == NULL || e->rules->sending.receipts == CONFIRMATIONS_NONE)
+    if (cadre == SW_NONE || e->rules->sending.receipts == CONFIRMATIONS_NONE)
         return;
+    /* An officer who answers in a colleague's place has no notice yet. */
+    sw_notice_allow_answer(e, cadre, index);
+    n = sw_notice_of(e, cadre, index);
     /* The notices of a long-closed case are removed from each recipient's list of notices. Put them
      * back, because this answer may have reopened such a case. */
     sw_notices_relink(e, index);
@@ -97,6 +100,17 @@ static bool wants_measure(struct sw_engine *e, const struct sw_case *c)
     return c->closed == SW_DAY_NEVER && next != WORKFLOW_REFUSED && next != c->state;
 }
 
+/* Returns the label of the case's state. A step of entry or exit is marked as awaited or under way,
+ * because "recorded: county approval" would read as if that step were done. */
+static struct sw_str state_text(struct sw_engine *e, const struct sw_case *c)
+{
+    const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
+
+    if (st->procedure == PROCEDURE_NONE)
+        return st->label;
+    return sw_arena_printf(&e->arena, st->lasts > 0 ? "%.*s中" : "待%.*s", SW_STR_ARG(st->label));
+}
+
 /* Returns the text of the SMS that confirms a cadre's reply about one case. The template depends on
  * whether the case has ended, and on whether the next step is up to this cadre or another. */
 static struct sw_str text_of_one(struct sw_engine *e, uint32_t cadre, uint32_t index)
@@ -116,13 +130,14 @@ static struct sw_str text_of_one(struct sw_engine *e, uint32_t cadre, uint32_t i
     if (m != NULL)
         return sw_case_text(e, index, e->rules->wording.text[TEXT_RECEIPT_HELP],
                             (const struct sw_pair[]){{"measure", m->label}, {"how", m->how}}, 2);
-    return sw_case_text(e, index, e->rules->wording.text[text], &actor, 1);
+    return sw_case_text(e, index, e->rules->wording.text[text],
+                        (const struct sw_pair[]){actor, {"state", state_text(e, c)}}, 2);
 }
 
 /* Returns the words with which a confirmation of a reply describes one case: an informant's own
  * vote, so that the informant does not learn the outcome, and for any other sender the state of the
  * case. */
-static struct sw_str result_text(const struct sw_engine *e, uint32_t phone, uint32_t index)
+static struct sw_str result_text(struct sw_engine *e, uint32_t phone, uint32_t index)
 {
     static const char *const labels[][2] = {[VOTE_NEEDY] = {"扛不住", "您说的户会有人去看"},
                                             [VOTE_COPES] = {"扛得住", "没有要帮的户"},
@@ -131,7 +146,7 @@ static struct sw_str result_text(const struct sw_engine *e, uint32_t phone, uint
     const struct sw_asked *vote = sw_vote_of_phone(e, index, phone);
 
     return vote == NULL || vote->answer <= VOTE_LATE
-               ? e->rules->workflow->state[c->state].label
+               ? state_text(e, c)
                : sw_str(labels[vote->answer][sw_is_area(c->subject)]);
 }
 

@@ -163,7 +163,8 @@ void sw_publish_case(struct sw_engine *e, uint32_t index, const struct sw_step_r
 /* ---- the people behind a phone, and their answers ----------------------------------------- */
 
 /* Returns the cadre with this phone that may answer for the case, or SW_NONE. The cadre must have
- * been asked to act on the case and must still be responsible for it. */
+ * been asked to act on the case and must still be responsible for it, or be an officer who may
+ * decide on its entry or exit. */
 uint32_t sw_respondent_of_phone(const struct sw_engine *e, const struct sw_case *c, uint32_t phone);
 /* Returns the vote, cast or outstanding, of the informant with this phone. Returns NULL if the
  * phone was not asked about the case, or has since been sent to visit the household. */

@@ -4,6 +4,22 @@
  * case. The notices record which messages each of them was sent, and that decides. */
 #include "engine/notify/notify_internal.h"
 
+/* Returns the cadre with this phone who may decide on the case without having been notified, as on
+ * the pages: any officer of its township or county, during entry, exit or a new alert. Returns
+ * SW_NONE if there is none. */
+static uint32_t officer_of_phone(const struct sw_engine *e, const struct sw_case *c, uint32_t phone)
+{
+    if (e->ctx.is_legacy || c->closed != SW_DAY_NEVER ||
+        (e->rules->workflow->state[c->state].procedure == PROCEDURE_NONE && !c->has_new_alert))
+        return SW_NONE;
+    for (uint32_t i = sw_number_cadre(e, phone); i != SW_NONE;
+         i = e->registry.cadre[i].next_same_phone) {
+        if (sw_is_above_village(sw_case_roles(e, sw_case_find(e, c->number), i)))
+            return i;
+    }
+    return SW_NONE;
+}
+
 uint32_t sw_respondent_of_phone(const struct sw_engine *e, const struct sw_case *c, uint32_t phone)
 {
     const struct sw_notice *at = e->notify->notices.at;
@@ -20,7 +36,7 @@ uint32_t sw_respondent_of_phone(const struct sw_engine *e, const struct sw_case 
             return at[i].to;
         first = first == SW_NONE ? at[i].to : first;
     }
-    return first;
+    return first != SW_NONE ? first : officer_of_phone(e, c, phone);
 }
 
 const struct sw_asked *sw_vote_of_phone(const struct sw_engine *e, uint32_t index, uint32_t phone)

@@ -1,5 +1,6 @@
 /* texts.c - words notices and creates the messages: an SMS for a phone, and a webhook event for a
  * team's chat group. recipients.c chooses the receivers. */
+#include "engine/cases/procedure.h"
 #include "engine/notify/notify_internal.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
@@ -128,14 +129,17 @@ static uint32_t cause_of(const struct sw_engine *e, const struct sw_notice *n)
 /* Returns the text that lists the replies which are possible in the case's state. For a message
  * that reports a risk (`is_news`), the standard list of a first alert is used if the state still
  * accepts the answer "needs help". */
-static struct sw_str menu(const struct sw_engine *e, const struct sw_case *c, bool is_news)
+static struct sw_str menu(struct sw_engine *e, const struct sw_case *c, bool is_news)
 {
     const struct sw_workflow *l = e->rules->workflow;
     struct sw_str reply = l->state[c->state].reply;
+    struct sw_str categories = sw_category_list(e, c, ON_AGREED);
 
-    return reply.n == 0 || (is_news && l->move[c->state][ON_NEEDS_HELP].next != WORKFLOW_REFUSED)
-               ? e->rules->wording.text[TEXT_REPLY]
-               : reply;
+    if (reply.n == 0 || (is_news && l->move[c->state][ON_NEEDS_HELP].next != WORKFLOW_REFUSED))
+        return e->rules->wording.text[TEXT_REPLY];
+    if (categories.n == 0)
+        return reply;
+    return sw_arena_printf(&e->arena, "%.*s。类别:%.*s", SW_STR_ARG(reply), SW_STR_ARG(categories));
 }
 
 static struct sw_str owner_name(const struct sw_engine *e, const struct sw_case *c)

@@ -314,6 +314,26 @@ static void apply_to_all(const struct dialogue *t, const uint32_t *index, uint32
                stage_of(t) < DIALOGUE_PASSED_ON ? (uint8_t)(stage_of(t) + 1) : DIALOGUE_PASSED_ON);
 }
 
+/* Responds to an officer's approval or rejection of a case that the officer was not asked about,
+ * typically because a colleague has decided it already. Returns false for any other answer. */
+static bool refuse_late_decision(const struct dialogue *t, const struct sw_reply_answer *answer)
+{
+    struct sw_engine *e = t->e;
+    const uint32_t index = sw_case_find(e, answer->from);
+
+    if (index == SW_NONE || (answer->means != ON_AGREED && answer->means != ON_DISAGREED) ||
+        e->ctx.is_legacy || stage_of(t) >= DIALOGUE_PASSED_ON ||
+        !sw_is_above_village(sw_case_roles(e, index, t->cadre)))
+        return false;
+    text_about(
+        t, TEXT_REFUSED, index, "why",
+        sw_arena_printf(&e->arena, "现在是“%.*s”，不用您审批",
+                        SW_STR_ARG(e->rules->workflow->state[sw_case_at(e, index)->state].label)));
+    sw_unhandled_add(e, sw_registry_text(&e->registry, t->phone), t->text, UNHANDLED_REFUSED);
+    note_stage(t, (uint8_t)(stage_of(t) + 1));
+    return true;
+}
+
 static void handle_answer(const struct dialogue *t, struct sw_reply_answer *answer)
 {
     struct sw_engine *e = t->e;
@@ -327,6 +347,8 @@ static void handle_answer(const struct dialogue *t, struct sw_reply_answer *answ
     else
         n = answer->from > 0 ? sw_resolve_numbered(e, answer, t->phone, index)
                              : sw_resolve_unnumbered(e, answer, t->phone, &found, index);
+    if (n == 0 && refuse_late_decision(t, answer))
+        return;
     if (n == 0 && answer->means != ON_ACKNOWLEDGED &&
         (index[0] = sw_guess_case(e, answer, &found)) != SW_NONE) {
         answer->sure = false;

@@ -1,6 +1,6 @@
 /* resolve_case.c - finds the cases that a reply refers to: those it names by number, those of the
  * last message to the phone, or the only one that waits for an answer. A phone can answer only for
- * cases that it was notified of. */
+ * cases that it was notified of, or on which its holder may decide as an officer. */
 #include "engine/replies/replies_internal.h"
 
 enum { RANGE_MAX = 1000 };
