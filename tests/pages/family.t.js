@@ -116,6 +116,10 @@ await test('the family enters monitoring by every step, and only its own phone g
   await answer('cadre', '户主已签字授权', 'checking');
   await answer('town', '比对过了，符合条件', 'review');
   await answer('team', '评议通过，今天公示', 'notice');
+  for (const form of ['application', 'check', 'approval']) {
+    assert.match(await county.tool('form', 'fill', N, form), new RegExp(`联系电话.*${FAMILY}[^]*困难类型.*病`));
+  }
+  assert.doesNotMatch(await county.tool('form', 'fill', N, 'notice'), /1\d{10}|病|住院/);
   await passDays(6);
   await answer('town', '同意', 'decision');
   assert.equal(textsTo(FAMILY).length, 2, 'only the code and the receipt so far');

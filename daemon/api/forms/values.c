@@ -16,7 +16,7 @@ const struct sw_placeholder sw_placeholders[] = {
     {"公示结束", "notice_ends", .is_public = true},
     {"编号", .key = "number"},
     {"住址", .key = "address"},
-    {"联系电话", .key = "phone"},
+    {"联系电话", .key = "contact"},
     {"户类型", .key = "kind"},
     {"家庭收入", .key = "income_12m"},
     {"人均收入", .key = "income_per_head"},
@@ -25,6 +25,7 @@ const struct sw_placeholder sw_placeholders[] = {
     {"收入情况", .key = "income_text"},
     {"家庭资产", .key = "assets_text"},
     {"风险原因", .key = "causes"},
+    {"困难类型", .key = "hardship"},
     {"申请理由", .key = "plea"},
     {"核查结果", .key = "finding"},
     {"提议", .key = "proposal"},
@@ -164,16 +165,6 @@ static void add_cause(struct sw_buf *out, const struct sw_json *cause)
     add_part(out, sw_str_sub(text, 0, stop == NULL ? text.n : (size_t)(stop - text.p)));
 }
 
-/* Returns the words of the family's newest application or, without any, the proposer's reason. */
-static struct sw_str plea_of(const struct sw_json *page, const struct sw_json *proposal)
-{
-    const struct sw_json *source = proposal;
-
-    for (const struct sw_json *a = sw_json_first(page, "applications"); a != NULL; a = a->next)
-        source = sw_json_text(a, "text").n > 0 ? a : source;
-    return sw_json_text(source, "text");
-}
-
 /* ---- the values --------------------------------------------------------------------------- */
 
 static void put_family(struct values *v, const struct sw_json *family)
@@ -187,6 +178,29 @@ static void put_family(struct values *v, const struct sw_json *family)
         sw_buf_printf(&assets, "：%.*s", SW_STR_ARG(sw_json_text(a, "text")));
     }
     sw_jw_member(&v->w, "assets_text", sw_buf_move(&assets, v->arena));
+}
+
+/* Writes the words, the kind of hardship and the phone from the family's newest applications. A
+ * phone counts only if a visit confirmed it. The proposal, the alert and the register fill any
+ * gaps. */
+static void put_application(struct values *v, const struct sw_json *page,
+                            const struct sw_json *family, const struct sw_json *proposal)
+{
+    struct sw_str plea = sw_json_text(proposal, "text");
+    struct sw_str hardship = sw_json_text(page, "cause");
+    struct sw_str phone = sw_json_text(family, "phone");
+
+    for (const struct sw_json *a = sw_json_first(page, "applications"); a != NULL; a = a->next) {
+        if (sw_json_text(a, "text").n > 0)
+            plea = sw_json_text(a, "text");
+        if (sw_json_text(a, "kind").n > 0)
+            hardship = sw_json_text(a, "kind");
+        if (sw_str_is(sw_json_text(a, "phone_owner"), "family"))
+            phone = sw_json_text(a, "phone");
+    }
+    sw_jw_member(&v->w, "plea", plea);
+    sw_jw_member(&v->w, "hardship", hardship);
+    sw_jw_member(&v->w, "contact", phone);
 }
 
 /* Writes today's causes or, once they are gone, those for which the alert was raised. */
@@ -329,7 +343,7 @@ const struct sw_json *sw_form_values(struct sw_call *call, const struct sw_form 
     sw_jw_member_int(&v.w, "number", number);
     sw_jw_member(&v.w, "state", sw_json_text(page, "state_label"));
     sw_jw_member(&v.w, "outcome", sw_json_text(page, "outcome"));
-    sw_jw_member(&v.w, "plea", plea_of(page, proposal));
+    put_application(&v, page, family, proposal);
     put_family(&v, family);
     put_causes(&v, page);
     put_decisions(&v, proposal);
