@@ -128,7 +128,7 @@ static const struct sw_labelled_tally **ranked(struct writer *r, const struct sw
 /* ---- the written summary ------------------------------------------------------------------ */
 
 /* Appends the change since the previous month, unless that month has nothing to compare with. */
-static void say_change(const struct writer *r, enum sw_figure figure, struct sw_buf *out)
+static void append_change(const struct writer *r, enum sw_figure figure, struct sw_buf *out)
 {
     uint32_t before = r->p->total->period[SW_THIS_MONTH - 1].count[figure];
     uint32_t now = r->total->count[figure];
@@ -144,8 +144,8 @@ static void say_change(const struct writer *r, enum sw_figure figure, struct sw_
 }
 
 /* Appends the three groups with the highest counts. */
-static void say_largest(struct writer *r, const struct sw_breakdown *b, enum sw_figure figure,
-                        struct sw_buf *out)
+static void append_largest(struct writer *r, const struct sw_breakdown *b, enum sw_figure figure,
+                           struct sw_buf *out)
 {
     const struct sw_labelled_tally **order = ranked(r, b, figure);
 
@@ -161,7 +161,7 @@ static struct sw_str describe_monitoring(struct writer *r)
 
     sw_buf_printf(&out, "在册农户%u户，有监测对象%u户%u人", n[SW_FIGURE_HOUSEHOLDS],
                   n[SW_FIGURE_MONITORED], r->total->persons[SW_FIGURE_MONITORED]);
-    say_change(r, SW_FIGURE_MONITORED, &out);
+    append_change(r, SW_FIGURE_MONITORED, &out);
     sw_buf_printf(&out, "。本月新纳入监测%u户。", n[SW_FIGURE_ENTERED]);
     return sw_buf_move(&out, &r->arena);
 }
@@ -172,7 +172,7 @@ static struct sw_str describe_month(struct writer *r)
     struct sw_buf out = {0};
 
     sw_buf_printf(&out, "新增预警%u户", n[SW_FIGURE_ALERTS]);
-    say_largest(r, &r->p->causes, SW_FIGURE_ALERTS, &out);
+    append_largest(r, &r->p->causes, SW_FIGURE_ALERTS, &out);
     sw_buf_printf(&out, "。连同以前的预警，本月核实属实%u户，落实帮扶%u户，风险消除%u户。",
                   n[SW_FIGURE_TRUE], n[SW_FIGURE_HELPED], n[SW_FIGURE_CLEARED]);
     return sw_buf_move(&out, &r->arena);
@@ -201,7 +201,7 @@ static struct sw_str describe_concerns(struct writer *r, const struct sw_breakdo
 
     if (n[SW_FIGURE_WAITING] > 0) {
         sw_buf_printf(&out, "还有%u户确有困难、尚待帮扶", n[SW_FIGURE_WAITING]);
-        say_largest(r, areas, SW_FIGURE_WAITING, &out);
+        append_largest(r, areas, SW_FIGURE_WAITING, &out);
         sw_buf_cstr(&out, "。");
     }
     if (n[SW_FIGURE_FOUND] > n[SW_FIGURE_CHECKED])
