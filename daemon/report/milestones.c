@@ -131,6 +131,7 @@ static void take_step(struct milestone_scan *r, struct sw_store_cursor *u)
     enum sw_step kind = sw_step_by_name(word);
     sw_day day = sw_zone_day(r->zone, at);
     struct case_progress *c;
+    struct sw_str outcome;
     uint32_t added;
 
     if (sw_month_of(day) > r->month)
@@ -141,11 +142,12 @@ static void take_step(struct milestone_scan *r, struct sw_store_cursor *u)
     c = &r->cases.at[number];
     if (c->opened == 0)
         c->opened = day;
-    added = take_outcome(c, kind, outcome_of(word, sw_get_str(u)));
+    outcome = outcome_of(word, sw_get_str(u));
+    added = take_outcome(c, kind, outcome);
     if (kind == STEP_RAISED || kind == STEP_RISEN || kind == STEP_CAUSE) {
         c->cause_step = position;
         c->is_dropped = false;
-    } else if (kind == STEP_WITHDRAWN || kind == STEP_DISCARDED || kind == STEP_MERGED ||
+    } else if (sw_str_is(outcome, "withdrawn") || kind == STEP_DISCARDED || kind == STEP_MERGED ||
                (kind == STEP_CLOSED && at < r->went_live)) {
         c->is_dropped = true;
     } else if (kind == STEP_MEASURE || kind == STEP_HELPED) {

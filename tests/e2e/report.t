@@ -44,6 +44,7 @@ is "$(line 本月按原因 因病)" 2,7,1,4,1,3,1,4,0,0,0,0,0,0,0,0 "by cause"
 is "$(line 本月按地区 大溪镇)" 2,7,1,4,1,3,1,4,1,0,0,0,0,0,1,0 "by town"
 is "$(line 本月按户类型 脱贫不稳定户)" 1,4,1,4,0,0,1,4,0,0,0,0,0,0,0,0 "by kind of household"
 is "$(line 本月和累计 上月)" 0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0 "nothing the month before"
+like "$(line 从发现到消除 时段)" "已获帮扶(户),帮扶见效(户)" "the last stage has a name of its own"
 is "$(line 从发现到消除 近12个月)" 2,2,1,1,0 "the funnel"
 is "$(line 其他指标 近12个月 | cut -d, -f1-4)" 50.0,50.0,—,25.0 "what offices ask for"
 like "$(shouwang report month --area 610999777000 2>&1)" "is not registered" "an unknown area is not an empty one"
@@ -68,4 +69,16 @@ is "$(shouwang cases sample "$month" --csv 2>/dev/null | tail -1 | cut -d, -f1-5
     "telephone,大溪镇石桥村,李四,H100422,$second" "whom the county office rings up"
 like "$(shouwang cases sample "$month" 2>&1 >/dev/null)" "$month is not over" "there may be others yet"
 is "$(shouwang feeds areas --days 30 --csv | wc -l)" 1 "no feed skips only this village"
+
+# ---- an alert that stands although one of its causes is retracted --------------------------------
+start_daemon
+{
+    event b5 disaster.loss household/H100423 '{"kind":"flood","loss":21000}'
+    event p9 registry.person person/P9 '{"household":"H100423"}'
+    event b6 medical.bill household/H100423 '{"person":"P9","kind":"inpatient","self_paid":25000}'
+    event b7 disaster.loss household/H100423 '{}' ',"reverses":"b5"' | sed 's/"data":{},//'
+} | shouwang publish -
+like "$(shouwang case show "$(case_of H100423)")" "医疗" "the case stays open"
+like "$(shouwang report "$month")" "新增预警3户" "and still counts"
+stop_daemon
 done_testing
