@@ -153,4 +153,4 @@ await test('exit takes the same chain, and the file of a long case has two pages
 });
 
 await browser.close();
-await done(county);
+await done(county, /.*the clock is more than a week ahead.*/g);

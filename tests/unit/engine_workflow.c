@@ -546,8 +546,18 @@ static void act_at_random(struct county *c, struct tap_random *r)
         sw_case_event_name((enum sw_case_event)tap_below(r, (uint32_t)ON_BY_ENGINE));
     char subject[32];
     char data[200];
+    const uint32_t number = case_at_random(c, r);
+    const uint32_t index = sw_case_find(c->e, number);
 
-    snprintf(subject, sizeof(subject), "case/%u", case_at_random(c, r));
+    /* Help a procedure along, since pure chance seldom gets as far as an objection. */
+    if (index != SW_NONE && tap_below(r, 2) == 0) {
+        const struct sw_workflow_state *st =
+            &c->rules->workflow->state[sw_case_at(c->e, index)->state];
+
+        if (st->procedure != PROCEDURE_NONE)
+            event = st->lasts > 0 ? "disagreed" : "agreed";
+    }
+    snprintf(subject, sizeof(subject), "case/%u", number);
     snprintf(data, sizeof(data), "\"act\":\"%s\",\"by\":\"C%u\",\"measure\":\"relief\"%s", event,
              tap_below(r, 5), reasons[tap_below(r, 3)]);
     feed_event_now(c, SW_CASE_ACT, subject, data, "");
