@@ -163,16 +163,21 @@ struct sw_voting_case sw_voting_facts(const struct sw_engine *e, const struct sw
                                    .points = sw_weighted_score(e, c->subject)};
 }
 
-/* Returns the votes that decide the case, with the case's own `rule_ask`. The policy's rows apply
- * neither to areas nor to the cases of the calibration period. */
-static struct sw_quorum quorum_of(const struct sw_engine *e, const struct sw_case *c)
+/* Returns the votes that decide a case with these facts, with the case's own `rule_ask`. The
+ * policy's rows apply neither to areas nor to the cases of the calibration period. */
+static struct sw_quorum quorum_with(const struct sw_engine *e, const struct sw_case *c,
+                                    struct sw_voting_case facts)
 {
-    struct sw_voting_case facts = sw_voting_facts(e, c);
     struct sw_quorum q =
         sw_quorum_for(sw_is_area(c->subject) || is_checked(e, c) ? NULL : policy_of(e, c), &facts);
 
     q.rule_ask = facts.rule_ask;
     return q;
+}
+
+static struct sw_quorum quorum_of(const struct sw_engine *e, const struct sw_case *c)
+{
+    return quorum_with(e, c, sw_voting_facts(e, c));
 }
 
 int32_t sw_votes_needed(const struct sw_engine *e, const struct sw_case *c)
@@ -435,10 +440,9 @@ static void decide(struct sw_engine *e, uint32_t index)
 
 /* Returns how many answers should be awaited at this moment, or 0 if the case can be decided.
  */
-static int32_t answers_wanted(const struct sw_engine *e, uint32_t index)
+static int32_t answers_wanted(const struct sw_engine *e, uint32_t index, struct sw_quorum q)
 {
     const struct sw_case *c = &e->cases->at[index];
-    struct sw_quorum q = quorum_of(e, c);
     int32_t least = lacking(e, index, q);
     int32_t together;
 
@@ -474,34 +478,36 @@ void sw_case_ask(struct sw_engine *e, uint32_t index)
     int32_t wanted;
 
     c->route = sw_route_for(e, c);
-    wanted = answers_wanted(e, index);
+    wanted = answers_wanted(e, index, quorum_of(e, c));
     while (sw_vote_count(c, VOTE_NONE) < wanted && ask_one(e, index)) {}
     if (sw_case_is_asking(e, c) &&
         (wanted == 0 || sw_vote_count(c, VOTE_NONE) == 0 || sw_votes_needed(e, c) == 0))
         decide(e, index);
 }
 
-int32_t sw_case_add_voters(struct sw_engine *e, uint32_t index)
+bool sw_case_poll(struct sw_engine *e, uint32_t index, sw_answer_fn *answer, const void *ctx)
 {
     struct sw_case *c = sw_case_edit(e, index);
-    int32_t wanted;
-    int32_t added = 0;
+    struct sw_voting_case facts = sw_voting_facts(e, c);
+    struct sw_quorum q;
+    int32_t added;
+    int32_t copes;
 
     c->route = sw_route_for(e, c);
-    wanted = answers_wanted(e, index) - sw_vote_count(c, VOTE_NONE);
-    while (added < wanted && add_voter(e, c) != SW_NONE)
-        added++;
-    return added;
-}
+    do {
+        int32_t wanted;
 
-bool sw_votes_call_for_visit(const struct sw_engine *e, const struct sw_case *c)
-{
-    int32_t needy = sw_vote_count(c, VOTE_NEEDY);
-    int32_t copes = sw_vote_count(c, VOTE_COPES);
-
+        /* The other facts do not depend on the votes. */
+        facts.earlier = earlier_finding(e, c, facts.has_only_sums);
+        q = quorum_with(e, c, facts);
+        wanted = answers_wanted(e, index, q) - sw_vote_count(c, VOTE_NONE);
+        for (added = 0; added < wanted && add_voter(e, c) != SW_NONE; added++) {}
+    } while (answer(ctx, added));
+    copes = sw_vote_count(c, VOTE_COPES);
     if (sw_is_area(c->subject))
-        return needy + copes == 0 || sw_votes_needed(e, c) == 0;
-    return votes_send(quorum_of(e, c), needy, copes) || is_checked(e, c) || is_too_red(e, c, copes);
+        return sw_vote_count(c, VOTE_NEEDY) + copes == 0 || q.visit == 0;
+    return votes_send(q, sw_vote_count(c, VOTE_NEEDY), copes) || is_checked(e, c) ||
+           is_too_red(e, c, copes);
 }
 
 void sw_case_ask_others(struct sw_engine *e, uint32_t index)

@@ -32,10 +32,12 @@ uint32_t sw_case_add(struct sw_engine *e, uint32_t subject);
 uint32_t sw_case_copy(struct sw_engine *e, uint32_t index);
 /* Returns the facts about a case by which a row of the voting policy is chosen. */
 struct sw_voting_case sw_voting_facts(const struct sw_engine *e, const struct sw_case *c);
-/* Adds the informants that are to be asked next to the case's voters, and returns their number. */
-int32_t sw_case_add_voters(struct sw_engine *e, uint32_t index);
-/* Checks whether the case would lead to a visit if it were decided by the votes so far. */
-bool sw_votes_call_for_visit(const struct sw_engine *e, const struct sw_case *c);
+/* A callback that stores answers in a case's votes, after `n_asked` informants were added to them.
+ * It returns false if no informant is left to answer. */
+typedef bool sw_answer_fn(const void *ctx, int32_t n_asked);
+/* Chooses informants and lets `answer` vote for them, until the votes decide the case. Returns true
+ * if they call for a visit. */
+bool sw_case_poll(struct sw_engine *e, uint32_t index, sw_answer_fn *answer, const void *ctx);
 /* Makes the household's "can cope" status expire after SILENT_DAYS, by backdating it. This is for a
  * case that ended because no informant answered, which is weaker evidence than a vote. */
 void sw_coping_shorten(struct sw_engine *e, uint32_t subject);

@@ -29,7 +29,8 @@ static uint32_t add_branch_votes(const struct sw_course *c, uint32_t cadre,
         bool counts =
             was->closed == SW_DAY_NEVER || sw_need_on(c->track->record, was->closed) == need;
 
-        for (const struct sw_asked *v = was->vote; v < was->vote + ASKED_MAX; v++) {
+        for (const struct sw_asked *v = was->vote; v < was->vote + ASKED_MAX && v->cadre != SW_NONE;
+             v++) {
             asked += v->cadre == cadre;
             if (counts && (v->cadre != cadre || opinions->own == VOTE_NONE))
                 sw_opinions_add(opinions, v->cadre == cadre, v->answer);
@@ -105,13 +106,21 @@ static bool collect(const struct sw_course *c, enum sw_vote awaited, sw_day day)
     return any;
 }
 
+struct poll {
+    const struct sw_course *course;
+    sw_day day;
+};
+
+static bool answer(const void *ctx, int32_t n_asked)
+{
+    const struct poll *p = ctx;
+
+    sw_course_count(p->course, SW_TALLY_QUESTIONS, p->day, n_asked);
+    sw_course_count(p->course, SW_TALLY_NEW_QUESTIONS, p->day, n_asked);
+    return collect(p->course, VOTE_NONE, p->day) || collect(p->course, VOTE_LATE, p->day);
+}
+
 bool sw_course_poll(const struct sw_course *c, sw_day day)
 {
-    do {
-        int32_t asked = sw_case_add_voters(c->e, c->state->newest_case);
-
-        sw_course_count(c, SW_TALLY_QUESTIONS, day, asked);
-        sw_course_count(c, SW_TALLY_NEW_QUESTIONS, day, asked);
-    } while (collect(c, VOTE_NONE, day) || collect(c, VOTE_LATE, day));
-    return sw_votes_call_for_visit(c->e, sw_case_at(c->e, c->state->newest_case));
+    return sw_case_poll(c->e, c->state->newest_case, answer, &(struct poll){c, day});
 }
