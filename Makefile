@@ -126,7 +126,7 @@ $(other)/level.c: daemon/engine/evaluate/level.c
 $(other)/ticks.c: daemon/engine/ticks.c
 $(other)/level.c $(other)/ticks.c:
 	@mkdir -p $(@D)
-	$(call q,GEN,$@) sed 's/= sw_score(e, subject)/= 2 * sw_score(e, subject)/; s/n < DUE_PER_TICK/n < 20/' $< >$@
+	$(call q,GEN,$@) sed 's/sw_score(e, subject)/2 * &/; s/n < DUE_PER_TICK/n < 20/' $< >$@
 	@! cmp -s $< $@ || { rm $@; exit 1; }
 $(other)/version.c: $(B)/version.c
 	@mkdir -p $(@D)

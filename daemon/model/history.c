@@ -496,6 +496,7 @@ size_t sw_history_index(const struct sw_history *h, struct sw_stream_span *spans
     const unsigned char *end = p == NULL ? NULL : p + sw_history_length(h);
     size_t n = 0;
 
+    prefetch_rest(p, sw_history_length(h));
     while (p != end && p[AT_STREAM] != NO_STREAM) {
         const unsigned char *begin = p;
 
@@ -617,28 +618,29 @@ void sw_history_stated(const struct sw_history *h, const struct sw_stream *facts
     }
 }
 
-void sw_history_facts(const struct sw_history *h, const struct sw_stream *facts, sw_day day,
+bool sw_history_facts(const struct sw_history *h, const struct sw_stream *facts, sw_day day,
                       struct sw_value *value, sw_day *until)
 {
-    struct sw_value buffer[SW_FIELDS_MAX];
-    struct sw_cursor c = {.stream = SW_FACTS, .buffer = buffer};
+    struct sw_value later[SW_FIELDS_MAX];
+    struct sw_cursor c = {.stream = SW_FACTS, .buffer = value};
+    const unsigned char *next;
+    uint64_t changing = 0;
     uint64_t stated;
 
-    for (uint32_t i = 0; i < facts->n_fields; i++) {
+    for (uint32_t i = 0, n = facts->n_fields; i < n; i++) {
         value[i] = sw_value_unknown(i);
         until[i] = SW_DAY_NEVER;
     }
     sw_history_open(h, &c);
-    while (sw_history_next_facts(facts, &c, &stated)) {
-        for (; stated != 0; stated &= stated - 1) {
-            int i = __builtin_ctzll(stated);
-
-            if (c.day <= day)
-                value[i] = buffer[i];
-            else if (until[i] == SW_DAY_NEVER)
-                until[i] = c.day;
-        }
+    while ((next = next_live(facts, &c)) != c.to && next[AT_STREAM] == facts->id) {
+        c.buffer = sw_get16(next + AT_DAY) <= day ? value : later;
+        if (!sw_history_next_facts(facts, &c, &stated) || c.day <= day)
+            continue;
+        for (uint64_t left = stated & ~changing; left != 0; left &= left - 1)
+            until[__builtin_ctzll(left)] = c.day;
+        changing |= stated;
     }
+    return changing != 0;
 }
 
 /* ---- conversion to a new schema ----------------------------------------------------------- */

@@ -95,7 +95,7 @@ bool sw_size_is_newer(const struct sw_registry *r, const struct sw_schema *schem
     return size.is_imported && size.at > sw_stamp(p->since, p->moment);
 }
 
-void sw_household_facts(const struct sw_registry *r, const struct sw_schema *schema,
+bool sw_household_facts(const struct sw_registry *r, const struct sw_schema *schema,
                         uint32_t household, sw_day day, struct sw_value *value, sw_day *until)
 {
     const struct sw_stream *facts = &schema->streams[SW_FACTS];
@@ -104,11 +104,11 @@ void sw_household_facts(const struct sw_registry *r, const struct sw_schema *sch
     int64_t size;
     uint32_t stated;
     uint32_t field;
+    bool changes = sw_history_facts(&h->history, facts, day, value, until);
 
-    sw_history_facts(&h->history, facts, day, value, until);
     if (!h->has_former_members || size_field(facts, &field) == NULL ||
         value[field].kind == SW_KUNKNOWN)
-        return;
+        return changes;
     stated = last_stated(&h->history, facts, field, day).at;
     size = value[field].i;
     for (uint32_t p = h->first_person; p != SW_NONE; p = r->person[p].next_in_household) {
@@ -118,6 +118,7 @@ void sw_household_facts(const struct sw_registry *r, const struct sw_schema *sch
             size -= is_included(&r->person[p], stated, day);
     }
     value[field].i = size > least ? size : least;
+    return changes;
 }
 
 /* ---- the head ----------------------------------------------------------------------------- */

@@ -173,9 +173,12 @@ struct sw_rule {
     uint8_t hard;
     bool task; /* `kind: task`: the rule opens a task and gives no points */
     bool enabled, storm;
-    bool
-        needs_events; /* the condition counts as false without events; see sw_prog_needs_events() */
-    bool is_tuned;    /* the rule was disabled in the workbench */
+    /* The condition counts as false without events; see sw_prog_needs_events(). */
+    bool needs_events;
+    /* The rule only contributes to a total: another rule, which has an `again` setting, refers to
+     * it. That other rule raises new alerts, and this one does not. */
+    bool is_summand;
+    bool is_tuned; /* the rule was disabled in the workbench */
     /* `tell: owner` in the rule file: alerts of this rule go only to the household's cadre and not
      * to the work team, which a separate village rule notifies. */
     bool owner_alone;

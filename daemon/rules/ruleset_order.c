@@ -10,7 +10,7 @@ enum mark { UNSEEN, UNDER_WAY, PLACED };
  *
  * References in the rule's `again.more` expression are left out, because it is evaluated after all
  * rules. Including them would also stop the rules that it reads from raising alerts of their own
- * (see sw_is_summand()). */
+ * (see `is_summand`). */
 static void referenced_rules(const struct sw_rule *r, struct sw_rule_set *out)
 {
     const struct sw_prog *progs[] = {r->when, r->clear, r->score, r->message};
@@ -177,6 +177,8 @@ void sw_index_rules(struct sw_ruleset *rs)
         if (r->daily)
             sw_rules_add(&rs->daily, i);
         find_feeds(rs, r);
+        for (uint32_t k = 0; k < rs->n_rules; k++)
+            r->is_summand |= k != i && rs->rule[k].again != NULL && sw_rules_has(&rs->askers[i], k);
         r->needs_events = r->unknown == SW_UNKNOWN_FALSE && sw_prog_needs_events(r->when);
         if (reads_members(r))
             index_members(rs, i);

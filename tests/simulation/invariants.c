@@ -96,7 +96,7 @@ static bool is_below_every_line(const struct sw_engine *e, uint32_t household, u
             sw_rules_has(&e->rules->askers[rule], hits[i].rule))
             return false;
     }
-    return sw_is_summand(e->rules, rule) && e->rules->rule[rule].hard == 0;
+    return e->rules->rule[rule].is_summand && e->rules->rule[rule].hard == 0;
 }
 
 /* Returns the day of the household's latest cause. A rule on the sum of costs is not a new cause
@@ -109,7 +109,7 @@ static sw_day latest_cause(const struct sw_engine *e, uint32_t household)
 
     for (size_t i = 0; i < n; i++) {
         bool is_sum =
-            e->rules->rule[hits[i].rule].again != NULL || sw_is_summand(e->rules, hits[i].rule);
+            e->rules->rule[hits[i].rule].again != NULL || e->rules->rule[hits[i].rule].is_summand;
 
         if (sw_is_cause(e, &hits[i]) && hits[i].since > latest &&
             !(is_sum && sw_answer_holds(e, household)) &&

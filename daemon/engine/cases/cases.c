@@ -369,9 +369,9 @@ static int news_of(const struct sw_engine *e, uint32_t subject)
         const struct sw_rule *r = &e->rules->rule[hits[i].rule];
 
         if (sw_is_cause(e, &hits[i]) && hits[i].since > hits[i].noted)
-            news |= r->question.n > 0                                           ? NEW_QUESTION
-                    : r->again != NULL || sw_is_summand(e->rules, hits[i].rule) ? NEW_SUM
-                                                                                : NEW_OTHER;
+            news |= r->question.n > 0                   ? NEW_QUESTION
+                    : r->again != NULL || r->is_summand ? NEW_SUM
+                                                        : NEW_OTHER;
     }
     return news;
 }

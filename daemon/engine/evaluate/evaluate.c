@@ -478,7 +478,7 @@ static bool is_news(struct evaluation *j, const struct sw_subject *st, const str
 
     if (!sw_is_cause(j->e, h))
         return false;
-    if (r->hard == 0 && sw_is_summand(j->e->rules, h->rule))
+    if (r->hard == 0 && r->is_summand)
         /* This rule only contributes to another rule that adds up several rules. That other rule
          * raises the alert, and this one raises none by itself. */
         return false;

@@ -2,6 +2,7 @@
  * stayed below its `leave` threshold for the hold period. A retracted cause does not hold a
  * level. */
 #include "engine/evaluate/evaluate.h"
+#include <math.h>
 
 /* Returns the highest minimum level (`hard`) that the subject's rules impose, or 0. It considers
  * the hits in effect, and those that ended on `day` or later without being retracted. */
@@ -39,11 +40,21 @@ uint8_t sw_level_since(const struct sw_engine *e, uint32_t subject, sw_day day)
                    (uint8_t)e->rules->n_levels, false);
 }
 
+/* Checks whether points can reach or hold any level. In the shipped rules, only `hard` does. */
+static bool has_thresholds(const struct sw_ruleset *rs)
+{
+    for (size_t l = 1; l <= rs->n_levels; l++) {
+        if (isfinite(rs->level[l].enter) || isfinite(rs->level[l].leave))
+            return true;
+    }
+    return false;
+}
+
 sw_day sw_level_step(struct sw_engine *e, uint32_t subject)
 {
     const struct sw_ruleset *rs = e->rules;
     struct sw_subject *st = sw_subject_of(e, subject);
-    double score = sw_score(e, subject);
+    double score = has_thresholds(rs) ? sw_score(e, subject) : 0;
     uint8_t hard = held_level(e, subject, SW_DAY_NEVER);
     uint8_t level = reached(rs, score, hard, (uint8_t)rs->n_levels, false);
 

@@ -104,7 +104,7 @@ struct household {
      * the areas' histories were not read, this is true for every type of area event. */
     bool *present;
     /* For each type of area event, the events of the areas that contain the household. An entry is
-     * NULL until a rule reads that type. */
+     * NULL until a rule reads that type, and so is the array until a rule reads any. */
     struct gathered **around;
     /* The types of which the household itself has events, and where they are in its history. */
     size_t n_own;
@@ -148,14 +148,17 @@ static void gather(struct sw_engine *e, const struct sw_stream *st, uint32_t are
     }
 }
 
-static const struct gathered *gathered(const struct household *s, const struct sw_stream *st)
+static const struct gathered *gathered(struct household *s, const struct sw_stream *st)
 {
     uint32_t area = s->of.e->registry.household[s->of.number].area;
-    struct gathered *g = s->around[st->id];
+    struct gathered *g;
     size_t n;
 
-    if (g != NULL)
-        return g;
+    if (s->around == NULL)
+        s->around =
+            SW_ARENA_ARRAY(&s->of.e->arena, struct gathered *, s->of.e->rules->schema->n_streams);
+    if (s->around[st->id] != NULL)
+        return s->around[st->id];
     n = count_records(s->of.e, st, area);
     g = sw_arena_zalloc(&s->of.e->arena, sizeof(*g) + n * sizeof(g->row[0]));
     if (n > 0)
@@ -178,7 +181,7 @@ static void open_own(const struct household *h, struct sw_cursor *c)
 
 static void open_stream(void *ctx, struct sw_cursor *c)
 {
-    const struct household *s = ctx;
+    struct household *s = ctx;
     const struct sw_stream *st = &s->of.e->rules->schema->streams[c->stream];
     const struct gathered *g;
 
@@ -240,7 +243,7 @@ static struct household *household_of(struct sw_engine *e, uint32_t household,
     bool skips_areas = rules != NULL && !sw_rules_overlap(rules, &e->frames->area_readers);
 
     s->of = (struct about){e, household};
-    s->around = SW_ARENA_ARRAY(&e->arena, struct gathered *, n);
+    s->around = NULL;
     s->present = SW_ARENA_ARRAY(&e->arena, bool, n);
     if (skips_areas)
         memcpy(s->present, e->frames->is_area_stream, n);
@@ -451,9 +454,9 @@ static bool fill_facts(struct sw_engine *e, const struct household *h)
     const struct sw_ruleset *rs = e->rules;
     uint32_t area = r->household[household].area;
     uint32_t up = area == SW_NONE ? SW_NONE : r->area[area].parent;
+    bool changes = sw_household_facts(r, rs->schema, household, e->today, e->frames->facts,
+                                      e->frames->facts_until);
 
-    sw_household_facts(r, rs->schema, household, e->today, e->frames->facts,
-                       e->frames->facts_until);
     /* Take the village's and township's names from the register. An area that is two levels below
      * the county is a village, and an area one level below is a township. */
     if (up != SW_NONE && r->area[up].parent != SW_NONE) {
@@ -466,7 +469,7 @@ static bool fill_facts(struct sw_engine *e, const struct household *h)
     if (e->ctx.backtest == NULL)
         fill_members(e, h);
     fill_assessed_is_newer(e, h);
-    return any_change(e->frames->facts_until, rs->schema->streams[SW_FACTS].n_fields) ||
+    return changes ||
            any_change(e->frames->facts_until + SLOT_MEMBERS, HOUSEHOLD_SLOTS - SLOT_MEMBERS);
 }
 
@@ -493,11 +496,6 @@ static void fill_fired(struct sw_engine *e, uint32_t subject)
     memset(e->frames->fired, SW_FALSE, e->rules->n_rules);
     for (size_t i = 0; i < n; i++)
         e->frames->fired[hits[i].rule] = sw_hit_counts(&hits[i]) ? SW_TRUE : SW_FALSE;
-}
-
-uint32_t sw_place_of(const struct sw_engine *e, uint32_t subject)
-{
-    return sw_is_area(subject) ? sw_area_of(subject) : e->registry.household[subject].area;
 }
 
 enum sw_subject_kind sw_subject_kind(const struct sw_engine *e, uint32_t subject)

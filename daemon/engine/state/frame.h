@@ -40,9 +40,6 @@ void sw_frames_drop_params(struct sw_engine *e);
  * for an area below village level and for an additional code of a recoded area; no rules apply to
  * those. */
 enum sw_subject_kind sw_subject_kind(const struct sw_engine *e, uint32_t subject);
-/* Returns the area that the subject is, or that the household lives in. Returns SW_NONE if the
- * household has no area. */
-uint32_t sw_place_of(const struct sw_engine *e, uint32_t subject);
 
 /* ---- areas.c ------------------------------------------------------------------------------ */
 

@@ -4,26 +4,6 @@
 #include <math.h>
 #include <shouwang/base/mem.h>
 
-struct sw_hit *sw_hits(const struct sw_engine *e, uint32_t subject, size_t *n)
-{
-    const struct sw_subject *st = sw_subject_of(e, subject);
-
-    *n = st->n_hits;
-    return st->hits;
-}
-
-struct sw_hit *sw_hit_find(const struct sw_engine *e, uint32_t subject, uint32_t rule)
-{
-    size_t n;
-    struct sw_hit *hits = sw_hits(e, subject, &n);
-
-    for (size_t i = 0; i < n; i++) {
-        if (hits[i].rule == rule)
-            return &hits[i];
-    }
-    return NULL;
-}
-
 struct sw_hit *sw_hit_of(struct sw_engine *e, uint32_t subject, uint32_t rule)
 {
     struct sw_subject *st = sw_subject_of(e, subject);
@@ -33,7 +13,8 @@ struct sw_hit *sw_hit_of(struct sw_engine *e, uint32_t subject, uint32_t rule)
     sw_subject_mark_dirty(e, subject);
     if (found != NULL)
         return found;
-    st->hits = sw_realloc(st->hits, (n + 1U) * sizeof(*st->hits));
+    if (!st->borrows_hits)
+        st->hits = sw_realloc(st->hits, (n + 1U) * sizeof(*st->hits));
     st->hits[n] = (struct sw_hit){.rule = (uint16_t)rule, .n = n == 0 ? 0 : st->hits[n - 1].n + 1};
     st->n_hits++;
     return &st->hits[n];
@@ -66,15 +47,6 @@ double sw_score(const struct sw_engine *e, uint32_t subject)
     return sw_score_since(e, subject, SW_DAY_NEVER);
 }
 
-bool sw_is_summand(const struct sw_ruleset *rs, uint32_t rule)
-{
-    for (uint32_t k = 0; k < rs->n_rules; k++) {
-        if (k != rule && rs->rule[k].again != NULL && sw_rules_has(&rs->askers[rule], k))
-            return true;
-    }
-    return false;
-}
-
 uint32_t sw_main_cause_since(const struct sw_engine *e, uint32_t subject, sw_day day)
 {
     const struct sw_ruleset *rs = e->rules;
@@ -84,7 +56,7 @@ uint32_t sw_main_cause_since(const struct sw_engine *e, uint32_t subject, sw_day
     const struct sw_hit *hits = sw_hits(e, subject, &n);
 
     for (size_t i = 0; i < n; i++) {
-        bool is_news = hits[i].noted == 0 && !sw_is_summand(rs, hits[i].rule);
+        bool is_news = hits[i].noted == 0 && !rs->rule[hits[i].rule].is_summand;
         double worth =
             (sw_hit_counts(&hits[i]) ? 2e9 : 0) +
             (rs->rule[hits[i].rule].again != NULL ? -1e9 : hits[i].score + (is_news ? 1e6 : 0));

@@ -37,6 +37,8 @@ static bool is_false(const struct sw_engine *e, const struct sw_rule *r, struct 
 {
     if (r->needs_events || (!r->enabled && !e->ctx.all_enabled))
         return true;
+    if (e->ctx.only != NULL && !sw_rules_has(e->ctx.only, (uint32_t)(r - e->rules->rule)))
+        return true;
     f->budget = 100000;
     sw_frame_begin(f);
     return sw_eval_truth(r->when, f, NULL) == SW_FALSE && f->horizon == SW_DAY_NEVER;
@@ -101,8 +103,11 @@ void sw_add_hit_candidates(struct sw_engine *e, uint32_t subject)
     size_t n;
     const struct sw_hit *hits = sw_hits(e, subject, &n);
 
-    for (size_t i = 0; i < n; i++)
-        sw_rules_add_all(&e->frames->candidates, &e->rules->askers[hits[i].rule]);
-    for (size_t w = 0; e->ctx.only != NULL && w * 64 < e->rules->n_rules; w++)
-        e->frames->candidates.word[w] &= e->ctx.only->word[w];
+    for (size_t w = 0; w * 64 < e->rules->n_rules; w++) {
+        uint64_t word = e->frames->candidates.word[w];
+
+        for (size_t i = 0; i < n; i++)
+            word |= e->rules->askers[hits[i].rule].word[w];
+        e->frames->candidates.word[w] = e->ctx.only == NULL ? word : word & e->ctx.only->word[w];
+    }
 }

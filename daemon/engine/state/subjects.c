@@ -3,13 +3,6 @@
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
-struct sw_subjects {
-    /* The state of each household (of[0]) and each area (of[1]), by its index in the register. */
-    SW_ROWS(struct sw_subject) of[2];
-    /* The number of households on each alert level; index 0 counts those without a level. */
-    uint32_t level_count[LEVELS_MAX + 1];
-};
-
 const struct sw_subject sw_subject_blank = {
     .due = SW_DAY_NEVER,
     .queued = SW_DAY_NEVER,
@@ -87,11 +80,6 @@ uint32_t sw_household_count(const struct sw_engine *e)
 uint32_t sw_area_count(const struct sw_engine *e)
 {
     return e->subjects->of[1].n;
-}
-
-struct sw_subject *sw_subject_of(const struct sw_engine *e, uint32_t subject)
-{
-    return &e->subjects->of[sw_is_area(subject)].at[sw_area_of(subject)];
 }
 
 uint32_t sw_subject_next(const struct sw_engine *e, uint32_t subject)

@@ -104,10 +104,57 @@ struct sw_subject {
     bool monitored : 1;
     bool has_open_case : 1; /* true if the case `newest_case` is still open */
     bool is_touched : 1;    /* True if the current input has marked the subject to be saved. */
+    /* True while `hits` is a backtest's buffer, which has space for a hit of every rule. */
+    bool borrows_hits : 1;
 };
 
 /* The state of a subject that has never been evaluated. */
 extern const struct sw_subject sw_subject_blank;
+
+/* The state of all subjects. It is visible here only so that sw_subject_of() can be inlined. */
+struct sw_subjects {
+    /* The state of each household (of[0]) and each area (of[1]), by its index in the register. */
+    SW_ROWS(struct sw_subject) of[2];
+    /* The number of households on each alert level; index 0 counts those without a level. */
+    uint32_t level_count[LEVELS_MAX + 1];
+};
+
+/* Returns the state of a subject. Call sw_subject_mark_dirty() before changing a persisted member.
+ */
+static inline struct sw_subject *sw_subject_of(const struct sw_engine *e, uint32_t subject)
+{
+    return &e->subjects->of[sw_is_area(subject)].at[sw_area_of(subject)];
+}
+
+/* Returns the subject's hits in order of creation and sets *n to their number. The array is valid
+ * until a hit is added to the subject. */
+static inline struct sw_hit *sw_hits(const struct sw_engine *e, uint32_t subject, size_t *n)
+{
+    const struct sw_subject *st = sw_subject_of(e, subject);
+
+    *n = st->n_hits;
+    return st->hits;
+}
+
+/* Returns the subject's hit for a rule, or NULL if it has none. */
+static inline struct sw_hit *sw_hit_find(const struct sw_engine *e, uint32_t subject, uint32_t rule)
+{
+    size_t n;
+    struct sw_hit *hits = sw_hits(e, subject, &n);
+
+    for (size_t i = 0; i < n; i++) {
+        if (hits[i].rule == rule)
+            return &hits[i];
+    }
+    return NULL;
+}
+
+/* Returns the area that the subject is, or that the household lives in. Returns SW_NONE if the
+ * household has no area. */
+static inline uint32_t sw_place_of(const struct sw_engine *e, uint32_t subject)
+{
+    return sw_is_area(subject) ? sw_area_of(subject) : e->registry.household[subject].area;
+}
 
 /* Checks whether the hit counts (is in effect), that is, contributes to the subject's score and
  * level. */
@@ -141,9 +188,6 @@ void sw_subjects_reset(struct sw_engine *e);
 uint32_t sw_household_count(const struct sw_engine *e);
 /* Returns the number of area codes, including additional codes of a recoded area. */
 uint32_t sw_area_count(const struct sw_engine *e);
-/* Returns the state of a subject. Call sw_subject_mark_dirty() before changing a persisted member.
- */
-struct sw_subject *sw_subject_of(const struct sw_engine *e, uint32_t subject);
 /* Iterates over all households and then all areas. Returns the subject after `subject`, the first
  * one if `subject` is SW_NONE, and SW_NONE at the end. */
 uint32_t sw_subject_next(const struct sw_engine *e, uint32_t subject);
@@ -166,15 +210,6 @@ uint32_t sw_main_cause(const struct sw_engine *e, uint32_t subject);
 /* Returns the rule to name in a message as the reason for the alert, as sw_main_cause() does. If no
  * rule holds now, chooses among the hits that ended on `day` or later without being retracted. */
 uint32_t sw_main_cause_since(const struct sw_engine *e, uint32_t subject, sw_day day);
-/* Checks whether the rule only contributes to a total: another rule, which has an `again` setting
- * for repeated alerts, refers to it. Such a rule does not raise a new alert by itself; the rule
- * that refers to it does. */
-bool sw_is_summand(const struct sw_ruleset *rs, uint32_t rule);
-/* Returns the subject's hits in order of creation and sets *n to their number. The array is valid
- * until a hit is added to the subject. */
-struct sw_hit *sw_hits(const struct sw_engine *e, uint32_t subject, size_t *n);
-/* Returns the subject's hit for a rule, or NULL if it has none. */
-struct sw_hit *sw_hit_find(const struct sw_engine *e, uint32_t subject, uint32_t rule);
 /* Returns the subject's hit for a rule, and marks the subject dirty. Creates the hit if necessary,
  * which invalidates pointers to the subject's other hits. */
 struct sw_hit *sw_hit_of(struct sw_engine *e, uint32_t subject, uint32_t rule);

@@ -17,7 +17,7 @@ bool sw_departure_applies(const struct sw_registry *r, const struct sw_stream *s
 uint32_t sw_members_count(const struct sw_registry *r, uint32_t household);
 /* Computes a household's facts on `day` like sw_history_facts(), but lowers the fact `members_n` by
  * the members who have died or left since it was stated. */
-void sw_household_facts(const struct sw_registry *r, const struct sw_schema *schema,
+bool sw_household_facts(const struct sw_registry *r, const struct sw_schema *schema,
                         uint32_t household, sw_day day, struct sw_value *value, sw_day *until);
 /* Checks whether the size of a person's household was imported after the person was last
  * registered. Such a size is taken to leave out a member who had died or left by then. */
