@@ -20,7 +20,7 @@ struct sw_occasion;
 struct sw_replay_hooks {
     /* Takes the place of sw_review(). */
     void (*review)(struct sw_engine *e, uint32_t subject, const struct sw_occasion *why);
-    /* Is called before an event changes the data of one household, or of any if that is SW_NONE. */
+    /* Is called before an input changes the data of one household, or of any if that is SW_NONE. */
     void (*before_change)(struct sw_engine *e, uint32_t household);
     /* Is called when a stored decision has been added to a household's history as an event. */
     void (*own_event)(struct sw_engine *e, uint32_t household, const struct sw_stream *st);

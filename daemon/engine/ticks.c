@@ -233,6 +233,8 @@ enum sw_verdict sw_tick_apply(struct sw_engine *e, const struct sw_input *in)
     if (!read_tick(e, in->body, &day, &when))
         return sw_refuse(e, SW_REFUSED_BAD_DATE,
                          _("a tick must carry today's date or a later one"));
+    if (day > e->today || is_retracting)
+        sw_before_change(e, SW_NONE);
     if (day > e->today)
         sw_retraction_finish(e);
     sw_retraction_continue(e);

@@ -2,7 +2,7 @@
  * subject at the moments at which the live engine would have.
  *
  * The engine keeps the register, the histories and the schedule. The hits and levels are kept here,
- * in branches, and are moved into the engine for one evaluation at a time. */
+ * in branches, and are copied into the engine for one evaluation at a time. */
 #include "backtest_internal.h"
 #include "engine/feeds/retraction.h"
 #include <stdlib.h>
@@ -10,6 +10,8 @@
 /* A household that becomes monitored within this many days of its registration was monitored
  * already: the county's roll was merely loaded after its register. */
 enum { LOADING_DAYS = 7 };
+/* A new branch has space for this many hits directly behind it. */
+enum { FIRST_HITS = 3 };
 enum { CACHE_LINE = 64 };
 
 static struct sw_backtest *backtest_of(const struct sw_engine *e)
@@ -45,6 +47,21 @@ static struct sw_track *track_with_record(struct sw_backtest *b, uint32_t subjec
     return t;
 }
 
+/* Copies `state` and its hits into the branch. */
+static void store_state(struct sw_backtest *b, struct sw_branch *br, const struct sw_subject *state)
+{
+    struct sw_hit *hits = br->state.hits;
+
+    if (hits == NULL || state->n_hits > br->max_hits) {
+        br->max_hits = state->n_hits <= FIRST_HITS ? FIRST_HITS : state->n_hits + 2U;
+        hits = sw_arena_alloc(&b->arena, br->max_hits * sizeof(*hits));
+    }
+    for (size_t i = 0; i < state->n_hits; i++)
+        hits[i] = state->hits[i];
+    br->state = *state;
+    br->state.hits = hits;
+}
+
 /* Returns the course of a subject, at its first branch. */
 static struct sw_course course_of(struct sw_backtest *b, uint32_t subject)
 {
@@ -53,68 +70,91 @@ static struct sw_course course_of(struct sw_backtest *b, uint32_t subject)
     if (t->branches == NULL) {
         t->branches = SW_ARENA_NEW(&b->arena, struct sw_branch);
         t->branches->values = (UINT32_C(1) << (b->plan.curve == NULL ? 1 : b->plan.curve->n)) - 1;
-        t->branches->state = sw_subject_blank;
+        store_state(b, t->branches, &sw_subject_blank);
         t->branches->alerted = t->branches->detection.alerted = SW_DAY_NEVER;
     }
     return (struct sw_course){b, b->e, subject, sw_subject_of(b->e, subject), t, t->branches};
 }
 
-/* Exchanges the branch's state with the engine's. */
-static void swap_state(const struct sw_course *c)
+static void prefetch(const void *p, size_t size)
 {
-    struct sw_subject other = *c->state;
-
-    *c->state = c->branch->state;
-    c->branch->state = other;
+    for (size_t at = 0; p != NULL && at < size + CACHE_LINE / 2; at += CACHE_LINE)
+        __builtin_prefetch((const char *)p + at);
 }
 
-/* Moves the branch's state into the engine and brings its case up to date. `queued` is set to the
- * earliest possible day, so that sw_set_due() stores a due day without adding to the schedule. */
+/* Prefetches the memory that a branch points to. `br` may be NULL. */
+static void prefetch_behind(const struct sw_engine *e, const struct sw_branch *br)
+{
+    if (br == NULL)
+        return;
+    prefetch(br->state.hits, br->state.n_hits * sizeof(struct sw_hit));
+    prefetch(br->next, sizeof(*br));
+    if (br->state.has_open_case)
+        prefetch(sw_case_at(e, br->state.newest_case), sizeof(struct sw_case));
+}
+
+/* Copies the branch's state over the engine's, which the caller has to restore, and brings its case
+ * up to date. `queued` is set to the earliest possible day, so that sw_set_due() stores a due day
+ * without adding to the schedule. */
 static void load_branch(const struct sw_course *c)
 {
-    swap_state(c);
+    const struct sw_subject *stored = &c->branch->state;
+
+    for (size_t i = 0; i < stored->n_hits; i++)
+        c->b->hits[i] = stored->hits[i];
+    *c->state = *stored;
+    c->state->hits = c->b->hits;
+    c->state->borrows_hits = true;
     c->state->queued = INT32_MIN;
     sw_course_advance(c);
 }
 
-/* Takes the branch's state out of the engine, and returns the day on which it is next due. */
-static sw_day unload_branch(const struct sw_course *c)
+/* Calls `action` for each branch of the subject while it is loaded. Returns the first day on which
+ * one of them is due. */
+static sw_day visit_branches(struct sw_course c, void (*action)(const struct sw_course *c))
 {
-    sw_day due = sw_course_due(c);
+    const struct sw_subject engine_state = *c.state;
+    sw_day due = SW_DAY_NEVER;
 
-    due = c->state->due < due ? c->state->due : due;
-    swap_state(c);
+    for (; c.branch != NULL; c.branch = c.branch->next) {
+        sw_day case_due;
+
+        prefetch_behind(c.e, c.branch->next);
+        load_branch(&c);
+        action(&c);
+        case_due = sw_course_due(&c);
+        due = case_due < due ? case_due : due;
+        due = c.state->due < due ? c.state->due : due;
+        store_state(c.b, c.branch, c.state);
+    }
+    *c.state = engine_state;
     return due;
 }
 
-/* Calls `action` for each branch of the subject, which is first brought up to date. */
+/* Calls `action` for each branch of the subject, and brings its next evaluation forward if needed.
+ */
 static void each_branch(struct sw_backtest *b, uint32_t subject,
                         void (*action)(const struct sw_course *c))
 {
-    for (struct sw_course c = course_of(b, subject); c.branch != NULL; c.branch = c.branch->next) {
-        sw_day due;
+    sw_day due = visit_branches(course_of(b, subject), action);
 
-        load_branch(&c);
-        action(&c);
-        due = unload_branch(&c);
-        if (due < c.state->due)
-            sw_set_due(b->e, subject, due);
-    }
+    if (due < sw_subject_of(b->e, subject)->due)
+        sw_set_due(b->e, subject, due);
 }
 
-/* Moves `values` out of a branch into a new one behind it, which gets a copy of `state`. */
-static void split(struct sw_backtest *b, struct sw_branch *branch, uint32_t values,
-                  const struct sw_subject *state)
+/* Moves `values` out of a branch into a new one behind it, which gets a copy of its stored state.
+ */
+static void split(struct sw_backtest *b, struct sw_branch *branch, uint32_t values)
 {
-    struct sw_branch *copy = SW_ARENA_NEW(&b->arena, struct sw_branch);
-    size_t size = state->n_hits * sizeof(*state->hits);
+    struct sw_branch *copy = sw_arena_alloc(&b->arena, sizeof(*copy));
 
     *copy = *branch;
     copy->values = values;
-    copy->state = *state;
-    copy->state.hits = size == 0 ? NULL : memcpy(sw_malloc(size), state->hits, size);
-    if (state->newest_case != SW_NONE)
-        copy->state.newest_case = sw_case_copy(b->e, state->newest_case);
+    copy->state.hits = NULL;
+    store_state(b, copy, &branch->state);
+    /* A closed case is shared, unless the record may yet reopen it. */
+    if (copy->state.has_open_case || copy->followed != 0)
+        copy->state.newest_case = sw_case_copy(b->e, copy->state.newest_case);
     branch->values &= ~values;
     branch->next = copy;
 }
@@ -132,26 +172,23 @@ static void note_rise(const struct sw_course *c, bool is_alert)
 }
 
 /* Evaluates a loaded branch. The values with another result move to a new branch behind it. */
-static void evaluate_branch(const struct sw_course *c, struct sw_occasion why)
+static void evaluate_branch(const struct sw_course *c)
 {
     struct sw_backtest *b = c->b;
-    struct sw_subject before = *c->state;
-    struct sw_hit hits[RULES_MAX];
     struct sw_evaluation found;
     bool is_alert;
 
-    /* Only a branch with several values can split, and then needs its earlier hits. */
-    if (before.n_hits > 0 && (c->branch->values & (c->branch->values - 1)) != 0)
-        before.hits = memcpy(hits, before.hits, before.n_hits * sizeof(*hits));
+    /* Only a branch with several values can split, and then needs its earlier state. */
+    if ((c->branch->values & (c->branch->values - 1)) != 0)
+        store_state(b, c->branch, c->state);
     b->sweep.values = c->branch->values;
     b->sweep.excluded = c->branch->ignores_naming ? &b->naming : NULL;
-    why.sweep = &b->sweep;
-    if (!sw_evaluate_subject(c->e, c->subject, &why, &found)) {
+    if (!sw_evaluate_subject(c->e, c->subject, &b->why, &found)) {
         c->state->due = SW_DAY_NEVER;
         return;
     }
     if (b->sweep.values != c->branch->values)
-        split(b, c->branch, c->branch->values & ~b->sweep.values, &before);
+        split(b, c->branch, c->branch->values & ~b->sweep.values);
     is_alert = sw_course_follow(c, &found);
     if (c->state->level > found.level_before && !sw_is_area(c->subject))
         note_rise(c, is_alert);
@@ -177,41 +214,19 @@ static bool bears_on_levels(const struct sw_backtest *b, const struct sw_rule_se
     return sw_rules_overlap(rules, &b->alerting);
 }
 
-static void prefetch_branch(const struct sw_branch *br)
-{
-    for (size_t at = 0; br != NULL && at < sizeof(*br); at += CACHE_LINE)
-        __builtin_prefetch((const char *)br + at);
-}
-
-/* Prefetches the memory that a branch points to. `br` may be NULL. */
-static void prefetch_hits_and_next(const struct sw_branch *br)
-{
-    if (br == NULL)
-        return;
-    for (size_t i = 0; i < br->state.n_hits; i++)
-        __builtin_prefetch(&br->state.hits[i].state);
-    prefetch_branch(br->next);
-}
-
 /* Evaluates all branches of a subject, and schedules its next evaluation. */
 static void evaluate(struct sw_backtest *b, uint32_t subject, const struct sw_occasion *why)
 {
     struct sw_engine *e = b->e;
-    sw_day due = SW_DAY_NEVER;
+    sw_day due;
 
     if (why->rules == NULL && !sw_is_area(subject) && track_of(b, subject)->branches == NULL &&
         !sw_has_candidates(e, subject))
         return;
     b->sweep.has_frame = false;
-    for (struct sw_course c = course_of(b, subject); c.branch != NULL; c.branch = c.branch->next) {
-        sw_day own;
-
-        prefetch_hits_and_next(c.branch->next);
-        load_branch(&c);
-        evaluate_branch(&c, *why);
-        own = unload_branch(&c);
-        due = own < due ? own : due;
-    }
+    b->why = *why;
+    b->why.sweep = &b->sweep;
+    due = visit_branches(course_of(b, subject), evaluate_branch);
     if (why->rules == NULL || due < sw_subject_of(e, subject)->due)
         sw_set_due(e, subject, due > e->today ? due : e->today + 1);
 }
@@ -251,10 +266,10 @@ static void prefetch_after(struct sw_backtest *b, size_t i)
 
         sw_history_prefetch(&b->e->registry.household[b->queue[i + 2].household].history);
         __builtin_prefetch(t->record);
-        prefetch_branch(t->branches);
+        prefetch(t->branches, sizeof(*t->branches));
     }
     if (i + 1 < b->n_queued)
-        prefetch_hits_and_next(track_of(b, b->queue[i + 1].household)->branches);
+        prefetch_behind(b->e, track_of(b, b->queue[i + 1].household)->branches);
 }
 
 static uint64_t *queued_word(struct sw_backtest *b, uint32_t household)
@@ -280,9 +295,7 @@ static void run_queue(struct sw_backtest *b)
         e->ctx.event_day = q->event_day;
         e->now = q->now;
         b->seq = q->seq;
-        evaluate(b, q->household,
-                 &(struct sw_occasion){
-                     .rules = &q->rules, .read_new = &q->read_new, .removal = q->removal});
+        evaluate(b, q->household, &q->why);
         sw_arena_reset(&e->arena);
     }
     b->n_queued = 0;
@@ -304,9 +317,19 @@ static void before_change(struct sw_engine *e, uint32_t household)
 
 static void enqueue(struct sw_backtest *b, uint32_t household, const struct sw_occasion *why)
 {
-    b->queue[b->n_queued++] =
-        (struct sw_queued_review){household,    b->e->ctx.event_day, b->seq,        b->e->now,
-                                  why->removal, *why->rules,         *why->read_new};
+    struct sw_queued_review *q = &b->queue[b->n_queued++];
+
+    q->household = household;
+    q->event_day = b->e->ctx.event_day;
+    q->seq = b->seq;
+    q->now = b->e->now;
+    q->why = *why;
+    if (why->read_new != NULL) {
+        q->why.rules = memcpy(&q->rules, why->rules, sizeof(q->rules));
+        q->why.read_new = memcpy(&q->read_new, why->read_new, sizeof(q->read_new));
+    }
+    __builtin_prefetch(&b->e->registry.household[household]);
+    __builtin_prefetch(sw_subject_of(b->e, household));
     __builtin_prefetch(track_of(b, household));
     *queued_word(b, household) |= UINT64_C(1) << household % 64;
     if (b->n_queued == SW_COUNTOF(b->queue))
@@ -326,7 +349,11 @@ static void review(struct sw_engine *e, uint32_t subject, const struct sw_occasi
     before_change(e, subject);
     if (why->rules == NULL && !sw_is_area(subject))
         check_monitored(b, subject);
-    if (why->rules != NULL || !defer(b, subject))
+    if (why->rules == NULL && defer(b, subject))
+        return;
+    if (why->by_time && !sw_is_area(subject))
+        enqueue(b, subject, why);
+    else
         evaluate(b, subject, why);
 }
 
@@ -370,7 +397,7 @@ static void on_own_event(struct sw_engine *e, uint32_t household, const struct s
 
         for (struct sw_branch *br = course_of(b, household).branch; br != NULL; br = br->next) {
             if ((br->values & named) != 0 && (br->values & ~named) != 0)
-                split(b, br, br->values & ~named, &br->state);
+                split(b, br, br->values & ~named);
             br->ignores_naming = (br->values & named) == 0;
         }
     }
@@ -406,10 +433,13 @@ static void evaluate_due(struct sw_engine *e)
             sw_expiry_fire(e, (uint32_t)due.who);
     }
     e->now = now;
+    if (sw_engine_due(e) > e->today)
+        return;
     while ((subject = sw_take_due(e)) != SW_NONE) {
         sw_review_due(e, subject);
         sw_arena_reset(&e->arena);
     }
+    before_change(e, SW_NONE);
 }
 
 static void go_live(struct sw_backtest *b)
@@ -429,13 +459,16 @@ bool sw_backtest_input(struct sw_backtest *b, const struct sw_input *in,
     bool accepted;
 
     b->seq = in->seq;
-    if (in->kind != SW_IN_EVENT)
+    /* Events and ticks call before_change() themselves, and only if they have to. */
+    if (in->kind != SW_IN_EVENT && in->kind != SW_IN_TICK)
         before_change(e, SW_NONE);
     if (e->today != SW_DAY_NEVER && sw_retraction_progress(e) == 0)
         evaluate_due(e);
     if (b->deferred.n > 0 && in->kind == SW_IN_TICK &&
-        sw_zone_day(e->rules->schema->zone, in->now) != e->today)
+        sw_zone_day(e->rules->schema->zone, in->now) != e->today) {
+        run_queue(b);
         evaluate_deferred(b);
+    }
     if (in->kind == SW_IN_RULES) {
         sw_ruleset_free(b->lived);
         b->lived = activated;
@@ -538,8 +571,6 @@ void sw_backtest_finish(struct sw_backtest *b, struct sw_backtest_result *result
                 each_branch(b, s, sw_course_finish);
             collect(b, s, result);
         }
-        for (struct sw_branch *br = track_of(b, s)->branches; br != NULL; br = br->next)
-            free(br->state.hits);
     }
     for (uint32_t i = 0; i < b->result.rises.n; i++) {
         struct sw_rise rise = b->result.rises.at[i];

@@ -9,8 +9,9 @@
  * Without a curve, most subjects have one branch. */
 struct sw_branch {
     struct sw_branch *next;
-    uint32_t values; /* bit i stands for the curve's value[i] */
-    /* The hits and level. They are moved into the engine while the branch is evaluated. */
+    uint32_t values;   /* bit i stands for the curve's value[i] */
+    uint32_t max_hits; /* the capacity of state.hits, which is in the backtest's arena */
+    /* The hits and level. They are copied into the engine while the branch is evaluated. */
     struct sw_subject state;
 
     uint32_t position; /* the first entry of the subject's record that has not been passed */
@@ -42,13 +43,13 @@ struct sw_track {
     bool is_deferred; /* its first evaluation waits for the end of the day */
 };
 
-/* A household's evaluation after an event, with the context in which it was requested. */
+/* A household's evaluation, with the context in which it was requested. */
 struct sw_queued_review {
     uint32_t household;
     sw_day event_day;
     int64_t seq;
     sw_time now;
-    enum sw_removal removal;
+    struct sw_occasion why; /* its sets of rules are NULL or the copies below */
     struct sw_rule_set rules, read_new;
 };
 
@@ -64,7 +65,9 @@ struct sw_backtest {
     SW_ROWS(uint32_t) deferred;         /* the subjects for which `is_deferred` was set today */
     int64_t seq; /* the recorded steps of all inputs before this one have happened */
     struct sw_backtest_result result;
-    struct sw_arena arena; /* holds the branches */
+    struct sw_arena arena;         /* holds the branches */
+    struct sw_hit hits[RULES_MAX]; /* those of the branch that is in the engine */
+    struct sw_occasion why;        /* the reason for the evaluation in progress */
     struct sw_sweep sweep;
 
     /* Evaluations wait here until the data that they read is about to change. Running them in a
