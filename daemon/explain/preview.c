@@ -1,6 +1,6 @@
 /* preview.c - predicts the effect of new rules by simulating them in a copy of the engine.
  *
- * A preview makes two copies of the engine: the first keeps the active rules, and the second
+ * A preview makes up to two copies of the engine: the first keeps the active rules, and the second
  * activates the new ones. Both are made by saving and loading a snapshot, as in a restart. They
  * then receive the same clock ticks as the service would send, in the same order. The second copy
  * therefore reaches exactly the state that the real engine has after the activation.
@@ -12,41 +12,71 @@
 
 /* ---- copying the engine ------------------------------------------------------------------- */
 
+/* A snapshot in memory. It is kept in blocks, each of which is freed as soon as it has been read,
+ * so that the snapshot and the copy together take little more memory than the copy. */
+struct snapshot {
+    SW_ROWS(char *) blocks;
+    size_t written, read; /* in bytes */
+};
+
+enum { BLOCK_BYTES = 4 << 20 };
+
+/* Returns how many of `n` bytes from the snapshot's offset `at` lie in the same block. */
+static size_t part_in_block(size_t at, size_t n)
+{
+    size_t left = BLOCK_BYTES - at % BLOCK_BYTES;
+
+    return n < left ? n : left;
+}
+
 static bool put(void *ctx, const void *bytes, size_t n)
 {
-    sw_buf_put(ctx, bytes, n);
+    struct snapshot *s = ctx;
+
+    for (size_t done = 0, part; done < n; done += part) {
+        part = part_in_block(s->written, n - done);
+        if (s->written % BLOCK_BYTES == 0)
+            *SW_ADD(s->blocks) = sw_malloc(BLOCK_BYTES);
+        memcpy(s->blocks.at[s->blocks.n - 1] + s->written % BLOCK_BYTES, (const char *)bytes + done,
+               part);
+        s->written += part;
+    }
     return true;
 }
 
-/* Snapshot read callback: takes `n` bytes from the front of the sw_str at `ctx`. Returns false if
- * fewer are left. */
 static bool get(void *ctx, void *bytes, size_t n)
 {
-    struct sw_str *rest = ctx;
+    struct snapshot *s = ctx;
 
-    if (rest->n < n)
+    if (s->written - s->read < n)
         return false;
-    if (n > 0)
-        memcpy(bytes, rest->p, n);
-    *rest = sw_str_sub(*rest, n, rest->n);
+    for (size_t done = 0, part; done < n; done += part) {
+        char *block = s->blocks.at[s->read / BLOCK_BYTES];
+
+        part = part_in_block(s->read, n - done);
+        memcpy((char *)bytes + done, block + s->read % BLOCK_BYTES, part);
+        s->read += part;
+        if (s->read % BLOCK_BYTES == 0)
+            free(block);
+    }
     return true;
 }
 
 static struct sw_engine *copy(const struct sw_engine *e, struct sw_err *err)
 {
-    struct sw_buf bytes = {0};
-    struct sw_str rest;
+    struct snapshot s = {.written = 0};
     struct sw_engine *c;
     int64_t seq;
 
-    sw_engine_save(e, e->ctx.seq, put, &bytes);
-    rest = sw_buf_view(&bytes);
-    c = sw_engine_load(e->registry.key, sw_ruleset_ref(e->rules), &seq, get, &rest, err);
+    sw_engine_save(e, e->ctx.seq, put, &s);
+    c = sw_engine_load(e->registry.key, sw_ruleset_ref(e->rules), &seq, get, &s, err);
     if (c == NULL)
         /* The copy of the engine could not be loaded, so release the reference to the ruleset that
          * was taken for it. */
         sw_ruleset_free(e->rules);
-    sw_buf_free(&bytes);
+    for (size_t i = s.read / BLOCK_BYTES; i < s.blocks.n; i++)
+        free(s.blocks.at[i]);
+    free(s.blocks.at);
     return c;
 }
 
@@ -140,11 +170,16 @@ static void advance(struct sw_preview_runs *c, sw_time now, sw_time until)
     }
 }
 
+static sw_time start_of(const struct sw_preview *asked, const struct sw_engine *e)
+{
+    return asked->now > e->ctx.received ? asked->now : e->ctx.received;
+}
+
 static enum sw_code simulate(struct sw_preview_runs *c, const struct sw_engine *from,
                              struct sw_err *err)
 {
     const struct sw_preview *asked = c->asked;
-    sw_time now = asked->now > from->ctx.received ? asked->now : from->ctx.received;
+    sw_time now = start_of(asked, from);
     struct sw_engine *e = copy(from, err);
 
     if (e == NULL)
@@ -257,6 +292,8 @@ enum sw_code sw_engine_preview(const struct sw_engine *e, const struct sw_previe
 {
     struct sw_preview_runs c = {.asked = asked};
     struct sw_jw w = {.out = out};
+    /* If no work is due, the engine already is the outcome under the active rules. */
+    bool is_idle = asked->until <= e->today && sw_engine_next(e) > start_of(asked, e);
     enum sw_code rc = SW_OK;
 
     if (e->today == SW_DAY_NEVER)
@@ -266,7 +303,9 @@ enum sw_code sw_engine_preview(const struct sw_engine *e, const struct sw_previe
                        _("a backfill is in progress; rules can be previewed after it has ended"));
     sw_intern_init(&c.kinds.text, (struct sw_hash_key){0, 0});
     sw_intern_init(&c.receivers.text, (struct sw_hash_key){0, 0});
-    for (c.which = 0; c.which < RUNS && rc == SW_OK; c.which++)
+    if (is_idle)
+        c.e[RUN_ACTIVE] = sw_view_open(e, e->rules, e->today);
+    for (c.which = is_idle ? RUN_NEW : RUN_ACTIVE; c.which < RUNS && rc == SW_OK; c.which++)
         rc = simulate(&c, e, err);
     if (rc == SW_OK) {
         sw_jw_object(&w);
@@ -277,8 +316,11 @@ enum sw_code sw_engine_preview(const struct sw_engine *e, const struct sw_previe
     }
     if (rc == SW_OK && digest != NULL)
         *digest = sw_engine_digest(c.e[RUN_NEW]);
-    for (int i = 0; i < RUNS; i++)
-        sw_engine_free(c.e[i]);
+    if (is_idle)
+        sw_view_close(c.e[RUN_ACTIVE]);
+    else
+        sw_engine_free(c.e[RUN_ACTIVE]);
+    sw_engine_free(c.e[RUN_NEW]);
     free_counted(&c.kinds);
     free_counted(&c.receivers);
     return rc;
