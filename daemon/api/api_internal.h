@@ -56,6 +56,8 @@ void sw_call_seal(struct sw_call *call, enum sw_status status);
 void sw_call_respond(struct sw_call *call);
 /* Replaces the pseudonyms in the call's final JSON, once; see sw_call_reveal(). */
 void sw_call_reveal_result(struct sw_call *call);
+/* Replaces the pseudonyms in a part of the result. */
+void sw_call_reveal_json(struct sw_call *call, struct sw_buf *json);
 /* Returns the display width of `text` as the caller of `call`, a struct sw_call, will see it. */
 size_t sw_call_revealed_width(void *call, struct sw_str text);
 /* Opens a stream that writes to stdout, with pseudonyms replaced as by sw_call_reveal(). */
@@ -115,5 +117,17 @@ bool sw_audit_queue_is_live(const struct sw_api *api, sw_time *now);
 void sw_audit_queue_start(struct sw_api *api);
 /* Stops submitting records, and moves the remaining ones to the file. */
 void sw_audit_queue_stop(struct sw_api *api);
+
+/* ---- export.c ----------------------------------------------------------------------------- */
+
+/* Prepares to print the call's rows in batches, if they are wanted as CSV or a workbook. Call it in
+ * a child process, before the handler. */
+void sw_export_begin(struct sw_call *call);
+/* Takes the rows away that the handler has written so far, if they fill a batch. */
+void sw_export_take_rows(struct sw_call *call);
+/* Checks whether rows were taken away, so that only sw_export_print() can give the result. */
+bool sw_export_is_batched(const struct sw_call *call);
+/* Runs the handler again and prints all rows as CSV, with their pseudonyms replaced. */
+void sw_export_print(struct sw_call *call, FILE *out);
 
 #endif

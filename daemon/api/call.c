@@ -234,6 +234,7 @@ bool sw_call_next_row(struct sw_call *call)
 {
     uint32_t index = call->n_rows++;
 
+    sw_export_take_rows(call);
     return index >= call->offset && index - call->offset < call->limit;
 }
 

@@ -126,10 +126,10 @@ static int write_body(struct sw_call *call, int fd)
     FILE *out;
 
     call->is_in_child = call->is_audited = true;
+    sw_export_begin(call);
     sw_call_seal(call, sw_call_handle(call));
     if (call->status != SW_STATUS_OK)
         return write_result(call, fd);
-    sw_buf_free(&call->row_text);
     sw_call_reveal_result(call);
     if (call->is_workbook)
         return write_workbook(call, fd);
@@ -140,7 +140,10 @@ static int write_body(struct sw_call *call, int fd)
         return 1;
     sw_language_use(call->language);
     fprintf(out, "%d", SW_STATUS_OK);
-    sw_operation_print(call->op, result, call->output, out);
+    if (sw_export_is_batched(call))
+        sw_export_print(call, out);
+    else
+        sw_operation_print(call->op, result, call->output, out);
     return fclose(out) != 0;
 }
 

@@ -1,5 +1,5 @@
 /* output.c - prints the result of an operation as a table, JSON, CSV or a workbook. */
-#include <shouwang/api/call.h>
+#include "api_internal.h"
 #include <shouwang/base/csv.h>
 #include <shouwang/base/mem.h>
 #include <shouwang/report/text_table.h>
@@ -126,7 +126,7 @@ void sw_operation_print(const struct sw_operation *op, const struct sw_json *res
     }
 }
 
-enum sw_code sw_call_workbook(const struct sw_call *call, const struct sw_json *result,
+enum sw_code sw_call_workbook(struct sw_call *call, const struct sw_json *result,
                               struct sw_buf *out, struct sw_err *err)
 {
     char *csv = NULL;
@@ -135,7 +135,10 @@ enum sw_code sw_call_workbook(const struct sw_call *call, const struct sw_json *
     enum sw_code rc;
 
     SW_ASSERT(stream != NULL);
-    sw_operation_print(call->op, result, SW_OUTPUT_CSV, stream);
+    if (sw_export_is_batched(call))
+        sw_export_print(call, stream);
+    else
+        sw_operation_print(call->op, result, SW_OUTPUT_CSV, stream);
     fclose(stream);
     rc = sw_xlsx_from_csv((struct sw_str){csv, size}, out, err);
     free(csv);

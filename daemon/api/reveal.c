@@ -207,19 +207,25 @@ static void add_glossary(struct sw_call *call)
     sw_intern_free(&seen);
 }
 
-void sw_call_reveal_result(struct sw_call *call)
+void sw_call_reveal_json(struct sw_call *call, struct sw_buf *json)
 {
     struct sw_buf out = {0};
 
+    if (put_revealed(call, sw_buf_view(json), &out)) {
+        sw_buf_free(json);
+        *json = out;
+    }
+}
+
+void sw_call_reveal_result(struct sw_call *call)
+{
     if (call->is_revealed)
         return;
     call->is_revealed = true;
-    if (call->status == SW_STATUS_OK && call->op->keeps_pseudonyms) {
+    if (call->status == SW_STATUS_OK && call->op->keeps_pseudonyms)
         add_glossary(call);
-    } else if (put_revealed(call, sw_buf_view(&call->out), &out)) {
-        sw_buf_free(&call->out);
-        call->out = out;
-    }
+    else
+        sw_call_reveal_json(call, &call->out);
 }
 
 /* ---- text that the CLI prints at once ----------------------------------------------------- */

@@ -39,4 +39,20 @@ for format in xlsx csv; do
 done
 shouwang household export --format xlsx >after.xlsx
 is "$(cells after.xlsx)" "$before" "and the roll is unchanged"
+
+# The daemon prints a long roll in batches. Without the daemon, the tool prints it at once.
+{
+    echo 县,乡,村,户编号,姓名,证件号码,与户主关系,家庭住址
+    seq 5000 5999 | sed 's/.*/平川县,大溪镇,柳湾村,&,钱六,,户主,/'
+    echo 平川县,大溪镇,柳湾村,6000,孙七,,户主,河边第一家
+} >more.csv
+shouwang import more.csv 2>>import.log
+shouwang household export --format csv >long.csv
+shouwang household export --format xlsx >long.xlsx
+is "$(wc -l <long.csv)" 1006 "a long roll has one heading and every person"
+like "$(head -1 long.csv)" 家庭住址 "and a column that only its last row fills"
+stop_daemon
+is "$(shouwang household export --format csv | cksum)" "$(cksum <long.csv)" "it is the same in batches"
+shouwang household export --format xlsx >whole.xlsx
+is "$(cells long.xlsx | cksum)" "$(cells whole.xlsx | cksum)" "also as a workbook"
 done_testing

@@ -107,6 +107,7 @@ struct sw_call {
     bool is_revealed; /* the pseudonyms in `out` have been replaced */
     /* a file in memory with the finished body of an export, which replaces `out`; otherwise -1 */
     int body_file;
+    struct sw_export *batches; /* set if a long list's rows are printed in batches (export.c) */
     /* the function that sw_call_in_child() runs in the child process instead of the handler */
     enum sw_status (*continuation)(struct sw_call *call);
 };
@@ -294,7 +295,7 @@ int sw_worker_main(void);
 enum sw_status sw_call_set_format(struct sw_call *call, struct sw_str word);
 /* Appends the result of a finished call with `is_workbook` to `out`, as a workbook. Fails like
  * sw_xlsx_from_csv(). The conversion is too slow for the daemon's event loop. */
-enum sw_code sw_call_workbook(const struct sw_call *call, const struct sw_json *result,
+enum sw_code sw_call_workbook(struct sw_call *call, const struct sw_json *result,
                               struct sw_buf *out, struct sw_err *err) SW_MUST_USE;
 
 #endif
