@@ -89,6 +89,21 @@ static void merge_cases(struct sw_engine *e, uint32_t from, uint32_t into)
     sw_case_changed(e, index);
 }
 
+/* Makes `into` a monitored household if `from` was one, because a merge must not take the place of
+ * the exit procedure. Returns true if that is a change. */
+static bool inherit_monitoring(struct sw_engine *e, uint32_t from, uint32_t into)
+{
+    const struct sw_field *fields = e->rules->schema->streams[SW_FACTS].fields;
+    struct sw_value kind = sw_known_fact(e, from, FACT_KIND);
+
+    if (e->ctx.replaying || e->ctx.is_legacy || !sw_is_monitored(e, from))
+        return false;
+    return sw_monitor(e, into, true,
+                      kind.kind == SW_KENUM
+                          ? fields[e->rules->fact[FACT_KIND]].of->items[kind.i].name
+                          : SW_STR(""));
+}
+
 /* ---- moved and recoded areas -------------------------------------------------------------- */
 
 static void note_place(struct sw_engine *e, uint32_t index, enum sw_step step, const char *why)
@@ -151,6 +166,7 @@ static void note_member_moved(struct sw_engine *e, uint32_t left, uint32_t to)
 void sw_follow_moves(struct sw_engine *e, const struct sw_changed *c)
 {
     const struct sw_household *household = e->registry.household;
+    bool inherits;
 
     /* A household has left this area, so evaluate the area again: its rules count households. */
     if (c->area_changed)
@@ -167,7 +183,11 @@ void sw_follow_moves(struct sw_engine *e, const struct sw_changed *c)
         note_member_moved(e, c->left, c->household);
         return;
     }
+    inherits = inherit_monitoring(e, c->left, c->household);
     merge_cases(e, c->left, c->household);
+    if (inherits && sw_open_case(e, c->household) != SW_NONE)
+        sw_step(e, sw_open_case(e, c->household), STEP_JOINED,
+                "并来的一户是监测户，并户后继续监测");
     drop_subject(e, c->left);
 }
 
