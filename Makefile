@@ -193,7 +193,7 @@ $(B)/daemon/web/pages/response.o: $(B)/daemon/web/pages/files.inc
 $(B)/daemon/web/pages/response.o: ALL_CFLAGS += -I$(B)/daemon/web/pages
 
 # The store is tested with a stub engine and a fault-injecting disk.
-$(B)/libstore.a: $(call obj,$(call src,base store store/sql store/sqlite store/postgres report))
+$(B)/libstore.a: $(call obj,$(call src,base model store store/sql store/sqlite store/postgres report))
 	$(call q,AR,$@) rm -f $@ && ar rcs $@ $^
 
 $(B)/tests/unit/store_% $(B)/tests/bench/store%: LIBS := -lev $(LIBS_sqlite) -lpq $(LIBS_pure) -lpthread
