@@ -196,11 +196,8 @@ $(B)/daemon/web/pages/response.o: ALL_CFLAGS += -I$(B)/daemon/web/pages
 $(B)/libstore.a: $(call obj,$(call src,base model store store/sql store/sqlite store/postgres report))
 	$(call q,AR,$@) rm -f $@ && ar rcs $@ $^
 
-$(B)/tests/unit/store_% $(B)/tests/bench/store%: LIBS := -lev $(LIBS_sqlite) -lpq $(LIBS_pure) -lpthread
+$(B)/tests/unit/store_%: LIBS := -lev $(LIBS_sqlite) -lpq $(LIBS_pure) -lpthread
 $(B)/tests/unit/store_%: $(B)/tests/unit/store_%.o $(B)/tests/crash/fault_vfs.o $(B)/libstore.a
-	$(link) $(LIBS)
-
-$(B)/tests/bench/store: $(B)/tests/bench/store.o $(B)/libstore.a
 	$(link) $(LIBS)
 
 # ---- targets for users ---------------------------------------------------------------------------
