@@ -71,24 +71,37 @@ static struct sw_str text_of(const struct export *x, const char *name)
     return found == NULL ? SW_STR("") : found->value;
 }
 
+static bool is_monitored(const struct export *x)
+{
+    return sw_str_is(text_of(x, "monitored"), SW_YES);
+}
+
+static bool has_category(const struct export *x)
+{
+    struct sw_str kind = text_of(x, "kind");
+
+    return sw_str_has(kind, "不稳定") || sw_str_has(kind, "边缘") || sw_str_has(kind, "突发");
+}
+
+static bool is_lifted(const struct export *x)
+{
+    struct sw_str lifted = text_of(x, "lifted");
+
+    return lifted.n > 0 ? sw_str_is(lifted, SW_YES) : sw_str_has(text_of(x, "kind"), "脱贫");
+}
+
 /* Returns a column's value. The national system divides the fact `kind` between two columns: lifted
  * out of poverty or not, and the category under which the household is monitored. */
 static struct sw_str derived_value(const struct export *x, const char *key)
 {
-    struct sw_str kind = text_of(x, "kind");
-    struct sw_str lifted = text_of(x, "lifted");
-    bool has_category =
-        sw_str_has(kind, "不稳定") || sw_str_has(kind, "边缘") || sw_str_has(kind, "突发");
-    bool is_monitored = sw_str_is(text_of(x, "monitored"), SW_YES);
-    bool is_lifted = lifted.n > 0 ? sw_str_is(lifted, SW_YES) : sw_str_has(kind, "脱贫");
     struct sw_str value = text_of(x, key);
 
-    if (strcmp(key, "household_type") == 0 && kind.n > 0)
-        return sw_str(is_lifted ? "脱贫户" : "一般农户");
-    if (strcmp(key, "monitoring_type") == 0 && has_category)
-        return kind;
-    if (strcmp(key, "is_cleared") == 0 && (is_monitored || has_category))
-        return sw_str(is_monitored ? "否" : SW_YES);
+    if (strcmp(key, "household_type") == 0 && text_of(x, "kind").n > 0)
+        return sw_str(is_lifted(x) ? "脱贫户" : "一般农户");
+    if (strcmp(key, "monitoring_type") == 0 && has_category(x))
+        return text_of(x, "kind");
+    if (strcmp(key, "is_cleared") == 0 && (is_monitored(x) || has_category(x)))
+        return sw_str(is_monitored(x) ? "否" : SW_YES);
     if (strcmp(key, "person_insured") == 0 && sw_str_ends(value, SW_STR("参保")) &&
         !sw_str_has(value, "暂停"))
         return sw_str(sw_str_has(value, "未") ? "否" : SW_YES);
@@ -102,8 +115,7 @@ static void add_resident(void *ctx, const struct sw_named_text *text, size_t n)
     x->text = text;
     x->n = n;
     if (!sw_area_matches(text_of(x, "area"), x->area, x->codes) ||
-        (sw_arg_flag(x->call, "monitored") && !sw_str_is(text_of(x, "monitored"), SW_YES)) ||
-        !sw_call_next_row(x->call))
+        (sw_arg_flag(x->call, "monitored") && !is_monitored(x)) || !sw_call_next_row(x->call))
         return;
     sw_jw_object(&x->call->rows);
     for (size_t i = 0; i < SW_RESIDENT_COLUMNS; i++) {
