@@ -48,7 +48,7 @@ async function measure(name, work, limit = Infinity) {
     if (children().length > 0) total = Math.max(total, [county.daemon.pid, ...children()].reduce((sum, pid) => sum + megabytes(proc('smaps_rollup', pid), 'Pss'), 0));
   }, 500);
   fs.writeFileSync(`/proc/${county.daemon.pid}/clear_refs`, '5'); // resets VmHWM
-  county.write('turns', '');
+  fs.writeFileSync(county.env.TURNS, '');
   const start = performance.now();
   await work();
   const seconds = (performance.now() - start) / 1000;
@@ -56,7 +56,7 @@ async function measure(name, work, limit = Infinity) {
   await until(() => children().length === 0);
   clearInterval(sampler);
   const slowest = await takeSlowest(), [peak, after] = ['VmHWM', 'VmRSS'].map(field => megabytes(proc('status'), field));
-  const turn = county.read('turns').split('\n').reduce((most, line) => Math.max(most, line.split(' ')[1] ?? 0), 0);
+  const turn = fs.readFileSync(county.env.TURNS, 'utf8').split('\n').reduce((most, line) => Math.max(most, line.split(' ')[1] ?? 0), 0);
   console.log(seconds.toFixed(1).padStart(8), ...[slowest, turn, peak, after, Math.max(total, peak)].map(n => n.toFixed(0).padStart(8)), '', name);
   if (slowest > HEALTHY_MS || peak > MEMORY_MB || seconds > limit) misses.push(name);
 }
@@ -86,7 +86,9 @@ async function restartAround(work) {
 }
 
 county.env.LD_PRELOAD += ` ${build}/tests/bench/turns.so`;
-county.env.TURNS = `${county.work}/turns`;
+// The loop itself appends to this file, so it is in memory. A disk that is busy with a backup could block that write.
+county.env.TURNS = `/dev/shm/shouwang-turns-${process.pid}`;
+process.on('exit', () => fs.rmSync(county.env.TURNS, { force: true }));
 county.today = '2026-09-28'; // a Monday, three days before a purge
 await county.open({ households: 0 });
 new Worker(new URL(import.meta.url), { workerData: { probe, url: `${county.monitoring}/-/healthy` } });
