@@ -219,26 +219,28 @@ static bool erases_household(const struct sw_erasure *x)
     return x->person == SW_NONE && x->applicant == NULL;
 }
 
-/* Returns the hash by which a restored database finds an erased applicant whom its register does
- * not lead to, or 0. It is that of the oldest such form, since numbers are reused after a restore.
- */
-static uint64_t applicant_key(const struct sw_erasure *x)
-{
-    for (uint32_t i = 0; i < x->applications.n; i++) {
-        const struct sw_application *a = x->applications.at[i];
-
-        if (a->key != 0 && (x->applicant != NULL || !a->is_name_known))
-            return a->key;
-    }
-    return 0;
-}
-
 static void put_hash(struct sw_jw *w, uint64_t key)
 {
     char letters[SW_MATCH_SIZE];
 
     sw_match_id_format(key, letters);
     sw_jw_cstr(w, letters);
+}
+
+/* Writes the hashes by which a restored database finds the erased applications that its register
+ * does not lead to. Their number is limited, because a restore may read the whole log for each. */
+static void put_application_hashes(const struct sw_erasure *x, struct sw_jw *w)
+{
+    enum { HASHES_MAX = 8 };
+
+    for (uint32_t i = 0, n = 0; i < x->applications.n && n < HASHES_MAX; i++) {
+        const struct sw_application *a = x->applications.at[i];
+
+        if (a->key != 0 && (x->applicant != NULL || !a->is_name_known)) {
+            put_hash(w, a->key);
+            n++;
+        }
+    }
 }
 
 /* Builds x->body, the erasure request as it is written to the log, with hashes in place of the
@@ -258,6 +260,7 @@ static void put_body(struct sw_erasure *x, const struct sw_envelope *env, sw_tim
     sw_jw_list(&w, "who");
     for (uint32_t i = 0; i < x->ids.n; i++)
         put_hash(&w, sw_event_key(&x->e->registry, x->ids.at[i].kind, x->ids.at[i].id));
+    put_application_hashes(x, &w);
     if (key != 0)
         put_hash(&w, key);
     sw_jw_end(&w);
@@ -389,7 +392,7 @@ struct sw_erasure *sw_erasure_new(const struct sw_engine *e, const struct sw_inp
     if (*why == SW_ACCEPTED)
         *why = refuse(x, &env, err);
     if (*why == SW_ACCEPTED) {
-        put_body(x, &env, in->now, applicant_key(x));
+        put_body(x, &env, in->now, 0);
         return x;
     }
     sw_erasure_free(x);

@@ -174,10 +174,12 @@ bool sw_form_fits_household(const struct sw_engine *e, uint32_t village, struct 
                             uint32_t household)
 {
     const struct sw_registry *r = &e->registry;
+    bool is_known;
 
     return village != SW_NONE && sw_area_within(r, sw_place_of(e, household), village) &&
            (sw_is_headed_by(e, household, name) ||
-            sw_has_member_called(r, household, sw_name_hash(r, name)));
+            sw_has_member_called(r, household, sw_name_hash(r, name))) &&
+           (match_household(e, village, name, &is_known) == household || !is_known);
 }
 
 /* ---- the applicant ------------------------------------------------------------------------ */
@@ -401,6 +403,10 @@ enum sw_verdict sw_application_close(struct sw_engine *e, const struct sw_envelo
     if (a->result != RESULT_NONE)
         return sw_refuse(e, SW_REFUSED_CONFLICT, _("this application has been dealt with"));
     set_state(e, a, APPLICATION_CLOSED);
+    /* The family may have been registered since it applied, and may move before it is erased. */
+    if (a->household == SW_NONE)
+        sw_application_edit(e, a)->household =
+            match_household(e, sw_application_area(e, a), sw_str(a->name), &(bool){false});
     sw_application_set_result(e, a, RESULT_CLOSED, sw_json_text(env->data, "reason"));
     return SW_VERDICT_ACCEPTED;
 }

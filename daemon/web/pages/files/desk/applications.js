@@ -21,7 +21,7 @@ const Buttons = ({ a, a: { state }, choose }) => html`<div class="row">
   ${!a.result && html`<${Action} label="直接办结" asks="原因" choices=${['重复申报', '已当面答复']}
     run=${reason => act('application/close', { application: a.application, reason })} />`}
   ${can('settle') && !a.case && ['closed', 'dismissed'].includes(state) && html`<${Action} label="删除个人信息" asks="删了不能恢复。理由（不要写姓名）"
-    run=${reason => post('application/erase', { application: a.application, reason }).then(() => `${a.application}号申报已删除。`)} />`}
+    run=${reason => post('application/erase', { application: a.application, reason }).then(() => `${a.application}号申报已删除。备份里的要等备份到期才消失。`)} />`}
 </div>`;
 
 // `through` is the newest application when the list was loaded, so that later ones stay.
