@@ -317,9 +317,11 @@ static bool is_bound_by_ruling(const struct sw_engine *e, uint32_t index, uint8_
 }
 
 /* Checks whether the action denies only a new alert, and not the need that was found before. */
-static bool denies_new_alert(const struct sw_case *c, const struct sw_act *a)
+static bool denies_new_alert(const struct sw_engine *e, const struct sw_case *c,
+                             const struct sw_act *a)
 {
-    return c->has_new_alert && a->event == ON_NOT_TRUE && !a->is_vote;
+    return a->event == ON_NOT_TRUE && !a->is_vote &&
+           (c->has_new_alert || sw_new_alert_is_recent(e, c));
 }
 
 /* Returns why a new alert cannot be denied with this action, or an empty string. */
@@ -342,7 +344,7 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
     const struct sw_subject *st = sw_subject_of(e, c->subject);
     const uint8_t as_owner = sw_is_same_person(e, a->by, c->acting) ? SW_IS_OWNER : 0;
 
-    if (denies_new_alert(c, a))
+    if (denies_new_alert(e, c, a))
         return why_not_deny(e, c, a, roles);
     if (m->next == WORKFLOW_REFUSED)
         return not_in_this_state(e, c);
@@ -392,7 +394,7 @@ bool sw_case_needs_detail(const struct sw_engine *e, uint32_t index, const struc
     const struct sw_workflow *l = e->rules->workflow;
     const struct sw_workflow_move *m = &l->move[is_unsent(e, c, a) ? l->start : c->state][a->event];
 
-    if (denies_new_alert(c, a))
+    if (denies_new_alert(e, c, a))
         return a->reason.n == 0 && a->reason_digit == 0;
     if (m->next == WORKFLOW_REFUSED || a->is_vote)
         return false;
@@ -580,7 +582,7 @@ struct sw_str sw_case_act(struct sw_engine *e, uint32_t index, const struct sw_a
         return refuse(e, index, a, why);
     c->asked_of = SW_NONE;
     sw_case_changed(e, index);
-    if (denies_new_alert(c, a)) {
+    if (denies_new_alert(e, c, a)) {
         deny_new_alert(e, index, a);
         return SW_STR("");
     }

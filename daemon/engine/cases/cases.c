@@ -470,7 +470,8 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_e
         sw_step(e, index, STEP_NOT_SENT, "%s", quiet);
         sw_case_mark_notified(e, index, false);
     } else if (loud || f->new_cause || again) {
-        if (has_serious_news(e, subject, risen))
+        if (has_serious_news(e, subject, risen) &&
+            sw_case_times_new_alerts(e, &e->cases->at[index]))
             sw_new_alert_begin(e, index);
         sw_case_request_notice(e, index,
                                is_new || again     ? NOTICE_ALERT
@@ -498,6 +499,8 @@ uint32_t sw_case_order_visit(struct sw_engine *e, uint32_t household)
     if (!is_new && !sw_case_is_asking(e, &e->cases->at[index]) && !relapses(e, index, true)) {
         /* The application joins the case. If the visit has been made, the cadre must hear of it. */
         f.new_cause |= !sw_case_waits(e, &e->cases->at[index]);
+        if (e->rules->workflow->state[e->cases->at[index].state].procedure == PROCEDURE_EXIT)
+            sw_new_alert_begin(e, index);
         sw_case_follow(e, household, &f);
         return index;
     }

@@ -116,8 +116,8 @@ struct sw_case {
     uint8_t nearest;
     /* True once the engine has tried to find an owner for the case, even if it found none. */
     bool is_assigned;
-    /* True while an alert that came during monitoring, or during entry or exit, awaits the finding
-     * of a visit. The state is unaffected, but `due` and `clock` time that visit. */
+    /* True while an alert that came during entry, monitoring or exit, or with a merge, awaits the
+     * finding of a visit. The state is unaffected, but `due` and `clock` time that visit. */
     bool has_new_alert;
     /* The informants who were asked whether the household can cope, in order, with their
      * answers. */

@@ -10,14 +10,21 @@
 
 /* ---- merged households -------------------------------------------------------------------- */
 
-/* Returns how far the case has got in entry or exit, by the order of the states in cases.yaml.
- * Returns 0 outside a procedure, or if the household `into` has the intended status already. */
-static int procedure_rank(const struct sw_engine *e, uint32_t index, uint32_t into)
+/* Returns the priority with which a case goes on when its household becomes part of `into`. Entry
+ * and exit come first, by the order of their states in cases.yaml, unless `into` has the intended
+ * status already. */
+static int merge_rank(const struct sw_engine *e, uint32_t index, uint32_t into)
 {
+    enum { ASKING, CLEARED, NEEDLESS_PROCEDURE, ORDINARY, PROCEDURE };
     const struct sw_case *c = &e->cases->at[index];
+    const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
     const enum sw_procedure useful = sw_is_monitored(e, into) ? PROCEDURE_EXIT : PROCEDURE_ENTRY;
 
-    return e->rules->workflow->state[c->state].procedure == useful ? 1 + c->state : 0;
+    if (sw_case_is_asking(e, c))
+        return ASKING;
+    if (st->procedure != PROCEDURE_NONE)
+        return st->procedure == useful ? PROCEDURE + c->state : NEEDLESS_PROCEDURE;
+    return st->cleared && !e->ctx.is_legacy ? CLEARED : ORDINARY;
 }
 
 /* Requires a visit of the case `other` if the case `index`, which it absorbs, was waiting for one,
@@ -74,7 +81,7 @@ static void merge_cases(struct sw_engine *e, uint32_t from, uint32_t into)
         return;
     sw_subject_mark_dirty(e, into);
     if (there != SW_NONE && !sw_case_is_asking(e, &e->cases->at[there]) &&
-        procedure_rank(e, there, into) >= procedure_rank(e, index, into)) {
+        merge_rank(e, there, into) >= merge_rank(e, index, into)) {
         join(e, index, there, id);
         return;
     }
@@ -89,6 +96,20 @@ static void merge_cases(struct sw_engine *e, uint32_t from, uint32_t into)
     sw_case_changed(e, index);
 }
 
+/* Moves the start of monitoring of `into` to that of `from` if it is later, so that neither family
+ * can exit before its time. */
+static void inherit_start(struct sw_engine *e, uint32_t from, uint32_t into)
+{
+    const struct sw_value theirs = sw_known_fact(e, from, FACT_SINCE);
+    const struct sw_value own = sw_known_fact(e, into, FACT_SINCE);
+    char date[SW_DATE_SIZE];
+
+    if (theirs.kind == SW_KDATE && (own.kind != SW_KDATE || own.i < theirs.i))
+        sw_record_facts(e, into,
+                        sw_arena_printf(&e->arena, "{\"monitored_since\":\"%s\"}",
+                                        sw_date_format((sw_day)theirs.i, date)));
+}
+
 /* Makes `into` a monitored household if `from` was one, because a merge must not take the place of
  * the exit procedure. Returns true if that is a change. */
 static bool inherit_monitoring(struct sw_engine *e, uint32_t from, uint32_t into)
@@ -98,6 +119,8 @@ static bool inherit_monitoring(struct sw_engine *e, uint32_t from, uint32_t into
 
     if (e->ctx.replaying || e->ctx.is_legacy || !sw_is_monitored(e, from))
         return false;
+    if (sw_is_monitored(e, into))
+        inherit_start(e, from, into);
     return sw_monitor(e, into, true,
                       kind.kind == SW_KENUM
                           ? fields[e->rules->fact[FACT_KIND]].of->items[kind.i].name

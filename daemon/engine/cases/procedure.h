@@ -47,8 +47,14 @@ sw_time sw_public_notice_end(const struct sw_engine *e, const struct sw_case *c)
 struct sw_until sw_procedure_deadline(const struct sw_engine *e, const struct sw_case *c,
                                       sw_time from, struct sw_until due);
 
+/* Checks whether a new alert gets a deadline of its own, as it does in entry, monitoring and exit.
+ */
+bool sw_case_times_new_alerts(const struct sw_engine *e, const struct sw_case *c);
+/* Checks whether such a case got a new orange or red cause so recently that answers may still refer
+ * to it. */
+bool sw_new_alert_is_recent(const struct sw_engine *e, const struct sw_case *c);
 /* Sets the case's `has_new_alert` and starts the deadline for the visit, unless an earlier one is
- * running. Does nothing outside monitoring, entry and exit, or if the state awaits a finding
+ * running. Does nothing for a cleared case, or if the state awaits a finding
  * anyway. */
 void sw_new_alert_begin(struct sw_engine *e, uint32_t index);
 /* Clears the case's `has_new_alert`, if it is set, and gives the state its own deadline again. */

@@ -235,6 +235,8 @@ struct sw_str sw_notice_sms(struct sw_engine *e, const struct sw_notice *n)
         text = of_area ? TEXT_AREA_OVER : TEXT_OVER;
     if (text == TEXT_ALERT && c->verdict_by == SW_NONE && sw_vote_count(c, VOTE_NEEDY) > 0)
         text = TEXT_VISIT;
+    if (text == TEXT_CAUSE && c->has_new_alert)
+        text = TEXT_ALERT; /* this one asks for a visit and names its deadline */
     return fitting(e, n->index, &a, e->rules->wording.text[text], NULL, 0);
 }
 
