@@ -138,13 +138,23 @@ await test('exit takes the same chain, and the file of a long case has two pages
   await moveTo('2027-05-26', 'monitoring');
   await act('proposed', 'cadre');
   await agree(['team'], 'exit_review');
+  // A new alert reaches the cadre's own list, and the finding ends this first attempt at exit.
+  await county.publish(['accident.fire', household({})[1], {}]);
+  const phone = await visit(county, 'cadre', '/my');
+  await phone.locator(`a[href$="/${N}"]`).click();
+  await sees(phone.locator('h1'), HEAD);
+  await tap(phone, '去过了：已经帮上了');
+  await moveTo('2027-05-26', 'monitoring');
+  await assert.rejects(county.tool('form', 'fill', N, 'exit_notice'));
+  await act('proposed', 'cadre');
+  await agree(['team'], 'exit_review');
   await moveTo('2027-06-01', 'exit_audit');
   await agree(['town'], 'exit_audit');
   await agree(['county'], 'exit_decision');
   const page = await visit(county, 'town', null, { width: 1440 });
   assert.match(await print(page, 'exit_review'), /共71项/);
   assert.doesNotMatch(await print(page, 'exit_notice'), /\d{6}|病|症|元/);
-  assert.match(await print(page, 'exit_approval'), /没有收到异议.*不再是监测户/s);
+  assert.match(await print(page, 'exit_approval'), /纳入时间.*2026-11.*没有收到异议.*不再是监测户/s);
   assert.match(await print(page, 'file', 2), /发出预警.*条从略.*不再是监测户/s);
   assert.doesNotMatch(await county.tool('form', 'fill', N, 'approval'), /2027年/, 'the form of the entry keeps its own decisions');
   await tap(page, '附件：完整台账');

@@ -18,6 +18,7 @@ const struct sw_placeholder sw_placeholders[] = {
     {"住址", .key = "address"},
     {"联系电话", .key = "contact"},
     {"户类型", .key = "kind"},
+    {"纳入时间", .key = "monitored_since"},
     {"家庭收入", .key = "income_12m"},
     {"人均收入", .key = "income_per_head"},
     {"家庭花销", .key = "costs"},
@@ -110,10 +111,21 @@ static bool decides(const struct sw_json *step, const char *state)
     return (is(step, "agreed") || is(step, "disagreed")) && has_state(step, "state", state);
 }
 
+/* Checks whether the case went back to monitoring after this proposal of exit. */
+static bool is_abandoned(const struct sw_json *step)
+{
+    while (step != NULL && !has_state(step, "next", "monitoring") &&
+           !has_state(step, "next", "admitted"))
+        step = next_step(step);
+    return step != NULL;
+}
+
 bool sw_form_is_ready(const struct sw_form *form, const struct sw_json *page)
 {
     if (sw_json_get(page, "household") == NULL)
         return strcmp(form->name, "file") == 0;
+    if (form->is_public && form->is_exit && is_abandoned(proposal_of(form, page)))
+        return false;
     if (form->is_public)
         return posting_of(proposal_of(form, page)) != NULL;
     return !form->is_exit || proposal_of(form, page) != NULL;

@@ -337,6 +337,7 @@ void sw_viewer_case_family(const struct sw_engine *e, const struct sw_viewer *v,
     const struct sw_registry *r = &e->registry;
     const uint32_t subject = sw_case_at(e, sw_case_find(e, number))->subject;
     enum sw_subject_kind below = OF_HOUSEHOLD;
+    struct sw_value since;
     struct sw_engine *view;
 
     for (uint32_t a = sw_place_of(e, subject); a != SW_NONE; a = r->area[a].parent) {
@@ -352,6 +353,9 @@ void sw_viewer_case_family(const struct sw_engine *e, const struct sw_viewer *v,
     sw_jw_member(w, "head", sw_head_pseudonym(view, subject));
     for (size_t i = 0; i < SW_COUNTOF(facts); i++)
         sw_jw_member(w, facts[i], sw_household_text(view, subject, facts[i]));
+    since = sw_known_fact(e, subject, FACT_SINCE);
+    if (since.kind == SW_KDATE)
+        sw_put_day(w, "monitored_since", (sw_day)since.i);
     sw_household_means(view, subject, true, w);
     sw_view_close(view);
 }
@@ -374,14 +378,17 @@ struct sw_str sw_viewer_case(const struct sw_engine *e, const struct sw_viewer *
         sw_viewer_rank(p.e, index, w);
     put_if_state(&p, st);
     sw_jw_flag(w, "is_approval", sw_viewer_approves(p.e, v, index));
-    if (!st->end && (vote != NULL || sw_viewer_is(e, v, p.c->acting)))
+    if (sw_viewer_is_responsible(e, v, number))
         sw_jw_member(w, "head", sw_family_name(p.e, p.c->subject));
     if (st->votes && vote != NULL) {
         put_question(&p, vote);
     } else if (vote != NULL && !sees_all) {
         sw_jw_member(w, "asks", SW_STR("已经问完了，谢谢你"));
     } else if (p.c->has_new_alert) {
-        sw_jw_member(w, "asks", SW_STR("这户有新的预警，请上门看一次"));
+        sw_jw_member(w, "asks",
+                     sw_str(p.c->level == e->rules->n_levels
+                                ? "这户有新的预警，请上门看一次。不属实的，要由乡镇或县里答复"
+                                : "这户有新的预警，请上门看一次"));
         put_acts(&p, of_a_new_alert, false);
     } else {
         sw_jw_member(w, "asks", st->hint.n > 0 ? st->hint : sw_str(request_text(&p, st)));

@@ -110,7 +110,7 @@ uint32_t sw_viewer_cases(const struct sw_engine *e, const struct sw_viewer *v,
  * no cadre, so it is too slow for the event loop. */
 void sw_viewer_map(const struct sw_engine *e, const struct sw_viewer *v, struct sw_jw *w);
 /* Checks whether the viewer is or acts for the owner of the open case `number`, or was asked about
- * that case. */
+ * that case, or is the household's cadre while a new alert awaits a visit. */
 bool sw_viewer_is_responsible(const struct sw_engine *e, const struct sw_viewer *v, int64_t number);
 
 #endif
