@@ -633,7 +633,8 @@ bool sw_history_facts(const struct sw_history *h, const struct sw_stream *facts,
     }
     sw_history_open(h, &c);
     while ((next = next_live(facts, &c)) != c.to && next[AT_STREAM] == facts->id) {
-        c.buffer = sw_get16(next + AT_DAY) <= day ? value : later;
+        if (sw_get16(next + AT_DAY) > day)
+            c.buffer = later; /* for this record and the rest, since they are sorted by day */
         if (!sw_history_next_facts(facts, &c, &stated) || c.day <= day)
             continue;
         for (uint64_t left = stated & ~changing; left != 0; left &= left - 1)

@@ -390,7 +390,8 @@ static bool has_stray_case(const struct change *c, uint32_t subject)
 static void restore_subject(const struct change *c, uint32_t subject)
 {
     struct sw_subject *st = sw_subject_of(c->e, subject);
-    const struct sw_subject *then = c->is_back ? sw_subject_of(c->then, subject) : NULL;
+    const struct sw_subject *then =
+        c->is_back && c->then != NULL ? sw_subject_of(c->then, subject) : NULL;
 
     /* The shadow may still have hits of a household that has since been merged into another. That
      * household is never evaluated again, so nothing would end them if they were restored. */

@@ -324,10 +324,10 @@ static void enqueue(struct sw_backtest *b, uint32_t household, const struct sw_o
     q->seq = b->seq;
     q->now = b->e->now;
     q->why = *why;
-    if (why->read_new != NULL) {
+    if (why->rules != NULL)
         q->why.rules = memcpy(&q->rules, why->rules, sizeof(q->rules));
+    if (why->read_new != NULL)
         q->why.read_new = memcpy(&q->read_new, why->read_new, sizeof(q->read_new));
-    }
     __builtin_prefetch(&b->e->registry.household[household]);
     __builtin_prefetch(sw_subject_of(b->e, household));
     __builtin_prefetch(track_of(b, household));

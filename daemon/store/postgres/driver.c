@@ -96,7 +96,7 @@ static void release(struct session *s)
 static void commit(struct session *s)
 {
     /* The server skips the COMMIT after an error, but does not know what expect_one_row() asks. */
-    if (memchr(s->c.must_change, true, (size_t)s->c.pending) != NULL)
+    if (memchr(s->c.must_change, 1, (size_t)s->c.pending) != NULL)
         PQclear(sw_pg_wait(&s->c));
     release(s);
     s->is_writing = s->c.has_failed;
