@@ -40,7 +40,8 @@ static void check_new_alert(struct checker *c, const struct sw_engine *e, const 
         violated(c, "no household exits with an unanswered alert", "case %u did", now->number);
     if (now->has_new_alert && !now->clock.runs)
         violated(c, "a new alert has a deadline", "not in case %u", now->number);
-    if (e->rules->workflow->state[now->state].lasts > 0 && now->wake > e->now &&
+    /* No timer runs before go-live. A notice that is over by then ends at once. */
+    if (!e->ctx.backfill && e->rules->workflow->state[now->state].lasts > 0 && now->wake > e->now &&
         now->wake > sw_day_end(e->rules->schema->zone, now->notice_ends))
         violated(c, "no alert prolongs a public notice", "one did in case %u", now->number);
     was->has_new_alert = now->has_new_alert;
