@@ -364,9 +364,10 @@ static void start_after_backfill(struct sw_engine *e, uint32_t index, bool has_b
         return;
     sw_clock_restart(e, index);
     /* No message was sent during backfill, so the person who handles the case does not know of it.
-     * An unanswered case gets its alert, which joins the backlog. Any other is handed over, and its
-     * deadline is paused until then. */
-    if (has_backlog && e->cases->at[index].state == e->rules->workflow->start) {
+     * A case that awaits its visit gets its alert, which joins the backlog. Any other is handed
+     * over, and its deadline is paused until then. */
+    if (has_backlog && sw_case_waits(e, &e->cases->at[index]) &&
+        !e->rules->workflow->state[e->cases->at[index].state].asks) {
         sw_case_request_notice(e, index, NOTICE_ALERT, NOTIFY_ALL, SW_NONE);
         sw_case_mark_notified(e, index, true);
     } else if (e->cases->at[index].acting != SW_NONE) {
