@@ -125,9 +125,9 @@ void sw_audit_queue_stop(struct sw_api *api);
 void sw_export_begin(struct sw_call *call);
 /* Takes the rows away that the handler has written so far, if they fill a batch. */
 void sw_export_take_rows(struct sw_call *call);
-/* Checks whether rows were taken away, so that only sw_export_print() can give the result. */
-bool sw_export_is_batched(const struct sw_call *call);
-/* Runs the handler again and prints all rows as CSV, with their pseudonyms replaced. */
-void sw_export_print(struct sw_call *call, FILE *out);
+/* Prints `result` like sw_operation_print(). If rows were taken away, runs the handler again
+ * instead, and prints all rows as CSV with their pseudonyms replaced. */
+void sw_export_print(struct sw_call *call, const struct sw_json *result, enum sw_output output,
+                     FILE *out);
 
 #endif

@@ -140,10 +140,7 @@ static int write_body(struct sw_call *call, int fd)
         return 1;
     sw_language_use(call->language);
     fprintf(out, "%d", SW_STATUS_OK);
-    if (sw_export_is_batched(call))
-        sw_export_print(call, out);
-    else
-        sw_operation_print(call->op, result, call->output, out);
+    sw_export_print(call, result, call->output, out);
     return fclose(out) != 0;
 }
 

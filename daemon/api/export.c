@@ -75,13 +75,13 @@ void sw_export_take_rows(struct sw_call *call)
         take_batch(call);
 }
 
-bool sw_export_is_batched(const struct sw_call *call)
+void sw_export_print(struct sw_call *call, const struct sw_json *result, enum sw_output output,
+                     FILE *out)
 {
-    return call->batches != NULL && call->batches->n_batches > 0;
-}
-
-void sw_export_print(struct sw_call *call, FILE *out)
-{
+    if (call->batches == NULL || call->batches->n_batches == 0) {
+        sw_operation_print(call->op, result, output, out);
+        return;
+    }
     take_batch(call);
     call->batches->out = out;
     call->batches->n_batches = call->n_rows = 0;

@@ -135,10 +135,7 @@ enum sw_code sw_call_workbook(struct sw_call *call, const struct sw_json *result
     enum sw_code rc;
 
     SW_ASSERT(stream != NULL);
-    if (sw_export_is_batched(call))
-        sw_export_print(call, stream);
-    else
-        sw_operation_print(call->op, result, SW_OUTPUT_CSV, stream);
+    sw_export_print(call, result, SW_OUTPUT_CSV, stream);
     fclose(stream);
     rc = sw_xlsx_from_csv((struct sw_str){csv, size}, out, err);
     free(csv);
