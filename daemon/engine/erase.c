@@ -583,7 +583,7 @@ static enum whose about_member(const struct sw_erasure *x, const struct sw_envel
                : OF_OTHERS;
 }
 
-/* Checks whether an event is the form of an erased application, or a command about one. */
+/* Checks whether an event submitted one of the applications being erased, or acts on one. */
 static bool is_about_their_application(const struct sw_erasure *x, const struct sw_envelope *env)
 {
     const struct sw_registry *r = &x->e->registry;

@@ -497,7 +497,7 @@ bool sw_case_poll(struct sw_engine *e, uint32_t index, sw_answer_fn *answer, con
     do {
         int32_t wanted;
 
-        /* The other facts do not depend on the votes. */
+        /* Update the earlier finding, which is the only voting fact that a new vote can change. */
         facts.earlier = earlier_finding(e, c, facts.has_only_sums);
         q = quorum_with(e, c, facts);
         wanted = answers_wanted(e, index, q) - sw_vote_count(c, VOTE_NONE);

@@ -10,7 +10,7 @@
 /* A household that becomes monitored within this many days of its registration was monitored
  * already: the county's roll was merely loaded after its register. */
 enum { LOADING_DAYS = 7 };
-/* A new branch has space for this many hits directly behind it. */
+/* The initial capacity of a branch's array of hits. */
 enum { FIRST_HITS = 3 };
 enum { CACHE_LINE = 64 };
 

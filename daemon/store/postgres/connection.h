@@ -49,7 +49,7 @@ void sw_pg_prepare(struct sw_pg_connection *c, const char *name, const char *sql
 /* Sends the prepared statement `name`. */
 void sw_pg_send_prepared(struct sw_pg_connection *c, const char *name,
                          const struct sw_pg_values *v);
-/* Has the server start on the statements sent, without waiting for it. */
+/* Sends the queued statements to the server, without waiting for their results. */
 void sw_pg_flush(struct sw_pg_connection *c);
 /* Waits for all statements sent. Returns the last one's result in binary format, which the caller
  * frees with PQclear(), or NULL after a failure. */
