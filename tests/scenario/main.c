@@ -42,7 +42,7 @@ static void play_once(const char *file, const char *rules, long crash_every, boo
 
 int main(int argc, char **argv)
 {
-    const char *rules = argc > 2 ? argv[2] : "tests/data/plain";
+    const char *rules = argc > 2 ? argv[2] : "rules";
     /* lines between restarts; 0: none, which is fast */
     const char *given = getenv("RESTART_EVERY");
     long every = given == NULL ? 1 : strtol(given, NULL, 10);
