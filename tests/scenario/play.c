@@ -622,7 +622,7 @@ static void do_table(struct play *p, struct sw_str *word, size_t n)
     sw_buf_free(&text);
 }
 
-/* `fate` PHONE|GATEWAY STATE [DETAIL] [key=value …]: a delivery report for the newest message to
+/* delivery PHONE|GATEWAY STATE [DETAIL] [key=value …]: a delivery report for the newest message to
  * that recipient. With "-" as the recipient, the report names no message. */
 static void do_delivery_status(struct play *p, struct sw_str *word, size_t n)
 {
@@ -942,10 +942,10 @@ static bool is_counted(const struct sent *s, int kind)
 /* expect messages|reminders|receipts|endings N: the count since the last such line */
 static bool expect_messages(struct play *p, struct sw_str *word, size_t n)
 {
-    int kind = sw_str_is(word[1], "reminders")  ? 1
-               : sw_str_is(word[1], "receipts") ? 2
-               : sw_str_is(word[1], "endings")  ? 3
-                                                : 0;
+    int kind = sw_str_is(word[1], "reminders")       ? 1
+               : sw_str_is(word[1], "confirmations") ? 2
+               : sw_str_is(word[1], "endings")       ? 3
+                                                     : 0;
     int64_t want;
     int64_t got = 0;
 
@@ -959,7 +959,7 @@ static bool expect_messages(struct play *p, struct sw_str *word, size_t n)
     return got == want;
 }
 
-/* expect `told` PHONE|GATEWAY N: the number of messages in the whole scenario */
+/* expect notified PHONE|GATEWAY N: the number of messages in the whole scenario */
 static bool expect_sent_to(struct play *p, struct sw_str *word, size_t n)
 {
     int64_t got = 0;
@@ -1106,7 +1106,7 @@ static void on_count(void *ctx, struct sw_str name, int64_t value)
         c->value += value;
 }
 
-/* expect `parked` N [RED]: N events about unregistered subjects are pending, RED of them serious */
+/* expect pending N [RED]: N events about unregistered subjects are pending, RED of them serious */
 static bool expect_pending(struct play *p, struct sw_str *word, size_t n)
 {
     struct sw_engine_counts c;
@@ -1441,7 +1441,7 @@ static bool figure_is(const struct figures *f, struct sw_str name, struct sw_str
     return false;
 }
 
-/* expect figures all|MONTH|TOWN|VILLAGE|RULE NAME=N …: one row of the statistics */
+/* expect statistics all|MONTH|TOWN|VILLAGE|RULE NAME=N …: one row of the statistics */
 static bool expect_figures(struct play *p, struct sw_str *word, size_t n)
 {
     struct figures f = {.key = sw_str_is(word[2], "all") ? SW_STR("") : word[2]};
@@ -1713,12 +1713,12 @@ static const struct {
     {"short", expect_short},
     {"feed", expect_feed},
     {"step", expect_step},
-    {"parked", expect_pending},
+    {"pending", expect_pending},
     {"reached", expect_reached},
-    {"told", expect_sent_to},
+    {"notified", expect_sent_to},
     {"ownerless", expect_ownerless},
     {"facts", expect_facts},
-    {"figures", expect_figures},
+    {"statistics", expect_figures},
     {"mismatch", expect_mismatch},
     {"rows", expect_rows},
     {"row", expect_row},
@@ -1731,7 +1731,7 @@ static const struct {
     {"gone", expect_gone},
     {"there", expect_gone},
     {"erased", expect_erased},
-    {"receipts", expect_messages},
+    {"confirmations", expect_messages},
     {"warnings", expect_warnings},
     {"work", expect_work},
     {"endings", expect_messages},
@@ -1801,7 +1801,7 @@ static const struct {
     {"accept", 3, do_decide},
     {"decline", 2, do_decide},
     {"drop", 2, do_drop},
-    {"fate", 3, do_delivery_status},
+    {"delivery", 3, do_delivery_status},
     {"import", 2, do_import},
     {"confirm", 1, do_confirm},
     {"warning", 3, do_warning},
