@@ -26,7 +26,7 @@ levels: # 等级由规则的 hard 定，各是什么意思；cooldown 这么多�
 lists:
   poor_kinds: [out, unstable, edge, sudden] # 已脱贫户和三类监测对象；其余是一般农户
 
-# 念规则（rules read）、说原因（explain）时，下面的算式叫什么
+# 念规则（rules show）、说原因（explain）时，下面的算式叫什么
 names:
   {burden: 花销占家底, costs: 全部花销, means: 家底, income: 一年收入, assets: 家产系数, savings: 积蓄, wage: 一个劳动力的收入,
    jobless_steps: 失业的期数, maimed: 事故死残人数, new_fees: 升学的花费, health_cost: 看病花销, school_cost: 上学花销, harm_cost: 受灾损失, work_cost: 务工减收, accident_cost: 意外减收, benefit_cost: 待遇减少}

@@ -1,10 +1,10 @@
 # 法定节假日和调休上班日：按工作日算的时限（messages.yaml 的 deadline）都照这张表数。
 #
-# 每年国务院办公厅的放假通知一出（一般在十一月），照着加一年，运行 shouwang check rules，再 shouwang reload。
+# 每年国务院办公厅的放假通知一出（一般在十一月），照着加一年，运行 shouwang rules check，再 shouwang rules reload。
 #   notice    通知文号
 #   holidays  放假：name 名称，from、to 第一天和最后一天（含连着的周末）；只放一天的不写 to
 #   workdays  调休上班的周六、周日
-# 没有写的年份是暂定的：按法定节假日算，逢周六、周日的往后补一天，不调休；check rules、status 和网页上都会注明。
+# 没有写的年份是暂定的：按法定节假日算，逢周六、周日的往后补一天，不调休；rules check、status 和网页上都会注明。
 # hours 工作日的上班时间：催办按工作时间算（messages.yaml 的 clocks），下班以后、周末和节假日不走；不写就是 08:30 至 17:30。
 hours: {from: "08:30", to: "17:30"}
 2024:

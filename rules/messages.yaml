@@ -3,7 +3,7 @@
 #   deadline 时限  case 预警编号  reply 回复说明  left 还剩（已超）多少时间  until 几月几日前
 # 短信连签名不超过70个字（地名长的先省去乡镇，还长就分成两条，共134个字）；不写金额、病名、证件号。
 # 同组同名的，name 后面自动加上他家另一个人的姓名或户号。问信息员时，cause 一律写成“遇到难处”，免得透露谁家有病人。
-# 改完用 shouwang texts 看每条填上最长的地名、姓名是什么样。
+# 改完用 shouwang rules export texts 看每条填上最长的地名、姓名是什么样。
 signature: 平川县防返贫
 # 不想在短信里写全名的县，改成 masked（只写姓），同时必须写 link，收信人点开登录才知道是哪一户。link 会加在每条短信后面
 names_in_sms: full
@@ -164,5 +164,5 @@ applications: {codes_per_day: 100, answers_per_day: 100, per_network: 30, accept
 # 静默（shouwang silence）：一次最多静默多大一份农户，最长多少天
 silence: {share: 0.1, longest: 90d}
 # 改规则：生效前先试算。新增预警和升级的户、新开的个案、新列的任务，有一样超过这里的数，就先不生效，旧规则照用，
-# 等人放行（shouwang reload --release）。按正在用的规则里写的数；不写的不限
+# 等人放行（shouwang rules reload --release）。按正在用的规则里写的数；不写的不限
 activation: {households: 300, cases: 300, tasks: 1000}

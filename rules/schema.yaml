@@ -541,7 +541,7 @@ events:
     keep: 3y
     fields: {kind: {type: enum(measure), label: 措施}}
 
-  # ---- 部门的全名单：不出预警，只同台账比对（shouwang feeds compare 部门）
+  # ---- 部门的全名单：不出预警，只同台账比对（shouwang feed compare 部门）
   dibao.listed:
     label: 低保名单
     feed: 民政局

@@ -1,5 +1,5 @@
 # 工作清单：该由哪个部门、哪个村办的事。不发短信，不立案，也不派人入户；办好了自己划掉。
-# 看清单：shouwang tasks list --rule 规则名；很久没有走访的户在 visits.yaml。
+# 看清单：shouwang task list --rule 规则名；很久没有走访的户在 visits.yaml。
 # 写测试时的数字；县里改 params.yaml 不影响测试
 test_params: {report_days: 2, measure_days: 180, loan_due_days: 90, debt_line: 20000, elder_age: 65, elder_days: 90, unsold_days: 30, price_drop: 30, product_share: 0.3}
 

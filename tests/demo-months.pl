@@ -98,6 +98,12 @@ sub output_of {
     return @lines;
 }
 
+# Returns the rows of a list, each as the text of a JSON object.
+sub items_of {
+    my ($rows) = join('', output_of(@_, qw(--format json))) =~ /"items":\[(.*)/s or die "shouwang @_ is no list\n";
+    return $rows =~ /\G,?(\{(?:[^{}"]++|"(?:[^"\\]++|\\.)*+"|(?1))*+\})/g;
+}
+
 # Publishes events. Exit code 1 is expected, because the invented county contains bad ones.
 sub publish {
     return unless @_;
@@ -110,7 +116,7 @@ sub publish {
 sub set_clock {
     my ($local) = @_;
     my $deadline = time + 120;
-    while (join('', output_of(qw(status --json))) =~ /"in_flight":\s*[1-9]/) {
+    while (join('', output_of(qw(status --format json))) =~ /"in_flight":\s*[1-9]/) {
         die "the gateways do not take the messages\n" if time > $deadline;
         select undef, undef, undef, .1;
     }
@@ -141,8 +147,8 @@ sub live {
         publish(@reported);
         set_clock($day + 14 * $HOUR + int rand 3 * $HOUR);
         output_of(qw(storm release), $_, qw(--by 周正 --reason 已向部门核实))
-            for map { /"storm":(\d+),"state":"held"/ } output_of(qw(storm list --json));
-        publish(map { my @act = answer($_); @act ? act_event($date, @act) : () } output_of(qw(case list --limit 1000000 --json)));
+            for map { /"storm":(\d+),"state":"held"/ } items_of(qw(storm list));
+        publish(map { my @act = answer($_); @act ? act_event($date, @act) : () } items_of(qw(case list --limit 1000000)));
     }
     set_clock($until + 8 * $HOUR);
     publish(@events);

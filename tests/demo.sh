@@ -51,7 +51,7 @@ trap 'exit 130' INT TERM
 
 clock=() # a command prefix that runs a program with a shifted clock
 shouwang() { "${clock[@]}" "$build/shouwang" "$@"; }
-status_of() { shouwang status --json | jq -r "$1"; }
+status_of() { shouwang status --format json | jq -r "$1"; }
 
 # ---- setup --------------------------------------------------------------------------------------
 
@@ -193,11 +193,11 @@ logged() { if [ -t 2 ]; then "$@"; else "$@" 2>>"$work/load.log"; fi; }
 load_county() { # load_county EVENTS [STAFF]: loads the register, more staff, and past events
     first=$(jq -r .history.first_day "$work/county/expected.json")
     for folder in "$work/county" ${2:+"$2"}; do
-        logged shouwang event import --history --as-of "$first" "$folder" ||
+        logged shouwang event import --backfill --as-of "$first" "$folder" ||
             die "the register was not loaded" "名册没有装进去"
     done
     # This fails on purpose: the invented county contains bad events.
-    logged shouwang event publish --history --quiet "$1"
+    logged shouwang event publish --backfill --quiet "$1"
     shouwang event end-backfill 2>>"$work/load.log" || die "the backfill did not end" "补录没有结束"
 }
 
@@ -230,7 +230,7 @@ describe_county() {
         "已装入 $1 户、$2 名干部和一年的事件，共收下 $3 条记录。"
     say "$4 bad events were planted. Each was rejected and kept with its reason, for example:" \
         "其中故意埋了 $4 条坏数据，都已拒收并留下原因，例如："
-    shouwang rejected list --limit 1000 --json | jq -rs 'map(select(.reason == "unknown_subject"))[0] | "       " + .text'
+    shouwang event rejected --limit 1000 --format json | jq -r '.items | map(select(.reason == "unknown_subject"))[0] | "       " + .text'
 }
 
 publish_live() { # publishes the live day's events, spread evenly over $live_seconds
@@ -277,8 +277,8 @@ show_pages() {
     "$kannel" reply "$work/kannel" 13900139001 我家老伴住院花了五万，想申请救助
     say "Login codes for two supervisors, a township officer, and a cadre who has a case:" \
         "两位县专干、一位乡镇专干和一位手里有事的干部的验证码："
-    cadre=$(shouwang case list --limit 100000 --json |
-        jq -rs 'map(select(.state != "closed" and .owner != "")) | min_by(.state != "open").owner // empty')
+    cadre=$(shouwang case list --limit 100000 --format json |
+        jq -r '.items | map(select(.state != "closed" and .owner != "")) | min_by(.state != "open").owner // empty')
     for who in X1 X2 Z-610999100000 $cadre; do
         shouwang cadre login-code "$who" || die "no code for $who" "没有 $who 的验证码"
     done

@@ -191,7 +191,7 @@ void sw_junit_put(const struct sw_junit *j, sw_time began, struct sw_buf *out)
         all.took += s->took;
     }
     sw_buf_cstr(out, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites");
-    put_attribute(out, "name", SW_STR("shouwang test rules"));
+    put_attribute(out, "name", SW_STR("shouwang rules test"));
     put_counts(out, &all);
     sw_buf_cstr(out, ">\n");
     for (const struct suite *s = j->first; s != NULL; s = s->next) {

@@ -301,8 +301,8 @@ static void put_foot(struct sw_buf *out, const struct sw_json *proof)
     sw_buf_printf(out, "\n四、校验\n\n本案链尾 %.*s\n", SW_STR_ARG(end));
     sw_buf_printf(out, "总链 共%.*s步，链尾 %.*s\n", SW_STR_ARG(sw_json_word(record, "steps")),
                   SW_STR_ARG(sw_json_word(record, "link")));
-    sw_buf_cstr(out, "核对本文件：shouwang verify 本文件\n");
-    sw_buf_printf(out, "核对数据库：shouwang verify --head %.*s:%.*s\n",
+    sw_buf_cstr(out, "核对本文件：shouwang db verify 本文件\n");
+    sw_buf_printf(out, "核对数据库：shouwang db verify --head %.*s:%.*s\n",
                   SW_STR_ARG(sw_json_word(record, "steps")),
                   SW_STR_ARG(sw_json_word(record, "link")));
 }

@@ -76,7 +76,7 @@ answer() {
     return $answered
 }
 has_text() { "$kannel" inbox "$work" | grep "^$1" | grep -q "$2"; }
-case_is() { inside "shouwang cases show $1" | grep -q "$2"; }
+case_is() { inside "shouwang case show $1" | grep -q "$2"; }
 
 # ---- the first day ----------------------------------------------------------------------------------
 
@@ -104,25 +104,25 @@ phones_on
 "$build/tests/data/county/county" --seed 7 --households 300 --days 360 --start "$(county_date +%F)" --gateway "" \
     "$work/county" && mv "$work/county" "$home/名册" && mv "$home/名册/history.jsonl" "$home/一年.jsonl"
 collapse() { # collapse NUMBER HOUSEHOLD: reports a collapsed house, which alerts without a vote
-    inside "echo '$(event "a$1" house.lost "household/$2" '{"cause":"flood","damage":"collapsed"}')' | shouwang publish -" >/dev/null
+    inside "echo '$(event "a$1" house.lost "household/$2" '{"cause":"flood","damage":"collapsed"}')' | shouwang event publish -" >/dev/null
 }
-status_is() { [ "$(inside 'shouwang status --json' | jq -r "$1")" = "$2" ]; }
+status_is() { [ "$(inside 'shouwang status --format json' | jq -r "$1")" = "$2" ]; }
 follow 三
 status_is .county.households 300
 passes $? "the county is there" "$output"
 collapse 1 610999100201-0001
-red_case_of() { inside 'shouwang case list --level red --json' | jq -r "select(.household == \"$1\") | .case" | grep -m1 .; }
+red_case_of() { inside 'shouwang case list --level red --format json' | jq -r ".items[] | select(.household == \"$1\") | .case" | grep -m1 .; }
 is_alerted() { has_text 1 "红色预警.*编号$(red_case_of "$1"),"; } # is_alerted HOUSEHOLD
 wait_for is_alerted 610999100201-0001
 number=$(red_case_of 610999100201-0001)
 phone=$("$kannel" inbox "$work" | sed -n "s/\t.*红色预警.*编号$number,.*//p" | head -1)
 answer "$phone" "$number 1" case_is "$number" 属实待帮扶 # the cadre may have several cases
-passes $? "somebody answers there, too" "$(inside "shouwang cases show $number")"
+passes $? "somebody answers there, too" "$(inside "shouwang case show $number")"
 
 printf 'id,household,name,idno\nP1,610999100201-0001,张三,11010519491231002X\n' >"$home/persons.csv"
 printf '%s\n' 平川县2026年3月住院结算清单,,,,, 姓名,证件号码,医疗类别,结算日期,个人负担,结算单号 \
     "张三,11010519491231002X,普通住院,$(county_date +%F),800,JS001" >"$home/医保局3月.csv"
-inside 'shouwang import persons.csv' >/dev/null
+inside 'shouwang event import persons.csv' >/dev/null
 follow 四
 folder=$machine/var/lib/shouwang-inbox/医保局
 wait_for test ! -e "$folder/医保局3月.csv"
@@ -138,28 +138,28 @@ is "$(inside 'journalctl -u shouwangd | grep -c "cannot filter"; true')" 0 "the 
 event b1 visit.done household/610999100201-0004 '{}' >"$machine/srv/event"
 as() { inside "setpriv --reuid $1 --regid $1 --init-groups $2"; }
 inside 'useradd -m yibao; useradd zhang'
-like "$(as yibao "shouwang publish --endpoint ipc:///run/shouwang/events /srv/event")" "本账号不能" \
+like "$(as yibao "shouwang event publish --endpoint ipc:///run/shouwang/events /srv/event")" "本账号不能" \
     "not every account may report"
 
 # A department publishes to the secured endpoint with its own key.
 server_key=$(inside "$(grep -o 'shouwang feed keygen /[a-z/.]*' "$guide") 2>/dev/null")
-own_key=$(as yibao 'shouwang keygen ~yibao/key 2>/dev/null')
+own_key=$(as yibao 'shouwang feed keygen ~yibao/key 2>/dev/null')
 config=$machine/etc/shouwang/shouwang.yaml
 sed -i -E 's/^  # (secure:|  - \{listen: "tcp)/  \1/' "$config"
 sed -i '/^intake:/r /dev/stdin' "$config" <<<"  feeds: {医保局: [{key: \"$own_key\"}]}"
-output=$(inside 'shouwang check config && systemctl restart shouwangd')
+output=$(inside 'shouwang config check && systemctl restart shouwangd')
 passes $? "the secured endpoint opens" "$output"
 yibao_source=$(sed -n 's/^  医保局: {.*source: \([^,}]*\).*/\1/p' "$machine/etc/shouwang/rules/schema.yaml")
 event b2 medical.bill person/P1 '{"kind":"outpatient","self_paid":1}' | cat - "$machine/srv/event" |
     jq -c --arg own "$yibao_source" '.source = $own' >"$machine/srv/bills"
-output=$(as yibao "shouwang publish --endpoint tcp://127.0.0.1:7412 --key ~yibao/key --server-key '$server_key' /srv/bills")
+output=$(as yibao "shouwang event publish --endpoint tcp://127.0.0.1:7412 --key ~yibao/key --server-key '$server_key' /srv/bills")
 like "$output" "存入 1 条" "a department may report its bill"
-like "$(inside 'shouwang rejected list')" "visit.done" "but no visit"
+like "$(inside 'shouwang event rejected')" "visit.done" "but no visit"
 ! output=$(as yibao "sh -c 'cat /var/lib/shouwang/shouwang.db || shouwang status'")
 passes $? "and sees nobody" "$output"
 
 inside "$(grep -o "usermod -aG [a-z,-]* 谁" "$guide" | sed s/谁/zhang/)"
-for verb in status "cases list" "why $number" "queue show" "test rules" reload "publish /srv/event"; do
+for verb in status "case list" "why $number" "message list" "rules test" "rules reload" "event publish /srv/event"; do
     output=$(as zhang "shouwang $verb")
     passes $? "a colleague may: shouwang $verb" "$output"
 done
@@ -174,7 +174,7 @@ sed -i.good '/^med_line_other:/s/value: 18000/value: 18/' "$tuned"
 passes $? "a reload with a mistake fails" "$output"
 like "$(inside 'systemctl status --no-pager shouwangd')" "params.yaml:$(grep -n ^med_line_other: "$tuned" | cut -d: -f1):" "and says where it is"
 status_is .rules.last_reload_good false
-passes $? "status reports that the old rules go on" "$(inside 'shouwang status --json')"
+passes $? "status reports that the old rules go on" "$(inside 'shouwang status --format json')"
 mv "$tuned.good" "$tuned"
 inside 'systemctl reload shouwangd'
 passes $? "once fixed, it is taken"
@@ -188,7 +188,7 @@ drop_in() { # drop_in LINE…: adds lines to the [Service] section of the unit
 }
 main_pid() { inside 'systemctl show -P MainPID shouwangd'; }
 is_new() { [ "$(main_pid)" != "$before" ] && inside 'shouwang status' >/dev/null; }
-cases() { inside 'shouwang cases list --all --limit 100000 --json' | jq -c '[.case, .household]'; }
+cases() { inside 'shouwang case list --all --limit 100000 --format json' | jq -c '.items[] | [.case, .household]'; }
 
 drop_in WatchdogSec=2 || passes 1 "a drop-in"
 before=$(main_pid)
@@ -235,7 +235,7 @@ drop_in Environment=LD_PRELOAD=/usr/local/lib/clock.so Environment=CLOCK_OFF=/us
 clock $((2 * 86400))
 collapse 3 610999100201-0003
 wait_for is_alerted 610999100201-0003
-passes $? "the clock leaps by two days, and alerts go out" "$(inside 'shouwang status; shouwang queue show')"
+passes $? "the clock leaps by two days, and alerts go out" "$(inside 'shouwang status; shouwang message list')"
 snapshot() { stat -c %i "$machine/var/lib/shouwang/shouwang.snapshot"; }
 has_other_snapshot() { [ "$(snapshot)" != "$before" ]; }
 sleep 11 # snapshots are at least ten seconds apart

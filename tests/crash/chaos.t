@@ -19,22 +19,22 @@ sed -i 's/^bad_number_after: .*/bad_number_after: 100/' "$work/rules/people.yaml
 echo 'channels: [{gateway: sms, minutes: 10}, {gateway: second, minutes: 10}, {gateway: third, minutes: 10}]' >>"$work/rules/people.yaml"
 flood $households east west
 start_daemon
-shouwang import "$work/county"
+shouwang event import "$work/county"
 
 # Half of the messages are queued first, so that red ones have a backlog to overtake. The rest
 # arrive between the kills.
-queue pause sms east west
-head -$((households / 2)) "$work/events" | shouwang publish -
+gateways pause sms east west
+head -$((households / 2)) "$work/events" | shouwang event publish -
 backlog=$(db "select max(id) from message")
 tail -n +$((households / 2 + 1)) "$work/events" | split -n r/"$kills" - "$work/part-"
-queue resume sms east west
+gateways resume sms east west
 few_wait() { [ "$(db 'select count(*) from message where state <> 2')" -le "$1" ]; }
 attempts() { db 'select sum(attempts) from message'; }
 has_progressed() { few_wait "$1" || [ "$(attempts)" -ge $(($2 + 50)) ]; }
 left=$kills
 for part in "$work"/part-*; do
     wait_for has_progressed $((households * --left / kills)) "$(attempts)"
-    shouwang publish "$part"
+    shouwang event publish "$part"
     sleep 0.0$((RANDOM % 10)) # varies the moment of the kill
     stop_daemon KILL
     start_daemon
@@ -44,7 +44,7 @@ echo "# $kills kills in $SECONDS s"
 
 # Advance the clock so that messages without a delivery report fall back, one channel at a time.
 touch "$work/calm"
-shouwang reload >/dev/null 2>&1
+shouwang rules reload >/dev/null 2>&1
 no_timer() { [ "$(db "select count(*) from message where channel_until < ($(date +%s) + $ten) * 1000000")" = 0 ]; }
 for _ in $(seq 12); do
     wait_for few_wait 0 || break
@@ -52,7 +52,7 @@ for _ in $(seq 12); do
     clock $((ten += 601))
     wait_for no_timer
 done
-shouwang queue dead --json | jq -r '[.id, .owner] | @csv' >"$work/dead.csv"
+items message dead | jq -r '[.id, .owner] | @csv' >"$work/dead.csv"
 stop_daemon
 is $daemon_status 0 "a clean end after $kills kills"
 
@@ -61,12 +61,12 @@ sqlite3 "$work/all.db" <<END
 attach '$work/data/shouwang.db' as d;
 create table m as select (id >> 20) || '-' || (id & 1048575) as name, * from d.message;
 create table plain (id integer primary key, receiver text, body text);
-.import --csv $work/bodies.csv plain
+.import --format csv $work/bodies.csv plain
 update m set (receiver, body) = (select receiver, body from plain where plain.id = m.id);
 create table seen (gateway, name, what, mood, took integer);
 create table dead (name primary key, owner);
-.import --csv $work/seen.csv seen
-.import --csv $work/dead.csv dead
+.import --format csv $work/seen.csv seen
+.import --format csv $work/dead.csv dead
 create table request as select name, min(rowid) as first, count(*) as n, count(distinct what) as texts, sum(took) as took
     from seen where gateway <> 'receipt' group by name;
 create index by_case on m (number);
@@ -95,7 +95,7 @@ for name in sms east west; do
         select count(*) <= $households / 80 + 16 from b where rank > 0 and first < (select max(first) from b where rank = 0)")" 1 "red overtakes on $name"
 done
 is "$(ask 'select count(*) > 0 from m where rank = 0 and number > 0')" 1 "(there was some)"
-shouwang verify >/dev/null
+shouwang db verify >/dev/null
 ok $? "the record is whole"
 is "$(grep -c -e hunter2 -e 13800138 -e 张 "$work/daemon.log")" 0 "the log has no secret, number or name"
 done_testing

@@ -9,12 +9,12 @@ events=${EVENTS:-20000}
 kills=${KILLS:-2}
 spool=$work/spool
 pub=tcp://127.0.0.1:$(free_ports 1)
-secure_config "      - {token_sha256: \"$(shouwang keygen --token "$work/token" 2>/dev/null)\", until: 2099-12-31}
+secure_config "      - {token_sha256: \"$(shouwang feed keygen --token "$work/token" 2>/dev/null)\", until: 2099-12-31}
   sub: [{connect: \"$pub\", feed: 医保局, key: \"$(key yibao)\", key_file: county.key}]"
 small_county
 more_households $((events / 50))
 
-through_router() { run "$build/shouwang" publish --spool "$spool" --wait 600; }
+through_router() { run "$build/shouwang" event publish --spool "$spool" --wait 600; }
 through_secure() { publisher yibao --spool "$spool" --wait 600; }
 through_sub() { publisher yibao --spool "$spool" --wait 600 --pub "$pub"; }
 through_http() { # three parallel requests, one file each
@@ -56,7 +56,7 @@ for via in ${DOORS:-router secure sub http}; do
     rm -rf "$work"/data/* "$spool"
     bills "$via" "$events" | fill_spool
     start_daemon
-    shouwang import "$work/county"
+    shouwang event import "$work/county"
     first=$(db 'select pos from part')
     most=0 memory=0 in_time=0 SECONDS=0
     begin
@@ -69,7 +69,7 @@ for via in ${DOORS:-router secure sub http}; do
             wait "$sender" 2>/dev/null
             begin
         else
-            held=$(metric "door_waiting_bytes{door=\"$via\"}")
+            held=$(metric "endpoint_waiting_bytes{endpoint=\"$via\"}")
             most=$((held > most ? held : most)) memory=$(($(peak) > memory ? $(peak) : memory))
             stop_daemon KILL
             kill -0 "$sender" 2>/dev/null && in_time=$((in_time + 1))

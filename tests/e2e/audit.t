@@ -22,7 +22,7 @@ export_path='/api/v1/audit/export?from=2026-01-01&format=csv'
 is "$(visit chief /api/v1/audit/list) $(visit chief "$export_path")" "403 403" "the county supervisor cannot read the records"
 is "$(visit auditor /api/v1/audit/list) $(visit auditor "$export_path") $(grep -c ',login,C4,' "$work/body")" "200 200 1" \
     "the auditor lists and exports them"
-is "$(grep -c proof "$work/body") $(shouwang audit export --from 2026-01-01 --to 2026-01-02 --json | wc -l)" "0 0" \
+is "$(grep -c proof "$work/body") $(items audit export --from 2026-01-01 --to 2026-01-02 | wc -l)" "0 0" \
     "without credentials, and for the given days"
 is "$(visit auditor /api/v1/workbench/cases) $(visit auditor /c/100) $(submit auditor /c/100 act=helped)" "403 404 404" \
     "but neither sees nor answers cases"

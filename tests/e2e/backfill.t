@@ -11,7 +11,7 @@ write_config
 small_county
 start_daemon
 ok $? "the daemon runs"
-shouwang import --history --as-of 2025-12-01 "$work/county"
+shouwang event import --backfill --as-of 2025-12-01 "$work/county"
 ok $? "a registry as of a day gone by"
 is "$(status_of .county.in_history)" true "a history has begun"
 
@@ -22,30 +22,30 @@ recently=$(county_date -d '-20 days' +%FT10:00:00+08:00)
     event h3 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":30000}' \
         ",\"time\":\"$recently\""
 } >"$work/history.jsonl"
-out=$(shouwang publish --history "$work/history.jsonl" 2>&1)
+out=$(shouwang event publish --backfill "$work/history.jsonl" 2>&1)
 like "$out" "3 stored, 0 known already, 0 refused" "the past"
 out=$(event f1 house.inspect household/H100421 '{"grade":"D"}' \
     ',"time":"2026-01-10T10:00:00+08:00","recordedtime":"2100-01-10T10:00:00+08:00"' |
-    shouwang publish --history - 2>&1)
+    shouwang event publish --backfill - 2>&1)
 is $? 1 "what was recorded in the future is refused"
 like "$out" "recordedtime is in the future" "with a reason"
 status_day=$(status_of .county.day)
 ok $((${status_day%%-*} > $(county_date +%Y))) "and does not take the county's clock along"
 
 event l1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":9000}' |
-    shouwang publish - >"$work/live.out" 2>&1 &
+    shouwang event publish - >"$work/live.out" 2>&1 &
 live_pid=$!
 wait_for grep -q "waiting: backfill is in progress" "$work/live.out"
 ok $? "a live publisher waits and is given the reason"
 is "$(db 'select count(*) from message')" 0 "nobody is messaged about the past"
-shouwang history end
+shouwang event end-backfill
 ok $? "the history ends"
 wait "$live_pid"
 ok $? "the live event goes in"
 is "$(status_of .county.in_history)" false "the county is live"
-is "$(shouwang cases list --json --all | jq -r 'select(.household == "H100422") | .state')" open \
+is "$(items case list --all | jq -r 'select(.household == "H100422") | .state')" open \
     "what is still so is an open case"
-is "$(shouwang cases list --json --all | jq -r 'select(.household == "H100421") | .state' | sort | xargs)" \
+is "$(items case list --all | jq -r 'select(.household == "H100421") | .state' | sort | xargs)" \
     "closed open" "a risk that ended in the past is a closed one"
 is_alerted() { [ "$(db "select count(*) from message where kind = 'alert' and body like '%橙色%'")" -gt 0 ]; }
 wait_for is_alerted
@@ -57,10 +57,10 @@ arrived() { [ "$(jq -rs "map(.body | fromjson | select(.data.case == $live)) | l
 wait_for arrived
 ok $? "the live one is alerted"
 
-out=$(shouwang publish --history "$work/history.jsonl" 2>&1)
+out=$(shouwang event publish --backfill "$work/history.jsonl" 2>&1)
 is $? 1 "a past that comes too late is an error"
 like "$out" "this county is live already" "and said so"
-shouwang history end
+shouwang event end-backfill
 ok $? "ending it again changes nothing"
 stop_daemon TERM
 is $daemon_status 0 "a clean end"

@@ -12,21 +12,21 @@ export TMPDIR=$work/tmp
 mkdir -p "$TMPDIR" "$work/backups" "$work/secrets" "$work/rules/secrets"
 echo hidden-word | tee "$work/secrets/password" >"$work/rules/secrets/password"
 start_daemon
-shouwang import "$work/county"
-event e1 accident.report household/H100421 '{"person":"P1","outcome":"death"}' | shouwang publish -
+shouwang event import "$work/county"
+event e1 accident.report household/H100421 '{"person":"P1","outcome":"death"}' | shouwang event publish -
 backups() { (cd "$work/backups" && ls -A -I "*.erasures"); }
 newest() { echo "$work/backups/$(backups | tail -n 1)"; }
-whole() { shouwang verify "$1/shouwang.db" 2>&1 | head -n 1 | cut -d: -f1; }
+whole() { shouwang db verify "$1/shouwang.db" 2>&1 | head -n 1 | cut -d: -f1; }
 good="the record is as it was written"
 
 # ---- a backup ------------------------------------------------------------------------------------
 for n in $(seq 3000); do
     event "b$n" medical.bill household/H100422 '{"person":"P2","kind":"outpatient","self_paid":1}'
 done >"$work/bills"
-shouwang publish "$work/bills" >"$work/bills.log" 2>&1 &
+shouwang event publish "$work/bills" >"$work/bills.log" 2>&1 &
 publisher=$!
 wait_for sh -c "[ \$(sqlite3 -readonly '$data/shouwang.db' 'select count(*) from event') -gt 200 ]"
-output=$(shouwang backup "$work/backups/")
+output=$(shouwang db backup "$work/backups/")
 is $? 0 "a backup while events come in"
 wait "$publisher"
 is $? 0 "which are all taken"
@@ -47,18 +47,18 @@ for old in 2025-01-01T0200 2025-01-02T0200 2099-01-01T0200; do
     touch "$work/backups/$old/shouwang.db"
 done
 mkdir "$work/backups/photos" "$work/backups/2025-01-03T0200"
-shouwang backup --keep 3 "$work/backups" >/dev/null
+shouwang db backup --keep 3 "$work/backups" >/dev/null
 is "$(backups | grep -c '^20')" 4 "the newest are kept"
 is "$(backups | grep -e 2025 -e 2099 -e photos | tr '\n' ' ')" "2025-01-03T0200 2099-01-01T0200 photos " \
     "older ones go, and nothing that is no backup"
 rm -r "$work"/backups/{2099*,2025*,photos}
 mkdir "$work/often"
-for _ in 1 2 3; do shouwang backup "$work/often/" >/dev/null; done
+for _ in 1 2 3; do shouwang db backup "$work/often/" >/dev/null; done
 is "$(find "$work/often" -name "*.tar.zst.age" | wc -l)" 3 "several within a second have names of their own"
 
 # ---- failed backups ------------------------------------------------------------------------------
 before=$(backups)
-{ (ulimit -c 0 -f 200 && exec "$build/shouwang" backup --keep 1 "$work/backups"); } >/dev/null 2>&1
+{ (ulimit -c 0 -f 200 && exec "$build/shouwang" db backup --keep 1 "$work/backups"); } >/dev/null 2>&1
 [ $? -gt 128 ]
 ok $? "one is killed while it is written"
 is "$(backups | grep -v unfinished)" "$before" "it does not look like a backup, and older ones stay"
@@ -68,31 +68,31 @@ becomes "" "it leaves no unencrypted copy" ls -A "$TMPDIR"
 mkdir "$work/bin"
 printf '#!/bin/sh\nls "$TMPDIR"/* >"%s"\necho partial\nkill -KILL $PPID\n' "$work/scratch" >"$work/bin/age"
 chmod +x "$work/bin/age"
-{ PATH=$work/bin:$PATH shouwang backup "$work/backups"; } >/dev/null 2>&1
+{ PATH=$work/bin:$PATH shouwang db backup "$work/backups"; } >/dev/null 2>&1
 like "$(cat "$work/scratch")" shouwang.db "one gets SIGKILL while the unencrypted copy exists"
 becomes "" "the copy is removed all the same" ls -A "$TMPDIR"
 like "$(backups)" .unfinished "the remains of the archive say what they are"
 mkdir "$TMPDIR/shouwang-scratch-powercut" && cp "$plain_copy/shouwang.db" "$TMPDIR/shouwang-scratch-powercut"
-output=$(trap '' XFSZ && ulimit -f 200 && shouwang backup --keep 1 "$work/backups" 2>&1)
+output=$(trap '' XFSZ && ulimit -f 200 && shouwang db backup --keep 1 "$work/backups" 2>&1)
 is $? 1 "one fails half-way"
 like "$output" "no backup was made: " "and says why"
 is "$(backups)" "$before" "nothing is left of either"
 is "$(ls -A "$TMPDIR")" "" "nor of one whose cleaner died with it"
-like "$(PATH=$work/nowhere shouwang backup "$work/backups" 2>&1)" "install the packages age" "a missing program is named"
+like "$(PATH=$work/nowhere shouwang db backup "$work/backups" 2>&1)" "install the packages age" "a missing program is named"
 sqlite3 "$data/shouwang.db" ".backup $work/changed.db" && mkdir "$work/changed" && mv "$work/changed.db" "$work/changed/shouwang.db"
 sqlite3 "$work/changed/shouwang.db" "update step set text = 'nothing happened' where id = 1"
 sed 's/^data: data/data: changed/' "$SHOUWANG_CONFIG" >"$work/changed.yaml"
-like "$(shouwang --config "$work/changed.yaml" backup "$work/backups" 2>&1)" "damaged" "a damaged database is not encrypted"
+like "$(shouwang --config "$work/changed.yaml" db backup "$work/backups" 2>&1)" "damaged" "a damaged database is not encrypted"
 is "$(backups)" "$before" "and gives no backup"
 if [ "$(id -u)" -eq 0 ] && unshare -m true 2>/dev/null; then
     mkdir "$work/small"
-    output=$(unshare -m sh -c 'mount -t tmpfs -o size=20k none "$1/small" && "$0" backup "$1/small"; ls -A "$1/small"' \
+    output=$(unshare -m sh -c 'mount -t tmpfs -o size=20k none "$1/small" && "$0" db backup "$1/small"; ls -A "$1/small"' \
         "$build/shouwang" "$work" 2>&1)
     like "$output" "space left on device" "a full disk is reported"
     is "$(echo "$output" | wc -l)" 1 "and has nothing of it"
 fi
-like "$(shouwang backup "$work/none" 2>&1)" "there is no folder $work/none" "a folder that is not there is not made"
-like "$(flock "$work/backups" "$build/shouwang" backup "$work/backups" 2>&1)" "another backup is being written" \
+like "$(shouwang db backup "$work/none" 2>&1)" "there is no folder $work/none" "a folder that is not there is not made"
+like "$(flock "$work/backups" "$build/shouwang" db backup "$work/backups" 2>&1)" "another backup is being written" \
     "one at a time"
 
 # ---- refused restores ----------------------------------------------------------------------------
@@ -100,13 +100,13 @@ refused() { # refused SUBSTRING NAME ARGUMENT…
     part=$1 name=$2
     shift 2
     was=$(cd "$data" && ls -A -i -I shouwang.audit)
-    output=$(shouwang restore "$@" 2>&1)
+    output=$(shouwang db restore "$@" 2>&1)
     is $? 1 "$name"
     like "$output" "$part" "which is reported"
     is "$(cd "$data" && ls -A -i -I shouwang.audit)" "$was" "and nothing was touched"
 }
 refused "is in use by process $daemon_pid" "no restore while the service runs" "$first"
-event e2 accident.report household/H100422 '{"person":"P2","outcome":"death"}' | shouwang publish -
+event e2 accident.report household/H100422 '{"person":"P2","outcome":"death"}' | shouwang event publish -
 is "$(db 'select count(*) from cases')" 2 "after the backup there is another case"
 stop_daemon KILL
 inputs=$(db 'select count(*) from event')
@@ -133,7 +133,7 @@ refused "is that of another database; name the backup's own with --key" "nor wit
 chmod 750 "$data"
 rm -f "$data/shouwang.db.lock"
 began=$(date +%s)
-output=$(shouwang restore --key "$work/kept.key" "$first")
+output=$(shouwang db restore --key "$work/kept.key" "$first")
 is $? 0 "with its own key it takes the database's place"
 like "$output" "shouwang message release" "it says what is to be done now"
 like "$output" "to send again what they sent after 20" "and by the departments"
@@ -157,23 +157,23 @@ stop_daemon
 # A restore that is killed between two renames leaves no database, and possibly the old one's WAL.
 mv "$data/shouwang.db" "$work/away.db"
 echo "of another" >"$data/shouwang.db-wal"
-output=$(shouwang restore "$work/backups/")
+output=$(shouwang db restore "$work/backups/")
 like "$output" "from $(newest)" "of a folder of backups the newest is taken"
 is "$(cat "$data"/shouwang.db.20*-wal | tail -n 1) $(db 'select count(*) from cases')" "of another 1" \
     "also after one that was killed"
 rm "$data/shouwang.key"
-like "$(shouwang restore "$plain_copy")" "THE KEY IS MISSING" "an unencrypted backup restores, and a missing key is reported"
+like "$(shouwang db restore "$plain_copy")" "THE KEY IS MISSING" "an unencrypted backup restores, and a missing key is reported"
 for old in "$top"/tests/data/lived/*.db.gz; do
     name=$(basename "$old" .db.gz)
     gunzip -c "$old" >"$work/$name.db"
     cp "$top/tests/data/lived/$name.key" "$work/old.key"
     chmod 600 "$work/old.key"
-    shouwang restore --key "$work/old.key" "$work/$name.db" >/dev/null
+    shouwang db restore --key "$work/old.key" "$work/$name.db" >/dev/null
     is "$? $(db 'pragma user_version')" "0 $(sqlite3 "$work/$name.db" 'pragma user_version')" \
         "one of an earlier version, too: $name"
 done
 rm -r "$work/data-backup"
-shouwang backup "$work/often" >/dev/null && unpack "$(ls "$work"/often/*.age | tail -n 1)" "$work/upgraded"
+shouwang db backup "$work/often" >/dev/null && unpack "$(ls "$work"/often/*.age | tail -n 1)" "$work/upgraded"
 is "$(sqlite3 "$work/upgraded/shouwang.db" 'pragma user_version')" "$(db 'pragma user_version')" \
     "an upgraded installation is backed up even before the new version has started"
 is "$(ls -A "$TMPDIR")" "" "no restore has left a decrypted copy"

@@ -17,15 +17,15 @@ sent() { [ "$(wc -l <"$work/sink.jsonl")" -ge "$1" ]; }
 day=86400
 hurt() { # hurt ID HOUSEHOLD [MORE]: reports a fatal accident, which is red and never deferred
     event "$1" accident.report "household/$2" "{\"person\":\"P${2#H10042}\",\"outcome\":\"death\"}" "${3:-}" |
-        shouwang publish - 2>&1
+        shouwang event publish - 2>&1
 }
 
 echo "H100423,610999101201,王五,none,2,60000,true" >>"$work/county/households.csv"
 echo "P3,H100423,王五" >>"$work/county/persons.csv"
 start_daemon
-shouwang import "$work/county"
+shouwang event import "$work/county"
 printf 'id,household,name\nP2,H100422,李四\n' >"$work/persons.csv"
-shouwang import "$work/persons.csv"
+shouwang event import "$work/persons.csv"
 hurt a1 H100421 >/dev/null
 wait_for sent 2
 ok $? "an alert goes out"
@@ -54,7 +54,7 @@ wait_for is_ahead
 ok $? "it is put right: ten days ahead is not believed at once"
 like "$(shouwang status)" "NOTHING IS SENT" "and status says what that means"
 hurt a2 H100422 >/dev/null
-is "$(shouwang cases list --json | jq -s length)" 3 "an event without a time is taken"
+is "$(items case list | jq -s length)" 3 "an event without a time is taken"
 # A message that may be sent gets its first attempt in the commit that stores the event.
 is "$(db "select sum(attempts) from message")" "$n" "nothing is sent meanwhile"
 like "$(shouwang clock confirm)" "$(county_date -d "10 days" +%Y-%m-%d)" "somebody looks at the clock"
@@ -87,12 +87,12 @@ as_installed() {
     CLOCK_OFF="$work/off" LD_PRELOAD="$build/tests/e2e/clock.so" ASAN_OPTIONS="verify_asan_link_order=0:${ASAN_OPTIONS:-}" \
         "$build/shouwang" "$@" 2>&1
 }
-out=$(as_installed import "$work/county")
+out=$(as_installed event import "$work/county")
 is $? 1 "a registry is not loaded on a day that cannot be"
 like "$out" "this machine's clock says 1970-01-01" "the clock is named"
 is "$(echo "$out" | grep -c csv)" 0 "and no row is refused for it"
 clock 0
-as_installed import "$work/county" >"$work/output"
+as_installed event import "$work/county" >"$work/output"
 is "$?$(grep -c '^[1-9][0-9]* stored.* 0 refused' "$work/output")" 01 "once it is set, all of them go in"
 stop_daemon
 done_testing

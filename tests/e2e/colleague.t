@@ -22,7 +22,7 @@ reads() {
     control http://localhost/api/v1/audit/list | jq "[.items[] | select(.data.operation == \"case list\") | .who]" -c
 }
 becomes "[\"unix/$account\"]" "the read is recorded once, under the colleague's account" reads
-for words in "case list --format csv" "case list --json" "case show 100" "why 100" "why 100 --format json" \
+for words in "case list --format csv" "case list --format json" "case show 100" "why 100" "why 100 --format json" \
     "message list" "household list --limit 1" "household list --format csv" "why H404"; do
     is "$(colleague $words 2>&1; echo $?)" "$(shouwang $words 2>&1; echo $?)" "$words gives what the owner of the key gets"
 done

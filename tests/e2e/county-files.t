@@ -15,8 +15,8 @@ clock_at "2026-12-21 10:00"
 start_daemon
 take() { shouwang event import "$@" 2>&1; }
 counts() { take "$@" | tail -1; }
-logged() { shouwang household list --json | jq -r "$1" | sort | tr '\n' ' '; }
-open_rows() { shouwang event rejected --json | jq -r "$1" | sort | tr '\n' ' '; }
+logged() { items household list | jq -r "$1" | sort | tr '\n' ' '; }
+open_rows() { items event rejected | jq -r "$1" | sort | tr '\n' ' '; }
 
 # ---- the first day -------------------------------------------------------------------------------
 cp "$samples/国家系统.csv" "$work/（自定义）监测对象信息.csv"
@@ -34,7 +34,7 @@ echo "K13,,罗长贵,$luo,2026-12-18 09:00:00,23,150000,90000" >>"$work/导出12
 is "$(counts "$work"/导出*.csv)" "13 stored, 0 known already, 0 refused" "and a year of settlement lists"
 wait_for grep -q 13900000201 "$work/sink.jsonl"
 ok $? "the first alert reaches the cadre whom the staff list assigns by village and head"
-is "$(shouwang case list --json | jq -r 'select(.level == "red") | .household')" 5700000101 "about the family with the large bill"
+is "$(items case list | jq -r 'select(.level == "red") | .household')" 5700000101 "about the family with the large bill"
 
 # ---- refused rows --------------------------------------------------------------------------------
 cat >"$work/补报.csv" <<END
@@ -57,7 +57,7 @@ take "$work/补报.csv" >/dev/null
 is "$(open_rows .id | wc -w)" 4 "the same file again adds no entries"
 is "$(cat "$work"/data/shouwang.db* | grep -a -c "${tang%4}5")" 0 "the database holds no cell in the clear" 
 
-number() { shouwang event rejected --json | jq -r "select(.id == \"补报.csv:$1\") | .number"; }
+number() { items event rejected | jq -r "select(.id == \"补报.csv:$1\") | .number"; }
 like "$(shouwang event correct "$(number 4)" 个人支付金额=十 2>&1)" "column 个人支付金额: an amount is expected" "a wrong correction is refused"
 like "$(shouwang event correct "$(number 3)" 医疗费总额=31 2>&1)" "check digit" "also by the daemon"
 shouwang event correct "$(number 4)" 个人支付金额=10 2>/dev/null
@@ -80,7 +80,7 @@ like "$out" ":3: no place in the register is called 无此村" "nor does a staff
 
 # A later staff list lacks somebody. Staff of other roles and of other townships are not missed.
 omitted() { take "$1" | sed -n 's/.*still responsible: [^ ]*  //p; s/.* \([0-9]*\) staff are not in this table.*/\1/p' | xargs; }
-IFS=, read -r town village < <(shouwang household list --json | jq -r 'select(.household == "5700000101") | .town + "," + .village')
+IFS=, read -r town village < <(items household list | jq -r 'select(.household == "5700000101") | .town + "," + .village')
 printf '姓名,手机号,角色,乡镇,村\n丙,13900000303,管护员,%s\n丁,13900000304,管护员,%s\n' "$town,$village" "$town,$village" >"$work/管护员.csv"
 take "$work/管护员.csv" >/dev/null
 sed -i '$d' "$work/管护员.csv"
@@ -90,7 +90,7 @@ is "$(omitted "$samples/干部名单.csv")|$(omitted "$work/少一人.csv" | cut
 
 # A phone changes hands, once after its holder has got a new one, and once while he still has it.
 keepers() { printf '姓名,手机号,角色,乡镇,村\n' && printf "%s,管护员,$town,$village\n" "$@"; }
-phones() { shouwang staff list --json | jq -r "select(.name | test(\"^[$1]\$\")) | .name + .phone[8:]" | LC_ALL=C sort | xargs; }
+phones() { items staff list | jq -r "select(.name | test(\"^[$1]\$\")) | .name + .phone[8:]" | LC_ALL=C sort | xargs; }
 shouwang staff set 13900000303 --phone 13900000305 >/dev/null 2>&1
 keepers 丙,13900000305 戊,13900000303 >"$work/换号.csv"
 is "$(counts "$work/换号.csv"), $(phones 丙戊)" "1 stored, 1 known already, 0 refused, 丙305 戊303" "a number's next holder is another person"
@@ -99,7 +99,7 @@ like "$(take "$work/换人.csv")" "1 registered phones are listed under another 
 is "$(phones 丙己)" 丙305 "and waits for confirmation"
 
 # Each list has one good row, and two whose corrections must replace neither it nor each other.
-duties() { shouwang staff list --json | jq -r "select(.name | test(\"^[$1]\$\")) | $2" | xargs; }
+duties() { items staff list | jq -r "select(.name | test(\"^[$1]\$\")) | $2" | xargs; }
 printf '姓名,手机号,结对户编号\n' >"$work/结对.csv"
 printf '%s,5700000103\n' 子,13900000401 丑,402 寅,403 >>"$work/结对.csv"
 keepers 卯,13900000404 辰,405 巳,406 >"$work/护路.csv"
@@ -112,11 +112,11 @@ is "$(duties 子丑寅 .households)" "1 1 1" "and leave a household its other ca
 
 printf '号码,日期,花费\n%s,2026-12-01,5\n' $tang >"$work/卫生院.csv"
 take "$work/卫生院.csv" >/dev/null
-upload=$(shouwang upload list --json | jq -r 'select(.name == "卫生院.csv") | .upload')
+upload=$(items upload list | jq -r 'select(.name == "卫生院.csv") | .upload')
 is "$(shouwang upload columns "$upload")" "号码、日期、花费" "an unknown table shows its columns"
 shouwang upload layout '{"event":"medical.bill","columns":{"subject.idno":"号码","time":"日期",
     "fields.self_paid":"花费","fields.kind":{"value":"门诊"}}}' >"$work/rules/feeds/卫生院.yaml"
-is "$(shouwang upload retry "$upload" --json >/dev/null; shouwang upload show "$upload" --wait --json | jq .stored)" 1 "and loads once they are matched"
+is "$(shouwang upload retry "$upload" --format json >/dev/null; shouwang upload show "$upload" --wait --format json | jq .stored)" 1 "and loads once they are matched"
 
 # ---- a county that has its register already ------------------------------------------------------
 small_county
@@ -125,7 +125,7 @@ printf 'P10,H100422,王小军,61099920000101001844\nP11,H100422,王小兰,610999
 like "$(counts "$work/county")" ", 0 refused" "the numbers of disability cards are taken"
 cp "$top/tests/data/workbooks/national-register.xlsx" "$work/监测对象信息.xlsx"
 is "$(counts "$work/监测对象信息.xlsx")" "2 stored, 0 known already, 0 refused" "the national export as a workbook"
-like "$(shouwang household list --area 610999101201 --json | jq -r .household)" 5700000001 "finds its village by name"
+like "$(items household list --area 610999101201 | jq -r .household)" 5700000001 "finds its village by name"
 cat >"$work/医保局12月.csv" <<END
 结算ID,证件号码,结算日期,总费用,统筹基金支出,基金支付总额,个人现金支付,个人账户支付,账户共济支付金额,医疗类别,是否有效,是否冲销
 S1,610999195001010014,2026-12-01,30000,17000,17000,9000,3000,1000,普通住院,是,否

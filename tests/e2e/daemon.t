@@ -9,14 +9,14 @@ ok $? "the daemon becomes ready"
 is "$(curl -s "http://127.0.0.1:$http_port/-/healthy")" healthy "it says it is healthy"
 
 # ---- importing tables ----------------------------------------------------------------------------
-out=$(shouwang import "$work/county" 2>&1)
+out=$(shouwang event import "$work/county" 2>&1)
 ok $? "a registry loads"
 like "$out" "13 stored, 0 known already, 0 refused" "every row is stored"
-out=$(shouwang import "$work/county/households.csv" 2>&1)
+out=$(shouwang event import "$work/county/households.csv" 2>&1)
 like "$out" "0 stored, 2 known already" "the same table again changes nothing"
 printf 'id,area,members_n\nH7,610999101201,5\nH8,1234,2\nH9,610999101201,many\n"H10,x\n' \
     >"$work/households-more.csv"
-out=$(shouwang import "$work/households-more.csv" 2>&1)
+out=$(shouwang event import "$work/households-more.csv" 2>&1)
 is $? 1 "a table with bad rows is reported by the exit code"
 like "$out" 'households-more.csv:3: area: "1234" is not registered' "an unknown area by line"
 like "$out" 'households-more.csv:4: members_n must be a whole number, not "many"' "a bad number by line"
@@ -30,21 +30,21 @@ event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self
     >>"$work/events.jsonl"
 event b2 medical.bil household/H100421 '{}' >>"$work/events.jsonl"
 echo '{"specversion":"1.0",' >>"$work/events.jsonl"
-out=$(shouwang publish "$work/events.jsonl" 2>&1)
+out=$(shouwang event publish "$work/events.jsonl" 2>&1)
 like "$out" "1 stored, 1 known already, 2 refused" "stored, repeated and refused are distinguished"
 like "$out" "events.jsonl:3: no event type medical.bil" "a refusal by line"
-like "$(shouwang publish <(event v1 visit.done household/H100421 '{}') 2>&1)" "1 stored, 0 known" \
+like "$(shouwang event publish <(event v1 visit.done household/H100421 '{}') 2>&1)" "1 stored, 0 known" \
     "what a pipe holds, which can be read only once"
-event b3 visit.done household/H100422 '{}' | shouwang publish -
+event b3 visit.done household/H100422 '{}' | shouwang event publish -
 ok $? "events from a pipe"
 before=$(status_of .store.commits)
 for i in $(seq 1000); do event "many$i" visit.done household/H100422 '{}'; done >"$work/many.jsonl"
-cat "$work/many.jsonl" | shouwang publish - 2>"$work/output"
+cat "$work/many.jsonl" | shouwang event publish - 2>"$work/output"
 like "$(cat "$work/output")" "1000 stored" "a thousand from a pipe"
 test $(($(status_of .store.commits) - before)) -lt 200
 ok $? "are not a thousand round trips"
 mkfifo "$work/pipe"
-shouwang publish - <"$work/pipe" 2>"$work/output" &
+shouwang event publish - <"$work/pipe" 2>"$work/output" &
 publisher=$!
 {
     event waited visit.done household/H100422 '{}'
@@ -56,21 +56,21 @@ publisher=$!
 wait $publisher
 is "$? $(xargs <"$work/answered") $(cat "$work/output")" "0 0 2 stored, 0 known already, 0 refused" \
     "a slow writer is not kept waiting; the last line needs no end"
-is "$(shouwang rejected list --json | wc -l)" 5 "refused inputs are kept, also the rows of a table"
-like "$(shouwang rejected list)" unknown_type "with their reason"
+is "$(items event rejected | wc -l)" 5 "refused inputs are kept, also the rows of a table"
+like "$(shouwang event rejected)" unknown_type "with their reason"
 
 # ---- listing -------------------------------------------------------------------------------------
-case=$(shouwang cases list --json)
+case=$(items case list)
 is "$(echo "$case" | jq -r '.level + " " + .state + " " + .name + " " + .owner')" "orange open 张三 C1" \
     "the case"
 like "$(echo "$case" | jq -r '.causes[].rule')" med_ytd_poor "and its cause"
-like "$(shouwang cases show 100)" "近12个月自付医疗费6000元" "the case in words"
-like "$(LANGUAGE=zh_CN shouwang cases list)" 橙色 "in Chinese by LANGUAGE"
-shouwang cases show 999 >/dev/null 2>&1
+like "$(shouwang case show 100)" "近12个月自付医疗费6000元" "the case in words"
+like "$(LANGUAGE=zh_CN shouwang case list)" 橙色 "in Chinese by LANGUAGE"
+shouwang case show 999 >/dev/null 2>&1
 is $? 1 "a case that is not there"
 shouwang cases shwo 2>/dev/null
 is $? 2 "a wrong word is wrong usage"
-is "$(shouwang status --json | jq -r .inputs.accepted)" "$(status_of .inputs.accepted)" \
+is "$(shouwang status --format json | jq -r .inputs.accepted)" "$(status_of .inputs.accepted)" \
     "status for programs"
 curl -s -H 'Accept: application/openmetrics-text;version=1.0.0,text/plain;q=0.5' "http://127.0.0.1:$http_port/metrics" \
     >"$work/metrics"
@@ -97,7 +97,7 @@ done)" "" "and there is every metric that the shipped alert rules ask for"
 out=$(shouwang case act 100 needs_help --by C1 2>&1)
 ok $? "a notified cadre acts on a case"
 like "$out" "case 100: verified, to be helped" "and hears where it led"
-is "$(shouwang cases list --json | jq -r 'select(.case == 100) | .state')" visited "and it moves"
+is "$(items case list | jq -r 'select(.case == 100) | .state')" visited "and it moves"
 out=$(LANGUAGE=C shouwang case act 100 papers --by C1 2>&1)
 is $? 1 "what its state does not allow"
 like "$out" "“补齐手续”未受理：现在是“属实待帮扶”，不能这样办" "is refused with the reason"
@@ -108,24 +108,24 @@ shouwang case act 100 not_true --by C1 >/dev/null 2>&1
 is $? 1 "not true needs a reason"
 
 # ---- events about unregistered people ------------------------------------------------------------
-event u1 accident.report person/P9 '{"outcome":"death"}' | shouwang publish -
+event u1 accident.report person/P9 '{"outcome":"death"}' | shouwang event publish -
 ok $? "an event about a person who is not registered is taken"
-is "$(shouwang parked list --json | jq -r '.subject + " " + .waits_for + " " + (.red | tostring)')" \
+is "$(items event pending | jq -r '.subject + " " + .waits_for + " " + (.red | tostring)')" \
     "person/P9 person/P9 true" "and waits in a list"
-like "$(shouwang parked list)" 意外 "in words"
+like "$(shouwang event pending)" 意外 "in words"
 like "$(shouwang status)" "1 SERIOUS events about people who are not registered" "status says so at once"
-like "$(curl -s "http://127.0.0.1:$http_port/metrics")" "shouwang_parked_red 1" "and metrics"
+like "$(curl -s "http://127.0.0.1:$http_port/metrics")" "shouwang_pending_serious_events 1" "and metrics"
 like "$(curl -s "http://127.0.0.1:$http_port/metrics")" "shouwang_pending_serious_events 1" "under the new name too"
 printf 'id,household,name\nP9,H100422,王五\n' >"$work/more.csv"
 cp "$work/more.csv" "$work/persons-more.csv"
-shouwang import "$work/persons-more.csv"
-is "$(status_of .county.parked) $(shouwang parked list --json | wc -l)" "0 0" "until the person comes"
-is "$(shouwang cases list --json | jq -r 'select(.household == "H100422") | .level')" red "and it takes effect"
+shouwang event import "$work/persons-more.csv"
+is "$(status_of .county.parked) $(items event pending | wc -l)" "0 0" "until the person comes"
+is "$(items case list | jq -r 'select(.household == "H100422") | .level')" red "and it takes effect"
 
 # ---- rules ---------------------------------------------------------------------------------------
 cp "$work/rules/health.yaml" "$work/health.good"
 sed -i 's/sum(self_paid) >= p.drug_line/sum(self_payed) >= p.drug_line/' "$work/rules/health.yaml"
-out=$(shouwang check rules 2>&1)
+out=$(shouwang rules check 2>&1)
 is $? 1 "check finds a misspelt field"
 like "$out" "self_paid" "and suggests the right one"
 rules_before=$(grep -c '^  - rule: ' "$work"/rules/*.yaml | awk -F: '{ n += $2 } END { print n }')
@@ -137,37 +137,37 @@ is "$(status_of .rules.last_reload_good)" false "and status says so"
 is "$(status_of .rules.count)" "$rules_before" "the old rules stay"
 cp "$work/health.good" "$work/rules/health.yaml"
 sed -i 's/    score: 6$/    score: 7/' "$work/rules/health.yaml"
-shouwang test rules >"$work/test.out" 2>&1
+shouwang rules test >"$work/test.out" 2>&1
 is $? 1 "tests that no longer hold"
 like "$(cat "$work/test.out")" "the points should be 6, not 7" "are reported"
-out=$(shouwang reload 2>&1)
+out=$(shouwang rules reload 2>&1)
 is $? 1 "and such rules are not taken"
 like "$out" "test failed: drug_burden" "and the reason comes back"
 cp "$work/health.good" "$work/rules/health.yaml"
 sed -i 's/^med_line_poor: \(.*\)value: 5000/med_line_poor: \1value: 5500/' "$work/rules/params.yaml"
-out=$(shouwang test rules)
+out=$(shouwang rules test)
 ok $? "a tuned number breaks no test"
 like "$out" "SUCCESS" "all pass"
 before=$(status_of .rules.digest)
-shouwang reload >/dev/null
+shouwang rules reload >/dev/null
 ok $? "and is taken"
 wait_for sh -c "[ \"\$(curl -s http://127.0.0.1:$http_port/api/v1/status | jq -r .rules.digest)\" != $before ]"
 ok $? "at once"
 
 # ---- parameters as CSV, as saved by a Chinese office program -------------------------------------
-shouwang params csv >"$work/params.csv"
+shouwang rules export params.csv >"$work/params.csv"
 ok $? "the parameters as a table"
-shouwang params yaml >"$work/params.yaml"
+shouwang rules export params.yaml >"$work/params.yaml"
 cp "$work/params.csv" "$work/rules/params.csv"
-like "$(shouwang check rules)" "params.yaml is here too" "one of the two forms only"
+like "$(shouwang rules check)" "params.yaml is here too" "one of the two forms only"
 rm "$work/rules/params.yaml"
-is "$(shouwang params yaml | md5sum)" "$(md5sum <"$work/params.yaml")" "the table has the same values"
+is "$(shouwang rules export params.yaml | md5sum)" "$(md5sum <"$work/params.yaml")" "the table has the same values"
 sed -e '1s/^\xef\xbb\xbf//' -e 's/^params,\([^,]*\),,[0-9]*,/params,\1,,8,/' \
     -e 's/^water_days,\([^,]*\),天,[0-9]*,/water_days,\1,天,７,/' "$work/params.csv" |
     iconv -f UTF-8 -t GB18030 >"$work/rules/params.csv"
 printf 'overrides:\n  - {area: 石桥村, set: {med_line_poor: 4000}, reason: 高寒, by: 专班}\n%s\n' \
     '  - {area: 石桥乡, set: {med_line_poor: 3000}, reason: 写错}' >"$work/rules/areas.yaml"
-out=$(shouwang reload 2>&1)
+out=$(shouwang rules reload 2>&1)
 ok $? "in GB18030, with full-width digits, it is taken"
 like "$out" "areas.yaml:3:12: warning: no area is called 石桥乡, so this changes nothing; did you mean 石桥村?" \
     "a place nobody knows is reported"
@@ -178,8 +178,8 @@ like "$out" "parameters, edition 8" "status names it"
 like "$out" "$(sed -n 's/^version: //p' "$work/rules/base.yaml") (base.yaml)" "and the edition of the rules"
 like "$out" "warning, areas.yaml: no area is called 石桥乡" "and what is odd"
 event b9 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":60000}' |
-    shouwang publish -
-like "$(shouwang cases show 100)" "参数第8版，第3次启用，石桥村 " "a case remembers by which numbers it came about"
+    shouwang event publish -
+like "$(shouwang case show 100)" "参数第8版，第3次启用，石桥村 " "a case remembers by which numbers it came about"
 
 # ---- exclusive ownership, clean shutdown, fast start ---------------------------------------------
 out=$("$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>&1)
@@ -200,7 +200,7 @@ stop_daemon KILL
 rm "$work/data/shouwang.snapshot"
 start_daemon
 is "$(status_of .county.households)" 3 "without the snapshot it reads the log"
-like "$(shouwang cases list --json | jq -r .causes[].rule)" med_ytd_poor "with the same result"
+like "$(items case list | jq -r .causes[].rule)" med_ytd_poor "with the same result"
 stop_daemon TERM
 
 # ---- configuration (a relative path, whose own paths are relative to the file) -------------------
@@ -212,7 +212,7 @@ start_daemon
 ok $? "a configuration in the folder one is in"
 cd /
 SHOUWANG_CONFIG=${work#/}/near.yaml
-out=$(event near visit.done household/H100422 '{}' | shouwang publish - 2>&1)
+out=$(event near visit.done household/H100422 '{}' | shouwang event publish - 2>&1)
 is "$out" "1 stored, 0 known already, 0 refused" "events find its endpoint from another folder"
 shouwang status >/dev/null
 ok $? "and the tool the daemon"

@@ -8,10 +8,10 @@ write_config
 small_county
 data=$work/data
 start_daemon
-shouwang import "$work/county"
+shouwang event import "$work/county"
 publish_event() { # publish_event ID [SECONDS]: publishes an event and prints the answer
     event "$1" accident.report household/H100421 '{"person":"P1","outcome":"injury"}' >"$work/event"
-    shouwang publish --wait "${2:-$patience}" "$work/event" 2>&1
+    shouwang event publish --wait "${2:-$patience}" "$work/event" 2>&1
 }
 ends() { # ends NAME: checks that the daemon exits by itself with an error
     wait "$daemon_pid"
@@ -46,7 +46,7 @@ like "$(cat "$work/daemon.log")" "another file was put in its place" "and says w
 start_daemon
 ok $? "the backup goes on"
 is "$(db "select count(*) from event where body like '%accident%'")" 1 "as what it is"
-shouwang verify >/dev/null
+shouwang db verify >/dev/null
 ok $? "and is whole"
 stop_daemon
 is "$daemon_status" 0 "it stops well"

@@ -33,7 +33,7 @@ END
     echo P3,H100423,王五 >>"$work/county/persons.csv"
     echo T2,县专班,C2,team >>"$work/county/teams.csv"
     echo A4,,610999000000,,T2,2026-01-01, >>"$work/county/assignments.csv"
-    start_daemon && shouwang import --quiet "$work/county" 2>"$work/import.log"
+    start_daemon && shouwang event import --quiet "$work/county" 2>"$work/import.log"
 }
 
 from() { sed "s,\"source\":\"e2e\",\"source\":\"$1\","; }
@@ -45,4 +45,4 @@ post() { # post TOKEN [TYPE [CURL_OPTION…]] <BODY: prints the status; `answer`
 }
 answer() { jq -rc "$1" "$work/answer"; }
 # publishes through the county's local endpoint
-own() { shouwang publish --quiet - 2>>"$work/publish.log"; }
+own() { shouwang event publish --quiet - 2>>"$work/publish.log"; }

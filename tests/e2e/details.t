@@ -19,13 +19,13 @@ echo 610999101202,白坝村,610999101000 >>"$work/county/areas.csv"
 echo C3,孙专干,13800138003 >>"$work/county/cadres.csv"
 echo T2,大溪镇专班,C3, >>"$work/county/teams.csv"
 echo A4,,610999101000,,T2,2026-01-01, >>"$work/county/assignments.csv"
-shouwang import "$work/county" >/dev/null 2>&1
+shouwang event import "$work/county" >/dev/null 2>&1
 {
     event r1 registry.household household/H7 '{"area":"610999101201","name":"欧阳雪梅","group":"桃花组","address":"槐树巷七号","phone":"139 1234 5678"}'
     event r2 registry.person person/P7 '{"household":"H7","name":"欧阳小雪","idno":"11010519491231002X44B1"}'
     event r3 registry.household household/H8 '{"area":"610999101202","name":"欧阳雪梅","phone":"0915-7654321"}'
     event r4 registry.household household/H9 '{"area":"610999101202","name":"司马远山"}'
-} | shouwang publish - 2>"$work/publish.log"
+} | shouwang event publish - 2>"$work/publish.log"
 ok $? "a register with details, and a disability card's number"
 house_lost H100421
 log_in C1 13800138001
@@ -55,10 +55,10 @@ like "$(shouwang reply list)" 13912345678 "a stranger can be called back"
 for h in 1 2; do
     event n$h registry.household household/N$h '{"area":"610999101201","group":"七组","name":"诸葛'$([ $h = 1 ] && echo 青山 || echo 绿水)'"}'
     event s$h registry.assignment assignment/N$h '{"household":"N'$h'","cadre":"C1"}'
-done | shouwang publish - 2>/dev/null
-for h in 1 2; do event l$h house.lost household/N$h '{"cause":"flood","damage":"collapsed"}'; done | shouwang publish - 2>/dev/null
+done | shouwang event publish - 2>/dev/null
+for h in 1 2; do event l$h house.lost household/N$h '{"cause":"flood","damage":"collapsed"}'; done | shouwang event publish - 2>/dev/null
 curl -s -o /dev/null -G "$(in_url mo)" -d id=m3 -d from=13800138001 --data-urlencode "text=101 4，102 4"
-lists_both() { shouwang message list --case 101 --json | grep -q '诸葛青山.*诸葛绿水'; }
+lists_both() { items message list --case 101 | grep -q '诸葛青山.*诸葛绿水'; }
 wait_for lists_both
 for path in '/api/v1/case/proof?case=101' '/api/v1/workbench/timeline?case=101'; do
     is "$(page C2 "$path" | grep -oE '诸葛(青山|绿水)' | sort -u)" 诸葛青山 "$path names only the case's own family"
@@ -79,7 +79,7 @@ is "$(found C3 欧阳雪梅)$(found C3 13912345678) $(found C3 0421)" " H100421"
 # ---- a pseudonym from outside opens nothing ------------------------------------------------------
 stolen=$(db "select json_extract(body, '\$.data.name') from event where body like '%household/H9%'")
 like "$stolen" "~司*" "the log has a pseudonym"
-event p1 registry.household household/H100422 "{\"name\":\"$stolen\",\"address\":\"${stolen/\~/\\u007e}\"}" | shouwang publish - 2>/dev/null
+event p1 registry.household household/H100422 "{\"name\":\"$stolen\",\"address\":\"${stolen/\~/\\u007e}\"}" | shouwang event publish - 2>/dev/null
 curl -s -o /dev/null -G "$(in_url mo)" -d id=m2 -d from=13800138001 --data-urlencode "text=100 1 $stolen"
 page C3 /api/v1/silence/add "area=610999101201&until=2026-11-24&reason=$(jq -rn --arg t "$stolen" '$t | @uri')" >/dev/null
 shown=$(shouwang household list --format json | jq -c '.items[] | select(.household == "H100422")'
@@ -92,7 +92,7 @@ values() { db "select value from identity" | grep -xE '欧阳..|桃花组|槐树
 is "$(values | wc -w)" 6 "each value is stored once"
 shouwang household erase H7 --by 孙主任 --reason 本人书面申请 >/dev/null 2>&1
 is "$(values)" 欧阳雪梅 "an erasure leaves only the name that another family shares"
-event r5 registry.person person/P7 '{"household":"H7","name":"欧阳小雪"}' ',"time":"2026-11-01T00:00:00Z"' | shouwang publish - 2>/dev/null
+event r5 registry.person person/P7 '{"household":"H7","name":"欧阳小雪"}' ',"time":"2026-11-01T00:00:00Z"' | shouwang event publish - 2>/dev/null
 is "$(values)" 欧阳雪梅 "a late event about them brings nothing back"
 
 # ---- values that an earlier version did not keep -------------------------------------------------
@@ -100,7 +100,7 @@ stop_daemon
 change_db "delete from identity where hex(token) like '01%'" # all residents' names
 start_daemon
 is "$(everywhere 0421)$(shouwang household list --format csv | grep -c 张三)" H1004210 "a name without a value is masked"
-like "$(shouwang import "$work/county/persons.csv" 2>&1)" "0 stored, 2 known already" "the register is imported again"
+like "$(shouwang event import "$work/county/persons.csv" 2>&1)" "0 stored, 2 known already" "the register is imported again"
 stop_daemon KILL
 start_daemon
 like "$(shouwang household list --format csv)" "H100421,张三" "and its names are back"

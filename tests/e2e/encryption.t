@@ -11,14 +11,14 @@ small_county
 data=$work/data
 key=$data/shouwang.key
 readable() { grep -rlaE "$1" "$data" | tr '\n' ' '; } # lists the files that a thief finds it in
-households() { shouwang case list --json | jq -r .household | sort | tr '\n' ' '; }
+households() { items case list | jq -r .household | sort | tr '\n' ' '; }
 
 start_daemon
-shouwang import "$work/county" >/dev/null
-event e1 house.lost household/H100421 '{"cause":"flood","damage":"collapsed"}' | shouwang publish - >/dev/null
+shouwang event import "$work/county" >/dev/null
+event e1 house.lost household/H100421 '{"cause":"flood","damage":"collapsed"}' | shouwang event publish - >/dev/null
 call_in mo "id=r1&from=13800138001&text=secret-reply"
 shouwang silence add --household H100422 --until "$(county_date +%F -d '3 days')" --by secret-name --reason secret-reason >/dev/null
-echo '{"secret-rejected":1}' | shouwang publish - >/dev/null 2>&1
+echo '{"secret-rejected":1}' | shouwang event publish - >/dev/null 2>&1
 secrets='secret-(reply|name|reason|rejected)|collapsed|张三|13800138001'
 is "$(sql dump "$data/shouwang.db" | grep -aoE "$secrets" | LC_ALL=C sort -u | tr '\n' ' ')" \
     "13800138001 collapsed secret-name secret-reason secret-rejected secret-reply 张三 " "names, phones and free text are stored"
@@ -47,7 +47,7 @@ shouwang db restore "$work/before.db" --key "$work/old.key" >/dev/null && start_
 is "$? $(households)" "0 H100421 " "a backup from before the rotation is restored"
 shouwang db verify --key-file "$work/old.key" >/dev/null 2>&1
 is "$? $(wc -l <"$key")" "1 2" "which does not undo the rotation"
-uploads() { shouwang upload list --json | jq -r "select(.state == \"${1:-done}\") | .upload" | wc -l; }
+uploads() { items upload list | jq -r "select(.state == \"${1:-done}\") | .upload" | wc -l; }
 is "$(uploads)" 6 "the files that were kept before the rotation can still be read"
 stop_daemon
 
@@ -57,7 +57,7 @@ cp -a "$work/rotated"/uploads* "$data"
 cp "$work/before.db" "$data/shouwang.db" && cp -p "$work/old.key" "$key"
 start_daemon
 is "$? $(uploads) $(uploads failed)" "0 0 6" "but not with the old key file, which lists them as failed"
-shouwang import "$work/county/areas.csv" 2>/dev/null
+shouwang event import "$work/county/areas.csv" 2>/dev/null
 stop_daemon
 cp "$work/new.key" "$key"
 start_daemon

@@ -17,7 +17,7 @@ rm "$work/county/teams.csv"
 sed -i /T1/d "$work/county/assignments.csv"
 bill() { # bill ID HOUSEHOLD PERSON AMOUNT
     event "$1" medical.bill "household/$2" "{\"person\":\"$3\",\"kind\":\"inpatient\",\"self_paid\":$4}" |
-        shouwang publish - 2>&1
+        shouwang event publish - 2>&1
 }
 closed() { [ "$(db "select count(*) from cases where number = 100 and outcome = 'not_true'")" = 1 ]; }
 settled() { [ "$(db "select count(*) from message where state <> 2")" = 0 ]; }
@@ -25,10 +25,10 @@ token=欧阳雪梅
 traces() { # lists the files that contain a trace, including the marks and the lock file
     files_with "欧阳雪梅|H100421|P770001|31415|$token" | sort | tr '\n' ' '
 }
-erase() { shouwang person erase "$@" --by 孙主任 --reason 本人书面申请; }
+erase() { shouwang household erase-member "$@" --by 孙主任 --reason 本人书面申请; }
 
 start_daemon
-shouwang import "$work/county"
+shouwang event import "$work/county"
 token=$(db "select body from event where body like '%P770001%'" | grep -o 'id~[a-p]*' | head -1)
 bill b-31415 H100421 P770001 31415.92 >/dev/null
 bill b-2 H100422 P2 27182.81 >/dev/null
@@ -41,16 +41,16 @@ sqlite3 "$work/data/shouwang.db" ".backup $work/older.db"
 stop_daemon
 start_daemon # so that a snapshot contains the household
 like "$(traces)" "shouwang.db" "they are in the database"
-figures=$(shouwang figures --by village --csv)
+figures=$(shouwang report stats --group-by village --format csv)
 
 # An unloadable row simulates any damage that an erasure might leave behind.
 change_db "insert into receiver (cadre) values ('nobody')"
 like "$(erase household/H100421 2>&1)" "nothing was erased" "an erasure after which the county cannot be loaded is refused"
 is "$(db "select household from cases where number = 100")" H100421 "it changes nothing"
 like "$(bill b-4 H100422 P2 1)" "1 stored" "and the service goes on"
-like "$(shouwang verify)" "could not start" "verify finds what would stop the next start"
+like "$(shouwang db verify)" "could not start" "verify finds what would stop the next start"
 sqlite3 "$work/data/shouwang.db" ".backup $work/unloadable.db"
-shouwang verify "$work/unloadable.db" >/dev/null
+shouwang db verify "$work/unloadable.db" >/dev/null
 is $? 1 "also in a copy"
 change_db "delete from receiver where cadre = 'nobody'"
 
@@ -63,21 +63,21 @@ gone() { [ -z "$(traces)" ] && [ -s "$work/data/shouwang.snapshot" ]; }
 bill b-3 H100422 P2 1 >/dev/null
 wait_for gone
 ok $? "the snapshot was rewritten, without them"
-is "$(shouwang figures --by village --csv)" "$figures" "the figures are as before"
-verified=$(LANG=zh_CN.UTF-8 LC_ALL= shouwang verify)
+is "$(shouwang report stats --group-by village --format csv)" "$figures" "the figures are as before"
+verified=$(LANG=zh_CN.UTF-8 LC_ALL= shouwang db verify)
 ok $? "the record is whole"
 like "$verified" "按要求删除：一户" "verify says what was erased"
 like "$verified" "孙主任：本人书面申请" "by whom, and why"
-is "$(shouwang verify --json | jq -r '.erased[0].by, .good' | tr '\n' ' ')" "孙主任 true " "for programs, too"
+is "$(shouwang db verify --format json | jq -r '.erased[0].by, .good' | tr '\n' ' ')" "孙主任 true " "for programs, too"
 shouwang case proof 100 >"$work/proof.txt" 2>"$work/why"; sed "s/^/# /" "$work/why"
 like "$(cat "$work/proof.txt")" "内容已删除" "the case's proof says that its words are gone"
-shouwang verify "$work/proof.txt" >/dev/null
+shouwang db verify "$work/proof.txt" >/dev/null
 ok $? "and proves itself"
-shouwang cases show 100 >/dev/null && shouwang why 100 >/dev/null && shouwang cases list --all >/dev/null
+shouwang case show 100 >/dev/null && shouwang why 100 >/dev/null && shouwang case list --all >/dev/null
 ok $? "lists and answers go without them"
 like "$(bill b-31415 H100421 P770001 31415.92)" "erased" "what their department sends again is not taken"
 mkdir "$work/backups"
-shouwang backup "$work/backups" >/dev/null 2>&1
+shouwang db backup "$work/backups" >/dev/null 2>&1
 unpack "$work"/backups/*.age "$work/unpacked"
 is "$(traces; grep -la 'H100421\|欧阳雪梅' "$work/unpacked/shouwang.db" 2>&1)" "" "nor is it in what was refused, or in a new backup"
 
@@ -88,15 +88,15 @@ cp "$work/older.db" "$work/data/shouwang.db"
 start_daemon
 ok $? "a backup from before is put back"
 is "$(traces)" "" "and they are erased again"
-like "$(shouwang verify)" "shouwang" "which verify says, too"
-is "$(shouwang figures --by village --csv)" "$figures" "the figures are still the same"
+like "$(shouwang db verify)" "shouwang" "which verify says, too"
+is "$(shouwang report stats --group-by village --format csv)" "$figures" "the figures are still the same"
 
 # If the daemon is killed during an erasure, it is either complete or not started.
 for i in 1 2 3 4 5 6 7 8; do
     id=H88800$i
     printf 'id,area,name,kind,members_n,income_12m,house_lived\n%s,610999101201,赵钱孙,none,3,60000,true\n' \
         "$id" >"$work/households.csv"
-    shouwang import "$work/households.csv"
+    shouwang event import "$work/households.csv"
     (erase "household/$id" >/dev/null 2>&1) &
     order=$!
     sleep "0.0$((i * 7 % 10))" # varies the moment of the kill
@@ -106,6 +106,6 @@ for i in 1 2 3 4 5 6 7 8; do
     [ -n "$(files_with "$id")" ] && break
 done
 is "$i$(files_with H88800)" 8 "killed at any moment, it is done in the end"
-shouwang verify >/dev/null
+shouwang db verify >/dev/null
 ok $? "and the record is whole"
 done_testing

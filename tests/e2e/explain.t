@@ -10,11 +10,11 @@ out=$(shouwang explain H100421 2>&1)
 is $? 1 "without a daemon there is no page"
 like "$out" "the daemon does not answer" "and it is said why"
 start_daemon
-shouwang import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
+shouwang event import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
 {
     event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}'
     event b2 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":9000}'
-} | shouwang publish -
+} | shouwang event publish -
 url="http://localhost/api/v1/explain"
 status=$(curl -s "http://127.0.0.1:$http_port/api/v1/status")
 today=$(echo "$status" | jq -r .county.day)
@@ -22,13 +22,13 @@ day() { date -u -d "$today $1" +%F; } # day "+365 days"
 rule() { jq -r --arg r "$1" ".rules[] | select(.rule == \$r) | $2"; } # rule NAME .path
 
 # ---- a household with a bill ---------------------------------------------------------------------
-page=$(shouwang explain H100421 --json)
+page=$(shouwang explain H100421 --format json)
 ok $? "a page for programs"
 is "$(echo "$page" | jq -r '.household.name + " " + .household.place + " " + .day')" \
     "张三 大溪镇石桥村 $today" "whose it is, and of which day"
 pages=0
 for id in H100421 610999101201 610999101000 610999000000; do
-    pages=$((pages + $(shouwang explain $id --json | jq '.rules | length')))
+    pages=$((pages + $(shouwang explain $id --format json | jq '.rules | length')))
 done
 is $pages "$(echo "$status" | jq -r .rules.count)" \
     "every rule is on the page of the household, its village, township or county"
@@ -40,7 +40,7 @@ is "$(echo "$page" | rule med_oop_12m '.params[] | select(.name == "med_line_poo
 is "$(echo "$page" | rule med_oop_12m '.when_changes | .day + " " + .to')" "$(day '+365 days') false" \
     "the day on which the bill leaves the window"
 is "$(echo "$page" | jq -r .household.case.number)" \
-    "$(shouwang cases list --json | jq -r 'select(.household == "H100421") | .case')" "its case"
+    "$(items case list | jq -r 'select(.household == "H100421") | .case')" "its case"
 inputs() { db "select count(*) from event where kind = 1 and body not like '%\"page.viewed\"%'"; }
 before=$(inputs)
 text=$(shouwang explain H100421)
@@ -55,17 +55,17 @@ holds=$(echo "$text" | grep -n '^== holds' | cut -d: -f1)
 rest=$(echo "$text" | grep -n '^== the rest' | cut -d: -f1)
 [ "${holds:-0}" -gt 0 ] && [ "$holds" -lt "${rest:-0}" ]
 ok $? "what holds comes first"
-is "$(shouwang explain H100421 --rule med_oop_12m --json | jq '.rules | length')" 1 "one rule alone"
+is "$(shouwang explain H100421 --rule med_oop_12m --format json | jq '.rules | length')" 1 "one rule alone"
 is "$(inputs)" "$before" "looking leaves nothing in the log but its audit record"
 
 # ---- a household with unknown income -------------------------------------------------------------
-page=$(shouwang explain H100422 --json)
+page=$(shouwang explain H100422 --format json)
 is "$(echo "$page" | rule med_burden '.truth + " " + .missing[0]')" "unknown 近12个月家庭总收入" \
     "what is missing, by its label"
 like "$(shouwang explain H100422)" "missing 近12个月家庭总收入" "also for people"
 
 # ---- a village -----------------------------------------------------------------------------------
-page=$(shouwang explain 610999101201 --json)
+page=$(shouwang explain 610999101201 --format json)
 is "$(echo "$page" | jq -r '.household | .kind + " " + .place')" "village 大溪镇石桥村" \
     "an area has a page of its own"
 is "$(echo "$page" | jq '[.rules[] | select(.rule == "med_oop_12m")] | length')" 0 \
@@ -74,20 +74,20 @@ like "$(shouwang explain 610999101201)" "大溪镇石桥村  (610999101201)" "al
 like "$(shouwang explain 石桥村)" "大溪镇石桥村  (610999101201)" "and under its name"
 
 # ---- other days ----------------------------------------------------------------------------------
-page=$(shouwang explain H100421 --at "$(day '-1 day')" --json)
+page=$(shouwang explain H100421 --date "$(day '-1 day')" --format json)
 is "$(echo "$page" | rule med_oop_12m '.truth + " " + .when_changes.day + " \(has("hit"))"')" \
     "false $today false" "the day before the bill, without hits"
-page=$(shouwang explain H100421 --at "$(day '+364 days')" --json)
+page=$(shouwang explain H100421 --date "$(day '+364 days')" --format json)
 is "$(echo "$page" | rule med_oop_12m '.truth')" true "the last day of the window"
-page=$(shouwang explain H100421 --at "$(day '+365 days')" --json)
+page=$(shouwang explain H100421 --date "$(day '+365 days')" --format json)
 is "$(echo "$page" | rule med_oop_12m '.truth + " \(.parts[0].left.value)"')" "false 0" "the day after"
-like "$(shouwang explain H100421 --at "$(day '+365 days')")" "by conditions alone" "which is said"
+like "$(shouwang explain H100421 --date "$(day '+365 days')")" "by conditions alone" "which is said"
 
 # ---- errors --------------------------------------------------------------------------------------
 out=$(shouwang explain H999 2>&1)
 is $? 1 "a household that is not there"
 is "$out" "shouwang: there is no household or area H999" "is named"
-out=$(shouwang explain H100421 --at 2026-02-30 2>&1)
+out=$(shouwang explain H100421 --date 2026-02-30 2>&1)
 is $? 2 "a day that is not there"
 like "$out" 'expected a date such as 2026-11-21, not "2026-02-30"' "is named too"
 out=$(shouwang explain H100421 --rule med_oop_12n 2>&1)
@@ -96,7 +96,7 @@ shouwang explain 2>/dev/null
 is $? 2 "no household is wrong usage"
 code() { control -o /dev/null -w '%{http_code}' "$@"; }
 is "$(code "$url?household=H999")" 404 "404"
-is "$(code "$url?household=H100421&at=tomorrow")" 400 "400"
+is "$(code "$url?household=H100421&date=tomorrow")" 400 "400"
 is "$(code "$url")" 400 "no household: 400"
 is "$(curl -s -o /dev/null -w '%{http_code}' "http://127.0.0.1:$http_port/api/v1/explain?household=H100421")" 401 \
     "the public port asks for a token"
@@ -104,9 +104,9 @@ is "$(code -X POST "$url?household=H100421")" 405 "only GET"
 
 # ---- new rules -----------------------------------------------------------------------------------
 sed -i 's/^med_line_poor: \(.*\)value: 5000/med_line_poor: \1value: 5500/' "$work/rules/params.yaml"
-shouwang reload >/dev/null
+shouwang rules reload >/dev/null
 wait_for sh -c "[ \"\$(curl -s --unix-socket '$work/data/control' '$url?household=H100421' | jq -r .ruleset)\" != \
     \"$(echo "$page" | jq -r .ruleset)\" ]"
-is "$(shouwang explain H100421 --json | rule med_oop_12m '.parts[0].right.value')" 5500 \
+is "$(shouwang explain H100421 --format json | rule med_oop_12m '.parts[0].right.value')" 5500 \
     "after a reload the page is made with the new numbers"
 done_testing

@@ -15,7 +15,7 @@ id,area,name,kind,members_n
 3-12,610999101201,吴九,unstable,12
 610999195001010014,610999101201,郑十,unstable,1
 END
-shouwang import areas.csv 2>import.log && shouwang import households.csv 2>>import.log
+shouwang event import areas.csv 2>import.log && shouwang event import households.csv 2>>import.log
 ok $? "four households are registered"
 
 cells() { "$build/tests/e2e/cells" "$1" | jq -c '.[2:]' | xargs -d '\n'; }

@@ -15,7 +15,7 @@ for n in $(seq 1 200); do echo "Q$n,H9$n,人$n,"; done >>"$work/county/persons.c
 sed -i 's/^subject: .*/subject: {person: 人员编号}/' "$work/rules/feeds/医保局.yaml"
 start_daemon
 ok $? "the daemon runs"
-shouwang import "$work/county"
+shouwang event import "$work/county"
 ok $? "a registry loads"
 
 month_end() { # month_end ROWS MARK: prints a list in UTF-8; every hundredth row is bad
@@ -38,7 +38,7 @@ sums() { grep -o '[0-9]* stored, [0-9]* known already, [0-9]* refused' "$1" | ta
 bad=$((rows / 100))
 list="$work/医保局3月.csv"
 month_end "$rows" JS | iconv -f UTF-8 -t GB18030 >"$list"
-shouwang import "$list" 2>"$work/import.txt"
+shouwang event import "$list" 2>"$work/import.txt"
 is $? 1 "bad rows are reported by the exit code"
 is "$(sums "$work/import.txt")" "$((rows - bad)) stored, 0 known already, $bad refused" "all good rows are in"
 like "$(cat "$work/import.txt")" "GB18030, commas, titles in line 3" "encoding, separator and header are reported"
@@ -49,30 +49,30 @@ is "$(wc -l <"$list.rejected.csv")" $((bad + 1)) "and kept beside the list"
 like "$(sed -n 2p "$list.rejected.csv")" '50,人50,1.1E+17,门诊,="2026/3/5","1,200.50",500,JS50,53,column' "with its line and the reason behind its cells"
 is "$(db "select count(*) from event where body like '%table/医保局%'")" $((rows - bad)) "the log has as many events"
 
-shouwang import "$list" 2>"$work/import.txt"
+shouwang event import "$list" 2>"$work/import.txt"
 is "$(sums "$work/import.txt")" "0 stored, $((rows - bad)) known already, $bad refused" "the same list again changes nothing"
 
 sed -e 's/1\.1E+17/Q50/; s/,3月,/,2026-03-09,/; s/,5x,/,5,/; s,2036/3/5,2026/3/9,' "$list.rejected.csv" >"$work/医保局3月补.csv"
-shouwang import "$work/医保局3月补.csv" 2>"$work/import.txt"
+shouwang event import "$work/医保局3月补.csv" 2>"$work/import.txt"
 ok $? "the kept rows, corrected, go in"
 is "$(sums "$work/import.txt")" "$bad stored, 0 known already, 0 refused" "all of them"
 ok $([ ! -e "$work/医保局3月补.csv.rejected.csv" ]; echo $?) "and nothing is kept"
 
 sed -e "s/Q50,/Q777,/; s/,JS/,WS/; 2q" "$work/医保局3月补.csv" >"$work/医保局3月等.csv"
-shouwang import "$work/医保局3月等.csv" 2>"$work/import.txt"
+shouwang event import "$work/医保局3月等.csv" 2>"$work/import.txt"
 ok $? "who is not registered yet stops no row"
 like "$(cat "$work/import.txt")" "1 rows: 1 stored (1 of them pending until registration), 0 known" "and is reported"
-like "$(shouwang parked list)" "person/Q777" "and the list of those that wait has it"
+like "$(shouwang event pending)" "person/Q777" "and the list of those that wait has it"
 
 printf 'PK\003\004..xl/workbook.xml' >"$work/医保局4月.csv"
-shouwang import "$work/医保局4月.csv" 2>"$work/import.txt"
+shouwang event import "$work/医保局4月.csv" 2>"$work/import.txt"
 is $? 1 "half a workbook is refused whatever its name"
 like "$(cat "$work/import.txt")" "the file is damaged or incomplete" "with the reason"
 printf '%%PDF-1.4' >"$work/四月.pdf"
-shouwang import "$work/四月.pdf" 2>"$work/import.txt"
+shouwang event import "$work/四月.pdf" 2>"$work/import.txt"
 is $? 1 "so is what is no table"
 like "$(cat "$work/import.txt")" "it is a PDF" "with what to do, not which feed to name"
-shouwang import --feed 医保 "$list" 2>"$work/import.txt"
+shouwang event import --feed 医保 "$list" 2>"$work/import.txt"
 like "$(cat "$work/import.txt")" "no feed 医保; there are " "an unknown feed is reported with those that there are"
 
 # ---- the example in rules/feeds/README.md --------------------------------------------------------
@@ -82,7 +82,7 @@ mkdir "$work/page"
 block csv | iconv -f UTF-8 -t GB18030 >"$work/page/医保局3月.csv"
 cp "$work/rules/feeds/医保局.yaml" "$work/first-layout.yaml"
 block yaml >"$work/rules/feeds/医保局.yaml"
-shouwang import "$work/page/医保局3月.csv" 2>"$work/import.txt"
+shouwang event import "$work/page/医保局3月.csv" 2>"$work/import.txt"
 is "$(sums "$work/import.txt")" "2 stored, 0 known already, 2 refused" "the page's example does what the page says"
 like "$(cat "$work/import.txt")" "医保局3月.csv:7: column 医疗类别: " "with its reasons"
 shown=$(block console | sed -n 's/^医保局3月.csv:\([0-9]*\):.*/\1/p' | tr '\n' ' ')
@@ -91,18 +91,18 @@ is "$(sed -n 's/.*3月.csv:\([0-9]*\):.*/\1/p' "$work/import.txt" | tr '\n' ' ')
 is "$(db "select count(*) from event where body like '%feed.batch.closed%'")" 0 "no batch is reported where none is declared"
 echo "batch: true" >>"$work/rules/feeds/医保局.yaml"
 sed -i 's/JS00/BS00/' "$work/page/医保局3月.csv"
-shouwang import "$work/page/医保局3月.csv" "$work/page/医保局3月.csv" "$work/page/医保局3月.csv.rejected.csv" 2>"$work/import.txt"
+shouwang event import "$work/page/医保局3月.csv" "$work/page/医保局3月.csv" "$work/page/医保局3月.csv.rejected.csv" 2>"$work/import.txt"
 is "$(sums "$work/import.txt")" "2 stored, 2 known already, 6 refused" "a batch is no row"
 is "$(db "select json_extract(body, '$.subject'), json_extract(body, '$.data.rows') from event where body like '%feed.batch.closed%'")" "feed/医保局|4" "it is reported once, when its rows are in"
 
 # A list that repeats rows of the previous list, or one of its own rows, is not reported as short.
 { sed '6,$d' "$work/page/医保局3月.csv"; sed -n '5{s/BS002/BS009/;p;p}' "$work/page/医保局3月.csv"; } >"$work/page/医保局4月.csv"
-shouwang import "$work/page/医保局4月.csv" 2>"$work/import.txt"
+shouwang event import "$work/page/医保局4月.csv" 2>"$work/import.txt"
 is "$(sums "$work/import.txt")" "1 stored, 3 known already, 0 refused" "a list with rows of the one before"
 is "$(status_of '.feeds[] | select(.name == "医保局") | .troubles | length')" 0 "is whole"
 
 sed -i 's/self_paid:/self_payed:/' "$work/rules/feeds/医保局.yaml"
-shouwang check rules "$work/rules" >"$work/check.txt"
+shouwang rules check "$work/rules" >"$work/check.txt"
 is $? 1 "a mistake in a feed's file is found with the rules'"
 like "$(cat "$work/check.txt")" "feeds/医保局.yaml:11:3: error: medical.bill has no field self_payed; did you mean self_paid?" "with its place"
 
@@ -112,9 +112,9 @@ last=$(($(county_date +%Y) - 1))
 year_list() { # year_list DAY ROW…: writes the totals paid up to that day
     printf '证件号码,截止日期,年初至今自付\n' >"$work/page/累计$1.csv"
     for row in "${@:2}"; do echo "${row%,*},$last-$1,${row#*,}" >>"$work/page/累计$1.csv"; done
-    shouwang import --feed 累计 "$work/page/累计$1.csv" 2>"$work/import.txt"
+    shouwang event import --feed 累计 "$work/page/累计$1.csv" 2>"$work/import.txt"
 }
-stored_case() { shouwang case list --all --json | jq "select(.household == \"$1\") | .$2"; }
+stored_case() { items case list --all | jq "select(.household == \"$1\") | .$2"; }
 case_of() { db "select round($(stored_case "$1" score), 2)"; }
 cat >"$work/rules/feeds/累计.yaml" <<'END'
 feed: 医保局
@@ -137,7 +137,7 @@ rules:
     message: "自付{{medical.year.within(days(800)).sum(self_paid)}}元"
 END
 sed -i 's/self_payed:/self_paid:/' "$work/rules/feeds/医保局.yaml"
-shouwang reload >"$work/reload.txt" 2>&1
+shouwang rules reload >"$work/reload.txt" 2>&1
 ok $? "rules about a list that replaces become active"
 mkdir "$work/more"
 for table in households persons; do head -1 "$work/county/$table.csv" >"$work/more/$table.csv"; done
@@ -145,13 +145,13 @@ for n in 301 302; do
     echo "H9$n,610999101201,户$n,none,3,60000,true" >>"$work/more/households.csv"
     echo "Q$n,H9$n,人$n," >>"$work/more/persons.csv"
 done
-shouwang import "$work/more"
+shouwang event import "$work/more"
 year_list 02-28 Q301,18000 Q302,19000
 ok $? "the list of February goes in"
 is "$(case_of H9301) $(case_of H9302)" "24.0 25.33" "and raises two cases"
 year_list 03-31 Q301,21000
 is "$(case_of H9301)" "28.0" "March replaces February: 21 000, not 39 000"
-is "$(shouwang case show "$(stored_case H9301 case)" --json | jq '.causes[0].points')" 28 \
+is "$(shouwang case show "$(stored_case H9301 case)" --format json | jq '.causes[0].points')" 28 \
     "the cause is shown with today's points, though no step records them"
 wait_for sh -c "[ \"\$(sqlite3 -readonly '$work/data/shouwang.db' \"select score from cases where household = 'H9302'\")\" = 0.0 ]"
 ok $? "who is not in it any more is taken away"
@@ -168,7 +168,7 @@ like "$(status_of '.feeds[] | select(.name == "医保局") | .troubles | tostrin
 
 cp "$work/first-layout.yaml" "$work/rules/feeds/医保局.yaml"
 month_end "$rows" KS >"$work/医保局5月.csv"
-shouwang import "$work/医保局5月.csv" 2>"$work/import.txt" &
+shouwang event import "$work/医保局5月.csv" 2>"$work/import.txt" &
 tool=$!
 has_begun() { [ "$(db "select count(*) from event where body like '%KS%' or seq > $((rows + 2000))")" -gt 0 ]; }
 wait_for has_begun

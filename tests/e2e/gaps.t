@@ -13,12 +13,12 @@ secure_config "  sub:
 small_county
 more_households 200
 start_daemon
-shouwang import "$work/county"
+shouwang event import "$work/county"
 stop_daemon
 spool=$work/spool
 gaps() { status_of '.gaps | "\(.open) \(.lost)"'; }
 gaps_are() { [ "$(gaps)" = "$1" ]; }
-subscribed() { metric_is 'door_connections{door="sub"}' -eq "$1"; }
+subscribed() { metric_is 'endpoint_connections{endpoint="sub"}' -eq "$1"; }
 
 # ---- the spool -----------------------------------------------------------------------------------
 out=$(bills a 10 | send yibao --spool "$spool" --wait 1 -)
@@ -33,7 +33,7 @@ like "$out" "15 stored, 0 known already, 2 refused" "and go with the next, but f
 like "$out" "stdin:6: " "what is no event is reported by its line"
 like "$out" "id bad-1: " "what the daemon refuses by its id"
 is "$(cat "$spool"/*.jsonl)" "" "nothing stays that was answered"
-is "$(shouwang gaps list --json | jq -r .missing)" 17- "a refused one has come, too"
+is "$(items feed gaps | jq -r .missing)" 17- "a refused one has come, too"
 bills c 3 | send yibao --spool "$work/copy" --pub "$pub" - >/dev/null
 is "$(logged c)" "3 3" "an old copy of a spool, whose numbers came before, loses nothing"
 
@@ -76,10 +76,10 @@ ok $? "a subscription has its feed's rights"
 like "$(cat "$work/daemon.log")" 'msg="a gap" feed=医保局' "gaps are logged"
 stop_daemon KILL
 start_daemon
-like "$(shouwang gaps list)" "$(seq -s, 100 100 1000),1002-" "each is named, also after a crash"
+like "$(shouwang feed gaps)" "$(seq -s, 100 100 1000),1002-" "each is named, also after a crash"
 like "$(shouwang status)" "10 numbered events have not come" "status says so"
 is "$(metric 'feed_missing{feed="医保局"}')" 10 "and a metric"
-like "$(shouwang gaps drop /yibao)" "10 events count as lost" "until somebody gives them up"
+like "$(shouwang feed drop-gaps /yibao)" "10 events count as lost" "until somebody gives them up"
 wait_for gaps_are "0 10"
 ok $? "which is kept"
 

@@ -1,5 +1,5 @@
 #!/bin/bash
-# gateway-test.t - `gateways test` sends a trial message through the real profile, without a daemon
+# gateway-test.t - `gateway test` sends a trial message through the real profile, without a daemon
 # or a case, and prints the gateway's response with its meaning.
 . "$(dirname "$0")/lib.sh"
 
@@ -13,7 +13,7 @@ gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\
 write_config
 newest() { tail -1 "$work/sink.jsonl"; }
 
-out=$(shouwang gateways test sms 13800138001 2>&1)
+out=$(shouwang gateway test sms 13800138001 2>&1)
 is "$?" 0 "a message that the gateway takes"
 like "$out" "accepted" "which is reported"
 like "$(newest)" "13800138001" "it went to the phone"
@@ -21,13 +21,13 @@ like "$(newest)" "这是守望的测试短信" "and says what it is"
 out=$(shouwang gateway test gateway/sms "+86 138-0013-8001" 2>&1)
 is "$?" 0 "a phone as people write it"
 
-out=$(shouwang gateways test county 2>&1)
+out=$(shouwang gateway test county 2>&1)
 is "$?" 0 "a webhook needs no phone"
 is "$(newest | jq -r '.body | fromjson | .type')" test "and gets an event of its own type"
 
 while IFS='|' read -r mode expected; do
     sink_mode county "$mode"
-    out=$(shouwang gateways test county 2>&1)
+    out=$(shouwang gateway test county 2>&1)
     is "$?" 1 "$mode is no success"
     like "$out" "$expected" "and means"
 done <<END
@@ -35,27 +35,27 @@ error|HTTP 500
 busy|too fast
 gone|out of order
 END
-out=$(shouwang gateways test dead 13800138001 2>&1)
+out=$(shouwang gateway test dead 13800138001 2>&1)
 is "$?" 1 "a gateway that does not run"
 like "$out" "Couldn't connect" "with the reason"
-like "$(LANGUAGE=zh_CN shouwang gateways test dead 13800138001 2>&1)" "暂时发不出" "in Chinese"
+like "$(LANGUAGE=zh_CN shouwang gateway test dead 13800138001 2>&1)" "暂时发不出" "in Chinese"
 
 while IFS='|' read -r arguments expected; do
     # shellcheck disable=SC2086
-    out=$(shouwang gateways test $arguments 2>&1)
-    is "$?" 1 "gateways test $arguments"
+    out=$(shouwang gateway test $arguments 2>&1)
+    is "$?" 1 "gateway test $arguments"
     like "$out" "$expected" "says why"
 done <<END
 smss 13800138001|no gateway smss is configured; there is: sms, dead, county
 sms|to which phone?
 sms 1380013800|to which phone?
 END
-shouwang gateways test sms 13800138001 2>&1 | grep -q pw-of-kannel
+shouwang gateway test sms 13800138001 2>&1 | grep -q pw-of-kannel
 is $? 1 "the password is not shown"
 [ ! -e "$work/data/shouwang.db" ]
 ok $? "no database was made"
 
 start_daemon
-is "$(shouwang gateways list --json | jq -r .name | xargs)" "sms dead county" "the daemon reports their state"
+is "$(items gateway list | jq -r .name | xargs)" "sms dead county" "the daemon reports their state"
 stop_daemon
 done_testing

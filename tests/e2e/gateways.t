@@ -46,7 +46,7 @@ for name in good slow error hang busy dead; do
 done
 start_daemon
 ok $? "ready"
-shouwang import "$work/county"
+shouwang event import "$work/county"
 ok $? "six villages"
 
 for k in $(seq 1 30); do
@@ -54,7 +54,7 @@ for k in $(seq 1 30); do
         event "b$i-$k" medical.bill "household/H$i-$k" "{\"person\":\"P$i-$k\",\"kind\":\"inpatient\",\"self_paid\":6000}"
     done
 done >"$work/events.jsonl"
-shouwang publish "$work/events.jsonl"
+shouwang event publish "$work/events.jsonl"
 ok $? "180 alerts"
 is "$(status_of '[.county.open_cases, (.gateways[] | select(.name == "hang") | .accepted)] | join(" ")')" "180 0" \
     "scoring does not wait for gateways"
@@ -85,7 +85,7 @@ is "$(shouwang status | grep -c 'TAKES NO MESSAGES')" 0 "and no gateway is out o
 is "$(db 'select count(*) from message')" 180 "one message per alert"
 cat "$work/sink.jsonl" "$work/dead.jsonl" | jq -r '."webhook-id"' | sort -u >"$work/ids"
 is "$(wc -l <"$work/ids")" 180 "as many ids as messages"
-shouwang queue show --limit 1000 --json | jq -r .id | sort >"$work/ids.db"
+items message list --limit 1000 | jq -r .id | sort >"$work/ids.db"
 diff "$work/ids" "$work/ids.db" | head -5 | sed "s/^/# /"; cmp -s "$work/ids" "$work/ids.db"
 ok $? "the ids are the messages' own"
 repeats=$(cat "$work/sink.jsonl" "$work/dead.jsonl" | jq -r '."webhook-id" + " " + .body' | sort -u | wc -l)

@@ -6,9 +6,9 @@
 big_county 6000
 start_daemon
 first=$(jq -r .history.first_day "$work/county/expected.json")
-shouwang import --history --as-of "$first" "$work/county"
-shouwang publish --history --quiet "$work/county/history.jsonl"
-shouwang history end >/dev/null 2>&1
+shouwang event import --backfill --as-of "$first" "$work/county"
+shouwang event publish --backfill --quiet "$work/county/history.jsonl"
+shouwang event end-backfill >/dev/null 2>&1
 ok $? "the backfill was loaded"
 open=$(status_of .county.open_cases)
 echo "# ""$open cases are open"
@@ -16,11 +16,11 @@ test "$open" -gt 20
 ok $? "and left cases open"
 has_begun() { [ "$(db "select count(*) from step where text like '%轮到这一户%'")" -gt 0 ]; }
 wait_for has_begun
-is "$(shouwang storm list --json | wc -l) $(status_of .county.storms)" "0 0" "they are no storm"
+is "$(items storm list | wc -l) $(status_of .county.storms)" "0 0" "they are no storm"
 like "$(shouwang status)" "wait for their turn" "but a backlog"
 is "$(db "select max(n) from (select count(*) as n from step join cases using (number)
           where text like '%轮到这一户%' group by substr(area, 1, 9))")" 10 "of which a township gets ten a day"
-shouwang publish --quiet "$work/county/live.jsonl"
+shouwang event publish --quiet "$work/county/live.jsonl"
 all_sent() { [ "$(db "select count(*) from message where state <> 2")" = 0 ]; }
 wait_for all_sent
 ok $? "the day's texts are out"

@@ -8,11 +8,11 @@ big_county "$households"
 [ "$households" -lt 50000 ] || ulimit -Sv 1048576 # large runs only; sanitizers need far more
 start_daemon
 ulimit -Sv unlimited
-shouwang import "$work/county"
+shouwang event import "$work/county"
 is "$(status_of .county.households)" "$households" "a county of $households households"
 
 watch_health
-event h1 disaster.hail area/610999000000 '{"severity":5}' | shouwang publish -
+event h1 disaster.hail area/610999000000 '{"severity":5}' | shouwang event publish -
 ok $? "hail over all of it"
 wait_for all_notified
 is "$(unnotified)" 0 "of each of $(status_of .county.open_cases) cases a person is notified"

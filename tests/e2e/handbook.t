@@ -16,7 +16,7 @@ bill() { # bill HOUSEHOLD YUAN
 }
 says() { call_in mo "id=r$1&from=$1&text=$(jq -rn --arg t "$2" '$t | @uri')"; }
 are_sent() { # are_sent KIND N: N texts exist, and the gateway has received them all
-    shouwang queue show --json |
+    items message list |
         jq -se --arg kind "$1" --argjson n "$2" \
             'all(.fate == "accepted") and (map(select(.kind == $kind)) | length >= $n)'
 }
@@ -54,9 +54,9 @@ at "23 07:00"
 export LANGUAGE=zh_CN
 start_daemon
 {
-    shouwang import --as-of 2026-10-01 "$work/county"
-    for feed in 医保局 人社局 残联; do event "h$feed" feed.heartbeat "feed/$feed" '{}'; done | shouwang publish -
-    { bill 1 9000; bill 2 3500; bill 3 8000; bill 4 2500; bill 5 2400; } | shouwang publish -
+    shouwang event import --as-of 2026-10-01 "$work/county"
+    for feed in 医保局 人社局 残联; do event "h$feed" feed.heartbeat "feed/$feed" '{}'; done | shouwang event publish -
+    { bill 1 9000; bill 2 3500; bill 3 8000; bill 4 2500; bill 5 2400; } | shouwang event publish -
 } >/dev/null 2>&1
 at "23 08:01"
 wait_for are_sent question 1

@@ -25,7 +25,7 @@ is "$(db "select subject from trace where kind = 'viewed' and person = 'token/da
 
 is "$(ask "case/list?area=$town" | jq -c '.items[].causes[] | keys')" '["label","rule"]' \
     "a list of cases has no details of their causes"
-is "$(shouwang case list --area $town --json | jq '.causes[] | has("text")')" true "except on the server"
+is "$(items case list --area $town | jq '.causes[] | has("text")')" true "except on the server"
 
 is "$({
     ask 'case/list?area=cadre/13800138005'
@@ -34,7 +34,7 @@ is "$({
 } | grep -c C5)" 0 "no answer reveals whose name or phone number was given"
 is "$(ask case/list -G --data-urlencode area=大溪镇 | jq '.items[].case')" 100 "an area is still found by its name"
 
-like "$(ask 'silences?format=csv')" "SILENCE,STATE" "a list at its old path can be had as CSV"
+like "$(ask 'silence/list?format=csv')" "SILENCE,STATE" "a list can be had as CSV"
 
 cp "$SHOUWANG_CONFIG" "$work/good.yaml"
 echo 'oops: {password: hunter2' >>"$SHOUWANG_CONFIG"
@@ -50,10 +50,10 @@ before=$(ticks)
 is "$(ask silence/add -d "@$work/brackets" | jq .status) $(($(ticks) - before < 200))" "400 1" \
     "an id of many brackets does not stall the loop"
 
-event early house.lost household/H9 '{"cause":"flood","damage":"collapsed"}' | shouwang publish - >/dev/null 2>&1
-id=$(shouwang event pending --json | jq -r .handle)
+event early house.lost household/H9 '{"cause":"flood","damage":"collapsed"}' | shouwang event publish - >/dev/null 2>&1
+id=$(items event pending | jq -r .handle)
 shouwang event drop-pending "$id" "$id" --reason 重复 2>/dev/null
-is "$? $(shouwang event pending --json | wc -l)" "0 0" "an id that is given twice is dropped once"
+is "$? $(items event pending | wc -l)" "0 0" "an id that is given twice is dropped once"
 
 is "$(control -Z --parallel-immediate -w '%{http_code}\n' -o /dev/null \
     'http://localhost/api/v1/{workbench/map,silence/list}?format=json&=[1-8]' 2>/dev/null | grep -c '^000')" 0 \

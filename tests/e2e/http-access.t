@@ -13,10 +13,10 @@ printf '#!/bin/sh\nulimit -n 256\nexec "%s" "$@"\n' "${daemon:-$build/shouwangd}
 chmod +x "$work/few-descriptors"
 daemon=$work/few-descriptors
 start_daemon
-shouwang import "$work/county"
+shouwang event import "$work/county"
 event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}' |
-    shouwang publish -
-case_is() { [ "$(shouwang cases show 100 --json | jq -r .state)" = "$1" ]; }
+    shouwang event publish -
+case_is() { [ "$(shouwang case show 100 --format json | jq -r .state)" = "$1" ]; }
 wait_for case_is open
 ok $? "a case is open"
 base="http://127.0.0.1:$http_port"
@@ -39,7 +39,8 @@ ok $? "the case is as it was"
 for path in /-/healthy /-/ready /metrics /api/v1/status; do
     is "$(code "$base$path")" 200 "$path"
 done
-for path in explain?household=H100421 owners parked phones mismatches storms silences areas gateways; do
+for path in explain?household=H100421 household/unowned event/pending cadre/unreachable match/list \
+    storm/list silence/list register/codes gateway/setup; do
     is "$(code "$base/api/v1/$path")" 401 "not on the port without a token: $path"
 done
 is "$(code -X POST "$base/-/reload")" 404 "nor reload"
@@ -73,14 +74,14 @@ fi
 # ---- the control socket --------------------------------------------------------------------------
 is "$(stat -c %a "$work/data/control")" 660 "for the service's account and group"
 stop_daemon KILL
-like "$(shouwang reload 2>&1)" "$work/data/control: Connection refused" "after a crash the tool says that nobody is there"
+like "$(shouwang rules reload 2>&1)" "$work/data/control: Connection refused" "after a crash the tool says that nobody is there"
 start_daemon
-shouwang reload >/dev/null
+shouwang rules reload >/dev/null
 ok $? "and the next daemon takes the place of the dead one"
 if [ "$(id -u)" = 0 ]; then
     chmod 755 "$work" "$work/data"
     chmod 644 "$SHOUWANG_CONFIG"
-    out=$(setpriv --reuid 65534 --regid 65534 --clear-groups "$build/shouwang" reload 2>&1)
+    out=$(setpriv --reuid 65534 --regid 65534 --clear-groups "$build/shouwang" rules reload 2>&1)
     is $? 1 "another account may not reload"
     like "$out" "$work/data/control is for the service's account and its group only" "and hears why"
 else
@@ -119,7 +120,7 @@ ok $? "which moves the case"
 asked() { grep -c cgi-bin/sendsms "$work/sink.jsonl"; }
 before=$(asked)
 event b2 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":50000}' |
-    shouwang publish -
+    shouwang event publish -
 more() { [ "$(asked)" -gt "$before" ]; }
 wait_for more
 ok $? "and gateways are reached, with 256 descriptors for all"

@@ -111,25 +111,25 @@ echo "<a xmlns:p='$(printf %0100000d 0)' $(seq -f "p:a%g=''" 3000)/>" | cap >/de
 ok $(($(peak) - before > 100)) "a long namespace is not copied for each attribute"
 like "$(cap <<<"${first//Extreme/Unknown}")" '400 CAP: <severity> must be Extreme|Severe|Moderate|Minor, not "Unknown"' "a word that means nothing"
 is "$(alert 08 Update "" "$(info Minor 610999)" | cap)" "202 2" "an Update of nothing counts"
-to_review() { shouwang warnings list --json | jq -r '[.warning, .why] | join(":")' | xargs; }
+to_review() { items warning list | jq -r '[.warning, .why] | join(":")' | xargs; }
 is "$(to_review)" "2:unmatched 1:unmatched" "and is listed, like the Cancel that came too early"
-shouwang warnings done 1 --by 李主任 --reason 问过气象台 2>>"$work/publish.log"
+shouwang warning close 1 --by 李主任 --reason 问过气象台 2>>"$work/publish.log"
 is "$(to_review)" 2:unmatched "until somebody has reviewed it"
 is "$(alert 10 Cancel 08 | cap yibao) $(to_review)" "403 0 2:unmatched" "a department without weather cancels nothing"
 like "$(cap <<<"${first/<alert/<!DOCTYPE a [<!ENTITY x SYSTEM 'file:///etc/passwd'>]><alert}")" "400 XML, line 1: a DOCTYPE" "no entities"
-like "$(shouwang rejected list --feed 气象局 --limit 1 --json)" "<msgType>Alert" "a refused alert is kept"
+like "$(shouwang event show "$(items event rejected --feed 气象局 --limit 1 | jq .number)" --format json)" "<msgType>Alert" "a refused alert is kept"
 
 # ---- where to resume sending ---------------------------------------------------------------------
 last() { curl -s -H 'Authorization: Bearer yibao' "$url/last?source=$1" | jq -rc "$2"; }
 for n in 1 3; do bill s$n outpatient ",\"sequence\":\"$n\""; done | batch | post yibao >/dev/null
 is "$(last yibao '[.restored, .missing]') $(last qixiang .status)" '[null,"2,4-"] 403' "a feed learns what is missing of its own"
 mkdir "$work/backups"
-shouwang backup "$work/backups" >"$work/backup.log" 2>&1
+shouwang db backup "$work/backups" >"$work/backup.log" 2>&1
 bill lost | post yibao >/dev/null
 answered=$(date +%s)
 stop_daemon
 is $daemon_status 0 "the daemon ends cleanly"
-shouwang restore "$work/backups" >>"$work/backup.log" 2>&1
+shouwang db restore "$work/backups" >>"$work/backup.log" 2>&1
 start_daemon
 [ "$(date -d "$(last yibao .send_again_from)" +%s)" -le "$answered" ]
 ok $? "after a restore it is given a time before what was lost"

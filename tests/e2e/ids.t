@@ -16,16 +16,16 @@ END
 printf 'id,household,name\nP1,13012300001,张三\n13012300009,13012300002,李四\n' >"$work/county/persons.csv"
 start_daemon
 ok $? "the daemon runs"
-shouwang import "$work/county" >"$work/output.txt" 2>&1
+shouwang event import "$work/county" >"$work/output.txt" 2>&1
 ok $? "households with such ids"
 {
     event b1 medical.bill household/13012300001 '{"person":"P1","kind":"inpatient","self_paid":9000}'
     event b2 medical.bill person/P1 '{"kind":"inpatient","self_paid":10}'
     event 13012388888 medical.bill household/13012300002 '{"person":"13012300009","kind":"inpatient","self_paid":30000}'
     event b4 registry.household household/13012300004 '{"area":"130123101201","from":"13012300001"}'
-} | shouwang publish - >>"$work/output.txt" 2>&1
+} | shouwang event publish - >>"$work/output.txt" 2>&1
 ok $? "are found by them"
-is "$(shouwang cases list --json | jq -r .household | sort | xargs)" "13012300001 13012300002" "and shown by them"
+is "$(items case list | jq -r .household | sort | xargs)" "13012300001 13012300002" "and shown by them"
 like "$(shouwang explain 13012300001)" "13012300001" "and asked for by them"
 { db "select body from event"; db "select * from cases"; } >>"$work/output.txt"
 # The operator may read the head's name, whatever it contains.
@@ -34,7 +34,7 @@ for number in 13012399999 13812300003 13012388888 13012300009; do
     is "$(grep -c "$number" "$work/output.txt")" 0 "$number, which is none, is nowhere"
 done
 event m1 medical.bill household/13012300001 '{"person":"P1","kind":"inpatient","self_paid":13800138000.50}' |
-    shouwang publish - >"$work/output.txt" 2>&1
+    shouwang event publish - >"$work/output.txt" 2>&1
 like "$(cat "$work/output.txt")" "self_paid must be an amount in yuan" "an amount as long as a phone is refused by its field"
 like "$(cat "$work/output.txt")" "an amount has ten digits at most" "with the reason"
 stop_daemon

@@ -12,7 +12,7 @@ echo "inbox: inbox" >>"$SHOUWANG_CONFIG"
 small_county
 printf 'id,household,name,idno\nP1,H100421,张三,11010519491231002X\nP2,H100422,李四,440524188001010014\n' >"$work/county/persons.csv"
 clock_at "2026-11-23 09:00"
-start_daemon && shouwang import --quiet "$work/county" 2>"$work/setup.log"
+start_daemon && shouwang event import --quiet "$work/county" 2>"$work/setup.log"
 ok $? "a county"
 
 inbox=$work/inbox
@@ -111,7 +111,7 @@ rm "$inbox"/医保局/{soft,hard,pipe}.csv "$inbox/乡镇" "$inbox/银行/report
 
 ln -s "$work/data/shouwang.key" "$work/.医保局1.csv.rejected.csv.new"
 bills R >"$work/医保局1.csv"
-shouwang import "$work/医保局1.csv" 2>/dev/null
+shouwang event import "$work/医保局1.csv" 2>/dev/null
 is "$(sha256sum <"$work/data/shouwang.key")" "$key" "nor does a link beside a file that the operator imports"
 rm "$work"/医保局1.csv*
 
@@ -158,7 +158,7 @@ becomes 0 "an erasure deletes them" kept '*.[fr][ie][lf]*'
 is "$(shouwang upload show "$(upload 十一月.csv .upload)" --format json | jq -c '[.stored, .refusals]')" "[2,[]]" \
     "and the reasons that quote cells, but not the counts"
 bills H >"$work/医保局2.csv"
-shouwang import "$work/医保局2.csv" 2>/dev/null
+shouwang event import "$work/医保局2.csv" 2>/dev/null
 is "$(kept '*.file')" 1 "a later file is kept"
 clock_at "2026-12-25 09:00"
 becomes 0 "until it expires" kept '*.*'

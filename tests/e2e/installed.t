@@ -57,7 +57,7 @@ while IFS='|' read -r typed expected; do
     is "$?$(echo "$out" | head -1)" "2shouwang: there is no command $expected (see shouwang help)" "shouwang $typed"
 done <<END
 casse list|casse list; did you mean case list?
-statsu --json|statsu; did you mean status?
+statsu --format json|statsu; did you mean status?
 explian H100421|explian; did you mean explain?
 cases shwo 100|cases shwo; did you mean case show?
 show case 100|show case; did you mean case show?
@@ -78,7 +78,7 @@ write_config
 echo 'dat: x' >"$work/bad.yaml"
 is "$(as_service "$build/shouwangd" --config "$work/bad.yaml")" "" "a configuration that is refused is reported as an error"
 like "$(cat "$work/journal")" "<3>$work/bad.yaml:1:1: error:" "with the place"
-is "$(as_service "$build/shouwang" import --watch /dev/null/x)" "" "and so is a folder that cannot be watched"
+is "$(as_service "$build/shouwang" event import --watch /dev/null/x)" "" "and so is a folder that cannot be watched"
 like "$(cat "$work/journal")" "<3>shouwang: " "by the tool"
 like "$("$build/shouwangd" --config "$work/bad.yaml" 2>&1)" "$work/bad.yaml:1:1: error:" "by hand there is none"
 

@@ -99,7 +99,7 @@ static struct sw_gateways *make_gateways(const char *with_password)
     return g;
 }
 
-/* Adds the output of `gateways setup` to Kannel's configuration, as an administrator would. */
+/* Adds the output of `gateway setup` to Kannel's configuration, as an administrator would. */
 static bool configure_kannel(void)
 {
     struct sw_arena arena = {0};

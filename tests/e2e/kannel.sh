@@ -3,7 +3,7 @@
 # end-to-end tests and demonstrations.
 #
 #   kannel.sh start DIR              with KANNEL_SMPP=PORT, the carrier is an SMPP server there
-#   kannel.sh setup DIR LINE         adds LINE, as printed by `shouwang gateways setup`, to the
+#   kannel.sh setup DIR LINE         adds LINE, as printed by `shouwang gateway setup`, to the
 #                                    configuration; replies are forwarded from then on
 #   kannel.sh inbox DIR              prints the received texts: number, tab, text
 #   kannel.sh reply DIR NUMBER TEXT  sends a reply from a phone

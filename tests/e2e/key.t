@@ -11,10 +11,10 @@ key=$work/data/shouwang.key
 base=$work/data/shouwang.db
 start_daemon
 ok $? "the daemon runs"
-shouwang import "$work/county"
+shouwang event import "$work/county"
 bill='{"kind":"inpatient","self_paid":90000}'
-event a1 medical.bill person-idno/11010519491231002X "$bill" | shouwang publish -
-is "$(shouwang cases list --json | jq -r .household)" H100421 "somebody is found by number"
+event a1 medical.bill person-idno/11010519491231002X "$bill" | shouwang event publish -
+is "$(items case list | jq -r .household)" H100421 "somebody is found by number"
 
 is "$(stat -c '%a %s' "$key")" "600 33" "the first start makes the key's file, for nobody else to read"
 meta() { db "select group_concat(name, ' ') from (select name from meta where name <> 'record_before' order by name)"; }
@@ -25,14 +25,14 @@ places() { # lists the files that hold the key, as bytes or as text
             print "$_ " if index($t, $raw) >= 0 || index($t, $hex) >= 0 }' "$(cat "$key")" "$@"
 }
 is "$(places "$work"/data/shouwang* "$work/daemon.log")" "$key " "nor is it in the WAL or the log"
-shouwang verify --log >/dev/null
+shouwang db verify --log >/dev/null
 ok $? "the log is read once more with it"
 shouwang rules preview "$work/rules" >/dev/null
 ok $? "so is what other rules would bring"
 sqlite3 "$base" ".backup $work/copy.db"
-shouwang verify --log --key-file "$key" "$work/copy.db" >/dev/null
+shouwang db verify --log --key-file "$key" "$work/copy.db" >/dev/null
 ok $? "that of a copy, too"
-out=$(shouwang verify --log --key-file "$work/none" "$work/copy.db" 2>&1)
+out=$(shouwang db verify --log --key-file "$work/none" "$work/copy.db" 2>&1)
 like "$out" "none is missing" "not without it"
 before=$(status_of '.county | del(.judged)')
 stop_daemon
@@ -47,7 +47,7 @@ again() { # again NAME: checks that the daemon starts with its previous state
     rm -f "$work"/data/*.snapshot
     start_daemon
     is "$(status_of '.county | del(.judged)')" "$before" "$1"
-    event a1 medical.bill person-idno/11010519491231002X "$bill" | timeout "$patience" "$build/shouwang" publish - >"$work/again.txt" 2>&1
+    event a1 medical.bill person-idno/11010519491231002X "$bill" | timeout "$patience" "$build/shouwang" event publish - >"$work/again.txt" 2>&1
     is "$(status_of '.county | del(.judged)')" "$before" "and whom the numbers mean"
     stop_daemon
 }

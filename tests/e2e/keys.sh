@@ -1,7 +1,7 @@
 # keys.sh - a county whose departments publish to the CURVE-secured endpoint. Source after lib.sh.
 
 # key NAME: prints the public key, creating the pair if needed
-key() { shouwang keygen "$work/$1.key" 2>/dev/null; }
+key() { shouwang feed keygen "$work/$1.key" 2>/dev/null; }
 
 # secure_config [YAML]: gives the feed 医保局 the key yibao, and appends YAML under intake: feeds:.
 secure_config() {
@@ -24,7 +24,7 @@ END
 }
 
 publisher() { # publisher KEY ARGUMENT…: replaces the calling shell (exec)
-    run "$build/shouwang" publish --endpoint "$secure" --key "$work/$1.key" --server-key "$server_key" "${@:2}"
+    run "$build/shouwang" event publish --endpoint "$secure" --key "$work/$1.key" --server-key "$server_key" "${@:2}"
 }
 send() { (publisher "$@" 2>&1); }
 metric() { curl -fs "http://127.0.0.1:$http_port/metrics" | awk -v m="shouwang_$1" '$1 == m { print $2 }'; }

@@ -156,12 +156,16 @@ stop_daemon() { # stop_daemon [SIGNAL]: returns the daemon's exit status
 }
 
 shouwang() { (run "$build/shouwang" "$@"); }
+items() { # items COMMAND…: prints each row of a list as one line of JSON
+    shouwang "$@" --format json | jq -c '.items[]'
+    return "${PIPESTATUS[0]}"
+}
 # ending_code [ACTIVATION]: prints the code for --end-cases, empty if no orange or red case would close.
-ending_code() { shouwang rules preview --json "$@" 2>/dev/null | jq -r .ending.code; }
+ending_code() { shouwang rules preview --format json "$@" 2>/dev/null | jq -r .ending.code; }
 status_of() { curl -fs "http://127.0.0.1:$http_port/api/v1/status" | jq -r "$1"; } # status_of .path
 control() { curl -s --unix-socket "$work/data/control" "$@"; }
 in_url() { # in_url dlr|mo: prints the callback URL of gateway sms for delivery reports or replies
-    token=$(shouwang gateways setup | sed -n 's,^get-url = .*/in/sms/mo/\([^?]*\).*,\1,p')
+    token=$(shouwang gateway setup | sed -n 's,^get-url = .*/in/sms/mo/\([^?]*\).*,\1,p')
     echo "http://127.0.0.1:$http_port/in/sms/$1/$token"
 }
 call_in() { curl -fs "$(in_url "$1")?$2" >/dev/null; } # call_in dlr|mo QUERY
@@ -200,7 +204,7 @@ gateways:
     params: {base: "$KANNEL_SEND", username: "$KANNEL_USER", sender: "$KANNEL_SENDER", our_base: "http://127.0.0.1:$http_port"}
     secrets: {password_file: password}
 END
-    start_daemon && "$top/tests/e2e/kannel.sh" setup "$work/kannel" "$(shouwang gateways setup)"
+    start_daemon && "$top/tests/e2e/kannel.sh" setup "$work/kannel" "$(shouwang gateway setup)"
 }
 inbox() { "$top/tests/e2e/kannel.sh" inbox "$work/kannel" | grep "^$1" | cut -f2; } # inbox PHONE
 # has_text PHONE SUBSTRING

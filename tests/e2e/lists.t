@@ -6,24 +6,24 @@
 write_config
 small_county
 start_daemon
-shouwang import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
+shouwang event import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
 event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}' |
-    shouwang publish -
-case_there() { [ -n "$(shouwang cases list --json)" ]; }
+    shouwang event publish -
+case_there() { [ -n "$(items case list)" ]; }
 wait_for case_there
 ok $? "a case"
 shouwang case act 100 needs_help --by C2 >/dev/null 2>&1
 { # creates a visit task
     event r1 registry.household household/H100422 '{"kind":"out"}'
     event r2 feed.heartbeat feed/乡镇 '{}'
-} | shouwang publish -
-task_there() { [ -n "$(shouwang tasks list --rule visit_former --json)" ]; }
+} | shouwang event publish -
+task_there() { [ -n "$(items task list --rule visit_former)" ]; }
 wait_for task_there
 ok $? "a task"
 stop_daemon
 
 # ---- persons by id and name, without the daemon --------------------------------------------------
-out=$(shouwang cases show 100)
+out=$(shouwang case show 100)
 like "$out" "owner C1 王干部; opened" "whose the case is"
 like "$out" "C2 赵队长" "who acted"
 like "$(shouwang case proof 100)" "（C2 赵队长）" "and on the paper"
@@ -37,72 +37,72 @@ refused() { # refused NAME WANT WORD…: expects exit code 1 and a list of the v
     is $? 1 "$name"
     like "$out" "$want" "$name: and says what there is"
 }
-refused "a state" "--state: there is no foo; there is open (待核实), acknowledged" cases list --state foo
-refused "an outcome" "--outcome: there is no foo; there is needs_help (需帮扶), helped" cases list --outcome foo
-refused "a level" "--level: there is no purple; there is none, yellow, orange, red" cases list --level purple
-refused "nearly a level" "did you mean orange?" cases list --level oragne
-refused "an area" '"12x" is no area' cases list --area 12x
-refused "a delivery status" "--status: there is no foo; there is accepted" queue show --fate foo
-refused "an area of figures" '"石桥村" is no area' figures --area 石桥村
-out=$(shouwang figures --from 2026-05 --until 2026-04 2>&1)
+refused "a state" "--state: there is no foo; there is open (待核实), acknowledged" case list --state foo
+refused "an outcome" "--outcome: there is no foo; there is needs_help (需帮扶), helped" case list --outcome foo
+refused "a level" "--level: there is no purple; there is none, yellow, orange, red" case list --level purple
+refused "nearly a level" "did you mean orange?" case list --level oragne
+refused "an area" '"12x" is no area' case list --area 12x
+refused "a delivery status" "--status: there is no foo; there is accepted" message list --status foo
+refused "an area of figures" '"石桥村" is no area' report stats --area 石桥村
+out=$(shouwang report stats --from 2026-05 --until 2026-04 2>&1)
 is $? 2 "a period that ends before it begins"
 like "$out" "--from 2026-05 is after --until 2026-04" "and says so"
-out=$(shouwang figures --from 2026-13 2>&1)
+out=$(shouwang report stats --from 2026-13 2>&1)
 is $? 2 "no month"
 like "$out" 'expected a month such as 2026-11, not "2026-13"' "and says so"
-is "$(shouwang figures --by rule --csv | head -c 8 | od -An -tx1 | tr -d ' \n')" "efbbbf72756c652c" \
+is "$(shouwang report stats --group-by rule --format csv | head -c 8 | od -An -tx1 | tr -d ' \n')" "efbbbf72756c652c" \
     "CSV figures are marked as UTF-8"
-is "$(shouwang cases list --state visited --level orange --area 610999 --json 2>/dev/null | jq .case)" 100 "right words"
-is "$(shouwang cases list --outcome 需帮扶 --json | jq .case)" 100 "by its outcome, as the list shows it"
-is "$(shouwang cases list --outcome not_true --json 2>&1)" "" "and not by another"
-like "$(shouwang cases list --area 123 2>&1)" "no such case in an area whose code begins with 123" \
+is "$(items case list --state visited --level orange --area 610999 2>/dev/null | jq .case)" 100 "right words"
+is "$(items case list --outcome 需帮扶 | jq .case)" 100 "by its outcome, as the list shows it"
+is "$(items case list --outcome not_true 2>&1)" "" "and not by another"
+like "$(shouwang case list --area 123 2>&1)" "no such case in an area whose code begins with 123" \
     "a code nobody lives under"
-like "$(shouwang cases list --owner G99999 2>&1)" "no such case of an owner G99999" "a cadre nobody knows"
+like "$(shouwang case list --owner G99999 2>&1)" "no such case of an owner G99999" "a cadre nobody knows"
 mv "$work/rules" "$work/away"
-shouwang cases list --state foo >/dev/null 2>&1
+shouwang case list --state foo >/dev/null 2>&1
 is $? 0 "without rules nobody knows better"
 mv "$work/away" "$work/rules"
 
 # ---- households, with the county's chosen columns ------------------------------------------------
-like "$(shouwang households list)" "H100421" "households"
-is "$(shouwang households list --json | jq -r 'select(.household == "H100421") | .town + .village + .level')" \
+like "$(shouwang household list)" "H100421" "households"
+is "$(items household list | jq -r 'select(.household == "H100421") | .town + .village + .level')" \
     "大溪镇石桥村橙色" "where they live and where they stand"
-is "$(shouwang households list --monitored --csv | wc -l)" 1 "nobody is monitored, so the roll has its titles alone"
+is "$(shouwang household list --monitored --format csv | wc -l)" 1 "nobody is monitored, so the roll has its titles alone"
 printf '县,户,人口\n平川县,{{household}},{{ members_n }}\n' >"$work/rules/roll.csv"
-is "$(shouwang households list --csv | grep H100421 | tr -d '\r')" "平川县,H100421,4" "in its own columns"
+is "$(shouwang household list --format csv | grep H100421 | tr -d '\r')" "平川县,H100421,4" "in its own columns"
 printf '户,人口\n{{household}},{{how_many}}\n' >"$work/rules/roll.csv"
-like "$(shouwang households list --csv 2>&1)" "roll.csv: nothing is called how_many" "a column of nothing"
+like "$(shouwang household list --format csv 2>&1)" "roll.csv: nothing is called how_many" "a column of nothing"
 printf '户\n{{household}},{{town}}\n' >"$work/rules/roll.csv"
-like "$(shouwang households list 2>&1)" "roll.csv: one line of titles, and one" "one title for two"
+like "$(shouwang household list 2>&1)" "roll.csv: one line of titles, and one" "one title for two"
 
 # ---- tasks, for one village and grouped by village -----------------------------------------------
-is "$(shouwang tasks list --area 610999101201 --rule 已脱贫户该走访了 --csv | cut -d, -f2- | tr -d '\r')" \
+is "$(shouwang task list --area 610999101201 --rule 已脱贫户该走访了 --format csv | cut -d, -f2- | tr -d '\r')" \
     "TOWN,VILLAGE,NAME,HOUSEHOLD,OWNER,RULE,TEXT
 大溪镇,石桥村,李四,H100422,王干部,visit_former,已脱贫户满365天没有人走访或打电话" "whom to visit in a village"
-is "$(shouwang tasks list --area 610999102 --json)" "" "nobody in another town"
-is "$(shouwang tasks list --limit 1 --json | wc -l)" 1 "no more than were asked for"
-is "$(shouwang tasks areas --rule visit_former --csv | tail -1 | tr -d '\r')" \
+is "$(items task list --area 610999102)" "" "nobody in another town"
+is "$(items task list --limit 1 | wc -l)" 1 "no more than were asked for"
+is "$(shouwang task summary --rule visit_former --format csv | tail -1 | tr -d '\r')" \
     "大溪镇,石桥村,已脱贫户该走访了,1" "how many by village"
 
 # ---- times ---------------------------------------------------------------------------------------
-opened=$(shouwang cases list --json | jq '.opened_us / 1000000 | floor')
+opened=$(items case list | jq '.opened_us / 1000000 | floor')
 for zone in UTC America/New_York; do
-    like "$(TZ=$zone shouwang cases list)" "$(TZ=Asia/Shanghai date -d "@$opened" '+%F %T')" \
+    like "$(TZ=$zone shouwang case list)" "$(TZ=Asia/Shanghai date -d "@$opened" '+%F %T')" \
         "the county's time on a machine in $zone"
     like "$(TZ=$zone shouwang case proof 100)" "$(TZ=Asia/Shanghai date -d "@$opened" '+%F %T')" \
         "and on the paper"
 done
 sed -i 's|^timezone:.*|timezone: "-03:30"|' "$work/rules/schema.yaml"
-like "$(shouwang cases show 100)" "$(TZ=UTC+03:30 date -d "@$opened" '+%F %T')" "of another county"
+like "$(shouwang case show 100)" "$(TZ=UTC+03:30 date -d "@$opened" '+%F %T')" "of another county"
 mv "$work/rules" "$work/away"
-like "$(TZ=America/New_York shouwang cases list)" "$(TZ=America/New_York date -d "@$opened" '+%F %T')" \
+like "$(TZ=America/New_York shouwang case list)" "$(TZ=America/New_York date -d "@$opened" '+%F %T')" \
     "the machine's without rules"
 mv "$work/away" "$work/rules"
 
 # ---- the workflow table --------------------------------------------------------------------------
 sed -i 's/{label: 属实待帮扶, role: cadre, deadline: {days: 10, levels/{label: 属实待帮扶, role: cadre, deadline: {work_hours: 6, levels/' \
     "$work/rules/cases.yaml"
-out=$(shouwang case states)
+out=$(shouwang rules export workflow)
 like "$out" "visited 属实待帮扶（帮扶责任人，黄色6个工作小时、橙色6个工作小时、红色2个工作日）" "roles and times in words"
 like "$out" "clearance 拟解除（提出人以外的人，" "who it is not, too"
 
@@ -121,12 +121,12 @@ is "$(shouwang frobnicate 2>&1)" "shouwang: there is no command frobnicate (see 
 shouwang case proof 100 >"$work/proof.txt"
 for part in 90 50 3; do # percent
     head -c $(($(stat -c %s "$work/proof.txt") * part / 100)) "$work/proof.txt" >"$work/cut.txt"
-    out=$(shouwang verify "$work/cut.txt" 2>&1)
+    out=$(shouwang db verify "$work/cut.txt" 2>&1)
     is $? 1 "a proof cut off after $part percent"
     like "$out" "its end is missing" "and says so"
 done
-like "$(LANGUAGE=zh_CN shouwang verify "$work/cut.txt" 2>&1)" "缺了后面" "in Chinese"
+like "$(LANGUAGE=zh_CN shouwang db verify "$work/cut.txt" 2>&1)" "缺了后面" "in Chinese"
 sed '$s/,"/"/' "$work/proof.txt" >"$work/spoilt.txt"
-like "$(shouwang verify "$work/spoilt.txt" 2>&1)" "was changed and cannot be read" "one that was changed is distinguished"
-like "$(shouwang verify "$SHOUWANG_CONFIG" 2>&1)" "neither a database nor a proof" "and another file"
+like "$(shouwang db verify "$work/spoilt.txt" 2>&1)" "was changed and cannot be read" "one that was changed is distinguished"
+like "$(shouwang db verify "$SHOUWANG_CONFIG" 2>&1)" "neither a database nor a proof" "and another file"
 done_testing

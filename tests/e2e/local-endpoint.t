@@ -1,6 +1,6 @@
 #!/bin/bash
 # Tests access to the local endpoint. A Unix socket admits the members of one group, which can read
-# none of our other files. A TCP port admits any client, and check config warns about that.
+# none of our other files. A TCP port admits any client, and config check warns about that.
 . "$(dirname "$0")/lib.sh"
 
 group=$(id -Gn | tr ' ' '\n' | tail -1)
@@ -15,11 +15,11 @@ listen() { # listen ADDRESS GROUP
 bill='{"person":"P1","kind":"inpatient","self_paid":60}'
 
 # ---- a port --------------------------------------------------------------------------------------
-like "$(shouwang check config)" "anyone who can reach tcp://127.0.0.1:$router_port can report as any department" \
-    "a port lets in anybody, says check config"
-with() { # with KEY ADDRESS: prints the output of check config for that setting
+like "$(shouwang config check)" "anyone who can reach tcp://127.0.0.1:$router_port can report as any department" \
+    "a port lets in anybody, says config check"
+with() { # with KEY ADDRESS: prints the output of config check for that setting
     sed "s#$1: \[[^]]*#$1: [\"$2\"#" "$SHOUWANG_CONFIG" >"$work/other.yaml"
-    shouwang --config "$work/other.yaml" check config
+    shouwang --config "$work/other.yaml" config check
 }
 like "$(with pub tcp://127.0.0.1:7702)" "anyone who can reach tcp://127.0.0.1:7702 can hear" "also where cases are published"
 for key in router pub; do
@@ -34,7 +34,7 @@ stop_daemon
 
 # ---- a group that does not exist -----------------------------------------------------------------
 listen "ipc://$sockets/events" nobody-knows
-out=$(shouwang check config)
+out=$(shouwang config check)
 is $? 1 "a group that is missing is a mistake"
 like "$out" "there is no group nobody-knows; make it" "with what to do"
 timeout "$patience" "$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>"$work/refused.log"
@@ -43,13 +43,13 @@ like "$(cat "$work/refused.log")" "there is no group nobody-knows" "and says so"
 
 # ---- a socket in a folder ------------------------------------------------------------------------
 listen "ipc://$sockets/events" "$group"
-case $(shouwang check config) in *whoever*) ok 1 "nothing to warn of" ;; *) ok 0 "nothing to warn of" ;; esac
+case $(shouwang config check) in *whoever*) ok 1 "nothing to warn of" ;; *) ok 0 "nothing to warn of" ;; esac
 umask 077
 start_daemon
 umask 022
 is "$(stat -c '%a %G' "$sockets/events")" "660 $group" "the socket is for us and the group, whatever the umask"
-like "$(shouwang import "$work/county" 2>&1)" "13 stored" "import finds it"
-like "$(event b1 medical.bill household/H100421 "$bill" | shouwang publish - 2>&1)" "1 stored" "so does publish"
+like "$(shouwang event import "$work/county" 2>&1)" "13 stored" "import finds it"
+like "$(event b1 medical.bill household/H100421 "$bill" | shouwang event publish - 2>&1)" "1 stored" "so does publish"
 
 as() { # as GROUP COMMAND…: runs the command as an account with only this group
     setpriv --reuid 65533 --regid "$1" --clear-groups "${@:2}" 2>&1
@@ -57,7 +57,7 @@ as() { # as GROUP COMMAND…: runs the command as an account with only this grou
 if [ "$(id -u)" -eq 0 ] && command -v setpriv >/dev/null; then
     cp "$build/shouwang" "$sockets/"
     event b2 medical.bill household/H100421 "$bill" >"$sockets/event"
-    send() { as "$1" "$sockets/shouwang" publish --endpoint "ipc://$sockets/events" "$sockets/event"; }
+    send() { as "$1" "$sockets/shouwang" event publish --endpoint "ipc://$sockets/events" "$sockets/event"; }
     like "$(send 65533)" "this user may not send events" "a stranger is refused at once"
     like "$(send "$group")" "1 stored" "a member sends"
     chmod 755 "$work"

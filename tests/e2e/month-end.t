@@ -8,10 +8,10 @@ bills=${BILLS:-20000}
 
 big_county "$households"
 start_daemon
-shouwang import "$work/county"
+shouwang event import "$work/county"
 sink_mode sms hang
 sink_mode team hang
-event h1 disaster.hail area/610999000000 '{"severity":5}' | shouwang publish -
+event h1 disaster.hail area/610999000000 '{"severity":5}' | shouwang event publish -
 is_sent() { [ "$(status_of .county.judging)" = false ] && [ "$(db "select count(*) from message")" -gt 0 ]; }
 wait_for is_sent
 ok $? "messages are on their way to gateways that hang"
@@ -26,7 +26,7 @@ rules:
     score: 20
     message: "{{hh.members_n}}口人"
 END
-shouwang reload --release --by 李主任 --reason 演练 >/dev/null 2>&1
+shouwang rules reload --release --by 李主任 --reason 演练 >/dev/null 2>&1
 is_held() { [ "$(status_of '.county | .storms == 1 and (.judging | not)')" = true ]; }
 wait_for is_held
 ok $? "a rule that means everybody is held as a storm"
@@ -42,7 +42,7 @@ awk -F, -v bills="$bills" -v day="$(county_date +%F)" 'NR > 1 { person[n++] = $1
     "$work/county/persons.csv" >"$work/bills"
 watch_health
 begun=${EPOCHREALTIME/./}
-shouwang publish --quiet "$work/bills"
+shouwang event publish --quiet "$work/bills"
 is $? 0 "$bills bills are taken"
 echo "# $((bills * 1000000 / (${EPOCHREALTIME/./} - begun))) a second"
 ask_health

@@ -10,18 +10,18 @@ pages_config() { # pages_config [MORE KEYS]
 }
 
 house_lost() { # house_lost HOUSEHOLD
-    event "lost-$1" house.lost "household/$1" '{"cause":"flood","damage":"collapsed"}' | shouwang publish - >/dev/null 2>&1
+    event "lost-$1" house.lost "household/$1" '{"cause":"flood","damage":"collapsed"}' | shouwang event publish - >/dev/null 2>&1
 }
 
 pages_county() {
     small_county
-    shouwang import "$work/county" >/dev/null 2>&1
+    shouwang event import "$work/county" >/dev/null 2>&1
     house_lost H100421
 }
 
 log_in() { # log_in CADRE PHONE
     local code
-    code=$(shouwang login "$1" | grep -oP '\b\d{6}\b')
+    code=$(shouwang cadre login-code "$1" | grep -oP '\b\d{6}\b')
     curl -s -o /dev/null -c "$work/$1.cookies" -d "phone=$2&code=$code" "$pages/login"
     curl -s -b "$work/$1.cookies" "$pages/my" | grep -oP 'data-token="\K\w+' >"$work/$1.token"
 }

@@ -10,15 +10,15 @@ ok $? "the daemon runs"
 # One household id looks like a message id, and others look like case numbers.
 printf 'id,area,name,kind,members_n\n610999110207-0002,610999101201,王五,none,3\n101,610999101201,赵六,none,2\n3,610999101201,钱七,none,2\n' \
     >"$work/county/households-2.csv"
-shouwang import "$work/county"
+shouwang event import "$work/county"
 {
     event 1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":30000}'
     event 2 accident.report household/H100422 '{"person":"P2","outcome":"death"}'
     event 3 medical.bill person/P9 '{"kind":"inpatient","self_paid":30000}'
-} | shouwang publish -
+} | shouwang event publish -
 shouwang silence add --area 610999101201 --until "$(county_date -d '5 days' +%F)" --reason x --by C1
-message=$(shouwang queue show --case 100 --json | jq -r .id | tail -1)
-pending=$(shouwang parked list --json | jq -r .handle)
+message=$(items message list --case 100 | jq -r .id | tail -1)
+pending=$(items event pending | jq -r .handle)
 
 # The way an id is pasted must not change a command's output.
 same() { # same COMMAND ID PASTED…: the word ID in the command is replaced by each form
@@ -32,75 +32,75 @@ same() { # same COMMAND ID PASTED…: the word ID in the command is replaced by 
     done
     is "$bad" "" "$command: $id"
 }
-same "cases show ID" 100 "case/100" "case 100" "个案 100" "个案100" "编号100" "个案１００" "（100）" "[100]" "“100”" \
+same "case show ID" 100 "case/100" "case 100" "个案 100" "个案100" "编号100" "个案１００" "（100）" "[100]" "“100”" \
     "'100'" " 100，" "(100" "100。" "#100" "case／１００"
 same "why ID" H100421 "household/H100421" "(household/H100421)" "《H100421》" "【H100421】" "H100421)" "Ｈ１００４２１"
 
 # Names are accepted as lists and messages print them. An ambiguous name lists the candidates.
-for verb in "cases list" "figures --by village" "silence add --until 2020-01-01 --reason x --by C1 --preview"; do
+for verb in "case list" "report stats --group-by village" "silence preview --until 2020-01-01 --reason x --by C1"; do
     same "$verb --area ID" 610999101201 石桥村 大溪镇石桥村 平川县大溪镇石桥村 "（石桥村）"
 done
-same "cases list --owner ID" C1 王干部 13800138001 "责任人 王干部"
+same "case list --owner ID" C1 王干部 13800138001 "责任人 王干部"
 same "case act 100 nonsense --by ID" C1 王干部
 same "explain ID" 610999101201 大溪镇石桥村
-same "cases list --state ID" open 待核实
+same "case list --state ID" open 待核实
 same "case act 100 ID --by C9" not_true 不属实 "not true"
-is "$(LANGUAGE=zh_CN LC_ALL=C.UTF-8 shouwang cases list --level 橙色 --json | jq -r .number | xargs)" \
-    "$(shouwang cases list --level orange --json | jq -r .number | xargs)" "a level by its label"
+is "$(LANGUAGE=zh_CN LC_ALL=C.UTF-8 items case list --level 橙色 | jq -r .number | xargs)" \
+    "$(items case list --level orange | jq -r .number | xargs)" "a level by its label"
 like "$(shouwang case act 100 属实 --by C1 2>&1)" "属实 may be any of 属实需帮扶、属实已帮扶、不属实" "half a word is not guessed"
 printf 'id,name,phone\nC8,王干部,13800138008\n' >"$work/cadres-8.csv"
-shouwang import "$work/cadres-8.csv"
-like "$(shouwang cases list --owner 王干部 2>&1)" "王干部 may be any of C1, C8; name one by its id" "nor is one of two"
+shouwang event import "$work/cadres-8.csv"
+like "$(shouwang case list --owner 王干部 2>&1)" "王干部 may be any of C1, C8; name one by its id" "nor is one of two"
 echo '{"specversion":"1.0","id":"c8","source":"e2e","type":"registry.cadre","subject":"cadre/C8","data":{"name":"王八"}}' |
-    shouwang publish -
+    shouwang event publish -
 
 # Each line below holds a label, an id, and the command that takes it.
 while IFS='|' read -r word id command; do
     wide=$(printf %s "$id" | sed 'y/0123456789HCP-/０１２３４５６７８９ＨＣＰ－/')
     same "$command" "$id" "$word/$id" "（$wide）" "$word $id，"
 done <<END
-case|100|cases show ID
-case|100|why ID --json
-case|100|case proof ID --json | jq -r .household
-case|100|queue show --case ID
+case|100|case show ID
+case|100|why ID --format json
+case|100|case proof ID --format json | jq -r .household
+case|100|message list --case ID
 case|100|explain case/100
 case|100|case act ID nonsense --by C1
 cadre|C1|case act 100 nonsense --by ID
-cadre|C1|cases list --owner ID
+cadre|C1|case list --owner ID
 household|H100421|why ID
 household|H100421|explain ID
 household|610999110207-0002|explain ID
-household|H100421|silence add --household ID --until 2020-01-01 --reason x --by C1 --preview
+household|H100421|silence preview --household ID --until 2020-01-01 --reason x --by C1
 person|P1|why ID
 person|P1|explain ID
-person|P1|mismatch accept aaaaaaaaaaaa --as ID
+person|P1|match accept aaaaaaaaaaaa --person ID
 area|610999101201|explain ID
 area|610999101201|why ID
-area|610999101201|cases list --area ID
-area|610999101201|figures --area ID --by all
+area|610999101201|case list --area ID
+area|610999101201|report stats --area ID --group-by all
 message|$message|why ID
 storm|7|storm release ID --by C1 --reason x
-silence|7|silence end ID --by C1 --reason x
-rule|med_stay|rules read ID
+silence|7|silence expire ID --by C1 --reason x
+rule|med_stay|rules show ID
 rule|med_stay|explain H100421 --rule ID
-match|aaaaaaaaaaaa|mismatch decline ID --reason x
-gateway|sms|queue show --gateway ID
-cadre|C1|queue show --to ID
+match|aaaaaaaaaaaa|match decline ID --reason x
+gateway|sms|message list --gateway ID
+cadre|C1|message list --to ID
 END
 
 # ---- identifying a cadre by phone, id or name ----------------------------------------------------
-want=$(shouwang queue show --to 13800138001 --json | jq -r .to | sort | uniq -c | xargs)
+want=$(items message list --to 13800138001 | jq -r .to | sort | uniq -c | xargs)
 is "$want" "2 13800138001" "messages to a phone"
-same "queue show --to ID" 13800138001 C1 王干部 "138****8001" "王干部（138****8001）" "+86 138-0013-8001" "１３８００１３８００１"
-out=$(shouwang queue show --to 张三 2>&1 >/dev/null)
+same "message list --to ID" 13800138001 C1 王干部 "138****8001" "王干部（138****8001）" "+86 138-0013-8001" "１３８００１３８００１"
+out=$(shouwang message list --to 张三 2>&1 >/dev/null)
 is "$out" "no such message to 张三" "a name that nothing was sent to"
 
-shouwang parked drop aaaaaaaaaaaa --reason x >"$work/page" 2>&1
-is "$?$(shouwang parked list --json | wc -l)" 11 "an id that nothing has drops nothing"
+shouwang event drop-pending aaaaaaaaaaaa --reason x >"$work/page" 2>&1
+is "$?$(items event pending | wc -l)" 11 "an id that nothing has drops nothing"
 
 # ---- naming a rule by its label ------------------------------------------------------------------
-label=$(shouwang rules list --json | jq -r 'select(.rule == "med_stay").label')
-is "$(shouwang rules read "$label")" "$(shouwang rules read med_stay)" "a rule by its label"
+label=$(items rules list | jq -r 'select(.rule == "med_stay").label')
+is "$(shouwang rules show "$label")" "$(shouwang rules show med_stay)" "a rule by its label"
 is "$(shouwang explain H100421 --rule "$label")" "$(shouwang explain H100421 --rule med_stay)" "also on a page"
 
 # ---- ids that look alike -------------------------------------------------------------------------
@@ -124,7 +124,7 @@ $pending|event pending
 13800138001|message list --to 13800138001
 storm/3|storm list
 END
-out=$(shouwang cases show storm/3 2>&1)
+out=$(shouwang case show storm/3 2>&1)
 is $? 2 "a storm's number is no case's"
 
 stop_daemon

@@ -13,13 +13,13 @@ write_config
 sed -i 's/^bad_number_after: .*/bad_number_after: 2/; s/tell: \[cadre, team\]/tell: [cadre]/' "$work/rules/people.yaml"
 small_county
 start_daemon
-shouwang import "$work/county"
+shouwang event import "$work/county"
 ok $? "the daemon runs and a registry loads"
 
 # ---- two alerts that never arrive ----------------------------------------------------------------
 alert() { # alert ID HOUSEHOLD PERSON NUMBER AMOUNT: sets $message to the message id
     event "$1" medical.bill "household/$2" "{\"person\":\"$3\",\"kind\":\"inpatient\",\"self_paid\":$5}" |
-        shouwang publish -
+        shouwang event publish -
     sent() { [ "$(db "select count(*) from message where receiver like 'tel~%~8001' and fate is not null")" -eq "$4" ]; }
     wait_for sent "$@"
     message=$(db "select (id >> 20) || '-' || (id & 1048575) from message where receiver like 'tel~%~8001' order by id desc limit 1")
@@ -31,20 +31,20 @@ alert b1 H100421 P1 1 6000
 failed_receipt
 wait_for receipts 1
 ok $? "the first does not arrive"
-is "$(shouwang phones bad --json)" "" "which is no reason to worry"
+is "$(items cadre unreachable)" "" "which is no reason to worry"
 is "$(grep -c '"path":"/as/team"' "$work/sink.jsonl")" 0 "and the team's group is not notified"
 alert b2 H100422 P2 2 50000
 failed_receipt
 wait_for receipts 2
 ok $? "nor does the second"
-is "$(shouwang phones bad --json | jq -r '.cadre + " " + .name + " " + .phone + " " + (.failures | tostring) + " " + (.cases | tostring)')" \
+is "$(items cadre unreachable | jq -r '.cadre + " " + .name + " " + .phone + " " + (.failures | tostring) + " " + (.cases | tostring)')" \
     "C1 王干部 138****8001 2 [100,101]" "the number is listed with its cases"
-like "$(shouwang phones bad --json | jq -r .since)" "$(county_date +%Y)-" "since when"
-is "$(shouwang phones bad --json | jq -r '.word | length > 0')" true "and the operator's word"
-like "$(shouwang phones bad)" "138****8001" "for people, too"
-like "$(LANGUAGE=zh_CN shouwang phones bad)" "失败次数" "in Chinese by LANGUAGE"
-is "$(control -o /dev/null -w '%{http_code}' http://localhost/api/v1/phones)" 200 "and over HTTP"
-like "$(shouwang cases show 100)" "王干部的手机号连续2次送不到，同时通知石桥村工作队" "the case says who else is notified"
+like "$(items cadre unreachable | jq -r .since)" "$(county_date +%Y)-" "since when"
+is "$(items cadre unreachable | jq -r '.word | length > 0')" true "and the operator's word"
+like "$(shouwang cadre unreachable)" "138****8001" "for people, too"
+like "$(LANGUAGE=zh_CN shouwang cadre unreachable)" "失败次数" "in Chinese by LANGUAGE"
+is "$(control -o /dev/null -w '%{http_code}' http://localhost/api/v1/cadre/unreachable)" 200 "and over HTTP"
+like "$(shouwang case show 100)" "王干部的手机号连续2次送不到，同时通知石桥村工作队" "the case says who else is notified"
 group_notified() { grep -q '"path":"/as/team"' "$work/sink.jsonl"; }
 wait_for group_notified
 ok $? "and the team's group is"
@@ -52,17 +52,17 @@ ok $? "and the team's group is"
 # ---- a restart, an answer ------------------------------------------------------------------------
 stop_daemon
 start_daemon
-is "$(shouwang phones bad --json | jq -r .cadre)" C1 "a restart forgets nothing"
+is "$(items cadre unreachable | jq -r .cadre)" C1 "a restart forgets nothing"
 call_in mo "from=13800138001&text=100%200&id=m1"
-none() { [ -z "$(shouwang phones bad --json)" ]; }
+none() { [ -z "$(items cadre unreachable)" ]; }
 wait_for none
 ok $? "an answer makes it good again"
-shouwang verify >/dev/null
+shouwang db verify >/dev/null
 ok $? "the record is whole"
 
 # ---- people.yaml ---------------------------------------------------------------------------------
 sed -i 's/^bad_number_after: .*/bad_number_after: 0/' "$work/rules/people.yaml"
-out=$(shouwang check rules 2>&1)
+out=$(shouwang rules check 2>&1)
 is $? 1 "no failure at all is refused"
 like "$out" "bad_number_after" "and the field named"
 

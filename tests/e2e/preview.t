@@ -18,10 +18,10 @@ for n in $(seq 10 49); do # forty households that spent 3000 yuan each, ten of t
     echo "PX$n,H1005$n,王五" >>"$work/county/persons.csv"
 done
 start_daemon
-shouwang import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
+shouwang event import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
 for n in $(seq 10 49); do
     event "b$n" medical.bill "household/H1005$n" '{"person":"PX'"$n"'","kind":"inpatient","self_paid":3000}'
-done | shouwang publish -
+done | shouwang event publish -
 is "$(status_of .county.open_cases)" 0 "forty bills of 3000 yuan are below every line"
 
 # Prints the state that a preview must not change: log, record, cases, messages, tasks and snapshot.
@@ -44,7 +44,7 @@ like "$(preview "$work/other")" "nothing changes: no household, no place, no mes
 
 # ---- a threshold of 20000 mistyped as 2000 -------------------------------------------------------
 sed -i 's/^\(med_line_other.*value: \)20000, min: 5000/\12000, min: 1000/' "$work/other/params.yaml"
-preview --json "$work/other" >"$work/preview.json"
+preview --format json "$work/other" >"$work/preview.json"
 is $? 0 "a zero less is looked at"
 is "$(shown '.households | "\(.of) \(.changed) \(.new) \(.up) \(.down) \(.out)"')" "42 40 40 0 0 0" \
     "forty of 42 households would be on a level"
@@ -52,7 +52,7 @@ is "$(shown '[.towns[] | "\(.place) \(.up)"] | join(", ")')" "大溪镇 30, 青�
 is "$(shown '.storms[] | "\(.rule) \(.held) \(.usual)"')" "med_ytd_other 40 0" "which the storm guard would hold"
 is "$(shown '.messages | "\(.more) \(.receivers) \(.kinds[0].kind)"')" "1 1 storm" "notifying the county alone"
 is "$(shown '.list | length')" 20 "twenty of them are named"
-is "$(preview --json --limit 1000 "$work/other" | jq '.list | length')" 40 "or all"
+is "$(preview --format json --limit 1000 "$work/other" | jq '.list | length')" 40 "or all"
 text=$(LC_ALL= LANG=zh_CN.UTF-8 LANGUAGE=zh_CN preview "$work/other")
 like "$text" "有变化的 40 户（全县 42 户）：新增预警 40，升级 0，降级 0，撤销 0" "in Chinese too"
 like "$text" "新增和升级的在 2 个乡镇，最多的是大溪镇（30 户）" "with the places"
@@ -62,13 +62,13 @@ is "$(status_of .rules.digest)" "$(shown .active)" "and the rules in force are w
 
 # ---- the result matches the preview --------------------------------------------------------------
 cp "$work/other/params.yaml" "$work/rules/params.yaml"
-shouwang reload >/dev/null
+shouwang rules reload >/dev/null
 is_held() { [ "$(status_of .county.storms)" = 1 ]; }
 wait_for is_held
 is "$(status_of .county.open_cases)" "$(shown .cases.opened)" "saved, it opens as many cases as were shown"
 is "$(status_of '.county.by_level | "\(.red) \(.orange) \(.yellow) \(.none)"')" \
     "$(shown '[.households.levels[].after | tostring] | join(" ")')" "on the same levels"
-is "$(shouwang storm list --json | jq -r '"\(.rule) \(.held)"')" "$(shown '.storms[] | "\(.rule) \(.held)"')" \
+is "$(items storm list | jq -r '"\(.rule) \(.held)"')" "$(shown '.storms[] | "\(.rule) \(.held)"')" \
     "held as was shown"
 is "$(db 'SELECT count(*) FROM message')" "$(shown .messages.more)" "with as many messages"
 
@@ -77,17 +77,17 @@ stop_daemon
 before=$(state)
 like "$(preview)" "these rules are in force" "a service that is down is not missed"
 sed -i 's/value: 2000, min: 1000/value: 20000, min: 5000/' "$work/other/params.yaml"
-preview --json "$work/other" >"$work/preview.json"
+preview --format json "$work/other" >"$work/preview.json"
 is "$(shown '"\(.households.out) \(.cases.closed) \(.messages.more)"')" "40 40 0" "to take it back ends them all"
 mv "$work/data/shouwang.snapshot" "$work/kept"
-is "$(preview --json "$work/other")" "$(cat "$work/preview.json")" "without a snapshot the log says the same"
+is "$(preview --format json "$work/other")" "$(cat "$work/preview.json")" "without a snapshot the log says the same"
 mv "$work/kept" "$work/data/shouwang.snapshot"
 cp "$work/rules/params.yaml" "$work/other/params.yaml"
 soon=$(county_date -d '+30 days' +%F)
 sed -i "s/^    - {from: 2026-01-01, value: 9000.*/&\n    - {from: $soon, value: 20000, source: 试算}/" "$work/other/params.yaml"
 like "$(preview "$work/other")" "Numbers or rules change on $soon, too: --date $soon shows that day" \
     "what changes later is reported"
-script -qec "$(printf '%q ' "$build/shouwang" rules preview --json --on "$soon" "$work/other") \
+script -qec "$(printf '%q ' "$build/shouwang" rules preview --format json --date "$soon" "$work/other") \
     >$work/preview.json" /dev/null </dev/null >"$work/progress"
 is "$(grep -c 'days 60/60' "$work/progress")" 1 "a terminal shows the days of both copies as they pass"
 is "$(shown '"\(.day) \(.by_rule[] | select(.rule == "income_low") | "\(.before) \(.begins)")"')" "$soon 0 1" \
@@ -109,7 +109,7 @@ printf 'overrides:\n  - {area: 石桥寸, from: 2026-06-01, until: 2027-12-31, s
     >"$work/rules/areas.yaml"
 out=$(preview 2>&1)
 like "$out" "石桥寸" "a place that nobody knows is found before the rules are saved"
-out=$(preview --on tomorrow 2>&1)
+out=$(preview --date tomorrow 2>&1)
 is "$? $(grep -c 'expected a date' <<<"$out")" "2 1" "--on tomorrow is refused"
 for wrong in "--on 2020-01-01" "--on 2099-01-01"; do
     out=$(preview $wrong 2>&1)

@@ -17,7 +17,7 @@ sed -i 's/^  医保局: {/&source: yibao, /' "$work/rules/schema.yaml"
 small_county
 start_daemon
 ok $? "the daemon runs"
-shouwang import "$work/county"
+shouwang event import "$work/county"
 ok $? "a corner of a county"
 
 # ---- random identity numbers (some ending in X) and phone numbers --------------------------------
@@ -45,7 +45,7 @@ is "$(grep -c . "$work/secret.txt")" 900 "numbers old and new, and phones"
     sed -n 151,170p "$work/numbers" | awk '{ print "W" NR ",H100421,错," substr($1, 1, 17) "Y" }'
     sed -n 171,190p "$work/numbers" | awk '{ print "V" NR ",H999999,错," $1 }'
 } >"$work/persons.csv"
-out=$(shouwang import "$work/persons.csv" 2>&1)
+out=$(shouwang event import "$work/persons.csv" 2>&1)
 like "$out" "151 stored, 0 known already, 40 refused" "persons with their numbers"
 like "$out" "idno is no identity number" "wrong ones with a reason"
 printf '%s\n' "$out" >"$work/output.txt"
@@ -78,7 +78,7 @@ each() { # each FROM TO: prints events with number $1 and phone $2 in various fi
     done
 }
 each 191 240 >"$work/events.jsonl"
-shouwang publish "$work/events.jsonl" >>"$work/output.txt" 2>&1
+shouwang event publish "$work/events.jsonl" >>"$work/output.txt" 2>&1
 is "$(status_of .inputs.accepted)" "$(($(db 'select n_event from part') + $(db 'select n_reply from part')))" \
     "what was taken is in the log"
 ok "$(($(db 'select count(*) from rejected') < 500))" "many were refused and kept"
@@ -120,7 +120,7 @@ none_in() { # none_in FILE…: counts the strings that contain a number, and sho
     head -5 "$work/found" | cut -c1-200 | sed 's/^/# found: /' >&2
     wc -l <"$work/found"
 }
-shouwang status --json >>"$work/output.txt"
+shouwang status --format json >>"$work/output.txt"
 curl -s "http://127.0.0.1:$http_port/metrics" >>"$work/output.txt"
 is "$(none_in "$work"/output.txt)" 0 "nothing in the answers or the metrics"
 # A dump begins with the table `identity`, one value to a line.
@@ -156,23 +156,23 @@ fi
 # ---- matching by identity number still works -----------------------------------------------------
 idno=$(head -1 "$work/numbers" | cut -d' ' -f1)
 before=$(status_of .inputs.accepted)
-event last work.lost "person-idno/$idno" '{"reason":"cut"}' | shouwang publish -
+event last work.lost "person-idno/$idno" '{"reason":"cut"}' | shouwang event publish -
 ok $? "a person is found by the number"
 is "$(db "select count(*) from event where body like '%$idno%'")" 0 "which is not kept"
 is "$(status_of .inputs.accepted)" $((before + 1)) "the event is"
 state=$(status_of .county)
-pending=$(shouwang parked list --json)
+pending=$(items event pending)
 ok $(($(echo "$pending" | grep -c .) == 0)) "events wait for people who are not registered"
 stop_daemon
 is "$(none_in "$work"/data/shouwang*)" 0 "nothing in the snapshot"
 start_daemon
 is "$(status_of '.county | del(.judged)')" "$(echo "$state" | jq 'del(.judged)')" "it gives the same county"
-is "$(shouwang parked list --json)" "$pending" "and the same events wait"
+is "$(items event pending)" "$pending" "and the same events wait"
 stop_daemon
 rm -f "$work"/data/*.snapshot "$work"/data/*.snap*
 start_daemon
 is "$(status_of '.county | del(.judged)')" "$(echo "$state" | jq 'del(.judged)')" "the log alone gives the same county"
-event last work.lost "person-idno/$idno" '{"reason":"cut"}' | shouwang publish - >"$work/again.txt" 2>&1
+event last work.lost "person-idno/$idno" '{"reason":"cut"}' | shouwang event publish - >"$work/again.txt" 2>&1
 like "$(cat "$work/again.txt")" "0 stored, 1 known already" "and knows the repeat"
 stop_daemon
 done_testing

@@ -13,30 +13,30 @@ echo 'channels: [{gateway: sms, minutes: 30}, {gateway: spare}]' >>"$work/rules/
 small_county
 clock 0
 start_daemon
-shouwang import "$work/county"
+shouwang event import "$work/county"
 
-say() { shouwang queue "$@" --by 李主任 --reason 检修 2>&1; }
-alert() { event "b$1" medical.bill "household/H10042$1" "{\"person\":\"P$1\",\"kind\":\"inpatient\",\"self_paid\":$2}" | shouwang publish -; }
+say() { shouwang "$@" --by 李主任 --reason 检修 2>&1; }
+alert() { event "b$1" medical.bill "household/H10042$1" "{\"person\":\"P$1\",\"kind\":\"inpatient\",\"self_paid\":$2}" | shouwang event publish -; }
 statuses() { db "select group_concat(gateway || ':' || coalesce(fate, '-'), ' ') from message"; }
 ends_with() { [[ $(statuses) == *"$1" ]]; }
 comes_to() { wait_for ends_with "$1"; like "$(statuses)." "$1." "$2"; }
-newest() { shouwang queue show --limit 1 --json | jq -r .id; }
+newest() { items message list --limit 1 | jq -r .id; }
 metric() { curl -fs "http://127.0.0.1:$http_port/metrics" | grep -F "shouwang_$1 " | grep -v '^#' | cut -d' ' -f2; }
 requests() { grep -c "$1" "$work/sink.jsonl"; }
 fail_newest() {
-    curl -fs "http://127.0.0.1:$http_port/in/$1/dlr/$(shouwang gateways setup | sed -n "s,.*/in/$1/mo/\([^?]*\).*,\1,p")?id=$(newest)&type=2"
+    curl -fs "http://127.0.0.1:$http_port/in/$1/dlr/$(shouwang gateway setup | sed -n "s,.*/in/$1/mo/\([^?]*\).*,\1,p")?id=$(newest)&type=2"
 }
 
-like "$(shouwang check config 2>&1)" "spare" "a channel that is no gateway is found beforehand"
-like "$(say pause smss)" "no gateway smss is configured" "a slip pauses nothing, and says so"
-say pause sms
+like "$(shouwang config check 2>&1)" "spare" "a channel that is no gateway is found beforehand"
+like "$(say gateway pause smss)" "no gateway smss is configured" "a slip pauses nothing, and says so"
+say gateway pause sms
 alert 1 6000
 stop_daemon KILL
 start_daemon
-like "$(shouwang queue shape)" "PAUSED since" "a pause outlasts kill -9"
+like "$(shouwang message summary)" "PAUSED since" "a pause outlasts kill -9"
 is "$(metric 'gateway_paused{gateway="sms"}')" 1 "and is a metric"
 clock 600
-is "$(shouwang queue shape --json | jq .under_20m)" 1 "the text waits, and grows older"
+is "$(items message summary | jq .under_20m)" 1 "the text waits, and grows older"
 deadline() { db 'select max(channel_until) from message'; }
 has_moved() { [ "$(deadline)" != "$1" ]; }
 was=$(deadline)
@@ -44,45 +44,45 @@ clock 1900
 wait_for has_moved "$was"
 ends_with "spare:-" || clock 2300 # a clock jump counts as downtime, which adds five minutes
 comes_to "sms:superseded spare:-" "after its minutes it is the next channel's"
-like "$(shouwang queue shape | grep ^spare)" "not configured" "which is named as missing"
+like "$(shouwang message summary | grep ^spare)" "not configured" "which is named as missing"
 
 kannel spare >>"$SHOUWANG_CONFIG"
 echo second-secret >"$work/password"
-shouwang reload >/dev/null 2>&1
+shouwang rules reload >/dev/null 2>&1
 comes_to "spare:accepted" "reload brings the gateway"
 is "$(requests second-secret)" 1 "and the new password"
 echo "  wrong: {profile: none, secrets: {password: third-secret}}" >>"$SHOUWANG_CONFIG"
-out=$(shouwang reload 2>&1)
+out=$(shouwang rules reload 2>&1)
 is $? 1 "a bad configuration is refused"
 like "$out" "none.yaml" "with the reason"
 sed -i '$d' "$SHOUWANG_CONFIG"
 
 fail_newest spare
-is "$(shouwang queue dead --json | jq -c '[.name, .phone, .fate, .cases]')" '["王干部","138****8001","failed",[100]]' "a dead letter"
+is "$(items message dead | jq -c '[.name, .phone, .fate, .cases]')" '["王干部","138****8001","failed",[100]]' "a dead letter"
 like "$(shouwang status)" "1 REACHED NOBODY" "status reports it"
 is "$(metric dead_letters)" 1 "and a metric"
 dead=$(newest)
-say retry "$dead"
-like "$(say retry "$dead")" "already" "it is sent again once"
-say resume sms
+say message retry "$dead"
+like "$(say message retry "$dead")" "already" "it is sent again once"
+say gateway resume sms
 comes_to "spare:failed sms:accepted" "from the first channel, by the gateways that were good"
 is "$(requests username=sms)" 1 "what was superseded has not gone"
-like "$(say drop "$(newest)")" "cannot be called back" "what has gone cannot be dropped"
+like "$(say message drop "$(newest)")" "cannot be called back" "what has gone cannot be dropped"
 call_in dlr "id=$(newest)&type=1"
-is "$(shouwang phones list --json | jq -sc 'map(has("delivered"))')" "[true,false]" "which phone was reached"
+is "$(items cadre list | jq -sc 'map(has("delivered"))')" "[true,false]" "which phone was reached"
 is "$(metric 'message_attempts_total{gateway="sms",class="accepted"}')" 1 "attempts by class"
 
-say pause sms
+say gateway pause sms
 call_in mo "from=13800138001&text=100%201&id=m1"
-say drop "$(newest)"
+say message drop "$(newest)"
 comes_to "sms:dropped" "a text that waits is given up"
-like "$(shouwang cases show 100)" "不再发送：检修" "and its case says why"
+like "$(shouwang case show 100)" "不再发送：检修" "and its case says why"
 alert 2 27182
 call_in mo "from=13800138001&text=101%2031&id=m2"
 is "$(status_of '.gateways[0].waiting')" 2 "others wait"
-shouwang person erase household/H100422 --by 李主任 --reason 本人申请 >/dev/null
+shouwang household erase H100422 --by 李主任 --reason 本人申请 >/dev/null
 is "$(status_of '.gateways[0].waiting')" 0 "until their household is erased"
-shouwang verify >/dev/null
+shouwang db verify >/dev/null
 ok $? "the record is whole"
 stop_daemon
 is "$daemon_status $(cat "$work/daemon.log" - <<<"$out" | grep -c -e -secret -e 13800138001)" "0 0" "a clean end; no secret or number was shown"

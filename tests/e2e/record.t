@@ -12,19 +12,19 @@ gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\
 write_config
 small_county
 start_daemon
-shouwang import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
+shouwang event import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
 {
     event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}'
     event b2 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":"many"}'
     event b3 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":100}'
-} | shouwang publish -
+} | shouwang event publish -
 accepted() { [ "$(db "select count(*) from message where fate = 'accepted'")" -eq 3 ]; }
 wait_for accepted
 ok $? "an alert to a cadre, a leader and a group"
 first=$(db "select (id >> 20) || '-' || (id & 1048575) from message where receiver like 'tel~%~8001'")
 call_in dlr "id=$first&type=1"
 call_in dlr "id=$first&type=1"
-wait_for sh -c "$build/shouwang cases show 100 | grep -q delivered"
+wait_for sh -c "$build/shouwang case show 100 | grep -q delivered"
 call_in mo "from=13800138001&text=1&id=m1"
 answered() { [ "$(db "select count(*) from step where kind = 'needs_help'")" -eq 1 ]; }
 settled() { [ "$(db "select count(*) from message where state <> 2")" = 0 ]; }
@@ -36,11 +36,11 @@ is "$(db "select group_concat(kind, ' ') from (select kind from step where kind 
     "raised message message message needs_help" "every decision and message is a step"
 is "$(db "select count(*) from step where kind = 'receipt' and json_extract(data, '$.state') = 'delivered'")" 1 \
     "a receipt that comes twice is one step"
-out=$(shouwang verify)
+out=$(shouwang db verify)
 is $? 0 "the record is as it was written"
 head=$(echo "$out" | sed -n 's/^its end: //p')
 like "$head" "$(db 'select count(*) from step'):" "its end has the number of steps"
-out=$(shouwang verify --log 2>&1)
+out=$(shouwang db verify --log 2>&1)
 is $? 0 "the log brings about the same steps"
 
 # ---- the proof -----------------------------------------------------------------------------------
@@ -55,20 +55,20 @@ like "$text" "短信→王干部（138****8001）" "who was written to"
 like "$text" "已送达" "what became of it"
 like "$text" "属实需帮扶" "and the answer"
 case $text in *13800138001*) ok 1 "without a phone number" ;; *) ok 0 "without a phone number" ;; esac
-out=$(cd / && SHOUWANG_CONFIG=/nonexistent shouwang verify "$work/proof.txt")
+out=$(cd / && SHOUWANG_CONFIG=/nonexistent shouwang db verify "$work/proof.txt")
 is $? 0 "it can be checked by itself, without database and configuration"
 like "$out" "case 100" "and says which case it was"
-shouwang case proof 100 --json >"$work/proof.json"
-shouwang verify "$work/proof.json" >/dev/null
+shouwang case proof 100 --format json >"$work/proof.json"
+shouwang db verify "$work/proof.json" >/dev/null
 is $? 0 "also the record alone"
 sed 's/$/\r/' "$work/proof.txt" >"$work/dos.txt"
-shouwang verify "$work/dos.txt" >/dev/null
+shouwang db verify "$work/dos.txt" >/dev/null
 is $? 0 "also with the line ends of another system"
 
 tampered() { # tampered SED NAME: checks that a change to the proof is detected
     sed "$1" "$work/proof.txt" >"$work/changed.txt"
     cmp -s "$work/proof.txt" "$work/changed.txt" && { ok 1 "$2 (nothing was changed)"; return; }
-    out=$(shouwang verify "$work/changed.txt" 2>&1)
+    out=$(shouwang db verify "$work/changed.txt" 2>&1)
     is $? 1 "$2"
 }
 tampered '0,/自付费用6000元/s//自付费用9000元/' "a fact changed on the page"
@@ -82,14 +82,14 @@ tampered '$s/"level":"\(yellow\|orange\|red\)","outcome"/"level":"none","outcome
 tampered '$s/请/勿/' "the text of a message"
 tampered '$s/- rule: med/- rule: mad/' "the text of a rule"
 jq -c 'del(.steps[1])' "$work/proof.json" >"$work/less.json"
-shouwang verify "$work/less.json" >/dev/null
+shouwang db verify "$work/less.json" >/dev/null
 is $? 1 "a step left out"
 jq -c '.steps |= [.[1], .[0]] + .[2:]' "$work/proof.json" >"$work/swap.json"
-shouwang verify "$work/swap.json" >/dev/null
+shouwang db verify "$work/swap.json" >/dev/null
 is $? 1 "steps in another order"
 shouwang case proof 999 >/dev/null 2>&1
 is $? 1 "there is no proof of a case that is not there"
-shouwang verify "$SHOUWANG_CONFIG" >/dev/null 2>&1
+shouwang db verify "$SHOUWANG_CONFIG" >/dev/null 2>&1
 is $? 1 "another file is no proof"
 
 # Independent verification.
@@ -120,10 +120,10 @@ is "$(by_hand content)" "$(jq -r '.steps[] | .hash + " " + .link' "$work/proof.j
 by_hand words | jq -cR 'split(" ")' | jq -cs --slurpfile proof "$work/proof.json" '. as $made | $proof[0]
     | .format = "shouwang proof 1" | del(.salt)
     | .steps |= [to_entries[] | .value + {hash: $made[.key][0], link: $made[.key][1]}]' >"$work/older.json"
-shouwang verify "$work/older.json" >/dev/null
+shouwang db verify "$work/older.json" >/dev/null
 is $? 0 "a proof from before there were salts is still checked"
 jq -c '.steps[1].text += "!"' "$work/older.json" >"$work/changed.json"
-shouwang verify "$work/changed.json" >/dev/null
+shouwang db verify "$work/changed.json" >/dev/null
 is $? 1 "and found out when it was changed"
 
 # ---- why -----------------------------------------------------------------------------------------
@@ -139,25 +139,25 @@ like "$(shouwang why 100)" "== 个案 100" "why, of a case"
 out=$(shouwang why H100422)
 like "$out" "没有个案" "why nothing was sent"
 like "$out" "没有在办个案" "and where it stands"
-is "$(shouwang why H100421 --json | jq -r '.cases[0].steps[0].kind + " " + .standing.id + " \(.refused | length)"')" \
+is "$(shouwang why H100421 --format json | jq -r '.cases[0].steps[0].kind + " " + .standing.id + " \(.refused | length)"')" \
     "raised H100421 1" "for programs"
 shouwang why H999 >/dev/null
 ok $? "a household nobody knows has no case"
 
 # ---- points that move ----------------------------------------------------------------------------
-refund() { event "$1" medical.refund household/H100422 "{\"person\":\"P2\",\"payer\":\"relief\",\"amount\":$2}" | shouwang publish -; }
+refund() { event "$1" medical.refund household/H100422 "{\"person\":\"P2\",\"payer\":\"relief\",\"amount\":$2}" | shouwang event publish -; }
 decisions() { db "select count(*) from step where kind not in ('message', 'receipt')"; }
-event b4 medical.bill household/H100422 '{"person":"P2","kind":"outpatient","self_paid":20000}' | shouwang publish -
+event b4 medical.bill household/H100422 '{"person":"P2","kind":"outpatient","self_paid":20000}' | shouwang event publish -
 refund r1 1100 # brings the points below the cap of their category
 wait_for settled
 steps=$(decisions)
-recorded=$(shouwang case show 101 --json | jq .score)
+recorded=$(shouwang case show 101 --format json | jq .score)
 refund r2 300
 is "$(decisions)" "$steps" "a refund that only moves the points adds no step"
-is "$(shouwang case list --json | jq -s "[.. | .score? // empty][0] | . > 0 and . < $recorded")" true "the list has today's points"
+is "$(items case list | jq -s "[.. | .score? // empty][0] | . > 0 and . < $recorded")" true "the list has today's points"
 like "$(shouwang case show 101)" "全家净自付18700元" "and the case has today's amount"
-shouwang case proof 101 --json >"$work/later.json"
-shouwang verify "$work/later.json" >/dev/null
+shouwang case proof 101 --format json >"$work/later.json"
+shouwang db verify "$work/later.json" >/dev/null
 is "$? $(jq .case.score "$work/later.json")" "0 $recorded" "a proof is valid, with the points of the last step"
 is "$(db "select count(*) from step where data like '%\"unit\"%'")" 0 "no step repeats the words of its values"
 
@@ -165,12 +165,12 @@ is "$(db "select count(*) from step where data like '%\"unit\"%'")" 0 "no step r
 stop_daemon
 like "$(shouwang why H100422)" "服务没有运行" "without the daemon it says so"
 cp "$work/data/shouwang.db" "$work/copy.db"
-shouwang verify "$work/copy.db" >/dev/null
+shouwang db verify "$work/copy.db" >/dev/null
 is $? 0 "a copy is as good"
 spoil() { # spoil SQL NAME: checks that the change is detected and the step is named
     cp "$work/data/shouwang.db" "$work/copy.db"
     sql write "$work/copy.db" "$1"
-    out=$(shouwang verify "$work/copy.db" 2>&1)
+    out=$(shouwang db verify "$work/copy.db" 2>&1)
     is $? 1 "$2"
 }
 spoil "update step set actor = '', text = '', data = ''; update cases set salt = x''" "what steps said is deleted"
@@ -179,7 +179,7 @@ mkdir -p "$work/blank/data" && cp "$work/copy.db" "$work/blank/data/shouwang.db"
 cp "$work/data/shouwang.key" "$work/blank/data"
 SHOUWANG_CONFIG=$work/blank/config.yaml shouwang case proof 100 >"$work/blank.txt"
 like "$(cat "$work/blank.txt")" "预警（内容已删除）" "a proof says so as well"
-shouwang verify "$work/blank.txt" >/dev/null
+shouwang db verify "$work/blank.txt" >/dev/null
 is $? 0 "and proves itself"
 spoil "update step set data = replace(data, '6000', '6001') where id = 1" "one digit of a step"
 like "$out" ", case 100: it is not as it was written" "with step and case"
@@ -194,9 +194,9 @@ like "$out" "the labels " "and says so"
 spoil "update cases set score = score + 1" "the score that the last step left"
 spoil "delete from bundle" "rules taken out"
 cp "$work/data/shouwang.db" "$work/copy.db"
-is "$(shouwang verify --json "$work/copy.db" | jq -c .)" '{"wrong":[],"good":true}' "for programs"
-shouwang verify --head "$head" "$work/copy.db" >/dev/null
+is "$(shouwang db verify --format json "$work/copy.db" | jq -c .)" '{"wrong":[],"good":true}' "for programs"
+shouwang db verify --head "$head" "$work/copy.db" >/dev/null
 is $? 0 "the end that was noted is still there"
-shouwang verify --head "${head%:*}:$(printf %064d 7)" "$work/copy.db" >/dev/null
+shouwang db verify --head "${head%:*}:$(printf %064d 7)" "$work/copy.db" >/dev/null
 is $? 1 "a record that was rewritten as a whole is another than the one noted"
 done_testing

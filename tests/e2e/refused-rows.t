@@ -11,7 +11,7 @@ sed -i 's/^  auditor: /  typist: {label: 录入员, of: county, can: [desk, sett
 clock_at "2026-11-23 09:00"
 start_daemon && two_townships
 add_team_leader 6 郑录入 typist
-event p registry.person person/P1 '{"household":"H100421","idno":"11010519491231002X"}' | shouwang publish - 2>/dev/null
+event p registry.person person/P1 '{"household":"H100421","idno":"11010519491231002X"}' | shouwang event publish - 2>/dev/null
 log_in C4 13800138004
 log_in C6 13800138006
 

@@ -34,7 +34,7 @@ for i in $(seq 500); do
     event "b$i" medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":100}'
 done >"$work/bills"
 read -r before commits <<<"$(status_of '"\(.county.judged) \(.store.commits)"')"
-shouwang publish "$work/bills" >/dev/null 2>&1
+shouwang event publish "$work/bills" >/dev/null 2>&1
 evaluations=$(($(status_of .county.judged) - before))
 commits=$(($(status_of .store.commits) - commits))
 echo "# $evaluations evaluations in $commits commits"
@@ -43,6 +43,6 @@ echo "# $evaluations evaluations in $commits commits"
 [ "$evaluations" -gt 0 ] && [ "$evaluations" -le $((30 + 3 * commits)) ]
 ok $? "500 bills of one household are not evaluated one by one"
 is "$(db "select count(*) from cases where household = 'H100422'")" 1 "their case is there when they are acknowledged"
-shouwang verify --log >/dev/null 2>"$work/said-by-verify"
+shouwang db verify --log >/dev/null 2>"$work/said-by-verify"
 is "$? $(cat "$work/said-by-verify")" "0 " "the log gives the same steps again"
 done_testing

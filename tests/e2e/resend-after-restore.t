@@ -18,14 +18,14 @@ bills() { # bills NAME MARK: puts a list of old bills into the inbox atomically
 }
 taken() { wait_for test ! -e "$inbox/$1"; }
 counts() { shouwang upload list --format json | jq -r '[.items[] | select(.by != "operator") | "\(.stored)+\(.repeated)"] | reverse | join(" ")'; }
-lost_job() { event "$1" work.lost household/H100422 '{"person":"P2","reason":"cut"}' ",\"time\":\"$2\"" | shouwang publish - 2>&1; }
+lost_job() { event "$1" work.lost household/H100422 '{"person":"P2","reason":"cut"}' ",\"time\":\"$2\"" | shouwang event publish - 2>&1; }
 events() { db "select count(*) from event where body like '%$1%'"; }
 has_event() { [ "$(events "$1")" = 1 ]; }
 missing() { status_of '[.feeds[] | select(.send_again_from_us) | .name] | join(" ")'; }
 
 start_daemon
-shouwang import "$work/county"
-"$build/shouwang" import --watch --settle 0 2>"$work/inbox.log" &
+shouwang event import "$work/county"
+"$build/shouwang" event import --watch --wait 0 2>"$work/inbox.log" &
 pids="$pids $!"
 wait_for test -d "$inbox/reports"
 bills 医保局1.csv A
@@ -34,7 +34,7 @@ is "$(counts)" 3+0 "a list before the backup"
 like "$(lost_job w1 "$(date -u +%FT%TZ)")" "1 stored, 0 known already" "and an event of another department"
 wait_for_next_second # the times of files and inputs are compared
 mkdir "$work/backups"
-shouwang backup "$work/backups" >/dev/null
+shouwang db backup "$work/backups" >/dev/null
 ok $? "a backup"
 
 bills 医保局1.csv B
@@ -51,17 +51,17 @@ ok $? "a wrong list, which is retracted"
 late=$(date -u +%FT%TZ)
 lost_job w2 "$late" >/dev/null
 mkfifo "$work/pipe"
-"$build/shouwang" publish - <"$work/pipe" 2>"$work/pipe.log" &
+"$build/shouwang" event publish - <"$work/pipe" 2>"$work/pipe.log" &
 pids="$pids $!"
 exec 9>"$work/pipe"
 event pipe1 medical.bill household/H100422 '{"person":"P2","kind":"outpatient","self_paid":1}' >&9
 wait_for has_event '"pipe1"'
 ok $? "and a program that goes on sending"
 is "$(missing)$(grep -h restored "$work/pipe.log" "$work/inbox.log")" "" "no sender is asked to resend yet"
-is "$(shouwang feeds list | grep -c "SEND AGAIN")" 0 "nor is there a column for it"
+is "$(shouwang feed list | grep -c "SEND AGAIN")" 0 "nor is there a column for it"
 
 stop_daemon
-shouwang restore "$work/backups" >/dev/null
+shouwang db restore "$work/backups" >/dev/null
 ok $? "the backup is restored"
 bills 医保局3.csv C
 start_daemon
@@ -74,8 +74,8 @@ is "$(db "select group_concat(substr(json_extract(body, '\$.data.self_paid'), 1,
 is "$(grep -c "a restore lost an import, which is repeated" "$work/daemon.log")" 2 "the log says so"
 
 is "$(missing)" 人社局 "whose data are missing is reported, and not of whom the inbox has sent again"
-like "$(shouwang feeds list)" "SEND AGAIN FROM" "in the list, too"
-like "$(shouwang feeds list | grep 人社局)" "$(county_date +%F) " "from when on"
+like "$(shouwang feed list)" "SEND AGAIN FROM" "in the list, too"
+like "$(shouwang feed list | grep 人社局)" "$(county_date +%F) " "from when on"
 event pipe2 medical.bill household/H100422 '{"person":"P2","kind":"outpatient","self_paid":1}' >&9
 wait_for has_event '"pipe2"'
 like "$(cat "$work/pipe.log")" "what was sent after $(county_date +%F) " "a program that only passes things on says from when on"
@@ -85,16 +85,16 @@ is "$(missing)" 人社局 "news is not what was lost"
 from() { status_of '.feeds[] | select(.name == "人社局") | .send_again_from_us'; }
 first=$(from)
 mkdir "$work/later"
-shouwang backup "$work/later" >/dev/null
+shouwang db backup "$work/later" >/dev/null
 wait_for_next_second
 between=$(date -u +%FT%TZ)
 stop_daemon
-shouwang restore "$work/later" >/dev/null
+shouwang db restore "$work/later" >/dev/null
 start_daemon
 is "$(from)" "$first" "nor does another restore forget it"
 like "$(lost_job w1 "$late")" "0 stored, 1 known already" "what the backup has is known"
 like "$(lost_job w2 "$late")" "1 stored, 0 known already" "what was lost comes again"
 is "$(missing)" 医保局 "and is not missing any more"
-event h1 feed.heartbeat feed/医保局 '{}' ",\"time\":\"$between\"" | shouwang publish -
+event h1 feed.heartbeat feed/医保局 '{}' ",\"time\":\"$between\"" | shouwang event publish -
 is "$(missing)" "" "nor is who says that there was nothing"
 done_testing

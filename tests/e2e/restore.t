@@ -13,7 +13,7 @@ rm "$work/county/teams.csv"
 sed -i /T1/d "$work/county/assignments.csv"
 hurt() { # hurt ID HOUSEHOLD: reports a red event, which is never deferred
     event "$1" accident.report "household/$2" "{\"person\":\"P${2#H10042}\",\"outcome\":\"death\"}" |
-        shouwang publish -
+        shouwang event publish -
 }
 sent() { [ "$(wc -l <"$work/sink.jsonl")" -ge "$1" ]; }
 cases() { db "select number, household, state, outcome from cases order by number" | tr '\n' ' '; }
@@ -28,7 +28,7 @@ put_back() { # copies the backup into place by hand
 
 start_daemon
 printf 'id,household,name\nP1,H100421,张三\nP2,H100422,李四\n' >"$work/county/persons.csv"
-shouwang import "$work/county"
+shouwang event import "$work/county"
 hurt a1 H100421
 wait_for sent 1 && wait_for settled
 sqlite3 "$work/data/shouwang.db" ".backup $work/backup.db"
@@ -51,7 +51,7 @@ call_in mo "id=r1&from=13800138001&text=101%203%20%E5%A4%96%E5%87%BA"
 is "$(cases)" "100|H100421|open| $number|H100422|open| " "an answer to a case of the lost time changes nobody's"
 hurt a2 H100422
 is "$(cases)" "100|H100421|open| $number|H100422|open| " "what departments send again finds its case"
-like "$(shouwang queue release)" "go out again" "somebody releases"
+like "$(shouwang message release)" "go out again" "somebody releases"
 wait_for sent 3
 ok $? "and what waited goes out"
 wait_for settled
@@ -62,7 +62,7 @@ put_back
 hurt a4 H100422
 [ "$(db "select max(number) from cases")" -gt "$number" ]
 ok $? "restored once more: the numbers go on behind those given since"
-like "$(shouwang queue drop --until "$(date +%FT%TZ -d '1 minute')")" "go out again" "what waits is old news"
+like "$(shouwang message release --drop-until "$(date +%FT%TZ -d '1 minute')")" "go out again" "what waits is old news"
 wait_for settled
 is "$(db "select distinct fate from message where number > 100")" dropped "it is not sent, and says so"
 before=$(wc -l <"$work/sink.jsonl")

@@ -11,10 +11,10 @@ sed -i /T1/d "$work/county/assignments.csv"
 clock 0
 up=/-/healthy
 refund_event() { event "$1" medical.refund household/H100421 "{\"person\":\"P1\",\"payer\":\"relief\",\"amount\":$2}"; }
-refund() { refund_event "$@" | shouwang publish - 2>&1; } # refund ID AMOUNT
+refund() { refund_event "$@" | shouwang event publish - 2>&1; } # refund ID AMOUNT
 start_daemon
-shouwang import "$work/county"
-for i in $(seq 1 40); do refund_event "old-$i" "31415.$((10 + i))"; done | shouwang publish -
+shouwang event import "$work/county"
+for i in $(seq 1 40); do refund_event "old-$i" "31415.$((10 + i))"; done | shouwang event publish -
 like "$(files_with 31415)" shouwang.db "refunds are in the log"
 old() { db "select count(*) from event where body like '%31415%'"; }
 clock $((430 * 86400))
@@ -33,7 +33,7 @@ is_nowhere() { [ -z "$(files_with 31415)" ]; }
 wait_for is_nowhere # the snapshot is rewritten in the background
 ok $? "no file has them"
 is "$(status_of '.county | .households, .persons' | tr '\n' ' ')" "2 2 " "everybody is still registered"
-shouwang verify >/dev/null
+shouwang db verify >/dev/null
 ok $? "every row that is missing is explained"
 stop_daemon
 is "$daemon_status" 0 "it ends well"

@@ -5,7 +5,7 @@
 write_config
 small_county
 start_daemon
-shouwang import --as-of "$(date -u -d '-40 days' +%F)" "$work/county" >/dev/null 2>&1
+shouwang event import --as-of "$(date -u -d '-40 days' +%F)" "$work/county" >/dev/null 2>&1
 has_open() { [ "$(status_of '.county | if .judging then -1 else .open_cases end')" = "$1" ]; }
 bills=$work/医保局结算.csv
 write_bills() {
@@ -13,35 +13,35 @@ write_bills() {
         "11010519491231002X,$(county_date +%F),JS1,普通住院,$1,$1" >"$bills"
 }
 event p2 registry.person person/P2 '{"household":"H100422","idno":"11010519491231002X"}' |
-    shouwang publish - >/dev/null 2>&1
-is "$(shouwang imports list --json | jq -r .type | sort -u)" registry "register tables are listed as imports, and pipes are not"
+    shouwang event publish - >/dev/null 2>&1
+is "$(items event imported | jq -r .type | sort -u)" registry "register tables are listed as imports, and pipes are not"
 
 write_bills 90000
-shouwang import "$bills" >/dev/null 2>&1
+shouwang event import "$bills" >/dev/null 2>&1
 wait_for has_open 1
 ok $? "a department's table opens a case"
-out=$(shouwang retract "$bills" --by 李主任 2>&1)
+out=$(shouwang event retract "$bills" --by 李主任 2>&1)
 like "$out" "--reason is required" "a retraction needs a reason"
-out=$(shouwang retract "$bills" --by 李主任 --reason 多了两个零 2>&1)
+out=$(shouwang event retract "$bills" --by 李主任 --reason 多了两个零 2>&1)
 like "$out" "is retracted: 1 events" "the table is retracted, and the command says what it did"
 wait_for has_open 0
 ok $? "its case is withdrawn"
 stop_daemon
 start_daemon
-is "$(shouwang imports list --json | jq -r 'select(.retracted) | .by + " " + .reason')" "李主任 多了两个零" \
+is "$(items event imported | jq -r 'select(.retracted) | .by + " " + .reason')" "李主任 多了两个零" \
     "who retracted it, and why, survives a restart"
 write_bills 900
-like "$(shouwang import "$bills" 2>&1)" "1 stored" "the corrected table has the same key and is accepted"
+like "$(shouwang event import "$bills" 2>&1)" "1 stored" "the corrected table has the same key and is accepted"
 
 event b1 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":90000}' >"$work/more.jsonl"
-shouwang publish "$work/more.jsonl" >/dev/null 2>&1
+shouwang event publish "$work/more.jsonl" >/dev/null 2>&1
 wait_for has_open 1
 ok $? "a published file opens a case"
 echo >>"$work/more.jsonl"
-out=$(shouwang retract "$work/more.jsonl" --by 李主任 --reason 报错了 2>&1)
+out=$(shouwang event retract "$work/more.jsonl" --by 李主任 --reason 报错了 2>&1)
 is $? 1 "a file that was edited since is not found"
 like "$out" "shouwang event imported" "and the error says where its id is"
-shouwang retract "$(shouwang imports list --json | jq -rs '.[0].import')" --by 李主任 --reason 报错了 >/dev/null
+shouwang event retract "$(items event imported | jq -rs '.[0].import')" --by 李主任 --reason 报错了 >/dev/null
 wait_for has_open 0
 ok $? "it is retracted by its id"
 

@@ -19,7 +19,7 @@ for form in 'village=610999101201&name=张三' 'village=610999102201&name=钱五
     curl -s -o /dev/null -d "$form&kind=ill&phone=13900139001" "$pages/apply"
 done
 shouwang application accept 1 --by 测试 >/dev/null 2>&1
-is "$(db 'select count(*) from cases') $(shouwang silence list --json | wc -l)" "2 2" \
+is "$(db 'select count(*) from cases') $(items silence list | wc -l)" "2 2" \
     "each township has a case and a silence"
 is "$(for c in C1 C2 C3 C4; do shouwang cadre areas $c --format json | jq -c '[.items[].area]'; done | xargs)" \
     "[] [610999101201] [610999101000] [610999000000]" "the four people have no area, a village, a township and the county"

@@ -13,7 +13,7 @@ cat >national.csv <<END
 平川县,大溪镇,柳湾村,3-12,000421,,李四,610999198001010018,户主,男,19800101,初中,,残疾,技能劳动力,,是,一般农户,边缘易致贫户,因残,202201,是,202312,是,否,,9000,
 平川县,大溪镇,柳湾村,,000422,200000000004,赵五,,户主,,,,高中一年级,,,,,脱贫户,,,,,,,,0,,0912-1234567
 END
-shouwang import national.csv 2>import.log
+shouwang event import national.csv 2>import.log
 ok $? "a national export is imported"
 
 shouwang household export --format xlsx >roll.xlsx
@@ -34,7 +34,7 @@ is "$(shouwang report month --area 平川县 --format csv)" "$(shouwang report m
 
 for format in xlsx csv; do
     shouwang household export --format $format >again.$format
-    is "$(shouwang import again.$format 2>&1 | tee -a import.log | tail -1)" "0 stored, 4 known already, 0 refused" \
+    is "$(shouwang event import again.$format 2>&1 | tee -a import.log | tail -1)" "0 stored, 4 known already, 0 refused" \
         "importing it as $format stores nothing"
 done
 shouwang household export --format xlsx >after.xlsx
@@ -46,7 +46,7 @@ is "$(cells after.xlsx)" "$before" "and the roll is unchanged"
     seq 5000 5999 | sed 's/.*/平川县,大溪镇,柳湾村,&,钱六,,户主,/'
     echo 平川县,大溪镇,柳湾村,6000,孙七,,户主,河边第一家
 } >more.csv
-shouwang import more.csv 2>>import.log
+shouwang event import more.csv 2>>import.log
 shouwang household export --format csv >long.csv
 shouwang household export --format xlsx >long.xlsx
 is "$(wc -l <long.csv)" 1006 "a long roll has one heading and every person"

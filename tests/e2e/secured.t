@@ -24,10 +24,10 @@ bill() { says "$1" "$2" "$3" medical.bill "person/${4:-P1}" "{\"kind\":\"inpatie
 log() { cat "$work/daemon.log"; }
 
 # ---- configuration mistakes ----------------------------------------------------------------------
-like "$(shouwang check config)" "county2.key: No such file" "a key that is not there"
+like "$(shouwang config check)" "county2.key: No such file" "a key that is not there"
 is "$(key county2)" "$(key county2)" "keygen never replaces one"
-like "$(shouwang check config)" "give 残联 a source" "a feed with a key and no source"
-config_with() { sed "$1" "$SHOUWANG_CONFIG" >"$work/other.yaml" && shouwang check config "$work/other.yaml"; }
+like "$(shouwang config check)" "give 残联 a source" "a feed with a key and no source"
+config_with() { sed "$1" "$SHOUWANG_CONFIG" >"$work/other.yaml" && shouwang config check "$work/other.yaml"; }
 like "$(config_with '/^    平台/{p;s/平台/银行/}')" "平台 has this already" "one key for two feeds"
 like "$(config_with 's/{key: "./{key: "/')" "40 characters" "a key that was cut"
 like "$(config_with 's,ipc://events,tcp://127.0.0.1:7411,')" "set intake: allow_plain: true" "a port in the clear"
@@ -35,14 +35,14 @@ like "$(config_with '$a\  sub: [{connect: "tcp://10.0.0.8:1"}]')" "give feed:, k
 cp -r "$work/rules" "$work/wrong"
 sed -i '/^feeds:/a\  甲: {source: /yibao/x, types: [case.act, person.erase]}\n  乙: {source: table/x, types: [registry.cadre], areas: ["1"]}' \
     "$work/wrong/schema.yaml"
-out=$(shouwang check rules "$work/wrong")
+out=$(shouwang rules check "$work/wrong")
 for text in "医保局 has it too" "shouwang has it too" "as which cadre" "person.erase: expected" "beyond any area"; do
     like "$out" "$text" "schema: $text"
 done
 
 clock 0
 start_daemon
-shouwang import "$work/county"
+shouwang event import "$work/county"
 
 # ---- authentication ------------------------------------------------------------------------------
 like "$(bill yibao /yibao YB1 P1 90000)" "1 stored" "a department reports"
@@ -55,10 +55,10 @@ like "$(bill old /yibao x)" "does not let in the key" "so is a key after its las
 like "$(log)" 'has expired" from=127.0.0.1 feed=医保局' "logged"
 is "$(metric credentials_unknown_total) $(metric credentials_expired_total)" "1 1" "both are counted"
 like "$(wait=1 server_key=$stranger bill yibao /yibao x)" "is --server-key its key" "who takes us for somebody else"
-like "$(event x visit.done household/H9 {} | shouwang publish --wait 1 --endpoint "$secure" - 2>&1)" "0 stored" "or has no key"
-wait_for metric_is 'door_bad_handshakes_total{door="secure"}' -gt 0
+like "$(event x visit.done household/H9 {} | shouwang event publish --wait 1 --endpoint "$secure" - 2>&1)" "0 stored" "or has no key"
+wait_for metric_is 'endpoint_bad_handshakes_total{endpoint="secure"}' -gt 0
 ok $? "is counted too"
-like "$(echo {} | send yibao --history -)" "at the county's own endpoint" "no feed may backfill"
+like "$(echo {} | send yibao --backfill -)" "at the county's own endpoint" "no feed may backfill"
 
 # ---- authorisation -------------------------------------------------------------------------------
 like "$(says yibao /yibao c registry.cadre cadre/C2 '{"name":"x","phone":"13900000000"}')" "(foreign_type)" "no alerts to one's own phone"
@@ -81,7 +81,7 @@ like "$(says clinic /clinic out disaster.hail area/610999000000 '{"severity":5}'
 like "$(says platform /platform c case.act case/100 "$act")" "1 stored" "who may act on cases"
 is "$(db "select body ->> '$.data.by' from event where body like '%/platform%'")" C1 "does so as the person configured for its key"
 for reason in foreign_type:4 foreign_source:4 foreign_area:3; do
-    is "$(metric "rejected_total{reason=\"${reason%:*}\"}") $(shouwang rejected list --json | grep -c "${reason%:*}")" \
+    is "$(metric "rejected_total{reason=\"${reason%:*}\"}") $(items event rejected | grep -c "${reason%:*}")" \
         "${reason#*:} ${reason#*:}" "${reason%:*}: counted and listed"
     like "$(log)" "reason=${reason%:*}" "and logged"
 done
@@ -91,23 +91,23 @@ like "$(says yibao /yibao big medical.bill person/P1 "\"$(printf '%0200000d' 0)\
 says early /canlian h feed.heartbeat feed/残联 null >"$work/early" &
 wait_for grep -q "give 残联 a source" "$work/early"
 feed '残联: {source: /canlian}'
-shouwang reload >/dev/null 2>&1
+shouwang rules reload >/dev/null 2>&1
 wait $!
 like "$(cat "$work/early")" "1 stored" "a feed that the schema lacks waits, and loses nothing"
 
-event moves registry.household household/H100422 '{"area":"610999102000"}' | shouwang publish -
+event moves registry.household household/H100422 '{"area":"610999102000"}' | shouwang event publish -
 like "$(bill clinic /clinic new P2)" "(foreign_area)" "of who has moved away nothing new"
 like "$(bill clinic /clinic in P2)" "1 known already" "but a repeat"
 like "$(says clinic /clinic back medical.bill person/P2 null ',"reverses":"in"')" "1 stored" "and a taking back"
 like "$(says clinic /clinic job work.hired person/P1 {})" "1 stored" "another's type that one was given"
 is "$(metric 'feed_stale{feed="人社局"}')" 1 "is no sign that the other is there"
 sed -i '/^    平台/d' "$SHOUWANG_CONFIG"
-shouwang reload >/dev/null 2>&1
+shouwang rules reload >/dev/null 2>&1
 like "$(bill platform /platform x)" "does not let in the key" "a key that was removed ends with the reload"
 
 # ---- memory --------------------------------------------------------------------------------------
 before=$(peak)
-cut='door_cut_total{door="secure"}'
+cut='endpoint_cut_total{endpoint="secure"}'
 is "$("$build/tests/e2e/rogue" endless "$secure" "$work/clinic.key" "$server_key")" cut "a message without end"
 rogue deaf "$secure" "$work/clinic.key" "$server_key"
 dropped() { [ "$(status_of .doors.secure.unreachable)" -gt 0 ] || metric_is "$cut" -gt 1; }
@@ -115,11 +115,11 @@ wait_for dropped
 ok $? "answers that nobody reads are not kept"
 kill $!
 rogue flood "$secure" "$work/clinic.key" "$server_key"
-wait_for metric_is 'door_no_room_total{door="secure"}' -gt 0
+wait_for metric_is 'endpoint_over_quota_total{endpoint="secure"}' -gt 0
 ok $? "a flood is put off"
 like "$(bill yibao /yibao beside P2)" "1 stored" "another feed comes through"
 is "$(metric 'feed_waits_total{feed="医保局"}')" 0 "without waiting once"
-metric_is 'door_waiting_bytes{door="secure"}' -lt $((8 << 20))
+metric_is 'endpoint_waiting_bytes{endpoint="secure"}' -lt $((8 << 20))
 ok $? "what waits is within the bound"
 kill $!
 was=$(metric "$cut")

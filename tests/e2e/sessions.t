@@ -8,7 +8,7 @@
 login_county "phone_idle_hours: 2, platform_file: secret" || exit 1
 desk() { visit "$1" /api/v1/workbench/session "${@:2}"; }
 restart() { stop_daemon "$@" && start_daemon; }
-change() { event "change-$RANDOM" "$@" | shouwang publish - >/dev/null 2>&1; }
+change() { event "change-$RANDOM" "$@" | shouwang event publish - >/dev/null 2>&1; }
 
 # ---- log-out -------------------------------------------------------------------------------------
 sign_in phone 1

@@ -82,12 +82,12 @@ done <<END
 "holiday":["春节,2027-02-05,2027-02-12"],"workday":["2027-02-06"]|entered twice|a working day within a holiday
 "holiday":[$(printf '"假,2027-0%d-01,2027-0%d-12",' 3 3 4 4 5 5 6 6)"假,2027-01-01"]|at most 45 days|too many days off
 END
-event bill medical.bill person/P2 '{"kind":"inpatient","self_paid":20000}' | shouwang publish - >/dev/null 2>&1
+event bill medical.bill person/P2 '{"kind":"inpatient","self_paid":20000}' | shouwang event publish - >/dev/null 2>&1
 due() { db "select date(due / 1000000 + 8 * 3600, 'unixepoch') from cases where household = 'H100422'"; }
 was=$(due)
 shouwang holiday set 2027 --holiday 元旦,2027-01-01,2027-01-05 --workday 2027-01-09 >/dev/null
 is "$(status_of .calendar.provisional) $(get holiday/show .missing)" "null 0" "the year is entered"
-like "$(shouwang check rules)" "2028 is provisional" "check rules knows it too"
+like "$(shouwang rules check)" "2028 is provisional" "rules check knows it too"
 [[ $(due) > $was ]]
 ok $? "the deadline of an open case has moved from $was to $(due)"
 
@@ -125,13 +125,13 @@ is "$(owner)" 孙干部 "a cadre who has households gets another at once"
 # ---- with the rule folder ------------------------------------------------------------------------
 
 sed -i 's/^signature: .*/signature: 文件里的县/' "$work/rules/messages.yaml"
-like "$(shouwang reload 2>&1)" "signature was changed here" "a later edit of the folder is reported"
+like "$(shouwang rules reload 2>&1)" "signature was changed here" "a later edit of the folder is reported"
 is "$(wording signature) $(wording alert)" "文件里的县 $alert,谢谢" "it takes precedence, for that text only"
 shouwang wording set alert --reset >/dev/null
 is "$(wording alert) $(wording alert .is_edited)" "$alert null" "a text is reset"
 
 sed -i 's/^bad_number_after: 3/bad_number_after: 4/' "$work/rules/people.yaml"
-shouwang reload >/dev/null 2>&1
+shouwang rules reload >/dev/null 2>&1
 over="$(wording over),谢谢"
 word over "$over" >/dev/null
 shouwang rules rollback --by 王芳 --reason 改错了 >/dev/null 2>&1
@@ -139,8 +139,8 @@ is "$(grep ^bad_number_after "$work/rules/people.yaml") $(wording over)" "bad_nu
     "a rollback undoes the last change of rules, and not a later change of a text"
 
 sed -i '/^alert:/s/{{name}}/{{nmae}}/; /^questions:/s/哪户/哪户有病人,哪户/; /^team:/s/{{place}}/{{tail}}/' "$work/rules/messages.yaml"
-output=$(shouwang check rules 2>&1)
-is "$? $(grep -c 'messages.yaml:[0-9:]* error' <<<"$output")" "1 3" "check rules finds the same faults in the folder"
+output=$(shouwang rules check 2>&1)
+is "$? $(grep -c 'messages.yaml:[0-9:]* error' <<<"$output")" "1 3" "rules check finds the same faults in the folder"
 stop_daemon KILL
 start_daemon
 is "$(wording alert) $(wording question) $(get holiday/show .is_provisional)" "$alert 请问,$question false" \

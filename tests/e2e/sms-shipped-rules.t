@@ -7,7 +7,7 @@
 
 cadre=13800138001 informant=13800138002
 reply() { "$top/tests/e2e/kannel.sh" reply "$work/kannel" "$@"; }
-state_of() { shouwang cases show "$1" --json | jq -r .state; }
+state_of() { shouwang case show "$1" --format json | jq -r .state; }
 
 write_config
 use_shipped_rules
@@ -21,10 +21,10 @@ END
 echo A4,H100423,,C1,,2026-01-01, >>"$work/county/assignments.csv"
 printf 'id,name,leader,role\nT1,石桥村信息员,C2,village\n' >"$work/county/teams.csv"
 clock_at "2026-11-23 05:00"
-start_with_kannel && shouwang import "$work/county"
+start_with_kannel && shouwang event import "$work/county"
 ok $? "Kannel and the daemon run with a small county"
 
-event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":8000}' | shouwang publish -
+event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":8000}' | shouwang event publish -
 is "$(state_of 100) $(db 'select count(*) from message')" "asking 0" "a large bill opens a case, and wakes nobody"
 
 clock_at "2026-11-23 08:01"
@@ -39,16 +39,16 @@ like "$(inbox $cadre | grep 预警:)" "石桥村张三看病花销大" "the answ
 reply $cadre 1
 becomes visited "the cadre's reply moves the case" state_of 100
 
-event a1 house.lost household/H100422 '{"cause":"flood","damage":"collapsed"}' | shouwang publish -
+event a1 house.lost household/H100422 '{"cause":"flood","damage":"collapsed"}' | shouwang event publish -
 wait_for has_text $cadre 编号101
 like "$(inbox $cadre | grep 编号101)" "石桥村李四" "a collapsed house alerts the cadre without a question"
 
-event b2 disaster.loss household/H100423 '{"kind":"flood","loss":48000}' | shouwang publish -
+event b2 disaster.loss household/H100423 '{"kind":"flood","loss":48000}' | shouwang event publish -
 wait_for has_text $cadre 编号102
 like "$(inbox $cadre | grep 编号102)" "红色预警:大溪镇石桥村王五" "so does a loss far above a family's means"
 
 becomes 0 "every message has its delivery report" db "select count(*) from message where fate is not 'delivered'"
-shouwang verify >/dev/null
+shouwang db verify >/dev/null
 ok $? "the audit record is intact"
 stop_daemon
 is "$daemon_status" 0 "the daemon stops cleanly"

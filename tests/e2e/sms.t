@@ -10,15 +10,15 @@ write_config
 small_county
 start_with_kannel
 ok $? "Kannel and the daemon run, and Kannel knows where replies go"
-shouwang import "$work/county"
+shouwang event import "$work/county"
 ok $? "a corner of a county"
 "$build/tests/e2e/listen" "ipc://$work/said" "$work/heard" 2>>"$work/listen.log" &
 pids="$pids $!"
 
-case_is() { [ "$(shouwang cases show "$1" --json | jq -r .state)" = "$2" ]; }
+case_is() { [ "$(shouwang case show "$1" --format json | jq -r .state)" = "$2" ]; }
 
 event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}' |
-    shouwang publish -
+    shouwang event publish -
 wait_for has_text 13800138001 编号100
 ok $? "the cadre's phone gets the alert"
 is "$(inbox 13800138001 | head -1)" \
@@ -37,7 +37,7 @@ ok $? "an unclear answer gets one question"
 "$kannel" reply "$work/kannel" 13800138001 " １ "
 wait_for case_is 100 visited
 ok $? "one full-width digit moves the case"
-is "$(shouwang cases show 100 --json | jq -r '[.steps[] | select(.kind == "needs_help")][-1] | .actor + " " + .kind')" "C1 needs_help" \
+is "$(shouwang case show 100 --format json | jq -r '[.steps[] | select(.kind == "needs_help")][-1] | .actor + " " + .kind')" "C1 needs_help" \
     "by the cadre who answered"
 heard() { grep -q "^visit.result" "$work/heard"; }
 wait_for heard
@@ -46,19 +46,19 @@ is "$(grep '^visit.result' "$work/heard" | cut -f2 | jq -c '[.subject, .data.cas
     '["household/H100421",100,"needs_help","visited"]' "of whom, and what"
 is "$(inbox 13900000000)" "" "a stranger gets no answer"
 "$kannel" reply "$work/kannel" 13900000001 "家里没钱看病，求助"
-listed() { shouwang replies list --json | jq -r '.reply, .why, .phone, .text' | paste -sd' '; }
+listed() { items reply list | jq -r '.reply, .why, .phone, .text' | paste -sd' '; }
 asked() { listed | grep -q help; }
 wait_for asked
-is "$(shouwang replies list --json | jq -r 'select(.why == "help") | .phone + " " + .text')" \
+is "$(items reply list | jq -r 'select(.why == "help") | .phone + " " + .text')" \
     "13900000001 家里没钱看病，求助" "the county reads who asks for help"
 inputs=$(db "select count(*) from event where body like '%H100421%'")
-shouwang replies place 999 H100421 --by 李主任 2>/dev/null
+shouwang reply assign 999 H100421 --by 李主任 2>/dev/null
 is "$? $(db "select count(*) from event where body like '%H100421%'")" "1 $inputs" "placing a reply that is not listed changes nothing"
-shouwang replies place "$(shouwang replies list --json | jq -r 'select(.why == "help") | .reply')" H100421 \
+shouwang reply assign "$(items reply list | jq -r 'select(.why == "help") | .reply')" H100421 \
     --by 李主任 --kind ill
 is $? 0 "and makes it the household's own report"
 is "$(db "select actor from step where kind = 'reported'")" 李主任 "whose case records who did that"
-is "$(shouwang replies list --json | jq -r .why)" stranger "which needs nobody any more"
+is "$(items reply list | jq -r .why)" stranger "which needs nobody any more"
 becomes 0 "no message is left over" \
     db "select count(*) from message where gateway = 'sms' and (fate is null or fate not in ('delivered','accepted'))"
 ! grep -q -E '1380013800[0-9]|张三|self_paid' "$work/daemon.log"

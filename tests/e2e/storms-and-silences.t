@@ -14,40 +14,40 @@ END
 # Only yellow cases can be discarded: the rule becomes yellow, and loses its tests, which expect orange.
 sed -i '/rule: med_ytd_other/,/^$/{s/hard: orange/hard: yellow/; /^    tests:/,/^$/d}' "$work/rules/health.yaml"
 start_daemon
-shouwang import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
+shouwang event import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
 {
     event b1 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":3000}'
     event b2 medical.bill household/H100423 '{"person":"P3","kind":"inpatient","self_paid":3000}'
-} | shouwang publish -
+} | shouwang event publish -
 is "$(status_of .county.open_cases)" 0 "two bills of 3000 yuan are below every line"
 
 # ---- a threshold of 20000 mistyped as 2000 -------------------------------------------------------
 sed -i 's/^\(med_line_other.*value: \)20000, min: 5000/\12000, min: 1000/' "$work/rules/params.yaml"
-shouwang reload >/dev/null
+shouwang rules reload >/dev/null
 is_held() { [ "$(status_of .county.storms)" = 1 ]; }
 wait_for is_held
 is "$(status_of .county.storms)" 1 "new lines that raise many are held"
-is "$(shouwang queue show --json | wc -l)" 0 "and not one message has left"
+is "$(items message list | wc -l)" 0 "and not one message has left"
 like "$(shouwang status)" "shouwang storm list" "status says so"
 text=$(shouwang storm list)
 like "$text" "held" "it is on the list"
-is "$(shouwang storm list --json | jq -r .state)" held "also for programs"
+is "$(items storm list | jq -r .state)" held "also for programs"
 out=$(shouwang storm discard 1 --by 李主任 2>&1)
 is $? 2 "without a reason nothing is done"
 like "$out" "--reason is required" "and it is said why"
 out=$(shouwang storm discard 7 --by 李主任 --reason 少写一个零 2>&1)
 is $? 1 "a storm that is none"
 like "$out" "there is no storm/7" "is said to be none"
-is "$(shouwang cases list --json | jq -r .storm | uniq)" held "the list of cases says that they are held"
-like "$(shouwang storm discard 1 --preview | tr -s ' ')" "yellow 2 2 0" "a discard is previewed by level"
-like "$(shouwang storm discard 1 --preview)" "shouwang event retract FILE" "the preview names the remedy for a wrong file"
+is "$(items case list | jq -r .storm | uniq)" held "the list of cases says that they are held"
+like "$(shouwang storm preview 1 | tr -s ' ')" "yellow 2 2 0" "a discard is previewed by level"
+like "$(shouwang storm preview 1)" "shouwang event retract FILE" "the preview names the remedy for a wrong file"
 is "$(status_of .county.open_cases)" 2 "and changes nothing"
 shouwang storm discard 1 --by 李主任 --reason 点错了 >/dev/null 2>&1
 shouwang storm undo 1 --by 李主任 --reason 点错了 2>/dev/null
-is "$(shouwang storm list --json | jq -r '"\(.state) \(.held)"')" "held 2" "a discard can be undone"
+is "$(items storm list | jq -r '"\(.state) \(.held)"')" "held 2" "a discard can be undone"
 shouwang storm discard 1 --by 李主任 --reason 少写一个零 >/dev/null 2>&1
 is $? 0 "discarded"
-is "$(shouwang storm list --json | jq -r '.state + " " + .by + " " + .reason')" \
+is "$(items storm list | jq -r '.state + " " + .by + " " + .reason')" \
     "discarded 李主任 少写一个零" "with name and reason"
 is "$(status_of .county.notices)" 0 "nothing waits any more"
 
@@ -55,32 +55,32 @@ is "$(status_of .county.notices)" 0 "nothing waits any more"
 write_line() { sed -i "s/^\(med_line_other.*value: \)[0-9]*, min/\1$1, min/" "$work/rules/params.yaml"; }
 for line in 20000 2000 20000; do
     write_line $line
-    shouwang reload --end-cases "$(ending_code)" --by 李主任 --reason 改正 >/dev/null
+    shouwang rules reload --end-cases "$(ending_code)" --by 李主任 --reason 改正 >/dev/null
 done
 is_calm() { [ "$(status_of .county.judging)" = false ] && [ "$(status_of .county.open_cases)" = 0 ]; }
 wait_for is_calm
 is "$(status_of .county.open_cases)" 0 "a typo that was put right at once leaves no case"
 is "$(status_of .county.storms)" 0 "and no storm"
-is "$(shouwang queue show --json | wc -l)" 0 "and no one was notified"
+is "$(items message list | wc -l)" 0 "and no one was notified"
 
 # ---- silences --------------------------------------------------------------------------------------
 until=$(county_date -d '+10 days' +%F)
-text=$(shouwang silence add --household H100421 --until "$until" --preview)
+text=$(shouwang silence preview --household H100421 --until "$until")
 is $? 0 "the effect of a silence is shown"
 like "$text" "H100421" "with the household"
-is "$(shouwang silence list --json | wc -l)" 0 "and nothing is done"
-shouwang silence add --area 610999000000 --until "$until" --preview >/dev/null 2>&1
+is "$(items silence list | wc -l)" 0 "and nothing is done"
+shouwang silence preview --area 610999000000 --until "$until" >/dev/null 2>&1
 is $? 1 "over the whole county: too broad already when shown"
 out=$(shouwang silence add --area 610999000000 --until "$until" --by 李主任 --reason 太吵 2>&1)
 is $? 1 "and refused when made"
 like "$out" "too broad" "with the reason"
 shouwang silence add --household H100421 --until "$until" --by 王干部 --reason 昨天刚去过 2>/dev/null
 is $? 0 "one household, until a day, by somebody, for a reason"
-is "$(shouwang silence list --json | jq -r '.state + " " + .household + " " + .until + " " + .by')" \
+is "$(items silence list | jq -r '.state + " " + .household + " " + .until + " " + .by')" \
     "active H100421 $until 王干部" "is on the list"
-shouwang silence end 1 --by 王干部 --reason 情况有变 2>/dev/null
+shouwang silence expire 1 --by 王干部 --reason 情况有变 2>/dev/null
 is $? 0 "ended before its time"
-is "$(shouwang silence list --json | jq -r '.state + " " + .ended_by')" "ended 王干部" "by name"
+is "$(items silence list | jq -r '.state + " " + .ended_by')" "ended 王干部" "by name"
 
 stop_daemon
 done_testing

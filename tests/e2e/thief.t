@@ -28,10 +28,10 @@ printf '%s\n' 欧阳雪梅 欧阳小雪 司马远山 诸葛外县 上官错行 �
     13800138001 13800138002 13912345678 13987654321 >"$work/secrets.txt"
 
 # ---- a county at work ----------------------------------------------------------------------------
-start_daemon && shouwang import "$work/county" 2>"$work/import.log"
+start_daemon && shouwang event import "$work/county" 2>"$work/import.log"
 ok $? "a county"
 event d1 registry.household household/H100421 '{"group":"桃花组","address":"槐树巷七号","phone":"13912345678"}' |
-    shouwang publish - >/dev/null 2>&1
+    shouwang event publish - >/dev/null 2>&1
 mkdir -p "$work/inbox/医保局"
 cp "$work/医保局11月.csv" "$work/inbox/医保局/"
 cp "$work/医保局11月.csv" "$work/inbox/" # where versions before 0.4.0 look for it
@@ -40,7 +40,7 @@ pids="$pids $!"
 is_imported() { [ "$(status_of .county.parked)" -gt 0 ]; }
 wait_for is_imported
 ok $? "a list comes through the inbox"
-event lost house.lost household/H100421 '{"cause":"flood","damage":"collapsed"}' | shouwang publish - 2>/dev/null
+event lost house.lost household/H100421 '{"cause":"flood","damage":"collapsed"}' | shouwang event publish - 2>/dev/null
 wait_for grep -q 13800138001 "$work/sink.jsonl"
 ok $? "a cadre is alerted"
 reply() { curl -s -o /dev/null -G "$(in_url mo)" -d "id=$1" -d "from=$2" --data-urlencode "text=$3"; }
@@ -86,7 +86,7 @@ hashes >"$work/victim.txt"
 rm -r "$work/data"
 mkdir "$work/data"
 start_daemon
-shouwang import "$work/county" "$work/医保局11月.csv" >/dev/null 2>&1
+shouwang event import "$work/county" "$work/医保局11月.csv" >/dev/null 2>&1
 hashes >"$work/guesses.txt"
 ok $(($(wc -l <"$work/guesses.txt") < 10)) "the thief computes the hashes of the rows"
 is "$(found -F -f "$work/guesses.txt")" "" "none of them is in the loot"

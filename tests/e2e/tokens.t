@@ -24,7 +24,7 @@ ask() {
 }
 answer() { jq -rc "$1" "$work/answer"; }
 works() { ask "$1" 'case/list?area=610999101000'; }
-publish() { event "forged-$RANDOM" "$@" | shouwang publish - >/dev/null 2>&1; }
+publish() { event "forged-$RANDOM" "$@" | shouwang event publish - >/dev/null 2>&1; }
 
 # ---- creating ------------------------------------------------------------------------------------
 county=$(create minzheng 平川县 30)
@@ -39,7 +39,7 @@ is "$(refused a 平川县 0) $(refused a 平川县 9999) $(refused a 61099910900
     "1 1 1 1" "a token needs a limited life, a known area and a new name"
 is "$(for op in 'token create' 'case act' 'db backup' 'case lost'; do refused a 平川县 1 --allow "$op"; done | xargs)" \
     "1 1 1 1" "operations that no token may call cannot be allowed"
-is "$(shouwang token list --json | jq -r '.token + ":" + .state' | xargs)" "daxi:valid minzheng:valid" \
+is "$(items token list | jq -r '.token + ":" + .state' | xargs)" "daxi:valid minzheng:valid" \
     "refused commands created nothing"
 
 # ---- using ---------------------------------------------------------------------------------------
@@ -60,7 +60,7 @@ silence='{"area":"610999101201","household":"H100421","until":"'$(county_date -d
 is "$(ask "$county" silence/add -d "$silence")" 403 "by default a token only reads"
 is "$(for _ in 1 2; do ask "$town" silence/add -H 'Idempotency-Key: 7' -d "$silence"; done | xargs)" "200 200" \
     "an allowed command can be repeated with its key"
-is "$(shouwang silence list --json | jq -r .by)" token/daxi "it took effect once, under the token's own name"
+is "$(items silence list | jq -r .by)" token/daxi "it took effect once, under the token's own name"
 ask "$town" case/proof?case=100 >/dev/null
 is "$(db "select distinct kind, subject from trace where person = 'token/daxi' and kind <> 'refused' and subject not like '%openapi' order by seq" | xargs)" \
     "viewed|list/cases token_command|token/daxi viewed|case/100" "reads and commands are audited"
@@ -104,7 +104,7 @@ reported() { # prints the largest number of households in the township's report
 }
 is "$(($(reported) > 0))" 1 "a township's report counts its village"
 printf '%s\n' code,name,parent,replaces 610999102501,石桥村,610999102000,610999101201 >"$work/areas.csv"
-shouwang import "$work/areas.csv" >/dev/null 2>&1
+shouwang event import "$work/areas.csv" >/dev/null 2>&1
 is "$(reported)" 0 "but no longer once that has moved to another township"
 
 clock $((3 * 86400))

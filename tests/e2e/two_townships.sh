@@ -15,7 +15,7 @@ two_townships() {
     printf '%s\n' A4,,610999101000,,T2,2026-01-01, A5,,610999000000,,T3,2026-01-01, \
         A6,H200421,,C5,,2026-01-01, >>assignments.csv
     cd "$OLDPWD" || return
-    shouwang import "$work/county" >/dev/null 2>&1
+    shouwang event import "$work/county" >/dev/null 2>&1
     house_lost H100421
     house_lost H200421
 }
@@ -25,6 +25,6 @@ add_team_leader() { # add_team_leader NUMBER NAME ROLE: adds cadre CNUMBER, who 
         event "cadre-$1" registry.cadre "cadre/C$1" '{"name":"'"$2"'","phone":"1380013800'"$1"'"}'
         event "team-$1" registry.team "team/TC$1" '{"name":"县里的组","leader":"C'"$1"'","role":"'"$3"'"}'
         event "post-$1" registry.assignment "assignment/AC$1" '{"area":"610999000000","team":"TC'"$1"'","from":"2026-01-01"}'
-    } | shouwang publish - >/dev/null 2>&1
+    } | shouwang event publish - >/dev/null 2>&1
 }
 add_auditor() { add_team_leader 6 郑审计 auditor; } # C6

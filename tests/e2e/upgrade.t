@@ -87,10 +87,10 @@ voting() { shouwang tuning show --format json | jq -r '.params[] | select(.name 
 is "$(voting)" 多数说了算 "an upgraded county keeps its voting policy, although the new files select another"
 stop_daemon
 start_daemon
-shouwang reload >/dev/null 2>&1
+shouwang rules reload >/dev/null 2>&1
 is "$(voting)" 多数说了算 "also after a restart and a reload"
 mv "$work/rules/voting.yaml" "$work/"
-shouwang reload >/dev/null 2>&1
+shouwang rules reload >/dev/null 2>&1
 mv "$work/voting.yaml" "$work/rules/"
 like "$(shouwang rules show burden_ask)" "表决办法：多数说了算" "before a reload, the new files are shown and previewed with that policy"
 stop_daemon
@@ -111,7 +111,7 @@ for name in 0.2.0 65e5d55 tables 3f42a21; do
     wait_for has_no_plain_log # the copy from before the upgrade is deleted with the first commit
     ok $? "$name: no file holds the log in plain text any more"
     for head in $noted; do
-        shouwang verify --head "$head" >/dev/null
+        shouwang db verify --head "$head" >/dev/null
         is $? 0 "$name: the record is as it was, and the end noted at step ${head%:*} is met"
     done
     stop_daemon
@@ -126,22 +126,22 @@ for name in 0.2.0 65e5d55 tables 3f42a21; do
     # After a backup, a house collapses and another case is answered.
     last=$(echo "$before" | tail -n 1 | cut -d '|' -f 1)
     mkdir "$work/backups"
-    shouwang backup "$work/backups" >/dev/null
+    shouwang db backup "$work/backups" >/dev/null
     household=$(db "select json_extract(body, '\$.subject') s from event where kind = 1 and
         body like '%\"registry.household\"%' and substr(s, 11) not in (select household from cases) limit 1")
-    event late house.lost "$household" '{"cause":"flood","damage":"collapsed"}' | tee -a "$work/events.jsonl" | shouwang publish -
+    event late house.lost "$household" '{"cause":"flood","damage":"collapsed"}' | tee -a "$work/events.jsonl" | shouwang event publish -
     answer "$2"
     n_requests=$(n_requests)
     [ "$n_requests" -gt "$waited" ]
     ok $? "$name: people are notified of what happens after a backup"
     lost=$(db "select max(number) from cases")
     stop_daemon
-    shouwang restore "$work/backups" >/dev/null
+    shouwang db restore "$work/backups" >/dev/null
     start_daemon
     same "$(cases)" "$before" "$name, restored: each case is what it was"
-    like "$(shouwang publish "$work/events.jsonl" 2>&1)" "1 stored, $(($(wc -l <"$work/events.jsonl") - 1)) known already" \
+    like "$(shouwang event publish "$work/events.jsonl" 2>&1)" "1 stored, $(($(wc -l <"$work/events.jsonl") - 1)) known already" \
         "$name, restored: departments send all of it again, and only what was lost is news"
-    shouwang queue drop --until "$(db "select strftime('%Y-%m-%dT%H:%M:%SZ', max(now) / 1000000 + 60, 'unixepoch') from event")" >/dev/null
+    shouwang message release --drop-until "$(db "select strftime('%Y-%m-%dT%H:%M:%SZ', max(now) / 1000000 + 60, 'unixepoch') from event")" >/dev/null
     is "$(n_requests)" "$n_requests" "$name, restored: nothing is sent again"
     same "$(cases "number <= $last")" "$before" "$name, restored: that changes no case"
     same "$(messages "$sent")" "$statuses" "$name, restored: and no delivery status"

@@ -8,7 +8,7 @@ use_shipped_rules
 small_county
 printf 'id,household,name,idno\nP1,H100421,张三,11010519491231002X\n' >"$work/county/persons.csv"
 clock_at "2026-11-23 09:00"
-start_daemon && shouwang import --quiet "$work/county" 2>"$work/setup.log"
+start_daemon && shouwang event import --quiet "$work/county" 2>"$work/setup.log"
 ok $? "a county"
 
 post() { control -d "$2" "http://localhost/api/v1/upload/$1"; } # post VERB JSON
@@ -59,13 +59,13 @@ is "$(post cancel "{\"upload\": $id}" | jq .status)" 409 "what is stored cannot 
 shouwang event retract "$(show .import)" --by 王芳 --reason 报错了 >/dev/null 2>&1
 ok $? "but it can be retracted"
 
-like "$(shouwang import --dry-run "$list" 2>&1)" "Nothing is stored yet" "the command line has a dry run too"
+like "$(shouwang event import --dry-run "$list" 2>&1)" "Nothing is stored yet" "the command line has a dry run too"
 id=$(newest)
 shouwang upload cancel $id >/dev/null
 is "$(post confirm "{\"upload\": $id}" | jq .status) $(ls "$work/data/uploads/$id".*)" "409 $work/data/uploads/$id.record" \
     "a cancelled upload is gone"
 
-shouwang import --dry-run "$list" 2>/dev/null
+shouwang event import --dry-run "$list" 2>/dev/null
 id=$(newest)
 stop_daemon
 printf x | dd of="$work/data/uploads/$id.file" bs=1 seek=40 conv=notrunc status=none
@@ -130,7 +130,7 @@ has_parser() {
 }
 yes 1,2,3 | head -c 3000000 >"$work/医保局1.csv"
 cp "$list" "$work/医保局2.csv"
-shouwang import "$work/医保局1.csv" "$work/医保局2.csv" 2>"$work/import.txt" &
+shouwang event import "$work/医保局1.csv" "$work/医保局2.csv" 2>"$work/import.txt" &
 tool=$!
 until has_parser || has_ended $tool; do :; done
 kill -SEGV "$parser"

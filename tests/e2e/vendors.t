@@ -48,22 +48,22 @@ done
 sed -i 's/13900099999/13900091111/' "$work/county/cadres.csv"
 sed -n 's/.*,\(1[0-9]*\)$/\1,u\1/p' "$work/county/cadres.csv" >"$work/users.csv"
 configure "$(entry cloudmas)" "$(entry wecom-robot)"
-start_daemon && shouwang import "$work/county"
+start_daemon && shouwang event import "$work/county"
 ok $? "a county"
 [ $failed = 0 ] || exit 1 # everything below would only time out
 
-statuses() { shouwang queue show --case "$case" --json | jq -rs 'map(select(.kind == "alert")) | sort_by(.to) | map(.fate) | join(" ")'; }
+statuses() { items message list --case "$case" | jq -rs 'map(select(.kind == "alert")) | sort_by(.to) | map(.fate) | join(" ")'; }
 state() { db "select state from cases where number = $case"; }
-waiting() { shouwang queue show --waiting --json; }
+waiting() { items message list --waiting; }
 n=0
 alert() { # alert PROFILE MORE ROBOT STATUSES (the group first, then by phone number)
     n=$((n + 1)) vendor=$1
     case=$((99 + n))
     configure "$(entry "$1" "$2")" "$(entry "$3")"
-    shouwang reload >>"$work/tool.log" 2>&1
-    shouwang gateways setup >"$work/setup"
+    shouwang rules reload >>"$work/tool.log" 2>&1
+    shouwang gateway setup >"$work/setup"
     event "b$n" medical.bill "household/H777$n" "{\"person\":\"Q$n\",\"kind\":\"inpatient\",\"self_paid\":6543.21}" |
-        shouwang publish -
+        shouwang event publish -
     becomes "$4" "$1, $3: what became of each" statuses
     like "$(grep -E "^$1 u?139000${n}8001" "$work/got")" "第$n村张三丰" "$1: the cadre has it"
     like "$(grep "^$3 .*https://sw.example/c/$case" "$work/got")" "预警(橙色):大溪镇第$n村医疗支出超线,涉及1户" "$3: and the group, with a link"
@@ -73,7 +73,7 @@ reply() {
     becomes visited "$vendor: a reply moves the case" state
     becomes "" "$vendor: nothing is left waiting" waiting
 }
-try() { shouwang gateways test "$1" 13900018001 2>&1 | tee -a "$work/tool.log"; }
+try() { shouwang gateway test "$1" 13900018001 2>&1 | tee -a "$work/tool.log"; }
 failures() { # failures sms|team PROFILE
     next "$2" busy
     like "$(try "$1")" "would wait a while" "$2: throttled"
@@ -91,16 +91,16 @@ failures team wecom-robot
 is "$(grep '^cloudmas' "$work/got" | grep -c 【)" 0 "the signature is left to the provider"
 
 alert aliyun "$templates" dingtalk-robot "accepted delivered failed"
-is "$(shouwang render $case --json | jq -c 'select(.to == "139****8001") | [.template, .segments, .yuan, .text]')" \
+is "$(items message render $case | jq -c 'select(.to == "139****8001") | [.template, .segments, .yuan, .text]')" \
     '["ALERT",1,0.045,"【平川县】橙色预警：大溪镇第2村张三丰(户号7772)医疗支出超线，请5个工作日内入户。编号101，回1需帮 2已帮 3不实 4未遇"]' \
     "render: as the phone shows it"
-like "$(shouwang render $case)" "2 short messages, 0.090 yuan" "and what it costs"
-shouwang texts | shouwang render - >"$work/render.log"
+like "$(shouwang message render $case)" "2 short messages, 0.090 yuan" "and what it costs"
+shouwang rules export texts | shouwang message render - >"$work/render.log"
 ok $? "two templates carry every text there is"
-linked=$(echo '【平川县】红色预警:大溪镇第2村,请今天入户。编号7 https://sw.example/c/7' | shouwang render - 2>&1)
+linked=$(echo '【平川县】红色预警:大溪镇第2村,请今天入户。编号7 https://sw.example/c/7' | shouwang message render - 2>&1)
 like "$? $linked" "1 " "render fails for a link that no template carries"
 like "$linked" "no web address in a template variable" "and says why"
-like "$(shouwang render 999 2>&1)" "no message of case 999" "no such case"
+like "$(shouwang message render 999 2>&1)" "no message of case 999" "no such case"
 reply
 failures sms aliyun
 failures team dingtalk-robot
@@ -123,7 +123,7 @@ failures sms huawei
 next wecom-app stale
 alert wecom-app "users_file: users.csv" wecom-robot "accepted accepted accepted"
 failures sms wecom-app
-like "$(shouwang gateways test sms 13700000000 2>&1)" "not in this gateway's users_file" "somebody whom it does not know"
+like "$(shouwang gateway test sms 13700000000 2>&1)" "not in this gateway's users_file" "somebody whom it does not know"
 
 next dingtalk-notice stale
 alert dingtalk-notice "users_file: users.csv, variants: replies, change: {receipts: {poll: {after_s: [1]}}}" \
@@ -137,18 +137,19 @@ report=$(grep -o 'http.*/report/.*' "$work/setup")
 post() { curl -s -o /dev/null -w '%{http_code}' --data-binary @- "$1"; }
 is "$(jq -cn '[range(3000) | {msgGroup: ., mobile: "13900018001", reportStatus: "x"}] + [{mobile: "13900018001"}]' | post "$report")" \
     200 "3 000 receipts in one call, and one that makes no sense"
-like "$(shouwang rejected list --json | tee -a "$work/tool.log")" "gateway sms sent something that could not be read" "which is kept"
+like "$(items event rejected | tee -a "$work/tool.log")" "gateway sms sent something that could not be read" "which is kept"
+for number in $(items event rejected | jq .number); do shouwang event show "$number" --format json; done >>"$work/tool.log"
 is "$(echo '{"mobile":"13900018001"}' | post "$report")" 400 "nothing but that"
 is "$(echo '[]' | post "${report}0")" 403 "another secret"
 printf '13900018001,a|b\n13900018002,c\n13900018002,d\n' >"$work/users.csv"
 configure "$(entry wecom-app "users_file: users.csv")" "$(entry wecom-robot)"
-is "$(shouwang check config 2>&1 | tee -a "$work/tool.log" | grep -o 'users.csv:[0-9]' | xargs)" "users.csv:1 users.csv:3" "bad users"
+is "$(shouwang config check 2>&1 | tee -a "$work/tool.log" | grep -o 'users.csv:[0-9]' | xargs)" "users.csv:1 users.csv:3" "bad users"
 
 private="hunter2|${report##*/}|139000[0-9]{5}|张[三*]|王干部|赵队长|6543\.2|户号"
 silent() { [ -n "$2" ] && ! grep -E "$private" <<<"$2"; ok $? "no secret, phone, name or amount in $1"; }
 silent metrics "$(curl -fs "http://127.0.0.1:$http_port/metrics")"
 silent "the status" "$(status_of .)"
-silent "what is said of messages" "$(shouwang queue show --limit 1000 --json | jq -r .detail)"
+silent "what is said of messages" "$(items message list --limit 1000 | jq -r .detail)"
 silent errors "$(cat "$work/tool.log")"
 silent "groups' messages" "$(grep -e '-robot ' "$work/got")"
 stop_daemon TERM

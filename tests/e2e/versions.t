@@ -10,9 +10,9 @@ for n in $(seq 10 49); do # forty households that spent 3000 yuan each
     echo "PX$n,H1005$n,王五" >>"$work/county/persons.csv"
 done
 start_daemon
-shouwang import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
+shouwang event import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
 
-history() { shouwang rules history --json | jq -r "$1"; } # newest first
+history() { items rules history | jq -r "$1"; } # newest first
 line() { sed -i "s/^\(med_line_other.*value: \)[0-9]*, min: [0-9]*/\1$1, min: 1000/" "$work/rules/params.yaml"; }
 active() { status_of .rules.digest; }
 folder() { (cd "$work/rules" && find . -type f -exec sha256sum {} + | sort -k 2 | sha256sum); }
@@ -22,24 +22,24 @@ first=$(active)
 is "$(history '"\(.number) \(.origin) \(.input) \(.preview)"')" "1 start 1 null" "the first rules of a county just begin"
 cp "$work/rules/params.yaml" "$work/params.yaml"
 line 2000 # there are no bills yet
-shouwang reload >/dev/null
+shouwang rules reload >/dev/null
 cp "$work/params.yaml" "$work/rules/params.yaml"
-shouwang reload >/dev/null
+shouwang rules reload >/dev/null
 for n in $(seq 10 49); do
     event "b$n" medical.bill "household/H1005$n" '{"person":"PX'"$n"'","kind":"inpatient","self_paid":3000}'
-done | shouwang publish -
+done | shouwang event publish -
 
 # ---- author and reason ---------------------------------------------------------------------------
 line 19000
-out=$(shouwang reload --by 李主任 2>&1)
+out=$(shouwang rules reload --by 李主任 2>&1)
 is "$? $(active)" "1 $first" "--by requires --reason"
 like "$out" "--by and --reason are both required" "which is reported"
-shouwang reload --by 李主任 --reason "县专班第3次会议" >/dev/null
+shouwang rules reload --by 李主任 --reason "县专班第3次会议" >/dev/null
 is "$?" 0 "with both it is done"
 is "$(history '"\(.number) \(.origin) \(.by) \(.reason) \(.preview.new)"' | head -1)" "4 reload 李主任 县专班第3次会议 0" \
     "and kept, with what the preview said"
 is "$(history .digest | head -1)" "$(active)" "of the rules that are active"
-out=$(shouwang reload --by 李主任 --reason "再来一次")
+out=$(shouwang rules reload --by 李主任 --reason "再来一次")
 is "$? $(history .number | wc -l)" "0 4" "the same rules do not become active twice"
 like "$out" "/rules are as they were" "who changed a copy hears which folder counts"
 line 18000
@@ -51,13 +51,13 @@ is "$(history '"\(.origin)[\(.by)]"' | head -1)" "reload[]" "after a signal nobo
 # ---- a change too large to activate without approval ---------------------------------------------
 good=$(active)
 line 2000
-out=$(shouwang reload 2>&1)
+out=$(shouwang rules reload 2>&1)
 is "$? $(active)" "1 $good" "rules that concern forty households are held"
 like "$out" "households that get a level or a higher one: 40; more than 10" "with the numbers"
 like "$out" "shouwang rules reload --release" "and the way to release them"
 like "$(shouwang status)" "WAIT FOR A RELEASE" "status says so"
 is "$(status_of .county.open_cases)" 0 "no household was evaluated with them"
-shouwang reload --release >/dev/null 2>&1
+shouwang rules reload --release >/dev/null 2>&1
 is "$? $(active)" "1 $good" "nobody releases them without a name"
 cp "$work/params.yaml" "$work/rules/params.yaml"
 line 18000
@@ -70,10 +70,10 @@ stop_daemon
 start_daemon
 is "$(active) $(status_of '.rules.held != ""')" "$good true" "nor does a restart"
 line 17000
-(shouwang reload --by 甲 --reason 一 >/dev/null) & # two reloads, with different files
+(shouwang rules reload --by 甲 --reason 一 >/dev/null) & # two reloads, with different files
 wait $!
 line 2000
-shouwang reload --release --by 李主任 --reason "按新标准" >"$work/out"
+shouwang rules reload --release --by 李主任 --reason "按新标准" >"$work/out"
 is "$? $(status_of '.rules.held')" "0 " "somebody's word releases them"
 like "$(cat "$work/out")" "households newly on a level 40, cases opened 40" "what comes of it is reported"
 is "$(history '"\(.number) \(.by) \(.preview.cases)"' | head -2 | tr '\n' ' ')" "7 李主任 40 6 甲 0 " "and kept, in order"
@@ -81,7 +81,7 @@ all_evaluated() { [ "$(status_of '"\(.county.open_cases) \(.county.judging)"')" 
 wait_for all_evaluated
 ok $? "it comes out as previewed"
 like "$(shouwang status)" "activation 7, by 李主任: 按新标准" "status names them"
-like "$(shouwang cases show 100)" "参数第2版，第7次启用" "a case says by which activation, the files' own number being as before"
+like "$(shouwang case show 100)" "参数第2版，第7次启用" "a case says by which activation, the files' own number being as before"
 like "$(LC_ALL= LANG=zh_CN.UTF-8 LANGUAGE=zh_CN shouwang rules history)" "新增预警户 40、新开个案 40" "in Chinese, too"
 
 # ---- the comparison for approval -----------------------------------------------------------------
@@ -107,7 +107,7 @@ wrong=$(folder)
 out=$(shouwang rules rollback 2>&1)
 is "$? $(grep -c "by is required" <<<"$out")" "2 1" "a rollback requires --by and --reason"
 echo "随手记" >"$work/rules/notes.txt"
-shouwang rules preview 6 --limit 1000 --json >"$work/preview.json"
+shouwang rules preview 6 --limit 1000 --format json >"$work/preview.json"
 back >"$work/out" 2>&1
 is $? 0 "the rules before the present ones come back"
 settled() { [ "$(status_of .county.judging)" = false ]; }
@@ -157,7 +157,7 @@ for ms in 010 040 080 100 120 140 160 180 200 220 250 300 400 500; do
     is_now=$(folder)
     [ "$is_now" = "$good" ] && turns=$((turns + 1))
     [ "$is_now" = "$good" ] || [ "$is_now" = "$wrong" ] || halves=$((halves + 1))
-    shouwang reload --release --end-cases "$(ending_code)" --by 甲 --reason 试 >/dev/null 2>&1
+    shouwang rules reload --release --end-cases "$(ending_code)" --by 甲 --reason 试 >/dev/null 2>&1
 done
 echo "# $turns of 14 had come through"
 is $halves 0 "a kill leaves the old files or those of then, never some of both"

@@ -4,7 +4,7 @@
 . "$(dirname "$0")/lib.sh"
 . "$top/tests/e2e/pages.sh"
 
-loss() { event "loss-$1" disaster.loss "household/$1" "{\"kind\":\"flood\",\"loss\":$2}" | shouwang publish - >/dev/null 2>&1; }
+loss() { event "loss-$1" disaster.loss "household/$1" "{\"kind\":\"flood\",\"loss\":$2}" | shouwang event publish - >/dev/null 2>&1; }
 html() { curl -s -b "$work/C1.cookies" "$pages$1"; }
 
 pages_config
@@ -18,7 +18,7 @@ small_county
     for n in 1 2 3; do echo "A$n,H10042$n,C1"; done
 } >"$work/county/assignments.csv"
 clock_at "2026-11-23 10:00"
-start_daemon && shouwang import "$work/county" >/dev/null 2>&1
+start_daemon && shouwang event import "$work/county" >/dev/null 2>&1
 shouwang backlog rate 1 --period day >/dev/null 2>&1
 is "$(shouwang backlog show --format json | jq -r '"\(.per_township) \(.period) \(.scope)"')" "1 day all" "a new rate keeps the scope"
 loss H100421 50000 && loss H100422 51000 && loss H100423 60000

@@ -11,7 +11,7 @@ mkdir county
 printf 'code,name,parent\n610999000000,平川县,\n610999101000,大溪镇,610999000000\n610999101201,石桥村,610999101000\n' >county/areas.csv
 printf 'id,area,name,kind,members_n,income_12m\nH1,610999101201,张三,unstable,2,20000\nH2,610999101201,李四,unstable,2,20000\n' >county/households.csv
 printf 'id,household,name,idno\nP1,H1,张三,610999195001010014\nP2,H2,李四,610999194803120026\n' >county/persons.csv
-start_daemon && shouwang import county 2>import.log && stop_daemon && cp -a data registered
+start_daemon && shouwang event import county 2>import.log && stop_daemon && cp -a data registered
 ok $? "two households are registered"
 
 spent() { # spent HOUSEHOLD: prints its medical costs in yuan
@@ -22,7 +22,7 @@ spent() { # spent HOUSEHOLD: prints its medical costs in yuan
 gives() {
     has_ended "$daemon_pid" || stop_daemon
     rm -r data && cp -a registered data && start_daemon
-    shouwang import "$1" 2>>import.log
+    shouwang event import "$1" 2>>import.log
     is "$? $(spent H1) $(spent H2)" "$2" "$3"
 }
 
@@ -42,7 +42,7 @@ iconv -f UTF-8 -t GBK >page.xls <<END
 END
 gives page.xls "0 2000.5 0" "and so is a web page that is named .xls"
 
-refusal() { LANGUAGE=zh_CN shouwang import "$samples/$1" 2>&1; }
+refusal() { LANGUAGE=zh_CN shouwang event import "$samples/$1" 2>&1; }
 like "$(refusal password.xlsx)" "文件设了打开密码" "a workbook with a password is named as such"
 like "$(refusal password.xls)" "文件设了打开密码" "in the old format too"
 like "$(refusal small-file-much-text.xlsx)" "文件的内容太大" "one huge text in many cells is refused"

@@ -125,7 +125,7 @@ await measure('second reload, with a shadow ruleset', reload);
 await measure('verify', () => county.tool('db', 'verify'));
 fs.mkdirSync(`${county.work}/backups`);
 await measure('backup', () => county.tool('db', 'backup', `${county.work}/backups`));
-await measure('erasure', () => county.tool('person', 'erase', 'P1003', '--by', '周正', '--reason', '本人申请'));
+await measure('erasure', () => county.tool('household', 'erase-member', 'P1003', '--by', '周正', '--reason', '本人申请'));
 await measure('midnight with a retention purge', async () => {
   await goTo('2026-10-01T00:01');
   await until(() => county.read('log').includes('expired data was purged'));

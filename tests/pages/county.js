@@ -120,19 +120,19 @@ gateways:
   }
 
   backfillRegister() {
-    return this.tool('import', '--history', '--as-of', JSON.parse(this.read('county/expected.json')).history.first_day, `${this.work}/county`);
+    return this.tool('event', 'import', '--backfill', '--as-of', JSON.parse(this.read('county/expected.json')).history.first_day, `${this.work}/county`);
   }
 
   backfillEvents() {
-    return this.tool('publish', '--history', '--quiet', `${this.work}/county/history.jsonl`).catch(() => 'some lines are bad on purpose');
+    return this.tool('event', 'publish', '--backfill', '--quiet', `${this.work}/county/history.jsonl`).catch(() => 'some lines are bad on purpose');
   }
 
   async #fill(households, days) {
     this.generate(households, days || 30);
-    if (days === 0) return this.tool('import', `${this.work}/county`);
+    if (days === 0) return this.tool('event', 'import', `${this.work}/county`);
     await this.backfillRegister();
     await this.backfillEvents();
-    await this.tool('history', 'end');
+    await this.tool('event', 'end-backfill');
   }
 
   async start(seconds) {
@@ -172,11 +172,11 @@ gateways:
   publish(...events) { // each event is [type, subject, data, more]
     this.write('events.jsonl', events.map(([type, subject, data, more]) =>
       JSON.stringify({ specversion: '1.0', id: `e${++this.#events}`, source: '测试', type, subject, data, ...more })).join('\n'));
-    return this.tool('publish', '--quiet', `${this.work}/events.jsonl`);
+    return this.tool('event', 'publish', '--quiet', `${this.work}/events.jsonl`);
   }
 
   async reply(who, text) { // by text message, from one of `people` or from a phone number
-    const [url] = (await this.tool('gateways', 'setup')).match(/http\S+\/mo\/[^?]+/);
+    const [url] = (await this.tool('gateway', 'setup')).match(/http\S+\/mo\/[^?]+/);
     await fetch(`${url}?${new URLSearchParams({ from: people[who] ? phoneOf(who) : who, to: '10690000', text, id: ++this.#events })}`);
   }
 
@@ -206,7 +206,7 @@ gateways:
     }).on('error', bad).end(form && (isApi ? JSON.stringify(form) : String(new URLSearchParams({ token, ...form })))));
   }
 
-  async codeFor(who) { return (await this.tool('login', who)).match(/验证码 (\d{6})/)[1]; }
+  async codeFor(who) { return (await this.tool('cadre', 'login-code', who)).match(/验证码 (\d{6})/)[1]; }
 
   async login(who) { // returns a session for ask()
     const answer = await this.ask({}, '/login', { phone: phoneOf(who), code: await this.codeFor(who) });

@@ -19,7 +19,7 @@ const open = async household => {
 
 await test('message, link, code, tap: the case has moved', async () => {
   county.edit('rules/messages.yaml', /^(alert: ".*)"/m, `$1 ${county.address}/c/{{case}}"`);
-  await county.tool('reload');
+  await county.tool('rules', 'reload');
   const number = await county.collapse('H1000');
   await county.publish(county.bill(1000, 9000));
   await page.goto((await textTo('cadre', /https\S+/))[0]);
@@ -103,7 +103,7 @@ await test('without network it is kept, offered as a text, and counts once', asy
   await page.goto('/my');
   await sees(page, '现在没有网络');
   assert.equal(county.stateOf(number), 'confirming');
-  assert.match(await county.tool('cases', 'show', number), /等级：.*；不属实待复核/);
+  assert.match(await county.tool('case', 'show', number), /等级：.*；不属实待复核/);
   await county.stop('SIGKILL');
   await tap(page, '再试');
   await sees(page, '系统忙');

@@ -247,15 +247,15 @@ await test('a platform says who it is, with a signature that is new and its own'
   for (const bad of [signed('town', county.now - 300), signed('town', county.now, ''), signed('idle')]) assert.equal(await status(bad, '/my'), 403);
   assert.equal(await status(signed('town'), '/my', null, { 'x-tif-uid': 'county' }), 403);
   assert.equal(await status(signed('county'), api('workbench/export')), 401);
-  await county.tool('logout', 'deputy');
+  await county.tool('cadre', 'logout', 'deputy');
   assert.equal(await status(signed('deputy'), '/my'), 403, 'the phone is lost');
 });
 
 await test('people.yaml gives and takes rights', async () => {
   county.edit('rules/people.yaml', 'of: township}', 'of: township, can: [tune]}');
-  await assert.rejects(county.tool('check', 'rules'));
+  await assert.rejects(county.tool('rules', 'check'));
   county.edit('rules/people.yaml', 'can: [tune]', 'can: [export]');
-  await county.tool('reload');
+  await county.tool('rules', 'reload');
   assert.equal(await status(as.town, api('screen/list')), 401, 'a lost permission ends the login');
   as.town = await county.login('town');
   assert.equal(await status(as.town, api('screen/list')), 403);
@@ -264,14 +264,14 @@ await test('people.yaml gives and takes rights', async () => {
 });
 
 await test('a lost phone and a new number end sessions; a restart from the log does not', async () => {
-  await county.tool('logout', 'team');
+  await county.tool('cadre', 'logout', 'team');
   await county.publish(['registry.cadre', 'cadre/neighbour', { name: '李会计', phone: '13700137000' }]);
   await county.stop();
   fs.rmSync(`${county.work}/data/shouwang.snapshot`);
   await county.start();
   assert.deepEqual([await status(as.team, '/my'), await status(as.neighbour, '/my'), await status(as.cadre, '/my')], [403, 403, 200]);
   assert.equal(await status(await county.login('team'), '/my'), 200);
-  await county.tool('verify');
+  await county.tool('db', 'verify');
 });
 
 await test('a household is erased, and the service stopped, while pages are asked for', async () => {
@@ -283,7 +283,7 @@ await test('a household is erased, and the service stopped, while pages are aske
     const request = () => i > 2 ? [`/c/${N}`, { act: 'papers', seen: ++n }] : [i ? api('workbench/map') : `/c/${number}`];
     while (asks) await county.ask(as.county, ...request()).catch(() => 'it is down');
   });
-  await county.tool('person', 'erase', 'household/H1020', '--by', '管理员', '--reason', '本人要求');
+  await county.tool('household', 'erase', 'H1020', '--by', '管理员', '--reason', '本人要求');
   const story = await county.ask(as.county, `/story/${number}`), exit = await county.stop();
   asks = false;
   await Promise.all(askers);

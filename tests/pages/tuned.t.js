@@ -47,12 +47,12 @@ await test('of two at once one holds; what lies unread in the folder does not co
 
 await test('it holds after a reload and a crash, and the tool knows of it', async () => {
   assert.doesNotMatch(await county.tool('rules', 'diff'), /先问的线（ask_line）/);
-  await county.tool('reload');
+  await county.tool('rules', 'reload');
   await county.stop('SIGKILL');
   await county.start();
   assert.deepEqual([await valueOf('ask_line'), await valueOf('water_days')], ['20', '9']);
   assert.equal((await all()).rules.find(r => r.name === 'absence').is_on, undefined);
-  assert.match(await county.tool('params', 'yaml'), /ask_line:.*value: 20/);
+  assert.match(await county.tool('rules', 'export', 'params.yaml'), /ask_line:.*value: 20/);
   assert.match(await county.tool('rules', 'history'), /周正提出，吴晓岚同意 +工作台/);
   assert.match(await county.tool('rules', 'diff', '1', '2'), /先问的线（ask_line）[^]*缺课/);
   assert.equal((await post(first, 'revert', { reason: '试', active: (await all()).active })).status, 409, 'the newest change is not of the pages');
@@ -60,13 +60,13 @@ await test('it holds after a reload and a crash, and the tool knows of it', asyn
 
 await test('when the folder says another number, it wins, says so, and for good', async () => {
   inFolder('ask_line', 33);
-  assert.match(await county.tool('reload'), /ask_line 在这里改过了/);
+  assert.match(await county.tool('rules', 'reload'), /ask_line 在这里改过了/);
   assert.equal(await valueOf('ask_line'), '33');
   inFolder('ask_line', filed);
   county.edit('rules/serious.yaml', 'rule: absence', 'rule: absent');
   assert.match(await county.tool('rules', 'diff'), /没有 absence 了/);
   county.edit('rules/serious.yaml', 'rule: absent', 'rule: absence');
-  await county.tool('reload');
+  await county.tool('rules', 'reload');
   assert.equal(await valueOf('ask_line'), filed);
 });
 

@@ -205,7 +205,7 @@ await test('switching a rule off is approved below the list of the red cases tha
 await test('a message that did not arrive is sent again', async () => {
   county.refused = phoneOf('colleague');
   const number = await county.collapse('H1058');
-  await until('a dead letter', async () => (await county.tool('queue', 'dead')).includes('程敬堂'));
+  await until('a dead letter', async () => (await county.tool('message', 'dead')).includes('程敬堂'));
   county.refused = 'nobody';
   await open('letters');
   await inspect(page, 'dead', [360, 1440]);
@@ -222,7 +222,7 @@ await test('a red warning of an unknown kind is shown until somebody has reviewe
   await sees(row('灾害预警信号(其他,红色)'), '石桥村');
   await say(row('灾害预警信号(其他,红色)'), '核对过了', '已电话通知村里');
   await sees(page, '办好了1件');
-  assert.doesNotMatch(await county.tool('warnings', 'list'), /石桥村/);
+  assert.doesNotMatch(await county.tool('warning', 'list'), /石桥村/);
 });
 
 await test('departments, letters, the report, who looked', async () => {
@@ -262,8 +262,8 @@ await test('a listed reply is assigned to one of two namesakes', async () => {
   await say(form.getByRole('row').filter({ hasText: '1045' }), '就是这户', '打电话问过');
   await sees(page, '办好了1件');
   await form.waitFor({ state: 'detached' });
-  assert.match(await county.tool('cases', 'show', county.caseOf('H1045')), /干部排查[^]*周正 +隔壁陈秀英家老伴住院了/);
-  assert.doesNotMatch(await county.tool('replies', 'list'), /老伴住院了/);
+  assert.match(await county.tool('case', 'show', county.caseOf('H1045')), /干部排查[^]*周正 +隔壁陈秀英家老伴住院了/);
+  assert.doesNotMatch(await county.tool('reply', 'list'), /老伴住院了/);
 });
 
 await test('an export takes a fresh code, and then the page is where it was', async () => {

@@ -39,7 +39,7 @@ gateways=$(
     for name in moved small busy down cut; do at $name /$name "$pin"; done
 )
 write_config
-try() { shouwang gateways test "$1" 2>&1; }
+try() { shouwang gateway test "$1" 2>&1; }
 like "$(try unpinned)" "certificate" "nobody vouches for the certificate"
 like "$(try stranger)" "pinned" "another key than the pinned one"
 like "$(try moved)" "out of order" "a redirect is not followed"
@@ -49,16 +49,16 @@ like "$(try down)" "not now" "502"
 like "$(try cut)" "not now" "cut off"
 
 small_county
-start_daemon && shouwang import "$work/county"
-event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}' | shouwang publish -
+start_daemon && shouwang event import "$work/county"
+event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}' | shouwang event publish -
 alerts() { amtool --alertmanager.url "http://127.0.0.1:$port" alert query -o json | jq -r ".[] | $1"; }
 becomes "100 warning 大溪镇石桥村" "the alert is there, and none of those before" alerts '.labels | "\(.case) \(.severity) \(.place)"'
 like "$(alerts .annotations.summary)" "医疗支出超线" "in words"
 
 sed -i '/^  team:/s|sha256//[^"]*||' "$work/shouwang.yaml"
-shouwang reload >/dev/null 2>&1
-event b2 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":90000}' | shouwang publish -
-is_doubted() { shouwang queue show --gateway team --json | jq -r .detail | grep -q certificate; }
+shouwang rules reload >/dev/null 2>&1
+event b2 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":90000}' | shouwang event publish -
+is_doubted() { items message list --gateway team | jq -r .detail | grep -q certificate; }
 wait_for is_doubted
 ok $? "a pin that is taken away leaves no trust behind"
 done_testing

@@ -1,4 +1,4 @@
-// Uses the vendors' own SDKs to re-sign the requests that `shouwang gateways test` sends with the
+// Uses the vendors' own SDKs to re-sign the requests that `shouwang gateway test` sends with the
 // shipped profiles.
 //
 //     node clouds.mjs SHOUWANG RULES FOLDER
@@ -61,7 +61,7 @@ for (const [sms, isSigned] of gateways) {
   sms.templates = [{ id: "T1", any: true, text: "${a}，${b}" }];
   writeFileSync(`${folder}/cloud.yaml`, JSON.stringify({ data: folder, rules, gateways: { sms } }));
   got = undefined;
-  await once(execFile(tool, ["--config", `${folder}/cloud.yaml`, "gateways", "test", "sms", "13800138000"]), "close");
+  await once(execFile(tool, ["--config", `${folder}/cloud.yaml`, "gateway", "test", "sms", "13800138000"]), "close");
   const good = got && isSigned(got, secret) && !isSigned(got, "another");
   console.log(good ? "ok -" : "not ok -", sms.profile, ...(sms.variants ?? []));
   if (!good) process.exitCode = 1;

@@ -7,15 +7,15 @@ mkdir "$work"/{phone,inbox,sent,error}
 gateways="  sms: {profile: gammu, params: {outbox: $work/outbox, our_base: US}}"
 write_config
 sed -i "s,US},\"http://127.0.0.1:$http_port\"}," "$SHOUWANG_CONFIG"
-output=$(shouwang gateways test sms 13800138001 2>&1)
+output=$(shouwang gateway test sms 13800138001 2>&1)
 like "$output" "out of order" "without its folder"
 like "$output" "OUTC_<number>_" "which is named, but not the phone"
 mkdir "$work/outbox"
 small_county
-start_daemon && shouwang import "$work/county"
+start_daemon && shouwang event import "$work/county"
 ok $? "a county"
 
-shouwang gateways setup >"$work/callback.sh"
+shouwang gateway setup >"$work/callback.sh"
 cat >"$work/rc" <<END
 [gammu]
 model = dummy
@@ -36,7 +36,7 @@ END
 gammu-smsd -c "$work/rc" >/dev/null &
 pids="$pids $!"
 
-event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}' | shouwang publish -
+event b1 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":6000}' | shouwang event publish -
 becomes 2 "the modem says that both left" db "select count(*) from message where fate = 'buffered'"
 like "$(cat "$work/smsd.log")" "橙色预警:大溪镇石桥村张三(户号0421)" "it read the Chinese"
 write() { gammu -c "$work/rc" savesms TEXT -folder 1 -unread -sender "$1" -unicode -len 400 -text "$2" >/dev/null; }
@@ -44,6 +44,6 @@ write +8613800138001 "1 需要帮扶"
 becomes visited "a reply moves the case" db "select state from cases where number = 100"
 long="求助 \$(id) & \"$(printf '家里没钱看病%.0s' {1..13})完"
 write +8613900000001 "$long"
-letter() { shouwang replies list --json | jq -r .text; }
+letter() { items reply list | jq -r .text; }
 becomes "$long" "one of two segments arrives whole" letter
 done_testing

@@ -20,5 +20,5 @@ node_modules/.bin/oazapfts --argumentStyle=object openapi.json client.ts
 ok $? "oazapfts generates a client"
 is "$(node "$top/tests/peers/openapi.mjs" "http://127.0.0.1:$http_port" "$token" "$(county_date -d '3 days' +%F)" | xargs)" \
     "200 100 H100421 200 done 403 Forbidden" "the client lists cases, adds a silence and reads a problem"
-is "$(shouwang silence list --json | jq -r .by)" token/peer "the silence exists"
+is "$(items silence list | jq -r .by)" token/peer "the silence exists"
 done_testing

@@ -22,7 +22,7 @@ secure_config "      - {key: \"$theirs\"}
   sub: [{connect: \"$bus\", feed: 医保局, key: \"$theirs\", key_file: county.key}]"
 sed -i 's,source: /yibao,&\, areas: ["610999101201"],' "$work/rules/schema.yaml"
 small_county
-start_daemon && shouwang import "$work/county"
+start_daemon && shouwang event import "$work/county"
 node curve.mjs publish "$work/npm.json" "$secure" "$server_key" "$bus" >"$work/curve.tap"
 ok $? "npm's zeromq with CURVE: the router, and a bus whose gaps it fills"
 sed 's/^/    /' "$work/curve.tap"

@@ -18,14 +18,14 @@ for n in $numbers; do
     echo "C$n,王干部,1390000$n" >>"$work/county/cadres.csv"
     echo "A$n,H$n,,C$n,,2026-01-01," >>"$work/county/assignments.csv"
 done
-start_daemon && "$top/tests/e2e/kannel.sh" setup "$work/kannel" "$(shouwang gateways setup)" &&
-    shouwang import "$work/county"
+start_daemon && "$top/tests/e2e/kannel.sh" setup "$work/kannel" "$(shouwang gateway setup)" &&
+    shouwang event import "$work/county"
 ok $? "a county, Kannel and a carrier"
 for n in $numbers; do
     event "b$n" medical.bill "household/H$n" "{\"person\":\"P$n\",\"kind\":\"inpatient\",\"self_paid\":6000}"
-done | shouwang publish -
+done | shouwang event publish -
 
-alert() { shouwang queue show --to "1390000$1" --json | jq -r "select(.kind == \"alert\") | .$2"; }
+alert() { items message list --to "1390000$1" | jq -r "select(.kind == \"alert\") | .$2"; }
 becomes delivered "delivered" alert 8001 fate
 like "$(grep ^13900008001 "$work/smsc.log")" "橙色预警:大溪镇石桥村张三(户号8001)" "in Chinese"
 becomes visited "and answered in Chinese" db "select state from cases where number = 100"

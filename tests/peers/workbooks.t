@@ -33,7 +33,7 @@ printf '户编号,乡镇,证件号码,人数\n{{household}},{{town}},61099919500
 start_daemon || exit 1
 printf 'code,name,parent\n610999000000,平川县,\n610999101000,=1+1,610999000000\n610999101201,石桥村,610999101000\n' >areas.csv
 printf 'id,area,name,members_n\n100000123456,610999101201,孙七,4\n000421,610999101201,周八,3\n3-12,610999101201,吴九,2\n' >households.csv
-shouwang import areas.csv 2>import.log && shouwang import households.csv 2>>import.log
+shouwang event import areas.csv 2>import.log && shouwang event import households.csv 2>>import.log
 shouwang household list --format xlsx >roll.xlsx
 shouwang household list --format csv >text.csv
 agrees roll.xlsx 16 "openpyxl reads our export"

@@ -12,7 +12,7 @@ cut_off() { for pid in $(backends "$1"); do kill "$pid" && wait_for has_ended "$
 is_ready() { curl -fs "http://127.0.0.1:$http_port/-/ready"; }
 offer() { # offer HOUSEHOLD: works like `collapse`, in the background
     house_lost "$1" >"$work/offer"
-    run "$build/shouwang" publish "$work/offer" 2>"$work/offer.log" &
+    run "$build/shouwang" event publish "$work/offer" 2>"$work/offer.log" &
     sender=$!
     pids="$pids $!"
 }
@@ -56,7 +56,7 @@ wait_for is_alerted H20001
 
 stand_by a
 block step
-shouwang person erase household/H200030 --by 孙主任 --reason 本人书面申请 >"$work/erase.log" 2>&1 &
+shouwang household erase H200030 --by 孙主任 --reason 本人书面申请 >"$work/erase.log" 2>&1 &
 eraser=$!
 wait_for is_blocked writer $((silence + 2))
 unblock

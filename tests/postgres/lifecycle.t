@@ -8,7 +8,7 @@ record() { shouwang db verify | grep "its end" || echo "damaged $RANDOM"; }
 restore() { shouwang db restore "$1" --kit "$work/data-backup/recovery-kit.txt" 2>&1; }
 bill() { # bill ID YUAN [MORE]: of the household that will be erased
     event "$1" medical.bill person/Q29 "{\"kind\":\"inpatient\",\"self_paid\":$2}" "${3:-}" |
-        shouwang publish - 2>>"$work/bills.log"
+        shouwang event publish - 2>>"$work/bills.log"
 }
 
 start_postgres
@@ -24,7 +24,7 @@ long=$(head -c 3000 /dev/urandom | od -An -v -tx1 | tr -d ' \n') # too long for 
     printf '{"id":"\xff\xe5\xbc"}\n'
     event t1 $'medical.\xff' $'household/\xe5' '{}'
     event t2 page.viewed "case/$long" '{"by":"x"}'
-} | shouwang publish - >"$work/texts.log" 2>&1
+} | shouwang event publish - >"$work/texts.log" 2>&1
 call_in mo "id=%FF&from=138%FF%00&text=%E5%BC%00"
 call_in mo "id=r2&from=$long&text=1"
 call_in dlr "id=$long&status=1&detail=%FF%00"
@@ -46,7 +46,7 @@ is "$(query "SELECT count(*), to_regclass('step_outline') FROM (SELECT review_pa
 # ---- a new key -----------------------------------------------------------------------------------
 
 for i in $(seq 1500); do event "b$i" medical.bill person/P2 '{"kind":"outpatient","self_paid":1}'; done |
-    shouwang publish - 2>>"$work/texts.log"
+    shouwang event publish - 2>>"$work/texts.log"
 like "$(shouwang key rotate)" "every standby" "a rotation asks for the key to be copied"
 becomes 2 "the old data key is deleted" query "SELECT id FROM data_key"
 like "$(record)" "its end" "and every value still opens"
@@ -64,7 +64,7 @@ collapse H20001 >/dev/null
 last=$(case_of H20001)
 bill fix 30 ',"reverses":"typo"'
 becomes closed "a case is closed" query "SELECT state FROM cases WHERE number = 101"
-shouwang person erase household/H200029 --by 孙主任 --reason 本人书面申请 >"$work/erase.log" 2>&1
+shouwang household erase H200029 --by 孙主任 --reason 本人书面申请 >"$work/erase.log" 2>&1
 ok $? "and its household is erased"
 is_in_files() { query CHECKPOINT && grep -rqa H200029 "$pg/data/base"; }
 is_in_files

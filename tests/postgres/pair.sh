@@ -23,7 +23,7 @@ set_up_pair() {
         echo "B$i,H2000$i,,C1,,2026-01-01," >>"$work/county/assignments.csv"
     done
     clock_at "2026-11-23 10:00"
-    launch a && is_active a && shouwang import "$work/county" >"$work/import.log" 2>&1
+    launch a && is_active a && shouwang event import "$work/county" >"$work/import.log" 2>&1
 }
 
 declare -A pid_of
@@ -46,7 +46,7 @@ copy_key() { cp -p "$work/data/shouwang.key" "$work/data-b/"; }
 
 query() { postgres sql -c "SET search_path = county" -c "$1"; }
 house_lost() { event "lost-$1" house.lost "household/$1" '{"cause":"flood","damage":"collapsed"}'; }
-collapse() { house_lost "$1" | shouwang publish - 2>&1; } # collapse HOUSEHOLD: opens a red case
+collapse() { house_lost "$1" | shouwang event publish - 2>&1; } # collapse HOUSEHOLD: opens a red case
 case_of() { query "SELECT number FROM cases WHERE household = '$1'"; }
 is_alerted() { # is_alerted HOUSEHOLD: the gateway has accepted a message about its case
     [ "$(query "SELECT count(*) FROM message WHERE number = $(case_of "$1") AND fate = 'accepted'")" -gt 0 ]

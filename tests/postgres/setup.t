@@ -15,12 +15,12 @@ says() { # says TEXT COMMAND…: the command fails with this text, and without t
         { echo "# $output"; false; }
 }
 refuses() { # refuses TEXT NAME
-    says "$1" shouwang check database && says "$1" timeout "$patience" "$build/shouwangd" --config "$SHOUWANG_CONFIG"
+    says "$1" shouwang db check && says "$1" timeout "$patience" "$build/shouwangd" --config "$SHOUWANG_CONFIG"
     ok $? "$2"
 }
 
 configure "$url"
-like "$(shouwang check database)" "no county yet" "an empty schema passes the check"
+like "$(shouwang db check)" "no county yet" "an empty schema passes the check"
 is "$(postgres sql -c "SELECT count(*) FROM pg_tables WHERE schemaname = 'county'")" 0 "and stays empty"
 
 configure "${url/@/:$password@}"
@@ -47,13 +47,13 @@ refuses "CREATE SCHEMA AUTHORIZATION guest" "a schema without the privilege to c
 postgres sql -c "DROP SCHEMA guest; GRANT ALL ON SCHEMA public TO guest"
 refuses "CREATE SCHEMA AUTHORIZATION guest" "no schema but the public one"
 configure "postgresql://county@127.0.0.1:$(free_ports 1)/shouwang"
-says "check the address" shouwang check database
+says "check the address" shouwang db check
 ok $? "a wrong address"
 
 configure "$url"
 start_daemon && stop_daemon
 postgres sql -c "ALTER TABLE county.task RENAME unseen TO hidden"
-says 'column "unseen"' shouwang check database
+says 'column "unseen"' shouwang db check
 ok $? "the check finds a statement that the server refuses"
 postgres sql -c "UPDATE county.shouwang SET version = version + 1"
 refuses "install the newer program" "a county of a newer version"

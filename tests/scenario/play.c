@@ -1234,7 +1234,7 @@ static bool expect_row(struct play *p, struct sw_str *word, size_t n)
     return found;
 }
 
-/* expect storm NUMBER state=… held=… orange.stay=…: uses the keys of `storm list --json`. LEVEL.KEY
+/* expect storm NUMBER state=… held=… orange.stay=…: uses the keys of `storm list`. LEVEL.KEY
  * refers to the discard preview for that level. A missing key counts as 0. */
 static bool expect_storm(struct play *p, struct sw_str *word, size_t n)
 {

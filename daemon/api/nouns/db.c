@@ -352,7 +352,7 @@ const struct sw_operation sw_db_operations[] = {
         .place = SW_RUNS_LOCALLY,
         .handler = db_verify,
         /* `db verify` must remain available under its old name, because printed case records
-         * (proofs) give `shouwang verify` as the command that checks them. */
+         * (proofs) give `shouwang db verify` as the command that checks them. */
         .old_names = "verify",
     },
     {0},

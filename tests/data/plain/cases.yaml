@@ -1,5 +1,5 @@
 # 个案从预警到办结怎么走：一张表，{状态, 事件, 下一状态, 动作}。没有写的组合一律不受理，并在个案里记明原因。
-# 改完先用 shouwang check rules 检查，再用 shouwang case states 看整张表。写法见 README.md“个案怎么走”。
+# 改完先用 shouwang rules check 检查，再用 shouwang rules export workflow 看整张表。写法见 README.md“个案怎么走”。
 start: open
 
 # role 下一步归谁办：cadre 责任人 team 驻村工作队 township 乡镇 county 县 above 上一级 other 提出人以外的人 keep 不变
@@ -54,7 +54,7 @@ rechecks: [30d, 90d, 180d]
 keep: 10y
 
 # 措施和它对应的原因类别（base.yaml 的 categories）；不写 for 的对什么原因都算对应
-# how 谁能办、找哪里、带什么，最多30个字：答了“需帮扶”的回执里写最对路的一条，shouwang measures 打印全部
+# how 谁能办、找哪里、带什么，最多30个字：答了“需帮扶”的回执里写最对路的一条，shouwang rules export measures 打印全部
 measures:
   relief: {label: 临时救助, how: "遇到急难的户,找乡镇申请,带身份证、票据"}
   medical: {label: 医疗救助, how: "低保、监测户自付仍高的,找医保局,带结算单", for: [health, disabled, accident, income]}

@@ -2,7 +2,7 @@
 #   level 等级  place 乡镇和村  name 户主姓（其余打星号）  tail 户编号后四位  cause 原因  owner 谁负责
 #   deadline 时限  case 预警编号  reply 回复说明  left 还剩（已超）多少时间  until 几月几日前
 # 短信连签名不超过70个字（地名长的先省去乡镇，还长就分成两条，共134个字）；不写全名、金额、病名、证件号。
-# 改完用 shouwang texts 看每条填上最长的地名、姓名是什么样。
+# 改完用 shouwang rules export texts 看每条填上最长的地名、姓名是什么样。
 signature: 平川县防返贫
 alert: "{{level}}预警:{{place}}{{name}}(户号{{tail}}){{cause}},请{{deadline}}入户。编号{{case}},{{reply}}"
 rise: "升为{{level}}:{{place}}{{name}}(户号{{tail}}){{cause}},请{{deadline}}入户。编号{{case}},{{reply}}"
@@ -100,5 +100,5 @@ storm: {factor: 10, least: 30, days: 28, local: 0.8}
 # 静默（shouwang silence）：一次最多静默多大一份农户，最长多少天
 silence: {share: 0.1, longest: 90d}
 # 改规则：生效前先试算。新增预警和升级的户、新开的个案、新列的任务，有一样超过这里的数，就先不生效，旧规则照用，
-# 等人放行（shouwang reload --release）。按正在用的规则里写的数；不写的不限
+# 等人放行（shouwang rules reload --release）。按正在用的规则里写的数；不写的不限
 activation: {households: 300, cases: 300, tasks: 1000}

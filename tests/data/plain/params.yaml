@@ -1,4 +1,4 @@
-# 预警参数。县里要调的数字都在这里：改数字，运行 shouwang test rules，再 shouwang reload。
+# 预警参数。县里要调的数字都在这里：改数字，运行 shouwang rules test，再 shouwang rules reload。
 #
 # unit 单位；min、max 是允许的范围，超出会被拒绝；source 是这个数字的依据，改数字时请一并改。
 # 有生效日期的参数写成 values 列表，到了日子自动换。
