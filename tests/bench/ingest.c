@@ -235,10 +235,10 @@ static void load_backfill(struct ingest *in)
     double registered;
 
     service_start(&in->s);
-    run_tool(&in->s, "import --backfill --as-of " YEAR_BEGINS " county");
+    run_tool(&in->s, "event import --backfill --as-of " YEAR_BEGINS " county");
     in->register_bytes = service_stored(&in->s);
     registered = bench_now();
-    run_tool(&in->s, "publish --backfill county/history.jsonl");
+    run_tool(&in->s, "event publish --backfill county/history.jsonl");
     bench_must(service_stored(&in->s) - in->register_bytes > in->backfill_bytes, "the backfill");
     run_tool(&in->s, "event end-backfill");
     wait_until_done(&in->s);

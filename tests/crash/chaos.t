@@ -61,12 +61,12 @@ sqlite3 "$work/all.db" <<END
 attach '$work/data/shouwang.db' as d;
 create table m as select (id >> 20) || '-' || (id & 1048575) as name, * from d.message;
 create table plain (id integer primary key, receiver text, body text);
-.import --format csv $work/bodies.csv plain
+.import --csv $work/bodies.csv plain
 update m set (receiver, body) = (select receiver, body from plain where plain.id = m.id);
 create table seen (gateway, name, what, mood, took integer);
 create table dead (name primary key, owner);
-.import --format csv $work/seen.csv seen
-.import --format csv $work/dead.csv dead
+.import --csv $work/seen.csv seen
+.import --csv $work/dead.csv dead
 create table request as select name, min(rowid) as first, count(*) as n, count(distinct what) as texts, sum(took) as took
     from seen where gateway <> 'receipt' group by name;
 create index by_case on m (number);
