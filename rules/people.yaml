@@ -2,7 +2,7 @@
 #
 # roles：有哪些人。of 是派给谁的：household 户（帮扶责任人），village 村、township 乡镇、county 县（登记表里的工作队）。
 # 同一级可以有几种，工作队登记时用 role 写明是哪一种；不写的就是这一级的第一种。
-# can 是在网页上还能做什么（desk steer export settle tune audit details），见 systemd/pages/README.md。
+# permissions 是在网页上还能做什么（workbench manage export resolve tune audit details），见 systemd/pages/README.md。
 roles:
   cadre: {label: 帮扶责任人, of: household}
   team: {label: 驻村工作队, of: village}
@@ -10,7 +10,7 @@ roles:
   keeper: {label: 管护员, of: village} # 管村里的路、电、水、网；没有登记的，由乡镇专干办
   township: {label: 乡镇专干, of: township}
   county: {label: 县专干, of: county}
-  auditor: {label: 审计员, of: county, can: [audit]} # 只看审计记录，不看个案；不要由县专干兼任
+  auditor: {label: 审计员, of: county, permissions: [audit]} # 只看审计记录，不看个案；不要由县专干兼任
 
 # routes：自上而下，第一条合适的算数；都不合适就按最后这条。
 #   levels 等级  categories 类别  tags 标签  rules 规则  areas 地方     什么样的预警走这一条

@@ -468,7 +468,7 @@ static enum sw_status run_in_daemon(struct sw_call *call)
 
     if (call->api->calls->is_stopping)
         return sw_call_fail(call, SW_STATUS_UNAVAILABLE, _("the daemon is stopping"));
-    if (call->caller != SW_CALLER_LOCAL && (call->viewer->can & call->op->permission) == 0)
+    if (call->caller != SW_CALLER_LOCAL && (call->viewer->permissions & call->op->permission) == 0)
         return sw_call_fail(call, SW_STATUS_FORBIDDEN, _("you have no permission for \"%s\""),
                             call->op->name);
     if (call->caller != SW_CALLER_PERSON && call->op->needs_person)

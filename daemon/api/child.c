@@ -161,8 +161,8 @@ int sw_worker_main(void)
 
         call->caller = (enum sw_caller_kind)sw_json_int(request, "caller");
         if (call->caller != SW_CALLER_LOCAL)
-            sw_call_set_viewer(
-                call, &(struct sw_viewer){.can = (unsigned int)sw_json_int(request, "can")});
+            sw_call_set_viewer(call, &(struct sw_viewer){.permissions = (unsigned int)sw_json_int(
+                                                             request, "permissions")});
         call->output = (enum sw_output)sw_json_int(request, "output");
         sw_language_use((enum sw_language)sw_json_int(request, "language"));
         sw_local_time_configure(call->config_path);
@@ -393,7 +393,7 @@ static struct sw_str describe(struct sw_call *call)
     sw_jw_member(&w, "args", sw_buf_move(&args, &call->arena));
     sw_jw_member_int(&w, "caller", call->caller);
     if (call->caller != SW_CALLER_LOCAL)
-        sw_jw_member_int(&w, "can",
+        sw_jw_member_int(&w, "permissions",
                          sw_viewer_permissions(sw_call_engine(call), call->viewer, SW_STR("")));
     sw_jw_member_int(&w, "output", call->output);
     sw_jw_member_int(&w, "is_workbook", call->is_workbook);

@@ -141,7 +141,7 @@ static bool may_resolve(const struct sw_call *c, const char *kind)
         return true;
     return c->api != NULL &&
            (strcmp(kind, "area") == 0 ||
-            (c->viewer->can & (SW_PERMISSION_MANAGE | SW_PERMISSION_RESOLVE)) != 0);
+            (c->viewer->permissions & (SW_PERMISSION_MANAGE | SW_PERMISSION_RESOLVE)) != 0);
 }
 
 /* Resolves the name of an area, cadre or team in `as.id` to the id of the only such object of the

@@ -20,7 +20,7 @@ static bool has_details(struct sw_call *call)
     const struct sw_viewer *v = call->viewer;
     const struct sw_arg *arg;
 
-    if (call->op->permission == 0 || (v->can & SW_PERMISSION_DETAILS) == 0)
+    if (call->op->permission == 0 || (v->permissions & SW_PERMISSION_DETAILS) == 0)
         return false;
     for (size_t i = 0; call->op->scope != NULL && (arg = sw_operation_arg(call->op, i)) != NULL;
          i++) {
@@ -30,7 +30,7 @@ static bool has_details(struct sw_call *call)
     for (size_t i = 0; i < v->n_places; i++) {
         struct sw_str area = sw_area_code(sw_engine_registry(e), v->place[i].area);
 
-        if ((v->place[i].can & call->op->permission) != 0 &&
+        if ((v->place[i].permissions & call->op->permission) != 0 &&
             !sw_call_may(call, SW_PERMISSION_DETAILS, "area", area))
             return false;
     }

@@ -11,8 +11,8 @@
 
 /* ---- key tables --------------------------------------------------------------------------- */
 
-const char *const sw_permission_names[] = {"desk", "steer", "export",  "settle",
-                                           "tune", "audit", "details", NULL};
+const char *const sw_permission_names[] = {"workbench", "manage", "export",  "resolve",
+                                           "tune",      "audit",  "details", NULL};
 
 static const struct sw_key role[] = {
     {"label", N_("the name shown to users"), SW_TEXT, SW_INTO(sw_role, label), SW_MUST},
@@ -20,7 +20,7 @@ static const struct sw_key role[] = {
      N_("the unit that the role is assigned to: a household for cadres; a village, township or "
         "county for teams"),
      SW_WORD(sw_subject_names), SW_INTO(sw_role, of), SW_MUST},
-    {"can", N_("the role's permissions on the web pages, beyond answering its own cases"),
+    {"permissions", N_("the role's permissions on the web pages, beyond answering its own cases"),
      SW_LIST(SW_WORD(sw_permission_names))},
 };
 static const struct sw_keys role_keys = {SW_TABLE("role", role)};
@@ -105,9 +105,9 @@ static bool has_county(const struct sw_routing *w)
     return false;
 }
 
-/* Sets a role's permissions from its `can:` list in people.yaml. Without a list, the first role
- * that the file declares for villages, for townships and for the county gets default permissions,
- * and other roles can only answer their cases. */
+/* Sets a role's permissions from its `permissions:` list in people.yaml. Without a list, the first
+ * role that the file declares for villages, for townships and for the county gets default
+ * permissions, and other roles can only answer their cases. */
 static void load_permissions(const struct sw_routing *w, struct sw_role *r,
                              const struct sw_yaml *list, struct sw_diag *diag)
 {
@@ -121,18 +121,18 @@ static void load_permissions(const struct sw_routing *w, struct sw_role *r,
                                          SW_PERMISSION_ALL & ~SW_PERMISSION_AUDIT};
     static const unsigned int most[] = {0, OF_A_PLACE, OF_A_PLACE, SW_PERMISSION_ALL};
 
-    r->can = list == NULL && sw_role_is_default(w, r) ? usual[r->of] : 0;
+    r->permissions = list == NULL && sw_role_is_default(w, r) ? usual[r->of] : 0;
     for (const struct sw_yaml *y = list == NULL ? NULL : list->first; y != NULL; y = y->next) {
         unsigned int bit = 0;
 
         while (sw_permission_names[bit] != NULL && !sw_str_is(y->text, sw_permission_names[bit]))
             bit++;
-        r->can |= 1U << bit;
+        r->permissions |= 1U << bit;
         /* Every permission but auditing works on cases, so it implies seeing them. */
         if (1U << bit != SW_PERMISSION_AUDIT)
-            r->can |= SW_PERMISSION_WORKBENCH;
+            r->permissions |= SW_PERMISSION_WORKBENCH;
         if ((most[r->of] >> bit & 1) == 0)
-            sw_diag_add(diag, SW_ERROR, y->at, _("can: %s is for roles of a larger place"),
+            sw_diag_add(diag, SW_ERROR, y->at, _("permissions: %s is for roles of a larger place"),
                         y->text.p);
     }
 }
@@ -148,7 +148,7 @@ static void load_role(struct sw_routing *w, const struct sw_yaml *y, struct sw_d
         return;
     }
     w->role[w->n_roles] = r;
-    load_permissions(w, &w->role[w->n_roles++], sw_yaml_get(y, "can"), diag);
+    load_permissions(w, &w->role[w->n_roles++], sw_yaml_get(y, "permissions"), diag);
 }
 
 static void load_roles(struct sw_routing *w, const struct sw_yaml *map, struct sw_diag *diag)

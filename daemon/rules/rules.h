@@ -241,7 +241,7 @@ struct sw_role {
     struct sw_str name, label;
     enum sw_subject_kind of;
     /* what people in this role are allowed to do, as bits of enum sw_permission */
-    unsigned int can;
+    unsigned int permissions;
 };
 
 struct sw_role_list {

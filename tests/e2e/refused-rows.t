@@ -7,7 +7,7 @@
 . "$top/tests/e2e/login.sh"
 
 pages_config
-sed -i 's/^  auditor: /  typist: {label: 录入员, of: county, can: [desk, settle]}\n&/' "$work/rules/people.yaml"
+sed -i 's/^  auditor: /  typist: {label: 录入员, of: county, permissions: [workbench, resolve]}\n&/' "$work/rules/people.yaml"
 clock_at "2026-11-23 09:00"
 start_daemon && two_townships
 add_team_leader 6 郑录入 typist

@@ -31,23 +31,23 @@ my $HUMAN = qr{^case/(act|answer)|^tuning/(propose|approve|decline|revert)|^scre
     |^(wording|holiday|form)/set|^setup/|^backlog/rate|^application/(confirm|erase)}x;
 # These need a code from an authenticator app first, which login.t covers.
 my $TOTP = qr{^totp/reset};
-sub is_sensitive { $_[0]{permission} =~ /export|tune|settle/ || $_[0]{'x-fresh-login'} }
+sub is_sensitive { $_[0]{permission} =~ /export|tune|resolve/ || $_[0]{'x-fresh-login'} }
 
-my $ALL = 'desk steer export settle tune';
+my $ALL = 'workbench manage export resolve tune';
 my @callers = (
-    {name => 'anonymous', can => '', headers => {}},
-    {name => 'cadre', can => '', login('C1')},
-    {name => 'team', can => 'desk', has_one_area => 1, login('C2')},
-    {name => 'township', can => 'desk steer', has_one_area => 1, login('C3')},
-    {name => 'county', can => $ALL, login('C4')},
-    {name => 'auditor', can => 'audit', login('C6')},
-    {name => 'token with default rights', can => $ALL, bearer('default'),
+    {name => 'anonymous', permissions => '', headers => {}},
+    {name => 'cadre', permissions => '', login('C1')},
+    {name => 'team', permissions => 'workbench', has_one_area => 1, login('C2')},
+    {name => 'township', permissions => 'workbench manage', has_one_area => 1, login('C3')},
+    {name => 'county', permissions => $ALL, login('C4')},
+    {name => 'auditor', permissions => 'audit', login('C6')},
+    {name => 'token with default rights', permissions => $ALL, bearer('default'),
      allows => sub { $_[0]{method} eq 'GET' && !is_sensitive($_[0]) }},
-    {name => 'token with a wildcard', can => $ALL, bearer('wildcard'),
+    {name => 'token with a wildcard', permissions => $ALL, bearer('wildcard'),
      allows => sub { !is_sensitive($_[0]) }},
-    {name => 'token with named operations', can => $ALL, bearer('named'),
+    {name => 'token with named operations', permissions => $ALL, bearer('named'),
      allows => sub { is_sensitive($_[0]) || $_[0]{name} eq 'schema/openapi' }},
-    {name => 'token of one township', can => 'desk steer export', has_one_area => 1,
+    {name => 'token of one township', permissions => 'workbench manage export', has_one_area => 1,
      bearer('township')},
 );
 
@@ -73,7 +73,7 @@ sub may_call {
     return 0 if $op->{name} =~ $TOTP;
     return 0 if !$caller->{token} && $op->{name} eq 'register/hashes'; # only for a router
     return 0 if $caller->{token} && $op->{name} =~ $HUMAN;
-    return $caller->{can} =~ /$op->{permission}/ && (!$caller->{allows} || $caller->{allows}($op));
+    return $caller->{permissions} =~ /$op->{permission}/ && (!$caller->{allows} || $caller->{allows}($op));
 }
 
 # Returns the requests of one caller to one operation as [is admitted, arguments]. The arguments are
@@ -140,7 +140,7 @@ sub fault {
     # An operation that the caller has may also call a foreign object unknown, or require its scope.
     return 'admitted' if defined $is_admitted && !$is_admitted && !$is_refused
         && !(may_call($caller, $op) && ($status == 404 || $text =~ /is required/));
-    return 'reveals the other township' if $caller->{can} ne $ALL && $caller->{can} ne 'audit'
+    return 'reveals the other township' if $caller->{permissions} ne $ALL && $caller->{permissions} ne 'audit'
         && grep { index($text, $_) >= 0 && index($asked, $_) < 0 } @secrets;
     return $status == 200 ? wrong_type($op, $json->decode($text)) : ();
 }

@@ -6,7 +6,7 @@
 . "$top/tests/e2e/login.sh"
 
 login_county "phone_idle_hours: 2, platform_file: secret" || exit 1
-desk() { visit "$1" /api/v1/workbench/session "${@:2}"; }
+workbench() { visit "$1" /api/v1/workbench/session "${@:2}"; }
 restart() { stop_daemon "$@" && start_daemon; }
 change() { event "change-$RANDOM" "$@" | shouwang event publish - >/dev/null 2>&1; }
 
@@ -35,13 +35,13 @@ is "$(visit demoted /my)" 403 "a lost role ends it, even if the person still has
 for browser in busy open away; do sign_in $browser 3; done
 for _ in 1 2; do
     pass 1200
-    desk busy >/dev/null
-    desk open -H 'X-Background: 1' >/dev/null
+    workbench busy >/dev/null
+    workbench open -H 'X-Background: 1' >/dev/null
 done
-is "$(desk busy) $(desk open)" "200 401" "the workbench ends after 30 idle minutes; its own polling is no use"
-is "$(visit open /my) $(desk open)" "200 401" "the phone pages go on, and do not open it again"
+is "$(workbench busy) $(workbench open)" "200 401" "the workbench ends after 30 idle minutes; its own polling is no use"
+is "$(visit open /my) $(workbench open)" "200 401" "the phone pages go on, and do not open it again"
 restart
-is "$(desk busy) $(desk open) $(desk away -H 'X-Background: 1')" "200 401 401" "a restart changes none of that"
+is "$(workbench busy) $(workbench open) $(workbench away -H 'X-Background: 1')" "200 401 401" "a restart changes none of that"
 pass 5400
 is "$(visit busy /my) $(visit away /my)" "200 403" "the phone pages end after their own idle time"
 becomes "logout phone role idle" "each end is recorded with its reason" records session_ended .data.reason

@@ -5,7 +5,7 @@ import { County } from './county.js';
 import { done, test } from './tap.js';
 
 const county = await new County().open({ households: 100 });
-const page = await visit(county, 'county', '/desk#tune', { width: 1440 });
+const page = await visit(county, 'county', '/workbench#tune', { width: 1440 });
 const plot = label => tap(page.locator('.param', { hasText: label }).first(), '看曲线');
 
 // Each household has means of 34 000 yuan, so the bills are 14, 16, 18 … % of them.
@@ -39,7 +39,7 @@ await test('proposer and approver see the missed families beside the saving', as
   await page.locator('[name=word]').fill('问得太多');
   await page.locator('[name=word]').press('Enter');
   await sees(page, '撤销申请');
-  const deputy = await visit(county, 'deputy', '/desk#tune', { width: 1440 });
+  const deputy = await visit(county, 'deputy', '/workbench#tune', { width: 1440 });
   await sees(deputy, '少3次');
   assert.deepEqual(await deputy.getByLabel('会漏掉或晚发现的困难户').getByRole('link').allInnerTexts(), ['大溪镇石桥村 张德福', '大溪镇石桥村 刘有才']);
   await inspect(deputy, 'missed', [360, 1440]);

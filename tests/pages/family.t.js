@@ -14,7 +14,7 @@ let link, receipt, N;
 
 // Opens a page for one step, because logins do not last as long as a case.
 async function as(who, url, step) {
-  const page = await visit(county, who, url, { width: url.startsWith('/desk') ? 1440 : 360 });
+  const page = await visit(county, who, url, { width: url.startsWith('/workbench') ? 1440 : 360 });
   await step(page).finally(() => page.context().close());
 }
 
@@ -47,7 +47,7 @@ async function fillIn(page, phone) {
   await tap(page, '提交申报');
 }
 
-await test('each village has a poster on one A4 page, whose QR code a scanner reads', () => as('county', '/desk#posters', async page => {
+await test('each village has a poster on one A4 page, whose QR code a scanner reads', () => as('county', '/workbench#posters', async page => {
   await sees(page, '扫码就能报');
   await page.locator('.poster > p').first().evaluate(place => { place.textContent = '科克亚尔柯尔克孜族乡库木艾日克村'; });
   const pdf = await page.pdf({ path: `${build}/pages/posters.pdf`, format: 'A4', margin: { top: '1cm', bottom: '1cm', left: '1cm', right: '1cm' } });
@@ -82,7 +82,7 @@ await test('a nephew applies for it too, without JavaScript and without the code
   assert.equal(county.caseOf(HOUSEHOLD), '');
 });
 
-await test('the township picks the family from its namesakes, accepts both, and the cadre is sent', () => as('town', '/desk', async page => {
+await test('the township picks the family from its namesakes, accepts both, and the cadre is sent', () => as('town', '/workbench', async page => {
   const accept = async number => {
     await tap(page, '查找是哪户');
     await tap(page.locator('tr', { hasText: HOUSEHOLD.slice(-4) }), '就是这户，受理');
@@ -152,7 +152,7 @@ await test('three follow-up checks close the case', async () => {
   await passDays(1);
   assert.deepEqual([textsTo(FAMILY).length, textsTo(NEPHEW).length], [4, 2]);
   assert.equal((await county.ask({}, receipt)).status, 404);
-  await as('town', `/desk#case/${N}`, async page => {
+  await as('town', `/workbench#case/${N}`, async page => {
     await sees(page, '受理1号申报');
     await inspect(page, 'family', [1440]);
   });
@@ -161,12 +161,12 @@ await test('three follow-up checks close the case', async () => {
 await test('a call for help by SMS is answered, and the clerk can call back', async () => {
   await county.reply(CALLER, '我是白坝村三组的黄大山，老伴住院花了五万，想申请救助');
   await gets(CALLER, /会给这个号码回电话/);
-  await as('county', '/desk#letters', async page => assert.equal(await page.getByRole('link', { name: CALLER }).getAttribute('href'), `tel:${CALLER}`));
+  await as('county', '/workbench#messages', async page => assert.equal(await page.getByRole('link', { name: CALLER }).getAttribute('href'), `tel:${CALLER}`));
 });
 
 await test('the township sets nonsense aside, and accepts a family without a phone in one click', async () => {
   for (const name of ['乱填一', '张长贵', HEAD, '乱填二']) await county.ask({}, '/apply', { village: VILLAGE, name, kind: 'other' });
-  await as('town', '/desk#applications?state=unconfirmed', async page => {
+  await as('town', '/workbench#applications?state=unconfirmed', async page => {
     await tap(page, '有人大量乱填？');
     await inspect(page, 'unconfirmed', [768, 1440]);
     await tap(page, '搁置对不上名册的');
@@ -184,7 +184,7 @@ await test('the township sets nonsense aside, and accepts a family without a pho
   });
 });
 
-await test('the county erases an applicant who is in no household', () => as('county', '/desk#applications?state=dismissed', async page => {
+await test('the county erases an applicant who is in no household', () => as('county', '/workbench#applications?state=dismissed', async page => {
   const row = page.locator('tr', { hasText: '乱填一' });
   await tap(row, '删除个人信息');
   await row.getByLabel('理由').fill('本人要求');

@@ -83,7 +83,7 @@ await test('entry: no endpoint lets a wrong role take a step, and the county cho
   await tap(page.locator('#acts'), '同意');
   assert.deepEqual(await page.locator('[name=category] option').allTextContents(), ['请选', '脱贫不稳定户', '突发严重困难户']);
   await inspect(page, 'decision-phone', [360]);
-  await page.goto(`/desk#case/${N}`);
+  await page.goto(`/workbench#case/${N}`);
   await tap(page, '同意');
   await page.getByLabel('监测对象类别').selectOption('突发严重困难户');
   await inspect(page, 'decision', [360, 1440]);
@@ -117,7 +117,7 @@ await test('each form of the entry fills one page, and the notice has no private
 });
 
 await test('the county edits a template, but cannot put private details or markup on a notice', async () => {
-  const page = await visit(county, 'county', '/desk#forms?name=notice', { width: 1440 });
+  const page = await visit(county, 'county', '/workbench#forms?name=notice', { width: 1440 });
   await inspect(page, 'templates', [360, 1440]);
   for (const [text, answer] of [['# 公示\n{{联系电话}}', '第2行：这张表不能写'], ['{{户主', '少了'], [`# <b>告示\n{{户主}}\n${WHY.repeat(20)}`, '已保存']]) {
     await page.getByRole('textbox', { name: /^模板/ }).fill(text);

@@ -38,7 +38,7 @@ await test('cadre: answer an alert, learn which family it is, and telephone or f
 
 await test("a team's leader starts on the phone pages on a phone, and in the workbench at a desk", async () => {
   const userAgent = 'Mozilla/5.0 (Linux; Android 7.0) Mobile Safari/537.36';
-  for (const [who, options, path] of [['team', { userAgent }, '/my'], ['team', {}, '/desk'], ['county', { userAgent }, '/desk']]) {
+  for (const [who, options, path] of [['team', { userAgent }, '/my'], ['team', {}, '/workbench'], ['county', { userAgent }, '/workbench']]) {
     const other = await visit(county, who, '/', options);
     assert.equal(new URL(other.url()).pathname, path);
     await other.context().close();
@@ -176,7 +176,7 @@ await test('an informant estimates savings without JavaScript, and sees and chan
   await scripted.context().close();
 });
 
-const desk = await visit(county, 'county', null, { width: 1440 });
+const workbench = await visit(county, 'county', null, { width: 1440 });
 
 await test('lowering a red level waits for a second person, also across a restart', async () => {
   await county.publish(county.bill(1004, 90000));
@@ -188,51 +188,51 @@ await test('lowering a red level waits for a second person, also across a restar
   assert.deepEqual([h.level, h.income_12m, (await show('H1002')).income_12m], ['红色', '40000元', '30000元']);
   for (const [who, waiting] of [['team', 0], ['stranger', 0], ['town', 1]]) assert.equal((await api(who, 'household/corrections')).json.waiting, waiting);
   for (const who of ['team', 'stranger']) assert.equal((await api(who, 'household/approve', { correction })).status, 409);
-  await desk.goto('/desk?');
-  await tap(desk, '走访更正复核');
-  await sees(desk, '40000元改为900000元');
-  await inspect(desk, 'corrections', WIDTHS);
-  await tap(desk, '属实，同意');
-  await sees(desk, '办好了');
+  await workbench.goto('/workbench?');
+  await tap(workbench, '走访更正复核');
+  await sees(workbench, '40000元改为900000元');
+  await inspect(workbench, 'corrections', WIDTHS);
+  await tap(workbench, '属实，同意');
+  await sees(workbench, '办好了');
   const after = await show('H1004');
   assert.deepEqual([after.income_12m, after.corrections], ['900000元', []]);
   assert.equal((await api('town', 'household/decline', { correction, reason: '晚了' })).status, 409);
 });
 
 await test('clerk: find a household by name, phone or number, and export the roll with real names', async () => {
-  await desk.goto('/desk?#households');
-  await sees(desk, '等级高的在前');
-  await inspect(desk, 'roll', WIDTHS);
-  const [file] = await Promise.all([desk.waitForEvent('download'), tap(desk, '导出名册')]);
+  await workbench.goto('/workbench?#households');
+  await sees(workbench, '等级高的在前');
+  await inspect(workbench, 'roll', WIDTHS);
+  const [file] = await Promise.all([workbench.waitForEvent('download'), tap(workbench, '导出名册')]);
   assert.match(county.workbook(await file.path()), /张德福.*610999195001010014/);
   for (const text of ['张德福', '15900001234', '610999195001010014', 'H1000']) {
     assert.ok((await api('town', `workbench/search?text=${text}`)).json.rows.some(h => h.household === 'H1000'), text);
     assert.doesNotMatch((await api('stranger', `workbench/search?text=${text}`)).text, /石桥/);
   }
-  await desk.getByRole('searchbox').fill('15900001234');
-  await tap(desk, '查找');
-  await sees(desk, '找到1户');
-  await desk.getByRole('link', { name: '三组张德福' }).click();
-  await sees(desk, '自付费用9000元');
-  await tap(desk, '记一次走访');
-  await inspect(desk, 'household', WIDTHS);
-  await desk.getByLabel('备注').fill('电话问过');
-  await tap(desk, '记下这次走访');
-  await sees(desk, '走访人：周正，备注：电话问过');
-  await desk.goBack();
-  await sees(desk, '找到1户');
-  assert.doesNotMatch(desk.url(), /159/);
+  await workbench.getByRole('searchbox').fill('15900001234');
+  await tap(workbench, '查找');
+  await sees(workbench, '找到1户');
+  await workbench.getByRole('link', { name: '三组张德福' }).click();
+  await sees(workbench, '自付费用9000元');
+  await tap(workbench, '记一次走访');
+  await inspect(workbench, 'household', WIDTHS);
+  await workbench.getByLabel('备注').fill('电话问过');
+  await tap(workbench, '记下这次走访');
+  await sees(workbench, '走访人：周正，备注：电话问过');
+  await workbench.goBack();
+  await sees(workbench, '找到1户');
+  assert.doesNotMatch(workbench.url(), /159/);
 });
 
 await test("clerk: read a village's income list, and export it with real names", async () => {
-  await desk.goto(`/desk?#incomes?area=${VILLAGE}`);
-  await sees(desk, '5000元，低于线');
-  await inspect(desk, 'incomes', WIDTHS);
-  const [file] = await Promise.all([desk.waitForEvent('download'), tap(desk, '导出排队表')]);
+  await workbench.goto(`/workbench?#incomes?area=${VILLAGE}`);
+  await sees(workbench, '5000元，低于线');
+  await inspect(workbench, 'incomes', WIDTHS);
+  const [file] = await Promise.all([workbench.waitForEvent('download'), tap(workbench, '导出排队表')]);
   assert.match(county.workbook(await file.path()), /张德福.*7750.*7600.*8700/);
   assert.equal((await api('team', `income/export?area=${VILLAGE}`)).status, 403);
-  await tap(desk, `预警${number}`);
-  await sees(desk, '现在人均收入减刚性支出7750元');
+  await tap(workbench, `预警${number}`);
+  await sees(workbench, '现在人均收入减刚性支出7750元');
 });
 
 await test('a search follows changes of the register, and a household number may be an identity number', async () => {

@@ -104,7 +104,7 @@ const cli = (month, area, format) => county.tool('report', 'month', month, '--ar
 const tablesOf = async (month, area) => JSON.parse(await cli(month, area, 'json')).tables;
 const numbers = async (page, selector) => (await page.locator(selector).allInnerTexts()).map(text => parseFloat(text));
 const expected = recount(MONTH), pick = keys => keys.split(' ').map(key => expected[key]);
-const page = await visit(county, 'county', `/desk#report?month=${MONTH}&area=${TOWN}`, { width: 1440 });
+const page = await visit(county, 'county', `/workbench#report?month=${MONTH}&area=${TOWN}`, { width: 1440 });
 const chief = await county.login('deputy'), link = (await county.ask(chief, '/api/v1/screen/add', { area: COUNTY })).json.link;
 const wall = await visit(county, null, null, { width: 1920 }), hosts = new Set();
 wall.on('request', request => hosts.add(new URL(request.url()).origin));
@@ -176,7 +176,7 @@ const summary = async (pass = link) => county.ask({ headers: { authorization: `B
 await test('a supervisor loads a GeoJSON file, and a bad one is explained', async () => {
   const borders = bordersOf((await summary()).json.areas), [feature] = borders.features, stranger = { ...feature, properties: { name: '国有林场' } };
   const choose = file => page.getByLabel('边界文件').setInputFiles({ name: '村界.geojson', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(file)) });
-  await page.goto('/desk#passes');
+  await page.goto('/workbench#passes');
   for (const [file, words] of [
     [null, '没有面状的边界'], [stranger, '没有一块边界和名册对得上'],
     [{ ...feature, geometry: { type: 'MultiPolygon', coordinates: [[Array(4).fill([36500000, 3600000])]] } }, '不是经纬度'],

@@ -19,13 +19,13 @@ const pass = (await county.ask(as.town, '/api/v1/screen/add', { area: TOWN })).j
 as.screen = { headers: { authorization: `Bearer ${pass}` } };
 
 const PEOPLE = 'cadre colleague neighbour team town stranger county auditor', ALL = `${PEOPLE} nobody screen`;
-const DESK = 'team town stranger county', HERE = 'team town county', STEER = 'town county', OFFICE = `${DESK} auditor`;
+const WORKBENCH = 'team town stranger county', HERE = 'team town county', MANAGE = 'town county', OFFICE = `${WORKBENCH} auditor`;
 const api = path => encodeURI(`/api/v1/${path}`);
 const command = (who, path, args) => [who, api(path), args];
 const isRefusal = status => [401, 403, 404].includes(status);
 // The pages, and the operations that the workbench uses with an object of one area.
 const table = [
-  ...['/login', '/setup', '/screen', '/desk/shell.js', '/desk/chart.js'].map(url => [ALL, url]),
+  ...['/login', '/setup', '/screen', '/workbench/shell.js', '/workbench/chart.js'].map(url => [ALL, url]),
   [ALL, '/login', { phone: '13900000000' }],
   [ALL, '/apply'], [ALL, '/apply', application], [ALL, receipt], [ALL, receipt, { code: '1' }], ['', '/apply/1'],
   [`cadre ${HERE}`, '/applicant', { application: 1, owner: 'family' }],
@@ -35,18 +35,18 @@ const table = [
   [PEOPLE, '/opinion', { text: '好' }], [PEOPLE, '/logout', {}],
   [`cadre ${HERE}`, `/c/${N}`], [`cadre ${HERE}`, `/story/${N}`], [`cadre ${HERE}`, `/form/${N}/check`],
   [`cadre ${HERE}`, `/c/${N}`, { act: 'acknowledged' }], [`cadre ${HERE}`, '/my', { case: `${N}.1.open` }],
-  [STEER, `/c/${N}`, { act: 'remind' }],
+  [MANAGE, `/c/${N}`, { act: 'remind' }],
   [`cadre ${HERE}`, '/h/H1040'], [`cadre ${HERE}`, '/events/H1040'], [`cadre ${HERE}`, '/h/H1040', { savings: 1 }],
   [`cadre ${HERE}`, '/households', { household: 'H1040' }], [`cadre neighbour ${HERE}`, '/savings', { household: 'H1040', savings: 2 }],
   [`cadre colleague neighbour ${HERE}`, '/report', { village: VILLAGE, name: '田老四', text: '试' }],
   command(HERE, 'household/visit', { household: 'H1040' }),
-  [OFFICE, '/desk'], [OFFICE, '/totp'], [OFFICE, '/totp', { code: '1' }],
+  [OFFICE, '/workbench'], [OFFICE, '/totp'], [OFFICE, '/totp', { code: '1' }],
   ...Object.entries({
     [OFFICE]: ['workbench/session'],
     auditor: ['audit/list?kind=viewed', 'audit/export?from=2026-01-01'],
-    [DESK]: ['household/roll', 'income/list', 'household/corrections', 'workbench/map', 'workbench/tasks', 'workbench/cases', 'workbench/search?text=张德福', 'household/unowned', 'cadre/unreachable', 'silence/list'],
+    [WORKBENCH]: ['household/roll', 'income/list', 'household/corrections', 'workbench/map', 'workbench/tasks', 'workbench/cases', 'workbench/search?text=张德福', 'household/unowned', 'cadre/unreachable', 'silence/list'],
     [HERE]: ['household/show?household=H1040', `household/roll?area=${VILLAGE}`, `income/list?area=${VILLAGE}`, `workbench/timeline?case=${N}`, `workbench/tasks?area=${VILLAGE}`, `workbench/cases?area=${VILLAGE}`, `explain?case=${N}`, `case/proof?case=${N}`, `form/fill?case=${N}&name=check`, `report/month?month=2026-11&area=${VILLAGE}`],
-    [STEER]: [`report/stats?group_by=rule&from=2026-01&area=${TOWN}`, `silence/preview?area=${VILLAGE}&until=2026-11-20`],
+    [MANAGE]: [`report/stats?group_by=rule&from=2026-01&area=${TOWN}`, `silence/preview?area=${VILLAGE}&until=2026-11-20`],
     'town stranger county': ['screen/list'],
     county: ['storm/list', 'event/imported', 'upload/list', 'event/rejected?rows=true', 'match/list', 'event/pending', 'feed/list', 'warning/list', 'reply/list', 'message/dead',
       'staff/list', `staff/posts?area=${VILLAGE}`, 'proposal/list',
@@ -56,19 +56,19 @@ const table = [
   ['county', api('setup/show')], ['county', api('backlog/show')], command('county', 'setup/finish', {}), command('', 'setup/link', {}),
   command(HERE, 'case/act', { case: N, act: 'acknowledged' }),
   command(HERE, 'task/close', { household: 'H1000', rule: 'loan', reason: '试' }),
-  command(STEER, 'case/act', { case: N, act: 'remind' }),
-  command(STEER, 'workbench/assign', { household: 'H1059', cadre: '程敬堂' }),
-  command(STEER, 'silence/add', { area: VILLAGE, rule: 'absence', until: '2026-11-20', reason: '试' }),
+  command(MANAGE, 'case/act', { case: N, act: 'remind' }),
+  command(MANAGE, 'workbench/assign', { household: 'H1059', cadre: '程敬堂' }),
+  command(MANAGE, 'silence/add', { area: VILLAGE, rule: 'absence', until: '2026-11-20', reason: '试' }),
   command('county', 'silence/add', { rule: 'absence', until: '2026-11-20', reason: '试' }),
-  command(STEER, 'silence/expire', { silence: 1, reason: '试' }),
+  command(MANAGE, 'silence/expire', { silence: 1, reason: '试' }),
   command('county', 'upload/send', { key: 'k', name: '表.csv', size: 9 }), command('county', 'upload/cancel', { upload: 1 }),
   command('', 'household/erase', { household: 'H1000', reason: '试' }),
-  command(STEER, 'reply/record', { household: 'H1058', kind: 'ill' }),
+  command(MANAGE, 'reply/record', { household: 'H1058', kind: 'ill' }),
   ...['staff/set', 'staff/set-posts', 'staff/leave', 'staff/hand-over', 'proposal/approve', 'proposal/decline'].map(path => command('county', path, {})),
-  command(STEER, 'screen/add', { area: VILLAGE }), command('county', 'screen/add', { area: COUNTY }), command('county', 'screen/map', {}),
+  command(MANAGE, 'screen/add', { area: VILLAGE }), command('county', 'screen/add', { area: COUNTY }), command('county', 'screen/map', {}),
   command('county', 'wording/set', { name: 'alert' }), command('county', 'form/set', { name: 'notice' }), command('county', 'holiday/set', { year: 2027 }),
   ...['propose', 'decline', 'approve', 'revert'].map(verb => command('county', `tuning/${verb}`, {})),
-  ['', '/metrics'], ['', '/-/login?cadre=county', {}], ['', '/-/reload', {}], ['', '/desk/%2e%2e/phone/case.html'],
+  ['', '/metrics'], ['', '/-/login?cadre=county', {}], ['', '/-/reload', {}], ['', '/workbench/%2e%2e/phone/case.html'],
 ];
 
 await test('each role by each path: what is not allowed is refused, and reveals nothing', async () => {
@@ -89,7 +89,7 @@ await test('a pass shows one place and no person, until somebody of that place e
   assert.deepEqual([Object.keys(summary), summary.areas.map(a => a.code)], [['at', 'highest', 'areas', 'outlines', 'figures', 'months', 'progress'], [TOWN, VILLAGE]]);
   assert.equal(await status({}, '/api/v1/summary', null, { authorization: `Bearer ${pass.slice(0, -1)}z` }), 403);
   table.push(['', '/api/v1/screen/revoke', { pass: pass.split('.')[0] }]);
-  for (const who of ALL.split(' ').filter(who => !STEER.includes(who))) assert.ok(isRefusal(await status(as[who], ...table.at(-1).slice(1))));
+  for (const who of ALL.split(' ').filter(who => !MANAGE.includes(who))) assert.ok(isRefusal(await status(as[who], ...table.at(-1).slice(1))));
   assert.equal(await status(as.town, ...table.at(-1).slice(1)), 200);
   assert.equal(await status(as.screen, '/api/v1/summary'), 403);
 });
@@ -252,9 +252,9 @@ await test('a platform says who it is, with a signature that is new and its own'
 });
 
 await test('people.yaml gives and takes rights', async () => {
-  county.edit('rules/people.yaml', 'of: township}', 'of: township, can: [tune]}');
+  county.edit('rules/people.yaml', 'of: township}', 'of: township, permissions: [tune]}');
   await assert.rejects(county.tool('rules', 'check'));
-  county.edit('rules/people.yaml', 'can: [tune]', 'can: [export]');
+  county.edit('rules/people.yaml', 'permissions: [tune]', 'permissions: [export]');
   await county.tool('rules', 'reload');
   assert.equal(await status(as.town, api('screen/list')), 401, 'a lost permission ends the login');
   as.town = await county.login('town');
@@ -298,12 +298,12 @@ await test('people rotate at midnight, and so do their pages; logins grow old', 
     ['registry.assignment', 'assignment/new', { household: 'H1000', cadre: 'colleague', from: '2026-11-19' }],
     ['registry.assignment', 'assignment/A-town', { area: TOWN, team: 'T-town', from: '2025-01-01', until: '2026-11-18' }]);
   county.pass(600);
-  assert.deepEqual([await status(as.colleague, `/c/${N}`), await status(as.county, '/desk'), await status(as.county, api('workbench/export'))], [404, 200, 401]);
+  assert.deepEqual([await status(as.colleague, `/c/${N}`), await status(as.county, '/workbench'), await status(as.county, api('workbench/export'))], [404, 200, 401]);
   assert.equal(await status(...command(as.county, 'storm/discard', {})), 401);
   county.setClock('2026-11-19T00:01');
   await until('midnight', async () => await status(as.colleague, `/c/${N}`) === 200);
   assert.match((await county.ask(as.cadre, `/c/${N}`)).text, /<h1>这件事已由程敬堂负责。/);
-  assert.deepEqual([await status(as.town, '/my'), await status(as.county, '/desk'), await status(as.county, '/my')], [403, 403, 200]);
+  assert.deepEqual([await status(as.town, '/my'), await status(as.county, '/workbench'), await status(as.county, '/my')], [403, 403, 200]);
   county.pass(30 * 86400);
   await county.tool('clock', 'confirm');
   assert.equal(await status(as.county, '/my'), 403);

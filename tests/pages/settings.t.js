@@ -5,7 +5,7 @@ import { County, until } from './county.js';
 import { done, test } from './tap.js';
 
 const county = await new County().open({ households: 30 });
-const page = await visit(county, 'county', '/desk#wording', { width: 1440 });
+const page = await visit(county, 'county', '/workbench#wording', { width: 1440 });
 const deputy = await county.login('deputy');
 const WIDTHS = [360, 1440];
 
@@ -51,7 +51,7 @@ await test('two clerks edit the same text: the second is stopped and keeps the d
 
 await test("add 2027's holidays, starting from the provisional ones", async () => {
   const spring = page.getByRole('group', { name: '春节' });
-  await page.goto('/desk#todo');
+  await page.goto('/workbench#todo');
   await tap(page, '去录入');
   await sees(page, '2027年放假安排');
   assert.equal(await spring.getByLabel('第一天').inputValue(), '2027-02-05');

@@ -53,7 +53,7 @@ await test('clerk: name the county, and load the national export and the cadre l
 
 await test('clerk: the last step stays shut until a test message has arrived', async () => {
   await sees(page, '第4步');
-  await page.goto('/desk#setup/6');
+  await page.goto('/workbench#setup/6');
   await page.waitForURL(/#setup\/4$/);
   await tap(page, '发测试短信');
   await screen('test', '短信里的6位验证码');

@@ -5,7 +5,7 @@ import { COUNTY, County, VILLAGE, phoneOf, until } from './county.js';
 import { done, test } from './tap.js';
 
 const county = await new County().open({ households: 100 });
-const clerk = await visit(county, 'county', '/desk#staff?text=王建国', { width: 1440 });
+const clerk = await visit(county, 'county', '/workbench#staff?text=王建国', { width: 1440 });
 const deputy = await visit(county, 'deputy', null, { width: 1440 });
 const first = await county.login('county'), second = await county.login('deputy');
 const get = async (path, who = first) => (await county.ask(who, encodeURI(`/api/v1/${path}`))).json;
@@ -30,7 +30,7 @@ await test('change a cadre\'s phone: a second person approves, and the old phone
   assert.equal((await person('王建国')).phone, phoneOf('cadre'));
   assert.equal((await approve(first)).status, 409);
   assert.deepEqual([(await get('proposal/list')).waiting, (await get('workbench/map', second)).staff_proposals], [0, 1]);
-  await deputy.goto('/desk#approvals');
+  await deputy.goto('/workbench#approvals');
   await sees(deputy, '等你批准');
   await look(deputy, 'approvals');
   await tap(deputy, '去审批');
@@ -41,7 +41,7 @@ await test('change a cadre\'s phone: a second person approves, and the old phone
 });
 
 await test('two clerks edit one person: the later one gets a clear message and keeps the input', async () => {
-  await clerk.goto('/desk#staff?text=钱多闲');
+  await clerk.goto('/workbench#staff?text=钱多闲');
   await sees(clerk, phoneOf('idle'));
   await tap(clerk, '修改');
   assert.equal((await post(second, 'staff/set', { cadre: 'idle', name: '钱多贤' })).json.state, 'applied');
@@ -59,7 +59,7 @@ await test('two clerks edit one person: the later one gets a clear message and k
 
 await test('rotate a village\'s team, with its informants', async () => {
   const number = await county.collapse('H1059'); // it has no cadre, so the team is responsible
-  await clerk.goto(`/desk#posts?area=${VILLAGE}`);
+  await clerk.goto(`/workbench#posts?area=${VILLAGE}`);
   await tap(clerk, '调整或轮换');
   const row = n => clerk.getByRole('group', { name: `第${n}个岗位` });
   await fill(row(1), { 姓名: '孙晓梅', 手机号: '13900139004' });
@@ -84,7 +84,7 @@ await test('rotate a village\'s team, with its informants', async () => {
 });
 
 await test('enter leave, end it, and hand all households over', async () => {
-  await clerk.goto('/desk#staff?text=程敬堂');
+  await clerk.goto('/workbench#staff?text=程敬堂');
   await sees(clerk, phoneOf('colleague'));
   await clerk.getByRole('button', { name: '请假' }).click();
   await fill(clerk, { 到哪天: '2026-11-30', 代办人: '王建国' });
@@ -103,7 +103,7 @@ await test('enter leave, end it, and hand all households over', async () => {
 });
 
 await test('enter a telephoned self-report', async () => {
-  await clerk.goto('/desk#selfreport?household=H1001');
+  await clerk.goto('/workbench#selfreport?household=H1001');
   await sees(clerk, '就是这户');
   await look(clerk, 'report');
   await tap(clerk, '就是这户');

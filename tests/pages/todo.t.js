@@ -80,7 +80,7 @@ await test('work lists: tasks are listed as stored, and of two who finish one, t
   const before = stored();
   assert.equal((await ask('county', 'workbench/tasks')).json.total, before);
   assert.equal((await ask('stranger', 'workbench/tasks?rule=loan')).json.total, 0);
-  await page.goto('/desk');
+  await page.goto('/workbench');
   await tap(page, '小额信贷快到期或已逾期');
   await sees(page, '共2项');
   await sees(page, '请提醒还款或办理展期');
@@ -96,11 +96,11 @@ await test('work lists: tasks are listed as stored, and of two who finish one, t
   assert.equal(stored(), before - 2);
 });
 
-await test("the county also sees letters and imports; another township sees none of this one's work", async () => {
+await test("the county also sees unhandled replies and imports; another township sees none of this one's work", async () => {
   await county.reply('colleague', '路断了车进不去咋个整');
   county.write('医保局.csv', '结算单号,身份证号,结算日期,医疗类别,个人负担\nJS1,11010519491231002X,2026-10-20,普通住院,12x\nJS2,11010519491231002X,2026-10-20,普通住院,12\n');
   for (const option of [[], ['--dry-run']]) await county.tool('event', 'import', ...option, `${county.work}/医保局.csv`).catch(() => 'one row is refused');
-  const office = await visit(county, 'county', '/desk', { width: 1440 });
+  const office = await visit(county, 'county', '/workbench', { width: 1440 });
   await tile(office, 1, '来信待处理').waitFor();
   await tile(office, 1, '待我审批').waitFor();
   for (const label of ['表格等待确认导入', '没收下的行待更正']) await office.getByRole('link', { name: RegExp(`^${label} ?1$`) }).waitFor();
@@ -109,7 +109,7 @@ await test("the county also sees letters and imports; another township sees none
   for (const only of ['approval', 'mine', 'unverified', 'late']) assert.deepEqual(await listed('stranger', only), []);
   assert.equal((await ask('stranger', `workbench/tasks?area=${TOWN}`)).status, 404);
   await office.route('**/workbench/cases*', route => route.abort());
-  await office.goto('/desk#todo');
+  await office.goto('/workbench#todo');
   await sees(office, '没有取到数据');
   await settled(office);
   assert.doesNotMatch(await office.innerText('main'), /没有等您/, 'a failure does not read as an empty list');

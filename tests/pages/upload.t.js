@@ -10,8 +10,8 @@ const LUO = '罗长贵,610999195804120110'; // in the sample of the national exp
 const county = await new County().open({ households: 200 });
 county.setClock('2026-12-03T10:30'); // after the dates in the samples
 await county.tool('clock', 'confirm');
-const page = await visit(county, 'county', '/desk#upload', { width: 1440 });
-const other = await visit(county, 'deputy', '/desk#upload', { width: 1440 });
+const page = await visit(county, 'county', '/workbench#upload', { width: 1440 });
+const other = await visit(county, 'deputy', '/workbench#upload', { width: 1440 });
 
 const sample = name => `${top}/tests/data/layouts/${name}.csv`;
 const file = (name, ...lines) => county.write(name, lines.join('\n')) || `${county.work}/${name}`;
@@ -49,7 +49,7 @@ await test('clerk: load the cadre list as it is', async () => {
   assert.equal(await confirm(it), '6 0 0');
   await sees(it, '等待审批');
   assert.equal(await isListed(), false);
-  await other.goto('/desk#approvals');
+  await other.goto('/workbench#approvals');
   await tap(other, '去审批');
   await other.getByRole('button', { name: /^批准/ }).first().click();
   await until('the new cadre', isListed);
@@ -82,7 +82,7 @@ await test('clerk: see refused rows', async () => {
   await sees(it.getByRole('row').filter({ hasText: '第3行' }), '很多');
   assert.equal(await confirm(it), '1 0 4');
   await sees(entry(4), '医疗类别');
-  await other.goto('/desk#refused');
+  await other.goto('/workbench#refused');
   await sees(entry(3, other), '十一月.csv');
 });
 
@@ -184,7 +184,7 @@ await test('a large upload survives a lost connection, a closed page and a resta
 await test('two clerks at one file: the second is told what the first did', async () => {
   const path = file('十二月.csv', TITLES, `${LUO},门诊,2026-12-01,55,D1,`);
   await sees(await choose(path), '还没有存入');
-  await other.goto('/desk#upload');
+  await other.goto('/workbench#upload');
   await tap(other.getByRole('row').filter({ hasText: '十二月.csv' }), '接着办');
   await tap(section(path, other), '不导入了');
   await sees(section(path, other), '已取消');

@@ -8,7 +8,7 @@ const county = await new County().open({ households: Number(process.env.HOUSEHOL
 const numbers = [await county.collapse('H1000'), await county.collapse('H1001')];
 const page = await visit(county, 'county', '/', { width: 1440 });
 const open = async (name, on = page) => {
-  await on.goto(`/desk#${name}`);
+  await on.goto(`/workbench#${name}`);
   await on.locator(`[data-page=${name.match(/\w+/)}]`).waitFor();
   await settled(on);
 };
@@ -70,11 +70,11 @@ await test("one case: its story, an answer, every rule's verdict, the paper", as
 });
 
 await test('a town sees its own: gives a household a cadre, silences a rule for a while', async () => {
-  const town = await visit(county, 'town', '/desk#tune', { width: 1440 });
+  const town = await visit(county, 'town', '/workbench#tune', { width: 1440 });
   await sees(town, '您没有查看这一页的权限');
   assert.doesNotMatch(await town.innerText('header nav'), /数据比对/);
-  await open('nobodys', town);
-  await inspect(town, 'nobodys');
+  await open('unowned', town);
+  await inspect(town, 'unowned');
   await say(town, '指定责任人', '没有此人');
   await sees(town, '名册里没有这个人');
   await say(town, '指定责任人', '程敬堂');
@@ -149,10 +149,10 @@ await test('the noisiest rule: changed, tried, agreed by another, taken back', a
   for (const n of [1040, 1041, 1042, 1043]) {
     await county.tool('case', 'act', county.caseOf(`H${n}`), n === 1040 ? 'helped' : 'not_true', '--by', 'town', '--reason', '看过');
   }
-  await open('figures');
+  await open('statistics');
   await sees(page, '4.0次（1.6～17.3，样本少）');
   await sees(page, '至少还要查出16户');
-  await inspect(page, 'figures');
+  await inspect(page, 'statistics');
   await tap(page.getByRole('row').nth(1), '调整标准');
   await page.getByLabel('先问的线').fill('1');
   await tap(page, '试算：影响哪些户');
@@ -165,7 +165,7 @@ await test('the noisiest rule: changed, tried, agreed by another, taken back', a
   await inspect(page, 'tune');
   await say(page, '提交审批', '入冬了，早点问');
   await sees(page, '撤销申请');
-  const deputy = await visit(county, 'deputy', '/desk', { width: 1440 });
+  const deputy = await visit(county, 'deputy', '/workbench', { width: 1440 });
   await deputy.getByText('预警标准调整').click();
   await sees(deputy, '查实的困难户');
   await inspect(deputy, 'agree', [1440]);
@@ -189,7 +189,7 @@ await test('switching a rule off is approved below the list of the red cases tha
   await sees(page.getByLabel('会被撤销的预警'), 'H1050');
   await say(page, '提交审批', '消防另有办法');
   await sees(page, '撤销申请');
-  const deputy = await visit(county, 'deputy', '/desk#tune', { width: 1440 });
+  const deputy = await visit(county, 'deputy', '/workbench#tune', { width: 1440 });
   await sees(deputy, '看过名单才能同意');
   assert.equal(await deputy.getByText('同意，马上生效').count(), 0);
   await tap(deputy, '看影响哪些户');
@@ -207,7 +207,7 @@ await test('a message that did not arrive is sent again', async () => {
   const number = await county.collapse('H1058');
   await until('a dead letter', async () => (await county.tool('message', 'dead')).includes('程敬堂'));
   county.refused = 'nobody';
-  await open('letters');
+  await open('messages');
   await inspect(page, 'dead', [360, 1440]);
   await say(row(number), '重发', '交了话费');
   await until('the text', () => county.texts.some(t => t.to.endsWith(phoneOf('colleague')) && t.text.includes(number)));
@@ -225,26 +225,26 @@ await test('a red warning of an unknown kind is shown until somebody has reviewe
   assert.doesNotMatch(await county.tool('warning', 'list'), /石桥村/);
 });
 
-await test('departments, letters, the report, who looked', async () => {
+await test('departments, messages, the report, who looked', async () => {
   await open('todo');
   await county.reply('colleague', '路断了车进不去咋个整');
-  for (const name of ['letters', 'opinions', 'feeds']) {
+  for (const name of ['messages', 'opinions', 'feeds']) {
     await open(name);
     await inspect(page, name);
   }
-  const auditor = await visit(county, 'auditor', '/desk#traces?kind=viewed', { width: 1440 });
+  const auditor = await visit(county, 'auditor', '/workbench#audit?kind=viewed', { width: 1440 });
   await sees(auditor.getByRole('row').filter({ hasText: '导出：预警' }).first(), '周正');
-  await inspect(auditor, 'traces');
+  await inspect(auditor, 'audit');
   await auditor.context().close();
   assert.ok((await saved('导出全部没收下的')).length > (await saved('导出')).length);
-  await open('letters');
+  await open('messages');
   await say(row('路断了'), '办完了', '已回电话');
   await sees(page, '办好了1件');
 });
 
 await test('a listed reply is assigned to one of two namesakes', async () => {
   await county.reply('cadre', '隔壁陈秀英家老伴住院了');
-  await open('letters');
+  await open('messages');
   await tap(row('老伴住院了'), '记到一户');
   const form = page.getByRole('group', { name: '记到一户' });
   const search = async text => {
@@ -315,7 +315,7 @@ await test('names are never markup', async () => {
     await open(name);
     await sees(page.locator('main'), EVIL);
   }
-  const auditor = await visit(county, 'auditor', '/desk#traces?kind=viewed', { width: 1440 });
+  const auditor = await visit(county, 'auditor', '/workbench#audit?kind=viewed', { width: 1440 });
   await sees(auditor.locator('main'), '＜script＞alert(1)'); // people's names are stored with full-width signs
   await auditor.context().close();
 });

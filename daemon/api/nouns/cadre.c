@@ -75,7 +75,7 @@ static enum sw_status cadre_areas(struct sw_call *call)
             call, SW_STATUS_NOT_FOUND,
             _("no cadre with this id or phone is responsible for a household or area today"));
     for (size_t i = 0; i < cadre.n_places; i++) {
-        if ((cadre.place[i].can & SW_PERMISSION_WORKBENCH) != 0)
+        if ((cadre.place[i].permissions & SW_PERMISSION_WORKBENCH) != 0)
             SW_CALL_ROW(call, area_columns, AREA);
     }
     return SW_STATUS_OK;

@@ -122,10 +122,10 @@ static bool set_viewer(struct sw_call *call, const struct token *t)
 
     if (!sw_viewer_screen(sw_call_engine(call), t->area, sw_call_viewer(call)->now, &viewer))
         return false;
-    viewer.can = SW_PERMISSION_WORKBENCH | call->op->permission;
+    viewer.permissions = SW_PERMISSION_WORKBENCH | call->op->permission;
     if (sw_viewer_permissions(sw_call_engine(call), &viewer, SW_STR("")) == 0)
-        viewer.can &= SW_PERMISSION_WORKBENCH | SW_PERMISSION_MANAGE | SW_PERMISSION_EXPORT;
-    viewer.place[0].can = viewer.can;
+        viewer.permissions &= SW_PERMISSION_WORKBENCH | SW_PERMISSION_MANAGE | SW_PERMISSION_EXPORT;
+    viewer.place[0].permissions = viewer.permissions;
     viewer.id = viewer.name = subject_of(call, t->name);
     viewer.number = SW_NONE;
     sw_call_set_viewer(call, &viewer);

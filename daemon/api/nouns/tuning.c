@@ -334,7 +334,7 @@ static enum sw_status tuning_approve(struct sw_call *call)
         return SW_STATUS_CONFLICT;
     if (!sw_viewer_find(sw_call_engine(call), proposal->by, call->viewer->now, &call->arena,
                         &proposer) ||
-        (proposer.can & SW_PERMISSION_TUNE) == 0)
+        (proposer.permissions & SW_PERMISSION_TUNE) == 0)
         return sw_call_fail(
             call, SW_STATUS_CONFLICT,
             _("the proposer no longer has this permission; propose the change again"));

@@ -92,10 +92,10 @@ static enum sw_status put_totals(struct sw_call *call)
 {
     sw_jw_member(&call->w, "at", sw_call_local_minute(call, call->viewer->now));
     sw_viewer_map(sw_call_engine(call), call->viewer, &call->w);
-    if ((call->viewer->can & SW_PERMISSION_WORKBENCH) != 0)
+    if ((call->viewer->permissions & SW_PERMISSION_WORKBENCH) != 0)
         sw_jw_member_int(&call->w, "corrections",
                          sw_viewer_corrections(sw_call_engine(call), call->viewer, 0, &call->w));
-    if ((call->viewer->can & SW_PERMISSION_MANAGE) != 0) {
+    if ((call->viewer->permissions & SW_PERMISSION_MANAGE) != 0) {
         sw_jw_member_int(&call->w, "applications", count_applications(call, "waiting"));
         sw_jw_member_int(&call->w, "unconfirmed", count_applications(call, "unconfirmed"));
     }
@@ -124,7 +124,7 @@ static enum sw_status workbench_map(struct sw_call *call)
 {
     /* Count these here, because the child process that writes the other totals cannot read the
      * database. */
-    if ((sw_call_viewer(call)->can & SW_PERMISSION_TUNE) != 0)
+    if ((sw_call_viewer(call)->permissions & SW_PERMISSION_TUNE) != 0)
         sw_jw_member_int(&call->w, "proposals", sw_tuning_awaiting_approval(call));
     if (sw_call_may(call, SW_PERMISSION_RESOLVE, "area", SW_STR("")))
         put_imports(call);
@@ -170,8 +170,8 @@ static enum sw_status workbench_export(struct sw_call *call)
         return SW_STATUS_FAILED;
     viewer = *sw_call_viewer(call);
     for (size_t i = 0; i < viewer.n_places; i++) {
-        if ((viewer.place[i].can & SW_PERMISSION_EXPORT) == 0)
-            viewer.place[i].can = 0;
+        if ((viewer.place[i].permissions & SW_PERMISSION_EXPORT) == 0)
+            viewer.place[i].permissions = 0;
     }
     return list_cases(call, &viewer);
 }

@@ -85,7 +85,7 @@ bool sw_call_may_read_rows(struct sw_call *call)
 {
     if (call->caller != SW_CALLER_PERSON)
         return call->caller == SW_CALLER_LOCAL;
-    return call->api == NULL ? (call->viewer->can & SW_PERMISSION_DETAILS) != 0
+    return call->api == NULL ? (call->viewer->permissions & SW_PERMISSION_DETAILS) != 0
                              : sw_call_may(call, SW_PERMISSION_DETAILS, "area", SW_STR(""));
 }
 

@@ -163,7 +163,8 @@ bool sw_works_as(const struct sw_engine *e, uint32_t subject, uint8_t role, uint
     struct sw_search s = sw_search_for(e, subject, role);
 
     /* A role that has only the audit permission takes no part in cases. */
-    if (s.role->can == SW_PERMISSION_AUDIT && !sw_role_is_default(&e->rules->routing, s.role))
+    if (s.role->permissions == SW_PERMISSION_AUDIT &&
+        !sw_role_is_default(&e->rules->routing, s.role))
         return false;
     while (sw_search_next(e, &s)) {
         if (s.cadre == cadre || sw_stands_in(e, s.cadre) == cadre)
@@ -185,7 +186,7 @@ static bool is_informant_role(const struct sw_engine *e, const struct sw_case *c
     const struct sw_role *r = sw_role_at(e, role);
     const struct sw_route *route = sw_route_of(e, c);
 
-    return !e->ctx.is_legacy && !sw_role_is_default(&e->rules->routing, r) && r->can == 0 &&
+    return !e->ctx.is_legacy && !sw_role_is_default(&e->rules->routing, r) && r->permissions == 0 &&
            !is_listed(&route->owner, role) && !is_listed(&route->notify, role);
 }
 

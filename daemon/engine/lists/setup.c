@@ -11,9 +11,9 @@ bool sw_viewer_first_administrator(const struct sw_engine *e, sw_time now, struc
     sw_viewer_administrator(e, now, out);
     out->id = SW_STR(SW_FIRST_ADMINISTRATOR);
     out->name = SW_STR("首位管理员");
-    out->can &= ~(unsigned int)(SW_PERMISSION_EXPORT | SW_PERMISSION_AUDIT);
+    out->permissions &= ~(unsigned int)(SW_PERMISSION_EXPORT | SW_PERMISSION_AUDIT);
     for (size_t i = 0; i < out->n_places; i++)
-        out->place[i].can = out->can;
+        out->place[i].permissions = out->permissions;
     return e->ctx.setup;
 }
 

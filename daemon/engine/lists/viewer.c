@@ -41,13 +41,13 @@ static const struct sw_role *find_places(const struct sw_engine *e, struct sw_vi
 
             if (!has_role(e, v, a, (uint8_t)i))
                 continue;
-            can |= role->can;
+            can |= role->permissions;
             if (highest == NULL || role->of > highest->of)
                 highest = role;
         }
-        v->can |= can;
+        v->permissions |= can;
         v->place[v->n_places].area = a;
-        v->place[v->n_places].can = can;
+        v->place[v->n_places].permissions = can;
         v->n_places += can != 0;
     }
     return highest;
@@ -119,11 +119,11 @@ void sw_viewer_administrator(const struct sw_engine *e, sw_time now, struct sw_v
                               .phone = SW_STR(""),
                               .role = SW_STR(""),
                               .number = SW_NONE,
-                              .can = SW_PERMISSION_ALL,
+                              .permissions = SW_PERMISSION_ALL,
                               .now = now};
     for (uint32_t a = 0; a < sw_area_count(e) && out->n_places < SW_VIEWER_PLACES; a++) {
         out->place[out->n_places].area = a;
-        out->place[out->n_places].can = SW_PERMISSION_ALL;
+        out->place[out->n_places].permissions = SW_PERMISSION_ALL;
         out->n_places += e->registry.area[a].parent == SW_NONE;
     }
 }
@@ -134,12 +134,12 @@ unsigned int sw_viewer_permissions_in(const struct sw_engine *e, const struct sw
                                       uint32_t area)
 {
     /* Only an administrator has permissions before the first area is registered. */
-    unsigned int can = sw_area_count(e) == 0 ? v->can : 0;
+    unsigned int can = sw_area_count(e) == 0 ? v->permissions : 0;
 
     for (size_t i = 0; i < v->n_places; i++) {
         if (area == SW_NONE ? e->registry.area[v->place[i].area].parent == SW_NONE
                             : sw_area_within(&e->registry, area, v->place[i].area))
-            can |= v->place[i].can;
+            can |= v->place[i].permissions;
     }
     return can;
 }
@@ -246,9 +246,9 @@ void sw_viewer_put(const struct sw_engine *e, const struct sw_viewer *v, struct 
     const struct sw_ruleset *rs = e->rules;
 
     sw_jw_member_int(w, "provisional_year", sw_ruleset_missing_year(rs, e->today));
-    sw_jw_list(w, "can");
+    sw_jw_list(w, "permissions");
     for (size_t i = 0; sw_permission_names[i] != NULL; i++) {
-        if ((v->can >> i & 1) != 0)
+        if ((v->permissions >> i & 1) != 0)
             sw_jw_cstr(w, sw_permission_names[i]);
     }
     sw_jw_end(w);

@@ -15,7 +15,7 @@ enum sw_household_access sw_access_of_role(const struct sw_engine *e, uint8_t ro
     const struct sw_routing *routing = &e->rules->routing;
     const struct sw_role *r = sw_role_at(e, role);
 
-    if (r->of == OF_HOUSEHOLD || (r->can & SW_PERMISSION_WORKBENCH) != 0)
+    if (r->of == OF_HOUSEHOLD || (r->permissions & SW_PERMISSION_WORKBENCH) != 0)
         return SW_ACCESS_STAFF;
     for (size_t i = 0; i < routing->n_routes; i++) {
         if (memchr(routing->route[i].ask.role, role, routing->route[i].ask.n) != NULL)
@@ -36,7 +36,7 @@ enum sw_household_access sw_access_by_roles(const struct sw_engine *e, uint32_t 
             if (!sw_works_as(e, household, role, c))
                 continue;
             best = sw_access_of_role(e, role) > best ? sw_access_of_role(e, role) : best;
-            *may_approve |= (sw_role_at(e, role)->can & SW_PERMISSION_WORKBENCH) != 0;
+            *may_approve |= (sw_role_at(e, role)->permissions & SW_PERMISSION_WORKBENCH) != 0;
         }
     }
     return best;

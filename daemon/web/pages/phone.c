@@ -7,11 +7,11 @@ enum { CASES_PER_PAGE = 30, ANSWERS_MAX = 200, OPINION_CHARACTERS = 500, OPINION
 
 /* Checks whether the user starts in the workbench. The county's office always does. Those who also
  * visit families, such as a team's leader, do so only at a computer. */
-static bool starts_at_desk(struct sw_request *r)
+static bool starts_in_workbench(struct sw_request *r)
 {
     if (sw_str_has(sw_exchange_get(r->x, "User-Agent"), "Mobi"))
-        return (r->viewer.can & (SW_PERMISSION_RESOLVE | SW_PERMISSION_AUDIT)) != 0;
-    return (r->viewer.can & ~(unsigned int)SW_PERMISSION_WORKBENCH) != 0;
+        return (r->viewer.permissions & (SW_PERMISSION_RESOLVE | SW_PERMISSION_AUDIT)) != 0;
+    return (r->viewer.permissions & ~(unsigned int)SW_PERMISSION_WORKBENCH) != 0;
 }
 
 enum sw_status sw_get_home(struct sw_request *r)
@@ -20,7 +20,7 @@ enum sw_status sw_get_home(struct sw_request *r)
 
     if (number > 0)
         return sw_redirect(r, sw_arena_printf(&r->call->arena, "/c/%lld", (long long)number).p);
-    return sw_redirect(r, starts_at_desk(r) ? "/desk" : "/my");
+    return sw_redirect(r, starts_in_workbench(r) ? "/workbench" : "/my");
 }
 
 /* Writes the member "waiting", the first of the viewer's cases that wait for the visit budget, and

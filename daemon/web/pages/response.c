@@ -105,10 +105,12 @@ static void put_failure(struct sw_request *r, struct sw_call *call)
 static void fill_template(struct sw_request *r, struct sw_call *call)
 {
     const struct sw_section common = {
-        SW_OBJECT(call, {"me", sw_directory_value(sw_call_directory(call), r->viewer.name)},
-                  {"token", sw_call_csrf_token(call)}, {"today", sw_call_local_date(call, r->now)},
-                  {"desk", sw_str((r->viewer.can & SW_PERMISSION_WORKBENCH) != 0 ? "/desk" : "")},
-                  {"reply_to", r->pages->conf.reply_to}),
+        SW_OBJECT(
+            call, {"me", sw_directory_value(sw_call_directory(call), r->viewer.name)},
+            {"token", sw_call_csrf_token(call)}, {"today", sw_call_local_date(call, r->now)},
+            {"workbench",
+             sw_str((r->viewer.permissions & SW_PERMISSION_WORKBENCH) != 0 ? "/workbench" : "")},
+            {"reply_to", r->pages->conf.reply_to}),
         NULL};
     const struct sw_section own = {sw_call_parse(call, sw_buf_view(&call->out)), &common};
     struct sw_buf html = {0};

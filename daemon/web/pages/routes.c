@@ -9,7 +9,7 @@
 
 static enum sw_status get_workbench(struct sw_request *r)
 {
-    return sw_send_file(r, SW_STR("desk.html"));
+    return sw_send_file(r, SW_STR("workbench.html"));
 }
 
 static enum sw_status get_screen(struct sw_request *r)
@@ -58,8 +58,8 @@ static const struct route {
     {"POST", "/apply", PUBLIC, 0, sw_post_apply},
     {"GET", "/apply/*", PUBLIC, 0, sw_get_receipt},
     {"POST", "/apply/*", PUBLIC, 0, sw_post_receipt},
-    {"GET", "/desk/chart.js", PUBLIC, 0, get_chart_library},
-    {"GET", "/desk/*", PUBLIC, 0, get_file},
+    {"GET", "/workbench/chart.js", PUBLIC, 0, get_chart_library},
+    {"GET", "/workbench/*", PUBLIC, 0, get_file},
     {"GET", "/screen", PUBLIC, 0, get_screen},
     /* This route needs no login, because its handler checks the access token of a wall screen. */
     {"GET", "/api/v1/summary", PUBLIC, 0, sw_get_summary},
@@ -86,7 +86,7 @@ static const struct route {
     {"POST", "/opinion", ANY_LOGIN, 0, sw_post_opinion},
     {"POST", "/logout", ANY_LOGIN, 0, sw_post_logout},
 
-    {"GET", "/desk", WORKBENCH_SESSION, OFFICE, get_workbench},
+    {"GET", "/workbench", WORKBENCH_SESSION, OFFICE, get_workbench},
     {"GET", "/totp", WORKBENCH_SESSION, OFFICE, sw_get_totp},
     {"POST", "/totp", WORKBENCH_SESSION, OFFICE, sw_post_totp},
 };
@@ -147,7 +147,8 @@ static enum sw_status serve_page(struct sw_request *r, const struct route *route
     if (route->login_age == PUBLIC)
         return route->handler(r);
     sw_session_read(r);
-    if (r->viewer.id.n > 0 && route->permission != 0 && (r->viewer.can & route->permission) == 0)
+    if (r->viewer.id.n > 0 && route->permission != 0 &&
+        (r->viewer.permissions & route->permission) == 0)
         return sw_call_fail(call, SW_STATUS_FORBIDDEN, "这一页不归你看");
     if (r->viewer.id.n == 0 || r->login_age > route->login_age || call->has_store_failed)
         return sw_require_login(r);

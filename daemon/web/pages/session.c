@@ -106,7 +106,7 @@ static const char *reason_to_end(struct sw_request *r, const struct sw_audit_row
         return "idle";
     if (!(is_first ? sw_viewer_first_administrator(e, r->now, &r->viewer)
                    : find_user(r, login->by, &r->viewer)) ||
-        (permissions & ~(int64_t)r->viewer.can) != 0)
+        (permissions & ~(int64_t)r->viewer.permissions) != 0)
         return "role";
     if (!sw_is_same_secret(sw_json_text(data, "proof"),
                            sw_user_sign(r->call, &r->viewer, "session", secret)))
@@ -120,8 +120,8 @@ static void touch(struct sw_request *r, struct sw_session *s)
 {
     const struct sw_pages_conf *conf = &r->pages->conf;
     bool becomes_idle = !s->was_idle && r->now - s->used > conf->idle_minutes * SW_MINUTE;
-    sw_time idle_time = s->was_idle || r->viewer.can == 0 ? conf->phone_idle_hours * SW_HOUR
-                                                          : conf->idle_minutes * SW_MINUTE;
+    sw_time idle_time = s->was_idle || r->viewer.permissions == 0 ? conf->phone_idle_hours * SW_HOUR
+                                                                  : conf->idle_minutes * SW_MINUTE;
 
     s->was_idle |= becomes_idle;
     if (sw_exchange_get(r->x, "X-Background").n > 0)
@@ -188,7 +188,7 @@ void sw_session_begin(struct sw_request *r, const struct sw_viewer *user, const 
     call->api->access.logins++;
     sw_audit_add(call, "login", subject_of(r, secret),
                  SW_OBJECT(call, {"method", sw_str(method)}, {"address", call->address},
-                           {"permissions", sw_arena_printf(&call->arena, "%u", user->can)},
+                           {"permissions", sw_arena_printf(&call->arena, "%u", user->permissions)},
                            {"restored", last_restore(call)},
                            {"proof", sw_user_sign(call, user, "session", secret)}));
     sw_cookie_set(r, "sw", secret, SESSION);

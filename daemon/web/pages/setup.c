@@ -23,7 +23,7 @@ enum sw_status sw_get_setup(struct sw_request *r)
 
     sw_session_read(r);
     if (sw_is_first_administrator(sw_call_engine(r->call), r->call->account))
-        return sw_redirect(r, "/desk#setup");
+        return sw_redirect(r, "/workbench#setup");
     if (is_valid && browser.n == 0)
         sw_cookie_set(r, "sw-browser", sw_cookie_secret(r), SW_DAY);
     return show(r, is_valid);
@@ -50,5 +50,5 @@ enum sw_status sw_post_setup(struct sw_request *r)
         return status;
     sw_viewer_first_administrator(sw_call_engine(r->call), r->now, &user);
     sw_session_begin(r, &user, "link");
-    return sw_redirect(r, "/desk#setup");
+    return sw_redirect(r, "/workbench#setup");
 }

@@ -14,7 +14,8 @@ static enum sw_status show_form(struct sw_request *r, struct sw_str says)
     r->page = "phone/totp.html";
     sw_jw_member(&call->w, "says", says);
     sw_jw_member(&call->w, "to", to);
-    sw_jw_flag(&call->w, "may_reset", is_enrolled && (r->viewer.can & SW_PERMISSION_RESOLVE) != 0);
+    sw_jw_flag(&call->w, "may_reset",
+               is_enrolled && (r->viewer.permissions & SW_PERMISSION_RESOLVE) != 0);
     return is_enrolled ? SW_STATUS_OK : sw_totp_offer(call, sw_field(r, "ticket"));
 }
 

@@ -33,7 +33,7 @@ struct sw_call {
     enum sw_caller_kind caller;
     const struct sw_viewer
         /* the caller's name, areas and permissions; NULL for a local caller. A worker process
-         * gets only `can`, with the permissions for the whole county. */
+         * gets only `permissions`, with the permissions for the whole county. */
         *viewer;
     /* The real account for audit records: a cadre's id, "token/NAME" or "unix/NAME". It is empty
      * until the caller has been identified. */

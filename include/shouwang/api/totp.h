@@ -23,7 +23,7 @@ enum sw_status sw_totp_offer(struct sw_call *call, struct sw_str ticket);
  * and SW_STATUS_TOO_MANY_REQUESTS after ten of those in a day. */
 enum sw_status sw_totp_verify(struct sw_call *call, struct sw_str code, struct sw_str ticket);
 /* Queues the removal of the authenticator app of `who`, a cadre's id or phone. The caller is a
- * local user, or another person with the permission `settle` for the county and a fresh login. */
+ * local user, or another person with the permission `resolve` for the county and a fresh login. */
 enum sw_status sw_totp_reset(struct sw_call *call, struct sw_str who, struct sw_str reason);
 
 #endif

@@ -24,10 +24,10 @@ struct sw_viewer {
     uint32_t number;
     /* The permissions (enum sw_permission) that the user has in at least one of the areas in
      * `place`. */
-    unsigned int can;
+    unsigned int permissions;
     struct {
         uint32_t area;
-        unsigned int can;
+        unsigned int permissions;
     } place[SW_VIEWER_PLACES];
     size_t n_places;
     sw_time now;
@@ -49,9 +49,9 @@ void sw_viewer_administrator(const struct sw_engine *e, sw_time now, struct sw_v
  * whole county. */
 unsigned int sw_viewer_permissions(const struct sw_engine *e, const struct sw_viewer *v,
                                    struct sw_str subject);
-/* Writes, as JSON members for the web pages, the user's permissions ("can") and areas ("places"),
- * the names and labels of all levels, states, roles and rules, and the year for which the holiday
- * calendar is missing ("provisional_year"). */
+/* Writes, as JSON members for the web pages, the user's permissions ("permissions") and areas
+ * ("places"), the names and labels of all levels, states, roles and rules, and the year for which
+ * the holiday calendar is missing ("provisional_year"). */
 void sw_viewer_put(const struct sw_engine *e, const struct sw_viewer *v, struct sw_jw *w);
 /* Returns the borrowed name of the cadre with this id, or an empty string if there is none. */
 struct sw_str sw_cadre_name(const struct sw_engine *e, struct sw_str id);

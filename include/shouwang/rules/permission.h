@@ -1,6 +1,5 @@
-/* permission.h - the permissions that `can:` in people.yaml grants to a role. They cover everything
- * on the web pages other than answering the role's own cases.
- * Layer: rules. */
+/* permission.h - the permissions that `permissions:` in people.yaml grants to a role. They cover
+ * everything on the web pages other than answering the role's own cases. Layer: rules. */
 #ifndef SHOUWANG_RULES_PERMISSION_H
 #define SHOUWANG_RULES_PERMISSION_H
 

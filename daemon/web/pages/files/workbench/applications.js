@@ -20,7 +20,7 @@ const Buttons = ({ a, a: { state }, choose }) => html`<div class="row">
   ${state !== 'accepted' && html`<button onClick=${() => choose(a)}>${a.household ? '换一户' : '查找是哪户'}</button>`}
   ${!a.result && html`<${Action} label="直接办结" asks="原因" choices=${['重复申报', '已当面答复']}
     run=${reason => act('application/close', { application: a.application, reason })} />`}
-  ${can('settle') && !a.case && ['closed', 'dismissed'].includes(state) && html`<${Action} label="删除个人信息" asks="删了不能恢复。理由（不要写姓名）"
+  ${can('resolve') && !a.case && ['closed', 'dismissed'].includes(state) && html`<${Action} label="删除个人信息" asks="删了不能恢复。理由（不要写姓名）"
     run=${reason => post('application/erase', { application: a.application, reason }).then(() => `${a.application}号申报已删除。备份里的要等备份到期才消失。`)} />`}
 </div>`;
 

@@ -69,7 +69,7 @@ export const Missed = ({ changes }) => html`<h3>回测：如果当初就这样�
 
 let library;
 const loadChartJs = () => library = library || new Promise((onload, onerror) =>
-  document.head.append(Object.assign(document.createElement('script'), { src: '/desk/chart.js', onload, onerror })));
+  document.head.append(Object.assign(document.createElement('script'), { src: '/workbench/chart.js', onload, onerror })));
 
 // A Chart.js plugin that writes each point's value above it, starting with today's and skipping those that would overlap.
 const pointLabels = points => ({

@@ -39,7 +39,7 @@ function Scorecard({ area }) {
   <//>`;
 }
 
-export function Figures({ at, go, places }) {
+export function Statistics({ at, go, places }) {
   const by = at.by || 'rule', area = at.area || me.places[0].name;
   const labels = { rule: '按规则', month: '按月', town: '按乡镇', village: '按村' };
   const place = f => f.key.padEnd(12, '0');

@@ -23,14 +23,14 @@ export const Unowned = () => html`
   <${List} path="household/unowned" id="household" title="没有责任人的户" columns=${{
     '地点': 'place', '户主': 'name', '户尾号': h => h.household.slice(-4), '等级': h => level(h.level), '预警': h => toCase(h.case),
     '代管人': h => h.acting_name ? `${h.role} ${h.acting_name}` : '没有人',
-    '办理…': can('steer') && (h => h.household && html`<${Action} main label="指定责任人" asks="姓名或手机号"
+    '办理…': can('manage') && (h => h.household && html`<${Action} main label="指定责任人" asks="姓名或手机号"
       run=${cadre => act('workbench/assign', { household: h.household, cadre })} />`),
   }}>
-    ${can('settle') && html`<p>户数多，就在干部名单里写上“结对户主”或“结对户编号”，<a href="#upload">整张导入</a>。</p>`}
+    ${can('resolve') && html`<p>户数多，就在干部名单里写上“结对户主”或“结对户编号”，<a href="#upload">整张导入</a>。</p>`}
     <p><a href=${link('cases', { only: 'ownerless' })}>查看无人负责的预警</a></p><//>
   <${List} path="cadre/unreachable" title="手机号失效的人员" note="短信连续送不到，请更正手机号" columns=${{
     '姓名': 'name', '手机号': 'phone', '从哪天起': p => p.since.slice(0, 10), '失败次数': 'failures', '在办的预警…': p => p.cases.map(toCase),
-    '办理': can('settle') && (p => html`<a href=${link('staff', { text: p.name })}>更正手机号</a>`),
+    '办理': can('resolve') && (p => html`<a href=${link('staff', { text: p.name })}>更正手机号</a>`),
   }} />`;
 
 // ---- storms and silences ----
@@ -48,7 +48,7 @@ function NewSilence({ places }) {
       <${Choice} label="原因" any="全部" options=${me.rules} value=${form.rule} set=${set('rule')} />
       <${Choice} label="到哪一级" any="各户现在的等级" options=${me.levels.slice(1)} value=${form.level} set=${set('level')} />
       <label>到哪天 <input type="date" min=${me.today} value=${form.until} onInput=${e => set('until')(e.target.value)} /></label>
-      <${Action} main=${!can('settle') && !preview} label="预览影响范围" run=${async () => setSeen({ form, preview: await request(`silence/preview?${query(form)}`) })} />
+      <${Action} main=${!can('resolve') && !preview} label="预览影响范围" run=${async () => setSeen({ form, preview: await request(`silence/preview?${query(form)}`) })} />
     </div>
     ${preview && (preview.refused ? html`<p role="alert" class="bad">${preview.refused}</p>` : html`
       <div class="row">涉及${preview.households}户，静默到${level(preview.level)}。<${Action} main label="确认静默" asks="原因" run=${add} /></div>
@@ -96,7 +96,7 @@ function Storms({ rows }) {
 }
 
 export const Quiet = ({ places }) => html`
-  ${can('settle') && html`<${List} path="storm/list" title="预警激增" note="数量远超平常的预警暂缓发送，核对属实后放行"
+  ${can('resolve') && html`<${List} path="storm/list" title="预警激增" note="数量远超平常的预警暂缓发送，核对属实后放行"
     show=${rows => html`<${Storms} rows=${rows} />`} />`}
   <${List} path="silence/list" id="silence" title="静默" columns=${{
     '地点': s => s.place || (s.household ? `户尾号${s.household.slice(-4)}` : '全县'), '规则': s => labelOf(me.rules, s.rule) || '全部',

@@ -6,7 +6,7 @@ import { Card, Choice, Action, Level, Loaded, Pager, ROWS, Table, options } from
 export const actOn = (cases, values) =>
   act('case/act', ...cases.map(c => ({ case: c.number, once: `seen ${c.seen}`, if_state: c.state, ...values })));
 
-export const ManageButtons = ({ cases, main }) => can('steer') && html`
+export const ManageButtons = ({ cases, main }) => can('manage') && html`
   <${Action} main=${main} label="催办" disabled=${cases.length === 0} run=${() => actOn(cases, { act: 'remind' })} />
   <${Action} label="转交" disabled=${cases.length === 0} asks="新责任人的姓名或手机号"
     run=${cadre => act('workbench/assign', ...cases.map(c => ({ case: c.number, cadre })))} />`;
@@ -39,7 +39,7 @@ export function CaseRows({ filter, go, ticks }) {
           <label><input type="checkbox" checked=${chosen.length === cases.length}
             onChange=${e => tick(cases, e.target.checked)} /> 全选本页</label>
           <${ManageButtons} main cases=${chosen} />
-          <${Action} main=${!can('steer')} label="签收" disabled=${fresh.length === 0} run=${() => actOn(fresh, { act: 'acknowledged' })} />`}
+          <${Action} main=${!can('manage')} label="签收" disabled=${fresh.length === 0} run=${() => actOn(fresh, { act: 'acknowledged' })} />`}
       </div>
       <${CaseTable} label="预警" box=${ticks && box} rows=${cases} none="没有符合条件的预警。" />
       <${Pager} of=${of} skip=${Number(filter.skip) || 0} go=${skip => go({ skip })} />`;

@@ -22,7 +22,7 @@ export function Figure({ n, label, href, calls }) {
   return html`<${href ? 'a' : 'div'} class="figure ${calls && n > 0 ? 'calls' : ''}" href=${href}><b>${n}</b>${label}<//>`;
 }
 
-export const LogIn = ({ error }) => html`<a href="/${error.needs || 'login'}?to=${encodeURIComponent(`/desk${location.hash}`)}">去验证</a>`;
+export const LogIn = ({ error }) => html`<a href="/${error.needs || 'login'}?to=${encodeURIComponent(`/workbench${location.hash}`)}">去验证</a>`;
 
 // Shows the state `from` of useData(): a progress note, an error, or the data as drawn by `show`.
 export const Loaded = ({ from: { data, error, reload, isLoading }, show }) => html`

@@ -6,53 +6,53 @@ import { Loaded, LogIn } from './components.js';
 // Each page has a title, the permission that it needs, its component as FILE.EXPORT, and its section of the menu. A page
 // without a section is reached only by links.
 const pages = {
-  todo: ['我的待办', 'desk', 'todo.Todo', '待办'],
-  applications: ['农户申报', 'steer', 'applications.Applications', '待办'],
-  tasks: ['走访和任务', 'desk', 'tasks.Tasks', '待办'],
-  corrections: ['更正复核', 'desk', 'households.Corrections', '待办'],
-  approvals: ['人员审批', 'settle', 'staff.Approvals', '待办'],
-  approval: ['审批变更', 'settle', 'staff.Approval'],
+  todo: ['我的待办', 'workbench', 'todo.Todo', '待办'],
+  applications: ['农户申报', 'manage', 'applications.Applications', '待办'],
+  tasks: ['走访和任务', 'workbench', 'tasks.Tasks', '待办'],
+  corrections: ['更正复核', 'workbench', 'households.Corrections', '待办'],
+  approvals: ['人员审批', 'resolve', 'staff.Approvals', '待办'],
+  approval: ['审批变更', 'resolve', 'staff.Approval'],
 
-  cases: ['预警列表', 'desk', 'cases.Cases', '预警核查'],
-  nobodys: ['无人负责', 'desk', 'lists.Unowned', '预警核查'],
-  quiet: ['激增与静默', 'steer', 'lists.Quiet', '预警核查'],
-  backlog: ['入户排队', 'settle', 'backlog.Backlog', '预警核查'],
-  letters: ['短信处理', 'settle', 'lists.Messages', '预警核查'],
-  selfreport: ['电话申报', 'steer', 'staff.SelfReport', '预警核查'],
-  posters: ['申报海报', 'desk', 'applications.Posters', '预警核查'],
-  case: ['预警详情', 'desk', 'case.Case'],
+  cases: ['预警列表', 'workbench', 'cases.Cases', '预警核查'],
+  unowned: ['无人负责', 'workbench', 'lists.Unowned', '预警核查'],
+  quiet: ['激增与静默', 'manage', 'lists.Quiet', '预警核查'],
+  backlog: ['入户排队', 'resolve', 'backlog.Backlog', '预警核查'],
+  messages: ['短信处理', 'resolve', 'lists.Messages', '预警核查'],
+  selfreport: ['电话申报', 'manage', 'staff.SelfReport', '预警核查'],
+  posters: ['申报海报', 'workbench', 'applications.Posters', '预警核查'],
+  case: ['预警详情', 'workbench', 'case.Case'],
 
-  households: ['农户名册', 'desk', 'households.Households', '监测对象'],
-  incomes: ['收入排队', 'desk', 'income.Incomes', '监测对象'],
-  household: ['农户详情', 'desk', 'households.Household'],
+  households: ['农户名册', 'workbench', 'households.Households', '监测对象'],
+  incomes: ['收入排队', 'workbench', 'income.Incomes', '监测对象'],
+  household: ['农户详情', 'workbench', 'households.Household'],
 
-  upload: ['导入表格', 'settle', 'upload.Import', '数据比对'],
-  refused: ['没收下的行', 'settle', 'refused.Refused', '数据比对'],
-  mismatches: ['人员核对', 'settle', 'lists.Mismatches', '数据比对'],
-  feeds: ['部门报送', 'settle', 'lists.Feeds', '数据比对'],
+  upload: ['导入表格', 'resolve', 'upload.Import', '数据比对'],
+  refused: ['没收下的行', 'resolve', 'refused.Refused', '数据比对'],
+  mismatches: ['人员核对', 'resolve', 'lists.Mismatches', '数据比对'],
+  feeds: ['部门报送', 'resolve', 'lists.Feeds', '数据比对'],
 
-  overview: ['预警分布', 'desk', 'overview.Overview', '统计分析'],
-  figures: ['核查成效', 'desk', 'reports.Figures', '统计分析'],
-  report: ['月报', 'desk', 'monthly.Report', '统计分析'],
-  passes: ['大屏', 'steer', 'passes.Passes', '统计分析'],
+  overview: ['预警分布', 'workbench', 'overview.Overview', '统计分析'],
+  statistics: ['核查成效', 'workbench', 'reports.Statistics', '统计分析'],
+  report: ['月报', 'workbench', 'monthly.Report', '统计分析'],
+  passes: ['大屏', 'manage', 'passes.Passes', '统计分析'],
 
   tune: ['预警标准', 'tune', 'tune.Tune', '系统管理'],
   wording: ['短信模板', 'tune', 'settings.Wording', '系统管理'],
   forms: ['表格模板', 'tune', 'settings.Templates', '系统管理'],
   holidays: ['节假日', 'tune', 'settings.Holidays', '系统管理'],
-  staff: ['人员', 'settle', 'staff.Staff', '系统管理'],
-  posts: ['岗位', 'settle', 'staff.Posts', '系统管理'],
-  opinions: ['意见建议', 'settle', 'audit.Opinions', '系统管理'],
-  traces: ['审计记录', 'audit', 'audit.Audit', '系统管理'],
+  staff: ['人员', 'resolve', 'staff.Staff', '系统管理'],
+  posts: ['岗位', 'resolve', 'staff.Posts', '系统管理'],
+  opinions: ['意见建议', 'resolve', 'audit.Opinions', '系统管理'],
+  audit: ['审计记录', 'audit', 'audit.Audit', '系统管理'],
 
-  setup: ['启用守望', 'settle', 'setup.Setup', '启用向导'],
+  setup: ['启用守望', 'resolve', 'setup.Setup', '启用向导'],
 };
 
 // The page whose section of the menu is marked while a page without a section is open.
 const parents = { approval: 'approvals', case: 'cases', household: 'households' };
 
 // Until go-live is finished, the menu of those who set the county up has only the guide.
-const isSettingUp = () => me.in_setup && can('settle');
+const isSettingUp = () => me.in_setup && can('resolve');
 const permitted = section => Object.keys(pages).filter(name => pages[name][3] === section && can(pages[name][1]) && (name === 'setup') === isSettingUp());
 const sections = () => [...new Set(Object.values(pages).map(page => page[3]))].filter(section => section && permitted(section).length > 0);
 
@@ -69,7 +69,7 @@ function Page({ component, ...props }) {
 function Shell() {
   const [hash, setHash] = useState(location.hash);
   const [notice, setNotice] = useState({});
-  const map = useData(can('desk') && 'workbench/map');
+  const map = useData(can('workbench') && 'workbench/map');
   useEffect(() => {
     addEventListener('hashchange', () => { setHash(location.hash); setNotice({}); });
     addEventListener('notice', e => setNotice(e.detail));
@@ -77,7 +77,7 @@ function Shell() {
   }, []);
   const [path, search] = hash.slice(1).split('?');
   const [first, id] = path.split('/');
-  const name = Object.keys(pages).includes(first) ? first : isSettingUp() ? 'setup' : can('desk') ? 'todo' : 'traces';
+  const name = Object.keys(pages).includes(first) ? first : isSettingUp() ? 'setup' : can('workbench') ? 'todo' : 'audit';
   const [title, right, component, section] = pages[name];
   const at = Object.fromEntries(new URLSearchParams(search));
   const go = changes => { location.hash = link(path || name, { ...at, skip: 0, ...changes }); };

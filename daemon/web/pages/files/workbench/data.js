@@ -2,7 +2,7 @@
 import { useEffect, useState } from './view.js';
 
 export const me = {}; // the result of `workbench session`, loaded before any page is drawn
-export const can = permission => me.can.includes(permission);
+export const can = permission => me.permissions.includes(permission);
 export const labelOf = (list, name) => (list.find(e => e.name === name) || { label: name }).label;
 
 export const query = values => String(new URLSearchParams(Object.entries(values).filter(([, v]) => v)));

@@ -51,13 +51,13 @@ const CategoryFields = ({ categories }) => html`
 // The primary action is the approval if there is one. Else it is the reminder for a supervisor, and the first answer for others.
 function Next({ c }) {
   const acts = c.acts || [], last = c.steps.filter(s => s.who).pop();
-  const supervises = can('steer') && c.owner !== me.name && !c.is_approval;
+  const supervises = can('manage') && c.owner !== me.name && !c.is_approval;
   const primary = !supervises && (acts.find(a => a.act === 'agreed') || acts[0]);
   const [opened, open] = useState(''), form = acts.find(a => a.field === opened);
   const button = a => a.measures || a.categories ? html`<button key=${a.field} class=${a === primary && 'main'} onClick=${() => open(a.field)}>${a.label}</button>`
     : html`<${Action} key=${a.act} main=${a === primary} label=${a.label} choices=${a.choices}
     asks=${a.field && (a.field === 'measure' ? '其他措施' : '原因')} run=${word => actOn([c], { act: a.act, [a.field]: word })} />`;
-  const manage = !c.outcome && can('steer') && html`<div class="row"><${ManageButtons} main=${supervises} cases=${[c]} /></div>`;
+  const manage = !c.outcome && can('manage') && html`<div class="row"><${ManageButtons} main=${supervises} cases=${[c]} /></div>`;
   return html`<${Card} title="下一步">
     <p><b>${supervises && !c.outcome && c.owner && `等${c.owner}办理：`}${c.asks}</b></p>
     ${c.is_held && html`<p class="bad">这条预警暂缓发送，责任人还没有收到短信。${c.rank && `排队等入户名额，本乡镇排第${c.rank}，${c.waited}。`}</p>`}
