@@ -4,11 +4,11 @@ start: open
 
 # role 下一步归谁办：cadre 责任人 team 驻村工作队 township 乡镇 county 县 above 上一级 other 提出人以外的人 keep 不变
 # deadline 进入该状态后的时限：alert 照 messages.yaml，rechecks 照下面的回头看，days 工作日，hours 小时，work_hours 工作小时；不写则照旧
-# waits 还没有人说是否属实  asks 发短信告诉下一步归谁办  reply 短信里的回复说明，不写照 messages.yaml  settled 已解除，再有预警就是反弹  end 办结
+# waits 还没有人说是否属实  asks 发短信告诉下一步归谁办  reply 短信里的回复说明，不写照 messages.yaml  cleared 已解除，再有预警就是反弹  end 办结
 # procedure 属于纳入（entry）还是风险消除（exit）的程序  hint 网页上告诉办理的人做什么
 # lasts 公示几天：按自然日，张贴当天不算，期满自动到下一步，谁也不能提前  requires 进入这一步、在这一步同意，都要满足的条件（见 moves 上面）
 states:
-  asking: {label: 先问, waits: true, voices: true, deadline: {days: 3}, reply: "回1扛不住,3扛得住,0说不准"}
+  asking: {label: 先问, waits: true, votes: true, deadline: {days: 3}, reply: "回1扛不住,3扛得住,0说不准"}
   open: {label: 待核实, role: cadre, waits: true, deadline: alert}
   acknowledged: {label: 已收到, waits: true}
   unreached: {label: 未遇到人, waits: true}
@@ -45,8 +45,8 @@ states:
     reply: "同意回7,不同意回8加原因", hint: 请审核风险是否消除}
   exit_decision: {label: 消除审定, procedure: exit, role: county, asks: true, deadline: {days: 5}, requires: [monitored_long, measure_done, above_line],
     reply: "同意回7,不同意回8加原因", hint: 请审定风险是否消除}
-  cleared: {label: 已解除, role: cadre, settled: true, deadline: rechecks}
-  recheck: {label: 回头看, role: cadre, settled: true, asks: true, deadline: {days: 10}, reply: "稳定回7,有问题回8加原因"}
+  cleared: {label: 已解除, role: cadre, cleared: true, deadline: rechecks}
+  recheck: {label: 回头看, role: cadre, cleared: true, asks: true, deadline: {days: 10}, reply: "稳定回7,有问题回8加原因"}
   closed: {label: 已办结, end: true} # 办结的状态只有这一个，名字不能改
 
 outcomes: {needs_help: 需帮扶, helped: 已帮扶, not_true: 不属实, cleared: 风险消除, merged: 并户, discarded: 预警作废, withdrawn: 预警撤销, eased: 补录期间消除, copes: 家里扛得住, unanswered: 无人答复, over: 已自行消除, named: 已指出户}
@@ -81,7 +81,7 @@ exit_after: 183d
 rechecks: [30d, 90d, 180d]
 # 办结以后多久删去写过的文字和金额；编号、地区、等级、结果和各步的指纹一直留，报表和存证不变。
 # 参照《机关文件材料归档范围和文书档案保管期限规定》的定期10年；纸质档案照县里的规定
-keep: 10y
+retention: 10y
 
 # 措施和它对应的原因类别（base.yaml 的 categories）；不写 for 的对什么原因都算对应
 # how 谁能办、找哪里、带什么，最多30个字：答了“需帮扶”的回执里写最对路的一条，shouwang rules export measures 打印全部

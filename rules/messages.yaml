@@ -16,13 +16,13 @@ cause: "新情况({{level}}):{{place}}{{name}}{{cause}}。编号{{case}},{{reply
 withdrawn: "更正:编号{{case}},{{place}}{{name}}的预警原因已不成立,不必再为此入户。"
 corrected: "更正:编号{{case}},{{place}}{{name}}应为{{level}}:{{cause}},请{{until}}办理。"
 # 先问：question 问一户，questions 问几户，area_question 问全村（question 是规则里写的），names 名字对不上时再问，
-# receipt_asked 回执，visit 问过以后请人入户（count 几个人说扛不住），over 还没有人去就过去了
+# confirmation_asked 回执，visit 问过以后请人入户（count 几个人说扛不住），over 还没有人去就过去了
 # questions 里写了“算扛得住”，答话里没有点到的户才记成扛得住；不写，那几户就还等着答复
 question: "{{place}}{{name}}近来{{cause}},家里扛得住吗?回1扛不住,3扛得住,0说不准。编号{{case}}"
 questions: "{{place}}哪户扛不住?{{cases}}。回编号,其余算扛得住,没有回3"
 area_question: "{{place}}{{cause}}。{{question}}请回户主姓名,没有回3。编号{{case}}"
 names: "已记{{count}}户。有的名字重名或没查到,请回他家另一个人的姓名,或户号加后四位。编号{{case}}"
-receipt_asked: "已记:{{cases}}。错了回编号加数字"
+confirmation_asked: "已记:{{cases}}。错了回编号加数字"
 visit: "{{level}}预警:{{place}}{{name}}{{cause}},{{count}}人说扛不住,{{deadline}}入户。编号{{case}},回1需帮2已帮3不实4未遇"
 over: "{{place}}{{name}}的困难已过去,不用再管。编号{{case}}"
 area_over: "{{place}}{{cause}}已过去,不用再管。编号{{case}}"
@@ -77,15 +77,15 @@ warning_review: "预警信号待核对:{{feed}}{{trouble}}。请登录,在部门
 # 个案轮到下一个人办：state 现在的状态（cases.yaml） until 几月几日前
 ask: "编号{{case}}{{place}}{{name}}{{cause}}:{{state}},请{{until}}办理。{{reply}}"
 area_ask: "编号{{case}}{{place}}{{cause}}:{{state}},请{{until}}办理。{{reply}}"
-# 回执：答了就告诉他记下了、下一步和时限；夜里答的早上一起告诉。receipts 写 all 都回执，answers 只说“收到”的不回执，none 都不回执
+# 回执：答了就告诉他记下了、下一步和时限；夜里答的早上一起告诉。confirmations 写 all 都回执，answers 只说“收到”的不回执，none 都不回执
 # help 要帮扶，measure 最对路的措施、how 怎么办（cases.yaml），other 下一步是别人的（who），end 不属实、办结了，over 别的办结，many 一次答了几件
-receipts: all
-receipt: "已记:编号{{case}}{{place}}{{name}}{{state}}。请{{until}}办理,{{reply}}"
-receipt_help: "已记{{case}}{{name}}需帮扶,{{until}}回5加措施。{{measure}}:{{how}}"
-receipt_other: "已记:编号{{case}}{{place}}{{name}}{{state}},接下来由{{who}}办理。"
-receipt_end: "已记:编号{{case}}{{place}}{{name}}{{outcome}},已办结。答错了,明天之内再答一次就改。"
-receipt_over: "已记:编号{{case}}{{place}}{{name}}{{outcome}},已办结。"
-receipt_many: "已记{{count}}件:{{cases}}。问哪件,回它的编号"
+confirmations: all
+confirmation: "已记:编号{{case}}{{place}}{{name}}{{state}}。请{{until}}办理,{{reply}}"
+confirmation_help: "已记{{case}}{{name}}需帮扶,{{until}}回5加措施。{{measure}}:{{how}}"
+confirmation_other: "已记:编号{{case}}{{place}}{{name}}{{state}},接下来由{{who}}办理。"
+confirmation_end: "已记:编号{{case}}{{place}}{{name}}{{outcome}},已办结。答错了,明天之内再答一次就改。"
+confirmation_over: "已记:编号{{case}}{{place}}{{name}}{{outcome}},已办结。"
+confirmation_many: "已记{{count}}件:{{cases}}。问哪件,回它的编号"
 # 回复还不够：refused 不受理和原因，why 不属实要原因（reasons 即 cases.yaml 的清单），words 要写几个字
 refused: "编号{{case}}未受理:{{why}}。"
 why: "编号{{case}}{{place}}{{name}}不属实的原因请回{{reasons}},或回3加几个字。"

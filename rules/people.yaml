@@ -15,7 +15,7 @@ roles:
 # routes：自上而下，第一条合适的算数；都不合适就按最后这条。
 #   levels 等级  categories 类别  tags 标签  rules 规则  areas 地方     什么样的预警走这一条
 #   owner 谁负责，由近到远，前面的没有人就由后面的负责，最后总是县
-#   tell  通知谁，没有人就通知 owner 里更上一级的
+#   notify 通知谁，没有人就通知 owner 里更上一级的
 #   copy  抄送谁，没有人就不送
 #   ask   先问谁：熟悉这一户的人，由近到远；写 [] 就谁也不问，过了线直接入户
 # 例：红色的同时抄送乡镇
@@ -24,11 +24,11 @@ routes:
   - route: 设施 # 坏了七天没修好，先找管护员，过了时限报乡镇
     rules: [facility]
     owner: [keeper, township, county]
-    tell: [keeper]
+    notify: [keeper]
     ask: [village, team] # 这期间村里停水、受灾
   - route: 一般
     owner: [cadre, team, township, county]
-    tell: [cadre, team]
+    notify: [cadre, team]
     ask: [village, team, cadre]
 
 # 哪些户必须有帮扶责任人：没有的每天查一次，列在 shouwang household unowned

@@ -308,7 +308,7 @@ rules:
     source: 自拟：缺人照顾，从花销上看不出来
     category: support
     sms: 反映生活困难
-    when: complaint.within(days(90)).where(kind in ["support", "living"]).unless(support.settled).count() >= 1
+    when: complaint.within(days(90)).where(kind in ["support", "living"]).unless(support.resolved).count() >= 1
     score: 0
     hard: yellow
     ask: 2
@@ -320,6 +320,6 @@ rules:
         events:
           - {on: 2024-02-01, complaint: {kind: policy}}
           - {on: 2024-03-01, complaint: {kind: support}}
-          - {on: 2024-03-20, support.settled: {}}
+          - {on: 2024-03-20, support.resolved: {}}
           - {on: 2024-04-01, complaint: {kind: living}}
         expect: {2024-02-29: off, 2024-03-01: {truth: true, level: yellow}, 2024-03-20: off, 2024-06-29: on, 2024-06-30: off}

@@ -11,7 +11,7 @@ params:
 # again：黄色的户说过扛得住，再花到“再问的线”的几倍才再问（也乘上 weights）
 # area_ask：停水、受灾时问全村“哪些户”，至少问几个人；各人知道的户不一样
 voting:
-  - policy: one_voice
+  - policy: one_vote
     label: 一人说了算
     again: 2.5 # 同样几个人，隔不久再问，答的还是一样
     area_ask: 4

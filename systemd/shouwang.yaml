@@ -32,7 +32,7 @@ intake:
   allow_remote: false # 允许别的机器不加密地连接；只用在专网里
   # 给部门的加密入口（CURVE）。密钥用 shouwang feed keygen 生成；换县里的密钥时，新旧各开一个端口
   # secure:
-  #   - {listen: "tcp://*:7412", key_file: secrets/door.key}
+  #   - {listen: "tcp://*:7412", key_file: secrets/endpoint.key}
   # 凭什么认出各部门，这里没有秘密；各部门可以报什么写在 schema.yaml 的 feeds:。改完 shouwang rules reload；intake 的其他键要重启
   # feeds:
   #   医保局:
@@ -43,7 +43,7 @@ intake:
   #     - {certificate: "CN=qixiang"}
   # 部门自己发布、我们订阅的。路上可能丢；事件编了序号就看得出来：shouwang feed gaps
   # sub:
-  #   - {connect: "tcp://10.0.0.8:5556", feed: 医保局, key: "它的公钥", key_file: secrets/door.key, topics: [medical.]}
+  #   - {connect: "tcp://10.0.0.8:5556", feed: 医保局, key: "它的公钥", key_file: secrets/endpoint.key, topics: [medical.]}
   # 别的系统在这里收听个案的进展（daemon/intake/protocol.md）
   # pub: ["ipc:///run/shouwang/cases"]
 

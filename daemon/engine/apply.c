@@ -311,10 +311,11 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
 
     read_event(e, env, &ev);
     if ((e->ctx.why == SW_ACCEPTED || ev.missing.n > 0) && is_too_old(e, &ev))
-        return sw_refuse(e, SW_REFUSED_TOO_OLD,
-                         _("events of type %.*s are kept for %d days (keep: in schema.yaml); this "
-                           "one is older"),
-                         SW_STR_ARG(env->type), ev.stream->keep);
+        return sw_refuse(
+            e, SW_REFUSED_TOO_OLD,
+            _("events of type %.*s are kept for %d days (retention: in schema.yaml); this "
+              "one is older"),
+            SW_STR_ARG(env->type), ev.stream->keep);
     if (e->ctx.why == SW_REFUSED_UNKNOWN_SUBJECT && may_wait(e, &ev))
         return sw_pending_add(e, body, env, &ev);
     if (e->ctx.why != SW_ACCEPTED)

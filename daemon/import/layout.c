@@ -254,7 +254,7 @@ static bool find_stream(struct layout_loader *r, const struct sw_yaml *root, str
     return true;
 }
 
-/* Checks the layout key `y` (takes_back, cancelled or refunds), which may be NULL. Rows can retract
+/* Checks the layout key `y` (reverses, cancelled or refunds), which may be NULL. Rows can retract
  * others only if the layout's key has exactly one column and the event type has no `replaces:`. */
 static void check_retracting(struct layout_loader *r, const struct sw_yaml *y)
 {
@@ -301,9 +301,9 @@ static void read_events(struct layout_loader *r, const struct sw_yaml *root)
         sw_diag_add(r->diag, SW_ERROR, root->at, _("time: must name the column with the date"));
     layout_read_fields(r, sw_yaml_get(root, "fields"), l->stream->fields, l->stream->n_fields);
     read_key(r, sw_yaml_get(root, "key"));
-    l->takes_back_column = optional_column_of(r, sw_yaml_get(root, "takes_back"));
+    l->reverses_column = optional_column_of(r, sw_yaml_get(root, "reverses"));
     l->cancelled = read_conditions(r, sw_yaml_get(root, "cancelled"), &l->n_cancelled);
-    check_retracting(r, sw_yaml_get(root, "takes_back"));
+    check_retracting(r, sw_yaml_get(root, "reverses"));
     check_retracting(r, sw_yaml_get(root, "cancelled"));
     check_retracting(r, l->has_refunds ? sw_yaml_get(root, "refunds") : NULL);
     read_stated(r, root);
@@ -349,9 +349,9 @@ static void check_kind(struct layout_loader *r, const struct sw_yaml *root)
 {
     static const char *const foreign[] = {
         [SW_LAYOUT_EVENTS] = " member members head whole staff roles ",
-        [SW_LAYOUT_RESIDENTS] = " who time undated stated key takes_back refunds cancelled batch "
+        [SW_LAYOUT_RESIDENTS] = " who time undated stated key reverses refunds cancelled batch "
                                 "staff roles ",
-        [SW_LAYOUT_STAFF] = " subject who time undated stated key takes_back refunds cancelled "
+        [SW_LAYOUT_STAFF] = " subject who time undated stated key reverses refunds cancelled "
                             "batch fields member members head whole "};
 
     for (const struct sw_yaml *y = root->first; y != NULL; y = y->next) {
@@ -423,7 +423,7 @@ static struct layout_loader begin(struct sw_str path, const struct sw_schema *sc
     l->name = sw_str(sw_file_name(l->path.p));
     if (l->name.n > strlen(".yaml"))
         sw_str_drop_end(&l->name, ".yaml");
-    l->subject_column = l->time_column = l->takes_back_column = l->stated_column = SIZE_MAX;
+    l->subject_column = l->time_column = l->reverses_column = l->stated_column = SIZE_MAX;
     l->member_column = SIZE_MAX;
     return (struct layout_loader){l, diag};
 }

@@ -125,7 +125,7 @@ static const struct sw_key file[] = {
      N_("columns that together identify a row, such as the bill's number; the default is all "
         "columns that are read"),
      COLUMNS},
-    {"takes_back",
+    {"reverses",
      N_("the column with the key of the row that this one retracts; empty in ordinary rows"),
      HEADERS},
     {"refunds", N_("true: a row with negative amounts retracts the row with the opposite amounts"),

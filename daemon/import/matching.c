@@ -162,8 +162,7 @@ static void put_event_targets(struct sw_jw *w, const struct sw_stream *st)
         put_target(w, "subject.household", "户编号", false);
     put_target(w, "time", "发生日期", true);
     put_target(w, "key", "单号（哪几列相同就是同一条）", is_list);
-    put_target(w, is_list ? "stated" : "takes_back", is_list ? "报送日期" : "被冲销的原单号",
-               false);
+    put_target(w, is_list ? "stated" : "reverses", is_list ? "报送日期" : "被冲销的原单号", false);
     put_fields(w, "fields", st->fields, st->n_fields, true);
 }
 

@@ -238,7 +238,7 @@ static bool needs_survey(const struct table_sheet *t)
     const struct sw_layout *l = t->layout;
 
     return l != NULL && (l->kind == SW_LAYOUT_RESIDENTS || l->has_refunds || l->n_cancelled > 0 ||
-                         l->takes_back_column != SIZE_MAX);
+                         l->reverses_column != SIZE_MAX);
 }
 
 static enum sw_code survey(struct table_sheet *t, struct sw_err *err)

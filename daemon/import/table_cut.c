@@ -41,7 +41,7 @@ static void count_cell(struct column *c, struct sw_str cell)
  * column, because each row can then fall back on the name. */
 static bool is_code(const struct sw_layout *l, size_t column)
 {
-    bool found = column == l->takes_back_column || column == l->member_column;
+    bool found = column == l->reverses_column || column == l->member_column;
 
     if (column == l->subject_column)
         return l->who_column[SW_WHO_NAME] == SIZE_MAX;

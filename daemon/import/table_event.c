@@ -28,7 +28,7 @@ struct row {
     /* when the row's event happened, and when the table was drawn up; needed for event types with
      * `replaces:` in the schema */
     sw_time at, stated;
-    char key[TABLE_ID_SIZE], id[TABLE_ID_SIZE], takes_back[TABLE_ID_SIZE];
+    char key[TABLE_ID_SIZE], id[TABLE_ID_SIZE], reverses[TABLE_ID_SIZE];
     struct sw_buf *why; /* collects the reasons for refusal, separated by semicolons */
 };
 
@@ -215,7 +215,7 @@ static void put_content(const struct row *r, struct sw_buf *out)
     sw_buf_cstr(out, r->time);
     sw_buf_char(out, '\0');
     sw_buf_str(out, sw_buf_view(&r->t->file->data));
-    sw_buf_cstr(out, r->takes_back);
+    sw_buf_cstr(out, r->reverses);
 }
 
 static void put_key_cell(struct row *r, size_t column, struct sw_buf *key)
@@ -249,10 +249,10 @@ static void read_key(struct row *r)
         put_key_cell(r, r->l->key_column[i], &key);
     if (r->l->n_keys == 0)
         put_content(r, &key);
-    if (r->takes_back[0] != '\0')
+    if (r->reverses[0] != '\0')
         /* A row that retracts an earlier row may have the same values in its key columns. Include
          * the retracted event's id in the hash, so that the two events get different ids. */
-        sw_buf_cstr(&key, r->takes_back);
+        sw_buf_cstr(&key, r->reverses);
     put_id(r, sw_buf_view(&key), r->key);
     /* If newer rows supersede older ones, a row with a new date or content must get a new event
      * id. */
@@ -267,17 +267,17 @@ static void read_key(struct row *r)
 /* ---- retractions -------------------------------------------------------------------------- */
 
 /* Reads the cell in which a row may name the key of an earlier row that it retracts (the layout's
- * `takes_back:` column), and stores that earlier row's event id in r->takes_back. */
-static void read_takes_back(struct row *r)
+ * `reverses:` column), and stores that earlier row's event id in r->reverses. */
+static void read_reverses(struct row *r)
 {
-    size_t column = r->l->takes_back_column;
+    size_t column = r->l->reverses_column;
     struct sw_buf key = {0};
 
     if (table_filled(r->t, column).n == 0)
         return;
     sw_buf_str(&key, sw_layout_normalise(&r->t->row_arena, table_number(r->t, column, SW_FSTRING)));
     sw_buf_char(&key, '\0');
-    put_id(r, sw_buf_view(&key), r->takes_back);
+    put_id(r, sw_buf_view(&key), r->reverses);
     sw_buf_free(&key);
 }
 
@@ -320,7 +320,7 @@ static void follow_refund(struct row *r)
     if (bill.n == 0 && r->why->n == 0 && table_has_bill(r->t, r->key, &is_valid))
         table_refuse(r->t, SIZE_MAX,
                      _("this refund has the key of a bill, but not the opposite amounts"));
-    snprintf(r->takes_back, sizeof(r->takes_back), "%.*s",
+    snprintf(r->reverses, sizeof(r->reverses), "%.*s",
              SW_STR_ARG(bill.n > 0 ? bill : sw_str(r->key)));
 }
 
@@ -392,11 +392,11 @@ static void put_event(const struct row *r, struct sw_buf *out)
     sw_jw_member(&w, "time", sw_str(r->time));
     if (r->recorded[0] != '\0')
         sw_jw_member(&w, "recordedtime", sw_str(r->recorded));
-    if (r->takes_back[0] != '\0') {
+    if (r->reverses[0] != '\0') {
         bool is_valid;
 
-        sw_jw_flag(&w, SW_NEEDS_ORIGINAL, !table_has_bill(r->t, r->takes_back, &is_valid));
-        sw_jw_member(&w, "reverses", sw_str(r->takes_back));
+        sw_jw_flag(&w, SW_NEEDS_ORIGINAL, !table_has_bill(r->t, r->reverses, &is_valid));
+        sw_jw_member(&w, "reverses", sw_str(r->reverses));
     } else {
         sw_jw_key(&w, "data");
         sw_jw_raw(&w, sw_buf_view(&r->t->file->data));
@@ -416,8 +416,8 @@ static void begin_row(struct row *r, struct table_sheet *t, struct table_bill *b
     r->at = read_instant(r, r->l->time_column, r->time);
     if (r->why->n == 0)
         read_stated(r);
-    read_takes_back(r);
-    if (r->takes_back[0] != '\0')
+    read_reverses(r);
+    if (r->reverses[0] != '\0')
         return;
     read_amounts(r, b);
     b->is_cancelled = !b->is_refund && table_meets(t, r->l->cancelled, r->l->n_cancelled) != NULL;
@@ -429,7 +429,7 @@ void table_survey_event(struct table_sheet *t)
     struct row r;
 
     begin_row(&r, t, &b);
-    if (r.takes_back[0] != '\0')
+    if (r.reverses[0] != '\0')
         return;
     read_key(&r);
     if (r.why->n == 0)
@@ -446,7 +446,7 @@ static void cancel(struct row *r)
     read_key(r);
     if (r->why->n > 0 || !table_has_bill(r->t, r->key, &is_valid) || is_valid)
         return;
-    memcpy(r->takes_back, r->key, sizeof(r->key));
+    memcpy(r->reverses, r->key, sizeof(r->key));
     read_key(r);
     put_event(r, &r->t->file->text);
     table_emit(r->t, false);
@@ -464,7 +464,7 @@ bool table_convert_event(struct table_sheet *t)
     }
     if (b.is_refund)
         follow_refund(&r);
-    else if (r.takes_back[0] == '\0')
+    else if (r.reverses[0] == '\0')
         read_fields(&r);
     if (!b.is_refund || r.why->n == 0)
         read_key(&r);

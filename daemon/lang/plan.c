@@ -134,13 +134,14 @@ static void check_retention(struct emitter *e, const struct symbol *s, const str
     if (back == INT32_MAX)
         sw_diag_add(e->diag, SW_ERROR, sw_text_place(&e->tree->text, e->tree->root->start),
                     _("this reads the whole history of %.*s, but events are kept for %d days "
-                      "(keep: in schema.yaml); add within(days(...)), or keep them longer"),
+                      "(retention: in schema.yaml); add within(days(...)), or keep them longer"),
                     SW_STR_ARG(s->name), r->retention);
     else
-        sw_diag_add(e->diag, SW_ERROR, sw_text_place(&e->tree->text, e->tree->root->start),
-                    _("this looks %d days back at %.*s, but events are kept for %d days (keep: in "
-                      "schema.yaml)"),
-                    back, SW_STR_ARG(s->name), r->retention);
+        sw_diag_add(
+            e->diag, SW_ERROR, sw_text_place(&e->tree->text, e->tree->root->start),
+            _("this looks %d days back at %.*s, but events are kept for %d days (retention: in "
+              "schema.yaml)"),
+            back, SW_STR_ARG(s->name), r->retention);
     e->failed = true;
 }
 

@@ -203,18 +203,19 @@ static uint32_t feed_number(struct sw_schema *s, struct sw_str name)
     return (uint32_t)s->n_feeds++;
 }
 
-/* Rejects a retention period (`keep:`) for event types that remove a household member (`leaves:`)
- * or replace older rows (`replaces:`). Such events affect the current state however old they are,
- * so they must never be purged. */
+/* Rejects a retention period (`retention:`) for event types that remove a household member
+ * (`leaves:`) or replace older rows (`replaces:`). Such events affect the current state however old
+ * they are, so they must never be purged. */
 static void check_keep(struct loader *l, const struct sw_stream *st, const struct sw_yaml *y)
 {
-    const struct sw_yaml *keep = sw_yaml_get(y, "keep");
+    const struct sw_yaml *keep = sw_yaml_get(y, "retention");
 
     if (keep != NULL && st->keep > 0 && (st->leaves || sw_yaml_get(y, "replaces") != NULL))
         sw_diag_add(l->diag, SW_ERROR, keep->key_at,
-                    st->leaves ? _("keep: whom it names would be a member of the household again")
-                               : _("keep: a row that replaces others holds until a newer one "
-                                   "comes, however old it is"));
+                    st->leaves
+                        ? _("retention: whom it names would be a member of the household again")
+                        : _("retention: a row that replaces others holds until a newer one "
+                            "comes, however old it is"));
 }
 
 static void load_stream(struct loader *l, const struct sw_yaml *y)

@@ -97,7 +97,7 @@ static const struct sw_key stream[] = {
     {"review",
      N_("an event is listed for a person if each of these fields has one of these values"),
      SW_MAP(review_keys), SW_INTO(sw_stream, review)},
-    {"keep", N_("how long its events are kept, such as 3y; without it for good"), SW_DAYS,
+    {"retention", N_("how long its events are kept, such as 3y; without it for good"), SW_DAYS,
      SW_INTO(sw_stream, keep)},
     {"cap", N_("CAP 1.2 alerts become events of this type: where each field comes from"),
      SW_MAP(cap_keys), SW_INTO(sw_stream, cap)},
@@ -164,7 +164,7 @@ static const struct sw_keys periods = {
                    N_("a day of the year such as 09-01"))),
     .names = SW_NAMES_WORDS};
 
-static const char *const unknown_words[] = {"park", "refuse", NULL};
+static const char *const unknown_words[] = {"pending", "refuse", NULL};
 
 static const struct sw_key file[] = {
     {"schema", N_("the number of this edition, such as schema: 1"), SW_INT(1, 1000000),
@@ -172,7 +172,7 @@ static const struct sw_key file[] = {
     {"timezone", N_("whose days count, such as Asia/Shanghai; a day ends at midnight there"),
      SW_TEXT},
     {"unknown",
-     N_("park: events about households and persons that are not registered wait for them; "
+     N_("pending: events about households and persons that are not registered wait for them; "
         "refuse: they are refused"),
      SW_WORD(unknown_words), SW_INTO(sw_schema, refuse_unknown)},
     {"enums", N_("lists of values, each with its label, for type: enum(NAME)"), SW_MAP(enums)},

@@ -36,10 +36,10 @@ void sw_scorecard_describe(const struct sw_scorecard *card, struct sw_buf *out)
         sw_buf_cstr(out, _("The informants are good enough for the stricter policy, majority. "));
     else if (card->rating == SW_RATING_POOR)
         sw_buf_cstr(out, _("The informants are not good enough for the stricter policy, majority; "
-                           "use one_voice. "));
+                           "use one_vote. "));
     else
         sw_buf_cstr(out, _("There are too few checks to say whether the informants are good enough "
-                           "for the stricter policy, majority; until then use one_voice. "));
+                           "for the stricter policy, majority; until then use one_vote. "));
     /* Round down, so that a limit just below the bar is not shown as reaching it. */
     if (card->rating != SW_RATING_TOO_FEW)
         sw_buf_printf(out,

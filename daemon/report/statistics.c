@@ -72,11 +72,11 @@ static const char *const names[SW_STATS] = {
     [SW_STAT_UNDELIVERED] = "undelivered",
     [SW_STAT_MISSED] = "missed",
     [SW_STAT_ASKED] = "asked",
-    [SW_STAT_VOTES] = "said",
-    [SW_STAT_COMPARED] = "judged",
+    [SW_STAT_VOTES] = "votes",
+    [SW_STAT_COMPARED] = "compared",
     [SW_STAT_AGREED] = "agreed",
-    [SW_STAT_FIRST_VOTES] = "first_said",
-    [SW_STAT_FIRST_COPES] = "first_said_copes",
+    [SW_STAT_FIRST_VOTES] = "first_votes",
+    [SW_STAT_FIRST_COPES] = "first_copes",
     [SW_STAT_NEEDY] = "needy",
     [SW_STAT_NEEDY_SEEN] = "needy_seen",
     [SW_STAT_COPING] = "coping",
@@ -187,7 +187,7 @@ static void take_vote(struct counting *c, struct case_tally *t, const struct sw_
         i++;
     if (i == VOTES_MAX || (i < t->n_votes && t->verified))
         return;
-    t->vote[i] = (struct counted_vote){by, t->verified ? STEP_SAID_UNSURE : s->kind};
+    t->vote[i] = (struct counted_vote){by, t->verified ? STEP_VOTED_UNSURE : s->kind};
     if (i == t->n_votes)
         t->n_votes++;
 }
@@ -223,7 +223,7 @@ static void take_step(void *ctx, void *state, const struct sw_scanned_step *s)
     }
     t->overdue |= s->kind == STEP_OVERDUE;
     t->is_check |= s->kind == STEP_CHECK;
-    if (s->kind == STEP_SAID_NEEDY || s->kind == STEP_SAID_COPES || s->kind == STEP_SAID_UNSURE)
+    if (s->kind == STEP_VOTED_NEEDY || s->kind == STEP_VOTED_COPES || s->kind == STEP_VOTED_UNSURE)
         take_vote(ctx, t, s);
     if (t->answered == 0 && sw_json_get(s->data, "due_us") != NULL)
         t->due = sw_json_int(s->data, "due_us");
@@ -287,15 +287,16 @@ static void count_votes(const struct case_tally *t, uint64_t n[SW_STATS])
     const enum sw_stat seen = t->is_true ? SW_STAT_NEEDY_SEEN : SW_STAT_COPING_SEEN;
 
     for (uint8_t i = 0; i < t->n_votes; i++) {
-        bool is_compared = t->verified && t->vote[i].answer != STEP_SAID_UNSURE;
-        bool agrees = is_compared && (t->vote[i].answer == STEP_SAID_NEEDY) == t->is_true;
+        bool is_compared = t->verified && t->vote[i].answer != STEP_VOTED_UNSURE;
+        bool agrees = is_compared && (t->vote[i].answer == STEP_VOTED_NEEDY) == t->is_true;
 
         n[SW_STAT_COMPARED] += is_compared;
         n[SW_STAT_AGREED] += agrees;
-        if (!t->is_household || t->vote[i].answer == STEP_SAID_UNSURE || n[SW_STAT_FIRST_VOTES] > 0)
+        if (!t->is_household || t->vote[i].answer == STEP_VOTED_UNSURE ||
+            n[SW_STAT_FIRST_VOTES] > 0)
             continue;
         n[SW_STAT_FIRST_VOTES] = 1;
-        n[SW_STAT_FIRST_COPES] = t->vote[i].answer == STEP_SAID_COPES;
+        n[SW_STAT_FIRST_COPES] = t->vote[i].answer == STEP_VOTED_COPES;
         n[found] = is_compared && t->is_check;
         n[seen] = agrees && t->is_check;
     }

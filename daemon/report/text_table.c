@@ -289,7 +289,7 @@ static const struct {
     {"corrected", N_("correction")},
     {"copy", N_("copy")},
     {"handover", N_("handed over")},
-    {"receipt", N_("confirmation")},
+    {"confirmation", N_("confirmation")},
     {"backlog", N_("backlog")},
     {"owners", N_("without owner")},
     {"phones", N_("dead numbers")},

@@ -93,7 +93,7 @@ static const struct sw_key rule[] = {
      SW_TEXT, SW_MUST},
     {"sms", N_("the cause as shown in an SMS; must not contain private details"), SW_TEXT,
      .hi = SMS_CAUSE_MAX, SW_INTO(sw_rule, sms)},
-    {"tell",
+    {"notify",
      N_("team: notify the household's cadre and the village team; owner: notify only the cadre, if "
         "there is one, because a village rule notifies the team"),
      SW_WORD(receivers), SW_INTO(sw_rule, owner_alone)},

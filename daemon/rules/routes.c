@@ -38,7 +38,7 @@ static const struct sw_key route[] = {
      SW_INTO(sw_route, areas)},
     {"owner", N_("roles in fallback order; the first role that is filled owns the case"),
      SW_LIST(SW_FILLED)},
-    {"tell", N_("roles to notify; a vacant role is replaced by the next higher role in `owner`"),
+    {"notify", N_("roles to notify; a vacant role is replaced by the next higher role in `owner`"),
      SW_LIST(SW_FILLED)},
     {"ask", N_("informant roles, asked in this order before a visit"), SW_LIST(SW_FILLED)},
     {"copy", N_("roles that receive a copy, if they are filled"), SW_LIST(SW_FILLED)},
@@ -293,7 +293,7 @@ static void load_route(struct sw_ruleset *rs, const struct sw_yaml *y, struct sw
 {
     struct sw_route *r = &rs->routing.route[rs->routing.n_routes];
     const struct sw_yaml *owner = sw_yaml_get(y, "owner");
-    const struct sw_yaml *notify = sw_yaml_get(y, "tell");
+    const struct sw_yaml *notify = sw_yaml_get(y, "notify");
 
     *r = (struct sw_route){.levels = 0};
     if (y->kind != SW_YMAP || !sw_keys_read(&route_keys, y, r, diag))

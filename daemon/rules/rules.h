@@ -179,8 +179,8 @@ struct sw_rule {
      * it. That other rule raises new alerts, and this one does not. */
     bool is_summand;
     bool is_tuned; /* the rule was disabled in the workbench */
-    /* `tell: owner` in the rule file: alerts of this rule go only to the household's cadre and not
-     * to the work team, which a separate village rule notifies. */
+    /* `notify: owner` in the rule file: alerts of this rule go only to the household's cadre and
+     * not to the work team, which a separate village rule notifies. */
     bool owner_alone;
     /* If set, the rule raises an alert each time it becomes true, even during the pause between
      * repeated alerts of one level. It also alerts if a new event for it arrives after the

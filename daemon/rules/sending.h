@@ -47,9 +47,9 @@ struct sw_sending {
      * disables this */
     int32_t group_minutes;
     bool group_first_waits;
-    uint8_t names;      /* an enum sw_names */
-    struct sw_str link; /* the web address that follows every SMS, or empty */
-    uint8_t receipts;   /* which replies get a confirmation message: an enum sw_confirmations */
+    uint8_t names;         /* an enum sw_names */
+    struct sw_str link;    /* the web address that follows every SMS, or empty */
+    uint8_t confirmations; /* which replies get a confirmation message: an enum sw_confirmations */
     /* A storm starts when a rule raises this many times its usual daily number of alerts. 0
      * disables storm detection. */
     double storm_factor;
@@ -133,13 +133,13 @@ enum sw_template {
     TEXT_LEAD_OFFER,
     TEXT_LEAD_DONE,
     TEXT_LIST_FULL,
-    TEXT_RECEIPT,
-    TEXT_RECEIPT_HELP,
-    TEXT_RECEIPT_OTHER,
-    TEXT_RECEIPT_END,
-    TEXT_RECEIPT_OVER,
-    TEXT_RECEIPT_MANY,
-    TEXT_RECEIPT_ASKED,
+    TEXT_CONFIRMATION,
+    TEXT_CONFIRMATION_HELP,
+    TEXT_CONFIRMATION_OTHER,
+    TEXT_CONFIRMATION_END,
+    TEXT_CONFIRMATION_OVER,
+    TEXT_CONFIRMATION_MANY,
+    TEXT_CONFIRMATION_ASKED,
     TEXT_LOGIN,
     TEXT_LOGIN_ALERT,
     TEXT_APPLICATION_RECEIPT,

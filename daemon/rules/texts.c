@@ -125,8 +125,8 @@ static struct sw_str some_cases(enum sw_template text)
     case TEXT_MANY: return SW_STR(FAMILY "12345、二组吐尔逊12346");
     case TEXT_ENDED: return SW_STR("不属实:" VILLAGE FAMILY "12345、二组吐尔逊12346");
     case TEXT_QUESTIONS: return SW_STR(FAMILY "12345、二组吐尔逊12346、三组艾力12347");
-    case TEXT_RECEIPT_ASKED: return SW_STR(FAMILY "12345扛不住、二组吐尔逊12346扛得住");
-    case TEXT_RECEIPT_MANY: return SW_STR(FAMILY "12345属实待帮扶、二组吐尔逊12346未遇到人");
+    case TEXT_CONFIRMATION_ASKED: return SW_STR(FAMILY "12345扛不住、二组吐尔逊12346扛得住");
+    case TEXT_CONFIRMATION_MANY: return SW_STR(FAMILY "12345属实待帮扶、二组吐尔逊12346未遇到人");
     default: return SW_STR(VILLAGE FAMILY "因病12345、二组吐尔逊因学12346");
     }
 }

@@ -152,7 +152,7 @@ static const char *unused_placeholders(struct text t)
     case TEXT_LEAD_OFFER:
     case TEXT_LEAD_DONE: return "{{tail}}{{case}}";
     case TEXT_FEED_ALERT:
-    case TEXT_RECEIPT_ASKED: return "{{count}}";
+    case TEXT_CONFIRMATION_ASKED: return "{{count}}";
     case TEXT_MANY: return "{{reply}}";
     case TEXT_CLARIFY_MANY: return "";
     default: return mentions(t.key->usual, "case") ? NULL : "";
@@ -167,7 +167,7 @@ static bool reaches_informants(struct text t)
     case TEXT_QUESTIONS:
     case TEXT_AREA_QUESTION:
     case TEXT_NAMES:
-    case TEXT_RECEIPT_ASKED:
+    case TEXT_CONFIRMATION_ASKED:
     case TEXT_OVER:
     case TEXT_CLARIFY:
     case TEXT_OFFER:

@@ -206,7 +206,7 @@ static void find_voting_state(struct sw_ruleset *rs, const struct sw_yaml *state
             l->move[s][ON_NOT_TRUE].next == WORKFLOW_REFUSED || l->state[s].clock != CLOCK_COUNTED)
             sw_diag_add(
                 diag, SW_ERROR, y->key_at,
-                _("voices: only one state may have it; that state needs a deadline in days or "
+                _("votes: only one state may have it; that state needs a deadline in days or "
                   "hours, and moves for needs_help, not_true and due (with action: ask_next)"));
         l->asking = s;
     }
@@ -429,7 +429,7 @@ static void load_branch(const struct sw_ruleset *rs, const struct sw_yaml *y,
     m->has_branch = true;
     if (states[m->then].end || states[m->then].cleared)
         sw_diag_add(diag, SW_ERROR, then->at,
-                    _("then cannot name a final or settled state: put that state under next"));
+                    _("then cannot name a final or cleared state: put that state under next"));
 }
 
 /* Looks up the states, outcome and roles that `y`, an entry of `moves` in cases.yaml, names, and
@@ -675,7 +675,7 @@ static void load(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_di
      * involve informants. */
     if (l->asking != WORKFLOW_REFUSED && l->start == l->asking)
         sw_diag_add(diag, SW_ERROR, start->at,
-                    _("start must not be the state with voices: only rules with ask begin there"));
+                    _("start must not be the state with votes: only rules with ask begin there"));
     sw_workflow_check(l, sw_yaml_get(root, "states"), diag);
     add_withdrawn(l);
 }

@@ -175,11 +175,10 @@ struct sw_workflow_state {
     uint8_t clock;
     uint8_t role; /* the role that must act next in this state: an enum sw_workflow_role */
     bool waits;   /* in this state, the case's alert has been neither confirmed nor denied yet */
-    /* in this state, informants are asked in turn and their votes decide (`voices` in
-     * cases.yaml) */
+    /* in this state, informants are asked in turn and their votes decide */
     bool votes;
     bool asks; /* when a case enters this state, its owner is notified and asked to answer */
-    /* in this state the risk is cleared, so a new alert is a relapse (`settled` in cases.yaml) */
+    /* in this state the risk is cleared, so a new alert is a relapse */
     bool cleared;
     bool end;
     /* the time allowed in this state, for each alert level; used if `clock` is CLOCK_COUNTED */
@@ -195,7 +194,7 @@ struct sw_workflow_move {
      * follow-up check or ask an informant, but none is left. */
     uint8_t last;
     /* If `has_branch` is set and the enum sw_condition `condition` holds, the case enters `then`
-     * instead of `next`. That state is never final or settled. */
+     * instead of `next`. That state is never final or cleared. */
     bool has_branch;
     uint8_t condition, then;
     uint8_t required; /* the set of conditions without which no person may make this transition */

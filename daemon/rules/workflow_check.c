@@ -56,7 +56,7 @@ static void check_time(const struct sw_workflow *l, size_t s, struct sw_place at
                     SW_STR_ARG(st->name));
     if (st->cleared && l->move[s][ON_RELAPSED].next == WORKFLOW_REFUSED)
         sw_diag_add(diag, SW_ERROR, at,
-                    _("the event relapsed must lead on from the settled state %.*s"),
+                    _("the event relapsed must lead on from the cleared state %.*s"),
                     SW_STR_ARG(st->name));
 }
 

@@ -1,5 +1,6 @@
-/* retention.c - the monthly purge of data whose retention period has ended (`keep:` in schema.yaml
- * for events, and in cases.yaml for cases), and of applications that were dismissed as abuse.
+/* retention.c - the monthly purge of data whose retention period has ended (`retention:` in
+ * schema.yaml for events, and in cases.yaml for cases), and of applications that were dismissed as
+ * abuse.
  *
  * A purge begins at the first midnight of each month and after each start. It deletes up to a
  * thousand log rows per commit, interleaved with other work. If any rows were deleted, the engine

@@ -9,7 +9,7 @@ event: medical.bill
 subject: {idno: [证件号码, CERTNO]}
 time: [结算时间, SETL_TIME]
 key: [[结算ID, SETL_ID]]
-takes_back: [原结算ID, INIT_SETL_ID]
+reverses: [原结算ID, INIT_SETL_ID]
 refunds: true # 没写原结算ID的负数行，撤回金额正好相反的那一笔
 cancelled: [{header: [有效标志, VALI_FLAG], is: ["0", 无效]}]
 fields:

@@ -13,11 +13,11 @@
     - [accepted accepted, 200, '{"Message":"OK","Code":"OK","BizId":"900619746936498440^0"}']
     - [batch batch, 200, '{"Code":"isv.BUSINESS_LIMIT_CONTROL"}']
   calls:
-    - door: report
+    - endpoint: report
       body: '[{"phone_number":"13800138001","success":true,"err_code":"DELIVERED","biz_id":"900619746936498440^0","out_id":"m-1"},
               {"phone_number":"13800138000","success":false,"biz_id":"900619746936498440^0","out_id":"m-1"}]'
       gives: '200 {"code":0,"msg":"接收成功"}; 13800138001 delivered; 13800138000 failed'
-    - door: mo
+    - endpoint: mo
       body: '[{"phone_number":"13800138000","content":"1","sequence_id":1234567890}]'
       gives: '200 {"code":0,"msg":"接收成功"}; 13800138000 1'
 

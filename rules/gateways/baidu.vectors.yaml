@@ -10,11 +10,11 @@
     - '"contentVar":{"level":"红色"},"custom":"7-0"}'
   answers: [[accepted, 200, '{"requestId":"r","code":"1000"}'], [retry, 200, '{"code":"77001"}']]
   calls:
-    - door: report
+    - endpoint: report
       headers: {timestamp: "1700000000000", signature: 79bf981968c352592be05a642e0bdafd}
       body: '{"code":"0","mobile":"13800138000","carrierCode":"DELIVRD","custom":"7-0"}'
       gives: "200; 7-0 delivered"
-    - door: report
+    - endpoint: report
       headers: {timestamp: "1700000000000", signature: 79bf981968c352592be05a642e0bdafd}
       body: '{"code":"2","custom":"7-0"}'
       gives: "403"

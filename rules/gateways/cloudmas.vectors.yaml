@@ -13,16 +13,16 @@
     - [batch batch, 200, '{"msgGroup":"","rspcod":"InvalidMobile","success":false}']
     - [rate_limited 30s rate_limited 30s, 200, '{"rspcod":"RequestTooOften","success":false}']
   calls:
-    - door: report
+    - endpoint: report
       body: '{"errorCode":"DELIVRD","mobile":"8613800138001","msgGroup":"0927152506001000833076","reportStatus":"CM:0000"}'
       gives: "200; 13800138001 delivered"
-    - door: report
+    - endpoint: report
       body: '[{"mobile":"13800138000","msgGroup":"0927152506001000833076","reportStatus":"CM:2007"}, 7,
               {"mobile":"13800138002","msgGroup":"0927152506001000833076","reportStatus":"CM:0000"}]'
       gives: "200; 13800138000 failed; unread; nobody's delivered"
-    - {door: report, body: "[]", gives: "200"}
-    - {door: report, body: '{"msgGroup":"0927152506001000833076","reportStatus":"CM:0000"}', gives: "400"}
-    - {door: mo, body: '{"mobile":"13800138000","smsContent":"1 已转移","sendTime":"2026-11-21 09:40:00"}', gives: "200; 13800138000 1 已转移"}
+    - {endpoint: report, body: "[]", gives: "200"}
+    - {endpoint: report, body: '{"msgGroup":"0927152506001000833076","reportStatus":"CM:0000"}', gives: "400"}
+    - {endpoint: mo, body: '{"mobile":"13800138000","smsContent":"1 已转移","sendTime":"2026-11-21 09:40:00"}', gives: "200; 13800138000 1 已转移"}
 
 - name: a template
   variants: template

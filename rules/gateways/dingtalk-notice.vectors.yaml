@@ -13,19 +13,19 @@
     - [stale_token, 200, '{"errcode":88,"sub_code":"40014","sub_msg":"不合法的access_token"}']
     - [disabled, 200, '{"errcode":88,"sub_code":"60011"}']
   calls:
-    - door: mo
+    - endpoint: mo
       headers: {timestamp: "1577262236757", sign: "hmPWwU+7lVdm3ZZz0r9tSfx0L4Q26jWOZr9+Gs6EZQM="}
       body: '{"msgtype":"text","text":{"content":"1"},"senderStaffId":"zhangsan","msgId":"m"}'
       gives: "200; 13800138000 1"
-    - door: mo
+    - endpoint: mo
       headers: {timestamp: "1577262236758", sign: "hmPWwU+7lVdm3ZZz0r9tSfx0L4Q26jWOZr9+Gs6EZQM="}
       body: '{"msgtype":"text","text":{"content":"1"},"senderStaffId":"zhangsan","msgId":"m"}'
       gives: "403"
-    - door: mo
+    - endpoint: mo
       headers: {}
       body: '{"msgtype":"text","text":{"content":"1"},"senderStaffId":"zhangsan","msgId":"m"}'
       gives: "403"
-    - door: mo
+    - endpoint: mo
       headers: {timestamp: "1577262236757", sign: "hmPWwU+7lVdm3ZZz0r9tSfx0L4Q26jWOZr9+Gs6EZQM="}
       body: '{"msgtype":"text","text":{"content":"1"},"senderStaffId":"13800138000","msgId":"m"}'
       gives: "400"

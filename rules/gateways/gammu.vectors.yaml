@@ -4,5 +4,5 @@
   message: {id: "7-0", to: "13800138000", body: "雨1🌧"}
   holds: [/var/spool/gammu/outbox/OUTC_13800138000_7-0.txt, feff96e80031d83cdf27]
   calls:
-    - {door: report, body: "id=7-0&state=sent", gives: "200; 7-0 buffered"}
-    - {door: mo, body: "file=IN1.txt&from=%2B8613800138000&text=1", gives: "200; 13800138000 1"}
+    - {endpoint: report, body: "id=7-0&state=sent", gives: "200; 7-0 buffered"}
+    - {endpoint: mo, body: "file=IN1.txt&from=%2B8613800138000&text=1", gives: "200; 13800138000 1"}

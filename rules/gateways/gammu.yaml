@@ -27,14 +27,14 @@ setup: |
   #   RunOnReceive = sh /etc/gammu-shouwang.sh reply
   #   RunOnSent = sh /etc/gammu-shouwang.sh sent
   #   RunOnFailure = sh /etc/gammu-shouwang.sh failed
-  tell() {
-      door=$1; shift
-      echo "url = ${our_base}/in/${gateway}/$door/${path_token}" | curl -fsS -K - --retry 18 --retry-delay 5 --retry-connrefused "$@"
+  post() {
+      endpoint=$1; shift
+      echo "url = ${our_base}/in/${gateway}/$endpoint/${path_token}" | curl -fsS -K - --retry 18 --retry-delay 5 --retry-connrefused "$@"
   }
   case $1:$2 in
-  reply:*) tell mo --data-urlencode "file=$2" --data-urlencode "from=$SMS_1_NUMBER" \
+  reply:*) post mo --data-urlencode "file=$2" --data-urlencode "from=$SMS_1_NUMBER" \
                --data-urlencode "text=$${DECODED_1_TEXT:-$${DECODED_0_TEXT:-$SMS_1_TEXT}}" ;;
-  *:OUTC_*) id=$${2##*_}; tell report -d "id=$${id%.txt}&state=$1" ;;
+  *:OUTC_*) id=$${2##*_}; post report -d "id=$${id%.txt}&state=$1" ;;
   esac
 
 receipts:                                 # 只知道交没交给运营商，不知道送没送达

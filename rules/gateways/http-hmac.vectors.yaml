@@ -16,15 +16,15 @@
   message: {id: "7-0", to: "13800138000", body: 雨}
   holds: ['{"id":"7-0","to":"13800138000","text":"雨"}']
   calls:
-    - door: report
+    - endpoint: report
       headers: {X-Timestamp: "1700000000", X-Signature: 3cb2dda5bdef43781733a1a88b971fa2b95605dd3c0e61131970f3aa3f700aea}
       body: '[{"id":"7-0","state":"read"}]'
       gives: "200; 7-0 read"
-    - door: report
+    - endpoint: report
       headers: {X-Timestamp: "1700000000", X-Signature: 3cb2dda5bdef43781733a1a88b971fa2b95605dd3c0e61131970f3aa3f700aea}
       body: '[{"id":"7-0","state":"failed"}]'
       gives: "403"
-    - door: report
+    - endpoint: report
       headers: {X-Timestamp: "1699990000", X-Signature: 8f8f32f855f1ef8ff3c10610efd64d0b8def4cedc8228bb94f9579e1d4d1e715}
       body: '[{"id":"7-0","state":"read"}]'
       gives: "403"

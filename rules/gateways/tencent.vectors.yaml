@@ -22,10 +22,10 @@
           {"PhoneNumber":"+8613800138000","Code":"FailedOperation.PhoneNumberInBlacklist"},
           {"PhoneNumber":"+8613800138002","Code":"LimitExceeded.PhoneNumberThirtySecondLimit"}]}}'
   calls:
-    - door: report
+    - endpoint: report
       body: '[{"nationcode":"86","mobile":"13800138001","report_status":"SUCCESS","errmsg":"DELIVRD","sid":"5000:1"}]'
       gives: '200 {"result":0,"errmsg":"OK"}; 13800138001 delivered'
-    - door: mo
+    - endpoint: mo
       body: '{"extend":"","mobile":"13800138001","nationcode":"86","text":"1","time":1457336869}'
       gives: '200 {"result":0,"errmsg":"OK"}; 13800138001 1'
 

@@ -15,21 +15,21 @@
     - [stale_token, 200, '{"errcode":42001}']
     - [disabled, 200, '{"errcode":60020}']
   calls:
-    - door: mo
+    - endpoint: mo
       query: "msg_signature=5c45ff5e21c57e6ad56bac8758b79b1d9ac89fd3&timestamp=1409659589&nonce=263014780&echostr=P9nAzCzyDtyTWESHep1vC5X9xho%2FqYX3Zpb4yKa9SKld1DsH3Iyt3tP3zNdtp%2B4RPcs8TgAE7OaBO%2BFZXvnaqQ%3D%3D"
       gives: "200 1616140317555161061"
-    - door: mo
+    - endpoint: mo
       query: "msg_signature=5c45ff5e21c57e6ad56bac8758b79b1d9ac89fd4&timestamp=1409659589&nonce=263014780&echostr=P9nAzCzyDtyTWESHep1vC5X9xho%2FqYX3Zpb4yKa9SKld1DsH3Iyt3tP3zNdtp%2B4RPcs8TgAE7OaBO%2BFZXvnaqQ%3D%3D"
       gives: "403"
-    - door: mo
+    - endpoint: mo
       query: "timestamp=1409659589&nonce=1&msg_signature=c39e9aa701d416a46f30eef3cdf6769d77000de9"
       body: "<xml><Encrypt><![CDATA[sKqRbbiSUnDhFHOvPjtUMXqCX/u6vqoLP0caA0K6x9gv9GP+i96AzEEln70DFVeTUJ8t/lz+WiA3uXwO1E5SHOvI0I4pORiIRekVYzwIOgHbSTJzgMAh5xgLTsndYkF6zSgAuyt6kht5xpwCJ9mcPZG6YnEwTYO6nqnjZ7nCTvPqKqOFLEucNiuK1IyId3Q/B6cfA7QQOeZUJBvqJK8JxWyzEKEfIc+jLtQLRg2Ef1xkk/ugiWFbL7soRi87jMEYggfp8+lZA8bQ7DYs5IShnIMf1maZC2vWy3DALbWWbYc=]]></Encrypt></xml>"
       gives: "200; 13800138000 1 <FromUserName>lisi<"
-    - door: mo
+    - endpoint: mo
       query: "timestamp=1409659589&nonce=1&msg_signature=928f255e73c21b1a14bf455f093da9f0fe1ae5db"
       body: "<xml><Encrypt><![CDATA[sKqRbbiSUnDhFHOvPjtUMcd0IK3TEq5resdaNRQie5MsgRnEK6DP50Enf3u5GvGmaRsdHV9TW7oYIVHyjygpBVKsQ2UphbqBVFBdajUeJNnhkqCm1O/tSHmmJOObpg8Q]]></Encrypt></xml>"
       gives: "200" # 不是文字消息
-    - door: mo
+    - endpoint: mo
       query: "timestamp=1409659589&nonce=1&msg_signature=12ea5a6ecb31c2543b505efd44f723215ea0eafa"
       body: "<xml><Encrypt><![CDATA[sKqRbbiSUnDhFHOvPjtUMZXAF56yu3DRAQ3V8lfLgMy5KhLqOXbFZ2NseI6T/g5lQBX/Qj3gZijbTIAhTtfd8w==]]></Encrypt></xml>"
       gives: "403" # 里面写的长度不对
@@ -37,13 +37,13 @@
 - name: for another company
   params: {corp_id: wx5823bf96d3bd56c8, agent_id: "1", our_base: "https://sw.example"}
   calls:
-    - door: mo
+    - endpoint: mo
       query: "msg_signature=5c45ff5e21c57e6ad56bac8758b79b1d9ac89fd3&timestamp=1409659589&nonce=263014780&echostr=P9nAzCzyDtyTWESHep1vC5X9xho%2FqYX3Zpb4yKa9SKld1DsH3Iyt3tP3zNdtp%2B4RPcs8TgAE7OaBO%2BFZXvnaqQ%3D%3D"
       gives: "403"
 
 - name: played again two hours later
   now: 1409666789
   calls:
-    - door: mo
+    - endpoint: mo
       query: "msg_signature=5c45ff5e21c57e6ad56bac8758b79b1d9ac89fd3&timestamp=1409659589&nonce=263014780&echostr=P9nAzCzyDtyTWESHep1vC5X9xho%2FqYX3Zpb4yKa9SKld1DsH3Iyt3tP3zNdtp%2B4RPcs8TgAE7OaBO%2BFZXvnaqQ%3D%3D"
       gives: "403"

@@ -31,7 +31,7 @@ static void make_keys(struct service *s)
 
     for (size_t i = 0; i < SERVICE_KEYS; i++)
         bench_must(sw_curve_make(&s->key[i], &err) == SW_OK, "a key");
-    snprintf(path, sizeof(path), "%s/door.key", s->folder);
+    snprintf(path, sizeof(path), "%s/endpoint.key", s->folder);
     bench_must(sw_file_replace(path, sw_str(s->key[KEY_OF_COUNTY].secret), &err) == SW_OK, "%s",
                path);
 }
@@ -49,7 +49,7 @@ static void write_config(const struct service *s, uint16_t hook_port)
         f,
         "data: data\nrules: rules\nlog: {level: warn}\n"
         "intake: {allow_plain: true, router: [\"tcp://127.0.0.1:%u\"],\n"
-        "  secure: [{listen: \"tcp://127.0.0.1:%u\", key_file: door.key}],\n"
+        "  secure: [{listen: \"tcp://127.0.0.1:%u\", key_file: endpoint.key}],\n"
         "  feeds: {医保局: [{key: \"%s\"}, {token_sha256: \"%s\", until: 2099-12-31}],\n"
         "    乡镇: [{key: \"%s\"}]}}\n"
         "http: {listen: \"127.0.0.1:%u\"}\n"

@@ -310,7 +310,7 @@ machine=$work/spare home=$work/spare/root
 { make_machine "$package" sqlite3 ca-certificates && cp "$package" "$home" && boot_machine; } >"$work/make.log" 2>&1
 ok $? "another bare Debian boots"
 follow 一
-cp "$lost"/etc/shouwang/secrets/{kannel.*,door.key} "$machine/etc/shouwang/secrets"
+cp "$lost"/etc/shouwang/secrets/{kannel.*,endpoint.key} "$machine/etc/shouwang/secrets"
 mkdir -p "$machine/media" "$machine/mnt"
 cp -r "$lost/media/usb" "$machine/media"
 cp -r "$lost/mnt/nas" "$machine/mnt"

@@ -10,7 +10,7 @@ chmod 600 "$work/password" "$work/secret"
 gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\"}, secrets: {password_file: password}}
   team: {profile: standard-webhooks, params: {url: \"http://127.0.0.1:$sink_port/as/team\"}, secrets: {secret_file: secret}}"
 write_config
-sed -i 's/^bad_number_after: .*/bad_number_after: 2/; s/tell: \[cadre, team\]/tell: [cadre]/' "$work/rules/people.yaml"
+sed -i 's/^bad_number_after: .*/bad_number_after: 2/; s/notify: \[cadre, team\]/notify: [cadre]/' "$work/rules/people.yaml"
 small_county
 start_daemon
 shouwang event import "$work/county"

@@ -4,7 +4,7 @@
 . "$(dirname "$0")/lib.sh"
 
 write_config
-perl -0pi -e 's/(  medical\.refund:\n(?:    (?!keep).*\n)*    keep: )3y/${1}1y/' "$work/rules/schema.yaml"
+perl -0pi -e 's/(  medical\.refund:\n(?:    (?!retention).*\n)*    retention: )3y/${1}1y/' "$work/rules/schema.yaml"
 small_county
 rm "$work/county/teams.csv"
 sed -i /T1/d "$work/county/assignments.csv"

@@ -117,7 +117,7 @@ await measure('monthly report, workbench', () => get(chief, 'report/month?month=
 await measure('export of the open cases', () => get(chief, 'workbench/export?format=xlsx'));
 await measure('export of the roll', () => get(chief, 'household/export?format=csv'));
 county.edit('rules/params.yaml', /(?<=^ask_line:.*value: )12/m, '13');
-county.edit('rules/cases.yaml', 'keep: 10y', 'keep: 1y'); // gives the purge something to delete
+county.edit('rules/cases.yaml', 'retention: 10y', 'retention: 1y'); // gives the purge something to delete
 await measure('preview', () => county.tool('rules', 'preview'));
 await measure('reload', reload);
 county.edit('rules/params.yaml', /(?<=^ask_line:.*value: )13/m, '14');

@@ -157,7 +157,7 @@ await test('a neighbour is asked, without amounts; of a village, with names to t
   await inspect(own, 'question', [360]);
   await tap(own, '扛不住');
   await sees(own, '县里已收到');
-  assert.equal(county.stepsOf(county.caseOf('H1010'), 'neighbour'), 'said_needy');
+  assert.equal(county.stepsOf(county.caseOf('H1010'), 'neighbour'), 'voted_needy');
   await own.goto(`/c/${await until('the question', () => county.caseOf(''))}`);
   await tap(own, '有，我来打勾');
   await own.getByLabel('1020').check();

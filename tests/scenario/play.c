@@ -916,9 +916,9 @@ static bool is_reminder(const struct sent *s)
            strcmp(s->kind, "overdue") == 0;
 }
 
-static bool is_receipt(const struct sent *s)
+static bool is_confirmation(const struct sent *s)
 {
-    return strcmp(s->kind, "receipt") == 0;
+    return strcmp(s->kind, "confirmation") == 0;
 }
 
 static bool is_introduction(const struct sent *s)
@@ -934,12 +934,12 @@ static bool is_counted(const struct sent *s, int kind)
         return false;
     if (strcmp(s->kind, "ended") == 0 || kind == 3)
         return strcmp(s->kind, "ended") == 0 && kind == 3;
-    return kind == 0   ? !is_reminder(s) && !is_receipt(s)
+    return kind == 0   ? !is_reminder(s) && !is_confirmation(s)
            : kind == 1 ? is_reminder(s)
-                       : is_receipt(s);
+                       : is_confirmation(s);
 }
 
-/* expect messages|reminders|receipts|endings N: the count since the last such line */
+/* expect messages|reminders|confirmations|endings N: the count since the last such line */
 static bool expect_messages(struct play *p, struct sw_str *word, size_t n)
 {
     int kind = sw_str_is(word[1], "reminders")       ? 1
@@ -1471,7 +1471,7 @@ static size_t length_limit(const struct sent *s)
 {
     enum { ALWAYS_LISTS = 6 }; /* the later kinds may also be about a single case */
     static const char *const lists[] = {"many",  "digest",  "handover", "clarify",
-                                        "ended", "overdue", "question", "receipt"};
+                                        "ended", "overdue", "question", "confirmation"};
 
     for (size_t i = 0; i < SW_COUNTOF(lists); i++) {
         if (strcmp(s->kind, lists[i]) == 0 && (i < ALWAYS_LISTS || strstr(s->body, "、") != NULL))

@@ -920,8 +920,8 @@ static void put_clock_back(struct generator *g)
 /* Lets years pass. The first night of a month purges the data whose retention has expired. */
 static void pass_years(struct generator *g)
 {
-    if (active_line(g, "cases.yaml", "keep: 10y").n > 0)
-        emit(g, "amend cases.yaml \"keep: 10y\" \"keep: 3y\"\n");
+    if (active_line(g, "cases.yaml", "retention: 10y").n > 0)
+        emit(g, "amend cases.yaml \"retention: 10y\" \"retention: 3y\"\n");
     emit(g, "down %ud\nconfirm\npass 32d\n", one_in(g, 2) ? 370 : 1110);
 }
 

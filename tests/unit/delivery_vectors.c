@@ -6,7 +6,7 @@
  *   holds [text, …]                               substrings of the request, or of its body after
  *                                                 decoding or in hex
  *   answers [[classes, status, body], …]          responses and their meaning for each recipient
- *   calls [{`door`, query, headers, body, gives}] callbacks, with our response and the resulting
+ *   calls [{endpoint, query, headers, body, gives}] callbacks, with our response and the resulting
  *                                                 inputs; reports refer to the first of `answers`
  *
  * No expected signature was computed by this program. */
@@ -186,7 +186,7 @@ static void check_call(const struct run *r, const struct sw_yaml *y)
 {
     const struct sw_inbound_request call = {
         .method = sw_str(sw_yaml_get(y, "body") == NULL ? "GET" : "POST"),
-        .path = sw_arena_printf(&arena, "/in/test/%s/t", sw_tree_text(y, "door").p),
+        .path = sw_arena_printf(&arena, "/in/test/%s/t", sw_tree_text(y, "endpoint").p),
         .query = sw_tree_text(y, "query"),
         .body = sw_tree_text(y, "body"),
         .now = r->attempt.now,

@@ -32,7 +32,7 @@ static const char people_text[] =
     "  county: {label: 县专干, of: county}\n"
     "  edu: {label: 教育局, of: county}\n"
     "routes:\n"
-    "  - {route: 红色, levels: [red], owner: [township], tell: [cadre, team], copy: [edu]}\n"
+    "  - {route: 红色, levels: [red], owner: [township], notify: [cadre, team], copy: [edu]}\n"
     "needs_owner: hh.poor\n";
 
 enum { AREAS = 4, CADRES = 9, TEAMS = 6, HOUSEHOLDS = 6, ENTRIES = 20000, STEPS = 6000 };

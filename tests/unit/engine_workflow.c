@@ -452,7 +452,7 @@ static void test_files(void)
          "says it already");
     load("deadline: alert", "deadline: {days: 5, levels: {violet: {days: 1}}}", "no level violet");
     load("deadline: alert", "deadline: rechecks", "waits for re-checks");
-    load("waits: true", "settled: true", "the event relapsed must lead on");
+    load("waits: true", "cleared: true", "the event relapsed must lead on");
     load("deadline: alert", "lasts: 5d", "has lasts: say where due leads");
     load("reason: true", "reason: true, if: monitored", "if and then go together");
     load("reason: true", "reason: true, if: monitored, then: closed", "then cannot name a final");

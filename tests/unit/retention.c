@@ -17,8 +17,8 @@ static struct sw_str shortened(struct sw_str text, const char *type, struct sw_a
 
     while (sw_str_split(&text, '\n', &line)) {
         is_here = sw_str_is(sw_str_trim(line), type) || (is_here && line.n > 3 && line.p[3] == ' ');
-        if (sw_str_is(line, "keep: 10y") || (is_here && sw_str_is(line, "    keep: 3y")))
-            line = sw_str(line.p[0] == ' ' ? "    keep: 1y" : "keep: 1y");
+        if (sw_str_is(line, "retention: 10y") || (is_here && sw_str_is(line, "    retention: 3y")))
+            line = sw_str(line.p[0] == ' ' ? "    retention: 1y" : "retention: 1y");
         sw_buf_str(&out, line);
         sw_buf_char(&out, '\n');
     }

@@ -311,7 +311,7 @@ static const struct {
     {"rules", false, "test_params: {line: x}\n"},
     {"people", true, "roles: {c: {label: 县, of: county}}\nroutes: []\n"},
     {"people", true,
-     "routes: [{route: a, levels: [yellow], owner: [cadre], tell: [], copy: [county]}]\n"},
+     "routes: [{route: a, levels: [yellow], owner: [cadre], notify: [], copy: [county]}]\n"},
     {"people", true, "routes: [{route: a, areas: [某镇], rules: [bill]}]\nneeds_owner: true\n"},
     {"people", false, "roles: {c: {label: 县, of: province}}\n"},
     {"people", false, "roles: {c: {of: county}}\n"},

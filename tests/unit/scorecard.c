@@ -27,18 +27,19 @@
 static const struct sw_cell cases[][SW_CELLS] = {CASE(1), CASE(2), CASE(3), CASE(4)};
 static const struct sw_cell steps[][SW_CELLS] = {
     /* a spot check: the first of two votes is right, and "unsure" counts as neither */
-    RAISED(1), STEP(1, "check", "engine", ""), ASKED(1), STEP(1, "said_needy", "C1", ""), ASKED(1),
-    STEP(1, "said_copes", "C2", ""), ASKED(1), STEP(1, "said_unsure", "C3", ""),
+    RAISED(1), STEP(1, "check", "engine", ""), ASKED(1), STEP(1, "voted_needy", "C1", ""), ASKED(1),
+    STEP(1, "voted_copes", "C2", ""), ASKED(1), STEP(1, "voted_unsure", "C3", ""),
     STEP(1, "needs_help", "C9", ""),
     /* another spot check; the household copes */
-    RAISED(2), STEP(2, "check", "engine", ""), ASKED(2), STEP(2, "said_copes", "C1", ""),
+    RAISED(2), STEP(2, "check", "engine", ""), ASKED(2), STEP(2, "voted_copes", "C1", ""),
     STEP(2, "not_true", "C9", ""),
     /* visited only because of a "needy" vote; C1 changed the vote before the visit, and the votes
      * of C2 and C1 after it do not count */
-    RAISED(3), ASKED(3), STEP(3, "said_copes", "C1", ""), ASKED(3), STEP(3, "said_needy", "C1", ""),
-    STEP(3, "not_true", "C9", ""), STEP(3, "said_copes", "C2", ""), STEP(3, "said_copes", "C1", ""),
+    RAISED(3), ASKED(3), STEP(3, "voted_copes", "C1", ""), ASKED(3),
+    STEP(3, "voted_needy", "C1", ""), STEP(3, "not_true", "C9", ""),
+    STEP(3, "voted_copes", "C2", ""), STEP(3, "voted_copes", "C1", ""),
     /* no visit */
-    RAISED(4), ASKED(4), STEP(4, "said_copes", "C1", "")};
+    RAISED(4), ASKED(4), STEP(4, "voted_copes", "C1", "")};
 static const struct answer record[] = {
     {QUERY_HOLD, NULL, 0, false},
     {QUERY_RELEASE, NULL, 0, false},
@@ -194,7 +195,7 @@ static void live_month(struct month *m)
         if (is_visited(i))
             add_step(m, i, 10, "not_true", "{\"state\":\"closed\",\"outcome\":\"not_true\"}");
         else
-            add_step(m, i, 10, "said_copes",
+            add_step(m, i, 10, "voted_copes",
                      is_heavy(i) ? "{\"state\":\"closed\",\"outcome\":\"copes\",\"score\":300}"
                                  : "{\"state\":\"closed\",\"outcome\":\"copes\",\"score\":30}");
     }

@@ -30,7 +30,7 @@ static const char layout_text[] = "feed: 医保局\n"
                                   "subject: {person: [身份证号, 证件号码]}\n"
                                   "time: 结算日期\n"
                                   "key: [结算单号]\n"
-                                  "takes_back: 原结算单号\n"
+                                  "reverses: 原结算单号\n"
                                   "fields:\n"
                                   "  kind: {header: 类别, words: {普通住院: inpatient}}\n"
                                   "  paid: {header: [自付, 个人负担(元)]}\n"
@@ -780,8 +780,8 @@ static void test_layouts(void)
         {false, BEGIN "fields: {" NEEDS ", note: {header: p, words: {a: b}}}\n"},
         {false, BEGIN "fields: {kind: {header: k, words: {a: x}}, paid: {header: p}}\n"},
         {false, BEGIN "fields: {" NEEDS ", note: {header: []}}\n"},
-        {false, BEGIN "fields: {" NEEDS "}\ntakes_back: t\n"},
-        {false, BEGIN "fields: {" NEEDS "}\ntakes_back: t\nkey: [a, b]\n"},
+        {false, BEGIN "fields: {" NEEDS "}\nreverses: t\n"},
+        {false, BEGIN "fields: {" NEEDS "}\nreverses: t\nkey: [a, b]\n"},
         {false, "feed: x\nevent: billl\nsubject: {person: a}\ntime: b\n"},
         {false, "feed: 应急局\nevent: flood\nsubject: {person: a}\ntime: b\n"
                 "fields: {loss: {header: l}}\n"},
@@ -800,7 +800,7 @@ static void test_layouts(void)
         {true, LIST "key: [a]\n"},
         {true, LIST "key: [a]\nstated: t\nbatch: true\n"},
         {false, LIST},
-        {false, LIST "key: [a]\ntakes_back: t\n"},
+        {false, LIST "key: [a]\nreverses: t\n"},
         {false, "feed: 医保局\n"},
         {false, "- a\n"},
     };

@@ -266,8 +266,8 @@ void check_print(const struct simulation *l)
                c.questions, 100.0 * c.answered / c.questions,
                c.needy == 0 ? 0 : 100.0 * c.needy_right / c.needy,
                c.calm == 0 ? 0 : 100.0 * c.calm_right / c.calm);
-    printf("  receipts %llu, asked back %llu; events %llu, refused %lld\n",
-           (unsigned long long)l->receipts, (unsigned long long)l->asked_back,
+    printf("  confirmations %llu, asked back %llu; events %llu, refused %lld\n",
+           (unsigned long long)l->confirmations, (unsigned long long)l->asked_back,
            (unsigned long long)l->events, (long long)service_count("rejected"));
     /* The script `years` adds up these counts over many years. */
     printf("counts reported=%u in_time=%u unreported=%u unreported_in_time=%u visits=%u "

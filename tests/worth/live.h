@@ -81,7 +81,7 @@ struct simulation {
     SW_ROWS(struct reader) readers[POSTS];
     SW_ROWS(struct visit) visits;
     SW_ROWS(struct question) questions;
-    uint64_t events, receipts, asked_back;
+    uint64_t events, confirmations, asked_back;
     /* Families whose registered income showed that they had sunk, and how many of them were in the
      * top tenth and the top fifth of their village's income list a month later. */
     uint32_t sunk, in_tenth, in_fifth;

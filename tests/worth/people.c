@@ -473,8 +473,8 @@ void people_read(void *simulation, const struct sw_message_row *m)
 
     if (getenv("TEXTS") != NULL)
         printf("# %s %s %s\n", m->to.p, m->kind.p, m->body.p);
-    if (sw_str_is(m->kind, "receipt")) {
-        l->receipts++;
+    if (sw_str_is(m->kind, "confirmation")) {
+        l->confirmations++;
         return;
     }
     reader_of(l, phone)->texts[month_of(today(l))]++;

@@ -133,7 +133,8 @@ static struct sw_str receiver_of(struct sw_call *call, const struct sw_json *dat
 {
     struct sw_str kind = sw_json_text(data, "kind");
 
-    return sw_str_is(kind, "receipt") || sw_str_is(kind, "clarify") || sw_str_is(kind, "question")
+    return sw_str_is(kind, "confirmation") || sw_str_is(kind, "clarify") ||
+                   sw_str_is(kind, "question")
                ? SW_STR("")
                : sw_cadre_name(sw_call_engine(call), sw_json_text(data, "cadre"));
 }

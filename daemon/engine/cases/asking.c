@@ -541,9 +541,9 @@ void sw_case_pass_over(struct sw_engine *e, uint32_t index, uint32_t cadre)
 static void record_vote(struct sw_engine *e, uint32_t index, uint32_t by, enum sw_vote said,
                         struct sw_str text)
 {
-    static const enum sw_step steps[] = {[VOTE_NEEDY] = STEP_SAID_NEEDY,
-                                         [VOTE_COPES] = STEP_SAID_COPES,
-                                         [VOTE_UNSURE] = STEP_SAID_UNSURE};
+    static const enum sw_step steps[] = {[VOTE_NEEDY] = STEP_VOTED_NEEDY,
+                                         [VOTE_COPES] = STEP_VOTED_COPES,
+                                         [VOTE_UNSURE] = STEP_VOTED_UNSURE};
     struct sw_case *c = sw_case_edit(e, index);
     const struct sw_asked *who = sw_vote_of(c, by);
 

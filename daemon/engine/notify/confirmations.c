@@ -15,7 +15,7 @@ void sw_confirmation_owe(struct sw_engine *e, uint32_t cadre, uint32_t index)
 {
     struct sw_notice *n;
 
-    if (cadre == SW_NONE || e->rules->sending.receipts == CONFIRMATIONS_NONE)
+    if (cadre == SW_NONE || e->rules->sending.confirmations == CONFIRMATIONS_NONE)
         return;
     /* An officer who answers in a colleague's place has no notice yet. */
     sw_notice_allow_answer(e, cadre, index);
@@ -118,17 +118,18 @@ static struct sw_str text_of_one(struct sw_engine *e, uint32_t cadre, uint32_t i
     const struct sw_case *c = sw_case_at(e, index);
     const struct sw_registry *r = &e->registry;
     bool is_theirs = c->acting == SW_NONE || r->cadre[c->acting].phone == r->cadre[cadre].phone;
-    enum sw_template text = c->closed != SW_DAY_NEVER
-                                ? (sw_case_is_fresh(e, c) ? TEXT_RECEIPT_END : TEXT_RECEIPT_OVER)
-                            : is_theirs ? TEXT_RECEIPT
-                                        : TEXT_RECEIPT_OTHER;
+    enum sw_template text =
+        c->closed != SW_DAY_NEVER
+            ? (sw_case_is_fresh(e, c) ? TEXT_CONFIRMATION_END : TEXT_CONFIRMATION_OVER)
+        : is_theirs ? TEXT_CONFIRMATION
+                    : TEXT_CONFIRMATION_OTHER;
     const struct sw_pair actor = {"who", is_theirs ? SW_STR("")
                                                    : sw_registry_text(r, r->cadre[c->acting].name)};
     const struct sw_workflow_measure *m =
-        text == TEXT_RECEIPT && wants_measure(e, c) ? advice(e, index) : NULL;
+        text == TEXT_CONFIRMATION && wants_measure(e, c) ? advice(e, index) : NULL;
 
     if (m != NULL)
-        return sw_case_text(e, index, e->rules->wording.text[TEXT_RECEIPT_HELP],
+        return sw_case_text(e, index, e->rules->wording.text[TEXT_CONFIRMATION_HELP],
                             (const struct sw_pair[]){{"measure", m->label}, {"how", m->how}}, 2);
     return sw_case_text(e, index, e->rules->wording.text[text],
                         (const struct sw_pair[]){actor, {"state", state_text(e, c)}}, 2);
@@ -157,8 +158,9 @@ static struct sw_str text_of_many(struct sw_engine *e, uint32_t phone, const uin
                                   uint32_t n, uint32_t all)
 {
     struct sw_str wording =
-        e->rules->wording.text[sw_vote_of_phone(e, index[0], phone) != NULL ? TEXT_RECEIPT_ASKED
-                                                                            : TEXT_RECEIPT_MANY];
+        e->rules->wording
+            .text[sw_vote_of_phone(e, index[0], phone) != NULL ? TEXT_CONFIRMATION_ASKED
+                                                               : TEXT_CONFIRMATION_MANY];
     struct sw_pair pairs[] = {{"count", sw_arena_printf(&e->arena, "%u", all)},
                               {"cases", SW_STR("")}};
     size_t capacity = SMS_TWO - sw_sms_length(e, sw_fill(e, wording, pairs, 2)) - strlen("等") / 3;
@@ -194,7 +196,7 @@ void sw_confirmation_send(struct sw_engine *e, uint32_t cadre)
 
     if (n == 0)
         return; /* An earlier message has already confirmed all of the cadre's replies. */
-    sw_send_text(e, cadre, index[0], "receipt",
+    sw_send_text(e, cadre, index[0], "confirmation",
                  n == 1 && sw_vote_of_phone(e, index[0], phone) == NULL
                      ? text_of_one(e, cadre, index[0])
                      : text_of_many(e, phone, index, n, all));

@@ -1,6 +1,6 @@
 /* recipients.c - decides which people and chat groups are notified about a case: its owner, the
  * roles that its route in people.yaml names, and the next person in place of a cadre whose phone is
- * unreachable. If all the rules that caused the case say `tell: owner`, only the owner's role is
+ * unreachable. If all the rules that caused the case say `notify: owner`, only the owner's role is
  * notified. texts.c supplies the wording. */
 #include "engine/notify/notify_internal.h"
 
@@ -179,7 +179,7 @@ static void notify_nearest(struct fanout *t, const struct sw_route *r, uint8_t r
 }
 
 /* Checks whether at least one rule is a cause of the subject's alert, and all such rules have
- * `tell: owner`, which limits messages to the role that owns the case. */
+ * `notify: owner`, which limits messages to the role that owns the case. */
 static bool is_for_owner_alone(const struct sw_engine *e, uint32_t subject)
 {
     size_t n;

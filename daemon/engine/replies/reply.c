@@ -260,9 +260,9 @@ static void apply_answer(const struct dialogue *t, uint32_t index,
     }
     state = sw_case_at(e, index)->state;
     why = sw_case_act(e, index, &a);
-    if (why.n == 0 &&
-        (answer->means != ON_ACKNOWLEDGED || a.is_vote ||
-         (sw_case_at(e, index)->state != state && e->rules->sending.receipts == CONFIRMATIONS_ALL)))
+    if (why.n == 0 && (answer->means != ON_ACKNOWLEDGED || a.is_vote ||
+                       (sw_case_at(e, index)->state != state &&
+                        e->rules->sending.confirmations == CONFIRMATIONS_ALL)))
         sw_confirmation_owe(e, a.by, index);
     if (why.n > 0 && stage_of(t) < DIALOGUE_PASSED_ON)
         text_about(t, TEXT_REFUSED, index, "why", why);

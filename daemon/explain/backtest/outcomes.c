@@ -120,9 +120,9 @@ static bool read_action(struct sw_outcomes *o, enum sw_step kind, const struct s
         entry->kind = ENTRY_ALERT;
     } else if (kind == STEP_QUESTION && sw_str_starts(step->text, SW_STR(SW_ASKED_PREFIX))) {
         entry->kind = ENTRY_QUESTION;
-    } else if (kind == STEP_SAID_NEEDY || kind == STEP_SAID_COPES) {
+    } else if (kind == STEP_VOTED_NEEDY || kind == STEP_VOTED_COPES) {
         entry->kind = ENTRY_VOTE;
-        entry->value = kind == STEP_SAID_NEEDY ? VOTE_NEEDY : VOTE_COPES;
+        entry->value = kind == STEP_VOTED_NEEDY ? VOTE_NEEDY : VOTE_COPES;
         entry->voter = sw_intern_add(&o->voters, step->actor);
     } else if (response >= RESPONSE_NOT_HOME) {
         entry->kind = ENTRY_VISIT;
@@ -229,8 +229,8 @@ void sw_opinions_add(struct sw_opinions *o, bool is_own, uint8_t vote)
 static size_t class_of(const struct sw_opinions *o)
 {
     if (o->own != VOTE_NONE)
-        return o->own == VOTE_NEEDY ? SELF_SAID_NEEDY : SELF_SAID_COPES;
-    return o->has_needy ? OTHER_SAID_NEEDY : o->copes;
+        return o->own == VOTE_NEEDY ? SELF_VOTED_NEEDY : SELF_VOTED_COPES;
+    return o->has_needy ? OTHER_VOTED_NEEDY : o->copes;
 }
 
 double sw_needy_chance(const struct sw_outcomes *o, const struct sw_opinions *earlier)

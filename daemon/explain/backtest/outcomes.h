@@ -71,7 +71,7 @@ struct sw_opinions {
 };
 
 /* The classes of earlier opinions. Classes 0 to 2 are the number of others' "can cope" votes. */
-enum { OTHER_SAID_NEEDY = 3, SELF_SAID_COPES, SELF_SAID_NEEDY, OPINION_CLASSES };
+enum { OTHER_VOTED_NEEDY = 3, SELF_VOTED_COPES, SELF_VOTED_NEEDY, OPINION_CLASSES };
 
 /* A sum and the number of its terms. */
 struct sw_mean {

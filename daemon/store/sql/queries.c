@@ -101,7 +101,7 @@ static const char *const texts[QUERY_PERSISTED] = {
          " AND kind <> 'deferred' AND kind <> 'held' AND kind <> 'released' AND kind <> 'question'"
          " AND kind <> 'reminded' AND kind <> 'overdue' AND kind <> 'escalated'"
          " AND kind <> 'changed' AND kind <> 'lowered' AND kind <> 'eased' AND kind <> 'cause_gone'"
-         " AND kind NOT IN ('said_copes', 'said_needy', 'said_unsure', 'due', 'acknowledged',"
+         " AND kind NOT IN ('voted_copes', 'voted_needy', 'voted_unsure', 'due', 'acknowledged',"
          " 'unreached', 'handed_over', 'fallback', 'nobody_above', 'again', 'came_back')"
          " ORDER BY id"),
     [QUERY_STEP_DATA] = "SELECT " STEP_DATA " FROM step WHERE id = ?1",

@@ -116,7 +116,7 @@ struct sw_layout {
     /* Indexes into the array `column` of the columns with a row's subject, its time, the key of the
      * row that it retracts, and the date on which the table was drawn up. SIZE_MAX if the layout
      * has no such column. */
-    size_t subject_column, time_column, takes_back_column, stated_column;
+    size_t subject_column, time_column, reverses_column, stated_column;
     /* Indexes into the array `column` of a person's name, date of birth and village; SIZE_MAX where
      * the layout has no such column. */
     size_t who_column[SW_WHO_COLUMNS];

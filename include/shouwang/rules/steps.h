@@ -85,9 +85,9 @@ enum sw_step_response {
     STEP(MONITORED, "monitored", "监测名册", "roll of monitored", RESPONSE_NONE)                   \
     STEP(DUE_MOVED, "due_moved", "时限调整", "deadline moved", RESPONSE_NONE)                      \
     STEP(QUESTION, "question", "先问", "asked first", RESPONSE_NONE)                               \
-    STEP(SAID_NEEDY, "said_needy", "说扛不住", "said to need help", RESPONSE_NONE)                 \
-    STEP(SAID_COPES, "said_copes", "说扛得住", "said to cope", RESPONSE_NONE)                      \
-    STEP(SAID_UNSURE, "said_unsure", "说不准", "could not say", RESPONSE_NONE)                     \
+    STEP(VOTED_NEEDY, "voted_needy", "说扛不住", "said to need help", RESPONSE_NONE)               \
+    STEP(VOTED_COPES, "voted_copes", "说扛得住", "said to cope", RESPONSE_NONE)                    \
+    STEP(VOTED_UNSURE, "voted_unsure", "说不准", "could not say", RESPONSE_NONE)                   \
     STEP(CHECK, "check", "核对", "visited to check", RESPONSE_NONE)                                \
     STEP(REPORTED, "reported", "短信反映", "reported by text message", RESPONSE_NONE)              \
     STEP(APPLICATION, "application", "自主申报", "application", RESPONSE_NONE)                     \

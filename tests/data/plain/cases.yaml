@@ -4,7 +4,7 @@ start: open
 
 # role 下一步归谁办：cadre 责任人 team 驻村工作队 township 乡镇 county 县 above 上一级 other 提出人以外的人 keep 不变
 # deadline 进入该状态后的时限：alert 照 messages.yaml，rechecks 照下面的回头看，days 工作日，hours 小时，work_hours 工作小时；不写则照旧
-# waits 还没有人说是否属实  asks 发短信告诉下一步归谁办  reply 短信里的回复说明，不写照 messages.yaml  settled 已解除，再有预警就是反弹  end 办结
+# waits 还没有人说是否属实  asks 发短信告诉下一步归谁办  reply 短信里的回复说明，不写照 messages.yaml  cleared 已解除，再有预警就是反弹  end 办结
 states:
   open: {label: 待核实, role: cadre, waits: true, deadline: alert}
   acknowledged: {label: 已收到, waits: true}
@@ -19,8 +19,8 @@ states:
   helping: {label: 帮扶中, role: cadre, deadline: {days: 120}, reply: "再帮回5,解除回6加原因"}
   helped: {label: 已帮扶, role: cadre, deadline: {days: 20}, reply: "需帮回1,解除回6加原因"}
   clearance: {label: 拟解除, role: other, asks: true, deadline: {days: 10}, reply: "同意回7,不同意回8加原因"}
-  cleared: {label: 已解除, role: cadre, settled: true, deadline: rechecks}
-  recheck: {label: 回头看, role: cadre, settled: true, asks: true, deadline: {days: 10}, reply: "稳定回7,有问题回8加原因"}
+  cleared: {label: 已解除, role: cadre, cleared: true, deadline: rechecks}
+  recheck: {label: 回头看, role: cadre, cleared: true, asks: true, deadline: {days: 10}, reply: "稳定回7,有问题回8加原因"}
   closed: {label: 已办结, end: true} # 办结的状态只有这一个，名字不能改
 
 outcomes: {needs_help: 需帮扶, helped: 已帮扶, not_true: 不属实, cleared: 风险消除, merged: 并户, discarded: 预警作废, withdrawn: 预警撤销, eased: 补录期间消除}
@@ -51,7 +51,7 @@ words:
 rechecks: [30d, 90d, 180d]
 # 办结以后多久删去写过的文字和金额；编号、地区、等级、结果和各步的指纹一直留，报表和存证不变。
 # 参照《机关文件材料归档范围和文书档案保管期限规定》的定期10年；纸质档案照县里的规定
-keep: 10y
+retention: 10y
 
 # 措施和它对应的原因类别（base.yaml 的 categories）；不写 for 的对什么原因都算对应
 # how 谁能办、找哪里、带什么，最多30个字：答了“需帮扶”的回执里写最对路的一条，shouwang rules export measures 打印全部

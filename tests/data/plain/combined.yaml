@@ -20,7 +20,7 @@ rules:
         events:
           - {on: 2024-03-01, complaint: {kind: support}}
           - {on: 2024-03-10, edu.absence: {person: 小红, days_absent: 12}}
-          - {on: 2024-03-20, support.settled: {}}
+          - {on: 2024-03-20, support.resolved: {}}
         expect: {2024-03-09: {points: 0, level: yellow}, 2024-03-10: {points: 5, level: orange, alert: orange}, 2024-03-19: on, 2024-03-20: off}
       - name: 同一类的两条黄色只算一类
         household: {kind: none, members_n: 4}

@@ -105,7 +105,7 @@ rules:
     category: support
     tags: [yellow]
     sms: 老人赡养问题
-    when: complaint.within(days(p.support_days)).where(kind == "support").unless(support.settled).count() >= 1
+    when: complaint.within(days(p.support_days)).where(kind == "support").unless(support.resolved).count() >= 1
     score: 20
     message: "{{p.support_days}}天内有赡养方面的投诉，还没有调解落实"
     tests:
@@ -113,7 +113,7 @@ rules:
         household: {kind: none, members_n: 1}
         events:
           - {on: 2024-03-01, complaint: {kind: support}}
-          - {on: 2024-03-21, support.settled: {}}
+          - {on: 2024-03-21, support.resolved: {}}
         expect: {2024-03-01: {points: 20, level: yellow}, 2024-03-20: on, 2024-03-21: off}
       - name: 别的投诉不算，满90天移出
         household: {kind: none, members_n: 1}

@@ -9,7 +9,7 @@ rules:
     category: disaster
     tags: [yellow]
     sms: 冰雹受灾
-    tell: owner # 工作队收到的是整村一条（area.yaml 的 disaster_village）
+    notify: owner # 工作队收到的是整村一条（area.yaml 的 disaster_village）
     when: disaster.hail.within(days(30)).max(severity).orValue(0) >= p.hail_severity && hh.land_mu >= p.hail_land && hh.kind in poor_kinds
     score: 20
     keep: 30d # 条件消失后再保留30天，等灾损核定

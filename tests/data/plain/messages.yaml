@@ -40,15 +40,15 @@ feeds_alert: "数据报警:{{count}}个部门数据异常:{{feed}}。请登录�
 # 个案轮到下一个人办：state 现在的状态（cases.yaml） until 几月几日前
 ask: "编号{{case}}{{place}}{{name}}(户号{{tail}}){{cause}}:{{state}},请{{until}}办理。{{reply}}"
 area_ask: "编号{{case}}{{place}}{{cause}}:{{state}},请{{until}}办理。{{reply}}"
-# 回执：答了就告诉他记下了、下一步和时限；夜里答的早上一起告诉。receipts 写 all 都回执，answers 只说“收到”的不回执，none 都不回执
+# 回执：答了就告诉他记下了、下一步和时限；夜里答的早上一起告诉。confirmations 写 all 都回执，answers 只说“收到”的不回执，none 都不回执
 # help 要帮扶，measure 最对路的措施、how 怎么办（cases.yaml），other 下一步是别人的（who），end 不属实、办结了，over 别的办结，many 一次答了几件
-receipts: all
-receipt: "已记:编号{{case}}{{place}}{{name}}{{state}}。请{{until}}办理,{{reply}}"
-receipt_help: "已记{{case}}{{name}}需帮扶,{{until}}回5加措施。{{measure}}:{{how}}"
-receipt_other: "已记:编号{{case}}{{place}}{{name}}{{state}},接下来由{{who}}办理。"
-receipt_end: "已记:编号{{case}}{{place}}{{name}}{{outcome}},已办结。答错了,明天之内再答一次就改。"
-receipt_over: "已记:编号{{case}}{{place}}{{name}}{{outcome}},已办结。"
-receipt_many: "已记{{count}}件:{{cases}}。问哪件,回它的编号"
+confirmations: all
+confirmation: "已记:编号{{case}}{{place}}{{name}}{{state}}。请{{until}}办理,{{reply}}"
+confirmation_help: "已记{{case}}{{name}}需帮扶,{{until}}回5加措施。{{measure}}:{{how}}"
+confirmation_other: "已记:编号{{case}}{{place}}{{name}}{{state}},接下来由{{who}}办理。"
+confirmation_end: "已记:编号{{case}}{{place}}{{name}}{{outcome}},已办结。答错了,明天之内再答一次就改。"
+confirmation_over: "已记:编号{{case}}{{place}}{{name}}{{outcome}},已办结。"
+confirmation_many: "已记{{count}}件:{{cases}}。问哪件,回它的编号"
 # 回复还不够：refused 不受理和原因，why 不属实要原因（reasons 即 cases.yaml 的清单），words 要写几个字
 refused: "编号{{case}}未受理:{{why}}。"
 why: "编号{{case}}{{place}}{{name}}不属实的原因请回{{reasons}},或回3加几个字。"

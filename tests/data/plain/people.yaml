@@ -12,14 +12,14 @@ roles:
 # routes：自上而下，第一条合适的算数；都不合适就按最后这条。
 #   levels 等级  categories 类别  tags 标签  rules 规则  areas 地方     什么样的预警走这一条
 #   owner 谁负责，由近到远，前面的没有人就由后面的负责，最后总是县
-#   tell  通知谁，没有人就通知 owner 里更上一级的
+#   notify 通知谁，没有人就通知 owner 里更上一级的
 #   copy  抄送谁，没有人就不送
 # 例：红色的同时抄送乡镇
 #   - {route: 红色, levels: [red], copy: [township]}
 routes:
   - route: 一般
     owner: [cadre, team, township, county]
-    tell: [cadre, team]
+    notify: [cadre, team]
 
 # 哪些户必须有帮扶责任人：没有的每天查一次，列在 shouwang household unowned
 needs_owner: hh.kind != "none"

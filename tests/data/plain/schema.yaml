@@ -114,7 +114,7 @@ events:
   medical.bill:
     label: 医疗费结算
     feed: 医保局
-    keep: 3y
+    retention: 3y
     fields:
       person: {type: person}
       kind: {type: enum(bill_kind)}
@@ -128,7 +128,7 @@ events:
   medical.refund:
     label: 事后报销
     feed: 医保局
-    keep: 3y
+    retention: 3y
     fields:
       person: {type: person}
       payer: {type: enum(payer)}
@@ -175,23 +175,23 @@ events:
   complaint:
     label: 信访或投诉
     feed: 信访局
-    keep: 3y
+    retention: 3y
     fields: {kind: {type: enum(complaint_kind), label: 事由}}
-  support.settled:
+  support.resolved:
     label: 赡养落实
     feed: 司法局
-    keep: 3y
+    retention: 3y
 
   # ---- 务工、收入、支出
   work.lost:
     label: 失业登记
     feed: 人社局
-    keep: 3y
+    retention: 3y
     fields: {person: {type: person}, reason: {type: enum(lost_reason)}}
   work.hired:
     label: 就业登记
     feed: 人社局
-    keep: 3y
+    retention: 3y
     fields:
       person: {type: person}
       kind: {type: enum(job), optional: true, label: 就业去向}
@@ -208,13 +208,13 @@ events:
   work.closed:
     label: 厂点关停(按村)
     feed: 人社局
-    keep: 3y
+    retention: 3y
     scope: area
     fields: {workers: {type: int, min: 1, max: 100000, label: 涉及务工人数}}
   income.record:
     label: 收入记账
     feed: 入户核实
-    keep: 3y
+    retention: 3y
     coverage: partial
     fields: {kind: {type: enum(income_kind), optional: true}, amount: {type: money, label: 收入金额}}
   income.year:
@@ -226,7 +226,7 @@ events:
   spend.record:
     label: 支出记账
     feed: 入户核实
-    keep: 3y
+    retention: 3y
     coverage: partial
     fields: {kind: {type: enum(spend)}, amount: {type: money, label: 支出金额}}
 
@@ -234,12 +234,12 @@ events:
   edu.enrolled:
     label: 入学或升学
     feed: 教育局
-    keep: 3y
+    retention: 3y
     fields: {person: {type: person}, stage: {type: enum(student), label: 在学阶段}}
   edu.absence:
     label: 缺课报告
     feed: 教育局
-    keep: 3y
+    retention: 3y
     fields: {person: {type: person}, days_absent: {type: int, min: 1, max: 31, label: 缺课天数}}
   edu.dropout:
     label: 疑似辍学
@@ -256,12 +256,12 @@ events:
   edu.fee:
     label: 教育支出
     feed: 教育局
-    keep: 3y
+    retention: 3y
     fields: {person: {type: person}, self_paid: {type: money, label: 自付学费}}
   edu.aid:
     label: 教育资助
     feed: 教育局
-    keep: 3y
+    retention: 3y
     fields: {person: {type: person}, amount: {type: money, min: 0, max: 1000000, label: 资助金额}}
 
   # ---- 住房、饮水、设施
@@ -292,13 +292,13 @@ events:
   infra.fault:
     label: 设施故障
     feed: 乡镇
-    keep: 3y
+    retention: 3y
     scope: area
     fields: {kind: {type: enum(facility), label: 设施}}
   infra.restored:
     label: 设施修复
     feed: 乡镇
-    keep: 3y
+    retention: 3y
     scope: area
     fields: {kind: {type: enum(facility), label: 设施}}
 
@@ -306,7 +306,7 @@ events:
   disaster.hail:
     label: 冰雹(按村)
     feed: 气象局
-    keep: 3y
+    retention: 3y
     scope: area
     fields: {severity: {type: int, min: 1, max: 5, label: 强度(1-5)}}
   disaster.area:
@@ -323,7 +323,7 @@ events:
   disaster.loss:
     label: 灾损上报
     feed: 应急局
-    keep: 3y
+    retention: 3y
     fields: {kind: {type: enum(hazard)}, loss: {type: money, min: 0, max: 10000000, label: 损失金额}}
   hazard.warning:
     label: 灾害预警信号
@@ -334,7 +334,7 @@ events:
   accident.report:
     label: 意外事故
     feed: 公安局
-    keep: 3y
+    retention: 3y
     fields:
       person: {type: person}
       outcome: {type: enum(outcome), label: 后果}
@@ -343,12 +343,12 @@ events:
   accident.fire:
     label: 住房火灾
     feed: 消防队
-    keep: 3y
+    retention: 3y
     fields: {loss: {type: money, optional: true, min: 0, max: 10000000, label: 损失金额}}
   crime.victim:
     label: 刑事案件被害
     feed: 公安局
-    keep: 3y
+    retention: 3y
     fields: {person: {type: person}, outcome: {type: enum(outcome), label: 后果}, main_earner: {type: bool, optional: true, label: 是主要劳动力}}
   person.death:
     label: 死亡登记
@@ -369,7 +369,7 @@ events:
   farm.loss:
     label: 产业损失
     feed: 农业农村局
-    keep: 3y
+    retention: 3y
     fields:
       amount: {type: money, label: 损失金额}
       kind: {type: enum(farm_kind), optional: true, label: 种类}
@@ -378,18 +378,18 @@ events:
   farm.epidemic:
     label: 动植物疫情(按村)
     feed: 农业农村局
-    keep: 3y
+    retention: 3y
     scope: area
     fields: {kind: {type: enum(farm_kind), label: 种类}}
   farm.controlled:
     label: 疫情解除(按村)
     feed: 农业农村局
-    keep: 3y
+    retention: 3y
     scope: area
   market.price:
     label: 农产品价格(按乡镇)
     feed: 农业农村局
-    keep: 3y
+    retention: 3y
     scope: area
     fields:
       product: {type: enum(product), label: 农产品}
@@ -397,19 +397,19 @@ events:
   market.unsold:
     label: 农产品滞销(按村)
     feed: 农业农村局
-    keep: 3y
+    retention: 3y
     scope: area
     fields: {product: {type: enum(product), label: 农产品}}
   market.sold:
     label: 滞销已化解(按村)
     feed: 农业农村局
-    keep: 3y
+    retention: 3y
     scope: area
     fields: {product: {type: enum(product), label: 农产品}}
   asset.stopped:
     label: 资产收益停发
     feed: 农业农村局
-    keep: 3y
+    retention: 3y
     fields:
       amount: {type: money, optional: true, min: 0, max: 1000000, label: 每年少得}
       kind: {type: enum(asset), optional: true, label: 哪种收益}
@@ -443,22 +443,22 @@ events:
   aid.paid:
     label: 救助发放
     feed: 民政局
-    keep: 3y
+    retention: 3y
     fields: {amount: {type: money, label: 发放金额}}
   aid.unpaid: # 批了没有发到
     label: 待遇应发未发
     feed: 民政局
-    keep: 3y
+    retention: 3y
     fields: {kind: {type: enum(aid_kind), label: 待遇}, amount: {type: money, optional: true, min: 0, max: 100000, label: 每月金额}}
   insurance.paid:
     label: 保险赔付
     feed: 保险公司
-    keep: 3y
+    retention: 3y
     fields: {amount: {type: money, min: 0, max: 5000000, label: 赔付金额}}
   self.report:
     label: 农户自主申报
     feed: 12317
-    keep: 3y
+    retention: 3y
     fields:
       kind: {type: enum(report_kind), label: 困难类型}
       channel: {type: enum(channel), optional: true, label: 申报渠道}
@@ -466,21 +466,21 @@ events:
   report.accepted:
     label: 申报已受理
     feed: 乡镇
-    keep: 3y
+    retention: 3y
   visit.done:
     label: 入户走访
     feed: 乡镇
-    keep: 3y
+    retention: 3y
     fields: {changed: {type: bool, optional: true, label: 情况有变化}} # false：无变化
   measure.logged:
     label: 帮扶措施落实
     feed: 乡镇
-    keep: 3y
+    retention: 3y
     fields: {kind: {type: enum(measure), label: 措施}, amount: {type: money, optional: true, min: 0, max: 5000000, label: 金额}}
   measure.ended:
     label: 帮扶措施结束
     feed: 乡镇
-    keep: 3y
+    retention: 3y
     fields: {kind: {type: enum(measure), label: 措施}}
 
   # ---- 系统自己的决定：只能由系统产生，规则里照样读

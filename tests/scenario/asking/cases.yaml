@@ -1,7 +1,7 @@
 # 两个人说扛不住才入户
 start: open
 states:
-  asking: {label: 先问, waits: true, voices: true, deadline: {days: 3}}
+  asking: {label: 先问, waits: true, votes: true, deadline: {days: 3}}
   open: {label: 待核实, role: cadre, waits: true, deadline: alert}
   visited: {label: 属实待帮扶, role: cadre, deadline: {days: 10}}
   closed: {label: 已办结, end: true}

@@ -110,7 +110,7 @@ enum sort {
     CARE_ARRANGED,
     CRIPPLED,
     COMPLAINT,
-    SETTLED,
+    RESOLVED,
     WORK_LOST,
     HIRED,
     POST,

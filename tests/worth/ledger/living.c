@@ -238,7 +238,7 @@ void live_support(struct county *c)
         drain(c, SUPPORT, day, back, part * f->children, reported);
         spend(c, SUPPORT, day, part * .5 * f->kin, reported); /* they also stop lending */
         if (reported != SW_DAY_NEVER && back < GEN_END)
-            say(c, SETTLED, f->id, back, "%s", "");
+            say(c, RESOLVED, f->id, back, "%s", "");
     }
     if (f->mu > 3 && happens(c, .01)) {
         double rent = gen_between(d, 300, 3500);

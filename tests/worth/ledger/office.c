@@ -34,7 +34,7 @@ static const struct {
     [CARE_ARRANGED] = {"care.arranged", CIVIL, GEN_PERSON, .1},
     [CRIPPLED] = {"disability.granted", CIVIL, GEN_PERSON, .1},
     [COMPLAINT] = {"complaint", TOWNSHIPS, GEN_HOUSEHOLD, .1},
-    [SETTLED] = {"support.settled", TOWNSHIPS, GEN_HOUSEHOLD, .1},
+    [RESOLVED] = {"support.resolved", TOWNSHIPS, GEN_HOUSEHOLD, .1},
     [WORK_LOST] = {"work.lost", LABOUR, GEN_PERSON, .4},
     [HIRED] = {"work.hired", LABOUR, GEN_PERSON, .35},
     [POST] = {"work.post", LABOUR, GEN_PERSON, .05},

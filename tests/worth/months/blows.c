@@ -57,7 +57,7 @@ static void stop_money(const struct county *c, struct home *h, int month)
         h->stop.yuan = h->sent * gen_between(d, 0.4, 1);
         h->stop.cause = SUPPORT;
         if (reported != SW_DAY_NEVER && gen_chance(d, 0.6))
-            say(c, h, -1, "support.settled", month_day(month) + 30 * months + 31, 0, "%s", "");
+            say(c, h, -1, "support.resolved", month_day(month) + 30 * months + 31, 0, "%s", "");
     } else {
         return;
     }

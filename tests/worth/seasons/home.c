@@ -106,7 +106,7 @@ static void money_stops(struct family *f)
 
         if (gen_chance(f->dice, 0.5)) { /* many would not report their own children */
             reported = news(f, NULL, CIVIL, "complaint", day + length / 4, "'kind':'support'");
-            bare_news(f, NULL, CIVIL, "support.settled", day + length);
+            bare_news(f, NULL, CIVIL, "support.resolved", day + length);
         }
         begin(f, "support", day, reported);
         drain(f, day, length, f->allowance);
