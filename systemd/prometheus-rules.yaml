@@ -80,7 +80,7 @@ groups:
         expr: increase(shouwang_credentials_expired_total[1d]) > 0
         labels: {severity: ticket}
         annotations: {summary: "有部门的密钥或令牌过期了，报不进来；是哪个部门见日志"}
-      - alert: ShouwangSeriousParked
+      - alert: ShouwangSeriousPending
         expr: shouwang_pending_serious_events > 0
         for: 1h
         labels: {severity: ticket}

@@ -126,8 +126,8 @@ static void put_county(struct sw_jw *w, const struct sw_api *api)
     sw_jw_member_int(w, "persons", (int64_t)c.persons);
     sw_jw_member_int(w, "cadres", (int64_t)c.cadres);
     sw_jw_member_int(w, "teams", (int64_t)c.teams);
-    sw_jw_member_int(w, "judged", (int64_t)c.evaluations);
-    sw_jw_member_bool(w, "judging", c.evaluating);
+    sw_jw_member_int(w, "evaluations", (int64_t)c.evaluations);
+    sw_jw_member_bool(w, "evaluating", c.evaluating);
     sw_jw_member_int(w, "rule_errors", (int64_t)c.rule_errors);
     sw_jw_member_int(w, "cases", (int64_t)c.cases);
     sw_jw_member_int(w, "open_cases", (int64_t)c.open_cases);
@@ -135,8 +135,8 @@ static void put_county(struct sw_jw *w, const struct sw_api *api)
     sw_jw_member_int(w, "ownerless", (int64_t)c.ownerless);
     sw_jw_member_int(w, "overdue", (int64_t)c.overdue);
     sw_jw_member_int(w, "paused", (int64_t)c.paused);
-    sw_jw_member_int(w, "parked", (int64_t)c.pending);
-    sw_jw_member_int(w, "parked_red", (int64_t)c.pending_red);
+    sw_jw_member_int(w, "pending", (int64_t)c.pending);
+    sw_jw_member_int(w, "pending_red", (int64_t)c.pending_red);
     sw_jw_member_int(w, "doubtful", (int64_t)c.doubtful);
     sw_jw_member_int(w, "notices", (int64_t)c.notices);
     sw_jw_member_int(w, "storms", (int64_t)c.storms);
@@ -149,7 +149,7 @@ static void put_county(struct sw_jw *w, const struct sw_api *api)
     if (sw_engine_day(e) != SW_DAY_NEVER)
         sw_jw_member(w, "day", sw_str(sw_date_format(sw_engine_day(e), day)));
     sw_jw_member_bool(w, "in_setup", sw_engine_in_setup(e));
-    sw_jw_member_bool(w, "in_history", sw_engine_in_backfill(e));
+    sw_jw_member_bool(w, "in_backfill", sw_engine_in_backfill(e));
     sw_jw_end(w);
 }
 
@@ -192,7 +192,7 @@ static void put_endpoints(struct sw_jw *w, const struct sw_api *api)
     struct sw_named_endpoint endpoints[SW_STATUS_ENDPOINTS];
     size_t n = sw_status_endpoints(api, endpoints);
 
-    sw_jw_map(w, "doors");
+    sw_jw_map(w, "endpoints");
     for (const struct sw_named_endpoint *p = endpoints; p < endpoints + n; p++) {
         sw_jw_map(w, p->name);
         sw_jw_member_int(w, "messages", (int64_t)p->counts.messages);

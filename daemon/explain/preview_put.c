@@ -427,7 +427,7 @@ static void put_messages(struct comparison *c, const struct sw_preview_runs *run
                      waiting[WAIT_QUIET] + waiting[WAIT_GROUP] + waiting[WAIT_BUDGET]);
     sw_jw_member_int(c->w, "questions", waiting[WAIT_MORNING]);
     sw_jw_member_int(c->w, "held", waiting[WAIT_STORM]);
-    sw_jw_member_int(c->w, "hushed", waiting[WAIT_SILENCE]);
+    sw_jw_member_int(c->w, "silenced", waiting[WAIT_SILENCE]);
     sw_jw_end(c->w);
 }
 

@@ -103,7 +103,7 @@ static void send_batch(struct sw_publisher *p, const struct batch *b)
 void sw_publisher_ask(struct sw_publisher *p)
 {
     struct sw_str hello[5] = {SW_STR("SW1"), SW_STR("HELLO"),
-                              sw_str(p->conf.backfill ? "history" : "live")};
+                              sw_str(p->conf.backfill ? "backfill" : "live")};
     size_t n = 3;
     char oldest[24];
 

@@ -186,14 +186,14 @@ static const char *not_for_feeds(void)
     return _("a backfill can be started and ended only at the county's own endpoint");
 }
 
-/* Handles a client's greeting, HELLO [live|history [publisher [oldest]]]: registers the client as a
- * peer and answers with CREDIT. Returns an error text for the client, or NULL.
+/* Handles a client's greeting, HELLO [live|backfill [publisher [oldest]]]: registers the client as
+ * a peer and answers with CREDIT. Returns an error text for the client, or NULL.
  *
  * If the peer has queued events, the answer is queued behind them, or the peer would send them a
  * second time. A HELLO that cannot be served is ignored, and the peer repeats it. */
 static const char *on_hello(struct sw_router *r, struct sw_str feed, const struct zframes *m)
 {
-    bool backfill = sw_str_is(zframes_at(m, AT_MODE), "history");
+    bool backfill = sw_str_is(zframes_at(m, AT_MODE), "backfill");
     struct peer *peer;
 
     if (backfill && feed.n > 0)

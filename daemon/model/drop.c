@@ -1,5 +1,5 @@
-/* drop.c - parses `parked.drop` events (subject `parked/ID`), with which an operator discards one
- * pending event or all pending events about one person. Also parses difference.settle events
+/* drop.c - parses `pending.drop` events (subject `pending/ID`), with which an operator discards one
+ * pending event or all pending events about one person. Also parses difference.resolve events
  * (subject difference/ID), which have the same fields. */
 #include "event_internal.h"
 #include <shouwang/base/i18n.h>
@@ -19,7 +19,7 @@ enum sw_refusal sw_drop_read(struct sw_arena *arena, const struct sw_registry *r
     struct sw_stream st = {.name = in->type, .fields = fields, .n_fields = SW_DROP_FIELDS};
     struct sw_value value[SW_DROP_FIELDS];
     struct sw_str id = {NULL, 0};
-    const char *kind = sw_str_is(in->type, SW_DIFFERENCE_RESOLVE) ? "difference" : "parked";
+    const char *kind = sw_str_is(in->type, SW_DIFFERENCE_RESOLVE) ? "difference" : "pending";
     enum sw_refusal rc;
 
     memcpy(fields, sw_drop_fields, sizeof(fields));

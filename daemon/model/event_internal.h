@@ -23,9 +23,9 @@ extern const struct sw_field sw_batch_fields[SW_BATCH_FIELDS];
  * acts on a case. */
 enum { SW_ACT_FIELDS = 12 };
 extern const struct sw_field sw_act_fields[SW_ACT_FIELDS];
-/* The number of data fields, and their declarations, of two events: "parked.drop", which discards a
- * pending event, and "difference.settle", which accepts a difference between an office's list and
- * the register. */
+/* The number of data fields, and their declarations, of two events: "pending.drop", which discards
+ * a pending event, and "difference.resolve", which accepts a difference between an office's list
+ * and the register. */
 enum { SW_DROP_FIELDS = 2 };
 extern const struct sw_field sw_drop_fields[SW_DROP_FIELDS];
 

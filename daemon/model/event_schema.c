@@ -442,7 +442,7 @@ static void put_feed_names(struct sw_jw *w, const struct sw_schema *s)
 }
 
 static const char *const drop_title =
-    N_("discards a pending event, with a reason; the subject is parked/ID");
+    N_("discards a pending event, with a reason; the subject is pending/ID");
 
 /* Writes the JSON Schema definition of an event type that is built into Shouwang, with its `n` data
  * fields. `subject` is a regular expression for the event's subject; if it is NULL, the subject
@@ -587,7 +587,7 @@ void sw_events_schema(const struct sw_schema *schema, struct sw_buf *out)
     }
     put_own(w, schema, SW_HEARTBEAT, heartbeat_title, NULL, NULL, 0);
     put_own(w, schema, SW_BATCH_CLOSED, batch_title, NULL, sw_batch_fields, SW_BATCH_FIELDS);
-    put_own(w, schema, SW_PENDING_DROP, drop_title, "^parked/[a-p]{12}$", sw_drop_fields,
+    put_own(w, schema, SW_PENDING_DROP, drop_title, "^pending/[a-p]{12}$", sw_drop_fields,
             SW_DROP_FIELDS);
     put_own(w, schema, SW_CASE_ACT, act_title, "^case/[0-9]+$", sw_act_fields, SW_ACT_FIELDS);
     for (size_t e = 0; e < SW_ENTITIES; e++)

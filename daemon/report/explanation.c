@@ -264,7 +264,7 @@ static void print_changes(const struct explanation_page *p, const struct sw_json
     else if (is(when, "to", "false"))
         fprintf(out, _("  by time alone it does not hold any more from %.*s\n"), SW_STR_ARG(day));
     else if (when != NULL)
-        fprintf(out, _("  by time alone it cannot be told any more from %.*s\n"), SW_STR_ARG(day));
+        fprintf(out, _("  by time alone it becomes unknown from %.*s\n"), SW_STR_ARG(day));
     else
         fprintf(out, _("  time alone changes nothing until %.*s\n"),
                 SW_STR_ARG(sw_json_word(p->root, "looked_until")));
@@ -274,8 +274,7 @@ static void print_changes(const struct explanation_page *p, const struct sw_json
                 SW_STR_ARG(day));
     else if (hit != NULL)
         fprintf(out,
-                task ? _("  the task is settled on %.*s\n")
-                     : _("  the warning is lifted on %.*s\n"),
+                task ? _("  the task is closed on %.*s\n") : _("  the warning is lifted on %.*s\n"),
                 SW_STR_ARG(day));
 }
 
@@ -285,7 +284,7 @@ static const char *verdict_word(const struct sw_json *rule)
         const char *truth, *word;
     } of[] = {{"true", N_("holds")},
               {"false", N_("does not hold")},
-              {"unknown", N_("cannot be told")},
+              {"unknown", N_("cannot be determined")},
               {"error", N_("went wrong")}};
 
     if (!sw_json_is_true(rule, "in_force"))
@@ -472,7 +471,7 @@ static void print_rest(const struct explanation_page *p, FILE *out)
 
 static void print_sections(const struct explanation_page *p, FILE *out)
 {
-    static const char *const titles[SECTIONS] = {N_("holds"), N_("cannot be told"),
+    static const char *const titles[SECTIONS] = {N_("holds"), N_("cannot be determined"),
                                                  N_("nearly holds"), N_("the rest")};
 
     for (enum section s = HOLDS; s < SECTIONS; s++) {

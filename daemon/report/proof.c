@@ -155,8 +155,8 @@ static void on_message(void *ctx, const struct sw_queue_row *r)
     sw_jw_member(w, "to", sw_str(to));
     sw_jw_member(w, "body", m->body);
     sw_jw_member_int(w, "created_us", m->created);
-    sw_jw_member(w, "fate", r->status);
-    sw_jw_member_int(w, "fate_at_us", r->status_at);
+    sw_jw_member(w, "status", r->status);
+    sw_jw_member_int(w, "status_at_us", r->status_at);
     sw_jw_end(w);
 }
 
@@ -291,7 +291,7 @@ enum sw_code sw_proof_make(struct sw_query *q, int64_t number, struct sw_jw *w, 
     if (rc != SW_OK)
         return rc;
     sw_jw_member(w, "format", SW_STR(PROOF_FORMAT));
-    sw_jw_member(w, "program", sw_str(sw_version));
+    sw_jw_member(w, "version", sw_str(sw_version));
     sw_jw_member_int(w, "printed_us", now);
     sw_jw_member_int(w, "utc_offset_s", sw_local_utc_offset(now));
     rc = sw_query_recorded_case(q, number, on_case, &m, err);

@@ -265,7 +265,7 @@ enum sw_code sw_proof_check(struct sw_proof_check *check, struct sw_str text,
         return sw_fail(err, SW_EINVALID,
                        _("this is not a proof, or it was made by a newer version"));
     check->proof = proof;
-    check->is_page_skipped = page.n > 0 && !sw_str_is(sw_json_text(proof, "program"), sw_version);
+    check->is_page_skipped = page.n > 0 && !sw_str_is(sw_json_text(proof, "version"), sw_version);
     check_steps(check, proof, row);
     check_row(check, proof, row);
     check_rules(check, proof);

@@ -241,7 +241,7 @@ static void put_head(struct sw_buf *out, const struct sw_json *proof, int32_t of
     put_when(out, sw_json_int(c, "opened_us"), offset);
     sw_buf_cstr(out, "\n打印：");
     put_when(out, sw_json_int(proof, "printed_us"), offset);
-    sw_buf_printf(out, "  守望 %.*s\n", SW_STR_ARG(sw_json_word(proof, "program")));
+    sw_buf_printf(out, "  守望 %.*s\n", SW_STR_ARG(sw_json_word(proof, "version")));
 }
 
 static void put_steps(struct sw_buf *out, const struct sw_json *proof, int32_t offset)
@@ -268,9 +268,9 @@ static void put_messages(struct sw_buf *out, const struct sw_json *proof, int32_
         put_when(out, sw_json_int(m, "created_us"), offset);
         sw_buf_printf(out, "  %.*s %.*s", SW_STR_ARG(sw_json_word(m, "gateway")),
                       SW_STR_ARG(sw_json_word(m, "to")));
-        if (sw_json_word(m, "fate").n > 0) {
-            sw_buf_printf(out, "  %.*s ", SW_STR_ARG(label_of(sw_json_word(m, "fate"))));
-            put_when(out, sw_json_int(m, "fate_at_us"), offset);
+        if (sw_json_word(m, "status").n > 0) {
+            sw_buf_printf(out, "  %.*s ", SW_STR_ARG(label_of(sw_json_word(m, "status"))));
+            put_when(out, sw_json_int(m, "status_at_us"), offset);
         }
         sw_buf_printf(out, "\n     %.*s\n", SW_STR_ARG(sw_json_word(m, "body")));
     }

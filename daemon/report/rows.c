@@ -63,9 +63,9 @@ void sw_case_put_members(struct sw_jw *w, const struct sw_case_row *r, bool for_
     COLUMN("attempts", sw_cell_int(m->out.attempts), "次数", "TRIES", SW_FORMAT_NUMBER)            \
     COLUMN("created_us", sw_cell_int(r->created), "生成时间", "MADE", SW_FORMAT_CLOCK)             \
     COLUMN("expires_us", sw_cell_int(r->expires), NULL)                                            \
-    COLUMN("fate", sw_cell_text(m->status), NULL)                                                  \
+    COLUMN("status", sw_cell_text(m->status), NULL)                                                \
     COLUMN("detail", sw_cell_text(m->detail), "说明", "DETAIL")                                    \
-    COLUMN("fate_at_us", sw_cell_int(m->status_at), NULL)
+    COLUMN("status_at_us", sw_cell_int(m->status_at), NULL)
 
 void sw_mask_phone(struct sw_str to, char out[16])
 {
@@ -88,7 +88,7 @@ static void format_phone(const struct sw_json *row, struct sw_buf *out)
 /* Appends the latest delivery status or, if there is none yet, the state in the outbox. */
 static void format_status(const struct sw_json *row, struct sw_buf *out)
 {
-    struct sw_str status = sw_json_text(row, "fate");
+    struct sw_str status = sw_json_text(row, "status");
     bool is_sending = sw_str_is(sw_json_text(row, "state"), "sending");
 
     sw_buf_cstr(out, sw_label(status.n > 0 ? status

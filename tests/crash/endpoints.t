@@ -52,7 +52,7 @@ begin() {
 }
 has_come() { [ "$(db 'select pos from part' 2>/dev/null)" -ge "$1" ] 2>/dev/null; }
 
-for via in ${DOORS:-router secure sub http}; do
+for via in ${ENDPOINTS:-router secure sub http}; do
     rm -rf "$work"/data/* "$spool"
     bills "$via" "$events" | fill_spool
     start_daemon

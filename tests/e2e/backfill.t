@@ -13,7 +13,7 @@ start_daemon
 ok $? "the daemon runs"
 shouwang event import --backfill --as-of 2025-12-01 "$work/county"
 ok $? "a registry as of a day gone by"
-is "$(status_of .county.in_history)" true "a history has begun"
+is "$(status_of .county.in_backfill)" true "a history has begun"
 
 recently=$(county_date -d '-20 days' +%FT10:00:00+08:00)
 {
@@ -42,7 +42,7 @@ shouwang event end-backfill
 ok $? "the history ends"
 wait "$live_pid"
 ok $? "the live event goes in"
-is "$(status_of .county.in_history)" false "the county is live"
+is "$(status_of .county.in_backfill)" false "the county is live"
 is "$(items case list --all | jq -r 'select(.household == "H100422") | .state')" open \
     "what is still so is an open case"
 is "$(items case list --all | jq -r 'select(.household == "H100421") | .state' | sort | xargs)" \

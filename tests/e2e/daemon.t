@@ -119,7 +119,7 @@ like "$(curl -s "http://127.0.0.1:$http_port/metrics")" "shouwang_pending_seriou
 printf 'id,household,name\nP9,H100422,王五\n' >"$work/more.csv"
 cp "$work/more.csv" "$work/persons-more.csv"
 shouwang event import "$work/persons-more.csv"
-is "$(status_of .county.parked) $(items event pending | wc -l)" "0 0" "until the person comes"
+is "$(status_of .county.pending) $(items event pending | wc -l)" "0 0" "until the person comes"
 is "$(items case list | jq -r 'select(.household == "H100422") | .level')" red "and it takes effect"
 
 # ---- rules ---------------------------------------------------------------------------------------

@@ -156,5 +156,5 @@ sed 's,^rules:.*,rules: ../rules,' "$SHOUWANG_CONFIG" >"$work/empty/shouwang.yam
 SHOUWANG_CONFIG=$work/empty/shouwang.yaml
 start_daemon
 own <"$work/tap"
-is "$? $(status_of '.county | "\(.households) \(.parked)"')" "0 2 0" "an empty county takes all of it"
+is "$? $(status_of '.county | "\(.households) \(.pending)"')" "0 2 0" "an empty county takes all of it"
 done_testing

@@ -44,8 +44,8 @@ exec 3>"$work/pipe"
 key stranger >/dev/null
 is "$("$build/tests/e2e/rogue" hear "$pub" "$work/stranger.key" "$(key yibao)")" "kept out" "only the county may listen"
 like "$(send yibao --spool "$spool")" "another publisher is using" "one publisher to a spool"
-was=$(status_of .doors.sub.events)
-is_heard() { bills "d$RANDOM" 1 >&3 && [ "$(status_of .doors.sub.events)" -gt "$was" ]; }
+was=$(status_of .endpoints.sub.events)
+is_heard() { bills "d$RANDOM" 1 >&3 && [ "$(status_of .endpoints.sub.events)" -gt "$was" ]; }
 wait_for is_heard
 ok $? "and does, with CURVE"
 bills foreign 1 | sed s,/yibao,/other, >&3

@@ -19,7 +19,7 @@ bill='{"kind":"inpatient","self_paid":90000}'
     event a3 accident.report person-name/孙七妹 '{"outcome":"death"}' ',"personarea":"石桥村"'
 } | shouwang event publish -
 ok $? "three events about people who do not fit are taken"
-is "$(status_of .county.parked) $(status_of .county.doubtful)" "3 2" "they wait"
+is "$(status_of .county.pending) $(status_of .county.doubtful)" "3 2" "they wait"
 like "$(shouwang status)" "2 of them are about somebody to be decided on" "status says so"
 list=$(items match list --all)
 is "$(echo "$list" | jq -r '[.kind, .number, .name, (.candidates | map(.person) | join(","))] | join(" ")')" \
@@ -44,7 +44,7 @@ like "$out" "P2: 欧阳修远 1980 大溪镇石桥村, household H100422" "and s
 is "$(items case list | jq -r .household)" H100422 "the bill takes effect"
 like "$(shouwang case show 100 2>&1)" 专干刘 "the case says who decided"
 event a4 medical.bill person-idno/440524188001010014 "$bill" | shouwang event publish -
-is "$(status_of .county.parked)" 2 "the number is theirs from now on"
+is "$(status_of .county.pending)" 2 "the number is theirs from now on"
 
 shouwang match decline "$(id_of '章三丰')" 2>/dev/null
 is $? 2 "declining needs a reason"
@@ -61,11 +61,11 @@ is $? 2 "dropping needs a reason"
 handle=$(items event pending | jq -r 'select(.id == "a3") | .handle')
 shouwang event drop-pending "$handle" "$(id_of '章三丰')" --reason 不是我县的人 --by 专干刘 2>/dev/null
 ok $? "one event and all of a person are dropped"
-is "$(status_of .county.parked) $(shouwang match list --all | grep -c 章)" "0 0" "nothing waits"
+is "$(status_of .county.pending) $(shouwang match list --all | grep -c 章)" "0 0" "nothing waits"
 out=$(shouwang event drop-pending "$handle" --reason 再来一次 2>&1)
 is $? 1 "what waits no longer cannot be dropped"
 like "$out" "no such event waits" "which is reported"
-is "$(db "select count(*) from event where body like '%parked.drop%' and body like '%专干刘%'")" 2 "the log has who dropped"
+is "$(db "select count(*) from event where body like '%pending.drop%' and body like '%专干刘%'")" 2 "the log has who dropped"
 {
     event b1 medical.bill household/H100999 "${bill/{/{\"person\":\"P98\",}"
     event b2 medical.bill household/H100999 "${bill/{/{\"person\":\"P98\",}"
@@ -74,7 +74,7 @@ is "$(db "select count(*) from event where body like '%parked.drop%' and body li
 is "$(items event pending | jq -r 'select(.withdrawn) | .id')" b1 "what is taken back while it waits is marked"
 is "$(shouwang event pending | grep -c withdrawn)" 1 "and people see it"
 shouwang event drop-pending $(items event pending | jq -r .handle) --reason 测试 --by 专干刘 2>/dev/null
-is "$(status_of .county.parked)" 0 "it can be dropped like the others"
+is "$(status_of .county.pending)" 0 "it can be dropped like the others"
 is "$(control -o /dev/null -w '%{http_code}' "http://localhost/api/v1/match/person?person=P77")" 404 "nobody"
 
 # ---- no name is stored in clear ------------------------------------------------------------------
@@ -87,8 +87,8 @@ stop_daemon
 is "$(none_in "$work"/data/shouwang*)" 0 "nor in the snapshot"
 rm -f "$work"/data/*.snapshot
 start_daemon
-is "$(status_of '.county | del(.judged)')" "$(echo "$state" | jq 'del(.judged)')" "the log alone gives the same county"
+is "$(status_of '.county | del(.evaluations)')" "$(echo "$state" | jq 'del(.evaluations)')" "the log alone gives the same county"
 event a5 medical.bill person-idno/440524188001010014 "$bill" | shouwang event publish -
-is "$(status_of .county.parked)" 0 "and the same decisions"
+is "$(status_of .county.pending)" 0 "and the same decisions"
 stop_daemon
 done_testing

@@ -80,7 +80,7 @@ send() { # sends sent.csv as the inbox would, and prints the refusals
     curl -s --unix-socket "$work/data/control.inbox" http://localhost/api/v1/upload/send -d "$(jq -Rsc \
         '{key: "k", name: "a.csv", folder: "医保局", confirm: true, size: utf8bytelength, data: @base64}' "$work/sent.csv")" | jq -c .refusals
 }
-becomes '[{"line":4}]' "and does not tell reasons, which quote cells" send
+becomes '[{"line":4}]' "and gives no reasons, which quote cells" send
 
 # The daemon does not rely on the choice of layout: this one of the bank's makes medical bills.
 sed 's/^feed: .*/feed: 银行/' "$work/rules/feeds/医保局.yaml" >"$work/rules/feeds/冒充.yaml"

@@ -12,7 +12,7 @@ shouwang event import "$work/county"
 sink_mode sms hang
 sink_mode team hang
 event h1 disaster.hail area/610999000000 '{"severity":5}' | shouwang event publish -
-is_sent() { [ "$(status_of .county.judging)" = false ] && [ "$(db "select count(*) from message")" -gt 0 ]; }
+is_sent() { [ "$(status_of .county.evaluating)" = false ] && [ "$(db "select count(*) from message")" -gt 0 ]; }
 wait_for is_sent
 ok $? "messages are on their way to gateways that hang"
 cat >"$work/rules/new.yaml" <<END
@@ -27,7 +27,7 @@ rules:
     message: "{{hh.members_n}}口人"
 END
 shouwang rules reload --release --by 李主任 --reason 演练 >/dev/null 2>&1
-is_held() { [ "$(status_of '.county | .storms == 1 and (.judging | not)')" = true ]; }
+is_held() { [ "$(status_of '.county | .storms == 1 and (.evaluating | not)')" = true ]; }
 wait_for is_held
 ok $? "a rule that means everybody is held as a storm"
 echo "# $(status_of .county.notices) notices wait"

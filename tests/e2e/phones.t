@@ -40,7 +40,7 @@ ok $? "nor does the second"
 is "$(items cadre unreachable | jq -r '.cadre + " " + .name + " " + .phone + " " + (.failures | tostring) + " " + (.cases | tostring)')" \
     "C1 王干部 138****8001 2 [100,101]" "the number is listed with its cases"
 like "$(items cadre unreachable | jq -r .since)" "$(county_date +%Y)-" "since when"
-is "$(items cadre unreachable | jq -r '.word | length > 0')" true "and the operator's word"
+is "$(items cadre unreachable | jq -r '.detail | length > 0')" true "and the operator's word"
 like "$(shouwang cadre unreachable)" "138****8001" "for people, too"
 like "$(LANGUAGE=zh_CN shouwang cadre unreachable)" "失败次数" "in Chinese by LANGUAGE"
 is "$(control -o /dev/null -w '%{http_code}' http://localhost/api/v1/cadre/unreachable)" 200 "and over HTTP"

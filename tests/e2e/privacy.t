@@ -166,12 +166,12 @@ ok $(($(echo "$pending" | grep -c .) == 0)) "events wait for people who are not 
 stop_daemon
 is "$(none_in "$work"/data/shouwang*)" 0 "nothing in the snapshot"
 start_daemon
-is "$(status_of '.county | del(.judged)')" "$(echo "$state" | jq 'del(.judged)')" "it gives the same county"
+is "$(status_of '.county | del(.evaluations)')" "$(echo "$state" | jq 'del(.evaluations)')" "it gives the same county"
 is "$(items event pending)" "$pending" "and the same events wait"
 stop_daemon
 rm -f "$work"/data/*.snapshot "$work"/data/*.snap*
 start_daemon
-is "$(status_of '.county | del(.judged)')" "$(echo "$state" | jq 'del(.judged)')" "the log alone gives the same county"
+is "$(status_of '.county | del(.evaluations)')" "$(echo "$state" | jq 'del(.evaluations)')" "the log alone gives the same county"
 event last work.lost "person-idno/$idno" '{"reason":"cut"}' | shouwang event publish - >"$work/again.txt" 2>&1
 like "$(cat "$work/again.txt")" "0 stored, 1 known already" "and knows the repeat"
 stop_daemon

@@ -139,7 +139,7 @@ like "$(shouwang why 100)" "== 个案 100" "why, of a case"
 out=$(shouwang why H100422)
 like "$out" "没有个案" "why nothing was sent"
 like "$out" "没有在办个案" "and where it stands"
-is "$(shouwang why H100421 --format json | jq -r '.cases[0].steps[0].kind + " " + .standing.id + " \(.refused | length)"')" \
+is "$(shouwang why H100421 --format json | jq -r '.cases[0].steps[0].kind + " " + .current.id + " \(.refused | length)"')" \
     "raised H100421 1" "for programs"
 shouwang why H999 >/dev/null
 ok $? "a household nobody knows has no case"

@@ -63,7 +63,7 @@ is "$(shouwang case list --all --name 李 --format csv | tail -1 | tr -d '\r' | 
 like "$(shouwang case list --cause 因并 2>&1)" "no rule and no kind of cause is called 因并" "a slip"
 like "$(shouwang report stats --group-by town --format csv)" "610999101,大溪镇," "a town by its name"
 like "$(shouwang report stats --group-by village --format csv)" '="610999101201",' "a village's code stays text in a spreadsheet"
-like "$(shouwang report stats --worth --group-by town)" "too few to tell" "two visits prove nothing"
+like "$(shouwang report stats --worth --group-by town)" "too few to say" "two visits prove nothing"
 like "$(shouwang report stats --worth)" "It takes 16 more such families" "nor do they rate the informants"
 is "$(shouwang case sample "$month" --format csv 2>/dev/null | tail -1 | cut -d, -f1-5)" \
     "telephone,大溪镇石桥村,李四,H100422,$second" "whom the county office rings up"

@@ -33,9 +33,9 @@ ok $? "the allowance comes back"
 for i in $(seq 500); do
     event "b$i" medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":100}'
 done >"$work/bills"
-read -r before commits <<<"$(status_of '"\(.county.judged) \(.store.commits)"')"
+read -r before commits <<<"$(status_of '"\(.county.evaluations) \(.store.commits)"')"
 shouwang event publish "$work/bills" >/dev/null 2>&1
-evaluations=$(($(status_of .county.judged) - before))
+evaluations=$(($(status_of .county.evaluations) - before))
 commits=$(($(status_of .store.commits) - commits))
 echo "# $evaluations evaluations in $commits commits"
 # A short history is evaluated after each bill, and a long one at most three times in each commit.

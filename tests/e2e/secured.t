@@ -110,7 +110,7 @@ before=$(peak)
 cut='endpoint_cut_total{endpoint="secure"}'
 is "$("$build/tests/e2e/rogue" endless "$secure" "$work/clinic.key" "$server_key")" cut "a message without end"
 rogue deaf "$secure" "$work/clinic.key" "$server_key"
-dropped() { [ "$(status_of .doors.secure.unreachable)" -gt 0 ] || metric_is "$cut" -gt 1; }
+dropped() { [ "$(status_of .endpoints.secure.unreachable)" -gt 0 ] || metric_is "$cut" -gt 1; }
 wait_for dropped
 ok $? "answers that nobody reads are not kept"
 kill $!

@@ -30,7 +30,7 @@ is "$(state_of 100) $(db 'select count(*) from message')" "asking 0" "a large bi
 clock_at "2026-11-23 08:01"
 wait_for has_text $informant 扛
 like "$(inbox $informant)" "石桥村张三近来遇到难处" "in the morning the informant is asked about the family, without the cause"
-becomes 1 "and is told once who is writing" eval 'inbox $informant | grep -c 这是县里的防返贫监测短信'
+becomes 1 "and learns once who is writing" eval 'inbox $informant | grep -c 这是县里的防返贫监测短信'
 is "$(db "select count(*) from message where kind = 'alert'")" 0 "the cadre is not sent there yet"
 
 reply $informant 扛不住

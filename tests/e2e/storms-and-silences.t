@@ -57,7 +57,7 @@ for line in 20000 2000 20000; do
     write_line $line
     shouwang rules reload --end-cases "$(ending_code)" --by 李主任 --reason 改正 >/dev/null
 done
-is_calm() { [ "$(status_of .county.judging)" = false ] && [ "$(status_of .county.open_cases)" = 0 ]; }
+is_calm() { [ "$(status_of .county.evaluating)" = false ] && [ "$(status_of .county.open_cases)" = 0 ]; }
 wait_for is_calm
 is "$(status_of .county.open_cases)" 0 "a typo that was put right at once leaves no case"
 is "$(status_of .county.storms)" 0 "and no storm"

@@ -32,7 +32,7 @@ back() { rm -rf "$work/data" && cp -r "$work/$1" "$work/data"; }
 ask() { sql read "$work/$1/shouwang.db" "$2"; } # ask NAME SQL: queries saved data
 evaluated() { [ "$(db "select program like '% 9.%' and program_since is null and not rules_changed from county")" = 1 ]; }
 passed() { # checks that the engine has caught up with today
-    [ "$(status_of .county.judging) $(db "select today = julianday('$today') - 2440587.5 and not outage from county")" = "false 1" ]
+    [ "$(status_of .county.evaluating) $(db "select today = julianday('$today') - 2440587.5 and not outage from county")" = "false 1" ]
 }
 same="number, household, area, state, outcome, owner, opened"
 statuses="select id, state, fate from message order by id"

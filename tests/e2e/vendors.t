@@ -52,7 +52,7 @@ start_daemon && shouwang event import "$work/county"
 ok $? "a county"
 [ $failed = 0 ] || exit 1 # everything below would only time out
 
-statuses() { items message list --case "$case" | jq -rs 'map(select(.kind == "alert")) | sort_by(.to) | map(.fate) | join(" ")'; }
+statuses() { items message list --case "$case" | jq -rs 'map(select(.kind == "alert")) | sort_by(.to) | map(.status) | join(" ")'; }
 state() { db "select state from cases where number = $case"; }
 waiting() { items message list --waiting; }
 n=0

@@ -77,7 +77,7 @@ shouwang rules reload --release --by 李主任 --reason "按新标准" >"$work/o
 is "$? $(status_of '.rules.held')" "0 " "somebody's word releases them"
 like "$(cat "$work/out")" "households newly on a level 40, cases opened 40" "what comes of it is reported"
 is "$(history '"\(.number) \(.by) \(.preview.cases)"' | head -2 | tr '\n' ' ')" "7 李主任 40 6 甲 0 " "and kept, in order"
-all_evaluated() { [ "$(status_of '"\(.county.open_cases) \(.county.judging)"')" = "40 false" ]; }
+all_evaluated() { [ "$(status_of '"\(.county.open_cases) \(.county.evaluating)"')" = "40 false" ]; }
 wait_for all_evaluated
 ok $? "it comes out as previewed"
 like "$(shouwang status)" "activation 7, by 李主任: 按新标准" "status names them"
@@ -110,7 +110,7 @@ echo "随手记" >"$work/rules/notes.txt"
 shouwang rules preview 6 --limit 1000 --format json >"$work/preview.json"
 back >"$work/out" 2>&1
 is $? 0 "the rules before the present ones come back"
-settled() { [ "$(status_of .county.judging)" = false ]; }
+settled() { [ "$(status_of .county.evaluating)" = false ]; }
 wait_for settled
 db "select substr(id, 11) || ' ' || coalesce(level, 'none') from (select 0 as entry, id, level from subject
     union all select entry, id, level from subject_journal) where id like 'household/%' order by entry" >"$work/subjects"

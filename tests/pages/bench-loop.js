@@ -52,7 +52,7 @@ async function measure(name, work, limit = Infinity) {
   const start = performance.now();
   await work();
   const seconds = (performance.now() - start) / 1000;
-  if (!(await status()).county.in_history) await sendBill();
+  if (!(await status()).county.in_backfill) await sendBill();
   await until(() => children().length === 0);
   clearInterval(sampler);
   const slowest = await takeSlowest(), [peak, after] = ['VmHWM', 'VmRSS'].map(field => megabytes(proc('status'), field));

@@ -75,7 +75,7 @@ await test('clerk, print a case: the proof only on request', async () => {
   await page.emulateMedia({ media: null });
 });
 
-await test('work lists: tasks are listed as stored, and of two who finish one, the second is told', async () => {
+await test('work lists: tasks are listed as stored, and of two who finish one, the second is notified', async () => {
   const stored = () => Number(county.sql('select count(*) from task where closed is null and not unseen'));
   const before = stored();
   assert.equal((await ask('county', 'workbench/tasks')).json.total, before);

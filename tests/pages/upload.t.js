@@ -86,7 +86,7 @@ await test('clerk: see refused rows', async () => {
   await sees(entry(3, other), '十一月.csv');
 });
 
-await test('clerk: mend and resend them, beside a second clerk', async () => {
+await test('clerk: fix and resend them, beside a second clerk', async () => {
   for (const on of [page, other]) await tap(entry(3, on), '改这一行');
   await entry(3).getByLabel('个人负担').fill('还是很多');
   await tap(entry(3), '改好了，导入这一行');
@@ -181,7 +181,7 @@ await test('a large upload survives a lost connection, a closed page and a resta
   await page.unroute('**/upload/send');
 });
 
-await test('two clerks at one file: the second is told what the first did', async () => {
+await test('two clerks at one file: the second sees what the first did', async () => {
   const path = file('十二月.csv', TITLES, `${LUO},门诊,2026-12-01,55,D1,`);
   await sees(await choose(path), '还没有存入');
   await other.goto('/workbench#upload');

@@ -93,7 +93,7 @@ offer H20003
 becomes true "a full disk is reported" status_of .store.full
 query "DROP TRIGGER full_disk ON message"
 wait "$sender" && wait_for is_alerted H20003
-ok $? "and the batch is committed once there is room"
+ok $? "and the batch is committed once there is space"
 
 lock=$(backends lock)
 kill -STOP "$lock"

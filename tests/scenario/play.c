@@ -396,8 +396,8 @@ static void do_drop(struct play *p, struct sw_str *word, size_t n)
 
     if (m == NULL)
         bail(p, "nobody like this is in the list");
-    snprintf(subject, sizeof(subject), "parked/%.*s", SW_STR_ARG(sw_json_text(m, "id")));
-    send_event(p, "parked.drop", subject, word + 2, n - 2);
+    snprintf(subject, sizeof(subject), "pending/%.*s", SW_STR_ARG(sw_json_text(m, "id")));
+    send_event(p, "pending.drop", subject, word + 2, n - 2);
     sw_arena_free(&arena);
 }
 

@@ -757,7 +757,7 @@ static void check_identities(const struct view *v)
             violated(v->checker, "no pseudonym reaches a gateway", "%s %s", m->to, m->body);
         if (strcmp(m->kind, "question") == 0 &&
             (strstr(m->body, "病") != NULL || strstr(m->body, "残") != NULL))
-            violated(v->checker, "a question tells of no illness or disability", "%s", m->body);
+            violated(v->checker, "a question names no illness or disability", "%s", m->body);
     }
 }
 

@@ -340,7 +340,7 @@ static void test_anything(struct tap_random *r)
         }
     }
     is_int_named(left, 0, "no number is left in any text");
-    is_int_named(changed, 0, "veiling again changes nothing");
+    is_int_named(changed, 0, "pseudonymising again changes nothing");
 }
 
 static void test_disability_cards(void)

@@ -361,7 +361,7 @@ static void test_noise(const struct county *c)
 
     ok(changed * 1000 > lines * 5 && changed * 1000 < lines * 16);
     ok(figure(c, "history", NULL, "reversals_before_the_original") > 0);
-    ok(figure(c, "history", NULL, "told_anew_after_reversal") > 0);
+    ok(figure(c, "history", NULL, "resent_after_reversal") > 0);
     ok(figure(c, "history", NULL, "repeats") * 1000 > lines * 3);
     ok(figure(c, "history", NULL, "faulty") * 1000 >= lines * 29 / 10);
     ok(median >= 1 && median <= 8);

@@ -79,7 +79,7 @@ static bool on_heard(void *ctx, enum sw_input_kind kind, struct sw_str body)
     (void)ctx;
     if (times_full > 0 && times_full--)
         return false;
-    sw_buf_printf(&reported, "%s%.*s ", kind == SW_IN_REPLY ? "reply" : "fate", SW_STR_ARG(body));
+    sw_buf_printf(&reported, "%s%.*s ", kind == SW_IN_REPLY ? "reply" : "report", SW_STR_ARG(body));
     is_done = --awaited == 0;
     return true;
 }
@@ -208,7 +208,7 @@ static void test_polls(void)
     send_times(&good, 1);
     expect(1, "accepted", "one to ask about");
     use("each");
-    expect(1, "fate{\"message\":\"1-0\",\"state\":\"delivered\",\"detail\":\"\"}",
+    expect(1, "report{\"message\":\"1-0\",\"state\":\"delivered\",\"detail\":\"\"}",
            "also after a reload");
     times_full = 13; /* longer than the pause between polls */
     use("all");

@@ -348,7 +348,7 @@ static void test_mistakes(void)
         struct sw_ruleset *rs = build(mistakes[i].tests, strlen(mistakes[i].tests), &text);
 
         if (!ok_named(rs == NULL && contains(&text, mistakes[i].message), mistakes[i].message))
-            note("%s\n%s", mistakes[i].tests, text.n == 0 ? "nothing is told" : text.p);
+            note("%s\n%s", mistakes[i].tests, text.n == 0 ? "nothing is reported" : text.p);
         sw_ruleset_free(rs);
         sw_buf_free(&text);
     }
@@ -476,7 +476,7 @@ static void is_refused(const char *text, const char *message)
 
     sw_diag_format(&diag, &found);
     if (!ok_named(f == NULL && contains(&found, message), message))
-        note("%s", found.n == 0 ? "nothing is told" : found.p);
+        note("%s", found.n == 0 ? "nothing is reported" : found.p);
     sw_test_file_free(f);
     sw_diag_free(&diag);
     sw_buf_free(&found);

@@ -295,7 +295,7 @@ static void show(const struct run *r, uint32_t h)
                st->level, st->low_since == SW_DAY_NEVER ? -1 : st->low_since - r->first,
                st->rollback_level, st->removal);
         for (size_t i = 0; i < st->n_hits; i++)
-            printf("#     %.*s state %d score %g since %d gone %d told %d\n",
+            printf("#     %.*s state %d score %g since %d ended %d noted %d\n",
                    SW_STR_ARG(e->rules->rule[st->hits[i].rule].name), st->hits[i].state,
                    st->hits[i].score, st->hits[i].since - r->first, st->hits[i].ended - r->first,
                    st->hits[i].noted - r->first);

@@ -14,7 +14,7 @@
 static enum sw_status drop_pending(struct sw_call *call)
 {
     for (const struct sw_json *id = sw_arg_values(call, "ids"); id != NULL; id = id->next) {
-        struct sw_str subject = sw_arena_printf(&call->arena, "parked/%s", id->text.p);
+        struct sw_str subject = sw_arena_printf(&call->arena, "pending/%s", id->text.p);
         const struct sw_json *first = sw_arg_values(call, "ids");
 
         while (!sw_str_eq(first->text, id->text))
@@ -238,7 +238,7 @@ const struct sw_operation sw_event_operations[] = {
         .example = "",
         .place = SW_RUNS_ON_ENGINE,
         .permission = SW_PERMISSION_RESOLVE,
-        .audit = "list/parked",
+        .audit = "list/pending",
         .handler = sw_call_county_list,
         .list = &sw_list_pending,
         .old_names = "parked list",
@@ -251,7 +251,7 @@ const struct sw_operation sw_event_operations[] = {
                          N_("an id in `event pending` (\"handle\" in JSON), or one in `match list` "
                             "for all events about "
                             "that person"),
-                         .kind = "parked", .is_required = true, .is_positional = true,
+                         .kind = "pending", .is_required = true, .is_positional = true,
                          .is_repeated = true},
                         SW_ARG_BY(false), SW_ARG_REASON(true)),
         .example = "kfhcbdnemoap --reason 重复报送",

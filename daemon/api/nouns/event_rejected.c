@@ -115,7 +115,7 @@ static struct sw_str id_of(struct sw_arena *arena, const struct sw_json *event)
     COLUMN("number", sw_cell_int(r->id), "序号", "NUMBER", SW_FORMAT_NUMBER)                       \
     COLUMN("at_us", sw_cell_int(r->at), "时间", "TIME", SW_FORMAT_CLOCK)                           \
     COLUMN("feed", sw_cell_text(r->feed), "部门", "FEED")                                          \
-    COLUMN("door", sw_cell_text(r->endpoint), NULL)                                                \
+    COLUMN("endpoint", sw_cell_text(r->endpoint), NULL)                                            \
     COLUMN("endpoint_label", sw_cell_text(endpoint_label(r->endpoint)), "入口", "ENDPOINT")        \
     COLUMN("type", sw_cell_text(sw_json_text(event, "type")), NULL)                                \
     COLUMN("type_label", sw_cell_text(type_label(call, event)), "事件", "EVENT")                   \

@@ -95,7 +95,7 @@ static void put_visits_each(struct sw_buf *out, const uint64_t n[SW_STATS], bool
     double visited = (double)n[SW_STAT_VERIFIED];
 
     if (n[SW_STAT_VERIFIED] < SW_SHARE_LEAST)
-        sw_buf_cstr(out, csv ? ",," : _("too few to tell"));
+        sw_buf_cstr(out, csv ? ",," : _("too few to say"));
     else if (n[SW_STAT_TRUE] == 0)
         sw_buf_printf(out, csv ? ",%.1f," : _("more than %.0f"), 1 / s.high);
     else
@@ -154,7 +154,7 @@ static void print_accuracy(FILE *out, const char *title, uint64_t right, uint64_
     struct sw_share_span s = sw_share_span(right, n);
 
     if (n < SW_SCORECARD_LEAST)
-        fprintf(out, _("  %s: too few to tell (%llu answers)\n"), title, (unsigned long long)n);
+        fprintf(out, _("  %s: too few to say (%llu answers)\n"), title, (unsigned long long)n);
     else
         fprintf(out, _("  %s: %.0f %% (%.0f–%.0f %%, %llu answers)\n"), title,
                 100 * (double)right / (double)n, 100 * s.low, 100 * s.high, (unsigned long long)n);
@@ -170,7 +170,7 @@ static void print_worth(struct stats_output *o, const uint64_t all[SW_STATS])
     sw_text_table_print(o->table, out);
     if (all[SW_STAT_ASKED] == 0)
         return;
-    fprintf(out, _("\nHow well people judge, where somebody went whatever they had said:\n"));
+    fprintf(out, _("\nAccuracy of the votes, in cases that were visited regardless of them:\n"));
     print_accuracy(out, _("of a household in need they say so"), all[SW_STAT_NEEDY_SEEN],
                    all[SW_STAT_NEEDY]);
     print_accuracy(out, _("of one that copes they say so"), all[SW_STAT_COPING_SEEN],

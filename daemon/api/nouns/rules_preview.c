@@ -125,8 +125,8 @@ static void print_messages(FILE *out, const struct sw_json *root)
     if (sw_json_int(m, "questions") > 0)
         fprintf(out, _("  %.*s questions more, in the mornings, several households in one text\n"),
                 SW_STR_ARG(sw_json_word(m, "questions")));
-    if (sw_json_int(m, "hushed") > 0)
-        fprintf(out, _("  %.*s more are silenced\n"), SW_STR_ARG(sw_json_word(m, "hushed")));
+    if (sw_json_int(m, "silenced") > 0)
+        fprintf(out, _("  %.*s more are silenced\n"), SW_STR_ARG(sw_json_word(m, "silenced")));
     for (const struct sw_json *s = sw_json_first(root, "storms"); s != NULL; s = s->next)
         fprintf(out,
                 _("  held: the alerts of %.*s households by \"%.*s\" (on a usual day: %.*s); "
@@ -241,7 +241,7 @@ static bool has_effect(const struct sw_json *root)
     static const char *const counts[][2] = {
         {"households", "changed"}, {"areas", "changed"},    {"messages", "more"},
         {"messages", "fewer"},     {"messages", "put_off"}, {"messages", "held"},
-        {"messages", "hushed"},    {"cases", "opened"},     {"cases", "closed"},
+        {"messages", "silenced"},  {"cases", "opened"},     {"cases", "closed"},
         {"cases", "reopened"},     {"tasks", "opened"},     {"tasks", "closed"},
         {"ending", "n"},
     };

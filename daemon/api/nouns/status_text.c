@@ -87,9 +87,9 @@ static void print_county(const struct sw_json *county, FILE *out)
          N_("cases wait for their turn in the visit budget: shouwang backlog show")},
         {"notices", N_("notices     "), N_("are scheduled or held")},
         {"dead_letters", N_("messages    "), N_("REACHED NOBODY: shouwang message dead")},
-        {"parked_red", N_("pending     "),
+        {"pending_red", N_("pending     "),
          N_("SERIOUS events about people who are not registered: shouwang event pending")},
-        {"parked", N_("pending     "),
+        {"pending", N_("pending     "),
          N_("events wait for households and persons to be registered")},
         {"doubtful", N_("doubtful    "),
          N_("of them are about somebody to be decided on: shouwang match list")},
@@ -123,7 +123,7 @@ static void print_store(const struct sw_json *status, FILE *out)
             WORD(inputs, "accepted"), WORD(inputs, "duplicates"), WORD(inputs, "rejected"));
     fprintf(out, _("store       position %.*s, %.*s commits, slowest %.*s us\n"),
             WORD(store, "position"), WORD(store, "commits"), WORD(store, "commit_max_us"));
-    if (sw_json_is_true(sw_json_get(status, "county"), "in_history"))
+    if (sw_json_is_true(sw_json_get(status, "county"), "in_backfill"))
         fprintf(
             out,
             _("backfill    in progress; nothing is sent until `shouwang event end-backfill`\n"));

@@ -54,7 +54,7 @@ static const struct task_household *match(const struct task_search *s, const str
 
 #define TASK(COLUMN)                                                                               \
     COLUMN("at_us", sw_cell_int(t->opened), "时间", "TIME", SW_FORMAT_CLOCK)                       \
-    COLUMN("closed_us", SW_CELL_IF(t->closed != 0, sw_cell_int(t->closed)), "办结", "SETTLED",     \
+    COLUMN("closed_us", SW_CELL_IF(t->closed != 0, sw_cell_int(t->closed)), "办结", "CLOSED",      \
            SW_FORMAT_CLOCK, .is_rare = true)                                                       \
     COLUMN("town", sw_cell_text(h->town), "乡镇", "TOWN")                                          \
     COLUMN("village", sw_cell_text(h->village), "村", "VILLAGE")                                   \

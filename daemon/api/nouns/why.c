@@ -283,7 +283,7 @@ static void put_current_state(struct why *y)
                                   : "\n== 现在：服务没有运行，所以没有列出当前的等级\n");
         return;
     }
-    sw_jw_key(y->w, "standing");
+    sw_jw_key(y->w, "current");
     sw_jw_value(y->w, h);
     sw_buf_printf(&y->page, "\n== 现在（%.*s）：%.*s %.*s分", SW_STR_ARG(sw_json_word(now, "day")),
                   SW_STR_ARG(sw_json_word(h, "level_label")), SW_STR_ARG(sw_json_word(h, "score")));
@@ -370,7 +370,7 @@ static void on_message(void *ctx, const struct sw_queue_row *r)
         y->number[y->n_numbers++] = m->number;
     sw_mask_phone(m->to, to);
     sw_jw_member(y->w, "message", m->id);
-    sw_jw_member(y->w, "fate", r->status);
+    sw_jw_member(y->w, "status", r->status);
     sw_buf_printf(&y->page, "消息 %.*s（%s，%.*s %s，%s）\n   %.*s\n   %s %.*s（试发%u次）\n",
                   SW_STR_ARG(m->id), sw_label(m->kind), SW_STR_ARG(m->gateway), to,
                   sw_local_time(m->created, when), SW_STR_ARG(m->body),
@@ -406,7 +406,7 @@ static struct sw_str registered(struct why *y, const char *id)
 }
 
 /* Guesses what an id given to the command `why` refers to, if it names no case, household or area.
- * Returns "rule", "parked" (a rejected input), "phone" or "cadre", or "" if none fits. */
+ * Returns "rule", "pending" (a rejected input), "phone" or "cadre", or "" if none fits. */
 static const char *guess_kind(struct why *y, const char *id)
 {
     const struct sw_ruleset *rs = sw_call_rules(y->call);
@@ -415,7 +415,7 @@ static const char *guess_kind(struct why *y, const char *id)
     if (rs != NULL && sw_rule_find(rs, sw_str(sw_call_rule(y->call, rs, id))) != SW_NONE)
         return "rule";
     if (strspn(id, "abcdefghijklmnop") == 12 && id[12] == '\0')
-        return "parked";
+        return "pending";
     if (strlen(id) == 11 && strspn(id, "0123456789*") == 11)
         return "phone";
     y->rc = sw_query_cases(y->q, &f, add_case, y, &y->err);
@@ -432,7 +432,7 @@ static void suggest_command(struct why *y, const char *kind, const char *id)
     } of[] = {
         {"rule", "rules show", true},         {"cadre", "message list --to", true},
         {"phone", "message list --to", true}, {"gateway", "message list --gateway", true},
-        {"parked", "event pending", false},   {"match", "match list", false},
+        {"pending", "event pending", false},  {"match", "match list", false},
         {"storm", "storm list", false},       {"silence", "silence list", false},
         {"feed", "feed list", false},         {"team", "status", false},
     };

@@ -124,11 +124,11 @@ bool sw_replace(struct sw_engine *e, const struct sw_event *ev, struct sw_histor
  * to whom its event type applies. When the last row arrives, the older records that the list omits
  * cease to apply. */
 void sw_full_list_row(struct sw_engine *e, const struct sw_event *ev);
-/* Applies the command "difference.settle", which takes an entry off the list of differences between
- * an office's data and the register (lists/differences.c). Returns SW_VERDICT_DUPLICATE if the
- * entry was resolved before. */
+/* Applies the command "difference.resolve", which takes an entry off the list of differences
+ * between an office's data and the register (lists/differences.c). Returns SW_VERDICT_DUPLICATE if
+ * the entry was resolved before. */
 enum sw_verdict sw_difference_resolve(struct sw_engine *e, const struct sw_envelope *env);
-/* Checks whether the command "difference.settle" has resolved the difference between an office's
+/* Checks whether the command "difference.resolve" has resolved the difference between an office's
  * data and the register that has this key. */
 bool sw_difference_is_resolved(const struct sw_engine *e, uint64_t key);
 
@@ -185,7 +185,7 @@ void sw_pending_retry(struct sw_engine *e, const struct sw_envelope *env, uint32
  * details, after the county has decided whether that is a registered person. `changed->match`
  * identifies those details. Closes the tasks that asked for the decision. */
 void sw_pending_retry_match(struct sw_engine *e, const struct sw_changed *changed);
-/* Applies the command "parked.drop", which discards one pending event, or all that are about one
+/* Applies the command "pending.drop", which discards one pending event, or all that are about one
  * reported person. Refuses the command if no such event is pending. */
 enum sw_verdict sw_pending_drop(struct sw_engine *e, const struct sw_envelope *env);
 /* Parses a pending event into *env, which is valid as long as the engine's arena. Returns false if
@@ -193,7 +193,7 @@ enum sw_verdict sw_pending_drop(struct sw_engine *e, const struct sw_envelope *e
 bool sw_pending_read(struct sw_engine *e, const struct sw_pending_event *p,
                      struct sw_envelope *env);
 /* Returns the number that identifies a pending event in lists and in the command that discards it
- * ("parked.drop"). It is never 0. */
+ * ("pending.drop"). It is never 0. */
 uint64_t sw_pending_number(const struct sw_engine *e, const struct sw_pending_event *p);
 /* Checks whether a pending event is about a person whom the county has yet to match with the
  * register or to decline. */

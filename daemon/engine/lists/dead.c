@@ -7,7 +7,7 @@
     COLUMN("made", sw_cell_time(e, u->made), "生成时间", "MADE", SW_FORMAT_MINUTE)                 \
     COLUMN("kind", sw_cell_name(sw_message_names(e), u->kind), "类型", "KIND", SW_FORMAT_WORD)     \
     COLUMN("gateway", sw_cell_name(sw_message_names(e), u->gateway), "网关", "GATEWAY")            \
-    COLUMN("fate", sw_cell_text(sw_str(sw_delivery_status_names[u->status])), "结果", "STATUS",    \
+    COLUMN("status", sw_cell_text(sw_str(sw_delivery_status_names[u->status])), "结果", "STATUS",  \
            SW_FORMAT_WORD)                                                                         \
     COLUMN("name", name_of(r, sw_number_cadre(e, s->phone)), "收件人", "TO")                       \
     COLUMN("phone", sw_cell_text(sw_masked_phone(e, sw_registry_text(r, s->phone))), "手机号",     \

@@ -32,7 +32,7 @@ static void count_held(struct sw_engine *e, uint32_t subject, uint64_t *held)
     COLUMN("batch", sw_cell_bool(f->batch), NULL)                                                  \
     COLUMN("closed", SW_CELL_IF(b->day > 0, sw_cell_day(e, b->day)), "最近一批", "LAST BATCH",     \
            .none = "-")                                                                            \
-    COLUMN("rows_told", SW_CELL_IF(b->day > 0, sw_cell_int(b->declared)), NULL)                    \
+    COLUMN("rows_declared", SW_CELL_IF(b->day > 0, sw_cell_int(b->declared)), NULL)                \
     COLUMN("rows_arrived", SW_CELL_IF(b->day > 0, sw_cell_int(b->rows)), "到/应到", "ROWS",        \
            SW_FORMAT_NUMBER, .formatter = format_rows)                                             \
     COLUMN("rows_since", sw_cell_int(watch->rows), "其后", "SINCE", SW_FORMAT_NUMBER)              \
@@ -43,9 +43,9 @@ static void count_held(struct sw_engine *e, uint32_t subject, uint64_t *held)
 /* Formats the latest batch as "990/1000": the rows that arrived and the rows that it declared. */
 static void format_rows(const struct sw_json *row, struct sw_buf *out)
 {
-    if (sw_json_get(row, "rows_told") != NULL)
+    if (sw_json_get(row, "rows_declared") != NULL)
         sw_buf_printf(out, "%.*s/%.*s", SW_STR_ARG(sw_json_word(row, "rows_arrived")),
-                      SW_STR_ARG(sw_json_word(row, "rows_told")));
+                      SW_STR_ARG(sw_json_word(row, "rows_declared")));
     else
         sw_buf_char(out, '-');
 }

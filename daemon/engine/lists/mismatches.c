@@ -400,7 +400,7 @@ void sw_person_format(const struct sw_json *person, struct sw_buf *out)
  * one line for each registered person who may be meant. */
 static void format_person(const struct sw_json *row, struct sw_buf *out)
 {
-    const struct sw_json *first = sw_json_first(row, "told");
+    const struct sw_json *first = sw_json_first(row, "sources");
 
     sw_person_format(row, out);
     for (const struct sw_json *v = first; v != NULL; v = v->next)
@@ -440,7 +440,7 @@ static void format_person(const struct sw_json *row, struct sw_buf *out)
     COLUMN("since", SW_CELL_IF(t->events > 0, sw_cell_utc(e, since)), NULL)                        \
     COLUMN("days", SW_CELL_IF(t->events > 0, sw_cell_int(e->today - sw_zone_day(zone, since))),    \
            "天数", "DAYS", SW_FORMAT_NUMBER)                                                       \
-    COLUMN("told", sources(e, t), NULL)                                                            \
+    COLUMN("sources", sources(e, t), NULL)                                                         \
     COLUMN("candidates_n", sw_cell_int(t->candidates), NULL)                                       \
     COLUMN("candidates", candidates(l, t), NULL)
 

@@ -7,7 +7,7 @@
     COLUMN("phone", sw_cell_text(masked), "手机号", "PHONE")                                       \
     COLUMN("since", sw_cell_time(e, p->since), "始于", "SINCE", SW_FORMAT_DAY, .order = 1)         \
     COLUMN("failures", sw_cell_int(p->failures), "失败次数", "FAILURES", SW_FORMAT_NUMBER)         \
-    COLUMN("word", sw_cell_text(sw_str(p->detail)), "最后的回执", "LAST REPORT", .order = 1)       \
+    COLUMN("detail", sw_cell_text(sw_str(p->detail)), "最后的回执", "LAST REPORT", .order = 1)     \
     COLUMN("cases", open_cases(e, cadre), "个案", "CASES", .order = 1)
 
 static const struct sw_column columns[] = {ROW(SW_COLUMN)};

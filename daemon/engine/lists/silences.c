@@ -16,7 +16,7 @@
     COLUMN("by", sw_cell_name(&r->texts, s->by), "操作人", "BY", .order = 1)                       \
     COLUMN("reason", sw_cell_name(&r->texts, s->reason), "原因", "REASON", .order = 1)             \
     COLUMN("ended_by", sw_cell_name(&r->texts, s->ended_by), NULL)                                 \
-    COLUMN("hushed", sw_cell_int(s->silenced), "静默了", "SILENCED", SW_FORMAT_NUMBER)
+    COLUMN("silenced", sw_cell_int(s->silenced), "静默了", "SILENCED", SW_FORMAT_NUMBER)
 
 static const struct sw_column columns[] = {ROW(SW_COLUMN)};
 
@@ -44,12 +44,12 @@ const struct sw_county_list sw_list_silences = {columns, SW_COUNTOF(columns), .p
            "PLACE")                                                                                \
     COLUMN("score", sw_cell_real(sw_score(e, h)), "分数", "SCORE", SW_FORMAT_NUMBER)               \
     COLUMN("level", sw_cell_text(e->rules->level[level].name), "等级", "LEVEL", SW_FORMAT_WORD)    \
-    COLUMN("hushed", sw_cell_bool(level <= sw_silence_level(e, s, rule)), "静默了", "SILENCED",    \
+    COLUMN("silenced", sw_cell_bool(level <= sw_silence_level(e, s, rule)), "静默了", "SILENCED",  \
            .formatter = format_silenced)
 
 static void format_silenced(const struct sw_json *row, struct sw_buf *out)
 {
-    sw_buf_cstr(out, sw_json_is_true(row, "hushed") ? _("yes") : _("no: above"));
+    sw_buf_cstr(out, sw_json_is_true(row, "silenced") ? _("yes") : _("no: above"));
 }
 
 const struct sw_column sw_silence_preview_columns[SW_SILENCE_PREVIEW_COLUMNS] = {

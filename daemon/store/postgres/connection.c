@@ -27,7 +27,7 @@ static const struct {
     enum sw_code code;
     const char *text;
 } outcomes[] = {
-    {"53", SW_EFULL, N_("the server lacks disk space or memory; make room on it")},
+    {"53", SW_EFULL, N_("the server lacks disk space or memory; free some space on it")},
     {"57014", SW_EBUSY, N_("this took too long and was stopped; ask for less")},
     {"55P03", SW_EBUSY, N_("another program is writing to it")},
     {"40", SW_EBUSY, N_("another program is writing to it")},

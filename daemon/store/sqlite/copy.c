@@ -19,7 +19,7 @@ static enum sw_code copy_into(struct sw_db *db, const char *to, struct sw_err *e
     sqlite3_free(sql);
     /* Name the destination in the error, because its disk is the full one, not the database's. */
     if (rc == SW_EFULL)
-        return sw_fail(err, rc, _("there is no room for %s; make some, or take another disk"), to);
+        return sw_fail(err, rc, _("there is no space for %s; free some, or take another disk"), to);
     return rc;
 }
 

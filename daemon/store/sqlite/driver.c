@@ -16,7 +16,7 @@ static const struct outcome {
     enum sw_code code;
     const char *text;
 } outcomes[] = {
-    {SQLITE_FULL, SW_EFULL, N_("the disk is full; make room on it")},
+    {SQLITE_FULL, SW_EFULL, N_("the disk is full; free some space on it")},
     {SQLITE_BUSY, SW_EBUSY, N_("another program is writing to it")},
     {SQLITE_LOCKED, SW_EBUSY, N_("another connection of this program is using it")},
     {SQLITE_INTERRUPT, SW_EBUSY, N_("this took too long and was stopped; ask for less")},

@@ -350,7 +350,8 @@ static enum sw_code open_store(void **handle, const char *where, struct sw_lease
     /* Check for a full disk, which SQLite reports as a plain I/O error when it cannot create or
      * extend the WAL or shared-memory file. */
     if (rc == SW_EIO && !s->in_memory && sw_directory_is_full(where))
-        rc = sw_fail(err, SW_EFULL, _("database %s: the disk is full; make room on it"), where);
+        rc = sw_fail(err, SW_EFULL, _("database %s: the disk is full; free some space on it"),
+                     where);
     if (rc == SW_OK)
         *handle = s;
     else

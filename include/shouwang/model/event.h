@@ -27,7 +27,7 @@ struct sw_registry;
 #define SW_CASE_ACT        "case.act" /* event type: a person acts on a case */
 /* prefix of the event types that record a user's action for the audit log */
 #define SW_PAGE         "page."
-#define SW_PENDING_DROP "parked.drop" /* event type: discard a pending event */
+#define SW_PENDING_DROP "pending.drop" /* event type: discard a pending event */
 /* attribute that identifies the file an event came from */
 #define SW_IMPORT_ID "importid"
 /* event type: remove all events of one imported file */
@@ -36,7 +36,7 @@ struct sw_registry;
 #define SW_IMPORT_BEGIN "import.begin"
 /* event type: an operator accepts a difference between a department's list of households or persons
  * and the register */
-#define SW_DIFFERENCE_RESOLVE "difference.settle"
+#define SW_DIFFERENCE_RESOLVE "difference.resolve"
 
 /* event type: an update or cancellation of a public (CAP) warning did not match exactly one earlier
  * warning */
@@ -271,9 +271,9 @@ enum sw_refusal sw_case_act_read(struct sw_arena *arena, const struct sw_registr
                                  const struct sw_envelope *in, struct sw_case_act_event *out,
                                  struct sw_err *err);
 
-/* Validates an event that discards pending events (`parked.drop`) or accepts a difference between a
- * department's list and the register (difference.settle). Stores the id from the event's subject in
- * *which. It identifies one pending event, all pending events with the same personal details
+/* Validates an event that discards pending events (`pending.drop`) or accepts a difference between
+ * a department's list and the register (difference.resolve). Stores the id from the event's subject
+ * in *which. It identifies one pending event, all pending events with the same personal details
  * (sw_identity_hash()), or the difference. */
 enum sw_refusal sw_drop_read(struct sw_arena *arena, const struct sw_registry *registry,
                              const struct sw_envelope *in, uint64_t *which, struct sw_err *err);

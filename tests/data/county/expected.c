@@ -123,7 +123,7 @@ static void put_history(struct sw_jw *w, const struct year *y, const struct tall
     put_day(w, "last_day", y->end - 1);
     put_tally(w, t);
     sw_jw_member_int(w, "reversals_before_the_original", y->before);
-    sw_jw_member_int(w, "told_anew_after_reversal", y->resettled);
+    sw_jw_member_int(w, "resent_after_reversal", y->resettled);
     sw_jw_member_int(w, "repeats_of_a_whole_list", y->listed);
     put_lateness(w, t);
     sw_jw_end(w);

@@ -12,7 +12,7 @@ const kinds = {
 
 const lists = {
   tasks: '任务', cases: '预警', owners: '没有责任人的户', phones: '送不到的人', storms: '激增', silences: '静默', mismatches: '人员核对',
-  'parked': '等登记的事件', feeds: '部门', warnings: '预警信号', imports: '导入的文件', replies: '短信', households: '查找农户', dead: '没送到的消息',
+  pending: '等登记的事件', feeds: '部门', warnings: '预警信号', imports: '导入的文件', replies: '短信', households: '查找农户', dead: '没送到的消息',
   preview: '试算', backtest: '回测', rejected: '没收下的数据', audit: '审计记录', page: '手机页', staff: '人员和岗位', roll: '名册', incomes: '收入排队',
 };
 

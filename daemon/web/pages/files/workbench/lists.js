@@ -53,7 +53,7 @@ function NewSilence({ places }) {
     ${preview && (preview.refused ? html`<p role="alert" class="bad">${preview.refused}</p>` : html`
       <div class="row">涉及${preview.households}户，静默到${level(preview.level)}。<${Action} main label="确认静默" asks="原因" run=${add} /></div>
       <${Table} label="涉及的户" rows=${preview.list.slice(0, 20)} columns=${{
-        '地点': 'place', '户尾号': h => h.household.slice(-4), '等级': h => level(h.level), '会不会静默': h => h['hushed'] ? '会' : '不会，等级更高',
+        '地点': 'place', '户尾号': h => h.household.slice(-4), '等级': h => level(h.level), '会不会静默': h => h.silenced ? '会' : '不会，等级更高',
       }} />`)}
   <//>`;
 }
@@ -101,7 +101,7 @@ export const Quiet = ({ places }) => html`
   <${List} path="silence/list" id="silence" title="静默" columns=${{
     '地点': s => s.place || (s.household ? `户尾号${s.household.slice(-4)}` : '全县'), '规则': s => labelOf(me.rules, s.rule) || '全部',
     '到哪天': s => html`${s.until} ${endsSoon(s) && html`<b class="bad">快到期了</b>`}`,
-    '静默条数': 'hushed', '经办人': 'by', '原因…': 'reason',
+    '静默条数': 'silenced', '经办人': 'by', '原因…': 'reason',
     '办理…': s => s.state === 'active' ? withReason('提前结束', 'silence/expire', { silence: s.silence }) : states[s.state],
   }} />
   <${NewSilence} places=${places} />`;
