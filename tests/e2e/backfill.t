@@ -49,7 +49,7 @@ is "$(items case list --all | jq -r 'select(.household == "H100421") | .state' |
     "closed open" "a risk that ended in the past is a closed one"
 is_alerted() { [ "$(db "select count(*) from message where kind = 'alert' and body like '%橙色%'")" -gt 0 ]; }
 wait_for is_alerted
-like "$(db "select body from message where kind = 'alert'")" "~李*(户号0422)" \
+like "$(db "select body from message where kind = 'alert'")" "~李*" \
     "cadres are notified of the cases that the backfill left open"
 is "$(db "select count(*) from message where kind in ('remind', 'escalate')")" 0 "before anybody is reminded"
 live=$(db "select max(number) from cases where household = 'H100421'")

@@ -13,7 +13,6 @@ start_sink
 gateways="  sms: {profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\"}, secrets: {password_file: password}}"
 write_config
 sed -i "s/^intake: {/&feeds: {医保局: [{token_sha256: \"$(digest yibao)\", until: 2099-12-31}]}, /" "$SHOUWANG_CONFIG"
-sed -i 's/^  医保局: {/&source: yibao, /' "$work/rules/schema.yaml"
 small_county
 start_daemon
 ok $? "the daemon runs"

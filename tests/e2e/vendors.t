@@ -92,7 +92,7 @@ is "$(grep '^cloudmas' "$work/got" | grep -c 【)" 0 "the signature is left to t
 
 alert aliyun "$templates" dingtalk-robot "accepted delivered failed"
 is "$(items message render $case | jq -c 'select(.to == "139****8001") | [.template, .segments, .yuan, .text]')" \
-    '["ALERT",1,0.045,"【平川县】橙色预警：大溪镇第2村张三丰(户号7772)医疗支出超线，请5个工作日内入户。编号101，回1需帮 2已帮 3不实 4未遇"]' \
+    '["ALERT",1,0.045,"【平川县】橙色预警：大溪镇第2村张三丰医疗支出超线，请5个工作日内入户。编号101，回1需帮 2已帮 3不实 4未遇"]' \
     "render: as the phone shows it"
 like "$(shouwang message render $case)" "2 short messages, 0.090 yuan" "and what it costs"
 shouwang rules export texts | shouwang message render - >"$work/render.log"

@@ -38,6 +38,7 @@ macros: # 可复用的表达式片段，按名字引用
   # 记账多半不全，入户核实的收入也会过时：两样都有取多的，只有一样就用那一样，都没有就是不详，不当作零
   income_notes: income.record.within(days(365)).sum(amount)
   income_all: math.greatest(income_notes.orValue(hh.income_12m), hh.income_12m.orValue(income_notes))
+  income_known: hh.income_12m # 网页上显示的收入
   # 刚性支出：医疗净自付、教育自付、记账里标明刚性的
   rigid_12m: med_net_12m + edu_paid_12m + spend.record.within(days(365)).where(kind == "rigid").sum(amount).orValue(0)
   # 鉴定为危房、之后没有改造、也没有重新鉴定为安全的

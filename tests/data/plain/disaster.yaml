@@ -78,6 +78,7 @@ rules:
 
   # R18：橙色以上预警信号有效期内，隐患点名单上的户
   - rule: hazard_site
+    emergency: true
     label: 灾害预警期内的隐患点农户
     category: disaster
     tags: [orange]

@@ -96,6 +96,7 @@ rules:
 
   # R19：住房着火
   - rule: house_fire
+    emergency: true
     label: 住房火灾
     category: accident
     tags: [red, fact]
@@ -119,6 +120,7 @@ rules:
 
   # R17：因灾倒房、严重损坏
   - rule: house_lost
+    emergency: true
     label: 因灾倒房或严重损坏
     category: disaster
     tags: [red, fact]
