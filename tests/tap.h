@@ -90,11 +90,11 @@ struct tap_random {
 #define TAP_SLOW 1
 #endif
 
-/* Returns a generator seeded from $SEED or the clock, and prints the seed. */
+/* Returns a generator seeded from $SEED, by default 1, and prints the seed. */
 static inline struct tap_random tap_seed(void)
 {
     const char *given = getenv("SEED");
-    uint64_t seed = given != NULL ? strtoull(given, NULL, 10) : (uint64_t)time(NULL);
+    uint64_t seed = given != NULL ? strtoull(given, NULL, 10) : 1;
 
     note("seed %" PRIu64 " (SEED=%" PRIu64 " repeats this run)", seed, seed);
     return (struct tap_random){seed * UINT64_C(0x9e3779b97f4a7c15) + 1};

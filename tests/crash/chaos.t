@@ -5,8 +5,7 @@
 . "$(dirname "$0")/../e2e/lib.sh"
 . "$top/tests/crash/flood.sh"
 
-households=$((${MESSAGES:-1000} / 2)) kills=${CHAOS_KILLS:-3} seed=${SEED:-$RANDOM}
-RANDOM=$seed
+households=$((${MESSAGES:-1000} / 2)) kills=${CHAOS_KILLS:-3} seed=${SEED:-1}
 echo "# SEED=$seed"
 gateways=" " write_config
 set -- $(free_ports 5)

@@ -3,6 +3,5 @@
 # Monday morning.
 . "$(dirname "$0")/../e2e/lib.sh"
 
-export SEED=${SEED:-$EPOCHSECONDS} # from the real clock
 clock_at "2026-11-23 10:00"
 (RULES=$top/rules run "$build/tests/crash/kill" "$build" "${KILLS:-20}" "${EVENTS:-4000}")

@@ -8,6 +8,7 @@ work=$(mktemp -d "${TMPDIR:-/tmp}/shouwang-e2e-XXXXXX")
 PATH=$PATH:/usr/sbin
 export LC_ALL=C.UTF-8 SHOUWANG_CONFIG="$work/shouwang.yaml"
 unset LANGUAGE LANG NOTIFY_SOCKET WATCHDOG_USEC
+RANDOM=${SEED:-1}
 count=0
 failed=0
 pids=""

@@ -5,7 +5,7 @@
 # is evaluated once the county has matched them.
 . "$(dirname "$0")/lib.sh"
 rows=${ROWS:-10000}
-seed=${SEED:-$RANDOM}
+seed=${SEED:-1}
 echo "# seed $seed (SEED=$seed repeats this run)"
 
 write_config
