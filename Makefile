@@ -206,9 +206,11 @@ help:
 	@echo 'make              build the daemon, the CLI and the library into $(B)/'
 	@echo 'make demo         simulate a county for a year and one live day (about a minute)'
 	@echo 'make demo-city    run three counties with standbys on PostgreSQL, and kill one daemon'
-	@echo 'make test         run every test that needs only Debian packages'
-	@echo 'make check-all    run the checks too slow for CI; STEPS="$(STEPS)"'
-	@echo 'make asan         run make test with AddressSanitizer and UBSan, in $(B)-asan/'
+	@echo 'make test         run the quick tests of every kind (at most 6 minutes on two cores)'
+	@echo 'make test-long    run the tests that are too long for make test'
+	@echo 'make check-all    run every check that has not yet passed on these sources; PARTS="lint fuzz"'
+	@echo 'make asan         run the tests with AddressSanitizer and UBSan; SUITE=core, input or rest'
+	@echo 'make coverage     report the lines and branches that the tests run, by folder'
 	@echo 'make test-peers   test against third-party clients and servers (installs Node, Python, Java)'
 	@echo 'make test-pages   test the pages in Chromium behind nginx; screenshots in $(B)/pages/'
 	@echo 'make test-postgres run the scenarios, the simulation and the failures on PostgreSQL'
@@ -219,7 +221,8 @@ help:
 	@echo 'make simulate     check the invariants in SEEDS=300 random runs of a small county'
 	@echo 'make unit         run only the unit tests'
 	@echo 'make lint         check layers, stages, purity, sizes, texts, words and format'
-	@echo 'make analyze      run clang-tidy and cppcheck'
+	@echo 'make tidy         run clang-tidy'
+	@echo 'make cppcheck     run cppcheck'
 	@echo 'make golden       rewrite the golden records after an intended change of behaviour'
 	@echo 'make fuzz         fuzz each target for FUZZ_SECONDS=60; FUZZ_TARGETS="grid table" (needs clang)'
 	@echo 'make bench        compare the daemon with minimal reference programs; BENCH_ROWS="1 4"'
@@ -244,50 +247,59 @@ demo:
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(B)/tests/e2e/sink $(sql) $(B)/tests/e2e/clock.so
 	@tests/demo.sh $(B)
 
-scenarios := $(wildcard tests/scenario/*.scn)
-scripts := $(wildcard tests/e2e/*.t tests/crash/*.t tests/fuzz/*.t)
 fuzz_prog := $(patsubst %.c,$(B)/%,$(wildcard tests/fuzz/*.c))
 test_prog := $(unit_prog) $(scenario) $(simulation) $(B)/tests/e2e/sink $(B)/tests/e2e/listen $(B)/tests/e2e/rogue \
              $(B)/tests/crash/flaky_gateways $(B)/tests/e2e/kannel $(B)/tests/e2e/clock.so $(other)/shouwangd $(cells) $(sql) \
              $(B)/tests/crash/shouwangd $(B)/tests/crash/kill $(fuzz_prog)
 
-slow := tests/e2e/worth.t $(simulation) $(addprefix $(B)/tests/unit/,store_faults year record) \
-        $(wildcard tests/crash/*.t) tests/e2e/upgrade.t tests/e2e/feeds.t # started first
+include tests/suites.mk
+prove = SHOUWANG_BUILD=$(abspath $(B)) prove --timer --failures --exec tests/tap
 
-test:
+test-programs:
 	@.ci/packages test
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(test_prog) $(worth_prog)
-	@$(MAKE) -s --no-print-directory prove
+
 # Two tests per core, because many of them wait for a peer or the disk much of the time. Scenarios
 # restart after every fourth line here, and after every line in `make test-restarts`.
-prove: export RESTART_EVERY ?= 4
-prove:
-	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --failures -j$$((2 * $$(nproc))) --exec tests/tap \
-	    $(slow) $(filter-out $(slow),$(scripts) $(B)/tests/e2e/kannel $(unit_prog) $(scenarios)) \
-	    $(wildcard tests/simulation/found/*.sim)
+test: export RESTART_EVERY ?= 4
+test: test-programs
+	@$(prove) -j$$((2 * $$(nproc))) \
+	    $(or $(suite_$(or $(SUITE),quick)),$(error tests/suites.mk has no suite $(SUITE)))
 
-test-restarts: $(scenario)
-	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --failures -j$$(nproc) --exec tests/tap $(scenarios)
-.PHONY: test-restarts
+test-long:
+	@$(MAKE) -s --no-print-directory test SUITE=long
 
-test-postgres:
-	@.ci/packages test city
-	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(test_prog)
-	SHOUWANG_BUILD=$(abspath $(B)) prove --timer --failures -j$$(nproc) --exec tests/tap tests/postgres/*.t
-.PHONY: test-postgres
+test-restarts: test-programs
+	@$(prove) -j$$(nproc) $(scenarios)
 
-# The checks that are too slow for .ci/run, quickest first. STEPS="asan fuzz" runs only those.
-STEPS = analyze clang lto arm64 pages restarts postgres peers simulation boot bench fuzz asan
+test-postgres: test-programs
+	@.ci/packages city
+	@$(prove) -j$$((2 * $$(nproc))) tests/postgres/*.t
+
 check-all:
-	@.ci/run $(STEPS)
-.PHONY: check-all
+	@.ci/run --resume $(PARTS)
 
-# `make test` with AddressSanitizer, UBSan and leak detection, in a folder of its own.
+# Runs the tests with AddressSanitizer, UBSan and leak detection, built in a folder of their own.
+asan: export RESTART_EVERY ?= 7
+asan: export ASAN_OPTIONS ?= malloc_context_size=6:quarantine_size_mb=32
 asan:
-	@ASAN_OPTIONS=$${ASAN_OPTIONS-malloc_context_size=6:quarantine_size_mb=32} \
-	    $(MAKE) -s --no-print-directory B=$(B)-asan \
-	    CFLAGS='-O1 -g -U_FORTIFY_SOURCE -fno-omit-frame-pointer -fsanitize=address,undefined \
-	            -fno-sanitize-recover=undefined' test
+	@$(MAKE) -s --no-print-directory test SUITE=$(or $(SUITE),all) B=$(B)-asan \
+	    CFLAGS='-O1 -g1 -U_FORTIFY_SOURCE -fno-omit-frame-pointer -fsanitize=address,undefined \
+	            -fno-sanitize-recover=undefined'
+
+# A process that is killed, sandboxed or run as another user cannot save its counters, so the figures
+# are lower bounds. GCOV_ERROR_FILE keeps its complaints out of the output that tests compare.
+coverage: export RESTART_EVERY ?= 20
+coverage: export GCOV_ERROR_FILE = /dev/null
+coverage:
+	@.ci/packages coverage
+	@$(MAKE) -s --no-print-directory B=$(B)-coverage $(B)-coverage/tests/coverage/exit.o
+	@find $(B)-coverage -name '*.gcda' -delete
+	@$(MAKE) -s --no-print-directory test SUITE=$(or $(SUITE),all) B=$(B)-coverage \
+	    CFLAGS='-O0 -U_FORTIFY_SOURCE --coverage' \
+	    LDFLAGS='-Wl,--wrap=_exit $(B)-coverage/tests/coverage/exit.o'
+	@tests/coverage/report $(B)-coverage
+.PHONY: test-programs test-long test-restarts test-postgres check-all coverage
 
 # Rewrites the golden records after an intended change of behaviour; review the diff. STORIES="a.scn
 # b.scn" limits it to those scenarios.
@@ -387,7 +399,7 @@ unit: $(unit_prog)
 sources = $(shell git ls-files -co --exclude-standard '*.c' '*.h')
 lint:
 	@.ci/packages lint
-	@$(MAKE) --no-print-directory all
+	@$(MAKE) -j$$(nproc) --no-print-directory all
 	tests/lint/layers
 	tests/lint/stages $(B)
 	tests/lint/pure $(B)
@@ -396,11 +408,10 @@ lint:
 	tests/lint/words
 	@clang-format --dry-run -Werror $(sources)
 
-analyze:
+tidy cppcheck:
 	@.ci/packages lint
-	@$(MAKE) --no-print-directory all
-	tests/lint/tidy $(B)
-	tests/lint/cppcheck $(B)
+	@$(MAKE) -j$$(nproc) --no-print-directory all
+	tests/lint/$@ $(B)
 
 # clang builds the fuzz targets and all the code they reach, instrumented, in a separate folder.
 fuzz:
@@ -433,7 +444,7 @@ deb:
 clean:
 	rm -rf $(B) $(B)-*
 
-.PHONY: all help demo test golden asan soak prove test-peers test-boot unit lint analyze fuzz \
+.PHONY: all help demo test golden asan soak test-peers test-boot unit lint tidy cppcheck fuzz \
         install install-dev uninstall deb clean
 
 # ---- test programs -------------------------------------------------------------------------------

@@ -1,0 +1,34 @@
+#!/bin/bash
+# Tests .ci/run in a tiny checkout, whose Makefile only notes the targets that were made.
+. "$(dirname "$0")/lib.sh"
+
+unset MAKEFLAGS
+git init -q "$work/tree" && cd "$work/tree" || exit
+mkdir .ci && cp "$top/.ci/run" .ci && cp "$top/.gitignore" .
+printf 'lint tidy test:\n\t@echo $@ >>../made; eval "$${ON_$@:-}"\n' >Makefile
+made_by() { # made_by ARG…: prints the exit status of .ci/run and the targets that it made
+    : >../made
+    .ci/run "$@" >../output 2>&1
+    echo $? $(cat ../made)
+}
+
+is "$(ON_tidy=false made_by --resume lint tidy test)" "1 lint tidy test" "it continues after a failure, and fails"
+like "$(grep '^tidy ' ../output)" "FAILED, see build/checks/tidy.log" "the table names the failure"
+is "$(made_by --resume lint tidy test)" "0 tidy" "the next run repeats only the failed part"
+like "$(grep '^lint ' ../output)" "passed earlier" "the table shows the skipped parts"
+is "$(ON_lint=false made_by lint)" "1 lint" "CI skips nothing"
+is "$(made_by --resume lint test)" "0 lint" "a failure cancels an earlier pass"
+
+for change in 'echo a >new.c' 'echo b >new.c' 'chmod +x new.c' 'ln -s .ci link' 'ln -sfn new.c link' \
+    'git add . && rm new.c'; do
+    eval "$change"
+    is "$(made_by --resume lint)" "0 lint" "a part runs again after: $change"
+done
+touch Makefile build/program && git add .
+is "$(made_by --resume lint)" 0 "times, built files and the index are not sources"
+
+ON_test='touch edited' made_by test >/dev/null
+rm edited
+is "$(made_by --resume test)" "0 test" "a pass is not recorded if the sources changed meanwhile"
+is "$(made_by lint tset)" 2 "an unknown part is refused before anything runs"
+done_testing

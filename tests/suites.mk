@@ -1,0 +1,25 @@
+# suites.mk - which tests run when. `make test SUITE=name` and `make asan SUITE=name` run the list
+# suite_name. A new test needs no entry here: it runs in `make test`, and in CI also under ASan.
+
+scenarios := $(wildcard tests/scenario/*.scn)
+scripts := $(wildcard tests/crash/*.t tests/e2e/*.t) $(B)/tests/e2e/kannel
+
+# The tests that need no daemon process.
+suite_core := $(simulation) $(unit_prog) tests/fuzz/corpus.t $(wildcard tests/simulation/found/*.sim) \
+              $(scenarios)
+suite_all := $(scripts) $(suite_core)
+
+# `make test` has six minutes, so CI runs these in a part of their own (`make test-long`).
+suite_long := tests/e2e/worth.t
+suite_quick := $(filter-out $(suite_long),$(suite_all))
+
+# CI runs `core` and `input` under ASan, and `make check-all` adds `rest`. A test may be in `rest` only
+# if it feeds no untrusted input: these test crashes, scale and administration with well-formed data.
+suite_rest := $(wildcard tests/crash/*.t) $(patsubst %,tests/e2e/%.t,worth hail golive month-end \
+              backfill backtest check-all clock database-replaced handbook help install installed \
+              preview provisional report retention standby upgrade-reevaluates versions visit-budget)
+suite_input := $(filter-out $(suite_rest),$(scripts))
+
+# The tests that draw their inputs from $SEED. `make check-all` gives them a new one.
+suite_random = $(sort $(wildcard tests/crash/*.t) $(shell grep -lw SEED tests/e2e/*.t) \
+               $(patsubst %.c,$(B)/%,$(shell grep -lwE 'tap_seed|SEED' tests/unit/*.c)))
