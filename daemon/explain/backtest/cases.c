@@ -229,10 +229,16 @@ static void apply_vote(const struct sw_course *c, const struct sw_entry *x)
     }
 }
 
+/* Checks whether the recorded case ended with this change of state because its risk was gone, while
+ * the tested rules still see one. The case then goes on as an estimated one. */
+static bool outlasts_record(const struct sw_course *c, const struct sw_entry *x)
+{
+    return x->value == PHASE_CLOSED && x->ending >= ENDING_BY_ENGINE && x->level == 0 &&
+           c->state->level > 0 && !has_ended(c->branch->phase);
+}
+
 static void apply_entry(const struct sw_course *c, const struct sw_entry *x)
 {
-    bool is_risk_gone = x->value == PHASE_CLOSED && x->ending >= ENDING_BY_ENGINE && x->level == 0;
-
     if (x->kind == ENTRY_QUESTION) {
         sw_course_count(c, SW_TALLY_QUESTIONS, x->day, 1);
     } else if (x->kind == ENTRY_VOTE) {
@@ -243,8 +249,7 @@ static void apply_entry(const struct sw_course *c, const struct sw_entry *x)
             newest_case(c)->verdict = x->value;
         if (x->value == VERDICT_TRUE)
             note_detection(c, x->day, true);
-    } else if (is_risk_gone && c->state->level > 0 && !has_ended(c->branch->phase)) {
-        /* The recorded case ended because its risk was gone, but these rules still see one. */
+    } else if (outlasts_record(c, x)) {
         estimate(c, x->day, c->branch->phase == PHASE_ASKING);
     } else {
         enter(c, (enum sw_phase)x->value, x->day, (enum sw_ending)x->ending);
@@ -452,7 +457,8 @@ sw_day sw_course_due(const struct sw_course *c)
 
         if (x->kind == ENTRY_STATE && x->number == br->followed && has_ended(x->value)) {
             ends = x->day;
-            is_silent = x->ending == ENDING_SILENT;
+            /* The votes of an estimate are not drawn yet, so allow for the earliest expiry. */
+            is_silent = x->ending == ENDING_SILENT || outlasts_record(c, x);
         }
     }
     for (uint32_t i = 0; i < c->state->n_hits && ends != SW_DAY_NEVER; i++) {
