@@ -32,6 +32,9 @@ enum { WAIT_DAYS_LOWEST = 20, WAIT_DAYS = 10, WAIT_DAYS_HIGHEST = 2 };
 /* The longest time before a deadline at which a reminder is sent, so that a person with months left
  * is not urged. */
 #define NEAR (45 * 86400 * SW_SECOND)
+/* The longest time that 100 per cent stand for after a deadline. An overdue case is then not left
+ * alone for longer than a paused one. */
+#define OVERDUE_MAX (PAUSE_MAX * 86400 * SW_SECOND)
 
 /* ---- measuring time ----------------------------------------------------------------------- */
 
@@ -62,6 +65,19 @@ static sw_time later(const struct sw_engine *e, const struct sw_clock *k, sw_tim
     return sw_work_add(e->rules->calendar, e->rules->schema->zone, from, time);
 }
 
+/* Returns the instant at which a case that was allowed the time `all` is overdue by `percent` per
+ * cent of that time, or of OVERDUE_MAX if that comes first. */
+static sw_time overdue_by(const struct sw_engine *e, const struct sw_case *c, sw_time all,
+                          int32_t percent)
+{
+    sw_time at = later(e, &c->clock, c->due, all * percent / 100);
+    sw_time one_percent = OVERDUE_MAX / 100;
+
+    return (at - c->due) / one_percent < percent
+               ? at
+               : later(e, &c->clock, c->due + one_percent * percent, 0);
+}
+
 /* Returns the instant at which `percent` per cent of the time allowed for the case has passed; 100
  * is the deadline. If the deadline is more than NEAR after the start, percentages below 100 refer
  * only to the final period of length NEAR. */
@@ -79,7 +95,7 @@ static sw_time moment_of(const struct sw_engine *e, const struct sw_case *c, int
     if (all < HOURS * SW_SECOND)
         all = HOURS * SW_SECOND;
     if (percent >= 100)
-        return later(e, k, c->due, all * (percent - 100) / 100);
+        return overdue_by(e, c, all, percent - 100);
     at = far + (all - far) * percent / 100 - k->spent;
     at = later(e, k, k->began, at > 0 ? at : 0);
     return at < c->due ? at : c->due;
