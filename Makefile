@@ -154,12 +154,12 @@ $(B)/tests/crash/kill: $(B)/tests/crash/kill.o $(B)/libedge.a $(B)/libshouwang.a
 $(B)/tests/crash/flaky_gateways: $(B)/tests/crash/flaky_gateways.o $(B)/libshouwang.a
 	$(link) $(LIBS)
 
-# migration_1.sql becomes one C string per line (a single literal could be longer than C allows).
-$(B)/daemon/store/sqlite/migration_1.inc: daemon/store/sqlite/migration_1.sql
+# schema.sql becomes one C string per line (a single literal could be longer than C allows).
+$(B)/daemon/store/sqlite/schema.inc: daemon/store/sqlite/schema.sql
 	@mkdir -p $(@D)
 	$(call q,GEN,$@) sed -e 's/[\\"]/\\&/g' -e 's/.*/"&\\n",/' $< >$@
 
-$(B)/daemon/store/sqlite/migrate.o: $(B)/daemon/store/sqlite/migration_1.inc
+$(B)/daemon/store/sqlite/migrate.o: $(B)/daemon/store/sqlite/schema.inc
 $(B)/daemon/store/sqlite/migrate.o: ALL_CFLAGS += -I$(B)/daemon/store/sqlite
 
 # The shipped cases.yaml is compiled in as the default workflow for rule folders that have none,

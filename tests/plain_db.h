@@ -74,9 +74,26 @@ static inline enum sw_code plain_open_views(struct sw_db *db, const char *path,
     return rc;
 }
 
+/* Replaces every value of every encrypted column with the result of the SQL function `function`,
+ * which is "seal" or "unseal". */
+static inline enum sw_code plain_convert(struct sw_db *db, const char *function, struct sw_err *err)
+{
+    struct sw_sealed_column c;
+    struct sw_buf sql = {0};
+    enum sw_code rc;
+
+    for (size_t i = 0; sw_sealed_column(i, &c); i++) {
+        sw_buf_printf(&sql, "UPDATE %s SET %s = ", c.table, c.name);
+        sw_sealed_call(&sql, function, &c, c.name);
+        sw_buf_cstr(&sql, ";");
+    }
+    rc = sw_db_exec(db, sql.p, err);
+    sw_buf_free(&sql);
+    return rc;
+}
+
 /* Changes a database as somebody could who has its key: decrypts it, runs `sql`, and encrypts it
- * again. If `sql` sets an earlier version, the database stays decrypted, as it was in that version.
- */
+ * again. */
 static inline enum sw_code plain_edit(const char *path, const char *key_file, const char *sql,
                                       struct sw_err *err)
 {
@@ -87,13 +104,11 @@ static inline enum sw_code plain_edit(const char *path, const char *key_file, co
     if (rc == SW_OK)
         rc = sw_db_exec(&db, "BEGIN IMMEDIATE", err);
     if (rc == SW_OK && is_encrypted)
-        rc = sw_store_apply_to_sealed(&db, "unseal", err);
+        rc = plain_convert(&db, "unseal", err);
     if (rc == SW_OK)
         rc = sw_db_exec(&db, sql, err);
     if (rc == SW_OK && is_encrypted)
-        rc = plain_int(&db, "PRAGMA user_version") < FIRST_ENCRYPTED_VERSION
-                 ? sw_db_exec(&db, "DROP TABLE data_key", err)
-                 : sw_store_apply_to_sealed(&db, "seal", err);
+        rc = plain_convert(&db, "seal", err);
     if (rc == SW_OK)
         rc = sw_db_exec(&db, "COMMIT", err);
     sw_db_close(&db);

@@ -65,9 +65,6 @@ struct sw_context {
     /* True while the engine catches up on time during which it was not running. Messages wait until
      * it has caught up. */
     bool outage;
-    /* True while replaying a log that a version before 0.3.0 wrote. Cases are then ended by that
-     * version's logic, so that the replay gives the same results. */
-    bool is_legacy;
     /* True in the copy of the engine that evaluates the shadow ruleset, which creates no task or
      * case. */
     bool is_shadow;

@@ -440,32 +440,6 @@ struct sw_erasure *sw_erasure_again(const struct sw_engine *e, int64_t seq, uint
     return x;
 }
 
-struct sw_erasure *sw_erasure_of_leftovers(const struct sw_engine *e, int64_t seq,
-                                           const struct sw_intern *ids)
-{
-    const struct sw_registry *r = &e->registry;
-    struct sw_erasure *x = begin(e, seq);
-    struct sw_buf left = {0};
-    struct sw_jw w = {.out = &left};
-
-    sw_jw_array(&w);
-    for (uint32_t i = 0; i < ids->count; i++) {
-        struct sw_str id = sw_intern_text(ids, i);
-
-        if (sw_intern_find(&r->household_id, id) != SW_NONE ||
-            sw_registry_erased(r, sw_event_key(r, SW_STR("household"), id)) == 0)
-            continue;
-        sw_jw_str(&w, id);
-        add_id(x, SW_STR("household"), id);
-    }
-    sw_jw_end(&w);
-    x->households = sw_buf_move(&left, &x->arena);
-    if (x->ids.n > 0)
-        return x;
-    sw_erasure_free(x);
-    return NULL;
-}
-
 void sw_erasure_set_tokens(struct sw_erasure *x, sw_name_token *token_of, void *ctx)
 {
     x->token_of = token_of;

@@ -96,17 +96,14 @@ static void check_link(const struct sw_proof_check *check, const struct sw_json 
         report(check, position, 0, _("its link does not match the preceding step of the record"));
 }
 
-/* Computes a step's hash from the proof's contents. `salt` is NULL for a proof in the old, unsalted
- * format (PROOF_FORMAT_1). */
+/* Computes a step's hash from the proof's contents. */
 static struct sw_seal hash_of(const struct sw_json *s, const struct sw_step_row *step,
-                              const struct sw_str *salt, const struct sw_seal *previous)
+                              struct sw_str salt, const struct sw_seal *previous)
 {
     struct sw_seal content;
 
-    if (salt == NULL)
-        return sw_step_hash_1(previous, step);
     if (!sw_step_is_blank(step) || !sw_seal_read(sw_json_text(s, "content"), &content))
-        content = sw_step_content(*salt, step);
+        content = sw_step_content(salt, step);
     return sw_step_hash(previous, step, &content);
 }
 
@@ -115,7 +112,6 @@ static void check_steps(const struct sw_proof_check *check, const struct sw_json
 {
     const struct sw_json *previous = NULL;
     int64_t number = sw_json_int(sw_json_get(proof, "case"), "number");
-    bool salted = !sw_str_is(sw_json_text(proof, "format"), PROOF_FORMAT_1);
     unsigned char bytes[SW_SALT_SIZE];
     struct sw_str salt = {(const char *)bytes, 0};
     struct sw_seal hash = {{0}};
@@ -132,7 +128,7 @@ static void check_steps(const struct sw_proof_check *check, const struct sw_json
                                    .text = sw_json_text(s, "text"),
                                    .data = sw_json_text(s, "data")};
 
-        hash = hash_of(s, &step, salted ? &salt : NULL, &hash);
+        hash = hash_of(s, &step, salt, &hash);
         if (step.number != number || !sw_seal_read(sw_json_text(s, "hash"), &stored) ||
             memcmp(&hash, &stored, sizeof(hash)) != 0)
             report(check, sw_json_int(s, "position"), number,
@@ -260,8 +256,7 @@ enum sw_code sw_proof_check(struct sw_proof_check *check, struct sw_str text,
 
     if (sw_json_parse(arena, json, &proof, &syntax) != SW_OK)
         return fail_unreadable(text, json, page.p != NULL, syntax.text, err);
-    if (!sw_str_is(sw_json_text(proof, "format"), PROOF_FORMAT) &&
-        !sw_str_is(sw_json_text(proof, "format"), PROOF_FORMAT_1))
+    if (!sw_str_is(sw_json_text(proof, "format"), PROOF_FORMAT))
         return sw_fail(err, SW_EINVALID,
                        _("this is not a proof, or it was made by a newer version"));
     check->proof = proof;

@@ -15,8 +15,6 @@
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/log.h>
 #include <shouwang/engine/erase.h>
-#include <shouwang/store/cursor.h>
-#include <shouwang/store/record.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -115,7 +113,7 @@ static enum sw_code commit_and_list_cancelled(struct sw_rebuild *r, const struct
 /* ---- carrying out an order ---------------------------------------------------------------- */
 
 /* Commits r->erasure and replaces r->engine with one loaded from the redacted database. `in` is the
- * input that ordered the erasure, or NULL if the log already contains it. */
+ * input that ordered the erasure. */
 static enum sw_code commit(struct sw_rebuild *r, const struct sw_input *in)
 {
     const struct sw_service *p = r->service;
@@ -130,8 +128,8 @@ static enum sw_code commit(struct sw_rebuild *r, const struct sw_input *in)
                                        .check = load_result};
     const struct sw_commit c = {.epoch = p->lease.epoch,
                                 .old_pos = p->pos,
-                                .new_pos = p->pos + (in != NULL),
-                                .inputs = {in, in != NULL},
+                                .new_pos = p->pos + 1,
+                                .inputs = {in, 1},
                                 .erasure = f.households.n > 0 ? &f : NULL,
                                 .unused = &r->unused};
     enum sw_code rc;
@@ -215,68 +213,7 @@ void sw_service_erase_soon(struct sw_service *p, const struct sw_offer *o)
     p->erase_order = sw_str_dup(o->body);
 }
 
-/* ---- repairing an older database ---------------------------------------------------------- */
-
-/* Adds to `ids` every household id that occurs in the tables of the engine's stored decisions
- * (sw_persisted_shape()). */
-static enum sw_code collect_households(struct sw_query *q, struct sw_intern *ids,
-                                       struct sw_err *err)
-{
-    struct sw_persisted_shape s;
-    enum sw_code rc = SW_OK;
-
-    for (size_t t = 0; rc == SW_OK && sw_persisted_shape(t, &s) > 0; t++) {
-        struct sw_store_cursor u = sw_query_scan(q, (enum sw_query_id)(QUERY_PERSISTED + t));
-
-        while (sw_cursor_next(&u)) {
-            for (size_t i = 0; i < s.n; i++) {
-                const char *prefix = s.column[i].household_prefix;
-                struct sw_str text = sw_get_str(&u);
-
-                if (prefix != NULL && text.n > 0 && sw_str_starts(text, sw_str(prefix)))
-                    sw_intern_add(ids, sw_str_sub(text, strlen(prefix), text.n));
-            }
-        }
-        rc = sw_cursor_end(&u, err);
-    }
-    return rc;
-}
-
-static void note_newest(void *ctx, const struct sw_erased_row *r)
-{
-    if (r->household)
-        *(int64_t *)ctx = r->seq;
-}
-
-enum sw_code sw_service_finish_erasure(struct sw_service *p, struct sw_err *err)
-{
-    struct sw_intern ids = {.count = 0};
-    struct sw_rebuild r = {.service = p, .engine = p->engine};
-    struct sw_query *q = NULL;
-    enum sw_code rc = SW_EBAD;
-    struct sw_err why;
-    int64_t seq = 0;
-
-    if (sw_query_open(&q, p->conf.where, &why) == SW_OK)
-        sw_query_key_file(q, p->conf.key_file);
-    if (q != NULL && sw_query_erased(q, 0, note_newest, &seq, &why) == SW_OK && seq > 0 &&
-        collect_households(q, &ids, &why) == SW_OK)
-        r.erasure = sw_erasure_of_leftovers(p->engine, seq, &ids);
-    sw_query_close(q);
-    p->pos = p->applied_pos;
-    if (r.erasure != NULL)
-        rc = commit(&r, NULL);
-    p->engine = r.engine;
-    p->snapshot_pos = 0;
-    if (rc == SW_OK)
-        sw_log(SW_LOG_WARN, "store", "an unfinished erasure was completed", "input=%lld",
-               (long long)seq);
-    else if (r.erasure != NULL && rc != SW_EINVALID)
-        *err = r.err;
-    sw_rebuild_free(&r);
-    sw_intern_free(&ids);
-    return rc == SW_EINVALID ? SW_EBAD : rc;
-}
+/* ---- repeating erasures after a restore --------------------------------------------------- */
 
 static bool is_known(const struct sw_service *p, uint64_t key, sw_time at)
 {

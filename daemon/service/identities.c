@@ -2,7 +2,6 @@
  * plain hashes of them out of the log. */
 #include "service_internal.h"
 #include <shouwang/base/crypt.h>
-#include <shouwang/base/log.h>
 
 /* ---- values ------------------------------------------------------------------------------- */
 
@@ -135,111 +134,4 @@ struct sw_str sw_with_keyed_ids(const struct sw_registry *r, enum sw_input_kind 
         return body;
     sw_buf_put(&out, body.p + copied, body.n - copied);
     return sw_buf_move(&out, arena);
-}
-
-/* ---- databases from before version 0.4.0 -------------------------------------------------- */
-
-struct upgrade {
-    struct sw_registry registry; /* empty except for its key */
-    struct sw_directory *directory;
-    struct sw_arena arena;    /* holds the result of the last callback */
-    enum sw_input_kind kind;  /* of the input that is being rewritten */
-    enum sw_personal of_name; /* what the field `name` of that input is */
-};
-
-static void add_value(void *ctx, struct sw_str token, struct sw_str value)
-{
-    const struct upgrade *g = ctx;
-    struct sw_pseudonym found;
-
-    if (sw_pseudonym_next(&token, &found))
-        sw_directory_add(g->directory, (struct sw_identity){{found.key, sizeof(found.key)}, value});
-}
-
-/* Exempts every number outside a phone field from pseudonymisation, because the old version stored
- * such numbers unchanged as ids. */
-static bool spare_all(void *ctx, const struct sw_phone_candidate *found)
-{
-    (void)ctx;
-    (void)found;
-    return true;
-}
-
-/* Returns the kind of a field that earlier versions stored in clear. */
-static enum sw_personal kind_of_old_field(void *ctx, struct sw_str key, struct sw_str value)
-{
-    const struct upgrade *g = ctx;
-    char phone[SW_PHONE_SIZE];
-
-    if (sw_str_is(key, "name"))
-        return g->of_name;
-    return sw_str_is(key, g->kind == SW_IN_REPLY ? "from" : "phone") && sw_phone_read(value, phone)
-               ? SW_PERSONAL_PHONE
-               : SW_PERSONAL_NONE;
-}
-
-static struct sw_str upgrade_input(void *ctx, const struct sw_input *in)
-{
-    struct upgrade *g = ctx;
-    const struct sw_pseudonymiser options = {.key = g->registry.key,
-                                             .today = SW_DAY_NEVER,
-                                             .spare = spare_all,
-                                             .field = kind_of_old_field,
-                                             .ctx = g,
-                                             .replaced = add_value};
-    struct sw_str body = in->body;
-    struct sw_buf out = {0};
-
-    sw_arena_reset(&g->arena);
-    g->kind = in->kind;
-    g->of_name = sw_str_has(body, "\"registry.cadre\"")       ? SW_PERSONAL_STAFF
-                 : sw_str_has(body, "\"registry.household\"") ? SW_PERSONAL_NAME
-                                                              : SW_PERSONAL_NONE;
-    if ((g->of_name != SW_PERSONAL_NONE || in->kind == SW_IN_REPLY) &&
-        sw_pseudonymise(&options, body, &out))
-        body = sw_buf_move(&out, &g->arena);
-    return sw_with_keyed_ids(&g->registry, in->kind, body, &g->arena);
-}
-
-static struct sw_str upgrade_phone(void *ctx, struct sw_str phone)
-{
-    struct upgrade *g = ctx;
-    char digits[SW_PHONE_SIZE];
-    struct sw_buf token = {0};
-
-    if (!sw_phone_read(phone, digits))
-        return phone;
-    sw_arena_reset(&g->arena);
-    sw_pseudonym_of(g->registry.key, SW_PERSONAL_PHONE, sw_str(digits), &token);
-    add_value(g, sw_buf_view(&token), sw_str(digits));
-    return sw_buf_move(&token, &g->arena);
-}
-
-static struct sw_str upgrade_ref(void *ctx, struct sw_str ref)
-{
-    struct upgrade *g = ctx;
-    struct sw_buf keyed = {0};
-
-    if (ref.n < HASH_DIGITS)
-        return ref;
-    sw_arena_reset(&g->arena);
-    put_keyed_ref(g->registry.key, ref, &keyed);
-    return sw_buf_move(&keyed, &g->arena);
-}
-
-enum sw_code sw_service_upgrade_identities(struct sw_service *p, struct sw_err *err)
-{
-    struct upgrade g = {.registry.key = p->lease.key, .directory = sw_directory_new()};
-    const struct sw_store_upgrade f = {&g, upgrade_input, upgrade_phone, upgrade_ref, g.directory};
-    const struct sw_commit c = {
-        .epoch = p->lease.epoch, .old_pos = p->lease.pos, .new_pos = p->lease.pos, .upgrade = &f};
-    enum sw_code rc = sw_service_snapshot_delete(p, err);
-
-    if (rc == SW_OK)
-        rc = p->conf.backend->commit(p->handle, &c, err);
-    if (rc == SW_OK)
-        sw_log(SW_LOG_INFO, "store", "names and phones were replaced by pseudonyms", NULL);
-    sw_directory_free(g.directory);
-    sw_arena_free(&g.arena);
-    return rc;
 }

@@ -29,10 +29,9 @@ static bool on_input(void *ctx, bool accepted, const struct sw_effects *fx)
     return true;
 }
 
-/* Loads p->engine from the snapshot and the database. Sets *redecided if the database predates
- * stored decisions, so that they had to be made again from the log. After a failure, p->engine may
+/* Loads p->engine from the snapshot and the database. After a failure, p->engine may
  * be partly loaded. */
-static enum sw_code read_county(struct sw_service *p, bool *redecided, struct sw_err *err)
+static enum sw_code read_county(struct sw_service *p, struct sw_err *err)
 {
     struct opening o = {.p = p};
     struct sw_replay r = {.err = err, .each = on_input, .ctx = &o};
@@ -46,7 +45,6 @@ static enum sw_code read_county(struct sw_service *p, bool *redecided, struct sw
     p->engine = r.engine;
     p->applied_pos = r.pos;
     p->snapshot_pos = r.from;
-    *redecided = !r.facts_only;
     if (p->engine != NULL)
         /* Continue from the log's latest time, even if the system clock has been set back. */
         p->now = sw_engine_now(p->engine);
@@ -67,57 +65,6 @@ static void log_upgrade(struct sw_service *p)
     sw_log(SW_LOG_INFO, "store", "the program was upgraded", "before=%s now=%s", last, sw_version);
     sw_service_apply_own(p, SW_IN_UPGRADE, sw_service_now(p), sw_buf_view(&body));
     sw_buf_free(&body);
-}
-
-/* ---- databases from before decisions were stored ------------------------------------------ */
-
-/* State for comparing the stored cases, which an earlier version may have decided, with the cases
- * that this version derives from the log. */
-struct comparison {
-    const struct sw_engine *engine;
-    int64_t cases, other;
-    /* A description of the first stored case that differs from the result of replaying the log. */
-    struct sw_buf first;
-};
-
-static bool is_same_case(void *ctx, const struct sw_case_row *was)
-{
-    struct comparison *c = ctx;
-    struct sw_case_row is = {0};
-    bool found = sw_engine_case(c->engine, was->number, &is);
-
-    c->cases++;
-    if (found && sw_str_eq(was->household, is.household) && sw_str_eq(was->state, is.state) &&
-        sw_str_eq(was->area, is.area))
-        return true;
-    if (c->other++ == 0)
-        sw_buf_printf(&c->first, "%lld: %.*s%.*s (%.*s) / %.*s%.*s (%.*s)", (long long)was->number,
-                      SW_STR_ARG(was->household),
-                      SW_STR_ARG(was->household.n > 0 ? SW_STR("") : was->area),
-                      SW_STR_ARG(was->state), SW_STR_ARG(is.household),
-                      SW_STR_ARG(is.household.n > 0 ? SW_STR("") : is.area), SW_STR_ARG(is.state));
-    return true;
-}
-
-/* Returns SW_EBAD unless replaying the log has reproduced the stored cases. Cadres refer to cases
- * by number, so a version that would number them differently must not continue. */
-static enum sw_code compare_cases(struct sw_service *p, struct sw_err *err)
-{
-    struct comparison c = {.engine = p->engine};
-    struct sw_engine_counts counts = {0};
-    enum sw_code rc = p->conf.backend->read_cases(p->handle, is_same_case, &c, err);
-
-    if (p->engine != NULL)
-        sw_engine_count(p->engine, &counts);
-    if (rc == SW_OK && (c.other > 0 || (uint64_t)c.cases != counts.cases))
-        rc = sw_fail(
-            err, SW_EBAD,
-            _("this version of the program would decide the past otherwise: %lld of %lld "
-              "cases differ (%s); go on with the version before it, and the database as it "
-              "left it (%s.v*)"),
-            (long long)c.other, (long long)c.cases, c.first.n > 0 ? c.first.p : "-", p->conf.where);
-    sw_buf_free(&c.first);
-    return rc;
 }
 
 /* Creates the engine if the log is empty, and queues the configured ruleset for activation with the
@@ -281,7 +228,6 @@ enum sw_code sw_service_open(struct sw_service **out, const struct sw_service_co
                              struct sw_err *err)
 {
     struct sw_service *p = sw_calloc(1, sizeof(*p));
-    bool redecided = false;
     enum sw_code rc;
 
     *out = NULL;
@@ -293,14 +239,8 @@ enum sw_code sw_service_open(struct sw_service **out, const struct sw_service_co
         rc = conf->backend->open(&p->handle, conf->where, &p->lease, err);
     if (rc == SW_OK)
         rc = take_key(p, err);
-    if (rc == SW_OK && p->lease.has_clear_names)
-        rc = sw_service_upgrade_identities(p, err);
     if (rc == SW_OK && p->lease.pos > 0)
-        rc = read_county(p, &redecided, err);
-    if (rc == SW_EBAD && p->engine != NULL && !redecided && p->applied_pos == p->lease.pos)
-        rc = sw_service_finish_erasure(p, err);
-    if (rc == SW_OK && redecided)
-        rc = compare_cases(p, err);
+        rc = read_county(p, err);
     if (rc == SW_OK)
         rc = use_initial_rules(p, err);
     p->pos = p->handed_pos = p->applied_pos;
@@ -320,12 +260,10 @@ enum sw_code sw_service_open(struct sw_service **out, const struct sw_service_co
     }
     p->open = sw_service_new_batch(p);
     p->writer = sw_writer_start(conf->loop, conf->backend, p->handle, sw_service_writer_events(p));
-    if (redecided)
-        sw_engine_persist_all(p->engine, &p->open->fx);
     /* Only a snapshot records which households still await today's evaluation of the rules. If the
      * snapshot is missing or older than the log, log a "restart" input, which makes the engine
      * evaluate all households again. */
-    else if (p->snapshot_pos < p->applied_pos)
+    if (p->snapshot_pos < p->applied_pos)
         sw_service_apply_own(p, SW_IN_OUTAGE, p->now, SW_STR("restart"));
     sw_service_check_marks(p);
     log_upgrade(p);

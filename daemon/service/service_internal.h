@@ -301,9 +301,6 @@ struct sw_str sw_with_keyed_ids(const struct sw_registry *r, enum sw_input_kind 
                                 struct sw_str body, struct sw_arena *arena);
 /* Passes a stored message to delivery, with values in place of its pseudonyms. */
 void sw_service_hand_over(struct sw_service *p, const struct sw_outbox_row *m, bool claimed);
-/* Replaces the clear names and phones of a database from before version 0.4.0 by pseudonyms, in
- * one transaction. Call it before the engine is loaded. Returns the backend's error. */
-enum sw_code sw_service_upgrade_identities(struct sw_service *p, struct sw_err *err);
 
 /* ---- marks.c ------------------------------------------------------------------------------ */
 
@@ -350,10 +347,6 @@ void sw_service_answer_erasure(struct sw_service *p, enum sw_code rc, const stru
 /* Makes the outbox drop the message with this id, because the database now records it as
  * finished and it must not be sent. */
 void sw_service_withdraw(struct sw_service *p, struct sw_str message);
-/* Repairs a database that failed to load because version 0.2.0 left rows of an erased household in
- * it, and then loads it. p->engine must hold the partial state from the failed load. Returns
- * SW_EBAD, with *err unchanged, if the failure has another cause. */
-enum sw_code sw_service_finish_erasure(struct sw_service *p, struct sw_err *err);
 /* Carries out each erasure in `marked` that the engine does not know of. Each line of `marked`
  * holds the subject's hash and the time in seconds since 1970. Call it before the writer is
  * started. Returns the backend's error if a commit fails. */

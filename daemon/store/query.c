@@ -648,8 +648,7 @@ enum sw_code sw_query_counts(struct sw_query *q,
 enum sw_code sw_query_check(struct sw_query *q, void (*row)(void *ctx, struct sw_str finding),
                             void *ctx, struct sw_err *err)
 {
-    struct sw_store_cursor u =
-        sw_query_scan(q, q->is_earlier ? QUERY_INTEGRITY_EARLIER : QUERY_INTEGRITY);
+    struct sw_store_cursor u = sw_query_scan(q, QUERY_INTEGRITY);
 
     while (sw_cursor_next(&u))
         row(ctx, sw_get_str(&u));

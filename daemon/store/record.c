@@ -69,16 +69,6 @@ struct sw_seal sw_step_hash(const struct sw_seal *before, const struct sw_step_r
     return seal_of(&bytes);
 }
 
-struct sw_seal sw_step_hash_1(const struct sw_seal *before, const struct sw_step_row *step)
-{
-    struct sw_buf bytes = {0};
-
-    sw_buf_cstr(&bytes, "shouwang step 1\n");
-    put_frame(&bytes, before, step);
-    put_content(&bytes, step);
-    return seal_of(&bytes);
-}
-
 bool sw_step_is_blank(const struct sw_step_row *step)
 {
     return step->text.n == 0 && ((step->actor.n == 0 && step->data.n == 0) ||

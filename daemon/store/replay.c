@@ -2,8 +2,7 @@
  * never writes to the database.
  *
  * Facts are replayed from the log, for which the snapshot is a cache. Decisions are loaded from
- * their tables, even if this version would decide differently today. They are made again from the
- * log only for a database that predates those tables. */
+ * their tables, even if this version would decide differently today. */
 #include "query_internal.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
@@ -206,9 +205,7 @@ static enum sw_code apply(struct sw_replay *r, const struct sw_input *in, bool *
         accepted = sw_engine_replay(r->engine, in);
         load_own_events(r, in->seq);
     } else {
-        sw_engine_set_legacy(r->engine, r->is_legacy);
         accepted = sw_engine_apply(r->engine, in, &r->fx, &why, &refused) == SW_VERDICT_ACCEPTED;
-        sw_engine_set_legacy(r->engine, false);
     }
     r->pos = in->seq;
     *more = r->each == NULL || r->each(r->ctx, accepted, &r->fx);
@@ -330,17 +327,6 @@ static enum sw_code load_decisions(struct sw_replay *r)
     return rc == SW_OK ? find_unused_identities(r) : rc;
 }
 
-/* Sets *is to whether the database stores decisions, which is so if the table `county` has a
- * row. */
-static enum sw_code has_stored_decisions(struct sw_replay *r, bool *is)
-{
-    struct sw_store_cursor u =
-        sw_query_scan(r->q, (enum sw_query_id)(QUERY_PERSISTED + SW_PERSISTED_COUNTY));
-
-    *is = sw_cursor_next(&u);
-    return sw_cursor_end(&u, r->err);
-}
-
 enum sw_code sw_query_program(struct sw_query *q, struct sw_buf *out, struct sw_err *err)
 {
     struct sw_store_cursor u =
@@ -452,17 +438,15 @@ static enum sw_code replay_to_end(struct sw_replay *r)
     enum sw_code rc = check_snapshot(r, &end);
 
     r->from = r->pos;
+    r->facts_only = true;
     if (rc == SW_OK)
         rc = load_identities(r);
-    if (rc == SW_OK)
-        rc = has_stored_decisions(r, &r->facts_only);
     if (rc != SW_OK || (r->engine != NULL && r->pos == end))
         return rc; /* Stop on an error, or if the snapshot already covers the whole log. */
-    if (r->engine != NULL && r->facts_only)
+    if (r->engine != NULL)
         sw_engine_clear_decisions(r->engine);
-    r->is_legacy = !r->facts_only;
     rc = sw_replay_run(r);
-    return rc == SW_OK && r->facts_only && r->engine != NULL ? load_decisions(r) : rc;
+    return rc == SW_OK && r->engine != NULL ? load_decisions(r) : rc;
 }
 
 enum sw_code sw_replay_county(struct sw_replay *r, const char *snapshot)

@@ -61,8 +61,8 @@ enum sw_code sw_backup_check(const char *path, sw_time *until, struct sw_err *er
 
 /* ---- the backup's key --------------------------------------------------------------------- */
 
-/* Reads the fingerprint that identifies the backup's pseudonym key. A database before version 6
- * holds the key itself; then *holds_key is set and the fingerprint is computed from it. */
+/* Reads the fingerprint that identifies the backup's pseudonym key. A database that has no key file
+ * yet holds the key itself; then *holds_key is set and the fingerprint is computed from it. */
 static enum sw_code read_fingerprint(struct sw_query *q, char fingerprint[SW_FINGERPRINT_SIZE],
                                      bool *holds_key, struct sw_err *err)
 {

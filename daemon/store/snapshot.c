@@ -22,7 +22,7 @@
 #include <unistd.h>
 
 enum {
-    VERSION = 2, /* version 1 was not encrypted */
+    VERSION = 2,
     BLOCK = 256 << 10,
     WRITE_BEHIND = 32, /* number of blocks after which writeback to disk is started */
 };
@@ -345,23 +345,11 @@ static uint64_t file_length(const struct head *h)
     return sizeof(*h) + h->length + (h->length + BLOCK - 1) / BLOCK * SW_SEAL_OVERHEAD;
 }
 
-/* Deletes a snapshot of an earlier version, which is not encrypted, and any unfinished one. */
-static void remove_plain(const char *path)
-{
-    char *tmp = temporary(path);
-
-    unlink(tmp);
-    unlink(path);
-    free(tmp);
-}
-
 static enum sw_code check_head(const char *path, int fd, const struct head *h,
                                const struct sw_lease *lease, struct sw_err *err)
 {
     struct stat st;
 
-    if (memcmp(h->magic, magic, sizeof(magic)) == 0 && h->version < VERSION)
-        remove_plain(path);
     if (memcmp(h->magic, magic, sizeof(magic)) != 0 || h->version != VERSION || h->block != BLOCK)
         return fail_unusable(path, _("it is of another version"), err);
     if (h->sum != head_sum(h) || fstat(fd, &st) != 0 || (uint64_t)st.st_size != file_length(h))

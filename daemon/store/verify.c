@@ -23,8 +23,6 @@ enum { AHEAD_MAX = 10000 };
  * verified so far. */
 struct case_state {
     struct sw_seal hash; /* hash of the case's latest step */
-    /* The hash of the case's latest step, in the unsalted format used before database version 8. */
-    struct sw_seal hash_1;
     /* digest of the case's database row, as its latest step recorded it; empty if unknown */
     char row[65];
 };
@@ -37,14 +35,6 @@ struct verify {
     struct case_state *case_state; /* verification state of each case, indexed by case number */
     size_t cases, cap;
     struct sw_record_head head; /* position and chain hash of the last step verified so far */
-    /* The end of the unsalted hash chain that was used before database version 8. `before` is the
-     * end as the migration saved it (0 steps if there was none), and `link_1` is the latest hash as
-     * recomputed from the steps. */
-    struct sw_record_head before;
-    struct sw_seal link_1;
-    /* True if erasure or retention removed the text of a step from before database version 8. The
-     * hash chain of those versions was computed from that text, so it can no longer be checked. */
-    bool blank;
     /* log positions of the erasure orders, plus an entry 0 if retention has purged any rows */
     SW_ROWS(int64_t) erased;
     struct sw_intern rules; /* digests of the rulesets and legends checked so far */
@@ -351,46 +341,6 @@ static void check_data(struct verify *v, const struct sw_sealed_step *s, struct 
     check_legends(v, s, data);
 }
 
-/* ---- a head that was noted earlier -------------------------------------------------------- */
-
-static enum sw_code read_before(struct verify *v)
-{
-    struct sw_store_cursor u = sw_query_scan(v->q, QUERY_META);
-
-    sw_put_str(&u, SW_STR(SW_RECORD_BEFORE));
-    if (sw_cursor_next(&u) && !sw_record_head_read(sw_get_str(&u), &v->before))
-        v->before = (struct sw_record_head){0};
-    return sw_cursor_end(&u, v->err);
-}
-
-/* Adds one step to the recomputed hash chain in the unsalted format of databases before version 8.
- * Only the end of that chain is still stored, so checking a hash that was written down at that time
- * needs this recomputation. */
-static void chain_before(struct verify *v, const struct sw_sealed_step *s, struct case_state *k)
-{
-    k->hash_1 = sw_step_hash_1(&k->hash_1, &s->step);
-    v->link_1 = sw_step_link(&v->link_1, s->position, &k->hash_1);
-    v->blank = v->blank || sw_step_is_blank(&s->step);
-}
-
-/* Compares `v->noted`, a hash of the chain over all steps that a person wrote down earlier, with
- * the chain at step `s`. Returns a description of the mismatch, or NULL if they agree. */
-static const char *noted_fault(const struct verify *v, const struct sw_sealed_step *s)
-{
-    const struct sw_record_head *noted = v->noted;
-    bool older = s->position <= v->before.steps;
-
-    if (is_seal(s->link, &noted->link) ||
-        (older && !v->blank && memcmp(&v->link_1, &noted->link, sizeof(noted->link)) == 0))
-        return NULL;
-    if (older && v->blank &&
-        (s->position < v->before.steps ||
-         memcmp(&v->before.link, &noted->link, sizeof(noted->link)) == 0))
-        return N_("the end noted here cannot be checked any more: what steps up to here said was "
-                  "deleted");
-    return N_("up to here the record is another than when its end was noted");
-}
-
 /* ---- checking each step ------------------------------------------------------------------- */
 
 static void check_step(struct verify *v, const struct sw_sealed_step *s)
@@ -398,7 +348,6 @@ static void check_step(struct verify *v, const struct sw_sealed_step *s)
     struct case_state *k = case_state_of(v, s->step.number, s->position);
     struct sw_seal hash = seal_of(s->hash);
     bool gap = s->position != v->head.steps + 1;
-    const char *fault;
     struct sw_seal want;
 
     if (gap)
@@ -409,17 +358,15 @@ static void check_step(struct verify *v, const struct sw_sealed_step *s)
     } else {
         check_hash(v, s, k);
         k->hash = hash;
-        if (v->noted != NULL && s->position <= v->before.steps)
-            chain_before(v, s, k);
         check_data(v, s, k);
     }
     want = sw_step_link(&v->head.link, s->position, &hash);
     if (!gap && !is_seal(s->link, &want))
         wrong(v, s->position, s->step.number, _("it does not follow the record's step before it"));
     v->head = (struct sw_record_head){s->position, seal_of(s->link)};
-    fault = v->noted != NULL && v->noted->steps == s->position ? noted_fault(v, s) : NULL;
-    if (fault != NULL)
-        wrong(v, s->position, s->step.number, "%s", _(fault));
+    if (v->noted != NULL && v->noted->steps == s->position && !is_seal(s->link, &v->noted->link))
+        wrong(v, s->position, s->step.number,
+              _("up to here the record is another than when its end was noted"));
 }
 
 static void on_step(void *ctx, const struct sw_sealed_step *s)
@@ -498,8 +445,6 @@ enum sw_code sw_query_verify(struct sw_query *q, const struct sw_record_head *no
         return rc;
     sw_intern_init(&v.rules, (struct sw_hash_key){0, 0});
     v.rc = sw_query_check_sealed(q, err);
-    if (v.rc == SW_OK)
-        v.rc = read_before(&v);
     if (v.rc == SW_OK)
         v.rc = sw_query_erased(q, 0, on_erased, &v, err);
     if (v.rc == SW_OK)

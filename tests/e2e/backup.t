@@ -163,18 +163,5 @@ is "$(cat "$data"/shouwang.db.20*-wal | tail -n 1) $(db 'select count(*) from ca
     "also after one that was killed"
 rm "$data/shouwang.key"
 like "$(shouwang db restore "$plain_copy")" "THE KEY IS MISSING" "an unencrypted backup restores, and a missing key is reported"
-for old in "$top"/tests/data/lived/*.db.gz; do
-    name=$(basename "$old" .db.gz)
-    gunzip -c "$old" >"$work/$name.db"
-    cp "$top/tests/data/lived/$name.key" "$work/old.key"
-    chmod 600 "$work/old.key"
-    shouwang db restore --key "$work/old.key" "$work/$name.db" >/dev/null
-    is "$? $(db 'pragma user_version')" "0 $(sqlite3 "$work/$name.db" 'pragma user_version')" \
-        "one of an earlier version, too: $name"
-done
-rm -r "$work/data-backup"
-shouwang db backup "$work/often" >/dev/null && unpack "$(ls "$work"/often/*.age | tail -n 1)" "$work/upgraded"
-is "$(sqlite3 "$work/upgraded/shouwang.db" 'pragma user_version')" "$(db 'pragma user_version')" \
-    "an upgraded installation is backed up even before the new version has started"
 is "$(ls -A "$TMPDIR")" "" "no restore has left a decrypted copy"
 done_testing

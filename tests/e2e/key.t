@@ -1,6 +1,6 @@
 #!/bin/bash
 # Tests the pseudonym key. It is created at the first start in its own file and never stored in the
-# database. A key in an older database is moved out, even if the process dies meanwhile. A different
+# database. The key of a new database is moved out, even if the process dies meanwhile. A different
 # or missing key is always refused.
 . "$(dirname "$0")/lib.sh"
 
@@ -17,7 +17,7 @@ event a1 medical.bill person-idno/11010519491231002X "$bill" | shouwang event pu
 is "$(items case list | jq -r .household)" H100421 "somebody is found by number"
 
 is "$(stat -c '%a %s' "$key")" "600 33" "the first start makes the key's file, for nobody else to read"
-meta() { db "select group_concat(name, ' ') from (select name from meta where name <> 'record_before' order by name)"; }
+meta() { db "select group_concat(name, ' ') from (select name from meta order by name)"; }
 is "$(meta)" "id key_print" "the database has only its print"
 places() { # lists the files that hold the key, as bytes or as text
     perl -e 'my $hex = shift; my $raw = pack "H*", $hex;
@@ -66,16 +66,11 @@ fails "everybody may read" "nor with one that everybody may read"
 mv "$work/kept" "$key"
 again "with its own it goes on"
 
-# ---- a database of an earlier version ------------------------------------------------------------
+# ---- a first start that was interrupted ----------------------------------------------------------
 put_key() { change_db "insert into meta values ('key', x'$1')"; }
-columns() { sqlite3 "$base" "select name from pragma_table_info('cases') where cid >= 15"; } # since version 8
-put_key "$kept" && change_db "delete from meta where name = 'key_print'; alter table part drop column n_outage;
-    alter table part drop column n_restored; alter table part drop column n_program;
-    alter table step drop column content; alter table task drop column unseen;
-    alter table message drop column rank; pragma user_version = 5; drop table county; delete from own_event"
-for column in $(columns); do change_db "alter table cases drop column $column"; done
+put_key "$kept" && change_db "delete from meta where name = 'key_print'"
 rm "$key"
-again "the key is taken out of an old database"
+again "the key is taken out of the database"
 is "$(cat "$key") $(meta)" "$kept id key_print" "into the file"
 is "$(places "$work"/data/shouwang*)" "$key " "and stays nowhere else"
 put_key "$kept" && change_db "delete from meta where name = 'key_print'"

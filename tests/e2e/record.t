@@ -97,7 +97,7 @@ is $? 1 "another file is no proof"
 # `words` selects the format from before there were salts.
 field() { printf '%s:%s\n' "$(printf %s "$1" | wc -c)" "$1"; }
 sha() { sha256sum | cut -c 1-64; }
-by_hand() {
+by_hand() { # prints the hash and the link of each step
     local before link step words salt
     before=$(printf %064d 0)
     link=$before
@@ -106,25 +106,17 @@ by_hand() {
         get() { jq -r ".$1" <<<"$step"; }
         words=$(field "$(get actor)" && field "$(get text)" && field "$(get data)")
         before=$({
-            [ "$1" = content ] && echo "shouwang step 2" || echo "shouwang step 1"
+            echo "shouwang step 2"
             printf '%s\n' "$before" "$(get case)" "$(get at_us)" "$(get seq)"
             field "$(get kind)"
-            [ "$1" = content ] && printf 'shouwang content 1\n%s\n%s\n' "$salt" "$words" | sha || echo "$words"
+            printf 'shouwang content 1\n%s\n%s\n' "$salt" "$words" | sha
         } | sha)
         link=$(printf 'shouwang link 1\n%s\n%s\n%s\n' "$link" "$(get position)" "$before" | sha)
         echo "$before $link"
     done
 }
-is "$(by_hand content)" "$(jq -r '.steps[] | .hash + " " + .link' "$work/proof.json")" \
+is "$(by_hand)" "$(jq -r '.steps[] | .hash + " " + .link' "$work/proof.json")" \
     "sha256sum alone gives the same hashes"
-by_hand words | jq -cR 'split(" ")' | jq -cs --slurpfile proof "$work/proof.json" '. as $made | $proof[0]
-    | .format = "shouwang proof 1" | del(.salt)
-    | .steps |= [to_entries[] | .value + {hash: $made[.key][0], link: $made[.key][1]}]' >"$work/older.json"
-shouwang db verify "$work/older.json" >/dev/null
-is $? 0 "a proof from before there were salts is still checked"
-jq -c '.steps[1].text += "!"' "$work/older.json" >"$work/changed.json"
-shouwang db verify "$work/changed.json" >/dev/null
-is $? 1 "and found out when it was changed"
 
 # ---- why -----------------------------------------------------------------------------------------
 out=$(shouwang why H100421)

@@ -36,17 +36,28 @@ passed() { # checks that the engine has caught up with today
 }
 same="number, household, area, state, outcome, owner, opened"
 statuses="select id, state, fate from message order by id"
-new="select number, kind, text from step where id > $(gunzip -c "$top/tests/data/lived/65e5d55.db.gz" >"$work/lived.db" &&
-    sqlite3 "$work/lived.db" "select max(id) from step") order by 1, 2, 3"
 
-cp "$work/lived.db" "$work/data/shouwang.db"
-cp "$top/tests/data/lived/65e5d55.key" "$work/data/shouwang.key"
-chmod 600 "$work/data"/*
-off=$(($(db "select max(now) / 1000000 from event") + 3600 - $(date +%s)))
+# ---- a county with a history, a live day and some replies ----------------------------------------
+
+off=$(($(date -d "2026-11-17 10:00 +0800" +%s) - $(date +%s)))
 later 0
 program shouwangd
+"$build/tests/data/county/county" --seed 11 --households 300 --days 300 --start "$today" "$work/county" >/dev/null
+phone_of() { awk -F, -v cadre="$1" '$1 == cadre {print $3}' "$work/county/cadres.csv"; }
 start_daemon
+{
+    shouwang event import --backfill --as-of "$(date -d "$today -301 days" +%F)" "$work/county"
+    shouwang event publish --backfill "$work/county/history.jsonl"
+    shouwang event end-backfill
+    shouwang event publish "$work/county/live.jsonl"
+} >"$work/publish.log" 2>&1
+db "select number, owner from cases where state = 'open' order by number desc limit 4" |
+    while IFS='|' read -r number owner; do
+        call_in mo "id=r$number&from=$(phone_of "$owner")&text=$number%20$((number % 4 + 1))%20%E5%B7%B2%E7%9C%8B"
+    done
+becomes 0 "all messages of the first program are sent" db "select count(*) from message where state <> 2"
 stop_daemon
+new="select number, kind, text from step where id > $(db "select max(id) from step") order by 1, 2, 3"
 keep ordinary
 last=$(ask ordinary "select max(number) from cases")
 pos=$(ask ordinary "select pos from part")
@@ -124,8 +135,7 @@ sed -i 's/^storm: {factor: 3/storm: {factor: 2/' "$work/rules/messages.yaml"
 back evaluated
 start_daemon
 set -- $(db "select number, owner from cases where state = 'open' and number <= $last limit 1" | tr '|' ' ')
-phone=$(sqlite3 "$work/lived.db" "select json_extract(body, '$.data.phone') from event where body like '%registry.cadre%' and body like '%cadre/$2\"%'")
-call_in mo "id=after&from=$phone&text=$1%202%20%E5%B7%B2%E7%9C%8B"
+call_in mo "id=after&from=$(phone_of "$2")&text=$1%202%20%E5%B7%B2%E7%9C%8B"
 is "$(db "attach '$work/evaluated/shouwang.db' as was;
     select number, c.state from cases c join was.cases w using (number) where c.state <> w.state")" "$1|helped" \
     "an answer by number moves that case and no other"

@@ -167,13 +167,4 @@ before=$(folder)
 stop_daemon
 out=$(back --release 2>&1)
 is "$? $(folder)" "1 $before" "without the service nothing changes"
-start_daemon
-
-# ---- a database of an earlier version ------------------------------------------------------------
-before=$(history '"\(.number) \(.digest) \(.input) \(.at) \(.version)"')
-stop_daemon
-change_db "drop table activation; pragma user_version = 11"
-start_daemon
-is "$(history '"\(.number) \(.digest) \(.input) \(.at) \(.version)"')" "$before" "has its history from the log"
-stop_daemon
 done_testing

@@ -182,7 +182,7 @@ static void decrypt_copy(void)
     if (plain_open(&connection, copy_path, NULL, SQLITE_OPEN_READWRITE, NULL) != SW_OK ||
         sw_db_exec(&connection, "PRAGMA synchronous = OFF; PRAGMA foreign_keys = OFF", NULL) !=
             SW_OK ||
-        sw_store_apply_to_sealed(&connection, "unseal", NULL) != SW_OK)
+        plain_convert(&connection, "unseal", NULL) != SW_OK)
         exit(2);
     copy = connection.handle;
 }
@@ -420,21 +420,47 @@ static void test_rows(void)
 
 /* ---- a forged chain ----------------------------------------------------------------------- */
 
+struct forgery {
+    struct sw_seal hash[200]; /* of the latest step, by case number */
+    struct sw_seal link;
+};
+
+/* Gives a step of the copy the hashes that match its present content. */
+static void forge_step(void *ctx, const struct sw_sealed_step *s)
+{
+    struct forgery *f = ctx;
+    struct sw_seal content = sw_step_content(s->salt, &s->step);
+    struct sw_seal *hash = &f->hash[s->step.number];
+    char hex[3][2 * SW_SEAL_SIZE + 1];
+    char sql[500];
+
+    *hash = sw_step_hash(hash, &s->step, &content);
+    f->link = sw_step_link(&f->link, s->position, hash);
+    sw_seal_hex(&content, hex[0]);
+    sw_seal_hex(hash, hex[1]);
+    sw_seal_hex(&f->link, hex[2]);
+    snprintf(sql, sizeof(sql),
+             "UPDATE step SET content = x'%s', hash = x'%s', link = x'%s' WHERE id = %lld;"
+             "UPDATE part SET head = x'%s'",
+             hex[0], hex[1], hex[2], (long long)s->position, hex[2]);
+    SW_ASSERT(spoil(sql));
+}
+
 /* Simulates an attacker with write access who knows the format and recomputes the chain. */
 static void test_forged_chain(void)
 {
     struct sw_record_head noted = head_of(db_path);
     struct sw_record_head early = noted;
-    struct sw_db db;
+    struct forgery forgery = {0};
+    struct sw_query *q;
     struct sw_err err;
     struct found f;
 
     fresh_copy();
     ok(spoil("UPDATE step SET text = replace(text, '分', '点') WHERE id = 1"));
-    ok(sw_db_open(&db, copy_path, SQLITE_OPEN_READWRITE, NULL, 0, &err) == SW_OK);
-    is_int(sw_store_seal_steps(&db, &err), SW_OK);
-    is_int(sw_store_salt_steps(&db, &err), SW_OK);
-    sw_db_close(&db);
+    q = open_copy();
+    is_int(sw_query_record(q, 0, forge_step, &forgery, &err), SW_OK);
+    sw_query_close(q);
     is_int_named(look(NULL, false).n, 0, "a whole new chain agrees with itself");
     f = look(&noted, false);
     ok_named(f.n == 1 && f.position == noted.steps, "but not with the end noted before");
@@ -592,146 +618,11 @@ static void test_form(void)
     is_str(sw_str(hex_of(hash)), sha256sum(bytes));
     snprintf(bytes, sizeof(bytes), "shouwang link 1\\n" ZEROS "\\n1\\n%s\\n", hex_of(hash));
     is_str(sw_str(hex_of(link)), sha256sum(bytes));
-    is_str(sw_str(hex_of(sw_step_hash_1(&none, &s))),
-           sha256sum("shouwang step 1\\n" ZEROS "\\n100\\n1700000000000000\\n7\\n"
-                     "6:raised\\n6:engine\\n6:橙色\\n2:{}\\n"));
     memcpy(hex, hex_of(link), sizeof(hex));
     ok(sw_seal_read(sw_str(hex), &back) && memcmp(&back, &link, sizeof(back)) == 0);
     hex[3] = 'G';
     ok(!sw_seal_read(sw_str(hex), &back));
     ok(!sw_seal_read(SW_STR("00"), &back));
-}
-
-/* ---- databases of earlier versions -------------------------------------------------------- */
-
-/* Runs the migrations from `from` to `to` on the copy. */
-static void upgrade(int from, size_t to)
-{
-    struct sw_db db;
-    struct sw_err err = {.code = SW_OK};
-    char sql[60];
-
-    snprintf(sql, sizeof(sql), "PRAGMA user_version = %d", from);
-    ok(sqlite3_exec(copy, sql, NULL, NULL, NULL) == SQLITE_OK);
-    ok(sw_db_open(&db, copy_path, SQLITE_OPEN_READWRITE, NULL, 0, &err) == SW_OK);
-    is_int(sw_migrate(&db, sw_migrations, to, &err), SW_OK);
-    sw_db_close(&db);
-    snprintf(sql, sizeof(sql), "PRAGMA user_version = %zu", sw_schema_version);
-    sqlite3_exec(copy, sql, NULL, NULL, NULL);
-}
-
-/* Converts the copy to schema version 7, which has no salts and uses the old chain. */
-static void make_version_7(void)
-{
-    struct sw_db db;
-    struct sw_err err = {.code = SW_OK};
-
-    fresh_copy();
-    ok(sw_db_open(&db, copy_path, SQLITE_OPEN_READWRITE, NULL, 0, &err) == SW_OK);
-    is_int(sw_store_seal_steps(&db, &err), SW_OK);
-    sw_db_close(&db);
-    ok(sqlite3_exec(copy,
-                    "ALTER TABLE cases DROP COLUMN salt; ALTER TABLE step DROP COLUMN content",
-                    NULL, NULL, NULL) == SQLITE_OK);
-}
-
-/* Tests a database of version 3, which has no chain. Other additions of later versions are left in
- * place. */
-static void test_version_3(void)
-{
-    static const char older[] =
-        "ALTER TABLE step DROP COLUMN seq; ALTER TABLE step DROP COLUMN data;"
-        "ALTER TABLE step DROP COLUMN hash; ALTER TABLE step DROP COLUMN link;"
-        "ALTER TABLE part DROP COLUMN n_step; ALTER TABLE part DROP COLUMN head";
-    int64_t steps;
-
-    make_version_7();
-    steps = ask("SELECT count(*) FROM step");
-    ok(sqlite3_exec(copy, older, NULL, NULL, NULL) == SQLITE_OK);
-    upgrade(3, 4);
-    upgrade(7, 8);
-    is_int_named(head_of(copy_path).steps, steps, "its steps are chained as they are found");
-    is_int(look(NULL, false).n, 0);
-}
-
-static struct sw_seal link_of(int64_t position)
-{
-    sqlite3_stmt *stmt = NULL;
-    struct sw_seal link = {{0}};
-
-    sqlite3_prepare_v2(copy, "SELECT link FROM step WHERE id = ?1", -1, &stmt, NULL);
-    sqlite3_bind_int64(stmt, 1, position);
-    if (sqlite3_step(stmt) == SQLITE_ROW && sqlite3_column_bytes(stmt, 0) == SW_SEAL_SIZE)
-        memcpy(link.byte, sqlite3_column_blob(stmt, 0), SW_SEAL_SIZE);
-    sqlite3_finalize(stmt);
-    return link;
-}
-
-/* Every chain head that was noted before steps had salts still verifies after the upgrade. */
-static void test_noted_before(void)
-{
-    struct sw_record_head noted[64];
-    size_t met = 0;
-    size_t n;
-    struct sw_db db;
-    struct sw_err err;
-
-    make_version_7();
-    n = (size_t)ask("SELECT count(*) FROM step");
-    ok(n > 4 && n <= SW_COUNTOF(noted));
-    for (size_t i = 0; i < n; i++) {
-        noted[i].steps = (int64_t)i + 1;
-        noted[i].link = link_of(noted[i].steps);
-    }
-    upgrade(7, 8);
-    is_int_named(look(NULL, false).n, 0, "the record is good after the upgrade");
-    for (size_t i = 0; i < n; i++)
-        met += look(&noted[i], false).n == 0;
-    is_int_named(met, n, "each end that was noted before is met");
-    noted[2].link.byte[5] ^= 1;
-    is_int_named(look(&noted[2], false).position, 3, "another one is not");
-    noted[2].link.byte[5] ^= 1;
-    ok(spoil("UPDATE step SET text = text || '!' WHERE id = 2"));
-    ok(sw_db_open(&db, copy_path, SQLITE_OPEN_READWRITE, NULL, 0, &err) == SW_OK);
-    is_int(sw_store_seal_steps(&db, &err), SW_OK);
-    is_int(sw_store_salt_steps(&db, &err), SW_OK);
-    sw_db_close(&db);
-    is_int(look(NULL, false).n, 0);
-    is_int_named(look(&noted[0], false).n, 0, "a recomputed record after it has the end before");
-    is_int_named(look(&noted[2], false).n, 1, "but none behind the changed step");
-    ok(spoil("UPDATE step SET actor = '', text = '', data = '' WHERE id = 2"));
-    is_int_named(look(&noted[2], false).n, 2, "an end behind a deleted step cannot be checked");
-}
-
-/* Tampering before an upgrade is still reported after it, at the same position. */
-static void test_no_laundering(void)
-{
-    static const char *const words[] = {
-        "UPDATE step SET text = text || '!' WHERE id = 3",
-        "UPDATE step SET at = at + 1 WHERE id = 3",
-        "UPDATE step SET actor = '', text = '', data = '' WHERE id = 3",
-        "UPDATE step SET hash = x'' WHERE id = 3",
-        "UPDATE step SET hash = zeroblob(32) WHERE id = 3",
-        "UPDATE step SET link = zeroblob(32) WHERE id = 3",
-    };
-    struct found f;
-
-    for (size_t i = 0; i < SW_COUNTOF(words); i++) {
-        make_version_7();
-        ok(spoil(words[i]));
-        upgrade(7, 8);
-        f = look(NULL, false);
-        ok_named(f.n > 0 && f.position == 3 && f.blank == 0, words[i]);
-    }
-    for (size_t i = 0; i < SW_COUNTOF(whole_steps); i++) {
-        make_version_7();
-        ok(spoil(whole_steps[i].sql));
-        upgrade(7, 8);
-        f = look(NULL, false);
-        ok_named(f.n > 0 && f.n != SIZE_MAX &&
-                     (whole_steps[i].at == 0 || f.position == whole_steps[i].at),
-                 whole_steps[i].name);
-    }
 }
 
 /* ---- erasure ------------------------------------------------------------------------------ */
@@ -836,9 +727,6 @@ int main(void)
     test_rows();
     test_forged_chain();
     test_one_batch();
-    test_version_3();
-    test_noted_before();
-    test_no_laundering();
     test_forget();
     test_go_on();
     test_cut_off();

@@ -1,94 +1,90 @@
-/* Checks that daemon/store/sqlite/schema.sql, which is written for readers, defines exactly the
- * tables and indexes that the migrations create. */
+/* Checks that the tables of schema.sql match the engine's descriptions of its rows, and the list of
+ * encrypted columns. */
+#include "../plain_db.h"
 #include "../tap.h"
-#include <ctype.h>
-#include <shouwang/base/file.h>
-#include <shouwang/store/backend.h>
-#include <sqlite3.h>
-#include <unistd.h>
 
-static const char documented_path[] = "daemon/store/sqlite/schema.sql";
-
-/* SQL function bare(sql): returns the statement without comments and white space. */
-static void bare(sqlite3_context *call, int argc, sqlite3_value **argv)
+/* Creates the table `wanted`, with a row for each column that the engine describes. `pk` is the
+ * column's place in the primary key, or 0. */
+static void list_wanted(struct sw_db *db)
 {
-    const char *c = (const char *)sqlite3_value_text(argv[0]);
-    struct sw_buf out = {0};
-    bool in_comment = false;
+    static const char *const types[] = {
+        [SW_CELL_INT] = "INTEGER", [SW_CELL_REAL] = "REAL", [SW_CELL_TEXT] = "TEXT"};
+    struct sw_persisted_shape s;
+    struct sw_buf sql = {0};
 
-    (void)argc;
-    for (; c != NULL && *c != '\0'; c++) {
-        in_comment = in_comment ? *c != '\n' : strncmp(c, "--", 2) == 0;
-        if (!in_comment && !isspace((unsigned char)*c))
-            sw_buf_char(&out, *c);
+    sw_buf_cstr(&sql, "CREATE TEMP TABLE wanted (tbl, name, type, pk);");
+    for (size_t t = 0; sw_persisted_shape(t, &s) > 0; t++) {
+        for (size_t i = 0; i < s.n; i++)
+            sw_buf_printf(&sql, "INSERT INTO wanted VALUES ('%s', '%s', '%s', %zu);", s.name,
+                          s.column[i].name, s.column[i].is_sealed ? "ANY" : types[s.column[i].kind],
+                          i < s.keys ? i + 1 : 0);
+        if (s.journal_rows > 0)
+            sw_buf_printf(&sql,
+                          "INSERT INTO wanted SELECT '%s_journal', * FROM"
+                          " (SELECT name, type, 0 FROM wanted WHERE tbl = '%s'"
+                          " UNION VALUES ('entry', 'INTEGER', 1), ('deleted', 'INTEGER', 0));",
+                          s.name, s.name);
     }
-    sqlite3_result_text(call, out.p, (int)out.n, SQLITE_TRANSIENT);
-    sw_buf_free(&out);
+    is_int(sw_db_exec(db, sql.p, NULL), SW_OK);
+    sw_buf_free(&sql);
 }
 
-static int report(void *count, int columns, char **value, char **name)
+/* Creates the table `sealed`, with a row for each encrypted column. */
+static void list_sealed(struct sw_db *db)
 {
-    (void)columns;
-    (void)name;
-    note("%s", value[0]);
-    ++*(int *)count;
-    return 0;
+    struct sw_sealed_column c;
+    struct sw_buf sql = {0};
+
+    sw_buf_cstr(&sql, "CREATE TEMP TABLE sealed (tbl, name);");
+    for (size_t i = 0; sw_sealed_column(i, &c); i++)
+        sw_buf_printf(&sql, "INSERT INTO sealed VALUES ('%s', '%s');", c.table, c.name);
+    is_int(sw_db_exec(db, sql.p, NULL), SW_OK);
+    sw_buf_free(&sql);
 }
 
-/* Prints and counts the definitions that database `a` has and database `b` lacks. */
-static int count_only_in(sqlite3 *db, const char *a, const char *b)
+static void finds_nothing(struct sw_db *db, const char *sql, const char *name)
 {
-    char *sql = sqlite3_mprintf("SELECT sql FROM %s.sqlite_schema WHERE sql NOT NULL AND bare(sql)"
-                                " NOT IN (SELECT bare(sql) FROM %s.sqlite_schema"
-                                " WHERE sql NOT NULL)",
-                                a, b);
-    int count = 0;
-    int rc = sqlite3_exec(db, sql, report, &count, NULL);
+    struct sw_buf rows = {0};
 
-    sqlite3_free(sql);
-    return rc == SQLITE_OK ? count : -1;
-}
-
-static void compare(const char *migrated_path)
-{
-    char *attach = sqlite3_mprintf("ATTACH %Q AS migrated", migrated_path);
-    struct sw_buf documented = {0};
-    struct sw_err err;
-    sqlite3 *db;
-
-    sqlite3_open(":memory:", &db);
-    sqlite3_create_function(db, "bare", 1, SQLITE_UTF8, NULL, bare, NULL, NULL);
-    is_int(sw_file_read(documented_path, 1 << 20, &documented, &err), SW_OK);
-    is_int_named(sqlite3_exec(db, documented.p, NULL, NULL, NULL), SQLITE_OK, "schema.sql runs");
-    is_int(sqlite3_exec(db, attach, NULL, NULL, NULL), SQLITE_OK);
-    is_int_named(count_only_in(db, "migrated", "main"), 0,
-                 "schema.sql has every definition that the migrations create");
-    is_int_named(count_only_in(db, "main", "migrated"), 0, "schema.sql has no other definitions");
-    sqlite3_close(db);
-    sqlite3_free(attach);
-    sw_buf_free(&documented);
+    ok_named(sqlite3_exec(db->handle, sql, plain_put_row, &rows, NULL) == SQLITE_OK && rows.n == 0,
+             name);
+    if (rows.n > 0)
+        note("%s", rows.p);
+    sw_buf_free(&rows);
 }
 
 int main(void)
 {
-    static const char *const suffixes[] = {"", "-wal", "-shm", ".lock"};
-    char folder[] = "/tmp/shouwang-schema.XXXXXX";
-    char path[sizeof(folder) + 16];
-    struct sw_lease lease;
-    struct sw_err err;
-    void *handle = NULL;
+    struct sw_buf report = {0};
+    struct sw_err err = {0};
+    struct sw_db db;
 
-    if (mkdtemp(folder) == NULL)
-        return 2;
-    snprintf(path, sizeof(path), "%s/db", folder);
-    is_int(sw_backend_sqlite.open(&handle, path, &lease, &err), SW_OK);
-    if (handle != NULL)
-        sw_backend_sqlite.close(handle);
-    compare(path);
-    for (size_t i = 0; i < SW_COUNTOF(suffixes); i++) {
-        snprintf(path, sizeof(path), "%s/db%s", folder, suffixes[i]);
-        unlink(path);
-    }
-    rmdir(folder);
+    is_int(sw_db_open(&db, ":memory:", SQLITE_OPEN_READWRITE, NULL, 0, &err), SW_OK);
+    is_int_named(sw_migrate(&db, sw_migrations, sw_schema_version, &err), SW_OK, "schema.sql runs");
+    is_int(sw_db_exec(&db,
+                      "CREATE TEMP TABLE found AS SELECT t.name AS tbl, c.name, c.type, c.pk"
+                      " FROM sqlite_schema t, pragma_table_info(t.name) c WHERE t.type = 'table'",
+                      &err),
+           SW_OK);
+    list_wanted(&db);
+    list_sealed(&db);
+    finds_nothing(&db, "SELECT * FROM wanted EXCEPT SELECT * FROM found",
+                  "it has every column of the engine, with its type and key");
+    finds_nothing(&db,
+                  "SELECT * FROM found WHERE tbl IN (SELECT tbl FROM wanted)"
+                  " AND tbl NOT IN ('cases', 'message') EXCEPT SELECT * FROM wanted",
+                  "a table that only the engine writes has no other column");
+    finds_nothing(&db,
+                  "SELECT * FROM found WHERE tbl <> 'meta'"
+                  " AND (type = 'ANY') <> ((tbl, name) IN sealed)",
+                  "exactly the encrypted columns have the type ANY");
+    finds_nothing(&db, "SELECT * FROM sealed EXCEPT SELECT tbl, name FROM found",
+                  "every encrypted column exists");
+    is_int_named(sw_store_check_statements(&db, &report, &err), SW_OK,
+                 "every statement of the store compiles");
+    if (err.code != SW_OK)
+        note("%s", err.text);
+    sw_buf_free(&report);
+    sw_db_close(&db);
     return done_testing();
 }

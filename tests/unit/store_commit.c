@@ -475,57 +475,20 @@ static void see_due(void *ctx, const struct sw_case_row *c)
     *(sw_time *)ctx = c->due;
 }
 
-/* A case in a version 1 database has no deadline after the upgrade, and gets one when it is next
- * written. */
-static void test_version_1(void)
+static void test_deadline(void)
 {
-    static const char old_case[] =
-        "INSERT INTO cases VALUES (100, 'H1', '3301', '大溪镇石桥村', '张*', 'open', 'yellow', '',"
-        " 'C1', '[]', 'digest', 1.5, 1, 1)";
     struct sw_lease lease;
     struct sw_query *q;
-    struct sw_db db;
     struct sw_err err;
     sw_time due = -1;
-    void *h;
+    void *h = open_db(&lease);
 
-    is_int(sw_db_open(&db, db_path, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, NULL, 0, &err),
-           SW_OK);
-    is_int(sw_migrate(&db, sw_migrations, 1, &err), SW_OK);
-    is_int(sw_db_exec(&db, old_case, &err), SW_OK);
-    sw_db_close(&db);
-    is_int_named(sw_query_open(&q, db_path, &err), SW_EBAD, "an old file is not read");
-    ok_named(strstr(err.text, "start the service once") != NULL, err.text);
-    h = open_db(&lease);
-    is_int(ask("PRAGMA user_version"), (int64_t)sw_schema_version);
-    is_int_named(ask("SELECT due FROM cases WHERE number = 100"), 0, "no deadline was said");
     is_int(batch_commit(h, lease.epoch, 0, 0, &err), SW_OK);
     backend->close(h);
     is_int(sw_query_open(&q, db_path, &err), SW_OK);
     is_int(sw_query_case(q, 100, see_due, &due, &err), SW_OK);
     is_int_named(due, (T0 + 86400) * SW_SECOND, "the case was written with its deadline");
     sw_query_close(q);
-    remove_database();
-}
-
-static void test_scores_move(void)
-{
-    struct sw_db db;
-    struct sw_err err;
-
-    is_int(sw_db_open(&db, db_path, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, NULL, 0, &err),
-           SW_OK);
-    is_int(sw_migrate(&db, sw_migrations, 23, &err), SW_OK);
-    is_int(sw_db_exec(&db,
-                      "INSERT INTO cases (number, household, area, place, name, state, level,"
-                      " outcome, owner, causes, rules, score, opened, updated, score_now)"
-                      " VALUES (100, 'H1', '', '', '', 'open', '', '', '', '', '', 12, 1, 1, 17)",
-                      &err),
-           SW_OK);
-    is_int(sw_migrate(&db, sw_migrations, sw_schema_version, &err), SW_OK);
-    sw_db_close(&db);
-    is_int_named(ask("SELECT score_now = 17 FROM case_score"), 1, "an upgrade keeps today's score");
-    is_int_named(ask("SELECT score = 12 FROM cases"), 1, "and the recorded one");
     remove_database();
 }
 
@@ -780,8 +743,7 @@ int main(int argc, char **argv)
     test_lock_dies_with_its_owner();
     test_tasks();
     test_migrations();
-    test_version_1();
-    test_scores_move();
+    test_deadline();
     test_journal();
     test_key();
     test_strangers();

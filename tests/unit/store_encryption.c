@@ -202,7 +202,7 @@ static void test_forgeries(void)
         "UPDATE event SET body = '' WHERE seq = 4",
         "UPDATE event SET body = (SELECT body FROM event WHERE seq = 1) WHERE seq = 4",
         "UPDATE message SET receiver = body",
-        "UPDATE thing SET word = substr(word, 1, length(word) - 1)",
+        "UPDATE storm SET reason = substr(reason, 1, length(reason) - 1)",
     };
     const char *copy = beside("-forged");
     struct sw_db db;

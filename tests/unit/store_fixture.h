@@ -72,12 +72,12 @@ static inline void remove_database(void)
 __attribute__((weak)) size_t sw_persisted_shape(size_t table, struct sw_persisted_shape *out)
 {
     static const struct sw_persisted_shape shapes[] = {
-        {.name = "thing",
+        {.name = "storm",
          3,
          1,
-         {{"id", SW_CELL_INT, false, false, NULL},
-          {"word", SW_CELL_TEXT, false, true, NULL},
-          {"share", SW_CELL_REAL, false, false, NULL}}},
+         {{"number", SW_CELL_INT, false, false, NULL},
+          {"reason", SW_CELL_TEXT, false, true, NULL},
+          {"held", SW_CELL_INT, false, false, NULL}}},
         {.name = "notice",
          3,
          1,
@@ -187,11 +187,11 @@ static inline void batch_rows(struct batch *b, int64_t k)
                                     .body = SW_STR("\xff\x00{")};
 }
 
-static inline bool has_thing(void)
+static inline bool uses_stub(void)
 {
     struct sw_persisted_shape s;
 
-    return sw_persisted_shape(0, &s) > 0 && strcmp(s.name, "thing") == 0;
+    return sw_persisted_shape(0, &s) > 0 && strcmp(s.name, "storm") == 0;
 }
 
 /* Returns a row of `table` with `n` cells: the key, `value` and NULL. One cell deletes the row. */
@@ -223,7 +223,7 @@ static inline void batch_make(struct batch *b, int64_t epoch, int64_t k, size_t 
     batch_inputs(b, k, filler);
     batch_rows(b, k);
     batch_kept(b, k);
-    SET_ROWS(b->fx.persisted, b->kept, has_thing() ? 5 : 0);
+    SET_ROWS(b->fx.persisted, b->kept, uses_stub() ? 5 : 0);
     SET_ROWS(b->fx.cases, &b->c, 1);
     SET_ROWS(b->fx.steps, &b->s, 1);
     SET_ROWS(b->fx.messages, &b->m, 1);
@@ -365,7 +365,7 @@ static inline void census_query(struct census *n, int64_t batches)
                                   n, &err) != SW_OK;
     n->wrong |= sw_query_tasks(q, true, 100000, census_task, n, &err) != SW_OK;
     n->wrong |= sw_query_check(q, census_finding, n, &err) != SW_OK;
-    if (has_thing())
+    if (uses_stub())
         census_kept(n, q, batches);
     sw_query_close(q);
 }

@@ -128,7 +128,7 @@ static void enter(struct sw_engine *e, uint32_t index, enum sw_case_event event,
     if (now->waits || now->cleared || now->end)
         c->has_new_alert = false;
     sw_procedure_follow(e, c, was, event);
-    if (event == ON_MERGED && !e->ctx.is_legacy && !was->cleared)
+    if (event == ON_MERGED && !was->cleared)
         c->cleared = e->today; /* another case goes on, so the rules must see no "case.cleared" */
     else if ((now->cleared || now->end) && !was->cleared && event != ON_WITHDRAWN)
         mark_cleared(e, c, event < ON_BY_ENGINE || event == ON_DUE);
@@ -443,7 +443,7 @@ static void note(struct sw_engine *e, uint32_t index, const struct sw_act *a,
     if (e->rules->workflow->move[c->state][event].reason)
         c->reason = a->reason_digit > 0 ? a->reason_digit : REASON_FREE_TEXT;
     /* A cadre who repeats a ruling must not become its author, who could then reverse it. */
-    if (!e->ctx.is_legacy && verdict_of(a->event) == c->verdict &&
+    if (verdict_of(a->event) == c->verdict &&
         is_bound_by_ruling(e, index, sw_case_roles(e, index, a->by)))
         return;
     if (said != VERDICT_NONE) {

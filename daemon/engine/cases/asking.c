@@ -387,7 +387,7 @@ static bool is_settled(const struct sw_engine *e, const struct sw_case *c, struc
     int32_t left = sw_vote_count(c, VOTE_NONE) + sw_vote_count(c, VOTE_LATE);
     struct sw_case trial = *c;
 
-    if (e->ctx.is_legacy || sw_is_area(c->subject) || is_checked(e, c))
+    if (sw_is_area(c->subject) || is_checked(e, c))
         return false;
     /* Count in further informants until their votes could change the decision. */
     while (votes_send(q, needy, copes + left) || is_too_red(e, c, copes + left) ||

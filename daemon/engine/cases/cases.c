@@ -536,8 +536,7 @@ bool sw_has_causes(const struct sw_engine *e, uint32_t subject)
 static bool awaits_person(const struct sw_engine *e, const struct sw_case *c,
                           const struct sw_evaluation *f)
 {
-    return !e->ctx.is_legacy && !sw_is_area(c->subject) &&
-           sw_level_is_serious(e, f->level_before) &&
+    return !sw_is_area(c->subject) && sw_level_is_serious(e, f->level_before) &&
            sw_lost_cause_by_date(e, c->subject, sw_zone_day(e->rules->schema->zone, c->opened));
 }
 

@@ -24,7 +24,7 @@ static int merge_rank(const struct sw_engine *e, uint32_t index, uint32_t into)
         return ASKING;
     if (st->procedure != PROCEDURE_NONE)
         return st->procedure == useful ? PROCEDURE + c->state : NEEDLESS_PROCEDURE;
-    return st->cleared && !e->ctx.is_legacy ? CLEARED : ORDINARY;
+    return st->cleared ? CLEARED : ORDINARY;
 }
 
 /* Requires a visit of the case `other` if the case `index`, which it absorbs, was waiting for one,
@@ -117,7 +117,7 @@ static bool inherit_monitoring(struct sw_engine *e, uint32_t from, uint32_t into
     const struct sw_field *fields = e->rules->schema->streams[SW_FACTS].fields;
     struct sw_value kind = sw_known_fact(e, from, FACT_KIND);
 
-    if (e->ctx.replaying || e->ctx.is_legacy || !sw_is_monitored(e, from))
+    if (e->ctx.replaying || !sw_is_monitored(e, from))
         return false;
     if (sw_is_monitored(e, into))
         inherit_start(e, from, into);

@@ -186,7 +186,7 @@ static bool is_informant_role(const struct sw_engine *e, const struct sw_case *c
     const struct sw_role *r = sw_role_at(e, role);
     const struct sw_route *route = sw_route_of(e, c);
 
-    return !e->ctx.is_legacy && !sw_role_is_default(&e->rules->routing, r) && r->permissions == 0 &&
+    return !sw_role_is_default(&e->rules->routing, r) && r->permissions == 0 &&
            !is_listed(&route->owner, role) && !is_listed(&route->notify, role);
 }
 

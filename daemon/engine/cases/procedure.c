@@ -222,7 +222,7 @@ bool sw_new_alert_is_recent(const struct sw_engine *e, const struct sw_case *c)
     size_t n;
     const struct sw_hit *hits = sw_hits(e, c->subject, &n);
 
-    if (e->ctx.is_legacy || st->waits || st->cleared || st->end || !sw_case_times_new_alerts(e, c))
+    if (st->waits || st->cleared || st->end || !sw_case_times_new_alerts(e, c))
         return false;
     for (const struct sw_hit *h = hits; h < hits + n; h++) {
         if (sw_is_cause(e, h) && sw_level_is_serious(e, e->rules->rule[h->rule].hard) &&
@@ -239,7 +239,7 @@ void sw_new_alert_begin(struct sw_engine *e, uint32_t index)
     const struct sw_workflow_state *st = &l->state[c->state];
     struct sw_until due;
 
-    if (e->ctx.is_legacy || e->ctx.backfill || sw_is_area(c->subject) || st->waits || st->cleared)
+    if (e->ctx.backfill || sw_is_area(c->subject) || st->waits || st->cleared)
         return;
     due = sw_case_deadline(e, c->subject, l->start, sw_case_level(c), e->now, NULL);
     if (c->has_new_alert && sw_clock_due(c) > 0 && (due.at == 0 || c->due <= due.at))

@@ -16,25 +16,19 @@ bool sw_level_is_serious(const struct sw_engine *e, uint8_t level)
     return level == e->rules->n_levels || (level > 1 && level + 1U == e->rules->n_levels);
 }
 
-void sw_engine_set_legacy(struct sw_engine *e, bool is_legacy)
-{
-    e->ctx.is_legacy = is_legacy;
-}
-
 static bool is_red(const struct sw_engine *e, const struct sw_case *c)
 {
-    return !e->ctx.is_legacy && sw_subject_of(e, c->subject)->level == e->rules->n_levels;
+    return sw_subject_of(e, c->subject)->level == e->rules->n_levels;
 }
 
 static bool is_serious_household(const struct sw_engine *e, const struct sw_case *c)
 {
-    return !e->ctx.is_legacy && !sw_is_area(c->subject) &&
-           sw_level_is_serious(e, sw_subject_of(e, c->subject)->level);
+    return !sw_is_area(c->subject) && sw_level_is_serious(e, sw_subject_of(e, c->subject)->level);
 }
 
 static bool is_monitored(const struct sw_engine *e, const struct sw_case *c)
 {
-    return !e->ctx.is_legacy && sw_subject_of(e, c->subject)->monitored;
+    return sw_subject_of(e, c->subject)->monitored;
 }
 
 /* Checks whether the event would take a case that is still being worked on to a state in which it

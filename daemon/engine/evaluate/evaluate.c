@@ -510,7 +510,7 @@ static void find_news(struct evaluation *j, bool by_time)
     if (st->level == 0)
         return;
     for (size_t i = 0; i < n; i++) {
-        if ((e->ctx.is_legacy && hits[i].noted == SW_DAY_NEVER) || !is_news(j, st, &hits[i], copes))
+        if (!is_news(j, st, &hits[i], copes))
             continue;
         j->found.new_cause = true;
         real = real || !sw_by_standard(e, j->subject, hits[i].rule);

@@ -53,7 +53,7 @@ static bool was_alerted(const struct sw_engine *e, const struct sw_notice *n)
 
 void sw_ending_queue(struct sw_engine *e, struct sw_notice *n)
 {
-    if (e->ctx.is_legacy || !was_alerted(e, n))
+    if (!was_alerted(e, n))
         return;
     if (n->waits != WAIT_FINISHED)
         sw_notice_finish(e, n, STEP_NOT_SENT, SW_STR(""));

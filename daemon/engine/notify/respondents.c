@@ -9,7 +9,7 @@
  * SW_NONE if there is none. */
 static uint32_t officer_of_phone(const struct sw_engine *e, const struct sw_case *c, uint32_t phone)
 {
-    if (e->ctx.is_legacy || c->closed != SW_DAY_NEVER ||
+    if (c->closed != SW_DAY_NEVER ||
         (e->rules->workflow->state[c->state].procedure == PROCEDURE_NONE && !c->has_new_alert))
         return SW_NONE;
     for (uint32_t i = sw_number_cadre(e, phone); i != SW_NONE;

@@ -397,7 +397,7 @@ static bool is_spared(const struct sw_engine *e, uint32_t index, uint32_t number
     while (i != SW_NONE &&
            (at[i].waits != WAIT_STORM || at[i].holder != number || !sw_is_alert(at[i].kind)))
         i = at[i].next;
-    return !e->ctx.is_legacy && i != SW_NONE && c->closed == SW_DAY_NEVER &&
+    return i != SW_NONE && c->closed == SW_DAY_NEVER &&
            (level > 1 || sw_level_is_urgent(e, level)) && sw_has_causes(e, c->subject);
 }
 

@@ -67,7 +67,7 @@ void sw_storm_review_plan(struct sw_engine *e)
      * it still runs. */
     sw_time at = m->review_at <= e->now ? m->review_at : SW_TIME_NEVER;
 
-    for (uint32_t i = 0; i < m->storms.n && !e->ctx.is_legacy; i++) {
+    for (uint32_t i = 0; i < m->storms.n; i++) {
         sw_time next = m->storms.at[i].state == STORM_HELD
                            ? sw_storm_next_review(e, &m->storms.at[i])
                            : SW_TIME_NEVER;

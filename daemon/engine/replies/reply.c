@@ -322,7 +322,7 @@ static bool refuse_late_decision(const struct dialogue *t, const struct sw_reply
     const uint32_t index = sw_case_find(e, answer->from);
 
     if (index == SW_NONE || (answer->means != ON_AGREED && answer->means != ON_DISAGREED) ||
-        e->ctx.is_legacy || stage_of(t) >= DIALOGUE_PASSED_ON ||
+        stage_of(t) >= DIALOGUE_PASSED_ON ||
         !sw_is_above_village(sw_case_roles(e, index, t->cadre)))
         return false;
     text_about(

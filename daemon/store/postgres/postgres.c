@@ -234,7 +234,6 @@ static enum sw_code open_reader(void **reader, const char *where, const sw_time 
     if (earlier != NULL)
         *earlier = (size_t)version < sw_schema_version;
     db->own[QUERY_INTEGRITY] = sw_strdup(problems);
-    db->own[QUERY_INTEGRITY_EARLIER] = sw_strdup(problems);
     *reader = db;
     return SW_OK;
 }
@@ -377,7 +376,6 @@ const struct sw_backend sw_backend_postgres = {
     .move_key = move_key,
     .commit = commit,
     .read_log = sw_store_read_log,
-    .read_cases = sw_store_read_cases,
     .read_outbox = sw_store_read_outbox,
     .read_gaps = sw_store_read_gaps,
     .read_bundle = sw_store_read_bundle,

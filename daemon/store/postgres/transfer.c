@@ -1,6 +1,6 @@
 /* transfer.c - copies a county between PostgreSQL and SQLite, without its key.
  *
- * The tables are defined once, by SQLite's migrations, and everything else is a copy:
+ * The tables are defined once, by ../sqlite/schema.sql, and everything else is a copy:
  *
  *     new county   empty SQLite database ──► PostgreSQL
  *     backup       PostgreSQL ──► SQLite file
@@ -15,11 +15,11 @@
 /* The only table that SQLite lacks. It has one row, is in no backup, and outlasts a restore. */
 static const char *const own_table[] = {
     ("CREATE TABLE shouwang ("
-     " version bigint,"  /* the number of migrations applied */
-     " definition text," /* SQLite's CREATE statements at that version */
-     " tables text,"     /* the names of the county's tables, separated by commas */
-     " to_rewrite text," /* those whose files may still hold erased rows */
-     " marks text)"),    /* see sw_backend.set_marks */
+     " schema_version bigint," /* the number of migrations applied */
+     " definition text,"       /* SQLite's CREATE statements at that version */
+     " tables text,"           /* the names of the county's tables, separated by commas */
+     " to_rewrite text,"       /* those whose files may still hold erased rows */
+     " marks text)"),          /* see sw_backend.set_marks */
     "INSERT INTO shouwang VALUES (0, '', '', '', '')"};
 
 /* ---- queries on SQLite's catalogue, which write the SQL for the table ?1 -------------------- */
@@ -128,14 +128,24 @@ static enum sw_code copy_table(struct sw_db *from, struct sw_db *to, struct sw_s
 
 /* ---- into PostgreSQL ---------------------------------------------------------------------- */
 
+/* Reads the version, which is 0 for an empty schema. Returns SW_EBAD for the tables of Shouwang 0.3
+ * or earlier, which lack the column `schema_version`. */
 static enum sw_code read_version(struct sw_db *pg, int64_t *version, struct sw_err *err)
 {
+    int64_t has_column = 0;
     enum sw_code rc =
         sw_db_query_int(pg, "SELECT to_regclass('shouwang') IS NOT NULL", version, err);
 
-    return rc != SW_OK || *version == 0
-               ? rc
-               : sw_db_query_int(pg, "SELECT version FROM shouwang", version, err);
+    if (rc != SW_OK || *version == 0)
+        return rc;
+    rc = sw_db_query_int(pg,
+                         "SELECT count(*) FROM pg_attribute WHERE attname = 'schema_version'"
+                         " AND attrelid = to_regclass('shouwang')",
+                         &has_column, err);
+    if (rc == SW_OK && has_column == 0)
+        return sw_refuse_abandoned(pg, err);
+    return rc == SW_OK ? sw_db_query_int(pg, "SELECT schema_version FROM shouwang", version, err)
+                       : rc;
 }
 
 enum sw_code sw_pg_version(struct sw_db *pg, int64_t *version, struct sw_err *err)
@@ -177,7 +187,8 @@ static enum sw_code describe(struct sw_db *lite, struct sw_str tables, struct sw
                                 NULL, 0, &definition, err);
 
     sw_buf_printf(
-        &sql, "UPDATE shouwang SET version = %zu, definition = ?1, tables = ?2, to_rewrite = ''",
+        &sql,
+        "UPDATE shouwang SET schema_version = %zu, definition = ?1, tables = ?2, to_rewrite = ''",
         sw_schema_version);
     if (rc == SW_OK)
         rc =
@@ -221,13 +232,12 @@ static enum sw_code import(struct sw_db *lite, struct sw_db *pg, struct sw_err *
     if (rc == SW_OK)
         rc = sw_db_query_int(lite,
                              "SELECT EXISTS (SELECT 1 FROM data_key) AND NOT EXISTS"
-                             " (SELECT 1 FROM meta WHERE name IN ('key', '" CLEAR_NAMES "'))",
+                             " (SELECT 1 FROM meta WHERE name = 'key')",
                              &is_sealed, err);
     if (rc == SW_OK && !is_sealed)
-        rc = sw_fail(
-            err, SW_EINVALID,
-            _("this backup is from before databases were encrypted; restore it without database: "
-              "in the configuration, start the daemon once, and make a new backup"));
+        rc = sw_fail(err, SW_EINVALID,
+                     _("this backup still holds its key; restore it without database: "
+                       "in the configuration, start the daemon once, and make a new backup"));
     if (rc == SW_OK)
         rc = sw_db_exec(pg, SQL_BEGIN, err);
     if (rc == SW_OK)

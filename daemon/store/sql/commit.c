@@ -12,8 +12,7 @@ enum {
     REJECTED_BYTES = 64 << 20,
     REJECTED_BODY = 65536,
     /* When the stored rejected inputs exceed REJECTED_BYTES, a commit deletes old ones: at most as
-     * many as it adds, plus this number. This bounds the commit's work on an old database with
-     * gigabytes of them. */
+     * many as it adds, plus this number. This bounds the commit's work. */
     DROPS_MORE = 1000,
 };
 

@@ -110,7 +110,6 @@ static const char *const texts[STORE_TEXTS] = {
     [TEXT_READ_LOG] = "SELECT seq, now, kind, unseal('event.body', body, seq) FROM event"
                       " WHERE seq > ?1 ORDER BY seq",
     [TEXT_READ_POSITIONS] = "SELECT seq FROM event WHERE seq > ?1 ORDER BY seq",
-    [TEXT_READ_CASES] = "SELECT number, household, area, state FROM cases ORDER BY number",
     [TEXT_READ_OUTBOX] = "SELECT id, number, kind, gateway, unseal('message.receiver', receiver),"
                          " unseal('message.body', body), created, expires, state, attempts,"
                          " next_at, rank FROM message WHERE state <> 2 ORDER BY id",
@@ -182,7 +181,6 @@ static enum sw_code read_identity(struct sw_store *s, struct sw_lease *lease, st
     char restored[16];
     bool has_restored = false;
     bool has_id;
-    char flag;
     bool has_fingerprint = false;
     enum sw_code rc = read_meta(s, "id", lease->id, sizeof(lease->id) - 1, &has_id, err);
 
@@ -190,8 +188,6 @@ static enum sw_code read_identity(struct sw_store *s, struct sw_lease *lease, st
         rc = read_meta(s, "restored", restored, sizeof(restored), &has_restored, err);
     if (has_restored && !sw_str_int((struct sw_str){restored, sizeof(restored)}, &lease->restored))
         lease->restored = 0;
-    if (rc == SW_OK)
-        rc = read_meta(s, CLEAR_NAMES, &flag, sizeof(flag), &lease->has_clear_names, err);
     if (rc == SW_OK)
         rc = read_meta(s, "key", &lease->key, sizeof(lease->key), &lease->has_key, err);
     if (rc == SW_OK && !lease->has_key)

@@ -46,7 +46,9 @@ static void each(struct sw_buf *out, const struct sw_persisted_shape *s, size_t 
     }
 }
 
-bool sw_persisted_extends_table(const struct sw_persisted_shape *s)
+/* Returns true if `s` describes only additional columns of a table whose rows other code inserts,
+ * such as `cases` and `message`. */
+static bool extends_table(const struct sw_persisted_shape *s)
 {
     bool there = false;
 
@@ -57,7 +59,7 @@ bool sw_persisted_extends_table(const struct sw_persisted_shape *s)
 
 static void put_text(struct sw_buf *out, const struct sw_persisted_shape *s)
 {
-    if (sw_persisted_extends_table(s)) {
+    if (extends_table(s)) {
         sw_buf_printf(out, "UPDATE %s SET ", s->name);
         each(out, s, s->keys, s->n, false, "@ = ?", ", ");
         sw_buf_cstr(out, " WHERE ");

@@ -52,24 +52,6 @@ enum sw_code sw_store_read_positions(struct sw_store *s, int64_t after,
     return read_log(s, TEXT_READ_POSITIONS, after, row, ctx, err);
 }
 
-enum sw_code sw_store_read_cases(void *handle, bool (*row)(void *ctx, const struct sw_case_row *c),
-                                 void *ctx, struct sw_err *err)
-{
-    struct sw_store *s = handle;
-    struct sw_store_cursor u = sw_db_cursor(&s->db, TEXT_READ_CASES);
-    bool more = true;
-
-    while (more && sw_cursor_next(&u)) {
-        struct sw_case_row c = {.number = sw_get_int(&u)};
-
-        c.household = sw_get_str(&u);
-        c.area = sw_get_str(&u);
-        c.state = sw_get_str(&u);
-        more = row(ctx, &c);
-    }
-    return sw_cursor_end(&u, err);
-}
-
 enum sw_code sw_store_read_outbox(void *handle,
                                   bool (*row)(void *ctx, const struct sw_outbox_row *m), void *ctx,
                                   struct sw_err *err)

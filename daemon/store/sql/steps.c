@@ -7,7 +7,9 @@
 #include <shouwang/base/crypt.h>
 #include <stdlib.h>
 
-void sw_get_seal(struct sw_store_cursor *u, struct sw_seal *out)
+/* Reads the cursor's next column as a SHA-256 value. A value of the wrong length has been tampered
+ * with, and reads as all zeros. */
+static void get_seal(struct sw_store_cursor *u, struct sw_seal *out)
 {
     struct sw_str bytes = sw_get_str(u);
 
@@ -16,7 +18,7 @@ void sw_get_seal(struct sw_store_cursor *u, struct sw_seal *out)
         memcpy(out->byte, bytes.p, SW_SEAL_SIZE);
 }
 
-void sw_put_seal(struct sw_store_cursor *u, const struct sw_seal *seal)
+static void put_seal(struct sw_store_cursor *u, const struct sw_seal *seal)
 {
     sw_put_blob(u, (struct sw_str){(const char *)seal->byte, SW_SEAL_SIZE});
 }
@@ -28,7 +30,7 @@ static enum sw_code read_head(struct sw_db *db, struct sw_record_head *head, str
     *head = (struct sw_record_head){0};
     if (sw_cursor_next(&u)) {
         head->steps = sw_get_int(&u);
-        sw_get_seal(&u, &head->link);
+        get_seal(&u, &head->link);
     }
     return sw_cursor_end(&u, err);
 }
@@ -74,7 +76,7 @@ static enum sw_code read_chains(struct sw_db *db, const struct sw_step_row *at, 
         c->has_salt = salt.n == SW_SALT_SIZE;
         if (c->has_salt)
             memcpy(c->salt, salt.p, SW_SALT_SIZE);
-        sw_get_seal(&u, &c->before);
+        get_seal(&u, &c->before);
     }
     rc = sw_cursor_end(&u, err);
     sw_buf_free(&numbers);
@@ -117,9 +119,9 @@ static enum sw_code add_step(struct sw_db *db, const struct sw_step_row *s, stru
     sw_put_str(&u, s->text);
     sw_put_int(&u, s->seq);
     sw_put_str(&u, s->data);
-    sw_put_seal(&u, &content);
-    sw_put_seal(&u, &hash);
-    sw_put_seal(&u, &head->link);
+    put_seal(&u, &content);
+    put_seal(&u, &hash);
+    put_seal(&u, &head->link);
     return sw_cursor_run(&u, err);
 }
 
@@ -129,7 +131,7 @@ static enum sw_code put_head(struct sw_db *db, const struct sw_record_head *head
     struct sw_store_cursor u = sw_db_cursor(db, TEXT_HEAD_SET);
 
     sw_put_int(&u, head->steps);
-    sw_put_seal(&u, &head->link);
+    put_seal(&u, &head->link);
     return sw_cursor_run(&u, err);
 }
 

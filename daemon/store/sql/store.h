@@ -34,6 +34,8 @@ struct sw_store {
 extern const size_t sw_schema_version;
 /* Returns SW_EBAD, with advice, unless `version`, that of `db`, is the current one. */
 enum sw_code sw_require_version(const struct sw_db *db, int64_t version, struct sw_err *err);
+/* Returns SW_EBAD, with advice, for a database of Shouwang 0.3 or earlier. */
+enum sw_code sw_refuse_abandoned(const struct sw_db *db, struct sw_err *err);
 
 /* ---- statements --------------------------------------------------------------------------- */
 
@@ -76,7 +78,6 @@ enum sw_store_text {
     TEXT_META,
     TEXT_READ_LOG,
     TEXT_READ_POSITIONS,
-    TEXT_READ_CASES,
     TEXT_READ_OUTBOX,
     TEXT_READ_BUNDLE,
     TEXT_GAPS,
@@ -94,17 +95,14 @@ extern const struct sw_statements sw_erase_statements, sw_purge_statements, sw_i
 
 /* Returns the statements of a writing connection, for sw_db_init(), and sets *n to their number. */
 char **sw_owner_statements(bool with_journals, size_t *n);
-/* Returns the statements of a reader (enum sw_query_id) in the same way. The two QUERY_INTEGRITY
- * are NULL, because each backend has its own. */
+/* Returns the statements of a reader (enum sw_query_id) in the same way. QUERY_INTEGRITY is
+ * NULL, because each backend has its own. */
 char **sw_reader_statements(bool with_journals, size_t *n);
 /* Returns copies of the *n statements in `texts`, followed by generated ones for each table of the
  * engine's stored decisions: those that change it if `to_write` is true, otherwise a select. Sets
  * *n to the total. */
 char **sw_persisted_statements(const char *const *texts, size_t *n, bool to_write,
                                bool with_journals);
-/* Returns true if `s` describes only additional columns of a table whose rows other code inserts,
- * such as `cases` and `message`. Returns false if it describes a whole table. */
-bool sw_persisted_extends_table(const struct sw_persisted_shape *s);
 /* Checks that the database accepts all of the statements above, and appends a line that says so to
  * `report`. */
 enum sw_code sw_store_check_statements(struct sw_db *db, struct sw_buf *report, struct sw_err *err);
@@ -134,10 +132,6 @@ enum sw_code sw_store_read_log(void *handle, int64_t after,
 enum sw_code sw_store_read_positions(struct sw_store *s, int64_t after,
                                      bool (*row)(void *ctx, const struct sw_input *in), void *ctx,
                                      struct sw_err *err);
-/* Passes the number, household, area and state of every case to `row`, until `row` returns false.
- * Implements sw_backend.read_cases. */
-enum sw_code sw_store_read_cases(void *handle, bool (*row)(void *ctx, const struct sw_case_row *c),
-                                 void *ctx, struct sw_err *err);
 /* Passes the messages that are still to be sent to `row`, until `row` returns false. Implements
  * sw_backend.read_outbox. */
 enum sw_code sw_store_read_outbox(void *handle,
@@ -167,12 +161,6 @@ enum sw_code sw_store_check_erasure(struct sw_db *db, const struct sw_store_eras
  * a transaction. */
 enum sw_code sw_store_add_steps(struct sw_db *db, const struct sw_step_row *at, size_t n,
                                 struct sw_err *err);
-/* Reads the cursor's next column as a SHA-256 value from the hash chains over case steps. A value
- * of the wrong length has been tampered with, and reads as all zeros. */
-void sw_get_seal(struct sw_store_cursor *u, struct sw_seal *out);
-/* Binds a SHA-256 value as the next parameter of the cursor's SQL statement. `seal` is borrowed
- * until the cursor ends. */
-void sw_put_seal(struct sw_store_cursor *u, const struct sw_seal *seal);
 /* Applies all journals to their tables and empties them, inside the open transaction. Call it
  * before changing such a table with other SQL. */
 enum sw_code sw_store_merge_journals(struct sw_db *db, struct sw_err *err);
@@ -182,8 +170,6 @@ enum sw_code sw_store_put_persisted(struct sw_db *db, const struct sw_persisted_
 /* Redacts all rows that mention the erased subject, inside the open transaction.
  * Returns SW_EINVALID if f->check fails. */
 enum sw_code sw_store_erase(struct sw_db *db, const struct sw_store_erasure *f, struct sw_err *err);
-/* The name in the table `meta` that marks a database whose log has clear names and phones. */
-#define CLEAR_NAMES "clear_names"
 /* Stores the value of one pseudonym. */
 enum sw_code sw_store_add_identity(struct sw_db *db, const struct sw_identity *row,
                                    struct sw_err *err);

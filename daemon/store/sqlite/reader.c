@@ -19,20 +19,18 @@ struct reader {
 };
 
 /* SQL that checks the database's pages and foreign keys, and that no row of the log is missing. The
- * subquery `forgotten` gives the number of rows that retention has purged (`gone`) and the last log
+ * subquery gives the number of rows that retention has purged (`gone`) and the last log
  * position that a purge has reached (`until`). */
-#define PROBLEMS(forgotten)                                                                        \
-    "SELECT integrity_check FROM pragma_integrity_check WHERE integrity_check <> 'ok'"             \
-    " UNION ALL SELECT format('%s row %d: refers to a missing row of %s', \"table\", rowid,"       \
-    " parent) FROM pragma_foreign_key_check"                                                       \
-    " UNION ALL SELECT format('event: %d rows from %d to %d, part is at %d', count(*),"            \
-    " min(seq), max(seq), pos) FROM event, part, " forgotten                                       \
-    " HAVING count(*) + gone <> pos OR coalesce(max(seq), 0) <> pos"                               \
+static const char problems[] =
+    "SELECT integrity_check FROM pragma_integrity_check WHERE integrity_check <> 'ok'"
+    " UNION ALL SELECT format('%s row %d: refers to a missing row of %s', \"table\", rowid,"
+    " parent) FROM pragma_foreign_key_check"
+    " UNION ALL SELECT format('event: %d rows from %d to %d, part is at %d', count(*),"
+    " min(seq), max(seq), pos) FROM event, part,"
+    " (SELECT coalesce(sum(n), 0) AS gone, coalesce(max(until), 0) AS until FROM forgotten)"
+    " HAVING count(*) + gone <> pos OR coalesce(max(seq), 0) <> pos"
     " OR count(*) FILTER (WHERE seq <= until) + gone <> until"
-
-#define FORGOTTEN                                                                                  \
-    "(SELECT coalesce(sum(n), 0) AS gone, coalesce(max(until), 0) AS until FROM forgotten)"
-#define NO_CHECKSUMS " UNION ALL SELECT 'the pages have no checksums' WHERE NOT has_checksums()"
+    " UNION ALL SELECT 'the pages have no checksums' WHERE NOT has_checksums()";
 
 /* Returns nonzero once the deadline has passed, which makes SQLite stop with SQLITE_INTERRUPT. */
 static int on_progress(void *ctx)
@@ -81,8 +79,7 @@ enum sw_code sw_store_open_reader(void **reader, const char *where, const sw_tim
     r = sw_calloc(1, sizeof(*r));
     r->deadline = deadline;
     text = sw_reader_statements(true, &n);
-    text[QUERY_INTEGRITY] = sw_strdup(PROBLEMS(FORGOTTEN) NO_CHECKSUMS);
-    text[QUERY_INTEGRITY_EARLIER] = sw_strdup(PROBLEMS("(SELECT 0 AS gone, 0 AS until)"));
+    text[QUERY_INTEGRITY] = sw_strdup(problems);
     rc = sw_db_open(&r->db, where, SQLITE_OPEN_READONLY, text, n, err);
     if (rc == SW_OK)
         rc = sw_db_exec(&r->db, "PRAGMA busy_timeout = 2000; PRAGMA trusted_schema = OFF;", err);

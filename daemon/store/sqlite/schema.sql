@@ -1,14 +1,11 @@
--- schema.sql - the current database, for reading.
+-- schema.sql - version 1 of the database. migrate.c runs this file to create a new database, and
+-- PostgreSQL's tables are derived from the result (../postgres/transfer.c).
 --
--- The program does not run this file. It builds the database by the migrations in migrate.c, and
--- generates the tables of decisions from the engine's description of them (tables.c).
--- tests/unit/schema_sql.c fails if this file differs from the result. A database that was upgraded
--- from an older version may have its columns in another order.
+-- tests/unit/schema_sql.c fails if the tables differ from the engine's descriptions of its rows.
 --
 -- Times are microseconds since 1970 UTC, and days are counted from 1970-01-01 in the county's time
--- zone. A flag is 0 or 1. In the engine's columns, NULL means "never" or "none", or that the row is
--- older than the column. Some names are older than the project's vocabulary; the comments give the
--- current terms. The log has no index, because every index would slow down ingestion.
+-- zone. A flag is 0 or 1. In the engine's columns, NULL means "never" or "none".
+-- The log has no index, because every index would slow down ingestion.
 --
 -- Except in `meta`, a column of type ANY is encrypted (../keyring.h), and the comments describe its
 -- decrypted value. Every page has a checksum (page_sums.c), so another program may read this database,
@@ -19,8 +16,7 @@
 -- Facts about this file, as name and value. `id` is 32 random hex digits and ties snapshots and the
 -- marks file to the database. `key_print` is the fingerprint of the pseudonym key; `key` is the key
 -- itself, until it has been moved to its own file. `restored` is the time at which this file was
--- restored from a backup. `record_before` is the head of the record of steps before the migration
--- to version 8. `clear_names` marks a log whose names and phones are yet to become pseudonyms.
+-- restored from a backup.
 CREATE TABLE meta (
     name  TEXT PRIMARY KEY,
     value ANY NOT NULL
@@ -410,7 +406,7 @@ CREATE TABLE step (
     kind    TEXT NOT NULL,              -- such as raised, risen, eased or replied
     actor   ANY NOT NULL,               -- cadre, feed or "engine"
     text    ANY NOT NULL,
-    seq     INTEGER NOT NULL DEFAULT 0, -- the input that caused the step; 0 if unknown
+    seq     INTEGER NOT NULL DEFAULT 0, -- the input that caused the step
     data    ANY NOT NULL DEFAULT '',    -- evidence as a JSON object; may be empty
     hash    BLOB NOT NULL DEFAULT x'',  -- chains the steps of one case
     link    BLOB NOT NULL DEFAULT x'',  -- chains all steps

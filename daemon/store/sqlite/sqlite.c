@@ -9,6 +9,7 @@
  * checkpoints caused the slowest 1% of acknowledgements under heavy load (benchmark row 19). With 4
  * MB, the pages of small indexes were copied again after every few commits (row 2). */
 #include "sqlite.h"
+#include "store/sql/sealed.h"
 #include <fcntl.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/mem.h>
@@ -113,13 +114,14 @@ static enum sw_code idle(void *handle, struct sw_err *err)
 static enum sw_code before_commit(struct sw_store *store, const struct sw_commit *c,
                                   struct sw_err *err)
 {
+    (void)err;
     if (c == NULL) {
         SW_CONTAINER(store, struct sw_sqlite, store)->wal_has_erased |= store->has_erased;
         return SW_OK;
     }
     if (c->erasure != NULL) /* the copies from before upgrades still hold the erased data */
-        sw_store_drop_copies(&store->db, sw_schema_version);
-    return c->upgrade == NULL ? SW_OK : sw_store_pseudonymise(&store->db, c->upgrade, err);
+        sw_store_drop_copies(&store->db);
+    return SW_OK;
 }
 
 static enum sw_code commit(void *handle, const struct sw_commit *c, struct sw_err *err)
@@ -133,14 +135,10 @@ static enum sw_code commit(void *handle, const struct sw_commit *c, struct sw_er
      * have unused space. */
     if (rc == SW_OK || rc == SW_EFULL)
         rc = sw_store_commit(&s->store, c, err);
-    /* The copy from before an upgrade is needed only if the new version cannot start. The first
-     * commit with effects of the engine shows that it has started. */
-    if (rc == SW_OK && c->fx != NULL && !s->has_started && !s->in_memory) {
-        sw_store_drop_copies(&s->store.db, FIRST_ENCRYPTED_VERSION);
+    if (rc == SW_OK && c->fx != NULL && !s->in_memory)
         s->has_started = true;
-    }
     if (rc == SW_OK && (c->erasure != NULL || c->new_key != NULL || c->unused != NULL ||
-                        c->upgrade != NULL || (c->purge != NULL && c->purge->done))) {
+                        (c->purge != NULL && c->purge->done))) {
         s->wal_has_erased = true;
         rc = sw_store_truncate_wal(s, c->erasure != NULL || c->new_key != NULL, err);
     } else if (rc == SW_OK) {
@@ -187,7 +185,11 @@ static enum sw_code check_owner_program(struct sw_sqlite *s, const char *where, 
         sw_db_exec(&s->store.db, "PRAGMA busy_timeout = 2000; PRAGMA trusted_schema = OFF;", err);
 
     (void)where;
-    return rc == SW_OK ? sw_check_ours(&s->store.db, err) : rc;
+    if (rc == SW_OK)
+        rc = sw_check_ours(&s->store.db, err);
+    if (rc != SW_OK) /* leave a refused database and its WAL as they are */
+        sqlite3_db_config(s->store.db.handle, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL);
+    return rc;
 }
 
 /* Switches to WAL mode and checks the result, because SQLite silently stays in the old mode if it
@@ -260,6 +262,23 @@ static enum sw_code (*const opening[])(struct sw_sqlite *s, const char *where,
     bring_up_to_date, check,      flush_old_wal,
 };
 
+/* Loads the keys, from `key_file` unless the database still holds the county key, and fills in
+ * those of *lease. Then gives a new database its first data key, or rotates to a newer key in the
+ * file. Returns SW_EBAD if the file does not open the database. */
+static enum sw_code unlock(struct sw_sqlite *s, const char *key_file, struct sw_lease *lease,
+                           struct sw_err *err)
+{
+    bool has_rotated = false;
+    enum sw_code rc = sw_store_load_keys(&s->store, key_file, lease, &has_rotated, err);
+
+    if (rc != SW_OK || (!has_rotated && s->store.db.sealer->keys.data.n > 0))
+        return rc;
+    if (!has_rotated)
+        rc = sw_sealer_add_key(s->store.db.sealer, err);
+    s->wal_has_erased |= has_rotated;
+    return rc == SW_OK ? sw_store_truncate_wal(s, true, err) : rc;
+}
+
 /* Deletes the pseudonym key from the table `meta` and stores its fingerprint there instead, in one
  * transaction. */
 static enum sw_code replace_key_by_fingerprint(struct sw_db *db,
@@ -292,7 +311,7 @@ static enum sw_code move_key(void *handle, const char *file, struct sw_lease *le
     enum sw_code rc;
 
     if (!lease->has_key)
-        return sw_store_unlock(s, file, lease, err);
+        return unlock(s, file, lease, err);
     sw_key_fingerprint(&lease->key, fingerprint);
     rc = sw_key_store(file, &keys, err);
     sw_key_file_free(&keys);
@@ -301,7 +320,7 @@ static enum sw_code move_key(void *handle, const char *file, struct sw_lease *le
     lease->has_key = rc != SW_OK;
     if (rc == SW_OK)
         rc = sw_store_truncate_wal(s, true, err);
-    return rc == SW_OK ? sw_store_unlock(s, file, lease, err) : rc;
+    return rc == SW_OK ? unlock(s, file, lease, err) : rc;
 }
 
 /* Merges the journals, so that the tables of a closed database are complete by themselves. After a
@@ -346,7 +365,7 @@ static enum sw_code open_store(void **handle, const char *where, struct sw_lease
     if (rc == SW_OK)
         rc = sw_store_take_over(&s->store, 0, out, err);
     if (rc == SW_OK && out->has_key)
-        rc = sw_store_unlock(s, NULL, out, err);
+        rc = unlock(s, NULL, out, err);
     /* Check for a full disk, which SQLite reports as a plain I/O error when it cannot create or
      * extend the WAL or shared-memory file. */
     if (rc == SW_EIO && !s->in_memory && sw_directory_is_full(where))
@@ -391,7 +410,6 @@ const struct sw_backend sw_backend_sqlite = {
     .move_key = move_key,
     .commit = commit,
     .read_log = sw_store_read_log,
-    .read_cases = sw_store_read_cases,
     .read_outbox = sw_store_read_outbox,
     .read_gaps = sw_store_read_gaps,
     .read_bundle = sw_store_read_bundle,

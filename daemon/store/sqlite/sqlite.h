@@ -80,7 +80,7 @@ enum sw_code sw_db_copy_with(struct sw_db *db, const char *to,
 enum sw_code sw_db_create(struct sw_db *db, const char *path, const char *definition,
                           int64_t version, struct sw_err *err);
 /* Migrates the database to version `n`, with one transaction per step; steps[i] leads to version i
- * + 1. A database of version 6 or later is first copied to "<path>.v<version>". Returns SW_EBAD if
+ * + 1. An existing database is first copied to "<path>.v<version>". Returns SW_EBAD if
  * the file belongs to another program or is newer than `n`. */
 enum sw_code sw_migrate(struct sw_db *db, const struct sw_migration *steps, size_t n,
                         struct sw_err *err);
@@ -111,39 +111,8 @@ enum sw_code sw_store_copy(void *reader, const char *to, sw_time restored, struc
 enum sw_code sw_store_replace(const char *where, const char *file, const char *suffix,
                               enum sw_code (*make)(void *ctx, const char *copy, struct sw_err *err),
                               void *ctx, bool *kept, struct sw_err *err);
-/* Computes the hash chains, in their original unsalted format, over the case steps that are already
- * stored. Part of the migration to version 4. */
-enum sw_code sw_store_seal_steps(struct sw_db *db, struct sw_err *err);
-/* Gives each case a random salt and recomputes the hashes of its steps with it. A hash that was
- * tampered with is left as it is. Part of the migration to version 8. */
-enum sw_code sw_store_salt_steps(struct sw_db *db, struct sw_err *err);
-/* Creates the missing tables and columns for the engine's stored decisions, as sw_persisted_shape()
- * describes them. */
-enum sw_code sw_store_create_persisted(struct sw_db *db, struct sw_err *err);
-/* Converts each case's list of notified cadres into notices. Part of the migration to version
- * 10. */
-enum sw_code sw_store_migrate_notices(struct sw_db *db, struct sw_err *err);
-/* Sets the column `knows` of each existing notice, which says whether its recipient has been
- * informed of the case. Part of the migration to version 11. */
-enum sw_code sw_store_migrate_knows(struct sw_db *db, struct sw_err *err);
-/* Replaces clear names and phones by pseudonyms, inside the open transaction. */
-enum sw_code sw_store_pseudonymise(struct sw_db *db, const struct sw_store_upgrade *f,
-                                   struct sw_err *err);
-/* Deletes the copies that were made before upgrades from a version below `version`. */
-void sw_store_drop_copies(const struct sw_db *db, size_t version);
-
-enum { FIRST_ENCRYPTED_VERSION = 18 };
-/* Gives each encrypted column the type ANY. Part of the migration to version
- * 18. The values are encrypted later, by sw_store_unlock(), because that needs the key. */
-enum sw_code sw_store_retype_sealed(struct sw_db *db, struct sw_err *err);
-/* Replaces every value of every encrypted column with the result of the SQL function `function`,
- * which takes the arguments of seal(). */
-enum sw_code sw_store_apply_to_sealed(struct sw_db *db, const char *function, struct sw_err *err);
-/* Loads the keys, from `key_file` unless the database still holds the county key, and fills in
- * those of *lease. Then encrypts a database of an earlier version and gives it checksums, or
- * rotates to a newer key in the file. Returns SW_EBAD if the file does not open the database. */
-enum sw_code sw_store_unlock(struct sw_sqlite *s, const char *key_file, struct sw_lease *lease,
-                             struct sw_err *err);
+/* Deletes the copies that were made before upgrades. */
+void sw_store_drop_copies(const struct sw_db *db);
 
 /* Records the device and inode of each database file and the current file header, so that
  * sw_store_check_files() can detect that they were replaced. Call it after each checkpoint. */

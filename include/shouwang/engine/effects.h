@@ -15,8 +15,7 @@ struct sw_case_row {
     /* the id of the household that the case is about, and the code of its area */
     struct sw_str household, area;
     /* For display: the village of the case, such as 大溪镇石桥村 (Shiqiao village in Daxi
-     * township), and the pseudonym of the name of the household's head. Rows from before version
-     * 0.4.0 have a masked name, such as 张*. */
+     * township), and the pseudonym of the name of the household's head. */
     struct sw_str place, name;
     struct sw_str state, level, outcome;
     struct sw_str owner; /* the owner's cadre id; empty if there is no owner */

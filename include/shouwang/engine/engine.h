@@ -93,10 +93,6 @@ enum sw_verdict sw_engine_apply(struct sw_engine *e, const struct sw_input *in,
  * sw_engine_set_rules() must precede an SW_IN_RULES. Returns false, without changing any fact, if
  * the input can no longer be read. Takes a few microseconds. */
 bool sw_engine_replay(struct sw_engine *e, const struct sw_input *in);
-/* Switches legacy mode on or off. That mode is for replaying the log of a database from before
- * version 0.3.0, so that its cases end as they did then. One person can then end an orange or red
- * case alone, and no messages announce the end of a case. */
-void sw_engine_set_legacy(struct sw_engine *e, bool is_legacy);
 
 /* Checks a delivery report or reply before it is applied and logged. Returns SW_VERDICT_DUPLICATE
  * if a report would change nothing, or is about no message of the last two months. Returns

@@ -31,11 +31,6 @@ struct sw_erasure *sw_erasure_new(const struct sw_engine *e, const struct sw_inp
  * so that its data cannot come back later. */
 struct sw_erasure *sw_erasure_again(const struct sw_engine *e, int64_t seq, uint64_t key,
                                     sw_time at);
-/* Prepares to erase data that the earlier erasure, ordered by input `seq`, left behind. It covers
- * those household ids in `ids` that were erased and are not registered again. Returns NULL if there
- * are none. */
-struct sw_erasure *sw_erasure_of_leftovers(const struct sw_engine *e, int64_t seq,
-                                           const struct sw_intern *ids);
 /* Frees an erasure. `x` may be NULL. */
 void sw_erasure_free(struct sw_erasure *x);
 

@@ -14,9 +14,6 @@
 #include <stdio.h>
 
 #define PROOF_FORMAT "shouwang proof 2"
-/* The format name in older proofs (printed, verifiable records of a case), whose hashes have no
- * salt and no content digest; see store/record.h. */
-#define PROOF_FORMAT_1 "shouwang proof 1"
 /* The title with which a proof, the printed and verifiable record of a case, begins. It means "case
  * ledger of early warnings against a return to poverty". */
 #define PROOF_TITLE "防返贫预警个案台账"

@@ -181,21 +181,6 @@ struct sw_purge {
     bool done;
 };
 
-/* Describes how the clear names and phones of a database from before version 0.4.0 become
- * pseudonyms. Steps stay as they are, so their hash chains remain valid. */
-struct sw_store_upgrade {
-    void *ctx;
-    /* Returns the new body of a logged input, valid until the next call of any of these three. */
-    struct sw_str (*input)(void *ctx, const struct sw_input *in);
-    /* Returns the pseudonym of a phone number, or any other text unchanged. */
-    struct sw_str (*phone)(void *ctx, struct sw_str phone);
-    /* Returns the keyed form of the hash by which delivery reports refer to a message. */
-    struct sw_str (*ref)(void *ctx, struct sw_str ref);
-    /* holds the clear values that the callbacks above have replaced; they are all stored at the
-     * end */
-    const struct sw_directory *directory;
-};
-
 /* The contents of one transaction. All pointers are borrowed for the duration of the call. */
 struct sw_commit {
     /* These protect against a second writer: the commit fails unless the database still has this
@@ -230,7 +215,6 @@ struct sw_commit {
     /* The concatenated keys of the identities to delete, or NULL. The buffer is read after the
      * erasure has run, so the erasure's check may still append keys. */
     const struct sw_buf *unused;
-    const struct sw_store_upgrade *upgrade; /* NULL unless sw_lease.has_clear_names is set */
     /* a key that sw_key_file_extend() has added to the key file, or NULL. The database gets a new
      * data key, and from this commit on only a key file with this key opens it. */
     const struct sw_cipher_key *new_key;
@@ -246,8 +230,6 @@ struct sw_lease {
     /* the pseudonym key was read from the database into `key`; if false, call move_key() to read it
      * from its separate file */
     bool has_key;
-    /* the database still has clear names and phones, until a commit with `upgrade` replaces them */
-    bool has_clear_names;
     /* the newest key-encryption key of the key file, which also protects the snapshot; it is known
      * as soon as `key` is */
     struct sw_cipher_key newest_key;
@@ -286,8 +268,8 @@ struct sw_backend {
     enum sw_code (*open)(void **handle, const char *where, struct sw_lease *out,
                          struct sw_err *err);
     /* Moves the pseudonym key from the database into `file`, or reads it from `file` into
-     * lease->key if it was moved earlier. Call it after open(). It encrypts a database of an
-     * earlier version, and completes a rotation. Returns SW_EBAD and changes nothing if the file
+     * lease->key if it was moved earlier. Call it after open(). It
+     * completes a rotation. Returns SW_EBAD and changes nothing if the file
      * does not open this database, or if it is needed but missing or NULL. */
     enum sw_code (*move_key)(void *handle, const char *file, struct sw_lease *lease,
                              struct sw_err *err);
@@ -304,10 +286,6 @@ struct sw_backend {
     enum sw_code (*read_log)(void *handle, int64_t after,
                              bool (*row)(void *ctx, const struct sw_input *in), void *ctx,
                              struct sw_err *err);
-    /* Passes the number, household, area and state of every case to `row` in order of number, until
-     * `row` returns false. */
-    enum sw_code (*read_cases)(void *handle, bool (*row)(void *ctx, const struct sw_case_row *c),
-                               void *ctx, struct sw_err *err);
     /* Passes the messages that are still to be sent to `row` in order of id, until `row` returns
      * false. */
     enum sw_code (*read_outbox)(void *handle, bool (*row)(void *ctx, const struct sw_outbox_row *m),

@@ -111,19 +111,13 @@ enum sw_query_id {
     QUERY_END,  /* selects the log position and time of the newest input; 0 if there is none */
     QUERY_HOLD, /* starts a read transaction, which QUERY_RELEASE ends */
     QUERY_RELEASE,
-    /* Checks all pages, rows and foreign keys, and selects one text for each problem found.
-     * QUERY_INTEGRITY_EARLIER does the same for a database of an earlier version. */
+    /* Checks all pages, rows and foreign keys, and selects one text for each problem found. */
     QUERY_INTEGRITY,
-    QUERY_INTEGRITY_EARLIER,
     /* QUERY_PERSISTED + t selects all rows, ordered by key, of table number t among those in which
      * the engine stores its state. sw_persisted_shape() describes these tables. The ids after them
      * each select all values of one encrypted column. */
     QUERY_PERSISTED
 };
-
-/* The name under which the table `meta` holds the end of the old, unsalted hash chain over all
- * steps, as saved by the migration to version 8. */
-#define SW_RECORD_BEFORE "record_before"
 
 enum { SW_CELLS = 64 }; /* the most parameters or result columns that a query may have */
 

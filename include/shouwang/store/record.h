@@ -22,13 +22,7 @@
  *
  * Each case has a random salt that is stored only in the database. Without the salt, a step's
  * content cannot be guessed from its hash. Actor, text, data and salt can thus be deleted while
- * both chains remain valid.
- *
- * Before version 8 of the database there was no salt and no content hash. Proofs from that time can
- * still be checked:
- *
- *   hash:    "shouwang step 1\n" before "\n" case "\n" at "\n" seq "\n"
- *            N:kind "\n" N:actor "\n" N:text "\n" N:data "\n" */
+ * both chains remain valid. */
 #ifndef SHOUWANG_STORE_RECORD_H
 #define SHOUWANG_STORE_RECORD_H
 
@@ -48,8 +42,6 @@ struct sw_seal sw_step_content(struct sw_str salt, const struct sw_step_row *ste
  * step, and `content` comes from sw_step_content(). */
 struct sw_seal sw_step_hash(const struct sw_seal *before, const struct sw_step_row *step,
                             const struct sw_seal *content);
-/* Returns the step's hash in the unsalted format that was used before database version 8. */
-struct sw_seal sw_step_hash_1(const struct sw_seal *before, const struct sw_step_row *step);
 /* Returns the step's hash in the chain over the steps of all cases, which is called its link.
  * `position` is the step's place in that chain, from 1, and `before` is the previous step's
  * link. */
@@ -130,7 +122,7 @@ struct sw_discrepancy {
  * their stored end, the messages, rulesets and legends that steps refer to, and the rows of cases.
  * A step whose content was deleted is reported unless an erasure or retention explains that; its
  * position, time and kind are still verified. `noted` is NULL, or an end of the chain that was
- * written down earlier (possibly before database version 8) and that the chain must still contain.
+ * written down earlier and that the chain must still contain.
  *
  * Passes each discrepancy to `row`, earliest first. Returns SW_OK even if there are
  * discrepancies, but SW_EBAD if any encrypted value in the database cannot be decrypted. */

@@ -24,9 +24,6 @@ struct sw_replay {
     struct sw_err *err;
     /* only rebuild the register and the histories; do not evaluate rules or make decisions again */
     bool facts_only;
-    /* the database is from an old version that did not store cases and other decisions in tables,
-     * so the replay makes those decisions again from the log */
-    bool is_legacy;
     /* log position of the snapshot that the replay started from; 0 if none was used */
     int64_t from;
     /* If this is set and no snapshot is used, the engine's directory loses the values to which no
@@ -49,13 +46,12 @@ enum sw_code sw_query_log_end(struct sw_query *q, struct sw_hash_key *key, struc
                               struct sw_err *err);
 /* Appends to `out` the source code fingerprint (sw_code_fingerprint) and the version of the program
  * that last made decisions in this database, separated by a space. Appends nothing if the database
- * is from an old version that did not store its decisions. */
+ * is new. */
 enum sw_code sw_query_program(struct sw_query *q, struct sw_buf *out, struct sw_err *err);
 /* Loads the county's state at the end of the log, within one read transaction. `snapshot` is the
  * path of a snapshot to start from if it is usable, or NULL.
  *
- * Afterwards `r->engine` is NULL if the log is empty. `r->facts_only` is false if the database
- * predates stored decisions, in which case they were made again from the log. Returns the errors of
+ * Afterwards `r->engine` is NULL if the log is empty. Returns the errors of
  * sw_replay_run(), and SW_EBAD if a stored row refers to an unknown object. */
 enum sw_code sw_replay_county(struct sw_replay *r, const char *snapshot);
 /* Loads the county like sw_replay_county() without a snapshot, but through an open `reader` of
