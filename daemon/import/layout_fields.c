@@ -134,8 +134,7 @@ static struct sw_layout_column *read_source(struct layout_loader *r, const struc
     return c;
 }
 
-/* Returns the field that the key of `y` names, or NULL after adding a diagnostic. In a layout of
- * residents that is only a warning, because an older schema.yaml lacks some shipped fields. */
+/* Returns the field that the key of `y` names, or NULL after adding a diagnostic. */
 static const struct sw_field *find_field(struct layout_loader *r, const struct sw_yaml *y,
                                          const struct sw_field *fields, uint32_t n)
 {
@@ -151,12 +150,11 @@ static const struct sw_field *find_field(struct layout_loader *r, const struct s
     }
     near = sw_str_nearest(y->key, names, n);
     if (near.n > 0)
-        sw_diag_add(r->diag, is_event ? SW_ERROR : SW_WARNING, y->key_at,
-                    _("%.*s has no field %.*s; did you mean %.*s?"), SW_STR_ARG(type),
-                    SW_STR_ARG(y->key), SW_STR_ARG(near));
+        sw_diag_add(r->diag, SW_ERROR, y->key_at, _("%.*s has no field %.*s; did you mean %.*s?"),
+                    SW_STR_ARG(type), SW_STR_ARG(y->key), SW_STR_ARG(near));
     else
-        sw_diag_add(r->diag, is_event ? SW_ERROR : SW_WARNING, y->key_at,
-                    _("%.*s has no field %.*s"), SW_STR_ARG(type), SW_STR_ARG(y->key));
+        sw_diag_add(r->diag, SW_ERROR, y->key_at, _("%.*s has no field %.*s"), SW_STR_ARG(type),
+                    SW_STR_ARG(y->key));
     return NULL;
 }
 

@@ -103,8 +103,8 @@ static void load_bound(struct loader *l, const struct sw_yaml *map, const char *
         sw_diag_add(l->diag, SW_ERROR, y->at, _("%s: expected a number of the field's type"), key);
 }
 
-/* Checks a field's `personal:` key. Facts with the usual names are personal even without it, as
- * in the rule folders of versions before 0.4.0. */
+/* Checks a field's `personal:` key. Facts with the usual names are personal even without it, so
+ * that a slip in a county's schema.yaml cannot expose them. */
 static void load_personal(struct loader *l, const struct sw_yaml *y, const struct sw_stream *st,
                           struct sw_field *f)
 {
@@ -300,8 +300,7 @@ static void list_household_fields(struct loader *l, const struct sw_yaml *declar
 
         if (sw_stream_field(facts, other->name, NULL) == NULL)
             f[n++] = *other;
-        /* Older schemas were free to declare facts under the later built-in names. */
-        else if (sw_str_is(other->name, "into") || sw_str_is(other->name, "from"))
+        else
             sw_diag_add(l->diag, SW_ERROR, declared->at,
                         _("%.*s is built in and not declared here"), SW_STR_ARG(other->name));
     }

@@ -263,23 +263,6 @@ static bool has_subject(const struct sw_yaml *y, const struct sw_rule *r)
            (subject->kind == SW_YSCALAR && sw_str_is(subject->text, "household"));
 }
 
-/* Checks whether a rule that does not say `emergency` is one. Rule folders from before that key
- * existed must not have their evacuations held back, so the rules of that time are recognised by
- * their tag `now`, by their names, or by a condition on hazard warnings. */
-static bool is_emergency_by_default(const struct sw_yaml *y, struct sw_str name)
-{
-    const struct sw_yaml *tags = sw_yaml_get(y, "tags");
-    const struct sw_yaml *when = sw_yaml_get(y, "when");
-
-    for (const struct sw_yaml *t = tags == NULL ? NULL : tags->first; t != NULL; t = t->next) {
-        if (sw_str_is(t->text, "now"))
-            return true;
-    }
-    return sw_str_is(name, "house_lost") || sw_str_is(name, "house_fire") ||
-           sw_str_is(name, "hazard_site") ||
-           (when != NULL && when->kind == SW_YSCALAR && sw_str_has(when->text, "hazard.warning"));
-}
-
 static void load_rule(struct sw_ruleset *rs, const struct sw_yaml *root, const struct sw_yaml *y,
                       struct sw_diag *diag)
 {
@@ -291,8 +274,6 @@ static void load_rule(struct sw_ruleset *rs, const struct sw_yaml *root, const s
     if (r->name.n == 0)
         return;
     rs->n_rules++;
-    if (sw_yaml_get(y, "emergency") == NULL)
-        r->emergency = is_emergency_by_default(y, r->name);
     if (!has_subject(y, r))
         /* The rule's `subject` is invalid. Stop here, because further checks would assume the wrong
          * subject and give misleading errors. */

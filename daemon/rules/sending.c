@@ -91,7 +91,7 @@ static const struct sw_key visit_budget[] = {
     {"scope",
      N_("all: every visit except an emergency; held: only cases from an undecided storm or from "
         "before go-live"),
-     SW_WORD(scopes), SW_INTO(sw_ruleset, sending.visit_scope), .usual = "held"},
+     SW_WORD(scopes), SW_INTO(sw_ruleset, sending.visit_scope), .usual = "all"},
 };
 const struct sw_keys sw_visit_budget_keys = {SW_TABLE("visit_budget", visit_budget)};
 

@@ -2,7 +2,6 @@
 #include "rules/voting.h"
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/number.h>
-#include <shouwang/rules/tuned.h>
 
 static const struct sw_voting majority = {
     .name = {"majority", 8}, .label = {"多数说了算", 15}, .again = 1};
@@ -127,27 +126,4 @@ struct sw_quorum sw_quorum_for(const struct sw_voting *policy, const struct sw_v
     return (struct sw_quorum){.visit =
                                   c->rule_ask + (c->rule_ask == 1 && c->earlier != EARLIER_NOTHING),
                               .close = c->rule_ask < 2 ? 3 : 2};
-}
-
-/* ---- upgrades ----------------------------------------------------------------------------- */
-
-bool sw_tuned_keep_voting(const struct sw_ruleset *rs, const struct sw_ruleset *before,
-                          struct sw_buf *out)
-{
-    struct sw_arena arena = {0};
-    struct sw_diag ignored = {0};
-    struct sw_json *change;
-    struct sw_str text;
-    size_t i = 0;
-
-    while (i < rs->n_voting && !sw_str_eq(rs->voting[i].name, majority.name))
-        i++;
-    if (before->n_voting > 0 || i == rs->n_voting || !rs->param[rs->voting_param].is_default)
-        return false;
-    text = sw_arena_printf(&arena, "{\"params\":{\"voting\":\"%zu\"}}", i + 1);
-    if (sw_json_parse(&arena, text, &change, NULL) == SW_OK)
-        sw_tuned_put(rs, change, SW_DAY_NEVER, out, &ignored);
-    sw_diag_free(&ignored);
-    sw_arena_free(&arena);
-    return true;
 }

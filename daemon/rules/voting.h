@@ -59,7 +59,7 @@ void sw_load_voting(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw
 const struct sw_voting *sw_voting_at(const struct sw_ruleset *rs, const struct sw_registry *r,
                                      uint32_t area, sw_day day);
 /* Returns the numbers that decide a case. If `policy` is NULL or
- * none of its rows matches, they are those of the majority vote that version 0.2.0 had built in. */
+ * none of its rows matches, they are those of a majority vote. */
 struct sw_quorum sw_quorum_for(const struct sw_voting *policy, const struct sw_voting_case *c);
 
 #endif

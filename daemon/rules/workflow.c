@@ -505,22 +505,6 @@ static void load_moves(struct sw_ruleset *rs, const struct sw_yaml *list, struct
     }
 }
 
-/* Supplies transitions for the event `withdrawn` (all causes of a case were retracted) if an older
- * cases.yaml has none. They copy the start state's transition for `discarded` (an alert was dropped
- * from a storm). */
-static void add_withdrawn(struct sw_workflow *l)
-{
-    const struct sw_workflow_move *discard = &l->move[l->start][ON_DISCARDED];
-    bool skip = discard->next == WORKFLOW_REFUSED;
-
-    for (size_t s = 0; s < l->n_states; s++)
-        skip = skip || l->move[s][ON_WITHDRAWN].next != WORKFLOW_REFUSED;
-    for (size_t s = 0; s < l->n_states && !skip; s++) {
-        if (l->state[s].waits && !l->state[s].asks)
-            l->move[s][ON_WITHDRAWN] = *discard;
-    }
-}
-
 /* Returns the first transition by which the answer "not true" after a visit closes or clears a
  * case, or NULL if there is none. The search begins at the start state. */
 static const struct sw_workflow_move *find_denial(const struct sw_workflow *l)
@@ -537,7 +521,7 @@ static const struct sw_workflow_move *find_denial(const struct sw_workflow *l)
 }
 
 /* Adds the workflow state in which the answer "not true" waits for confirmation by a second person.
- * It is built in, so that it also protects a county with an older cases.yaml. Answers that confirm
+ * It is built in, so that no edit of cases.yaml can remove this safeguard. Answers that confirm
  * the alert lead to the same states as they do from the start state. */
 static void add_confirming(struct sw_ruleset *rs)
 {
@@ -574,23 +558,6 @@ static void add_confirming(struct sw_ruleset *rs)
 }
 
 /* ---- kinds of monitored households -------------------------------------------------------- */
-
-static void load_kinds(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_diag *diag)
-{
-    const struct sw_field *f =
-        sw_stream_field(&rs->schema->streams[SW_FACTS], SW_STR("kind"), NULL);
-    struct sw_workflow *l = rs->workflow;
-
-    for (const struct sw_yaml *y = map == NULL ? NULL : map->first; y != NULL; y = y->next) {
-        if (f == NULL || f->type != SW_FENUM || sw_enum_find(f->of, y->key) < 0 ||
-            sw_enum_find(f->of, y->text) < 0 || l->n_kinds == WORKFLOW_KINDS)
-            sw_diag_add(diag, SW_ERROR, y->key_at,
-                        _("%.*s and %.*s must be kinds of households in schema.yaml, at most %d"),
-                        SW_STR_ARG(y->key), SW_STR_ARG(y->text), WORKFLOW_KINDS);
-        else
-            l->kind[l->n_kinds++] = (struct sw_workflow_kind){y->key, y->text};
-    }
-}
 
 /* Returns the index of an item of the household's field `kind`, or reports an error and returns -1.
  */
@@ -647,7 +614,6 @@ static const struct sw_yaml *parse_shipped(struct sw_ruleset *rs, struct sw_diag
 static void load(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)
 {
     const struct sw_yaml *start = sw_yaml_get(root, "start");
-    const struct sw_yaml *words = sw_yaml_get(root, "words");
     struct sw_workflow *l = rs->workflow;
     size_t errors = diag->errors;
 
@@ -658,10 +624,9 @@ static void load(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_di
     load_outcomes(rs, sw_yaml_get(root, "outcomes"), diag);
     load_answers(rs, sw_yaml_get(root, "answers"), diag);
     load_reasons(rs, sw_yaml_get(root, "reasons"), diag);
-    load_words(rs, words != NULL ? words : sw_yaml_get(parse_shipped(rs, diag), "words"), diag);
+    load_words(rs, sw_yaml_get(root, "words"), diag);
     load_checks(rs, sw_yaml_get(root, "rechecks"), diag);
     load_measures(rs, sw_yaml_get(root, "measures"), diag);
-    load_kinds(rs, sw_yaml_get(root, "kinds"), diag);
     load_monitored_kinds(rs, sw_yaml_get(root, "monitored_kinds"), diag);
     load_moves(rs, sw_yaml_get(root, "moves"), diag);
     l->start = state_named(rs, start, diag);
@@ -677,7 +642,6 @@ static void load(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_di
         sw_diag_add(diag, SW_ERROR, start->at,
                     _("start must not be the state with votes: only rules with ask begin there"));
     sw_workflow_check(l, sw_yaml_get(root, "states"), diag);
-    add_withdrawn(l);
 }
 
 void sw_load_workflow(struct sw_ruleset *rs, const struct sw_yaml *root, struct sw_diag *diag)

@@ -252,12 +252,6 @@ struct sw_workflow_keyword {
     bool hint;
 };
 
-/* How a household's registered `kind` changes when it is placed under monitoring: the old and the
- * new value of that enum in schema.yaml. */
-struct sw_workflow_kind {
-    struct sw_str before, then;
-};
-
 /* A category of monitored households that the county may choose: an item of household.kind. */
 struct sw_monitored_kind {
     struct sw_str name, label;
@@ -273,7 +267,6 @@ struct sw_workflow {
     } outcome[WORKFLOW_OUTCOMES];
     struct sw_str reason[WORKFLOW_REASONS];
     struct sw_workflow_measure measure[WORKFLOW_MEASURES];
-    struct sw_workflow_kind kind[WORKFLOW_KINDS];
     struct sw_monitored_kind monitored_kind[WORKFLOW_KINDS];
     int32_t entry_within; /* calendar days allowed for the whole entry procedure; 0 for no limit */
     int32_t exit_after;   /* calendar days that IF_MONITORED_LONG requires */
@@ -285,7 +278,7 @@ struct sw_workflow {
     int32_t keep; /* days to retain the free text of a closed case; 0 for no limit */
     /* the keywords recognised in replies, including the labels of reasons */
     struct sw_workflow_keyword *word;
-    size_t n_states, n_outcomes, n_measures, n_checks, n_words, n_kinds, n_monitored_kinds;
+    size_t n_states, n_outcomes, n_measures, n_checks, n_words, n_monitored_kinds;
     uint8_t start;
     /* the state in which informants vote; WORKFLOW_REFUSED if they are never asked */
     uint8_t asking;

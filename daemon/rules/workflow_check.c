@@ -90,5 +90,7 @@ void sw_workflow_check(const struct sw_workflow *l, const struct sw_yaml *states
         check_time(l, s, y->key_at, diag);
         check_always(l, s, ON_MERGED, y->key_at, diag);
         check_always(l, s, ON_PAST, y->key_at, diag);
+        if (s == l->start)
+            check_always(l, s, ON_WITHDRAWN, y->key_at, diag);
     }
 }

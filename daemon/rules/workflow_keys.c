@@ -116,7 +116,6 @@ static const struct sw_keys digits = {SW_EACH("answers", SW_WORD(sw_workflow_eve
 
 static const struct sw_keys monitored_kinds = {SW_EACH("monitored_kinds", SW_LIST(SW_TEXT)),
                                                .names = SW_NAMES_WORDS};
-static const struct sw_keys kinds = {SW_EACH("kinds", SW_TEXT), .names = SW_NAMES_WORDS};
 
 static const struct sw_key measure_keys[] = {
     {"label", N_("the name shown to users, also accepted in SMS replies"), SW_FILLED_TO(LABEL_MAX),
@@ -175,16 +174,12 @@ static const struct sw_key file_keys[] = {
     {"words",
      N_("keywords accepted instead of a digit, by answer; a keyword ending in ? only prompts a "
         "confirmation"),
-     SW_MAP(words)},
+     SW_MAP(words), SW_MUST},
     {"rechecks", N_("recheck dates in days after clearance, ascending"),
      SW_LIST_TO(WORKFLOW_RECHECKS, SW_DAYS)},
     {"measures", N_("the assistance measures and the causes that they address"), SW_MAP(measures)},
-    {"kinds",
-     N_("for the action monitor: the new household.kind (see schema.yaml) for each old one"),
-     SW_MAP(kinds)},
     {"monitored_kinds",
-     N_("instead of kinds: the categories from which the county chooses, each with the old kinds "
-        "that may get it"),
+     N_("the categories from which the county chooses, each with the kinds that may get it"),
      SW_MAP(monitored_kinds)},
     {"entry_within", N_("the calendar days allowed for the whole entry procedure"), SW_DAYS,
      SW_INTO(sw_workflow, entry_within)},

@@ -533,11 +533,6 @@ static struct sw_ruleset *load(struct sw_activator *a)
 
     sw_diag_format(&diag, &a->text);
     sw_diag_free(&diag);
-    if (!sw_str_is(a->why.origin, "rollback") &&
-        sw_rules_keep_voting(&rs, active_rules(a), a->conf.folder))
-        sw_buf_cstr(&a->text,
-                    _("the county keeps its majority vote; a supervisor can choose another "
-                      "voting policy in the workbench\n"));
     if (rs != NULL && sw_rules_run_tests(a->conf.folder, rs, &a->text) > 0 && !was_active) {
         sw_ruleset_free(rs);
         rs = NULL;

@@ -70,21 +70,6 @@ struct sw_ruleset *sw_rules_tuned(const char *dir, struct sw_str tuned, struct s
     return NULL;
 }
 
-bool sw_rules_keep_voting(struct sw_ruleset **rs, const struct sw_ruleset *before, const char *dir)
-{
-    struct sw_ruleset *given = *rs;
-    struct sw_diag ignored = {0};
-    struct sw_buf tuned = {0};
-
-    if (given == NULL || before == NULL || !sw_tuned_keep_voting(given, before, &tuned))
-        return false;
-    *rs = sw_ruleset_tune(sw_ruleset_bundle(given), sw_buf_view(&tuned), dir, &ignored);
-    sw_ruleset_free(given);
-    sw_diag_free(&ignored);
-    sw_buf_free(&tuned);
-    return true;
-}
-
 struct sw_ruleset *sw_rules_compile(const char *dir, struct sw_diag *diag)
 {
     return sw_rules_tuned(dir, SW_STR(""), diag);

@@ -14,10 +14,6 @@ struct sw_ruleset *sw_rules_compile(const char *dir, struct sw_diag *diag);
 /* Compiles like sw_rules_compile(), and also applies the values that were tuned in the workbench
  * (rules/tuned.h). */
 struct sw_ruleset *sw_rules_tuned(const char *dir, struct sw_str tuned, struct sw_diag *diag);
-/* Keeps the majority vote of a county that upgrades from the rules `before`, which had no choice of
- * voting policies. Frees *rs, compiled from `dir`, replaces it by a copy that selects that vote,
- * and returns true. Returns false if there is nothing to keep, or if either ruleset is NULL. */
-bool sw_rules_keep_voting(struct sw_ruleset **rs, const struct sw_ruleset *before, const char *dir);
 /* Compiles the rules that a test file names under `rule_files:`, which must be one folder or files
  * of one folder. Returns NULL on error, with the reason in `diag`. */
 struct sw_ruleset *sw_rules_compile_for(const struct sw_test_file *tests, struct sw_diag *diag);

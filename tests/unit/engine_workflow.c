@@ -399,10 +399,11 @@ static const char good_table[] = "start: open\n"
                                  "  closed: {label: 已办结, end: true}\n"
                                  "outcomes: {not_true: 不属实, other: 其他}\n"
                                  "answers: {3: not_true}\n"
+                                 "words: {not_true: [不实]}\n"
                                  "moves:\n"
                                  "  - {state: open, event: not_true, next: closed, reason: true, "
                                  "outcome: not_true}\n"
-                                 "  - {state: any, event: [merged, past], next: closed, "
+                                 "  - {state: any, event: [merged, past, withdrawn], next: closed, "
                                  "outcome: other}\n";
 
 static void load(const char *from, const char *to, const char *says)
@@ -443,7 +444,9 @@ static void test_files(void)
     load(", reason: true", "", "no case ends without a reason");
     load("outcome: not_true}", "outcome: none}", "no case ends without an outcome");
     load("outcome: not_true}", "outcome: never}", "no outcome never");
-    load("[merged, past]", "past", "the event merged must lead from the state open");
+    load(", withdrawn", "", "the event withdrawn must lead from the state open");
+    load("words: {not_true: [不实]}\n", "", "words");
+    load("merged, ", "", "the event merged must lead from the state open");
     load("next: closed, reason", "next: open, reason", "no way leads from the state open");
     load("3: not_true", "3: merged", "merged comes from the engine, not from people");
     load("3: not_true", "33: not_true", "an answer is one digit");

@@ -234,6 +234,7 @@ static void test_schema_faults(void)
          "scope: expected one of household, person, area, got \"town\""},
         {"schema: 1\nevents:\n  a: {fields: {x: {label: x}}}\n", "x: type is missing"},
         {"schema: 1\nevents: {a: {}}\nhousehold: {area: {type: int}}\n", "area is built in"},
+        {"schema: 1\nevents: {a: {}}\nhousehold: {ended: {type: int}}\n", "ended is built in"},
         {"schema: 1\nevents: {a: {}}\ntimezone: Mars/Olympus\n", "no time zone"},
         {"schema: 1\nevents: {a: {fields: {x: {type: int, min: 1.5}}}}\n",
          "min: expected a number"},

@@ -94,22 +94,14 @@ static struct sw_str subject_of(struct sw_call *call, struct sw_str id)
     return sw_arena_printf(&call->arena, "household/%.*s", SW_STR_ARG(id));
 }
 
-static const struct sw_stream *visit_type(struct sw_call *call)
+/* Checks whether schema.yaml has the event type and fields in which a visit is recorded. */
+static bool can_record_visits(struct sw_call *call)
 {
-    return sw_schema_stream(sw_ruleset_schema(sw_call_rules(call)), SW_STR("visit.done"));
-}
+    const struct sw_stream *visit =
+        sw_schema_stream(sw_ruleset_schema(sw_call_rules(call)), SW_STR("visit.done"));
 
-/* Checks whether visit.done has this field. Rule folders from before 0.3.0 lack some. */
-static bool visit_has(struct sw_call *call, const char *field)
-{
-    return visit_type(call) != NULL &&
-           sw_stream_field(visit_type(call), sw_str(field), NULL) != NULL;
-}
-
-void sw_visit_form_put(struct sw_call *call)
-{
-    sw_savings_choices_put(&call->w);
-    sw_jw_flag(&call->w, "takes_note", visit_has(call, "note"));
+    return visit != NULL && sw_stream_field(visit, SW_STR("note"), NULL) != NULL &&
+           sw_stream_field(visit, SW_STR("visitor"), NULL) != NULL;
 }
 
 enum sw_status sw_household_page_put(struct sw_call *call, struct sw_str id)
@@ -128,7 +120,7 @@ enum sw_status sw_household_page_put(struct sw_call *call, struct sw_str id)
     sw_jw_str(&w, id);
     sw_jw_end(&w);
     put_tasks((struct task_list){.call = call, .most = TASKS_SHOWN}, &ids);
-    sw_visit_form_put(call);
+    sw_savings_choices_put(&call->w);
     return SW_STATUS_OK;
 }
 
@@ -195,7 +187,7 @@ enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id, struct
         return sw_call_fail(call, SW_STATUS_CONFLICT, _("this household has left the register"));
     if (check_visit(call, &visit) != SW_STATUS_OK)
         return SW_STATUS_INVALID;
-    if (visit_type(call) == NULL || (visit.note.n > 0 && !visit_has(call, "note")))
+    if (!can_record_visits(call))
         return sw_call_fail(call, SW_STATUS_INVALID,
                             _("the administrator has to update visit.done in schema.yaml"));
     if (visit.income.n + visit.members.n + visit.savings.n > 0) {
@@ -214,10 +206,8 @@ enum sw_status sw_household_visit(struct sw_call *call, struct sw_str id, struct
             call, "spend.record", subject_of(call, id),
             sw_call_parse(call, sw_arena_printf(&call->arena, "{\"kind\":\"rigid\",\"amount\":%s}",
                                                 visit.spent.p)));
-    sw_call_submit(
-        call, "visit.done", subject_of(call, id),
-        SW_OBJECT(call, {"note", visit.note},
-                  {"visitor", visit_has(call, "visitor") ? call->viewer->name : SW_STR("")}));
+    sw_call_submit(call, "visit.done", subject_of(call, id),
+                   SW_OBJECT(call, {"note", visit.note}, {"visitor", call->viewer->name}));
     return SW_STATUS_OK;
 }
 

@@ -118,15 +118,7 @@ struct sw_str sw_call_tuned(struct sw_call *call)
 
 struct sw_ruleset *sw_call_next_rules(struct sw_call *call, const char *dir, struct sw_diag *diag)
 {
-    struct sw_bundle *b = read_active(call);
-    struct sw_ruleset *rs = sw_rules_tuned(dir, b == NULL ? SW_STR("") : sw_bundle_tuned(b), diag);
-    struct sw_diag ignored = {0};
-    struct sw_ruleset *active = b == NULL ? NULL : sw_ruleset_build(b, "", &ignored);
-
-    sw_rules_keep_voting(&rs, active, dir);
-    sw_ruleset_free(active);
-    sw_diag_free(&ignored);
-    return rs;
+    return sw_rules_tuned(dir, sw_call_tuned(call), diag);
 }
 
 bool sw_is_activation_number(const char *typed, int64_t *number)

@@ -1,6 +1,6 @@
 /* safeguards.c - prevents one person from ending an orange or red case alone.
  *
- * These checks apply on top of cases.yaml, so they also protect a county that uses an older
+ * These checks apply on top of cases.yaml, so they also protect a county that has edited its
  * workflow:
  *
  *     "not true" on a red case       needs a second person, and is never accepted for a range

@@ -288,7 +288,7 @@ void sw_record_facts(struct sw_engine *e, uint32_t household, struct sw_str fact
 /* Records the county's decision to start or stop monitoring the household, as a fact dated today.
  * The fact holds until the register reports another value. Returns false if the fact has that value
  * already or is not in the schema. `kind` names the household's new category; if it is empty,
- * `kinds` of cases.yaml decides. */
+ * the category stays. */
 bool sw_monitor(struct sw_engine *e, uint32_t household, bool on, struct sw_str kind);
 /* Returns today's value of one of the household facts that the engine knows by name, such as
  * FACT_KIND. The value is unknown if the schema does not declare that fact. */

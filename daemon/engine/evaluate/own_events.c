@@ -276,26 +276,10 @@ bool sw_is_monitored(const struct sw_engine *e, uint32_t household)
     return v.kind == SW_KBOOL && v.b;
 }
 
-/* Returns the new value of the household's fact `kind` (its official category) for when the county
- * starts monitoring it, according to cases.yaml. Returns an empty string if the category stays. */
-static struct sw_str kind_then(const struct sw_engine *e, uint32_t household)
-{
-    const struct sw_workflow *l = e->rules->workflow;
-    const struct sw_field *fields = e->rules->schema->streams[SW_FACTS].fields;
-    struct sw_value v = sw_known_fact(e, household, FACT_KIND);
-
-    for (size_t i = 0; v.kind == SW_KENUM && i < l->n_kinds; i++) {
-        if (sw_str_eq(fields[e->rules->fact[FACT_KIND]].of->items[v.i].name, l->kind[i].before))
-            return l->kind[i].then;
-    }
-    return SW_STR("");
-}
-
 bool sw_monitor(struct sw_engine *e, uint32_t household, bool on, struct sw_str kind)
 {
     const struct sw_stream *facts = &e->rules->schema->streams[SW_FACTS];
-    struct sw_own_event row = {.score = on,
-                               .word = on && kind.n == 0 ? kind_then(e, household) : kind};
+    struct sw_own_event row = {.score = on, .word = kind};
 
     if (e->rules->fact[FACT_MONITORED] == SW_NONE || sw_is_monitored(e, household) == on)
         return false;

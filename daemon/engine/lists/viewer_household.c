@@ -168,7 +168,6 @@ uint32_t sw_household_revision(const struct sw_engine *e, struct sw_str id)
 static void put_money(struct sw_engine *e, uint32_t household, const struct facts *all,
                       struct sw_jw *w)
 {
-    struct sw_value registered = fact(all, "income_12m");
     double heads = sw_household_size(e, household);
     double income, costs;
     struct sw_frame frame;
@@ -176,9 +175,6 @@ static void put_money(struct sw_engine *e, uint32_t household, const struct fact
     sw_frame_for(e, household, &frame);
     costs = sw_figure(e, FIGURE_COSTS, &frame) * 100;
     income = sw_figure(e, FIGURE_INCOME, &frame) * 100;
-    /* Older rule folders do not say which income counts. */
-    if (isnan(income) && registered.kind == SW_KMONEY)
-        income = (double)registered.i;
     sw_jw_member(w, "income_12m", isnan(income) ? SW_STR("") : yuan_text(e, income));
     put_fact(e, all, "cushion", w);
     if (!isnan(income) && heads > 0)

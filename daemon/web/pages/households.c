@@ -48,7 +48,7 @@ static void put_households(struct sw_request *r, enum sw_household_set set)
     /* Do not echo a search text that may hold a pseudonym, because the response would show its
      * clear value. */
     sw_jw_member(&call->w, "wanted", sw_str_has(filter.name, "~") ? SW_STR("") : filter.name);
-    sw_visit_form_put(call);
+    sw_savings_choices_put(&call->w);
     put_once(r);
     sw_audit_view(call, SW_STR("list/households"));
     call->is_responsible = true;

@@ -11,15 +11,12 @@
 #include <shouwang/engine/household.h>
 
 /* Writes the page of the household `id` (sw_viewer_household()) with its open "tasks" and the
- * members of sw_visit_form_put(), and queues the audit record of that view. */
+ * members of sw_savings_choices_put(), and queues the audit record of that view. */
 enum sw_status sw_household_page_put(struct sw_call *call, struct sw_str id);
 /* Writes the member "tasks": the oldest `most` open tasks of the caller's own households. Each has
  * "day", "text", "rule" and its household's row. "more_tasks" says that there are further ones.
  * Also writes the members of sw_viewer_income_week(), whose tasks are not repeated. */
 void sw_own_tasks_put(struct sw_call *call, uint32_t most);
-/* Writes what a visit form needs: "savings" (sw_savings_choices_put()), and "takes_note" if the
- * active schema has a field for the note. */
-void sw_visit_form_put(struct sw_call *call);
 
 /* What a visitor typed, as NUL-terminated texts. Each may be empty. */
 struct sw_visit {

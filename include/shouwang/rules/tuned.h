@@ -39,11 +39,6 @@ struct sw_ruleset *sw_ruleset_tune(const struct sw_bundle *b, struct sw_str tune
  * on `today`. Values that are not numbers or are out of range are reported in `diag`. */
 void sw_tuned_put(const struct sw_ruleset *rs, const struct sw_json *changes, sw_day today,
                   struct sw_buf *out, struct sw_diag *diag);
-/* Keeps an upgraded county's voting policy. If the rules `before` had the majority vote built in,
- * and `rs` brings a choice of policies that the county has not made yet, appends to `out` a
- * tuned.json for `rs` that selects the majority vote, and returns true. */
-bool sw_tuned_keep_voting(const struct sw_ruleset *rs, const struct sw_ruleset *before,
-                          struct sw_buf *out);
 /* Returns the first name in `changes` that is no parameter or rule of `rs`, or an empty string. */
 struct sw_str sw_changes_unknown(const struct sw_ruleset *rs, const struct sw_json *changes);
 /* Appends a Chinese description of `changes` (see sw_tuned_put()) to `out`. Each change is preceded

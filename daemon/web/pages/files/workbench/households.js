@@ -66,7 +66,7 @@ function Visit({ h }) {
       <${Field} label="新增的刚性支出，元" name="spent" type="number" min="0" hint="算进收入排队，不改等级" />
       <${Field} label="家庭人口" name="members" type="number" min="1" />
       <${Field} label="积蓄和能借到的" name="savings" any="不改" options=${h.savings} />
-      ${h.takes_note && html`<${Field} label="备注" name="note" maxlength="100" />`}
+      <${Field} label="备注" name="note" maxlength="100" />
     <//>`;
 }
 
