@@ -1,10 +1,7 @@
 /* Tests the Chinese read-back of whole rules. The shipped rules must be rendered entirely in words,
- * so that the approving official never sees an expression. If the handbook is beside the checkout
- * (it is not part of the project), its twenty example rules must read as it says. */
+ * so that the approving official never sees an expression. */
 #include "../tap.h"
 #include "ruleset_help.h"
-#include <shouwang/base/file.h>
-#include <shouwang/base/utf8.h>
 #include <shouwang/rules/describe.h>
 
 static struct sw_ruleset *built(struct sw_bundle *b)
@@ -35,10 +32,10 @@ static void all_in_words(const struct sw_ruleset *rs)
     }
 }
 
-static void shipped_rules(void)
+static void folder_in_words(const char *folder)
 {
     struct sw_err err;
-    struct sw_ruleset *rs = built(sw_bundle_load("rules", &err));
+    struct sw_ruleset *rs = built(sw_bundle_load(folder, &err));
 
     all_in_words(rs);
     sw_ruleset_free(rs);
@@ -49,7 +46,9 @@ static void shipped_rules(void)
 static const char schema[] =
     "schema: 1\ntimezone: Asia/Shanghai\n"
     "feeds: {人社局: {period: 40d}}\n"
+    "enums: {roof: {straw: 草, tile: 瓦, slab: 水泥}}\n"
     "household:\n"
+    "  roof: {type: enum(roof), label: 屋顶}\n"
     "  income: {type: money, optional: true, label: 收入}\n"
     "  poor: {type: bool, label: 困难户}\n"
     "events:\n"
@@ -149,108 +148,59 @@ static void settings(void)
     sw_diag_free(&diag);
 }
 
-/* ---- the language's description
- * --------------------------------------------------------------------- */
+/* ---- conditions and points ---------------------------------------------------------------- */
 
-/* Returns the fenced block that starts with `opening` after `title`. */
-static struct sw_str block_behind(struct sw_str book, const char *title, const char *opening)
+static const struct {
+    const char *when, *score, *line;
+} examples[] = {
+    {"hh.income < (hh.poor ? 9000 : 6000)", "5",
+     "  当：收入低于（困难户时为9000元，否则为6000元）\n"},
+    {"hh.income / 4 < 2000", "5", "  当：收入除以4低于2000元\n"},
+    {"paid.within(days(90)).sum(amount) > hh.income * 0.3", "5",
+     "  当：近90天〔记账〕金额合计超过收入的0.3倍\n"},
+    {"paid.within(days(7)).max(amount).orValue(0) >= 800 && hh.poor", "5",
+     "  当：近7天〔记账〕最高金额（不详时取0元）不低于800元，并且困难户\n"},
+    {"hh.poor || hh.income < 3000", "5", "  当：困难户，或者收入低于3000元\n"},
+    {"hh.roof in [\"straw\", \"tile\"]", "5", "  当：屋顶是草/瓦\n"},
+    {"hh.poor", "ramp(hh.income, 1000, 4000, 2, 9)",
+     "  加分：从2分起，随收入由1000元升到4000元按比例升至9分\n"},
+};
+
+static void formulas(void)
 {
-    const char *at = strstr(book.p, title);
-    const char *from = at == NULL ? NULL : strstr(at, opening);
-    const char *to;
+    for (size_t i = 0; i < SW_COUNTOF(examples); i++) {
+        struct rule_file files[] = {{"schema.yaml", sw_str(schema)}, {"rules.yaml", {NULL, 0}}};
+        struct sw_buf source = {0};
+        struct sw_buf text = {0};
+        struct sw_diag diag = {0};
+        struct sw_ruleset *rs;
 
-    if (from == NULL)
-        return (struct sw_str){NULL, 0};
-    from += strlen(opening);
-    to = strstr(from, "```");
-    return to == NULL ? (struct sw_str){NULL, 0} : (struct sw_str){from, (size_t)(to - from)};
-}
-
-static struct sw_bundle *bundle_of(struct sw_str book)
-{
-    static const char *const names[] = {"schema.yaml", "params.yaml", "areas.yaml", "rules.yaml"};
-    struct sw_buf packed = {0};
-    struct sw_buf wording = {0};
-    struct sw_jw w = {.out = &packed};
-    struct sw_bundle *b;
-    struct sw_err err;
-
-    ok(sw_file_read("rules/messages.yaml", 1 << 20, &wording, &err) == SW_OK);
-    sw_jw_object(&w);
-    sw_jw_member(&w, "messages.yaml", sw_buf_view(&wording));
-    for (size_t i = 0; i < SW_COUNTOF(names); i++) {
-        char title[32];
-
-        snprintf(title, sizeof(title), "\n`%s`", names[i]);
-        sw_jw_member(&w, names[i], block_behind(book, title, "```yaml\n"));
+        sw_buf_printf(&source,
+                      "categories: {work: {label: 务工, cap: 20}}\n"
+                      "levels: {yellow: {label: 黄色, enter: 10, leave: 5}}\n"
+                      "rules: [{rule: r, label: 例, category: work, message: m,\n"
+                      "         when: '%s', score: '%s'}]\n",
+                      examples[i].when, examples[i].score);
+        files[1].text = sw_buf_view(&source);
+        rs = build_rules(files, SW_COUNTOF(files), &diag);
+        if (rs == NULL)
+            sw_diag_format(&diag, &text);
+        else
+            sw_rule_describe(rs, 0, &text);
+        if (!ok_named(sw_str_has(sw_buf_view(&text), examples[i].line), examples[i].when))
+            note("got %s", text.p);
+        sw_ruleset_free(rs);
+        sw_diag_free(&diag);
+        sw_buf_free(&text);
+        sw_buf_free(&source);
     }
-    sw_jw_end(&w);
-    b = sw_bundle_unpack(sw_buf_view(&packed), &err);
-    sw_buf_free(&packed);
-    sw_buf_free(&wording);
-    return b;
-}
-
-/* Finds the rule whose read-back starts with `heading` and writes the read-back to `out`. */
-static bool read_by_heading(const struct sw_ruleset *rs, struct sw_str heading, struct sw_buf *out)
-{
-    for (size_t i = 0; i < sw_ruleset_rules(rs); i++) {
-        sw_buf_clear(out);
-        sw_rule_describe(rs, i, out);
-        if (sw_str_starts(sw_buf_view(out), heading) && out->p[heading.n] == '\n')
-            return true;
-    }
-    return false;
-}
-
-static bool has_line(const struct sw_buf *text, struct sw_str line)
-{
-    struct sw_str rest = sw_buf_view(text);
-    struct sw_str one;
-
-    while (rest.n > 0 && sw_str_split(&rest, '\n', &one)) {
-        if (sw_str_eq(one, line))
-            return true;
-    }
-    return false;
-}
-
-static void example_rules(void)
-{
-    struct sw_buf book = {0};
-    struct sw_buf text = {0};
-    struct sw_err err;
-    struct sw_ruleset *rs;
-    struct sw_str rest;
-    struct sw_str line;
-
-    if (sw_file_read("../shared/rule-language.md", 1 << 20, &book, &err) != SW_OK) {
-        ok_named(true,
-                 "the example rules # SKIP their description does not lie beside the checkout");
-        return;
-    }
-    rs = built(bundle_of(sw_buf_view(&book)));
-    rest = block_behind(sw_buf_view(&book), "### 3.7", "```\n");
-    ok_named(rs != NULL && rest.n > 0, "the description has rules and their read-back");
-    all_in_words(rs);
-    while (rs != NULL && rest.n > 0 && sw_str_split(&rest, '\n', &line)) {
-        char what[200];
-
-        snprintf(what, sizeof(what), "%.*s", SW_STR_ARG(sw_utf8_prefix(line, 40)));
-        if (sw_str_starts(line, SW_STR("【")))
-            ok_named(read_by_heading(rs, line, &text), what);
-        else if (line.n > 0 && !ok_named(has_line(&text, line), what))
-            printf("# got\n%s", text.p);
-    }
-    sw_ruleset_free(rs);
-    sw_buf_free(&book);
-    sw_buf_free(&text);
 }
 
 int main(void)
 {
-    shipped_rules();
+    folder_in_words("rules");
+    folder_in_words("tests/data/plain");
     settings();
-    example_rules();
+    formulas();
     return done_testing();
 }
