@@ -423,36 +423,20 @@ static void test_other_families(struct sw_bundle *shipped, const char *path)
     sw_diag_free(&diag);
 }
 
-/* Gives the plain rules in `files` the reply vocabulary of the shipped rules. */
-static void take_words(struct sw_bundle *files, const struct sw_bundle *shipped)
-{
-    struct sw_str *words = NULL;
-
-    for (size_t i = 0; i < files->n; i++) {
-        if (sw_str_is(files->file[i].name, "cases.yaml"))
-            words = &files->file[i].text;
-    }
-    for (size_t i = 0; i < shipped->n; i++) {
-        if (words != NULL && sw_str_is(shipped->file[i].name, "cases.yaml"))
-            *words = shipped->file[i].text;
-    }
-}
-
 int main(int argc, char **argv)
 {
     struct sw_err err = {.code = SW_OK};
     struct sw_diag diag = {0};
+    /* The tables hold answers to alerts, which these rules send without asking informants. */
     struct sw_bundle *files = sw_bundle_load("tests/data/plain", &err);
-    struct sw_bundle *shipped = sw_bundle_load("rules", &err);
     struct sw_ruleset *rules;
     struct tally t;
 
-    SW_ASSERT(files != NULL && shipped != NULL);
-    take_words(files, shipped);
+    SW_ASSERT(files != NULL);
     rules = sw_ruleset_build(files, "", &diag);
     SW_ASSERT(rules != NULL);
     if (argc > 2) { /* "answers other FILE": more replies about other families */
-        test_other_families(shipped, argv[2]);
+        test_other_families(sw_bundle_load("rules", &err), argv[2]);
         return done_testing();
     }
     if (argc > 1) { /* "answers FILE": try another table of replies */
@@ -471,7 +455,6 @@ int main(int argc, char **argv)
     ok(t.n >= 60 && t.n - t.right <= 5);
     is_int(t.moved, 0);
     sw_ruleset_free(rules);
-    sw_bundle_free(shipped);
     test_other_families(sw_bundle_load("rules", &err), "tests/data/other-families.txt");
     sw_diag_free(&diag);
     return done_testing();

@@ -289,7 +289,7 @@ int main(void)
         .backend = &sw_backend_sqlite,
         .where = ":memory:",
         .hooks = {NULL, on_now, claim_none, keep_message, keep_change, NULL, bail_out},
-        .rules = plain_rules(),
+        .rules = shipped_rules(),
     };
     const char *any = "ipc://*"; /* the kernel buffers less for IPC than for TCP */
     struct sw_router *router;

@@ -104,7 +104,7 @@ static void open_world(struct world *w)
         .backend = &sw_backend_sqlite,
         .where = ":memory:",
         .hooks = {w, on_now, claim_none, keep_message, keep_change, NULL, bail_out},
-        .rules = plain_rules(),
+        .rules = shipped_rules(),
     };
     char endpoint[SW_ENDPOINT_SIZE];
     struct sw_err err;
@@ -273,6 +273,7 @@ static void test_frames(struct tap_random *r, uint32_t mutants)
 
 /* ---- rule files --------------------------------------------------------------------------- */
 
+/* These come from tests/data/plain, where one file of rules compiles without the others. */
 static const char *const rule_files[] = {"schema.yaml",   "params.yaml", "areas.yaml",
                                          "messages.yaml", "base.yaml",   "work.yaml",
                                          "calendar.yaml", "cases.yaml",  "people.yaml"};

@@ -17,7 +17,7 @@ static struct sw_service *open_service(const char *keeps)
         .where = db_path,
         .snapshot = keeps,
         .hooks = {NULL, read_test_clock, claim_none, keep_message, keep_change, NULL, bail_out},
-        .rules = plain_rules(),
+        .rules = shipped_rules(),
     };
 
     return open_service_with(&conf);
@@ -161,7 +161,7 @@ static void test_nothing_yet(void)
     struct sw_query *q;
     struct sw_engine *e = NULL;
     struct sw_buf out = {0};
-    struct sw_ruleset *rules = plain_rules();
+    struct sw_ruleset *rules = shipped_rules();
     struct sw_preview asked = {.rules = rules, .now = clock_now};
     struct sw_err err = {.code = SW_OK};
     int64_t pos = 0;

@@ -106,7 +106,7 @@ int main(void)
 {
     struct sw_err err = {.code = SW_OK};
     struct sw_diag diag = {0};
-    struct sw_bundle *files = sw_bundle_load("tests/data/plain", &err);
+    struct sw_bundle *files = sw_bundle_load("rules", &err);
     struct sw_ruleset *rules = files == NULL ? NULL : sw_ruleset_build(files, "", &diag);
     struct sw_arena arena = {0};
     struct sw_buf out = {0};

@@ -433,12 +433,12 @@ static struct sw_ruleset *make_rules(const struct sw_ruleset *shipped, const cha
 
 static void begin(struct simulation *l)
 {
-    struct sw_ruleset *shipped = plain_rules();
+    struct sw_ruleset *plain = plain_rules();
     char id[40];
 
     for (size_t i = 0; i < RULES; i++)
-        l->rules[i] = make_rules(shipped, words[i]);
-    sw_ruleset_free(shipped);
+        l->rules[i] = make_rules(plain, words[i]);
+    sw_ruleset_free(plain);
     books_open(&l->books);
     l->now = INT64_C(1772413200) * SW_SECOND; /* 2026-03-02, nine in the morning */
     l->e = sw_engine_new(l->books.lease.key, sw_ruleset_ref(l->rules[0]));

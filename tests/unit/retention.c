@@ -25,11 +25,11 @@ static struct sw_str shortened(struct sw_str text, const char *type, struct sw_a
     return sw_buf_move(&out, arena);
 }
 
-/* Builds the plain rules with shortened retention for that event type and for case texts. Returns
- * NULL if they do not load. */
-static struct sw_ruleset *rules_that_forget(const char *type, struct sw_diag *diag)
+/* Frees `rs`, and builds it again with shortened retention for that event type and for case texts.
+ * Returns NULL if they do not load. */
+static struct sw_ruleset *rules_that_forget(struct sw_ruleset *rs, const char *type,
+                                            struct sw_diag *diag)
 {
-    struct sw_ruleset *rs = plain_rules();
     const struct sw_bundle *b = sw_ruleset_bundle(rs);
     struct sw_arena arena = {0};
     struct sw_buf packed = {0};
@@ -49,11 +49,11 @@ static struct sw_ruleset *rules_that_forget(const char *type, struct sw_diag *di
     return out;
 }
 
-/* The retention is rejected if a rule reads the last 425 days. */
+/* The retention is rejected if a rule reads the last 425 days, as one of the plain rules does. */
 static void test_refused(void)
 {
     struct sw_diag diag = {0};
-    struct sw_ruleset *rules = rules_that_forget("medical.bill:", &diag);
+    struct sw_ruleset *rules = rules_that_forget(plain_rules(), "medical.bill:", &diag);
     char *text = NULL;
     size_t n = 0;
     FILE *to = open_memstream(&text, &n);
@@ -171,7 +171,7 @@ static void test_scrub(void)
 int main(void)
 {
     struct sw_diag diag = {0};
-    struct sw_ruleset *rules = rules_that_forget("medical.refund:", &diag);
+    struct sw_ruleset *rules = rules_that_forget(shipped_rules(), "medical.refund:", &diag);
     int64_t bytes[YEARS];
     int64_t rows[YEARS];
     uint32_t serial = 0;

@@ -184,7 +184,7 @@ int main(void)
 {
     struct sw_diag diag = {0};
     struct sw_err err;
-    struct sw_bundle *b = sw_bundle_load("tests/data/plain", &err);
+    struct sw_bundle *b = sw_bundle_load("rules", &err);
     struct sw_ruleset *rs = b == NULL ? NULL : sw_ruleset_build(b, "rules", &diag);
 
     sw_diag_free(&diag);

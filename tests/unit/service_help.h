@@ -1,4 +1,4 @@
-/* service_help.h - runs a service on its own: rules that alert immediately, hooks that send no
+/* service_help.h - runs a service on its own: rules, hooks that send no
  * messages, and a clock that advances one second per input. */
 #ifndef TESTS_SERVICE_HELP_H
 #define TESTS_SERVICE_HELP_H
@@ -8,17 +8,30 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-/* Compiles tests/data/plain. Prints the diagnostics and ends the test if there are errors. */
-static inline struct sw_ruleset *plain_rules(void)
+/* Compiles a rule folder. Prints the diagnostics and ends the test if there are errors. */
+static inline struct sw_ruleset *rules_of(const char *folder)
 {
     struct sw_diag diag = {0};
-    struct sw_ruleset *rs = sw_rules_compile("tests/data/plain", &diag);
+    struct sw_ruleset *rs = sw_rules_compile(folder, &diag);
 
     sw_diag_print(&diag, stdout);
     sw_diag_free(&diag);
     if (rs == NULL)
         exit(2);
     return rs;
+}
+
+static inline struct sw_ruleset *shipped_rules(void)
+{
+    return rules_of("rules");
+}
+
+/* Returns rules under which a moderate bill alerts a cadre at once. They are for tests that need
+ * many visits or count messages, because the shipped rules first ask informants the next morning.
+ */
+static inline struct sw_ruleset *plain_rules(void)
+{
+    return rules_of("tests/data/plain");
 }
 
 /* Hook that leases no message. */

@@ -242,7 +242,7 @@ static void test_first_day(void)
             .hooks = {NULL, read_machine_clock, claim_none, keep_message, keep_change, NULL,
                       bail_out},
             .earliest = INT64_C(1767225600) * SW_SECOND, /* 2026-01-01 */
-            .rules = plain_rules(),
+            .rules = shipped_rules(),
         };
         struct sw_service_counts counts;
         struct sw_service *p;
@@ -416,7 +416,7 @@ static struct sw_service *open_with_alert(void)
         .backend = &sw_backend_sqlite,
         .where = db_path,
         .hooks = {NULL, read_test_clock, claim_none, note_message, keep_change, NULL, bail_out},
-        .rules = plain_rules(),
+        .rules = shipped_rules(),
     };
     struct sw_service *p = open_service_with(&conf);
 
