@@ -43,7 +43,7 @@ like "$(cat "$work/refused.log")" "there is no group nobody-knows" "and says so"
 
 # ---- a socket in a folder ------------------------------------------------------------------------
 listen "ipc://$sockets/events" "$group"
-case $(shouwang config check) in *whoever*) ok 1 "nothing to warn of" ;; *) ok 0 "nothing to warn of" ;; esac
+case $(shouwang config check) in *"anyone who can reach"*) ok 1 "nothing to warn of" ;; *) ok 0 "nothing to warn of" ;; esac
 umask 077
 start_daemon
 umask 022
