@@ -247,8 +247,8 @@ static void follow_area_event(struct sw_engine *e, const struct sw_envelope *env
  * refused, because it could be a repeat of one that has been purged. */
 static bool is_too_old(const struct sw_engine *e, const struct sw_event *ev)
 {
-    return ev->stream->keep > 0 && !e->ctx.replaying && !e->registry.lenient &&
-           ev->day <= sw_retention_start(e->today, ev->stream->keep);
+    return ev->stream->retention > 0 && !e->ctx.replaying && !e->registry.lenient &&
+           ev->day <= sw_retention_start(e->today, ev->stream->retention);
 }
 
 /* Records that the feed which sent the event is alive. Counts the event as a row of a batch only if
@@ -315,7 +315,7 @@ static enum sw_verdict apply_event(struct sw_engine *e, struct sw_str body,
             e, SW_REFUSED_TOO_OLD,
             _("events of type %.*s are kept for %d days (retention: in schema.yaml); this "
               "one is older"),
-            SW_STR_ARG(env->type), ev.stream->keep);
+            SW_STR_ARG(env->type), ev.stream->retention);
     if (e->ctx.why == SW_REFUSED_UNKNOWN_SUBJECT && may_wait(e, &ev))
         return sw_pending_add(e, body, env, &ev);
     if (e->ctx.why != SW_ACCEPTED)

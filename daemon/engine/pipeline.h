@@ -31,7 +31,7 @@ struct sw_pipeline {
     struct sw_ruleset *next_rules;
     /* The code fingerprint and version of the program that last ran this county, separated by a
      * space. */
-    char program[SW_PROGRAM_MAX];
+    char version[SW_VERSION_MAX];
     /* A hash of the last input that the engine accepted. sw_engine_ends_with() uses it to detect a
      * snapshot that belongs to another log. */
     uint64_t last_input;

@@ -12,13 +12,13 @@
 static const struct sw_member county_columns[] = {
     WHICH("id", IS_INT),
     COUNTY("today", today, IS_DAY),
-    COUNTY("program", program, IS_CHARS),
-    COUNTY("program_since", upgrade_day, IS_DAY),
+    COUNTY("version", version, IS_CHARS),
+    COUNTY("upgrade_day", upgrade_day, IS_DAY),
     COUNTY("rules_since", rules_since, IS_DAY),
-    COUNTY("rules_before", shadow_digest, IS_CHARS),
+    COUNTY("shadow_digest", shadow_digest, IS_CHARS),
     COUNTY("replaced", shadow_since, IS_DAY),
     COUNTY("next_case", next_case, IS_INT),
-    COUNTY("history", backfill, IS_INT),
+    COUNTY("backfill", backfill, IS_INT),
     COUNTY("outage", outage, IS_INT),
     COUNTY("restored", restored.at, IS_TIME),
     COUNTY("restored_from", restored.from, IS_TIME),
@@ -29,13 +29,13 @@ static const struct sw_member county_columns[] = {
     COUNTY("rules_changed", rules_changed, IS_INT),
     COUNTY("storm_review", storm_review_at, IS_TIME),
     COUNTY("storms_reviewed", storms_reviewed, IS_DAY),
-    COUNTY("newcomers_told", handover_at, IS_TIME),
+    COUNTY("handover_at", handover_at, IS_TIME),
     COUNTY("owners_counted", count_at, IS_TIME),
     COUNTY("owners_missing", ownerless, IS_INT),
     COUNTY("owners_changed", owners_changed, IS_INT),
     COUNTY("phones_listed", phones_at, IS_TIME),
     COUNTY("drill", drill_at, IS_TIME),
-    COUNTY("last_letter", last_unhandled_reply, IS_INT),
+    COUNTY("last_unhandled_reply", last_unhandled_reply, IS_INT),
     COUNTY("unstarted_case", unstarted_case, IS_INT),
     COUNTY("review_part", review_part, IS_INT),
     COUNTY("applications_at", applications_at, IS_TIME),
@@ -49,7 +49,7 @@ void sw_county_row_copy(struct sw_engine *e, struct sw_county_row *row, bool is_
     if (!is_load)
         memset(row, 0, sizeof(*row));
     COUNTY_COPY(is_load, row->today, e->today);
-    COUNTY_COPY(is_load, row->program, e->pipeline->program);
+    COUNTY_COPY(is_load, row->version, e->pipeline->version);
     COUNTY_COPY(is_load, row->upgrade_day, e->ctx.upgrade_day);
     if (!is_load)
         row->backfill = (uint8_t)(e->ctx.backfill + e->ctx.setup);

@@ -12,7 +12,7 @@
 
 void sw_upgrade_init(struct sw_engine *e)
 {
-    snprintf(e->pipeline->program, sizeof(e->pipeline->program), "%s %s", sw_code_fingerprint,
+    snprintf(e->pipeline->version, sizeof(e->pipeline->version), "%s %s", sw_code_fingerprint,
              sw_version);
     e->ctx.upgrade_day = SW_DAY_NEVER;
 }
@@ -39,11 +39,11 @@ void sw_upgrade_reevaluate(struct sw_engine *e)
 
 bool sw_engine_is_same_version(const struct sw_engine *e, const char **version)
 {
-    const char *space = strchr(e->pipeline->program, ' ');
+    const char *space = strchr(e->pipeline->version, ' ');
 
     *version = space == NULL ? "" : space + 1;
     return strcmp(*version, sw_version) == 0 &&
-           strncmp(e->pipeline->program, sw_code_fingerprint, strlen(sw_code_fingerprint)) == 0;
+           strncmp(e->pipeline->version, sw_code_fingerprint, strlen(sw_code_fingerprint)) == 0;
 }
 
 enum sw_verdict sw_upgrade_apply(struct sw_engine *e, const struct sw_input *in)
@@ -52,13 +52,13 @@ enum sw_verdict sw_upgrade_apply(struct sw_engine *e, const struct sw_input *in)
     struct sw_str fingerprint;
     bool is_same;
 
-    if (in->body.n >= sizeof(e->pipeline->program) || !sw_str_split(&rest, ' ', &fingerprint) ||
+    if (in->body.n >= sizeof(e->pipeline->version) || !sw_str_split(&rest, ' ', &fingerprint) ||
         rest.n == 0)
         return sw_refuse(e, SW_REFUSED_ENVELOPE,
                          _("an upgrade input must give the program's fingerprint and version"));
-    is_same = strncmp(e->pipeline->program, fingerprint.p, fingerprint.n) == 0;
-    memset(e->pipeline->program, 0, sizeof(e->pipeline->program));
-    memcpy(e->pipeline->program, in->body.p, in->body.n);
+    is_same = strncmp(e->pipeline->version, fingerprint.p, fingerprint.n) == 0;
+    memset(e->pipeline->version, 0, sizeof(e->pipeline->version));
+    memcpy(e->pipeline->version, in->body.p, in->body.n);
     if (!is_same && e->today != SW_DAY_NEVER)
         e->ctx.upgrade_day = UPGRADE_PENDING;
     sw_upgrade_hold(e);

@@ -210,7 +210,7 @@ static void check_keep(struct loader *l, const struct sw_stream *st, const struc
 {
     const struct sw_yaml *keep = sw_yaml_get(y, "retention");
 
-    if (keep != NULL && st->keep > 0 && (st->leaves || sw_yaml_get(y, "replaces") != NULL))
+    if (keep != NULL && st->retention > 0 && (st->leaves || sw_yaml_get(y, "replaces") != NULL))
         sw_diag_add(l->diag, SW_ERROR, keep->key_at,
                     st->leaves
                         ? _("retention: whom it names would be a member of the household again")

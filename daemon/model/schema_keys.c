@@ -98,7 +98,7 @@ static const struct sw_key stream[] = {
      N_("an event is listed for a person if each of these fields has one of these values"),
      SW_MAP(review_keys), SW_INTO(sw_stream, review)},
     {"retention", N_("how long its events are kept, such as 3y; without it for good"), SW_DAYS,
-     SW_INTO(sw_stream, keep)},
+     SW_INTO(sw_stream, retention)},
     {"cap", N_("CAP 1.2 alerts become events of this type: where each field comes from"),
      SW_MAP(cap_keys), SW_INTO(sw_stream, cap)},
     {"compare", N_("its whole lists are compared with the register by `shouwang feed compare`"),

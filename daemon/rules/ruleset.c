@@ -245,7 +245,7 @@ static void declare_stream(struct sw_ruleset *rs, const struct sw_stream *st)
                                    type_of(rs->lang, &st->fields[i]), st->fields[i].optional};
     }
     decl[0] = (struct sw_stream_decl){st->name, st->label,   field,   st->n_fields,
-                                      st->id,   st->partial, st->end, st->keep};
+                                      st->id,   st->partial, st->end, st->retention};
     sw_lang_stream(rs->lang, &decl[0]);
     field = SW_ARENA_ARRAY(&rs->arena, struct sw_field_decl, st->n_fields + 1);
     for (uint32_t i = 0; i < st->n_fields; i++) {
@@ -473,7 +473,7 @@ const struct sw_schema *sw_ruleset_schema(const struct sw_ruleset *rs)
 
 int32_t sw_ruleset_case_retention(const struct sw_ruleset *rs)
 {
-    return rs->workflow->keep;
+    return rs->workflow->retention;
 }
 
 const char *sw_ruleset_digest(const struct sw_ruleset *rs)

@@ -275,7 +275,7 @@ struct sw_workflow {
     /* For each digit that a person can send as an SMS reply, the workflow event (enum
      * sw_case_event) that it stands for; CASE_EVENTS if the digit is unused. */
     uint8_t answer[10];
-    int32_t keep; /* days to retain the free text of a closed case; 0 for no limit */
+    int32_t retention; /* days to retain the free text of a closed case; 0 for no limit */
     /* the keywords recognised in replies, including the labels of reasons */
     struct sw_workflow_keyword *word;
     size_t n_states, n_outcomes, n_measures, n_checks, n_words, n_monitored_kinds;

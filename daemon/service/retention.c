@@ -28,7 +28,7 @@ static void redact_json(struct sw_str json, struct sw_buf *out)
 static void add_purge(struct sw_service *p, struct batch *b)
 {
     static const char *const of_cases[] = {"reply",
-                                           "fate",
+                                           "delivery_report",
                                            "tick",
                                            "outage",
                                            "batch",
@@ -65,10 +65,10 @@ static void add_purge(struct sw_service *p, struct batch *b)
     for (size_t i = 0; i < SW_COUNTOF(of_cases) && keep > 0; i++)
         types[n++] = (struct sw_retention_limit){sw_str(of_cases[i]), b->purge.cases};
     for (size_t i = 1; i < s->n_streams; i++) {
-        if (s->streams[i].keep > 0)
+        if (s->streams[i].retention > 0)
             types[n++] = (struct sw_retention_limit){
                 sw_arena_str(&b->arena, s->streams[i].name),
-                sw_zone_midnight(s->zone, sw_retention_start(today, s->streams[i].keep))};
+                sw_zone_midnight(s->zone, sw_retention_start(today, s->streams[i].retention))};
     }
     b->purge.types.at = types;
     b->purge.types.n = n;

@@ -18,7 +18,7 @@ struct sw_key_file {
 };
 
 enum { SW_FINGERPRINT_SIZE = 32 };
-#define SW_FINGERPRINT_NAME "key_print"
+#define SW_FINGERPRINT_NAME "key_fingerprint"
 /* Writes a fingerprint of the county key, which identifies the key without revealing it, as
  * SW_FINGERPRINT_SIZE hex digits without a NUL. */
 void sw_key_fingerprint(const struct sw_hash_key *key, char fingerprint[SW_FINGERPRINT_SIZE]);

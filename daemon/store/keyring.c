@@ -24,8 +24,8 @@ static const struct sw_sealed_column columns[] = {
     {"rejected", "note", "id", NULL},
     {"activation", "person", "number", NULL},
     {"activation", "reason", "number", NULL},
-    {"trace", "person", "seq", NULL},
-    {"trace", "data", "seq", NULL},
+    {"audit_record", "person", "seq", NULL},
+    {"audit_record", "data", "seq", NULL},
     {"bundle", "body", "digest", NULL},
     {"event", "body", "seq", "seq"},
 };

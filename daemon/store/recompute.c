@@ -56,7 +56,7 @@ static enum sw_code check_programs(struct sw_query *q, struct sw_err *err)
     enum sw_code rc;
 
     while (sw_cursor_next(&u)) {
-        if (sw_str_is(sw_get_str(&u), "inputs.program"))
+        if (sw_str_is(sw_get_str(&u), "inputs.upgrade"))
             changes = sw_get_int(&u);
     }
     rc = sw_cursor_end(&u, err);

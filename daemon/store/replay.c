@@ -279,7 +279,8 @@ static enum sw_code load_table(struct sw_replay *r, size_t table, const char *na
 {
     struct sw_store_cursor u = sw_query_scan(r->q, (enum sw_query_id)(QUERY_PERSISTED + table));
     /* A call for help or an application stays listed after its input has been purged. */
-    const bool outlives_log = strcmp(name, "letter") == 0 || strcmp(name, "application") == 0;
+    const bool outlives_log =
+        strcmp(name, "unhandled_reply") == 0 || strcmp(name, "application") == 0;
     int64_t unknown = 0;
     enum sw_code rc;
 
@@ -336,7 +337,7 @@ enum sw_code sw_query_program(struct sw_query *q, struct sw_buf *out, struct sw_
     size_t column = 0;
 
     for (size_t i = 0; i < n; i++)
-        column = strcmp(s.column[i].name, "program") == 0 ? i : column;
+        column = strcmp(s.column[i].name, "version") == 0 ? i : column;
     while (sw_cursor_next(&u))
         sw_buf_str(out, u.cell[column].s);
     return sw_cursor_end(&u, err);

@@ -40,7 +40,7 @@ start_load() { touch acknowledged rounds && start_haproxy && spawn load send_loa
 
 # Restarts the daemons that have exited, as systemd does.
 supervise() { for node in $code ${code}b; do ! has_ended "${pid[$node]}" || start_node $node; done; }
-epoch() { query "SELECT epoch FROM part"; }
+epoch() { query "SELECT epoch FROM service"; }
 has_new_owner() { supervise; [ "$(epoch)" -gt "$1" ]; } # has_new_owner OLD_EPOCH
 has_standby() {
     supervise

@@ -8,7 +8,7 @@
 households=${HOUSEHOLDS:-2000} sizes=${CITY_SIZES:-10 100} codes=()
 start_postgres "max_connections=$((8 * ${sizes##* } + 20))" max_locks_per_transaction=256
 
-events_in() { postgres sql -c "SELECT n_event FROM c$1.part"; }
+events_in() { postgres sql -c "SELECT n_event FROM c$1.service"; }
 has_more_events() { [ "$(events_in "$1")" -gt "$2" ]; }
 daemons() { for code in "${codes[@]}"; do echo "${pid[$code]}"; done; }
 backends() { pgrep -P "$(head -1 "$pg/data/postmaster.pid")"; }

@@ -72,21 +72,21 @@ create index by_case on m (number);
 END
 ask() { sqlite3 "$work/all.db" "$1"; }
 none() { is "$(ask "select * from $1 limit 3")" "" "$2"; }
-echo "# $(ask "select count(*) || ' messages: ' from m")$(ask "select fate || ' ' || count(*) from m group by fate" | xargs)"
+echo "# $(ask "select count(*) || ' messages: ' from m")$(ask "select status || ' ' || count(*) from m group by status" | xargs)"
 echo "# requests: $(ask "select mood || ' ' || count(*) from seen where mood <> '' group by mood" | xargs)"
 echo "# $(ask 'select sum(took > 1) from request') taken more than once, $(ask 'select count(*) from dead') dead letters"
 
 is "$(ask "select count(*) from m where kind = 'alert' and gateway in ('sms', 'east', 'west')")" $((2 * households)) "each alert was made once"
-none "m where state <> 2 or fate is null or channel_until is not null" "every message has come to its end"
-none "m where not (fate = 'delivered' or (receiver = '' and fate = 'accepted') or name in (select name from dead where owner = 'C')
+none "m where state <> 2 or status is null or channel_until is not null" "every message has come to its end"
+none "m where not (status = 'delivered' or (receiver = '' and status = 'accepted') or name in (select name from dead where owner = 'C')
     or exists (select 1 from m as next where next.number is m.number and next.receiver = m.receiver and next.body = m.body and next.id > m.id))" \
     "it arrived, went on by the next channel, or is the county's dead letter"
-none "m join dead using (name) where fate = 'delivered' or gateway in ('sms', 'second')" "a dead letter has no channel left"
+none "m join dead using (name) where status = 'delivered' or gateway in ('sms', 'second')" "a dead letter has no channel left"
 none "m where kind = 'alert' group by number, gateway having count(*) > 1" "no channel was tried twice"
-none "m left join request using (name) where fate in ('accepted', 'delivered') and coalesce(took, 0) = 0" "what is said to have gone has"
+none "m left join request using (name) where status in ('accepted', 'delivered') and coalesce(took, 0) = 0" "what is said to have gone has"
 none "request where name not in (select name from m)" "nothing went that was not committed"
 none "request join m using (name) where texts > 1 or n > attempts" "repeats have the same id and text, and are counted"
-none "seen join m using (name) where what = '1' and fate <> 'delivered'" "no acknowledged receipt is lost or undone"
+none "seen join m using (name) where what = '1' and m.status <> 'delivered'" "no acknowledged receipt is lost or undone"
 # Lower ranks get one turn in sixteen, and a red message that hit a dead gateway waits for its
 # retry.
 for name in sms east west; do

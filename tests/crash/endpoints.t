@@ -50,14 +50,14 @@ begin() {
     sender=$!
     pids="$pids $sender"
 }
-has_come() { [ "$(db 'select pos from part' 2>/dev/null)" -ge "$1" ] 2>/dev/null; }
+has_come() { [ "$(db 'select pos from service' 2>/dev/null)" -ge "$1" ] 2>/dev/null; }
 
 for via in ${ENDPOINTS:-router secure sub http}; do
     rm -rf "$work"/data/* "$spool"
     bills "$via" "$events" | fill_spool
     start_daemon
     shouwang event import "$work/county"
-    first=$(db 'select pos from part')
+    first=$(db 'select pos from service')
     most=0 memory=0 in_time=0 SECONDS=0
     begin
     for ((i = 1; i <= 2 * kills; i++)); do

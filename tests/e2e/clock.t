@@ -60,7 +60,7 @@ is "$(db "select sum(attempts) from message")" "$n" "nothing is sent meanwhile"
 like "$(shouwang clock confirm)" "$(county_date -d "10 days" +%Y-%m-%d)" "somebody looks at the clock"
 wait_for sent $((n + 2))
 ok $? "the alert that waited goes out"
-is "$(db "select count(*) from message where fate = 'expired' and gateway = 'sms'")" 0 "nothing has expired"
+is "$(db "select count(*) from message where status = 'expired' and gateway = 'sms'")" 0 "nothing has expired"
 is "$(gets /-/ready)" ready "ready again"
 
 # ---- a start in the wrong year, resolved by events -----------------------------------------------

@@ -33,7 +33,7 @@ cp "$key" "$work/old.key"
 sqlite3 "$data/shouwang.db" ".backup $work/before.db"
 shouwang key rotate >/dev/null
 is "$? $(wc -l <"$key") $(head -n 1 "$key")" "0 2 $(cat "$work/old.key")" "a rotation adds a line to the key file"
-is "$(db "select count(*) from trace where kind = 'key_rotated'")" 1 "and is audited"
+is "$(db "select count(*) from audit_record where kind = 'key_rotated'")" 1 "and is audited"
 is "$(households)" "H100421 " "the county goes on"
 out=$(shouwang db verify --key-file "$work/old.key" 2>&1)
 is $? 1 "the old key file does not open the database"

@@ -78,7 +78,7 @@ is "$(show '[.events, .late_hours_p50, .late_hours_max]')" "[72,48,720]" "how mu
 is "$(show '.refused[0]')" '{"reason":"bad_field","events":452,"open":450}' "what was refused"
 is "$(show '.types[0] | [.rules, .never_sent, .never_read]')" '[1,["km"],["note"]]' "fields that rules wait for in vain, and those that nobody reads"
 like "$(shouwang feed show 医保局)" "numbered by yibao: 2 are missing" "gaps, for people"
-change_db "insert into rejected (id, at, door, reason, text, body) values (200000, 0, '', '', '', x'')"
+change_db "insert into rejected (id, at, endpoint, reason, text, body) values (200000, 0, '', '', '', x'')"
 many worse 600 unheard # the high id above simulates the end of a flood
 is "$(ids --feed 水利局) $(db "select count(*) from rejected where feed = '医保局'")" "w1 600" "a feed's flood pushes out its own rows, not another's last"
 

@@ -78,7 +78,7 @@ like "$(shouwang status | grep '^good ')" "works" "the others work"
 for name in slow error hang busy; do sink_mode $name ok; done
 "$build/tests/e2e/sink" "$work/dead.jsonl" "$dead_port" >/dev/null 2>>"$work/sink.log" &
 pids="$pids $!"
-all_in() { [ "$(db "select count(*) from message where fate='accepted'")" -eq 180 ]; }
+all_in() { [ "$(db "select count(*) from message where status='accepted'")" -eq 180 ]; }
 wait_for all_in
 ok $? "everything pending arrives after they recover"
 is "$(shouwang status | grep -c 'TAKES NO MESSAGES')" 0 "and no gateway is out of order any more"

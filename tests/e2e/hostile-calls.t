@@ -21,7 +21,7 @@ ask() { # ask PATH [CURL OPTION…]: prints the answer
 
 ask 'case/proof?case=0100' >/dev/null
 ask 'workbench/timeline?case=00100' >/dev/null
-is "$(db "select subject from trace where kind = 'viewed' and person = 'token/daxi'")" case/100 "leading zeros do not hide a view of a case"
+is "$(db "select subject from audit_record where kind = 'viewed' and person = 'token/daxi'")" case/100 "leading zeros do not hide a view of a case"
 
 is "$(ask "case/list?area=$town" | jq -c '.items[].causes[] | keys')" '["label","rule"]' \
     "a list of cases has no details of their causes"

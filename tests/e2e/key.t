@@ -18,7 +18,7 @@ is "$(items case list | jq -r .household)" H100421 "somebody is found by number"
 
 is "$(stat -c '%a %s' "$key")" "600 33" "the first start makes the key's file, for nobody else to read"
 meta() { db "select group_concat(name, ' ') from (select name from meta order by name)"; }
-is "$(meta)" "id key_print" "the database has only its print"
+is "$(meta)" "id key_fingerprint" "the database has only its fingerprint"
 places() { # lists the files that hold the key, as bytes or as text
     perl -e 'my $hex = shift; my $raw = pack "H*", $hex;
         for (@ARGV) { open my $f, "<:raw", $_ or next; local $/; my $t = <$f> // "";
@@ -68,19 +68,19 @@ again "with its own it goes on"
 
 # ---- a first start that was interrupted ----------------------------------------------------------
 put_key() { change_db "insert into meta values ('key', x'$1')"; }
-put_key "$kept" && change_db "delete from meta where name = 'key_print'"
+put_key "$kept" && change_db "delete from meta where name = 'key_fingerprint'"
 rm "$key"
 again "the key is taken out of the database"
-is "$(cat "$key") $(meta)" "$kept id key_print" "into the file"
+is "$(cat "$key") $(meta)" "$kept id key_fingerprint" "into the file"
 is "$(places "$work"/data/shouwang*)" "$key " "and stays nowhere else"
-put_key "$kept" && change_db "delete from meta where name = 'key_print'"
+put_key "$kept" && change_db "delete from meta where name = 'key_fingerprint'"
 printf 0011 >"$key.new"
 again "killed when the file was there: it is the same key"
-is "$(cat "$key") $(meta)" "$kept id key_print" "and the database lets go of it"
+is "$(cat "$key") $(meta)" "$kept id key_fingerprint" "and the database lets go of it"
 put_key "$kept"
 echo 00112233445566778899aabbccddeeff >"$key"
 fails "is that of another database" "the key of another database is never written over"
-is "$(cat "$key") $(meta)" "00112233445566778899aabbccddeeff id key key_print" "nor is ours lost"
+is "$(cat "$key") $(meta)" "00112233445566778899aabbccddeeff id key key_fingerprint" "nor is ours lost"
 rm "$key"
 again "out of the way, ours takes its place"
 

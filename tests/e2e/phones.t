@@ -20,7 +20,7 @@ ok $? "the daemon runs and a registry loads"
 alert() { # alert ID HOUSEHOLD PERSON NUMBER AMOUNT: sets $message to the message id
     event "$1" medical.bill "household/$2" "{\"person\":\"$3\",\"kind\":\"inpatient\",\"self_paid\":$5}" |
         shouwang event publish -
-    sent() { [ "$(db "select count(*) from message where receiver like 'tel~%~8001' and fate is not null")" -eq "$4" ]; }
+    sent() { [ "$(db "select count(*) from message where receiver like 'tel~%~8001' and status is not null")" -eq "$4" ]; }
     wait_for sent "$@"
     message=$(db "select (id >> 20) || '-' || (id & 1048575) from message where receiver like 'tel~%~8001' order by id desc limit 1")
 }

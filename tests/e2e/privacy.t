@@ -78,7 +78,7 @@ each() { # each FROM TO: prints events with number $1 and phone $2 in various fi
 }
 each 191 240 >"$work/events.jsonl"
 shouwang event publish "$work/events.jsonl" >>"$work/output.txt" 2>&1
-is "$(status_of .inputs.accepted)" "$(($(db 'select n_event from part') + $(db 'select n_reply from part')))" \
+is "$(status_of .inputs.accepted)" "$(($(db 'select n_event from service') + $(db 'select n_reply from service')))" \
     "what was taken is in the log"
 ok "$(($(db 'select count(*) from rejected') < 500))" "many were refused and kept"
 
@@ -111,7 +111,7 @@ sed -n 241,260p "$work/numbers" | while read -r idno phone; do
         --data-urlencode "id=r$phone" --data-urlencode "text=$phone $idno"
     curl -s -o /dev/null -G "http://127.0.0.1:$http_port/in/$phone/$idno"
 done
-ok "$(($(db 'select n_reply from part') < 20))" "texts from phones are in the log"
+ok "$(($(db 'select n_reply from service') < 20))" "texts from phones are in the log"
 
 # ---- no number is stored anywhere ----------------------------------------------------------------
 none_in() { # none_in FILE…: counts the strings that contain a number, and shows the first few

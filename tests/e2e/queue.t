@@ -17,7 +17,7 @@ shouwang event import "$work/county"
 
 say() { shouwang "$@" --by 李主任 --reason 检修 2>&1; }
 alert() { event "b$1" medical.bill "household/H10042$1" "{\"person\":\"P$1\",\"kind\":\"inpatient\",\"self_paid\":$2}" | shouwang event publish -; }
-statuses() { db "select group_concat(gateway || ':' || coalesce(fate, '-'), ' ') from message"; }
+statuses() { db "select group_concat(gateway || ':' || coalesce(status, '-'), ' ') from message"; }
 ends_with() { [[ $(statuses) == *"$1" ]]; }
 comes_to() { wait_for ends_with "$1"; like "$(statuses)." "$1." "$2"; }
 newest() { items message list --limit 1 | jq -r .id; }

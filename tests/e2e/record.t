@@ -18,7 +18,7 @@ shouwang event import --as-of "$(date -u -d '-40 days' +%F)" "$work/county"
     event b2 medical.bill household/H100421 '{"person":"P1","kind":"inpatient","self_paid":"many"}'
     event b3 medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":100}'
 } | shouwang event publish -
-accepted() { [ "$(db "select count(*) from message where fate = 'accepted'")" -eq 3 ]; }
+accepted() { [ "$(db "select count(*) from message where status = 'accepted'")" -eq 3 ]; }
 wait_for accepted
 ok $? "an alert to a cadre, a leader and a group"
 first=$(db "select (id >> 20) || '-' || (id & 1048575) from message where receiver like 'tel~%~8001'")

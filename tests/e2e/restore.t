@@ -64,7 +64,7 @@ hurt a4 H100422
 ok $? "restored once more: the numbers go on behind those given since"
 like "$(shouwang message release --drop-until "$(date +%FT%TZ -d '1 minute')")" "go out again" "what waits is old news"
 wait_for settled
-is "$(db "select distinct fate from message where number > 100")" dropped "it is not sent, and says so"
+is "$(db "select distinct status from message where number > 100")" dropped "it is not sent, and says so"
 before=$(wc -l <"$work/sink.jsonl")
 stop_daemon
 start_daemon

@@ -133,7 +133,7 @@ lookups() { # lookups TOKEN_FILE COUNTY KEYS: prints the different statuses
     curl -s -o /dev/null -w '%{http_code}\n' -H "Authorization: Bearer $(<"$1")" \
         "$(url_of $a)/api/v1/register/hashes?county=$2&key=$3" | grep -oE '[0-9]{3}$' | grep -v 202 | sort -u | xargs
 }
-audited() { county_db $a "SELECT count(*) FROM trace WHERE subject = 'export/hashes' AND kind <> 'refused'"; }
+audited() { county_db $a "SELECT count(*) FROM audit_record WHERE subject = 'export/hashes' AND kind <> 'refused'"; }
 is "$(lookups tokens/$a/医保局 $a k)" 401 "a feed cannot fetch the hashes"
 is "$(lookups tokens/$a/lookup $b k)" 409 "a router that confuses two counties is refused"
 before=$(audited)

@@ -47,7 +47,7 @@ event b2 disaster.loss household/H100423 '{"kind":"flood","loss":48000}' | shouw
 wait_for has_text $cadre 编号102
 like "$(inbox $cadre | grep 编号102)" "红色预警:大溪镇石桥村王五" "so does a loss far above a family's means"
 
-becomes 0 "every message has its delivery report" db "select count(*) from message where fate is not 'delivered'"
+becomes 0 "every message has its delivery report" db "select count(*) from message where status is not 'delivered'"
 shouwang db verify >/dev/null
 ok $? "the audit record is intact"
 stop_daemon

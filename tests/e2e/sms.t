@@ -26,7 +26,7 @@ is "$(inbox 13800138001 | head -1)" \
     "in Chinese, to the letter"
 wait_for has_text 13800138002 编号100
 ok $? "the team's leader too"
-delivered() { [ "$(db "select count(*) from message where fate='delivered'")" -eq 2 ]; }
+delivered() { [ "$(db "select count(*) from message where status='delivered'")" -eq 2 ]; }
 wait_for delivered
 ok $? "receipts come back"
 
@@ -60,7 +60,7 @@ is $? 0 "and makes it the household's own report"
 is "$(db "select actor from step where kind = 'reported'")" 李主任 "whose case records who did that"
 is "$(items reply list | jq -r .why)" stranger "which needs nobody any more"
 becomes 0 "no message is left over" \
-    db "select count(*) from message where gateway = 'sms' and (fate is null or fate not in ('delivered','accepted'))"
+    db "select count(*) from message where gateway = 'sms' and (status is null or status not in ('delivered','accepted'))"
 ! grep -q -E '1380013800[0-9]|张三|self_paid' "$work/daemon.log"
 ok $? "the log names nobody"
 stop_daemon TERM

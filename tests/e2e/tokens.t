@@ -62,7 +62,7 @@ is "$(for _ in 1 2; do ask "$town" silence/add -H 'Idempotency-Key: 7' -d "$sile
     "an allowed command can be repeated with its key"
 is "$(items silence list | jq -r .by)" token/daxi "it took effect once, under the token's own name"
 ask "$town" case/proof?case=100 >/dev/null
-is "$(db "select distinct kind, subject from trace where person = 'token/daxi' and kind <> 'refused' and subject not like '%openapi' order by seq" | xargs)" \
+is "$(db "select distinct kind, subject from audit_record where person = 'token/daxi' and kind <> 'refused' and subject not like '%openapi' order by seq" | xargs)" \
     "viewed|list/cases token_command|token/daxi viewed|case/100" "reads and commands are audited"
 
 hasty=$(create hasty 平川县 1)
@@ -70,10 +70,10 @@ is "$(curl -s -o /dev/null -w '%{http_code}\n' -H "Authorization: Bearer $hasty"
     | grep -m1 -o '429$') $(works "$county")" "429 200" "each token has its own rate limit"
 
 # ---- forging and revoking ------------------------------------------------------------------------
-record() { db "select data from trace where kind = 'token' and subject = 'token/$1' order by seq limit 1"; }
+record() { db "select data from audit_record where kind = 'token' and subject = 'token/$1' order by seq limit 1"; }
 publish page.token token/copy "$(record minzheng)"
 publish page.token token/hasty "$(record hasty | jq -c '.allow = "*"')"
-is "$(db "select count(*) from trace where kind = 'token'") $(works "swt_copy_${county##*_}") $(works "$hasty")" \
+is "$(db "select count(*) from audit_record where kind = 'token'") $(works "swt_copy_${county##*_}") $(works "$hasty")" \
     "5 401 401" "a published record neither copies a token nor widens one"
 old=$(create old 平川县 30)
 shouwang token revoke old 2>/dev/null

@@ -30,12 +30,12 @@ later() { # later DAYS: sets the clock that many days after the last day of the 
 keep() { rm -rf "$work/$1" && cp -r "$work/data" "$work/$1"; } # keep NAME: saves the data
 back() { rm -rf "$work/data" && cp -r "$work/$1" "$work/data"; }
 ask() { sql read "$work/$1/shouwang.db" "$2"; } # ask NAME SQL: queries saved data
-evaluated() { [ "$(db "select program like '% 9.%' and program_since is null and not rules_changed from county")" = 1 ]; }
+evaluated() { [ "$(db "select version like '% 9.%' and upgrade_day is null and not rules_changed from county")" = 1 ]; }
 passed() { # checks that the engine has caught up with today
     [ "$(status_of .county.evaluating) $(db "select today = julianday('$today') - 2440587.5 and not outage from county")" = "false 1" ]
 }
 same="number, household, area, state, outcome, owner, opened"
-statuses="select id, state, fate from message order by id"
+statuses="select id, state, status from message order by id"
 
 # ---- a county with a history, a live day and some replies ----------------------------------------
 
@@ -60,7 +60,7 @@ stop_daemon
 new="select number, kind, text from step where id > $(db "select max(id) from step") order by 1, 2, 3"
 keep ordinary
 last=$(ask ordinary "select max(number) from cases")
-pos=$(ask ordinary "select pos from part")
+pos=$(ask ordinary "select pos from service")
 days="select distinct date(at / 1000000, 'unixepoch', '+8 hours'), text like '%程序升级后重新研判%' from step
     where seq > $pos and kind in ('raised', 'risen')"
 
@@ -143,7 +143,7 @@ later 1
 wait_for passed
 is "$(db "attach '$work/evaluated/shouwang.db' as was;
     select number from was.notice where waits = 'storm' and number not in (select number from notice where waits = 'storm')
-    except select number from step where kind = 'cause' and seq > (select pos from was.part)")" "" \
+    except select number from step where kind = 'cause' and seq > (select pos from was.service)")" "" \
     "a day later all is held still for which nothing new came"
 for storm in $(db "select number from storm where state = 'held'"); do
     shouwang storm release "$storm" --by 县里 --reason 核对过 >/dev/null

@@ -251,7 +251,7 @@ await test('an erased household leaves no note or correction', async () => {
   assert.equal((await county.ask(as.cadre, '/h/H1005')).status, 404);
   assert.equal(county.sql("select count(*) from identity where value = '只此一句'"), '0');
   assert.equal(county.sql("select count(*) from identity where value = '电话问过'"), '1');
-  assert.equal(county.sql("select count(*) from own_event where word like '%23456%'"), '0');
+  assert.equal(county.sql("select count(*) from own_event where value like '%23456%'"), '0');
 });
 
 await test('each phone page is one request of 6 kB at most', async () => {

@@ -113,7 +113,7 @@ await test("lists and figures have nothing of another's town", async () => {
 });
 
 await test('each look is kept, once an hour, and shown to the cadre', async () => {
-  assert.equal(county.sql(`select group_concat(person) from trace where kind = 'viewed' and subject = 'case/${N}'`), 'cadre,team,town,county');
+  assert.equal(county.sql(`select group_concat(person) from audit_record where kind = 'viewed' and subject = 'case/${N}'`), 'cadre,team,town,county');
   assert.match((await county.ask(as.cadre, `/story/${N}`)).text, /谁看过[^]*苏慧梦/);
 });
 

@@ -73,7 +73,7 @@ is_active a && ! grep -q "taking over" "$work/b.log"
 ok $? "so does a slow start"
 halt b
 
-query "UPDATE part SET epoch = epoch + 1"
+query "UPDATE service SET epoch = epoch + 1"
 offer H20003
 fails a
 give_up

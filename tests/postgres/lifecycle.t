@@ -117,5 +117,5 @@ query "UPDATE second.event SET body = (SELECT body FROM second.event WHERE seq =
        DELETE FROM second.event WHERE seq = 6"
 output=$(shouwang db verify 2>&1)
 like "$output" "event.body 5" "verification finds a changed row"
-like "$output" "part is at" "and a missing one"
+like "$output" "service is at" "and a missing one"
 done_testing

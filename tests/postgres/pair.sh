@@ -49,5 +49,5 @@ house_lost() { event "lost-$1" house.lost "household/$1" '{"cause":"flood","dama
 collapse() { house_lost "$1" | shouwang event publish - 2>&1; } # collapse HOUSEHOLD: opens a red case
 case_of() { query "SELECT number FROM cases WHERE household = '$1'"; }
 is_alerted() { # is_alerted HOUSEHOLD: the gateway has accepted a message about its case
-    [ "$(query "SELECT count(*) FROM message WHERE number = $(case_of "$1") AND fate = 'accepted'")" -gt 0 ]
+    [ "$(query "SELECT count(*) FROM message WHERE number = $(case_of "$1") AND status = 'accepted'")" -gt 0 ]
 }

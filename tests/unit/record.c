@@ -356,8 +356,8 @@ static const struct {
      "UPDATE step SET id = CASE id WHEN 2 THEN -3 ELSE -2 END WHERE id IN (2, 3);"
      "UPDATE step SET id = -id WHERE id < 0",
      2},
-    {"the end kept beside it", "UPDATE part SET head = zeroblob(32)", 0},
-    {"the number kept beside it", "UPDATE part SET n_step = n_step + 1", 0},
+    {"the end kept beside it", "UPDATE service SET head = zeroblob(32)", 0},
+    {"the number kept beside it", "UPDATE service SET n_step = n_step + 1", 0},
 };
 
 static void test_whole_steps(void)
@@ -441,7 +441,7 @@ static void forge_step(void *ctx, const struct sw_sealed_step *s)
     sw_seal_hex(&f->link, hex[2]);
     snprintf(sql, sizeof(sql),
              "UPDATE step SET content = x'%s', hash = x'%s', link = x'%s' WHERE id = %lld;"
-             "UPDATE part SET head = x'%s'",
+             "UPDATE service SET head = x'%s'",
              hex[0], hex[1], hex[2], (long long)s->position, hex[2]);
     SW_ASSERT(spoil(sql));
 }

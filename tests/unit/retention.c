@@ -122,7 +122,7 @@ static void live(struct sw_service *p, int days, uint32_t *serial)
     }
 }
 
-static void trace(struct sw_service *p, const char *kind)
+static void audit(struct sw_service *p, const char *kind)
 {
     char text[200];
 
@@ -163,7 +163,7 @@ static enum sw_code scrub(void)
 static void test_scrub(void)
 {
     is_int_named(scrub(), SW_OK, "the gaps that retention leaves in the log are no damage");
-    is_int(plain_edit(db_path, NULL, "UPDATE trace SET subject = CAST(x'ff' AS TEXT)", NULL),
+    is_int(plain_edit(db_path, NULL, "UPDATE audit_record SET subject = CAST(x'ff' AS TEXT)", NULL),
            SW_OK);
     is_int_named(scrub(), SW_EUNKNOWN, "damage in a table of a later version is found");
 }
@@ -186,8 +186,8 @@ int main(void)
     make_folder();
     p = begin(sw_ruleset_ref(rules));
     register_all(p);
-    trace(p, "viewed");
-    trace(p, "logout");
+    audit(p, "viewed");
+    audit(p, "logout");
     live(p, 100, &serial);
     for (int y = 0; y < YEARS; y++) {
         uint64_t digest;
@@ -207,7 +207,7 @@ int main(void)
              "a start reads no more than a year before");
     ok_named(bytes[2] <= bytes[1] + bytes[1] / 50, "the file stops growing");
     ok_named(same, "what is read back is the county that lived on");
-    is_int_named(ask("SELECT group_concat(kind) = 'logout' FROM trace"), 1,
+    is_int_named(ask("SELECT group_concat(kind) = 'logout' FROM audit_record"), 1,
                  "looks go with the cases, a logout stays");
     is_int(ask("SELECT count(*) FROM event WHERE body LIKE '%page.viewed%'"), 0);
     test_scrub();

@@ -99,7 +99,7 @@ static void test_fence(void)
     if (backend == &sw_backend_sqlite) {
         ok_named(strstr(err.text, "has another owner: epoch 1 at 3, here epoch 1 at 0") != NULL,
                  err.text);
-        is_int_named(ask("UPDATE part SET n_tick = 0 RETURNING pos"), 3, "and holds up nobody");
+        is_int_named(ask("UPDATE service SET n_tick = 0 RETURNING pos"), 3, "and holds up nobody");
     }
     is_int_named(batch_commit(h, lease.epoch, 1, 0, &err), SW_EIO, "then nothing more");
     backend->close(h);
@@ -466,7 +466,7 @@ static void test_migrations(void)
              today + 2, today);
     ok_named(strstr(err.text, text) != NULL, err.text);
     is_int_named(sw_query_open(&q, db_path, &err), SW_EBAD, "for reading, too");
-    is_int_named(ask("SELECT epoch FROM part"), 1, "and not touched");
+    is_int_named(ask("SELECT epoch FROM service"), 1, "and not touched");
     remove_database();
 }
 
@@ -557,7 +557,7 @@ static void test_key(void)
     is_int_named(backend->move_key(h, "/proc/test.key", &first, &err), SW_EIO, "it cannot be made");
     ok(first.has_key);
     backend->close(h);
-    (void)ask("DELETE FROM meta WHERE name = 'key_print'");
+    (void)ask("DELETE FROM meta WHERE name = 'key_fingerprint'");
     is_int_named(backend->open(&h, db_path, &lease, &err), SW_EBAD, "neither key nor print");
     remove_database();
 }
@@ -658,7 +658,7 @@ static void test_corrupt_large(void)
     is_int(ask("DELETE FROM event WHERE seq = 3300 RETURNING seq"), 3300);
     is_int_named(backend->open(&h, db_path, &lease, &err), SW_EBAD, "the last input is missing");
     ok_named(strstr(err.text, "its log ends at 3299 instead of 3300") != NULL, err.text);
-    is_int(ask("UPDATE part SET pos = 3299 RETURNING pos"), 3299);
+    is_int(ask("UPDATE service SET pos = 3299 RETURNING pos"), 3299);
     is_int(ask("DELETE FROM event WHERE seq = 3000 RETURNING seq"), 3000);
     is_int_named(backend->open(&h, db_path, &lease, &err), SW_EBAD, "one of the last is missing");
     memset(junk, 0xa5, sizeof(junk));
@@ -689,7 +689,7 @@ static void test_checkpoints(void)
     is_int_named(s->copied, s->wal, "a quiet moment copies the rest");
 
     is_int(sw_db_open(&reader, db_path, SQLITE_OPEN_READONLY, NULL, 0, &err), SW_OK);
-    is_int(sw_db_exec(&reader, "BEGIN; SELECT * FROM part;", &err), SW_OK);
+    is_int(sw_db_exec(&reader, "BEGIN; SELECT * FROM service;", &err), SW_OK);
     for (int64_t end = k + 30; k < end; k++)
         (void)!batch_commit(s, lease.epoch, k, 0, &err);
     s->checkpoint_at = 0;

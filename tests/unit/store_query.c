@@ -135,8 +135,8 @@ static void test_counts(struct sw_query *q)
 
     is_int(sw_query_counts(q, see_count, &out, &err), SW_OK);
     is_str(sw_buf_view(&out),
-           "inputs.event=160 inputs.reply=80 inputs.fate=0 inputs.tick=0 inputs.rules=0 "
-           "inputs.history=0 inputs.outage=0 inputs.restored=0 inputs.program=0 inputs.refusals=0 "
+           "inputs.event=160 inputs.reply=80 inputs.delivery_report=0 inputs.tick=0 inputs.rules=0 "
+           "inputs.backfill=0 inputs.outage=0 inputs.restored=0 inputs.upgrade=0 inputs.refusals=0 "
            "rejected.bad_field=20 cases.closed=20 cases.open=20 messages.delivered=79 "
            "messages.waiting=1 tasks=16 ");
     sw_buf_free(&out);
@@ -153,9 +153,9 @@ static void test_plans(void)
         {"SELECT * FROM step WHERE number = 1 ORDER BY id", "step_case"},
         {"SELECT * FROM message WHERE state <> 2 ORDER BY id", "message_waiting"},
         {"SELECT * FROM message WHERE number = ?1 AND id < ?2 ORDER BY id DESC", "message_case"},
-        {"SELECT * FROM message WHERE fate = ?1 AND id < ?2 ORDER BY id DESC", "message_fate"},
-        {"SELECT fate, count(*) FROM message WHERE fate IS NOT NULL GROUP BY fate",
-         "COVERING INDEX message_fate"},
+        {"SELECT * FROM message WHERE status = ?1 AND id < ?2 ORDER BY id DESC", "message_status"},
+        {"SELECT status, count(*) FROM message WHERE status IS NOT NULL GROUP BY status",
+         "COVERING INDEX message_status"},
     };
     struct sw_db db;
     struct sw_err err;

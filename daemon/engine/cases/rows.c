@@ -8,8 +8,7 @@ static const char *const verdicts[] = {"", "true", "false", NULL};
 
 #define CASE(name, m, is_) COLUMN(name, struct sw_case, m, is_)
 #define VOTE(n, i)                                                                                 \
-    CASE("asked" n, vote[i].cadre, IS_CADRE),                                                      \
-        WORDS("voice" n, struct sw_case, vote[i].answer, votes)
+    CASE("asked" n, vote[i].cadre, IS_CADRE), WORDS("vote" n, struct sw_case, vote[i].answer, votes)
 static const struct sw_member case_columns[] = {
     CASE("number", number, IS_INT),
     THERE("state", struct sw_case, state, IS_STATE),
@@ -31,9 +30,9 @@ static const struct sw_member case_columns[] = {
     CASE("escalated_to", clock.escalated_to, IS_AREA),
     CASE("late", clock.late, IS_INT),
     CASE("acting", acting, IS_CADRE),
-    CASE("acting_told", notified, IS_CADRE),
-    CASE("told_level", alerted_level, IS_LEVEL),
-    CASE("told_at", alerted_at, IS_TIME),
+    CASE("notified", notified, IS_CADRE),
+    CASE("alerted_level", alerted_level, IS_LEVEL),
+    CASE("alerted_at", alerted_at, IS_TIME),
     CASE("steps", steps, IS_INT),
     CASE("previous", earlier, IS_CASE),
     CASE("proposer", proposer, IS_CADRE),

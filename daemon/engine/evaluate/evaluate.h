@@ -117,7 +117,7 @@ struct sw_own_event {
     /* The name that this engine-generated event carries. Depending on the event's type, it is that
      * of an alert level, a case's outcome, a measure of help or a category of household. It may be
      * empty. For corrected facts it is a JSON object of their values. */
-    struct sw_str word;
+    struct sw_str value;
     uint32_t n, household;
     /* True if this is not a new event, but retracts the earlier one with the same type and id. */
     bool is_retraction;

@@ -54,8 +54,8 @@ static void read_facts(const struct sw_engine *e, const struct sw_own_event *row
         ev->value[fact[FACT_MONITORED]] = sw_value_bool(on);
     if (fact[FACT_SINCE] != SW_NONE && on)
         ev->value[fact[FACT_SINCE]] = sw_value_date(ev->day);
-    if (fact[FACT_KIND] != SW_NONE && row->word.n > 0)
-        ev->value[fact[FACT_KIND]] = word_of(&ev->stream->fields[fact[FACT_KIND]], row->word);
+    if (fact[FACT_KIND] != SW_NONE && row->value.n > 0)
+        ev->value[fact[FACT_KIND]] = word_of(&ev->stream->fields[fact[FACT_KIND]], row->value);
 }
 
 /* Converts the saved form `row` of an event that the engine itself recorded into an event of the
@@ -75,8 +75,8 @@ static void read_row(struct sw_engine *e, const struct sw_stream *st,
         .day = sw_zone_day(zone, row->at),
     };
     ev->moment = (uint16_t)((row->at - sw_zone_midnight(zone, ev->day)) / (2 * SW_SECOND));
-    if (st->facts && sw_str_starts(row->word, SW_STR("{")))
-        read_corrected(e, row->word, ev);
+    if (st->facts && sw_str_starts(row->value, SW_STR("{")))
+        read_corrected(e, row->value, ev);
     else if (st->facts)
         read_facts(e, row, ev);
     for (uint32_t i = 0; i < st->n_fields && !st->facts; i++) {
@@ -85,7 +85,7 @@ static void read_row(struct sw_engine *e, const struct sw_stream *st,
         if (st->of_engine && sw_str_is(f->name, "score"))
             ev->value[i] = sw_value_double(row->score);
         else if (st->of_engine || sw_str_is(f->name, "kind"))
-            ev->value[i] = word_of(f, row->word);
+            ev->value[i] = word_of(f, row->value);
         else if (f->type == SW_FMONEY && sw_str_is(f->name, "amount") && row->score > 0)
             ev->value[i] = sw_value_money((int64_t)row->score);
         else
@@ -146,7 +146,7 @@ void sw_record_decision(struct sw_engine *e, uint32_t subject, enum sw_decision 
                         struct sw_str outcome)
 {
     uint32_t stream = e->rules->decision[what];
-    struct sw_own_event row = {.word =
+    struct sw_own_event row = {.value =
                                    what >= CASE_CLEARED ? outcome : e->rules->level[level].name};
 
     if (stream == 0 || sw_is_area(subject))
@@ -154,7 +154,7 @@ void sw_record_decision(struct sw_engine *e, uint32_t subject, enum sw_decision 
     /* Give the event that records the engine's decision an id made of the alert level or case
      * outcome and today's date, so that evaluating the household twice on one day does not record
      * the same decision twice. */
-    row.id = sw_arena_printf(&e->arena, "%.*s/%d", SW_STR_ARG(row.word), e->today);
+    row.id = sw_arena_printf(&e->arena, "%.*s/%d", SW_STR_ARG(row.value), e->today);
     row.score = sw_score(e, subject);
     record_and_persist(e, subject, &e->rules->schema->streams[stream], &row);
 }
@@ -210,11 +210,11 @@ void sw_retract_alerts(struct sw_engine *e, uint32_t subject, uint8_t level)
     n = read_levels(e, subject, ALERT_RAISED, &raised);
     for (size_t i = 0; i < n; i++) {
         struct sw_own_event row = {.is_retraction = true,
-                                   .word = e->rules->level[raised[i].level].name};
+                                   .value = e->rules->level[raised[i].level].name};
 
         if (raised[i].day < since || raised[i].level <= level)
             continue;
-        row.id = sw_arena_printf(&e->arena, "%.*s/%d", SW_STR_ARG(row.word), raised[i].day);
+        row.id = sw_arena_printf(&e->arena, "%.*s/%d", SW_STR_ARG(row.value), raised[i].day);
         record_and_persist(e, subject, &e->rules->schema->streams[e->rules->decision[ALERT_RAISED]],
                            &row);
     }
@@ -223,7 +223,7 @@ void sw_retract_alerts(struct sw_engine *e, uint32_t subject, uint8_t level)
 void sw_record_visit(struct sw_engine *e, uint32_t subject, uint32_t number)
 {
     struct sw_own_event row = {.id = sw_arena_printf(&e->arena, "%u/%d", number, e->today),
-                               .word = SW_STR("")};
+                               .value = SW_STR("")};
 
     if (e->rules->visit != 0 && !sw_is_area(subject))
         record_and_persist(e, subject, &e->rules->schema->streams[e->rules->visit], &row);
@@ -232,7 +232,7 @@ void sw_record_visit(struct sw_engine *e, uint32_t subject, uint32_t number)
 void sw_record_measure(struct sw_engine *e, uint32_t subject, struct sw_str id, struct sw_str kind,
                        int64_t fen)
 {
-    struct sw_own_event row = {.id = id, .word = kind, .score = (double)fen};
+    struct sw_own_event row = {.id = id, .value = kind, .score = (double)fen};
 
     if (e->rules->measure != 0 && !sw_is_area(subject))
         record_and_persist(e, subject, &e->rules->schema->streams[e->rules->measure], &row);
@@ -241,7 +241,7 @@ void sw_record_measure(struct sw_engine *e, uint32_t subject, struct sw_str id, 
 void sw_record_self_report(struct sw_engine *e, uint32_t household, const struct sw_stream *st,
                            struct sw_str kind)
 {
-    struct sw_own_event row = {.word = kind};
+    struct sw_own_event row = {.value = kind};
 
     row.id = sw_arena_printf(&e->arena, "%lld", (long long)e->ctx.seq);
     record_and_persist(e, household, st, &row);
@@ -249,7 +249,7 @@ void sw_record_self_report(struct sw_engine *e, uint32_t household, const struct
 
 void sw_record_facts(struct sw_engine *e, uint32_t household, struct sw_str facts)
 {
-    struct sw_own_event row = {.word = facts};
+    struct sw_own_event row = {.value = facts};
 
     row.id = sw_arena_printf(&e->arena, "%lld", (long long)e->ctx.seq);
     record_and_persist(e, household, &e->rules->schema->streams[SW_FACTS], &row);
@@ -279,7 +279,7 @@ bool sw_is_monitored(const struct sw_engine *e, uint32_t household)
 bool sw_monitor(struct sw_engine *e, uint32_t household, bool on, struct sw_str kind)
 {
     const struct sw_stream *facts = &e->rules->schema->streams[SW_FACTS];
-    struct sw_own_event row = {.score = on, .word = kind};
+    struct sw_own_event row = {.score = on, .value = kind};
 
     if (e->rules->fact[FACT_MONITORED] == SW_NONE || sw_is_monitored(e, household) == on)
         return false;

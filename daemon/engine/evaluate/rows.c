@@ -3,7 +3,7 @@
 #include "engine/evaluate/evaluate.h"
 
 static const char *const hit_states[] = {"off", "waiting", "on", "kept", "held", "carried", NULL};
-static const char *const removals[] = {"", "taken_back", "replaced", "unlisted", "rules", NULL};
+static const char *const removals[] = {"", "retracted", "replaced", "unlisted", "rules", NULL};
 
 static const struct sw_member event_columns[] = {
     COLUMN("seq", struct sw_own_event, seq, IS_INT),
@@ -11,10 +11,10 @@ static const struct sw_member event_columns[] = {
     COLUMN("household", struct sw_own_event, household, IS_HOUSEHOLD),
     COLUMN("type", struct sw_own_event, type, IS_STR),
     COLUMN("id", struct sw_own_event, id, IS_STR | SEALED),
-    COLUMN("word", struct sw_own_event, word, IS_STR | SEALED),
+    COLUMN("value", struct sw_own_event, value, IS_STR | SEALED),
     COLUMN("score", struct sw_own_event, score, IS_REAL),
     COLUMN("at", struct sw_own_event, at, IS_TIME),
-    COLUMN("taken_back", struct sw_own_event, is_retraction, IS_INT),
+    COLUMN("is_retraction", struct sw_own_event, is_retraction, IS_INT),
 };
 
 static bool load_event(struct sw_engine *e, void *object, uint64_t which)
@@ -36,9 +36,9 @@ static const struct sw_member subject_columns[] = {
     SUBJECT("due", due, IS_DAY),
     SUBJECT("level", level, IS_LEVEL),
     SUBJECT("below_since", low_since, IS_DAY),
-    WORDS("gone", struct sw_subject, removal, removals),
+    WORDS("removal", struct sw_subject, removal, removals),
     SUBJECT("back", rollback_level, IS_INT),
-    SUBJECT("borne_on", coping_since, IS_DAY),
+    SUBJECT("coping_since", coping_since, IS_DAY),
     SUBJECT("spent", spent, IS_INT),
 };
 
@@ -47,8 +47,8 @@ static const struct sw_member hit_columns[] = {
     WHICH("subject", IS_SUBJECT),   HIT("rule", rule, IS_RULE),
     HIT("n", n, IS_ORDER),          WORDS("state", struct sw_hit, state, hit_states),
     HIT("points", score, IS_REAL),  HIT("since", since, IS_DAY),
-    HIT("gone", ended, IS_DAY),     HIT("asked", asked, IS_DAY),
-    HIT("told", noted, IS_DAY),     HIT("task", task, IS_INT),
+    HIT("ended", ended, IS_DAY),    HIT("asked", asked, IS_DAY),
+    HIT("noted", noted, IS_DAY),    HIT("task", task, IS_INT),
     HIT("named", is_named, IS_INT),
 };
 
@@ -99,10 +99,10 @@ const struct sw_persisted_table sw_hit_table = {
 /* The table for the subjects of the shadow ruleset. Like the table for its hits, it has the same
  * columns as the active ruleset's. */
 const struct sw_persisted_table sw_shadow_subject_table = {
-    TABLE("subject_before", TABLE_SHADOW_SUBJECT, subject_columns, 1, sizeof(struct sw_subject)),
+    TABLE("shadow_subject", TABLE_SHADOW_SUBJECT, subject_columns, 1, sizeof(struct sw_subject)),
     NULL, load_subject, SUBJECT_JOURNAL};
 const struct sw_persisted_table sw_shadow_hit_table = {
-    TABLE("hit_before", TABLE_SHADOW_HIT, hit_columns, 2, sizeof(struct sw_hit)), NULL, load_hit,
+    TABLE("shadow_hit", TABLE_SHADOW_HIT, hit_columns, 2, sizeof(struct sw_hit)), NULL, load_hit,
     HIT_JOURNAL};
 
 static const struct sw_persisted_table *subjects(const struct sw_engine *e)

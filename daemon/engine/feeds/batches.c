@@ -35,10 +35,10 @@ static void set(struct sw_engine *e, struct sw_feed_watch *w, enum sw_feed_troub
         sw_mark_dirty(e, TABLE_FEED, (uint64_t)(w - e->feeds->watch));
     if (is && w->trouble[trouble] == 0) {
         w->trouble[trouble] = e->today;
-        w->fresh |= (uint16_t)(1 << trouble);
+        w->unreported |= (uint16_t)(1 << trouble);
     } else if (!is) {
         w->trouble[trouble] = 0;
-        w->fresh &= (uint16_t) ~(1 << trouble);
+        w->unreported &= (uint16_t) ~(1 << trouble);
     }
 }
 
@@ -396,13 +396,13 @@ struct sw_str sw_feed_trouble_text(const struct sw_engine *e, uint32_t feed,
 
 /* Returns a Chinese text that lists the newly found problems with a feed's data, such as
  * "一批应有300条，只到290条" (a batch should have 300 rows, but only 290 arrived). */
-static struct sw_str fresh_text(struct sw_engine *e, uint32_t feed)
+static struct sw_str unreported_text(struct sw_engine *e, uint32_t feed)
 {
     struct sw_buf out = {0};
     struct sw_str text;
 
     for (enum sw_feed_trouble t = 0; t < SW_FEED_TROUBLES; t++) {
-        if ((e->feeds->watch[feed].fresh >> t & 1) == 0)
+        if ((e->feeds->watch[feed].unreported >> t & 1) == 0)
             continue;
         text = sw_feed_trouble_text(e, feed, t, &e->arena);
         sw_buf_printf(&out, "%s%.*s", out.n == 0 ? "" : "；", SW_STR_ARG(text));
@@ -410,17 +410,17 @@ static struct sw_str fresh_text(struct sw_engine *e, uint32_t feed)
     return sw_buf_move(&out, &e->arena);
 }
 
-static void put_fresh(struct sw_engine *e, uint32_t feed, struct sw_jw *w)
+static void put_unreported(struct sw_engine *e, uint32_t feed, struct sw_jw *w)
 {
     sw_jw_object(w);
     sw_jw_member(w, "feed", e->rules->schema->feeds[feed].name);
     sw_jw_list(w, "troubles");
     for (enum sw_feed_trouble t = 0; t < SW_FEED_TROUBLES; t++) {
-        if ((e->feeds->watch[feed].fresh >> t & 1) != 0)
+        if ((e->feeds->watch[feed].unreported >> t & 1) != 0)
             sw_jw_cstr(w, names[t]);
     }
     sw_jw_end(w);
-    sw_jw_member(w, "text", fresh_text(e, feed));
+    sw_jw_member(w, "text", unreported_text(e, feed));
     sw_jw_end(w);
 }
 
@@ -431,8 +431,8 @@ static struct sw_str group_text(struct sw_engine *e)
 
     sw_jw_list(w, "feeds");
     for (uint32_t i = 0; i < e->rules->schema->n_feeds; i++) {
-        if (e->feeds->watch[i].fresh != 0)
-            put_fresh(e, i, w);
+        if (e->feeds->watch[i].unreported != 0)
+            put_unreported(e, i, w);
     }
     sw_jw_end(w);
     return sw_webhook_end(e, &hook);
@@ -449,7 +449,7 @@ static struct sw_str phone_text(struct sw_engine *e, uint32_t first, uint32_t n)
     struct sw_str text;
 
     for (uint32_t i = first, left = NAMES_IN_TEXT; i < s->n_feeds && left > 0; i++) {
-        if (e->feeds->watch[i].fresh == 0)
+        if (e->feeds->watch[i].unreported == 0)
             continue;
         sw_buf_printf(&list, "%s%.*s", list.n == 0 ? "" : "、", SW_STR_ARG(s->feeds[i].name));
         left--;
@@ -458,7 +458,7 @@ static struct sw_str phone_text(struct sw_engine *e, uint32_t first, uint32_t n)
         sw_buf_cstr(&list, "等");
     const struct sw_pair pairs[] = {
         {"feed", n == 1 ? s->feeds[first].name : sw_buf_view(&list)},
-        {"trouble", n == 1 ? fresh_text(e, first) : SW_STR("")},
+        {"trouble", n == 1 ? unreported_text(e, first) : SW_STR("")},
         {"count", sw_arena_printf(&e->arena, "%u", n)},
     };
     text = sw_fill(e, n == 1 ? words->text[TEXT_FEED_ALERT] : words->text[TEXT_FEEDS_ALERT], pairs,
@@ -473,7 +473,7 @@ void sw_feeds_notify(struct sw_engine *e)
     uint32_t n = 0;
 
     for (uint32_t i = 0; i < e->rules->schema->n_feeds; i++) {
-        if (e->feeds->watch[i].fresh != 0 && n++ == 0)
+        if (e->feeds->watch[i].unreported != 0 && n++ == 0)
             first = i;
     }
     if (n == 0)
@@ -481,8 +481,8 @@ void sw_feeds_notify(struct sw_engine *e)
     if (!e->ctx.replaying)
         sw_notify_county(e, NOTICE_FEED, phone_text(e, first, n), group_text(e));
     for (uint32_t i = 0; i < e->rules->schema->n_feeds; i++) {
-        if (e->feeds->watch[i].fresh != 0)
+        if (e->feeds->watch[i].unreported != 0)
             sw_mark_dirty(e, TABLE_FEED, i);
-        e->feeds->watch[i].fresh = 0;
+        e->feeds->watch[i].unreported = 0;
     }
 }

@@ -65,7 +65,7 @@ struct sw_feed_watch {
     sw_day trouble[SW_FEED_TROUBLES];
     /* one bit for each problem (enum sw_feed_trouble) of which the county has not been notified
      * yet */
-    uint16_t fresh;
+    uint16_t unreported;
     /* with the problem SW_FEED_AMOUNTS, true if the amounts are too small and false if too large */
     bool is_less;
     uint8_t pad[1];

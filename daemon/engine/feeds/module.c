@@ -144,7 +144,7 @@ void sw_feeds_clear(struct sw_engine *e)
 
     for (size_t i = 0; i < e->rules->schema->n_feeds; i++) {
         memset(m->watch[i].trouble, 0, sizeof(m->watch[i].trouble));
-        m->watch[i].fresh = 0;
+        m->watch[i].unreported = 0;
     }
     for (uint32_t i = 0; i < m->pending.n; i++)
         m->pending.at[i].task = 0;

@@ -15,7 +15,7 @@ static const struct sw_member feed_columns[] = {
     FEED("amounts", trouble[SW_FEED_AMOUNTS], IS_DAY),
     FEED("times", times, IS_INT),
     FEED("is_less", is_less, IS_INT),
-    FEED("untold", fresh, IS_INT),
+    FEED("unreported", unreported, IS_INT),
     FEED("refused", trouble[SW_FEED_REFUSED], IS_DAY),
 };
 
@@ -37,7 +37,7 @@ static bool load_feed(struct sw_engine *e, void *object, uint64_t which)
     memcpy(w->trouble, row->trouble, sizeof(w->trouble));
     w->times = row->times;
     w->is_less = row->is_less;
-    w->fresh = row->fresh;
+    w->unreported = row->unreported;
     return true;
 }
 

@@ -66,7 +66,7 @@ static const struct sw_member columns[] = {
     REF("message", message, IS_ORDER),
     REF("day", day, IS_DAY),
     REF("segments", segments, IS_INT),
-    WORDS("fate", struct sw_ref, status, sw_delivery_status_names),
+    WORDS("status", struct sw_ref, status, sw_delivery_status_names),
     REF("detail", detail, IS_CHARS | SEALED),
 };
 

@@ -9,8 +9,8 @@ const char *const sw_notice_kinds[] = {
     "escalate", "copy",    "handover",     "ask",       "question",  "ended",
     "storm",    "backlog", "long_wait",    "owners",    "phones",    "applications",
     "feed",     "warning", "confirmation", NULL};
-static const char *const waits[] = {"nothing", "quiet",   "group", "budget",  "morning", "overdue",
-                                    "storm",   "silence", "turn",  "settled", NULL};
+static const char *const waits[] = {"nothing", "quiet",   "group", "budget",   "morning", "overdue",
+                                    "storm",   "silence", "turn",  "finished", NULL};
 
 #define NOTICE(name, m, is_) COLUMN(name, struct sw_notice, m, is_)
 static const struct sw_member notice_columns[] = {
@@ -140,9 +140,12 @@ const struct sw_persisted_table sw_receiver_table = {
 
 #define PHONE(name, m, is_) COLUMN(name, struct sw_phone, m, is_)
 static const struct sw_member phone_columns[] = {
-    PHONE("phone", phone, IS_TEXT),           PHONE("since", since, IS_TIME),
-    PHONE("failures", failures, IS_INT),      PHONE("reached", reached, IS_INT),
-    PHONE("word", detail, IS_CHARS | SEALED), PHONE("delivered", delivered, IS_INT),
+    PHONE("phone", phone, IS_TEXT),
+    PHONE("since", since, IS_TIME),
+    PHONE("failures", failures, IS_INT),
+    PHONE("reached", reached, IS_INT),
+    PHONE("detail", detail, IS_CHARS | SEALED),
+    PHONE("delivered", delivered, IS_INT),
     PHONE("answered", answered, IS_INT),
 };
 
@@ -216,7 +219,7 @@ static const struct sw_member silence_columns[] = {
     SILENCE("by", by, IS_TEXT | SEALED),
     SILENCE("reason", reason, IS_TEXT | SEALED),
     SILENCE("ended_by", ended_by, IS_TEXT | SEALED),
-    SILENCE("hushed", silenced, IS_INT),
+    SILENCE("silenced", silenced, IS_INT),
     SILENCE("until", until, IS_DAY),
     SILENCE("level", level, IS_LEVEL),
 };

@@ -177,7 +177,7 @@ struct row {
     struct sw_str kind, gateway, body;
 };
 
-static const char *const courses[] = {"settled", "under_way", "dead", NULL};
+static const char *const courses[] = {"finished", "under_way", "dead", NULL};
 static const char *const stages[] = {"unanswered", "answered", "ended", NULL};
 
 static const struct sw_member columns[] = {

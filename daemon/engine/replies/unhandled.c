@@ -195,5 +195,5 @@ static bool load_row(struct sw_engine *e, void *object, uint64_t which)
 }
 
 const struct sw_persisted_table sw_unhandled_reply_table = {
-    TABLE("letter", TABLE_UNHANDLED_REPLY, columns, 1, sizeof(struct sw_unhandled_reply)),
+    TABLE("unhandled_reply", TABLE_UNHANDLED_REPLY, columns, 1, sizeof(struct sw_unhandled_reply)),
     persist_row, load_row};

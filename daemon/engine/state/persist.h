@@ -112,7 +112,7 @@ struct sw_member {
  * or personal details, so the store encrypts it. A key column cannot have it. */
 #define SEALED 0x80
 
-enum { OF_WHICH = UINT16_MAX, SW_PROGRAM_MAX = 96 };
+enum { OF_WHICH = UINT16_MAX, SW_VERSION_MAX = 96 };
 
 #define COLUMN(name, type, m, is)                                                                  \
     {                                                                                              \
@@ -175,7 +175,7 @@ struct sw_case_lookup {
 /* The single row of the database table `county`, which holds the engine's values that exist only
  * once rather than per case or subject. */
 struct sw_county_row {
-    char program[SW_PROGRAM_MAX];
+    char version[SW_VERSION_MAX];
     char shadow_digest[65];
     uint8_t backfill; /* 1 during a backfill, 2 during a guided go-live, and otherwise 0 */
     bool outage, spread_is_statement;

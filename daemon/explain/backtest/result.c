@@ -51,7 +51,7 @@ static bool may_lack_events(const struct sw_backtest_plan *plan, sw_day first)
     sw_day oldest = first > plan->from - 365 ? first : plan->from - 365;
 
     for (size_t st = 0; st < rs->schema->n_streams; st++) {
-        int32_t keep = rs->schema->streams[st].keep;
+        int32_t keep = rs->schema->streams[st].retention;
 
         for (uint32_t i = 0; keep > 0 && oldest < plan->until - keep && i < rs->n_rules; i++) {
             if (!rs->rule[i].task && sw_rules_has(&rs->by_stream[st], i))

@@ -206,11 +206,12 @@ static const char problems[] =
     "SELECT format('%s row %s: refers to a missing row of cases', name, id) FROM (SELECT 'step' AS"
     " name, id, number FROM step UNION ALL SELECT 'message', id, number FROM message) AS r"
     " WHERE number IS NOT NULL AND NOT EXISTS (SELECT FROM cases WHERE number = r.number)"
-    " UNION ALL SELECT format('event: %s rows up to %s, part is at %s', n, last, pos) FROM part,"
-    " (SELECT coalesce(sum(n), 0) AS gone, coalesce(max(until), 0) AS until FROM forgotten) AS f,"
+    " UNION ALL SELECT format('event: %s rows up to %s, service is at %s', n, last, pos)"
+    " FROM service,"
+    " (SELECT coalesce(sum(n), 0) AS purged, coalesce(max(until), 0) AS until FROM purge) AS f,"
     " LATERAL (SELECT count(*) AS n, coalesce(max(seq), 0) AS last,"
     " count(*) FILTER (WHERE seq <= until) AS early FROM event) AS e"
-    " WHERE n + gone <> pos OR last <> pos OR early + gone <> until";
+    " WHERE n + purged <> pos OR last <> pos OR early + purged <> until";
 
 static enum sw_code open_reader(void **reader, const char *where, const sw_time *deadline,
                                 bool *earlier, struct sw_err *err)

@@ -99,7 +99,7 @@ static enum sw_pg_kind kind_of(struct sw_str sql)
         return sw_str_has(sql, " RETURNING ") ? PG_LOOKUP : PG_CHANGE;
     /* Both kinds give the same rows. A lookup takes less time and a scan less memory, so only a
      * query by key, or one without a table, is a lookup. */
-    return sw_str_has(sql, " = ?1") || sw_str_has(sql, " part = 0") || !sw_str_has(sql, " FROM ")
+    return sw_str_has(sql, " = ?1") || sw_str_has(sql, " id = 0") || !sw_str_has(sql, " FROM ")
                ? PG_LOOKUP
                : PG_SCAN;
 }

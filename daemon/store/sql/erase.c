@@ -55,10 +55,10 @@ static const char *const statements[STATEMENTS] = {
     [REFUSED] =
         "SELECT id, unseal('rejected.text', text), unseal('rejected.body', body) FROM rejected",
     [REFUSED_DROP] = "DELETE FROM rejected WHERE id = ?1",
-    [REPLIES] = "SELECT number, unseal('letter.text', text), phone FROM letter",
+    [REPLIES] = "SELECT number, unseal('unhandled_reply.text', text), phone FROM unhandled_reply",
     /* Replaces the text of an unhandled reply, and erases its sender's phone number unless the
      * table `phone` lists it as a cadre's. */
-    [REPLY_SET] = "UPDATE letter SET text = seal('letter.text', ?2),"
+    [REPLY_SET] = "UPDATE unhandled_reply SET text = seal('unhandled_reply.text', ?2),"
                   " phone = CASE WHEN phone IN (SELECT phone FROM phone) THEN phone ELSE '-' END"
                   " WHERE number = ?1",
     [NOTICES] = "UPDATE notice SET text = '' WHERE number IN " THEIR_CASES,

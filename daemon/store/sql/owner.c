@@ -25,12 +25,13 @@
 
 static const char *const texts[STORE_TEXTS] = {
     [TEXT_BEGIN] = SQL_BEGIN,
-    [TEXT_FENCE] = "UPDATE part SET pos = ?3, n_event = n_event + ?4, n_reply = n_reply + ?5,"
-                   " n_fate = n_fate + ?6, n_tick = n_tick + ?7, n_rules = n_rules + ?8,"
-                   " n_history = n_history + ?9, n_outage = n_outage + ?10,"
-                   " n_restored = n_restored + ?11, n_program = n_program + ?12,"
-                   " n_refusals = n_refusals + ?13 WHERE part = 0 AND epoch = ?1 AND pos = ?2",
-    [TEXT_OWNER] = "SELECT epoch, pos FROM part WHERE part = 0",
+    [TEXT_FENCE] =
+        "UPDATE service SET pos = ?3, n_event = n_event + ?4, n_reply = n_reply + ?5,"
+        " n_delivery_report = n_delivery_report + ?6, n_tick = n_tick + ?7, n_rules = n_rules + ?8,"
+        " n_backfill = n_backfill + ?9, n_outage = n_outage + ?10,"
+        " n_restored = n_restored + ?11, n_upgrade = n_upgrade + ?12,"
+        " n_refusals = n_refusals + ?13 WHERE id = 0 AND epoch = ?1 AND pos = ?2",
+    [TEXT_OWNER] = "SELECT epoch, pos FROM service WHERE id = 0",
     [TEXT_EVENT] = "INSERT INTO event (seq, now, kind, body) "
                    "VALUES (?1, ?2, ?3, seal('event.body', ?4, ?1))",
     [TEXT_BUNDLE] = "INSERT INTO bundle (digest, body) SELECT ?1, seal('bundle.body', ?2)"
@@ -40,8 +41,9 @@ static const char *const texts[STORE_TEXTS] = {
     [TEXT_ACTIVATION] = "INSERT INTO activation (number, seq, at, digest, version, origin, person,"
                         " reason, preview) VALUES (?1, ?2, ?3, ?4, ?5, ?6,"
                         " seal('activation.person', ?7), seal('activation.reason', ?8), ?9)",
-    [TEXT_AUDIT] = "INSERT INTO trace VALUES (?1, ?2, ?3, ?4, seal('trace.person', ?5),"
-                   " seal('trace.data', ?6))",
+    [TEXT_AUDIT] =
+        "INSERT INTO audit_record VALUES (?1, ?2, ?3, ?4, seal('audit_record.person', ?5),"
+        " seal('audit_record.data', ?6))",
     [TEXT_CASE] =
         "INSERT INTO cases (number, household, area, place, name, state, level, outcome, owner,"
         " causes, rules, score, opened, updated, due)"
@@ -62,8 +64,8 @@ static const char *const texts[STORE_TEXTS] = {
                     " WHERE number = cases.number ORDER BY id DESC LIMIT 1) FROM cases"
                     " WHERE number IN (SELECT CAST(value AS BIGINT) FROM json_each(?1))",
     [TEXT_SALT] = "UPDATE cases SET salt = seal('cases.salt', ?2) WHERE number = ?1",
-    [TEXT_HEAD] = "SELECT n_step, head FROM part WHERE part = 0",
-    [TEXT_HEAD_SET] = "UPDATE part SET n_step = ?1, head = ?2 WHERE part = 0",
+    [TEXT_HEAD] = "SELECT n_step, head FROM service WHERE id = 0",
+    [TEXT_HEAD_SET] = "UPDATE service SET n_step = ?1, head = ?2 WHERE id = 0",
     [TEXT_MESSAGE] = "INSERT INTO message (id, number, kind, gateway, receiver, body, created,"
                      " expires, next_at, rank) VALUES (?1, ?2, ?3, ?4,"
                      " seal('message.receiver', ?5), seal('message.body', ?6), ?7, ?8, ?7, ?9)",
@@ -75,14 +77,15 @@ static const char *const texts[STORE_TEXTS] = {
                       " AND closed IS NULL",
     [TEXT_TASKS_SEEN] = "UPDATE task SET unseen = 0, closed = nullif(?3, 0) WHERE rule = ?1"
                         " AND opened >= ?2 AND unseen <> 0 AND closed IS NULL",
-    [TEXT_STATUS] = "UPDATE message SET state = 2, fate = ?2, detail = seal('message.detail', ?3),"
-                    " fate_at = ?4 WHERE id = ?1",
+    [TEXT_STATUS] =
+        "UPDATE message SET state = 2, status = ?2, detail = seal('message.detail', ?3),"
+        " status_at = ?4 WHERE id = ?1",
     [TEXT_OUTBOX] = "UPDATE message SET state = CASE state WHEN 2 THEN 2 ELSE ?2 END,"
                     " attempts = ?3, next_at = ?4, detail = CASE state WHEN 2 THEN detail"
                     " ELSE coalesce(seal('message.detail', ?5), detail) END WHERE id = ?1",
     [TEXT_REJECTED] =
-        "INSERT INTO rejected (id, at, door, reason, text, body, sender, feed, is_whole, row_key,"
-        " import) VALUES (" NEXT_REJECTED ", ?1, ?2, ?3, seal('rejected.text', ?4),"
+        "INSERT INTO rejected (id, at, endpoint, reason, text, body, sender, feed, is_whole,"
+        " row_key, import) VALUES (" NEXT_REJECTED ", ?1, ?2, ?3, seal('rejected.text', ?4),"
         " seal('rejected.body', ?5), ?6, ?7, ?8, ?9, ?10)"
         " ON CONFLICT (row_key) WHERE row_key <> 0 AND ended = 0 DO UPDATE"
         " SET reason = excluded.reason, text = excluded.text, body = excluded.body,"
@@ -104,8 +107,8 @@ static const char *const texts[STORE_TEXTS] = {
     [TEXT_DROP_REJECTED] =
         SPARED "DELETE FROM rejected WHERE id = (SELECT min((SELECT min(id) FROM rejected"
                " WHERE feed = name)) FROM spared WHERE above IS NOT NULL) RETURNING length(body)",
-    [TEXT_TAKE_OVER] = "UPDATE part SET epoch = CASE WHEN epoch < ?1 THEN ?1 ELSE epoch + 1 END"
-                       " WHERE part = 0 RETURNING epoch, pos",
+    [TEXT_TAKE_OVER] = "UPDATE service SET epoch = CASE WHEN epoch < ?1 THEN ?1 ELSE epoch + 1 END"
+                       " WHERE id = 0 RETURNING epoch, pos",
     [TEXT_META] = "SELECT value FROM meta WHERE name = ?1",
     [TEXT_READ_LOG] = "SELECT seq, now, kind, unseal('event.body', body, seq) FROM event"
                       " WHERE seq > ?1 ORDER BY seq",
@@ -218,7 +221,8 @@ enum sw_code sw_store_take_over(struct sw_store *s, int64_t least, struct sw_lea
     }
     rc = sw_cursor_end(&u, err);
     if (rc == SW_OK && out->epoch == 0)
-        rc = sw_fail(err, SW_EBAD, _("database %s is damaged: nothing is in part"), s->db.path);
+        rc = sw_fail(err, SW_EBAD, _("database %s is damaged: the table service is empty"),
+                     s->db.path);
     return rc;
 }
 

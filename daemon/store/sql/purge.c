@@ -3,7 +3,7 @@
  * growing.
  *
  * Log rows are in order of arrival, so the scan starts with the oldest and ends at the first row
- * that is too recent to expire. The table `forgotten` has one row per month, with the number of
+ * that is too recent to expire. The table `purge` has one row per month, with the number of
  * deleted rows and the position reached. An integrity check can thus account for the missing rows
  * and require that later ones have no gaps. A snapshot from before the row's `pos` still holds
  * purged data and must be discarded. */
@@ -29,9 +29,9 @@ enum statements {
 enum { SLICE = 1000, SLICE_CASES = 50 };
 
 static const char count_purged[] =
-    "INSERT INTO forgotten (month, until, n, pos) VALUES (?1, ?2, ?3, (SELECT pos FROM part))"
-    " ON CONFLICT (month) DO UPDATE SET n = forgotten.n + ?3, pos = excluded.pos,"
-    " until = CASE WHEN forgotten.until > ?2 THEN forgotten.until ELSE ?2 END";
+    "INSERT INTO purge (month, until, n, pos) VALUES (?1, ?2, ?3, (SELECT pos FROM service))"
+    " ON CONFLICT (month) DO UPDATE SET n = purge.n + ?3, pos = excluded.pos,"
+    " until = CASE WHEN purge.until > ?2 THEN purge.until ELSE ?2 END";
 /* Selects the closed cases whose retention period has ended and that are not yet redacted. A case
  * is left out while the table `sent` lists a message about it, which is for 60 days, because the
  * outbox and the engine may still hold that text in order to send it. An expired case can have such
@@ -42,8 +42,9 @@ static const char closed_cases[] =
     " ORDER BY number LIMIT ?2";
 /* Deletes expired audit records of access. Other kinds, such as tokens, stay in force. */
 static const char drop_access_records[] =
-    "DELETE FROM trace WHERE kind IN ('viewed', 'command', 'refused', 'login', 'login_failed',"
-    " 'login_limit', 'device', 'active', 'session_ended', 'totp_used', 'totp_failed') AND at < ?1"
+    "DELETE FROM audit_record WHERE kind IN ('viewed', 'command', 'refused', 'login',"
+    " 'login_failed', 'login_limit', 'device', 'active', 'session_ended', 'totp_used', "
+    "'totp_failed') AND at < ?1"
     " RETURNING 1";
 /* Deletes the application that an event brought, if it has expired. Applications are numbered in
  * the order of the log, so the search passes only those that this purge has kept. */
@@ -51,11 +52,12 @@ static const char drop_expired_application[] =
     "DELETE FROM application WHERE state = 'expired' AND number ="
     " (SELECT number FROM application WHERE event_key = ?1 ORDER BY number LIMIT 1) RETURNING 1";
 static const char *const statements[STATEMENTS] = {
-    [OLD] = "SELECT seq, now, kind, " EVENT_BODY ", CASE"
-            " WHEN kind = 2 THEN 'reply' WHEN kind = 3 THEN 'fate' WHEN kind = 4 AND seq <>"
-            " (SELECT seq FROM event WHERE kind = 4 ORDER BY seq LIMIT 1) THEN 'tick'"
-            " WHEN kind = 7 THEN 'outage' WHEN kind = 11 THEN 'batch'"
-            " END FROM event WHERE seq > ?1 ORDER BY seq LIMIT ?2",
+    [OLD] =
+        "SELECT seq, now, kind, " EVENT_BODY ", CASE"
+        " WHEN kind = 2 THEN 'reply' WHEN kind = 3 THEN 'delivery_report' WHEN kind = 4 AND seq <>"
+        " (SELECT seq FROM event WHERE kind = 4 ORDER BY seq LIMIT 1) THEN 'tick'"
+        " WHEN kind = 7 THEN 'outage' WHEN kind = 11 THEN 'batch'"
+        " END FROM event WHERE seq > ?1 ORDER BY seq LIMIT ?2",
     [DROP] = "DELETE FROM event WHERE seq = ?1",
     [DROP_APPLICATION] = drop_expired_application,
     [DROP_OWN] = "DELETE FROM own_event WHERE type = ?1 AND at < ?2 RETURNING 1",

@@ -30,16 +30,18 @@
 #define MESSAGE_COLUMNS                                                                            \
     "SELECT id, number, kind, gateway, " RECEIVER ", unseal('message.body', body),"                \
     " created, expires, state, attempts,"                                                          \
-    " next_at, fate, unseal('message.detail', detail), fate_at FROM message WHERE "
+    " next_at, status, unseal('message.detail', detail), status_at FROM message WHERE "
 #define QUEUE(which)                                                                               \
-    MESSAGE_COLUMNS which " AND id < ?1 AND (?2 = '' OR gateway = ?2) AND (?3 = '' OR fate = ?3)"  \
-                          " AND (?4 = 0 OR number = ?4) AND (?5 = 0 OR state <> 2)"                \
-                          " ORDER BY id DESC LIMIT ?6"
+    MESSAGE_COLUMNS which                                                                          \
+        " AND id < ?1 AND (?2 = '' OR gateway = ?2) AND (?3 = '' OR status = ?3)"                  \
+        " AND (?4 = 0 OR number = ?4) AND (?5 = 0 OR state <> 2)"                                  \
+        " ORDER BY id DESC LIMIT ?6"
 #define TASK_COLUMNS                                                                               \
     "SELECT household, area, rule, unseal('task.text', text), opened, closed FROM task"
 #define AUDIT(which)                                                                               \
-    "SELECT seq, at, kind, subject, unseal('trace.person', person), unseal('trace.data', data)"    \
-    " FROM trace WHERE " which " AND seq < ?3 ORDER BY seq DESC LIMIT ?4"
+    "SELECT seq, at, kind, subject, unseal('audit_record.person', person),"                        \
+    " unseal('audit_record.data', data)"                                                           \
+    " FROM audit_record WHERE " which " AND seq < ?3 ORDER BY seq DESC LIMIT ?4"
 #define STEP_COLUMNS "number, at, kind, unseal('step.actor', actor), " STEP_TEXT ", seq, " STEP_DATA
 #define INPUTS       "SELECT seq, now, kind, " EVENT_BODY " FROM event WHERE "
 #define RECORD(which)                                                                              \
@@ -60,10 +62,10 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_QUEUE] = QUEUE("TRUE"),
     [QUERY_QUEUE_CASE] = QUEUE("number = ?4"),
     [QUERY_QUEUE_WAITING] = QUEUE("state <> 2"),
-    [QUERY_QUEUE_STATUS] = QUEUE("fate = ?3"),
+    [QUERY_QUEUE_STATUS] = QUEUE("status = ?3"),
     [QUERY_REFUSED_ROWS] = "SELECT count(*) FROM rejected WHERE row_key <> 0 AND ended = 0",
     [QUERY_REJECTED] =
-        "SELECT at, door, reason, unseal('rejected.text', text), unseal('rejected.body', body),"
+        "SELECT at, endpoint, reason, unseal('rejected.text', text), unseal('rejected.body', body),"
         " sender, feed, is_whole, id, ended, unseal('rejected.note', note) FROM rejected"
         " WHERE id BETWEEN ?2 AND ?3 AND (?4 = '' OR feed = ?4) AND (?5 = '' OR reason = ?5)"
         " AND at >= ?6 AND (?7 = 0 OR ended = 0) ORDER BY id DESC LIMIT ?1",
@@ -73,21 +75,22 @@ static const char *const texts[QUERY_PERSISTED] = {
         TASK_COLUMNS " WHERE closed IS NULL AND unseen = 0 AND household IN"
                      " (SELECT value FROM json_each(?2)) ORDER BY opened, id LIMIT ?1",
     [QUERY_MISSED] = TASK_COLUMNS " WHERE rule = '" SW_TASK_MISSED "' ORDER BY id",
-    [QUERY_INPUTS] = "SELECT 'inputs.event', n_event FROM part"
-                     " UNION ALL SELECT 'inputs.reply', n_reply FROM part"
-                     " UNION ALL SELECT 'inputs.fate', n_fate FROM part"
-                     " UNION ALL SELECT 'inputs.tick', n_tick FROM part"
-                     " UNION ALL SELECT 'inputs.rules', n_rules FROM part"
-                     " UNION ALL SELECT 'inputs.history', n_history FROM part"
-                     " UNION ALL SELECT 'inputs.outage', n_outage FROM part"
-                     " UNION ALL SELECT 'inputs.restored', n_restored FROM part"
-                     " UNION ALL SELECT 'inputs.program', n_program FROM part"
-                     " UNION ALL SELECT 'inputs.refusals', n_refusals FROM part",
+    [QUERY_INPUTS] = "SELECT 'inputs.event', n_event FROM service"
+                     " UNION ALL SELECT 'inputs.reply', n_reply FROM service"
+                     " UNION ALL SELECT 'inputs.delivery_report', n_delivery_report FROM service"
+                     " UNION ALL SELECT 'inputs.tick', n_tick FROM service"
+                     " UNION ALL SELECT 'inputs.rules', n_rules FROM service"
+                     " UNION ALL SELECT 'inputs.backfill', n_backfill FROM service"
+                     " UNION ALL SELECT 'inputs.outage', n_outage FROM service"
+                     " UNION ALL SELECT 'inputs.restored', n_restored FROM service"
+                     " UNION ALL SELECT 'inputs.upgrade', n_upgrade FROM service"
+                     " UNION ALL SELECT 'inputs.refusals', n_refusals FROM service",
     [QUERY_REFUSALS] = "SELECT 'rejected.' || reason, n FROM refusal ORDER BY reason",
     [QUERY_CASE_STATES] =
         "SELECT 'cases.' || state, count(*) FROM cases GROUP BY state ORDER BY state",
-    [QUERY_STATUSES] = ("SELECT 'messages.' || fate, count(*) FROM message WHERE fate IS NOT NULL"
-                        " GROUP BY fate ORDER BY fate"),
+    [QUERY_STATUSES] =
+        ("SELECT 'messages.' || status, count(*) FROM message WHERE status IS NOT NULL"
+         " GROUP BY status ORDER BY status"),
     [QUERY_WAITING] = "SELECT 'messages.waiting', count(*) FROM message WHERE state <> 2",
     [QUERY_TASK_COUNT] = "SELECT 'tasks', count(*) FROM task WHERE closed IS NULL AND unseen = 0",
     [QUERY_RECORD] = RECORD("TRUE"),
@@ -107,7 +110,7 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_STEP_DATA] = "SELECT " STEP_DATA " FROM step WHERE id = ?1",
     [QUERY_COPING_CASES] = "SELECT number FROM cases WHERE outcome = 'copes' AND closed < ?1",
     [QUERY_FIRST_MESSAGE] = "SELECT created FROM message ORDER BY id LIMIT 1",
-    [QUERY_RECORD_HEAD] = "SELECT n_step, head FROM part WHERE part = 0",
+    [QUERY_RECORD_HEAD] = "SELECT n_step, head FROM service WHERE id = 0",
     [QUERY_ALL_CASES] = CASE_RECORDED " FROM cases ORDER BY number",
     [QUERY_MESSAGE] = MESSAGE_COLUMNS "id = ?1",
     [QUERY_LOG] = INPUTS "seq > ?1 ORDER BY seq",
@@ -115,7 +118,7 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_EVENTS] = INPUTS "seq > ?1 AND kind = 1 ORDER BY seq",
     [QUERY_IDENTITIES] = "SELECT id, token, unseal('identity.value', value, token) FROM identity"
                          " WHERE id > ?1 ORDER BY id",
-    [QUERY_LAST_PURGE] = "SELECT coalesce(max(pos), 0) FROM forgotten",
+    [QUERY_LAST_PURGE] = "SELECT coalesce(max(pos), 0) FROM purge",
     [QUERY_BUNDLE] = "SELECT unseal('bundle.body', body) FROM bundle WHERE digest = ?1",
     [QUERY_ACTIVATIONS] = "SELECT number, seq, at, digest, version, origin,"
                           " unseal('activation.person', person),"
@@ -128,7 +131,7 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_META] = "SELECT value FROM meta WHERE name = ?1",
     [QUERY_HOLD] = SQL_HOLD,
     [QUERY_RELEASE] = SQL_RELEASE,
-    [QUERY_END] = "SELECT pos, (SELECT now FROM event WHERE seq = pos) FROM part WHERE part = 0",
+    [QUERY_END] = "SELECT pos, (SELECT now FROM event WHERE seq = pos) FROM service WHERE id = 0",
 };
 
 char **sw_reader_statements(bool with_journals, size_t *n)

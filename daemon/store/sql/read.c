@@ -22,7 +22,7 @@ static enum sw_code read_log(struct sw_store *s, enum sw_store_text text, int64_
     int64_t until = 0;
     struct sw_input in;
     bool dense = true;
-    enum sw_code rc = sw_db_query_int(&s->db, "SELECT max(until) FROM forgotten", &until, err);
+    enum sw_code rc = sw_db_query_int(&s->db, "SELECT max(until) FROM purge", &until, err);
 
     if (rc != SW_OK)
         return rc;

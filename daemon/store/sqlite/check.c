@@ -2,7 +2,7 @@
  *
  * SQLite's quick_check reads every page. That is fine for a small file, but 12 million events take
  * 6 GB and more than ten seconds. Above CHECK_ALL bytes, a start therefore checks only the small
- * tables, that the log ends at the position stored in the table `part`, and that its newest rows
+ * tables, that the log ends at the position stored in the table `service`, and that its newest rows
  * have no gaps. Replay finds damage in the rows that it reads, and the CLI can check the whole file
  * at any time (QUERY_INTEGRITY). */
 #include "sqlite.h"
@@ -60,7 +60,7 @@ static enum sw_code check_newest(struct sw_sqlite *s, struct sw_err *err)
     int64_t pos = 0;
     int64_t last;
     enum sw_code rc =
-        sw_db_query_int(&s->store.db, "SELECT pos FROM part WHERE part = 0", &pos, err);
+        sw_db_query_int(&s->store.db, "SELECT pos FROM service WHERE id = 0", &pos, err);
 
     last = pos > NEWEST ? pos - NEWEST : 0;
     if (rc == SW_OK)
@@ -75,9 +75,9 @@ static enum sw_code check_newest(struct sw_sqlite *s, struct sw_err *err)
 
 enum sw_code sw_store_check(struct sw_sqlite *s, struct sw_err *err)
 {
-    static const char *const small[] = {"PRAGMA quick_check('meta')", "PRAGMA quick_check('part')",
-                                        "PRAGMA quick_check('bundle')",
-                                        "PRAGMA quick_check('refusal')"};
+    static const char *const small[] = {
+        "PRAGMA quick_check('meta')", "PRAGMA quick_check('service')",
+        "PRAGMA quick_check('bundle')", "PRAGMA quick_check('refusal')"};
     int64_t bytes = 0;
     enum sw_code rc = sw_db_query_int(
         &s->store.db, "SELECT page_count * page_size FROM pragma_page_count, pragma_page_size",

@@ -47,7 +47,7 @@ static enum sw_code make_identity(struct sw_db *db, struct sw_err *err)
     if (rc == SW_OK)
         rc = put_meta(db, "key", (struct sw_str){(const char *)bytes + 16, 16}, true, err);
     if (rc == SW_OK)
-        rc = sw_db_exec(db, "INSERT INTO part (part, epoch, pos) VALUES (0, 0, 0)", err);
+        rc = sw_db_exec(db, "INSERT INTO service (id, epoch, pos) VALUES (0, 0, 0)", err);
     sw_buf_free(&id);
     return rc;
 }

@@ -19,17 +19,17 @@ struct reader {
 };
 
 /* SQL that checks the database's pages and foreign keys, and that no row of the log is missing. The
- * subquery gives the number of rows that retention has purged (`gone`) and the last log
+ * subquery gives the number of rows that retention has purged (`purged`) and the last log
  * position that a purge has reached (`until`). */
 static const char problems[] =
     "SELECT integrity_check FROM pragma_integrity_check WHERE integrity_check <> 'ok'"
     " UNION ALL SELECT format('%s row %d: refers to a missing row of %s', \"table\", rowid,"
     " parent) FROM pragma_foreign_key_check"
-    " UNION ALL SELECT format('event: %d rows from %d to %d, part is at %d', count(*),"
-    " min(seq), max(seq), pos) FROM event, part,"
-    " (SELECT coalesce(sum(n), 0) AS gone, coalesce(max(until), 0) AS until FROM forgotten)"
-    " HAVING count(*) + gone <> pos OR coalesce(max(seq), 0) <> pos"
-    " OR count(*) FILTER (WHERE seq <= until) + gone <> until"
+    " UNION ALL SELECT format('event: %d rows from %d to %d, service is at %d', count(*),"
+    " min(seq), max(seq), pos) FROM event, service,"
+    " (SELECT coalesce(sum(n), 0) AS purged, coalesce(max(until), 0) AS until FROM purge)"
+    " HAVING count(*) + purged <> pos OR coalesce(max(seq), 0) <> pos"
+    " OR count(*) FILTER (WHERE seq <= until) + purged <> until"
     " UNION ALL SELECT 'the pages have no checksums' WHERE NOT has_checksums()";
 
 /* Returns nonzero once the deadline has passed, which makes SQLite stop with SQLITE_INTERRUPT. */

@@ -14,7 +14,7 @@
 -- ---- The log and the database itself ------------------------------------------------------------
 
 -- Facts about this file, as name and value. `id` is 32 random hex digits and ties snapshots and the
--- marks file to the database. `key_print` is the fingerprint of the pseudonym key; `key` is the key
+-- marks file to the database. `key_fingerprint` identifies the pseudonym key; `key` is the key
 -- itself, until it has been moved to its own file. `restored` is the time at which this file was
 -- restored from a backup.
 CREATE TABLE meta (
@@ -32,22 +32,22 @@ CREATE TABLE data_key (
 -- A single row with the database's owner and the end of the log. Every commit updates it on the
 -- condition that `epoch` and `pos` have the expected values. This is the fence that stops a former
 -- owner from writing. The n_ columns other than `n_step` count the inputs ever accepted, by kind.
-CREATE TABLE part (
-    part       INTEGER PRIMARY KEY,        -- always 0
-    epoch      INTEGER NOT NULL,           -- rises each time an owner opens the database
-    pos        INTEGER NOT NULL,           -- seq of the last input in the log
-    n_event    INTEGER NOT NULL DEFAULT 0,
-    n_reply    INTEGER NOT NULL DEFAULT 0,
-    n_fate     INTEGER NOT NULL DEFAULT 0, -- delivery reports
-    n_tick     INTEGER NOT NULL DEFAULT 0,
-    n_rules    INTEGER NOT NULL DEFAULT 0,
-    n_history  INTEGER NOT NULL DEFAULT 0, -- starts and ends of backfill
-    n_step     INTEGER NOT NULL DEFAULT 0, -- number of steps in the record
-    head       BLOB NOT NULL DEFAULT x'',  -- `link` of the newest step
-    n_outage   INTEGER NOT NULL DEFAULT 0,
-    n_restored INTEGER NOT NULL DEFAULT 0,
-    n_program  INTEGER NOT NULL DEFAULT 0, -- program upgrades
-    n_refusals INTEGER NOT NULL DEFAULT 0  -- changes in a feed's rejection rate
+CREATE TABLE service (
+    id                INTEGER PRIMARY KEY,        -- always 0
+    epoch             INTEGER NOT NULL,           -- rises each time an owner opens the database
+    pos               INTEGER NOT NULL,           -- seq of the last input in the log
+    n_event           INTEGER NOT NULL DEFAULT 0,
+    n_reply           INTEGER NOT NULL DEFAULT 0,
+    n_delivery_report INTEGER NOT NULL DEFAULT 0,
+    n_tick            INTEGER NOT NULL DEFAULT 0,
+    n_rules           INTEGER NOT NULL DEFAULT 0,
+    n_backfill        INTEGER NOT NULL DEFAULT 0, -- starts and ends of backfill
+    n_step            INTEGER NOT NULL DEFAULT 0, -- number of steps in the record
+    head              BLOB NOT NULL DEFAULT x'',  -- `link` of the newest step
+    n_outage          INTEGER NOT NULL DEFAULT 0,
+    n_restored        INTEGER NOT NULL DEFAULT 0,
+    n_upgrade         INTEGER NOT NULL DEFAULT 0, -- program upgrades
+    n_refusals        INTEGER NOT NULL DEFAULT 0  -- changes in a feed's rejection rate
 ) STRICT;
 
 -- The log: every accepted input, in order. Rows are only appended, except that retention deletes
@@ -71,7 +71,7 @@ CREATE TABLE identity (
 
 -- The retention purges, one row per month in which rows were deleted. It accounts for the gaps in
 -- the log.
-CREATE TABLE forgotten (
+CREATE TABLE purge (
     month TEXT PRIMARY KEY, -- such as 2026-11
     until INTEGER NOT NULL, -- the log may have gaps up to this seq
     n     INTEGER NOT NULL, -- log rows deleted
@@ -100,38 +100,38 @@ CREATE TABLE activation (
 
 -- A single row with the engine's county-wide state.
 CREATE TABLE county (
-    id                  INTEGER NOT NULL,
-    today               INTEGER, -- the engine's current day
-    program             TEXT,    -- fingerprint and version of the program that decided last
-    program_since       INTEGER, -- day on which an upgrade re-evaluates all households
-    rules_since         INTEGER, -- day on which the active ruleset was activated
-    rules_before        TEXT,    -- digest of the previous (shadow) ruleset
-    replaced            INTEGER, -- day on which that ruleset was replaced
-    next_case           INTEGER, -- lower bound of the next case number
-    history             INTEGER, -- 1 during a backfill, 2 during a guided go-live
-    outage              INTEGER, -- flag: an outage is in progress, so no notifications are sent
-    restored            INTEGER, -- time of the latest restore
-    restored_from       INTEGER, -- inputs after this time were lost by the restore
-    restored_holds      INTEGER, -- flag: messages are held until a person releases them
-    spread              INTEGER, -- day of an area event whose households are still being evaluated
-    spread_is_statement INTEGER, -- flag: that event is a statement
-    alerts_counted      INTEGER, -- day for which `alert_count` is being counted
-    rules_changed       INTEGER, -- flag: held notices must be checked against new rules
-    storm_review        INTEGER, -- time of the next review of held storms
-    storms_reviewed     INTEGER, -- day of the last such review
-    newcomers_told      INTEGER, -- time at which new owners are to be notified of their cases
-    owners_counted      INTEGER, -- time at which households without an owner are to be counted
-    owners_missing      INTEGER, -- result of the last such count
-    owners_changed      INTEGER, -- flag: owners have changed since that count
-    phones_listed       INTEGER, -- time at which the county is to be notified of failing phones
-    drill               INTEGER, -- time of today's drill
-    last_letter         INTEGER, -- number of the newest unhandled reply
-    unstarted_case      INTEGER, -- while a backfill is ending, the next case to start; otherwise 0
-    review_part         INTEGER, -- parts of the running review of storms that are done
-    applications_at     INTEGER, -- when today's messages about applications are due
-    last_application    INTEGER, -- number of the newest application
-    codes_today         INTEGER, -- codes granted to applicants today
-    answers_today       INTEGER, -- calls for help answered today
+    id                   INTEGER NOT NULL,
+    today                INTEGER, -- the engine's current day
+    version              TEXT,    -- fingerprint and version of the program that decided last
+    upgrade_day          INTEGER, -- day on which an upgrade re-evaluates all households
+    rules_since          INTEGER, -- day on which the active ruleset was activated
+    shadow_digest        TEXT,    -- digest of the previous (shadow) ruleset
+    replaced             INTEGER, -- day on which that ruleset was replaced
+    next_case            INTEGER, -- lower bound of the next case number
+    backfill             INTEGER, -- 1 during a backfill, 2 during a guided go-live
+    outage               INTEGER, -- flag: an outage is in progress, so no notifications are sent
+    restored             INTEGER, -- time of the latest restore
+    restored_from        INTEGER, -- inputs after this time were lost by the restore
+    restored_holds       INTEGER, -- flag: messages are held until a person releases them
+    spread               INTEGER, -- day of an area event whose households are still being evaluated
+    spread_is_statement  INTEGER, -- flag: that event is a statement
+    alerts_counted       INTEGER, -- day for which `alert_count` is being counted
+    rules_changed        INTEGER, -- flag: held notices must be checked against new rules
+    storm_review         INTEGER, -- time of the next review of held storms
+    storms_reviewed      INTEGER, -- day of the last such review
+    handover_at          INTEGER, -- time at which new owners are to be notified of their cases
+    owners_counted       INTEGER, -- time at which households without an owner are to be counted
+    owners_missing       INTEGER, -- result of the last such count
+    owners_changed       INTEGER, -- flag: owners have changed since that count
+    phones_listed        INTEGER, -- time at which the county is to be notified of failing phones
+    drill                INTEGER, -- time of today's drill
+    last_unhandled_reply INTEGER, -- number of the newest unhandled reply
+    unstarted_case       INTEGER, -- while a backfill is ending, the next case to start; otherwise 0
+    review_part          INTEGER, -- parts of the running review of storms that are done
+    applications_at      INTEGER, -- when today's messages about applications are due
+    last_application     INTEGER, -- number of the newest application
+    codes_today          INTEGER, -- codes granted to applicants today
+    answers_today        INTEGER, -- calls for help answered today
     PRIMARY KEY (id)
 ) STRICT, WITHOUT ROWID;
 
@@ -142,7 +142,7 @@ CREATE TABLE county (
 CREATE TABLE rejected (
     id       INTEGER PRIMARY KEY,
     at       INTEGER NOT NULL,
-    door     TEXT NOT NULL,              -- the endpoint that received the input
+    endpoint TEXT NOT NULL,              -- where the input was received
     reason   TEXT NOT NULL,              -- reason code
     text     ANY NOT NULL,               -- explanation for people
     body     ANY NOT NULL,               -- the pseudonymised input, possibly shortened
@@ -184,19 +184,19 @@ CREATE TABLE asked (
 -- The problems of each feed. A column from `silent` to `amounts`, or `refused`, holds the day on
 -- which that problem began, or 0.
 CREATE TABLE feed (
-    feed    TEXT NOT NULL,
-    silent  INTEGER, -- no events for one and a half periods
-    late    INTEGER, -- no batch was closed within the period
-    short   INTEGER, -- a batch has fewer rows than it declared
-    long    INTEGER, -- a batch has more rows than it declared
-    sum     INTEGER, -- a batch's amounts differ from its declared sum
-    many    INTEGER, -- far more rows than usual
-    few     INTEGER, -- far fewer rows than usual
-    amounts INTEGER, -- amounts are at least ten times the usual, or a tenth
-    times   INTEGER, -- the factor of that deviation
-    is_less INTEGER, -- flag: the amounts are smaller, not larger
-    untold  INTEGER, -- bit set of the problems not yet reported to the county
-    refused INTEGER, -- a quarter or more of recent events were rejected
+    feed       TEXT NOT NULL,
+    silent     INTEGER, -- no events for one and a half periods
+    late       INTEGER, -- no batch was closed within the period
+    short      INTEGER, -- a batch has fewer rows than it declared
+    long       INTEGER, -- a batch has more rows than it declared
+    sum        INTEGER, -- a batch's amounts differ from its declared sum
+    many       INTEGER, -- far more rows than usual
+    few        INTEGER, -- far fewer rows than usual
+    amounts    INTEGER, -- amounts are at least ten times the usual, or a tenth
+    times      INTEGER, -- the factor of that deviation
+    is_less    INTEGER, -- flag: the amounts are smaller, not larger
+    unreported INTEGER, -- bit set of the problems not yet reported to the county
+    refused    INTEGER, -- a quarter or more of recent events were rejected
     PRIMARY KEY (feed)
 ) STRICT, WITHOUT ROWID;
 
@@ -204,14 +204,14 @@ CREATE TABLE feed (
 
 -- The evaluation state of households and areas.
 CREATE TABLE subject (
-    id          TEXT NOT NULL, -- household/ID or area/CODE
-    due         INTEGER,       -- next day on which time alone can change the result
-    level       TEXT,
-    below_since INTEGER,       -- first day with a score below the level's exit threshold
-    gone        TEXT,          -- how a cause was retracted since the last evaluation, if one was
-    back        INTEGER,       -- level to continue from after a rollback of rules; 0 for its own
-    borne_on    INTEGER,       -- day on which people reported that the household copes
-    spent       INTEGER,       -- hundredths of points that have been added since that day
+    id           TEXT NOT NULL, -- household/ID or area/CODE
+    due          INTEGER,       -- next day on which time alone can change the result
+    level        TEXT,
+    below_since  INTEGER,       -- first day with a score below the level's exit threshold
+    removal      TEXT,          -- how a cause was retracted since the last evaluation, if one was
+    back         INTEGER,       -- level to continue from after a rollback of rules; 0 for its own
+    coping_since INTEGER,       -- day on which people reported that the household copes
+    spent        INTEGER,       -- hundredths of points that have been added since that day
     PRIMARY KEY (id)
 ) STRICT, WITHOUT ROWID;
 
@@ -223,38 +223,38 @@ CREATE TABLE hit (
     state   TEXT,    -- off, waiting, on, kept, held or carried
     points  REAL,
     since   INTEGER, -- day on which the condition became true, or became a hit
-    gone    INTEGER, -- day on which the condition became false, or the hit ended
+    ended   INTEGER, -- day on which the condition became false, or the hit ended
     asked   INTEGER, -- day of the last task for this hit; 0 if never
-    told    INTEGER, -- day on which the case recorded this cause; 0 if never
+    noted   INTEGER, -- day on which the case recorded this cause; 0 if never
     task    INTEGER, -- enum sw_hit_task
     named   INTEGER, -- flag: a notification has named this cause
     PRIMARY KEY (subject, rule)
 ) STRICT, WITHOUT ROWID;
 
 -- The same as `subject`, for the previous (shadow) ruleset.
-CREATE TABLE subject_before (
-    id          TEXT NOT NULL,
-    due         INTEGER,
-    level       TEXT,
-    below_since INTEGER,
-    gone        TEXT,
-    back        INTEGER,
-    borne_on    INTEGER,
-    spent       INTEGER,
+CREATE TABLE shadow_subject (
+    id           TEXT NOT NULL,
+    due          INTEGER,
+    level        TEXT,
+    below_since  INTEGER,
+    removal      TEXT,
+    back         INTEGER,
+    coping_since INTEGER,
+    spent        INTEGER,
     PRIMARY KEY (id)
 ) STRICT, WITHOUT ROWID;
 
 -- The same as `hit`, for the previous (shadow) ruleset.
-CREATE TABLE hit_before (
+CREATE TABLE shadow_hit (
     subject TEXT NOT NULL,
     rule    TEXT NOT NULL,
     n       INTEGER,
     state   TEXT,
     points  REAL,
     since   INTEGER,
-    gone    INTEGER,
+    ended   INTEGER,
     asked   INTEGER,
-    told    INTEGER,
+    noted   INTEGER,
     task    INTEGER,
     named   INTEGER,
     PRIMARY KEY (subject, rule)
@@ -265,37 +265,37 @@ CREATE TABLE hit_before (
 -- after a clean stop.
 CREATE TABLE subject_journal (
     entry INTEGER PRIMARY KEY, deleted INTEGER NOT NULL,
-    id TEXT, due INTEGER, level TEXT, below_since INTEGER, gone TEXT, back INTEGER,
-    borne_on INTEGER, spent INTEGER
+    id TEXT, due INTEGER, level TEXT, below_since INTEGER, removal TEXT, back INTEGER,
+    coping_since INTEGER, spent INTEGER
 ) STRICT;
 CREATE TABLE hit_journal (
     entry INTEGER PRIMARY KEY, deleted INTEGER NOT NULL,
-    subject TEXT, rule TEXT, n INTEGER, state TEXT, points REAL, since INTEGER, gone INTEGER,
-    asked INTEGER, told INTEGER, task INTEGER, named INTEGER
+    subject TEXT, rule TEXT, n INTEGER, state TEXT, points REAL, since INTEGER, ended INTEGER,
+    asked INTEGER, noted INTEGER, task INTEGER, named INTEGER
 ) STRICT;
-CREATE TABLE subject_before_journal (
+CREATE TABLE shadow_subject_journal (
     entry INTEGER PRIMARY KEY, deleted INTEGER NOT NULL,
-    id TEXT, due INTEGER, level TEXT, below_since INTEGER, gone TEXT, back INTEGER,
-    borne_on INTEGER, spent INTEGER
+    id TEXT, due INTEGER, level TEXT, below_since INTEGER, removal TEXT, back INTEGER,
+    coping_since INTEGER, spent INTEGER
 ) STRICT;
-CREATE TABLE hit_before_journal (
+CREATE TABLE shadow_hit_journal (
     entry INTEGER PRIMARY KEY, deleted INTEGER NOT NULL,
-    subject TEXT, rule TEXT, n INTEGER, state TEXT, points REAL, since INTEGER, gone INTEGER,
-    asked INTEGER, told INTEGER, task INTEGER, named INTEGER
+    subject TEXT, rule TEXT, n INTEGER, state TEXT, points REAL, since INTEGER, ended INTEGER,
+    asked INTEGER, noted INTEGER, task INTEGER, named INTEGER
 ) STRICT;
 
 -- Events that the engine itself added to a household's history, where rules can read them. They are
 -- decisions, so they are loaded from here and not derived from the log.
 CREATE TABLE own_event (
-    seq        INTEGER NOT NULL, -- the input that caused the event
-    n          INTEGER NOT NULL, -- order within that input
-    household  TEXT,
-    type       TEXT,             -- such as alert.raised, case.cleared or measure.logged
-    id         ANY,              -- distinguishes events of one type
-    word       ANY,              -- the level, outcome, measure or kind of household
-    score      REAL,
-    at         INTEGER,
-    taken_back INTEGER,          -- flag: retracts the event with this type and id
+    seq           INTEGER NOT NULL, -- the input that caused the event
+    n             INTEGER NOT NULL, -- order within that input
+    household     TEXT,
+    type          TEXT,             -- such as alert.raised, case.cleared or measure.logged
+    id            ANY,              -- distinguishes events of one type
+    value         ANY,              -- the level, outcome, measure or kind of household
+    score         REAL,
+    at            INTEGER,
+    is_retraction INTEGER,          -- flag: retracts the event with this type and id
     PRIMARY KEY (seq, n)
 ) STRICT, WITHOUT ROWID;
 
@@ -319,69 +319,69 @@ CREATE UNIQUE INDEX task_open ON task(household, rule) WHERE closed IS NULL;
 -- The current state of every case. The columns up to `due` are for lists and reports. The engine
 -- loads those after `salt`, and some of the first group, at a start.
 CREATE TABLE cases (
-    number       INTEGER PRIMARY KEY,        -- the number by which people refer to the case
-    household    TEXT NOT NULL,              -- household id; empty for a case about an area
-    area         TEXT NOT NULL,              -- area code
-    place        ANY NOT NULL,               -- name of the place, for lists
-    name         ANY NOT NULL,               -- pseudonym of the head's name, for lists
-    state        TEXT NOT NULL,
-    level        TEXT NOT NULL,
-    outcome      TEXT NOT NULL,
-    owner        TEXT NOT NULL,              -- cadre id; empty if there is no owner
-    causes       ANY NOT NULL,               -- JSON array of {rule, label, points, text}
-    rules        TEXT NOT NULL,              -- digest of the ruleset that evaluated it last
-    score        REAL NOT NULL,
-    opened       INTEGER NOT NULL,
-    updated      INTEGER NOT NULL,
-    due          INTEGER NOT NULL DEFAULT 0, -- the deadline shown in lists; 0 if there is none
+    number        INTEGER PRIMARY KEY,        -- the number by which people refer to the case
+    household     TEXT NOT NULL,              -- household id; empty for a case about an area
+    area          TEXT NOT NULL,              -- area code
+    place         ANY NOT NULL,               -- name of the place, for lists
+    name          ANY NOT NULL,               -- pseudonym of the head's name, for lists
+    state         TEXT NOT NULL,
+    level         TEXT NOT NULL,
+    outcome       TEXT NOT NULL,
+    owner         TEXT NOT NULL,              -- cadre id; empty if there is no owner
+    causes        ANY NOT NULL,               -- JSON array of {rule, label, points, text}
+    rules         TEXT NOT NULL,              -- digest of the ruleset that evaluated it last
+    score         REAL NOT NULL,
+    opened        INTEGER NOT NULL,
+    updated       INTEGER NOT NULL,
+    due           INTEGER NOT NULL DEFAULT 0, -- the deadline shown in lists; 0 if there is none
     -- for the content hashes of its steps; deleted with their content
-    salt         ANY NOT NULL DEFAULT x'',
-    subject      TEXT,                       -- household/ID or area/CODE
-    deadline     INTEGER,                    -- the engine's own copy of the deadline
-    wakes        INTEGER,                    -- next time at which the case's timer fires
-    clock_began  INTEGER, -- time at which the deadline was set, or resumed after a pause
-    clock_spent  INTEGER,                    -- time already used before `clock_began`
-    clock_paused INTEGER,                    -- start of the current pause; 0 if not paused
-    clock_until  INTEGER,                    -- time at which the pause ends by itself
-    clock_runs   INTEGER,                    -- flag: a person must act before the deadline
-    clock_pace   TEXT,                       -- how time is counted: days, wall or work
-    stages_done  INTEGER, -- percentage up to which the deadline's stages have run
-    escalated_to TEXT,                       -- area to which the case was last escalated
-    late         INTEGER,                    -- flag: the case is overdue
-    acting       TEXT, -- cadre doing the owner's work: the owner or a substitute
-    acting_told  TEXT,                       -- cadre last notified of being the acting one
-    told_level   TEXT,                       -- level of the last alert
-    told_at      INTEGER, -- time of the last alert; 0 if none, or if it was retracted
-    steps        INTEGER,                    -- number of steps
-    previous     INTEGER,                    -- number of the case of which this one is a relapse
-    proposer     TEXT,                       -- cadre who proposed clearance
-    verdict      TEXT,                       -- result of the visit: true, false or empty
-    verdict_by   TEXT,                       -- cadre who reported that result
-    asked_of     TEXT,                       -- cadre who was asked to explain a one-digit reply
-    asked        INTEGER,                    -- the workflow event of that digit
-    cleared      INTEGER,                    -- day of clearance
-    closed       INTEGER,                    -- day of closing
-    checks       INTEGER,                    -- follow-up checks passed since clearance
-    reason       INTEGER,                    -- index of the reason in the workflow
-    task         INTEGER,                    -- flag: a task has suggested proposing clearance
-    route        TEXT,                       -- the case's route in people.yaml
-    role         TEXT,                       -- the owner's role
-    nearest      TEXT,                       -- roles of a lower level than this cannot own the case
-    has_owner    INTEGER,                    -- flag: an owner has been searched for
-    asked1       TEXT,                       -- first of up to five informants asked
-    voice1       TEXT,                       -- that informant's vote
-    asked2       TEXT,
-    voice2       TEXT,
-    asked3       TEXT,
-    voice3       TEXT,
-    asked4       TEXT,
-    voice4       TEXT,
-    asked5       TEXT,
-    voice5       TEXT,
-    visit_wanted INTEGER,                    -- since when a visit is needed but not ordered, or 0
-    entry_due    INTEGER,                    -- last day allowed for the entry into monitoring
-    notice_ends  INTEGER,                    -- last day of the public notice
-    new_alert    INTEGER                     -- 1 while a further alert awaits a visit
+    salt          ANY NOT NULL DEFAULT x'',
+    subject       TEXT,                       -- household/ID or area/CODE
+    deadline      INTEGER,                    -- the engine's own copy of the deadline
+    wakes         INTEGER,                    -- next time at which the case's timer fires
+    clock_began   INTEGER, -- time at which the deadline was set, or resumed after a pause
+    clock_spent   INTEGER,                    -- time already used before `clock_began`
+    clock_paused  INTEGER,                    -- start of the current pause; 0 if not paused
+    clock_until   INTEGER,                    -- time at which the pause ends by itself
+    clock_runs    INTEGER,                    -- flag: a person must act before the deadline
+    clock_pace    TEXT,                       -- how time is counted: days, wall or work
+    stages_done   INTEGER, -- percentage up to which the deadline's stages have run
+    escalated_to  TEXT,                       -- area to which the case was last escalated
+    late          INTEGER,                    -- flag: the case is overdue
+    acting        TEXT, -- cadre doing the owner's work: the owner or a substitute
+    notified      TEXT,                       -- cadre last notified of being the acting one
+    alerted_level TEXT,                       -- level of the last alert
+    alerted_at    INTEGER, -- time of the last alert; 0 if none, or if it was retracted
+    steps         INTEGER,                    -- number of steps
+    previous      INTEGER,                    -- number of the case of which this one is a relapse
+    proposer      TEXT,                       -- cadre who proposed clearance
+    verdict       TEXT,                       -- result of the visit: true, false or empty
+    verdict_by    TEXT,                       -- cadre who reported that result
+    asked_of      TEXT,                       -- cadre who was asked to explain a one-digit reply
+    asked         INTEGER,                    -- the workflow event of that digit
+    cleared       INTEGER,                    -- day of clearance
+    closed        INTEGER,                    -- day of closing
+    checks        INTEGER,                    -- follow-up checks passed since clearance
+    reason        INTEGER,                    -- index of the reason in the workflow
+    task          INTEGER,                    -- flag: a task has suggested proposing clearance
+    route         TEXT,                       -- the case's route in people.yaml
+    role          TEXT,                       -- the owner's role
+    nearest       TEXT, -- roles of a lower level than this cannot own the case
+    has_owner     INTEGER,                    -- flag: an owner has been searched for
+    asked1        TEXT,                       -- first of up to five informants asked
+    vote1         TEXT,                       -- that informant's vote
+    asked2        TEXT,
+    vote2         TEXT,
+    asked3        TEXT,
+    vote3         TEXT,
+    asked4        TEXT,
+    vote4         TEXT,
+    asked5        TEXT,
+    vote5         TEXT,
+    visit_wanted  INTEGER,                    -- since when a visit is needed but not ordered, or 0
+    entry_due     INTEGER,                    -- last day allowed for the entry into monitoring
+    notice_ends   INTEGER,                    -- last day of the public notice
+    new_alert     INTEGER                     -- 1 while a further alert awaits a visit
 ) STRICT;
 CREATE INDEX cases_open ON cases(number) WHERE state <> 'closed';
 
@@ -431,7 +431,7 @@ CREATE TABLE visit_count (
 ) STRICT, WITHOUT ROWID;
 
 -- Audit records of actions on the web pages that do not change the county, such as viewing a case.
-CREATE TABLE trace (
+CREATE TABLE audit_record (
     seq     INTEGER PRIMARY KEY, -- the input that recorded the action
     at      INTEGER NOT NULL,
     kind    TEXT NOT NULL,       -- KIND of the event type page.KIND
@@ -439,8 +439,8 @@ CREATE TABLE trace (
     person  ANY NOT NULL,        -- the user
     data    ANY NOT NULL         -- a JSON object
 ) STRICT;
-CREATE INDEX trace_kind ON trace(kind);
-CREATE INDEX trace_subject ON trace(kind, subject);
+CREATE INDEX audit_record_kind ON audit_record(kind);
+CREATE INDEX audit_record_subject ON audit_record(kind, subject);
 
 -- ---- Notifications ------------------------------------------------------------------------------
 
@@ -530,7 +530,7 @@ CREATE TABLE silence (
     by        ANY,     -- the person who added it
     reason    ANY,
     ended_by  ANY,
-    hushed    INTEGER, -- notices held back so far
+    silenced  INTEGER, -- notices held back so far
     until     INTEGER, -- last day
     level     TEXT,    -- highest level that it holds back
     PRIMARY KEY (number)
@@ -554,16 +554,16 @@ CREATE TABLE message (
     attempts      INTEGER NOT NULL DEFAULT 0,
     next_at       INTEGER NOT NULL,          -- time of the next attempt, or end of the lease
     detail        ANY NOT NULL DEFAULT '',   -- latest text from the gateway or a delivery report
-    fate          TEXT,                      -- delivery status; NULL if there is none yet
-    fate_at       INTEGER,                   -- time of that status
-    course        TEXT,                      -- under_way, settled or dead (a dead letter)
+    status        TEXT,                      -- delivery status; NULL if there is none yet
+    status_at     INTEGER,                   -- time of that status
+    course        TEXT,                      -- under_way, finished or dead (a dead letter)
     case_stage    TEXT, -- state of its case at creation: unanswered, answered or ended
     lost          TEXT,                      -- the delivery status with which it failed
     channel_until INTEGER,                   -- time at which this channel is given up
     rank          INTEGER NOT NULL DEFAULT 1 -- 0 urgent, 1 alert, 2 reminder
 ) STRICT;
 CREATE INDEX message_case ON message(number) WHERE number IS NOT NULL;
-CREATE INDEX message_fate ON message(fate) WHERE fate IS NOT NULL;
+CREATE INDEX message_status ON message(status) WHERE status IS NOT NULL;
 CREATE INDEX message_waiting ON message(id) WHERE state <> 2;
 
 -- The engine's index of sent messages, which links delivery reports to cases and phones. A message
@@ -586,7 +586,7 @@ CREATE TABLE message_ref (
     message  INTEGER,       -- refers to `message`; 0 if not known yet
     day      INTEGER,
     segments INTEGER,       -- bit set of the segments reported meanwhile
-    fate     TEXT,          -- delivery status reported meanwhile
+    status   TEXT,          -- delivery status reported meanwhile
     detail   ANY,
     PRIMARY KEY (name)
 ) STRICT, WITHOUT ROWID;
@@ -606,14 +606,14 @@ CREATE TABLE phone (
     since     INTEGER, -- time of the first of the consecutive failures; 0 if none
     failures  INTEGER, -- consecutive delivery failures
     reached   INTEGER, -- flag: a message has ever been delivered or answered
-    word      ANY,     -- the carrier's code for the latest failure
+    detail    ANY,     -- the carrier's code for the latest failure
     delivered INTEGER, -- time of the latest delivery; 0 if never
     answered  INTEGER, -- time of the latest reply; 0 if never
     PRIMARY KEY (phone)
 ) STRICT, WITHOUT ROWID;
 
--- Unhandled replies: texts from phones that a person must read.
-CREATE TABLE letter (
+-- Texts from phones that a person must read.
+CREATE TABLE unhandled_reply (
     number INTEGER NOT NULL,
     at     INTEGER,
     phone  TEXT, -- pseudonym of the sender's number

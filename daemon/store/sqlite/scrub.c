@@ -59,7 +59,7 @@ static enum sw_code read_some(struct sw_sqlite *s, int *n, struct sw_err *err)
     enum sw_code rc = SW_OK;
 
     if (strcmp(s->scrub.table, "event") == 0)
-        rc = sw_db_query_int(&db, "SELECT max(until) FROM forgotten", &gaps_until, err);
+        rc = sw_db_query_int(&db, "SELECT max(until) FROM purge", &gaps_until, err);
     sw_put_int(&u, s->scrub.row);
     for (*n = 0; rc == SW_OK && good && sw_cursor_next(&u); ++*n) {
         int64_t row = sw_get_int(&u);

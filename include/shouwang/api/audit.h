@@ -1,7 +1,7 @@
 /* audit.h - audit records: actions of people and API clients that do not change the engine's state,
  * such as viewing a case, proposing a parameter value or granting access to a wall display.
  *
- * A record is an event of type "page.KIND". The store keeps it in the table `trace`.
+ * A record is an event of type "page.KIND". The store keeps it in the table `audit_record`.
  *
  * Layer: api. These functions work only in the daemon, and not in its child processes. Returned
  * values belong to the arena of the API call. */

@@ -121,7 +121,7 @@ struct sw_stream {
     /* A bitmask of the event type's fields that must be equal in two events for the newer to
      * replace the older. */
     uint64_t key;
-    int32_t keep; /* retention period in days; 0 means forever */
+    int32_t retention; /* retention period in days; 0 means forever */
     struct sw_compare compare;
     /* The `cap:` map of schema.yaml, which says how each field is filled from a CAP (Common
      * Alerting Protocol) alert, or NULL. */

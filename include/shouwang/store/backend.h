@@ -157,7 +157,7 @@ struct sw_store_erasure {
  * number of expired rows and reports its progress in the last three members. */
 struct sw_purge {
     /* The event types to purge, each with the arrival time before which its events expire. The
-     * names "reply", "fate" (a delivery report), "outage", "batch" and "tick" select those kinds of
+     * names "reply", "delivery_report", "outage", "batch" and "tick" select those kinds of
      * input instead of an event type. The log's first tick is never purged. */
     SW_VIEW(struct sw_retention_limit) types;
     /* the purge removes the personal data from closed cases that were last updated before this
