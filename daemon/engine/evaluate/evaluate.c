@@ -379,7 +379,7 @@ static void step_rule(struct evaluation *j, uint32_t rule)
     } else if (t == SW_TRUTH_UNKNOWN && hit != NULL && hit->state == HIT_WAITING) {
         due_by(j, hit->since + r->wait > j->e->today ? hit->since + r->wait : j->e->today + 1);
     }
-    if (hit != NULL && hit->task != TASK_NONE)
+    if (hit != NULL && hit->task != TASK_NONE && opens_tasks(j))
         close_task_if_done(j, rule, t);
 }
 
