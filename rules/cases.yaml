@@ -29,7 +29,7 @@ states:
   audit: {label: 乡镇审核, procedure: entry, role: township, asks: true, deadline: {days: 2},
     reply: "同意回7,不同意回8加原因", hint: 请审核是否纳入监测}
   decision: {label: 县级审定, procedure: entry, role: county, asks: true, deadline: {days: 2},
-    reply: "同意回7加类别,否回8加原因", hint: 请审定是否纳入监测，并确定类别}
+    reply: "否回8加原因,同意回7加类别", hint: 请审定是否纳入监测，并确定类别}
   admitted: {label: 已纳入待帮扶, role: cadre, deadline: {days: 10, levels: {red: {days: 2}}}, reply: "已落实回5加措施"}
   monitoring: {label: 监测帮扶中, role: cadre, deadline: {days: 140}, reply: "再帮回5,解除回6加原因", hint: 请继续帮扶，风险稳定消除后提出}
   helping: {label: 帮扶中, role: cadre, deadline: {days: 120}, reply: "再帮回5,解除回6加原因"}

@@ -139,7 +139,9 @@ static struct sw_str menu(struct sw_engine *e, const struct sw_case *c, bool is_
         return e->rules->wording.text[TEXT_REPLY];
     if (categories.n == 0)
         return reply;
-    return sw_arena_printf(&e->arena, "%.*s。类别:%.*s", SW_STR_ARG(reply), SW_STR_ARG(categories));
+    return sw_arena_printf(&e->arena, "%.*s%s:%.*s", SW_STR_ARG(reply),
+                           sw_str_ends(reply, SW_STR("类别")) ? "" : "。类别",
+                           SW_STR_ARG(categories));
 }
 
 static struct sw_str owner_name(const struct sw_engine *e, const struct sw_case *c)
