@@ -220,7 +220,7 @@ help:
 	@echo 'make soak-city    run only its TAKEOVERS=100, Patroni FAILOVERS=5 and CITY_SIZES="10 100"'
 	@echo 'make simulate     check the invariants in SEEDS=300 random runs of a small county'
 	@echo 'make unit         run only the unit tests'
-	@echo 'make lint         check layers, stages, purity, sizes, texts, words and format'
+	@echo 'make lint         check layers, stages, purity, sizes, texts, words, scenarios and format'
 	@echo 'make tidy         run clang-tidy'
 	@echo 'make cppcheck     run cppcheck'
 	@echo 'make golden       rewrite the golden records after an intended change of behaviour'
@@ -406,6 +406,7 @@ lint:
 	tests/lint/sizes
 	tests/lint/texts
 	tests/lint/words
+	tests/lint/scenarios
 	@clang-format --dry-run -Werror $(sources)
 
 tidy cppcheck:
