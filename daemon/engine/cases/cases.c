@@ -427,6 +427,20 @@ static void record_rise(struct sw_engine *e, uint32_t index)
     sw_case_task_end(e, index);
 }
 
+/* Marks all causes of the subject as new, so that the alert of a reopened case chooses its rule as
+ * a first alert does. A hit that a change of rules restores may still count as notified. */
+static void renew_causes(struct sw_engine *e, uint32_t subject)
+{
+    size_t n;
+    struct sw_hit *hits = sw_hits(e, subject, &n);
+
+    sw_subject_mark_dirty(e, subject);
+    for (size_t i = 0; i < n; i++) {
+        if (sw_is_cause(e, &hits[i]))
+            hits[i].noted = 0;
+    }
+}
+
 static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_evaluation *f)
 {
     struct sw_subject *st = sw_subject_of(e, subject);
@@ -473,6 +487,8 @@ static void follow_rise(struct sw_engine *e, uint32_t subject, const struct sw_e
         if (has_serious_news(e, subject, risen) &&
             sw_case_times_new_alerts(e, &e->cases->at[index]))
             sw_new_alert_begin(e, index);
+        if (is_new && !is_first)
+            renew_causes(e, subject);
         sw_case_request_notice(e, index,
                                is_new || again     ? NOTICE_ALERT
                                : loud && !is_known ? NOTICE_RISE
