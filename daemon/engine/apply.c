@@ -596,7 +596,7 @@ enum sw_verdict sw_cloudevent_apply(struct sw_engine *e, const struct sw_input *
     struct sw_envelope env;
     enum sw_verdict verdict;
 
-    /* The service lets ticks finish a retraction first, but an older log may lack those ticks. */
+    /* The service lets ticks finish a retraction first, but other callers need not. */
     sw_retraction_finish(e);
     if (e->ctx.replaying && in->body.n == 0)
         /* An erasure has emptied this logged event, so there is nothing to replay. */

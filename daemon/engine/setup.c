@@ -25,14 +25,13 @@ bool sw_is_first_administrator(const struct sw_engine *e, struct sw_str account)
     return e->ctx.setup && sw_str_is(account, SW_FIRST_ADMINISTRATOR);
 }
 
-void sw_backfill_set(struct sw_engine *e, bool begins, bool has_backlog)
+void sw_backfill_set(struct sw_engine *e, bool begins)
 {
     e->ctx.backfill = begins;
     if (!begins) {
         if (e->ctx.backtest == NULL) /* a backtest's cases have no clocks */
-            sw_clocks_end_backfill(e, has_backlog);
-        if (has_backlog)
-            sw_backlog_begin(e);
+            sw_clocks_end_backfill(e);
+        sw_backlog_begin(e);
         e->ctx.setup = false;
     }
     sw_feeds_pass_day(e);
@@ -66,7 +65,7 @@ enum sw_verdict sw_setup_apply(struct sw_engine *e, const struct sw_envelope *en
 
     if (verdict == SW_VERDICT_ACCEPTED) {
         e->ctx.setup = true;
-        sw_backfill_set(e, begins, true);
+        sw_backfill_set(e, begins);
     }
     return verdict;
 }

@@ -243,7 +243,7 @@ enum sw_verdict sw_tick_apply(struct sw_engine *e, const struct sw_input *in)
     if (is_retracting && day == e->today)
         return SW_VERDICT_ACCEPTED;
     while (sw_engine_is_ending_backfill(e)) {
-        sw_clocks_end_backfill(e, true);
+        sw_clocks_end_backfill(e);
         sw_backlog_begin(e);
         if (day == e->today)
             return SW_VERDICT_ACCEPTED;
@@ -272,7 +272,6 @@ enum sw_verdict sw_tick_apply(struct sw_engine *e, const struct sw_input *in)
 enum sw_verdict sw_mode_apply(struct sw_engine *e, const struct sw_input *in)
 {
     bool begins = sw_str_is(in->body, "begin");
-    bool has_backlog = sw_str_is(in->body, "end with backlog");
 
     if (in->kind == SW_IN_OUTAGE && sw_str_is(in->body, "restart")) {
         sw_send_queue_rebuild(e);
@@ -282,7 +281,7 @@ enum sw_verdict sw_mode_apply(struct sw_engine *e, const struct sw_input *in)
         sw_upgrade_hold(e);
         return SW_VERDICT_ACCEPTED;
     }
-    if (!begins && !has_backlog && !sw_str_is(in->body, "end"))
+    if (!begins && !sw_str_is(in->body, "end"))
         return sw_refuse(e, SW_REFUSED_ENVELOPE,
                          _("a backfill or outage input must be \"begin\" or \"end\""));
     if (in->kind == SW_IN_OUTAGE) {
@@ -291,7 +290,7 @@ enum sw_verdict sw_mode_apply(struct sw_engine *e, const struct sw_input *in)
             sw_notices_after_outage(e);
         return SW_VERDICT_ACCEPTED;
     }
-    sw_backfill_set(e, begins, has_backlog);
+    sw_backfill_set(e, begins);
     return SW_VERDICT_ACCEPTED;
 }
 

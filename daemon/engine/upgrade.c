@@ -33,7 +33,6 @@ void sw_upgrade_reevaluate(struct sw_engine *e)
     e->ctx.upgrade_day = e->today;
     sw_rules_begin_today(e);
     sw_notify_recheck(e);
-    sw_clocks_bound(e);
     sw_all_due(e);
 }
 

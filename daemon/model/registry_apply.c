@@ -372,9 +372,7 @@ static enum sw_refusal read_data(struct sw_registry_change *c)
     st->fields = SW_ARENA_ARRAY(c->arena, struct sw_field, n);
     memcpy(st->fields, field, n * sizeof(*field));
     c->event = (struct sw_event){.stream = st, .has_data = true};
-    /* Earlier versions gave the rows of each table a source of its own, such as import/persons. */
-    c->event.is_imported = sw_str_starts(c->in->source, SW_STR("import/")) &&
-                           !sw_str_is(c->in->source, "import/events");
+    c->event.is_imported = sw_str_is(c->in->source, SW_REGISTER_SOURCE);
     c->event.key = sw_event_key(c->r, c->in->source, c->in->id);
     c->event.content = sw_event_content(c->r, c->in);
     if (c->in->reverses.n > 0 && c->entity != SW_EHOUSEHOLD)

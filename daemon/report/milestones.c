@@ -53,9 +53,8 @@ bool sw_period_has(int32_t reported, int period, int32_t month)
 
 /* ---- steps -------------------------------------------------------------------------------- */
 
-/* Returns the member "outcome" of a step's data without parsing the rest. Earlier versions removed
- * it when they redacted a step. The step's `kind` then stands in, which for a finding is the same
- * word. */
+/* Returns the member "outcome" of a step's data without parsing the rest. If the data has none, the
+ * step's `kind` stands in, which for a finding is the same word. */
 static struct sw_str outcome_of(struct sw_str kind, struct sw_str data)
 {
     const struct sw_str key = SW_STR("\"outcome\":\"");

@@ -73,24 +73,6 @@ static void put_points(struct sw_buf *out, const struct sw_json *v, const char *
     sw_buf_printf(out, "%.4g分", strtod(text, NULL));
 }
 
-/* Appends what one rule read, from a step that has the words beside each value. Steps were written
- * so up to version 0.2.0. */
-static void put_ground(struct sw_buf *out, const struct sw_json *ground, bool in_brief)
-{
-    for (const struct sw_json *v = sw_json_first(ground, "params"); v != NULL && !in_brief;
-         v = v->next)
-        put_value(out, "参数", v, sw_json_word(v, "text"), v);
-    for (const struct sw_json *v = sw_json_first(ground, "facts"); v != NULL && !in_brief;
-         v = v->next)
-        put_value(out, "户情", v, sw_json_word(v, "text"), v);
-    for (const struct sw_json *s = sw_json_first(ground, "events"); s != NULL; s = s->next) {
-        for (const struct sw_json *e = sw_json_first(s, "newest"); e != NULL; e = e->next)
-            sw_buf_printf(out, "%s事实：%.*s %.*s %.*s\n", indent,
-                          SW_STR_ARG(sw_json_word(e, "day")), SW_STR_ARG(sw_json_word(s, "label")),
-                          SW_STR_ARG(sw_json_word(e, "text")));
-    }
-}
-
 static const struct sw_json *member_called(const struct sw_json *object, struct sw_str name)
 {
     const struct sw_json *m = object == NULL ? NULL : object->first;
@@ -162,15 +144,12 @@ static void put_causes(struct sw_buf *out, const struct sw_json *data, const str
                        bool in_brief, struct sw_arena *arena)
 {
     for (const struct sw_json *c = sw_json_first(data, "causes"); c != NULL; c = c->next) {
-        const struct sw_json *g =
-            sw_json_find(sw_json_first(data, "grounds"), "rule", sw_json_word(c, "rule"));
         struct sw_json *words;
 
         sw_buf_printf(out, "     原因：%.*s（规则 %.*s，", SW_STR_ARG(sw_json_word(c, "label")),
                       SW_STR_ARG(sw_json_word(c, "rule")));
         put_points(out, c, "points");
         sw_buf_printf(out, "）%.*s\n", SW_STR_ARG(sw_json_word(c, "text")));
-        put_ground(out, g, in_brief);
         if (legend != NULL && sw_json_parse(arena, legend->text, &words, NULL) == SW_OK)
             put_reads(out, words, sw_json_get(data, "values"), in_brief);
         legend = legend == NULL ? NULL : legend->next;

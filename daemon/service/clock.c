@@ -204,7 +204,7 @@ bool sw_service_end_backfill(struct sw_service *p, const struct sw_source *sourc
     if (sw_service_postpones(p, source))
         return false;
     if (is_running)
-        sw_service_apply_own(p, SW_IN_BACKFILL, sw_service_now(p), SW_STR("end with backlog"));
+        sw_service_apply_own(p, SW_IN_BACKFILL, sw_service_now(p), SW_STR("end"));
     if (is_running || sw_engine_is_ending_backfill(p->engine))
         p->live_pos = INT64_MAX;
     if (p->pos >= p->live_pos)

@@ -458,7 +458,7 @@ static struct sw_str action_refusal(const struct sw_service *p)
 }
 
 /* Applies an offered input like apply_input(), and stores the values of its pseudonyms. They are
- * stored for a duplicate too, because earlier versions kept only the pseudonyms. */
+ * stored for a duplicate too, so that sending an input again brings back a missing value. */
 static enum sw_verdict apply_offer(struct sw_service *p, const struct sw_offer *o, sw_time now,
                                    struct sw_refused *refused)
 {

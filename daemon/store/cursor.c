@@ -121,7 +121,7 @@ const struct sw_json *sw_stored_json(struct sw_str text, struct sw_arena *arena)
 {
     struct sw_json *json;
 
-    /* Earlier versions could cut a text inside a character. */
+    /* One invalid byte must not hide a row from an erasure or a purge. */
     text = sw_stored_text(text, arena);
     return sw_json_parse_data(arena, text, &json, NULL) == SW_OK ? json : NULL;
 }

@@ -95,7 +95,7 @@ is "$(values)" 欧阳雪梅 "an erasure leaves only the name that another family
 event r5 registry.person person/P7 '{"household":"H7","name":"欧阳小雪"}' ',"time":"2026-11-01T00:00:00Z"' | shouwang event publish - 2>/dev/null
 is "$(values)" 欧阳雪梅 "a late event about them brings nothing back"
 
-# ---- values that an earlier version did not keep -------------------------------------------------
+# ---- missing values ------------------------------------------------------------------------------
 stop_daemon
 change_db "delete from identity where hex(token) like '01%'" # all residents' names
 start_daemon

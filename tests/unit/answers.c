@@ -149,7 +149,7 @@ static void past(struct county *c)
     feed(c, SW_IN_BACKFILL, SW_STR("begin"));
     bill(c, 0);
     bill(c, 1);
-    feed(c, SW_IN_BACKFILL, SW_STR("end with backlog"));
+    feed(c, SW_IN_BACKFILL, SW_STR("end"));
     bill(c, 2);
     reply(c, SW_STR("1"));
 }

@@ -332,8 +332,7 @@ static void count_kinds(const char *step_log, size_t count[4])
     }
 }
 
-/* Version 0.2.0 left a held clock without any timer. */
-static void test_upgrade_sets_last_day(struct sw_ruleset *rules, sw_time begin)
+static void test_held_clock_has_last_day(struct sw_ruleset *rules, sw_time begin)
 {
     const struct happening bill = {.kind = BILL};
     struct county c;
@@ -342,13 +341,10 @@ static void test_upgrade_sets_last_day(struct sw_ruleset *rules, sw_time begin)
     open_county(&c, rules, begin);
     happen(&c, &bill);
     sw_clock_pause(c.e, 0, SW_TIME_NEVER);
-    sw_case_edit(c.e, 0)->wake = SW_TIME_NEVER;
-    ok(sw_engine_case_next_notice(c.e, FIRST_CASE) == SW_TIME_NEVER);
-    feed(&c, SW_IN_UPGRADE, SW_STR("other 9.9.9"));
     pass_exactly(&c, begin + SW_SECOND, NULL);
     sw_rfc3339_parse(SW_STR("2024-10-23T08:30:00+08:00"), &last);
     is_int_named(sw_engine_case_next_notice(c.e, FIRST_CASE), last,
-                 "after an upgrade a held clock has a last day, twenty working days on");
+                 "a held clock has a last day, twenty working days on");
     pass_exactly(&c, last + 86400 * SW_SECOND, NULL);
     ok_named(strstr(c.seen.sent.p, "已等21个工作日") != NULL,
              "after which a supervisor hears of it");
@@ -401,7 +397,7 @@ int main(void)
          count[2], count[3]);
     ok_named(count[0] > 100 && count[1] > 100 && count[2] > 50 && count[3] > 5,
              "and enough was sent");
-    test_upgrade_sets_last_day(rules, begin);
+    test_held_clock_has_last_day(rules, begin);
     sw_ruleset_free(rules);
     sw_diag_free(&diag);
     return done_testing();

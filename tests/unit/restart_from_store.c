@@ -329,7 +329,7 @@ static void stand_still(struct simulation *l)
     enum sw_input_kind kind = below(l, 3) == 0 ? SW_IN_BACKFILL : SW_IN_OUTAGE;
     bool is = kind == SW_IN_BACKFILL ? l->e->ctx.backfill : l->e->ctx.outage;
 
-    give(l, kind, !is ? "begin" : kind == SW_IN_BACKFILL ? "end with backlog" : "end");
+    give(l, kind, !is ? "begin" : "end");
 }
 
 static void hear_of(struct simulation *l)

@@ -484,10 +484,9 @@ void sw_clock_restart(struct sw_engine *e, uint32_t index);
  * deadlines move if the holiday calendar differs from the previous one, `was`. */
 void sw_clocks_rules(struct sw_engine *e, const struct sw_calendar *was);
 /* Starts the deadline of every open case, or its questions to informants, when backfill ends.
- * Neither could start earlier, since no messages are sent during backfill. With `has_backlog`,
- * unanswered cases get their alerts, and each call starts only the next few cases. Without, all are
- * handed over at once. */
-void sw_clocks_end_backfill(struct sw_engine *e, bool has_backlog);
+ * Neither could start earlier, since no messages are sent during backfill. Unanswered cases get
+ * their alerts, and each call starts only the next few cases. */
+void sw_clocks_end_backfill(struct sw_engine *e);
 /* Pauses the countdown to the case's deadline until an instant or, with SW_TIME_NEVER, until
  * sw_clock_resume(). Returns false if the countdown is not running, is paused already or times a
  * public notice, or if `until` is not in the future. */
@@ -515,9 +514,6 @@ bool sw_clock_is_held(const struct sw_case *c);
 /* Ensures that an open case cannot wait for ever unnoticed. If the case has no timer, sets one that
  * notifies a person after a number of working days that depends on its level. */
 void sw_clock_bound(struct sw_engine *e, uint32_t index);
-/* Gives every open case that has no timer one that reports a long wait, as sw_clock_bound() does.
- * Cases from backfill and from version 0.2.0 lack such a timer. */
-void sw_clocks_bound(struct sw_engine *e);
 /* Returns the case's deadline; for a paused clock, the deadline it would have if it resumed now.
  * Returns 0 if there is none. */
 sw_time sw_clock_end(const struct sw_engine *e, const struct sw_case *c);

@@ -142,12 +142,6 @@ void sw_clock_bound(struct sw_engine *e, uint32_t index)
     sw_timer_set(e, c->wake, SW_TIMER_CASE, index);
 }
 
-void sw_clocks_bound(struct sw_engine *e)
-{
-    for (uint32_t i = 0; i < e->cases->open.n; i++)
-        sw_clock_bound(e, e->cases->open.at[i]);
-}
-
 /* Returns the instant of the case's next reminder, its deadline or the end of its public notice,
  * whichever comes first, or SW_TIME_NEVER. */
 static sw_time next_stage(const struct sw_engine *e, const struct sw_case *c)
@@ -292,8 +286,8 @@ static sw_time recounted(const struct sw_engine *e, const struct sw_case *c,
     sw_day day = sw_zone_day(zone, from);
     sw_day last = sw_zone_day(zone, c->due);
     /* Count the working days that the case was allowed under the previous holiday calendar `was`.
-     * Older versions of the program could set a deadline on a holiday. One day is added in that
-     * event, so that the recalculated deadline moves later and never earlier. */
+     * One day is added if the deadline was on a holiday, so that the recalculated deadline moves
+     * later and never earlier. */
     int32_t days = sw_calendar_between(was, day, last) + !sw_calendar_is_working(was, last);
 
     if (c->clock.pace == PACE_WALL || c->due <= from)
@@ -369,7 +363,7 @@ static void pause_clock(struct sw_engine *e, uint32_t index, sw_time until)
     sw_clock_bound(e, index);
 }
 
-static void start_after_backfill(struct sw_engine *e, uint32_t index, bool has_backlog)
+static void start_after_backfill(struct sw_engine *e, uint32_t index)
 {
     if (sw_case_is_asking(e, &e->cases->at[index])) {
         sw_case_ask(e, index);
@@ -382,7 +376,7 @@ static void start_after_backfill(struct sw_engine *e, uint32_t index, bool has_b
     /* No message was sent during backfill, so the person who handles the case does not know of it.
      * A case that awaits its visit gets its alert, which joins the backlog. Any other is handed
      * over, and its deadline is paused until then. */
-    if (has_backlog && sw_case_waits(e, &e->cases->at[index]) &&
+    if (sw_case_waits(e, &e->cases->at[index]) &&
         !e->rules->workflow->state[e->cases->at[index].state].asks) {
         sw_case_request_notice(e, index, NOTICE_ALERT, NOTIFY_ALL, SW_NONE);
         sw_case_mark_notified(e, index, true);
@@ -394,7 +388,7 @@ static void start_after_backfill(struct sw_engine *e, uint32_t index, bool has_b
     sw_case_changed(e, index);
 }
 
-void sw_clocks_end_backfill(struct sw_engine *e, bool has_backlog)
+void sw_clocks_end_backfill(struct sw_engine *e)
 {
     struct sw_cases *all = e->cases;
     uint32_t index = all->unstarted == 0 ? 0 : sw_case_find(e, all->unstarted);
@@ -402,9 +396,9 @@ void sw_clocks_end_backfill(struct sw_engine *e, bool has_backlog)
     for (int n = 0; index < all->n; index++) {
         if (all->at[index].closed != SW_DAY_NEVER)
             continue;
-        if (has_backlog && n++ == STARTED_PER_INPUT)
+        if (n++ == STARTED_PER_INPUT)
             break;
-        start_after_backfill(e, index, has_backlog);
+        start_after_backfill(e, index);
         sw_clock_bound(e, index);
     }
     all->unstarted = index < all->n ? all->at[index].number : 0;

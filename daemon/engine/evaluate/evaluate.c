@@ -487,8 +487,7 @@ static bool is_news(struct evaluation *j, const struct sw_subject *st, const str
     if (copes && r->again_after > 0)
         return is_more(j, st, r);
     /* A supervisor discarded this hit's alert. Raise it again if the subject is above the lowest
-     * level and has no open case, since versions up to 0.2.0 also closed such cases on a
-     * discard. */
+     * level and has no open case. */
     if (h->noted == SW_DAY_NEVER)
         return st->level > 1 && sw_open_case(j->e, j->subject) == SW_NONE;
     if (h->noted == 0 || h->since <= h->noted)

@@ -45,8 +45,7 @@ static bool was_alerted(const struct sw_engine *e, const struct sw_notice *n)
     roles = sw_case_roles(e, n->index, n->to);
     if (roles == SW_IS_INFORMANT && n->kind == NOTICE_QUESTION)
         /* An informant whose last notice only asked for a vote was never alerted about the case,
-         * and so is not notified of its end. This check is needed for notices stored before version
-         * 0.3, which lack the flag `only_asked`. */
+         * and so is not notified of its end. */
         return false;
     return roles != 0 || is_on_duty(e, n->to);
 }

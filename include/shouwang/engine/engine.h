@@ -27,8 +27,8 @@ enum sw_input_kind {
     SW_IN_TICK,
     /* A ruleset becomes active. The body is its digest; see sw_engine_set_rules(). */
     SW_IN_RULES,
-    /* Backfill begins or ends. The input's body is "begin" or "end with backlog". Logs from before
-     * 0.3.0 have "end", which hands all open cases over at once. */
+    /* Backfill begins or ends. The input's body is "begin" or "end". At the end, the alerts of the
+     * open cases become the backlog. */
     SW_IN_BACKFILL,
     /* An outage, in which the engine catches up on missed time, begins or ends: the input's body is
      * "begin" or "end". The body "restart" instead schedules every household for evaluation today,
