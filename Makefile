@@ -137,6 +137,22 @@ $(other)/shouwangd: $(addprefix $(other)/,version.o level.o ticks.o) $(B)/daemon
                     $(B)/tests/crash/fault_vfs.o $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
+# A pretend next release that differs only by one migration.
+next := $(B)/tests/e2e/next
+$(next)/migrate.c: daemon/store/sqlite/migrate.c
+	@mkdir -p $(@D)
+	$(call q,GEN,$@) sed '/ sw_migrations.. = /,/^};/s/^};/{sample_migration, NULL}};/' $< >$@
+$(next)/migrate.o: $(next)/migrate.c $(B)/daemon/store/sqlite/schema.inc
+	$(call q,CC,$<) $(CC) $(ALL_CFLAGS) -Idaemon/store/sqlite -I$(B)/daemon/store/sqlite \
+	    -include tests/sample_migration.h -MMD -MP -c -o $@ $<
+$(next)/shouwangd: $(next)/migrate.o $(B)/version.o $(B)/daemon/main.o $(B)/libedge.a $(B)/libshouwang.a
+	$(link) $(LIBS)
+$(next)/shouwang: $(next)/migrate.o $(B)/version.o $(cli_obj) $(B)/libedge.a $(B)/libshouwang.a
+	$(link) $(LIBS)
+$(B)/tests/unit/store_migration: $(B)/tests/unit/store_migration.o $(next)/migrate.o \
+                                 $(B)/tests/crash/fault_vfs.o $(B)/libstore.a
+	$(link) $(LIBS)
+
 $(B)/tests/peers/%: $(B)/tests/peers/%.o $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
@@ -250,7 +266,7 @@ demo:
 fuzz_prog := $(patsubst %.c,$(B)/%,$(wildcard tests/fuzz/*.c))
 test_prog := $(unit_prog) $(scenario) $(simulation) $(B)/tests/e2e/sink $(B)/tests/e2e/listen $(B)/tests/e2e/rogue \
              $(B)/tests/crash/flaky_gateways $(B)/tests/e2e/kannel $(B)/tests/e2e/clock.so $(other)/shouwangd $(cells) $(sql) \
-             $(B)/tests/crash/shouwangd $(B)/tests/crash/kill $(fuzz_prog)
+             $(B)/tests/crash/shouwangd $(B)/tests/crash/kill $(fuzz_prog) $(next)/shouwangd $(next)/shouwang
 
 include tests/suites.mk
 prove = SHOUWANG_BUILD=$(abspath $(B)) prove --timer --failures --exec tests/tap

@@ -245,6 +245,8 @@ static void cut_power(uint64_t seed)
 static bool powered(const struct file *f)
 {
     operations++;
+    if (fault.kind == SW_FAULT_KILL && operations == fault.n)
+        raise(SIGKILL);
     if (fault.kind == SW_FAULT_CUT && operations == fault.n && f->power == power)
         cut_power(fault.seed);
     return f->power == power;

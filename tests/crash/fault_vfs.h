@@ -26,6 +26,7 @@ enum sw_fault_kind {
     SW_FAULT_SYNC,
     SW_FAULT_FULL,
     SW_FAULT_CUT,
+    SW_FAULT_KILL, /* kill -9 before a write, truncation or sync; no written data is lost */
 };
 
 struct sw_fault {

@@ -35,13 +35,21 @@ wait_for is_alerted H100422
 
 halt a
 before=$(record)
-query "ALTER TABLE county DROP review_part; DROP INDEX step_outline;
-       UPDATE shouwang SET version = 25, definition = regexp_replace(definition,
-       'review_part INTEGER, |CREATE INDEX step_outline[^;]*;', '', 'g')"
+query "ALTER TABLE shouwang RENAME schema_version TO version" # as 0.3 had it
+launch a
+fails a
+like "$(cat "$work/a.log")" "is from Shouwang 0.3 or earlier" "the daemon refuses the tables of 0.3"
+like "$(shouwang db check 2>&1)" "is from Shouwang 0.3 or earlier" "and so does the check"
+query "ALTER TABLE shouwang RENAME version TO schema_version"
+is "$(record)" "$before" "they are left as they were"
+
+# From here on, the programs are those of a pretend next release (tests/sample_migration.h).
+daemon=$build/tests/e2e/next/shouwangd
+shouwang() { (run "$build/tests/e2e/next/shouwang" "$@"); }
 like "$(shouwang db check 2>&1)" "start the service once" "tables of an earlier version are recognised"
 launch a && is_active a
-is "$(query "SELECT count(*), to_regclass('step_outline') FROM (SELECT review_part FROM county) c") $(record)" \
-    "1|step_outline $before" "a start migrates them, and the record is unchanged"
+is "$(query "SELECT min(sample), to_regclass('cases_sample') FROM cases") $(record)" \
+    "100|cases_sample $before" "a start migrates them, and the record is unchanged"
 
 # ---- a new key -----------------------------------------------------------------------------------
 

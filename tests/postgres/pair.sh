@@ -29,7 +29,7 @@ set_up_pair() {
 declare -A pid_of
 launch() { # launch MACHINE: starts its daemon, with a new MACHINE.log
     : >"$work/$1.log"
-    run "$build/shouwangd" --config "$work/$1.yaml" 2>>"$work/$1.log" &
+    run "${daemon:-$build/shouwangd}" --config "$work/$1.yaml" 2>>"$work/$1.log" &
     pid_of[$1]=$!
     pids="$pids $!"
 }

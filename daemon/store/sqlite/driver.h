@@ -37,8 +37,8 @@ struct sw_page_sums *sw_page_sums_new(const char **name);
 void sw_page_sums_free(struct sw_page_sums *p);
 /* Returns true if the database's pages have checksums. It is valid after the first query. */
 bool sw_page_sums_are_checked(const struct sw_page_sums *p);
-/* Gives checksums to a database without them. `sql` must write all of its pages: VACUUM, or the
- * first write to an empty file. Close the connection after a failure. */
+/* Gives checksums to an empty database, and runs `sql` as its first write. Close the connection
+ * after a failure. */
 enum sw_code sw_page_sums_add(struct sw_db *db, const char *sql, struct sw_err *err);
 
 /* ---- cursors ------------------------------------------------------------------------------ */

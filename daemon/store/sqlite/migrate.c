@@ -57,6 +57,20 @@ const struct sw_migration sw_migrations[] = {
 };
 const size_t sw_schema_version = SW_COUNTOF(sw_migrations);
 
+/* Stops a migration from ending its transaction, after which a kill would leave it half done, and
+ * from editing the schema's text. Within the transaction, SQLite itself refuses a VACUUM. */
+static int authorize(void *ctx, int action, const char *name, const char *value,
+                     const char *database, const char *trigger)
+{
+    (void)ctx;
+    (void)value;
+    (void)database;
+    (void)trigger;
+    if (action == SQLITE_PRAGMA && sqlite3_stricmp(name, "writable_schema") == 0)
+        return SQLITE_DENY;
+    return action == SQLITE_TRANSACTION ? SQLITE_DENY : SQLITE_OK;
+}
+
 static enum sw_code run_step(struct sw_db *db, const struct sw_migration *step, size_t version,
                              struct sw_err *err)
 {
@@ -66,10 +80,12 @@ static enum sw_code run_step(struct sw_db *db, const struct sw_migration *step, 
     for (const char *const *line = step->lines; *line != NULL; line++)
         sw_buf_cstr(&sql, *line);
     rc = sw_db_exec(db, "BEGIN IMMEDIATE", err);
+    sqlite3_set_authorizer(db->handle, authorize, NULL);
     if (rc == SW_OK)
         rc = sw_db_exec(db, sql.p, err);
     if (rc == SW_OK && step->then != NULL)
         rc = step->then(db, err);
+    sqlite3_set_authorizer(db->handle, NULL, NULL);
     sw_buf_clear(&sql);
     sw_buf_printf(&sql, "PRAGMA application_id = %d; PRAGMA user_version = %zu; COMMIT",
                   SW_APPLICATION_ID, version);

@@ -1,0 +1,82 @@
+#!/bin/bash
+# Upgrades a county to a pretend next release with one migration (tests/sample_migration.h). Cases,
+# messages and the record must be unchanged, and no one may be notified twice. Databases of 0.3 and
+# earlier must be refused and left as they are.
+. "$(dirname "$0")/lib.sh"
+
+start_sink
+(umask 077 && echo pw >"$work/password")
+gateway="{profile: kannel, params: {base: \"http://127.0.0.1:$sink_port\"}, secrets: {password_file: password}}"
+gateways="  sms: $gateway
+  team: $gateway"
+write_config
+use_shipped_rules
+small_county
+clock_at "2026-11-23 10:00"
+database=$work/data/shouwang.db
+next() { (run "$build/tests/e2e/next/shouwang" "$@" 2>&1); }
+refusal() { (run timeout "$patience" "$build/shouwangd" --config "$SHOUWANG_CONFIG" 2>&1); }
+all_sent() { [ "$(db "select min(state) from message")" = 2 ]; }
+decisions() { db "select number, household, state, level, owner, due from cases; select id, state, attempts from message"; }
+
+start_daemon
+shouwang event import "$work/county" >"$work/import.log" 2>&1
+event e1 house.lost household/H100421 '{"cause":"flood","damage":"collapsed"}' | shouwang event publish -
+wait_for all_sent
+stop_daemon
+before=$(decisions)
+head=$(db "select id || ':' || lower(hex(link)) from step order by id desc limit 1")
+
+# ---- the next release ----------------------------------------------------------------------------
+
+like "$(next db verify)" "start the service once" "tables of an earlier version are recognised"
+mkdir "$work/backups"
+next db backup "$work/backups" >"$work/backup.log"
+ok $? "an upgraded installation is backed up even before the new version has started"
+daemon=$build/tests/e2e/next/shouwangd
+start_daemon
+is "$(db "select user_version, sample from pragma_user_version, cases")" "2|100" "a start migrates the database"
+is "$(decisions)" "$before" "cases and messages are unchanged"
+next db verify --head "$head" >"$work/verify.log"
+ok $? "and so is the record"
+call_in mo "id=r1&from=13800138001&text=100%202"
+becomes helped "a reply moves its case" db "select outcome from cases"
+is "$(sqlite3 "$database.v1" "pragma user_version")" 1 "the old database is kept"
+next household erase H100422 --by 孙主任 --reason 本人书面申请 >"$work/erase.log"
+[ ! -e "$database.v1" ]
+ok $? "until an erasure"
+stop_daemon
+like "$(refusal)" "has version 2, this program knows up to 1" "the earlier program refuses the new database"
+
+next db restore "$work/backups" >"$work/restore.log"
+is "$? $(db "pragma user_version")" "0 1" "a backup of the earlier version is restored"
+start_daemon
+is "$(db "select sample, outcome from cases")" "100|" "and migrated at the next start"
+stop_daemon
+
+# ---- databases of 0.3 and earlier ----------------------------------------------------------------
+
+advice="is from Shouwang 0.3 or earlier and cannot be upgraded"
+make_old() { # make_old FILE VERSION: leaves the last commit in the WAL, as a killed daemon would
+    rm -f "$1" "$1"-*
+    sqlite3 "$1" ".dbconfig no_ckpt_on_close on" "pragma application_id = $((0x53576462));
+        pragma user_version = $2; pragma journal_mode = wal; create table meta (name, value)" >/dev/null
+}
+files() { sha256sum "$database" "$database-wal" "$work/data/shouwang.key"; }
+
+unpack "$work"/backups/*.age "$work/old"
+make_old "$work/old/shouwang.db" 1
+tar -c --format ustar -I zstd -C "$work/old" shouwang.db |
+    age -e -i "$work/data-backup/recovery-kit.txt" >"$work/old.tar.zst.age"
+before=$(files)
+like "$(shouwang db restore "$work/old.tar.zst.age" 2>&1)" "$advice" "a backup with such a database is refused"
+is "$(files)" "$before" "and replaces nothing"
+
+for version in 1 15 30; do
+    make_old "$database" $version
+    before=$(files)
+    like "$(refusal)" "$advice" "the daemon refuses the old version $version"
+    like "$(shouwang db verify 2>&1)" "$advice" "so does a reader"
+    is "$(files)" "$before" "and its files are untouched"
+done
+done_testing
