@@ -39,7 +39,8 @@ statuses="select id, state, status from message order by id"
 
 # ---- a county with a history, a live day and some replies ----------------------------------------
 
-off=$(($(date -d "2026-11-17 10:00 +0800" +%s) - $(date +%s)))
+# It is a Saturday, because a held storm begins to be released after one working day.
+off=$(($(date -d "2026-11-21 10:00 +0800" +%s) - $(date +%s)))
 later 0
 program shouwangd
 "$build/tests/data/county/county" --seed 11 --households 300 --days 300 --start "$today" "$work/county" >/dev/null
@@ -49,6 +50,7 @@ start_daemon
     shouwang event import --backfill --as-of "$(date -d "$today -301 days" +%F)" "$work/county"
     shouwang event publish --backfill "$work/county/history.jsonl"
     shouwang event end-backfill
+    shouwang backlog release --by 县里 --reason 上线
     shouwang event publish "$work/county/live.jsonl"
 } >"$work/publish.log" 2>&1
 db "select number, owner from cases where state = 'open' order by number desc limit 4" |
