@@ -190,8 +190,10 @@ void sw_load_sending(struct sw_ruleset *rs, const struct sw_yaml *root, struct s
     const struct sw_yaml *y = sw_yaml_get(root, "quiet");
 
     rs->sending.quiet = &none;
-    if (rs->sending.visits_per_township == 0)
+    if (rs->sending.visits_per_township == 0) {
         rs->sending.visits_per_township = VISITS_DEFAULT;
+        rs->sending.visit_scope = VISITS_HELD;
+    }
     if (y != NULL && y->kind == SW_YMAP)
         load_quiet(rs, y, diag);
     y = sw_yaml_get(root, "budget");
