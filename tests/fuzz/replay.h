@@ -7,12 +7,20 @@
 #include <stdio.h>
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
+/* Prepares a target before its first input. Defining it is optional. */
+__attribute__((weak)) int LLVMFuzzerInitialize(int *argc, char ***argv);
 
-#ifndef SW_LIBFUZZER
+#ifdef SW_LIBFUZZER
+#define IS_REPLAY 0
+#else
+#define IS_REPLAY 1
+
 int main(int argc, char **argv)
 {
     static uint8_t bytes[1 << 20];
 
+    if (LLVMFuzzerInitialize != NULL)
+        LLVMFuzzerInitialize(&argc, &argv);
     for (int i = 1; i < argc; i++) {
         FILE *f = fopen(argv[i], "rb");
 
