@@ -425,6 +425,15 @@ static void send_batch(struct generator *g)
          any_amount(g) / 40);
 }
 
+/* Makes two neighbours orange within a day, so that the second question has to wait. */
+static void strike_neighbours(struct generator *g)
+{
+    unsigned h = 1 + below(g, HOUSEHOLDS - VILLAGES);
+
+    emit(g, "event disaster.loss H%u kind=flood loss=16000\npass 3h\n", h);
+    emit(g, "event disaster.loss H%u kind=flood loss=16000\npass 1d\n", h + VILLAGES);
+}
+
 static void retract_event(struct generator *g)
 {
     unsigned id = g->events == 0 ? 0 : g->events - 1 - below(g, g->events < 12 ? g->events : 12);
@@ -690,8 +699,12 @@ static void apply_for_help(struct generator *g)
          villages[h % VILLAGES], one_in(g, 5) ? "田老四" : names[h - 1], phone);
     if (one_in(g, 2))
         emit(g, "event application.verify application/%u code=right\n", number);
-    if (!one_in(g, 3))
-        emit(g, "event application.accept application/%u by=Z1 reason=受理\n", number);
+    if (one_in(g, 3))
+        return;
+    emit(g, "event application.accept application/%u by=Z1 reason=受理\n", number);
+    if (one_in(g, 2))
+        emit(g, "event application.confirm application/%u owner=family by=C1 reason=入户\n",
+             number);
 }
 
 /* Takes the newest application a step further, or emits a new one. */
@@ -980,6 +993,17 @@ static void fail_disk(struct generator *g)
     }
 }
 
+/* Sometimes emits a new alert or a merge while the household's case is in this state. */
+static void disturb_procedure(struct generator *g, const char *state, struct sw_str household)
+{
+    if ((strcmp(state, "exit_decision") == 0 && !one_in(g, 3)) ||
+        (strstr(state, "notice") != NULL && one_in(g, 12)))
+        emit(g, "event house.lost %.*s cause=flood damage=collapsed\n", SW_STR_ARG(household));
+    else if (sw_str_has(SW_STR("checking notice audit"), state) && one_in(g, 12))
+        emit(g, "event registry.household %.*s into=H%u\n", SW_STR_ARG(household),
+             household_with_case(g));
+}
+
 /* Takes a case some steps towards entry into monitoring, or towards exit. Single random actions
  * would hardly ever reach the end of these procedures. */
 static void follow_procedure(struct generator *g)
@@ -1008,6 +1032,7 @@ static void follow_procedure(struct generator *g)
                 {"exit_decision", "agreed", 'X'}};
     const struct sw_engine *e = engine(g);
     const struct sw_case *c = case_to_work_on(g);
+    struct sw_str household;
     unsigned village = 0;
     size_t at = 0;
 
@@ -1019,11 +1044,16 @@ static void follow_procedure(struct generator *g)
                       : village;
     for (size_t i = 0; i < SW_COUNTOF(path); i++)
         at = sw_str_is(e->rules->workflow->state[c->state].name, path[i].state) ? i : at;
-    for (size_t end = at + 2 + below(g, 14); at < end && at < SW_COUNTOF(path); at++) {
+    household = sw_intern_text(&e->registry.household_id, c->subject);
+    if (sw_case_is_asking(e, c)) /* an emergency needs no votes */
+        emit(g, "event house.lost %.*s cause=wind damage=collapsed\n", SW_STR_ARG(household));
+    for (size_t end = one_in(g, 2) ? SW_COUNTOF(path) : at + 2 + below(g, 14);
+         at < end && at < SW_COUNTOF(path); at++) {
+        disturb_procedure(g, path[at].state, household);
         /* Let the register backdate the monitoring, because half a year is slow to simulate. */
         if (strcmp(path[at].state, "monitoring") == 0 && !one_in(g, 4))
             emit(g, "event registry.household %.*s monitored_since=2025-01-01 income_12m=200000\n",
-                 SW_STR_ARG(sw_intern_text(&e->registry.household_id, c->subject)));
+                 SW_STR_ARG(household));
         if (path[at].by == 0)
             emit(g, "%s\n", path[at].words);
         else
@@ -1124,7 +1154,8 @@ static const struct {
     {correct_household, 4},
     {decide_correction, 3},
     {correct_row, 3},
-    {follow_procedure, 3},
+    {follow_procedure, 4},
+    {strike_neighbours, 1},
 };
 
 void generate_step(struct generator *g, unsigned steps_left)
