@@ -372,11 +372,12 @@ soak: all county $(sql) $(addprefix $(B)/tests/,unit/rule_rollback unit/mutants 
 	@.ci/packages lint
 	tests/lint/tidy $(B) 225000
 
-# Runs seeds 1 to SEEDS of tests/simulation, split between two cores.
+# Runs SEEDS seeds of tests/simulation on all cores, and prints how often each invariant applied.
 SEEDS = 300
+FIRST_SEED = 1
 simulate: $(simulation)
-	@printf '%s\n' "1 $$(($(SEEDS) / 2))" "$$(($(SEEDS) / 2 + 1)) $(SEEDS)" | \
-	    xargs -P 2 -L 1 sh -c 'prove --timer --exec tests/tap $$0 :: "$$@"' $(simulation)
+	@JOBS=$$(nproc) prove --timer --failures --comments --exec '' $(simulation) :: \
+	    $(FIRST_SEED) $$(($(FIRST_SEED) + $(SEEDS) - 1))
 soak: SEEDS = 5000
 soak: simulate
 .PHONY: simulate

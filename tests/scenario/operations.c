@@ -248,6 +248,9 @@ void do_fault(struct play *p, struct sw_str *word, size_t n)
         bail(p, "the service crashed on the faulty disk");
     open_service(p);
     run_command(p, word + 3, n - 3);
-    if (WIFEXITED(status) && WEXITSTATUS(status) == EXIT_STORED && p->ack.kind == SW_ACK_STORED)
+    if (!WIFEXITED(status) || WEXITSTATUS(status) != EXIT_STORED)
+        return;
+    p->n_cuts_after_ack++;
+    if (p->ack.kind == SW_ACK_STORED)
         bail(p, "an acknowledged input was lost, or counted twice");
 }

@@ -694,6 +694,7 @@ void activate(struct play *p)
     p->is_surprised |= sw_engine_digest(e) != before;
     seen &= sw_service_activate(p->service, sw_ruleset_ref(p->ruleset), NULL, NULL);
     while (sw_service_pass_time(p->service)) {}
+    p->n_previews += seen;
     if (seen && sw_engine_digest(sw_service_engine(p->service)) != foretold) {
         note("%s:%u: the preview was another state", p->file, p->line);
         p->is_surprised = true;

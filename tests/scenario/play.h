@@ -62,11 +62,13 @@ struct play {
     uint32_t line;
     struct type_count *type_count; /* departments' events, by type */
     size_t n_type_counts, cap_type_counts;
-    struct sw_buf preview; /* preview of the newest rule change */
-    struct sw_buf ahead;   /* preview for the day its dated parameters change; may be empty */
-    long crash_every;      /* lines between restarts; 0: none */
-    bool is_another;       /* the state differed after a restart */
-    bool is_surprised;     /* a rule change differed from its preview */
+    struct sw_buf preview;     /* preview of the newest rule change */
+    struct sw_buf ahead;       /* preview for the day its dated parameters change; may be empty */
+    long crash_every;          /* lines between restarts; 0: none */
+    bool is_another;           /* the state differed after a restart */
+    bool is_surprised;         /* a rule change differed from its preview */
+    unsigned n_previews;       /* rule changes that were compared with their preview */
+    unsigned n_cuts_after_ack; /* power cuts that followed an acknowledgement */
 };
 
 /* Creates the temporary folder and loads `p->rules`. The service starts at the `clock` line. */

@@ -5,12 +5,14 @@
 static void check_followed(struct checker *c, const struct sw_engine *e,
                            const struct sw_application *a)
 {
+    c->applied[INV_APPLICATION_FOLLOWED] += a->state == APPLICATION_ACCEPTED;
     if (a->state == APPLICATION_ACCEPTED && a->result == RESULT_NONE &&
         (a->index == SW_NONE || sw_case_at(e, a->index)->closed != SW_DAY_NEVER))
-        violated(c, "an accepted application has an open case or a result", "%u has neither",
-                 a->number);
+        violated(c, INV_APPLICATION_FOLLOWED, "%u has neither", a->number);
+    c->applied[INV_APPLICANT_HEARS] +=
+        a->result != RESULT_NONE && a->phone[0] != '\0' && !a->is_result_due;
     if (a->result != RESULT_NONE && a->phone[0] != '\0' && !a->is_result_due && !a->was_answered)
-        violated(c, "an applicant hears of the result", "%u did not", a->number);
+        violated(c, INV_APPLICANT_HEARS, "%u did not", a->number);
 }
 
 /* Checks whether the phone has been sent this text before, so that the message is a retry. */
@@ -30,10 +32,11 @@ static void check_recipient(struct checker *c, const struct play *p, const struc
     const struct sw_application *a =
         words == NULL ? NULL : sw_application_find(e, atoi(words + strlen("您家的")));
 
-    if (a != NULL && !is_retry(p, s) &&
-        (a->phone_owner != PHONE_OF_FAMILY || !sw_str_is(sw_revealed(e, sw_str(a->phone)), s->to)))
-        violated(c, "a result goes only to the family's confirmed phone", "%s got %s", s->to,
-                 s->body);
+    if (a == NULL || is_retry(p, s))
+        return;
+    c->applied[INV_CONFIRMED_PHONE]++;
+    if (a->phone_owner != PHONE_OF_FAMILY || !sw_str_is(sw_revealed(e, sw_str(a->phone)), s->to))
+        violated(c, INV_CONFIRMED_PHONE, "%s got %s", s->to, s->body);
 }
 
 void check_applications(struct checker *c, const struct play *p, const char *line)
@@ -46,8 +49,10 @@ void check_applications(struct checker *c, const struct play *p, const char *lin
         check_followed(c, e, &all[i]);
     for (size_t i = c->n_sent; i < p->n_sent; i++)
         check_recipient(c, p, &p->sent[i]);
-    if (sw_str_starts(sw_str(line), SW_STR("event application.add")) &&
-        sw_case_count(e) != c->n_cases)
-        violated(c, "an application opens no case by itself", "it did");
+    if (sw_str_starts(sw_str(line), SW_STR("event application.add"))) {
+        c->applied[INV_APPLICATION_ALONE] += p->ack.kind == SW_ACK_STORED;
+        if (sw_case_count(e) != c->n_cases)
+            violated(c, INV_APPLICATION_ALONE, "it did");
+    }
     c->n_cases = sw_case_count(e);
 }

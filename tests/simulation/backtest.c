@@ -92,12 +92,14 @@ bool check_backtest(struct checker *c, struct play *p)
     if (sw_query_backtest(q, &request, results, &err) != SW_OK)
         bail(p, err.text);
     for (uint32_t i = 0; i < l->rises.n; i++) {
+        c->applied[INV_RISES]++;
         if (!has_rise(&results[0], l->rules, &l->rises.at[i]))
-            violated(c, "a backtest reproduces the rises of levels", "not that of %s to level %d",
-                     l->rises.at[i].household, l->rises.at[i].level);
+            violated(c, INV_RISES, "not that of %s to level %d", l->rises.at[i].household,
+                     l->rises.at[i].level);
     }
+    c->applied[INV_CURVE] += results[0].tally[0][SW_TALLY_ALERTS] > 0;
     if (results[0].tally[0][SW_TALLY_ALERTS] != results[1].tally[curve.current][SW_TALLY_ALERTS])
-        violated(c, "a curve agrees with the backtest at today's value", "the alerts differ");
+        violated(c, INV_CURVE, "the alerts differ");
     l->rises.n = 0;
     l->is_over = true;
     sw_backtest_result_free(&results[0]);

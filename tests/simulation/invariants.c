@@ -27,13 +27,57 @@ struct view {
     const char *line;
 };
 
-void violated(struct checker *c, const char *invariant, const char *format, ...)
+const char *const invariant_names[INVARIANTS] = {
+    [INV_CASE_OR_FINDING] = "a household at orange or red has a case or a finding",
+    [INV_HEAVY_EVENT] = "a heavy event leaves an open case",
+    [INV_POINTS] = "an open case shows today's points",
+    [INV_OWNER] = "an open case has an owner",
+    [INV_DATE] = "an open case has a date",
+    [INV_QUESTION_BOUND] = "no question waits without bound",
+    [INV_END_NOTICE] = "everybody alerted hears of the end",
+    [INV_OTHER_FAMILY] = "a reply about another family changes no case",
+    [INV_REPLY_REFERS] = "a reply changes only a case it refers to",
+    [INV_ROWS_COUNTED] = "every row is accounted for",
+    [INV_ROW_LISTED] = "a refused row is listed until it is settled",
+    [INV_BUDGET] = "no township is ordered more visits than its budget",
+    [INV_EMERGENCY] = "an emergency never waits for the budget",
+    [INV_WAITING_VISIT] = "no deadline runs while a visit waits",
+    [INV_SAME_TABLE] = "the same table twice changes nothing",
+    [INV_RETRACTION] = "a retraction restores the register",
+    [INV_RESTART] = "a restart succeeds",
+    [INV_SAME_STATE] = "a restart gives the same state",
+    [INV_POWER_CUT] = "an acknowledged input survives a power cut",
+    [INV_PSEUDONYMS] = "the register has only pseudonyms, and each has its value",
+    [INV_GATEWAY] = "no pseudonym reaches a gateway",
+    [INV_DISCRETION] = "a question names no illness or disability",
+    [INV_SEARCH] = "the search finds every name",
+    [INV_INCOMES] = "the income list is sorted and agrees with each household",
+    [INV_TWO_PEOPLE] = "a proposed change of staff waits for two people",
+    [INV_PREVIEW] = "a change of rules comes out as its preview",
+    [INV_ERASURE] = "an erasure leaves a county that loads",
+    [INV_GO_LIVE] = "nothing is sent before go-live",
+    [INV_RECORD] = "the record verifies",
+    [INV_EXIT_ALERT] = "no household exits with an unanswered alert",
+    [INV_ALERT_DEADLINE] = "a new alert has a deadline",
+    [INV_NOTICE_END] = "no alert prolongs a public notice",
+    [INV_ENTRY_MERGE] = "entry goes on after a merge",
+    [INV_STEP_ORDER] = "no step of entry or exit is skipped",
+    [INV_NOTICE_DAYS] = "a public notice lasts five full days",
+    [INV_APPLICATION_FOLLOWED] = "an accepted application has an open case or a result",
+    [INV_APPLICANT_HEARS] = "an applicant hears of the result",
+    [INV_CONFIRMED_PHONE] = "a result goes only to the family's confirmed phone",
+    [INV_APPLICATION_ALONE] = "an application opens no case by itself",
+    [INV_RISES] = "a backtest reproduces the rises of levels",
+    [INV_CURVE] = "a curve agrees with the backtest at today's value",
+};
+
+void violated(struct checker *c, enum invariant invariant, const char *format, ...)
 {
     va_list ap;
 
     if (c->invariant != NULL)
         return;
-    c->invariant = invariant;
+    c->invariant = invariant_names[invariant];
     va_start(ap, format);
     vsnprintf(c->detail, sizeof(c->detail), format, ap);
     va_end(ap);
@@ -129,11 +173,11 @@ static void check_households(const struct view *v)
 
         if (s->level < ORANGE || sw_open_case(e, h) != SW_NONE)
             continue;
+        v->checker->applied[INV_CASE_OR_FINDING]++;
         while (index != SW_NONE && !has_human_finding(sw_case_at(e, index)))
             index = sw_case_at(e, index)->earlier;
         if (index == SW_NONE || sw_case_at(e, index)->closed < latest_cause(e, h))
-            violated(v->checker, "a household at orange or red has a case or a finding",
-                     "%.*s is %.*s without an open case, and %s",
+            violated(v->checker, INV_CASE_OR_FINDING, "%.*s is %.*s without an open case, and %s",
                      SW_STR_ARG(sw_intern_text(&e->registry.household_id, h)),
                      SW_STR_ARG(e->rules->level[s->level].name),
                      index == SW_NONE ? "nobody has looked" : "the finding is older than a cause");
@@ -164,8 +208,9 @@ static void check_heavy_event(const struct view *v)
                         (bill != NULL && atoi(strchr(bill, '=') + 1) >= 45000 &&
                          sw_str_is(rule, "health_cost") && hit->score >= 100);
 
+        v->checker->applied[INV_HEAVY_EVENT] += is_heavy && sw_hit_counts(hit);
         if (is_heavy && sw_hit_counts(hit) && sw_open_case(e, h) == SW_NONE)
-            violated(v->checker, "a heavy event leaves an open case", "%s has none", id);
+            violated(v->checker, INV_HEAVY_EVENT, "%s has none", id);
     }
 }
 
@@ -176,9 +221,10 @@ static void check_shown_points(void *ctx, const struct sw_case_row *row)
     const struct view *v = ctx;
     const struct sw_case *c = sw_case_at(v->engine, sw_case_find(v->engine, row->number));
 
+    v->checker->applied[INV_POINTS]++;
     if (row->score != sw_score(v->engine, c->subject))
-        violated(v->checker, "an open case shows today's points", "case %u shows %g for %g",
-                 c->number, row->score, sw_score(v->engine, c->subject));
+        violated(v->checker, INV_POINTS, "case %u shows %g for %g", c->number, row->score,
+                 sw_score(v->engine, c->subject));
 }
 
 static void check_stored_cases(struct view v)
@@ -201,10 +247,12 @@ static void check_open_cases(const struct view *v)
         const struct sw_case *c = sw_case_at(e, sw_open_index(e, i));
         sw_time next = sw_engine_case_next_notice(e, c->number);
 
+        v->checker->applied[INV_OWNER]++;
         if (c->owner == SW_NONE)
-            violated(v->checker, "an open case has an owner", "case %u has none", c->number);
+            violated(v->checker, INV_OWNER, "case %u has none", c->number);
+        v->checker->applied[INV_DATE]++;
         if (next > v->play->now + LONGEST_WAIT_DAYS * DAY || next < e->now)
-            violated(v->checker, "an open case has a date", "case %u (%.*s): %s", c->number,
+            violated(v->checker, INV_DATE, "case %u (%.*s): %s", c->number,
                      SW_STR_ARG(e->rules->workflow->state[c->state].name),
                      next == SW_TIME_NEVER ? "nobody will hear of it"
                      : next < e->now       ? "its date has passed"
@@ -249,14 +297,15 @@ static void check_question(const struct view *v, struct case_memory *m, const st
     /* Today's one question may have gone to the informant's previous number. */
     bool has_new_phone = phone.n > 0 && starts(v->line, "event registry.cadre") &&
                          memmem(v->line, strlen(v->line), phone.p, phone.n) != NULL;
+    bool is_due = m->question != 0 && m->question_day < e->today && is_daytime && !e->ctx.outage;
 
+    v->checker->applied[INV_QUESTION_BOUND] += is_due;
     if (n == NULL || n->id != m->question || starts(v->line, "restore") || has_new_phone) {
         m->question = n == NULL ? 0 : n->id;
         m->question_day = e->today;
-    } else if (m->question_day < e->today && is_daytime && !e->ctx.outage &&
-               !was_asked_since(v->play, phone, midnight)) {
-        violated(v->checker, "no question waits without bound",
-                 "%.*s has still not been asked about case %u", SW_STR_ARG(phone), c->number);
+    } else if (is_due && !was_asked_since(v->play, phone, midnight)) {
+        violated(v->checker, INV_QUESTION_BOUND, "%.*s has still not been asked about case %u",
+                 SW_STR_ARG(phone), c->number);
     }
 }
 
@@ -341,14 +390,16 @@ static void check_ending(const struct view *v, uint32_t index, const struct case
         uint32_t cadre;
 
         if (s->to[0] == '\0' || s->is_forgotten || !is_alert(s) || !is_about(s, m->number) ||
-            strcmp(s->to, m->closed_by) == 0 || was_called_off(p, i, m->number) ||
-            got_message_since(p, m->closed_at, s->to, m->number))
+            strcmp(s->to, m->closed_by) == 0)
+            continue;
+        v->checker->applied[INV_END_NOTICE]++;
+        if (was_called_off(p, i, m->number) || got_message_since(p, m->closed_at, s->to, m->number))
             continue;
         cadre = officer_of(v->engine, s->to);
         if (cadre == SW_NONE) /* no notice is owed, even if the number comes back later */
             s->is_forgotten = true;
         else if (!has_waiting_notice(v->engine, index, cadre))
-            violated(v->checker, "everybody alerted hears of the end",
+            violated(v->checker, INV_END_NOTICE,
                      "%s was alerted about case %u, but not notified that it ended (%.*s)", s->to,
                      m->number, SW_STR_ARG(v->engine->rules->workflow->outcome[m->outcome].name));
     }
@@ -383,20 +434,25 @@ static void check_reply(const struct view *v, const struct case_memory *m, const
 {
     const char *text = strchr(v->line, '"');
     struct sw_str head = sw_is_area(c->subject) ? SW_STR("") : sw_head_name(v->engine, c->subject);
+    bool is_other = strstr(v->line, OTHER_FAMILY) != NULL && !sw_is_area(c->subject);
     char phone[16];
 
-    if (!starts(v->line, "reply ") || text == NULL || !has_changed(m, c))
+    if (!starts(v->line, "reply ") || text == NULL)
         return;
     if (head.n > 0 && memmem(text, strlen(text), head.p, head.n) != NULL)
         return; /* the other family is this one: an earlier report gave it a case */
     find_actor(v, phone);
-    if (strstr(v->line, OTHER_FAMILY) != NULL && !sw_is_area(c->subject))
-        violated(v->checker, "a reply about another family changes no case", "case %u changed",
-                 c->number);
+    v->checker->applied[INV_OTHER_FAMILY] +=
+        is_other && got_message_since(v->play, 0, phone, c->number);
+    if (!has_changed(m, c))
+        return;
+    v->checker->applied[INV_REPLY_REFERS] += !is_other && strstr(text, "是") == NULL;
+    if (is_other)
+        violated(v->checker, INV_OTHER_FAMILY, "case %u changed", c->number);
     else if (!has_number(text, c->number) && !got_message_since(v->play, 0, phone, c->number) &&
              strstr(text, "是") == NULL) /* the confirmation of a lead */
-        violated(v->checker, "a reply changes only a case it refers to",
-                 "case %u changed, of which %s never heard", c->number, phone);
+        violated(v->checker, INV_REPLY_REFERS, "case %u changed, of which %s never heard",
+                 c->number, phone);
 }
 
 /* ---- 5. Every row of a file is stored, a repeat, or listed with a reason ------------------ */
@@ -413,14 +469,14 @@ static void check_rows(const struct view *v)
         rows += *at == ' ';
     for (size_t i = 0; i < p->bad_rows.n; i++)
         counted += p->bad_rows.p[i] == '\n';
+    v->checker->applied[INV_ROWS_COUNTED]++;
     if (counted != rows - 2) /* the file's name and the headings */
-        violated(v->checker, "every row is accounted for", "%zu of %zu are", counted, rows - 2);
+        violated(v->checker, INV_ROWS_COUNTED, "%zu of %zu are", counted, rows - 2);
 }
 
 /* Checks that a refused row is listed until it is corrected or its file is retracted. */
 static void check_refused_rows(const struct view *v)
 {
-    static const char name[] = "a refused row is listed until it is settled";
     struct play *p = v->play;
     char file[32];
     size_t listed;
@@ -432,12 +488,13 @@ static void check_refused_rows(const struct view *v)
     sscanf(v->line, "%*s %31s %d", file, &line);
     listed = count_refused_rows(p, sw_str(file), line);
     if (starts(v->line, "table ")) {
+        v->checker->applied[INV_ROW_LISTED] += p->rows[SW_ACK_REFUSED] > 0;
         if (listed + p->erased_rows != p->rows[SW_ACK_REFUSED])
-            violated(v->checker, name, "%zu of %zu are", listed, p->rows[SW_ACK_REFUSED]);
+            violated(v->checker, INV_ROW_LISTED, "%zu of %zu are", listed, p->rows[SW_ACK_REFUSED]);
     } else if (p->ack.kind == SW_ACK_STORED && listed > 0) {
-        violated(v->checker, name, "%zu are still listed", listed);
+        violated(v->checker, INV_ROW_LISTED, "%zu are still listed", listed);
     } else if (line != 0 && p->ack.kind == SW_ACK_REFUSED && listed == 0) {
-        violated(v->checker, name, "a failed correction has closed it");
+        violated(v->checker, INV_ROW_LISTED, "a failed correction has closed it");
     }
 }
 
@@ -456,19 +513,35 @@ static const struct sent *new_order(const struct view *v, uint32_t number)
     return NULL;
 }
 
+/* Returns the day, or the Monday of the week, to whose budget an order at this time is charged. */
+static sw_day period_of(const struct view *v, sw_time at)
+{
+    sw_day day = sw_zone_day(v->play->zone, at);
+
+    return v->checker->sending.visit_period == VISITS_PER_WEEK ? sw_monday(day) : day;
+}
+
+/* Returns the number of visits that the township was ordered in the period around this time. */
+static int32_t orders_of(const struct view *v, uint32_t township, sw_time at)
+{
+    const struct checker *k = v->checker;
+    sw_day period = period_of(v, at);
+    int32_t n = 0;
+
+    for (size_t i = 0; i < k->orders.n; i++)
+        n += k->orders.at[i].township == township && k->orders.at[i].period == period;
+    return n;
+}
+
 static void count_order(const struct view *v, uint32_t township, sw_time at)
 {
     struct checker *k = v->checker;
-    sw_day day = sw_zone_day(v->play->zone, at);
-    struct order new = {township,
-                        k->sending.visit_period == VISITS_PER_WEEK ? sw_monday(day) : day};
-    int32_t n = 0;
+    int32_t n = orders_of(v, township, at) + 1;
 
-    *SW_ADD(k->orders) = new;
-    for (size_t i = 0; i < k->orders.n; i++)
-        n += k->orders.at[i].township == new.township && k->orders.at[i].period == new.period;
+    *SW_ADD(k->orders) = (struct order){township, period_of(v, at)};
+    k->applied[INV_BUDGET] += n >= k->sending.visits_per_township;
     if (n > k->sending.visits_per_township)
-        violated(k, "no township is ordered more visits than its budget", "%.*s was ordered %d",
+        violated(k, INV_BUDGET, "%.*s was ordered %d",
                  SW_STR_ARG(sw_area_name(&v->engine->registry, township)), n);
 }
 
@@ -499,14 +572,19 @@ static void check_budget(const struct view *v, struct case_memory *m, uint32_t i
         count_order(v, sw_township_of(e, c->subject), s->at);
     m->is_ordered |= s != NULL || (c->closed == SW_DAY_NEVER && !sw_case_waits(e, c)) ||
                      (starts(v->line, "event backlog.release") && m->was_in_backlog);
+    v->checker->applied[INV_EMERGENCY] += is_emergency && !m->was_emergency &&
+                                          !sw_is_area(c->subject) &&
+                                          orders_of(v, sw_township_of(e, c->subject), e->now) >=
+                                              v->checker->sending.visits_per_township;
     m->was_emergency = is_emergency;
     m->was_in_backlog = sw_is_in_backlog(e, index);
     if (c->closed != SW_DAY_NEVER || !m->was_in_backlog)
         return;
     if (is_emergency && c->visit_wanted != 0)
-        violated(v->checker, "an emergency never waits for the budget", "case %u does", c->number);
+        violated(v->checker, INV_EMERGENCY, "case %u does", c->number);
+    v->checker->applied[INV_WAITING_VISIT] += c->visit_wanted != 0;
     if (c->visit_wanted != 0 && sw_clock_due(c) != 0)
-        violated(v->checker, "no deadline runs while a visit waits", "case %u has one", c->number);
+        violated(v->checker, INV_WAITING_VISIT, "case %u has one", c->number);
 }
 
 /* Starts counting afresh if the budget has changed, or a restore has undone earlier orders. */
@@ -542,13 +620,17 @@ static void check_register(const struct view *v)
     char file[sizeof(c->imported)];
 
     sw_engine_households(v->engine, hash_household, &roll);
-    if (starts(v->line, "register ") && line == c->line &&
-        (v->play->rows[SW_ACK_STORED] > 0 || roll != c->roll))
-        violated(c, "the same table twice changes nothing", "%zu rows were stored",
-                 v->play->rows[SW_ACK_STORED]);
+    if (starts(v->line, "register ") && line == c->line) {
+        c->applied[INV_SAME_TABLE]++;
+        if (v->play->rows[SW_ACK_STORED] > 0 || roll != c->roll)
+            violated(c, INV_SAME_TABLE, "%zu rows were stored", v->play->rows[SW_ACK_STORED]);
+    }
     if (sscanf(v->line, "retract %31s", file) == 1 && strcmp(file, c->imported) == 0 &&
-        v->play->ack.kind == SW_ACK_STORED && roll != c->roll_before)
-        violated(c, "a retraction restores the register", "the roll differs");
+        v->play->ack.kind == SW_ACK_STORED) {
+        c->applied[INV_RETRACTION]++;
+        if (roll != c->roll_before)
+            violated(c, INV_RETRACTION, "the roll differs");
+    }
     /* The county's first lines are not checked, so the roll before the first step is unknown. */
     if (c->line == 0 || line == c->line || v->play->rows[SW_ACK_STORED] == 0 ||
         sscanf(v->line, "register %31s", c->imported) != 1)
@@ -659,16 +741,18 @@ static void check_restart(const struct view *v)
     sw_buf_free(&bytes);
     if (p->is_on_postgres)
         play_backup(p, copy[0]);
+    v->checker->applied[INV_RESTART]++;
     if (sw_service_open(&service, &conf, &err) == SW_OK) {
         while (sw_service_pass_time(service)) {}
+        v->checker->applied[INV_SAME_STATE]++;
         if (sw_engine_digest(sw_service_engine(service)) != sw_engine_digest(v->engine)) {
             note_rows_only_in("before", v->engine, sw_service_engine(service));
             note_rows_only_in("after", sw_service_engine(service), v->engine);
-            violated(v->checker, "a restart gives the same state", "it differs");
+            violated(v->checker, INV_SAME_STATE, "it differs");
         }
         sw_service_close(service);
     } else {
-        violated(v->checker, "a restart succeeds", "%s", err.text);
+        violated(v->checker, INV_RESTART, "%s", err.text);
     }
     remove_folder(folder);
     if (!p->is_on_postgres)
@@ -727,10 +811,10 @@ static void check_value(const struct view *v, struct sw_str token)
 {
     struct sw_pseudonym p;
 
+    v->checker->applied[INV_PSEUDONYMS] += token.n > 0;
     if (token.n > 0 &&
         (!sw_pseudonym_next(&token, &p) || sw_directory_find(v->engine->directory, &p).n == 0))
-        violated(v->checker, "the register has only pseudonyms, and each has its value", "%.*s",
-                 SW_STR_ARG(token));
+        violated(v->checker, INV_PSEUDONYMS, "%.*s", SW_STR_ARG(token));
 }
 
 static void check_identities(const struct view *v)
@@ -752,12 +836,14 @@ static void check_identities(const struct view *v)
         const struct sent *m = &v->play->sent[i];
         struct sw_pseudonym p;
 
+        v->checker->applied[INV_GATEWAY]++;
         if (sw_is_pseudonym(sw_str(m->to)) ||
             sw_pseudonym_next(&(struct sw_str){m->body, strlen(m->body)}, &p))
-            violated(v->checker, "no pseudonym reaches a gateway", "%s %s", m->to, m->body);
+            violated(v->checker, INV_GATEWAY, "%s %s", m->to, m->body);
+        v->checker->applied[INV_DISCRETION] += strcmp(m->kind, "question") == 0;
         if (strcmp(m->kind, "question") == 0 &&
             (strstr(m->body, "病") != NULL || strstr(m->body, "残") != NULL))
-            violated(v->checker, "a question names no illness or disability", "%s", m->body);
+            violated(v->checker, INV_DISCRETION, "%s", m->body);
     }
 }
 
@@ -776,8 +862,9 @@ static void check_found(const struct view *v, uint32_t household, struct sw_str 
     n = sw_search_households(v->engine, &all, part, found, SW_COUNTOF(found));
     while (n > 0 && found[n - 1].household != household)
         n--;
+    v->checker->applied[INV_SEARCH]++;
     if (n == 0)
-        violated(v->checker, "the search finds every name", "not %.*s", SW_STR_ARG(name));
+        violated(v->checker, INV_SEARCH, "not %.*s", SW_STR_ARG(name));
 }
 
 /* Lets the search index catch up, as the daemon does, and searches after changes of the register.
@@ -827,12 +914,12 @@ static void check_income_row(void *ctx, const struct sw_income_row *r)
     uint32_t h = sw_registry_household(&c->view->registry, r->household);
     bool is_first = c->rank == c->of;
 
+    c->v->checker->applied[INV_INCOMES]++;
     if (r->rank != (is_first ? 1 : c->rank + 1) ||
         (!is_first && (r->group == c->group ? r->income.left < c->left : r->group < c->group)) ||
         (r->income.is_known ? r->income.left : INT64_MIN) != left_on_page(c->view, h) ||
         (r->is_due && (!r->income.is_near || r->open_case != 0)))
-        violated(c->v->checker, "the income list is sorted and agrees with each household",
-                 "%.*s has rank %u", SW_STR_ARG(r->household), r->rank);
+        violated(c->v->checker, INV_INCOMES, "%.*s has rank %u", SW_STR_ARG(r->household), r->rank);
     *c =
         (struct income_check){c->v, c->view, c->rows + 1, r->rank, r->of, r->group, r->income.left};
 }
@@ -854,8 +941,7 @@ static void check_incomes(const struct view *v)
     for (uint32_t h = 0; h < r->household_id.count; h++)
         current += sw_household_is_current(&r->household[h]) && r->household[h].area != SW_NONE;
     if (current != c.rows)
-        violated(v->checker, "the income list is sorted and agrees with each household",
-                 "it has %u of %u households", c.rows, current);
+        violated(v->checker, INV_INCOMES, "it has %u of %u households", c.rows, current);
     sw_view_close(c.view);
 }
 
@@ -876,14 +962,16 @@ static void check_staff(const struct view *v)
     /* Before the first step, no earlier hash is known. */
     if (v->checker->staff != 0 && hash != v->checker->staff &&
         sw_str_starts(sw_str(v->line), SW_STR("propose ")))
-        violated(v->checker, "a proposed change of staff waits for two people", "it was applied");
+        violated(v->checker, INV_TWO_PEOPLE, "it was applied");
     v->checker->staff = hash;
     for (uint32_t i = 0; (p = sw_proposal_at(v->engine, i)) != NULL; i++) {
         const struct sw_party *first = p->n_approvers == 2 ? &p->approver[1] : &p->proposer;
 
-        if (p->state == SW_PROPOSAL_APPLIED && p->count[SW_CHANGE_OTHER] < p->rows.n &&
-            (first->cadre == SW_NONE || first->phone == p->approver[0].phone))
-            violated(v->checker, "a proposed change of staff waits for two people", "one agreed");
+        if (p->state == SW_PROPOSAL_APPLIED && p->count[SW_CHANGE_OTHER] < p->rows.n) {
+            v->checker->applied[INV_TWO_PEOPLE]++;
+            if (first->cadre == SW_NONE || first->phone == p->approver[0].phone)
+                violated(v->checker, INV_TWO_PEOPLE, "one agreed");
+        }
     }
 }
 
@@ -891,12 +979,16 @@ bool check_step(struct checker *c, struct play *p, const char *line)
 {
     struct view v = {c, p, sw_service_engine(p->service), line};
 
+    /* The player makes these two comparisons. */
+    c->applied[INV_POWER_CUT] = p->n_cuts_after_ack;
+    c->applied[INV_PREVIEW] = p->n_previews;
     if (p->is_another)
-        violated(c, "a restart gives the same state", "it differs");
+        violated(c, INV_SAME_STATE, "it differs");
     if (p->is_surprised)
-        violated(c, "a change of rules comes out as its preview", "it differs");
+        violated(c, INV_PREVIEW, "it differs");
+    c->applied[INV_ERASURE] += strstr(line, "person.erase") != NULL && p->ack.kind == SW_ACK_STORED;
     if (p->ack.kind == SW_ACK_REFUSED && strcmp(p->ack.reason, "unloadable") == 0)
-        violated(c, "an erasure leaves a county that loads", "%s", p->ack_text);
+        violated(c, INV_ERASURE, "%s", p->ack_text);
     follow_budget(&v);
     note_rises(c, p);
     check_cases(&v);
@@ -909,8 +1001,9 @@ bool check_step(struct checker *c, struct play *p, const char *line)
     check_incomes(&v);
     check_applications(c, p, line);
     check_staff(&v);
+    c->applied[INV_GO_LIVE] += v.engine->ctx.setup && sw_open_count(v.engine) > 0;
     if (v.engine->ctx.setup && p->n_sent > c->n_sent)
-        violated(c, "nothing is sent before go-live", "a message was");
+        violated(c, INV_GO_LIVE, "a message was");
     /* Time is frozen while the clock is in doubt, and no deadline runs before go-live. */
     if (!v.engine->ctx.outage && !v.engine->ctx.setup) {
         check_households(&v);
@@ -927,7 +1020,8 @@ bool check_step(struct checker *c, struct play *p, const char *line)
 
 bool check_end(struct checker *c, struct play *p)
 {
+    c->applied[INV_RECORD]++;
     if (!has_proof(p))
-        violated(c, "the record verifies", "see the lines above");
+        violated(c, INV_RECORD, "see the lines above");
     return c->invariant == NULL && check_backtest(c, p);
 }

@@ -1,17 +1,20 @@
 /* main.c - runs seeds, each in a process of its own, and shortens the sequence of one that fails.
  *
- *     simulate [FIRST LAST]    the seeds from FIRST to LAST; by default 1 to 10
+ *     simulate [FIRST LAST]    the seeds from FIRST to LAST; by default 1 to 10; $JOBS at a time
  *     simulate --print SEED    the lines of one seed
  *     simulate FILE            replays a sequence, such as a shortened one, with all checks */
 #include "simulation.h"
 #include <shouwang/base/file.h>
 #include <shouwang/base/i18n.h>
 #include <shouwang/base/utf8.h>
+#include <stdatomic.h>
 #include <sys/mman.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 enum { STEPS = 70, SCRIPT_MAX = 1 << 17, HANG_SECONDS = 300, TRIALS_MAX = 400 };
+/* In a run of this many seeds, every invariant must have applied. */
+enum { ENOUGH_SEEDS = 300 };
 
 /* Separates the register, which is built without checks and never shortened, from the steps. */
 #define FIRST_STEP "# steps"
@@ -21,8 +24,17 @@ struct result {
     char folder[64];
     char invariant[100]; /* name of the failed invariant, or empty */
     char detail[400];
-    uint64_t digest;         /* of the final state */
+    uint64_t digest; /* of the final state */
+    uint64_t applied[INVARIANTS];
     char script[SCRIPT_MAX]; /* the lines played so far */
+};
+
+/* A range of seeds and the sums of their results, in memory that the workers share. */
+struct range {
+    uint64_t first, last;
+    _Atomic uint64_t next, applied[INVARIANTS];
+    atomic_int checks, failures;
+    atomic_bool skips_shortening;
 };
 
 struct run {
@@ -109,6 +121,7 @@ static void play(uint64_t seed, const char *script, struct result *result)
         snprintf(result->invariant, sizeof(result->invariant), "%s", r.checker.invariant);
         memcpy(result->detail, r.checker.detail, sizeof(result->detail));
     }
+    memcpy(result->applied, r.checker.applied, sizeof(result->applied));
     for (size_t i = 0; i < r.play.n_sent && getenv("MESSAGES") != NULL; i++)
         note("%s to %s: %s", r.play.sent[i].kind, r.play.sent[i].to, r.play.sent[i].body);
     play_end(&r.play);
@@ -232,32 +245,92 @@ static void report(uint64_t seed, struct result *shared, const char *program)
     free(failed);
 }
 
-static void run_seeds(uint64_t first, uint64_t last, struct result *shared, const char *program)
+/* Returns zeroed memory that child processes share. */
+static void *shared_memory(size_t size)
 {
-    struct sw_buf output = {0};
-    bool is_reported = getenv("SHORTEN") != NULL && strcmp(getenv("SHORTEN"), "0") == 0;
+    void *p = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 
-    for (uint64_t seed = first; seed <= last; seed++) {
+    SW_ASSERT(p != MAP_FAILED);
+    return p;
+}
+
+/* Prints and counts a worker's result. It has no number, since the workers print in any order. */
+static void print_result(struct range *range, bool passed, const char *name)
+{
+    printf("%sok - %s\n", passed ? "" : "not ", name);
+    if (!passed)
+        note("%s", name);
+    fflush(stdout);
+    range->checks++;
+    range->failures += !passed;
+}
+
+/* Runs seeds of the range until none is left. */
+static void work(struct range *range, const char *program)
+{
+    struct result *shared = shared_memory(sizeof(*shared));
+    struct sw_buf output = {0};
+
+    for (uint64_t seed = range->next++; seed <= range->last; seed = range->next++) {
         bool holds = run(seed, NULL, shared, &output);
         uint64_t digest = shared->digest;
         char name[600];
 
+        for (size_t i = 0; i < INVARIANTS; i++)
+            range->applied[i] += shared->applied[i];
         snprintf(name, sizeof(name), "seed %" PRIu64 " %s %s", seed, shared->invariant,
                  shared->detail);
-        if (!holds)
-            note("%s", name);
-        if (!ok_named(holds, name) && !is_reported) {
+        print_result(range, holds, name);
+        /* Shortening is slow, and later failures are often the same. */
+        if (!holds && !atomic_exchange(&range->skips_shortening, true)) {
             report(seed, shared, program);
-            is_reported = true; /* shortening is slow, and later failures are often the same */
-        } else if (holds && seed == first) {
+        } else if (holds && seed == range->first) {
             char *script = sw_strdup(shared->script);
 
-            ok_named(run(0, script, shared, &output) && shared->digest == digest,
-                     "replaying its lines gives the same state");
+            print_result(range, run(0, script, shared, &output) && shared->digest == digest,
+                         "replaying its lines gives the same state");
             free(script);
         }
     }
     sw_buf_free(&output);
+}
+
+/* Prints how often each invariant applied. Fails those that never did, if the range is long. */
+static void check_counts(const struct range *range)
+{
+    note("%9s  invariant", "applied");
+    for (size_t i = 0; i < INVARIANTS; i++)
+        note("%9" PRIu64 "  %s", (uint64_t)range->applied[i], invariant_names[i]);
+    for (size_t i = 0; i < INVARIANTS && range->last + 1 >= range->first + ENOUGH_SEEDS; i++) {
+        char name[200];
+
+        snprintf(name, sizeof(name), "applied at least once: %s", invariant_names[i]);
+        ok_named(range->applied[i] > 0, name);
+    }
+}
+
+static void run_seeds(uint64_t first, uint64_t last, const char *program)
+{
+    struct range *range = shared_memory(sizeof(*range));
+    int jobs = getenv("JOBS") == NULL ? 1 : atoi(getenv("JOBS"));
+    bool is_complete = true;
+    int status;
+
+    range->next = range->first = first;
+    range->last = last;
+    range->skips_shortening = getenv("SHORTEN") != NULL && strcmp(getenv("SHORTEN"), "0") == 0;
+    for (int i = 0; i < jobs; i++) {
+        if (fork() == 0) {
+            work(range, program);
+            exit(0);
+        }
+    }
+    while (wait(&status) > 0)
+        is_complete &= status == 0;
+    tap_count = range->checks;
+    tap_failures = range->failures;
+    ok_named(is_complete && range->next > last, "every seed was run");
+    check_counts(range);
 }
 
 static void replay(const char *path, struct result *shared)
@@ -279,10 +352,8 @@ static void replay(const char *path, struct result *shared)
 
 int main(int argc, char **argv)
 {
-    struct result *shared =
-        mmap(NULL, sizeof(*shared), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    struct result *shared = shared_memory(sizeof(*shared));
 
-    SW_ASSERT(shared != MAP_FAILED);
     sw_i18n_init();
     if (argc == 3 && strcmp(argv[1], "--print") == 0) {
         struct sw_buf output = {0};
@@ -295,8 +366,8 @@ int main(int argc, char **argv)
     if (argc == 2)
         replay(argv[1], shared);
     else if (argc == 3)
-        run_seeds(strtoull(argv[1], NULL, 10), strtoull(argv[2], NULL, 10), shared, argv[0]);
+        run_seeds(strtoull(argv[1], NULL, 10), strtoull(argv[2], NULL, 10), argv[0]);
     else
-        run_seeds(1, 10, shared, argv[0]);
+        run_seeds(1, 10, argv[0]);
     return done_testing();
 }

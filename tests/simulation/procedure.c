@@ -20,12 +20,13 @@ static const struct {
     {"cleared", {"exit_decision", "clearance", "recheck"}},
 };
 
-static bool may_follow(struct sw_str state, const char *before)
+static bool may_follow(struct checker *c, struct sw_str state, const char *before)
 {
     size_t i = 0;
 
     while (i < SW_COUNTOF(order) && !sw_str_is(state, order[i].state))
         i++;
+    c->applied[INV_STEP_ORDER] += i < SW_COUNTOF(order);
     for (size_t k = 0; i < SW_COUNTOF(order) && k < SW_COUNTOF(order[i].before); k++) {
         if (order[i].before[k] != NULL && strcmp(order[i].before[k], before) == 0)
             return true;
@@ -34,33 +35,46 @@ static bool may_follow(struct sw_str state, const char *before)
 }
 
 static void check_new_alert(struct checker *c, const struct sw_engine *e, const struct sw_case *now,
-                            struct progress *was)
+                            struct progress *was, const char *line)
 {
+    char approval[32];
+
+    snprintf(approval, sizeof(approval), "act %u agreed", now->number);
+    c->applied[INV_EXIT_ALERT] += was->has_new_alert && strcmp(was->state, "exit_decision") == 0 &&
+                                  sw_str_starts(sw_str(line), sw_str(approval));
     if (was->has_new_alert && e->rules->workflow->state[now->state].cleared)
-        violated(c, "no household exits with an unanswered alert", "case %u did", now->number);
+        violated(c, INV_EXIT_ALERT, "case %u did", now->number);
+    c->applied[INV_ALERT_DEADLINE] += now->has_new_alert;
     if (now->has_new_alert && !now->clock.runs)
-        violated(c, "a new alert has a deadline", "not in case %u", now->number);
+        violated(c, INV_ALERT_DEADLINE, "not in case %u", now->number);
     /* No timer runs before go-live. A notice that is over by then ends at once. */
-    if (!e->ctx.backfill && e->rules->workflow->state[now->state].lasts > 0 && now->wake > e->now &&
-        now->wake > sw_day_end(e->rules->schema->zone, now->notice_ends))
-        violated(c, "no alert prolongs a public notice", "one did in case %u", now->number);
+    if (!e->ctx.backfill && e->rules->workflow->state[now->state].lasts > 0 && now->wake > e->now) {
+        c->applied[INV_NOTICE_END] += now->has_new_alert;
+        if (now->wake > sw_day_end(e->rules->schema->zone, now->notice_ends))
+            violated(c, INV_NOTICE_END, "one did in case %u", now->number);
+    }
     was->has_new_alert = now->has_new_alert;
 }
 
-/* Checks a case that has just left a step of the entry procedure. */
-static void check_merge(struct checker *c, const struct sw_engine *e, const struct sw_case *now)
+/* Checks a case that has just changed its state, in case a merge has closed it. */
+static void check_merge(struct checker *c, const struct sw_engine *e, const struct sw_case *now,
+                        bool was_entering)
 {
     const struct sw_workflow *l = e->rules->workflow;
     uint32_t into, heir;
+    bool goes_on;
 
-    if (!sw_str_is(l->outcome[now->outcome].name, "merged"))
+    if (sw_is_area(now->subject) || !sw_str_is(l->outcome[now->outcome].name, "merged"))
         return;
     into = e->registry.household[now->subject].merged_into;
-    if (into == SW_NONE || sw_is_monitored(e, into))
+    into = into == SW_NONE ? now->subject : into;
+    if (sw_is_monitored(e, into))
         return;
     heir = sw_open_case(e, into);
-    if (heir == SW_NONE || l->state[sw_case_at(e, heir)->state].procedure != PROCEDURE_ENTRY)
-        violated(c, "entry goes on after a merge", "not that of case %u", now->number);
+    goes_on = heir != SW_NONE && l->state[sw_case_at(e, heir)->state].procedure == PROCEDURE_ENTRY;
+    c->applied[INV_ENTRY_MERGE] += was_entering || goes_on;
+    if (was_entering && !goes_on)
+        violated(c, INV_ENTRY_MERGE, "not that of case %u", now->number);
 }
 
 void check_procedure(struct checker *c, const struct sw_engine *e, const char *line)
@@ -74,22 +88,22 @@ void check_procedure(struct checker *c, const struct sw_engine *e, const char *l
         if (i == c->progress.n)
             *SW_ADD(c->progress) = (struct progress){.posted = 0};
         was = &c->progress.at[i];
-        check_new_alert(c, e, sw_case_at(e, i), was);
+        check_new_alert(c, e, sw_case_at(e, i), was, line);
         if (sw_str_is(state, was->state))
             continue;
-        if (was->state[0] != '\0' && !may_follow(state, was->state))
-            violated(c, "no step of entry or exit is skipped", "case %u went from %s to %.*s",
-                     sw_case_number(e, i), was->state, SW_STR_ARG(state));
-        if (was->is_entering)
-            check_merge(c, e, sw_case_at(e, i));
+        if (was->state[0] != '\0' && !may_follow(c, state, was->state))
+            violated(c, INV_STEP_ORDER, "case %u went from %s to %.*s", sw_case_number(e, i),
+                     was->state, SW_STR_ARG(state));
+        if (was->state[0] != '\0')
+            check_merge(c, e, sw_case_at(e, i), was->is_entering);
         was->is_entering =
             e->rules->workflow->state[sw_case_at(e, i)->state].procedure == PROCEDURE_ENTRY;
         if (strstr(was->state, "review") != NULL)
             was->posted = e->today;
+        c->applied[INV_NOTICE_DAYS] += sw_str_has(state, "audit") && was->posted != 0;
         if (sw_str_has(state, "audit") &&
             e->now < sw_day_end(e->rules->schema->zone, was->posted + NOTICE_DAYS))
-            violated(c, "a public notice lasts five full days", "not that of case %u",
-                     sw_case_number(e, i));
+            violated(c, INV_NOTICE_DAYS, "not that of case %u", sw_case_number(e, i));
         snprintf(was->state, sizeof(was->state), "%.*s", SW_STR_ARG(state));
     }
 }

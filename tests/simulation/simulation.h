@@ -36,6 +36,53 @@ void generate_step(struct generator *g, unsigned steps_left);
 
 /* ---- invariants.c ------------------------------------------------------------------------- */
 
+enum invariant {
+    INV_CASE_OR_FINDING,
+    INV_HEAVY_EVENT,
+    INV_POINTS,
+    INV_OWNER,
+    INV_DATE,
+    INV_QUESTION_BOUND,
+    INV_END_NOTICE,
+    INV_OTHER_FAMILY,
+    INV_REPLY_REFERS,
+    INV_ROWS_COUNTED,
+    INV_ROW_LISTED,
+    INV_BUDGET,
+    INV_EMERGENCY,
+    INV_WAITING_VISIT,
+    INV_SAME_TABLE,
+    INV_RETRACTION,
+    INV_RESTART,
+    INV_SAME_STATE,
+    INV_POWER_CUT,
+    INV_PSEUDONYMS,
+    INV_GATEWAY,
+    INV_DISCRETION,
+    INV_SEARCH,
+    INV_INCOMES,
+    INV_TWO_PEOPLE,
+    INV_PREVIEW,
+    INV_ERASURE,
+    INV_GO_LIVE,
+    INV_RECORD,
+    INV_EXIT_ALERT,
+    INV_ALERT_DEADLINE,
+    INV_NOTICE_END,
+    INV_ENTRY_MERGE,
+    INV_STEP_ORDER,
+    INV_NOTICE_DAYS,
+    INV_APPLICATION_FOLLOWED,
+    INV_APPLICANT_HEARS,
+    INV_CONFIRMED_PHONE,
+    INV_APPLICATION_ALONE,
+    INV_RISES,
+    INV_CURVE,
+    INVARIANTS
+};
+
+extern const char *const invariant_names[INVARIANTS];
+
 /* The state of a case that the checks remember between steps. */
 struct case_memory {
     uint32_t number;
@@ -81,6 +128,8 @@ struct progress {
 };
 
 struct checker {
+    /* How often each invariant applied: the county was in a situation that could have broken it. */
+    uint64_t applied[INVARIANTS];
     SW_ROWS(struct progress) progress; /* by the index of the case */
     struct lived lived;
     SW_ROWS(struct order) orders; /* since the visit budget last changed */
@@ -104,7 +153,7 @@ bool check_step(struct checker *c, struct play *p, const char *line);
 /* Checks the stored record at the end of a run. Returns false as check_step() does. */
 bool check_end(struct checker *c, struct play *p);
 /* Records that an invariant has failed, unless another has before. */
-void violated(struct checker *c, const char *invariant, const char *format, ...) SW_PRINTF(3, 4);
+void violated(struct checker *c, enum invariant invariant, const char *format, ...) SW_PRINTF(3, 4);
 
 /* ---- procedure.c -------------------------------------------------------------------------- */
 
