@@ -104,6 +104,7 @@ void generate_county(struct generator *g, uint64_t seed)
     /* Leaving out a quarter of the actions lets the others combine more often. */
     g->disabled = tap_next(&g->random);
     g->disabled &= tap_next(&g->random);
+    g->opens_with_procedure = seed % 4 == 1;
     emit(g, "clock %s\n", PICK(g, first_days));
     if (seed % 4 == 0)
         emit(g, "event setup.begin setup/county by=setup reason=启用\n");
@@ -1062,6 +1063,18 @@ static void follow_procedure(struct generator *g)
     }
 }
 
+/* Opens three cases and, in the next step, takes one into the procedure. A case that is picked
+ * later in a run seldom gets far. */
+static void open_with_procedure(struct generator *g)
+{
+    if (sw_case_count(engine(g)) == 0) {
+        emit(g, "many 4-6 event house.lost H%% cause=flood damage=collapsed\n");
+        return;
+    }
+    follow_procedure(g);
+    g->opens_with_procedure = false;
+}
+
 /* A file so large that its retraction takes ticks, which a power cut may interrupt. */
 static void retract_large_file(struct generator *g)
 {
@@ -1154,7 +1167,7 @@ static const struct {
     {correct_household, 4},
     {decide_correction, 3},
     {correct_row, 3},
-    {follow_procedure, 4},
+    {follow_procedure, 3},
     {strike_neighbours, 1},
 };
 
@@ -1163,7 +1176,9 @@ void generate_step(struct generator *g, unsigned steps_left)
     unsigned total = 0;
 
     sw_buf_clear(&g->lines);
-    if (sw_engine_in_setup(engine(g)) && one_in(g, 6))
+    if (g->opens_with_procedure)
+        open_with_procedure(g);
+    else if (sw_engine_in_setup(engine(g)) && one_in(g, 6))
         go_live(g);
     else if (sw_backlog_size(engine(g)) > 0 && one_in(g, 40))
         emit(g, "event backlog.release backlog/county by=X1 reason=集中排查\n");

@@ -26,7 +26,7 @@ struct generator {
     } event[256];          /* by number, for retractions */
     unsigned refused_line; /* a line of the newest table that cannot be read; 0: none */
     uint32_t last_case;    /* number of the case that was acted on last */
-    bool has_backup;
+    bool has_backup, opens_with_procedure;
 };
 
 /* Sets `g->lines` to the clock and the register with which every run begins. */
